@@ -10,6 +10,8 @@ function(ringmaster_library name)
     endforeach()
     add_library(${name} STATIC ${sources})
     target_link_libraries(${name} PUBLIC ringmaster_options ${ARG_LIBS})
+    # Qt asks for -fPIC. GCC then inlines no function that another library could replace, not even within one file.
+    target_compile_options(${name} PRIVATE -fno-semantic-interposition)
     ringmaster_quick(${name} ${ARG_HEADERS})
 endfunction()
 
