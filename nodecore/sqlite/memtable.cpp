@@ -64,6 +64,7 @@ void Memtable::stage(Entry& entry, const Value& next)
 
 void Memtable::commit(Entry& entry, const Value& next, quint64 seq)
 {
+    moveTo(Entry::List::None, entry); // while it still has the size that its list has counted
     entry.m_durable = next;
     entry.m_durableSeq = seq;
     if (entry.m_pending > 0 && --entry.m_pending == 0)
@@ -97,7 +98,8 @@ bool Memtable::settle(int most)
 
 void Memtable::trim()
 {
-    while (m_cleanBytes > m_cacheBytes && m_clean.first != nullptr) {
+    const qsizetype limit = std::max(m_cacheBytes - m_unfoldedBytes, m_cacheBytes / 2);
+    while (m_cleanBytes > limit && m_clean.first != nullptr) {
         Entry& entry = *m_clean.first;
         if (std::exchange(entry.m_used, false)) {
             moveTo(Entry::List::Clean, entry);
@@ -117,7 +119,7 @@ void Memtable::moveTo(Entry::List list, Entry& entry)
         EntryList& from = listOf(entry.m_list);
         (entry.m_before != nullptr ? entry.m_before->m_after : from.first) = entry.m_after;
         (entry.m_after != nullptr ? entry.m_after->m_before : from.last) = entry.m_before;
-        m_cleanBytes -= entry.m_list == Entry::List::Clean ? costOf(entry) : 0;
+        bytesOf(entry.m_list) -= costOf(entry);
     }
     entry.m_list = list;
     entry.m_before = entry.m_after = nullptr;
@@ -127,7 +129,7 @@ void Memtable::moveTo(Entry::List list, Entry& entry)
     entry.m_before = to.last;
     (to.last != nullptr ? to.last->m_after : to.first) = &entry;
     to.last = &entry;
-    m_cleanBytes += list == Entry::List::Clean ? costOf(entry) : 0;
+    bytesOf(list) += costOf(entry);
 }
 
 qsizetype Memtable::costOf(const Entry& entry)

@@ -46,7 +46,7 @@ public:
         bool m_used = false; // since the clock's hand last passed
     };
 
-    // cacheBytes: approximate limit for the size of clean entries.
+    // cacheBytes: approximate limit for the size of clean entries. Unfolded entries take up to half of it.
     explicit Memtable(qsizetype cacheBytes);
 
     Entry* find(Area area, const QByteArray& name);
@@ -83,6 +83,10 @@ private:
 
     Entry& entryAt(Area area, const QByteArray& name);
     EntryList& listOf(Entry::List list) { return list == Entry::List::Clean ? m_clean : m_unfolded; }
+    qsizetype& bytesOf(Entry::List list)
+    {
+        return list == Entry::List::Clean ? m_cleanBytes : m_unfoldedBytes;
+    }
     void moveTo(Entry::List list, Entry& entry);
     static qsizetype costOf(const Entry& entry);
 
@@ -91,6 +95,7 @@ private:
     EntryList m_clean;                             // in the order of the clock's hand
     quint64 m_foldedSeq = 0;
     qsizetype m_cleanBytes = 0;
+    qsizetype m_unfoldedBytes = 0;
     qsizetype m_cacheBytes;
 };
 

@@ -18,16 +18,19 @@ enum class Durability {
 struct SqliteStoreOptions {
     QString directory; // created if it does not exist
     Durability durability = Durability::Fsync;
-    // Maximum size of the cache of clean records. It grows only with use.
+    // Maximum size of the cache of clean records. It grows only with use, and gives up to half of its room to
+    // records that are not folded yet.
     qsizetype cacheBytes = qsizetype{64} << 20;
-    // The journal is folded into the keyed table when it reaches this size. A larger value means fewer writes
-    // in total, but more memory, and a slower start after a crash.
+    // The journal is folded into the keyed table when it reaches this size; in a large database, up to three
+    // times this size. A larger value means fewer writes in total, but more memory, and a slower start after
+    // a crash.
     qsizetype foldBytes = qsizetype{8} << 20;
-    // Number of records folded in one transaction, which takes about as long as a few syncs. The number grows
-    // if more than half as many are committed in between.
-    size_t foldStep = 256;
-    // The log (WAL) is copied to the database file after about this many bytes were written to it.
-    qint64 checkpointBytes = qint64{32} << 20;
+    // Number of records folded in one transaction; more after a large group. A commit may have to wait for
+    // it.
+    size_t foldStep = 48;
+    // The log (WAL) is copied to the database file after about this many bytes were written to it. A commit
+    // may have to wait for that, too: up to 8 ms for each MiB.
+    qint64 checkpointBytes = qint64{2} << 20;
     // A database file up to this size is checked completely when it is opened; larger ones would take too
     // long. Damage in them is found when the damaged part is read.
     qint64 checkUpToBytes = qint64{16} << 20;

@@ -13,6 +13,11 @@ using std::chrono::milliseconds;
 // nothing.
 constexpr qsizetype idleFoldBytes = qsizetype{64} << 10;
 constexpr milliseconds idleBeforeFold{500};
+// A fold runs at full speed if no group has come for this long.
+constexpr milliseconds idleBeforeStep{5};
+// Otherwise it processes this many bytes of the journal for each new one. More than 1, or it would fall
+// behind.
+constexpr double foldPace = 1.15;
 constexpr qint64 pageBytes = FreePages::pageBytes;
 // Pause between two steps that release free pages, so that they use less than half of the disk's time.
 constexpr milliseconds betweenGivingBack{10};
@@ -87,6 +92,7 @@ Result<void> Writer::open()
     if (!connection)
         return tl::make_unexpected(connection.error());
     m_connection = std::move(*connection);
+    chooseFoldSize();
     (void)m_room.hold(bytesToHold(0), *m_freePages); // before others take it
     return {};
 }
@@ -96,12 +102,10 @@ bool Writer::workOn(Mailbox::Taken taken)
     if (taken.stopping)
         return false;
     const bool idle = taken.batches.empty();
-    size_t committed = 0;
-    for (const PendingBatch& batch : taken.batches)
-        committed += batch.changes.size();
     if (!idle)
         commit(std::move(taken.batches));
-    workBetween(committed, idle);
+    workBetween(idle);
+    m_wasIdle = idle;
     return true;
 }
 
@@ -124,7 +128,9 @@ Result<std::unique_ptr<Connection>> Writer::openConnection()
         // Debian's SQLite overwrites deleted data by default, so each deleted journal row would be written to
         // the log again.
         QStringLiteral("PRAGMA secure_delete=0"),
-        QStringLiteral("PRAGMA journal_size_limit=%1").arg(2 * m_settings.checkpointBytes),
+        // Cutting the log also frees the blocks that it has reserved, so stay well above that size.
+        QStringLiteral("PRAGMA journal_size_limit=%1")
+            .arg(2 * m_settings.checkpointBytes + m_settings.reserveBytes),
     };
     if (m_settings.maxPages > 0)
         statements.append(QStringLiteral("PRAGMA max_page_count=%1").arg(m_settings.maxPages));
@@ -151,7 +157,7 @@ std::optional<milliseconds> Writer::patience() const
         return std::nullopt;
     const bool isPaused = m_settings.now() < m_noFoldBefore;
     if (m_fold && !isPaused)
-        return milliseconds(0);
+        return m_wasIdle ? milliseconds(0) : idleBeforeStep;
     if (m_freePages->hasExcess() && !isPaused)
         return betweenGivingBack;
     if (m_fold || m_state == State::Full)
@@ -243,7 +249,10 @@ Result<void> Writer::appendSynced(const QByteArray& row)
 
 void Writer::remember(const std::vector<PendingBatch>& batches, qsizetype rowBytes)
 {
+    const qsizetype bytesBefore = m_buffer.bytes;
     m_buffer.addRow(m_nextSeq, rowBytes);
+    if (m_fold)
+        m_rowsDue += foldPace * m_fold->rowsFor(m_buffer.bytes - bytesBefore);
     for (const PendingBatch& batch : batches) {
         for (const PendingChange& pending : batch.changes) {
             m_buffer.addChange(pending.change);
@@ -254,18 +263,15 @@ void Writer::remember(const std::vector<PendingBatch>& batches, qsizetype rowByt
     countLogged(rowBytes + 2 * pageBytes);
 }
 
-void Writer::workBetween(size_t committed, bool idle)
+void Writer::workBetween(bool idle)
 {
     // On a full disk, fold at once, because this frees the space of deleted values.
     const bool isFull = m_state == State::Full;
     if (m_state != State::Failed && m_settings.now() >= m_noFoldBefore) {
-        if (!m_fold && !m_buffer.isEmpty() && (idle || isFull || m_buffer.bytes >= m_settings.foldBytes)) {
-            m_fold.emplace(std::exchange(m_buffer, {}), m_slots);
-            m_bytesToFree = 0;
-        }
-        // Fold faster than the journal grows, or the fold would never end.
+        if (!m_fold && !m_buffer.isEmpty() && (idle || isFull || m_buffer.bytes >= m_foldAtBytes))
+            beginFold();
         if (m_fold)
-            fold(std::max(m_settings.foldStep, 2 * committed));
+            foldWhatIsDue(idle || isFull);
         else if (idle && m_freePages->hasExcess())
             giveBackPages();
     }
@@ -273,6 +279,31 @@ void Writer::workBetween(size_t committed, bool idle)
         checkpoint();
     if (m_state == State::Full)
         tryToRecover();
+}
+
+void Writer::beginFold()
+{
+    m_fold.emplace(std::exchange(m_buffer, {}), m_slots);
+    m_bytesToFree = 0;
+    m_rowsDue = 0;
+    chooseFoldSize();
+}
+
+// In a large table nearly every record of a fold is on a page of its own. A longer journal lets more records
+// share a page.
+void Writer::chooseFoldSize()
+{
+    m_foldAtBytes = std::clamp<qsizetype>(m_freePages->databaseBytes() / 8, m_settings.foldBytes,
+                                          3 * m_settings.foldBytes);
+}
+
+void Writer::foldWhatIsDue(bool isUnpaced)
+{
+    const auto due = static_cast<size_t>(m_rowsDue);
+    if (!isUnpaced && due < m_settings.foldStep)
+        return;
+    m_rowsDue = 0;
+    fold(std::max(m_settings.foldStep, due));
 }
 
 void Writer::fold(size_t most)

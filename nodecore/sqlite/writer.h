@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Owns the only writing connection, on a thread of its own. Commits groups of batches as journal rows, and
-// folds the journal into the keyed table in between; groups have priority.
+// folds the journal into the keyed table in between; groups have priority. While groups keep coming, a fold
+// advances only a little faster than the journal grows, so that its cost is spread evenly over all commits.
 //
 // The store is full if less space than a reserve is free, or if the database file cannot reserve the space
 // that it will need (sqlite/tables/volume_room.h). The owner is told, and passes on no more batches that
@@ -28,8 +29,8 @@ public:
         bool hasThread = true;
         bool syncEachCommit = true;
         int maxPages = 0;           // maximum size of the file; 0: no limit
-        qsizetype foldBytes = 0;    // the journal is folded when it reaches this size
-        size_t foldStep = 0;        // records per transaction of a fold
+        qsizetype foldBytes = 0;    // see SqliteStoreOptions
+        size_t foldStep = 0;        // least number of records per transaction of a fold
         qint64 checkpointBytes = 0; // the log (WAL) is copied to the database file when it reaches this size
         qint64 reserveBytes = 0;    // no values are stored if less than this is free
         std::chrono::milliseconds recoveryInterval{1000};
@@ -76,7 +77,10 @@ private:
         m_room.use(bytes);
     }
     void remember(const std::vector<PendingBatch>& batches, qsizetype rowBytes);
-    void workBetween(size_t committed, bool idle);
+    void workBetween(bool idle);
+    void beginFold();
+    void chooseFoldSize();
+    void foldWhatIsDue(bool isUnpaced);
     void fold(size_t most);
     void giveBackPages();
     void checkpoint();
@@ -106,6 +110,9 @@ private:
     std::vector<SlotSummary> m_slots;
     FoldBuffer m_buffer; // journal rows that are not part of a fold yet
     std::optional<Fold> m_fold;
+    qsizetype m_foldAtBytes = 0;                            // size of m_buffer at which the next fold begins
+    double m_rowsDue = 0;                                   // that m_fold has to process to keep its pace
+    bool m_wasIdle = false;                                 // the last wait ended without a group
     std::chrono::steady_clock::time_point m_noFoldBefore;   // after a fold that found the disk full
     std::chrono::steady_clock::time_point m_nextSpaceCheck; // next check whether a full disk has space again
     quint64 m_nextSeq;

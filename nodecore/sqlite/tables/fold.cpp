@@ -7,38 +7,56 @@
 
 namespace ringmaster {
 
+namespace {
+
+// Large values and journal rows take longer: this many bytes count as another row.
+constexpr qsizetype bytesPerRow = 4096;
+
+bool isInKeyOrder(const Change& a, const Change& b)
+{
+    return a.area != b.area ? a.area < b.area : ByBytes()(a.name, b.name);
+}
+
+} // namespace
+
 Fold::Fold(FoldBuffer buffer, std::vector<SlotSummary>& slots)
     : m_buffer(std::move(buffer))
     , m_slots(slots)
-{
-    std::vector<Area> areas;
-    areas.reserve(m_buffer.areas.size());
-    for (const auto& [area, changes] : m_buffer.areas)
-        areas.push_back(area);
-    std::sort(areas.begin(), areas.end());
-    for (const Area area : areas) {
-        const FoldBuffer::AreaChanges& changes = m_buffer.areas.at(area);
-        for (const auto& [name, value] : changes.records)
-            m_records.push_back({area, &name, &value});
-        if (isSlot(area))
-            addToSlot(static_cast<quint16>(area), changes.slot);
-    }
-}
+    , m_allChanges(m_buffer.changes)
+    // Each byte is handled twice: it is written as a record, and deleted from the journal.
+    , m_allRows(m_allChanges + m_buffer.buckets.size() +
+                static_cast<size_t>(2 * m_buffer.bytes / bytesPerRow))
+{}
 
-void Fold::addToSlot(quint16 slot, const FoldBuffer::SlotChange& change)
+void Fold::sortNextBucket()
 {
-    m_slots[slot].objects += static_cast<quint64>(change.objects); // negative values wrap around
-    m_slots[slot].live += static_cast<quint64>(change.live);
-    m_slots[slot].hash += change.hash;
-    if (m_groups.empty() || m_groups.back() != groupOf(slot))
-        m_groups.push_back(groupOf(slot));
+    auto bucket = m_buffer.buckets.extract(m_buffer.buckets.begin());
+    std::vector<Change>& changes = bucket.mapped();
+    m_buffer.changes -= changes.size();
+    if (isSlot(changes.front().area)) {
+        m_groups.push_back(bucket.key());
+        for (const Change& change : changes)
+            add(m_slots[change.area], change.delta);
+    }
+    std::stable_sort(changes.begin(), changes.end(), isInKeyOrder);
+    for (size_t i = 0; i < changes.size(); ++i) {
+        const bool isNewest = i + 1 == changes.size() || isInKeyOrder(changes[i], changes[i + 1]);
+        if (isNewest)
+            m_sorted.push_back(std::move(changes[i]));
+    }
 }
 
 qsizetype Fold::bytesLeft() const
 {
-    const auto count = static_cast<qsizetype>(m_records.size());
-    const auto left = count - static_cast<qsizetype>(m_progress.record);
+    const auto count = static_cast<qsizetype>(m_allChanges);
+    const auto left = static_cast<qsizetype>(m_buffer.changes + m_sorted.size());
     return count > 0 ? m_buffer.bytes / count * left : 0;
+}
+
+double Fold::rowsFor(qsizetype journalBytes) const
+{
+    return static_cast<double>(m_allRows) * static_cast<double>(journalBytes) /
+           static_cast<double>(m_buffer.bytes);
 }
 
 Result<bool> Fold::step(KeyedTables& tables, size_t most)
@@ -53,11 +71,12 @@ Result<bool> Fold::step(KeyedTables& tables, size_t most)
         tables.rollBack();
         return tl::make_unexpected(done.error());
     }
-    m_progress = reached;
+    m_sorted.erase(m_sorted.begin(), m_sorted.begin() + static_cast<ptrdiff_t>(reached.record));
+    m_progress = {.record = 0, .group = reached.group, .row = reached.row};
     return m_progress.row == m_buffer.rows.size();
 }
 
-Result<void> Fold::advance(KeyedTables& tables, Progress& progress, size_t most) const
+Result<void> Fold::advance(KeyedTables& tables, Progress& progress, size_t most)
 {
     Result<size_t> left = putRecords(tables, progress, most);
     if (left && *left > 0)
@@ -67,15 +86,18 @@ Result<void> Fold::advance(KeyedTables& tables, Progress& progress, size_t most)
     return *left > 0 ? removeRows(tables, progress, *left) : Result<void>();
 }
 
-Result<size_t> Fold::putRecords(KeyedTables& tables, Progress& progress, size_t most) const
+Result<size_t> Fold::putRecords(KeyedTables& tables, Progress& progress, size_t most)
 {
-    // Large values take longer: each of these units counts as another record.
-    constexpr qsizetype bytesEach = 4096;
-    for (; progress.record < m_records.size() && most > 0; ++progress.record) {
-        const Record& record = m_records[progress.record];
-        if (Result<void> done = tables.put(record.area, *record.name, *record.value); !done)
+    for (; most > 0; ++progress.record) {
+        if (progress.record == m_sorted.size()) {
+            if (m_buffer.buckets.empty())
+                break;
+            sortNextBucket();
+        }
+        const Change& record = m_sorted[progress.record];
+        if (Result<void> done = tables.put(record.area, record.name, record.next); !done)
             return tl::make_unexpected(done.error());
-        most -= std::min(most, static_cast<size_t>(1 + record.value->bytes.size() / bytesEach));
+        most -= std::min(most, static_cast<size_t>(1 + record.next.bytes.size() / bytesPerRow));
     }
     return most;
 }
@@ -92,13 +114,10 @@ Result<size_t> Fold::putSlots(KeyedTables& tables, Progress& progress, size_t mo
 
 Result<void> Fold::removeRows(KeyedTables& tables, Progress& progress, size_t most) const
 {
-    // The time to delete a row depends on the number of its pages.
-    constexpr qsizetype bytesEach = 4096;
-    while (progress.row < m_buffer.rows.size() && most > 0) {
-        const auto cost = static_cast<size_t>(1 + m_buffer.rows[progress.row].bytes / bytesEach);
-        most -= std::min(most, cost);
-        ++progress.row;
-    }
+    // The time to delete rows depends on the number of their pages.
+    qsizetype bytes = static_cast<qsizetype>(most) * bytesPerRow;
+    for (; progress.row < m_buffer.rows.size() && bytes > 0; ++progress.row)
+        bytes -= m_buffer.rows[progress.row].bytes;
     return tables.removeJournalTo(m_buffer.rows[progress.row - 1].seq);
 }
 

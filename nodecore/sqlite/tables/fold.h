@@ -11,12 +11,14 @@
 #include "nodecore/sqlite/tables/fold_buffer.h"
 #include "nodecore/sqlite/tables/keyed_tables.h"
 
+#include <deque>
+
 namespace ringmaster {
 
 class Fold {
 public:
-    // buffer: not empty. slots: the summaries as the slots table contains them; the fold immediately changes
-    // them to their final values. They must outlive the fold.
+    // buffer: not empty. slots: the summaries as the slots table contains them; the fold changes them
+    // as it advances. They must outlive the fold.
     Fold(FoldBuffer buffer, std::vector<SlotSummary>& slots);
     Fold(const Fold&) = delete;
     Fold& operator=(const Fold&) = delete;
@@ -28,29 +30,28 @@ public:
     quint64 lastSeq() const { return m_buffer.lastSeq(); }
     // Approximate size of the records that are not in the keyed table yet.
     qsizetype bytesLeft() const;
+    // How many rows step() has to process to fold about this many bytes of the journal.
+    double rowsFor(qsizetype journalBytes) const;
 
 private:
     // Position of the fold.
     struct Progress {
-        size_t record = 0;
+        size_t record = 0; // in m_sorted
         size_t group = 0;
         size_t row = 0;
     };
-    struct Record { // points into m_buffer
-        Area area;
-        const QByteArray* name;
-        const Value* value;
-    };
-    void addToSlot(quint16 slot, const FoldBuffer::SlotChange& change);
-    Result<void> advance(KeyedTables& tables, Progress& progress, size_t most) const;
-    Result<size_t> putRecords(KeyedTables& tables, Progress& progress, size_t most) const;
+    void sortNextBucket();
+    Result<void> advance(KeyedTables& tables, Progress& progress, size_t most);
+    Result<size_t> putRecords(KeyedTables& tables, Progress& progress, size_t most);
     Result<size_t> putSlots(KeyedTables& tables, Progress& progress, size_t most) const;
     Result<void> removeRows(KeyedTables& tables, Progress& progress, size_t most) const;
 
-    const FoldBuffer m_buffer;
+    FoldBuffer m_buffer; // without the buckets that were sorted
     std::vector<SlotSummary>& m_slots;
-    std::vector<Record> m_records; // in key order
-    std::vector<size_t> m_groups;  // groups of slots that have changed, ascending
+    const size_t m_allChanges;
+    const size_t m_allRows;       // an estimate of what all steps process together
+    std::deque<Change> m_sorted;  // newest versions that are not stored yet, in key order
+    std::vector<size_t> m_groups; // groups of slots that have changed, ascending
     Progress m_progress;
 };
 

@@ -1,34 +1,26 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The newest version of each record in the journal that the keyed table does not contain yet.
+// The changes in the journal that the keyed table does not contain yet.
 #pragma once
 
 #include "nodecore/sqlite/tables/change.h"
+#include "nodecore/sqlite/tables/slot_group.h"
 
 #include <map>
-#include <unordered_map>
 #include <vector>
 
 namespace ringmaster {
 
 struct FoldBuffer {
-    // The change of a slot's summary by these rows.
-    struct SlotChange {
-        qint64 objects = 0;
-        qint64 live = 0;
-        quint64 hash = 0; // wraps around
-    };
-    struct AreaChanges {
-        std::map<QByteArray, Value, ByBytes> records;
-        SlotChange slot; // zero if the area is no slot
-    };
     struct JournalRow {
         quint64 seq;
         qsizetype bytes;
     };
 
-    // Unsorted, because it is filled between commits, and sorting once is cheaper.
-    std::unordered_map<Area, AreaChanges> areas;
+    // The changes of neighbouring areas, oldest first, by area / slotsPerGroup. A fold sorts and frees one
+    // bucket at a time, so that no commit waits while a whole journal is sorted.
+    std::map<size_t, std::vector<Change>> buckets;
     std::vector<JournalRow> rows; // ascending
+    size_t changes = 0;           // in all buckets
     qsizetype bytes = 0;          // of all rows
 
     bool isEmpty() const { return rows.empty(); }
@@ -42,15 +34,12 @@ struct FoldBuffer {
         bytes += size + overhead;
     }
     // Adds a change of the row. isNew: the slots table does not include its delta yet.
-    void addChange(const Change& change, bool isNew = true)
+    void addChange(Change change, bool isNew = true)
     {
-        AreaChanges& area = areas[change.area];
-        area.records[change.name] = change.next;
-        if (isNew) {
-            area.slot.objects += change.delta.objects;
-            area.slot.live += change.delta.live;
-            area.slot.hash += change.delta.hash;
-        }
+        if (!isNew)
+            change.delta = {};
+        buckets[change.area / slotsPerGroup].push_back(std::move(change));
+        ++changes;
     }
 };
 
