@@ -172,11 +172,14 @@ void AntiEntropy::handle(NodeId from, const wire::SlotsReply& reply)
 void AntiEntropy::compareSlots(const Exchange& exchange, const wire::SlotsReply& theirs)
 {
     Round& round = *m_round;
-    wire::SlotsRequest request = exchange.listing;
-    request.enoughItems = std::numeric_limits<quint16>::max();
-    for (wire::SlotsRequest::Item& slot : request.slots)
+    const wire::SlotsRequest& request = exchange.listing;
+    // The peer may have listed only a few of the slots. To read the others now would be in vain.
+    wire::SlotsRequest own = request;
+    own.slots.resize(std::min<size_t>(own.slots.size(), theirs.complete + size_t{1}));
+    own.enoughItems = std::numeric_limits<quint16>::max();
+    for (wire::SlotsRequest::Item& slot : own.slots)
         slot.wantsObjects = false;
-    const wire::SlotsReply ours = listSlots(m_ports.store, request, round.rate.bytesPerRequest);
+    const wire::SlotsReply ours = listSlots(m_ports.store, own, round.rate.bytesPerRequest);
     if (ours.error)
         return endRound(false);
     const ListedUpTo reached = std::min(listedUpTo(request, ours), listedUpTo(request, theirs));
