@@ -10,19 +10,15 @@ constexpr qsizetype maxGroupBytes = qsizetype{4} << 20;
 
 } // namespace
 
-void Mailbox::enqueue(PendingBatch batch)
+bool Mailbox::enqueue(PendingBatch batch)
 {
-    bool isFirst = false;
-    {
-        const std::scoped_lock lock(m_mutex);
-        isFirst = m_queue.empty();
-        if (isFirst || m_queue.back().bytes + batch.bytes > maxGroupBytes)
-            m_queue.emplace_back();
-        m_queue.back().bytes += batch.bytes;
-        m_queue.back().batches.push_back(std::move(batch));
-    }
-    if (isFirst)
-        m_changed.notify_one();
+    const std::scoped_lock lock(m_mutex);
+    const bool isFirst = m_queue.empty();
+    if (isFirst || m_queue.back().bytes + batch.bytes > maxGroupBytes)
+        m_queue.emplace_back();
+    m_queue.back().bytes += batch.bytes;
+    m_queue.back().batches.push_back(std::move(batch));
+    return isFirst;
 }
 
 std::vector<WriterEvent> Mailbox::takeEvents()

@@ -39,7 +39,9 @@ public:
     {}
 
     // For the owner.
-    void enqueue(PendingBatch batch);
+    // Does not wake the writer. Returns true if the writer may be asleep: call wakeWriter() soon.
+    [[nodiscard]] bool enqueue(PendingBatch batch);
+    void wakeWriter() { m_changed.notify_one(); }
     std::vector<WriterEvent> takeEvents();
     std::vector<PendingBatch> takeQueueAndResume();
     // The writer ends when it has committed all queued batches, or at once if it is stalled.

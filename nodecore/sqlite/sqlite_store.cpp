@@ -143,7 +143,10 @@ void SqliteStore::submit(PendingBatch pending)
     }
     m_memtable.trim();
     ++m_undelivered;
-    m_mailbox.enqueue(std::move(pending));
+    // Wake the writer after this turn of the event loop, so that all batches of the turn share one commit.
+    if (m_mailbox.enqueue(std::move(pending)) && m_hasThread)
+        QMetaObject::invokeMethod(
+            &m_postbox, [this] { m_mailbox.wakeWriter(); }, Qt::QueuedConnection);
 }
 
 Result<void> SqliteStore::admit(PendingBatch& pending)

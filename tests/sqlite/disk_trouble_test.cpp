@@ -26,7 +26,6 @@ public:
         return [this] {
             std::unique_lock lock(m_mutex);
             ++m_waiting;
-            m_changed.notify_all();
             m_changed.wait(lock, [this] { return m_open; });
             --m_waiting;
             return m_free;
@@ -43,10 +42,10 @@ public:
         m_open = open;
         m_changed.notify_all();
     }
-    void waitUntilAsked()
+    bool isAsked()
     {
-        std::unique_lock lock(m_mutex);
-        m_changed.wait(lock, [this] { return m_waiting > 0; });
+        const std::scoped_lock lock(m_mutex);
+        return m_waiting > 0;
     }
 
 private:
@@ -134,7 +133,7 @@ private Q_SLOTS:
         gauge.set(0);
         Outcomes outcomes;
         harness.store().write(put(1, "k", "1"), outcomes.next());
-        gauge.waitUntilAsked(); // the writer holds the first by now
+        QVERIFY(harness.waitFor([&] { return gauge.isAsked(); })); // the writer holds the first by now
         WriteBatch second = put(1, "k", latest(harness.store(), 1, "k").value() + "2");
         second.put(SideTable::Meta, "m", "2");
         harness.store().write(std::move(second), outcomes.next());
