@@ -87,7 +87,8 @@ QString nameIn(BodyReader& reader, const QString& field, bool isNeeded)
 
 Force forceIn(BodyReader& reader)
 {
-    return reader.flag(field::force).value_or(false) ? Force::Yes : Force::No;
+    const Force accepted = reader.flag(field::accept).value_or(false) ? Force::Consequences : Force::No;
+    return reader.flag(field::force).value_or(false) ? Force::Yes : accepted;
 }
 
 std::optional<int> wholeIn(BodyReader& reader, const QString& field, int most)

@@ -14,6 +14,7 @@ class RemovalSafetyTest : public QObject {
     Q_OBJECT
 private Q_SLOTS:
     void withoutAMajorityNobodyIsRemoved();
+    void acceptedConsequencesReplaceNoMajority();
     void whoReachesTheMemberIsNamed();
     void theLastCopyIsRemovedByForceOnly();
     void theSmallerSideStopsAcknowledgingBeforeItIsRemoved();
@@ -144,6 +145,18 @@ void RemovalSafetyTest::withoutAMajorityNobodyIsRemoved()
     cluster.network().healAll();
     cluster.runFor(10s);
     QVERIFY(seenAs(cluster, {0, 1, 2, 3}, {0, 1, 2, 3}, MemberState::Ready));
+}
+
+void RemovalSafetyTest::acceptedConsequencesReplaceNoMajority()
+{
+    VirtualCluster cluster({.nodes = 3});
+    QVERIFY(cluster.startAll());
+    cutApart(cluster, {0}, {1, 2});
+    cluster.runFor(10s);
+    QVERIFY(!remove(cluster, 0, 2, Force::Consequences));
+    QVERIFY(!remove(cluster, 1, 0)); // two nodes cannot hold three replicas
+    cluster.runFor(1s);
+    QVERIFY(remove(cluster, 1, 0, Force::Consequences));
 }
 
 void RemovalSafetyTest::whoReachesTheMemberIsNamed()

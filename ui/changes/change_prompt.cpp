@@ -128,6 +128,7 @@ void ChangePrompt::showPhase()
                "to see what would move.")
                 .arg(m_run->order().node));
     } else if (phase == Phase::Planning) {
+        m_force->setChecked(false); // the new plan may have other consequences
         m_words->setText(tr("Planning…"));
         m_progress->setRange(0, 0);
     } else if (phase == Phase::Failed) {

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/changes/change_run.h"
 
+#include "nodecore/api/words/field.h"
+
 #include <QJsonArray>
 
 #include <algorithm>
@@ -10,6 +12,7 @@ namespace ringmaster {
 namespace {
 
 constexpr std::chrono::milliseconds lookEvery{300};
+constexpr qint64 votesTimeoutMs = 3000;
 constexpr qint64 startTimeoutMs = 60'000;
 
 } // namespace
@@ -71,9 +74,9 @@ const MemberSnapshot* ChangeRun::member() const
     return m_session.facts().member(m_order.node);
 }
 
-void ChangeRun::begin(bool force)
+void ChangeRun::begin(bool isAccepted)
 {
-    m_force = force;
+    m_isAccepted = isAccepted;
     m_since.start();
     if (!m_order.startsNode)
         return post();
@@ -120,23 +123,29 @@ void ChangeRun::lookForNode()
 void ChangeRun::post()
 {
     QJsonObject body;
-    if (m_force)
-        body.insert(QStringLiteral("force"), true);
+    if (m_isAccepted)
+        body.insert(field::accept, true);
     const ClientPlan::Node* planned = m_plan.node(m_order.node);
     const bool hasPlace = m_order.kind == ChangeWish::Kind::Join || m_order.kind == ChangeWish::Kind::Move;
     if (hasPlace && planned != nullptr) {
         QJsonArray tokens;
         for (const Slot slot : planned->tokens)
             tokens.append(slot.value);
-        body.insert(QStringLiteral("slots"), tokens);
+        body.insert(field::slots, tokens);
     }
     const bool isAboutAnother = m_order.kind == ChangeWish::Kind::Remove;
     if (isAboutAnother)
-        body.insert(QStringLiteral("node"), m_order.node);
+        body.insert(field::node, m_order.node);
     ClusterSource& source = m_session.source();
     NodeClient& client = isAboutAnother ? source.client() : source.clientOf(m_order.node);
     client.post(QStringLiteral("/api/v1/cluster/") + actOf(m_order), body, this,
-                [this](const ClientResult<QJsonObject>& begun) {
+                [this, isAboutAnother](const ClientResult<QJsonObject>& begun) {
+                    // The first refusal makes the node ask the other members whether they reach the absent
+                    // one.
+                    const bool mayLackVotes =
+                        !begun && isAboutAnother && begun.error().word == ErrorWord::Conflict;
+                    if (mayLackVotes && m_since.elapsed() < votesTimeoutMs)
+                        return QTimer::singleShot(lookEvery, this, &ChangeRun::post);
                     if (!begun)
                         return fail(begun.error().message);
                     m_since.start();
@@ -199,7 +208,7 @@ void ChangeRun::judge()
 void ChangeRun::cancel()
 {
     const bool isRemoval = m_order.kind == ChangeWish::Kind::Remove;
-    const QJsonObject body = isRemoval ? QJsonObject{{QStringLiteral("node"), m_order.node}} : QJsonObject();
+    const QJsonObject body = isRemoval ? QJsonObject{{field::node, m_order.node}} : QJsonObject();
     ClusterSource& source = m_session.source();
     NodeClient& client = isRemoval ? source.client() : source.clientOf(m_order.node);
     client.post(QStringLiteral("/api/v1/cluster/cancel"), body, this,

@@ -30,8 +30,8 @@ public:
     void plan(); // also to try again
     // Of a move. Drops the plan; call plan() for the next one.
     void setPositions(const QList<int>& positions);
-    // force: a person accepts what the plan costs for good.
-    void begin(bool force);
+    // isAccepted: a person accepts the consequences in the plan. A removal needs a majority all the same.
+    void begin(bool isAccepted);
     // Asks for the previous state again. The change ends with Cancelled if that is still possible.
     void cancel();
 
@@ -61,7 +61,7 @@ private:
     ClientPlan m_plan;
     Phase m_phase;
     QString m_problem;
-    bool m_force = false;
+    bool m_isAccepted = false;
     ChangeEnd m_end = ChangeEnd::NotReported;
     ChangeJudge m_judge;
     QElapsedTimer m_since; // the node was started, or the change began

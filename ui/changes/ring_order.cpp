@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/changes/ring_order.h"
 
+#include "nodecore/api/words/field.h"
 #include "ui/session/words.h"
 
 #include <QCoreApplication>
@@ -19,14 +20,14 @@ QString orderText(const char* text)
 
 QJsonObject wishOf(const RingOrder& order)
 {
-    QJsonObject wish{{QStringLiteral("kind"), textOf(order.kind)}, {QStringLiteral("node"), order.node}};
+    QJsonObject wish{{field::kind, textOf(order.kind)}, {field::node, order.node}};
     if (order.kind == ChangeWish::Kind::Replace)
-        wish.insert(QStringLiteral("replaces"), order.replaces);
+        wish.insert(field::replaces, order.replaces);
     QJsonArray positions;
     for (const int position : order.positions)
         positions.append(position);
     if (!positions.isEmpty())
-        wish.insert(QStringLiteral("positions"), positions);
+        wish.insert(field::positions, positions);
     return wish;
 }
 

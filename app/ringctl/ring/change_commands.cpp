@@ -415,6 +415,8 @@ QList<Command> changeCommands()
                     changeHelp + forceHelp,
                 changeOptions() +
                     QList<QCommandLineOption>{
+                        {u"accept"_s,
+                         u"Remove despite the consequences in the plan, but only with a majority."_s},
                         forceOption(
                             u"Remove without a majority, and despite the consequences in the plan. Writes "
                             "that only this member holds may be lost."_s),

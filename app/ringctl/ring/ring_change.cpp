@@ -47,6 +47,8 @@ QJsonObject bodyOf(const Invocation& in, const RingChange& change, const ClientP
     QJsonObject body = change.body;
     if (in.isSet(u"force"_s))
         body.insert(field::force, true);
+    if (in.isSet(u"accept"_s))
+        body.insert(field::accept, true);
     if (change.isSentToAnyNode)
         body.insert(field::node, change.node);
     const ClientPlan::Node* planned = plan.node(change.node);
@@ -179,10 +181,12 @@ ExitCode carryOut(const Invocation& in, const RingChange& change)
         return fail(plan.error(), in.json);
     if (!in.json)
         print(planText(*plan));
-    if (change.acceptsForce && !plan->consequence.isEmpty() && !in.isSet(u"force"_s))
+    const bool isAccepted = in.isSet(u"force"_s) || in.isSet(u"accept"_s);
+    const bool needsMajority = change.action == ChangeWish::Kind::Remove;
+    if (change.acceptsForce && !plan->consequence.isEmpty() && !isAccepted)
         return fail(ExitCode::Conflict, u"conflict"_s,
-                    u"Refused: %1. Nothing was changed. Add a node first, or accept this with --force."_s.arg(
-                        plan->consequence),
+                    u"Refused: %1. Nothing was changed. Add a node first, or accept this with %2."_s.arg(
+                        plan->consequence, needsMajority ? u"--accept"_s : u"--force"_s),
                     in.json);
     if (const auto declined = confirm(in))
         return *declined;

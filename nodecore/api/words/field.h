@@ -7,6 +7,7 @@
 namespace ringmaster::field {
 
 inline constexpr QLatin1StringView absentS("absent_s");
+inline constexpr QLatin1StringView accept("accept");
 inline constexpr QLatin1StringView actor("actor");
 inline constexpr QLatin1StringView after("after");
 inline constexpr QLatin1StringView agreed("agreed");

@@ -56,12 +56,12 @@ Result<void> OwnChanges::leave(Force force)
         return failure(
             ErrorCode::Conflict,
             QStringLiteral("This node is the last one on the ring: no other node could take over its data."));
-    const Result<void> accepted = force == Force::Yes ? Result<void>() : judgeLeave();
+    const Result<void> accepted = force == Force::No ? judgeLeave() : Result<void>();
     if (!accepted)
         return accepted;
     Member record = self;
     record.state = MemberState::Leaving;
-    record.isForced = force == Force::Yes;
+    record.isForced = force != Force::No;
     record.target = std::vector<Slot>();
     m_records.changeOwn(std::move(record));
     return {};

@@ -76,13 +76,14 @@ Result<void> Removals::remove(NodeId member, Force force)
         return noSuchMember();
     if (const auto refused = judge(*found); !refused)
         return refused;
-    if (force == Force::No) {
+    if (force != Force::Yes) {
         if (const auto refused = m_objections.refuseWithoutVotes(*found); !refused) {
             m_events.askForVotes();
             return refused;
         }
-        const auto refused = holdsTokens(*found) ? refuseForItsRisks(*found) : Result<void>();
-        if (!refused)
+    }
+    if (force == Force::No && holdsTokens(*found)) {
+        if (const auto refused = refuseForItsRisks(*found); !refused)
             return refused;
     }
     const AbsenceVotes votes = m_absences.votesOn(member);
