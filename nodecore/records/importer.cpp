@@ -50,6 +50,7 @@ ClientOptions writingOf(ClientOptions request)
 Importer::Importer(const QList<QUrl>& nodes, ImportOptions options, QObject* parent)
     : QObject(parent)
     , m_options(options)
+    , m_name(newWriteName())
     , m_keys(nodes, readingOf(options.request), writingOf(options.request))
     , m_doubled(nodes, writingOf(options.request), qMin(options.retryFor, mostPatience))
 {}
@@ -70,6 +71,7 @@ void Importer::begin(const Record& record)
     m_inFlight.insert(record.key, m_inFlight.value(record.key));
     auto job = std::make_shared<Job>();
     job->record = record;
+    job->name = m_name + '-' + QByteArray::number(m_begun++);
     job->clock.start();
     attempt(job);
 }
@@ -103,12 +105,12 @@ void Importer::readThenWrite(const JobPtr& job)
 // The first write carries the context; the others become its siblings. The record lists its latest value
 // first, so the values are written in reverse order.
 //
-// A first attempt has no idempotency id, because all writes with an id take the way through one replica.
+// The first attempt needs the idempotency id, too. Otherwise a retry would bring back a value that another
+// client has read and deleted in between.
 void Importer::writeNext(const JobPtr& job)
 {
     const qsizetype latest = job->record.values.size() - 1;
-    const QByteArray id =
-        job->name.isEmpty() ? QByteArray() : job->name + '-' + QByteArray::number(job->next);
+    const QByteArray id = job->name + '-' + QByteArray::number(job->next);
     m_keys.put(*Key::fromBytes(job->record.key), job->record.values.at(latest - job->next),
                job->next == 0 ? *job->context : QByteArray(), id,
                [this, job](const ClientResult<ClientValue>& written) {
@@ -139,8 +141,6 @@ void Importer::retryOrFail(const JobPtr& job, const ClientError& error)
     if (isTransient(error) && timeLeft && !wouldDouble) {
         if (!std::exchange(m_hasRetried, true))
             Q_EMIT retrying(error);
-        if (job->name.isEmpty())
-            job->name = newWriteName();
         const auto pause = firstPause * (1 << qMin(job->tries - 1, mostDoublings));
         QTimer::singleShot(pause, this, [this, job] { attempt(job); });
         return;

@@ -4,7 +4,8 @@
 // Records of the same key are written one after another: concurrent writes would become siblings. A write
 // that fails because no quorum or no node answers is retried, with growing pauses, until retryFor is over.
 // Each retry has the context of the first read, so it never replaces a newer write. If an earlier attempt was
-// stored, too, the key has the value twice: DoubledRecords makes it one.
+// stored and its coordinator no longer remembers it, the key has the value twice: DoubledRecords makes it
+// one.
 #pragma once
 
 #include "nodecore/client/batch/key_batcher.h"
@@ -60,7 +61,7 @@ private:
         Record record;
         QElapsedTimer clock;
         int tries = 0;
-        QByteArray name;                   // idempotency id of its retries; each value appends its number
+        QByteArray name;                   // idempotency id; each value appends its number
         std::optional<QByteArray> context; // from the read that precedes the writes
         qsizetype next = 0;                // index of the next value to write
         bool mayBeDoubled = false;         // a write failed that may have been stored
@@ -76,6 +77,8 @@ private:
     void finish(const JobPtr& job);
 
     ImportOptions m_options;
+    QByteArray m_name; // of this import; begins each idempotency id
+    qint64 m_begun = 0;
     KeyBatcher m_keys;
     DoubledRecords m_doubled;
     int m_pending = 0;

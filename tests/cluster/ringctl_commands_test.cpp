@@ -202,8 +202,8 @@ void RingctlCommandsTest::anImportTriesTheSameWriteAgain()
     for (const FakeRequest& write : writes) {
         QCOMPARE(write.method, QByteArray("PUT"));
         QCOMPARE(write.headers.value("x-ring-context"), QByteArray("ctx-1"));
+        QCOMPARE(write.headers.value("idempotency-key"), writes.first().headers.value("idempotency-key"));
     }
-    QCOMPARE(writes.at(1).headers.value("idempotency-key"), writes.at(2).headers.value("idempotency-key"));
     QVERIFY(writes.at(1).headers.value("idempotency-key").size() > 16);
 }
 
