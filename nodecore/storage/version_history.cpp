@@ -73,16 +73,18 @@ std::optional<PastVersion> decoded(const QByteArray& bytes)
     return from.finished() ? std::optional(std::move(past)) : std::nullopt;
 }
 
-// Oldest first.
+// Oldest first. Reads one entry at a time, because the entries of the following keys may be large.
 Result<std::vector<SideEntry>> entriesOf(Store& store, const QByteArray& prefix)
 {
-    Result<std::vector<SideEntry>> entries =
-        store.sideScan(SideTable::History, prefix, HistoryLimits::mostVersions);
-    if (entries) {
-        const auto end = std::find_if(entries->begin(), entries->end(), [&](const SideEntry& entry) {
-            return !entry.name.startsWith(prefix) || entry.name.size() != keyHashBytes + 8;
-        });
-        entries->erase(end, entries->end());
+    std::vector<SideEntry> entries;
+    while (entries.size() < size_t{HistoryLimits::mostVersions}) {
+        auto next = store.sideScan(SideTable::History, entries.empty() ? prefix : entries.back().name, 1);
+        if (!next)
+            return next;
+        if (next->empty() || !next->front().name.startsWith(prefix) ||
+            next->front().name.size() != keyHashBytes + 8)
+            break;
+        entries.push_back(std::move(next->front()));
     }
     return entries;
 }
