@@ -77,9 +77,16 @@ void ClientConnection::process(QByteArrayView received)
 
 bool ClientConnection::beginCall(qsizetype bytes)
 {
-    if (!m_port.memory().mayHandle(bytes))
+    if (!growCall(bytes))
         return false;
     ++m_calls;
+    return true;
+}
+
+bool ClientConnection::growCall(qsizetype bytes)
+{
+    if (!m_isOpen || !m_port.memory().mayHandle(bytes))
+        return false;
     m_callBytes += bytes;
     m_port.memory().countHandled(bytes);
     return true;

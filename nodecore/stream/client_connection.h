@@ -43,6 +43,9 @@ protected:
     // Counts a request in progress. Returns false if all clients' requests together need too much memory; the
     // request must be refused then.
     [[nodiscard]] bool beginCall(qsizetype bytes);
+    // A request in progress needs more memory. Returns false if there is none; else add the bytes to
+    // endCall().
+    [[nodiscard]] bool growCall(qsizetype bytes);
     // The request is complete; call this before send(). Continues to read if that was the reason to pause.
     void endCall(qsizetype bytes);
     int calls() const { return m_calls; }

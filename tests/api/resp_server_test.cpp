@@ -22,6 +22,7 @@ public:
         if (!m_fixture.waitUntilServing() || !server->serve(QStringLiteral("127.0.0.1:0")))
             qFatal("The node does not serve.");
     }
+    MemoryBudget& memory() { return m_fixture.server().clientMemory(); }
     quint16 httpPort() const { return m_fixture.port(); }
 
 private:
@@ -91,6 +92,8 @@ private Q_SLOTS:
     void requestsOfBrowsersAreNotObeyed_data();
     void requestsOfBrowsersAreNotObeyed();
     void aClientThatEndsItsSideGetsItsReplies();
+    void manySmallKeysCountAsMemory();
+    void aCommandStopsWithItsConnection();
     void bytesAreTheSameInBothApis();
 };
 
@@ -266,6 +269,32 @@ void RespServerTest::aClientThatEndsItsSideGetsItsReplies()
     QCOMPARE(::shutdown(static_cast<int>(client.socket.socketDescriptor()), SHUT_WR), 0);
     QCOMPARE(client.ask({}, bulk("v")), "+OK\r\n" + bulk("v"));
     QTRY_VERIFY(client.isClosed());
+}
+
+void RespServerTest::manySmallKeysCountAsMemory()
+{
+    RespNode node;
+    node.memory().countHandled(node.memory().most() / 2 - 50'000); // other clients leave 50 kB
+    RespClient client(node);
+    QVERIFY(client.ask("MGET" + QByteArray(" k").repeated(1000) + "\r\n").startsWith("-BUSY"));
+    QCOMPARE(client.ask(setCommand("k", QByteArray(30'000, 'v'))), QByteArray("+OK\r\n"));
+    QVERIFY(client.ask("MGET k k\r\n", "at once\r\n").endsWith("use fewer keys at once\r\n"));
+}
+
+void RespServerTest::aCommandStopsWithItsConnection()
+{
+    const RespNode node;
+    RespSession session;
+    QByteArray reply;
+    bool isConnected = true; // for the first key
+    respCommand("mset")->handle({.ports = node.server->ports(),
+                                 .session = session,
+                                 .words = {"MSET", "a", "1", "b", "2"},
+                                 .done = [&](const QByteArray& bytes) { reply = bytes; },
+                                 .mayHold = [&](qsizetype) { return std::exchange(isConnected, false); }});
+    QTRY_VERIFY2(reply.contains("1 of the keys failed, 1 did not"), reply.constData());
+    RespClient client(node);
+    QCOMPARE(client.ask("EXISTS a b\r\n"), QByteArray(":1\r\n"));
 }
 
 void RespServerTest::bytesAreTheSameInBothApis()

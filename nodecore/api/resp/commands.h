@@ -40,6 +40,10 @@ struct RespCall {
     RespSession& session;
     std::vector<QByteArray> words;
     RespDone done; // call it exactly once, also after the client has gone
+    // Only for commands with any number of keys, which call it for each key: counts more memory for the
+    // command. Returns false if the command has to stop, because the client has gone or all clients hold too
+    // much.
+    std::function<bool(qsizetype bytes)> mayHold = {};
 
     RespWriter writer() const { return RespWriter(session.version); }
 };

@@ -12,6 +12,7 @@ namespace ringmaster {
 namespace {
 
 constexpr qsizetype maxReplyBytes = 16 * 1024 * 1024; // that wait for an earlier command
+constexpr qsizetype bytesPerWord = 200;               // for the lists that hold a word, and its result
 
 } // namespace
 
@@ -71,7 +72,7 @@ void RespConnection::handle(RespCommand received)
     Command command{spec, std::move(received.words), {}, 0};
     command.keys = keysOf(*spec, command.words);
     for (const QByteArray& word : command.words)
-        command.bytes += word.size();
+        command.bytes += bytesPerWord + word.size();
     if (mayBegin(command))
         begin(std::move(command));
     else
@@ -99,18 +100,29 @@ void RespConnection::begin(Command command)
     }
     const quint64 number = m_firstReply + m_replies.size();
     m_replies.emplace_back();
-    std::vector<QByteArray> words = command.words;
-    void (*handler)(RespCall) = command.spec->handle;
-    handler({m_server.ports(), m_session, std::move(words),
-             [self = QPointer(this), command = std::move(command), number](QByteArray reply) {
-                 if (!self)
-                     return;
-                 self->release(command);
-                 self->endCall(command.bytes);
-                 self->answer(number, std::move(reply));
-             }});
+    const auto running = std::make_shared<Command>(std::move(command));
+    RespCall call{m_server.ports(), m_session, std::move(running->words),
+                  [self = QPointer(this), running, number](QByteArray reply) {
+                      if (self)
+                          self->finish(*running, number, std::move(reply));
+                  }};
+    if (running->spec->lastKey < 0) {
+        call.mayHold = [self = QPointer(this), running](qsizetype bytes) {
+            const bool isHeld = self && self->growCall(bytes);
+            running->bytes += isHeld ? bytes : 0;
+            return isHeld;
+        };
+    }
+    running->spec->handle(std::move(call));
     if (m_session.hasQuit)
         closeWhenSent();
+}
+
+void RespConnection::finish(const Command& command, quint64 number, QByteArray reply)
+{
+    release(command);
+    endCall(command.bytes);
+    answer(number, std::move(reply));
 }
 
 void RespConnection::release(const Command& command)

@@ -26,7 +26,7 @@ private:
         const RespCommandSpec* spec = nullptr;
         std::vector<QByteArray> words;
         std::vector<QByteArray> keys;
-        qsizetype bytes = 0;
+        qsizetype bytes = 0; // of memory that it holds
     };
     struct KeyUse {
         int readers = 0;
@@ -41,6 +41,7 @@ private:
     void handle(RespCommand received);
     bool mayBegin(const Command& command) const;
     void begin(Command command);
+    void finish(const Command& command, quint64 number, QByteArray reply);
     void release(const Command& command);
     void answerAtOnce(const RespError& error);
     void answer(quint64 number, QByteArray reply);

@@ -5,6 +5,7 @@
 #include "nodecore/api/side_by_side.h"
 #include "nodecore/version/read_view.h"
 
+#include <QDeadlineTimer>
 #include <QSet>
 
 #include <algorithm>
@@ -16,6 +17,31 @@ namespace {
 constexpr size_t keysAtOnce = 64;                    // of one command
 constexpr qsizetype maxReadBytes = 64 * 1024 * 1024; // of one command
 constexpr int mostAttempts = 16;                     // of SET ... GET, while others write the same key
+constexpr std::chrono::seconds mostTime{30};         // of one command with many keys
+
+// Decides whether a command with many keys goes on. Once it has stopped, it stays stopped.
+class Allowance {
+public:
+    explicit Allowance(const RespCall& call)
+        : m_mayHold(call.mayHold)
+    {}
+
+    // bytes: what the command has come to hold since the last call.
+    bool goesOn(qsizetype bytes = 0)
+    {
+        m_hasStopped = m_hasStopped || m_deadline.hasExpired() || !m_mayHold(bytes);
+        return !m_hasStopped;
+    }
+    static Error whyStopped()
+    {
+        return {ErrorCode::Unavailable, QStringLiteral("out of time or memory: use fewer keys at once")};
+    }
+
+private:
+    std::function<bool(qsizetype)> m_mayHold;
+    QDeadlineTimer m_deadline{mostTime};
+    bool m_hasStopped = false;
+};
 
 template <class T>
 using RespResult = tl::expected<T, RespError>;
@@ -100,6 +126,7 @@ struct Reads {
     std::vector<RespResult<Value>> values;
     RespWriter reply;
     RespDone done;
+    Allowance allowance;
     qsizetype bytes = 0; // of the values
 };
 
@@ -115,9 +142,15 @@ void readOne(const std::shared_ptr<Reads>& reads, const RespPorts& ports, size_t
                            .arg(maxReadBytes / (1024 * 1024))});
         return finished();
     }
+    if (!reads->allowance.goesOn()) {
+        reads->values[i] = tl::make_unexpected(respErrorOf(Allowance::whyStopped()));
+        return finished();
+    }
     readValue(ports, name, policy, [reads, i, want, finished = std::move(finished)](RespResult<Value> value) {
         if (want == Want::Existence && value && *value)
             **value = QByteArray();
+        if (value && *value && !reads->allowance.goesOn((*value)->size()))
+            value = tl::make_unexpected(respErrorOf(Allowance::whyStopped()));
         if (value && *value)
             reads->bytes += (*value)->size();
         reads->values[i] = std::move(value);
@@ -129,8 +162,10 @@ void readOne(const std::shared_ptr<Reads>& reads, const RespPorts& ports, size_t
 void readAll(RespCall call, RespSiblings policy, Want want, void (*write)(Reads& reads))
 {
     const size_t count = call.words.size() - 1;
-    const auto reads = std::make_shared<Reads>(
-        Reads{std::vector<RespResult<Value>>(count), call.writer(), std::move(call.done)});
+    const auto reads = std::make_shared<Reads>(Reads{.values = std::vector<RespResult<Value>>(count),
+                                                     .reply = call.writer(),
+                                                     .done = std::move(call.done),
+                                                     .allowance = Allowance(call)});
     runSideBySide(
         count, keysAtOnce,
         [reads, ports = call.ports, words = std::move(call.words), policy,
@@ -263,6 +298,7 @@ struct Writes {
     RespError firstError = {};
     RespWriter reply;
     RespDone done;
+    Allowance allowance;
 
     void count(const RequestResult<PutResponse>& result)
     {
@@ -276,8 +312,8 @@ struct Writes {
 // Writes all keys of the command, each with the value that follows it, or deletes them all.
 void writeAll(RespCall call, bool hasValues, void (*succeed)(Writes& writes))
 {
-    const auto writes =
-        std::make_shared<Writes>(Writes{.reply = call.writer(), .done = std::move(call.done)});
+    const auto writes = std::make_shared<Writes>(
+        Writes{.reply = call.writer(), .done = std::move(call.done), .allowance = Allowance(call)});
     const size_t step = hasValues ? 2 : 1;
     const size_t count = (call.words.size() - 1) / step;
     QSet<QByteArray> keys;
@@ -288,6 +324,10 @@ void writeAll(RespCall call, bool hasValues, void (*succeed)(Writes& writes))
         count, isEachKeyOnce ? keysAtOnce : 1, // the last value of a key must win
         [writes, step, ports = call.ports, words = std::move(call.words)](size_t i,
                                                                           std::function<void()> finished) {
+            if (!writes->allowance.goesOn()) {
+                writes->count(tl::make_unexpected(RequestFailure{Allowance::whyStopped(), {}, false}));
+                return finished();
+            }
             const size_t at = 1 + i * step;
             writeValue(ports, words[at], step == 2 ? SiblingSet::Content(words[at + 1]) : std::nullopt,
                        step == 2 ? Precondition::None : Precondition::Present,
