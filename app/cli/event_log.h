@@ -26,6 +26,7 @@ public:
     // A repeated warning or error, or a state that stays the same, is written only now and then, with the
     // number of suppressed lines in the field "repeated" (see repeated_lines.h).
     void write(const LogEntry& entry) override;
+    bool takesDebug() const override { return m_minLevel == Severity::Debug; }
     // Call writeDueRepeats() every few seconds, and writeAllRepeats() before the program ends.
     void writeDueRepeats();
     void writeAllRepeats();

@@ -35,7 +35,8 @@ QByteArray ended(JsonWriter& json)
 
 } // namespace
 
-EventBroadcaster::EventBroadcaster(const Node& node, std::function<OutsideStats()> outside, QObject* parent)
+EventBroadcaster::EventBroadcaster(const NodeHealth& node, std::function<OutsideStats()> outside,
+                                   QObject* parent)
     : QObject(parent)
     , m_node(node)
     , m_outside(std::move(outside))

@@ -9,7 +9,8 @@
 
 #include "nodecore/api/outside_stats.h"
 #include "nodecore/http/web_socket.h"
-#include "nodecore/node/node.h"
+#include "nodecore/node/node_event.h"
+#include "nodecore/node/services.h"
 
 #include <QObject>
 #include <QTimer>
@@ -31,7 +32,8 @@ public:
     static constexpr int requestEventsASecond = 50;
 
     // node: must outlive this object.
-    EventBroadcaster(const Node& node, std::function<OutsideStats()> outside, QObject* parent = nullptr);
+    EventBroadcaster(const NodeHealth& node, std::function<OutsideStats()> outside,
+                     QObject* parent = nullptr);
 
     bool isFull() const { return m_listeners.size() >= maxListeners; }
     int listenerCount() const { return static_cast<int>(m_listeners.size()); }
@@ -78,7 +80,7 @@ private:
     Listener* find(const WebSocket* socket);
     void remove(const WebSocket* socket);
 
-    const Node& m_node;
+    const NodeHealth& m_node;
     std::function<OutsideStats()> m_outside;
     std::vector<Listener> m_listeners;
     QTimer m_ticker; // once a second while there are listeners

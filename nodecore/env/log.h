@@ -54,6 +54,8 @@ class Log {
 public:
     virtual ~Log() = default;
     virtual void write(const LogEntry& entry) = 0;
+    // False if entries of Severity::Debug are discarded, so that frequent ones need not be built.
+    virtual bool takesDebug() const { return false; }
 };
 
 } // namespace ringmaster

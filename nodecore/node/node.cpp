@@ -60,19 +60,20 @@ Node::Impl::metered(RequestTrace::Kind kind, Request& request,
                     std::function<void(RequestResult<Response>)> done)
 {
     request.trace = m_traces.begin(kind, request.key, m_ports.clock, request.options.correlation);
-    return [this, kind, key = request.key, trace = request.trace, began = m_ports.clock.now(),
-            done = std::move(done)](RequestResult<Response> result) {
-        if (result)
-            result = acknowledged(std::move(result), kind != RequestTrace::Kind::Get);
-        const MonoTime now = m_ports.clock.now();
-        m_meter.count(kind, now - began, result ? std::nullopt : std::optional(result.error().error.code),
-                      now);
-        m_traces.end(trace, now, result ? QString() : result.error().error.message);
-        QuorumReport& quorum = result ? result->quorum : result.error().quorum;
-        quorum.trace = trace;
-        publish(RequestFinished{kind, key, result.has_value(), now - began, quorum});
-        done(std::move(result));
-    };
+    return
+        [this, kind, key = request.key, trace = request.trace, began = m_ports.clock.now(),
+         correlation = request.options.correlation, done = std::move(done)](RequestResult<Response> result) {
+            if (result)
+                result = acknowledged(std::move(result), kind != RequestTrace::Kind::Get);
+            const MonoTime now = m_ports.clock.now();
+            m_meter.count(kind, now - began, result ? std::nullopt : std::optional(result.error().error.code),
+                          now);
+            m_traces.end(trace, now, result ? QString() : result.error().error.message);
+            QuorumReport& quorum = result ? result->quorum : result.error().quorum;
+            quorum.trace = trace;
+            publish(RequestFinished{kind, key, result.has_value(), now - began, quorum, correlation});
+            done(std::move(result));
+        };
 }
 
 // Checks the lease again, because it may have expired during the request.

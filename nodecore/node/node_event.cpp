@@ -10,7 +10,17 @@ struct LogWriter {
 
     void operator()(const MembersChanged&) const {}
     void operator()(const RingChanged&) const {}
-    void operator()(const RequestFinished&) const {}
+    void operator()(const RequestFinished& request) const
+    {
+        if (!log.takesDebug())
+            return;
+        log.write({Severity::Debug,
+                   "request",
+                   request.ok ? QStringLiteral("{kind} succeeded") : QStringLiteral("{kind} failed"),
+                   {{"kind", QString::fromLatin1(nameOfKind(request.kind))},
+                    {"correlation", QString::fromLatin1(request.correlation.text())},
+                    {"took_us", request.took / std::chrono::microseconds(1)}}});
+    }
     void operator()(const HintsReturned&) const {}
     void operator()(const StoreDamaged& damaged) const
     {

@@ -27,6 +27,7 @@ struct RequestFinished {
     bool ok = false;
     Duration took{0};
     QuorumReport quorum;
+    CorrelationId correlation = {};
 };
 // The store contradicts itself. The program must end and must not use any of the data.
 struct StoreDamaged {
@@ -47,8 +48,8 @@ struct HintsReturned {
 using NodeEvent = std::variant<MembersChanged, RingChanged, RequestFinished, StoreDamaged,
                                AbsentMemberRemoved, HintsReturned>;
 
-// Logs StoreDamaged and AbsentMemberRemoved. The other events are too frequent, or are logged with more
-// detail where they happen.
+// Logs StoreDamaged and AbsentMemberRemoved, and RequestFinished for debugging. The other events are logged
+// with more detail where they happen.
 void logEvent(const NodeEvent& event, Log& log);
 
 // Receives each event on the node's thread during the node's work, so it must not call the node.
