@@ -42,6 +42,25 @@ as_root() {
     fi
 }
 
+# install_without_services PACKAGE...: some packages bring a service that would start at once and at every boot, but
+# tests need only their programs. policy-rc.d is Debian's way to say so; an existing one is respected.
+install_without_services() (
+    policy=/usr/sbin/policy-rc.d
+    if [ ! -e "$policy" ]; then
+        trap 'as_root rm -f "$policy"' EXIT
+        printf '#!/bin/sh\nexit 101\n' | as_root tee "$policy" >/dev/null
+        as_root chmod +x "$policy"
+    fi
+    as_root env DEBIAN_FRONTEND=noninteractive apt-get install -q -y --no-install-recommends "$@" || exit
+    declare -A services=([openssh-server]=ssh [prometheus]=prometheus [etcd-server]=etcd
+        [redis-server]=redis-server [nginx-light]=nginx)
+    for package in "$@"; do
+        if [ -n "${services[$package]:-}" ] && command -v systemctl >/dev/null; then
+            as_root systemctl disable "${services[$package]}" || true
+        fi
+    done
+)
+
 # need_packages GROUP...: installs the missing packages of the groups.
 need_packages() {
     if ! command -v dpkg-query >/dev/null; then
@@ -63,7 +82,7 @@ need_packages() {
     say "Installing Debian packages: ${missing[*]}"
     as_root apt-get update -q ||
         fail "apt-get update failed; see its message above. Nothing was installed."
-    as_root env DEBIAN_FRONTEND=noninteractive apt-get install -q -y --no-install-recommends "${missing[@]}" ||
+    install_without_services "${missing[@]}" ||
         fail "apt-get could not install: ${missing[*]}" \
             "See its message above. The packages are part of Debian 12 (bookworm)."
 }

@@ -180,6 +180,11 @@ const Metric table[] = {
      [](const Figures& f) { return whole(f.node.integrity.scrub.unreadable); }},
 };
 
+const LatencyMetric latencyTable[] = {
+    {field::get, &StatsView::getLatency, &StatsView::allGets},
+    {field::put, &StatsView::putLatency, &StatsView::allPuts},
+};
+
 // Writes the text format. Names of nodes need no escaping (isValidNodeName()).
 class Exposition {
 public:
@@ -187,7 +192,9 @@ public:
     {
         m_text += "# HELP ringmaster_" + name.toByteArray() + ' ' + help.toByteArray() +
                   "\n# TYPE ringmaster_" + name.toByteArray() +
-                  (kind == Kind::Counter ? " counter\n" : " gauge\n");
+                  (kind == Kind::Counter ? " counter\n"
+                   : kind == Kind::Gauge ? " gauge\n"
+                                         : " histogram\n");
     }
     void sample(QByteArrayView name, const QByteArray& labels, double value)
     {
@@ -211,12 +218,30 @@ void writeLatencies(Exposition& to, const StatsView& stats)
 {
     constexpr QByteArrayView name = "request_latency_seconds";
     to.begin(name, Kind::Gauge, "Latency of recent requests that succeeded.");
-    const std::pair<const char*, const LatencyView&> operations[] = {{"get", stats.getLatency},
-                                                                     {"put", stats.putLatency}};
-    for (const auto& [operation, latency] : operations) {
-        const QByteArray label = "operation=\"" + QByteArray(operation) + "\",percentile=";
-        to.sample(name, label + "\"50\"", inSeconds(latency.p50));
-        to.sample(name, label + "\"99\"", inSeconds(latency.p99));
+    for (const LatencyMetric& metric : latencyTable) {
+        const QByteArray label = "operation=\"" + metric.operation.toByteArray() + "\",percentile=";
+        to.sample(name, label + "\"50\"", inSeconds((stats.*metric.recent).p50));
+        to.sample(name, label + "\"99\"", inSeconds((stats.*metric.recent).p99));
+    }
+}
+
+void writeHistograms(Exposition& to, const StatsView& stats)
+{
+    using namespace std::chrono_literals;
+    const QByteArray name = "request_duration_seconds";
+    to.begin(name, Kind::Histogram, "Latency of all requests that succeeded.");
+    for (const LatencyMetric& metric : latencyTable) {
+        const LatencyHistogram& latencies = stats.*metric.sinceStart;
+        const QByteArray label = "operation=\"" + metric.operation.toByteArray() + '"';
+        for (Duration limit = 64us; limit < 10s; limit *= 2) {
+            const QByteArray seconds = QByteArray::number(inSeconds(limit), 'f', 6);
+            to.sample(name + "_bucket", label + ",le=\"" + seconds + '"',
+                      static_cast<double>(latencies.countBelow(limit)));
+        }
+        const auto all = static_cast<double>(latencies.countBelow(Duration::max()));
+        to.sample(name + "_bucket", label + ",le=\"+Inf\"", all);
+        to.sample(name + "_sum", label, inSeconds(latencies.sum()));
+        to.sample(name + "_count", label, all);
     }
 }
 
@@ -277,6 +302,11 @@ std::span<const Metric> metrics()
     return table;
 }
 
+std::span<const LatencyMetric> latencyMetrics()
+{
+    return latencyTable;
+}
+
 void writeFigures(JsonWriter& json, QByteArrayView section, const Figures& figures)
 {
     for (const Metric& metric : table) {
@@ -306,6 +336,7 @@ QByteArray metricsText(const NodeHealth& node, const OutsideStats& outside)
     }
     writeFailures(text, stats);
     writeLatencies(text, stats);
+    writeHistograms(text, stats);
     writePeers(text, stats, node);
     writeRoutes(text, outside.routes);
     return text.take();

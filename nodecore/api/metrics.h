@@ -21,8 +21,9 @@ struct Figures {
 
 struct Metric {
     enum class Kind : quint8 {
-        Counter, // only increases while the node runs
-        Gauge    // may increase and decrease
+        Counter,   // only increases while the node runs
+        Gauge,     // may increase and decrease
+        Histogram, // see LatencyMetric
     };
     QByteArrayView section; // object in /api/v1/stats, or nested objects like "peers.links"; empty: none
     QByteArrayView field;   // name in that object
@@ -36,6 +37,14 @@ struct Metric {
 
 // Metrics with the same name are next to each other.
 std::span<const Metric> metrics();
+
+// The latencies of one kind of request.
+struct LatencyMetric {
+    QByteArrayView operation; // field in "latency_ms" of /api/v1/stats, and label for Prometheus
+    LatencyView StatsView::*recent;
+    LatencyHistogram StatsView::*sinceStart;
+};
+std::span<const LatencyMetric> latencyMetrics();
 
 // Returns how many requests failed, by the API's word for the reason.
 std::map<QLatin1StringView, quint64> failuresByWord(const StatsView& stats);

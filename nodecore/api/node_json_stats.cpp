@@ -171,8 +171,8 @@ void writeStatsInto(JsonWriter& json, const NodeHealth& node, const OutsideStats
     json.endObject();
     json.name(field::latencyMs);
     json.beginObject();
-    writeLatency(json, field::get, stats.getLatency, stats.allGets);
-    writeLatency(json, field::put, stats.putLatency, stats.allPuts);
+    for (const LatencyMetric& metric : latencyMetrics())
+        writeLatency(json, metric.operation, stats.*metric.recent, stats.*metric.sinceStart);
     json.endObject();
     json.name(field::storage);
     json.beginObject();

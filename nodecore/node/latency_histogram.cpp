@@ -18,6 +18,15 @@ void LatencyHistogram::add(Duration took)
     const quint64 fraction = doubling >= 3 ? us >> (doubling - 3) : us << (3 - doubling);
     const size_t bucket = static_cast<size_t>(doubling * perDoubling) + static_cast<size_t>(fraction & 7);
     ++m_counts[bucket];
+    m_sum += took;
+}
+
+quint64 LatencyHistogram::countBelow(Duration limit) const
+{
+    quint64 count = 0;
+    for (size_t bucket = 0; bucket < m_counts.size() && upperEndOf(bucket) <= limit; ++bucket)
+        count += m_counts[bucket];
+    return count;
 }
 
 void LatencyHistogram::age()
@@ -36,6 +45,11 @@ Duration LatencyHistogram::percentile(double fraction) const
     size_t bucket = 0;
     while (bucket + 1 < m_counts.size() && (seen += m_counts[bucket]) < rank)
         ++bucket;
+    return upperEndOf(bucket);
+}
+
+Duration LatencyHistogram::upperEndOf(size_t bucket)
+{
     const double us = std::ldexp(1.0 + static_cast<double>(bucket % perDoubling + 1) / perDoubling,
                                  static_cast<int>(bucket) / perDoubling);
     return std::chrono::duration_cast<Duration>(std::chrono::duration<double, std::micro>(us));

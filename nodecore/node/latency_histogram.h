@@ -25,13 +25,20 @@ public:
     // Adds what another histogram has counted. REQUIRES: 0 <= bucket < buckets.
     void add(int bucket, quint64 count) { m_counts[static_cast<size_t>(bucket)] += count; }
     quint64 count(int bucket) const { return m_counts[static_cast<size_t>(bucket)]; }
+    // Returns how many latencies are below the limit. Exact if the limit is a power of two in microseconds.
+    quint64 countBelow(Duration limit) const;
+    // The sum of everything that was passed to add(Duration).
+    Duration sum() const { return m_sum; }
     void age();
     // Returns the upper end of the bucket that contains the percentile, zero if the histogram is empty. 0 <
     // fraction <= 1.
     Duration percentile(double fraction) const;
 
 private:
+    static Duration upperEndOf(size_t bucket);
+
     std::array<quint64, buckets> m_counts{};
+    Duration m_sum{0};
 };
 
 } // namespace ringmaster

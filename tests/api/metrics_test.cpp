@@ -6,6 +6,7 @@
 #include "tests/support/http_node_fixture.h"
 
 #include <QHash>
+#include <QProcess>
 #include <QRegularExpression>
 #include <QSet>
 #include <QtTest>
@@ -42,7 +43,7 @@ QHash<QByteArray, double> samplesIn(const QByteArray& text)
             bool isNumber = false;
             const double value = match.captured(4).toDouble(&isNumber);
             const QByteArray name = line.left(line.lastIndexOf(' '));
-            if (match.captured(1) != family || !isNumber || samples.contains(name)) {
+            if (!match.captured(1).startsWith(family) || !isNumber || samples.contains(name)) {
                 qWarning("%s", line.constData());
                 return {};
             }
@@ -50,6 +51,18 @@ QHash<QByteArray, double> samplesIn(const QByteArray& text)
         }
     }
     return text.endsWith('\n') ? samples : QHash<QByteArray, double>();
+}
+
+QByteArray objectionsOfPromtool(const QByteArray& text)
+{
+    QProcess promtool;
+    promtool.setProcessChannelMode(QProcess::MergedChannels);
+    promtool.start(QStringLiteral("promtool"), {QStringLiteral("check"), QStringLiteral("metrics")});
+    promtool.write(text);
+    promtool.closeWriteChannel();
+    if (!promtool.waitForFinished())
+        return "promtool does not run";
+    return promtool.exitCode() == 0 ? QByteArray() : "refused: " + promtool.readAll();
 }
 
 } // namespace
@@ -97,6 +110,10 @@ void MetricsTest::theTextIsWhatPrometheusReads()
     QCOMPARE(samples.value("ringmaster_requests_total{operation=\"put\"}"), 1.0);
     QCOMPARE(samples.value("ringmaster_peer_reachable{peer=\"n2\"}"), 1.0);
     QCOMPARE(samples.value("ringmaster_serving"), 1.0);
+    QCOMPARE(samples.value("ringmaster_request_duration_seconds_count{operation=\"put\"}"), 1.0);
+    QCOMPARE(samples.value("ringmaster_request_duration_seconds_bucket{operation=\"put\",le=\"8.388608\"}"),
+             1.0);
+    QCOMPARE(objectionsOfPromtool(client.last.body), QByteArray());
     QCOMPARE(samples.value("ringmaster_http_answers_total{method=\"PUT\",path=\"/api/v1/kv/{key}\"}"), 1.0);
     QCOMPARE(samples.value("ringmaster_http_failures_total{method=\"PUT\",path=\"/api/v1/kv/{key}\"}"), 0.0);
 }
