@@ -2,22 +2,41 @@
 #include "nodecore/base/md5.h"
 
 #include <QCryptographicHash>
+#include <QVarLengthArray>
 #include <QtEndian>
 
 namespace ringmaster {
 
-QByteArray md5(QByteArrayView bytes)
+namespace {
+
+// Valid until the next call on this thread.
+QByteArrayView digestOf(QByteArrayView bytes)
 {
     // Creating a hash object takes as long as hashing a short key.
     thread_local QCryptographicHash hash(QCryptographicHash::Md5);
-    hash.reset();
-    hash.addData(bytes);
-    return hash.result();
+    // One request asks for the position of its key several times in a row.
+    constexpr qsizetype longestRemembered = 256;
+    thread_local QVarLengthArray<char, longestRemembered> hashed;
+    if (bytes.isEmpty() || bytes != QByteArrayView(hashed.data(), hashed.size())) {
+        hash.reset();
+        hash.addData(bytes);
+        hashed.clear();
+        if (bytes.size() <= longestRemembered)
+            hashed.append(bytes.data(), bytes.size());
+    }
+    return hash.resultView();
+}
+
+} // namespace
+
+QByteArray md5(QByteArrayView bytes)
+{
+    return digestOf(bytes).toByteArray();
 }
 
 quint64 md5Start(QByteArrayView bytes)
 {
-    return qFromBigEndian<quint64>(md5(bytes).constData());
+    return qFromBigEndian<quint64>(digestOf(bytes).data());
 }
 
 } // namespace ringmaster

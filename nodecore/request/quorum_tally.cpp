@@ -9,6 +9,8 @@ namespace ringmaster {
 
 namespace {
 
+constexpr size_t usualCandidates = 4;
+
 bool includes(QuorumTally::Rings rings, QuorumTally::Rings ring)
 {
     return (static_cast<quint8>(rings) & static_cast<quint8>(ring)) != 0;
@@ -18,6 +20,7 @@ bool includes(QuorumTally::Rings rings, QuorumTally::Rings ring)
 
 void QuorumTally::addCandidate(NodeId node, ReplicaRole role, Rings rings)
 {
+    m_candidates.reserve(usualCandidates);
     m_candidates.push_back({node, role, Status::NotAsked, rings, node});
 }
 
@@ -73,6 +76,7 @@ bool QuorumTally::markAnswered(NodeId node, Duration after)
     if (candidate == nullptr || candidate->status != Status::Asked)
         return false;
     candidate->status = Status::Answered;
+    m_answers.reserve(usualCandidates);
     m_answers.push_back({node, candidate->role, after});
     return true;
 }

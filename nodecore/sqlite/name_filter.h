@@ -2,9 +2,9 @@
 // Tells without the disk that a record does not exist: a blocked Bloom filter over the names of all records
 // (Putze, Sanders, Singler: "Cache-, Hash- and Space-Efficient Bloom Filters", 2007).
 //
-// "May contain" is wrong for about 1 % of the names that were never added, and never the other way round.
-// Names cannot be removed. The filter grows by further parts, each twice as large as the one before. It takes
-// 12 bits a name, up to twice that after it has grown. Not thread-safe.
+// "May contain" is wrong for up to 1 % of the names that were never added, for each of its parts, and never
+// the other way round. Names cannot be removed. The filter grows by further parts, each twice as large as the
+// one before. It takes 12 bits a name, up to twice that after it has grown. Not thread-safe.
 #pragma once
 
 #include "nodecore/sqlite/tables/change.h"

@@ -46,6 +46,11 @@ Writer::Start SqliteStore::initialise(LoadedStore loaded)
     start.nextSeq = loaded.nextSeq;
     m_stoppedCleanly = loaded.journal.empty(); // closing a store folds its journal
     m_slots = loaded.slots;
+    // Each further part of the filter adds to its errors and to the time of a look-up.
+    size_t names = 128 * 1024;
+    for (const SlotSummary& slot : m_slots)
+        names += std::min<quint64>(slot.objects, 1024); // a damaged count must not exhaust the memory
+    m_filter = NameFilter(names);
     for (const LoadedStore::JournalRow& row : loaded.journal) {
         start.journal.addRow(row.seq, row.bytes);
         for (const Change& change : row.changes) {

@@ -54,7 +54,6 @@ void Coordinator::forward(PutRequest request, OperationTime time, PutCallback do
                                        request.precondition,
                                        request.replaces,
                                        request.replacesAll};
-    const QByteArray message = wire::encode(forward);
     // If a message could not be queued, nothing was sent: it is safe to try the next node.
     const RingView& rings = m_ports.peers.rings();
     QuorumTally tally(answersNeeded(rings, request.options, &Replication::writeQuorum),
@@ -67,7 +66,8 @@ void Coordinator::forward(PutRequest request, OperationTime time, PutCallback do
         if (isSkippedAsFull(primary, request))
             tally.markMissing(primary, MissingReason::Refused, QStringLiteral("its disk is full"));
     }
-    if (request.options.sloppy)
+    const auto isReachable = [this](NodeId node) { return m_ports.peers.isReachable(node); };
+    if (request.options.sloppy && !std::all_of(primaries.begin(), primaries.end(), isReachable))
         addFallbacks(tally, ring.walk(slot), primaries, m_ports.peers);
     while (const std::optional<NodeId> next = tally.nextToAsk()) {
         tally.markAsked(*next);
@@ -78,7 +78,7 @@ void Coordinator::forward(PutRequest request, OperationTime time, PutCallback do
                               QStringLiteral("its version is too old for this kind of write"));
             continue;
         }
-        if (!sendOrMarkMissing(tally, m_ports.transport, *next, message))
+        if (!sendOrMarkMissing(tally, m_ports.transport, *next, wire::encode(forward)))
             continue;
         m_ports.note(request.trace, {TraceEvent::Forwarded, *next});
         const TimerId timer = m_timers.startAt(time.deadline, [this, id] { forwardDeadlineReached(id); });
