@@ -49,6 +49,12 @@ function(ringmaster_tests room label)
         # The window's tests are compiled with more definitions than those headers were.
         if(NOT room STREQUAL "ui")
             target_precompile_headers(${name} REUSE_FROM ringmaster_test_support)
+        elseif(first_window_test)
+            target_precompile_headers(${name} REUSE_FROM ${first_window_test})
+        else()
+            set(first_window_test ${name})
+            target_precompile_headers(${name} PRIVATE ${ringmaster_outside_headers}
+                <QAction> <QLabel> <QLineEdit> <QListView> <QMainWindow> <QPlainTextEdit> <QPushButton> <QtTest>)
         endif()
         add_test(NAME ${name} COMMAND ${name})
         set_tests_properties(${name} PROPERTIES LABELS "${label}" TIMEOUT 300

@@ -6,10 +6,14 @@ set(fuzzers peer_frame http_request context_token sibling_set client_json record
 add_executable(fuzz_make_corpus make_corpus.cpp)
 target_link_libraries(fuzz_make_corpus PRIVATE ringmaster_programs)
 
+add_library(fuzz_replay OBJECT replay_main.cpp)
+target_link_libraries(fuzz_replay PRIVATE ringmaster_programs)
+
 foreach(name IN LISTS fuzzers)
     set(target fuzz_${name})
-    add_executable(${target} ${name}_fuzz.cpp replay_main.cpp fuzz.h)
-    target_link_libraries(${target} PRIVATE ringmaster_programs)
+    add_executable(${target} ${name}_fuzz.cpp fuzz.h)
+    target_link_libraries(${target} PRIVATE fuzz_replay ringmaster_programs)
+    target_precompile_headers(${target} REUSE_FROM ringmaster_outside)
     set_target_properties(${target} PROPERTIES RUNTIME_OUTPUT_DIRECTORY "${CMAKE_BINARY_DIR}/tests")
     add_test(NAME ${target} COMMAND ${target} "${CMAKE_CURRENT_SOURCE_DIR}/corpus/${name}")
     set_tests_properties(${target} PROPERTIES LABELS "unit;door" TIMEOUT 60)
