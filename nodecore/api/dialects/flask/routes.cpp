@@ -2,6 +2,7 @@
 #include "nodecore/api/dialects/flask/routes.h"
 
 #include "nodecore/api/dialects/flask/held_values.h"
+#include "nodecore/api/dialects/flask/ring_changer.h"
 #include "nodecore/api/dialects/flask/ring_request.h"
 #include "nodecore/api/dialects/flask/token_position.h"
 #include "nodecore/api/dialects/form_fields.h"
