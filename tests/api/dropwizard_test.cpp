@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The Dropwizard dialect as a client of the original uses it, over HTTP with a real node.
 #include "nodecore/api/dialects/dropwizard/routes.h"
+#include "nodecore/api/dialects/dropwizard/version.h"
 #include "nodecore/http/routing/router.h"
 #include "tests/api/silent_keys.h"
 #include "tests/support/answer_fields.h"
@@ -49,6 +50,26 @@ struct DropwizardNode {
     HttpApiClient client{fixture.port()};
 };
 
+// Decodes and encodes a version like the original's client: standard base64 only, whole entries only, the ten
+// latest first.
+QByteArray reencoded(const QByteArray& version)
+{
+    const QByteArray bytes = QByteArray::fromBase64(version, QByteArray::AbortOnBase64DecodingErrors);
+    QByteArrayList entries;
+    for (qsizetype offset = 0; offset + 16 <= bytes.size(); offset += 16)
+        entries.append(bytes.sliced(offset, 16));
+    std::sort(entries.begin(), entries.end(),
+              [](const QByteArray& a, const QByteArray& b) { return a.sliced(4) > b.sliced(4); });
+    return entries.mid(0, 10).join().toBase64();
+}
+
+// Adds an entry with the address 10.0.0.1 and the number 1.
+QByteArray raised(const QByteArray& version)
+{
+    return (QByteArray::fromHex("0a000001 0000015000000000 00000001") + QByteArray::fromBase64(version))
+        .toBase64();
+}
+
 const QByteArray succeeded = R"({"success":true})";
 const QByteArray failed = R"({"success":false})";
 
@@ -60,6 +81,10 @@ private Q_SLOTS:
     void readsAndWritesFromVersions();
     void deletesWithTheEmptyString();
     void keepsConcurrentVersions();
+    void aReadIgnoresTheWriteQuorum();
+    void takesAVersionThatTheClientHasEncodedAgain();
+    void aVersionOfManyActorsFitsIntoTenEntries();
+    void aRaisedVersionReplacesOnlyWhatWasRead();
     void takesEveryKindOfBase64();
     void sharesBytesWithTheOtherApis();
     void answers503WhenTheQuorumIsNotMet();
@@ -119,6 +144,47 @@ void DropwizardTest::keepsConcurrentVersions()
     QCOMPARE(node.put("key", "three", old), failed);
     QCOMPARE(node.put("key", "three", node.version("key")), succeeded);
     QCOMPARE(node.values("key"), QByteArrayList({"three"}));
+}
+
+void DropwizardTest::aReadIgnoresTheWriteQuorum()
+{
+    DropwizardNode node;
+    node.client.get("/storage/a2V5?minNumWrites=1");
+    QCOMPARE(node.client.last.status, 200);
+}
+
+void DropwizardTest::takesAVersionThatTheClientHasEncodedAgain()
+{
+    DropwizardNode node;
+    node.put("key", "one", "");
+    const QByteArray version = reencoded(node.version("key"));
+    QCOMPARE(node.put("key", "two", version), succeeded);
+    QCOMPARE(node.put("key", "three", version), failed);
+    QCOMPARE(node.values("key"), QByteArrayList({"two"}));
+}
+
+void DropwizardTest::aVersionOfManyActorsFitsIntoTenEntries()
+{
+    DropwizardNode node;
+    const ClusterSecrets& secrets = node.fixture.node().secrets();
+    const Key key = *Key::fromBytes("key");
+    VersionVector context;
+    for (quint64 actor = 1; actor <= dropwizard::maxActorsInVersion; ++actor)
+        context.raise(ActorId{actor}, 10'000'000'000, WallTime{4'000'000'000'000});
+    const QByteArray version = reencoded(dropwizard::encodeVersion(context, key, secrets));
+    const auto decoded = dropwizard::decodeVersion(version, key, secrets);
+    QVERIFY(decoded && decoded->context == context);
+}
+
+void DropwizardTest::aRaisedVersionReplacesOnlyWhatWasRead()
+{
+    DropwizardNode node;
+    node.put("key", "read", "");
+    const QByteArray version = raised(node.version("key"));
+    QCOMPARE(node.put("key", "a", version), succeeded);
+    QCOMPARE(node.put("key", "b", version), succeeded);
+    QCOMPARE(node.put("key", "c", raised("")), succeeded);
+    QCOMPARE(node.values("key"), QByteArrayList({"a", "b", "c"}));
 }
 
 void DropwizardTest::takesEveryKindOfBase64()
@@ -274,6 +340,11 @@ void DropwizardTest::aMalformedWriteDoesNotSucceed_data()
     row("a number as value", R"({"key": "a2V5", "value": 5})");
     row("a value that is not base64", R"({"key": "a2V5", "value": "V!"})");
     row("a made-up version", R"({"key": "a2V5", "value": "Vg==", "fromVersion": "10.0.0.1:1"})");
+    row("half an entry", R"({"key": "a2V5", "value": "Vg==", "fromVersion": "AAAAAAAAAAA="})");
+    row("a part longer than its entry",
+        R"({"key": "a2V5", "value": "Vg==", "fromVersion": "8P8AAAAAAAAAAAAAAAAAAA=="})");
+    row("a part without a seal",
+        R"({"key": "a2V5", "value": "Vg==", "fromVersion": "8AwAAAIAAAAAAAAAAAAAAA=="})");
     row("a number as version", R"({"key": "a2V5", "value": "Vg==", "fromVersion": 1})");
     row("quorum 0", R"({"key": "a2V5", "value": "Vg==", "minNumWrites": 0})");
     row("quorum -1", R"({"key": "a2V5", "value": "Vg==", "minNumWrites": -1})");

@@ -38,6 +38,7 @@ endforeach()
 foreach(file env/timers members/member peer/frame_reader http/guard http/fields http/query http/hosts http/chunks http/json_writer
         api/cursor api/fault_body api/change_body api/dialects/rails/calls api/dialects/rails/form_fields
         api/dialects/any_base64 api/dialects/body_kind api/dialects/form_fields api/dialects/dropwizard/bodies
+        api/dialects/dropwizard/version
         api/dialects/express/bodies api/dialects/express/clock api/dialects/flask/ring_request stream/address
         api/dialects/bitacora/avro/call api/dialects/bitacora/avro/datum api/dialects/bitacora/avro/handshake
         api/dialects/bitacora/avro/netty_frames api/dialects/bitacora/avro/protocol

@@ -3,6 +3,7 @@
 // of the input says as what the body is sent.
 #include "nodecore/api/dialects/any_base64.h"
 #include "nodecore/api/dialects/dropwizard/bodies.h"
+#include "nodecore/api/dialects/dropwizard/version.h"
 #include "nodecore/api/dialects/express/bodies.h"
 #include "nodecore/api/dialects/express/clock.h"
 #include "tests/fuzz/fuzz.h"
@@ -28,6 +29,8 @@ void checkClock(QByteArrayView clock)
                                      fuzz::anyKey(), secrets) == context,
                 "a clock comes back");
     }
+    if (const auto version = dropwizard::decodeVersion(clock, fuzz::anyKey(), secrets))
+        require(version->context.isEmpty(), "a made-up version has seen nothing");
 }
 
 void checkQuorum(std::optional<int> quorum)
@@ -51,8 +54,10 @@ int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size)
     (void)isUnderstood(express::parseRingAddBody(request));
     if (const auto read = dropwizard::parseReadBody(request, mostReplicas); isUnderstood(read))
         checkQuorum(read->minNumReads);
-    if (const auto write = dropwizard::parseWriteBody(request, mostReplicas); isUnderstood(write))
+    if (const auto write = dropwizard::parseWriteBody(request, mostReplicas); isUnderstood(write)) {
         checkQuorum(write->minNumWrites);
+        checkClock(write->fromVersion);
+    }
     checkClock(bytes);
     if (const auto decoded = fromAnyBase64(bytes))
         require(fromAnyBase64(decoded->toBase64()) == decoded, "base64 comes back");

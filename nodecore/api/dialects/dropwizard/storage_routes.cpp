@@ -2,11 +2,11 @@
 // Keys and values: /storage.
 #include "nodecore/api/dialects/dropwizard/bodies.h"
 #include "nodecore/api/dialects/dropwizard/route_groups.h"
+#include "nodecore/api/dialects/dropwizard/version.h"
 #include "nodecore/api/dialects/dropwizard/versioned_value.h"
 #include "nodecore/api/secret_refusal.h"
 #include "nodecore/http/json_writer.h"
 #include "nodecore/http/query.h"
-#include "nodecore/version/context_token.h"
 
 namespace ringmaster::dropwizard {
 
@@ -77,6 +77,15 @@ void refuseWrite(const HttpReply& reply, const Error& error)
     reply.send({.status = status, .body = json.take()});
 }
 
+Precondition preconditionOf(const Version& version)
+{
+    // A raised version is never old: it is concurrent with the versions that its read has not returned.
+    if (version.isRaised)
+        return Precondition::None;
+    // A client that has read nothing may write a key that was deleted, too.
+    return version.context.isEmpty() ? Precondition::Absent : Precondition::Unchanged;
+}
+
 void write(const DialectPorts& ports, ApiRequest& request, const HttpReply& reply)
 {
     if (const auto refused = refusedWithoutSecret(ports.keys.secrets()))
@@ -84,15 +93,13 @@ void write(const DialectPorts& ports, ApiRequest& request, const HttpReply& repl
     const Result<WriteBody> body = parseWriteBody(request.http, ports.keys.mostReplicas());
     if (!body)
         return refuseWrite(reply, body.error());
-    Result<VersionVector> context = decodeContextToken(body->fromVersion, body->key, ports.keys.secrets());
-    if (!context)
-        return refuseWrite(reply, context.error());
+    const Result<Version> version = decodeVersion(body->fromVersion, body->key, ports.keys.secrets());
+    if (!version)
+        return refuseWrite(reply, version.error());
 
-    // A client that has read nothing may write a key that was deleted, too.
-    const Precondition precondition = context->isEmpty() ? Precondition::Absent : Precondition::Unchanged;
-    PutRequest put{body->key, body->value.isEmpty() ? SiblingSet::Content() : body->value,
-                   *std::move(context), optionsOf(request, body->minNumWrites)};
-    put.precondition = precondition;
+    PutRequest put{body->key, body->value.isEmpty() ? SiblingSet::Content() : body->value, version->context,
+                   optionsOf(request, body->minNumWrites)};
+    put.precondition = preconditionOf(*version);
     ports.keys.put(std::move(put), [reply](const RequestResult<PutResponse>& result) {
         if (!result)
             return refuseWrite(reply, result.error().error);
@@ -105,7 +112,9 @@ void write(const DialectPorts& ports, ApiRequest& request, const HttpReply& repl
 std::vector<Route> storageRoutes(const DialectPorts& ports)
 {
     const std::vector<ParameterRule> ofReads{
-        numberParameter(minNumReads, 1, [&keys = ports.keys] { return keys.mostReplicas(); })};
+        numberParameter(minNumReads, 1, [&keys = ports.keys] { return keys.mostReplicas(); }),
+        // The original's client sends this parameter with its reads, and the original ignored it.
+        bytesParameter(QLatin1StringView("minNumWrites"))};
     // Not {key}: that would be the key itself, and this is its base64.
     std::vector<Route> routes{
         {HttpMethod::Get, "/storage/{base64}", Permission::Read, handledBy(readByPath, ports), ofReads},

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/api/dialects/dropwizard/versioned_value.h"
 
-#include "nodecore/version/context_token.h"
+#include "nodecore/api/dialects/dropwizard/version.h"
 #include "nodecore/version/read_view.h"
 
 namespace ringmaster::dropwizard {
@@ -9,9 +9,9 @@ namespace ringmaster::dropwizard {
 void writeVersionedValue(JsonWriter& json, const Key& key, const SiblingSet& siblings,
                          const ClusterSecrets& secrets)
 {
-    const ReadView view = readView(siblings);
+    const ReadView view = readView(siblings, {.contextEntries = maxActorsInVersion});
     json.beginObject();
-    json.textField("version", encodeContextToken(view.context, key, secrets));
+    json.textField("version", encodeVersion(view.context, key, secrets));
     json.name("values");
     json.beginArray();
     for (const Sibling& sibling : view.siblings) {

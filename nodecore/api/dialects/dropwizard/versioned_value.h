@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // How this dialect shows what is stored under a key: {"version": "...", "values": ["BASE64", ...]}, one value
-// for each unresolved version. "version" is the sealed context token of exactly these versions.
+// for each unresolved version. "version" (version.h) covers exactly these versions.
 #pragma once
 
 #include "nodecore/http/json_writer.h"
