@@ -57,6 +57,7 @@ private Q_SLOTS:
     void aClockShowsTheCountsOfNodes();
     void takesNoClockThatAClientMadeUp_data();
     void takesNoClockThatAClientMadeUp();
+    void anUpdateOfAnAbsentKeyIsAConflictWithAnyClock();
     void takesForms();
     void keepsBytes();
     void lowersTheQuorum();
@@ -155,6 +156,16 @@ void ExpressTest::takesNoClockThatAClientMadeUp()
     QCOMPARE(node.update("/v1/k", "harm", clock), 400);
     QCOMPARE(node.client.last.body, QByteArray(R"({"message":"Invalid version specified."})"));
     QCOMPARE(node.values("/v1/k"), QByteArrayList({"kept"}));
+}
+
+void ExpressTest::anUpdateOfAnAbsentKeyIsAConflictWithAnyClock()
+{
+    ExpressNode node;
+    node.client.ask("POST", "/v1/other", R"({"value": "V"})");
+    QCOMPARE(node.update("/v1/k", "V", node.clock("/v1/other")), 409);
+    QCOMPARE(node.update("/v1/k", "V", clockOf(R"({"10.1.2.3:80": 1})")), 409);
+    QCOMPARE(node.update("/v1/k", "V", "no clock"), 400);
+    QCOMPARE(node.values("/v1/k"), QByteArrayList());
 }
 
 void ExpressTest::takesForms()

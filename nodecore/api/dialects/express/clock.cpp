@@ -34,6 +34,12 @@ QByteArray encodeClock(const VersionVector& context, const Key& key, const Clust
     return QJsonDocument(clock).toJson(QJsonDocument::Compact).toBase64();
 }
 
+bool hasClockShape(QByteArrayView text)
+{
+    const std::optional<QByteArray> json = fromAnyBase64(text);
+    return json && QJsonDocument::fromJson(*json).isObject();
+}
+
 std::optional<VersionVector> decodeClock(QByteArrayView clock, const Key& key, const ClusterSecrets& secrets)
 {
     const std::optional<QByteArray> json = fromAnyBase64(clock);

@@ -21,6 +21,9 @@ namespace ringmaster::express {
 QByteArray encodeClock(const VersionVector& context, const Key& key, const ClusterSecrets& secrets,
                        const MembersView& members);
 
+// Returns true if the text is base64 of a JSON object, whoever has made it.
+bool hasClockShape(QByteArrayView text);
+
 // Returns nothing if the clock has no valid context for this key.
 std::optional<VersionVector> decodeClock(QByteArrayView clock, const Key& key, const ClusterSecrets& secrets);
 

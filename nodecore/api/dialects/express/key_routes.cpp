@@ -15,6 +15,7 @@ namespace ringmaster::express {
 namespace {
 
 constexpr QLatin1StringView quorumParameter("quorum");
+constexpr QLatin1StringView nothingToUpdate("The key has no value. Create it with POST.");
 constexpr int defaultQuorum = 2;
 
 // The quorum that is asked for, but no more than there are replicas and nodes.
@@ -121,6 +122,23 @@ void createKey(const DialectPorts& ports, ApiRequest& request, const HttpReply& 
           reply);
 }
 
+// No read returns a clock for an absent key. So an update of an absent key is a conflict with any clock.
+void refuseClock(const DialectPorts& ports, const ApiRequest& request, QByteArrayView clock,
+                 const HttpReply& reply)
+{
+    const HttpRefusal invalid{ErrorWord::Malformed, QStringLiteral("Invalid version specified.")};
+    if (!hasClockShape(clock))
+        return reply.fail(invalid);
+    ports.keys.get({request.key, optionsOf(request, ports)},
+                   [reply, invalid](const RequestResult<GetResponse>& seen) {
+                       if (!seen)
+                           return refuse(reply, seen.error().error);
+                       if (seen->siblings.hasValue())
+                           return reply.fail(invalid);
+                       reply.fail(HttpRefusal{ErrorWord::Conflict, nothingToUpdate});
+                   });
+}
+
 void updateKey(const DialectPorts& ports, ApiRequest& request, const HttpReply& reply)
 {
     if (const auto refused = refusedWithoutSecret(ports.keys.secrets()))
@@ -132,12 +150,12 @@ void updateKey(const DialectPorts& ports, ApiRequest& request, const HttpReply& 
         return reply.fail(HttpRefusal{ErrorWord::Malformed, QStringLiteral("No version specified.")});
     std::optional<VersionVector> context = decodeClock(body->clock, request.key, ports.keys.secrets());
     if (!context)
-        return reply.fail(HttpRefusal{ErrorWord::Malformed, QStringLiteral("Invalid version specified.")});
+        return refuseClock(ports, request, body->clock, reply);
     if (!body->value)
         return reply.fail(withoutValue());
     PutRequest put{request.key, *body->value, *std::move(context), optionsOf(request, ports)};
     put.precondition = Precondition::Present;
-    write(ports, std::move(put), QStringLiteral("The key has no value. Create it with POST."), reply);
+    write(ports, std::move(put), nothingToUpdate, reply);
 }
 
 // The dialect's delete has no clock. It deletes the versions that a read finds now: one that is written
