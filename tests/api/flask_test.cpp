@@ -120,6 +120,8 @@ private Q_SLOTS:
     void keysGoToTheFirstTokenAtOrAfterThem();
     void aStandbyJoinsAndANodeLeaves();
     void theWholeRingIsSet();
+    void aNodeTakesThePositionOfALeavingNode();
+    void aRingThatCannotBeSetChangesNothing();
     void changesThatCannotBeAreRefused();
     void onlyAMeantGetChangesTheRing();
     void malformedRequestsAreRefusedAsText_data();
@@ -220,6 +222,32 @@ void FlaskTest::theWholeRingIsSet()
         QCOMPARE(namesOf(at(node->ring(), "ring").toObject()), words("4000 5000"));
     for (const auto& [key, position] : documentedPositions)
         QCOMPARE(cluster.second.get("/route?key=" + key), key + '1');
+}
+
+void FlaskTest::aNodeTakesThePositionOfALeavingNode()
+{
+    FlaskCluster cluster;
+    QVERIFY(cluster.isReady());
+    QVERIFY(cluster.writeDocumentedKeys());
+    const QByteArray ring = cluster.ringOf({{3000, &cluster.first}, {8000, &cluster.standby}});
+    QCOMPARE(cluster.first.ask("POST", "/hash_ring", "data=" + ring), QByteArray("OK"));
+    QCOMPARE(cluster.standby.heldKeys(), words("bed bathtub bee gate finger gas"));
+}
+
+void FlaskTest::aRingThatCannotBeSetChangesNothing()
+{
+    FlaskCluster cluster;
+    QVERIFY(cluster.isReady());
+    const QJsonObject before = cluster.first.ring();
+    const QByteArray swapped =
+        cluster.ringOf({{3000, &cluster.second}, {5000, &cluster.standby}, {8000, &cluster.first}});
+    const QByteArray shared =
+        cluster.ringOf({{100, &cluster.first}, {200, &cluster.second}}).replace("200}", "100}");
+    for (const QByteArray& ring : {swapped, shared}) {
+        cluster.first.ask("POST", "/hash_ring", "data=" + ring);
+        QCOMPARE(cluster.first.status(), 400);
+        QCOMPARE(cluster.first.ring(), before);
+    }
 }
 
 void FlaskTest::changesThatCannotBeAreRefused()

@@ -7,6 +7,7 @@
 
 #include <algorithm>
 #include <map>
+#include <set>
 
 namespace ringmaster {
 
@@ -57,6 +58,7 @@ Result<NamedTokens> namedTokensIn(const QByteArray& json, Partitioner partitione
     if (const auto problem = reader.problem())
         return ringNotUnderstood(*problem + QLatin1Char('.'));
     NamedTokens named;
+    std::set<Slot> taken;
     for (const QJsonValue& value : nodes) {
         BodyReader node(value.toObject(), QStringLiteral(" in \"nodes\""));
         const auto address = node.text(QStringLiteral("ip"));
@@ -68,9 +70,49 @@ Result<NamedTokens> namedTokensIn(const QByteArray& json, Partitioner partitione
         const Result<Slot> slot = slotAtPosition(static_cast<qint64>(*position), partitioner);
         if (!slot)
             return tl::make_unexpected(slot.error());
+        if (!taken.insert(*slot).second)
+            return ringNotUnderstood(QStringLiteral("Position %1 is listed twice.").arg(*position));
         named[*address].push_back(*slot);
     }
     return named;
+}
+
+using TokenOwners = std::map<Slot, NodeId>;
+
+// A member can take only free positions, and can leave only if another member stays.
+bool isFeasible(const RingStep& step, const TokenOwners& owners)
+{
+    if (step.kind == RingStep::Kind::Leave)
+        return std::any_of(owners.begin(), owners.end(),
+                           [&step](const auto& token) { return token.second != step.member; });
+    return std::all_of(step.tokens.begin(), step.tokens.end(), [&](Slot slot) {
+        const auto token = owners.find(slot);
+        return token == owners.end() || token->second == step.member;
+    });
+}
+
+// Keeps the order of the steps, except that a step waits until it is feasible.
+Result<std::vector<RingStep>> inFeasibleOrder(std::vector<RingStep> steps, const MembersView& view)
+{
+    TokenOwners owners;
+    for (const MemberView& each : view.members) {
+        for (const Slot slot : each.member.tokens)
+            owners[slot] = each.member.id;
+    }
+    for (auto next = steps.begin(); next != steps.end(); ++next) {
+        const auto feasible = std::find_if(
+            next, steps.end(), [&owners](const RingStep& step) { return isFeasible(step, owners); });
+        if (feasible == steps.end())
+            return ringNotUnderstood(
+                QStringLiteral("%1 needs a position that its owner cannot give up first. Move the owner to a "
+                               "free position, then set the ring again.")
+                    .arg(next->httpAddress));
+        std::rotate(next, feasible, feasible + 1);
+        std::erase_if(owners, [&next](const auto& token) { return token.second == next->member; });
+        for (const Slot slot : next->tokens)
+            owners[slot] = next->member;
+    }
+    return steps;
 }
 
 } // namespace
@@ -111,8 +153,6 @@ Result<std::vector<RingStep>> parseWholeRing(const QByteArray& json, const RingS
         if (!member)
             return tl::make_unexpected(member.error());
         std::sort(tokens.begin(), tokens.end());
-        if (std::adjacent_find(tokens.begin(), tokens.end()) != tokens.end())
-            return ringNotUnderstood(QStringLiteral("%1 has the same position twice.").arg(address));
         const auto kind = member->tokens.empty() ? RingStep::Kind::Join : RingStep::Kind::Move;
         if (member->tokens != tokens)
             steps.push_back({kind, member->id, address, std::move(tokens)});
@@ -122,7 +162,7 @@ Result<std::vector<RingStep>> parseWholeRing(const QByteArray& json, const RingS
         if (!member.tokens.empty() && !named->contains(member.httpAddress))
             steps.push_back({RingStep::Kind::Leave, member.id, member.httpAddress, {}});
     }
-    return steps;
+    return inFeasibleOrder(std::move(steps), scene.members);
 }
 
 } // namespace ringmaster

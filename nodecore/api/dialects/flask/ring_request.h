@@ -27,7 +27,8 @@ struct RingScene {
 // address: "ip:port", percent-encoded.
 [[nodiscard]] Result<RingStep> parseRemoveNode(QByteArrayView address, const RingScene& scene);
 // json: {"nodes": [{"ip": "ip:port", "key": 3000}, ...]}, the whole ring. A node that is named more than once
-// gets as many tokens. First the named nodes join or move, then the others leave. No steps: the ring is so
+// gets as many tokens. First the named nodes join or move, then the others leave; but a node that takes
+// another node's position waits for that node's step. Fails if no such order exists. No steps: the ring is so
 // already.
 [[nodiscard]] Result<std::vector<RingStep>> parseWholeRing(const QByteArray& json, const RingScene& scene);
 
