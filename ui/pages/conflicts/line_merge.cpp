@@ -32,8 +32,7 @@ void addChunk(const Chunk& chunk, QStringList& to, int& clashes)
         to += chunk.b;
     } else {
         to += chunk.a + chunk.b;
-        if (!chunk.a.isEmpty() && !chunk.b.isEmpty())
-            ++clashes;
+        ++clashes;
     }
 }
 

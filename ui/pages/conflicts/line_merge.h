@@ -11,7 +11,8 @@ namespace ringmaster {
 
 struct LineMerge {
     QString text;
-    int clashes = 0; // places that both changed; the lines of both are kept there, the first text's first
+    // Places that both changed; deleting a line is a change. The lines of both are kept there, a's first.
+    int clashes = 0;
 };
 
 // ancestor: what both had read; std::nullopt: not known. Then no line of either text is lost.
