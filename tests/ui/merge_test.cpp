@@ -6,9 +6,11 @@
 #include "ui/pages/conflicts/merge_card.h"
 #include "ui/pages/conflicts/merge_draft.h"
 #include "ui/pages/conflicts/sibling_card.h"
+#include "ui/values/value_text.h"
 
 #include <QAbstractButton>
 #include <QButtonGroup>
+#include <QLabel>
 #include <QPlainTextEdit>
 #include <QTest>
 
@@ -39,6 +41,23 @@ void press(const MergeCard& card, int choice)
     card.findChild<QButtonGroup*>()->button(choice)->click();
 }
 
+ClientSibling tombstone()
+{
+    ClientSibling made;
+    made.deleted = true;
+    return made;
+}
+
+bool canWrite(const MergeCard& card)
+{
+    return card.findChild<QWidget*>(QStringLiteral("writeMerge"))->isEnabled();
+}
+
+QString noteOf(const MergeCard& card)
+{
+    return card.findChild<QLabel*>(QStringLiteral("mergeNote"))->text();
+}
+
 } // namespace
 
 class MergeTest : public QObject {
@@ -57,6 +76,11 @@ private Q_SLOTS:
     void oneKeysMergeIsNeverAnothers();
     void aChosenSiblingIsWrittenByteForByte();
     void aChoiceStaysWhenMoreBecomesKnown();
+    void withoutAUnionTheUserMustChoose();
+    void aUnionThatBecomesImpossibleIsNoLongerChosen();
+    void aValueBehindManyTombstonesCanBeChosen();
+    void aTombstoneClashesWithAValue();
+    void forgottenSiblingsCannotBeChosen();
 };
 
 void MergeTest::linesAreMerged_data()
@@ -75,6 +99,8 @@ void MergeTest::linesAreMerged_data()
     row("one takes a line out", "milk\ntea\njam", "milk\njam", "milk\ntea\njam\nbread", "milk\njam\nbread",
         0);
     row("both change a line", "a\nb\nc", "a\nx\nc", "a\ny\nc", "a\nx\ny\nc", 1);
+    row("one deletes a line that the other changes", "a\nb\nc", "a\nc", "a\ny\nc", "a\ny\nc", 1);
+    row("one changes a line that the other deletes", "a\nb\nc", "a\nx\nc", "a\nc", "a\nx\nc", 1);
     row("both change it alike", "a\nb\nc", "a\nx\nc", "a\nx\nc", "a\nx\nc", 0);
     row("nothing is known of before", nullptr, "milk\ntea", "milk\njam", "milk\ntea\njam", 1);
 }
@@ -182,6 +208,8 @@ void MergeTest::aLargeValueIsTakenWhole()
     QVERIFY(unionOf({sibling(nested), sibling("[]")}, {}).isLarge); // 60 MB if it were indented
     MergeCard card;
     card.setSiblings(twoWrites(nested, "[]"), letters, {});
+    QVERIFY(!canWrite(card));
+    press(card, 1);
     QVERIFY(card.value() == nested);
 }
 
@@ -211,6 +239,57 @@ void MergeTest::aChoiceStaysWhenMoreBecomesKnown()
     press(card, 2);
     card.setSiblings(twoWrites("milk", "tea"), letters, QByteArray("water"));
     QCOMPARE(card.value(), QByteArray("tea"));
+}
+
+void MergeTest::withoutAUnionTheUserMustChoose()
+{
+    MergeCard card;
+    card.setSiblings(twoWrites("\xff", "tea"), letters, {});
+    card.setBusy(false);
+    QVERIFY(!card.findChild<QButtonGroup*>()->checkedButton());
+    QVERIFY(!canWrite(card));
+    press(card, 1);
+    QVERIFY(canWrite(card));
+    QVERIFY(noteOf(card).startsWith(QStringLiteral("Sibling B will be discarded.")));
+}
+
+void MergeTest::aUnionThatBecomesImpossibleIsNoLongerChosen()
+{
+    MergeCard card;
+    card.setSiblings(twoWrites("milk", "tea"), letters, {});
+    QVERIFY(canWrite(card));
+    card.setSiblings(twoWrites("milk", "tea"), letters, QByteArray(mostValueShown + 1, 'x'));
+    QVERIFY(!canWrite(card));
+}
+
+void MergeTest::aValueBehindManyTombstonesCanBeChosen()
+{
+    QList<ClientSibling> siblings(8, tombstone());
+    siblings.append(sibling("\xff"));
+    MergeCard card;
+    card.setSiblings(siblings, QStringLiteral("A B C D E F G H I").split(u' '), {});
+    press(card, 9);
+    QCOMPARE(card.value(), QByteArray("\xff"));
+}
+
+void MergeTest::aTombstoneClashesWithAValue()
+{
+    MergeCard card;
+    card.setSiblings({tombstone(), sibling("tea")}, letters, {});
+    QVERIFY(noteOf(card).contains(QStringLiteral("undoes the delete")));
+    QVERIFY(!card.deletesKey());
+    press(card, 1);
+    QVERIFY(card.deletesKey());
+    QCOMPARE(noteOf(card), QStringLiteral("Sibling B will be discarded. The key will be deleted."));
+}
+
+void MergeTest::forgottenSiblingsCannotBeChosen()
+{
+    MergeCard card;
+    card.setSiblings(twoWrites("milk", "tea"), letters, {});
+    card.forget();
+    QVERIFY(card.findChild<QButtonGroup*>()->buttons().isEmpty());
+    QVERIFY(!canWrite(card));
 }
 
 QTEST_MAIN(MergeTest)

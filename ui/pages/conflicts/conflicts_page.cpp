@@ -254,6 +254,8 @@ void ConflictsPage::showUnread(const ClientError& error)
 void ConflictsPage::take(const ClientValue& value)
 {
     m_value = value;
+    if (std::all_of(value.siblings.begin(), value.siblings.end(), std::mem_fn(&ClientSibling::deleted)))
+        m_value->siblings.clear(); // the answer to a delete lists tombstones; a read does not
     std::stable_sort(
         m_value->siblings.begin(), m_value->siblings.end(),
         [](const ClientSibling& a, const ClientSibling& b) { return a.writtenMs < b.writtenMs; });
@@ -304,7 +306,9 @@ void ConflictsPage::showConflict()
                                           : tr("✓ one value"));
     setLook(m_state, "role", isConflict ? QStringLiteral("warning") : QStringLiteral("good"));
     m_why->setText(isConflict ? whySiblings(versions, facts)
-                              : tr("There is no conflict: every replica that answered agrees on one value."));
+                   : siblings.isEmpty()
+                       ? tr("There is no conflict: the key has no value.")
+                       : tr("There is no conflict: every replica that answered agrees on one value."));
     m_graph->setGraph(causalGraph(versions, facts), isConflict);
     m_graphArea->updateGeometry();
     m_graphArea->show();
@@ -322,8 +326,7 @@ void ConflictsPage::showConflict()
         replaced.append(nameOf(i));
     if (!m_writing)
         m_merge->setFoot(
-            tr("Replaces %1 on all replicas. What somebody writes before you do stays beside your "
-               "merge: nothing is lost.")
+            tr("Replaces %1 on all replicas. A value that somebody writes meanwhile stays as a sibling.")
                 .arg(replaced.mid(0, 10).join(QStringLiteral(", "))));
 }
 
@@ -384,8 +387,21 @@ void ConflictsPage::write()
         order.idempotencyId = newWriteName();
     m_order = order;
     m_merge->setBusy(true);
+    if (m_merge->deletesKey())
+        return deleteKey(order);
     m_writing = m_context.session.source().port().write(
         order, [this](const ClientResult<ClientValue>& answer) { wrote(answer); });
+}
+
+void ConflictsPage::deleteKey(const WriteOrder& order)
+{
+    // The suffix keeps the delete from passing as a retry of the write of an empty value.
+    ClientOptions options;
+    options.idempotencyId = order.idempotencyId + "-delete";
+    m_writing = std::make_unique<QObject>();
+    m_context.session.source().client().remove(
+        order.key, order.context, options, m_writing.get(),
+        [this](const ClientResult<ClientValue>& answer) { wrote(answer); });
 }
 
 void ConflictsPage::wrote(const ClientResult<ClientValue>& answer)
@@ -401,10 +417,11 @@ void ConflictsPage::wrote(const ClientResult<ClientValue>& answer)
     m_order.reset();
     take(*answer);
     m_context.say(
-        answer->siblings.size() > 1
+        m_value->siblings.size() > 1
             ? tr("The merge is written. Somebody wrote the key meanwhile, so there is another sibling.")
-            : tr("The merge is written; the key has one value again."));
-    m_context.session.selectRead(*m_key, *answer);
+        : m_value->siblings.isEmpty() ? tr("The key is deleted.")
+                                      : tr("The merge is written; the key has one value again."));
+    m_context.session.selectRead(*m_key, *m_value);
     showConflict();
     askHistories();
     m_scan.scanNow();

@@ -51,6 +51,7 @@ private:
     void clearCards();
     void showCards(const ClientVersion* ancestor);
     void write();
+    void deleteKey(const WriteOrder& order);
     void wrote(const ClientResult<ClientValue>& answer);
     // Of the sibling in the present value.
     QString nameOf(qsizetype sibling) const;

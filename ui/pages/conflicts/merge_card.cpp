@@ -11,13 +11,13 @@
 #include <QPushButton>
 #include <QVBoxLayout>
 
-#include <algorithm>
-
 namespace ringmaster {
 
 namespace {
 
-constexpr int mostChoices = 8;
+constexpr int noChoice = -1; // as QButtonGroup::checkedId()
+constexpr int unionChoice = 0;
+constexpr int mostChoices = 8; // of siblings with a value
 constexpr int textHeight = 150;
 
 } // namespace
@@ -75,7 +75,10 @@ void MergeCard::forget()
 {
     m_siblings.clear();
     m_ancestor.reset();
-    m_isEdited = false;
+    qDeleteAll(m_choices->buttons());
+    m_draft = {};
+    m_note->hide();
+    showDraft();
 }
 
 void MergeCard::setSiblings(const QList<ClientSibling>& siblings, const QStringList& names,
@@ -90,71 +93,128 @@ void MergeCard::setSiblings(const QList<ClientSibling>& siblings, const QStringL
     const bool areSame = dotsOf(siblings) == dotsOf(m_siblings);
     const bool knowsMore = ancestor != m_ancestor;
     m_siblings = siblings;
+    m_names = names;
     m_ancestor = ancestor;
     if (areSame && (!knowsMore || m_isEdited))
         return;
     if (areSame)
         return take(choice());
-    offerChoices(names);
-    take(0);
+    offerChoices();
+    take(unionChoice);
 }
 
 int MergeCard::choice() const
 {
-    return qMax(0, m_choices->checkedId());
+    return m_choices->checkedId();
 }
 
-void MergeCard::offerChoices(const QStringList& names)
+bool MergeCard::deletesKey() const
 {
-    for (QAbstractButton* old : m_choices->buttons())
-        delete old;
-    const QStringList texts = QStringList{tr("Union")} + names.mid(0, mostChoices);
-    for (int choice = 0; choice < texts.size(); ++choice) {
-        auto* button =
-            new QPushButton(choice == 0 ? texts.first() : tr("Only %1").arg(texts.at(choice)), this);
-        button->setCheckable(true);
-        button->setProperty("kind", QStringLiteral("choice"));
-        button->setEnabled(choice == 0 || !m_siblings.at(choice - 1).deleted);
-        m_choices->addButton(button, choice);
-        m_buttons->addWidget(button);
+    return choice() > unionChoice && m_siblings.at(choice() - 1).deleted;
+}
+
+void MergeCard::offerChoices()
+{
+    qDeleteAll(m_choices->buttons());
+    addChoice(unionChoice, tr("Union"));
+    int tombstone = noChoice;
+    int values = 0;
+    for (int i = 0; i < m_siblings.size(); ++i) {
+        if (m_siblings.at(i).deleted)
+            tombstone = i + 1;
+        else if (++values <= mostChoices)
+            addChoice(i + 1, tr("Only %1").arg(m_names.at(i)));
     }
+    if (tombstone != noChoice)
+        addChoice(tombstone, tr("Only the delete"));
+}
+
+void MergeCard::addChoice(int choice, const QString& text)
+{
+    auto* button = new QPushButton(text, this);
+    button->setCheckable(true);
+    button->setProperty("kind", QStringLiteral("choice"));
+    m_choices->addButton(button, choice);
+    m_buttons->addWidget(button);
 }
 
 void MergeCard::take(int choice)
 {
-    const MergeDraft all = unionOf(m_siblings, m_ancestor);
-    m_choices->button(0)->setEnabled(all.isText);
-    if (choice == 0 && !all.isText) {
-        const auto living = std::find_if(m_siblings.begin(), m_siblings.end(),
-                                         [](const ClientSibling& sibling) { return !sibling.deleted; });
-        choice = 1 + static_cast<int>(living - m_siblings.begin());
-    }
-    m_choices->button(choice)->setChecked(true);
-    if (choice == 0) {
-        m_draft = all;
+    m_draft = unionOf(m_siblings, m_ancestor);
+    QAbstractButton* unite = m_choices->button(unionChoice);
+    unite->setEnabled(m_draft.isText);
+    if (choice > unionChoice) {
+        m_whole = m_siblings.at(choice - 1).value;
+        m_draft = deletesKey() ? MergeDraft() : draftOf(m_whole);
     } else {
-        const ClientSibling& sibling = m_siblings.at(choice - 1);
-        m_draft = draftOf(sibling.value);
-        m_whole = sibling.value;
+        m_choices->setExclusive(false); // an exclusive group refuses to uncheck its button
+        unite->setChecked(m_draft.isText);
+        m_choices->setExclusive(true);
     }
-    if (m_draft.isLarge)
-        m_note->setText(tr("This value is too large to be edited here. It is written as it is."));
-    else if (!m_draft.isText)
-        m_note->setText(tr("This value is not text. It is written as it is."));
-    else if (m_draft.clashes.isEmpty())
-        m_note->setText(choice == 0 ? tr("Nothing clashes: everything that was added is here.") : QString());
-    else
-        m_note->setText(tr("Look at this before you write: more than one client changed %1.")
-                            .arg(m_draft.clashes.mid(0, 5).join(QStringLiteral(", "))));
-    m_note->setVisible(!m_note->text().isEmpty());
+    const bool keepsAll =
+        this->choice() == unionChoice && m_draft.clashes.isEmpty() && !m_draft.clashesWithDelete;
+    m_note->setText(choice > unionChoice ? siblingNote() : unionNote());
+    setLook(m_note, "role", keepsAll ? QStringLiteral("secondary") : QStringLiteral("warning"));
+    m_note->show();
     showDraft();
+}
+
+QString MergeCard::unionNote() const
+{
+    if (m_draft.isLarge)
+        return tr(
+            "The values are too large to be merged here. Choose one sibling; the others will be discarded.");
+    if (!m_draft.isText)
+        return tr("Only text can be merged. Choose one sibling; the others will be discarded.");
+    QStringList sentences;
+    if (!m_draft.clashes.isEmpty())
+        sentences += tr("Look at this before you write: more than one client changed %1.")
+                         .arg(m_draft.clashes.mid(0, 5).join(QStringLiteral(", ")));
+    if (m_draft.clashesWithDelete)
+        sentences += tr("One client deleted the key while another wrote it. The union undoes the delete.");
+    return sentences.isEmpty() ? tr("Nothing clashes: everything that was added is here.")
+                               : sentences.join(QLatin1Char(' '));
+}
+
+QString MergeCard::siblingNote() const
+{
+    QStringList discarded;
+    bool hasTombstone = false;
+    for (int i = 0; i < m_siblings.size(); ++i) {
+        if (m_siblings.at(i).deleted)
+            hasTombstone = true;
+        else if (i + 1 != choice())
+            discarded += m_names.at(i);
+    }
+    QStringList sentences;
+    if (!discarded.isEmpty())
+        sentences += (discarded.size() == 1 ? tr("Sibling %1 will be discarded.")
+                                            : tr("Siblings %1 will be discarded."))
+                         .arg(discarded.join(QStringLiteral(", ")));
+    if (hasTombstone)
+        sentences += deletesKey() ? tr("The key will be deleted.") : tr("The delete will be undone.");
+    if (m_draft.isLarge)
+        sentences += tr("The chosen value is too large to be edited here. It is written as it is.");
+    else if (!m_draft.isText && !deletesKey())
+        sentences += tr("The chosen value is not text. It is written as it is.");
+    return sentences.join(QLatin1Char(' '));
 }
 
 void MergeCard::showDraft()
 {
     m_text->setReadOnly(!m_draft.isText);
-    m_text->setPlainText(m_draft.isText ? m_draft.text : tr("(%1 bytes)").arg(m_whole.size()));
+    if (choice() == noChoice || deletesKey())
+        m_text->clear();
+    else
+        m_text->setPlainText(m_draft.isText ? m_draft.text : tr("(%1 bytes)").arg(m_whole.size()));
     m_isEdited = false;
+    showWriteButton();
+}
+
+void MergeCard::showWriteButton()
+{
+    m_write->setEnabled(!m_isBusy && choice() != noChoice);
+    m_write->setText(m_isBusy ? tr("Writing…") : deletesKey() ? tr("Delete the key") : tr("Write the merge"));
 }
 
 void MergeCard::judge()
@@ -168,8 +228,8 @@ void MergeCard::judge()
 
 void MergeCard::setBusy(bool isBusy)
 {
-    m_write->setEnabled(!isBusy);
-    m_write->setText(isBusy ? tr("Writing…") : tr("Write the merge"));
+    m_isBusy = isBusy;
+    showWriteButton();
 }
 
 void MergeCard::setFoot(const QString& words)
@@ -179,7 +239,7 @@ void MergeCard::setFoot(const QString& words)
 
 QByteArray MergeCard::value() const
 {
-    if (!m_draft.isText || (!m_isEdited && choice() > 0))
+    if (!m_draft.isText || (!m_isEdited && choice() > unionChoice))
         return m_whole;
     if (!m_isEdited)
         return bytesOf(m_draft, m_draft.text.toUtf8());

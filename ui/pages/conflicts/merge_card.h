@@ -23,13 +23,15 @@ public:
     // Call this before another key's siblings are set. Their dots may be the same.
     void forget();
     // names: of the siblings, for the choices. ancestor: as for unionOf(). An edited text and a choice stay
-    // while the siblings are the same.
+    // while the siblings are the same. If the siblings have no union, the user must choose before writing.
     void setSiblings(const QList<ClientSibling>& siblings, const QStringList& names,
                      const std::optional<QByteArray>& ancestor);
     void setBusy(bool isBusy);
     void setFoot(const QString& words); // what the write will replace, or why it failed
     bool isEdited() const { return m_isEdited; }
-    // What the button writes.
+    // Whether the user chose a tombstone: the button then deletes the key.
+    bool deletesKey() const;
+    // What the button writes otherwise.
     QByteArray value() const;
 
 Q_SIGNALS:
@@ -37,17 +39,23 @@ Q_SIGNALS:
 
 private:
     void build();
-    void offerChoices(const QStringList& names);
-    int choice() const;
-    void take(int choice); // 0: the union; above: a sibling
+    void offerChoices();
+    void addChoice(int choice, const QString& text);
+    int choice() const; // -1: none; 0: the union; above: a sibling, counted from 1
+    void take(int choice);
+    QString unionNote() const;
+    QString siblingNote() const;
     void showDraft();
+    void showWriteButton();
     void judge();
 
     QList<ClientSibling> m_siblings;
+    QStringList m_names; // of m_siblings
     std::optional<QByteArray> m_ancestor;
     MergeDraft m_draft;
     QByteArray m_whole; // the value of the chosen sibling
     bool m_isEdited = false;
+    bool m_isBusy = false;
     QPlainTextEdit* m_text;
     QButtonGroup* m_choices;
     QHBoxLayout* m_buttons;

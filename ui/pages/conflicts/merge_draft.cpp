@@ -89,6 +89,7 @@ MergeDraft unionOf(const QList<ClientSibling>& siblings, const std::optional<QBy
     draft.isCompact = areJson && !values.last().contains('\n');
     draft.clashes = clashes;
     draft.clashes.removeDuplicates();
+    draft.clashesWithDelete = values.size() < siblings.size();
     return draft;
 }
 
