@@ -46,7 +46,8 @@ void KeysPage::askDelete()
     const QString keys = counted(count, tr("key"), tr("keys"));
     const Danger danger{tr("Delete %1?").arg(keys),
                         tr("They are deleted on all replicas. Only nodes that keep a history have the last "
-                           "values for some days. A value that somebody writes meanwhile stays."),
+                           "values for some days. A value that somebody writes before the deletion reaches "
+                           "its key is deleted too."),
                         tr("Delete %1").arg(keys)};
     DangerPrompt::ask(danger, m_context.session.mark(), this, [this, keys = chosen()] {
         m_job->run(new DeleteJob(reachableNodes(), keys), {tr("Deleting"), tr("Deleted"), true});
