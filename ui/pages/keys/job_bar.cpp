@@ -27,6 +27,8 @@ QString outcomeWords(const JobVerb& verb, const JobReport& report)
         words += tr(". It ended early: %1").arg(report.problem);
     else if (report.isCancelled)
         words += tr(", then cancelled");
+    else if (report.keptOldFile)
+        words += tr(". The existing file is unchanged. Export to a new file to get the other keys.");
     return words;
 }
 

@@ -61,6 +61,7 @@ void DeleteJob::cancel()
 
 ExportJob::ExportJob(NodeClient& client, ChosenKeys keys, const QString& path, QObject* parent)
     : KeyJob(parent)
+    , m_path(path)
     , m_file(path)
     , m_exporter(client.nodes(), recordFormatOfFile(path).value_or(RecordFormat::JsonLines),
                  [this](const QByteArray& record) {
@@ -97,8 +98,14 @@ void ExportJob::addMore()
 void ExportJob::finish()
 {
     m_report.problem = m_exporter.whyStopped();
-    if (m_report.problem.isEmpty() && !m_report.isCancelled && !m_file.commit())
+    const bool triedAllKeys = m_report.problem.isEmpty() && !m_report.isCancelled;
+    m_report.keptOldFile = triedAllKeys && m_report.failed > 0 && QFile::exists(m_path);
+    if (!triedAllKeys || m_report.keptOldFile) {
+        m_report.done = 0;
+    } else if (!m_file.commit()) {
+        m_report.done = 0;
         m_report.problem = m_file.errorString();
+    }
     end();
 }
 
@@ -158,9 +165,10 @@ void ImportJob::readMore()
     const QByteArray bytes = m_file.read(bytesAtOnce);
     if (!bytes.isEmpty())
         return m_feed.take(bytes);
-    if (m_file.error() != QFileDevice::NoError)
-        m_report.problem = m_file.errorString();
-    m_feed.end();
+    if (m_file.error() == QFileDevice::NoError)
+        return m_feed.end();
+    m_report.problem = m_file.errorString();
+    m_feed.stop(); // end() would write the truncated last record
 }
 
 void ImportJob::cancel()

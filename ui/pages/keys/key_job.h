@@ -23,6 +23,7 @@ struct JobReport {
     QStringList failures; // the first of them: "cart:17: n2 does not answer"
     QString problem;      // why the job ended early; empty: it did not
     bool isCancelled = false;
+    bool keptOldFile = false; // an export with failed keys did not replace the existing file
 };
 
 class KeyJob : public QObject {
@@ -63,7 +64,7 @@ private:
 };
 
 // Writes to a new file, which takes the place of path at the end: a cancelled or failed export leaves path as
-// it was.
+// it was. If only some keys fail, the other keys are written unless path exists.
 class ExportJob : public KeyJob {
     Q_OBJECT
 public:
@@ -75,6 +76,7 @@ private:
     void addMore();
     void finish();
 
+    QString m_path;
     FileReplacement m_file;
     KeyExporter m_exporter;
     ChosenKeys m_keys;
