@@ -47,7 +47,12 @@ ImportRun::ImportRun(const Invocation& in, std::optional<RecordFormat> format, R
     , m_feed(nodesForManyKeys(in), options, format, std::move(columns))
 {
     connect(&m_source, &ByteSource::bytes, &m_feed, &ImportFeed::take);
-    connect(&m_source, &ByteSource::ended, &m_feed, &ImportFeed::end);
+    connect(&m_source, &ByteSource::ended, this, [this] {
+        if (m_source.problem().isEmpty())
+            m_feed.end();
+        else
+            m_feed.stop(); // end() would write the truncated last record
+    });
     connectFeed(options);
 }
 
