@@ -1,0 +1,251 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Merges, deletions, exports and imports destroy only what they announce. Runs on one ringnode process.
+#include "tests/ui/screenshots.h"
+#include "ui/pages/conflicts/conflicts_page.h"
+#include "ui/pages/keys/job_bar.h"
+#include "ui/session/local_source.h"
+
+#include <QButtonGroup>
+#include <QProcess>
+#include <QPushButton>
+#include <QSignalSpy>
+#include <QTemporaryDir>
+#include <QTest>
+
+#include <fcntl.h>
+#include <sys/socket.h>
+#include <unistd.h>
+
+using namespace ringmaster;
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr int patienceMs = 30000;
+const QByteArray truncatedRecords = "whole\tvalue\ncut\tval";
+
+ChosenKeys allOf(const QByteArrayList& keys)
+{
+    PackedKeys packed;
+    return packed.append(keys) ? ChosenKeys(packed, {{0, packed.size() - 1}}) : ChosenKeys();
+}
+
+bool runToEnd(KeyJob& job)
+{
+    QSignalSpy finished(&job, &KeyJob::finished);
+    job.begin();
+    return !finished.isEmpty() || finished.wait(patienceMs);
+}
+
+bool writeFile(const QString& path, const QByteArray& bytes)
+{
+    QFile file(path);
+    return file.open(QIODevice::WriteOnly) && file.write(bytes) == bytes.size();
+}
+
+QByteArray readFile(const QString& path)
+{
+    QFile file(path);
+    return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
+}
+
+// Makes further reads of an open file fail: its descriptor becomes write-only.
+void failReadsOf(const QString& path)
+{
+    const int writeOnly = ::open("/dev/null", O_WRONLY);
+    for (const QFileInfo& descriptor : QDir(u"/proc/self/fd"_s).entryInfoList(QDir::Files)) {
+        if (descriptor.canonicalFilePath() == QFileInfo(path).canonicalFilePath())
+            ::dup2(writeOnly, descriptor.fileName().toInt());
+    }
+    ::close(writeOnly);
+}
+
+} // namespace
+
+class DataLossTest : public QObject {
+    Q_OBJECT
+private Q_SLOTS:
+    void init();
+    void cleanup();
+
+    void aChosenDeleteRemovesOnlyTheSiblingsShown_data();
+    void aChosenDeleteRemovesOnlyTheSiblingsShown();
+    void aDeletionRemovesValuesWrittenAfterTheSelection();
+    void onlyACompleteExportReplacesAFile();
+    void anIncompleteExportIsWrittenToANewFile();
+    void anImportDropsTheRecordCutByAReadError();
+    void ringctlDropsTheRecordCutByAReadError();
+
+private:
+    NodeClient& client() { return m_source->client(); }
+    // Returns std::nullopt if the request fails.
+    std::optional<ClientValue>
+    await(const std::function<void(QObject*, ClientCallback<ClientValue>)>& request);
+    std::optional<ClientValue> put(const QByteArray& key, const QByteArray& value);
+    QByteArrayList valuesOf(const QByteArray& key);
+
+    QTemporaryDir m_folder;
+    std::unique_ptr<LocalSource> m_source;
+};
+
+std::optional<ClientValue>
+DataLossTest::await(const std::function<void(QObject*, ClientCallback<ClientValue>)>& request)
+{
+    std::optional<ClientResult<ClientValue>> answer;
+    QObject call;
+    request(&call, [&](const ClientResult<ClientValue>& result) { answer = result; });
+    if (!QTest::qWaitFor([&] { return answer.has_value(); }, patienceMs) || !*answer)
+        return std::nullopt;
+    return **answer;
+}
+
+std::optional<ClientValue> DataLossTest::put(const QByteArray& key, const QByteArray& value)
+{
+    return await(
+        [&](QObject* call, auto done) { client().put(*Key::fromBytes(key), value, {}, {}, call, done); });
+}
+
+QByteArrayList DataLossTest::valuesOf(const QByteArray& key)
+{
+    const auto value =
+        await([&](QObject* call, auto done) { client().get(*Key::fromBytes(key), {}, call, done); });
+    return value ? recordOf(key, *value).values : QByteArrayList{"(unreadable)"};
+}
+
+void DataLossTest::init()
+{
+    LocalClusterSpec spec;
+    spec.folder = m_folder.filePath(u"cluster"_s);
+    spec.cluster = u"demo"_s;
+    spec.nodes = 1;
+    spec.basePort = 0;
+    spec.peerBasePort = 0;
+    spec.program = QStringLiteral(RINGMASTER_BIN_DIR "/ringnode");
+    spec.extraArguments = {u"--replicas"_s, u"1"_s};
+    QVERIFY(m_folder.isValid() && QDir(spec.folder).removeRecursively());
+    m_source = std::make_unique<LocalSource>(spec);
+    m_source->start();
+    QTRY_COMPARE_WITH_TIMEOUT(m_source->phase(), ClusterSource::Phase::Running, patienceMs);
+}
+
+void DataLossTest::cleanup()
+{
+    m_source->stopAll();
+    QTRY_COMPARE_WITH_TIMEOUT(m_source->phase(), ClusterSource::Phase::Stopped, patienceMs);
+    m_source.reset();
+}
+
+void DataLossTest::aChosenDeleteRemovesOnlyTheSiblingsShown_data()
+{
+    QTest::addColumn<QByteArrayList>("writtenMeanwhile");
+    QTest::newRow("nobody writes meanwhile") << QByteArrayList();
+    QTest::newRow("somebody writes meanwhile") << QByteArrayList{"jam"};
+}
+
+void DataLossTest::aChosenDeleteRemovesOnlyTheSiblingsShown()
+{
+    QFETCH(QByteArrayList, writtenMeanwhile);
+    const auto first = put("cart", "milk");
+    QVERIFY(first && put("cart", "\xff\xfe"));
+    QVERIFY(await([&](QObject* call, auto done) {
+        client().remove(*Key::fromBytes("cart"), first->context, {}, call, done);
+    }));
+    Theme theme(ThemeMode::Light);
+    Session session(*m_source);
+    QString said;
+    ConflictsPage page({.theme = theme,
+                        .session = session,
+                        .openPage = {},
+                        .writeKey = {},
+                        .say = [&](const QString& message) { said = message; }},
+                       nullptr);
+    theme.applyTo(&page);
+    page.resize(920, 720);
+    page.show();
+    page.showSubject(u"cart"_s);
+    auto* write = page.findChild<QPushButton*>(u"writeMerge"_s);
+    QTRY_VERIFY_WITH_TIMEOUT(write->isVisible(), patienceMs);
+    keepScreenshot(page, u"merge-unchosen"_s);
+    write->parent()->findChild<QButtonGroup*>()->buttons().last()->click();
+    QCOMPARE(write->text(), u"Delete the key"_s);
+    keepScreenshot(page, u"merge-delete"_s);
+    for (const QByteArray& value : writtenMeanwhile)
+        QVERIFY(put("cart", value));
+    write->click();
+    QTRY_VERIFY_WITH_TIMEOUT(!said.isEmpty(), patienceMs);
+    QCOMPARE(valuesOf("cart"), writtenMeanwhile);
+    QCOMPARE(said == u"The key is deleted.", writtenMeanwhile.isEmpty());
+}
+
+// The prompt of KeysPage::askDelete() warns of this.
+void DataLossTest::aDeletionRemovesValuesWrittenAfterTheSelection()
+{
+    DeleteJob job(client().nodes(), allOf({"cart"}));
+    QVERIFY(put("cart", "milk"));
+    QVERIFY(runToEnd(job));
+    QVERIFY(valuesOf("cart").isEmpty());
+}
+
+void DataLossTest::onlyACompleteExportReplacesAFile()
+{
+    const QString path = m_folder.filePath(u"old.tsv"_s);
+    QVERIFY(writeFile(path, "old"));
+    QVERIFY(put("good", "v") && put("conflict", "a") && put("conflict", "b")); // TSV cannot hold siblings
+    {
+        ExportJob incomplete(client(), allOf({"good", "conflict"}), path);
+        QVERIFY(runToEnd(incomplete));
+        QVERIFY(outcomeWords({u"Exporting"_s, u"Exported"_s}, incomplete.report())
+                    .startsWith(u"Exported 0 keys, 1 failed. The existing file is unchanged."));
+    }
+    QCOMPARE(readFile(path), "old"_ba);
+    ExportJob complete(client(), allOf({"good"}), path);
+    QVERIFY(runToEnd(complete));
+    QCOMPARE(readFile(path), "good\tv\n"_ba);
+}
+
+void DataLossTest::anIncompleteExportIsWrittenToANewFile()
+{
+    const QString path = m_folder.filePath(u"new.tsv"_s);
+    QVERIFY(put("good", "v") && put("conflict", "a") && put("conflict", "b"));
+    ExportJob job(client(), allOf({"good", "conflict"}), path);
+    QVERIFY(runToEnd(job));
+    QCOMPARE(job.report().failed, 1);
+    QCOMPARE(readFile(path), "good\tv\n"_ba);
+}
+
+void DataLossTest::anImportDropsTheRecordCutByAReadError()
+{
+    const QString path = m_folder.filePath(u"cut.tsv"_s);
+    QVERIFY(writeFile(path, truncatedRecords));
+    ImportJob job(client().nodes(), {}, path);
+    QSignalSpy finished(&job, &KeyJob::finished);
+    job.begin(); // reads the first piece
+    failReadsOf(path);
+    QVERIFY(finished.wait(patienceMs));
+    QVERIFY(!job.report().problem.isEmpty());
+    QCOMPARE(valuesOf("whole"), QByteArrayList{"value"});
+    QVERIFY(valuesOf("cut").isEmpty());
+}
+
+void DataLossTest::ringctlDropsTheRecordCutByAReadError()
+{
+    // Closing a socket with an unread byte resets it: the peer reads the records, then gets ECONNRESET.
+    int ends[2];
+    QCOMPARE(::socketpair(AF_UNIX, SOCK_STREAM, 0, ends), 0);
+    QVERIFY(::write(ends[0], truncatedRecords.data(), static_cast<size_t>(truncatedRecords.size())) > 0);
+    QVERIFY(::write(ends[1], "x", 1) > 0);
+    ::close(ends[0]);
+    QProcess ringctl;
+    ringctl.setChildProcessModifier([&] { ::dup2(ends[1], STDIN_FILENO); });
+    ringctl.start(QStringLiteral(RINGMASTER_BIN_DIR "/ringctl"),
+                  {u"import"_s, u"-"_s, u"--url"_s, client().nodes().first().toString()});
+    ::close(ends[1]);
+    QTRY_COMPARE_WITH_TIMEOUT(ringctl.state(), QProcess::NotRunning, patienceMs);
+    const QByteArray complaint = ringctl.readAllStandardError();
+    QVERIFY2(complaint.contains("could not be read to its end"), complaint.constData());
+    QCOMPARE(valuesOf("whole"), QByteArrayList{"value"});
+    QVERIFY(valuesOf("cut").isEmpty());
+}
+
+QTEST_MAIN(DataLossTest)
+#include "data_loss_test.moc"
