@@ -88,6 +88,7 @@ private Q_SLOTS:
     void takesEveryKindOfBase64();
     void sharesBytesWithTheOtherApis();
     void answers503WhenTheQuorumIsNotMet();
+    void aWriteWaitsForAReadQuorum();
     void showsConnectivity();
     void dumpsWhatItHolds();
     void namesItsMetrics();
@@ -238,6 +239,21 @@ void DropwizardTest::answers503WhenTheQuorumIsNotMet()
         QCOMPARE(at(put, "success"), QJsonValue(false));
         QCOMPARE(keys.lastOptions.quorum, std::optional(2));
     }
+}
+
+void DropwizardTest::aWriteWaitsForAReadQuorum()
+{
+    HttpNodeFixture fixture(3);
+    QVERIFY(fixture.waitUntilServing());
+    Node& node = fixture.node();
+    SilentKeys keys(ErrorCode::QuorumNotMet, node.secrets());
+    Router router(0);
+    router.add(dropwizardDialect({keys, node, node, node}));
+    HttpTestServer server(
+        {}, [&router](HttpRequest& request, const HttpReply& reply) { router.handle(request, reply); });
+    HttpApiClient client(server.port());
+    client.ask("PUT", "/storage", R"({"key": "a2V5", "value": "AA==", "minNumWrites": 1})");
+    QCOMPARE(keys.lastOptions.quorum, std::optional(2));
 }
 
 void DropwizardTest::showsConnectivity()

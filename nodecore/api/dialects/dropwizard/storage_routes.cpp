@@ -8,6 +8,8 @@
 #include "nodecore/http/json_writer.h"
 #include "nodecore/http/query.h"
 
+#include <algorithm>
+
 namespace ringmaster::dropwizard {
 
 namespace {
@@ -100,6 +102,10 @@ void write(const DialectPorts& ports, ApiRequest& request, const HttpReply& repl
     PutRequest put{body->key, body->value.isEmpty() ? SiblingSet::Content() : body->value, version->context,
                    optionsOf(request, body->minNumWrites)};
     put.precondition = preconditionOf(*version);
+    // The original's client writes with a quorum of 1 and expects its next read to return the value. The
+    // check of the precondition needs R replicas anyway, so the write waits for as many.
+    if (put.options.quorum && put.precondition != Precondition::None)
+        put.options.quorum = std::max(*put.options.quorum, ports.node.settings().now.readQuorum);
     ports.keys.put(std::move(put), [reply](const RequestResult<PutResponse>& result) {
         if (!result)
             return refuseWrite(reply, result.error().error);
