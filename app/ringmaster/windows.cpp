@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/ringmaster/windows.h"
 
-#include "nodecore/client/cluster_picture.h"
+#include "nodecore/client/snapshot_builder.h"
 #include "nodecore/supervise/known_clusters.h"
 #include "ui/clusters/cluster_memory.h"
 #include "ui/session/local_source.h"

@@ -3,9 +3,9 @@
 
 #include "nodecore/api/words/event_type.h"
 #include "nodecore/api/words/field.h"
-#include "nodecore/client/cluster_picture.h"
 #include "nodecore/client/event_stream.h"
 #include "nodecore/client/members_query.h"
+#include "nodecore/client/snapshot_builder.h"
 
 #include <QElapsedTimer>
 #include <QSet>
@@ -39,7 +39,7 @@ public:
     ClusterSnapshot snapshot;
 
 private:
-    ClusterPicture::Time now() const { return ClusterPicture::Time(clock.elapsed()); }
+    SnapshotBuilder::Time now() const { return SnapshotBuilder::Time(clock.elapsed()); }
     QList<QUrl> candidates() const;
     void turn();
     void takeMembers(const QUrl& node, const ClusterSnapshot& members);
@@ -57,10 +57,10 @@ private:
     QTimer timer;
     NodePool pool;
     EventStream stream;
-    ClusterPicture picture;
+    SnapshotBuilder picture;
     QUrl current; // the node that is followed; empty: none
     MembersQuery* query = nullptr;
-    ClusterPicture::Time lastPoll{0};
+    SnapshotBuilder::Time lastPoll{0};
     QSet<QUrl> askedAgain; // unreachable nodes with a running request
 };
 

@@ -205,7 +205,7 @@ void Node::keys(const ObjectCursor& from, const QByteArray& prefix, int limit, K
     if (m_impl->refusedAsUnleased(done))
         return;
     m_impl->m_coordinator.keys(from, prefix, limit,
-                               [impl = m_impl.get(), done](RequestResult<KeysPage> page) {
+                               [impl = m_impl.get(), done](RequestResult<PageOfKeys> page) {
                                    const std::optional<Error> why = impl->whyNotToAcknowledge();
                                    if (page && why)
                                        return done(tl::make_unexpected(RequestFailure{*why, {}, false}));

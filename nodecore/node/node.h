@@ -86,7 +86,7 @@ public:
     // OwnCopyService
     [[nodiscard]] Result<SiblingSet> ownCopy(const Key& key) const override;
     [[nodiscard]] Result<OwnObjectsPage> ownObjects(const ObjectCursor& from) const override;
-    [[nodiscard]] Result<ConflictsPage> conflicts(const ObjectCursor& from, int limit) const override;
+    [[nodiscard]] Result<PageOfConflicts> conflicts(const ObjectCursor& from, int limit) const override;
     [[nodiscard]] Result<KeyHistory> history(const Key& key) const override;
     std::vector<quint64> density(int parts) const override;
 

@@ -128,7 +128,7 @@ struct Conflict {
     quint64 siblings = 0;
 };
 // Keys with siblings in a bounded range of this node's objects.
-struct ConflictsPage {
+struct PageOfConflicts {
     std::vector<Conflict> conflicts;
     // Where to continue; nothing after the last page. A page may be empty without being the last.
     std::optional<ObjectCursor> next;

@@ -175,7 +175,7 @@ Result<OwnObjectsPage> Node::ownObjects(const ObjectCursor& from) const
     return listOwnObjects({m_impl->m_ports.store, m_impl->m_replica, ring(), id()}, from);
 }
 
-Result<ConflictsPage> Node::conflicts(const ObjectCursor& from, int limit) const
+Result<PageOfConflicts> Node::conflicts(const ObjectCursor& from, int limit) const
 {
     return findConflicts(m_impl->m_ports.store, from, limit);
 }

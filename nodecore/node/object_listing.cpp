@@ -12,12 +12,12 @@ constexpr qsizetype ownBytesAtOnce = 1024 * 1024;
 
 } // namespace
 
-Result<ConflictsPage> findConflicts(Store& store, const ObjectCursor& from, int limit)
+Result<PageOfConflicts> findConflicts(Store& store, const ObjectCursor& from, int limit)
 {
     const Result<ObjectPage> page = store.scan(from, lastSlot, conflictRecordsAtOnce, conflictBytesAtOnce);
     if (!page)
         return tl::make_unexpected(page.error());
-    ConflictsPage found;
+    PageOfConflicts found;
     found.next = page->next;
     for (const ObjectRecord& record : page->records) {
         // Two dots are enough to detect a conflict; only then is the whole set read.

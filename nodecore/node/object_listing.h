@@ -10,7 +10,7 @@
 namespace ringmaster {
 
 // Keys with more than one sibling. limit: 1 and up.
-[[nodiscard]] Result<ConflictsPage> findConflicts(Store& store, const ObjectCursor& from, int limit);
+[[nodiscard]] Result<PageOfConflicts> findConflicts(Store& store, const ObjectCursor& from, int limit);
 
 // Objects with a value whose primaries include self.
 struct OwnObjects {

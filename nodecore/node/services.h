@@ -44,7 +44,7 @@ public:
     // and not the last.
     [[nodiscard]] virtual Result<OwnObjectsPage> ownObjects(const ObjectCursor& from) const = 0;
     // Lists keys with siblings in a bounded range of this node's objects.
-    [[nodiscard]] virtual Result<ConflictsPage> conflicts(const ObjectCursor& from, int limit) const = 0;
+    [[nodiscard]] virtual Result<PageOfConflicts> conflicts(const ObjectCursor& from, int limit) const = 0;
     [[nodiscard]] virtual Result<KeyHistory> history(const Key& key) const = 0;
     // Returns the number of live keys in each of `parts` equal parts of the ring, clockwise from position 0.
     // parts: 1 to slotCount.

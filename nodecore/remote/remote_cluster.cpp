@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/remote/remote_cluster.h"
 
-#include "nodecore/client/cluster_picture.h"
+#include "nodecore/client/snapshot_builder.h"
 #include "nodecore/env/log_line.h"
 #include "nodecore/members/member.h"
 #include "nodecore/remote/shell_words.h"

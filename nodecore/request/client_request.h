@@ -82,7 +82,7 @@ struct PlacementView {
     std::vector<PlacementReplica> preferenceList; // primaries only
 };
 
-struct KeysPage {
+struct PageOfKeys {
     std::vector<Key> keys;
     std::optional<ObjectCursor> next; // nullopt: this is the last page
 };
@@ -91,6 +91,6 @@ using GetCallback = std::function<void(RequestResult<GetResponse>)>;
 using PutCallback = std::function<void(RequestResult<PutResponse>)>;
 
 using PlacementCallback = std::function<void(PlacementView)>;
-using KeysCallback = std::function<void(RequestResult<KeysPage>)>;
+using KeysCallback = std::function<void(RequestResult<PageOfKeys>)>;
 
 } // namespace ringmaster

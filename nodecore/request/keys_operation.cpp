@@ -269,7 +269,7 @@ void KeysOperation::answer()
     std::sort(items.begin(), items.end(), isListedBefore<wire::KeysReply::Item>);
     items.erase(std::unique(items.begin(), items.end()), items.end());
 
-    KeysPage page;
+    PageOfKeys page;
     for (wire::KeysReply::Item& item : items) {
         if (!reached.covers(item))
             break;

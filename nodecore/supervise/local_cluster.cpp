@@ -2,8 +2,8 @@
 #include "nodecore/supervise/local_cluster.h"
 
 #include "nodecore/client/client_json.h"
-#include "nodecore/client/cluster_picture.h"
 #include "nodecore/client/node_client.h"
+#include "nodecore/client/snapshot_builder.h"
 #include "nodecore/supervise/cluster_file.h"
 #include "nodecore/supervise/folder_access.h"
 #include "nodecore/supervise/new_nodes.h"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/supervise/node_process.h"
 
-#include "nodecore/client/cluster_picture.h"
+#include "nodecore/client/snapshot_builder.h"
 #include "nodecore/sqlite/folder/store_lock.h"
 #include "nodecore/supervise/folder_access.h"
 #include "nodecore/supervise/health_probe.h"

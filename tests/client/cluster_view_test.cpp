@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/client/availability.h"
-#include "nodecore/client/cluster_picture.h"
 #include "nodecore/client/cluster_view.h"
+#include "nodecore/client/snapshot_builder.h"
 #include "tests/client/fake_node.h"
 
 #include <QElapsedTimer>
@@ -179,7 +179,7 @@ void ClusterViewTest::aSeedGivenLaterIsTried()
 void ClusterViewTest::ourOwnWordOnANodeLastsOnlyAWhile()
 {
     using std::chrono::milliseconds;
-    ClusterPicture picture;
+    SnapshotBuilder picture;
     const QJsonArray list{fake::member(QStringLiteral("n1"), QStringLiteral("127.0.0.1:1"), true),
                           fake::member(QStringLiteral("n2"), QStringLiteral("127.0.0.1:2"), true)};
     picture.noteUnresponsive(QUrl(QStringLiteral("http://127.0.0.1:2")), milliseconds(1000));
@@ -187,7 +187,7 @@ void ClusterViewTest::ourOwnWordOnANodeLastsOnlyAWhile()
                        *membersFrom(fake::members(QStringLiteral("n1"), list)));
     QVERIFY(!picture.snapshot(milliseconds(1000)).members.at(1).reachable);
     QVERIFY(
-        picture.snapshot(milliseconds(1001) + ClusterPicture::ownObservationLasts).members.at(1).reachable);
+        picture.snapshot(milliseconds(1001) + SnapshotBuilder::ownObservationLasts).members.at(1).reachable);
     picture.setMembers(QUrl(QStringLiteral("http://127.0.0.1:2")),
                        *membersFrom(fake::members(QStringLiteral("n2"), list)));
     QVERIFY(picture.snapshot(milliseconds(1000)).members.at(1).reachable);

@@ -62,8 +62,9 @@ QByteArrayList listed(VirtualCluster& cluster, int i)
     QByteArrayList keys;
     std::optional<ObjectCursor> cursor = ObjectCursor{};
     while (cursor) {
-        std::optional<RequestResult<KeysPage>> page;
-        cluster.node(i).keys(*cursor, {}, 1000, [&](RequestResult<KeysPage> got) { page = std::move(got); });
+        std::optional<RequestResult<PageOfKeys>> page;
+        cluster.node(i).keys(*cursor, {}, 1000,
+                             [&](RequestResult<PageOfKeys> got) { page = std::move(got); });
         cluster.touched(i);
         if (!cluster.runUntil([&] { return page.has_value(); }))
             return {"silent"};

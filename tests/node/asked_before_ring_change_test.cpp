@@ -115,9 +115,9 @@ void AskedBeforeRingChangeTest::listingHasKeysOfNodeThatHasLeft()
 {
     Scene scene;
     QVERIFY(scene.begin());
-    std::optional<RequestResult<KeysPage>> page;
+    std::optional<RequestResult<PageOfKeys>> page;
     scene.cluster.node(reader).keys({scene.slot(), std::nullopt}, {}, 10,
-                                    [&](const RequestResult<KeysPage>& listed) { page = listed; });
+                                    [&](const RequestResult<PageOfKeys>& listed) { page = listed; });
     scene.cluster.touched(reader);
     QVERIFY(scene.ownerLeaves());
     scene.deliver();

@@ -58,11 +58,11 @@ public:
     }
 };
 
-std::optional<RequestResult<KeysPage>> listed(VirtualCluster& cluster, int i)
+std::optional<RequestResult<PageOfKeys>> listed(VirtualCluster& cluster, int i)
 {
-    std::optional<RequestResult<KeysPage>> page;
+    std::optional<RequestResult<PageOfKeys>> page;
     cluster.node(i).keys(ObjectCursor{}, {}, 1000,
-                         [&](RequestResult<KeysPage> got) { page = std::move(got); });
+                         [&](RequestResult<PageOfKeys> got) { page = std::move(got); });
     cluster.touched(i);
     (void)cluster.runUntil([&] { return page.has_value(); });
     return page;

@@ -414,9 +414,9 @@ void NodeClusterTest::listingsShowEveryLiveKeyOnceInPages()
         QByteArrayList listed;
         std::optional<ObjectCursor> cursor = ObjectCursor{Slot{0}, std::nullopt};
         while (cursor) {
-            std::optional<RequestResult<KeysPage>> page;
+            std::optional<RequestResult<PageOfKeys>> page;
             cluster.node(i).keys(*cursor, "a:", 7,
-                                 [&](RequestResult<KeysPage> got) { page = std::move(got); });
+                                 [&](RequestResult<PageOfKeys> got) { page = std::move(got); });
             cluster.touched(i);
             QVERIFY(cluster.runUntil([&] { return page.has_value(); }));
             QVERIFY(*page);
@@ -439,7 +439,7 @@ void NodeClusterTest::listingsSeeWhatOneReplicaMissed()
     QVERIFY(cluster.put(0, "missed", "v"));
     cluster.start(2);
     QVERIFY(cluster.startAll());
-    std::optional<RequestResult<KeysPage>> page;
+    std::optional<RequestResult<PageOfKeys>> page;
     cluster.node(2).keys({Slot{0}, std::nullopt}, {}, 10, [&](auto got) { page = std::move(got); });
     cluster.touched(2);
     QVERIFY(cluster.runUntil([&] { return page.has_value(); }));

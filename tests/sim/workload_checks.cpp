@@ -69,7 +69,7 @@ void Workload::listOn(OpId id, const ObjectCursor& from, std::vector<QByteArray>
 {
     const int node = m_history.at(id).node;
     const int limit = 1 + static_cast<int>(m_random.below(m_keys.size() + 2));
-    const auto done = [this, id, soFar = std::move(soFar)](const RequestResult<KeysPage>& page) mutable {
+    const auto done = [this, id, soFar = std::move(soFar)](const RequestResult<PageOfKeys>& page) mutable {
         const auto waiting = m_underWay.find(id);
         if (waiting == m_underWay.end())
             return;

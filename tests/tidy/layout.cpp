@@ -85,4 +85,31 @@ Findings checkReadmes(const QStringList& paths)
     return findings;
 }
 
+Findings checkClassNames(const QList<SourceFile>& files)
+{
+    static const QRegularExpression opens(QStringLiteral(R"(^namespace ([\w:]+) \{)"));
+    static const QRegularExpression defines(QStringLiteral(R"(^(?:class|struct) (\w+) (?:final|:|\{))"));
+    QMap<QString, QString> homes;
+    Findings findings;
+    for (const SourceFile& file : files) {
+        const QStringList lines = file.isHeader() ? file.lines() : QStringList();
+        QStringList scope;
+        for (int i = 0; i < lines.size(); ++i) {
+            if (const auto opened = opens.match(lines[i]); opened.hasMatch()) {
+                scope.append(opened.captured(1));
+            } else if (lines[i].startsWith(QLatin1String("} // namespace ")) && !scope.isEmpty()) {
+                scope.removeLast();
+            } else if (const auto defined = defines.match(lines[i]); defined.hasMatch()) {
+                const QString name = (scope + QStringList{defined.captured(1)}).join(QLatin1String("::"));
+                if (homes.contains(name))
+                    findings.append(
+                        {file.path, i + 1,
+                         QStringLiteral("%1 defines %2, too: rename one of them").arg(homes[name], name)});
+                homes.insert(name, file.path);
+            }
+        }
+    }
+    return findings;
+}
+
 } // namespace ringmaster::tidy

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "tests/tidy/finding.h"
+#include "tests/tidy/source_file.h"
 
 #include <QStringList>
 
@@ -18,5 +19,9 @@ Findings checkFolderSizes(const QStringList& paths);
 
 // Every room that holds anything has a README.md, and so do the folders at the top that a person opens first.
 Findings checkReadmes(const QStringList& paths);
+
+// No two headers define a class of the same name in one namespace. The linker would keep only one of their
+// destructors, without a warning.
+Findings checkClassNames(const QList<SourceFile>& files);
 
 } // namespace ringmaster::tidy

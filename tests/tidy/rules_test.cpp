@@ -60,6 +60,7 @@ private Q_SLOTS:
     void findsCrowdedFolders();
     void agreementsCloseNoCircle();
     void findsRoomsMissingFromThePicture();
+    void findsAClassThatIsDefinedTwice();
     void keepsTheLinesOfWhatItBlanks();
 };
 
@@ -347,6 +348,14 @@ void RulesTest::findsRoomsMissingFromThePicture()
     QVERIFY(checkPicture({QStringLiteral("ui/README.md"), all}).isEmpty());
     all.remove(QStringLiteral("ui/pages/\n"));
     QCOMPARE(checkPicture({QStringLiteral("ui/README.md"), all}).size(), 1);
+}
+
+void RulesTest::findsAClassThatIsDefinedTwice()
+{
+    const SourceFile first = file("ui/a.h", "namespace a {\nstruct Page {\n");
+    const SourceFile second = file("ui/b.h", "namespace a {\nclass Page;\nnamespace b {\nclass Page {\n"
+                                             "} // namespace b\nclass Page : public B {\n");
+    QCOMPARE(linesOf(checkClassNames({first, second})), QStringLiteral("6"));
 }
 
 void RulesTest::keepsTheLinesOfWhatItBlanks()

@@ -66,6 +66,10 @@ private Q_SLOTS:
     void nothingIsLeftForLater() { expectNone(checkWords); }
     void filesAndFunctionsAreShort() { expectNone(checkLength); }
     void namesAreSnakeCase() { expectNone(checkName); }
+    void noClassIsDefinedTwice()
+    {
+        QVERIFY2(none(checkClassNames(m_files)), "the findings are listed above");
+    }
     void theTopLevelHoldsTheAgreedNames();
     void everyRoomHasAReadme();
     void noFolderIsCrowded();

@@ -18,14 +18,14 @@ const QString n3 = QStringLiteral("n3");
 
 struct Replicas {
     ClusterSnapshot snapshot = sample::snapshot();
-    std::map<QString, NodeAnswer> answers;
+    std::map<QString, StatsAnswer> answers;
     SlotDifferences differences;
     qint64 nowMs = start;
 
     Replicas()
     {
         for (const MemberSnapshot& member : snapshot.members) {
-            NodeAnswer& answer = answers[member.name];
+            StatsAnswer& answer = answers[member.name];
             answer.atMs = start;
             for (const MemberSnapshot& other : snapshot.members) {
                 if (other.name == member.name)

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/clusters/cluster_finder.h"
 
-#include "nodecore/client/cluster_picture.h"
 #include "nodecore/client/node_client.h"
+#include "nodecore/client/snapshot_builder.h"
 #include "ui/clusters/cluster_memory.h"
 
 #include <QPromise>
@@ -163,11 +163,11 @@ void ClusterFinder::askForRing(const QString& place, const ClusterSnapshot& memb
 {
     m_asked.at(place)->json(QStringLiteral("/api/v1/ring"), this,
                             [this, place, members](const ClientResult<QJsonObject>& answer) {
-                                ClusterPicture picture;
+                                SnapshotBuilder picture;
                                 picture.setMembers({}, members);
                                 if (auto ring = answer ? ringFrom(*answer) : Parsed<ClientRing>())
                                     picture.setRing(std::move(*ring));
-                                takeAnswer(place, picture.snapshot(ClusterPicture::Time{0}), {});
+                                takeAnswer(place, picture.snapshot(SnapshotBuilder::Time{0}), {});
                             });
 }
 

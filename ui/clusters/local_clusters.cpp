@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/clusters/local_clusters.h"
 
-#include "nodecore/client/cluster_picture.h"
+#include "nodecore/client/snapshot_builder.h"
 #include "nodecore/supervise/cluster_file.h"
 #include "nodecore/supervise/known_clusters.h"
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What the window knows of its cluster's mark, and the way to the other clusters.
-#include "nodecore/client/cluster_picture.h"
+#include "nodecore/client/snapshot_builder.h"
 #include "ui/clusters/cluster_memory.h"
 #include "ui/clusters/mark_prompt.h"
 #include "ui/shell/main_window.h"

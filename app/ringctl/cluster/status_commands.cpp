@@ -7,7 +7,7 @@
 #include "app/ringctl/parts/output.h"
 #include "app/ringctl/ring/change_watch.h"
 #include "nodecore/client/client_json.h"
-#include "nodecore/client/cluster_picture.h"
+#include "nodecore/client/snapshot_builder.h"
 
 namespace ringmaster::ctl {
 
@@ -37,7 +37,7 @@ ClientResult<ClusterSnapshot> fetchSnapshot(NodeClient& client)
     auto ring = fetch(client, u"/api/v1/ring"_s, ringFrom);
     if (!ring)
         return tl::make_unexpected(ring.error());
-    ClusterPicture picture;
+    SnapshotBuilder picture;
     picture.setMembers({}, *members);
     picture.setRing(std::move(*ring));
     return picture.snapshot({});

@@ -4,7 +4,7 @@
 #include "app/ringctl/parts/member_calls.h"
 #include "app/ringctl/parts/output.h"
 #include "app/ringctl/parts/removal_run.h"
-#include "nodecore/client/cluster_picture.h"
+#include "nodecore/client/snapshot_builder.h"
 #include "nodecore/load/generator.h"
 
 #include <QJsonArray>

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "app/ringctl/parts/command.h"
-#include "nodecore/client/cluster_picture.h"
+#include "nodecore/client/snapshot_builder.h"
 
 #include <QEventLoop>
 #include <QTimer>

@@ -106,7 +106,7 @@ std::vector<ParameterRule> requestParameters(const QuorumNames& names, const Key
     return rules;
 }
 
-QByteArray keysBody(const KeysPage& page)
+QByteArray keysBody(const PageOfKeys& page)
 {
     JsonWriter json(4096);
     json.beginObject();
@@ -131,7 +131,7 @@ void listKeys(const KeyPorts& ports, ApiRequest& request, const HttpReply& reply
         return reply.fail(cursor.error());
     const int limit = request.parameters.number(parameter::limit).value_or(defaultKeysPage);
     ports.keys.keys(*cursor, request.parameters.bytes(parameter::prefix), limit,
-                    [reply, ports](const RequestResult<KeysPage>& page) {
+                    [reply, ports](const RequestResult<PageOfKeys>& page) {
                         if (!reply.isAwaited())
                             return;
                         if (page)

@@ -26,7 +26,7 @@ void listConflicts(const OwnDataPorts& ports, ApiRequest& request, const HttpRep
     const Result<ObjectCursor> cursor = decodeCursor(request.parameters.bytes(parameter::cursor));
     if (!cursor)
         return reply.fail(cursor.error());
-    const Result<ConflictsPage> page = ports.copies.conflicts(
+    const Result<PageOfConflicts> page = ports.copies.conflicts(
         *cursor, request.parameters.number(parameter::limit).value_or(defaultConflicts));
     if (!page)
         return reply.fail(page.error());

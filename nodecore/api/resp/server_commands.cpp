@@ -288,10 +288,10 @@ struct Scan : std::enable_shared_from_this<Scan> {
     {
         ports.keys.keys(
             cursor, literalPrefixOf(request.pattern), request.count,
-            [self = shared_from_this()](const RequestResult<KeysPage>& page) { self->take(page); });
+            [self = shared_from_this()](const RequestResult<PageOfKeys>& page) { self->take(page); });
     }
 
-    void take(const RequestResult<KeysPage>& page)
+    void take(const RequestResult<PageOfKeys>& page)
     {
         if (!page) {
             writeError(reply, respErrorOf(page.error().error));

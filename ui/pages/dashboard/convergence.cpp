@@ -36,7 +36,7 @@ bool isOnRing(const MemberSnapshot& member)
 // Collects the reasons; each function adds those of one kind.
 class Judge {
 public:
-    Judge(const ClusterFacts& facts, const std::map<QString, NodeAnswer>& answers,
+    Judge(const ClusterFacts& facts, const std::map<QString, StatsAnswer>& answers,
           const SlotDifferences& differences)
         : m_isConnected(facts.snapshot.connected)
         , m_members(facts.snapshot.members)
@@ -190,7 +190,7 @@ private:
 
     const bool m_isConnected;
     const QList<MemberSnapshot>& m_members;
-    const std::map<QString, NodeAnswer>& m_answers;
+    const std::map<QString, StatsAnswer>& m_answers;
     const SlotDifferences& m_differences;
     Convergence m_found;
     QStringList m_away;
@@ -201,7 +201,7 @@ private:
 
 } // namespace
 
-void SlotDifferences::take(const std::map<QString, NodeAnswer>& answers, qint64 nowMs)
+void SlotDifferences::take(const std::map<QString, StatsAnswer>& answers, qint64 nowMs)
 {
     std::map<Pair, Comparison> latest;
     for (const auto& [node, answer] : answers) {
@@ -240,7 +240,7 @@ std::optional<qint64> SlotDifferences::between(const QString& a, const QString& 
     return isClear ? std::optional(least->slotsLeft) : std::nullopt;
 }
 
-Convergence convergenceOf(const ClusterFacts& facts, const std::map<QString, NodeAnswer>& answers,
+Convergence convergenceOf(const ClusterFacts& facts, const std::map<QString, StatsAnswer>& answers,
                           const SlotDifferences& differences)
 {
     return Judge(facts, answers, differences).judge();

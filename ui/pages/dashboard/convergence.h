@@ -34,7 +34,7 @@ public:
     static constexpr size_t comparisons = 3;
     using Pair = std::pair<QString, QString>; // sorted
 
-    void take(const std::map<QString, NodeAnswer>& answers, qint64 nowMs);
+    void take(const std::map<QString, StatsAnswer>& answers, qint64 nowMs);
     // The least of the last comparisons. Nothing if both nodes have not been compared yet, or if that is not
     // clear.
     std::optional<qint64> between(const QString& a, const QString& b) const;
@@ -47,7 +47,7 @@ private:
     std::map<Pair, std::deque<Comparison>> m_pairs; // the latest comparison last
 };
 
-Convergence convergenceOf(const ClusterFacts& facts, const std::map<QString, NodeAnswer>& answers,
+Convergence convergenceOf(const ClusterFacts& facts, const std::map<QString, StatsAnswer>& answers,
                           const SlotDifferences& differences);
 
 // When the state has changed, during the last hour.

@@ -235,7 +235,7 @@ void DashboardPage::showSubtitle(const QList<Absence>& absences)
 // Explains the empty charts of a fresh cluster.
 void DashboardPage::showHint()
 {
-    const std::map<QString, NodeAnswer>& answers = m_sampler.answers();
+    const std::map<QString, StatsAnswer>& answers = m_sampler.answers();
     const bool hasServed = std::any_of(answers.begin(), answers.end(), [](const auto& answer) {
         const ClientRequests& requests = answer.second.stats.requests;
         return requests.gets + requests.puts + requests.deletes > 0;

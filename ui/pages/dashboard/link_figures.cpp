@@ -65,7 +65,7 @@ QString LinkFigures::summary() const
     return said.isEmpty() ? linkText("No link has been measured yet.") : said.join(QLatin1Char(' '));
 }
 
-LinkFigures linkFigures(const ClusterFacts& facts, const std::map<QString, NodeAnswer>& answers)
+LinkFigures linkFigures(const ClusterFacts& facts, const std::map<QString, StatsAnswer>& answers)
 {
     LinkFigures figures;
     for (const NodeRow& node : facts.nodes) {

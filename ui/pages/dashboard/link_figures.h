@@ -29,6 +29,6 @@ struct LinkFigures {
     QString summary() const;
 };
 
-LinkFigures linkFigures(const ClusterFacts& facts, const std::map<QString, NodeAnswer>& answers);
+LinkFigures linkFigures(const ClusterFacts& facts, const std::map<QString, StatsAnswer>& answers);
 
 } // namespace ringmaster

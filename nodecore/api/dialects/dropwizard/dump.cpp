@@ -12,7 +12,7 @@ Dump::Dump(KeyService& keys, std::function<bool()> isWanted, Callback done)
 void Dump::start(KeyService& keys, std::function<bool()> isWanted, Callback done)
 {
     const std::shared_ptr<Dump> dump(new Dump(keys, std::move(isWanted), std::move(done)));
-    keys.keys({}, {}, mostKeys, [dump](const RequestResult<KeysPage>& page) {
+    keys.keys({}, {}, mostKeys, [dump](const RequestResult<PageOfKeys>& page) {
         if (!page)
             return dump->m_done(tl::make_unexpected(page.error().error));
         dump->m_keys = page->keys;

@@ -85,7 +85,7 @@ void FigureSampler::take(const QString& node, const ClientStats& stats)
                 extend(gathered->second, *figures);
         }
     }
-    m_answers.insert_or_assign(node, NodeAnswer{stats, now});
+    m_answers.insert_or_assign(node, StatsAnswer{stats, now});
 }
 
 // The frame ends when all nodes have answered, or when they are asked again. There is no frame for a time

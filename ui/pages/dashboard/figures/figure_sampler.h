@@ -12,7 +12,7 @@
 namespace ringmaster {
 
 // A node's latest answer.
-struct NodeAnswer {
+struct StatsAnswer {
     ClientStats stats;
     qint64 atMs = 0; // since the epoch
 };
@@ -26,7 +26,7 @@ public:
     void setVisible(bool isVisible);
     const FigureHistory& history() const { return m_history; }
     // Also those of nodes that do not answer any more, as long as they are members.
-    const std::map<QString, NodeAnswer>& answers() const { return m_answers; }
+    const std::map<QString, StatsAnswer>& answers() const { return m_answers; }
 
     // After a longer time without an answer, nobody knows what happened meanwhile.
     std::chrono::milliseconds longestSilence() const;
@@ -42,7 +42,7 @@ private:
 
     Session& m_session;
     FigureHistory m_history;
-    std::map<QString, NodeAnswer> m_answers;
+    std::map<QString, StatsAnswer> m_answers;
     std::map<QString, NodeFigures> m_gathered; // for the frame that is open
     QSet<QString> m_asked;                     // have not answered yet
     qint64 m_frameFromMs = 0;

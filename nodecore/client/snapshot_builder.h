@@ -12,7 +12,7 @@
 
 namespace ringmaster {
 
-class ClusterPicture {
+class SnapshotBuilder {
 public:
     using Time = std::chrono::milliseconds; // since any start
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/client/cluster_picture.h"
+#include "nodecore/client/snapshot_builder.h"
 
 #include <algorithm>
 
@@ -14,7 +14,7 @@ QUrl urlOfAddress(const QString& address)
     return url.isValid() && !url.host().isEmpty() && url.port() > 0 && plain ? url : QUrl();
 }
 
-void ClusterPicture::setMembers(const QUrl& answeredBy, const ClusterSnapshot& members)
+void SnapshotBuilder::setMembers(const QUrl& answeredBy, const ClusterSnapshot& members)
 {
     m_members = members;
     m_members.connected = true;
@@ -23,7 +23,7 @@ void ClusterPicture::setMembers(const QUrl& answeredBy, const ClusterSnapshot& m
     noteAnswered(answeredBy);
 }
 
-void ClusterPicture::setDisconnected(const QString& problem)
+void SnapshotBuilder::setDisconnected(const QString& problem)
 {
     m_members.connected = false;
     m_members.problem = problem;
@@ -33,7 +33,7 @@ void ClusterPicture::setDisconnected(const QString& problem)
     m_unresponsiveSince.clear(); // the whole cluster was unreachable, which says nothing about single nodes
 }
 
-QUrl ClusterPicture::urlOf(const MemberSnapshot& member) const
+QUrl SnapshotBuilder::urlOf(const MemberSnapshot& member) const
 {
     QUrl url = urlOfAddress(member.httpAddress);
     if (url.host() == "0.0.0.0"_L1 || url.host() == "::"_L1)
@@ -41,25 +41,25 @@ QUrl ClusterPicture::urlOf(const MemberSnapshot& member) const
     return url;
 }
 
-bool ClusterPicture::isUnresponsive(const QUrl& node, Time now) const
+bool SnapshotBuilder::isUnresponsive(const QUrl& node, Time now) const
 {
     const auto since = m_unresponsiveSince.constFind(node);
     return since != m_unresponsiveSince.cend() && now - *since <= ownObservationLasts;
 }
 
-QList<QUrl> ClusterPicture::unresponsiveNodes(Time now) const
+QList<QUrl> SnapshotBuilder::unresponsiveNodes(Time now) const
 {
     QList<QUrl> nodes = m_unresponsiveSince.keys();
     nodes.removeIf([&](const QUrl& node) { return !isUnresponsive(node, now); });
     return nodes;
 }
 
-bool ClusterPicture::isReachable(const MemberSnapshot& member, Time now) const
+bool SnapshotBuilder::isReachable(const MemberSnapshot& member, Time now) const
 {
     return member.reachable && !isUnresponsive(urlOf(member), now);
 }
 
-ClusterSnapshot ClusterPicture::snapshot(Time now) const
+ClusterSnapshot SnapshotBuilder::snapshot(Time now) const
 {
     ClusterSnapshot snapshot = m_members;
     QHash<QString, int> indexOf;
@@ -76,7 +76,7 @@ ClusterSnapshot ClusterPicture::snapshot(Time now) const
     return snapshot;
 }
 
-QList<QUrl> ClusterPicture::nodeUrls(Time now) const
+QList<QUrl> SnapshotBuilder::nodeUrls(Time now) const
 {
     QList<QUrl> reachable;
     QList<QUrl> others;
