@@ -28,6 +28,7 @@ Answer ask(RingnodeProcess& node, const QString& path, const std::optional<QByte
     std::unique_ptr<QNetworkReply> reply;
     QNetworkRequest request(url);
     request.setHeader(QNetworkRequest::ContentTypeHeader, QStringLiteral("text/plain"));
+    request.setRawHeader("X-Correlation-Id", "order-7");
     reply.reset(body ? manager.put(request, *body) : manager.get(request));
     if (!QTest::qWaitFor([&] { return reply->isFinished(); }, RingnodeProcess::deadlineMs))
         return {};
@@ -139,6 +140,17 @@ private Q_SLOTS:
         QVERIFY(second.waitForEnd());
         QCOMPARE(second.exitCode(), 6);
         QVERIFY2(second.log().contains(QStringLiteral("cluster")), qPrintable(second.log()));
+    }
+
+    void itsDebugLogNamesTheCorrelationId()
+    {
+        QTemporaryDir folder;
+        RingnodeProcess node(RingnodeProcess::alone(QStringLiteral("n1"), folder.path()) +
+                             QStringList{QStringLiteral("--log-level"), QStringLiteral("debug")});
+        QVERIFY2(node.waitUntilServing(), qPrintable(node.log()));
+        QCOMPARE(ask(node, QStringLiteral("/api/v1/kv/k"), "v").status, 200);
+        QVERIFY2(node.waitForLog(QStringLiteral("put succeeded correlation=order-7")),
+                 qPrintable(node.log()));
     }
 
     void itsLogMayBeJson()
