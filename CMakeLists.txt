@@ -20,6 +20,12 @@ set_target_properties(Avro::C PROPERTIES
     IMPORTED_LOCATION "${RINGMASTER_AVRO}" INTERFACE_INCLUDE_DIRECTORIES "${RINGMASTER_AVRO_INCLUDE}")
 # Optional. The package libjemalloc2 is enough, without the -dev package.
 find_library(RINGMASTER_JEMALLOC NAMES jemalloc libjemalloc.so.2 DOC "A node's allocator")
+# A node allocates many small objects and frees them in another order. jemalloc saves a quarter of a write's processor time.
+# Sanitizers bring their own allocator.
+add_library(ringmaster_allocator INTERFACE)
+if(RINGMASTER_JEMALLOC AND NOT RINGMASTER_SANITIZE)
+    target_link_libraries(ringmaster_allocator INTERFACE "${RINGMASTER_JEMALLOC}")
+endif()
 
 find_program(CCACHE ccache)
 if(CCACHE)

@@ -10,12 +10,7 @@ function(ringmaster_program name)
     target_link_libraries(${name} PRIVATE ringmaster_cli ${ARGN})
 endfunction()
 
-ringmaster_program(ringnode)
-# A node allocates many small objects and frees them in another order. jemalloc saves a quarter of a write's processor time.
-# Sanitizers bring their own allocator.
-if(RINGMASTER_JEMALLOC AND NOT RINGMASTER_SANITIZE)
-    target_link_libraries(ringnode PRIVATE "${RINGMASTER_JEMALLOC}")
-endif()
+ringmaster_program(ringnode ringmaster_allocator)
 ringmaster_quick(ringnode SAME_AS ringmaster_outside)
 ringmaster_program(ringctl)
 ringmaster_quick(ringctl SAME_AS ringmaster_outside)

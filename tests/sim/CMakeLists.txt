@@ -27,7 +27,7 @@ set(sim_sources
     workload_checks.cpp)
 # Without an engine: each program links the engine that it tests.
 add_library(ringmaster_sim STATIC ${sim_sources} ${virtual_sources})
-target_link_libraries(ringmaster_sim PUBLIC ringmaster_options Qt6::Core tl::expected)
+target_link_libraries(ringmaster_sim PUBLIC ringmaster_options ringmaster_allocator Qt6::Core tl::expected)
 target_compile_options(ringmaster_sim PRIVATE -fno-semantic-interposition) # see nodecore/CMakeLists.txt
 ringmaster_quick(ringmaster_sim SAME_AS ringmaster_values)
 
