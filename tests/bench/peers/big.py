@@ -40,14 +40,15 @@ def measure_starts(ring, times=3):
         ring.nodes[2].popen.send_signal(signal.SIGKILL)
         ring.nodes[2].popen.wait()
         ring.start_node(2)
-        ring.nodes[2].wait_until(ring.all_see_three)
+        ring.nodes[2].wait_until(ring.all_see_all)
     return {"start-full": statistics.median(ring.start_ms)}
 
 
 def measure_tail(bin_folder, ring, seconds):
     """The slowest in a thousand writes, in milliseconds, at half of what the nodes can take."""
     common = ["--read-ratio", "0", "--keys", "10000000", "--keep"]
-    most = ringctl(bin_folder, ring, "bench", "--seconds", "10", *common)["writes"]["per_second"]
+    # Long enough that the nodes have to fold their journals: a rate without that cannot be kept up.
+    most = ringctl(bin_folder, ring, "bench", "--seconds", "40", *common)["writes"]["per_second"]
     steady = ringctl(bin_folder, ring, "bench", "--seconds", str(seconds), "--rate", str(int(most / 2)), "--seed",
                      "2", *common)
     return {"tail": steady["writes"]["p99_9_ms"], "tail-rate": most / 2}

@@ -59,6 +59,8 @@ MEASURES = [
     Measure("get1", "ringnode GET, R=1, held locally", "ring", over_http(lambda ring: ring.get(1), "random")),
     Measure("hello", "Qt HttpServer, constant", "hello", over_http(lambda hello: hello.get(), "random")),
     Measure("nginx", "nginx, constant", "nginx", over_http(lambda nginx: nginx.get(), "random")),
+    Measure("put6", "six nodes: PUT, W=2, fsync", "ring6", over_http(lambda ring: ring.put(), "fresh")),
+    Measure("get6", "six nodes: GET, R=2", "ring6", over_http(lambda ring: ring.get(2), "random")),
     Measure("resp-set", "ringnode SET, W=2, fsync, 16 at a time", "ring1", pipelined("set")),
     Measure("redis-wait", "Redis SET, fsync, WAIT 1, 16 at a time", "redis-durable",
             lambda redis, number, seconds: resp.run_with_wait(redis.resp_port(), seconds)),
@@ -79,7 +81,7 @@ NODE_TARGETS = [
     ("import", "import of a million keys", "keys/s", 60_000.0),
     ("memory-full", "a node with a million keys: resident", "MB", 250.0),
     ("start-full", "a node with a million keys: start to serving, after a kill", "ms", 1500.0),
-    ("tail", "p99.9 of PUT at half the highest rate, open loop", "ms", 15.0),
+    ("tail", "p99.9 of PUT at half the highest rate ({tail-rate:,.0f}/s), open loop", "ms", 15.0),
     ("memory", "a node idle: resident", "MB", 40.0),
     ("cpu", "a node idle: of a core", "%", 0.5),
     ("start", "start to serving, median", "ms", 300.0),
@@ -108,6 +110,7 @@ def start_servers(options, folder, stack):
         wanted.add("ring")
     makers = {"ring": lambda: servers.Ring(options.bin, folder),
               "ring1": lambda: servers.Ring(options.bin, folder, "ring1", ["--read-quorum", "1"]),
+              "ring6": lambda: servers.Ring(options.bin, folder, "ring6", size=6),
               "etcd": lambda: servers.Etcd(folder),
               "hello": lambda: servers.Hello(options.bin, folder), "nginx": lambda: servers.Nginx(folder),
               "redis": lambda: resp.Redis(folder),
@@ -159,7 +162,7 @@ def measure_million(options, folder):
 
 def fill(running, only):
     """Gives the reads something to find."""
-    for name, reads in (("ring", {"get1", "get2"}), ("etcd", {"etcd-range", "etcd-serial"})):
+    for name, reads in (("ring", {"get1", "get2"}), ("ring6", {"get6"}), ("etcd", {"etcd-range", "etcd-serial"})):
         if name in running and reads & set(only):
             say(f"filling {name} with {KEYS} keys")
             server = running[name]
@@ -177,10 +180,22 @@ def fill(running, only):
             raise servers.ServerFailed(f"only {count} of {KEYS} keys are in etcd")
 
 
+def wait_until_idle(server, most_seconds=10):
+    """Work that a server has put off belongs to its own load, and must not slow down the next one."""
+    end = time.monotonic() + most_seconds
+    while time.monotonic() < end:
+        ticks = server.cpu_ticks()
+        time.sleep(0.7)  # longer than an idle node waits before it folds its journal
+        if server.cpu_ticks() - ticks <= 4:
+            return
+
+
 def measure_loads(options, running):
     """A Series by the name of a measure."""
     chosen = [each for each in MEASURES if each.name in options.only]
     results = {each.name: load.Series() for each in chosen}
+    for server in running.values():
+        wait_until_idle(server)
     for number in range(options.rounds):
         for each in chosen:
             server = running[each.server]
@@ -188,6 +203,7 @@ def measure_loads(options, running):
             began = time.monotonic()
             sample = each.run(server, number, options.seconds)
             requests = sample.per_second * (time.monotonic() - began)
+            wait_until_idle(server)
             sample.cpu_us = (server.cpu_ticks() - ticks) * 10_000 / max(1, requests)
             results[each.name].append(sample)
             errors = f", {sample.errors} errors" if sample.errors else ""
@@ -227,6 +243,7 @@ def ratio_rows(results):
 def node_rows(figures):
     for name, title, unit, limit in NODE_TARGETS:
         if name in figures:
+            title = title.format_map(figures)
             is_met = figures[name] >= limit if name in AT_LEAST else figures[name] <= limit
             sign = "≥" if name in AT_LEAST else "≤"
             yield title, f"{sign} {limit:,g} {unit}", f"{figures[name]:,.1f} {unit}", "met" if is_met else "**not met**"

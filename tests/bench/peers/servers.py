@@ -111,21 +111,21 @@ def http_request(method, target, port, body=""):
 
 
 class Ring:
-    """Three nodes of ours, N=3, every group of writes on disk before it is acknowledged."""
+    """Nodes of ours in three zones, N=3, every group of writes on disk before it is acknowledged."""
 
-    def __init__(self, bin_folder, folder, name="ring", options=()):
+    def __init__(self, bin_folder, folder, name="ring", options=(), size=3):
         self.program = program(bin_folder / "ringnode", "build it with ./packaging/test or ninja ringnode")
         self.folder = folder / name
         self.options = list(options)
-        ports = free_ports(7)
-        self.http, self.peer, self.redis = ports[:3], ports[3:6], ports[6]
-        self.nodes = [None, None, None]
+        ports = free_ports(2 * size + 1)
+        self.http, self.peer, self.redis = ports[:size], ports[size:-1], ports[-1]
+        self.nodes = [None] * size
         self.start_ms = []
 
     def start(self):
-        for index in range(3):
+        for index in range(len(self.nodes)):
             self.start_node(index)
-        self.nodes[2].wait_until(self.all_see_three)
+        self.nodes[2].wait_until(self.all_see_all)
 
     def start_node(self, index):
         name = f"n{index + 1}"
@@ -135,7 +135,7 @@ class Ring:
             command += ["--join", f"{LOOPBACK}:{self.peer[0]}"]
         else:
             command += ["--redis", f"{LOOPBACK}:{self.redis}"]
-        command += self.options
+        command += ["--zone", "ABC"[index % 3], *self.options]
         self.nodes[index] = Process(name, command, self.folder)
         self.start_ms.append(self.nodes[index].wait_until(
             lambda: answers(f"http://{LOOPBACK}:{self.http[index]}/health") is not None))
@@ -149,13 +149,13 @@ class Ring:
     def restart_last(self):
         self.nodes[2].stop()
         self.start_node(2)
-        self.nodes[2].wait_until(self.all_see_three)
+        self.nodes[2].wait_until(self.all_see_all)
 
-    def all_see_three(self):
+    def all_see_all(self):
         for port in self.http:
             reply = answers(f"http://{LOOPBACK}:{port}/api/v1/members")
             members = json.loads(reply)["members"] if reply else []
-            if sum(each["state"] == "READY" and each["reachable"] for each in members) != 3:
+            if sum(each["state"] == "READY" and each["reachable"] for each in members) != len(self.nodes):
                 return False
         return True
 
