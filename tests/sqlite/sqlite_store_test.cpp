@@ -98,6 +98,24 @@ private Q_SLOTS:
         QVERIFY(summariesMatch(harness.store()));
     }
 
+    void aFoldIsSpreadOverTheCommitsAndKeepsUp()
+    {
+        SqliteHarness harness;
+        harness.options().hasThread = false;
+        harness.options().foldBytes = 100'000; // some 100 of these writes
+        harness.options().foldStep = 8;
+        std::vector<int> foldedAt;
+        for (int i = 0; i < 520; ++i) {
+            harness.write(put(i * 100, "k", QByteArray(900, 'v')));
+            harness.store().workNow();
+            harness.store().deliverNow();
+            if (harness.store().counters().folds > foldedAt.size())
+                foldedAt.push_back(i);
+        }
+        QCOMPARE(foldedAt.size(), size_t{4});
+        QVERIFY2(foldedAt.front() > 170 && foldedAt.front() < 205, QByteArray::number(foldedAt.front()));
+    }
+
     void aBatchThatIsTooLargeIsRefusedWhole()
     {
         SqliteHarness harness;
