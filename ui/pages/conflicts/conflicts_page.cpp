@@ -147,6 +147,8 @@ QWidget* ConflictsPage::buildConflict()
 void ConflictsPage::connectParts()
 {
     connect(&m_scan, &ConflictScan::changed, this, &ConflictsPage::showConflicts);
+    connect(&m_scan, &ConflictScan::changed, this, &ConflictsPage::readIfOutdated);
+    connect(m_list, &QListView::clicked, this, &ConflictsPage::readIfOutdated);
     connect(m_list->selectionModel(), &QItemSelectionModel::currentChanged, this,
             [this](const QModelIndex& index) {
                 if (m_isListing || !index.isValid())
@@ -237,6 +239,17 @@ void ConflictsPage::readAgain()
             showConflict();
             askHistories();
         });
+}
+
+// Another client may have resolved the open conflict, or made a new one. An edited merge stays.
+void ConflictsPage::readIfOutdated()
+{
+    if (!m_key || m_reading || m_writing || !isVisible())
+        return;
+    const bool showsConflict = m_value && m_value->siblings.size() > 1;
+    const bool isListed = m_scan.conflicts().contains(m_key->bytes());
+    if (showsConflict ? !isListed && !m_merge->isEdited() : isListed)
+        readAgain();
 }
 
 void ConflictsPage::showUnread(const ClientError& error)

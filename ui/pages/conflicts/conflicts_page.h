@@ -44,6 +44,7 @@ private:
     void listConflicts();
     void open(const Key& key);
     void readAgain();
+    void readIfOutdated();
     void showUnread(const ClientError& error);
     void take(const ClientValue& value);
     void askHistories();

@@ -10,17 +10,17 @@ namespace ringmaster {
 
 namespace {
 
-struct Member {
+struct JsonMember {
     QByteArray name; // as it stands, with its quotes; empty in an array
     QByteArray value;
 };
-using Members = QList<Member>;
+using Members = QList<JsonMember>;
 
 // The parts of a compact object or array between its commas.
 Members membersOf(const QByteArray& compact)
 {
     Members members;
-    Member member;
+    JsonMember member;
     int depth = 0;
     bool inString = false;
     const auto end = [&] {
@@ -55,7 +55,7 @@ using Values = QHash<QByteArray, QByteArray>;
 Values valuesOf(const Members& members)
 {
     Values values;
-    for (const Member& member : members)
+    for (const JsonMember& member : members)
         values.insert(member.name, member.value);
     return values;
 }
@@ -69,7 +69,7 @@ std::optional<QByteArray> valueIn(const Values& values, const QByteArray& name)
 QSet<QByteArray> elementsOf(const Members& members)
 {
     QSet<QByteArray> elements;
-    for (const Member& member : members)
+    for (const JsonMember& member : members)
         elements.insert(member.value);
     return elements;
 }
@@ -155,12 +155,12 @@ private:
         if (old.size() < before.size() || inA.size() < listA.size() || inB.size() < listB.size())
             return clash(b, path); // no sets
         QByteArrayList elements;
-        for (const Member& element : listA) {
+        for (const JsonMember& element : listA) {
             const bool wasTakenOut = old.contains(element.value) && !inB.contains(element.value);
             if (!wasTakenOut)
                 elements.append(element.value);
         }
-        for (const Member& element : listB) {
+        for (const JsonMember& element : listB) {
             if (!inA.contains(element.value) && !old.contains(element.value))
                 elements.append(element.value);
         }
