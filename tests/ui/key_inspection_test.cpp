@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "tests/ui/fake_port.h"
 #include "tests/ui/sample_cluster.h"
 #include "ui/inspector/placement_model.h"
+#include "ui/session/key_probe.h"
 
 #include <QTest>
 
@@ -15,6 +17,7 @@ private Q_SLOTS:
     void aFallbackIsListedOnlyWhereItHoldsSomething();
     void bytesThatAreNoTextAreEscaped();
     void aValueCannotRearrangeItsCard();
+    void aKeyIsReadAgainOnlyAfterItHasChanged();
 };
 
 namespace {
@@ -139,6 +142,23 @@ void KeyInspectionTest::aValueCannotRearrangeItsCard()
     value.siblings = {sibling(1, 4, QStringLiteral("pay \u202e05$\nsecond line\x1b").toUtf8())};
     const KeyInspection inspection = inspectKey(cart, sample::facts(sample::snapshot()), std::nullopt, value);
     QCOMPARE(inspection.versions->first().value, QStringLiteral("pay \\u202e05$\nsecond line\\u001b"));
+}
+
+void KeyInspectionTest::aKeyIsReadAgainOnlyAfterItHasChanged()
+{
+    ClientValue value;
+    value.siblings.emplace_back().dot = QStringLiteral("a:1");
+    ClientPlacement placement;
+    placement.replicas.emplace_back().siblings = value.siblings;
+    FakePort port;
+    KeyProbe probe(port);
+    probe.inspect(*Key::fromBytes("cart"), value);
+    port.placements.last().answer(placement);
+    probe.refresh();
+    QCOMPARE(port.reads.size(), 0);
+    placement.replicas.first().siblings->first().dot = QStringLiteral("a:2");
+    port.placements.last().answer(placement);
+    QCOMPARE(port.reads.size(), 1);
 }
 
 QTEST_GUILESS_MAIN(KeyInspectionTest)

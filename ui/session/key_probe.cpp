@@ -1,7 +1,32 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/session/key_probe.h"
 
+#include <QSet>
+
 namespace ringmaster {
+namespace {
+
+// Returns no dots for a deleted key, because a read of a deleted key returns no tombstones.
+QSet<QString> readableDots(const QList<ClientSibling>& siblings)
+{
+    QSet<QString> dots;
+    bool hasValue = false;
+    for (const ClientSibling& sibling : siblings) {
+        dots.insert(sibling.dot);
+        hasValue |= !sibling.deleted;
+    }
+    return hasValue ? dots : QSet<QString>();
+}
+
+bool holdsOtherVersions(const ClientPlacement& placement, const ClientValue& value)
+{
+    QList<ClientSibling> held;
+    for (const ClientPlacement::Replica& replica : placement.replicas)
+        held += replica.siblings.value_or(QList<ClientSibling>());
+    return readableDots(held) != readableDots(value.siblings);
+}
+
+} // namespace
 
 KeyProbe::KeyProbe(KeyValuePort& port, QObject* parent)
     : QObject(parent)
@@ -30,7 +55,6 @@ void KeyProbe::refresh()
     // A running request will return the current state.
     if (!m_key || m_reading || m_placing)
         return;
-    askValue();
     askPlacement();
 }
 
@@ -52,6 +76,10 @@ void KeyProbe::askPlacement()
             m_placement = *result;
         else
             m_problem = result.error().message;
+        // Unlike a placement, a read counts as a client's request and fills the page Requests.
+        if (result && !m_reading &&
+            (!m_value || !m_problem.isEmpty() || holdsOtherVersions(*result, *m_value)))
+            askValue();
         Q_EMIT changed();
     });
 }
