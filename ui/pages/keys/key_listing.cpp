@@ -17,12 +17,12 @@ KeyListing::KeyListing(NodeClient& client, QObject* parent)
 void KeyListing::begin(const QByteArray& prefix)
 {
     m_call.reset();
+    Q_EMIT begun();
     m_prefix = prefix;
     m_keys.clear();
     m_cursor.clear();
     m_nextSlot = 0;
     m_state = State::Paused;
-    Q_EMIT begun();
     more();
 }
 

@@ -42,7 +42,7 @@ public:
     double share() const; // of the ring that was looked through, 0 to 1
 
 Q_SIGNALS:
-    void begun();                       // keys() is empty
+    void begun();                       // keys() is about to be emptied
     void arrived(int first, int count); // rows of keys()
     void stateChanged();
 

@@ -32,6 +32,8 @@ constexpr std::chrono::milliseconds scrollingPause{60};
 constexpr std::chrono::seconds refreshEvery{5};
 // A deleted key is listed until its last replica knows of the delete.
 constexpr std::chrono::seconds slowReplicasNeed{1};
+// A cluster with more keys is listed again only on demand.
+constexpr int mostKeysFollowed = 2000;
 // Below these widths of the table a column is left out; the inspector shows the same.
 constexpr int widthWithSlot = 660;
 constexpr int widthWithOwners = 560;
@@ -118,9 +120,13 @@ QWidget* KeysPage::buildHead()
     words->addWidget(m_stop);
     words->addStretch(1);
     auto* fields = new QHBoxLayout;
-    fields->setSpacing(12);
+    fields->setSpacing(6);
     fields->addWidget(m_prefix, 1);
+    auto* refresh = new QPushButton(tr("Refresh"), head);
+    connect(refresh, &QPushButton::clicked, addAct(tr("List the keys again"), tr("F5"), [this] { list(); }),
+            &QAction::trigger);
     fields->addWidget(m_import);
+    fields->addWidget(refresh);
     auto* layout = new QVBoxLayout(head);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(4);
@@ -158,6 +164,7 @@ QWidget* KeysPage::buildActs()
         button->setToolTip(action->shortcut().toString(QKeySequence::NativeText));
         connect(button, &QPushButton::clicked, action, &QAction::trigger);
         layout->addWidget(button);
+        m_table->addAction(action);
     };
     add(tr("Export…"), "exportKeys",
         addAct(tr("Export the selected keys…"), tr("Ctrl+E"), [this] { askExport(); }));
@@ -180,6 +187,7 @@ void KeysPage::buildTable()
     m_table->setItemDelegate(new KeyDelegate(*m_model, m_context.theme, m_table));
     m_table->setSelectionBehavior(QAbstractItemView::SelectRows);
     m_table->setSelectionMode(QAbstractItemView::ExtendedSelection);
+    m_table->setContextMenuPolicy(Qt::ActionsContextMenu);
     m_table->setShowGrid(false);
     m_table->setTabKeyNavigation(false);
     m_table->setWordWrap(false);
@@ -213,7 +221,10 @@ void KeysPage::connectParts()
             addAct(tr("Import keys from a file…"), {}, [this] { askImport(); }), &QAction::trigger);
     connect(m_all, &QPushButton::clicked, this, &KeysPage::selectAll);
     connect(&m_listing, &KeyListing::stateChanged, this, &KeysPage::showListing);
-    connect(&m_listing, &KeyListing::arrived, &m_settled, qOverload<>(&QTimer::start));
+    connect(&m_listing, &KeyListing::arrived, this, [this] {
+        if (!m_settled.isActive()) // a long listing must not postpone the details
+            m_settled.start();
+    });
     connect(m_table->verticalScrollBar(), &QScrollBar::valueChanged, this, [this] {
         readOn();
         m_settled.start();
@@ -240,12 +251,19 @@ void KeysPage::connectParts()
         list();
         m_listAgain.start();
     });
-    connect(&m_context.session, &Session::factsChanged, this, [this] {
-        m_model->setFacts(m_context.session.facts());
-        showBadge();
-        if (isVisible() && !m_hasListed)
-            list();
-    });
+    connect(&m_context.session, &Session::factsChanged, this, &KeysPage::followCluster);
+    connect(m_model, &QAbstractItemModel::modelReset, this, &KeysPage::showSelection);
+}
+
+void KeysPage::followCluster()
+{
+    m_model->setFacts(m_context.session.facts());
+    showBadge();
+    const bool isOutdated = m_clusterKeys != m_clusterKeysAtListing && m_clusterKeys <= mostKeysFollowed;
+    const bool isInUse = m_table->verticalScrollBar()->value() > 0 || chosenCount() > 0 || m_job->isBusy() ||
+                         m_listing.state() == KeyListing::State::Reading;
+    if (isVisible() && (!m_hasListed || (isOutdated && !isInUse)))
+        list();
 }
 
 void KeysPage::showSubject(const QString& subject)
@@ -290,6 +308,7 @@ void KeysPage::list()
     if (!m_hasListed)
         return; // factsChanged() calls again
     m_selectsAll = false;
+    m_clusterKeysAtListing = m_clusterKeys;
     m_details.refresh();
     m_listing.begin(m_prefix->text().toUtf8());
 }
@@ -363,8 +382,8 @@ void KeysPage::showBadge()
         if (member.reachable)
             estimate.add(static_cast<quint64>(member.keys), member.replicaSlots);
     }
-    const auto keys = static_cast<qint64>(estimate.keys());
-    setBadge({keys > 0 ? grouped(keys) : QString()});
+    m_clusterKeys = static_cast<qint64>(estimate.keys());
+    setBadge({m_clusterKeys > 0 ? grouped(m_clusterKeys) : QString()});
 }
 
 int KeysPage::chosenCount() const

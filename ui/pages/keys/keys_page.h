@@ -50,6 +50,7 @@ private:
     void connectParts();
 
     void list();
+    void followCluster();
     void readOn();     // where the end of the rows is near
     void askDetails(); // of the rows on the screen
     void showListing();
@@ -63,6 +64,7 @@ private:
     void askDelete();
     void askExport();
     void askImport();
+    void runImport(const QString& path, OnConflict onConflict);
     void repairChosen();
     void copyChosen();
     QList<QUrl> reachableNodes() const;
@@ -71,10 +73,12 @@ private:
     KeyListing m_listing;
     KeyDetails m_details;
     KeyTableModel* m_model;
-    QTimer m_typing;    // from the last letter of the prefix to the listing
-    QTimer m_settled;   // from the last scrolling to the questions about rows
-    QTimer m_refresh;   // while the page is shown
-    QTimer m_listAgain; // after a job that changed keys
+    QTimer m_typing;          // from the last letter of the prefix to the listing
+    QTimer m_settled;         // from the last scrolling to the questions about rows
+    QTimer m_refresh;         // while the page is shown
+    QTimer m_listAgain;       // after a job that changed keys
+    qint64 m_clusterKeys = 0; // estimated
+    qint64 m_clusterKeysAtListing = 0;
     bool m_hasListed = false;
     bool m_selectsAll = false; // once all keys are listed
 

@@ -87,6 +87,16 @@ void KeysPage::askImport()
 
 void KeysPage::importFrom(const QString& path, OnConflict onConflict)
 {
+    const ClusterMark mark = m_context.session.mark();
+    if (!mark.production || onConflict != OnConflict::Replace)
+        return runImport(path, onConflict);
+    DangerPrompt::ask({tr("Import and replace?"), tr("Each key in the file loses its present value."),
+                       tr("Import and replace")},
+                      mark, this, [this, path] { runImport(path, OnConflict::Replace); });
+}
+
+void KeysPage::runImport(const QString& path, OnConflict onConflict)
+{
     ImportOptions options;
     options.onConflict = onConflict;
     m_job->run(new ImportJob(reachableNodes(), options, path), {tr("Importing"), tr("Imported"), true});
@@ -95,6 +105,8 @@ void KeysPage::importFrom(const QString& path, OnConflict onConflict)
 // One owner of each slot compares that slot with the others.
 void KeysPage::repairChosen()
 {
+    if (chosenCount() == 0)
+        return;
     const ClusterFacts& facts = m_context.session.facts();
     QMap<quint16, QString> owners;
     for (ChosenKeys keys = chosen(); !keys.atEnd() && owners.size() < mostRepaired;) {
@@ -126,6 +138,8 @@ void KeysPage::repairChosen()
 
 void KeysPage::copyChosen()
 {
+    if (chosenCount() == 0)
+        return;
     QStringList lines;
     for (ChosenKeys keys = chosen(); !keys.atEnd() && lines.size() < mostCopied;)
         lines.append(visibleBytes(keys.next()));
