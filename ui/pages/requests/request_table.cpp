@@ -48,6 +48,8 @@ bool passes(const RequestRow& row, const RequestFilter& filter)
         return false;
     if (!filter.node.isEmpty() && row.node != filter.node)
         return false;
+    if (filter.kind && row.kind != *filter.kind)
+        return false;
     switch (filter.which) {
     case RequestFilter::Which::Slow:
         return row.ms >= RequestFilter::slowMs;

@@ -17,6 +17,7 @@ struct RequestFilter {
     QByteArray key; // a part of the key; empty: all
     QString node;   // empty: all
     Which which = Which::All;
+    std::optional<RequestTrace::Kind> kind = {}; // nothing: all
     friend bool operator==(const RequestFilter&, const RequestFilter&) = default;
 };
 

@@ -111,8 +111,11 @@ QWidget* RequestsPage::buildHead()
         m_filter.which = RequestFilter::Which(which);
         showRows();
     });
+    fields->addWidget(buildKindChoice(head));
     fields->addWidget(m_node);
     fields->addWidget(m_pause);
+    for (int at = 1; at < fields->count(); ++at)
+        setTabOrder(fields->itemAt(at - 1)->widget(), fields->itemAt(at)->widget());
     auto* title = new QHBoxLayout;
     title->setSpacing(12);
     title->addWidget(makeLabel(tr("Requests"), QStringLiteral("title"), head));
@@ -122,6 +125,26 @@ QWidget* RequestsPage::buildHead()
     layout->addLayout(title);
     layout->addLayout(fields);
     return head;
+}
+
+QWidget* RequestsPage::buildKindChoice(QWidget* head)
+{
+    auto* button = new QPushButton(tr("Any kind"), head);
+    button->setObjectName(QStringLiteral("requestKind"));
+    button->setProperty("kind", QStringLiteral("small"));
+    button->setMenu(new QMenu(button));
+    const auto offer = [&](const QString& text, std::optional<RequestTrace::Kind> kind) {
+        button->menu()->addAction(text, this, [this, button, text, kind] {
+            button->setText(text);
+            m_filter.kind = kind;
+            showRows();
+        });
+    };
+    offer(button->text(), std::nullopt);
+    offer(tr("Reads"), RequestTrace::Kind::Get);
+    offer(tr("Writes"), RequestTrace::Kind::Put);
+    offer(tr("Deletes"), RequestTrace::Kind::Delete);
+    return button;
 }
 
 QWidget* RequestsPage::buildTable()
@@ -142,7 +165,7 @@ QWidget* RequestsPage::buildTable()
     m_table->verticalHeader()->setDefaultSectionSize(requestRowHeight);
     m_table->horizontalHeader()->setHighlightSections(false);
     m_table->horizontalHeader()->setStretchLastSection(true);
-    const QList<int> widths{104, 64, 180, 84, 64, 76, 160};
+    const QList<int> widths{104, 64, 180, 84, 64, 76, 100};
     for (int column = 0; column < widths.size(); ++column)
         m_table->setColumnWidth(column, widths.at(column));
     return m_table;

@@ -35,6 +35,7 @@ protected:
 private:
     void build();
     QWidget* buildHead();
+    QWidget* buildKindChoice(QWidget* head);
     QWidget* buildTable();
     QWidget* buildDetail();
     void connectParts();
