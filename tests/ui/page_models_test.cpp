@@ -6,6 +6,7 @@
 #include "ui/causality/causal_geometry.h"
 #include "ui/pages/conflicts/conflict_list.h"
 #include "ui/pages/events/event_log.h"
+#include "ui/pages/events/events_page.h"
 #include "ui/pages/keys/chosen_keys.h"
 #include "ui/pages/keys/key_table_model.h"
 #include "ui/pages/requests/request_table.h"
@@ -66,6 +67,7 @@ class PageModelsTest : public QObject {
     Q_OBJECT
 private Q_SLOTS:
     void aRingEventHasTheNewTokens();
+    void failedRequestsDoNotPushOutTheirCause();
     void packedKeysAreThoseThatWerePacked();
     void chosenKeysComeInTheOrderOfTheRows();
     void aReplicaThatDiffersIsNamed();
@@ -185,6 +187,9 @@ void PageModelsTest::requestsAreFiltered()
     QVERIFY(!passes(row, {"48", {}, Which::All}));
     QVERIFY(!passes(row, {{}, QStringLiteral("n2"), Which::All}));
     QVERIFY(!passes(row, {{}, {}, Which::Slow}));
+    row.kind = RequestTrace::Kind::Put;
+    QVERIFY(passes(row, {.key = {}, .node = {}, .kind = RequestTrace::Kind::Put}));
+    QVERIFY(!passes(row, {.key = {}, .node = {}, .kind = RequestTrace::Kind::Get}));
 }
 
 // n1:1 was read by two clients, which wrote n1:2 and n2:1.
@@ -243,6 +248,25 @@ void PageModelsTest::aRingEventHasTheNewTokens()
     QVERIFY2(log.events().first().words.contains(QStringLiteral("4 tokens")),
              qPrintable(log.events().first().words));
     QVERIFY(!log.takeFacts(facts, 3));
+}
+
+void PageModelsTest::failedRequestsDoNotPushOutTheirCause()
+{
+    EventLog log;
+    ClusterSnapshot snapshot = sample::snapshot();
+    log.takeFacts(sample::facts(snapshot), 0);
+    snapshot.members[2].reachable = false;
+    log.takeFacts(sample::facts(snapshot), 1);
+    for (int i = 0; i <= EventLog::mostKept; ++i)
+        log.takeMessage({{QStringLiteral("type"), QStringLiteral("request")},
+                         {QStringLiteral("ok"), false},
+                         {QStringLiteral("key"), QString::number(i)}},
+                        2);
+    EventModel model;
+    const QAbstractItemModelTester tester(&model, strict);
+    model.setEvents(log.events(), ClusterEvent::Kind::Node, {});
+    QCOMPARE(model.index(0).data().toString(), QStringLiteral("n3 went down."));
+    QCOMPARE(log.events().size(), EventLog::mostKept);
 }
 
 QTEST_MAIN(PageModelsTest)

@@ -29,8 +29,13 @@ void EventLog::add(ClusterEvent event)
         return;
     }
     m_events.prepend(event);
-    if (m_events.size() > mostKept)
-        m_events.removeLast();
+    if (m_events.size() <= mostKept)
+        return;
+    // Old failed requests go first: thousands of them must not push out the event that explains them.
+    const auto newerHalf = m_events.crbegin() + mostKept / 2;
+    const auto request = std::find_if(m_events.crbegin(), newerHalf,
+                                      [](const ClusterEvent& old) { return old.kind == Kind::Request; });
+    m_events.erase(request == newerHalf ? m_events.cend() - 1 : request.base() - 1);
 }
 
 bool EventLog::takeFacts(const ClusterFacts& facts, qint64 nowMs)
@@ -125,7 +130,7 @@ bool EventLog::takeMessage(const QJsonObject& message, qint64 nowMs)
     if (type == QLatin1String("request") && !message.value(QLatin1String("ok")).toBool(true)) {
         add({nowMs, Kind::Request, Health::Bad,
              eventText("A %1 of %2 failed.").arg(text(field::op).toUpper(), visibleText(text(field::key))),
-             text(field::trace)});
+             text(field::trace), text(field::key)});
         return true;
     }
     return false;

@@ -16,8 +16,9 @@ struct ClusterEvent {
     qint64 atMs = 0; // when this program heard of it; of several, the last
     Kind kind = Kind::Node;
     Health health = Health::Unknown;
-    QString words;   // "n4 went down."
-    QString subject; // the node, key or trace that it is about; empty: none
+    QString words;    // "n4 went down."
+    QString subject;  // the node or trace that it is about; empty: none
+    QString key = {}; // of a request
     int count = 1;
     friend bool operator==(const ClusterEvent&, const ClusterEvent&) = default;
 };

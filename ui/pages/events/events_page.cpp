@@ -6,6 +6,7 @@
 #include "ui/theme/row_painting.h"
 #include "ui/theme/style_sheet.h"
 
+#include <QAction>
 #include <QButtonGroup>
 #include <QDateTime>
 #include <QHBoxLayout>
@@ -103,6 +104,7 @@ EventsPage::EventsPage(const PageContext& context, QWidget* parent)
     , m_model(new EventModel(this))
 {
     build();
+    addKeyAction();
     m_soon.setSingleShot(true);
     m_soon.setInterval(gatherFor);
     connect(&m_soon, &QTimer::timeout, this, &EventsPage::showEvents);
@@ -158,6 +160,24 @@ void EventsPage::build()
     layout->addLayout(fields);
     layout->addWidget(m_list, 1);
     setFocusProxy(m_list);
+}
+
+void EventsPage::addKeyAction()
+{
+    auto* action = new QAction(tr("Show the event's key"), this);
+    action->setObjectName(QStringLiteral("showEventKey"));
+    action->setShortcut(QKeySequence(tr("Shift+Return")));
+    action->setShortcutContext(Qt::WidgetWithChildrenShortcut);
+    connect(action, &QAction::triggered, this, [this] {
+        const auto chosen = m_list->currentIndex().data(EventModel::EventRole).value<ClusterEvent>();
+        if (const Result<Key> key = Key::fromBytes(chosen.key.toUtf8()))
+            m_context.session.select(*key);
+        else
+            m_context.say(tr("Choose an event that names a key."));
+    });
+    addAction(action);
+    m_list->addAction(action);
+    m_list->setContextMenuPolicy(Qt::ActionsContextMenu);
 }
 
 void EventsPage::showEvent(QShowEvent* event)

@@ -60,6 +60,7 @@ protected:
 
 private:
     void build();
+    void addKeyAction();
     void take(bool isNew);
     void showEvents();
     void goTo(const ClusterEvent& event);
