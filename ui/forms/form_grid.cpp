@@ -46,11 +46,12 @@ void FormGrid::addField(const QString& label, const QString& name, QWidget* fiel
     m_row += 2;
 }
 
-void FormGrid::addHeading(const QString& text)
+void FormGrid::addHeading(const QString& text, QWidget* beside)
 {
     auto* heading = makeLabel(text, QStringLiteral("secondary"), m_parent);
     heading->setMinimumHeight(20);
-    m_layout->addWidget(heading, m_row, 0, 1, 2, Qt::AlignBottom);
+    m_layout->addWidget(heading, m_row, 0, Qt::AlignBottom);
+    m_layout->addWidget(beside, m_row, 1, Qt::AlignRight);
     ++m_row;
 }
 

@@ -20,7 +20,8 @@ public:
     // Adds a field of one line. data: use a fixed-pitch font.
     QLineEdit* addLine(const QString& label, const QString& name, bool data);
     void addField(const QString& label, const QString& name, QWidget* field);
-    void addHeading(const QString& text);
+    // beside: stands at the right end of the heading's line.
+    void addHeading(const QString& text, QWidget* beside);
     int rows() const { return m_row; }
 
     // An empty message removes the error.

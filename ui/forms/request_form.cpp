@@ -21,6 +21,7 @@ RequestForm::RequestForm(Kind kind, QWidget* parent)
     , m_siblings(new SiblingList(m_kind.separator, this))
 {
     m_siblings->setObjectName(m_kind.name + QStringLiteral("Siblings"));
+    m_siblings->setMinimumHeight(1); // the rows take no room before the first request
     connect(m_key, &QLineEdit::textChanged, this, &RequestForm::forgetOtherKey);
     connect(m_siblings, &SiblingList::clockTaken, this,
             [this](const SiblingClock& clock) { Q_EMIT clockTaken(m_shownKey, clock); });
@@ -101,6 +102,7 @@ void RequestForm::submit()
 {
     if (m_call)
         return;
+    m_siblings->setMinimumHeight(0); // 0 stands for the list's own minimum
     m_grid->clearErrors();
     const Result<Key> key = checkKey(m_key->text());
     const Result<std::optional<int>> quorum = checkQuorum(m_quorum->text(), m_facts.snapshot.replicas);

@@ -1,6 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/forms/value_edit.h"
 
+#include "nodecore/version/sibling_set.h"
+#include "ui/session/words.h"
+
+#include <QFile>
+#include <QFileInfo>
 #include <QKeyEvent>
 #include <QTextDocument>
 
@@ -25,11 +30,37 @@ ValueEdit::ValueEdit(QWidget* parent)
     setProperty("value", QStringLiteral("true"));
     document()->setDocumentMargin(2);
     connect(this, &QPlainTextEdit::blockCountChanged, this, &ValueEdit::fitHeight);
+    connect(this, &QPlainTextEdit::textChanged, this, [this] {
+        if (!m_file || !document()->isEmpty())
+            return;
+        m_file.reset();
+        setReadOnly(false);
+    });
     fitHeight();
+}
+
+Result<void> ValueEdit::loadFile(const QString& path)
+{
+    const QFileInfo info(path);
+    const QString name = visibleText(info.fileName());
+    if (!info.isFile()) // reading a pipe would block the window
+        return failure(ErrorCode::Malformed, tr("%1 is not a file.").arg(name));
+    if (info.size() > SiblingSet::maxValueBytes)
+        return failure(ErrorCode::Malformed, tr("%1 is too large for a value.").arg(name));
+    QFile file(path);
+    const QByteArray content = file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
+    if (file.error() != QFile::NoError)
+        return failure(ErrorCode::Malformed, tr("%1 cannot be read: %2.").arg(name, file.errorString()));
+    m_file = content;
+    setReadOnly(true);
+    setPlainText(tr("File %1, %2").arg(name, sizeWords(content.size())));
+    return {};
 }
 
 QByteArray ValueEdit::bytes() const
 {
+    if (m_file)
+        return *m_file;
     QString text = document()->toRawText();
     text.replace(QChar::ParagraphSeparator, QLatin1Char('\n'));
     return text.toUtf8();

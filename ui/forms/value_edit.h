@@ -3,7 +3,11 @@
 // starts a new line.
 #pragma once
 
+#include "nodecore/base/result.h"
+
 #include <QPlainTextEdit>
+
+#include <optional>
 
 namespace ringmaster {
 
@@ -11,8 +15,12 @@ class ValueEdit : public QPlainTextEdit {
     Q_OBJECT
 public:
     explicit ValueEdit(QWidget* parent = nullptr);
-    // Returns exactly what was typed; toPlainText() would replace no-break spaces by spaces.
+    // Returns the file's bytes, or exactly what was typed; toPlainText() would replace no-break spaces by
+    // spaces.
     QByteArray bytes() const;
+    // Takes the file's bytes as the value. The field shows the file's name and is read-only until clear().
+    [[nodiscard]] Result<void> loadFile(const QString& path);
+    bool hasFile() const { return m_file.has_value(); }
 
 Q_SIGNALS:
     void submitted();
@@ -22,6 +30,8 @@ protected:
 
 private:
     void fitHeight();
+
+    std::optional<QByteArray> m_file;
 };
 
 } // namespace ringmaster

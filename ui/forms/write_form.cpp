@@ -8,7 +8,9 @@
 #include "ui/forms/value_edit.h"
 #include "ui/session/words.h"
 
+#include <QFileDialog>
 #include <QLineEdit>
+#include <QPushButton>
 #include <QRandomGenerator>
 
 namespace ringmaster {
@@ -25,7 +27,8 @@ WriteForm::WriteForm(KeyValuePort& port, const Theme& theme, QWidget* parent)
     , m_value(new ValueEdit(this))
 {
     grid().addField(tr("Value"), QStringLiteral("writeValue"), m_value);
-    grid().addHeading(tr("Optional:"));
+    QWidget* fileLink = makeFileLink();
+    grid().addHeading(tr("Optional:"), fileLink);
     addQuorum(tr("Write quorum"));
     m_clock = addLine(tr("Vector clock"), QStringLiteral("vectorClock"), true);
     m_clock->setMaxLength(maxClockText);
@@ -33,12 +36,45 @@ WriteForm::WriteForm(KeyValuePort& port, const Theme& theme, QWidget* parent)
     auto* button = new RequestButton(tr("Write data"), QStringLiteral("good"), theme, this);
     button->setObjectName(QStringLiteral("writeData"));
     addButton(button, tr("Siblings after the write"));
+    setTabOrder(button, fileLink);
     connect(m_value, &ValueEdit::submitted, this, &WriteForm::submit);
     connect(keyField(), &QLineEdit::textChanged, this, &WriteForm::dropClockOfOtherKey);
     connect(keyField(), &QLineEdit::textChanged, this, &WriteForm::dropWrittenValue);
     connect(m_clock, &QLineEdit::textEdited, this, [this] { m_clockOf.clear(); });
     connect(m_clock, &QLineEdit::textChanged, this, &WriteForm::clockChanged);
     connect(this, &RequestForm::clockTaken, this, &WriteForm::useClock);
+}
+
+QWidget* WriteForm::makeFileLink()
+{
+    auto* link = new QPushButton(this);
+    link->setObjectName(QStringLiteral("valueFromFile"));
+    link->setProperty("kind", QStringLiteral("link"));
+    const auto follow = [this, link] {
+        link->setText(m_value->hasFile() ? tr("type a value") : tr("from a file…"));
+    };
+    follow();
+    connect(m_value, &ValueEdit::textChanged, link, follow);
+    connect(link, &QPushButton::clicked, this, [this] {
+        m_value->setFocus();
+        if (m_value->hasFile())
+            m_value->clear();
+        else
+            askForFile();
+    });
+    return link;
+}
+
+void WriteForm::askForFile()
+{
+    auto* dialog = new QFileDialog(window(), tr("Take the value from a file"));
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    dialog->setFileMode(QFileDialog::ExistingFile);
+    connect(dialog, &QFileDialog::fileSelected, this, [this](const QString& path) {
+        const Result<void> loaded = m_value->loadFile(path);
+        grid().setError(m_value, loaded ? QString() : loaded.error().message);
+    });
+    dialog->open();
 }
 
 void WriteForm::followKey(const QString& key)

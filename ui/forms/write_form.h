@@ -31,6 +31,8 @@ public:
     }
 
 private:
+    QWidget* makeFileLink();
+    void askForFile();
     void dropClockOfOtherKey();
     void dropWrittenValue();
     void clockChanged(const QString& clock);
