@@ -10,11 +10,15 @@
 #include <QToolTip>
 #include <QWheelEvent>
 
+#include <cmath>
+
 namespace ringmaster {
 
 namespace {
 
 constexpr double cellWidth = 62; // about; the cells fill the width
+constexpr double widthPerZoomStep = 1.3;
+constexpr int mostZoomSteps = 3; // in each direction
 constexpr double cellTop = 22;
 constexpr double cellHeight = 34;
 
@@ -48,7 +52,7 @@ void WalkStrip::setWalk(const RingPicture& picture, std::optional<Slot> from)
 
 int WalkStrip::visibleCells() const
 {
-    return qMax(3, static_cast<int>(width() / cellWidth));
+    return qMax(3, static_cast<int>(width() / (cellWidth * std::pow(widthPerZoomStep, m_zoom))));
 }
 
 QRectF WalkStrip::boxOf(int column) const
@@ -117,7 +121,9 @@ void WalkStrip::paintCell(QPainter& painter, const QRectF& box, const WalkCell& 
                           : cell.part == WalkCell::Part::SameZone ? tr("same zone")
                           : isFallback                            ? tr("stand-in")
                                                                   : grouped(span.range.last.value);
-    painter.drawText(QRectF(box.left() - 1, box.bottom() + 2, box.width() + 2, 16), Qt::AlignCenter, below);
+    if (m_zoom >= 0 || painter.fontMetrics().horizontalAdvance(below) <= box.width())
+        painter.drawText(QRectF(box.left() - 1, box.bottom() + 2, box.width() + 2, 16), Qt::AlignCenter,
+                         below);
     painter.setOpacity(1);
 }
 
@@ -150,10 +156,20 @@ void WalkStrip::slide(int by)
     update();
 }
 
+void WalkStrip::zoom(int steps)
+{
+    m_zoom = qBound(-mostZoomSteps, m_zoom + steps, mostZoomSteps);
+    slide(0);
+}
+
 void WalkStrip::wheelEvent(QWheelEvent* event)
 {
     const QPoint turned = event->angleDelta();
-    slide(turned.x() + turned.y() > 0 ? -1 : 1);
+    const int step = qBound(-1, turned.x() + turned.y(), 1);
+    if (event->modifiers().testFlag(Qt::ControlModifier))
+        zoom(step);
+    else
+        slide(-step);
     event->accept();
 }
 
@@ -163,6 +179,10 @@ void WalkStrip::keyPressEvent(QKeyEvent* event)
         return slide(-1);
     if (event->key() == Qt::Key_Right)
         return slide(1);
+    if (event->key() == Qt::Key_Plus || event->key() == Qt::Key_Equal)
+        return zoom(1);
+    if (event->key() == Qt::Key_Minus)
+        return zoom(-1);
     QWidget::keyPressEvent(event);
 }
 
