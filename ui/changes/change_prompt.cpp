@@ -12,6 +12,7 @@
 #include <QLabel>
 #include <QProgressBar>
 #include <QPushButton>
+#include <QScreen>
 #include <QVBoxLayout>
 
 #include <algorithm>
@@ -141,6 +142,12 @@ void ChangePrompt::showPhase()
     } else {
         showEnd();
     }
+    // A window does not grow by itself for text that wraps.
+    layout()->activate();
+    resize(width(), qMax(height(), heightForWidth(width())));
+    const QRect room = screen()->availableGeometry();
+    if (const int below = frameGeometry().bottom() - room.bottom(); isPlanned && below > 0)
+        move(x(), qMax(room.top(), y() - below));
 }
 
 void ChangePrompt::showPlan()
