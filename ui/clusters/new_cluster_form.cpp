@@ -200,7 +200,7 @@ void NewClusterForm::showDefaults()
 void NewClusterForm::showMeaning()
 {
     const Replication r = wanted().replication;
-    m_meaning->setText(r.isStrong() ? tr("R + W > N: a read sees the last write")
+    m_meaning->setText(r.isStrong() ? tr("R + W > N: reads are fresh while no node fails")
                                     : tr("R + W ≤ N: a read may miss the last write"));
 }
 
