@@ -38,9 +38,11 @@ LeavePrompt::LeavePrompt(const QStringList& running, QWidget* parent)
     auto* layout = new QVBoxLayout(this);
     layout->setContentsMargins(24, 20, 24, 20);
     layout->setSpacing(8);
-    layout->addWidget(
+    auto* question =
         makeLabel(tr("Stop the nodes? Still running: %1").arg(running.join(QStringLiteral(", "))),
-                  QStringLiteral("strong"), this));
+                  QStringLiteral("strong"), this);
+    question->setWordWrap(true);
+    layout->addWidget(question);
     layout->addWidget(words);
     layout->addSpacing(12);
     layout->addLayout(buttons);

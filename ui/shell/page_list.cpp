@@ -13,6 +13,7 @@ namespace ringmaster {
 namespace {
 
 constexpr int iconSize = 16;
+constexpr int besideWords = 56; // the margins around a name and its badge, and the gap between them
 
 } // namespace
 
@@ -23,7 +24,7 @@ PageList::PageList(const Theme& theme, QWidget* parent)
     , m_layout(new QVBoxLayout(this))
 {
     m_layout->setContentsMargins(10, 8, 10, 0);
-    m_layout->setSpacing(6);
+    m_layout->setSpacing(2);
     connect(m_group, &QButtonGroup::idClicked, this, [this](int at) { Q_EMIT pageAsked(m_pages.at(at).id); });
     connect(&m_theme, &Theme::changed, this, &PageList::drawIcons);
 }
@@ -65,13 +66,26 @@ void PageList::setBadge(const QString& id, const PageBadge& badge)
         auto* label = button->findChild<QLabel*>();
         const bool needsALook = badge.health != Health::Good && !badge.text.isEmpty();
         label->setText(needsALook ? tr("▲ %1").arg(badge.text) : badge.text);
-        // A longer badge would cover the name.
-        const QFontMetrics metrics = label->fontMetrics();
-        label->setVisible(metrics.horizontalAdvance(label->text() + button->text()) < button->width() - 44);
+        fitBadge(*button);
         setLook(label, "role", needsALook ? QStringLiteral("warning") : QStringLiteral("secondary"));
         button->setAccessibleName(badge.text.isEmpty() ? m_pages.at(at).name
                                                        : tr("%1, %2").arg(m_pages.at(at).name, badge.text));
     }
+}
+
+void PageList::resizeEvent(QResizeEvent* event)
+{
+    QWidget::resizeEvent(event);
+    for (QAbstractButton* button : m_group->buttons())
+        fitBadge(*button);
+}
+
+// Hides a badge that would cover the page's name.
+void PageList::fitBadge(QAbstractButton& button)
+{
+    auto* label = button.findChild<QLabel*>();
+    label->setVisible(label->fontMetrics().horizontalAdvance(label->text() + button.text()) <
+                      width() - besideWords);
 }
 
 void PageList::drawIcons()

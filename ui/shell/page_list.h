@@ -4,6 +4,7 @@
 
 #include "ui/pages/page.h"
 
+class QAbstractButton;
 class QButtonGroup;
 class QVBoxLayout;
 
@@ -23,7 +24,11 @@ public:
 Q_SIGNALS:
     void pageAsked(const QString& id);
 
+protected:
+    void resizeEvent(QResizeEvent* event) override;
+
 private:
+    void fitBadge(QAbstractButton& button);
     void drawIcons();
 
     const Theme& m_theme;
