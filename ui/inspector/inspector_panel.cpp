@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/inspector/inspector_panel.h"
 
+#include "ui/inspector/ownership_bars.h"
+#include "ui/inspector/scroll_body.h"
+#include "ui/session/words.h"
 #include "ui/theme/style_sheet.h"
 
 #include <QLabel>
@@ -11,6 +14,7 @@ namespace ringmaster {
 InspectorPanel::InspectorPanel(Session& session, const Theme& theme, QWidget* parent)
     : QStackedWidget(parent)
     , m_session(session)
+    , m_ownership(new OwnershipBars(theme, this))
     , m_empty(makeEmptyPane())
     , m_key(new KeyPane(theme, this))
     , m_node(new NodePane(this))
@@ -19,13 +23,19 @@ InspectorPanel::InspectorPanel(Session& session, const Theme& theme, QWidget* pa
     setProperty("ground", QStringLiteral("panel"));
     setAttribute(Qt::WA_StyledBackground);
     setAccessibleName(tr("Inspector"));
-    setMinimumWidth(300);
+    setMinimumWidth(308);
     for (QWidget* pane : {m_empty, static_cast<QWidget*>(m_key), static_cast<QWidget*>(m_node),
                           static_cast<QWidget*>(m_range)})
         addWidget(pane);
     const auto selectNode = [this](const QString& name) { m_session.select(SelectedNode{name}); };
     connect(m_key, &KeyPane::nodeAsked, this, selectNode);
     connect(m_range, &RangePane::nodeAsked, this, selectNode);
+    connect(m_ownership, &OwnershipBars::nodeAsked, this, selectNode);
+    connect(m_key, &KeyPane::said, this, &InspectorPanel::said);
+    connect(m_key, &KeyPane::conflictAsked, this, [this] {
+        if (const Key* key = std::get_if<Key>(&m_session.selection()))
+            Q_EMIT conflictAsked(isUtf8(key->bytes()) ? QString::fromUtf8(key->bytes()) : QString());
+    });
     connect(m_node, &NodePane::logAsked, this, &InspectorPanel::logAsked);
     connect(&m_session, &Session::factsChanged, this, &InspectorPanel::showSelection);
     connect(&m_session, &Session::selectionChanged, this, &InspectorPanel::showSelection);
@@ -49,6 +59,8 @@ void InspectorPanel::showSelection()
     } else if (const auto* range = std::get_if<SelectedRange>(&selection)) {
         m_range->show(range->last, facts);
         shown = m_range;
+    } else {
+        m_ownership->setShares(ownedShares(facts));
     }
     setCurrentWidget(shown);
 }
@@ -59,15 +71,17 @@ QWidget* InspectorPanel::makeEmptyPane()
     auto* layout = new QVBoxLayout(pane);
     layout->setContentsMargins(24, 14, 24, 12);
     layout->setSpacing(8);
-    layout->addWidget(makeLabel(tr("Nothing selected"), QStringLiteral("title"), pane));
+    layout->addWidget(makeLabel(tr("Who owns the ring"), QStringLiteral("title"), pane));
+    layout->addWidget(m_ownership);
     auto* hint =
         makeLabel(tr("Write or read a key below, or find one with Ctrl+K, to see where it lives and which "
                      "versions each node holds.\n\nClick on the ring for a range, or on a node at the left."),
                   QStringLiteral("secondary"), pane);
     hint->setWordWrap(true);
+    hint->setMinimumWidth(1); // a long word must not widen the bars
     layout->addWidget(hint);
     layout->addStretch(1);
-    return pane;
+    return new ScrollBody(pane, this);
 }
 
 } // namespace ringmaster

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The right column. Shows the selected key, node or range, or explains what can be selected.
+// The right column. Shows the selected key, node or range, or else the share of the ring that each node owns.
 #pragma once
 
 #include "ui/inspector/key_pane.h"
@@ -11,20 +11,27 @@
 
 namespace ringmaster {
 
+class OwnershipBars;
+
 class InspectorPanel : public QStackedWidget {
     Q_OBJECT
 public:
     // session and theme: must outlive the panel.
     InspectorPanel(Session& session, const Theme& theme, QWidget* parent = nullptr);
 
+    void offerNodeActions(const QList<QAction*>& actions) { m_node->offerActions(actions); }
+
 Q_SIGNALS:
     void logAsked(const QString& name);
+    void conflictAsked(const QString& key); // empty if the key is not text
+    void said(const QString& message);
 
 private:
     QWidget* makeEmptyPane();
     void showSelection();
 
     Session& m_session;
+    OwnershipBars* m_ownership;
     QWidget* m_empty;
     KeyPane* m_key;
     NodePane* m_node;

@@ -10,6 +10,7 @@
 
 #include <QDateTime>
 #include <QHBoxLayout>
+#include <QPushButton>
 #include <QVBoxLayout>
 
 namespace ringmaster {
@@ -64,7 +65,11 @@ KeyPane::KeyPane(const Theme& theme, QWidget* parent)
     , m_problem(makeLabel({}, QStringLiteral("bad"), this))
     , m_table(new PlacementTable(theme, this))
     , m_note(makeLabel({}, QStringLiteral("secondary"), this))
+    , m_conflict(new QPushButton(tr("Open the conflict"), this))
 {
+    m_conflict->setObjectName(QStringLiteral("openConflict"));
+    m_conflict->setProperty("kind", QStringLiteral("link"));
+    connect(m_conflict, &QPushButton::clicked, this, &KeyPane::conflictAsked);
     m_title->setObjectName(QStringLiteral("inspectedKey"));
     m_problem->setWordWrap(true);
     m_note->setWordWrap(true);
@@ -92,7 +97,10 @@ QWidget* KeyPane::buildBody()
     layout->addWidget(makeLabel(tr("PLACEMENT"), QStringLiteral("section"), body));
     layout->addWidget(m_table);
     layout->addSpacing(16);
-    layout->addWidget(makeLabel(tr("VERSIONS"), QStringLiteral("section"), body));
+    auto* versions = new QHBoxLayout;
+    versions->addWidget(makeLabel(tr("VERSIONS"), QStringLiteral("section"), body), 1);
+    versions->addWidget(m_conflict);
+    layout->addLayout(versions);
     layout->addWidget(m_note);
     layout->addSpacing(4);
     m_cards = new QVBoxLayout;
@@ -109,6 +117,7 @@ void KeyPane::show(const KeyInspection& inspection)
     m_title->setWhole(inspection.key);
     m_siblings->setText(siblingWords(inspection));
     const bool conflict = inspection.versions && inspection.versions->size() > 1;
+    m_conflict->setVisible(conflict);
     setLook(m_siblings, "role", conflict ? QStringLiteral("warning") : QStringLiteral("secondary"));
     m_position->setText(
         tr("position %1 · slot %2").arg(positionWords(inspection.position), grouped(inspection.slot.value)));
@@ -145,6 +154,7 @@ QWidget* KeyPane::makeValue(const VersionCard& card, QWidget* frame)
         auto* view = new ValueView(m_theme, frame);
         view->setValue(card.bytesOfValue);
         view->setFixedHeight(valueHeight);
+        connect(view, &ValueView::said, this, &KeyPane::said);
         return view;
     }
     auto* value = makeLabel(card.deleted ? tr("deleted") : card.value,
@@ -162,7 +172,7 @@ void KeyPane::addCard(const VersionCard& card)
     auto* frame = new QFrame;
     frame->setProperty("card", QStringLiteral("true"));
     auto* layout = new QVBoxLayout(frame);
-    layout->setContentsMargins(12, 8, 12, 8);
+    layout->setContentsMargins(8, 8, 8, 8);
     layout->setSpacing(4);
     auto* name = makeLabel(card.name, QStringLiteral("strong"), frame);
     QWidget* value = makeValue(card, frame);

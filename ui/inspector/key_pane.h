@@ -8,6 +8,7 @@
 #include <QWidget>
 
 class QLabel;
+class QPushButton;
 class QVBoxLayout;
 
 namespace ringmaster {
@@ -24,6 +25,8 @@ public:
 
 Q_SIGNALS:
     void nodeAsked(const QString& name);
+    void conflictAsked();
+    void said(const QString& message); // the outcome of copying or saving a value
 
 private:
     QWidget* buildBody();
@@ -39,6 +42,7 @@ private:
     QLabel* m_problem;
     PlacementTable* m_table;
     QLabel* m_note; // shown instead of versions
+    QPushButton* m_conflict;
     QVBoxLayout* m_cards;
 };
 

@@ -5,6 +5,7 @@
 #include "ui/session/words.h"
 #include "ui/theme/style_sheet.h"
 
+#include <QAction>
 #include <QGridLayout>
 #include <QLabel>
 #include <QPushButton>
@@ -43,6 +44,7 @@ NodePane::NodePane(QWidget* parent)
     , m_ending(makeLabel({}, QStringLiteral("mono"), this))
     , m_facts(new QGridLayout)
     , m_log(new QPushButton(tr("Show its log"), this))
+    , m_buttons(new QVBoxLayout)
 {
     m_title->setObjectName(QStringLiteral("inspectedNode"));
     for (QLabel* label : {m_problem, m_ending}) {
@@ -50,7 +52,7 @@ NodePane::NodePane(QWidget* parent)
         label->setTextInteractionFlags(Qt::TextSelectableByMouse);
     }
     m_facts->setHorizontalSpacing(16);
-    m_facts->setVerticalSpacing(8);
+    m_facts->setVerticalSpacing(6);
     m_facts->setColumnStretch(1, 1);
     auto* body = new QWidget(this);
     auto* layout = new QVBoxLayout(body);
@@ -58,18 +60,36 @@ NodePane::NodePane(QWidget* parent)
     layout->setSpacing(4);
     layout->addWidget(m_title);
     layout->addWidget(m_state);
+    layout->addWidget(m_problem);
+    layout->addWidget(m_ending);
     layout->addSpacing(12);
     layout->addLayout(m_facts);
     layout->addSpacing(12);
-    layout->addWidget(m_problem);
-    layout->addWidget(m_ending);
-    layout->addSpacing(8);
-    layout->addWidget(m_log, 0, Qt::AlignLeft);
+    m_log->setProperty("kind", QStringLiteral("small"));
+    m_buttons->addWidget(m_log, 0, Qt::AlignLeft);
+    layout->addLayout(m_buttons);
     layout->addStretch(1);
     auto* whole = new QVBoxLayout(this);
     whole->setContentsMargins(0, 0, 0, 0);
     whole->addWidget(new ScrollBody(body, this));
     connect(m_log, &QPushButton::clicked, this, [this] { Q_EMIT logAsked(m_name); });
+}
+
+void NodePane::offerActions(const QList<QAction*>& actions)
+{
+    for (QAction* action : actions) {
+        auto* button = new QPushButton(this);
+        button->setObjectName(action->objectName() + QStringLiteral("Button"));
+        button->setProperty("kind", QStringLiteral("small"));
+        m_buttons->addWidget(button, 0, Qt::AlignLeft);
+        const auto follow = [button, action] {
+            button->setText(action->text());
+            button->setVisible(action->isEnabled());
+        };
+        follow();
+        connect(action, &QAction::changed, button, follow);
+        connect(button, &QPushButton::clicked, action, &QAction::trigger);
+    }
 }
 
 void NodePane::show(const QString& name, const ClusterFacts& facts)
@@ -95,6 +115,7 @@ void NodePane::show(const QString& name, const ClusterFacts& facts)
     setFact(at++, tr("HTTP"), row->address);
     const bool known = member != nullptr;
     setFact(at++, tr("Peers"), known ? member->peerAddress : QString());
+    setFact(at++, tr("Zone"), known ? visibleText(member->zone) : QString());
     setFact(at++, tr("Membership"), known ? member->state.text() : tr("not a member yet"));
     setFact(at++, tr("Keys held"), known ? grouped(member->keys) : QString());
     setFact(at++, tr("Requests"),

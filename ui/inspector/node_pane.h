@@ -9,6 +9,7 @@
 class QGridLayout;
 class QLabel;
 class QPushButton;
+class QVBoxLayout;
 
 namespace ringmaster {
 
@@ -17,6 +18,8 @@ class NodePane : public QWidget {
 public:
     explicit NodePane(QWidget* parent = nullptr);
     void show(const QString& name, const ClusterFacts& facts);
+    // Adds a button for each action, visible while the action is enabled.
+    void offerActions(const QList<QAction*>& actions);
 
 Q_SIGNALS:
     void logAsked(const QString& name);
@@ -31,6 +34,7 @@ private:
     QLabel* m_ending; // the last lines of its log, where it has crashed
     QGridLayout* m_facts;
     QPushButton* m_log;
+    QVBoxLayout* m_buttons;
 };
 
 } // namespace ringmaster

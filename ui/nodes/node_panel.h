@@ -26,6 +26,12 @@ public:
     void select(const QString& name);
     QString selected() const;
     const NodeListModel& model() const { return *m_model; }
+    // The actions that the panel offers only in its context menu. Each is enabled while it fits the selected
+    // node.
+    QList<QAction*> actionsWithoutButton() const
+    {
+        return {m_pause, m_join, m_move, m_leave, m_replace, m_remove};
+    }
 
 Q_SIGNALS:
     void nodeAsked(const QString& name);
