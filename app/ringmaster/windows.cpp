@@ -11,6 +11,7 @@
 
 #include <QCoreApplication>
 #include <QProcess>
+#include <QSettings>
 
 #include <cstdio>
 
@@ -29,6 +30,12 @@ std::unique_ptr<ClusterSource> makeSource(const Arguments& arguments)
     return std::make_unique<LocalSource>(spec);
 }
 
+QSettings layoutSettings()
+{
+    return {QSettings::IniFormat, QSettings::UserScope, QStringLiteral("ringmaster"),
+            QStringLiteral("window")};
+}
+
 } // namespace
 
 Windows::Windows(const Arguments& arguments, Theme& theme)
@@ -36,7 +43,13 @@ Windows::Windows(const Arguments& arguments, Theme& theme)
     , m_theme(theme)
 {}
 
-Windows::~Windows() = default;
+Windows::~Windows()
+{
+    if (!m_cluster || m_arguments.screenshot)
+        return;
+    QSettings settings = layoutSettings();
+    m_cluster->saveLayout(settings);
+}
 
 MainWindow& Windows::openCluster()
 {
@@ -47,6 +60,8 @@ MainWindow& Windows::openCluster()
         rememberClusterFolder(m_arguments.folder);
     m_cluster = std::make_unique<MainWindow>(*m_source, m_theme);
     connect(m_cluster.get(), &MainWindow::clustersAsked, this, &Windows::openStartScreen);
+    if (!m_arguments.screenshot)
+        m_cluster->restoreLayout(layoutSettings());
     m_cluster->show();
     return *m_cluster;
 }

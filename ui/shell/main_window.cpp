@@ -99,7 +99,7 @@ QWidget* MainWindow::buildLeft()
     m_nodes = new NodePanel(m_theme, left);
     auto* layout = new QVBoxLayout(left);
     layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(20);
+    layout->setSpacing(12);
     layout->addWidget(m_pageList);
     layout->addWidget(m_nodes, 1);
     return left;
@@ -109,21 +109,21 @@ QWidget* MainWindow::buildMiddle()
 {
     m_pages = new QStackedWidget(this);
     m_inspector = new InspectorPanel(m_session, m_theme, this);
-    auto* across = new QSplitter(Qt::Horizontal, this);
-    across->addWidget(m_pages);
-    across->addWidget(m_inspector);
-    across->setStretchFactor(0, 3);
-    across->setStretchFactor(1, 1);
-    across->setSizes({742, 528});
+    m_across = new QSplitter(Qt::Horizontal, this);
+    m_across->addWidget(m_pages);
+    m_across->addWidget(m_inspector);
+    m_across->setStretchFactor(0, 3);
+    m_across->setStretchFactor(1, 1);
+    m_across->setSizes({742, 528});
     m_dock = new DataDock(m_source.port(), m_theme, this);
     m_down = new QSplitter(Qt::Vertical, this);
-    m_down->addWidget(across);
+    m_down->addWidget(m_across);
     m_down->addWidget(m_dock);
     m_down->setStretchFactor(0, 1);
     m_down->setStretchFactor(1, 0);
     m_heights = {618, 200};
     m_down->setSizes(m_heights);
-    for (QSplitter* splitter : {across, m_down}) {
+    for (QSplitter* splitter : {m_across, m_down}) {
         splitter->setHandleWidth(1);
         splitter->setChildrenCollapsible(false);
     }
@@ -169,38 +169,11 @@ void MainWindow::connectParts()
     connect(m_top, &TopBar::clustersAsked, this, &MainWindow::askForClusters);
     connect(m_start, &StartPage::clustersAsked, this, &MainWindow::askForClusters);
     connect(m_pageList, &PageList::pageAsked, this, [this](const QString& id) { openPage(id); });
+    connect(m_inspector, &InspectorPanel::said, m_status, &StatusLine::say);
+    connect(m_inspector, &InspectorPanel::conflictAsked, this,
+            [this](const QString& key) { openPage(QStringLiteral("conflicts"), key); });
     connect(m_dock, &DataDock::keyShown, &m_session, &Session::selectRead);
     connect(m_dock, &DataDock::openAsked, this, &MainWindow::showForms);
-}
-
-void MainWindow::connectNodes()
-{
-    connect(m_nodes, &NodePanel::nodeAsked, this,
-            [this](const QString& name) { m_session.select(SelectedNode{name}); });
-    connect(m_nodes, &NodePanel::stopAsked, &m_source, &ClusterSource::stopNode);
-    connect(m_nodes, &NodePanel::killAsked, &m_source, &ClusterSource::killNode);
-    connect(m_nodes, &NodePanel::restartAsked, &m_source, &ClusterSource::restartNode);
-    connect(m_nodes, &NodePanel::pauseAsked, &m_source, &ClusterSource::setPaused);
-    connect(m_nodes, &NodePanel::addAsked, this, &MainWindow::addNode);
-    using Kind = ChangeWish::Kind;
-    connect(m_nodes, &NodePanel::joinAsked, this, [this](const QString& name) {
-        changeRing({Kind::Join, name});
-    });
-    connect(m_nodes, &NodePanel::leaveAsked, this, [this](const QString& name) {
-        changeRing({Kind::Leave, name});
-    });
-    connect(m_nodes, &NodePanel::moveAsked, this, [this](const QString& name) {
-        changeRing({Kind::Move, name});
-    });
-    connect(m_nodes, &NodePanel::removeAsked, this, [this](const QString& name) {
-        changeRing({Kind::Remove, name});
-    });
-    connect(m_nodes, &NodePanel::replaceAsked, this, [this](const QString& name) {
-        changeRing({Kind::Replace, m_source.nextNodeName(), name, true});
-    });
-    const auto showLog = [this](const QString& node) { openPage(QStringLiteral("logs"), node); };
-    connect(m_nodes, &NodePanel::logAsked, this, showLog);
-    connect(m_inspector, &InspectorPanel::logAsked, this, showLog);
 }
 
 void MainWindow::addShortcuts()

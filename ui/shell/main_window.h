@@ -11,6 +11,7 @@
 
 #include <functional>
 
+class QSettings;
 class QSplitter;
 class QStackedWidget;
 
@@ -38,6 +39,12 @@ public:
     // Does nothing if the window has no such page. subject: see Page::showSubject(); may be empty.
     void openPage(const QString& id, const QString& subject = {});
 
+    // The layout is the window's size and position, its page, the open forms, and the widths of the inspector
+    // and of columns. Restoring keeps the window on the present screens and ignores missing or damaged
+    // entries.
+    void saveLayout(QSettings& settings) const;
+    void restoreLayout(const QSettings& settings);
+
 Q_SIGNALS:
     // The user wants to see the other clusters. address: one that does not answer and should be corrected;
     // may be empty.
@@ -54,6 +61,7 @@ private:
     void addPages(const QList<PageSpec>& pages);
     void connectParts();
     void connectNodes();
+    void connectProcesses();
     void addShortcuts();
     void act(const QString& text, const QString& keys, const std::function<void()>& run);
     QList<QAction*> allActions() const; // that can be used now, by key or name
@@ -68,6 +76,8 @@ private:
     void findKey(const QString& text);
     void changeRing(const RingOrder& order);
     void addNode();
+    // Calls run at once, or for a production cluster after the user has typed its name. what: "Kill n2".
+    void interruptNodes(const QString& what, const std::function<void()>& run);
     void readMark();
     void showName();
     void changeMark();
@@ -94,6 +104,7 @@ private:
     };
     QHash<QString, Place> m_places; // by the page's id
     QString m_page;                 // id of the current page
+    QSplitter* m_across = nullptr;  // pages at the left, inspector at the right
     QSplitter* m_down = nullptr;    // pages above, forms below
     QList<int> m_heights;           // sizes of m_down while the forms are open
     InspectorPanel* m_inspector = nullptr;

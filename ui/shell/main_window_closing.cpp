@@ -33,7 +33,8 @@ void MainWindow::closeEvent(QCloseEvent* event)
         return;
     auto* prompt = new LeavePrompt(running, this);
     connect(prompt, &LeavePrompt::stayAsked, this, &MainWindow::closeNow);
-    connect(prompt, &LeavePrompt::stopAsked, &m_source, &ClusterSource::stopAll);
+    connect(prompt, &LeavePrompt::stopAsked, this,
+            [this] { interruptNodes(tr("Stop all nodes"), [this] { m_source.stopAll(); }); });
     prompt->open();
 }
 

@@ -1,0 +1,274 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// What the window offers for a selection, what it asks first, and what it remembers; on a made-up cluster.
+#include "tests/ui/fake_source.h"
+#include "tests/ui/sample_cluster.h"
+#include "ui/confirm/danger_prompt.h"
+#include "ui/inspector/ownership_bars.h"
+#include "ui/pages/keys/keys_page.h"
+#include "ui/ring/walk_strip.h"
+#include "ui/shell/main_window.h"
+#include "ui/shell/page_list.h"
+
+#include <QAction>
+#include <QFileDialog>
+#include <QLabel>
+#include <QLineEdit>
+#include <QListView>
+#include <QPlainTextEdit>
+#include <QPushButton>
+#include <QScreen>
+#include <QSettings>
+#include <QTableView>
+#include <QTemporaryDir>
+#include <QTest>
+
+using namespace ringmaster;
+
+class WindowActsTest : public QObject {
+    Q_OBJECT
+private Q_SLOTS:
+    void init();
+    void cleanup();
+
+    void aProductionNodeIsInterruptedOnlyByName_data();
+    void aProductionNodeIsInterruptedOnlyByName();
+    void aProductionNodeStartsWithoutAQuestion();
+    void closingStopsAProductionClusterOnlyByName();
+    void anImportAsksBeforeItReplacesProductionValues();
+    void aNodeOffersTheChangesThatFitItsState();
+    void ownershipIsShownByZone();
+    void aKeyWithSiblingsLeadsToItsConflict();
+    void aFailedRequestLeadsToItsKey();
+    void aFailureToSaveAValueIsSaid();
+    void aFileIsWrittenByteForByte();
+    void aMissingFileIsSaidAtTheField();
+    void theStripZooms();
+    void aBadgeFromBeforeTheFirstLayoutIsShown();
+    void theLayoutIsRestoredOnAScreen();
+
+private:
+    template <class T>
+    T* part(const char* name) const
+    {
+        return m_window->findChild<T*>(QString::fromLatin1(name));
+    }
+    void press(const char* name) { QTest::mouseClick(part<QPushButton>(name), Qt::LeftButton); }
+    void markAsProduction() { m_window->session().setMark({QStringLiteral("shop"), 0, true}); }
+    void selectKeyWithSiblings();
+    void chooseFile(const QString& path);
+
+    QTemporaryDir m_folder;
+    Theme m_theme{ThemeMode::Light};
+    std::unique_ptr<FakeSource> m_source;
+    std::unique_ptr<MainWindow> m_window;
+};
+
+void WindowActsTest::selectKeyWithSiblings()
+{
+    ClientValue value;
+    for (int node : {1, 2}) {
+        ClientSibling& sibling = value.siblings.emplace_back();
+        sibling.value = "tea";
+        sibling.dot = sample::actor(node) + QStringLiteral(":1");
+    }
+    m_window->session().selectRead(*Key::fromBytes("cart"), value);
+}
+
+void WindowActsTest::chooseFile(const QString& path)
+{
+    auto* dialog = m_window->findChild<QFileDialog*>();
+    QVERIFY(dialog);
+    Q_EMIT dialog->fileSelected(path);
+    delete dialog;
+}
+
+void WindowActsTest::init()
+{
+    m_source = std::make_unique<FakeSource>();
+    m_source->nowSnapshot = sample::snapshot();
+    for (const MemberSnapshot& member : std::as_const(m_source->nowSnapshot.members))
+        m_source->nowProcesses.append(
+            {member.name, NodeProcess::State::Serving, 0, member.httpAddress, QString(), QString()});
+    m_window = std::make_unique<MainWindow>(*m_source, m_theme);
+    m_window->show();
+    QVERIFY(QTest::qWaitForWindowActive(m_window.get()));
+    m_source->asked.clear();
+}
+
+void WindowActsTest::cleanup()
+{
+    m_window.reset();
+}
+
+void WindowActsTest::aProductionNodeIsInterruptedOnlyByName_data()
+{
+    QTest::addColumn<QString>("act");
+    for (const char* act : {"stop", "kill", "restart", "pause"})
+        QTest::newRow(act) << QString::fromLatin1(act);
+}
+
+void WindowActsTest::aProductionNodeIsInterruptedOnlyByName()
+{
+    QFETCH(QString, act);
+    markAsProduction();
+    m_window->session().select(SelectedNode{QStringLiteral("n2")});
+    press(qPrintable(act + QStringLiteral("NodeButton")));
+    QVERIFY(m_source->asked.isEmpty());
+    QTest::keyClicks(part<QLineEdit>("clusterName"), QStringLiteral("shop"));
+    press("agree");
+    QCOMPARE(m_source->asked, QStringList{act + QStringLiteral(" n2")});
+}
+
+void WindowActsTest::aProductionNodeStartsWithoutAQuestion()
+{
+    markAsProduction();
+    m_source->nowProcesses[1].state = NodeProcess::State::Died;
+    m_source->tell();
+    m_window->session().select(SelectedNode{QStringLiteral("n2")});
+    press("restartNodeButton");
+    QCOMPARE(m_source->asked, QStringList{QStringLiteral("restart n2")});
+}
+
+void WindowActsTest::closingStopsAProductionClusterOnlyByName()
+{
+    markAsProduction();
+    m_window->close();
+    press("stopNodes");
+    QVERIFY(m_source->asked.isEmpty());
+    QTest::keyClicks(part<QLineEdit>("clusterName"), QStringLiteral("shop"));
+    press("agree");
+    QCOMPARE(m_source->asked, QStringList{QStringLiteral("stop all")});
+}
+
+void WindowActsTest::anImportAsksBeforeItReplacesProductionValues()
+{
+    markAsProduction();
+    m_window->findChild<KeysPage*>()->importFrom(m_folder.filePath(QStringLiteral("keys.csv")),
+                                                 OnConflict::Replace);
+    QVERIFY(m_window->findChild<DangerPrompt*>());
+    QVERIFY(part<QLabel>("jobWords")->text().isEmpty());
+}
+
+void WindowActsTest::aNodeOffersTheChangesThatFitItsState()
+{
+    m_window->session().select(SelectedNode{QStringLiteral("n2")});
+    QVERIFY(part<QWidget>("leaveRingButton")->isVisible());
+    QVERIFY(!part<QWidget>("replaceNodeButton")->isVisible());
+    m_source->nowProcesses[1].state = NodeProcess::State::Died;
+    m_source->tell();
+    QVERIFY(!part<QWidget>("leaveRingButton")->isVisible());
+    press("replaceNodeButton");
+    QVERIFY(part<QDialog>("changePrompt"));
+}
+
+void WindowActsTest::ownershipIsShownByZone()
+{
+    for (MemberSnapshot& member : m_source->nowSnapshot.members)
+        member.zone = member.name == QStringLiteral("n2") ? QStringLiteral("B") : QStringLiteral("A");
+    m_source->tell();
+    auto* bars = m_window->findChild<OwnershipBars*>();
+    QVERIFY(bars->isVisible());
+    QCOMPARE(bars->accessibleDescription(),
+             QStringLiteral("n1 · zone A: 33.3 %, n3 · zone A: 33.3 %, n2 · zone B: 33.3 %"));
+    QTest::mouseClick(bars, Qt::LeftButton, {}, {5, OwnershipBars::rowHeight + 5});
+    QCOMPARE(m_window->session().selectedNode(), QStringLiteral("n3"));
+}
+
+void WindowActsTest::aKeyWithSiblingsLeadsToItsConflict()
+{
+    selectKeyWithSiblings();
+    press("openConflict");
+    QVERIFY(part<QWidget>("conflictList")->isVisible());
+    QVERIFY(m_source->fakePort.readKeys.contains("cart"));
+}
+
+void WindowActsTest::aFailedRequestLeadsToItsKey()
+{
+    Q_EMIT m_source->eventReceived({{QStringLiteral("type"), QStringLiteral("request")},
+                                    {QStringLiteral("ok"), false},
+                                    {QStringLiteral("key"), QStringLiteral("cart")}});
+    m_window->openPage(QStringLiteral("events"));
+    auto* list = part<QListView>("eventList");
+    list->setCurrentIndex(list->model()->index(0, 0));
+    part<QAction>("showEventKey")->trigger();
+    QCOMPARE(m_source->fakePort.readKeys, QList<QByteArray>{"cart"});
+}
+
+void WindowActsTest::aFailureToSaveAValueIsSaid()
+{
+    selectKeyWithSiblings();
+    press("saveValue");
+    chooseFile(m_folder.filePath(QStringLiteral("missing/value")));
+    QStringList texts;
+    for (const QLabel* label : m_window->findChildren<QLabel*>())
+        texts << label->text() << label->toolTip();
+    QVERIFY(!texts.filter(QStringLiteral("could not be written")).isEmpty());
+}
+
+void WindowActsTest::aFileIsWrittenByteForByte()
+{
+    const QByteArray bytes("\xff\0\r\n", 4);
+    QFile file(m_folder.filePath(QStringLiteral("value")));
+    QVERIFY(file.open(QIODevice::WriteOnly) && file.write(bytes) == bytes.size() && file.flush());
+    QTest::keyClicks(part<QLineEdit>("writeKey"), QStringLiteral("photo"));
+    QTest::keyClicks(part<QPlainTextEdit>("writeValue"), QStringLiteral("before"));
+    press("valueFromFile");
+    chooseFile(file.fileName());
+    press("writeData");
+    QCOMPARE(m_source->fakePort.orders.last().value, bytes);
+
+    m_source->fakePort.writes.last().answer(ClientValue());
+    press("valueFromFile");
+    QTest::keyClicks(part<QPlainTextEdit>("writeValue"), QStringLiteral("typed"));
+    QTest::keyClick(part<QPlainTextEdit>("writeValue"), Qt::Key_Return);
+    QCOMPARE(m_source->fakePort.orders.last().value, QByteArray("typed"));
+}
+
+void WindowActsTest::aMissingFileIsSaidAtTheField()
+{
+    press("valueFromFile");
+    chooseFile(m_folder.filePath(QStringLiteral("missing")));
+    QCOMPARE(part<QLabel>("writeValueError")->text(), QStringLiteral("missing is not a file."));
+}
+
+void WindowActsTest::theStripZooms()
+{
+    auto* strip = m_window->findChild<WalkStrip*>();
+    const int cells = strip->visibleCells();
+    QTest::keyClick(strip, Qt::Key_Minus);
+    QVERIFY(strip->visibleCells() > cells);
+    QTest::keyClick(strip, Qt::Key_Plus);
+    QCOMPARE(strip->visibleCells(), cells);
+}
+
+void WindowActsTest::aBadgeFromBeforeTheFirstLayoutIsShown()
+{
+    MainWindow window(*m_source, m_theme);
+    window.findChild<PageList*>()->setBadge(QStringLiteral("events"),
+                                            {QStringLiteral("12"), Health::Warning});
+    window.show();
+    QVERIFY(
+        window.findChild<QWidget*>(QStringLiteral("eventsPageButton"))->findChild<QLabel*>()->isVisible());
+}
+
+void WindowActsTest::theLayoutIsRestoredOnAScreen()
+{
+    QSettings settings(m_folder.filePath(QStringLiteral("window.ini")), QSettings::IniFormat);
+    m_window->openPage(QStringLiteral("requests"));
+    press("dockToggle");
+    part<QTableView>("requestTable")->setColumnWidth(2, 222);
+    m_window->setGeometry(9000, 9000, 920, 640);
+    m_window->saveLayout(settings);
+
+    m_window = std::make_unique<MainWindow>(*m_source, m_theme);
+    m_window->restoreLayout(settings);
+    m_window->show();
+    QVERIFY(part<QTableView>("requestTable")->isVisible());
+    QCOMPARE(part<QTableView>("requestTable")->columnWidth(2), 222);
+    QVERIFY(part<QWidget>("writeKey")->isVisible());
+    QCOMPARE(m_window->height(), 640);
+    QVERIFY(m_window->screen()->geometry().contains(m_window->geometry().center()));
+}
+
+QTEST_MAIN(WindowActsTest)
+#include "window_acts_test.moc"

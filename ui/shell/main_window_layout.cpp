@@ -1,0 +1,71 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// MainWindow: the layout that is kept from one start to the next.
+#include "ui/shell/main_window.h"
+
+#include <QHeaderView>
+#include <QSettings>
+#include <QSplitter>
+#include <QTableView>
+
+namespace ringmaster {
+namespace {
+
+struct AdjustableColumn {
+    QHeaderView* header = nullptr;
+    int section = 0;
+    QString setting;
+};
+
+// Returns the columns whose width the user can drag, of all tables that have an object name.
+QList<AdjustableColumn> adjustableColumns(const QWidget& window)
+{
+    QList<AdjustableColumn> columns;
+    for (const QTableView* table : window.findChildren<QTableView*>()) {
+        QHeaderView* header = table->horizontalHeader();
+        if (table->objectName().isEmpty() || header->isHidden())
+            continue;
+        const int count = header->count() - (header->stretchLastSection() ? 1 : 0);
+        for (int section = 0; section < count; ++section) {
+            if (header->sectionResizeMode(section) == QHeaderView::Interactive)
+                columns.append(
+                    {header, section, QStringLiteral("%1/column%2").arg(table->objectName()).arg(section)});
+        }
+    }
+    return columns;
+}
+
+QString formsSetting(const QString& page)
+{
+    return QStringLiteral("formsOpen/") + page;
+}
+
+} // namespace
+
+void MainWindow::saveLayout(QSettings& settings) const
+{
+    settings.setValue(QStringLiteral("geometry"), saveGeometry());
+    settings.setValue(QStringLiteral("inspector"), m_across->saveState());
+    settings.setValue(QStringLiteral("page"), m_page);
+    for (auto place = m_places.cbegin(); place != m_places.cend(); ++place)
+        settings.setValue(formsSetting(place.key()), place->formsOpen);
+    for (const AdjustableColumn& column : adjustableColumns(*this)) {
+        if (!column.header->isSectionHidden(column.section))
+            settings.setValue(column.setting, column.header->sectionSize(column.section));
+    }
+}
+
+void MainWindow::restoreLayout(const QSettings& settings)
+{
+    restoreGeometry(settings.value(QStringLiteral("geometry")).toByteArray());
+    m_across->restoreState(settings.value(QStringLiteral("inspector")).toByteArray());
+    for (auto place = m_places.begin(); place != m_places.end(); ++place)
+        place->formsOpen = settings.value(formsSetting(place.key()), place->formsOpen).toBool();
+    for (const AdjustableColumn& column : adjustableColumns(*this)) {
+        if (const int saved = settings.value(column.setting).toInt(); saved > 0)
+            column.header->resizeSection(column.section, qMin(saved, width() / 2));
+    }
+    const QString page = settings.value(QStringLiteral("page")).toString();
+    openPage(hasPage(page) ? page : m_page);
+}
+
+} // namespace ringmaster

@@ -1,0 +1,69 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// MainWindow: the actions on nodes.
+#include "ui/changes/ring_order.h"
+#include "ui/confirm/danger_prompt.h"
+#include "ui/inspector/inspector_panel.h"
+#include "ui/nodes/node_panel.h"
+#include "ui/shell/main_window.h"
+
+namespace ringmaster {
+
+void MainWindow::connectNodes()
+{
+    connect(m_nodes, &NodePanel::nodeAsked, this,
+            [this](const QString& name) { m_session.select(SelectedNode{name}); });
+    connectProcesses();
+    m_inspector->offerNodeActions(m_nodes->actionsWithoutButton());
+    connect(m_nodes, &NodePanel::addAsked, this, &MainWindow::addNode);
+    using Kind = ChangeWish::Kind;
+    connect(m_nodes, &NodePanel::joinAsked, this, [this](const QString& name) {
+        changeRing({Kind::Join, name});
+    });
+    connect(m_nodes, &NodePanel::leaveAsked, this, [this](const QString& name) {
+        changeRing({Kind::Leave, name});
+    });
+    connect(m_nodes, &NodePanel::moveAsked, this, [this](const QString& name) {
+        changeRing({Kind::Move, name});
+    });
+    connect(m_nodes, &NodePanel::removeAsked, this, [this](const QString& name) {
+        changeRing({Kind::Remove, name});
+    });
+    connect(m_nodes, &NodePanel::replaceAsked, this, [this](const QString& name) {
+        changeRing({Kind::Replace, m_source.nextNodeName(), name, true});
+    });
+    const auto showLog = [this](const QString& node) { openPage(QStringLiteral("logs"), node); };
+    connect(m_nodes, &NodePanel::logAsked, this, showLog);
+    connect(m_inspector, &InspectorPanel::logAsked, this, showLog);
+}
+
+void MainWindow::connectProcesses()
+{
+    connect(m_nodes, &NodePanel::stopAsked, this, [this](const QString& name) {
+        interruptNodes(tr("Stop %1").arg(name), [this, name] { m_source.stopNode(name); });
+    });
+    connect(m_nodes, &NodePanel::killAsked, this, [this](const QString& name) {
+        interruptNodes(tr("Kill %1").arg(name), [this, name] { m_source.killNode(name); });
+    });
+    connect(m_nodes, &NodePanel::restartAsked, this, [this](const QString& name) {
+        const NodeRow* row = m_session.facts().node(name);
+        if (row && canStart(*row))
+            return m_source.restartNode(name);
+        interruptNodes(tr("Restart %1").arg(name), [this, name] { m_source.restartNode(name); });
+    });
+    connect(m_nodes, &NodePanel::pauseAsked, this, [this](const QString& name, bool isPaused) {
+        if (!isPaused)
+            return m_source.setPaused(name, false);
+        interruptNodes(tr("Pause %1").arg(name), [this, name] { m_source.setPaused(name, true); });
+    });
+}
+
+void MainWindow::interruptNodes(const QString& what, const std::function<void()>& run)
+{
+    if (!m_session.mark().production)
+        return run();
+    DangerPrompt::ask(
+        {tr("%1?").arg(what), tr("Requests of clients may fail. The data stays on disk."), what},
+        m_session.mark(), this, run);
+}
+
+} // namespace ringmaster
