@@ -3,6 +3,7 @@
 // mouse and keyboard.
 #include "tests/ui/screenshots.h"
 #include "ui/confirm/danger_prompt.h"
+#include "ui/inspector/placement_model.h"
 #include "ui/pages/conflicts/conflicts_page.h"
 #include "ui/pages/dashboard/dashboard_page.h"
 #include "ui/pages/keys/keys_page.h"
@@ -11,6 +12,7 @@
 #include "ui/shell/main_window.h"
 #include "ui/timeline/timeline_view.h"
 
+#include <QAbstractItemModelTester>
 #include <QFile>
 #include <QImage>
 #include <QLabel>
@@ -18,6 +20,7 @@
 #include <QListView>
 #include <QPlainTextEdit>
 #include <QPushButton>
+#include <QRegularExpression>
 #include <QTableView>
 #include <QTemporaryDir>
 #include <QTest>
@@ -38,7 +41,9 @@ private Q_SLOTS:
 
     void keysAreFoundByTheirBeginning();
     void selectedKeysAreExportedDeletedAndImported();
+    void aNewKeyAppearsByItself();
     void aConflictIsUnderstoodAndMerged();
+    void aMergedKeyCanBeInConflictAgain();
     void aRequestShowsHowItReachedItsQuorum();
     void everyPageOpensAndClosesAgainAndAgain();
     void theDashboardShowsWhatNodesDo();
@@ -81,6 +86,10 @@ void PagesOnNodesTest::initTestCase()
     m_theme = std::make_unique<Theme>(ThemeMode::Light);
     m_source = std::make_unique<LocalSource>(spec);
     m_window = std::make_unique<MainWindow>(*m_source, *m_theme);
+    for (const char* view : {"keyTable", "conflictList", "eventList"})
+        new QAbstractItemModelTester(part<QAbstractItemView>(view)->model(), m_window.get());
+    for (PlacementModel* model : m_window->findChildren<PlacementModel*>())
+        new QAbstractItemModelTester(model, m_window.get());
     m_window->show();
     QVERIFY(QTest::qWaitForWindowExposed(m_window.get()));
     QTRY_COMPARE_WITH_TIMEOUT(m_source->phase(), ClusterSource::Phase::Running, patienceMs);
@@ -181,6 +190,16 @@ void PagesOnNodesTest::selectedKeysAreExportedDeletedAndImported()
     part<QLineEdit>("keyPrefix")->clear();
 }
 
+void PagesOnNodesTest::aNewKeyAppearsByItself()
+{
+    QTest::keyClicks(part<QLineEdit>("keyPrefix"), QStringLiteral("new:"));
+    QTRY_COMPARE_WITH_TIMEOUT(label("keysFoot"), QStringLiteral("No key begins with this."), patienceMs);
+    // More keys than were deleted before, so that the cluster's count differs from every earlier one.
+    for (int i = 0; i < 12; ++i)
+        QVERIFY(put("new:" + QByteArray::number(i), "v"));
+    QTRY_VERIFY_WITH_TIMEOUT(rows("keyTable") > 0, patienceMs);
+}
+
 void PagesOnNodesTest::aConflictIsUnderstoodAndMerged()
 {
     const QByteArray key = "cart:4711";
@@ -200,10 +219,23 @@ void PagesOnNodesTest::aConflictIsUnderstoodAndMerged()
     shoot(QStringLiteral("conflict"));
     press("writeMerge");
     QTRY_COMPARE_WITH_TIMEOUT(list->model()->rowCount(), 0, patienceMs);
+    QTRY_VERIFY_WITH_TIMEOUT(!merge->isVisible(), patienceMs);
     const std::optional<ClientValue> merged = get(key, 3); // all replicas
     QCOMPARE(merged->siblings.size(), 1);
     QCOMPARE(merged->siblings.first().value, QByteArray(R"({"milk":12,"tea":2,"jam":1})"));
     shoot(QStringLiteral("conflict-merged"));
+}
+
+void PagesOnNodesTest::aMergedKeyCanBeInConflictAgain()
+{
+    QVERIFY(put("cart:4711", R"({"milk":1})"));
+    auto* list = part<QListView>("conflictList");
+    const auto offersMerge = [&] {
+        if (const QModelIndex row = list->model()->index(0, 0); row.isValid())
+            QTest::mouseClick(list->viewport(), Qt::LeftButton, {}, list->visualRect(row).center());
+        return part<QWidget>("mergeText")->isVisible();
+    };
+    QVERIFY(QTest::qWaitFor(offersMerge, patienceMs));
 }
 
 void PagesOnNodesTest::aRequestShowsHowItReachedItsQuorum()
@@ -232,9 +264,11 @@ void PagesOnNodesTest::aRequestShowsHowItReachedItsQuorum()
 
 void PagesOnNodesTest::everyPageOpensAndClosesAgainAndAgain()
 {
+    // The offscreen platform warns about what it does not support.
+    QTest::failOnWarning(QRegularExpression(QStringLiteral("^(?!This plugin does not support)")));
     for (int i = 0; i < 20; ++i) {
-        for (const char* page : {"ring", "keys", "conflicts", "requests", "events", "dashboard", "logs"}) {
-            openPage(page);
+        for (const PageSpec& page : allPages()) {
+            openPage(qPrintable(page.id));
             QCoreApplication::processEvents();
         }
     }
