@@ -73,8 +73,8 @@ void LoadBars::paintRow(QPainter& painter, const ClientPlan::Node& node, double 
     const Palette& palette = m_theme.palette();
     const QColor hue = palette.node(m_hues.hueOf(node.name));
     const double middle = top + loadRowHeight / 2.0;
-    drawNodeSign(painter, QRectF(0, middle - loadSignSize / 2, loadSignSize, loadSignSize), hue,
-                 NodeSign::Solid, palette.background);
+    drawNodeSign(painter, QRectF(0, middle - loadSignSize / 2, loadSignSize, loadSignSize), palette,
+                 m_hues.hueOf(node.name), NodeSign::Solid, palette.background);
     painter.setFont(m_theme.font(FontRole::Strong));
     painter.setPen(palette.text);
     painter.drawText(QRectF(loadSignSize + 6, top, nameWidth - loadSignSize - 6, loadRowHeight),

@@ -92,7 +92,8 @@ void OwnershipBars::paintRow(QPainter& painter, const QRect& box, const OwnedSha
     const Palette& palette = m_theme.palette();
     const QColor hue = palette.node(owned.hue);
     const QRectF sign(0, box.top() + (rowHeight - ownerSignSize) / 2.0, ownerSignSize, ownerSignSize);
-    drawNodeSign(painter, sign, hue, owned.down ? NodeSign::Crossed : NodeSign::Solid, palette.panel);
+    drawNodeSign(painter, sign, palette, owned.hue, owned.down ? NodeSign::Crossed : NodeSign::Solid,
+                 palette.panel);
     const QRect name(ownerSignSize + ownerGap, box.top(), std::min(m_nameWidth, box.width() / 2), rowHeight);
     painter.setPen(palette.text);
     paintCut(painter, name, Qt::AlignLeft, ownerWords(owned));

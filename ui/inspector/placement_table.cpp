@@ -66,7 +66,7 @@ void PlacementDelegate::paint(QPainter* painter, const QStyleOptionViewItem& opt
     painter->setPen(palette.secondary);
     if (index.column() == PlacementModel::Node) {
         const QRectF sign(box.left(), box.center().y() - placementSign / 2.0, placementSign, placementSign);
-        drawNodeSign(*painter, sign, palette.node(row.hue), row.down ? NodeSign::Crossed : NodeSign::Solid,
+        drawNodeSign(*painter, sign, palette, row.hue, row.down ? NodeSign::Crossed : NodeSign::Solid,
                      palette.panel);
         box.setLeft(box.left() + placementSign + 9);
         painter->setPen(palette.text);

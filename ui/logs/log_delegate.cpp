@@ -44,7 +44,7 @@ void LogDelegate::paint(QPainter* painter, const QStyleOptionViewItem& option, c
     paintCut(*painter, QRect(box.left(), box.top(), logTimeWidth, box.height()), Qt::AlignLeft,
              QDateTime::fromMSecsSinceEpoch(record.atMs).toString(QStringLiteral("HH:mm:ss.zzz")));
     box.setLeft(box.left() + logTimeWidth);
-    drawNodeSign(*painter, signAt(box.left()), palette.node(m_session.facts().hues.hueOf(record.node)),
+    drawNodeSign(*painter, signAt(box.left()), palette, m_session.facts().hues.hueOf(record.node),
                  NodeSign::Solid, palette.background);
     paintCut(*painter, QRect(box.left() + logSignSize + 5, box.top(), logNodeWidth - 20, box.height()),
              Qt::AlignLeft, record.node);

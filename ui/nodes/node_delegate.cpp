@@ -59,7 +59,7 @@ void NodeDelegate::paint(QPainter* painter, const QStyleOptionViewItem& option,
         painter->drawRoundedRect(box, 6, 6);
     }
     const QRectF sign(option.rect.left() + 8, option.rect.top() + 7, signSize, signSize);
-    drawNodeSign(*painter, sign, palette.node(row.hue), signOf(row.state), palette.panel);
+    drawNodeSign(*painter, sign, palette, row.hue, signOf(row.state), palette.panel);
     paintText(*painter, option.rect.adjusted(textLeft, 6, -4, -4), row);
     painter->restore();
 }

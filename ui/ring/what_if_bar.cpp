@@ -60,7 +60,7 @@ public:
         painter->drawRoundedRect(box, 5, 5);
         QRectF sign(box.left() + 8, 0, supposedSignSize, supposedSignSize);
         sign.moveTop(box.center().y() - supposedSignSize / 2);
-        drawNodeSign(*painter, sign, palette.node(index.data(supposedHueRole).toInt()),
+        drawNodeSign(*painter, sign, palette, index.data(supposedHueRole).toInt(),
                      isLost ? NodeSign::Crossed : NodeSign::Solid, ground);
         painter->setFont(m_theme.font(isLost ? FontRole::Strong : FontRole::Body));
         painter->setPen(palette.text);

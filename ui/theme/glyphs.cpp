@@ -33,6 +33,24 @@ void drawNodeSign(QPainter& painter, const QRectF& box, const QColor& hue, NodeS
     painter.restore();
 }
 
+void drawNodeSign(QPainter& painter, const QRectF& box, const Palette& palette, int hue, NodeSign sign,
+                  const QColor& ground)
+{
+    constexpr int firstWithDot = 12;
+    constexpr int firstWithBar = 18;
+    drawNodeSign(painter, box, palette.node(hue), sign, ground);
+    if (sign != NodeSign::Solid || hue < firstWithDot)
+        return;
+    QRectF mark({}, hue < firstWithBar ? box.size() * 0.4 : QSizeF(box.width() * 0.6, box.height() * 0.2));
+    mark.moveCenter(box.center());
+    painter.save();
+    painter.setRenderHint(QPainter::Antialiasing);
+    painter.setPen(Qt::NoPen);
+    painter.setBrush(ground);
+    painter.drawRoundedRect(mark, mark.height() / 2, mark.height() / 2);
+    painter.restore();
+}
+
 void drawHealth(QPainter& painter, const QRectF& box, Health health, const Palette& palette)
 {
     painter.save();

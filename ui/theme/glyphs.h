@@ -23,6 +23,10 @@ enum class NodeSign {
 // Draws a rounded square in the node's hue.
 void drawNodeSign(QPainter& painter, const QRectF& box, const QColor& hue, NodeSign sign,
                   const QColor& ground);
+// The same for a hue of the palette. Only the first twelve hues are easy to tell apart, so the solid signs of
+// the others also have a mark: a dot or a bar.
+void drawNodeSign(QPainter& painter, const QRectF& box, const Palette& palette, int hue, NodeSign sign,
+                  const QColor& ground);
 
 enum class Health {
     Good,    // a disc

@@ -129,8 +129,8 @@ void TimelineView::paintLanes(QPainter& painter, const TimeAxis& axis) const
     for (int lane = 0; lane < m_picture.lanes.size(); ++lane) {
         const TimelineLane& each = m_picture.lanes.at(lane);
         const double y = laneY(lane);
-        drawNodeSign(painter, QRectF(0, y - laneSignSize / 2, laneSignSize, laneSignSize),
-                     palette.node(m_hues.at(lane)), NodeSign::Solid, palette.background);
+        drawNodeSign(painter, QRectF(0, y - laneSignSize / 2, laneSignSize, laneSignSize), palette,
+                     m_hues.at(lane), NodeSign::Solid, palette.background);
         painter.setFont(m_theme.font(FontRole::Strong));
         painter.setPen(palette.text);
         painter.drawText(QRectF(laneSignSize + 6, y - 10, namesWidth - laneSignSize - 10, 20),

@@ -97,11 +97,11 @@ void LatencyMatrix::paintNames(QPainter& painter) const
     for (qsizetype node = 0; node < m_figures.nodes.size(); ++node) {
         const QRectF row = boxOf({node, 0});
         const QRectF column = boxOf({0, node});
-        const QColor hue = palette.node(m_figures.hues.at(node));
+        const int hue = m_figures.hues.at(node);
         const QRectF mark(0, 0, linkMarkSize, linkMarkSize);
-        drawNodeSign(painter, mark.translated(0, row.center().y() - linkMarkSize / 2.0), hue, NodeSign::Solid,
-                     palette.background);
-        drawNodeSign(painter, mark.translated(column.center().x() - linkMarkSize / 2.0, 4), hue,
+        drawNodeSign(painter, mark.translated(0, row.center().y() - linkMarkSize / 2.0), palette, hue,
+                     NodeSign::Solid, palette.background);
+        drawNodeSign(painter, mark.translated(column.center().x() - linkMarkSize / 2.0, 4), palette, hue,
                      NodeSign::Solid, palette.background);
         if (row.height() < painter.fontMetrics().height() - 2)
             continue;

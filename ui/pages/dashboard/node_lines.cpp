@@ -123,7 +123,7 @@ void NodeLineDelegate::paint(QPainter* painter, const QStyleOptionViewItem& opti
     const bool isName = index.column() == NodeLineModel::Name;
     if (isName && !line.name.isEmpty()) {
         const QRectF mark(box.left(), box.center().y() - lineMarkSize / 2 + 0.5, lineMarkSize, lineMarkSize);
-        drawNodeSign(*painter, mark, palette.node(line.hue), line.sign, palette.panel);
+        drawNodeSign(*painter, mark, palette, line.hue, line.sign, palette.panel);
         box.setLeft(box.left() + lineMarkSize + 6);
     }
     painter->setFont(m_theme.font(isName ? FontRole::Strong : FontRole::Secondary));

@@ -46,7 +46,7 @@ void LinkDelegate::paintNode(QPainter& painter, const QRectF& cell, const QModel
     QRectF sign(0, 0, nodeSignSize, nodeSignSize);
     sign.moveCenter(cell.center());
     const int hue = index.model()->headerData(index.row(), Qt::Vertical, LinkMatrix::CellRole).toInt();
-    drawNodeSign(painter, sign, palette.node(hue), NodeSign::Solid, ground);
+    drawNodeSign(painter, sign, palette, hue, NodeSign::Solid, ground);
 }
 
 void LinkDelegate::paintFrame(QPainter& painter, const QRectF& frame, const LinkCell& cell,

@@ -82,7 +82,7 @@ void KeyDelegate::paintOwners(QPainter& painter, const QRect& box, int row) cons
                              Qt::AlignVCenter | Qt::TextSingleLine, QStringLiteral("…"));
             return;
         }
-        drawNodeSign(painter, signBox(box, left), palette.node(owner.hue),
+        drawNodeSign(painter, signBox(box, left), palette, owner.hue,
                      owner.down ? NodeSign::Crossed : NodeSign::Solid, palette.background);
         painter.setPen(palette.text);
         painter.drawText(QRectF(left + ownerSignSize + ownerGap, box.top(), width, box.height()),

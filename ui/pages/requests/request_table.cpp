@@ -185,7 +185,7 @@ void RequestDelegate::paint(QPainter* painter, const QStyleOptionViewItem& optio
     if (index.column() == RequestTableModel::Through) {
         const QRectF sign(box.left(), box.center().y() - throughSignSize / 2.0, throughSignSize,
                           throughSignSize);
-        drawNodeSign(*painter, sign, palette.node(m_session.facts().hues.hueOf(row.node)), NodeSign::Solid,
+        drawNodeSign(*painter, sign, palette, m_session.facts().hues.hueOf(row.node), NodeSign::Solid,
                      palette.background);
         box.setLeft(box.left() + throughSignSize + 6);
     }
