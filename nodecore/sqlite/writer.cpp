@@ -18,6 +18,7 @@ constexpr milliseconds idleBeforeStep{5};
 // Otherwise it processes this many bytes of the journal for each new one. More than 1, or it would fall
 // behind.
 constexpr double foldPace = 1.15;
+constexpr size_t mostRowsAtOnce = 512; // in one transaction of a fold
 constexpr qint64 pageBytes = FreePages::pageBytes;
 // Pause between two steps that release free pages, so that they use less than half of the disk's time.
 constexpr milliseconds betweenGivingBack{10};
@@ -299,11 +300,18 @@ void Writer::chooseFoldSize()
 
 void Writer::foldWhatIsDue(bool isUnpaced)
 {
-    const auto due = static_cast<size_t>(m_rowsDue);
-    if (!isUnpaced && due < m_settings.foldStep)
+    if (!isUnpaced && static_cast<size_t>(m_rowsDue) < m_settings.foldStep)
         return;
-    m_rowsDue = 0;
-    fold(std::max(m_settings.foldStep, due));
+    size_t due = std::max(m_settings.foldStep, static_cast<size_t>(std::exchange(m_rowsDue, 0)));
+    // One large value makes thousands of small records due. In one transaction they would make the log longer
+    // than the space that is reserved for it.
+    while (due > 0 && m_fold && m_state != State::Failed && m_settings.now() >= m_noFoldBefore) {
+        const size_t rows = std::min(due, mostRowsAtOnce);
+        due -= rows;
+        fold(rows);
+        if (m_state != State::Failed && isLogLong())
+            checkpoint();
+    }
 }
 
 void Writer::fold(size_t most)
