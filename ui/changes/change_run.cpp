@@ -76,6 +76,8 @@ const MemberSnapshot* ChangeRun::member() const
 
 void ChangeRun::begin(bool isAccepted)
 {
+    if (m_isPosting)
+        return;
     m_isAccepted = isAccepted;
     m_since.start();
     if (!m_order.startsNode)
@@ -122,6 +124,7 @@ void ChangeRun::lookForNode()
 
 void ChangeRun::post()
 {
+    m_isPosting = true;
     QJsonObject body;
     if (m_isAccepted)
         body.insert(field::accept, true);
@@ -146,6 +149,7 @@ void ChangeRun::post()
                         !begun && isAboutAnother && begun.error().word == ErrorWord::Conflict;
                     if (mayLackVotes && m_since.elapsed() < votesTimeoutMs)
                         return QTimer::singleShot(lookEvery, this, &ChangeRun::post);
+                    m_isPosting = false;
                     if (!begun)
                         return fail(begun.error().message);
                     m_since.start();

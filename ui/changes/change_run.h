@@ -62,6 +62,7 @@ private:
     Phase m_phase;
     QString m_problem;
     bool m_isAccepted = false;
+    bool m_isPosting = false; // the cluster has not yet begun or finally refused the change
     ChangeEnd m_end = ChangeEnd::NotReported;
     ChangeJudge m_judge;
     QElapsedTimer m_since; // the node was started, or the change began
