@@ -178,7 +178,9 @@ void ConflictsPage::hideEvent(QHideEvent* event)
 
 void ConflictsPage::showSubject(const QString& subject)
 {
-    if (const Result<Key> key = Key::fromBytes(subject.toUtf8()))
+    const Result<Key> key = Key::fromBytes(subject.toUtf8());
+    const bool isBeingMerged = key && m_key == *key && (m_merge->isEdited() || m_writing);
+    if (key && !isBeingMerged)
         open(*key);
 }
 
