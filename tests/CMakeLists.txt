@@ -34,6 +34,8 @@ add_custom_target(door_tests)
 set(door_rooms version wire sqlite stream peer http httpclient api host client load records)
 
 set(test_environment "QT_QPA_PLATFORM=offscreen;QT_LOGGING_RULES=qt.qpa.*=false")
+# The window must neither read nor change the settings of the person who runs the tests.
+list(APPEND test_environment "XDG_CONFIG_HOME=${CMAKE_BINARY_DIR}/tests/config")
 if(RINGMASTER_SANITIZE MATCHES "address")
     list(APPEND test_environment "LSAN_OPTIONS=suppressions=${CMAKE_CURRENT_SOURCE_DIR}/lsan.supp")
 endif()

@@ -148,7 +148,7 @@ private Q_SLOTS:
         RingnodeProcess node(RingnodeProcess::alone(QStringLiteral("n1"), folder.path()) +
                              QStringList{QStringLiteral("--log-level"), QStringLiteral("debug")});
         QVERIFY2(node.waitUntilServing(), qPrintable(node.log()));
-        QCOMPARE(ask(node, QStringLiteral("/api/v1/kv/k"), "v").status, 200);
+        QCOMPARE(ask(node, QStringLiteral("/api/v1/kv/k?w=1"), "v").status, 200);
         QVERIFY2(node.waitForLog(QStringLiteral("put succeeded correlation=order-7")),
                  qPrintable(node.log()));
     }
