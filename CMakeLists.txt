@@ -44,7 +44,7 @@ endif()
 set(RINGMASTER_OPTIMISE "-O2 -g1" CACHE STRING "Of RelWithDebInfo; -O1 -g0 compiles a third faster, for work on the code")
 set(CMAKE_CXX_FLAGS_RELWITHDEBINFO "${RINGMASTER_OPTIMISE} -DNDEBUG")
 
-option(RINGMASTER_UNITY "Compile a library's sources several at a time: a quarter of the time of a fresh build" ON)
+option(RINGMASTER_UNITY "Compile the sources of a folder together: a quarter of the time of a fresh build" ON)
 
 # Headers that nearly every source reads, compiled once for each library.
 set(ringmaster_core_headers
@@ -56,7 +56,7 @@ set(ringmaster_outside_headers ${ringmaster_core_headers}
     <QDir> <QElapsedTimer> <QFile> <QHostAddress> <QJsonArray> <QJsonDocument> <QJsonObject> <QTcpSocket> <QTimer> <QUrl>)
 
 # ringmaster_quick(TARGET HEADER... | SAME_AS LIBRARY): compiles the headers once, or takes those of a library that is
-# compiled with the same options, and compiles the target's sources several at a time.
+# compiled with the same options, and compiles the sources of each folder together.
 function(ringmaster_quick target)
     cmake_parse_arguments(ARG "" "SAME_AS" "" ${ARGN})
     if(ARG_SAME_AS)
@@ -65,9 +65,18 @@ function(ringmaster_quick target)
         target_precompile_headers(${target} PRIVATE ${ARG_UNPARSED_ARGUMENTS})
     endif()
     if(RINGMASTER_UNITY)
-        set_target_properties(${target} PROPERTIES UNITY_BUILD ON UNITY_BUILD_BATCH_SIZE 6)
+        # One unit for each folder, so that a new source changes no other unit.
+        set_target_properties(${target} PROPERTIES UNITY_BUILD ON UNITY_BUILD_MODE GROUP)
+        get_target_property(sources ${target} SOURCES)
+        foreach(source IN LISTS sources)
+            get_filename_component(path "${source}" ABSOLUTE)
+            get_filename_component(folder "${path}" DIRECTORY)
+            file(RELATIVE_PATH folder "${CMAKE_SOURCE_DIR}" "${folder}")
+            string(MAKE_C_IDENTIFIER "${folder}" group)
+            set_source_files_properties("${source}" PROPERTIES UNITY_GROUP ${group})
+        endforeach()
         # A private class may hold what its own source alone names: GCC cannot see that the file is that source.
-        target_compile_options(${target} PRIVATE -Wno-subobject-linkage)
+        target_compile_options(${target} PRIVATE $<$<CXX_COMPILER_ID:GNU>:-Wno-subobject-linkage>)
     endif()
 endfunction()
 

@@ -23,6 +23,10 @@ add_library(ringmaster_test_support STATIC ${support_sources})
 target_link_libraries(ringmaster_test_support PUBLIC ringmaster_programs Qt6::Test)
 target_compile_definitions(ringmaster_test_support PUBLIC
     RINGMASTER_SOURCE_DIR="${CMAKE_SOURCE_DIR}" RINGMASTER_BIN_DIR="${CMAKE_BINARY_DIR}/bin")
+# Optimising the tests' own code would take longer than running it. The code under test is optimised as always.
+add_library(ringmaster_unoptimised INTERFACE)
+target_compile_options(ringmaster_unoptimised INTERFACE -O0)
+target_link_libraries(ringmaster_test_support PUBLIC ringmaster_unoptimised)
 ringmaster_quick(ringmaster_test_support ${ringmaster_outside_headers} <QSignalSpy> <QTemporaryDir> <QTest> <QtTest>)
 
 # What the sanitizers build: the unit tests, and the node that some of them start.

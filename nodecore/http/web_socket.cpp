@@ -5,7 +5,7 @@ namespace ringmaster {
 
 namespace {
 
-constexpr std::chrono::seconds lingerTime{2};
+constexpr std::chrono::seconds closeFrameTime{2};
 
 } // namespace
 
@@ -99,7 +99,7 @@ void WebSocket::end(WebSocketEnd why)
         m_stream->finishWriting();
     m_in.clear();
     m_stream->watchReading(true);
-    m_patience.start(lingerTime);
+    m_patience.start(closeFrameTime);
 }
 
 void WebSocket::close()

@@ -34,7 +34,7 @@ void ActorSuccession::retire(std::function<void()> goOn)
 
 void ActorSuccession::replaceSpent()
 {
-    constexpr Duration retry = std::chrono::seconds(1);
+    static constexpr Duration retry = std::chrono::seconds(1);
     const ActorId next{m_random.next()};
     m_membership.changeActor(
         next, [this, next] { m_replica.setActor(next); },
