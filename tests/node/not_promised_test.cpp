@@ -1,23 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What a user gives up with R=1 and with sloppy quorums, shown, so that nobody reads a promise into them.
-#include "tests/support/virtual_cluster.h"
+// Shows each limit of the guarantees in nodecore/README.md.
+#include "tests/membership/changing_cluster.h"
 
 #include <QtTest>
 
 using namespace ringmaster;
+using namespace ringmaster::changing;
 using namespace std::chrono_literals;
 
 namespace {
-
-void cutBetween(VirtualCluster& cluster, const std::vector<int>& side, const std::vector<int>& other)
-{
-    for (const int a : side) {
-        for (const int b : other) {
-            cluster.network().cut(cluster.address(a), cluster.address(b));
-            cluster.network().cut(cluster.address(b), cluster.address(a));
-        }
-    }
-}
 
 bool reaches(VirtualCluster& cluster, int from, int to)
 {
@@ -28,16 +19,45 @@ bool reaches(VirtualCluster& cluster, int from, int to)
     return false;
 }
 
-// A key of which the first three nodes are the replicas.
-QByteArray keyOfTheFirstThree(VirtualCluster& cluster)
+QByteArray keyWithPrimaries(VirtualCluster& cluster, const std::vector<int>& nodes)
 {
     for (int k = 0;; ++k) {
-        const QByteArray key = "k" + QByteArray::number(k);
-        const Slot slot = slotOf(Partitioner::Md5, keyOf(key));
-        const HashRing& ring = cluster.node(0).ring();
-        if (!ring.isPrimary(cluster.node(3).id(), slot) && !ring.isPrimary(cluster.node(4).id(), slot))
-            return key;
+        const Slot slot = slotOf(Partitioner::Md5, keyOf(keyName(k)));
+        const auto isPrimary = [&](int node) {
+            return cluster.node(0).ring().isPrimary(idOf(cluster, node), slot);
+        };
+        if (std::all_of(nodes.begin(), nodes.end(), isPrimary))
+            return keyName(k);
     }
+}
+
+// True if all primaries answer, and together have exactly these values.
+bool primariesHave(VirtualCluster& cluster, const QByteArray& key, const QByteArrayList& values)
+{
+    RequestOptions all;
+    all.quorum = cluster.node(0).rings().replication().replicas;
+    all.sloppy = false;
+    const auto read = cluster.get(0, key, all);
+    return read && valuesOf(read->siblings) == values;
+}
+
+VirtualClusterConfig fiveNodesWithTwoReplicas()
+{
+    VirtualClusterConfig config{.nodes = 5};
+    config.node.replicas = 2;
+    return config;
+}
+
+bool beginRemoval(VirtualCluster& cluster, int asked, int member)
+{
+    const bool hasBegun = cluster.node(asked).remove(idOf(cluster, member), Force::No).has_value();
+    cluster.touched(asked);
+    return hasBegun;
+}
+
+bool awaitRemoval(VirtualCluster& cluster, int member)
+{
+    return cluster.runUntil([&] { return stateOf(cluster, 0, member) == MemberState::Removed; }, 120s);
 }
 
 } // namespace
@@ -52,7 +72,7 @@ private Q_SLOTS:
         const auto old = cluster.put(0, "k", "old");
         QVERIFY(old);
         cluster.runFor(1s);
-        cutBetween(cluster, {2}, {0, 1});
+        cutApart(cluster, {2}, {0, 1});
         QVERIFY(cluster.runUntil([&] { return !reaches(cluster, 0, 2); }));
         QVERIFY(cluster.put(0, "k", "new", old->siblings.context()));
         RequestOptions one;
@@ -66,11 +86,11 @@ private Q_SLOTS:
     {
         VirtualCluster cluster({.nodes = 5});
         QVERIFY(cluster.startAll());
-        const QByteArray key = keyOfTheFirstThree(cluster);
+        const QByteArray key = keyWithPrimaries(cluster, {0, 1, 2});
         const auto old = cluster.put(0, key, "old");
         QVERIFY(old);
         cluster.runFor(1s);
-        cutBetween(cluster, {0, 1, 2}, {3, 4});
+        cutApart(cluster, {0, 1, 2}, {3, 4});
         QVERIFY(cluster.runUntil(
             [&] { return !reaches(cluster, 3, 0) && !reaches(cluster, 3, 1) && !reaches(cluster, 3, 2); }));
         QVERIFY(cluster.put(3, key, "new", old->siblings.context())); // by two that stand in
@@ -87,6 +107,66 @@ private Q_SLOTS:
             const auto later = cluster.get(0, key);
             return later && valuesOf(later->siblings) == QByteArrayList{"new"};
         }));
+    }
+
+    void aReadMayMissAWriteWhoseOnlyPrimaryWasRemoved()
+    {
+        VirtualCluster cluster({.nodes = 5});
+        QVERIFY(cluster.startAll());
+        const QByteArray key = keyWithPrimaries(cluster, {0, 1, 4});
+        cutApart(cluster, {0, 1, 2, 3}, {4});
+        cluster.runFor(5s);
+        QVERIFY(beginRemoval(cluster, 0, 4));
+        QVERIFY(awaitRemoval(cluster, 4));
+        cluster.runFor(1s);
+        RequestOptions one;
+        one.quorum = one.primaryQuorum = 1;
+        QVERIFY(cluster.put(4, key, "late", {}, one));
+        QVERIFY(primariesHave(cluster, key, {}));
+
+        cluster.network().healAll();
+        QVERIFY(cluster.runUntil([&] { return cluster.node(4).isDismissed(); }, 120s));
+        QVERIFY(primariesHave(cluster, key, {"late"}));
+    }
+
+    void twoRemovalsAtOnceMayHideAKeyUntilAMemberReturns()
+    {
+        VirtualCluster cluster(fiveNodesWithTwoReplicas());
+        QVERIFY(cluster.startAll());
+        const QByteArray key = keyWithPrimaries(cluster, {3, 4});
+        QVERIFY(cluster.put(0, key, "v"));
+        cluster.crash(3);
+        cluster.crash(4);
+        cluster.runFor(15s);
+        QVERIFY(beginRemoval(cluster, 0, 3));
+        QVERIFY(beginRemoval(cluster, 1, 4));
+        QVERIFY(awaitRemoval(cluster, 3) && awaitRemoval(cluster, 4));
+        cluster.runFor(1s);
+        QVERIFY(primariesHave(cluster, key, {}));
+
+        cluster.start(3);
+        QVERIFY(cluster.runUntil([&] { return cluster.node(3).isDismissed(); }, 120s));
+        QVERIFY(primariesHave(cluster, key, {"v"}));
+    }
+
+    void aSnapshotFromBeforeAReapedDeleteBringsTheValueBack()
+    {
+        VirtualClusterConfig config;
+        config.node.reap = {.after = 5s, .quiet = 1s};
+        VirtualCluster cluster(config);
+        QVERIFY(cluster.startAll());
+        const auto written = cluster.put(0, "k", "deleted");
+        QVERIFY(written);
+        cluster.runFor(1s);
+        const auto snapshot = cluster.disk(2).backup();
+        QVERIFY(cluster.put(0, "k", std::nullopt, written->siblings.context()));
+        const auto isEmpty = [&](int node) { return cluster.store(node).totals().objects == 0; };
+        QVERIFY(cluster.runUntil([&] { return isEmpty(0) && isEmpty(1) && isEmpty(2); }, 300s));
+
+        cluster.restoreStore(2, *snapshot, VirtualDisk::Restored::RolledBack);
+        cluster.start(2);
+        cluster.runFor(60s);
+        QVERIFY(primariesHave(cluster, "k", {"deleted"}));
     }
 };
 

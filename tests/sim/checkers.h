@@ -19,6 +19,8 @@
 
 #include "tests/sim/history.h"
 
+#include <set>
+
 namespace ringmaster::sim {
 
 struct Violation {
@@ -41,6 +43,10 @@ struct Promises {
     // Rule 4 applies only to reads with at least this many primaries: a smaller read may ask only a removed
     // member that does not know of its removal.
     int leastPrimaries = 1;
+    // Members that were removed and may not have known it. If one of them is the only primary that has a
+    // write, reads may miss the write until that member or a fallback has handed it over. Rule 1 still
+    // applies.
+    std::set<int> removed = {};
     // "Absent" needs R primaries, even in sloppy reads.
     bool absentNeedsPrimaries = true;
     // Check rule 7. Off if a lost disk may have held counted copies.

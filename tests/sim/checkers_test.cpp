@@ -36,6 +36,7 @@ private Q_SLOTS:
     void oneDotWithTwoContentsIsRefused();
     void strictReadsSeeWhatWasAcknowledgedBefore();
     void sloppyReadsMayBeBehind();
+    void aWriteOnOnlyARemovedPrimaryMayBeLateButNotLost();
     void anUnknownTombstoneMayBeAnyFailedDelete();
     void theContextOfAnAnswerCoversWhatWasSent();
     void aClientIsNotBehindItsOwnWrites();
@@ -186,6 +187,19 @@ void CheckersTest::strictReadsSeeWhatWasAcknowledgedBefore()
     story.write("c", {}, {value(2, 1, "c"), value(1, 2, "b")});
     story.read({value(1, 2, "b")}, false, 1);
     QCOMPARE(rulesBroken(story, strict), QList<int>{4});
+}
+
+void CheckersTest::aWriteOnOnlyARemovedPrimaryMayBeLateButNotLost()
+{
+    HistoryBuilder story;
+    story.quorum = 1;
+    story.write("a", {}, {value(1, 1, "a")}, {{0, false}, {4, true}});
+    story.quorum = 3;
+    story.read({}, false, 1);
+    QCOMPARE(rulesBroken(story, {.overlapCounts = true, .removed = {4}}), QList<int>{4});
+    QCOMPARE(rulesBroken(story, {.overlapCounts = true, .removed = {0}}), QList<int>());
+    story.finalRead({});
+    QCOMPARE(rulesBroken(story, {.overlapCounts = true, .removed = {0}}), QList<int>{1});
 }
 
 void CheckersTest::sloppyReadsMayBeBehind()

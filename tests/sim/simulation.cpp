@@ -320,9 +320,12 @@ RunResult Simulation::run()
     const bool anyWasRemoved = m_removalActor.anyWasRemoved() || m_otherRemovalActor.anyWasRemoved();
     const bool isRemovalUnheard = anyWasRemoved && m_scenario.autoRemoveAfter == 0ns;
     m_promises.leastPrimaries = isRemovalUnheard || m_ringWasMissed ? 2 : 1;
-    const size_t over = m_removalActor.over().size() + m_otherRemovalActor.over().size();
+    std::set<int> removed = m_removalActor.over();
+    removed.insert(m_otherRemovalActor.over().begin(), m_otherRemovalActor.over().end());
+    if (isRemovalUnheard)
+        m_promises.removed = removed;
     // Writes that only the two removed members acknowledged are missing until they return.
-    if (over > 1)
+    if (removed.size() > 1)
         m_promises.overlapCounts = false;
     if (m_workload.refusedToken())
         object(5, QStringLiteral("a context token issued by the cluster is refused by ") +

@@ -5,6 +5,18 @@
 
 namespace ringmaster::sim {
 
+namespace {
+
+bool isOnlyPrimaryRemoved(const Operation& write, const Promises& promises)
+{
+    return write.primaries == 1 && !promises.removed.empty() &&
+           std::all_of(write.holders.begin(), write.holders.end(), [&promises](const Holder& holder) {
+               return holder.isFallback || promises.removed.contains(holder.node);
+           });
+}
+
+} // namespace
+
 // True if the write must survive the run: it was acknowledged, and not only by a node whose disk was lost
 // later. With W=1 a single disk may hold the write, directly or after a fallback has handed it over. From W=2
 // on, one lost disk is no excuse.
@@ -28,7 +40,7 @@ bool Visibility::mustBeVisible(const Operation& write, const Operation& read) co
     const bool saysAbsent = m_promises.absentNeedsPrimaries && (read.isAbsent() || read.kind == OpKind::List);
     const int asked = saysAbsent ? std::max(read.primaries, read.quorum) : read.primaries;
     return m_promises.overlapCounts && asked >= m_promises.leastPrimaries &&
-           asked + write.primaries > m_promises.replicas;
+           asked + write.primaries > m_promises.replicas && !isOnlyPrimaryRemoved(write, m_promises);
 }
 
 OpSet Visibility::supersededByDeletes(const Operation& answer, const Operations& ofKey) const
