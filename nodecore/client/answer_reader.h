@@ -4,6 +4,7 @@
 #pragma once
 
 #include "nodecore/api/words/api_word.h"
+#include "nodecore/base/result.h"
 
 #include <QJsonArray>
 #include <QJsonObject>
@@ -139,5 +140,14 @@ private:
     QString m_where;
     QString m_problem;
 };
+
+// Returns the value that was read, or the reader's problem.
+template <class T>
+tl::expected<T, QString> finished(const AnswerReader& reader, T value)
+{
+    if (reader.failed())
+        return tl::make_unexpected(reader.problem());
+    return value;
+}
 
 } // namespace ringmaster

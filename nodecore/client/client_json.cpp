@@ -71,14 +71,6 @@ ClientQuorum readQuorum(AnswerReader& from)
     return quorum;
 }
 
-template <class T>
-Parsed<T> finished(const AnswerReader& reader, T value)
-{
-    if (reader.failed())
-        return tl::make_unexpected(reader.problem());
-    return value;
-}
-
 std::optional<Position> positionFrom(const QString& text)
 {
     bool valid = false;

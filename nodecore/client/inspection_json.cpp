@@ -18,14 +18,6 @@ constexpr qsizetype maxDots = 1000;
 constexpr qsizetype maxErrorWords = 64;
 constexpr qsizetype maxConflictsInPage = 10000;
 
-template <class T>
-Parsed<T> finished(const AnswerReader& reader, T value)
-{
-    if (reader.failed())
-        return tl::make_unexpected(reader.problem());
-    return value;
-}
-
 // The array holds numbers of buckets and their counts in turn.
 ClientLatencies latencyCounts(AnswerReader& from)
 {
