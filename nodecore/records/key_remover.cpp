@@ -9,7 +9,7 @@ namespace ringmaster {
 
 namespace {
 
-constexpr std::chrono::milliseconds pauseBetweenTries{1000};
+constexpr std::chrono::milliseconds pauseBetweenDeletes{1000};
 
 ClientOptions withoutSiblings()
 {
@@ -74,7 +74,7 @@ void KeyRemover::retryOrFail(const JobPtr& job, const ClientError& error)
     if (++job->tries < maxTries) {
         if (job->name.isEmpty())
             job->name = newWriteName();
-        QTimer::singleShot(pauseBetweenTries, this, [this, job] { attempt(job); });
+        QTimer::singleShot(pauseBetweenDeletes, this, [this, job] { attempt(job); });
         return;
     }
     --m_pending;

@@ -14,12 +14,12 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr qint64 maxFileBytes = 4096;
+constexpr qint64 maxIdentityBytes = 4096;
 
 QByteArray contentsOf(const QString& path)
 {
     QFile file(path);
-    return file.open(QIODevice::ReadOnly) ? file.read(maxFileBytes) : QByteArray();
+    return file.open(QIODevice::ReadOnly) ? file.read(maxIdentityBytes) : QByteArray();
 }
 
 // Identifies the folder by its inode, which differs in a copy.

@@ -142,13 +142,13 @@ QRectF scaleBox(const RingGeometry& geometry, int quarter, QSizeF size)
     return box;
 }
 
-QList<double> spread(QList<double> turns, double gap)
+QList<double> spread(QList<double> turns, double leastGap)
 {
     for (qsizetype i = 1; i < turns.size(); ++i) {
         const double ahead = wrapped(turns[i] - turns[i - 1]);
         // More than half a circle ahead means behind: an earlier turn was moved past this one.
-        if (ahead < gap || ahead > 1 - gap)
-            turns[i] = wrapped(turns[i - 1] + gap);
+        if (ahead < leastGap || ahead > 1 - leastGap)
+            turns[i] = wrapped(turns[i - 1] + leastGap);
     }
     return turns;
 }

@@ -92,9 +92,9 @@ ImportPrompt::ImportPrompt(const QString& path, const ImportPreview& preview, QW
     for (const auto& [choice, text] : choices) {
         auto* button = new QRadioButton(text, this);
         button->setChecked(choice == m_onConflict);
-        connect(button, &QRadioButton::toggled, this, [this, choice = choice](bool on) {
+        connect(button, &QRadioButton::toggled, this, [this, chosen = choice](bool on) {
             if (on)
-                m_onConflict = choice;
+                m_onConflict = chosen;
         });
         layout->addWidget(button);
     }
