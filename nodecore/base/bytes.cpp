@@ -9,14 +9,6 @@ namespace ringmaster {
 namespace {
 
 template <class T>
-void appendBigEndian(QByteArray& to, T value)
-{
-    char raw[sizeof(T)];
-    qToBigEndian(value, raw);
-    to.append(raw, sizeof(T));
-}
-
-template <class T>
 T fromBigEndian(QByteArrayView from)
 {
     return from.isEmpty() ? T{0} : qFromBigEndian<T>(from.data());
@@ -26,15 +18,15 @@ T fromBigEndian(QByteArrayView from)
 
 void ByteWriter::u16(quint16 value)
 {
-    appendBigEndian(m_bytes, value);
+    qToBigEndian(value, extend(sizeof(value)));
 }
 void ByteWriter::u32(quint32 value)
 {
-    appendBigEndian(m_bytes, value);
+    qToBigEndian(value, extend(sizeof(value)));
 }
 void ByteWriter::u64(quint64 value)
 {
-    appendBigEndian(m_bytes, value);
+    qToBigEndian(value, extend(sizeof(value)));
 }
 
 void ByteWriter::varint(quint64 value)
@@ -54,7 +46,25 @@ void ByteWriter::bytes(QByteArrayView value)
 
 void ByteWriter::patchU32(qsizetype offset, quint32 value)
 {
-    qToBigEndian(value, m_bytes.data() + offset);
+    qToBigEndian(value, m_buffer.data() + offset);
+}
+
+const QByteArray& ByteWriter::result()
+{
+    m_buffer.truncate(m_size);
+    return m_buffer;
+}
+
+QByteArray ByteWriter::take()
+{
+    m_buffer.truncate(std::exchange(m_size, 0));
+    return std::move(m_buffer);
+}
+
+void ByteWriter::grow(qsizetype count)
+{
+    m_buffer.resize(m_size + count); // Qt rounds the capacity up to a power of two
+    m_buffer.resize(m_buffer.capacity());
 }
 
 QByteArrayView ByteReader::take(qsizetype n)

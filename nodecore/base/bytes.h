@@ -10,14 +10,19 @@
 #include <QByteArrayView>
 #include <QString>
 
+#include <algorithm>
+#include <utility>
+
 namespace ringmaster {
 
 class ByteWriter {
 public:
     // sizeHint: number of bytes to reserve.
-    explicit ByteWriter(qsizetype sizeHint = 64) { m_bytes.reserve(sizeHint); }
+    explicit ByteWriter(qsizetype sizeHint = 64)
+        : m_buffer(sizeHint, Qt::Uninitialized)
+    {}
 
-    void u8(quint8 value) { m_bytes.append(static_cast<char>(value)); }
+    void u8(quint8 value) { *extend(1) = static_cast<char>(value); }
     void u16(quint16 value);
     void u32(quint32 value);
     void u64(quint64 value);
@@ -25,19 +30,30 @@ public:
     void varint(quint64 value);
     // Writes the length as a varint, then the bytes.
     void bytes(QByteArrayView value);
-    // Writes only the bytes.
-    void raw(QByteArrayView value) { m_bytes.append(value); }
+    // Writes only the bytes. They must not be a part of result().
+    void raw(QByteArrayView value) { std::copy(value.begin(), value.end(), extend(value.size())); }
     // Writes UTF-8 like bytes().
     void text(const QString& value) { bytes(value.toUtf8()); }
 
-    qsizetype size() const { return m_bytes.size(); }
+    qsizetype size() const { return m_size; }
     // Overwrites four bytes at this offset.
     void patchU32(qsizetype offset, quint32 value);
-    const QByteArray& result() const { return m_bytes; }
-    QByteArray take() { return std::move(m_bytes); }
+    // Valid until the next write.
+    const QByteArray& result();
+    QByteArray take();
 
 private:
-    QByteArray m_bytes;
+    // Returns the place for the next `count` bytes. QByteArray::append() costs several times as much.
+    char* extend(qsizetype count)
+    {
+        if (count > m_buffer.size() - m_size)
+            grow(count);
+        return m_buffer.data() + std::exchange(m_size, m_size + count);
+    }
+    void grow(qsizetype count);
+
+    QByteArray m_buffer; // the first m_size bytes are written
+    qsizetype m_size = 0;
 };
 
 class ByteReader {
