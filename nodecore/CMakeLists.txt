@@ -28,8 +28,14 @@ ringmaster_library(ringmaster_engine
     LIBS ringmaster_values
     HEADERS SAME_AS ringmaster_values)
 
+# The checkers of histories link no engine, so they can also judge one that is broken on purpose.
+ringmaster_library(ringmaster_history
+    ROOMS history
+    LIBS Qt6::Core tl::expected
+    HEADERS SAME_AS ringmaster_values)
+
 # They have no QObject, so there is nothing for moc to do.
-set_target_properties(ringmaster_values ringmaster_engine PROPERTIES AUTOMOC OFF)
+set_target_properties(ringmaster_values ringmaster_engine ringmaster_history PROPERTIES AUTOMOC OFF)
 
 # Floor 5: disks and sockets.
 ringmaster_library(ringmaster_outside

@@ -2,18 +2,14 @@
 # engine.
 file(GLOB virtual_sources CONFIGURE_DEPENDS "../support/virtual_*.cpp" "../support/virtual_*.h")
 set(sim_sources
-    causality.cpp causality.h
-    checkers.cpp checkers.h
-    conditions.cpp conditions.h
     convergence.cpp convergence.h
     copies.cpp copies.h
     fault.cpp fault.h
     fault_injector.cpp fault_injector.h
     fault_schedule.cpp fault_schedule.h
-    history.cpp history.h
+    judges.h
     scenario.cpp scenario.h
     scenario_text.cpp
-    op_set.h
     recorded_answer.cpp recorded_answer.h
     removal.cpp removal.h
     repair_answers.cpp repair_answers.h
@@ -22,12 +18,11 @@ set(sim_sources
     simulation.cpp simulation.h
     store_checker.cpp store_checker.h
     trace.cpp trace.h
-    visibility.cpp visibility.h
     workload.cpp workload.h
     workload_checks.cpp)
 # Without an engine: each program links the engine that it tests.
 add_library(ringmaster_sim STATIC ${sim_sources} ${virtual_sources})
-target_link_libraries(ringmaster_sim PUBLIC ringmaster_options ringmaster_allocator Qt6::Core tl::expected)
+target_link_libraries(ringmaster_sim PUBLIC ringmaster_history ringmaster_allocator Qt6::Core tl::expected)
 target_compile_options(ringmaster_sim PRIVATE -fno-semantic-interposition) # see nodecore/CMakeLists.txt
 ringmaster_quick(ringmaster_sim SAME_AS ringmaster_values)
 

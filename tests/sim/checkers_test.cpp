@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Histories that the checkers must accept, and the same histories with one error.
-#include "tests/sim/causality.h"
+#include "nodecore/history/causality.h"
 #include "tests/sim/history_builder.h"
 
 #include <QtTest>

@@ -2,7 +2,7 @@
 // Reads the copies of a key directly from the disks of a run.
 #pragma once
 
-#include "tests/sim/history.h"
+#include "tests/sim/judges.h"
 #include "tests/support/virtual_cluster.h"
 
 #include <set>

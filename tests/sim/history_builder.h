@@ -2,7 +2,7 @@
 // Builds histories by hand for the tests of the checkers, with three replicas.
 #pragma once
 
-#include "tests/sim/checkers.h"
+#include "tests/sim/judges.h"
 
 #include <QList>
 

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "nodecore/request/client_request.h"
-#include "tests/sim/history.h"
+#include "tests/sim/judges.h"
 
 namespace ringmaster::sim {
 

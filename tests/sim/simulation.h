@@ -3,7 +3,7 @@
 // faults happen; then all faults heal and the cluster must converge; then the checkers run.
 #pragma once
 
-#include "tests/sim/checkers.h"
+#include "tests/sim/judges.h"
 #include "tests/sim/scenario.h"
 #include "tests/sim/trace.h"
 #include "tests/support/virtual_disk.h"

@@ -6,7 +6,7 @@
 // API. Every value contains its key and is unique within the key.
 #pragma once
 
-#include "tests/sim/history.h"
+#include "tests/sim/judges.h"
 #include "tests/sim/scenario.h"
 #include "tests/sim/trace.h"
 #include "tests/support/virtual_cluster.h"

@@ -112,6 +112,7 @@ const QList<Room>& rooms()
         {QStringLiteral("nodecore/version"), 1},
         {QStringLiteral("nodecore/env"), 1},
         {QStringLiteral("nodecore/ring"), 1},
+        {QStringLiteral("nodecore/history"), 1},
         {QStringLiteral("nodecore/storage"), 2},
         {QStringLiteral("nodecore/wire"), 2},
         {QStringLiteral("nodecore/members"), 2},

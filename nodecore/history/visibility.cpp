@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "tests/sim/visibility.h"
+#include "nodecore/history/visibility.h"
 
 #include <algorithm>
 
-namespace ringmaster::sim {
+namespace ringmaster::history {
 
 namespace {
 
@@ -53,4 +53,4 @@ OpSet Visibility::supersededByDeletes(const Operation& answer, const Operations&
     return seen;
 }
 
-} // namespace ringmaster::sim
+} // namespace ringmaster::history

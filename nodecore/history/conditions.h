@@ -6,9 +6,9 @@
 // reflect concurrent writes of other coordinators.
 #pragma once
 
-#include "tests/sim/visibility.h"
+#include "nodecore/history/visibility.h"
 
-namespace ringmaster::sim {
+namespace ringmaster::history {
 
 // The read by which the coordinator decided to refuse this write. The other checkers judge it like any read.
 Operation readBeforeRefusal(const Operation& refused);
@@ -18,4 +18,4 @@ Operation readBeforeRefusal(const Operation& refused);
 std::optional<QString> checkCondition(const Operation& write, const Operations& ofKey,
                                       const Visibility& visibility, const Causality& causality);
 
-} // namespace ringmaster::sim
+} // namespace ringmaster::history

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "tests/sim/causality.h"
+#include "nodecore/history/causality.h"
 
-namespace ringmaster::sim {
+namespace ringmaster::history {
 
 Causality::Causality(const History& history)
     : m_history(history)
@@ -104,4 +104,4 @@ void Causality::learnTombstone(const Operation& reader, const Seen& seen, Knowle
     }
 }
 
-} // namespace ringmaster::sim
+} // namespace ringmaster::history

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "tests/sim/conditions.h"
+#include "nodecore/history/conditions.h"
 
 #include <algorithm>
 
-namespace ringmaster::sim {
+namespace ringmaster::history {
 
 namespace {
 
@@ -70,4 +70,4 @@ std::optional<QString> checkCondition(const Operation& write, const Operations& 
     return std::nullopt;
 }
 
-} // namespace ringmaster::sim
+} // namespace ringmaster::history

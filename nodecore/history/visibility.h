@@ -2,10 +2,10 @@
 // Decides which acknowledged writes an answer must reflect. Shared by the checkers.
 #pragma once
 
-#include "tests/sim/causality.h"
-#include "tests/sim/checkers.h"
+#include "nodecore/history/causality.h"
+#include "nodecore/history/checkers.h"
 
-namespace ringmaster::sim {
+namespace ringmaster::history {
 
 using Operations = std::vector<const Operation*>; // of one key
 
@@ -31,4 +31,4 @@ private:
     const Causality& m_causality;
 };
 
-} // namespace ringmaster::sim
+} // namespace ringmaster::history

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The checkers of a run. They see only the history: the clients' requests and answers.
 //
-// The rules (convergence.h checks rule 3; store_checker.h checks rule 9 and the hints of rule 10):
+// The rules (3, 9 and the hints of 10 need the disks, so tests/sim has their checkers):
 //   1. After healing, every acknowledged write is present, or superseded by a write whose author had seen it.
 //   2. No deleted or superseded value returns, and no value appears that was never written.
 //   3. Within a bounded time all replicas are equal, hash trees agree, and hints and tombstones are gone.
@@ -17,11 +17,11 @@
 //      coordinator knew of no write that breaks the condition.
 #pragma once
 
-#include "tests/sim/history.h"
+#include "nodecore/history/history.h"
 
 #include <set>
 
-namespace ringmaster::sim {
+namespace ringmaster::history {
 
 struct Violation {
     int rule = 0;
@@ -68,4 +68,4 @@ std::vector<Violation> checkProbes(const History& history);
 // Checks rules 1, 2, 4 to 8 and 12. Returns the violations in the order of their steps.
 std::vector<Violation> checkHistory(const History& history, const Promises& promises);
 
-} // namespace ringmaster::sim
+} // namespace ringmaster::history

@@ -12,9 +12,9 @@
 // For a trimmed context, only its remaining entries and the siblings of the answer count as certainly seen.
 #pragma once
 
-#include "tests/sim/history.h"
+#include "nodecore/history/history.h"
 
-namespace ringmaster::sim {
+namespace ringmaster::history {
 
 class Causality {
 public:
@@ -42,4 +42,4 @@ private:
     std::map<Label, OpId> m_deletes; // acknowledged deletes by dot
 };
 
-} // namespace ringmaster::sim
+} // namespace ringmaster::history

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "tests/sim/checkers.h"
+#include "nodecore/history/checkers.h"
 
-#include "tests/sim/conditions.h"
+#include "nodecore/history/conditions.h"
 
 #include <algorithm>
 #include <set>
 
-namespace ringmaster::sim {
+namespace ringmaster::history {
 
 namespace {
 
@@ -274,4 +274,4 @@ std::vector<Violation> checkHistory(const History& history, const Promises& prom
     return HistoryChecker(history, promises).violations();
 }
 
-} // namespace ringmaster::sim
+} // namespace ringmaster::history

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "tests/sim/history.h"
+#include "nodecore/history/history.h"
 
 #include <QStringList>
 
 #include <algorithm>
 
-namespace ringmaster::sim {
+namespace ringmaster::history {
 
 namespace {
 
@@ -134,4 +134,4 @@ std::optional<OpId> History::writerOf(const QByteArray& key, const QByteArray& v
     return found == m_writers.constEnd() ? std::nullopt : std::optional(*found);
 }
 
-} // namespace ringmaster::sim
+} // namespace ringmaster::history

@@ -7,7 +7,7 @@
 #include <algorithm>
 #include <vector>
 
-namespace ringmaster::sim {
+namespace ringmaster::history {
 
 using OpId = int; // 0, 1, 2, ... in the order in which operations began
 
@@ -46,4 +46,4 @@ private:
     std::vector<quint64> m_words;
 };
 
-} // namespace ringmaster::sim
+} // namespace ringmaster::history

@@ -6,7 +6,7 @@
 #pragma once
 
 #include "nodecore/base/types.h"
-#include "tests/sim/op_set.h"
+#include "nodecore/history/op_set.h"
 
 #include <QByteArray>
 #include <QHash>
@@ -17,7 +17,7 @@
 #include <utility>
 #include <vector>
 
-namespace ringmaster::sim {
+namespace ringmaster::history {
 
 using Label = std::pair<quint64, quint64>;       // actor, counter
 using PlainContext = std::map<quint64, quint64>; // actor → counter
@@ -135,4 +135,4 @@ private:
     int m_steps = 0;
 };
 
-} // namespace ringmaster::sim
+} // namespace ringmaster::history
