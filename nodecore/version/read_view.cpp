@@ -96,4 +96,20 @@ VersionVector contextOf(const Sibling& sibling, const SiblingSet& set, size_t ma
     return set.clockOf(sibling).trimmed(maxEntries, {sibling.dot.actor});
 }
 
+VersionVector contextAfterWrite(const SiblingSet& set, Dot written, const VersionVector& sent)
+{
+    if (set.siblingCount() <= 1)
+        return readView(set).context;
+    const std::vector<Sibling> siblings = set.siblings();
+    // The last sibling of an actor is its oldest.
+    const auto oldest = std::find_if(siblings.rbegin(), siblings.rend(), [written](const Sibling& sibling) {
+        return sibling.dot.actor == written.actor;
+    });
+    if (oldest == siblings.rend() || oldest->dot != written)
+        return sent;
+    VersionVector known = sent;
+    known.raise(written.actor, written.counter, oldest->written);
+    return known.trimmed(maxContextEntries, {written.actor});
+}
+
 } // namespace ringmaster

@@ -39,4 +39,9 @@ ReadView readView(const SiblingSet& set, const ReadLimits& limits = {});
 // this sibling and older ones of its actor.
 VersionVector contextOf(const Sibling& sibling, const SiblingSet& set, size_t maxEntries = maxContextEntries);
 
+// Returns the context for a writer that is not shown the siblings. It covers no sibling but the writer's own.
+// set: the key after the write. sent: the context of the write. The result does not cover `written` if an
+// older sibling has the same actor, because a version vector would cover that sibling too.
+VersionVector contextAfterWrite(const SiblingSet& set, Dot written, const VersionVector& sent);
+
 } // namespace ringmaster

@@ -95,6 +95,8 @@ private Q_SLOTS:
     void eachEntryHasTheOutcomeOfASingleRequest();
     void bytesThatAreNoTextTravelAsBase64();
     void aWriteWithAContextReplacesWhatWasRead();
+    void theResultOfAWriteCoversNoSiblingThatItDoesNotShow();
+    void aRefusalWithoutRoomForTheSiblingsHasNoContext();
     void oneRefusalHarmsNoOtherEntry();
     void aBadEntryStopsTheWholeBatch_data();
     void aBadEntryStopsTheWholeBatch();
@@ -152,6 +154,27 @@ void BatchTest::aWriteWithAContextReplacesWhatWasRead()
         ask({R"({"op": "put", "key": "cart", "value": "plums", "context": ")" + seen + "\"}"},
             "?return=siblings");
     QCOMPARE(valuesOf(written.first().toObject()), words("pears plums"));
+}
+
+void BatchTest::theResultOfAWriteCoversNoSiblingThatItDoesNotShow()
+{
+    m_client.ask("PUT", kv + "shared", "unseen");
+    const QJsonArray results = ask({R"({"op": "put", "key": "shared", "value": "first"})"});
+    m_client.ask("PUT", kv + "shared", "second", contextOf(results.first().toObject()));
+    QVERIFY(valuesOf(m_client.get(kv + "shared")).contains(QStringLiteral("unseen")));
+}
+
+void BatchTest::aRefusalWithoutRoomForTheSiblingsHasNoContext()
+{
+    QByteArrayList entries;
+    for (int i = 0; i < 10; ++i) {
+        const QByteArray key = "taken" + QByteArray::number(i);
+        m_client.ask("PUT", kv + key, QByteArray(1000 * 1000, 'x'));
+        entries.append(R"({"op": "put", "value": "", "if_none_match": "*", "key": ")" + key + "\"}");
+    }
+    const QJsonArray results = ask(entries);
+    QCOMPARE(namesOf(results.first().toObject()), words("error message siblings context status"));
+    QCOMPARE(namesOf(results.last().toObject()), words("error message status"));
 }
 
 void BatchTest::oneRefusalHarmsNoOtherEntry()

@@ -29,6 +29,8 @@ private Q_SLOTS:
     void aRetryWithTheSameIdIsAnsweredAsTheFirstAttempt();
     void refusesAContextThatNoNodeMade();
     void eachOfSeveralSiblingsComesWithAContextOfItsOwn();
+    void theAnswerToAWriteCoversNoSiblingThatItDoesNotShow();
+    void theAnswerToAWriteCoversThatWriteBesideSiblingsOfOtherNodes();
 
 private:
     std::unique_ptr<HttpNodeFixture> m_fixture;
@@ -123,6 +125,33 @@ void ApiContextsTest::eachOfSeveralSiblingsComesWithAContextOfItsOwn()
     std::set<QString> expected = words("one two three instead");
     expected.erase(text(replaced, "value"));
     QCOMPARE(valuesOf(written), expected);
+}
+
+void ApiContextsTest::theAnswerToAWriteCoversNoSiblingThatItDoesNotShow()
+{
+    const QJsonObject a1 = m_client->ask("PUT", kv + "shared", "a1");
+    m_client->ask("PUT", kv + "shared", "b1");
+    const QJsonObject a2 = m_client->ask("PUT", kv + "shared", "a2", contextOf(a1));
+    QCOMPARE(at(a2, "sibling_count").toInt(), 2);
+    const QJsonObject a3 = m_client->ask("PUT", kv + "shared?return=siblings", "a3", contextOf(a2));
+    QCOMPARE(valuesOf(a3), words("b1 a2 a3"));
+    m_client->ask("PUT", kv + "shared", "merged", contextOf(a3));
+    QCOMPARE(valuesOf(m_client->get(kv + "shared")), words("merged"));
+}
+
+void ApiContextsTest::theAnswerToAWriteCoversThatWriteBesideSiblingsOfOtherNodes()
+{
+    const Key key = *Key::fromBytes("shared");
+    SiblingSet held;
+    held.write(key, {}, QByteArray("b1"), ActorId{1}, WallTime{1});
+    WriteBatch batch;
+    batch.putObject(slotOf(m_fixture->node().config().partitioner, key), key, held.encoded(), true);
+    m_fixture->store().write(std::move(batch), [](const Result<void>&) {});
+
+    QByteArray context;
+    for (const char* value : {"a1", "a2", "a3"})
+        context = contextOf(m_client->ask("PUT", kv + "shared", value, context));
+    QCOMPARE(valuesOf(m_client->get(kv + "shared")), words("b1 a3"));
 }
 
 QTEST_GUILESS_MAIN(ApiContextsTest)

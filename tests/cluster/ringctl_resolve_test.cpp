@@ -30,6 +30,7 @@ private Q_SLOTS:
     void aMergeIsWritten();
     void anEditorMerges_data();
     void anEditorMerges();
+    void theContextOfAMergeCoversNoWriteThatCameMeanwhile();
     void whatIsNoTextGoesIntoNoEditor();
     void aDeleteDeletesAll();
     void withoutADecisionNothingIsWritten();
@@ -196,6 +197,20 @@ void RingctlResolveTest::anEditorMerges()
     QVERIFY2(edited.errors.contains(said), edited.errors.constData());
     QVERIFY2(edited.errors.contains("Nothing was written"), edited.errors.constData());
     QCOMPARE(siblingsOf(key).size(), 2);
+}
+
+void RingctlResolveTest::theContextOfAMergeCoversNoWriteThatCameMeanwhile()
+{
+    const QString key = conflictOf({"one", "two"});
+    const QString put = QStringLiteral(RINGMASTER_BIN_DIR "/ringctl put %1 meanwhile --quorum 3 --url %2")
+                            .arg(key, m_cluster->url(0).toString());
+    qputenv("VISUAL", editorThat(put.toUtf8() + " > /dev/null && echo merged > \"$1\"").toUtf8());
+    const RingctlResult merged = run({u"resolve"_s, key, u"--edit"_s, u"--json"_s});
+    qunsetenv("VISUAL");
+    QVERIFY2(merged.exitCode == 0, merged.errors.constData());
+    const QString context = QJsonDocument::fromJson(merged.output).object().value("context"_L1).toString();
+    QCOMPARE(run({u"put"_s, key, u"next"_s, u"--context"_s, context}).exitCode, 0);
+    QVERIFY(QJsonDocument(siblingsOf(key)).toJson().contains("meanwhile"));
 }
 
 void RingctlResolveTest::whatIsNoTextGoesIntoNoEditor()

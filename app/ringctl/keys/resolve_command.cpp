@@ -122,11 +122,14 @@ QJsonObject resolvedJson(const Key& key, const QList<ClientSibling>& replaced, c
 ExitCode carryOut(const Invocation& in, NodeClient& client, const KeyCall& call, const ClientValue& seen,
                   const Decision& decision)
 {
+    // The output does not show the siblings after the write, so its context must not cover them.
+    ClientOptions options = call.options;
+    options.returnSiblings = false;
     const auto written = await<ClientValue>([&](QObject* context, auto done) {
         if (decision.value)
-            client.put(call.key, *decision.value, seen.context, call.options, context, done);
+            client.put(call.key, *decision.value, seen.context, options, context, done);
         else
-            client.remove(call.key, seen.context, call.options, context, done);
+            client.remove(call.key, seen.context, options, context, done);
     });
     if (!written)
         return fail(written.error(), in.json);

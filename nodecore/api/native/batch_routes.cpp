@@ -97,22 +97,21 @@ private:
     {
         PutRequest& request = std::get<PutRequest>(m_requests[i]);
         request.options.timeout = left;
-        const Key key = request.key;
-        m_ports.keys.put(std::move(request),
-                         [self = shared_from_this(), i, key,
-                          finished = std::move(finished)](const RequestResult<PutResponse>& result) {
-                             self->wrote(i, key, result);
-                             finished();
-                         });
+        PutCallback done = [self = shared_from_this(), i, key = request.key, sent = request.context,
+                            finished = std::move(finished)](const RequestResult<PutResponse>& result) {
+            self->wrote(i, key, sent, result);
+            finished();
+        };
+        m_ports.keys.put(std::move(request), std::move(done));
     }
 
-    void wrote(size_t i, const Key& key, const RequestResult<PutResponse>& result)
+    void wrote(size_t i, const Key& key, const VersionVector& sent, const RequestResult<PutResponse>& result)
     {
         JsonWriter json(256);
         int status = 0;
         if (result) {
             const AnswerParts with{.quorum = false, .siblings = m_returnsSiblings && !isFull()};
-            status = beginWritten(json, *result, key, with, m_ports);
+            status = beginWritten(json, *result, key, sent, with, m_ports);
         } else {
             status = beginFailure(json, result.error(), &key, {.present = !isFull()}, m_ports);
         }

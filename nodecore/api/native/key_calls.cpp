@@ -95,6 +95,13 @@ void writeTraceIfWanted(JsonWriter& json, const QuorumReport& quorum, AnswerPart
     }
 }
 
+void writeSiblingsAndContext(JsonWriter& json, const SiblingSet& set, const Key& key, const KeyPorts& ports)
+{
+    const ShownSet shown{key, set, ports.keys.secrets(), readView(set)};
+    writeSiblings(json, shown);
+    writeContext(json, shown);
+}
+
 void writeQuorumParts(JsonWriter& json, const QuorumReport& quorum, AnswerParts with, const KeyPorts& ports)
 {
     if (with.quorum)
@@ -122,18 +129,20 @@ int beginRead(JsonWriter& json, const GetResponse& response, const Key& key, Ans
     return isAbsent ? httpStatusOf(ErrorWord::Absent) : 200;
 }
 
-int beginWritten(JsonWriter& json, const PutResponse& response, const Key& key, AnswerParts with,
-                 const KeyPorts& ports)
+int beginWritten(JsonWriter& json, const PutResponse& response, const Key& key, const VersionVector& sent,
+                 AnswerParts with, const KeyPorts& ports)
 {
     json.beginObject();
     writeKey(json, key);
     json.name(field::dot);
     json.hexAndCount(response.dot.actor.value, response.dot.counter);
     json.countField(field::siblingCount, response.siblings.siblingCount());
-    const ShownSet shown{key, response.siblings, ports.keys.secrets(), readView(response.siblings)};
-    if (with.siblings)
-        writeSiblings(json, shown);
-    writeContext(json, shown);
+    if (with.siblings) {
+        writeSiblingsAndContext(json, response.siblings, key, ports);
+    } else {
+        const VersionVector known = contextAfterWrite(response.siblings, response.dot, sent);
+        json.textField(field::context, encodeContextToken(known, key, ports.keys.secrets()));
+    }
     writeQuorumParts(json, response.quorum, with, ports);
     return 200;
 }
@@ -149,12 +158,8 @@ int beginFailure(JsonWriter& json, const RequestFailure& failure, const Key* wri
         writeQuorum(json, failure.quorum, ports.names);
     if (written && (isAboutQuorum || failure.mayExist))
         json.booleanField(field::mayExist, failure.mayExist);
-    if (written && failure.present) {
-        const ShownSet shown{*written, *failure.present, ports.keys.secrets(), readView(*failure.present)};
-        if (with.present)
-            writeSiblings(json, shown);
-        writeContext(json, shown);
-    }
+    if (written && failure.present && with.present)
+        writeSiblingsAndContext(json, *failure.present, *written, ports);
     writeTraceIfWanted(json, failure.quorum, with, ports);
     return httpStatusOf(word);
 }

@@ -41,16 +41,17 @@ struct WriteTerms {
 struct AnswerParts {
     bool quorum = true;    // of a request that succeeded; a failure to meet it is always explained
     bool siblings = false; // after a write
-    bool present = true;   // the siblings that a refused write has found
+    bool present = true;   // the siblings that a refused write has found, and their context
     bool trace = false;    // as far as it is known; later events appear only in the node's own trace
 };
 
 // Each opens the object of an answer and returns its HTTP status. The caller may add fields, and closes the
-// object.
+// object. The context in an answer covers only siblings that the answer shows or that the client has written.
 int beginRead(JsonWriter& json, const GetResponse& response, const Key& key, AnswerParts with,
               const KeyPorts& ports);
-int beginWritten(JsonWriter& json, const PutResponse& response, const Key& key, AnswerParts with,
-                 const KeyPorts& ports);
+// sent: the context of the write.
+int beginWritten(JsonWriter& json, const PutResponse& response, const Key& key, const VersionVector& sent,
+                 AnswerParts with, const KeyPorts& ports);
 // written: the key of a failed write; null for reads and listings.
 int beginFailure(JsonWriter& json, const RequestFailure& failure, const Key* written, AnswerParts with,
                  const KeyPorts& ports);

@@ -26,11 +26,11 @@ HttpAnswer readAnswer(const RequestResult<GetResponse>& result, const Key& key, 
     return {.status = status, .body = json.take()};
 }
 
-HttpAnswer writtenAnswer(const RequestResult<PutResponse>& result, const Key& key, AnswerParts with,
-                         const KeyPorts& ports)
+HttpAnswer writtenAnswer(const RequestResult<PutResponse>& result, const Key& key, const VersionVector& sent,
+                         AnswerParts with, const KeyPorts& ports)
 {
     JsonWriter json(1024);
-    const int status = result ? beginWritten(json, *result, key, with, ports)
+    const int status = result ? beginWritten(json, *result, key, sent, with, ports)
                               : beginFailure(json, result.error(), &key, with, ports);
     json.endObject();
     return {.status = status, .body = json.take()};
@@ -80,11 +80,12 @@ void write(const KeyPorts& ports, ApiRequest& request, SiblingSet::Content conte
 
     const AnswerParts with{.siblings = request.parameters.has(parameter::returned),
                            .trace = write.options.wantsTrace};
-    ports.keys.put(std::move(write),
-                   [reply, ports, key = request.key, with](const RequestResult<PutResponse>& result) {
-                       if (reply.isAwaited())
-                           reply.send(writtenAnswer(result, key, with, ports));
-                   });
+    PutCallback done = [reply, ports, key = request.key, sent = write.context,
+                        with](const RequestResult<PutResponse>& result) {
+        if (reply.isAwaited())
+            reply.send(writtenAnswer(result, key, sent, with, ports));
+    };
+    ports.keys.put(std::move(write), std::move(done));
 }
 
 void putValue(const KeyPorts& ports, ApiRequest& request, const HttpReply& reply)
