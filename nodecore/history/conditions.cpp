@@ -20,6 +20,8 @@ Operation decidingRead(const Operation& write)
 // True if the siblings that came with the refusal do not meet the condition.
 bool isTruthful(const Operation& refused)
 {
+    if (refused.condition.kind == ConditionKind::Unchanged && refused.answer.empty())
+        return !refused.sent.empty(); // what the client had read is gone
     return std::any_of(refused.answer.begin(), refused.answer.end(), [&refused](const Seen& seen) {
         return refused.condition.kind == ConditionKind::Absent ? !seen.tombstone
                                                                : !covers(refused.sent, seen.dot);
@@ -30,6 +32,17 @@ bool isMintedBefore(const Operation& earlier, const Operation& write)
 {
     return earlier.dot && write.dot && earlier.dot->first == write.dot->first &&
            earlier.dot->second < write.dot->second;
+}
+
+// True if `write` requires a key as it was read, with siblings, and `other` began after that read. The
+// coordinator must then refuse, even if `other` has been deleted and reaped since.
+bool hasChangedWhatWasRead(const Operation& other, const Operation& write, const Operations& ofKey)
+{
+    if (write.condition.kind != ConditionKind::Unchanged || write.sent.empty())
+        return false;
+    const auto read = std::find_if(ofKey.begin(), ofKey.end(),
+                                   [&write](const Operation* each) { return each->id == write.basedOn; });
+    return read != ofKey.end() && (*read)->ended.step < other.began.step;
 }
 
 } // namespace
@@ -60,10 +73,12 @@ std::optional<QString> checkCondition(const Operation& write, const Operations& 
     const OpSet deleted = visibility.supersededByDeletes(write, ofKey);
     const OpSet& seen = causality.behind(write.id).maybe;
     for (const Operation* other : ofKey) {
-        const bool isKnown = other->kind == OpKind::Write &&
-                             (visibility.mustBeVisible(*other, read) || isMintedBefore(*other, write));
+        if (!visibility.mustBeVisible(*other, read) && !isMintedBefore(*other, write))
+            continue;
         const bool isAccounted = kind == ConditionKind::Unchanged && seen.contains(other->id);
-        if (isKnown && !isAccounted && !deleted.contains(other->id))
+        const bool isUnseenValue =
+            other->kind == OpKind::Write && !isAccounted && !deleted.contains(other->id);
+        if (isUnseenValue || hasChangedWhatWasRead(*other, write, ofKey))
             return QStringLiteral("accepted, although the coordinator knew of %1: %2")
                 .arg(describe(*other), describe(write));
     }

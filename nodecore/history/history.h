@@ -65,7 +65,7 @@ struct Holder {
 enum class ConditionKind {
     None,
     Absent,    // the key must have no value
-    Unchanged, // the key must have no sibling that the sent context does not cover
+    Unchanged, // the sent context must cover every sibling; a key that was read must not be gone
 };
 
 // The condition of a write. Its coordinator reads the key before it decides.

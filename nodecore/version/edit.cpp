@@ -17,6 +17,8 @@ bool isMet(Precondition precondition, const SiblingSet& siblings, const VersionV
     case Precondition::Unchanged:
         break;
     }
+    if (siblings.isEmpty())
+        return context.isEmpty(); // otherwise what was read has been deleted and reaped
     const std::vector<Sibling> all = siblings.siblings();
     return std::all_of(all.begin(), all.end(),
                        [&](const Sibling& sibling) { return context.covers(sibling.dot); });

@@ -11,7 +11,7 @@ enum class Precondition : quint8 {
     None,
     Absent,    // the key has no value
     Present,   // the key has a value
-    Unchanged, // the context covers every sibling
+    Unchanged, // the context covers every sibling, and the key was not reaped since that read
 };
 
 struct Edit {

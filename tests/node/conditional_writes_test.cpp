@@ -44,7 +44,9 @@ private Q_SLOTS:
     void ofManyCreationsAtOnceOneSucceeds();
     void onlyWhatWasReadIsReplaced();
     void aDeletedKeyIsCreatedAgain();
+    void aDeletedKeyHasChangedAlsoAfterItWasReaped();
     void theCoordinatorsOwnCopyMayBeOld();
+    void aFallbackWithoutACopyDoesNotTakeTheKeyForReaped();
     void aRetryFindsItsOwnWrite();
     void withoutAQuorumNothingIsWritten();
     void oneSiblingIsReplacedAndTheOtherStays();
@@ -108,6 +110,21 @@ void ConditionalWritesTest::aDeletedKeyIsCreatedAgain()
     QCOMPARE(valuesOf(cluster.get(2, "k")->siblings), QByteArrayList{"new"}); // without a tombstone beside it
 }
 
+void ConditionalWritesTest::aDeletedKeyHasChangedAlsoAfterItWasReaped()
+{
+    VirtualClusterConfig config;
+    config.node.reap = {.after = 5s, .quiet = 1s};
+    VirtualCluster cluster(config);
+    QVERIFY(cluster.startAll());
+    const VersionVector read = cluster.put(0, "k", "old")->siblings.context();
+    QVERIFY(cluster.put(0, "k", std::nullopt, read));
+    QVERIFY(isRefused(put(cluster, 1, conditional("k", "late", Precondition::Unchanged, read))));
+    const auto isEmpty = [&](int node) { return cluster.store(node).totals().objects == 0; };
+    QVERIFY(cluster.runUntil([&] { return isEmpty(0) && isEmpty(1) && isEmpty(2); }, 300s));
+    QVERIFY(isRefused(put(cluster, 1, conditional("k", "late", Precondition::Unchanged, read))));
+    QVERIFY(put(cluster, 1, conditional("k", "new", Precondition::Unchanged)));
+}
+
 // The first primary was away when the key was written. It must not create the key again from what it holds.
 void ConditionalWritesTest::theCoordinatorsOwnCopyMayBeOld()
 {
@@ -124,6 +141,26 @@ void ConditionalWritesTest::theCoordinatorsOwnCopyMayBeOld()
     cluster.start(first);
     QVERIFY(cluster.runUntil([&] { return cluster.node(first).isServing(); }));
     QVERIFY(isRefused(put(cluster, first, conditional("k", "again", Precondition::Absent))));
+}
+
+void ConditionalWritesTest::aFallbackWithoutACopyDoesNotTakeTheKeyForReaped()
+{
+    VirtualCluster cluster({.nodes = 7});
+    QVERIFY(cluster.startAll());
+    std::vector<int> walk; // three primaries, then the fallbacks; the first of them misses the write
+    for (const NodeId id : cluster.node(0).ring().walk(slotOf(Partitioner::Md5, keyOf("k")))) {
+        walk.push_back(0);
+        while (cluster.node(walk.back()).id() != id)
+            ++walk.back();
+    }
+    for (const int node : {walk[0], walk[1], walk[2], walk[3]})
+        cluster.crash(node);
+    cluster.runFor(15s);
+    const auto old = cluster.put(walk[4], "k", "old");
+    QVERIFY(old);
+    cluster.start(walk[3]);
+    QVERIFY(cluster.runUntil([&] { return cluster.node(walk[3]).isServing(); }));
+    QVERIFY(put(cluster, walk[3], conditional("k", "new", Precondition::Unchanged, old->siblings.context())));
 }
 
 void ConditionalWritesTest::aRetryFindsItsOwnWrite()

@@ -50,6 +50,7 @@ private Q_SLOTS:
     void aRefusalShowsWhatBreaksTheCondition();
     void aKeyWithAKnownValueIsNotAbsent();
     void aDeletedKeyIsAbsent();
+    void aDeletedAndReapedKeyHasChanged();
     void onlyWhatWasSeenIsReplaced();
     void ofTwoThroughOneCoordinatorTheSecondKnowsTheFirst();
     void twoCoordinatorsMayBothAccept();
@@ -82,6 +83,17 @@ void ConditionsTest::aDeletedKeyIsAbsent()
     story.remove(a, {tombstone(1, 2)});
     end(story, begin(story, ifAbsent, {}), Outcome::Acknowledged, {value(2, 1, "new")});
     QCOMPARE(rulesBroken(story, strict), QList<int>());
+}
+
+void ConditionsTest::aDeletedAndReapedKeyHasChanged()
+{
+    HistoryBuilder story;
+    const OpId a = story.write("a", {}, {value(1, 1, "a")});
+    story.remove(a, {tombstone(1, 2)});
+    end(story, begin(story, ifUnchanged, a), Outcome::NotDone, {});
+    QCOMPARE(rulesBroken(story, strict), QList<int>());
+    end(story, begin(story, ifUnchanged, a), Outcome::Acknowledged, {value(2, 1, "new")});
+    QCOMPARE(rulesBroken(story, strict), QList<int>{12});
 }
 
 void ConditionsTest::onlyWhatWasSeenIsReplaced()

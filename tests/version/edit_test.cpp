@@ -70,6 +70,7 @@ private Q_SLOTS:
         row("a value that was read", "a1[v]", "a1[v]", "-PU");
         row("written since", "a2[w]", "a1[v]", "-P-");
         row("a sibling more", "a1[v] b1[w]", "a1[v]", "-P-");
+        row("read, deleted and reaped", "", "a1[v]", "A--");
         row("read and replaced", "a2[]", "a2[]", "A-U");
     }
 
