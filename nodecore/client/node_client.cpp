@@ -294,6 +294,8 @@ NodeRequest writeRequest(const char* method, const Key& key, const QByteArray& v
         request.headers.emplaceBack("Idempotency-Key", options.idempotencyId.toPercentEncoding());
     if (options.ifAbsent)
         request.headers.emplaceBack("If-None-Match", "*");
+    if (options.ifUnchanged)
+        request.headers.emplaceBack("If-Match", '"' + ringContext.toPercentEncoding() + '"');
     return request;
 }
 

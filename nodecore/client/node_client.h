@@ -118,15 +118,18 @@ struct ClientOptions {
     QByteArray idempotencyId = {};
     bool trace = false;
     bool ifAbsent = false; // for writes: fail with PreconditionFailed if the key has a value
+    // For writes: fail with PreconditionFailed if the key has changed since the read of the write's context.
+    bool ifUnchanged = false;
 };
 
-// One read or write of a batch; the last three are only for writes.
+// One read or write of a batch; the last four are only for writes.
 struct ClientBatchEntry {
     RequestTrace::Kind op = RequestTrace::Kind::Get;
     Key key;
     QByteArray value = {};
     QByteArray ringContext = {};
     QByteArray idempotencyId = {}; // see ClientOptions
+    bool ifUnchanged = false;      // see ClientOptions
 };
 
 class NodeClient : public QObject {

@@ -92,14 +92,17 @@ void DoubledRecords::wasRead(const JobPtr& job, const ClientValue& value)
     finish(job);
 }
 
+// Conditional, because another client may have deleted the value since the read.
 void DoubledRecords::writeOnce(const JobPtr& job, const QByteArray& ringContext)
 {
-    m_client.put(*Key::fromBytes(job->record.key), job->record.values.first(), ringContext, m_writing, this,
+    ClientOptions options = m_writing;
+    options.ifUnchanged = true;
+    m_client.put(*Key::fromBytes(job->record.key), job->record.values.first(), ringContext, options, this,
                  [this, job](const ClientResult<ClientValue>& written) {
                      if (written)
                          read(job); // another copy may have come to light
                      else
-                         postpone(job); // it may have been written: look again
+                         postpone(job); // it may have been written, or the key has changed: look again
                  });
 }
 

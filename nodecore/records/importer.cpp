@@ -5,6 +5,7 @@
 
 #include <QTimer>
 
+#include <algorithm>
 #include <numeric>
 
 namespace ringmaster {
@@ -29,6 +30,34 @@ qint64 bytesOf(const Record& record)
 {
     return std::accumulate(record.values.begin(), record.values.end(), qint64{0},
                            [](qint64 sum, const QByteArray& value) { return sum + value.size(); });
+}
+
+bool showsValue(const ClientValue& found, const QByteArray& value)
+{
+    return std::any_of(found.siblings.begin(), found.siblings.end(), [&value](const ClientSibling& sibling) {
+        return !sibling.deleted && sibling.value == value;
+    });
+}
+
+bool showsOnlyValuesOf(const ClientValue& found, const Record& record)
+{
+    return !found.siblings.isEmpty() &&
+           std::all_of(found.siblings.begin(), found.siblings.end(), [&record](const ClientSibling& sibling) {
+               return !sibling.deleted && record.values.contains(sibling.value);
+           });
+}
+
+// The value was either replaced by a client that had read it, or never stored. Nobody can tell which, so the
+// record does not count as written.
+ClientError changedMeanwhile()
+{
+    ClientError error;
+    error.status = httpStatusOf(ErrorWord::PreconditionFailed);
+    error.word = ErrorWord::PreconditionFailed;
+    error.message =
+        u"The write got no answer, and the key has changed since. The value was not written again, "
+        "because another client may have replaced or deleted it."_s;
+    return error;
 }
 
 // Do not pass on the quorum: it is meant for writes.
@@ -81,10 +110,14 @@ void Importer::attempt(const JobPtr& job)
     ++job->tries;
     if (m_options.onConflict == OnConflict::Sibling)
         job->context = QByteArray();
-    if (job->context)
-        writeNext(job);
-    else
+    if (!job->context)
         readThenWrite(job);
+    else if (!job->mayBeStored)
+        writeNext(job);
+    else if (job->next == 0)
+        rewriteFirst(job);
+    else
+        lookForNext(job);
 }
 
 void Importer::readThenWrite(const JobPtr& job)
@@ -102,27 +135,57 @@ void Importer::readThenWrite(const JobPtr& job)
     });
 }
 
-// The first write carries the context; the others become its siblings. The record lists its latest value
-// first, so the values are written in reverse order.
+// The first write carries the context; the others become its siblings.
 //
-// The first attempt needs the idempotency id, too. Otherwise a retry would bring back a value that another
-// client has read and deleted in between.
+// The first attempt needs the idempotency id, too: a retry can then complete it, or get its answer.
 void Importer::writeNext(const JobPtr& job)
 {
-    const qsizetype latest = job->record.values.size() - 1;
-    const QByteArray id = job->name + '-' + QByteArray::number(job->next);
-    m_keys.put(*Key::fromBytes(job->record.key), job->record.values.at(latest - job->next),
-               job->next == 0 ? *job->context : QByteArray(), id,
-               [this, job](const ClientResult<ClientValue>& written) {
-                   if (written)
-                       return wrote(job);
-                   job->mayBeDoubled |= written.error().mayExist;
-                   retryOrFail(job, written.error());
-               });
+    m_keys.put(*Key::fromBytes(job->record.key), job->nextValue(),
+               job->next == 0 ? *job->context : QByteArray(), job->nextId(),
+               [this, job](const ClientResult<ClientValue>& written) { writeEnded(job, written); });
+}
+
+// The coordinator may have forgotten the id, and another client may have read and deleted the value. "If
+// absent" would not notice that, but the tombstone is a change of the key.
+void Importer::rewriteFirst(const JobPtr& job)
+{
+    m_keys.putIfUnchanged(*Key::fromBytes(job->record.key), job->nextValue(), *job->context, job->nextId(),
+                          [this, job](const ClientResult<ClientValue>& written) {
+                              if (!written && written.error().word == ErrorWord::PreconditionFailed)
+                                  lookForNext(job);
+                              else
+                                  writeEnded(job, written);
+                          });
+}
+
+// Reads the key to find out what became of a write without an answer. A further value of a record cannot be
+// written with a condition: the condition's context would replace the earlier values.
+void Importer::lookForNext(const JobPtr& job)
+{
+    m_keys.get(*Key::fromBytes(job->record.key), [this, job](const ClientResult<ClientValue>& found) {
+        if (!found)
+            retryOrFail(job, found.error());
+        else if (showsValue(*found, job->nextValue()))
+            wrote(job);
+        else if (job->next > 0 && showsOnlyValuesOf(*found, job->record))
+            writeNext(job);
+        else
+            retryOrFail(job, changedMeanwhile());
+    });
+}
+
+void Importer::writeEnded(const JobPtr& job, const ClientResult<ClientValue>& written)
+{
+    if (written)
+        return wrote(job);
+    if (written.error().mayExist)
+        job->mayBeStored = job->mayBeDoubled = true;
+    retryOrFail(job, written.error());
 }
 
 void Importer::wrote(const JobPtr& job)
 {
+    job->mayBeStored = false;
     ++job->next;
     if (job->next < job->record.values.size())
         return writeNext(job);

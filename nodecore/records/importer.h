@@ -3,9 +3,10 @@
 //
 // Records of the same key are written one after another: concurrent writes would become siblings. A write
 // that fails because no quorum or no node answers is retried, with growing pauses, until retryFor is over.
-// Each retry has the context of the first read, so it never replaces a newer write. If an earlier attempt was
-// stored and its coordinator no longer remembers it, the key has the value twice: DoubledRecords makes it
-// one.
+// Each retry has the context of the first read, so it never replaces a newer write. If an earlier attempt may
+// have been stored, the value is written again only while no other client has changed the key, so a deleted
+// value does not return. If only a dead node has that attempt, the key gets the value twice: DoubledRecords
+// makes it one.
 #pragma once
 
 #include "nodecore/client/batch/key_batcher.h"
@@ -64,7 +65,12 @@ private:
         QByteArray name;                   // idempotency id; each value appends its number
         std::optional<QByteArray> context; // from the read that precedes the writes
         qsizetype next = 0;                // index of the next value to write
-        bool mayBeDoubled = false;         // a write failed that may have been stored
+        bool mayBeStored = false;          // a write of the next value failed, but may have been stored
+        bool mayBeDoubled = false;         // the same for any of the values
+
+        // The record lists its latest value first, so the values are written in reverse order.
+        const QByteArray& nextValue() const { return record.values.at(record.values.size() - 1 - next); }
+        QByteArray nextId() const { return name + '-' + QByteArray::number(next); }
     };
     using JobPtr = std::shared_ptr<Job>;
 
@@ -72,6 +78,9 @@ private:
     void attempt(const JobPtr& job);
     void readThenWrite(const JobPtr& job);
     void writeNext(const JobPtr& job);
+    void rewriteFirst(const JobPtr& job);
+    void lookForNext(const JobPtr& job);
+    void writeEnded(const JobPtr& job, const ClientResult<ClientValue>& written);
     void wrote(const JobPtr& job);
     void retryOrFail(const JobPtr& job, const ClientError& error);
     void finish(const JobPtr& job);

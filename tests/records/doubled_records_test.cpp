@@ -21,7 +21,13 @@ public:
             --m_refusals;
             return FakeAnswer::json(503, {{QStringLiteral("error"), QStringLiteral("quorum_not_met")}});
         }
-        if (request.method == "PUT") {
+        if (request.method == "PUT" && m_replacement) {
+            m_values = {*std::exchange(m_replacement, std::nullopt)};
+            if (request.headers.contains("if-match"))
+                return FakeAnswer::json(412,
+                                        {{QStringLiteral("error"), QStringLiteral("precondition_failed")}});
+            m_values.append(request.body);
+        } else if (request.method == "PUT") {
             if (request.headers.contains("x-ring-context"))
                 m_values.clear();
             m_values.append(request.body);
@@ -42,11 +48,14 @@ public:
 
     // A replica is away for this many requests.
     void refuse(int requests) { m_refusals = requests; }
+    // Another client replaces all siblings just before the next write.
+    void replaceBeforeNextWrite(const QByteArray& value) { m_replacement = value; }
     const QByteArrayList& values() const { return m_values; }
 
 private:
     QByteArrayList m_values;
     int m_refusals = 0;
+    std::optional<QByteArray> m_replacement;
 };
 
 } // namespace
@@ -56,6 +65,7 @@ class DoubledRecordsTest : public QObject {
 private Q_SLOTS:
     void equalSiblingsBecomeOne();
     void aForeignValueIsLeftAlone();
+    void aValueThatWasReplacedMeanwhileDoesNotReturn();
     void noValueOfSeveralIsRisked();
     void waitsForAReplicaThatIsAway();
     void afterItsPatienceARecordIsUncertain();
@@ -86,6 +96,14 @@ void DoubledRecordsTest::aForeignValueIsLeftAlone()
     StoredKey key({"v", "another", "v"});
     QCOMPARE(merge(key, {"v"}), 0);
     QCOMPARE(key.values().size(), 3);
+}
+
+void DoubledRecordsTest::aValueThatWasReplacedMeanwhileDoesNotReturn()
+{
+    StoredKey key({"v", "v"});
+    key.replaceBeforeNextWrite("newer");
+    QCOMPARE(merge(key, {"v"}), 0);
+    QCOMPARE(key.values(), QByteArrayList{"newer"});
 }
 
 void DoubledRecordsTest::noValueOfSeveralIsRisked()

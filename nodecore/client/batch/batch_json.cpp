@@ -21,7 +21,9 @@ QByteArray batchBody(const QList<ClientBatchEntry>& entries)
         json.bytesField(field::key, entry.key.bytes());
         if (entry.op == RequestTrace::Kind::Put)
             json.bytesField(field::value, entry.value);
-        if (!entry.ringContext.isEmpty())
+        if (entry.ifUnchanged)
+            json.textField(field::ifMatch, QByteArrayView(entry.ringContext));
+        else if (!entry.ringContext.isEmpty())
             json.textField(field::context, QByteArrayView(entry.ringContext));
         if (!entry.idempotencyId.isEmpty())
             json.textField(field::idempotencyKey, QByteArrayView(entry.idempotencyId));

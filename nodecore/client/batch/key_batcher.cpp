@@ -71,6 +71,19 @@ void KeyBatcher::put(const Key& key, const QByteArray& value, const QByteArray& 
         std::move(done));
 }
 
+void KeyBatcher::putIfUnchanged(const Key& key, const QByteArray& value, const QByteArray& ringContext,
+                                const QByteArray& idempotencyId, ClientCallback<ClientValue> done)
+{
+    add(m_writes,
+        {.op = RequestTrace::Kind::Put,
+         .key = key,
+         .value = value,
+         .ringContext = ringContext,
+         .idempotencyId = idempotencyId,
+         .ifUnchanged = true},
+        std::move(done));
+}
+
 void KeyBatcher::remove(const Key& key, const QByteArray& ringContext, const QByteArray& idempotencyId,
                         ClientCallback<ClientValue> done)
 {
@@ -167,6 +180,7 @@ void KeyBatcher::sendSingly(const ClientBatchEntry& entry, Done done)
         return nextNode().client->get(entry.key, m_reading, this, std::move(done));
     ClientOptions options = m_writing;
     options.idempotencyId = entry.idempotencyId;
+    options.ifUnchanged = entry.ifUnchanged;
     if (entry.op == RequestTrace::Kind::Delete)
         return nextNode().client->remove(entry.key, entry.ringContext, options, this, std::move(done));
     nextNode().client->put(entry.key, entry.value, entry.ringContext, options, this, std::move(done));

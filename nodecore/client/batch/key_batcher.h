@@ -27,11 +27,14 @@ public:
                QObject* parent = nullptr);
     ~KeyBatcher() override;
 
-    // REQUIRES: no other call for this key is under way. This holds for all three functions.
+    // REQUIRES: no other call for this key is under way. This holds for all four functions.
     void get(const Key& key, ClientCallback<ClientValue> done);
     // idempotencyId: as in ClientOptions; may be empty.
     void put(const Key& key, const QByteArray& value, const QByteArray& ringContext,
              const QByteArray& idempotencyId, ClientCallback<ClientValue> done);
+    // Like put(), with ClientOptions::ifUnchanged.
+    void putIfUnchanged(const Key& key, const QByteArray& value, const QByteArray& ringContext,
+                        const QByteArray& idempotencyId, ClientCallback<ClientValue> done);
     void remove(const Key& key, const QByteArray& ringContext, const QByteArray& idempotencyId,
                 ClientCallback<ClientValue> done);
 

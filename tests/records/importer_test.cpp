@@ -1,0 +1,127 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Imports into a real node, through a proxy that loses the answer to one write. The proxy also drops
+// idempotency ids, like a coordinator that has forgotten them.
+#include "nodecore/records/importer.h"
+#include "tests/client/fake_node.h"
+#include "tests/support/answer_fields.h"
+#include "tests/support/http_node_fixture.h"
+
+#include <QTest>
+
+using namespace ringmaster;
+
+namespace {
+
+const QByteArray path = "/api/v1/kv/k";
+
+struct LostAnswer {
+    int ofWrite = 0;                      // counted from 0
+    bool arrives = true;                  // the node stores the write
+    std::function<void()> meanwhile = {}; // runs before the importer notices
+};
+
+} // namespace
+
+class ImporterTest : public QObject {
+    Q_OBJECT
+private Q_SLOTS:
+    void init()
+    {
+        m_fixture = std::make_unique<HttpNodeFixture>();
+        QVERIFY(m_fixture->waitUntilServing());
+        m_client = std::make_unique<HttpApiClient>(m_fixture->port());
+    }
+    void cleanup()
+    {
+        m_client.reset();
+        m_fixture.reset();
+    }
+
+    void aValueWithoutAnAnswerIsStoredOnce_data()
+    {
+        QTest::addColumn<int>("lostWrite");
+        QTest::addColumn<bool>("arrives");
+        QTest::newRow("the first value, stored") << 0 << true;
+        QTest::newRow("the first value, not stored") << 0 << false;
+        QTest::newRow("the second value, stored") << 1 << true;
+        QTest::newRow("the second value, not stored") << 1 << false;
+    }
+    void aValueWithoutAnAnswerIsStoredOnce()
+    {
+        QFETCH(const int, lostWrite);
+        QFETCH(const bool, arrives);
+        m_client->ask("PUT", path, "old");
+        QCOMPARE(importRecord({"a", "b"}, {lostWrite, arrives}), 1);
+        const QJsonObject read = m_client->get(path);
+        QCOMPARE(valuesOf(read), words("a b"));
+        QCOMPARE(at(read, "siblings").toArray().size(), 2);
+    }
+
+    void aRetryBringsNoDeletedValueBack_data()
+    {
+        QTest::addColumn<bool>("isNewKey");
+        QTest::addColumn<int>("lostWrite");
+        QTest::newRow("a new key") << true << 0;
+        QTest::newRow("a key with a value") << false << 0;
+        QTest::newRow("the second value") << true << 1;
+    }
+    void aRetryBringsNoDeletedValueBack()
+    {
+        QFETCH(const bool, isNewKey);
+        QFETCH(const int, lostWrite);
+        if (!isNewKey)
+            m_client->ask("PUT", path, "old");
+        const auto deleteKey = [this] { m_client->ask("DELETE", path, {}, contextOf(m_client->get(path))); };
+        QCOMPARE(importRecord({"a", "b"}, {lostWrite, true, deleteKey}), 0);
+        m_client->get(path);
+        QCOMPARE(m_client->last.status, 404);
+    }
+
+    void theConditionOfARetryTravelsInABatchToo()
+    {
+        m_client->ask("DELETE", path);
+        KeyBatcher keys({QUrl(QStringLiteral("http://127.0.0.1:%1").arg(m_fixture->port()))}, {}, {});
+        QMap<QByteArray, int> statuses;
+        for (const QByteArray key : {"k", "untouched"}) {
+            keys.putIfUnchanged(*Key::fromBytes(key), "v", {}, {},
+                                [&statuses, key](const ClientResult<ClientValue>& written) {
+                                    statuses[key] = written ? 200 : written.error().status;
+                                });
+        }
+        QTRY_COMPARE(statuses, (QMap<QByteArray, int>{{"k", 412}, {"untouched", 200}}));
+    }
+
+private:
+    FakeAnswer forward(const FakeRequest& request)
+    {
+        const QByteArray match = request.headers.value("if-match");
+        m_client->ask(request.method, request.path + '?' + request.query, request.body,
+                      request.headers.value("x-ring-context"),
+                      match.isEmpty() ? QByteArray() : "If-Match: " + match + "\r\n");
+        return {FakeAnswer::Kind::Answer, m_client->last.status, m_client->last.body};
+    }
+
+    // Returns the number of written records; -1 if the import does not end.
+    qint64 importRecord(const QByteArrayList& values, const LostAnswer& lost)
+    {
+        int writes = 0;
+        FakeNode proxy([&](const FakeRequest& request) {
+            if (request.method != "PUT" || writes++ != lost.ofWrite)
+                return forward(request);
+            if (lost.arrives)
+                forward(request);
+            if (lost.meanwhile)
+                lost.meanwhile();
+            return FakeAnswer::hangUp();
+        });
+        Importer importer({proxy.url()}, {});
+        importer.add({"k", values, 0});
+        return QTest::qWaitFor([&importer] { return importer.isIdle(); }, 30000) ? importer.written() : -1;
+    }
+
+    std::unique_ptr<HttpNodeFixture> m_fixture;
+    std::unique_ptr<HttpApiClient> m_client;
+};
+
+QTEST_GUILESS_MAIN(ImporterTest)
+#include "importer_test.moc"
