@@ -210,6 +210,7 @@ void writePlan(JsonWriter& json, const CountedPlan& counted)
         json.text(nameIn(plan.members, node));
     json.endArray();
     json.textField(field::why, plan.risk.words);
+    json.textField(field::caution, plan.risk.caution);
     json.endObject();
 }
 

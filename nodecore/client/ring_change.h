@@ -44,6 +44,7 @@ struct ClientPlan {
     QStringList waitsFor; // unreachable members without which the change does not end
     QString consequence;  // lasting effects that require "force"; empty: none
     QString risk;         // all risks, for people; empty: none
+    QString caution;      // what the operator must make sure of; empty: nothing
 
     const Node* node(const QString& name) const; // null if the node is not affected
     qint64 objects() const;

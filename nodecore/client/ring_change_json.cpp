@@ -139,6 +139,7 @@ Parsed<ClientPlan> planFrom(const QJsonObject& object)
     plan.slotsAtRisk = risk.smallInteger(field::slots, 0);
     plan.consequence = risk.text(field::consequence, 65536, {});
     plan.risk = risk.text(field::why, 65536, {});
+    plan.caution = risk.text(field::caution, 65536, {});
     if (reader.failed() || risk.failed())
         return tl::make_unexpected(reader.failed() ? reader.problem() : risk.problem());
     return plan;

@@ -177,6 +177,21 @@ QString consequenceOf(const Weighing& weighed, const Replication& rules)
     return parts.join(QStringLiteral("; "));
 }
 
+QString cautionAbout(std::set<NodeId> removed, const HashRing& before, const MemberTable& members)
+{
+    // Leave out members whose removal has ended.
+    std::erase_if(removed, [&nodes = before.nodes()](NodeId node) {
+        return std::find(nodes.begin(), nodes.end(), node) == nodes.end();
+    });
+    if (removed.empty())
+        return {};
+    return QStringLiteral(
+               "Make sure that %1 cannot run: a member that is only cut off may go on acknowledging "
+               "writes. These writes are lost unless it returns in time (--removed-may-return, 24 hours "
+               "by default).")
+        .arg(namesOf(removed, members));
+}
+
 } // namespace
 
 Error refusalOf(const ChangeRisk& risk, const QString& act)
@@ -204,6 +219,7 @@ ChangeRisk riskOf(const HashRing& before, const HashRing& after, const MemberTab
         .consequence = consequence,
         .words = words.isEmpty() || consequence.isEmpty() ? words + consequence
                                                           : words + QStringLiteral("; ") + consequence,
+        .caution = cautionAbout(removed, before, members),
     };
     risk.waitsFor.insert(weighed.membersAway.begin(), weighed.membersAway.end());
     risk.waitsFor.insert(weighed.sourcesAway.begin(), weighed.sourcesAway.end());

@@ -36,6 +36,9 @@ struct ChangeRisk {
     QString consequence;
     // All risks as text, including `consequence`; empty if there are none.
     QString words;
+    // What no plan can know, as text: a member that is removed or replaced may still run. Not part of
+    // `words`, because every such change has it; empty for other changes.
+    QString caution;
 };
 
 // Returns the error that refuses such a change and says how to force it. act: for example "n2 cannot leave".

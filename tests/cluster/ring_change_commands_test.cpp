@@ -207,6 +207,7 @@ void RingChangeCommandsTest::aDeadMemberIsRemovedAndCannotComeBack()
     QVERIFY(QDir(cluster.folder() + u"/n4"_s).rename(cluster.dataOf(u"n4"_s), cluster.folder() + u"/lost"_s));
     const RingctlResult removed = cluster.cluster({u"remove"_s, u"n4"_s, u"--yes"_s});
     QVERIFY2(removed.exitCode == 0, removed.errors.constData());
+    QVERIFY2(removed.output.contains("Make sure that n4 cannot run"), removed.output.constData());
     QCOMPARE(cluster.state(u"n4"_s), u"REMOVED"_s);
     QTRY_COMPARE_WITH_TIMEOUT(cluster.copies(), qint64{replicas * keyCount}, deadlineMs);
 

@@ -129,6 +129,29 @@ private Q_SLOTS:
         QVERIFY(primariesHave(cluster, key, {"late"}));
     }
 
+    void writesOfRemovedMembersThatWereOnlyCutOffAreLostIfTheyReturnLate()
+    {
+        VirtualClusterConfig config{.nodes = 5};
+        config.node.removedMayReturn = 30s;
+        VirtualCluster cluster(config);
+        QVERIFY(cluster.startAll());
+        const QByteArray key = keyWithPrimaries(cluster, {3, 4});
+        cutApart(cluster, {0, 1, 2}, {3, 4});
+        cluster.runFor(5s);
+        QVERIFY(beginRemoval(cluster, 0, 3) && beginRemoval(cluster, 0, 4));
+        QVERIFY(awaitRemoval(cluster, 3) && awaitRemoval(cluster, 4));
+        RequestOptions strict;
+        strict.sloppy = false;
+        QVERIFY(cluster.put(3, key, "acknowledged by two primaries", {}, strict));
+        cluster.runFor(2 * config.node.removedMayReturn);
+
+        cluster.network().healAll();
+        QVERIFY(cluster.runUntil(
+            [&] { return cluster.node(3).isDismissed() && cluster.node(4).isDismissed(); }, 120s));
+        QVERIFY(primariesHave(cluster, key, {}));
+        QCOMPARE(cluster.store(3).totals().objects, quint64{1}); // it stays in the member's folder
+    }
+
     void twoRemovalsAtOnceMayHideAKeyUntilAMemberReturns()
     {
         VirtualCluster cluster(fiveNodesWithTwoReplicas());

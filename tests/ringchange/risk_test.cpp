@@ -107,6 +107,14 @@ private Q_SLOTS:
         QVERIFY2(plan->risk.waitsFor.empty(), qPrintable(plan->risk.words));
     }
 
+    void aRemovalWarnsThatTheMemberMayStillAcknowledge()
+    {
+        const QString caution = planned({wish(Kind::Remove, n2)}, {n2})->risk.caution;
+        QVERIFY2(caution.contains(n2) && caution.contains(QStringLiteral("--removed-may-return")),
+                 qPrintable(caution));
+        QCOMPARE(planned({wish(Kind::Leave, n2)}, {})->risk.caution, QString());
+    }
+
     void whatOnlyTheRemovedOneHeldIsLost()
     {
         const auto plan = planned({wish(Kind::Remove, n2)}, {n2}, {1, 1, 1});

@@ -95,11 +95,12 @@ QString costWords(const ClientPlan& plan)
 
 QString riskWords(const ClientPlan& plan)
 {
+    const QString caution = plan.caution.isEmpty() ? QString() : QLatin1Char(' ') + plan.caution;
     if (plan.risk.isEmpty() && plan.consequence.isEmpty())
-        return orderText("Every key keeps its quorums during and after the change.");
+        return orderText("Every key keeps its quorums during and after the change.") + caution;
     const QString& risk = plan.risk.isEmpty() ? plan.consequence : plan.risk;
     return risk.left(1).toUpper() + risk.mid(1) +
-           (risk.endsWith(QLatin1Char('.')) ? QString() : QStringLiteral("."));
+           (risk.endsWith(QLatin1Char('.')) ? QString() : QStringLiteral(".")) + caution;
 }
 
 } // namespace ringmaster

@@ -27,7 +27,7 @@ QString titleOf(const RingOrder& order);  // "Take n3 out of the ring"
 QString buttonOf(const RingOrder& order); // "Start n4 and let it join"
 // What the plan costs, in sentences: "812 keys (1.2 MB) are copied first, which takes about 4 s."
 QString costWords(const ClientPlan& plan);
-// "Every key keeps its quorums during and after the change." or what is at risk.
+// "Every key keeps its quorums during and after the change." or what is at risk; then the plan's caution.
 QString riskWords(const ClientPlan& plan);
 
 } // namespace ringmaster

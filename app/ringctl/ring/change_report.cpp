@@ -110,6 +110,8 @@ QString planText(const ClientPlan& plan)
     if (!plan.flows.isEmpty())
         parts.append(flowTable(plan));
     parts.append(summary(plan));
+    if (!plan.caution.isEmpty())
+        parts.append(plan.caution);
     return parts.join(u"\n\n"_s);
 }
 
@@ -143,7 +145,8 @@ QJsonObject planJson(const ClientPlan& plan)
             {u"risk"_s, QJsonObject{{u"slots"_s, plan.slotsAtRisk},
                                     {u"waits_for"_s, QJsonArray::fromStringList(plan.waitsFor)},
                                     {u"consequence"_s, plan.consequence},
-                                    {u"why"_s, plan.risk}}}};
+                                    {u"why"_s, plan.risk},
+                                    {u"caution"_s, plan.caution}}}};
 }
 
 // Both nodes of a transfer report it: use the receiver's figures.

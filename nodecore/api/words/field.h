@@ -23,6 +23,7 @@ inline constexpr QLatin1StringView bytes("bytes");
 inline constexpr QLatin1StringView bytesPerSecond("bytes_per_second");
 inline constexpr QLatin1StringView capacity("capacity");
 inline constexpr QLatin1StringView caughtUp("caught_up");
+inline constexpr QLatin1StringView caution("caution");
 inline constexpr QLatin1StringView changes("changes");
 inline constexpr QLatin1StringView changing("changing");
 inline constexpr QLatin1StringView clear("clear");
