@@ -172,6 +172,27 @@ private Q_SLOTS:
         QVERIFY(primariesHave(cluster, key, {"v"}));
     }
 
+    void aBlindWriteOverADamagedNameMayReplaceValuesOfTheSameNode()
+    {
+        VirtualClusterConfig config;
+        config.node.reap = {.after = 5s, .quiet = 1s};
+        VirtualCluster cluster(config);
+        QVERIFY(cluster.startAll());
+        const auto unseen = cluster.put(0, "k", "unseen");
+        QVERIFY(unseen);
+        // Reaping raises the node's counter floor above the dot of that value.
+        QVERIFY(cluster.put(0, "reaped", std::nullopt));
+        QVERIFY(cluster.runUntil([&] { return cluster.store(0).totals().objects == 1; }, 300s));
+
+        const Slot slot = slotOf(Partitioner::Md5, keyOf("k"));
+        WriteBatch flip;
+        flip.removeObject(slot, keyOf("k"));
+        flip.putObject(slot, keyOf("j"), unseen->siblings.encoded(), true);
+        cluster.store(0).write(std::move(flip), [](const Result<void>&) {});
+        QVERIFY(cluster.put(0, "k", "blind"));
+        QVERIFY(primariesHave(cluster, "k", {"blind"}));
+    }
+
     void aSnapshotFromBeforeAReapedDeleteBringsTheValueBack()
     {
         VirtualClusterConfig config;
