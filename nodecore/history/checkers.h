@@ -19,7 +19,7 @@
 
 #include "nodecore/history/history.h"
 
-#include <set>
+#include <limits>
 
 namespace ringmaster::history {
 
@@ -35,6 +35,12 @@ struct StoreLoss {
     int step = 0; // step of the history at that time
 };
 
+// The time in which a removed member may hold writes that the key's owners lack, in steps of the history.
+struct Handover {
+    int removalBegan = 0;
+    int completed = std::numeric_limits<int>::max(); // never, if the member was written off
+};
+
 // The guarantees that hold in a run, depending on its settings and faults.
 struct Promises {
     // No store is lost or restored, so rule 4 applies.
@@ -44,9 +50,9 @@ struct Promises {
     // member that does not know of its removal.
     int leastPrimaries = 1;
     // Members that were removed and may not have known it. If one of them is the only primary that has a
-    // write, reads may miss the write until that member or a fallback has handed it over. Rule 1 still
-    // applies.
-    std::set<int> removed = {};
+    // write, reads that overlap its handover may miss the write, unless that member answers them. Rule 1
+    // still applies.
+    std::map<int, Handover> removed = {};
     // "Absent" needs R primaries, even in sloppy reads.
     bool absentNeedsPrimaries = true;
     // Check rule 7. Off if a lost disk may have held counted copies.

@@ -68,6 +68,7 @@ std::optional<QString> checkCondition(const Operation& write, const Operations& 
     // primaries; otherwise it may have found one, on fallbacks too.
     Operation read = decidingRead(write);
     read.answer.clear();
+    read.holders.clear();
     if (kind == ConditionKind::Unchanged)
         read.answer.push_back({});
     const OpSet deleted = visibility.supersededByDeletes(write, ofKey);

@@ -56,7 +56,7 @@ struct Seen {
     QByteArray value; // empty in a tombstone
 };
 
-// A node that had stored a write when it was acknowledged.
+// A node that had stored a write when it was acknowledged, or that answered a read.
 struct Holder {
     int node = 0;
     bool isFallback = false; // holds the write as a hint
@@ -95,11 +95,11 @@ struct Operation {
     Moment ended;
     Outcome outcome = Outcome::Running;
     QString error;
-    bool isRefused = false;   // the key did not meet the condition
-    std::vector<Seen> answer; // the siblings of the key, unless the operation failed otherwise
-    PlainContext got;         // the context in the answer
-    std::optional<Label> dot; // of an acknowledged write
-    std::vector<Holder> holders;
+    bool isRefused = false;         // the key did not meet the condition
+    std::vector<Seen> answer;       // the siblings of the key, unless the operation failed otherwise
+    PlainContext got;               // the context in the answer
+    std::optional<Label> dot;       // of an acknowledged write
+    std::vector<Holder> holders;    // for a refused write: of its coordinator's read; unknown for a List
     std::optional<int> copies;      // for an acknowledged write: the number of durable copies at that time
     std::vector<QByteArray> listed; // for a List, in the order received
 

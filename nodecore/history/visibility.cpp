@@ -7,11 +7,23 @@ namespace ringmaster::history {
 
 namespace {
 
-bool isOnlyPrimaryRemoved(const Operation& write, const Promises& promises)
+// True if the node was being removed during the read, and did not answer it.
+bool isBypassed(int node, const Operation& read, const Promises& promises)
+{
+    const auto removed = promises.removed.find(node);
+    if (removed == promises.removed.end())
+        return false;
+    const Handover& handover = removed->second;
+    return read.ended.step > handover.removalBegan && read.began.step <= handover.completed &&
+           std::none_of(read.holders.begin(), read.holders.end(),
+                        [node](const Holder& holder) { return holder.node == node; });
+}
+
+bool isOnlyPrimaryBypassed(const Operation& write, const Operation& read, const Promises& promises)
 {
     return write.primaries == 1 && !promises.removed.empty() &&
-           std::all_of(write.holders.begin(), write.holders.end(), [&promises](const Holder& holder) {
-               return holder.isFallback || promises.removed.contains(holder.node);
+           std::all_of(write.holders.begin(), write.holders.end(), [&](const Holder& holder) {
+               return holder.isFallback || isBypassed(holder.node, read, promises);
            });
 }
 
@@ -40,7 +52,7 @@ bool Visibility::mustBeVisible(const Operation& write, const Operation& read) co
     const bool saysAbsent = m_promises.absentNeedsPrimaries && (read.isAbsent() || read.kind == OpKind::List);
     const int asked = saysAbsent ? std::max(read.primaries, read.quorum) : read.primaries;
     return m_promises.overlapCounts && asked >= m_promises.leastPrimaries &&
-           asked + write.primaries > m_promises.replicas && !isOnlyPrimaryRemoved(write, m_promises);
+           asked + write.primaries > m_promises.replicas && !isOnlyPrimaryBypassed(write, read, m_promises);
 }
 
 OpSet Visibility::supersededByDeletes(const Operation& answer, const Operations& ofKey) const

@@ -37,6 +37,7 @@ private Q_SLOTS:
     void strictReadsSeeWhatWasAcknowledgedBefore();
     void sloppyReadsMayBeBehind();
     void aWriteOnOnlyARemovedPrimaryMayBeLateButNotLost();
+    void onlyReadsThatBypassAHandoverMayMissItsWrites();
     void anUnknownTombstoneMayBeAnyFailedDelete();
     void theContextOfAnAnswerCoversWhatWasSent();
     void aClientIsNotBehindItsOwnWrites();
@@ -196,10 +197,29 @@ void CheckersTest::aWriteOnOnlyARemovedPrimaryMayBeLateButNotLost()
     story.write("a", {}, {value(1, 1, "a")}, {{0, false}, {4, true}});
     story.quorum = 3;
     story.read({}, false, 1);
-    QCOMPARE(rulesBroken(story, {.overlapCounts = true, .removed = {4}}), QList<int>{4});
-    QCOMPARE(rulesBroken(story, {.overlapCounts = true, .removed = {0}}), QList<int>());
+    QCOMPARE(rulesBroken(story, {.overlapCounts = true, .removed = {{4, {}}}}), QList<int>{4});
+    QCOMPARE(rulesBroken(story, {.overlapCounts = true, .removed = {{0, {}}}}), QList<int>());
     story.finalRead({});
-    QCOMPARE(rulesBroken(story, {.overlapCounts = true, .removed = {0}}), QList<int>{1});
+    QCOMPARE(rulesBroken(story, {.overlapCounts = true, .removed = {{0, {}}}}), QList<int>{1});
+}
+
+void CheckersTest::onlyReadsThatBypassAHandoverMayMissItsWrites()
+{
+    HistoryBuilder story;
+    story.quorum = 1;
+    story.write("a", {}, {value(1, 1, "a")}, {{0, false}, {4, true}});
+    story.quorum = 3;
+    const int before = story.steps();
+    story.read({}, false, 1, {{1, false}, {2, false}, {3, false}});
+    const int after = story.steps();
+    const auto brokenWith = [&story](Handover handover) {
+        return rulesBroken(story, {.overlapCounts = true, .removed = {{0, handover}}});
+    };
+    QCOMPARE(brokenWith({before, after}), QList<int>());
+    QCOMPARE(brokenWith({0, before}), QList<int>{4});
+    QCOMPARE(brokenWith({after, after + 1}), QList<int>{4});
+    story.read({}, false, 1, {{0, false}, {1, false}, {2, false}});
+    QCOMPARE(brokenWith({before, story.steps()}), QList<int>{4});
 }
 
 void CheckersTest::sloppyReadsMayBeBehind()

@@ -32,7 +32,7 @@ public:
         m_history.end(id, std::move(answer));
         return id;
     }
-    OpId read(std::vector<Seen> seen, bool isFinal = false, int client = 0)
+    OpId read(std::vector<Seen> seen, bool isFinal = false, int client = 0, std::vector<Holder> answered = {})
     {
         Operation operation;
         operation.key = "k";
@@ -40,7 +40,7 @@ public:
         operation.client = client;
         operation.quorum = operation.primaries = quorum;
         const OpId id = m_history.begin(operation);
-        end(id, std::move(seen), {});
+        end(id, std::move(seen), std::move(answered));
         return id;
     }
     OpId list(const std::vector<QByteArray>& keys, bool isFinal = false)

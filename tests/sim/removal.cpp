@@ -117,10 +117,11 @@ QString describe(const Removal& removal)
     return lines.join(QStringLiteral("\n  "));
 }
 
-RemovalActor::RemovalActor(VirtualCluster& cluster, const std::optional<Removal>& removal, Trace& trace,
-                           std::function<void(int)> ended)
+RemovalActor::RemovalActor(VirtualCluster& cluster, const std::optional<Removal>& removal,
+                           const History& history, Trace& trace, std::function<void(int)> ended)
     : m_cluster(cluster)
     , m_removal(removal)
+    , m_history(history)
     , m_trace(trace)
     , m_ended(std::move(ended))
 {}
@@ -148,6 +149,7 @@ void RemovalActor::startReplacement()
     if (m_isHealed || m_cluster.isUp(replacement))
         return;
     say(QStringLiteral("has a replacement: ") + nodeName(replacement));
+    m_began = m_began.value_or(m_history.steps());
     m_cluster.start(replacement);
 }
 
@@ -203,6 +205,8 @@ bool RemovalActor::ask(const RemovalAct& act)
         say(QStringLiteral("%1, says %2: %3")
                 .arg(QLatin1String(nameOf(act.kind)), nodeName(asked),
                      done ? QStringLiteral("done") : done.error().message));
+        if (done && act.kind == Kind::Remove)
+            m_began = m_began.value_or(m_history.steps());
         if (done)
             return true;
     }
@@ -232,7 +236,8 @@ void RemovalActor::lookWhoIsRemoved()
         if (!m_cluster.isUp(i) || !m_cluster.node(i).isDismissed())
             continue;
         say(QStringLiteral("complete: %1 is REMOVED, has handed over its data, and ends").arg(nodeName(i)));
-        m_over.insert(i);
+        const bool wasWrittenOff = m_cluster.node(i).stats().totals.objects > 0;
+        m_over.emplace(i, wasWrittenOff ? Handover().completed : m_history.steps());
         m_cluster.crash(i);
         m_ended(i);
     }

@@ -9,10 +9,11 @@
 #pragma once
 
 #include "tests/sim/fault.h"
+#include "tests/sim/judges.h"
 #include "tests/sim/trace.h"
 #include "tests/support/virtual_cluster.h"
 
-#include <set>
+#include <map>
 
 namespace ringmaster::sim {
 
@@ -47,8 +48,8 @@ class RemovalActor {
 public:
     // All arguments must outlive this object, and this object must outlive the events in the cluster's queue.
     // ended: called when a node's process has ended.
-    RemovalActor(VirtualCluster& cluster, const std::optional<Removal>& removal, Trace& trace,
-                 std::function<void(int node)> ended);
+    RemovalActor(VirtualCluster& cluster, const std::optional<Removal>& removal, const History& history,
+                 Trace& trace, std::function<void(int node)> ended);
 
     void begin();
     // Called when the faults heal: restarts the member or, if it is gone for good, repeats the request to
@@ -56,8 +57,10 @@ public:
     void heal();
     // True if the node must not be restarted now.
     bool mustStayDown(int node) const;
-    // The nodes that ended because they learned that they are REMOVED.
-    const std::set<int>& over() const { return m_over; }
+    // The nodes that ended because they learned that they are REMOVED, each with its Handover::completed.
+    const std::map<int, int>& over() const { return m_over; }
+    // The step of the history at which the member's removal or replacement first began.
+    std::optional<int> began() const { return m_began; }
     // True if any node ever saw a member as REMOVED, even if the removal was cancelled later.
     bool anyWasRemoved() const { return m_anyWasRemoved; }
 
@@ -74,11 +77,13 @@ private:
 
     VirtualCluster& m_cluster;
     const std::optional<Removal>& m_removal;
+    const History& m_history;
     Trace& m_trace;
     std::function<void(int)> m_ended;
     bool m_isHealed = false;
     bool m_isAway = false; // killed
-    std::set<int> m_over;
+    std::optional<int> m_began;
+    std::map<int, int> m_over;
     bool m_anyWasRemoved = false;
     int m_looks = 0;
     bool m_isCancelled = false; // by an operator

@@ -81,6 +81,7 @@ private:
     void secondAct();
     void readAll();
     void checkMessages();
+    void allowForRemovals();
     void object(int rule, const QString& what);
     void storeLost(int node);
     quint64 fingerprint();
@@ -119,8 +120,9 @@ Simulation::Simulation(const Scenario& scenario, Trace& trace)
                   [this](int node) { return m_workload.underWayAt(node); }})
     , m_ringActor(m_cluster, scenario.ringActs, leastNodes(scenario), trace,
                   [this](int node) { m_workload.nodeCrashed(node); })
-    , m_removalActor(m_cluster, scenario.removal, trace, [this](int node) { m_workload.nodeCrashed(node); })
-    , m_otherRemovalActor(m_cluster, scenario.otherRemoval, trace,
+    , m_removalActor(m_cluster, scenario.removal, m_history, trace,
+                     [this](int node) { m_workload.nodeCrashed(node); })
+    , m_otherRemovalActor(m_cluster, scenario.otherRemoval, m_history, trace,
                           [this](int node) { m_workload.nodeCrashed(node); })
     , m_storeChecker(
           m_cluster, scenario.hints,
@@ -279,6 +281,28 @@ void Simulation::secondAct()
     comeTogether();
 }
 
+// The others may change the ring without a member that is cut off. With R=1 such a member can answer alone
+// from its old view; from R=2 on, at least one member with the new view answers too. With automatic removal,
+// a member that may have been removed does not answer.
+void Simulation::allowForRemovals()
+{
+    const bool anyWasRemoved = m_removalActor.anyWasRemoved() || m_otherRemovalActor.anyWasRemoved();
+    const bool isRemovalUnheard = anyWasRemoved && m_scenario.autoRemoveAfter == 0ns;
+    m_promises.leastPrimaries = isRemovalUnheard || m_ringWasMissed ? 2 : 1;
+    // Either actor may be the first to see that a member has ended.
+    std::map<int, int> over = m_removalActor.over();
+    over.insert(m_otherRemovalActor.over().begin(), m_otherRemovalActor.over().end());
+    const auto allowForHandover = [&](const RemovalActor& actor, const std::optional<Removal>& removal) {
+        if (isRemovalUnheard && actor.began() && over.contains(removal->member))
+            m_promises.removed[removal->member] = {*actor.began(), over.at(removal->member)};
+    };
+    allowForHandover(m_removalActor, m_scenario.removal);
+    allowForHandover(m_otherRemovalActor, m_scenario.otherRemoval);
+    // Writes that only the two removed members acknowledged are missing until they return.
+    if (over.size() > 1)
+        m_promises.overlapCounts = false;
+}
+
 RunResult Simulation::run()
 {
     m_trace.plain(describe(m_scenario));
@@ -314,19 +338,7 @@ RunResult Simulation::run()
         object(3, *missing);
     readAll();
     checkMessages();
-    // The others may change the ring without a member that is cut off. With R=1 such a member can answer
-    // alone from its old view; from R=2 on, at least one member with the new view answers too. With automatic
-    // removal, a member that may have been removed does not answer.
-    const bool anyWasRemoved = m_removalActor.anyWasRemoved() || m_otherRemovalActor.anyWasRemoved();
-    const bool isRemovalUnheard = anyWasRemoved && m_scenario.autoRemoveAfter == 0ns;
-    m_promises.leastPrimaries = isRemovalUnheard || m_ringWasMissed ? 2 : 1;
-    std::set<int> removed = m_removalActor.over();
-    removed.insert(m_otherRemovalActor.over().begin(), m_otherRemovalActor.over().end());
-    if (isRemovalUnheard)
-        m_promises.removed = removed;
-    // Writes that only the two removed members acknowledged are missing until they return.
-    if (removed.size() > 1)
-        m_promises.overlapCounts = false;
+    allowForRemovals();
     if (m_workload.refusedToken())
         object(5, QStringLiteral("a context token issued by the cluster is refused by ") +
                       *m_workload.refusedToken());

@@ -221,7 +221,10 @@ void Workload::read(Client& client, int node, const QByteArray& key, Next next)
     m_underWay[id] = &client;
     m_cluster.node(node).get({keyOf(key), options}, [this, id, node, key, &client, next = std::move(next)](
                                                         const RequestResult<GetResponse>& got) {
-        if (!ended(id, got ? answerOf(got->siblings) : failureOf(got.error())))
+        Operation answer = got ? answerOf(got->siblings) : failureOf(got.error());
+        if (got)
+            answer.holders = holdersOf(got->quorum);
+        if (!ended(id, std::move(answer)))
             return;
         if (!got)
             return later(client);
@@ -283,6 +286,8 @@ void Workload::write(Client& client, int node, const QByteArray& key, bool isDel
             answer.dot = Label{put->dot.actor.value, put->dot.counter};
             answer.holders = holdersOf(put->quorum);
             answer.copies = distinctCopies(durableCopies(m_cluster, keyOf(key)), *answer.dot);
+        } else if (answer.isRefused) {
+            answer.holders = holdersOf(put.error().quorum);
         }
         if (!ended(id, std::move(answer)))
             return;
