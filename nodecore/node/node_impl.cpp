@@ -231,6 +231,12 @@ bool Node::Impl::takesValues(NodeId node) const
                           : m_membership.vitalsOf(node).takesWrites;
 }
 
+bool Node::Impl::isUnfilled(NodeId node) const
+{
+    const Member* member = m_membership.table().find(node);
+    return member != nullptr && member->isUnfilled;
+}
+
 ActorId Node::Impl::actorOf(NodeId node) const
 {
     const Member* member = m_membership.table().find(node);

@@ -215,10 +215,21 @@ SiblingSet ReadOperation::mergedReplies(std::vector<Dot>* contradictions) const
     return merged;
 }
 
+// A replica that has lost its disk answers only if it has a value. If another reply has deleted that value,
+// the answer proves nothing: the lost disk may have held a later one.
 bool ReadOperation::isAbsenceProven() const
 {
+    std::optional<QuorumTally> reduced; // rarely needed, so not copied in advance
+    for (const Reply& reply : m_replies) {
+        if (!reply.decoded.hasValue() || !m_ports.peers.isUnfilled(reply.from))
+            continue;
+        if (!reduced)
+            reduced = m_tally;
+        reduced->setRings(reply.from, QuorumTally::Rings::Neither);
+    }
+    const QuorumTally& tally = reduced ? *reduced : m_tally;
     return isMutant(Mutant::BelieveStandInsAbsence) ||
-           m_tally.verdict(m_tally.needed()) == QuorumTally::Verdict::Met;
+           tally.verdict(tally.needed()) == QuorumTally::Verdict::Met;
 }
 
 bool ReadOperation::isConclusive(const SiblingSet& merged) const

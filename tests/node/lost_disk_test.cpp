@@ -91,6 +91,35 @@ private Q_SLOTS:
         QVERIFY(absent && !absent->siblings.hasValue());
     }
 
+    void anOldValueOnARefillingReplicaProvesNoAbsence()
+    {
+        VirtualCluster cluster({});
+        QVERIFY(cluster.startAll());
+        const auto old = cluster.put(0, "k", "old");
+        const auto deleted = cluster.put(0, "k", std::nullopt, old->siblings.context(), quorum(3));
+        cluster.runFor(1s);
+        cluster.crash(1);
+        QVERIFY(cluster.put(0, "k", "new", deleted->siblings.context()));
+        cluster.crash(0);
+        cluster.loseStore(2);
+        cluster.start(1);
+        cluster.start(2);
+        QVERIFY(cluster.runUntil([&] { return cluster.node(1).isServing() && cluster.node(2).isServing(); }));
+
+        for (const int asked : {1, 2}) {
+            WriteBatch lateHint;
+            lateHint.putObject(slotOf(Partitioner::Md5, keyOf("k")), keyOf("k"), old->siblings.encoded(),
+                               true);
+            cluster.store(2).write(std::move(lateHint), [](const Result<void>&) {});
+            cluster.touched(2);
+            cluster.runFor(1ms);
+            const auto read = cluster.get(asked, "k");
+            QVERIFY(!read);
+            QVERIFY2(read.error().error.message.startsWith(QStringLiteral("No value was found, but")),
+                     qPrintable(read.error().error.message));
+        }
+    }
+
     void anEmptyReplicaDoesNotCountForAListing()
     {
         OneDownOneEmpty test;
