@@ -37,6 +37,9 @@ public:
         OldStore,  // a killed node gets an older copy of its data
     };
 
+    // The node that loses its data; not the first one, which would found a new cluster.
+    static constexpr int unlucky = 2;
+
     ChaosFaults(LocalCluster& cluster, Disaster disaster, quint64 seed)
         : m_cluster(cluster)
         , m_random(seed)
@@ -70,8 +73,6 @@ private:
 
     static constexpr qint64 lastsMs = 3000; // long enough that the node counts as unreachable
     static constexpr qint64 gapMs = 300;
-    static constexpr int unlucky =
-        2; // the node that loses its data; not the first one, which would found a new cluster
 
     NodeProcess* node() const { return m_cluster.nodes().at(m_victim); }
     QString data() const { return node()->spec().folder + QStringLiteral("/data"); }

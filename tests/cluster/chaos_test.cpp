@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Five real nodes with N=3 under load, while nodes are killed, paused and cut off, disks are full, and
-// members join, leave and are removed. No read may miss an acknowledged write, and afterwards exactly the
-// written data must be there.
+// members join, leave and are removed. Tombstones are reaped within seconds. No read may miss an acknowledged
+// write, and afterwards exactly the written data must be there.
 //
 // RINGMASTER_CHAOS_SECONDS: duration of each variant (default 20; 600 for the full run).
 // RINGMASTER_CHAOS_SEED: repeats the random choices of a run, but not its timing.
@@ -24,6 +24,13 @@ namespace {
 constexpr int nodes = 5;
 constexpr int writers = 24;
 constexpr int healDeadlineMs = 120'000;
+
+int numberFromEnvironment(const char* name, int otherwise)
+{
+    bool isGiven = false;
+    const int given = qEnvironmentVariableIntValue(name, &isGiven);
+    return isGiven ? given : otherwise;
+}
 
 // Returns the keys whose primaries differ. Sends many requests in parallel.
 QList<QByteArray> unequalKeys(const ChaosCluster& cluster, const QList<QByteArray>& keys)
@@ -83,23 +90,21 @@ void ChaosTest::nothingAcknowledgedIsLost()
 {
     QFETCH(Disaster, disaster);
     QFETCH(bool, ringChanges);
-    bool isGiven = false;
-    const int given = qEnvironmentVariableIntValue("RINGMASTER_CHAOS_SECONDS", &isGiven);
-    const int seconds = isGiven ? given : 20;
-    const int givenSeed = qEnvironmentVariableIntValue("RINGMASTER_CHAOS_SEED", &isGiven);
-    const auto seed =
-        static_cast<quint64>(isGiven ? givenSeed : QRandomGenerator::global()->bounded(1'000'000));
+    const int seconds = numberFromEnvironment("RINGMASTER_CHAOS_SECONDS", 20);
+    const auto seed = static_cast<quint64>(
+        numberFromEnvironment("RINGMASTER_CHAOS_SEED", QRandomGenerator::global()->bounded(1'000'000)));
     qInfo("seed %llu, %d s", static_cast<unsigned long long>(seed), seconds);
 
-    ChaosCluster cluster(nodes);
+    // A removed member never returns here, and would keep all tombstones from being reaped.
+    ChaosCluster cluster(nodes,
+                         QStringLiteral("--reap-after 1 --reap-quiet 1 --removed-may-return 2s").split(u' '));
     QVERIFY(cluster.start());
     ChaosHistory history;
-    ChaosWriters clients(cluster.local().urls(), history, seed);
+    ChaosWriters clients(cluster.local().urls(), history, seed, {.deletesNewKeys = true});
     ChaosFaults faults(cluster.local(), disaster, seed);
     ChaosRing ring(cluster.local(), faults, clients);
-    // Until it is refilled, a replica that lost its data still answers reads.
     if (disaster != Disaster::None)
-        clients.stopJudging();
+        clients.allowOldValuesOf(cluster.name(ChaosFaults::unlucky));
     bool isOver = false;
     QTimer::singleShot(std::chrono::seconds(seconds), &clients, [&] { isOver = true; });
     clients.start(writers);
@@ -118,6 +123,7 @@ void ChaosTest::nothingAcknowledgedIsLost()
     clients.stop();
     QTRY_VERIFY_WITH_TIMEOUT(clients.isIdle(), healDeadlineMs);
 
+    const int reapedUnderLoad = sumOfStats(cluster, QStringLiteral("reaper"), QStringLiteral("reaped"));
     QElapsedTimer healing;
     healing.start();
     QTRY_COMPARE_WITH_TIMEOUT(sumOfRepair(cluster, QStringLiteral("hints")), 0, healDeadlineMs);
@@ -128,17 +134,23 @@ void ChaosTest::nothingAcknowledgedIsLost()
         (QByteArray::number(unequal.size()) + " keys differ: " + unequal.value(0)).constData(),
         healDeadlineMs);
     QTRY_COMPARE_WITH_TIMEOUT(sumOfRepair(cluster, QStringLiteral("divergent_slots")), 0, healDeadlineMs);
+    const qint64 equalMs = healing.elapsed();
+    QTRY_COMPARE_WITH_TIMEOUT(sumOfStats(cluster, QStringLiteral("reaper"), QStringLiteral("held")), 0,
+                              healDeadlineMs);
+    const int reaped = sumOfStats(cluster, QStringLiteral("reaper"), QStringLiteral("reaped"));
     const ChaosWriters::Counts& counts = clients.counts();
     qInfo("%d attempts, %d acknowledged, %d failed; %d reads, %d failed, %d answered by primaries, %d "
-          "absent; hints gone after %lld ms, replicas equal after %lld ms\n%s\n%s",
+          "absent; hints gone after %lld ms, replicas equal after %lld ms; %d tombstones reaped, %d of them "
+          "under load\n%s\n%s",
           history.attempts(), history.acknowledged(), counts.failedWrites, counts.reads, counts.failedReads,
-          counts.firmReads, counts.absent, hintsGoneMs, healing.elapsed(),
+          counts.firmReads, counts.absent, hintsGoneMs, equalMs, reaped, reapedUnderLoad,
           qPrintable(faults.done().join(QStringLiteral(", "))),
           qPrintable(ring.done().join(QStringLiteral(", "))));
     QVERIFY2(clients.wrongReads().isEmpty(), qPrintable(clients.wrongReads().join(QLatin1Char('\n'))));
 
     QVERIFY2(faults.trouble().isEmpty(), qPrintable(faults.trouble()));
     QVERIFY(history.acknowledged() > 10 * seconds);
+    QVERIFY(reaped > 0);
     QCOMPARE(cluster.ctl({QStringLiteral("status")}).exitCode, 0);
     const QList<int> present = cluster.present();
     const ChaosHistory::Found found = exported(cluster, present.first());

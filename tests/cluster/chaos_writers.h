@@ -18,6 +18,8 @@ namespace ringmaster {
 struct ChaosLoad {
     int hotKeys = 200;
     std::optional<int> quorum = {}; // R and W; default: the cluster's
+    // Also delete some of the new keys. The tombstones of hot keys are replaced before they can be reaped.
+    bool deletesNewKeys = false;
 };
 
 class ChaosWriters : public QObject {
@@ -62,8 +64,9 @@ public:
     const QStringList& problems() const { return m_problems; }
     // The first violations found in answers to reads.
     const QStringList& wrongReads() const { return m_wrongReads; }
-    // Stops checking reads: after the loss of a disk, an empty replica may answer.
-    void stopJudging() { m_judges = false; }
+    // For a node that loses its disk: it may answer with old values until it is refilled. "Absent" is still
+    // checked.
+    void allowOldValuesOf(const QString& node) { m_losesDisk = node; }
 
     static QByteArray hotKey(quint64 number) { return "hot/" + QByteArray::number(number); }
 
@@ -104,7 +107,8 @@ private:
         const quint64 kind = below(11);
         if (kind == 10 && !m_newKeys.isEmpty()) {
             task.key = m_newKeys.at(static_cast<qsizetype>(below(static_cast<quint64>(m_newKeys.size()))));
-            task.onlyReads = true;
+            task.isDelete = m_load.deletesNewKeys && below(3) == 0;
+            task.onlyReads = !task.isDelete;
             return read(task);
         }
         if (kind < 3) {
@@ -173,9 +177,10 @@ private:
         const ChaosHistory::Held held = heldBy(value.quorum);
         m_counts.firmReads += held == ChaosHistory::Held::ByPrimaries ? 1 : 0;
         m_counts.absent += values.isEmpty() ? 1 : 0;
-        if (!m_judges)
-            return;
-        const QString wrong = m_history.judgeRead(task.key, began, values, held);
+        const bool mayBeOld = std::any_of(value.quorum.answered.begin(), value.quorum.answered.end(),
+                                          [this](const auto& answer) { return answer.node == m_losesDisk; });
+        const QString wrong =
+            m_history.judgeRead(task.key, began, values, mayBeOld ? ChaosHistory::Held::ByAny : held);
         if (wrong.isEmpty() || m_wrongReads.size() >= problemsKept)
             return;
         QStringList asked;
@@ -203,7 +208,7 @@ private:
         const auto done = [this, task, number](const ClientResult<ClientValue>& answer) mutable {
             if (answer) {
                 m_history.acknowledge(number, heldBy(answer->quorum));
-                if (task.key.startsWith("new/"))
+                if (task.key.startsWith("new/") && !task.isDelete)
                     remember(task.key);
                 return later();
             }
@@ -236,7 +241,7 @@ private:
     QStringList m_problems;
     QStringList m_wrongReads;
     QList<QByteArray> m_newKeys; // acknowledged
-    bool m_judges = true;
+    QString m_losesDisk;         // the name of a node, or empty
     int m_active = 0;
     bool m_stopping = false;
 };

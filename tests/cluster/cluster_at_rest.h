@@ -16,17 +16,22 @@
 namespace ringmaster {
 
 // The sum over all nodes, or -1 if a node does not answer.
-inline int sumOfRepair(const ChaosCluster& cluster, const QString& member)
+inline int sumOfStats(const ChaosCluster& cluster, const QString& section, const QString& member)
 {
     int sum = 0;
     for (const int i : cluster.present()) {
         const QJsonObject stats = cluster.json(i, QStringLiteral("/api/v1/stats"));
-        const QJsonValue value = stats[QStringLiteral("repair")][member];
+        const QJsonValue value = stats[section][member];
         if (!value.isDouble())
             return -1;
         sum += value.toInt();
     }
     return sum;
+}
+
+inline int sumOfRepair(const ChaosCluster& cluster, const QString& member)
+{
+    return sumOfStats(cluster, QStringLiteral("repair"), member);
 }
 
 // "n1 sees n3 suspect"; empty if every node sees all others as alive and reachable.
