@@ -19,6 +19,7 @@ private Q_SLOTS:
     void restoresNodeThatLostItsStore();
     void statisticsSayHowManySlotsStillDiffer();
     void copiesWholeSlotsToEmptyNode();
+    void oneRoundCopiesSlotsThatDidNotFitIntoAListing();
     void emptyNodeContinuesIfBothStartRounds();
     void deferredNodeGetsItsTurn();
     void bothNodesKeepTheBandwidthLimit();
@@ -80,6 +81,19 @@ void AntiEntropyTest::copiesWholeSlotsToEmptyNode()
     // About 40 of these descend the hash trees or are heartbeats.
     QVERIFY2(cluster.network().messagesSent() - before < 150,
              qPrintable(QString::number(cluster.network().messagesSent() - before)));
+}
+
+// Changes of the ring and refills end after one completed round, so a later round is too late.
+void AntiEntropyTest::oneRoundCopiesSlotsThatDidNotFitIntoAListing()
+{
+    VirtualCluster cluster(twoNodes());
+    QVERIFY(fillFirstOnly(cluster, 200, QByteArray(20'000, 'v')));
+    const auto rounds = [&] {
+        return cluster.node(0).stats().repair.rounds + cluster.node(1).stats().repair.rounds;
+    };
+    const quint64 before = rounds();
+    QVERIFY(cluster.runUntil([&] { return rounds() > before; }));
+    QCOMPARE(cluster.store(1).totals().objects, quint64{200});
 }
 
 void AntiEntropyTest::emptyNodeContinuesIfBothStartRounds()
