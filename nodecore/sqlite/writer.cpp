@@ -18,24 +18,12 @@ constexpr milliseconds idleBeforeStep{5};
 // Otherwise it processes this many bytes of the journal for each new one. More than 1, or it would fall
 // behind.
 constexpr double foldPace = 1.15;
-constexpr size_t mostRowsAtOnce = 512; // in one transaction of a fold
-constexpr qint64 pageBytes = FreePages::pageBytes;
+// One transaction of a fold adds about this part of a checkpoint to the log.
+constexpr qint64 stepsPerCheckpoint = 4;
 // Pause between two steps that release free pages, so that they use less than half of the disk's time.
 constexpr milliseconds betweenGivingBack{10};
-// Minimum size of the log before a checkpoint if there is little space.
-constexpr qint64 leastCheckpointBytes = qint64{1} << 20;
 // Written and removed to check whether there is space.
 constexpr int probeBytes = 256 * 1024;
-
-QString syncingEachCommit()
-{
-    return QStringLiteral("PRAGMA synchronous=FULL");
-}
-
-QString syncingAtCheckpoints()
-{
-    return QStringLiteral("PRAGMA synchronous=NORMAL");
-}
 
 } // namespace
 
@@ -112,6 +100,7 @@ bool Writer::workOn(Mailbox::Taken taken)
 
 void Writer::closeConnection()
 {
+    m_log.reset();
     m_freePages.reset();
     m_tables.reset();
     m_connection.reset();
@@ -124,8 +113,8 @@ Result<std::unique_ptr<Connection>> Writer::openConnection()
     if (!opened)
         return opened;
     QStringList statements{
-        m_settings.syncEachCommit ? syncingEachCommit() : syncingAtCheckpoints(),
-        QStringLiteral("PRAGMA cache_size=-8192"),
+        // A fold passes each page once, so a larger cache would only be slower to search.
+        QStringLiteral("PRAGMA cache_size=-2048"),
         // Debian's SQLite overwrites deleted data by default, so each deleted journal row would be written to
         // the log again.
         QStringLiteral("PRAGMA secure_delete=0"),
@@ -149,6 +138,7 @@ Result<std::unique_ptr<Connection>> Writer::openConnection()
     if (!freePages)
         return tl::make_unexpected(freePages.error());
     m_freePages = std::move(*freePages);
+    m_log.emplace(**opened, m_room, m_settings.checkpointBytes, m_settings.reserveBytes);
     return opened;
 }
 
@@ -187,9 +177,7 @@ void Writer::commit(std::vector<PendingBatch> batches)
         const QByteArray bytes = row.take();
         if (Result<void> room = checkRoom(storesValue, bytes.size()); !room)
             return fail(room.error(), std::move(batches));
-        const bool isException = isSynced && !m_settings.syncEachCommit;
-        if (Result<void> done = isException ? appendSynced(bytes) : m_tables->appendJournal(m_nextSeq, bytes);
-            !done)
+        if (Result<void> done = appendToJournal(bytes, isSynced); !done)
             return fail(done.error(), std::move(batches));
         seq = m_nextSeq;
         remember(batches, bytes.size());
@@ -237,15 +225,11 @@ qint64 Writer::bytesToHold(qsizetype rowBytes) const
     return rowBytes + toFold * 3 / 2 + m_settings.reserveBytes / 8;
 }
 
-// A synced commit also syncs all earlier ones, because the log is one file.
-Result<void> Writer::appendSynced(const QByteArray& row)
+Result<void> Writer::appendToJournal(const QByteArray& row, bool isSynced)
 {
-    Result<void> done = m_connection->execute(syncingEachCommit());
-    if (!done)
-        return done;
-    done = m_tables->appendJournal(m_nextSeq, row);
-    const Result<void> back = m_connection->execute(syncingAtCheckpoints());
-    return done ? back : done;
+    const Result<void> set =
+        m_log->setSync(isSynced ? WriteAheadLog::Sync::EachCommit : WriteAheadLog::Sync::AtCheckpoints);
+    return set ? m_tables->appendJournal(m_nextSeq, row) : set;
 }
 
 void Writer::remember(const std::vector<PendingBatch>& batches, qsizetype rowBytes)
@@ -261,7 +245,8 @@ void Writer::remember(const std::vector<PendingBatch>& batches, qsizetype rowByt
                 std::max<qint64>(0, pending.previous.bytes.size() - pending.change.next.bytes.size());
         }
     }
-    countLogged(rowBytes + 2 * pageBytes);
+    const qint64 logged = rowBytes + 2 * m_freePages->pageBytes();
+    m_log->count({logged, logged});
 }
 
 void Writer::workBetween(bool idle)
@@ -276,7 +261,7 @@ void Writer::workBetween(bool idle)
         else if (idle && m_freePages->hasExcess())
             giveBackPages();
     }
-    if (m_state != State::Failed && isLogLong())
+    if (m_state != State::Failed && m_log->isLong())
         checkpoint();
     if (m_state == State::Full)
         tryToRecover();
@@ -287,6 +272,8 @@ void Writer::beginFold()
     m_fold.emplace(std::exchange(m_buffer, {}), m_slots);
     m_bytesToFree = 0;
     m_rowsDue = 0;
+    m_logBytesPerRow =
+        std::min(m_freePages->pageBytes(), m_fold->logBytesPerRow(m_freePages->databaseBytes()));
     chooseFoldSize();
 }
 
@@ -298,29 +285,47 @@ void Writer::chooseFoldSize()
                                           3 * m_settings.foldBytes);
 }
 
+// In the worst case each row is on a page of its own.
+qint64 Writer::logBytesPerRow() const
+{
+    return m_state == State::Full || m_log->isSpaceTight() ? m_freePages->pageBytes() : m_logBytesPerRow;
+}
+
+size_t Writer::rowsPerStep() const
+{
+    const qint64 fitting = m_settings.checkpointBytes / stepsPerCheckpoint / logBytesPerRow();
+    return std::clamp<size_t>(static_cast<size_t>(fitting), 1, m_settings.foldStep);
+}
+
 void Writer::foldWhatIsDue(bool isUnpaced)
 {
-    if (!isUnpaced && static_cast<size_t>(m_rowsDue) < m_settings.foldStep)
-        return;
-    size_t due = std::max(m_settings.foldStep, static_cast<size_t>(std::exchange(m_rowsDue, 0)));
+    if (isUnpaced)
+        m_rowsDue = std::max(m_rowsDue, static_cast<double>(rowsPerStep()));
     // One large value makes thousands of small records due. In one transaction they would make the log longer
     // than the space that is reserved for it.
-    while (due > 0 && m_fold && m_state != State::Failed && m_settings.now() >= m_noFoldBefore) {
-        const size_t rows = std::min(due, mostRowsAtOnce);
-        due -= rows;
+    while (m_fold && m_state != State::Failed && m_settings.now() >= m_noFoldBefore) {
+        const size_t rows = rowsPerStep();
+        if (m_rowsDue < static_cast<double>(rows))
+            return;
+        m_rowsDue -= static_cast<double>(rows);
         fold(rows);
-        if (m_state != State::Failed && isLogLong())
+        if (m_state != State::Failed && m_log->isLong())
             checkpoint();
     }
 }
 
+// A step needs no sync: if a power failure undoes the step, the journal still has its rows.
 void Writer::fold(size_t most)
 {
-    const Result<bool> stepped = m_fold->step(*m_tables, most);
-    countLogged(static_cast<qint64>(most) * pageBytes); // in the worst case each row is on its own page
+    const Result<bool> stepped = m_log->setSync(WriteAheadLog::Sync::AtCheckpoints).and_then([&] {
+        return m_fold->step(*m_tables, most);
+    });
+    const auto rows = static_cast<qint64>(most);
+    m_log->count({.likely = rows * logBytesPerRow(), .atMost = rows * m_freePages->pageBytes()});
     if (!stepped && stepped.error().code == ErrorCode::ReadOnly) {
         // Commits may still find space; otherwise they report the error.
         m_noFoldBefore = m_settings.now() + m_settings.recoveryInterval;
+        m_logBytesPerRow = m_freePages->pageBytes();
     } else if (!stepped) {
         fail(stepped.error());
     } else if (*stepped) {
@@ -339,7 +344,8 @@ void Writer::giveBackPages()
         fail(given.error());
     } else {
         // Each released page is replaced by another one, and the file becomes shorter only with a checkpoint.
-        countLogged(*given * 2 * pageBytes);
+        const qint64 logged = *given * 2 * m_freePages->pageBytes();
+        m_log->count({logged, logged});
         if (!m_freePages->hasExcess())
             checkpoint();
     }
@@ -349,9 +355,8 @@ void Writer::checkpoint()
 {
     // On a full disk, also return the log's reserve.
     const bool isCut = m_state == State::Full && m_room.isLogWorthCutting();
-    const Result<QVariant> done = m_connection->value(
-        QStringLiteral("PRAGMA wal_checkpoint(%1)").arg(QLatin1String(isCut ? "TRUNCATE" : "PASSIVE")));
-    m_logBytes = 0;
+    const Result<bool> done = m_log->checkpoint(isCut ? WriteAheadLog::Checkpoint::TruncatesLogFile
+                                                      : WriteAheadLog::Checkpoint::KeepsLogFile);
     m_room.holdAgain(bytesToHold(0), *m_freePages);
     // On a full disk the log only stays longer.
     if (!done && done.error().code != ErrorCode::ReadOnly)
@@ -367,15 +372,6 @@ void Writer::fail(const Error& error, std::vector<PendingBatch> batches)
     m_mailbox.post({WriterEvent::Kind::Failed, std::move(batches), 0, told});
 }
 
-// A checkpoint may enlarge the database file by the size of the log before the log's space is free. A log
-// that is larger than the free space on the volume could never be copied.
-bool Writer::isLogLong() const
-{
-    const bool isTight = m_room.freeBytes() >= 0 && m_room.freeBytes() < m_logBytes + m_settings.reserveBytes;
-    return m_logBytes >= (isTight ? std::min(leastCheckpointBytes, m_settings.checkpointBytes)
-                                  : m_settings.checkpointBytes);
-}
-
 void Writer::tryToRecover()
 {
     // Require more space than when the store became full, so that it does not stop again at once.
@@ -384,7 +380,7 @@ void Writer::tryToRecover()
             return;
         m_nextSpaceCheck = m_settings.now() + m_settings.recoveryInterval;
         m_freePages->recount(true);
-        if (m_logBytes > 0)
+        if (!m_log->isEmpty())
             checkpoint();
         else
             m_room.holdAgain(bytesToHold(0), *m_freePages); // space taken by others may be free again
@@ -415,7 +411,7 @@ void Writer::finish()
     if (!m_fold && !m_buffer.isEmpty())
         m_fold.emplace(std::exchange(m_buffer, {}), m_slots);
     while (m_fold && m_state == State::Ok) {
-        const Result<bool> stepped = m_fold->step(*m_tables, 64 * m_settings.foldStep);
+        const Result<bool> stepped = m_fold->step(*m_tables, 8 * m_settings.foldStep);
         if (!stepped)
             return stopAfter(stepped.error()); // the journal contains everything
         if (*stepped)
@@ -423,11 +419,10 @@ void Writer::finish()
         if (!m_fold && !m_buffer.isEmpty())
             m_fold.emplace(std::exchange(m_buffer, {}), m_slots);
     }
-    // 0: no reader has interrupted the checkpoint.
-    const Result<QVariant> busy = m_connection->value(QStringLiteral("PRAGMA wal_checkpoint(TRUNCATE)"));
-    if (!busy)
-        return stopAfter(busy.error());
-    m_isAllSynced = busy->toInt() == 0;
+    const Result<bool> isComplete = m_log->checkpoint(WriteAheadLog::Checkpoint::TruncatesLogFile);
+    if (!isComplete)
+        return stopAfter(isComplete.error());
+    m_isAllSynced = *isComplete;
 }
 
 // Nothing is lost yet. But closing the last writing connection would repeat the failed operation and then

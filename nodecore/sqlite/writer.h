@@ -15,7 +15,7 @@
 
 #include "nodecore/sqlite/mailbox.h"
 #include "nodecore/sqlite/tables/fold.h"
-#include "nodecore/sqlite/tables/volume_room.h"
+#include "nodecore/sqlite/tables/write_ahead_log.h"
 
 #include <future>
 #include <thread>
@@ -30,7 +30,7 @@ public:
         bool syncEachCommit = true;
         int maxPages = 0;           // maximum size of the file; 0: no limit
         qsizetype foldBytes = 0;    // see SqliteStoreOptions
-        size_t foldStep = 0;        // least number of records per transaction of a fold
+        size_t foldStep = 0;        // see SqliteStoreOptions
         qint64 checkpointBytes = 0; // the log (WAL) is copied to the database file when it reaches this size
         qint64 reserveBytes = 0;    // no values are stored if less than this is free
         std::chrono::milliseconds recoveryInterval{1000};
@@ -70,16 +70,13 @@ private:
     Result<std::unique_ptr<Connection>> openConnection();
     std::optional<std::chrono::milliseconds> patience() const;
     void commit(std::vector<PendingBatch> batches);
-    Result<void> appendSynced(const QByteArray& row);
-    void countLogged(qint64 bytes)
-    {
-        m_logBytes += bytes;
-        m_room.use(bytes);
-    }
+    Result<void> appendToJournal(const QByteArray& row, bool isSynced);
     void remember(const std::vector<PendingBatch>& batches, qsizetype rowBytes);
     void workBetween(bool idle);
     void beginFold();
     void chooseFoldSize();
+    qint64 logBytesPerRow() const;
+    size_t rowsPerStep() const;
     void foldWhatIsDue(bool isUnpaced);
     void fold(size_t most);
     void giveBackPages();
@@ -89,7 +86,6 @@ private:
     qint64 bytesToHold(qsizetype rowBytes) const;
     Error almostFull() const;
     Result<void> checkRoom(bool storesValue, qsizetype rowBytes);
-    bool isLogLong() const;
     void tryToRecover();
     Result<void> probe();
     void finish();
@@ -107,6 +103,7 @@ private:
     std::unique_ptr<Connection> m_connection;
     std::unique_ptr<KeyedTables> m_tables;
     std::unique_ptr<FreePages> m_freePages;
+    std::optional<WriteAheadLog> m_log;
     std::vector<SlotSummary> m_slots;
     FoldBuffer m_buffer; // journal rows that are not part of a fold yet
     std::optional<Fold> m_fold;
@@ -116,8 +113,8 @@ private:
     std::chrono::steady_clock::time_point m_noFoldBefore;   // after a fold that found the disk full
     std::chrono::steady_clock::time_point m_nextSpaceCheck; // next check whether a full disk has space again
     quint64 m_nextSeq;
-    qint64 m_logBytes = 0;    // upper bound of what was written to the WAL since the last checkpoint
-    qint64 m_bytesToFree = 0; // by folding m_buffer
+    qint64 m_logBytesPerRow = 1; // an estimate, for m_fold
+    qint64 m_bytesToFree = 0;    // by folding m_buffer
     State m_state = State::Ok;
     bool m_isAllSynced = false;
 };

@@ -59,6 +59,11 @@ double Fold::rowsFor(qsizetype journalBytes) const
            static_cast<double>(m_buffer.bytes);
 }
 
+qint64 Fold::logBytesPerRow(qint64 databaseBytes) const
+{
+    return 1 + (databaseBytes + m_buffer.bytes) / static_cast<qint64>(m_allRows + 1);
+}
+
 Result<bool> Fold::step(KeyedTables& tables, size_t most)
 {
     Progress reached = m_progress;

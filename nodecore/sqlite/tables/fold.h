@@ -32,6 +32,9 @@ public:
     qsizetype bytesLeft() const;
     // How many rows step() has to process to fold about this many bytes of the journal.
     double rowsFor(qsizetype journalBytes) const;
+    // Estimates how much step() adds to the write-ahead log for each row, if the records are scattered like
+    // those of the table: the whole fold then rewrites each page once.
+    qint64 logBytesPerRow(qint64 databaseBytes) const;
 
 private:
     // Position of the fold.

@@ -17,7 +17,10 @@ constexpr int incremental = 2; // https://www.sqlite.org/pragma.html#pragma_auto
 Result<std::unique_ptr<FreePages>> FreePages::of(Connection& connection, KeyedTables& tables,
                                                  qint64 workBytes)
 {
-    std::unique_ptr<FreePages> made(new FreePages(connection, tables, workBytes));
+    const Result<QVariant> pageBytes = connection.value(QStringLiteral("PRAGMA page_size"));
+    if (!pageBytes)
+        return tl::make_unexpected(pageBytes.error());
+    std::unique_ptr<FreePages> made(new FreePages(connection, tables, pageBytes->toLongLong(), workBytes));
     Result<QSqlQuery> prepared = connection.prepare(QStringLiteral("PRAGMA incremental_vacuum(1)"));
     if (!prepared)
         return tl::make_unexpected(prepared.error());
@@ -35,12 +38,12 @@ qint64 FreePages::number(const QString& pragma)
 
 qint64 FreePages::bytes()
 {
-    return number(QStringLiteral("freelist_count")) * pageBytes;
+    return number(QStringLiteral("freelist_count")) * m_pageBytes;
 }
 
 qint64 FreePages::databaseBytes()
 {
-    return number(QStringLiteral("page_count")) * pageBytes;
+    return number(QStringLiteral("page_count")) * m_pageBytes;
 }
 
 void FreePages::recount(bool diskIsFull)

@@ -14,13 +14,13 @@ namespace ringmaster {
 
 class FreePages {
 public:
-    static constexpr qint64 pageBytes = 4096;
-
     // workBytes: the journal regularly uses and releases about this much, so as many free pages are kept.
     // Both references must outlive this object.
     [[nodiscard]] static Result<std::unique_ptr<FreePages>> of(Connection& connection, KeyedTables& tables,
                                                                qint64 workBytes);
 
+    // Size of one page. It was chosen when the file was created.
+    qint64 pageBytes() const { return m_pageBytes; }
     // Size of all free pages; 0 if it cannot be read.
     qint64 bytes();
     // Size of the whole database, including the part that is only in the log; 0 if it cannot be read.
@@ -34,15 +34,17 @@ public:
     [[nodiscard]] Result<int> giveBackSome(const std::function<std::chrono::steady_clock::time_point()>& now);
 
 private:
-    FreePages(Connection& connection, KeyedTables& tables, qint64 workBytes)
+    FreePages(Connection& connection, KeyedTables& tables, qint64 pageBytes, qint64 workBytes)
         : m_connection(connection)
         , m_tables(tables)
+        , m_pageBytes(pageBytes)
         , m_workPages(workBytes / pageBytes)
     {}
     qint64 number(const QString& pragma);
 
     Connection& m_connection;
     KeyedTables& m_tables;
+    const qint64 m_pageBytes;
     const qint64 m_workPages;
     bool m_canShrink = false;
     qint64 m_excess = 0;

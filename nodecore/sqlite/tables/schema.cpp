@@ -35,14 +35,15 @@ QStringList creation()
     };
 }
 
-Result<void> makeTables(const QString& path, int maxPages)
+Result<void> makeTables(const QString& path, Paging paging)
 {
     Result<std::unique_ptr<Connection>> connection = Connection::open(path, Connection::Access::Create);
     if (!connection)
         return tl::make_unexpected(connection.error());
     QStringList statements = creation();
-    if (maxPages > 0)
-        statements.prepend(QStringLiteral("PRAGMA max_page_count=%1").arg(maxPages));
+    if (paging.maxPages > 0)
+        statements.prepend(QStringLiteral("PRAGMA max_page_count=%1").arg(paging.maxPages));
+    statements.prepend(QStringLiteral("PRAGMA page_size=%1").arg(paging.pageBytes));
     for (const QString& statement : statements) {
         if (Result<void> done = (*connection)->execute(statement); !done)
             return done;
@@ -72,7 +73,7 @@ Result<void> damagedFile(const QString& path, const QString& what)
 
 } // namespace
 
-Result<void> createDatabase(const QString& path, int maxPages)
+Result<void> createDatabase(const QString& path, Paging paging)
 {
     // Use another name until the database is complete, so that a file with the final name is never
     // incomplete.
@@ -82,7 +83,7 @@ Result<void> createDatabase(const QString& path, int maxPages)
             QFile::remove(unfinished + suffix);
     };
     clear();
-    Result<void> made = makeTables(unfinished, maxPages);
+    Result<void> made = makeTables(unfinished, paging);
     if (made)
         made = renameDurably(unfinished, path);
     if (!made)

@@ -55,7 +55,7 @@ bool VolumeRoom::hold(qint64 bytes, FreePages& pages)
     const qint64 free = pages.bytes();
     const qint64 end = pages.databaseBytes();
     // If there is less than was requested, reserve that; it may suffice for the next commit.
-    const qint64 least = std::max(FreePages::pageBytes, m_heldBytes + 1);
+    const qint64 least = std::max(pages.pageBytes(), m_heldBytes + 1);
     for (qint64 wanted = bytes + heldAtOnce; wanted >= least; wanted = wanted > bytes ? bytes : wanted / 2) {
         if (allocateBlocks(m_database, end + std::max<qint64>(0, wanted - free))) {
             m_heldBytes = wanted;

@@ -1,0 +1,49 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "nodecore/sqlite/tables/write_ahead_log.h"
+
+#include <algorithm>
+
+namespace ringmaster {
+
+Result<void> WriteAheadLog::setSync(Sync sync)
+{
+    if (m_sync == sync)
+        return {};
+    Result<void> done =
+        m_connection.execute(sync == Sync::EachCommit ? QStringLiteral("PRAGMA synchronous=FULL")
+                                                      : QStringLiteral("PRAGMA synchronous=NORMAL"));
+    m_sync = done ? std::optional(sync) : std::nullopt;
+    return done;
+}
+
+void WriteAheadLog::count(Growth growth)
+{
+    m_length.likely += growth.likely;
+    m_length.atMost += growth.atMost;
+    m_room.use(growth.atMost);
+}
+
+bool WriteAheadLog::isSpaceTight() const
+{
+    return m_room.freeBytes() >= 0 && m_room.freeBytes() < m_length.atMost + m_reserveBytes;
+}
+
+// A checkpoint may enlarge the database file by the size of the log before the log's space is free. A log
+// that is larger than the free space on the volume could never be copied.
+bool WriteAheadLog::isLong() const
+{
+    constexpr qint64 longIfTight = qint64{1} << 20;
+    return isSpaceTight() ? m_length.atMost >= std::min(longIfTight, m_checkpointBytes)
+                          : m_length.likely >= m_checkpointBytes;
+}
+
+Result<bool> WriteAheadLog::checkpoint(Checkpoint kind)
+{
+    m_length = {};
+    const Result<QVariant> busy = m_connection.value(kind == Checkpoint::TruncatesLogFile
+                                                         ? QStringLiteral("PRAGMA wal_checkpoint(TRUNCATE)")
+                                                         : QStringLiteral("PRAGMA wal_checkpoint(PASSIVE)"));
+    return busy.map([](const QVariant& isBusy) { return isBusy.toInt() == 0; });
+}
+
+} // namespace ringmaster

@@ -1,0 +1,56 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// SQLite's write-ahead log (WAL), as the writer sees it: whether transactions are synced, and when the log is
+// copied to the database file.
+//
+// SQLite does not tell how long the log is, so the writer reports what each transaction may have added.
+// Used by the writer's thread.
+#pragma once
+
+#include "nodecore/sqlite/tables/connection.h"
+#include "nodecore/sqlite/tables/volume_room.h"
+
+#include <optional>
+
+namespace ringmaster {
+
+class WriteAheadLog {
+public:
+    // Bytes that transactions have added to the log.
+    struct Growth {
+        qint64 likely = 0;
+        qint64 atMost = 0;
+    };
+    enum class Sync { EachCommit, AtCheckpoints };
+    enum class Checkpoint { KeepsLogFile, TruncatesLogFile };
+
+    // checkpointBytes, reserveBytes: see SqliteStoreOptions. Both references must outlive this object.
+    WriteAheadLog(Connection& connection, VolumeRoom& room, qint64 checkpointBytes, qint64 reserveBytes)
+        : m_connection(connection)
+        , m_room(room)
+        , m_checkpointBytes(checkpointBytes)
+        , m_reserveBytes(reserveBytes)
+    {}
+
+    // Applies to the following transactions. A synced commit also syncs all earlier ones, because the log is
+    // one file.
+    [[nodiscard]] Result<void> setSync(Sync sync);
+
+    void count(Growth growth);
+    bool isEmpty() const { return m_length.atMost == 0; }
+    // True if the volume has so little space that only the worst case may be relied on.
+    bool isSpaceTight() const;
+    // True if it is time for a checkpoint.
+    bool isLong() const;
+    // Copies the log to the database file. Returns false if a reader has prevented a part of that.
+    [[nodiscard]] Result<bool> checkpoint(Checkpoint kind);
+
+private:
+    Connection& m_connection;
+    VolumeRoom& m_room;
+    const qint64 m_checkpointBytes;
+    const qint64 m_reserveBytes;
+    std::optional<Sync> m_sync; // nothing: unknown
+    Growth m_length;            // since the last checkpoint
+};
+
+} // namespace ringmaster
