@@ -10,24 +10,20 @@ Memtable::Memtable(qsizetype cacheBytes)
 
 Memtable::Entry* Memtable::find(Area area, const QByteArray& name)
 {
-    Entries* const entries = m_areas[area].get();
-    if (entries == nullptr)
-        return nullptr;
-    const auto found = entries->find(name);
-    if (found == entries->end())
+    Entries& entries = m_areas[area];
+    const auto found = entries.find(QByteArrayView(name));
+    if (found == entries.end())
         return nullptr;
     found->second.m_used = true;
     return &found->second;
 }
 
-const Memtable::Entry* Memtable::next(Area area, const QByteArray* after, Area last) const
+const Memtable::Entry* Memtable::next(Area area, std::optional<QByteArrayView> after, Area last) const
 {
-    for (; area <= last; ++area, after = nullptr) {
-        const Entries* const entries = m_areas[area].get();
-        if (entries == nullptr)
-            continue;
-        const auto found = after != nullptr ? entries->upper_bound(*after) : entries->begin();
-        if (found != entries->end())
+    for (; area <= last; ++area, after.reset()) {
+        const Entries& entries = m_areas[area];
+        const auto found = after ? entries.upper_bound(*after) : entries.begin();
+        if (found != entries.end())
             return &found->second;
     }
     return nullptr;
@@ -35,10 +31,7 @@ const Memtable::Entry* Memtable::next(Area area, const QByteArray* after, Area l
 
 Memtable::Entry& Memtable::entryAt(Area area, const QByteArray& name)
 {
-    std::unique_ptr<Entries>& entries = m_areas[area];
-    if (!entries)
-        entries = std::make_unique<Entries>();
-    const auto [at, isNew] = entries->try_emplace(name);
+    const auto [at, isNew] = m_areas[area].try_emplace(Name(name.begin(), name.end()));
     if (isNew) {
         at->second.m_name = &at->first;
         at->second.m_area = area;
@@ -67,6 +60,7 @@ void Memtable::commit(Entry& entry, const Value& next, quint64 seq)
     moveTo(Entry::List::None, entry); // while it still has the size that its list has counted
     entry.m_durable = next;
     entry.m_durableSeq = seq;
+    entry.m_used = false; // a flood of writes must not displace the entries that are read
     if (entry.m_pending > 0 && --entry.m_pending == 0)
         entry.m_latest = {};
     moveTo(Entry::List::Unfolded, entry);
@@ -106,10 +100,8 @@ void Memtable::trim()
             continue;
         }
         moveTo(Entry::List::None, entry);
-        std::unique_ptr<Entries>& entries = m_areas[entry.m_area];
-        entries->erase(entries->find(*entry.m_name));
-        if (entries->empty())
-            entries.reset();
+        Entries& entries = m_areas[entry.m_area];
+        entries.erase(entries.find(entry.name()));
     }
 }
 
@@ -134,9 +126,10 @@ void Memtable::moveTo(Entry::List list, Entry& entry)
 
 qsizetype Memtable::costOf(const Entry& entry)
 {
-    // The map's node, and the overhead of malloc and QByteArray for three blocks.
-    constexpr qsizetype overhead = sizeof(Entry) + sizeof(QByteArray) + 128;
-    return overhead + entry.m_name->capacity() + entry.m_durable.bytes.capacity();
+    // The map's node, and the overhead of malloc and QByteArray.
+    constexpr qsizetype overhead = sizeof(Entry) + sizeof(Name) + 80;
+    const qsizetype name = entry.m_name->size() > shortNameBytes ? entry.m_name->capacity() : 0;
+    return overhead + name + entry.m_durable.bytes.capacity();
 }
 
 } // namespace ringmaster

@@ -14,17 +14,22 @@
 
 #include "nodecore/sqlite/tables/change.h"
 
+#include <QVarLengthArray>
+
 #include <map>
-#include <memory>
 
 namespace ringmaster {
 
 class Memtable {
+    // A look-up mostly waits for memory. So short names are stored in the nodes of the map.
+    static constexpr qsizetype shortNameBytes = 32;
+    using Name = QVarLengthArray<char, shortNameBytes>;
+
 public:
     class Entry {
     public:
         Area area() const { return m_area; }
-        const QByteArray& name() const { return *m_name; }
+        QByteArrayView name() const { return *m_name; }
         const Value& durable() const { return m_durable; }
         const Value& latest() const { return m_pending > 0 ? m_latest : m_durable; }
         bool isPending() const { return m_pending > 0; }
@@ -38,7 +43,7 @@ public:
         Entry* m_after = nullptr;
         Value m_durable;
         Value m_latest; // valid if the entry is pending
-        const QByteArray* m_name = nullptr;
+        const Name* m_name = nullptr;
         quint64 m_durableSeq = 0; // journal row that contains the durable version
         Area m_area = 0;
         quint32 m_pending = 0; // number of versions that wait for their commit
@@ -52,7 +57,7 @@ public:
     Entry* find(Area area, const QByteArray& name);
     // Returns the first entry after (area, after), or from the beginning of the area, up to the end of area
     // `last`; nullptr if there is none.
-    const Entry* next(Area area, const QByteArray* after, Area last) const;
+    const Entry* next(Area area, std::optional<QByteArrayView> after, Area last) const;
 
     // Adds a record as the keyed table has it. There must be no entry for it yet.
     Entry& addClean(Area area, const QByteArray& name, Value value);
@@ -75,7 +80,7 @@ public:
     qsizetype cleanBytes() const { return m_cleanBytes; }
 
 private:
-    using Entries = std::map<QByteArray, Entry, ByBytes>;
+    using Entries = std::map<Name, Entry, ByBytes>;
     struct EntryList {
         Entry* first = nullptr;
         Entry* last = nullptr;
@@ -90,9 +95,9 @@ private:
     void moveTo(Entry::List list, Entry& entry);
     static qsizetype costOf(const Entry& entry);
 
-    std::vector<std::unique_ptr<Entries>> m_areas; // by area; nullptr if empty
-    EntryList m_unfolded;                          // ascending by m_durableSeq
-    EntryList m_clean;                             // in the order of the clock's hand
+    std::vector<Entries> m_areas; // by area
+    EntryList m_unfolded;         // ascending by m_durableSeq
+    EntryList m_clean;            // in the order of the clock's hand
     quint64 m_foldedSeq = 0;
     qsizetype m_cleanBytes = 0;
     qsizetype m_unfoldedBytes = 0;

@@ -20,7 +20,7 @@ Result<void> MergedScan::begin(Area area, const QByteArray* after, Area last)
     if (Result<void> begun = m_reader.beginScan(area, after, last); !begun)
         return begun;
     m_begun = true;
-    m_entry = m_memtable.next(area, after, last);
+    m_entry = m_memtable.next(area, after ? std::optional<QByteArrayView>(*after) : std::nullopt, last);
     return readRow();
 }
 
@@ -48,8 +48,8 @@ Result<std::optional<Row>> MergedScan::next()
         if (order >= 0) {
             const Memtable::Entry& entry = *m_entry;
             if (!isCached && valueOf(entry).present)
-                found = Row{entry.area(), entry.name(), valueOf(entry)};
-            m_entry = m_memtable.next(entry.area(), &entry.name(), m_last);
+                found = Row{entry.area(), entry.name().toByteArray(), valueOf(entry)};
+            m_entry = m_memtable.next(entry.area(), entry.name(), m_last);
         }
         if (found)
             return found;

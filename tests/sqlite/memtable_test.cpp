@@ -81,7 +81,7 @@ private Q_SLOTS:
         settleAll(table);
         QVERIFY(table.find(1, "a") == nullptr);
         QVERIFY(table.find(2, "b") == nullptr);
-        QVERIFY(table.next(0, nullptr, areaCount - 1) == nullptr);
+        QVERIFY(table.next(0, std::nullopt, areaCount - 1) == nullptr);
     }
 
     void aVersionCommittedAfterTheFoldStaysUntilTheNext()
@@ -115,6 +115,32 @@ private Q_SLOTS:
         QVERIFY(small.cleanBytes() <= 2 * each);
     }
 
+    void aWriteIsNoUse()
+    {
+        Memtable table(plenty);
+        table.addClean(1, "a", valueOf("v"));
+        Memtable small(table.cleanBytes());
+        small.addClean(1, "read", valueOf("v"));
+        small.addClean(1, "written", {});
+        QVERIFY(small.find(1, "read") != nullptr);
+        Memtable::Entry& written = *small.find(1, "written");
+        small.stage(written, valueOf("v"));
+        small.commit(written, valueOf("v"), 1);
+        small.markFolded(1);
+        settleAll(small);
+        QVERIFY(small.find(1, "read") != nullptr);
+        QVERIFY(small.find(1, "written") == nullptr);
+    }
+
+    void aLongNameCountsTowardsTheCache()
+    {
+        Memtable table(plenty);
+        const QByteArray name(4000, 'n');
+        table.addClean(1, name, valueOf("v"));
+        QCOMPARE(table.find(1, name)->name(), name);
+        QVERIFY(table.cleanBytes() > name.size());
+    }
+
     void entriesAreInTheOrderOfAreaAndUnsignedBytes()
     {
         Memtable table(plenty);
@@ -123,11 +149,11 @@ private Q_SLOTS:
         table.addClean(65536, "", {});
         table.addClean(1, "z", {});
         QByteArrayList names;
-        const Memtable::Entry* at = table.next(0, nullptr, 65536);
-        for (; at != nullptr; at = table.next(at->area(), &at->name(), 65536))
-            names.append(at->name());
+        const Memtable::Entry* at = table.next(0, std::nullopt, 65536);
+        for (; at != nullptr; at = table.next(at->area(), at->name(), 65536))
+            names.append(at->name().toByteArray());
         QCOMPARE(names, (QByteArrayList{"z", "a", "\xff", ""}));
-        QVERIFY(table.next(3, nullptr, 65535) == nullptr);
+        QVERIFY(table.next(3, std::nullopt, 65535) == nullptr);
     }
 };
 

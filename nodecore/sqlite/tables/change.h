@@ -8,6 +8,8 @@
 
 #include "nodecore/storage/store.h"
 
+#include <string_view>
+
 namespace ringmaster {
 
 using Area = quint32;
@@ -49,9 +51,10 @@ inline constexpr qsizetype maxBatchBytes = qsizetype{64} << 20;
 
 // The order of SQLite's blobs and of Key.
 struct ByBytes {
-    bool operator()(const QByteArray& a, const QByteArray& b) const
+    using is_transparent = void;
+    bool operator()(QByteArrayView a, QByteArrayView b) const
     {
-        return QByteArrayView(a).compare(b) < 0;
+        return std::string_view(a.data(), size_t(a.size())) < std::string_view(b.data(), size_t(b.size()));
     }
 };
 

@@ -17,6 +17,12 @@ bool isInKeyOrder(const Change& a, const Change& b)
     return a.area != b.area ? a.area < b.area : ByBytes()(a.name, b.name);
 }
 
+size_t usedBuckets(const FoldBuffer& buffer)
+{
+    return static_cast<size_t>(
+        std::ranges::count_if(buffer.buckets, [](const auto& bucket) { return !bucket.empty(); }));
+}
+
 } // namespace
 
 Fold::Fold(FoldBuffer buffer, std::vector<SlotSummary>& slots)
@@ -24,17 +30,17 @@ Fold::Fold(FoldBuffer buffer, std::vector<SlotSummary>& slots)
     , m_slots(slots)
     , m_allChanges(m_buffer.changes)
     // Each byte is handled twice: it is written as a record, and deleted from the journal.
-    , m_allRows(m_allChanges + m_buffer.buckets.size() +
-                static_cast<size_t>(2 * m_buffer.bytes / bytesPerRow))
+    , m_allRows(m_allChanges + usedBuckets(m_buffer) + static_cast<size_t>(2 * m_buffer.bytes / bytesPerRow))
 {}
 
 void Fold::sortNextBucket()
 {
-    auto bucket = m_buffer.buckets.extract(m_buffer.buckets.begin());
-    std::vector<Change>& changes = bucket.mapped();
+    while (m_buffer.buckets[m_nextBucket].empty())
+        ++m_nextBucket;
+    std::vector<Change> changes = std::exchange(m_buffer.buckets[m_nextBucket], {});
     m_buffer.changes -= changes.size();
     if (isSlot(changes.front().area)) {
-        m_groups.push_back(bucket.key());
+        m_groups.push_back(m_nextBucket);
         for (const Change& change : changes)
             add(m_slots[change.area], change.delta);
     }
@@ -95,7 +101,7 @@ Result<size_t> Fold::putRecords(KeyedTables& tables, Progress& progress, size_t 
 {
     for (; most > 0; ++progress.record) {
         if (progress.record == m_sorted.size()) {
-            if (m_buffer.buckets.empty())
+            if (m_buffer.changes == 0)
                 break;
             sortNextBucket();
         }

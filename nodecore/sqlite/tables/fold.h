@@ -53,6 +53,7 @@ private:
     std::vector<SlotSummary>& m_slots;
     const size_t m_allChanges;
     const size_t m_allRows;       // an estimate of what all steps process together
+    size_t m_nextBucket = 0;      // those before it were sorted
     std::deque<Change> m_sorted;  // newest versions that are not stored yet, in key order
     std::vector<size_t> m_groups; // groups of slots that have changed, ascending
     Progress m_progress;

@@ -5,7 +5,6 @@
 #include "nodecore/sqlite/tables/change.h"
 #include "nodecore/sqlite/tables/slot_group.h"
 
-#include <map>
 #include <vector>
 
 namespace ringmaster {
@@ -18,7 +17,8 @@ struct FoldBuffer {
 
     // The changes of neighbouring areas, oldest first, by area / slotsPerGroup. A fold sorts and frees one
     // bucket at a time, so that no commit waits while a whole journal is sorted.
-    std::map<size_t, std::vector<Change>> buckets;
+    std::vector<std::vector<Change>> buckets =
+        std::vector<std::vector<Change>>(areaCount / slotsPerGroup + 1);
     std::vector<JournalRow> rows; // ascending
     size_t changes = 0;           // in all buckets
     qsizetype bytes = 0;          // of all rows
