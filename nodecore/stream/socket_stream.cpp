@@ -3,8 +3,6 @@
 
 #include "nodecore/stream/socket.h"
 
-#include <QEvent>
-
 #include <algorithm>
 #include <cerrno>
 #include <sys/socket.h>
@@ -15,27 +13,38 @@ namespace ringmaster {
 
 SocketStream::SocketStream(int descriptor)
     : m_descriptor(descriptor)
-    , m_reader(std::make_unique<Notifier>(*this, descriptor, QSocketNotifier::Read))
-{}
+    , m_poller(Poller::ofThisThread())
+{
+    watch({.reading = true});
+}
 
 std::unique_ptr<ByteStream> SocketStream::over(int descriptor, StreamSide /*side*/)
 {
     return std::make_unique<SocketStream>(descriptor);
 }
 
-bool SocketStream::Notifier::event(QEvent* event)
+void SocketStream::readable()
 {
-    if (event->type() != QEvent::SockAct && event->type() != QEvent::SockClose)
-        return QSocketNotifier::event(event);
-    User* const user = m_stream.user();
-    if (user == nullptr)
-        return true;
-    // Either call may destroy this object.
-    if (type() == QSocketNotifier::Read)
-        user->streamReadable();
-    else
-        user->streamWritable();
-    return true;
+    if (user())
+        user()->streamReadable();
+}
+
+void SocketStream::writable()
+{
+    if (user())
+        user()->streamWritable();
+}
+
+// A stream that cannot be watched is shut down. The other side notices that at once, the user with its next
+// read, write or time-out.
+void SocketStream::watch(Poller::Interest interest)
+{
+    if (m_descriptor < 0 || std::exchange(m_interest, interest) == interest)
+        return;
+    if (m_poller && m_poller->watch(m_descriptor, interest, *this))
+        return;
+    m_error = errno;
+    ::shutdown(m_descriptor, SHUT_RDWR);
 }
 
 ByteStream::Moved SocketStream::read(std::span<char> into)
@@ -60,7 +69,7 @@ ByteStream::Moved SocketStream::write(std::span<const QByteArrayView> parts)
     message.msg_iovlen = count;
     const ssize_t written = ::sendmsg(m_descriptor, &message, MSG_NOSIGNAL);
     const Moved moved = written < 0 ? failed() : Moved{written, State::Open};
-    setBlocked(moved.state == State::Open && moved.bytes < whole);
+    watch({.reading = m_interest.reading, .writing = moved.state == State::Open && moved.bytes < whole});
     return moved;
 }
 
@@ -72,21 +81,9 @@ ByteStream::Moved SocketStream::failed()
     return {0, State::Broken};
 }
 
-void SocketStream::setBlocked(bool isBlocked)
-{
-    if (isBlocked == m_isBlocked)
-        return;
-    m_isBlocked = isBlocked;
-    if (!m_writer)
-        m_writer = std::make_unique<Notifier>(*this, m_descriptor, QSocketNotifier::Write);
-    else
-        m_writer->setEnabled(isBlocked);
-}
-
 void SocketStream::watchReading(bool isWatched)
 {
-    if (m_reader)
-        m_reader->setEnabled(isWatched);
+    watch({.reading = isWatched, .writing = m_interest.writing});
 }
 
 void SocketStream::finishWriting()
@@ -98,9 +95,7 @@ void SocketStream::close()
 {
     if (m_descriptor < 0)
         return;
-    m_reader.reset();
-    m_writer.reset();
-    m_isBlocked = false;
+    watch({});
     ::close(std::exchange(m_descriptor, -1));
 }
 

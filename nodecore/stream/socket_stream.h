@@ -3,12 +3,11 @@
 #pragma once
 
 #include "nodecore/stream/byte_stream.h"
-
-#include <QSocketNotifier>
+#include "nodecore/stream/poller.h"
 
 namespace ringmaster {
 
-class SocketStream final : public ByteStream {
+class SocketStream final : public ByteStream, private Poller::Watcher {
 public:
     // Takes ownership of a connected, non-blocking descriptor.
     explicit SocketStream(int descriptor);
@@ -19,7 +18,7 @@ public:
 
     [[nodiscard]] Moved read(std::span<char> into) override;
     [[nodiscard]] Moved write(std::span<const QByteArrayView> parts) override;
-    bool isBlocked() const override { return m_isBlocked; }
+    bool isBlocked() const override { return m_interest.writing; }
     void watchReading(bool isWatched) override;
     void finishWriting() override;
     void close() override;
@@ -27,29 +26,15 @@ public:
     QString problem() const override;
 
 private:
-    // Calls the user directly instead of emitting a signal.
-    class Notifier final : public QSocketNotifier {
-    public:
-        Notifier(SocketStream& stream, int descriptor, Type type)
-            : QSocketNotifier(descriptor, type)
-            , m_stream(stream)
-        {}
-
-    protected:
-        bool event(QEvent* event) override;
-
-    private:
-        SocketStream& m_stream;
-    };
-
-    void setBlocked(bool isBlocked);
+    void readable() override;
+    void writable() override;
+    void watch(Poller::Interest interest);
     Moved failed();
 
     int m_descriptor;
     int m_error = 0; // errno of the call that failed
-    bool m_isBlocked = false;
-    std::unique_ptr<Notifier> m_reader;
-    std::unique_ptr<Notifier> m_writer; // created when the stream is blocked for the first time
+    std::shared_ptr<Poller> m_poller;
+    Poller::Interest m_interest; // writing: the stream is blocked
 };
 
 } // namespace ringmaster

@@ -1,0 +1,63 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Watches the sockets of a thread with epoll(7), and is itself one descriptor for Qt's event loop.
+//
+// With a QSocketNotifier for each socket, Qt passes all descriptors to poll(2) in every turn, so each idle
+// connection slows down all others. Here a turn costs only as much as it has events.
+#pragma once
+
+#include <QSocketNotifier>
+
+#include <deque>
+#include <memory>
+#include <vector>
+
+namespace ringmaster {
+
+class Poller final : public QSocketNotifier {
+public:
+    // Each callback is repeated in every turn while its condition holds, and may also come without it. Errors
+    // count as both conditions. A callback may change or end any watch.
+    class Watcher {
+    public:
+        virtual void readable() = 0;
+        virtual void writable() = 0;
+
+    protected:
+        ~Watcher() = default;
+    };
+    struct Interest {
+        bool reading = false;
+        bool writing = false;
+        friend bool operator==(Interest, Interest) = default;
+    };
+
+    // Returns the poller that all users on this thread share; nullptr, with errno set, if there is no
+    // descriptor left for it. The thread must have an event loop.
+    static std::shared_ptr<Poller> ofThisThread();
+    ~Poller() override;
+
+    // Replaces the watch of the descriptor. An empty interest ends it, which must happen before the
+    // descriptor is closed. Returns false, with errno set, if the kernel refuses.
+    [[nodiscard]] bool watch(int descriptor, Interest interest, Watcher& watcher);
+
+protected:
+    bool event(QEvent* event) override;
+
+private:
+    struct Watch {
+        Interest interest;
+        Watcher* watcher = nullptr;
+    };
+    struct Ready {
+        size_t descriptor = 0;
+        Interest conditions;
+    };
+
+    explicit Poller(int epoll);
+    void collect();
+
+    std::vector<Watch> m_watches; // by descriptor
+    std::deque<Ready> m_ready;    // whose watchers have not been called yet
+};
+
+} // namespace ringmaster
