@@ -57,7 +57,7 @@ void RememberedWrites::mintFinished(const Name& name, const Result<Replica::Mint
         found->second.minted = *minted;
         found->second.minted->encoded.clear(); // no longer needed; saves memory
     }
-    settle(name, now);
+    settle(found, now);
 }
 
 void RememberedWrites::answered(const Name& name, const RequestResult<PutResponse>& result, MonoTime now)
@@ -71,15 +71,14 @@ void RememberedWrites::answered(const Name& name, const RequestResult<PutRespons
     // The write was refused before anything was minted.
     else if (!result.error().mayExist && !found->second.minted)
         found->second.isMinting = false;
-    settle(name, now);
+    settle(found, now);
 }
 
 // Once neither the mint nor a client is pending: keeps the write for later retries, or forgets it if nothing
 // was minted.
-void RememberedWrites::settle(const Name& name, MonoTime now)
+void RememberedWrites::settle(Writes::iterator found, MonoTime now)
 {
-    const auto found = m_writes.find(name);
-    Write& write = found->second;
+    auto& [name, write] = *found;
     if (write.isMinting || write.isClientWaiting)
         return;
     if (!write.minted)
@@ -108,7 +107,7 @@ void RememberedWrites::forgetExpired(MonoTime now)
     }
 }
 
-void RememberedWrites::erase(std::map<Name, Write>::iterator write)
+void RememberedWrites::erase(Writes::iterator write)
 {
     m_bytes -= write->second.bytes;
     m_writes.erase(write);

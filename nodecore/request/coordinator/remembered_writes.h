@@ -12,8 +12,7 @@
 #include "nodecore/storage/replica.h"
 
 #include <deque>
-#include <map>
-#include <tuple>
+#include <unordered_map>
 #include <variant>
 
 namespace ringmaster {
@@ -29,10 +28,6 @@ public:
     struct Name {
         QByteArray id;
         Key key;
-        friend auto operator<=>(const Name& a, const Name& b)
-        {
-            return std::tie(a.id, a.key) <=> std::tie(b.id, b.key);
-        }
         friend bool operator==(const Name&, const Name&) = default;
     };
 
@@ -79,12 +74,21 @@ private:
         MonoTime since;
     };
 
-    void settle(const Name& name, MonoTime now);
+    struct NameHash {
+        // Clients choose the names. Nothing depends on the order of the table.
+        size_t operator()(const Name& name) const
+        {
+            return qHashMulti(QHashSeed::globalSeed(), name.id, name.key);
+        }
+    };
+    using Writes = std::unordered_map<Name, Write, NameHash>;
+
+    void settle(Writes::iterator found, MonoTime now);
     void forgetExpired(MonoTime now);
-    void erase(std::map<Name, Write>::iterator write);
+    void erase(Writes::iterator write);
 
     Limits m_limits;
-    std::map<Name, Write> m_writes;
+    Writes m_writes;
     std::deque<Settled> m_settled; // oldest first; entries of writes that were resumed since are skipped
     qsizetype m_bytes = 0;
     quint64 m_lastSettled = 0;
