@@ -42,7 +42,7 @@ void ClusterSecrets::update()
 
 bool ClusterSecrets::add(const QByteArray& secret)
 {
-    if (secret.size() != secretBytes)
+    if (secret.size() != secretBytes || std::ranges::binary_search(m_secrets, secret))
         return false;
     const std::vector<QByteArray> before = m_secrets;
     m_secrets.push_back(secret);
