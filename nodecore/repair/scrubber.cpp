@@ -79,9 +79,8 @@ void Scrubber::nextStep()
     if (m_hint)
         return readHints();
     int& slot = m_progress.slot;
-    while (!m_cursor && slot < slotCount &&
-           m_ports.store.slotSummary(Slot{static_cast<quint16>(slot)}).objects == 0)
-        ++slot;
+    if (!m_cursor)
+        slot = m_ports.store.nextUsedSlot(slot);
     if (slot - m_savedSlot >= slotsPerSave)
         savePosition();
     if (slot == slotCount) {

@@ -98,6 +98,13 @@ Result<std::optional<QByteArray>> SqliteStore::latestObject(Slot slot, const Key
     return content;
 }
 
+int SqliteStore::nextUsedSlot(int from) const
+{
+    while (from < slotCount && m_slots[static_cast<size_t>(from)].objects == 0)
+        ++from;
+    return from;
+}
+
 void SqliteStore::forEachSlot(const std::function<void(Slot, const SlotSummary&)>& visit) const
 {
     for (size_t slot = 0; slot < m_slots.size(); ++slot) {

@@ -65,6 +65,7 @@ public:
         return pageOf(MergedScan::Version::OnDisk, from, last, maxRecords, maxBytes);
     }
     SlotSummary slotSummary(Slot slot) const override { return m_slots[slot.value]; }
+    int nextUsedSlot(int from) const override;
     void forEachSlot(const std::function<void(Slot, const SlotSummary&)>& visit) const override;
     SlotSummary totals() const override { return m_totals; }
     [[nodiscard]] Result<std::optional<QByteArray>> side(SideTable table, const QByteArray& name) override;

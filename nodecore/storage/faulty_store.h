@@ -54,6 +54,7 @@ public:
         return m_under.scanDisk(from, last, maxRecords, maxBytes);
     }
     SlotSummary slotSummary(Slot slot) const override { return m_under.slotSummary(slot); }
+    int nextUsedSlot(int from) const override { return m_under.nextUsedSlot(from); }
     SlotSummary totals() const override { return m_under.totals(); }
     [[nodiscard]] Result<std::optional<QByteArray>> side(SideTable table, const QByteArray& name) override
     {

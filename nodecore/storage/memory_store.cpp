@@ -234,6 +234,15 @@ Result<ObjectPage> MemoryStore::scan(const ObjectCursor& from, Slot last, int ma
     return page;
 }
 
+int MemoryStore::nextUsedSlot(int from) const
+{
+    const auto begin =
+        from < slotCount ? m_slots.lower_bound(Slot{static_cast<quint16>(from)}) : m_slots.end();
+    const auto found =
+        std::find_if(begin, m_slots.end(), [](const auto& slot) { return slot.second.objects > 0; });
+    return found == m_slots.end() ? slotCount : found->first.value;
+}
+
 void MemoryStore::forEachSlot(const std::function<void(Slot, const SlotSummary&)>& visit) const
 {
     for (const auto& [slot, summary] : m_slots) {

@@ -33,6 +33,7 @@ public:
     [[nodiscard]] Result<ObjectPage> scan(const ObjectCursor& from, Slot last, int maxRecords,
                                           qsizetype maxBytes) override;
     SlotSummary slotSummary(Slot slot) const override;
+    int nextUsedSlot(int from) const override;
     void forEachSlot(const std::function<void(Slot, const SlotSummary&)>& visit) const override;
     SlotSummary totals() const override { return m_totals; }
     [[nodiscard]] Result<std::optional<QByteArray>> side(SideTable table, const QByteArray& name) override;

@@ -153,6 +153,8 @@ public:
 
     // Covers the durable objects.
     virtual SlotSummary slotSummary(Slot slot) const = 0;
+    // Returns the number of the first slot from `from` on that contains objects; slotCount if there is none.
+    virtual int nextUsedSlot(int from) const = 0;
     // Visits all slots that contain objects, ascending.
     virtual void forEachSlot(const std::function<void(Slot, const SlotSummary&)>& visit) const = 0;
     virtual SlotSummary totals() const = 0; // sum of all slots; the hashes wrap around

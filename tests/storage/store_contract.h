@@ -88,6 +88,13 @@ inline bool summariesMatch(Store& store)
         if (store.slotSummary(Slot{static_cast<quint16>(slot)}) != slotSums[static_cast<size_t>(slot)])
             return false;
     }
+    int nextUsed = slotCount;
+    for (int slot = slotCount - 1; slot >= 0; --slot) {
+        nextUsed = slotSums[static_cast<size_t>(slot)].objects > 0 ? slot : nextUsed;
+        const bool isSampled = slot % 4096 == 0 || nextUsed - slot <= 1;
+        if (isSampled && store.nextUsedSlot(slot) != nextUsed)
+            return false;
+    }
     return store.totals() == all;
 }
 

@@ -40,6 +40,7 @@ public:
         return m_under.scanDisk(from, last, maxRecords, maxBytes);
     }
     SlotSummary slotSummary(Slot slot) const override { return m_under.slotSummary(slot); }
+    int nextUsedSlot(int from) const override { return m_under.nextUsedSlot(from); }
     void forEachSlot(const std::function<void(Slot, const SlotSummary&)>& visit) const override
     {
         m_under.forEachSlot(visit);
