@@ -36,8 +36,6 @@ Result<Memtable::Entry*> SqliteStore::entryOf(Area area, const QByteArray& name)
 {
     if (Memtable::Entry* const entry = m_memtable.find(area, name))
         return entry;
-    if (isSlot(area) && m_slots[area].objects == 0)
-        return &m_memtable.addClean(area, name, {});
     if (!mayBeStored(area, name))
         return &m_memtable.addClean(area, name, {});
     Result<Value> value = m_reader->read(area, name);

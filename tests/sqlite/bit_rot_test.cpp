@@ -92,6 +92,21 @@ private Q_SLOTS:
         QVERIFY(hasTrueSummaries());
     }
 
+    // Summaries have no checksum. A key that seemed absent would be written again without its history.
+    void aDamagedSummaryHidesNoRecord()
+    {
+        {
+            auto connection = Connection::open(m_harness->databasePath(), Connection::Access::ReadWrite);
+            QVERIFY(connection);
+            QVERIFY(
+                (*connection)
+                    ->execute(QStringLiteral("UPDATE slots SET summaries = zeroblob(length(summaries))")));
+        }
+        start();
+        QCOMPARE(m_harness->store().totals().objects, quint64{0});
+        QCOMPARE(*m_replica->read(keyNumber(7)), m_sound[7]);
+    }
+
     // Beside the record stands whether it has a value.
     void aRecordThatIsCalledATombstoneIsCalledLiveAgain()
     {
