@@ -269,11 +269,10 @@ void Writer::workBetween(bool idle)
 
 void Writer::beginFold()
 {
-    m_fold.emplace(std::exchange(m_buffer, {}), m_slots);
+    m_fold.emplace(std::exchange(m_buffer, {}), m_slots,
+                   Fold::FileSize{m_freePages->pageBytes(), m_freePages->databaseBytes()});
     m_bytesToFree = 0;
     m_rowsDue = 0;
-    m_logBytesPerRow =
-        std::min(m_freePages->pageBytes(), m_fold->logBytesPerRow(m_freePages->databaseBytes()));
     chooseFoldSize();
 }
 
@@ -285,50 +284,43 @@ void Writer::chooseFoldSize()
                                           3 * m_settings.foldBytes);
 }
 
-// In the worst case each row is on a page of its own.
-qint64 Writer::logBytesPerRow() const
-{
-    return m_state == State::Full || m_log->isSpaceTight() ? m_freePages->pageBytes() : m_logBytesPerRow;
-}
-
-size_t Writer::rowsPerStep() const
-{
-    const qint64 fitting = m_settings.checkpointBytes / stepsPerCheckpoint / logBytesPerRow();
-    return std::clamp<size_t>(static_cast<size_t>(fitting), 1, m_settings.foldStep);
-}
-
 void Writer::foldWhatIsDue(bool isUnpaced)
 {
     if (isUnpaced)
-        m_rowsDue = std::max(m_rowsDue, static_cast<double>(rowsPerStep()));
-    // One large value makes thousands of small records due. In one transaction they would make the log longer
-    // than the space that is reserved for it.
-    while (m_fold && m_state != State::Failed && m_settings.now() >= m_noFoldBefore) {
-        const size_t rows = rowsPerStep();
-        if (m_rowsDue < static_cast<double>(rows))
-            return;
-        m_rowsDue -= static_cast<double>(rows);
-        fold(rows);
+        m_rowsDue = std::max(m_rowsDue, 1.0);
+    while (m_rowsDue > 0 && m_fold && m_state != State::Failed && m_settings.now() >= m_noFoldBefore) {
+        foldOnce();
         if (m_state != State::Failed && m_log->isLong())
             checkpoint();
     }
 }
 
 // A step needs no sync: if a power failure undoes the step, the journal still has its rows.
-void Writer::fold(size_t most)
+Result<void> Writer::stepFold()
 {
-    const Result<bool> stepped = m_log->setSync(WriteAheadLog::Sync::AtCheckpoints).and_then([&] {
-        return m_fold->step(*m_tables, most);
+    const qint64 pageBytes = m_freePages->pageBytes();
+    Fold::Work limit{m_settings.foldStep, m_settings.checkpointBytes / stepsPerCheckpoint};
+    // In the worst case each row is on a page of its own.
+    if (m_state == State::Full || m_log->isSpaceTight())
+        limit.rows = std::min(limit.rows, static_cast<size_t>(limit.logBytes / pageBytes));
+    const Result<Fold::Work> done = m_log->setSync(WriteAheadLog::Sync::AtCheckpoints).and_then([&] {
+        return m_fold->step(*m_tables, limit);
     });
-    const auto rows = static_cast<qint64>(most);
-    m_log->count({.likely = rows * logBytesPerRow(), .atMost = rows * m_freePages->pageBytes()});
+    const Fold::Work counted = done.value_or(limit);
+    m_log->count({.likely = counted.logBytes, .atMost = static_cast<qint64>(counted.rows) * pageBytes});
+    m_rowsDue -= static_cast<double>(counted.rows);
+    return done.map([](Fold::Work) {});
+}
+
+void Writer::foldOnce()
+{
+    const Result<void> stepped = stepFold();
     if (!stepped && stepped.error().code == ErrorCode::ReadOnly) {
         // Commits may still find space; otherwise they report the error.
         m_noFoldBefore = m_settings.now() + m_settings.recoveryInterval;
-        m_logBytesPerRow = m_freePages->pageBytes();
     } else if (!stepped) {
         fail(stepped.error());
-    } else if (*stepped) {
+    } else if (m_fold->isDone()) {
         m_mailbox.post({WriterEvent::Kind::Folded, {}, m_fold->lastSeq(), {}});
         m_fold.reset();
         m_freePages->recount(m_state == State::Full);
@@ -408,16 +400,16 @@ void Writer::finish()
 {
     if (m_state != State::Ok)
         return;
-    if (!m_fold && !m_buffer.isEmpty())
-        m_fold.emplace(std::exchange(m_buffer, {}), m_slots);
-    while (m_fold && m_state == State::Ok) {
-        const Result<bool> stepped = m_fold->step(*m_tables, 8 * m_settings.foldStep);
+    while (m_fold || !m_buffer.isEmpty()) {
+        if (!m_fold)
+            beginFold();
+        Result<void> stepped = stepFold();
+        if (stepped && m_log->isLong())
+            stepped = m_log->checkpoint(WriteAheadLog::Checkpoint::KeepsLogFile).map([](bool) {});
         if (!stepped)
             return stopAfter(stepped.error()); // the journal contains everything
-        if (*stepped)
+        if (m_fold->isDone())
             m_fold.reset();
-        if (!m_fold && !m_buffer.isEmpty())
-            m_fold.emplace(std::exchange(m_buffer, {}), m_slots);
     }
     const Result<bool> isComplete = m_log->checkpoint(WriteAheadLog::Checkpoint::TruncatesLogFile);
     if (!isComplete)

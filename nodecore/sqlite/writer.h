@@ -75,10 +75,9 @@ private:
     void workBetween(bool idle);
     void beginFold();
     void chooseFoldSize();
-    qint64 logBytesPerRow() const;
-    size_t rowsPerStep() const;
     void foldWhatIsDue(bool isUnpaced);
-    void fold(size_t most);
+    Result<void> stepFold();
+    void foldOnce();
     void giveBackPages();
     void checkpoint();
     void fail(const Error& error, std::vector<PendingBatch> batches = {});
@@ -108,13 +107,12 @@ private:
     FoldBuffer m_buffer; // journal rows that are not part of a fold yet
     std::optional<Fold> m_fold;
     qsizetype m_foldAtBytes = 0;                            // size of m_buffer at which the next fold begins
-    double m_rowsDue = 0;                                   // that m_fold has to process to keep its pace
+    double m_rowsDue = 0;                                   // for m_fold to keep its pace; negative: ahead
     bool m_wasIdle = false;                                 // the last wait ended without a group
     std::chrono::steady_clock::time_point m_noFoldBefore;   // after a fold that found the disk full
     std::chrono::steady_clock::time_point m_nextSpaceCheck; // next check whether a full disk has space again
     quint64 m_nextSeq;
-    qint64 m_logBytesPerRow = 1; // an estimate, for m_fold
-    qint64 m_bytesToFree = 0;    // by folding m_buffer
+    qint64 m_bytesToFree = 0; // by folding m_buffer
     State m_state = State::Ok;
     bool m_isAllSynced = false;
 };

@@ -11,7 +11,7 @@ using namespace ringmaster;
 
 namespace {
 
-constexpr qint64 pageBytes = 4096;
+const qint64 pageBytes = SqliteStoreOptions().pageBytes;
 
 QByteArray contentOf(const QString& path)
 {

@@ -56,12 +56,12 @@ bool foldPartly(const QString& path, int steps, size_t most)
             qFatal("the journal cannot be written");
     }
     std::vector<SlotSummary> slotSums(slotCount);
-    Fold fold(std::move(buffer), slotSums);
+    Fold fold(std::move(buffer), slotSums, {.pageBytes = 4096, .databaseBytes = 0});
     for (; steps > 0; --steps) {
-        const Result<bool> done = fold.step(**tables, most);
+        const Result<Fold::Work> done = fold.step(**tables, {.rows = most, .logBytes = 1 << 20});
         if (!done)
             qFatal("%s", qPrintable(done.error().message));
-        if (*done)
+        if (fold.isDone())
             return true;
     }
     return false;
@@ -88,7 +88,7 @@ private Q_SLOTS:
         for (; !done; ++steps) {
             SqliteHarness harness;
             QVERIFY(QDir().mkpath(harness.options().directory));
-            QVERIFY(createDatabase(harness.databasePath(), 0));
+            QVERIFY(createDatabase(harness.databasePath(), {.pageBytes = 4096}));
             done = foldPartly(harness.databasePath(), steps, static_cast<size_t>(most));
             verifyContent(harness.store());
             if (QTest::currentTestFailed())
@@ -98,6 +98,38 @@ private Q_SLOTS:
         }
         QVERIFY(done);
         QVERIFY(most > 1 || steps > 10);
+    }
+
+    void aStepEndsWhenItHasAddedEnoughToTheLog_data()
+    {
+        QTest::addColumn<int>("keys");
+        QTest::addColumn<int>("valueBytes");
+        QTest::addColumn<int>("rows");
+        QTest::newRow("few keys: a page each") << 10 << 0 << 4;
+        QTest::newRow("many keys: ten share a page") << 1000 << 0 << 40;
+        QTest::newRow("a large value: alone, and it counts as many rows") << 10 << 40'960 << 11;
+    }
+
+    // The table has 100 pages, all in slot 0. Each key is written three times.
+    void aStepEndsWhenItHasAddedEnoughToTheLog()
+    {
+        QFETCH(int, keys);
+        QFETCH(int, valueBytes);
+        QFETCH(int, rows);
+        const QTemporaryDir folder;
+        const QString path = folder.filePath(QStringLiteral("db"));
+        QVERIFY(createDatabase(path, {.pageBytes = 4096}));
+        const auto connection = Connection::open(path, Connection::Access::ReadWrite);
+        const auto tables = KeyedTables::on(**connection);
+        FoldBuffer buffer;
+        buffer.addRow(1, 1000);
+        for (int i = 0; i < 3 * keys; ++i)
+            buffer.addChange(
+                {0, QByteArray::number(i % keys), {true, true, QByteArray(valueBytes, 'v')}, {}});
+        std::vector<SlotSummary> slotSums(slotCount);
+        slotSums[0].objects = 4095;
+        Fold fold(std::move(buffer), slotSums, {.pageBytes = 4096, .databaseBytes = 100 * 4096});
+        QCOMPARE(fold.step(**tables, {.rows = 512, .logBytes = 4 * 4096})->rows, size_t(rows));
     }
 
 private:

@@ -4,6 +4,8 @@
 #include "nodecore/sqlite/tables/slot_group.h"
 
 #include <algorithm>
+#include <numeric>
+#include <span>
 
 namespace ringmaster {
 
@@ -23,15 +25,33 @@ size_t usedBuckets(const FoldBuffer& buffer)
         std::ranges::count_if(buffer.buckets, [](const auto& bucket) { return !bucket.empty(); }));
 }
 
+qint64 objectsIn(std::span<const SlotSummary> slots)
+{
+    // A damaged count must not overflow the estimates.
+    return std::accumulate(slots.begin(), slots.end(), qint64{0}, [](qint64 sum, const SlotSummary& slot) {
+        return sum + static_cast<quint32>(slot.objects);
+    });
+}
+
 } // namespace
 
-Fold::Fold(FoldBuffer buffer, std::vector<SlotSummary>& slots)
+Fold::Fold(FoldBuffer buffer, std::vector<SlotSummary>& slots, FileSize file)
     : m_buffer(std::move(buffer))
     , m_slots(slots)
+    , m_file(file)
+    , m_bytesPerObject(file.databaseBytes / (objectsIn(slots) + 1))
     , m_allChanges(m_buffer.changes)
     // Each byte is handled twice: it is written as a record, and deleted from the journal.
     , m_allRows(m_allChanges + usedBuckets(m_buffer) + static_cast<size_t>(2 * m_buffer.bytes / bytesPerRow))
 {}
+
+// The size of a side table is unknown, but it is smaller than the file.
+qint64 Fold::storedBytesOf(size_t bucket) const
+{
+    if (bucket >= m_slots.size() / slotsPerGroup)
+        return m_file.databaseBytes;
+    return m_bytesPerObject * objectsIn(std::span(m_slots).subspan(bucket * slotsPerGroup, slotsPerGroup));
+}
 
 void Fold::sortNextBucket()
 {
@@ -39,16 +59,22 @@ void Fold::sortNextBucket()
         ++m_nextBucket;
     std::vector<Change> changes = std::exchange(m_buffer.buckets[m_nextBucket], {});
     m_buffer.changes -= changes.size();
+    const qint64 storedBytes = storedBytesOf(m_nextBucket);
     if (isSlot(changes.front().area)) {
         m_groups.push_back(m_nextBucket);
         for (const Change& change : changes)
             add(m_slots[change.area], change.delta);
     }
     std::stable_sort(changes.begin(), changes.end(), isInKeyOrder);
-    for (size_t i = 0; i < changes.size(); ++i) {
-        const bool isNewest = i + 1 == changes.size() || isInKeyOrder(changes[i], changes[i + 1]);
-        if (isNewest)
-            m_sorted.push_back(std::move(changes[i]));
+    const auto isSameRecord = [](const Change& a, const Change& b) {
+        return a.area == b.area && a.name == b.name;
+    };
+    changes.erase(changes.begin(), std::unique(changes.rbegin(), changes.rend(), isSameRecord).base());
+    // Few records change a page each. Many records together change all pages of the bucket once.
+    const qint64 shareOfPages = std::min(m_file.pageBytes, storedBytes / std::ssize(changes));
+    for (Change& newest : changes) {
+        const qint64 logBytes = shareOfPages + newest.name.size() + newest.next.bytes.size();
+        m_sorted.push_back({std::move(newest), logBytes});
     }
 }
 
@@ -65,71 +91,65 @@ double Fold::rowsFor(qsizetype journalBytes) const
            static_cast<double>(m_buffer.bytes);
 }
 
-qint64 Fold::logBytesPerRow(qint64 databaseBytes) const
+Result<Fold::Work> Fold::step(KeyedTables& tables, Work limit)
 {
-    return 1 + (databaseBytes + m_buffer.bytes) / static_cast<qint64>(m_allRows + 1);
-}
-
-Result<bool> Fold::step(KeyedTables& tables, size_t most)
-{
-    Progress reached = m_progress;
-    Result<void> done = tables.begin();
-    if (done)
-        done = advance(tables, reached, most);
-    if (done)
-        done = tables.commit();
-    if (!done) {
+    Step step{limit, m_progress};
+    const Result<void> stored = tables.begin()
+                                    .and_then([&] { return putRecords(tables, step); })
+                                    .and_then([&] { return putSlots(tables, step); })
+                                    .and_then([&] { return removeRows(tables, step); })
+                                    .and_then([&] { return tables.commit(); });
+    if (!stored) {
         tables.rollBack();
-        return tl::make_unexpected(done.error());
+        return tl::make_unexpected(stored.error());
     }
-    m_sorted.erase(m_sorted.begin(), m_sorted.begin() + static_cast<ptrdiff_t>(reached.record));
-    m_progress = {.record = 0, .group = reached.group, .row = reached.row};
-    return m_progress.row == m_buffer.rows.size();
+    m_sorted.erase(m_sorted.begin(), m_sorted.begin() + static_cast<ptrdiff_t>(step.reached.record));
+    m_progress = {.record = 0, .group = step.reached.group, .row = step.reached.row};
+    return step.done;
 }
 
-Result<void> Fold::advance(KeyedTables& tables, Progress& progress, size_t most)
+Result<void> Fold::putRecords(KeyedTables& tables, Step& step)
 {
-    Result<size_t> left = putRecords(tables, progress, most);
-    if (left && *left > 0)
-        left = putSlots(tables, progress, *left);
-    if (!left)
-        return tl::make_unexpected(left.error());
-    return *left > 0 ? removeRows(tables, progress, *left) : Result<void>();
-}
-
-Result<size_t> Fold::putRecords(KeyedTables& tables, Progress& progress, size_t most)
-{
-    for (; most > 0; ++progress.record) {
-        if (progress.record == m_sorted.size()) {
+    for (size_t& next = step.reached.record; step.hasRoom(); ++next) {
+        if (next == m_sorted.size()) {
             if (m_buffer.changes == 0)
                 break;
             sortNextBucket();
         }
-        const Change& record = m_sorted[progress.record];
-        if (Result<void> done = tables.put(record.area, record.name, record.next); !done)
-            return tl::make_unexpected(done.error());
-        most -= std::min(most, static_cast<size_t>(1 + record.next.bytes.size() / bytesPerRow));
+        const auto& [change, logBytes] = m_sorted[next];
+        if (Result<void> done = tables.put(change.area, change.name, change.next); !done)
+            return done;
+        step.done.rows += static_cast<size_t>(1 + change.next.bytes.size() / bytesPerRow);
+        step.done.logBytes += logBytes;
     }
-    return most;
+    return {};
 }
 
-Result<size_t> Fold::putSlots(KeyedTables& tables, Progress& progress, size_t most) const
+Result<void> Fold::putSlots(KeyedTables& tables, Step& step) const
 {
-    for (; progress.group < m_groups.size() && most > 0; ++progress.group, --most) {
-        const size_t group = m_groups[progress.group];
-        if (Result<void> done = tables.putSlotGroup(group, lastSeq(), encodeSlotGroup(m_slots, group)); !done)
-            return tl::make_unexpected(done.error());
+    for (size_t& next = step.reached.group; next < m_groups.size() && step.hasRoom(); ++next) {
+        const QByteArray summaries = encodeSlotGroup(m_slots, m_groups[next]);
+        if (Result<void> done = tables.putSlotGroup(m_groups[next], lastSeq(), summaries); !done)
+            return done;
+        ++step.done.rows;
+        step.done.logBytes += summaries.size();
     }
-    return most;
+    return {};
 }
 
-Result<void> Fold::removeRows(KeyedTables& tables, Progress& progress, size_t most) const
+// The time to delete rows depends on the number of their pages. Freed pages are not written to the log.
+Result<void> Fold::removeRows(KeyedTables& tables, Step& step) const
 {
-    // The time to delete rows depends on the number of their pages.
-    qsizetype bytes = static_cast<qsizetype>(most) * bytesPerRow;
-    for (; progress.row < m_buffer.rows.size() && bytes > 0; ++progress.row)
-        bytes -= m_buffer.rows[progress.row].bytes;
-    return tables.removeJournalTo(m_buffer.rows[progress.row - 1].seq);
+    if (!step.hasRoom())
+        return {};
+    const size_t rowsBefore = step.done.rows;
+    qsizetype bytes = 0;
+    size_t& next = step.reached.row;
+    for (; next < m_buffer.rows.size() && step.hasRoom(); ++next) {
+        bytes += m_buffer.rows[next].bytes;
+        step.done.rows = rowsBefore + static_cast<size_t>(1 + bytes / bytesPerRow);
+    }
+    return tables.removeJournalTo(m_buffer.rows[next - 1].seq);
 }
 
 } // namespace ringmaster

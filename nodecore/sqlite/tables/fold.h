@@ -17,24 +17,32 @@ namespace ringmaster {
 
 class Fold {
 public:
+    struct FileSize {
+        qint64 pageBytes = 0;
+        qint64 databaseBytes = 0;
+    };
+    // An amount of work. A row is a record, a group of slots, or 4 KiB of a value or of the journal.
+    struct Work {
+        size_t rows = 0;
+        qint64 logBytes = 0; // an estimate of what the work adds to the write-ahead log
+    };
+
     // buffer: not empty. slots: the summaries as the slots table contains them; the fold changes them
     // as it advances. They must outlive the fold.
-    Fold(FoldBuffer buffer, std::vector<SlotSummary>& slots);
+    Fold(FoldBuffer buffer, std::vector<SlotSummary>& slots, FileSize file);
     Fold(const Fold&) = delete;
     Fold& operator=(const Fold&) = delete;
 
-    // Processes about `most` rows. Returns true if everything is done. After an error nothing of this step is
-    // stored, and it may be repeated.
-    [[nodiscard]] Result<bool> step(KeyedTables& tables, size_t most);
+    // Works until one of the two limits is reached, and returns the work done: at least one row, and up to
+    // one record beyond the limits. After an error nothing of this step is stored, and it may be repeated.
+    [[nodiscard]] Result<Work> step(KeyedTables& tables, Work limit);
+    bool isDone() const { return m_progress.row == m_buffer.rows.size(); }
 
     quint64 lastSeq() const { return m_buffer.lastSeq(); }
     // Approximate size of the records that are not in the keyed table yet.
     qsizetype bytesLeft() const;
     // How many rows step() has to process to fold about this many bytes of the journal.
     double rowsFor(qsizetype journalBytes) const;
-    // Estimates how much step() adds to the write-ahead log for each row, if the records are scattered like
-    // those of the table: the whole fold then rewrites each page once.
-    qint64 logBytesPerRow(qint64 databaseBytes) const;
 
 private:
     // Position of the fold.
@@ -43,18 +51,33 @@ private:
         size_t group = 0;
         size_t row = 0;
     };
+    struct Step {
+        Work limit;
+        Progress reached;
+        Work done = {};
+        bool hasRoom() const
+        {
+            return done.rows == 0 || (done.rows < limit.rows && done.logBytes < limit.logBytes);
+        }
+    };
+    struct Record {
+        Change change;
+        qint64 logBytes = 0;
+    };
     void sortNextBucket();
-    Result<void> advance(KeyedTables& tables, Progress& progress, size_t most);
-    Result<size_t> putRecords(KeyedTables& tables, Progress& progress, size_t most);
-    Result<size_t> putSlots(KeyedTables& tables, Progress& progress, size_t most) const;
-    Result<void> removeRows(KeyedTables& tables, Progress& progress, size_t most) const;
+    qint64 storedBytesOf(size_t bucket) const;
+    Result<void> putRecords(KeyedTables& tables, Step& step);
+    Result<void> putSlots(KeyedTables& tables, Step& step) const;
+    Result<void> removeRows(KeyedTables& tables, Step& step) const;
 
     FoldBuffer m_buffer; // without the buckets that were sorted
     std::vector<SlotSummary>& m_slots;
+    const FileSize m_file;
+    const qint64 m_bytesPerObject; // in the file, on average
     const size_t m_allChanges;
     const size_t m_allRows;       // an estimate of what all steps process together
     size_t m_nextBucket = 0;      // those before it were sorted
-    std::deque<Change> m_sorted;  // newest versions that are not stored yet, in key order
+    std::deque<Record> m_sorted;  // newest versions that are not stored yet, in key order
     std::vector<size_t> m_groups; // groups of slots that have changed, ascending
     Progress m_progress;
 };

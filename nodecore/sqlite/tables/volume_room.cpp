@@ -52,6 +52,7 @@ bool VolumeRoom::hold(qint64 bytes, FreePages& pages)
 {
     if (m_heldBytes >= bytes)
         return true;
+    bytes = std::max(bytes, pages.pageBytes());
     const qint64 free = pages.bytes();
     const qint64 end = pages.databaseBytes();
     // If there is less than was requested, reserve that; it may suffice for the next commit.
