@@ -15,11 +15,25 @@ namespace {
 using Kind = Metric::Kind;
 
 constexpr double milli = 0.001;
+constexpr double micro = 0.000001;
 
 template <class T>
 qint64 whole(T number)
 {
     return static_cast<qint64>(number);
+}
+
+qint64 processorMicrosecondsPerRequest(const Figures& f)
+{
+    const qint64 requests = whole(f.node.gets + f.node.puts + f.node.deletes);
+    return requests == 0 ? 0
+                         : whole(f.outside.process.processorTime / std::chrono::microseconds(1)) / requests;
+}
+
+qint64 falsePositivesPerMillion(const Figures& f)
+{
+    const quint64 absent = f.outside.store.vainReads + f.outside.store.savedReads;
+    return absent == 0 ? 0 : whole(1'000'000 * f.outside.store.vainReads / absent);
 }
 
 const Metric table[] = {
@@ -45,6 +59,9 @@ const Metric table[] = {
      [](const Figures& f) { return whole(f.node.deletes); }},
     {"requests", "failed", Kind::Counter, "requests_failed_total", "", "Client requests that failed.",
      [](const Figures& f) { return whole(f.node.failed); }},
+    {"requests", "processor_us_each", Kind::Gauge, "request_processor_seconds", "",
+     "Processor time of this process since its start, divided by its client requests.",
+     processorMicrosecondsPerRequest, micro},
 
     {"storage", field::diskBytes, Kind::Gauge, "disk_bytes", "", "Size of the files in the data folder.",
      [](const Figures& f) { return f.outside.process.diskBytes; }},
@@ -65,6 +82,9 @@ const Metric table[] = {
      [](const Figures& f) { return whole(f.outside.store.savedReads); }},
     {"storage", "filter_bytes", Kind::Gauge, "store_filter_bytes", "", "Memory of that filter.",
      [](const Figures& f) { return whole(f.outside.store.filterBytes); }},
+    {"storage", "filter_false_positives_ppm", Kind::Gauge, "store_filter_false_positive_ratio", "",
+     "Share of the look-ups of absent records that the filter did not save.", falsePositivesPerMillion,
+     micro},
 
     {"peers", "connected", Kind::Gauge, "peers_connected", "", "Linked members.",
      [](const Figures& f) { return whole(f.node.connectedPeers); }},

@@ -392,7 +392,7 @@ void ApiRoutesTest::describesItself()
     QCOMPARE(at(stats, "objects").toInt(), 2);
     QCOMPARE(at(stats, "tombstones").toInt(), 1);
     const QJsonObject requests = at(stats, "requests").toObject();
-    QCOMPARE(namesOf(requests), words("get put delete failed per_second failures"));
+    QCOMPARE(namesOf(requests), words("get put delete failed processor_us_each per_second failures"));
     QCOMPARE(at(requests, "get").toInt(), 1);
     QCOMPARE(at(requests, "put").toInt(), 1);
     QCOMPARE(at(requests, "delete").toInt(), 1);
