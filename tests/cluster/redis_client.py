@@ -44,6 +44,12 @@ def main(address):
     expect("HELLO", client.execute_command("HELLO", "2")[1], b"ringmaster")
     expect("RING.PLACEMENT", client.execute_command("RING.PLACEMENT", "k")[0], b"slot")
 
+    try:
+        client.execute_command("AUTH", "secret")
+        sys.exit("AUTH accepted a password")
+    except redis.ResponseError as error:
+        expect("AUTH", str(error), "this port has no passwords: connect without AUTH")
+
     client.execute_command("RING.SET", "k", "other")
     try:
         client.get("k")
