@@ -5,6 +5,7 @@
 
 #include <QJsonDocument>
 #include <QJsonObject>
+#include <QRandomGenerator>
 
 #include <chrono>
 #include <unistd.h>
@@ -20,6 +21,13 @@ RepeatedLines::Time now()
 }
 
 } // namespace
+
+EventLog::EventLog(Format format, Severity minLevel, QString node)
+    : m_format(format)
+    , m_minLevel(minLevel)
+    , m_node(std::move(node))
+    , m_recent(std::make_shared<RecentLog>(QRandomGenerator::system()->generate64()))
+{}
 
 QByteArray EventLog::formatted(const LogLine& line) const
 {
@@ -60,6 +68,7 @@ void EventLog::put(const QList<RepeatedLines::Output>& lines) const
         LogLine told = line;
         if (suppressed > 0)
             told.entry.fields.emplace_back("repeated", suppressed);
+        m_recent->append({told.at.toMSecsSinceEpoch(), told.entry.severity, lineOf(told.entry)});
         const QByteArray bytes = formatted(told);
         // One write() per line keeps the lines of several nodes on one terminal apart. Errors are ignored: a
         // closed reader must not stop a node.

@@ -4,12 +4,16 @@
 //     2026-01-01T12:00:00.123Z info n1 listening http=127.0.0.1:8101 peer=127.0.0.1:7101
 //     {"time":"2026-…","level":"info","node":"n1","event":"listening","http":"127.0.0.1:8101",…}
 //
-// Control characters are escaped, so a logged value cannot forge a line.
+// Control characters are escaped, so a logged value cannot forge a line. The last lines are also kept in
+// memory, for the API.
 #pragma once
 
 #include "app/cli/repeated_lines.h"
+#include "nodecore/api/recent_log.h"
 
 #include <QByteArray>
+
+#include <memory>
 
 namespace ringmaster::cli {
 
@@ -17,11 +21,7 @@ class EventLog final : public Log {
 public:
     enum class Format { Text, Json };
 
-    EventLog(Format format, Severity minLevel, QString node)
-        : m_format(format)
-        , m_minLevel(minLevel)
-        , m_node(std::move(node))
-    {}
+    EventLog(Format format, Severity minLevel, QString node);
 
     // A repeated warning or error, or a state that stays the same, is written only now and then, with the
     // number of suppressed lines in the field "repeated" (see repeated_lines.h).
@@ -32,6 +32,8 @@ public:
     void writeAllRepeats();
     // The text of one log line, with its line feed.
     QByteArray formatted(const LogLine& line) const;
+    // Shared by all copies of this log, and valid as long as one of them exists.
+    const RecentLog& recent() const { return *m_recent; }
 
 private:
     void put(const QList<RepeatedLines::Output>& lines) const;
@@ -40,6 +42,7 @@ private:
     Severity m_minLevel;
     QString m_node;
     RepeatedLines m_repeated;
+    std::shared_ptr<RecentLog> m_recent;
 };
 
 } // namespace ringmaster::cli

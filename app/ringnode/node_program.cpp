@@ -216,6 +216,7 @@ std::optional<NodeExitCode> NodeProgram::serve()
 {
     m_options.host.http.store = [this] { return m_store ? m_store->counters() : StoreCounters(); };
     m_options.host.http.process = [folder = m_options.store.directory] { return processStats(folder); };
+    m_options.host.http.log = &m_log.recent();
     auto host = NodeHost::create(m_options.host, *m_store, m_log);
     if (!host) {
         const ErrorCode code = host.error().code;

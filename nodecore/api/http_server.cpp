@@ -39,7 +39,7 @@ void append(Routes& to, Routes group)
 }
 
 // Sorted by frequency of use.
-RouteFamily nativeApi(Node& node, const OutsideSource& outside, FaultPort* faults)
+RouteFamily nativeApi(Node& node, const OutsideSource& outside, const HttpServerOptions& options)
 {
     Routes routes = keyRoutes(node, node, node);
     append(routes, batchRoutes(node, node, node));
@@ -49,7 +49,8 @@ RouteFamily nativeApi(Node& node, const OutsideSource& outside, FaultPort* fault
     append(routes, repairRoutes(node, node));
     append(routes, ownDataRoutes(node, node));
     append(routes, changeRoutes(node, node));
-    append(routes, faultRoutes(faults, node));
+    append(routes, faultRoutes(options.faults, node));
+    append(routes, logRoutes(options.log, node));
     append(routes, frontRoutes(node));
     return {.routes = std::move(routes)};
 }
@@ -90,7 +91,7 @@ HttpServer::Impl::Impl(Node& node, HttpServerOptions given, HttpServer& owner)
     , m_events(node, [this] { return outside(); })
 {
     m_router.add(nativeApi(
-        node, [this] { return outside(); }, m_options.faults));
+        node, [this] { return outside(); }, m_options));
     const DialectPorts ports{
         .keys = node, .copies = node, .changes = node, .node = node, .mayBeCleared = m_options.mayBeCleared};
     for (const Dialect& dialect : allDialects()) {

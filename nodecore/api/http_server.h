@@ -21,6 +21,7 @@ namespace ringmaster {
 
 class FaultPort;
 class MemoryBudget;
+class RecentLog;
 
 struct HttpServerOptions {
     qsizetype maxHeadBytes = HttpLimits().headBytes;
@@ -44,6 +45,8 @@ struct HttpServerOptions {
     std::function<void(const QString&)> warn; // for the log; may be empty
     // Must outlive the server. Null: faults cannot be injected.
     FaultPort* faults = nullptr;
+    // Must outlive the server. Null: the log cannot be read over HTTP.
+    const RecentLog* log = nullptr;
 };
 
 class HttpServer : public QObject {

@@ -14,6 +14,7 @@
 namespace ringmaster {
 
 class FaultPort;
+class RecentLog;
 
 using Routes = std::vector<Route>;
 using OutsideSource = std::function<OutsideStats()>;
@@ -27,6 +28,7 @@ Routes repairRoutes(RepairService& repair, const NodeHealth& node);
 Routes ownDataRoutes(const OwnCopyService& copies, const ClusterSight& cluster);
 Routes changeRoutes(RingChangeService& changes, const ClusterSight& cluster);
 Routes faultRoutes(FaultPort* faults, const ClusterSight& cluster); // null: fault injection is disabled
+Routes logRoutes(const RecentLog* log, const NodeNames& names);     // null: the node keeps no lines
 Routes frontRoutes(const NodeNames& names);                         // "/", and the path of the event stream
 
 // Returns why this request must not open the event stream; nothing if it may.

@@ -88,6 +88,7 @@ inline constexpr QLatin1StringView keysPerSecond("keys_per_second");
 inline constexpr QLatin1StringView kind("kind");
 inline constexpr QLatin1StringView lastError("last_error");
 inline constexpr QLatin1StringView latencyMs("latency_ms");
+inline constexpr QLatin1StringView level("level");
 inline constexpr QLatin1StringView links("links");
 inline constexpr QLatin1StringView loss("loss");
 inline constexpr QLatin1StringView lost("lost");
