@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/logs/log_model.h"
+#include "ui/logs/remote_log.h"
 
 #include <QAbstractItemModelTester>
 #include <QFile>
+#include <QJsonDocument>
 #include <QTemporaryDir>
 #include <QTest>
 
@@ -36,6 +38,8 @@ private Q_SLOTS:
     void aFileThatIsNotThereIsEmpty();
     void whatIsNoTextDoesNoHarm();
     void theLogsOfAllNodesAreOneByTime();
+    void anAnswerBecomesRecordsInOrder();
+    void aMalformedAnswerIsRefused();
     void aLateLineComesAtItsTime();
     void aFilterHidesLines_data();
     void aFilterHidesLines();
@@ -135,6 +139,27 @@ void LogsTest::theLogsOfAllNodesAreOneByTime()
     write(QStringLiteral("b"), "2026-12-17T15:57:25.400Z info n2 four\n");
     model.add(log.takeNew());
     QCOMPARE(shown(model), QStringLiteral("one two three Segmentation fault four"));
+}
+
+void LogsTest::anAnswerBecomesRecordsInOrder()
+{
+    const QByteArray answer = R"({"next_cursor": "7:5", "dropped": 3, "entries": [
+        {"at_ms": 20, "level": "info", "message": "a\nb"}, {"at_ms": 10, "level": "error", "message": "c"}]})";
+    const auto page = remoteLogPageFrom(QJsonDocument::fromJson(answer).object(), QStringLiteral("n1"));
+    QVERIFY(page);
+    QCOMPARE(page->nextCursor, QStringLiteral("7:5"));
+    QCOMPARE(page->records,
+             QList<LogRecord>(
+                 {record(20, "[3 earlier lines only in the log on the node's machine]", Severity::Warning),
+                  record(20, "a\\nb"), record(20, "c", Severity::Error)}));
+}
+
+void LogsTest::aMalformedAnswerIsRefused()
+{
+    const QByteArray answer = R"({"next_cursor": "7:5", "entries": [{"message": 1}]})";
+    const auto page = remoteLogPageFrom(QJsonDocument::fromJson(answer).object(), QStringLiteral("n1"));
+    QVERIFY(!page);
+    QVERIFY(page.error().contains(QStringLiteral("entries[0].message")));
 }
 
 void LogsTest::aLateLineComesAtItsTime()

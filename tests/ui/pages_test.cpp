@@ -29,7 +29,6 @@ private Q_SLOTS:
     void aPageMayTakeTheInspectorsPlace();
     void eachPageKeepsItsFormsOpenOrClosed();
     void aPageHearsEventsAndSpeaksInTheStatusLine();
-    void aPageThatNeedsProcessesIsLeftOutElsewhere();
     void pagesShareNoIdAndNoShortcut();
 
 private:
@@ -155,16 +154,6 @@ void PagesTest::aPageHearsEventsAndSpeaksInTheStatusLine()
     open();
     Q_EMIT m_source->eventReceived({{QStringLiteral("type"), QStringLiteral("removal")}});
     QCOMPARE(label("statusWords")->text(), QStringLiteral("removal"));
-}
-
-void PagesTest::aPageThatNeedsProcessesIsLeftOutElsewhere()
-{
-    open();
-    QVERIFY(button("logs"));
-    m_source->manages = false;
-    open();
-    QVERIFY(!button("logs"));
-    QVERIFY(button("hello"));
 }
 
 void PagesTest::pagesShareNoIdAndNoShortcut()

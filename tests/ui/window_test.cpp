@@ -54,6 +54,7 @@ private Q_SLOTS:
     void aKilledNodeIsSaidInTheListAndOnTheRing();
     void theLogOfANodeIsShown();
     void anAttachedSourceFollowsTheSameCluster();
+    void anAttachedWindowFollowsTheLogs();
     void theKilledNodeStartsAgain();
     void aPausedNodeIsOwedHintsUntilItGoesOn();
     void anUnknownOptionEndsWithTwo();
@@ -248,6 +249,24 @@ void WindowTest::anAttachedSourceFollowsTheSameCluster()
     QTRY_COMPARE_WITH_TIMEOUT(remote.phase(), ClusterSource::Phase::Running, patienceMs);
     QCOMPARE(remote.snapshot().members.size(), 3);
     QVERIFY(!remote.managesProcesses());
+}
+
+void WindowTest::anAttachedWindowFollowsTheLogs()
+{
+    RemoteSource remote(QUrl(QStringLiteral("http://") + m_source->processes().first().httpAddress));
+    MainWindow window(remote, *m_theme);
+    window.show();
+    window.openPage(QStringLiteral("logs"));
+    const QAbstractItemModel* log = window.findChild<QListView*>(QStringLiteral("logList"))->model();
+    const auto starts = [&] {
+        return log->match(log->index(0, 0), Qt::DisplayRole, QStringLiteral("listening"), -1).size();
+    };
+    QTRY_COMPARE_WITH_TIMEOUT(starts(), 2, patienceMs);
+    const auto* problem = window.findChild<QLabel*>(QStringLiteral("logProblem"));
+    QTRY_VERIFY_WITH_TIMEOUT(problem->text().startsWith(QStringLiteral("n3 is down.")), patienceMs);
+    keepScreenshot(window, QStringLiteral("log-attached"));
+    m_source->restartNode(QStringLiteral("n2"));
+    QTRY_COMPARE_WITH_TIMEOUT(starts(), 3, patienceMs);
 }
 
 void WindowTest::theKilledNodeStartsAgain()

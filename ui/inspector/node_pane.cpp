@@ -109,7 +109,6 @@ void NodePane::show(const QString& name, const ClusterFacts& facts)
     };
     showIn(m_problem, row->problem.section(QLatin1Char('\n'), 0, 0));
     showIn(m_ending, row->problem.section(QLatin1Char('\n'), 1));
-    m_log->setVisible(row->hasProcess);
     const MemberSnapshot* member = facts.member(name);
     int at = 0;
     setFact(at++, tr("HTTP"), row->address);

@@ -165,7 +165,7 @@ void NodePanel::updateActions()
                                     : tr("Ends the node cleanly and starts it again (Ctrl+Shift+R)"));
     m_pause->setEnabled(m_manages && row && canPause(*row));
     m_pause->setText(row && row->state == NodeState::Paused ? tr("Resume") : tr("Pause"));
-    m_log->setEnabled(row && row->hasProcess);
+    m_log->setEnabled(row != nullptr);
     m_add->setEnabled(m_manages);
     m_join->setEnabled(row && canJoin(*row));
     m_leave->setEnabled(row && canLeave(*row));

@@ -74,11 +74,6 @@ struct PageContext {
     std::function<void(const QString& message)> say;
 };
 
-enum class PageNeed {
-    Cluster,   // any cluster
-    Processes, // a cluster whose nodes this window has started; for other clusters the page is hidden
-};
-
 enum class PageWidth {
     BesideInspector, // the inspector on the right shows the selection
     Whole,           // the page also uses the inspector's column
@@ -91,7 +86,6 @@ struct PageSpec {
     QString name; // displayed in the list of pages
     DrawSign icon = nullptr;
     QKeySequence shortcut;
-    PageNeed need = PageNeed::Cluster;
     PageWidth width = PageWidth::BesideInspector;
     // Whether the Write and Read forms below the page are open until the user opens or closes them.
     FormsAtFirst forms = FormsAtFirst::Closed;

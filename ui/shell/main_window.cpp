@@ -140,8 +140,6 @@ void MainWindow::addPages(const QList<PageSpec>& pages)
         .say = [this](const QString& message) { m_status->say(message); },
     };
     for (const PageSpec& spec : pages) {
-        if (spec.need == PageNeed::Processes && !m_source.managesProcesses())
-            continue;
         Page* page = spec.make(context, m_pages);
         m_pages->addWidget(page);
         m_places.insert(spec.id, {page, spec.width, spec.forms == FormsAtFirst::Open});

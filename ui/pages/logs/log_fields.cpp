@@ -10,8 +10,6 @@
 #include <QMenu>
 #include <QPushButton>
 
-#include <algorithm>
-
 namespace ringmaster {
 
 LogFields::LogFields(QWidget* parent)
@@ -101,14 +99,13 @@ void LogFields::addNodes()
 
 void LogFields::addNode(const QString& name)
 {
-    m_node->menu()->addAction(name, this, [this, name] { setNode(name); })->setData(name);
+    m_node->menu()->addAction(name, this, [this, name] { setNode(name); });
+    m_nodes.insert(name);
 }
 
 bool LogFields::hasNode(const QString& name) const
 {
-    const QList<QAction*> nodes = m_node->menu()->actions();
-    return std::any_of(nodes.begin(), nodes.end(),
-                       [&](const QAction* node) { return node->data().toString() == name; });
+    return m_nodes.contains(name);
 }
 
 void LogFields::setNode(const QString& name)

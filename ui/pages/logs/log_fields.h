@@ -4,6 +4,7 @@
 
 #include "ui/logs/log_model.h"
 
+#include <QSet>
 #include <QWidget>
 
 class QAction;
@@ -36,6 +37,7 @@ private:
     void addLevels();
     void addNodes();
 
+    QSet<QString> m_nodes; // those in the menu
     QString m_chosenNode;
     Severity m_least = Severity::Debug;
     QLineEdit* m_find;

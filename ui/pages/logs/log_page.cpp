@@ -2,6 +2,7 @@
 #include "ui/pages/logs/log_page.h"
 
 #include "ui/logs/log_delegate.h"
+#include "ui/logs/remote_log.h"
 #include "ui/pages/logs/log_fields.h"
 #include "ui/session/words.h"
 #include "ui/theme/elided_label.h"
@@ -25,6 +26,7 @@ namespace {
 
 constexpr std::chrono::milliseconds readEvery{500};
 constexpr int wholeLineHeight = 64;
+constexpr qsizetype mostLogProblems = 3;
 
 } // namespace
 
@@ -34,7 +36,6 @@ PageSpec logPage()
         .id = QStringLiteral("logs"),
         .name = LogPage::tr("Logs"),
         .shortcut = QKeySequence(LogPage::tr("Ctrl+9")),
-        .need = PageNeed::Processes,
         .width = PageWidth::Whole,
         .make = [](const PageContext& context, QWidget* parent) { return new LogPage(context, parent); },
     };
@@ -43,6 +44,7 @@ PageSpec logPage()
 LogPage::LogPage(const PageContext& context, QWidget* parent)
     : Page(parent)
     , m_context(context)
+    , m_remote(new RemoteLog(context.session.source(), this))
     , m_model(new LogModel(this))
     , m_delegate(new LogDelegate(context.session, context.theme, this))
     , m_subtitle(new ElidedLabel(QStringLiteral("secondary"), this))
@@ -58,10 +60,12 @@ LogPage::LogPage(const PageContext& context, QWidget* parent)
     addActions(m_fields->searchActions());
     connect(m_fields, &LogFields::changed, this, &LogPage::applyFields);
     connect(m_fields, &LogFields::nextAsked, this, &LogPage::findNext);
+    connect(m_remote, &RemoteLog::received, this, [this](const QList<LogRecord>& records) {
+        m_model->add(records);
+        showCount();
+    });
     m_timer.setInterval(readEvery);
     connect(&m_timer, &QTimer::timeout, this, &LogPage::readNewLines);
-    connect(&context.session, &Session::factsChanged, this, &LogPage::followNodes);
-    followNodes();
 }
 
 void LogPage::build()
@@ -132,26 +136,47 @@ void LogPage::keepEndInSight()
 void LogPage::followNodes()
 {
     const QList<ProcessFacts> processes = m_context.session.source().processes();
-    for (const ProcessFacts& process : processes) {
-        if (m_fields->hasNode(process.name))
-            continue;
+    for (const ProcessFacts& process : processes)
         m_log.follow(process.name, process.logFile);
-        m_fields->addNode(process.name);
+    QStringList elsewhere;
+    for (const NodeRow& node : m_context.session.facts().nodes) {
+        if (!m_fields->hasNode(node.name))
+            m_fields->addNode(node.name);
+        if (!node.hasProcess && node.state != NodeState::Down)
+            elsewhere.append(node.name);
     }
-    showProblems();
+    m_remote->ask(elsewhere);
+}
+
+QStringList LogPage::problems() const
+{
+    const QString& chosen = m_model->filter().node;
+    QStringList found;
+    for (const NodeRow& node : m_context.session.facts().nodes) {
+        if (!chosen.isEmpty() && chosen != node.name)
+            continue;
+        const bool isDown = node.state == NodeState::Down;
+        if (node.hasProcess) {
+            if (isDown && !node.problem.isEmpty())
+                found.append(node.problem.section(QLatin1Char('\n'), 0, 0));
+        } else if (isDown) {
+            found.append(tr("%1 is down. Its last lines are only in the log on its machine.").arg(node.name));
+        } else if (const QString why = m_remote->problemOf(node.name); !why.isEmpty()) {
+            found.append(tr("The log of %1 cannot be read: %2").arg(node.name, why));
+        }
+    }
+    return found;
 }
 
 void LogPage::showProblems()
 {
-    const QList<ProcessFacts> processes = m_context.session.source().processes();
-    const QString& node = m_model->filter().node;
-    QStringList problems;
-    for (const ProcessFacts& process : processes) {
-        if (process.state == NodeProcess::State::Died && (node.isEmpty() || node == process.name))
-            problems.append(process.problem.section(QLatin1Char('\n'), 0, 0));
+    QStringList lines = problems();
+    if (const qsizetype more = lines.size() - mostLogProblems; more > 1) {
+        lines.resize(mostLogProblems);
+        lines.append(tr("%1 more nodes have a problem. Choose a node to see which.").arg(grouped(more)));
     }
-    m_problem->setText(problems.join(QLatin1Char('\n')));
-    m_problem->setVisible(!problems.isEmpty());
+    m_problem->setText(lines.join(QLatin1Char('\n')));
+    m_problem->setVisible(!lines.isEmpty());
 }
 
 void LogPage::showSubject(const QString& node)
@@ -174,8 +199,10 @@ void LogPage::hideEvent(QHideEvent* event)
 
 void LogPage::readNewLines()
 {
+    followNodes();
     m_model->add(m_log.takeNew());
     showCount();
+    showProblems();
 }
 
 // Keeps the selected line in sight: a filter finds a line, and without the filter its surroundings are seen.

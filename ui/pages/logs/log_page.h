@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The Logs page: the last lines of all nodes' logs, merged by time, with a filter and a search. Its subject
-// is the name of a node, whose lines alone are then shown.
+// is the name of a node, whose lines alone are then shown. The logs of nodes on this machine come from their
+// files, the others through the API.
 //
 // While the last line is in sight, new lines scroll into sight. When the user has scrolled up, the list
 // rests.
@@ -21,6 +22,7 @@ namespace ringmaster {
 class ElidedLabel;
 class LogDelegate;
 class LogFields;
+class RemoteLog;
 
 PageSpec logPage();
 
@@ -45,6 +47,7 @@ private:
     void readNewLines();
     void applyFields();
     void findNext(LogModel::Direction direction);
+    QStringList problems() const;
     void showProblems();
     void showCount();
     void showLine();
@@ -52,6 +55,7 @@ private:
 
     const PageContext m_context;
     ClusterLog m_log;
+    RemoteLog* m_remote;
     LogModel* m_model;
     LogDelegate* m_delegate;
     QTimer m_timer;
@@ -59,7 +63,7 @@ private:
     ElidedLabel* m_subtitle;
     QPushButton* m_toEnd;
     LogFields* m_fields;
-    QLabel* m_problem; // why a node has ended
+    QLabel* m_problem; // why a node has ended, or why its lines are missing
     QListView* m_list;
     QPlainTextEdit* m_line; // the current line in full
 };
