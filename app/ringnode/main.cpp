@@ -70,14 +70,14 @@ QMap<QString, QString> environment()
 
 int print(const QString& text)
 {
-    return static_cast<int>(cli::printAnswer(text) ? cli::NodeExitCode::Ok : cli::NodeExitCode::Other);
+    return static_cast<int>(cli::printAnswer(text) ? NodeExitCode::Ok : NodeExitCode::Other);
 }
 
 int usageError(const Error& error)
 {
     std::fputs(QStringLiteral("ringnode: %1\nSee \"ringnode --help\".\n").arg(error.message).toUtf8(),
                stderr);
-    return static_cast<int>(cli::NodeExitCode::Usage);
+    return static_cast<int>(NodeExitCode::Usage);
 }
 
 int run(const cli::NodeCommand& command)
@@ -87,7 +87,7 @@ int run(const cli::NodeCommand& command)
     qInstallMessageHandler(logQtMessage);
     for (const QString& warning : command.warnings)
         log.write({Severity::Warning, "options", warning});
-    const cli::NodeExitCode code = NodeProgram(command.options, log).run();
+    const NodeExitCode code = NodeProgram(command.options, log).run();
     programLog = nullptr;
     return static_cast<int>(code);
 }

@@ -14,8 +14,6 @@ namespace ringmaster {
 
 namespace {
 
-using cli::NodeExitCode;
-
 // How long all members must refuse this node before it gives up. After a kill and a quick restart, members
 // may refuse it for a moment because they still see the previous process.
 constexpr std::chrono::seconds refusalPatience{10};
@@ -40,6 +38,14 @@ NodeProgram::~NodeProgram()
 
 NodeExitCode NodeProgram::run()
 {
+    const NodeExitCode code = runUntilStopped();
+    m_log.writeAllRepeats();
+    m_log.write({Severity::Info, "stopped", {}, {{"exit_code", static_cast<int>(code)}}});
+    return code;
+}
+
+NodeExitCode NodeProgram::runUntilStopped()
+{
     if (const auto failed = openStore())
         return *failed;
     StopSignals signals_;
@@ -53,9 +59,7 @@ NodeExitCode NodeProgram::run()
     connect(&logTimer, &QTimer::timeout, this, [this] { m_log.writeDueRepeats(); });
     logTimer.start(logInterval);
     const auto code = static_cast<NodeExitCode>(QCoreApplication::exec());
-    close();
-    m_log.writeAllRepeats();
-    m_log.write({Severity::Info, "stopped"});
+    close(); // while signals are still caught
     return code;
 }
 

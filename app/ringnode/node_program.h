@@ -2,11 +2,11 @@
 // The life of one ringnode process: opens the store, creates the node, runs it and closes both.
 #pragma once
 
-#include "app/cli/node_exit_code.h"
 #include "app/cli/node_options.h"
 #include "app/ringnode/copied_store.h"
 #include "nodecore/membership/records/identity.h"
 #include "nodecore/sqlite/sqlite_store.h"
+#include "nodecore/supervise/node_exit_code.h"
 
 #include <QObject>
 #include <QTimer>
@@ -21,33 +21,35 @@ public:
     NodeProgram(cli::NodeOptions options, cli::EventLog log);
     ~NodeProgram() override;
 
-    // Runs the node until a signal or a failure ends it. Needs a QCoreApplication.
-    [[nodiscard]] cli::NodeExitCode run();
+    // Runs the node until a signal or a failure ends it. The last line of the log has the exit code, because
+    // a supervisor is not the parent of its nodes. Needs a QCoreApplication.
+    [[nodiscard]] NodeExitCode run();
 
 private:
+    NodeExitCode runUntilStopped();
     // The functions that return an optional exit code return nothing on success.
-    std::optional<cli::NodeExitCode> openStore();
-    std::optional<cli::NodeExitCode> checkDataFolder();
+    std::optional<NodeExitCode> openStore();
+    std::optional<NodeExitCode> checkDataFolder();
     void waitForMembers(const std::vector<Member>& others);
-    std::optional<cli::NodeExitCode> serve();
-    std::optional<cli::NodeExitCode> refillFromMembers(const QString& servingMember);
+    std::optional<NodeExitCode> serve();
+    std::optional<NodeExitCode> refillFromMembers(const QString& servingMember);
     // For a removed node: hands its data to the current owners first if they take it, then joins again as a
     // new member.
-    std::optional<cli::NodeExitCode> rejoin();
-    std::optional<cli::NodeExitCode> joinAgain(const Remembered& removed);
+    std::optional<NodeExitCode> rejoin();
+    std::optional<NodeExitCode> joinAgain(const Remembered& removed);
     void joinAgainNow();
     Identity identityIn(const Remembered& remembered) const;
     // Sets the store aside and opens a new one that starts with `batch`. Returns the folder of the old store.
     Result<QString> replaceStore(WriteBatch batch);
     void logAddresses();
-    cli::NodeExitCode refuse(cli::NodeExitCode code, const Error& error);
+    NodeExitCode refuse(NodeExitCode code, const Error& error);
     void watch();
     void onRemoved();
     QString joinAddresses() const;
     QString rejoinCommand() const;
     void onRefused(const QString& address, const Refusal& why);
     void giveUpIfStillRefused();
-    void stop(cli::NodeExitCode code);
+    void stop(NodeExitCode code);
     void close();
 
     cli::NodeOptions m_options;

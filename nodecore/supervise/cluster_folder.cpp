@@ -15,4 +15,14 @@ QString defaultClusterFolder()
     return QDir(base).filePath(QStringLiteral("ringmaster/local"));
 }
 
+QString dataFolderIn(const QString& nodeFolder)
+{
+    return QDir(nodeFolder).filePath(QStringLiteral("data"));
+}
+
+bool holdsData(const QString& nodeFolder)
+{
+    return !QDir(dataFolderIn(nodeFolder)).isEmpty();
+}
+
 } // namespace ringmaster

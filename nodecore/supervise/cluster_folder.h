@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The default folder of a local cluster, for the window and the command line.
+// The folders of a local cluster and of its nodes.
 #pragma once
 
 #include <QString>
@@ -8,5 +8,10 @@ namespace ringmaster {
 
 // Usually ~/.local/share/ringmaster/local. Empty if neither $HOME nor $XDG_DATA_HOME is set.
 QString defaultClusterFolder();
+
+// The data folder inside a node's folder.
+QString dataFolderIn(const QString& nodeFolder);
+// True if the data folder is not empty: the node has run before.
+bool holdsData(const QString& nodeFolder);
 
 } // namespace ringmaster

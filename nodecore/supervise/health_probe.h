@@ -16,6 +16,7 @@ public:
     // name: the expected node. Answers from another node at this address are ignored.
     HealthProbe(QUrl url, QString name, QObject* parent = nullptr);
 
+    void setUrl(QUrl url) { m_url = std::move(url); }
     void start();
     void stop();
     bool isServing() const { return m_serving; }

@@ -123,7 +123,8 @@ QList<RunningNode> runningNodes()
             data = QDir::cleanPath(
                 QDir(QFile::symLinkTarget(process.filePath(u"cwd"_s))).absoluteFilePath(data));
         nodes.append({pid, settings.value(u"name"_s), settings.value(u"cluster"_s, u"ringmaster"_s),
-                      settings.value(u"http"_s, u"127.0.0.1:8101"_s), data});
+                      settings.value(u"http"_s, u"127.0.0.1:8101"_s), data,
+                      settings.value(u"peer"_s, u"127.0.0.1:7101"_s)});
     }
     std::sort(nodes.begin(), nodes.end(),
               [](const RunningNode& a, const RunningNode& b) { return a.pid < b.pid; });

@@ -18,6 +18,7 @@ struct RunningNode {
     QString cluster;
     QString httpAddress;
     QString dataFolder; // absolute path
+    QString peerAddress = {};
 
     // The folder with cluster.json if this node belongs to a local cluster.
     std::optional<QString> clusterFolder() const;

@@ -67,7 +67,7 @@ public:
     QList<NodeProcess*> nodes;
 
 private:
-    NodeProcess* addProcess(const ClusterFile::Node& node, const QStringList& arguments = {});
+    NodeProcess* addNextProcess(const QStringList& arguments = {});
     void nodeChanged(NodeProcess* node);
     void startNextNodes(bool all);
     void updateStart(bool isTimeOver);
@@ -93,34 +93,14 @@ void LocalCluster::Impl::attach(LocalCluster* self)
 {
     q = self;
     QObject::connect(&startTimer, &QTimer::timeout, q, [this] { updateStart(true); });
-    for (const ClusterFile::Node& node : file.nodes)
-        addProcess(node);
+    while (nodes.size() < file.nodes.size())
+        addNextProcess();
 }
 
-NodeProcess* LocalCluster::Impl::addProcess(const ClusterFile::Node& node, const QStringList& arguments)
+NodeProcess* LocalCluster::Impl::addNextProcess(const QStringList& arguments)
 {
-    NodeProcessSpec process;
-    process.name = node.name;
-    process.folder = QDir(spec.folder).filePath(node.name);
-    process.httpAddress = node.http;
-    process.peerAddress = node.peer;
-    // A node joins the nodes before it, so the first one founds the cluster. If the first one has lost its
-    // folder, it must rejoin instead: so it also joins all nodes that have data.
-    bool isBefore = true;
-    for (const ClusterFile::Node& other : file.nodes) {
-        if (other.name == node.name)
-            isBefore = false;
-        else if (isBefore || (file.hasServed && holdsData(QDir(spec.folder).filePath(other.name))))
-            process.join.append(other.peer);
-    }
-    // Local clusters are for trying things out, so faults can be injected.
-    process.extraArguments =
-        QStringList{u"--cluster"_s, file.cluster, u"--enable-fault-injection"_s, u"--keep-settings"_s} +
-        file.arguments + arguments;
-    if (const QString avro = file.avroAddress(nodes.size()); !avro.isEmpty())
-        process.extraArguments += {u"--avro"_s, avro};
-    if (const QString zone = file.zone(nodes.size()); !zone.isEmpty())
-        process.extraArguments += {u"--zone"_s, zone};
+    NodeProcessSpec process = processSpecOf(file, nodes.size(), spec.folder);
+    process.extraArguments += arguments;
     auto* made = new NodeProcess(process, program, q);
     nodes.append(made);
     QObject::connect(made, &NodeProcess::stateChanged, q, [this, made] { nodeChanged(made); });
@@ -357,11 +337,10 @@ Result<NodeProcess*> LocalCluster::Impl::addNode(const QStringList& arguments)
         return tl::make_unexpected(added.error());
     ClusterFile next = file;
     next.nodes.append(*added);
-    if (auto written = next.write(spec.folder); !written)
+    if (auto written = q->replaceFile(next); !written)
         return tl::make_unexpected(written.error());
-    file = next;
     spec.nodes = static_cast<int>(file.nodes.size());
-    NodeProcess* node = addProcess(*added, arguments);
+    NodeProcess* node = addNextProcess(arguments);
     Q_EMIT q->nodeAdded(node);
     node->start();
     return node;
@@ -470,6 +449,16 @@ QString LocalCluster::nextName() const
 bool LocalCluster::anyRunning() const
 {
     return m_impl->anyRunning();
+}
+
+const ClusterFile& LocalCluster::file() const
+{
+    return m_impl->file;
+}
+
+Result<void> LocalCluster::replaceFile(const ClusterFile& next)
+{
+    return next.write(spec().folder).map([&] { m_impl->file = next; });
 }
 
 } // namespace ringmaster

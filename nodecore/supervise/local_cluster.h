@@ -17,6 +17,8 @@
 
 namespace ringmaster {
 
+struct ClusterFile;
+
 struct LocalClusterSpec {
     QString folder;
     QString cluster = QStringLiteral("local");
@@ -61,6 +63,16 @@ public:
     QString nextName() const;
     bool anyRunning() const;
 
+    // The remedies for a NodeObstacle. Each starts the nodes that it helps, and none deletes anything.
+
+    // Gives all nodes whose ports are in use free ones, and keeps these in cluster.json.
+    [[nodiscard]] Result<void> moveToFreePorts();
+    // Moves the node's store into a folder beside it, and returns that folder. The node starts empty, and the
+    // other members fill it. Fails without changes if no other node serves.
+    [[nodiscard]] Result<QString> setDataAside(NodeProcess& node);
+    // Starts a removed node as a new member outside the ring. Its old store is set aside.
+    void readmit(NodeProcess& node);
+
 Q_SIGNALS:
     void allServing(); // every node serves, is outside the ring or was removed
     // A node did not start. Emitted once per node, as soon as it is known.
@@ -74,6 +86,10 @@ Q_SIGNALS:
 private:
     class Impl;
     explicit LocalCluster(std::unique_ptr<Impl> impl);
+    const ClusterFile& file() const;
+    [[nodiscard]] Result<void> replaceFile(const ClusterFile& next);
+    void startWithPresentSpec(NodeProcess& node, const QStringList& onceArguments = {});
+
     std::unique_ptr<Impl> m_impl;
 };
 

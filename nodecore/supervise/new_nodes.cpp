@@ -1,7 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/supervise/new_nodes.h"
 
+#include "nodecore/supervise/cluster_folder.h"
 #include "nodecore/supervise/ports.h"
+
+#include <QDir>
+
+#include <algorithm>
 
 namespace ringmaster {
 
@@ -28,6 +33,23 @@ Result<ClusterFile::Node> nodeByNumber(const LocalClusterSpec& spec, int number)
             ErrorCode::Malformed,
             u"Node %1 would need a port above %2. Choose a lower base port."_s.arg(name).arg(lastPort));
     return ClusterFile::Node{name, loopback(spec.basePort + number), loopback(spec.peerBasePort + number)};
+}
+
+QList<int> portsIn(const ClusterFile& file)
+{
+    QList<int> ports;
+    for (const ClusterFile::Node& node : file.nodes)
+        ports << portOf(node.http) << portOf(node.peer);
+    return ports;
+}
+
+bool wouldMix(const RunningNode& other, const ClusterFile& file, const QString& folder)
+{
+    const std::optional<QString> home = other.clusterFolder();
+    return other.cluster == file.cluster && !(home && QDir(*home) == QDir(folder)) &&
+           std::any_of(file.nodes.begin(), file.nodes.end(), [&](const ClusterFile::Node& node) {
+               return portOf(node.peer) == portOf(other.peerAddress);
+           });
 }
 
 } // namespace
@@ -68,9 +90,7 @@ Result<ClusterFile> newClusterFile(const LocalClusterSpec& spec)
 
 Result<ClusterFile::Node> additionalNode(const ClusterFile& file, int number)
 {
-    QList<int> taken;
-    for (const ClusterFile::Node& node : file.nodes)
-        taken << portOf(node.http) << portOf(node.peer);
+    QList<int> taken = portsIn(file);
     const bool anyPorts = file.basePort == 0 || file.peerBasePort == 0;
     const QList<int> chosen = anyPorts ? freePorts(2) : QList<int>();
     const int http = freePortFrom(anyPorts ? chosen.value(0, lastPort) : file.basePort + number, taken);
@@ -79,6 +99,59 @@ Result<ClusterFile::Node> additionalNode(const ClusterFile& file, int number)
     if (http == 0 || peer == 0)
         return failure(ErrorCode::Unavailable, u"This machine has no free ports for another node."_s);
     return ClusterFile::Node{u"n%1"_s.arg(number), loopback(http), loopback(peer)};
+}
+
+Result<ClusterFile> withFreePorts(ClusterFile file, const QStringList& names, const QString& folder,
+                                  const QList<RunningNode>& running)
+{
+    for (const RunningNode& other : running) {
+        if (wouldMix(other, file, folder))
+            return failure(
+                ErrorCode::Conflict,
+                u"Another cluster named \"%1\" uses these ports (%2). Side by side, the two would mix "
+                "their data. Nothing was changed. Stop the other cluster first."_s.arg(
+                    file.cluster, other.clusterFolder().value_or(other.dataFolder)));
+    }
+    QList<int> taken = portsIn(file);
+    for (ClusterFile::Node& node : file.nodes) {
+        for (QString* address : {&node.http, &node.peer}) {
+            if (!names.contains(node.name) || canListen(*address))
+                continue;
+            const int port = freePortFrom(freePorts(1).value(0, lastPort), taken);
+            if (port == 0)
+                return failure(ErrorCode::Unavailable,
+                               u"This machine has no free port for %1."_s.arg(node.name));
+            taken << port;
+            *address = loopback(port);
+        }
+    }
+    return file;
+}
+
+NodeProcessSpec processSpecOf(const ClusterFile& file, qsizetype index, const QString& folder)
+{
+    const ClusterFile::Node& node = file.nodes.at(index);
+    NodeProcessSpec process;
+    process.name = node.name;
+    process.folder = QDir(folder).filePath(node.name);
+    process.httpAddress = node.http;
+    process.peerAddress = node.peer;
+    // A node joins the nodes before it, so the first one founds the cluster. If the first one has lost its
+    // folder, it must rejoin instead: so it also joins all nodes that have data.
+    for (qsizetype i = 0; i < file.nodes.size(); ++i) {
+        const ClusterFile::Node& other = file.nodes.at(i);
+        if (i < index || (i > index && file.hasServed && holdsData(QDir(folder).filePath(other.name))))
+            process.join.append(other.peer);
+    }
+    // Local clusters are for trying things out, so faults can be injected.
+    process.extraArguments =
+        QStringList{u"--cluster"_s, file.cluster, u"--enable-fault-injection"_s, u"--keep-settings"_s} +
+        file.arguments;
+    if (const QString avro = file.avroAddress(index); !avro.isEmpty())
+        process.extraArguments += {u"--avro"_s, avro};
+    if (const QString zone = file.zone(index); !zone.isEmpty())
+        process.extraArguments += {u"--zone"_s, zone};
+    return process;
 }
 
 } // namespace ringmaster

@@ -12,6 +12,19 @@ namespace {
 
 constexpr qint64 tailBytes = 16 * 1024;
 constexpr qsizetype maxErrorLength = 4000; // longer than other lines: an error may contain a command to run
+constexpr QStringView exitLineStart = u"stopped exit_code=";
+
+QString textOfLogLine(const QString& line)
+{
+    return readTextLine(line).value_or(LogLineParts()).text;
+}
+
+// A node logs these lines after the error that ends it.
+bool isAboutStopping(const QString& line)
+{
+    const QString text = textOfLogLine(line);
+    return text == u"stopping" || text.startsWith(exitLineStart);
+}
 
 } // namespace
 
@@ -49,11 +62,19 @@ QString errorAtEnd(const QString& file)
 {
     // "2026-12-17T15:57:25.836Z error n3 This data folder ..."
     QStringList lines = lastLogLines(file, 3, maxErrorLength);
-    while (!lines.isEmpty() && (lines.last().endsWith(u" stopping") || lines.last().endsWith(u" stopped")))
-        lines.removeLast(); // a node logs these after the error that ends it
+    while (!lines.isEmpty() && isAboutStopping(lines.last()))
+        lines.removeLast();
     const QString last = lines.value(lines.size() - 1);
     const std::optional<LogLineParts> parts = readTextLine(last);
     return parts && parts->severity == Severity::Error ? parts->text : QString();
+}
+
+std::optional<NodeExitCode> exitCodeAtEnd(const QString& file)
+{
+    const QString text = textOfLogLine(lastLogLines(file, 1).value(0));
+    if (!text.startsWith(exitLineStart))
+        return std::nullopt;
+    return static_cast<NodeExitCode>(text.mid(exitLineStart.size()).toInt());
 }
 
 } // namespace ringmaster

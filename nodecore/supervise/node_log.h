@@ -2,8 +2,12 @@
 // Rotates and reads the log file of a node.
 #pragma once
 
+#include "nodecore/supervise/node_exit_code.h"
+
 #include <QString>
 #include <QStringList>
+
+#include <optional>
 
 namespace ringmaster {
 
@@ -18,5 +22,8 @@ QStringList lastLogLines(const QString& file, int maxLines, qsizetype maxLength 
 
 // The node's last error, if the log ends with one; otherwise empty.
 QString errorAtEnd(const QString& file);
+
+// The exit code in the last line of the log. Nothing if the node runs, or if a signal has ended it.
+std::optional<NodeExitCode> exitCodeAtEnd(const QString& file);
 
 } // namespace ringmaster

@@ -38,6 +38,27 @@ QString whyNotStarted(const NodeProcessSpec& spec, const QString& logFile)
     return u"%1 ended while it was starting."_s.arg(spec.name) + logEnding(logFile);
 }
 
+QString whyEnded(const NodeProcessSpec& spec, const QString& logFile)
+{
+    const std::optional<NodeExitCode> code = exitCodeAtEnd(logFile);
+    if (code == NodeExitCode::Removed)
+        return u"%1 was removed from the cluster and has ended."_s.arg(spec.name) + logEnding(logFile);
+    const QString how = code ? u"with exit code %1"_s.arg(static_cast<int>(*code))
+                             : u"without an exit code: it crashed or was killed"_s;
+    return u"%1 ended unexpectedly, %2. Its data is kept: start it again."_s.arg(spec.name, how) +
+           logEnding(logFile);
+}
+
+NodeObstacle obstacleOf(const NodeProcessSpec& spec, const QString& logFile)
+{
+    if (!portProblem(spec).isEmpty())
+        return NodeObstacle::PortInUse;
+    const std::optional<NodeExitCode> code = exitCodeAtEnd(logFile);
+    if (code == NodeExitCode::DataRefused || code == NodeExitCode::StoreFailed)
+        return NodeObstacle::UnusableData;
+    return code == NodeExitCode::Removed ? NodeObstacle::Removed : NodeObstacle::None;
+}
+
 QString logEnding(const QString& logFile)
 {
     const QStringList lines = lastLogLines(logFile, logLinesShown);

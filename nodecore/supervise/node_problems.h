@@ -12,6 +12,12 @@ QString portProblem(const NodeProcessSpec& spec);
 // Why a node ended before it served: a port in use, or the last error in its log.
 QString whyNotStarted(const NodeProcessSpec& spec, const QString& logFile);
 
+// Why a node ended after it had served, although nobody had asked it to.
+QString whyEnded(const NodeProcessSpec& spec, const QString& logFile);
+
+// What keeps a node that has ended from running again, judged by its ports and its exit code.
+NodeObstacle obstacleOf(const NodeProcessSpec& spec, const QString& logFile);
+
 // A sentence with the last lines of the log, to append to another sentence.
 QString logEnding(const QString& logFile);
 

@@ -3,6 +3,7 @@
 
 #include "nodecore/client/snapshot_builder.h"
 #include "nodecore/sqlite/folder/store_lock.h"
+#include "nodecore/supervise/cluster_folder.h"
 #include "nodecore/supervise/folder_access.h"
 #include "nodecore/supervise/health_probe.h"
 #include "nodecore/supervise/lock_holder.h"
@@ -30,23 +31,13 @@ constexpr std::chrono::milliseconds lockRetryInterval{100};
 
 } // namespace
 
-QString dataFolderIn(const QString& nodeFolder)
-{
-    return QDir(nodeFolder).filePath(u"data"_s);
-}
-
-bool holdsData(const QString& nodeFolder)
-{
-    return !QDir(dataFolderIn(nodeFolder)).isEmpty();
-}
-
 class NodeProcess::Impl {
 public:
     Impl(NodeProcess* self, NodeProcessSpec nodeSpec, QString programPath);
 
     bool adoptRunning();
     void reportUnwatchedEnd();
-    void start();
+    void start(const QStringList& onceArguments = {});
     void terminate();
     void kill();
     void setSuspended(bool suspend);
@@ -58,6 +49,7 @@ public:
     QString program;
     State state = State::Stopped;
     QString problem;
+    NodeObstacle obstacle = NodeObstacle::None; // of the last failure
     std::unique_ptr<ProcessWatch> watch;
     bool restartWhenEnded = false;
     bool suspended = false;
@@ -69,7 +61,7 @@ public:
 private:
     enum class Requested { Nothing, Stop, Kill };
 
-    void launch();
+    void launch(const QStringList& onceArguments);
     QStringList arguments() const;
     void watchProcess(const ProcessIdentity& process);
     void ended();
@@ -122,6 +114,7 @@ void NodeProcess::Impl::setState(State next)
 void NodeProcess::Impl::fail(const QString& why)
 {
     problem = why;
+    obstacle = obstacleOf(spec, logFile());
     state = State::Died; // emit the signal even if it was Died before: this is a new failure
     Q_EMIT q->stateChanged(state);
 }
@@ -174,23 +167,21 @@ void NodeProcess::Impl::watchProcess(const ProcessIdentity& process)
     setState(State::Starting);
 }
 
-void NodeProcess::Impl::start()
+void NodeProcess::Impl::start(const QStringList& onceArguments)
 {
     if (watch)
         return;
-    if (const auto made = makeFolder(dataFolderIn(spec.folder)); !made) {
-        fail(made.error().message);
-        return;
-    }
+    if (const auto made = makeFolder(dataFolderIn(spec.folder)); !made)
+        return fail(made.error().message);
     // Held only during the start, so that two programs do not start the same node. It is a StoreLock and not
     // a QLockFile because it needs no disk space: a node must be able to start on a full disk.
     const auto lock = StoreLock::take(file(u"start.lock"_s));
     if (lock) {
         if (!adoptRunning())
-            launch();
+            launch(onceArguments);
     } else if (lock.error().code == ErrorCode::Conflict) {
         setState(State::Starting); // another program is starting the node
-        QTimer::singleShot(lockRetryInterval, q, [this] { start(); });
+        QTimer::singleShot(lockRetryInterval, q, [this, onceArguments] { start(onceArguments); });
     } else {
         fail(whyNotWritable(spec.folder).message);
     }
@@ -205,17 +196,15 @@ QStringList NodeProcess::Impl::arguments() const
     return arguments + spec.extraArguments;
 }
 
-void NodeProcess::Impl::launch()
+void NodeProcess::Impl::launch(const QStringList& onceArguments)
 {
     // Check the ports first: another cluster's node with the same name could answer /health there.
-    if (const QString inUse = portProblem(spec); !inUse.isEmpty()) {
-        fail(inUse);
-        return;
-    }
+    if (const QString inUse = portProblem(spec); !inUse.isEmpty())
+        return fail(inUse);
     rotateLog(logFile());
     QProcess process;
     process.setProgram(program);
-    process.setArguments(arguments());
+    process.setArguments(arguments() + onceArguments);
     process.setWorkingDirectory(spec.folder);
     process.setStandardInputFile(QProcess::nullDevice());
     process.setStandardOutputFile(logFile(), QIODevice::Append);
@@ -257,8 +246,7 @@ void NodeProcess::Impl::ended()
         fail(u"%1 was killed. Everything that it had acknowledged is on its disk: start it again."_s.arg(
             spec.name));
     } else if (hasServed) {
-        fail(u"%1 ended unexpectedly. Its data is kept: start it again."_s.arg(spec.name) +
-             logEnding(logFile()));
+        fail(whyEnded(spec, logFile()));
     } else {
         fail(whyNotStarted(spec, logFile()));
     }
@@ -318,6 +306,12 @@ const NodeProcessSpec& NodeProcess::spec() const
     return m_impl->spec;
 }
 
+void NodeProcess::setSpec(NodeProcessSpec spec)
+{
+    m_impl->probe.setUrl(urlOfAddress(spec.httpAddress));
+    m_impl->spec = std::move(spec);
+}
+
 NodeProcess::State NodeProcess::state() const
 {
     return m_impl->state;
@@ -343,6 +337,11 @@ QString NodeProcess::lastProblem() const
     return m_impl->problem;
 }
 
+NodeObstacle NodeProcess::obstacle() const
+{
+    return m_impl->state == State::Died ? m_impl->obstacle : NodeObstacle::None;
+}
+
 bool NodeProcess::isOutsideRing() const
 {
     const ApiWord<MemberState>& member = m_impl->probe.health().state;
@@ -362,9 +361,9 @@ bool NodeProcess::adoptRunning()
     return false;
 }
 
-void NodeProcess::start()
+void NodeProcess::start(const QStringList& onceArguments)
 {
-    m_impl->start();
+    m_impl->start(onceArguments);
 }
 
 void NodeProcess::terminate()

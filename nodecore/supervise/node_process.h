@@ -25,10 +25,13 @@ struct NodeProcessSpec {
     friend bool operator==(const NodeProcessSpec&, const NodeProcessSpec&) = default;
 };
 
-// The data folder inside a node's folder.
-QString dataFolderIn(const QString& nodeFolder);
-// True if the data folder is not empty: the node has run before.
-bool holdsData(const QString& nodeFolder);
+// A cause of a node's end that starting it again does not cure. LocalCluster has a remedy for each.
+enum class NodeObstacle {
+    None,
+    PortInUse,
+    UnusableData, // its data folder is damaged, or is not this node's
+    Removed,      // from the cluster
+};
 
 class NodeProcess : public QObject {
     Q_OBJECT
@@ -46,12 +49,15 @@ public:
     ~NodeProcess() override; // does not stop the process
 
     const NodeProcessSpec& spec() const;
+    // REQUIRES: the process does not run, and name and folder stay the same.
+    void setSpec(NodeProcessSpec spec);
     State state() const;
     qint64 pid() const; // 0 if not running
     QString logFile() const;
     // What is wrong, in words for the user, with the end of the log if the process died. Empty if there is no
     // problem.
     QString lastProblem() const;
+    NodeObstacle obstacle() const; // None unless the state is Died
     // True if the node has left the ring or is a standby: it answers and does not serve, and that is no
     // problem.
     bool isOutsideRing() const;
@@ -63,7 +69,8 @@ public:
     // Adopts the process that runs for this folder, and returns true if there is one. If it has ended without
     // a request, the state becomes Died.
     bool adoptRunning();
-    void start();     // does nothing if the process runs
+    // Does nothing if the process runs. onceArguments: additional ones for this start only.
+    void start(const QStringList& onceArguments = {});
     void terminate(); // SIGTERM; SIGKILL after 10 s
     void kill();      // SIGKILL; the state becomes Died
     void restart();   // terminates the process if it runs, then starts it

@@ -29,7 +29,7 @@ inline int runFakeRingnode(int argc, char** argv)
     const QByteArray fake = behaviour.open(QIODevice::ReadOnly) ? behaviour.readAll() : QByteArray();
     if (fake == "die" || arguments.contains(QStringLiteral("die"))) {
         std::fprintf(stderr, "2026-01-01T00:00:00.000Z error n1 the fake node was told to die\n"
-                             "2026-01-01T00:00:00.000Z info n1 stopped\n");
+                             "2026-01-01T00:00:00.000Z info n1 stopped exit_code=4\n");
         return 4;
     }
     // Lock the data folder like a real store.

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/supervise/cluster_file.h"
+#include "nodecore/supervise/cluster_folder.h"
 #include "nodecore/supervise/local_cluster.h"
 #include "nodecore/supervise/node_log.h"
 #include "nodecore/supervise/ports.h"

@@ -2,7 +2,7 @@
 // Exit codes of ringnode. Scripts and supervisors depend on the numbers.
 #pragma once
 
-namespace ringmaster::cli {
+namespace ringmaster {
 
 enum class NodeExitCode : int {
     Ok = 0,
@@ -15,4 +15,4 @@ enum class NodeExitCode : int {
     Removed = 7,          // the node was removed from the cluster
 };
 
-} // namespace ringmaster::cli
+} // namespace ringmaster
