@@ -20,6 +20,7 @@ public:
     InspectorPanel(Session& session, const Theme& theme, QWidget* parent = nullptr);
 
     void offerNodeActions(const QList<QAction*>& actions) { m_node->offerActions(actions); }
+    void offerNodeRemedy(QAction* action) { m_node->offerRemedy(action); }
 
 Q_SIGNALS:
     void logAsked(const QString& name);

@@ -2,6 +2,7 @@
 #include "ui/inspector/node_pane.h"
 
 #include "ui/inspector/scroll_body.h"
+#include "ui/session/remedy.h"
 #include "ui/session/words.h"
 #include "ui/theme/style_sheet.h"
 
@@ -41,13 +42,19 @@ NodePane::NodePane(QWidget* parent)
     , m_title(makeLabel({}, QStringLiteral("title"), this))
     , m_state(makeLabel({}, QStringLiteral("good"), this))
     , m_problem(makeLabel({}, QStringLiteral("bad"), this))
+    , m_advice(makeLabel({}, QStringLiteral("body"), this))
+    , m_remedy(new QVBoxLayout)
     , m_ending(makeLabel({}, QStringLiteral("mono"), this))
     , m_facts(new QGridLayout)
     , m_log(new QPushButton(tr("Show its log"), this))
     , m_buttons(new QVBoxLayout)
 {
+    m_problem->setObjectName(QStringLiteral("nodeProblem"));
+    m_advice->setObjectName(QStringLiteral("nodeAdvice"));
+    m_advice->setContentsMargins(0, 8, 0, 4);
     m_title->setObjectName(QStringLiteral("inspectedNode"));
-    for (QLabel* label : {m_problem, m_ending}) {
+    for (QLabel* label : {m_problem, m_advice, m_ending}) {
+        label->setMinimumWidth(1); // a long path must not widen the pane
         label->setWordWrap(true);
         label->setTextInteractionFlags(Qt::TextSelectableByMouse);
     }
@@ -61,6 +68,8 @@ NodePane::NodePane(QWidget* parent)
     layout->addWidget(m_title);
     layout->addWidget(m_state);
     layout->addWidget(m_problem);
+    layout->addWidget(m_advice);
+    layout->addLayout(m_remedy);
     layout->addWidget(m_ending);
     layout->addSpacing(12);
     layout->addLayout(m_facts);
@@ -77,19 +86,28 @@ NodePane::NodePane(QWidget* parent)
 
 void NodePane::offerActions(const QList<QAction*>& actions)
 {
-    for (QAction* action : actions) {
-        auto* button = new QPushButton(this);
-        button->setObjectName(action->objectName() + QStringLiteral("Button"));
-        button->setProperty("kind", QStringLiteral("small"));
-        m_buttons->addWidget(button, 0, Qt::AlignLeft);
-        const auto follow = [button, action] {
-            button->setText(action->text());
-            button->setVisible(action->isEnabled());
-        };
-        follow();
-        connect(action, &QAction::changed, button, follow);
-        connect(button, &QPushButton::clicked, action, &QAction::trigger);
-    }
+    for (QAction* action : actions)
+        m_buttons->addWidget(makeButton(action, QStringLiteral("small")), 0, Qt::AlignLeft);
+}
+
+void NodePane::offerRemedy(QAction* action)
+{
+    m_remedy->addWidget(makeButton(action, QStringLiteral("primary")), 0, Qt::AlignLeft);
+}
+
+QPushButton* NodePane::makeButton(QAction* action, const QString& kind)
+{
+    auto* button = new QPushButton(this);
+    button->setObjectName(action->objectName() + QStringLiteral("Button"));
+    button->setProperty("kind", kind);
+    const auto follow = [button, action] {
+        button->setText(action->text());
+        button->setVisible(action->isEnabled());
+    };
+    follow();
+    connect(action, &QAction::changed, button, follow);
+    connect(button, &QPushButton::clicked, action, &QAction::trigger);
+    return button;
 }
 
 void NodePane::show(const QString& name, const ClusterFacts& facts)
@@ -108,6 +126,7 @@ void NodePane::show(const QString& name, const ClusterFacts& facts)
         label->setVisible(!text.isEmpty());
     };
     showIn(m_problem, row->problem.section(QLatin1Char('\n'), 0, 0));
+    showIn(m_advice, adviceWords(*row));
     showIn(m_ending, row->problem.section(QLatin1Char('\n'), 1));
     const MemberSnapshot* member = facts.member(name);
     int at = 0;
@@ -115,7 +134,7 @@ void NodePane::show(const QString& name, const ClusterFacts& facts)
     const bool known = member != nullptr;
     setFact(at++, tr("Peers"), known ? member->peerAddress : QString());
     setFact(at++, tr("Zone"), known ? visibleText(member->zone) : QString());
-    setFact(at++, tr("Membership"), known ? member->state.text() : tr("not a member yet"));
+    setFact(at++, tr("Membership"), known ? member->state.text() : tr("not a member"));
     setFact(at++, tr("Keys held"), known ? grouped(member->keys) : QString());
     setFact(at++, tr("Requests"),
             known ? rateWords(row->requestsPerSecond) + QStringLiteral("/s") : QString());

@@ -20,17 +20,22 @@ public:
     void show(const QString& name, const ClusterFacts& facts);
     // Adds a button for each action, visible while the action is enabled.
     void offerActions(const QList<QAction*>& actions);
+    // The same for the action that helps a node in trouble. Its button stands below the explanation.
+    void offerRemedy(QAction* action);
 
 Q_SIGNALS:
     void logAsked(const QString& name);
 
 private:
+    QPushButton* makeButton(QAction* action, const QString& kind);
     void setFact(int row, const QString& name, const QString& value);
 
     QString m_name;
     QLabel* m_title;
     QLabel* m_state;
     QLabel* m_problem;
+    QLabel* m_advice;
+    QVBoxLayout* m_remedy;
     QLabel* m_ending; // the last lines of its log, where it has crashed
     QGridLayout* m_facts;
     QPushButton* m_log;

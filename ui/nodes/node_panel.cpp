@@ -2,6 +2,8 @@
 #include "ui/nodes/node_panel.h"
 
 #include "ui/nodes/node_delegate.h"
+#include "ui/session/remedy.h"
+#include "ui/session/words.h"
 #include "ui/theme/style_sheet.h"
 
 #include <QAction>
@@ -19,6 +21,7 @@ NodePanel::NodePanel(const Theme& theme, QWidget* parent)
     : QWidget(parent)
     , m_model(new NodeListModel(this))
     , m_view(new QListView(this))
+    , m_former(new QPushButton(this))
     , m_buttons(new QWidget(this))
     , m_elsewhere(makeLabel(tr("These nodes run elsewhere; they are started and stopped there."),
                             QStringLiteral("secondary"), this))
@@ -33,26 +36,13 @@ NodePanel::NodePanel(const Theme& theme, QWidget* parent)
     m_view->setContextMenuPolicy(Qt::CustomContextMenu);
     m_view->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     m_view->setVerticalScrollMode(QAbstractItemView::ScrollPerPixel);
-    m_elsewhere->setWordWrap(true);
-    m_elsewhere->setContentsMargins(8, 0, 0, 0);
-    // Two rows, because longer words than the English ones have no room in one.
-    auto* buttons = new QGridLayout(m_buttons);
-    buttons->setContentsMargins(0, 0, 0, 0);
-    buttons->setSpacing(4);
-    buttons->addWidget(makeButton(m_restart, QStringLiteral("small")), 0, 0, 1, 2);
-    buttons->addWidget(makeButton(m_stop, QStringLiteral("small")), 1, 0);
-    buttons->addWidget(makeButton(m_kill, QStringLiteral("danger")), 1, 1);
-    auto* heading = makeLabel(tr("NODES"), QStringLiteral("section"), this);
-    heading->setContentsMargins(8, 0, 0, 4);
-    auto* layout = new QVBoxLayout(this);
-    layout->setContentsMargins(10, 0, 10, 10);
-    layout->setSpacing(4);
-    layout->addWidget(heading);
-    layout->addWidget(m_view, 1);
-    layout->addSpacing(4);
-    layout->addWidget(m_elsewhere);
-    layout->addWidget(m_buttons);
-    layout->addStretch(0);
+    m_view->setUniformItemSizes(true);
+    m_former->setObjectName(QStringLiteral("formerMembers"));
+    m_former->setProperty("kind", QStringLiteral("link"));
+    m_former->setToolTip(tr("Nodes that have left the ring or were removed"));
+    m_former->setCheckable(true);
+    buildLayout();
+    connect(m_former, &QPushButton::toggled, this, &NodePanel::foldFormerMembers);
     connect(m_view->selectionModel(), &QItemSelectionModel::currentChanged, this,
             [this](const QModelIndex& index) {
                 updateActions();
@@ -63,6 +53,33 @@ NodePanel::NodePanel(const Theme& theme, QWidget* parent)
             [this](const QModelIndex& index) { Q_EMIT nodeAsked(index.data().toString()); });
     connect(m_view, &QWidget::customContextMenuRequested, this, &NodePanel::showMenu);
     updateActions();
+}
+
+void NodePanel::buildLayout()
+{
+    m_elsewhere->setWordWrap(true);
+    m_elsewhere->setContentsMargins(8, 0, 0, 0);
+    // Two rows, because longer words than the English ones have no room in one.
+    auto* buttons = new QGridLayout(m_buttons);
+    buttons->setContentsMargins(0, 0, 0, 0);
+    buttons->setSpacing(4);
+    buttons->addWidget(makeButton(m_restart, QStringLiteral("small")), 0, 0, 1, 2);
+    buttons->addWidget(makeButton(m_stop, QStringLiteral("small")), 1, 0);
+    buttons->addWidget(makeButton(m_kill, QStringLiteral("danger")), 1, 1);
+    m_remedyButton = makeButton(m_remedy, QStringLiteral("primary"));
+    auto* heading = makeLabel(tr("NODES"), QStringLiteral("section"), this);
+    heading->setContentsMargins(8, 0, 0, 4);
+    auto* layout = new QVBoxLayout(this);
+    layout->setContentsMargins(10, 0, 10, 10);
+    layout->setSpacing(4);
+    layout->addWidget(heading);
+    layout->addWidget(m_view, 1);
+    layout->addWidget(m_former, 0, Qt::AlignLeft);
+    layout->addSpacing(4);
+    layout->addWidget(m_remedyButton);
+    layout->addWidget(m_elsewhere);
+    layout->addWidget(m_buttons);
+    layout->addStretch(0);
 }
 
 void NodePanel::buildActions()
@@ -93,7 +110,7 @@ void NodePanel::buildActions()
     addAction(m_pause);
     m_log =
         make(tr("Show its log"), QStringLiteral("nodeLog"), QKeySequence(tr("Ctrl+L")), &NodePanel::logAsked);
-    m_join = make(tr("Let it join the ring…"), QStringLiteral("joinRing"), {}, &NodePanel::joinAsked);
+    m_remedy = make({}, QStringLiteral("remedy"), {}, &NodePanel::remedyAsked);
     m_leave = make(tr("Take it out of the ring…"), QStringLiteral("leaveRing"), {}, &NodePanel::leaveAsked);
     m_move = make(tr("Move it on the ring…"), QStringLiteral("moveOnRing"), {}, &NodePanel::moveAsked);
     m_remove = make(tr("Remove it for good…"), QStringLiteral("removeNode"), {}, &NodePanel::removeAsked);
@@ -107,7 +124,7 @@ void NodePanel::buildActions()
 
 QPushButton* NodePanel::makeButton(QAction* action, const QString& kind)
 {
-    auto* button = new QPushButton(action->text(), m_buttons);
+    auto* button = new QPushButton(action->text(), this);
     button->setProperty("kind", kind);
     button->setObjectName(action->objectName() + QStringLiteral("Button"));
     const auto follow = [button, action] {
@@ -125,11 +142,31 @@ void NodePanel::setRows(const QList<NodeRow>& rows, bool managesProcesses)
 {
     m_manages = managesProcesses;
     m_model->setRows(rows);
-    // Make the list only as high as its rows, so that the buttons are directly below them.
-    m_view->setMaximumHeight(static_cast<int>(rows.size()) * m_view->sizeHintForRow(0) + 2);
+    foldFormerMembers();
     m_buttons->setVisible(managesProcesses);
     m_elsewhere->setVisible(!managesProcesses);
     updateActions();
+}
+
+// The selected node stays in the list, so that a node does not vanish while the user takes it off the ring.
+void NodePanel::foldFormerMembers()
+{
+    const QString kept = selected();
+    int former = 0;
+    int shown = 0;
+    for (int at = 0; at < m_model->rowCount(); ++at) {
+        const NodeRow& row = m_model->rows().at(at);
+        const bool isFolded = row.isFormer && !m_former->isChecked() && row.name != kept;
+        if (isFolded != m_view->isRowHidden(at))
+            m_view->setRowHidden(at, isFolded);
+        former += row.isFormer ? 1 : 0;
+        shown += isFolded ? 0 : 1;
+    }
+    m_former->setVisible(former > 0);
+    m_former->setText(
+        (m_former->isChecked() ? tr("Hide %1 former") : tr("Show %1 former")).arg(grouped(former)));
+    // Make the list only as high as its rows, so that the buttons are directly below them.
+    m_view->setMaximumHeight(shown * m_view->sizeHintForRow(0) + 2);
 }
 
 void NodePanel::select(const QString& name)
@@ -142,6 +179,7 @@ void NodePanel::select(const QString& name)
         m_view->selectionModel()->clear();
     }
     m_selecting = false;
+    foldFormerMembers();
     updateActions();
 }
 
@@ -167,7 +205,11 @@ void NodePanel::updateActions()
     m_pause->setText(row && row->state == NodeState::Paused ? tr("Resume") : tr("Pause"));
     m_log->setEnabled(row != nullptr);
     m_add->setEnabled(m_manages);
-    m_join->setEnabled(row && canJoin(*row));
+    const Remedy remedy = row ? remedyFor(*row) : Remedy::None;
+    m_remedy->setEnabled(remedy != Remedy::None);
+    m_remedy->setText(remedyWords(remedy));
+    m_remedy->setToolTip(plainToolTip(row ? adviceWords(*row) : QString()));
+    m_remedyButton->setVisible(remedy != Remedy::None);
     m_leave->setEnabled(row && canLeave(*row));
     m_move->setEnabled(row && canLeave(*row));
     m_remove->setEnabled(row && canBeReplaced(*row));
@@ -180,7 +222,7 @@ void NodePanel::showMenu(const QPoint& at)
     menu->setAttribute(Qt::WA_DeleteOnClose);
     menu->addActions({m_restart, m_stop, m_kill, m_pause});
     menu->addSeparator();
-    for (QAction* change : {m_join, m_move, m_leave, m_replace, m_remove}) {
+    for (QAction* change : {m_remedy, m_move, m_leave, m_replace, m_remove}) {
         if (change->isEnabled())
             menu->addAction(change);
     }

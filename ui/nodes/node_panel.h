@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The list of nodes on the left, and the actions for the selected one. For a cluster that runs elsewhere, the
-// panel has no buttons and explains why.
+// panel has no buttons and explains why. Former members are folded away until the user asks for them.
 #pragma once
 
 #include "ui/nodes/node_list_model.h"
@@ -28,10 +28,9 @@ public:
     const NodeListModel& model() const { return *m_model; }
     // The actions that the panel offers only in its context menu. Each is enabled while it fits the selected
     // node.
-    QList<QAction*> actionsWithoutButton() const
-    {
-        return {m_pause, m_join, m_move, m_leave, m_replace, m_remove};
-    }
+    QList<QAction*> actionsWithoutButton() const { return {m_pause, m_move, m_leave, m_replace, m_remove}; }
+    // Enabled while the selected node has a Remedy, and named after it.
+    QAction* remedyAction() const { return m_remedy; }
 
 Q_SIGNALS:
     void nodeAsked(const QString& name);
@@ -40,9 +39,9 @@ Q_SIGNALS:
     void restartAsked(const QString& name);
     void pauseAsked(const QString& name, bool isPaused);
     void logAsked(const QString& name);
+    void remedyAsked(const QString& name);
     void addAsked();
     // Changes of the ring; each is planned before anything is done.
-    void joinAsked(const QString& name);
     void leaveAsked(const QString& name);
     void moveAsked(const QString& name);
     void removeAsked(const QString& name);
@@ -50,12 +49,16 @@ Q_SIGNALS:
 
 private:
     void buildActions();
+    void buildLayout();
     QPushButton* makeButton(QAction* action, const QString& kind);
     void updateActions();
+    void foldFormerMembers();
     void showMenu(const QPoint& at);
 
     NodeListModel* m_model;
     QListView* m_view;
+    QPushButton* m_former; // checked: former members are shown
+    QPushButton* m_remedyButton;
     QWidget* m_buttons;
     QLabel* m_elsewhere;
     QAction* m_stop;
@@ -64,7 +67,7 @@ private:
     QAction* m_pause; // or resume
     QAction* m_log;
     QAction* m_add;
-    QAction* m_join;
+    QAction* m_remedy;
     QAction* m_leave;
     QAction* m_move;
     QAction* m_remove;

@@ -51,6 +51,11 @@ const NodeRow* ClusterFacts::node(const QString& name) const
 
 const MemberSnapshot* ClusterFacts::member(const QString& name) const
 {
+    // A node that was removed and has joined again is listed twice.
+    for (const MemberSnapshot& each : snapshot.members) {
+        if (each.name == name && each.state != MemberState::Removed)
+            return &each;
+    }
     return named(snapshot.members, name);
 }
 

@@ -7,7 +7,7 @@ NodeClient& ClusterSource::clientOf(const QString& member)
 {
     QUrl url;
     for (const MemberSnapshot& each : snapshot().members) {
-        if (each.name == member)
+        if (each.name == member && (url.isEmpty() || each.state != MemberState::Removed))
             url = QUrl(QStringLiteral("http://") + each.httpAddress);
     }
     std::unique_ptr<NodeClient>& client = m_clients[member];

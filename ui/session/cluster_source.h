@@ -48,6 +48,10 @@ public:
     // A paused node keeps its data and its place, and does not answer until it is resumed. Only if
     // managesProcesses().
     virtual void setPaused(const QString& name, bool isPaused);
+    // The remedies of LocalCluster; refused() reports a failure. They do nothing unless managesProcesses().
+    virtual void moveToFreePorts() {}
+    virtual void setDataAside(const QString& /*name*/) {}
+    virtual void readmitNode(const QString& /*name*/) {}
     // Starts a node named nextNodeName() with these additional arguments. Only if managesProcesses().
     virtual void startNewNode(const QStringList& arguments) = 0;
     virtual QString nextNodeName() const = 0;

@@ -31,8 +31,14 @@ QList<ProcessFacts> LocalSource::processes() const
         return facts;
     for (const NodeProcess* node : m_cluster->nodes()) {
         const QElapsedTimer since = m_sinceState.value(node->spec().name);
-        facts.append({node->spec().name, node->state(), since.isValid() ? since.elapsed() : 0,
-                      node->spec().httpAddress, node->logFile(), node->lastProblem(), node->isSuspended()});
+        facts.append({.name = node->spec().name,
+                      .state = node->state(),
+                      .sinceMs = since.isValid() ? since.elapsed() : 0,
+                      .httpAddress = node->spec().httpAddress,
+                      .logFile = node->logFile(),
+                      .problem = node->lastProblem(),
+                      .isPaused = node->isSuspended(),
+                      .obstacle = node->obstacle()});
     }
     return facts;
 }
@@ -138,6 +144,35 @@ void LocalSource::setPaused(const QString& name, bool isPaused)
         node->suspend();
     else
         node->resume();
+}
+
+void LocalSource::moveToFreePorts()
+{
+    if (!m_cluster)
+        return;
+    const Result<void> moved = m_cluster->moveToFreePorts();
+    if (!moved && m_phase == Phase::Failed)
+        return setPhase(Phase::Failed, moved.error().message);
+    if (!moved)
+        return Q_EMIT refused(moved.error().message);
+    follow(); // forgets the old addresses, at which other programs answer
+    if (m_phase == Phase::Failed)
+        start();
+}
+
+void LocalSource::setDataAside(const QString& name)
+{
+    NodeProcess* node = nodeNamed(name);
+    if (!node)
+        return;
+    if (const Result<QString> folder = m_cluster->setDataAside(*node); !folder)
+        Q_EMIT refused(folder.error().message);
+}
+
+void LocalSource::readmitNode(const QString& name)
+{
+    if (NodeProcess* node = nodeNamed(name))
+        m_cluster->readmit(*node);
 }
 
 QString LocalSource::nextNodeName() const

@@ -33,6 +33,9 @@ public:
     void killNode(const QString& name) override;
     void restartNode(const QString& name) override;
     void setPaused(const QString& name, bool isPaused) override;
+    void moveToFreePorts() override;
+    void setDataAside(const QString& name) override;
+    void readmitNode(const QString& name) override;
     void startNewNode(const QStringList& arguments) override;
     QString nextNodeName() const override;
     void stopAll() override;

@@ -57,18 +57,49 @@ void addMembers(QList<NodeRow>& rows, const ClusterSnapshot& snapshot, qint64 ag
         if (member.reachable && !member.takesWrites)
             row.problem = rowText("takes no writes: its disk is full, or its store has failed");
         row.inRing = true;
+        row.isFormer = member.state == MemberState::Left;
         row.observer = snapshot.answeredBy;
         rows.append(row);
     }
 }
 
+// Returns the row of a process that is no member: not yet, or no longer.
+NodeRow rowOutsideCluster(const QString& name, const ClusterSnapshot& snapshot)
+{
+    NodeRow row;
+    row.name = name;
+    for (const MemberSnapshot& member : snapshot.members) {
+        if (member.name != name)
+            continue;
+        row.isFormer = true;
+        // A node that was removed, joined again and left is listed twice.
+        if (row.state != NodeState::Left)
+            row.state = member.state == MemberState::Left ? NodeState::Left : NodeState::Removed;
+    }
+    return row;
+}
+
+bool isOffRing(NodeState state)
+{
+    return state == NodeState::Leaving || state == NodeState::Left || state == NodeState::Standby;
+}
+
 void addProcess(NodeRow& row, const ProcessFacts& process)
 {
     row.hasProcess = true;
-    if (!process.problem.isEmpty())
+    row.obstacle = process.obstacle;
+    row.address = process.httpAddress;
+    const bool isRemoved = row.state == NodeState::Removed || process.obstacle == NodeObstacle::Removed;
+    if (isRemoved && !isRunning(process.state)) {
+        row.state = NodeState::Removed;
+        row.isFormer = true;
+        return;
+    }
+    // A node that is off the ring, or on its way there, does not serve, and that is correct.
+    const bool isSilentByDesign =
+        process.state == NodeProcess::State::Starting && row.inRing && isOffRing(row.state);
+    if (!process.problem.isEmpty() && !isSilentByDesign)
         row.problem = process.problem;
-    if (row.address.isEmpty())
-        row.address = process.httpAddress;
     if (process.isPaused) {
         row.state = NodeState::Paused;
         row.observer.clear();
@@ -85,8 +116,7 @@ void addProcess(NodeRow& row, const ProcessFacts& process)
         row.downMs = std::max(row.downMs, process.sinceMs);
         break;
     case NodeProcess::State::Starting:
-        // A node that is leaving or has left does not serve, and that is correct.
-        if (row.state != NodeState::Leaving && row.state != NodeState::Left)
+        if (!isSilentByDesign)
             row.state = NodeState::Starting;
         break;
     case NodeProcess::State::Stopping:
@@ -110,9 +140,7 @@ QList<NodeRow> nodeRows(const ClusterSnapshot& snapshot, const QList<ProcessFact
         auto row =
             std::find_if(rows.begin(), rows.end(), [&](const NodeRow& r) { return r.name == process.name; });
         if (row == rows.end()) {
-            NodeRow fresh;
-            fresh.name = process.name;
-            rows.append(fresh);
+            rows.append(rowOutsideCluster(process.name, snapshot));
             row = rows.end() - 1;
         }
         addProcess(*row, process);
@@ -146,6 +174,8 @@ QString stateWords(const NodeRow& row)
         return rowText("Standby");
     case NodeState::Left:
         return rowText("Has left");
+    case NodeState::Removed:
+        return rowText("Removed");
     case NodeState::Starting:
         return rowText("Starting");
     case NodeState::Stopping:
@@ -211,6 +241,7 @@ NodeSign signOf(NodeState state)
         return NodeSign::Half;
     case NodeState::Standby:
     case NodeState::Left:
+    case NodeState::Removed:
     case NodeState::Stopped:
     case NodeState::Paused:
         return NodeSign::Hollow;
@@ -229,6 +260,7 @@ Health healthOf(NodeState state)
         return Health::Bad;
     case NodeState::Standby:
     case NodeState::Left:
+    case NodeState::Removed:
     case NodeState::Stopped:
         return Health::Unknown;
     default:
@@ -238,22 +270,18 @@ Health healthOf(NodeState state)
 
 bool canStop(const NodeRow& row)
 {
-    return row.hasProcess && row.state != NodeState::Stopped && row.state != NodeState::Down;
+    return row.hasProcess && !canStart(row);
 }
 
 bool canStart(const NodeRow& row)
 {
-    return row.hasProcess && (row.state == NodeState::Stopped || row.state == NodeState::Down);
+    return row.hasProcess && (row.state == NodeState::Stopped || row.state == NodeState::Down ||
+                              row.state == NodeState::Removed);
 }
 
 bool canPause(const NodeRow& row)
 {
     return canStop(row) && row.state != NodeState::Stopping && row.state != NodeState::Starting;
-}
-
-bool canJoin(const NodeRow& row)
-{
-    return row.state == NodeState::Standby;
 }
 
 bool canLeave(const NodeRow& row)

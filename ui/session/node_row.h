@@ -15,7 +15,8 @@ enum class NodeState {
     Joining,
     Leaving,
     Standby, // runs outside the ring, and can join it
-    Left,    // runs outside the ring for good
+    Left,    // has handed over its data and runs outside the ring
+    Removed, // was removed from the cluster; only its folder on this machine remains
     Starting,
     Stopping,
     Stopped,
@@ -36,6 +37,8 @@ struct NodeRow {
     QString problem;
     qint64 hints = 0;      // writes that other members keep for this one
     QString observer = {}; // the member whose view `state` is; empty: this program sees the process itself
+    NodeObstacle obstacle = NodeObstacle::None;
+    bool isFormer = false; // has left the ring or was removed
     friend bool operator==(const NodeRow&, const NodeRow&) = default;
 };
 
@@ -67,7 +70,6 @@ bool canStart(const NodeRow& row);
 bool canPause(const NodeRow& row);
 
 // Which changes of the ring make sense for the node now; each still has to be planned.
-bool canJoin(const NodeRow& row);
 bool canLeave(const NodeRow& row);
 bool canBeReplaced(const NodeRow& row); // or removed: it is gone
 

@@ -18,6 +18,7 @@ struct ProcessFacts {
     QString logFile;
     QString problem; // why it died, for people
     bool isPaused = false;
+    NodeObstacle obstacle = NodeObstacle::None;
     friend bool operator==(const ProcessFacts&, const ProcessFacts&) = default;
 };
 

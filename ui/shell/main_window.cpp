@@ -158,6 +158,7 @@ void MainWindow::connectParts()
             [this] { m_nodes->select(m_session.selectedNode()); });
     connect(&m_source, &ClusterSource::refused, m_status, &StatusLine::refuse);
     connect(m_start, &StartPage::retryAsked, &m_source, &ClusterSource::start);
+    connect(m_start, &StartPage::freePortsAsked, &m_source, &ClusterSource::moveToFreePorts);
     connect(m_start, &StartPage::continueAsked, this, [this] {
         m_everRan = true;
         showPhase();

@@ -76,6 +76,7 @@ private:
     void findKey(const QString& text);
     void changeRing(const RingOrder& order);
     void addNode();
+    void applyRemedy(const QString& name);
     // Calls run at once, or for a production cluster after the user has typed its name. what: "Kill n2".
     void interruptNodes(const QString& what, const std::function<void()>& run);
     void readMark();

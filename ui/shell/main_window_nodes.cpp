@@ -4,6 +4,7 @@
 #include "ui/confirm/danger_prompt.h"
 #include "ui/inspector/inspector_panel.h"
 #include "ui/nodes/node_panel.h"
+#include "ui/session/remedy.h"
 #include "ui/shell/main_window.h"
 
 namespace ringmaster {
@@ -14,11 +15,10 @@ void MainWindow::connectNodes()
             [this](const QString& name) { m_session.select(SelectedNode{name}); });
     connectProcesses();
     m_inspector->offerNodeActions(m_nodes->actionsWithoutButton());
+    m_inspector->offerNodeRemedy(m_nodes->remedyAction());
+    connect(m_nodes, &NodePanel::remedyAsked, this, &MainWindow::applyRemedy);
     connect(m_nodes, &NodePanel::addAsked, this, &MainWindow::addNode);
     using Kind = ChangeWish::Kind;
-    connect(m_nodes, &NodePanel::joinAsked, this, [this](const QString& name) {
-        changeRing({Kind::Join, name});
-    });
     connect(m_nodes, &NodePanel::leaveAsked, this, [this](const QString& name) {
         changeRing({Kind::Leave, name});
     });
@@ -55,6 +55,30 @@ void MainWindow::connectProcesses()
             return m_source.setPaused(name, false);
         interruptNodes(tr("Pause %1").arg(name), [this, name] { m_source.setPaused(name, true); });
     });
+}
+
+void MainWindow::applyRemedy(const QString& name)
+{
+    const NodeRow* row = m_session.facts().node(name);
+    switch (row ? remedyFor(*row) : Remedy::None) {
+    case Remedy::FreePorts:
+        return m_source.moveToFreePorts();
+    case Remedy::SetDataAside:
+        return DangerPrompt::ask({tr("Refill %1 from the other replicas?").arg(name),
+                                  tr("The store of %1 moves into a folder \"set-aside\" inside its data "
+                                     "folder; nothing is deleted. "
+                                     "%1 then starts empty. Writes that only %1 had taken stay in the old "
+                                     "store and are not served.")
+                                      .arg(name),
+                                  tr("Set the data aside and start %1").arg(name)},
+                                 m_session.mark(), this, [this, name] { m_source.setDataAside(name); });
+    case Remedy::Readmit:
+        return m_source.readmitNode(name);
+    case Remedy::Join:
+        return changeRing({ChangeWish::Kind::Join, name});
+    case Remedy::None:
+        break;
+    }
 }
 
 void MainWindow::interruptNodes(const QString& what, const std::function<void()>& run)

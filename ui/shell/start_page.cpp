@@ -3,6 +3,7 @@
 
 #include "ui/nodes/node_delegate.h"
 #include "ui/nodes/node_list_model.h"
+#include "ui/session/remedy.h"
 #include "ui/theme/style_sheet.h"
 
 #include <QHBoxLayout>
@@ -23,13 +24,13 @@ constexpr int columnWidth = 560;
 
 StartPage::StartPage(const Theme& theme, QWidget* parent)
     : QWidget(parent)
-
     , m_title(makeLabel({}, QStringLiteral("title"), this))
     , m_words(makeLabel({}, QStringLiteral("secondary"), this))
     , m_nodes(new NodeListModel(this))
     , m_list(new QListView(this))
     , m_problem(new QPlainTextEdit(this))
     , m_retry(new QPushButton(tr("Try again"), this))
+    , m_freePorts(new QPushButton(remedyWords(Remedy::FreePorts), this))
     , m_continue(new QPushButton(tr("Continue with the running nodes"), this))
     , m_clusters(new QPushButton(this))
 {
@@ -61,6 +62,7 @@ StartPage::StartPage(const Theme& theme, QWidget* parent)
     inner->addWidget(m_problem, 1);
     auto* buttons = new QHBoxLayout;
     buttons->addWidget(m_retry);
+    buttons->addWidget(m_freePorts);
     buttons->addWidget(m_continue);
     buttons->addWidget(m_clusters);
     buttons->addStretch(1);
@@ -75,8 +77,10 @@ StartPage::StartPage(const Theme& theme, QWidget* parent)
     layout->addLayout(middle, 4);
     layout->addStretch(1);
     connect(m_retry, &QPushButton::clicked, this, &StartPage::retryAsked);
+    connect(m_freePorts, &QPushButton::clicked, this, &StartPage::freePortsAsked);
     connect(m_continue, &QPushButton::clicked, this, &StartPage::continueAsked);
     connect(m_clusters, &QPushButton::clicked, this, &StartPage::clustersAsked);
+    m_freePorts->setObjectName(QStringLiteral("startOnFreePorts"));
     m_clusters->setObjectName(QStringLiteral("otherClusters"));
 }
 
@@ -94,6 +98,7 @@ void StartPage::showStarting(const QList<NodeRow>& nodes, const QString& place, 
     showNodes(nodes);
     showProblem(problem);
     m_retry->hide();
+    m_freePorts->hide();
     m_continue->hide();
     m_clusters->setText(tr("Change the address…"));
     m_clusters->setVisible(!problem.isEmpty());
@@ -109,6 +114,8 @@ void StartPage::showFailed(const QList<NodeRow>& nodes, const QString& place, co
     showNodes(nodes);
     showProblem(problem);
     m_retry->show();
+    m_freePorts->setVisible(std::any_of(
+        nodes.begin(), nodes.end(), [](const NodeRow& row) { return remedyFor(row) == Remedy::FreePorts; }));
     m_continue->setVisible(anyServing);
     m_clusters->setText(tr("Other clusters…"));
     m_clusters->show();
@@ -121,6 +128,7 @@ void StartPage::showStopping(const QList<NodeRow>& nodes)
     showNodes(nodes);
     m_problem->hide();
     m_retry->hide();
+    m_freePorts->hide();
     m_continue->hide();
     m_clusters->hide();
 }

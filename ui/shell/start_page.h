@@ -32,6 +32,7 @@ public:
 
 Q_SIGNALS:
     void retryAsked();
+    void freePortsAsked();
     void continueAsked();
     void clustersAsked(); // to choose another cluster, or correct the address
 
@@ -45,6 +46,7 @@ private:
     QListView* m_list;
     QPlainTextEdit* m_problem;
     QPushButton* m_retry;
+    QPushButton* m_freePorts;
     QPushButton* m_continue;
     QPushButton* m_clusters;
 };

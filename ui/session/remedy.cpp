@@ -1,0 +1,85 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/session/remedy.h"
+
+#include <QCoreApplication>
+
+namespace ringmaster {
+namespace {
+
+QString remedyText(const char* text)
+{
+    return QCoreApplication::translate("Remedy", text);
+}
+
+} // namespace
+
+Remedy remedyFor(const NodeRow& row)
+{
+    switch (row.obstacle) {
+    case NodeObstacle::PortInUse:
+        return Remedy::FreePorts;
+    case NodeObstacle::UnusableData:
+        return row.isFormer ? Remedy::None : Remedy::SetDataAside;
+    case NodeObstacle::Removed:
+        return Remedy::Readmit;
+    case NodeObstacle::None:
+        break;
+    }
+    return row.state == NodeState::Standby || row.state == NodeState::Left ? Remedy::Join : Remedy::None;
+}
+
+QString remedyWords(Remedy remedy)
+{
+    switch (remedy) {
+    case Remedy::FreePorts:
+        return remedyText("Use free ports");
+    case Remedy::SetDataAside:
+        return remedyText("Refill it…");
+    case Remedy::Readmit:
+        return remedyText("Readmit it");
+    case Remedy::Join:
+        return remedyText("Let it join…");
+    case Remedy::None:
+        break;
+    }
+    return {};
+}
+
+QString adviceWords(const NodeRow& row)
+{
+    switch (remedyFor(row)) {
+    case Remedy::FreePorts:
+        return remedyText("%1 can run on other ports, and keeps its data and its place on the ring. Clients "
+                          "that name its old address must be told the new one.")
+            .arg(row.name);
+    case Remedy::SetDataAside:
+        return remedyText("%1 cannot use its data folder. It can start empty and get its keys from the other "
+                          "replicas. Its present files are set aside, not deleted.")
+            .arg(row.name);
+    case Remedy::Readmit:
+        return remedyText(
+                   "%1 was removed from the cluster, and other nodes own its ranges now. It can come back "
+                   "as a new member and then join the ring. Its present files are set aside, not deleted.")
+            .arg(row.name);
+    case Remedy::Join:
+        return (row.state == NodeState::Left ? remedyText("%1 has left the ring and has handed over its "
+                                                          "keys. You can stop it, or let it join again.")
+                                             : remedyText("%1 runs outside the ring. It forwards requests, "
+                                                          "and holds no keys until it joins."))
+            .arg(row.name);
+    case Remedy::None:
+        break;
+    }
+    if (row.state == NodeState::Removed)
+        return remedyText(
+                   "%1 was removed from the cluster; its folder is kept. If you start it, it hands over "
+                   "the data that the cluster still waits for and ends. You can then readmit it.")
+            .arg(row.name);
+    if (row.isFormer && canStart(row))
+        return remedyText("%1 has left the ring, so the cluster does not miss it. To let it join again, "
+                          "start it first.")
+            .arg(row.name);
+    return {};
+}
+
+} // namespace ringmaster

@@ -1,0 +1,23 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// What a node's trouble means, and the one action that helps. No remedy deletes data.
+#pragma once
+
+#include "ui/session/node_row.h"
+
+namespace ringmaster {
+
+enum class Remedy {
+    None,
+    FreePorts,    // start it on other ports
+    SetDataAside, // start it empty, so that the other members fill it
+    Readmit,      // start a removed node as a new member outside the ring
+    Join,         // plan its way onto the ring
+};
+
+Remedy remedyFor(const NodeRow& row);
+// The text of the button; short enough for the list of nodes. Empty for None.
+QString remedyWords(Remedy remedy);
+// What the node's state means and what the remedy does, in sentences. Empty if there is nothing to explain.
+QString adviceWords(const NodeRow& row);
+
+} // namespace ringmaster
