@@ -25,28 +25,7 @@ constexpr double leastOuter = 60;
 constexpr double band = 0.10; // width of the ring relative to its outer radius
 constexpr double fullCircle = 2 * std::numbers::pi;
 
-double wrapped(double turn)
-{
-    return turn - std::floor(turn);
-}
-
 } // namespace
-
-double TurnSpan::middle() const
-{
-    return wrapped(from + length / 2);
-}
-
-double turnOf(Position position)
-{
-    return static_cast<double>(position.value >> 11) * 0x1p-53;
-}
-
-TurnSpan turnsOf(SlotRange range)
-{
-    return {range.first.value / static_cast<double>(slotCount),
-            range.slots() / static_cast<double>(slotCount)};
-}
 
 RingGeometry RingGeometry::fitting(const QRectF& area)
 {
@@ -58,9 +37,9 @@ RingGeometry RingGeometry::fitting(const QRectF& area)
     return ring;
 }
 
-QPointF RingGeometry::at(double turn, double radius) const
+QPointF RingGeometry::at(double place, double radius) const
 {
-    const double angle = turn * fullCircle;
+    const double angle = place * fullCircle;
     return centre + QPointF(std::sin(angle), -std::cos(angle)) * radius;
 }
 
@@ -86,9 +65,24 @@ QPainterPath RingGeometry::sector(TurnSpan span, double grow) const
     return path;
 }
 
+QPainterPath RingGeometry::arc(TurnSpan span, double radius) const
+{
+    const QRectF box(centre.x() - radius, centre.y() - radius, 2 * radius, 2 * radius);
+    QPainterPath path;
+    path.arcMoveTo(box, 90 - span.from * 360);
+    path.arcTo(box, 90 - span.from * 360, -span.length * 360);
+    return path;
+}
+
 double RingGeometry::outerLength(TurnSpan span) const
 {
     return span.length * fullCircle * outer;
+}
+
+double RingGeometry::placeAt(QPointF point) const
+{
+    const QPointF offset = point - centre;
+    return wrapped(std::atan2(offset.x(), -offset.y()) / fullCircle);
 }
 
 std::optional<Slot> RingGeometry::slotAt(QPointF point, double tolerance) const
@@ -97,8 +91,8 @@ std::optional<Slot> RingGeometry::slotAt(QPointF point, double tolerance) const
     const double radius = std::hypot(offset.x(), offset.y());
     if (radius < inner - tolerance || radius > outer + tolerance)
         return std::nullopt;
-    const double turn = wrapped(std::atan2(offset.x(), -offset.y()) / fullCircle);
-    return Slot{static_cast<quint16>(std::min(slotCount - 1, static_cast<int>(turn * slotCount)))};
+    const std::optional<double> turn = view.turnAt(placeAt(point));
+    return turn ? std::optional(slotAtTurn(*turn)) : std::nullopt;
 }
 
 QRectF RingGeometry::hole() const

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The geometry of the ring: converts between slots, positions and points. Without widgets and colours.
 //
-// A turn is a fraction of the circle, 0 to 1, clockwise from twelve o'clock. Slot s lies between the turns
-// s/65536 and (s+1)/65536. Lengths are in logical pixels.
+// Points of the circle are given as places; RingViewport converts the turns of the ring to them. Lengths are
+// in logical pixels.
 #pragma once
 
-#include "nodecore/ring/hash_ring.h"
+#include "ui/ring/ring_viewport.h"
 
 #include <QList>
 #include <QPainterPath>
@@ -16,24 +16,19 @@
 
 namespace ringmaster {
 
-struct TurnSpan {
-    double from = 0;
-    double length = 0; // 0 to 1
-    double middle() const;
-};
-
-double turnOf(Position position);
-TurnSpan turnsOf(SlotRange range);
-
 struct RingGeometry {
     QPointF centre;
     double outer = 0;
     double inner = 0;
+    RingViewport view = {};
 
     // Returns the largest ring in the area that leaves space for labels.
     static RingGeometry fitting(const QRectF& area);
 
-    QPointF at(double turn, double radius) const;
+    QPointF at(double place, double radius) const;
+    // Returns the place in the direction of this point, seen from the centre.
+    double placeAt(QPointF point) const;
+    QPainterPath arc(TurnSpan span, double radius) const;
     // Returns the part of the ring that a span covers, extended by `grow` pixels at both ends.
     QPainterPath sector(TurnSpan span, double grow = 0) const;
     // Returns the length of a span along the outer edge.
@@ -43,6 +38,8 @@ struct RingGeometry {
     std::optional<Slot> slotAt(QPointF point, double tolerance = 4) const;
     // The square inside the ring for the text.
     QRectF hole() const;
+
+    friend bool operator==(const RingGeometry&, const RingGeometry&) = default;
 };
 
 // The places of the ring and of the text about the cluster. The text is in the hole of the ring, or beside

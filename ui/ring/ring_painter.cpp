@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/ring/ring_painter.h"
 
+#include "ui/ring/ring_band.h"
+#include "ui/ring/ring_words.h"
 #include "ui/session/words.h"
 
 #include <QCoreApplication>
@@ -14,23 +16,11 @@ namespace ringmaster {
 namespace {
 
 constexpr double badgeRadius = 9.5;
-constexpr double hatchPitch = 6;       // pixels along the outer edge
-constexpr double leastForHairline = 3; // the line would cover a shorter span completely
 constexpr int quarters = 4;
 constexpr double mostForName = 180; // of a key, in pixels
 
-void hatch(QPainter& painter, const RingGeometry& ring, TurnSpan span, const QColor& hue)
-{
-    const int lines = std::max(1, static_cast<int>(ring.outerLength(span) / hatchPitch));
-    painter.setPen(QPen(hue, 1.5));
-    for (int line = 0; line < lines; ++line) {
-        const double turn = span.from + span.length * (line + 0.5) / lines;
-        painter.drawLine(ring.at(turn, ring.inner + 1), ring.at(turn, ring.outer - 1));
-    }
-}
-
-// Draws the numbers of slots 0, 16 384, ..., which show where the circle begins. Omits a number that the
-// key's label would cover.
+// Draws the numbers of the slots at the quarters of the circle; the opening of a zoomed circle names both its
+// ends. Omits a number that the key's label would cover.
 void drawScale(QPainter& painter, const RingGeometry& ring, const std::optional<KeyLabel>& key,
                const Theme& theme)
 {
@@ -38,77 +28,18 @@ void drawScale(QPainter& painter, const RingGeometry& ring, const std::optional<
     font.setPixelSize(11);
     painter.setFont(font);
     for (int quarter = 0; quarter < quarters; ++quarter) {
-        const double turn = quarter / static_cast<double>(quarters);
+        const double place = quarter / static_cast<double>(quarters);
+        const std::optional<double> turn = ring.view.turnAt(place);
         painter.setPen(QPen(theme.palette().faint, 1));
-        painter.drawLine(ring.at(turn, ring.outer + 4), ring.at(turn, ring.outer + 10));
-        const QString words = grouped(quarter * (slotCount / quarters));
+        if (turn)
+            painter.drawLine(ring.at(place, ring.outer + 4), ring.at(place, ring.outer + 10));
+        const QString words = turn ? grouped(slotAtTurn(*turn).value) : shownSlotsWords(ring.view);
         const QSizeF size(painter.fontMetrics().horizontalAdvance(words) + 2, painter.fontMetrics().height());
         const QRectF box = scaleBox(ring, quarter, size);
         if (key && key->covers(box))
             continue;
         painter.setPen(theme.palette().secondary);
         painter.drawText(box, Qt::AlignCenter, words);
-    }
-}
-
-// Draws a tick outside the ring for each part, as long as the part is full.
-void drawDensity(QPainter& painter, const RingGeometry& ring, const QList<double>& density,
-                 const Palette& palette)
-{
-    painter.setPen(QPen(palette.faint, 1.2));
-    for (qsizetype part = 0; part < density.size(); ++part) {
-        const double turn = (static_cast<double>(part) + 0.5) / static_cast<double>(density.size());
-        painter.drawLine(ring.at(turn, ring.outer + 2), ring.at(turn, ring.outer + 2 + 9 * density.at(part)));
-    }
-}
-
-// Draws a line along the inner edge of the ranges whose keys cannot all be read and written.
-void drawDenied(QPainter& painter, const RingGeometry& ring, const RingPicture& picture,
-                const Palette& palette)
-{
-    const double radius = ring.inner - 5;
-    const QRectF box(ring.centre.x() - radius, ring.centre.y() - radius, 2 * radius, 2 * radius);
-    painter.setBrush(Qt::NoBrush);
-    painter.setPen(QPen(palette.bad, 4, Qt::SolidLine, Qt::FlatCap));
-    for (const RingSpan& span : picture.spans) {
-        const TurnSpan turns = turnsOf(span.range);
-        if (span.isDenied)
-            painter.drawArc(box, qRound((90 - turns.from * 360) * 16),
-                            qMin(-1, qRound(-turns.length * 360 * 16)));
-    }
-}
-
-void drawRing(QPainter& painter, const RingGeometry& ring, const RingPicture& picture, const Theme& theme)
-{
-    const Palette& palette = theme.palette();
-    painter.setRenderHint(QPainter::Antialiasing);
-    if (picture.isEmpty())
-        painter.fillPath(ring.sector({0, 1}), palette.hairline);
-    drawDensity(painter, ring, picture.density, palette);
-    drawDenied(painter, ring, picture, palette);
-    if (picture.isQuiet())
-        painter.fillPath(ring.sector({0, 1}), mixed(palette.faint, palette.background, 0.35));
-    for (const RingSpan& span : picture.spans) {
-        const RingLook& look = picture.members.at(span.member);
-        if (picture.isQuiet() && !look.down)
-            continue;
-        const QColor hue = palette.node(look.hue);
-        const TurnSpan turns = turnsOf(span.range);
-        if (!look.down) {
-            painter.fillPath(ring.sector(turns), hue);
-            continue;
-        }
-        painter.fillPath(ring.sector(turns), mixed(hue, palette.background, 0.24));
-        hatch(painter, ring, turns, hue);
-    }
-    if (picture.isQuiet())
-        return;
-    painter.setPen(QPen(palette.background, 1));
-    for (const RingSpan& span : picture.spans) {
-        const TurnSpan turns = turnsOf(span.range);
-        if (ring.outerLength(turns) < leastForHairline || turns.length >= 1)
-            continue;
-        painter.drawLine(ring.at(turns.from, ring.inner - 1), ring.at(turns.from, ring.outer + 1));
     }
 }
 
@@ -152,59 +83,76 @@ void drawWords(QPainter& painter, const RingLayout& layout, const RingPicture& p
     }
 }
 
-void drawPicked(QPainter& painter, const RingGeometry& ring, const RingPicture& picture,
-                const RingMarks& marks, const Palette& palette)
+QPainterPath sectorOfSpan(const RingGeometry& ring, const RingSpan& span, double grow = 0)
+{
+    QPainterPath path;
+    for (const TurnSpan places : ring.view.placesOf(turnsOf(span.range)))
+        path.addPath(ring.sector(places, grow));
+    return path;
+}
+
+// Colours the ranges that matter on a quiet ring: those of the chosen node, and those of the key's replicas.
+void drawLit(QPainter& painter, const RingGeometry& ring, const RingPicture& picture, const RingMarks& marks,
+             const Palette& palette)
 {
     const bool hovers = marks.hovered >= 0 && marks.hovered < picture.spans.size();
     const int lit = marks.member >= 0 ? marks.member : hovers ? picture.spans.at(marks.hovered).member : -1;
-    if (picture.isQuiet() && lit >= 0) {
-        for (const RingSpan& span : picture.spans) {
-            if (span.member == lit)
-                painter.fillPath(ring.sector(turnsOf(span.range)), palette.node(picture.members.at(lit).hue));
-        }
+    for (const RingSpan& span : picture.spans) {
+        if (span.member == lit)
+            painter.fillPath(sectorOfSpan(ring, span), palette.node(picture.members.at(lit).hue));
     }
-    if (picture.isQuiet() && marks.key) {
-        for (const int member : marks.key->replicas) {
-            const int span = picture.firstSpanOf(member, slotOf(marks.key->position));
-            if (span >= 0)
-                painter.fillPath(ring.sector(turnsOf(picture.spans.at(span).range), 1),
-                                 palette.node(picture.members.at(member).hue));
-        }
-    }
-    painter.setBrush(Qt::NoBrush);
-    if (marks.member >= 0 && marks.member < picture.members.size()) {
-        const double radius = ring.outer + 5;
-        const QRectF box(ring.centre.x() - radius, ring.centre.y() - radius, 2 * radius, 2 * radius);
-        const QColor hue = palette.node(picture.members.at(marks.member).hue);
-        painter.setPen(QPen(hue, 3, Qt::SolidLine, Qt::FlatCap));
-        for (const RingSpan& span : picture.spans) {
-            const TurnSpan turns = turnsOf(span.range);
-            if (span.member == marks.member)
-                painter.drawArc(box, qRound((90 - turns.from * 360) * 16), qRound(-turns.length * 360 * 16));
-        }
-    }
-    if (marks.hovered >= 0 && marks.hovered < picture.spans.size() && marks.hovered != marks.span) {
-        painter.setPen(QPen(palette.text, 1.5));
-        painter.drawPath(ring.sector(turnsOf(picture.spans.at(marks.hovered).range), 1.5));
-    }
-    if (marks.span >= 0 && marks.span < picture.spans.size()) {
-        painter.setPen(QPen(palette.accent, 2.5));
-        painter.drawPath(ring.sector(turnsOf(picture.spans.at(marks.span).range), 3));
+    if (!marks.key)
+        return;
+    for (const int member : marks.key->replicas) {
+        if (const int span = picture.firstSpanOf(member, slotOf(marks.key->position)); span >= 0)
+            painter.fillPath(sectorOfSpan(ring, picture.spans.at(span), 1),
+                             palette.node(picture.members.at(member).hue));
     }
 }
 
-// Returns the turns of the badges 1, 2, 3, ...: first that of the key, then for each further replica the
-// first place where it is met.
-QList<double> badgeTurns(const RingGeometry& ring, const RingPicture& picture, const MarkedKey& key)
+// Draws a line outside the ring along each range of the member, at least as long as can be seen.
+void drawMemberArcs(QPainter& painter, const RingGeometry& ring, const RingPicture& picture, int member,
+                    const Palette& palette)
 {
-    QList<double> turns;
+    const QPen pen(palette.node(picture.members.at(member).hue), 3, Qt::SolidLine, Qt::FlatCap);
+    const double shortest = 1.5 / ring.outerLength({0, 1});
+    for (const RingSpan& span : picture.spans) {
+        if (span.member != member)
+            continue;
+        for (const TurnSpan places : ring.view.placesOf(turnsOf(span.range)))
+            painter.strokePath(ring.arc({places.from, std::max(places.length, shortest)}, ring.outer + 5),
+                               pen);
+    }
+}
+
+void drawPicked(QPainter& painter, const RingGeometry& ring, const RingPicture& picture,
+                const RingMarks& marks, const Palette& palette)
+{
+    if (picture.isQuiet(ring.view))
+        drawLit(painter, ring, picture, marks, palette);
+    if (marks.member >= 0 && marks.member < picture.members.size())
+        drawMemberArcs(painter, ring, picture, marks.member, palette);
+    if (marks.hovered >= 0 && marks.hovered < picture.spans.size() && marks.hovered != marks.span)
+        painter.strokePath(sectorOfSpan(ring, picture.spans.at(marks.hovered), 1.5), QPen(palette.text, 1.5));
+    if (marks.span >= 0 && marks.span < picture.spans.size())
+        painter.strokePath(sectorOfSpan(ring, picture.spans.at(marks.span), 3), QPen(palette.accent, 2.5));
+}
+
+// Returns the places of the badges 1, 2, 3, ...: first that of the key, then for each further replica the
+// first range where it is met. Ends before the first replica that the view does not show.
+QList<double> badgePlaces(const RingGeometry& ring, const RingPicture& picture, const MarkedKey& key)
+{
+    QList<double> places;
     for (const int member : key.replicas) {
         const int span = picture.firstSpanOf(member, slotOf(key.position));
-        const bool here = span >= 0 && span == picture.spanAt(slotOf(key.position));
-        turns.append(span < 0 || here ? turnOf(key.position)
-                                      : turnsOf(picture.spans.at(span).range).middle());
+        const bool here = span < 0 || span == picture.spanAt(slotOf(key.position));
+        const std::optional<double> place =
+            ring.view.placeOf(here ? turnOf(key.position) : turnsOf(picture.spans.at(span).range).middle());
+        if (!place)
+            break;
+        places.append(*place);
     }
-    return spread(turns, (2 * badgeRadius + 4) / (2 * std::numbers::pi * ring.inner));
+    return spread(places, (2 * badgeRadius + 4) / (2 * std::numbers::pi * ring.inner));
 }
 
 void drawBadge(QPainter& painter, QPointF at, int number, const RingLook& look, const Theme& theme)
@@ -227,13 +175,17 @@ QString slotWords(const MarkedKey& key)
     return QCoreApplication::translate("RingPainter", "slot %1").arg(grouped(slotOf(key.position).value));
 }
 
-KeyLabel labelOf(const MarkedKey& key, const RingLayout& layout, QSizeF area, const Theme& theme)
+// Returns nothing if the view does not show the key.
+std::optional<KeyLabel> labelOf(const MarkedKey& key, const RingLayout& layout, QSizeF area,
+                                const Theme& theme)
 {
+    const std::optional<double> place = layout.ring.view.placeOf(turnOf(key.position));
+    if (!place)
+        return std::nullopt;
     const double name = QFontMetricsF(theme.font(FontRole::Strong)).horizontalAdvance(key.label);
     const double slot = QFontMetricsF(theme.font(FontRole::Secondary)).horizontalAdvance(slotWords(key));
     const QSizeF wished(std::max(std::min(name, mostForName), slot) + 2, 34);
-    return placeKeyLabel(layout, turnOf(key.position), wished,
-                         QRectF(QPointF(), area).adjusted(8, 2, -8, -2));
+    return placeKeyLabel(layout, *place, wished, QRectF(QPointF(), area).adjusted(8, 2, -8, -2));
 }
 
 void drawKeyLabel(QPainter& painter, const KeyLabel& label, const MarkedKey& key, const Theme& theme)
@@ -257,43 +209,44 @@ void drawKeyLabel(QPainter& painter, const KeyLabel& label, const MarkedKey& key
 void drawReplicas(QPainter& painter, const RingGeometry& ring, const RingPicture& picture,
                   const MarkedKey& key, const Theme& theme)
 {
-    const QList<double> turns = badgeTurns(ring, picture, key);
+    const QList<double> places = badgePlaces(ring, picture, key);
     const double radius = ring.inner - 2;
     painter.setBrush(Qt::NoBrush);
-    for (qsizetype i = 1; i < turns.size(); ++i) {
+    for (qsizetype i = 1; i < places.size(); ++i) {
         const RingLook& look = picture.members.at(key.replicas.at(i));
         painter.setPen(QPen(theme.palette().node(look.hue), 2, look.down ? Qt::DashLine : Qt::SolidLine));
-        painter.drawPath(linkBetween(ring, turns.first(), turns.at(i), radius));
+        painter.drawPath(linkBetween(ring, places.first(), places.at(i), radius));
     }
-    for (qsizetype i = 0; i < turns.size(); ++i)
-        drawBadge(painter, ring.at(turns.at(i), radius), static_cast<int>(i) + 1,
+    for (qsizetype i = 0; i < places.size(); ++i)
+        drawBadge(painter, ring.at(places.at(i), radius), static_cast<int>(i) + 1,
                   picture.members.at(key.replicas.at(i)), theme);
 }
 
-// Returns the middle of the member's longest range; empty if it owns none.
-std::optional<double> longestTurn(const RingPicture& picture, int member)
+// Returns the middle of the member's longest range in the view; empty if the view shows none.
+std::optional<double> longestPlace(const RingViewport& view, const RingPicture& picture, int member)
 {
     TurnSpan longest;
     for (const RingSpan& span : picture.spans) {
-        const TurnSpan turns = turnsOf(span.range);
-        if (span.member == member && turns.length > longest.length)
-            longest = turns;
+        if (span.member != member)
+            continue;
+        for (const TurnSpan places : view.placesOf(turnsOf(span.range)))
+            longest = places.length > longest.length ? places : longest;
     }
     return longest.length > 0 ? std::optional(longest.middle()) : std::nullopt;
 }
 
-// Draws a dashed line from the sender to the receiver, in the receiver's colour. A node that joins has no
-// range yet, so a dot inside the ring stands for it.
+// Draws a dashed line from the sender to the receiver, in the receiver's colour. A dot inside the ring stands
+// for a receiver without a range in the view, such as a node that joins.
 void drawFlows(QPainter& painter, const RingGeometry& ring, const RingPicture& picture,
                const RingMarks& marks, const Theme& theme)
 {
     const double radius = ring.inner - 4;
     const QPointF joining = ring.at(0.5, ring.inner * 0.72);
     for (const MarkedFlow& flow : marks.flows) {
-        const std::optional<double> from = longestTurn(picture, flow.from);
+        const std::optional<double> from = longestPlace(ring.view, picture, flow.from);
         if (!from || flow.to < 0 || flow.to >= picture.members.size())
             continue;
-        const std::optional<double> to = longestTurn(picture, flow.to);
+        const std::optional<double> to = longestPlace(ring.view, picture, flow.to);
         const RingLook& receiver = picture.members.at(flow.to);
         QPen pen(theme.palette().node(receiver.hue), 2.5, Qt::CustomDashLine, Qt::RoundCap);
         pen.setDashPattern({2, 3});
@@ -320,14 +273,19 @@ void RingPainter::paint(QPainter& painter, const RingLayout& layout, QSizeF area
                         const RingPicture& picture, const RingMarks& marks)
 {
     const RingGeometry& ring = layout.ring;
-    const CacheKey wanted{picture.members, picture.spans, picture.density, area,
-                          ring.centre,     ring.outer,    pixelRatio,      m_theme.palette().dark};
+    const CacheKey wanted{.members = picture.members,
+                          .spans = picture.spans,
+                          .density = picture.density,
+                          .area = area,
+                          .ring = ring,
+                          .pixelRatio = pixelRatio,
+                          .dark = m_theme.palette().dark};
     if (m_ring.isNull() || !(m_cached == wanted)) {
         m_ring = QPixmap((area * pixelRatio).toSize());
         m_ring.setDevicePixelRatio(pixelRatio);
         m_ring.fill(Qt::transparent);
         QPainter into(&m_ring);
-        drawRing(into, ring, picture, m_theme);
+        drawRingBand(into, ring, picture, m_theme);
         m_cached = wanted;
     }
     painter.drawPixmap(QPointF(), m_ring);

@@ -30,8 +30,7 @@ private:
         QList<RingSpan> spans;
         QList<double> density;
         QSizeF area;
-        QPointF centre;
-        double outer = 0;
+        RingGeometry ring;
         double pixelRatio = 0;
         bool dark = false;
         bool operator==(const CacheKey&) const = default;

@@ -11,6 +11,23 @@
 namespace ringmaster {
 namespace {
 
+constexpr int mostColouredSpans = 400;
+
+// The number of spans that the view shows; the first is that of the view's first slot.
+int spanCountIn(const RingPicture& picture, const RingViewport& view)
+{
+    const int all = static_cast<int>(picture.spans.size());
+    if (view.isWhole() || all == 0)
+        return all;
+    const SlotRange shown = view.slots();
+    const int first = picture.spanAt(shown.first);
+    const int last = picture.spanAt(shown.last);
+    // The view may leave a span and come round to it again.
+    if (first == last)
+        return shown.slots() > SlotRange{shown.first, picture.spans.at(first).range.last}.slots() ? all : 1;
+    return (last - first + all) % all + 1;
+}
+
 QString pictureText(const char* text)
 {
     return QCoreApplication::translate("RingPicture", text);
@@ -44,6 +61,20 @@ QString nameWithState(const RingLook& look)
 }
 
 } // namespace
+
+QList<int> RingPicture::spansIn(const RingViewport& view) const
+{
+    QList<int> shown(spanCountIn(*this, view));
+    const int first = spanAt(view.slots().first);
+    for (int step = 0; step < shown.size(); ++step)
+        shown[step] = static_cast<int>((first + step) % spans.size());
+    return shown;
+}
+
+bool RingPicture::isQuiet(const RingViewport& view) const
+{
+    return spanCountIn(*this, view) > mostColouredSpans;
+}
 
 int RingPicture::spanAt(Slot slot) const
 {

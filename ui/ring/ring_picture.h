@@ -3,6 +3,7 @@
 // ClusterFacts.
 #pragma once
 
+#include "ui/ring/ring_viewport.h"
 #include "ui/session/cluster_facts.h"
 
 #include <QList>
@@ -42,9 +43,11 @@ struct RingPicture {
     QList<RingLine> lines;
 
     bool isEmpty() const { return spans.isEmpty(); }
-    // So many ranges that their colours tell nothing: only those of dead nodes and of one chosen node are
-    // coloured.
-    bool isQuiet() const { return spans.size() > 400; }
+    // Returns the indices of the spans that the view shows, clockwise.
+    QList<int> spansIn(const RingViewport& view) const;
+    // The view shows so many ranges that their colours tell nothing: only those of dead nodes and of one
+    // chosen node are coloured.
+    bool isQuiet(const RingViewport& view) const;
     // Returns the index of the span that contains the slot; -1 if the ring is empty.
     int spanAt(Slot slot) const;
     int memberNamed(const QString& name) const; // -1: none

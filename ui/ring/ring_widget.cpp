@@ -1,12 +1,16 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/ring/ring_widget.h"
 
+#include "ui/ring/ring_words.h"
 #include "ui/theme/style_sheet.h"
 
+#include <QApplication>
 #include <QHelpEvent>
 #include <QKeyEvent>
 #include <QPainter>
 #include <QToolTip>
+
+#include <cmath>
 
 namespace ringmaster {
 
@@ -14,6 +18,10 @@ namespace {
 
 constexpr std::chrono::milliseconds flowStep{80};
 constexpr double flowPixels = 1.5; // a step
+constexpr double zoomPerKey = 2;
+constexpr double zoomPerNotch = 1.25;
+constexpr double placesPerKey = 0.125;
+constexpr double placesPerNotch = 0.04;
 
 } // namespace
 
@@ -51,10 +59,57 @@ void RingWidget::setMarks(const RingMarks& marks)
     wanted.flowed = m_marks.flowed;
     if (m_marks == wanted)
         return;
+    const std::optional<double> before = selectedTurn();
     m_marks = wanted;
+    if (const std::optional<double> turn = selectedTurn(); turn && turn != before)
+        setView(m_view.showing(*turn));
     letFlow();
     describe();
     update();
+}
+
+void RingWidget::setView(const RingViewport& view)
+{
+    if (m_view == view)
+        return;
+    m_view = view;
+    hover(-1);
+    describe();
+    update();
+    Q_EMIT viewChanged();
+}
+
+void RingWidget::zoomIn()
+{
+    zoomBy(zoomPerKey);
+}
+
+void RingWidget::zoomOut()
+{
+    zoomBy(1 / zoomPerKey);
+}
+
+void RingWidget::zoomBy(double factor)
+{
+    const std::optional<double> turn = selectedTurn();
+    const std::optional<double> place = turn ? m_view.placeOf(*turn) : std::nullopt;
+    setView(m_view.zoomed(factor, place.value_or(0.5)));
+}
+
+std::optional<double> RingWidget::selectedTurn() const
+{
+    if (m_marks.key)
+        return turnOf(m_marks.key->position);
+    if (m_marks.span >= 0 && m_marks.span < m_picture.spans.size())
+        return turnsOf(m_picture.spans.at(m_marks.span).range).middle();
+    return std::nullopt;
+}
+
+RingLayout RingWidget::layoutNow() const
+{
+    RingLayout layout = RingLayout::fitting(rect());
+    layout.ring.view = m_view;
+    return layout;
 }
 
 bool RingWidget::event(QEvent* event)
@@ -84,13 +139,46 @@ void RingWidget::paintEvent(QPaintEvent*)
 
 void RingWidget::mouseMoveEvent(QMouseEvent* event)
 {
-    hover(spanAt(event->position()));
+    if (m_grip && event->buttons().testFlag(Qt::LeftButton) && !m_view.isWhole())
+        drag(event->position());
+    else
+        hover(spanAt(event->position()));
+}
+
+// Turns the ring like a dial, so that the range under the pointer stays there.
+void RingWidget::drag(QPointF to)
+{
+    if (!m_grip->hasMoved && (to - m_grip->at).manhattanLength() < QApplication::startDragDistance())
+        return;
+    const RingGeometry ring = geometryNow();
+    const double turned = wrapped(ring.placeAt(to) - ring.placeAt(m_grip->at) + 0.5) - 0.5;
+    m_grip = Grip{to, true};
+    setView(m_view.panned(turned));
+    setCursor(Qt::ClosedHandCursor);
+}
+
+void RingWidget::wheelEvent(QWheelEvent* event)
+{
+    const QPointF notches = QPointF(event->angleDelta()) / QWheelEvent::DefaultDeltasPerStep;
+    if (std::abs(notches.x()) > std::abs(notches.y()))
+        setView(m_view.panned(notches.x() * placesPerNotch));
+    else
+        setView(m_view.zoomed(std::pow(zoomPerNotch, notches.y()), geometryNow().placeAt(event->position())));
+    event->accept();
 }
 
 void RingWidget::mousePressEvent(QMouseEvent* event)
 {
-    if (event->button() != Qt::LeftButton)
+    if (event->button() == Qt::LeftButton)
+        m_grip = Grip{event->position()};
+}
+
+void RingWidget::mouseReleaseEvent(QMouseEvent* event)
+{
+    if (event->button() != Qt::LeftButton || !m_grip)
         return;
+    if (std::exchange(m_grip, std::nullopt)->hasMoved)
+        return unsetCursor();
     const int span = spanAt(event->position());
     if (span < 0)
         Q_EMIT clearAsked();
@@ -126,11 +214,19 @@ void RingWidget::letFlow()
 void RingWidget::keyPressEvent(QKeyEvent* event)
 {
     m_showFocus = true;
+    const bool pans = event->modifiers().testFlag(Qt::ShiftModifier);
     switch (event->key()) {
     case Qt::Key_Left:
-        return stepNode(-1);
+        return pans ? setView(m_view.panned(placesPerKey)) : stepNode(-1);
     case Qt::Key_Right:
-        return stepNode(1);
+        return pans ? setView(m_view.panned(-placesPerKey)) : stepNode(1);
+    case Qt::Key_Plus:
+    case Qt::Key_Equal:
+        return zoomIn();
+    case Qt::Key_Minus:
+        return zoomOut();
+    case Qt::Key_0:
+        return setView({});
     case Qt::Key_Up:
         return stepRange(-1);
     case Qt::Key_Down:
@@ -191,7 +287,7 @@ void RingWidget::stepRange(int by)
     if (from < 0 && m_marks.key)
         from = m_picture.spanAt(slotOf(m_marks.key->position));
     if (from < 0)
-        from = by > 0 ? -1 : 0;
+        from = m_picture.spanAt(m_view.slots().first) - (by > 0 ? 1 : 0);
     Q_EMIT rangeAsked(m_picture.spans.at((from + by + count) % count).range.last);
 }
 
@@ -204,6 +300,8 @@ void RingWidget::describe()
         words.append(spanWords(m_picture, m_marks.span));
     if (m_marks.key)
         words.append(tr("Selected key: %1").arg(m_marks.key->label));
+    if (!m_view.isWhole())
+        words.append(tr("Zoomed in on %1").arg(shownSlotsWords(m_view)));
     setAccessibleDescription(words.join(QStringLiteral(". ")));
 }
 

@@ -3,6 +3,7 @@
 // the new selection.
 //
 // Keys: Left and Right select the previous or next node, Up and Down a range; Escape clears the selection.
+// The wheel, + and - zoom; dragging, and Left and Right with Shift, move the zoomed ring; 0 shows all of it.
 #pragma once
 
 #include "ui/ring/ring_painter.h"
@@ -24,7 +25,13 @@ public:
     void setMarks(const RingMarks& marks);
     const RingMarks& marks() const { return m_marks; }
 
-    RingLayout layoutNow() const { return RingLayout::fitting(rect()); }
+    const RingViewport& view() const { return m_view; }
+    void setView(const RingViewport& view);
+    // Zooms around the selected key or range if it is visible, otherwise around the middle of the view.
+    void zoomIn();
+    void zoomOut();
+
+    RingLayout layoutNow() const;
     RingGeometry geometryNow() const { return layoutNow().ring; }
 
     QSize minimumSizeHint() const override { return RingLayout::leastArea.toSize(); }
@@ -34,12 +41,15 @@ Q_SIGNALS:
     void nodeAsked(const QString& name);
     void rangeAsked(ringmaster::Slot lastSlot);
     void clearAsked();
+    void viewChanged();
 
 protected:
     bool event(QEvent* event) override;
     void paintEvent(QPaintEvent* event) override;
     void mouseMoveEvent(QMouseEvent* event) override;
     void mousePressEvent(QMouseEvent* event) override;
+    void mouseReleaseEvent(QMouseEvent* event) override;
+    void wheelEvent(QWheelEvent* event) override;
     void leaveEvent(QEvent* event) override;
     void showEvent(QShowEvent* event) override;
     void hideEvent(QHideEvent* event) override;
@@ -48,7 +58,16 @@ protected:
     void focusOutEvent(QFocusEvent* event) override;
 
 private:
+    // The left button is down.
+    struct Grip {
+        QPointF at;
+        bool hasMoved = false; // far enough to be no click
+    };
+
     int spanAt(QPointF point) const;
+    std::optional<double> selectedTurn() const;
+    void zoomBy(double factor);
+    void drag(QPointF to);
     void hover(int span);
     void letFlow();
     void stepNode(int by);
@@ -60,6 +79,8 @@ private:
     RingPainter m_painter;
     RingPicture m_picture;
     RingMarks m_marks;
+    RingViewport m_view;
+    std::optional<Grip> m_grip;
     QTimer m_flowing; // runs while there are flows
 };
 

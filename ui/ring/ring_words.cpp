@@ -108,4 +108,11 @@ Health healthOf(const Availability& availability)
     return Health::Unknown;
 }
 
+QString shownSlotsWords(const RingViewport& view)
+{
+    const SlotRange shown = view.slots();
+    return QCoreApplication::translate("RingWords", "slots %1 to %2")
+        .arg(grouped(shown.first.value), grouped(shown.last.value));
+}
+
 } // namespace ringmaster

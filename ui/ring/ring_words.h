@@ -13,4 +13,7 @@ QList<RingLine> availabilityLines(const Availability& availability, const Cluste
 
 Health healthOf(const Availability& availability);
 
+// Returns "slots 1 024 to 2 047".
+QString shownSlotsWords(const RingViewport& view);
+
 } // namespace ringmaster

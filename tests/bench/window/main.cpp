@@ -80,6 +80,43 @@ void measureRing()
     print("1 000 nodes, idle", shareWhile(5), "% of a core", "");
 }
 
+// Turns the wheel from the whole ring to the largest zoom and back, and drags between the notches, so that
+// every frame paints the ring anew.
+void measureZoom()
+{
+    constexpr int framesOneWay = 150;
+    constexpr int wheelStep = QWheelEvent::DefaultDeltasPerStep / 2;
+    FakeSource source;
+    source.nowSnapshot = sample::snapshot(1000, 64);
+    Opened opened(source);
+    opened.window.session().select(SelectedNode{QStringLiteral("n7")});
+    auto* ring = opened.window.findChild<RingWidget*>();
+    const RingGeometry shape = ring->geometryNow();
+    const auto send = [ring](QEvent::Type type, QPointF at) {
+        QMouseEvent event(type, at, ring->mapToGlobal(at), Qt::LeftButton, Qt::LeftButton, {});
+        QCoreApplication::sendEvent(ring, &event);
+    };
+    send(QEvent::MouseButtonPress, shape.at(0, shape.inner));
+    QList<double> frames;
+    for (int step = 0; step < framesWatched; ++step) {
+        const QPointF at = shape.at(step / 100.0, shape.inner);
+        const QPoint turned(0, step / framesOneWay % 2 == 0 ? wheelStep : -wheelStep);
+        frames.append(frame([&] {
+            QWheelEvent wheel(at, ring->mapToGlobal(at), {}, turned, {}, {}, Qt::NoScrollPhase, false);
+            if (step % 2 == 0)
+                QCoreApplication::sendEvent(ring, &wheel);
+            else
+                send(QEvent::MouseMove, at);
+            if (step % framesASnapshot != 0)
+                return;
+            source.nowSnapshot.members[step % 1000].requestsPerSecond += 1;
+            source.tell();
+        }));
+    }
+    print("1 000 nodes, zooming and panning: a frame, median", percentile(frames, 50), "ms", "16 ms");
+    print("1 000 nodes, zooming and panning: a frame, p99", percentile(frames, 99), "ms", "33 ms");
+}
+
 void measureKeys()
 {
     constexpr int keys = 1'000'000;
@@ -179,11 +216,10 @@ int main(int argc, char* argv[])
     qputenv("QT_QPA_PLATFORM", "offscreen");
     const QApplication application(argc, argv);
     const QStringList wanted = QCoreApplication::arguments().mid(1);
-    const QList<std::pair<QString, void (*)()>> all{{QStringLiteral("start"), measureStart},
-                                                    {QStringLiteral("nodes"), measureRealNodes},
-                                                    {QStringLiteral("ring"), measureRing},
-                                                    {QStringLiteral("keys"), measureKeys},
-                                                    {QStringLiteral("events"), measureEvents}};
+    const QList<std::pair<QString, void (*)()>> all{
+        {QStringLiteral("start"), measureStart}, {QStringLiteral("nodes"), measureRealNodes},
+        {QStringLiteral("ring"), measureRing},   {QStringLiteral("zoom"), measureZoom},
+        {QStringLiteral("keys"), measureKeys},   {QStringLiteral("events"), measureEvents}};
     std::puts("| what | measured | wanted |\n|---|--:|--:|");
     for (const auto& [name, measure] : all) {
         if (wanted.isEmpty() || wanted.contains(name))

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/pages/ring/ring_page.h"
 
+#include "ui/pages/ring/zoom_buttons.h"
 #include "ui/ring/ring_widget.h"
 #include "ui/ring/supposed_loss.h"
 #include "ui/ring/walk_strip.h"
@@ -86,6 +87,9 @@ void RingPage::build()
     layout->addWidget(m_ring, 0, 0);
     layout->addWidget(words, 0, 0, Qt::AlignLeft | Qt::AlignTop);
     words->raise();
+    auto* zoom = new ZoomButtons(*m_ring, this);
+    layout->addWidget(zoom, 0, 0, Qt::AlignRight | Qt::AlignTop);
+    addActions(zoom->actions());
     m_strip->setObjectName(QStringLiteral("walkStrip"));
     auto* below = new QHBoxLayout;
     below->setContentsMargins(24, 0, 24, 8);

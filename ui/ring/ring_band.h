@@ -1,0 +1,17 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Paints the part of the ring that depends on neither the selection nor the pointer: the ranges in their
+// owners' colours, the density of keys, and the ranges that lack a quorum.
+#pragma once
+
+#include "ui/ring/ring_geometry.h"
+#include "ui/ring/ring_picture.h"
+#include "ui/theme/theme.h"
+
+class QPainter;
+
+namespace ringmaster {
+
+void drawRingBand(QPainter& painter, const RingGeometry& ring, const RingPicture& picture,
+                  const Theme& theme);
+
+} // namespace ringmaster
