@@ -9,6 +9,7 @@
 #include "ui/pages/keys/keys_page.h"
 #include "ui/pages/requests/requests_page.h"
 #include "ui/session/local_source.h"
+#include "ui/session/remote_source.h"
 #include "ui/shell/main_window.h"
 #include "ui/timeline/timeline_view.h"
 
@@ -46,6 +47,7 @@ private Q_SLOTS:
     void aMergedKeyCanBeInConflictAgain();
     void aRequestShowsHowItReachedItsQuorum();
     void everyPageOpensAndClosesAgainAndAgain();
+    void everyPageIsDestroyedAgainAndAgain();
     void theDashboardShowsWhatNodesDo();
     void anEventLeadsToItsNode();
     void theDashboardSaysWhyReplicasDiffer();
@@ -274,6 +276,25 @@ void PagesOnNodesTest::everyPageOpensAndClosesAgainAndAgain()
     }
     openPage("ring");
     QVERIFY(!part<QTableView>("keyTable")->isVisible());
+}
+
+// For the address sanitizer: each window ends on another page, while that page waits for answers.
+void PagesOnNodesTest::everyPageIsDestroyedAgainAndAgain()
+{
+    QTest::failOnWarning(QRegularExpression(QStringLiteral("^(?!This plugin does not support)")));
+    RemoteSource source(m_source->client().nodes().first());
+    const QList<PageSpec> pages = allPages();
+    for (int round = 0; round < 20; ++round) {
+        MainWindow window(source, *m_theme);
+        window.show();
+        QTRY_VERIFY_WITH_TIMEOUT(window.session().facts().snapshot.connected, patienceMs);
+        window.session().select(*Key::fromBytes("cart:4711"));
+        for (qsizetype step = 0; step < pages.size(); ++step) {
+            QVERIFY(get("cart:4711", 2)); // lets the previous page paint and get answers
+            window.openPage(pages.at((round + step) % pages.size()).id);
+        }
+    }
+    QVERIFY(get("cart:4711", 2)); // the answers for the last window arrive after its end
 }
 
 void PagesOnNodesTest::theDashboardShowsWhatNodesDo()
