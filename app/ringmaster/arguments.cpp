@@ -62,16 +62,16 @@ void addOptions(QCommandLineParser& parser)
          QStringLiteral("key")},
         {QStringLiteral("size"), QStringLiteral("Of the picture (default 1440x900)."), QStringLiteral("WxH"),
          QStringLiteral("1440x900")},
+        {QStringLiteral("delay"),
+         QStringLiteral(
+             "Watch the cluster for so long before the picture, so that charts and events have content."),
+         QStringLiteral("seconds"), QStringLiteral("0")},
         {QStringLiteral("theme"), QStringLiteral("light, dark or system (default)."), QStringLiteral("name"),
          QStringLiteral("system")},
     });
     parser.addHelpOption();
     parser.addVersionOption();
 }
-
-} // namespace
-
-namespace {
 
 Result<std::optional<Screenshot>> screenshotFrom(const QCommandLineParser& parser)
 {
@@ -84,8 +84,15 @@ Result<std::optional<Screenshot>> screenshotFrom(const QCommandLineParser& parse
     if (sides.size() != 2 || size.width() < 200 || size.height() < 200 || size.width() > 8000 ||
         size.height() > 8000)
         return wrong(QStringLiteral("--size takes a width and a height from 200 to 8000, such as 1440x900."));
-    return Screenshot{parser.value(QStringLiteral("screenshot")), parser.positionalArguments().first(),
-                      parser.value(QStringLiteral("select")), size};
+    bool isNumber = false;
+    const std::chrono::seconds delay{parser.value(QStringLiteral("delay")).toInt(&isNumber)};
+    if (!isNumber || delay.count() < 0 || delay > std::chrono::hours(1))
+        return wrong(QStringLiteral("--delay takes a number of seconds from 0 to 3600."));
+    return Screenshot{.page = parser.value(QStringLiteral("screenshot")),
+                      .file = parser.positionalArguments().first(),
+                      .select = parser.value(QStringLiteral("select")),
+                      .size = size,
+                      .delay = delay};
 }
 
 } // namespace

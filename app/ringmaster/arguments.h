@@ -9,6 +9,7 @@
 #include <QStringList>
 #include <QUrl>
 
+#include <chrono>
 #include <optional>
 
 namespace ringmaster {
@@ -19,6 +20,7 @@ struct Screenshot {
     QString file;   // .png
     QString select; // a key; on the page of requests, a trace id
     QSize size{1440, 900};
+    std::chrono::seconds delay{0}; // the page watches the cluster for at least so long
 };
 
 struct Arguments {

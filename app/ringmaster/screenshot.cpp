@@ -55,6 +55,8 @@ int takeScreenshot(MainWindow& window, ClusterSource& source, const Screenshot& 
                 window.session().select(*key);
             return;
         }
+        if (std::chrono::milliseconds(since.elapsed()) < wanted.delay)
+            return;
         const QImage now = window.grab().toImage();
         if (now != last && ++looks < mostLooks) {
             last = now;
