@@ -84,6 +84,7 @@ private:
     bool starting = false;
     bool isFounding = false;                    // the first start of a new cluster
     qsizetype startedCount = 0;                 // nodes started so far, in this start
+    qsizetype fewestWaiting = 0;                // nodes that were neither ready nor failed, in this start
     QMap<const NodeProcess*, QString> failures; // in this start
     bool stopping = false;
     QSet<QString> removed; // names, as the cluster last said
@@ -115,6 +116,7 @@ void LocalCluster::Impl::startAll()
     for (NodeProcess* node : std::as_const(nodes))
         node->adoptRunning();
     startedCount = 0;
+    fewestWaiting = nodes.size();
     isFounding = !file.hasServed;
     startNextNodes(!isFounding);
     starting = true;
@@ -194,6 +196,11 @@ void LocalCluster::Impl::updateStart(bool isTimeOver)
             waiting << node;
     }
     if (!waiting.isEmpty() && !isTimeOver) {
+        // New nodes join one at a time, so the timeout counts from the last progress.
+        if (waiting.size() < fewestWaiting) {
+            fewestWaiting = waiting.size();
+            startTimer.start(startTimeout);
+        }
         const bool allAnswer = std::all_of(waiting.begin(), waiting.end(), [](const NodeProcess* node) {
             return !node->whyNotServing().isEmpty();
         });
