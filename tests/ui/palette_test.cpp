@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/theme/glyphs.h"
 #include "ui/theme/palette.h"
 
+#include <QImage>
+#include <QPainter>
 #include <QTest>
 
 using namespace ringmaster;
@@ -15,8 +18,9 @@ private Q_SLOTS:
     void wordsOnButtonsReachAa();
     void marksReachThree_data();
     void marksReachThree();
-    void everyHueOfANodeIsItsOwnAndVisible_data();
-    void everyHueOfANodeIsItsOwnAndVisible();
+    void twelveColoursStayApartAndVisible_data();
+    void twelveColoursStayApartAndVisible();
+    void everyHueHasASignOfItsOwn();
 };
 
 namespace {
@@ -88,29 +92,45 @@ void PaletteTest::marksReachThree()
                  qPrintable(mark.name() + QLatin1Char(' ') + QString::number(contrast(mark, p.panel))));
 }
 
-void PaletteTest::everyHueOfANodeIsItsOwnAndVisible_data()
+void PaletteTest::twelveColoursStayApartAndVisible_data()
 {
     bothPalettes();
 }
 
-void PaletteTest::everyHueOfANodeIsItsOwnAndVisible()
+void PaletteTest::twelveColoursStayApartAndVisible()
 {
     QFETCH(bool, dark);
     const Palette& p = dark ? darkPalette() : lightPalette();
-    for (int i = static_cast<int>(p.nodes.size()); i < Palette::nodeHues; ++i) {
+    constexpr int ofTheDesign = 6;
+    for (int i = ofTheDesign; i < Palette::nodeColours; ++i) {
         for (const QColor& ground : {p.panel, p.background})
             QVERIFY2(contrast(p.node(i), ground) >= 3, qPrintable(QString::number(i)));
     }
-    for (int i = 0; i < Palette::nodeHues; ++i) {
+    for (int i = 0; i < Palette::nodeColours; ++i) {
         for (int other = 0; other < i; ++other) {
             const QColor a = p.node(i);
             const QColor b = p.node(other);
             const int apart =
                 std::abs(a.red() - b.red()) + std::abs(a.green() - b.green()) + std::abs(a.blue() - b.blue());
-            QVERIFY2(apart >= 20, qPrintable(QStringLiteral("%1 and %2: %3").arg(i).arg(other).arg(apart)));
+            QVERIFY2(apart >= 60, qPrintable(QStringLiteral("%1 and %2: %3").arg(i).arg(other).arg(apart)));
         }
     }
-    QCOMPARE(p.node(Palette::nodeHues), p.node(0));
+    QCOMPARE(p.node(Palette::nodeColours), p.node(0));
+}
+
+void PaletteTest::everyHueHasASignOfItsOwn()
+{
+    const Palette& palette = lightPalette();
+    QList<QImage> signs;
+    for (int hue = 0; hue < Palette::nodeHues; ++hue) {
+        QImage sign(12, 12, QImage::Format_RGB32);
+        sign.fill(palette.panel);
+        QPainter painter(&sign);
+        drawNodeSign(painter, sign.rect(), palette, hue, NodeSign::Solid, palette.panel);
+        painter.end();
+        QVERIFY2(!signs.contains(sign), qPrintable(QString::number(hue)));
+        signs.append(sign);
+    }
 }
 
 QTEST_GUILESS_MAIN(PaletteTest)

@@ -36,15 +36,17 @@ void drawNodeSign(QPainter& painter, const QRectF& box, const QColor& hue, NodeS
 void drawNodeSign(QPainter& painter, const QRectF& box, const Palette& palette, int hue, NodeSign sign,
                   const QColor& ground)
 {
-    constexpr int firstWithDot = 12;
-    constexpr int firstWithBar = 18;
     drawNodeSign(painter, box, palette.node(hue), sign, ground);
-    if (sign != NodeSign::Solid || hue < firstWithDot)
+    const int round = hue / Palette::nodeColours;
+    if (sign != NodeSign::Solid || round < 1)
         return;
-    QRectF mark({}, hue < firstWithBar ? box.size() * 0.4 : QSizeF(box.width() * 0.6, box.height() * 0.2));
-    mark.moveCenter(box.center());
+    constexpr std::array<double, 5> degrees{0, 0, 0, 90, -45}; // by round
+    QRectF mark({}, round == 1 ? box.size() * 0.4 : QSizeF(box.width() * 0.64, box.height() * 0.2));
+    mark.moveCenter({});
     painter.save();
     painter.setRenderHint(QPainter::Antialiasing);
+    painter.translate(box.center());
+    painter.rotate(degrees[static_cast<size_t>(round) % degrees.size()]);
     painter.setPen(Qt::NoPen);
     painter.setBrush(ground);
     painter.drawRoundedRect(mark, mark.height() / 2, mark.height() / 2);

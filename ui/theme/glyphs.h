@@ -23,8 +23,8 @@ enum class NodeSign {
 // Draws a rounded square in the node's hue.
 void drawNodeSign(QPainter& painter, const QRectF& box, const QColor& hue, NodeSign sign,
                   const QColor& ground);
-// The same for a hue of the palette. Only the first twelve hues are easy to tell apart, so the solid signs of
-// the others also have a mark: a dot or a bar.
+// The same for a hue of the palette. The colours repeat after twelve hues, so the solid signs of the further
+// ones have a mark: a dot, or a bar in one of three directions.
 void drawNodeSign(QPainter& painter, const QRectF& box, const Palette& palette, int hue, NodeSign sign,
                   const QColor& ground);
 

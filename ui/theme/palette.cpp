@@ -18,31 +18,6 @@ double luminance(const QColor& colour)
            0.0722 * linear(colour.blueF());
 }
 
-// Rotations of the design's six hues, which are about 60 degrees apart. Hues that are close to others are
-// made darker.
-constexpr std::array<float, 4> hueShifts{0, 30, 15, 45};
-constexpr size_t firstDarker = 2;
-constexpr double leastMarkContrast = 3;
-
-QColor turned(const QColor& colour, float degrees)
-{
-    float hue = 0;
-    float saturation = 0;
-    float lightness = 0;
-    colour.getHslF(&hue, &saturation, &lightness);
-    hue += degrees / 360;
-    return QColor::fromHslF(hue - std::floor(hue), saturation, lightness);
-}
-
-// Makes the colour darker on a light ground, or lighter on a dark one, until it is visible.
-QColor visibleOn(const QColor& ground, QColor colour, bool isDark)
-{
-    constexpr int most = 20;
-    for (int step = 0; step < most && contrast(colour, ground) < leastMarkContrast; ++step)
-        colour = mixed(colour, isDark ? QColor(Qt::white) : QColor(Qt::black), 0.94);
-    return colour;
-}
-
 Palette makeLight()
 {
     Palette p;
@@ -64,8 +39,9 @@ Palette makeLight()
     p.badText = QColor(0xb03226);
     p.goodFill = QColor(0x1a7a43);
     p.onGood = QColor(0xffffff);
-    p.nodes = {QColor(0x3b76c4), QColor(0xe08a1e), QColor(0x3f9b6d),
-               QColor(0xb65fa0), QColor(0x8a6fd1), QColor(0xc2554d)};
+    p.nodes = {QColor(0x3b76c4), QColor(0xe08a1e), QColor(0x3f9b6d), QColor(0xb65fa0),
+               QColor(0x8a6fd1), QColor(0xc2554d), QColor(0x0b9bb8), QColor(0x8f8c00),
+               QColor(0x3d3a9e), QColor(0x7a4f1d), QColor(0x8f1d52), QColor(0x14604f)};
     return p;
 }
 
@@ -91,8 +67,9 @@ Palette makeDark()
     p.badText = p.bad;
     p.goodFill = QColor(0x3cab76);
     p.onGood = QColor(0x0b1610);
-    p.nodes = {QColor(0x6ea8ef), QColor(0xf0a94a), QColor(0x62c491),
-               QColor(0xd88bc4), QColor(0xab95ee), QColor(0xe98078)};
+    p.nodes = {QColor(0x6ea8ef), QColor(0xf0a94a), QColor(0x62c491), QColor(0xd88bc4),
+               QColor(0xab95ee), QColor(0xe98078), QColor(0x6fe3ee), QColor(0xd3dc5c),
+               QColor(0x6a6fe0), QColor(0xa8763e), QColor(0xcc4a7c), QColor(0x2a8f7c)};
     return p;
 }
 
@@ -100,15 +77,7 @@ Palette makeDark()
 
 QColor Palette::node(int hue) const
 {
-    const auto at = static_cast<size_t>(std::max(0, hue)) % nodeHues;
-    const QColor& base = nodes[at % nodes.size()];
-    if (at < nodes.size())
-        return base;
-    const size_t round = at / nodes.size();
-    QColor colour = turned(base, hueShifts[round]);
-    if (round >= firstDarker)
-        colour = mixed(colour, Qt::black, 0.8);
-    return visibleOn(background, visibleOn(panel, colour, dark), dark);
+    return nodes[static_cast<size_t>(std::max(0, hue)) % nodes.size()];
 }
 
 const Palette& lightPalette()

@@ -20,11 +20,12 @@ struct Palette {
     QColor good, warning, bad;
     QColor goodText, warningText, badText;
     QColor goodFill, onGood; // for the button that writes
-    std::array<QColor, 6> nodes;
+    static constexpr int nodeColours = 12;
+    std::array<QColor, nodeColours> nodes;
 
-    static constexpr int nodeHues = 24;
-    // hue: 0 to nodeHues - 1. Returns the colours in `nodes` first, then hues between them, adapted to be
-    // visible on every ground.
+    // A hue is one of the colours with one of five marks; see drawNodeSign().
+    static constexpr int nodeHues = 5 * nodeColours;
+    // hue: 0 to nodeHues - 1. Returns its colour.
     QColor node(int hue) const;
 };
 

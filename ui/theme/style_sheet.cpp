@@ -41,6 +41,7 @@ QSplitter::handle:hover { background: $accent; }
 const char* const buttons = R"(
 QPushButton { min-height: 26px; padding: 0 12px; border: 1px solid $hairline; border-radius: 6px;
               background: $panel; color: $text; }
+QPushButton::menu-indicator { subcontrol-position: right center; right: 2px; }
 QPushButton:hover { background: $selection; }
 QPushButton:focus { border: 2px solid $accent; padding: 0 11px; min-height: 24px; }
 QPushButton:disabled { color: $secondary; background: $background; }
@@ -113,6 +114,7 @@ QMenu::item { padding: 5px 24px 5px 12px; border-radius: 4px; }
 QMenu::item:selected { background: $selection; color: $text; }
 QMenu::item:disabled { color: $secondary; }
 QMenu::separator { height: 1px; background: $hairline; margin: 4px 8px; }
+QAbstractScrollArea::corner { border: none; background: transparent; }
 QScrollBar:vertical { width: 10px; background: transparent; margin: 0; }
 QScrollBar:horizontal { height: 10px; background: transparent; margin: 0; }
 QScrollBar::handle { background: $scroll; border-radius: 3px; margin: 2px; }

@@ -90,9 +90,11 @@ SiblingCard::SiblingCard(const SiblingLook& look, const Theme& theme, QWidget* p
 void SiblingCard::paintSign(const SiblingLook& look)
 {
     const Palette& palette = m_theme.palette();
-    const QColor hue = look.node.isEmpty() ? palette.faint : palette.node(look.hue);
     m_sign->setPixmap(drawnIcon(cardSignSize, devicePixelRatioF(), [&](QPainter& painter, const QRectF& box) {
-                          drawNodeSign(painter, box, hue, NodeSign::Solid, palette.panel);
+                          if (look.node.isEmpty())
+                              drawNodeSign(painter, box, palette.faint, NodeSign::Solid, palette.panel);
+                          else
+                              drawNodeSign(painter, box, palette, look.hue, NodeSign::Solid, palette.panel);
                       }).pixmap(QSize(cardSignSize, cardSignSize), devicePixelRatioF()));
 }
 
