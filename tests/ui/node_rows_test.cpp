@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/ui/sample_cluster.h"
 #include "ui/nodes/node_list_model.h"
+#include "ui/session/remedy.h"
 #include "ui/theme/palette.h"
 
 #include <QAbstractItemModelTester>
@@ -15,6 +16,8 @@ private Q_SLOTS:
     void rowsSayStateAndLoad();
     void aProcessThatEndedIsDownBeforeTheClusterKnows();
     void aNodeThatIsStartingHasARowBeforeItIsAMember();
+    void aNodeOffTheRingHasItsRemedy_data();
+    void aNodeOffTheRingHasItsRemedy();
     void namesAreInOrderOfTheirNumbers();
     void anUpdateTellsOnlyWhatDiffers();
     void twelveNodesHaveTwelveHues();
@@ -99,6 +102,38 @@ void NodeRowsTest::aNodeThatIsStartingHasARowBeforeItIsAMember()
     QCOMPARE(printed(rows), QStringLiteral("n1 | Starting | 127.0.0.1:8101 |  | hue 0"));
     QVERIFY(canStop(rows.first()));
     QVERIFY(!canStart(rows.first()));
+}
+
+void NodeRowsTest::aNodeOffTheRingHasItsRemedy_data()
+{
+    using State = NodeProcess::State;
+    QTest::addColumn<MemberState>("membership");
+    QTest::addColumn<State>("processState");
+    QTest::addColumn<QString>("said");
+    QTest::addColumn<Remedy>("remedy");
+    QTest::addColumn<bool>("isFormer");
+    QTest::newRow("standby") << MemberState::Standby << State::Starting << QStringLiteral("Standby")
+                             << Remedy::Join << false;
+    QTest::newRow("left") << MemberState::Left << State::Starting << QStringLiteral("Has left")
+                          << Remedy::Join << true;
+    QTest::newRow("left and stopped")
+        << MemberState::Left << State::Stopped << QStringLiteral("Stopped") << Remedy::None << true;
+    QTest::newRow("removed, and unaware of it")
+        << MemberState::Removed << State::Died << QStringLiteral("Removed") << Remedy::None << true;
+}
+
+void NodeRowsTest::aNodeOffTheRingHasItsRemedy()
+{
+    QFETCH(MemberState, membership);
+    QFETCH(NodeProcess::State, processState);
+    ClusterSnapshot snapshot = sample::snapshot();
+    snapshot.members[2].state = membership;
+    const QList<ProcessFacts> processes{process(3, processState)};
+    const NodeRow row = nodeRows(withProcesses(snapshot, processes), processes, huesOf(names)).last();
+    QTEST(stateWords(row), "said");
+    QTEST(remedyFor(row), "remedy");
+    QTEST(row.isFormer, "isFormer");
+    QVERIFY(adviceWords(row).startsWith(QStringLiteral("n3 ")));
 }
 
 void NodeRowsTest::namesAreInOrderOfTheirNumbers()

@@ -36,6 +36,8 @@ private Q_SLOTS:
     void closingStopsAProductionClusterOnlyByName();
     void anImportAsksBeforeItReplacesProductionValues();
     void aNodeOffersTheChangesThatFitItsState();
+    void twelveNodesFitTheList();
+    void aLinkLeadsToTheNodesInTrouble();
     void ownershipIsShownByZone();
     void aKeyWithSiblingsLeadsToItsConflict();
     void aFailedRequestLeadsToItsKey();
@@ -159,6 +161,29 @@ void WindowActsTest::aNodeOffersTheChangesThatFitItsState()
     QVERIFY(!part<QWidget>("leaveRingButton")->isVisible());
     press("replaceNodeButton");
     QVERIFY(part<QDialog>("changePrompt"));
+}
+
+void WindowActsTest::twelveNodesFitTheList()
+{
+    m_window->resize(1440, 900);
+    m_source->nowSnapshot = sample::snapshot(12);
+    m_source->tell();
+    const auto* list = part<QListView>("nodeList");
+    QTRY_VERIFY(list->viewport()->rect().contains(list->visualRect(list->model()->index(11, 0))));
+    QVERIFY(!part<QWidget>("nodesInTrouble")->isVisible());
+}
+
+void WindowActsTest::aLinkLeadsToTheNodesInTrouble()
+{
+    m_source->nowSnapshot = sample::snapshot(60);
+    m_source->nowSnapshot.members[40].reachable = false;
+    m_source->nowSnapshot.members[57].takesWrites = false;
+    m_source->tell();
+    QCOMPARE(part<QPushButton>("nodesInTrouble")->text(), QStringLiteral("2 to look at"));
+    for (const char* node : {"n41", "n58", "n41"}) {
+        press("nodesInTrouble");
+        QCOMPARE(m_window->session().selectedNode(), QString::fromLatin1(node));
+    }
 }
 
 void WindowActsTest::ownershipIsShownByZone()

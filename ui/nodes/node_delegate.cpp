@@ -11,6 +11,7 @@ namespace {
 constexpr int lineHeight = 16;
 constexpr int signSize = 14;
 constexpr int textLeft = 30;
+constexpr int nodeLineFlags = Qt::AlignLeft | Qt::AlignTop | Qt::TextSingleLine;
 
 QColor stateColour(const Palette& palette, NodeState state)
 {
@@ -34,9 +35,15 @@ NodeDelegate::NodeDelegate(const Theme& theme, QObject* parent)
     , m_theme(theme)
 {}
 
+void NodeDelegate::setCompact(bool isCompact)
+{
+    if (std::exchange(m_isCompact, isCompact) != isCompact)
+        Q_EMIT sizeHintChanged({});
+}
+
 QSize NodeDelegate::sizeHint(const QStyleOptionViewItem&, const QModelIndex&) const
 {
-    return {120, 3 * lineHeight + 12};
+    return {120, m_isCompact ? compactHeight : fullHeight};
 }
 
 void NodeDelegate::paint(QPainter* painter, const QStyleOptionViewItem& option,
@@ -58,30 +65,40 @@ void NodeDelegate::paint(QPainter* painter, const QStyleOptionViewItem& option,
         painter->setBrush(Qt::NoBrush);
         painter->drawRoundedRect(box, 6, 6);
     }
-    const QRectF sign(option.rect.left() + 8, option.rect.top() + 7, signSize, signSize);
+    const QRect text = option.rect.adjusted(textLeft, m_isCompact ? 5 : 6, -4, -4);
+    const QRectF sign(option.rect.left() + 8, text.top() + 1, signSize, signSize);
     drawNodeSign(*painter, sign, palette, row.hue, signOf(row.state), palette.panel);
-    paintText(*painter, option.rect.adjusted(textLeft, 6, -4, -4), row);
+    paintText(*painter, text, row);
+    if (!m_isCompact)
+        paintDetails(*painter, text, row);
     painter->restore();
 }
 
 void NodeDelegate::paintText(QPainter& painter, const QRect& box, const NodeRow& row) const
 {
     const Palette& palette = m_theme.palette();
-    const auto line = [&](int number) { return box.adjusted(0, number * lineHeight, 0, 0); };
-    const int flags = Qt::AlignLeft | Qt::AlignTop | Qt::TextSingleLine;
-
     painter.setFont(m_theme.font(FontRole::Strong));
     const int nameWidth = std::min(painter.fontMetrics().horizontalAdvance(row.name), box.width() / 2);
     const QString name = painter.fontMetrics().elidedText(row.name, Qt::ElideRight, nameWidth + 1);
     painter.setPen(palette.text);
-    painter.drawText(line(0), flags, name);
+    painter.drawText(box, nodeLineFlags, name);
 
+    painter.setFont(m_theme.font(FontRole::Secondary));
+    // A compact row has no line for the problem of a node that is up.
+    const bool warns = m_isCompact && row.state == NodeState::Up && !row.problem.isEmpty();
+    painter.setPen(warns ? palette.warningText : stateColour(palette, row.state));
+    const QRect state = box.adjusted(nameWidth + 8, 0, 0, 0);
+    painter.drawText(state, nodeLineFlags,
+                     painter.fontMetrics().elidedText(warns ? problemWords(row) : stateWords(row),
+                                                      Qt::ElideRight, state.width()));
+}
+
+void NodeDelegate::paintDetails(QPainter& painter, const QRect& box, const NodeRow& row) const
+{
+    const Palette& palette = m_theme.palette();
+    const auto line = [&](int number) { return box.translated(0, number * lineHeight + 2); };
     QFont small = m_theme.font(FontRole::Secondary);
     small.setPixelSize(11);
-    painter.setFont(m_theme.font(FontRole::Secondary));
-    painter.setPen(stateColour(palette, row.state));
-    painter.drawText(line(0).adjusted(nameWidth + 8, 0, 0, 0), flags, stateWords(row));
-
     painter.setFont(small);
     painter.setPen(palette.secondary);
     const auto elided = [&](const QString& text) {
@@ -89,11 +106,10 @@ void NodeDelegate::paintText(QPainter& painter, const QRect& box, const NodeRow&
     };
     // With hints in the last line, the problem takes the place of the address.
     const bool isProblemAbove = row.hints > 0 && !row.problem.isEmpty();
-    painter.drawText(line(1).adjusted(0, 2, 0, 2), flags,
-                     elided(isProblemAbove ? problemWords(row) : row.address));
+    painter.drawText(line(1), nodeLineFlags, elided(isProblemAbove ? problemWords(row) : row.address));
     if (row.hints > 0 || !row.problem.isEmpty())
         painter.setPen(row.state == NodeState::Down ? palette.badText : palette.warningText);
-    painter.drawText(line(2).adjusted(0, 2, 0, 2), flags, elided(detailWords(row)));
+    painter.drawText(line(2), nodeLineFlags, elided(detailWords(row)));
 }
 
 } // namespace ringmaster

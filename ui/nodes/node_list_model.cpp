@@ -11,7 +11,7 @@ namespace {
 QString toolTipOf(const NodeRow& row)
 {
     QString text = viewWords(row);
-    for (const QString& more : {row.problem, hintWords(row)}) {
+    for (const QString& more : {row.address, loadWords(row), row.problem, hintWords(row)}) {
         if (!more.isEmpty())
             text += QLatin1Char('\n') + more;
     }

@@ -15,12 +15,27 @@
 #include <QPushButton>
 #include <QVBoxLayout>
 
+#include <algorithm>
+
 namespace ringmaster {
+namespace {
+
+constexpr int aroundNodeList = 96; // the height of the heading and the buttons
+constexpr int mostAlwaysFull = 3;  // rows
+
+bool isInTrouble(const NodeRow& row)
+{
+    return !row.isFormer && (row.state != NodeState::Up || !row.problem.isEmpty());
+}
+
+} // namespace
 
 NodePanel::NodePanel(const Theme& theme, QWidget* parent)
     : QWidget(parent)
     , m_model(new NodeListModel(this))
     , m_view(new QListView(this))
+    , m_delegate(new NodeDelegate(theme, m_view))
+    , m_trouble(new QPushButton(this))
     , m_former(new QPushButton(this))
     , m_buttons(new QWidget(this))
     , m_elsewhere(makeLabel(tr("These nodes run elsewhere; they are started and stopped there."),
@@ -28,7 +43,7 @@ NodePanel::NodePanel(const Theme& theme, QWidget* parent)
 {
     buildActions();
     m_view->setModel(m_model);
-    m_view->setItemDelegate(new NodeDelegate(theme, m_view));
+    m_view->setItemDelegate(m_delegate);
     m_view->setObjectName(QStringLiteral("nodeList"));
     m_view->setAccessibleName(tr("Nodes"));
     m_view->setFrameShape(QFrame::NoFrame);
@@ -41,8 +56,12 @@ NodePanel::NodePanel(const Theme& theme, QWidget* parent)
     m_former->setProperty("kind", QStringLiteral("link"));
     m_former->setToolTip(tr("Nodes that have left the ring or were removed"));
     m_former->setCheckable(true);
+    m_trouble->setObjectName(QStringLiteral("nodesInTrouble"));
+    m_trouble->setProperty("kind", QStringLiteral("link"));
+    m_trouble->setToolTip(tr("Goes to the next node that is not up, or has a problem"));
     buildLayout();
-    connect(m_former, &QPushButton::toggled, this, &NodePanel::foldFormerMembers);
+    connect(m_trouble, &QPushButton::clicked, this, &NodePanel::selectNextInTrouble);
+    connect(m_former, &QPushButton::toggled, this, &NodePanel::arrangeRows);
     connect(m_view->selectionModel(), &QItemSelectionModel::currentChanged, this,
             [this](const QModelIndex& index) {
                 updateActions();
@@ -73,6 +92,7 @@ void NodePanel::buildLayout()
     layout->setContentsMargins(10, 0, 10, 10);
     layout->setSpacing(4);
     layout->addWidget(heading);
+    layout->addWidget(m_trouble, 0, Qt::AlignLeft);
     layout->addWidget(m_view, 1);
     layout->addWidget(m_former, 0, Qt::AlignLeft);
     layout->addSpacing(4);
@@ -142,14 +162,13 @@ void NodePanel::setRows(const QList<NodeRow>& rows, bool managesProcesses)
 {
     m_manages = managesProcesses;
     m_model->setRows(rows);
-    foldFormerMembers();
+    arrangeRows();
     m_buttons->setVisible(managesProcesses);
-    m_elsewhere->setVisible(!managesProcesses);
     updateActions();
 }
 
 // The selected node stays in the list, so that a node does not vanish while the user takes it off the ring.
-void NodePanel::foldFormerMembers()
+int NodePanel::foldFormerMembers()
 {
     const QString kept = selected();
     int former = 0;
@@ -165,8 +184,41 @@ void NodePanel::foldFormerMembers()
     m_former->setVisible(former > 0);
     m_former->setText(
         (m_former->isChecked() ? tr("Hide %1 former") : tr("Show %1 former")).arg(grouped(former)));
+    return shown;
+}
+
+void NodePanel::arrangeRows()
+{
+    const int shown = foldFormerMembers();
+    const bool isCompact =
+        shown > mostAlwaysFull && shown * NodeDelegate::fullHeight > height() - aroundNodeList;
+    m_delegate->setCompact(isCompact);
+    m_elsewhere->setVisible(!m_manages && !isCompact);
+    const auto troubled = std::count_if(m_model->rows().begin(), m_model->rows().end(), isInTrouble);
+    m_trouble->setVisible(isCompact && troubled > 0);
+    m_trouble->setText(tr("%1 to look at").arg(grouped(troubled)));
     // Make the list only as high as its rows, so that the buttons are directly below them.
-    m_view->setMaximumHeight(shown * m_view->sizeHintForRow(0) + 2);
+    m_view->setMaximumHeight(shown * (isCompact ? NodeDelegate::compactHeight : NodeDelegate::fullHeight) +
+                             2);
+}
+
+void NodePanel::resizeEvent(QResizeEvent* event)
+{
+    QWidget::resizeEvent(event);
+    arrangeRows();
+}
+
+void NodePanel::selectNextInTrouble()
+{
+    const QList<NodeRow>& rows = m_model->rows();
+    const int current = m_model->indexOf(selected()).row();
+    for (qsizetype step = 1; step <= rows.size(); ++step) {
+        const QModelIndex next = m_model->index(static_cast<int>((current + step) % rows.size()));
+        if (isInTrouble(rows.at(next.row()))) {
+            m_view->setCurrentIndex(next);
+            return m_view->scrollTo(next);
+        }
+    }
 }
 
 void NodePanel::select(const QString& name)
@@ -179,7 +231,7 @@ void NodePanel::select(const QString& name)
         m_view->selectionModel()->clear();
     }
     m_selecting = false;
-    foldFormerMembers();
+    arrangeRows();
     updateActions();
 }
 

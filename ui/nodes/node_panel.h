@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The list of nodes on the left, and the actions for the selected one. For a cluster that runs elsewhere, the
-// panel has no buttons and explains why. Former members are folded away until the user asks for them.
+// panel has no buttons and explains why. Former members are folded away until the user asks for them. If the
+// nodes do not fit, each gets one line, and a link leads to those in trouble.
 #pragma once
 
 #include "ui/nodes/node_list_model.h"
@@ -14,6 +15,8 @@ class QListView;
 class QPushButton;
 
 namespace ringmaster {
+
+class NodeDelegate;
 
 class NodePanel : public QWidget {
     Q_OBJECT
@@ -47,16 +50,23 @@ Q_SIGNALS:
     void removeAsked(const QString& name);
     void replaceAsked(const QString& name);
 
+protected:
+    void resizeEvent(QResizeEvent* event) override;
+
 private:
     void buildActions();
     void buildLayout();
     QPushButton* makeButton(QAction* action, const QString& kind);
     void updateActions();
-    void foldFormerMembers();
+    int foldFormerMembers(); // returns the number of rows that remain
+    void arrangeRows();
+    void selectNextInTrouble();
     void showMenu(const QPoint& at);
 
     NodeListModel* m_model;
     QListView* m_view;
+    NodeDelegate* m_delegate;
+    QPushButton* m_trouble;
     QPushButton* m_former; // checked: former members are shown
     QPushButton* m_remedyButton;
     QWidget* m_buttons;

@@ -217,6 +217,10 @@ QString viewWords(const NodeRow& row)
 
 QString problemWords(const NodeRow& row)
 {
+    if (row.obstacle == NodeObstacle::PortInUse)
+        return rowText("its port is in use");
+    if (row.obstacle == NodeObstacle::UnusableData)
+        return rowText("its data is unusable");
     const QString first = row.problem.section(QLatin1Char('\n'), 0, 0);
     const QString name = row.name + QLatin1Char(' ');
     return first.startsWith(name) ? first.mid(name.size()) : first;
