@@ -169,7 +169,7 @@ void FaultsOnNodesTest::aLinkIsCutAndHealed()
     QTRY_COMPARE_WITH_TIMEOUT(link(0, 1), u"Cut"_s, patienceMs);
     QCOMPARE(broken(), 1);
     QVERIFY(part<QLabel>("linkStory")->text().startsWith(u"Cut one way. n2 hears nothing from n1"_s));
-    QTRY_COMPARE_WITH_TIMEOUT(link(1, 0), u"no answer"_s, patienceMs); // the way back is missing
+    QTRY_COMPARE_WITH_TIMEOUT(link(1, 0), u"silent"_s, patienceMs); // the way back is missing
     shoot(u"faults"_s);
     auto* list = part<QListView>("brokenList");
     list->setFocus();

@@ -240,7 +240,7 @@ void FaultsTest::theMatrixShowsEveryDirection()
     QCOMPARE(matrix.rowCount(), 3);
     QCOMPARE(matrix.columnCount(), 3);
     QVERIFY(!matrix.cell(matrix.index(1, 1)));
-    QCOMPARE(matrix.index(0, 1).data().toString(), u"not known"_s);
+    QCOMPARE(matrix.index(0, 1).data().toString(), u"unknown"_s);
     QCOMPARE(matrix.headerData(2, Qt::Vertical, Qt::DisplayRole).toString(), u"n3"_s);
 }
 

@@ -120,7 +120,7 @@ void PageModelsTest::aReplicaThatDiffersIsNamed()
     placement.replicas[2] = replica("n3", {});
     QCOMPARE(detailOf(placement).exception, QStringLiteral("n3 does not have it"));
     placement.replicas[2].siblings.reset();
-    QCOMPARE(detailOf(placement).exception, QStringLiteral("n3 does not answer"));
+    QCOMPARE(detailOf(placement).exception, QStringLiteral("n3 is silent"));
     placement.replicas = {replica("n1", {one}), replica("n2", {})};
     QCOMPARE(detailOf(placement).siblings, 1);
 }

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/ring/walk_strip.h"
 
-#include "ui/session/words.h"
 #include "ui/theme/style_sheet.h"
 
 #include <QHelpEvent>
@@ -21,6 +20,17 @@ constexpr double widthPerZoomStep = 1.3;
 constexpr int mostZoomSteps = 3; // in each direction
 constexpr double cellTop = 22;
 constexpr double cellHeight = 34;
+
+QString captionOf(const WalkCell& cell, const RingLook& owner)
+{
+    if (cell.part == WalkCell::Part::Repeat)
+        return WalkStrip::tr("again");
+    if (cell.part == WalkCell::Part::SameZone)
+        return WalkStrip::tr("same zone");
+    if (owner.down)
+        return WalkStrip::tr("down");
+    return cell.part == WalkCell::Part::Primary ? WalkStrip::tr("primary") : WalkStrip::tr("fallback");
+}
 
 } // namespace
 
@@ -117,10 +127,7 @@ void WalkStrip::paintCell(QPainter& painter, const QRectF& box, const WalkCell& 
         painter.drawText(QRectF(box.left(), 0, box.width(), cellTop - 2), Qt::AlignHCenter | Qt::AlignBottom,
                          QString::number(cell.place));
     painter.setPen(palette.secondary);
-    const QString below = cell.part == WalkCell::Part::Repeat     ? tr("again")
-                          : cell.part == WalkCell::Part::SameZone ? tr("same zone")
-                          : isFallback                            ? tr("stand-in")
-                                                                  : grouped(span.range.last.value);
+    const QString below = captionOf(cell, look);
     if (m_zoom >= 0 || painter.fontMetrics().horizontalAdvance(below) <= box.width())
         painter.drawText(QRectF(box.left() - 1, box.bottom() + 2, box.width() + 2, 16), Qt::AlignCenter,
                          below);

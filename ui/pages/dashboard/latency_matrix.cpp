@@ -98,6 +98,13 @@ void LatencyMatrix::paintNames(QPainter& painter) const
         const QRectF row = boxOf({node, 0});
         const QRectF column = boxOf({0, node});
         const int hue = m_figures.hues.at(node);
+        if (row.height() < linkMarkSize) { // marks would overlap
+            painter.fillRect(QRectF(namesWidth - linkMarkSize, row.top(), 4, row.height()),
+                             palette.node(hue));
+            painter.fillRect(QRectF(column.left(), headHeight - linkMarkSize, column.width(), 4),
+                             palette.node(hue));
+            continue;
+        }
         const QRectF mark(0, 0, linkMarkSize, linkMarkSize);
         drawNodeSign(painter, mark.translated(0, row.center().y() - linkMarkSize / 2.0), palette, hue,
                      NodeSign::Solid, palette.background);
@@ -116,7 +123,8 @@ void LatencyMatrix::paintNames(QPainter& painter) const
 void LatencyMatrix::paintCell(QPainter& painter, Cell cell, double slowestMs) const
 {
     const Palette& palette = m_theme.palette();
-    const QRectF box = boxOf(cell).adjusted(1, 1, -1, -1);
+    const double inset = cellSize(width()) < linkMarkSize ? 0.25 : 1;
+    const QRectF box = boxOf(cell).adjusted(inset, inset, -inset, -inset);
     const LinkFigure* link = m_figures.link(cell.from, cell.to);
     const bool hasText = box.width() >= leastForText - 2;
     if (link != nullptr && link->isReachable && link->ms) {

@@ -64,9 +64,11 @@ void NodesColumn::buildTable(const Theme& theme)
     QHeaderView* head = m_table->horizontalHeader();
     head->setHighlightSections(false);
     head->setSectionResizeMode(QHeaderView::Fixed);
-    const QList<int> widths{72, 50, 64, 68, 62};
+    // The names get what the figures and the scroll bars leave.
+    head->setSectionResizeMode(0, QHeaderView::Stretch);
+    const QList<int> widths{46, 62, 66, 60};
     for (int column = 0; column < widths.size(); ++column)
-        m_table->setColumnWidth(column, widths.at(column));
+        m_table->setColumnWidth(column + 1, widths.at(column));
     connect(m_table->selectionModel(), &QItemSelectionModel::currentRowChanged, this,
             [this](const QModelIndex& current) {
                 const auto line = current.data(NodeLineModel::LineRole).value<NodeLine>();

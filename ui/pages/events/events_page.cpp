@@ -122,7 +122,7 @@ void EventsPage::build()
 {
     m_subtitle = makeLabel({}, QStringLiteral("secondary"), this);
     m_find = new QLineEdit(this);
-    m_find->setPlaceholderText(tr("Find in the events…"));
+    m_find->setPlaceholderText(tr("Find…"));
     m_find->setAccessibleName(tr("Find in the events"));
     m_find->setClearButtonEnabled(true);
     connect(m_find, &QLineEdit::textChanged, this, &EventsPage::showEvents);

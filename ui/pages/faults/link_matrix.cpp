@@ -34,9 +34,9 @@ QString LinkCell::headline() const
     if (trouble.isCut)
         return LinkMatrix::tr("Cut");
     if (!isKnown)
-        return LinkMatrix::tr("not known");
+        return LinkMatrix::tr("unknown");
     if (!isReachable)
-        return LinkMatrix::tr("no answer");
+        return LinkMatrix::tr("silent");
     if (!roundTripMs)
         return LinkMatrix::tr("linked");
     return QString::number(*roundTripMs, 'f', *roundTripMs < 100 ? 1 : 0);

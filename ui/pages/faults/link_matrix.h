@@ -22,7 +22,7 @@ struct LinkCell {
     QString lastError; // may be empty
     qint64 errorMsAgo = 0;
 
-    QString headline() const;   // "0.6", "Cut" or "no answer"
+    QString headline() const;   // "0.6", "Cut" or "silent"
     QString note() const;       // why; may be empty
     QString errorWords() const; // the last error and its age; empty if there was none
     friend bool operator==(const LinkCell&, const LinkCell&) = default;

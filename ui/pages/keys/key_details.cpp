@@ -19,7 +19,7 @@ QStringList dotsOf(const ClientPlacement::Replica& replica)
 QString exceptionOf(const ClientPlacement::Replica& replica)
 {
     if (!replica.siblings)
-        return KeyDetails::tr("%1 does not answer").arg(replica.node);
+        return KeyDetails::tr("%1 is silent").arg(replica.node);
     return replica.siblings->isEmpty() ? KeyDetails::tr("%1 does not have it").arg(replica.node)
                                        : KeyDetails::tr("%1 differs").arg(replica.node);
 }

@@ -75,11 +75,17 @@ RingPage::RingPage(const PageContext& context, QWidget* parent)
 void RingPage::build()
 {
     auto* words = new QWidget(this);
-    words->setAttribute(Qt::WA_TransparentForMouseEvents);
     auto* lines = new QVBoxLayout(words);
-    lines->setContentsMargins(24, 14, 24, 0);
+    lines->setContentsMargins(24, 14, 0, 0);
     lines->setSpacing(4);
-    lines->addWidget(makeLabel(tr("Ring"), QStringLiteral("title"), words));
+    auto* zoom = new ZoomButtons(*m_ring, words);
+    addActions(zoom->actions());
+    auto* title = new QHBoxLayout;
+    title->setSpacing(12);
+    title->addWidget(makeLabel(tr("Ring"), QStringLiteral("title"), words));
+    title->addWidget(zoom);
+    title->addStretch(1);
+    lines->addLayout(title);
     lines->addWidget(m_subtitle);
     // Title and ring share the same cell: RingLayout keeps the title's area free.
     auto* layout = new QGridLayout(this);
@@ -87,9 +93,6 @@ void RingPage::build()
     layout->addWidget(m_ring, 0, 0);
     layout->addWidget(words, 0, 0, Qt::AlignLeft | Qt::AlignTop);
     words->raise();
-    auto* zoom = new ZoomButtons(*m_ring, this);
-    layout->addWidget(zoom, 0, 0, Qt::AlignRight | Qt::AlignTop);
-    addActions(zoom->actions());
     m_strip->setObjectName(QStringLiteral("walkStrip"));
     auto* below = new QHBoxLayout;
     below->setContentsMargins(24, 0, 24, 8);

@@ -5,21 +5,21 @@
 #include "ui/theme/style_sheet.h"
 
 #include <QAction>
+#include <QHBoxLayout>
 #include <QPushButton>
-#include <QVBoxLayout>
 
 namespace ringmaster {
 
 ZoomButtons::ZoomButtons(RingWidget& ring, QWidget* parent)
     : QWidget(parent)
 {
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 14, 14, 0);
-    column->setSpacing(4);
+    auto* row = new QHBoxLayout(this);
+    row->setContentsMargins(0, 0, 0, 0);
+    row->setSpacing(4);
     QAction* in = addButton(QStringLiteral("zoomIn"), QStringLiteral("+"), tr("Zoom into the ring"),
-                            tr("+, or the wheel"));
+                            QStringLiteral("+"));
     QAction* out = addButton(QStringLiteral("zoomOut"), QStringLiteral("−"), tr("Zoom out of the ring"),
-                             tr("-, or the wheel"));
+                             QStringLiteral("-"));
     QAction* whole = addButton(QStringLiteral("zoomWhole"), QStringLiteral("○"), tr("Show the whole ring"),
                                QStringLiteral("0"));
     connect(in, &QAction::triggered, &ring, &RingWidget::zoomIn);
@@ -38,6 +38,10 @@ QAction* ZoomButtons::addButton(const QString& name, const QString& sign, const 
                                 const QString& key)
 {
     auto* action = new QAction(text, this);
+    // For the sheet of shortcuts and the command palette. The ring handles the key itself, while it has the
+    // focus.
+    action->setShortcut(QKeySequence(key));
+    action->setShortcutContext(Qt::WidgetShortcut);
     addAction(action);
     auto* button = new QPushButton(sign, this);
     button->setObjectName(name);
