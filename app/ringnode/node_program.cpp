@@ -40,7 +40,10 @@ NodeExitCode NodeProgram::run()
 {
     const NodeExitCode code = runUntilStopped();
     m_log.writeAllRepeats();
-    m_log.write({Severity::Info, "stopped", {}, {{"exit_code", static_cast<int>(code)}}});
+    LogEntry stopped{Severity::Info, "stopped", {}, {{"exit_code", static_cast<int>(code)}}};
+    if (m_foundDamage)
+        stopped.fields.emplace_back("store", QStringLiteral("damaged"));
+    m_log.write(stopped);
     return code;
 }
 
@@ -265,6 +268,7 @@ void NodeProgram::logAddresses()
 NodeExitCode NodeProgram::refuse(NodeExitCode code, const Error& error)
 {
     m_log.write({Severity::Error, "refused", error.message});
+    m_foundDamage = code == NodeExitCode::DataRefused && error.code == ErrorCode::Damaged;
     return code;
 }
 

@@ -60,6 +60,7 @@ private:
     bool m_joinsAgainWhenRemoved = false;
     QTimer m_refusalTimer;
     QString m_refusal;
+    bool m_foundDamage = false; // the node ends because its store is damaged
 };
 
 } // namespace ringmaster

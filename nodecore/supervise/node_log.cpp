@@ -74,7 +74,13 @@ std::optional<NodeExitCode> exitCodeAtEnd(const QString& file)
     const QString text = textOfLogLine(lastLogLines(file, 1).value(0));
     if (!text.startsWith(exitLineStart))
         return std::nullopt;
-    return static_cast<NodeExitCode>(text.mid(exitLineStart.size()).toInt());
+    return static_cast<NodeExitCode>(text.mid(exitLineStart.size()).section(u' ', 0, 0).toInt());
+}
+
+bool endsWithDamagedStore(const QString& file)
+{
+    const QString text = textOfLogLine(lastLogLines(file, 1).value(0));
+    return text.startsWith(exitLineStart) && text.endsWith(u" store=damaged");
 }
 
 } // namespace ringmaster

@@ -25,5 +25,7 @@ QString errorAtEnd(const QString& file);
 
 // The exit code in the last line of the log. Nothing if the node runs, or if a signal has ended it.
 std::optional<NodeExitCode> exitCodeAtEnd(const QString& file);
+// True if the last line says that the node could not start because its store is damaged.
+bool endsWithDamagedStore(const QString& file);
 
 } // namespace ringmaster

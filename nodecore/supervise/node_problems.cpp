@@ -53,10 +53,9 @@ NodeObstacle obstacleOf(const NodeProcessSpec& spec, const QString& logFile)
 {
     if (!portProblem(spec).isEmpty())
         return NodeObstacle::PortInUse;
-    const std::optional<NodeExitCode> code = exitCodeAtEnd(logFile);
-    if (code == NodeExitCode::DataRefused || code == NodeExitCode::StoreFailed)
-        return NodeObstacle::UnusableData;
-    return code == NodeExitCode::Removed ? NodeObstacle::Removed : NodeObstacle::None;
+    if (endsWithDamagedStore(logFile))
+        return NodeObstacle::DamagedData;
+    return exitCodeAtEnd(logFile) == NodeExitCode::Removed ? NodeObstacle::Removed : NodeObstacle::None;
 }
 
 QString logEnding(const QString& logFile)

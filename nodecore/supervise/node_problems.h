@@ -15,7 +15,7 @@ QString whyNotStarted(const NodeProcessSpec& spec, const QString& logFile);
 // Why a node ended after it had served, although nobody had asked it to.
 QString whyEnded(const NodeProcessSpec& spec, const QString& logFile);
 
-// What keeps a node that has ended from running again, judged by its ports and its exit code.
+// What keeps a node that has ended from running again, judged by its ports and the end of its log.
 NodeObstacle obstacleOf(const NodeProcessSpec& spec, const QString& logFile);
 
 // A sentence with the last lines of the log, to append to another sentence.

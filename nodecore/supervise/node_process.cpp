@@ -65,7 +65,7 @@ private:
     QStringList arguments() const;
     void watchProcess(const ProcessIdentity& process);
     void ended();
-    void fail(const QString& why);
+    void fail(const QString& why, NodeObstacle cause = NodeObstacle::None);
     void checkLog();
 
     QTimer stopTimer;
@@ -111,10 +111,10 @@ void NodeProcess::Impl::setState(State next)
     Q_EMIT q->stateChanged(next);
 }
 
-void NodeProcess::Impl::fail(const QString& why)
+void NodeProcess::Impl::fail(const QString& why, NodeObstacle cause)
 {
     problem = why;
-    obstacle = obstacleOf(spec, logFile());
+    obstacle = cause;
     state = State::Died; // emit the signal even if it was Died before: this is a new failure
     Q_EMIT q->stateChanged(state);
 }
@@ -150,7 +150,8 @@ void NodeProcess::Impl::reportUnwatchedEnd()
         pidFile->process.boot == self->boot)
         fail(
             u"%1 ended while no program was watching it. Its data is kept: start it again."_s.arg(spec.name) +
-            logEnding(logFile()));
+                logEnding(logFile()),
+            obstacleOf(spec, logFile()));
 }
 
 void NodeProcess::Impl::watchProcess(const ProcessIdentity& process)
@@ -200,7 +201,7 @@ void NodeProcess::Impl::launch(const QStringList& onceArguments)
 {
     // Check the ports first: another cluster's node with the same name could answer /health there.
     if (const QString inUse = portProblem(spec); !inUse.isEmpty())
-        return fail(inUse);
+        return fail(inUse, NodeObstacle::PortInUse);
     rotateLog(logFile());
     QProcess process;
     process.setProgram(program);
@@ -245,10 +246,9 @@ void NodeProcess::Impl::ended()
     } else if (requested == Requested::Kill) {
         fail(u"%1 was killed. Everything that it had acknowledged is on its disk: start it again."_s.arg(
             spec.name));
-    } else if (hasServed) {
-        fail(whyEnded(spec, logFile()));
     } else {
-        fail(whyNotStarted(spec, logFile()));
+        fail(hasServed ? whyEnded(spec, logFile()) : whyNotStarted(spec, logFile()),
+             obstacleOf(spec, logFile()));
     }
     if (std::exchange(restartWhenEnded, false))
         start();

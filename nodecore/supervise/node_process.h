@@ -29,8 +29,8 @@ struct NodeProcessSpec {
 enum class NodeObstacle {
     None,
     PortInUse,
-    UnusableData, // its data folder is damaged, or is not this node's
-    Removed,      // from the cluster
+    DamagedData,
+    Removed, // from the cluster
 };
 
 class NodeProcess : public QObject {

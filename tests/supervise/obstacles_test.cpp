@@ -57,8 +57,11 @@ void ObstaclesTest::theLastLineTellsWhyANodeEnded_data()
     QTest::addColumn<QByteArray>("lastLine");
     QTest::addColumn<NodeObstacle>("obstacle");
     QTest::addColumn<QString>("said");
-    QTest::newRow("data") << "stopped exit_code=3"_ba << NodeObstacle::UnusableData << u"with exit code 3"_s;
-    QTest::newRow("disk") << "stopped exit_code=5"_ba << NodeObstacle::UnusableData << u"with exit code 5"_s;
+    QTest::newRow("damaged") << "stopped exit_code=3 store=damaged"_ba << NodeObstacle::DamagedData
+                             << u"with exit code 3"_s;
+    QTest::newRow("in use, or newer")
+        << "stopped exit_code=3"_ba << NodeObstacle::None << u"with exit code 3"_s;
+    QTest::newRow("disk") << "stopped exit_code=5"_ba << NodeObstacle::None << u"with exit code 5"_s;
     QTest::newRow("refused") << "stopped exit_code=6"_ba << NodeObstacle::None << u"with exit code 6"_s;
     QTest::newRow("removed") << "stopped exit_code=7"_ba << NodeObstacle::Removed << u"was removed"_s;
     QTest::newRow("crash") << "serving"_ba << NodeObstacle::None << u"crashed or was killed"_s;

@@ -219,7 +219,7 @@ QString problemWords(const NodeRow& row)
 {
     if (row.obstacle == NodeObstacle::PortInUse)
         return rowText("its port is in use");
-    if (row.obstacle == NodeObstacle::UnusableData)
+    if (row.obstacle == NodeObstacle::DamagedData)
         return rowText("its data is unusable");
     const QString first = row.problem.section(QLatin1Char('\n'), 0, 0);
     const QString name = row.name + QLatin1Char(' ');

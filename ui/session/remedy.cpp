@@ -18,7 +18,7 @@ Remedy remedyFor(const NodeRow& row)
     switch (row.obstacle) {
     case NodeObstacle::PortInUse:
         return Remedy::FreePorts;
-    case NodeObstacle::UnusableData:
+    case NodeObstacle::DamagedData:
         return row.isFormer ? Remedy::None : Remedy::SetDataAside;
     case NodeObstacle::Removed:
         return Remedy::Readmit;
@@ -53,7 +53,7 @@ QString adviceWords(const NodeRow& row)
                           "that name its old address must be told the new one.")
             .arg(row.name);
     case Remedy::SetDataAside:
-        return remedyText("%1 cannot use its data folder. It can start empty and get its keys from the other "
+        return remedyText("The store of %1 is damaged. It can start empty and get its keys from the other "
                           "replicas. Its present files are set aside, not deleted.")
             .arg(row.name);
     case Remedy::Readmit:
