@@ -5,11 +5,34 @@
 #include "nodecore/supervise/local_cluster.h"
 #include "nodecore/supervise/new_nodes.h"
 
+#include <QDir>
+
 #include <algorithm>
 
 namespace ringmaster {
 
 using namespace Qt::StringLiterals;
+
+namespace {
+
+// The nodes of the known clusters that do not run now may start later.
+QList<RunningNode> possibleNodes()
+{
+    QList<RunningNode> nodes = runningNodes();
+    for (const QString& folder : knownClusterFolders(nodes)) {
+        const ClusterFile file = ClusterFile::read(folder).value_or(std::nullopt).value_or(ClusterFile());
+        for (const ClusterFile::Node& node : file.nodes)
+            nodes.append({.pid = 0,
+                          .name = node.name,
+                          .cluster = file.cluster,
+                          .httpAddress = node.http,
+                          .dataFolder = dataFolderIn(QDir(folder).filePath(node.name)),
+                          .peerAddress = node.peer});
+    }
+    return nodes;
+}
+
+} // namespace
 
 Result<void> LocalCluster::moveToFreePorts()
 {
@@ -18,7 +41,7 @@ Result<void> LocalCluster::moveToFreePorts()
         if (each->obstacle() == NodeObstacle::PortInUse)
             blocked.append(each->spec().name);
     }
-    const Result<void> moved = withFreePorts(file(), blocked, spec().folder, runningNodes())
+    const Result<void> moved = withFreePorts(file(), blocked, spec().folder, possibleNodes())
                                    .and_then([this](const ClusterFile& next) { return replaceFile(next); });
     if (!moved)
         return moved;
@@ -52,7 +75,9 @@ void LocalCluster::startWithPresentSpec(NodeProcess& node, const QStringList& on
 {
     if (node.pid() != 0)
         return;
-    node.setSpec(processSpecOf(file(), nodes().indexOf(&node), spec().folder));
+    NodeProcessSpec present = processSpecOf(file(), nodes().indexOf(&node), spec().folder);
+    present.extraArguments = node.spec().extraArguments; // may have --standby or --replace
+    node.setSpec(std::move(present));
     node.start(onceArguments);
 }
 

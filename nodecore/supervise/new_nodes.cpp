@@ -102,14 +102,14 @@ Result<ClusterFile::Node> additionalNode(const ClusterFile& file, int number)
 }
 
 Result<ClusterFile> withFreePorts(ClusterFile file, const QStringList& names, const QString& folder,
-                                  const QList<RunningNode>& running)
+                                  const QList<RunningNode>& others)
 {
-    for (const RunningNode& other : running) {
+    for (const RunningNode& other : others) {
         if (wouldMix(other, file, folder))
             return failure(
                 ErrorCode::Conflict,
-                u"Another cluster named \"%1\" uses these ports (%2). Side by side, the two would mix "
-                "their data. Nothing was changed. Stop the other cluster first."_s.arg(
+                u"Another cluster named \"%1\" has these ports (%2). Side by side, the two would mix "
+                "their data. Nothing was changed. Stop the program that holds the ports."_s.arg(
                     file.cluster, other.clusterFolder().value_or(other.dataFolder)));
     }
     QList<int> taken = portsIn(file);

@@ -15,11 +15,11 @@ namespace ringmaster {
 [[nodiscard]] Result<ClusterFile::Node> additionalNode(const ClusterFile& file, int number);
 
 // Returns the file with a free port in place of each port of these nodes that is in use. Fails with Conflict
-// if one of the running nodes has a peer address of the file and belongs to another cluster of the same name:
+// if one of the other nodes has a peer address of the file and belongs to another cluster of the same name:
 // members remember each other's addresses and know their cluster by its name, so the two clusters would mix.
 // folder: of the cluster.
 [[nodiscard]] Result<ClusterFile> withFreePorts(ClusterFile file, const QStringList& names,
-                                                const QString& folder, const QList<RunningNode>& running);
+                                                const QString& folder, const QList<RunningNode>& others);
 
 // How to start the node that has this place in the file. folder: of the cluster.
 NodeProcessSpec processSpecOf(const ClusterFile& file, qsizetype index, const QString& folder);
