@@ -18,6 +18,7 @@ private Q_SLOTS:
     void aNodeThatIsStartingHasARowBeforeItIsAMember();
     void aNodeOffTheRingHasItsRemedy_data();
     void aNodeOffTheRingHasItsRemedy();
+    void aNodeIsRefilledOnlyFromCompleteReplicas();
     void namesAreInOrderOfTheirNumbers();
     void anUpdateTellsOnlyWhatDiffers();
     void twelveNodesHaveTwelveHues();
@@ -134,6 +135,21 @@ void NodeRowsTest::aNodeOffTheRingHasItsRemedy()
     QTEST(remedyFor(row), "remedy");
     QTEST(row.isFormer, "isFormer");
     QVERIFY(adviceWords(row).startsWith(QStringLiteral("n3 ")));
+}
+
+void NodeRowsTest::aNodeIsRefilledOnlyFromCompleteReplicas()
+{
+    ClusterSnapshot snapshot = sample::snapshot();
+    const auto canRefillThird = [&] {
+        return canBeRefilled(clusterFacts(snapshot, {}, huesOf(names)), QStringLiteral("n3"));
+    };
+    snapshot.members[0].reachable = false;
+    QVERIFY(canRefillThird());
+    snapshot.members[1].isBeingFilled = true;
+    QVERIFY(!canRefillThird());
+    snapshot = sample::snapshot();
+    snapshot.replicas = 1;
+    QVERIFY(!canRefillThird());
 }
 
 void NodeRowsTest::namesAreInOrderOfTheirNumbers()

@@ -3,6 +3,8 @@
 
 #include <QCoreApplication>
 
+#include <algorithm>
+
 namespace ringmaster {
 namespace {
 
@@ -26,6 +28,20 @@ Remedy remedyFor(const NodeRow& row)
         break;
     }
     return row.state == NodeState::Standby || row.state == NodeState::Left ? Remedy::Join : Remedy::None;
+}
+
+bool canBeRefilled(const ClusterFacts& facts, const QString& name)
+{
+    const QList<MemberSnapshot>& members = facts.snapshot.members;
+    const auto isTheMember = [&](int index) { return members.at(index).name == name; };
+    const auto isSource = [&](int index) {
+        return !isTheMember(index) && members.at(index).reachable && !members.at(index).isBeingFilled;
+    };
+    const std::vector<Token>& tokens = facts.ring.hashRing().tokens();
+    return !tokens.empty() && std::ranges::all_of(tokens, [&](const Token& token) {
+        const QList<int> replicas = facts.ring.primaries(token.slot);
+        return std::ranges::none_of(replicas, isTheMember) || std::ranges::any_of(replicas, isSource);
+    });
 }
 
 QString remedyWords(Remedy remedy)

@@ -2,7 +2,7 @@
 // What a node's trouble means, and the one action that helps. No remedy deletes data.
 #pragma once
 
-#include "ui/session/node_row.h"
+#include "ui/session/cluster_facts.h"
 
 namespace ringmaster {
 
@@ -15,6 +15,8 @@ enum class Remedy {
 };
 
 Remedy remedyFor(const NodeRow& row);
+// True if every range of the member has another replica that is up and complete.
+bool canBeRefilled(const ClusterFacts& facts, const QString& name);
 // The text of the button; short enough for the list of nodes. Empty for None.
 QString remedyWords(Remedy remedy);
 // What the node's state means and what the remedy does, in sentences. Empty if there is nothing to explain.

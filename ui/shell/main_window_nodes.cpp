@@ -6,6 +6,7 @@
 #include "ui/nodes/node_panel.h"
 #include "ui/session/remedy.h"
 #include "ui/shell/main_window.h"
+#include "ui/shell/status_line.h"
 
 namespace ringmaster {
 
@@ -64,6 +65,11 @@ void MainWindow::applyRemedy(const QString& name)
     case Remedy::FreePorts:
         return m_source.moveToFreePorts();
     case Remedy::SetDataAside:
+        if (!canBeRefilled(m_session.facts(), name))
+            return m_status->refuse(
+                tr("Some keys of %1 have no other complete replica that is up, so they would "
+                   "be lost. Nothing was changed. Start the other nodes, or restore the folder of %1.")
+                    .arg(name));
         return DangerPrompt::ask({tr("Refill %1 from the other replicas?").arg(name),
                                   tr("The store of %1 moves into a folder \"set-aside\" inside its data "
                                      "folder; nothing is deleted. "
