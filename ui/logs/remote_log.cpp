@@ -13,6 +13,7 @@ namespace {
 constexpr int mostLogCalls = 8;
 constexpr qsizetype mostLogEntries = 10'000;
 constexpr qsizetype longestLogMessage = 16'000;
+constexpr qsizetype longestShownMessage = 2000;
 
 // A level that only a later version knows counts as a warning.
 Severity severityNamed(const QString& level)
@@ -34,10 +35,12 @@ tl::expected<RemoteLogPage, QString> remoteLogPageFrom(const QJsonObject& answer
     qint64 lastMs = 0; // keeps the order if the node's clock has jumped back
     from.each(field::entries, mostLogEntries, [&](AnswerReader& entry) {
         lastMs = std::max(lastMs, entry.integer(field::atMs, 0));
-        page.records.append({.atMs = lastMs,
-                             .severity = severityNamed(entry.text(field::level, maxWordLength, {})),
-                             .node = node,
-                             .text = visibleText(entry.text(field::message, longestLogMessage, {}))});
+        page.records.append(
+            {.atMs = lastMs,
+             .severity = severityNamed(entry.text(field::level, maxWordLength, {})),
+             .node = node,
+             .text =
+                 visibleText(entry.text(field::message, longestLogMessage, {})).left(longestShownMessage)});
     });
     if (const qint64 dropped = from.integer(field::dropped, 0); dropped > 0 && !page.records.isEmpty()) {
         const QString lines = counted(dropped, RemoteLog::tr("earlier line"), RemoteLog::tr("earlier lines"));
