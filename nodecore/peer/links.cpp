@@ -54,6 +54,9 @@ void PeerLinks::adopt(int descriptor, const QString& dialledAddress)
             Q_EMIT dialledConnectionEnded(dialledAddress, false);
         return;
     }
+    // Take the number of the stranger that was closed. Otherwise strangers would fill the reserve.
+    if (isDescriptorSpare(descriptor, DescriptorUse::Member))
+        descriptor = lowerDescriptor(descriptor);
     const StreamSide side = dialledAddress.isEmpty() ? StreamSide::Accepted : StreamSide::Dialled;
     auto* link = new PeerLink(*this, m_budget, m_options.makeStream(descriptor, side),
                               m_options.maxHelloBytes, dialledAddress, this);

@@ -2,7 +2,9 @@
 #include "nodecore/stream/descriptors.h"
 
 #include <algorithm>
+#include <fcntl.h>
 #include <sys/resource.h>
+#include <unistd.h>
 
 namespace ringmaster {
 
@@ -15,6 +17,15 @@ bool isDescriptorSpare(int descriptor, DescriptorUse use)
     const quint64 forClients = std::max(leastSpare, limit / partSpare);
     const quint64 spare = use == DescriptorUse::Client ? forClients : forClients / 2;
     return static_cast<quint64>(descriptor) + spare >= limit;
+}
+
+int lowerDescriptor(int descriptor)
+{
+    const int copy = ::fcntl(descriptor, F_DUPFD_CLOEXEC, 0);
+    if (copy < 0)
+        return descriptor;
+    ::close(std::max(copy, descriptor));
+    return std::min(copy, descriptor);
 }
 
 QString outOfDescriptors(DescriptorUse use)

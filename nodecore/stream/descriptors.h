@@ -17,6 +17,8 @@ enum class DescriptorUse { Client, Member };
 // Returns true if this descriptor of a new connection belongs to the reserve. (The system always assigns the
 // smallest free number.)
 bool isDescriptorSpare(int descriptor, DescriptorUse use);
+// Moves an open descriptor to the smallest free number, if that is smaller, and returns its number.
+[[nodiscard]] int lowerDescriptor(int descriptor);
 // Returns a line for the log: which connections are refused for this reason, and what to do.
 QString outOfDescriptors(DescriptorUse use);
 

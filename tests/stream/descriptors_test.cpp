@@ -4,7 +4,9 @@
 #include "tests/support/hosted_node.h"
 #include "tests/support/http_node_fixture.h"
 
+#include <fcntl.h>
 #include <sys/resource.h>
+#include <unistd.h>
 
 using namespace ringmaster;
 
@@ -27,6 +29,16 @@ private Q_SLOTS:
         QVERIFY(isDescriptorSpare(limit - 16, DescriptorUse::Client));
         QVERIFY(!isDescriptorSpare(limit - 16, DescriptorUse::Member));
         QVERIFY(isDescriptorSpare(limit - 8, DescriptorUse::Member));
+    }
+
+    void aDescriptorMovesOutOfTheReserve()
+    {
+        const int spare = ::fcntl(STDERR_FILENO, F_DUPFD, limit - 2);
+        const int moved = lowerDescriptor(spare);
+        QVERIFY(!isDescriptorSpare(moved, DescriptorUse::Client));
+        QCOMPARE(::fcntl(spare, F_GETFD), -1);
+        QCOMPARE(lowerDescriptor(moved), moved);
+        QCOMPARE(::close(moved), 0);
     }
 
     void turnsClientsAwayBeforeNoneIsLeft()
