@@ -138,8 +138,13 @@ ExitCode ImportRun::report()
                    {u"message"_s, m_problem}});
         return bad ? m_problemCode : ExitCode::Ok;
     }
+    // Records are written in parallel, so the first failure need not be the earliest line.
+    const QString earlier =
+        m_badLines > 1 && !m_in.isSet(u"keep-going"_s)
+            ? u"other lines failed too, perhaps earlier ones: do not resume at this line"_s
+            : u"earlier records are written"_s;
     if (!m_problem.isEmpty())
-        note(u"ringctl: %1\n  The import stopped; earlier records are written.%2"_s.arg(m_problem, m_advice));
+        note(u"ringctl: %1\n  The import stopped; %2.%3"_s.arg(m_problem, earlier, m_advice));
     if (const qint64 uncertain = m_feed.importer().uncertain(); uncertain > 0)
         note(u"ringctl: A node failed during the import and is not back. It may hold a second copy, with the "
              "same value, of %1.\n  %2"_s.arg(
