@@ -67,6 +67,7 @@ private Q_SLOTS:
     void otherRulesAreJudged_data();
     void otherRulesAreJudged();
     void aReadOfOneReplicaMayHaveBeenOld();
+    void aRefusalNamesAllReplicasThatAnswer();
     void aRequestWithoutItsCoordinatorIsNotJudged();
     void clocksForShivizBeginAtOneAndGrowByOne();
 };
@@ -141,6 +142,16 @@ void TimelineTest::aReadOfOneReplicaMayHaveBeenOld()
     QCOMPARE(one.by, QStringList{u"n2"_s});
     QCOMPARE(redecide(read(), {2, true, {}}).verdict, Redecision::Verdict::Answered);
     QCOMPARE(redecide(read(), {3, true, {}}).verdict, Redecision::Verdict::Unknown);
+}
+
+void TimelineTest::aRefusalNamesAllReplicasThatAnswer()
+{
+    const Timeline recorded = read();
+    const QStringList both = redecide(recorded, {2, true, {}}).by;
+    const QString other = both.at(both.first() == recorded.coordinator ? 1 : 0);
+    const Redecision decision = redecide(recorded, {2, true, {other}});
+    QCOMPARE(decision.verdict, Redecision::Verdict::Refused);
+    QCOMPARE(decision.by.size(), 1);
 }
 
 void TimelineTest::aRequestWithoutItsCoordinatorIsNotJudged()

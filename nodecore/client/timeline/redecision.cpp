@@ -36,13 +36,17 @@ public:
                     {},
                     u"%1 coordinated the request; another node would have had to do that."_s.arg(
                         m_timeline.coordinator)};
+        std::optional<double> refusedMs;
         for (const ClientTraceStep& step : m_timeline.request.steps) {
             take(step);
             if (m_tally.verdict() == QuorumTally::Verdict::Met)
                 return answered(step.ms);
-            if (m_tally.verdict() == QuorumTally::Verdict::Impossible && m_nodes.size() >= m_rules.quorum)
-                return {Verdict::Refused, step.ms, m_by, refusedWords()};
+            const bool isImpossible = m_tally.verdict() == QuorumTally::Verdict::Impossible;
+            if (isImpossible && !refusedMs && m_nodes.size() >= m_rules.quorum)
+                refusedMs = step.ms; // go on: the words name all replicas that answer
         }
+        if (refusedMs)
+            return {Verdict::Refused, *refusedMs, m_by, refusedWords()};
         if (m_nodes.size() < m_rules.quorum || m_tally.waitingCount() == 0)
             return {Verdict::Unknown, 0, m_by,
                     u"Only %1 were asked, so nobody knows."_s.arg(m_nodes.join(u", "_s))};
