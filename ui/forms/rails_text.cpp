@@ -60,6 +60,14 @@ RailsRow rowOf(const ClientSibling& sibling, const QStringList& replicas, const 
 
 } // namespace
 
+bool covers(const SiblingClock& clock, const SiblingClock& other)
+{
+    return std::ranges::all_of(other, [&clock](const auto& seen) {
+        return std::ranges::any_of(
+            clock, [&seen](const auto& own) { return own.first == seen.first && own.second >= seen.second; });
+    });
+}
+
 QString railsName(const SiblingClock& clock)
 {
     QString name;

@@ -31,6 +31,9 @@ struct RailsRow {
 QList<RailsRow> railsRows(const QList<ClientSibling>& siblings, const QStringList& replicas,
                           const ClusterFacts& facts = {});
 
+// True if `clock` has seen everything that `other` has seen.
+bool covers(const SiblingClock& clock, const SiblingClock& other);
+
 QString railsName(const SiblingClock& clock);
 
 // Returns the smallest clock that covers all rows.

@@ -12,6 +12,8 @@
 #include <QPushButton>
 #include <QVBoxLayout>
 
+#include <algorithm>
+
 namespace ringmaster {
 namespace {
 
@@ -89,7 +91,13 @@ void SiblingList::addRow(const RailsRow& row)
         addWords(frame, row);
     layout->addSpacing(8);
     if (!row.clock.isEmpty()) {
-        auto* use = new QPushButton(tr("use this clock"), frame);
+        // Concurrent writes through one node have counters in a row, so the later clock covers the earlier
+        // one.
+        const auto replaced = std::ranges::count_if(
+            m_rows, [&row](const RailsRow& each) { return covers(row.clock, each.clock); });
+        auto* use = new QPushButton(replaced > 1 ? tr("use this clock (replaces %1 siblings)").arg(replaced)
+                                                 : tr("use this clock"),
+                                    frame);
         use->setProperty("kind", QStringLiteral("link"));
         use->setObjectName(QStringLiteral("useClock"));
         use->setCursor(Qt::PointingHandCursor);
