@@ -35,6 +35,7 @@ private Q_SLOTS:
     void aNodeLeaves();
     void aDeadNodeIsReplaced();
     void everyKeyIsThere();
+    void withoutAMajorityNoReplacementIsStarted();
 
 private:
     // Triggers an act on a node, as its menu does, and returns the prompt that opens.
@@ -164,6 +165,23 @@ void RingChangesTest::everyKeyIsThere()
                                });
     QTRY_COMPARE_WITH_TIMEOUT(answered, keys, patienceMs);
     QCOMPARE(read, keys);
+}
+
+void RingChangesTest::withoutAMajorityNoReplacementIsStarted()
+{
+    QStringList up;
+    for (const MemberSnapshot& each : m_source->snapshot().members) {
+        if (each.reachable && !hasLeftRing(each))
+            up.append(each.name);
+    }
+    for (const QString& name : up.mid(1))
+        m_source->killNode(name);
+    for (const QString& name : up.mid(1))
+        QTRY_VERIFY_WITH_TIMEOUT(!m_window->session().facts().member(name)->reachable, patienceMs);
+    const std::unique_ptr<ChangePrompt> prompt(ask(up.last(), "replaceNode"));
+    QVERIFY(prompt);
+    QTRY_COMPARE_WITH_TIMEOUT(prompt->run().phase(), ChangeRun::Phase::Failed, patienceMs);
+    QVERIFY(prompt->run().problem().startsWith(QStringLiteral("A majority")));
 }
 
 QTEST_MAIN(RingChangesTest)

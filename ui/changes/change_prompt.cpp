@@ -156,7 +156,7 @@ void ChangePrompt::showPlan()
     m_loads->setPlan(plan, m_session.facts().hues);
     m_words->setText(costWords(plan));
     m_risk->setText(riskWords(plan));
-    const bool isSafe = plan.risk.isEmpty() && plan.consequence.isEmpty();
+    const bool isSafe = plan.risk.isEmpty() && plan.consequence.isEmpty() && plan.caution.isEmpty();
     setLook(m_risk, "role", isSafe ? QStringLiteral("good") : QStringLiteral("warning"));
     m_act->setText(buttonOf(m_run->order()));
     m_act->setEnabled(plan.consequence.isEmpty() || m_force->isChecked());

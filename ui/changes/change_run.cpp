@@ -15,6 +15,27 @@ constexpr std::chrono::milliseconds lookEvery{300};
 constexpr qint64 votesTimeoutMs = 3000;
 constexpr qint64 startTimeoutMs = 60'000;
 
+// Returns why the members cannot agree that `absent` is gone; empty if a majority of the ring is up.
+QString whyNoMajority(const ClusterSnapshot& snapshot, const QString& absent)
+{
+    const auto isOnRing = [](const MemberSnapshot& member) {
+        return member.tokens > 0 && !hasLeftRing(member);
+    };
+    const auto onRing = std::ranges::count_if(snapshot.members, isOnRing);
+    const auto voters = std::ranges::count_if(snapshot.members, [&](const MemberSnapshot& member) {
+        return isOnRing(member) && member.reachable && member.name != absent;
+    });
+    if (voters > onRing / 2)
+        return {};
+    return ChangeRun::tr(
+               "A majority of the ring must agree that %1 is gone, but only %2 of its %3 members can be "
+               "asked. Nothing was changed. Start the other nodes. If they are lost for good, see "
+               "\"ringctl cluster remove %1 --force\".")
+        .arg(absent)
+        .arg(voters)
+        .arg(onRing);
+}
+
 } // namespace
 
 ChangeRun::ChangeRun(RingOrder order, Session& session, QObject* parent)
@@ -50,6 +71,11 @@ void ChangeRun::plan()
 {
     const int asked = ++m_plans;
     m_problem.clear();
+    if (m_order.kind == ChangeWish::Kind::Remove || m_order.kind == ChangeWish::Kind::Replace) {
+        const QString& absent = m_order.kind == ChangeWish::Kind::Remove ? m_order.node : m_order.replaces;
+        if (const QString why = whyNoMajority(m_session.facts().snapshot, absent); !why.isEmpty())
+            return fail(why);
+    }
     enter(Phase::Planning);
     m_session.source().client().plan({wishOf(m_order)}, this,
                                      [this, asked](const ClientResult<ClientPlan>& plan) {
