@@ -45,6 +45,8 @@ private Q_SLOTS:
     void aNewKeyAppearsByItself();
     void aConflictIsUnderstoodAndMerged();
     void aMergedKeyCanBeInConflictAgain();
+    void aFurtherSiblingAppears();
+    void anEditedMergeIsDiscardedOnlyAfterAQuestion();
     void aRequestShowsHowItReachedItsQuorum();
     void everyPageOpensAndClosesAgainAndAgain();
     void everyPageIsDestroyedAgainAndAgain();
@@ -238,6 +240,25 @@ void PagesOnNodesTest::aMergedKeyCanBeInConflictAgain()
         return part<QWidget>("mergeText")->isVisible();
     };
     QVERIFY(QTest::qWaitFor(offersMerge, patienceMs));
+}
+
+void PagesOnNodesTest::aFurtherSiblingAppears()
+{
+    QVERIFY(put("cart:4711", R"({"honey":1})"));
+    QTRY_VERIFY_WITH_TIMEOUT(part<QPlainTextEdit>("mergeText")->toPlainText().contains(u"honey"), patienceMs);
+}
+
+void PagesOnNodesTest::anEditedMergeIsDiscardedOnlyAfterAQuestion()
+{
+    auto* merge = part<QPlainTextEdit>("mergeText");
+    QTest::keyClicks(merge, QStringLiteral("mine"));
+    m_window->findChild<ConflictsPage*>()->showSubject(QStringLiteral("another key"));
+    auto* question = m_window->findChild<DangerPrompt*>();
+    QVERIFY(question);
+    QVERIFY(merge->toPlainText().contains(u"mine"));
+    question->accept();
+    QVERIFY(!merge->toPlainText().contains(u"mine"));
+    QTRY_VERIFY(!m_window->findChild<DangerPrompt*>());
 }
 
 void PagesOnNodesTest::aRequestShowsHowItReachedItsQuorum()

@@ -82,7 +82,7 @@ void ConflictScan::take(const ClientResult<ClientConflictsPage>& page)
             continue;
         int& siblings = m_found[conflict.key];
         siblings = qMax(siblings, conflict.siblings);
-        isNew |= !m_conflicts.contains(conflict.key);
+        isNew |= siblings > m_conflicts.value(conflict.key);
         m_conflicts.insert(conflict.key, qMax(siblings, m_conflicts.value(conflict.key)));
     }
     if (isNew)

@@ -2,6 +2,7 @@
 #include "ui/pages/conflicts/conflicts_page.h"
 
 #include "ui/causality/causality_area.h"
+#include "ui/confirm/danger_prompt.h"
 #include "ui/pages/conflicts/conflict_list.h"
 #include "ui/pages/conflicts/merge_card.h"
 #include "ui/pages/conflicts/sibling_card.h"
@@ -154,7 +155,7 @@ void ConflictsPage::connectParts()
                     return;
                 const Result<Key> key = Key::fromBytes(m_model->rows().at(index.row()).key);
                 if (key && m_key != *key)
-                    open(*key);
+                    askToOpen(*key);
             });
     connect(m_merge, &MergeCard::writeAsked, this, &ConflictsPage::write);
     connect(m_graph, &CausalityView::versionAsked, m_graph, &CausalityView::choose);
@@ -181,7 +182,7 @@ void ConflictsPage::showSubject(const QString& subject)
     const Result<Key> key = Key::fromBytes(subject.toUtf8());
     const bool isBeingMerged = key && m_key == *key && (m_merge->isEdited() || m_writing);
     if (key && !isBeingMerged)
-        open(*key);
+        askToOpen(*key);
 }
 
 // A person may be editing a merge, so the chosen key stays whatever happens to its row.
@@ -211,6 +212,19 @@ void ConflictsPage::showConflicts()
                               "two siblings. Such keys are listed here."));
     if (!m_key && count > 0 && isVisible())
         m_list->setCurrentIndex(m_model->index(0));
+}
+
+void ConflictsPage::askToOpen(const Key& key)
+{
+    if (!m_merge->isEdited() || m_merge->isHidden())
+        return open(key);
+    // The list shows the open key again, after the click that has chosen the other one.
+    QMetaObject::invokeMethod(this, &ConflictsPage::listConflicts, Qt::QueuedConnection);
+    DangerPrompt::ask(
+        {tr("Discard your merge?"),
+         tr("You have edited the merge of %1 and have not written it.").arg(visibleBytes(m_key->bytes())),
+         tr("Discard the merge")},
+        {}, this, [this, key] { open(key); });
 }
 
 void ConflictsPage::open(const Key& key)
@@ -248,8 +262,10 @@ void ConflictsPage::readIfOutdated()
     if (!m_key || m_reading || m_writing || !isVisible())
         return;
     const bool showsConflict = m_value && m_value->siblings.size() > 1;
-    const bool isListed = m_scan.conflicts().contains(m_key->bytes());
-    if (showsConflict ? !isListed && !m_merge->isEdited() : isListed)
+    const int listed = m_scan.conflicts().value(m_key->bytes());
+    const bool hasChanged =
+        showsConflict ? listed != m_value->siblings.size() + m_value->siblingsLeft : listed > 0;
+    if (hasChanged && !(showsConflict && m_merge->isEdited()))
         readAgain();
 }
 

@@ -42,6 +42,7 @@ private:
 
     void showConflicts();
     void listConflicts();
+    void askToOpen(const Key& key); // asks only if a merge was edited
     void open(const Key& key);
     void readAgain();
     void readIfOutdated();
