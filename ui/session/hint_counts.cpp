@@ -16,7 +16,7 @@ HintCounts::HintCounts(ClusterSource& source, QObject* parent)
     , m_source(source)
 {
     m_next.setSingleShot(true);
-    connect(&m_next, &QTimer::timeout, this, &HintCounts::askAll);
+    connect(&m_next, &QTimer::timeout, this, &HintCounts::askIfDue);
     m_next.start(whileHintsAreLikely);
 }
 
@@ -30,6 +30,7 @@ qint64 HintCounts::owedTo(const QString& member) const
 
 void HintCounts::askAll()
 {
+    m_askAnyway.setRemainingTime(otherwise);
     QStringList members;
     m_toAsk.clear();
     for (const MemberSnapshot& member : m_source.snapshot().members) {
@@ -44,7 +45,7 @@ void HintCounts::askAll()
 void HintCounts::askNext()
 {
     if (m_toAsk.isEmpty())
-        return wait();
+        return m_next.start();
     const QString member = m_toAsk.takeFirst();
     m_source.clientOf(member).hints(this, [this, member](const ClientResult<ClientHints>& hints) {
         if (hints) {
@@ -57,14 +58,17 @@ void HintCounts::askNext()
     });
 }
 
-void HintCounts::wait()
+void HintCounts::askIfDue()
 {
     const QList<MemberSnapshot>& members = m_source.snapshot().members;
     const bool areLikely =
         std::any_of(members.begin(), members.end(),
                     [](const MemberSnapshot& member) { return !member.reachable && !hasLeftRing(member); }) ||
         std::any_of(m_kept.begin(), m_kept.end(), [](const auto& owed) { return !owed.isEmpty(); });
-    m_next.start(areLikely ? whileHintsAreLikely : otherwise);
+    if (areLikely || m_askAnyway.hasExpired())
+        askAll();
+    else
+        m_next.start();
 }
 
 } // namespace ringmaster

@@ -7,6 +7,7 @@
 
 #include "ui/session/cluster_source.h"
 
+#include <QDeadlineTimer>
 #include <QHash>
 #include <QTimer>
 
@@ -23,12 +24,13 @@ public:
 private:
     void askAll();
     void askNext();
-    void wait();
+    void askIfDue();
 
     ClusterSource& m_source;
     QHash<QString, QHash<QString, qint64>> m_kept; // by the member that keeps them, then by owner
     QStringList m_toAsk;
     QTimer m_next;
+    QDeadlineTimer m_askAnyway;
 };
 
 } // namespace ringmaster

@@ -40,7 +40,8 @@ void ClusterChip::setFacts(const ClusterFacts& facts, const ClusterMark& mark, c
     m_hue = mark.hue;
     m_name->setText(mark.name.isEmpty() ? tr("no cluster yet") : visibleText(mark.name));
     m_production->setVisible(mark.production);
-    QString numbers = counted(facts.nodes.size(), tr("node"), tr("nodes"));
+    QString numbers =
+        counted(std::ranges::count(facts.nodes, false, &NodeRow::isFormer), tr("node"), tr("nodes"));
     if (s.replicas > 0)
         numbers += QStringLiteral(" · N %1 R %2 W %3").arg(s.replicas).arg(s.readQuorum).arg(s.writeQuorum);
     m_numbers->setText(numbers);

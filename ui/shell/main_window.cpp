@@ -44,7 +44,9 @@ MainWindow::MainWindow(ClusterSource& source, Theme& theme, const QList<PageSpec
     setWindowTitle(tr("Ringmaster"));
     setWindowIcon(QIcon(QStringLiteral(":/ringmaster/icon.png")));
     setMinimumSize(920, 600);
-    resize(QSize(1440, 900).boundedTo(screen()->availableGeometry().size()).expandedTo(minimumSize()));
+    constexpr QSize frame(0, 40); // its size is unknown until the window is shown
+    resize(
+        QSize(1440, 900).boundedTo(screen()->availableGeometry().size() - frame).expandedTo(minimumSize()));
     build();
     addPages(pages);
     connectParts();

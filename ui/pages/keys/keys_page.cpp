@@ -378,12 +378,16 @@ void KeysPage::showListing()
 void KeysPage::showBadge()
 {
     KeyEstimate estimate;
+    bool isCounted = false; // by a member that holds all keys
     for (const MemberSnapshot& member : m_context.session.facts().snapshot.members) {
-        if (member.reachable)
-            estimate.add(static_cast<quint64>(member.keys), member.replicaSlots);
+        if (!member.reachable || member.isBeingFilled)
+            continue;
+        estimate.add(static_cast<quint64>(member.keys), member.replicaSlots);
+        isCounted |= member.replicaSlots == slotCount;
     }
     m_clusterKeys = static_cast<qint64>(estimate.keys());
-    setBadge({m_clusterKeys > 0 ? grouped(m_clusterKeys) : QString()});
+    const QString number = isCounted ? grouped(m_clusterKeys) : u'≈' + grouped(m_clusterKeys);
+    setBadge({m_clusterKeys > 0 ? number : QString()});
 }
 
 int KeysPage::chosenCount() const
