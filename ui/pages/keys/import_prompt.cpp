@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/pages/keys/import_prompt.h"
 
-#include "nodecore/records/reader.h"
 #include "ui/session/words.h"
 #include "ui/theme/style_sheet.h"
 
+#include <QCheckBox>
 #include <QDialogButtonBox>
 #include <QFile>
 #include <QFileInfo>
@@ -47,6 +47,7 @@ ImportPreview previewOf(const QString& path)
         reader.end();
     ImportPreview preview;
     preview.isReadable = !beginning.isEmpty();
+    preview.hasColumns = *format == RecordFormat::Csv || *format == RecordFormat::Tsv;
     while (preview.records.size() < previewRecords) {
         const auto record = reader.next();
         if (!record)
@@ -62,11 +63,12 @@ ImportPreview previewOf(const QString& path)
     return preview;
 }
 
-void ImportPrompt::ask(const QString& path, QWidget* parent, std::function<void(OnConflict)> import)
+void ImportPrompt::ask(const QString& path, QWidget* parent,
+                       std::function<void(OnConflict, RecordColumns)> import)
 {
     auto* prompt = new ImportPrompt(path, previewOf(path), parent);
     connect(prompt, &QDialog::accepted, parent,
-            [prompt, import = std::move(import)] { import(prompt->m_onConflict); });
+            [prompt, import = std::move(import)] { import(prompt->m_onConflict, prompt->m_columns); });
     prompt->open();
 }
 
@@ -84,6 +86,12 @@ ImportPrompt::ImportPrompt(const QString& path, const ImportPreview& preview, QW
         auto* problem = makeLabel(preview.problem, QStringLiteral("bad"), this);
         problem->setWordWrap(true);
         layout->addWidget(problem);
+    }
+    if (preview.hasColumns) {
+        auto* header = new QCheckBox(tr("The first line names the columns: skip it"), this);
+        connect(header, &QCheckBox::toggled, this, [this](bool isOn) { m_columns.header = isOn; });
+        header->setChecked(!preview.records.isEmpty() && preview.records.first().key.toLower() == "key");
+        layout->addWidget(header);
     }
     layout->addWidget(makeLabel(tr("If a key has a value already:"), QStringLiteral("strong"), this));
     const QList<QPair<OnConflict, QString>> choices{{OnConflict::Replace, tr("Replace it")},

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "nodecore/records/importer.h"
+#include "nodecore/records/reader.h"
 
 #include <QDialog>
 
@@ -14,19 +15,22 @@ struct ImportPreview {
     QList<Record> records;   // the first few
     QString problem;         // of the first record that cannot be read; empty: there is none
     bool isReadable = false; // the file has a known format, and can be imported
+    bool hasColumns = false; // CSV or TSV
 };
 ImportPreview previewOf(const QString& path);
 
 class ImportPrompt : public QDialog {
     Q_OBJECT
 public:
-    static void ask(const QString& path, QWidget* parent, std::function<void(OnConflict)> import);
+    static void ask(const QString& path, QWidget* parent,
+                    std::function<void(OnConflict, RecordColumns)> import);
 
 private:
     ImportPrompt(const QString& path, const ImportPreview& preview, QWidget* parent);
     QWidget* makeTable(const ImportPreview& preview);
 
     OnConflict m_onConflict = OnConflict::Replace;
+    RecordColumns m_columns;
 };
 
 } // namespace ringmaster

@@ -116,10 +116,10 @@ void ExportJob::cancel()
 }
 
 ImportJob::ImportJob(const QList<QUrl>& nodes, const ImportOptions& options, const QString& path,
-                     QObject* parent)
+                     const RecordColumns& columns, QObject* parent)
     : KeyJob(parent)
     , m_file(path)
-    , m_feed(nodes, options, recordFormatOfFile(path))
+    , m_feed(nodes, options, recordFormatOfFile(path), columns)
 {
     // Queued: reading goes on after the feed has taken the last piece, and the window stays quick.
     connect(&m_feed, &ImportFeed::progressed, this, &ImportJob::readMore, Qt::QueuedConnection);

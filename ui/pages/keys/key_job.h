@@ -86,7 +86,7 @@ class ImportJob : public KeyJob {
     Q_OBJECT
 public:
     ImportJob(const QList<QUrl>& nodes, const ImportOptions& options, const QString& path,
-              QObject* parent = nullptr);
+              const RecordColumns& columns = {}, QObject* parent = nullptr);
     void begin() override;
     void cancel() override;
 

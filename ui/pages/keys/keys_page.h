@@ -4,6 +4,7 @@
 #pragma once
 
 #include "nodecore/records/importer.h"
+#include "nodecore/records/reader.h"
 #include "ui/pages/keys/key_details.h"
 #include "ui/pages/keys/key_listing.h"
 #include "ui/pages/page.h"
@@ -34,7 +35,7 @@ public:
 
     // What the file dialogs call.
     void exportTo(const QString& path);
-    void importFrom(const QString& path, OnConflict onConflict);
+    void importFrom(const QString& path, OnConflict onConflict, const RecordColumns& columns = {});
 
 protected:
     void showEvent(QShowEvent* event) override;
@@ -64,7 +65,7 @@ private:
     void askDelete();
     void askExport();
     void askImport();
-    void runImport(const QString& path, OnConflict onConflict);
+    void runImport(const QString& path, OnConflict onConflict, const RecordColumns& columns);
     void repairChosen();
     void copyChosen();
     QList<QUrl> reachableNodes() const;

@@ -80,26 +80,29 @@ void KeysPage::askImport()
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->setFileMode(QFileDialog::ExistingFile);
     connect(dialog, &QFileDialog::fileSelected, this, [this](const QString& path) {
-        ImportPrompt::ask(path, this, [this, path](OnConflict onConflict) { importFrom(path, onConflict); });
+        ImportPrompt::ask(path, this, [this, path](OnConflict onConflict, const RecordColumns& columns) {
+            importFrom(path, onConflict, columns);
+        });
     });
     dialog->open();
 }
 
-void KeysPage::importFrom(const QString& path, OnConflict onConflict)
+void KeysPage::importFrom(const QString& path, OnConflict onConflict, const RecordColumns& columns)
 {
     const ClusterMark mark = m_context.session.mark();
     if (!mark.production || onConflict != OnConflict::Replace)
-        return runImport(path, onConflict);
+        return runImport(path, onConflict, columns);
     DangerPrompt::ask({tr("Import and replace?"), tr("Each key in the file loses its present value."),
                        tr("Import and replace")},
-                      mark, this, [this, path] { runImport(path, OnConflict::Replace); });
+                      mark, this, [this, path, columns] { runImport(path, OnConflict::Replace, columns); });
 }
 
-void KeysPage::runImport(const QString& path, OnConflict onConflict)
+void KeysPage::runImport(const QString& path, OnConflict onConflict, const RecordColumns& columns)
 {
     ImportOptions options;
     options.onConflict = onConflict;
-    m_job->run(new ImportJob(reachableNodes(), options, path), {tr("Importing"), tr("Imported"), true});
+    m_job->run(new ImportJob(reachableNodes(), options, path, columns),
+               {tr("Importing"), tr("Imported"), true});
 }
 
 // One owner of each slot compares that slot with the others.
