@@ -49,7 +49,7 @@ Result<void> findOrMakeDatabase(const SqliteStoreOptions& options, const StorePa
                 "move the data folder away and let the other members refill the node.")
                 .arg(paths.database, log));
     }
-    return createDatabase(paths.database, {.pageBytes = options.pageBytes, .maxPages = options.maxPages});
+    return createDatabase(paths.database, options.maxPages);
 }
 
 // SQLite considers everything that it reads from a log to be on the disk, and later checkpoints depend on

@@ -29,11 +29,8 @@ struct SqliteStoreOptions {
     // checkpointBytes to the log. A commit may have to wait for such a transaction.
     size_t foldStep = 512;
     // The log (WAL) is copied to the database file after about this many bytes were written to it. A commit
-    // may have to wait for that, too: up to 3 ms for each MiB.
+    // may have to wait for that, too: up to 12 ms for each MiB.
     qint64 checkpointBytes = qint64{2} << 20;
-    // Page size of a new database file: a power of two from 512 to 65 536. A disk takes about as long for a
-    // scattered page of 16 KiB as for one of 4 KiB, but every commit writes at least one page.
-    int pageBytes = 16 * 1024;
     // A database file up to this size is checked completely when it is opened; larger ones would take too
     // long. Damage in them is found when the damaged part is read.
     qint64 checkUpToBytes = qint64{16} << 20;
@@ -43,7 +40,7 @@ struct SqliteStoreOptions {
     qint64 reserveBytes = qint64{16} << 20;
     // How often a read-only store checks whether there is space again.
     std::chrono::milliseconds recoveryInterval{1000};
-    // Maximum size of the database file in pages; 0: no limit. Reaching it has the same effect as a
+    // Maximum size of the database file in pages of 4 KiB; 0: no limit. Reaching it has the same effect as a
     // full disk.
     int maxPages = 0;
     // Returns the free bytes on the volume of `directory`, negative if unknown. If it is empty, the system is

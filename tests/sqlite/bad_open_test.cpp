@@ -11,7 +11,7 @@ using namespace ringmaster;
 
 namespace {
 
-const qint64 pageBytes = SqliteStoreOptions().pageBytes;
+constexpr qint64 pageBytes = 4096;
 
 QByteArray contentOf(const QString& path)
 {

@@ -88,7 +88,7 @@ private Q_SLOTS:
         for (; !done; ++steps) {
             SqliteHarness harness;
             QVERIFY(QDir().mkpath(harness.options().directory));
-            QVERIFY(createDatabase(harness.databasePath(), {.pageBytes = 4096}));
+            QVERIFY(createDatabase(harness.databasePath(), 0));
             done = foldPartly(harness.databasePath(), steps, static_cast<size_t>(most));
             verifyContent(harness.store());
             if (QTest::currentTestFailed())
@@ -118,7 +118,7 @@ private Q_SLOTS:
         QFETCH(int, rows);
         const QTemporaryDir folder;
         const QString path = folder.filePath(QStringLiteral("db"));
-        QVERIFY(createDatabase(path, {.pageBytes = 4096}));
+        QVERIFY(createDatabase(path, 0));
         const auto connection = Connection::open(path, Connection::Access::ReadWrite);
         const auto tables = KeyedTables::on(**connection);
         FoldBuffer buffer;

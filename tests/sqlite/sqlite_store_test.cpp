@@ -98,22 +98,6 @@ private Q_SLOTS:
         QVERIFY(summariesMatch(harness.store()));
     }
 
-    // Earlier versions created files with pages of 4 KiB.
-    void aFileKeepsItsPageSize()
-    {
-        SqliteHarness harness;
-        harness.options().pageBytes = 4096;
-        QVERIFY(harness.writeAndSettle(put(1, "old", "v")));
-        harness.options().pageBytes = 65536;
-        harness.reopen();
-        QVERIFY(harness.writeAndSettle(put(2, "new", "w")));
-        harness.reopen();
-        QCOMPARE(durable(harness.store(), 1, "old"), Bytes("v"));
-        QCOMPARE(durable(harness.store(), 2, "new"), Bytes("w"));
-        harness.close();
-        QVERIFY(QFileInfo(harness.databasePath()).size() < 65536);
-    }
-
     void aFoldIsSpreadOverTheCommitsAndKeepsUp()
     {
         SqliteHarness harness;

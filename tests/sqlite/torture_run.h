@@ -183,8 +183,6 @@ private:
             SqliteStoreOptions options =
                 tortureOptions(QString::fromStdString(m_root) + QStringLiteral("/data"));
             options.durability = m_durability;
-            if (m_durability == Durability::Relaxed)
-                options.pageBytes = 4096; // as in the files of earlier versions
             options.freeBytes = [turnstile = m_turnstile] {
                 turnstile->pass();
                 return qint64{1} << 40;

@@ -35,15 +35,14 @@ QStringList creation()
     };
 }
 
-Result<void> makeTables(const QString& path, Paging paging)
+Result<void> makeTables(const QString& path, int maxPages)
 {
     Result<std::unique_ptr<Connection>> connection = Connection::open(path, Connection::Access::Create);
     if (!connection)
         return tl::make_unexpected(connection.error());
     QStringList statements = creation();
-    if (paging.maxPages > 0)
-        statements.prepend(QStringLiteral("PRAGMA max_page_count=%1").arg(paging.maxPages));
-    statements.prepend(QStringLiteral("PRAGMA page_size=%1").arg(paging.pageBytes));
+    if (maxPages > 0)
+        statements.prepend(QStringLiteral("PRAGMA max_page_count=%1").arg(maxPages));
     for (const QString& statement : statements) {
         if (Result<void> done = (*connection)->execute(statement); !done)
             return done;
@@ -73,7 +72,7 @@ Result<void> damagedFile(const QString& path, const QString& what)
 
 } // namespace
 
-Result<void> createDatabase(const QString& path, Paging paging)
+Result<void> createDatabase(const QString& path, int maxPages)
 {
     // Use another name until the database is complete, so that a file with the final name is never
     // incomplete.
@@ -83,7 +82,7 @@ Result<void> createDatabase(const QString& path, Paging paging)
             QFile::remove(unfinished + suffix);
     };
     clear();
-    Result<void> made = makeTables(unfinished, paging);
+    Result<void> made = makeTables(unfinished, maxPages);
     if (made)
         made = renameDurably(unfinished, path);
     if (!made)

@@ -18,13 +18,9 @@ namespace ringmaster {
 inline constexpr quint32 ourApplicationId = 0x524e474d; // "RNGM"
 inline constexpr quint32 ourSchemaVersion = 1;
 
-struct Paging {
-    int pageBytes = 0;
-    int maxPages = 0; // 0: no limit
-};
-
-// Creates a database, completely or not at all, even if the machine stops meanwhile.
-[[nodiscard]] Result<void> createDatabase(const QString& path, Paging paging);
+// Creates a database, completely or not at all, even if the machine stops meanwhile. maxPages: maximum size
+// in pages, 0 for none.
+[[nodiscard]] Result<void> createDatabase(const QString& path, int maxPages);
 
 // Checks the first bytes of the file, so that SQLite never touches a file that is not ours. Returns Damaged,
 // Foreign or Newer.
