@@ -59,7 +59,13 @@ MainWindow::MainWindow(ClusterSource& source, Theme& theme, const QList<PageSpec
     m_source.start();
 }
 
-MainWindow::~MainWindow() = default;
+// The parts use the session when they are hidden or destroyed. ~QWidget would do both after the session's
+// end.
+MainWindow::~MainWindow()
+{
+    hide();
+    delete takeCentralWidget();
+}
 
 void MainWindow::build()
 {
