@@ -27,6 +27,7 @@ private Q_SLOTS:
     void aDeletedValueStaysDeletedWhenARemovedMemberReturns();
     void nothingIsTakenFromOneThatWasWrittenOff();
     void nobodyWaitsForOneThatHadLeft();
+    void aRemovedMemberTellsWhoHasLeft();
     void oneThatNobodyWaitsForIsWrittenOffByHand();
     void twoHalvesThatRemoveEachOtherAreOneClusterAgain();
     void halvesThatBeginToRemoveEachOtherAreOneClusterAgain();
@@ -375,6 +376,26 @@ void RemovalSafetyTest::nobodyWaitsForOneThatHadLeft()
     QVERIFY(cluster.runUntil([&] { return seenAs(cluster, {0, 1, 2}, {3}, MemberState::Removed); }));
     QVERIFY(deleteKey(cluster, 0, keyName(1)));
     QVERIFY(cluster.runUntil([&] { return tombstones(cluster, {0, 1, 2}) == 0; }, 300s));
+}
+
+void RemovalSafetyTest::aRemovedMemberTellsWhoHasLeft()
+{
+    const std::vector<int> others{0, 1, 2, 3};
+    VirtualCluster cluster({.nodes = 6});
+    QVERIFY(cluster.startAll());
+    QVERIFY(cluster.node(5).leave());
+    cluster.touched(5);
+    QVERIFY(cluster.runUntil([&] { return cluster.node(5).ring().nodes().size() == 5; }));
+    cutApart(cluster, {4, 5}, others);
+    QVERIFY(cluster.runUntil([&] { return seenAs(cluster, {4}, {5}, MemberState::Left); }));
+    cluster.crash(5);
+    cluster.runFor(10s);
+    QVERIFY(remove(cluster, 0, 4));
+    QVERIFY(cluster.runUntil([&] { return seenAs(cluster, others, {4}, MemberState::Removed); }));
+    QVERIFY(seenAs(cluster, others, {5}, MemberState::Leaving));
+
+    cluster.network().healAll();
+    QVERIFY(cluster.runUntil([&] { return seenAs(cluster, others, {5}, MemberState::Left); }));
 }
 
 void RemovalSafetyTest::oneThatNobodyWaitsForIsWrittenOffByHand()

@@ -125,8 +125,9 @@ bool TableExchange::knows(const SwimNews& news) const
 
 // ---- taking ---------------------------------------------------------------------------------------------
 
-// From a removed member only its own record is accepted, and removals that prevail over the removal of their
-// author.
+// From a removed member only these are accepted: its own record; removals that prevail over the removal of
+// their author; and LEFT records. A node writes LEFT itself and may be stopped afterwards, so the removed
+// member may be the only one that knows.
 bool TableExchange::take(NodeId from, const MemberTable& theirs)
 {
     const Member* sender = m_records.table().find(from);
@@ -136,6 +137,8 @@ bool TableExchange::take(NodeId from, const MemberTable& theirs)
     std::vector<Member> taken;
     for (const auto& [id, record] : theirs.members()) {
         const Member* known = ours.find(id);
+        const bool isBelieved =
+            !isOfThePast || id == from || opposing.prevails(record) || record.state == MemberState::Left;
         if (record.version > (known ? known->version : 0) + Member::mostVersionsAhead)
             m_ports.log.write(
                 {Severity::Warning,
@@ -143,7 +146,7 @@ bool TableExchange::take(NodeId from, const MemberTable& theirs)
                  QStringLiteral(
                      "{peer} sent a record of {member} with an impossible version: the record was ignored"),
                  {{"peer", m_picture.nameOf(from)}, {"member", record.name}}});
-        else if (!opposing.isVoid(record) && (!isOfThePast || id == from || opposing.prevails(record)))
+        else if (!opposing.isVoid(record) && isBelieved)
             taken.push_back(record);
     }
     const NodeId self = m_records.id();
