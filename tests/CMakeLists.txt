@@ -72,8 +72,7 @@ function(ringmaster_tests room label)
                 set_tests_properties(${name} PROPERTIES LABELS "unit;door")
             endif()
         else()
-            # A cluster keeps two cores busy by itself.
-            set_tests_properties(${name} PROPERTIES PROCESSORS 2 TIMEOUT 900)
+            set_tests_properties(${name} PROPERTIES TIMEOUT 900)
         endif()
     endforeach()
 endfunction()
@@ -90,6 +89,11 @@ set_tests_properties(sqlite_torture_test PROPERTIES TIMEOUT 900
 ringmaster_tests(ui slow ringmaster_ui)
 ringmaster_tests(cluster slow ringmaster_cli)
 ringmaster_tests(cluster/dialects slow ringmaster_cli)
+# Most tests of real processes wait most of the time. A cluster under load keeps two cores busy by itself.
+set_tests_properties(cluster_chaos_test cluster_kill_cycles_test cluster_ring_change_under_load_test
+    PROPERTIES PROCESSORS 2)
+# The longest tests start first, so that none of them runs alone at the end.
+set_tests_properties(sqlite_torture_test cluster_network_cut_test cluster_udp_cut_test PROPERTIES COST 100)
 
 foreach(part tidy bench sim fuzz)
     if(EXISTS "${CMAKE_CURRENT_SOURCE_DIR}/${part}/CMakeLists.txt")
