@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/changes/positions_field.h"
 
+#include "ui/theme/focus.h"
 #include "ui/theme/style_sheet.h"
 
 #include <QLabel>
@@ -77,7 +78,7 @@ PositionsField::PositionsField(const QList<Slot>& tokens, Partitioner partitione
     layout->addWidget(label);
     layout->addWidget(m_text);
     layout->addWidget(m_error);
-    setFocusProxy(m_text);
+    forwardFocus(this, m_text);
     m_pause.setSingleShot(true);
     m_pause.setInterval(afterTyping);
     connect(&m_pause, &QTimer::timeout, this, &PositionsField::read);

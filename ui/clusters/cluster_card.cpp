@@ -3,6 +3,7 @@
 
 #include "ui/session/words.h"
 #include "ui/theme/elided_label.h"
+#include "ui/theme/focus.h"
 #include "ui/theme/style_sheet.h"
 
 #include <QHBoxLayout>
@@ -52,7 +53,7 @@ ClusterCard::ClusterCard(const Theme& theme, QWidget* parent)
     buttons->addStretch(1);
     addButton(buttons, QStringLiteral("markCluster"), QStringLiteral("link"), ClusterAct::Mark)
         ->setText(tr("Mark…"));
-    setFocusProxy(m_open);
+    forwardFocus(this, m_open);
     m_change->setText(tr("Change the address…"));
     m_stop->setText(tr("Stop all"));
     m_servers->setText(tr("Servers…"));

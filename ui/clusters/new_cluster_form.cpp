@@ -2,6 +2,7 @@
 #include "ui/clusters/new_cluster_form.h"
 
 #include "ui/forms/form_grid.h"
+#include "ui/theme/focus.h"
 #include "ui/theme/style_sheet.h"
 
 #include <QButtonGroup>
@@ -54,7 +55,7 @@ NewClusterForm::NewClusterForm(QWidget* parent)
     m_create = new QPushButton(tr("Create and open"), this);
     m_create->setObjectName(QStringLiteral("createCluster"));
     m_create->setProperty("kind", QStringLiteral("primary"));
-    setFocusProxy(m_create);
+    forwardFocus(this, m_create);
     auto* layout = new QVBoxLayout(this);
     layout->setContentsMargins(20, 14, 20, 16);
     layout->setSpacing(8);

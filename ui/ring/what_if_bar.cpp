@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/ring/what_if_bar.h"
 
+#include "ui/theme/focus.h"
 #include "ui/theme/glyphs.h"
 #include "ui/theme/style_sheet.h"
 
@@ -118,7 +119,7 @@ WhatIfBar::WhatIfBar(const Theme& theme, QWidget* parent)
     layout->setSpacing(2);
     layout->addLayout(first);
     layout->addWidget(m_details);
-    setFocusProxy(m_view);
+    forwardFocus(this, m_view);
     connect(close, &QPushButton::clicked, this, &WhatIfBar::closeAsked);
     connect(m_nodes, &QStandardItemModel::itemChanged, this, [this] {
         if (!m_isFilling)

@@ -12,11 +12,13 @@
 #include "ui/shell/start_page.h"
 #include "ui/shell/status_line.h"
 #include "ui/shell/top_bar.h"
+#include "ui/theme/focus.h"
 #include "ui/theme/style_sheet.h"
 
 #include <QAction>
 #include <QIcon>
 #include <QScreen>
+#include <QShortcut>
 #include <QSplitter>
 #include <QStackedWidget>
 #include <QVBoxLayout>
@@ -49,6 +51,7 @@ MainWindow::MainWindow(ClusterSource& source, Theme& theme, const QList<PageSpec
         QSize(1440, 900).boundedTo(screen()->availableGeometry().size() - frame).expandedTo(minimumSize()));
     build();
     addPages(pages);
+    orderTabsAsLaidOut(centralWidget());
     connectParts();
     connectNodes();
     addShortcuts();
@@ -143,7 +146,7 @@ void MainWindow::addPages(const QList<PageSpec>& pages)
     const PageContext context{
         .theme = m_theme,
         .session = m_session,
-        .openPage = [this](const QString& id, const QString& subject) { openPage(id, subject); },
+        .openPage = [this](const QString& id, const QString& subject) { enterPage(id, subject); },
         .writeKey = [this](const Key& key) { writeKey(key); },
         .say = [this](const QString& message) { m_status->say(message); },
     };
@@ -152,6 +155,7 @@ void MainWindow::addPages(const QList<PageSpec>& pages)
         m_pages->addWidget(page);
         m_places.insert(spec.id, {page, spec.width, spec.forms == FormsAtFirst::Open});
         m_pageList->addPage(spec);
+        new QShortcut(spec.shortcut, m_pageList, this, [this, id = spec.id] { enterPage(id); });
         const auto showBadge = [this, page, id = spec.id] { m_pageList->setBadge(id, page->badge()); };
         connect(page, &Page::badgeChanged, this, showBadge);
         showBadge();
@@ -178,7 +182,7 @@ void MainWindow::connectParts()
     connect(m_pageList, &PageList::pageAsked, this, [this](const QString& id) { openPage(id); });
     connect(m_inspector, &InspectorPanel::said, m_status, &StatusLine::say);
     connect(m_inspector, &InspectorPanel::conflictAsked, this,
-            [this](const QString& key) { openPage(QStringLiteral("conflicts"), key); });
+            [this](const QString& key) { enterPage(QStringLiteral("conflicts"), key); });
     connect(m_dock, &DataDock::keyShown, &m_session, &Session::selectRead);
     connect(m_dock, &DataDock::openAsked, this, &MainWindow::showForms);
 }
@@ -239,7 +243,7 @@ QList<PaletteEntry> MainWindow::entriesFor(const QString& typed)
     }
     for (const PageSpec& page : m_pageList->pages())
         entries.append({tr("Page %1").arg(page.name), page.shortcut.toString(QKeySequence::NativeText),
-                        [this, id = page.id] { openPage(id); }});
+                        [this, id = page.id] { enterPage(id); }});
     for (const NodeRow& node : m_session.facts().nodes)
         entries.append({tr("Node %1").arg(node.name), stateWords(node),
                         [this, name = node.name] { m_session.select(SelectedNode{name}); }});
@@ -248,7 +252,7 @@ QList<PaletteEntry> MainWindow::entriesFor(const QString& typed)
         return entries;
     entries.prepend({tr("Key %1").arg(visibleText(typed)), {}, [this, typed] { findKey(typed); }});
     const PaletteEntry prefix{tr("Keys that begin with %1").arg(visibleText(typed)), {}, [this, typed] {
-                                  openPage(QStringLiteral("keys"), typed);
+                                  enterPage(QStringLiteral("keys"), typed);
                               }};
     entries.insert(qMin(entries.size(), CommandPalette::mostShown - 1), prefix);
     return entries;
@@ -312,6 +316,12 @@ void MainWindow::openPage(const QString& id, const QString& subject)
     m_pageList->setCurrent(id);
     m_inspector->setVisible(place.width == PageWidth::BesideInspector);
     showForms(place.formsOpen);
+}
+
+void MainWindow::enterPage(const QString& id, const QString& subject)
+{
+    openPage(id, subject);
+    m_pages->currentWidget()->setFocus(Qt::ShortcutFocusReason);
 }
 
 void MainWindow::showForms(bool open)

@@ -63,6 +63,8 @@ private:
     void connectNodes();
     void connectProcesses();
     void addShortcuts();
+    // Like openPage(), and moves the keyboard focus to the page, so that its keys work at once.
+    void enterPage(const QString& id, const QString& subject = {});
     void act(const QString& text, const QString& keys, const std::function<void()>& run);
     QList<QAction*> allActions() const; // that can be used now, by key or name
     QList<PaletteEntry> entriesFor(const QString& typed);

@@ -36,7 +36,6 @@ void PageList::addPage(const PageSpec& page)
     button->setProperty("kind", QStringLiteral("nav"));
     button->setCheckable(true);
     button->setIconSize({iconSize, iconSize});
-    button->setShortcut(page.shortcut);
     button->setToolTip(page.shortcut.toString(QKeySequence::NativeText));
     auto* badge = makeLabel({}, QStringLiteral("secondary"), button);
     badge->setAttribute(Qt::WA_TransparentForMouseEvents);

@@ -8,6 +8,7 @@
 #include "ui/pages/conflicts/sibling_card.h"
 #include "ui/session/words.h"
 #include "ui/theme/elided_label.h"
+#include "ui/theme/focus.h"
 #include "ui/theme/style_sheet.h"
 
 #include <QHBoxLayout>
@@ -74,7 +75,7 @@ void ConflictsPage::build()
     layout->addWidget(buildList());
     layout->addWidget(rule);
     layout->addWidget(m_right, 1);
-    setFocusProxy(m_list);
+    forwardFocus(this, m_list);
 }
 
 QWidget* ConflictsPage::buildList()

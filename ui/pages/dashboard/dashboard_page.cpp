@@ -5,6 +5,7 @@
 #include "ui/pages/dashboard/nodes_column.h"
 #include "ui/session/words.h"
 #include "ui/theme/elided_label.h"
+#include "ui/theme/focus.h"
 #include "ui/theme/style_sheet.h"
 
 #include <QAction>
@@ -92,7 +93,7 @@ void DashboardPage::build()
     layout->addWidget(buildHead());
     layout->addWidget(m_hint);
     layout->addLayout(below, 1);
-    setFocusProxy(m_charts);
+    forwardFocus(this, m_charts);
 }
 
 QWidget* DashboardPage::buildHead()

@@ -2,6 +2,7 @@
 #include "ui/pages/events/events_page.h"
 
 #include "ui/session/words.h"
+#include "ui/theme/focus.h"
 #include "ui/theme/glyphs.h"
 #include "ui/theme/row_painting.h"
 #include "ui/theme/style_sheet.h"
@@ -159,7 +160,7 @@ void EventsPage::build()
     layout->addWidget(m_subtitle);
     layout->addLayout(fields);
     layout->addWidget(m_list, 1);
-    setFocusProxy(m_list);
+    forwardFocus(this, m_list);
 }
 
 void EventsPage::addKeyAction()

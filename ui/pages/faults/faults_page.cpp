@@ -5,6 +5,7 @@
 #include "ui/pages/faults/link_card.h"
 #include "ui/pages/faults/link_delegate.h"
 #include "ui/session/words.h"
+#include "ui/theme/focus.h"
 #include "ui/theme/style_sheet.h"
 
 #include <QAction>
@@ -121,7 +122,7 @@ QWidget* FaultsPage::buildLinks()
     layout->addWidget(m_matrix, 1);
     layout->addWidget(m_card);
     layout->addStretch(0);
-    setFocusProxy(m_matrix);
+    forwardFocus(this, m_matrix);
     return part;
 }
 

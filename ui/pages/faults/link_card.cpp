@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/pages/faults/link_card.h"
 
+#include "ui/theme/focus.h"
 #include "ui/theme/style_sheet.h"
 
 #include <QButtonGroup>
@@ -59,7 +60,7 @@ LinkCard::LinkCard(QWidget* parent)
     layout->addLayout(buildCuts());
     layout->addLayout(buildNumbers());
     connect(m_heal, &QPushButton::clicked, this, [this] { askFor({}, {}); });
-    setFocusProxy(m_cut->button(OneWay));
+    forwardFocus(this, m_cut->button(OneWay));
     show(true);
 }
 

@@ -7,6 +7,7 @@
 #include "ui/pages/keys/key_delegate.h"
 #include "ui/pages/keys/key_table_model.h"
 #include "ui/session/words.h"
+#include "ui/theme/focus.h"
 #include "ui/theme/style_sheet.h"
 
 #include <QAction>
@@ -97,7 +98,7 @@ void KeysPage::build()
     layout->addWidget(m_job);
     layout->addWidget(m_table, 1);
     layout->addLayout(foot);
-    setFocusProxy(m_prefix);
+    forwardFocus(this, m_prefix);
 }
 
 QWidget* KeysPage::buildHead()

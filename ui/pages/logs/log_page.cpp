@@ -6,6 +6,7 @@
 #include "ui/pages/logs/log_fields.h"
 #include "ui/session/words.h"
 #include "ui/theme/elided_label.h"
+#include "ui/theme/focus.h"
 #include "ui/theme/style_sheet.h"
 
 #include <QAction>
@@ -86,7 +87,7 @@ void LogPage::build()
     layout->addWidget(m_problem);
     layout->addWidget(m_list, 1);
     layout->addWidget(m_line);
-    setFocusProxy(m_list);
+    forwardFocus(this, m_list);
 }
 
 QLayout* LogPage::buildTitle()

@@ -5,6 +5,7 @@
 #include "nodecore/sqlite/folder/durable_file.h"
 #include "ui/pages/requests/redecide_card.h"
 #include "ui/session/words.h"
+#include "ui/theme/focus.h"
 #include "ui/theme/style_sheet.h"
 #include "ui/timeline/timeline_view.h"
 
@@ -72,7 +73,7 @@ void RequestsPage::build()
     layout->setSpacing(8);
     layout->addWidget(buildHead());
     layout->addWidget(parts, 1);
-    setFocusProxy(m_table);
+    forwardFocus(this, m_table);
 }
 
 QWidget* RequestsPage::buildHead()

@@ -7,6 +7,7 @@
 #include "ui/ring/walk_strip.h"
 #include "ui/ring/what_if_bar.h"
 #include "ui/session/words.h"
+#include "ui/theme/focus.h"
 #include "ui/theme/style_sheet.h"
 
 #include <QAction>
@@ -61,7 +62,7 @@ RingPage::RingPage(const PageContext& context, QWidget* parent)
     connect(&m_densityTime, &QTimer::timeout, this, &RingPage::askDensity);
     connect(m_strip, &WalkStrip::rangeAsked, this,
             [this](Slot last) { m_session.select(SelectedRange{last}); });
-    setFocusProxy(m_ring);
+    forwardFocus(this, m_ring);
     connect(m_ring, &RingWidget::nodeAsked, this,
             [this](const QString& name) { m_session.select(SelectedNode{name}); });
     connect(m_ring, &RingWidget::rangeAsked, this,
