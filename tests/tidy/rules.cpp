@@ -103,16 +103,17 @@ Findings checkWaits(const SourceFile& file)
     return matches(file, file.codeLines(), waits);
 }
 
-Findings checkFiles(const SourceFile& file)
+Findings checkQtTraps(const SourceFile& file)
 {
     if (!file.isCpp()) {
         return {};
     }
-    static const QList<Forbidden> files{
+    static const QList<Forbidden> traps{
         forbid(R"(\bQSaveFile\b)", "it replaces a file by a part of the new one where the disk is full; "
                                    "sqlite/folder/durable_file.h does not"),
+        forbid(R"(\bsetFocusProxy\b)", "Tab would skip controls; use forwardFocus() of ui/theme/focus.h"),
     };
-    return matches(file, file.codeLines(), files);
+    return matches(file, file.codeLines(), traps);
 }
 
 Findings checkHeading(const SourceFile& file)

@@ -15,8 +15,8 @@ inline constexpr int mostLinesInAFunction = 70;
 Findings checkPurity(const SourceFile& file);
 // Waiting a fixed time makes a test slow and wrong: it waits for a condition, with a deadline.
 Findings checkWaits(const SourceFile& file);
-// Ways of keeping a file that lose it on a full disk.
-Findings checkFiles(const SourceFile& file);
+// No QSaveFile and no focus proxy; the findings say why.
+Findings checkQtTraps(const SourceFile& file);
 // The licence in the first line (the second of a script); #pragma once in a header.
 Findings checkHeading(const SourceFile& file);
 // Nothing left for later, and no path of somebody's machine.

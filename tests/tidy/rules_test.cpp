@@ -213,7 +213,7 @@ void RulesTest::findsFixedWaits()
 
 void RulesTest::findsFilesThatAFullDiskTakes()
 {
-    QCOMPARE(linesOf(checkFiles(file("app/a.cpp", "// No QSaveFile\nQFile f;\nQSaveFile s(path);\n"))),
+    QCOMPARE(linesOf(checkQtTraps(file("app/a.cpp", "// No QSaveFile\nQFile f;\nQSaveFile s(path);\n"))),
              QStringLiteral("3"));
 }
 

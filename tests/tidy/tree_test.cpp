@@ -61,7 +61,7 @@ private Q_SLOTS:
     void headlessProgramsNeedNoDisplay_data();
     void headlessProgramsNeedNoDisplay();
     void nothingWaitsAFixedTime() { expectNone(checkWaits); }
-    void noFileIsLostOnAFullDisk() { expectNone(checkFiles); }
+    void knownTrapsOfQtAreAvoided() { expectNone(checkQtTraps); }
     void everySourceSaysItsLicence() { expectNone(checkHeading); }
     void nothingIsLeftForLater() { expectNone(checkWords); }
     void filesAndFunctionsAreShort() { expectNone(checkLength); }
