@@ -18,7 +18,7 @@ Causality::Causality(const History& history)
         if (operation.ended.step > 0)
             steps[size_t(operation.ended.step)] = {operation.id, true};
         if (operation.kind == OpKind::Delete && operation.dot)
-            m_deletes[*operation.dot] = operation.id;
+            m_deletes[{operation.key, *operation.dot}] = operation.id;
         if (operation.replacesAll)
             m_behind[size_t(operation.id)] = behindReplacement(operation);
     }
@@ -86,7 +86,7 @@ void Causality::learnAnswer(const Operation& operation)
 
 void Causality::learnTombstone(const Operation& reader, const Seen& seen, Knowledge& shown)
 {
-    const auto known = m_deletes.find(seen.dot);
+    const auto known = m_deletes.find({reader.key, seen.dot});
     if (known != m_deletes.end()) {
         for (OpSet* to : {&shown.surely, &shown.maybe, &m_siblings[size_t(reader.id)]})
             to->insert(known->second);

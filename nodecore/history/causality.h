@@ -39,7 +39,8 @@ private:
     std::vector<Knowledge> m_behind; // by OpId
     std::vector<Knowledge> m_shown;  // by OpId
     std::vector<OpSet> m_siblings;   // by OpId: the operations that an answer certainly contains
-    std::map<Label, OpId> m_deletes; // acknowledged deletes by dot
+    // Acknowledged deletes by key and dot: each key has its own counters.
+    std::map<std::pair<QByteArray, Label>, OpId> m_deletes;
 };
 
 } // namespace ringmaster::history

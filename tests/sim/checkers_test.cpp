@@ -39,6 +39,7 @@ private Q_SLOTS:
     void aWriteOnOnlyARemovedPrimaryMayBeLateButNotLost();
     void onlyReadsThatBypassAHandoverMayMissItsWrites();
     void anUnknownTombstoneMayBeAnyFailedDelete();
+    void aTombstoneBelongsToADeleteOfItsOwnKey();
     void theContextOfAnAnswerCoversWhatWasSent();
     void aClientIsNotBehindItsOwnWrites();
     void aTrimmedContextHasSeenWhatItNamesAndWhatWasShown();
@@ -229,6 +230,21 @@ void CheckersTest::sloppyReadsMayBeBehind()
     story.read({});
     story.finalRead({value(1, 1, "a")});
     QCOMPARE(rulesBroken(story), QList<int>());
+}
+
+void CheckersTest::aTombstoneBelongsToADeleteOfItsOwnKey()
+{
+    HistoryBuilder story;
+    story.quorum = 1; // so only the later write of "new" shows that "old" must be gone
+    for (const char* key : {"k", "another"}) {
+        story.key = key;
+        story.remove(story.write("old", std::nullopt, {value(1, 1, "old")}), {tombstone(1, 2)});
+    }
+    story.key = "k";
+    story.quorum = 2;
+    story.write("new", story.read({tombstone(1, 2)}), {value(2, 1, "new")});
+    story.read({value(1, 1, "old"), value(2, 1, "new")});
+    QCOMPARE(rulesBroken(story, {.overlapCounts = true}), QList<int>{2});
 }
 
 void CheckersTest::anUnknownTombstoneMayBeAnyFailedDelete()

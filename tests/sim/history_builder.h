@@ -35,7 +35,7 @@ public:
     OpId read(std::vector<Seen> seen, bool isFinal = false, int client = 0, std::vector<Holder> answered = {})
     {
         Operation operation;
-        operation.key = "k";
+        operation.key = key;
         operation.isFinal = isFinal;
         operation.client = client;
         operation.quorum = operation.primaries = quorum;
@@ -60,6 +60,7 @@ public:
 
     // R or W of the next requests; only primaries answer.
     int quorum = 2;
+    QByteArray key = "k"; // of the next requests
 
     History& history() { return m_history; }
     int steps() const { return m_history.steps(); }
@@ -68,7 +69,7 @@ private:
     Operation writing(OpKind kind, const QByteArray& value, std::optional<OpId> basedOn)
     {
         Operation operation;
-        operation.key = "k";
+        operation.key = key;
         operation.kind = kind;
         operation.value = value;
         operation.basedOn = basedOn;
