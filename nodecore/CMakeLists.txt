@@ -45,8 +45,8 @@ ringmaster_library(ringmaster_outside
 
 # Floors 6 and 7: what the programs are made of. A whole node, and what others see of one.
 ringmaster_library(ringmaster_programs
-    ROOMS api host client load records supervise remote
-    LIBS ringmaster_outside
+    ROOMS api host client load records staleness check supervise remote
+    LIBS ringmaster_outside ringmaster_history
     HEADERS SAME_AS ringmaster_outside)
 
 target_link_libraries(ringmaster_programs PRIVATE Avro::C)

@@ -1,0 +1,144 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "nodecore/check/live_checker.h"
+
+#include "nodecore/client/client_json.h"
+
+#include <QRandomGenerator>
+
+namespace ringmaster::check {
+
+namespace {
+
+constexpr std::chrono::milliseconds tickInterval{20};
+// Requests that are overdue by more than this are not made up for.
+constexpr std::chrono::milliseconds longestBacklog{100};
+constexpr std::chrono::seconds avoidSilentMember{2};
+
+} // namespace
+
+LiveChecker::LiveChecker(const ClusterSnapshot& cluster, double rate, QObject* parent)
+    : QObject(parent)
+    , m_workload(m_scratch.prefix(), cluster, QRandomGenerator::global()->generate64())
+    , m_members(cluster)
+    , m_interval(std::chrono::duration_cast<Duration>(std::chrono::duration<double>(1 / rate)))
+{
+    follow(cluster);
+    m_clock.start();
+    connect(&m_tick, &QTimer::timeout, this, &LiveChecker::proceed);
+    m_tick.start(tickInterval);
+}
+
+void LiveChecker::follow(const ClusterSnapshot& cluster)
+{
+    m_workload.follow(cluster);
+    m_members.follow(m_workload.cluster());
+    m_ringMembers = ringMembers(m_workload.cluster());
+    m_scratch.setNodes(reachableUrls(m_workload.cluster()));
+}
+
+void LiveChecker::stop()
+{
+    if (m_state != State::Checking)
+        return;
+    m_state = State::Stopping;
+    m_stoppedAt = now();
+    m_workload.windDown();
+}
+
+std::chrono::milliseconds LiveChecker::duration() const
+{
+    return std::chrono::duration_cast<std::chrono::milliseconds>(m_stoppedAt.value_or(now()).sinceStart);
+}
+
+void LiveChecker::proceed()
+{
+    for (const QByteArray& key : m_workload.takeAbandoned())
+        m_scratch.remove({key});
+    if (m_workload.isDone())
+        return cleanUp();
+    if (m_workload.hasSuspects() && m_viewsAwaited == 0 && std::ranges::count(m_isBusy, true) == 0)
+        return askForViews();
+    const int first = QRandomGenerator::global()->bounded(Workload::clients);
+    for (int i = 0; i < Workload::clients; ++i) {
+        const int client = (first + i) % Workload::clients;
+        if (m_isBusy[size_t(client)] || !mayBegin())
+            continue;
+        const QString node = pickNode();
+        if (const std::optional<Request> request = m_workload.next(client, node, now()))
+            send(client, node, *request);
+    }
+}
+
+bool LiveChecker::mayBegin()
+{
+    if (m_state == State::Stopping)
+        return true;
+    if (now() < m_nextDue)
+        return false;
+    m_nextDue = std::max(m_nextDue, now() + -longestBacklog) + m_interval;
+    return true;
+}
+
+// Members that the others cannot reach are chosen too: their answers are the most likely to be wrong.
+QString LiveChecker::pickNode()
+{
+    QStringList candidates = m_ringMembers;
+    candidates.removeIf([this](const QString& name) { return now() < m_avoidedUntil.value(name); });
+    if (candidates.isEmpty())
+        candidates = m_ringMembers;
+    return candidates.at(QRandomGenerator::global()->bounded(static_cast<int>(candidates.size())));
+}
+
+void LiveChecker::send(int client, const QString& node, const Request& request)
+{
+    m_isBusy[size_t(client)] = true;
+    const auto done = [this, client, node, request](const ClientResult<ClientValue>& result) {
+        m_isBusy[size_t(client)] = false;
+        if (!result && result.error().status == 0)
+            m_avoidedUntil.insert(node, now() + avoidSilentMember);
+        m_workload.answered(request, result, now());
+        proceed();
+    };
+    const Key key = *Key::fromBytes(request.key);
+    NodeClient& member = m_members.of(node);
+    if (request.kind == history::OpKind::Write)
+        member.put(key, request.value, request.context, request.options, this, done);
+    else if (request.kind == history::OpKind::Delete)
+        member.remove(key, request.context, request.options, this, done);
+    else
+        member.get(key, request.options, this, done);
+}
+
+// A node may answer from an empty disk before follow() has reported the loss. Each member knows its own
+// store, so all are asked before a violation is believed.
+void LiveChecker::askForViews()
+{
+    m_views.clear();
+    m_viewsAwaited = m_ringMembers.size();
+    const auto done = [this](const ClientResult<QJsonObject>& answer) {
+        if (const auto view = membersFrom(answer.value_or(QJsonObject())); answer && view)
+            m_views.append(*view);
+        if (--m_viewsAwaited > 0)
+            return;
+        m_witness = m_workload.decide(m_views);
+        if (m_witness)
+            stop();
+    };
+    for (const QString& member : std::as_const(m_ringMembers))
+        m_members.of(member).json(QStringLiteral("/api/v1/members"), this, done);
+}
+
+void LiveChecker::cleanUp()
+{
+    m_tick.stop();
+    using Sweep = ScratchKeys::Sweep;
+    // The removal of a key without final reads may have missed a sibling.
+    const bool isUnclear = m_workload.hadUnclearWrite() || counts().unverifiedKeys > 0;
+    m_scratch.finish(isUnclear ? Sweep::Always : Sweep::IfRemovalFailed, [this](bool isClean) {
+        m_mayHaveLeftKeys = !isClean;
+        m_state = State::Finished;
+        Q_EMIT finished();
+    });
+}
+
+} // namespace ringmaster::check
