@@ -20,6 +20,7 @@ const QList<Group>& groups()
          keyCommands() + listCommands() + conflictCommands() + historyCommands() + resolveCommands()},
         {u"State and maintenance"_s, statusCommands() + latencyCommands() + hintCommands() + traceCommands() +
                                          repairCommands() + scrubCommands() + benchCommands()},
+        {u"Consistency"_s, checkCommands() + stalenessCommands()},
         {u"Changing the ring"_s, whatIfCommands() + changeCommands()},
         {u"Fault injection, for demos and tests"_s, faultCommands()},
         {u"Shell and manual"_s, textCommands()}};

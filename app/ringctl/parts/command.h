@@ -53,6 +53,8 @@ QList<Command> clusterListCommands(); // cluster list
 QList<Command> whatIfCommands();      // cluster whatif
 QList<Command> changeCommands();      // cluster plan, join, leave, remove, replace, move, cancel, progress
 QList<Command> benchCommands();       // bench
+QList<Command> checkCommands();       // check
+QList<Command> stalenessCommands();   // staleness
 QList<Command> traceCommands();       // trace
 QList<Command> hintCommands();        // hints
 QList<Command> repairCommands();      // repair

@@ -1,0 +1,42 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "app/ringctl/check/followed_cluster.h"
+
+#include "app/ringctl/parts/member_calls.h"
+#include "app/ringctl/parts/output.h"
+#include "nodecore/check/continuity.h"
+
+namespace ringmaster::ctl {
+
+using namespace Qt::StringLiterals;
+
+ClientResult<std::unique_ptr<ClusterView>> followedCluster(const Invocation& in)
+{
+    if (const auto members = membersOf(in); !members)
+        return tl::make_unexpected(members.error());
+    auto view = std::make_unique<ClusterView>(in.nodes);
+    const auto hasRing = [&view] {
+        return check::replicasIn(view->snapshot()) > 0 && !view->snapshot().tokens.isEmpty();
+    };
+    QEventLoop loop;
+    QObject::connect(view.get(), &ClusterView::changed, &loop, [&] {
+        if (hasRing())
+            loop.quit();
+    });
+    QTimer::singleShot(std::chrono::seconds(10), &loop, &QEventLoop::quit);
+    view->start();
+    loop.exec();
+    if (hasRing())
+        return view;
+    ClientError error;
+    error.word = ErrorWord::Unavailable;
+    error.message = u"The cluster has no ring yet. Nothing was written."_s;
+    return tl::make_unexpected(error);
+}
+
+void noteLeftKeys(const QByteArray& prefix)
+{
+    note(u"ringctl: Some keys could not be removed. Remove them with \"ringctl delete --prefix %1\"."_s.arg(
+        QString::fromLatin1(prefix)));
+}
+
+} // namespace ringmaster::ctl
