@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/shell/all_pages.h"
 
+#include "ui/pages/check/check_page.h"
 #include "ui/pages/conflicts/conflicts_page.h"
 #include "ui/pages/dashboard/dashboard_page.h"
 #include "ui/pages/events/events_page.h"
@@ -15,8 +16,8 @@ namespace ringmaster {
 QList<PageSpec> allPages()
 {
     return {
-        ringPage(),   keysPage(),      conflictsPage(), requestsPage(),
-        eventsPage(), dashboardPage(), faultsPage(),    logPage(),
+        ringPage(),      keysPage(),   conflictsPage(), requestsPage(), eventsPage(),
+        dashboardPage(), faultsPage(), logPage(),       checkPage(),
     };
 }
 

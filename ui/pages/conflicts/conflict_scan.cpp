@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/pages/conflicts/conflict_scan.h"
 
+#include "nodecore/check/scratch_keys.h"
+
 namespace ringmaster {
 
 namespace {
@@ -78,6 +80,9 @@ void ConflictScan::take(const ClientResult<ClientConflictsPage>& page)
     }
     bool isNew = false;
     for (const ClientConflict& conflict : page->conflicts) {
+        // The live checker makes siblings on purpose. Resolving them would look like a violation to it.
+        if (conflict.key.startsWith(check::commonPrefix))
+            continue;
         if (m_found.size() >= mostKept && !m_found.contains(conflict.key))
             continue;
         int& siblings = m_found[conflict.key];

@@ -1,0 +1,200 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/pages/check/check_page.h"
+
+#include "ui/confirm/danger_prompt.h"
+#include "ui/inspector/scroll_body.h"
+#include "ui/pages/check/staleness_card.h"
+#include "ui/pages/check/verdict_card.h"
+#include "ui/theme/style_sheet.h"
+
+#include <QAction>
+#include <QHBoxLayout>
+#include <QLabel>
+#include <QPushButton>
+#include <QVBoxLayout>
+
+namespace ringmaster {
+
+using check::LiveChecker;
+
+PageSpec checkPage()
+{
+    return {
+        .id = QStringLiteral("check"),
+        .name = CheckPage::tr("Check"),
+        .shortcut = QKeySequence(CheckPage::tr("Ctrl+G")),
+        .width = PageWidth::Whole,
+        .make = [](const PageContext& context, QWidget* parent) { return new CheckPage(context, parent); },
+    };
+}
+
+CheckPage::CheckPage(const PageContext& context, QWidget* parent)
+    : Page(parent)
+    , m_context(context)
+    , m_staleness(context.session)
+{
+    build();
+    addAct(tr("Start or stop the check"), tr("Ctrl+Shift+G"), &CheckPage::toggleCheck);
+    addAct(tr("Measure how fresh reads are"), tr("Ctrl+M"), &CheckPage::toggleMeasuring);
+    m_redraw.setInterval(std::chrono::milliseconds(250));
+    connect(&m_redraw, &QTimer::timeout, this, &CheckPage::showNow);
+    connect(m_toggle, &QPushButton::clicked, this, &CheckPage::toggleCheck);
+    connect(m_dial, &StalenessCard::measureToggled, this, &CheckPage::toggleMeasuring);
+    connect(&m_staleness, &StalenessWatch::failed, this, m_context.say);
+    connect(&m_staleness, &StalenessWatch::measuredChanged, this, &CheckPage::closeIfAwaited);
+    connect(&context.session, &Session::factsChanged, this, [this] {
+        if (isChecking())
+            m_checker->follow(m_context.session.facts().snapshot);
+        m_toggle->setEnabled(isChecking() || canStart());
+    });
+    showNow();
+}
+
+void CheckPage::build()
+{
+    m_toggle = new QPushButton(this);
+    m_toggle->setObjectName(QStringLiteral("toggleCheck"));
+    m_toggle->setToolTip(tr("Starts or stops the check (Ctrl+Shift+G)"));
+    auto* head = new QHBoxLayout;
+    head->addWidget(makeLabel(tr("Check"), QStringLiteral("title"), this), 1);
+    head->addWidget(m_toggle);
+    auto* cards = new QWidget(this);
+    m_verdict = new VerdictCard(m_context.theme, cards);
+    m_dial = new StalenessCard(m_context.theme, m_context.session, m_staleness, cards);
+    auto* column = new QVBoxLayout(cards);
+    column->setContentsMargins(0, 0, 0, 0);
+    column->setSpacing(12);
+    column->addWidget(m_verdict);
+    column->addWidget(m_dial, 1);
+    auto* body = new ScrollBody(cards, this);
+    body->setAccessibleName(tr("Results of the check"));
+    auto* layout = new QVBoxLayout(this);
+    layout->setContentsMargins(24, 14, 24, 12);
+    layout->setSpacing(8);
+    layout->addLayout(head);
+    layout->addWidget(body, 1);
+    setFocusProxy(m_toggle);
+}
+
+void CheckPage::addAct(const QString& text, const QString& keys, void (CheckPage::*act)())
+{
+    auto* action = new QAction(text, this);
+    action->setShortcut(QKeySequence(keys));
+    addAction(action);
+    connect(action, &QAction::triggered, this, act);
+}
+
+void CheckPage::showEvent(QShowEvent* event)
+{
+    Page::showEvent(event);
+    m_staleness.setOn(true);
+}
+
+void CheckPage::hideEvent(QHideEvent* event)
+{
+    Page::hideEvent(event);
+    m_staleness.setOn(false);
+}
+
+void CheckPage::showSubject(const QString& subject)
+{
+    constexpr int maxSeconds = 3600;
+    const int seconds = subject.toInt();
+    if (seconds < 1 || seconds > maxSeconds || m_context.session.mark().production || !canStart())
+        return;
+    startCheck();
+    QTimer::singleShot(std::chrono::seconds(seconds), m_checker.get(), &LiveChecker::stop);
+    connect(m_checker.get(), &LiveChecker::finished, this, [this] {
+        if (isVisible())
+            m_staleness.measure(m_dial->chosen());
+    });
+}
+
+bool CheckPage::isChecking() const
+{
+    return m_checker && m_checker->state() != LiveChecker::State::Finished;
+}
+
+bool CheckPage::canStart() const
+{
+    const ClusterSnapshot& cluster = m_context.session.facts().snapshot;
+    return !isChecking() && cluster.connected && check::replicasIn(cluster) > 0;
+}
+
+void CheckPage::toggleCheck()
+{
+    if (isChecking())
+        m_checker->stop();
+    else if (canStart())
+        writeAfterAsking(tr("Start the check?"), [this] { startCheck(); });
+    showNow();
+}
+
+void CheckPage::startCheck()
+{
+    if (!canStart())
+        return;
+    m_checker = std::make_unique<LiveChecker>(m_context.session.facts().snapshot, LiveChecker::defaultRate);
+    connect(m_checker.get(), &LiveChecker::finished, this, [this] {
+        m_redraw.stop();
+        showNow();
+        if (m_checker->witness() && !isVisible())
+            m_context.say(tr("The check has found a violation. The page Check shows it."));
+        closeIfAwaited();
+    });
+    m_redraw.start();
+    showNow();
+}
+
+void CheckPage::toggleMeasuring()
+{
+    if (m_staleness.isMeasuring())
+        return m_staleness.stopMeasuring();
+    writeAfterAsking(tr("Measure how fresh reads are?"), [this] { m_staleness.measure(m_dial->chosen()); });
+}
+
+void CheckPage::writeAfterAsking(const QString& question, const std::function<void()>& act)
+{
+    const ClusterMark mark = m_context.session.mark();
+    if (!mark.production)
+        return act();
+    DangerPrompt::ask({question,
+                       tr("This puts load on the cluster. It writes and removes keys that begin with %1, and "
+                          "touches no others.")
+                           .arg(QString::fromLatin1(check::commonPrefix)),
+                       tr("Start")},
+                      mark, this, act);
+}
+
+void CheckPage::showNow()
+{
+    m_verdict->showRun(m_checker.get(), m_context.session.facts().hues);
+    m_toggle->setText(isChecking() ? tr("Stop") : tr("Start the check"));
+    m_toggle->setEnabled(isChecking() || canStart());
+    setLook(m_toggle, "kind", isChecking() ? QString() : QStringLiteral("primary"));
+    if (m_checker && m_checker->witness())
+        setBadge({tr("violated"), Health::Bad});
+    else
+        setBadge(isChecking() ? PageBadge{tr("running")} : PageBadge{});
+}
+
+// A second attempt closes the window at once, in case the cluster does not answer.
+bool CheckPage::mayClose(const std::function<void()>& closeAgain)
+{
+    if ((!isChecking() && !m_staleness.isMeasuring()) || m_closeWhenIdle)
+        return true;
+    m_closeWhenIdle = closeAgain;
+    if (m_checker)
+        m_checker->stop();
+    m_staleness.stopMeasuring();
+    m_context.say(tr("The window closes when the keys of the check are removed."));
+    return false;
+}
+
+void CheckPage::closeIfAwaited()
+{
+    if (m_closeWhenIdle && !isChecking() && !m_staleness.isMeasuring())
+        std::exchange(m_closeWhenIdle, nullptr)();
+}
+
+} // namespace ringmaster
