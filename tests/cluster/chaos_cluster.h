@@ -18,14 +18,15 @@ namespace ringmaster {
 class ChaosCluster {
 public:
     // arguments: more options for each ringnode.
-    explicit ChaosCluster(int nodes, const QStringList& arguments = {})
+    explicit ChaosCluster(int nodes, const QStringList& arguments = {},
+                          const QString& program = QStringLiteral(RINGMASTER_BIN_DIR "/ringnode"))
     {
         LocalClusterSpec spec;
         spec.folder = m_folder.filePath(QStringLiteral("cluster"));
         spec.nodes = nodes;
         spec.basePort = 0;
         spec.peerBasePort = 0;
-        spec.program = QStringLiteral(RINGMASTER_BIN_DIR "/ringnode");
+        spec.program = program;
         spec.extraArguments = arguments;
         auto opened = LocalCluster::open(spec);
         if (opened)

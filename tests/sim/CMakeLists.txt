@@ -58,7 +58,16 @@ target_link_libraries(ringsim_mutants PRIVATE ringmaster_sim ringmaster_engine_m
 add_test(NAME sim_mutants COMMAND ringsim_mutants --mutant quick --jobs 2)
 set_tests_properties(sim_mutants PROPERTIES LABELS sim TIMEOUT 1800 PROCESSORS 2)
 
-# The same with the store on disk in one node of each run, for mutants of that store.
+# A real node with these mutants, for the tests of the live checker. The mutants' objects come before the libraries, so the
+# linker takes nothing from the correct engine.
+add_executable(ringnode_mutant mutant_from_environment.cpp
+    $<TARGET_OBJECTS:ringnode> $<TARGET_OBJECTS:ringmaster_engine_mutants>)
+target_link_libraries(ringnode_mutant PRIVATE ringmaster_sim ringmaster_cli OpenSSL::Crypto)
+set_target_properties(ringnode_mutant PROPERTIES RUNTIME_OUTPUT_DIRECTORY "${CMAKE_BINARY_DIR}/tests")
+add_dependencies(cluster_check_test ringnode_mutant)
+add_dependencies(ui_check_on_nodes_test ringnode_mutant)
+
+# ringsim_mutants with the store on disk in one node of each run, for mutants of that store.
 get_target_property(outside_sources ringmaster_outside SOURCES)
 list(FILTER outside_sources INCLUDE REGEX "/sqlite/")
 add_executable(ringsim_sqlite_mutants mutants_main.cpp sqlite_disks.cpp sqlite_disk.cpp sqlite_disk.h

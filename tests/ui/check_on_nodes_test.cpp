@@ -1,0 +1,228 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The Check page on a cluster of real processes, by keyboard alone.
+#include "tests/cluster/mutant_node.h"
+#include "tests/ui/screenshots.h"
+#include "ui/confirm/danger_prompt.h"
+#include "ui/pages/check/check_page.h"
+#include "ui/pages/check/freshness_chart.h"
+#include "ui/pages/check/witness_view.h"
+#include "ui/session/local_source.h"
+#include "ui/shell/main_window.h"
+
+#include <QApplication>
+#include <QLabel>
+#include <QPushButton>
+#include <QTemporaryDir>
+#include <QTest>
+
+using namespace ringmaster;
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr int patienceMs = 60'000;
+
+} // namespace
+
+class CheckOnNodesTest : public QObject {
+    Q_OBJECT
+private Q_SLOTS:
+    void initTestCase();
+    void cleanupTestCase();
+
+    void barsKeepTheOrderOfTheSteps();
+    void theCheckGoesOnBehindOtherPages();
+    void theDialPredictsAndMeasures();
+    void aProductionClusterIsLoadedOnlyAfterAQuestion();
+    void aMutantIsShownOnTheTimeline();
+    void theWindowClosesAfterTheKeysAreRemoved();
+
+private:
+    template <class T>
+    T* part(const char* name = "") const
+    {
+        return m_window->findChild<T*>(*name ? QString::fromLatin1(name) : QString());
+    }
+    QString text(const char* name) const { return part<QLabel>(name)->text(); }
+    QString badge() const { return part<CheckPage>()->badge().text; }
+    void press(Qt::Key key, Qt::KeyboardModifiers modifiers = {})
+    {
+        QTest::keyClick(m_window->windowHandle(), key, modifiers);
+    }
+    void toggleCheck() { press(Qt::Key_G, Qt::ControlModifier | Qt::ShiftModifier); }
+    // Presses Tab until the widget with this accessible name has the focus.
+    bool tabTo(const QString& name);
+    bool restartSecondNode();
+    void shoot(const QString& name);
+
+    QTemporaryDir m_folder;
+    std::unique_ptr<LocalSource> m_source;
+    std::unique_ptr<Theme> m_theme;
+    std::unique_ptr<MainWindow> m_window;
+};
+
+void CheckOnNodesTest::initTestCase()
+{
+    LocalClusterSpec spec;
+    spec.folder = m_folder.filePath(u"cluster"_s);
+    spec.cluster = u"demo"_s;
+    spec.basePort = 0;
+    spec.peerBasePort = 0;
+    spec.program = mutantProgram();
+    m_theme = std::make_unique<Theme>(ThemeMode::Light);
+    m_source = std::make_unique<LocalSource>(spec);
+    m_window = std::make_unique<MainWindow>(*m_source, *m_theme);
+    m_window->show();
+    QVERIFY(QTest::qWaitForWindowActive(m_window.get()));
+    QTRY_COMPARE_WITH_TIMEOUT(m_source->phase(), ClusterSource::Phase::Running, patienceMs);
+    QTRY_VERIFY_WITH_TIMEOUT(m_window->session().facts().availability.isWhole(), patienceMs);
+}
+
+void CheckOnNodesTest::cleanupTestCase()
+{
+    m_source->stopAll();
+    QTRY_COMPARE_WITH_TIMEOUT(m_source->phase(), ClusterSource::Phase::Stopped, patienceMs);
+    m_window.reset();
+    m_source.reset();
+}
+
+bool CheckOnNodesTest::tabTo(const QString& name)
+{
+    for (int presses = 0; presses < 100; ++presses) {
+        press(Qt::Key_Tab);
+        if (m_window->focusWidget() && m_window->focusWidget()->accessibleName() == name)
+            return true;
+    }
+    return false;
+}
+
+bool CheckOnNodesTest::restartSecondNode()
+{
+    const auto serves = [this] { return m_source->processes().at(1).state == NodeProcess::State::Serving; };
+    m_source->killNode(u"n2"_s);
+    if (!QTest::qWaitFor(std::not_fn(serves), patienceMs))
+        return false;
+    m_source->restartNode(u"n2"_s);
+    return QTest::qWaitFor(serves, patienceMs);
+}
+
+void CheckOnNodesTest::shoot(const QString& name)
+{
+    if (!qEnvironmentVariableIsSet("RINGMASTER_SCREENSHOTS"))
+        return;
+    m_window->resize(920, 600);
+    keepScreenshot(*m_window, name + u"-small"_s);
+    m_window->resize(1440, 900);
+    keepScreenshot(*m_window, name + u"-light"_s);
+    m_theme->setMode(ThemeMode::Dark);
+    keepScreenshot(*m_window, name + u"-dark"_s);
+    m_theme->setMode(ThemeMode::Light);
+}
+
+void CheckOnNodesTest::barsKeepTheOrderOfTheSteps()
+{
+    std::vector<check::Step> steps;
+    for (const auto& [client, began, ended] :
+         {std::tuple{3, 0.0, 2.0}, std::tuple{1, 1.0, 3.0}, std::tuple{3, 5000.0, 5000.1}}) {
+        check::Step& step = steps.emplace_back();
+        step.client = client;
+        step.beganMs = began;
+        step.endedMs = ended;
+    }
+    const auto [clients, bars] = witnessGeometry(steps);
+    QCOMPARE(clients, (std::vector{1, 3}));
+    QCOMPARE(bars[0].lane, 1);
+    QCOMPARE(bars[0].left, 0);
+    QVERIFY(bars[1].left < bars[0].right);
+    QVERIFY(bars[1].right < bars[2].left);
+    QVERIFY(bars[2].left < 0.8);
+    QCOMPARE(bars[2].right, 1);
+}
+
+void CheckOnNodesTest::theCheckGoesOnBehindOtherPages()
+{
+    press(Qt::Key_G, Qt::ControlModifier);
+    QTRY_VERIFY(part<CheckPage>()->isVisible());
+    QCOMPARE(text("checkVerdict"), u"Not checked yet"_s);
+    shoot(u"check-empty"_s);
+    toggleCheck();
+    QCOMPARE(badge(), u"running"_s);
+    press(Qt::Key_1, Qt::ControlModifier);
+    QTRY_VERIFY(!part<CheckPage>()->isVisible());
+    QTRY_VERIFY_WITH_TIMEOUT(text("promiseCount") != u"0"_s, patienceMs);
+    QCOMPARE(text("checkVerdict"), u"No violation so far"_s);
+    press(Qt::Key_G, Qt::ControlModifier);
+    QTRY_VERIFY(part<CheckPage>()->isVisible());
+    QTRY_VERIFY_WITH_TIMEOUT(text("predicted").endsWith(u'%'), patienceMs); // from the traces of the check
+    toggleCheck();
+    QTRY_COMPARE_WITH_TIMEOUT(badge(), QString(), patienceMs);
+    QCOMPARE(text("checkVerdict"), u"No violation"_s);
+}
+
+void CheckOnNodesTest::theDialPredictsAndMeasures()
+{
+    QVERIFY(tabTo(part<FreshnessChart>()->accessibleName()));
+    press(Qt::Key_Right);
+    press(Qt::Key_Right);
+    QCOMPARE(text("freshQuestion"), u"Fresh 2 ms after the write"_s);
+    const QString priceOfOne = text("price");
+    QVERIFY(tabTo(u"R = 1"_s));
+    press(Qt::Key_Right);
+    press(Qt::Key_Right);
+    QVERIFY(text("forecastBasis").startsWith(u"R + W > N"_s));
+    QCOMPARE(text("predicted"), u"100 %"_s);
+    QVERIFY(text("price") != priceOfOne);
+    press(Qt::Key_M, Qt::ControlModifier);
+    QCOMPARE(part<QPushButton>("measure")->text(), u"Stop measuring"_s);
+    QTRY_COMPARE_WITH_TIMEOUT(part<QPushButton>("measure")->text(), u"Measure"_s, patienceMs);
+    QCOMPARE(text("measured"), u"100 %"_s);
+    press(Qt::Key_Left);
+    press(Qt::Key_Left);
+    QCOMPARE(text("measured"), u"–"_s); // R = 1 was not measured
+    shoot(u"check-green"_s);
+}
+
+void CheckOnNodesTest::aProductionClusterIsLoadedOnlyAfterAQuestion()
+{
+    const ClusterMark before = m_window->session().mark();
+    m_window->session().setMark({u"shop"_s, 0, true});
+    toggleCheck();
+    QVERIFY(part<DangerPrompt>());
+    QTest::keyClick(part<DangerPrompt>(), Qt::Key_Escape);
+    QTRY_VERIFY(!part<DangerPrompt>());
+    QCOMPARE(badge(), QString());
+    m_window->session().setMark(before);
+    m_window->activateWindow();
+    QVERIFY(QTest::qWaitForWindowActive(m_window.get()));
+}
+
+void CheckOnNodesTest::aMutantIsShownOnTheTimeline()
+{
+    const MutantChoice choice("SkipContextOnWrite");
+    QVERIFY(restartSecondNode());
+    QTRY_VERIFY_WITH_TIMEOUT(part<QPushButton>("toggleCheck")->isEnabled(), patienceMs);
+    toggleCheck();
+    QTRY_COMPARE_WITH_TIMEOUT(badge(), u"violated"_s, patienceMs);
+    QVERIFY(part<WitnessView>()->isVisible());
+    QVERIFY2(text("objection").contains(u"is back"_s), qPrintable(text("objection")));
+    QVERIFY(text("witnessSteps").split(u'\n').size() <= 8);
+    QTRY_COMPARE_WITH_TIMEOUT(part<QPushButton>("toggleCheck")->text(), u"Start the check"_s, patienceMs);
+    shoot(u"check-violation"_s);
+}
+
+// The last test, because it closes the window.
+void CheckOnNodesTest::theWindowClosesAfterTheKeysAreRemoved()
+{
+    QVERIFY(restartSecondNode());
+    toggleCheck();
+    QTRY_COMPARE_WITH_TIMEOUT(text("checkVerdict"), u"No violation so far"_s, patienceMs);
+    m_window->close();
+    QTest::keyClick(part<QPushButton>("leaveRunning"), Qt::Key_Space);
+    QTRY_VERIFY_WITH_TIMEOUT(!m_window->isVisible(), patienceMs);
+    QCOMPARE(text("checkVerdict"), u"No violation"_s);
+    QVERIFY(!text("checkDetails").contains(u"Removing"_s));
+    QVERIFY(!text("checkDetails").contains(u"may be left"_s));
+}
+
+QTEST_MAIN(CheckOnNodesTest)
+#include "check_on_nodes_test.moc"
