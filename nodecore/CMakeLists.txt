@@ -45,7 +45,7 @@ ringmaster_library(ringmaster_outside
 
 # Floors 6 and 7: what the programs are made of. A whole node, and what others see of one.
 ringmaster_library(ringmaster_programs
-    ROOMS api host client load records staleness check supervise remote
+    ROOMS api host client load records staleness check supervise remote scenario
     LIBS ringmaster_outside ringmaster_history
     HEADERS SAME_AS ringmaster_outside)
 
@@ -54,6 +54,10 @@ target_link_libraries(ringmaster_programs PRIVATE Avro::C)
 # The web page that a node serves.
 qt_add_resources(web_page "${CMAKE_SOURCE_DIR}/resources/web/web.qrc")
 target_sources(ringmaster_programs PRIVATE ${web_page})
+
+# The built-in stories.
+qt_add_resources(story_files "${CMAKE_SOURCE_DIR}/resources/stories/stories.qrc")
+target_sources(ringmaster_programs PRIVATE ${story_files})
 
 # A header that is a whole library, with macros of its own.
 set_source_files_properties(version/checksum.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)

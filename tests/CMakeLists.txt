@@ -80,7 +80,7 @@ endfunction()
 foreach(room base version ring env storage wire swim ringchange membership request repair node)
     ringmaster_tests(${room} unit)
 endforeach()
-foreach(room sqlite stream peer http httpclient api host client load records check supervise remote)
+foreach(room sqlite stream peer http httpclient api host client load records check supervise remote scenario)
     ringmaster_tests(${room} unit)
 endforeach()
 # Some 4 000 runs over a disk that fails at every point: they wait for real syncs.

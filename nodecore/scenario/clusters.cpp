@@ -1,0 +1,117 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "nodecore/scenario/clusters.h"
+
+#include <QDir>
+
+namespace ringmaster::scenario {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+void actOn(NodeProcess* process, ProcessAct act)
+{
+    if (process == nullptr)
+        return;
+    switch (act) {
+    case ProcessAct::Kill:
+        return process->kill();
+    case ProcessAct::Restart:
+        return process->restart();
+    case ProcessAct::Pause:
+        return process->suspend();
+    case ProcessAct::Resume:
+        return process->resume();
+    }
+}
+
+} // namespace
+
+FolderCluster::FolderCluster(std::unique_ptr<LocalCluster> cluster)
+    : m_cluster(std::move(cluster))
+{
+    for (NodeProcess* process : m_cluster->nodes())
+        process->adoptRunning();
+}
+
+void FolderCluster::act(ProcessAct act, const QString& node)
+{
+    actOn(m_cluster->node(node), act);
+}
+
+int TemporaryCluster::nodesFor(const Script& script)
+{
+    const QStringList named = script.nodes();
+    int nodes = mostNodes;
+    while (nodes > leastNodes && !named.contains(u"n%1"_s.arg(nodes)))
+        --nodes;
+    return std::max(nodes, nodesForRoles(script));
+}
+
+void TemporaryCluster::prepare(const Script& script, Ready ready)
+{
+    const int nodes = nodesFor(script);
+    if (!m_cluster || m_cluster->nodes().size() != nodes) {
+        if (const Result<void> created = create(nodes); !created)
+            return ready(tl::make_unexpected(created.error()));
+    }
+    m_ready = std::move(ready);
+    m_cluster->startAll();
+}
+
+Result<void> TemporaryCluster::create(int nodes)
+{
+    discard();
+    m_folder = std::make_unique<QTemporaryDir>(QDir::temp().filePath(u"ringmaster-story-XXXXXX"_s));
+    if (!m_folder->isValid())
+        return failure(ErrorCode::Unavailable,
+                       u"A temporary folder cannot be created: %1"_s.arg(m_folder->errorString()));
+    LocalClusterSpec spec;
+    spec.folder = m_folder->path();
+    spec.cluster = QDir(spec.folder).dirName(); // unique, so that it never mixes with another cluster
+    spec.nodes = nodes;
+    spec.basePort = 0;
+    spec.peerBasePort = 0;
+    spec.program = m_program;
+    auto opened = LocalCluster::open(spec);
+    if (!opened)
+        return tl::make_unexpected(opened.error());
+    m_cluster = std::move(*opened);
+    const auto answer = [this](const Result<QList<QUrl>>& result) {
+        if (m_ready)
+            std::exchange(m_ready, nullptr)(result);
+    };
+    LocalCluster* cluster = m_cluster.get();
+    QObject::connect(cluster, &LocalCluster::allServing, cluster, [=] { answer(cluster->urls()); });
+    QObject::connect(cluster, &LocalCluster::startFailed, cluster,
+                     [=](const QString& message) { answer(failure(ErrorCode::Unavailable, message)); });
+    return {};
+}
+
+void TemporaryCluster::act(ProcessAct act, const QString& node)
+{
+    actOn(m_cluster->node(node), act);
+}
+
+Result<MemberSnapshot> TemporaryCluster::addNode()
+{
+    if (m_cluster->nodes().size() >= mostNodes)
+        return failure(ErrorCode::TooLarge, u"a temporary cluster has at most %1 nodes"_s.arg(mostNodes));
+    return m_cluster->addNode().map([](const NodeProcess* process) {
+        MemberSnapshot member;
+        member.name = process->spec().name;
+        member.httpAddress = process->spec().httpAddress;
+        return member;
+    });
+}
+
+void TemporaryCluster::discard()
+{
+    m_ready = nullptr;
+    for (NodeProcess* process : m_cluster ? m_cluster->nodes() : QList<NodeProcess*>())
+        process->kill();
+    m_cluster.reset();
+    m_folder.reset();
+}
+
+} // namespace ringmaster::scenario

@@ -1,0 +1,70 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Three ClusterPorts: a cluster elsewhere, a local cluster in a folder, and a temporary one.
+#pragma once
+
+#include "nodecore/scenario/cluster_port.h"
+#include "nodecore/supervise/local_cluster.h"
+
+#include <QTemporaryDir>
+
+namespace ringmaster::scenario {
+
+class AttachedCluster final : public ClusterPort {
+public:
+    explicit AttachedCluster(QList<QUrl> nodes)
+        : m_nodes(std::move(nodes))
+    {}
+    Control control() const override { return Control::Requests; }
+    void prepare(const Script&, Ready ready) override { ready(m_nodes); }
+
+private:
+    const QList<QUrl> m_nodes;
+};
+
+// The nodes must be running, and continue after this object is destroyed.
+class FolderCluster final : public ClusterPort {
+public:
+    explicit FolderCluster(std::unique_ptr<LocalCluster> cluster);
+    Control control() const override { return Control::Processes; }
+    void prepare(const Script&, Ready ready) override { ready(m_cluster->urls()); }
+    void act(ProcessAct act, const QString& node) override;
+
+private:
+    const std::unique_ptr<LocalCluster> m_cluster;
+};
+
+// Starts when it is first needed, in a temporary folder and on free ports. Later runs use the same nodes,
+// unless a run has added a node or needs another number of them. The destructor kills the nodes and removes
+// the folder.
+class TemporaryCluster final : public ClusterPort {
+public:
+    static constexpr int leastNodes = 4; // three replicas and a fallback
+    static constexpr int mostNodes = 12;
+
+    // program: the path of ringnode; empty: next to this program, or in PATH.
+    explicit TemporaryCluster(QString program = {})
+        : m_program(std::move(program))
+    {}
+    ~TemporaryCluster() override { discard(); }
+
+    // Enough nodes for the script's roles, and for names from n1 to n12.
+    static int nodesFor(const Script& script);
+
+    Control control() const override { return Control::Members; }
+    void prepare(const Script& script, Ready ready) override;
+    void act(ProcessAct act, const QString& node) override;
+    [[nodiscard]] Result<MemberSnapshot> addNode() override;
+
+    // Kills the nodes and removes the folder. A pending prepare() is never answered.
+    void discard();
+
+private:
+    [[nodiscard]] Result<void> create(int nodes);
+
+    const QString m_program;
+    std::unique_ptr<QTemporaryDir> m_folder;
+    std::unique_ptr<LocalCluster> m_cluster;
+    Ready m_ready; // waits for the start
+};
+
+} // namespace ringmaster::scenario

@@ -1,0 +1,22 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The grammar of one statement of a .ring script: a table of phrases, and the matching of a line against it.
+#pragma once
+
+#include "nodecore/scenario/script.h"
+
+#include <tl/expected.hpp>
+
+namespace ringmaster::scenario {
+
+struct SyntaxError {
+    qsizetype column = 1; // from 1
+    QString message;
+};
+
+// Parses a line with an action, a "wait" or an "expect". Leaves Statement::line at 0.
+tl::expected<Statement, SyntaxError> statementFrom(const QString& line);
+
+// Returns the node's name as a script has to write it: in quotes if it would be taken for a role.
+QString nodeWord(const QString& name);
+
+} // namespace ringmaster::scenario

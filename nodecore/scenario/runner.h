@@ -1,0 +1,95 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Runs a script on a cluster, step by step or by itself, and always cleans up: after the last step, after a
+// failure and after stop() it heals its faults, restarts the nodes that it killed, and deletes its keys.
+//
+// Asynchronous; lives on one thread. Cleaning up needs the event loop, so call stop() and wait for finished()
+// before an active runner is destroyed.
+#pragma once
+
+#include "nodecore/scenario/stage.h"
+
+namespace ringmaster::scenario {
+
+// What has happened in a run so far. A plain value.
+struct Run {
+    enum class Phase { Idle, Preparing, BeforeStep, InStep, CleaningUp, Finished };
+    enum class Outcome {
+        Open,
+        Passed,
+        Failed,     // a statement failed; it is the last one with a verdict
+        NotStarted, // the cluster cannot play the script; nothing was changed
+        Stopped,
+    };
+    struct StepRecord {
+        QList<Verdict> verdicts;    // of the statements that have ended
+        std::optional<Sight> sight; // at the end of the step
+    };
+
+    Script script;
+    Phase phase = Phase::Idle;
+    Outcome outcome = Outcome::Open; // known before the cleaning up
+    Cast cast;
+    QByteArray key;
+    QList<StepRecord> steps; // those that have begun
+    Sight sight;             // the latest one before the cleaning up
+    QString problem;         // for Failed and NotStarted
+    QString leftovers;       // what could not be cleaned up; empty if nothing is left
+
+    bool isActive() const { return phase != Phase::Idle && phase != Phase::Finished; }
+    int checksHeld() const;
+};
+
+class Runner : public QObject {
+    Q_OBJECT
+public:
+    explicit Runner(QObject* parent = nullptr);
+    ~Runner() override;
+
+    const Run& run() const { return m_run; }
+    bool isPlaying() const { return m_isPlaying; }
+
+    // Prepares a new run, which then waits for step() or play(). Does nothing while a run is active. port:
+    // must stay valid until finished().
+    void start(const Script& script, ClusterPort& port);
+    // Allows one more step, and ends play().
+    void step();
+    // Runs all further steps; each begins `pace` after the one before has ended.
+    void play();
+    // The present step is completed.
+    void pause();
+    void stop();
+    void setPace(std::chrono::milliseconds pace);
+
+Q_SIGNALS:
+    void changed(); // anything in run(), or isPlaying()
+    // Run::steps.last() has a new verdict.
+    void statementEnded();
+    // Run::steps.last() has its sight, also if the step has failed.
+    void stepEnded();
+    void finished();
+
+private:
+    // Returns a callback that calls `next` from the event loop.
+    Stage::Done later(void (Runner::*next)(const Verdict&));
+    void setPhase(Run::Phase phase);
+    void opened(const Verdict& verdict);
+    void proceed();
+    void beginStep();
+    void runStatement();
+    void takeVerdict(const Verdict& verdict);
+    void endStep();
+    void watch();
+    void cleanUp();
+    void finish(const Verdict& cleaned);
+
+    Run m_run;
+    std::unique_ptr<Stage> m_stage;
+    bool m_isPlaying = false;
+    int m_allowedSteps = 0;
+    int m_looks = 0; // begun so far; only the latest one counts
+    bool m_isWatching = false;
+    QTimer m_pace;
+    QTimer m_watch;
+};
+
+} // namespace ringmaster::scenario

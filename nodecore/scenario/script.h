@@ -1,0 +1,132 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// A parsed .ring script: steps, each with a sentence, actions and checks. Plain values; README.md describes
+// the format.
+#pragma once
+
+#include <QByteArrayList>
+#include <QMap>
+#include <QStringList>
+
+#include <chrono>
+#include <optional>
+
+namespace ringmaster::scenario {
+
+// What a statement does or checks. grammar.cpp has the words of each.
+enum class Verb {
+    // Requests for the key of the run.
+    Put,
+    PutNewest,
+    Get,
+    Delete,
+    // Injected faults.
+    Cut,
+    CutOneWay,
+    Delay,
+    Lose,
+    Isolate,
+    IsolateAny,
+    Split,
+    HealAll,
+    HealAny,
+    HealNode,
+    HealLink,
+    HealOneWay,
+    DiskFull,
+    DiskSlow,
+    DiskOk,
+    Clock,
+    // Processes.
+    Kill,
+    Restart,
+    Pause,
+    Resume,
+    Join,
+    // Others.
+    LoadStart,
+    LoadStop,
+    Sleep,
+    // Conditions.
+    Holds,
+    HoldsNoValue,
+    HoldsTombstone,
+    HoldsKeys,
+    SeesDown,
+    SeesUp,
+    AllUp,
+    KeepsHint,
+    NoHints,
+    AnswerIs,
+    AnswerAbsent,
+    AnswerRefused,
+    NewestIs,
+    StoodIn,
+    NoStandIn,
+    Repaired,
+    MoreWrites,
+    NoWriteFailed,
+    NoWriteLost,
+};
+
+// What a statement needs from the cluster, or from earlier statements.
+enum class Subject { None, Request, Fault, Process, Load, Copy, Answer };
+
+struct RequestTerms {
+    QString via = {};               // as in Statement::nodes; empty: the first node that runs
+    QString client = {};            // whose context is sent and replaced
+    std::optional<int> quorum = {}; // R or W
+    bool isStrict = false;          // sloppy=false
+    bool mayFail = false;           // the next statement expects a refusal
+};
+
+struct Statement {
+    enum class Mode { Act, Wait, Expect };
+
+    Mode mode = Mode::Act;
+    Verb verb = Verb::Sleep;
+    Subject subject = Subject::None;
+    QStringList nodes = {}; // names; roles are in braces, as "{A}"
+    QByteArrayList values = {};
+    double number = 0; // milliseconds, a share from 0 to 1, or a count
+    RequestTerms request = {};
+    std::chrono::milliseconds within = std::chrono::seconds(60); // for Wait
+    int line = 0;                                                // from 1
+    QString text = {}; // as written, without "wait" or "expect", and with roles in braces
+};
+
+struct Step {
+    QString sentence; // may be empty; roles are in braces
+    QList<Statement> statements;
+};
+
+struct Script {
+    QString title;
+    QString about;
+    QList<Step> steps; // at least one
+
+    bool has(Verb verb) const;
+    bool has(Subject subject) const;
+    // All names and roles that statements and sentences mention, sorted.
+    QStringList nodes() const;
+};
+
+// The roles in the order of the key's walk around the ring: three replicas, then two fallbacks.
+const QStringList& walkRoles();
+// The role of the node that joined last.
+QString newRole();
+
+// The nodes that play the roles in one run.
+class Cast {
+public:
+    void assign(const QString& role, const QString& node) { m_nodes.insert(role, node); }
+    // Replaces each role in the text by its node, or by its bare letter while it has none.
+    QString filled(QString text) const;
+
+private:
+    QMap<QString, QString> m_nodes;
+};
+
+// Returns "red" in quotes, or "red" "blue" for several, sorted, as a script writes them.
+QString quotedValues(QByteArrayList values);
+
+} // namespace ringmaster::scenario

@@ -1,0 +1,41 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// What the nodes hold at one moment of a run, and what the run has broken. Plain values.
+//
+// Each node is asked for its own disk. Nothing is read through a quorum, so looking repairs nothing.
+#pragma once
+
+#include "nodecore/scenario/fault_ledger.h"
+
+namespace ringmaster::scenario {
+
+struct VersionSight {
+    QByteArray value;
+    bool isTombstone = false;
+    qint64 writtenMs = 0;  // by the clock of the node that minted it
+    bool isLatest = false; // the run's latest write has made it
+    friend bool operator==(const VersionSight&, const VersionSight&) = default;
+};
+
+struct NodeSight {
+    QString name;
+    bool isReplica = false; // of the run's key
+    bool hasAnswered = false;
+    NodeDamage damage = {};
+    QList<VersionSight> versions = {}; // of the run's key, sorted by value
+    QMap<QString, qint64> hints = {};  // of all keys, by the member that they are for
+    qint64 keys = 0;
+    friend bool operator==(const NodeSight&, const NodeSight&) = default;
+};
+
+struct Sight {
+    static constexpr qsizetype mostNodes = 6;
+
+    // The key's replicas first, then its fallbacks. For a script without requests, in the order of names.
+    QList<NodeSight> nodes;
+    bool showsKey = false; // the script makes requests; otherwise NodeSight::keys is of interest
+    QString via;           // the node that took the latest request; may be empty
+    QString caption;       // that request and its answer, or the counts of the load
+    friend bool operator==(const Sight&, const Sight&) = default;
+};
+
+} // namespace ringmaster::scenario

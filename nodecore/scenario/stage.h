@@ -1,0 +1,129 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The cluster as one run of a script uses it: carries out statements, checks conditions, and cleans up.
+//
+// Make one call at a time, and wait for its callback; only look() and interrupt() may be called meanwhile.
+// Each callback runs once, now or later, unless the stage is destroyed first. Lives on one thread.
+#pragma once
+
+#include "nodecore/scenario/cluster_port.h"
+#include "nodecore/scenario/sight.h"
+#include "nodecore/scenario/write_load.h"
+
+#include <QDeadlineTimer>
+
+#include <map>
+
+namespace ringmaster::scenario {
+
+struct Verdict {
+    bool isOk = true;
+    QString remark = {}; // what was seen, or what went wrong; may be empty if all is well
+};
+
+class Stage : public QObject {
+public:
+    using Done = std::function<void(const Verdict&)>;
+
+    // How long an action may be retried, and each part of the cleaning up.
+    static constexpr std::chrono::seconds patience{30};
+
+    // port: must outlive the stage.
+    Stage(ClusterPort& port, Script script);
+
+    const Key& key() const { return m_key; }
+    const Cast& cast() const { return m_cast; }
+
+    // Prepares the cluster, assigns the roles, and waits until all nodes are up. Changes nothing.
+    void open(const Done& done);
+    // REQUIRES: open() has succeeded; also for look().
+    void run(const Statement& statement, const Done& done);
+    void look(const std::function<void(const Sight&)>& done);
+    // Makes the present call fail as soon as none of its requests is under way.
+    void interrupt();
+    // Ends the load, heals, restarts, and deletes the keys. The remark of a failure says what is left.
+    void cleanUp(const Done& done);
+
+private:
+    using Task = std::function<void(const Done&)>;
+    using NodeTask = std::function<void(const QString& node, const Done&)>;
+    using Answer = ClientResult<ClientValue>;
+    using Answers = ClientResult<QList<Answer>>;
+
+    // Repeats the task until it succeeds. Gives its last verdict after `limit`, or after interrupt().
+    void retry(const Task& task, std::chrono::milliseconds limit, const Done& done);
+    void retryUntil(const Task& task, QDeadlineTimer deadline, const Done& done);
+    // Runs the task for all nodes side by side, and gives the first failure.
+    static void forEach(const QStringList& nodes, const NodeTask& task, const Done& done);
+    // Runs the tasks one after another, up to the first failure.
+    static void inOrder(QList<Task> tasks, const Done& done);
+    Task patiently(Task task);
+    // Returns a callback for the node's answer, which gives `judge` the value and reports an error itself.
+    template <class T, class Judge>
+    static ClientCallback<T> judged(const QString& node, const Done& done, Judge judge)
+    {
+        return [=](const ClientResult<T>& answer) {
+            done(answer ? judge(*answer) : unanswered(node, answer.error()));
+        };
+    }
+    static Verdict unanswered(const QString& node, const ClientError& error);
+
+    void readRing(const Done& done);
+    void checkAbilities(const Done& done);
+    void addMember(const MemberSnapshot& member);
+    NodeClient& client(const QString& node) { return *m_clients.at(node); }
+    QStringList runningNodes() const;
+    ClientOptions fromAllReplicas() const;
+    void readAll(const QList<Key>& keys, const std::function<void(const Answers&)>& done);
+    void deleteKeys(const Done& done);
+
+    // stage_actions.cpp
+    void act(const Statement& statement, const QStringList& nodes, const Done& done);
+    void request(const Statement& statement, const Done& done);
+    void send(const Statement& statement, const QByteArray& value, const ClientCallback<ClientValue>& done);
+    void inject(Verb verb, const QStringList& nodes, double number, const Done& done);
+    void injectAtRandom(Verb verb, const Done& done);
+    void sendFaults(const Done& done);
+    void kill(const QString& node, const Done& done);
+    void bringBack(const QStringList& nodes, const Done& done);
+    void join(const Done& done);
+    void stopLoad(const Done& done);
+
+    // stage_conditions.cpp
+    void check(const Statement& statement, const QStringList& nodes, const Done& done);
+    void checkCopy(const Statement& statement, const QString& node, const Done& done);
+    Verdict checkAnswer(const Statement& statement) const;
+    void checkTrace(Verb verb, const QStringList& nodes, const Done& done);
+    void checkView(const QString& observer, const QStringList& members, bool areUp, const Done& done);
+    void checkAllUp(const Done& done);
+    void checkNoHints(const Done& done);
+    void checkNoWriteLost(const Done& done);
+    static QString answerWords(const Answer& answer);
+    static std::optional<QByteArray> newestValue(const Answer& answer);
+
+    // stage_sight.cpp
+    Sight emptySight() const;
+    void lookAt(NodeSight& node, const Done& done);
+
+    ClusterPort& m_port;
+    const Script m_script;
+    const Key m_key;
+    NodeClient m_anyNode{{}};
+    ClusterSnapshot m_cluster; // when the run began
+    QStringList m_members;     // in the order of the key's walk around the ring
+    std::map<QString, std::unique_ptr<NodeClient>> m_clients;
+    Cast m_cast;
+    FaultLedger m_faults;
+    WriteLoad m_load;
+    qint64 m_writesBefore = 0; // acknowledged writes of the load when the present statement began
+
+    QMap<QString, QByteArray> m_contexts; // by the script's client
+    Answer m_answer;                      // to the latest request
+    Verb m_answerVerb = Verb::Get;        // of that request
+    QString m_via;                        // the node that took it
+    QString m_caption;
+    std::optional<VersionSight> m_latestWrite;
+    Done m_preparing; // waits for the port
+    bool m_isInterrupted = false;
+};
+
+} // namespace ringmaster::scenario
