@@ -22,7 +22,7 @@ const QList<Group>& groups()
                                          repairCommands() + scrubCommands() + benchCommands()},
         {u"Consistency"_s, checkCommands() + stalenessCommands()},
         {u"Changing the ring"_s, whatIfCommands() + changeCommands()},
-        {u"Fault injection, for demos and tests"_s, faultCommands()},
+        {u"Fault injection, for demos and tests"_s, faultCommands() + scenarioCommands()},
         {u"Shell and manual"_s, textCommands()}};
     return all;
 }

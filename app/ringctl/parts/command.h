@@ -63,6 +63,7 @@ QList<Command> conflictCommands();    // conflicts
 QList<Command> historyCommands();     // history
 QList<Command> resolveCommands();     // resolve
 QList<Command> faultCommands();       // fault show, clear, cut, delay, loss, heal, pause, disk, clock
+QList<Command> scenarioCommands();    // scenario run, list, show
 QList<Command> textCommands();        // completion, manual
 
 } // namespace ringmaster::ctl

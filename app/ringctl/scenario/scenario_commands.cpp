@@ -1,0 +1,201 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// scenario run, list, show: .ring scripts and the built-in stories.
+#include "app/cli/nearest_word.h"
+#include "app/ringctl/one_cluster.h"
+#include "app/ringctl/parts/command.h"
+#include "app/ringctl/parts/interrupt.h"
+#include "app/ringctl/parts/member_calls.h"
+#include "app/ringctl/parts/output.h"
+#include "app/ringctl/scenario/scenario_report.h"
+#include "nodecore/scenario/clusters.h"
+#include "nodecore/scenario/parser.h"
+#include "nodecore/scenario/stories.h"
+#include "nodecore/supervise/cluster_file.h"
+
+#include <QFileInfo>
+#include <QJsonArray>
+
+namespace ringmaster::ctl {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+using PortPointer = std::unique_ptr<scenario::ClusterPort>;
+
+ExitCode noSuchStory(const Invocation& in, const QString& name, const QString& what)
+{
+    QStringList names;
+    for (const scenario::Story& story : scenario::stories())
+        names.append(story.name);
+    const QString guess = cli::suggestion(name, names);
+    return fail(ExitCode::Usage, u"usage"_s,
+                u"There is no %1 \"%2\"%3 See \"ringctl scenario list\"."_s.arg(
+                    what, name, guess.isEmpty() ? u"."_s : guess),
+                in.json);
+}
+
+Result<PortPointer> portInFolder(const QString& folder)
+{
+    const auto file = ClusterFile::read(folder);
+    if (!file)
+        return tl::make_unexpected(file.error());
+    if (!*file)
+        return failure(ErrorCode::Malformed, u"There is no cluster in \"%1\"."_s.arg(folder));
+    LocalClusterSpec spec;
+    spec.folder = folder;
+    auto cluster = LocalCluster::open(spec);
+    if (!cluster)
+        return tl::make_unexpected(cluster.error());
+    return std::make_unique<scenario::FolderCluster>(std::move(*cluster));
+}
+
+Result<PortPointer> portFor(const Invocation& in)
+{
+    if (in.isSet(u"dir"_s) + in.isSet(u"url"_s) + in.isSet(u"temporary"_s) > 1)
+        return failure(ErrorCode::Malformed, u"Give only one of --url, --dir and --temporary."_s);
+    if (in.isSet(u"dir"_s))
+        return portInFolder(in.value(u"dir"_s));
+    if (in.isSet(u"temporary"_s) || !in.nodesGiven)
+        return std::make_unique<scenario::TemporaryCluster>();
+    if (const auto one = checkSingleCluster(in.nodes, true); !one)
+        return tl::make_unexpected(one.error());
+    return std::make_unique<scenario::AttachedCluster>(in.nodes);
+}
+
+ExitCode exitCodeOf(const scenario::Run& run)
+{
+    if (run.outcome == scenario::Run::Outcome::NotStarted)
+        return ExitCode::Conflict;
+    const bool isClean = run.outcome == scenario::Run::Outcome::Passed && run.leftovers.isEmpty();
+    return isClean ? ExitCode::Ok : ExitCode::Failed;
+}
+
+// Stops at the first run that does not pass.
+ExitCode playScripts(const Invocation& in, const QList<scenario::Script>& scripts, int rounds,
+                     scenario::Runner& runner, scenario::ClusterPort& port)
+{
+    QEventLoop loop;
+    Interrupt interrupt;
+    bool isInterrupted = false;
+    QObject::connect(&runner, &scenario::Runner::finished, &loop, &QEventLoop::quit);
+    QObject::connect(&interrupt, &Interrupt::interrupted, &runner, [&] {
+        note(u"stopping: healing the faults and deleting the keys"_s);
+        isInterrupted = true;
+        runner.stop();
+    });
+    ExitCode code = ExitCode::Ok;
+    QJsonArray runs;
+    for (qsizetype i = 0; i < rounds * scripts.size() && code == ExitCode::Ok; ++i) {
+        runner.start(scripts.at(i % scripts.size()), port);
+        runner.play();
+        loop.exec();
+        code = isInterrupted ? ExitCode::Failed : exitCodeOf(runner.run());
+        if (in.json)
+            runs.append(runJson(runner.run()));
+        else if (code == ExitCode::Ok)
+            print(u"\n%1\n"_s.arg(outcomeText(runner.run())));
+        else
+            note(u"ringctl: %1"_s.arg(outcomeText(runner.run())));
+    }
+    if (in.json)
+        printJson({{u"runs"_s, runs}});
+    else if (code == ExitCode::Conflict && port.control() != scenario::Control::Members)
+        note(u"Nothing was changed. With --temporary it runs on a cluster of its own."_s);
+    return code;
+}
+
+ExitCode runScenarios(const Invocation& in)
+{
+    const auto rounds = in.intValue(u"repeat"_s, 1, 1000);
+    const auto pace = in.realValue(u"pace"_s, 0, 600);
+    if (!rounds || !pace)
+        return fail(rounds ? pace.error() : rounds.error(), in.json);
+    QList<scenario::Script> scripts;
+    for (const QString& name : in.arguments) {
+        const scenario::Story* story = scenario::storyNamed(name);
+        if (story == nullptr && !QFileInfo::exists(name))
+            return noSuchStory(in, name, u"story or file"_s);
+        const auto script = story != nullptr ? story->script : scenario::readScript(name);
+        if (!script)
+            return fail(ExitCode::Usage, u"malformed"_s, script.error().message, in.json);
+        scripts.append(*script);
+    }
+    const auto port = portFor(in);
+    if (!port)
+        return fail(port.error(), in.json);
+    if ((*port)->control() == scenario::Control::Requests) {
+        if (const auto members = membersOf(in); !members)
+            return fail(members.error(), in.json);
+    }
+    scenario::Runner runner;
+    runner.setPace(std::chrono::milliseconds(qint64(*pace * 1000)));
+    if (!in.json)
+        printAsItRuns(runner);
+    return playScripts(in, scripts, *rounds, runner, **port);
+}
+
+ExitCode listScenarios(const Invocation& in)
+{
+    QList<QStringList> rows;
+    QJsonArray all;
+    for (const scenario::Story& story : scenario::stories()) {
+        rows.append({story.name, story.script.about});
+        all.append(QJsonObject{
+            {u"name"_s, story.name}, {u"title"_s, story.script.title}, {u"about"_s, story.script.about}});
+    }
+    if (in.json)
+        printJson({{u"stories"_s, all}});
+    else
+        print(table({u"NAME"_s, u"WHAT IT SHOWS"_s}, rows));
+    return ExitCode::Ok;
+}
+
+ExitCode showScenario(const Invocation& in)
+{
+    const scenario::Story* story = scenario::storyNamed(in.arguments.first());
+    if (story == nullptr)
+        return noSuchStory(in, in.arguments.first(), u"story"_s);
+    if (in.json)
+        printJson({{u"name"_s, story->name}, {u"source"_s, QString::fromUtf8(story->source)}});
+    else
+        printRaw(story->source);
+    return ExitCode::Ok;
+}
+
+} // namespace
+
+QList<Command> scenarioCommands()
+{
+    constexpr int mostScripts = 100;
+    return {
+        {u"scenario run"_s,
+         u"NAME|FILE..."_s,
+         1,
+         u"Run stories or .ring scripts, and check what they claim."_s,
+         u"Runs on the cluster of --dir, --url or $RINGCTL_URL; without them, on a temporary cluster of its "
+         "own. Scripts that kill or pause nodes need --dir or a temporary cluster. A script uses only keys "
+         "of "
+         "its own. At its end, after a failure and after Ctrl-C it heals its faults, restarts the nodes that "
+         "it killed, and deletes its keys. Exit code 1: a check failed; 2: the script is invalid; 6: the "
+         "cluster cannot play it."_s,
+         {{u"dir"_s, u"Run on the running local cluster in this folder."_s, u"DIR"_s},
+          {u"temporary"_s, u"Run on a temporary cluster, even if $RINGCTL_URL is set."_s},
+          {u"pace"_s, u"Wait so long before each step (default 0)."_s, u"SECONDS"_s, u"0"_s},
+          {u"repeat"_s, u"Run so many times, or until a run fails (default 1)."_s, u"N"_s, u"1"_s}},
+         runScenarios,
+         mostScripts - 1,
+         false},
+        {u"scenario list"_s, {}, 0, u"List the built-in stories."_s, {}, {}, listScenarios, 0, false},
+        {u"scenario show"_s,
+         u"NAME"_s,
+         1,
+         u"Print the script of a built-in story."_s,
+         u"Save it in a file to begin a script of your own."_s,
+         {},
+         showScenario,
+         0,
+         false}};
+}
+
+} // namespace ringmaster::ctl
