@@ -215,7 +215,7 @@ void FaultsOnNodesTest::aSwizzleCutsNodesOffUntilAllIsHealed()
     QTRY_VERIFY_WITH_TIMEOUT(broken() >= 6, patienceMs); // a node of four has six directions
     press("swizzle");
     QTRY_COMPARE_WITH_TIMEOUT(broken(), 0, patienceMs);
-    QCOMPARE(part<QPushButton>("swizzle")->text(), u"Swizzle"_s);
+    QTRY_COMPARE_WITH_TIMEOUT(part<QPushButton>("swizzle")->text(), u"Swizzle"_s, patienceMs);
 }
 
 // Also if its page Faults has never been shown.

@@ -1,12 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The parts of the Faults page without nodes: what is broken, the requests that change it, the matrix of
 // links and the layout of its cells.
+#include "nodecore/scenario/parser.h"
 #include "tests/ui/fake_source.h"
 #include "tests/ui/sample_cluster.h"
 #include "ui/pages/faults/fault_list.h"
+#include "ui/pages/faults/fault_recorder.h"
 #include "ui/pages/faults/link_card.h"
 #include "ui/pages/faults/link_delegate.h"
-#include "ui/pages/faults/swizzle.h"
 #include "ui/session/session.h"
 
 #include <QAbstractItemModelTester>
@@ -14,7 +15,6 @@
 #include <QJsonDocument>
 #include <QLineEdit>
 #include <QListView>
-#include <QRandomGenerator>
 #include <QSignalSpy>
 #include <QTest>
 
@@ -63,7 +63,8 @@ private Q_SLOTS:
     void onlyAWorseLinkIsBroken();
     void aBadAnswerIsRefused();
     void aNodeThatEndedHasNoFaults();
-    void aSwizzleLetsEveryNodeBack();
+    void aRecordingIsAScriptWithItsPauses();
+    void aLongRecordingEndsWhereAScriptIsFull();
     void theListKeepsItsTimes();
     void theNextFaultIsCurrentAfterOneIsHealed();
     void aPausedNodeIsResumedBeforeOtherFaultsAreHealed();
@@ -153,24 +154,45 @@ void FaultsTest::aNodeThatEndedHasNoFaults()
     QCOMPARE(brokenIn(board), (QStringList{u"n2 is paused"_s, u"n2: disk is full"_s}));
 }
 
-void FaultsTest::aSwizzleLetsEveryNodeBack()
+void FaultsTest::aRecordingIsAScriptWithItsPauses()
 {
-    const QStringList nodes{u"n1"_s, u"n2"_s, u"n3"_s};
-    for (quint32 seed = 0; seed < 50; ++seed) {
-        QRandomGenerator random(seed);
-        const QList<SwizzleStep> steps = swizzleSteps(nodes, random);
-        QSet<QString> away;
-        for (const SwizzleStep& step : steps) {
-            QCOMPARE(away.contains(step.node), !step.isCutOff);
-            if (step.isCutOff)
-                away.insert(step.node);
-            else
-                away.remove(step.node);
-        }
-        QVERIFY(!steps.isEmpty() && away.isEmpty());
-    }
-    QCOMPARE(bodyOf(cutOffOrder({u"n2"_s, true}, nodes)),
-             QByteArray(R"(n2 {"links":[{"cut":"both","peer":"n1"},{"cut":"both","peer":"n3"}]})"));
+    const Fault slow{Fault::Kind::Link, u"n1"_s, u"A"_s, {.delayMs = 80, .loss = 0.125}};
+    const Fault full{Fault::Kind::FullDisk, u"n2"_s};
+    FaultRecorder recorder;
+    recorder.take({}, {}, 0);
+    recorder.take({slow}, {}, 1000);
+    recorder.take({slow}, {}, 2000);
+    recorder.take({full}, {u"n3"_s}, 3500);
+    const QByteArray script = recorder.script(4500);
+    QCOMPARE(script, QByteArray(R"(about Recorded on the page Faults.
+
+> n1 → A: 80 ms late, loses 12.5 %.
+  delay n1 -> "A" 80ms
+  lose n1 -> "A" 12.5%
+  sleep 2.5s
+
+> n1 → A is healed; n2: disk is full; n3 is killed.
+  heal n1 -> "A"
+  disk n2 full
+  kill n3
+  sleep 1s
+
+> Everything is healed.
+  heal
+  wait all nodes are up
+)"));
+    QVERIFY(scenario::parseScript(script, u"recorded"_s));
+}
+
+void FaultsTest::aLongRecordingEndsWhereAScriptIsFull()
+{
+    FaultRecorder recorder;
+    for (int i = 1; i <= scenario::maxStatements; ++i)
+        recorder.take({{.kind = Fault::Kind::SlowDisk, .node = u"n1"_s, .ms = i}}, {}, 1000 * i);
+    QVERIFY(recorder.isFull());
+    const auto script = scenario::parseScript(recorder.script(9'000'000), u"recorded"_s);
+    QVERIFY2(script, qPrintable(script ? QString() : script.error().message));
+    QCOMPARE(script->steps.size(), recorder.steps() + 1);
 }
 
 void FaultsTest::theListKeepsItsTimes()

@@ -4,6 +4,7 @@
 #include "ui/pages/faults/fault_list.h"
 #include "ui/pages/faults/link_card.h"
 #include "ui/pages/faults/link_delegate.h"
+#include "ui/pages/faults/scenario_box.h"
 #include "ui/session/words.h"
 #include "ui/theme/focus.h"
 #include "ui/theme/style_sheet.h"
@@ -45,7 +46,6 @@ FaultsPage::FaultsPage(const PageContext& context, QWidget* parent)
     : Page(parent)
     , m_context(context)
     , m_watch(context.session, nullptr)
-    , m_swizzle(m_watch, nullptr)
     , m_links(new LinkMatrix(this))
     , m_faults(new FaultList(this))
 {
@@ -163,7 +163,10 @@ QWidget* FaultsPage::buildBroken()
     layout->addWidget(makeNodeButton(tr("Pause a node"), QStringLiteral("pauseMenu"), NodeAct::Pause));
     layout->addWidget(makeNodeButton(tr("Fill a disk"), QStringLiteral("fillMenu"), NodeAct::FillDisk));
     layout->addWidget(makeNodeButton(tr("Slow a disk"), QStringLiteral("slowMenu"), NodeAct::SlowDisk));
-    layout->addWidget(makeSwizzleButton());
+    m_scenarios =
+        new ScenarioBox(m_context, m_watch, std::bind_front(&FaultsPage::breakAfterAsking, this), part);
+    connect(m_scenarios, &ScenarioBox::finished, this, &FaultsPage::showNow);
+    layout->addWidget(m_scenarios);
     return part;
 }
 
@@ -186,7 +189,7 @@ void FaultsPage::showNow()
     const QList<Fault> faults = m_watch.board().faults();
     setBadge(faults.isEmpty() ? PageBadge{} : PageBadge{tr("%1 on").arg(faults.size()), Health::Warning});
     m_faults->setFaults(faults, QDateTime::currentMSecsSinceEpoch());
-    if (faults.isEmpty() && !m_watch.isSending() && m_closeWhenHealed)
+    if (faults.isEmpty() && !m_watch.isSending() && !m_scenarios->isPlaying() && m_closeWhenHealed)
         return std::exchange(m_closeWhenHealed, nullptr)();
     if (!isVisible())
         return;
@@ -243,7 +246,7 @@ void FaultsPage::healRow(int row)
 
 void FaultsPage::healAll()
 {
-    m_swizzle.stop();
+    m_scenarios->stop();
     m_watch.healAll();
 }
 

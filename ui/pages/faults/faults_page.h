@@ -3,7 +3,7 @@
 // window asks before it closes while something is broken.
 #pragma once
 
-#include "ui/pages/faults/swizzle.h"
+#include "ui/pages/faults/fault_watch.h"
 #include "ui/pages/page.h"
 
 class QLabel;
@@ -19,6 +19,7 @@ struct ChosenLink;
 class FaultList;
 class LinkCard;
 class LinkMatrix;
+class ScenarioBox;
 
 PageSpec faultsPage();
 
@@ -41,7 +42,6 @@ private:
     QWidget* buildBroken();
     QPushButton* makeNodeButton(const QString& text, const QString& name, NodeAct act);
     void fillMenu(QMenu* menu, NodeAct act);
-    QPushButton* makeSwizzleButton();
     void doToNode(NodeAct act, const QString& node, bool isOn);
 
     void showNow();
@@ -54,7 +54,6 @@ private:
 
     const PageContext m_context;
     FaultWatch m_watch;
-    Swizzle m_swizzle;
     LinkMatrix* m_links;
     FaultList* m_faults;
     QStackedWidget* m_whole = nullptr; // why there is nothing to break, or everything else
@@ -64,6 +63,7 @@ private:
     QLabel* m_count = nullptr;
     QListView* m_broken = nullptr;
     QPushButton* m_healAll = nullptr;
+    ScenarioBox* m_scenarios = nullptr;
     std::function<void()> m_closeWhenHealed; // empty: the window stays open
     bool m_isLeftBroken = false;             // the user wants to close the window all the same
 };

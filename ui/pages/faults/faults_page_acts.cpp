@@ -3,6 +3,7 @@
 #include "ui/confirm/danger_prompt.h"
 #include "ui/pages/faults/faults_page.h"
 #include "ui/pages/faults/heal_prompt.h"
+#include "ui/pages/faults/scenario_box.h"
 #include "ui/theme/style_sheet.h"
 
 #include <QMenu>
@@ -40,23 +41,6 @@ QPushButton* FaultsPage::makeNodeButton(const QString& text, const QString& name
         button->setToolTip(plainToolTip(tr("A window can pause only nodes that it has started itself.")));
     }
     connect(menu, &QMenu::aboutToShow, this, [this, menu, act] { fillMenu(menu, act); });
-    return button;
-}
-
-QPushButton* FaultsPage::makeSwizzleButton()
-{
-    auto* button = new QPushButton(tr("Swizzle"), this);
-    button->setObjectName(QStringLiteral("swizzle"));
-    button->setToolTip(
-        plainToolTip(tr("Cuts some nodes off, one a second in random order, and lets them back in another "
-                        "order.")));
-    connect(button, &QPushButton::clicked, this, [this] {
-        if (m_swizzle.isRunning())
-            return healAll();
-        breakAfterAsking(tr("Cut nodes off in random order?"), [this] { m_swizzle.start(); });
-    });
-    connect(&m_swizzle, &Swizzle::changed, button,
-            [this, button] { button->setText(m_swizzle.isRunning() ? tr("Stop and heal") : tr("Swizzle")); });
     return button;
 }
 
@@ -100,7 +84,7 @@ void FaultsPage::doToNode(NodeAct act, const QString& node, bool isOn)
 bool FaultsPage::mayClose(const std::function<void()>& closeAgain)
 {
     const QList<Fault> faults = m_watch.board().faults();
-    const bool isChanging = m_swizzle.isRunning() || m_watch.isSending();
+    const bool isChanging = m_scenarios->isPlaying() || m_watch.isSending();
     if (m_isLeftBroken || (faults.isEmpty() && !isChanging))
         return true;
     if (findChild<HealPrompt*>())

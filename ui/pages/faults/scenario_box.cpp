@@ -1,0 +1,157 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/pages/faults/scenario_box.h"
+
+#include "nodecore/scenario/parser.h"
+#include "nodecore/scenario/stories.h"
+#include "nodecore/sqlite/folder/durable_file.h"
+#include "ui/scenarios/run_words.h"
+#include "ui/scenarios/script_dialog.h"
+#include "ui/session/words.h"
+#include "ui/theme/style_sheet.h"
+
+#include <QBoxLayout>
+#include <QLabel>
+#include <QPushButton>
+
+namespace ringmaster {
+
+ScenarioBox::ScenarioBox(const PageContext& context, const FaultWatch& watch, AskFirst askFirst,
+                         QWidget* parent)
+    : QWidget(parent)
+    , m_context(context)
+    , m_watch(watch)
+    , m_askFirst(std::move(askFirst))
+    , m_cluster(context.session.source())
+    , m_record(makeButton({}, QStringLiteral("recordScenario"), &ScenarioBox::recordOrSave))
+    , m_discard(makeButton(tr("Discard"), QStringLiteral("discardScenario"), &ScenarioBox::discard))
+    , m_play(makeButton(tr("Play a file…"), QStringLiteral("playScenario"), &ScenarioBox::playFile))
+    , m_swizzle(makeButton({}, QStringLiteral("swizzle"), &ScenarioBox::swizzleOrStop))
+    , m_status(makeLabel({}, QStringLiteral("secondary"), this))
+{
+    m_status->setObjectName(QStringLiteral("scenarioStatus"));
+    m_status->setWordWrap(true);
+    m_record->setToolTip(plainToolTip(tr("Records what is broken and healed, as a .ring file.")));
+    m_swizzle->setToolTip(
+        plainToolTip(tr("Cuts nodes off in random order and lets them back in another, while it "
+                        "writes keys of its own. Then checks that no write is lost.")));
+    auto* files = new QHBoxLayout;
+    for (QPushButton* button : {m_record, m_discard, m_play})
+        files->addWidget(button);
+    auto* layout = new QVBoxLayout(this);
+    layout->setContentsMargins(0, 8, 0, 0);
+    layout->setSpacing(4);
+    layout->addWidget(makeLabel(tr("SCENARIOS"), QStringLiteral("section"), this));
+    layout->addWidget(m_status);
+    layout->addLayout(files);
+    layout->addWidget(m_swizzle);
+    connect(&m_runner, &scenario::Runner::changed, this, &ScenarioBox::showNow);
+    connect(&m_runner, &scenario::Runner::finished, this, &ScenarioBox::finished);
+    connect(&watch, &FaultWatch::changed, this, &ScenarioBox::record);
+    connect(&context.session, &Session::factsChanged, this, &ScenarioBox::record);
+    m_clock.start();
+    showNow();
+}
+
+QPushButton* ScenarioBox::makeButton(const QString& text, const QString& name, void (ScenarioBox::*act)())
+{
+    auto* button = new QPushButton(text, this);
+    button->setObjectName(name);
+    connect(button, &QPushButton::clicked, this, [this, act] {
+        m_problem.clear();
+        (this->*act)();
+        showNow();
+    });
+    return button;
+}
+
+void ScenarioBox::recordOrSave()
+{
+    if (m_recorder)
+        return chooseScriptFile(this, QFileDialog::AcceptSave, [this](const QString& path) { save(path); });
+    m_recorder.emplace();
+    record();
+}
+
+void ScenarioBox::record()
+{
+    if (!m_recorder)
+        return;
+    QStringList ended;
+    for (const ProcessFacts& process : m_context.session.source().processes()) {
+        if (!isRunning(process.state) && m_watch.members().contains(process.name))
+            ended.append(process.name);
+    }
+    m_recorder->take(m_watch.board().faults(), ended, m_clock.elapsed());
+    showNow();
+}
+
+// The recording continues until it is safe on the disk.
+void ScenarioBox::save(const QString& path)
+{
+    if (!m_recorder)
+        return;
+    if (const Result<void> saved = writeDurably(path, m_recorder->script(m_clock.elapsed()))) {
+        m_recorder.reset();
+        m_context.say(tr("Saved to %1.").arg(path));
+    } else {
+        m_problem = saved.error().message;
+    }
+    showNow();
+}
+
+void ScenarioBox::discard()
+{
+    m_recorder.reset();
+    m_record->setFocus();
+}
+
+void ScenarioBox::playFile()
+{
+    chooseScriptFile(this, QFileDialog::AcceptOpen, [this](const QString& path) {
+        const Result<scenario::Script> script = scenario::readScript(path);
+        if (script)
+            return play(*script);
+        m_problem = script.error().message;
+        showNow();
+    });
+}
+
+void ScenarioBox::swizzleOrStop()
+{
+    if (isPlaying())
+        return stop();
+    play(scenario::storyNamed(QStringLiteral("swizzle"))->script);
+}
+
+void ScenarioBox::play(const scenario::Script& script)
+{
+    m_askFirst(tr("Play “%1” on this cluster?").arg(script.title), [this, script] {
+        m_swizzle->setFocus(); // it stops the scenario
+        m_runner.start(script, m_cluster);
+        m_runner.play();
+    });
+}
+
+void ScenarioBox::showNow()
+{
+    m_record->setText(m_recorder ? tr("Save…") : tr("Record"));
+    m_discard->setVisible(m_recorder.has_value());
+    m_play->setVisible(!m_recorder);
+    m_play->setEnabled(!isPlaying());
+    m_swizzle->setText(isPlaying() ? tr("Stop and heal") : tr("Swizzle"));
+    RunWords words = runWords(m_runner.run());
+    if (!words.text.isEmpty())
+        words.text = tr("%1: %2").arg(m_runner.run().script.title, words.text);
+    if (m_recorder && !isPlaying()) {
+        const QString text =
+            m_recorder->isFull() ? tr("The recording is full after %1.") : tr("Recording: %1 so far.");
+        words = {text.arg(counted(m_recorder->steps(), tr("step"), tr("steps"))), QStringLiteral("warning")};
+    }
+    if (!m_problem.isEmpty())
+        words = {m_problem, QStringLiteral("bad")};
+    m_status->setText(words.text);
+    m_status->setVisible(!words.text.isEmpty());
+    setLook(m_status, "role", words.role);
+}
+
+} // namespace ringmaster

@@ -1,0 +1,15 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Lets the user choose a .ring file to open or to save.
+#pragma once
+
+#include <QFileDialog>
+
+#include <functional>
+
+namespace ringmaster {
+
+// Opens the dialog without blocking; it deletes itself. Calls chosen unless the user cancels.
+void chooseScriptFile(QWidget* parent, QFileDialog::AcceptMode mode,
+                      const std::function<void(const QString& path)>& chosen);
+
+} // namespace ringmaster
