@@ -58,7 +58,8 @@ void addOptions(QCommandLineParser& parser)
              "Writes a picture of a page (ring, keys, conflicts, requests, events, dashboard, faults) to "
              "the PNG file that is given as an argument, and ends. Needs no display."),
          QStringLiteral("page")},
-        {QStringLiteral("select"), QStringLiteral("What the picture shows: a key, or the id of a request."),
+        {QStringLiteral("select"),
+         QStringLiteral("What the picture shows: a key, the id of a request, or STORY:STEPS."),
          QStringLiteral("key")},
         {QStringLiteral("size"), QStringLiteral("Of the picture (default 1440x900)."), QStringLiteral("WxH"),
          QStringLiteral("1440x900")},

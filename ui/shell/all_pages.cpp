@@ -10,6 +10,7 @@
 #include "ui/pages/logs/log_page.h"
 #include "ui/pages/requests/requests_page.h"
 #include "ui/pages/ring/ring_page.h"
+#include "ui/pages/stories/stories_page.h"
 
 namespace ringmaster {
 
@@ -17,7 +18,7 @@ QList<PageSpec> allPages()
 {
     return {
         ringPage(),      keysPage(),   conflictsPage(), requestsPage(), eventsPage(),
-        dashboardPage(), faultsPage(), logPage(),       checkPage(),
+        dashboardPage(), faultsPage(), logPage(),       checkPage(),    storiesPage(),
     };
 }
 

@@ -1,0 +1,302 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The Stories page by keyboard alone, and the scenarios of the Faults page, on real ringnode processes.
+#include "tests/cluster/ringctl_runner.h"
+#include "tests/ui/screenshots.h"
+#include "ui/pages/stories/sight_geometry.h"
+#include "ui/pages/stories/sight_view.h"
+#include "ui/session/local_source.h"
+#include "ui/shell/main_window.h"
+
+#include <QApplication>
+#include <QFileDialog>
+#include <QLabel>
+#include <QLineEdit>
+#include <QListView>
+#include <QPushButton>
+#include <QRadioButton>
+#include <QTemporaryDir>
+
+using namespace ringmaster;
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr int patienceMs = 60'000;
+
+} // namespace
+
+class StoriesPageTest : public QObject {
+    Q_OBJECT
+private Q_SLOTS:
+    void initTestCase();
+    void cleanupTestCase();
+
+    void thePictureFitsItsRoom();
+    void aStoryIsSteppedAndPlayed();
+    void aStoryIsRepeatedUntilItIsStopped();
+    void aFileIsOpenedAndItsFalseCheckIsShown();
+    void aProductionClusterIsNotTouched();
+    void faultsAreRecordedAndPlayedAgain();
+    void theWindowHealsBeforeItCloses();
+
+private:
+    template <class T>
+    T* part(const char* name) const
+    {
+        return m_window->findChild<T*>(QString::fromLatin1(name));
+    }
+    void key(Qt::Key key, Qt::KeyboardModifiers modifiers = {}, int times = 1);
+    // Presses Tab until the widget has the focus.
+    bool tabTo(const char* name);
+    bool press(const char* name);
+    bool chooseStory(const QString& title);
+    bool chooseFile(const QString& path);
+    bool statusBecomes(const QString& beginning, const char* label = "storyStatus");
+    QString status() const { return part<QLabel>("storyStatus")->text(); }
+    // What the nodes in the picture hold, as "old,old,old,".
+    QByteArray held() const;
+    QByteArray ask(const QStringList& command) const;
+    void shoot(const QString& name);
+
+    QTemporaryDir m_folder;
+    std::unique_ptr<LocalSource> m_source;
+    Theme m_theme{ThemeMode::Light};
+    std::unique_ptr<MainWindow> m_window;
+};
+
+void StoriesPageTest::initTestCase()
+{
+    qputenv("PATH", RINGMASTER_BIN_DIR ":" + qgetenv("PATH")); // for the page's own cluster
+    LocalClusterSpec spec;
+    spec.folder = m_folder.filePath(u"cluster"_s);
+    spec.cluster = u"demo"_s;
+    spec.basePort = 0;
+    spec.peerBasePort = 0;
+    m_source = std::make_unique<LocalSource>(spec);
+    m_window = std::make_unique<MainWindow>(*m_source, m_theme);
+    m_window->show();
+    QVERIFY(QTest::qWaitForWindowActive(m_window.get()));
+    QTRY_COMPARE_WITH_TIMEOUT(m_source->phase(), ClusterSource::Phase::Running, patienceMs);
+    QTRY_VERIFY_WITH_TIMEOUT(m_window->session().facts().availability.isWhole(), patienceMs);
+}
+
+void StoriesPageTest::cleanupTestCase()
+{
+    m_window.reset();
+    m_source->stopAll();
+    QTRY_COMPARE_WITH_TIMEOUT(m_source->phase(), ClusterSource::Phase::Stopped, patienceMs);
+}
+
+void StoriesPageTest::key(Qt::Key key, Qt::KeyboardModifiers modifiers, int times)
+{
+    for (int i = 0; i < times; ++i)
+        QTest::keyClick(m_window->focusWidget() ? m_window->focusWidget() : m_window.get(), key, modifiers);
+}
+
+bool StoriesPageTest::tabTo(const char* name)
+{
+    for (int i = 0; i < 100 && !part<QWidget>(name)->hasFocus(); ++i)
+        key(Qt::Key_Tab);
+    return part<QWidget>(name)->hasFocus();
+}
+
+bool StoriesPageTest::press(const char* name)
+{
+    const bool isReached = tabTo(name);
+    if (isReached)
+        key(Qt::Key_Space);
+    return isReached;
+}
+
+bool StoriesPageTest::chooseStory(const QString& title)
+{
+    if (!tabTo("storyList"))
+        return false;
+    const auto isChosen = [&] {
+        return part<QListView>("storyList")->currentIndex().data().toString().startsWith(title);
+    };
+    key(Qt::Key_Home);
+    for (int i = 0; i < 20 && !isChosen(); ++i)
+        key(Qt::Key_Down);
+    return isChosen();
+}
+
+bool StoriesPageTest::chooseFile(const QString& path)
+{
+    const QPointer<QFileDialog> dialog = m_window->findChild<QFileDialog*>();
+    if (!dialog || !QTest::qWaitForWindowActive(dialog))
+        return false;
+    auto* name = dialog->findChild<QLineEdit*>(u"fileNameEdit"_s);
+    name->setText(path); // typing would open the popup of Qt's completer, which takes the keys
+    QTest::keyClick(name, Qt::Key_Return);
+    const bool isClosed = QTest::qWaitFor([&] { return !dialog; }, patienceMs);
+    m_window->activateWindow();
+    return isClosed && QTest::qWaitForWindowActive(m_window.get());
+}
+
+bool StoriesPageTest::statusBecomes(const QString& beginning, const char* label)
+{
+    const QLabel* shown = part<QLabel>(label);
+    const bool isReached = QTest::qWaitFor([&] { return shown->text().startsWith(beginning); }, patienceMs);
+    if (!isReached)
+        qWarning() << "the status is" << shown->text();
+    return isReached;
+}
+
+QByteArray StoriesPageTest::held() const
+{
+    QByteArrayList values;
+    for (const scenario::NodeSight& node : m_window->findChild<SightView*>()->sight().nodes)
+        values.append(node.versions.value(0).value);
+    return values.join(',');
+}
+
+QByteArray StoriesPageTest::ask(const QStringList& command) const
+{
+    return ringctl(command, {}, m_source->client().nodes().first().toString()).output;
+}
+
+void StoriesPageTest::shoot(const QString& name)
+{
+    if (qEnvironmentVariableIsEmpty("RINGMASTER_SCREENSHOTS"))
+        return;
+    m_window->resize(920, 600);
+    keepScreenshot(*m_window, name + u"-920"_s);
+    m_window->resize(1440, 900);
+    keepScreenshot(*m_window, name + u"-1440"_s);
+}
+
+void StoriesPageTest::thePictureFitsItsRoom()
+{
+    const QRectF room(0, 0, 480, SightGeometry::leastHeight);
+    for (int nodes = 1; nodes <= scenario::Sight::mostNodes; ++nodes) {
+        const SightGeometry places(room.size(), nodes);
+        for (int node = 0; node < nodes; ++node) {
+            QVERIFY(room.contains(places.card(node)));
+            QVERIFY(room.contains(places.caption(node, 300)));
+            for (int left = 0; left < node; ++left) {
+                QVERIFY(!places.card(left).intersects(places.card(node)));
+                QVERIFY(room.contains(places.arc(left, node).boundingRect()));
+            }
+        }
+    }
+}
+
+void StoriesPageTest::aStoryIsSteppedAndPlayed()
+{
+    key(Qt::Key_F1);
+    QTRY_VERIFY(part<QListView>("storyList")->hasFocus());
+    QVERIFY(chooseStory(u"A stale read"_s));
+    QVERIFY(part<QRadioButton>("onOpenCluster")->isChecked());
+    shoot(u"stories-idle"_s);
+    key(Qt::Key_F10, {}, 3);
+    QVERIFY(statusBecomes(u"Next: step 4 of 5 · 3 checks held"_s));
+    QTRY_COMPARE_WITH_TIMEOUT(held(), QByteArray("new,new,old"), patienceMs);
+    QVERIFY(ask({u"fault"_s, u"show"_s}).contains("are lost"));
+    shoot(u"stories-stale"_s);
+    QVERIFY(tabTo("storySteps"));
+    key(Qt::Key_Home);
+    QCOMPARE(held(), QByteArray("old,old,old")); // at the end of the first step
+    QVERIFY(tabTo("storySpeed0"));
+    key(Qt::Key_Right, {}, 2);
+    key(Qt::Key_Space);
+    QVERIFY(part<QPushButton>("storySpeed2")->isChecked());
+    key(Qt::Key_F5);
+    QVERIFY(statusBecomes(u"Passed: 6 checks held. Everything is cleaned up."_s));
+    QCOMPARE(held(), QByteArray("new,new,new"));
+    QVERIFY(!ask({u"fault"_s, u"show"_s}).contains("are lost"));
+}
+
+void StoriesPageTest::aStoryIsRepeatedUntilItIsStopped()
+{
+    QVERIFY(chooseStory(u"Failover"_s));
+    QTRY_VERIFY_WITH_TIMEOUT(part<QRadioButton>("onOpenCluster")->isChecked(), patienceMs);
+    QVERIFY(press("repeatStory"));
+    QVERIFY(tabTo("storyList"));
+    key(Qt::Key_Return);
+    QTRY_VERIFY_WITH_TIMEOUT(status().startsWith(u"Run "_s) && held() == ",red,red", patienceMs);
+    key(Qt::Key_F5, Qt::ShiftModifier);
+    QTRY_VERIFY_WITH_TIMEOUT(status().endsWith(u"Stopped. Everything is cleaned up."_s), patienceMs);
+    QTRY_VERIFY_WITH_TIMEOUT(m_window->session().facts().availability.isWhole(), patienceMs);
+}
+
+void StoriesPageTest::aFileIsOpenedAndItsFalseCheckIsShown()
+{
+    QFile file(m_folder.filePath(u"mine.ring"_s));
+    QVERIFY(file.open(QIODevice::WriteOnly | QIODevice::Unbuffered));
+    file.write("> One write.\nput \"x\" via n1 w=3\nexpect n2 holds");
+    QVERIFY(press("openStory") && chooseFile(file.fileName()));
+    QCOMPARE(status(),
+             u"mine.ring:3:16: expected a value in double quotes, 'no', 'a' or 'keys', but the line ends."_s);
+    file.write(" \"y\"");
+    QVERIFY(press("openStory") && chooseFile(file.fileName()));
+    key(Qt::Key_Return);
+    QVERIFY(statusBecomes(uR"(Failed. Line 3: expected that n2 holds "y", but n2 holds "x".)"_s));
+    shoot(u"stories-failed"_s);
+}
+
+void StoriesPageTest::aProductionClusterIsNotTouched()
+{
+    QVERIFY(chooseStory(u"Read repair"_s));
+    QVERIFY(part<QLabel>("storyPlace")->text().startsWith(u"It needs 4 nodes, and this cluster has 3."_s));
+    const ClusterMark before = m_window->session().mark();
+    m_window->session().setMark({u"shop"_s, 0, true});
+    QVERIFY(chooseStory(u"Why last-write-wins"_s));
+    QVERIFY(!part<QRadioButton>("onOpenCluster")->isEnabled());
+    QVERIFY(part<QLabel>("storyPlace")->text().startsWith(u"shop is marked as production."_s));
+    key(Qt::Key_F10, {}, 3);
+    QVERIFY(statusBecomes(u"Next: step 4"_s));
+    QCOMPARE(held(), QByteArray("first,first,first,"));
+    QCOMPARE(ask({u"keys"_s}), QByteArray());
+    QVERIFY(!ask({u"fault"_s, u"show"_s}).contains("clock"));
+    shoot(u"stories-clocks"_s);
+    key(Qt::Key_F5);
+    QVERIFY(statusBecomes(u"Passed"_s));
+    m_window->session().setMark(before);
+}
+
+void StoriesPageTest::faultsAreRecordedAndPlayedAgain()
+{
+    key(Qt::Key_7, Qt::ControlModifier);
+    QTRY_VERIFY_WITH_TIMEOUT(part<QPushButton>("recordScenario")->isVisible(), patienceMs);
+    QVERIFY(press("recordScenario"));
+    ask({u"fault"_s, u"cut"_s, u"n1"_s, u"n2"_s, u"--direction"_s, u"out"_s});
+    QVERIFY(statusBecomes(u"Recording: 1 step"_s, "scenarioStatus"));
+    shoot(u"faults-recording"_s);
+    key(Qt::Key_H, Qt::ControlModifier);
+    QVERIFY(statusBecomes(u"Recording: 2 steps"_s, "scenarioStatus"));
+    QVERIFY(press("recordScenario") && chooseFile(m_folder.filePath(u"cut"_s)));
+    QFile file(m_folder.filePath(u"cut.ring"_s));
+    QVERIFY(file.open(QIODevice::ReadOnly));
+    const QByteArray script = file.readAll();
+    QVERIFY2(script.contains("\n  cut n1 -> n2\n") && script.contains("\n  heal n1 -> n2\n"),
+             script.constData());
+    QVERIFY(press("playScenario") && chooseFile(file.fileName()));
+    QVERIFY(statusBecomes(u"cut.ring: Passed: 1 check held."_s, "scenarioStatus"));
+    QTRY_COMPARE_WITH_TIMEOUT(part<QListView>("brokenList")->model()->rowCount(), 0, patienceMs);
+}
+
+// The last test, because it closes the window.
+void StoriesPageTest::theWindowHealsBeforeItCloses()
+{
+    key(Qt::Key_F1);
+    QTRY_VERIFY(part<QListView>("storyList")->hasFocus());
+    QVERIFY(chooseStory(u"Why last-write-wins"_s));
+    QTRY_VERIFY_WITH_TIMEOUT(part<QRadioButton>("onOpenCluster")->isChecked(), patienceMs);
+    key(Qt::Key_F10);
+    QVERIFY(statusBecomes(u"Next: step 2"_s));
+    QVERIFY(ask({u"fault"_s, u"show"_s}).contains("clock"));
+    m_window->close();
+    QTest::mouseClick(part<QPushButton>("leaveRunning"), Qt::LeftButton);
+    const auto isClosed = [this] {
+        if (auto* heal = part<QPushButton>("healAndClose"); heal && heal->isVisible())
+            heal->click(); // the Faults page may have seen the fault, too
+        return !m_window->isVisible();
+    };
+    QTRY_VERIFY_WITH_TIMEOUT(isClosed(), patienceMs);
+    QVERIFY(!ask({u"fault"_s, u"show"_s}).contains("clock"));
+    QCOMPARE(ask({u"keys"_s}), QByteArray());
+}
+
+QTEST_MAIN(StoriesPageTest)
+#include "stories_page_test.moc"

@@ -1,0 +1,99 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The Stories page: plays a built-in story or a .ring file step by step, and shows what the nodes hold.
+//
+// A story runs on the open cluster, or on a temporary one that the page starts and that ends with the window.
+// It never runs on a cluster that is marked as production.
+#pragma once
+
+#include "nodecore/scenario/clusters.h"
+#include "nodecore/scenario/runner.h"
+#include "ui/pages/page.h"
+#include "ui/scenarios/open_cluster.h"
+
+class QCheckBox;
+class QLabel;
+class QListView;
+class QListWidget;
+class QPushButton;
+class QRadioButton;
+
+namespace ringmaster {
+
+class ElidedLabel;
+class SightView;
+class StepList;
+
+PageSpec storiesPage();
+
+class StoriesPage : public Page {
+    Q_OBJECT
+public:
+    StoriesPage(const PageContext& context, QWidget* parent);
+
+    // subject: the name of a story, which is chosen. "read-repair:3" also plays its first three steps, on a
+    // cluster of its own.
+    void showSubject(const QString& subject) override;
+    // A story on the open cluster cleans up before the window closes.
+    bool mayClose(const std::function<void()>& closeAgain) override;
+
+protected:
+    void showEvent(QShowEvent* event) override;
+
+private:
+    // stories_page_layout.cpp
+    QWidget* buildChoice();
+    QLayout* buildStory();
+    QLayout* buildControls();
+    QPushButton* makeControl(const QString& name, const QString& description, const QKeySequence& shortcut,
+                             void (StoriesPage::*act)());
+
+    void addScript(const scenario::Script& script);
+    void openFile(const QString& path);
+    void choose(int row);
+    QString whyNotHere() const;
+    scenario::ClusterPort& port();
+    void startUnlessActive();
+    void step();
+    void playOrPause();
+    void stop();
+    void takeEnd();
+
+    const scenario::Run& shownRun() const;
+    void showNow();
+    void showPlace();
+    void showSteps();
+    void showSight();
+
+    const PageContext m_context;
+    OpenCluster m_open;
+    scenario::TemporaryCluster m_own;
+    scenario::Runner m_runner;
+    QList<scenario::Script> m_scripts; // parallel to the rows of m_stories; a file comes last
+    scenario::Run m_chosen;            // the chosen script as a run that has not started
+    bool m_showsRunner = false;        // the runner's run is of the chosen script
+    bool m_wantsOwn = false;           // the user's choice, where there is one
+    bool m_runsOnOwn = false;          // of the latest run
+    scenario::Injection m_injection = scenario::Injection::Enabled;
+    int m_dueStep = -1; // the step that the list has followed last
+    int m_round = 0;    // counts repeated runs from 1
+    QString m_fileProblem;
+    std::function<void()> m_closeWhenClean;
+
+    StepList* m_steps;
+    QListWidget* m_stories = nullptr;
+    QPushButton* m_openFile = nullptr;
+    QRadioButton* m_here = nullptr;
+    QRadioButton* m_elsewhere = nullptr;
+    QLabel* m_placeNote = nullptr;
+    ElidedLabel* m_title = nullptr;
+    QLabel* m_about = nullptr;
+    SightView* m_sight = nullptr;
+    QPushButton* m_step = nullptr;
+    QPushButton* m_play = nullptr;
+    QPushButton* m_stop = nullptr;
+    QCheckBox* m_repeat = nullptr;
+    QLabel* m_status = nullptr;
+    QListView* m_stepView = nullptr;
+};
+
+} // namespace ringmaster
