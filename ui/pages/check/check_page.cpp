@@ -5,6 +5,7 @@
 #include "ui/inspector/scroll_body.h"
 #include "ui/pages/check/staleness_card.h"
 #include "ui/pages/check/verdict_card.h"
+#include "ui/theme/focus.h"
 #include "ui/theme/style_sheet.h"
 
 #include <QAction>
@@ -73,7 +74,7 @@ void CheckPage::build()
     layout->setSpacing(8);
     layout->addLayout(head);
     layout->addWidget(body, 1);
-    setFocusProxy(m_toggle);
+    forwardFocus(this, m_toggle);
 }
 
 void CheckPage::addAct(const QString& text, const QString& keys, void (CheckPage::*act)())

@@ -8,6 +8,7 @@
 #include "ui/pages/stories/story_delegate.h"
 #include "ui/scenarios/run_words.h"
 #include "ui/theme/elided_label.h"
+#include "ui/theme/focus.h"
 #include "ui/theme/style_sheet.h"
 
 #include <QBoxLayout>
@@ -42,7 +43,7 @@ StoriesPage::StoriesPage(const PageContext& context, QWidget* parent)
     columns->setSpacing(20);
     columns->addWidget(buildChoice());
     columns->addLayout(buildStory(), 1);
-    setFocusProxy(m_stories);
+    forwardFocus(this, m_stories);
     for (const scenario::Story& story : scenario::stories())
         addScript(story.script);
     m_stories->setCurrentRow(0);
