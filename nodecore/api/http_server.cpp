@@ -5,6 +5,7 @@
 #include "nodecore/api/native/routes.h"
 #include "nodecore/http/listener.h"
 #include "nodecore/http/routing/router.h"
+#include "nodecore/node/inspection/inspector.h"
 #include "nodecore/stream/address.h"
 
 #include <QAbstractHttpServer>
@@ -48,6 +49,7 @@ RouteFamily nativeApi(Node& node, const OutsideSource& outside, const HttpServer
     append(routes, traceRoutes(node, node));
     append(routes, repairRoutes(node, node));
     append(routes, ownDataRoutes(node, node));
+    append(routes, inspectionRoutes(node.inspector(), node));
     append(routes, changeRoutes(node, node));
     append(routes, faultRoutes(options.faults, node));
     append(routes, logRoutes(options.log, node));

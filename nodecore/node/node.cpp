@@ -68,6 +68,7 @@ Node::Impl::metered(RequestTrace::Kind kind, Request& request,
             const MonoTime now = m_ports.clock.now();
             m_meter.count(kind, now - began, result ? std::nullopt : std::optional(result.error().error.code),
                           now);
+            m_hotSpots.count(key, m_replica.slot(key), now);
             m_traces.end(trace, now, result ? QString() : result.error().error.message);
             QuorumReport& quorum = result ? result->quorum : result.error().quorum;
             quorum.trace = trace;

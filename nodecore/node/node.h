@@ -21,6 +21,8 @@
 
 namespace ringmaster {
 
+class Inspector;
+
 // All ports must outlive the node. The worker must not call `done` after the node is destroyed.
 struct NodePorts {
     Clock& clock;
@@ -74,6 +76,9 @@ public:
     // True if this node was removed and has no data left to give back, or no member accepts any. Its process
     // can end.
     bool isDismissed() const;
+
+    // Shows this node's hash trees, copies and hot keys; see inspection/inspector.h.
+    Inspector inspector() const;
 
     // KeyService
     void get(GetRequest request, GetCallback done) override;

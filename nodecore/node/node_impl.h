@@ -5,6 +5,7 @@
 #include "nodecore/membership/membership.h"
 #include "nodecore/node/actor_succession.h"
 #include "nodecore/node/give_back.h"
+#include "nodecore/node/inspection/hot_spots.h"
 #include "nodecore/node/node.h"
 #include "nodecore/node/object_listing.h"
 #include "nodecore/node/request_meter.h"
@@ -93,6 +94,7 @@ public:
     RequestMeter m_meter;
     wire::RequestIds m_ids;
     MonoTime m_began;
+    HotSpotCounter m_hotSpots{m_began};
     TraceLog m_traces;
     HintStore m_hints;
     VersionHistory m_history;

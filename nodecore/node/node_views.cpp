@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The snapshots that Node returns.
 #include "nodecore/members/member_stages.h"
+#include "nodecore/node/inspection/inspector.h"
 #include "nodecore/node/node_impl.h"
 #include "nodecore/ring/common_ranges.h"
 #include "nodecore/version/read_view.h"
@@ -154,6 +155,18 @@ StatsView Node::stats() const
         view.hintsOwed.push_back({owner, tally.hints, tally.bytes, m_impl->isReachable(owner)});
     view.links = m_impl->linksView();
     return view;
+}
+
+Inspector Node::inspector() const
+{
+    Impl& impl = *m_impl;
+    return Inspector({.clock = impl.m_ports.clock,
+                      .store = impl.m_ports.store,
+                      .replica = impl.m_replica,
+                      .hints = impl.m_hints,
+                      .peers = impl,
+                      .reaper = impl.m_reaper,
+                      .hotSpots = impl.m_hotSpots});
 }
 
 Result<SiblingSet> Node::ownCopy(const Key& key) const

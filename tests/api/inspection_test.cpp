@@ -65,6 +65,11 @@ private Q_SLOTS:
     void aKeysHistoryTellsWhatEachWriterHadSeen();
     void aKeyWithoutHistoryHasNoVersions();
     void countsKeysByPartsOfTheRing();
+    void aTreeCountsTheKeysOfItsRange();
+    void copiesAndTombstonesAreListedInPages();
+    void aMemberWouldVoteOnlyForATombstone();
+    void findsHotAndLargeKeys();
+    void refusesToLookIntoWhatIsNotThere();
 
 private:
     std::unique_ptr<HttpNodeFixture> m_fixture;
@@ -306,6 +311,85 @@ void ApiInspectionTest::countsKeysByPartsOfTheRing()
     for (const QJsonValue& part : eighths)
         keys += part.toInt();
     QCOMPARE(keys, 19);
+}
+
+void ApiInspectionTest::aTreeCountsTheKeysOfItsRange()
+{
+    m_client->ask("PUT", kv + "cart:4711", "x"); // in slot 26 875, 0x68fb
+    const QJsonObject tree = m_client->get("/api/v1/tree?peer=n1&slot=26875");
+    QList<int> path;
+    for (const QJsonValue& level : at(tree, "levels").toArray()) {
+        const QJsonArray children = at(level.toObject(), "children").toArray();
+        QCOMPARE(children.size(), 16);
+        for (int i = 0; i < children.size(); ++i) {
+            const bool hasHash = text(children.at(i).toObject(), "hash") != QString(16, QLatin1Char('0'));
+            QCOMPARE(at(children.at(i).toObject(), "objects").toInt(), hasHash ? 1 : 0);
+            if (hasHash)
+                path.append(i);
+        }
+    }
+    QCOMPARE(path, (QList{0x6, 0x8, 0xf, 0xb}));
+    QCOMPARE(text(m_client->get("/api/v1/tree?peer=n1&first=60000&last=26875"), "hash"), text(tree, "hash"));
+    QCOMPARE(at(m_client->get("/api/v1/tree?peer=n1&first=26876&last=26874"), "objects").toInt(-1), 0);
+}
+
+void ApiInspectionTest::copiesAndTombstonesAreListedInPages()
+{
+    for (int i = 0; i < 450; ++i)
+        m_client->ask(i % 2 == 0 ? "PUT" : "DELETE", kv + "k" + QByteArray::number(i));
+    for (const auto& [path, expected] :
+         {std::pair{"/api/v1/copies?peer=n1&cursor=", 450}, std::pair{"/api/v1/tombstones?cursor=", 225}}) {
+        QStringList keys;
+        QByteArray cursor;
+        do {
+            const QJsonObject page = m_client->get(path + cursor);
+            QVERIFY(at(page, "copies").toArray().size() <= 200);
+            for (const QJsonValue& copy : at(page, "copies").toArray())
+                keys.append(text(copy.toObject(), "key"));
+            cursor = text(page, "next_cursor").toLatin1();
+        } while (!cursor.isEmpty());
+        QCOMPARE(keys.removeDuplicates(), 0);
+        QCOMPARE(keys.size(), expected);
+    }
+}
+
+void ApiInspectionTest::aMemberWouldVoteOnlyForATombstone()
+{
+    const QByteArray reaping = "/api/v1/reaping/k";
+    QCOMPARE(at(m_client->get(reaping), "would_vote"), QJsonValue(false));
+    const QByteArray context = text(m_client->ask("PUT", kv + "k", "x"), "context").toLatin1();
+    QCOMPARE(at(m_client->get(reaping), "would_vote"), QJsonValue(false));
+    m_client->ask("DELETE", kv + "k", {}, context);
+    QCOMPARE(at(m_client->get(reaping), "would_vote"), QJsonValue(true));
+    const auto progress = [&] { return at(m_client->get(reaping), "progress").toObject(); };
+    QTRY_COMPARE_WITH_TIMEOUT(text(progress(), "stage"), QStringLiteral("waiting"), 30'000);
+    QVERIFY(at(progress(), "time_left_ms").toInt() > 0);
+    QCOMPARE(at(progress(), "after_ms").toInt(), 600'000);
+}
+
+void ApiInspectionTest::findsHotAndLargeKeys()
+{
+    m_client->ask("PUT", kv + "large", QByteArray(5000, 'x'));
+    for (int i = 0; i < 3; ++i)
+        m_client->ask("PUT", kv + "hot", "x");
+    const auto firstOf = [](const QJsonObject& object, const char* name) {
+        return at(object, name).toArray().at(0).toObject();
+    };
+    const QJsonObject hottest = firstOf(at(m_client->get("/api/v1/hot"), "keys").toObject(), "entries");
+    QCOMPARE(text(hottest, "key"), QStringLiteral("hot"));
+    QCOMPARE(at(hottest, "at_least").toInt(), 3);
+    const QJsonObject largest = m_client->get("/api/v1/largest");
+    QCOMPARE(at(firstOf(largest, "by_bytes"), "bytes").toInt(), 5000);
+    QCOMPARE(at(largest, "by_siblings").toArray().size(), 1);
+    QCOMPARE(at(firstOf(largest, "by_siblings"), "siblings").toInt(), 3);
+}
+
+void ApiInspectionTest::refusesToLookIntoWhatIsNotThere()
+{
+    for (const char* path : {"tree", "tree?peer=n1&slot=65536", "copies?peer=n1&first=9&last=8",
+                             "copies?peer=n1&last=8&cursor=Af__", "tombstones?cursor=*", "largest?cursor=*"})
+        QCOMPARE(text(m_client->get(QByteArray("/api/v1/") + path), "error"), QStringLiteral("malformed"));
+    QCOMPARE(text(m_client->get("/api/v1/tree?peer=n9"), "error"), QStringLiteral("absent"));
 }
 
 QTEST_GUILESS_MAIN(ApiInspectionTest)

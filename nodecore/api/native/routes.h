@@ -14,6 +14,7 @@
 namespace ringmaster {
 
 class FaultPort;
+class Inspector;
 class RecentLog;
 
 using Routes = std::vector<Route>;
@@ -26,6 +27,7 @@ Routes healthRoutes(NodeHealth& node, const OutsideSource& outside); // /health,
 Routes traceRoutes(const TraceService& traces, const NodeNames& names);
 Routes repairRoutes(RepairService& repair, const NodeHealth& node);
 Routes ownDataRoutes(const OwnCopyService& copies, const ClusterSight& cluster);
+Routes inspectionRoutes(const Inspector& inspector, const ClusterSight& cluster);
 Routes changeRoutes(RingChangeService& changes, const ClusterSight& cluster);
 Routes faultRoutes(FaultPort* faults, const ClusterSight& cluster); // null: fault injection is disabled
 Routes logRoutes(const RecentLog* log, const NodeNames& names);     // null: the node keeps no lines

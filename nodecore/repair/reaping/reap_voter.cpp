@@ -74,6 +74,13 @@ bool ReapVoter::holdsOnlyTombstone(const Item& item) const
     return !isPrimary && !held->durable && !held->latest;
 }
 
+Result<bool> ReapVoter::wouldVoteFor(const Item& item) const
+{
+    if (const std::optional<Error> why = whyNoVote(view(), {item}))
+        return tl::make_unexpected(*why);
+    return !m_callbacks.areInFlight({item.key}).front() && holdsOnlyTombstone(item);
+}
+
 void ReapVoter::voteFirst(NodeId asker, wire::RequestId check, const QByteArray& askersView,
                           const std::vector<Item>& items, VoteDone done)
 {

@@ -64,6 +64,9 @@ public:
     [[nodiscard]] Vote voteSecond(NodeId asker, wire::RequestId firstCheck, const QByteArray& askersView,
                                   const std::vector<Item>& items);
 
+    // Returns the first vote that this node would give now to a leader with the same view. Changes nothing.
+    [[nodiscard]] Result<bool> wouldVoteFor(const Item& item) const;
+
     // Call for every set that arrives from another node, in whatever message.
     void received(const Key& key, QByteArrayView set);
     void handle(NodeId from, const wire::Echo& echo);

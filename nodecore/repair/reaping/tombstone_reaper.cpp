@@ -317,6 +317,25 @@ void TombstoneReaper::removeLocally(const std::vector<Item>& items)
     m_reaped += m_ports.replica.reap(keys);
 }
 
+ReapProgress TombstoneReaper::progressOf(const Item& tombstone) const
+{
+    if (!isEnabled())
+        return {ReapStage::Off};
+    const auto found = m_watched.find(tombstone.key);
+    if (found == m_watched.end() || found->second.hash != tombstone.hash)
+        return {ReapStage::Unnoticed};
+    const Watched& watched = found->second;
+    const MonoTime due =
+        watched.agreed ? watched.agreed->when + m_rules.quiet : watched.since + m_rules.after;
+    if (const Duration left = due - m_ports.clock.now(); left > Duration{0})
+        return {watched.agreed ? ReapStage::Quiet : ReapStage::Waiting, left};
+    ReapProgress progress{watched.agreed ? ReapStage::SecondVote : ReapStage::FirstVote};
+    const auto isThis = [&](const Item& item) { return item.key == tombstone.key; };
+    if (m_check && std::any_of(m_check->request.items.begin(), m_check->request.items.end(), isThis))
+        progress.notVoted.assign(m_check->waitingFor.begin(), m_check->waitingFor.end());
+    return progress;
+}
+
 void TombstoneReaper::linkLost(NodeId peer)
 {
     m_voter.linkLost(peer);

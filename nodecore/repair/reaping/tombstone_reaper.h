@@ -8,6 +8,7 @@
 
 #include "nodecore/env/clock.h"
 #include "nodecore/env/timers.h"
+#include "nodecore/repair/reaping/reap_progress.h"
 #include "nodecore/repair/reaping/reap_rules.h"
 #include "nodecore/repair/reaping/reap_voter.h"
 
@@ -54,6 +55,10 @@ public:
     quint64 reapedCount() const { return m_reaped; }
     // Why the last check could not remove its tombstones; empty if nothing was in the way.
     const QString& waitsFor() const { return m_waitsFor; }
+    // Only meaningful on the key's leader. tombstone: the key, and the hash of this node's copy.
+    ReapProgress progressOf(const ReapVoter::Item& tombstone) const;
+    const ReapRules& rules() const { return m_rules; }
+    const ReapVoter& voter() const { return m_voter; }
 
 private:
     using Item = ReapVoter::Item;

@@ -1,0 +1,18 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The answers of the routes that look into a replica; see API.md. Each function writes the fields of an
+// object that the caller opens and closes.
+#pragma once
+
+#include "nodecore/http/json_writer.h"
+#include "nodecore/node/inspection/inspector.h"
+#include "nodecore/node/services.h"
+
+namespace ringmaster {
+
+void writeFields(JsonWriter& json, const TreePath& path);
+void writeFields(JsonWriter& json, const PageOfCopies& page);
+void writeFields(JsonWriter& json, const PageOfLargest& page);
+void writeFields(JsonWriter& json, const HotSpots& spots);
+void writeFields(JsonWriter& json, const ReapState& state, const NodeNames& names);
+
+} // namespace ringmaster

@@ -1,0 +1,135 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Routes that look into this node's replica: hash trees, copies, tombstones, hot and large keys.
+#include "nodecore/api/cursor.h"
+#include "nodecore/api/native/inspection_json.h"
+#include "nodecore/api/native/routes.h"
+#include "nodecore/api/words/inspection_words.h"
+
+namespace ringmaster {
+
+namespace {
+
+struct InspectionPorts {
+    Inspector inspector;
+    const ClusterSight& cluster;
+};
+
+template <class... Fields>
+void sendInspected(const InspectionPorts& ports, const HttpReply& reply, const Fields&... fields)
+{
+    JsonWriter json(4096);
+    json.beginObject();
+    json.textField(field::node, ports.cluster.config().name);
+    writeFields(json, fields...);
+    json.endObject();
+    reply.send({.body = json.take()});
+}
+
+// list: returns the page that begins at the request's cursor.
+template <class List>
+void sendInspectedPage(const InspectionPorts& ports, ApiRequest& request, const HttpReply& reply, List list)
+{
+    const auto page = decodeCursor(request.parameters.bytes(parameter::cursor)).and_then(list);
+    if (!page)
+        return reply.fail(page.error());
+    sendInspected(ports, reply, *page);
+}
+
+Slot slotIn(const ApiRequest& request, QLatin1StringView name, Slot otherwise)
+{
+    return Slot{static_cast<quint16>(request.parameters.number(name).value_or(otherwise.value))};
+}
+
+Result<SharedRange> sharedRangeIn(const ApiRequest& request, const ClusterSight& cluster)
+{
+    const QString name = QString::fromUtf8(request.parameters.bytes(parameter::peer));
+    if (name.isEmpty())
+        return failure(ErrorCode::Malformed,
+                       QStringLiteral("The parameter \"peer\" is missing. Give the name "
+                                      "of the member to compare this node with."));
+    for (const MemberReach& member : cluster.reach()) {
+        if (member.name == name)
+            return SharedRange{
+                member.node,
+                {slotIn(request, parameter::first, Slot{0}), slotIn(request, parameter::last, lastSlot)}};
+    }
+    return failure(ErrorCode::Absent, QStringLiteral("The cluster has no member \"%1\".").arg(name.left(64)));
+}
+
+void showTree(const InspectionPorts& ports, ApiRequest& request, const HttpReply& reply)
+{
+    const Result<SharedRange> shared = sharedRangeIn(request, ports.cluster);
+    if (!shared)
+        return reply.fail(shared.error());
+    const Slot towards = slotIn(request, parameter::slot, shared->range.first);
+    sendInspected(ports, reply, ports.inspector.treePath(*shared, towards));
+}
+
+void listCopies(const InspectionPorts& ports, ApiRequest& request, const HttpReply& reply)
+{
+    const Result<SharedRange> shared = sharedRangeIn(request, ports.cluster);
+    if (!shared)
+        return reply.fail(shared.error());
+    sendInspectedPage(ports, request, reply, [&](const ObjectCursor& cursor) -> Result<PageOfCopies> {
+        const ObjectCursor from =
+            cursor.slot < shared->range.first ? ObjectCursor{shared->range.first, std::nullopt} : cursor;
+        if (from.slot > shared->range.last)
+            return failure(
+                ErrorCode::Malformed,
+                QStringLiteral("The parameter \"last\" must not lie before \"first\" or before the "
+                               "cursor. List a range that wraps around in two parts."));
+        return ports.inspector.copies(*shared, from);
+    });
+}
+
+void listTombstones(const InspectionPorts& ports, ApiRequest& request, const HttpReply& reply)
+{
+    sendInspectedPage(ports, request, reply,
+                      [&](const ObjectCursor& from) { return ports.inspector.tombstones(from); });
+}
+
+void listLargest(const InspectionPorts& ports, ApiRequest& request, const HttpReply& reply)
+{
+    sendInspectedPage(ports, request, reply,
+                      [&](const ObjectCursor& from) { return ports.inspector.largest(from); });
+}
+
+void showReapState(const InspectionPorts& ports, ApiRequest& request, const HttpReply& reply)
+{
+    sendInspected(ports, reply, ports.inspector.reapState(request.key), ports.cluster);
+}
+
+void showHotSpots(const InspectionPorts& ports, ApiRequest&, const HttpReply& reply)
+{
+    sendInspected(ports, reply, ports.inspector.hotSpots());
+}
+
+} // namespace
+
+Routes inspectionRoutes(const Inspector& inspector, const ClusterSight& cluster)
+{
+    const InspectionPorts ports{inspector, cluster};
+    const ParameterRule peer = bytesParameter(parameter::peer);
+    const ParameterRule first = numberParameter(parameter::first, 0, lastSlot.value);
+    const ParameterRule last = numberParameter(parameter::last, 0, lastSlot.value);
+    const ParameterRule slot = numberParameter(parameter::slot, 0, lastSlot.value);
+    const ParameterRule cursor = bytesParameter(parameter::cursor);
+    return {
+        {HttpMethod::Get,
+         "/api/v1/tree",
+         Permission::Read,
+         handledBy(showTree, ports),
+         {peer, first, last, slot}},
+        {HttpMethod::Get,
+         "/api/v1/copies",
+         Permission::Read,
+         handledBy(listCopies, ports),
+         {peer, first, last, cursor}},
+        {HttpMethod::Get, "/api/v1/tombstones", Permission::Read, handledBy(listTombstones, ports), {cursor}},
+        {HttpMethod::Get, "/api/v1/reaping/{key}", Permission::Read, handledBy(showReapState, ports)},
+        {HttpMethod::Get, "/api/v1/largest", Permission::Read, handledBy(listLargest, ports), {cursor}},
+        {HttpMethod::Get, "/api/v1/hot", Permission::Read, handledBy(showHotSpots, ports)},
+    };
+}
+
+} // namespace ringmaster

@@ -1,0 +1,55 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Words of the API for looking into a replica: hash trees, copies, tombstones, hot and large keys.
+#pragma once
+
+#include "nodecore/api/words/field.h"
+#include "nodecore/api/words/parameter.h"
+#include "nodecore/api/words/word.h"
+#include "nodecore/repair/reaping/reap_progress.h"
+
+namespace ringmaster {
+
+template <>
+inline constexpr auto wordsOf<ReapStage> = std::to_array<Word<ReapStage>>({
+    {ReapStage::Off, QLatin1StringView("off")},
+    {ReapStage::Unnoticed, QLatin1StringView("unnoticed")},
+    {ReapStage::Waiting, QLatin1StringView("waiting")},
+    {ReapStage::FirstVote, QLatin1StringView("first_vote")},
+    {ReapStage::Quiet, QLatin1StringView("quiet")},
+    {ReapStage::SecondVote, QLatin1StringView("second_vote")},
+});
+
+} // namespace ringmaster
+
+namespace ringmaster::field {
+
+inline constexpr QLatin1StringView afterMs("after_ms");
+inline constexpr QLatin1StringView atLeast("at_least");
+inline constexpr QLatin1StringView atMost("at_most");
+inline constexpr QLatin1StringView byBytes("by_bytes");
+inline constexpr QLatin1StringView bySiblings("by_siblings");
+inline constexpr QLatin1StringView cannotVote("cannot_vote");
+inline constexpr QLatin1StringView children("children");
+inline constexpr QLatin1StringView copies("copies");
+inline constexpr QLatin1StringView copy("copy");
+inline constexpr QLatin1StringView hash("hash");
+inline constexpr QLatin1StringView hinted("hinted");
+inline constexpr QLatin1StringView levels("levels");
+inline constexpr QLatin1StringView notVoted("not_voted");
+inline constexpr QLatin1StringView othersAtMost("others_at_most");
+inline constexpr QLatin1StringView progress("progress");
+inline constexpr QLatin1StringView quietMs("quiet_ms");
+inline constexpr QLatin1StringView stage("stage");
+inline constexpr QLatin1StringView view("view");
+inline constexpr QLatin1StringView voters("voters");
+inline constexpr QLatin1StringView wouldVote("would_vote");
+
+} // namespace ringmaster::field
+
+namespace ringmaster::parameter {
+
+inline constexpr QLatin1StringView first("first");
+inline constexpr QLatin1StringView last("last");
+inline constexpr QLatin1StringView peer("peer");
+
+} // namespace ringmaster::parameter

@@ -1,0 +1,178 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "nodecore/node/inspection/inspector.h"
+
+#include "nodecore/repair/reaping/tombstone_reaper.h"
+
+namespace ringmaster {
+
+namespace {
+
+constexpr int recordsToList = 200;
+constexpr int recordsToSearch = 2000;
+constexpr qsizetype bytesToRead = 2 * 1024 * 1024;
+
+bool isWithin(SlotRange range, Slot slot)
+{
+    return static_cast<quint16>(slot.value - range.first.value) < range.slots();
+}
+
+// Returns the index of the slot's ancestor on this level.
+int ancestorOf(Slot slot, int level)
+{
+    return slot.value / HashTree::widthOf(HashTree::leafLevel - level);
+}
+
+// Returns the records with the largest measure above `least`. Decodes only these, and leaves out damaged
+// ones.
+template <class Measure>
+std::vector<KeySize> largestBy(const std::vector<ObjectRecord>& records, size_t least, Measure measure)
+{
+    std::vector<std::pair<size_t, const ObjectRecord*>> ranked;
+    for (const ObjectRecord& record : records) {
+        if (const size_t size = record.live ? measure(record) : 0; size > least)
+            ranked.emplace_back(size, &record);
+    }
+    std::stable_sort(ranked.begin(), ranked.end(),
+                     [](const auto& a, const auto& b) { return a.first > b.first; });
+    ranked.resize(std::min(ranked.size(), PageOfLargest::most));
+    std::vector<KeySize> sizes;
+    for (const auto& [size, record] : ranked) {
+        const Result<SiblingSet> set = SiblingSet::decode(record->key, record->bytes);
+        if (!set)
+            continue;
+        quint64 bytes = 0;
+        for (const Sibling& sibling : set->siblings())
+            bytes += static_cast<quint64>(sibling.value.size());
+        sizes.push_back({record->key, bytes, set->siblingCount()});
+    }
+    return sizes;
+}
+
+} // namespace
+
+bool Inspector::isShared(const SharedRange& shared, Slot slot) const
+{
+    const RingView& rings = m_ports.peers.rings();
+    return isWithin(shared.range, slot) && rings.holds(m_ports.peers.self(), slot) &&
+           rings.holds(shared.peer, slot);
+}
+
+TreePath Inspector::treePath(const SharedRange& shared, Slot towards) const
+{
+    TreePath path;
+    std::vector<HashTree::Leaf> leaves;
+    m_ports.store.forEachSlot([&](Slot slot, const SlotSummary& held) {
+        if (!isShared(shared, slot))
+            return;
+        leaves.emplace_back(slot, held.hash);
+        path.root.objects += held.objects;
+        for (int level = 0;
+             level < HashTree::leafLevel && ancestorOf(slot, level) == ancestorOf(towards, level); ++level)
+            path.children[size_t(level)][size_t(ancestorOf(slot, level + 1) % HashTree::fanOut)].objects +=
+                held.objects;
+    });
+    const HashTree tree(leaves);
+    path.root.hash = tree.root();
+    for (int level = 0; level < HashTree::leafLevel; ++level) {
+        int index = ancestorOf(towards, level) * HashTree::fanOut;
+        for (TreePath::Branch& child : path.children[size_t(level)])
+            child.hash = tree.at(level + 1, index++);
+    }
+    path.reachesPeer = m_ports.peers.isReachable(shared.peer);
+    return path;
+}
+
+HeldCopy Inspector::copyOf(const ObjectRecord& record) const
+{
+    HeldCopy copy{record.slot, record.key, recordHash(record.key, record.bytes),
+                  SiblingSet::decode(record.key, record.bytes)};
+    if (m_ports.replica.isHeldBack(record.key))
+        copy.set = failure(ErrorCode::Unavailable, QStringLiteral("a write of the key is being repeated"));
+    return copy;
+}
+
+Result<PageOfCopies> Inspector::copies(const SharedRange& shared, const ObjectCursor& from) const
+{
+    const Result<ObjectPage> page = m_ports.store.scan(from, shared.range.last, recordsToList, bytesToRead);
+    if (!page)
+        return tl::make_unexpected(page.error());
+    PageOfCopies found{{}, page->next};
+    for (const ObjectRecord& record : page->records) {
+        if (isShared(shared, record.slot))
+            found.copies.push_back(copyOf(record));
+    }
+    return found;
+}
+
+// Reads only slots whose summary counts a tombstone.
+Result<PageOfCopies> Inspector::tombstones(const ObjectCursor& from) const
+{
+    Store& store = m_ports.store;
+    PageOfCopies found;
+    int recordsLeft = recordsToList;
+    qsizetype bytesLeft = bytesToRead;
+    for (int number = from.slot.value; number < slotCount && !found.next; ++number) {
+        const Slot slot{static_cast<quint16>(number)};
+        if (const SlotSummary held = store.slotSummary(slot); held.objects == held.live)
+            continue;
+        const ObjectCursor cursor = slot == from.slot ? from : ObjectCursor{slot, std::nullopt};
+        if (recordsLeft <= 0 || bytesLeft <= 0) {
+            found.next = cursor;
+            break;
+        }
+        const Result<ObjectPage> page = store.scan(cursor, slot, recordsLeft, bytesLeft);
+        if (!page)
+            return tl::make_unexpected(page.error());
+        for (const ObjectRecord& record : page->records) {
+            --recordsLeft;
+            bytesLeft -= record.bytes.size();
+            if (!record.live)
+                found.copies.push_back(copyOf(record));
+        }
+        found.next = page->next;
+    }
+    return found;
+}
+
+Result<PageOfLargest> Inspector::largest(const ObjectCursor& from) const
+{
+    const Result<ObjectPage> page = m_ports.store.scan(from, lastSlot, recordsToSearch, bytesToRead);
+    if (!page)
+        return tl::make_unexpected(page.error());
+    const auto storedBytes = [](const ObjectRecord& record) { return size_t(record.bytes.size()); };
+    const auto siblings = [](const ObjectRecord& record) {
+        return SiblingSet::dotsIn(record.bytes, SiblingSet::maxSiblings).size();
+    };
+    return PageOfLargest{largestBy(page->records, 0, storedBytes), largestBy(page->records, 1, siblings),
+                         page->next};
+}
+
+ReapState Inspector::reapState(const Key& key) const
+{
+    const Slot slot = m_ports.replica.slot(key);
+    HeldCopy copy{slot, key, 0, SiblingSet()};
+    if (const Result<QByteArray> bytes = m_ports.replica.read(key); !bytes)
+        copy.set = tl::make_unexpected(bytes.error());
+    else if (!bytes->isEmpty())
+        copy = copyOf({.slot = slot, .key = key, .bytes = *bytes});
+    const ReapVoter& voter = m_ports.reaper.voter();
+    const ReapVoter::Item tombstone{key, copy.hash};
+    const bool hasNoValue = copy.set && !copy.set->hasValue();
+    const std::vector<NodeId>& primaries = m_ports.peers.ring().preferenceList(slot);
+    const bool leads = !primaries.empty() && primaries.front() == m_ports.peers.self();
+    return {.copy = copy,
+            .hinted = m_ports.hints.durableFor(key),
+            .voters = voter.members(),
+            .view = voter.view(),
+            .wouldVote =
+                voter.wouldVoteFor(tombstone).map([&](bool isClear) { return isClear && hasNoValue; }),
+            .rules = m_ports.reaper.rules(),
+            .progress = leads ? std::optional(m_ports.reaper.progressOf(tombstone)) : std::nullopt};
+}
+
+HotSpots Inspector::hotSpots() const
+{
+    return m_ports.hotSpots.hotSpots(m_ports.clock.now());
+}
+
+} // namespace ringmaster
