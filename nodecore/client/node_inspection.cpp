@@ -1,30 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // NodeClient: data of a single node.
 #include "nodecore/api/words/field.h"
-#include "nodecore/client/client_json.h"
+#include "nodecore/client/inspection/parsed_by.h"
 
 #include <QUrl>
 
 namespace ringmaster {
 
 using namespace Qt::StringLiterals;
-
-namespace {
-
-template <class T>
-ClientCallback<QJsonObject> parsedBy(Parsed<T> (*parse)(const QJsonObject&), ClientCallback<T> done)
-{
-    return [parse, done = std::move(done)](const ClientResult<QJsonObject>& answer) {
-        if (!answer)
-            return done(tl::make_unexpected(answer.error()));
-        Parsed<T> value = parse(*answer);
-        if (value)
-            return done(std::move(*value));
-        done(tl::make_unexpected(badAnswer({}, value.error())));
-    };
-}
-
-} // namespace
 
 void NodeClient::traces(int limit, QObject* context, ClientCallback<QList<ClientTrace>> done)
 {

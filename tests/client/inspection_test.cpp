@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What the client makes of a node's answers about its work: good ones, and those of nobody's node.
 #include "nodecore/client/client_json.h"
+#include "nodecore/client/undo/undo.h"
 #include "tests/client/fake_node.h"
 
 #include <QJsonDocument>
@@ -41,6 +42,8 @@ private Q_SLOTS:
     void eachCallAsksItsPath();
     void aRepairThatIsNotAnsweredIsNoWrite();
     void historiesOfReplicasAreMerged();
+    void anUndoBringsBackWhatTheLastWriteReplaced_data();
+    void anUndoBringsBackWhatTheLastWriteReplaced();
 };
 
 void ClientInspectionTest::aTraceIsReadWhole()
@@ -225,6 +228,50 @@ void ClientInspectionTest::historiesOfReplicasAreMerged()
     QCOMPARE(merged.at(1).supersededMs, std::optional<qint64>(21));
     QVERIFY(hadSeen(merged.at(0), merged.at(1)));
     QVERIFY(!hadSeen(merged.at(1), merged.at(0)));
+}
+
+// A history has one character for each write of one actor, the oldest first; each writer had read the write
+// before. v: a value, d: a delete, ?: a value that the history lacks, r: a delete whose tombstone was reaped.
+void ClientInspectionTest::anUndoBringsBackWhatTheLastWriteReplaced_data()
+{
+    using Expected = tl::expected<QString, NoUndo>;
+    QTest::addColumn<Expected>("expected");
+    QTest::newRow("vvv") << Expected(QStringLiteral("a:2"));
+    QTest::newRow("vvd") << Expected(QStringLiteral("a:2"));
+    QTest::newRow("vdd") << Expected(QStringLiteral("a:1"));
+    QTest::newRow("vvr") << Expected(QStringLiteral("a:2"));
+    QTest::newRow("?vv") << Expected(QStringLiteral("a:2"));
+    QTest::newRow("v") << Expected(tl::unexpect, NoUndo::NothingReplaced);
+    QTest::newRow("vdv") << Expected(tl::unexpect, NoUndo::NothingReplaced);
+    QTest::newRow("v?v") << Expected(tl::unexpect, NoUndo::NotKept);
+    QTest::newRow("?d") << Expected(tl::unexpect, NoUndo::NotKept);
+    QTest::newRow("?r") << Expected(tl::unexpect, NoUndo::NeverWritten);
+}
+
+void ClientInspectionTest::anUndoBringsBackWhatTheLastWriteReplaced()
+{
+    using Expected = tl::expected<QString, NoUndo>;
+    QFETCH(Expected, expected);
+    const QByteArray writes = QTest::currentDataTag();
+    KeyPast past{{}, {}, 16};
+    for (qsizetype i = 0; i < writes.size(); ++i) {
+        ClientVersion version;
+        version.dot = QStringLiteral("a:%1").arg(i + 1);
+        version.deleted = writes.at(i) == 'd';
+        version.seen.emplace();
+        if (i > 0)
+            version.seen->insert(QStringLiteral("a"), static_cast<quint64>(i));
+        if (i + 1 < writes.size())
+            version.supersededMs = i;
+        else if (writes.at(i) == 'v')
+            past.present.siblings.emplaceBack().dot = version.dot;
+        if (writes.at(i) == 'v' || version.deleted)
+            past.versions.prepend(version);
+    }
+    QVERIFY(lastReplacedValue(past).map([](const ClientVersion& version) { return version.dot; }) ==
+            expected);
+    past.keeps = 0;
+    QVERIFY(lastReplacedValue(past).error() == NoUndo::NoHistory);
 }
 
 QTEST_GUILESS_MAIN(ClientInspectionTest)

@@ -1,0 +1,246 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "nodecore/client/inspection/replica_calls.h"
+
+#include "nodecore/client/answer_reader.h"
+#include "nodecore/client/inspection/parsed_by.h"
+
+namespace ringmaster {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr qsizetype mostEntries = 10'000; // of any list in an answer
+constexpr qsizetype mostSentence = 4096;
+constexpr qsizetype mostCursor = 8192;
+
+// Reads a required object within an answer.
+template <class Read>
+void readChild(AnswerReader& from, QLatin1StringView name, Read read)
+{
+    from.require(name);
+    AnswerReader child(from.child(name), name);
+    read(child);
+    if (child.failed())
+        from.fail(name);
+}
+
+QByteArray listedKeyFrom(AnswerReader& from)
+{
+    const std::optional<QByteArray> key = bytesField(from.object(), field::key);
+    if (!key || !Key::fromBytes(*key))
+        from.fail(field::key);
+    return key.value_or(QByteArray());
+}
+
+Slot listedSlotFrom(AnswerReader& from)
+{
+    const int number = from.smallInteger(field::slot, -1);
+    if (number < 0 || number >= slotCount)
+        from.fail(field::slot);
+    return Slot{static_cast<quint16>(number)};
+}
+
+quint64 countFrom(AnswerReader& from, QLatin1StringView name)
+{
+    return static_cast<quint64>(std::max(0, from.smallInteger(name, 0)));
+}
+
+QStringList nodeNamesFrom(AnswerReader& from, QLatin1StringView name)
+{
+    const QJsonArray array = from.object().value(name).toArray();
+    QStringList names;
+    for (const QJsonValue& each : array) {
+        if (!each.isString() || each.toString().size() > maxNameLength || names.size() == mostEntries)
+            from.fail(name);
+        else
+            names.append(each.toString());
+    }
+    return names;
+}
+
+ClientNextPage nextPageFrom(AnswerReader& from)
+{
+    from.require(field::nextCursor);
+    return {from.text(field::nextCursor, mostCursor, {}), from.smallInteger(field::nextSlot, 0)};
+}
+
+ClientTreePath::Branch branchFrom(AnswerReader& from)
+{
+    return {from.requiredText(field::hash, maxWordLength), from.integer(field::objects, 0)};
+}
+
+Parsed<ClientTreePath> treePathFrom(const QJsonObject& object)
+{
+    AnswerReader from(object, {});
+    ClientTreePath path;
+    path.root = branchFrom(from);
+    path.reachesPeer = from.boolean(field::reachable, false);
+    size_t levels = 0;
+    from.each(field::levels, HashTree::leafLevel, [&](AnswerReader& level) {
+        size_t children = 0;
+        level.each(field::children, HashTree::fanOut,
+                   [&](AnswerReader& child) { path.children.at(levels).at(children++) = branchFrom(child); });
+        if (children != HashTree::fanOut)
+            level.fail(field::children);
+        ++levels;
+    });
+    if (levels != HashTree::leafLevel)
+        from.fail(field::levels);
+    return finished(from, std::move(path));
+}
+
+ClientCopy heldVersionsFrom(AnswerReader& from)
+{
+    ClientCopy copy;
+    copy.error = from.text(field::error, mostSentence, {});
+    from.each(field::siblings, mostEntries, [&](AnswerReader& one) {
+        ClientSibling& sibling = copy.siblings.emplaceBack();
+        sibling.dot = one.requiredText(field::dot, maxWordLength);
+        sibling.deleted = one.boolean(field::deleted, false);
+        sibling.bytes = one.integer(field::bytes, 0);
+        sibling.writtenMs = one.integer(field::writtenMs, 0);
+    });
+    const QJsonObject clock = from.child(field::clock);
+    for (auto entry = clock.begin(); entry != clock.end(); ++entry)
+        copy.clock.insert(entry.key(), static_cast<quint64>(entry.value().toInteger()));
+    return copy;
+}
+
+ClientCopy heldCopyFrom(AnswerReader& from)
+{
+    ClientCopy copy = heldVersionsFrom(from);
+    copy.key = listedKeyFrom(from);
+    copy.slot = listedSlotFrom(from);
+    copy.hash = from.requiredText(field::hash, maxWordLength);
+    return copy;
+}
+
+Parsed<ClientCopiesPage> copiesPageFrom(const QJsonObject& object)
+{
+    AnswerReader from(object, {});
+    ClientCopiesPage page{{}, nextPageFrom(from)};
+    from.require(field::copies);
+    from.each(field::copies, mostEntries, [&](AnswerReader& one) { page.copies.append(heldCopyFrom(one)); });
+    return finished(from, std::move(page));
+}
+
+Parsed<ClientLargestPage> largestPageFrom(const QJsonObject& object)
+{
+    AnswerReader from(object, {});
+    const auto sizesFrom = [&](QLatin1StringView name) {
+        QList<ClientKeySize> sizes;
+        from.require(name);
+        from.each(name, mostEntries, [&](AnswerReader& one) {
+            sizes.append({listedKeyFrom(one), one.integer(field::bytes, 0), one.integer(field::siblings, 0)});
+        });
+        return sizes;
+    };
+    ClientLargestPage page{sizesFrom(field::byBytes), sizesFrom(field::bySiblings), nextPageFrom(from)};
+    return finished(from, std::move(page));
+}
+
+template <class Item>
+FrequentItems<Item> frequentFrom(AnswerReader& from, QLatin1StringView name, Item (*itemFrom)(AnswerReader&))
+{
+    FrequentItems<Item> items;
+    items.total = countFrom(from, field::requests);
+    readChild(from, name, [&](AnswerReader& list) {
+        items.othersAtMost = countFrom(list, field::othersAtMost);
+        list.each(field::entries, mostEntries, [&](AnswerReader& one) {
+            const quint64 most = countFrom(one, field::atMost);
+            items.entries.push_back(
+                {itemFrom(one), most, most - std::min(most, countFrom(one, field::atLeast))});
+        });
+    });
+    return items;
+}
+
+Parsed<ClientHotSpots> hotSpotsFrom(const QJsonObject& object)
+{
+    AnswerReader from(object, {});
+    ClientHotSpots spots{from.integer(field::ms, 0), frequentFrom(from, field::keys, listedKeyFrom),
+                         frequentFrom(from, field::slots, listedSlotFrom)};
+    return finished(from, std::move(spots));
+}
+
+Parsed<ClientReapState> reapStateFrom(const QJsonObject& object)
+{
+    AnswerReader from(object, {});
+    ClientReapState state;
+    readChild(from, field::copy, [&](AnswerReader& copy) { state.copy = heldCopyFrom(copy); });
+    readChild(from, field::hinted, [&](AnswerReader& hints) { state.hinted = heldVersionsFrom(hints); });
+    state.voters = nodeNamesFrom(from, field::voters);
+    state.view = from.text(field::view, maxWordLength, {});
+    state.wouldVote = from.boolean(field::wouldVote, false);
+    state.cannotVote = from.text(field::cannotVote, mostSentence, {});
+    if (from.has(field::progress)) {
+        readChild(from, field::progress, [&](AnswerReader& progress) {
+            state.progress = {.stage = progress.requiredWord<ReapStage>(field::stage),
+                              .timeLeftMs = progress.integer(field::timeLeftMs, 0),
+                              .afterMs = progress.integer(field::afterMs, 0),
+                              .quietMs = progress.integer(field::quietMs, 0),
+                              .notVoted = nodeNamesFrom(progress, field::notVoted)};
+        });
+    }
+    return finished(from, std::move(state));
+}
+
+QString percentEncoded(const QByteArray& bytes)
+{
+    return QString::fromLatin1(pathSegment(bytes));
+}
+
+QString sharedRangeQuery(const ClientSharedRange& shared)
+{
+    return u"first=%1&last=%2&peer="_s.arg(shared.range.first.value).arg(shared.range.last.value) +
+           percentEncoded(shared.peer.toUtf8());
+}
+
+QString cursorQuery(const QString& cursor)
+{
+    return u"cursor="_s + percentEncoded(cursor.toUtf8());
+}
+
+} // namespace
+
+void askTreePath(NodeClient& node, const ClientSharedRange& shared, Slot towards, QObject* context,
+                 ClientCallback<ClientTreePath> done)
+{
+    node.json(u"/api/v1/tree?slot=%1&"_s.arg(towards.value) + sharedRangeQuery(shared), context,
+              parsedBy(treePathFrom, std::move(done)));
+}
+
+void askCopies(NodeClient& node, const ClientSharedRange& shared, const QString& cursor, QObject* context,
+               ClientCallback<ClientCopiesPage> done)
+{
+    node.json(u"/api/v1/copies?"_s + sharedRangeQuery(shared) + u'&' + cursorQuery(cursor), context,
+              parsedBy(copiesPageFrom, std::move(done)));
+}
+
+void askTombstones(NodeClient& node, const QString& cursor, QObject* context,
+                   ClientCallback<ClientCopiesPage> done)
+{
+    node.json(u"/api/v1/tombstones?"_s + cursorQuery(cursor), context,
+              parsedBy(copiesPageFrom, std::move(done)));
+}
+
+void askLargest(NodeClient& node, const QString& cursor, QObject* context,
+                ClientCallback<ClientLargestPage> done)
+{
+    node.json(u"/api/v1/largest?"_s + cursorQuery(cursor), context,
+              parsedBy(largestPageFrom, std::move(done)));
+}
+
+void askReapState(NodeClient& node, const Key& key, QObject* context, ClientCallback<ClientReapState> done)
+{
+    node.json(u"/api/v1/reaping/"_s + percentEncoded(key.bytes()), context,
+              parsedBy(reapStateFrom, std::move(done)));
+}
+
+void askHotSpots(NodeClient& node, QObject* context, ClientCallback<ClientHotSpots> done)
+{
+    node.json(u"/api/v1/hot"_s, context, parsedBy(hotSpotsFrom, std::move(done)));
+}
+
+} // namespace ringmaster
