@@ -39,6 +39,8 @@ private Q_SLOTS:
     void aMistakeWritesNothing_data();
     void aMistakeWritesNothing();
     void aHistoryNamesWhatEachWriterHadRead();
+    void aDeleteAndAnOverwriteAreUndone();
+    void anUndoThatIsNotClearWritesNothing();
     void aRepairLeavesNothing();
 
 private:
@@ -353,6 +355,39 @@ void RingctlResolveTest::aHistoryNamesWhatEachWriterHadRead()
     QCOMPARE(green.value("parents"_L1).toArray(), QJsonArray());
     QVERIFY(run({u"history"_s, key}).output.contains("AFTER READING"));
     QCOMPARE(run({u"history"_s, u"unknown"_s}).exitCode, 3);
+}
+
+void RingctlResolveTest::aDeleteAndAnOverwriteAreUndone()
+{
+    const QString key = conflictOf({"red"});
+    QCOMPARE(run({u"put"_s, key, u"blue"_s, u"--replace"_s, u"--quorum"_s, u"3"_s}).exitCode, 0);
+    const RingctlResult unconfirmed = run({u"undo"_s, key});
+    QCOMPARE(unconfirmed.exitCode, 2);
+    QVERIFY2(unconfirmed.output.contains("blue") && unconfirmed.output.contains("red"),
+             unconfirmed.output.constData());
+    QVERIFY(run({u"undo"_s, key, u"--dry-run"_s, u"--json"_s}).output.contains("\"restores\""));
+    QCOMPARE(valueOf(key), "blue");
+    QCOMPARE(run({u"undo"_s, key, u"--yes"_s, u"--quorum"_s, u"3"_s}).exitCode, 0);
+    QCOMPARE(valueOf(key), "red");
+    QCOMPARE(run({u"delete"_s, key, u"--quorum"_s, u"3"_s}).exitCode, 0);
+    const RingctlResult undone = run({u"undo"_s, key, u"--yes"_s});
+    QVERIFY2(undone.output.startsWith("This undoes the delete"), undone.errors.constData());
+    QCOMPARE(valueOf(key), "red");
+    QCOMPARE(siblingsOf(key).size(), 1);
+}
+
+void RingctlResolveTest::anUndoThatIsNotClearWritesNothing()
+{
+    QCOMPARE(run({u"undo"_s, u"unknown"_s, u"--yes"_s}).exitCode, 3);
+    QCOMPARE(run({u"undo"_s, conflictOf({"first"}), u"--yes"_s}).exitCode, 3);
+    const QString key = conflictOf({"a", "b"});
+    const QJsonObject sibling = siblingsOf(key).last().toObject();
+    QCOMPARE(run({u"delete"_s, key, u"--quorum"_s, u"3"_s}).exitCode, 0);
+    QCOMPARE(run({u"undo"_s, key, u"--yes"_s}).exitCode, 6);
+    QCOMPARE(run({u"undo"_s, key, u"--yes"_s, u"--to"_s, u"nonsense"_s}).exitCode, 3);
+    QVERIFY(siblingsOf(key).isEmpty());
+    QCOMPARE(run({u"undo"_s, key, u"--yes"_s, u"--to"_s, sibling.value("dot"_L1).toString()}).exitCode, 0);
+    QCOMPARE(valueOf(key), sibling.value("value"_L1).toString().toUtf8());
 }
 
 QTEST_GUILESS_MAIN(RingctlResolveTest)

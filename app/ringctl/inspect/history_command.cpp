@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // history: lists the versions of a key, superseded ones included.
-#include "app/ringctl/parts/command.h"
+#include "app/ringctl/inspect/history_lookup.h"
+#include "app/ringctl/inspect/undo_command.h"
 #include "app/ringctl/parts/key_call.h"
-#include "app/ringctl/parts/member_calls.h"
 #include "app/ringctl/parts/output.h"
 #include "nodecore/client/client_json.h"
+#include "nodecore/client/undo/undo.h"
 
 #include <QJsonArray>
 
@@ -16,48 +17,12 @@ namespace {
 
 constexpr qsizetype shownBytes = 60;
 
-struct History {
-    QList<ClientVersion> versions; // of all nodes
-    int keeps = 0;                 // the largest number that a node keeps
-    QStringList silent;            // nodes without an answer, each with the reason
-};
-
-History historyFrom(const Members& members, const Key& key)
+QStringList parentDots(const ClientVersion& version, const QList<ClientVersion>& all)
 {
-    const auto answers =
-        askMembers<ClientKeyHistory>(members, [&](NodeClient& client, QObject* context, const auto& done) {
-            client.history(key, context, done);
-        });
-    History history;
-    QList<ClientKeyHistory> heard;
-    for (const MemberAnswer<ClientKeyHistory>& each : answers) {
-        if (!each.answer) {
-            history.silent.append(each.member + u' ' + noAnswerText(each.answer.error()));
-            continue;
-        }
-        heard.append(*each.answer);
-        history.keeps = qMax(history.keeps, each.answer->keeps);
-    }
-    history.versions = mergedHistory(heard);
-    return history;
-}
-
-// The versions in the list that the writer of this one had seen, and that no other of these had seen.
-QStringList parentsOf(const ClientVersion& version, const QList<ClientVersion>& all)
-{
-    QList<const ClientVersion*> seen;
-    for (const ClientVersion& other : all) {
-        if (hadSeen(version, other))
-            seen.append(&other);
-    }
-    QStringList parents;
-    for (const ClientVersion* one : seen) {
-        const bool isCovered = std::any_of(seen.begin(), seen.end(),
-                                           [&](const ClientVersion* other) { return hadSeen(*other, *one); });
-        if (!isCovered)
-            parents.append(one->dot);
-    }
-    return parents;
+    QStringList dots;
+    for (const ClientVersion& parent : parentsOf(version, all))
+        dots.append(parent.dot);
+    return dots;
 }
 
 QJsonObject historyJson(const Key& key, const History& history)
@@ -69,7 +34,7 @@ QJsonObject historyJson(const Key& key, const History& history)
         if (!version.deleted)
             setBytesField(object, u"value"_s, version.value);
         if (version.seen)
-            object.insert(u"parents"_s, QJsonArray::fromStringList(parentsOf(version, history.versions)));
+            object.insert(u"parents"_s, QJsonArray::fromStringList(parentDots(version, history.versions)));
         if (version.supersededMs)
             object.insert(u"superseded_ms"_s, *version.supersededMs);
         versions.append(object);
@@ -84,7 +49,7 @@ void printHistory(const History& history)
 {
     QList<QStringList> rows;
     for (const ClientVersion& version : history.versions) {
-        const QStringList parents = parentsOf(version, history.versions);
+        const QStringList parents = parentDots(version, history.versions);
         rows.append({timeText(version.writtenMs), version.dot,
                      !version.seen       ? u"not known"_s
                      : parents.isEmpty() ? u"nothing"_s
@@ -132,7 +97,8 @@ QList<Command> historyCommands()
              u"Asks every node. Nodes keep superseded versions for 7 days if they were started with "
              "--history. Exit code 3 if no node holds a version; 1 if a node does not answer."_s,
              {keyBase64Option()},
-             history}};
+             history},
+            undoCommand()};
 }
 
 } // namespace ringmaster::ctl

@@ -1,0 +1,170 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "app/ringctl/inspect/undo_command.h"
+
+#include "app/ringctl/inspect/history_lookup.h"
+#include "app/ringctl/parts/await.h"
+#include "app/ringctl/parts/key_call.h"
+#include "app/ringctl/parts/output.h"
+#include "app/ringctl/ring/ring_change.h"
+#include "nodecore/client/client_json.h"
+#include "nodecore/client/undo/undo.h"
+#include "nodecore/records/write_name.h"
+
+#include <QJsonArray>
+
+namespace ringmaster::ctl {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr qsizetype undoPreviewBytes = 1024;
+
+Error errorFor(NoUndo why)
+{
+    const QString choose = u"\"ringctl history\" lists the values that are kept; choose one with --to DOT."_s;
+    switch (why) {
+    case NoUndo::NoHistory:
+        return {ErrorCode::Absent,
+                u"The nodes keep no earlier values. With --history 16 they keep those that "
+                "are replaced from then on."_s};
+    case NoUndo::NeverWritten:
+        return {ErrorCode::Absent, u"No node holds or remembers a version of this key."_s};
+    case NoUndo::NothingReplaced:
+        return {ErrorCode::Absent, u"The last write of this key replaced no value."_s};
+    case NoUndo::NotKept:
+        return {ErrorCode::Absent,
+                u"The history does not keep the value that the last write replaced. "_s + choose};
+    case NoUndo::Ambiguous:
+        return {ErrorCode::Conflict,
+                u"The key has or had siblings, so several values could come back. "_s + choose};
+    case NoUndo::TooLarge:
+        break;
+    }
+    return {ErrorCode::Conflict, u"The key has more siblings than one read returns. Resolve them first."_s};
+}
+
+Result<ClientVersion> valueToRestore(const Invocation& in, const KeyPast& past)
+{
+    if (!in.isSet(u"to"_s) || past.present.siblingsLeft > 0)
+        return lastReplacedValue(past).map_error(errorFor);
+    const QString dot = in.value(u"to"_s);
+    for (const ClientVersion& version : earlierValues(past)) {
+        if (version.dot == dot)
+            return version;
+    }
+    return failure(ErrorCode::Absent,
+                   u"The history keeps no earlier value with the dot %1."_s.arg(shown(dot.toUtf8())));
+}
+
+void printUndo(const Key& key, const KeyPast& past, const ClientVersion& earlier)
+{
+    if (past.present.siblings.isEmpty())
+        print(u"This undoes the delete of %1."_s.arg(shown(key.bytes())));
+    else
+        print(u"This replaces the present value of %1:\n%2"_s.arg(shown(key.bytes()),
+                                                                  siblingsText(past.present.siblings)));
+    print(u"\nIt writes the value of %1 again (%2, %3):\n%4"_s.arg(timeText(earlier.writtenMs), earlier.dot,
+                                                                   counted(earlier.value.size(), u"byte"_s),
+                                                                   preview(earlier.value, undoPreviewBytes)));
+}
+
+QJsonObject undoJson(const Key& key, const KeyPast& past, const ClientVersion& earlier)
+{
+    QJsonObject restores{{u"dot"_s, earlier.dot}, {u"written_ms"_s, earlier.writtenMs}};
+    setBytesField(restores, u"value"_s, earlier.value);
+    QJsonArray replaces;
+    for (const ClientSibling& sibling : past.present.siblings)
+        replaces.append(siblingJson(sibling));
+    QJsonObject object{{u"restores"_s, restores}, {u"replaces"_s, replaces}, {u"written"_s, false}};
+    setBytesField(object, u"key"_s, key.bytes());
+    return object;
+}
+
+ExitCode carryOutUndo(const Invocation& in, NodeClient& client, const KeyCall& call, const KeyPast& past,
+                      const ClientVersion& earlier)
+{
+    ClientOptions options = call.options;
+    options.idempotencyId = newWriteName();
+    const auto written = await<ClientValue>([&](QObject* context, auto done) {
+        writeUndo(client, call.key, past, earlier, options, context, done);
+    });
+    if (!written && written.error().word == ErrorWord::PreconditionFailed)
+        return fail(ExitCode::Conflict, written.error().word.text(),
+                    u"The key has changed meanwhile. Nothing was written. Run the command again to see its "
+                    "present value."_s,
+                    in.json);
+    if (!written)
+        return fail(written.error(), in.json);
+    if (in.json) {
+        QJsonObject report = undoJson(call.key, past, earlier);
+        report.insert(u"written"_s, true);
+        report.insert(u"sibling_count"_s, written->siblingCount);
+        report.insert(u"quorum"_s, quorumJson(written->quorum));
+        printJson(report);
+        return ExitCode::Ok;
+    }
+    print(u"\n%1: written (%2)"_s.arg(shown(call.key.bytes()), quorumText(written->quorum)));
+    if (written->siblingCount > 1)
+        print(u"Another client wrote at the same time. Its value is kept as a sibling."_s);
+    return ExitCode::Ok;
+}
+
+ExitCode undo(const Invocation& in)
+{
+    const auto call = keyCallFrom(in);
+    if (!call)
+        return fail(call.error(), in.json);
+    const auto members = membersToAsk(in);
+    if (!members)
+        return fail(members.error(), in.json);
+    NodeClient client(in.nodes);
+    const auto present = read(client, {call->key, {}});
+    if (!present)
+        return fail(present.error(), in.json);
+    const History history = historyFrom(*members, call->key);
+    for (const QString& silent : history.silent)
+        note(u"%1: the history may be incomplete."_s.arg(silent));
+    const KeyPast past{*present, history.versions, history.keeps};
+    const Result<ClientVersion> earlier = valueToRestore(in, past);
+    if (!earlier) {
+        const bool isAbsent = earlier.error().code == ErrorCode::Absent;
+        return fail(isAbsent ? ExitCode::Absent : ExitCode::Conflict,
+                    textOf(isAbsent ? ErrorWord::Absent : ErrorWord::Conflict),
+                    u"Nothing was written. "_s + earlier.error().message, in.json);
+    }
+    if (!in.json)
+        printUndo(call->key, past, *earlier);
+    if (in.isSet(u"dry-run"_s)) {
+        if (in.json)
+            printJson(undoJson(call->key, past, *earlier));
+        return ExitCode::Ok;
+    }
+    if (const auto declined = confirm(in))
+        return *declined;
+    return carryOutUndo(in, client, *call, past, *earlier);
+}
+
+} // namespace
+
+Command undoCommand()
+{
+    return {
+        u"undo"_s,
+        u"KEY"_s,
+        1,
+        u"Bring back the value that a delete or an overwrite has replaced."_s,
+        u"Shows what would be undone, asks for confirmation, and writes the earlier value as a new version. "
+        "It replaces only what it has shown. The value comes from the history, so the nodes must run with "
+        "--history. Exit code 3 if the history does not keep the value; 6 if several values could come "
+        "back, or if the key has changed meanwhile."_s,
+        {{u"to"_s, u"Bring back the value with this dot; see \"ringctl history\"."_s, u"DOT"_s},
+         {u"dry-run"_s, u"Only show what would be undone."_s},
+         {{u"y"_s, u"yes"_s}, u"Do not ask for confirmation."_s},
+         quorumOption(u"W"_s),
+         timeoutOption(),
+         keyBase64Option()},
+        undo};
+}
+
+} // namespace ringmaster::ctl
