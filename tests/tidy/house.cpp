@@ -99,6 +99,8 @@ const QList<Agreement>& agreements()
          QStringLiteral("a change that destroys data is confirmed")},
         {QStringLiteral("ui/inspector"), QStringLiteral("ui/values"),
          QStringLiteral("the inspector shows the values of a key")},
+        {QStringLiteral("ui/inspector"), QStringLiteral("ui/confirm"),
+         QStringLiteral("an undo in a production cluster is confirmed")},
         {QStringLiteral("ui/inspector"), QStringLiteral("ui/causality"),
          QStringLiteral("the inspector shows how the versions of a key came about")},
         {QStringLiteral("ui/clusters"), QStringLiteral("ui/forms"),

@@ -3,6 +3,7 @@
 
 #include "ui/inspector/ownership_bars.h"
 #include "ui/inspector/scroll_body.h"
+#include "ui/inspector/undo_prompt.h"
 #include "ui/session/words.h"
 #include "ui/theme/style_sheet.h"
 
@@ -14,6 +15,7 @@ namespace ringmaster {
 InspectorPanel::InspectorPanel(Session& session, const Theme& theme, QWidget* parent)
     : QStackedWidget(parent)
     , m_session(session)
+    , m_theme(theme)
     , m_ownership(new OwnershipBars(theme, this))
     , m_empty(makeEmptyPane())
     , m_key(new KeyPane(theme, this))
@@ -36,10 +38,32 @@ InspectorPanel::InspectorPanel(Session& session, const Theme& theme, QWidget* pa
         if (const Key* key = std::get_if<Key>(&m_session.selection()))
             Q_EMIT conflictAsked(isUtf8(key->bytes()) ? QString::fromUtf8(key->bytes()) : QString());
     });
+    connect(m_key, &KeyPane::historyAsked, this, &InspectorPanel::openHistory);
+    connect(m_key, &KeyPane::radarAsked, this, [this] {
+        if (const Key* key = std::get_if<Key>(&m_session.selection()))
+            Q_EMIT replicasAsked(QStringLiteral("deleted:") +
+                                 QString::fromLatin1(key->bytes().toPercentEncoding()));
+    });
+    connect(m_range, &RangePane::treesAsked, this, [this] {
+        if (const auto* range = std::get_if<SelectedRange>(&m_session.selection()))
+            Q_EMIT replicasAsked(QStringLiteral("range:%1").arg(range->last.value));
+    });
     connect(m_node, &NodePane::logAsked, this, &InspectorPanel::logAsked);
     connect(&m_session, &Session::factsChanged, this, &InspectorPanel::showSelection);
     connect(&m_session, &Session::selectionChanged, this, &InspectorPanel::showSelection);
     showSelection();
+}
+
+void InspectorPanel::openHistory()
+{
+    const Key* key = std::get_if<Key>(&m_session.selection());
+    if (key == nullptr) {
+        Q_EMIT said(tr("Select a key first, to see its history."));
+        return;
+    }
+    auto* prompt = new UndoPrompt(*key, m_session, m_theme, window());
+    connect(prompt, &UndoPrompt::said, this, &InspectorPanel::said);
+    prompt->open();
 }
 
 void InspectorPanel::showSelection()

@@ -21,10 +21,13 @@ public:
 
     void offerNodeActions(const QList<QAction*>& actions) { m_node->offerActions(actions); }
     void offerNodeRemedy(QAction* action) { m_node->offerRemedy(action); }
+    // Opens the history of the selected key, in which a delete or an overwrite can be undone.
+    void openHistory();
 
 Q_SIGNALS:
     void logAsked(const QString& name);
-    void conflictAsked(const QString& key); // empty if the key is not text
+    void conflictAsked(const QString& key);     // empty if the key is not text
+    void replicasAsked(const QString& subject); // for the page Replicas
     void said(const QString& message);
 
 private:
@@ -32,6 +35,7 @@ private:
     void showSelection();
 
     Session& m_session;
+    const Theme& m_theme;
     OwnershipBars* m_ownership;
     QWidget* m_empty;
     KeyPane* m_key;

@@ -29,6 +29,14 @@ QString positionWords(Position position)
     return QStringLiteral("0x") + hex;
 }
 
+// A read finds no value, although replicas hold versions.
+bool isDeleted(const KeyInspection& inspection)
+{
+    return inspection.versions && inspection.versions->isEmpty() &&
+           std::any_of(inspection.rows.begin(), inspection.rows.end(),
+                       [](const PlacementRow& row) { return !row.versions.isEmpty(); });
+}
+
 QString siblingWords(const KeyInspection& inspection)
 {
     if (!inspection.versions)
@@ -66,7 +74,15 @@ KeyPane::KeyPane(const Theme& theme, QWidget* parent)
     , m_table(new PlacementTable(theme, this))
     , m_note(makeLabel({}, QStringLiteral("secondary"), this))
     , m_conflict(new QPushButton(tr("Open the conflict"), this))
+    , m_history(new QPushButton(tr("History and undo…"), this))
+    , m_radar(new QPushButton(tr("When does the tombstone go?"), this))
 {
+    m_history->setObjectName(QStringLiteral("openHistory"));
+    m_history->setProperty("kind", QStringLiteral("link"));
+    connect(m_history, &QPushButton::clicked, this, &KeyPane::historyAsked);
+    m_radar->setObjectName(QStringLiteral("openRadar"));
+    m_radar->setProperty("kind", QStringLiteral("link"));
+    connect(m_radar, &QPushButton::clicked, this, &KeyPane::radarAsked);
     m_conflict->setObjectName(QStringLiteral("openConflict"));
     m_conflict->setProperty("kind", QStringLiteral("link"));
     connect(m_conflict, &QPushButton::clicked, this, &KeyPane::conflictAsked);
@@ -106,6 +122,8 @@ QWidget* KeyPane::buildBody()
     m_cards = new QVBoxLayout;
     m_cards->setSpacing(8);
     layout->addLayout(m_cards);
+    layout->addWidget(m_history, 0, Qt::AlignLeft);
+    layout->addWidget(m_radar, 0, Qt::AlignLeft);
     layout->addStretch(1);
     return body;
 }
@@ -126,7 +144,10 @@ void KeyPane::show(const KeyInspection& inspection)
     m_table->setRows(inspection.rows);
     if (!m_shown || m_shown->versions != inspection.versions)
         showVersions(inspection.versions.value_or(QList<VersionCard>()));
-    m_note->setText(!inspection.versions             ? tr("Reading…")
+    const bool hasTombstone = isDeleted(inspection);
+    m_radar->setVisible(hasTombstone);
+    m_note->setText(!inspection.versions ? tr("Reading…")
+                    : hasTombstone ? tr("This key is deleted. Its replicas keep a tombstone for a while.")
                     : inspection.versions->isEmpty() ? tr("Nothing is stored under this key. Write it below.")
                                                      : QString());
     m_note->setVisible(!m_note->text().isEmpty());

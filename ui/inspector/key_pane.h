@@ -26,6 +26,8 @@ public:
 Q_SIGNALS:
     void nodeAsked(const QString& name);
     void conflictAsked();
+    void historyAsked();
+    void radarAsked();
     void said(const QString& message); // the outcome of copying or saving a value
 
 private:
@@ -43,6 +45,8 @@ private:
     PlacementTable* m_table;
     QLabel* m_note; // shown instead of versions
     QPushButton* m_conflict;
+    QPushButton* m_history;
+    QPushButton* m_radar;
     QVBoxLayout* m_cards;
 };
 

@@ -7,6 +7,7 @@
 #include "ui/theme/style_sheet.h"
 
 #include <QLabel>
+#include <QPushButton>
 #include <QVBoxLayout>
 
 namespace ringmaster {
@@ -29,6 +30,11 @@ RangePane::RangePane(const Theme& theme, QWidget* parent)
     lines->setSpacing(4);
     lines->addWidget(makeLabel(tr("ITS KEYS LIVE ON"), QStringLiteral("section"), body));
     lines->addWidget(m_table);
+    auto* trees = new QPushButton(tr("Compare the replicas"), body);
+    trees->setObjectName(QStringLiteral("openRangeTrees"));
+    trees->setProperty("kind", QStringLiteral("link"));
+    connect(trees, &QPushButton::clicked, this, &RangePane::treesAsked);
+    lines->addWidget(trees, 0, Qt::AlignLeft);
     lines->addStretch(1);
     layout->addWidget(new ScrollBody(body, this), 1);
     connect(m_table, &PlacementTable::nodeAsked, this, &RangePane::nodeAsked);

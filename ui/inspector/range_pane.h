@@ -23,6 +23,7 @@ public:
 
 Q_SIGNALS:
     void nodeAsked(const QString& name);
+    void treesAsked();
 
 private:
     QLabel* m_title;

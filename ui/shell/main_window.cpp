@@ -183,6 +183,8 @@ void MainWindow::connectParts()
     connect(m_inspector, &InspectorPanel::said, m_status, &StatusLine::say);
     connect(m_inspector, &InspectorPanel::conflictAsked, this,
             [this](const QString& key) { enterPage(QStringLiteral("conflicts"), key); });
+    connect(m_inspector, &InspectorPanel::replicasAsked, this,
+            [this](const QString& subject) { openPage(QStringLiteral("replicas"), subject); });
     connect(m_dock, &DataDock::keyShown, &m_session, &Session::selectRead);
     connect(m_dock, &DataDock::openAsked, this, &MainWindow::showForms);
 }
@@ -202,6 +204,8 @@ void MainWindow::addShortcuts()
         showForms(true);
         m_dock->readForm()->focusKey();
     });
+    act(tr("History of the selected key, and undo…"), tr("Ctrl+Shift+H"),
+        [this] { m_inspector->openHistory(); });
     act(tr("Close the window"), tr("Ctrl+Q"), [this] { close(); });
     act(tr("Show all keys of the window"), tr("?"), [this] { showKeys(); });
     new CommandPalette(

@@ -1,0 +1,279 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/inspector/undo_prompt.h"
+
+#include "nodecore/base/utf8.h"
+#include "nodecore/records/write_name.h"
+#include "ui/confirm/danger_prompt.h"
+#include "ui/session/words.h"
+#include "ui/theme/elided_label.h"
+#include "ui/theme/style_sheet.h"
+#include "ui/theme/text_table.h"
+
+#include <QBoxLayout>
+#include <QDateTime>
+#include <QPlainTextEdit>
+#include <QPushButton>
+
+namespace ringmaster {
+
+namespace {
+
+constexpr qsizetype bytesInRow = 200;
+constexpr qsizetype bytesInPane = 8000;
+
+QString undoValueText(const QByteArray& value)
+{
+    const QString beginning = isUtf8(value) ? visibleLines(textFromUtf8(value).left(bytesInPane))
+                                            : visibleBytes(value.left(bytesInPane));
+    return value.size() > bytesInPane
+               ? UndoPrompt::tr("%1\n… %2 in all").arg(beginning, sizeWords(value.size()))
+               : beginning;
+}
+
+QString writtenWords(qint64 ms)
+{
+    return QDateTime::fromMSecsSinceEpoch(ms).toString(QStringLiteral("yyyy-MM-dd HH:mm:ss"));
+}
+
+QString noUndoWords(NoUndo why)
+{
+    switch (why) {
+    case NoUndo::NoHistory:
+        return UndoPrompt::tr(
+            "The nodes keep no earlier values, so nothing can be undone. Started with --history 16, "
+            "they keep the values that are replaced from then on.");
+    case NoUndo::NeverWritten:
+        return UndoPrompt::tr("No replica holds or remembers a version of this key.");
+    case NoUndo::NothingReplaced:
+        return UndoPrompt::tr("The last write replaced no value.");
+    case NoUndo::NotKept:
+        return UndoPrompt::tr(
+            "The history does not keep the value that the last write replaced. That value was too "
+            "large or too old, or was replaced while no history was kept.");
+    case NoUndo::Ambiguous:
+        return UndoPrompt::tr("The key has or had siblings. Choose the value to bring back.");
+    case NoUndo::TooLarge:
+        break;
+    }
+    return UndoPrompt::tr("The key has more siblings than one read returns. Resolve the conflict first.");
+}
+
+QString presentText(const ClusterFacts& facts, const ClientValue& present)
+{
+    QStringList parts;
+    for (const ClientSibling& sibling : present.siblings)
+        parts.append(QStringLiteral("%1 · %2\n%3")
+                         .arg(dotWords(facts, sibling.dot), writtenWords(sibling.writtenMs),
+                              sibling.deleted ? UndoPrompt::tr("(deleted)") : undoValueText(sibling.value)));
+    return parts.isEmpty() ? UndoPrompt::tr("(The key has no value.)") : parts.join(QStringLiteral("\n\n"));
+}
+
+} // namespace
+
+UndoPrompt::UndoPrompt(Key key, Session& session, const Theme& theme, QWidget* parent)
+    : QDialog(parent)
+    , m_key(std::move(key))
+    , m_session(session)
+    , m_state(makeLabel({}, QStringLiteral("body"), this))
+    , m_problem(makeLabel({}, QStringLiteral("warning"), this))
+    , m_versions(
+          new TextTable(theme, {{tr("Version"), 110}, {tr("Written"), 160}, {tr("Earlier value")}}, this))
+{
+    setAttribute(Qt::WA_DeleteOnClose);
+    setWindowTitle(tr("History and undo"));
+    resize(720, 520);
+    auto* title = new ElidedLabel(QStringLiteral("title"), this);
+    title->setWhole(visibleBytes(m_key.bytes()));
+    m_state->setObjectName(QStringLiteral("undoState"));
+    m_state->setWordWrap(true);
+    m_problem->setObjectName(QStringLiteral("undoProblem"));
+    m_problem->setWordWrap(true);
+    m_problem->hide();
+    m_versions->setObjectName(QStringLiteral("earlierValues"));
+    m_versions->setAccessibleName(tr("Earlier values"));
+    auto* layout = new QVBoxLayout(this);
+    layout->setContentsMargins(24, 20, 24, 20);
+    layout->setSpacing(8);
+    layout->addWidget(title);
+    layout->addWidget(m_state);
+    layout->addWidget(m_versions, 1);
+    layout->addLayout(buildValues(), 1);
+    layout->addWidget(m_problem);
+    layout->addLayout(buildButtons());
+    connect(m_versions, &TextTable::chosen, this, &UndoPrompt::showChoice);
+    read();
+}
+
+QLayout* UndoPrompt::buildValues()
+{
+    auto* both = new QHBoxLayout;
+    both->setSpacing(12);
+    const auto addPane = [&](const QString& title, const QString& name) {
+        auto* pane = new QPlainTextEdit(this);
+        pane->setObjectName(name);
+        pane->setAccessibleName(title);
+        pane->setReadOnly(true);
+        pane->setTabChangesFocus(true);
+        auto* column = new QVBoxLayout;
+        column->setSpacing(4);
+        column->addWidget(makeLabel(title, QStringLiteral("section"), this));
+        column->addWidget(pane);
+        both->addLayout(column);
+        return pane;
+    };
+    m_undone = addPane(tr("WOULD BE UNDONE"), QStringLiteral("undone"));
+    m_written = addPane(tr("WOULD BE WRITTEN"), QStringLiteral("restored"));
+    return both;
+}
+
+// No button is the default, so that Return in the table neither writes nor closes.
+QLayout* UndoPrompt::buildButtons()
+{
+    auto* close = new QPushButton(tr("Close"), this);
+    m_write = new QPushButton(tr("Write the earlier value"), this);
+    m_write->setObjectName(QStringLiteral("writeUndo"));
+    m_write->setProperty("kind", QStringLiteral("good"));
+    m_write->setShortcut(QKeySequence(tr("Ctrl+Return")));
+    m_write->setToolTip(plainToolTip(tr("Write the earlier value (Ctrl+Return)")));
+    close->setAutoDefault(false);
+    m_write->setAutoDefault(false);
+    connect(close, &QPushButton::clicked, this, &QDialog::reject);
+    connect(m_write, &QPushButton::clicked, this, &UndoPrompt::confirm);
+    auto* buttons = new QHBoxLayout;
+    buttons->addWidget(close);
+    buttons->addStretch(1);
+    buttons->addWidget(m_write);
+    return buttons;
+}
+
+void UndoPrompt::read()
+{
+    m_past.reset();
+    m_state->setText(tr("Reading…"));
+    showChoice();
+    m_session.source().client().get(m_key, {}, this, [this](const ClientResult<ClientValue>& present) {
+        if (present)
+            return askHistories(*present);
+        m_state->setText(tr("The key cannot be read, so nothing can be undone now."));
+        showProblem(visibleText(present.error().message));
+    });
+}
+
+// An unreachable replica is not asked, because it may be frozen and keep the prompt waiting.
+void UndoPrompt::askHistories(const ClientValue& present)
+{
+    const ClusterFacts& facts = m_session.facts();
+    QStringList asked;
+    m_silent.clear();
+    for (const int index : primariesOf(facts, m_key)) {
+        const MemberSnapshot& member = facts.snapshot.members.at(index);
+        (member.reachable ? asked : m_silent).append(member.name);
+    }
+    if (asked.isEmpty())
+        return m_state->setText(tr("No replica of this key can be reached, so its history is not known."));
+    const auto heard = std::make_shared<QList<ClientKeyHistory>>();
+    const auto missing = std::make_shared<qsizetype>(asked.size());
+    for (const QString& name : std::as_const(asked)) {
+        const auto take = [this, name, present, heard,
+                           missing](const ClientResult<ClientKeyHistory>& history) {
+            if (history)
+                heard->append(*history);
+            else
+                m_silent.append(name);
+            if (--*missing > 0)
+                return;
+            if (heard->isEmpty())
+                return m_state->setText(tr("No replica of this key answers, so its history is not known."));
+            m_past = keyPastOf(present, *heard);
+            showPast();
+        };
+        m_session.source().clientOf(name).history(m_key, this, take);
+    }
+}
+
+void UndoPrompt::showPast()
+{
+    const ClusterFacts& facts = m_session.facts();
+    QList<TextRow> rows;
+    for (const ClientVersion& version : earlierValues(*m_past))
+        rows.append({version.dot.toUtf8(),
+                     {{dotWords(facts, version.dot), FontRole::Strong},
+                      {writtenWords(version.writtenMs), FontRole::Secondary},
+                      {visibleBytes(version.value.left(bytesInRow)), FontRole::Mono}}});
+    m_versions->setRows(rows);
+    m_versions->setEmptyText(tr("The history has no earlier value."));
+    const auto last = lastReplacedValue(*m_past);
+    if (!chosenVersion())
+        m_versions->choose(last ? last->dot.toUtf8() : QByteArray());
+    QString state =
+        !last ? noUndoWords(last.error())
+        : m_past->present.siblings.isEmpty()
+            ? tr("The delete replaced %1. An undo writes the chosen value again, as a new version.")
+                  .arg(dotWords(facts, last->dot))
+            : tr("The last write replaced %1. An undo writes the chosen value again, as a new version.")
+                  .arg(dotWords(facts, last->dot));
+    if (!m_silent.isEmpty())
+        state += QLatin1Char(' ') + tr("The history of %1 is missing.").arg(listed(m_silent, tr("and")));
+    m_state->setText(state);
+    m_undone->setPlainText(presentText(facts, m_past->present));
+    showChoice();
+}
+
+std::optional<ClientVersion> UndoPrompt::chosenVersion() const
+{
+    for (const ClientVersion& version : m_past ? earlierValues(*m_past) : QList<ClientVersion>()) {
+        if (version.dot.toUtf8() == m_versions->chosenId())
+            return version;
+    }
+    return std::nullopt;
+}
+
+void UndoPrompt::showChoice()
+{
+    const std::optional<ClientVersion> earlier = chosenVersion();
+    m_written->setPlainText(earlier ? undoValueText(earlier->value) : QString());
+    m_write->setEnabled(earlier && m_past->present.siblingsLeft == 0);
+}
+
+void UndoPrompt::confirm()
+{
+    const ClientVersion earlier = *chosenVersion();
+    if (!m_session.mark().production)
+        return write(earlier);
+    DangerPrompt::ask({tr("Write the earlier value?"), tr("It replaces the present value for all clients."),
+                       tr("Write it")},
+                      m_session.mark(), this, [this, earlier] { write(earlier); });
+}
+
+void UndoPrompt::write(const ClientVersion& earlier)
+{
+    const KeyPast past = *std::exchange(m_past, std::nullopt);
+    m_write->setEnabled(false);
+    m_state->setText(tr("Writing…"));
+    showProblem({});
+    ClientOptions options;
+    options.idempotencyId = newWriteName();
+    writeUndo(m_session.source().client(), m_key, past, earlier, options, this,
+              [this](const ClientResult<ClientValue>& written) {
+                  if (written) {
+                      Q_EMIT said(written->siblingCount > 1
+                                      ? tr("The earlier value is written. Another client wrote at the same "
+                                           "time; its value is a sibling.")
+                                      : tr("The earlier value is written, as a new version."));
+                      return accept();
+                  }
+                  showProblem(written.error().word == ErrorWord::PreconditionFailed
+                                  ? tr("The key has changed meanwhile, so nothing was written. Look at its "
+                                       "present value first.")
+                                  : visibleText(written.error().message));
+                  read();
+              });
+}
+
+void UndoPrompt::showProblem(const QString& problem)
+{
+    m_problem->setText(problem);
+    m_problem->setVisible(!problem.isEmpty());
+}
+
+} // namespace ringmaster
