@@ -88,6 +88,8 @@ private:
         }
         for (const auto& [owner, writes] : waiting) {
             if (writes > 0)
+                m_found.pair = QStringList{QString(), owner};
+            if (writes > 0)
                 m_found.reasons.append((isReachable(owner)
                                             ? text("%1 is back, and is receiving %2.")
                                             : text("%1 cannot be reached. Waiting for it: %2."))
@@ -105,6 +107,10 @@ private:
                     continue;
                 const std::optional<qint64> slotsLeft = m_differences.between(a->name, b->name);
                 m_notCompared += slotsLeft ? 0 : 1;
+                if (slotsLeft.value_or(0) > m_found.slotsLeft) {
+                    m_found.slotsLeft = *slotsLeft;
+                    m_found.pair = QStringList{a->name, b->name};
+                }
                 if (slotsLeft.value_or(0) > 0)
                     pairs.emplace_back(
                         *slotsLeft,
@@ -114,7 +120,6 @@ private:
         }
         std::stable_sort(pairs.begin(), pairs.end(),
                          [](const auto& a, const auto& b) { return a.first > b.first; });
-        m_found.slotsLeft = pairs.empty() ? 0 : pairs.front().first;
         const auto named = std::min(mostPairsNamed, static_cast<qsizetype>(pairs.size()));
         for (qsizetype i = 0; i < named; ++i)
             m_found.reasons.append(pairs.at(static_cast<size_t>(i)).second);

@@ -22,6 +22,7 @@ struct Convergence {
     qint64 hints = 0;      // writes that have not reached one of their replicas
     qint64 slotsLeft = 0;  // that differ between the two nodes that differ most
     qint64 tombstones = 0; // that cannot be reaped; they do not make replicas unequal
+    QStringList pair;      // two nodes whose trees differ, if known; an empty name stands for any node
     QString headline;
     QStringList reasons; // the most important first
 };

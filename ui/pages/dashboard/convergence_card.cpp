@@ -9,6 +9,7 @@
 #include <QGridLayout>
 #include <QLabel>
 #include <QPainter>
+#include <QPushButton>
 
 namespace ringmaster {
 
@@ -82,6 +83,8 @@ ConvergenceCard::ConvergenceCard(const Theme& theme, QWidget* parent)
     , m_reasons(makeLabel({}, QStringLiteral("body"), this))
     , m_hour(makeLabel({}, QStringLiteral("secondary"), this))
     , m_strip(new ConvergenceStrip(theme, this))
+    , m_trees(new QPushButton(tr("See where the replicas differ"), this))
+    , m_tombstones(new QPushButton(tr("See what the deleted keys wait for"), this))
 {
     setProperty("card", QStringLiteral("panel"));
     m_headline->setObjectName(QStringLiteral("convergenceHeadline"));
@@ -99,9 +102,27 @@ ConvergenceCard::ConvergenceCard(const Theme& theme, QWidget* parent)
     layout->addWidget(m_strip, 0, 4, Qt::AlignRight | Qt::AlignVCenter);
     layout->addWidget(m_reasons, 1, 1, 1, 3, Qt::AlignTop);
     layout->addWidget(m_hour, 1, 4, Qt::AlignRight | Qt::AlignTop);
+    layout->addLayout(buildLinks(), 2, 1, 1, 4);
     layout->setColumnStretch(3, 1);
     connect(&theme, &Theme::changed, this, &ConvergenceCard::showSign);
     showSign();
+}
+
+QLayout* ConvergenceCard::buildLinks()
+{
+    auto* links = new QHBoxLayout;
+    for (QPushButton* link : {m_trees, m_tombstones}) {
+        link->setProperty("kind", QStringLiteral("link"));
+        link->hide();
+        links->addWidget(link);
+    }
+    links->addStretch(1);
+    m_trees->setObjectName(QStringLiteral("openTrees"));
+    connect(m_trees, &QPushButton::clicked, this,
+            [this] { Q_EMIT replicasAsked(QStringLiteral("trees:") + m_pair.join(QLatin1Char(','))); });
+    connect(m_tombstones, &QPushButton::clicked, this,
+            [this] { Q_EMIT replicasAsked(QStringLiteral("deleted:")); });
+    return links;
 }
 
 void ConvergenceCard::showSign()
@@ -116,6 +137,9 @@ void ConvergenceCard::showState(const Convergence& now, const ConvergenceLog& lo
 {
     m_state = now.state;
     showSign();
+    m_pair = now.pair;
+    m_trees->setVisible(now.state == State::Differing);
+    m_tombstones->setVisible(now.tombstones > 0);
     m_headline->setText(now.headline);
     const qint64 sinceMs = log.sinceMs();
     const bool isKnown = sinceMs > 0 && now.state != State::Unknown;

@@ -8,6 +8,7 @@
 #include <QFrame>
 
 class QLabel;
+class QPushButton;
 
 namespace ringmaster {
 
@@ -36,7 +37,11 @@ public:
     ConvergenceCard(const Theme& theme, QWidget* parent);
     void showState(const Convergence& now, const ConvergenceLog& log, qint64 nowMs);
 
+Q_SIGNALS:
+    void replicasAsked(const QString& subject); // for the page Replicas
+
 private:
+    QLayout* buildLinks();
     void showSign();
 
     const Theme& m_theme;
@@ -47,6 +52,9 @@ private:
     QLabel* m_reasons;
     QLabel* m_hour;
     ConvergenceStrip* m_strip;
+    QPushButton* m_trees;
+    QPushButton* m_tombstones;
+    QStringList m_pair; // see Convergence::pair
 };
 
 } // namespace ringmaster

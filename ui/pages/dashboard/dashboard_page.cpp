@@ -2,6 +2,7 @@
 #include "ui/pages/dashboard/dashboard_page.h"
 
 #include "ui/pages/dashboard/charts/chart_stack.h"
+#include "ui/pages/dashboard/keys/key_board.h"
 #include "ui/pages/dashboard/nodes_column.h"
 #include "ui/session/words.h"
 #include "ui/theme/elided_label.h"
@@ -82,9 +83,14 @@ void DashboardPage::build()
     m_side->setFocusPolicy(Qt::NoFocus);
     m_side->setFixedWidth(NodesColumn::columnWidth + m_side->verticalScrollBar()->sizeHint().width());
     connect(m_column, &NodesColumn::nodeChosen, this, &DashboardPage::showNode);
+    connect(m_card, &ConvergenceCard::replicasAsked, this,
+            [this](const QString& subject) { m_context.openPage(QStringLiteral("replicas"), subject); });
+    m_keys = new KeyBoard(m_context, this);
+    m_keys->hide();
     auto* below = new QHBoxLayout;
     below->setSpacing(0);
     below->addWidget(m_scroll, 1);
+    below->addWidget(m_keys, 1);
     below->addWidget(m_side);
     auto* layout = new QVBoxLayout(this);
     layout->setContentsMargins(24, 14, 24, 4);
@@ -106,6 +112,10 @@ QWidget* DashboardPage::buildHead()
     m_nodeButton->setAccessibleName(tr("Node"));
     m_nodeButton->setProperty("kind", QStringLiteral("small"));
     m_nodeButton->setMenu(new QMenu(m_nodeButton));
+    m_keysButton = new QPushButton(tr("Hot keys"), head);
+    m_keysButton->setCheckable(true);
+    m_keysButton->setProperty("kind", QStringLiteral("choice"));
+    connect(m_keysButton, &QPushButton::toggled, this, &DashboardPage::showKeys);
     m_pause = new QPushButton(tr("Pause"), head);
     m_pause->setObjectName(QStringLiteral("pauseCharts"));
     m_pause->setProperty("kind", QStringLiteral("small"));
@@ -122,6 +132,8 @@ QWidget* DashboardPage::buildHead()
     addLengths(layout);
     layout->addWidget(m_pause);
     layout->addWidget(exporting);
+    layout->addWidget(m_keysButton);
+    m_chartButtons += {m_pause, exporting};
     return head;
 }
 
@@ -136,6 +148,7 @@ void DashboardPage::addLengths(QLayout* to)
         button->setChecked(minutes == 5);
         button->setProperty("kind", QStringLiteral("choice"));
         m_lengths->addButton(button, minutes);
+        m_chartButtons.append(button);
         to->addWidget(button);
     }
     connect(m_lengths, &QButtonGroup::idClicked, this, [this](int minutes) { showLast(minutes * minuteMs); });
@@ -150,6 +163,7 @@ void DashboardPage::addActions()
     addAct(tr("Charts of the next node"), tr("N"), [this] { showNextNode(1); });
     addAct(tr("Charts of the previous node"), tr("Shift+N"), [this] { showNextNode(-1); });
     addAct(tr("Charts of all nodes together"), tr("A"), [this] { showNode({}); });
+    addAct(tr("Hot and large keys, or the charts again"), tr("H"), [this] { m_keysButton->toggle(); });
     addAct(tr("Save a picture of the charts…"), {}, [this] { askExport(QStringLiteral("png")); });
     addAct(tr("Save the charts' figures as a table…"), {}, [this] { askExport(QStringLiteral("csv")); });
 }
@@ -186,6 +200,25 @@ void DashboardPage::resizeEvent(QResizeEvent* event)
     m_side->setVisible(width() >= leastWidthForColumn);
     if (isVisible())
         showFigures();
+}
+
+void DashboardPage::showSubject(const QString& subject)
+{
+    if (subject == QLatin1String(":keys"))
+        m_keysButton->setChecked(true);
+    else
+        showNode(subject);
+}
+
+void DashboardPage::showKeys(bool areShown)
+{
+    m_scroll->setVisible(!areShown);
+    m_keys->setVisible(areShown);
+    for (QWidget* button : std::as_const(m_chartButtons))
+        button->setVisible(!areShown);
+    setFocusProxy(areShown ? static_cast<QWidget*>(m_keys) : m_charts);
+    setFocus();
+    showFigures();
 }
 
 void DashboardPage::takeSample()
@@ -228,7 +261,7 @@ void DashboardPage::showSubtitle(const QList<Absence>& absences)
     for (const Absence& absence : absences)
         away.append(absence.node);
     away.removeDuplicates();
-    if (!away.isEmpty())
+    if (!away.isEmpty() && m_keys->isHidden())
         parts.append(tr("grey: %1 did not answer").arg(listed(away, tr("or"))));
     m_subtitle->setWhole(parts.join(QStringLiteral(" · ")), Qt::ElideRight);
 }
@@ -276,6 +309,7 @@ void DashboardPage::showNode(const QString& name)
         return;
     m_node = name;
     m_column->setNode(name);
+    m_keys->setNode(name);
     m_nodeButton->setText(name.isEmpty() ? tr("All nodes") : name);
     showFigures();
 }

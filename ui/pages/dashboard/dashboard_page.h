@@ -18,6 +18,7 @@ namespace ringmaster {
 
 class ChartStack;
 class ElidedLabel;
+class KeyBoard;
 class NodesColumn;
 
 PageSpec dashboardPage();
@@ -27,8 +28,8 @@ class DashboardPage : public Page {
 public:
     DashboardPage(const PageContext& context, QWidget* parent);
 
-    // Shows only this node; empty: all together.
-    void showSubject(const QString& node) override { showNode(node); }
+    // The name of a node: shows only this node. ":keys": shows the hot and large keys.
+    void showSubject(const QString& subject) override;
     // The visible time as .csv, or a picture of the page as .png, whatever the name ends with.
     void exportTo(const QString& path);
 
@@ -45,6 +46,7 @@ private:
     QAction* addAct(const QString& text, const QString& keys, const std::function<void()>& run);
     void takeSample();
     void showFigures();
+    void showKeys(bool areShown);
     void showHint();
     void showSubtitle(const QList<Absence>& absences);
     void showNodes();
@@ -72,6 +74,9 @@ private:
     QLabel* m_hint = nullptr;
     ElidedLabel* m_subtitle = nullptr;
     QPushButton* m_nodeButton = nullptr;
+    QPushButton* m_keysButton = nullptr;
+    QList<QWidget*> m_chartButtons; // hidden while the keys are shown
+    KeyBoard* m_keys = nullptr;     // takes the place of the charts
     QPushButton* m_pause = nullptr;
     QButtonGroup* m_lengths = nullptr;
     QScrollArea* m_scroll = nullptr;

@@ -12,7 +12,7 @@ namespace ringmaster {
 
 namespace {
 
-constexpr int leastHeight = 88;
+constexpr int leastHeight = 74;
 
 } // namespace
 

@@ -79,9 +79,22 @@ ChartWords describeHints(const FigurePoint& now, const QList<FigurePoint>&, bool
 {
     if (now.hints <= 0)
         return {countWords(0), {chartText("nothing to deliver")}};
-    return {countWords(now.hints),
-            {isOneNode ? chartText("writes that it keeps for others")
-                       : chartText("writes kept for other nodes")}};
+    const QString whenHome = now.hintsDelivered > 0
+                                 ? chartText("home in about %1")
+                                       .arg(durationWords(std::max<qint64>(
+                                           1000, std::llround(1000 * now.hints / now.hintsDelivered))))
+                                 : chartText("none is being delivered");
+    return {
+        countWords(now.hints),
+        {isOneNode ? chartText("writes that it keeps for others") : chartText("writes kept for other nodes"),
+         whenHome}};
+}
+
+ChartWords describeRepair(const FigurePoint& now, const QList<FigurePoint>&, bool)
+{
+    return {perSecondWords(now.copied + now.readRepairs),
+            {chartText("━ keys copied %1/s").arg(rateWords(now.copied)),
+             chartText("╌ read repairs %1/s").arg(rateWords(now.readRepairs))}};
 }
 
 ChartWords describeDisk(const FigurePoint& now, const QList<FigurePoint>&, bool isOneNode)
@@ -175,6 +188,11 @@ QList<ChartSpec> chartSpecs()
          .curves = {{&P::hints}},
          .axisWords = countWords,
          .words = describeHints},
+        {.id = QStringLiteral("repair"),
+         .title = chartText("Repair, transfers"),
+         .curves = {{&P::readRepairs, true}, {&P::copied}},
+         .axisWords = rateMark,
+         .words = describeRepair},
         {.id = QStringLiteral("disk"),
          .title = chartText("Disk"),
          .curves = {{&P::disk}},

@@ -41,6 +41,9 @@ std::optional<FigurePoint> pointOf(const FigureFrame& frame, const QString& node
         figures.readLatencies.addTo(reads);
         figures.writeLatencies.addTo(writes);
         point.hints += static_cast<double>(figures.hints);
+        point.hintsDelivered += static_cast<double>(figures.hintsDelivered) / seconds;
+        point.copied += static_cast<double>(figures.copied) / seconds;
+        point.readRepairs += static_cast<double>(figures.readRepairs) / seconds;
         if (const auto disk = static_cast<double>(figures.diskBytes); disk >= point.disk) {
             point.disk = disk;
             point.diskFree = static_cast<double>(figures.diskFreeBytes);

@@ -21,6 +21,9 @@ struct FigurePoint {
     double failed = 0; // a second
     std::array<quint64, failureKinds> failures{};
     double hints = 0;
+    double hintsDelivered = 0; // a second, like the next two
+    double copied = 0;
+    double readRepairs = 0;
     // Bytes. Of several nodes, those of the node that uses most.
     double disk = 0;
     double diskFree = 0;

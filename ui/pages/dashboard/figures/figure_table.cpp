@@ -37,6 +37,8 @@ QByteArray lineOf(const FigurePoint& point, const QString& name)
         fields.append(QByteArray::number(failures));
     for (const double value : {point.hints, point.disk, point.diskFree, point.memory})
         fields.append(QByteArray::number(value, 'f', 0));
+    for (const double value : {point.hintsDelivered, point.copied, point.readRepairs})
+        fields.append(number(value));
     return fields.join(',') + '\n';
 }
 
@@ -47,7 +49,8 @@ QByteArray figureTable(const FigureHistory& history, const QString& node, TimeSp
     QByteArray table(
         "time,node,seconds,reads_per_second,writes_per_second,read_p50_ms,read_p99_ms,write_p50_ms,"
         "write_p99_ms,quorum_not_met,deadline_passed,read_only,unavailable,refused,internal,hints,"
-        "disk_bytes,disk_free_bytes,memory_bytes\n");
+        "disk_bytes,disk_free_bytes,memory_bytes,hints_delivered_per_second,keys_copied_per_second,"
+        "read_repairs_per_second\n");
     for (const FigureFrame& frame : history.frames()) {
         if (frame.toMs <= span.fromMs || frame.fromMs >= span.toMs)
             continue;

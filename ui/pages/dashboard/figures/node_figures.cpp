@@ -90,6 +90,12 @@ std::optional<NodeFigures> figuresBetween(const ClientStats& before, const Clien
     }
     figures.readLatencies = {is.getLatencies, was.getLatencies};
     figures.writeLatencies = {is.putLatencies, was.putLatencies};
+    const auto growth = [&](qint64 ClientRepair::*count) {
+        return std::max<qint64>(0, now.repair.*count - before.repair.*count);
+    };
+    figures.copied = growth(&ClientRepair::objectsTaken) + growth(&ClientRepair::objectsGiven);
+    figures.readRepairs = growth(&ClientRepair::readRepairs);
+    figures.hintsDelivered = growth(&ClientRepair::hintsDelivered);
     figures.hints = now.hints.count;
     figures.diskBytes = now.diskBytes;
     figures.diskFreeBytes = now.diskFreeBytes;
@@ -106,6 +112,9 @@ void extend(NodeFigures& figures, const NodeFigures& next)
         figures.failures.at(kind) += next.failures.at(kind);
     figures.readLatencies.add(next.readLatencies);
     figures.writeLatencies.add(next.writeLatencies);
+    figures.copied += next.copied;
+    figures.readRepairs += next.readRepairs;
+    figures.hintsDelivered += next.hintsDelivered;
     figures.hints = std::max(figures.hints, next.hints);
     figures.diskBytes = next.diskBytes;
     figures.diskFreeBytes = next.diskFreeBytes;

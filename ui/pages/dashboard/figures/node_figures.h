@@ -45,6 +45,10 @@ struct NodeFigures {
     std::array<quint32, failureKinds> failures{};
     LatencyCounts readLatencies;
     LatencyCounts writeLatencies;
+    qint64 copied =
+        0; // keys that the node's rounds of anti-entropy have moved, also for a change of the ring
+    qint64 readRepairs = 0;
+    qint64 hintsDelivered = 0;
     // At the end of that time.
     qint64 hints = 0; // writes that the node keeps for others
     qint64 diskBytes = 0;
