@@ -7,6 +7,7 @@
 #include "tests/ui/screenshots.h"
 #include "ui/confirm/danger_prompt.h"
 #include "ui/forms/data_dock.h"
+#include "ui/inspector/inspector_panel.h"
 #include "ui/shell/leave_prompt.h"
 #include "ui/shell/main_window.h"
 #include "ui/shell/shortcut_sheet.h"
@@ -94,6 +95,7 @@ private Q_SLOTS:
 
     void everyPageSpeaksTheLanguageOfTheUser_data();
     void everyPageSpeaksTheLanguageOfTheUser();
+    void secondViewsSpeakTheLanguageOfTheUser();
     void everyPromptSpeaksTheLanguageOfTheUser_data();
     void everyPromptSpeaksTheLanguageOfTheUser();
     void theFormsSpeakTheLanguageOfTheUser();
@@ -199,6 +201,16 @@ void TextsTest::everyPageSpeaksTheLanguageOfTheUser()
     keepScreenshot(*m_window, QStringLiteral("pseudo-") + page);
 }
 
+void TextsTest::secondViewsSpeakTheLanguageOfTheUser()
+{
+    for (const auto& [page, subject] :
+         {std::pair{"dashboard", ":keys"}, std::pair{"replicas", "cart:4711"}}) {
+        m_window->openPage(QString::fromLatin1(page), QString::fromLatin1(subject));
+        const QString problems = lastingProblemsIn(*m_window);
+        QVERIFY2(problems.isEmpty(), qPrintable(problems));
+    }
+}
+
 void TextsTest::everyPromptSpeaksTheLanguageOfTheUser_data()
 {
     using Open = std::function<void()>;
@@ -211,6 +223,10 @@ void TextsTest::everyPromptSpeaksTheLanguageOfTheUser_data()
     };
     QTest::newRow("leave the ring") << trigger("leaveRing");
     QTest::newRow("move on the ring") << trigger("moveOnRing");
+    QTest::newRow("undo") << Open([this] {
+        m_window->session().select(*Key::fromBytes("cart:4711"));
+        m_window->findChild<InspectorPanel*>()->openHistory();
+    });
     QTest::newRow("keys") << Open([this] { showShortcuts({}, m_window.get()); });
     QTest::newRow("close") << Open(
         [this] { (new LeavePrompt({QStringLiteral("n1")}, m_window.get()))->open(); });
