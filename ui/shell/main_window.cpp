@@ -184,7 +184,7 @@ void MainWindow::connectParts()
     connect(m_inspector, &InspectorPanel::conflictAsked, this,
             [this](const QString& key) { enterPage(QStringLiteral("conflicts"), key); });
     connect(m_inspector, &InspectorPanel::replicasAsked, this,
-            [this](const QString& subject) { openPage(QStringLiteral("replicas"), subject); });
+            [this](const QString& subject) { enterPage(QStringLiteral("replicas"), subject); });
     connect(m_dock, &DataDock::keyShown, &m_session, &Session::selectRead);
     connect(m_dock, &DataDock::openAsked, this, &MainWindow::showForms);
 }

@@ -216,7 +216,7 @@ void DashboardPage::showKeys(bool areShown)
     m_keys->setVisible(areShown);
     for (QWidget* button : std::as_const(m_chartButtons))
         button->setVisible(!areShown);
-    setFocusProxy(areShown ? static_cast<QWidget*>(m_keys) : m_charts);
+    forwardFocus(this, areShown ? static_cast<QWidget*>(m_keys) : m_charts);
     setFocus();
     showFigures();
 }

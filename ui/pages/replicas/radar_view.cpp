@@ -5,6 +5,7 @@
 #include "ui/inspector/scroll_body.h"
 #include "ui/session/words.h"
 #include "ui/theme/elided_label.h"
+#include "ui/theme/focus.h"
 #include "ui/theme/style_sheet.h"
 #include "ui/theme/text_table.h"
 
@@ -43,7 +44,7 @@ RadarView::RadarView(const PageContext& context, QWidget* parent)
     layout->setSpacing(20);
     layout->addWidget(buildList(), 1);
     layout->addWidget(new ScrollBody(buildRadar(), this), 3);
-    setFocusProxy(m_list);
+    forwardFocus(this, m_list);
     showRadar();
 }
 

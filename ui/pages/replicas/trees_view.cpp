@@ -5,6 +5,7 @@
 #include "ui/pages/replicas/tree_canvas.h"
 #include "ui/session/words.h"
 #include "ui/theme/elided_label.h"
+#include "ui/theme/focus.h"
 #include "ui/theme/style_sheet.h"
 #include "ui/theme/text_table.h"
 
@@ -70,7 +71,7 @@ TreesView::TreesView(const PageContext& context, QWidget* parent)
     layout->addWidget(m_keysTitle);
     layout->addWidget(m_keys, 1);
     layout->addStretch(0); // keeps everything at the top while there are no keys to show
-    setFocusProxy(m_canvas);
+    forwardFocus(this, m_canvas);
     connect(&m_watch, &TreeWatch::changed, this, &TreesView::showTrees);
     connect(&context.session, &Session::factsChanged, this, [this] {
         const QStringList names = candidates(m_watch.range());

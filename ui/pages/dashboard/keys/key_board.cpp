@@ -3,6 +3,7 @@
 
 #include "nodecore/client/inspection/replica_calls.h"
 #include "ui/session/words.h"
+#include "ui/theme/focus.h"
 #include "ui/theme/style_sheet.h"
 #include "ui/theme/text_table.h"
 
@@ -70,7 +71,7 @@ KeyBoard::KeyBoard(const PageContext& context, QWidget* parent)
     grid->setRowMinimumHeight(3, 10);
     grid->addWidget(m_searchNote, 6, 0);
     grid->addWidget(again, 6, 1, Qt::AlignRight);
-    setFocusProxy(m_hotKeys);
+    forwardFocus(this, m_hotKeys);
     connect(again, &QPushButton::clicked, this, &KeyBoard::searchAgain);
     for (TextTable* table : {m_hotKeys, m_largest})
         connect(table, &TextTable::opened, this,
