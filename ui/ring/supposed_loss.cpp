@@ -14,15 +14,6 @@ QString lossText(const char* text)
     return QCoreApplication::translate("SupposedLoss", text);
 }
 
-// The share of the keys that is left when this many slots are lost; never "100 %" after a loss.
-QString shareLeft(int slotsLost)
-{
-    const double percent = 100.0 * (slotCount - slotsLost) / slotCount;
-    if (slotsLost > 0 && percent > 99)
-        return lossText("almost all");
-    return lossText("%1 %").arg(QString::number(percent, 'f', percent > 0 && percent < 1 ? 1 : 0));
-}
-
 QString strictWords(const LossOutcome& now)
 {
     const QString readable = shareLeft(now.losses.strictlyUnreadable);
@@ -55,6 +46,24 @@ QString settingsWords(const std::vector<LossOutcome>& outcomes)
 
 } // namespace
 
+QString shareLeft(int slotsLost)
+{
+    const double percent = 100.0 * (slotCount - slotsLost) / slotCount;
+    if (slotsLost > 0 && percent > 99)
+        return lossText("almost all");
+    return lossText("%1 %").arg(QString::number(percent, 'f', percent > 0 && percent < 1 ? 1 : 0));
+}
+
+LossForecast lossForecast(const QStringList& lost, const ClusterFacts& facts)
+{
+    QList<int> members;
+    for (qsizetype i = 0; i < facts.snapshot.members.size(); ++i) {
+        if (lost.contains(facts.snapshot.members.at(i).name))
+            members.append(static_cast<int>(i));
+    }
+    return forecastWithout(members, facts.snapshot, facts.ring);
+}
+
 ClusterFacts factsWithout(const QStringList& lost, ClusterFacts facts)
 {
     for (MemberSnapshot& member : facts.snapshot.members) {
@@ -80,12 +89,7 @@ RingPicture pictureWithout(const QStringList& lost, const ClusterFacts& facts)
 
 QStringList lossDetails(const QStringList& lost, const ClusterFacts& facts)
 {
-    QList<int> members;
-    for (qsizetype i = 0; i < facts.snapshot.members.size(); ++i) {
-        if (lost.contains(facts.snapshot.members.at(i).name))
-            members.append(static_cast<int>(i));
-    }
-    const LossForecast forecast = forecastWithout(members, facts.snapshot, facts.ring);
+    const LossForecast forecast = lossForecast(lost, facts);
     QStringList lines{strictWords(forecast.outcomes.front()), forecast.next.sentence,
                       settingsWords(forecast.outcomes)};
     lines.removeAll(QString());

@@ -6,6 +6,13 @@
 
 namespace ringmaster {
 
+// Returns the share of the keys that is left when this many slots are lost: "67 %"; never "100 %" after a
+// loss.
+QString shareLeft(int slotsLost);
+
+// Returns what clients could still do if these members became unreachable.
+LossForecast lossForecast(const QStringList& lost, const ClusterFacts& facts);
+
 // Returns the facts that the window would have if these members became unreachable.
 ClusterFacts factsWithout(const QStringList& lost, ClusterFacts facts);
 

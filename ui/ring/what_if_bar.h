@@ -1,16 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Asks which nodes to suppose lost, and shows what that would mean. A click, or Space, marks a node.
+// Asks which nodes to suppose lost, and shows what that would mean.
 #pragma once
 
-#include "ui/session/node_hues.h"
-#include "ui/theme/theme.h"
+#include "ui/ring/loss_chooser.h"
 
 #include <QWidget>
 
 class QLabel;
-class QListView;
-class QPushButton;
-class QStandardItemModel;
 
 namespace ringmaster {
 
@@ -20,25 +16,18 @@ public:
     // theme: must outlive the bar.
     explicit WhatIfBar(const Theme& theme, QWidget* parent = nullptr);
 
-    // Keeps the marks of the nodes that are still there.
-    void setNodes(const QStringList& names, const NodeHues& hues);
-    // Replaces all marks.
-    void suppose(const QStringList& lost);
-    QStringList lost() const;
+    LossChooser& chooser() const { return *m_chooser; }
     void setDetails(const QStringList& lines);
 
 Q_SIGNALS:
-    void lostChanged();
     void closeAsked();
 
 protected:
     void keyPressEvent(QKeyEvent* event) override;
 
 private:
-    QStandardItemModel* m_nodes;
-    QListView* m_view;
+    LossChooser* m_chooser;
     QLabel* m_details;
-    bool m_isFilling = false; // the marks change together; one signal follows
 };
 
 } // namespace ringmaster

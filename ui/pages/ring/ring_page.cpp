@@ -118,7 +118,7 @@ void RingPage::buildWhatIf()
     addAction(m_whatIf);
     connect(m_whatIf, &QAction::toggled, this, &RingPage::showWhatIf);
     connect(m_whatIfBar, &WhatIfBar::closeAsked, this, [this] { m_whatIf->setChecked(false); });
-    connect(m_whatIfBar, &WhatIfBar::lostChanged, this, &RingPage::showFacts);
+    connect(&m_whatIfBar->chooser(), &LossChooser::lostChanged, this, &RingPage::showFacts);
 }
 
 // Begins with the selected node.
@@ -130,14 +130,14 @@ void RingPage::showWhatIf(bool isOpen)
     if (!isOpen)
         return m_ring->setFocus();
     const QString selected = m_session.selectedNode();
-    m_whatIfBar->suppose(selected.isEmpty() ? QStringList() : QStringList{selected});
+    m_whatIfBar->chooser().suppose(selected.isEmpty() ? QStringList() : QStringList{selected});
     m_whatIfBar->setFocus();
 }
 
 RingPicture RingPage::pictureNow() const
 {
     const ClusterFacts& facts = m_session.facts();
-    const QStringList lost = m_whatIf->isChecked() ? m_whatIfBar->lost() : QStringList();
+    const QStringList lost = m_whatIf->isChecked() ? m_whatIfBar->chooser().lost() : QStringList();
     return lost.isEmpty() ? ringPicture(facts) : pictureWithout(lost, facts);
 }
 
@@ -201,13 +201,8 @@ void RingPage::showFacts()
         return;
     const ClusterFacts& facts = m_session.facts();
     if (m_whatIf->isChecked()) {
-        QStringList names;
-        for (const MemberSnapshot& member : facts.snapshot.members) {
-            if (member.tokens > 0 && !hasLeftRing(member))
-                names.append(member.name);
-        }
-        m_whatIfBar->setNodes(names, facts.hues);
-        m_whatIfBar->setDetails(lossDetails(m_whatIfBar->lost(), facts));
+        m_whatIfBar->chooser().setNodes(facts);
+        m_whatIfBar->setDetails(lossDetails(m_whatIfBar->chooser().lost(), facts));
     }
     RingPicture picture = pictureNow();
     picture.density = m_density;
