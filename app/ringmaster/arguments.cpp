@@ -59,7 +59,8 @@ void addOptions(QCommandLineParser& parser)
              "the PNG file that is given as an argument, and ends. Needs no display."),
          QStringLiteral("page")},
         {QStringLiteral("select"),
-         QStringLiteral("What the picture shows: a key, the id of a request, or STORY:STEPS."),
+         QStringLiteral("What the picture shows: a key, the id of a request, STORY:STEPS, or a plan such as "
+                        "\"join, leave n2\"."),
          QStringLiteral("key")},
         {QStringLiteral("size"), QStringLiteral("Of the picture (default 1440x900)."), QStringLiteral("WxH"),
          QStringLiteral("1440x900")},

@@ -7,6 +7,7 @@
 #include "ui/inspector/inspector_panel.h"
 #include "ui/nodes/node_panel.h"
 #include "ui/pages/logs/log_page.h"
+#include "ui/pages/plan/plan_page.h"
 #include "ui/ring/ring_widget.h"
 #include "ui/shell/leave_prompt.h"
 #include "ui/shell/main_window.h"
@@ -281,7 +282,9 @@ void MainWindowTest::theButtonsAskForWhatTheySay()
     QCOMPARE(m_source->asked.mid(4), QStringList({QStringLiteral("pause n2"), QStringLiteral("resume n2")}));
     m_source->nowProcesses[1].isPaused = false;
     QTest::mouseClick(button("addNode"), Qt::LeftButton);
-    QVERIFY(m_window->findChild<QDialog*>(QStringLiteral("changePrompt"))->isVisible());
+    QVERIFY(button("planProceed")->isVisible());
+    QVERIFY(m_window->findChild<PlanPage*>()->editor().draft().orderOf(QStringLiteral("n4")));
+    m_window->openPage(QStringLiteral("ring"));
     m_source->nowProcesses[1].state = NodeProcess::State::Died;
     m_source->tell();
     QVERIFY(!button("killNodeButton")->isEnabled());

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Real ringnode processes that cannot start or are off the ring, and the buttons that help them.
 #include "nodecore/supervise/cluster_folder.h"
+#include "tests/ui/plan_driver.h"
 #include "tests/ui/screenshots.h"
-#include "ui/changes/change_prompt.h"
 #include "ui/confirm/danger_prompt.h"
 #include "ui/nodes/node_panel.h"
 #include "ui/session/local_source.h"
@@ -55,7 +55,6 @@ private:
     [[nodiscard]] bool becomes(const QString& name, NodeState state);
     // Selects the node, and clicks its remedy as soon as the button has this text.
     [[nodiscard]] bool clickRemedy(const QString& name, const QString& text);
-    [[nodiscard]] bool carryOutPlan();
     QString dataFile(const QString& name, const QString& file) const;
 
     QTemporaryDir m_folder;
@@ -121,18 +120,6 @@ bool RemediesTest::clickRemedy(const QString& name, const QString& text)
     return true;
 }
 
-bool RemediesTest::carryOutPlan()
-{
-    using Phase = ChangeRun::Phase;
-    const std::unique_ptr<ChangePrompt> prompt(m_window->findChild<ChangePrompt*>());
-    if (!prompt || !QTest::qWaitFor([&] { return prompt->run().phase() == Phase::Planned; }, patienceMs))
-        return false;
-    QTest::mouseClick(prompt->findChild<QPushButton*>(u"changeAct"_s), Qt::LeftButton);
-    if (auto* danger = m_window->findChild<DangerPrompt*>())
-        danger->accept();
-    return QTest::qWaitFor([&] { return prompt->run().phase() == Phase::Ended; }, patienceMs);
-}
-
 QString RemediesTest::dataFile(const QString& name, const QString& file) const
 {
     return dataFolderIn(m_folder.filePath(u"cluster/"_s + name)) + u'/' + file;
@@ -184,7 +171,7 @@ void RemediesTest::aNodeThatHasLeftFoldsAwayAndJoinsAgain()
 {
     m_window->session().select(SelectedNode{u"n3"_s});
     part<QAction>("leaveRing")->trigger();
-    QVERIFY(carryOutPlan());
+    QVERIFY(commitPlan(*m_window, patienceMs));
     QVERIFY(becomes(u"n3"_s, NodeState::Left));
     QVERIFY(part<QLabel>("nodeAdvice")->text().startsWith(u"n3 has left the ring"_s));
     const auto* list = part<QListView>("nodeList");
@@ -195,7 +182,7 @@ void RemediesTest::aNodeThatHasLeftFoldsAwayAndJoinsAgain()
     QTest::mouseClick(part<QPushButton>("formerMembers"), Qt::LeftButton);
     QVERIFY(!list->isRowHidden(2));
     QVERIFY(clickRemedy(u"n3"_s, u"Let it join…"_s));
-    QVERIFY(carryOutPlan());
+    QVERIFY(commitPlan(*m_window, patienceMs));
     QVERIFY(becomes(u"n3"_s, NodeState::Up));
 }
 
@@ -208,12 +195,12 @@ void RemediesTest::aRemovedNodeIsReadmitted()
     };
     QTRY_VERIFY_WITH_TIMEOUT(isMissed(), patienceMs);
     part<QAction>("removeNode")->trigger();
-    QVERIFY(carryOutPlan());
+    QVERIFY(commitPlan(*m_window, patienceMs));
     QVERIFY(becomes(u"n4"_s, NodeState::Removed));
     m_source->restartNode(u"n4"_s);
     QVERIFY(clickRemedy(u"n4"_s, u"Readmit it"_s));
     QVERIFY(clickRemedy(u"n4"_s, u"Let it join…"_s));
-    QVERIFY(carryOutPlan());
+    QVERIFY(commitPlan(*m_window, patienceMs));
     QVERIFY(becomes(u"n4"_s, NodeState::Up));
     QVERIFY(QFile::exists(dataFile(u"n4"_s, u"set-aside-1/ringmaster.db"_s)));
 }

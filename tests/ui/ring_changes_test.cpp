@@ -1,9 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // A cluster of real ringnode processes whose ring is changed in the window alone: a node joins, another
 // leaves, and a dead one is replaced, each after its plan. No key is lost.
-#include "tests/ui/screenshots.h"
-#include "ui/changes/change_prompt.h"
-#include "ui/confirm/danger_prompt.h"
+#include "tests/ui/plan_driver.h"
 #include "ui/nodes/node_panel.h"
 #include "ui/session/local_source.h"
 #include "ui/shell/main_window.h"
@@ -38,10 +36,8 @@ private Q_SLOTS:
     void withoutAMajorityNoReplacementIsStarted();
 
 private:
-    // Triggers an act on a node, as its menu does, and returns the prompt that opens.
-    ChangePrompt* ask(const QString& node, const char* action);
-    // Presses the prompt's button once the plan is there, and waits for the end.
-    [[nodiscard]] bool carryOut(ChangePrompt* prompt);
+    // Triggers an action on a node, as its menu does. Returns false if the action is not offered.
+    [[nodiscard]] bool ask(const QString& node, const char* action);
     MemberSnapshot member(const QString& name) const;
 
     std::unique_ptr<QTemporaryDir> m_folder;
@@ -86,62 +82,39 @@ MemberSnapshot RingChangesTest::member(const QString& name) const
     return found ? *found : MemberSnapshot();
 }
 
-ChangePrompt* RingChangesTest::ask(const QString& node, const char* action)
+bool RingChangesTest::ask(const QString& node, const char* action)
 {
     m_window->session().select(SelectedNode{node});
     auto* act = m_window->findChild<QAction*>(QString::fromLatin1(action));
     if (!QTest::qWaitFor([&] { return act->isEnabled(); }, patienceMs))
-        return nullptr;
-    act->trigger();
-    return m_window->findChild<ChangePrompt*>();
-}
-
-bool RingChangesTest::carryOut(ChangePrompt* prompt)
-{
-    using Phase = ChangeRun::Phase;
-    if (prompt == nullptr ||
-        !QTest::qWaitFor([&] { return prompt->run().phase() == Phase::Planned; }, patienceMs))
         return false;
-    keepScreenshot(*prompt, QStringLiteral("plan-") + prompt->run().order().node);
-    QTest::mouseClick(prompt->findChild<QPushButton*>(QStringLiteral("changeAct")), Qt::LeftButton);
-    if (auto* danger = m_window->findChild<DangerPrompt*>())
-        danger->accept();
-    const bool isOver = QTest::qWaitFor(
-        [&] { return prompt->run().phase() == Phase::Ended || prompt->run().phase() == Phase::Failed; },
-        patienceMs);
-    const QString words = prompt->findChild<QLabel*>(QStringLiteral("changeWords"))->text();
-    const bool isDone =
-        isOver && prompt->run().phase() == Phase::Ended && prompt->run().end() == ChangeEnd::Done;
-    if (!isDone)
-        qWarning("%s", qPrintable(words));
-    prompt->close();
-    QCoreApplication::sendPostedEvents(nullptr, QEvent::DeferredDelete);
-    return isDone;
+    act->trigger();
+    return true;
 }
 
 void RingChangesTest::aNodeJoins()
 {
     QTest::mouseClick(m_window->findChild<QPushButton*>(QStringLiteral("addNode")), Qt::LeftButton);
-    QVERIFY(carryOut(m_window->findChild<ChangePrompt*>()));
+    QVERIFY(commitPlan(*m_window, patienceMs));
     QTRY_VERIFY_WITH_TIMEOUT(member(QStringLiteral("n5")).tokens > 0, patienceMs);
 }
 
 void RingChangesTest::aNodeMoves()
 {
-    ChangePrompt* prompt = ask(QStringLiteral("n1"), "moveOnRing");
-    QVERIFY(prompt);
-    QCOMPARE(prompt->run().phase(), ChangeRun::Phase::Choosing);
-    auto* positions = prompt->findChild<QLineEdit*>(QStringLiteral("tokenPositions"));
+    QVERIFY(ask(QStringLiteral("n1"), "moveOnRing"));
+    auto* positions = m_window->findChild<QLineEdit*>(QStringLiteral("tokenPositions"));
+    QVERIFY(positions->isVisible());
     QCOMPARE(positions->text().split(QLatin1Char(',')).size(), member(QStringLiteral("n1")).tokens);
     positions->selectAll();
     QTest::keyClicks(positions, QStringLiteral("100, 40000"));
-    QVERIFY(carryOut(prompt));
+    QVERIFY(commitPlan(*m_window, patienceMs));
     QTRY_COMPARE_WITH_TIMEOUT(member(QStringLiteral("n1")).tokens, 2, patienceMs);
 }
 
 void RingChangesTest::aNodeLeaves()
 {
-    QVERIFY(carryOut(ask(QStringLiteral("n2"), "leaveRing")));
+    QVERIFY(ask(QStringLiteral("n2"), "leaveRing"));
+    QVERIFY(commitPlan(*m_window, patienceMs));
     QTRY_COMPARE_WITH_TIMEOUT(member(QStringLiteral("n2")).tokens, 0, patienceMs);
 }
 
@@ -149,7 +122,8 @@ void RingChangesTest::aDeadNodeIsReplaced()
 {
     m_source->killNode(QStringLiteral("n3"));
     QTRY_VERIFY_WITH_TIMEOUT(!member(QStringLiteral("n3")).reachable, patienceMs);
-    QVERIFY(carryOut(ask(QStringLiteral("n3"), "replaceNode")));
+    QVERIFY(ask(QStringLiteral("n3"), "replaceNode"));
+    QVERIFY(commitPlan(*m_window, patienceMs));
     QTRY_VERIFY_WITH_TIMEOUT(member(QStringLiteral("n6")).tokens > 0, patienceMs);
 }
 
@@ -178,10 +152,9 @@ void RingChangesTest::withoutAMajorityNoReplacementIsStarted()
         m_source->killNode(name);
     for (const QString& name : up.mid(1))
         QTRY_VERIFY_WITH_TIMEOUT(!m_window->session().facts().member(name)->reachable, patienceMs);
-    const std::unique_ptr<ChangePrompt> prompt(ask(up.last(), "replaceNode"));
-    QVERIFY(prompt);
-    QTRY_COMPARE_WITH_TIMEOUT(prompt->run().phase(), ChangeRun::Phase::Failed, patienceMs);
-    QVERIFY(prompt->run().problem().startsWith(QStringLiteral("A majority")));
+    QVERIFY(ask(up.last(), "replaceNode"));
+    QVERIFY(m_window->findChild<PlanPage*>()->editor().obstacle().startsWith(QStringLiteral("A majority")));
+    QVERIFY(!m_window->findChild<QPushButton*>(QStringLiteral("planProceed"))->isEnabled());
 }
 
 QTEST_MAIN(RingChangesTest)

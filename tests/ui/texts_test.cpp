@@ -99,6 +99,7 @@ private Q_SLOTS:
     void everyPromptSpeaksTheLanguageOfTheUser_data();
     void everyPromptSpeaksTheLanguageOfTheUser();
     void theFormsSpeakTheLanguageOfTheUser();
+    void aDraftSpeaksTheLanguageOfTheUser();
 
 private:
     // Lists what is wrong with the visible texts, one a line. Waits a moment, because answers may still
@@ -215,14 +216,6 @@ void TextsTest::everyPromptSpeaksTheLanguageOfTheUser_data()
 {
     using Open = std::function<void()>;
     QTest::addColumn<Open>("open");
-    const auto trigger = [this](const char* action) {
-        return Open([this, action] {
-            m_window->session().select(SelectedNode{QStringLiteral("n1")});
-            m_window->findChild<QAction*>(QString::fromLatin1(action))->trigger();
-        });
-    };
-    QTest::newRow("leave the ring") << trigger("leaveRing");
-    QTest::newRow("move on the ring") << trigger("moveOnRing");
     QTest::newRow("undo") << Open([this] {
         m_window->session().select(*Key::fromBytes("cart:4711"));
         m_window->findChild<InspectorPanel*>()->openHistory();
@@ -258,6 +251,17 @@ void TextsTest::theFormsSpeakTheLanguageOfTheUser()
     QTest::mouseClick(m_window->findChild<QPushButton*>(QStringLiteral("writeData")), Qt::LeftButton);
     const QString problems = lastingProblemsIn(*dock);
     keepScreenshot(*m_window, QStringLiteral("pseudo-forms"));
+    QVERIFY2(problems.isEmpty(), qPrintable(problems));
+}
+
+void TextsTest::aDraftSpeaksTheLanguageOfTheUser()
+{
+    m_source.nobody.plan({}, this, [this](const ClientResult<ClientPlan>& plan) {
+        m_data.prepend(plan ? QString() : plan.error().message);
+    });
+    m_window->openPage(QStringLiteral("plan"), QStringLiteral("join, leave n2, move n1, lose n1"));
+    const QString problems = lastingProblemsIn(*m_window);
+    keepScreenshot(*m_window, QStringLiteral("pseudo-draft"));
     QVERIFY2(problems.isEmpty(), qPrintable(problems));
 }
 

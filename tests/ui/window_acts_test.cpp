@@ -5,6 +5,7 @@
 #include "ui/confirm/danger_prompt.h"
 #include "ui/inspector/ownership_bars.h"
 #include "ui/pages/keys/keys_page.h"
+#include "ui/pages/plan/plan_page.h"
 #include "ui/ring/walk_strip.h"
 #include "ui/shell/main_window.h"
 #include "ui/shell/page_list.h"
@@ -160,7 +161,9 @@ void WindowActsTest::aNodeOffersTheChangesThatFitItsState()
     m_source->tell();
     QVERIFY(!part<QWidget>("leaveRingButton")->isVisible());
     press("replaceNodeButton");
-    QVERIFY(part<QDialog>("changePrompt"));
+    QVERIFY(part<QPushButton>("planProceed")->isVisible());
+    QCOMPARE(m_window->findChild<PlanPage*>()->editor().draft().orders().value(0).replaces,
+             QStringLiteral("n2"));
 }
 
 void WindowActsTest::twelveNodesFitTheList()

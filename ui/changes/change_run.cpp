@@ -15,34 +15,12 @@ constexpr std::chrono::milliseconds lookEvery{300};
 constexpr qint64 votesTimeoutMs = 3000;
 constexpr qint64 startTimeoutMs = 60'000;
 
-// Returns why the members cannot agree that `absent` is gone; empty if a majority of the ring is up.
-QString whyNoMajority(const ClusterSnapshot& snapshot, const QString& absent)
-{
-    const auto isOnRing = [](const MemberSnapshot& member) {
-        return member.tokens > 0 && !hasLeftRing(member);
-    };
-    const auto onRing = std::ranges::count_if(snapshot.members, isOnRing);
-    const auto voters = std::ranges::count_if(snapshot.members, [&](const MemberSnapshot& member) {
-        return isOnRing(member) && member.reachable && member.name != absent;
-    });
-    if (voters > onRing / 2)
-        return {};
-    return ChangeRun::tr(
-               "A majority of the ring must agree that %1 is gone, but only %2 of its %3 members can be "
-               "asked. Nothing was changed. Start the other nodes. If they are lost for good, see "
-               "\"ringctl cluster remove %1 --force\".")
-        .arg(absent)
-        .arg(voters)
-        .arg(onRing);
-}
-
 } // namespace
 
 ChangeRun::ChangeRun(RingOrder order, Session& session, QObject* parent)
     : QObject(parent)
     , m_order(std::move(order))
     , m_session(session)
-    , m_phase(m_order.kind == ChangeWish::Kind::Move ? Phase::Choosing : Phase::Planning)
     , m_judge(endStateOf(m_order))
 {
     m_next.setSingleShot(true);
@@ -71,11 +49,8 @@ void ChangeRun::plan()
 {
     const int asked = ++m_plans;
     m_problem.clear();
-    if (m_order.kind == ChangeWish::Kind::Remove || m_order.kind == ChangeWish::Kind::Replace) {
-        const QString& absent = m_order.kind == ChangeWish::Kind::Remove ? m_order.node : m_order.replaces;
-        if (const QString why = whyNoMajority(m_session.facts().snapshot, absent); !why.isEmpty())
-            return fail(why);
-    }
+    if (const QString why = whyNoMajority(m_order, m_session.facts().snapshot); !why.isEmpty())
+        return fail(why);
     enter(Phase::Planning);
     m_session.source().client().plan({wishOf(m_order)}, this,
                                      [this, asked](const ClientResult<ClientPlan>& plan) {
@@ -86,13 +61,6 @@ void ChangeRun::plan()
                                          m_plan = *plan;
                                          enter(Phase::Planned);
                                      });
-}
-
-void ChangeRun::setPositions(const QList<int>& positions)
-{
-    ++m_plans;
-    m_order.positions = positions;
-    enter(Phase::Choosing);
 }
 
 const MemberSnapshot* ChangeRun::member() const
@@ -108,13 +76,16 @@ void ChangeRun::begin(bool isAccepted)
     m_since.start();
     if (!m_order.startsNode)
         return post();
-    startNode();
+    if (!startNode())
+        return fail(
+            tr("%1 cannot be started, because the next node of this cluster is named %2. Make a new plan.")
+                .arg(m_order.node, m_session.source().nextNodeName()));
     enter(Phase::Starting);
     m_next.start();
 }
 
-// An earlier try may have started the node already.
-void ChangeRun::startNode()
+// An earlier try may have started the node already. Returns false if a new node would get another name.
+bool ChangeRun::startNode()
 {
     ClusterSource& source = m_session.source();
     const QList<ProcessFacts> processes = source.processes();
@@ -125,12 +96,15 @@ void ChangeRun::startNode()
         using State = NodeProcess::State;
         if (earlier->state == State::Died || earlier->state == State::Stopped)
             source.restartNode(m_order.node);
-        return;
+        return true;
     }
+    if (source.nextNodeName() != m_order.node)
+        return false;
     QStringList arguments{QStringLiteral("--standby")};
     if (m_order.kind == ChangeWish::Kind::Replace)
         arguments << QStringLiteral("--replace") << m_order.replaces;
     source.startNewNode(arguments);
+    return true;
 }
 
 void ChangeRun::lookForNode()
@@ -213,7 +187,6 @@ void ChangeRun::judge()
     sight.state = node != nullptr ? node->state : ApiWord<MemberState>();
     const bool isMove = m_order.kind == ChangeWish::Kind::Move;
     sight.isRingReached = !isMove || !m_seen.isEmpty();
-    m_moved = 0;
     m_leftMs.reset();
     for (const ClientProgress& progress : std::as_const(m_seen)) {
         sight.isUnderWay |= progress.of(m_order.node) != nullptr;
@@ -221,7 +194,6 @@ void ChangeRun::judge()
             sight.state = progress.state;
         // A moving node is READY before and after: only the ring tells that the move is complete.
         sight.isRingReached &= !isMove || progress.digest == m_plan.digestAfter;
-        m_moved += progress.incomingObjects;
         for (const ClientTransfer& transfer : progress.transfers) {
             if (transfer.timeLeftMs)
                 m_leftMs = qMax(m_leftMs.value_or(0), *transfer.timeLeftMs);

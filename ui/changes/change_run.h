@@ -15,11 +15,10 @@ class ChangeRun : public QObject {
     Q_OBJECT
 public:
     enum class Phase {
-        Choosing, // a move: waits for setPositions()
         Planning,
         Planned,  // waits for begin()
         Starting, // the node
-        Changing, // see moved() and leftMs()
+        Changing, // see leftMs()
         Ended,    // see end()
         Failed,   // see problem(); nothing was changed, or the plan could not be made
     };
@@ -28,8 +27,6 @@ public:
     ChangeRun(RingOrder order, Session& session, QObject* parent = nullptr);
 
     void plan(); // also to try again
-    // Of a move. Drops the plan; call plan() for the next one.
-    void setPositions(const QList<int>& positions);
     // isAccepted: a person accepts the consequences in the plan. A removal needs a majority all the same.
     void begin(bool isAccepted);
     // Asks for the previous state again. The change ends with Cancelled if that is still possible.
@@ -40,7 +37,6 @@ public:
     const ClientPlan& planned() const { return m_plan; }
     const QString& problem() const { return m_problem; }
     ChangeEnd end() const { return m_end; }
-    qint64 moved() const { return m_moved; } // keys that have arrived
     std::optional<double> leftMs() const { return m_leftMs; }
 
 Q_SIGNALS:
@@ -49,7 +45,7 @@ Q_SIGNALS:
 private:
     void enter(Phase phase);
     void fail(const QString& problem);
-    void startNode();
+    [[nodiscard]] bool startNode();
     void lookForNode();
     void post();
     void look();
@@ -59,7 +55,7 @@ private:
     RingOrder m_order;
     Session& m_session;
     ClientPlan m_plan;
-    Phase m_phase;
+    Phase m_phase = Phase::Planning;
     QString m_problem;
     bool m_isAccepted = false;
     bool m_isPosting = false; // the cluster has not yet begun or finally refused the change
@@ -70,7 +66,6 @@ private:
     QList<ClientProgress> m_seen;
     int m_plans = 0;   // asked for; only the answer to the last one counts
     int m_awaited = 0; // answers of the present look
-    qint64 m_moved = 0;
     std::optional<double> m_leftMs;
 };
 

@@ -52,49 +52,70 @@ QList<int> positionsOfTokens(const QList<Slot>& tokens, Partitioner partitioner)
     QList<int> positions;
     for (int position = 0; position <= lastPositionOf(partitioner); ++position) {
         const std::optional<Slot> slot = slotOfHandPlacedToken(partitioner, static_cast<quint64>(position));
-        if (slot && tokens.contains(*slot))
+        if (slot && std::binary_search(tokens.begin(), tokens.end(), *slot))
             positions.append(position);
     }
     return positions.size() == tokens.size() ? positions : QList<int>();
 }
 
-PositionsField::PositionsField(const QList<Slot>& tokens, Partitioner partitioner, QWidget* parent)
+PositionsField::PositionsField(QWidget* parent)
     : QWidget(parent)
-    , m_partitioner(partitioner)
-    , m_text(new QLineEdit(joined(positionsOfTokens(tokens, partitioner)), this))
+    , m_label(makeLabel({}, QStringLiteral("secondary"), this))
+    , m_text(new QLineEdit(this))
     , m_error(makeLabel({}, QStringLiteral("bad"), this))
 {
-    auto* label = makeLabel(tr("Positions of its tokens, 0 to %1").arg(lastPositionOf(partitioner)),
-                            QStringLiteral("secondary"), this);
-    label->setBuddy(m_text);
+    m_label->setBuddy(m_text);
+    m_label->setWordWrap(true);
     m_text->setObjectName(QStringLiteral("tokenPositions"));
-    m_text->setAccessibleName(label->text());
     m_text->setProperty("data", QStringLiteral("true"));
-    m_text->setCursorPosition(0);
     m_error->hide();
     auto* layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(4);
-    layout->addWidget(label);
+    layout->addWidget(m_label);
     layout->addWidget(m_text);
     layout->addWidget(m_error);
     forwardFocus(this, m_text);
     m_pause.setSingleShot(true);
     m_pause.setInterval(afterTyping);
     connect(&m_pause, &QTimer::timeout, this, &PositionsField::read);
-    connect(m_text, &QLineEdit::textEdited, this, [this] {
-        Q_EMIT edited();
-        m_pause.start();
-    });
+    connect(m_text, &QLineEdit::textEdited, this, [this] { m_pause.start(); });
+}
+
+void PositionsField::setTokens(const QString& node, const QList<Slot>& tokens, Partitioner partitioner)
+{
+    if (node == m_node && (tokens == m_tokens || m_pause.isActive()))
+        return;
+    m_node = node;
+    m_tokens = tokens;
+    m_partitioner = partitioner;
+    m_pause.stop();
+    m_label->setText(tr("Positions of the tokens of %1, 0 to %2").arg(node).arg(lastPositionOf(partitioner)));
+    m_text->setAccessibleName(m_label->text());
+    m_text->setText(joined(positionsOfTokens(tokens, partitioner)));
+    m_text->setCursorPosition(0);
+    m_error->hide();
+}
+
+void PositionsField::finishTyping()
+{
+    if (m_pause.isActive())
+        read();
 }
 
 void PositionsField::read()
 {
+    m_pause.stop();
     const Result<QList<int>> positions = readPositions(m_text->text(), m_partitioner);
     m_error->setText(positions ? QString() : positions.error().message);
     m_error->setVisible(!positions);
-    if (positions)
-        Q_EMIT chosen(*positions);
+    if (!positions)
+        return;
+    m_tokens.clear();
+    for (const int position : *positions)
+        m_tokens.append(*slotOfHandPlacedToken(m_partitioner, static_cast<quint64>(position)));
+    std::sort(m_tokens.begin(), m_tokens.end());
+    Q_EMIT chosen(QString(m_node), QList<Slot>(m_tokens));
 }
 
 } // namespace ringmaster

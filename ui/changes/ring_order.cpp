@@ -7,6 +7,8 @@
 #include <QCoreApplication>
 #include <QJsonArray>
 
+#include <algorithm>
+
 namespace ringmaster {
 
 namespace {
@@ -23,11 +25,11 @@ QJsonObject wishOf(const RingOrder& order)
     QJsonObject wish{{field::kind, textOf(order.kind)}, {field::node, order.node}};
     if (order.kind == ChangeWish::Kind::Replace)
         wish.insert(field::replaces, order.replaces);
-    QJsonArray positions;
-    for (const int position : order.positions)
-        positions.append(position);
-    if (!positions.isEmpty())
-        wish.insert(field::positions, positions);
+    QJsonArray tokens;
+    for (const Slot token : order.tokens)
+        tokens.append(token.value);
+    if (!tokens.isEmpty())
+        wish.insert(field::slots, tokens);
     return wish;
 }
 
@@ -48,6 +50,35 @@ MemberState endStateOf(const RingOrder& order)
     }
 }
 
+QString departingMemberOf(const RingOrder& order)
+{
+    const bool departs = order.kind == ChangeWish::Kind::Leave || order.kind == ChangeWish::Kind::Remove;
+    return departs ? order.node : order.replaces;
+}
+
+QString whyNoMajority(const RingOrder& order, const ClusterSnapshot& snapshot)
+{
+    if (order.kind != ChangeWish::Kind::Remove && order.kind != ChangeWish::Kind::Replace)
+        return {};
+    const QString absent = departingMemberOf(order);
+    const auto isOnRing = [](const MemberSnapshot& member) {
+        return member.tokens > 0 && !hasLeftRing(member);
+    };
+    const auto onRing = std::ranges::count_if(snapshot.members, isOnRing);
+    const auto voters = std::ranges::count_if(snapshot.members, [&](const MemberSnapshot& member) {
+        return isOnRing(member) && member.reachable && member.name != absent;
+    });
+    if (voters > onRing / 2)
+        return {};
+    return orderText(
+               "A majority of the ring must agree that %1 is gone, but only %2 of its %3 members can be "
+               "asked. Start the other nodes. If they are lost for good, see "
+               "\"ringctl cluster remove %1 --force\".")
+        .arg(absent)
+        .arg(voters)
+        .arg(onRing);
+}
+
 QString titleOf(const RingOrder& order)
 {
     switch (order.kind) {
@@ -64,20 +95,19 @@ QString titleOf(const RingOrder& order)
     }
 }
 
-QString buttonOf(const RingOrder& order)
+QString shortTitleOf(const RingOrder& order)
 {
     switch (order.kind) {
     case ChangeWish::Kind::Leave:
-        return orderText("Let %1 leave").arg(order.node);
+        return orderText("take %1 out").arg(order.node);
     case ChangeWish::Kind::Remove:
-        return orderText("Remove %1").arg(order.node);
+        return orderText("remove %1").arg(order.node);
     case ChangeWish::Kind::Replace:
-        return orderText("Start %1 in its place").arg(order.node);
+        return orderText("replace %1").arg(order.replaces);
     case ChangeWish::Kind::Move:
-        return orderText("Move %1").arg(order.node);
+        return orderText("move %1").arg(order.node);
     default:
-        return order.startsNode ? orderText("Start %1 and let it join").arg(order.node)
-                                : orderText("Let %1 join").arg(order.node);
+        return orderText("add %1").arg(order.node);
     }
 }
 

@@ -2,6 +2,7 @@
 // A change of the ring that a person asks for, and its words. Values and pure functions.
 #pragma once
 
+#include "nodecore/client/cluster_snapshot.h"
 #include "nodecore/client/ring_change.h"
 
 #include <QJsonObject>
@@ -13,7 +14,8 @@ struct RingOrder {
     QString node;                                   // that changes
     QString replaces{};                             // Replace: the member whose tokens it takes over
     bool startsNode = false;                        // Join, Replace: the node does not run yet
-    QList<int> positions{}; // Move: of the node's tokens, as for --token-positions; empty: not chosen yet
+    QList<Slot>
+        tokens{}; // Join, Move: the node's tokens afterwards, ascending; empty: a joiner chooses its own
     friend bool operator==(const RingOrder&, const RingOrder&) = default;
 };
 
@@ -22,9 +24,14 @@ QJsonObject wishOf(const RingOrder& order); // for POST /api/v1/cluster/plan
 QString actOf(const RingOrder& order);
 // Of the node, once the change is complete.
 MemberState endStateOf(const RingOrder& order);
+// Returns the member that loses all its tokens; empty for a join or a move.
+QString departingMemberOf(const RingOrder& order);
+// Returns why the members cannot agree on a removal or a replacement; empty if they can, and for other
+// orders.
+QString whyNoMajority(const RingOrder& order, const ClusterSnapshot& snapshot);
 
-QString titleOf(const RingOrder& order);  // "Take n3 out of the ring"
-QString buttonOf(const RingOrder& order); // "Start n4 and let it join"
+QString titleOf(const RingOrder& order);      // "Take n3 out of the ring"
+QString shortTitleOf(const RingOrder& order); // "take n3 out"
 // What the plan costs, in sentences: "812 keys (1.2 MB) are copied first, which takes about 4 s."
 QString costWords(const ClientPlan& plan);
 // "Every key keeps its quorums during and after the change." or what is at risk; then the plan's caution.

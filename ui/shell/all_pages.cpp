@@ -8,6 +8,7 @@
 #include "ui/pages/faults/faults_page.h"
 #include "ui/pages/keys/keys_page.h"
 #include "ui/pages/logs/log_page.h"
+#include "ui/pages/plan/plan_page.h"
 #include "ui/pages/replicas/replicas_page.h"
 #include "ui/pages/requests/requests_page.h"
 #include "ui/pages/ring/ring_page.h"
@@ -18,8 +19,8 @@ namespace ringmaster {
 QList<PageSpec> allPages()
 {
     return {
-        ringPage(),   keysPage(), conflictsPage(), requestsPage(), eventsPage(),   dashboardPage(),
-        faultsPage(), logPage(),  checkPage(),     storiesPage(),  replicasPage(),
+        ringPage(),   keysPage(), conflictsPage(), requestsPage(), eventsPage(), dashboardPage(),
+        faultsPage(), planPage(), logPage(),       replicasPage(), checkPage(),  storiesPage(),
     };
 }
 

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/shell/main_window.h"
 
-#include "ui/changes/change_prompt.h"
 #include "ui/forms/data_dock.h"
 #include "ui/forms/form_checks.h"
 #include "ui/inspector/inspector_panel.h"
@@ -347,15 +346,14 @@ void MainWindow::writeKey(const Key& key)
     m_dock->writeForm()->focusKey();
 }
 
-void MainWindow::changeRing(const RingOrder& order)
+void MainWindow::planChange(const QString& change)
 {
-    ChangePrompt::ask(order, m_session, m_theme, this);
+    openPage(QStringLiteral("plan"), change);
 }
 
 void MainWindow::addNode()
 {
-    if (m_source.managesProcesses())
-        changeRing({ChangeWish::Kind::Join, m_source.nextNodeName(), {}, true});
+    planChange(QStringLiteral("join"));
 }
 
 void MainWindow::findKey(const QString& text)

@@ -17,7 +17,6 @@ class QStackedWidget;
 
 namespace ringmaster {
 
-struct RingOrder;
 class DataDock;
 class InspectorPanel;
 class NodePanel;
@@ -76,7 +75,8 @@ private:
     void showPhase();
     void showStartPage();
     void findKey(const QString& text);
-    void changeRing(const RingOrder& order);
+    // Adds a change to the draft of the page Plan, and opens that page. change: see PlanPage::showSubject().
+    void planChange(const QString& change);
     void addNode();
     void applyRemedy(const QString& name);
     // Calls run at once, or for a production cluster after the user has typed its name. what: "Kill n2".

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // MainWindow: the actions on nodes.
-#include "ui/changes/ring_order.h"
 #include "ui/confirm/danger_prompt.h"
 #include "ui/inspector/inspector_panel.h"
 #include "ui/nodes/node_panel.h"
@@ -19,19 +18,14 @@ void MainWindow::connectNodes()
     m_inspector->offerNodeRemedy(m_nodes->remedyAction());
     connect(m_nodes, &NodePanel::remedyAsked, this, &MainWindow::applyRemedy);
     connect(m_nodes, &NodePanel::addAsked, this, &MainWindow::addNode);
-    using Kind = ChangeWish::Kind;
-    connect(m_nodes, &NodePanel::leaveAsked, this, [this](const QString& name) {
-        changeRing({Kind::Leave, name});
-    });
-    connect(m_nodes, &NodePanel::moveAsked, this, [this](const QString& name) {
-        changeRing({Kind::Move, name});
-    });
-    connect(m_nodes, &NodePanel::removeAsked, this, [this](const QString& name) {
-        changeRing({Kind::Remove, name});
-    });
-    connect(m_nodes, &NodePanel::replaceAsked, this, [this](const QString& name) {
-        changeRing({Kind::Replace, m_source.nextNodeName(), name, true});
-    });
+    const auto planner = [this](const char* kind) {
+        return
+            [this, kind](const QString& name) { planChange(QLatin1String(kind) + QLatin1Char(' ') + name); };
+    };
+    connect(m_nodes, &NodePanel::leaveAsked, this, planner("leave"));
+    connect(m_nodes, &NodePanel::moveAsked, this, planner("move"));
+    connect(m_nodes, &NodePanel::removeAsked, this, planner("remove"));
+    connect(m_nodes, &NodePanel::replaceAsked, this, planner("replace"));
     const auto showLog = [this](const QString& node) { openPage(QStringLiteral("logs"), node); };
     connect(m_nodes, &NodePanel::logAsked, this, showLog);
     connect(m_inspector, &InspectorPanel::logAsked, this, showLog);
@@ -81,7 +75,7 @@ void MainWindow::applyRemedy(const QString& name)
     case Remedy::Readmit:
         return m_source.readmitNode(name);
     case Remedy::Join:
-        return changeRing({ChangeWish::Kind::Join, name});
+        return planChange(QStringLiteral("join ") + name);
     case Remedy::None:
         break;
     }

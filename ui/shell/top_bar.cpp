@@ -35,7 +35,7 @@ TopBar::TopBar(Theme& theme, QWidget* parent)
     m_find->setMaximumWidth(500);
     m_add->setProperty("kind", QStringLiteral("bar"));
     m_add->setObjectName(QStringLiteral("addNode"));
-    m_add->setToolTip(tr("Starts another node, which joins the cluster (Ctrl+N)"));
+    m_add->setToolTip(tr("Plans another node for the cluster (Ctrl+N)"));
     auto* layout = new QHBoxLayout(this);
     layout->setContentsMargins(16, 0, 12, 0);
     layout->setSpacing(8);

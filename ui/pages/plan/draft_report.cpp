@@ -1,0 +1,203 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// draftReport() of plan_report.h.
+#include "ui/pages/plan/plan_report.h"
+#include "ui/pages/plan/plan_words.h"
+#include "ui/session/words.h"
+
+#include <algorithm>
+#include <cmath>
+
+namespace ringmaster {
+
+namespace {
+
+// Returns "548 (−14 %)".
+QString withChange(const QString& after, double from, double to)
+{
+    const qint64 percent = from > 0 && to > 0 ? std::llround(100 * (to - from) / from) : 0;
+    if (percent == 0)
+        return after;
+    return (percent > 0 ? planText("%1 (+%2 %)") : planText("%1 (−%2 %)")).arg(after).arg(std::abs(percent));
+}
+
+// While the cluster has no keys, the bars show each node's share of the ring.
+LoadChart draftLoads(const PlanForecast& forecast)
+{
+    const bool hasKeys =
+        std::ranges::any_of(forecast.loads, [](const PlannedLoad& load) { return load.keysNow > 0; });
+    const auto now = [&](const PlannedLoad& load) { return double(hasKeys ? load.keysNow : load.slotsNow); };
+    const auto after = [&](const PlannedLoad& load) {
+        return double(hasKeys ? load.keysAfter : load.slotsAfter);
+    };
+    const auto words = [&](double amount) {
+        return hasKeys ? grouped(std::llround(amount)) : ringShareWords(amount);
+    };
+    LoadChart chart;
+    chart.isSingle = forecast.orders.isEmpty();
+    if (chart.isSingle)
+        chart.title = hasKeys ? planText("KEYS HELD") : planText("SHARE HELD");
+    else
+        chart.title = hasKeys ? planText("KEYS HELD, NOW AND AFTER") : planText("SHARE HELD, NOW AND AFTER");
+    for (const PlannedLoad& load : shownLoads(forecast)) {
+        chart.rows.append({.node = nodeCell(forecast, load.name),
+                           .outlined = now(load),
+                           .outlinedWords = planText("%1 now").arg(words(now(load))),
+                           .filled = after(load),
+                           .filledWords = withChange(words(after(load)), now(load), after(load))});
+    }
+    if (forecast.loads.isEmpty())
+        return chart;
+    const double fullestNow = now(std::ranges::max(forecast.loads, {}, now));
+    const double fullestAfter = after(std::ranges::max(forecast.loads, {}, after));
+    const auto nodesAfter = std::max<size_t>(1, forecast.after.ring.hashRing().nodes().size());
+    for (const PlannedLoad& load : forecast.loads)
+        chart.even += after(load) / double(nodesAfter);
+    chart.caption = planText("The dotted line is the even share, %1.").arg(words(chart.even));
+    if (!chart.isSingle)
+        chart.caption += planText(" The fullest node holds %1 now and about %2 after.")
+                             .arg(words(fullestNow), words(fullestAfter));
+    return chart;
+}
+
+PlanFigures draftFlows(const PlanForecast& forecast)
+{
+    const ClientPlan& plan = forecast.plan;
+    PlanFigures figures;
+    qint64 slots = 0;
+    for (const ClientPlan::Flow& flow : sortedFlows(plan)) {
+        slots += flow.slotCount;
+        figures.rows.append({nodeCell(forecast, flow.from),
+                             nodeCell(forecast, flow.to),
+                             {grouped(flow.slotCount)},
+                             {grouped(flow.objects)},
+                             {sizeWords(flow.bytes)}});
+    }
+    figures.headings = {planText("From"), planText("To"), planText("Slots"), planText("Keys"),
+                        planText("Size")};
+    figures.textColumns = 2;
+    figures.hasTotal = plan.flows.size() > 1;
+    if (figures.hasTotal)
+        figures.rows.append(
+            {{planText("All")}, {}, {grouped(slots)}, {grouped(plan.objects())}, {sizeWords(plan.bytes())}});
+    return figures;
+}
+
+Health toneOf(const ClientPlan& plan)
+{
+    if (!plan.consequence.isEmpty())
+        return Health::Bad;
+    return plan.risk.isEmpty() && plan.caution.isEmpty() ? Health::Good : Health::Warning;
+}
+
+PlanSentence reserveAfter(const Availability& after)
+{
+    constexpr qsizetype mostNamed = 4;
+    if (!after.isWhole())
+        return {planText("Afterwards some keys cannot be read or written."), Health::Bad};
+    if (after.critical.isEmpty())
+        return {planText("Afterwards any one node may be lost, and every key can still be read and written."),
+                Health::Good};
+    const QString who = after.critical.size() > mostNamed
+                            ? planText("one of %1 nodes").arg(after.critical.size())
+                            : listed(after.critical, planText("or"));
+    return {planText("Afterwards the loss of %1 would stop reads or writes.").arg(who), Health::Warning};
+}
+
+QString estimateWords(const PlanForecast& forecast)
+{
+    QString words = costWords(forecast.plan);
+    const qint64 percentMore = 100 * forecast.slotsCopiedTwice / std::max<qint64>(1, forecast.slotsMoved());
+    if (percentMore > 0 && forecast.plan.objects() > 0)
+        words += planText(" Some keys move in more than one step, which adds about %1 %.").arg(percentMore);
+    return words + planText(" The members also need a moment to agree on each step.");
+}
+
+CentreWords draftCentre(const PlanForecast& forecast)
+{
+    CentreWords centre;
+    const RingOrder& first = forecast.orders.first();
+    const ClientPlan::Node* joiner = forecast.plan.node(first.node);
+    if (forecast.orders.size() == 1 && first.kind == ChangeWish::Kind::Join && joiner != nullptr) {
+        centre.above = planText("%1 would own").arg(first.node);
+        centre.headline = planText("%1 of the ring").arg(ringShareWords(joiner->after.primarySlots));
+    } else {
+        const int copies = std::max(1, forecast.now.snapshot.replicas);
+        centre.above = planText("The plan moves");
+        centre.headline =
+            planText("%1 of the data").arg(ringShareWords(double(forecast.slotsMoved()) / copies));
+    }
+    const ClientPlan& plan = forecast.plan;
+    centre.tone = plan.risk.isEmpty() && plan.consequence.isEmpty() ? Health::Good : toneOf(plan);
+    centre.below =
+        centre.tone == Health::Good ? planText("No key loses its quorum") : planText("See the risks");
+    return centre;
+}
+
+PlanReport emptyReport(const PlanForecast& forecast)
+{
+    PlanReport report;
+    report.title = planText("Plan");
+    report.subtitle = planText("Try out changes of the ring. Nothing moves until you commit.");
+    report.centre.headline = planText("No change yet");
+    report.centre.below = planText("Drag a node in or off");
+    report.loads = draftLoads(forecast);
+    report.heading = planText("Nothing is planned");
+    report.verdicts = {
+        {planText("To add a node, drag the dashed one onto the ring.")},
+        {planText("To take a member out, drag it away from the ring.")},
+        {planText("To move a token, drag its range along the ring.")},
+    };
+    report.note = planText("Insert adds a node.") +
+                  planText("\nLeft and Right choose a node; Delete takes it out.") +
+                  planText("\nUp and Down choose a token; Shift with Left or Right moves it.");
+    return report;
+}
+
+void addForecast(PlanReport& report, const PlanForecast& forecast)
+{
+    const ClientPlan& plan = forecast.plan;
+    report.centre = draftCentre(forecast);
+    report.totals =
+        planText("%1 slots · %2 · %3")
+            .arg(grouped(forecast.slotsMoved()), keysWords(plan.objects()), sizeWords(plan.bytes()));
+    report.flows = draftFlows(forecast);
+    report.risks = {{riskWords(plan), toneOf(plan)}, reserveAfter(forecast.after.availability)};
+    report.estimate = estimateWords(forecast);
+}
+
+} // namespace
+
+PlanReport draftReport(const PlanEditor& editor)
+{
+    const PlanForecast& forecast = editor.forecast();
+    if (editor.draft().isEmpty())
+        return emptyReport(forecast);
+    PlanReport report;
+    report.title = planText("Plan: %1").arg(summaryOf(forecast.orders));
+    report.subtitle = planText("A draft. Nothing moves until you commit.");
+    report.badge = {planText("draft")};
+    report.loads = draftLoads(forecast);
+    report.heading = planText("What would move");
+    for (const RingOrder& order : forecast.orders)
+        report.steps.append({titleOf(order), Health::Unknown, planText("Drop")});
+    const QString obstacle = editor.obstacle();
+    if (!obstacle.isEmpty())
+        report.verdicts = {{obstacle, Health::Warning}};
+    // The figures of the previous draft stay until the answer comes, so that nothing flickers.
+    if (!forecast.plan.digestAfter.isEmpty())
+        addForecast(report, forecast);
+    else
+        report.centre.headline = obstacle.isEmpty() ? planText("Planning…") : planText("No plan");
+    const bool isSingle = forecast.orders.size() == 1;
+    report.proceed = isSingle ? planText("Commit") : planText("Commit all");
+    report.canProceed = editor.isPlanned() && obstacle.isEmpty();
+    report.dismiss = planText("Throw away");
+    report.note = isSingle
+                      ? planText("The cluster serves all the while. You can undo the change until its last "
+                                 "range has moved.")
+                      : planText("The cluster makes one change at a time, so the steps run one after "
+                                 "another. Keep this window open until the last has begun.");
+    return report;
+}
+
+} // namespace ringmaster

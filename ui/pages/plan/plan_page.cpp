@@ -1,0 +1,253 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/pages/plan/plan_page.h"
+
+#include "ui/changes/positions_field.h"
+#include "ui/confirm/danger_prompt.h"
+#include "ui/pages/plan/plan_panel.h"
+#include "ui/pages/plan/plan_ring.h"
+#include "ui/pages/plan/plan_words.h"
+#include "ui/pages/plan/what_if_panel.h"
+#include "ui/session/words.h"
+#include "ui/theme/elided_label.h"
+
+#include <QAction>
+#include <QPushButton>
+#include <QScrollArea>
+
+#include <algorithm>
+
+namespace ringmaster {
+
+PageSpec planPage()
+{
+    return {
+        .id = QStringLiteral("plan"),
+        .name = PlanPage::tr("Plan"),
+        .shortcut = QKeySequence(PlanPage::tr("Ctrl+8")),
+        .width = PageWidth::Whole,
+        .make = [](const PageContext& context, QWidget* parent) { return new PlanPage(context, parent); },
+    };
+}
+
+PlanPage::PlanPage(const PageContext& context, QWidget* parent)
+    : Page(parent)
+    , m_context(context)
+    , m_editor(context.session)
+{
+    build();
+    connectParts();
+    addCommands();
+}
+
+void PlanPage::connectParts()
+{
+    Session& session = m_context.session;
+    connect(&m_editor, &PlanEditor::changed, this, &PlanPage::showNow);
+    connect(&m_editor, &PlanEditor::refused, this, [this](const QString& why) { m_context.say(why); });
+    connect(&session, &Session::selectionChanged, this, [this] {
+        if (const QString node = m_context.session.selectedNode(); !node.isEmpty())
+            m_ring->choose(node);
+        showTools();
+    });
+    connect(m_ring, &PlanRing::nodeChosen, this, [this](const QString& node) {
+        const bool exists = m_context.session.facts().node(node) != nullptr;
+        m_context.session.select(exists ? Selection(SelectedNode{node}) : Selection());
+        showTools();
+    });
+    connect(m_ring, &PlanRing::addAsked, &m_editor, &PlanEditor::addNode);
+    connect(m_ring, &PlanRing::toggleAsked, &m_editor, &PlanEditor::toggle);
+    connect(m_ring, &PlanRing::tokenMoveAsked, &m_editor, &PlanEditor::moveToken);
+    connect(m_add, &QPushButton::clicked, &m_editor, &PlanEditor::addNode);
+    connect(m_undo, &QPushButton::clicked, &m_editor, &PlanEditor::undo);
+    connect(m_toggle, &QPushButton::clicked, this,
+            [this] { m_editor.toggle(QString(m_ring->chosen()->name)); });
+    connect(m_place, &QPushButton::toggled, this, &PlanPage::showTools);
+    connect(m_positions, &PositionsField::chosen, &m_editor, &PlanEditor::placeTokens);
+    connect(m_panel, &PlanPanel::proceedAsked, this, &PlanPage::proceed);
+    connect(m_panel, &PlanPanel::dismissAsked, this, &PlanPage::dismiss);
+    connect(m_panel, &PlanPanel::dropAsked, this,
+            [this](qsizetype step) { m_editor.drop(m_editor.draft().orders().value(step).node); });
+}
+
+void PlanPage::addCommands()
+{
+    m_proceed = addCommand(tr("Commit the plan"), tr("Ctrl+Return"), [this] { proceed(); });
+    m_throwAway = addCommand(tr("Throw the plan away"), {}, [this] { dismiss(); });
+    addCommand(tr("Undo the last edit of the plan"), tr("Ctrl+Z"), [this] { m_editor.undo(); });
+    addCommand(tr("What if nodes were lost?"), tr("Ctrl+I"), [this] {
+        m_whatIf->setFocus();
+        m_middle->ensureWidgetVisible(m_whatIf);
+    });
+}
+
+// The keys work only within the page, because the Write form uses Ctrl+Return too.
+QAction* PlanPage::addCommand(const QString& text, const QString& keys, const std::function<void()>& act)
+{
+    auto* action = new QAction(text, this);
+    action->setShortcut(QKeySequence(keys));
+    action->setShortcutContext(Qt::WidgetWithChildrenShortcut);
+    connect(action, &QAction::triggered, this, act);
+    addAction(action);
+    return action;
+}
+
+void PlanPage::showEvent(QShowEvent* event)
+{
+    Page::showEvent(event);
+    m_editor.setActive(true);
+}
+
+void PlanPage::hideEvent(QHideEvent* event)
+{
+    Page::hideEvent(event);
+    m_editor.setActive(false);
+}
+
+void PlanPage::showSubject(const QString& subject)
+{
+    if (m_run && !m_run->isOver())
+        return m_context.say(tr("A plan is under way. Wait for its end, or stop it."));
+    m_run.reset();
+    m_editor.setActive(true);
+    m_ring->setFocus();
+    QStringList lost;
+    for (const QString& part : subject.split(QLatin1Char(','))) {
+        const QStringList words = part.simplified().split(QLatin1Char(' '));
+        if (words.first() == QLatin1String("lose"))
+            lost.append(words.value(1));
+        else
+            addChange(words.first(), words.value(1));
+    }
+    if (!lost.isEmpty())
+        m_whatIf->suppose(lost);
+}
+
+void PlanPage::addChange(const QString& kind, const QString& node)
+{
+    using Kind = ChangeWish::Kind;
+    const std::optional<Kind> wished = valueOf<Kind>(kind);
+    if (wished == Kind::Join && node.isEmpty())
+        return m_editor.addNode();
+    if (!wished || wished == Kind::Rebalance || wished == Kind::Settings)
+        return m_context.say(tr("\"%1\" is no change that this page can plan.").arg(visibleText(kind)));
+    if (m_context.session.facts().node(node) == nullptr)
+        return m_context.say(tr("There is no node \"%1\".").arg(visibleText(node)));
+    m_ring->choose(node);
+    if (wished == Kind::Replace) {
+        m_editor.put({.kind = Kind::Replace, .node = {}, .replaces = node, .startsNode = true});
+    } else if (wished == Kind::Move) {
+        m_place->setChecked(true);
+        showTools();
+        m_positions->setFocus();
+    } else {
+        m_editor.put({*wished, node});
+    }
+}
+
+bool PlanPage::mayClose(const std::function<void()>& closeAgain)
+{
+    if (!m_run || !m_run->hasStepsToBegin())
+        return true;
+    const Danger danger{
+        tr("Close before the plan is complete?"),
+        tr("A step that is under way continues. The other steps will not be made, because this "
+           "window begins them."),
+        tr("Close anyway")};
+    DangerPrompt::ask(danger, {}, this, [this, closeAgain] {
+        m_run.reset();
+        showNow();
+        closeAgain();
+    });
+    return false;
+}
+
+void PlanPage::showNow()
+{
+    const ClusterFacts& facts = m_context.session.facts();
+    const PlanReport report = m_run ? runReport(*m_run, facts.snapshot) : draftReport(m_editor);
+    const PlanForecast& forecast = m_run ? m_run->forecast() : m_editor.forecast();
+    setBadge(report.badge);
+    m_title->setWhole(report.title, Qt::ElideRight);
+    m_subtitle->setText(report.subtitle);
+    m_ring->setScene(planScene(forecast, m_run ? QString() : m_editor.nextJoiner()));
+    m_ring->setWords(report.centre);
+    m_ring->setEditable(!m_run);
+    m_loads->setChart(report.loads);
+    m_panel->setReport(report);
+    const bool isAhead = m_run ? !m_run->isOver() : !forecast.orders.isEmpty();
+    m_whatIf->setFacts(facts, isAhead ? &forecast.after : nullptr);
+    m_proceed->setEnabled(report.canProceed);
+    m_throwAway->setEnabled(!m_run && isAhead);
+    showTools();
+}
+
+void PlanPage::showTools()
+{
+    using Role = SceneNode::Role;
+    const SceneNode* node = m_ring->chosen();
+    const bool hasTokens = node != nullptr && !node->tokens.isEmpty();
+    m_tools->setVisible(!m_run);
+    m_toggle->setEnabled(node != nullptr);
+    m_toggle->setText(node != nullptr && node->role == Role::Departs ? tr("Keep") : tr("Take out"));
+    m_place->setEnabled(hasTokens);
+    m_undo->setEnabled(m_editor.canUndo());
+    const bool showsPositions = !m_run && hasTokens && m_place->isChecked();
+    m_positions->setVisible(showsPositions);
+    if (showsPositions) {
+        const QString& partitioner = m_context.session.facts().snapshot.partitioner;
+        m_positions->setTokens(node->name, node->tokens,
+                               partitionerNamed(partitioner).value_or(Partitioner::Md5));
+    }
+}
+
+void PlanPage::proceed()
+{
+    if (!m_run)
+        return commit();
+    if (m_run->phase() != PlanRun::Phase::Asking)
+        return m_run->proceed();
+    const ChangeRun& step = m_run->change();
+    DangerPrompt::ask(
+        {tr("%1?").arg(titleOf(step.order())), riskWords(step.planned()), tr("Accept and continue")},
+        m_context.session.mark(), this, [this] {
+            if (m_run)
+                m_run->proceed();
+        });
+}
+
+void PlanPage::commit()
+{
+    m_positions->finishTyping(); // may make the forecast outdated
+    if (!m_editor.isPlanned() || !m_editor.obstacle().isEmpty())
+        return;
+    const PlanForecast& forecast = m_editor.forecast();
+    // A copy of the forecast: what runs is what the user was asked about.
+    const auto begin = [this, forecast] {
+        m_ring->setFocus();
+        m_run = std::make_unique<PlanRun>(forecast, m_context.session);
+        connect(m_run.get(), &PlanRun::changed, this, &PlanPage::showNow);
+        m_run->begin();
+        m_place->setChecked(false);
+        m_editor.reset();
+    };
+    const bool removes = std::ranges::any_of(
+        forecast.orders, [](const RingOrder& order) { return order.kind == ChangeWish::Kind::Remove; });
+    if (!removes && forecast.plan.consequence.isEmpty() && !m_context.session.mark().production)
+        return begin();
+    DangerPrompt::ask(
+        {tr("Commit the plan: %1?").arg(summaryOf(forecast.orders)), riskWords(forecast.plan), tr("Commit")},
+        m_context.session.mark(), this, begin);
+}
+
+void PlanPage::dismiss()
+{
+    m_ring->setFocus();
+    if (!m_run)
+        return m_editor.throwAway();
+    if (!m_run->isOver())
+        return m_run->stop();
+    m_run.reset();
+    showNow();
+}
+
+} // namespace ringmaster

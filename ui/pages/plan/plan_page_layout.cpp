@@ -1,0 +1,130 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// PlanPage: its widgets and their places.
+#include "ui/changes/positions_field.h"
+#include "ui/inspector/scroll_body.h"
+#include "ui/pages/plan/plan_page.h"
+#include "ui/pages/plan/plan_panel.h"
+#include "ui/pages/plan/plan_ring.h"
+#include "ui/pages/plan/what_if_panel.h"
+#include "ui/theme/elided_label.h"
+#include "ui/theme/style_sheet.h"
+
+#include <QBoxLayout>
+#include <QLabel>
+#include <QPushButton>
+
+namespace ringmaster {
+
+namespace {
+
+constexpr int widePanelWidth = 396;
+constexpr int narrowPanelWidth = 330;
+constexpr int leastWidthForWidePanel = 1150; // of the page
+constexpr int leastWidthForSideBySide = 1050;
+
+QFrame* planRule(const char* direction, QWidget* parent)
+{
+    auto* rule = new QFrame(parent);
+    rule->setProperty("rule", QString::fromLatin1(direction));
+    return rule;
+}
+
+} // namespace
+
+void PlanPage::build()
+{
+    auto* columns = new QHBoxLayout(this);
+    columns->setContentsMargins(0, 0, 0, 0);
+    columns->setSpacing(0);
+    m_middle = new ScrollBody(buildMiddle(), this);
+    m_middle->setFocusPolicy(Qt::NoFocus); // it scrolls to the part that has the focus
+    columns->addWidget(m_middle, 1);
+    columns->addWidget(planRule("down", this));
+    m_panel = new PlanPanel(m_context.theme, this);
+    columns->addWidget(m_panel);
+}
+
+// Not a focus proxy: Qt 6.4 would put the page behind its content in the tab order, and Tab would circle.
+void PlanPage::focusInEvent(QFocusEvent*)
+{
+    m_ring->setFocus();
+}
+
+QWidget* PlanPage::buildMiddle()
+{
+    auto* middle = new QWidget(this);
+    m_title = new ElidedLabel(QStringLiteral("title"), middle);
+    m_subtitle = makeLabel({}, QStringLiteral("secondary"), middle);
+    m_subtitle->setWordWrap(true);
+    m_tools = buildTools(middle);
+    auto* titles = new QVBoxLayout;
+    titles->addWidget(m_title);
+    titles->addWidget(m_subtitle);
+    m_head = new QHBoxLayout;
+    m_head->addLayout(titles, 1);
+    m_head->addWidget(m_tools, 0, Qt::AlignTop);
+    m_positions = new PositionsField(middle);
+    m_ring = new PlanRing(m_context.theme, middle);
+    m_ring->setObjectName(QStringLiteral("planRing"));
+    auto* legend = makeLabel(tr("Inside: before · Outside: after · Between: moves, by giver"),
+                             QStringLiteral("secondary"), middle);
+    legend->setWordWrap(true);
+    legend->setAlignment(Qt::AlignHCenter);
+    auto* picture = new QVBoxLayout;
+    picture->setSpacing(0);
+    picture->addWidget(m_ring, 1);
+    picture->addWidget(legend);
+    m_loads = new LoadBars(m_context.theme, middle);
+    m_ringAndLoads = new QHBoxLayout;
+    m_ringAndLoads->setSpacing(20);
+    m_ringAndLoads->addLayout(picture, 3);
+    m_ringAndLoads->addWidget(m_loads, 2);
+    m_whatIf = new WhatIfPanel(m_context.theme, middle);
+    auto* parts = new QVBoxLayout(middle);
+    parts->setContentsMargins(24, 14, 24, 10);
+    parts->setSpacing(8);
+    parts->addLayout(m_head);
+    parts->addWidget(m_positions);
+    parts->addLayout(m_ringAndLoads, 1);
+    parts->addWidget(planRule("across", middle));
+    parts->addWidget(m_whatIf);
+    return middle;
+}
+
+QWidget* PlanPage::buildTools(QWidget* parent)
+{
+    auto* tools = new QWidget(parent);
+    auto* row = new QHBoxLayout(tools);
+    row->setContentsMargins(0, 0, 0, 0);
+    row->setSpacing(6);
+    const auto addTool = [&](const char* name, const QString& text, const QString& tip) {
+        auto* button = new QPushButton(text, tools);
+        button->setObjectName(QString::fromLatin1(name));
+        button->setProperty("kind", QStringLiteral("choice"));
+        button->setToolTip(tip);
+        row->addWidget(button);
+        return button;
+    };
+    m_add = addTool("planAdd", tr("Add a node"), tr("Adds a node to the plan (Insert)"));
+    m_toggle = addTool("planToggle", {}, tr("Takes the chosen node off the ring, or puts it back (Delete)"));
+    m_place = addTool("planPlace", tr("Tokens"),
+                      tr("Shows the positions of the chosen node's tokens, to type others"));
+    m_place->setCheckable(true);
+    m_undo = addTool("planUndo", tr("Undo"), tr("Takes back the last edit of the plan (Ctrl+Z)"));
+    row->addStretch(1);
+    return tools;
+}
+
+void PlanPage::resizeEvent(QResizeEvent* event)
+{
+    Page::resizeEvent(event);
+    m_panel->setFixedWidth(width() < leastWidthForWidePanel ? narrowPanelWidth : widePanelWidth);
+    const auto direction =
+        width() < leastWidthForSideBySide ? QBoxLayout::TopToBottom : QBoxLayout::LeftToRight;
+    m_head->setDirection(direction);
+    m_head->setStretch(0, direction == QBoxLayout::LeftToRight ? 1 : 0);
+    m_ringAndLoads->setDirection(direction);
+    m_whatIf->setDirection(direction);
+}
+
+} // namespace ringmaster

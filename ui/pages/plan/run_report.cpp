@@ -1,0 +1,189 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// runReport() and differenceWords() of plan_report.h.
+#include "ui/pages/plan/plan_report.h"
+#include "ui/pages/plan/plan_words.h"
+#include "ui/session/words.h"
+
+#include <algorithm>
+#include <cmath>
+
+namespace ringmaster {
+
+namespace {
+
+LoadChart runLoads(const PlanForecast& forecast, const ClusterSnapshot& snapshot)
+{
+    LoadChart chart;
+    chart.title = planText("KEYS, PREDICTED AND HELD");
+    for (const PlannedLoad& load : shownLoads(forecast)) {
+        const auto member = std::ranges::find_if(snapshot.members, [&](const MemberSnapshot& each) {
+            return each.name == load.name && !hasLeftRing(each);
+        });
+        const qint64 keys = member == snapshot.members.end() ? 0 : member->keys;
+        chart.rows.append({.node = nodeCell(forecast, load.name),
+                           .outlined = double(load.keysAfter),
+                           .outlinedWords = planText("%1 predicted").arg(grouped(load.keysAfter)),
+                           .filled = double(keys),
+                           .filledWords = planText("%1 held").arg(grouped(keys))});
+    }
+    chart.caption =
+        planText("A node drops the keys that it gave away only after all their new owners have them.");
+    return chart;
+}
+
+PlanFigures runFlows(const PlanRun& run)
+{
+    const PlanForecast& forecast = run.forecast();
+    PlanFigures figures;
+    figures.headings = {planText("From"), planText("To"), planText("Predicted"), planText("Arrived")};
+    figures.textColumns = 2;
+    for (const ClientPlan::Flow& flow : sortedFlows(forecast.plan))
+        figures.rows.append({nodeCell(forecast, flow.from),
+                             nodeCell(forecast, flow.to),
+                             {grouped(flow.objects)},
+                             {grouped(run.arrivals().keys(flow.from, flow.to))}});
+    figures.hasTotal = figures.rows.size() > 1;
+    if (figures.hasTotal)
+        figures.rows.append(
+            {{planText("All")}, {}, {grouped(forecast.plan.objects())}, {grouped(run.arrivals().keys())}});
+    return figures;
+}
+
+PlanSentence stepSentence(const PlanRun& run, qsizetype step)
+{
+    const QString title = titleOf(run.forecast().orders.at(step));
+    if (step < run.step())
+        return {planText("%1: done").arg(title), Health::Good};
+    if (run.isOver())
+        return {planText("%1: not done").arg(title), Health::Warning};
+    if (step != run.latestStep())
+        return {(step > run.latestStep() ? planText("%1: waits") : planText("%1: under way")).arg(title)};
+    if (run.phase() == PlanRun::Phase::Failed)
+        return {planText("%1: failed").arg(title), Health::Bad};
+    if (run.phase() == PlanRun::Phase::Asking)
+        return {planText("%1: waits for you").arg(title), Health::Warning};
+    const bool isStarting = run.change().phase() == ChangeRun::Phase::Starting;
+    return {(isStarting ? planText("%1: the node starts") : planText("%1: under way")).arg(title)};
+}
+
+QList<PlanSentence> doneVerdicts(const PlanRun& run)
+{
+    const qint64 predicted = run.forecast().plan.objects();
+    const qint64 arrived = run.arrivals().keys();
+    constexpr qint64 closeEnoughPercent = 5;
+    const bool isClose = 100 * std::abs(arrived - predicted) <= closeEnoughPercent * predicted;
+    QString words = differenceWords(predicted, arrived);
+    if (!run.arrivals().silent().isEmpty())
+        words += planText(" No count came from %1.").arg(listed(run.arrivals().silent(), planText("and")));
+    else if (!isClose)
+        words += planText(" The prediction counts tombstones too, and cannot know later writes and deletes.");
+    QList<PlanSentence> verdicts{{words, isClose ? Health::Good : Health::Warning}};
+    if (run.hasPlannedRing() == true)
+        verdicts.append({planText("The ring is exactly the planned one."), Health::Good});
+    else if (run.hasPlannedRing() == false)
+        verdicts.append({planText("The ring differs from the planned one. Somebody else may have changed it "
+                                  "meanwhile."),
+                         Health::Warning});
+    return verdicts;
+}
+
+void addRunning(PlanReport& report, const PlanRun& run)
+{
+    const qint64 predicted = run.forecast().plan.objects();
+    const qsizetype steps = run.forecast().orders.size();
+    const qsizetype step = run.latestStep() + 1;
+    report.progress = predicted > 0 ? std::min(1.0, double(run.arrivals().keys()) / double(predicted))
+                                    : double(run.step()) / double(steps);
+    report.subtitle = planText("Under way. The cluster serves all the while.");
+    report.badge = {planText("%1 of %2").arg(step).arg(steps)};
+    report.centre.above = planText("Step %1 of %2").arg(step).arg(steps);
+    report.centre.headline = planText("%1 % arrived").arg(static_cast<int>(100 * *report.progress));
+    if (const std::optional<double> leftMs = run.change().leftMs())
+        report.centre.below = planText("about %1 left").arg(latencyWords(*leftMs));
+    if (const QStringList awaited = run.awaitedMembers(); !awaited.isEmpty())
+        report.verdicts = {{planText("This step cannot end while %1 cannot be reached.")
+                                .arg(listed(awaited, planText("and"))),
+                            Health::Warning}};
+    if (!run.problem().isEmpty())
+        report.verdicts = {
+            {run.problem(), run.phase() == PlanRun::Phase::Failed ? Health::Bad : Health::Warning}};
+    report.dismiss = planText("Stop");
+    report.note = run.isStopping()
+                      ? planText("Stopping…")
+                      : planText("Stop undoes the step that is under way, unless its last range has "
+                                 "moved. Complete steps stay.");
+    if (run.phase() == PlanRun::Phase::Running)
+        return;
+    report.subtitle = planText("Waits for you. The cluster serves all the while.");
+    report.badge = {planText("waits"), Health::Warning};
+    report.canProceed = true;
+    report.proceed = planText("Try again");
+    if (run.phase() == PlanRun::Phase::Asking) {
+        report.verdicts = {{riskWords(run.change().planned()), Health::Bad}};
+        report.proceed = planText("Continue…");
+    }
+}
+
+void addOver(PlanReport& report, const PlanRun& run)
+{
+    report.dismiss = planText("New plan");
+    if (run.phase() == PlanRun::Phase::Done) {
+        report.subtitle = planText("Done. All data is where it belongs.");
+        report.badge = {planText("done")};
+        report.centre.headline = planText("Done");
+        report.verdicts = doneVerdicts(run);
+    } else {
+        report.subtitle = planText("Stopped. The ring below is the one that was planned.");
+        report.badge = {planText("stopped")};
+        report.centre.headline = planText("Stopped");
+        report.verdicts = {{planText("The plan was stopped after %1 of %2 steps.")
+                                .arg(run.step())
+                                .arg(run.forecast().orders.size()),
+                            Health::Warning}};
+    }
+}
+
+} // namespace
+
+QString differenceWords(qint64 predictedKeys, qint64 arrivedKeys)
+{
+    const QString arrived = keysWords(arrivedKeys);
+    if (arrivedKeys == predictedKeys)
+        return planText("%1 arrived, exactly as predicted.").arg(arrived);
+    if (predictedKeys == 0)
+        return planText("%1 arrived; none were predicted.").arg(arrived);
+    const qint64 difference = std::abs(arrivedKeys - predictedKeys);
+    const QString words = arrivedKeys > predictedKeys
+                              ? planText("%1 arrived, %2 more than predicted (+%3 %).")
+                              : planText("%1 arrived, %2 fewer than predicted (−%3 %).");
+    return words.arg(arrived, grouped(difference))
+        .arg(100 * double(difference) / double(predictedKeys), 0, 'f', 1);
+}
+
+PlanReport runReport(const PlanRun& run, const ClusterSnapshot& snapshot)
+{
+    const PlanForecast& forecast = run.forecast();
+    PlanReport report;
+    report.title = planText("Plan: %1").arg(summaryOf(forecast.orders));
+    report.loads = runLoads(forecast, snapshot);
+    report.heading = planText("Predicted and actual");
+    report.totals = planText("%1 predicted · %2 arrived")
+                        .arg(keysWords(forecast.plan.objects()), grouped(run.arrivals().keys()));
+    report.flows = runFlows(run);
+    for (qsizetype step = 0; step < forecast.orders.size(); ++step)
+        report.steps.append(stepSentence(run, step));
+    const QString time = run.isOver()
+                             ? planText("The ring was changing for %1, including the time for the "
+                                        "members to agree. The estimate for copying alone was %2.")
+                             : planText("The ring has been changing for %1. The estimate for copying "
+                                        "alone is %2.");
+    report.estimate =
+        time.arg(latencyWords(double(run.changingMs())), latencyWords(forecast.plan.estimateMs));
+    if (run.isOver())
+        addOver(report, run);
+    else
+        addRunning(report, run);
+    return report;
+}
+
+} // namespace ringmaster

@@ -1,0 +1,53 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Asks which nodes to suppose lost, now or after the plan, and shows what clients could still do.
+#pragma once
+
+#include "ui/changes/plan_forecast.h"
+#include "ui/pages/plan/loss_report.h"
+
+#include <QBoxLayout>
+
+class QLabel;
+class QPushButton;
+
+namespace ringmaster {
+
+class CopiesBar;
+class LossChooser;
+
+class WhatIfPanel : public QWidget {
+    Q_OBJECT
+public:
+    // theme must outlive the panel.
+    WhatIfPanel(const Theme& theme, QWidget* parent);
+
+    // after: the cluster after the plan; null if there is no plan. Both are copied.
+    void setFacts(const ClusterFacts& now, const ClusterFacts* after);
+    void suppose(const QStringList& lost);
+    // Whether the smallest loss stands beside the table or below it.
+    void setDirection(QBoxLayout::Direction direction) { m_answers->setDirection(direction); }
+
+private:
+    // What an answer depends on. With 1 000 nodes an answer is too slow to compute it each second.
+    struct Question {
+        ClusterRing ring;
+        std::vector<MemberReach> members;
+        Replication replication;
+        QStringList lost;
+        friend bool operator==(const Question&, const Question&) = default;
+    };
+    void answer();
+
+    ClusterFacts m_now;
+    std::optional<ClusterFacts> m_after;
+    std::optional<Question> m_answered;
+    LossChooser* m_chooser;
+    QPushButton* m_askNow;
+    QPushButton* m_askAfter;
+    CopiesBar* m_copies;
+    PlanTable* m_settings;
+    QLabel* m_smallest;
+    QBoxLayout* m_answers;
+};
+
+} // namespace ringmaster
