@@ -1,0 +1,351 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The page Plan on real ringnode processes, by keyboard alone: what it predicts beside what then happens.
+#include "tests/ui/screenshots.h"
+#include "ui/confirm/danger_prompt.h"
+#include "ui/pages/plan/plan_page.h"
+#include "ui/pages/plan/plan_report.h"
+#include "ui/session/local_source.h"
+#include "ui/shell/main_window.h"
+
+#include <QApplication>
+#include <QTemporaryDir>
+#include <QTest>
+
+#include <algorithm>
+
+using namespace ringmaster;
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr int patienceMs = 90'000;
+constexpr int keyCount = 3000;
+constexpr int keysEachBatch = 250;
+
+// The cluster counts the keys of each flow. The window measures in parts of 16 slots, so it can only estimate
+// to which flow a key near the end of a range belongs.
+constexpr double allArrivedTolerance = 0.01; // of the predicted keys
+constexpr double flowTolerance = 0.05;       // of the predicted keys, in addition to
+constexpr int flowToleranceKeys = 10;
+// These predictions assume evenly spread keys. A share of 3 000 keys has a standard deviation of up to 0.009.
+constexpr double shareTolerance = 0.04; // of all keys
+
+bool isNear(double actual, double predicted, double tolerance)
+{
+    qInfo("predicted %g, actual %g, tolerance %g", predicted, actual, tolerance);
+    return std::abs(actual - predicted) <= tolerance;
+}
+
+[[nodiscard]] bool getsFocus(QWidget& window)
+{
+    window.activateWindow();
+    return QTest::qWaitFor(
+        [&] { return QApplication::focusWidget() && QApplication::focusWidget()->window() == &window; },
+        patienceMs);
+}
+
+} // namespace
+
+class PlanOnNodesTest : public QObject {
+    Q_OBJECT
+private Q_SLOTS:
+    void initTestCase();
+    void cleanupTestCase();
+
+    void aDraftIsEditedAndThrownAway();
+    void aProductionClusterAsksFirst();
+    void aStoppedPlanBeginsNoStep();
+    void threeChangesHappenAsPredicted();
+    void aLossHappensAsPredicted();
+    void aRemovalThatCannotEndIsUndone();
+    void twoRemovalsRunTogether();
+    void anUnforeseenConsequenceIsAskedAbout();
+
+private:
+    // Sends the key to the widget that has the focus, as a keyboard does.
+    static void press(Qt::Key key, Qt::KeyboardModifiers modifiers = {})
+    {
+        QTest::keyClick(QApplication::focusWidget(), key, modifiers);
+    }
+    [[nodiscard]] static bool tabTo(const QString& objectName);
+    void chooseOnRing(const QString& node);
+    // Commits the draft once it is planned, and agrees to the question.
+    [[nodiscard]] bool commitAndAgree();
+    PlanPage& page() const { return *m_window->findChild<PlanPage*>(); }
+    const ClusterFacts& facts() const { return m_window->session().facts(); }
+    // Returns the share of all keys for which the request succeeds.
+    double shareServed(RequestTrace::Kind request, bool isSloppy);
+    void shoot(const QString& name);
+
+    QTemporaryDir m_folder;
+    Theme m_theme{ThemeMode::Light};
+    std::unique_ptr<LocalSource> m_source;
+    std::unique_ptr<MainWindow> m_window;
+};
+
+void PlanOnNodesTest::initTestCase()
+{
+    LocalClusterSpec spec;
+    spec.folder = m_folder.filePath(u"cluster"_s);
+    spec.nodes = 5;
+    spec.basePort = 0;
+    spec.peerBasePort = 0;
+    spec.program = QStringLiteral(RINGMASTER_BIN_DIR "/ringnode");
+    m_source = std::make_unique<LocalSource>(spec);
+    m_window = std::make_unique<MainWindow>(*m_source, m_theme);
+    m_window->resize(1440, 900);
+    m_window->show();
+    QVERIFY(QTest::qWaitForWindowActive(m_window.get()));
+    QTRY_COMPARE_WITH_TIMEOUT(m_source->phase(), ClusterSource::Phase::Running, patienceMs);
+    QTRY_COMPARE_WITH_TIMEOUT(facts().ring.hashRing().nodes().size(), size_t{5}, patienceMs);
+    QCOMPARE(shareServed(RequestTrace::Kind::Put, true), 1.0);
+    const auto copies = [this] {
+        qint64 sum = 0;
+        for (const MemberSnapshot& member : facts().snapshot.members)
+            sum += member.keys;
+        return sum;
+    };
+    QTRY_COMPARE_WITH_TIMEOUT(copies(), 3 * keyCount, patienceMs);
+}
+
+// Whatever failed before, no process is left behind.
+void PlanOnNodesTest::cleanupTestCase()
+{
+    m_source->stopAll();
+    QTRY_COMPARE_WITH_TIMEOUT(m_source->phase(), ClusterSource::Phase::Stopped, patienceMs);
+    m_window.reset();
+    m_source.reset();
+}
+
+bool PlanOnNodesTest::tabTo(const QString& objectName)
+{
+    for (int presses = 0; presses < 100 && QApplication::focusWidget()->objectName() != objectName; ++presses)
+        press(Qt::Key_Tab);
+    return QApplication::focusWidget()->objectName() == objectName;
+}
+
+void PlanOnNodesTest::chooseOnRing(const QString& node)
+{
+    QVERIFY(tabTo(u"planRing"_s));
+    for (int presses = 0; presses < 6; ++presses) {
+        press(Qt::Key_Right);
+        if (m_window->session().selectedNode() == node)
+            return;
+    }
+    QFAIL("the node is not on the ring");
+}
+
+bool PlanOnNodesTest::commitAndAgree()
+{
+    if (!QTest::qWaitFor([this] { return page().editor().isPlanned(); }, patienceMs))
+        return false;
+    press(Qt::Key_Return, Qt::ControlModifier);
+    QWidget* question = QApplication::activeModalWidget();
+    if (question == nullptr || !getsFocus(*question) || !tabTo(u"agree"_s))
+        return false;
+    press(Qt::Key_Space);
+    return getsFocus(*m_window) && page().run() != nullptr;
+}
+
+double PlanOnNodesTest::shareServed(RequestTrace::Kind request, bool isSloppy)
+{
+    ClientOptions options;
+    options.sloppy = isSloppy;
+    options.timeoutMs = 30'000;
+    int served = 0;
+    for (int first = 0; first < keyCount; first += keysEachBatch) {
+        QList<ClientBatchEntry> entries;
+        for (int i = first; i < first + keysEachBatch; ++i)
+            entries.append(
+                {.op = request, .key = *Key::fromBytes("cart:" + QByteArray::number(i)), .value = "milk"});
+        QObject waiter;
+        bool isAnswered = false;
+        m_source->client().batch(entries, options, &waiter, [&](const auto& results) {
+            isAnswered = true;
+            for (const ClientResult<ClientValue>& one : results.value_or(QList<ClientResult<ClientValue>>()))
+                served += one && (request == RequestTrace::Kind::Put || !one->siblings.isEmpty());
+        });
+        if (!QTest::qWaitFor([&] { return isAnswered; }, patienceMs))
+            return -1;
+    }
+    return double(served) / keyCount;
+}
+
+void PlanOnNodesTest::shoot(const QString& name)
+{
+    if (qEnvironmentVariableIsEmpty("RINGMASTER_SCREENSHOTS"))
+        return;
+    m_window->resize(m_window->minimumSize());
+    m_theme.setMode(ThemeMode::Dark);
+    keepScreenshot(*m_window, u"plan-%1-smallest-dark"_s.arg(name));
+    m_window->resize(1440, 900);
+    m_theme.setMode(ThemeMode::Light);
+    keepScreenshot(*m_window, u"plan-"_s + name);
+}
+
+void PlanOnNodesTest::aDraftIsEditedAndThrownAway()
+{
+    press(Qt::Key_8, Qt::ControlModifier);
+    QTRY_VERIFY(page().isVisible());
+    QVERIFY(tabTo(u"planRing"_s));
+    shoot(u"empty"_s);
+    press(Qt::Key_Insert);
+    press(Qt::Key_Insert);
+    press(Qt::Key_Z, Qt::ControlModifier);
+    QTRY_VERIFY_WITH_TIMEOUT(page().editor().isPlanned(), patienceMs);
+    const PlanForecast& forecast = page().editor().forecast();
+    QCOMPARE(forecast.orders.size(), 1);
+    // The window's picture and the cluster's plan agree.
+    QCOMPARE(forecast.slotsMoved(), forecast.plan.node(u"n6"_s)->after.replicaSlots);
+    shoot(u"draft"_s);
+    QVERIFY(tabTo(u"planDismiss"_s));
+    press(Qt::Key_Space);
+    QVERIFY(page().editor().draft().isEmpty());
+    QCOMPARE(m_source->processes().size(), 5);
+}
+
+void PlanOnNodesTest::aProductionClusterAsksFirst()
+{
+    const ClusterMark mark = m_window->session().mark();
+    m_window->session().setMark({mark.name, 0, true});
+    press(Qt::Key_Insert);
+    QTRY_VERIFY_WITH_TIMEOUT(page().editor().isPlanned(), patienceMs);
+    press(Qt::Key_Return, Qt::ControlModifier);
+    m_window->session().setMark(mark);
+    auto* question = m_window->findChild<DangerPrompt*>();
+    QVERIFY(question);
+    QTest::keyClick(question, Qt::Key_Escape);
+    QVERIFY(page().run() == nullptr);
+    QVERIFY(getsFocus(*m_window));
+}
+
+// No events are processed between begin() and stop(), so the first step is still being planned.
+void PlanOnNodesTest::aStoppedPlanBeginsNoStep()
+{
+    QTRY_VERIFY_WITH_TIMEOUT(page().editor().isPlanned(), patienceMs);
+    PlanRun run(page().editor().forecast(), m_window->session());
+    run.begin();
+    QVERIFY(run.hasStepsToBegin());
+    run.stop();
+    QTRY_COMPARE_WITH_TIMEOUT(run.phase(), PlanRun::Phase::Stopped, patienceMs);
+    QCOMPARE(m_source->processes().size(), 5);
+    press(Qt::Key_Z, Qt::ControlModifier);
+}
+
+void PlanOnNodesTest::threeChangesHappenAsPredicted()
+{
+    QVERIFY(page().editor().draft().isEmpty());
+    chooseOnRing(u"n1"_s);
+    press(Qt::Key_Down);
+    press(Qt::Key_Right, Qt::ShiftModifier);
+    press(Qt::Key_Right); // n2
+    press(Qt::Key_Delete);
+    press(Qt::Key_N, Qt::ControlModifier);
+    QTRY_VERIFY_WITH_TIMEOUT(page().editor().isPlanned(), patienceMs);
+    QCOMPARE(page().editor().draft().orders().size(), 3);
+    shoot(u"three"_s);
+    press(Qt::Key_Return, Qt::ControlModifier);
+    const PlanRun* run = page().run();
+    QVERIFY(run);
+    QVERIFY(!page().mayClose([] {})); // two steps have not begun
+    QTest::keyClick(QApplication::activeModalWidget(), Qt::Key_Escape);
+    QVERIFY(getsFocus(*m_window));
+    QTRY_VERIFY_WITH_TIMEOUT(run->step() > 0 || run->phase() != PlanRun::Phase::Running, patienceMs);
+    shoot(u"running"_s);
+    QTRY_VERIFY_WITH_TIMEOUT(run->phase() != PlanRun::Phase::Running, patienceMs);
+    QVERIFY2(run->phase() == PlanRun::Phase::Done, qPrintable(run->problem()));
+    QCOMPARE(run->hasPlannedRing(), std::optional(true));
+    const ClientPlan& plan = run->forecast().plan;
+    QVERIFY(plan.objects() > keyCount / 2);
+    QVERIFY(isNear(double(run->arrivals().keys()), double(plan.objects()),
+                   allArrivedTolerance * double(plan.objects())));
+    for (const ClientPlan::Flow& flow : plan.flows)
+        QVERIFY(isNear(double(run->arrivals().keys(flow.from, flow.to)), double(flow.objects),
+                       flowTolerance * double(flow.objects) + flowToleranceKeys));
+    QCOMPARE(m_window->findChild<SentenceList*>(u"planVerdicts"_s)->sentences().first().text,
+             differenceWords(plan.objects(), run->arrivals().keys()));
+    const auto holdsAsPredicted = [this](const PlannedLoad& load) {
+        return load.slotsAfter == 0 || double(std::abs(facts().member(load.name)->keys - load.keysAfter)) <=
+                                           shareTolerance * keyCount;
+    };
+    QTRY_VERIFY_WITH_TIMEOUT(std::ranges::all_of(run->forecast().loads, holdsAsPredicted), patienceMs);
+    shoot(u"done"_s);
+}
+
+void PlanOnNodesTest::aLossHappensAsPredicted()
+{
+    press(Qt::Key_I, Qt::ControlModifier);
+    for (const Qt::Key key : {Qt::Key_Home, Qt::Key_Right, Qt::Key_Space, Qt::Key_Right, Qt::Key_Space})
+        press(key); // n3 and n4
+    const QAbstractItemModel* table = m_window->findChild<PlanTable*>(u"lossSettings"_s)->model();
+    const auto shown = [table](int column) {
+        return table->index(0, column).data().toString().section(u' ', 0, 0).toDouble() / 100;
+    };
+    const double withStandIns = shown(1);
+    const double primariesOnly = shown(2);
+    QCOMPARE(withStandIns, 1.0);
+    QVERIFY(primariesOnly > 0.4 && primariesOnly < 0.9);
+    shoot(u"loss"_s);
+    for (const QString& node : {u"n3"_s, u"n4"_s})
+        m_source->killNode(node);
+    QTRY_COMPARE_WITH_TIMEOUT(facts().availability.membersUp, 3, patienceMs);
+    for (const RequestTrace::Kind request : {RequestTrace::Kind::Get, RequestTrace::Kind::Put}) {
+        QVERIFY(isNear(shareServed(request, false), primariesOnly, shareTolerance));
+        QVERIFY(isNear(shareServed(request, true), withStandIns, 0));
+    }
+}
+
+// n4 is dead too, and would receive keys of n3.
+void PlanOnNodesTest::aRemovalThatCannotEndIsUndone()
+{
+    QVERIFY(tabTo(u"planDismiss"_s)); // a new plan
+    press(Qt::Key_Space);
+    chooseOnRing(u"n3"_s);
+    press(Qt::Key_Delete);
+    QVERIFY(commitAndAgree());
+    const PlanRun* run = page().run();
+    QTRY_COMPARE_WITH_TIMEOUT(run->change().phase(), ChangeRun::Phase::Changing, patienceMs);
+    QCOMPARE(run->awaitedMembers(), QStringList{u"n4"_s});
+    shoot(u"waiting"_s);
+    QVERIFY(tabTo(u"planDismiss"_s));
+    press(Qt::Key_Space);
+    QTRY_VERIFY2_WITH_TIMEOUT(run->phase() == PlanRun::Phase::Stopped, qPrintable(run->problem()),
+                              patienceMs);
+    QCOMPARE(run->step(), 0);
+    QTRY_VERIFY_WITH_TIMEOUT(facts().member(u"n3"_s)->state == MemberState::Ready, patienceMs);
+}
+
+void PlanOnNodesTest::twoRemovalsRunTogether()
+{
+    QVERIFY(tabTo(u"planDismiss"_s));
+    press(Qt::Key_Space);
+    for (const QString& node : {u"n3"_s, u"n4"_s}) {
+        chooseOnRing(node);
+        press(Qt::Key_Delete);
+    }
+    QVERIFY(commitAndAgree());
+    const PlanRun* run = page().run();
+    QTRY_VERIFY_WITH_TIMEOUT(run->phase() != PlanRun::Phase::Running, patienceMs);
+    QVERIFY2(run->phase() == PlanRun::Phase::Done, qPrintable(run->problem()));
+    QCOMPARE(run->hasPlannedRing(), std::optional(true));
+}
+
+// Three members are left, so a leave costs a replica. The forecast is edited as if it were from an earlier
+// time.
+void PlanOnNodesTest::anUnforeseenConsequenceIsAskedAbout()
+{
+    m_window->openPage(u"plan"_s, u"leave n5"_s);
+    QTRY_VERIFY_WITH_TIMEOUT(page().editor().isPlanned(), patienceMs);
+    shoot(u"consequence"_s);
+    PlanForecast forecast = page().editor().forecast();
+    QVERIFY(!std::exchange(forecast.plan.consequence, {}).isEmpty());
+    PlanRun run(forecast, m_window->session());
+    run.begin();
+    QTRY_COMPARE_WITH_TIMEOUT(run.phase(), PlanRun::Phase::Asking, patienceMs);
+    QVERIFY(facts().member(u"n5"_s)->state == MemberState::Ready);
+    run.proceed();
+    QTRY_COMPARE_WITH_TIMEOUT(run.phase(), PlanRun::Phase::Done, patienceMs);
+}
+
+QTEST_MAIN(PlanOnNodesTest)
+#include "plan_on_nodes_test.moc"
