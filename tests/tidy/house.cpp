@@ -95,8 +95,6 @@ const QList<Agreement>& agreements()
          QStringLiteral("a check removes its keys with a KeyRemover")},
         {QStringLiteral("nodecore/scenario"), QStringLiteral("nodecore/supervise"),
          QStringLiteral("a script may run on a local cluster of its own")},
-        {QStringLiteral("ui/changes"), QStringLiteral("ui/confirm"),
-         QStringLiteral("a change that destroys data is confirmed")},
         {QStringLiteral("ui/inspector"), QStringLiteral("ui/values"),
          QStringLiteral("the inspector shows the values of a key")},
         {QStringLiteral("ui/inspector"), QStringLiteral("ui/confirm"),
