@@ -46,7 +46,7 @@ RouteFamily nativeApi(Node& node, const OutsideSource& outside, const HttpServer
     append(routes, batchRoutes(node, node, node));
     append(routes, clusterRoutes(node));
     append(routes, healthRoutes(node, outside));
-    append(routes, traceRoutes(node, node));
+    append(routes, traceRoutes(node, node, options.clock));
     append(routes, repairRoutes(node, node));
     append(routes, ownDataRoutes(node, node));
     append(routes, inspectionRoutes(node.inspector(), node));

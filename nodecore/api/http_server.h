@@ -19,6 +19,7 @@
 
 namespace ringmaster {
 
+class Clock;
 class FaultPort;
 class MemoryBudget;
 class RecentLog;
@@ -47,6 +48,8 @@ struct HttpServerOptions {
     FaultPort* faults = nullptr;
     // Must outlive the server. Null: the log cannot be read over HTTP.
     const RecentLog* log = nullptr;
+    // The node's clock; must outlive the server. Null: listings of traces do not say what time it is.
+    const Clock* clock = nullptr;
 };
 
 class HttpServer : public QObject {

@@ -172,6 +172,7 @@ Result<void> NodeHost::Impl::open()
     node = std::move(*made);
     HttpServerOptions httpOptions = options.http;
     httpOptions.faults = faults.get();
+    httpOptions.clock = &clock;
     httpOptions.peers = [this] { return PeersOutside{transport.queuedBytes(), transport.held()}; };
     httpOptions.warn = [this](const QString& line) { log.write({Severity::Warning, "http", line}); };
     httpOptions.allowedHosts.append(HostPort::parse(node->config().httpAddress).value_or(HostPort{}).host);

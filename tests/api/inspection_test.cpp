@@ -189,6 +189,8 @@ void ApiInspectionTest::refusesBadRequestsByName_data()
     };
     row("GET", "traces?limit=0", 400);
     row("GET", "traces?limit=1001", 400);
+    row("GET", "traces?since_us=-1", 400);
+    row("GET", "traces?since_us=soon", 400);
     row("GET", "traces/", 400);
     row("GET", "traces/12", 400);
     row("GET", "traces/000000000000000x", 400);

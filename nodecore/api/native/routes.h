@@ -24,7 +24,7 @@ Routes keyRoutes(KeyService& keys, const TraceService& traces, const NodeNames& 
 Routes batchRoutes(KeyService& keys, const TraceService& traces, const NodeNames& names);
 Routes clusterRoutes(const ClusterSight& cluster);
 Routes healthRoutes(NodeHealth& node, const OutsideSource& outside); // /health, /metrics and the statistics
-Routes traceRoutes(const TraceService& traces, const NodeNames& names);
+Routes traceRoutes(const TraceService& traces, const NodeNames& names, const Clock* clock); // may be null
 Routes repairRoutes(RepairService& repair, const NodeHealth& node);
 Routes ownDataRoutes(const OwnCopyService& copies, const ClusterSight& cluster);
 Routes inspectionRoutes(const Inspector& inspector, const ClusterSight& cluster);

@@ -2,6 +2,7 @@
 // Routes for traces of recent requests.
 #include "nodecore/api/native/routes.h"
 #include "nodecore/api/node_json.h"
+#include "nodecore/api/words/clock_words.h"
 #include "nodecore/api/words/field.h"
 #include "nodecore/api/words/parameter.h"
 #include "nodecore/api/words/request_words.h"
@@ -56,6 +57,11 @@ void writeStep(JsonWriter& json, const TraceStep& step, const NodeNames& names)
     json.endObject();
 }
 
+qint64 microsecondsOf(MonoTime time)
+{
+    return std::chrono::duration_cast<std::chrono::microseconds>(time.sinceStart).count();
+}
+
 std::optional<TraceId> traceIdFrom(QByteArrayView text)
 {
     TraceId id;
@@ -75,6 +81,7 @@ void writeTrace(JsonWriter& json, const RequestTrace& trace, const NodeNames& na
     json.textField(field::op, wordOf(trace.kind));
     writeKey(json, trace.key);
     json.integerField(field::beganMs, trace.beganWall.msSinceEpoch);
+    json.integerField(field::beganUs, microsecondsOf(trace.beganMono));
     json.textField(field::outcome, wordOf(trace.outcome));
     json.name(field::ms);
     json.milliseconds(trace.took);
@@ -100,17 +107,30 @@ namespace {
 struct TracePorts {
     const TraceService& traces;
     const NodeNames& names;
+    const Clock* clock;
 };
 
 void listTraces(const TracePorts& ports, ApiRequest& request, const HttpReply& reply)
 {
     const int limit = request.parameters.number(parameter::limit).value_or(defaultTraces);
+    const bool follows = request.parameters.has(parameter::sinceUs);
+    bool isNumber = false;
+    const qint64 since = request.parameters.bytes(parameter::sinceUs).toLongLong(&isNumber);
+    if (follows && (!isNumber || since < 0))
+        return reply.fail(
+            Error{ErrorCode::Malformed,
+                  QStringLiteral(
+                      "since_us must be a whole number from 0 on, such as now_us of an earlier answer.")});
     JsonWriter json(4096);
     json.beginObject();
+    if (ports.clock)
+        json.integerField(field::nowUs, microsecondsOf(ports.clock->now()));
     json.name(field::traces);
     json.beginArray();
-    for (const RequestTrace& trace : ports.traces.traces(static_cast<size_t>(limit)))
-        writeTrace(json, trace, ports.names, false);
+    for (const RequestTrace& trace : ports.traces.traces(static_cast<size_t>(limit))) {
+        if (!follows || microsecondsOf(trace.beganMono) >= since)
+            writeTrace(json, trace, ports.names, follows);
+    }
     json.endArray();
     json.endObject();
     reply.send({.body = json.take()});
@@ -137,16 +157,17 @@ void showTrace(const TracePorts& ports, ApiRequest& request, const HttpReply& re
 
 } // namespace
 
-Routes traceRoutes(const TraceService& traces, const NodeNames& names)
+Routes traceRoutes(const TraceService& traces, const NodeNames& names, const Clock* clock)
 {
-    const TracePorts ports{traces, names};
+    const TracePorts ports{traces, names, clock};
     return {
         {HttpMethod::Get, "/api/v1/traces/{id}", Permission::Read, handledBy(showTrace, ports)},
         {HttpMethod::Get,
          "/api/v1/traces",
          Permission::Read,
          handledBy(listTraces, ports),
-         {numberParameter(parameter::limit, 1, static_cast<int>(TraceLog::maxTraces))}},
+         {numberParameter(parameter::limit, 1, static_cast<int>(TraceLog::maxTraces)),
+          bytesParameter(parameter::sinceUs)}},
     };
 }
 
