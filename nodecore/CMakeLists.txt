@@ -34,6 +34,13 @@ ringmaster_library(ringmaster_history
     LIBS Qt6::Core tl::expected
     HEADERS SAME_AS ringmaster_values)
 
+# Recordings link no engine either: the simulator writes them.
+ringmaster_library(ringmaster_recording
+    ROOMS recording
+    LIBS Qt6::Core tl::expected
+    HEADERS SAME_AS ringmaster_values)
+set_target_properties(ringmaster_recording PROPERTIES AUTOMOC OFF)
+
 # They have no QObject, so there is nothing for moc to do.
 set_target_properties(ringmaster_values ringmaster_engine ringmaster_history PROPERTIES AUTOMOC OFF)
 
@@ -45,8 +52,8 @@ ringmaster_library(ringmaster_outside
 
 # Floors 6 and 7: what the programs are made of. A whole node, and what others see of one.
 ringmaster_library(ringmaster_programs
-    ROOMS api host client load records staleness check supervise remote scenario
-    LIBS ringmaster_outside ringmaster_history
+    ROOMS api host client load recorder records staleness check supervise remote scenario
+    LIBS ringmaster_outside ringmaster_history ringmaster_recording
     HEADERS SAME_AS ringmaster_outside)
 
 target_link_libraries(ringmaster_programs PRIVATE Avro::C)

@@ -77,7 +77,7 @@ function(ringmaster_tests room label)
     endforeach()
 endfunction()
 
-foreach(room base version ring env storage wire swim ringchange membership request repair node)
+foreach(room base version ring env recording storage wire swim ringchange membership request repair node)
     ringmaster_tests(${room} unit)
 endforeach()
 foreach(room sqlite stream peer http httpclient api host client load records check supervise remote scenario)

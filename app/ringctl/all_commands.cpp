@@ -19,7 +19,8 @@ const QList<Group>& groups()
         {u"Keys and values"_s,
          keyCommands() + listCommands() + conflictCommands() + historyCommands() + resolveCommands()},
         {u"State and maintenance"_s, statusCommands() + latencyCommands() + hintCommands() + traceCommands() +
-                                         repairCommands() + scrubCommands() + benchCommands()},
+                                         recordCommands() + repairCommands() + scrubCommands() +
+                                         benchCommands()},
         {u"Consistency"_s, checkCommands() + stalenessCommands()},
         {u"Changing the ring"_s, whatIfCommands() + changeCommands()},
         {u"Fault injection, for demos and tests"_s, faultCommands() + scenarioCommands()},

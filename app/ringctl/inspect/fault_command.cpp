@@ -5,6 +5,7 @@
 #include "app/ringctl/parts/member_calls.h"
 #include "app/ringctl/parts/output.h"
 #include "nodecore/api/words/field.h"
+#include "nodecore/client/faults/fault_text.h"
 
 #include <QJsonArray>
 
@@ -35,36 +36,10 @@ ClientResult<QUrl> urlOfMember(const Invocation& in, const QString& name)
     return tl::make_unexpected(error);
 }
 
-QString linkText(const QJsonObject& link)
+QString faultsOrNone(const QJsonObject& faults)
 {
-    QStringList parts;
-    const QString peer = link.value(field::peer).toString();
-    const QString cut = link.value(field::cut).toString();
-    if (cut == "out"_L1 || cut == "both"_L1)
-        parts.append(u"messages to %1 are lost"_s.arg(peer));
-    if (cut == "in"_L1 || cut == "both"_L1)
-        parts.append(u"messages from %1 are lost"_s.arg(peer));
-    if (const qint64 delay = link.value(field::delayMs).toInteger(); delay > 0)
-        parts.append(u"messages to %2 delayed by %1 ms"_s.arg(delay).arg(peer));
-    if (const double loss = link.value(field::loss).toDouble(); loss > 0)
-        parts.append(u"%1 % of messages to %2 are lost"_s.arg(100 * loss).arg(peer));
-    return parts.join(u", "_s);
-}
-
-// "messages to n1 are lost; disk full"; "none".
-QString faultsText(const QJsonObject& faults)
-{
-    QStringList parts;
-    for (const QJsonValue& link : faults.value(field::links).toArray())
-        parts.append(linkText(link.toObject()));
-    const QJsonObject disk = faults.value(field::disk).toObject();
-    if (disk.value(field::full).toBool())
-        parts.append(u"disk full"_s);
-    if (const qint64 slow = disk.value(field::slowMs).toInteger(); slow > 0)
-        parts.append(u"disk slower by %1 ms"_s.arg(slow));
-    if (const qint64 jump = faults.value(field::clockJumpMs).toInteger(); jump != 0)
-        parts.append(u"wall clock %1 ms %2"_s.arg(qAbs(jump)).arg(jump > 0 ? u"ahead"_s : u"behind"_s));
-    return parts.isEmpty() ? u"none"_s : parts.join(u"; "_s);
+    const QString text = faultsText(faults);
+    return text.isEmpty() ? u"none"_s : text;
 }
 
 // said: printed instead of the faults that are now active.
@@ -81,7 +56,7 @@ ExitCode inject(const Invocation& in, const QJsonObject& body, const QString& sa
     if (in.json)
         printJson(*answer);
     else
-        print(u"%1: %2"_s.arg(in.arguments.at(0), said.isEmpty() ? faultsText(*answer) : said));
+        print(u"%1: %2"_s.arg(in.arguments.at(0), said.isEmpty() ? faultsOrNone(*answer) : said));
     return ExitCode::Ok;
 }
 
@@ -168,7 +143,7 @@ ExitCode callAll(const Invocation& in,
         const auto answer =
             await<QJsonObject>([&](QObject* context, auto done) { ask(client, context, done); });
         failed = failed || !answer;
-        rows.append({member.name, answer ? faultsText(*answer) : answer.error().message});
+        rows.append({member.name, answer ? faultsOrNone(*answer) : answer.error().message});
         byName.insert(member.name, answer ? *answer
                                           : QJsonObject{{u"error"_s, answer.error().word.text()},
                                                         {u"message"_s, answer.error().message}});

@@ -56,6 +56,7 @@ QList<Command> benchCommands();       // bench
 QList<Command> checkCommands();       // check
 QList<Command> stalenessCommands();   // staleness
 QList<Command> traceCommands();       // trace
+QList<Command> recordCommands();      // record
 QList<Command> hintCommands();        // hints
 QList<Command> repairCommands();      // repair
 QList<Command> scrubCommands();       // scrub
