@@ -55,7 +55,7 @@ class Largest {
 public:
     explicit Largest(VirtualCluster& cluster)
     {
-        cluster.network().watch([this](int, int, VirtualNetwork::Fate, QByteArrayView message) {
+        cluster.network().watch([this](int, int, VirtualNetwork::Fate, QByteArrayView message, MonoTime) {
             bytes = std::max(bytes, message.size());
         });
     }

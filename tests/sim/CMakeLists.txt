@@ -11,6 +11,10 @@ set(sim_sources
     scenario.cpp scenario.h
     scenario_text.cpp
     recorded_answer.cpp recorded_answer.h
+    recording/narrator.cpp recording/narrator.h recording/narrator_messages.cpp
+    recording/run_recorder.cpp recording/run_recorder.h
+    recording/saved_seed.cpp recording/saved_seed.h
+    recording/touched_keys.cpp recording/touched_keys.h
     removal.cpp removal.h
     repair_answers.cpp repair_answers.h
     ring_acts.cpp ring_acts.h
@@ -22,7 +26,7 @@ set(sim_sources
     workload_checks.cpp)
 # Without an engine: each program links the engine that it tests.
 add_library(ringmaster_sim STATIC ${sim_sources} ${virtual_sources})
-target_link_libraries(ringmaster_sim PUBLIC ringmaster_history ringmaster_allocator Qt6::Core tl::expected)
+target_link_libraries(ringmaster_sim PUBLIC ringmaster_history ringmaster_recording ringmaster_allocator Qt6::Core tl::expected)
 target_compile_options(ringmaster_sim PRIVATE -fno-semantic-interposition) # see nodecore/CMakeLists.txt
 ringmaster_quick(ringmaster_sim SAME_AS ringmaster_values)
 

@@ -12,7 +12,9 @@ QString name(int node)
     return QStringLiteral("n%1").arg(node + 1);
 }
 
-QString what(const Fault& fault)
+} // namespace
+
+QString effectOf(const Fault& fault)
 {
     const QString node = fault.victim == Victim::Youngest  ? QStringLiteral("the youngest node")
                          : fault.victim == Victim::Busiest ? QStringLiteral("the busiest node")
@@ -63,13 +65,11 @@ QString what(const Fault& fault)
     return {};
 }
 
-} // namespace
-
 QString describe(const Fault& fault)
 {
     using Milliseconds = std::chrono::milliseconds;
     return QStringLiteral("%1 for %2 ms")
-        .arg(what(fault))
+        .arg(effectOf(fault))
         .arg(std::chrono::duration_cast<Milliseconds>(fault.lasts).count());
 }
 

@@ -54,6 +54,11 @@ struct Fault {
     {
         return kind == FaultKind::Crash || kind == FaultKind::TornCrash || kind == FaultKind::FailSync;
     }
+    // True if the fault has nothing to heal at its end.
+    bool isMomentary() const
+    {
+        return kind == FaultKind::ResetLink || kind == FaultKind::ClockJump || kind == FaultKind::RotDisk;
+    }
     // True if data that only this node's disk holds may be lost.
     bool losesStore() const
     {
@@ -62,6 +67,9 @@ struct Fault {
     }
 };
 
+// "n1 paused".
+QString effectOf(const Fault& fault);
+// "n1 paused for 300 ms".
 QString describe(const Fault& fault);
 
 } // namespace ringmaster::sim

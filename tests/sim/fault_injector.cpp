@@ -2,6 +2,7 @@
 #include "tests/sim/fault_injector.h"
 
 #include "tests/sim/copies.h"
+#include "tests/sim/recording/run_recorder.h"
 
 #include <algorithm>
 
@@ -25,12 +26,28 @@ FaultInjector::FaultInjector(VirtualCluster& cluster, const Scenario& scenario, 
 
 void FaultInjector::say(const QString& what)
 {
-    m_trace.line(m_cluster.queue(), QStringLiteral("FAULT ") + what);
+    if (m_trace.isOn())
+        m_trace.line(m_cluster.queue(), QStringLiteral("FAULT ") + what);
+}
+
+void FaultInjector::recordBeginning(size_t index)
+{
+    RunRecorder* recorder = m_trace.recorder();
+    if (!recorder)
+        return;
+    Fault fault = m_scenario.faults[index];
+    fault.node = m_victims.at(index);
+    fault.victim = Victim::Fixed;
+    recorder->faultBegins(fault.isMomentary() ? std::nullopt : std::optional(int(index)), effectOf(fault));
 }
 
 void FaultInjector::begin()
 {
     m_cluster.network().faults() = m_scenario.network;
+    if (RunRecorder* recorder = m_trace.recorder(); recorder && m_scenario.network.loss > 0)
+        recorder->faultBegins(
+            int(m_scenario.faults.size()),
+            QStringLiteral("%1 % of all messages are lost").arg(100 * m_scenario.network.loss));
     for (size_t i = 0; i < m_scenario.faults.size(); ++i) {
         const Fault& fault = m_scenario.faults[i];
         m_cluster.queue().after(fault.begins, [this, i] {
@@ -75,6 +92,7 @@ void FaultInjector::faultBegins(size_t index)
     const int victim = m_victims[index] = chooseVictim(fault);
     const bool isUp = m_cluster.isUp(victim);
     say(describe(fault) + (victim == fault.node ? QString() : QStringLiteral(": ") + nodeName(victim)));
+    recordBeginning(index);
     switch (fault.kind) {
     case FaultKind::Partition:
     case FaultKind::OneWayCut:
@@ -170,6 +188,8 @@ void FaultInjector::crash(size_t index)
 
 void FaultInjector::faultEnds(size_t index)
 {
+    if (RunRecorder* recorder = m_trace.recorder())
+        recorder->faultEnds(int(index));
     const Fault& fault = m_scenario.faults[index];
     switch (fault.kind) {
     case FaultKind::Partition:
@@ -244,6 +264,8 @@ void FaultInjector::heal()
 {
     m_healed = true;
     say(QStringLiteral("all faults heal"));
+    if (RunRecorder* recorder = m_trace.recorder())
+        recorder->allFaultsEnd();
     m_cluster.network().healAll();
     m_cluster.network().faults() = {};
     for (int i = 0; i < m_cluster.size(); ++i) {

@@ -36,7 +36,8 @@ private:
     void failSync(size_t index);
     void rotDisk(int node);
     void comeBack(size_t index);
-    void say(const QString& what);
+    void say(const QString& what); // only in the log
+    void recordBeginning(size_t index);
 
     VirtualCluster& m_cluster;
     const Scenario& m_scenario;

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // ringsim: runs a range of seeds, or a single seed with its log. See README.md.
+#include "tests/sim/recording/saved_seed.h"
 #include "tests/sim/seed_runner.h"
 
 #include <QCommandLineParser>
@@ -41,6 +42,14 @@ int runRange(const QCommandLineParser& parser, QTextStream& out, QTextStream& er
     return runSeeds(options, out).empty() ? held : violated;
 }
 
+int saveSeed(quint64 seed, const QString& path, QTextStream& out)
+{
+    const RecordedSeed run = recordSeed(seed);
+    if (!save(run.recording, path, out))
+        return misused;
+    return run.result.violations.empty() ? held : violated;
+}
+
 } // namespace
 
 int main(int argc, char** argv)
@@ -60,16 +69,23 @@ int main(int argc, char** argv)
         {QStringLiteral("stop"), QStringLiteral("Stop at the first violation.")},
         {QStringLiteral("seed"), QStringLiteral("Run this seed."), QStringLiteral("S")},
         {QStringLiteral("trace"), QStringLiteral("Print the log of the run.")},
+        {QStringLiteral("save"), QStringLiteral("Record the run of --seed for ringmaster --replay."),
+         QStringLiteral("FILE")},
     });
     parser.process(application);
     QTextStream out(stdout);
     QTextStream err(stderr);
+    const bool saves = parser.isSet(QStringLiteral("save"));
+    if (saves && (parser.isSet(QStringLiteral("seeds")) || parser.isSet(QStringLiteral("trace"))))
+        return misuse(err, QStringLiteral("--save records one --seed. It excludes --seeds and --trace."));
     if (parser.isSet(QStringLiteral("seeds")))
         return runRange(parser, out, err);
     bool sound = false;
     const quint64 seed = parser.value(QStringLiteral("seed")).toULongLong(&sound);
     if (!sound)
         return misuse(err, QStringLiteral("Give --seeds A..B or --seed S."));
+    if (saves)
+        return saveSeed(seed, parser.value(QStringLiteral("save")), out);
     if (parser.isSet(QStringLiteral("trace")))
         return traceSeed(seed, out) ? held : violated;
     out << describe(drawScenario(seed)) << Qt::endl;

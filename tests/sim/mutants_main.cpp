@@ -2,6 +2,7 @@
 // ringsim_mutants: breaks one rule of the engine at a time and runs seeds until a checker detects it. See
 // README.md.
 #include "tests/sim/mutants.h"
+#include "tests/sim/recording/saved_seed.h"
 #include "tests/sim/seed_runner.h"
 
 #include <QCommandLineParser>
@@ -66,6 +67,31 @@ int list(QTextStream& out)
     return allCaught;
 }
 
+int saveSeed(const QCommandLineParser& parser, QTextStream& out)
+{
+    const QString name = parser.value(QStringLiteral("mutant"));
+    const auto which = std::ranges::find_if(
+        mutantCases(), [&name](const MutantCase& each) { return name == QLatin1String(each.name); });
+    bool isNumber = false;
+    const quint64 seed = parser.value(QStringLiteral("seed")).toULongLong(&isNumber);
+    if (!isNumber || !parser.isSet(QStringLiteral("save")) || !parser.isSet(QStringLiteral("mutant"))) {
+        QTextStream(stderr) << "To record a run, give --mutant NAME --seed S --save FILE." << Qt::endl;
+        return misused;
+    }
+    if (which == mutantCases().end()) {
+        QTextStream(stderr) << "There is no mutant \"" << name << "\". See ringsim_mutants --list."
+                            << Qt::endl;
+        return misused;
+    }
+    become(which->mutant);
+    RecordedSeed run = recordSeed(seed);
+    run.recording.title += QStringLiteral(" with the mutant ") + name;
+    run.recording.remarks.append(QStringLiteral("Broken on purpose: %1.").arg(QLatin1String(which->breaks)));
+    if (!save(run.recording, parser.value(QStringLiteral("save")), out))
+        return misused;
+    return run.result.violations.empty() ? survived : allCaught;
+}
+
 } // namespace
 
 int main(int argc, char** argv)
@@ -88,11 +114,17 @@ int main(int argc, char** argv)
          QStringLiteral("2")},
         {QStringLiteral("trace"), QStringLiteral("Print the log of this seed with the mutant."),
          QStringLiteral("SEED")},
+        {QStringLiteral("seed"), QStringLiteral("The seed for --save."), QStringLiteral("S")},
+        {QStringLiteral("save"),
+         QStringLiteral("Record the run of --seed with the mutant for ringmaster --replay."),
+         QStringLiteral("FILE")},
     });
     parser.process(application);
     QTextStream out(stdout);
     if (parser.isSet(QStringLiteral("list")))
         return list(out);
+    if (parser.isSet(QStringLiteral("save")) || parser.isSet(QStringLiteral("seed")))
+        return saveSeed(parser, out);
     const std::vector<MutantCase> chosen = chosenFrom(parser.value(QStringLiteral("mutant")));
     const std::optional<SeedRange> seeds = seedRangeFrom(parser.value(QStringLiteral("seeds")));
     const int jobs = parser.value(QStringLiteral("jobs")).toInt();

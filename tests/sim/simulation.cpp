@@ -3,6 +3,7 @@
 
 #include "tests/sim/convergence.h"
 #include "tests/sim/fault_injector.h"
+#include "tests/sim/recording/run_recorder.h"
 #include "tests/sim/repair_answers.h"
 #include "tests/sim/store_checker.h"
 #include "tests/sim/workload.h"
@@ -72,6 +73,7 @@ public:
 
 private:
     bool buildCluster();
+    RunResult finish();
     void rot(QByteArray& message);
     bool mustStayDown(int node) const;
     void comeTogether(std::optional<int> spared = {});
@@ -137,11 +139,14 @@ Simulation::Simulation(const Scenario& scenario, Trace& trace)
             object(10, *beyond);
         rot(message);
     });
+    if (RunRecorder* recorder = trace.recorder())
+        recorder->watch(m_cluster);
     if (!trace.isOn())
         return;
-    m_cluster.network().watch([this](int from, int to, VirtualNetwork::Fate fate, QByteArrayView message) {
-        m_trace.line(m_cluster.queue(), describeMessage(from, to, fate, message));
-    });
+    m_cluster.network().watch(
+        [this](int from, int to, VirtualNetwork::Fate fate, QByteArrayView message, MonoTime) {
+            m_trace.line(m_cluster.queue(), describeMessage(from, to, fate, message));
+        });
     m_cluster.watchLog([this](int node, const QString& line) {
         m_trace.line(m_cluster.queue(), QStringLiteral("LOG %1 ").arg(nodeName(node)) + line);
     });
@@ -308,8 +313,10 @@ RunResult Simulation::run()
     m_trace.plain(describe(m_scenario));
     if (!buildCluster()) {
         object(3, QStringLiteral("the cluster did not form"));
-        return std::move(m_result);
+        return finish();
     }
+    if (RunRecorder* recorder = m_trace.recorder())
+        recorder->clientsBegin();
     m_workload.begin();
     m_injector.begin();
     m_ringActor.begin();
@@ -345,6 +352,13 @@ RunResult Simulation::run()
     std::vector<Violation> found = checkHistory(m_history, m_promises);
     found.insert(found.end(), m_result.violations.begin(), m_result.violations.end());
     m_result.violations = std::move(found);
+    return finish();
+}
+
+RunResult Simulation::finish()
+{
+    if (RunRecorder* recorder = m_trace.recorder())
+        recorder->object(m_result.violations, m_history);
     m_result.events = m_cluster.queue().eventsRun();
     m_result.messages = m_cluster.network().messagesSent();
     m_result.operations = static_cast<int>(m_history.operations().size());

@@ -1,5 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The simulator itself: a run is a function of its seed, and its log can be read.
+#include "nodecore/recording/recording_reader.h"
+#include "nodecore/recording/recording_writer.h"
+#include "tests/sim/recording/saved_seed.h"
 #include "tests/sim/simulation.h"
 
 #include <QMap>
@@ -7,11 +10,13 @@
 #include <QtTest>
 
 using namespace ringmaster::sim;
+namespace recording = ringmaster::recording;
 
 class SimulationTest : public QObject {
     Q_OBJECT
 private Q_SLOTS:
     void aSeedReplaysIdenticallyWithAndWithoutItsLog();
+    void aRecorderDoesNotChangeTheRun();
     void seedsDrawDifferentScenarios();
     void everyOptionAndFaultIsDrawn();
     void aScenarioLosesAtMostOneStore();
@@ -33,6 +38,22 @@ void SimulationTest::aSeedReplaysIdenticallyWithAndWithoutItsLog()
         QCOMPARE(second.fingerprint, first.fingerprint);
         QCOMPARE(second.events, first.events);
         QVERIFY(first.operations > 0);
+    }
+}
+
+void SimulationTest::aRecorderDoesNotChangeTheRun()
+{
+    for (const quint64 seed : {1, 2, 3, 4}) {
+        Trace silent;
+        const RunResult plain = simulate(drawScenario(seed), silent);
+        const RecordedSeed recorded = recordSeed(seed);
+        QCOMPARE(recorded.result.fingerprint, plain.fingerprint);
+        QCOMPARE(recorded.result.events, plain.events);
+        QCOMPARE(recorded.result.virtualTime, plain.virtualTime);
+        const auto read = recording::recordingFrom(fileOf(recorded.recording));
+        QVERIFY2(read, read ? "" : qPrintable(read.error().message));
+        const auto isAnswer = [](const recording::Event& event) { return event.as<recording::Answer>(); };
+        QCOMPARE(std::ranges::count_if(read->events, isAnswer), plain.operations);
     }
 }
 

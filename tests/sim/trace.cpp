@@ -2,7 +2,7 @@
 #include "tests/sim/trace.h"
 
 #include "nodecore/members/member.h"
-#include "nodecore/wire/message.h"
+#include "tests/sim/recording/run_recorder.h"
 
 #include <QStringList>
 
@@ -144,12 +144,7 @@ QString typeName()
 
 QString describeDecoded(const wire::Message& message)
 {
-    return std::visit(
-        [](const auto& m) {
-            const QString details = Details()(m);
-            return typeName<std::decay_t<decltype(m)>>() + QLatin1Char(' ') + details;
-        },
-        message);
+    return typeOf(message) + QLatin1Char(' ') + std::visit(Details(), message);
 }
 
 } // namespace
@@ -169,6 +164,11 @@ NodeId nodeIdOf(int node)
         return made;
     }();
     return ids.at(size_t(node));
+}
+
+QString typeOf(const wire::Message& message)
+{
+    return std::visit([](const auto& m) { return typeName<std::decay_t<decltype(m)>>(); }, message);
 }
 
 QString describeMessage(int from, int to, VirtualNetwork::Fate fate, QByteArrayView message)
@@ -191,6 +191,8 @@ void Trace::mark(quint64 event, const QString& text)
 
 void Trace::line(const EventQueue& queue, const QString& text)
 {
+    if (m_recorder)
+        m_recorder->note(text);
     if (!m_out)
         return;
     if (m_markedEvent > 0 && queue.eventsRun() >= m_markedEvent) {

@@ -4,6 +4,7 @@
 #include "nodecore/version/context_token.h"
 #include "tests/sim/copies.h"
 #include "tests/sim/recorded_answer.h"
+#include "tests/sim/recording/run_recorder.h"
 
 #include <algorithm>
 
@@ -206,6 +207,8 @@ bool Workload::ended(OpId id, Operation answer)
 
 void Workload::trace(OpId id)
 {
+    if (RunRecorder* recorder = m_trace.recorder())
+        recorder->operation(m_history.at(id));
     if (m_trace.isOn())
         m_trace.line(m_cluster.queue(), QStringLiteral("CLIENT ") + describe(m_history.at(id)));
 }

@@ -197,10 +197,10 @@ void VirtualNetwork::tellLinkDown(int at, NodeId peer)
     m_touched(at);
 }
 
-void VirtualNetwork::note(int from, int to, Fate fate, const QByteArray& message) const
+void VirtualNetwork::note(int from, int to, Fate fate, const Parcel& parcel) const
 {
     if (m_watcher)
-        m_watcher(from, to, fate, message);
+        m_watcher(from, to, fate, parcel.message, parcel.sent);
 }
 
 void VirtualNetwork::send(int from, int to, const QByteArray& message)
@@ -208,45 +208,46 @@ void VirtualNetwork::send(int from, int to, const QByteArray& message)
     ++m_messages;
     m_largest = std::max(m_largest, message.size());
     const Way& direction = way(from, to);
+    const Parcel parcel{message, direction.epoch, m_queue.now()};
     if (direction.cut || m_random.chance(m_faults.loss))
-        return note(from, to, Fate::Lost, message);
+        return note(from, to, Fate::Lost, parcel);
     ++way(from, to).underWay;
-    carry(from, to, direction.epoch, message);
+    carry(from, to, parcel);
     if (m_random.chance(m_faults.duplication) && mayComeTwice(message)) {
-        note(from, to, Fate::Duplicated, message);
+        note(from, to, Fate::Duplicated, parcel);
         ++way(from, to).underWay;
-        carry(from, to, direction.epoch, message);
+        carry(from, to, parcel);
     }
 }
 
-void VirtualNetwork::carry(int from, int to, quint64 epoch, const QByteArray& message)
+void VirtualNetwork::carry(int from, int to, const Parcel& parcel)
 {
     Way& direction = way(from, to);
     if (direction.clogged) {
-        direction.stuck.push_back([this, from, to, epoch, message] { carry(from, to, epoch, message); });
+        direction.stuck.push_back([this, from, to, parcel] { carry(from, to, parcel); });
         return;
     }
     const Duration delay = m_random.between(m_faults.leastDelay, m_faults.mostDelay);
     direction.lastArrival = std::max(direction.lastArrival, m_queue.now() + delay);
-    m_queue.at(direction.lastArrival, [this, from, to, epoch, message] { arrive(from, to, epoch, message); });
+    m_queue.at(direction.lastArrival, [this, from, to, parcel] { arrive(from, to, parcel); });
 }
 
-void VirtualNetwork::arrive(int from, int to, quint64 epoch, const QByteArray& message)
+void VirtualNetwork::arrive(int from, int to, const Parcel& parcel)
 {
     const Way& back = way(to, from);
-    if (!back.linked || back.epoch != epoch)
-        return note(from, to, Fate::Lost, message);
+    if (!back.linked || back.epoch != parcel.epoch)
+        return note(from, to, Fate::Lost, parcel);
     Endpoint& end = endpoint(to);
     if (end.paused) {
-        end.held.push_back([this, from, to, epoch, message] { arrive(from, to, epoch, message); });
+        end.held.push_back([this, from, to, parcel] { arrive(from, to, parcel); });
         return;
     }
     --way(from, to).underWay;
-    QByteArray arrived = message;
+    Parcel arrived = parcel;
     if (m_tamper)
-        m_tamper(from, to, arrived);
+        m_tamper(from, to, arrived.message);
     note(from, to, Fate::Arrived, arrived);
-    const bool sound = end.node->receive(back.peer, arrived);
+    const bool sound = end.node->receive(back.peer, arrived.message);
     m_touched(to);
     if (!sound)
         breakLink(from, to);

@@ -35,7 +35,7 @@ public:
     using Touched = std::function<void(int endpoint)>;
     enum class Fate { Arrived, Lost, Duplicated };
     // Called for each message that arrives, is lost or is duplicated.
-    using Watcher = std::function<void(int from, int to, Fate fate, QByteArrayView message)>;
+    using Watcher = std::function<void(int from, int to, Fate fate, QByteArrayView message, MonoTime sent)>;
 
     VirtualNetwork(EventQueue& queue, quint64 seed, Touched touched);
     ~VirtualNetwork();
@@ -85,6 +85,13 @@ private:
         std::vector<std::function<void()>> stuck; // while clogged
     };
 
+    // A message in flight.
+    struct Parcel {
+        QByteArray message;
+        quint64 epoch = 0; // of the link
+        MonoTime sent;
+    };
+
     int indexOf(const QString& address);
     Endpoint& endpoint(int index) { return *m_endpoints[size_t(index)]; }
     Way& way(int from, int to);
@@ -94,10 +101,10 @@ private:
     void breakLink(int a, int b);
     void tellLinkDown(int at, NodeId peer);
     void send(int from, int to, const QByteArray& message);
-    void carry(int from, int to, quint64 epoch, const QByteArray& message);
-    void arrive(int from, int to, quint64 epoch, const QByteArray& message);
+    void carry(int from, int to, const Parcel& parcel);
+    void arrive(int from, int to, const Parcel& parcel);
     bool isOpen(int a, int b);
-    void note(int from, int to, Fate fate, const QByteArray& message) const;
+    void note(int from, int to, Fate fate, const Parcel& parcel) const;
 
     EventQueue& m_queue;
     SeededRandom m_random;

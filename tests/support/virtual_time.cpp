@@ -11,6 +11,8 @@ void EventQueue::runNext()
     m_events.erase(first);
     ++m_ran;
     event();
+    if (m_watcher)
+        m_watcher();
 }
 
 void EventQueue::runFor(Duration duration)

@@ -24,6 +24,8 @@ public:
     MonoTime nextTime() const { return m_events.begin()->first.first; }
     // Advances the time to the next event and runs it. The queue must not be empty.
     void runNext();
+    // watcher: called after each event.
+    void watch(std::function<void()> watcher) { m_watcher = std::move(watcher); }
     // The number of events run so far. It identifies a step when a run is repeated.
     quint64 eventsRun() const { return m_ran; }
     // Advances the time by one nanosecond and returns it: like a real clock, it never returns the same time
@@ -38,6 +40,7 @@ public:
 private:
     using Order = std::pair<MonoTime, quint64>;
     std::map<Order, std::function<void()>> m_events;
+    std::function<void()> m_watcher;
     quint64 m_last = 0;
     quint64 m_ran = 0;
     MonoTime m_now;
