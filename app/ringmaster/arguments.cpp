@@ -53,6 +53,13 @@ void addOptions(QCommandLineParser& parser)
         {QStringLiteral("attach"),
          QStringLiteral("Shows the cluster of the node at this URL. Starts and stops no nodes."),
          QStringLiteral("url")},
+        {QStringLiteral("replay"),
+         QStringLiteral("Plays a seed of the simulator, or a file of \"ringctl record\" or \"ringsim "
+                        "--save\". Needs no cluster. For a picture: --screenshot replay."),
+         QStringLiteral("seed|file")},
+        {QStringLiteral("mutant"),
+         QStringLiteral("Plays the seed with this rule of the engine broken; see ringsim_mutants --list."),
+         QStringLiteral("name")},
         {QStringLiteral("screenshot"),
          QStringLiteral(
              "Writes a picture of a page (ring, keys, conflicts, requests, events, dashboard, faults) to "
@@ -97,6 +104,34 @@ Result<std::optional<Screenshot>> screenshotFrom(const QCommandLineParser& parse
                       .delay = delay};
 }
 
+// A number is a seed; a file with such a name is given as ./NAME.
+Result<std::optional<ReplaySubject>> replayFrom(const QCommandLineParser& parser)
+{
+    const QString given = parser.value(QStringLiteral("replay"));
+    const QString mutant = parser.value(QStringLiteral("mutant"));
+    bool isSeed = false;
+    const quint64 seed = given.toULongLong(&isSeed);
+    if (parser.isSet(QStringLiteral("mutant")) && (!isSeed || mutant.isEmpty()))
+        return wrong(QStringLiteral("--mutant needs a name and a seed: --replay 1 --mutant AckBeforeCommit"));
+    const bool isSet = parser.isSet(QStringLiteral("replay"));
+    if (parser.isSet(QStringLiteral("screenshot")) &&
+        isSet != (parser.value(QStringLiteral("screenshot")) == QLatin1String("replay")))
+        return wrong(QStringLiteral(
+            "The picture of a replay is made with --screenshot replay FILE --replay SEED|FILE."));
+    if (!isSet)
+        return std::nullopt;
+    for (const char* other : {"attach", "dir", "nodes"}) {
+        if (parser.isSet(QLatin1String(other)))
+            return wrong(QStringLiteral("--replay needs no cluster. It cannot be combined with --%1.")
+                             .arg(QLatin1String(other)));
+    }
+    if (isSeed)
+        return ReplaySubject(SimulatedSeed{seed, mutant});
+    if (!QFileInfo::exists(given))
+        return wrong(QStringLiteral("--replay: \"%1\" is neither a seed nor an existing file.").arg(given));
+    return ReplaySubject(given);
+}
+
 } // namespace
 
 Result<Arguments> parseArguments(const QStringList& arguments)
@@ -128,6 +163,12 @@ Result<Arguments> parseArguments(const QStringList& arguments)
     if (!theme)
         return wrong(QStringLiteral("--theme must be light, dark or system."));
     parsed.theme = *theme;
+    const Result<std::optional<ReplaySubject>> replay = replayFrom(parser);
+    if (!replay)
+        return tl::make_unexpected(replay.error());
+    parsed.replay = *replay;
+    if (parsed.replay)
+        return parsed;
     const QString folder = parser.value(QStringLiteral("dir"));
     if (folder.isEmpty() && !parser.isSet(QStringLiteral("attach")))
         return wrong(

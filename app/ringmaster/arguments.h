@@ -3,6 +3,7 @@
 #pragma once
 
 #include "nodecore/base/result.h"
+#include "ui/replay/run_loader.h"
 #include "ui/theme/theme.h"
 
 #include <QSize>
@@ -25,9 +26,10 @@ struct Screenshot {
 
 struct Arguments {
     int nodes = 3;
-    QString folder;             // of the local cluster
-    std::optional<QUrl> attach; // show this cluster instead of a local one
-    bool namesCluster = false;  // otherwise the user chooses one on the start screen
+    QString folder;                      // of the local cluster
+    std::optional<QUrl> attach;          // show this cluster instead of a local one
+    bool namesCluster = false;           // otherwise the user chooses one on the start screen
+    std::optional<ReplaySubject> replay; // play this instead of showing a cluster
     ThemeMode theme = ThemeMode::System;
     std::optional<Screenshot> screenshot; // write this picture and exit
     QString answer;                       // the text for --help or --version: print it and exit

@@ -57,6 +57,10 @@ int main(int argc, char* argv[])
     QApplication::setStyle(QStyleFactory::create(QStringLiteral("Fusion")));
     Theme theme(arguments->theme);
     Windows windows(*arguments, theme);
+    if (arguments->replay) {
+        ReplayWindow& replay = windows.openReplay(arguments->replay);
+        return arguments->screenshot ? takeScreenshot(replay, *arguments->screenshot) : QApplication::exec();
+    }
     if (!arguments->namesCluster && anyClusterIsKnown()) {
         windows.openStartScreen();
         return QApplication::exec();

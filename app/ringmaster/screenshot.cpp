@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/ringmaster/screenshot.h"
 
+#include "ui/replay/replay_window.h"
 #include "ui/shell/main_window.h"
 
 #include <QApplication>
@@ -23,6 +24,18 @@ int failed(const QString& why)
 {
     std::fprintf(stderr, "ringmaster: %s\n", qPrintable(why));
     return 1;
+}
+
+void goToWhatMatters(Playback& playback, const QString& key)
+{
+    constexpr int stepsAfterMark = 12;
+    playback.goToObjection(PlayDirection::Forward);
+    if (!key.isEmpty())
+        playback.setFilter({key});
+    if (playback.objection() != recording::noEvent)
+        return;
+    playback.goToMark(PlayDirection::Forward);
+    playback.goToStep(playback.step() + stepsAfterMark);
 }
 
 } // namespace
@@ -66,6 +79,25 @@ int takeScreenshot(MainWindow& window, ClusterSource& source, const Screenshot& 
             now.save(wanted.file) ? 0 : failed(QStringLiteral("%1 cannot be written.").arg(wanted.file)));
     });
     timer.start(lookEvery);
+    return QApplication::exec();
+}
+
+int takeScreenshot(ReplayWindow& window, const Screenshot& wanted)
+{
+    window.resize(wanted.size);
+    const auto shoot = [&] {
+        if (!wanted.select.isEmpty() && !window.playback()->run().hasKey(wanted.select))
+            return failed(QStringLiteral("the run has no key \"%1\".").arg(wanted.select));
+        goToWhatMatters(*window.playback(), wanted.select);
+        QCoreApplication::sendPostedEvents(); // the new layout
+        return window.grab().save(wanted.file)
+                   ? 0
+                   : failed(QStringLiteral("%1 cannot be written.").arg(wanted.file));
+    };
+    QObject::connect(&window, &ReplayWindow::failed,
+                     [](const QString& why) { QApplication::exit(failed(why)); });
+    QObject::connect(
+        &window, &ReplayWindow::opened, &window, [&] { QApplication::exit(shoot()); }, Qt::QueuedConnection);
     return QApplication::exec();
 }
 

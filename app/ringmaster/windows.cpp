@@ -4,6 +4,7 @@
 #include "nodecore/client/snapshot_builder.h"
 #include "nodecore/supervise/known_clusters.h"
 #include "ui/clusters/cluster_memory.h"
+#include "ui/replay/replay_window.h"
 #include "ui/session/local_source.h"
 #include "ui/session/remote_source.h"
 #include "ui/shell/clusters_window.h"
@@ -45,6 +46,8 @@ Windows::Windows(const Arguments& arguments, Theme& theme)
 
 Windows::~Windows()
 {
+    for (const QPointer<ReplayWindow>& replay : std::as_const(m_replays))
+        delete replay.data();
     if (!m_cluster || m_arguments.screenshot)
         return;
     QSettings settings = layoutSettings();
@@ -60,6 +63,7 @@ MainWindow& Windows::openCluster()
         rememberClusterFolder(m_arguments.folder);
     m_cluster = std::make_unique<MainWindow>(*m_source, m_theme);
     connect(m_cluster.get(), &MainWindow::clustersAsked, this, &Windows::openStartScreen);
+    connect(m_cluster.get(), &MainWindow::recordingAsked, this, [this] { openReplay(); });
     if (!m_arguments.screenshot)
         m_cluster->restoreLayout(layoutSettings());
     m_cluster->show();
@@ -87,6 +91,7 @@ void Windows::openStartScreen(const QString& address)
         connect(m_start.get(), &ClustersWindow::folderAsked, this, [this](const QString& folder) {
             openElsewhere({QStringLiteral("--dir"), folder});
         });
+        connect(m_start.get(), &ClustersWindow::recordingAsked, this, [this] { openReplay(); });
         connect(m_start.get(), &ClustersWindow::urlAsked, this, [this](const QUrl& url) {
             openElsewhere({QStringLiteral("--attach"), url.toString()});
         });
@@ -96,6 +101,19 @@ void Windows::openStartScreen(const QString& address)
     m_start->activateWindow();
     if (!address.isEmpty())
         m_start->editAddress(address);
+}
+
+ReplayWindow& Windows::openReplay(const std::optional<ReplaySubject>& subject)
+{
+    auto* replay = new ReplayWindow(m_theme);
+    m_replays.append(replay);
+    replay->setAttribute(Qt::WA_DeleteOnClose);
+    replay->show();
+    if (subject)
+        replay->open(*subject);
+    else
+        replay->askForFile();
+    return *replay;
 }
 
 void Windows::openElsewhere(const QStringList& arguments)

@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The windows of this process: at most one for a cluster, and the start screen. Other clusters open in
-// processes of their own, so that a crash takes one window.
+// The windows of this process: at most one for a cluster, the start screen, and replays. Other clusters open
+// in processes of their own, so that a crash takes one window.
 #pragma once
 
 #include "app/ringmaster/arguments.h"
 
 #include <QObject>
+#include <QPointer>
 
 #include <memory>
 
@@ -14,6 +15,7 @@ namespace ringmaster {
 class ClusterSource;
 class ClustersWindow;
 class MainWindow;
+class ReplayWindow;
 
 class Windows : public QObject {
     Q_OBJECT
@@ -26,6 +28,9 @@ public:
     ClusterSource& source() const { return *m_source; }
     // address: one that does not answer, to be corrected; may be empty.
     void openStartScreen(const QString& address = {});
+    // Each replay has a window of its own, which deletes itself when it is closed. Without a subject the
+    // window asks for a file.
+    ReplayWindow& openReplay(const std::optional<ReplaySubject>& subject = {});
 
 private:
     void rememberAttached();
@@ -37,6 +42,7 @@ private:
     QMetaObject::Connection m_untilConnected;
     std::unique_ptr<MainWindow> m_cluster;
     std::unique_ptr<ClustersWindow> m_start;
+    QList<QPointer<ReplayWindow>> m_replays;
 };
 
 } // namespace ringmaster

@@ -105,6 +105,8 @@ const QList<Agreement>& agreements()
          QStringLiteral("the forms of the start screen have the same fields and buttons")},
         {QStringLiteral("ui/clusters"), QStringLiteral("ui/confirm"),
          QStringLiteral("stopping a cluster on servers is confirmed")},
+        {QStringLiteral("ui/replay"), QStringLiteral("ui/shell"),
+         QStringLiteral("the window of a replay has the same theme button and sheet of keys")},
     };
     return list;
 }
@@ -118,6 +120,7 @@ const QList<Room>& rooms()
         {QStringLiteral("nodecore/ring"), 1},
         {QStringLiteral("nodecore/history"), 1},
         {QStringLiteral("nodecore/staleness"), 1},
+        {QStringLiteral("nodecore/recording"), 1},
         {QStringLiteral("nodecore/storage"), 2},
         {QStringLiteral("nodecore/wire"), 2},
         {QStringLiteral("nodecore/members"), 2},
@@ -136,6 +139,7 @@ const QList<Room>& rooms()
         {QStringLiteral("nodecore/api"), 6},
         {QStringLiteral("nodecore/client"), 6},
         {QStringLiteral("nodecore/load"), 6},
+        {QStringLiteral("nodecore/recorder"), 7},
         {QStringLiteral("nodecore/records"), 7},
         {QStringLiteral("nodecore/check"), 7},
         {QStringLiteral("nodecore/host"), 7},
@@ -158,6 +162,7 @@ const QList<Room>& rooms()
         {QStringLiteral("ui/clusters"), 10},
         {QStringLiteral("ui/pages"), 11},
         {QStringLiteral("ui/shell"), 12},
+        {QStringLiteral("ui/replay"), 12},
         {QStringLiteral("app"), 13},
         {QStringLiteral("tests"), 14},
     };

@@ -54,6 +54,7 @@ ClustersWindow::ClustersWindow(Theme& theme, QWidget* parent)
         addAction(action);
     };
     act(tr("Switch between light and dark"), tr("Ctrl+T"), [this] { m_theme.toggle(); });
+    act(tr("Open a recording…"), tr("Ctrl+Shift+O"), [this] { Q_EMIT recordingAsked(); });
     act(tr("Close the window"), tr("Ctrl+Q"), [this] { close(); });
     m_theme.applyTo(this);
     connect(&m_theme, &Theme::changed, this, [this] { m_theme.applyTo(this); });
@@ -86,6 +87,11 @@ QWidget* ClustersWindow::makeTop()
     row->setContentsMargins(24, 0, 12, 0);
     row->addWidget(makeLabel(tr("Ringmaster"), QStringLiteral("headline"), top));
     row->addStretch(1);
+    auto* recording = new QPushButton(tr("Open a recording…"), top);
+    recording->setObjectName(QStringLiteral("openRecording"));
+    recording->setProperty("kind", QStringLiteral("bar"));
+    connect(recording, &QPushButton::clicked, this, &ClustersWindow::recordingAsked);
+    row->addWidget(recording);
     row->addWidget(new ThemeButton(m_theme, top));
     return top;
 }

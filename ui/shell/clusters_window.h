@@ -37,6 +37,8 @@ Q_SIGNALS:
     void folderAsked(const QString& folder);
     // Open a window for the running cluster of this node.
     void urlAsked(const QUrl& url);
+    // Open the window that replays recordings.
+    void recordingAsked();
 
 protected:
     void showEvent(QShowEvent* event) override;

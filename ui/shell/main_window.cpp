@@ -194,6 +194,7 @@ void MainWindow::addShortcuts()
     act(tr("Switch between light and dark"), tr("Ctrl+T"), [this] { m_theme.toggle(); });
     act(tr("Add a node…"), tr("Ctrl+N"), [this] { addNode(); });
     act(tr("Show all clusters"), tr("Ctrl+O"), [this] { askForClusters(); });
+    act(tr("Open a recording…"), tr("Ctrl+Shift+O"), [this] { Q_EMIT recordingAsked(); });
     act(tr("Change this cluster's name, colour and production mark…"), {}, [this] { changeMark(); });
     act(tr("Write a key"), tr("Ctrl+S"), [this] {
         showForms(true);

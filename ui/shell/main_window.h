@@ -48,6 +48,8 @@ Q_SIGNALS:
     // The user wants to see the other clusters. address: one that does not answer and should be corrected;
     // may be empty.
     void clustersAsked(const QString& address);
+    // The user wants to replay a recording.
+    void recordingAsked();
 
 protected:
     void changeEvent(QEvent* event) override;

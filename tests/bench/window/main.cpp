@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/bench/window/keys_server.h"
+#include "tests/bench/window/long_replay.h"
 #include "tests/bench/window/measures.h"
 #include "tests/ui/fake_source.h"
 #include "tests/ui/sample_cluster.h"
@@ -37,16 +38,6 @@ struct Opened {
     Theme theme{ThemeMode::Light};
     MainWindow window;
 };
-
-// Runs what is due, painting included, and returns the milliseconds of processor time, so that other programs
-// on the machine do not count.
-double frame(const std::function<void()>& act)
-{
-    const double began = threadMilliseconds();
-    act();
-    QCoreApplication::processEvents();
-    return threadMilliseconds() - began;
-}
 
 void measureStart()
 {
@@ -217,9 +208,10 @@ int main(int argc, char* argv[])
     const QApplication application(argc, argv);
     const QStringList wanted = QCoreApplication::arguments().mid(1);
     const QList<std::pair<QString, void (*)()>> all{
-        {QStringLiteral("start"), measureStart}, {QStringLiteral("nodes"), measureRealNodes},
-        {QStringLiteral("ring"), measureRing},   {QStringLiteral("zoom"), measureZoom},
-        {QStringLiteral("keys"), measureKeys},   {QStringLiteral("events"), measureEvents}};
+        {QStringLiteral("start"), measureStart},  {QStringLiteral("nodes"), measureRealNodes},
+        {QStringLiteral("ring"), measureRing},    {QStringLiteral("zoom"), measureZoom},
+        {QStringLiteral("keys"), measureKeys},    {QStringLiteral("events"), measureEvents},
+        {QStringLiteral("replay"), measureReplay}};
     std::puts("| what | measured | wanted |\n|---|--:|--:|");
     for (const auto& [name, measure] : all) {
         if (wanted.isEmpty() || wanted.contains(name))

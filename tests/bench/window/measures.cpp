@@ -53,6 +53,14 @@ double sinceProcessBegan()
     return 1000 * (now - ticks / static_cast<double>(::sysconf(_SC_CLK_TCK)));
 }
 
+double frame(const std::function<void()>& act)
+{
+    const double began = threadMilliseconds();
+    act();
+    QCoreApplication::processEvents();
+    return threadMilliseconds() - began;
+}
+
 double shareWhile(double seconds)
 {
     const double before = cpuSeconds();
