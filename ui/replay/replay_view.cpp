@@ -9,6 +9,7 @@
 #include "ui/replay/transport_bar.h"
 #include "ui/session/words.h"
 #include "ui/theme/elided_label.h"
+#include "ui/theme/focus.h"
 #include "ui/theme/style_sheet.h"
 
 #include <QAction>
@@ -49,7 +50,7 @@ ReplayView::ReplayView(Playback& playback, const Theme& theme, QWidget* parent)
     layout->addWidget(makeRule("across"));
     layout->addWidget(new TransportBar(playback, theme, this));
     addKeys();
-    setFocusProxy(m_steps);
+    forwardFocus(this, m_steps);
     connect(&playback, &Playback::filterChanged, this, &ReplayView::showFilter);
     connect(&playback, &Playback::moved, this, &ReplayView::showStep);
     showStep();

@@ -3,6 +3,7 @@
 
 #include "ui/ring/loss_chooser.h"
 #include "ui/ring/supposed_loss.h"
+#include "ui/theme/focus.h"
 #include "ui/theme/style_sheet.h"
 
 #include <QLabel>
@@ -111,7 +112,7 @@ WhatIfPanel::WhatIfPanel(const Theme& theme, QWidget* parent)
     m_answers->setSpacing(16);
     m_answers->addWidget(m_settings, 3);
     m_answers->addWidget(m_smallest, 2);
-    setFocusProxy(m_chooser);
+    forwardFocus(this, m_chooser);
     connect(m_chooser, &LossChooser::lostChanged, this, &WhatIfPanel::answer);
     connect(m_askAfter, &QPushButton::toggled, this, &WhatIfPanel::answer);
 }
