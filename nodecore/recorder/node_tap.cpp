@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/recorder/node_tap.h"
 
-#include "nodecore/api/words/clock_words.h"
 #include "nodecore/api/words/event_type.h"
 #include "nodecore/api/words/field.h"
+#include "nodecore/api/words/parameter.h"
 #include "nodecore/client/client_json.h"
 #include "nodecore/client/faults/fault_text.h"
 #include "nodecore/client/timeline/timeline.h"

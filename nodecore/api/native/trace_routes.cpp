@@ -2,7 +2,6 @@
 // Routes for traces of recent requests.
 #include "nodecore/api/native/routes.h"
 #include "nodecore/api/node_json.h"
-#include "nodecore/api/words/clock_words.h"
 #include "nodecore/api/words/field.h"
 #include "nodecore/api/words/parameter.h"
 #include "nodecore/api/words/request_words.h"

@@ -8,6 +8,7 @@ namespace ringmaster::parameter {
 
 inline constexpr QLatin1StringView r("r");
 inline constexpr QLatin1StringView pr("pr");
+inline constexpr QLatin1StringView sinceUs("since_us");
 inline constexpr QLatin1StringView w("w");
 inline constexpr QLatin1StringView pw("pw");
 inline constexpr QLatin1StringView sloppy("sloppy");
