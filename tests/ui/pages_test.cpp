@@ -71,7 +71,7 @@ void PagesTest::aPageIsListedWithIconAndShortcut()
     QCOMPARE(button("hello")->text(), QStringLiteral("Hello"));
     QVERIFY(!button("hello")->icon().isNull());
     QVERIFY(!label("helloWords")->isVisible());
-    QTest::keyClick(m_window.get(), Qt::Key_0, Qt::ControlModifier);
+    QTest::keyClick(m_window.get(), Qt::Key_J, Qt::ControlModifier);
     QTRY_VERIFY(label("helloWords")->isVisible());
     QVERIFY(button("hello")->isChecked());
     keepScreenshot(*m_window, QStringLiteral("hello-light"));

@@ -4,6 +4,7 @@
 #include "ui/theme/style_sheet.h"
 
 #include <QButtonGroup>
+#include <QEvent>
 #include <QHBoxLayout>
 #include <QLabel>
 #include <QPushButton>
@@ -13,18 +14,21 @@ namespace ringmaster {
 namespace {
 
 constexpr int iconSize = 16;
+constexpr int rowGap = 2;
+constexpr int lowColumn = 700;  // pixels
 constexpr int besideWords = 56; // the margins around a name and its badge, and the gap between them
 
 } // namespace
 
-PageList::PageList(const Theme& theme, QWidget* parent)
-    : QWidget(parent)
+PageList::PageList(const Theme& theme, QWidget* column)
+    : QWidget(column)
     , m_theme(theme)
     , m_group(new QButtonGroup(this))
     , m_layout(new QVBoxLayout(this))
 {
     m_layout->setContentsMargins(10, 8, 10, 0);
-    m_layout->setSpacing(2);
+    m_layout->setSpacing(rowGap);
+    column->installEventFilter(this);
     connect(m_group, &QButtonGroup::idClicked, this, [this](int at) { Q_EMIT pageAsked(m_pages.at(at).id); });
     connect(&m_theme, &Theme::changed, this, &PageList::drawIcons);
 }
@@ -70,6 +74,17 @@ void PageList::setBadge(const QString& id, const PageBadge& badge)
         button->setAccessibleName(badge.text.isEmpty() ? m_pages.at(at).name
                                                        : tr("%1, %2").arg(m_pages.at(at).name, badge.text));
     }
+}
+
+bool PageList::eventFilter(QObject* /*column*/, QEvent* event)
+{
+    if (event->type() != QEvent::Resize)
+        return false;
+    const bool isLow = parentWidget()->height() < lowColumn;
+    m_layout->setSpacing(isLow ? 0 : rowGap);
+    for (QAbstractButton* button : m_group->buttons())
+        setLook(button, "rows", isLow ? QStringLiteral("low") : QString());
+    return false;
 }
 
 void PageList::resizeEvent(QResizeEvent* event)

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The list of pages at the top of the left column. A click or a page's shortcut requests the page.
+// The list of pages at the top of the left column. Its rows shrink in a low window, to leave room for the
+// nodes below it.
 #pragma once
 
 #include "ui/pages/page.h"
@@ -14,7 +15,7 @@ class PageList : public QWidget {
     Q_OBJECT
 public:
     // theme: must outlive the list.
-    explicit PageList(const Theme& theme, QWidget* parent = nullptr);
+    PageList(const Theme& theme, QWidget* column);
 
     void addPage(const PageSpec& page);
     const QList<PageSpec>& pages() const { return m_pages; }
@@ -25,6 +26,7 @@ Q_SIGNALS:
     void pageAsked(const QString& id);
 
 protected:
+    bool eventFilter(QObject* column, QEvent* event) override;
     void resizeEvent(QResizeEvent* event) override;
 
 private:

@@ -74,6 +74,7 @@ QPushButton[kind="bar"]:focus { border-color: $accent; padding: 0 8px; }
 QPushButton[kind="bar"]:disabled { color: $secondary; }
 QPushButton[kind="nav"] { text-align: left; border: 2px solid transparent; border-left: 3px solid transparent;
                           border-radius: 4px; padding: 0 10px; min-height: 24px; background: transparent; }
+QPushButton[kind="nav"][rows="low"] { min-height: 18px; max-height: 18px; }
 QPushButton[kind="nav"]:hover { background: $background; }
 QPushButton[kind="nav"]:checked { background: $selection; border-left-color: $accent; font-weight: 600; }
 QPushButton[kind="nav"]:focus { border: 2px solid $accent; border-left: 3px solid $accent; padding: 0 10px; }

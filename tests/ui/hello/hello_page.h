@@ -62,7 +62,7 @@ inline PageSpec helloPage()
                 painter.setPen(QPen(colour, 1.5));
                 painter.drawEllipse(box.adjusted(2, 2, -2, -2));
             },
-        .shortcut = QKeySequence(Qt::CTRL | Qt::Key_0),
+        .shortcut = QKeySequence(Qt::CTRL | Qt::Key_J),
         .width = PageWidth::Whole,
         .make = [](const PageContext& context, QWidget* parent) { return new HelloPage(context, parent); },
     };
