@@ -245,7 +245,12 @@ void DashboardTest::eachNodeHasALine()
     FigureHistory history;
     history.add(frame(1, {{n1, figures(30)}, {n2, figures(12)}}));
     const auto text = [&model](int row, int column) { return model.index(row, column).data().toString(); };
-    model.setLines(nodeLines(sample::facts(sample::snapshot()), history));
+    ClusterSnapshot withoutN3 = sample::snapshot();
+    withoutN3.members[2].reachable = false;
+    model.setLines(nodeLines(sample::facts(withoutN3), {})); // nothing is measured yet
+    QCOMPARE(text(0, NodeLineModel::Requests), QStringLiteral("–"));
+    QCOMPARE(text(1, NodeLineModel::Requests), QStringLiteral("–"));
+    model.setLines(nodeLines(sample::facts(withoutN3), history));
     QCOMPARE(model.rowCount(), 4);
     QCOMPARE(text(0, NodeLineModel::Requests), QStringLiteral("42"));
     QCOMPARE(text(1, NodeLineModel::Requests), QStringLiteral("30"));
@@ -253,6 +258,7 @@ void DashboardTest::eachNodeHasALine()
     history.add(frame(2, {{n3, figures(7)}}));
     model.setLines(nodeLines(sample::facts(sample::snapshot()), history));
     QCOMPARE(text(model.rowOf(n3), NodeLineModel::Requests), QStringLiteral("7.0"));
+    QCOMPARE(text(model.rowOf(n1), NodeLineModel::Requests), QStringLiteral("away"));
 }
 
 void DashboardTest::draggingOverAChartChoosesATime()

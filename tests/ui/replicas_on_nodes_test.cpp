@@ -213,6 +213,10 @@ void ReplicasOnNodesTest::hotAndLargeKeysAreRanked()
     press(Qt::Key_6, Qt::ControlModifier);
     tabTo("charts");
     press(Qt::Key_H);
+    QVERIFY(part<TextTable>("hotKeys")->hasFocus());
+    press(Qt::Key_H);
+    QVERIFY(part<QWidget>("charts")->hasFocus());
+    press(Qt::Key_H);
     QTRY_COMPARE_WITH_TIMEOUT(cell("hotKeys", 0, 0), u"user:7"_s, patienceMs);
     QCOMPARE(cell("hotSlots", 0, 0), grouped(slotOf(Partitioner::Md5, keyOf("user:7")).value));
     QTRY_COMPARE_WITH_TIMEOUT(cell("largestValues", 0, 0), u"photo"_s, patienceMs);

@@ -3,6 +3,7 @@
 
 #include <QFocusEvent>
 #include <QLayout>
+#include <QPointer>
 #include <QSplitter>
 #include <QWidget>
 
@@ -12,20 +13,20 @@ namespace {
 
 class FocusForwarder final : public QObject {
 public:
-    explicit FocusForwarder(QWidget* to)
-        : QObject(to)
+    FocusForwarder(QWidget* from, QWidget* to)
+        : QObject(from)
         , m_to(to)
     {}
 
     bool eventFilter(QObject* /*from*/, QEvent* event) override
     {
-        if (event->type() == QEvent::FocusIn)
+        if (event->type() == QEvent::FocusIn && m_to)
             m_to->setFocus(static_cast<QFocusEvent*>(event)->reason());
         return false;
     }
 
 private:
-    QWidget* m_to;
+    QPointer<QWidget> m_to;
 };
 
 void addWidgetsOf(const QLayout& layout, QList<QWidget*>& widgets)
@@ -67,7 +68,12 @@ void addTabStops(const QWidget& parent, QList<QWidget*>& stops)
 
 void forwardFocus(QWidget* from, QWidget* to)
 {
-    from->installEventFilter(new FocusForwarder(to));
+    const QString name = QStringLiteral("focusForwarder");
+    delete from->findChild<QObject*>(name,
+                                     Qt::FindDirectChildrenOnly); // a later call replaces an earlier one
+    auto* forwarder = new FocusForwarder(from, to);
+    forwarder->setObjectName(name);
+    from->installEventFilter(forwarder);
 }
 
 void orderTabsAsLaidOut(QWidget* root)

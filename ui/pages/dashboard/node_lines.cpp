@@ -30,9 +30,15 @@ QList<NodeLine> nodeLines(const ClusterFacts& facts, const FigureHistory& histor
     const FigureFrame last = history.frames().empty() ? FigureFrame() : history.frames().back();
     QList<NodeLine> lines{{{}, 0, NodeSign::Solid, pointOf(last, {})}};
     for (const NodeRow& node : facts.nodes) {
-        if (node.inRing)
-            lines.append({node.name, node.hue, signOf(node.state), pointOf(last, node.name)});
+        if (!node.inRing)
+            continue;
+        const MemberSnapshot* member = facts.member(node.name);
+        const auto hasFigures = [&](const FigureFrame& frame) { return frame.nodes.contains(node.name); };
+        const bool isAway = !hasFigures(last) && (member == nullptr || !member->reachable ||
+                                                  std::ranges::any_of(history.frames(), hasFigures));
+        lines.append({node.name, node.hue, signOf(node.state), pointOf(last, node.name), isAway});
     }
+    lines.first().isAway = lines.size() > 1 && std::ranges::all_of(lines.sliced(1), &NodeLine::isAway);
     return lines;
 }
 
@@ -80,7 +86,7 @@ QVariant NodeLineModel::data(const QModelIndex& index, int role) const
     if (index.column() == Name)
         return line.name.isEmpty() ? tr("All nodes") : line.name;
     if (!line.now)
-        return index.column() == Requests ? tr("away") : QString();
+        return index.column() == Requests ? (line.isAway ? tr("away") : QStringLiteral("–")) : QString();
     switch (index.column()) {
     case Requests:
         return rateWords(line.now->reads + line.now->writes);

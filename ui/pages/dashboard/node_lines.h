@@ -15,7 +15,8 @@ struct NodeLine {
     QString name; // empty: all nodes
     int hue = 0;
     NodeSign sign = NodeSign::Solid;
-    std::optional<FigurePoint> now; // nothing if the node does not answer
+    std::optional<FigurePoint> now; // nothing if the node does not answer, or has not answered twice yet
+    bool isAway = false; // without figures, because the node is unreachable or has stopped answering
 };
 
 // In the order of the facts.

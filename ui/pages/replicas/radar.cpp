@@ -51,8 +51,8 @@ public:
                     m_tombstones.isEmpty()
                         ? tr("It has a value. Only a key without a value is removed from the disks.")
                         : tr("It was deleted and written at the same time. The delete had not seen that "
-                             "write, so "
-                             "the value stays beside the tombstone until a client resolves the conflict.")};
+                             "write, so the value stays beside the tombstone until a client resolves the "
+                             "conflict.")};
         if (m_tombstones.isEmpty())
             return withoutTombstone();
         Radar radar{{}, explanation(), steps()};
@@ -201,8 +201,7 @@ private:
     QString explanation() const
     {
         return tr("%1 leads the removal, as the key's first replica. Every member has to say twice that it "
-                  "holds "
-                  "nothing else of this key.")
+                  "holds nothing else of this key.")
             .arg(m_leader);
     }
 

@@ -174,8 +174,9 @@ void RadarView::showTombstones()
                       {durationWords(nowMs - each->second), FontRole::Secondary}}});
     m_list->setRows(rows);
     m_list->setEmptyText(m_tombstones.answers().empty() ? tr("No member answers.")
-                                                        : tr("No member holds a tombstone."));
-    m_listNote->setText(tr("There are more. Type a key above."));
+                         : hasMore                      ? tr("There is no tombstone among the first keys.")
+                                                        : tr("No member that answers holds a tombstone."));
+    m_listNote->setText(tr("There may be more. Type a key above."));
     m_listNote->setVisible(hasMore || std::ssize(deletedMs) > rows.size());
     if (const Result<Key> first = Key::fromBytes(rows.value(0).id); first && !m_key)
         showKey(*first);
@@ -184,12 +185,12 @@ void RadarView::showTombstones()
 void RadarView::showRadar()
 {
     const ClusterFacts& facts = m_context.session.facts();
-    const Radar radar = !m_key                 ? Radar{tr("A delete leaves a tombstone"),
-                                       tr("The tombstone keeps old copies from bringing the value back, and "
-                                                                          "is removed when no old "
-                                                                          "copy is left. Delete a key to watch this here.")}
-                        : m_states.isSettled() ? radarOf(facts, *m_key, m_states.answers())
-                                               : Radar{tr("Asking the members…"), {}};
+    Radar radar{tr("A delete leaves a tombstone"),
+                tr("The tombstone keeps old copies from bringing the value back, and is removed when no old "
+                   "copy is left. Delete a key to watch this here.")};
+    if (m_key)
+        radar = m_states.isSettled() ? radarOf(facts, *m_key, m_states.answers())
+                                     : Radar{tr("Asking the members…"), {}};
     m_keyName->setVisible(m_key.has_value());
     m_keyName->setWhole(m_key ? visibleBytes(m_key->bytes()) : QString());
     m_headline->setText(radar.headline);

@@ -3,6 +3,7 @@
 
 #include "ui/pages/replicas/radar_view.h"
 #include "ui/pages/replicas/trees_view.h"
+#include "ui/theme/focus.h"
 #include "ui/theme/style_sheet.h"
 
 #include <QAction>
@@ -68,6 +69,7 @@ void ReplicasPage::showView(QWidget* view)
 {
     m_views->setCurrentWidget(view);
     m_choices->button(m_views->currentIndex())->setChecked(true);
+    forwardFocus(this, view);
     if (isVisible())
         view->setFocus();
 }

@@ -45,8 +45,7 @@ struct NodeFigures {
     std::array<quint32, failureKinds> failures{};
     LatencyCounts readLatencies;
     LatencyCounts writeLatencies;
-    qint64 copied =
-        0; // keys that the node's rounds of anti-entropy have moved, also for a change of the ring
+    qint64 copied = 0; // keys moved by anti-entropy, also for a change of the ring
     qint64 readRepairs = 0;
     qint64 hintsDelivered = 0;
     // At the end of that time.
