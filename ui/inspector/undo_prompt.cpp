@@ -51,7 +51,8 @@ QString noUndoWords(NoUndo why)
             "The history does not keep the value that the last write replaced. That value was too "
             "large or too old, or was replaced while no history was kept.");
     case NoUndo::Ambiguous:
-        return UndoPrompt::tr("The key has or had siblings. Choose the value to bring back.");
+        return UndoPrompt::tr(
+            "It is not clear which value was replaced last. Choose the value to bring back.");
     case NoUndo::TooLarge:
         break;
     }
@@ -237,12 +238,15 @@ void UndoPrompt::showChoice()
 
 void UndoPrompt::confirm()
 {
-    const ClientVersion earlier = *chosenVersion();
+    // The shortcut clicks after a short delay, even if the button was disabled meanwhile.
+    const std::optional<ClientVersion> earlier = chosenVersion();
+    if (!earlier)
+        return;
     if (!m_session.mark().production)
-        return write(earlier);
+        return write(*earlier);
     DangerPrompt::ask({tr("Write the earlier value?"), tr("It replaces the present value for all clients."),
                        tr("Write it")},
-                      m_session.mark(), this, [this, earlier] { write(earlier); });
+                      m_session.mark(), this, [this, earlier] { write(*earlier); });
 }
 
 void UndoPrompt::write(const ClientVersion& earlier)

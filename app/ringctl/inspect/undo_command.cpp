@@ -36,8 +36,7 @@ Error errorFor(NoUndo why)
         return {ErrorCode::Absent,
                 u"The history does not keep the value that the last write replaced. "_s + choose};
     case NoUndo::Ambiguous:
-        return {ErrorCode::Conflict,
-                u"The key has or had siblings, so several values could come back. "_s + choose};
+        return {ErrorCode::Conflict, u"Several values could come back. "_s + choose};
     case NoUndo::TooLarge:
         break;
     }
