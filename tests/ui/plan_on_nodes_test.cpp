@@ -8,6 +8,7 @@
 #include "ui/shell/main_window.h"
 
 #include <QApplication>
+#include <QPushButton>
 #include <QTemporaryDir>
 #include <QTest>
 
@@ -44,6 +45,17 @@ bool isNear(double actual, double predicted, double tolerance)
         patienceMs);
 }
 
+// Accepts all questions: the members notice a killed node at some time between the plan and the step.
+PlanRun::Phase endOf(PlanRun& run)
+{
+    const auto hasEnded = [&run] {
+        if (run.phase() == PlanRun::Phase::Asking)
+            run.proceed();
+        return run.phase() != PlanRun::Phase::Running;
+    };
+    return QTest::qWaitFor(hasEnded, patienceMs) ? run.phase() : PlanRun::Phase::Running;
+}
+
 } // namespace
 
 class PlanOnNodesTest : public QObject {
@@ -60,6 +72,9 @@ private Q_SLOTS:
     void aRemovalThatCannotEndIsUndone();
     void twoRemovalsRunTogether();
     void anUnforeseenConsequenceIsAskedAbout();
+    void anotherRingIsAskedAboutAndAStoppedNodeDoesNotJoin();
+    void aFailedStepIsTriedAgain();
+    void aStoppedReplacementIsNotMadeByAJoin();
 
 private:
     // Sends the key to the widget that has the focus, as a keyboard does.
@@ -71,6 +86,11 @@ private:
     void chooseOnRing(const QString& node);
     // Commits the draft once it is planned, and agrees to the question.
     [[nodiscard]] bool commitAndAgree();
+    // Returns the forecast for this subject of the page, and throws the draft away.
+    PlanForecast forecastFor(const QString& subject);
+    // Stops the run as soon as its step starts a node.
+    static void stopAtStart(PlanRun& run);
+    bool isStandby(const QString& node) const;
     PlanPage& page() const { return *m_window->findChild<PlanPage*>(); }
     const ClusterFacts& facts() const { return m_window->session().facts(); }
     // Returns the share of all keys for which the request succeeds.
@@ -145,6 +165,30 @@ bool PlanOnNodesTest::commitAndAgree()
         return false;
     press(Qt::Key_Space);
     return getsFocus(*m_window) && page().run() != nullptr;
+}
+
+PlanForecast PlanOnNodesTest::forecastFor(const QString& subject)
+{
+    m_window->openPage(u"plan"_s, subject);
+    if (!QTest::qWaitFor([this] { return page().editor().isPlanned(); }, patienceMs))
+        qWarning("no plan: %s", qPrintable(page().editor().obstacle()));
+    const PlanForecast forecast = page().editor().forecast();
+    m_window->findChild<QPushButton*>(u"planDismiss"_s)->click();
+    return forecast;
+}
+
+void PlanOnNodesTest::stopAtStart(PlanRun& run)
+{
+    connect(&run, &PlanRun::changed, &run, [&run] {
+        if (!run.isStopping() && run.change().phase() == ChangeRun::Phase::Starting)
+            run.stop();
+    });
+}
+
+bool PlanOnNodesTest::isStandby(const QString& node) const
+{
+    const MemberSnapshot* member = facts().member(node);
+    return member != nullptr && member->reachable && member->state == MemberState::Standby;
 }
 
 double PlanOnNodesTest::shareServed(RequestTrace::Kind request, bool isSloppy)
@@ -334,10 +378,8 @@ void PlanOnNodesTest::twoRemovalsRunTogether()
 // time.
 void PlanOnNodesTest::anUnforeseenConsequenceIsAskedAbout()
 {
-    m_window->openPage(u"plan"_s, u"leave n5"_s);
-    QTRY_VERIFY_WITH_TIMEOUT(page().editor().isPlanned(), patienceMs);
-    shoot(u"consequence"_s);
-    PlanForecast forecast = page().editor().forecast();
+    QTRY_COMPARE_WITH_TIMEOUT(facts().ring.hashRing().nodes().size(), size_t{3}, patienceMs);
+    PlanForecast forecast = forecastFor(u"leave n5"_s);
     QVERIFY(!std::exchange(forecast.plan.consequence, {}).isEmpty());
     PlanRun run(forecast, m_window->session());
     run.begin();
@@ -345,6 +387,52 @@ void PlanOnNodesTest::anUnforeseenConsequenceIsAskedAbout()
     QVERIFY(facts().member(u"n5"_s)->state == MemberState::Ready);
     run.proceed();
     QTRY_COMPARE_WITH_TIMEOUT(run.phase(), PlanRun::Phase::Done, patienceMs);
+}
+
+void PlanOnNodesTest::anotherRingIsAskedAboutAndAStoppedNodeDoesNotJoin()
+{
+    PlanForecast forecast = forecastFor(u"join"_s);
+    forecast.plan.digestBefore = u"another"_s;
+    PlanRun run(forecast, m_window->session());
+    stopAtStart(run);
+    run.begin();
+    QTRY_COMPARE_WITH_TIMEOUT(run.phase(), PlanRun::Phase::Asking, patienceMs);
+    QVERIFY(run.question().startsWith(u"The ring is not"_s));
+    run.proceed();
+    QTRY_VERIFY_WITH_TIMEOUT(run.isOver(), patienceMs);
+    QCOMPARE(run.changingMs(), 0);
+    QTRY_VERIFY_WITH_TIMEOUT(isStandby(u"n7"_s), patienceMs);
+}
+
+void PlanOnNodesTest::aFailedStepIsTriedAgain()
+{
+    PlanRun run(forecastFor(u"join n7"_s), m_window->session());
+    m_source->killNode(u"n7"_s);
+    QTRY_VERIFY_WITH_TIMEOUT(!isStandby(u"n7"_s), patienceMs);
+    run.begin();
+    QCOMPARE(endOf(run), PlanRun::Phase::Failed);
+    QCOMPARE(runReport(run, facts().snapshot).proceed, u"Try again"_s);
+    m_source->restartNode(u"n7"_s);
+    QTRY_VERIFY_WITH_TIMEOUT(isStandby(u"n7"_s), patienceMs);
+    run.proceed();
+    QVERIFY2(endOf(run) == PlanRun::Phase::Done, qPrintable(run.problem()));
+    QCOMPARE(run.hasPlannedRing(), std::optional(true));
+}
+
+void PlanOnNodesTest::aStoppedReplacementIsNotMadeByAJoin()
+{
+    QTRY_COMPARE_WITH_TIMEOUT(facts().ring.hashRing().nodes().size(), size_t{3}, patienceMs);
+    m_source->killNode(u"n7"_s);
+    QTRY_VERIFY_WITH_TIMEOUT(!facts().member(u"n7"_s)->reachable, patienceMs);
+    PlanRun replacement(forecastFor(u"replace n7"_s), m_window->session());
+    stopAtStart(replacement);
+    replacement.begin();
+    QCOMPARE(endOf(replacement), PlanRun::Phase::Stopped);
+    QTRY_VERIFY_WITH_TIMEOUT(isStandby(u"n8"_s), patienceMs);
+    PlanRun join(forecastFor(u"join n8"_s), m_window->session());
+    join.begin();
+    QCOMPARE(endOf(join), PlanRun::Phase::Failed);
+    QVERIFY2(join.problem().startsWith(u"n8 was started to replace n7"_s), qPrintable(join.problem()));
 }
 
 QTEST_MAIN(PlanOnNodesTest)

@@ -6,9 +6,12 @@
 #include "ui/pages/plan/plan_page.h"
 #include "ui/pages/plan/plan_report.h"
 #include "ui/pages/plan/plan_ring.h"
+#include "ui/pages/plan/what_if_panel.h"
+#include "ui/ring/loss_chooser.h"
 #include "ui/ring/supposed_loss.h"
 #include "ui/shell/main_window.h"
 
+#include <QPushButton>
 #include <QScrollArea>
 #include <QTest>
 
@@ -57,6 +60,7 @@ private Q_SLOTS:
     void theDifferenceIsSaid_data();
     void theDifferenceIsSaid();
     void aLossIsReportedWithItsAlternatives();
+    void aLossAfterThePlanUsesThePlannedRingAndThePresentHealth();
     void theGhostIsDraggedIn();
     void aMemberIsDraggedOffAndBack();
     void aTokenIsDraggedAlong();
@@ -217,6 +221,27 @@ void PlanTest::aLossIsReportedWithItsAlternatives()
     QCOMPARE(rows, (QStringList{u"As set: N=3, R=2, W=2 | 100 % | 50 %"_s, u"If N=4, R=3, W=3 | 0 % | 0 %"_s,
                                 u"If R=1 | 100 % | read 100 %, write 50 %"_s}));
     QVERIFY2(report.smallestLoss.contains(u"any one node"_s), qPrintable(report.smallestLoss));
+}
+
+// With N=1, the keys of a lost node are exactly those that its primaries cannot serve.
+void PlanTest::aLossAfterThePlanUsesThePlannedRingAndThePresentHealth()
+{
+    const ClusterFacts now = quarters(1);
+    const ClusterFacts after = forecastOf(now, {{Kind::Leave, u"n1"_s}}, {}).after; // n2 takes its quarter
+    WhatIfPanel panel(m_theme, nullptr);
+    const auto served = [&] { return panel.findChild<PlanTable*>()->model()->index(0, 2).data().toString(); };
+    panel.setFacts(now, &after);
+    panel.suppose({u"n1"_s, u"n3"_s});
+    QCOMPARE(served(), u"50 %"_s);
+    panel.findChild<QPushButton*>(u"lossAfterPlan"_s)->click();
+    QCOMPARE(served(), u"75 %"_s);
+    ClusterSnapshot later = now.snapshot;
+    later.members[1].reachable = false;
+    panel.setFacts(sample::facts(later), &after);
+    QCOMPARE(served(), u"25 %"_s);
+    panel.setFacts(now, nullptr);
+    QCOMPARE(panel.findChild<LossChooser*>()->lost(), (QStringList{u"n1"_s, u"n3"_s}));
+    QCOMPARE(served(), u"50 %"_s);
 }
 
 void PlanTest::theGhostIsDraggedIn()

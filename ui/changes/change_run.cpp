@@ -47,20 +47,16 @@ void ChangeRun::fail(const QString& problem)
 
 void ChangeRun::plan()
 {
-    const int asked = ++m_plans;
     m_problem.clear();
     if (const QString why = whyNoMajority(m_order, m_session.facts().snapshot); !why.isEmpty())
         return fail(why);
     enter(Phase::Planning);
-    m_session.source().client().plan({wishOf(m_order)}, this,
-                                     [this, asked](const ClientResult<ClientPlan>& plan) {
-                                         if (asked != m_plans)
-                                             return;
-                                         if (!plan)
-                                             return fail(plan.error().message);
-                                         m_plan = *plan;
-                                         enter(Phase::Planned);
-                                     });
+    m_session.source().client().plan({wishOf(m_order)}, this, [this](const ClientResult<ClientPlan>& plan) {
+        if (!plan)
+            return fail(plan.error().message);
+        m_plan = *plan;
+        enter(Phase::Planned);
+    });
 }
 
 const MemberSnapshot* ChangeRun::member() const
@@ -70,17 +66,15 @@ const MemberSnapshot* ChangeRun::member() const
 
 void ChangeRun::begin(bool isAccepted)
 {
-    if (m_isPosting)
-        return;
     m_isAccepted = isAccepted;
     m_since.start();
+    enter(Phase::Starting);
     if (!m_order.startsNode)
-        return post();
+        return m_order.kind == ChangeWish::Kind::Join ? checkJoiner() : post();
     if (!startNode())
         return fail(
             tr("%1 cannot be started, because the next node of this cluster is named %2. Make a new plan.")
                 .arg(m_order.node, m_session.source().nextNodeName()));
-    enter(Phase::Starting);
     m_next.start();
 }
 
@@ -110,7 +104,7 @@ bool ChangeRun::startNode()
 void ChangeRun::lookForNode()
 {
     const MemberSnapshot* node = member();
-    if (node != nullptr && node->reachable && node->state == MemberState::Standby)
+    if (m_isCancelled || (node != nullptr && node->reachable && node->state == MemberState::Standby))
         return post();
     const QList<ProcessFacts> processes = m_session.source().processes();
     for (const ProcessFacts& process : processes) {
@@ -122,9 +116,28 @@ void ChangeRun::lookForNode()
     m_next.start();
 }
 
+// The join of a node that was started with --replace would remove the other member for good.
+void ChangeRun::checkJoiner()
+{
+    const auto take = [this](const ClientResult<ClientProgress>& progress) {
+        if (!progress)
+            return fail(progress.error().message);
+        const MemberSnapshot* replaced = m_session.facts().member(progress->replaces);
+        if (replaced == nullptr || replaced->tokens == 0)
+            return post();
+        fail(tr("%1 was started to replace %2, so it cannot be added as a further node. To replace %2, run "
+                "\"ringctl cluster replace %2 --with %1\".")
+                 .arg(m_order.node, replaced->name));
+    };
+    m_session.source().clientOf(m_order.node).progress(this, take);
+}
+
 void ChangeRun::post()
 {
-    m_isPosting = true;
+    if (m_isCancelled) {
+        m_end = ChangeEnd::Cancelled;
+        return enter(Phase::Ended);
+    }
     QJsonObject body;
     if (m_isAccepted)
         body.insert(field::accept, true);
@@ -149,8 +162,8 @@ void ChangeRun::post()
                         !begun && isAboutAnother && begun.error().word == ErrorWord::Conflict;
                     if (mayLackVotes && m_since.elapsed() < votesTimeoutMs)
                         return QTimer::singleShot(lookEvery, this, &ChangeRun::post);
-                    m_isPosting = false;
-                    if (!begun)
+                    // If the answer was lost, the nodes' progress shows whether the change has begun.
+                    if (!begun && !begun.error().mayExist)
                         return fail(begun.error().message);
                     m_since.start();
                     enter(Phase::Changing);
@@ -203,22 +216,33 @@ void ChangeRun::judge()
         m_end = *end;
         return enter(Phase::Ended);
     }
+    if (m_isCancelled && sight.isUnderWay)
+        askToUndo();
     Q_EMIT changed();
     m_next.start();
 }
 
 void ChangeRun::cancel()
 {
+    m_isCancelled = true;
+    if (m_phase == Phase::Changing)
+        askToUndo();
+}
+
+// A node refuses while it is still storing the beginning of the change, so judge() asks again.
+void ChangeRun::askToUndo()
+{
+    if (std::exchange(m_isUndoing, true))
+        return;
     const bool isRemoval = m_order.kind == ChangeWish::Kind::Remove;
     const QJsonObject body = isRemoval ? QJsonObject{{field::node, m_order.node}} : QJsonObject();
     ClusterSource& source = m_session.source();
     NodeClient& client = isRemoval ? source.client() : source.clientOf(m_order.node);
     client.post(QStringLiteral("/api/v1/cluster/cancel"), body, this,
                 [this](const ClientResult<QJsonObject>& told) {
-                    if (!told) {
-                        m_problem = told.error().message;
-                        Q_EMIT changed();
-                    }
+                    m_isUndoing = told.has_value();
+                    m_problem = told ? QString() : told.error().message;
+                    Q_EMIT changed();
                 });
 }
 

@@ -17,7 +17,7 @@ public:
     enum class Phase {
         Planning,
         Planned,  // waits for begin()
-        Starting, // the node
+        Starting, // the node starts, or the cluster is asked to begin
         Changing, // see leftMs()
         Ended,    // see end()
         Failed,   // see problem(); nothing was changed, or the plan could not be made
@@ -26,16 +26,18 @@ public:
     // session must outlive the run.
     ChangeRun(RingOrder order, Session& session, QObject* parent = nullptr);
 
-    void plan(); // also to try again
+    void plan(); // may be repeated until begin()
     // isAccepted: a person accepts the consequences in the plan. A removal needs a majority all the same.
     void begin(bool isAccepted);
-    // Asks for the previous state again. The change ends with Cancelled if that is still possible.
+    // A change that has not begun never begins. Of one that is under way, the cluster is asked for the
+    // previous state until it agrees or the change is complete.
     void cancel();
 
     const RingOrder& order() const { return m_order; }
     Phase phase() const { return m_phase; }
     const ClientPlan& planned() const { return m_plan; }
     const QString& problem() const { return m_problem; }
+    bool wasUnderWay() const { return m_judge.wasUnderWay(); } // a node has reported the change
     ChangeEnd end() const { return m_end; }
     std::optional<double> leftMs() const { return m_leftMs; }
 
@@ -47,7 +49,9 @@ private:
     void fail(const QString& problem);
     [[nodiscard]] bool startNode();
     void lookForNode();
+    void checkJoiner();
     void post();
+    void askToUndo();
     void look();
     void judge();
     const MemberSnapshot* member() const;
@@ -58,13 +62,13 @@ private:
     Phase m_phase = Phase::Planning;
     QString m_problem;
     bool m_isAccepted = false;
-    bool m_isPosting = false; // the cluster has not yet begun or finally refused the change
+    bool m_isCancelled = false;
+    bool m_isUndoing = false; // the cluster was asked to undo the change, and has not refused
     ChangeEnd m_end = ChangeEnd::NotReported;
     ChangeJudge m_judge;
     QElapsedTimer m_since; // the node was started, or the change began
     QTimer m_next;         // look again
     QList<ClientProgress> m_seen;
-    int m_plans = 0;   // asked for; only the answer to the last one counts
     int m_awaited = 0; // answers of the present look
     std::optional<double> m_leftMs;
 };

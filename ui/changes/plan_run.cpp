@@ -10,6 +10,8 @@ PlanRun::PlanRun(PlanForecast forecast, Session& session, QObject* parent)
     , m_forecast(std::move(forecast))
     , m_session(session)
     , m_arrivals(m_forecast, session)
+    , m_expectedRing(m_forecast.plan.digestBefore)
+    , m_accepted{m_forecast.plan}
 {
     connect(&m_arrivals, &ArrivalWatch::counted, this, &PlanRun::changed);
     connect(&m_arrivals, &ArrivalWatch::finished, this, &PlanRun::compareRings);
@@ -27,8 +29,11 @@ void PlanRun::proceed()
         abandonLatest();
         beginStep();
     } else if (m_phase == Phase::Asking) {
-        enter(Phase::Running);
-        m_latest->begin(true);
+        m_accepted.append(m_latest->planned());
+        if (!findsExpectedRing())
+            m_expectedRing = m_latest->planned().digestBefore;
+        m_phase = Phase::Running;
+        m_latest->plan();
     }
 }
 
@@ -39,11 +44,8 @@ void PlanRun::stop()
     m_isStopping = true;
     if (std::exchange(m_phase, Phase::Running) != Phase::Running)
         abandonLatest();
-    m_cancelled.clear();
-    for (ChangeRun* change : QList(m_changes)) {
-        if (change->phase() == ChangeRun::Phase::Changing)
-            follow(*change);
-    }
+    for (ChangeRun* change : std::as_const(m_changes))
+        change->cancel();
     settle();
 }
 
@@ -66,9 +68,17 @@ QStringList PlanRun::awaitedMembers() const
 QString PlanRun::problem() const
 {
     if (m_phase == Phase::Failed && m_latest->phase() == ChangeRun::Phase::Ended)
-        return tr("%1 accepted the change, but no node reports it. Look at its log.")
-            .arg(m_latest->order().node);
+        return tr("No node reports that this step has begun. Look at the logs.");
     return m_latest->problem();
+}
+
+QString PlanRun::question() const
+{
+    const QString risk = riskWords(m_latest->planned());
+    return findsExpectedRing() ? risk
+                               : tr("The ring is not the one that this step was planned for. Somebody else "
+                                    "may have changed it. On the present ring: %1 %2")
+                                     .arg(costWords(m_latest->planned()), risk);
 }
 
 void PlanRun::enter(Phase phase)
@@ -98,23 +108,37 @@ void PlanRun::follow(ChangeRun& change)
     case ChangeRun::Phase::Changing:
         if (!m_changing.isValid())
             m_changing.start();
-        if (m_isStopping && !m_cancelled.contains(&change)) {
-            m_cancelled.append(&change);
-            change.cancel();
-        } else if (!m_isStopping && &change == m_latest && isRemoval(m_latestStep) &&
-                   isRemoval(m_latestStep + 1)) {
+        // The plan of the next removal includes this one only after the node has stored it.
+        if (!m_isStopping && &change == m_latest && change.wasUnderWay() && isRemoval(m_latestStep) &&
+            isRemoval(m_latestStep + 1))
             return beginStep();
-        }
         break;
     case ChangeRun::Phase::Failed:
         return m_isStopping ? settle() : enter(Phase::Failed);
     case ChangeRun::Phase::Ended:
+        if (change.end() == ChangeEnd::Done)
+            m_complete.insert(m_step + m_changes.indexOf(&change));
         return settle();
     case ChangeRun::Phase::Planning:
     case ChangeRun::Phase::Starting:
         break;
     }
     Q_EMIT changed();
+}
+
+// A removal that runs together with earlier ones may find the ring before or after them.
+bool PlanRun::findsExpectedRing() const
+{
+    return m_latestStep > m_step || m_latest->planned().digestBefore == m_expectedRing;
+}
+
+bool PlanRun::isCoveredBy(const ClientPlan& accepted) const
+{
+    const ClientPlan& step = m_latest->planned();
+    return (step.consequence.isEmpty() || step.consequence == accepted.consequence) &&
+           step.slotsAtRisk <= accepted.slotsAtRisk &&
+           std::ranges::all_of(awaitedMembers(),
+                               [&](const QString& member) { return accepted.waitsFor.contains(member); });
 }
 
 // A single step can have a risk that the whole plan has not, or the cluster may have changed since the
@@ -125,14 +149,9 @@ void PlanRun::decideStep()
         abandonLatest();
         return settle();
     }
-    const ClientPlan& shown = m_forecast.plan;
-    const QString& consequence = m_latest->planned().consequence;
-    const bool wasShown = (consequence.isEmpty() || consequence == shown.consequence) &&
-                          std::ranges::all_of(awaitedMembers(), [&](const QString& member) {
-                              return shown.waitsFor.contains(member);
-                          });
-    if (wasShown)
-        m_latest->begin(!consequence.isEmpty());
+    const auto covers = [this](const ClientPlan& accepted) { return isCoveredBy(accepted); };
+    if (findsExpectedRing() && std::ranges::any_of(m_accepted, covers))
+        m_latest->begin(!m_latest->planned().consequence.isEmpty());
     else
         enter(Phase::Asking);
 }
@@ -158,12 +177,13 @@ void PlanRun::settle()
         return Q_EMIT changed();
     m_changingMs = changingMs();
     m_changing.invalidate();
+    for (ChangeRun* change : std::as_const(m_changes))
+        change->disconnect(this); // a late answer to a cancel must not settle the plan again
     for (; !m_changes.isEmpty() && hasEnded(ChangeEnd::Done)(m_changes.first()); ++m_step)
-        m_changes.removeFirst();
+        m_expectedRing = m_changes.takeFirst()->planned().digestAfter;
     const bool isCancelled = std::ranges::any_of(m_changes, hasEnded(ChangeEnd::Cancelled));
     if (m_isStopping || isCancelled || m_step == m_forecast.orders.size()) {
-        for (ChangeRun* change : std::exchange(m_changes, {}))
-            change->disconnect(this);
+        m_changes.clear();
         m_arrivals.finish();
     } else if (m_changes.isEmpty()) {
         beginStep();

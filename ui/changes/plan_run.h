@@ -10,6 +10,8 @@
 #include "ui/changes/arrival_watch.h"
 #include "ui/changes/change_run.h"
 
+#include <QSet>
+
 namespace ringmaster {
 
 class PlanRun : public QObject {
@@ -17,12 +19,12 @@ class PlanRun : public QObject {
 public:
     enum class Phase {
         Running,
-        // The step has a lasting consequence, or waits for a member, and the plan did not show that. The run
-        // waits for proceed() or stop().
+        // The step has a risk that the user has not accepted, or the ring is not the expected one; see
+        // question(). The run waits for proceed() or stop().
         Asking,
         Failed,  // see problem(); waits for proceed(), which tries the step again, or stop()
         Done,    // all steps are complete
-        Stopped, // the steps before step() are complete; the others were undone or never began
+        Stopped, // see isComplete(); the other steps were undone or never began
     };
 
     // The user has accepted forecast.plan.consequence. forecast: has at least one order. session must outlive
@@ -30,8 +32,9 @@ public:
     PlanRun(PlanForecast forecast, Session& session, QObject* parent = nullptr);
 
     void begin();
+    // Accepts the question, or tries a failed step again. Plans the step anew, so the run may ask again.
     void proceed();
-    // Undoes the step that is under way if that is still possible, and begins no other. May be repeated.
+    // Undoes the step that is under way if that is still possible, and begins no other.
     void stop();
 
     const PlanForecast& forecast() const { return m_forecast; }
@@ -41,13 +44,18 @@ public:
     bool isStopping() const { return m_isStopping; }
     // True if deleting the run now would leave a step undone.
     bool hasStepsToBegin() const;
-    qsizetype step() const { return m_step; } // the number of complete steps
+    qsizetype step() const { return m_step; } // all steps before this one are complete
+    // Of removals that run together, a later one may be complete although an earlier one was undone.
+    bool isComplete(qsizetype step) const { return m_complete.contains(step); }
+    qsizetype completeSteps() const { return m_complete.size(); }
     // The step that was begun last, and its index in the orders. REQUIRES: begin() was called.
     const ChangeRun& change() const { return *m_latest; }
     qsizetype latestStep() const { return m_latestStep; }
     // The unreachable members without which the latest step does not end, and which the plan does not remove.
     QStringList awaitedMembers() const;
     QString problem() const;
+    // What proceed() accepts in phase Asking, for people.
+    QString question() const;
     // How long the ring was changing, without the time for starting nodes and for questions.
     qint64 changingMs() const { return m_changingMs + (m_changing.isValid() ? m_changing.elapsed() : 0); }
     // Whether the cluster has exactly the ring of the plan. Known only in phase Done, if a node has answered.
@@ -60,6 +68,8 @@ private:
     void enter(Phase phase);
     void beginStep();
     void follow(ChangeRun& change);
+    bool findsExpectedRing() const;
+    bool isCoveredBy(const ClientPlan& accepted) const;
     void decideStep();
     void abandonLatest();
     void settle();
@@ -71,7 +81,9 @@ private:
     Phase m_phase = Phase::Running;
     qsizetype m_step = 0;
     QList<ChangeRun*> m_changes; // of the orders from m_step on that have begun
-    QList<ChangeRun*> m_cancelled;
+    QSet<qsizetype> m_complete;
+    QString m_expectedRing;       // the digest of the ring at which the step m_step begins
+    QList<ClientPlan> m_accepted; // the whole plan, and the steps that the user was asked about
     ChangeRun* m_latest = nullptr;
     qsizetype m_latestStep = 0;
     bool m_isStopping = false;

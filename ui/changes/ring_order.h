@@ -14,8 +14,8 @@ struct RingOrder {
     QString node;                                   // that changes
     QString replaces{};                             // Replace: the member whose tokens it takes over
     bool startsNode = false;                        // Join, Replace: the node does not run yet
-    QList<Slot>
-        tokens{}; // Join, Move: the node's tokens afterwards, ascending; empty: a joiner chooses its own
+    // Join, Move: the node's tokens afterwards, ascending. Empty: a joiner chooses its own.
+    QList<Slot> tokens{};
     friend bool operator==(const RingOrder&, const RingOrder&) = default;
 };
 

@@ -59,8 +59,10 @@ void PlanPage::connectParts()
     connect(m_ring, &PlanRing::tokenMoveAsked, &m_editor, &PlanEditor::moveToken);
     connect(m_add, &QPushButton::clicked, &m_editor, &PlanEditor::addNode);
     connect(m_undo, &QPushButton::clicked, &m_editor, &PlanEditor::undo);
-    connect(m_toggle, &QPushButton::clicked, this,
-            [this] { m_editor.toggle(QString(m_ring->chosen()->name)); });
+    connect(m_toggle, &QPushButton::clicked, this, [this] {
+        if (const SceneNode* node = m_ring->chosen())
+            m_editor.toggle(QString(node->name));
+    });
     connect(m_place, &QPushButton::toggled, this, &PlanPage::showTools);
     connect(m_positions, &PositionsField::chosen, &m_editor, &PlanEditor::placeTokens);
     connect(m_panel, &PlanPanel::proceedAsked, this, &PlanPage::proceed);
@@ -206,9 +208,8 @@ void PlanPage::proceed()
         return commit();
     if (m_run->phase() != PlanRun::Phase::Asking)
         return m_run->proceed();
-    const ChangeRun& step = m_run->change();
     DangerPrompt::ask(
-        {tr("%1?").arg(titleOf(step.order())), riskWords(step.planned()), tr("Accept and continue")},
+        {tr("%1?").arg(titleOf(m_run->change().order())), m_run->question(), tr("Accept and continue")},
         m_context.session.mark(), this, [this] {
             if (m_run)
                 m_run->proceed();
@@ -230,8 +231,9 @@ void PlanPage::commit()
         m_place->setChecked(false);
         m_editor.reset();
     };
-    const bool removes = std::ranges::any_of(
-        forecast.orders, [](const RingOrder& order) { return order.kind == ChangeWish::Kind::Remove; });
+    const bool removes = std::ranges::any_of(forecast.orders, [](const RingOrder& order) {
+        return order.kind == ChangeWish::Kind::Remove || order.kind == ChangeWish::Kind::Replace;
+    });
     if (!removes && forecast.plan.consequence.isEmpty() && !m_context.session.mark().production)
         return begin();
     DangerPrompt::ask(

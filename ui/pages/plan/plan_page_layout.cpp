@@ -7,6 +7,7 @@
 #include "ui/pages/plan/plan_ring.h"
 #include "ui/pages/plan/what_if_panel.h"
 #include "ui/theme/elided_label.h"
+#include "ui/theme/focus.h"
 #include "ui/theme/style_sheet.h"
 
 #include <QBoxLayout>
@@ -42,12 +43,7 @@ void PlanPage::build()
     columns->addWidget(planRule("down", this));
     m_panel = new PlanPanel(m_context.theme, this);
     columns->addWidget(m_panel);
-}
-
-// Not a focus proxy: Qt 6.4 would put the page behind its content in the tab order, and Tab would circle.
-void PlanPage::focusInEvent(QFocusEvent*)
-{
-    m_ring->setFocus();
+    forwardFocus(this, m_ring);
 }
 
 QWidget* PlanPage::buildMiddle()

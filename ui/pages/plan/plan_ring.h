@@ -4,8 +4,8 @@
 //
 //   add a node       drag the ghost onto the ring        Insert or +
 //   take a node off  drag its disc or range away         Left and Right choose the node; Delete or -
-//   move a token     drag its disc or range along        Up and Down choose the token; Shift with Left or
-//   Right
+//   move a token     drag its disc or range along        Up and Down choose the token; Shift+Left,
+//   Shift+Right
 #pragma once
 
 #include "ui/pages/plan/plan_scene.h"

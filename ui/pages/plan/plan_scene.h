@@ -70,8 +70,8 @@ struct NodeDisc {
 
 struct SceneLayout {
     static constexpr double discRadius = 15;
-    static constexpr qsizetype mostDiscs =
-        12; // of a larger ring, only joiners and the chosen node have discs
+    // On a larger ring, only the chosen node and the nodes that join or depart have discs.
+    static constexpr qsizetype mostDiscs = 12;
 
     RingGeometry now;
     RingGeometry moves;

@@ -52,7 +52,7 @@ PlanFigures runFlows(const PlanRun& run)
 PlanSentence stepSentence(const PlanRun& run, qsizetype step)
 {
     const QString title = titleOf(run.forecast().orders.at(step));
-    if (step < run.step())
+    if (run.isComplete(step))
         return {planText("%1: done").arg(title), Health::Good};
     if (run.isOver())
         return {planText("%1: not done").arg(title), Health::Warning};
@@ -62,7 +62,8 @@ PlanSentence stepSentence(const PlanRun& run, qsizetype step)
         return {planText("%1: failed").arg(title), Health::Bad};
     if (run.phase() == PlanRun::Phase::Asking)
         return {planText("%1: waits for you").arg(title), Health::Warning};
-    const bool isStarting = run.change().phase() == ChangeRun::Phase::Starting;
+    const bool isStarting =
+        run.change().phase() == ChangeRun::Phase::Starting && run.change().order().startsNode;
     return {(isStarting ? planText("%1: the node starts") : planText("%1: under way")).arg(title)};
 }
 
@@ -119,7 +120,7 @@ void addRunning(PlanReport& report, const PlanRun& run)
     report.canProceed = true;
     report.proceed = planText("Try again");
     if (run.phase() == PlanRun::Phase::Asking) {
-        report.verdicts = {{riskWords(run.change().planned()), Health::Bad}};
+        report.verdicts = {{run.question(), Health::Bad}};
         report.proceed = planText("Continue…");
     }
 }
@@ -137,9 +138,13 @@ void addOver(PlanReport& report, const PlanRun& run)
         report.badge = {planText("stopped")};
         report.centre.headline = planText("Stopped");
         report.verdicts = {{planText("The plan was stopped after %1 of %2 steps.")
-                                .arg(run.step())
+                                .arg(run.completeSteps())
                                 .arg(run.forecast().orders.size()),
                             Health::Warning}};
+        if (!run.isStopping())
+            report.verdicts.append(
+                {planText("A step was undone, by somebody else or by the cluster. The cluster undoes "
+                          "the removal of a member that returns.")});
     }
 }
 

@@ -12,6 +12,24 @@
 
 namespace ringmaster {
 
+namespace {
+
+// Changes only the snapshot. Nodes that the plan adds stay reachable.
+ClusterFacts withReachOf(const ClusterFacts& now, ClusterFacts after)
+{
+    for (MemberSnapshot& member : after.snapshot.members) {
+        const MemberSnapshot* present = now.member(member.name);
+        if (present == nullptr || present->tokens == 0)
+            continue;
+        member.reachable = present->reachable;
+        member.isAwaited = present->isAwaited;
+        member.takesWrites = present->takesWrites;
+    }
+    return after;
+}
+
+} // namespace
+
 // All keys as one bar, divided by the number of their copies, above a legend.
 class CopiesBar : public QWidget {
 public:
@@ -113,14 +131,17 @@ WhatIfPanel::WhatIfPanel(const Theme& theme, QWidget* parent)
     m_answers->addWidget(m_settings, 3);
     m_answers->addWidget(m_smallest, 2);
     forwardFocus(this, m_chooser);
-    connect(m_chooser, &LossChooser::lostChanged, this, &WhatIfPanel::answer);
-    connect(m_askAfter, &QPushButton::toggled, this, &WhatIfPanel::answer);
+    connect(m_chooser, &LossChooser::lostChanged, this, [this] {
+        m_supposed = m_chooser->lost();
+        answer();
+    });
+    connect(m_askAfter, &QPushButton::toggled, this, &WhatIfPanel::switchTime);
 }
 
 void WhatIfPanel::setFacts(const ClusterFacts& now, const ClusterFacts* after)
 {
     m_now = now;
-    m_after = after ? std::optional(*after) : std::nullopt;
+    m_after = after ? std::optional(withReachOf(now, *after)) : std::nullopt;
     if (!m_after)
         m_askNow->setChecked(true);
     m_askAfter->setEnabled(m_after.has_value());
@@ -132,9 +153,22 @@ void WhatIfPanel::suppose(const QStringList& lost)
     m_chooser->suppose(lost);
 }
 
+const ClusterFacts& WhatIfPanel::askedFacts() const
+{
+    return m_after && m_askAfter->isChecked() ? *m_after : m_now;
+}
+
+void WhatIfPanel::switchTime()
+{
+    const QSignalBlocker keepsSupposed(m_chooser);
+    m_chooser->setNodes(askedFacts());
+    m_chooser->suppose(m_supposed);
+    answer();
+}
+
 void WhatIfPanel::answer()
 {
-    const ClusterFacts& facts = m_after && m_askAfter->isChecked() ? *m_after : m_now;
+    const ClusterFacts& facts = askedFacts();
     const ClusterSnapshot& snapshot = facts.snapshot;
     m_chooser->setNodes(facts);
     const Question question{facts.ring,

@@ -21,7 +21,8 @@ public:
     // theme must outlive the panel.
     WhatIfPanel(const Theme& theme, QWidget* parent);
 
-    // after: the cluster after the plan; null if there is no plan. Both are copied.
+    // after: the cluster after the plan; null if there is no plan. Both are copied. Whether a member is
+    // reachable is always taken from `now`, because the forecast of a running plan dates from its commit.
     void setFacts(const ClusterFacts& now, const ClusterFacts* after);
     void suppose(const QStringList& lost);
     // Whether the smallest loss stands beside the table or below it.
@@ -36,11 +37,14 @@ private:
         QStringList lost;
         friend bool operator==(const Question&, const Question&) = default;
     };
+    const ClusterFacts& askedFacts() const;
+    void switchTime();
     void answer();
 
     ClusterFacts m_now;
     std::optional<ClusterFacts> m_after;
     std::optional<Question> m_answered;
+    QStringList m_supposed; // as the user chose them; some may be on only one of the two rings
     LossChooser* m_chooser;
     QPushButton* m_askNow;
     QPushButton* m_askAfter;
