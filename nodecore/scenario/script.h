@@ -106,6 +106,8 @@ struct Script {
 
     bool has(Verb verb) const;
     bool has(Subject subject) const;
+    // True if the script injects faults or acts on processes, which other clients of the cluster notice.
+    bool breaksCluster() const { return has(Subject::Fault) || has(Subject::Process); }
     // All names and roles that statements and sentences mention, sorted.
     QStringList nodes() const;
 };

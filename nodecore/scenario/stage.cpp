@@ -209,7 +209,7 @@ void Stage::cleanUp(const Done& done)
     });
 }
 
-// Or from as many nodes as run.
+// Returns options whose quorum is N, or the number of running nodes if that is smaller.
 ClientOptions Stage::fromAllReplicas() const
 {
     ClientOptions options;
@@ -227,7 +227,8 @@ void Stage::readAll(const QList<Key>& keys, const std::function<void(const Answe
     m_anyNode.batch(reads, fromAllReplicas(), this, done);
 }
 
-// Succeeds when a read finds none of the keys; so it takes two attempts.
+// Succeeds only when a read finds none of the keys. The attempt that deletes them fails, and the next
+// verifies.
 void Stage::deleteKeys(const Done& done)
 {
     QList<Key> keys = m_latestWrite ? QList<Key>{m_key} : QList<Key>();

@@ -19,6 +19,7 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr int patienceMs = 180'000;
+constexpr int listingLagMs = 30'000; // a listing may lag behind a delete
 
 const QByteArray breaksEverything = R"(put "x" via A w=3
 load start
@@ -44,6 +45,7 @@ private Q_SLOTS:
     void aRunIsSteppedAndStopped();
     void ringctlListsAndShowsTheStories();
     void ringctlRefusesWhatItCannotRun();
+    void ringctlAsksBeforeItBreaksAGivenCluster();
     void ringctlReportsAFailedCheck();
     void ringctlHealsAfterCtrlC();
     void ringctlStartsAndEndsAClusterOfItsOwn();
@@ -101,7 +103,7 @@ void StoriesTest::aFalseAssertionFailsAndEverythingIsCleanedUp()
     QCOMPARE(run.problem, run.cast.filled(uR"(Line 11: expected that {A} holds "y", but {A} holds "x".)"_s));
     QCOMPARE(run.steps.size(), 1);
     QCOMPARE(run.leftovers, QString());
-    QCOMPARE(leftInCluster(), QByteArray());
+    QTRY_COMPARE_WITH_TIMEOUT(leftInCluster(), QByteArray(), listingLagMs);
 }
 
 // Even where every node is told to compare its hash trees at once.
@@ -138,7 +140,7 @@ void StoriesTest::aRunIsSteppedAndStopped()
     QTRY_COMPARE_WITH_TIMEOUT(run.phase, Run::Phase::Finished, patienceMs);
     QCOMPARE(run.outcome, Run::Outcome::Stopped);
     QCOMPARE(run.steps.size(), 2);
-    QCOMPARE(leftInCluster(), QByteArray());
+    QTRY_COMPARE_WITH_TIMEOUT(leftInCluster(), QByteArray(), listingLagMs);
 }
 
 void StoriesTest::ringctlListsAndShowsTheStories()
@@ -159,7 +161,16 @@ void StoriesTest::ringctlRefusesWhatItCannotRun()
     const RingctlResult elsewhere = ringctl({u"scenario"_s, u"run"_s, u"failover"_s}, {}, m_url);
     QCOMPARE(elsewhere.exitCode, 6);
     QVERIFY(elsewhere.errors.contains("--temporary"));
-    QCOMPARE(leftInCluster(), QByteArray());
+    QTRY_COMPARE_WITH_TIMEOUT(leftInCluster(), QByteArray(), listingLagMs);
+}
+
+void StoriesTest::ringctlAsksBeforeItBreaksAGivenCluster()
+{
+    const RingctlResult breaking = ringctl({u"scenario"_s, u"run"_s, u"conflict"_s, u"split"_s}, {}, m_url);
+    QCOMPARE(breaking.exitCode, 2);
+    QVERIFY(breaking.output.startsWith("\"A split and its healing\" breaks the cluster at http"));
+    QVERIFY(breaking.errors.contains("--yes"));
+    QCOMPARE(ringctl({u"scenario"_s, u"run"_s, fileWith("get")}, {}, m_url).exitCode, 0);
 }
 
 // It pauses a node, so it needs the cluster's folder.
@@ -171,7 +182,8 @@ void StoriesTest::ringctlReportsAFailedCheck()
             folder = node.clusterFolder().value_or(QString());
     }
     const QString file = fileWith("pause n2\nresume n2\nget\nexpect answer is \"x\"");
-    const RingctlResult result = ringctl({u"scenario"_s, u"run"_s, file, u"--json"_s, u"--dir"_s, folder});
+    const RingctlResult result =
+        ringctl({u"scenario"_s, u"run"_s, file, u"--json"_s, u"--yes"_s, u"--dir"_s, folder});
     QCOMPARE(result.exitCode, 1);
     const QJsonValue run = QJsonDocument::fromJson(result.output)[u"runs"][0];
     QCOMPARE(run[u"outcome"].toString(), u"failed"_s);
@@ -181,15 +193,15 @@ void StoriesTest::ringctlReportsAFailedCheck()
 void StoriesTest::ringctlHealsAfterCtrlC()
 {
     QProcess process;
-    process.start(
-        QStringLiteral(RINGMASTER_BIN_DIR "/ringctl"),
-        {u"scenario"_s, u"run"_s, fileWith("put \"x\"\ndisk n2 full\nsleep 1h"), u"--url"_s, m_url});
+    process.start(QStringLiteral(RINGMASTER_BIN_DIR "/ringctl"),
+                  {u"scenario"_s, u"run"_s, fileWith("put \"x\"\ndisk n2 full\nsleep 1h"), u"--yes"_s,
+                   u"--url"_s, m_url});
     QTRY_VERIFY_WITH_TIMEOUT(leftInCluster().contains("disk full"), patienceMs);
     ::kill(pid_t(process.processId()), SIGINT);
     QTRY_COMPARE_WITH_TIMEOUT(process.state(), QProcess::NotRunning, patienceMs);
     QCOMPARE(process.exitCode(), 1);
     QVERIFY(process.readAllStandardError().contains("test.ring: stopped."));
-    QCOMPARE(leftInCluster(), QByteArray());
+    QTRY_COMPARE_WITH_TIMEOUT(leftInCluster(), QByteArray(), listingLagMs);
 }
 
 void StoriesTest::ringctlStartsAndEndsAClusterOfItsOwn()
@@ -204,7 +216,7 @@ void StoriesTest::ringctlStartsAndEndsAClusterOfItsOwn()
         return std::any_of(nodes.begin(), nodes.end(),
                            [&](const RunningNode& node) { return node.dataFolder.startsWith(temp.path()); });
     };
-    QTRY_VERIFY(!anyRuns());
+    QTRY_VERIFY_WITH_TIMEOUT(!anyRuns(), patienceMs);
     QVERIFY(QDir(temp.path()).isEmpty());
 }
 
@@ -226,7 +238,7 @@ void StoriesTest::everyStoryShowsWhatItClaims()
     QVERIFY2(run.outcome == Run::Outcome::Passed, qPrintable(run.problem));
     QCOMPARE(run.checksHeld(), source.count("\n  expect ") + source.count("\n  wait "));
     QCOMPARE(run.leftovers, QString());
-    QTRY_COMPARE_WITH_TIMEOUT(leftInCluster(), QByteArray(), 30'000); // a listing may lag behind a delete
+    QTRY_COMPARE_WITH_TIMEOUT(leftInCluster(), QByteArray(), listingLagMs);
 }
 
 QTEST_GUILESS_MAIN(StoriesTest)

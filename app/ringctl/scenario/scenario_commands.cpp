@@ -6,6 +6,8 @@
 #include "app/ringctl/parts/interrupt.h"
 #include "app/ringctl/parts/member_calls.h"
 #include "app/ringctl/parts/output.h"
+#include "app/ringctl/parts/standard_output.h"
+#include "app/ringctl/ring/ring_change.h"
 #include "app/ringctl/scenario/scenario_report.h"
 #include "nodecore/scenario/clusters.h"
 #include "nodecore/scenario/parser.h"
@@ -14,6 +16,8 @@
 
 #include <QFileInfo>
 #include <QJsonArray>
+
+#include <algorithm>
 
 namespace ringmaster::ctl {
 
@@ -61,6 +65,30 @@ Result<PortPointer> portFor(const Invocation& in)
     if (const auto one = checkSingleCluster(in.nodes, true); !one)
         return tl::make_unexpected(one.error());
     return std::make_unique<scenario::AttachedCluster>(in.nodes);
+}
+
+// Asks before a script breaks a cluster that may have other clients. Returns nothing to continue, or the exit
+// code.
+std::optional<ExitCode> confirmBreaking(const Invocation& in, const QList<scenario::Script>& scripts,
+                                        scenario::Control control)
+{
+    using scenario::Control;
+    // Without control of the processes, a script that needs it is refused later.
+    const auto breaks = std::ranges::find_if(scripts, [control](const scenario::Script& script) {
+        return script.breaksCluster() &&
+               (control != Control::Requests || !script.has(scenario::Subject::Process));
+    });
+    if (control == Control::Members || breaks == scripts.end() || in.isSet(u"yes"_s))
+        return std::nullopt;
+    const QString place = control == Control::Processes ? u"in "_s + in.value(u"dir"_s)
+                                                        : u"at "_s + in.nodes.first().toDisplayString();
+    if (!in.json) {
+        print(u"\"%1\" breaks the cluster %2 on purpose."_s.arg(breaks->title, place));
+        print(u"Until the script ends, requests of other clients may be slow, stale or refused."_s);
+        print(u"With --temporary it runs on a cluster of its own."_s);
+    }
+    flushOutput();
+    return confirm(in);
 }
 
 ExitCode exitCodeOf(const scenario::Run& run)
@@ -128,6 +156,8 @@ ExitCode runScenarios(const Invocation& in)
         if (const auto members = membersOf(in); !members)
             return fail(members.error(), in.json);
     }
+    if (const std::optional<ExitCode> refused = confirmBreaking(in, scripts, (*port)->control()))
+        return *refused;
     scenario::Runner runner;
     runner.setPace(std::chrono::milliseconds(qint64(*pace * 1000)));
     if (!in.json)
@@ -168,34 +198,34 @@ ExitCode showScenario(const Invocation& in)
 QList<Command> scenarioCommands()
 {
     constexpr int mostScripts = 100;
-    return {
-        {u"scenario run"_s,
-         u"NAME|FILE..."_s,
-         1,
-         u"Run stories or .ring scripts, and check what they claim."_s,
-         u"Runs on the cluster of --dir, --url or $RINGCTL_URL; without them, on a temporary cluster of its "
-         "own. Scripts that kill or pause nodes need --dir or a temporary cluster. A script uses only keys "
-         "of "
-         "its own. At its end, after a failure and after Ctrl-C it heals its faults, restarts the nodes that "
-         "it killed, and deletes its keys. Exit code 1: a check failed; 2: the script is invalid; 6: the "
-         "cluster cannot play it."_s,
-         {{u"dir"_s, u"Run on the running local cluster in this folder."_s, u"DIR"_s},
-          {u"temporary"_s, u"Run on a temporary cluster, even if $RINGCTL_URL is set."_s},
-          {u"pace"_s, u"Wait so long before each step (default 0)."_s, u"SECONDS"_s, u"0"_s},
-          {u"repeat"_s, u"Run so many times, or until a run fails (default 1)."_s, u"N"_s, u"1"_s}},
-         runScenarios,
-         mostScripts - 1,
-         false},
-        {u"scenario list"_s, {}, 0, u"List the built-in stories."_s, {}, {}, listScenarios, 0, false},
-        {u"scenario show"_s,
-         u"NAME"_s,
-         1,
-         u"Print the script of a built-in story."_s,
-         u"Save it in a file to begin a script of your own."_s,
-         {},
-         showScenario,
-         0,
-         false}};
+    return {{u"scenario run"_s,
+             u"NAME|FILE..."_s,
+             1,
+             u"Run stories or .ring scripts, and check what they claim."_s,
+             u"Runs on the cluster of --dir, --url or $RINGCTL_URL; without them, on a temporary cluster. "
+             "Most scripts cut links or kill nodes, so ringctl asks first unless the cluster is temporary. "
+             "Scripts that kill or pause nodes need --dir or a temporary cluster. A script uses only keys "
+             "of its own. At its end, after a failure and after Ctrl-C it heals its faults, restarts the "
+             "nodes that it killed, and deletes its keys. Exit code 1: a check failed; 2: the script is "
+             "invalid; 6: the cluster cannot play it."_s,
+             {{u"dir"_s, u"Run on the running local cluster in this folder."_s, u"DIR"_s},
+              {u"temporary"_s, u"Run on a temporary cluster, even if $RINGCTL_URL is set."_s},
+              {{u"y"_s, u"yes"_s}, u"Do not ask before breaking the cluster."_s},
+              {u"pace"_s, u"Wait so long before each step (default 0)."_s, u"SECONDS"_s, u"0"_s},
+              {u"repeat"_s, u"Run so many times, or until a run fails (default 1)."_s, u"N"_s, u"1"_s}},
+             runScenarios,
+             mostScripts - 1,
+             false},
+            {u"scenario list"_s, {}, 0, u"List the built-in stories."_s, {}, {}, listScenarios, 0, false},
+            {u"scenario show"_s,
+             u"NAME"_s,
+             1,
+             u"Print the script of a built-in story."_s,
+             u"Save it in a file to begin a script of your own."_s,
+             {},
+             showScenario,
+             0,
+             false}};
 }
 
 } // namespace ringmaster::ctl

@@ -193,9 +193,9 @@ void StoriesPage::takeEnd()
     const bool hasPassed = run.outcome == Run::Outcome::Passed && run.leftovers.isEmpty();
     if (hasPassed || run.outcome == Run::Outcome::Failed)
         m_stories->currentItem()->setData(StoryDelegate::passedRole, hasPassed);
-    // If something is left, the window stays open so that the user can read what it is.
-    if (const auto close = std::exchange(m_closeWhenClean, nullptr); close && run.leftovers.isEmpty())
-        return close();
+    // If something is left, the window stays open and shows it.
+    if (const auto close = std::exchange(m_closeWhenClean, nullptr))
+        return run.leftovers.isEmpty() ? close() : m_context.openPage(storiesPage().id, {});
     if (!hasPassed || !m_repeat->isChecked() || (!m_runsOnOwn && m_context.session.mark().production))
         return;
     ++m_round;
@@ -243,7 +243,9 @@ void StoriesPage::showPlace()
     (isOwn ? m_elsewhere : m_here)->setChecked(true);
     const QString note = isOwn ? tr("It starts %1 temporary nodes on this machine.")
                                      .arg(scenario::TemporaryCluster::nodesFor(m_chosen.script))
-                               : tr("The other pages show what happens, too.");
+                         : m_chosen.script.breaksCluster()
+                             ? tr("It breaks this cluster until it ends. Other clients will notice.")
+                             : tr("The other pages show what happens, too.");
     m_placeNote->setText(why.isEmpty() ? note : why + u' ' + note);
 }
 
