@@ -14,6 +14,7 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr int sampledSlots = 1024;
+constexpr int listedPerSample = 10; // so that a listing reaches back beyond the removal of scratch keys
 
 std::optional<int> memberIndex(const ClusterSnapshot& cluster, const QString& name)
 {
@@ -76,6 +77,14 @@ void addSamples(const ClientTrace& trace, const ClusterSnapshot& cluster, stalen
     ++samples.traces;
 }
 
+QList<ClientTrace> tracesToSample(QList<ClientTrace> listed, int most)
+{
+    listed.removeIf([](const ClientTrace& trace) {
+        return trace.op == RequestTrace::Kind::Delete || trace.outcome != RequestTrace::Outcome::Ok;
+    });
+    return listed.mid(0, most);
+}
+
 TraceSampler::TraceSampler(ClusterSnapshot cluster, std::function<void(staleness::Samples)> done)
     : m_cluster(std::move(cluster))
     , m_members(m_cluster)
@@ -84,10 +93,11 @@ TraceSampler::TraceSampler(ClusterSnapshot cluster, std::function<void(staleness
     const QStringList names = ringMembers(m_cluster);
     m_membersLeft = names.size();
     for (const QString& name : names) {
-        const int limit = std::max(1, maxTraces / static_cast<int>(names.size()));
-        m_members.of(name).traces(limit, this, [this, name](const ClientResult<QList<ClientTrace>>& listed) {
-            fetchNext(name, listed.value_or(QList<ClientTrace>()));
-        });
+        const int most = std::max(1, maxTraces / static_cast<int>(names.size()));
+        const auto take = [this, name, most](const ClientResult<QList<ClientTrace>>& listed) {
+            fetchNext(name, tracesToSample(listed.value_or(QList<ClientTrace>()), most));
+        };
+        m_members.of(name).traces(std::min<int>(most * listedPerSample, TraceLog::maxTraces), this, take);
     }
 }
 

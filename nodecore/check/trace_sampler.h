@@ -17,6 +17,10 @@ staleness::Layout layoutOf(const ClusterSnapshot& cluster);
 // replica.
 void addSamples(const ClientTrace& trace, const ClusterSnapshot& cluster, staleness::Samples& samples);
 
+// Returns the first `most` successful reads and writes of a listing. Deletes are left out: they often come in
+// batches, such as the clean-up of a measurement, and their times are mostly waits for the rest of the batch.
+QList<ClientTrace> tracesToSample(QList<ClientTrace> listed, int most);
+
 class TraceSampler : public QObject {
 public:
     static constexpr int maxTraces = 300; // of all members together

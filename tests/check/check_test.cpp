@@ -106,6 +106,7 @@ private Q_SLOTS:
     void largerQuorumsCostLatency();
     void thereIsNoForecastWithoutSamplesOrReplicas();
     void aTraceGivesOneTimeForEachReplica();
+    void theCleanUpOfAMeasurementIsNotSampled();
     void theIntervalIsWilsons();
 };
 
@@ -359,6 +360,20 @@ void CheckTest::aTraceGivesOneTimeForEachReplica()
     QCOMPARE(samples.writes.draw(0, 0, random), 2);
     QCOMPARE(samples.writes.draw(0, 1, random), 5);
     QCOMPARE(samples.writes.draw(0, 2, random), 40);
+}
+
+void CheckTest::theCleanUpOfAMeasurementIsNotSampled()
+{
+    using Kind = RequestTrace::Kind;
+    QList<ClientTrace> listed;
+    for (const Kind kind : {Kind::Delete, Kind::Delete, Kind::Get, Kind::Put, Kind::Get}) {
+        listed.emplaceBack().op = kind;
+        listed.last().outcome = RequestTrace::Outcome::Ok;
+    }
+    const QList<ClientTrace> sampled = tracesToSample(listed, 2);
+    QCOMPARE(sampled.size(), 2);
+    QVERIFY(sampled.first().op == Kind::Get);
+    QVERIFY(sampled.last().op == Kind::Put);
 }
 
 void CheckTest::theIntervalIsWilsons()

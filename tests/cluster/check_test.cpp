@@ -126,7 +126,7 @@ void ClusterCheckTest::predictedStalenessIsMeasured()
     const double measured = jsonOf(result)["measured"_L1].toDouble(-2);
     qInfo("predicted %.3f, measured %.3f", predicted, measured);
     QVERIFY(std::abs(predicted - measured) <= tolerance);
-    QCOMPARE(measured<1, tolerance> 0); // the delays do cause stale reads
+    QCOMPARE(measured == 1, tolerance == 0); // the delays do cause stale reads, unless R + W > N
     QVERIFY(endsWithKeys(*m_cluster, "cart\n"));
 }
 

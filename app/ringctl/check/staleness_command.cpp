@@ -9,6 +9,8 @@
 #include <QEventLoop>
 #include <QJsonArray>
 
+#include <cmath>
+
 namespace ringmaster::ctl {
 
 using namespace Qt::StringLiterals;
@@ -115,7 +117,10 @@ QJsonObject stalenessJson(const StalenessReport& report)
 
 void printStaleness(const StalenessReport& report)
 {
-    const auto percent = [](double share) { return u"%1 %"_s.arg(100 * share, 0, 'f', 1); };
+    // Rounds down, so that only certainty reads as 100 %.
+    const auto percent = [](double share) {
+        return u"%1 %"_s.arg(std::floor(1000 * share + 1e-6) / 10, 0, 'f', 1);
+    };
     const auto ms = [](double time) { return QString::number(time, 'f', 1); };
     const auto& [spec, samples, measured, forecasts] = report;
     print(
