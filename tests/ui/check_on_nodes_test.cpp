@@ -155,6 +155,7 @@ void CheckOnNodesTest::theCheckGoesOnBehindOtherPages()
     QTRY_VERIFY(part<CheckPage>()->isVisible());
     QTRY_VERIFY_WITH_TIMEOUT(text("predicted").endsWith(u'%'), patienceMs); // from the traces of the check
     toggleCheck();
+    QCOMPARE(text("checkVerdict"), u"No violation so far"_s); // the final reads are still to come
     QTRY_COMPARE_WITH_TIMEOUT(badge(), QString(), patienceMs);
     QCOMPARE(text("checkVerdict"), u"No violation"_s);
 }
@@ -220,7 +221,7 @@ void CheckOnNodesTest::theWindowClosesAfterTheKeysAreRemoved()
     QTest::keyClick(part<QPushButton>("leaveRunning"), Qt::Key_Space);
     QTRY_VERIFY_WITH_TIMEOUT(!m_window->isVisible(), patienceMs);
     QCOMPARE(text("checkVerdict"), u"No violation"_s);
-    QVERIFY(!text("checkDetails").contains(u"Removing"_s));
+    QVERIFY(!text("checkDetails").contains(u"removing"_s));
     QVERIFY(!text("checkDetails").contains(u"may be left"_s));
 }
 

@@ -124,7 +124,8 @@ void VerdictCard::showRun(const LiveChecker* checker, const NodeHues& hues)
         showVerdict(Health::Bad, tr("A promise was broken"), details);
         return showWitness(*witness, hues);
     }
-    const bool isChecking = checker->state() == LiveChecker::State::Checking;
+    // Also after stop(), because the final reads may still find a violation.
+    const bool isChecking = checker->state() != LiveChecker::State::Finished;
     if (checker->counts().isConclusive())
         showVerdict(Health::Good, isChecking ? tr("No violation so far") : tr("No violation"), details);
     else if (isChecking)
@@ -145,7 +146,7 @@ QString VerdictCard::progressWords(const LiveChecker& checker)
         sentences += tr("%1 got no final verdict: a replica was away, or the members have changed.")
                          .arg(counted(counts.unverifiedKeys, tr("key"), tr("keys")));
     if (checker.state() == LiveChecker::State::Stopping)
-        sentences += tr("Removing the keys…");
+        sentences += tr("Verifying and removing the keys…");
     return sentences.join(u' ');
 }
 
