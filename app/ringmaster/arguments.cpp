@@ -61,13 +61,13 @@ void addOptions(QCommandLineParser& parser)
          QStringLiteral("Plays the seed with this rule of the engine broken; see ringsim_mutants --list."),
          QStringLiteral("name")},
         {QStringLiteral("screenshot"),
-         QStringLiteral(
-             "Writes a picture of a page (ring, keys, conflicts, requests, events, dashboard, faults) to "
-             "the PNG file that is given as an argument, and ends. Needs no display."),
+         QStringLiteral("Writes a picture of a page (ring, keys, conflicts, requests, events, dashboard, "
+                        "faults, plan, logs, replicas, check, stories) to the PNG file that is given as an "
+                        "argument, and ends. Needs no display."),
          QStringLiteral("page")},
         {QStringLiteral("select"),
-         QStringLiteral("What the picture shows: a key, the id of a request, STORY:STEPS, or a plan such as "
-                        "\"join, leave n2\"."),
+         QStringLiteral("What the picture shows: a key, the id of a request, STORY:STEPS, a plan such as "
+                        "\"join, leave n2\", or the seconds of a check, which writes keys of its own."),
          QStringLiteral("key")},
         {QStringLiteral("size"), QStringLiteral("Of the picture (default 1440x900)."), QStringLiteral("WxH"),
          QStringLiteral("1440x900")},

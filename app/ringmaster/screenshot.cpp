@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/ringmaster/screenshot.h"
 
+#include "ui/pages/check/check_page.h"
 #include "ui/replay/replay_window.h"
 #include "ui/shell/main_window.h"
 
@@ -24,6 +25,20 @@ int failed(const QString& why)
 {
     std::fprintf(stderr, "ringmaster: %s\n", qPrintable(why));
     return 1;
+}
+
+// Returns the program's exit code.
+int save(const QImage& picture, const QString& file)
+{
+    return picture.save(file) ? 0 : failed(QStringLiteral("%1 cannot be written.").arg(file));
+}
+
+// --select may have started a check or a measurement, which must remove its keys first.
+void exitAfterCheck(const MainWindow& window, int code)
+{
+    const auto exit = [code] { QApplication::exit(code); };
+    if (window.findChild<CheckPage*>()->mayClose(exit))
+        exit();
 }
 
 void goToWhatMatters(Playback& playback, const QString& key)
@@ -75,8 +90,8 @@ int takeScreenshot(MainWindow& window, ClusterSource& source, const Screenshot& 
             last = now;
             return;
         }
-        QApplication::exit(
-            now.save(wanted.file) ? 0 : failed(QStringLiteral("%1 cannot be written.").arg(wanted.file)));
+        timer.stop();
+        exitAfterCheck(window, save(now, wanted.file));
     });
     timer.start(lookEvery);
     return QApplication::exec();
@@ -90,9 +105,7 @@ int takeScreenshot(ReplayWindow& window, const Screenshot& wanted)
             return failed(QStringLiteral("the run has no key \"%1\".").arg(wanted.select));
         goToWhatMatters(*window.playback(), wanted.select);
         QCoreApplication::sendPostedEvents(); // the new layout
-        return window.grab().save(wanted.file)
-                   ? 0
-                   : failed(QStringLiteral("%1 cannot be written.").arg(wanted.file));
+        return save(window.grab().toImage(), wanted.file);
     };
     QObject::connect(&window, &ReplayWindow::failed,
                      [](const QString& why) { QApplication::exit(failed(why)); });

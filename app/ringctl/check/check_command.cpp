@@ -153,22 +153,19 @@ ExitCode runCheck(const Invocation& in)
 
 QList<Command> checkCommands()
 {
-    return {
-        {u"check"_s,
-         {},
-         0,
-         u"Check under load that the cluster keeps its promises."_s,
-         u"Four clients read, write, merge and delete keys of their own through all nodes, and every answer "
-         u"is "
-         "judged. Nodes may be killed and links cut meanwhile. At the first violation the check prints the "
-         "shortest sequence of operations that shows it, and ends with exit code 1. Exit code 4: too few "
-         "requests succeeded for a verdict. The keys begin with ringmaster-check- and are removed, also "
-         "after "
-         "Ctrl-C."_s,
-         {{u"seconds"_s, u"Duration in seconds (default 10)."_s, u"S"_s, u"10"_s},
-          {u"rate"_s, u"Operations per second, at most (default %1)."_s.arg(LiveChecker::defaultRate), u"R"_s,
-           QString::number(LiveChecker::defaultRate)}},
-         runCheck}};
+    return {{u"check"_s,
+             {},
+             0,
+             u"Check under load that the cluster keeps its promises."_s,
+             u"Four clients read, write, merge and delete keys of their own through all nodes, and every "
+             "answer is judged. Nodes may be killed and links cut meanwhile. At the first violation the "
+             "check prints the shortest sequence of operations that shows it, and ends with exit code 1. "
+             "Exit code 4: too few requests succeeded for a verdict. The keys begin with ringmaster-check- "
+             "and are removed, also after Ctrl-C."_s,
+             {{u"seconds"_s, u"Duration in seconds (default 10)."_s, u"S"_s, u"10"_s},
+              {u"rate"_s, u"Operations per second, at most (default %1)."_s.arg(LiveChecker::defaultRate),
+               u"R"_s, QString::number(LiveChecker::defaultRate)}},
+             runCheck}};
 }
 
 } // namespace ringmaster::ctl

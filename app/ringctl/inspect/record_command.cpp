@@ -95,10 +95,10 @@ QList<Command> recordCommands()
              u"FILE"_s,
              1,
              u"Record the requests and events of all nodes, for ringmaster --replay."_s,
-             u"The recording has each request with its messages, the nodes' states, the ring and injected "
-             u"faults. "
-             "It never has values. Nodes may die and return meanwhile. It ends after --seconds, at "
-             "--max-events, or with Ctrl-C; then FILE is replaced. - is the standard output."_s,
+             u"The recording has each request with its messages, the nodes' states, the ring and "
+             "injected faults. It never has values. Nodes may die and return meanwhile. It ends after "
+             "--seconds, at --max-events, or with Ctrl-C; then FILE is replaced. With - as FILE it goes "
+             "to the standard output."_s,
              {{u"seconds"_s, u"How long to record (default 60)."_s, u"S"_s, u"60"_s},
               {u"max-events"_s, u"End after so many events (default 100000); a request has about eight."_s,
                u"N"_s, u"100000"_s},
