@@ -21,6 +21,13 @@ quint64 digestOf(const Member& member)
     return md5Start(to.result());
 }
 
+// known: this node's record of the member, or null.
+bool endsLeave(const Member* known, const Member& record)
+{
+    return known != nullptr && known->state == MemberState::Leaving && !known->isRemoval &&
+           record.state == MemberState::Left;
+}
+
 } // namespace
 
 std::optional<MemberTable> tableIn(const wire::Members& members)
@@ -126,8 +133,8 @@ bool TableExchange::knows(const SwimNews& news) const
 // ---- taking ---------------------------------------------------------------------------------------------
 
 // From a removed member only these are accepted: its own record; removals that prevail over the removal of
-// their author; and LEFT records. A node writes LEFT itself and may be stopped afterwards, so the removed
-// member may be the only one that knows.
+// their author; and the end of a leave. A node may be stopped as soon as it has left, so the removed member
+// may be the only one that knows.
 bool TableExchange::take(NodeId from, const MemberTable& theirs)
 {
     const Member* sender = m_records.table().find(from);
@@ -138,7 +145,7 @@ bool TableExchange::take(NodeId from, const MemberTable& theirs)
     for (const auto& [id, record] : theirs.members()) {
         const Member* known = ours.find(id);
         const bool isBelieved =
-            !isOfThePast || id == from || opposing.prevails(record) || record.state == MemberState::Left;
+            !isOfThePast || id == from || opposing.prevails(record) || endsLeave(known, record);
         if (record.version > (known ? known->version : 0) + Member::mostVersionsAhead)
             m_ports.log.write(
                 {Severity::Warning,
