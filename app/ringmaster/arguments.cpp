@@ -75,8 +75,10 @@ void addOptions(QCommandLineParser& parser)
          QStringLiteral(
              "Watch the cluster for so long before the picture, so that charts and events have content."),
          QStringLiteral("seconds"), QStringLiteral("0")},
-        {QStringLiteral("theme"), QStringLiteral("light, dark or system (default)."), QStringLiteral("name"),
-         QStringLiteral("system")},
+        {QStringLiteral("theme"),
+         QStringLiteral("light, dark or system (default). For a picture also both: NAME.png becomes "
+                        "NAME-light.png and NAME-dark.png."),
+         QStringLiteral("name"), QStringLiteral("system")},
     });
     parser.addHelpOption();
     parser.addVersionOption();
@@ -159,7 +161,11 @@ Result<Arguments> parseArguments(const QStringList& arguments)
     parsed.nodes = parser.value(QStringLiteral("nodes")).toInt(&ok);
     if (!ok || parsed.nodes < 1 || parsed.nodes > mostNodes)
         return wrong(QStringLiteral("--nodes needs a number from 1 to %1.").arg(mostNodes));
-    const std::optional<ThemeMode> theme = themeModeNamed(parser.value(QStringLiteral("theme")));
+    const QString themeName = parser.value(QStringLiteral("theme"));
+    const bool isBoth = parsed.screenshot && themeName == QLatin1String("both");
+    if (isBoth)
+        parsed.screenshot->inBothThemes = true;
+    const std::optional<ThemeMode> theme = isBoth ? ThemeMode::Light : themeModeNamed(themeName);
     if (!theme)
         return wrong(QStringLiteral("--theme must be light, dark or system."));
     parsed.theme = *theme;

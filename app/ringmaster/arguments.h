@@ -22,6 +22,7 @@ struct Screenshot {
     QString select; // a key; on the page of requests, a trace id
     QSize size{1440, 900};
     std::chrono::seconds delay{0}; // the page watches the cluster for at least so long
+    bool inBothThemes = false;     // writes two files, with -light and -dark added to the name
 };
 
 struct Arguments {

@@ -59,7 +59,8 @@ int main(int argc, char* argv[])
     Windows windows(*arguments, theme);
     if (arguments->replay) {
         ReplayWindow& replay = windows.openReplay(arguments->replay);
-        return arguments->screenshot ? takeScreenshot(replay, *arguments->screenshot) : QApplication::exec();
+        return arguments->screenshot ? takeScreenshot(replay, theme, *arguments->screenshot)
+                                     : QApplication::exec();
     }
     if (!arguments->namesCluster && anyClusterIsKnown()) {
         windows.openStartScreen();
@@ -67,6 +68,6 @@ int main(int argc, char* argv[])
     }
     MainWindow& window = windows.openCluster();
     if (arguments->screenshot)
-        return takeScreenshot(window, windows.source(), *arguments->screenshot);
+        return takeScreenshot(window, windows.source(), theme, *arguments->screenshot);
     return QApplication::exec();
 }

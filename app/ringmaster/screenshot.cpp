@@ -7,6 +7,7 @@
 
 #include <QApplication>
 #include <QElapsedTimer>
+#include <QFileInfo>
 #include <QImage>
 #include <QPixmap>
 #include <QTimer>
@@ -27,10 +28,28 @@ int failed(const QString& why)
     return 1;
 }
 
-// Returns the program's exit code.
-int save(const QImage& picture, const QString& file)
+// On other pages the subject is a request, a plan or a story.
+bool selectsKey(const QString& page)
 {
-    return picture.save(file) ? 0 : failed(QStringLiteral("%1 cannot be written.").arg(file));
+    return page == u"ring" || page == u"keys" || page == u"conflicts" || page == u"events";
+}
+
+int saveAs(QWidget& window, const QString& file)
+{
+    QCoreApplication::sendPostedEvents(); // a new layout
+    return window.grab().save(file) ? 0 : failed(QStringLiteral("%1 cannot be written.").arg(file));
+}
+
+// Returns the exit code.
+int save(QWidget& window, Theme& theme, const Screenshot& wanted)
+{
+    if (!wanted.inBothThemes)
+        return saveAs(window, wanted.file);
+    const qsizetype dot = wanted.file.size() - QFileInfo(wanted.file).suffix().size() - 1;
+    if (const int code = saveAs(window, QString(wanted.file).insert(dot, u"-light")); code != 0)
+        return code;
+    theme.setMode(ThemeMode::Dark);
+    return saveAs(window, QString(wanted.file).insert(dot, u"-dark"));
 }
 
 // --select may have started a check or a measurement, which must remove its keys first.
@@ -55,7 +74,7 @@ void goToWhatMatters(Playback& playback, const QString& key)
 
 } // namespace
 
-int takeScreenshot(MainWindow& window, ClusterSource& source, const Screenshot& wanted)
+int takeScreenshot(MainWindow& window, ClusterSource& source, Theme& theme, const Screenshot& wanted)
 {
     window.resize(wanted.size);
     if (!window.hasPage(wanted.page))
@@ -77,9 +96,8 @@ int takeScreenshot(MainWindow& window, ClusterSource& source, const Screenshot& 
         }
         if (!std::exchange(isOpen, true)) {
             window.openPage(wanted.page, wanted.select);
-            const bool isRequest = wanted.page == QLatin1String("requests");
             const Result<Key> key = Key::fromBytes(wanted.select.toUtf8());
-            if (key && !isRequest)
+            if (key && selectsKey(wanted.page))
                 window.session().select(*key);
             return;
         }
@@ -91,21 +109,20 @@ int takeScreenshot(MainWindow& window, ClusterSource& source, const Screenshot& 
             return;
         }
         timer.stop();
-        exitAfterCheck(window, save(now, wanted.file));
+        exitAfterCheck(window, save(window, theme, wanted));
     });
     timer.start(lookEvery);
     return QApplication::exec();
 }
 
-int takeScreenshot(ReplayWindow& window, const Screenshot& wanted)
+int takeScreenshot(ReplayWindow& window, Theme& theme, const Screenshot& wanted)
 {
     window.resize(wanted.size);
     const auto shoot = [&] {
         if (!wanted.select.isEmpty() && !window.playback()->run().hasKey(wanted.select))
             return failed(QStringLiteral("the run has no key \"%1\".").arg(wanted.select));
         goToWhatMatters(*window.playback(), wanted.select);
-        QCoreApplication::sendPostedEvents(); // the new layout
-        return save(window.grab().toImage(), wanted.file);
+        return save(window, theme, wanted);
     };
     QObject::connect(&window, &ReplayWindow::failed,
                      [](const QString& why) { QApplication::exit(failed(why)); });
