@@ -24,6 +24,7 @@ private Q_SLOTS:
     void twelveNodesHaveTwelveHues();
     void whatANodeSaysOfItselfIsShown();
     void aRowSaysWhoseViewItIsAndWhatIsOwed();
+    void aNodeThatIsCutOffCanStillBeStopped();
     void aNodeKeepsItsHueWhenOthersComeAndGo();
     void oneNodeMoreThanThereAreHuesSharesOne();
 };
@@ -203,6 +204,17 @@ void NodeRowsTest::whatANodeSaysOfItselfIsShown()
     const QList<NodeRow> rows = nodeRows(s, {}, huesOf(names));
     QVERIFY(rows.at(0).problem.contains(QStringLiteral("takes no writes")));
     QCOMPARE(stateWords(rows.at(1)), QStringLiteral("Starting"));
+}
+
+void NodeRowsTest::aNodeThatIsCutOffCanStillBeStopped()
+{
+    ClusterSnapshot s = sample::snapshot();
+    s.answeredBy = QStringLiteral("n1");
+    s.members[1].reachable = false;
+    const NodeRow row = nodeRows(s, {process(2, NodeProcess::State::Serving)}, huesOf(names)).at(1);
+    QCOMPARE(viewWords(row), QStringLiteral("Unreachable, as n1 sees it"));
+    QVERIFY(canStop(row));
+    QVERIFY(!canStart(row));
 }
 
 void NodeRowsTest::aRowSaysWhoseViewItIsAndWhatIsOwed()

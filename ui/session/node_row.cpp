@@ -79,6 +79,12 @@ NodeRow rowOutsideCluster(const QString& name, const ClusterSnapshot& snapshot)
     return row;
 }
 
+// Its process serves, but the member whose view the row shows does not reach it.
+bool runsUnreached(const NodeRow& row)
+{
+    return row.state == NodeState::Down && row.hasProcess && !row.observer.isEmpty();
+}
+
 bool isOffRing(NodeState state)
 {
     return state == NodeState::Leaving || state == NodeState::Left || state == NodeState::Standby;
@@ -187,6 +193,8 @@ QString stateWords(const NodeRow& row)
     case NodeState::Down:
         break;
     }
+    if (runsUnreached(row))
+        return rowText("Unreachable");
     return row.downMs < 1000 ? rowText("Down") : rowText("Down %1").arg(durationWords(row.downMs));
 }
 
@@ -279,8 +287,9 @@ bool canStop(const NodeRow& row)
 
 bool canStart(const NodeRow& row)
 {
-    return row.hasProcess && (row.state == NodeState::Stopped || row.state == NodeState::Down ||
-                              row.state == NodeState::Removed);
+    return row.hasProcess && !runsUnreached(row) &&
+           (row.state == NodeState::Stopped || row.state == NodeState::Down ||
+            row.state == NodeState::Removed);
 }
 
 bool canPause(const NodeRow& row)
