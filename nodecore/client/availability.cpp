@@ -1,9 +1,31 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/client/availability.h"
 
+#include <algorithm>
+
 namespace ringmaster {
 
 using namespace Qt::StringLiterals;
+
+namespace {
+
+// A snapshot has only the current ring, but during a change a request needs its quorum on the next one too.
+Availability withChangeOfRing(Availability availability, const ClusterSnapshot& snapshot)
+{
+    const auto changesRing = [](const MemberSnapshot& member) {
+        return member.state == MemberState::Pending || member.state == MemberState::Leaving;
+    };
+    const int away = availability.membersTotal - availability.membersUp;
+    const int spare = snapshot.replicas - std::max(snapshot.readQuorum, snapshot.writeQuorum);
+    if (availability.isWhole() && away > spare && std::ranges::any_of(snapshot.members, changesRing)) {
+        availability.level = Availability::Level::Fragile;
+        availability.sentence +=
+            u" But the ring is changing, and requests that lack their quorum on the next ring fail."_s;
+    }
+    return availability;
+}
+
+} // namespace
 
 std::vector<MemberReach> reachOf(const ClusterSnapshot& snapshot)
 {
@@ -25,7 +47,8 @@ Availability availabilityOf(const ClusterSnapshot& snapshot, const ClusterRing& 
 {
     const std::vector<MemberReach> reach = reachOf(snapshot);
     if (snapshot.connected)
-        return availabilityOf(ring.hashRing(), reach, snapshot.readQuorum, snapshot.writeQuorum);
+        return withChangeOfRing(
+            availabilityOf(ring.hashRing(), reach, snapshot.readQuorum, snapshot.writeQuorum), snapshot);
     Availability availability;
     availability.headline = u"No node answers"_s;
     availability.sentence =

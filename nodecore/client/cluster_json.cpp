@@ -49,7 +49,8 @@ MemberSnapshot memberFrom(AnswerReader& from)
     member.primarySlots = from.smallInteger(field::primarySlots, 0);
     member.replicaSlots = from.smallInteger(field::replicaSlots, 0);
     member.keys = from.integer(field::keys, 0);
-    member.requestsPerSecond = from.number(field::requestsPerSecond, 0);
+    // A former member reports its load no more, so the figure is from the moment at which it left.
+    member.requestsPerSecond = hasLeftRing(member) ? 0 : from.number(field::requestsPerSecond, 0);
     member.version = from.text(field::version, 64, {});
     return member;
 }

@@ -59,6 +59,7 @@ private Q_SLOTS:
     void replicasStandInDistinctZones();
     void nothingIsSaidOfAClusterThatDoesNotAnswer();
     void membersThatLeftAreNotCounted();
+    void aChangeOfTheRingMayFailRequests();
 };
 
 void AvailabilityTest::aSentenceSaysWhatCanBeDone_data()
@@ -166,6 +167,17 @@ void AvailabilityTest::membersThatLeftAreNotCounted()
     snapshot.members.last().state = MemberState::Left;
     QCOMPARE(availabilityOf(snapshot).sentence,
              QStringLiteral("3 of 3 nodes up. Every key can be read and written."));
+}
+
+void AvailabilityTest::aChangeOfTheRingMayFailRequests()
+{
+    const auto warns = [](const QStringList& down) {
+        ClusterSnapshot snapshot = snapshotOf(5, {0, 1, 2, 3, 4}, down);
+        snapshot.members.last().state = MemberState::Leaving;
+        return availabilityOf(snapshot).sentence.contains(u"the next ring");
+    };
+    QVERIFY(!warns({QStringLiteral("n1")}));
+    QVERIFY(warns({QStringLiteral("n1"), QStringLiteral("n3")}));
 }
 
 QTEST_GUILESS_MAIN(AvailabilityTest)
