@@ -120,11 +120,19 @@ private:
         put(joiner, std::move(tokens));
         return {};
     }
+    // known: the member's record, or null.
+    Result<void> notOnRing(const QString& name, const Member* known) const
+    {
+        const Member* now = known != nullptr ? m_now.find(known->id) : nullptr;
+        const bool isPending = now != nullptr && isBeingRemoved(*now);
+        return failure(ErrorCode::Absent, name + (isPending ? QStringLiteral(" is already being removed.")
+                                                            : QStringLiteral(" is not on the ring.")));
+    }
     Result<void> leave(const ChangeWish& wish)
     {
         const Member* known = find(wish.name);
         if (!known || !holdsTokens(*known))
-            return failure(ErrorCode::Absent, QStringLiteral("%1 is not on the ring.").arg(wish.name));
+            return notOnRing(wish.name, known);
         if (wish.kind == ChangeWish::Kind::Remove)
             m_removed.insert(known->id);
         put(*known, {});
@@ -134,7 +142,7 @@ private:
     {
         const Member* known = find(wish.name);
         if (!known || !holdsTokens(*known))
-            return failure(ErrorCode::Absent, QStringLiteral("%1 is not on the ring.").arg(wish.name));
+            return notOnRing(wish.name, known);
         if (wish.tokenSlots.empty())
             return malformed(QStringLiteral("The move of %1 needs at least one position.").arg(wish.name));
         put(*known, wish.tokenSlots);
@@ -144,7 +152,7 @@ private:
     {
         const Member* gone = find(wish.replaces);
         if (!gone || !holdsTokens(*gone))
-            return failure(ErrorCode::Absent, QStringLiteral("%1 is not on the ring.").arg(wish.replaces));
+            return notOnRing(wish.replaces, gone);
         const Member* known = find(wish.name);
         if (known && holdsTokens(*known))
             return failure(ErrorCode::Conflict, QStringLiteral("%1 is already on the ring.").arg(wish.name));
