@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The page Plan on real ringnode processes, by keyboard alone: what it predicts beside what then happens.
 #include "tests/ui/screenshots.h"
+#include "ui/changes/positions_field.h"
 #include "ui/confirm/danger_prompt.h"
 #include "ui/pages/plan/plan_page.h"
 #include "ui/pages/plan/plan_report.h"
@@ -24,10 +25,10 @@ constexpr int keyCount = 3000;
 constexpr int keysEachBatch = 250;
 
 // The cluster counts the keys of each flow. The window measures in parts of 16 slots, so it can only estimate
-// to which flow a key near the end of a range belongs.
+// whether a key near the end of a range has moved.
 constexpr double allArrivedTolerance = 0.01; // of the predicted keys
-constexpr double flowTolerance = 0.05;       // of the predicted keys, in addition to
-constexpr int flowToleranceKeys = 10;
+constexpr double receiverTolerance = 0.05;   // of the predicted keys, in addition to
+constexpr int receiverToleranceKeys = 10;
 // These predictions assume evenly spread keys. A share of 3 000 keys has a standard deviation of up to 0.009.
 constexpr double shareTolerance = 0.04; // of all keys
 
@@ -75,6 +76,9 @@ private Q_SLOTS:
     void anotherRingIsAskedAboutAndAStoppedNodeDoesNotJoin();
     void aFailedStepIsTriedAgain();
     void aStoppedReplacementIsNotMadeByAJoin();
+    void aMoveThatWaitsForAMemberIsAskedAbout();
+    void theQuestionFollowsTheMember();
+    void anAcceptedMoveEndsWhenTheMemberIsBack();
 
 private:
     // Sends the key to the widget that has the focus, as a keyboard does.
@@ -95,6 +99,7 @@ private:
     const ClusterFacts& facts() const { return m_window->session().facts(); }
     // Returns the share of all keys for which the request succeeds.
     double shareServed(RequestTrace::Kind request, bool isSloppy);
+    [[nodiscard]] bool writeTombstones();
     void shoot(const QString& name);
 
     QTemporaryDir m_folder;
@@ -215,6 +220,19 @@ double PlanOnNodesTest::shareServed(RequestTrace::Kind request, bool isSloppy)
     return double(served) / keyCount;
 }
 
+bool PlanOnNodesTest::writeTombstones()
+{
+    QList<ClientBatchEntry> entries;
+    for (int i = 0; i < keysEachBatch; ++i)
+        entries.append(
+            {.op = RequestTrace::Kind::Delete, .key = *Key::fromBytes("gone:" + QByteArray::number(i))});
+    QObject waiter;
+    std::optional<bool> isWritten;
+    m_source->client().batch(entries, {}, &waiter,
+                             [&](const auto& results) { isWritten = results.has_value(); });
+    return QTest::qWaitFor([&] { return isWritten.has_value(); }, patienceMs) && *isWritten;
+}
+
 void PlanOnNodesTest::shoot(const QString& name)
 {
     if (qEnvironmentVariableIsEmpty("RINGMASTER_SCREENSHOTS"))
@@ -303,9 +321,12 @@ void PlanOnNodesTest::threeChangesHappenAsPredicted()
     QVERIFY(plan.objects() > keyCount / 2);
     QVERIFY(isNear(double(run->arrivals().keys()), double(plan.objects()),
                    allArrivedTolerance * double(plan.objects())));
-    for (const ClientPlan::Flow& flow : plan.flows)
-        QVERIFY(isNear(double(run->arrivals().keys(flow.from, flow.to)), double(flow.objects),
-                       flowTolerance * double(flow.objects) + flowToleranceKeys));
+    QCOMPARE(run->arrivals().predictedKeys(), plan.objects()); // there are no tombstones
+    for (const QString& receiver : run->arrivals().receivers()) {
+        const auto predicted = double(run->arrivals().predictedKeys(receiver));
+        QVERIFY(isNear(double(run->arrivals().keys(receiver)), predicted,
+                       receiverTolerance * predicted + receiverToleranceKeys));
+    }
     QCOMPARE(m_window->findChild<SentenceList*>(u"planVerdicts"_s)->sentences().first().text,
              differenceWords(plan.objects(), run->arrivals().keys()));
     const auto holdsAsPredicted = [this](const PlannedLoad& load) {
@@ -433,6 +454,59 @@ void PlanOnNodesTest::aStoppedReplacementIsNotMadeByAJoin()
     join.begin();
     QCOMPARE(endOf(join), PlanRun::Phase::Failed);
     QVERIFY2(join.problem().startsWith(u"n8 was started to replace n7"_s), qPrintable(join.problem()));
+}
+
+// n7 is dead. It gives ranges to the new node, and gets some of them back when n1 moves.
+void PlanOnNodesTest::aMoveThatWaitsForAMemberIsAskedAbout()
+{
+    QVERIFY(writeTombstones());
+    m_window->openPage(u"plan"_s, u"join"_s);
+    Q_EMIT page().findChild<PositionsField*>()->chosen(u"n1"_s, {Slot{7}});
+    QTRY_VERIFY_WITH_TIMEOUT(page().editor().isPlanned(), patienceMs);
+    QCOMPARE(draftReport(page().editor()).centre.tone, Health::Warning);
+    shoot(u"step-risk"_s);
+    press(Qt::Key_Return, Qt::ControlModifier);
+    const PlanRun* run = page().run();
+    QVERIFY(run);
+    QTRY_COMPARE_WITH_TIMEOUT(run->phase(), PlanRun::Phase::Asking, patienceMs);
+    QVERIFY2(run->question().startsWith(u"n7 receives data"_s), qPrintable(run->question()));
+}
+
+void PlanOnNodesTest::theQuestionFollowsTheMember()
+{
+    const PlanRun* run = page().run();
+    QVERIFY(run);
+    press(Qt::Key_Return, Qt::ControlModifier);
+    QVERIFY(QApplication::activeModalWidget());
+    m_source->restartNode(u"n7"_s);
+    QTRY_VERIFY_WITH_TIMEOUT(!run->needsConsent(), patienceMs);
+    QVERIFY(!QApplication::activeModalWidget());
+    QCOMPARE(run->phase(), PlanRun::Phase::Asking);
+    QVERIFY(!run->question().contains(u"n7"_s));
+    QTRY_VERIFY_WITH_TIMEOUT(facts().member(u"n7"_s)->reachable, patienceMs);
+    QCOMPARE(runReport(*run, facts().snapshot).loads.rows.at(2).node.sign, NodeSign::Solid); // n7
+    shoot(u"back"_s);
+    m_source->killNode(u"n7"_s);
+    QTRY_VERIFY_WITH_TIMEOUT(run->needsConsent(), patienceMs);
+}
+
+void PlanOnNodesTest::anAcceptedMoveEndsWhenTheMemberIsBack()
+{
+    const PlanRun* run = page().run();
+    QVERIFY(run && getsFocus(*m_window));
+    press(Qt::Key_Return, Qt::ControlModifier);
+    auto* question = qobject_cast<DangerPrompt*>(QApplication::activeModalWidget());
+    QVERIFY(question);
+    question->accept();
+    QTRY_VERIFY2_WITH_TIMEOUT(run->change().phase() == ChangeRun::Phase::Changing, qPrintable(run->problem()),
+                              patienceMs);
+    m_source->restartNode(u"n7"_s);
+    QTRY_COMPARE_WITH_TIMEOUT(run->phase(), PlanRun::Phase::Done, patienceMs);
+    const ArrivalWatch& arrivals = run->arrivals();
+    QVERIFY(run->forecast().plan.objects() > arrivals.keys() + keysEachBatch / 2); // the tombstones
+    QVERIFY(
+        isNear(double(arrivals.keys()), double(arrivals.predictedKeys()), allArrivedTolerance * keyCount));
+    shoot(u"tombstones"_s);
 }
 
 QTEST_MAIN(PlanOnNodesTest)

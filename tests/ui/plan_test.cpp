@@ -13,6 +13,7 @@
 
 #include <QPushButton>
 #include <QScrollArea>
+#include <QScrollBar>
 #include <QTest>
 
 using namespace ringmaster;
@@ -56,6 +57,8 @@ private Q_SLOTS:
     void aStandbyTakesThePlaceOfAGhostElsewhere();
     void theForecastKnowsMovesAndLoads();
     void slotsThatMoveTwiceAreCounted();
+    void aStepThatWaitsForAMemberIsARisk();
+    void aNameIsNotCapitalised();
     void arrivedKeysAreCountedInTheMovingRangesOnly();
     void theDifferenceIsSaid_data();
     void theDifferenceIsSaid();
@@ -68,6 +71,7 @@ private Q_SLOTS:
     void aDownMemberIsRemovedAndCannotMove();
     void aBadSubjectChangesNothing();
     void theSmallestWindowHasRoom();
+    void aNewNodeIsShownInTheSmallestWindow();
 
 private:
     void open(const ClusterSnapshot& snapshot = sample::snapshot());
@@ -172,6 +176,33 @@ void PlanTest::slotsThatMoveTwiceAreCounted()
     QCOMPARE(forecast.slotsCopiedTwice, 2048);
 }
 
+// n3 has all keys, so it receives nothing from the plan as a whole. It gives ranges to n4, and gets some
+// back.
+void PlanTest::aStepThatWaitsForAMemberIsARisk()
+{
+    ClusterSnapshot snapshot = sample::snapshot(3, 1);
+    snapshot.tokens = {{Slot{20000}, 0}, {Slot{30000}, 1}, {Slot{40000}, 2}};
+    const QList<RingOrder> orders{{.kind = Kind::Join, .node = u"n4"_s, .tokens = {Slot{10000}}},
+                                  {.kind = Kind::Move, .node = u"n1"_s, .tokens = {Slot{50000}}}};
+    const auto firstRisk = [&] {
+        return draftRisks(forecastOf(sample::facts(snapshot), orders, {})).first();
+    };
+    QCOMPARE(firstRisk().tone, Health::Good);
+    snapshot.members[2].reachable = false;
+    QCOMPARE(firstRisk().text, u"Step 2 (move n1) cannot end while n3 cannot be reached."_s);
+    QCOMPARE(firstRisk().tone, Health::Warning);
+}
+
+void PlanTest::aNameIsNotCapitalised()
+{
+    ClientPlan plan;
+    plan.waitsFor = {u"n3"_s, u"n4"_s};
+    plan.risk = u"n3, n4 receives data"_s;
+    QCOMPARE(riskWords(plan), u"n3, n4 receives data."_s);
+    plan.risk = u"with these quorums, it waits for n3"_s;
+    QCOMPARE(riskWords(plan), u"With these quorums, it waits for n3."_s);
+}
+
 // n1 takes 100 slots from n2. The new range begins and ends in the middle of a part.
 void PlanTest::arrivedKeysAreCountedInTheMovingRangesOnly()
 {
@@ -186,9 +217,8 @@ void PlanTest::arrivedKeysAreCountedInTheMovingRangesOnly()
         return density;
     };
     for (const int arrived : {0, 40, 100})
-        QCOMPARE(arrivedKeys(forecast, u"n1"_s, keysUpTo(1000), keysUpTo(1000 + arrived)),
-                 (QMap<QString, qint64>{{u"n2"_s, arrived}}));
-    QVERIFY(arrivedKeys(forecast, u"n1"_s, {1, 2, 3}, {1, 2, 3}).isEmpty());
+        QCOMPARE(arrivedKeys(forecast, u"n1"_s, keysUpTo(1000), keysUpTo(1000 + arrived)), arrived);
+    QCOMPARE(arrivedKeys(forecast, u"n1"_s, {1, 2, 3}, {1, 2, 3}), 0);
 }
 
 void PlanTest::theDifferenceIsSaid_data()
@@ -313,6 +343,22 @@ void PlanTest::theSmallestWindowHasRoom()
     m_window->openPage(u"plan"_s, u"join, leave n2, move n1, lose n3"_s);
     for (const auto* scroll : m_window->findChild<PlanPage*>()->findChildren<QScrollArea*>())
         QTRY_VERIFY(scroll->widget()->width() <= scroll->viewport()->width());
+}
+
+void PlanTest::aNewNodeIsShownInTheSmallestWindow()
+{
+    open();
+    m_window->resize(m_window->minimumSize());
+    QVERIFY(QTest::qWaitForWindowActive(m_window.get()));
+    const QScrollBar* bar = m_window->findChild<PlanPage*>()->findChild<QScrollArea*>()->verticalScrollBar();
+    QTRY_VERIFY(bar->maximum() > 0);
+    ring()->setFocus();
+    QTest::keyClick(ring(), Qt::Key_I, Qt::ControlModifier);
+    QVERIFY(bar->value() > 0);
+    QTest::keyClick(m_window->focusWidget(), Qt::Key_N, Qt::ControlModifier);
+    QCoreApplication::processEvents();
+    QCOMPARE(titlesOf(draft()), u"add n4"_s);
+    QCOMPARE(bar->value(), 0);
 }
 
 QTEST_MAIN(PlanTest)

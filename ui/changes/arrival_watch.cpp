@@ -1,6 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/changes/arrival_watch.h"
 
+#include "nodecore/api/words/field.h"
+
+#include <algorithm>
+#include <cmath>
 #include <numeric>
 
 namespace ringmaster {
@@ -38,40 +42,84 @@ void ArrivalWatch::finish()
     count();
 }
 
-qint64 ArrivalWatch::keys(const QString& giver, const QString& receiver) const
-{
-    return m_keys.value(receiver).value(giver);
-}
-
 qint64 ArrivalWatch::keys() const
 {
-    qint64 all = 0;
-    for (const QMap<QString, qint64>& byGiver : m_keys)
-        all = std::accumulate(byGiver.begin(), byGiver.end(), all);
-    return all;
+    return std::accumulate(m_keys.begin(), m_keys.end(), qint64{0});
+}
+
+qint64 ArrivalWatch::predictedKeys(const QString& receiver) const
+{
+    double keys = 0;
+    for (const ClientPlan::Flow& flow : m_forecast.plan.flows) {
+        if (flow.to == receiver)
+            keys += double(flow.objects) * m_keyShares.value(flow.from);
+    }
+    return std::llround(keys);
+}
+
+qint64 ArrivalWatch::predictedKeys() const
+{
+    qint64 keys = 0;
+    for (const QString& receiver : m_receivers)
+        keys += predictedKeys(receiver);
+    return keys;
+}
+
+bool ArrivalWatch::isPredictionExact() const
+{
+    return std::ranges::all_of(m_keyShares, [](double share) { return share >= 1; });
 }
 
 void ArrivalWatch::count()
 {
+    QStringList givers;
+    for (const ClientPlan::Flow& flow : m_forecast.plan.flows) {
+        if (flow.objects > 0 && !m_keyShares.contains(flow.from))
+            givers.append(flow.from);
+    }
+    givers.removeDuplicates();
     m_asking = std::make_unique<QObject>();
     m_silent.clear();
-    m_awaited = m_receivers.size();
+    m_awaited = givers.size() + m_receivers.size();
     if (m_awaited == 0)
         return endCount();
-    for (const QString& receiver : std::as_const(m_receivers)) {
-        const auto take = [this, receiver](const ClientResult<QList<qint64>>& density) {
-            if (density && !m_firstDensities.contains(receiver))
-                m_firstDensities.insert(receiver, *density);
-            if (density)
-                m_keys.insert(receiver,
-                              arrivedKeys(m_forecast, receiver, m_firstDensities.value(receiver), *density));
-            else
-                m_silent.append(receiver);
-            if (--m_awaited == 0)
-                endCount();
-        };
-        m_session.source().clientOf(receiver).density(arrivalParts, m_asking.get(), take);
-    }
+    for (const QString& giver : std::as_const(givers))
+        askGiver(giver);
+    for (const QString& receiver : std::as_const(m_receivers))
+        askReceiver(receiver);
+}
+
+void ArrivalWatch::askGiver(const QString& giver)
+{
+    const auto take = [this, giver](const ClientResult<QJsonObject>& stats) {
+        if (stats) {
+            const double objects = stats->value(field::objects).toDouble();
+            m_keyShares.insert(giver, objects > 0 ? stats->value(field::keys).toDouble() / objects : 1);
+        }
+        noteAnswer(giver, stats.has_value());
+    };
+    m_session.source().clientOf(giver).json(QStringLiteral("/api/v1/stats"), m_asking.get(), take);
+}
+
+void ArrivalWatch::askReceiver(const QString& receiver)
+{
+    const auto take = [this, receiver](const ClientResult<QList<qint64>>& density) {
+        if (density && !m_firstDensities.contains(receiver))
+            m_firstDensities.insert(receiver, *density);
+        if (density)
+            m_keys.insert(receiver,
+                          arrivedKeys(m_forecast, receiver, m_firstDensities.value(receiver), *density));
+        noteAnswer(receiver, density.has_value());
+    };
+    m_session.source().clientOf(receiver).density(arrivalParts, m_asking.get(), take);
+}
+
+void ArrivalWatch::noteAnswer(const QString& node, bool hasAnswered)
+{
+    if (!hasAnswered && !m_silent.contains(node))
+        m_silent.append(node);
+    if (--m_awaited == 0)
+        endCount();
 }
 
 void ArrivalWatch::endCount()

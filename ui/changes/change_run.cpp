@@ -48,15 +48,17 @@ void ChangeRun::fail(const QString& problem)
 void ChangeRun::plan()
 {
     m_problem.clear();
+    m_planning = std::make_unique<QObject>();
     if (const QString why = whyNoMajority(m_order, m_session.facts().snapshot); !why.isEmpty())
         return fail(why);
     enter(Phase::Planning);
-    m_session.source().client().plan({wishOf(m_order)}, this, [this](const ClientResult<ClientPlan>& plan) {
+    const auto take = [this](const ClientResult<ClientPlan>& plan) {
         if (!plan)
             return fail(plan.error().message);
         m_plan = *plan;
         enter(Phase::Planned);
-    });
+    };
+    m_session.source().client().plan({wishOf(m_order)}, m_planning.get(), take);
 }
 
 const MemberSnapshot* ChangeRun::member() const

@@ -9,6 +9,8 @@
 
 #include <QElapsedTimer>
 
+#include <memory>
+
 namespace ringmaster {
 
 class ChangeRun : public QObject {
@@ -26,7 +28,7 @@ public:
     // session must outlive the run.
     ChangeRun(RingOrder order, Session& session, QObject* parent = nullptr);
 
-    void plan(); // may be repeated until begin()
+    void plan(); // may be repeated until begin(); only the latest answer counts
     // isAccepted: a person accepts the consequences in the plan. A removal needs a majority all the same.
     void begin(bool isAccepted);
     // A change that has not begun never begins. Of one that is under way, the cluster is asked for the
@@ -59,6 +61,7 @@ private:
     RingOrder m_order;
     Session& m_session;
     ClientPlan m_plan;
+    std::unique_ptr<QObject> m_planning; // deleting it drops the answer to plan()
     Phase m_phase = Phase::Planning;
     QString m_problem;
     bool m_isAccepted = false;

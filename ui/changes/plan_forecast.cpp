@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/changes/plan_forecast.h"
 
+#include "nodecore/ringchange/risk.h"
+
 #include <algorithm>
 #include <cmath>
 #include <numeric>
@@ -42,6 +44,29 @@ void applyOrder(ClusterSnapshot& snapshot, const RingOrder& order)
         return giveTokens(snapshot, order.node, order.tokens);
     giveTokens(snapshot, order.node, tokensOf(snapshot, order.replaces));
     giveTokens(snapshot, order.replaces, {});
+}
+
+// snapshot: has the members of both rings.
+StepRisk riskOfStep(const RingOrder& order, const HashRing& before, const HashRing& after,
+                    const ClusterSnapshot& snapshot)
+{
+    const auto member = [&](NodeId node) -> const MemberSnapshot& {
+        return snapshot.members.at(static_cast<qsizetype>(node.value));
+    };
+    const auto isReachable = [&](NodeId node) { return member(node).reachable; };
+    if (std::ranges::all_of(before.nodes(), isReachable) && std::ranges::all_of(after.nodes(), isReachable))
+        return {};
+    std::set<NodeId> removed;
+    for (const NodeId node : before.nodes()) {
+        if (order.kind != ChangeWish::Kind::Leave && member(node).name == departingMemberOf(order))
+            removed.insert(node);
+    }
+    const Replication rules{snapshot.replicas, snapshot.readQuorum, snapshot.writeQuorum};
+    const ChangeRisk risk = riskOf(before, after, MemberTable(), removed, {rules, rules}, isReachable);
+    QStringList waitsFor;
+    for (const NodeId node : risk.waitsFor)
+        waitsFor.append(member(node).name);
+    return {risk.slotsAtRisk, waitsFor};
 }
 
 QList<PlannedLoad> loadsOf(const PlanForecast& forecast, const RingPlan& plan)
@@ -92,6 +117,15 @@ qint64 PlanForecast::slotsMoved() const
                            [](qint64 sum, const RingMove& move) { return sum + move.range.slots(); });
 }
 
+QStringList PlanForecast::awaitedIn(qsizetype step, QStringList members) const
+{
+    for (const RingOrder& order : orders) {
+        if (order.kind == ChangeWish::Kind::Remove && orders.at(step).kind == order.kind)
+            members.removeAll(order.node);
+    }
+    return members;
+}
+
 void PlanForecast::countKeys(const ClusterSnapshot& snapshot)
 {
     QHash<QString, const MemberSnapshot*> members;
@@ -136,6 +170,7 @@ PlanForecast forecastOf(const ClusterFacts& facts, const QList<RingOrder>& order
         hues.assignHues({order.node});
         const ClusterRing previous = std::exchange(ring, ClusterRing(snapshot));
         slotsCopied += planRing(previous.hashRing(), ring.hashRing()).slotsMoved();
+        forecast.stepRisks.append(riskOfStep(order, previous.hashRing(), ring.hashRing(), snapshot));
     }
     forecast.after = clusterFacts(snapshot, {}, hues, 0, facts);
     const RingPlan whole = planRing(facts.ring.hashRing(), ring.hashRing(), [&](NodeId node) {
@@ -159,17 +194,16 @@ QList<Slot> tokensOf(const ClusterSnapshot& snapshot, const QString& member)
     return tokens;
 }
 
-QMap<QString, qint64> arrivedKeys(const PlanForecast& forecast, const QString& receiver,
-                                  const QList<qint64>& before, const QList<qint64>& now)
+qint64 arrivedKeys(const PlanForecast& forecast, const QString& receiver, const QList<qint64>& before,
+                   const QList<qint64>& now)
 {
     if (now.isEmpty() || now.size() != before.size() || slotCount % now.size() != 0)
-        return {};
+        return 0;
     const int width = slotCount / static_cast<int>(now.size());
-    QMap<QString, double> shares;
+    double keys = 0;
     for (const RingMove& move : forecast.moves) {
         if (forecast.nameOf(move.to) != receiver)
             continue;
-        double& keys = shares[forecast.nameOf(move.from)];
         for (int part = move.range.first.value / width; part <= move.range.last.value / width; ++part) {
             const int first = part * width;
             const int last = first + width - 1;
@@ -181,10 +215,7 @@ QMap<QString, qint64> arrivedKeys(const PlanForecast& forecast, const QString& r
             keys += std::max(0.0, double(now.at(part)) - keptKeys) * covered / slots.gained;
         }
     }
-    QMap<QString, qint64> arrived;
-    for (const auto& [giver, keys] : shares.asKeyValueRange())
-        arrived.insert(giver, std::llround(keys));
-    return arrived;
+    return std::llround(keys);
 }
 
 } // namespace ringmaster

@@ -10,8 +10,6 @@
 #include "ui/changes/ring_order.h"
 #include "ui/session/cluster_facts.h"
 
-#include <QMap>
-
 namespace ringmaster {
 
 // What one node holds. Slots count if the node is one of their replicas.
@@ -24,10 +22,18 @@ struct PlannedLoad {
     qint64 keysAfter = 0; // estimated; assumes that keys are spread evenly over the slots
 };
 
+// What unreachable members mean for one order. A step can have a risk that the whole plan has not: a member
+// may give a range up in one step, and receive it again in the next.
+struct StepRisk {
+    int slotsAtRisk = 0;  // without a quorum during the step
+    QStringList waitsFor; // the step does not end without these members
+};
+
 struct PlanForecast {
     // As in the draft, but joiners have the tokens that the cluster has chosen. So the orders lead to the
     // ring `after` also when they run one by one.
     QList<RingOrder> orders;
+    QList<StepRisk> stepRisks; // parallel to `orders`
     ClientPlan plan;
     // NodeId{i} is member i in both rings; `after` has the new nodes at the end.
     ClusterFacts now;
@@ -39,6 +45,9 @@ struct PlanForecast {
 
     const QString& nameOf(NodeId node) const;
     qint64 slotsMoved() const;
+    // Returns those of the members that hold the step up. Removals run together, so a removal does not wait
+    // for a member that the plan removes too.
+    QStringList awaitedIn(qsizetype step, QStringList members) const;
     // Updates the keys in `loads` from a newer snapshot of the same ring.
     void countKeys(const ClusterSnapshot& snapshot);
 };
@@ -49,11 +58,10 @@ PlanForecast forecastOf(const ClusterFacts& facts, const QList<RingOrder>& order
 // Returns the member's tokens, ascending; none for an unknown name.
 QList<Slot> tokensOf(const ClusterSnapshot& snapshot, const QString& member);
 
-// Returns how many keys the receiver holds of the ranges that move to it, by the name of their giver. before
-// and now: the receiver's keys in equal parts of the ring, at the start of the plan and now. Returns nothing
-// unless both have the same number of parts, which divides slotCount. Where a range ends within a part, the
-// keys that are new in that part are shared out by slots.
-QMap<QString, qint64> arrivedKeys(const PlanForecast& forecast, const QString& receiver,
-                                  const QList<qint64>& before, const QList<qint64>& now);
+// Returns how many keys the receiver holds of the ranges that move to it. before and now: the receiver's keys
+// in equal parts of the ring, at the start of the plan and now. Returns 0 unless both have the same number of
+// parts, which divides slotCount. Where a range ends within a part, the keys that are new in that part count.
+qint64 arrivedKeys(const PlanForecast& forecast, const QString& receiver, const QList<qint64>& before,
+                   const QList<qint64>& now);
 
 } // namespace ringmaster

@@ -5,6 +5,12 @@
 
 namespace ringmaster {
 
+namespace {
+
+constexpr std::chrono::seconds replanQuestionEvery{2};
+
+} // namespace
+
 PlanRun::PlanRun(PlanForecast forecast, Session& session, QObject* parent)
     : QObject(parent)
     , m_forecast(std::move(forecast))
@@ -15,6 +21,12 @@ PlanRun::PlanRun(PlanForecast forecast, Session& session, QObject* parent)
 {
     connect(&m_arrivals, &ArrivalWatch::counted, this, &PlanRun::changed);
     connect(&m_arrivals, &ArrivalWatch::finished, this, &PlanRun::compareRings);
+    m_replan.setSingleShot(true);
+    m_replan.setInterval(replanQuestionEvery);
+    connect(&m_replan, &QTimer::timeout, this, [this] {
+        if (m_phase == Phase::Asking)
+            m_latest->plan();
+    });
 }
 
 void PlanRun::begin()
@@ -57,12 +69,7 @@ bool PlanRun::hasStepsToBegin() const
 
 QStringList PlanRun::awaitedMembers() const
 {
-    QStringList members = m_latest->planned().waitsFor;
-    for (const RingOrder& order : m_forecast.orders) {
-        if (order.kind == ChangeWish::Kind::Remove && m_latest->order().kind == order.kind)
-            members.removeAll(order.node);
-    }
-    return members;
+    return m_forecast.awaitedIn(m_latestStep, m_latest->planned().waitsFor);
 }
 
 QString PlanRun::problem() const
@@ -75,10 +82,18 @@ QString PlanRun::problem() const
 QString PlanRun::question() const
 {
     const QString risk = riskWords(m_latest->planned());
+    if (!needsConsent())
+        return tr("The reason to wait is gone. %1").arg(risk);
     return findsExpectedRing() ? risk
                                : tr("The ring is not the one that this step was planned for. Somebody else "
                                     "may have changed it. On the present ring: %1 %2")
                                      .arg(costWords(m_latest->planned()), risk);
+}
+
+bool PlanRun::needsConsent() const
+{
+    const auto covers = [this](const ClientPlan& accepted) { return isCoveredBy(accepted); };
+    return !findsExpectedRing() || std::ranges::none_of(m_accepted, covers);
 }
 
 void PlanRun::enter(Phase phase)
@@ -102,6 +117,8 @@ void PlanRun::follow(ChangeRun& change)
     const auto isRemoval = [this](qsizetype step) {
         return m_forecast.orders.value(step).kind == ChangeWish::Kind::Remove;
     };
+    if (m_phase == Phase::Asking && &change == m_latest)
+        return updateQuestion();
     switch (change.phase()) {
     case ChangeRun::Phase::Planned:
         return decideStep();
@@ -149,11 +166,23 @@ void PlanRun::decideStep()
         abandonLatest();
         return settle();
     }
-    const auto covers = [this](const ClientPlan& accepted) { return isCoveredBy(accepted); };
-    if (findsExpectedRing() && std::ranges::any_of(m_accepted, covers))
-        m_latest->begin(!m_latest->planned().consequence.isEmpty());
-    else
-        enter(Phase::Asking);
+    if (!needsConsent())
+        return m_latest->begin(!m_latest->planned().consequence.isEmpty());
+    m_asked = m_latest->planned();
+    m_replan.start();
+    enter(Phase::Asking);
+}
+
+// If the step cannot be planned now, the previous question stays; proceed() then reports the problem.
+void PlanRun::updateQuestion()
+{
+    if (m_latest->phase() == ChangeRun::Phase::Planning)
+        return;
+    m_replan.start();
+    const ClientPlan previous = std::exchange(m_asked, m_latest->planned());
+    if (m_asked.risk != previous.risk || m_asked.digestBefore != previous.digestBefore)
+        Q_EMIT questionChanged();
+    Q_EMIT changed();
 }
 
 void PlanRun::abandonLatest()

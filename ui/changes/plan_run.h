@@ -20,7 +20,7 @@ public:
     enum class Phase {
         Running,
         // The step has a risk that the user has not accepted, or the ring is not the expected one; see
-        // question(). The run waits for proceed() or stop().
+        // question(). The run waits for proceed() or stop(), and keeps the question up to date meanwhile.
         Asking,
         Failed,  // see problem(); waits for proceed(), which tries the step again, or stop()
         Done,    // all steps are complete
@@ -56,6 +56,8 @@ public:
     QString problem() const;
     // What proceed() accepts in phase Asking, for people.
     QString question() const;
+    // False in phase Asking if the reason for the question is gone, for example because a member is back.
+    bool needsConsent() const;
     // How long the ring was changing, without the time for starting nodes and for questions.
     qint64 changingMs() const { return m_changingMs + (m_changing.isValid() ? m_changing.elapsed() : 0); }
     // Whether the cluster has exactly the ring of the plan. Known only in phase Done, if a node has answered.
@@ -63,6 +65,7 @@ public:
 
 Q_SIGNALS:
     void changed();
+    void questionChanged(); // in phase Asking: the risk or the ring is no longer the one that was shown
 
 private:
     void enter(Phase phase);
@@ -71,6 +74,7 @@ private:
     bool findsExpectedRing() const;
     bool isCoveredBy(const ClientPlan& accepted) const;
     void decideStep();
+    void updateQuestion();
     void abandonLatest();
     void settle();
     void compareRings();
@@ -84,6 +88,8 @@ private:
     QSet<qsizetype> m_complete;
     QString m_expectedRing;       // the digest of the ring at which the step m_step begins
     QList<ClientPlan> m_accepted; // the whole plan, and the steps that the user was asked about
+    ClientPlan m_asked;           // the step's plan that question() describes
+    QTimer m_replan;              // in phase Asking
     ChangeRun* m_latest = nullptr;
     qsizetype m_latestStep = 0;
     bool m_isStopping = false;

@@ -111,13 +111,18 @@ QString shortTitleOf(const RingOrder& order)
     }
 }
 
+QString objectsWords(qint64 objects)
+{
+    return counted(objects, orderText("object"), orderText("objects"));
+}
+
 QString costWords(const ClientPlan& plan)
 {
-    QString words = plan.objects() == 0
-                        ? orderText("No data has to be copied.")
-                        : orderText("%1 (%2) are copied, which takes about %3 on an idle cluster.")
-                              .arg(counted(plan.objects(), orderText("key"), orderText("keys")),
-                                   sizeWords(plan.bytes()), latencyWords(plan.estimateMs));
+    QString words =
+        plan.objects() == 0
+            ? orderText("No data has to be copied.")
+            : orderText("%1 (keys and tombstones, %2) are copied, which takes about %3 on an idle cluster.")
+                  .arg(objectsWords(plan.objects()), sizeWords(plan.bytes()), latencyWords(plan.estimateMs));
     if (!plan.silent.isEmpty())
         words += orderText(" What %1 holds is not known.").arg(listed(plan.silent, orderText("and")));
     return words;
@@ -128,9 +133,11 @@ QString riskWords(const ClientPlan& plan)
     const QString caution = plan.caution.isEmpty() ? QString() : QLatin1Char(' ') + plan.caution;
     if (plan.risk.isEmpty() && plan.consequence.isEmpty())
         return orderText("Every key keeps its quorums during and after the change.") + caution;
-    const QString& risk = plan.risk.isEmpty() ? plan.consequence : plan.risk;
-    return risk.left(1).toUpper() + risk.mid(1) +
-           (risk.endsWith(QLatin1Char('.')) ? QString() : QStringLiteral(".")) + caution;
+    QString risk = plan.risk.isEmpty() ? plan.consequence : plan.risk;
+    const bool beginsWithName = plan.waitsFor.contains(risk.section(u' ', 0, 0).remove(u','));
+    if (!beginsWithName)
+        risk[0] = risk.at(0).toUpper();
+    return risk + (risk.endsWith(u'.') ? QString() : QStringLiteral(".")) + caution;
 }
 
 } // namespace ringmaster

@@ -32,7 +32,9 @@ QString whyNoMajority(const RingOrder& order, const ClusterSnapshot& snapshot);
 
 QString titleOf(const RingOrder& order);      // "Take n3 out of the ring"
 QString shortTitleOf(const RingOrder& order); // "take n3 out"
-// What the plan costs, in sentences: "812 keys (1.2 MB) are copied first, which takes about 4 s."
+// Returns "812 objects". An object is a key or a tombstone; the cluster's plans count both.
+QString objectsWords(qint64 objects);
+// Returns how much the plan copies and how long that takes, in sentences.
 QString costWords(const ClientPlan& plan);
 // "Every key keeps its quorums during and after the change." or what is at risk; then the plan's caution.
 QString riskWords(const ClientPlan& plan);

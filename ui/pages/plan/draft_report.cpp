@@ -72,7 +72,7 @@ PlanFigures draftFlows(const PlanForecast& forecast)
                              {grouped(flow.objects)},
                              {sizeWords(flow.bytes)}});
     }
-    figures.headings = {planText("From"), planText("To"), planText("Slots"), planText("Keys"),
+    figures.headings = {planText("From"), planText("To"), planText("Slots"), planText("Objects"),
                         planText("Size")};
     figures.textColumns = 2;
     figures.hasTotal = plan.flows.size() > 1;
@@ -87,6 +87,28 @@ Health toneOf(const ClientPlan& plan)
     if (!plan.consequence.isEmpty())
         return Health::Bad;
     return plan.risk.isEmpty() && plan.caution.isEmpty() ? Health::Good : Health::Warning;
+}
+
+// Returns the risks of single steps that the cluster's plan of the whole draft does not show.
+QList<PlanSentence> stepWarnings(const PlanForecast& forecast)
+{
+    QList<PlanSentence> warnings;
+    for (qsizetype step = 0; step < forecast.orders.size(); ++step) {
+        const StepRisk& risk = forecast.stepRisks.at(step);
+        const QString title =
+            planText("Step %1 (%2)").arg(step + 1).arg(shortTitleOf(forecast.orders.at(step)));
+        QStringList awaited = forecast.awaitedIn(step, risk.waitsFor);
+        awaited.removeIf([&](const QString& member) { return forecast.plan.waitsFor.contains(member); });
+        if (!awaited.isEmpty())
+            warnings.append({planText("%1 cannot end while %2 cannot be reached.")
+                                 .arg(title, listed(awaited, planText("and"))),
+                             Health::Warning});
+        if (risk.slotsAtRisk > forecast.plan.slotsAtRisk)
+            warnings.append({planText("%1 leaves %2 of the ring without a quorum of replicas while it runs.")
+                                 .arg(title, ringShareWords(risk.slotsAtRisk)),
+                             Health::Warning});
+    }
+    return warnings;
 }
 
 PlanSentence reserveAfter(const Availability& after)
@@ -128,6 +150,8 @@ CentreWords draftCentre(const PlanForecast& forecast)
     }
     const ClientPlan& plan = forecast.plan;
     centre.tone = plan.risk.isEmpty() && plan.consequence.isEmpty() ? Health::Good : toneOf(plan);
+    if (centre.tone == Health::Good && !stepWarnings(forecast).isEmpty())
+        centre.tone = Health::Warning;
     centre.below =
         centre.tone == Health::Good ? planText("No key loses its quorum") : planText("See the risks");
     return centre;
@@ -159,13 +183,22 @@ void addForecast(PlanReport& report, const PlanForecast& forecast)
     report.centre = draftCentre(forecast);
     report.totals =
         planText("%1 slots · %2 · %3")
-            .arg(grouped(forecast.slotsMoved()), keysWords(plan.objects()), sizeWords(plan.bytes()));
+            .arg(grouped(forecast.slotsMoved()), objectsWords(plan.objects()), sizeWords(plan.bytes()));
     report.flows = draftFlows(forecast);
-    report.risks = {{riskWords(plan), toneOf(plan)}, reserveAfter(forecast.after.availability)};
+    report.risks = draftRisks(forecast);
     report.estimate = estimateWords(forecast);
 }
 
 } // namespace
+
+QList<PlanSentence> draftRisks(const PlanForecast& forecast)
+{
+    QList<PlanSentence> risks = stepWarnings(forecast);
+    if (const Health tone = toneOf(forecast.plan); tone != Health::Good || risks.isEmpty())
+        risks.prepend({riskWords(forecast.plan), tone});
+    risks.append(reserveAfter(forecast.after.availability));
+    return risks;
+}
 
 PlanReport draftReport(const PlanEditor& editor)
 {

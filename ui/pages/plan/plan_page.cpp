@@ -13,6 +13,7 @@
 #include <QAction>
 #include <QPushButton>
 #include <QScrollArea>
+#include <QScrollBar>
 
 #include <algorithm>
 
@@ -111,7 +112,7 @@ void PlanPage::showSubject(const QString& subject)
         return m_context.say(tr("A plan is under way. Wait for its end, or stop it."));
     m_run.reset();
     m_editor.setActive(true);
-    m_ring->setFocus();
+    focusRing();
     QStringList lost;
     for (const QString& part : subject.split(QLatin1Char(','))) {
         const QStringList words = part.simplified().split(QLatin1Char(' '));
@@ -163,6 +164,20 @@ bool PlanPage::mayClose(const std::function<void()>& closeAgain)
     return false;
 }
 
+// A scroll area follows the focus only when Tab moves it.
+void PlanPage::focusRing()
+{
+    m_ring->setFocus();
+    m_middle->verticalScrollBar()->setValue(0);
+}
+
+// Only the question about a step is a child of the panel.
+void PlanPage::closeQuestion()
+{
+    for (DangerPrompt* question : m_panel->findChildren<DangerPrompt*>())
+        question->reject();
+}
+
 void PlanPage::showNow()
 {
     const ClusterFacts& facts = m_context.session.facts();
@@ -206,11 +221,11 @@ void PlanPage::proceed()
 {
     if (!m_run)
         return commit();
-    if (m_run->phase() != PlanRun::Phase::Asking)
+    if (m_run->phase() != PlanRun::Phase::Asking || !m_run->needsConsent())
         return m_run->proceed();
     DangerPrompt::ask(
         {tr("%1?").arg(titleOf(m_run->change().order())), m_run->question(), tr("Accept and continue")},
-        m_context.session.mark(), this, [this] {
+        m_context.session.mark(), m_panel, [this] {
             if (m_run)
                 m_run->proceed();
         });
@@ -224,9 +239,10 @@ void PlanPage::commit()
     const PlanForecast& forecast = m_editor.forecast();
     // A copy of the forecast: what runs is what the user was asked about.
     const auto begin = [this, forecast] {
-        m_ring->setFocus();
+        focusRing();
         m_run = std::make_unique<PlanRun>(forecast, m_context.session);
         connect(m_run.get(), &PlanRun::changed, this, &PlanPage::showNow);
+        connect(m_run.get(), &PlanRun::questionChanged, this, &PlanPage::closeQuestion);
         m_run->begin();
         m_place->setChecked(false);
         m_editor.reset();
@@ -243,7 +259,7 @@ void PlanPage::commit()
 
 void PlanPage::dismiss()
 {
-    m_ring->setFocus();
+    focusRing();
     if (!m_run)
         return m_editor.throwAway();
     if (!m_run->isOver())

@@ -51,6 +51,8 @@ private:
     void addCommands();
     QAction* addCommand(const QString& text, const QString& keys, const std::function<void()>& act);
     void addChange(const QString& kind, const QString& node);
+    void focusRing();
+    void closeQuestion();
     void showNow();
     void showTools();
     void proceed();

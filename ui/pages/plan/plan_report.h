@@ -35,6 +35,8 @@ struct PlanReport {
 };
 
 PlanReport draftReport(const PlanEditor& editor);
+// The draft's section Risk: of the whole plan, of single steps, and afterwards.
+QList<PlanSentence> draftRisks(const PlanForecast& forecast);
 // snapshot: the latest one, for the keys that the nodes really hold.
 PlanReport runReport(const PlanRun& run, const ClusterSnapshot& snapshot);
 

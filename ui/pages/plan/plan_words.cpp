@@ -9,16 +9,6 @@
 
 namespace ringmaster {
 
-namespace {
-
-// Sorts n2 before n10.
-std::pair<qsizetype, QString> nameRank(const QString& name)
-{
-    return {name.size(), name};
-}
-
-} // namespace
-
 QString planText(const char* text)
 {
     return QCoreApplication::translate("Plan", text);
@@ -51,6 +41,11 @@ PlanCell nodeCell(const PlanForecast& forecast, const QString& node)
                           : member->reachable                      ? NodeSign::Solid
                                                                    : NodeSign::Crossed;
     return {node, forecast.after.hues.hueOf(node), sign};
+}
+
+std::pair<qsizetype, QString> nameRank(const QString& name)
+{
+    return {name.size(), name};
 }
 
 QList<ClientPlan::Flow> sortedFlows(const ClientPlan& plan)

@@ -15,6 +15,8 @@ QString ringShareWords(double slots); // "16.6 %"
 QString summaryOf(const QList<RingOrder>& orders);
 // Returns the node's name with its sign, which is hollow for a node that the plan adds.
 PlanCell nodeCell(const PlanForecast& forecast, const QString& node);
+// Sorts n2 before n10.
+std::pair<qsizetype, QString> nameRank(const QString& name);
 // Returns the flows by giver, then by receiver.
 QList<ClientPlan::Flow> sortedFlows(const ClientPlan& plan);
 // Returns the loads that get a row of bars: at most LoadChart::mostRows, those that change most.

@@ -11,6 +11,17 @@ namespace ringmaster {
 
 namespace {
 
+// The forecast knows only whether the member could be reached at the commit.
+PlanCell presentNodeCell(const PlanForecast& forecast, const QString& node, const ClusterSnapshot& snapshot)
+{
+    PlanCell cell = nodeCell(forecast, node);
+    for (const MemberSnapshot& member : snapshot.members) {
+        if (member.name == node && !hasLeftRing(member) && cell.sign != NodeSign::Hollow)
+            cell.sign = member.reachable ? NodeSign::Solid : NodeSign::Crossed;
+    }
+    return cell;
+}
+
 LoadChart runLoads(const PlanForecast& forecast, const ClusterSnapshot& snapshot)
 {
     LoadChart chart;
@@ -20,7 +31,7 @@ LoadChart runLoads(const PlanForecast& forecast, const ClusterSnapshot& snapshot
             return each.name == load.name && !hasLeftRing(each);
         });
         const qint64 keys = member == snapshot.members.end() ? 0 : member->keys;
-        chart.rows.append({.node = nodeCell(forecast, load.name),
+        chart.rows.append({.node = presentNodeCell(forecast, load.name, snapshot),
                            .outlined = double(load.keysAfter),
                            .outlinedWords = planText("%1 predicted").arg(grouped(load.keysAfter)),
                            .filled = double(keys),
@@ -31,21 +42,21 @@ LoadChart runLoads(const PlanForecast& forecast, const ClusterSnapshot& snapshot
     return chart;
 }
 
-PlanFigures runFlows(const PlanRun& run)
+PlanFigures runArrivals(const PlanRun& run, const ClusterSnapshot& snapshot)
 {
-    const PlanForecast& forecast = run.forecast();
+    const ArrivalWatch& arrivals = run.arrivals();
+    QStringList receivers = arrivals.receivers();
+    std::ranges::sort(receivers, {}, nameRank);
     PlanFigures figures;
-    figures.headings = {planText("From"), planText("To"), planText("Predicted"), planText("Arrived")};
-    figures.textColumns = 2;
-    for (const ClientPlan::Flow& flow : sortedFlows(forecast.plan))
-        figures.rows.append({nodeCell(forecast, flow.from),
-                             nodeCell(forecast, flow.to),
-                             {grouped(flow.objects)},
-                             {grouped(run.arrivals().keys(flow.from, flow.to))}});
+    figures.headings = {planText("Keys to"), planText("Predicted"), planText("Arrived")};
+    for (const QString& receiver : std::as_const(receivers))
+        figures.rows.append({presentNodeCell(run.forecast(), receiver, snapshot),
+                             {grouped(arrivals.predictedKeys(receiver))},
+                             {grouped(arrivals.keys(receiver))}});
     figures.hasTotal = figures.rows.size() > 1;
     if (figures.hasTotal)
         figures.rows.append(
-            {{planText("All")}, {}, {grouped(forecast.plan.objects())}, {grouped(run.arrivals().keys())}});
+            {{planText("All")}, {grouped(arrivals.predictedKeys())}, {grouped(arrivals.keys())}});
     return figures;
 }
 
@@ -69,15 +80,21 @@ PlanSentence stepSentence(const PlanRun& run, qsizetype step)
 
 QList<PlanSentence> doneVerdicts(const PlanRun& run)
 {
-    const qint64 predicted = run.forecast().plan.objects();
+    const qint64 predicted = run.arrivals().predictedKeys();
     const qint64 arrived = run.arrivals().keys();
-    constexpr qint64 closeEnoughPercent = 5;
-    const bool isClose = 100 * std::abs(arrived - predicted) <= closeEnoughPercent * predicted;
+    const bool isExact = run.arrivals().isPredictionExact();
+    constexpr double closeEnoughShare = 0.05;
+    const double chance = isExact ? 0 : 2 * std::sqrt(double(predicted)); // two standard deviations
+    const bool isClose =
+        double(std::abs(arrived - predicted)) <= std::max(chance, closeEnoughShare * double(predicted));
     QString words = differenceWords(predicted, arrived);
     if (!run.arrivals().silent().isEmpty())
         words += planText(" No count came from %1.").arg(listed(run.arrivals().silent(), planText("and")));
     else if (!isClose)
-        words += planText(" The prediction counts tombstones too, and cannot know later writes and deletes.");
+        words += planText(" The prediction cannot know later writes and deletes.");
+    if (!isExact)
+        words += planText(
+            " Tombstones were copied too; the prediction estimates their share and leaves them out.");
     QList<PlanSentence> verdicts{{words, isClose ? Health::Good : Health::Warning}};
     if (run.hasPlannedRing() == true)
         verdicts.append({planText("The ring is exactly the planned one."), Health::Good});
@@ -88,9 +105,20 @@ QList<PlanSentence> doneVerdicts(const PlanRun& run)
     return verdicts;
 }
 
-void addRunning(PlanReport& report, const PlanRun& run)
+// Leaves out the members that have come back since the step was planned.
+QStringList stillAwaited(const PlanRun& run, const ClusterSnapshot& snapshot)
 {
-    const qint64 predicted = run.forecast().plan.objects();
+    QStringList awaited = run.awaitedMembers();
+    for (const MemberSnapshot& member : snapshot.members) {
+        if (member.reachable)
+            awaited.removeAll(member.name);
+    }
+    return awaited;
+}
+
+void addRunning(PlanReport& report, const PlanRun& run, const ClusterSnapshot& snapshot)
+{
+    const qint64 predicted = run.arrivals().predictedKeys();
     const qsizetype steps = run.forecast().orders.size();
     const qsizetype step = run.latestStep() + 1;
     report.progress = predicted > 0 ? std::min(1.0, double(run.arrivals().keys()) / double(predicted))
@@ -101,7 +129,7 @@ void addRunning(PlanReport& report, const PlanRun& run)
     report.centre.headline = planText("%1 % arrived").arg(static_cast<int>(100 * *report.progress));
     if (const std::optional<double> leftMs = run.change().leftMs())
         report.centre.below = planText("about %1 left").arg(latencyWords(*leftMs));
-    if (const QStringList awaited = run.awaitedMembers(); !awaited.isEmpty())
+    if (const QStringList awaited = stillAwaited(run, snapshot); !awaited.isEmpty())
         report.verdicts = {{planText("This step cannot end while %1 cannot be reached.")
                                 .arg(listed(awaited, planText("and"))),
                             Health::Warning}};
@@ -120,8 +148,8 @@ void addRunning(PlanReport& report, const PlanRun& run)
     report.canProceed = true;
     report.proceed = planText("Try again");
     if (run.phase() == PlanRun::Phase::Asking) {
-        report.verdicts = {{run.question(), Health::Bad}};
-        report.proceed = planText("Continue…");
+        report.verdicts = {{run.question(), run.needsConsent() ? Health::Bad : Health::Good}};
+        report.proceed = run.needsConsent() ? planText("Continue…") : planText("Continue");
     }
 }
 
@@ -173,8 +201,8 @@ PlanReport runReport(const PlanRun& run, const ClusterSnapshot& snapshot)
     report.loads = runLoads(forecast, snapshot);
     report.heading = planText("Predicted and actual");
     report.totals = planText("%1 predicted · %2 arrived")
-                        .arg(keysWords(forecast.plan.objects()), grouped(run.arrivals().keys()));
-    report.flows = runFlows(run);
+                        .arg(keysWords(run.arrivals().predictedKeys()), grouped(run.arrivals().keys()));
+    report.flows = runArrivals(run, snapshot);
     for (qsizetype step = 0; step < forecast.orders.size(); ++step)
         report.steps.append(stepSentence(run, step));
     const QString time = run.isOver()
@@ -187,7 +215,7 @@ PlanReport runReport(const PlanRun& run, const ClusterSnapshot& snapshot)
     if (run.isOver())
         addOver(report, run);
     else
-        addRunning(report, run);
+        addRunning(report, run, snapshot);
     return report;
 }
 
