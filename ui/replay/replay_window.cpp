@@ -7,12 +7,12 @@
 #include "ui/shell/theme_button.h"
 #include "ui/theme/elided_label.h"
 #include "ui/theme/style_sheet.h"
+#include "ui/theme/window_size.h"
 
 #include <QAction>
 #include <QBoxLayout>
 #include <QFileDialog>
 #include <QPushButton>
-#include <QScreen>
 #include <QStackedWidget>
 
 namespace ringmaster {
@@ -29,8 +29,7 @@ ReplayWindow::ReplayWindow(Theme& theme, QString programFolder)
     , m_programFolder(std::move(programFolder))
 {
     setWindowIcon(QIcon(QStringLiteral(":/ringmaster/icon.png")));
-    setMinimumSize(920, 600);
-    resize(QSize(1440, 900).boundedTo(screen()->availableGeometry().size()).expandedTo(minimumSize()));
+    setOpeningSize(this);
     auto* central = new QWidget(this);
     auto* rule = new QFrame(central);
     rule->setProperty("rule", QStringLiteral("across"));

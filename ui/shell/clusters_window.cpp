@@ -10,12 +10,12 @@
 #include "ui/confirm/danger_prompt.h"
 #include "ui/shell/theme_button.h"
 #include "ui/theme/style_sheet.h"
+#include "ui/theme/window_size.h"
 
 #include <QAction>
 #include <QGridLayout>
 #include <QIcon>
 #include <QLabel>
-#include <QScreen>
 #include <QScrollArea>
 #include <QVBoxLayout>
 
@@ -35,8 +35,7 @@ ClustersWindow::ClustersWindow(Theme& theme, QWidget* parent)
 {
     setWindowTitle(tr("Clusters – Ringmaster"));
     setWindowIcon(QIcon(QStringLiteral(":/ringmaster/icon.png")));
-    setMinimumSize(920, 600);
-    resize(QSize(1440, 900).boundedTo(screen()->availableGeometry().size()).expandedTo(minimumSize()));
+    setOpeningSize(this);
     auto* central = new QWidget(this);
     auto* layout = new QVBoxLayout(central);
     layout->setContentsMargins(0, 0, 0, 0);

@@ -13,10 +13,10 @@
 #include "ui/shell/top_bar.h"
 #include "ui/theme/focus.h"
 #include "ui/theme/style_sheet.h"
+#include "ui/theme/window_size.h"
 
 #include <QAction>
 #include <QIcon>
-#include <QScreen>
 #include <QShortcut>
 #include <QSplitter>
 #include <QStackedWidget>
@@ -44,10 +44,7 @@ MainWindow::MainWindow(ClusterSource& source, Theme& theme, const QList<PageSpec
 {
     setWindowTitle(tr("Ringmaster"));
     setWindowIcon(QIcon(QStringLiteral(":/ringmaster/icon.png")));
-    setMinimumSize(920, 600);
-    constexpr QSize frame(0, 40); // its size is unknown until the window is shown
-    resize(
-        QSize(1440, 900).boundedTo(screen()->availableGeometry().size() - frame).expandedTo(minimumSize()));
+    setOpeningSize(this);
     build();
     addPages(pages);
     orderTabsAsLaidOut(centralWidget());
