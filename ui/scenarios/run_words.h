@@ -17,4 +17,7 @@ public:
 
 RunWords runWords(const scenario::Run& run);
 
+// The beginning of the keys that scripts write; see nodecore/scenario/README.md.
+inline constexpr char storyKeyPrefix[] = "ringmaster-story-";
+
 } // namespace ringmaster

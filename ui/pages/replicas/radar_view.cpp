@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/pages/replicas/radar_view.h"
 
+#include "nodecore/check/scratch_keys.h"
 #include "nodecore/client/inspection/replica_calls.h"
 #include "ui/inspector/scroll_body.h"
+#include "ui/scenarios/run_words.h"
 #include "ui/session/words.h"
 #include "ui/theme/elided_label.h"
 #include "ui/theme/focus.h"
@@ -10,6 +12,7 @@
 #include "ui/theme/text_table.h"
 
 #include <QBoxLayout>
+#include <QCheckBox>
 #include <QDateTime>
 #include <QHeaderView>
 #include <QLineEdit>
@@ -29,6 +32,11 @@ QLabel* makeParagraph(const QString& role, const QString& name, QWidget* parent)
     label->setObjectName(name);
     label->setWordWrap(true);
     return label;
+}
+
+bool isTestKey(const QByteArray& key)
+{
+    return key.startsWith(check::commonPrefix) || key.startsWith(storyKeyPrefix);
 }
 
 } // namespace
@@ -59,11 +67,17 @@ QWidget* RadarView::buildList()
     m_list = new TextTable(m_context.theme, {{tr("Deleted key")}, {tr("Age"), 64, Qt::AlignRight}}, part);
     m_list->setObjectName(QStringLiteral("tombstones"));
     m_list->setAccessibleName(tr("Deleted keys that still have a tombstone"));
+    m_showsTestKeys = new QCheckBox(part);
+    m_showsTestKeys->setObjectName(QStringLiteral("showTestKeys"));
+    m_showsTestKeys->setToolTip(tr("Keys that a check or a story has written and deleted"));
+    m_showsTestKeys->hide();
+    connect(m_showsTestKeys, &QCheckBox::toggled, this, &RadarView::showTombstones);
     m_listNote = makeParagraph(QStringLiteral("secondary"), QStringLiteral("tombstonesNote"), part);
     auto* layout = new QVBoxLayout(part);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->addWidget(m_field);
     layout->addWidget(m_list, 1);
+    layout->addWidget(m_showsTestKeys);
     layout->addWidget(m_listNote);
     const auto showBytes = [this](const QByteArray& bytes) {
         if (const Result<Key> key = Key::fromBytes(bytes))
@@ -166,18 +180,27 @@ void RadarView::showTombstones()
                 deletedMs[copy.key] = std::max(deletedMs[copy.key], tombstone.writtenMs);
         }
     }
+    QList<QByteArray> keys;
+    QList<QByteArray> testKeys;
+    for (const auto& [key, ms] : deletedMs)
+        (isTestKey(key) ? testKeys : keys).append(key);
+    if (m_showsTestKeys->isChecked())
+        keys += testKeys;
+    m_showsTestKeys->setText(tr("Show %1").arg(counted(testKeys.size(), tr("test key"), tr("test keys"))));
+    m_showsTestKeys->setVisible(!testKeys.isEmpty());
     const qint64 nowMs = QDateTime::currentMSecsSinceEpoch();
     QList<TextRow> rows;
-    for (auto each = deletedMs.begin(); each != deletedMs.end() && rows.size() < mostTombstones; ++each)
-        rows.append({each->first,
-                     {{visibleBytes(each->first), FontRole::Mono},
-                      {durationWords(nowMs - each->second), FontRole::Secondary}}});
+    for (const QByteArray& key : keys.mid(0, mostTombstones))
+        rows.append({key,
+                     {{visibleBytes(key), FontRole::Mono},
+                      {durationWords(nowMs - deletedMs.at(key)), FontRole::Secondary}}});
     m_list->setRows(rows);
     m_list->setEmptyText(m_tombstones.answers().empty() ? tr("No member answers.")
+                         : !testKeys.isEmpty()          ? tr("Only test keys were found.")
                          : hasMore                      ? tr("There is no tombstone among the first keys.")
                                                         : tr("No member that answers holds a tombstone."));
     m_listNote->setText(tr("There may be more. Type a key above."));
-    m_listNote->setVisible(hasMore || std::ssize(deletedMs) > rows.size());
+    m_listNote->setVisible(hasMore || keys.size() > rows.size());
     if (const Result<Key> first = Key::fromBytes(rows.value(0).id); first && !m_key)
         showKey(*first);
 }

@@ -6,6 +6,7 @@
 #include "ui/pages/replicas/radar.h"
 #include "ui/session/polls/member_poll.h"
 
+class QCheckBox;
 class QLabel;
 class QLineEdit;
 
@@ -40,6 +41,7 @@ private:
 
     QLineEdit* m_field = nullptr;
     TextTable* m_list = nullptr;
+    QCheckBox* m_showsTestKeys = nullptr;
     QLabel* m_listNote = nullptr;
     ElidedLabel* m_keyName = nullptr;
     QLabel* m_headline = nullptr;
