@@ -55,9 +55,11 @@ int save(QWidget& window, Theme& theme, const Screenshot& wanted)
 // --select may have started a check or a measurement, which must remove its keys first.
 void exitAfterCheck(const MainWindow& window, int code)
 {
-    const auto exit = [code] { QApplication::exit(code); };
-    if (window.findChild<CheckPage*>()->mayClose(exit))
-        exit();
+    window.findChild<CheckPage*>()->endRuns([code](const QString& leftovers) {
+        if (!leftovers.isEmpty())
+            qWarning("%s", qPrintable(leftovers));
+        QApplication::exit(code);
+    });
 }
 
 void goToWhatMatters(Playback& playback, const QString& key)

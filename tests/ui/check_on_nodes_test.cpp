@@ -6,10 +6,13 @@
 #include "ui/pages/check/check_page.h"
 #include "ui/pages/check/freshness_chart.h"
 #include "ui/pages/check/witness_view.h"
+#include "ui/pages/faults/faults_page.h"
 #include "ui/session/local_source.h"
 #include "ui/shell/main_window.h"
 
+#include <QAbstractItemView>
 #include <QApplication>
+#include <QCheckBox>
 #include <QLabel>
 #include <QPushButton>
 #include <QTemporaryDir>
@@ -32,10 +35,13 @@ private Q_SLOTS:
 
     void barsKeepTheOrderOfTheSteps();
     void theCheckGoesOnBehindOtherPages();
+    void theKeysOfACheckAreFoldedAmongTheDeletedKeys();
     void theDialPredictsAndMeasures();
     void aProductionClusterIsLoadedOnlyAfterAQuestion();
     void aMutantIsShownOnTheTimeline();
+    void keysThatCannotBeRemovedAreNamedBeforeClosing();
     void theWindowClosesAfterTheKeysAreRemoved();
+    void theNodesStopAfterTheKeysAreRemoved();
 
 private:
     template <class T>
@@ -53,6 +59,7 @@ private:
     // Presses Tab until the widget with this accessible name has the focus.
     bool tabTo(const QString& name);
     bool restartSecondNode();
+    void startCheck();
     void shoot(const QString& name);
 
     QTemporaryDir m_folder;
@@ -104,6 +111,15 @@ bool CheckOnNodesTest::restartSecondNode()
         return false;
     m_source->restartNode(u"n2"_s);
     return QTest::qWaitFor(serves, patienceMs);
+}
+
+// Returns when the check has written keys.
+void CheckOnNodesTest::startCheck()
+{
+    QTRY_VERIFY_WITH_TIMEOUT(m_window->session().facts().availability.isWhole(), patienceMs);
+    QTRY_VERIFY_WITH_TIMEOUT(part<QPushButton>("toggleCheck")->isEnabled(), patienceMs);
+    part<QPushButton>("toggleCheck")->click();
+    QTRY_VERIFY_WITH_TIMEOUT(text("promiseCount") != u"0"_s, patienceMs);
 }
 
 void CheckOnNodesTest::shoot(const QString& name)
@@ -160,6 +176,20 @@ void CheckOnNodesTest::theCheckGoesOnBehindOtherPages()
     QCOMPARE(text("checkVerdict"), u"No violation"_s);
 }
 
+void CheckOnNodesTest::theKeysOfACheckAreFoldedAmongTheDeletedKeys()
+{
+    m_window->openPage(u"replicas"_s, u"deleted:"_s);
+    auto* unfold = part<QCheckBox>("showTestKeys");
+    QTRY_VERIFY_WITH_TIMEOUT(unfold->isVisible(), patienceMs);
+    const QAbstractItemModel* keys = part<QAbstractItemView>("tombstones")->model();
+    QCOMPARE(keys->rowCount(), 0);
+    shoot(u"check-tombstones"_s);
+    unfold->click();
+    QVERIFY(keys->index(0, 0).data().toString().startsWith(u"ringmaster-check-"_s));
+    press(Qt::Key_G, Qt::ControlModifier);
+    QTRY_VERIFY(part<CheckPage>()->isVisible());
+}
+
 void CheckOnNodesTest::theDialPredictsAndMeasures()
 {
     QVERIFY(tabTo(part<FreshnessChart>()->accessibleName()));
@@ -211,11 +241,32 @@ void CheckOnNodesTest::aMutantIsShownOnTheTimeline()
     shoot(u"check-violation"_s);
 }
 
-// The last test, because it closes the window.
-void CheckOnNodesTest::theWindowClosesAfterTheKeysAreRemoved()
+void CheckOnNodesTest::keysThatCannotBeRemovedAreNamedBeforeClosing()
 {
     QVERIFY(restartSecondNode());
-    toggleCheck();
+    startCheck();
+    const QStringList majority{u"n2"_s, u"n3"_s};
+    for (const QString& node : majority)
+        m_source->killNode(node);
+    QTRY_VERIFY_WITH_TIMEOUT(!m_window->session().facts().availability.isWhole(), patienceMs);
+    m_window->close();
+    part<QPushButton>("leaveRunning")->click();
+    QTRY_VERIFY_WITH_TIMEOUT(part<DangerPrompt>(), patienceMs);
+    keepScreenshot(*part<DangerPrompt>(), u"check-leftovers"_s);
+    QVERIFY(std::ranges::any_of(part<DangerPrompt>()->findChildren<QLabel*>(), [](const QLabel* label) {
+        return label->text().endsWith(u"ringctl delete --prefix ringmaster-check-"_s);
+    }));
+    part<DangerPrompt>()->reject();
+    QVERIFY(m_window->isVisible());
+    for (const QString& node : majority)
+        m_source->restartNode(node);
+    QTRY_VERIFY_WITH_TIMEOUT(
+        m_window->session().facts().availability.sentence.startsWith(u"3 of 3 nodes up."_s), patienceMs);
+}
+
+void CheckOnNodesTest::theWindowClosesAfterTheKeysAreRemoved()
+{
+    startCheck();
     QTRY_COMPARE_WITH_TIMEOUT(text("checkVerdict"), u"No violation so far"_s, patienceMs);
     m_window->close();
     QTest::keyClick(part<QPushButton>("leaveRunning"), Qt::Key_Space);
@@ -223,6 +274,26 @@ void CheckOnNodesTest::theWindowClosesAfterTheKeysAreRemoved()
     QCOMPARE(text("checkVerdict"), u"No violation"_s);
     QVERIFY(!text("checkDetails").contains(u"removing"_s));
     QVERIFY(!text("checkDetails").contains(u"may be left"_s));
+}
+
+// The last test, because it stops the nodes.
+void CheckOnNodesTest::theNodesStopAfterTheKeysAreRemoved()
+{
+    m_window = std::make_unique<MainWindow>(*m_source, *m_theme);
+    m_window->show();
+    startCheck();
+    FaultWatch faults(m_window->session(), nullptr);
+    faults.send(faults.board().toSet(u"n1"_s, u"n2"_s, {.isCut = true}, {.isCut = true}));
+    faults.send({diskOrder(u"n3"_s, true, 0)});
+    QTRY_COMPARE_WITH_TIMEOUT(part<FaultsPage>()->badge().text, u"3 on"_s, patienceMs);
+    m_window->close();
+    part<QPushButton>("stopNodes")->click();
+    // The nodes may need longer to find each other again than the check waits.
+    QTRY_VERIFY_WITH_TIMEOUT(!m_window->isVisible() || part<DangerPrompt>(), patienceMs);
+    QCOMPARE(badge(), QString());
+    QVERIFY(!text("checkDetails").contains(u"removing"_s));
+    QVERIFY(part<DangerPrompt>() || !text("checkDetails").contains(u"may be left"_s));
+    QCOMPARE(part<FaultsPage>()->badge().text, QString());
 }
 
 QTEST_MAIN(CheckOnNodesTest)

@@ -4,6 +4,7 @@
 #include "tests/cluster/ringnode_process.h"
 #include "tests/ui/screenshots.h"
 #include "ui/confirm/danger_prompt.h"
+#include "ui/pages/faults/faults_page.h"
 #include "ui/ring/ring_widget.h"
 #include "ui/session/local_source.h"
 #include "ui/session/remote_source.h"
@@ -40,6 +41,8 @@ private Q_SLOTS:
     void aLinkIsCutAndHealed();
     void aDelayIsTypedAndSeenInTheRoundTrip();
     void nodesAreBrokenAndAllIsHealed();
+    void aClockIsTurnedAndRecorded();
+    void aFaultOfAnotherProgramGetsABadge();
     void aSwizzleCutsNodesOffUntilAllIsHealed();
     void anotherWindowFindsTheFaults();
     void aProductionClusterIsBrokenOnlyAfterAQuestion();
@@ -59,6 +62,8 @@ private:
         return part<QTableView>("linkMatrix")->model()->index(from, to).data().toString();
     }
     int broken() const { return part<QListView>("brokenList")->model()->rowCount(); }
+    // As another program would; returns when the node has answered.
+    bool fillDiskBehindTheWindow(const QString& node);
     void shoot(const QString& name);
 
     std::unique_ptr<QTemporaryDir> m_folder;
@@ -117,6 +122,16 @@ void FaultsOnNodesTest::choose(const char* menu, const QString& node)
             return entry->trigger();
     }
     QFAIL(qPrintable(u"%1 cannot be chosen"_s.arg(node)));
+}
+
+bool FaultsOnNodesTest::fillDiskBehindTheWindow(const QString& node)
+{
+    QObject context;
+    bool isFull = false;
+    m_source->clientOf(node).post(
+        u"/api/v1/faults"_s, diskOrder(node, true, 0).body, &context,
+        [&](const ClientResult<QJsonObject>& answer) { isFull = answer.has_value(); });
+    return QTest::qWaitFor([&] { return isFull; }, patienceMs);
 }
 
 void FaultsOnNodesTest::aLossIsSupposedOnTheRing()
@@ -209,6 +224,36 @@ void FaultsOnNodesTest::nodesAreBrokenAndAllIsHealed()
         m_window->session().facts().availability.sentence.startsWith(u"4 of 4 nodes up."_s), patienceMs);
 }
 
+void FaultsOnNodesTest::aClockIsTurnedAndRecorded()
+{
+    const auto turn = [this](const QString& offset) {
+        Q_EMIT part<QMenu>("clockMenu")->aboutToShow();
+        for (QAction* entry : part<QMenu>("clockMenu")->actions().at(1)->menu()->actions()) {
+            if (entry->text() == offset)
+                entry->trigger();
+        }
+    };
+    press("recordScenario");
+    turn(u"1 min behind"_s);
+    QTRY_COMPARE_WITH_TIMEOUT(broken(), 1, patienceMs);
+    QCOMPARE(part<QListView>("brokenList")->model()->index(0, 0).data(), u"n2: clock is 1 min behind"_s);
+    shoot(u"faults-clock"_s);
+    turn(u"The right time"_s);
+    QTRY_COMPARE_WITH_TIMEOUT(broken(), 0, patienceMs);
+    QCOMPARE(part<QLabel>("scenarioStatus")->text(), u"Recording: 2 steps so far."_s);
+    press("discardScenario");
+}
+
+void FaultsOnNodesTest::aFaultOfAnotherProgramGetsABadge()
+{
+    m_window->openPage(u"ring"_s);
+    QVERIFY(fillDiskBehindTheWindow(u"n3"_s));
+    QTRY_COMPARE_WITH_TIMEOUT(m_window->findChild<FaultsPage*>()->badge().text, u"1 on"_s, patienceMs);
+    m_window->openPage(u"faults"_s);
+    press("healAll");
+    QTRY_COMPARE_WITH_TIMEOUT(broken(), 0, patienceMs);
+}
+
 void FaultsOnNodesTest::aSwizzleCutsNodesOffUntilAllIsHealed()
 {
     press("swizzle");
@@ -270,11 +315,11 @@ void FaultsOnNodesTest::aClusterWithoutInjectionSaysHowToHaveIt()
 // The last test, because it closes the window.
 void FaultsOnNodesTest::theWindowAsksBeforeItLeavesAFault()
 {
-    choose("fillMenu", u"n2"_s);
-    QTRY_COMPARE_WITH_TIMEOUT(broken(), 1, patienceMs);
+    m_window->openPage(u"ring"_s);
+    QVERIFY(fillDiskBehindTheWindow(u"n2"_s));
     m_window->close();
     press("leaveRunning");
-    QTRY_VERIFY(part<QPushButton>("healAndClose"));
+    QTRY_VERIFY_WITH_TIMEOUT(part<QPushButton>("healAndClose"), patienceMs);
     QVERIFY(m_window->isVisible());
     press("healAndClose");
     QTRY_VERIFY_WITH_TIMEOUT(!m_window->isVisible(), patienceMs);

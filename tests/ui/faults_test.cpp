@@ -86,7 +86,7 @@ void FaultsTest::everythingBrokenIsInOneList()
     board.setPaused({u"n4"_s});
     QCOMPARE(brokenIn(board), (QStringList{u"n1 → n2: 80 ms late, loses 10 %"_s, u"n1 → n3 is cut"_s,
                                            u"n3 → n1 is cut"_s, u"n4 is paused"_s, u"n1: disk is full"_s,
-                                           u"n1: disk is 50 ms slower"_s, u"n1: clock is 60.0 s behind"_s}));
+                                           u"n1: disk is 50 ms slower"_s, u"n1: clock is 1 min behind"_s}));
     QCOMPARE(bodiesOf(board.toHealAll()), QByteArrayList{R"(n1 {"clear":true})"});
 }
 

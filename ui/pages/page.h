@@ -35,13 +35,16 @@ public:
     // for example a node or a trace; never empty.
     virtual void showSubject(const QString& subject) { Q_UNUSED(subject); }
 
-    // Called before the window closes while its cluster keeps running. Returns false to keep it open: the
-    // page then asks the user what to do, and calls closeAgain unless the user cancels.
-    virtual bool mayClose(const std::function<void()>& closeAgain)
+    // Called before the window closes while its cluster keeps running; the pages are asked in the order of
+    // their list. Returns false to keep it open: the page then cleans up or asks the user what to do, and
+    // calls proceed later, unless the user cancels. The window then asks the next page.
+    virtual bool mayClose(const std::function<void()>& proceed)
     {
-        Q_UNUSED(closeAgain);
+        Q_UNUSED(proceed);
         return true;
     }
+    // Called instead of mayClose() if the window will stop the nodes. They still run.
+    virtual bool mayStopNodes(const std::function<void()>& proceed) { return mayClose(proceed); }
 
 Q_SIGNALS:
     void badgeChanged();

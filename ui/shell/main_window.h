@@ -87,7 +87,8 @@ private:
     void showName();
     void changeMark();
     void askForClusters();
-    bool mayPagesClose();
+    void leaveNodes();
+    void stopNodes();
     void closeNow();
 
     ClusterSource& m_source;

@@ -4,8 +4,7 @@
 #include "ui/shell/main_window.h"
 
 #include <QCloseEvent>
-
-#include <algorithm>
+#include <QStackedWidget>
 
 namespace ringmaster {
 
@@ -21,29 +20,54 @@ QStringList runningNames(const QList<ProcessFacts>& processes)
     return names;
 }
 
+using PageQuestion = bool (Page::*)(const std::function<void()>& proceed);
+
+// Asks each page once, from the index `first` on. Returns true if all agree at once. Otherwise calls `agreed`
+// when the last page has agreed, or never.
+bool askPages(const QStackedWidget* pages, PageQuestion question, const std::function<void()>& agreed,
+              int first = 0)
+{
+    for (int index = first; index < pages->count(); ++index) {
+        const auto askTheRest = [=] {
+            if (askPages(pages, question, agreed, index + 1))
+                agreed();
+        };
+        if (!std::invoke(question, static_cast<Page*>(pages->widget(index)), askTheRest))
+            return false;
+    }
+    return true;
+}
+
 } // namespace
 
 void MainWindow::closeEvent(QCloseEvent* event)
 {
     const QStringList running = runningNames(m_source.processes());
-    if (m_mayClose || running.isEmpty() || !m_source.managesProcesses())
-        return event->setAccepted(m_source.phase() == ClusterSource::Phase::Stopped || mayPagesClose());
+    if (m_mayClose || m_source.phase() == ClusterSource::Phase::Stopped)
+        return event->accept();
+    if (running.isEmpty() || !m_source.managesProcesses())
+        return event->setAccepted(askPages(m_pages, &Page::mayClose, [this] { closeNow(); }));
     event->ignore();
     if (m_source.phase() == ClusterSource::Phase::Stopping || findChild<LeavePrompt*>())
         return;
     auto* prompt = new LeavePrompt(running, this);
-    connect(prompt, &LeavePrompt::stayAsked, this, &MainWindow::closeNow);
+    connect(prompt, &LeavePrompt::stayAsked, this, &MainWindow::leaveNodes);
     connect(prompt, &LeavePrompt::stopAsked, this,
-            [this] { interruptNodes(tr("Stop all nodes"), [this] { m_source.stopAll(); }); });
+            [this] { interruptNodes(tr("Stop all nodes"), [this] { stopNodes(); }); });
     prompt->open();
 }
 
-bool MainWindow::mayPagesClose()
+void MainWindow::leaveNodes()
 {
-    m_mayClose = std::all_of(m_places.begin(), m_places.end(), [this](const Place& place) {
-        return place.page->mayClose([this] { closeNow(); });
-    });
-    return m_mayClose;
+    if (askPages(m_pages, &Page::mayClose, [this] { closeNow(); }))
+        closeNow();
+}
+
+// The window closes when the nodes have stopped.
+void MainWindow::stopNodes()
+{
+    if (askPages(m_pages, &Page::mayStopNodes, [this] { m_source.stopAll(); }))
+        m_source.stopAll();
 }
 
 void MainWindow::closeNow()

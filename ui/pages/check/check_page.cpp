@@ -2,6 +2,7 @@
 #include "ui/pages/check/check_page.h"
 
 #include "ui/confirm/danger_prompt.h"
+#include "ui/confirm/leftover_prompt.h"
 #include "ui/inspector/scroll_body.h"
 #include "ui/pages/check/staleness_card.h"
 #include "ui/pages/check/verdict_card.h"
@@ -17,6 +18,22 @@
 namespace ringmaster {
 
 using check::LiveChecker;
+
+namespace {
+
+QString leftKeysWords()
+{
+    const QString prefix = QString::fromLatin1(check::commonPrefix);
+    return CheckPage::tr("Keys of the check, which begin with %1, may be left in the cluster. %2")
+        .arg(prefix, keyRemovalWords(prefix));
+}
+
+bool areAllReachable(const ClusterSnapshot& cluster)
+{
+    return check::reachableUrls(cluster).size() >= check::ringMembers(cluster).size();
+}
+
+} // namespace
 
 PageSpec checkPage()
 {
@@ -42,7 +59,8 @@ CheckPage::CheckPage(const PageContext& context, QWidget* parent)
     connect(m_toggle, &QPushButton::clicked, this, &CheckPage::toggleCheck);
     connect(m_dial, &StalenessCard::measureToggled, this, &CheckPage::toggleMeasuring);
     connect(&m_staleness, &StalenessWatch::failed, this, m_context.say);
-    connect(&m_staleness, &StalenessWatch::measuredChanged, this, &CheckPage::closeIfAwaited);
+    connect(&m_staleness, &StalenessWatch::measuredChanged, this, &CheckPage::reportIfEnded);
+    connect(&m_staleness, &StalenessWatch::keysLeft, this, [this] { m_mayHaveLeftKeys = true; });
     connect(&context.session, &Session::factsChanged, this, [this] {
         if (isChecking())
             m_checker->follow(m_context.session.facts().snapshot);
@@ -105,7 +123,7 @@ void CheckPage::showSubject(const QString& subject)
         return;
     startCheck();
     QTimer::singleShot(std::chrono::seconds(seconds), m_checker.get(), &LiveChecker::stop);
-    connect(m_checker.get(), &LiveChecker::finished, this, [this] {
+    connect(m_checker.get(), &LiveChecker::finished, &m_staleness, [this] {
         if (isVisible())
             m_staleness.measure(m_dial->chosen());
     });
@@ -141,7 +159,10 @@ void CheckPage::startCheck()
         showNow();
         if (m_checker->witness() && !isVisible())
             m_context.say(tr("The check has found a violation. The page Check shows it."));
-        closeIfAwaited();
+        // The checker does not notice keys that only unreachable members hold.
+        m_mayHaveLeftKeys |=
+            m_checker->mayHaveLeftKeys() || !areAllReachable(m_context.session.facts().snapshot);
+        reportIfEnded();
     });
     m_redraw.start();
     showNow();
@@ -179,23 +200,40 @@ void CheckPage::showNow()
         setBadge(isChecking() ? PageBadge{tr("running")} : PageBadge{});
 }
 
-// A second attempt closes the window at once, in case the cluster does not answer.
-bool CheckPage::mayClose(const std::function<void()>& closeAgain)
+// A second attempt does not wait, in case the cluster does not answer.
+bool CheckPage::mayClose(const std::function<void()>& proceed)
 {
-    if ((!isChecking() && !m_staleness.isMeasuring()) || m_closeWhenIdle)
+    if (!isBusy())
         return true;
-    m_closeWhenIdle = closeAgain;
-    if (m_checker)
-        m_checker->stop();
-    m_staleness.stopMeasuring();
+    if (std::exchange(m_whenEnded, nullptr)) {
+        askAboutLeftovers(leftKeysWords(), this, proceed);
+        return false;
+    }
     m_context.say(tr("The window closes when the keys of the check are removed."));
+    endRuns([this, proceed](const QString& leftovers) {
+        if (leftovers.isEmpty())
+            return proceed();
+        askAboutLeftovers(leftovers, this, proceed);
+    });
     return false;
 }
 
-void CheckPage::closeIfAwaited()
+void CheckPage::endRuns(const std::function<void(const QString&)>& done)
 {
-    if (m_closeWhenIdle && !isChecking() && !m_staleness.isMeasuring())
-        std::exchange(m_closeWhenIdle, nullptr)();
+    m_whenEnded = done;
+    m_mayHaveLeftKeys = false;
+    if (m_checker) {
+        disconnect(m_checker.get(), &LiveChecker::finished, &m_staleness, nullptr); // see showSubject()
+        m_checker->stop();
+    }
+    m_staleness.stopMeasuring();
+    reportIfEnded();
+}
+
+void CheckPage::reportIfEnded()
+{
+    if (m_whenEnded && !isBusy())
+        std::exchange(m_whenEnded, nullptr)(m_mayHaveLeftKeys ? leftKeysWords() : QString());
 }
 
 } // namespace ringmaster

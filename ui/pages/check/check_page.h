@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The Check page: judges the cluster's answers while it runs, and predicts how fresh a read is. The check
-// goes on while other pages are shown. The window closes only after the keys of a run are removed.
+// goes on while other pages are shown. Before the window closes, a run removes its keys, or the user is told
+// that some may be left.
 #pragma once
 
 #include "nodecore/check/live_checker.h"
@@ -23,7 +24,10 @@ public:
 
     // subject: a number of seconds. Checks for so long, and measures the staleness afterwards.
     void showSubject(const QString& subject) override;
-    bool mayClose(const std::function<void()>& closeAgain) override;
+    bool mayClose(const std::function<void()>& proceed) override;
+    // Stops the check and the measurement, and calls done when both have ended: at once if neither runs.
+    // leftovers: which keys may be left and how to remove them, for people; empty if all were removed.
+    void endRuns(const std::function<void(const QString& leftovers)>& done);
 
 protected:
     void showEvent(QShowEvent* event) override;
@@ -40,7 +44,8 @@ private:
     // Runs `act` at once, or after a question where the cluster is marked as production.
     void writeAfterAsking(const QString& question, const std::function<void()>& act);
     void showNow();
-    void closeIfAwaited();
+    bool isBusy() const { return isChecking() || m_staleness.isMeasuring(); }
+    void reportIfEnded();
 
     const PageContext m_context;
     std::unique_ptr<check::LiveChecker> m_checker; // the present or last run
@@ -49,7 +54,8 @@ private:
     QPushButton* m_toggle = nullptr;
     VerdictCard* m_verdict = nullptr;
     StalenessCard* m_dial = nullptr;
-    std::function<void()> m_closeWhenIdle; // empty: the window stays open
+    std::function<void(const QString&)> m_whenEnded; // set while endRuns() waits
+    bool m_mayHaveLeftKeys = false;                  // of the runs that endRuns() waits for
 };
 
 } // namespace ringmaster

@@ -81,11 +81,13 @@ void StalenessWatch::finishMeasuring()
     StalenessProbe* probe = std::exchange(m_probe, nullptr);
     probe->deleteLater();
     m_samples = probe->samples();
-    if (probe->mayHaveLeftKeys())
+    if (probe->mayHaveLeftKeys()) {
+        Q_EMIT keysLeft();
         Q_EMIT failed(tr("The measurement may have left keys that begin with %1.")
                           .arg(QString::fromLatin1(probe->prefix())));
-    else if (!probe->problem().isEmpty())
+    } else if (!probe->problem().isEmpty()) {
         Q_EMIT failed(tr("The measurement has ended early. %1").arg(probe->problem()));
+    }
     Q_EMIT samplesChanged();
     Q_EMIT measuredChanged();
 }

@@ -35,6 +35,7 @@ public:
 Q_SIGNALS:
     void samplesChanged();
     void measuredChanged(); // also when a measurement begins or ends
+    void keysLeft();        // a measurement could not remove its keys; failed() follows
     void failed(const QString& message);
 
 private:

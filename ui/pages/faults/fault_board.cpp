@@ -59,6 +59,14 @@ void setCut(bool isCut, bool& bySender, bool& byReceiver)
 
 } // namespace
 
+QString clockOffsetWords(qint64 offsetMs)
+{
+    constexpr qint64 minuteMs = 60'000;
+    const qint64 ms = qAbs(offsetMs);
+    const QString amount = ms % minuteMs == 0 ? faultText("%1 min").arg(ms / minuteMs) : msWords(ms);
+    return (offsetMs > 0 ? faultText("%1 ahead") : faultText("%1 behind")).arg(amount);
+}
+
 QString faultWords(const Fault& fault)
 {
     switch (fault.kind) {
@@ -69,8 +77,7 @@ QString faultWords(const Fault& fault)
     case Fault::Kind::SlowDisk:
         return faultText("%1: disk is %2 slower").arg(fault.node, msWords(fault.ms));
     case Fault::Kind::Clock:
-        return (fault.ms > 0 ? faultText("%1: clock is %2 ahead") : faultText("%1: clock is %2 behind"))
-            .arg(fault.node, msWords(qAbs(fault.ms)));
+        return faultText("%1: clock is %2").arg(fault.node, clockOffsetWords(fault.ms));
     case Fault::Kind::Paused:
         return faultText("%1 is paused").arg(fault.node);
     }
@@ -157,7 +164,7 @@ QList<FaultOrder> FaultBoard::toHeal(const Fault& fault) const
     case Fault::Kind::SlowDisk:
         return {diskOrder(fault.node, report.diskFull, 0)};
     case Fault::Kind::Clock:
-        return {{fault.node, {{field::clockJumpMs, 0}}}};
+        return {clockOrder(fault.node, 0)};
     case Fault::Kind::Paused:
         break;
     }
@@ -178,6 +185,11 @@ FaultOrder diskOrder(const QString& node, bool isFull, int slowMs)
 {
     const QJsonObject disk{{field::full, isFull}, {field::slowMs, slowMs}};
     return {node, {{field::disk, disk}}};
+}
+
+FaultOrder clockOrder(const QString& node, qint64 offsetMs)
+{
+    return {node, {{field::clockJumpMs, offsetMs}}};
 }
 
 } // namespace ringmaster

@@ -44,6 +44,8 @@ struct Fault {
 
 // For example "n2 → n5 is cut" or "n3: disk is full".
 QString faultWords(const Fault& fault);
+// For example "5.0 s ahead" or "10 min behind".
+QString clockOffsetWords(qint64 offsetMs);
 
 // A POST to /api/v1/faults of this node.
 struct FaultOrder {
@@ -84,5 +86,7 @@ private:
 };
 
 FaultOrder diskOrder(const QString& node, bool isFull, int slowMs);
+// offsetMs: how far the node's wall clock is ahead; 0 sets it right.
+FaultOrder clockOrder(const QString& node, qint64 offsetMs);
 
 } // namespace ringmaster

@@ -13,6 +13,8 @@ namespace {
 constexpr std::chrono::milliseconds askFaultsEvery{1000};
 // A larger cluster is asked less often, so that the window's work is bounded.
 constexpr std::chrono::milliseconds perFollowedMember{40};
+constexpr int idleSlowdown = 3;
+constexpr std::chrono::seconds longestRefresh{3};
 constexpr std::chrono::milliseconds gatherAnswersFor{120};
 
 QString faultsPath()
@@ -32,6 +34,7 @@ FaultWatch::FaultWatch(Session& session, QObject* parent)
     connect(&m_soon, &QTimer::timeout, this, &FaultWatch::changed);
     connect(&session, &Session::factsChanged, this, &FaultWatch::takeFacts);
     takeFacts();
+    m_next.start(interval());
 }
 
 void FaultWatch::setOn(bool on)
@@ -46,7 +49,7 @@ void FaultWatch::setOn(bool on)
 std::chrono::milliseconds FaultWatch::interval() const
 {
     const std::chrono::milliseconds least = m_members.size() * perFollowedMember;
-    return std::max(askFaultsEvery, least);
+    return std::max(askFaultsEvery, least) * (isIdle() ? idleSlowdown : 1);
 }
 
 void FaultWatch::takeFacts()
@@ -91,13 +94,45 @@ const ClientLink* FaultWatch::link(const QString& from, const QString& to) const
     return nullptr;
 }
 
+bool FaultWatch::anyMemberHas(Injection injection) const
+{
+    return std::any_of(m_members.begin(), m_members.end(),
+                       [&](const QString& member) { return this->injection(member) == injection; });
+}
+
 void FaultWatch::askAll()
 {
-    if (!m_isOn && m_board.faults().isEmpty())
-        return m_next.stop();
     m_next.start(interval());
-    for (const QString& member : std::as_const(m_members))
-        ask(member);
+    for (const QString& member : std::as_const(m_members)) {
+        if (m_isOn || injection(member) != Injection::Disabled)
+            ask(member);
+    }
+}
+
+void FaultWatch::refresh(const std::function<void()>& done)
+{
+    auto* end = new QTimer(this); // also the context of the requests, so later answers are dropped
+    connect(
+        end, &QTimer::timeout, this,
+        [end, done] {
+            end->deleteLater();
+            done();
+        },
+        Qt::SingleShotConnection);
+    QStringList members = m_members;
+    members.removeIf([this](const QString& member) { return m_board.isPaused(member); });
+    end->start(members.isEmpty() ? std::chrono::seconds(0) : longestRefresh);
+    const auto awaited = std::make_shared<qsizetype>(members.size());
+    for (const QString& member : std::as_const(members)) {
+        const auto take = [=, this,
+                           orders = m_known[member].orders](const ClientResult<QJsonObject>& answer) {
+            if (m_known[member].orders == orders)
+                takeAnswer(member, answer);
+            if (--*awaited == 0)
+                end->start(0);
+        };
+        m_session.source().clientOf(member).json(faultsPath(), end, take);
+    }
 }
 
 // A member that hangs is not asked again before its request has failed.
@@ -142,12 +177,14 @@ bool FaultWatch::hasEnded(const QString& member) const
 
 void FaultWatch::takeAnswer(const QString& member, const ClientResult<QJsonObject>& answer)
 {
-    if (answer)
+    if (answer) {
         takeReport(member, *answer);
-    else if (answer.error().word == ErrorWord::Forbidden)
+    } else if (answer.error().word == ErrorWord::Forbidden) {
         m_known[member].injection = Injection::Disabled;
-    else if (hasEnded(member))
+    } else if (hasEnded(member)) {
         m_board.setSilent(member);
+        changeSoon();
+    }
 }
 
 void FaultWatch::takeReport(const QString& member, const QJsonObject& answer)
@@ -157,9 +194,12 @@ void FaultWatch::takeReport(const QString& member, const QJsonObject& answer)
         return;
     const ClusterFacts& facts = m_session.facts();
     report->links.removeIf([&](const auto& link) { return facts.member(link.key()) == nullptr; });
+    const bool isKnown = injection(member) == Injection::Enabled && m_board.reportOf(member) == *report;
+    if (isKnown)
+        return;
     m_known[member].injection = Injection::Enabled;
     m_board.set(member, *report);
-    if (*report != FaultReport() && !m_next.isActive())
+    if (m_next.intervalAsDuration() > interval())
         m_next.start(interval());
     changeSoon();
 }

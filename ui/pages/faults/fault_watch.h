@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Follows the injected faults and the links of the members, and sends the requests that break and heal them.
 //
-// Asks each member once a second while it is on, and less often if there are many. Otherwise it asks a member
-// when it becomes reachable, and all of them as long as it knows of a fault. GUI thread.
+// Asks each member once a second while it is on or knows of a fault, and less often if there are many.
+// Otherwise it asks the members that have fault injection every few seconds, because other programs also
+// inject faults. GUI thread.
 #pragma once
 
 #include "nodecore/client/node_client.h"
@@ -35,8 +36,12 @@ public:
     const QStringList& members() const { return m_members; }
     const FaultBoard& board() const { return m_board; }
     Injection injection(const QString& member) const { return m_known.value(member).injection; }
+    bool anyMemberHas(Injection injection) const;
     // Null if the member has not reported the link.
     const ClientLink* link(const QString& from, const QString& to) const;
+
+    // Asks all members now. Calls done later: when the board has their answers, or after a few seconds.
+    void refresh(const std::function<void()>& done);
 
     // Each request that fails is reported by failed().
     void send(const QList<FaultOrder>& orders);
@@ -62,6 +67,7 @@ private:
     };
 
     void takeFacts();
+    bool isIdle() const { return !m_isOn && m_board.faults().isEmpty(); }
     std::chrono::milliseconds interval() const;
     void askAll();
     void ask(const QString& member);

@@ -21,8 +21,6 @@
 #include <QTableView>
 #include <QVBoxLayout>
 
-#include <algorithm>
-
 namespace ringmaster {
 
 namespace {
@@ -58,9 +56,11 @@ FaultsPage::FaultsPage(const PageContext& context, QWidget* parent)
     connect(&m_watch, &FaultWatch::changed, this, &FaultsPage::showNow);
     connect(&m_watch, &FaultWatch::failed, this, [this](const QString& message) {
         if (!m_watch.isHealAllDue()) // otherwise an earlier request has failed, and healing is still to come
-            m_closeWhenHealed = nullptr;
+            giveUpHealing();
         m_context.say(message);
     });
+    m_healingDeadline.setSingleShot(true);
+    connect(&m_healingDeadline, &QTimer::timeout, this, &FaultsPage::giveUpHealing);
     showNow();
 }
 
@@ -163,6 +163,7 @@ QWidget* FaultsPage::buildBroken()
     layout->addWidget(makeNodeButton(tr("Pause a node"), QStringLiteral("pauseMenu"), NodeAct::Pause));
     layout->addWidget(makeNodeButton(tr("Fill a disk"), QStringLiteral("fillMenu"), NodeAct::FillDisk));
     layout->addWidget(makeNodeButton(tr("Slow a disk"), QStringLiteral("slowMenu"), NodeAct::SlowDisk));
+    layout->addWidget(makeNodeButton(tr("Turn a clock"), QStringLiteral("clockMenu"), NodeAct::TurnClock));
     m_scenarios =
         new ScenarioBox(m_context, m_watch, std::bind_front(&FaultsPage::breakAfterAsking, this), part);
     connect(m_scenarios, &ScenarioBox::finished, this, &FaultsPage::showNow);
@@ -189,21 +190,16 @@ void FaultsPage::showNow()
     const QList<Fault> faults = m_watch.board().faults();
     setBadge(faults.isEmpty() ? PageBadge{} : PageBadge{tr("%1 on").arg(faults.size()), Health::Warning});
     m_faults->setFaults(faults, QDateTime::currentMSecsSinceEpoch());
-    if (faults.isEmpty() && !m_watch.isSending() && !m_scenarios->isPlaying() && m_closeWhenHealed)
-        return std::exchange(m_closeWhenHealed, nullptr)();
+    closeIfHealed();
     if (!isVisible())
         return;
-    const auto any = [this](Injection injection) {
-        return std::any_of(m_watch.members().begin(), m_watch.members().end(),
-                           [&](const QString& member) { return m_watch.injection(member) == injection; });
-    };
-    m_why->setText(any(Injection::Disabled)
+    m_why->setText(m_watch.anyMemberHas(Injection::Disabled)
                        ? tr("The nodes of this cluster cannot be broken on purpose, because they run without "
                             "fault injection.\n\nTo try faults, create a local cluster: its nodes have it. "
                             "Nodes on servers have it if they are started with\n"
                             "ringnode --enable-fault-injection")
                        : tr("No node has answered yet."));
-    m_whole->setCurrentIndex(any(Injection::Enabled) ? 1 : 0);
+    m_whole->setCurrentIndex(m_watch.anyMemberHas(Injection::Enabled) ? 1 : 0);
     m_healAll->setEnabled(!faults.isEmpty());
     m_count->setText(faults.isEmpty() ? tr("Nothing") : counted(faults.size(), tr("fault"), tr("faults")));
     m_links->follow(m_watch, m_context.session.facts().hues);

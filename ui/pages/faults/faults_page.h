@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The Faults page: breaks links, processes and disks on purpose, lists what is broken now, and heals it. The
-// window asks before it closes while something is broken.
+// The Faults page: breaks links, processes, disks and clocks on purpose, lists what is broken now, and heals
+// it. The window asks before it closes while something is broken.
 #pragma once
 
 #include "ui/pages/faults/fault_watch.h"
@@ -28,14 +28,25 @@ class FaultsPage : public Page {
 public:
     FaultsPage(const PageContext& context, QWidget* parent);
 
-    bool mayClose(const std::function<void()>& closeAgain) override;
+    bool mayClose(const std::function<void()>& proceed) override;
+    // Faults end with the processes. They are healed first, without a question, so that the other pages can
+    // remove their keys.
+    bool mayStopNodes(const std::function<void()>& proceed) override;
 
 protected:
     void showEvent(QShowEvent* event) override;
     void hideEvent(QHideEvent* event) override;
 
 private:
-    enum class NodeAct { Pause, FillDisk, SlowDisk };
+    enum class NodeAct { Pause, FillDisk, SlowDisk, TurnClock };
+    enum class NodesAfterClosing { Running, Stopped };
+    // The window waits for the healing before it closes.
+    struct Closing {
+        std::function<void()> proceed;
+        NodesAfterClosing nodes = NodesAfterClosing::Running;
+        bool endsScenario = false;
+        bool hasFailed = false; // a request has failed, or the healing takes too long
+    };
 
     void build();
     QWidget* buildLinks();
@@ -43,6 +54,8 @@ private:
     QPushButton* makeNodeButton(const QString& text, const QString& name, NodeAct act);
     void fillMenu(QMenu* menu, NodeAct act);
     void doToNode(NodeAct act, const QString& node, bool isOn);
+    void addClockMenu(QMenu* menu, const QString& node);
+    void turnClock(const QString& node, qint64 offsetMs);
 
     void showNow();
     void showLink();
@@ -51,6 +64,13 @@ private:
     void healAll();
     // Runs `act` at once, or after a question where the cluster is marked as production.
     void breakAfterAsking(const QString& what, const std::function<void()>& act);
+
+    // faults_page_closing.cpp
+    bool isWhole() const; // nothing is broken, and nothing is about to be
+    void askToHeal(const std::function<void()>& proceed);
+    void healBeforeClosing(NodesAfterClosing nodes, const std::function<void()>& proceed);
+    void giveUpHealing();
+    void closeIfHealed();
 
     const PageContext m_context;
     FaultWatch m_watch;
@@ -64,8 +84,8 @@ private:
     QListView* m_broken = nullptr;
     QPushButton* m_healAll = nullptr;
     ScenarioBox* m_scenarios = nullptr;
-    std::function<void()> m_closeWhenHealed; // empty: the window stays open
-    bool m_isLeftBroken = false;             // the user wants to close the window all the same
+    std::optional<Closing> m_closing;
+    QTimer m_healingDeadline;
 };
 
 } // namespace ringmaster

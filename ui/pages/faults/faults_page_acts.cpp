@@ -1,9 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What the Faults page does to nodes, and its questions before a cluster is broken or left broken.
+// What the Faults page does to nodes, and its question before a cluster is broken.
 #include "ui/confirm/danger_prompt.h"
 #include "ui/pages/faults/faults_page.h"
-#include "ui/pages/faults/heal_prompt.h"
-#include "ui/pages/faults/scenario_box.h"
 #include "ui/theme/style_sheet.h"
 
 #include <QMenu>
@@ -14,6 +12,7 @@ namespace ringmaster {
 namespace {
 
 constexpr int slowDiskMs = 50;
+constexpr qint64 clockOffsetsMs[] = {3'600'000, 60'000, 5'000, 0, -5'000, -60'000, -3'600'000};
 
 } // namespace
 
@@ -47,8 +46,13 @@ QPushButton* FaultsPage::makeNodeButton(const QString& text, const QString& name
 void FaultsPage::fillMenu(QMenu* menu, NodeAct act)
 {
     menu->clear();
+    qDeleteAll(menu->findChildren<QMenu*>(Qt::FindDirectChildrenOnly));
     const ClusterFacts& facts = m_context.session.facts();
     for (const QString& node : m_watch.members()) {
+        if (act == NodeAct::TurnClock) {
+            addClockMenu(menu, node);
+            continue;
+        }
         const FaultReport report = m_watch.board().reportOf(node);
         const NodeRow* row = facts.node(node);
         QAction* entry = menu->addAction(node);
@@ -81,30 +85,25 @@ void FaultsPage::doToNode(NodeAct act, const QString& node, bool isOn)
                      change);
 }
 
-bool FaultsPage::mayClose(const std::function<void()>& closeAgain)
+void FaultsPage::addClockMenu(QMenu* menu, const QString& node)
 {
-    const QList<Fault> faults = m_watch.board().faults();
-    const bool isChanging = m_scenarios->isPlaying() || m_watch.isSending();
-    if (m_isLeftBroken || (faults.isEmpty() && !isChanging))
-        return true;
-    if (findChild<HealPrompt*>())
-        return false;
-    QStringList lines;
-    for (const Fault& fault : faults)
-        lines.append(faultWords(fault));
-    if (lines.isEmpty())
-        lines.append(tr("Nodes are being broken or healed right now."));
-    auto* prompt = new HealPrompt(lines, this);
-    connect(prompt, &HealPrompt::leaveAsked, this, [this, closeAgain] {
-        m_isLeftBroken = true;
-        closeAgain();
-    });
-    connect(prompt, &HealPrompt::healAsked, this, [this, closeAgain] {
-        m_closeWhenHealed = closeAgain;
-        healAll();
-    });
-    prompt->open();
-    return false;
+    QMenu* offsets = menu->addMenu(node);
+    offsets->setEnabled(m_watch.injection(node) == FaultWatch::Injection::Enabled);
+    for (const qint64 offsetMs : clockOffsetsMs) {
+        QAction* entry =
+            offsets->addAction(offsetMs == 0 ? tr("The right time") : clockOffsetWords(offsetMs));
+        entry->setCheckable(true);
+        entry->setChecked(offsetMs == m_watch.board().reportOf(node).clockJumpMs);
+        connect(entry, &QAction::triggered, this, [this, node, offsetMs] { turnClock(node, offsetMs); });
+    }
+}
+
+void FaultsPage::turnClock(const QString& node, qint64 offsetMs)
+{
+    const auto turn = [this, node, offsetMs] { m_watch.send({clockOrder(node, offsetMs)}); };
+    if (offsetMs == 0)
+        return turn();
+    breakAfterAsking(tr("Turn the clock of %1?").arg(node), turn);
 }
 
 } // namespace ringmaster

@@ -27,6 +27,8 @@ public:
 
     // True until a scenario has cleaned up.
     bool isPlaying() const { return m_runner.run().isActive(); }
+    // What the latest scenario could not clean up, for people; empty if nothing.
+    const QString& leftovers() const { return m_runner.run().leftovers; }
     void stop() { m_runner.stop(); }
 
 Q_SIGNALS:

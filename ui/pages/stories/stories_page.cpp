@@ -3,6 +3,7 @@
 
 #include "nodecore/scenario/parser.h"
 #include "nodecore/scenario/stories.h"
+#include "ui/confirm/leftover_prompt.h"
 #include "ui/pages/stories/sight_view.h"
 #include "ui/pages/stories/step_list.h"
 #include "ui/pages/stories/story_delegate.h"
@@ -82,12 +83,12 @@ void StoriesPage::showSubject(const QString& subject)
     }
 }
 
-bool StoriesPage::mayClose(const std::function<void()>& closeAgain)
+bool StoriesPage::mayClose(const std::function<void()>& proceed)
 {
     if (!m_runner.run().isActive() || m_runsOnOwn)
         return true;
-    m_closeWhenClean = closeAgain;
-    m_context.say(tr("The window closes when the story has healed its faults."));
+    m_closeWhenClean = proceed;
+    m_context.say(tr("The window closes when the story has cleaned up."));
     m_runner.stop();
     return false;
 }
@@ -193,9 +194,13 @@ void StoriesPage::takeEnd()
     const bool hasPassed = run.outcome == Run::Outcome::Passed && run.leftovers.isEmpty();
     if (hasPassed || run.outcome == Run::Outcome::Failed)
         m_stories->currentItem()->setData(StoryDelegate::passedRole, hasPassed);
-    // If something is left, the window stays open and shows it.
-    if (const auto close = std::exchange(m_closeWhenClean, nullptr))
-        return run.leftovers.isEmpty() ? close() : m_context.openPage(storiesPage().id, {});
+    if (const auto proceed = std::exchange(m_closeWhenClean, nullptr)) {
+        if (run.leftovers.isEmpty())
+            return proceed();
+        m_context.openPage(storiesPage().id, {});
+        return askAboutLeftovers(run.leftovers + u'\n' + keyRemovalWords(QLatin1String(storyKeyPrefix)), this,
+                                 proceed);
+    }
     if (!hasPassed || !m_repeat->isChecked() || (!m_runsOnOwn && m_context.session.mark().production))
         return;
     ++m_round;

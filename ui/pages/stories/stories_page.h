@@ -34,7 +34,7 @@ public:
     // cluster of its own.
     void showSubject(const QString& subject) override;
     // A story on the open cluster cleans up before the window closes.
-    bool mayClose(const std::function<void()>& closeAgain) override;
+    bool mayClose(const std::function<void()>& proceed) override;
 
 protected:
     void showEvent(QShowEvent* event) override;

@@ -1,0 +1,107 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// What the Faults page does before the window closes.
+#include "ui/confirm/leftover_prompt.h"
+#include "ui/pages/faults/faults_page.h"
+#include "ui/pages/faults/heal_prompt.h"
+#include "ui/pages/faults/scenario_box.h"
+#include "ui/scenarios/run_words.h"
+
+namespace ringmaster {
+
+namespace {
+
+constexpr std::chrono::seconds longestHealing{10};
+constexpr qsizetype mostFaultsLeftListed = 8;
+
+QStringList faultLines(const QList<Fault>& faults)
+{
+    QStringList lines;
+    for (const Fault& fault : faults)
+        lines.append(faultWords(fault));
+    return lines;
+}
+
+QString unhealedWords(const QList<Fault>& faults)
+{
+    return FaultsPage::tr(
+               "Not healed: %1%2.\nHeal it later on the page Faults, or with “ringctl fault clear”. "
+               "A restart also ends the faults of a node.")
+        .arg(faultLines(faults.mid(0, mostFaultsLeftListed)).join(QStringLiteral("; ")),
+             faults.size() > mostFaultsLeftListed ? QStringLiteral("; …") : QString());
+}
+
+} // namespace
+
+bool FaultsPage::isWhole() const
+{
+    return m_watch.board().faults().isEmpty() && !m_scenarios->isPlaying() && !m_watch.isSending();
+}
+
+// Another program may have injected a fault since the members were last asked.
+bool FaultsPage::mayClose(const std::function<void()>& proceed)
+{
+    m_closing.reset();
+    if (isWhole() && !m_watch.anyMemberHas(FaultWatch::Injection::Enabled))
+        return true;
+    m_watch.refresh([this, proceed] { isWhole() ? proceed() : askToHeal(proceed); });
+    return false;
+}
+
+bool FaultsPage::mayStopNodes(const std::function<void()>& proceed)
+{
+    m_closing.reset();
+    if (isWhole())
+        return true;
+    healBeforeClosing(NodesAfterClosing::Stopped, proceed);
+    return false;
+}
+
+void FaultsPage::askToHeal(const std::function<void()>& proceed)
+{
+    if (findChild<HealPrompt*>())
+        return;
+    QStringList lines = faultLines(m_watch.board().faults());
+    if (lines.isEmpty())
+        lines.append(tr("Nodes are being broken or healed right now."));
+    auto* prompt = new HealPrompt(lines, this);
+    connect(prompt, &HealPrompt::leaveAsked, this, proceed);
+    connect(prompt, &HealPrompt::healAsked, this,
+            [this, proceed] { healBeforeClosing(NodesAfterClosing::Running, proceed); });
+    prompt->open();
+}
+
+void FaultsPage::healBeforeClosing(NodesAfterClosing nodes, const std::function<void()>& proceed)
+{
+    m_closing = Closing{.proceed = proceed, .nodes = nodes, .endsScenario = m_scenarios->isPlaying()};
+    m_healingDeadline.start(longestHealing);
+    m_context.say(tr("The window closes when the faults are healed."));
+    healAll();
+}
+
+void FaultsPage::giveUpHealing()
+{
+    if (m_closing)
+        m_closing->hasFailed = true;
+    closeIfHealed();
+}
+
+// Requests and scenarios have their own deadlines, so they are always awaited.
+void FaultsPage::closeIfHealed()
+{
+    if (!m_closing || m_watch.isSending() || m_scenarios->isPlaying())
+        return;
+    const QList<Fault> faults = m_watch.board().faults();
+    if (!faults.isEmpty() && !m_closing->hasFailed)
+        return;
+    const Closing closing = *std::exchange(m_closing, std::nullopt);
+    QStringList leftovers;
+    if (!faults.isEmpty() && closing.nodes == NodesAfterClosing::Running)
+        leftovers.append(unhealedWords(faults));
+    if (closing.endsScenario && !m_scenarios->leftovers().isEmpty())
+        leftovers << m_scenarios->leftovers() << keyRemovalWords(QLatin1String(storyKeyPrefix));
+    if (leftovers.isEmpty())
+        return closing.proceed();
+    askAboutLeftovers(leftovers.join(u'\n'), this, closing.proceed);
+}
+
+} // namespace ringmaster
