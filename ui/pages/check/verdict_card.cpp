@@ -17,7 +17,7 @@ using check::Promise;
 VerdictCard::VerdictCard(const Theme& theme, QWidget* parent)
     : QFrame(parent)
     , m_theme(theme)
-    , m_sign(new QLabel(this))
+    , m_sign(makeLabel({}, QStringLiteral("body"), this))
     , m_headline(makeLabel({}, QStringLiteral("headline"), this))
     , m_details(makeLabel({}, QStringLiteral("secondary"), this))
 {
