@@ -21,6 +21,16 @@ namespace {
 constexpr int patienceMs = 30000;
 constexpr int mostTabs = 200;
 
+QList<QWidget*> controlsOf(const Page& page)
+{
+    QList<QWidget*> controls = page.findChildren<QWidget*>();
+    controls.removeIf([](const QWidget* each) {
+        const bool takesTab = (each->focusPolicy() & Qt::TabFocus) != 0 && each->focusProxy() == nullptr;
+        return !takesTab || !each->isVisible() || !each->isEnabled();
+    });
+    return controls;
+}
+
 } // namespace
 
 class KeyboardTest : public QObject {
@@ -243,18 +253,20 @@ void KeyboardTest::tabReachesEveryControlOfAPage()
     QVERIFY(page->isAncestorOf(m_window->focusWidget()));
 
     QSet<const QWidget*> reached;
-    for (int tabs = 0; tabs < mostTabs && !reached.contains(m_window->focusWidget()); ++tabs) {
-        reached.insert(m_window->focusWidget());
-        press("Tab");
-    }
-    QVERIFY2(!std::ranges::all_of(reached, [&](const QWidget* each) { return page->isAncestorOf(each); }),
-             m_window->focusWidget()->metaObject()->className());
-    for (const QWidget* control : page->findChildren<QWidget*>()) {
-        const bool takesTab =
-            (control->focusPolicy() & Qt::TabFocus) != 0 && control->focusProxy() == nullptr;
-        if (takesTab && control->isVisible() && control->isEnabled())
-            QVERIFY2(reached.contains(control), qPrintable(control->objectName()));
-    }
+    // A page shows more controls when the nodes answer, so walk until they stay the same during a walk.
+    const auto walksUnchangedPage = [&] {
+        const QList<QWidget*> before = controlsOf(*page);
+        reached.clear();
+        for (int tabs = 0; tabs < mostTabs && !reached.contains(m_window->focusWidget()); ++tabs) {
+            reached.insert(m_window->focusWidget());
+            press("Tab");
+        }
+        return controlsOf(*page) == before;
+    };
+    QVERIFY(QTest::qWaitFor(walksUnchangedPage, patienceMs));
+    QVERIFY(!std::ranges::all_of(reached, [&](const QWidget* each) { return page->isAncestorOf(each); }));
+    for (const QWidget* control : controlsOf(*page))
+        QVERIFY2(reached.contains(control), qPrintable(control->objectName()));
 }
 
 QTEST_MAIN(KeyboardTest)
