@@ -15,6 +15,13 @@
 
 namespace ringmaster {
 
+// The certificate of the other side of a stream. A trusted authority has signed it, and it was valid during
+// the handshake.
+struct RemoteCertificate {
+    QString name;        // the common name: of a node, or of a user
+    bool isNode = false; // it may also identify a server, which a user's certificate may not
+};
+
 class ByteStream {
 public:
     // Reads and writes the stream. Each callback may close or destroy the stream.
@@ -65,6 +72,9 @@ public:
 
     // The other side's address; null if unknown.
     virtual QHostAddress remoteAddress() const = 0;
+    // Null if the other side has shown no certificate. Known once the first byte was read, and valid as long
+    // as the stream.
+    virtual const RemoteCertificate* remoteCertificate() const { return nullptr; }
     // Returns the cause of State::Broken, for the log.
     virtual QString problem() const = 0;
 
