@@ -69,6 +69,7 @@ void NameFilter::add(Area area, QByteArrayView name)
         m_parts.push_back(partFor(2 * m_parts.back().capacity));
     Part& part = m_parts.back();
     ++part.names;
+    ++m_names;
     Block& block = part.blocks[blockOf(hash, part.blocks.size())];
     eachBit(hash, [&](size_t word, quint64 mask) {
         block[word] |= mask;

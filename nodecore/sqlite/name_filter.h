@@ -4,7 +4,7 @@
 //
 // "May contain" is wrong for up to 1 % of the names that were never added, for each of its parts, and never
 // the other way round. Names cannot be removed. The filter grows by further parts, each twice as large as the
-// one before. It takes 12 bits a name, up to twice that after it has grown. Not thread-safe.
+// one before. It takes 12 bits a name, up to three times that after it has grown. Not thread-safe.
 #pragma once
 
 #include "nodecore/sqlite/tables/change.h"
@@ -22,6 +22,8 @@ public:
     void add(Area area, QByteArrayView name);
     bool mayContain(Area area, QByteArrayView name) const;
 
+    // About how many different names were added.
+    size_t names() const { return m_names; }
     size_t bytes() const;
 
 private:
@@ -35,6 +37,7 @@ private:
     static bool contains(const Part& part, quint64 hash);
 
     std::vector<Part> m_parts; // names are added to the last one
+    size_t m_names = 0;
 };
 
 } // namespace ringmaster

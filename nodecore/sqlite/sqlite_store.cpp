@@ -12,8 +12,6 @@ namespace {
 
 // Entries that become clean in one turn of the event loop, so that the end of a fold delays nobody.
 constexpr int settleAtOnce = 2000;
-// Names that are read for the filter in one turn.
-constexpr int namesAtOnce = 1000;
 
 } // namespace
 
@@ -47,10 +45,16 @@ Result<Memtable::Entry*> SqliteStore::entryOf(Area area, const QByteArray& name)
 
 bool SqliteStore::mayBeStored(Area area, const QByteArray& name)
 {
-    if (!m_isFilterReady || m_filter.mayContain(area, name))
+    if (m_names.mayContain(area, name))
         return true;
     ++m_counters.savedReads;
     return false;
+}
+
+void SqliteStore::restartFilter()
+{
+    m_names.restart(m_slots);
+    fillFilter();
 }
 
 void SqliteStore::fillFilter()
@@ -58,16 +62,8 @@ void SqliteStore::fillFilter()
     if (!m_reader)
         return; // closed
     const auto began = std::chrono::steady_clock::now();
-    const auto names = m_reader->namesAfter(m_filterFilledUpTo, namesAtOnce);
-    if (!names)
-        return; // damaged: without a filter every read asks the disk, which reports the damage
-    for (const KeyedReader::Name& each : *names)
-        m_filter.add(each.area, each.name);
-    if (names->size() < size_t(namesAtOnce)) {
-        m_isFilterReady = true;
+    if (!m_names.fillSome(m_memtable, *m_reader))
         return;
-    }
-    m_filterFilledUpTo = names->back();
     if (!m_hasThread)
         return fillFilter();
     // Clients have three quarters of the time.
@@ -184,7 +180,7 @@ Result<void> SqliteStore::admit(PendingBatch& pending)
     for (PendingChange& change : pending.changes) {
         change.previous = change.entry->latest();
         if (change.change.next.present)
-            m_filter.add(change.change.area, change.change.name);
+            m_names.add(change.change.area, change.change.name);
         m_memtable.stage(*change.entry, change.change.next);
     }
     return {};
@@ -240,6 +236,8 @@ void SqliteStore::deliver()
     for (WriterEvent& event : m_mailbox.takeEvents())
         handle(event);
     settle();
+    if (m_names.isOutdated(m_totals.objects))
+        restartFilter();
 }
 
 void SqliteStore::settle()
@@ -383,7 +381,7 @@ StoreCounters SqliteStore::counters() const
 {
     StoreCounters counters = m_counters;
     counters.diskReads = m_reader ? m_reader->reads() : 0;
-    counters.filterBytes = m_filter.bytes();
+    counters.filterBytes = m_names.bytes();
     return counters;
 }
 

@@ -17,9 +17,9 @@
 #include "nodecore/sqlite/folder/identity.h"
 #include "nodecore/sqlite/folder/open_mark.h"
 #include "nodecore/sqlite/merged_scan.h"
-#include "nodecore/sqlite/name_filter.h"
 #include "nodecore/sqlite/opening.h"
 #include "nodecore/sqlite/store_counters.h"
+#include "nodecore/sqlite/stored_names.h"
 #include "nodecore/sqlite/writer.h"
 
 #include <QObject>
@@ -92,7 +92,8 @@ private:
 
     // Returns the memtable's entry, which is read from the keyed table if necessary.
     Result<Memtable::Entry*> entryOf(Area area, const QByteArray& name);
-    // Adds the names of stored records to the filter, some with each call.
+    // Fills m_names anew, in steps that leave most of the time to clients.
+    void restartFilter();
     void fillFilter();
     // False if the keyed table certainly has no such record.
     bool mayBeStored(Area area, const QByteArray& name);
@@ -135,9 +136,7 @@ private:
     const bool m_hasThread;
     std::unique_ptr<VolumeRoom> m_room; // outlives all connections
     std::unique_ptr<KeyedReader> m_reader;
-    NameFilter m_filter;
-    bool m_isFilterReady = false;                // contains the names of all records
-    KeyedReader::Name m_filterFilledUpTo{0, ""}; // until then
+    StoredNames m_names;
     Mailbox m_mailbox;
     std::unique_ptr<Writer> m_writer;
     QObject m_postbox; // lives on the owner's thread; last member, so that no call reaches destroyed ones

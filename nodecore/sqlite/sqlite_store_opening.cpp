@@ -36,7 +36,7 @@ Result<std::unique_ptr<SqliteStore>> SqliteStore::open(const SqliteStoreOptions&
         ready = store->settleIdentity();
     if (!ready)
         return tl::make_unexpected(ready.error());
-    store->fillFilter();
+    store->restartFilter();
     return store;
 }
 
@@ -46,17 +46,10 @@ Writer::Start SqliteStore::initialise(LoadedStore loaded)
     start.nextSeq = loaded.nextSeq;
     m_stoppedCleanly = loaded.journal.empty(); // closing a store folds its journal
     m_slots = loaded.slots;
-    // Each further part of the filter adds to its errors and to the time of a look-up.
-    size_t names = 128 * 1024;
-    for (const SlotSummary& slot : m_slots)
-        names += std::min<quint64>(slot.objects, 1024); // a damaged count must not exhaust the memory
-    m_filter = NameFilter(names);
     for (const LoadedStore::JournalRow& row : loaded.journal) {
         start.journal.addRow(row.seq, row.bytes);
         for (const Change& change : row.changes) {
             m_memtable.replay(change.area, change.name, change.next, row.seq);
-            if (change.next.present)
-                m_filter.add(change.area, change.name);
             // An interrupted fold may already have added this change to the summary.
             const bool isNew =
                 isSlot(change.area) && row.seq > loaded.groupSeqs[groupOf(static_cast<quint16>(change.area))];

@@ -107,6 +107,25 @@ private Q_SLOTS:
         QCOMPARE(*m_replica->read(keyNumber(7)), m_sound[7]);
     }
 
+    // The filter reads a thousand names at a time. Here the last of them sorts after all other keys.
+    void aDamagedNameHidesNoOtherRecord()
+    {
+        SqliteHarness harness;
+        harness.options().hasThread = false; // so the filter is filled at once
+        harness.options().checkUpToBytes = 0;
+        const QByteArray value(100, 'v');
+        for (int i = 1; i <= 1500; ++i)
+            harness.write(contract::put(1, "name" + QByteArray::number(10'000 + i), value));
+        harness.close();
+        QFile file(harness.databasePath());
+        QVERIFY(file.open(QIODevice::ReadWrite));
+        QByteArray whole = file.readAll();
+        QVERIFY(whole.contains("name11000") && file.seek(0));
+        QCOMPARE(file.write(whole.replace("name11000", "oame11000")), file.size());
+        file.close();
+        QCOMPARE(contract::durable(harness.store(), 1, "name11400"), std::optional(value));
+    }
+
     // Beside the record stands whether it has a value.
     void aRecordThatIsCalledATombstoneIsCalledLiveAgain()
     {

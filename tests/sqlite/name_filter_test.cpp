@@ -45,7 +45,7 @@ void NameFilterTest::fewOthersAre()
             affirmed += filter.mayContain(1, nameOf(i)) ? 1 : 0;
         const double share = static_cast<double>(affirmed) / names;
         qInfo("%.2f %% of the names that were never added, %zu bytes", 100 * share, filter.bytes());
-        QVERIFY(share < 0.05);
+        QVERIFY(share < (expected == names ? 0.01 : 0.05));
     }
 }
 

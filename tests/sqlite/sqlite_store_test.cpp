@@ -70,6 +70,35 @@ private Q_SLOTS:
         QCOMPARE(harness.store().counters().diskReads, quint64{101});
     }
 
+    // Each round keeps one key, so the filter is filled anew while some are folded and others are not.
+    void theFilterForgetsRemovedRecordsAndNoOthers()
+    {
+        constexpr int rounds = 140;
+        SqliteHarness harness;
+        harness.options().hasThread = false;
+        harness.options().durability = Durability::Relaxed;
+        harness.options().cacheBytes = 0;
+        harness.options().foldBytes = 200'000;
+        const quint64 bytesAtFirst = harness.store().counters().filterBytes;
+        for (int round = 0; round < rounds; ++round) {
+            WriteBatch batch = put(round, "kept", "v");
+            for (int i = 0; i < 1000; ++i) {
+                const Key key = keyOf("removed " + QByteArray::number(round * 1000 + i));
+                batch.putObject(Slot{static_cast<quint16>(round)}, key, "v", true);
+                batch.removeObject(Slot{static_cast<quint16>(round)}, key);
+            }
+            harness.write(std::move(batch));
+            harness.store().workNow();
+            harness.store().deliverNow();
+        }
+        QVERIFY(harness.store().counters().filterBytes < 2 * bytesAtFirst);
+        for (int round = 0; round < rounds; ++round)
+            QCOMPARE(durable(harness.store(), round, "kept"), Bytes("v"));
+        const quint64 savedBefore = harness.store().counters().savedReads;
+        QCOMPARE(durable(harness.store(), 0, "removed 5"), Bytes());
+        QCOMPARE(harness.store().counters().savedReads, savedBefore + 1);
+    }
+
     void aQuietStoreFoldsItsJournal()
     {
         SqliteHarness harness;

@@ -1,0 +1,93 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "nodecore/sqlite/stored_names.h"
+
+#include <algorithm>
+
+namespace ringmaster {
+
+namespace {
+
+constexpr int namesAtOnce = 1000;
+// Room for side tables and for growth. Each further part of the filter adds to its errors and to the time of
+// a look-up.
+constexpr size_t spareNames = size_t{128} * 1024;
+
+bool isNameBefore(const KeyedReader::Name& a, const KeyedReader::Name& b)
+{
+    return a.area != b.area ? a.area < b.area : ByBytes()(a.name, b.name);
+}
+
+} // namespace
+
+void StoredNames::restart(const std::vector<SlotSummary>& slots)
+{
+    size_t names = spareNames;
+    for (const SlotSummary& slot : slots)
+        names += std::min<quint64>(slot.objects, 1024); // a damaged count must not exhaust the memory
+    m_filter = NameFilter(names);
+    m_state = State::ReadingMemtable;
+    m_readUpTo = {};
+}
+
+bool StoredNames::isOutdated(quint64 objects) const
+{
+    // The entries of side tables are counted only by a filling.
+    const quint64 needed = std::max<quint64>(objects, m_namesWhenComplete);
+    return m_state == State::Complete && m_filter.names() / 2 > needed + spareNames / 4;
+}
+
+void StoredNames::add(Area area, QByteArrayView name)
+{
+    if (m_state != State::Damaged)
+        m_filter.add(area, name);
+}
+
+bool StoredNames::fillSome(const Memtable& memtable, KeyedReader& table)
+{
+    if (m_state == State::ReadingMemtable)
+        readMemtable(memtable);
+    if (m_state == State::ReadingTable)
+        readTable(table);
+    return m_state == State::ReadingMemtable || m_state == State::ReadingTable;
+}
+
+void StoredNames::readMemtable(const Memtable& memtable)
+{
+    Area area = m_readUpTo.area;
+    QByteArrayView name = m_readUpTo.name;
+    for (int i = 0; i < namesAtOnce; ++i) {
+        const Memtable::Entry* const entry = memtable.next(area, name, areaCount - 1);
+        if (!entry) {
+            m_state = State::ReadingTable;
+            m_readUpTo = {};
+            return;
+        }
+        area = entry->area();
+        name = entry->name();
+        if (entry->isPending() || entry->durable().present)
+            m_filter.add(area, name);
+    }
+    m_readUpTo = {area, name.toByteArray()};
+}
+
+// Names have no checksum, and going on from a damaged name would skip the sound names before it. So the next
+// step goes on only from a name that was seen to be in order with both of its neighbours.
+void StoredNames::readTable(KeyedReader& table)
+{
+    const auto names = table.namesAfter(m_readUpTo, namesAtOnce);
+    if (!names || !std::ranges::is_sorted(*names, isNameBefore) ||
+        (!names->empty() && !isNameBefore(m_readUpTo, names->front()))) {
+        m_state = State::Damaged;
+        return;
+    }
+    for (const KeyedReader::Name& each : *names)
+        m_filter.add(each.area, each.name);
+    if (std::ssize(*names) == namesAtOnce) {
+        m_readUpTo = (*names)[namesAtOnce - 2];
+    } else {
+        m_state = State::Complete;
+        m_namesWhenComplete = m_filter.names();
+    }
+}
+
+} // namespace ringmaster
