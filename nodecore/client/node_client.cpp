@@ -89,13 +89,16 @@ ClientError badAnswerTo(bool write, const QString& node, const QString& problem)
 }
 
 // Any web server may return errors, but only nodes explain them in JSON.
-ClientError errorOf(const NodeAnswer& answer, const QString& node)
+ClientError errorOf(bool write, const NodeAnswer& answer, const QString& node)
 {
     ClientError error = errorFrom(answer.status, answer.body);
     if (error.body.isEmpty()) {
         error = badAnswer(node, u"HTTP status %1 without an explanation"_s.arg(answer.status));
         error.status = answer.status;
     }
+    // A proxy that has lost the node's answer returns 502, 503 or 504.
+    if (write && answer.status >= 500 && !error.body.contains(field::error))
+        error.mayExist = true;
     return error;
 }
 
@@ -228,7 +231,7 @@ void NodeClient::Impl::callFor(NodeRequest request, std::chrono::milliseconds ti
              if (!answer)
                  return done(tl::make_unexpected(std::move(answer.error())));
              if (answer->status != 200)
-                 return done(parse.onError(errorOf(*answer, node)));
+                 return done(parse.onError(errorOf(write, *answer, node)));
              auto value = objectFrom(answer->body).and_then(parse.onObject);
              if (!value)
                  return done(tl::make_unexpected(badAnswerTo(write, node, value.error())));

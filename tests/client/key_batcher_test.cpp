@@ -171,9 +171,38 @@ private Q_SLOTS:
         QTRY_COMPARE(answers.values, 2);
     }
 
+    void aWriteWithAStrangeResultHasNotSucceeded()
+    {
+        FakeNode node([](const FakeRequest& request) {
+            return answerEach(request, [](const QJsonObject& entry) {
+                QJsonObject absent = failed(404, "absent");
+                absent.insert(QStringLiteral("key"), QStringLiteral("k0"));
+                return textOf(entry, "key") == QStringLiteral("k0") ? absent : QJsonObject();
+            });
+        });
+        KeyBatcher batcher({node.url()}, {}, {});
+        Answers answers;
+        batcher.put(key(0), "v", {}, {}, answers.counter());
+        batcher.put(key(1), "v", {}, {}, answers.counter());
+        QTRY_COMPARE(answers.values + answers.errors, 2);
+        QCOMPARE(answers.mayExist, 2);
+    }
+
+    void writesWithoutAnAnswerMayExist_data()
+    {
+        QTest::addColumn<int>("status");
+        QTest::addColumn<QByteArray>("body");
+        QTest::newRow("the connection ends") << 0 << QByteArray();
+        QTest::newRow("a proxy gives up") << 504 << QByteArray("<h1>Gateway Time-out</h1>");
+        QTest::newRow("a proxy gives up in JSON") << 502 << QByteArray(R"({"message":"Bad Gateway"})");
+    }
     void writesWithoutAnAnswerMayExist()
     {
-        FakeNode node([](const FakeRequest&) { return FakeAnswer::hangUp(); });
+        QFETCH(const int, status);
+        QFETCH(const QByteArray, body);
+        FakeNode node([&](const FakeRequest&) {
+            return status == 0 ? FakeAnswer::hangUp() : FakeAnswer{FakeAnswer::Kind::Answer, status, body};
+        });
         KeyBatcher batcher({node.url()}, {}, {});
         Answers answers;
         batcher.put(key(0), "v", {}, {}, answers.counter());

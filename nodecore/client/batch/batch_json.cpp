@@ -49,11 +49,14 @@ ClientResult<ClientValue> notUnderstood(const QString& problem, const ClientBatc
 ClientResult<ClientValue> resultFrom(const QJsonObject& object, const ClientBatchEntry& entry)
 {
     const int status = object.value(field::status).toInt();
-    if (status != 200 && status != httpStatusOf(ErrorWord::Absent))
+    if (status == 0)
+        return notUnderstood(u"a result has no status"_s, entry);
+    const bool isAbsent = entry.op == RequestTrace::Kind::Get && status == httpStatusOf(ErrorWord::Absent);
+    if (status != 200 && !isAbsent)
         return tl::make_unexpected(errorFrom(status, object));
     if (!isAbout(object, entry.key.bytes()))
         return notUnderstood(u"a result is for another key"_s, entry);
-    if (status != 200) {
+    if (isAbsent) {
         ClientValue absent;
         absent.context = object.value(field::context).toString().toLatin1();
         return absent;
