@@ -54,9 +54,19 @@ ClientError changedMeanwhile()
     ClientError error;
     error.status = httpStatusOf(ErrorWord::PreconditionFailed);
     error.word = ErrorWord::PreconditionFailed;
+    error.mayExist = true;
     error.message =
         u"The write got no answer, and the key has changed since. The value was not written again, "
         "because another client may have replaced or deleted it."_s;
+    return error;
+}
+
+// The error of the last attempt knows nothing of the earlier ones, and may say that nothing was written.
+ClientError afterEarlierWrites(ClientError error)
+{
+    if (!std::exchange(error.mayExist, true))
+        error.message =
+            u"An earlier write of this record may be stored. The last attempt: "_s + error.message;
     return error;
 }
 
@@ -209,7 +219,7 @@ void Importer::retryOrFail(const JobPtr& job, const ClientError& error)
         return;
     }
     ++m_failed;
-    Q_EMIT recordFailed(job->record, error);
+    Q_EMIT recordFailed(job->record, job->mayBeStored || job->next > 0 ? afterEarlierWrites(error) : error);
     finish(job);
 }
 

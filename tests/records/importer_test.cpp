@@ -77,6 +77,27 @@ private Q_SLOTS:
         QCOMPARE(m_client->last.status, 404);
     }
 
+    void aFailedRecordSaysThatAnEarlierAttemptMayBeStored()
+    {
+        int writes = 0;
+        FakeNode proxy([&](const FakeRequest& request) {
+            if (request.method != "PUT")
+                return forward(request);
+            if (writes++ == 0)
+                return FakeAnswer::hangUp();
+            return FakeAnswer{FakeAnswer::Kind::Answer, 507,
+                              R"({"error":"read_only","message":"Nothing was written."})"};
+        });
+        Importer importer({proxy.url()}, {});
+        std::optional<ClientError> told;
+        connect(&importer, &Importer::recordFailed, this,
+                [&told](const Record&, const ClientError& error) { told = error; });
+        importer.add({"k", {"v"}, 0});
+        QTRY_VERIFY_WITH_TIMEOUT(told.has_value(), 30000);
+        QVERIFY(told->mayExist);
+        QVERIFY2(told->message.contains(QStringLiteral("may be stored")), qPrintable(told->message));
+    }
+
     void theConditionOfARetryTravelsInABatchToo()
     {
         m_client->ask("DELETE", path);
