@@ -11,13 +11,51 @@ using namespace ringmaster;
 
 namespace {
 
+// The fixture's node answers inside the call, so commands would never overlap. Here writes take one turn of
+// the event loop, and reads take none and two in alternation: each kind overtakes the other unless it waits.
+class OverlappingKeys final : public KeyService {
+public:
+    explicit OverlappingKeys(KeyService& keys)
+        : m_keys(keys)
+    {}
+
+    void get(GetRequest request, GetCallback done) override
+    {
+        after(m_reads++ % 2 * 2, [this, request, done] { m_keys.get(request, done); });
+    }
+    void put(PutRequest request, PutCallback done) override
+    {
+        after(1, [this, request, done] { m_keys.put(request, done); });
+    }
+    void placement(const Key& key, PlacementCallback done) override { m_keys.placement(key, done); }
+    void keys(const ObjectCursor& from, const QByteArray& prefix, int limit, KeysCallback done) override
+    {
+        m_keys.keys(from, prefix, limit, done);
+    }
+    const ClusterSecrets& secrets() const override { return m_keys.secrets(); }
+    int mostReplicas() const override { return m_keys.mostReplicas(); }
+
+private:
+    void after(int turns, const std::function<void()>& call)
+    {
+        if (turns == 0)
+            return call();
+        QMetaObject::invokeMethod(
+            &m_postbox, [this, turns, call] { after(turns - 1, call); }, Qt::QueuedConnection);
+    }
+
+    KeyService& m_keys;
+    int m_reads = 0;
+    QObject m_postbox;
+};
+
 class RespNode {
 public:
     explicit RespNode(int replicas = 1, RespServerOptions options = {})
         : m_fixture(replicas)
     {
         options.warn = [this](const QString& line) { log.append(line); };
-        server.emplace(RespPorts{m_fixture.node(), m_fixture.node()}, m_fixture.server().clientMemory(),
+        server.emplace(RespPorts{m_keys, m_fixture.node()}, m_fixture.server().clientMemory(),
                        std::move(options));
         if (!m_fixture.waitUntilServing() || !server->serve(QStringLiteral("127.0.0.1:0")))
             qFatal("The node does not serve.");
@@ -27,6 +65,7 @@ public:
 
 private:
     HttpNodeFixture m_fixture;
+    OverlappingKeys m_keys{m_fixture.node()};
 
 public:
     QStringList log;
@@ -45,12 +84,12 @@ public:
     {
         socket.write(commands);
         QByteArray received;
-        (void)QTest::qWaitFor(
-            [&] {
-                received += socket.readAll();
-                return received.endsWith(end) || isClosed();
-            },
-            10'000);
+        // qWaitFor() would sleep after each turn. The node's timer ends each wait.
+        const QDeadlineTimer deadline(30'000);
+        do {
+            QCoreApplication::processEvents(QEventLoop::WaitForMoreEvents);
+            received += socket.readAll();
+        } while (!received.endsWith(end) && !isClosed() && !deadline.hasExpired());
         return received;
     }
     bool isClosed() const { return socket.state() == QAbstractSocket::UnconnectedState; }
@@ -113,6 +152,9 @@ void RespServerTest::commandsAnswerAsInRedis_data()
         "$-1\r\n$1\r\na\r\n$1\r\nb\r\n$1\r\nb\r\n");
     row("several", "MSET a 1 b 2\r\nMGET a none b\r\nEXISTS a a none\r\nDEL a b none\r\nEXISTS a b\r\n",
         "+OK\r\n*3\r\n$1\r\n1\r\n$-1\r\n$1\r\n2\r\n:2\r\n:2\r\n:0\r\n");
+    row("scan after a write", "SET k v\r\nSCAN 0\r\n", "+OK\r\n*2\r\n$1\r\n0\r\n*1\r\n$1\r\nk\r\n");
+    row("write after reads", "SET k a\r\nGET k\r\nGET k\r\nSET k b\r\nGET k\r\n",
+        "+OK\r\n$1\r\na\r\n$1\r\na\r\n+OK\r\n$1\r\nb\r\n");
     row("wrong", "GET\r\nSET k v EX 5\r\nSET k v WHAT\r\nFLUSHALL\r\nMSET a 1 b\r\nSELECT 1\r\n",
         "-ERR wrong number of arguments for 'get' command\r\n"
         "-ERR values do not expire here: leave out EX. Nothing was written\r\n"
@@ -236,8 +278,8 @@ void RespServerTest::whoeverSpeaksNonsenseIsToldAndClosed()
 {
     const RespNode node;
     RespClient client(node);
-    QVERIFY(client.ask("SET k v\r\n*1\r\n:5\r\nGET k\r\n")
-                .endsWith("-ERR Protocol error: expected '$', got ':'\r\n"));
+    const QByteArray replies = "+OK\r\n-ERR Protocol error: expected '$', got ':'\r\n";
+    QCOMPARE(client.ask("SET k v\r\n*1\r\n:5\r\nGET k\r\n", replies), replies);
     QTRY_VERIFY(client.isClosed());
 }
 

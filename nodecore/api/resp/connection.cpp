@@ -81,6 +81,8 @@ void RespConnection::handle(RespCommand received)
 
 bool RespConnection::mayBegin(const Command& command) const
 {
+    if (command.spec->name == QByteArrayView("scan")) // reads all keys
+        return calls() == 0;
     return std::none_of(command.keys.begin(), command.keys.end(), [&](const QByteArray& key) {
         const auto use = m_keysInUse.constFind(key);
         return use != m_keysInUse.cend() && (use->isWritten || command.spec->isWrite);

@@ -6,7 +6,7 @@
 
 namespace ringmaster {
 
-// May take as many steps as the square of the pattern's length times the text's length.
+// May take as many steps as the pattern's length times the text's length.
 bool matchesGlob(QByteArrayView pattern, QByteArrayView text);
 // Returns the bytes that every match begins with.
 QByteArray literalPrefixOf(QByteArrayView pattern);
