@@ -47,8 +47,11 @@ set_target_properties(ringmaster_values ringmaster_engine ringmaster_history PRO
 # Floor 5: disks and sockets.
 ringmaster_library(ringmaster_outside
     ROOMS sqlite stream peer http httpclient
+        tls
     LIBS ringmaster_engine Qt6::Network Qt6::Sql Qt6::HttpServer Qt6::WebSockets
     HEADERS ${ringmaster_outside_headers})
+
+target_link_libraries(ringmaster_outside PRIVATE OpenSSL::SSL)
 
 # Floors 6 and 7: what the programs are made of. A whole node, and what others see of one.
 ringmaster_library(ringmaster_programs

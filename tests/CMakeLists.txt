@@ -36,6 +36,7 @@ add_dependencies(unit_tests ringnode)
 # sanitizers, since all unit tests would take as long again as everything else.
 add_custom_target(door_tests)
 set(door_rooms version wire sqlite stream peer http httpclient api host client load records)
+list(APPEND door_rooms tls)
 
 set(test_environment "QT_QPA_PLATFORM=offscreen;QT_LOGGING_RULES=qt.qpa.*=false")
 # The window must neither read nor change the settings of the person who runs the tests.
@@ -83,6 +84,7 @@ endforeach()
 foreach(room sqlite stream peer http httpclient api host client load records check supervise remote scenario)
     ringmaster_tests(${room} unit)
 endforeach()
+ringmaster_tests(tls unit)
 # Some 4 000 runs over a disk that fails at every point: they wait for real syncs.
 set_tests_properties(sqlite_torture_test PROPERTIES TIMEOUT 900
     ENVIRONMENT "${test_environment};QTEST_FUNCTION_TIMEOUT=880000")

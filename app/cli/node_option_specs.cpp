@@ -80,6 +80,26 @@ const QList<OptionSpec>& membershipSpecs()
     return specs;
 }
 
+const QList<OptionSpec>& tlsSpecs()
+{
+    static const QList<OptionSpec> specs{
+        {QStringLiteral("tls-cert"), QStringLiteral("FILE"),
+         QStringLiteral(
+             "the node's certificate, as \"ringctl pki issue\" makes it. Turns on TLS and "
+             "authentication on every port; needs --tls-key and --tls-ca. The node loads the three "
+             "files again when they change, and on SIGHUP")},
+        {QStringLiteral("tls-key"), QStringLiteral("FILE"), QStringLiteral("the private key of --tls-cert")},
+        {QStringLiteral("tls-ca"), QStringLiteral("FILE"),
+         QStringLiteral("the certificate of the cluster's authority, which vouches for nodes and users; the "
+                        "file may hold several")},
+        {QStringLiteral("insecure"),
+         {},
+         QStringLiteral("listen on other addresses than loopback without TLS: whoever reaches the node can "
+                        "read, change and delete all data")},
+    };
+    return specs;
+}
+
 const QList<OptionSpec>& processSpecs()
 {
     static const QList<OptionSpec> specs{
@@ -148,7 +168,7 @@ const QList<OptionSpec>& processSpecs()
 
 const QList<OptionSpec>& nodeOptionSpecs()
 {
-    static const QList<OptionSpec> specs = clusterSpecs() + membershipSpecs() + processSpecs();
+    static const QList<OptionSpec> specs = clusterSpecs() + tlsSpecs() + membershipSpecs() + processSpecs();
     return specs;
 }
 
@@ -171,7 +191,7 @@ ProgramText nodeText()
     text.exitCodes = {
         {0, QStringLiteral("stopped by SIGTERM or SIGINT")},
         {1, QStringLiteral("a failure without a code of its own")},
-        {2, QStringLiteral("invalid command line, environment or configuration file")},
+        {2, QStringLiteral("invalid command line, environment, configuration file or TLS files")},
         {3, QStringLiteral(
                 "the data folder cannot be used: it is damaged, belongs to another node or cluster, comes "
                 "from a newer version, or is in use by another process; the folder is unchanged")},

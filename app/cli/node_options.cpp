@@ -112,6 +112,17 @@ bool readFlag(ValueReader& from, const QString& name)
     return from.choice(name, {QStringLiteral("false"), QStringLiteral("true")}, 0) == 1;
 }
 
+void readTls(ValueReader& from, NodeOptions& to)
+{
+    const QStringList names{QStringLiteral("tls-cert"), QStringLiteral("tls-key"), QStringLiteral("tls-ca")};
+    to.host.insecure = readFlag(from, QStringLiteral("insecure"));
+    if (std::none_of(names.begin(), names.end(), [&from](const QString& name) { return from.has(name); }))
+        return;
+    for (const QString& name : names)
+        from.require(name, QStringLiteral("TLS needs all of --tls-cert, --tls-key and --tls-ca."));
+    to.host.tls = TlsFiles{from.text(names[0]), from.text(names[1]), from.text(names[2])};
+}
+
 // Returns nothing if the option is not set: the cluster's quorum applies. maxQuorum: the largest N that the
 // cluster may have.
 std::optional<int> readQuorum(ValueReader& from, const QString& name, int maxQuorum)
@@ -315,6 +326,7 @@ Result<NodeCommand> parseNodeCommand(const QStringList& arguments, const QMap<QS
     ValueReader reader(values);
     readIdentity(reader, command.options);
     readAddresses(reader, command.options);
+    readTls(reader, command.options);
     readDialects(reader, command.options);
     readPlacement(reader, command.options);
     readTokens(reader, command.options);

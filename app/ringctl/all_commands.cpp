@@ -23,6 +23,7 @@ const QList<Group>& groups()
                                          benchCommands()},
         {u"Consistency"_s, checkCommands() + stalenessCommands()},
         {u"Changing the ring"_s, whatIfCommands() + changeCommands()},
+        {u"Certificates"_s, pkiCommands()},
         {u"Fault injection, for demos and tests"_s, faultCommands() + scenarioCommands()},
         {u"Shell and manual"_s, textCommands()}};
     return all;

@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/ringnode/node_program.h"
 
+#include "app/ringnode/reload_signal.h"
 #include "app/ringnode/stop_signals.h"
+#include "nodecore/host/node_doors.h"
 #include "nodecore/host/process_stats.h"
 #include "nodecore/host/system_random.h"
 #include "nodecore/node/data_folder.h"
@@ -49,6 +51,13 @@ NodeExitCode NodeProgram::run()
 
 NodeExitCode NodeProgram::runUntilStopped()
 {
+    const ReloadSignal hangUp([this] {
+        if (m_host)
+            m_host->reloadTls();
+    });
+    // The host checks this again. A mistake here should not leave a data folder behind.
+    if (const auto doors = NodeDoors::open(m_options.host, m_log); !doors)
+        return refuse(NodeExitCode::Usage, doors.error());
     if (const auto failed = openStore())
         return *failed;
     StopSignals signals_;

@@ -118,6 +118,8 @@ OutsideStats HttpServer::Impl::outside() const
         stats.store = m_options.store();
     if (m_options.process)
         stats.process = m_options.process();
+    if (m_options.security)
+        stats.security = m_options.security();
     if (m_listener) {
         stats.clientConnections = m_listener->connectionCount();
         stats.clients = m_listener->budget().stats();
@@ -149,6 +151,7 @@ HttpListenerOptions HttpServer::Impl::listenerOptions()
     options.idleTimeout = m_options.idleTimeout;
     options.headTimeout = m_options.headTimeout;
     options.bodyTimeout = m_options.bodyTimeout;
+    options.makeStream = m_options.makeStream;
     options.memory = m_options.memory;
     options.warn = m_options.warn;
     options.errorsOf = [this](QByteArrayView path) { return m_router.errorsOf(path); };
@@ -168,8 +171,10 @@ Result<void> HttpServer::Impl::listen(const QString& text)
     if (!address)
         return tl::make_unexpected(address.error());
 
-    auto listener =
-        std::make_unique<HttpListener>(listenerOptions(), HostPolicy(where->host, m_options.allowedHosts));
+    const bool hasTls = m_options.security && m_options.security().tls;
+    const auto scheme = hasTls ? HostPolicy::Scheme::Https : HostPolicy::Scheme::Http;
+    auto listener = std::make_unique<HttpListener>(listenerOptions(),
+                                                   HostPolicy(where->host, m_options.allowedHosts, scheme));
     if (!listener->listen(*address, where->port)) {
         return failure(
             ErrorCode::Unavailable,

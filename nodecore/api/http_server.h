@@ -11,6 +11,7 @@
 #include "nodecore/http/guard.h"
 #include "nodecore/http/routing/route.h"
 #include "nodecore/node/node.h"
+#include "nodecore/stream/socket_stream.h"
 
 #include <QObject>
 
@@ -32,6 +33,7 @@ struct HttpServerOptions {
     Duration idleTimeout = std::chrono::seconds(75);
     Duration headTimeout = std::chrono::seconds(10); // from the first byte of a head to its end
     Duration bodyTimeout = std::chrono::seconds(60);
+    StreamMaker makeStream = SocketStream::over;
     // Host names that requests may use besides the listening address, localhost and numeric addresses.
     QStringList allowedHosts;
     // Names of the dialects to serve besides the native API; unknown names are ignored.
@@ -43,6 +45,7 @@ struct HttpServerOptions {
     std::function<PeersOutside()> peers;      // for the statistics; may be empty
     std::function<StoreCounters()> store;     // likewise
     std::function<ProcessStats()> process;    // likewise
+    std::function<NodeSecurity()> security;   // likewise
     std::function<void(const QString&)> warn; // for the log; may be empty
     // Must outlive the server. Null: faults cannot be injected.
     FaultPort* faults = nullptr;

@@ -346,6 +346,11 @@ QByteArray metricsText(const NodeHealth& node, const OutsideStats& outside)
     text.sample("serving", {}, node.isServing() ? 1 : 0);
     text.begin("storage_writable", Kind::Gauge, "0 if the disk is full or has failed.");
     text.sample("storage_writable", {}, stats.storage.state == StoreHealth::State::Ok ? 1 : 0);
+    if (outside.security.tls) {
+        constexpr QByteArrayView name = "certificate_expiry_timestamp_seconds";
+        text.begin(name, Kind::Gauge, "When the node's certificate, or that of its authority, expires.");
+        text.sample(name, {}, static_cast<double>(outside.security.certificateExpires));
+    }
     QByteArrayView last;
     for (const Metric& metric : table) {
         if (metric.name != last)

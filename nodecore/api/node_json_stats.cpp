@@ -174,6 +174,12 @@ void writeStatsInto(JsonWriter& json, const NodeHealth& node, const OutsideStats
     for (const LatencyMetric& metric : latencyMetrics())
         writeLatency(json, metric.operation, stats.*metric.recent, stats.*metric.sinceStart);
     json.endObject();
+    json.name(NodeSecurity::objectName);
+    json.beginObject();
+    json.booleanField(NodeSecurity::tlsField, figures.outside.security.tls);
+    json.booleanField(NodeSecurity::insecureField, figures.outside.security.insecure);
+    json.integerField(NodeSecurity::expiresField, figures.outside.security.certificateExpires);
+    json.endObject();
     json.name(field::storage);
     json.beginObject();
     json.textField(field::state, wordOf(stats.storage.state));

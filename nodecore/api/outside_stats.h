@@ -2,6 +2,7 @@
 // Statistics of what surrounds a node, for /api/v1/stats: its connections, disk and process.
 #pragma once
 
+#include "nodecore/api/words/security.h"
 #include "nodecore/http/routing/router.h"
 #include "nodecore/sqlite/store_counters.h"
 #include "nodecore/stream/memory_budget.h"
@@ -23,6 +24,7 @@ struct ProcessStats {
 
 struct OutsideStats {
     ProcessStats process;
+    NodeSecurity security;
     PeersOutside peers;
     int clientConnections = 0; // without listeners to events
     HeldStats clients;

@@ -3,6 +3,7 @@
 
 #include "nodecore/api/dialects/bitacora/avro/server.h"
 #include "nodecore/api/resp/server.h"
+#include "nodecore/host/node_doors.h"
 #include "nodecore/host/node_faults.h"
 #include "nodecore/host/system_clock.h"
 #include "nodecore/host/system_random.h"
@@ -23,7 +24,8 @@ namespace ringmaster {
 
 class NodeHost::Impl final : public NodeObserver, public PeerHandler {
 public:
-    Impl(NodeHostOptions givenOptions, Store& givenStore, Log& givenLog);
+    Impl(NodeHostOptions givenOptions, std::unique_ptr<NodeDoors> givenDoors, Store& givenStore,
+         Log& givenLog);
     ~Impl() override;
 
     Result<void> open();
@@ -49,6 +51,7 @@ public:
     SystemClock clock;
     SystemRandom random;
     // In order of their dependencies, so that they are destroyed in the opposite order.
+    std::unique_ptr<NodeDoors> doors;
     PeerTransport transport;
     PeerDatagrams datagrams;
     SystemWorker worker;
@@ -79,10 +82,12 @@ private:
     std::unique_ptr<TurnEnd> m_turnEnd;
 };
 
-NodeHost::Impl::Impl(NodeHostOptions givenOptions, Store& givenStore, Log& givenLog)
+NodeHost::Impl::Impl(NodeHostOptions givenOptions, std::unique_ptr<NodeDoors> givenDoors, Store& givenStore,
+                     Log& givenLog)
     : options(std::move(givenOptions))
     , store(givenStore)
     , log(givenLog)
+    , doors(std::move(givenDoors))
     , transport(options.peers)
 {
     if (options.faultInjection)
@@ -171,6 +176,9 @@ Result<void> NodeHost::Impl::open()
         return tl::make_unexpected(made.error());
     node = std::move(*made);
     HttpServerOptions httpOptions = options.http;
+    httpOptions.makeStream = doors->forHttp();
+    httpOptions.security = [this] { return doors->security(); };
+    httpOptions.allowedHosts += doors->certifiedHosts();
     httpOptions.faults = faults.get();
     httpOptions.clock = &clock;
     httpOptions.peers = [this] { return PeersOutside{transport.queuedBytes(), transport.held()}; };
@@ -188,6 +196,7 @@ Result<void> NodeHost::Impl::open()
 Result<void> NodeHost::Impl::serveAvro()
 {
     AvroServerOptions avroOptions;
+    avroOptions.makeStream = doors->forAvro();
     avroOptions.maxValueBytes = options.node.maxValueBytes;
     avroOptions.warn = [this](const QString& line) { log.write({Severity::Warning, "avro", line}); };
     avro = std::make_unique<AvroServer>(*node, http->clientMemory(), std::move(avroOptions));
@@ -197,6 +206,7 @@ Result<void> NodeHost::Impl::serveAvro()
 Result<void> NodeHost::Impl::serveRedis()
 {
     RespServerOptions redisOptions;
+    redisOptions.makeStream = doors->forRedis();
     redisOptions.maxCommandBytes = std::max(redisOptions.maxCommandBytes, 2 * options.node.maxValueBytes);
     redisOptions.siblings = options.redisSiblings;
     redisOptions.warn = [this](const QString& line) { log.write({Severity::Warning, "redis", line}); };
@@ -210,6 +220,7 @@ void NodeHost::Impl::start()
     // After a turn of the event loop nextDue() cannot change any more: requests, messages of peers, timers
     // and callbacks of the store all run before its end.
     m_turnEnd = std::make_unique<TurnEnd>([this] { turnEnded(); });
+    doors->startWarnings();
     node->start();
     transport.attach(this);
     datagrams.setReceiver(
@@ -318,7 +329,11 @@ void NodeHost::Impl::happened(const NodeEvent& event)
 
 Result<std::unique_ptr<NodeHost>> NodeHost::create(NodeHostOptions options, Store& store, Log& log)
 {
-    auto impl = std::make_unique<Impl>(std::move(options), store, log);
+    auto doors = NodeDoors::open(options, log);
+    if (!doors)
+        return tl::make_unexpected(doors.error());
+    options.peers.makeStream = (*doors)->forPeers(options.peers.makeStream);
+    auto impl = std::make_unique<Impl>(std::move(options), std::move(*doors), store, log);
     if (const auto opened = impl->open(); !opened)
         return tl::make_unexpected(opened.error());
     return std::unique_ptr<NodeHost>(new NodeHost(std::move(impl)));
@@ -335,6 +350,11 @@ NodeHost::~NodeHost() = default;
 void NodeHost::start()
 {
     m_impl->start();
+}
+
+void NodeHost::reloadTls()
+{
+    m_impl->doors->reload();
 }
 
 Node& NodeHost::node()

@@ -7,11 +7,13 @@
 #include "nodecore/api/resp/commands.h"
 #include "nodecore/node/node.h"
 #include "nodecore/peer/transport.h"
+#include "nodecore/tls/files.h"
 
 #include <QObject>
 
 #include <functional>
 #include <memory>
+#include <optional>
 
 namespace ringmaster {
 
@@ -24,6 +26,10 @@ struct NodeHostOptions {
     QString advertisedHost;
     PeerTransportOptions peers;
     HttpServerOptions http;
+    // Turns on TLS on every port. Without TLS the node listens only on loopback addresses, unless `insecure`
+    // is set.
+    std::optional<TlsFiles> tls;
+    bool insecure = false;
     // Address for Bitacora's Avro protocol; empty: disabled.
     QString avroAddress;
     // Address for clients of Redis; empty: disabled.
@@ -39,13 +45,16 @@ class NodeHost : public QObject {
 public:
     // Binds the addresses and creates the node, which stays unknown to others until start(). store and log
     // must outlive the host. Errors: Unavailable if an address is not available, Malformed if the
-    // configuration is inconsistent, and those of Node::create if the store does not fit.
+    // configuration is inconsistent or unsafe (see NodeDoors), and those of Node::create if the store does
+    // not fit.
     [[nodiscard]] static Result<std::unique_ptr<NodeHost>> create(NodeHostOptions options, Store& store,
                                                                   Log& log);
     // Ends at once and closes all connections.
     ~NodeHost() override;
 
     void start();
+    // Loads the TLS files again, and logs the outcome. The node also does this by itself when they change.
+    void reloadTls();
 
     Node& node();
     const Node& node() const;

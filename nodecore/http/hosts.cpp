@@ -13,13 +13,14 @@ namespace {
 
 struct Authority {
     QByteArrayView host; // an IPv6 address without brackets
-    qint64 port = 80;
+    qint64 port = 0;
     bool isBracketed = false;
 };
 
-std::optional<Authority> parseAuthority(QByteArrayView text)
+std::optional<Authority> parseAuthority(QByteArrayView text, HostPolicy::Scheme scheme)
 {
     Authority authority;
+    authority.port = scheme == HostPolicy::Scheme::Https ? 443 : 80;
     QByteArrayView port;
     if (text.startsWith('[')) {
         const qsizetype close = text.indexOf(']');
@@ -73,7 +74,8 @@ HttpRefusal forbidden(const QString& message)
 
 } // namespace
 
-HostPolicy::HostPolicy(const QString& listeningHost, const QStringList& allowedHosts)
+HostPolicy::HostPolicy(const QString& listeningHost, const QStringList& allowedHosts, Scheme scheme)
+    : m_scheme(scheme)
 {
     m_names.append("localhost");
     for (const QString& name : QStringList(listeningHost) + allowedHosts) {
@@ -84,7 +86,7 @@ HostPolicy::HostPolicy(const QString& listeningHost, const QStringList& allowedH
 
 bool HostPolicy::isOurs(QByteArrayView text) const
 {
-    const std::optional<Authority> authority = parseAuthority(text);
+    const std::optional<Authority> authority = parseAuthority(text, m_scheme);
     if (!authority)
         return false;
     if (authority->isBracketed) {
@@ -108,10 +110,11 @@ std::optional<HttpRefusal> HostPolicy::judge(const HttpRequest& request) const
     if (!request.origin || !(request.isWrite() || request.wantsWebSocket))
         return std::nullopt;
 
-    constexpr QByteArrayView scheme = "http://";
-    const bool isHttp = request.origin->startsWith(scheme);
-    const auto origin = isHttp ? parseAuthority(request.origin->sliced(scheme.size())) : std::nullopt;
-    const auto host = parseAuthority(request.host);
+    const QByteArrayView scheme = m_scheme == Scheme::Https ? "https://" : "http://";
+    const bool hasScheme = request.origin->startsWith(scheme);
+    const auto origin =
+        hasScheme ? parseAuthority(request.origin->sliced(scheme.size()), m_scheme) : std::nullopt;
+    const auto host = parseAuthority(request.host, m_scheme);
     const bool same =
         origin && host && origin->port == host->port && equalsIgnoringCase(origin->host, host->host);
     if (same)

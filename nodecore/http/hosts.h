@@ -16,8 +16,9 @@ namespace ringmaster {
 
 class HostPolicy {
 public:
+    enum class Scheme { Http, Https };
     // listeningHost: the configured host to listen on, without a port.
-    HostPolicy(const QString& listeningHost, const QStringList& allowedHosts);
+    HostPolicy(const QString& listeningHost, const QStringList& allowedHosts, Scheme scheme = Scheme::Http);
 
     // Returns nothing if the request is allowed.
     std::optional<HttpRefusal> judge(const HttpRequest& request) const;
@@ -27,6 +28,7 @@ public:
 
 private:
     QList<QByteArray> m_names; // lower case
+    Scheme m_scheme;
 };
 
 } // namespace ringmaster

@@ -48,6 +48,7 @@ public:
         State state = State::Open;
     };
     static constexpr size_t maxParts = 32;
+    static constexpr qsizetype sharedSecretBytes = 32;
 
     ByteStream() = default;
     virtual ~ByteStream() = default; // closes the stream
@@ -58,7 +59,8 @@ public:
     void setUser(User& user) { m_user = &user; }
 
     [[nodiscard]] virtual Moved read(std::span<char> into) = 0;
-    // Writes the parts in order, as much as the stream accepts now. At most maxParts parts.
+    // Writes the parts in order, as much as the stream accepts now. At most maxParts parts. After an
+    // incomplete write, the next one must begin with the bytes that were not accepted.
     [[nodiscard]] virtual Moved write(std::span<const QByteArrayView> parts) = 0;
     // True if the last write was incomplete; streamWritable() will follow.
     virtual bool isBlocked() const = 0;
@@ -75,6 +77,9 @@ public:
     // Null if the other side has shown no certificate. Known once the first byte was read, and valid as long
     // as the stream.
     virtual const RemoteCertificate* remoteCertificate() const { return nullptr; }
+    // Returns sharedSecretBytes that only the two sides of this stream know, and that differ for each label
+    // (RFC 5705). Available once the first byte was read; empty if the stream is not encrypted.
+    virtual QByteArray sharedSecret(QByteArrayView /*label*/) const { return {}; }
     // Returns the cause of State::Broken, for the log.
     virtual QString problem() const = 0;
 

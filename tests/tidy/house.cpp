@@ -87,6 +87,8 @@ const QList<Agreement>& agreements()
          QStringLiteral("a Membership has a failure detector")},
         {QStringLiteral("nodecore/membership"), QStringLiteral("nodecore/ringchange"),
          QStringLiteral("a Membership carries out what ringchange/ decides")},
+        {QStringLiteral("nodecore/tls"), QStringLiteral("nodecore/stream"),
+         QStringLiteral("an encrypted connection is a stream over a stream")},
         {QStringLiteral("nodecore/peer"), QStringLiteral("nodecore/stream"),
          QStringLiteral("links between members are streams")},
         {QStringLiteral("nodecore/http"), QStringLiteral("nodecore/stream"),
@@ -133,6 +135,7 @@ const QList<Room>& rooms()
         {QStringLiteral("nodecore/api/words"), 4}, // before the room that it stands in
         {QStringLiteral("nodecore/sqlite"), 5},
         {QStringLiteral("nodecore/stream"), 5},
+        {QStringLiteral("nodecore/tls"), 5},
         {QStringLiteral("nodecore/peer"), 5},
         {QStringLiteral("nodecore/http"), 5},
         {QStringLiteral("nodecore/httpclient"), 5},

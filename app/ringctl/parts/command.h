@@ -66,5 +66,6 @@ QList<Command> resolveCommands();     // resolve
 QList<Command> faultCommands();       // fault show, clear, cut, delay, loss, heal, pause, disk, clock
 QList<Command> scenarioCommands();    // scenario run, list, show
 QList<Command> textCommands();        // completion, manual
+QList<Command> pkiCommands();         // pki init, issue, renew, show
 
 } // namespace ringmaster::ctl

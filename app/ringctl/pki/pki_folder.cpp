@@ -1,0 +1,161 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "app/ringctl/pki/pki_folder.h"
+
+#include "nodecore/members/member.h"
+#include "nodecore/sqlite/folder/durable_file.h"
+
+#include <sys/stat.h>
+
+namespace ringmaster::ctl {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr auto authorityName = "ca"_L1;
+// A certificate is valid from an hour ago, for machines whose clock is behind.
+constexpr qint64 backdatedSeconds = 3600;
+
+Result<void> judgeName(const QString& name)
+{
+    if (name == authorityName)
+        return failure(ErrorCode::Malformed, u"The name ca belongs to the authority. Choose another one."_s);
+    if (!isValidNodeName(name))
+        return failure(ErrorCode::Malformed,
+                       u"\"%1\" is not a name: use 1 to 64 of a-z A-Z 0-9 . _ -"_s.arg(name.left(80)));
+    return {};
+}
+
+QStringList hostsOfNode(const QString& name, QStringList hosts)
+{
+    hosts += {name, u"localhost"_s, u"127.0.0.1"_s, u"::1"_s};
+    hosts.removeDuplicates();
+    return hosts;
+}
+
+Result<void> writeSecret(const QString& path, const QByteArray& bytes)
+{
+    const mode_t before = ::umask(0077);
+    const Result<void> written = writeDurably(path, bytes);
+    ::umask(before);
+    return written;
+}
+
+} // namespace
+
+QString PkiFolder::certificateFile(const QString& name) const
+{
+    return m_folder.filePath(name + u".crt"_s);
+}
+
+QString PkiFolder::keyFile(const QString& name) const
+{
+    return m_folder.filePath(name + u".key"_s);
+}
+
+QStringList PkiFolder::issuedNames() const
+{
+    QStringList names;
+    for (const QFileInfo& file :
+         m_folder.entryInfoList({u"*.crt"_s}, QDir::Files | QDir::Hidden, QDir::Name)) {
+        const QString name = file.completeBaseName();
+        if (name != authorityName && QFile::exists(keyFile(name)))
+            names.append(name);
+    }
+    return names;
+}
+
+Result<PkiFolder::Entry> PkiFolder::createAuthority(int days) const
+{
+    for (const QString& file : {keyFile(authorityName), certificateFile(authorityName)}) {
+        if (QFile::exists(file))
+            return failure(ErrorCode::Conflict,
+                           u"%1 exists, and is unchanged. Add certificates with \"ringctl "
+                           "pki issue\", or choose another folder."_s.arg(file));
+    }
+    if (!m_folder.mkpath(u"."_s))
+        return failure(ErrorCode::Unavailable, u"The folder %1 cannot be created."_s.arg(m_folder.path()));
+    const QDateTime now = QDateTime::currentDateTimeUtc();
+    return ringmaster::createAuthority(now.addSecs(-backdatedSeconds), now.addDays(days))
+        .and_then([this](const CertifiedKey& made) { return storeNew(authorityName, made); });
+}
+
+Result<PkiFolder::Entry> PkiFolder::issue(CertificateKind kind, const QString& name, const QStringList& hosts,
+                                          int days) const
+{
+    if (const auto judged = judgeName(name); !judged)
+        return tl::make_unexpected(judged.error());
+    for (const QString& file : {certificateFile(name), keyFile(name)}) {
+        if (QFile::exists(file))
+            return failure(
+                ErrorCode::Conflict,
+                u"%1 exists, and is unchanged. Renew it with \"ringctl pki renew\", or delete %2.crt "
+                "and %2.key to get a new key."_s.arg(file, name));
+    }
+    const QStringList all = kind == CertificateKind::Node ? hostsOfNode(name, hosts) : QStringList();
+    return sign({.kind = kind, .name = name, .hosts = all}, days).and_then([&](const CertifiedKey& made) {
+        return storeNew(name, made);
+    });
+}
+
+Result<PkiFolder::Entry> PkiFolder::renew(const QString& name, const QStringList& hosts, int days) const
+{
+    const auto old = judgeName(name).and_then([&] { return certificatesInFile(certificateFile(name)); });
+    if (!old)
+        return tl::make_unexpected(old.error());
+    const auto key = readPemFile(keyFile(name));
+    if (!key)
+        return tl::make_unexpected(key.error());
+    if (key->isEmpty())
+        return failure(ErrorCode::Malformed, u"%1 is empty."_s.arg(keyFile(name)));
+    const CertificateInfo& was = old->first();
+    if (!hosts.isEmpty() && was.kind != CertificateKind::Node)
+        return failure(ErrorCode::Malformed, u"%1 is a user, and only nodes have hosts."_s.arg(name));
+    const QStringList all = hosts.isEmpty() ? was.hosts : hostsOfNode(was.name, hosts);
+    return sign({.kind = was.kind, .name = was.name, .hosts = all, .key = *key}, days)
+        .and_then([&](const CertifiedKey& made) { return storeCertificate(name, made.certificate); });
+}
+
+// Sets the order's times. No certificate outlasts its authority.
+Result<CertifiedKey> PkiFolder::sign(CertificateOrder order, int days) const
+{
+    const QString file = certificateFile(authorityName);
+    if (!QFile::exists(file))
+        return failure(ErrorCode::Malformed, u"%1 holds no authority. Create one with \"ringctl pki init "
+                                             "%1\"."_s.arg(m_folder.path()));
+    const auto authority = certificatesInFile(file);
+    const auto certificate = readPemFile(file);
+    const auto key = readPemFile(keyFile(authorityName));
+    if (!authority || !certificate || !key)
+        return tl::make_unexpected(!authority ? authority.error() : !key ? key.error() : certificate.error());
+    const QDateTime now = QDateTime::currentDateTimeUtc();
+    order.validFrom = now.addSecs(-backdatedSeconds);
+    order.expires = std::min(now.addDays(days), authority->first().expires);
+    if (order.expires <= now)
+        return failure(ErrorCode::Conflict,
+                       u"The authority expired on %1. Create a new one in another folder."_s.arg(
+                           certificateTimeText(order.expires)));
+    return issueCertificate({*certificate, *key}, order);
+}
+
+Result<PkiFolder::Entry> PkiFolder::storeNew(const QString& name, const CertifiedKey& made) const
+{
+    if (const auto written = writeSecret(keyFile(name), made.key); !written)
+        return tl::make_unexpected(written.error());
+    auto stored = storeCertificate(name, made.certificate);
+    if (!stored)
+        QFile::remove(keyFile(name)); // it would block the next attempt
+    return stored;
+}
+
+Result<PkiFolder::Entry> PkiFolder::storeCertificate(const QString& name, const QByteArray& pem) const
+{
+    const QString file = certificateFile(name);
+    return writeDurably(file, pem)
+        .and_then([&] { return certificatesInFile(file); })
+        .map([&](const QList<CertificateInfo>& stored) {
+            return Entry{file, stored.first()};
+        });
+}
+
+} // namespace ringmaster::ctl

@@ -1,0 +1,45 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The folder of a cluster's certificate authority: ca.crt and ca.key, and NAME.crt and NAME.key for each node
+// and user. Only the owner may read a key, and no key is ever overwritten.
+#pragma once
+
+#include "nodecore/tls/authority.h"
+
+#include <QDir>
+
+namespace ringmaster::ctl {
+
+class PkiFolder {
+public:
+    struct Entry {
+        QString file;
+        CertificateInfo certificate;
+    };
+
+    explicit PkiFolder(const QString& path)
+        : m_folder(path)
+    {}
+
+    QString certificateFile(const QString& name) const;
+    QString keyFile(const QString& name) const;
+    // Returns the names of the nodes and users whose certificate and key are here.
+    QStringList issuedNames() const;
+
+    // Creates the folder if necessary, and the authority. Returns Conflict if there already is one.
+    [[nodiscard]] Result<Entry> createAuthority(int days) const;
+    // A node's certificate also names the node itself and the loopback addresses as hosts. Returns Conflict
+    // if the name is taken.
+    [[nodiscard]] Result<Entry> issue(CertificateKind kind, const QString& name, const QStringList& hosts,
+                                      int days) const;
+    // Certifies the same key again, so that only one file changes. hosts: empty keeps the present ones.
+    [[nodiscard]] Result<Entry> renew(const QString& name, const QStringList& hosts, int days) const;
+
+private:
+    Result<CertifiedKey> sign(CertificateOrder order, int days) const;
+    Result<Entry> storeNew(const QString& name, const CertifiedKey& made) const;
+    Result<Entry> storeCertificate(const QString& name, const QByteArray& pem) const;
+
+    QDir m_folder;
+};
+
+} // namespace ringmaster::ctl

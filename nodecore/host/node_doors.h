@@ -1,0 +1,48 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The protection of a node's ports. A node is closed by default: it listens beyond loopback only with TLS, or
+// with NodeHostOptions::insecure. Single-threaded; needs an event loop.
+#pragma once
+
+#include "nodecore/api/words/security.h"
+#include "nodecore/host/node_host.h"
+#include "nodecore/tls/identity.h"
+
+#include <QTimer>
+
+namespace ringmaster {
+
+// Returns what the log repeats every hour: that the node is insecure, or that its certificate expires soon.
+std::vector<LogEntry> securityWarnings(const NodeSecurity& security, const QDateTime& now);
+
+class NodeDoors {
+public:
+    // Returns Malformed, with what to do, if a port would be open to the network, or if the TLS files are
+    // unfit. May wait for the resolver. log must outlive the doors.
+    [[nodiscard]] static Result<std::unique_ptr<NodeDoors>> open(const NodeHostOptions& options, Log& log);
+
+    // Return the makers of the streams of each port: with TLS, or `plain` if the node has no TLS.
+    StreamMaker forPeers(const StreamMaker& plain);
+    StreamMaker forHttp();
+    StreamMaker forRedis();
+    StreamMaker forAvro();
+
+    NodeSecurity security() const;
+    // The hosts in the node's certificate.
+    QStringList certifiedHosts() const;
+    // Logs the securityWarnings() now and every hour.
+    void startWarnings();
+    // See TlsIdentity::reload.
+    void reload();
+
+private:
+    NodeDoors(bool isInsecure, Log& log);
+    StreamMaker door(TlsDoorRules rules);
+    void warn();
+
+    const bool m_isInsecure;
+    Log& m_log;
+    std::unique_ptr<TlsIdentity> m_identity; // null: no TLS
+    QTimer m_warningTimer;
+};
+
+} // namespace ringmaster

@@ -1,0 +1,54 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// One port with TLS: whom it admits, and its unfinished handshakes. All streams of the port share it.
+// Single-threaded.
+#pragma once
+
+#include "nodecore/base/types.h"
+#include "nodecore/stream/socket_stream.h"
+#include "nodecore/tls/context.h"
+
+#include <list>
+
+namespace ringmaster {
+
+class TlsStream;
+
+struct TlsDoorRules {
+    enum class Admits {
+        Anybody,   // a certificate is optional, but one that is shown must be valid
+        NodesOnly, // both sides show the certificate of a node
+    };
+    Admits admits = Admits::Anybody;
+    QByteArray protocol = {};    // for ALPN, such as "http/1.1"; empty: none
+    QByteArray plainAnswer = {}; // sent unencrypted to a client that does not begin with TLS; may be empty
+    Duration handshakeTimeout = std::chrono::seconds(10);
+    // Limit for the unfinished handshakes of accepted connections. A further one ends the oldest, so
+    // strangers that stall cannot keep others out.
+    size_t maxHandshakes = 1024;
+    StreamMaker makeCarrier = SocketStream::over; // makes the stream that carries the records
+};
+
+class TlsDoor {
+public:
+    TlsDoor(std::shared_ptr<const TlsContext> context, TlsDoorRules rules)
+        : m_context(std::move(context))
+        , m_rules(std::move(rules))
+    {}
+
+    const TlsDoorRules& rules() const { return m_rules; }
+    // New streams use this context. An open stream breaks at its next read or write if the context no longer
+    // trusts the authority of the other side.
+    void setContext(std::shared_ptr<const TlsContext> context) { m_context = std::move(context); }
+
+private:
+    friend class TlsStream;
+
+    std::shared_ptr<const TlsContext> m_context;
+    const TlsDoorRules m_rules;
+    std::list<TlsStream*> m_handshakes; // of accepted connections, oldest first
+};
+
+// Returns a maker of the door's streams.
+StreamMaker streamsOf(std::shared_ptr<TlsDoor> door);
+
+} // namespace ringmaster

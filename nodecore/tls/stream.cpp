@@ -1,0 +1,255 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "nodecore/tls/stream.h"
+
+#include "nodecore/tls/openssl.h"
+
+#include <QTimerEvent>
+
+#include <algorithm>
+#include <cstring>
+#include <openssl/err.h>
+
+namespace ringmaster {
+
+namespace {
+
+constexpr qsizetype recordBytes = SSL3_RT_MAX_PLAIN_LENGTH;
+constexpr qsizetype batchBytes = 4 * recordBytes; // encrypted for one write of the carrier
+
+// Returns the bytes of one record, beginning `skipped` bytes into the parts; empty at their end. Small parts
+// are copied together into `buffer`, because each record costs a header, a tag and a start of the cipher.
+QByteArrayView nextRecord(std::span<const QByteArrayView> parts, qsizetype skipped, char* buffer)
+{
+    qsizetype filled = 0;
+    for (QByteArrayView part : parts) {
+        const qsizetype before = std::min(skipped, part.size());
+        skipped -= before;
+        part = part.sliced(before);
+        if (filled == 0 && part.size() >= recordBytes)
+            return part.first(recordBytes);
+        const qsizetype taken = std::min(part.size(), recordBytes - filled);
+        std::copy_n(part.data(), taken, buffer + filled);
+        filled += taken;
+    }
+    return {buffer, filled};
+}
+
+} // namespace
+
+StreamMaker streamsOf(std::shared_ptr<TlsDoor> door)
+{
+    return [door = std::move(door)](int descriptor, StreamSide side) {
+        return std::make_unique<TlsStream>(door, door->rules().makeCarrier(descriptor, side), side);
+    };
+}
+
+TlsStream::TlsStream(std::shared_ptr<TlsDoor> door, std::unique_ptr<ByteStream> carrier, StreamSide side)
+    : m_door(std::move(door))
+    , m_context(m_door->m_context)
+    , m_pipe(std::move(carrier))
+    , m_session(m_context->newSession())
+{
+    m_pipe.carrier().setUser(*this);
+    beginHandshake(side);
+}
+
+TlsStream::~TlsStream()
+{
+    close();
+    SSL_free(m_session);
+}
+
+// Returns true if the stream is open, and the door's present authorities trust the other side.
+bool TlsStream::isUsable()
+{
+    if (m_stage == Stage::Open && m_context != m_door->m_context) {
+        m_context = m_door->m_context;
+        if (!m_context->trusts(*m_session))
+            fail(QStringLiteral("the authority of its certificate is no longer trusted"));
+    }
+    return m_stage == Stage::Open;
+}
+
+ByteStream::Moved TlsStream::read(std::span<char> into)
+{
+    size_t total = 0;
+    m_pipe.allowReads();
+    while (isUsable() && !m_hasEnded && total < into.size()) {
+        size_t count = 0;
+        ERR_clear_error();
+        const int result = SSL_read_ex(m_session, into.data() + total, into.size() - total, &count);
+        const int error = result == 1 ? SSL_ERROR_NONE : SSL_get_error(m_session, result);
+        total += count;
+        m_hasEnded = error == SSL_ERROR_ZERO_RETURN;
+        m_hasBuffered = error == SSL_ERROR_NONE && SSL_has_pending(m_session) == 1;
+        if (error != SSL_ERROR_NONE && error != SSL_ERROR_WANT_READ && !m_hasEnded)
+            fail(failureText());
+        if (!m_hasBuffered)
+            break; // if the carrier has more, it says so in the next turn
+    }
+    if (m_stage == Stage::Open && !m_pipe.carrier().isBlocked())
+        flush(); // OpenSSL may have answered a record
+    scheduleCallbacks();
+    if (total > 0)
+        return {static_cast<qsizetype>(total), State::Open};
+    return {0, m_stage >= Stage::Broken ? State::Broken : m_hasEnded ? State::Ended : State::Open};
+}
+
+ByteStream::Moved TlsStream::write(std::span<const QByteArrayView> parts)
+{
+    parts = parts.first(std::min(parts.size(), maxParts));
+    qsizetype whole = 0;
+    for (const QByteArrayView part : parts)
+        whole += part.size();
+    qsizetype accepted = 0;
+    while (isUsable() && flush()) {
+        const qsizetype confirmed = std::min(m_unconfirmed, whole - accepted);
+        accepted += confirmed;
+        m_unconfirmed -= confirmed;
+        if (accepted == whole)
+            break;
+        m_unconfirmed = encrypt(parts, accepted);
+    }
+    const bool isBroken = m_stage >= Stage::Broken;
+    m_isBlocked = !isBroken && accepted < whole;
+    scheduleCallbacks();
+    return isBroken ? Moved{0, State::Broken} : Moved{accepted, State::Open};
+}
+
+// Encrypts one batch, beginning `skipped` bytes into the parts. Returns the number of the user's bytes in it.
+qsizetype TlsStream::encrypt(std::span<const QByteArrayView> parts, qsizetype skipped)
+{
+    char buffer[recordBytes];
+    qsizetype done = 0;
+    while (done < batchBytes) {
+        const QByteArrayView record = nextRecord(parts, skipped + done, buffer);
+        if (record.isEmpty())
+            break;
+        ERR_clear_error();
+        if (SSL_write(m_session, record.data(), static_cast<int>(record.size())) <= 0) {
+            fail(failureText());
+            break;
+        }
+        done += record.size();
+    }
+    return done;
+}
+
+// Returns true if all records are in the carrier.
+bool TlsStream::flush()
+{
+    const bool hadRecords = m_pipe.unsentBytes() > 0;
+    const bool isFlushed = m_pipe.flush();
+    if (m_pipe.isBroken()) {
+        fail(failureText());
+        return false;
+    }
+    if (isFlushed && hadRecords && m_isFinishing)
+        m_pipe.carrier().finishWriting();
+    return isFlushed;
+}
+
+void TlsStream::watchReading(bool isWatched)
+{
+    m_isWatched = isWatched;
+    if (m_stage == Stage::Open)
+        m_pipe.carrier().watchReading(isWatched);
+    scheduleCallbacks();
+}
+
+void TlsStream::finishWriting()
+{
+    if (m_stage == Stage::Handshake)
+        return fail(QStringLiteral("this side ended the connection during the TLS handshake"));
+    if (m_stage != Stage::Open || std::exchange(m_isFinishing, true))
+        return;
+    SSL_shutdown(m_session); // queues close_notify
+    ERR_clear_error();
+    flush();
+}
+
+void TlsStream::close()
+{
+    if (!m_isBlocked)
+        finishWriting();
+    m_stage = Stage::Closed;
+    endHandshake();
+    m_callbacks.stop();
+    m_pipe.carrier().close();
+}
+
+// Keeps the first reason. The user learns of the failure from its next call, or from a callback.
+void TlsStream::fail(const QString& why)
+{
+    if (m_stage >= Stage::Broken)
+        return;
+    if (m_problem.isEmpty())
+        m_problem = why;
+    m_stage = Stage::Broken;
+    endHandshake();
+    m_pipe.carrier().close();
+    scheduleCallbacks();
+}
+
+QByteArray TlsStream::sharedSecret(QByteArrayView label) const
+{
+    QByteArray secret(sharedSecretBytes, Qt::Uninitialized);
+    const bool isExported =
+        m_stage == Stage::Open &&
+        SSL_export_keying_material(m_session, reinterpret_cast<unsigned char*>(secret.data()),
+                                   static_cast<size_t>(secret.size()), label.data(),
+                                   static_cast<size_t>(label.size()), nullptr, 0, 0) == 1;
+    return isExported ? secret : QByteArray();
+}
+
+// ---- callbacks ------------------------------------------------------------------------------------------
+
+void TlsStream::streamReadable()
+{
+    if (m_stage == Stage::Handshake)
+        continueHandshake();
+    else if (m_stage == Stage::Refusing)
+        discardInput();
+    else if (user())
+        user()->streamReadable();
+}
+
+void TlsStream::streamWritable()
+{
+    if (m_stage == Stage::Open && m_isBlocked)
+        return user()->streamWritable();
+    flush();
+}
+
+bool TlsStream::owesReadable() const
+{
+    return m_isWatched &&
+           (m_stage == Stage::Broken || (m_stage == Stage::Open && (m_hasBuffered || m_hasEnded)));
+}
+
+bool TlsStream::owesWritable() const
+{
+    return m_isBlocked &&
+           (m_stage == Stage::Broken || (m_stage == Stage::Open && !m_pipe.carrier().isBlocked()));
+}
+
+void TlsStream::scheduleCallbacks()
+{
+    if (!m_callbacks.isActive() && (owesReadable() || owesWritable()))
+        m_callbacks.start(0, this);
+}
+
+// Makes at most one call of the user, who may destroy this stream in it.
+void TlsStream::timerEvent(QTimerEvent* event)
+{
+    if (event->timerId() == m_deadline.timerId())
+        fail(QStringLiteral("it did not complete the TLS handshake in time"));
+    else if (user() && owesWritable())
+        user()->streamWritable();
+    else if (user() && owesReadable())
+        user()->streamReadable();
+    else
+        m_callbacks.stop();
+}
+
+} // namespace ringmaster
