@@ -91,9 +91,11 @@ StreamMaker NodeDoors::door(TlsDoorRules rules)
     return m_identity ? m_identity->openDoor(std::move(rules)) : rules.makeCarrier;
 }
 
-StreamMaker NodeDoors::forPeers(const StreamMaker& plain)
+PeerTransportOptions NodeDoors::forPeers(PeerTransportOptions options)
 {
-    return door({.admits = TlsDoorRules::Admits::NodesOnly, .makeCarrier = plain});
+    options.makeStream = door({.admits = TlsDoorRules::Admits::NodesOnly, .makeCarrier = options.makeStream});
+    options.datagramKeys = m_identity ? &m_datagramKeys : nullptr;
+    return options;
 }
 
 StreamMaker NodeDoors::forHttp()

@@ -5,6 +5,7 @@
 
 #include "nodecore/api/words/security.h"
 #include "nodecore/host/node_host.h"
+#include "nodecore/peer/datagram_keys.h"
 #include "nodecore/tls/identity.h"
 
 #include <QTimer>
@@ -20,8 +21,10 @@ public:
     // unfit. May wait for the resolver. log must outlive the doors.
     [[nodiscard]] static Result<std::unique_ptr<NodeDoors>> open(const NodeHostOptions& options, Log& log);
 
-    // Return the makers of the streams of each port: with TLS, or `plain` if the node has no TLS.
-    StreamMaker forPeers(const StreamMaker& plain);
+    // Returns the options with TLS and keys for datagrams; unchanged if the node has no TLS. The doors must
+    // outlive the transport.
+    PeerTransportOptions forPeers(PeerTransportOptions options);
+    // Return the makers of the streams of each port for clients; unencrypted ones if the node has no TLS.
     StreamMaker forHttp();
     StreamMaker forRedis();
     StreamMaker forAvro();
@@ -42,6 +45,7 @@ private:
     const bool m_isInsecure;
     Log& m_log;
     std::unique_ptr<TlsIdentity> m_identity; // null: no TLS
+    DatagramKeys m_datagramKeys;
     QTimer m_warningTimer;
 };
 

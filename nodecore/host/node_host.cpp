@@ -90,6 +90,8 @@ NodeHost::Impl::Impl(NodeHostOptions givenOptions, std::unique_ptr<NodeDoors> gi
     , doors(std::move(givenDoors))
     , transport(options.peers)
 {
+    if (options.peers.datagramKeys)
+        datagrams.sealWith(*options.peers.datagramKeys);
     if (options.faultInjection)
         faults = std::make_unique<NodeFaults>(clock, random, transport, datagrams, store);
     m_timer.setSingleShot(true);
@@ -332,7 +334,7 @@ Result<std::unique_ptr<NodeHost>> NodeHost::create(NodeHostOptions options, Stor
     auto doors = NodeDoors::open(options, log);
     if (!doors)
         return tl::make_unexpected(doors.error());
-    options.peers.makeStream = (*doors)->forPeers(options.peers.makeStream);
+    options.peers = (*doors)->forPeers(options.peers);
     auto impl = std::make_unique<Impl>(std::move(options), std::move(*doors), store, log);
     if (const auto opened = impl->open(); !opened)
         return tl::make_unexpected(opened.error());

@@ -55,6 +55,8 @@ public:
     void close();
     bool isOpen() const { return m_isOpen; }
     QHostAddress remoteAddress() const { return m_stream->remoteAddress(); }
+    const RemoteCertificate* remoteCertificate() const { return m_stream->remoteCertificate(); }
+    QByteArray sharedSecret(QByteArrayView label) const { return m_stream->sharedSecret(label); }
     // The received bytes were no valid frames.
     bool hasFailedFraming() const { return m_reader.failed(); }
 

@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/peer/datagrams.h"
 
+#include "nodecore/peer/datagram_keys.h"
 #include "nodecore/stream/address.h"
+#include "nodecore/swim/message.h"
 
 #include <QHostInfo>
 #include <QNetworkDatagram>
@@ -47,11 +49,13 @@ void PeerDatagrams::setReceiver(Receiver receiver)
     readSome();
 }
 
-void PeerDatagrams::send(NodeId /*to*/, const QString& address, const QByteArray& datagram)
+void PeerDatagrams::send(NodeId to, const QString& address, const QByteArray& datagram)
 {
     const Place* place = placeOf(address);
-    if (place != nullptr && !place->host.isNull() && datagram.size() <= maxBytes)
-        (void)m_socket.writeDatagram(datagram, place->host, place->port); // may fail: datagrams may be lost
+    if (place == nullptr || place->host.isNull() || datagram.size() > maxBytes)
+        return;
+    if (const auto sent = m_keys ? m_keys->seal(to, datagram, std::chrono::steady_clock::now()) : datagram)
+        (void)m_socket.writeDatagram(*sent, place->host, place->port); // may fail: datagrams may be lost
 }
 
 PeerDatagrams::Place* PeerDatagrams::placeOf(const QString& address)
@@ -87,12 +91,25 @@ void PeerDatagrams::lookUp(const QString& address, const QString& name)
 void PeerDatagrams::readSome()
 {
     for (int i = 0; i < datagramsATurn && m_receiver && m_socket.hasPendingDatagrams(); ++i) {
-        const QNetworkDatagram datagram = m_socket.receiveDatagram(maxBytes + 1);
+        const QNetworkDatagram datagram =
+            m_socket.receiveDatagram(maxBytes + (m_keys ? DatagramKeys::addedBytes : 0) + 1);
         if (!datagram.isValid())
             return;
         const auto port = static_cast<quint16>(datagram.senderPort());
-        m_receiver(HostPort{plain(datagram.senderAddress()), port}.toString(), datagram.data());
+        const QByteArray bytes = datagram.data();
+        if (const auto content = contentOf(bytes))
+            m_receiver(HostPort{plain(datagram.senderAddress()), port}.toString(), *content);
     }
+}
+
+std::optional<QByteArrayView> PeerDatagrams::contentOf(QByteArrayView datagram)
+{
+    if (!m_keys)
+        return datagram;
+    const auto opened = m_keys->open(datagram, std::chrono::steady_clock::now());
+    if (!opened || SwimMessage::senderOf(opened->content) != opened->from)
+        return std::nullopt;
+    return opened->content;
 }
 
 } // namespace ringmaster

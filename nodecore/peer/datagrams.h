@@ -2,8 +2,8 @@
 // The Datagrams of a real node: a UDP socket with the same port number as the TCP port for peers.
 //
 // Host names are resolved once a minute. Datagrams to a name that was never resolved are lost. Anybody may
-// send datagrams, so their content is not trusted, and each turn of the event loop reads only a limited
-// number.
+// send datagrams, so each turn of the event loop reads only a limited number. Their content cannot be trusted
+// unless they are sealed.
 #pragma once
 
 #include "nodecore/base/result.h"
@@ -16,8 +16,11 @@
 #include <QUdpSocket>
 
 #include <functional>
+#include <optional>
 
 namespace ringmaster {
+
+class DatagramKeys;
 
 class PeerDatagrams final : public QObject, public Datagrams {
     Q_OBJECT
@@ -35,6 +38,11 @@ public:
     // system's buffer or are lost there.
     void setReceiver(Receiver receiver);
 
+    // From now on seals each datagram, and silently drops those that the keys do not open or that name
+    // another sender than the keys do. Datagrams to a member without keys are lost. keys must outlive this
+    // object.
+    void sealWith(DatagramKeys& keys) { m_keys = &keys; }
+
     void send(NodeId to, const QString& address, const QByteArray& datagram) override;
 
 private:
@@ -48,9 +56,11 @@ private:
     Place* placeOf(const QString& address);
     void lookUp(const QString& address, const QString& name);
     void readSome();
+    std::optional<QByteArrayView> contentOf(QByteArrayView datagram);
 
     QUdpSocket m_socket;
     Receiver m_receiver;
+    DatagramKeys* m_keys = nullptr;
     QHash<QString, Place> m_places;
 };
 

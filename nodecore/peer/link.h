@@ -3,6 +3,7 @@
 #pragma once
 
 #include "nodecore/peer/connection.h"
+#include "nodecore/peer/datagram_keys.h"
 #include "nodecore/wire/hello.h"
 
 #include <QElapsedTimer>
@@ -37,6 +38,7 @@ public:
     ProtocolOffer offered; // sent in this node's Hello
     Hello peer;            // valid from AwaitWelcome on, like `terms`
     LinkTerms terms;
+    DatagramSessionId datagramSession; // only in a closed cluster
     QTimer deadline;
     QElapsedTimer upSince;
     bool isDirty = false; // messages were added in this turn of the event loop

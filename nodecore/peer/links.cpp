@@ -155,6 +155,8 @@ void PeerLinks::helloArrived(PeerLink& link, QByteArrayView frame)
     auto hello = Hello::decode(frame);
     if (!hello)
         return dropBroken(link, hello.error().message);
+    if (const auto why = isClosed() ? whyStranger(link.remoteCertificate(), *hello) : std::nullopt)
+        return dropBroken(link, *why);
     link.peer = std::move(*hello);
     const auto terms = commonTerms(m_options.speaks, link.peer.offer);
     if (!terms)
@@ -182,9 +184,27 @@ void PeerLinks::helloArrived(PeerLink& link, QByteArrayView frame)
         if (isSameProcessUp(link.peer))
             return remove(link, {});
     }
+    if (isClosed() && !addDatagramSession(link))
+        return dropBroken(link, QStringLiteral("the connection provides no keys for datagrams"));
     link.stage = Stage::AwaitWelcome;
     if (!decidesFor(link))
         push(link, {});
+}
+
+bool PeerLinks::addDatagramSession(PeerLink& link)
+{
+    const QByteArray secret = link.sharedSecret(DatagramKeys::secretLabel);
+    if (secret.isEmpty())
+        return false;
+    link.datagramSession =
+        m_options.datagramKeys->add({.self = m_self.node, .member = link.peer.node}, secret);
+    return true;
+}
+
+// Returns true for an accepted connection of a closed node that has not proved its name.
+bool PeerLinks::isStranger(const PeerLink& link) const
+{
+    return isClosed() && !link.wasDialled() && link.peer.name.isEmpty();
 }
 
 std::optional<Error> PeerLinks::judge(const Hello& peer) const
@@ -269,6 +289,8 @@ void PeerLinks::goUp(PeerLink& link)
     if (PeerLink* existing = m_up.value(link.peer.node))
         remove(*existing, QStringLiteral("the peer has opened a new one"));
     m_up.insert(link.peer.node, &link);
+    if (isClosed())
+        m_options.datagramKeys->use(link.datagramSession);
     forgetRefusalsOf(link);
     m_handler.linkUp(link.peer);
 }
@@ -329,8 +351,10 @@ void PeerLinks::dropBroken(PeerLink& link, const QString& why)
     const QString line = QStringLiteral("closed %1: %2").arg(link.description(), why);
     if (link.wasDialled() && link.stage != Stage::Up)
         report(m_lastRefusal, link, line); // the peer will be dialled again
-    else
+    else if (!isStranger(link))
         m_handler.logged({Severity::Warning, "peer-broken", line});
+    else if (const auto entry = m_strangers.refused(link.remoteHost, why, std::chrono::steady_clock::now()))
+        m_handler.logged(*entry);
     remove(link, {});
 }
 
@@ -340,7 +364,8 @@ void PeerLinks::connectionLost(PeerConnection& from, const QString& why)
     const QString reason = why.isEmpty() ? QStringLiteral("the other side closed it") : why;
     const bool isBroken = link.stage == Stage::AwaitHello && link.wasDialled();
     const bool isGarbage = link.stage != Stage::Up && link.hasFailedFraming();
-    if (isBroken || isGarbage)
+    const bool hasFailedTls = isStranger(link) && !link.remoteCertificate();
+    if (isBroken || isGarbage || hasFailedTls)
         return dropBroken(link, reason);
     remove(link, reason);
 }
@@ -352,6 +377,8 @@ void PeerLinks::remove(PeerLink& link, const QString& why)
     std::erase(m_links, &link);
     std::erase(m_dirty, &link);
     link.deleteLater();
+    if (isClosed())
+        m_options.datagramKeys->end(link.datagramSession, std::chrono::steady_clock::now());
     const bool wasUp = m_up.value(link.peer.node) == &link;
     if (wasUp)
         m_up.remove(link.peer.node);

@@ -15,6 +15,7 @@
 #include "nodecore/env/transport.h"
 #include "nodecore/peer/handler.h"
 #include "nodecore/peer/link.h"
+#include "nodecore/peer/strangers.h"
 #include "nodecore/peer/transport.h"
 #include "nodecore/stream/turn_end.h"
 
@@ -63,6 +64,9 @@ private:
     void welcomeArrived(PeerLink& link, QByteArrayView frame);
     void refusalArrived(PeerLink& link, const Refusal& refusal);
     void refuse(PeerLink& link, const Error& error);
+    bool isClosed() const { return m_options.datagramKeys != nullptr; }
+    bool isStranger(const PeerLink& link) const;
+    bool addDatagramSession(PeerLink& link);
 
     bool decidesFor(const PeerLink& link) const { return m_self.node < link.peer.node; }
     bool isSameProcessUp(const Hello& peer) const;
@@ -85,6 +89,7 @@ private:
     const Hello m_self;
     MemoryBudget m_budget;
     bool m_isOutOfDescriptors = false;
+    StrangerLog m_strangers;
     std::vector<PeerLink*> m_links; // in order of creation; children of this object
     QHash<NodeId, PeerLink*> m_up;
     QHash<QString, NodeId> m_memberAt; // by dialled address

@@ -25,6 +25,8 @@
 
 namespace ringmaster {
 
+class DatagramKeys;
+
 struct PeerTransportOptions {
     qsizetype maxFrameBytes = 72 * 1024 * 1024; // a sibling set of maximum size, and its envelope
     qsizetype maxHelloBytes = 4096;
@@ -34,6 +36,9 @@ struct PeerTransportOptions {
     qint64 maxHeldBytes = 256 * 1024 * 1024;
     Duration helloTimeout = std::chrono::seconds(5);
     StreamMaker makeStream = SocketStream::over;
+    // Set in a closed cluster, and must outlive the transport. A peer must then prove its name with the
+    // certificate of a node, and each link adds keys for the datagrams.
+    DatagramKeys* datagramKeys = nullptr;
     ProtocolOffer speaks; // tests offer less, to simulate earlier versions
     int maxConnections = 2048;
 };

@@ -131,6 +131,7 @@ private Q_SLOTS:
     {
         const HostedNode n1(QStringLiteral("n1"), {}, [](NodeHostOptions& options, MemoryStore&) {
             options.node.httpAddress = options.node.peerAddress = QStringLiteral("[::]:0");
+            options.insecure = true;
         });
         for (const QString& address : {n1.host->httpAddress(), n1.host->peerAddress()}) {
             QVERIFY2(address.startsWith(QStringLiteral("[::]:")), qPrintable(address));
