@@ -50,7 +50,8 @@ ClientResult<StatusReport> fetchReport(const Invocation& in, NodeClient& client)
         return tl::make_unexpected(snapshot.error());
     // Transfers are optional: without an answer the report shows none.
     return StatusReport{*snapshot, availabilityOf(*snapshot),
-                        progressOfAll(in).value_or(QList<ClientProgress>())};
+                        progressOfAll(in).value_or(QList<ClientProgress>()),
+                        SecurityReport::of(snapshot->members)};
 }
 
 ExitCode status(const Invocation& in)

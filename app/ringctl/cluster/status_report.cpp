@@ -5,6 +5,7 @@
 #include "app/ringctl/parts/output.h"
 #include "app/ringctl/ring/change_report.h"
 
+#include <QDateTime>
 #include <QJsonArray>
 
 namespace ringmaster::ctl {
@@ -91,6 +92,7 @@ QString StatusReport::text(bool showDeparted) const
             snapshot.answeredBy, snapshot.refusedByMembers));
     else
         parts.append(availability.sentence);
+    parts += security.lines(QDateTime::currentSecsSinceEpoch());
     if (const QString transfers = transfersText(progress); !transfers.isEmpty())
         parts.append(u'\n' + transfers);
     return parts.join(u'\n');
@@ -110,6 +112,7 @@ QJsonObject StatusReport::json() const
                                    {u"peer"_s, member.peerAddress},
                                    {u"zone"_s, member.zone},
                                    {u"capacity"_s, member.capacity},
+                                   {NodeSecurity::objectName, security.json(member.name)},
                                    {u"keys"_s, member.keys},
                                    {u"primary_slots"_s, member.primarySlots},
                                    {u"version"_s, member.version}});
@@ -132,6 +135,7 @@ QJsonObject StatusReport::json() const
 QString StatusReport::fingerprint() const
 {
     QStringList parts{snapshot.cluster, snapshot.refusedByMembers, availability.sentence};
+    parts += security.lines(QDateTime::currentSecsSinceEpoch());
     for (const MemberSnapshot& member : snapshot.members)
         parts += {member.name,
                   member.state.text(),

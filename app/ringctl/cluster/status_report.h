@@ -2,6 +2,7 @@
 // The report of "ringctl status": the nodes, and whether every key can be read and written.
 #pragma once
 
+#include "app/ringctl/cluster/security_report.h"
 #include "nodecore/client/availability.h"
 #include "nodecore/client/cluster_snapshot.h"
 #include "nodecore/client/ring_change.h"
@@ -14,6 +15,7 @@ struct StatusReport {
     ClusterSnapshot snapshot;
     Availability availability;
     QList<ClientProgress> progress; // from every node that answers
+    SecurityReport security = {};
 
     // True if every key can be read and written, also through the node that answered.
     bool isWhole() const;

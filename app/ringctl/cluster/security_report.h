@@ -1,0 +1,25 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The part of "ringctl status" that says which nodes are insecure, and when their certificates expire.
+#pragma once
+
+#include "app/ringctl/parts/member_calls.h"
+#include "nodecore/api/words/security.h"
+
+#include <QJsonObject>
+#include <QMap>
+
+namespace ringmaster::ctl {
+
+struct SecurityReport {
+    // Asks the reachable members. Those that do not answer are left out.
+    static SecurityReport of(Members members);
+
+    // Empty for nodes on loopback without TLS. now: in seconds since 1970.
+    QStringList lines(qint64 now) const;
+    // Returns the node's object `security`; null if the node has not answered.
+    QJsonValue json(const QString& node) const;
+
+    QMap<QString, NodeSecurity> byNode;
+};
+
+} // namespace ringmaster::ctl
