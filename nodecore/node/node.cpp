@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/node/node.h"
 
+#include "nodecore/base/reserved_keys.h"
 #include "nodecore/node/node_impl.h"
 #include "nodecore/node/request_bounds.h"
 
@@ -59,6 +60,13 @@ std::function<void(RequestResult<Response>)>
 Node::Impl::metered(RequestTrace::Kind kind, Request& request,
                     std::function<void(RequestResult<Response>)> done)
 {
+    // The cluster's own records are no client's request: they get no trace, no event and no statistics.
+    if (isReservedKey(request.key.bytes())) {
+        return [this, kind, done = std::move(done)](RequestResult<Response> result) {
+            done(result ? acknowledged(std::move(result), kind != RequestTrace::Kind::Get)
+                        : std::move(result));
+        };
+    }
     request.trace = m_traces.begin(kind, request.key, m_ports.clock, request.options.correlation);
     return
         [this, kind, key = request.key, trace = request.trace, began = m_ports.clock.now(),

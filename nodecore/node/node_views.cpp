@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The snapshots that Node returns.
+#include "nodecore/base/reserved_keys.h"
 #include "nodecore/members/member_stages.h"
 #include "nodecore/node/inspection/inspector.h"
 #include "nodecore/node/node_impl.h"
@@ -18,7 +19,8 @@ IntegrityView Node::Impl::integrityView() const
     for (const auto& [key, damaged] : log.damaged()) {
         if (view.damagedKeys.size() == mostNamed)
             break;
-        view.damagedKeys.push_back(key);
+        if (!isReservedKey(key.bytes()))
+            view.damagedKeys.push_back(key);
     }
     return view;
 }
@@ -142,6 +144,7 @@ StatsView Node::stats() const
                    m_impl->m_antiEntropy.isBusy(),
                    m_impl->m_skipped.count(),
                    m_impl->m_skipped.first(RepairView::mostSkippedNamed)};
+    std::erase_if(view.repair.skipped, [](const Key& key) { return isReservedKey(key.bytes()); });
     view.droppedReplies = m_impl->m_ids.dropped();
     view.overdueRequests = m_impl->m_overdueRequests;
     view.largeRequestBytes = m_impl->m_largeReads.held() + m_impl->m_largeWrites.held();
@@ -173,7 +176,7 @@ Result<SiblingSet> Node::ownCopy(const Key& key) const
 {
     if (const std::optional<Error> refusal = refusalOfClients())
         return tl::make_unexpected(*refusal);
-    if (!ring().isPrimary(id(), m_impl->m_replica.slot(key)))
+    if (isReservedKey(key.bytes()) || !ring().isPrimary(id(), m_impl->m_replica.slot(key)))
         return SiblingSet();
     const Result<QByteArray> bytes = m_impl->m_replica.read(key);
     if (!bytes)
@@ -195,6 +198,8 @@ Result<PageOfConflicts> Node::conflicts(const ObjectCursor& from, int limit) con
 
 Result<KeyHistory> Node::history(const Key& key) const
 {
+    if (isReservedKey(key.bytes()))
+        return KeyHistory();
     const Result<SiblingSet> present = ownCopy(key);
     if (!present)
         return tl::make_unexpected(present.error());

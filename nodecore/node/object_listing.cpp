@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/node/object_listing.h"
 
+#include "nodecore/base/reserved_keys.h"
+
 namespace ringmaster {
 
 namespace {
@@ -21,7 +23,7 @@ Result<PageOfConflicts> findConflicts(Store& store, const ObjectCursor& from, in
     found.next = page->next;
     for (const ObjectRecord& record : page->records) {
         // Two dots are enough to detect a conflict; only then is the whole set read.
-        if (SiblingSet::dotsIn(record.bytes, 2).size() < 2 ||
+        if (SiblingSet::dotsIn(record.bytes, 2).size() < 2 || isReservedKey(record.key.bytes()) ||
             SiblingSet::verify(record.key, record.bytes) > Soundness::Incomplete)
             continue;
         const quint64 siblings = SiblingSet::dotsIn(record.bytes, SiblingSet::maxSiblings).size();
@@ -43,7 +45,7 @@ Result<OwnObjectsPage> listOwnObjects(const OwnObjects& own, const ObjectCursor&
     OwnObjectsPage found;
     found.next = page->next;
     for (const ObjectRecord& record : page->records) {
-        if (!record.live || !own.ring.isPrimary(own.self, record.slot))
+        if (!record.live || isReservedKey(record.key.bytes()) || !own.ring.isPrimary(own.self, record.slot))
             continue;
         const Result<QByteArray> bytes = own.replica.read(record.key);
         found.objects.push_back({record.key, bytes ? SiblingSet::decode(record.key, *bytes)

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/node/inspection/inspector.h"
 
+#include "nodecore/base/reserved_keys.h"
 #include "nodecore/repair/reaping/tombstone_reaper.h"
 
 namespace ringmaster {
@@ -29,7 +30,8 @@ std::vector<KeySize> largestBy(const std::vector<ObjectRecord>& records, size_t 
 {
     std::vector<std::pair<size_t, const ObjectRecord*>> ranked;
     for (const ObjectRecord& record : records) {
-        if (const size_t size = record.live ? measure(record) : 0; size > least)
+        const bool isShown = record.live && !isReservedKey(record.key.bytes());
+        if (const size_t size = isShown ? measure(record) : 0; size > least)
             ranked.emplace_back(size, &record);
     }
     std::stable_sort(ranked.begin(), ranked.end(),
@@ -98,7 +100,7 @@ Result<PageOfCopies> Inspector::copies(const SharedRange& shared, const ObjectCu
         return tl::make_unexpected(page.error());
     PageOfCopies found{{}, page->next};
     for (const ObjectRecord& record : page->records) {
-        if (isShared(shared, record.slot))
+        if (isShared(shared, record.slot) && !isReservedKey(record.key.bytes()))
             found.copies.push_back(copyOf(record));
     }
     return found;
@@ -126,7 +128,7 @@ Result<PageOfCopies> Inspector::tombstones(const ObjectCursor& from) const
         for (const ObjectRecord& record : page->records) {
             --recordsLeft;
             bytesLeft -= record.bytes.size();
-            if (!record.live)
+            if (!record.live && !isReservedKey(record.key.bytes()))
                 found.copies.push_back(copyOf(record));
         }
         found.next = page->next;
