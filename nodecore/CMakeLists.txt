@@ -48,8 +48,11 @@ set_target_properties(ringmaster_values ringmaster_engine ringmaster_history PRO
 ringmaster_library(ringmaster_outside
     ROOMS sqlite stream peer http httpclient
         tls
+        access
     LIBS ringmaster_engine Qt6::Network Qt6::Sql Qt6::HttpServer Qt6::WebSockets
     HEADERS ${ringmaster_outside_headers})
+find_library(RINGMASTER_ARGON2 argon2 REQUIRED DOC "Argon2id, for passwords (Debian: libargon2-dev)")
+target_link_libraries(ringmaster_outside PRIVATE "${RINGMASTER_ARGON2}" OpenSSL::Crypto)
 
 target_link_libraries(ringmaster_outside PRIVATE OpenSSL::SSL)
 

@@ -164,11 +164,33 @@ const QList<OptionSpec>& processSpecs()
     return specs;
 }
 
+const QList<OptionSpec>& accessSpecs()
+{
+    static const QList<OptionSpec> specs{
+        {QStringLiteral("anonymous"), QStringLiteral("reader|writer"),
+         QStringLiteral(
+             "with TLS: the role of clients without credentials (default: they are refused); on other "
+             "addresses than loopback it needs --insecure")},
+        {QStringLiteral("access-grace"), QStringLiteral("DURATION"),
+         QStringLiteral("how long the node trusts its copy of the users while it cannot read them from a "
+                        "quorum (at least 5s; default 5m)")},
+        {QStringLiteral("allow-origin"), QStringLiteral("ORIGIN,..."),
+         QStringLiteral("web pages that may use the API, such as https://app.example.org (default: only the "
+                        "node's own page)")},
+        {QStringLiteral("audit-log"), QStringLiteral("FILE"),
+         QStringLiteral("append who changed the cluster or its users, as lines of JSON (default with TLS or "
+                        "--audit-keys: audit.log in the data folder)")},
+        {QStringLiteral("audit-keys"), {}, QStringLiteral("also audit every read and write of a key")},
+    };
+    return specs;
+}
+
 } // namespace
 
 const QList<OptionSpec>& nodeOptionSpecs()
 {
-    static const QList<OptionSpec> specs = clusterSpecs() + tlsSpecs() + membershipSpecs() + processSpecs();
+    static const QList<OptionSpec> specs =
+        clusterSpecs() + tlsSpecs() + accessSpecs() + membershipSpecs() + processSpecs();
     return specs;
 }
 

@@ -2,6 +2,7 @@
 #include "app/cli/node_options.h"
 
 #include "app/cli/nearest_word.h"
+#include "app/cli/node_access_options.h"
 #include "app/cli/node_option_specs.h"
 #include "app/cli/value_reader.h"
 #include "nodecore/members/member.h"
@@ -337,6 +338,7 @@ Result<NodeCommand> parseNodeCommand(const QStringList& arguments, const QMap<QS
     readUpkeep(reader, command.options);
     readFlags(reader, command.options);
     readLogging(reader, command.options);
+    readAccessOptions(reader, command.options);
     if (reader.error())
         return tl::make_unexpected(*reader.error());
     return command;

@@ -45,7 +45,7 @@ EventBroadcaster::EventBroadcaster(const NodeHealth& node, std::function<Outside
     connect(&m_ticker, &QTimer::timeout, this, &EventBroadcaster::tick);
 }
 
-void EventBroadcaster::add(std::unique_ptr<WebSocket> socket)
+void EventBroadcaster::add(std::unique_ptr<WebSocket> socket, std::function<bool()> mayListen)
 {
     WebSocket* const key = socket.get();
     connect(key, &WebSocket::closed, this, [this, key] { remove(key); });
@@ -55,7 +55,7 @@ void EventBroadcaster::add(std::unique_ptr<WebSocket> socket)
             catchUp(*listener);
         }
     });
-    m_listeners.push_back({std::move(socket)});
+    m_listeners.push_back({std::move(socket), std::move(mayListen)});
     if (!m_ticker.isActive())
         m_ticker.start();
     send(m_listeners.back(), hello());
@@ -160,7 +160,7 @@ void EventBroadcaster::pingAll()
     for (Listener& listener : m_listeners) {
         if (++listener.silentTicks % ticksToPing == 0)
             listener.socket->ping();
-        if (listener.silentTicks >= ticksToClose)
+        if (listener.silentTicks >= ticksToClose || (listener.mayListen && !listener.mayListen()))
             listener.socket->close();
     }
 }

@@ -37,7 +37,8 @@ public:
 
     bool isFull() const { return m_listeners.size() >= maxListeners; }
     int listenerCount() const { return static_cast<int>(m_listeners.size()); }
-    void add(std::unique_ptr<WebSocket> socket);
+    // mayListen: asked once a second; the socket is closed when it returns false. May be empty.
+    void add(std::unique_ptr<WebSocket> socket, std::function<bool()> mayListen = {});
 
     // May be called from inside the node, because the node's state is read in a later turn of the event loop.
     void announce(const NodeEvent& event);
@@ -45,6 +46,7 @@ public:
 private:
     struct Listener {
         std::unique_ptr<WebSocket> socket;
+        std::function<bool()> mayListen;
         quint64 dropped = 0;
         int silentTicks = 0;
     };

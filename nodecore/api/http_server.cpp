@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/api/http_server.h"
 
+#include "nodecore/api/accounts/account_routes.h"
 #include "nodecore/api/event_broadcaster.h"
 #include "nodecore/api/native/routes.h"
 #include "nodecore/http/listener.h"
@@ -53,6 +54,10 @@ RouteFamily nativeApi(Node& node, const OutsideSource& outside, const HttpServer
     append(routes, changeRoutes(node, node));
     append(routes, faultRoutes(options.faults, node));
     append(routes, logRoutes(options.log, node));
+    if (options.access) {
+        append(routes, userRoutes(*options.access));
+        append(routes, tokenRoutes(*options.access));
+    }
     append(routes, frontRoutes(node));
     return {.routes = std::move(routes)};
 }
@@ -74,7 +79,7 @@ private:
     void handle(HttpConnection& connection);
     OutsideStats outside() const;
     HttpListenerOptions listenerOptions();
-    std::optional<HttpRefusal> judgeWebSocket(const HttpRequest& request) const;
+    std::optional<HttpRefusal> judgeWebSocket(const HttpRequest& request);
 
     HttpServer& m_owner;
     HttpServerOptions m_options;
@@ -127,9 +132,9 @@ OutsideStats HttpServer::Impl::outside() const
     return stats;
 }
 
-std::optional<HttpRefusal> HttpServer::Impl::judgeWebSocket(const HttpRequest& request) const
+std::optional<HttpRefusal> HttpServer::Impl::judgeWebSocket(const HttpRequest& request)
 {
-    if (auto refusal = m_router.judgeWebSocket(request.path))
+    if (auto refusal = m_router.judgeWebSocket(request))
         return refusal;
     if (auto refusal = judgeEventHandshake(request))
         return refusal;
@@ -155,9 +160,14 @@ HttpListenerOptions HttpServer::Impl::listenerOptions()
     options.memory = m_options.memory;
     options.warn = m_options.warn;
     options.errorsOf = [this](QByteArrayView path) { return m_router.errorsOf(path); };
+    options.access = m_options.access;
+    for (const QString& origin : m_options.allowedOrigins)
+        options.allowedOrigins += origin.toUtf8();
+    options.judgeHead = [this](const HttpRequest& request) { return m_router.judgeHead(request); };
     options.judgeWebSocket = [this](const HttpRequest& request) { return judgeWebSocket(request); };
     options.takeWebSocket = [this](WebSocketHandshake handshake) {
-        m_events.add(std::make_unique<WebSocket>(m_listener->budget(), std::move(handshake)));
+        const auto mayListen = [permits = handshake.permits] { return permits(Permission::Read); };
+        m_events.add(std::make_unique<WebSocket>(m_listener->budget(), std::move(handshake)), mayListen);
     };
     return options;
 }
@@ -222,6 +232,11 @@ MemoryBudget& HttpServer::clientMemory()
 void HttpServer::add(RouteFamily family)
 {
     m_impl->router().add(std::move(family));
+}
+
+std::vector<RouteFigures> HttpServer::routes() const
+{
+    return m_impl->router().figures();
 }
 
 void HttpServer::announce(const NodeEvent& event)

@@ -20,6 +20,7 @@
 
 namespace ringmaster {
 
+class AccessControl;
 class Clock;
 class FaultPort;
 class MemoryBudget;
@@ -36,6 +37,10 @@ struct HttpServerOptions {
     StreamMaker makeStream = SocketStream::over;
     // Host names that requests may use besides the listening address, localhost and numeric addresses.
     QStringList allowedHosts;
+    // Origins of other web pages that may use the API, such as "https://app.example.org".
+    QStringList allowedOrigins;
+    // Must outlive the server. Null: every client may do everything, and there are no routes for users.
+    AccessControl* access = nullptr;
     // Names of the dialects to serve besides the native API; unknown names are ignored.
     QStringList dialects = dialectNames();
     // Lets clients delete everything that this node holds with one request. For test clusters.
@@ -73,6 +78,9 @@ public:
     // Adds paths to those of the native API and the dialects. Call this before listen(). Objects that the
     // handlers use must outlive the server.
     void add(RouteFamily family);
+
+    // All routes that are served.
+    std::vector<RouteFigures> routes() const;
 
     // Sends the event to the listeners of the event stream. Call this from the node's observer.
     void announce(const NodeEvent& event);

@@ -18,14 +18,21 @@ Result<void> refuseOpenPorts(const NodeHostOptions& options)
                                                  {u"--avro"_s, options.avroAddress}};
     for (const auto& [option, address] : ports) {
         const auto resolved = HostPort::parse(address).and_then(&HostPort::resolved);
-        if (resolved && !resolved->isLoopback())
+        if (!resolved || resolved->isLoopback() || (options.tls && option == u"--peer"))
+            continue;
+        if (options.tls)
             return failure(
                 ErrorCode::Malformed,
-                u"%1 %2 can be reached from the network, where anybody could read, change and delete all "
-                u"data. "
-                "Give the node a certificate with --tls-cert, --tls-key and --tls-ca (\"ringctl pki init "
-                "--help\" shows how), or add --insecure if you trust everybody on that network."_s.arg(
-                    option, address));
+                u"%1 %2 can be reached from the network, and --anonymous lets in clients without "
+                u"credentials. "
+                "Add --insecure if everybody on that network may have this role."_s.arg(option, address));
+        return failure(
+            ErrorCode::Malformed,
+            u"%1 %2 can be reached from the network, where anybody could read, change and delete all "
+            u"data. "
+            "Give the node a certificate with --tls-cert, --tls-key and --tls-ca (\"ringctl pki init "
+            "--help\" shows how), or add --insecure if you trust everybody on that network."_s.arg(option,
+                                                                                                   address));
     }
     return {};
 }
@@ -79,7 +86,8 @@ Result<std::unique_ptr<NodeDoors>> NodeDoors::open(const NodeHostOptions& option
         if (!identity)
             return tl::make_unexpected(identity.error());
         doors->m_identity = std::move(*identity);
-    } else if (!options.insecure) {
+    }
+    if (!options.insecure && (!options.tls || options.access.anonymous != UserRole::None)) {
         if (const auto closed = refuseOpenPorts(options); !closed)
             return tl::make_unexpected(closed.error());
     }

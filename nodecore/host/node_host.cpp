@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/host/node_host.h"
 
+#include "nodecore/access/access_control.h"
 #include "nodecore/api/dialects/bitacora/avro/server.h"
 #include "nodecore/api/resp/server.h"
 #include "nodecore/host/node_doors.h"
@@ -57,12 +58,14 @@ public:
     SystemWorker worker;
     std::unique_ptr<NodeFaults> faults; // null: the node uses the real ports
     std::unique_ptr<Node> node;
+    std::unique_ptr<AccessControl> access;
     std::unique_ptr<HttpServer> http;
     std::unique_ptr<AvroServer> avro;  // null: disabled
     std::unique_ptr<RespServer> redis; // null: disabled
 
 private:
     Result<void> listenToPeers();
+    Result<void> controlAccess();
     Result<void> serveAvro();
     Result<void> serveRedis();
     void receiveDatagram(const QString& from, QByteArrayView datagram);
@@ -177,10 +180,13 @@ Result<void> NodeHost::Impl::open()
     if (!made)
         return tl::make_unexpected(made.error());
     node = std::move(*made);
+    if (const auto controlled = controlAccess(); !controlled)
+        return controlled;
     HttpServerOptions httpOptions = options.http;
     httpOptions.makeStream = doors->forHttp();
     httpOptions.security = [this] { return doors->security(); };
     httpOptions.allowedHosts += doors->certifiedHosts();
+    httpOptions.access = access.get();
     httpOptions.faults = faults.get();
     httpOptions.clock = &clock;
     httpOptions.peers = [this] { return PeersOutside{transport.queuedBytes(), transport.held()}; };
@@ -195,11 +201,23 @@ Result<void> NodeHost::Impl::open()
     return listening;
 }
 
+Result<void> NodeHost::Impl::controlAccess()
+{
+    const auto replicas = [this] {
+        return std::min(node->mostReplicas(), static_cast<int>(node->ring().nodes().size()));
+    };
+    options.access.isClosed = options.access.isClosed || options.tls;
+    return AccessControl::create(options.access, options.node.name, {*node, replicas, clock, log},
+                                 std::make_unique<SystemWorker>())
+        .map([this](std::unique_ptr<AccessControl> made) { access = std::move(made); });
+}
+
 Result<void> NodeHost::Impl::serveAvro()
 {
     AvroServerOptions avroOptions;
     avroOptions.makeStream = doors->forAvro();
     avroOptions.maxValueBytes = options.node.maxValueBytes;
+    avroOptions.access = access.get();
     avroOptions.warn = [this](const QString& line) { log.write({Severity::Warning, "avro", line}); };
     avro = std::make_unique<AvroServer>(*node, http->clientMemory(), std::move(avroOptions));
     return avro->serve(options.avroAddress);
@@ -211,6 +229,7 @@ Result<void> NodeHost::Impl::serveRedis()
     redisOptions.makeStream = doors->forRedis();
     redisOptions.maxCommandBytes = std::max(redisOptions.maxCommandBytes, 2 * options.node.maxValueBytes);
     redisOptions.siblings = options.redisSiblings;
+    redisOptions.access = access.get();
     redisOptions.warn = [this](const QString& line) { log.write({Severity::Warning, "redis", line}); };
     redis =
         std::make_unique<RespServer>(RespPorts{*node, *node}, http->clientMemory(), std::move(redisOptions));
@@ -367,6 +386,11 @@ Node& NodeHost::node()
 const Node& NodeHost::node() const
 {
     return *m_impl->node;
+}
+
+const HttpServer& NodeHost::http() const
+{
+    return *m_impl->http;
 }
 
 QString NodeHost::httpAddress() const

@@ -3,6 +3,7 @@
 // loop. A process may contain several hosts.
 #pragma once
 
+#include "nodecore/access/access_options.h"
 #include "nodecore/api/http_server.h"
 #include "nodecore/api/resp/commands.h"
 #include "nodecore/node/node.h"
@@ -30,6 +31,7 @@ struct NodeHostOptions {
     // is set.
     std::optional<TlsFiles> tls;
     bool insecure = false;
+    AccessOptions access;
     // Address for Bitacora's Avro protocol; empty: disabled.
     QString avroAddress;
     // Address for clients of Redis; empty: disabled.
@@ -58,6 +60,7 @@ public:
 
     Node& node();
     const Node& node() const;
+    const HttpServer& http() const;
     QString httpAddress() const; // the actual address and port
     QString peerAddress() const;
     QString avroAddress() const;  // empty if Avro is disabled

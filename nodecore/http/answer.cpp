@@ -17,6 +17,8 @@ QByteArrayView reasonOf(int status)
         return "200 OK";
     case 400:
         return "400 Bad Request";
+    case 401:
+        return "401 Unauthorized";
     case 403:
         return "403 Forbidden";
     case 404:
@@ -31,6 +33,8 @@ QByteArrayView reasonOf(int status)
         return "412 Precondition Failed";
     case 413:
         return "413 Content Too Large";
+    case 429:
+        return "429 Too Many Requests";
     case 431:
         return "431 Request Header Fields Too Large";
     case 503:
@@ -63,6 +67,11 @@ void writeHead(HttpHeadBuffer& to, const HttpAnswer& answer, const HttpHeadOptio
     to.append(digits, written.ptr - digits);
     if (answer.status == 503)
         add(to, "\r\nRetry-After: 1");
+    if (answer.status == 429)
+        add(to, "\r\nRetry-After: 6");
+    // Basic works too. A browser that is offered it would ask for a password, and then send it on its own.
+    if (answer.status == 401)
+        add(to, "\r\nWWW-Authenticate: Bearer realm=\"ringmaster\"");
     if (!answer.allow.isEmpty()) {
         add(to, "\r\nAllow: ");
         add(to, answer.allow);
@@ -75,6 +84,7 @@ void writeHead(HttpHeadBuffer& to, const HttpAnswer& answer, const HttpHeadOptio
         add(to, "\r\nConnection: close");
     add(to, "\r\n");
     add(to, answer.moreFields);
+    add(to, options.browserFields);
     add(to, "\r\n");
 }
 

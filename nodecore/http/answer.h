@@ -23,7 +23,8 @@ using HttpHeadBuffer = QVarLengthArray<char, 256>;
 
 struct HttpHeadOptions {
     bool keepAlive = true;
-    QByteArrayView correlation = {}; // correlation id to repeat in the answer; empty: none
+    QByteArrayView correlation = {};   // correlation id to repeat in the answer; empty: none
+    QByteArrayView browserFields = {}; // further lines, each with its "\r\n"
 };
 
 // Writes the head of an answer, from the status line to the empty line.

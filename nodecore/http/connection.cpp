@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/http/connection.h"
 
+#include "nodecore/http/admission/browser_rules.h"
 #include "nodecore/http/listener.h"
 
 #include <cstring>
@@ -24,6 +25,7 @@ HttpConnection::HttpConnection(HttpListener& listener, std::unique_ptr<ByteStrea
     , m_listener(listener)
     , m_stream(std::move(stream))
     , m_guard(listener.options().limits)
+    , m_login(listener.options().access, m_stream->remoteAddress())
     , m_given(shownRequest.size())
     , m_deadline(HttpListener::now() + listener.options().idleTimeout)
 {
@@ -70,6 +72,7 @@ void HttpConnection::streamReadable()
 {
     switch (m_state) {
     case State::Head:
+    case State::Login:
     case State::Chunks:
     case State::Handling:
     case State::Writing:
@@ -173,6 +176,7 @@ bool HttpConnection::advance()
     case State::Chunks:
         feedChunks();
         break;
+    case State::Login:
     case State::Handling:
     case State::Writing:
     case State::Lingering:
@@ -211,10 +215,12 @@ bool HttpConnection::beginRequest()
     m_keepAlive = judged.keepAlive;
     m_isHeadRequest = judged.isHead();
     m_isWriteRequest = judged.isWrite();
-    if (const auto refusal = m_listener.hosts().judge(judged)) {
+    if (const auto refusal = m_listener.hosts().judge(judged, m_listener.options().allowedOrigins)) {
         refuse(*refusal);
         return false;
     }
+    if (!admit())
+        return false;
     if (judged.contentLength > 0 || judged.isChunked)
         return beginBody();
     if (judged.wantsWebSocket) {
@@ -228,6 +234,51 @@ bool HttpConnection::beginRequest()
     dispatch();
     consume(headBytes);
     return false;
+}
+
+// Returns false if the request has been answered, or waits for its credentials to be checked.
+bool HttpConnection::admit()
+{
+    const HttpRequest& judged = request();
+    const HttpListenerOptions& options = m_listener.options();
+    if (judged.origin || m_login.isClosed())
+        m_browserFields = browserFieldsFor(judged, options.allowedOrigins);
+    if (isAllowedPreflight(judged, options.allowedOrigins)) {
+        write(preflightAnswer(), true, m_keepAlive);
+        consume(m_guard.headBytes());
+        return false;
+    }
+    const auto resume = [this] {
+        if (m_state != State::Login)
+            return;
+        m_state = State::Head;
+        process();
+    };
+    if (!m_login.present(judged, *m_stream, resume)) {
+        m_state = State::Login;
+        m_guard.reset(); // m_in may move meanwhile, so the head is parsed again
+        return false;
+    }
+    if (!takePrincipal())
+        return false;
+    const bool awaitsBody = judged.isChunked || judged.contentLength > m_in.size() - m_guard.headBytes();
+    const auto refusal = awaitsBody && options.judgeHead ? options.judgeHead(judged) : std::nullopt;
+    if (refusal)
+        refuse(*refusal);
+    return !refusal;
+}
+
+// Returns false if the credentials were refused.
+bool HttpConnection::takePrincipal()
+{
+    const ClientIdentity& client = m_login.identity();
+    if (!client) {
+        refuse({client.error().word, client.error().message});
+        return false;
+    }
+    const bool isForged = m_login.isClosed() && isCrossSite(request(), m_listener.options().allowedOrigins);
+    request().principal = isForged ? strangerPrincipal() : *client;
+    return true;
 }
 
 bool HttpConnection::beginBody()
@@ -281,6 +332,11 @@ void HttpConnection::feedChunks()
 
 void HttpConnection::dispatch()
 {
+    // Again after a body, because the credentials may have been revoked while it arrived.
+    if (m_state != State::Head && !takePrincipal()) {
+        m_body = {};
+        return;
+    }
     if (!m_listener.budget().mayHandle(m_body.size())) {
         m_body = {};
         return refuse(noMemoryLeft());

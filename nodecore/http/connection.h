@@ -14,6 +14,7 @@
 #pragma once
 
 #include "nodecore/base/types.h"
+#include "nodecore/http/admission/http_login.h"
 #include "nodecore/http/answer.h"
 #include "nodecore/http/chunks.h"
 #include "nodecore/http/guard.h"
@@ -35,6 +36,8 @@ struct ReplyStyle {
     CorrelationId correlation = {}; // repeated in the answer's head
     RouteMeter* meter = nullptr;    // counts the answer; must outlive the connection
     MonoTime began = {};
+    bool isStatusOnly = false;                     // the body of the answer is left out
+    std::function<void(int status)> answered = {}; // may be empty
 };
 
 class HttpConnection : public QTcpSocket, private MemoryBudget::Holder, private ByteStream::User {
@@ -67,6 +70,7 @@ protected:
 private:
     enum class State {
         Head,      // between requests, or reading a head
+        Login,     // the head is complete, and its credentials are being checked
         Body,      // reading a body of known length
         Chunks,    // reading a body in chunks
         Handling,  // the handler is processing the request
@@ -79,7 +83,7 @@ private:
     static constexpr qsizetype slowestProgress = 64 * 1024;
 
     qint64 moved() const override { return m_moved; }
-    bool isWaitedFor() const override { return m_state != State::Handling; }
+    bool isWaitedFor() const override { return m_state != State::Handling && m_state != State::Login; }
     void cut() override;
     void account();
     void setHandled(qsizetype bytes);
@@ -98,6 +102,8 @@ private:
     bool isReading() const;
     bool judgeHead();
     bool beginRequest();
+    bool admit();
+    bool takePrincipal();
     bool beginBody();
     void sendContinue();
     void feedChunks();
@@ -118,6 +124,8 @@ private:
     std::unique_ptr<ByteStream> m_stream; // null after a WebSocket has taken it
     State m_state = State::Head;
     HttpGuard m_guard;
+    HttpLogin m_login;
+    QByteArray m_browserFields; // for the head of the answer
     std::optional<ChunkDecoder> m_chunks;
     QByteArray m_in;             // received but not processed
     QByteArray m_head;           // of the request whose body is being read

@@ -16,6 +16,8 @@ void HttpConnection::answer(quint64 serial, const HttpAnswer& answer)
 {
     if (serial != m_serial || m_state != State::Handling)
         return;
+    if (m_style.isStatusOnly)
+        return write({.status = answer.status, .contentType = {}}, false, m_keepAlive);
     const bool isLarge = answer.body.size() >= largeAnswer;
     if (isLarge && !m_listener.budget().makeRoomFor(answer.body.size())) {
         if (m_isWriteRequest)
@@ -49,7 +51,10 @@ void HttpConnection::write(const HttpAnswer& answer, bool withBody, bool keepAli
     ++m_serial;
     m_keepAlive = keepAlive;
     m_state = State::Writing;
-    m_output.put(answer, withBody, {keepAlive, m_style.correlation.text()});
+    m_output.put(answer, withBody, {keepAlive, m_style.correlation.text(), m_browserFields});
+    m_browserFields.clear();
+    if (m_style.answered)
+        m_style.answered(answer.status);
     if (m_style.meter)
         m_style.meter->count(answer.status, HttpListener::now() - m_style.began);
     m_style = {};
@@ -134,7 +139,7 @@ void HttpConnection::cut()
 
 void HttpConnection::checkDeadline(MonoTime now)
 {
-    if (now < m_deadline || m_isFlushPending || m_state == State::Handling || m_state == State::Closed)
+    if (now < m_deadline || m_isFlushPending || !isWaitedFor() || m_state == State::Closed)
         return;
     const bool isHalfWayIn =
         (m_state == State::Head && !m_in.isEmpty()) || m_state == State::Body || m_state == State::Chunks;
@@ -150,7 +155,7 @@ void HttpConnection::checkDeadline(MonoTime now)
 void HttpConnection::handOver()
 {
     WebSocketHandshake handshake{std::move(m_stream), request().field("Sec-WebSocket-Key")->toByteArray(),
-                                 m_in.sliced(m_guard.headBytes())};
+                                 m_in.sliced(m_guard.headBytes()), m_login.watcher()};
     drop();
     m_listener.options().takeWebSocket(std::move(handshake));
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/http/hosts.h"
 
+#include "nodecore/http/admission/browser_rules.h"
 #include "nodecore/http/fields.h"
 
 #include <QHostAddress>
@@ -99,7 +100,8 @@ bool HostPolicy::isOurs(QByteArrayView text) const
            });
 }
 
-std::optional<HttpRefusal> HostPolicy::judge(const HttpRequest& request) const
+std::optional<HttpRefusal> HostPolicy::judge(const HttpRequest& request,
+                                             const QByteArrayList& allowedOrigins) const
 {
     if (!request.host.isEmpty() && !isOurs(request.host)) {
         return forbidden(
@@ -107,7 +109,8 @@ std::optional<HttpRefusal> HostPolicy::judge(const HttpRequest& request) const
                            "Use its address, or add the name to the allowed hosts.")
                 .arg(QString::fromUtf8(request.host)));
     }
-    if (!request.origin || !(request.isWrite() || request.wantsWebSocket))
+    if (!request.origin || !(request.isWrite() || request.wantsWebSocket) ||
+        hasAllowedOrigin(request, allowedOrigins))
         return std::nullopt;
 
     const QByteArrayView scheme = m_scheme == Scheme::Https ? "https://" : "http://";

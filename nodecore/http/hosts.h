@@ -20,8 +20,9 @@ public:
     // listeningHost: the configured host to listen on, without a port.
     HostPolicy(const QString& listeningHost, const QStringList& allowedHosts, Scheme scheme = Scheme::Http);
 
-    // Returns nothing if the request is allowed.
-    std::optional<HttpRefusal> judge(const HttpRequest& request) const;
+    // Returns nothing if the request is allowed. allowedOrigins: of other pages that may write.
+    std::optional<HttpRefusal> judge(const HttpRequest& request,
+                                     const QByteArrayList& allowedOrigins = {}) const;
 
     // authority: host[:port]. Returns true for numeric addresses, localhost, and this node's names.
     bool isOurs(QByteArrayView authority) const;

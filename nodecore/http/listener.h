@@ -22,6 +22,7 @@
 
 namespace ringmaster {
 
+class AccessControl;
 class HttpConnection;
 
 struct HttpListenerOptions {
@@ -32,6 +33,12 @@ struct HttpListenerOptions {
     Duration bodyTimeout = std::chrono::seconds(60);
     // Limit for the memory that all connections together hold for slow clients.
     qint64 memory = 256 * 1024 * 1024;
+    // Identifies clients; must outlive the listener. Null: every client may do everything.
+    AccessControl* access = nullptr;
+    // Origins of web pages that may use this server besides its own, such as "https://app.example.org".
+    QByteArrayList allowedOrigins = {};
+    // Returns why the body of this request is not worth receiving, nothing if it is. May be empty.
+    std::function<std::optional<HttpRefusal>(const HttpRequest&)> judgeHead = {};
     // Returns why this request must not open a WebSocket, nothing if it may.
     std::function<std::optional<HttpRefusal>(const HttpRequest&)> judgeWebSocket = {};
     std::function<void(WebSocketHandshake)> takeWebSocket = {};

@@ -8,10 +8,13 @@
 #include <QByteArray>
 #include <QByteArrayView>
 
+#include <memory>
 #include <optional>
 #include <vector>
 
 namespace ringmaster {
+
+struct Principal;
 
 struct HttpField {
     QByteArrayView name;
@@ -27,6 +30,8 @@ struct HttpRequest {
     std::optional<QByteArrayView> origin;
     std::vector<HttpField> fields;
     QByteArray body; // complete and decoded
+    // Set by the connection once the head is complete. Null counts as a stranger.
+    std::shared_ptr<const Principal> principal;
 
     qint64 contentLength = 0; // as announced; 0 if the body is chunked
     bool isChunked = false;

@@ -40,6 +40,9 @@ protected:
     virtual qint64 heldBytes() const { return 0; }
 
     bool isOpen() const { return m_isOpen; }
+    const ByteStream& clientStream() const { return *m_stream; }
+    // Takes requests again, from the event loop, after isBusy() has become false.
+    void resume();
     // Counts a request in progress. Returns false if all clients' requests together need too much memory; the
     // request must be refused then.
     [[nodiscard]] bool beginCall(qsizetype bytes);
@@ -68,7 +71,6 @@ private:
     void process(QByteArrayView received);
 
     bool isFull() const;
-    void resume();
     bool isHalfWay() const;
     void progressed();
     void addMoved(qint64 bytes);

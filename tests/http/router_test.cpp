@@ -65,7 +65,7 @@ private Q_SLOTS:
     void repeatsTheCorrelationIdOfTheRequest_data();
     void repeatsTheCorrelationIdOfTheRequest();
     void makesCorrelationIdsThatDiffer();
-    void asksTheGuardForWhatARouteNeeds();
+    void checksThePermissionOfARoute();
 
 private:
     RawAnswer ask(const QByteArray& method, const QByteArray& path, const QByteArray& fields = {})
@@ -76,26 +76,23 @@ private:
     std::unique_ptr<Router> m_router;
     std::unique_ptr<HttpTestServer> m_server;
     std::unique_ptr<HttpRawClient> m_client;
-    bool m_isLocked = false; // for all but reading
+    PrincipalPtr m_principal;
 };
 
 void RouterTest::init()
 {
-    m_isLocked = false;
-    m_router = std::make_unique<Router>(
-        7, [this](const Principal& principal, Permission permission) -> std::optional<HttpRefusal> {
-            const bool isAllowed = permission <= Permission::Read || !m_isLocked;
-            return isAllowed && principal.isAnonymous()
-                       ? std::nullopt
-                       : std::optional(HttpRefusal{ErrorWord::Forbidden, QStringLiteral("Locked.")});
-        });
+    m_principal = openPrincipal();
+    m_router = std::make_unique<Router>(7);
     m_router->add(native());
     m_router->add(dialect());
     HttpListenerOptions options;
     options.limits.bodyBytes = 10;
     options.errorsOf = [this](QByteArrayView path) { return m_router->errorsOf(path); };
-    m_server = std::make_unique<HttpTestServer>(
-        options, [this](HttpRequest& request, const HttpReply& reply) { m_router->handle(request, reply); });
+    m_server =
+        std::make_unique<HttpTestServer>(options, [this](HttpRequest& request, const HttpReply& reply) {
+            request.principal = m_principal;
+            m_router->handle(request, reply);
+        });
     m_client = std::make_unique<HttpRawClient>(m_server->port());
 }
 
@@ -212,12 +209,14 @@ void RouterTest::makesCorrelationIdsThatDiffer()
     QVERIFY(ask("GET", "/kv/a").has("X-Correlation-Id: 0000000000000009"));
 }
 
-void RouterTest::asksTheGuardForWhatARouteNeeds()
+void RouterTest::checksThePermissionOfARoute()
 {
-    m_isLocked = true;
+    m_principal = std::make_shared<const Principal>(Principal{QStringLiteral("ann"), {UserRole::Reader}});
     QCOMPARE(ask("GET", "/kv/a").status, 200);
     QCOMPARE(ask("PUT", "/kv/a").status, 403);
     QCOMPARE(ask("POST", "/move/n1/to/7").status, 403);
+    m_principal = nullptr;
+    QCOMPARE(ask("GET", "/kv/a").status, 401);
     QCOMPARE(ask("GET", "/health").status, 200);
 }
 

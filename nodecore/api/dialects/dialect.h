@@ -3,6 +3,7 @@
 // returns its routes. A dialect translates requests and answers; it stores nothing and decides nothing.
 #pragma once
 
+#include "nodecore/access/client_keys.h"
 #include "nodecore/http/routing/route.h"
 #include "nodecore/node/services.h"
 
@@ -12,7 +13,7 @@ namespace ringmaster {
 
 // What dialects are built on. All must outlive the routes.
 struct DialectPorts {
-    KeyService& keys;
+    ClientKeys keys;
     const OwnCopyService& copies;
     RingChangeService& changes;
     const NodeHealth& node;
@@ -20,6 +21,13 @@ struct DialectPorts {
     // How many listings of many keys are being made now; see ListingPermit. Shared by all dialects of a
     // server.
     std::shared_ptr<int> listings = std::make_shared<int>(0);
+
+    DialectPorts forClient(const PrincipalPtr& client) const
+    {
+        DialectPorts bound = *this;
+        bound.keys = keys.forClient(client);
+        return bound;
+    }
 };
 
 } // namespace ringmaster

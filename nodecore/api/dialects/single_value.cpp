@@ -20,11 +20,11 @@ std::optional<Sibling> latestValue(const SiblingSet& siblings)
     return latest;
 }
 
-void replaceValue(KeyService& keys, Key key, SiblingSet::Content content, RequestOptions options,
+void replaceValue(const ClientKeys& keys, Key key, SiblingSet::Content content, RequestOptions options,
                   PutCallback done)
 {
     GetRequest read{key, options};
-    keys.get(std::move(read), [&keys, key = std::move(key), content = std::move(content), options,
+    keys.get(std::move(read), [keys, key = std::move(key), content = std::move(content), options,
                                done = std::move(done)](const RequestResult<GetResponse>& seen) {
         if (!seen)
             return done(tl::make_unexpected(seen.error()));

@@ -217,7 +217,8 @@ Routes batchRoutes(KeyService& keys, const TraceService& traces, const NodeNames
     parameters.push_back(flagParameter(parameter::sloppy));
     parameters.push_back(deadlineParameter(parameter::timeoutMs, maxRequestTimeout));
     parameters.push_back(wordParameter(parameter::returned, QLatin1StringView("siblings")));
-    return {{HttpMethod::Post, "/api/v1/batch", Permission::Write,
+    // Each entry is judged by itself, so a reader may send a batch of reads.
+    return {{HttpMethod::Post, "/api/v1/batch", Permission::ReadKeys,
              handledBy(runBatch, KeyPorts{keys, traces, names}), parameters}};
 }
 

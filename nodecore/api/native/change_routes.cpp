@@ -175,7 +175,8 @@ Routes changeRoutes(RingChangeService& changes, const ClusterSight& cluster)
     const ChangePorts ports{changes, cluster};
     const auto act = [&ports](const char* path,
                               void (*handle)(const ChangePorts&, ApiRequest&, const HttpReply&)) {
-        return Route{HttpMethod::Post, path, Permission::Administer, handledBy(handle, ports)};
+        return audited(RouteAudit::WithBody,
+                       {HttpMethod::Post, path, Permission::Administer, handledBy(handle, ports)});
     };
     return {
         {HttpMethod::Get, "/api/v1/cluster/progress", Permission::Read, handledBy(showProgress, ports)},

@@ -49,8 +49,10 @@ Routes faultRoutes(FaultPort* faults, const ClusterSight& cluster)
     const FaultPorts ports{faults, cluster};
     constexpr const char* path = "/api/v1/faults";
     return {
-        {HttpMethod::Get, path, Permission::Read, handledBy(showFaults, ports)},
-        {HttpMethod::Post, path, Permission::Operate, handledBy(setFaults, ports)},
+        audited(RouteAudit::Never,
+                {HttpMethod::Get, path, Permission::Administer, handledBy(showFaults, ports)}),
+        audited(RouteAudit::WithBody,
+                {HttpMethod::Post, path, Permission::Administer, handledBy(setFaults, ports)}),
     };
 }
 

@@ -3,6 +3,7 @@
 #include "nodecore/api/native/routes.h"
 #include "nodecore/http/fields.h"
 
+#include <QCryptographicHash>
 #include <QFile>
 
 // The linker includes a resource of a static library only if something refers to it. The macro does not work
@@ -24,6 +25,14 @@ HttpRefusal badHandshake()
                        "Upgrade, Upgrade: websocket, Sec-WebSocket-Version and Sec-WebSocket-Key.")};
 }
 
+// Returns the source expression of a Content-Security-Policy that permits this element of the page alone.
+QByteArray sourceOfElement(const QByteArray& page, const QByteArray& tag)
+{
+    const qsizetype begin = page.indexOf('<' + tag + '>') + tag.size() + 2;
+    const QByteArray content = page.mid(begin, page.indexOf("</" + tag + '>') - begin);
+    return "'sha256-" + QCryptographicHash::hash(content, QCryptographicHash::Sha256).toBase64() + '\'';
+}
+
 // The page is one file with its own style and script, and uses only this node.
 HttpAnswer webPage()
 {
@@ -32,21 +41,27 @@ HttpAnswer webPage()
         QFile file(QStringLiteral(":/ringmaster/web/index.html"));
         return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
     }();
-    return {.contentType = "text/html; charset=utf-8",
-            .body = page,
-            .moreFields = "Vary: Accept\r\n"
-                          "Cache-Control: no-cache\r\n"
-                          "X-Content-Type-Options: nosniff\r\n"
-                          "Content-Security-Policy: default-src 'none'; script-src 'unsafe-inline'; "
-                          "style-src 'unsafe-inline'; img-src data:; connect-src 'self'; base-uri 'none'; "
-                          "form-action 'none'; frame-ancestors 'none'\r\n"};
+    static const QByteArray fields = "Vary: Accept\r\n"
+                                     "Cache-Control: no-cache\r\n"
+                                     "X-Content-Type-Options: nosniff\r\n"
+                                     "Referrer-Policy: same-origin\r\n"
+                                     "Cross-Origin-Opener-Policy: same-origin\r\n"
+                                     "Content-Security-Policy: default-src 'none'; script-src " +
+                                     sourceOfElement(page, "script") + "; style-src " +
+                                     sourceOfElement(page, "style") +
+                                     "; img-src data:; connect-src 'self'; base-uri 'none'; form-action "
+                                     "'none'; frame-ancestors 'none'\r\n";
+    return {.contentType = "text/html; charset=utf-8", .body = page, .moreFields = fields};
 }
 
-// Returns the web page to browsers, and some lines of text to all other clients.
+// Returns the web page, which says nothing about the node, to browsers, and some lines of text to all other
+// clients.
 void answerFrontPage(const NodeNames& names, const ApiRequest& request, const HttpReply& reply)
 {
     if (namesMediaType(request.http.field("Accept").value_or(QByteArrayView()), "text/html"))
         return reply.send(webPage());
+    if (const auto refusal = request.principal->refusalOf(Permission::Identified))
+        return reply.fail({refusal->word, refusal->message});
     const NodeConfig& config = names.config();
     const QString text =
         QStringLiteral("Ringmaster node %1 of the cluster %2.\n\n"
@@ -81,7 +96,8 @@ Routes frontRoutes(const NodeNames& names)
         {.path = "/",
          .permission = Permission::None,
          .handler = [&names](const ApiRequest& request,
-                             const HttpReply& reply) { answerFrontPage(names, request, reply); }},
+                             const HttpReply& reply) { answerFrontPage(names, request, reply); },
+         .speaksToStrangers = true},
     };
 }
 

@@ -3,6 +3,7 @@
 // and their answers.
 #pragma once
 
+#include "nodecore/access/client_keys.h"
 #include "nodecore/http/json_writer.h"
 #include "nodecore/http/routing/api_request.h"
 #include "nodecore/node/services.h"
@@ -10,9 +11,11 @@
 namespace ringmaster {
 
 struct KeyPorts {
-    KeyService& keys;
+    ClientKeys keys;
     const TraceService& traces;
     const NodeNames& names;
+
+    KeyPorts forClient(const PrincipalPtr& client) const { return {keys.forClient(client), traces, names}; }
 };
 
 // The names of the parameters for R and PR, or for W and PW.

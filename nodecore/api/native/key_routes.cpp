@@ -131,17 +131,18 @@ void listKeys(const KeyPorts& ports, ApiRequest& request, const HttpReply& reply
     if (!cursor)
         return reply.fail(cursor.error());
     const int limit = request.parameters.number(parameter::limit).value_or(defaultKeysPage);
-    ports.keys.keys(*cursor, request.parameters.bytes(parameter::prefix), limit,
-                    [reply, ports](const RequestResult<PageOfKeys>& page) {
-                        if (!reply.isAwaited())
-                            return;
-                        if (page)
-                            return reply.send({.body = keysBody(*page)});
-                        JsonWriter json;
-                        const int status = beginFailure(json, page.error(), nullptr, {}, ports);
-                        json.endObject();
-                        reply.send({.status = status, .body = json.take()});
-                    });
+    ports.keys.keys(
+        {ports.names.config().partitioner, *cursor, request.parameters.bytes(parameter::prefix), limit},
+        [reply, ports](const RequestResult<PageOfKeys>& page) {
+            if (!reply.isAwaited())
+                return;
+            if (page)
+                return reply.send({.body = keysBody(*page)});
+            JsonWriter json;
+            const int status = beginFailure(json, page.error(), nullptr, {}, ports);
+            json.endObject();
+            reply.send({.status = status, .body = json.take()});
+        });
 }
 
 void writeReplica(JsonWriter& json, const PlacementReplica& replica, const NodeNames& names)
@@ -189,9 +190,11 @@ QByteArray placementBody(const Key& key, const PlacementView& view, const NodeNa
 
 void showPlacement(const KeyPorts& ports, ApiRequest& request, const HttpReply& reply)
 {
-    ports.keys.placement(request.key, [reply, ports, key = request.key](const PlacementView& view) {
-        if (reply.isAwaited())
-            reply.send({.body = placementBody(key, view, ports.names)});
+    ports.keys.placement(request.key, [reply, ports, key = request.key](const Result<PlacementView>& view) {
+        if (!view)
+            reply.fail(view.error());
+        else if (reply.isAwaited())
+            reply.send({.body = placementBody(key, *view, ports.names)});
     });
 }
 
@@ -205,13 +208,13 @@ Routes keyRoutes(KeyService& keys, const TraceService& traces, const NodeNames& 
     ofWrite.push_back(wordParameter(parameter::returned, QLatin1StringView("siblings")));
     constexpr const char* value = "/api/v1/kv/{key}";
     return {
-        {HttpMethod::Get, value, Permission::Read, handledBy(getValue, ports), ofRead},
-        {HttpMethod::Put, value, Permission::Write, handledBy(putValue, ports), ofWrite},
-        {HttpMethod::Delete, value, Permission::Write, handledBy(deleteValue, ports), ofWrite},
-        {HttpMethod::Get, "/api/v1/placement/{key}", Permission::Read, handledBy(showPlacement, ports)},
+        {HttpMethod::Get, value, Permission::ReadKeys, handledBy(getValue, ports), ofRead},
+        {HttpMethod::Put, value, Permission::WriteKeys, handledBy(putValue, ports), ofWrite},
+        {HttpMethod::Delete, value, Permission::WriteKeys, handledBy(deleteValue, ports), ofWrite},
+        {HttpMethod::Get, "/api/v1/placement/{key}", Permission::ReadKeys, handledBy(showPlacement, ports)},
         {HttpMethod::Get,
          "/api/v1/keys",
-         Permission::Read,
+         Permission::ReadKeys,
          handledBy(listKeys, ports),
          {bytesParameter(parameter::prefix), bytesParameter(parameter::cursor),
           numberParameter(parameter::limit, 1, maxKeysPage)}},

@@ -69,11 +69,11 @@ void showLog(const LogPorts& ports, ApiRequest& request, const HttpReply& reply)
 Routes logRoutes(const RecentLog* log, const NodeNames& names)
 {
     // Not for readers: the log names files, addresses and keys.
-    return {{HttpMethod::Get,
-             "/api/v1/log",
-             Permission::Operate,
-             handledBy(showLog, LogPorts{log, names}),
-             {bytesParameter(parameter::cursor)}}};
+    return {audited(RouteAudit::Never, {HttpMethod::Get,
+                                        "/api/v1/log",
+                                        Permission::Operate,
+                                        handledBy(showLog, LogPorts{log, names}),
+                                        {bytesParameter(parameter::cursor)}})};
 }
 
 } // namespace ringmaster

@@ -44,6 +44,8 @@ RespError respErrorOf(const Error& error)
     switch (error.code) {
     case ErrorCode::QuorumNotMet:
         return {QByteArrayLiteral("NOREPLICAS"), error.message};
+    case ErrorCode::Foreign:
+        return {QByteArrayLiteral("NOPERM"), error.message};
     case ErrorCode::ReadOnly:
         return {QByteArrayLiteral("READONLY"), error.message};
     case ErrorCode::Unavailable:

@@ -2,6 +2,7 @@
 // The commands of the Redis port, as a table. README.md describes them for users.
 #pragma once
 
+#include "nodecore/access/client_keys.h"
 #include "nodecore/api/resp/reply_writer.h"
 #include "nodecore/node/services.h"
 
@@ -12,7 +13,7 @@
 namespace ringmaster {
 
 struct RespPorts {
-    KeyService& keys;
+    ClientKeys keys;
     const NodeHealth& node;
 };
 
@@ -29,6 +30,7 @@ struct RespSession {
     RespVersion version = RespVersion::Two;
     RespSiblings siblings = RespSiblings::Refuse;
     bool hasQuit = false;
+    bool hasUsers = false; // the node is closed; the connection checks credentials before the handler runs
 };
 
 using RespDone = std::function<void(QByteArray reply)>;
@@ -58,7 +60,12 @@ struct RespCommandSpec {
     int lastKey = 0;
     int keyStep = 1;
     void (*handle)(RespCall call) = nullptr;
+    Permission permission = Permission::Read; // of a command without keys
 
+    Permission neededPermission() const
+    {
+        return firstKey == 0 ? permission : isWrite ? Permission::WriteKeys : Permission::ReadKeys;
+    }
     bool takes(size_t words) const
     {
         return arity < 0 ? words >= static_cast<size_t>(-arity) : words == static_cast<size_t>(arity);

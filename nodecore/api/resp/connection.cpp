@@ -13,6 +13,7 @@ namespace {
 
 constexpr qsizetype maxReplyBytes = 16 * 1024 * 1024; // that wait for an earlier command
 constexpr qsizetype bytesPerWord = 200;               // for the lists that hold a word, and its result
+constexpr qsizetype maxStrangerBytes = 16 * 1024;     // of a command before AUTH
 
 } // namespace
 
@@ -20,14 +21,16 @@ RespConnection::RespConnection(RespServer& server, std::unique_ptr<ByteStream> s
     : ClientConnection(server, std::move(stream))
     , m_server(server)
     , m_reader(server.options().maxCommandBytes)
+    , m_login(server.options().access, clientStream(), [this] { resume(); })
 {
+    m_session.hasUsers = m_login.isClosed();
     m_session.id = id;
     m_session.siblings = server.options().siblings;
 }
 
 bool RespConnection::isBusy() const
 {
-    return m_replies.size() >= static_cast<size_t>(m_server.options().maxCalls) ||
+    return m_login.isWaiting() || m_replies.size() >= static_cast<size_t>(m_server.options().maxCalls) ||
            m_replyBytes >= maxReplyBytes || (m_waiting && !mayBegin(*m_waiting));
 }
 
@@ -37,14 +40,33 @@ bool RespConnection::takeRequest(QByteArrayView& from)
         begin(*std::exchange(m_waiting, std::nullopt));
         return true;
     }
+    if (from.isEmpty() && !m_unidentified)
+        return false;
+    if (!m_login.presentCertificate())
+        return false;
+    if (m_unidentified) {
+        handle(*std::exchange(m_unidentified, std::nullopt));
+        return true;
+    }
     std::optional<RespCommand> command = m_reader.next(from);
     if (!m_reader.problem().isEmpty()) {
         answerAtOnce({.message = m_reader.problem()});
         closeWhenSent();
         return false;
     }
-    if (!command)
+    if (!command) {
+        if (m_reader.heldBytes() > maxStrangerBytes) {
+            if (const auto client = m_login.admit(Permission::Identified); !client) {
+                answerAtOnce(client.error());
+                closeWhenSent();
+            }
+        }
         return false;
+    }
+    if (!m_login.presentCredentialsOf(command->words)) {
+        m_unidentified = std::move(command);
+        return false;
+    }
     handle(std::move(*command));
     return true;
 }
@@ -56,6 +78,9 @@ void RespConnection::handle(RespCommand received)
     if (name.compare("POST", Qt::CaseInsensitive) == 0 || name.compare("Host:", Qt::CaseInsensitive) == 0)
         return refuse(QStringLiteral("it sent an HTTP request"));
     const RespCommandSpec* spec = respCommand(name);
+    const auto client = m_login.admit(spec ? spec->neededPermission() : Permission::Identified);
+    if (!client)
+        return answerAtOnce(client.error());
     if (!spec)
         return answerAtOnce(
             {.message = QStringLiteral("unknown command '%1'; COMMAND lists those of this node")
@@ -69,8 +94,14 @@ void RespConnection::handle(RespCommand received)
     if (!spec->takes(received.words.size()))
         return answerAtOnce({.message = QStringLiteral("wrong number of arguments for '%1' command")
                                             .arg(QString::fromLatin1(spec->name))});
-    Command command{spec, std::move(received.words), {}, 0};
+    Command command{spec, std::move(received.words), {}, 0, *client};
     command.keys = keysOf(*spec, command.words);
+    // All keys or none, as in Redis.
+    const ClientKeys keys = m_server.ports().keys.forClient(*client);
+    for (const QByteArray& key : command.keys) {
+        if (const auto refusal = keys.refusalOf(key, spec->isWrite ? UserRole::Writer : UserRole::Reader))
+            return answerAtOnce(respErrorOf(*refusal));
+    }
     for (const QByteArray& word : command.words)
         command.bytes += bytesPerWord + word.size();
     if (mayBegin(command))
@@ -103,7 +134,8 @@ void RespConnection::begin(Command command)
     const quint64 number = m_firstReply + m_replies.size();
     m_replies.emplace_back();
     const auto running = std::make_shared<Command>(std::move(command));
-    RespCall call{m_server.ports(), m_session, std::move(running->words),
+    const RespPorts ports{m_server.ports().keys.forClient(running->client), m_server.ports().node};
+    RespCall call{ports, m_session, std::move(running->words),
                   [self = QPointer(this), running, number](QByteArray reply) {
                       if (self)
                           self->finish(*running, number, std::move(reply));

@@ -5,6 +5,7 @@
 
 #include "nodecore/api/resp/command_reader.h"
 #include "nodecore/api/resp/commands.h"
+#include "nodecore/api/resp/login.h"
 #include "nodecore/stream/client_connection.h"
 
 #include <QHash>
@@ -27,6 +28,7 @@ private:
         std::vector<QByteArray> words;
         std::vector<QByteArray> keys;
         qsizetype bytes = 0; // of memory that it holds
+        PrincipalPtr client;
     };
     struct KeyUse {
         int readers = 0;
@@ -49,7 +51,9 @@ private:
     RespServer& m_server;
     RespSession m_session;
     RespCommandReader m_reader;
-    std::optional<Command> m_waiting; // for earlier commands with its keys
+    RespLogin m_login;
+    std::optional<RespCommand> m_unidentified; // waits until its credentials are checked
+    std::optional<Command> m_waiting;          // for earlier commands with its keys
     QHash<QByteArray, KeyUse> m_keysInUse;
     // Replies of the commands that have begun, from number m_firstReply on; nothing: not complete.
     std::deque<std::optional<QByteArray>> m_replies;

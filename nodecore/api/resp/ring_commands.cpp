@@ -74,8 +74,13 @@ void ringPlacement(RespCall call)
     const Result<Key> key = Key::fromBytes(call.words[1]);
     if (!key)
         return call.done(errorReply(call, key.error().message));
-    call.ports.keys.placement(*key, [ports = call.ports, reply = call.writer(),
-                                     done = std::move(call.done)](const PlacementView& view) mutable {
+    call.ports.keys.placement(*key, [ports = call.ports, reply = call.writer(), done = std::move(call.done)](
+                                        const Result<PlacementView>& found) mutable {
+        if (!found) {
+            writeError(reply, respErrorOf(found.error()));
+            return done(reply.take());
+        }
+        const PlacementView& view = *found;
         reply.map(2);
         reply.string("slot");
         reply.number(view.slot.value);

@@ -7,10 +7,13 @@
 
 namespace ringmaster {
 
+class AccessControl;
+
 struct RespServerOptions : ClientPortOptions {
     qsizetype maxCommandBytes = 8 * 1024 * 1024; // larger commands are answered with an error
     int maxCalls = 1024;                         // in progress on one connection
     RespSiblings siblings = RespSiblings::Refuse;
+    AccessControl* access = nullptr; // must outlive the server; null: every client may do everything
 };
 
 class RespServer final : public ClientPort {

@@ -57,7 +57,7 @@ QString noPasswords()
 
 void answerAuth(RespCall call)
 {
-    call.done(errorReply(call, noPasswords()));
+    call.done(call.session.hasUsers ? okReply(call) : errorReply(call, noPasswords()));
 }
 
 // ---- HELLO, CLIENT, CONFIG, COMMAND ---------------------------------------------------------------------
@@ -95,8 +95,12 @@ void answerHello(RespCall call)
     }
     for (size_t i = 2; i < call.words.size(); i += 2) {
         const QByteArray option = call.words[i].toUpper();
-        if (option == "AUTH")
+        if (option == "AUTH" && !call.session.hasUsers)
             return call.done(errorReply(call, noPasswords()));
+        if (option == "AUTH" && i + 2 < call.words.size()) {
+            ++i;
+            continue;
+        }
         if (option != "SETNAME" || i + 1 == call.words.size())
             return call.done(errorReply(call, QStringLiteral("syntax error in HELLO")));
         wanted.name = call.words[i + 1];
@@ -287,7 +291,7 @@ struct Scan : std::enable_shared_from_this<Scan> {
     void readFrom(const ObjectCursor& cursor)
     {
         ports.keys.keys(
-            cursor, literalPrefixOf(request.pattern), request.count,
+            {ports.node.config().partitioner, cursor, literalPrefixOf(request.pattern), request.count},
             [self = shared_from_this()](const RequestResult<PageOfKeys>& page) { self->take(page); });
     }
 
@@ -334,16 +338,23 @@ void answerScan(RespCall call)
 
 std::vector<RespCommandSpec> respServerCommands()
 {
-    const auto plain = [](QByteArrayView name, int arity, void (*handle)(RespCall)) {
-        return RespCommandSpec{.name = name, .arity = arity, .handle = handle};
+    const auto plain = [](QByteArrayView name, int arity, void (*handle)(RespCall),
+                          Permission permission = Permission::Identified) {
+        return RespCommandSpec{.name = name, .arity = arity, .handle = handle, .permission = permission};
     };
     return {
-        plain("ping", -1, answerPing),       plain("echo", 2, answerEcho),
-        plain("quit", 1, answerQuit),        plain("select", 2, answerSelect),
-        plain("auth", -2, answerAuth),       plain("hello", -1, answerHello),
-        plain("client", -2, answerClient),   plain("config", -2, answerConfig),
-        plain("command", -1, answerCommand), plain("dbsize", 1, answerDbsize),
-        plain("info", -1, answerInfo),       plain("scan", -2, answerScan),
+        plain("ping", -1, answerPing),
+        plain("echo", 2, answerEcho),
+        plain("quit", 1, answerQuit, Permission::None),
+        plain("select", 2, answerSelect),
+        plain("auth", -2, answerAuth),
+        plain("hello", -1, answerHello),
+        plain("client", -2, answerClient),
+        plain("config", -2, answerConfig),
+        plain("command", -1, answerCommand),
+        plain("dbsize", 1, answerDbsize, Permission::Read),
+        plain("info", -1, answerInfo, Permission::Read),
+        plain("scan", -2, answerScan, Permission::ReadKeys),
     };
 }
 

@@ -9,6 +9,7 @@ namespace ringmaster {
 
 enum class ErrorWord : quint8 {
     Malformed,
+    Unauthenticated,
     Forbidden,
     Absent,
     MethodNotAllowed,
@@ -16,6 +17,7 @@ enum class ErrorWord : quint8 {
     Conflict,
     PreconditionFailed,
     TooLarge,
+    TooManyAttempts,
     HeadTooLarge,
     QuorumNotMet,
     Unavailable,
@@ -36,6 +38,7 @@ struct ErrorWordRow {
 template <>
 inline constexpr auto wordsOf<ErrorWord> = std::to_array<ErrorWordRow>({
     {ErrorWord::Malformed, QLatin1StringView("malformed"), 400},
+    {ErrorWord::Unauthenticated, QLatin1StringView("unauthenticated"), 401},
     {ErrorWord::Forbidden, QLatin1StringView("forbidden"), 403},
     {ErrorWord::Absent, QLatin1StringView("absent"), 404},
     {ErrorWord::MethodNotAllowed, QLatin1StringView("method_not_allowed"), 405},
@@ -43,6 +46,7 @@ inline constexpr auto wordsOf<ErrorWord> = std::to_array<ErrorWordRow>({
     {ErrorWord::Conflict, QLatin1StringView("conflict"), 409},
     {ErrorWord::PreconditionFailed, QLatin1StringView("precondition_failed"), 412},
     {ErrorWord::TooLarge, QLatin1StringView("too_large"), 413},
+    {ErrorWord::TooManyAttempts, QLatin1StringView("too_many_attempts"), 429},
     {ErrorWord::HeadTooLarge, QLatin1StringView("head_too_large"), 431},
     {ErrorWord::QuorumNotMet, QLatin1StringView("quorum_not_met"), 503},
     {ErrorWord::Unavailable, QLatin1StringView("unavailable"), 503},
@@ -68,9 +72,10 @@ constexpr ErrorWord errorWordOf(ErrorCode code)
 {
     switch (code) {
     case ErrorCode::Malformed:
-    case ErrorCode::Foreign:
     case ErrorCode::Newer:
         return ErrorWord::Malformed;
+    case ErrorCode::Foreign: // a key of another user, or of the cluster
+        return ErrorWord::Forbidden;
     case ErrorCode::Absent:
         return ErrorWord::Absent;
     case ErrorCode::Conflict:

@@ -2,6 +2,7 @@
 // A request as its handler gets it: everything that the route declares has been decoded and checked.
 #pragma once
 
+#include "nodecore/access/principal.h"
 #include "nodecore/http/request.h"
 #include "nodecore/http/routing/parameters.h"
 #include "nodecore/http/routing/path_pattern.h"
@@ -9,18 +10,11 @@
 
 namespace ringmaster {
 
-// The client that sent the request.
-struct Principal {
-    QString name; // empty: anonymous, as all clients are now
-
-    bool isAnonymous() const { return name.isEmpty(); }
-};
-
 struct ApiRequest {
-    HttpRequest& http; // its views are valid until the handler returns
-    Principal principal = {};
-    CorrelationId correlation = {};           // sent by the client, or created for this request
-    Duration timeout = defaultRequestTimeout; // time left for the request
+    HttpRequest& http;                            // its views are valid until the handler returns
+    PrincipalPtr principal = strangerPrincipal(); // never null
+    CorrelationId correlation = {};               // sent by the client, or created for this request
+    Duration timeout = defaultRequestTimeout;     // time left for the request
     Parameters parameters = {};
     Key key = Key::placeholder(); // if the path contains {key}
     PathValues path = {};         // all parameters of the path, in order

@@ -13,13 +13,12 @@ namespace ringmaster {
 
 enum class HttpMethod : quint8 { Get, Put, Delete, Post };
 
-// The permission that a principal needs for a route.
-enum class Permission : quint8 {
-    None,       // open to everybody, for example /health
-    Read,       // reads keys and the state of the cluster
-    Write,      // writes keys
-    Operate,    // repair, scrub, faults
-    Administer, // members, the ring, N, R and W
+// When a request gets lines in the audit log.
+enum class RouteAudit : quint8 {
+    IfPrivileged, // if the route needs Operate or Administer
+    WithBody,     // always, and with the body, which must not contain values or secrets
+    WithKeys,     // if reads of keys are audited: the route shows values without ClientKeys
+    Never,        // programs poll the route, and it changes nothing
 };
 
 // Answers the request once, now or later; see HttpReply. Must copy what it needs later, because the request
@@ -34,13 +33,28 @@ struct Route {
     std::vector<ParameterRule> parameters = {}; // any other parameter is refused
     bool speaksText = false;                    // to clients with "Accept: text/plain", including errors
     bool takesWebSocket = false; // a WebSocket may be opened at this path; see Router::judgeWebSocket
+    // With Permission::None a stranger gets only the answer's status, unless this is set.
+    bool speaksToStrangers = false;
+    RouteAudit audit = RouteAudit::IfPrivileged;
 };
 
-// Makes a handler from a free function and the ports that it uses.
+inline Route audited(RouteAudit audit, Route route)
+{
+    route.audit = audit;
+    return route;
+}
+
+// Makes a handler from a free function and the ports that it uses. Ports with forClient() are bound to the
+// client of each request; see ClientKeys.
 template <class Ports>
 RouteHandler handledBy(void (*handle)(const Ports&, ApiRequest&, const HttpReply&), const Ports& ports)
 {
-    return [handle, ports](ApiRequest& request, const HttpReply& reply) { handle(ports, request, reply); };
+    return [handle, ports](ApiRequest& request, const HttpReply& reply) {
+        if constexpr (requires { ports.forClient(request.principal); })
+            handle(ports.forClient(request.principal), request, reply);
+        else
+            handle(ports, request, reply);
+    };
 }
 
 struct RouteFamily {

@@ -1,8 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/http/routing/router.h"
 
+#include "nodecore/access/client_keys.h"
+#include "nodecore/base/reserved_keys.h"
 #include "nodecore/http/fields.h"
 #include "nodecore/http/listener.h"
+#include "nodecore/http/routing/route_access.h"
 
 #include <algorithm>
 
@@ -21,9 +24,8 @@ bool prefersText(const HttpRequest& request)
 
 } // namespace
 
-Router::Router(quint64 idBase, Guard guard)
-    : m_guard(std::move(guard))
-    , m_lastId(idBase)
+Router::Router(quint64 idBase)
+    : m_lastId(idBase)
 {}
 
 void Router::add(RouteFamily family, Taken taken)
@@ -158,6 +160,8 @@ Result<void> Router::resolve(const Route& route, ApiRequest& request)
         Result<Key> key = keyFromPath(value.encoded);
         if (!key)
             return tl::make_unexpected(key.error());
+        if (isReservedKey(key->bytes()))
+            return tl::make_unexpected(reservedKeyRefusal());
         request.key = *std::move(key);
     }
     return {};
@@ -165,7 +169,7 @@ Result<void> Router::resolve(const Route& route, ApiRequest& request)
 
 void Router::handle(HttpRequest& http, const HttpReply& reply)
 {
-    ApiRequest request{.http = http, .correlation = correlationOf(http)};
+    ApiRequest request{.http = http, .principal = principalOf(http), .correlation = correlationOf(http)};
     const Path* path = find(http.path, request.path);
     ReplyStyle style{path ? m_families[path->family].errors : familyOf(http.path).errors,
                      request.correlation};
@@ -179,15 +183,21 @@ void Router::handle(HttpRequest& http, const HttpReply& reply)
         request.wantsText = true;
         style.errors = textError;
     }
+    const auto refusal = refusalOfClient(http, route, request.correlation);
+    style.isStatusOnly = !refusal && request.principal->isStranger() && !route->speaksToStrangers;
     reply.setStyle(style);
+    if (refusal)
+        return reply.fail(*refusal);
     if (!path)
         return reply.fail(noSuchPath(http.path));
     if (!route)
         return answerWithMethods(*path, http.method, reply, style.errors);
-    if (const auto refusal = m_guard ? m_guard(request.principal, route->permission) : std::nullopt)
-        return reply.fail(*refusal);
     if (const Result<void> resolved = resolve(*route, request); !resolved)
         return reply.fail(resolved.error());
+    if (isAudited(*route, *request.principal)) {
+        style.answered = auditRequest(*route, request);
+        reply.setStyle(style);
+    }
     route->handler(request, reply);
 }
 
@@ -197,20 +207,34 @@ std::vector<RouteFigures> Router::figures() const
     for (const Path& path : m_paths) {
         for (size_t i = 0; i < methodNames.size(); ++i) {
             if (const RouteMeter* meter = path.entries[i].meter)
-                figures.push_back({methodNames[i], path.pattern.text(), *meter});
+                figures.push_back(
+                    {methodNames[i], path.pattern.text(), *meter, path.entries[i].route.permission});
         }
     }
     return figures;
 }
 
-std::optional<HttpRefusal> Router::judgeWebSocket(QByteArrayView text) const
+const Route* Router::routeOf(const HttpRequest& request) const
 {
     PathValues unused;
-    const Path* path = find(text, unused);
-    const Entry* entry = path ? entryOf(*path, "GET") : nullptr;
-    if (!entry || !entry->route.takesWebSocket)
-        return noSuchPath(text);
-    return m_guard ? m_guard(Principal(), entry->route.permission) : std::nullopt;
+    const Path* path = find(request.path, unused);
+    const Entry* entry = path ? entryOf(*path, request.method) : nullptr;
+    return entry ? &entry->route : nullptr;
+}
+
+std::optional<HttpRefusal> Router::judgeHead(const HttpRequest& request)
+{
+    return refusalOfClient(request, routeOf(request), correlationOf(request));
+}
+
+std::optional<HttpRefusal> Router::judgeWebSocket(const HttpRequest& request)
+{
+    if (auto refusal = refusalOfClient(request, nullptr, {}))
+        return refusal;
+    HttpRequest asGet = request;
+    asGet.method = "GET";
+    const Route* route = routeOf(asGet);
+    return route && route->takesWebSocket ? judgeHead(asGet) : noSuchPath(request.path);
 }
 
 } // namespace ringmaster

@@ -17,17 +17,13 @@ struct RouteFigures {
     QByteArrayView method;
     QByteArray path; // the path pattern
     RouteMeter answered;
+    Permission permission = Permission::Administer;
 };
 
 class Router {
 public:
-    // Returns why a principal has no permission; nothing if it has.
-    using Guard =
-        std::function<std::optional<HttpRefusal>(const Principal& principal, Permission permission)>;
-
-    // idBase: a random number, so that nodes create different correlation ids (idBase + 1, + 2, ...). Without
-    // a guard everybody may do everything.
-    explicit Router(quint64 idBase, Guard guard = {});
+    // idBase: a random number, so that nodes create different correlation ids (idBase + 1, + 2, ...).
+    explicit Router(quint64 idBase);
 
     // What to do with a route whose method and path already exist.
     enum class Taken : quint8 {
@@ -39,8 +35,10 @@ public:
     // Answers the request, or calls its handler.
     void handle(HttpRequest& request, const HttpReply& reply);
 
-    // Returns why no WebSocket may be opened at this path; nothing if it may.
-    std::optional<HttpRefusal> judgeWebSocket(QByteArrayView path) const;
+    // Returns why the client may not send this request, whatever its body is; nothing if the client may.
+    std::optional<HttpRefusal> judgeHead(const HttpRequest& request);
+    // Returns why this request may not open a WebSocket; nothing if it may.
+    std::optional<HttpRefusal> judgeWebSocket(const HttpRequest& request);
     // Returns the error format for this path.
     ErrorShape errorsOf(QByteArrayView path) const;
     // Statistics of all routes.
@@ -62,6 +60,7 @@ private:
     };
 
     const Path* find(QByteArrayView path, PathValues& values) const;
+    const Route* routeOf(const HttpRequest& request) const;
     const Family& familyOf(QByteArrayView path) const;
     Path& pathFor(const QByteArray& text, size_t family);
     HttpRefusal noSuchPath(QByteArrayView path) const;
@@ -72,7 +71,6 @@ private:
                                   ErrorShape errors);
     static Result<void> resolve(const Route& route, ApiRequest& request);
 
-    Guard m_guard;
     std::vector<Family> m_families;
     std::vector<Path> m_paths;
     std::deque<RouteMeter> m_meters; // a deque, because addresses must not change when routes are added

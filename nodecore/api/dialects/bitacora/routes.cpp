@@ -128,14 +128,17 @@ RouteFamily bitacoraDialect(const DialectPorts& ports)
 {
     const ParameterRule key = bytesParameter(QLatin1StringView("key"));
     const ParameterRule value = bytesParameter(QLatin1StringView("value"));
-    return {.root = "/rpc",
-            .errors = bitacoraError,
-            .routes = {
-                {HttpMethod::Get, "/rpc", Permission::Read, handledBy(readEntry, ports), {key}},
-                {HttpMethod::Post, "/rpc", Permission::Write, handledBy(writeEntry, ports), {key, value}},
-                {HttpMethod::Delete, "/rpc", Permission::Write, handledBy(deleteEntry, ports), {key}},
-                {HttpMethod::Get, "/rpc/cluster", Permission::Read, handledBy(readOwnEntry, ports), {key}},
-            }};
+    return {
+        .root = "/rpc",
+        .errors = bitacoraError,
+        .routes = {
+            {HttpMethod::Get, "/rpc", Permission::ReadKeys, handledBy(readEntry, ports), {key}},
+            {HttpMethod::Post, "/rpc", Permission::WriteKeys, handledBy(writeEntry, ports), {key, value}},
+            {HttpMethod::Delete, "/rpc", Permission::WriteKeys, handledBy(deleteEntry, ports), {key}},
+            audited(
+                RouteAudit::WithKeys,
+                {HttpMethod::Get, "/rpc/cluster", Permission::Read, handledBy(readOwnEntry, ports), {key}}),
+        }};
 }
 
 } // namespace ringmaster

@@ -3,16 +3,17 @@
 
 namespace ringmaster::dropwizard {
 
-Dump::Dump(KeyService& keys, std::function<bool()> isWanted, Callback done)
+Dump::Dump(const ClientKeys& keys, std::function<bool()> isWanted, Callback done)
     : m_service(keys)
     , m_isWanted(std::move(isWanted))
     , m_done(std::move(done))
 {}
 
-void Dump::start(KeyService& keys, std::function<bool()> isWanted, Callback done)
+void Dump::start(const ClientKeys& keys, Partitioner partitioner, std::function<bool()> isWanted,
+                 Callback done)
 {
     const std::shared_ptr<Dump> dump(new Dump(keys, std::move(isWanted), std::move(done)));
-    keys.keys({}, {}, mostKeys, [dump](const RequestResult<PageOfKeys>& page) {
+    keys.keys({partitioner, {}, {}, mostKeys}, [dump](const RequestResult<PageOfKeys>& page) {
         if (!page)
             return dump->m_done(tl::make_unexpected(page.error().error));
         dump->m_keys = page->keys;
@@ -30,12 +31,14 @@ void Dump::proceed()
             return;
         enum class Answer : quint8 { Awaited, AtOnce, Later };
         const auto answer = std::make_shared<Answer>(Answer::Awaited);
-        m_service.placement(m_keys[m_next++], [self = shared_from_this(), answer](const PlacementView& view) {
-            self->take(view);
-            if (*answer == Answer::Later)
-                return self->proceed();
-            *answer = Answer::AtOnce;
-        });
+        m_service.placement(m_keys[m_next++],
+                            [self = shared_from_this(), answer](const Result<PlacementView>& view) {
+                                if (view)
+                                    self->take(*view);
+                                if (*answer == Answer::Later)
+                                    return self->proceed();
+                                *answer = Answer::AtOnce;
+                            });
         if (*answer == Answer::Awaited) {
             *answer = Answer::Later;
             return;

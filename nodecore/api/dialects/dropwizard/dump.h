@@ -5,7 +5,7 @@
 // little memory and does not keep clients waiting.
 #pragma once
 
-#include "nodecore/node/services.h"
+#include "nodecore/access/client_keys.h"
 
 #include <functional>
 #include <map>
@@ -25,14 +25,15 @@ public:
     using Callback = std::function<void(Result<Held>)>;
 
     // Calls done once. isWanted is asked between two keys; if it returns false, the dump ends without a call.
-    static void start(KeyService& keys, std::function<bool()> isWanted, Callback done);
+    static void start(const ClientKeys& keys, Partitioner partitioner, std::function<bool()> isWanted,
+                      Callback done);
 
 private:
-    Dump(KeyService& keys, std::function<bool()> isWanted, Callback done);
+    Dump(const ClientKeys& keys, std::function<bool()> isWanted, Callback done);
     void proceed();
     void take(const PlacementView& view);
 
-    KeyService& m_service;
+    ClientKeys m_service;
     std::function<bool()> m_isWanted;
     Callback m_done;
     std::vector<Key> m_keys;

@@ -67,7 +67,7 @@ void dumpMine(const DialectPorts& ports, ApiRequest&, const HttpReply& reply)
 {
     if (const auto refused = refusedWithoutSecret(ports.keys.secrets()))
         return reply.fail(*refused);
-    const auto entry = [&keys = ports.keys](const OwnObject& object) {
+    const auto entry = [keys = ports.keys](const OwnObject& object) {
         return object.siblings ? entryOf(object.key, *object.siblings, keys.secrets()) : QByteArray();
     };
     listOwnObjects(ports, reply, entry, [reply](const OwnListing& listing) {
@@ -83,19 +83,20 @@ void dumpAll(const DialectPorts& ports, ApiRequest&, const HttpReply& reply)
     if (!permit)
         return;
     const auto isWanted = [reply] { return reply.isAwaited(); };
-    Dump::start(ports.keys, isWanted, [permit, ports, reply](const Result<Dump::Held>& held) {
-        if (!held)
-            return reply.fail(held.error());
-        const MembersView view = ports.node.members();
-        QByteArray text = dumpOf(view.self, *held, ports.keys.secrets());
-        for (const MemberView& each : view.members) {
-            if (each.member.id == view.self || !held->byNode.contains(each.member.id))
-                continue;
-            text += '\n' + each.member.httpAddress.toUtf8() + "\n######################\n" +
-                    dumpOf(each.member.id, *held, ports.keys.secrets());
-        }
-        sendText(reply, text);
-    });
+    Dump::start(ports.keys, ports.node.config().partitioner, isWanted,
+                [permit, ports, reply](const Result<Dump::Held>& held) {
+                    if (!held)
+                        return reply.fail(held.error());
+                    const MembersView view = ports.node.members();
+                    QByteArray text = dumpOf(view.self, *held, ports.keys.secrets());
+                    for (const MemberView& each : view.members) {
+                        if (each.member.id == view.self || !held->byNode.contains(each.member.id))
+                            continue;
+                        text += '\n' + each.member.httpAddress.toUtf8() + "\n######################\n" +
+                                dumpOf(each.member.id, *held, ports.keys.secrets());
+                    }
+                    sendText(reply, text);
+                });
 }
 
 // The names that GET /metrics shows, as an array.
@@ -118,8 +119,10 @@ std::vector<Route> operatorRoutes(const DialectPorts& ports)
 {
     return {{HttpMethod::Get, "/ping", Permission::None, handledBy(ping, ports)},
             {HttpMethod::Get, "/check_connectivity", Permission::Read, handledBy(checkConnectivity, ports)},
-            {HttpMethod::Get, "/internal/dump/my", Permission::Read, handledBy(dumpMine, ports)},
-            {HttpMethod::Get, "/internal/dump/all", Permission::Read, handledBy(dumpAll, ports)},
+            audited(RouteAudit::WithKeys,
+                    {HttpMethod::Get, "/internal/dump/my", Permission::Read, handledBy(dumpMine, ports)}),
+            audited(RouteAudit::WithKeys,
+                    {HttpMethod::Get, "/internal/dump/all", Permission::Read, handledBy(dumpAll, ports)}),
             {HttpMethod::Get, "/internal/metric-names", Permission::Read, handledBy(listMetrics, ports)}};
 }
 

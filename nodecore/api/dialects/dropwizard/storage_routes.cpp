@@ -118,17 +118,17 @@ void write(const DialectPorts& ports, ApiRequest& request, const HttpReply& repl
 std::vector<Route> storageRoutes(const DialectPorts& ports)
 {
     const std::vector<ParameterRule> ofReads{
-        numberParameter(minNumReads, 1, [&keys = ports.keys] { return keys.mostReplicas(); }),
+        numberParameter(minNumReads, 1, [keys = ports.keys] { return keys.mostReplicas(); }),
         // The original's client sends this parameter with its reads, and the original ignored it.
         bytesParameter(QLatin1StringView("minNumWrites"))};
     // Not {key}: that would be the key itself, and this is its base64.
     std::vector<Route> routes{
-        {HttpMethod::Get, "/storage/{base64}", Permission::Read, handledBy(readByPath, ports), ofReads},
-        {HttpMethod::Get, "/storage/", Permission::Read, handledBy(readByPath, ports), ofReads}};
+        {HttpMethod::Get, "/storage/{base64}", Permission::ReadKeys, handledBy(readByPath, ports), ofReads},
+        {HttpMethod::Get, "/storage/", Permission::ReadKeys, handledBy(readByPath, ports), ofReads}};
     // The original took both.
     for (const char* path : {"/storage", "/storage/"}) {
-        routes.push_back({HttpMethod::Post, path, Permission::Read, handledBy(readByBody, ports)});
-        routes.push_back({HttpMethod::Put, path, Permission::Write, handledBy(write, ports)});
+        routes.push_back({HttpMethod::Post, path, Permission::ReadKeys, handledBy(readByBody, ports)});
+        routes.push_back({HttpMethod::Put, path, Permission::WriteKeys, handledBy(write, ports)});
     }
     return routes;
 }

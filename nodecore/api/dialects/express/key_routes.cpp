@@ -188,10 +188,10 @@ std::vector<Route> keyRoutes(const DialectPorts& ports)
     const std::vector<ParameterRule> quorum{
         numberParameter(quorumParameter, 1, std::numeric_limits<int>::max())};
     constexpr const char* path = "/v1/{key}";
-    return {{HttpMethod::Get, path, Permission::Read, handledBy(readKey, ports), quorum},
-            {HttpMethod::Post, path, Permission::Write, handledBy(createKey, ports), quorum},
-            {HttpMethod::Put, path, Permission::Write, handledBy(updateKey, ports), quorum},
-            {HttpMethod::Delete, path, Permission::Write, handledBy(deleteKey, ports), quorum}};
+    return {{HttpMethod::Get, path, Permission::ReadKeys, handledBy(readKey, ports), quorum},
+            {HttpMethod::Post, path, Permission::WriteKeys, handledBy(createKey, ports), quorum},
+            {HttpMethod::Put, path, Permission::WriteKeys, handledBy(updateKey, ports), quorum},
+            {HttpMethod::Delete, path, Permission::WriteKeys, handledBy(deleteKey, ports), quorum}};
 }
 
 } // namespace ringmaster::express

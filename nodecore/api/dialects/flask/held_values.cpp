@@ -23,7 +23,7 @@ QByteArray entryOf(const OwnObject& object)
     return json.take();
 }
 
-void clearPage(KeyService& keys, const std::vector<OwnObject>& page, const HttpReply& reply,
+void clearPage(const ClientKeys& keys, const std::vector<OwnObject>& page, const HttpReply& reply,
                const std::function<void()>& goOn)
 {
     // Counted down by each answer, and once here.
@@ -59,8 +59,8 @@ void showHeldValues(const DialectPorts& ports, const HttpReply& reply)
 
 void clearHeldValues(const DialectPorts& ports, const HttpReply& reply)
 {
-    const auto clear = [&keys = ports.keys, reply](const std::vector<OwnObject>& page,
-                                                   const std::function<void()>& goOn) {
+    const auto clear = [keys = ports.keys, reply](const std::vector<OwnObject>& page,
+                                                  const std::function<void()>& goOn) {
         clearPage(keys, page, reply, goOn);
     };
     walkOwnObjects(ports.copies, reply, clear,

@@ -18,6 +18,8 @@ namespace {
 struct FlaskPorts {
     DialectPorts node;
     std::shared_ptr<RingChanger> ring;
+
+    FlaskPorts forClient(const PrincipalPtr& client) const { return {node.forClient(client), ring}; }
 };
 
 HttpAnswer plainText(QByteArray text)
@@ -175,20 +177,23 @@ RouteFamily flaskDialect(const DialectPorts& node)
     const ParameterRule key = bytesParameter(QLatin1StringView("key"));
     const ParameterRule val = bytesParameter(QLatin1StringView("val"));
     const ParameterRule data = bytesParameter(QLatin1StringView("data"));
-    return {
-        .root = "/route",
-        .errors = textError,
-        .routes = {
-            get("/route", Permission::Read, fetchValue, {key}),
-            {HttpMethod::Post, "/route", Permission::Write, handledBy(routeValue, ports), {key, val}},
-            get("/route_test", Permission::Read, showFirstNode, {key}),
-            get("/fetch_keys", Permission::Read, fetchKeys),
-            get("/hash_ring", Permission::Read, showHashRing),
-            {HttpMethod::Post, "/hash_ring", Permission::Administer, handledBy(setHashRing, ports), {data}},
-            get("/add_node/{position/address}", Permission::Administer, changeRing<parseAddNode>),
-            get("/remove_node/{address}", Permission::Administer, changeRing<parseRemoveNode>),
-            get("/clear_cache", Permission::Administer, clearCache),
-        }};
+    return {.root = "/route",
+            .errors = textError,
+            .routes = {
+                get("/route", Permission::ReadKeys, fetchValue, {key}),
+                {HttpMethod::Post, "/route", Permission::WriteKeys, handledBy(routeValue, ports), {key, val}},
+                get("/route_test", Permission::Read, showFirstNode, {key}),
+                audited(RouteAudit::WithKeys, get("/fetch_keys", Permission::Read, fetchKeys)),
+                get("/hash_ring", Permission::Read, showHashRing),
+                audited(RouteAudit::WithBody, {HttpMethod::Post,
+                                               "/hash_ring",
+                                               Permission::Administer,
+                                               handledBy(setHashRing, ports),
+                                               {data}}),
+                get("/add_node/{position/address}", Permission::Administer, changeRing<parseAddNode>),
+                get("/remove_node/{address}", Permission::Administer, changeRing<parseRemoveNode>),
+                get("/clear_cache", Permission::Administer, clearCache),
+            }};
 }
 
 } // namespace ringmaster

@@ -107,14 +107,15 @@ RouteFamily railsDialect(const DialectPorts& ports)
         .root = "/node/",
         .errors = rails::errorAnswer,
         .routes = {
-            {HttpMethod::Get, "/node/read_key", Permission::Read, handledBy(rails::readKey, ports),
+            {HttpMethod::Get, "/node/read_key", Permission::ReadKeys, handledBy(rails::readKey, ports),
              accepts({"key", "read_quorum"})},
-            {HttpMethod::Post, "/node/write_key", Permission::Write, handledBy(rails::writeKey, ports)},
+            {HttpMethod::Post, "/node/write_key", Permission::WriteKeys, handledBy(rails::writeKey, ports)},
             {HttpMethod::Get, "/node/health", Permission::None, handledBy(rails::health, ports), accepts({})},
-            {HttpMethod::Get, "/node/get_all_data", Permission::Read, handledBy(rails::getAllData, ports),
-             accepts({})},
-            {HttpMethod::Get, "/node/get_data_for_range", Permission::Read,
-             handledBy(rails::getDataForRange, ports), accepts({"from", "to"})},
+            audited(RouteAudit::WithKeys, {HttpMethod::Get, "/node/get_all_data", Permission::Read,
+                                           handledBy(rails::getAllData, ports), accepts({})}),
+            audited(RouteAudit::WithKeys,
+                    {HttpMethod::Get, "/node/get_data_for_range", Permission::Read,
+                     handledBy(rails::getDataForRange, ports), accepts({"from", "to"})}),
         }};
 }
 

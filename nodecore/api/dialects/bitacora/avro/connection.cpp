@@ -33,15 +33,39 @@ AvroConnection::AvroConnection(AvroServer& server, std::unique_ptr<ByteStream> s
     : ClientConnection(server, std::move(stream))
     , m_server(server)
     , m_frames(server.options().maxValueBytes + besideValue)
+    , m_login(server.options().access, "avro", clientStream().remoteAddress())
 {}
 
 bool AvroConnection::isBusy() const
 {
-    return calls() >= m_server.options().maxCalls;
+    return m_awaitsLogin || calls() >= m_server.options().maxCalls;
+}
+
+// The protocol has no credentials of its own, so the certificate counts. A stranger's bytes are not parsed.
+bool AvroConnection::admit()
+{
+    if (!std::exchange(m_hasPresented, true)) {
+        m_awaitsLogin =
+            !m_login.present(PresentedCredentials::ofCertificate(clientStream().remoteCertificate()), [this] {
+                m_awaitsLogin = false;
+                resume();
+            });
+        if (m_awaitsLogin)
+            return false;
+    }
+    const ClientIdentity& client = m_login.identity();
+    const auto refusal = client ? (*client)->refusalOf(Permission::ReadKeys) : client.error();
+    if (refusal)
+        refuse(refusal->message);
+    else
+        m_principal = *client;
+    return !refusal;
 }
 
 bool AvroConnection::takeRequest(QByteArrayView& from)
 {
+    if (from.isEmpty() || !admit())
+        return false;
     const std::optional<NettyFrame> frame = m_frames.next(from);
     if (m_frames.failed())
         refuse(QStringLiteral("it sent something else than Avro's frames"));
@@ -78,7 +102,7 @@ void AvroConnection::begin(quint32 serial, const QByteArray& handshake, const Av
     const qsizetype bytes = call.key.bytes().size() + call.value.size();
     if (!beginCall(bytes))
         return answer(serial, handshake + errorAnswer(tooMuchHeld()));
-    carryOut(m_server.keys(), call,
+    carryOut(m_server.keys().forClient(m_principal), call,
              [self = QPointer(this), serial, handshake, bytes](const QByteArray& result) {
                  if (!self)
                      return;

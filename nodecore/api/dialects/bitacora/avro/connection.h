@@ -3,6 +3,7 @@
 // serial of its call and in the order in which they are ready.
 #pragma once
 
+#include "nodecore/access/client_login.h"
 #include "nodecore/api/dialects/bitacora/avro/handshake.h"
 #include "nodecore/api/dialects/bitacora/avro/netty_frames.h"
 #include "nodecore/stream/client_connection.h"
@@ -21,6 +22,7 @@ private:
     bool isBusy() const override;
     qint64 heldBytes() const override { return m_frames.heldBytes(); }
 
+    bool admit();
     void handle(const NettyFrame& frame);
     void begin(quint32 serial, const QByteArray& handshake, const AvroCall& call);
     void answer(quint32 serial, const QByteArray& message) { send(nettyFrame(serial, message)); }
@@ -28,6 +30,10 @@ private:
     AvroServer& m_server;
     NettyFrameReader m_frames;
     std::optional<ClientProtocol> m_client; // since the handshake
+    ClientLogin m_login;
+    bool m_hasPresented = false;
+    bool m_awaitsLogin = false;
+    PrincipalPtr m_principal; // of the present call
 };
 
 } // namespace ringmaster

@@ -19,7 +19,8 @@ QByteArray answerOf(const Key& key, const RequestResult<GetResponse>& result)
 
 } // namespace
 
-void carryOut(KeyService& keys, const AvroCall& call, std::function<void(const QByteArray& answer)> done)
+void carryOut(const ClientKeys& keys, const AvroCall& call,
+              std::function<void(const QByteArray& answer)> done)
 {
     if (call.message == AvroMessage::GetValue) {
         keys.get({call.key, {}},

@@ -2,14 +2,15 @@
 // Carries out calls with the services that the HTTP dialect of Bitacora uses.
 #pragma once
 
+#include "nodecore/access/client_keys.h"
 #include "nodecore/api/dialects/bitacora/avro/call.h"
-#include "nodecore/node/services.h"
 
 #include <functional>
 
 namespace ringmaster {
 
 // Calls done once, now or later, with the bytes of the answer.
-void carryOut(KeyService& keys, const AvroCall& call, std::function<void(const QByteArray& answer)> done);
+void carryOut(const ClientKeys& keys, const AvroCall& call,
+              std::function<void(const QByteArray& answer)> done);
 
 } // namespace ringmaster

@@ -2,14 +2,17 @@
 // Serves Bitacora's Avro protocol on a TCP port of its own: getValue, setValue and delete.
 #pragma once
 
-#include "nodecore/node/services.h"
+#include "nodecore/access/client_keys.h"
 #include "nodecore/stream/client_port.h"
 
 namespace ringmaster {
 
+class AccessControl;
+
 struct AvroServerOptions : ClientPortOptions {
     qsizetype maxValueBytes = 1024 * 1024; // the node's; calls with larger ones are answered with an error
     int maxCalls = 64;                     // in progress on one connection
+    AccessControl* access = nullptr;       // must outlive the server; null: every client may do everything
 };
 
 class AvroServer final : public ClientPort {
@@ -20,13 +23,13 @@ public:
 
     // For connections.
     const AvroServerOptions& options() const { return m_options; }
-    KeyService& keys() { return m_keys; }
+    const ClientKeys& keys() const { return m_keys; }
 
 protected:
     ClientConnection* accepted(std::unique_ptr<ByteStream> stream) override;
 
 private:
-    KeyService& m_keys;
+    ClientKeys m_keys;
     AvroServerOptions m_options;
 };
 

@@ -1,0 +1,54 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The keys as one client may use them. Every door reaches the KeyService through this handle, so grants, the
+// reserved keys and the audit of keys have one home. A refusal is ErrorCode::Foreign, which the API words as
+// "forbidden".
+//
+// Cheap to copy, and valid as long as the service. A new handle belongs to a stranger and refuses every key:
+// code that forgets forClient() fails, instead of letting everybody in.
+#pragma once
+
+#include "nodecore/access/principal.h"
+#include "nodecore/node/services.h"
+
+namespace ringmaster {
+
+class ClientKeys {
+public:
+    struct Listing {
+        Partitioner partitioner; // the cluster's
+        ObjectCursor from;
+        QByteArray prefix;
+        int limit = 0;
+    };
+
+    ClientKeys(KeyService& service)
+        : m_service(&service)
+    {}
+
+    ClientKeys forClient(PrincipalPtr client) const;
+
+    // Returns why the client may not use this key as a reader or as a writer; nothing if the client may.
+    std::optional<Error> refusalOf(QByteArrayView key, UserRole role) const;
+
+    // As in KeyService.
+    void get(GetRequest request, GetCallback done) const;
+    void put(PutRequest request, PutCallback done) const;
+    void placement(const Key& key, std::function<void(const Result<PlacementView>&)> done) const;
+    // The client must be allowed to read all keys with the prefix.
+    void keys(const Listing& listing, KeysCallback done) const;
+    const ClusterSecrets& secrets() const { return m_service->secrets(); }
+    int mostReplicas() const { return m_service->mostReplicas(); }
+
+private:
+    bool isAudited() const;
+    std::optional<Error> refusalOf(const Listing& listing) const;
+    void list(const Listing& listing, KeysCallback done) const;
+
+    KeyService* m_service;
+    PrincipalPtr m_client = strangerPrincipal();
+};
+
+// The error for a client that names a reserved key.
+Error reservedKeyRefusal();
+
+} // namespace ringmaster

@@ -1,0 +1,175 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "nodecore/access/client_login.h"
+
+#include "nodecore/access/access_control.h"
+#include "nodecore/members/member.h"
+
+namespace ringmaster {
+
+PresentedCredentials PresentedCredentials::ofCertificate(const RemoteCertificate* certificate)
+{
+    if (!certificate)
+        return {};
+    return {.kind = CredentialKind::Certificate, .user = certificate->name, .isOfNode = certificate->isNode};
+}
+
+ClientLogin::ClientLogin(AccessControl* access, const char* door, const QHostAddress& address)
+    : m_access(access)
+    , m_identity(openPrincipal())
+{
+    if (!isClosed() && !(access && access->audit()))
+        return;
+    m_claimed.origin = {door, address.toString()};
+    m_claimed.audit = access->audit();
+    settleAs({}, isClosed() ? access->options().anonymous : UserRole::Admin);
+}
+
+bool ClientLogin::isClosed() const
+{
+    return m_access && m_access->options().isClosed;
+}
+
+void ClientLogin::settleAs(QString name, UserRole role)
+{
+    Principal principal = m_claimed;
+    principal.name = std::move(name);
+    principal.rights.role = role;
+    m_identity = std::make_shared<const Principal>(std::move(principal));
+}
+
+bool ClientLogin::present(const PresentedCredentials& credentials, std::function<void()> settled)
+{
+    if (!isClosed())
+        return true;
+    m_attempt = std::make_shared<int>();
+    m_identity = tl::make_unexpected(wrongCredentials());
+    m_followsRecord = false;
+    m_generation = 0;
+    m_expires.reset();
+    m_claimed.credential = credentials.kind;
+    m_claimed.name = credentials.user;
+    m_claimed.token = {};
+    switch (credentials.kind) {
+    case CredentialKind::None:
+        settleAs({}, m_access->options().anonymous);
+        return true;
+    case CredentialKind::Certificate:
+        if (!credentials.isOfNode && credentials.user != rootUser)
+            return presentRecordName(std::move(settled));
+        settleAs(credentials.isOfNode ? QStringLiteral("node:") + credentials.user : credentials.user,
+                 UserRole::Admin);
+        return true;
+    case CredentialKind::Token:
+        if (const std::optional<AccessTokenId> id = idOfTokenText(credentials.secret)) {
+            m_claimed.token = *id;
+            m_proof = hashOfTokenText(credentials.secret);
+            return presentRecordName(std::move(settled));
+        }
+        break;
+    case CredentialKind::Password:
+        if (isValidNodeName(credentials.user) && credentials.secret.size() <= mostPasswordBytes)
+            return presentPassword(credentials.secret, std::move(settled));
+        break;
+    }
+    recordFailure();
+    return true;
+}
+
+// A token or a certificate names a record, which another node may have created a moment ago.
+bool ClientLogin::presentRecordName(std::function<void()> settled)
+{
+    m_followsRecord = true;
+    if (identity())
+        return true;
+    const QString party = partyOfAddress(m_claimed.origin.address);
+    if (!m_access->unknownCredentials().take(party, m_access->clock().now())) {
+        recordFailure();
+        return true;
+    }
+    m_access->directory().refresh([this, attempt = std::weak_ptr(m_attempt), settled](const Result<void>&) {
+        if (attempt.expired())
+            return;
+        if (!identity())
+            recordFailure();
+        settled();
+    });
+    return false;
+}
+
+bool ClientLogin::presentPassword(const QByteArray& password, std::function<void()> settled)
+{
+    const auto later = [this, attempt = std::weak_ptr(m_attempt),
+                        settled](const PasswordChecker::Verdict& verdict) {
+        if (attempt.expired())
+            return;
+        takePasswordVerdict(verdict);
+        settled();
+    };
+    const auto verdict =
+        m_access->passwords().check(m_claimed.name, password, m_claimed.origin.address, later);
+    if (verdict)
+        takePasswordVerdict(*verdict);
+    return verdict.has_value();
+}
+
+void ClientLogin::takePasswordVerdict(const PasswordChecker::Verdict& verdict)
+{
+    if (verdict) {
+        m_proof = *verdict;
+        m_followsRecord = true;
+    } else {
+        m_identity = tl::make_unexpected(verdict.error());
+        recordFailure();
+    }
+}
+
+const ClientIdentity& ClientLogin::identity()
+{
+    if (!m_followsRecord)
+        return m_identity;
+    const DirectoryCache& cache = m_access->directory();
+    const UserDirectory* directory = cache.usable();
+    if (!directory) {
+        m_generation = 0;
+        m_identity = tl::make_unexpected(usersUnreadable());
+    } else if (m_generation != cache.generation() ||
+               (m_expires && m_access->clock().wallNow() >= *m_expires)) {
+        m_generation = cache.generation();
+        m_identity = lookUp(*directory);
+    }
+    return m_identity;
+}
+
+ClientIdentity ClientLogin::lookUp(const UserDirectory& directory)
+{
+    Principal principal = m_claimed;
+    if (principal.credential == CredentialKind::Token) {
+        const auto found = directory.tokens().find(principal.token);
+        if (found == directory.tokens().end() || !equalInConstantTime(found->second.hash, m_proof) ||
+            !found->second.isValidAt(m_access->clock().wallNow()))
+            return tl::make_unexpected(wrongCredentials());
+        principal.name = found->second.userName;
+        m_expires = found->second.expires;
+    }
+    const UserRecord* record = directory.user(principal.name);
+    if (!record || (principal.credential == CredentialKind::Password && record->passwordHash != m_proof))
+        return tl::make_unexpected(wrongCredentials());
+    principal.user = record->id;
+    principal.rights = record->rights;
+    return std::make_shared<const Principal>(std::move(principal));
+}
+
+void ClientLogin::recordFailure()
+{
+    if (!m_claimed.audit)
+        return;
+    // An unknown name may be a password that was typed into the wrong field.
+    Principal claimed = m_claimed;
+    const UserDirectory* directory = m_access->directory().usable();
+    if (claimed.credential == CredentialKind::Password && !(directory && directory->user(claimed.name)))
+        claimed.name.clear();
+    m_claimed.audit->recordRefusal(
+        claimed, {.event = "login-failed", .details = {{field::error, textOf(m_identity.error().word)}}});
+}
+
+} // namespace ringmaster

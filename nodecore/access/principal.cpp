@@ -1,0 +1,43 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "nodecore/access/principal.h"
+
+namespace ringmaster {
+
+namespace {
+
+// The pointer owns nothing, so its copies count no references.
+PrincipalPtr unowned(const Principal& principal)
+{
+    return {PrincipalPtr(), &principal};
+}
+
+} // namespace
+
+std::optional<AccessRefusal> Principal::refusalOf(Permission permission) const
+{
+    if (permission == Permission::None || (!isStranger() && rights.permits(permission)))
+        return std::nullopt;
+    if (name.isEmpty())
+        return AccessRefusal{ErrorWord::Unauthenticated,
+                             QStringLiteral("This request needs credentials: a token, a user's name and "
+                                            "password, or a client certificate.")};
+    return AccessRefusal{ErrorWord::Forbidden,
+                         QStringLiteral("This request needs the role %1, but %2 has the role %3.")
+                             .arg(textOf(leastRoleFor(permission)), name, textOf(rights.role))};
+}
+
+const PrincipalPtr& strangerPrincipal()
+{
+    static const Principal stranger;
+    static const PrincipalPtr pointer = unowned(stranger);
+    return pointer;
+}
+
+const PrincipalPtr& openPrincipal()
+{
+    static const Principal everybody{.rights = {UserRole::Admin}};
+    static const PrincipalPtr pointer = unowned(everybody);
+    return pointer;
+}
+
+} // namespace ringmaster

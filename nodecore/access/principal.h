@@ -1,0 +1,55 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The client of a request: who it is, where it connects from, and what it may do. Immutable.
+#pragma once
+
+#include "nodecore/access/rights.h"
+#include "nodecore/api/words/error_word.h"
+#include "nodecore/base/types.h"
+
+#include <memory>
+
+namespace ringmaster {
+
+class AuditLog;
+
+// Drawn at random when a user is created, so a later user with the same name is another user.
+using UserId = StrongId<struct UserIdTag>;
+using AccessTokenId = StrongId<struct AccessTokenIdTag>;
+
+enum class CredentialKind : quint8 { None, Certificate, Token, Password };
+
+struct ClientOrigin {
+    const char* door = ""; // a string literal: "http", "redis" or "avro"
+    QString address = {};
+};
+
+// The word is Unauthenticated, Forbidden, TooManyAttempts or Unavailable.
+struct AccessRefusal {
+    ErrorWord word = ErrorWord::Unauthenticated;
+    QString message;
+};
+
+struct Principal {
+    QString name = {}; // a user, "root", or "node:NAME"; empty without credentials
+    AccessRights rights = {};
+    CredentialKind credential = CredentialKind::None;
+    UserId user = {};         // 0 without a record
+    AccessTokenId token = {}; // of CredentialKind::Token
+    ClientOrigin origin = {};
+    AuditLog* audit = nullptr; // null: the node keeps no audit log
+
+    // A client of a closed node without credentials and without a role.
+    bool isStranger() const { return name.isEmpty() && rights.role == UserRole::None; }
+    // Returns why the client lacks the permission; nothing if the client has it.
+    std::optional<AccessRefusal> refusalOf(Permission permission) const;
+};
+
+using PrincipalPtr = std::shared_ptr<const Principal>;
+using ClientIdentity = tl::expected<PrincipalPtr, AccessRefusal>;
+
+// May do nothing.
+const PrincipalPtr& strangerPrincipal();
+// May do everything: the client of an open node.
+const PrincipalPtr& openPrincipal();
+
+} // namespace ringmaster

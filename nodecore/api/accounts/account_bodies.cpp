@@ -1,0 +1,100 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "nodecore/api/accounts/account_bodies.h"
+
+#include "nodecore/access/secrets.h"
+#include "nodecore/api/body_reader.h"
+
+namespace ringmaster {
+
+namespace {
+
+template <class Body>
+Result<Body> parseAccountBody(const QByteArray& json, Body (*read)(BodyReader&))
+{
+    const auto refused = [](const QString& why) {
+        return failure(ErrorCode::Malformed,
+                       QStringLiteral("The body cannot be used: %1. Nothing was changed.").arg(why));
+    };
+    const auto object = bodyObject(json);
+    if (!object)
+        return refused(object.error());
+    BodyReader reader(*object, {});
+    Body body = read(reader);
+    if (const std::optional<QString> problem = reader.problem())
+        return refused(*problem);
+    return body;
+}
+
+std::optional<UserRole> roleIn(BodyReader& from, UserRole least, UserRole most)
+{
+    QStringList words;
+    for (const auto& [role, word] : wordsOf<UserRole>) {
+        if (role >= least && role <= most)
+            words += word;
+    }
+    const std::optional<QString> word = from.text(field::role, words);
+    return word ? valueOf<UserRole>(*word) : std::nullopt;
+}
+
+UserBody userIn(BodyReader& from)
+{
+    UserBody body{roleIn(from, UserRole::None, UserRole::Admin), std::nullopt};
+    if (const std::optional<QString> password = from.text(field::password))
+        body.password = password->toUtf8();
+    const qsizetype bytes = body.password ? body.password->size() : 0;
+    if (bytes > mostPasswordBytes || (bytes > 0 && bytes < leastPasswordBytes))
+        from.fail(
+            QStringLiteral("a password has %1 to %2 bytes").arg(leastPasswordBytes).arg(mostPasswordBytes));
+    return body;
+}
+
+std::vector<PrefixGrant> grantsIn(BodyReader& from)
+{
+    const std::optional<QJsonArray> given = from.array(field::grants);
+    if (!given)
+        from.fail(QStringLiteral("\"grants\" is missing"));
+    std::vector<PrefixGrant> grants;
+    for (const QJsonValue each : given.value_or(QJsonArray())) {
+        QJsonObject object = each.toObject();
+        const std::optional<QByteArray> prefix = bytesField(object, field::prefix);
+        if (object.take(field::prefix).isUndefined())
+            object.remove(QStringLiteral("prefix_base64"));
+        BodyReader grant(object, QStringLiteral(" in a grant"));
+        const std::optional<UserRole> role = roleIn(grant, UserRole::Reader, UserRole::Writer);
+        const std::optional<QString> problem = grant.problem();
+        if (problem || !prefix || !role) {
+            from.fail(problem.value_or(QStringLiteral("a grant needs a \"prefix\" and a \"role\"")));
+            break;
+        }
+        grants.push_back({*prefix, *role});
+    }
+    return grants;
+}
+
+TokenBody tokenIn(BodyReader& from)
+{
+    const auto life = from.number(field::ttlS, 1, static_cast<double>(TokenBody::longestLife.count()));
+    if (!life)
+        from.fail(QStringLiteral("\"ttl_s\" is missing"));
+    return {from.text(field::user), std::chrono::seconds(static_cast<qint64>(life.value_or(0))),
+            from.text(field::label).value_or(QString())};
+}
+
+} // namespace
+
+Result<UserBody> parseUserBody(const QByteArray& json)
+{
+    return parseAccountBody(json, userIn);
+}
+
+Result<std::vector<PrefixGrant>> parseGrantsBody(const QByteArray& json)
+{
+    return parseAccountBody(json, grantsIn);
+}
+
+Result<TokenBody> parseTokenBody(const QByteArray& json)
+{
+    return parseAccountBody(json, tokenIn);
+}
+
+} // namespace ringmaster

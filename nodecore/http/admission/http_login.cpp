@@ -1,0 +1,68 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "nodecore/http/admission/http_login.h"
+
+#include "nodecore/access/secrets.h"
+#include "nodecore/http/fields.h"
+
+namespace ringmaster {
+
+namespace {
+
+constexpr qsizetype longestAuthorization = 2048;
+
+// Returns an empty view if there is no field. A field that is empty, repeated or too long is unreadable.
+QByteArrayView authorizationOf(const HttpRequest& request)
+{
+    constexpr QByteArrayView unreadable = "?";
+    const auto given = request.onlyField("Authorization");
+    if (given && !*given)
+        return {};
+    return given && !(*given)->isEmpty() && (*given)->size() <= longestAuthorization ? **given : unreadable;
+}
+
+} // namespace
+
+PresentedCredentials credentialsIn(QByteArrayView authorization)
+{
+    const qsizetype space = std::max<qsizetype>(authorization.indexOf(' '), 0);
+    const QByteArrayView scheme = authorization.first(space);
+    const QByteArray rest = trimmedField(authorization.sliced(space)).toByteArray();
+    if (equalsIgnoringCase(scheme, "Bearer"))
+        return {.kind = CredentialKind::Token, .secret = rest};
+    const auto decoded = QByteArray::fromBase64Encoding(rest, QByteArray::AbortOnBase64DecodingErrors);
+    const qsizetype colon = decoded ? decoded.decoded.indexOf(':') : -1;
+    if (!equalsIgnoringCase(scheme, "Basic") || colon < 0)
+        return {.kind = CredentialKind::Token};
+    return {.kind = CredentialKind::Password,
+            .user = QString::fromLatin1(decoded.decoded.first(colon)),
+            .secret = decoded.decoded.sliced(colon + 1)};
+}
+
+HttpLogin::HttpLogin(AccessControl* access, const QHostAddress& address)
+    : m_login(std::make_shared<ClientLogin>(access, "http", address))
+    , m_isClosed(m_login->isClosed())
+{}
+
+// A proxy sends the requests of many clients over one connection, so the comparison must not leak the last
+// client's field.
+bool HttpLogin::isKnown(const HttpRequest& request)
+{
+    return m_authorization && equalInConstantTime(*m_authorization, authorizationOf(request)) && identity();
+}
+
+PresentedCredentials HttpLogin::takeCredentials(const HttpRequest& request, const ByteStream& stream)
+{
+    m_authorization = authorizationOf(request).toByteArray();
+    return m_authorization->isEmpty() ? PresentedCredentials::ofCertificate(stream.remoteCertificate())
+                                      : credentialsIn(*m_authorization);
+}
+
+std::function<bool(Permission)> HttpLogin::watcher() const
+{
+    return [login = m_login](Permission permission) {
+        const ClientIdentity& client = login->identity();
+        return client && !(*client)->refusalOf(permission);
+    };
+}
+
+} // namespace ringmaster

@@ -1,0 +1,45 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The identity of an HTTP connection's client: the Authorization field of each request, or else the client's
+// certificate. Credentials are checked again only when the field changes.
+#pragma once
+
+#include "nodecore/access/client_login.h"
+#include "nodecore/http/request.h"
+
+namespace ringmaster {
+
+class HttpLogin {
+public:
+    // access: as for ClientLogin.
+    HttpLogin(AccessControl* access, const QHostAddress& address);
+
+    // Returns true if identity() has the verdict for this request. Otherwise `settled` is called later; then
+    // call this function again with the same request.
+    template <class Settled>
+    [[nodiscard]] bool present(const HttpRequest& request, const ByteStream& stream, Settled settled)
+    {
+        if (!m_isClosed || std::exchange(m_hasWaited, false) || isKnown(request))
+            return true;
+        m_hasWaited = !m_login->present(takeCredentials(request, stream), std::move(settled));
+        return !m_hasWaited;
+    }
+    const ClientIdentity& identity() { return m_login->identity(); }
+    bool isClosed() const { return m_isClosed; }
+
+    // Returns a function that tells whether the client still has the permission. It may outlive this object.
+    std::function<bool(Permission)> watcher() const;
+
+private:
+    bool isKnown(const HttpRequest& request);
+    PresentedCredentials takeCredentials(const HttpRequest& request, const ByteStream& stream);
+
+    std::shared_ptr<ClientLogin> m_login;
+    bool m_isClosed;
+    bool m_hasWaited = false;
+    std::optional<QByteArray> m_authorization; // of the last request, empty if it had none
+};
+
+// Parses "Bearer TOKEN" (RFC 6750) and "Basic BASE64" (RFC 7617). Anything else is a token that nobody has.
+PresentedCredentials credentialsIn(QByteArrayView authorization);
+
+} // namespace ringmaster
