@@ -1,0 +1,145 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "nodecore/restore/restore_plan.h"
+
+#include "nodecore/version/checksum.h"
+
+#include <algorithm>
+
+namespace ringmaster {
+
+namespace {
+
+using Versions = std::vector<Sibling>;
+using RestoreStep = std::variant<Edit, RestoreOutcome>;
+
+// Both kinds of receipts are stored in the histories of keys, so their actors must never change.
+
+// A history that covers this dot says that a restore has copied `original`, or a later dot of its actor.
+Dot receiptOf(Dot original)
+{
+    ByteWriter name;
+    name.raw("restored");
+    name.u64(original.actor.value);
+    return {ActorId{checksumOf(name.result())}, original.counter};
+}
+
+// The counter of this actor counts the writes that undelete these versions.
+ActorId undeleteCounterOf(const Versions& saved)
+{
+    ByteWriter name;
+    name.raw("undeleted");
+    for (const Sibling& version : saved)
+        name.u64(version.checksum);
+    return ActorId{checksumOf(name.result())};
+}
+
+// Oldest first. The versions of one actor ascend by counter even if its clock has jumped back, because a
+// receipt covers all smaller counters.
+Versions inWritingOrder(const SiblingSet& saved)
+{
+    Versions versions = saved.siblings();
+    std::reverse(versions.begin(), versions.end());
+    for (size_t i = 1; i < versions.size(); ++i) {
+        if (versions[i].dot.actor == versions[i - 1].dot.actor)
+            versions[i].written = std::max(versions[i].written, versions[i - 1].written);
+    }
+    std::ranges::stable_sort(versions, {}, &Sibling::written);
+    return versions;
+}
+
+// Returns the versions of `all` for which `others` has no version with the same content. Each of the others
+// stands for one version only.
+Versions unmatched(Versions all, const Versions& others)
+{
+    for (const Sibling& other : others) {
+        const auto match = std::ranges::find_if(all, [&](const Sibling& version) {
+            return version.tombstone == other.tombstone && version.value == other.value;
+        });
+        if (match != all.end())
+            all.erase(match);
+    }
+    return all;
+}
+
+// A write that adds a copy of the version, and replaces no sibling.
+Edit copyOf(const Sibling& version, const SiblingSet& live)
+{
+    Edit edit{.content = version.tombstone ? SiblingSet::Content() : version.value};
+    const Dot receipt = receiptOf(version.dot);
+    edit.context.raise(receipt.actor, receipt.counter);
+    if (live.isEmpty())
+        edit.precondition = Precondition::Absent;
+    return edit;
+}
+
+// The same, but it replaces all siblings.
+Edit replacementBy(const Sibling& version, const SiblingSet& live)
+{
+    Edit edit = copyOf(version, live);
+    if (!live.isEmpty()) {
+        edit.context.merge(live.context());
+        edit.precondition = Precondition::Unchanged;
+    }
+    return edit;
+}
+
+RestoreStep planReplacement(const Versions& saved, const SiblingSet& live)
+{
+    const Versions present = live.siblings();
+    if (!unmatched(present, saved).empty())
+        return replacementBy(saved.front(), live);
+    const Versions missing = unmatched(saved, present);
+    if (missing.empty())
+        return RestoreOutcome::Unchanged;
+    return copyOf(missing.front(), live);
+}
+
+// Some of the saved values may be what an interrupted run has left, or what a client has chosen. The history
+// does not tell, because it may cover all of them. A counter does: a complete run leaves it at a multiple of
+// the number of versions.
+std::optional<Edit> planUndeletion(const Versions& saved, const SiblingSet& live)
+{
+    const ActorId counter = undeleteCounterOf(saved);
+    const quint64 written = live.counterOf(counter);
+    const size_t left = (saved.size() - written % saved.size()) % saved.size(); // of the last run
+    const Versions missing = unmatched(saved, live.siblings());
+    const bool isResumed = left > 0 && missing.size() == left;
+    if (!isResumed && live.hasValue())
+        return std::nullopt;
+    Edit edit = isResumed ? copyOf(missing.front(), live) : replacementBy(saved.front(), live);
+    if (saved.size() > 1)
+        edit.context.raise(counter, written + (isResumed ? 0 : left) + 1);
+    return edit;
+}
+
+// A value that the backup knows and the key still has proves that the key was not reaped since the backup.
+bool wasNotReaped(const SiblingSet& saved, const SiblingSet& live)
+{
+    return std::ranges::any_of(live.siblings(), [known = saved.context()](const Sibling& version) {
+        return !version.tombstone && known.covers(version.dot);
+    });
+}
+
+} // namespace
+
+RestoreStep planRestore(const SiblingSet& saved, const SiblingSet& live, RestoreRules rules)
+{
+    const Versions versions = inWritingOrder(saved);
+    if (rules.mode == RestoreMode::Replace)
+        return planReplacement(versions, live);
+    if (rules.mode == RestoreMode::Undelete) {
+        if (std::optional<Edit> edit = planUndeletion(versions, live))
+            return std::move(*edit);
+    }
+    const Versions missing = unmatched(versions, live.siblings());
+    if (missing.empty())
+        return RestoreOutcome::Unchanged;
+    const auto unseen = std::ranges::find_if(missing, [seen = live.context()](const Sibling& version) {
+        return !seen.covers(version.dot) && !seen.covers(receiptOf(version.dot));
+    });
+    if (unseen != missing.end() && (rules.isForeign || wasNotReaped(saved, live)))
+        return copyOf(*unseen, live);
+    return live.hasValue() ? RestoreOutcome::Newer : RestoreOutcome::Deleted;
+}
+
+} // namespace ringmaster

@@ -1,0 +1,39 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Decides what a restore writes to one key, one write at a time. Pure. README.md explains the rules.
+#pragma once
+
+#include "nodecore/version/edit.h"
+
+#include <variant>
+
+namespace ringmaster {
+
+enum class RestoreMode : quint8 {
+    Merge,    // adds the versions that the key has never seen; replaces nothing
+    Undelete, // the same, and a key without a value gets all its versions back
+    Replace,  // the key gets exactly the siblings of the backup
+};
+
+struct RestoreRules {
+    RestoreMode mode = RestoreMode::Merge;
+    // The backup was made of another cluster. So a version that is unknown here was not deleted here.
+    bool isForeign = false;
+};
+
+enum class RestoreOutcome : quint8 {
+    Written,   // never a result of planRestore()
+    Unchanged, // the key has all siblings of the backup
+    Newer,     // later writes have replaced some of them
+    Deleted,   // the key has no value and gets none: it was deleted since the backup, or may have been
+};
+
+// Returns the next write, or the outcome if the key needs none. Apply the write, read the key, and ask again:
+// after at most one write for each sibling of the backup the result is an outcome, unless others write too.
+//
+// saved: the key in the backup. live: the key in the cluster, merged from all its replicas. The write has
+// only content, context and precondition; its context covers no dot of `saved` that `live` does not cover.
+// REQUIRES: saved.hasValue()
+std::variant<Edit, RestoreOutcome> planRestore(const SiblingSet& saved, const SiblingSet& live,
+                                               RestoreRules rules);
+
+} // namespace ringmaster

@@ -1,0 +1,218 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// What a restore writes to one key, with sibling sets in place of a cluster.
+#include "nodecore/restore/restore_plan.h"
+
+#include <QRandomGenerator>
+#include <QTest>
+
+using namespace ringmaster;
+
+namespace {
+
+constexpr ActorId first{1}, second{2}, newcomer{3};
+constexpr RestoreRules merge{RestoreMode::Merge, false};
+constexpr RestoreRules mergeForeign{RestoreMode::Merge, true};
+constexpr RestoreRules undelete{RestoreMode::Undelete, false};
+constexpr RestoreRules replace{RestoreMode::Replace, false};
+
+// One key as a replica holds it.
+struct Held {
+    SiblingSet set;
+    quint64 counterFloor = 0;
+    Key key = Key::placeholder();
+
+    Held& add(SiblingSet::Content content, ActorId actor, qint64 time = 1)
+    {
+        set.write(key, {}, std::move(content), actor, WallTime{time}, counterFloor);
+        return *this;
+    }
+    Held& overwrite(SiblingSet::Content content, ActorId actor = first)
+    {
+        set.write(key, set.context(), std::move(content), actor, WallTime{1}, counterFloor);
+        return *this;
+    }
+    Held& deleteAndReap()
+    {
+        overwrite(std::nullopt);
+        for (const VersionVector::Entry& entry : set.context().entries())
+            counterFloor = std::max(counterFloor, entry.counter);
+        set = {};
+        return *this;
+    }
+    // Returns the plan's outcome, or nothing if it wants more than mostWrites writes.
+    std::optional<RestoreOutcome> restore(const Held& saved, RestoreRules rules, size_t mostWrites = 100,
+                                          ActorId coordinator = newcomer)
+    {
+        for (;; --mostWrites) {
+            const auto step = planRestore(saved.set, set, rules);
+            const Edit* edit = std::get_if<Edit>(&step);
+            if (!edit)
+                return std::get<RestoreOutcome>(step);
+            if (mostWrites == 0 || !isMet(edit->precondition, set, edit->context))
+                return std::nullopt;
+            apply(*edit, set, key, coordinator, WallTime{9}, counterFloor);
+        }
+    }
+    QByteArrayList values() const
+    {
+        QByteArrayList all;
+        for (const Sibling& sibling : set.siblings())
+            all.append(sibling.tombstone ? "(deleted)" : sibling.value);
+        std::ranges::sort(all);
+        return all;
+    }
+};
+
+Held withSiblings()
+{
+    return Held().add("a", first).add("b", first).add("b", second).add(std::nullopt, second);
+}
+
+// Uses `firstActor` and the next id.
+void changeAtRandom(Held& held, ActorId firstActor, QRandomGenerator& random)
+{
+    for (int steps = random.bounded(6); steps > 0; --steps) {
+        const ActorId actor{firstActor.value + quint64(random.bounded(2))};
+        const int choice = random.bounded(10);
+        const SiblingSet::Content content =
+            random.bounded(4) == 0 ? SiblingSet::Content() : QByteArray::number(random.bounded(3));
+        if (choice == 0)
+            held.deleteAndReap();
+        else if (choice < 4)
+            held.overwrite(content, actor);
+        else
+            held.add(content, actor, random.bounded(5));
+    }
+}
+
+} // namespace
+
+class RestorePlanTest : public QObject {
+    Q_OBJECT
+private Q_SLOTS:
+    void aNewClusterGetsEverySiblingAndNoOldActor()
+    {
+        Held live;
+        QCOMPARE(live.restore(withSiblings(), mergeForeign), RestoreOutcome::Unchanged);
+        QCOMPARE(live.values(), (QByteArrayList{"(deleted)", "a", "b", "b"}));
+        QCOMPARE(live.set.counterOf(first) + live.set.counterOf(second), quint64(0));
+    }
+
+    void siblingsAreWrittenInTheOrderOfTheirTimes()
+    {
+        Held live;
+        live.restore(Held().add("old", first, 1).add("new", first, 5).add("between", second, 3),
+                     mergeForeign);
+        const std::vector<Sibling> newestFirst = live.set.siblings();
+        QCOMPARE((QByteArrayList{newestFirst[0].value, newestFirst[1].value, newestFirst[2].value}),
+                 (QByteArrayList{"new", "between", "old"}));
+    }
+
+    void aRepeatedMergeDoesNotUndoWhatClientsDidToTheCopies()
+    {
+        Held live;
+        live.restore(withSiblings(), mergeForeign);
+        QCOMPARE(live.overwrite("a", newcomer).restore(withSiblings(), mergeForeign, 0),
+                 RestoreOutcome::Newer);
+        QCOMPARE(live.overwrite(std::nullopt, newcomer).restore(withSiblings(), mergeForeign, 0),
+                 RestoreOutcome::Deleted);
+    }
+
+    void aMergeKeepsAValueThatTheNewClusterHas()
+    {
+        Held live = Held().add("early", newcomer);
+        live.restore(Held().add("saved", first), mergeForeign);
+        QCOMPARE(live.values(), (QByteArrayList{"early", "saved"}));
+    }
+
+    void aMergeDoesNotBringBackAReapedKey()
+    {
+        Held live = withSiblings().deleteAndReap();
+        QCOMPARE(live.restore(withSiblings(), merge, 0), RestoreOutcome::Deleted);
+        QCOMPARE(live.add("again", newcomer).restore(withSiblings(), merge, 0), RestoreOutcome::Newer);
+    }
+
+    void aMergeAddsASiblingThatIsCertainlyLost()
+    {
+        Held live = Held().add("kept", first);
+        live.restore(Held(live).add("lost", second), merge);
+        QCOMPARE(live.values(), (QByteArrayList{"kept", "lost"}));
+    }
+
+    void anUndeleteWorksBeforeAndAfterReapingAndAgain()
+    {
+        Held live = withSiblings();
+        for (const bool isReaped : {false, false, true}) {
+            isReaped ? live.deleteAndReap() : live.overwrite(std::nullopt);
+            live.restore(withSiblings(), undelete);
+            QCOMPARE(live.values(), withSiblings().values());
+        }
+        QCOMPARE(live.overwrite("a").restore(withSiblings(), undelete, 0), RestoreOutcome::Newer);
+    }
+
+    void anUndeleteBeginsAnewIfItsFirstValuesWereDeleted()
+    {
+        Held live;
+        live.restore(withSiblings(), undelete, 2);
+        live.overwrite(std::nullopt, newcomer).restore(withSiblings(), undelete);
+        QCOMPARE(live.values(), withSiblings().values());
+    }
+
+    void aReplacementWinsOverAReplicaThatMissedIt()
+    {
+        const Held behind = withSiblings().overwrite("later").add("beside", second);
+        Held live = behind;
+        live.restore(withSiblings(), replace);
+        live.set.merge(behind.set);
+        QCOMPARE(live.values(), withSiblings().values());
+    }
+
+    // The cluster was rolled back unnoticed, so its actor mints the backup's dots for other writes.
+    void theDotsOfABackupSwallowNoWrite()
+    {
+        const Held saved = Held().overwrite("1").overwrite("2").overwrite("3");
+        Held live;
+        live.restore(saved, undelete);
+        live.set.merge(Held().add("later", first).set);
+        QCOMPARE(live.values(), (QByteArrayList{"3", "later"}));
+    }
+
+    void randomHistories()
+    {
+        const quint32 seed = QRandomGenerator::global()->generate();
+        qInfo("seed %u", seed);
+        QRandomGenerator random(seed);
+        for (int round = 0; round < 5000; ++round) {
+            const RestoreRules rules{RestoreMode(random.bounded(3)), random.bounded(2) == 0};
+            Held saved;
+            changeAtRandom(saved, first, random);
+            if (!saved.set.hasValue())
+                continue;
+            Held before = rules.isForeign ? Held() : saved;
+            const ActorId own = rules.isForeign ? ActorId{10} : first;
+            changeAtRandom(before, own, random);
+
+            Held whole = before;
+            QVERIFY(whole.restore(saved, rules, saved.set.siblingCount()));
+            QVERIFY(whole.restore(saved, rules, 0)); // a repetition writes nothing
+            Held resumed = before;
+            resumed.restore(saved, rules, size_t(random.bounded(3)), own);
+            QVERIFY(resumed.restore(saved, rules));
+            QCOMPARE(resumed.values(), whole.values());
+
+            if (rules.mode == RestoreMode::Replace ||
+                (rules.mode == RestoreMode::Undelete && !before.set.hasValue())) {
+                QCOMPARE(whole.values(), saved.values());
+                continue;
+            }
+            if (!rules.isForeign)
+                QVERIFY(whole.set == before.set); // the cluster has lost nothing
+            const std::vector<Sibling> after = whole.set.siblings();
+            for (const Sibling& sibling : before.set.siblings())
+                QVERIFY(std::ranges::find(after, sibling) != after.end());
+        }
+    }
+};
+
+QTEST_GUILESS_MAIN(RestorePlanTest)
+#include "restore_plan_test.moc"
