@@ -2,6 +2,7 @@
 #include "nodecore/api/http_server.h"
 
 #include "nodecore/api/accounts/account_routes.h"
+#include "nodecore/api/backup/backup_routes.h"
 #include "nodecore/api/event_broadcaster.h"
 #include "nodecore/api/native/routes.h"
 #include "nodecore/http/listener.h"
@@ -51,6 +52,8 @@ RouteFamily nativeApi(Node& node, const OutsideSource& outside, const HttpServer
     append(routes, repairRoutes(node, node));
     append(routes, ownDataRoutes(node, node));
     append(routes, inspectionRoutes(node.inspector(), node));
+    append(routes, backupRoutes(node.inspector(), node, node, options.maxBodyBytes));
+    append(routes, restoreRoutes(node, node));
     append(routes, changeRoutes(node, node));
     append(routes, faultRoutes(options.faults, node));
     append(routes, logRoutes(options.log, node));

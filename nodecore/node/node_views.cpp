@@ -169,7 +169,8 @@ Inspector Node::inspector() const
                       .hints = impl.m_hints,
                       .peers = impl,
                       .reaper = impl.m_reaper,
-                      .hotSpots = impl.m_hotSpots});
+                      .hotSpots = impl.m_hotSpots,
+                      .summariesAreSound = impl.m_summariesAreSound});
 }
 
 Result<SiblingSet> Node::ownCopy(const Key& key) const

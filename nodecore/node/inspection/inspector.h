@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Shows what one node holds, for people who compare replicas. It changes nothing, asks no other node, and
-// reads a bounded amount with each call. So a page may be empty without being the last.
+// Shows what one node holds, for people who compare replicas and for backups. It changes nothing, asks no
+// other node, and reads a bounded amount with each call. So a page may be empty without being the last.
 //
 // A handle that is cheap to copy; it is valid as long as its node. On the node's thread.
 #pragma once
@@ -8,6 +8,7 @@
 #include "nodecore/node/inspection/hot_spots.h"
 #include "nodecore/repair/reaping/reap_progress.h"
 #include "nodecore/repair/reaping/reap_rules.h"
+#include "nodecore/restore/set_records.h"
 #include "nodecore/ring/hash_ring.h"
 #include "nodecore/storage/hash_tree.h"
 #include "nodecore/storage/store.h"
@@ -51,6 +52,11 @@ struct PageOfCopies {
     std::optional<ObjectCursor> next;
 };
 
+struct PageOfSets {
+    SetRecords records; // by slot and key; verified
+    std::optional<ObjectCursor> next;
+};
+
 struct KeySize {
     Key key;
     quint64 bytes = 0; // of the values of all siblings
@@ -86,6 +92,7 @@ public:
         const PeerDirectory& peers;
         const TombstoneReaper& reaper;
         const HotSpotCounter& hotSpots;
+        const bool& summariesAreSound; // see repair/tree_check.h
     };
     explicit Inspector(Ports ports)
         : m_ports(ports)
@@ -101,6 +108,15 @@ public:
     [[nodiscard]] Result<PageOfLargest> largest(const ObjectCursor& from) const;
     ReapState reapState(const Key& key) const;
     HotSpots hotSpots() const;
+
+    // Returns why a backup must not rely on the next two functions now; nothing if it may.
+    std::optional<Error> whyNoBackupSource() const;
+    // Returns 0 for the slots that this node does not replicate.
+    SlotHashes ownedHashes(int segment) const;
+    // Lists durable sets, tombstones included, of the chosen slots from the cursor to the end of its segment:
+    // at most 1000, or about 1 MiB. Leaves none out: fails, and names the key, if a set cannot be shown.
+    [[nodiscard]] Result<PageOfSets> sets(Holding holding, const SlotChoice& choice,
+                                          const ObjectCursor& from) const;
 
 private:
     bool isShared(const SharedRange& shared, Slot slot) const;

@@ -1,0 +1,162 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "nodecore/api/backup/backup_routes.h"
+
+#include "nodecore/api/cursor.h"
+#include "nodecore/api/secret_refusal.h"
+#include "nodecore/api/words/backup_words.h"
+#include "nodecore/node/inspection/inspector.h"
+
+#include <QMessageAuthenticationCode>
+
+namespace ringmaster {
+
+namespace {
+
+struct BackupPorts {
+    Inspector inspector;
+    const KeyService& keys;
+    const NodeHealth& node;
+    qsizetype maxBodyBytes;
+};
+
+// Equal on the nodes of one cluster that see the same rings.
+QByteArray stampOf(const BackupPorts& ports)
+{
+    return QByteArray::number(ports.node.rings().digest() ^ ports.keys.secrets().digest(), 16);
+}
+
+// Clusters may have the same name, but never the same secret. The id does not reveal the secret.
+QByteArray clusterIdOf(const QByteArray& secret)
+{
+    return QMessageAuthenticationCode::hash("cluster id", secret, QCryptographicHash::Sha256)
+        .first(8)
+        .toHex();
+}
+
+std::optional<Error> whyNoSource(const BackupPorts& ports)
+{
+    if (std::optional<Error> refusal = ports.node.refusalOfClients())
+        return refusal;
+    return ports.inspector.whyNoBackupSource();
+}
+
+void describeSource(const BackupPorts& ports, ApiRequest&, const HttpReply& reply)
+{
+    if (const auto refused = refusedWithoutSecret(ports.keys.secrets()))
+        return reply.fail(*refused);
+    JsonWriter json;
+    json.beginObject();
+    json.textField(field::node, ports.node.config().name);
+    json.name(field::clusterIds);
+    json.beginArray();
+    for (const QByteArray& secret : ports.keys.secrets().all())
+        json.text(clusterIdOf(secret));
+    json.endArray();
+    json.textField(field::stamp, stampOf(ports));
+    json.integerField(field::maxBodyBytes, ports.maxBodyBytes);
+    if (const std::optional<Error> why = whyNoSource(ports))
+        json.textField(field::noSourceBecause, why->message);
+    json.endObject();
+    reply.send({.body = json.take()});
+}
+
+// Returns the request's segment, if this node can be read now and sees the rings that the backup expects.
+Result<int> admittedSegment(const BackupPorts& ports, const ApiRequest& request)
+{
+    const std::optional<int> segment = request.parameters.number(parameter::segment);
+    if (!segment || !request.parameters.has(parameter::stamp))
+        return failure(ErrorCode::Malformed,
+                       QStringLiteral("Give the parameters \"segment\" and \"stamp\"."));
+    if (const std::optional<Error> why = whyNoSource(ports))
+        return tl::make_unexpected(*why);
+    if (request.parameters.bytes(parameter::stamp) != stampOf(ports))
+        return failure(ErrorCode::Conflict, QStringLiteral("The ring has changed. Read the segment again."));
+    return *segment;
+}
+
+void sendBinary(const HttpReply& reply, ByteWriter& bytes)
+{
+    reply.send({.contentType = "application/octet-stream", .body = bytes.take()});
+}
+
+void listSlotHashes(const BackupPorts& ports, ApiRequest& request, const HttpReply& reply)
+{
+    const Result<int> segment = admittedSegment(ports, request);
+    if (!segment)
+        return reply.fail(segment.error());
+    ByteWriter bytes(sizeof(SlotHashes));
+    for (const quint64 hash : ports.inspector.ownedHashes(*segment))
+        bytes.u64(hash);
+    sendBinary(reply, bytes);
+}
+
+Result<SlotChoice> slotChoiceIn(const ApiRequest& request)
+{
+    if (!request.parameters.has(parameter::choice))
+        return SlotChoice().set();
+    const QByteArray digits = request.parameters.bytes(parameter::choice);
+    if (digits.size() != slotsPerSegment || digits.count('0') + digits.count('1') != slotsPerSegment)
+        return failure(
+            ErrorCode::Malformed,
+            QStringLiteral("The parameter \"choice\" needs a 0 or 1 for each of the segment's %1 slots.")
+                .arg(slotsPerSegment));
+    return SlotChoice(digits.toStdString());
+}
+
+Result<PageOfSets> pageOfSets(const BackupPorts& ports, const ApiRequest& request)
+{
+    const Result<int> segment = admittedSegment(ports, request);
+    if (!segment)
+        return tl::make_unexpected(segment.error());
+    const auto holding = valueOf<Holding>(QString::fromLatin1(request.parameters.bytes(parameter::holding)));
+    if (!holding)
+        return failure(ErrorCode::Malformed,
+                       QStringLiteral("The parameter \"holding\" has to be hints, unowned or owned."));
+    const QByteArray word = request.parameters.bytes(parameter::cursor);
+    const Result<ObjectCursor> from =
+        word.isEmpty() ? ObjectCursor{slotOfSegment(*segment, 0), std::nullopt} : decodeCursor(word);
+    if (!from)
+        return tl::make_unexpected(from.error());
+    if (segmentOf(from->slot) != *segment)
+        return failure(ErrorCode::Malformed,
+                       QStringLiteral("The parameter \"cursor\" belongs to another segment."));
+    return slotChoiceIn(request).and_then(
+        [&](const SlotChoice& choice) { return ports.inspector.sets(*holding, choice, *from); });
+}
+
+void listSets(const BackupPorts& ports, ApiRequest& request, const HttpReply& reply)
+{
+    const Result<PageOfSets> page = pageOfSets(ports, request);
+    if (!page)
+        return reply.fail(page.error());
+    ByteWriter bytes;
+    bytes.bytes(page->next ? encodeCursor(*page->next) : QByteArray());
+    writeRecords(bytes, page->records);
+    sendBinary(reply, bytes);
+}
+
+} // namespace
+
+Routes backupRoutes(const Inspector& inspector, const KeyService& keys, const NodeHealth& node,
+                    qsizetype maxBodyBytes)
+{
+    const BackupPorts ports{inspector, keys, node, maxBodyBytes};
+    const ParameterRule stamp = bytesParameter(parameter::stamp);
+    const ParameterRule segment = numberParameter(parameter::segment, 0, segmentCount - 1);
+    return {
+        {HttpMethod::Get, "/api/v1/backup", Permission::Administer, handledBy(describeSource, ports)},
+        {HttpMethod::Get,
+         "/api/v1/backup/hashes",
+         Permission::Administer,
+         handledBy(listSlotHashes, ports),
+         {stamp, segment}},
+        {HttpMethod::Get,
+         "/api/v1/backup/sets",
+         Permission::Administer,
+         handledBy(listSets, ports),
+         {stamp, segment, bytesParameter(parameter::holding), bytesParameter(parameter::choice),
+          bytesParameter(parameter::cursor)}},
+    };
+}
+
+} // namespace ringmaster

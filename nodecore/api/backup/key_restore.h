@@ -1,0 +1,22 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Restores one key: reads all its replicas, and makes the writes that planRestore() asks for.
+#pragma once
+
+#include "nodecore/node/services.h"
+#include "nodecore/restore/restore_plan.h"
+
+namespace ringmaster {
+
+struct RestorePorts {
+    KeyService& keys;
+    const NodeHealth& node;
+};
+
+// Calls done once, on the node's thread. After Written and Unchanged, W primaries hold the key's versions.
+// After an error some of them may be written; calling again continues there, and writes none twice. TooLarge
+// and Conflict mean that the cluster's limits do not allow the key; all other errors may pass.
+// REQUIRES: saved.hasValue()
+void restoreKey(const RestorePorts& ports, const Key& key, SiblingSet saved, RestoreRules rules,
+                std::function<void(Result<RestoreOutcome>)> done);
+
+} // namespace ringmaster
