@@ -25,6 +25,7 @@ target_link_libraries(ringmaster_values PRIVATE OpenSSL::Crypto)
 # Floors 2 to 4: the engine. No threads, sockets or clocks: a whole cluster runs inside one test.
 ringmaster_library(ringmaster_engine
     ROOMS storage wire members swim ringchange membership request repair node
+        restore
     LIBS ringmaster_values
     HEADERS SAME_AS ringmaster_values)
 
@@ -59,6 +60,7 @@ target_link_libraries(ringmaster_outside PRIVATE OpenSSL::SSL)
 # Floors 6 and 7: what the programs are made of. A whole node, and what others see of one.
 ringmaster_library(ringmaster_programs
     ROOMS api host client load recorder records staleness check supervise remote scenario
+        backup
     LIBS ringmaster_outside ringmaster_history ringmaster_recording
     HEADERS SAME_AS ringmaster_outside)
 

@@ -85,6 +85,8 @@ foreach(room sqlite stream peer http httpclient api host client load records che
     ringmaster_tests(${room} unit)
 endforeach()
 ringmaster_tests(tls unit)
+ringmaster_tests(restore unit)
+ringmaster_tests(backup unit)
 # Some 4 000 runs over a disk that fails at every point: they wait for real syncs.
 set_tests_properties(sqlite_torture_test PROPERTIES TIMEOUT 900
     ENVIRONMENT "${test_environment};QTEST_FUNCTION_TIMEOUT=880000")

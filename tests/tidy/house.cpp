@@ -135,6 +135,7 @@ const QList<Room>& rooms()
         {QStringLiteral("nodecore/membership"), 3},
         {QStringLiteral("nodecore/request"), 3},
         {QStringLiteral("nodecore/repair"), 3},
+        {QStringLiteral("nodecore/restore"), 3},
         {QStringLiteral("nodecore/node"), 4},
         {QStringLiteral("nodecore/api/words"), 4}, // before the room that it stands in
         {QStringLiteral("nodecore/sqlite"), 5},
@@ -149,6 +150,7 @@ const QList<Room>& rooms()
         {QStringLiteral("nodecore/load"), 6},
         {QStringLiteral("nodecore/recorder"), 7},
         {QStringLiteral("nodecore/records"), 7},
+        {QStringLiteral("nodecore/backup"), 7},
         {QStringLiteral("nodecore/check"), 7},
         {QStringLiteral("nodecore/host"), 7},
         {QStringLiteral("nodecore/supervise"), 7},

@@ -1,0 +1,247 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "nodecore/backup/backup_folder.h"
+
+#include "nodecore/sqlite/folder/durable_file.h"
+
+#include <QSet>
+#include <QTemporaryFile>
+
+#include <fcntl.h>
+#include <sys/file.h>
+#include <unistd.h>
+
+namespace ringmaster {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr auto dataFolderName = "data"_L1;
+constexpr auto unfinishedName = "unfinished"_L1;
+constexpr auto scratchPrefix = "being-written-"_L1;
+constexpr qint64 maxManifestBytes = 64 * 1024 * 1024;
+
+QString manifestName(int number)
+{
+    return u"%1.manifest"_s.arg(number, 6, 10, QChar(u'0'));
+}
+
+QString dataFileName(const QString& sha256)
+{
+    return dataFolderName + u'/' + sha256;
+}
+
+tl::unexpected<Error> badFile(const QString& path, const QString& why, ErrorCode code = ErrorCode::Damaged)
+{
+    return failure(code, u"The backup cannot be used: \"%1\": %2."_s.arg(path, why));
+}
+
+Result<void> makePrivateFolder(const QString& path)
+{
+    const QFileInfo folder(QDir::cleanPath(path));
+    if (folder.isDir())
+        return {};
+    const auto ownerOnly = QFile::ReadOwner | QFile::WriteOwner | QFile::ExeOwner;
+    if (!QDir().mkpath(folder.absolutePath()) || !QDir().mkdir(folder.filePath(), ownerOnly))
+        return failure(ErrorCode::Unavailable,
+                       u"The folder \"%1\" cannot be created: %2."_s.arg(path, qt_error_string(errno)));
+    return syncFolder(folder.absolutePath());
+}
+
+} // namespace
+
+// flock() on the folder itself: it needs no file, so it works on a read-only disk, and ends with its process.
+struct BackupFolder::Lock {
+    int descriptor = -1;
+    ~Lock()
+    {
+        if (descriptor >= 0)
+            ::close(descriptor);
+    }
+};
+
+BackupFolder::BackupFolder(const QString& path, std::shared_ptr<Lock> lock)
+    : m_folder(path)
+    , m_lock(std::move(lock))
+{}
+
+Result<BackupFolder> BackupFolder::open(const QString& path, Access access)
+{
+    if (path.isEmpty())
+        return failure(ErrorCode::Malformed, u"The name of the backup folder is empty."_s);
+    if (access == Access::Write) {
+        const Result<void> made =
+            makePrivateFolder(path).and_then([&] { return makePrivateFolder(path + u'/' + dataFolderName); });
+        if (!made)
+            return tl::make_unexpected(made.error());
+    }
+    auto lock = std::make_shared<Lock>();
+    lock->descriptor = ::open(QFile::encodeName(path).constData(), O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+    if (lock->descriptor < 0)
+        return failure(ErrorCode::Unavailable,
+                       u"The folder \"%1\" cannot be opened: %2."_s.arg(path, qt_error_string(errno)));
+    // Other errors mean a file system without locks.
+    if (::flock(lock->descriptor, (access == Access::Write ? LOCK_EX : LOCK_SH) | LOCK_NB) != 0 &&
+        errno == EWOULDBLOCK)
+        return failure(
+            ErrorCode::Conflict,
+            u"Another backup or restore is using \"%1\". Try again when it has ended."_s.arg(path));
+    return BackupFolder(path, std::move(lock));
+}
+
+QList<int> BackupFolder::numbers() const
+{
+    QList<int> found;
+    for (const QString& name : m_folder.entryList({u"*.manifest"_s}, QDir::Files)) {
+        if (const int number = name.section(u'.', 0, 0).toInt(); number > 0 && name == manifestName(number))
+            found.append(number);
+    }
+    std::ranges::sort(found);
+    return found;
+}
+
+Result<Manifest> BackupFolder::readManifest(const QString& name) const
+{
+    QFile file(m_folder.filePath(name));
+    if (!file.open(QIODevice::ReadOnly))
+        return badFile(file.fileName(), file.errorString());
+    Result<Manifest> manifest = Manifest::decode(file.read(std::min(file.size(), maxManifestBytes)));
+    if (!manifest)
+        return badFile(file.fileName(), manifest.error().message, manifest.error().code);
+    return manifest;
+}
+
+Result<Manifest> BackupFolder::manifest(std::optional<int> number) const
+{
+    const QList<int> all = numbers();
+    if (all.isEmpty() && m_folder.exists(unfinishedName))
+        return failure(ErrorCode::Absent, u"\"%1\" holds only an incomplete backup. Run the backup again to "
+                                          "complete it."_s.arg(path()));
+    if (all.isEmpty())
+        return failure(ErrorCode::Absent, u"\"%1\" holds no backup."_s.arg(path()));
+    if (number && !all.contains(*number))
+        return failure(ErrorCode::Absent, u"\"%1\" has no backup %2; its newest is %3."_s.arg(
+                                              path(), QString::number(*number), QString::number(all.last())));
+    return readManifest(manifestName(number.value_or(all.last())));
+}
+
+std::optional<Manifest> BackupFolder::unfinished() const
+{
+    Result<Manifest> manifest = readManifest(unfinishedName);
+    return manifest ? std::optional(std::move(*manifest)) : std::nullopt;
+}
+
+Result<void> BackupFolder::applyFile(const DataFile& expected, SegmentContents& to) const
+{
+    QFile file(m_folder.filePath(dataFileName(expected.sha256)));
+    if (!file.open(QIODevice::ReadOnly))
+        return badFile(file.fileName(), file.errorString());
+    if (file.size() != expected.bytes)
+        return badFile(file.fileName(),
+                       u"it ends at byte %1, not at %2"_s.arg(file.size()).arg(expected.bytes));
+    const QByteArray bytes = file.readAll();
+    if (file.error() != QFile::NoError)
+        return badFile(file.fileName(), file.errorString());
+    if (const Result<void> applied = applySlotFile(bytes, to); !applied)
+        return badFile(file.fileName(), applied.error().message);
+    if (sha256Of(bytes) != expected.sha256)
+        return badFile(file.fileName(), u"it is not the file that the manifest names"_s);
+    return {};
+}
+
+Result<SegmentContents> BackupFolder::load(const SavedSegment& segment) const
+{
+    SegmentContents contents;
+    QString last = path();
+    for (const DataFile& file : segment.files) {
+        if (const Result<void> applied = applyFile(file, contents); !applied)
+            return tl::make_unexpected(applied.error());
+        last = m_folder.filePath(dataFileName(file.sha256));
+    }
+    const Result<BackupCounts> counts = countsOf(contents);
+    if (!counts)
+        return badFile(last, counts.error().message);
+    if (*counts != segment.counts)
+        return badFile(last, u"it does not have the keys that the manifest counts"_s);
+    return contents;
+}
+
+Result<void> BackupFolder::verify(const Manifest& manifest,
+                                  const std::function<void(int, qint64)>& progress) const
+{
+    int done = 0;
+    qint64 keys = 0;
+    for (const SavedSegment& segment : manifest.segments) {
+        if (const Result<SegmentContents> loaded = load(segment); !loaded)
+            return tl::make_unexpected(loaded.error());
+        keys += segment.counts.keys;
+        if (progress)
+            progress(++done, keys);
+    }
+    return {};
+}
+
+// Not writeDurably(): others could read its file while it is being written. QTemporaryFile has mode 0600.
+Result<void> BackupFolder::write(const QString& name, const QByteArray& bytes)
+{
+    const QString target = m_folder.absoluteFilePath(name);
+    QTemporaryFile file(m_folder.absoluteFilePath(dataFileName(scratchPrefix + u"XXXXXX"_s)));
+    const bool isWritten = file.open() && file.write(bytes) == bytes.size() && file.flush();
+    if (!isWritten || ::fsync(file.handle()) != 0)
+        return failure(ErrorCode::Unavailable,
+                       u"\"%1\" cannot be written: %2."_s.arg(target, isWritten ? qt_error_string(errno)
+                                                                                : file.errorString()));
+    const Result<void> renamed = renameDurably(file.fileName(), target);
+    file.setAutoRemove(!renamed);
+    return renamed;
+}
+
+Result<DataFile> BackupFolder::store(const QByteArray& slotFile)
+{
+    const DataFile file{sha256Of(slotFile), slotFile.size()};
+    return write(dataFileName(file.sha256), slotFile).map([&] { return file; });
+}
+
+Result<void> BackupFolder::noteUnfinished(const Manifest& soFar)
+{
+    return write(unfinishedName, soFar.encoded());
+}
+
+Result<void> BackupFolder::commit(const Manifest& manifest)
+{
+    return write(manifestName(manifest.number), manifest.encoded()).map([this] {
+        m_folder.remove(unfinishedName);
+    });
+}
+
+Result<int> BackupFolder::prune(std::optional<int> keep)
+{
+    QList<int> kept = numbers();
+    int removed = 0;
+    for (; keep && kept.size() > *keep; ++removed) {
+        if (const QString name = manifestName(kept.takeFirst()); !m_folder.remove(name))
+            return failure(ErrorCode::Unavailable,
+                           u"\"%1\" cannot be removed."_s.arg(m_folder.filePath(name)));
+    }
+    // No power failure may bring a manifest back whose data is gone.
+    if (const Result<void> synced = syncFolder(path()); !synced)
+        return tl::make_unexpected(synced.error());
+    QSet<QString> needed;
+    for (const int number : kept) {
+        const Result<Manifest> manifest = readManifest(manifestName(number));
+        if (!manifest)
+            return tl::make_unexpected(manifest.error());
+        for (const SavedSegment& segment : manifest->segments) {
+            for (const DataFile& file : segment.files)
+                needed.insert(file.sha256);
+        }
+    }
+    QDir data(m_folder.filePath(dataFolderName));
+    for (const QString& name : kept.isEmpty() ? QStringList() : data.entryList(QDir::Files)) {
+        if ((isSha256(name) && !needed.contains(name)) || name.startsWith(scratchPrefix))
+            data.remove(name); // if this fails, the next backup tries again
+    }
+    return removed;
+}
+
+} // namespace ringmaster

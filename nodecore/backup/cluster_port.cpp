@@ -1,0 +1,35 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "nodecore/backup/cluster_port.h"
+
+#include "nodecore/client/client_json.h"
+
+namespace ringmaster {
+
+using namespace Qt::StringLiterals;
+
+Result<QByteArray> answeredBody(const NodeResult& result, const QString& node)
+{
+    if (!result)
+        return failure(ErrorCode::Unavailable,
+                       u"%1 does not answer (%2)."_s.arg(node, result.error().detail));
+    if (result->status == 200)
+        return result->body;
+    const ClientError error = errorFrom(result->status, result->body);
+    if (error.word == ErrorWord::Absent)
+        return failure(ErrorCode::Malformed, u"%1 runs a version without backups. Upgrade it."_s.arg(node));
+    const bool mayPass =
+        result->status >= 500 || error.word == ErrorWord::Conflict || error.word == ErrorWord::TooSlow;
+    return failure(mayPass ? ErrorCode::Unavailable : ErrorCode::Malformed,
+                   u"%1: %2"_s.arg(node, error.message));
+}
+
+bool Attempts::mayRepeatAfter(const Error& error)
+{
+    constexpr int leastAttempts = 3;
+    if (error.code == ErrorCode::Malformed || (++m_made >= leastAttempts && m_end.hasExpired()))
+        return false;
+    m_port.pause();
+    return !m_port.isInterrupted();
+}
+
+} // namespace ringmaster

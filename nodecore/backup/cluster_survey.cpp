@@ -1,0 +1,152 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "nodecore/backup/cluster_survey.h"
+
+#include "nodecore/api/words/backup_words.h"
+#include "nodecore/client/answer_reader.h"
+#include "nodecore/client/snapshot_builder.h"
+
+namespace ringmaster {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr std::chrono::seconds surveyTimeout{10};
+
+// The answer to GET /api/v1/backup.
+struct SourceFacts {
+    QString node;
+    QStringList clusterIds;
+    QByteArray stamp;
+    qint64 maxBodyBytes = 0;
+    QString noSourceBecause;
+};
+
+AddressedRequest surveyRequest(const QUrl& node, const char* path)
+{
+    return {node, {"GET", path, {}, {}}};
+}
+
+tl::unexpected<Error> notUnderstood(const QString& node, const QString& problem)
+{
+    return failure(ErrorCode::Unavailable, badAnswer(node, problem).message);
+}
+
+Result<QJsonObject> answeredObject(const NodeResult& result, const QString& node)
+{
+    return answeredBody(result, node).and_then([&](const QByteArray& body) -> Result<QJsonObject> {
+        const Parsed<QJsonObject> object = objectFrom(body);
+        if (!object)
+            return notUnderstood(node, object.error());
+        return *object;
+    });
+}
+
+Result<SourceFacts> sourceFactsFrom(const NodeResult& result, const QString& node)
+{
+    constexpr qsizetype maxSentence = 4096;
+    const Result<QJsonObject> object = answeredObject(result, node);
+    if (!object)
+        return tl::make_unexpected(object.error());
+    AnswerReader from(*object, {});
+    SourceFacts facts{.node = from.requiredText(field::node, maxNameLength),
+                      .clusterIds = object->value(field::clusterIds).toVariant().toStringList(),
+                      .stamp = from.requiredText(field::stamp, maxWordLength).toLatin1(),
+                      .maxBodyBytes = from.integer(field::maxBodyBytes, 0),
+                      .noSourceBecause = from.text(field::noSourceBecause, maxSentence, {})};
+    if (facts.clusterIds.isEmpty())
+        from.fail(field::clusterIds);
+    if (facts.maxBodyBytes < 1)
+        from.fail(field::maxBodyBytes);
+    if (from.failed())
+        return notUnderstood(node, from.problem());
+    return facts;
+}
+
+// The stamp is read before the members. So if the sources still have it later, the list belongs to their
+// rings.
+Result<ClusterSurvey> askEntry(ClusterPort& port, const QUrl& entry)
+{
+    const QString name = entry.authority();
+    const auto ask = [&](const char* path) {
+        return port.exchange({surveyRequest(entry, path)}, surveyTimeout)[0];
+    };
+    const Result<SourceFacts> facts = sourceFactsFrom(ask("/api/v1/backup"), name);
+    if (!facts)
+        return tl::make_unexpected(facts.error());
+    const Result<QJsonObject> listed = answeredObject(ask("/api/v1/members"), name);
+    const Result<QJsonObject> ring = answeredObject(ask("/api/v1/ring"), name);
+    if (!listed || !ring)
+        return tl::make_unexpected(listed ? ring.error() : listed.error());
+    const Parsed<ClusterSnapshot> members = membersFrom(*listed);
+    if (!members)
+        return notUnderstood(name, members.error());
+    const std::optional<Partitioner> partitioner = partitionerNamed(members->partitioner);
+    if (!partitioner)
+        return notUnderstood(name, u"its partitioner is unknown"_s);
+    ClusterSurvey survey{.members = *members,
+                         .ring = *ring,
+                         .partitioner = *partitioner,
+                         .clusterIds = facts->clusterIds,
+                         .stamp = facts->stamp,
+                         .maxBodyBytes = facts->maxBodyBytes,
+                         .sources = {},
+                         .missing = {}};
+    for (const MemberSnapshot& member : members->members) {
+        const bool isChanging = member.state == MemberState::Pending || member.state == MemberState::Leaving;
+        if (hasLeftRing(member) || (member.tokens == 0 && !isChanging))
+            continue;
+        QUrl url = member.name == facts->node ? entry : urlOfAddress(member.httpAddress);
+        url.setScheme(entry.scheme());
+        if (url.host() == "0.0.0.0"_L1 || url.host() == "::"_L1)
+            url.setHost(entry.host());
+        survey.sources.push_back({member.name, url});
+    }
+    return survey;
+}
+
+// Moves the members that cannot be read from `sources` to `missing`.
+Result<ClusterSurvey> askSources(ClusterPort& port, ClusterSurvey survey)
+{
+    const std::vector<ClusterSurvey::Source> members = std::exchange(survey.sources, {});
+    std::vector<AddressedRequest> requests;
+    for (const ClusterSurvey::Source& member : members)
+        requests.push_back(surveyRequest(member.url, "/api/v1/backup"));
+    const std::vector<NodeResult> results = port.exchange(requests, surveyTimeout);
+    for (size_t i = 0; i < members.size(); ++i) {
+        const QString& name = members[i].name;
+        const Result<SourceFacts> facts = sourceFactsFrom(results[i], name);
+        if (!facts) {
+            survey.missing.insert(name, facts.error().message);
+        } else if (facts->node != name) {
+            survey.missing.insert(name, u"%1 answers at the address of %2."_s.arg(facts->node, name));
+        } else if (!facts->noSourceBecause.isEmpty()) {
+            survey.missing.insert(name, u"%1: %2"_s.arg(name, facts->noSourceBecause));
+        } else if (facts->stamp != survey.stamp) {
+            return failure(ErrorCode::Unavailable,
+                           u"%1 sees another ring than the node that was asked first."_s.arg(name));
+        } else {
+            survey.sources.push_back(members[i]);
+            survey.maxBodyBytes = std::min<qsizetype>(survey.maxBodyBytes, facts->maxBodyBytes);
+        }
+    }
+    if (survey.sources.empty())
+        return failure(ErrorCode::Unavailable,
+                       u"No member can be read. %1"_s.arg(survey.missing.values().join(u' ')).trimmed());
+    return survey;
+}
+
+} // namespace
+
+Result<ClusterSurvey> surveyCluster(ClusterPort& port, const QList<QUrl>& nodes)
+{
+    Result<ClusterSurvey> survey = failure(ErrorCode::Malformed, u"There is no node to ask."_s);
+    for (const QUrl& entry : nodes) {
+        survey = askEntry(port, entry);
+        if (survey)
+            return askSources(port, std::move(*survey));
+    }
+    return survey;
+}
+
+} // namespace ringmaster

@@ -1,0 +1,34 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Finds the members of a cluster that may hold data, and which of them can be read now.
+#pragma once
+
+#include "nodecore/backup/cluster_port.h"
+#include "nodecore/client/cluster_snapshot.h"
+#include "nodecore/ring/partitioner.h"
+
+#include <QJsonObject>
+#include <QMap>
+
+namespace ringmaster {
+
+struct ClusterSurvey {
+    struct Source {
+        QString name;
+        QUrl url;
+    };
+    ClusterSnapshot members;
+    QJsonObject ring; // the answer to GET /api/v1/ring
+    Partitioner partitioner = Partitioner::Md5;
+    QStringList clusterIds;
+    QByteArray stamp;           // of the rings that all sources see
+    qsizetype maxBodyBytes = 0; // that all sources accept
+    std::vector<Source> sources;
+    QMap<QString, QString>
+        missing; // the other members that may hold data, each with a sentence that says why
+};
+
+// Starts at the first of `nodes` that answers. Returns Unavailable if none does, if no member can be read, or
+// if the members see different rings. Other errors: see answeredBody().
+[[nodiscard]] Result<ClusterSurvey> surveyCluster(ClusterPort& port, const QList<QUrl>& nodes);
+
+} // namespace ringmaster

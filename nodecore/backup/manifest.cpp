@@ -1,0 +1,153 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "nodecore/backup/manifest.h"
+
+#include "nodecore/client/answer_reader.h"
+
+#include <QCryptographicHash>
+#include <QJsonDocument>
+#include <QRegularExpression>
+
+namespace ringmaster {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr int manifestFormat = 1;
+constexpr qsizetype maxFilesOfSegment = 1000;
+
+QByteArray checksumLineOf(const QByteArray& json)
+{
+    return "sha256 " + sha256Of(json).toLatin1() + '\n';
+}
+
+QJsonObject countsJson(const BackupCounts& counts)
+{
+    return {
+        {u"keys"_s, counts.keys}, {u"siblings"_s, counts.siblings}, {u"reserved_keys"_s, counts.reserved}};
+}
+
+QJsonObject segmentJson(const SavedSegment& segment)
+{
+    QJsonArray files;
+    for (const DataFile& file : segment.files)
+        files.append(QJsonObject{{u"sha256"_s, file.sha256}, {u"bytes"_s, file.bytes}});
+    QJsonObject json = countsJson(segment.counts);
+    json.insert("files"_L1, files);
+    return json;
+}
+
+SavedSegment savedSegmentFrom(AnswerReader& from)
+{
+    SavedSegment segment;
+    segment.counts = {from.integer("keys"_L1, 0), from.integer("siblings"_L1, 0),
+                      from.integer("reserved_keys"_L1, 0)};
+    from.each("files"_L1, maxFilesOfSegment, [&](AnswerReader& file) {
+        segment.files.append({file.requiredText("sha256"_L1, maxNameLength), file.integer("bytes"_L1, 0)});
+        if (!isSha256(segment.files.last().sha256)) // it becomes a part of a path
+            file.fail(u"sha256"_s);
+    });
+    return segment;
+}
+
+Result<Manifest> manifestFrom(const QJsonObject& json)
+{
+    AnswerReader from(json, {});
+    const auto time = [&](QLatin1StringView name) {
+        return QDateTime::fromString(from.requiredText(name, maxWordLength), Qt::ISODateWithMs);
+    };
+    Manifest manifest{.number = from.smallInteger("number"_L1, 0),
+                      .cluster = from.requiredText("cluster"_L1, maxNameLength),
+                      .clusterIds = json.value("cluster_ids"_L1).toVariant().toStringList(),
+                      .replication = {from.smallInteger("replicas"_L1, 0),
+                                      from.smallInteger("read_quorum"_L1, 0),
+                                      from.smallInteger("write_quorum"_L1, 0)},
+                      .ring = from.child("ring"_L1),
+                      .missing = json.value("missing_members"_L1).toVariant().toStringList(),
+                      .began = time("began"_L1),
+                      .ended = time("ended"_L1),
+                      .segments = {}};
+    from.each("segments"_L1, segmentCount,
+              [&](AnswerReader& segment) { manifest.segments.push_back(savedSegmentFrom(segment)); });
+    if (from.failed() || manifest.clusterIds.isEmpty() || manifest.segments.size() != size_t(segmentCount))
+        return failure(ErrorCode::Damaged, u"it lacks fields of a manifest, or has invalid ones"_s);
+    return manifest;
+}
+
+} // namespace
+
+QString sha256Of(QByteArrayView bytes)
+{
+    return QString::fromLatin1(QCryptographicHash::hash(bytes, QCryptographicHash::Sha256).toHex());
+}
+
+bool isSha256(const QString& text)
+{
+    static const QRegularExpression pattern(uR"(\A[0-9a-f]{64}\z)"_s);
+    return pattern.match(text).hasMatch();
+}
+
+BackupCounts Manifest::counts() const
+{
+    BackupCounts all;
+    for (const SavedSegment& segment : segments)
+        all += segment.counts;
+    return all;
+}
+
+qint64 Manifest::bytes() const
+{
+    qint64 all = 0;
+    for (const SavedSegment& segment : segments) {
+        for (const DataFile& file : segment.files)
+            all += file.bytes;
+    }
+    return all;
+}
+
+bool Manifest::isOfCluster(const QStringList& ids) const
+{
+    return std::ranges::any_of(ids, [this](const QString& id) { return clusterIds.contains(id); });
+}
+
+QJsonObject Manifest::summary() const
+{
+    QJsonObject json = countsJson(counts());
+    json.insert("number"_L1, number);
+    json.insert("cluster"_L1, cluster);
+    json.insert("cluster_ids"_L1, QJsonArray::fromStringList(clusterIds));
+    json.insert("replicas"_L1, replication.replicas);
+    json.insert("read_quorum"_L1, replication.readQuorum);
+    json.insert("write_quorum"_L1, replication.writeQuorum);
+    json.insert("missing_members"_L1, QJsonArray::fromStringList(missing));
+    json.insert("began"_L1, began.toUTC().toString(Qt::ISODateWithMs));
+    json.insert("ended"_L1, ended.toUTC().toString(Qt::ISODateWithMs));
+    json.insert("bytes"_L1, bytes());
+    return json;
+}
+
+QByteArray Manifest::encoded() const
+{
+    QJsonArray saved;
+    for (const SavedSegment& segment : segments)
+        saved.append(segmentJson(segment));
+    QJsonObject json = summary();
+    json.insert("format"_L1, manifestFormat);
+    json.insert("ring"_L1, ring);
+    json.insert("segments"_L1, saved);
+    const QByteArray line = QJsonDocument(json).toJson(QJsonDocument::Compact) + '\n';
+    return line + checksumLineOf(line);
+}
+
+Result<Manifest> Manifest::decode(const QByteArray& file)
+{
+    const QByteArray line = file.first(file.indexOf('\n') + 1);
+    if (file.sliced(line.size()) != checksumLineOf(line))
+        return failure(ErrorCode::Damaged, u"its checksum is wrong or missing"_s);
+    const QJsonObject json = QJsonDocument::fromJson(line).object();
+    if (json.value("format"_L1).toInt() > manifestFormat)
+        return failure(ErrorCode::Newer, u"a newer version of this program has written it"_s);
+    return manifestFrom(json);
+}
+
+} // namespace ringmaster

@@ -1,0 +1,213 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "nodecore/backup/restore_backup.h"
+
+#include "nodecore/api/words/backup_words.h"
+#include "nodecore/base/reserved_keys.h"
+#include "nodecore/client/client_json.h"
+
+#include <QUuid>
+
+#include <deque>
+
+namespace ringmaster {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr std::chrono::seconds restoreTimeout{60};
+constexpr size_t recordsPerRequest = 256;
+constexpr qsizetype framingBytes = 16; // more than the lengths and the count take for one record
+
+class RestoreRun {
+public:
+    RestoreRun(ClusterPort& port, const ClusterSurvey& target, const VerifiedBackup& backup,
+               const RestoreOptions& options)
+        : m_port(port)
+        , m_target(target)
+        , m_backup(backup)
+        , m_options(options)
+        , m_path("/api/v1/restore?mode=" + textOf(options.mode).toLatin1() +
+                 (backup.manifest().isOfCluster(target.clusterIds) ? "" : "&foreign=true"))
+    {}
+
+    RestoreReport run()
+    {
+        const size_t fullRound = recordsPerRequest * m_target.sources.size();
+        for (int segment = 0; segment < segmentCount; ++segment) {
+            Result<void> done = enqueue(m_backup.manifest().segments[size_t(segment)]);
+            const bool isDue = m_queue.size() >= fullRound || m_enqueuedBytes >= m_target.maxBodyBytes;
+            if (done && (isDue || segment == segmentCount - 1))
+                done = sendQueue();
+            if (!done) {
+                m_report.stoppedBy = done.error();
+                break;
+            }
+            if (m_options.progress)
+                m_options.progress(segment + 1, m_finished);
+        }
+        return m_report;
+    }
+
+private:
+    Result<void> enqueue(const SavedSegment& segment)
+    {
+        const Result<SegmentContents> contents = m_backup.folder().load(segment);
+        if (!contents)
+            return tl::make_unexpected(contents.error());
+        for (const auto& [slot, held] : *contents) {
+            for (const SetRecord& record : held.records) {
+                const QByteArray& key = record.key.bytes();
+                const bool isWanted =
+                    isReservedKey(key) ? m_options.includesReserved : key.startsWith(m_options.prefix);
+                if (isWanted && hasValue(record)) {
+                    m_queue.push_back(record);
+                    m_enqueuedBytes += record.set.size();
+                }
+            }
+        }
+        return {};
+    }
+
+    Result<void> sendQueue()
+    {
+        m_enqueuedBytes = 0;
+        std::optional<Attempts> attempts; // since a key was last finished
+        while (!m_queue.empty()) {
+            if (m_port.isInterrupted())
+                return failure(ErrorCode::Unavailable, u"Interrupted."_s);
+            const qint64 before = m_finished;
+            sendRound();
+            if (m_finished > before) {
+                attempts.reset();
+                continue;
+            }
+            if (!attempts)
+                attempts.emplace(m_port, m_options.patience);
+            if (!attempts->mayRepeatAfter(m_lastError))
+                return tl::make_unexpected(m_lastError);
+        }
+        return {};
+    }
+
+    // At least one record, even if it exceeds the limit for a body.
+    SetRecords takeBatch()
+    {
+        SetRecords batch;
+        qsizetype bytes = 0;
+        while (!m_queue.empty() && batch.size() < recordsPerRequest) {
+            bytes += m_queue.front().key.bytes().size() + m_queue.front().set.size() + framingBytes;
+            if (!batch.empty() && bytes > std::min(m_target.maxBodyBytes, maxRestoredBytes))
+                break;
+            batch.push_back(std::move(m_queue.front()));
+            m_queue.pop_front();
+        }
+        return batch;
+    }
+
+    // Sends one batch to each source. The sources take turns, so a batch that has failed goes to another one.
+    void sendRound()
+    {
+        std::vector<SetRecords> batches;
+        std::vector<AddressedRequest> requests;
+        QStringList names;
+        while (!m_queue.empty() && batches.size() < m_target.sources.size()) {
+            const ClusterSurvey::Source& node = m_target.sources[m_turn++ % m_target.sources.size()];
+            batches.push_back(takeBatch());
+            requests.push_back(lastRequestFor(node.url, batches.back()));
+            names.append(node.name);
+        }
+        const std::vector<NodeResult> results = m_port.exchange(requests, restoreTimeout);
+        for (size_t i = 0; i < batches.size(); ++i)
+            takeAnswer(std::move(batches[i]), answeredBody(results[i], names.at(qsizetype(i))));
+    }
+
+    // Sends all parts of a large body but the last. If one of them fails, the node refuses the last one.
+    AddressedRequest lastRequestFor(const QUrl& node, const SetRecords& batch)
+    {
+        ByteWriter writer;
+        writeRecords(writer, batch);
+        const QByteArray body = writer.take();
+        const qsizetype most = m_target.maxBodyBytes;
+        const auto post = [&](const QByteArray& parameters, const QByteArray& part) {
+            return AddressedRequest{
+                node, {"POST", m_path + parameters, {{"Content-Type", "application/octet-stream"}}, part}};
+        };
+        if (body.size() <= most)
+            return post({}, body);
+        const QByteArray upload = "&upload=" + QUuid::createUuid().toByteArray(QUuid::Id128) + "&offset=";
+        const qsizetype last = (body.size() - 1) / most * most;
+        for (qsizetype at = 0; at < last; at += most) {
+            const AddressedRequest part =
+                post(upload + QByteArray::number(at) + "&more=true", body.sliced(at, most));
+            if (!answeredBody(m_port.exchange({part}, restoreTimeout)[0], {}))
+                break;
+        }
+        return post(upload + QByteArray::number(last), body.sliced(last));
+    }
+
+    void takeAnswer(SetRecords batch, const Result<QByteArray>& body)
+    {
+        const QJsonArray results =
+            objectFrom(body.value_or(QByteArray())).value_or(QJsonObject()).value(field::results).toArray();
+        if (size_t(results.size()) != batch.size()) {
+            m_lastError =
+                body ? Error{ErrorCode::Unavailable, u"A node's answer is not understood."_s} : body.error();
+            std::ranges::move(batch, std::back_inserter(m_queue));
+            return;
+        }
+        for (size_t i = 0; i < batch.size(); ++i)
+            takeResult(std::move(batch[i]), results.at(qsizetype(i)).toObject());
+    }
+
+    void takeResult(SetRecord record, const QJsonObject& result)
+    {
+        const std::optional<ErrorWord> error = valueOf<ErrorWord>(result.value(field::error).toString());
+        const QString message = result.value(field::message).toString();
+        if (const auto outcome = valueOf<RestoreOutcome>(result.value(field::outcome).toString())) {
+            ++m_report.keys[*outcome];
+        } else if (error == ErrorWord::TooLarge || error == ErrorWord::Conflict) {
+            if (++m_report.refused <= RestoreReport::mostListed)
+                m_report.firstRefused.emplaceBack(record.key.bytes(), message);
+        } else {
+            m_lastError = {ErrorCode::QuorumNotMet, message};
+            m_queue.push_back(std::move(record));
+            return;
+        }
+        ++m_finished;
+    }
+
+    ClusterPort& m_port;
+    const ClusterSurvey& m_target;
+    const VerifiedBackup& m_backup;
+    const RestoreOptions& m_options;
+    const QByteArray m_path;
+    std::deque<SetRecord> m_queue;
+    qsizetype m_enqueuedBytes = 0; // since the queue was last empty
+    size_t m_turn = 0;
+    qint64 m_finished = 0; // keys with an outcome, or refused
+    Error m_lastError;
+    RestoreReport m_report;
+};
+
+} // namespace
+
+Result<VerifiedBackup> VerifiedBackup::open(const QString& path, std::optional<int> number,
+                                            const std::function<void(int, qint64)>& progress)
+{
+    const Result<BackupFolder> folder = BackupFolder::open(path, BackupFolder::Access::Read);
+    if (!folder)
+        return tl::make_unexpected(folder.error());
+    const Result<Manifest> manifest = folder->manifest(number);
+    if (!manifest)
+        return tl::make_unexpected(manifest.error());
+    return folder->verify(*manifest, progress).map([&] { return VerifiedBackup(*folder, *manifest); });
+}
+
+RestoreReport restoreBackup(ClusterPort& port, const ClusterSurvey& target, const VerifiedBackup& backup,
+                            const RestoreOptions& options)
+{
+    return RestoreRun(port, target, backup, options).run();
+}
+
+} // namespace ringmaster

@@ -1,0 +1,55 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Sends the keys of a backup to a running cluster. ../restore/README.md says what becomes of each key.
+#pragma once
+
+#include "nodecore/backup/backup_folder.h"
+#include "nodecore/backup/cluster_survey.h"
+#include "nodecore/restore/restore_plan.h"
+
+namespace ringmaster {
+
+struct RestoreOptions {
+    RestoreMode mode = RestoreMode::Merge;
+    QByteArray prefix = {}; // only the keys that begin with it; does not apply to reserved keys
+    // Also the reserved keys. These may bring back users, grants and tokens that were revoked since.
+    bool includesReserved = false;
+    std::chrono::milliseconds patience = std::chrono::seconds(30); // while no key can be restored
+    std::function<void(int segments, qint64 keys)> progress = {};  // after each segment
+};
+
+struct RestoreReport {
+    static constexpr qsizetype mostListed = 10;
+    std::map<RestoreOutcome, qint64> keys; // reserved ones included
+    // Keys that exceed a limit of the cluster; the first ones are listed with the reason.
+    qint64 refused = 0;
+    QList<std::pair<QByteArray, QString>> firstRefused;
+    // Why the restore has stopped before the end. It can be repeated: nothing is written twice.
+    std::optional<Error> stoppedBy;
+
+    qint64 count(RestoreOutcome outcome) const { return keys.contains(outcome) ? keys.at(outcome) : 0; }
+};
+
+// A backup whose files have all been verified, so that a restore does not begin with one that is damaged.
+class VerifiedBackup {
+public:
+    // number, errors: see BackupFolder::manifest() and verify().
+    [[nodiscard]] static Result<VerifiedBackup>
+    open(const QString& folder, std::optional<int> number,
+         const std::function<void(int segments, qint64 keys)>& progress = {});
+    const BackupFolder& folder() const { return m_folder; }
+    const Manifest& manifest() const { return m_manifest; }
+
+private:
+    VerifiedBackup(BackupFolder folder, Manifest manifest)
+        : m_folder(std::move(folder))
+        , m_manifest(std::move(manifest))
+    {}
+
+    BackupFolder m_folder;
+    Manifest m_manifest;
+};
+
+RestoreReport restoreBackup(ClusterPort& port, const ClusterSurvey& target, const VerifiedBackup& backup,
+                            const RestoreOptions& options);
+
+} // namespace ringmaster

@@ -1,0 +1,192 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "nodecore/backup/segment_reader.h"
+
+#include "nodecore/api/words/backup_words.h"
+#include "nodecore/storage/store.h"
+#include "nodecore/version/sibling_set.h"
+
+#include <set>
+
+namespace ringmaster {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr std::chrono::seconds pageTimeout{30};
+constexpr qsizetype maxCursorBytes = 2 * Key::maxBytes;
+
+class SegmentReader {
+public:
+    SegmentReader(ClusterPort& port, const ClusterSurvey& survey, int segment, const SegmentContents& known)
+        : m_port(port)
+        , m_survey(survey)
+        , m_segment(segment)
+        , m_known(known)
+    {}
+
+    // The order is that in which sets move, and each step ends on all nodes before the next begins.
+    Result<SegmentCopy> read()
+    {
+        const Choices everything(m_survey.sources.size(), SlotChoice().set());
+        return fetch(Holding::Hints, everything)
+            .and_then([&] { return fetch(Holding::Unowned, everything); })
+            .and_then([&] { return askHashes(); })
+            .and_then(
+                [&](const std::vector<SlotHashes>& hashes) { return fetch(Holding::Owned, choose(hashes)); })
+            .and_then([&] { return assemble(); });
+    }
+
+private:
+    using Choices = std::vector<SlotChoice>; // for each source
+    using MergedSlot = std::map<Key, SiblingSet>;
+
+    AddressedRequest requestTo(size_t source, const QByteArray& what, const QByteArray& more = {}) const
+    {
+        const QByteArray target = "/api/v1/backup/" + what + "?stamp=" + m_survey.stamp.toPercentEncoding() +
+                                  "&segment=" + QByteArray::number(m_segment) + more;
+        return {m_survey.sources[source].url, {"GET", target, {}, {}}};
+    }
+
+    tl::unexpected<Error> garbled(size_t source) const
+    {
+        return failure(
+            ErrorCode::Unavailable,
+            u"The answer of %1 is damaged, or not what was asked for."_s.arg(m_survey.sources[source].name));
+    }
+
+    Result<std::vector<SlotHashes>> askHashes()
+    {
+        std::vector<AddressedRequest> requests;
+        for (size_t source = 0; source < m_survey.sources.size(); ++source)
+            requests.push_back(requestTo(source, "hashes"));
+        const std::vector<NodeResult> results = m_port.exchange(requests, pageTimeout);
+        std::vector<SlotHashes> hashes(results.size());
+        for (size_t source = 0; source < results.size(); ++source) {
+            const Result<QByteArray> body = answeredBody(results[source], m_survey.sources[source].name);
+            if (!body)
+                return tl::make_unexpected(body.error());
+            ByteReader from(*body);
+            std::ranges::generate(hashes[source], [&] { return from.u64(); });
+            if (!from.finished())
+                return garbled(source);
+        }
+        return hashes;
+    }
+
+    // Takes each different copy of a slot once: from the earlier backup if that has it, else from one node.
+    Choices choose(const std::vector<SlotHashes>& hashes)
+    {
+        Choices choices(hashes.size());
+        for (size_t index = 0; index < size_t(slotsPerSegment); ++index) {
+            const auto known = m_known.find(slotOfSegment(m_segment, index));
+            std::set<quint64> taken{0};
+            for (size_t turn = 0; turn < hashes.size(); ++turn) {
+                const size_t source = (index + turn) % hashes.size(); // spreads the work
+                const quint64 hash = hashes[source][index];
+                if (!taken.insert(hash).second)
+                    continue;
+                if (known != m_known.end() && known->second.hash == hash)
+                    m_reused.insert(*known);
+                else
+                    choices[source].set(index);
+            }
+        }
+        return choices;
+    }
+
+    Result<void> fetch(Holding holding, const Choices& choices)
+    {
+        std::map<size_t, QByteArray> cursors; // of the sources that have more to give
+        for (size_t source = 0; source < choices.size(); ++source) {
+            if (choices[source].any())
+                cursors[source] = {};
+        }
+        while (!cursors.empty()) {
+            std::vector<AddressedRequest> requests;
+            for (const auto& [source, cursor] : cursors)
+                requests.push_back(requestTo(source, "sets",
+                                             "&holding=" + textOf(holding).toLatin1() + "&choice=" +
+                                                 QByteArray::fromStdString(choices[source].to_string()) +
+                                                 "&cursor=" + cursor.toPercentEncoding()));
+            const std::vector<NodeResult> results = m_port.exchange(requests, pageTimeout);
+            auto result = results.begin();
+            for (const auto& [source, cursor] : std::exchange(cursors, {})) {
+                const Result<QByteArray> next = takePage(source, *result++);
+                if (!next)
+                    return tl::make_unexpected(next.error());
+                if (!next->isEmpty() && *next == cursor)
+                    return garbled(source);
+                if (!next->isEmpty())
+                    cursors[source] = *next;
+            }
+        }
+        return {};
+    }
+
+    // Returns the cursor of the next page; empty after the last one.
+    Result<QByteArray> takePage(size_t source, const NodeResult& result)
+    {
+        const Result<QByteArray> body = answeredBody(result, m_survey.sources[source].name);
+        if (!body)
+            return body;
+        ByteReader from(*body);
+        const QByteArray next = from.bytes(maxCursorBytes);
+        const SetRecords records = readRecords(from);
+        if (!from.finished())
+            return garbled(source);
+        for (const SetRecord& record : records) {
+            const Slot slot = slotOf(m_survey.partitioner, record.key);
+            if (segmentOf(slot) != m_segment || !mergeInto(m_fetched[slot], record))
+                return garbled(source);
+            m_fetchedBytes += record.key.bytes().size() + record.set.size();
+        }
+        return next;
+    }
+
+    static bool mergeInto(MergedSlot& slot, const SetRecord& record)
+    {
+        const Result<SiblingSet> set = SiblingSet::decode(record.key, record.set);
+        if (set)
+            slot[record.key].merge(*set);
+        return set.has_value();
+    }
+
+    // A slot's hash is computed from what the backup holds, because the nodes may have changed since they
+    // told their hashes.
+    Result<SegmentCopy> assemble()
+    {
+        SegmentContents contents = std::move(m_reused);
+        for (auto& [slot, merged] : m_fetched) {
+            SlotContents& held = contents[slot];
+            for (const SetRecord& record : std::exchange(held, {}).records) {
+                if (!mergeInto(merged, record))
+                    return failure(ErrorCode::Damaged,
+                                   u"Slot %1 of the earlier backup is damaged."_s.arg(slot.value));
+            }
+            for (const auto& [key, set] : std::exchange(merged, {})) {
+                held.records.push_back({key, set.encoded()});
+                held.hash += recordHash(key, held.records.back().set);
+            }
+        }
+        return SegmentCopy{std::move(contents), m_fetchedBytes};
+    }
+
+    ClusterPort& m_port;
+    const ClusterSurvey& m_survey;
+    int m_segment;
+    const SegmentContents& m_known;
+    SegmentContents m_reused; // the slots of m_known that some node still holds unchanged
+    std::map<Slot, MergedSlot> m_fetched;
+    qint64 m_fetchedBytes = 0;
+};
+
+} // namespace
+
+Result<SegmentCopy> readSegment(ClusterPort& port, const ClusterSurvey& survey, int segment,
+                                const SegmentContents& known)
+{
+    return SegmentReader(port, survey, segment, known).read();
+}
+
+} // namespace ringmaster
