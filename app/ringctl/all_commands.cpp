@@ -21,6 +21,7 @@ const QList<Group>& groups()
         {u"State and maintenance"_s, statusCommands() + latencyCommands() + hintCommands() + traceCommands() +
                                          recordCommands() + repairCommands() + scrubCommands() +
                                          benchCommands()},
+        {u"Backups"_s, backupCommands()},
         {u"Consistency"_s, checkCommands() + stalenessCommands()},
         {u"Changing the ring"_s, whatIfCommands() + changeCommands()},
         {u"Certificates"_s, pkiCommands()},

@@ -42,11 +42,12 @@ Before read(const ProgramText& program, const QStringList& words)
             before.open = nullptr;
         } else if (before.onlyArguments || !word.startsWith(u'-') || word == "-"_L1) {
             before.arguments.append(word);
-            if (before.command)
-                continue;
-            before.command = program.find(before.arguments);
-            if (before.command)
+            // The name of a command may begin with that of another one: "backup", "backup verify".
+            const QStringList name = before.command ? before.command->name.split(u' ') : QStringList();
+            if (const CommandText* found = program.find(name + before.arguments); found != before.command) {
+                before.command = found;
                 before.arguments.clear();
+            }
         } else if (word == "--"_L1) {
             before.onlyArguments = true;
         } else if (const OptionText* option = optionNamed(word, program, before.command);
@@ -119,7 +120,10 @@ Completion completionOf(const ProgramText& program, const QString& line)
         }
     } else if (before.command) {
         const QString argument = before.command->arguments.split(u' ').value(before.arguments.size());
-        addValues(completion, QString(argument).remove(u'[').remove(u']'));
+        if (before.arguments.isEmpty() && !completion.typed.isEmpty())
+            addCommands(completion, program, before.command->name.split(u' '));
+        if (completion.words.isEmpty())
+            addValues(completion, QString(argument).remove(u'[').remove(u']'));
     } else {
         addCommands(completion, program, before.arguments);
     }

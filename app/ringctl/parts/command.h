@@ -60,6 +60,7 @@ QList<Command> recordCommands();      // record
 QList<Command> hintCommands();        // hints
 QList<Command> repairCommands();      // repair
 QList<Command> scrubCommands();       // scrub
+QList<Command> backupCommands();      // backup, backup list, backup verify, restore
 QList<Command> conflictCommands();    // conflicts
 QList<Command> historyCommands();     // history
 QList<Command> resolveCommands();     // resolve

@@ -1,0 +1,65 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "app/ringctl/backup/backup_parts.h"
+
+#include "app/ringctl/parts/key_call.h"
+#include "app/ringctl/parts/output.h"
+#include "app/ringctl/parts/progress.h"
+
+#include <QLocale>
+
+namespace ringmaster::ctl {
+
+using namespace Qt::StringLiterals;
+
+QCommandLineOption backupNumberOption()
+{
+    return {u"number"_s, u"The backup's number, as \"backup list\" shows it (default: the newest)."_s,
+            u"N"_s};
+}
+
+Result<VerifiedBackup> verifiedBackupOf(const Invocation& in)
+{
+    std::optional<int> number;
+    if (in.isSet(u"number"_s)) {
+        const Result<int> given = in.intValue(u"number"_s, 1, 1'000'000'000);
+        if (!given)
+            return tl::make_unexpected(given.error());
+        number = *given;
+    }
+    Progress progress(u"verifying"_s, segmentCount);
+    return VerifiedBackup::open(in.arguments.at(0), number,
+                                [&](int segments, qint64 keys) { progress.show(keys, segments); });
+}
+
+QString backupSizeText(qint64 bytes)
+{
+    return QLocale::c().formattedDataSize(bytes, 1, QLocale::DataSizeSIFormat);
+}
+
+QString backupText(const Manifest& manifest)
+{
+    const BackupCounts counts = manifest.counts();
+    QString text = u"Backup %1 of the cluster %2, as of %3: %4"_s.arg(
+        QString::number(manifest.number), shown(manifest.cluster.toUtf8()),
+        timeText(manifest.began.toMSecsSinceEpoch()), counted(counts.keys, u"key"_s));
+    if (counts.siblings > counts.keys)
+        text += u" with %1"_s.arg(counted(counts.siblings, u"sibling"_s));
+    if (counts.reserved > 0)
+        text += u", the users"_s;
+    text += u", %1."_s.arg(backupSizeText(manifest.bytes()));
+    if (!manifest.missing.isEmpty())
+        text += u" Made without %1."_s.arg(shown(manifest.missing.join(u", "_s).toUtf8()));
+    return text;
+}
+
+ExitCode backupExitCodeFor(const Error& error)
+{
+    return error.code == ErrorCode::QuorumNotMet ? ExitCode::Quorum : exitCodeFor(error);
+}
+
+ExitCode failBackup(const Error& error, bool json)
+{
+    return fail(backupExitCodeFor(error), u"failed"_s, error.message, json);
+}
+
+} // namespace ringmaster::ctl

@@ -1,0 +1,37 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// What the commands for backups share.
+#pragma once
+
+#include "app/ringctl/parts/command.h"
+#include "app/ringctl/parts/interrupt.h"
+#include "nodecore/backup/pool_port.h"
+#include "nodecore/backup/restore_backup.h"
+
+namespace ringmaster::ctl {
+
+// Reaches the nodes, and stops the work after Ctrl-C.
+class InterruptiblePort final : public PoolPort {
+public:
+    InterruptiblePort()
+    {
+        QObject::connect(&m_interrupt, &Interrupt::interrupted, [this] { interrupt(); });
+    }
+
+private:
+    Interrupt m_interrupt;
+};
+
+QCommandLineOption backupNumberOption(); // --number
+// Verifies the backup of the first argument and --number, with a progress line.
+[[nodiscard]] Result<VerifiedBackup> verifiedBackupOf(const Invocation& in);
+
+// "Backup 3 of the cluster demo, as of <time>: 1200 keys with 1204 siblings, 1.2 MB."
+QString backupText(const Manifest& manifest);
+QString backupSizeText(qint64 bytes);
+// Like fail(), but QuorumNotMet has its exit code.
+ExitCode failBackup(const Error& error, bool json);
+ExitCode backupExitCodeFor(const Error& error);
+
+Command restoreCommand();
+
+} // namespace ringmaster::ctl
