@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // "ringctl backup" and "ringctl restore" with real nodes.
+#include "nodecore/backup/pool_port.h"
+#include "nodecore/backup/take_backup.h"
 #include "tests/cluster/asker.h"
 #include "tests/cluster/chaos_cluster.h"
 
@@ -103,6 +105,7 @@ class BackupRestoreTest : public QObject {
 private Q_SLOTS:
     void aBackupUnderLoadOutlivesItsCluster();
     void aBackupReadsHintsWhileANodeIsDown();
+    void aBackupFollowsTheRingButNeedsEnoughMembers();
     void theSameClusterGoesBackOnlyOnRequest();
 };
 
@@ -186,6 +189,35 @@ void BackupRestoreTest::aBackupReadsHintsWhileANodeIsDown()
     QCOMPARE(made["keys"_L1].toInteger(), written.size() + 30);
     QCOMPARE(made["missing_members"_L1].toArray(), QJsonArray{cluster.name(2)});
     QCOMPARE(made["warnings"_L1].toArray().size(), 1);
+}
+
+void BackupRestoreTest::aBackupFollowsTheRingButNeedsEnoughMembers()
+{
+    const QTemporaryDir path;
+    BackupFolder folder = BackupFolder::open(path.path(), BackupFolder::Access::Write).value();
+    ChaosCluster cluster(2, {u"--replicas"_s, u"1"_s}); // no other replica makes up for a slot that has moved
+    QVERIFY(cluster.start());
+    const Contents written = fill(cluster, 90);
+    const auto keysOfOldNodes = [&] {
+        return cluster.json(0, u"/api/v1/stats"_s).value("keys"_L1).toInt() +
+               cluster.json(1, u"/api/v1/stats"_s).value("keys"_L1).toInt();
+    };
+    const auto joinEarly = [&](int segments, qint64) {
+        if (segments == 16)
+            QVERIFY(cluster.addNode() == 2 &&
+                    QTest::qWaitFor([&] { return keysOfOldNodes() < written.size(); }, 120'000));
+    };
+    PoolPort port;
+    const Result<BackupReport> made =
+        takeBackup(port, folder, {.nodes = {cluster.url(0)}, .progress = joinEarly});
+    QVERIFY2(made, qPrintable(made ? QString() : made.error().message));
+    QCOMPARE(made->manifest.counts().keys, written.size());
+
+    QVERIFY(killNode(cluster, 2));
+    const Result<BackupReport> refused =
+        takeBackup(port, folder, {.nodes = {cluster.url(0)}, .patience = {}});
+    QVERIFY(!refused && refused.error().code == ErrorCode::QuorumNotMet);
+    QCOMPARE(folder.numbers(), QList<int>{1});
 }
 
 void BackupRestoreTest::theSameClusterGoesBackOnlyOnRequest()
