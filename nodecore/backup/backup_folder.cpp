@@ -6,6 +6,7 @@
 #include <QSet>
 #include <QTemporaryFile>
 
+#include <cstdio>
 #include <fcntl.h>
 #include <sys/file.h>
 #include <unistd.h>
@@ -186,14 +187,24 @@ Result<void> BackupFolder::write(const QString& name, const QByteArray& bytes)
 {
     const QString target = m_folder.absoluteFilePath(name);
     QTemporaryFile file(m_folder.absoluteFilePath(dataFileName(scratchPrefix + u"XXXXXX"_s)));
-    const bool isWritten = file.open() && file.write(bytes) == bytes.size() && file.flush();
-    if (!isWritten || ::fsync(file.handle()) != 0)
-        return failure(ErrorCode::Unavailable,
-                       u"\"%1\" cannot be written: %2."_s.arg(target, isWritten ? qt_error_string(errno)
-                                                                                : file.errorString()));
-    const Result<void> renamed = renameDurably(file.fileName(), target);
-    file.setAutoRemove(!renamed);
-    return renamed;
+    const auto failed = [&](const QString& why) {
+        return failure(ErrorCode::Unavailable, u"\"%1\" cannot be written: %2."_s.arg(target, why));
+    };
+    if (!file.open() || file.write(bytes) != bytes.size() || !file.flush())
+        return failed(file.errorString());
+    if (::fsync(file.handle()) != 0 || std::rename(QFile::encodeName(file.fileName()).constData(),
+                                                   QFile::encodeName(target).constData()) != 0)
+        return failed(qt_error_string(errno));
+    file.setAutoRemove(false);
+    return {};
+}
+
+// The names of the data files become durable here, all at once, before a manifest depends on them.
+Result<void> BackupFolder::writeManifest(const QString& name, const Manifest& manifest)
+{
+    return syncFolder(m_folder.filePath(dataFolderName))
+        .and_then([&] { return write(name, manifest.encoded()); })
+        .and_then([this] { return syncFolder(path()); });
 }
 
 Result<DataFile> BackupFolder::store(const QByteArray& slotFile)
@@ -204,12 +215,12 @@ Result<DataFile> BackupFolder::store(const QByteArray& slotFile)
 
 Result<void> BackupFolder::noteUnfinished(const Manifest& soFar)
 {
-    return write(unfinishedName, soFar.encoded());
+    return writeManifest(unfinishedName, soFar);
 }
 
 Result<void> BackupFolder::commit(const Manifest& manifest)
 {
-    return write(manifestName(manifest.number), manifest.encoded()).map([this] {
+    return writeManifest(manifestName(manifest.number), manifest).map([this] {
         m_folder.remove(unfinishedName);
     });
 }

@@ -50,6 +50,7 @@ private:
     Result<Manifest> readManifest(const QString& name) const;
     Result<void> applyFile(const DataFile& file, SegmentContents& to) const;
     Result<void> write(const QString& name, const QByteArray& bytes);
+    Result<void> writeManifest(const QString& name, const Manifest& manifest);
 
     QDir m_folder;
     std::shared_ptr<Lock> m_lock;
