@@ -69,6 +69,10 @@ void EventLog::put(const QList<RepeatedLines::Output>& lines) const
         if (suppressed > 0)
             told.entry.fields.emplace_back("repeated", suppressed);
         m_recent->append({told.at.toMSecsSinceEpoch(), told.entry.severity, lineOf(told.entry)});
+        for (const auto& sink : m_sinks)
+            sink->write(told);
+        if (!m_usesStandardError)
+            continue;
         const QByteArray bytes = formatted(told);
         // One write() per line keeps the lines of several nodes on one terminal apart. Errors are ignored: a
         // closed reader must not stop a node.

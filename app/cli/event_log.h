@@ -8,12 +8,14 @@
 // memory, for the API.
 #pragma once
 
+#include "app/cli/log_sink.h"
 #include "app/cli/repeated_lines.h"
 #include "nodecore/api/recent_log.h"
 
 #include <QByteArray>
 
 #include <memory>
+#include <vector>
 
 namespace ringmaster::cli {
 
@@ -22,6 +24,12 @@ public:
     enum class Format { Text, Json };
 
     EventLog(Format format, Severity minLevel, QString node);
+
+    // Sends every later line to the sink as well. Call this before the log is copied or used by another
+    // thread; copies share their sinks.
+    void addSink(std::shared_ptr<LogSink> sink) { m_sinks.push_back(std::move(sink)); }
+    // For a sink that replaces standard error.
+    void silenceStandardError() { m_usesStandardError = false; }
 
     // A repeated warning or error, or a state that stays the same, is written only now and then, with the
     // number of suppressed lines in the field "repeated" (see repeated_lines.h).
@@ -43,6 +51,8 @@ private:
     QString m_node;
     RepeatedLines m_repeated;
     std::shared_ptr<RecentLog> m_recent;
+    std::vector<std::shared_ptr<LogSink>> m_sinks;
+    bool m_usesStandardError = true;
 };
 
 } // namespace ringmaster::cli
