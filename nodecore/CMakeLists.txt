@@ -50,6 +50,7 @@ ringmaster_library(ringmaster_outside
     ROOMS sqlite stream peer http httpclient
         tls
         access
+        telemetry
     LIBS ringmaster_engine Qt6::Network Qt6::Sql Qt6::HttpServer Qt6::WebSockets
     HEADERS ${ringmaster_outside_headers})
 find_library(RINGMASTER_ARGON2 argon2 REQUIRED DOC "Argon2id, for passwords (Debian: libargon2-dev)")

@@ -37,6 +37,7 @@ add_dependencies(unit_tests ringnode)
 add_custom_target(door_tests)
 set(door_rooms version wire sqlite stream peer http httpclient api host client load records)
 list(APPEND door_rooms tls)
+list(APPEND door_rooms telemetry)
 
 set(test_environment "QT_QPA_PLATFORM=offscreen;QT_LOGGING_RULES=qt.qpa.*=false")
 # The window must neither read nor change the settings of the person who runs the tests.
@@ -87,6 +88,7 @@ endforeach()
 ringmaster_tests(tls unit)
 ringmaster_tests(restore unit)
 ringmaster_tests(backup unit)
+ringmaster_tests(telemetry unit)
 # Some 4 000 runs over a disk that fails at every point: they wait for real syncs.
 set_tests_properties(sqlite_torture_test PROPERTIES TIMEOUT 900
     ENVIRONMENT "${test_environment};QTEST_FUNCTION_TIMEOUT=880000")

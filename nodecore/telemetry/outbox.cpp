@@ -1,0 +1,217 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "nodecore/telemetry/outbox.h"
+
+#include "nodecore/telemetry/outbox_channel.h"
+#include "nodecore/telemetry/outbox_queue.h"
+
+#include <QMutex>
+#include <QThread>
+#include <QTimer>
+#include <QWaitCondition>
+
+namespace ringmaster {
+
+// While messages are queued, the thread polls its lookup and its channel: no signal tells that the receiver
+// has acknowledged a batch. With an empty queue, and between attempts, the thread sleeps.
+class Outbox::Impl {
+public:
+    Impl(Destination destination, OutboxOptions options);
+    ~Impl();
+
+    void post(QByteArray message);
+    OutboxStats stats() const;
+    bool flush(QDeadlineTimer deadline);
+
+private:
+    static constexpr std::chrono::milliseconds pollInterval{10};
+    enum class Phase : quint8 { Connecting, Sending, Delivered }; // of m_channel
+
+    // These run on m_thread.
+    void step();
+    void openChannel();
+    void awaitProgress(qint64 unconfirmedBytes);
+    void confirmBatch();
+    void sendBatch();
+    void channelFailed(const QString& why);
+    void attemptFailed(const QString& why);
+
+    const Destination m_destination;
+    const OutboxOptions m_options;
+    QThread m_thread;
+
+    mutable QMutex m_mutex; // guards the next two members
+    OutboxQueue m_queue;
+    bool m_isIdle = true; // step() is not scheduled
+    QWaitCondition m_attemptEnded;
+
+    // Used only on m_thread.
+    QTimer m_timer; // calls step()
+    NameLookup m_lookup;
+    QList<QHostAddress> m_untried; // the addresses that the current attempt has yet to try
+    std::unique_ptr<OutboxChannel> m_channel;
+    Phase m_phase = Phase::Connecting;
+    qint64 m_unconfirmedBytes = 0; // at the last poll
+    QDeadlineTimer m_stall;
+    std::chrono::milliseconds m_retryDelay;
+};
+
+Outbox::Impl::Impl(Destination destination, OutboxOptions options)
+    : m_destination(std::move(destination))
+    , m_options(std::move(options))
+    , m_queue(m_options.maxQueuedBytes)
+    , m_retryDelay(m_options.firstRetryDelay)
+{
+    m_timer.setSingleShot(true);
+    m_timer.moveToThread(&m_thread);
+    QObject::connect(&m_timer, &QTimer::timeout, &m_timer, [this] { step(); });
+    m_thread.setObjectName(QStringLiteral("outbox"));
+    m_thread.start();
+}
+
+Outbox::Impl::~Impl()
+{
+    QMetaObject::invokeMethod(&m_timer, [this, owner = QThread::currentThread()] {
+        m_timer.stop();
+        m_channel.reset();
+        m_timer.moveToThread(owner);
+        m_thread.quit();
+    });
+    m_thread.wait();
+}
+
+void Outbox::Impl::post(QByteArray message)
+{
+    QMutexLocker lock(&m_mutex);
+    m_queue.push(std::move(message));
+    const bool wasIdle = std::exchange(m_isIdle, false);
+    lock.unlock();
+    if (wasIdle)
+        QMetaObject::invokeMethod(
+            &m_timer, [this] { m_timer.start(0); }, Qt::QueuedConnection);
+}
+
+OutboxStats Outbox::Impl::stats() const
+{
+    const QMutexLocker lock(&m_mutex);
+    return m_queue.stats();
+}
+
+bool Outbox::Impl::flush(QDeadlineTimer deadline)
+{
+    const quint64 failures = stats().failures;
+    QMetaObject::invokeMethod(
+        &m_timer, [this] { m_timer.start(0); }, Qt::QueuedConnection);
+    const QMutexLocker lock(&m_mutex);
+    while (m_queue.stats().queued > 0 && m_queue.stats().failures == failures && !deadline.hasExpired())
+        m_attemptEnded.wait(&m_mutex, deadline);
+    return m_queue.stats().queued == 0;
+}
+
+void Outbox::Impl::step()
+{
+    {
+        const QMutexLocker lock(&m_mutex);
+        m_isIdle = m_queue.stats().queued == 0;
+        if (m_isIdle)
+            return;
+    }
+    m_timer.start(pollInterval);
+    if (!m_channel)
+        return openChannel();
+    const auto state = m_channel->state();
+    if (!state)
+        return channelFailed(state.error().message);
+    if (!state->isOpen || state->unconfirmedBytes > 0)
+        return awaitProgress(state->unconfirmedBytes);
+    if (m_phase == Phase::Sending)
+        confirmBatch();
+    sendBatch();
+}
+
+// Each attempt resolves the name again, because the receiver may have moved.
+void Outbox::Impl::openChannel()
+{
+    if (m_untried.isEmpty()) {
+        if (!m_lookup.valid())
+            m_lookup = m_options.lookUp(m_destination.address.host);
+        if (m_lookup.wait_for(std::chrono::seconds(0)) != std::future_status::ready)
+            return;
+        const auto addresses = m_lookup.get();
+        if (!addresses)
+            return attemptFailed(addresses.error().message);
+        m_untried = *addresses;
+    }
+    m_channel = OutboxChannel::open(m_destination, m_untried.takeFirst());
+    m_phase = Phase::Connecting;
+    m_stall.setRemainingTime(m_options.stallTimeout);
+}
+
+void Outbox::Impl::awaitProgress(qint64 unconfirmedBytes)
+{
+    if (unconfirmedBytes != std::exchange(m_unconfirmedBytes, unconfirmedBytes))
+        m_stall.setRemainingTime(m_options.stallTimeout);
+    else if (m_stall.hasExpired())
+        channelFailed(QStringLiteral("the receiver does not respond"));
+}
+
+void Outbox::Impl::confirmBatch()
+{
+    m_phase = Phase::Delivered;
+    m_untried.clear();
+    m_retryDelay = m_options.firstRetryDelay;
+    const QMutexLocker lock(&m_mutex);
+    m_queue.confirm();
+    m_attemptEnded.wakeAll();
+}
+
+void Outbox::Impl::sendBatch()
+{
+    QMutexLocker lock(&m_mutex);
+    const QByteArrayList batch = m_queue.batch(m_channel->maxBatchBytes());
+    lock.unlock();
+    if (batch.isEmpty())
+        return;
+    m_phase = Phase::Sending;
+    m_stall.setRemainingTime(m_options.stallTimeout);
+    m_channel->send(batch);
+}
+
+void Outbox::Impl::channelFailed(const QString& why)
+{
+    // Receivers and load balancers close idle connections. That is a failure only if no new one can be made.
+    m_channel.reset();
+    if (m_phase != Phase::Delivered && m_untried.isEmpty())
+        attemptFailed(why);
+}
+
+void Outbox::Impl::attemptFailed(const QString& why)
+{
+    m_timer.start(m_retryDelay);
+    m_retryDelay = std::min(2 * m_retryDelay, m_options.maxRetryDelay);
+    const QMutexLocker lock(&m_mutex);
+    m_queue.fail(why);
+    m_attemptEnded.wakeAll();
+}
+
+Outbox::Outbox(Destination destination, OutboxOptions options)
+    : m_impl(std::make_unique<Impl>(std::move(destination), std::move(options)))
+{}
+
+Outbox::~Outbox() = default;
+
+void Outbox::post(QByteArray message)
+{
+    m_impl->post(std::move(message));
+}
+
+OutboxStats Outbox::stats() const
+{
+    return m_impl->stats();
+}
+
+bool Outbox::flush(QDeadlineTimer deadline)
+{
+    return m_impl->flush(deadline);
+}
+
+} // namespace ringmaster
