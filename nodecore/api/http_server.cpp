@@ -4,6 +4,8 @@
 #include "nodecore/api/accounts/account_routes.h"
 #include "nodecore/api/backup/backup_routes.h"
 #include "nodecore/api/event_broadcaster.h"
+#include "nodecore/api/event_meter.h"
+#include "nodecore/api/metrics.h"
 #include "nodecore/api/native/routes.h"
 #include "nodecore/http/listener.h"
 #include "nodecore/http/routing/router.h"
@@ -76,16 +78,18 @@ public:
     MemoryBudget& clientMemory() { return m_listener->budget(); }
 
     EventBroadcaster& events() { return m_events; }
+    EventMeter& eventMeter() { return m_eventMeter; }
     Router& router() { return m_router; }
+    OutsideStats outside() const;
 
 private:
     void handle(HttpConnection& connection);
-    OutsideStats outside() const;
     HttpListenerOptions listenerOptions();
     std::optional<HttpRefusal> judgeWebSocket(const HttpRequest& request);
 
     HttpServer& m_owner;
     HttpServerOptions m_options;
+    EventMeter m_eventMeter;
     Router m_router;
     QtServer m_server; // owns the listener, which owns the connections
     HttpListener* m_listener = nullptr;
@@ -120,6 +124,9 @@ OutsideStats HttpServer::Impl::outside() const
 {
     OutsideStats stats;
     stats.routes = m_router.figures();
+    stats.events = &m_eventMeter;
+    if (m_options.outboxes)
+        stats.outboxes = m_options.outboxes();
     if (m_options.peers)
         stats.peers = m_options.peers();
     if (m_options.store)
@@ -244,7 +251,13 @@ std::vector<RouteFigures> HttpServer::routes() const
 
 void HttpServer::announce(const NodeEvent& event)
 {
+    m_impl->eventMeter().count(event);
     m_impl->events().announce(event);
+}
+
+void HttpServer::writeMetrics(MetricWriter& to, const NodeHealth& node) const
+{
+    ringmaster::writeMetrics(to, node, m_impl->outside());
 }
 
 } // namespace ringmaster

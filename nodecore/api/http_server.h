@@ -24,6 +24,7 @@ class AccessControl;
 class Clock;
 class FaultPort;
 class MemoryBudget;
+class MetricWriter;
 class RecentLog;
 
 struct HttpServerOptions {
@@ -54,6 +55,8 @@ struct HttpServerOptions {
     std::function<void(const QString&)> warn; // for the log; may be empty
     // Must outlive the server. Null: faults cannot be injected.
     FaultPort* faults = nullptr;
+    // For the metrics; may be empty.
+    std::function<std::vector<NamedOutboxStats>()> outboxes;
     // Must outlive the server. Null: the log cannot be read over HTTP.
     const RecentLog* log = nullptr;
     // The node's clock; must outlive the server. Null: listings of traces do not say what time it is.
@@ -82,8 +85,10 @@ public:
     // All routes that are served.
     std::vector<RouteFigures> routes() const;
 
-    // Sends the event to the listeners of the event stream. Call this from the node's observer.
+    // Counts the event and sends it to the listeners of the event stream. Call this from the node's observer.
     void announce(const NodeEvent& event);
+    // Writes the metrics that GET /metrics shows.
+    void writeMetrics(MetricWriter& to, const NodeHealth& node) const;
 
 Q_SIGNALS:
     // A request has called the node, so nextDue() may have changed.

@@ -4,9 +4,6 @@
 #include "nodecore/api/words/error_word.h"
 #include "nodecore/api/words/field.h"
 #include "nodecore/http/json_writer.h"
-#include "nodecore/node/services.h"
-
-#include <QLocale>
 
 namespace ringmaster {
 
@@ -205,108 +202,6 @@ const LatencyMetric latencyTable[] = {
     {field::put, &StatsView::putLatency, &StatsView::allPuts},
 };
 
-// Writes the text format. Names of nodes need no escaping (isValidNodeName()).
-class Exposition {
-public:
-    void begin(QByteArrayView name, Kind kind, QByteArrayView help)
-    {
-        m_text += "# HELP ringmaster_" + name.toByteArray() + ' ' + help.toByteArray() +
-                  "\n# TYPE ringmaster_" + name.toByteArray() +
-                  (kind == Kind::Counter ? " counter\n"
-                   : kind == Kind::Gauge ? " gauge\n"
-                                         : " histogram\n");
-    }
-    void sample(QByteArrayView name, const QByteArray& labels, double value)
-    {
-        m_text += "ringmaster_" + name.toByteArray();
-        if (!labels.isEmpty())
-            m_text += '{' + labels + '}';
-        m_text += ' ' + QByteArray::number(value, 'g', QLocale::FloatingPointShortest) + '\n';
-    }
-    QByteArray take() { return std::move(m_text); }
-
-private:
-    QByteArray m_text;
-};
-
-double inSeconds(Duration duration)
-{
-    return std::chrono::duration<double>(duration).count();
-}
-
-void writeLatencies(Exposition& to, const StatsView& stats)
-{
-    constexpr QByteArrayView name = "request_latency_seconds";
-    to.begin(name, Kind::Gauge, "Latency of recent requests that succeeded.");
-    for (const LatencyMetric& metric : latencyTable) {
-        const QByteArray label = "operation=\"" + metric.operation.toByteArray() + "\",percentile=";
-        to.sample(name, label + "\"50\"", inSeconds((stats.*metric.recent).p50));
-        to.sample(name, label + "\"99\"", inSeconds((stats.*metric.recent).p99));
-    }
-}
-
-void writeHistograms(Exposition& to, const StatsView& stats)
-{
-    using namespace std::chrono_literals;
-    const QByteArray name = "request_duration_seconds";
-    to.begin(name, Kind::Histogram, "Latency of all requests that succeeded.");
-    for (const LatencyMetric& metric : latencyTable) {
-        const LatencyHistogram& latencies = stats.*metric.sinceStart;
-        const QByteArray label = "operation=\"" + metric.operation.toByteArray() + '"';
-        for (Duration limit = 64us; limit < 10s; limit *= 2) {
-            const QByteArray seconds = QByteArray::number(inSeconds(limit), 'f', 6);
-            to.sample(name + "_bucket", label + ",le=\"" + seconds + '"',
-                      static_cast<double>(latencies.countBelow(limit)));
-        }
-        const auto all = static_cast<double>(latencies.countBelow(Duration::max()));
-        to.sample(name + "_bucket", label + ",le=\"+Inf\"", all);
-        to.sample(name + "_sum", label, inSeconds(latencies.sum()));
-        to.sample(name + "_count", label, all);
-    }
-}
-
-void writeFailures(Exposition& to, const StatsView& stats)
-{
-    to.begin("request_failures_total", Kind::Counter, "Client requests that failed, by the reason.");
-    for (const auto& [error, count] : failuresByWord(stats))
-        to.sample("request_failures_total", "error=\"" + QByteArray(error.data(), error.size()) + '"',
-                  static_cast<double>(count));
-}
-
-void writePeers(Exposition& to, const StatsView& stats, const NodeHealth& node)
-{
-    const auto label = [&node](NodeId peer) { return "peer=\"" + node.nameOf(peer).toUtf8() + '"'; };
-    to.begin("peer_reachable", Kind::Gauge, "1 if requests can be sent to the member.");
-    for (const LinkView& link : stats.links)
-        to.sample("peer_reachable", label(link.peer), link.reachable ? 1 : 0);
-    to.begin("peer_round_trip_seconds", Kind::Gauge, "Last round-trip time to the member.");
-    for (const LinkView& link : stats.links) {
-        if (link.measurements > 0)
-            to.sample("peer_round_trip_seconds", label(link.peer), inSeconds(link.roundTrip));
-    }
-    to.begin("hints_owed", Kind::Gauge, "Hints that this node keeps for the member.");
-    for (const HintsView& hints : stats.hintsOwed)
-        to.sample("hints_owed", label(hints.owner), static_cast<double>(hints.hints));
-}
-
-void writeRoutes(Exposition& to, const std::vector<RouteFigures>& routes)
-{
-    const auto write = [&](QByteArrayView name, QByteArrayView help, double (*value)(const RouteMeter&)) {
-        to.begin(name, Kind::Counter, help);
-        for (const RouteFigures& each : routes) {
-            if (each.answered.answers > 0)
-                to.sample(name, "method=\"" + each.method.toByteArray() + "\",path=\"" + each.path + '"',
-                          value(each.answered));
-        }
-    };
-    write("http_answers_total", "Answers of each path.",
-          [](const RouteMeter& meter) { return static_cast<double>(meter.answers); });
-    write("http_failures_total", "Answers with a status of 500 and above.",
-          [](const RouteMeter& meter) { return static_cast<double>(meter.failures); });
-    write("http_answer_seconds_total", "Total time of the answers.",
-          [](const RouteMeter& meter) { return inSeconds(meter.took); });
-}
-
 } // namespace
 
 std::map<QLatin1StringView, quint64> failuresByWord(const StatsView& stats)
@@ -333,38 +228,6 @@ void writeFigures(JsonWriter& json, QByteArrayView section, const Figures& figur
         if (metric.section == section)
             json.integerField(metric.field, metric.value(figures));
     }
-}
-
-QByteArray metricsText(const NodeHealth& node, const OutsideStats& outside)
-{
-    const StatsView stats = node.stats();
-    const Figures figures{stats, outside};
-    Exposition text;
-    text.begin("build_info", Kind::Gauge, "Always 1; the label names the program's version.");
-    text.sample("build_info", QByteArrayLiteral("version=\"" RINGMASTER_VERSION "\""), 1);
-    text.begin("serving", Kind::Gauge, "1 if the node serves clients.");
-    text.sample("serving", {}, node.isServing() ? 1 : 0);
-    text.begin("storage_writable", Kind::Gauge, "0 if the disk is full or has failed.");
-    text.sample("storage_writable", {}, stats.storage.state == StoreHealth::State::Ok ? 1 : 0);
-    if (outside.security.tls) {
-        constexpr QByteArrayView name = "certificate_expiry_timestamp_seconds";
-        text.begin(name, Kind::Gauge, "When the node's certificate, or that of its authority, expires.");
-        text.sample(name, {}, static_cast<double>(outside.security.certificateExpires));
-    }
-    QByteArrayView last;
-    for (const Metric& metric : table) {
-        if (metric.name != last)
-            text.begin(metric.name, metric.kind, metric.help);
-        last = metric.name;
-        text.sample(metric.name, metric.label.toByteArray(),
-                    static_cast<double>(metric.value(figures)) * metric.unit);
-    }
-    writeFailures(text, stats);
-    writeLatencies(text, stats);
-    writeHistograms(text, stats);
-    writePeers(text, stats, node);
-    writeRoutes(text, outside.routes);
-    return text.take();
 }
 
 } // namespace ringmaster

@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The metrics of a node. metrics.cpp declares each of them once, with name, unit and description;
-// /api/v1/stats and /metrics both use this table.
+// /api/v1/stats, /metrics and Graphite use this table. metric_samples.cpp adds those with variable labels.
 #pragma once
 
 #include "nodecore/api/outside_stats.h"
 #include "nodecore/node/node_view.h"
+#include "nodecore/telemetry/metric_writer.h"
 
 #include <map>
 #include <span>
@@ -20,11 +21,7 @@ struct Figures {
 };
 
 struct Metric {
-    enum class Kind : quint8 {
-        Counter,   // only increases while the node runs
-        Gauge,     // may increase and decrease
-        Histogram, // see LatencyMetric
-    };
+    using Kind = MetricKind;
     QByteArrayView section; // object in /api/v1/stats, or nested objects like "peers.links"; empty: none
     QByteArrayView field;   // name in that object
     Kind kind = Kind::Counter;
@@ -52,8 +49,9 @@ std::map<QLatin1StringView, quint64> failuresByWord(const StatsView& stats);
 // Writes the metrics of one section as fields of the open object.
 void writeFigures(JsonWriter& json, QByteArrayView section, const Figures& figures);
 
-// Returns all metrics, including those per peer, in the text format of Prometheus, version 0.0.4
-// (https://prometheus.io/docs/instrumenting/exposition_formats/).
+// Writes all metrics, including those per peer.
+void writeMetrics(MetricWriter& to, const NodeHealth& node, const OutsideStats& outside);
+// Returns the same as text for Prometheus.
 QByteArray metricsText(const NodeHealth& node, const OutsideStats& outside);
 
 } // namespace ringmaster

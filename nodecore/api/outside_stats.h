@@ -6,8 +6,11 @@
 #include "nodecore/http/routing/router.h"
 #include "nodecore/sqlite/store_counters.h"
 #include "nodecore/stream/memory_budget.h"
+#include "nodecore/telemetry/outbox_stats.h"
 
 namespace ringmaster {
+
+struct EventMeter;
 
 struct PeersOutside {
     qint64 queuedBytes = 0; // waiting to be sent
@@ -28,6 +31,8 @@ struct OutsideStats {
     PeersOutside peers;
     int clientConnections = 0; // without listeners to events
     HeldStats clients;
+    const EventMeter* events = nullptr; // valid as long as the HTTP server; null: none are counted
+    std::vector<NamedOutboxStats> outboxes;
     std::vector<RouteFigures> routes;
     StoreCounters store;
 };

@@ -378,6 +378,12 @@ void NodeHost::reloadTls()
     m_impl->doors->reload();
 }
 
+void NodeHost::writeMetrics(MetricWriter& to)
+{
+    m_impl->http->writeMetrics(to, *m_impl->node);
+    m_impl->node->measureLinks(); // for the next call
+}
+
 Node& NodeHost::node()
 {
     return *m_impl->node;

@@ -57,6 +57,8 @@ public:
     void start();
     // Loads the TLS files again, and logs the outcome. The node also does this by itself when they change.
     void reloadTls();
+    // Writes the metrics that GET /metrics shows.
+    void writeMetrics(MetricWriter& to);
 
     Node& node();
     const Node& node() const;

@@ -110,9 +110,15 @@ void MetricsTest::theTextIsWhatPrometheusReads()
     QCOMPARE(samples.value("ringmaster_requests_total{operation=\"put\"}"), 1.0);
     QCOMPARE(samples.value("ringmaster_peer_reachable{peer=\"n2\"}"), 1.0);
     QCOMPARE(samples.value("ringmaster_serving"), 1.0);
-    QCOMPARE(samples.value("ringmaster_request_duration_seconds_count{operation=\"put\"}"), 1.0);
-    QCOMPARE(samples.value("ringmaster_request_duration_seconds_bucket{operation=\"put\",le=\"8.388608\"}"),
+    QCOMPARE(samples.value("ringmaster_request_duration_seconds_count{operation=\"put\",outcome=\"ok\"}"),
              1.0);
+    QCOMPARE(samples.value("ringmaster_request_failures_total{error=\"quorum_not_met\"}", -1), 0.0);
+    QCOMPARE(samples.value("ringmaster_members"), 2.0);
+    QVERIFY(samples.value("ringmaster_ring_changes_total") > 0);
+    QCOMPARE(
+        samples.value(
+            "ringmaster_request_duration_seconds_bucket{operation=\"put\",outcome=\"ok\",le=\"8.388608\"}"),
+        1.0);
     QCOMPARE(objectionsOfPromtool(client.last.body), QByteArray());
     QCOMPARE(samples.value("ringmaster_http_answers_total{method=\"PUT\",path=\"/api/v1/kv/{key}\"}"), 1.0);
     QCOMPARE(samples.value("ringmaster_http_failures_total{method=\"PUT\",path=\"/api/v1/kv/{key}\"}"), 0.0);
