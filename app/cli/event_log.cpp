@@ -2,9 +2,8 @@
 #include "app/cli/event_log.h"
 
 #include "nodecore/env/log_line.h"
+#include "nodecore/telemetry/json_line.h"
 
-#include <QJsonDocument>
-#include <QJsonObject>
 #include <QRandomGenerator>
 
 #include <chrono>
@@ -33,14 +32,7 @@ QByteArray EventLog::formatted(const LogLine& line) const
 {
     if (m_format == Format::Text)
         return textLineOf(line.entry, line.at, m_node).toUtf8() + '\n';
-    QJsonObject object;
-    for (const LogField& field : line.entry.fields)
-        object.insert(QLatin1String(field.name), textOf(field));
-    object.insert(QStringLiteral("time"), line.at.toUTC().toString(Qt::ISODateWithMs));
-    object.insert(QStringLiteral("level"), QLatin1String(nameOf(line.entry.severity)));
-    object.insert(QStringLiteral("node"), m_node);
-    object.insert(QStringLiteral("event"), sentenceOf(line.entry));
-    return QJsonDocument(object).toJson(QJsonDocument::Compact) + '\n';
+    return jsonLineOf(line.entry, line.at, m_node);
 }
 
 void EventLog::write(const LogEntry& entry)
@@ -49,17 +41,30 @@ void EventLog::write(const LogEntry& entry)
         return;
     const LogLine line{entry, QDateTime::currentDateTimeUtc()};
     const bool mayRepeat = entry.severity >= Severity::Warning || !entry.subject.isEmpty();
-    put(mayRepeat ? m_repeated.take(now(), line) : QList<RepeatedLines::Output>{{line, 0}});
+    if (!mayRepeat)
+        return put({{line, 0}});
+    std::unique_lock lock(*m_mutex);
+    const auto lines = m_repeated.take(now(), line);
+    lock.unlock();
+    put(lines);
 }
 
 void EventLog::writeDueRepeats()
 {
-    put(m_repeated.due(now()));
+    writeRepeats(now());
 }
 
 void EventLog::writeAllRepeats()
 {
-    put(m_repeated.due(RepeatedLines::Time::max()));
+    writeRepeats(RepeatedLines::Time::max());
+}
+
+void EventLog::writeRepeats(RepeatedLines::Time dueBy)
+{
+    std::unique_lock lock(*m_mutex);
+    const auto lines = m_repeated.due(dueBy);
+    lock.unlock();
+    put(lines);
 }
 
 void EventLog::put(const QList<RepeatedLines::Output>& lines) const

@@ -2,7 +2,7 @@
 // A program's log on standard error: one line per event, as text or as JSON.
 //
 //     2026-01-01T12:00:00.123Z info n1 listening http=127.0.0.1:8101 peer=127.0.0.1:7101
-//     {"time":"2026-…","level":"info","node":"n1","event":"listening","http":"127.0.0.1:8101",…}
+//     {"time":"2026-…","level":"info","node":"n1","event":"listening","text":{"http":"127.0.0.1:8101",…},…}
 //
 // Control characters are escaped, so a logged value cannot forge a line. The last lines are also kept in
 // memory, for the API.
@@ -15,6 +15,7 @@
 #include <QByteArray>
 
 #include <memory>
+#include <mutex>
 #include <vector>
 
 namespace ringmaster::cli {
@@ -44,11 +45,15 @@ public:
     const RecentLog& recent() const { return *m_recent; }
 
 private:
+    void writeRepeats(RepeatedLines::Time dueBy);
     void put(const QList<RepeatedLines::Output>& lines) const;
 
     Format m_format;
     Severity m_minLevel;
     QString m_node;
+    // Guards m_repeated, because Qt's own messages come from any thread. A pointer, so that the log can be
+    // copied.
+    std::shared_ptr<std::mutex> m_mutex = std::make_shared<std::mutex>();
     RepeatedLines m_repeated;
     std::shared_ptr<RecentLog> m_recent;
     std::vector<std::shared_ptr<LogSink>> m_sinks;

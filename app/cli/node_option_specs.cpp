@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/cli/node_option_specs.h"
 
+#include "app/cli/telemetry_options.h"
 #include "nodecore/api/dialects/dialects.h"
 
 namespace ringmaster::cli {
@@ -190,7 +191,7 @@ const QList<OptionSpec>& accessSpecs()
 const QList<OptionSpec>& nodeOptionSpecs()
 {
     static const QList<OptionSpec> specs =
-        clusterSpecs() + tlsSpecs() + accessSpecs() + membershipSpecs() + processSpecs();
+        clusterSpecs() + tlsSpecs() + accessSpecs() + membershipSpecs() + processSpecs() + telemetrySpecs();
     return specs;
 }
 

@@ -339,6 +339,7 @@ Result<NodeCommand> parseNodeCommand(const QStringList& arguments, const QMap<QS
     readFlags(reader, command.options);
     readLogging(reader, command.options);
     readAccessOptions(reader, command.options);
+    command.options.telemetry = readTelemetry(reader, readFile);
     if (reader.error())
         return tl::make_unexpected(*reader.error());
     return command;

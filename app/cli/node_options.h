@@ -4,6 +4,7 @@
 #pragma once
 
 #include "app/cli/event_log.h"
+#include "app/cli/telemetry_options.h"
 #include "nodecore/host/node_host.h"
 #include "nodecore/sqlite/sqlite_store_options.h"
 
@@ -20,6 +21,7 @@ struct NodeOptions {
     bool rejoin = false; // see --rejoin
     EventLog::Format logFormat = EventLog::Format::Text;
     Severity logLevel = Severity::Info;
+    TelemetryOptions telemetry;
 };
 
 struct NodeCommand {

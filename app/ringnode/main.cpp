@@ -83,11 +83,13 @@ int usageError(const Error& error)
 int run(const cli::NodeCommand& command)
 {
     cli::EventLog log(command.options.logFormat, command.options.logLevel, command.options.host.node.name);
+    Telemetry telemetry(command.options, log);
     programLog = &log;
     qInstallMessageHandler(logQtMessage);
     for (const QString& warning : command.warnings)
         log.write({Severity::Warning, "options", warning});
-    const NodeExitCode code = NodeProgram(command.options, log).run();
+    const NodeExitCode code = NodeProgram(command.options, log, telemetry).run();
+    telemetry.flush();
     programLog = nullptr;
     return static_cast<int>(code);
 }

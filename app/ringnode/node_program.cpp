@@ -24,9 +24,10 @@ constexpr std::chrono::seconds logInterval{10};
 
 } // namespace
 
-NodeProgram::NodeProgram(cli::NodeOptions options, cli::EventLog log)
+NodeProgram::NodeProgram(cli::NodeOptions options, cli::EventLog log, Telemetry& telemetry)
     : m_options(std::move(options))
     , m_log(std::move(log))
+    , m_telemetry(telemetry)
 {
     m_refusalTimer.setSingleShot(true);
     m_refusalTimer.setInterval(refusalPatience);
@@ -232,6 +233,7 @@ std::optional<NodeExitCode> NodeProgram::serve()
 {
     m_options.host.http.store = [this] { return m_store ? m_store->counters() : StoreCounters(); };
     m_options.host.http.process = [folder = m_options.store.directory] { return processStats(folder); };
+    m_options.host.http.outboxes = [this] { return m_telemetry.stats(); };
     m_options.host.http.log = &m_log.recent();
     auto host = NodeHost::create(m_options.host, *m_store, m_log);
     if (!host) {
@@ -244,6 +246,7 @@ std::optional<NodeExitCode> NodeProgram::serve()
                       host.error());
     }
     m_host = std::move(*host);
+    m_telemetry.observe(*m_host);
     logAddresses();
     if (m_options.host.faultInjection)
         m_log.write({Severity::Warning, "fault-injection",

@@ -4,6 +4,7 @@
 
 #include "app/cli/node_options.h"
 #include "app/ringnode/copied_store.h"
+#include "app/ringnode/telemetry.h"
 #include "nodecore/membership/records/identity.h"
 #include "nodecore/sqlite/sqlite_store.h"
 #include "nodecore/supervise/node_exit_code.h"
@@ -18,7 +19,7 @@ namespace ringmaster {
 class NodeProgram : public QObject {
     Q_OBJECT
 public:
-    NodeProgram(cli::NodeOptions options, cli::EventLog log);
+    NodeProgram(cli::NodeOptions options, cli::EventLog log, Telemetry& telemetry);
     ~NodeProgram() override;
 
     // Runs the node until a signal or a failure ends it. The last line of the log has the exit code, because
@@ -54,6 +55,7 @@ private:
 
     cli::NodeOptions m_options;
     cli::EventLog m_log;
+    Telemetry& m_telemetry;
     std::unique_ptr<SqliteStore> m_store;
     std::unique_ptr<CopiedStore> m_copy; // while the node waits for other members
     std::unique_ptr<NodeHost> m_host;

@@ -248,6 +248,12 @@ private Q_SLOTS:
         row("no such dialect", "--name n1 --data d --dialects rials", words("--dialects|\"rials\"|rails"));
         row("a dialect and none", "--name n1 --data d --dialects rails,none", words("--dialects|none"));
         row("dialects without a name", "--name n1 --data d --dialects ,", words("--dialects|rails"));
+        row("syslog protocol", "--name n1 --data d --syslog http://h:1", words("--syslog|tls://HOST:PORT"));
+        row("syslog authority", "--name n1 --data d --syslog h --syslog-ca f", words("--syslog-ca|tls://"));
+        row("graphite port", "--name n1 --data d --graphite h", words("--graphite|2003"));
+        row("graphite prefix", "--name n1 --data d --graphite h:1 --graphite-prefix a..b",
+            words("a..b|path"));
+        row("graphite missing", "--name n1 --data d --graphite-interval 5s", words("without --graphite"));
         row("log format", "--name n1 --data d --log-format xml", words("--log-format|text, json"));
         row("no such file", "--name n1 --data d --config x.conf", words("--config|x.conf"));
     }
@@ -336,11 +342,13 @@ private Q_SLOTS:
         const QDateTime at(QDate(2026, 1, 1), QTime(12, 0), Qt::UTC);
         QCOMPARE(
             log.formatted({{.severity = Severity::Warning,
+                            .event = "link-down",
                             .text = QStringLiteral("a\nb"),
-                            .fields = {{"x", QStringLiteral("y")}}},
+                            .fields = {{"node", QStringLiteral("y")}, {"slots", 7}}},
                            at}),
             QByteArray(
-                R"({"event":"a\nb","level":"warning","node":"n1","time":"2026-01-01T12:00:00.000Z","x":"y"})"
+                R"({"event":"link-down","level":"warning","message":"a\nb","node":"n1","number":{"slots":7},)"
+                R"("text":{"node":"y"},"time":"2026-01-01T12:00:00.000Z"})"
                 "\n"));
     }
 };
