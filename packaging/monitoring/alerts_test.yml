@@ -1,0 +1,104 @@
+# Run with: promtool test rules alerts_test.yml
+# In the first hour a cluster is well, apart from mistakes of clients, a short loss of a link and a ring change that makes
+# progress. In the second hour everything goes wrong.
+rule_files: [alerts.yml]
+
+tests:
+  - interval: 1m
+    input_series:
+      - series: 'ringmaster_slots_unreadable{cluster="c", instance="n1"}'
+        values: 0x60 4096x60
+      - series: 'ringmaster_slots_unwritable{cluster="c", instance="n1"}'
+        values: 0x120
+      - series: 'ringmaster_requests_total{cluster="c", instance="n1", operation="get"}'
+        values: 0+1000x120
+      - series: 'ringmaster_request_failures_total{cluster="c", instance="n1", error="quorum_not_met"}'
+        values: 0+1x60 160+100x59
+      - series: 'ringmaster_request_failures_total{cluster="c", instance="n1", error="precondition_failed"}'
+        values: 0+500x120
+      - series: 'ringmaster_storage_writable{cluster="c", instance="n1"}'
+        values: 1x60 0x60
+      - series: 'ringmaster_contradictions_total{cluster="c", instance="n1"}'
+        values: 0x60 1x60
+      - series: 'ringmaster_serving{cluster="c", instance="n1"}'
+        values: 1x60 0x60
+      - series: 'ringmaster_slots_held{cluster="c", instance="n1"}'
+        values: 65536x120
+      - series: 'ringmaster_peer_reachable{cluster="c", instance="n1", peer="n2"}'
+        values: 1x120
+      - series: 'ringmaster_peer_reachable{cluster="c", instance="n1", peer="n3"}'
+        values: 1x30 0x1 1x27 0x60
+      - series: 'ringmaster_hints_owed{cluster="c", instance="n1", peer="n2"}'
+        values: 0x60 5x60
+      - series: 'ringmaster_hints_owed{cluster="c", instance="n1", peer="n3"}'
+        values: 0x60 5x60
+      - series: 'ringmaster_request_duration_seconds_bucket{cluster="c", instance="n1", operation="get", outcome="ok", le="0.131072"}'
+        values: 0+1000x60 60900+900x59
+      - series: 'ringmaster_request_duration_seconds_bucket{cluster="c", instance="n1", operation="get", outcome="ok", le="1.048576"}'
+        values: 0+1000x120
+      - series: 'ringmaster_request_duration_seconds_bucket{cluster="c", instance="n1", operation="get", outcome="ok", le="+Inf"}'
+        values: 0+1000x120
+      - series: 'ringmaster_disk_free_bytes{cluster="c", instance="n1"}'
+        values: 70000x60 69000-1000x59
+      - series: 'ringmaster_damaged_records{cluster="c", instance="n1"}'
+        values: 0x60 2x60
+      - series: 'ringmaster_repair_skipped_keys{cluster="c", instance="n1"}'
+        values: 0x60 1x60
+      - series: 'ringmaster_siblings_warnings_total{cluster="c", instance="n1"}'
+        values: 0x90 1x30
+      - series: 'ringmaster_ring_digest{cluster="c", instance="n1"}'
+        values: 7x60 8x60
+      - series: 'ringmaster_ring_changing{cluster="c", instance="n1"}'
+        values: 1x120
+      - series: 'ringmaster_repair_objects_taken_total{cluster="c", instance="n1"}'
+        values: 0+100x60 6000x60
+      - series: 'ringmaster_certificate_expiry_timestamp_seconds{cluster="c", instance="n1"}'
+        values: 1215000x120
+      - series: 'ringmaster_outbox_up{cluster="c", instance="n1", outbox="syslog"}'
+        values: 1x60 0x60
+      - series: 'ringmaster_outbox_dropped_total{cluster="c", instance="n1", outbox="syslog"}'
+        values: 0x60 10+10x59
+      - series: 'up{cluster="c", instance="n2", job="ringmaster"}'
+        values: 1x60 0x60
+      - series: 'ringmaster_ring_digest{cluster="c", instance="n3"}'
+        values: 7x120
+      # A standby node does not serve, and that is no problem.
+      - series: 'ringmaster_serving{cluster="c", instance="n4"}'
+        values: 0x120
+      - series: 'ringmaster_slots_held{cluster="c", instance="n4"}'
+        values: 0x120
+
+    promql_expr_test:
+      - expr: count_over_time(ALERTS{alertstate="firing"}[1h])
+        eval_time: 60m
+        exp_samples: []
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 119m
+        exp_samples:
+          - {labels: '{alertname="RingmasterKeysUnavailable"}', value: 1}
+          - {labels: '{alertname="RingmasterRequestsFail"}', value: 1}
+          - {labels: '{alertname="RingmasterStoreNotWritable"}', value: 1}
+          - {labels: '{alertname="RingmasterContradiction"}', value: 1}
+          - {labels: '{alertname="RingmasterNodeDown"}', value: 1}
+          - {labels: '{alertname="RingmasterNodeNotServing"}', value: 1}
+          - {labels: '{alertname="RingmasterMemberUnreachable"}', value: 1}
+          - {labels: '{alertname="RingmasterSlowRequests"}', value: 1}
+          - {labels: '{alertname="RingmasterDiskFillsUp"}', value: 1}
+          - {labels: '{alertname="RingmasterDamagedRecords"}', value: 1}
+          - {labels: '{alertname="RingmasterHintsStuck"}', value: 1}
+          - {labels: '{alertname="RingmasterRepairSkipsKeys"}', value: 1}
+          - {labels: '{alertname="RingmasterManySiblings"}', value: 1}
+          - {labels: '{alertname="RingmasterRingsDiffer"}', value: 1}
+          - {labels: '{alertname="RingmasterRingChangeStuck"}', value: 1}
+          - {labels: '{alertname="RingmasterCertificateExpires"}', value: 1}
+          - {labels: '{alertname="RingmasterOutboxDown"}', value: 1}
+          - {labels: '{alertname="RingmasterOutboxDrops"}', value: 1}
+
+    alert_rule_test:
+      - alertname: RingmasterMemberUnreachable
+        eval_time: 119m
+        exp_alerts:
+          - exp_labels: {severity: warning, cluster: c, peer: n3}
+            exp_annotations:
+              summary: n3 cannot be reached by 1 of the nodes.
+              description: Start the member again, or replace it with "ringnode --replace".
