@@ -4,6 +4,8 @@
 #include "app/cli/node_option_specs.h"
 #include "app/cli/program_arguments.h"
 #include "app/cli/standard_streams.h"
+#include "app/cli/systemd/journal_sink.h"
+#include "app/cli/systemd/service_notifier.h"
 #include "app/cli/terminal.h"
 #include "app/cli/text/help_text.h"
 #include "app/ringnode/node_program.h"
@@ -42,6 +44,9 @@ void prepareProcess()
     ::mallopt(M_MMAP_THRESHOLD, 8 * 1024 * 1024);
     ::mallopt(M_TRIM_THRESHOLD, 64 * 1024 * 1024);
     std::signal(SIGPIPE, SIG_IGN);
+    // "systemctl reload" must not end a node that has nothing to reload.
+    if (cli::isRunBySystemd())
+        std::signal(SIGHUP, SIG_IGN);
     rlimit files{};
     if (::getrlimit(RLIMIT_NOFILE, &files) == 0) {
         files.rlim_cur = files.rlim_max;
@@ -80,10 +85,20 @@ int usageError(const Error& error)
     return static_cast<int>(NodeExitCode::Usage);
 }
 
+// JSON stays on standard error: whoever asks for it has a program that reads it.
+void useJournalIfPresent(cli::EventLog& log, const cli::NodeOptions& options)
+{
+    if (options.logFormat != cli::EventLog::Format::Text || !cli::standardErrorIsJournal())
+        return;
+    log.addSink(std::make_shared<cli::JournalSink>(QStringLiteral("ringnode"), options.host.node.name));
+    log.silenceStandardError();
+}
+
 int run(const cli::NodeCommand& command)
 {
     cli::EventLog log(command.options.logFormat, command.options.logLevel, command.options.host.node.name);
     Telemetry telemetry(command.options, log);
+    useJournalIfPresent(log, command.options);
     programLog = &log;
     qInstallMessageHandler(logQtMessage);
     for (const QString& warning : command.warnings)

@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/ringnode/node_program.h"
 
+#include "app/cli/systemd/long_step.h"
 #include "app/ringnode/reload_signal.h"
+#include "app/ringnode/service_status.h"
 #include "app/ringnode/stop_signals.h"
 #include "nodecore/host/node_doors.h"
 #include "nodecore/host/process_stats.h"
@@ -21,6 +23,8 @@ namespace {
 constexpr std::chrono::seconds refusalPatience{10};
 // How often suppressed repeats are checked and written.
 constexpr std::chrono::seconds logInterval{10};
+// How long systemd waits for the node to serve before the node counts as started anyway.
+constexpr std::chrono::seconds readyWithin{5};
 
 } // namespace
 
@@ -71,13 +75,17 @@ NodeExitCode NodeProgram::runUntilStopped()
     QTimer logTimer;
     connect(&logTimer, &QTimer::timeout, this, [this] { m_log.writeDueRepeats(); });
     logTimer.start(logInterval);
+    cli::ServiceNotifier service([this] { return serviceStatusOf(m_host.get()); }, readyWithin);
+    connect(&signals_, &StopSignals::stopAsked, this, [&service] { service.reportStopping(); });
     const auto code = static_cast<NodeExitCode>(QCoreApplication::exec());
+    const cli::LongStep step(QStringLiteral("Closing the data folder"));
     close(); // while signals are still caught
     return code;
 }
 
 std::optional<NodeExitCode> NodeProgram::openStore()
 {
+    const cli::LongStep step(QStringLiteral("Opening the data folder"));
     auto store = SqliteStore::open(m_options.store);
     if (!store)
         return refuse(NodeExitCode::DataRefused, store.error());

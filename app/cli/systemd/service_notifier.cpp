@@ -1,0 +1,61 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "app/cli/systemd/service_notifier.h"
+
+#include <systemd/sd-daemon.h>
+
+namespace ringmaster::cli {
+
+namespace {
+
+using std::chrono::milliseconds;
+
+constexpr milliseconds intervalUntilReady{50};
+constexpr milliseconds longestInterval{1000};
+
+// A quarter of the watchdog's time, so that one late turn of the event loop does no harm.
+milliseconds intervalWhenReady()
+{
+    uint64_t watchdogUs = 0;
+    if (::sd_watchdog_enabled(0, &watchdogUs) <= 0)
+        return longestInterval;
+    return std::clamp(milliseconds(watchdogUs / 4000), intervalUntilReady, longestInterval);
+}
+
+} // namespace
+
+bool isRunBySystemd()
+{
+    return !qEnvironmentVariableIsEmpty("NOTIFY_SOCKET");
+}
+
+ServiceNotifier::ServiceNotifier(std::function<ServiceStatus()> status, milliseconds readyWithin)
+    : m_status(std::move(status))
+    , m_readyDeadline(readyWithin)
+{
+    QObject::connect(&m_timer, &QTimer::timeout, &m_timer, [this] { report(); });
+    if (isRunBySystemd())
+        m_timer.start(intervalUntilReady);
+}
+
+void ServiceNotifier::reportStopping()
+{
+    m_timer.stop();
+    ::sd_notify(0, "STOPPING=1");
+}
+
+void ServiceNotifier::report()
+{
+    const ServiceStatus status = m_status();
+    QByteArray message = "WATCHDOG=1";
+    // The text may quote a peer. A line feed in it would start another assignment.
+    if (std::exchange(m_reportedText, status.text) != status.text)
+        message += "\nSTATUS=" + status.text.simplified().toUtf8();
+    if (!m_isReady && (status.isServing || m_readyDeadline.hasExpired())) {
+        m_isReady = true;
+        message += "\nREADY=1";
+        m_timer.setInterval(intervalWhenReady());
+    }
+    ::sd_notify(0, message.constData());
+}
+
+} // namespace ringmaster::cli
