@@ -101,7 +101,7 @@ set_tests_properties(cluster_chaos_test cluster_kill_cycles_test cluster_ring_ch
 # The longest tests start first, so that none of them runs alone at the end.
 set_tests_properties(sqlite_torture_test cluster_network_cut_test cluster_udp_cut_test PROPERTIES COST 100)
 
-foreach(part tidy bench sim fuzz)
+foreach(part tidy bench sim fuzz packaging)
     if(EXISTS "${CMAKE_CURRENT_SOURCE_DIR}/${part}/CMakeLists.txt")
         add_subdirectory(${part})
     endif()
