@@ -2,7 +2,7 @@
 # shellcheck shell=bash
 # A minimal Debian in a folder, and its systemd booted in namespaces of its own. Needs root. Source this file from bash.
 #
-# All mounts exist only in those namespaces. The only trace on the machine is one new control group, which halt removes.
+# Run it in a mount namespace of its own. The only trace on the machine is one new control group, which halt removes.
 
 boot_pid="" init_pid="" boot_cgroup=""
 
@@ -17,7 +17,7 @@ make_root() {
     [ ! -d "$1" ] || return 0
     rm -rf --one-file-system "$1.new"
     # shellcheck source=/dev/null
-    debian_sources | unshare --mount mmdebstrap --quiet --mode=root --variant=apt --include=systemd \
+    debian_sources | mmdebstrap --quiet --mode=root --variant=apt --include=systemd \
         --dpkgopt=force-unsafe-io --skip=cleanup/apt/lists \
         --aptopt="$(apt-config dump | grep -E '^Acquire::(https?::|Check-)' || echo '// no options')" \
         "$(. /etc/os-release && echo "$VERSION_CODENAME")" "$1.new" -
