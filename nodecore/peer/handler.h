@@ -12,8 +12,8 @@
 
 namespace ringmaster {
 
-// Called on the transport's thread, from its event loop. Callbacks may call send() and setPeers(), but must
-// not destroy or detach the transport, or run an event loop.
+// Called on the transport's thread, from its event loop. Callbacks may call send(), setPeers() and
+// setOffer(), but must not destroy or detach the transport, or run an event loop.
 class PeerHandler {
 public:
     virtual ~PeerHandler() = default;
@@ -25,6 +25,8 @@ public:
     // Each member has at most one link, so linkUp and linkDown of a member alternate.
     virtual void linkUp(const Hello& peer) = 0;
     virtual void linkDown(NodeId peer) = 0;
+    // The peer has replaced the offer of its Hello while the link is up.
+    virtual void offerChanged(NodeId /*peer*/, const ProtocolOffer& /*offer*/) {}
     // message: valid only during the call. Returning false closes the link.
     [[nodiscard]] virtual bool receive(NodeId from, QByteArrayView message) = 0;
 

@@ -134,6 +134,8 @@ void PeerLinks::frameArrived(PeerConnection& from, QByteArrayView frame)
     auto& link = static_cast<PeerLink&>(from);
     switch (link.stage) {
     case Stage::Up:
+        if (const auto update = OfferUpdate::decode(frame))
+            return updateArrived(link, update->offer);
         if (!m_handler.receive(link.peer.node, frame))
             dropBroken(link, QStringLiteral("it sent an invalid message"));
         return;
@@ -165,7 +167,7 @@ void PeerLinks::helloArrived(PeerLink& link, QByteArrayView frame)
     const ProtocolOffer readable = m_options.speaks.readableBy(link.peer.offer);
     if (!link.wasDialled()) {
         introduceTo(link, readable);
-    } else if (link.offered != readable) {
+    } else if (link.offered.newest != readable.newest) {
         m_takesNoRange.insert(link.dialled);
         return remove(link, {});
     }
@@ -292,6 +294,7 @@ void PeerLinks::goUp(PeerLink& link)
     if (isClosed())
         m_options.datagramKeys->use(link.datagramSession);
     forgetRefusalsOf(link);
+    updateOffer(link); // the offer may have changed during the handshake
     m_handler.linkUp(link.peer);
 }
 

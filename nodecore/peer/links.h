@@ -36,6 +36,7 @@ public:
     // Takes ownership of a connected descriptor. dialledAddress: empty for accepted connections.
     void adopt(int descriptor, const QString& dialledAddress);
     [[nodiscard]] SendResult send(NodeId to, const QByteArray& message);
+    void setOffer(const ProtocolOffer& offer); // see PeerTransport::setOffer
 
     // Returns false for this node's own address, and if there already is a link with the member at this
     // address.
@@ -59,6 +60,9 @@ private:
     void connectionLost(PeerConnection& from, const QString& why) override;
 
     void introduceTo(PeerLink& link, const ProtocolOffer& offer);
+    void updateOffer(PeerLink& link);
+    void updateArrived(PeerLink& link, const ProtocolOffer& offer);
+    bool renewTerms(PeerLink& link);
     void helloArrived(PeerLink& link, QByteArrayView frame);
     std::optional<Error> judge(const Hello& peer) const;
     void welcomeArrived(PeerLink& link, QByteArrayView frame);
@@ -84,9 +88,9 @@ private:
     void remove(PeerLink& link, const QString& why);
     bool report(QHash<QString, QString>& last, const PeerLink& link, const QString& line);
 
-    const PeerTransportOptions m_options;
+    PeerTransportOptions m_options;
     PeerHandler& m_handler;
-    const Hello m_self;
+    Hello m_self;
     MemoryBudget m_budget;
     bool m_isOutOfDescriptors = false;
     StrangerLog m_strangers;

@@ -144,6 +144,13 @@ void PeerTransport::setPeers(const QList<QString>& addresses)
         m_impl->dialer->setAddresses(addresses);
 }
 
+void PeerTransport::setOffer(const ProtocolOffer& offer)
+{
+    m_impl->options.speaks = offer;
+    if (m_impl->links)
+        m_impl->links->setOffer(offer);
+}
+
 int PeerTransport::linkCount() const
 {
     return m_impl->links ? m_impl->links->linkCount() : 0;

@@ -64,6 +64,10 @@ public:
     qint64 queuedBytes(NodeId to) const override;
     void setPeers(const QList<QString>& addresses) override;
 
+    // Replaces PeerTransportOptions::speaks. Links stay up and get new terms; a link without a common version
+    // is closed.
+    void setOffer(const ProtocolOffer& offer);
+
     int linkCount() const;
     // Bytes of all links that wait to be written.
     qint64 queuedBytes() const;

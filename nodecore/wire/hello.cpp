@@ -9,6 +9,7 @@ namespace {
 
 constexpr quint32 helloMagic = 0x524e474d;   // "RNGM"
 constexpr quint32 refusalMagic = 0x524e4752; // "RNGR"
+constexpr quint32 updateMagic = 0x524e474f;  // "RNGO"
 constexpr qsizetype maxTextBytes = 256;
 constexpr qsizetype maxMessageBytes = 1024;
 constexpr quint16 firstVersionWithRange = 7;
@@ -30,6 +31,15 @@ ProtocolOffer readOffer(ByteReader& from)
     if (offer.oldest > offer.newest)
         from.fail();
     return offer;
+}
+
+void writeOffer(ByteWriter& to, const ProtocolOffer& offer)
+{
+    to.u16(offer.newest);
+    if (hasRange(offer)) {
+        to.u16(offer.oldest);
+        to.u64(offer.capabilities);
+    }
 }
 
 QString nameOf(const Hello& node)
@@ -54,10 +64,14 @@ ProtocolOffer ProtocolOffer::readableBy(const ProtocolOffer& peer) const
 
 std::optional<LinkTerms> commonTerms(const ProtocolOffer& a, const ProtocolOffer& b)
 {
-    const quint16 version = std::min(a.newest, b.newest);
-    if (version < std::max(a.oldest, b.oldest))
+    const quint16 newest = std::min(a.newest, b.newest);
+    const quint16 oldest = std::max(a.oldest, b.oldest);
+    if (newest < oldest)
         return std::nullopt;
-    return LinkTerms{version, a.capabilities & b.capabilities};
+    const bool hasVersionInUse =
+        a.knowsVersionInUse() && b.knowsVersionInUse() && (a.namesVersionInUse() || b.namesVersionInUse());
+    return LinkTerms{hasVersionInUse ? oldest : newest,
+                     a.capabilities & b.capabilities & ~ProtocolOffer::oldestIsInUse};
 }
 
 Error noCommonVersion(const Hello& self, const Hello& peer)
@@ -73,11 +87,7 @@ QByteArray Hello::encoded() const
 {
     ByteWriter to(128);
     to.u32(helloMagic);
-    to.u16(offer.newest);
-    if (hasRange(offer)) {
-        to.u16(offer.oldest);
-        to.u64(offer.capabilities);
-    }
+    writeOffer(to, offer);
     to.text(cluster);
     to.u64(node.value);
     to.text(name);
@@ -123,6 +133,23 @@ Result<Hello> Hello::decode(QByteArrayView bytes)
     if (!isWhole)
         return failure(ErrorCode::Malformed, QStringLiteral("The other side sent an invalid handshake."));
     return hello;
+}
+
+QByteArray OfferUpdate::encoded() const
+{
+    ByteWriter to(16);
+    to.u32(updateMagic);
+    writeOffer(to, offer);
+    return to.take();
+}
+
+std::optional<OfferUpdate> OfferUpdate::decode(QByteArrayView bytes)
+{
+    ByteReader from(bytes);
+    if (from.u32() != updateMagic)
+        return std::nullopt;
+    const ProtocolOffer offer = readOffer(from);
+    return from.finished() && offer.knowsVersionInUse() ? std::optional(OfferUpdate{offer}) : std::nullopt;
 }
 
 QByteArray Refusal::encoded() const

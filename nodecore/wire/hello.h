@@ -2,12 +2,14 @@
 // The handshake: the first frame in each direction on every link, and the answer to it.
 //
 // Each side offers the range of protocol versions that it supports, and its capabilities. The link uses the
-// newest common version and the common capabilities. Layout: magic "RNGM", newest version (u16), oldest
+// version of commonTerms() and the common capabilities. Layout: magic "RNGM", newest version (u16), oldest
 // version (u16), capabilities (u64), then the fields of Hello in order. Later versions may only append
 // fields, and readers ignore unknown trailing bytes, so every later hello can be read.
 //
 // Version 6 had no range. A node that offers nothing newer sends a hello without the oldest version and the
 // capabilities, and ends it with the last field.
+//
+// Since version 8 a node offers its cluster's version in use as its oldest one, and links speak that version.
 #pragma once
 
 #include "nodecore/base/bytes.h"
@@ -22,7 +24,7 @@
 namespace ringmaster {
 
 // The newest and the oldest version that this program supports. README.md describes when to raise them.
-inline constexpr quint16 protocolVersion = 7;
+inline constexpr quint16 protocolVersion = 8;
 inline constexpr quint16 oldestProtocolVersion = 6;
 
 struct ProtocolOffer {
@@ -32,13 +34,25 @@ struct ProtocolOffer {
     static constexpr quint64 understandsEdits = 1;      // see ForwardRequest::isEdit()
     static constexpr quint64 understandsOverwrites = 2; // see ForwardRequest::replacesAll
     quint64 capabilities = understandsEdits | understandsOverwrites;
+    // Not a feature: this bit says that `oldest` is the version in use of the node's cluster.
+    static constexpr quint64 oldestIsInUse = quint64{1} << 63;
 
+    // False for versions before 8, which know no version in use and no OfferUpdate.
+    bool knowsVersionInUse() const { return newest >= 8; }
+    bool namesVersionInUse() const { return (capabilities & oldestIsInUse) != 0; }
+    // Returns the offer of this program in a cluster that uses `version`.
+    ProtocolOffer withVersionInUse(quint16 version) const
+    {
+        return {newest, version, capabilities | oldestIsInUse};
+    }
     // Returns the part of this offer that a node with `peer` can read: version 6 refuses a range.
     ProtocolOffer readableBy(const ProtocolOffer& peer) const;
     friend bool operator==(const ProtocolOffer&, const ProtocolOffer&) = default;
 };
 
-// Returns the newest common version and the common capabilities; nothing if there is no common version.
+// Returns the version of a link and the common capabilities; nothing if there is no common version. The link
+// speaks the version in use if a node names one, and the later one if both do. If neither does, or if one
+// node knows no version in use, it speaks the newest common version.
 std::optional<LinkTerms> commonTerms(const ProtocolOffer& a, const ProtocolOffer& b);
 
 struct Hello {
@@ -72,6 +86,16 @@ struct Hello {
 // Returns the error for nodes without a common version: the versions that each supports, and which node to
 // upgrade. The text makes sense on both nodes.
 Error noCommonVersion(const Hello& self, const Hello& peer);
+
+// Replaces the sender's offer on a link that is up, after its version in use has changed. Layout: magic
+// "RNGO", then the offer as in a hello. No message begins with that magic.
+struct OfferUpdate {
+    ProtocolOffer offer;
+
+    QByteArray encoded() const;
+    // Returns nothing if the bytes are no update.
+    static std::optional<OfferUpdate> decode(QByteArrayView bytes);
+};
 
 // Sent before a link is closed because the peer is not accepted.
 struct Refusal {

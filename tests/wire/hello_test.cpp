@@ -94,6 +94,29 @@ private Q_SLOTS:
         QCOMPARE(terms.value_or(LinkTerms()), (LinkTerms{static_cast<quint16>(version), capabilities}));
     }
 
+    void aLinkSpeaksTheVersionInUse()
+    {
+        const ProtocolOffer program{9, 7, 1};
+        const ProtocolOffer held = program.withVersionInUse(8);
+        QCOMPARE(*commonTerms(held, held), (LinkTerms{8, 1}));
+        QCOMPARE(commonTerms(held, program)->version, 8);
+        QCOMPARE(commonTerms(held, program.withVersionInUse(9))->version, 9);
+        // Version 7 does not know the rule, and both ends must agree.
+        QCOMPARE(commonTerms(program.withVersionInUse(6), {7, 6, 1})->version, 7);
+        QVERIFY(!commonTerms(held, {7, 6, 1}));
+    }
+
+    void anOfferUpdateIsReadOnlyIfItIsWhole()
+    {
+        const OfferUpdate update{ProtocolOffer().withVersionInUse(protocolVersion)};
+        const QByteArray bytes = update.encoded();
+        QCOMPARE(OfferUpdate::decode(bytes)->offer, update.offer);
+        for (qsizetype size = 0; size < bytes.size(); ++size)
+            QVERIFY(!OfferUpdate::decode(bytes.first(size)));
+        QVERIFY(!OfferUpdate::decode(QByteArray(bytes + 'x')));
+        QVERIFY(!OfferUpdate::decode(someHello().encoded()));
+    }
+
     void whoHasNoCommonVersionIsToldWhatToUpgrade()
     {
         Hello self = someHello();
