@@ -77,6 +77,7 @@ public:
     QString listeningAddress() const;
     MemoryBudget& clientMemory() { return m_listener->budget(); }
 
+    HttpListener& listener() { return *m_listener; }
     EventBroadcaster& events() { return m_events; }
     EventMeter& eventMeter() { return m_eventMeter; }
     Router& router() { return m_router; }
@@ -237,6 +238,16 @@ QString HttpServer::listeningAddress() const
 MemoryBudget& HttpServer::clientMemory()
 {
     return m_impl->clientMemory();
+}
+
+void HttpServer::drain()
+{
+    m_impl->listener().drain();
+}
+
+bool HttpServer::hasRequestsInProgress() const
+{
+    return m_impl->listener().hasRequestsInProgress();
 }
 
 void HttpServer::add(RouteFamily family)

@@ -78,6 +78,10 @@ public:
     // succeeded.
     MemoryBudget& clientMemory();
 
+    // See HttpListener::drain. REQUIRES: listen() has succeeded.
+    void drain();
+    bool hasRequestsInProgress() const;
+
     // Adds paths to those of the native API and the dialects. Call this before listen(). Objects that the
     // handlers use must outlive the server.
     void add(RouteFamily family);

@@ -193,6 +193,11 @@ bool HttpConnection::isReading() const
     return m_state == State::Head || m_state == State::Body || m_state == State::Chunks;
 }
 
+bool HttpConnection::hasRequestInProgress() const
+{
+    return m_state != State::Head && m_state != State::Lingering && m_state != State::Closed;
+}
+
 bool HttpConnection::judgeHead()
 {
     switch (m_guard.judge(m_in)) {
@@ -221,6 +226,12 @@ bool HttpConnection::beginRequest()
     }
     if (!admit())
         return false;
+    if (m_listener.isDraining()) {
+        refuse(
+            {ErrorWord::Unavailable, QStringLiteral("This node is stopping or restarting. Nothing was read "
+                                                    "or written. Ask another node.")});
+        return false;
+    }
     if (judged.contentLength > 0 || judged.isChunked)
         return beginBody();
     if (judged.wantsWebSocket) {

@@ -58,6 +58,8 @@ public:
     void flush();
     // Closes the connection if its deadline has passed.
     void checkDeadline(MonoTime now);
+    // True from the end of a request's head until its answer is sent.
+    bool hasRequestInProgress() const;
 
     // Functions for Qt HttpServer.
     qint64 bytesAvailable() const override;

@@ -49,9 +49,9 @@ HttpAnswer HttpConnection::refusalAnswer(const HttpRefusal& refusal)
 void HttpConnection::write(const HttpAnswer& answer, bool withBody, bool keepAlive)
 {
     ++m_serial;
-    m_keepAlive = keepAlive;
+    m_keepAlive = keepAlive && !m_listener.isDraining();
     m_state = State::Writing;
-    m_output.put(answer, withBody, {keepAlive, m_style.correlation.text(), m_browserFields});
+    m_output.put(answer, withBody, {m_keepAlive, m_style.correlation.text(), m_browserFields});
     m_browserFields.clear();
     if (m_style.answered)
         m_style.answered(answer.status);

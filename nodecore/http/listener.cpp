@@ -122,9 +122,21 @@ void HttpListener::forget(HttpConnection* connection)
     m_connections.pop_back();
 }
 
+void HttpListener::drain()
+{
+    m_isDraining = true;
+    close();
+}
+
+bool HttpListener::hasRequestsInProgress() const
+{
+    return std::ranges::any_of(m_connections, &HttpConnection::hasRequestInProgress);
+}
+
 void HttpListener::sweep()
 {
-    resumeAccepting();
+    if (isListening())
+        resumeAccepting();
     if (m_connections.empty()) {
         m_isOutOfDescriptors = false;
         m_sweeper.stop();

@@ -58,6 +58,12 @@ public:
     int connectionCount() const { return static_cast<int>(m_connections.size()); }
     MemoryBudget& budget() { return m_budget; }
 
+    // Stops listening. Requests that have begun are answered; later ones get 503 and are not carried out.
+    // Each connection ends after its next answer.
+    void drain();
+    bool isDraining() const { return m_isDraining; }
+    bool hasRequestsInProgress() const;
+
     static MonoTime now();
     // Calls the connection's flush() at the end of this turn of the event loop.
     void flushLater(HttpConnection* connection) { m_toFlush.push_back(connection); }
@@ -77,6 +83,7 @@ private:
     HostPolicy m_hosts;
     MemoryBudget m_budget;
     bool m_isOutOfDescriptors = false;
+    bool m_isDraining = false;
     std::vector<HttpConnection*> m_connections;
     std::vector<HttpConnection*> m_toFlush; // null for connections that have ended
     QTimer m_sweeper;

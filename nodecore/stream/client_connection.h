@@ -24,6 +24,8 @@ public:
     void flush();
     // Closes the connection if the client is too slow.
     void checkDeadline(MonoTime now);
+    // Takes no further request, and closes the connection once the answers are sent.
+    void closeWhenSent();
 
 protected:
     // port must outlive the connection.
@@ -54,8 +56,6 @@ protected:
     int calls() const { return m_calls; }
 
     void send(QByteArrayView answer);
-    // Closes the connection once the answers are sent.
-    void closeWhenSent();
     // Logs why the client's connection is closed.
     void refuse(const QString& why);
     void close();

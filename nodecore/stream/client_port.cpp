@@ -120,9 +120,17 @@ void ClientPort::flushAll()
     m_toFlush.clear();
 }
 
+void ClientPort::drain()
+{
+    close();
+    for (ClientConnection* connection : m_connections)
+        connection->closeWhenSent();
+}
+
 void ClientPort::sweep()
 {
-    resumeAccepting();
+    if (isListening())
+        resumeAccepting();
     if (m_connections.empty()) {
         m_turnsAway = false;
         m_sweeper.stop();

@@ -39,6 +39,10 @@ public:
     // The host as it was given, and the actual port.
     QString listeningAddress() const;
 
+    // Stops listening, and closes each connection when its requests in progress are answered.
+    void drain();
+    bool hasConnections() const { return !m_connections.empty(); }
+
     // For connections.
     const QString& protocol() const { return m_protocol; }
     const ClientPortOptions& limits() const { return m_options; }
