@@ -9,6 +9,7 @@
 #include "nodecore/host/system_clock.h"
 #include "nodecore/host/system_random.h"
 #include "nodecore/host/system_worker.h"
+#include "nodecore/host/upgrade/upgrade_routes.h"
 #include "nodecore/peer/datagrams.h"
 #include "nodecore/stream/address.h"
 #include "nodecore/stream/reserved_port.h"
@@ -38,7 +39,8 @@ public:
     // PeerHandler
     Hello hello() const override { return node->hello(); }
     std::optional<Error> judge(const Hello& peer) const override { return node->judge(peer); }
-    void linkUp(const Hello& peer) override { node->linkUp(peer); }
+    void linkUp(const Hello& peer) override;
+    void offerChanged(NodeId peer, const ProtocolOffer& offer) override { protocol->peerOffers(peer, offer); }
     void linkDown(NodeId peer) override;
     bool receive(NodeId from, QByteArrayView message) override;
     void refused(const QString& address, const Refusal& why) override;
@@ -59,6 +61,7 @@ public:
     std::unique_ptr<NodeFaults> faults; // null: the node uses the real ports
     std::unique_ptr<Node> node;
     std::unique_ptr<AccessControl> access;
+    std::unique_ptr<ClusterProtocol> protocol;
     std::unique_ptr<HttpServer> http;
     std::unique_ptr<AvroServer> avro;  // null: disabled
     std::unique_ptr<RespServer> redis; // null: disabled
@@ -66,6 +69,7 @@ public:
 private:
     Result<void> listenToPeers();
     Result<void> controlAccess();
+    Result<void> serveUpgrades();
     Result<void> serveAvro();
     Result<void> serveRedis();
     void receiveDatagram(const QString& from, QByteArrayView datagram);
@@ -193,6 +197,8 @@ Result<void> NodeHost::Impl::open()
     httpOptions.warn = [this](const QString& line) { log.write({Severity::Warning, "http", line}); };
     httpOptions.allowedHosts.append(HostPort::parse(node->config().httpAddress).value_or(HostPort{}).host);
     http = std::make_unique<HttpServer>(*node, httpOptions);
+    if (const auto served = serveUpgrades(); !served)
+        return served;
     auto listening = http->listen(httpAddress->toString());
     if (listening && !options.avroAddress.isEmpty())
         listening = serveAvro();
@@ -210,6 +216,20 @@ Result<void> NodeHost::Impl::controlAccess()
     return AccessControl::create(options.access, options.node.name, {*node, replicas, clock, log},
                                  std::make_unique<SystemWorker>())
         .map([this](std::unique_ptr<AccessControl> made) { access = std::move(made); });
+}
+
+Result<void> NodeHost::Impl::serveUpgrades()
+{
+    const Result<VersionInUse> inUse = recallVersionInUse(store, options.peers.speaks);
+    if (!inUse)
+        return tl::make_unexpected(inUse.error());
+    const ClusterProtocolPorts used{.cluster = *node, .transport = transport, .store = store, .log = log};
+    protocol = std::make_unique<ClusterProtocol>(used, options.peers.speaks, *inUse);
+    http->add(upgradeRoutes({.protocol = *protocol,
+                             .names = *node,
+                             .process = node->hello().process,
+                             .restart = options.restart}));
+    return {};
 }
 
 Result<void> NodeHost::Impl::serveAvro()
@@ -242,6 +262,7 @@ void NodeHost::Impl::start()
     // and callbacks of the store all run before its end.
     m_turnEnd = std::make_unique<TurnEnd>([this] { turnEnded(); });
     doors->startWarnings();
+    protocol->start();
     node->start();
     transport.attach(this);
     datagrams.setReceiver(
@@ -263,8 +284,15 @@ NodePorts NodeHost::Impl::ports()
     return {clock, random, transport, store, *this, datagrams, log, &worker};
 }
 
+void NodeHost::Impl::linkUp(const Hello& peer)
+{
+    protocol->peerOffers(peer.node, peer.offer);
+    node->linkUp(peer);
+}
+
 void NodeHost::Impl::linkDown(NodeId peer)
 {
+    protocol->linkDown(peer);
     if (faults)
         faults->transport().linkLost(peer);
     node->linkDown(peer);
@@ -289,6 +317,7 @@ void NodeHost::Impl::turnEnded()
     watchStore();
     if (!m_wasServing && node->isServing()) {
         m_wasServing = true;
+        protocol->followPeers();
         Q_EMIT host->serving();
     }
     if (!m_wasRemoved && node->isDismissed()) {
@@ -382,6 +411,22 @@ void NodeHost::writeMetrics(MetricWriter& to)
 {
     m_impl->http->writeMetrics(to, *m_impl->node);
     m_impl->node->measureLinks(); // for the next call
+}
+
+void NodeHost::drain()
+{
+    m_impl->http->drain();
+    if (m_impl->avro)
+        m_impl->avro->drain();
+    if (m_impl->redis)
+        m_impl->redis->drain();
+}
+
+bool NodeHost::isDrained() const
+{
+    const auto isIdle = [](const ClientPort* port) { return port == nullptr || !port->hasConnections(); };
+    return !m_impl->http->hasRequestsInProgress() && isIdle(m_impl->avro.get()) &&
+           isIdle(m_impl->redis.get());
 }
 
 Node& NodeHost::node()

@@ -6,6 +6,7 @@
 #include "nodecore/access/access_options.h"
 #include "nodecore/api/http_server.h"
 #include "nodecore/api/resp/commands.h"
+#include "nodecore/host/upgrade/restart_hook.h"
 #include "nodecore/node/node.h"
 #include "nodecore/peer/transport.h"
 #include "nodecore/tls/files.h"
@@ -32,6 +33,7 @@ struct NodeHostOptions {
     std::optional<TlsFiles> tls;
     bool insecure = false;
     AccessOptions access;
+    RestartHook restart; // for POST /api/v1/restart; may be empty
     // Address for Bitacora's Avro protocol; empty: disabled.
     QString avroAddress;
     // Address for clients of Redis; empty: disabled.
@@ -59,6 +61,10 @@ public:
     void reloadTls();
     // Writes the metrics that GET /metrics shows.
     void writeMetrics(MetricWriter& to);
+    // Closes the ports for clients, and takes no further request on open connections. The node continues to
+    // answer requests in progress, and its peers. Ask for the addresses before.
+    void drain();
+    bool isDrained() const; // no client waits for an answer
 
     Node& node();
     const Node& node() const;

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Whole nodes, with sockets, in one process.
+#include "nodecore/host/upgrade/version_in_use.h"
 #include "tests/support/hosted_node.h"
 #include "tests/support/no_log.h"
 
@@ -17,6 +18,23 @@ namespace {
 Key key(const char* text)
 {
     return *Key::fromBytes(text);
+}
+
+constexpr VersionInUse onPrevious{protocolVersion - 1, true};
+constexpr VersionInUse onNewest{protocolVersion, true};
+
+auto recorded(VersionInUse inUse)
+{
+    return [inUse](NodeHostOptions&, MemoryStore& store) {
+        WriteBatch batch;
+        rememberVersionInUse(batch, inUse);
+        store.write(std::move(batch), [](const Result<void>&) {});
+    };
+}
+
+VersionInUse recordOf(HostedNode& node)
+{
+    return recallVersionInUse(node.store, ProtocolOffer()).value_or(VersionInUse());
 }
 
 } // namespace
@@ -91,6 +109,66 @@ private Q_SLOTS:
                 QTRY_COMPARE(siblings, size_t{1});
             }
         }
+    }
+
+    void aNewClusterUsesTheNewestProtocol()
+    {
+        HostedNode n1(QStringLiteral("n1"), {});
+        HostedNode n2(QStringLiteral("n2"), {n1.host->peerAddress()});
+        QTRY_COMPARE_WITH_TIMEOUT(recordOf(n2), onNewest, 20'000);
+        QCOMPARE(recordOf(n1), onNewest);
+    }
+
+    // n1 has no --join, as a founder that has lost its disk during an upgrade.
+    void anEmptyFolderAdoptsTheVersionInUse()
+    {
+        HostedNode n1(QStringLiteral("n1"), {});
+        HostedNode n2(QStringLiteral("n2"), {n1.host->peerAddress()}, recorded(onPrevious));
+        QTRY_COMPARE_WITH_TIMEOUT(recordOf(n1), onPrevious, 20'000);
+        QCOMPARE(recordOf(n2), onPrevious);
+    }
+
+    void twoNewcomersSettleNoVersion()
+    {
+        const VersionInUse fresh{protocolVersion, false};
+        QCOMPARE(afterMeeting(fresh, OwnRole::Newcomer, ProtocolOffer()), fresh);
+    }
+
+    void aMemberThatMissedTheFinalizationFollows()
+    {
+        HostedNode n1(QStringLiteral("n1"), {}, recorded(onNewest));
+        HostedNode n2(QStringLiteral("n2"), {n1.host->peerAddress()}, recorded(onPrevious));
+        QTRY_COMPARE_WITH_TIMEOUT(recordOf(n2), onNewest, 20'000);
+        QCOMPARE(recordOf(n1), onNewest);
+    }
+
+    void aFolderOfALaterProtocolIsRefused()
+    {
+        NodeHostOptions unused;
+        MemoryStore store(MemoryStore::Commit::AtOnce);
+        recorded({protocolVersion + 1, true})(unused, store);
+        QCOMPARE(recallVersionInUse(store, ProtocolOffer()).error().code, ErrorCode::Newer);
+    }
+
+    // The bytes are a sibling set of format 1, with the value "hi".
+    void aRecordOfThePreviousFormatIsServed()
+    {
+        const Key old = key("old");
+        HostedNode n1(QStringLiteral("n1"), {}, [&old](NodeHostOptions& options, MemoryStore& store) {
+            options.node.replicas = 1;
+            WriteBatch batch;
+            batch.putObject(slotOf(Partitioner::Md5, old), old,
+                            QByteArray::fromHex("01010203040506070802060200010400026869"), true);
+            store.write(std::move(batch), [](const Result<void>&) {});
+        });
+        QTRY_VERIFY(n1.node().isServing());
+        QByteArrayList values;
+        n1.node().get({old, {}}, [&values](const RequestResult<GetResponse>& result) {
+            QVERIFY(result);
+            for (const Sibling& sibling : result->siblings.siblings())
+                values.append(sibling.value);
+        });
+        QTRY_VERIFY(values.contains("hi"));
     }
 
     void whenANodeGoesTheOthersNotice()

@@ -1,0 +1,24 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The paths and fields of the API for upgrades and restarts (API.md, Upgrades).
+#pragma once
+
+#include "nodecore/api/words/field.h"
+
+namespace ringmaster {
+
+inline constexpr QLatin1StringView versionsPath("/api/v1/cluster/versions");
+inline constexpr QLatin1StringView finalizePath("/api/v1/cluster/finalize");
+inline constexpr QLatin1StringView restartPath("/api/v1/restart");
+
+namespace field {
+
+inline constexpr QLatin1StringView cannotFinalize("cannot_finalize");
+inline constexpr QLatin1StringView linkProtocol("link_protocol");
+inline constexpr QLatin1StringView newestProtocol("newest_protocol");
+inline constexpr QLatin1StringView oldestProtocol("oldest_protocol");
+inline constexpr QLatin1StringView processId("process_id");
+inline constexpr QLatin1StringView protocolInUse("protocol_in_use");
+
+} // namespace field
+
+} // namespace ringmaster

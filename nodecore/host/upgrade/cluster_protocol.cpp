@@ -1,0 +1,95 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "nodecore/host/upgrade/cluster_protocol.h"
+
+#include "nodecore/members/member_stages.h"
+
+namespace ringmaster {
+
+ClusterProtocol::ClusterProtocol(const ClusterProtocolPorts& ports, const ProtocolOffer& program,
+                                 VersionInUse recalled)
+    : m_ports(ports)
+    , m_program(program)
+    , m_durable(recalled)
+    , m_latest(recalled)
+{}
+
+ProtocolOffer ClusterProtocol::offer() const
+{
+    if (!m_durable.isSettled || !m_program.knowsVersionInUse())
+        return m_program;
+    return m_program.withVersionInUse(m_durable.version);
+}
+
+void ClusterProtocol::start()
+{
+    m_ports.transport.setOffer(offer());
+    if (!m_latest.isSettled)
+        record(m_latest, [](const Result<void>&) {});
+}
+
+void ClusterProtocol::peerOffers(NodeId peer, const ProtocolOffer& offer)
+{
+    m_offers[peer] = offer;
+    followPeers();
+}
+
+void ClusterProtocol::followPeers()
+{
+    const OwnRole role = m_ports.cluster.state() == MemberState::Ready ? OwnRole::Member : OwnRole::Newcomer;
+    VersionInUse next = m_latest;
+    for (const auto& [peer, offer] : m_offers)
+        next = afterMeeting(next, role, offer);
+    if (next != m_latest)
+        record(next, [](const Result<void>&) {}); // after a failure the next link tries again
+}
+
+void ClusterProtocol::finalize(Store::WriteDone done)
+{
+    const Result<quint16> version = versionToFinalize(members());
+    if (!version)
+        return done(tl::make_unexpected(version.error()));
+    record({*version, true}, std::move(done));
+}
+
+void ClusterProtocol::record(VersionInUse next, Store::WriteDone done)
+{
+    if (!m_program.knowsVersionInUse())
+        return done({});
+    m_latest = next;
+    WriteBatch batch;
+    rememberVersionInUse(batch, next);
+    m_ports.store.write(std::move(batch), [this, next, done = std::move(done)](const Result<void>& written) {
+        if (!written) {
+            m_latest = m_durable;
+        } else if (std::exchange(m_durable, next) != next) {
+            m_ports.transport.setOffer(offer());
+            m_ports.log.write({Severity::Info,
+                               "protocol-in-use",
+                               QStringLiteral("the cluster uses peer protocol {version}"),
+                               {{"version", next.version}}});
+        }
+        done(written);
+    });
+}
+
+std::vector<MemberProtocol> ClusterProtocol::members() const
+{
+    std::vector<MemberProtocol> members;
+    for (const MemberView& view : m_ports.cluster.members().members) {
+        if (isFormer(view.member))
+            continue;
+        const NodeId id = view.member.id;
+        MemberProtocol member{.name = view.member.name,
+                              .software = view.member.software,
+                              .offer = std::nullopt,
+                              .link = m_ports.transport.termsWith(id).version};
+        if (id == m_ports.cluster.id())
+            member.offer = offer();
+        else if (view.reachable && m_offers.contains(id))
+            member.offer = m_offers.at(id);
+        members.push_back(std::move(member));
+    }
+    return members;
+}
+
+} // namespace ringmaster

@@ -1,0 +1,55 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Keeps a node's version in use: stores it, offers it to peers once it is durable, and follows the peers'
+// offers. So a finalization spreads from one node over the links, also to members that return later.
+//
+// Runs on the node's thread.
+#pragma once
+
+#include "nodecore/host/upgrade/version_in_use.h"
+#include "nodecore/node/services.h"
+#include "nodecore/peer/transport.h"
+
+#include <map>
+
+namespace ringmaster {
+
+// All must outlive the ClusterProtocol. The store must not run callbacks after it is destroyed.
+struct ClusterProtocolPorts {
+    const ClusterSight& cluster;
+    PeerTransport& transport;
+    Store& store;
+    Log& log;
+};
+
+class ClusterProtocol {
+public:
+    // program: all that this program speaks. If it knows no version in use, nothing is stored or offered.
+    // recalled: from recallVersionInUse().
+    ClusterProtocol(const ClusterProtocolPorts& ports, const ProtocolOffer& program, VersionInUse recalled);
+
+    // Call this before the node starts, so that no new store has an actor but no version.
+    void start();
+    // A link is up, or its peer has changed its offer.
+    void peerOffers(NodeId peer, const ProtocolOffer& offer);
+    void linkDown(NodeId peer) { m_offers.erase(peer); }
+    // Applies the peers' offers again. Call this when the node has begun to serve.
+    void followPeers();
+
+    quint16 inUse() const { return m_durable.version; }
+    std::vector<MemberProtocol> members() const; // by name, including this node
+    // Raises the version in use to the newest one of all members. Calls done when that is durable on this
+    // node, or with the error of versionToFinalize() or of the store.
+    void finalize(Store::WriteDone done);
+
+private:
+    ProtocolOffer offer() const;
+    void record(VersionInUse next, Store::WriteDone done);
+
+    ClusterProtocolPorts m_ports;
+    ProtocolOffer m_program;
+    VersionInUse m_durable;
+    VersionInUse m_latest;                    // may still be on its way to the disk
+    std::map<NodeId, ProtocolOffer> m_offers; // of linked peers
+};
+
+} // namespace ringmaster
