@@ -150,6 +150,9 @@ const QList<OptionSpec>& processSpecs()
          {},
          QStringLiteral("let clients cut links, fill the disk and pause the node (POST /api/v1/faults); for "
                         "demos and tests")},
+        {QStringLiteral("offer-protocol"), QStringLiteral("VERSION"),
+         QStringLiteral("offer other nodes no newer peer protocol than this, as an older ringnode does; for "
+                        "tests of upgrades")},
         {QStringLiteral("allow-clear-cache"),
          {},
          QStringLiteral(
@@ -206,9 +209,14 @@ ProgramText nodeText()
         QStringLiteral("Options may also be set in the environment (RINGNODE_READ_QUORUM=2) and in the "
                        "--config file (read-quorum = 2). The command line overrides the environment, and the "
                        "environment overrides the file.\nThe log goes to standard error, one line per event. "
-                       "The first SIGTERM or SIGINT stops the node cleanly, the second one immediately.");
+                       "The first SIGTERM or SIGINT stops the node after it has answered the requests in "
+                       "progress, the second one immediately.");
     for (const OptionSpec& spec : nodeOptionSpecs())
         text.options.append({{spec.name}, spec.argument, spec.help});
+    text.options.append(
+        {{QStringLiteral("check")},
+         {},
+         QStringLiteral("only check the options, and show the version and the peer protocols")});
     text.options.append({{QStringLiteral("help")}, {}, QStringLiteral("show this")});
     text.options.append({{QStringLiteral("version")}, {}, QStringLiteral("show the version")});
     text.exitCodes = {

@@ -255,6 +255,12 @@ void readFlags(ValueReader& from, NodeOptions& to)
     to.host.node.trustsCopy = readFlag(from, QStringLiteral("trust-copy"));
 }
 
+void readProtocol(ValueReader& from, NodeOptions& to)
+{
+    to.host.peers.speaks.newest = static_cast<quint16>(from.number(
+        QStringLiteral("offer-protocol"), protocolVersion, oldestProtocolVersion, protocolVersion));
+}
+
 void readReaping(ValueReader& from, NodeOptions& to)
 {
     using std::chrono::duration_cast;
@@ -305,6 +311,13 @@ Result<NodeCommand> parseNodeCommand(const QStringList& arguments, const QMap<QS
         command.action = NodeCommand::Action::ShowHelp;
         return command;
     }
+    if (QStringList rest = arguments; rest.removeAll(QStringLiteral("--check")) > 0) {
+        rest.removeAll(QStringLiteral("--version")); // see NextProgram::check
+        auto checked = parseNodeCommand(rest, environment, readFile);
+        if (checked)
+            checked->action = NodeCommand::Action::Check;
+        return checked;
+    }
     if (arguments.contains(QStringLiteral("--version"))) {
         command.action = NodeCommand::Action::ShowVersion;
         return command;
@@ -337,6 +350,7 @@ Result<NodeCommand> parseNodeCommand(const QStringList& arguments, const QMap<QS
     readReaping(reader, command.options);
     readUpkeep(reader, command.options);
     readFlags(reader, command.options);
+    readProtocol(reader, command.options);
     readLogging(reader, command.options);
     readAccessOptions(reader, command.options);
     command.options.telemetry = readTelemetry(reader, readFile);

@@ -25,9 +25,9 @@ struct NodeOptions {
 };
 
 struct NodeCommand {
-    enum class Action { Run, ShowHelp, ShowVersion };
+    enum class Action { Run, Check, ShowHelp, ShowVersion };
     Action action = Action::Run;
-    NodeOptions options; // valid if action is Run
+    NodeOptions options; // valid if action is Run or Check
     QStringList warnings;
 };
 

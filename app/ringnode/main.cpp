@@ -94,7 +94,7 @@ void useJournalIfPresent(cli::EventLog& log, const cli::NodeOptions& options)
     log.silenceStandardError();
 }
 
-int run(const cli::NodeCommand& command)
+int run(const cli::NodeCommand& command, const QStringList& arguments)
 {
     cli::EventLog log(command.options.logFormat, command.options.logLevel, command.options.host.node.name);
     Telemetry telemetry(command.options, log);
@@ -103,7 +103,7 @@ int run(const cli::NodeCommand& command)
     qInstallMessageHandler(logQtMessage);
     for (const QString& warning : command.warnings)
         log.write({Severity::Warning, "options", warning});
-    const NodeExitCode code = NodeProgram(command.options, log, telemetry).run();
+    const NodeExitCode code = NodeProgram(command.options, arguments, log, telemetry).run();
     telemetry.flush();
     programLog = nullptr;
     return static_cast<int>(code);
@@ -116,9 +116,10 @@ int main(int argc, char* argv[])
     cli::occupyStandardStreams();
     prepareProcess();
     QCoreApplication application(argc, argv);
-    const auto command = cli::programArguments(argc, argv).and_then([](const QStringList& arguments) {
-        return cli::parseNodeCommand(arguments, environment(), readConfigFile);
-    });
+    const auto arguments = cli::programArguments(argc, argv);
+    if (!arguments)
+        return usageError(arguments.error());
+    const auto command = cli::parseNodeCommand(*arguments, environment(), readConfigFile);
     if (!command)
         return usageError(command.error());
     switch (command->action) {
@@ -126,8 +127,10 @@ int main(int argc, char* argv[])
         return print(cli::helpOf(cli::nodeText(), cli::helpColumns()) + QLatin1Char('\n'));
     case cli::NodeCommand::Action::ShowVersion:
         return print(QStringLiteral("ringnode " RINGMASTER_VERSION "\n"));
+    case cli::NodeCommand::Action::Check:
+        return print(NextProgram::checkAnswer(command->options.host.peers.speaks.newest));
     case cli::NodeCommand::Action::Run:
         break;
     }
-    return run(*command);
+    return run(*command, *arguments);
 }

@@ -28,8 +28,9 @@ constexpr std::chrono::seconds readyWithin{5};
 
 } // namespace
 
-NodeProgram::NodeProgram(cli::NodeOptions options, cli::EventLog log, Telemetry& telemetry)
+NodeProgram::NodeProgram(cli::NodeOptions options, QStringList arguments, cli::EventLog log, Telemetry& telemetry)
     : m_options(std::move(options))
+    , m_arguments(std::move(arguments))
     , m_log(std::move(log))
     , m_telemetry(telemetry)
 {
@@ -45,8 +46,10 @@ NodeProgram::~NodeProgram()
 
 NodeExitCode NodeProgram::run()
 {
-    const NodeExitCode code = runUntilStopped();
+    NodeExitCode code = runUntilStopped();
     m_log.writeAllRepeats();
+    if (m_next && code == NodeExitCode::Ok && !StopSignals::wasStopAsked())
+        code = refuse(NodeExitCode::Other, m_next->execute());
     LogEntry stopped{Severity::Info, "stopped", {}, {{"exit_code", static_cast<int>(code)}}};
     if (m_foundDamage)
         stopped.fields.emplace_back("store", QStringLiteral("damaged"));
@@ -68,7 +71,7 @@ NodeExitCode NodeProgram::runUntilStopped()
     StopSignals signals_;
     connect(&signals_, &StopSignals::stopAsked, this, [this] {
         m_log.write({Severity::Info, "stopping"});
-        stop(NodeExitCode::Ok);
+        drainAndStop();
     });
     if (const auto failed = m_options.rejoin ? rejoin() : checkDataFolder())
         return *failed;
@@ -243,6 +246,7 @@ std::optional<NodeExitCode> NodeProgram::serve()
     m_options.host.http.process = [folder = m_options.store.directory] { return processStats(folder); };
     m_options.host.http.outboxes = [this] { return m_telemetry.stats(); };
     m_options.host.http.log = &m_log.recent();
+    m_options.host.restart = std::bind_front(&NodeProgram::restartIfPossible, this);
     auto host = NodeHost::create(m_options.host, *m_store, m_log);
     if (!host) {
         const ErrorCode code = host.error().code;
@@ -372,6 +376,7 @@ void NodeProgram::giveUpIfStillRefused()
 
 void NodeProgram::stop(NodeExitCode code)
 {
+    m_drainTimer.stop(); // its code must not replace that of a failure
     QCoreApplication::exit(static_cast<int>(code));
 }
 

@@ -5,6 +5,7 @@
 #include "app/cli/node_options.h"
 #include "app/ringnode/copied_store.h"
 #include "app/ringnode/telemetry.h"
+#include "app/ringnode/next_program.h"
 #include "nodecore/membership/records/identity.h"
 #include "nodecore/sqlite/sqlite_store.h"
 #include "nodecore/supervise/node_exit_code.h"
@@ -19,11 +20,13 @@ namespace ringmaster {
 class NodeProgram : public QObject {
     Q_OBJECT
 public:
-    NodeProgram(cli::NodeOptions options, cli::EventLog log, Telemetry& telemetry);
+    // arguments: those from which the options were parsed.
+    NodeProgram(cli::NodeOptions options, QStringList arguments, cli::EventLog log, Telemetry& telemetry);
     ~NodeProgram() override;
 
     // Runs the node until a signal or a failure ends it. The last line of the log has the exit code, because
-    // a supervisor is not the parent of its nodes. Needs a QCoreApplication.
+    // a supervisor is not the parent of its nodes. Does not return if the node restarts. Needs a
+    // QCoreApplication.
     [[nodiscard]] NodeExitCode run();
 
 private:
@@ -50,16 +53,23 @@ private:
     QString rejoinCommand() const;
     void onRefused(const QString& address, const Refusal& why);
     void giveUpIfStillRefused();
+    void restartIfPossible(quint16 protocolInUse, const std::function<void(Result<void>)>& answer);
+    // Stops with NodeExitCode::Ok when the clients have their answers, or after a time-out.
+    void drainAndStop();
     void stop(NodeExitCode code);
     void close();
 
     cli::NodeOptions m_options;
+    QStringList m_arguments;
     cli::EventLog m_log;
     Telemetry& m_telemetry;
     std::unique_ptr<SqliteStore> m_store;
     std::unique_ptr<CopiedStore> m_copy; // while the node waits for other members
     std::unique_ptr<NodeHost> m_host;
     bool m_joinsAgainWhenRemoved = false;
+    bool m_isCheckingProgram = false;
+    std::optional<NextProgram> m_next; // the node drains in order to restart
+    QTimer m_drainTimer;               // runs while the node drains
     QTimer m_refusalTimer;
     QString m_refusal;
     bool m_foundDamage = false; // the node ends because its store is damaged

@@ -46,6 +46,11 @@ StopSignals::StopSignals(QObject* parent)
     ::sigaction(SIGINT, &action, nullptr);
 }
 
+bool StopSignals::wasStopAsked()
+{
+    return wasAsked;
+}
+
 StopSignals::~StopSignals()
 {
     if (m_readEnd < 0)

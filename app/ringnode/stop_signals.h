@@ -13,6 +13,9 @@ public:
     explicit StopSignals(QObject* parent = nullptr);
     ~StopSignals() override;
 
+    // True once a signal has arrived in this process, even if no event loop has delivered it.
+    static bool wasStopAsked();
+
 Q_SIGNALS:
     void stopAsked();
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/cli/node_option_specs.h"
 #include "app/cli/node_options.h"
+#include "app/cli/restart/restart_arguments.h"
 #include "app/cli/text/help_text.h"
 
 #include <QTest>
@@ -51,6 +52,24 @@ private Q_SLOTS:
         QCOMPARE(node.reap.quiet, Duration(std::chrono::seconds(10)));
         QCOMPARE(command->options.store.durability, Durability::Fsync);
         QVERIFY(command->warnings.isEmpty());
+    }
+
+    void aRestartKeepsFreePortsAndEndsOptionsForOneStart()
+    {
+        const QString line = least + QStringLiteral("--rejoin --http localhost:0 --redis=[::1]:0 --avro a:5");
+        const Environment environment{{QStringLiteral("RINGNODE_TRUST_COPY"), QStringLiteral("true")}};
+        const QStringList next =
+            restartArguments(line.split(QLatin1Char(' ')), parse(line, environment)->options,
+                             {.http = QStringLiteral("127.0.0.1:40001"),
+                              .peer = QStringLiteral("127.0.0.1:7101"),
+                              .avro = QStringLiteral("a:5"),
+                              .redis = QStringLiteral("[::1]:40002")});
+        QCOMPARE(next.join(QLatin1Char(' ')),
+                 least +
+                     QStringLiteral("--avro a:5 --http=localhost:40001 --redis=[::1]:40002 --rejoin=false "
+                                    "--trust-copy=false"));
+        const auto again = parseNodeCommand(next, environment, noFile);
+        QVERIFY(again && !again->options.rejoin && !again->options.host.node.trustsCopy);
     }
 
     void everyOptionIsUnderstood()

@@ -1,0 +1,46 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "app/cli/restart/restart_arguments.h"
+
+#include "nodecore/stream/address.h"
+
+namespace ringmaster::cli {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+// option: with its dashes. words: 1 for a flag, 2 for an option whose value is the next argument.
+void overrideOption(QStringList& arguments, const QString& option, int words, const QString& value)
+{
+    if (const qsizetype at = arguments.indexOf(option); at >= 0)
+        arguments.remove(at, std::min<qsizetype>(words, arguments.size() - at));
+    const QString prefix = option + u'=';
+    arguments.removeIf([&prefix](const QString& argument) { return argument.startsWith(prefix); });
+    arguments.append(prefix + value);
+}
+
+void keepPort(QStringList& arguments, const QString& option, const QString& given, const QString& actual)
+{
+    const auto asked = HostPort::parse(given);
+    const auto used = HostPort::parse(actual);
+    if (asked && used && asked->port == 0)
+        overrideOption(arguments, option, 2, HostPort{asked->host, used->port}.toString());
+}
+
+} // namespace
+
+QStringList restartArguments(QStringList arguments, const NodeOptions& options,
+                             const ListeningAddresses& listening)
+{
+    keepPort(arguments, u"--http"_s, options.host.node.httpAddress, listening.http);
+    keepPort(arguments, u"--peer"_s, options.host.node.peerAddress, listening.peer);
+    keepPort(arguments, u"--avro"_s, options.host.avroAddress, listening.avro);
+    keepPort(arguments, u"--redis"_s, options.host.redisAddress, listening.redis);
+    if (options.rejoin)
+        overrideOption(arguments, u"--rejoin"_s, 1, u"false"_s);
+    if (options.host.node.trustsCopy)
+        overrideOption(arguments, u"--trust-copy"_s, 1, u"false"_s);
+    return arguments;
+}
+
+} // namespace ringmaster::cli

@@ -1,0 +1,65 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// NodeProgram: draining before a stop, and restarts.
+#include "app/cli/restart/restart_arguments.h"
+#include "app/ringnode/node_program.h"
+
+#include <QDeadlineTimer>
+
+namespace ringmaster {
+
+namespace {
+
+// Longer than a request's default deadline, and shorter than the 10 s after which a supervisor kills a node.
+constexpr std::chrono::seconds drainTimeout{6};
+constexpr std::chrono::milliseconds drainCheckInterval{5};
+
+} // namespace
+
+void NodeProgram::restartIfPossible(quint16 protocolInUse, const std::function<void(Result<void>)>& answer)
+{
+    if (m_isCheckingProgram || m_drainTimer.isActive())
+        return answer(
+            failure(ErrorCode::Conflict, QStringLiteral("The node is already restarting or stopping.")));
+    if (m_joinsAgainWhenRemoved)
+        return answer(
+            failure(ErrorCode::Conflict,
+                    QStringLiteral("The node is handing over its data in order to join again. Restart "
+                                   "it when it has joined.")));
+    const NextProgram next(cli::restartArguments(m_arguments, m_options,
+                                                 {.http = m_host->httpAddress(),
+                                                  .peer = m_host->peerAddress(),
+                                                  .avro = m_host->avroAddress(),
+                                                  .redis = m_host->redisAddress()}));
+    m_isCheckingProgram = true;
+    // The host is the context, because `answer` uses it.
+    next.check(protocolInUse, m_host.get(), [this, next, answer](const Result<void>& checked) {
+        m_isCheckingProgram = false;
+        answer(checked);
+        if (!checked)
+            return m_log.write({Severity::Warning, "restart-refused", checked.error().message});
+        m_log.write({Severity::Info, "restarting", {}, {{"program", next.path()}}});
+        m_next = next;
+        drainAndStop();
+    });
+}
+
+void NodeProgram::drainAndStop()
+{
+    if (!m_host)
+        return stop(NodeExitCode::Ok);
+    if (m_drainTimer.isActive())
+        return;
+    m_host->drain();
+    connect(&m_drainTimer, &QTimer::timeout, this, [this, deadline = QDeadlineTimer(drainTimeout)] {
+        const bool isDrained = !m_host || m_host->isDrained();
+        if (!isDrained && !deadline.hasExpired())
+            return;
+        if (!isDrained)
+            m_log.write({Severity::Warning, "not-drained",
+                         QStringLiteral("closing the connections of clients that still wait for an answer")});
+        stop(NodeExitCode::Ok);
+    });
+    m_drainTimer.start(drainCheckInterval);
+}
+
+} // namespace ringmaster
