@@ -62,6 +62,7 @@ target_link_libraries(ringmaster_outside PRIVATE OpenSSL::SSL)
 ringmaster_library(ringmaster_programs
     ROOMS api host client load recorder records staleness check supervise remote scenario
         backup
+        rolling
     LIBS ringmaster_outside ringmaster_history ringmaster_recording
     HEADERS SAME_AS ringmaster_outside)
 

@@ -89,6 +89,7 @@ ringmaster_tests(tls unit)
 ringmaster_tests(restore unit)
 ringmaster_tests(backup unit)
 ringmaster_tests(telemetry unit)
+ringmaster_tests(rolling unit)
 # Some 4 000 runs over a disk that fails at every point: they wait for real syncs.
 set_tests_properties(sqlite_torture_test PROPERTIES TIMEOUT 900
     ENVIRONMENT "${test_environment};QTEST_FUNCTION_TIMEOUT=880000")

@@ -1,0 +1,52 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "nodecore/rolling/cluster_versions.h"
+
+#include "nodecore/api/words/upgrade_words.h"
+#include "nodecore/client/answer_reader.h"
+
+#include <algorithm>
+
+namespace ringmaster {
+
+const ClusterVersions::Member* ClusterVersions::member(const QString& name) const
+{
+    const auto found = std::ranges::find(members, name, &Member::name);
+    return found == members.end() ? nullptr : &*found;
+}
+
+int ClusterVersions::newestProtocol() const
+{
+    int newest = inUse;
+    for (const Member& each : members)
+        newest = std::max(newest, each.newestProtocol);
+    return newest;
+}
+
+bool ClusterVersions::isFinalized() const
+{
+    const int newest = newestProtocol();
+    return std::ranges::all_of(members,
+                               [newest](const Member& each) { return each.oldestProtocol == newest; });
+}
+
+Parsed<ClusterVersions> versionsFrom(const QJsonObject& object)
+{
+    constexpr qsizetype mostMembers = 4096;
+    constexpr qsizetype longestReason = mostMembers * maxWordLength;
+    AnswerReader reader(object, {});
+    ClusterVersions versions;
+    versions.process = reader.requiredText(field::processId, maxWordLength);
+    reader.require(field::protocolInUse);
+    versions.inUse = reader.smallInteger(field::protocolInUse, 0);
+    versions.cannotFinalize = reader.text(field::cannotFinalize, longestReason, {});
+    reader.each(field::members, mostMembers, [&versions](AnswerReader& member) {
+        versions.members.append({.name = member.requiredText(field::name, maxNameLength),
+                                 .program = member.text(field::version, maxNameLength, {}),
+                                 .oldestProtocol = member.smallInteger(field::oldestProtocol, 0),
+                                 .newestProtocol = member.smallInteger(field::newestProtocol, 0),
+                                 .linkProtocol = member.smallInteger(field::linkProtocol, 0)});
+    });
+    return finished(reader, std::move(versions));
+}
+
+} // namespace ringmaster

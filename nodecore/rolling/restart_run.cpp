@@ -1,0 +1,67 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "nodecore/rolling/restart_run.h"
+
+#include "nodecore/api/words/upgrade_words.h"
+
+#include <QTimer>
+
+namespace ringmaster {
+
+namespace {
+
+constexpr std::chrono::milliseconds surveyInterval{200};
+
+} // namespace
+
+RestartRun::RestartRun(const QList<MemberSnapshot>& members, RollingRestart plan, QObject* parent)
+    : QObject(parent)
+    , m_state(std::move(plan))
+    , m_surveyor(members)
+{}
+
+void RestartRun::start()
+{
+    m_clock.start();
+    proceed();
+}
+
+void RestartRun::cancel()
+{
+    m_state.cancel();
+    proceed();
+}
+
+void RestartRun::survey()
+{
+    if (m_state.isOver())
+        return;
+    m_surveyor.survey([this](const ClusterSurvey& survey) {
+        m_state.observe(survey, RollingRestart::Time(m_clock.elapsed()));
+        proceed();
+    });
+}
+
+void RestartRun::askToRestart()
+{
+    m_surveyor.clientOf(m_state.node())
+        .post(restartPath, {}, this, [this](const ClientResult<QJsonObject>& answer) {
+            // If only the answer is lost, the next surveys show whether the node restarts.
+            if (answer || answer.error().mayExist)
+                m_state.restartAccepted(RollingRestart::Time(m_clock.elapsed()));
+            else
+                m_state.restartRefused(answer.error().message);
+            proceed();
+        });
+}
+
+void RestartRun::proceed()
+{
+    if (m_state.stage() == RollingRestart::Stage::Asking)
+        askToRestart();
+    else if (!m_state.isOver())
+        QTimer::singleShot(surveyInterval, this, &RestartRun::survey);
+    if (std::exchange(m_reported, m_state.status()) != m_state.status())
+        Q_EMIT changed();
+}
+
+} // namespace ringmaster

@@ -1,0 +1,154 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "nodecore/rolling/surveyor.h"
+
+#include "nodecore/api/words/upgrade_words.h"
+#include "nodecore/client/snapshot_builder.h"
+#include "nodecore/rolling/cluster_versions.h"
+
+namespace ringmaster {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+using SurveyAnswer = ClientResult<QJsonObject>;
+
+// Returns the parsed answer. Without one the member counts as not answering.
+template <class T>
+std::optional<T> surveyed(MemberSurvey& member, const SurveyAnswer& answer,
+                          Parsed<T> (*parse)(const QJsonObject&))
+{
+    Parsed<T> parsed = answer ? parse(*answer) : tl::make_unexpected(answer.error().message);
+    if (parsed)
+        return std::move(*parsed);
+    member.answers = false;
+    member.problem = parsed.error();
+    return std::nullopt;
+}
+
+} // namespace
+
+struct Surveyor::Round {
+    ClusterSurvey survey;
+    std::function<void(const ClusterSurvey&)> done;
+    int outstanding = 0;
+    QStringList standby;
+    // The view of the first member that answers.
+    std::optional<ClusterSnapshot> members;
+    std::optional<ClientRing> ring;
+    std::optional<ClientProgress> progress;
+
+    void takeMembers(const QString& name, const ClusterSnapshot& seen);
+    void complete();
+};
+
+void Surveyor::Round::takeMembers(const QString& name, const ClusterSnapshot& seen)
+{
+    for (const MemberSnapshot& member : seen.members) {
+        if (member.reachable)
+            survey.members[name].reaches.append(member.name);
+        if (member.name == name && member.state == MemberState::Standby)
+            standby.append(name);
+    }
+}
+
+void Surveyor::Round::complete()
+{
+    for (auto&& [name, member] : survey.members.asKeyValueRange())
+        member.isWell = member.answers && (member.isWell || standby.contains(name));
+    if (members && ring && progress) {
+        survey.isRingChanging =
+            progress->changing || !progress->members.isEmpty() || ring->digest != members->ringDigest;
+        SnapshotBuilder builder;
+        builder.setMembers({}, *members);
+        builder.setRing(*ring);
+        survey.snapshot = builder.snapshot({});
+    } else {
+        survey.snapshot.problem = u"No member has reported the ring."_s;
+    }
+    done(survey);
+}
+
+Surveyor::Surveyor(const QList<MemberSnapshot>& members)
+{
+    follow(members);
+}
+
+void Surveyor::follow(const QList<MemberSnapshot>& members)
+{
+    for (const MemberSnapshot& member : members) {
+        if (!hasLeftRing(member) && !m_clients.contains(member.name))
+            m_clients[member.name] =
+                std::make_unique<NodeClient>(QList<QUrl>{urlOfAddress(member.httpAddress)});
+    }
+}
+
+void Surveyor::survey(std::function<void(const ClusterSurvey&)> done)
+{
+    const auto round = std::make_shared<Round>();
+    round->done = std::move(done);
+    for (const auto& [name, client] : m_clients)
+        askMember(round, name);
+}
+
+void Surveyor::askMember(const std::shared_ptr<Round>& round, const QString& name)
+{
+    round->survey.members[name].answers = true;
+    ask(round, name, versionsPath, [this, round, name](MemberSurvey& member, const SurveyAnswer& answer) {
+        const bool isOlderProgram = !answer && answer.error().word == ErrorWord::Absent;
+        if (!isOlderProgram)
+            member.process = surveyed(member, answer, versionsFrom).value_or(ClusterVersions()).process;
+        // Only now, so that the answers of an old process cannot count for the new one.
+        if (member.answers)
+            askForState(round, name);
+    });
+}
+
+void Surveyor::askForState(const std::shared_ptr<Round>& round, const QString& name)
+{
+    ask(round, name, u"/health"_s, [](MemberSurvey& member, const SurveyAnswer& answer) {
+        member.isWell = answer.has_value();
+        if (!answer)
+            member.problem = answer.error().message;
+    });
+    ask(round, name, u"/api/v1/hints"_s, [](MemberSurvey& member, const SurveyAnswer& answer) {
+        const ClientHints hints = surveyed(member, answer, hintsFrom).value_or(ClientHints());
+        for (const ClientHints::Owed& owed : hints.owed)
+            member.hintsOwed.insert(owed.to, owed.hints);
+    });
+    ask(round, name, u"/api/v1/members"_s,
+        [this, round, name](MemberSurvey& member, const SurveyAnswer& answer) {
+            const std::optional<ClusterSnapshot> seen = surveyed(member, answer, membersFrom);
+            if (!seen)
+                return;
+            round->takeMembers(name, *seen);
+            if (round->members || !seen->refusedByMembers.isEmpty())
+                return;
+            round->members = seen;
+            follow(seen->members);
+            askForRing(round, name);
+        });
+}
+
+void Surveyor::askForRing(const std::shared_ptr<Round>& round, const QString& name)
+{
+    ask(round, name, u"/api/v1/ring"_s, [round](MemberSurvey& member, const SurveyAnswer& answer) {
+        round->ring = surveyed(member, answer, ringFrom);
+    });
+    ask(round, name, u"/api/v1/cluster/progress"_s,
+        [round](MemberSurvey& member, const SurveyAnswer& answer) {
+            round->progress = surveyed(member, answer, progressFrom);
+        });
+}
+
+void Surveyor::ask(const std::shared_ptr<Round>& round, const QString& name, const QString& path, Take take)
+{
+    ++round->outstanding;
+    clientOf(name).json(path, this, [round, name, take = std::move(take)](const SurveyAnswer& answer) {
+        take(round->survey.members[name], answer);
+        if (--round->outstanding == 0)
+            round->complete();
+    });
+}
+
+} // namespace ringmaster
