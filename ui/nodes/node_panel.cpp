@@ -138,6 +138,10 @@ void NodePanel::buildActions()
         make(tr("Replace it by a new node…"), QStringLiteral("replaceNode"), {}, &NodePanel::replaceAsked);
     m_add = new QAction(tr("Add a node…"), this);
     connect(m_add, &QAction::triggered, this, &NodePanel::addAsked);
+    m_restartAll = new QAction(tr("Restart all nodes, one at a time…"), this);
+    m_restartAll->setObjectName(QStringLiteral("restartAllNodes"));
+    connect(m_restartAll, &QAction::triggered, this, &NodePanel::restartAllAsked);
+    addAction(m_restartAll);
     m_stop->setToolTip(tr("Ends the node cleanly (Ctrl+Shift+S)"));
     m_kill->setToolTip(tr("Ends the node at once, as a crash would (Ctrl+Shift+K)"));
 }
@@ -279,7 +283,7 @@ void NodePanel::showMenu(const QPoint& at)
             menu->addAction(change);
     }
     menu->addSeparator();
-    menu->addActions({m_log, m_add});
+    menu->addActions({m_log, m_add, m_restartAll});
     menu->popup(m_view->viewport()->mapToGlobal(at));
 }
 

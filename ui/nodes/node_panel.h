@@ -40,6 +40,7 @@ Q_SIGNALS:
     void stopAsked(const QString& name);
     void killAsked(const QString& name);
     void restartAsked(const QString& name);
+    void restartAllAsked();
     void pauseAsked(const QString& name, bool isPaused);
     void logAsked(const QString& name);
     void remedyAsked(const QString& name);
@@ -74,6 +75,7 @@ private:
     QAction* m_stop;
     QAction* m_kill;
     QAction* m_restart;
+    QAction* m_restartAll;
     QAction* m_pause; // or resume
     QAction* m_log;
     QAction* m_add;

@@ -3,6 +3,7 @@
 #include "ui/confirm/danger_prompt.h"
 #include "ui/inspector/inspector_panel.h"
 #include "ui/nodes/node_panel.h"
+#include "ui/restart/restart_dialog.h"
 #include "ui/session/remedy.h"
 #include "ui/shell/main_window.h"
 #include "ui/shell/status_line.h"
@@ -45,6 +46,8 @@ void MainWindow::connectProcesses()
             return m_source.restartNode(name);
         interruptNodes(tr("Restart %1").arg(name), [this, name] { m_source.restartNode(name); });
     });
+    connect(m_nodes, &NodePanel::restartAllAsked, this,
+            [this] { RestartDialog::showFor(m_session, m_theme, this); });
     connect(m_nodes, &NodePanel::pauseAsked, this, [this](const QString& name, bool isPaused) {
         if (!isPaused)
             return m_source.setPaused(name, false);
