@@ -25,6 +25,7 @@ const QList<Group>& groups()
         {u"Consistency"_s, checkCommands() + stalenessCommands()},
         {u"Changing the ring"_s, whatIfCommands() + changeCommands()},
         {u"Certificates"_s, pkiCommands()},
+        {u"Restarts and upgrades"_s, upgradeCommands()},
         {u"Fault injection, for demos and tests"_s, faultCommands() + scenarioCommands()},
         {u"Shell and manual"_s, textCommands()}};
     return all;

@@ -15,7 +15,8 @@ class RingnodeProcess {
 public:
     static constexpr int deadlineMs = 30'000;
 
-    explicit RingnodeProcess(const QStringList& arguments)
+    explicit RingnodeProcess(const QStringList& arguments,
+                             const QString& program = QStringLiteral(RINGMASTER_BIN_DIR "/ringnode"))
     {
         QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
         for (const QString& name : environment.keys()) {
@@ -23,7 +24,7 @@ public:
                 environment.remove(name);
         }
         m_process.setProcessEnvironment(environment);
-        m_process.start(QStringLiteral(RINGMASTER_BIN_DIR "/ringnode"), arguments);
+        m_process.start(program, arguments);
     }
     ~RingnodeProcess()
     {

@@ -2,6 +2,7 @@
 // status, ring.
 #include "app/ringctl/cluster/status_report.h"
 #include "app/ringctl/cluster/status_watch.h"
+#include "app/ringctl/cluster/version_report.h"
 #include "app/ringctl/parts/await.h"
 #include "app/ringctl/parts/command.h"
 #include "app/ringctl/parts/output.h"
@@ -49,9 +50,12 @@ ClientResult<StatusReport> fetchReport(const Invocation& in, NodeClient& client)
     if (!snapshot)
         return tl::make_unexpected(snapshot.error());
     // Transfers are optional: without an answer the report shows none.
-    return StatusReport{*snapshot, availabilityOf(*snapshot),
+    StatusReport report{*snapshot, availabilityOf(*snapshot),
                         progressOfAll(in).value_or(QList<ClientProgress>()),
                         SecurityReport::of(snapshot->members)};
+    if (const auto versions = versionsOf(client))
+        report.versions = *versions;
+    return report;
 }
 
 ExitCode status(const Invocation& in)
@@ -108,7 +112,8 @@ QList<Command> statusCommands()
          {},
          0,
          u"Show the nodes and whether every key can be read and written."_s,
-         u"Exit code 4 if some keys cannot be read or written now. With --watch, a terminal is updated every "
+         u"PROTOCOL shows the peer protocols that a node accepts, the first line the one in use.\n"
+         "Exit code 4 if some keys cannot be read or written now. With --watch, a terminal is updated every "
          "second; a pipe gets a new report (with --json, a new line) after each change."_s,
          {{u"all"_s, u"Also show members that left or were removed."_s},
           {{u"w"_s, u"watch"_s}, u"Repeat the report until Ctrl-C."_s}},

@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/ringctl/cluster/status_report.h"
 
+#include "app/ringctl/cluster/version_report.h"
 #include "app/ringctl/parts/member_calls.h"
 #include "app/ringctl/parts/output.h"
 #include "app/ringctl/ring/change_report.h"
+#include "nodecore/api/words/upgrade_words.h"
 
 #include <QDateTime>
 #include <QJsonArray>
@@ -47,7 +49,7 @@ QString keysText(const MemberSnapshot& member)
     return isKnown ? QString::number(member.keys) : u"?"_s;
 }
 
-QStringList rowOf(const MemberSnapshot& member)
+QStringList rowOf(const MemberSnapshot& member, const std::optional<ClusterVersions>& versions)
 {
     return {member.name,
             stateText(member),
@@ -56,6 +58,7 @@ QStringList rowOf(const MemberSnapshot& member)
             QString::number(100.0 * member.primarySlots / slotCount, 'f', 1) + u" %"_s,
             QString::number(member.requestsPerSecond, 'f', 1),
             member.version,
+            protocolsText(versions, member.name),
             placeText(member)};
 }
 
@@ -74,15 +77,16 @@ QString StatusReport::text(bool showDeparted) const
         if (hasLeftRing(member) && !showDeparted)
             ++hidden;
         else
-            rows.append(rowOf(member));
+            rows.append(rowOf(member, versions));
     }
-    QStringList parts{u"cluster %1, N=%2 R=%3 W=%4, as %5 sees it"_s.arg(snapshot.cluster)
+    const QString protocol = versions ? u", peer protocol %1"_s.arg(versions->inUse) : QString();
+    QStringList parts{u"cluster %1, N=%2 R=%3 W=%4%5, as %6 sees it"_s.arg(snapshot.cluster)
                           .arg(snapshot.replicas)
                           .arg(snapshot.readQuorum)
                           .arg(snapshot.writeQuorum)
-                          .arg(snapshot.answeredBy),
+                          .arg(protocol, snapshot.answeredBy),
                       table({u"NODE"_s, u"STATE"_s, u"ADDRESS"_s, u"KEYS"_s, u"OWNS"_s, u"REQ/S"_s,
-                             u"VERSION"_s, u"PLACE"_s},
+                             u"VERSION"_s, u"PROTOCOL"_s, u"PLACE"_s},
                             rows, {3, 4, 5})};
     if (hidden > 0)
         parts.append(
@@ -93,6 +97,8 @@ QString StatusReport::text(bool showDeparted) const
     else
         parts.append(availability.sentence);
     parts += security.lines(QDateTime::currentSecsSinceEpoch());
+    if (const QString upgrade = versions ? upgradeText(*versions) : QString(); !upgrade.isEmpty())
+        parts.append(upgrade);
     if (const QString transfers = transfersText(progress); !transfers.isEmpty())
         parts.append(u'\n' + transfers);
     return parts.join(u'\n');
@@ -101,21 +107,24 @@ QString StatusReport::text(bool showDeparted) const
 QJsonObject StatusReport::json() const
 {
     QJsonArray members;
-    for (const MemberSnapshot& member : snapshot.members)
-        members.append(QJsonObject{{u"name"_s, member.name},
-                                   {u"state"_s, member.state.text()},
-                                   {u"reachable"_s, member.reachable},
-                                   {u"awaited"_s, member.isAwaited},
-                                   {u"takes_writes"_s, member.takesWrites},
-                                   {u"unreachable_ms"_s, member.unreachableMs},
-                                   {u"http"_s, member.httpAddress},
-                                   {u"peer"_s, member.peerAddress},
-                                   {u"zone"_s, member.zone},
-                                   {u"capacity"_s, member.capacity},
-                                   {NodeSecurity::objectName, security.json(member.name)},
+    for (const MemberSnapshot& member : snapshot.members) {
+        QJsonObject entry{{u"name"_s, member.name},
+                          {u"state"_s, member.state.text()},
+                          {u"reachable"_s, member.reachable},
+                          {u"awaited"_s, member.isAwaited},
+                          {u"takes_writes"_s, member.takesWrites},
+                          {u"unreachable_ms"_s, member.unreachableMs},
+                          {u"http"_s, member.httpAddress},
+                          {u"peer"_s, member.peerAddress},
+                          {u"zone"_s, member.zone},
+                          {u"capacity"_s, member.capacity},
+                          {NodeSecurity::objectName, security.json(member.name)},
                                    {u"keys"_s, member.keys},
-                                   {u"primary_slots"_s, member.primarySlots},
-                                   {u"version"_s, member.version}});
+                          {u"primary_slots"_s, member.primarySlots},
+                          {u"version"_s, member.version}};
+        addProtocols(entry, versions, member.name);
+        members.append(entry);
+    }
     QJsonObject object{{u"cluster"_s, snapshot.cluster},
                        {u"answered_by"_s, snapshot.answeredBy},
                        {u"replicas"_s, snapshot.replicas},
@@ -127,6 +136,8 @@ QJsonObject StatusReport::json() const
                        {u"unwritable_slots"_s, availability.unwritableSlots},
                        {u"stood_in_slots"_s, availability.stoodInSlots},
                        {u"summary"_s, availability.sentence}};
+    if (versions)
+        object.insert(field::protocolInUse, versions->inUse);
     if (const QJsonArray transfers = transfersJson(progress); !transfers.isEmpty())
         object.insert(u"transfers"_s, transfers);
     return object;
@@ -142,6 +153,7 @@ QString StatusReport::fingerprint() const
                   member.httpAddress,
                   QString::number(member.primarySlots),
                   member.version,
+                  protocolsText(versions, member.name),
                   placeText(member),
                   member.reachable ? u"reachable"_s : QString(),
                   member.takesWrites ? u"takes writes"_s : QString(),

@@ -6,6 +6,7 @@
 #include "nodecore/client/availability.h"
 #include "nodecore/client/cluster_snapshot.h"
 #include "nodecore/client/ring_change.h"
+#include "nodecore/rolling/cluster_versions.h"
 
 #include <QJsonObject>
 
@@ -14,8 +15,9 @@ namespace ringmaster::ctl {
 struct StatusReport {
     ClusterSnapshot snapshot;
     Availability availability;
-    QList<ClientProgress> progress; // from every node that answers
+    QList<ClientProgress> progress;               // from every node that answers
     SecurityReport security = {};
+    std::optional<ClusterVersions> versions = {}; // nothing from an older node
 
     // True if every key can be read and written, also through the node that answered.
     bool isWhole() const;

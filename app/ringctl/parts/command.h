@@ -52,6 +52,7 @@ QList<Command> clusterCommands();     // cluster start, stop, status
 QList<Command> clusterListCommands(); // cluster list
 QList<Command> whatIfCommands();      // cluster whatif
 QList<Command> changeCommands();      // cluster plan, join, leave, remove, replace, move, cancel, progress
+QList<Command> upgradeCommands();     // cluster restart, finalize
 QList<Command> benchCommands();       // bench
 QList<Command> checkCommands();       // check
 QList<Command> stalenessCommands();   // staleness

@@ -1,0 +1,181 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// cluster restart, cluster finalize.
+#include "app/ringctl/cluster/version_report.h"
+#include "app/ringctl/parts/await.h"
+#include "app/ringctl/parts/interrupt.h"
+#include "app/ringctl/parts/member_calls.h"
+#include "app/ringctl/parts/output.h"
+#include "app/ringctl/ring/ring_change.h"
+#include "nodecore/api/words/upgrade_words.h"
+#include "nodecore/rolling/restart_run.h"
+
+#include <QDeadlineTimer>
+
+namespace ringmaster::ctl {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr int longestRestartSeconds = 24 * 3600;
+constexpr std::chrono::seconds finalizeTimeout{30};
+constexpr std::chrono::milliseconds finalizePollInterval{100};
+
+Result<RollingRestart::Time> restartTimeout(const Invocation& in)
+{
+    if (!in.isSet(u"timeout"_s))
+        return RollingRestart::defaultTimeout;
+    return in.intValue(u"timeout"_s, 1, longestRestartSeconds).map([](int seconds) {
+        return RollingRestart::Time(std::chrono::seconds(seconds));
+    });
+}
+
+void followRestart(const Invocation& in, RestartRun& run)
+{
+    const Interrupt interrupt;
+    QEventLoop loop;
+    QObject::connect(&interrupt, &Interrupt::interrupted, &run, &RestartRun::cancel);
+    QObject::connect(&run, &RestartRun::changed, &loop, [&] {
+        const RollingRestart& state = run.state();
+        if (state.isOver())
+            loop.quit();
+        else if (!in.json)
+            note(u"[%1/%2] %3"_s.arg(state.completed() + 1).arg(state.nodes().size()).arg(state.status()));
+    });
+    run.start();
+    if (!run.state().isOver())
+        loop.exec();
+}
+
+ExitCode reportRestart(const Invocation& in, const RollingRestart& state)
+{
+    using Stage = RollingRestart::Stage;
+    const bool isDone = state.stage() == Stage::Done;
+    if (in.json) {
+        const QString unfinished = state.stage() == Stage::Stopped ? u"stopped"_s : u"cancelled"_s;
+        QJsonObject report{
+            {u"outcome"_s, isDone ? u"done"_s : unfinished},
+            {u"restarted"_s, QJsonArray::fromStringList(state.nodes().first(state.completed()))},
+            {u"message"_s, state.status()}};
+        if (!isDone)
+            report.insert(u"node"_s, state.node());
+        printJson(report);
+    } else if (isDone) {
+        print(state.status());
+    } else {
+        note(state.status());
+    }
+    return isDone ? ExitCode::Ok : ExitCode::Failed;
+}
+
+ExitCode restartNodes(const Invocation& in)
+{
+    if (in.isSet(u"rolling"_s) != in.arguments.isEmpty())
+        return fail(ExitCode::Usage, u"usage"_s, u"Give either --rolling, for all nodes, or one NODE."_s,
+                    in.json);
+    const auto timeout = restartTimeout(in);
+    if (!timeout)
+        return fail(timeout.error(), in.json);
+    const auto members = membersOf(in);
+    if (!members)
+        return fail(members.error(), in.json);
+    const QStringList all = membersToRestart(*members);
+    if (!in.arguments.isEmpty() && !all.contains(in.arguments.first()))
+        return fail(noSuchMember(in.arguments.first()).value(), in.json);
+    const QStringList nodes = in.arguments.isEmpty() ? all : in.arguments;
+    if (!in.json)
+        print(u"To restart%1: %2."_s.arg(nodes.size() > 1 ? u", one at a time"_s : QString(),
+                                         nodes.join(u", "_s)));
+    if (const auto declined = confirm(in))
+        return *declined;
+    RestartRun run(*members, RollingRestart(nodes, *timeout));
+    followRestart(in, run);
+    return reportRestart(in, run.state());
+}
+
+ExitCode reportFinalized(const Invocation& in, const ClusterVersions& versions, const QString& message)
+{
+    if (in.json)
+        printJson({{field::protocolInUse, versions.inUse}, {field::message, message}});
+    else
+        print(message);
+    return ExitCode::Ok;
+}
+
+// The other members store the version when they learn it over their links.
+ExitCode awaitFinalized(const Invocation& in, NodeClient& client)
+{
+    for (const QDeadlineTimer deadline(finalizeTimeout); !deadline.hasExpired();
+         pauseFor(finalizePollInterval)) {
+        if (const auto versions = versionsOf(client); versions && versions->isFinalized())
+            return reportFinalized(in, *versions,
+                                   u"All members now use peer protocol %1."_s.arg(versions->inUse));
+    }
+    return fail(ExitCode::Failed, u"unavailable"_s,
+                u"The upgrade is final, but not all members have confirmed it. They follow when they are "
+                "reachable; see \"ringctl status\"."_s,
+                in.json);
+}
+
+ExitCode finalizeUpgrade(const Invocation& in)
+{
+    NodeClient client(in.nodes);
+    const auto versions = versionsOf(client);
+    const bool isOlderProgram = !versions && versions.error().word == ErrorWord::Absent;
+    if (!versions && !isOlderProgram)
+        return fail(versions.error(), in.json);
+    const QString obstacle =
+        versions ? versions->cannotFinalize : u"Upgrade ringnode on the node that was asked first."_s;
+    if (!obstacle.isEmpty())
+        return fail(ExitCode::Conflict, u"conflict"_s, u"Nothing was changed. "_s + obstacle, in.json);
+    if (versions->inUse == versions->newestProtocol())
+        return reportFinalized(
+            in, *versions,
+            u"The cluster already uses peer protocol %1, the newest one of its members."_s.arg(
+                versions->inUse));
+    if (!in.json)
+        print(
+            u"The cluster will use peer protocol %1 instead of %2. This cannot be undone: afterwards no node "
+            "can go back to the older ringnode."_s.arg(versions->newestProtocol())
+                .arg(versions->inUse));
+    if (const auto declined = confirm(in))
+        return *declined;
+    const auto begun = await<QJsonObject>(
+        [&](QObject* context, auto done) { client.post(finalizePath, {}, context, done); });
+    return begun ? awaitFinalized(in, client) : fail(begun.error(), in.json);
+}
+
+} // namespace
+
+QList<Command> upgradeCommands()
+{
+    const QCommandLineOption yes({u"y"_s, u"yes"_s}, u"Do not ask for confirmation."_s);
+    return {
+        {.name = u"cluster restart"_s,
+         .arguments = u"[NODE]"_s,
+         .summary = u"Restart one node, or all nodes one at a time, while the cluster serves."_s,
+         .help =
+             u"A node answers its requests in progress and then runs the ringnode that is installed at its "
+             "path, so this also upgrades it. Before each node ringctl checks that every key keeps its "
+             "quorums "
+             "without it and that the ring does not change. Afterwards it waits until the node serves, has "
+             "its "
+             "links and has received its hints.\nExit code 1 if it stops at a node, and after Ctrl-C; the "
+             "remaining nodes are not restarted."_s,
+         .options = {{u"rolling"_s, u"Restart all nodes, in the order of their names."_s},
+                     {u"timeout"_s, u"How long to wait for a node to come back. Default: 120."_s,
+                      u"SECONDS"_s},
+                     yes},
+         .run = restartNodes,
+         .optionalCount = 1},
+        {.name = u"cluster finalize"_s,
+         .arguments = {},
+         .summary = u"End an upgrade: use the newest peer protocol, and refuse older nodes."_s,
+         .help =
+             u"Until then upgraded nodes speak the cluster's previous protocol, and each can go back to the "
+             "older ringnode. Exit code 6 while a member is older or unreachable."_s,
+         .options = {yes},
+         .run = finalizeUpgrade}};
+}
+
+} // namespace ringmaster::ctl

@@ -1,0 +1,58 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "app/ringctl/cluster/version_report.h"
+
+#include "app/ringctl/parts/await.h"
+#include "nodecore/api/words/upgrade_words.h"
+
+namespace ringmaster::ctl {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+const ClusterVersions::Member* knownProtocols(const std::optional<ClusterVersions>& versions,
+                                              const QString& name)
+{
+    const ClusterVersions::Member* member = versions ? versions->member(name) : nullptr;
+    return member != nullptr && member->newestProtocol > 0 ? member : nullptr;
+}
+
+} // namespace
+
+ClientResult<ClusterVersions> versionsOf(NodeClient& client)
+{
+    const auto answer =
+        await<QJsonObject>([&](QObject* context, auto done) { client.json(versionsPath, context, done); });
+    if (!answer)
+        return tl::make_unexpected(answer.error());
+    return versionsFrom(*answer).map_error([](const QString& problem) { return badAnswer({}, problem); });
+}
+
+QString protocolsText(const std::optional<ClusterVersions>& versions, const QString& member)
+{
+    const ClusterVersions::Member* known = knownProtocols(versions, member);
+    if (known == nullptr)
+        return u"?"_s;
+    if (known->oldestProtocol == known->newestProtocol)
+        return QString::number(known->newestProtocol);
+    return u"%1-%2"_s.arg(known->oldestProtocol).arg(known->newestProtocol);
+}
+
+QString upgradeText(const ClusterVersions& versions)
+{
+    if (versions.inUse == versions.newestProtocol())
+        return {};
+    return u"An upgrade is under way: the cluster uses peer protocol %1 until \"ringctl cluster finalize\". %2"_s
+        .arg(versions.inUse)
+        .arg(versions.cannotFinalize.isEmpty() ? u"All members are upgraded."_s : versions.cannotFinalize);
+}
+
+void addProtocols(QJsonObject& to, const std::optional<ClusterVersions>& versions, const QString& member)
+{
+    if (const ClusterVersions::Member* known = knownProtocols(versions, member)) {
+        to.insert(field::oldestProtocol, known->oldestProtocol);
+        to.insert(field::newestProtocol, known->newestProtocol);
+    }
+}
+
+} // namespace ringmaster::ctl

@@ -1,0 +1,19 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The peer protocols of a cluster, for "ringctl status" and "ringctl cluster finalize".
+#pragma once
+
+#include "nodecore/rolling/cluster_versions.h"
+
+namespace ringmaster::ctl {
+
+// The error is "absent" if the node runs a ringnode that does not report versions.
+ClientResult<ClusterVersions> versionsOf(NodeClient& client);
+
+// The protocols that the member accepts: "7-8", "8", or "?" if they are unknown.
+QString protocolsText(const std::optional<ClusterVersions>& versions, const QString& member);
+// What remains to do; empty if no upgrade is under way.
+QString upgradeText(const ClusterVersions& versions);
+// Adds the member's protocols to its object, if they are known.
+void addProtocols(QJsonObject& to, const std::optional<ClusterVersions>& versions, const QString& member);
+
+} // namespace ringmaster::ctl
