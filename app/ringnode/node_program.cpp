@@ -48,8 +48,10 @@ NodeExitCode NodeProgram::run()
 {
     NodeExitCode code = runUntilStopped();
     m_log.writeAllRepeats();
-    if (m_next && code == NodeExitCode::Ok && !StopSignals::wasStopAsked())
+    if (m_next && code == NodeExitCode::Ok && !StopSignals::wasStopAsked()) {
+        m_telemetry.flush();
         code = refuse(NodeExitCode::Other, m_next->execute());
+    }
     LogEntry stopped{Severity::Info, "stopped", {}, {{"exit_code", static_cast<int>(code)}}};
     if (m_foundDamage)
         stopped.fields.emplace_back("store", QStringLiteral("damaged"));
