@@ -134,13 +134,18 @@ private Q_SLOTS:
     {
         QFETCH(QByteArray, pattern);
         QFETCH(QByteArray, text);
-        QTEST(matchesGlob(pattern, text), "isMatch");
+        QTEST(Glob(pattern).matches(text), "isMatch");
     }
 
-    void aPatternWithManyStarsIsFast()
+    void theLongestPatternsMatch()
     {
-        const QByteArray pattern = QByteArray("a*").repeated(2000) + 'b';
-        QVERIFY(!matchesGlob(pattern, QByteArray(20'000, 'a'))); // exponential if every * were tried again
+        const QByteArray letters(Glob::maxBytes, 'a');
+        QVERIFY(Glob(letters).matches(letters));
+        QVERIFY(!Glob(letters).matches(letters + 'a'));
+        QVERIFY(!Glob(letters + '*').matches(letters));
+        const Glob stars(QByteArray("a*").repeated(127) + 'b');
+        QVERIFY(!stars.matches(QByteArray(20'000, 'a')));
+        QVERIFY(stars.matches(QByteArray(20'000, 'a') + 'b'));
     }
 
     void partsRunSideBySideUpToALimit()

@@ -50,6 +50,6 @@ int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size)
         return 0;
     const QByteArray& glob = whole.commands.front()[0];
     const QByteArray& text = whole.commands.front()[1];
-    require(!matchesGlob(glob, text) || text.startsWith(literalPrefixOf(glob)), "a match has the prefix");
+    require(!Glob(glob).matches(text) || text.startsWith(literalPrefixOf(glob)), "a match has the prefix");
     return 0;
 }

@@ -57,35 +57,34 @@ Element matchOne(QByteArrayView pattern, char letter)
 
 } // namespace
 
-// Only the last * has to be tried again: whatever an earlier one would take, a later one can take as well.
-bool matchesGlob(QByteArrayView pattern, QByteArrayView text)
+Glob::Glob(QByteArrayView pattern)
 {
-    QByteArrayView afterStar; // the pattern after the last *
-    QByteArrayView starText;  // the text where that * ends
-    bool hasStar = false;
-    while (!text.isEmpty()) {
-        if (!pattern.isEmpty() && pattern.front() == '*') {
+    if (pattern.size() > maxBytes)
+        return;
+    size_t position = 0;
+    while (!pattern.isEmpty()) {
+        if (pattern.front() == '*') {
+            m_stars.set(position);
             pattern = pattern.sliced(1);
-            afterStar = pattern;
-            starText = text;
-            hasStar = true;
             continue;
         }
-        const Element element = pattern.isEmpty() ? Element() : matchOne(pattern, text.front());
-        if (element.matches) {
-            pattern = element.rest;
-            text = text.sliced(1);
-        } else if (hasStar) {
-            starText = starText.sliced(1);
-            pattern = afterStar;
-            text = starText;
-        } else {
-            return false;
+        Element element;
+        for (size_t byte = 0; byte < m_passedBy.size(); ++byte) {
+            element = matchOne(pattern, static_cast<char>(byte));
+            m_passedBy[byte][position] = element.matches;
         }
+        pattern = element.rest;
+        ++position;
     }
-    while (!pattern.isEmpty() && pattern.front() == '*')
-        pattern = pattern.sliced(1);
-    return pattern.isEmpty();
+    m_end.set(position);
+}
+
+bool Glob::matches(QByteArrayView text) const
+{
+    Positions reached = 1;
+    for (qsizetype at = 0; at < text.size() && reached.any(); ++at)
+        reached = ((reached & m_passedBy[byteAt(text, at)]) << 1) | (reached & m_stars);
+    return (reached & m_end).any();
 }
 
 QByteArray literalPrefixOf(QByteArrayView pattern)

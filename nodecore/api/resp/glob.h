@@ -4,10 +4,31 @@
 
 #include <QByteArrayView>
 
+#include <array>
+#include <bitset>
+
 namespace ringmaster {
 
-// May take as many steps as the pattern's length times the text's length.
-bool matchesGlob(QByteArrayView pattern, QByteArrayView text);
+// Matches in one pass over the text, whatever the pattern: a bit stands for each element of the pattern that
+// the text may have reached (Baeza-Yates and Gonnet, "A New Approach to Text Searching", 1992).
+class Glob {
+public:
+    static constexpr qsizetype maxBytes = 256;
+
+    // A pattern of more than maxBytes matches nothing.
+    explicit Glob(QByteArrayView pattern);
+
+    bool matches(QByteArrayView text) const;
+
+private:
+    // Bit i: i elements have matched. A * is no element.
+    using Positions = std::bitset<maxBytes + 1>;
+
+    std::array<Positions, 256> m_passedBy; // for each byte, the positions whose next element matches it
+    Positions m_stars;                     // a * lets the text stay at these
+    Positions m_end;
+};
+
 // Returns the bytes that every match begins with.
 QByteArray literalPrefixOf(QByteArrayView pattern);
 

@@ -147,11 +147,16 @@ void answerConfig(RespCall call)
         return call.done(errorReply(
             call,
             QStringLiteral("only CONFIG GET is available: a node's options are those of its command line")));
+    constexpr size_t maxPatterns = 16;
+    if (call.words.size() - 2 > maxPatterns)
+        return call.done(
+            errorReply(call, QStringLiteral("CONFIG GET takes at most %1 patterns").arg(maxPatterns)));
+    std::vector<Glob> globs;
+    for (size_t i = 2; i < call.words.size(); ++i)
+        globs.emplace_back(call.words[i].toLower());
     std::vector<Setting> found;
     for (const Setting& setting : settings) {
-        if (std::any_of(call.words.begin() + 2, call.words.end(), [&setting](const QByteArray& pattern) {
-                return matchesGlob(pattern.toLower(), setting.name);
-            }))
+        if (std::ranges::any_of(globs, [&setting](const Glob& glob) { return glob.matches(setting.name); }))
             found.push_back(setting);
     }
     RespWriter reply = call.writer();
@@ -240,7 +245,6 @@ void answerInfo(RespCall call)
 }
 
 constexpr int leastScanned = 100;
-constexpr qsizetype maxPatternBytes = 256; // every key is compared with it
 
 struct ScanRequest {
     Slot from;
@@ -267,9 +271,9 @@ Result<ScanRequest> scanIn(const std::vector<QByteArray>& words)
         else if (option != "TYPE" || value.toLower() != "string")
             return failure(ErrorCode::Malformed, QStringLiteral("syntax error"));
     }
-    if (scan.pattern.size() > maxPatternBytes)
+    if (scan.pattern.size() > Glob::maxBytes)
         return failure(ErrorCode::Malformed,
-                       QStringLiteral("the pattern is longer than %1 bytes").arg(maxPatternBytes));
+                       QStringLiteral("the pattern is longer than %1 bytes").arg(Glob::maxBytes));
     return scan;
 }
 
@@ -315,7 +319,8 @@ struct Scan : std::enable_shared_from_this<Scan> {
 
     void finish(int next)
     {
-        std::erase_if(keys, [this](const Key& key) { return !matchesGlob(request.pattern, key.bytes()); });
+        const Glob glob(request.pattern);
+        std::erase_if(keys, [&glob](const Key& key) { return !glob.matches(key.bytes()); });
         reply.array(2);
         reply.string(QByteArray::number(next));
         reply.array(static_cast<qsizetype>(keys.size()));
