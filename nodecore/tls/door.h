@@ -7,6 +7,8 @@
 #include "nodecore/stream/socket_stream.h"
 #include "nodecore/tls/context.h"
 
+#include <QTimer>
+
 #include <list>
 
 namespace ringmaster {
@@ -25,15 +27,15 @@ struct TlsDoorRules {
     // Limit for the unfinished handshakes of accepted connections. A further one ends the oldest, so
     // strangers that stall cannot keep others out.
     size_t maxHandshakes = 1024;
+    // A step of a handshake may take a millisecond. Further steps wait for the next turn of the event loop,
+    // so that a flood of handshakes does not keep the node from its requests and its failure detection.
+    int handshakeStepsPerTurn = 4;
     StreamMaker makeCarrier = SocketStream::over; // makes the stream that carries the records
 };
 
 class TlsDoor {
 public:
-    TlsDoor(std::shared_ptr<const TlsContext> context, TlsDoorRules rules)
-        : m_context(std::move(context))
-        , m_rules(std::move(rules))
-    {}
+    TlsDoor(std::shared_ptr<const TlsContext> context, TlsDoorRules rules);
 
     const TlsDoorRules& rules() const { return m_rules; }
     // New streams use this context. An open stream breaks at its next read or write if the context no longer
@@ -43,9 +45,14 @@ public:
 private:
     friend class TlsStream;
 
+    // Returns false if the steps of this turn are used up.
+    bool takeHandshakeStep();
+
     std::shared_ptr<const TlsContext> m_context;
     const TlsDoorRules m_rules;
     std::list<TlsStream*> m_handshakes; // of accepted connections, oldest first
+    int m_stepsInTurn = 0;
+    QTimer m_nextTurn;
 };
 
 // Returns a maker of the door's streams.

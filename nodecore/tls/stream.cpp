@@ -36,13 +36,6 @@ QByteArrayView nextRecord(std::span<const QByteArrayView> parts, qsizetype skipp
 
 } // namespace
 
-StreamMaker streamsOf(std::shared_ptr<TlsDoor> door)
-{
-    return [door = std::move(door)](int descriptor, StreamSide side) {
-        return std::make_unique<TlsStream>(door, door->rules().makeCarrier(descriptor, side), side);
-    };
-}
-
 TlsStream::TlsStream(std::shared_ptr<TlsDoor> door, std::unique_ptr<ByteStream> carrier, StreamSide side)
     : m_door(std::move(door))
     , m_context(m_door->m_context)
@@ -206,12 +199,12 @@ QByteArray TlsStream::sharedSecret(QByteArrayView label) const
 
 void TlsStream::streamReadable()
 {
-    if (m_stage == Stage::Handshake)
-        continueHandshake();
-    else if (m_stage == Stage::Refusing)
+    if (m_stage == Stage::Refusing)
         discardInput();
-    else if (user())
+    else if (m_stage != Stage::Handshake && user())
         user()->streamReadable();
+    else if (m_stage == Stage::Handshake && m_door->takeHandshakeStep())
+        continueHandshake(); // otherwise the carrier calls again in the next turn
 }
 
 void TlsStream::streamWritable()
