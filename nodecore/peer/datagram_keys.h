@@ -13,7 +13,7 @@
 #pragma once
 
 #include "nodecore/base/types.h"
-#include "nodecore/peer/replay_window.h"
+#include "nodecore/peer/sequence_window.h"
 #include "nodecore/version/hmac.h"
 
 #include <QHash>
@@ -74,7 +74,7 @@ private:
         Direction outgoing;
         Direction incoming;
         quint64 lastSent = 0;
-        ReplayWindow received = {};
+        SequenceWindow received = {};
         std::optional<Time> ended = {};
     };
 

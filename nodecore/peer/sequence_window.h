@@ -6,7 +6,7 @@
 
 namespace ringmaster {
 
-class ReplayWindow {
+class SequenceWindow {
 public:
     // A number that is this far behind the highest one, or further, is refused.
     static constexpr quint64 width = 64;
