@@ -2,6 +2,7 @@
 # corpus/<name>/ as a test; and, with RINGMASTER_FUZZERS=ON and clang, as <name>_fuzzer, which looks for more.
 set(fuzzers peer_frame http_request context_token sibling_set client_json record_format http_answer
     fault_body swim_datagram change_body rails_call form_call json_call avro_call resp_command batch_body)
+list(APPEND fuzzers tls_door sealed_datagram)
 
 add_executable(fuzz_make_corpus make_corpus.cpp)
 target_link_libraries(fuzz_make_corpus PRIVATE ringmaster_programs)
@@ -31,11 +32,12 @@ endif()
 
 # The code under test, built once more so that libFuzzer can see which branches an input takes.
 set(fuzzed)
-foreach(room base version ring wire swim records)
+foreach(room base version ring wire swim records tls)
     file(GLOB found CONFIGURE_DEPENDS "${CMAKE_SOURCE_DIR}/nodecore/${room}/*.cpp")
     list(APPEND fuzzed ${found})
 endforeach()
 foreach(file env/timers members/member peer/frame_reader http/guard http/fields http/query http/hosts http/chunks http/json_writer
+        peer/datagram_keys stream/poller stream/socket stream/socket_stream env/log
         api/cursor api/fault_body api/change_body api/dialects/rails/calls api/dialects/rails/form_fields
         api/dialects/any_base64 api/dialects/body_kind api/dialects/form_fields api/dialects/dropwizard/bodies
         api/dialects/dropwizard/version
@@ -49,6 +51,7 @@ file(GLOB found CONFIGURE_DEPENDS "${CMAKE_SOURCE_DIR}/nodecore/client/*_json.cp
 list(APPEND fuzzed ${found})
 add_library(ringmaster_fuzzed STATIC ${fuzzed})
 target_link_libraries(ringmaster_fuzzed PUBLIC ringmaster_options Qt6::Network tl::expected Avro::C OpenSSL::Crypto)
+target_link_libraries(ringmaster_fuzzed PUBLIC OpenSSL::SSL)
 target_compile_options(ringmaster_fuzzed PRIVATE -fsanitize=fuzzer-no-link)
 
 add_custom_target(fuzzers)

@@ -59,6 +59,8 @@ MEASURES = [
     Measure("get1", "ringnode GET, R=1, held locally", "ring", over_http(lambda ring: ring.get(1), "random")),
     Measure("hello", "Qt HttpServer, constant", "hello", over_http(lambda hello: hello.get(), "random")),
     Measure("nginx", "nginx, constant", "nginx", over_http(lambda nginx: nginx.get(), "random")),
+    Measure("tls-put", "TLS and a token: PUT, W=2, fsync", "closed", over_http(lambda ring: ring.put(), "fresh")),
+    Measure("tls-get", "TLS and a token: GET, R=2", "closed", over_http(lambda ring: ring.get(2), "random")),
     Measure("put6", "six nodes: PUT, W=2, fsync", "ring6", over_http(lambda ring: ring.put(), "fresh")),
     Measure("get6", "six nodes: GET, R=2", "ring6", over_http(lambda ring: ring.get(2), "random")),
     Measure("resp-set", "ringnode SET, W=2, fsync, 16 at a time", "ring1", pipelined("set")),
@@ -71,7 +73,7 @@ MEASURES = [
 
 # (ours, theirs, at least that many times as much)
 RATIOS = [("put", "etcd-put", 5.0), ("get2", "etcd-range", 10.0), ("get1", "hello", 1.0),
-          ("resp-get", "redis-get", 0.35)]
+          ("resp-get", "redis-get", 0.35), ("tls-put", "put", 0.7), ("tls-get", "get2", 0.7)]
 
 # name, title, unit, limit; the first ones have to be at least that, the others at most
 AT_LEAST = {"import", "resp-set"}
@@ -111,6 +113,7 @@ def start_servers(options, folder, stack):
     makers = {"ring": lambda: servers.Ring(options.bin, folder),
               "ring1": lambda: servers.Ring(options.bin, folder, "ring1", ["--read-quorum", "1"]),
               "ring6": lambda: servers.Ring(options.bin, folder, "ring6", size=6),
+              "closed": lambda: servers.ClosedRing(options.bin, folder),
               "etcd": lambda: servers.Etcd(folder),
               "hello": lambda: servers.Hello(options.bin, folder), "nginx": lambda: servers.Nginx(folder),
               "redis": lambda: resp.Redis(folder),
@@ -162,7 +165,8 @@ def measure_million(options, folder):
 
 def fill(running, only):
     """Gives the reads something to find."""
-    for name, reads in (("ring", {"get1", "get2"}), ("ring6", {"get6"}), ("etcd", {"etcd-range", "etcd-serial"})):
+    for name, reads in (("ring", {"get1", "get2"}), ("ring6", {"get6"}), ("closed", {"tls-get"}),
+                        ("etcd", {"etcd-range", "etcd-serial"})):
         if name in running and reads & set(only):
             say(f"filling {name} with {KEYS} keys")
             server = running[name]

@@ -6,6 +6,7 @@ import json
 import pathlib
 import shutil
 import socket
+import ssl
 import subprocess
 import time
 import urllib.error
@@ -38,10 +39,10 @@ def program(name, hint):
     return str(found)
 
 
-def answers(url, body=None):
+def answers(url, body=None, tls=None):
     """What url answers, parsed; None while it does not answer 200."""
     try:
-        with urllib.request.urlopen(urllib.request.Request(url, data=body), timeout=2) as reply:
+        with urllib.request.urlopen(urllib.request.Request(url, data=body), timeout=2, context=tls) as reply:
             return reply.read()
     except (urllib.error.URLError, OSError):
         return None
@@ -101,10 +102,10 @@ class Process:
         return ticks_of(self.pid)
 
 
-def http_request(method, target, port, body=""):
+def http_request(method, target, port, body="", fields=""):
     """A whole request for load.lua. A {key64} in it stands for 20 characters, a {key} for 15."""
     length = len(body.replace("{key64}", "k" * 20))
-    head = f"{method} {target} HTTP/1.1\r\nHost: {LOOPBACK}:{port}\r\n"
+    head = f"{method} {target} HTTP/1.1\r\nHost: {LOOPBACK}:{port}\r\n{fields}"
     if body:
         head += f"Content-Type: application/json\r\nContent-Length: {length}\r\n"
     return head + "\r\n" + body
@@ -121,6 +122,7 @@ class Ring:
         self.http, self.peer, self.redis = ports[:size], ports[size:-1], ports[-1]
         self.nodes = [None] * size
         self.start_ms = []
+        self.fields = ""  # of every request of the load
 
     def start(self):
         for index in range(len(self.nodes)):
@@ -135,10 +137,16 @@ class Ring:
             command += ["--join", f"{LOOPBACK}:{self.peer[0]}"]
         else:
             command += ["--redis", f"{LOOPBACK}:{self.redis}"]
-        command += ["--zone", "ABC"[index % 3], *self.options]
+        command += ["--zone", "ABC"[index % 3], *self.options, *self.options_of(name)]
         self.nodes[index] = Process(name, command, self.folder)
         self.start_ms.append(self.nodes[index].wait_until(
-            lambda: answers(f"http://{LOOPBACK}:{self.http[index]}/health") is not None))
+            lambda: self.ask(self.http[index], "/health") is not None))
+
+    def options_of(self, name):
+        return []
+
+    def ask(self, port, path):
+        return answers(f"http://{LOOPBACK}:{port}{path}")
 
     def resp_port(self):
         return self.redis
@@ -153,7 +161,7 @@ class Ring:
 
     def all_see_all(self):
         for port in self.http:
-            reply = answers(f"http://{LOOPBACK}:{port}/api/v1/members")
+            reply = self.ask(port, "/api/v1/members")
             members = json.loads(reply)["members"] if reply else []
             if sum(each["state"] == "READY" and each["reachable"] for each in members) != len(self.nodes):
                 return False
@@ -168,10 +176,53 @@ class Ring:
         return f"http://{LOOPBACK}:{self.http[0]}"
 
     def put(self):
-        return http_request("PUT", "/api/v1/kv/{key}?w=2", self.http[0], VALUE)
+        return http_request("PUT", "/api/v1/kv/{key}?w=2", self.http[0], VALUE, self.fields)
 
     def get(self, quorum):
-        return http_request("GET", f"/api/v1/kv/{{key}}?r={quorum}", self.http[0])
+        return http_request("GET", f"/api/v1/kv/{{key}}?r={quorum}", self.http[0], fields=self.fields)
+
+
+class ClosedRing(Ring):
+    """The same with TLS on every port. The load shows the bearer token of a writer in each request."""
+
+    def __init__(self, bin_folder, folder):
+        super().__init__(bin_folder, folder, "closed")
+        self.ringctl = program(bin_folder / "ringctl", "build it with ninja ringctl")
+        self.pki = self.folder / "pki"
+        self.as_root = None
+
+    def start(self):
+        self.run_pki("init")
+        for index in range(len(self.nodes)):
+            self.run_pki("issue", "--node", f"n{index + 1}")
+        self.as_root = ssl.create_default_context(cafile=self.pki / "ca.crt")
+        self.as_root.load_cert_chain(self.pki / "root.crt", self.pki / "root.key")
+        super().start()
+        self.call("PUT", "/api/v1/users/bench", {"role": "writer"})
+        token = json.loads(self.call("POST", "/api/v1/tokens", {"user": "bench", "ttl_s": 86400}))["token"]
+        self.fields = f"Authorization: Bearer {token}\r\n"
+
+    def run_pki(self, command, *options):
+        subprocess.run([self.ringctl, "pki", command, self.pki, *options], check=True, stdout=subprocess.DEVNULL)
+
+    def call(self, method, path, body):
+        request = urllib.request.Request(self.url() + path, json.dumps(body).encode(),
+                                         {"Content-Type": "application/json"}, method=method)
+        try:
+            with urllib.request.urlopen(request, timeout=20, context=self.as_root) as reply:
+                return reply.read()
+        except OSError as problem:
+            raise ServerFailed(f"{method} {path} failed: {problem}") from problem
+
+    def options_of(self, name):
+        return ["--tls-cert", str(self.pki / f"{name}.crt"), "--tls-key", str(self.pki / f"{name}.key"),
+                "--tls-ca", str(self.pki / "ca.crt")]
+
+    def ask(self, port, path):
+        return answers(f"https://{LOOPBACK}:{port}{path}", tls=self.as_root)
+
+    def url(self):
+        return f"https://{LOOPBACK}:{self.http[0]}"
 
 
 class Etcd:
