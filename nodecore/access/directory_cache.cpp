@@ -15,16 +15,19 @@ constexpr int mostChangeAttempts = 10;
 
 Result<UserDirectory> directoryIn(const SiblingSet& set)
 {
-    UserDirectory merged;
+    std::optional<UserDirectory> merged;
     for (const Sibling& sibling : set.siblings()) {
         if (sibling.tombstone)
             continue;
         Result<UserDirectory> version = UserDirectory::decode(sibling.value);
         if (!version)
             return version;
-        merged.merge(*version);
+        if (merged)
+            merged->merge(*version);
+        else
+            merged = *std::move(version);
     }
-    return merged;
+    return std::move(merged).value_or(UserDirectory());
 }
 
 // Returns a callback for the engine that passes its result on from the event loop, if `owner` still exists.
