@@ -35,7 +35,7 @@ add_dependencies(unit_tests ringnode)
 # Those of the rooms that read bytes from outside, and own sockets, threads and files: every CI run builds these with
 # sanitizers, since all unit tests would take as long again as everything else.
 add_custom_target(door_tests)
-set(door_rooms version wire sqlite stream peer http httpclient api host client load records tls)
+set(door_rooms version wire sqlite stream peer http httpclient api host client load records tls access)
 
 set(test_environment "QT_QPA_PLATFORM=offscreen;QT_LOGGING_RULES=qt.qpa.*=false")
 # The window must neither read nor change the settings of the person who runs the tests.
@@ -81,7 +81,7 @@ foreach(room base version ring env recording storage wire swim ringchange member
     ringmaster_tests(${room} unit)
 endforeach()
 foreach(room sqlite stream peer http httpclient api host client load records check supervise remote scenario
-        tls telemetry backup restore rolling)
+        tls access telemetry backup restore rolling)
     ringmaster_tests(${room} unit)
 endforeach()
 # Some 4 000 runs over a disk that fails at every point: they wait for real syncs.

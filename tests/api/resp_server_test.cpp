@@ -329,7 +329,8 @@ void RespServerTest::aCommandStopsWithItsConnection()
     RespSession session;
     QByteArray reply;
     bool isConnected = true; // for the first key
-    respCommand("mset")->handle({.ports = node.server->ports(),
+    const RespPorts& ports = node.server->ports();
+    respCommand("mset")->handle({.ports = {ports.keys.forClient(openPrincipal()), ports.node},
                                  .session = session,
                                  .words = {"MSET", "a", "1", "b", "2"},
                                  .done = [&](const QByteArray& bytes) { reply = bytes; },

@@ -34,14 +34,16 @@ public:
         m_process.waitForFinished(deadlineMs);
     }
 
-    [[nodiscard]] bool open(const QString& url)
+    [[nodiscard]] bool open(const QString& url, const QStringList& options = {})
     {
         m_process.start(program(),
-                        {QStringLiteral("--headless=new"), QStringLiteral("--no-sandbox"),
-                         QStringLiteral("--disable-gpu"), QStringLiteral("--disable-dev-shm-usage"),
-                         QStringLiteral("--remote-debugging-port=0"),
-                         QStringLiteral("--remote-allow-origins=*"), QStringLiteral("--window-size=1100,900"),
-                         QStringLiteral("--user-data-dir=") + m_profile.path(), url});
+                        options + QStringList{QStringLiteral("--headless=new"),
+                                              QStringLiteral("--no-sandbox"), QStringLiteral("--disable-gpu"),
+                                              QStringLiteral("--disable-dev-shm-usage"),
+                                              QStringLiteral("--remote-debugging-port=0"),
+                                              QStringLiteral("--remote-allow-origins=*"),
+                                              QStringLiteral("--window-size=1100,900"),
+                                              QStringLiteral("--user-data-dir=") + m_profile.path(), url});
         QObject::connect(&m_socket, &QWebSocket::textMessageReceived, &m_socket, [this](const QString& text) {
             const QJsonObject message = QJsonDocument::fromJson(text.toUtf8()).object();
             if (message.contains(QStringLiteral("id")))

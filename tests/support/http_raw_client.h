@@ -8,6 +8,8 @@
 #include <QTcpSocket>
 #include <QTest>
 
+#include <memory>
+
 namespace ringmaster {
 
 struct RawAnswer {
@@ -23,6 +25,10 @@ public:
     {
         m_socket.connectToHost(QHostAddress(QHostAddress::LocalHost), port);
     }
+    // socket: has begun to connect.
+    explicit HttpRawClient(std::unique_ptr<QTcpSocket> socket)
+        : m_owned(std::move(socket))
+    {}
 
     void send(const QByteArray& bytes)
     {
@@ -76,7 +82,8 @@ private:
         return true;
     }
 
-    QTcpSocket m_socket;
+    std::unique_ptr<QTcpSocket> m_owned = std::make_unique<QTcpSocket>();
+    QTcpSocket& m_socket = *m_owned;
     QByteArray m_in;
 };
 

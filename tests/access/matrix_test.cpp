@@ -1,0 +1,534 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Who may do what on a closed node: every route of the real table, and the doors for Redis, Avro and events.
+#include "nodecore/access/directory_cache.h"
+#include "nodecore/api/dialects/bitacora/avro/call.h"
+#include "nodecore/api/dialects/bitacora/avro/datum.h"
+#include "nodecore/api/dialects/bitacora/avro/netty_frames.h"
+#include "tests/access/closed_cluster.h"
+
+#include <QRegularExpression>
+
+using namespace ringmaster;
+using namespace std::chrono_literals;
+
+namespace {
+
+constexpr int patience = 60'000;
+
+// Each is also the name of a user. "none" has grants.
+const QByteArrayList roles{"none", "reader", "writer", "operator", "admin"};
+const QByteArray cartGrants = R"([{"prefix":"cart/","role":"writer"},{"prefix":"shop/","role":"reader"}])";
+const QByteArray reservedInUrl = "%FFringmaster%2Fusers";
+
+// Indexed by Permission: whether each of `roles` has it.
+constexpr const char* holdersOf[] = {"xxxxx", "xxxxx", "xxxxx", "x.xxx", ".xxxx", "..xxx", "...xx", "....x"};
+
+// The unknown parameter makes a permitted request fail with 400, so no handler runs.
+QByteArray probeOf(const RouteFigures& route, const QByteArray& fields)
+{
+    static const QRegularExpression parameter(QStringLiteral(R"(\{[^}]*\})"));
+    const QByteArray path = QString::fromUtf8(route.path).replace(parameter, QStringLiteral("x")).toUtf8();
+    return requestText(route.method.toByteArray() + ' ' + path + "?probe=1", fields);
+}
+
+struct KeyRequest {
+    QByteArray line;
+    QByteArray body = {};
+};
+
+std::vector<KeyRequest> readsOf(const QByteArray& key)
+{
+    const QByteArray encoded = key.toPercentEncoding();
+    return {{"GET /api/v1/kv/" + encoded},
+            {"GET /api/v1/placement/" + encoded},
+            {"GET /api/v1/keys?prefix=" + encoded},
+            {"GET /node/read_key?key=" + encoded},
+            {"GET /v1/" + encoded},
+            {"GET /storage/" + key.toBase64().toPercentEncoding()},
+            {"POST /storage", R"({"key":")" + key.toBase64() + "\"}"},
+            {"GET /route?key=" + encoded},
+            {"GET /rpc?key=" + encoded}};
+}
+
+std::vector<KeyRequest> writesOf(const QByteArray& key)
+{
+    const QByteArray encoded = key.toPercentEncoding();
+    return {{"POST /v1/" + encoded, R"({"value":"v"})"},
+            {"PUT /api/v1/kv/" + encoded, "v"},
+            {"DELETE /api/v1/kv/" + encoded},
+            {"POST /node/write_key", "key=" + encoded + "&value=v"},
+            {"PUT /storage", R"({"key":")" + key.toBase64() + R"(","value":"Vg=="})"},
+            {"POST /route?val=v&key=" + encoded},
+            {"POST /rpc?value=v&key=" + encoded},
+            {"DELETE /rpc?key=" + encoded}};
+}
+
+// Sends the bytes, and returns what has come when `end` has, or the connection is closed.
+QByteArray converse(QTcpSocket& socket, const QByteArray& bytes, const QByteArray& end = "\r\n")
+{
+    socket.write(bytes);
+    QByteArray received;
+    (void)QTest::qWaitFor(
+        [&] {
+            received += socket.readAll();
+            return received.contains(end) || socket.state() == QAbstractSocket::UnconnectedState;
+        },
+        patience);
+    return received;
+}
+
+QByteArray firstAvroCall(const QByteArray& name, const QByteArrayList& arguments)
+{
+    AvroWriter call;
+    for (int hash = 0; hash < 2; ++hash) {
+        call.fixed(avroProtocolHash());
+        call.number(0);
+    }
+    call.emptyMap();
+    call.string(name);
+    for (const QByteArray& argument : arguments)
+        call.string(argument);
+    return nettyFrame(1, call.take());
+}
+
+QByteArray eventHandshake(const QByteArray& fields)
+{
+    return requestText("GET /api/v1/events", fields + "Connection: Upgrade\r\nUpgrade: websocket\r\n"
+                                                      "Sec-WebSocket-Version: 13\r\n"
+                                                      "Sec-WebSocket-Key: AAAAAAAAAAAAAAAAAAAAAA==\r\n");
+}
+
+} // namespace
+
+class MatrixTest : public QObject {
+    Q_OBJECT
+private Q_SLOTS:
+    void initTestCase();
+    void onlyTheseRoutesNeedLessThanARole();
+    void everyRouteAnswersAsItsPermissionSays_data();
+    void everyRouteAnswersAsItsPermissionSays();
+    void strangersLearnNothing();
+    void grantsAndReservedKeysHoldInEveryDialect();
+    void noViewShowsTheReservedKey();
+    void usersManageOnlyTheirOwnTokens();
+    void guessingLocksOutNobodyElse();
+    void foreignPagesNeedAnAllowedOrigin();
+    void redisChecksEveryCommand();
+    void avroTakesCertificates();
+    void anonymousClientsGetTheirRole();
+    void changesReachKeptConnectionsOfOtherNodes();
+    void withoutAQuorumOnlyRootOutlastsTheGrace();
+
+private:
+    std::unique_ptr<HttpRawClient> dial(const QByteArray& way, const QSslConfiguration& configuration);
+    std::unique_ptr<QTcpSocket> dialAs(const QString& address, const char* user = nullptr);
+    RawAnswer call(const QByteArray& user, const KeyRequest& request);
+
+    std::unique_ptr<ClosedCluster> m_cluster;
+    std::map<QByteArray, QByteArray> m_tokens; // by "ROLE", "ROLE expired token" and "ROLE revoked token"
+};
+
+void MatrixTest::initTestCase()
+{
+    m_cluster = std::make_unique<ClosedCluster>(1, [](NodeHostOptions& options) {
+        options.http.allowedOrigins = {QStringLiteral("https://app.example.org")};
+        options.http.mayBeCleared = true;
+        options.node.history.versions = 4;
+    });
+    for (const QByteArray& role : roles) {
+        m_tokens[role] = m_cluster->addUser(role, role, role == "none" ? cartGrants : "[]");
+        m_tokens[role + " expired token"] = textIn(m_cluster->addToken(role, 1), "token");
+        const RawAnswer revoked = m_cluster->addToken(role);
+        m_tokens[role + " revoked token"] = textIn(revoked, "token");
+        QCOMPARE(m_cluster->asRoot("DELETE /api/v1/tokens/" + textIn(revoked, "id")).status, 200);
+    }
+    QTRY_COMPARE_WITH_TIMEOUT(call("admin expired token", {"GET /api/v1/whoami"}).status, 401, patience);
+}
+
+RawAnswer MatrixTest::call(const QByteArray& user, const KeyRequest& request)
+{
+    const QByteArray type = request.body.startsWith('{') ? "Content-Type: application/json\r\n" : "";
+    return m_cluster->caller(bearer(m_tokens.at(user)) + type).call(request.line, request.body);
+}
+
+std::unique_ptr<QTcpSocket> MatrixTest::dialAs(const QString& address, const char* user)
+{
+    const TestPki& pki = m_cluster->pki;
+    return dialTls(address, pki.clientConfiguration(user ? pki.user(QLatin1StringView(user)) : TlsFiles()));
+}
+
+// Whoever adds to these lists must make sure that the handler reaches keys only through ClientKeys.
+void MatrixTest::onlyTheseRoutesNeedLessThanARole()
+{
+    std::map<Permission, QByteArrayList> found;
+    for (const RouteFigures& route : m_cluster->host().http().routes()) {
+        if (route.permission != Permission::Read || route.method != "GET")
+            found[route.permission] += route.method.toByteArray() + ' ' + route.path;
+    }
+    const auto listed = [&found](Permission permission) {
+        std::sort(found[permission].begin(), found[permission].end());
+        return found[permission].join(", ");
+    };
+    QCOMPARE(listed(Permission::None), "GET /, GET /health, GET /node/health, GET /ping, GET /v1/check");
+    QCOMPARE(listed(Permission::Identified),
+             "DELETE /api/v1/tokens/{id}, GET /api/v1/tokens, GET /api/v1/whoami, POST /api/v1/tokens");
+    QCOMPARE(listed(Permission::ReadKeys),
+             "GET /api/v1/keys, GET /api/v1/kv/{key}, GET /api/v1/placement/{key}, GET /node/read_key, "
+             "GET /route, GET /rpc, GET /storage/, GET /storage/{base64}, GET /v1/{key}, POST /api/v1/batch, "
+             "POST /storage, POST /storage/");
+    QCOMPARE(listed(Permission::WriteKeys),
+             "DELETE /api/v1/kv/{key}, DELETE /rpc, DELETE /v1/{key}, POST /node/write_key, POST /route, "
+             "POST /rpc, POST /v1/{key}, PUT /api/v1/kv/{key}, PUT /storage, PUT /storage/, PUT /v1/{key}");
+    QCOMPARE(listed(Permission::Read), "POST /api/v1/cluster/plan, POST /v1/ring/add"); // they change nothing
+    QVERIFY(listed(Permission::Administer).contains("GET /api/v1/faults"));
+    QVERIFY(listed(Permission::Administer).contains("POST /api/v1/faults"));
+}
+
+void MatrixTest::everyRouteAnswersAsItsPermissionSays_data()
+{
+    QTest::addColumn<QByteArray>("user");
+    QTest::addColumn<QByteArray>("way");
+    for (const QByteArray& role : roles) {
+        for (const char* way : {"plain bytes", "token", "password", "certificate", "wrong authority",
+                                "expired certificate", "expired token", "revoked token"})
+            QTest::addRow("%s, %s", role.constData(), way) << role << QByteArray(way);
+    }
+    QTest::newRow("no credentials") << QByteArray() << QByteArray("TLS");
+    QTest::newRow("root") << QByteArray("root") << QByteArray("certificate");
+    QTest::newRow("root, wrong authority") << QByteArray("root") << QByteArray("wrong authority");
+    QTest::newRow("a node") << QByteArray("n7") << QByteArray("node's certificate");
+    QTest::newRow("a user without a record") << QByteArray("n1") << QByteArray("unknown certificate");
+}
+
+std::unique_ptr<HttpRawClient> MatrixTest::dial(const QByteArray& way, const QSslConfiguration& configuration)
+{
+    if (way == "plain bytes")
+        return std::make_unique<HttpRawClient>(m_cluster->nodes[0]->httpPort());
+    return std::make_unique<HttpRawClient>(dialTls(m_cluster->host().httpAddress(), configuration));
+}
+
+void MatrixTest::everyRouteAnswersAsItsPermissionSays()
+{
+    QFETCH(QByteArray, user);
+    QFETCH(QByteArray, way);
+    const TestPki other;
+    const TestPki& pki = way == "wrong authority" ? other : m_cluster->pki;
+    const QString name = QString::fromUtf8(user);
+    TlsFiles files;
+    QByteArray fields;
+    if (way == "node's certificate")
+        files = pki.node(name);
+    else if (way.endsWith("certificate") || way == "wrong authority")
+        files = pki.user(name, way == "expired certificate" ? -1 : 1);
+    else if (way == "password")
+        fields = basic(user, "secret of " + user);
+    else if (way != "TLS")
+        fields = bearer(m_tokens.at(way.endsWith(" token") ? user + ' ' + way : user));
+    const bool isUnheard = way == "plain bytes" || way == "wrong authority" || way == "expired certificate";
+    const bool isRefused = way.endsWith(" token") || way == "unknown certificate";
+    const qsizetype rank = roles.contains(user) ? roles.indexOf(user) : roles.indexOf("admin");
+
+    const std::vector<RouteFigures> routes = m_cluster->host().http().routes();
+    const QSslConfiguration configuration = m_cluster->pki.clientConfiguration(files);
+    // A refused credential ends its connection.
+    std::vector<std::unique_ptr<HttpRawClient>> clients(isRefused ? routes.size() : 1);
+    for (auto& client : clients)
+        client = dial(way, configuration);
+    for (size_t i = 0; i < routes.size(); ++i)
+        clients[i % clients.size()]->send(probeOf(routes[i], fields));
+    for (size_t i = 0; i < routes.size(); ++i) {
+        const Permission needed = routes[i].permission;
+        int expected = holdersOf[static_cast<int>(needed)][rank] == 'x' ? 400 : 403;
+        if (isRefused || (way == "TLS" && needed != Permission::None))
+            expected = 401;
+        const RawAnswer answer = clients[i % clients.size()]->next();
+        const QByteArray where = probeOf(routes[i], {}) + answer.head + answer.body;
+        // Plain bytes may be told to use TLS.
+        if (way == "plain bytes" && answer.status == 400)
+            QVERIFY2(!answer.body.contains("probe"), where);
+        else
+            QVERIFY2(answer.status == (isUnheard ? 0 : expected), where);
+    }
+}
+
+void MatrixTest::strangersLearnNothing()
+{
+    const RawAnswer known = m_cluster->caller().call("GET /api/v1/members");
+    QCOMPARE(textIn(known, "error"), "unauthenticated");
+    QVERIFY(known.has("WWW-Authenticate: Bearer realm=\"ringmaster\""));
+    for (const char* line :
+         {"GET /api/v1/nothing", "PUT /api/v1/members", "OPTIONS /api/v1/members", "GET /"})
+        QCOMPARE(m_cluster->caller().call(line).body, known.body);
+    for (const char* line : {"GET /health", "GET /node/health", "GET /v1/check", "GET /ping"}) {
+        const RawAnswer health = m_cluster->caller().call(line);
+        QCOMPARE(health.status, 200);
+        QCOMPARE(health.body, "");
+    }
+    QVERIFY(m_cluster->caller().call("GET /node/read_key").body.startsWith("{\"response\":"));
+    QVERIFY(m_cluster->caller().call("GET /storage/").body.startsWith("{\"code\":401"));
+    // The bodies never come.
+    const QByteArray large = "Content-Length: 1000000\r\n";
+    QCOMPARE(m_cluster->caller(large).call("PUT /api/v1/kv/a").status, 401);
+    QCOMPARE(m_cluster->caller(large).call("GET /health").status, 401);
+    QCOMPARE(m_cluster->caller(large + bearer(m_tokens["reader"])).call("PUT /api/v1/kv/a").status, 403);
+
+    // A proxy's connection has many clients.
+    TlsCaller shared = m_cluster->caller();
+    QCOMPARE(shared.ask(requestText("GET /api/v1/ring", bearer(m_tokens["admin"]))).status, 200);
+    QCOMPARE(shared.call("GET /api/v1/ring").status, 401);
+    QByteArray forged = m_tokens["admin"];
+    forged.back() = forged.back() == '0' ? '1' : '0';
+    QCOMPARE(shared.ask(requestText("GET /api/v1/ring", bearer(forged))).status, 401);
+}
+
+void MatrixTest::grantsAndReservedKeysHoldInEveryDialect()
+{
+    const auto isAnswered = [this](const QByteArray& user, const std::vector<KeyRequest>& requests,
+                                   int status) {
+        return std::all_of(requests.begin(), requests.end(), [&](const KeyRequest& request) {
+            const RawAnswer answer = call(user, request);
+            if (answer.status != status)
+                qWarning("%s: %d %s", request.line.constData(), answer.status, answer.body.constData());
+            return answer.status == status;
+        });
+    };
+    for (const QByteArray key : {"cart/1", "shop/1", "other"})
+        QCOMPARE(call("writer", {"PUT /api/v1/kv/" + key, "v"}).status, 200);
+    QVERIFY(isAnswered("none", readsOf("cart/1"), 200));
+    QVERIFY(isAnswered("none", readsOf("shop/1"), 200));
+    QVERIFY(isAnswered("none", writesOf("cart/2"), 200));
+    QVERIFY(isAnswered("none", writesOf("shop/2"), 403));
+    QVERIFY(isAnswered("none", readsOf("other"), 403));
+    QVERIFY(isAnswered("none", readsOf("cart"), 403));
+    for (const auto requestsOf : {readsOf, writesOf}) {
+        for (const KeyRequest& request : requestsOf(userDirectoryKey().bytes())) {
+            const RawAnswer answer = call("admin", request);
+            QVERIFY2(answer.status == 403 || answer.body.contains("UTF-8"), request.line + answer.body);
+        }
+    }
+
+    const QByteArray batch = R"({"entries":[{"op":"get","key":"shop/1"},{"op":"get","key":"other"},)"
+                             R"({"op":"put","key":"shop/3","value":"v"}]})";
+    for (const auto& [user, refused] : {std::pair("none", 2), {"reader", 1}, {"writer", 0}})
+        QCOMPARE(call(user, {"POST /api/v1/batch", batch}).body.count("\"status\":403"), refused);
+}
+
+void MatrixTest::noViewShowsTheReservedKey()
+{
+    const QByteArray inBase64 = userDirectoryKey().bytes().toBase64();
+    std::vector<QByteArray> lines{"GET /api/v1/copies?peer=n1", "GET /rpc/cluster?key=" + reservedInUrl,
+                                  "GET /api/v1/history/" + reservedInUrl,
+                                  "GET /api/v1/reaping/" + reservedInUrl};
+    for (const RouteFigures& route : m_cluster->host().http().routes()) {
+        if (route.method == "GET" && route.permission <= Permission::Operate)
+            lines.push_back("GET " + route.path);
+    }
+    lines.push_back("GET /clear_cache");
+    TlsCaller admin = m_cluster->caller(bearer(m_tokens["admin"]));
+    for (const QByteArray& line : lines) {
+        const RawAnswer answer = admin.call(line);
+        QVERIFY2(answer.status != 0 && answer.status != 401, line);
+        for (const QByteArray& sign :
+             {inBase64, QByteArray("ringmaster/users"), reservedInUrl, QByteArray("argon2")})
+            QVERIFY2(!answer.body.contains(sign), line + answer.body);
+    }
+    QVERIFY(admin.call("GET /api/v1/users").body.contains("\"operator\"")); // not cleared
+}
+
+void MatrixTest::usersManageOnlyTheirOwnTokens()
+{
+    TlsCaller reader = m_cluster->caller(basic("reader", "secret of reader"));
+    const RawAnswer own = reader.call("POST /api/v1/tokens", R"({"ttl_s":60,"label":"mine"})");
+    QCOMPARE(textIn(own, "user"), "reader");
+    QCOMPARE(reader.call("POST /api/v1/tokens", R"({"ttl_s":60,"user":"admin"})").status, 403);
+    QCOMPARE(call("reader", {"POST /api/v1/tokens", R"({"ttl_s":60})"}).status, 403);
+    const QByteArray listed = reader.call("GET /api/v1/tokens").body;
+    QVERIFY(listed.contains("mine") && !listed.contains("admin") && !listed.contains("rmt_"));
+    QCOMPARE(call("writer", {"DELETE /api/v1/tokens/" + textIn(own, "id")}).status, 404);
+    QCOMPARE(reader.call("DELETE /api/v1/tokens/" + textIn(own, "id")).status, 200);
+
+    for (const KeyRequest& bad : std::vector<KeyRequest>{
+             {"PUT /api/v1/users/root", "{}"},
+             {"PUT /api/v1/users/node:n1", "{}"},
+             {"PUT /api/v1/users/a", R"({"role":"king"})"},
+             {"PUT /api/v1/users/a", R"({"password":"short"})"},
+             {"PUT /api/v1/users/none/grants", R"({"grants":[{"prefix":"a","role":"admin"}]})"},
+             {"PUT /api/v1/users/none/grants", R"({"grants":[{"prefix":"","role":"reader"}]})"},
+             {"POST /api/v1/tokens", R"({"user":"reader"})"},
+             {"POST /api/v1/tokens", R"({"ttl_s":60})"}})
+        QVERIFY2(m_cluster->asRoot(bad.line, bad.body).status == 400, bad.line + bad.body);
+}
+
+void MatrixTest::guessingLocksOutNobodyElse()
+{
+    const QByteArray token = m_cluster->addUser("victim", "reader");
+    const auto fromElsewhere = [this](const QByteArray& fields) {
+        auto socket = std::make_unique<QSslSocket>();
+        socket->setSslConfiguration(m_cluster->pki.clientConfiguration());
+        socket->bind(QHostAddress(QStringLiteral("127.0.0.2")));
+        socket->connectToHostEncrypted(QStringLiteral("127.0.0.1"), m_cluster->nodes[0]->httpPort());
+        return HttpRawClient(std::move(socket)).ask(requestText("GET /api/v1/whoami", fields));
+    };
+    const RawAnswer wrong = fromElsewhere(basic("victim", "wrong"));
+    QCOMPARE(wrong.status, 401);
+    QCOMPARE(fromElsewhere(basic("nobody", "wrong")).body, wrong.body);
+    QVERIFY(QTest::qWaitFor([&] { return fromElsewhere(basic("victim", "wrong")).status == 429; }, patience));
+    QCOMPARE(fromElsewhere(bearer(token)).status, 200);
+    QCOMPARE(fromElsewhere(basic("writer", "secret of writer")).status, 200);
+    QCOMPARE(m_cluster->caller(basic("victim", "secret of victim")).call("GET /api/v1/whoami").status, 200);
+}
+
+void MatrixTest::foreignPagesNeedAnAllowedOrigin()
+{
+    const QByteArray user = bearer(m_tokens["admin"]);
+    const QByteArray allowed = "Origin: https://app.example.org\r\nSec-Fetch-Site: cross-site\r\n";
+    const QByteArray foreign = "Origin: https://evil.example.org\r\nSec-Fetch-Site: cross-site\r\n";
+    const QByteArray preflight = "Access-Control-Request-Method: PUT\r\n";
+    const QByteArray consent = "Access-Control-Allow-Origin: https://app.example.org";
+    QVERIFY(m_cluster->caller(allowed + preflight).call("OPTIONS /api/v1/kv/a").has(consent));
+    QCOMPARE(m_cluster->caller(foreign + preflight).call("OPTIONS /api/v1/kv/a").status, 401);
+    const RawAnswer written = m_cluster->caller(allowed + user).call("PUT /api/v1/kv/a", "v");
+    QCOMPARE(written.status, 200);
+    QVERIFY(written.has(consent) && written.has("Cache-Control: no-store"));
+    QCOMPARE(m_cluster->caller(foreign + user).call("PUT /api/v1/kv/a", "v").status, 403);
+    // As for an image on a foreign page.
+    const RawAnswer forged =
+        m_cluster->caller("Sec-Fetch-Site: same-site\r\n" + user).call("GET /api/v1/kv/a");
+    QCOMPARE(forged.status, 401);
+    QVERIFY(!forged.head.contains("access-control"));
+    QCOMPARE(m_cluster->caller().call("GET /api/v1/kv/a?token=" + m_tokens["admin"]).status, 401);
+
+    const RawAnswer page = m_cluster->caller("Accept: text/html\r\n").call("GET /");
+    QVERIFY(page.head.contains("script-src 'sha256-") && page.head.contains("frame-ancestors 'none'"));
+}
+
+void MatrixTest::redisChecksEveryCommand()
+{
+    const QString address = m_cluster->host().redisAddress();
+    const auto client = dialAs(address);
+    for (const RespCommandSpec& command : respCommands()) {
+        if (command.name != "quit" && command.name != "auth")
+            QVERIFY(converse(*client, command.name.toByteArray() + " a b\r\n").startsWith("-NOAUTH"));
+    }
+    const std::pair<QByteArray, QByteArray> dialogue[] = {
+        {"AUTH " + m_tokens["admin revoked token"], "-WRONGPASS"},
+        {"AUTH none \"secret of none\"", "+OK"},
+        {"SET cart/r 1", "+OK"},
+        {"SET shop/r 1", "-NOPERM"},
+        {"MSET cart/s 1 other 1", "-NOPERM"},
+        {"EXISTS cart/s", ":0"},
+        {"RING.GET other", "-NOPERM"},
+        {"RING.PLACEMENT other", "-NOPERM"},
+        {"SCAN 0", "-NOPERM"},
+        {"SCAN 0 MATCH cart/*", "*2"},
+        {"DBSIZE", "-NOPERM"},
+        {"HELLO 3 AUTH default " + m_tokens["reader"], "%7"},
+        {"DBSIZE", ":"},
+        {"DEL cart/r", "-NOPERM"},
+        {"GET \"\\xffringmaster/users\"", "-NOPERM"},
+        {"AUTH reader wrong", "-WRONGPASS"},
+        {"GET cart/r", "-NOAUTH"}};
+    for (const auto& [command, expected] : dialogue) {
+        const QByteArray reply = converse(*client, command + "\r\n");
+        QVERIFY2(reply.startsWith(expected), command + ": " + reply);
+    }
+    QCOMPARE(converse(*dialAs(address), "GET cart/r\r\nAUTH writer \"secret of writer\"\r\nGET cart/r\r\n",
+                      "\r\n1\r\n")
+                 .split('\n')
+                 .mid(1)
+                 .join('\n'),
+             "+OK\r\n$1\r\n1\r\n");
+    QCOMPARE(converse(*dialAs(address, "writer"), "SET r 1\r\n"), "+OK\r\n");
+    QVERIFY(converse(*dialAs(address, "nobody"), "GET r\r\n").startsWith("-NOAUTH"));
+
+    const auto flooder = dialAs(address);
+    flooder->write("*3\r\n$3\r\nSET\r\n$1\r\na\r\n$1000000\r\n" + QByteArray(100'000, 'x'));
+    QTRY_COMPARE_WITH_TIMEOUT(flooder->state(), QAbstractSocket::UnconnectedState, patience);
+}
+
+void MatrixTest::avroTakesCertificates()
+{
+    const QString address = m_cluster->host().avroAddress();
+    QCOMPARE(call("writer", {"PUT /api/v1/kv/shop/avro", "apples"}).status, 200);
+    const QByteArray read = firstAvroCall("getValue", {"shop/avro"});
+    QVERIFY(converse(*dialAs(address, "none"), read, "apples").contains("apples"));
+    QCOMPARE(converse(*dialAs(address), read, "apples"), "");
+    QCOMPARE(converse(*dialAs(address, "nobody"), read, "apples"), "");
+    const QByteArray write = firstAvroCall("setValue", {"shop/avro", "pears"});
+    for (const char* user : {"none", "reader"})
+        QVERIFY(converse(*dialAs(address, user), write, "may write").contains("may write"));
+    QVERIFY(converse(*dialAs(address, "none"), firstAvroCall("getValue", {"a"}), "may read")
+                .contains("may read"));
+}
+
+void MatrixTest::anonymousClientsGetTheirRole()
+{
+    ClosedCluster cluster(1, [](NodeHostOptions& options) { options.access.anonymous = UserRole::Reader; });
+    QCOMPARE(cluster.caller().call("GET /api/v1/kv/a").status, 404);
+    QCOMPARE(cluster.caller().call("PUT /api/v1/kv/a", "v").status, 401);
+    QCOMPARE(cluster.caller().call("POST /api/v1/tokens", R"({"ttl_s":1})").status, 401);
+    QCOMPARE(cluster.caller(bearer("wrong")).call("GET /api/v1/kv/a").status, 401);
+}
+
+void MatrixTest::changesReachKeptConnectionsOfOtherNodes()
+{
+    ClosedCluster cluster(3, [](NodeHostOptions& options) { options.access.refreshEvery = 100ms; });
+    const QByteArray token = cluster.addUser("ann", "writer");
+    TlsCaller byToken = cluster.caller(bearer(token), 1);
+    TlsCaller byPassword = cluster.caller(basic("ann", "secret of ann"), 2);
+    QCOMPARE(byToken.call("PUT /api/v1/kv/a", "v").status, 200);
+    QCOMPARE(byPassword.call("GET /api/v1/kv/a").status, 200);
+    const auto redis = dialTls(cluster.host(1).redisAddress(), cluster.pki.clientConfiguration());
+    QCOMPARE(converse(*redis, "AUTH " + token + "\r\n"), "+OK\r\n");
+    const auto events = dialTls(cluster.host(2).httpAddress(), cluster.pki.clientConfiguration());
+    QVERIFY(converse(*events, eventHandshake(bearer(token)), "hello").startsWith("HTTP/1.1 101"));
+    QCOMPARE(cluster.caller().ask(eventHandshake({})).status, 401);
+    QCOMPARE(cluster.caller().ask(eventHandshake(bearer(cluster.addUser("bob", "none", cartGrants)))).status,
+             403);
+
+    const auto becomes = [](TlsCaller& caller, const QByteArray& line, int status) {
+        return QTest::qWaitFor([&] { return caller.call(line).status == status || caller.hasEnded(); },
+                               patience);
+    };
+    QCOMPARE(cluster.asRoot("PUT /api/v1/users/ann", R"({"role":"reader","password":"another one"})").status,
+             200);
+    QVERIFY(becomes(byToken, "DELETE /rpc?key=b", 403));
+    QVERIFY(!byToken.hasEnded());
+    QVERIFY(becomes(byPassword, "GET /api/v1/kv/a", 401));
+
+    QCOMPARE(cluster.asRoot("DELETE /api/v1/users/ann").status, 200);
+    cluster.addUser("ann", "writer");
+    QVERIFY(becomes(byToken, "GET /api/v1/kv/a", 401));
+    QVERIFY(converse(*redis, "GET a\r\n").startsWith("-NOAUTH"));
+    QTRY_COMPARE_WITH_TIMEOUT(events->state(), QAbstractSocket::UnconnectedState, 30'000);
+
+    // Changes at all nodes at once are all kept.
+    std::vector<std::unique_ptr<TlsCaller>> admins;
+    const QByteArray admin = bearer(cluster.addUser("admin", "admin"));
+    for (size_t i = 0; i < 6; ++i) {
+        admins.emplace_back(new TlsCaller(cluster.caller(admin, i % 3)));
+        QCOMPARE(admins.back()->call("GET /api/v1/whoami").status, 200);
+    }
+    for (size_t i = 0; i < admins.size(); ++i)
+        admins[i]->send(requestText("PUT /api/v1/users/twin" + QByteArray::number(i), admin, "{}"));
+    for (const auto& each : admins)
+        QCOMPARE(each->next().status, 200);
+    QCOMPARE(cluster.asRoot("GET /api/v1/users").body.count("twin"), 6);
+}
+
+void MatrixTest::withoutAQuorumOnlyRootOutlastsTheGrace()
+{
+    ClosedCluster cluster(2, [](NodeHostOptions& options) {
+        options.access.refreshEvery = 100ms;
+        options.access.grace = options.node.name == u"n1" ? 1s : 1h;
+    });
+    const QByteArray user = bearer(cluster.addUser("ann", "admin"));
+    cluster.nodes.pop_back();
+    QTRY_COMPARE_WITH_TIMEOUT(cluster.caller(user).call("GET /api/v1/ring").status, 503, patience);
+    QTRY_COMPARE_WITH_TIMEOUT(cluster.nodes[0]->logged(QStringLiteral("cannot read the users")), 1, patience);
+    QCOMPARE(cluster.asRoot("GET /api/v1/ring").status, 200);
+    QVERIFY(cluster.asRoot("DELETE /api/v1/users/ann").status >= 503);
+}
+
+QTEST_GUILESS_MAIN(MatrixTest)
+#include "matrix_test.moc"
