@@ -63,6 +63,7 @@ ringmaster_library(ringmaster_programs
     ROOMS api host client load recorder records staleness check supervise remote scenario
         backup
         rolling
+        pki
     LIBS ringmaster_outside ringmaster_history ringmaster_recording
     HEADERS SAME_AS ringmaster_outside)
 

@@ -2,7 +2,7 @@
 // pki init, issue, renew, show: a cluster's certificate authority. These commands ask no node.
 #include "app/ringctl/parts/command.h"
 #include "app/ringctl/parts/output.h"
-#include "app/ringctl/pki/pki_folder.h"
+#include "nodecore/pki/pki_folder.h"
 
 #include <QJsonArray>
 
@@ -12,8 +12,6 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr int authorityDays = 3650;
-constexpr int certificateDays = 365;
 constexpr int mostDays = 36500;
 
 using Entries = QList<PkiFolder::Entry>;
@@ -75,10 +73,10 @@ ExitCode initAuthority(const Invocation& in)
 {
     const PkiFolder folder(in.arguments[0]);
     const auto authority =
-        daysOf(in, authorityDays).and_then([&](int days) { return folder.createAuthority(days); });
+        daysOf(in, PkiFolder::authorityDays).and_then([&](int days) { return folder.createAuthority(days); });
     if (!authority)
         return fail(authority.error(), in.json);
-    const auto root = folder.issue(CertificateKind::User, u"root"_s, {}, certificateDays);
+    const auto root = folder.issue(CertificateKind::User, u"root"_s, {}, PkiFolder::certificateDays);
     if (!root)
         return fail(root.error(), in.json);
     return report(in, {*authority, *root},
@@ -96,7 +94,7 @@ ExitCode issueOne(const Invocation& in)
         return fail(Error{ErrorCode::Malformed, u"Only nodes have hosts: leave --host out."_s}, in.json);
     const PkiFolder folder(in.arguments[0]);
     const QString name = in.value(isNode ? u"node"_s : u"user"_s);
-    const auto issued = daysOf(in, certificateDays).and_then([&](int days) {
+    const auto issued = daysOf(in, PkiFolder::certificateDays).and_then([&](int days) {
         return folder.issue(isNode ? CertificateKind::Node : CertificateKind::User, name, hostsOf(in), days);
     });
     if (!issued)
@@ -113,7 +111,7 @@ ExitCode renewSome(const Invocation& in)
     const PkiFolder folder(in.arguments[0]);
     const bool isOne = in.arguments.size() > 1;
     const QStringList names = isOne ? in.arguments.mid(1) : folder.issuedNames();
-    const auto days = daysOf(in, certificateDays);
+    const auto days = daysOf(in, PkiFolder::certificateDays);
     if (!days)
         return fail(days.error(), in.json);
     if (!isOne && in.isSet(u"host"_s))
@@ -169,7 +167,7 @@ QCommandLineOption daysOption(const QString& what, int byDefault)
 
 QList<Command> pkiCommands()
 {
-    const QCommandLineOption days = daysOption(u"the certificate"_s, certificateDays);
+    const QCommandLineOption days = daysOption(u"the certificate"_s, PkiFolder::certificateDays);
     const QCommandLineOption hosts{
         u"host"_s, u"Names and addresses under which clients reach the node, separated by commas."_s,
         u"HOST,..."_s};
@@ -183,7 +181,7 @@ QList<Command> pkiCommands()
              "root.key) into DIR. Then make a certificate for each node with \"ringctl pki issue DIR --node "
              "n1 --host 10.0.0.1\", and start the node with --tls-cert n1.crt --tls-key n1.key --tls-ca "
              "ca.crt."_s,
-         .options = {daysOption(u"the authority"_s, authorityDays)},
+         .options = {daysOption(u"the authority"_s, PkiFolder::authorityDays)},
          .run = initAuthority,
          .asksNodes = false},
         {.name = u"pki issue"_s,

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "app/ringctl/pki/pki_folder.h"
+#include "nodecore/pki/pki_folder.h"
 
 #include "nodecore/members/member.h"
 #include "nodecore/sqlite/folder/durable_file.h"
 
 #include <sys/stat.h>
 
-namespace ringmaster::ctl {
+namespace ringmaster {
 
 using namespace Qt::StringLiterals;
 
@@ -158,4 +158,4 @@ Result<PkiFolder::Entry> PkiFolder::storeCertificate(const QString& name, const 
         });
 }
 
-} // namespace ringmaster::ctl
+} // namespace ringmaster

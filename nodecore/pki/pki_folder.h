@@ -7,10 +7,14 @@
 
 #include <QDir>
 
-namespace ringmaster::ctl {
+namespace ringmaster {
 
 class PkiFolder {
 public:
+    // The usual lifetimes.
+    static constexpr int authorityDays = 3650;
+    static constexpr int certificateDays = 365;
+
     struct Entry {
         QString file;
         CertificateInfo certificate;
@@ -42,4 +46,4 @@ private:
     QDir m_folder;
 };
 
-} // namespace ringmaster::ctl
+} // namespace ringmaster
