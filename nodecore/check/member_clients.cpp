@@ -1,14 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/check/member_clients.h"
 
-#include "nodecore/client/snapshot_builder.h"
-
 namespace ringmaster::check {
 
 void MemberClients::follow(const ClusterSnapshot& cluster)
 {
     for (const MemberSnapshot& member : cluster.members)
-        of(member.name).setNodes({urlOfAddress(member.httpAddress)});
+        of(member.name).setNodes({member.url()});
 }
 
 NodeClient& MemberClients::of(const QString& member)
@@ -24,7 +22,7 @@ QList<QUrl> reachableUrls(const ClusterSnapshot& cluster)
     QList<QUrl> urls;
     for (const MemberSnapshot& member : cluster.members) {
         if (member.reachable && member.tokens > 0 && !hasLeftRing(member))
-            urls.append(urlOfAddress(member.httpAddress));
+            urls.append(member.url());
     }
     return urls;
 }

@@ -37,6 +37,10 @@ struct MemberSnapshot {
     qint64 keys = 0;
     double requestsPerSecond = 0;
     QString version;
+    bool usesTls = false; // like the node that was asked
+
+    // Returns where clients reach the member; invalid if its address is not host:port.
+    QUrl url() const;
     friend bool operator==(const MemberSnapshot&, const MemberSnapshot&) = default;
 };
 

@@ -31,6 +31,7 @@ public:
     Impl(ClusterView* self, QList<QUrl> seedUrls);
 
     void start();
+    void stop(const QString& reason);
     void poll();
     QList<QUrl> nodeUrls() const;
 
@@ -80,6 +81,17 @@ void ClusterView::Impl::start()
 {
     timer.start();
     poll();
+}
+
+void ClusterView::Impl::stop(const QString& reason)
+{
+    timer.stop();
+    stream.close();
+    if (query != nullptr) {
+        query->disconnect(q);
+        endQuery();
+    }
+    exhausted(reason);
 }
 
 void ClusterView::Impl::turn()
@@ -253,6 +265,11 @@ void ClusterView::addSeeds(const QList<QUrl>& seeds)
 void ClusterView::start()
 {
     m_impl->start();
+}
+
+void ClusterView::stop(const QString& reason)
+{
+    m_impl->stop(reason);
 }
 
 const ClusterSnapshot& ClusterView::snapshot() const

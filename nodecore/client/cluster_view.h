@@ -25,6 +25,8 @@ public:
     // Adds addresses to try.
     void addSeeds(const QList<QUrl>& seeds);
     void start();
+    // Asks nothing more until start(), and reports the cluster as not connected. reason: for people.
+    void stop(const QString& reason);
 
     const ClusterSnapshot& snapshot() const;
     // The URLs of all members for a NodeClient, with answering members first.

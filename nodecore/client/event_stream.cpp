@@ -1,7 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/client/event_stream.h"
 
+#include "nodecore/httpclient/keyring.h"
+#include "nodecore/httpclient/node_request.h"
+
 #include <QJsonDocument>
+#include <QNetworkRequest>
 
 namespace ringmaster {
 
@@ -40,10 +44,27 @@ void EventStream::follow(const QUrl& node)
     m_node = node;
     m_sinceEvent.invalidate();
     m_sinceAttempt.start();
-    QUrl url = node;
-    url.setScheme(QStringLiteral("ws"));
+    QUrl url = originOf(node);
+    url.setScheme(usesTls(node) ? QStringLiteral("wss") : QStringLiteral("ws"));
     url.setPath(QStringLiteral("/api/v1/events"));
-    m_socket.open(url);
+    QNetworkRequest request(url);
+    if (usesTls(node)) {
+        const SharedCredentials credentials = keyring::credentialsFor(node);
+        if (!credentials)
+            return;
+        // QSslSocket writes nothing, and so no header field, until it has verified the node's certificate.
+        m_socket.setSslConfiguration(credentials->tls());
+        if (!credentials->authorization().isEmpty())
+            request.setRawHeader("Authorization", credentials->authorization());
+    }
+    m_socket.open(request);
+}
+
+void EventStream::close()
+{
+    m_open = false;
+    m_socket.abort();
+    m_node.clear();
 }
 
 bool EventStream::isFlowing(std::chrono::milliseconds within) const

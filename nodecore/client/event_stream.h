@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Receives the events of a node over a WebSocket, with a limit for their size.
+// Receives the events of a node over a WebSocket, with a limit for their size. An https address
+// gets the credentials of the keyring.
 #pragma once
 
 #include <QElapsedTimer>
@@ -22,6 +23,8 @@ public:
 
     // Connects to this node instead of the previous one. Does nothing if the stream already follows it.
     void follow(const QUrl& node);
+    // Ends the connection without emitting lost().
+    void close();
     // Returns true if an event has arrived within this time.
     bool isFlowing(std::chrono::milliseconds within) const;
 

@@ -80,6 +80,15 @@ ClientError noAnswer(bool write, const QStringList& tried, bool mayExist)
     return error;
 }
 
+ClientError untrusted(const QStringList& tried, TlsProblem problem)
+{
+    ClientError error;
+    error.word = ErrorWord::TlsFailed;
+    error.tls = problem;
+    error.message = u"No connection was made (%1)."_s.arg(tried.join(u"; "_s));
+    return error;
+}
+
 // The write may have been carried out.
 ClientError badAnswerTo(bool write, const QString& node, const QString& problem)
 {
@@ -114,7 +123,8 @@ struct NodeCall {
     std::function<void(tl::expected<NodeAnswer, ClientError>, QString node)> done;
     QList<QUrl> remaining;
     QStringList tried;
-    int outstanding = 0; // nodes that were asked and may still answer
+    TlsProblem tls = TlsProblem::None; // of the last node that had one
+    int outstanding = 0;               // nodes that were asked and may still answer
     bool isOver = false;
 
     bool isAwaited() const { return context && !isOver; }
@@ -174,7 +184,9 @@ void NodeClient::Impl::next(const std::shared_ptr<NodeCall>& call)
         return;
     if (call->remaining.isEmpty()) {
         if (call->outstanding == 0)
-            call->finish(tl::make_unexpected(noAnswer(call->write, call->tried, false)));
+            call->finish(tl::make_unexpected(call->tls == TlsProblem::None
+                                                 ? noAnswer(call->write, call->tried, false)
+                                                 : untrusted(call->tried, call->tls)));
         return;
     }
     const QUrl node = call->remaining.takeFirst();
@@ -206,6 +218,8 @@ void NodeClient::Impl::failed(const std::shared_ptr<NodeCall>& call, const QUrl&
                               const NodeFailure& failure)
 {
     call->tried.append(u"%1: %2"_s.arg(node.authority(), failure.detail));
+    if (failure.tls != TlsProblem::None)
+        call->tls = failure.tls;
     if (preferred == node || preferred.isEmpty())
         preferred = call->remaining.value(0);
     const bool isLast = call->remaining.isEmpty() && call->outstanding == 0;
@@ -316,6 +330,11 @@ void NodeClient::setNodes(QList<QUrl> nodes)
     m_impl->nodes = std::move(nodes);
 }
 
+void NodeClient::setCredentials(std::shared_ptr<const Credentials> credentials)
+{
+    m_impl->pool.setCredentials(std::move(credentials));
+}
+
 QList<QUrl> NodeClient::nodes() const
 {
     return m_impl->nodes;
@@ -383,6 +402,16 @@ Parsed<QJsonObject> unparsed(const QJsonObject& object)
     return object;
 }
 
+NodeRequest jsonRequest(const QByteArray& method, const QString& path, const QJsonObject& body)
+{
+    NodeRequest request{method, QUrl(path, QUrl::TolerantMode).toEncoded(), {}, {}};
+    if (method == "DELETE")
+        return request;
+    request.headers.emplaceBack("Content-Type", "application/json");
+    request.body = QJsonDocument(body).toJson(QJsonDocument::Compact);
+    return request;
+}
+
 } // namespace
 
 void NodeClient::json(const QString& path, QObject* context, ClientCallback<QJsonObject> done)
@@ -395,10 +424,13 @@ void NodeClient::json(const QString& path, QObject* context, ClientCallback<QJso
 void NodeClient::post(const QString& path, const QJsonObject& body, QObject* context,
                       ClientCallback<QJsonObject> done)
 {
-    NodeRequest request{"POST", QUrl(path, QUrl::TolerantMode).toEncoded(), {}, {}};
-    request.headers.emplaceBack("Content-Type", "application/json");
-    request.body = QJsonDocument(body).toJson(QJsonDocument::Compact);
-    m_impl->callFor<QJsonObject>(std::move(request), answerTimeout({}), context, std::move(done),
+    send("POST", path, body, context, std::move(done));
+}
+
+void NodeClient::send(const QByteArray& method, const QString& path, const QJsonObject& body,
+                      QObject* context, ClientCallback<QJsonObject> done)
+{
+    m_impl->callFor<QJsonObject>(jsonRequest(method, path, body), answerTimeout({}), context, std::move(done),
                                  ParseAs<QJsonObject>{unparsed});
 }
 

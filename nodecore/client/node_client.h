@@ -15,6 +15,7 @@
 #include "nodecore/client/key_history.h"
 #include "nodecore/client/node_inspection.h"
 #include "nodecore/client/ring_change.h"
+#include "nodecore/httpclient/node_request.h"
 
 #include <QByteArray>
 #include <QJsonArray>
@@ -29,6 +30,8 @@
 #include <optional>
 
 namespace ringmaster {
+
+class Credentials;
 
 struct ClientQuorum {
     struct Answer {
@@ -100,6 +103,7 @@ struct ClientError {
     bool mayExist = false;
     QByteArray context; // for "absent": the context for a write
     QJsonObject body;
+    TlsProblem tls = TlsProblem::None; // for "tls_failed"
 };
 
 template <class T>
@@ -141,6 +145,8 @@ public:
 
     void setNodes(QList<QUrl> nodes);
     QList<QUrl> nodes() const;
+    // Replaces the keyring (httpclient/keyring.h) for all later calls of this client.
+    void setCredentials(std::shared_ptr<const Credentials> credentials);
 
     // An absent key is a value without siblings, not an error.
     void get(const Key& key, const ClientOptions& options, QObject* context,
@@ -160,6 +166,9 @@ public:
     void json(const QString& path, QObject* context, ClientCallback<QJsonObject> done);
     // Sends a POST with a JSON object and returns the answer's object. Counts as a write.
     void post(const QString& path, const QJsonObject& body, QObject* context,
+              ClientCallback<QJsonObject> done);
+    // The same with another method, such as "PUT" or "DELETE", which has no body.
+    void send(const QByteArray& method, const QString& path, const QJsonObject& body, QObject* context,
               ClientCallback<QJsonObject> done);
 
     // Data of a single node: use a client for one node. Traces have no steps; the latest is first.

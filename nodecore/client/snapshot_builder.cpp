@@ -14,9 +14,24 @@ QUrl urlOfAddress(const QString& address)
     return url.isValid() && !url.host().isEmpty() && url.port() > 0 && plain ? url : QUrl();
 }
 
+QUrl MemberSnapshot::url() const
+{
+    QUrl url = urlOfAddress(httpAddress);
+    if (usesTls && url.isValid())
+        url.setScheme(u"https"_s);
+    return url;
+}
+
+ClusterSnapshot withSchemeOf(const QUrl& answeredBy, ClusterSnapshot snapshot)
+{
+    for (MemberSnapshot& member : snapshot.members)
+        member.usesTls = usesTls(answeredBy);
+    return snapshot;
+}
+
 void SnapshotBuilder::setMembers(const QUrl& answeredBy, const ClusterSnapshot& members)
 {
-    m_members = members;
+    m_members = withSchemeOf(answeredBy, members);
     m_members.connected = true;
     m_members.problem.clear();
     m_answeredBy = answeredBy;
@@ -35,7 +50,7 @@ void SnapshotBuilder::setDisconnected(const QString& problem)
 
 QUrl SnapshotBuilder::urlOf(const MemberSnapshot& member) const
 {
-    QUrl url = urlOfAddress(member.httpAddress);
+    QUrl url = member.url();
     if (url.host() == "0.0.0.0"_L1 || url.host() == "::"_L1)
         url.setHost(m_answeredBy.host());
     return url;

@@ -50,7 +50,11 @@ private:
     QHash<QUrl, Time> m_unresponsiveSince;
 };
 
-// Returns http://<address>, or an invalid URL if the address is not host:port.
+// Returns the snapshot with members whose url() is https if that of the node that has listed them is.
+ClusterSnapshot withSchemeOf(const QUrl& answeredBy, ClusterSnapshot snapshot);
+
+// Returns http://<address>, or an invalid URL if the address is not host:port. Only for the nodes of a local
+// cluster, which are open; a member may be closed, and has MemberSnapshot::url().
 QUrl urlOfAddress(const QString& address);
 
 } // namespace ringmaster

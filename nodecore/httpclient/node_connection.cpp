@@ -3,63 +3,74 @@
 
 namespace ringmaster {
 
-NodeConnection::NodeConnection(QString host, quint16 port, QObject* parent)
+namespace {
+
+// A port with TLS answers plain HTTP with a hint in text, as nginx does too. The API's errors are JSON.
+bool asksForHttps(const NodeAnswer& answer)
+{
+    return answer.status == 400 && !answer.body.startsWith('{') &&
+           answer.body.left(512).toLower().contains("https");
+}
+
+} // namespace
+
+NodeConnection::NodeConnection(QUrl node, QObject* parent)
     : QObject(parent)
-    , m_host(std::move(host))
-    , m_port(port)
+    , m_node(std::move(node))
 {
     m_timer.setSingleShot(true);
     connect(&m_timer, &QTimer::timeout, this, &NodeConnection::timedOut);
-    connect(&m_socket, &QTcpSocket::connected, this, &NodeConnection::connected);
-    connect(&m_socket, &QTcpSocket::readyRead, this, &NodeConnection::readAnswer);
-    connect(&m_socket, &QTcpSocket::errorOccurred, this, &NodeConnection::ended);
-    m_socket.setReadBufferSize(1024 * 1024);
 }
 
-void NodeConnection::send(const NodeRequest& request, std::chrono::milliseconds timeout, Done done)
+void NodeConnection::send(NodeRequest request, const std::shared_ptr<const Credentials>& credentials,
+                          std::chrono::milliseconds timeout, Done done)
 {
+    const bool isReusable = isOpen() && m_socket->credentials() == credentials;
     m_done = std::move(done);
     m_timeout = timeout;
     m_sent = false;
     m_parser.reset();
-    const QString hostPart =
-        m_host.contains(QLatin1Char(':')) ? QLatin1Char('[') + m_host + QLatin1Char(']') : m_host;
-    m_wire = request.serialised(hostPart.toLatin1() + ':' + QByteArray::number(m_port));
-    if (m_socket.state() == QAbstractSocket::ConnectedState) {
-        connected();
-        return;
-    }
-    m_socket.abort();
-    m_timer.start(qMin(timeout, connectTimeout));
-    m_socket.connectToHost(m_host, m_port);
+    m_request = std::move(request);
+    if (isReusable)
+        return connected();
+    m_socket = std::make_unique<NodeSocket>(m_node, credentials);
+    connect(m_socket.get(), &NodeSocket::ready, this, &NodeConnection::connected);
+    connect(m_socket.get(), &NodeSocket::readyRead, this, &NodeConnection::readAnswer);
+    connect(m_socket.get(), &NodeSocket::ended, this, &NodeConnection::ended);
+    m_timer.start(qMin(timeout, usesTls(m_node) ? connectTimeoutWithTls : connectTimeout));
+    m_socket->open();
 }
 
 void NodeConnection::connected()
 {
     if (!isBusy())
         return;
-    m_socket.setSocketOption(QAbstractSocket::LowDelayOption, 1);
     m_timer.start(m_timeout);
     m_sent = true;
-    m_socket.write(m_wire);
-    m_wire.clear();
-    m_socket.flush(); // saves a turn of the event loop
+    m_socket->write(m_socket->serialised(std::exchange(m_request, {})));
 }
 
 void NodeConnection::readAnswer()
 {
-    const QByteArray bytes = m_socket.readAll();
+    const QByteArray bytes = m_socket->readAll();
+    if (bytes.isEmpty())
+        return;
     if (!isBusy()) {
-        m_socket.abort(); // an answer without a request: the connection cannot be trusted
+        m_socket->abort(); // an answer without a request: the connection cannot be trusted
         return;
     }
     m_parser.feed(bytes);
     if (m_parser.failed()) {
-        fail(NodeFailure::Kind::BadAnswer, m_parser.problem());
+        fail({NodeFailure::Kind::BadAnswer, m_parser.problem()});
     } else if (m_parser.finished()) {
         if (!m_parser.keepAlive())
-            m_socket.disconnectFromHost();
-        finish(NodeAnswer{m_parser.status(), m_parser.takeBody()});
+            m_socket->close();
+        NodeAnswer answer{m_parser.status(), m_parser.takeBody()};
+        if (!usesTls(m_node) && asksForHttps(answer))
+            return fail({NodeFailure::Kind::NotConnected,
+                         QStringLiteral("it uses TLS; its address begins with https://"),
+                         TlsProblem::NodeNeedsTls});
+        finish(std::move(answer));
     }
 }
 
@@ -67,38 +78,37 @@ void NodeConnection::ended()
 {
     if (!isBusy())
         return;
-    const QString detail = m_socket.errorString();
-    if (!m_sent) {
-        fail(NodeFailure::Kind::NotConnected, detail);
-        return;
-    }
-    if (m_socket.bytesAvailable() > 0)
-        readAnswer();
+    if (const std::optional<NodeFailure> failure = m_socket->tlsFailure())
+        return fail(*failure);
+    const QString detail = m_socket->errorString();
+    if (!m_sent)
+        return fail({NodeFailure::Kind::NotConnected, detail});
+    readAnswer();
     if (!isBusy())
         return;
     m_parser.end();
     if (m_parser.finished())
         finish(NodeAnswer{m_parser.status(), m_parser.takeBody()});
     else
-        fail(NodeFailure::Kind::Broken, detail);
+        fail({NodeFailure::Kind::Broken, detail});
 }
 
 void NodeConnection::timedOut()
 {
     const QString detail = m_sent ? QStringLiteral("no answer within %1 ms").arg(m_timeout.count())
                                   : QStringLiteral("no connection within %1 ms").arg(m_timer.interval());
-    fail(m_sent ? NodeFailure::Kind::TimedOut : NodeFailure::Kind::NotConnected, detail);
+    fail({m_sent ? NodeFailure::Kind::TimedOut : NodeFailure::Kind::NotConnected, detail});
 }
 
-void NodeConnection::fail(NodeFailure::Kind kind, const QString& detail)
+void NodeConnection::fail(const NodeFailure& failure)
 {
     // Take the callback first, so that the socket's signals during abort() do not fail the request again.
     Done done = std::move(m_done);
     m_done = nullptr;
     m_timer.stop();
-    m_socket.abort();
+    m_socket->abort();
     if (done)
-        done(tl::make_unexpected(NodeFailure{kind, detail}));
+        done(tl::make_unexpected(failure));
 }
 
 void NodeConnection::finish(NodeResult result)

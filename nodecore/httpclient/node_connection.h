@@ -5,11 +5,10 @@
 // repeated write leaves an unwanted sibling.
 #pragma once
 
-#include "nodecore/httpclient/node_request.h"
+#include "nodecore/httpclient/node_socket.h"
 #include "nodecore/httpclient/response_parser.h"
 
 #include <QObject>
-#include <QTcpSocket>
 #include <QTimer>
 
 #include <chrono>
@@ -22,33 +21,35 @@ class NodeConnection : public QObject {
 public:
     using Done = std::function<void(NodeResult)>;
 
-    NodeConnection(QString host, quint16 port, QObject* parent = nullptr);
+    explicit NodeConnection(QUrl node, QObject* parent = nullptr);
 
     // Sends the request, after connecting if necessary. REQUIRES: !isBusy(). Calls done exactly once, from
-    // the event loop. done may delete this object only with deleteLater().
-    void send(const NodeRequest& request, std::chrono::milliseconds timeout, Done done);
+    // the event loop. done may delete this object only with deleteLater(). credentials: see NodeSocket; a
+    // connection that was made with other ones is replaced.
+    void send(NodeRequest request, const std::shared_ptr<const Credentials>& credentials,
+              std::chrono::milliseconds timeout, Done done);
 
     bool isBusy() const { return static_cast<bool>(m_done); }
     // Returns true if the connection is idle and open, so that a request needs no new connection.
-    bool isOpen() const { return !isBusy() && m_socket.state() == QAbstractSocket::ConnectedState; }
+    bool isOpen() const { return !isBusy() && m_socket && m_socket->isReady(); }
 
     static constexpr qsizetype maxAnswerBytes = 64 * 1024 * 1024;
     static constexpr std::chrono::milliseconds connectTimeout{2000};
+    static constexpr std::chrono::milliseconds connectTimeoutWithTls{5000};
 
 private:
     void connected();
     void readAnswer();
     void ended();
     void timedOut();
-    void fail(NodeFailure::Kind kind, const QString& detail);
+    void fail(const NodeFailure& failure);
     void finish(NodeResult result);
 
-    QString m_host;
-    quint16 m_port;
-    QTcpSocket m_socket;
+    QUrl m_node;
+    std::unique_ptr<NodeSocket> m_socket;
     QTimer m_timer;
     HttpResponseParser m_parser{maxAnswerBytes};
-    QByteArray m_wire; // bytes of the request until they are sent
+    NodeRequest m_request; // until it is sent
     bool m_sent = false;
     std::chrono::milliseconds m_timeout{0};
     Done m_done;

@@ -1,20 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/httpclient/node_pool.h"
 
+#include "nodecore/httpclient/keyring.h"
+
 namespace ringmaster {
-
-namespace {
-
-QUrl originOf(const QUrl& url)
-{
-    QUrl origin;
-    origin.setScheme(url.scheme());
-    origin.setHost(url.host());
-    origin.setPort(url.port(NodePool::defaultPort));
-    return origin;
-}
-
-} // namespace
 
 NodePool::~NodePool()
 {
@@ -23,21 +12,23 @@ NodePool::~NodePool()
 
 void NodePool::send(const QUrl& node, NodeRequest request, std::chrono::milliseconds timeout, Done done)
 {
-    if (node.scheme() != QLatin1String("http") || node.host().isEmpty()) {
-        const NodeFailure failure{
-            NodeFailure::Kind::NotConnected,
-            QStringLiteral("\"%1\" is no http://host:port address").arg(node.toString())};
-        QMetaObject::invokeMethod(
-            this, [done = std::move(done), failure] { done(tl::make_unexpected(failure)); },
-            Qt::QueuedConnection);
-        return;
-    }
+    if (!isNodeUrl(node))
+        return refuse(QStringLiteral("\"%1\" is no http://host:port address").arg(node.toString()),
+                      std::move(done));
     const QUrl origin = originOf(node);
     Node*& to = m_nodes[origin];
     if (to == nullptr)
         to = new Node;
     to->waiting.push_back({std::move(request), timeout, std::move(done)});
     pump(origin);
+}
+
+void NodePool::refuse(const QString& reason, Done done)
+{
+    const NodeFailure failure{NodeFailure::Kind::NotConnected, reason};
+    QMetaObject::invokeMethod(
+        this, [done = std::move(done), failure] { done(tl::make_unexpected(failure)); },
+        Qt::QueuedConnection);
 }
 
 NodeConnection* NodePool::idleConnection(const QUrl& node, Node& to)
@@ -51,7 +42,7 @@ NodeConnection* NodePool::idleConnection(const QUrl& node, Node& to)
     }
     if (closed != nullptr || to.connections.size() >= maxPerNode)
         return closed;
-    auto* connection = new NodeConnection(node.host(), static_cast<quint16>(node.port()), this);
+    auto* connection = new NodeConnection(node, this);
     to.connections.push_back(connection);
     return connection;
 }
@@ -59,13 +50,20 @@ NodeConnection* NodePool::idleConnection(const QUrl& node, Node& to)
 void NodePool::pump(const QUrl& node)
 {
     Node& to = *m_nodes.value(node);
+    SharedCredentials credentials;
+    if (usesTls(node) && !to.waiting.empty())
+        credentials = m_credentials ? m_credentials : keyring::credentialsFor(node);
+    if (usesTls(node) && !credentials) {
+        for (Waiting& waiting : std::exchange(to.waiting, {}))
+            refuse(QStringLiteral("you are not signed in"), std::move(waiting.done));
+    }
     while (!to.waiting.empty()) {
         NodeConnection* connection = idleConnection(node, to);
         if (connection == nullptr)
             return;
         Waiting next = std::move(to.waiting.front());
         to.waiting.pop_front();
-        connection->send(next.request, next.timeout,
+        connection->send(std::move(next.request), credentials, next.timeout,
                          [this, node, done = std::move(next.done)](NodeResult result) {
                              // Queued, so that the receiver may do anything, even delete the pool, while no
                              // socket is on the stack.

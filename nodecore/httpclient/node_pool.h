@@ -18,15 +18,20 @@ class NodePool : public QObject {
     Q_OBJECT
 public:
     static constexpr int maxPerNode = 32;
-    static constexpr quint16 defaultPort = 80;
 
     using Done = NodeConnection::Done;
     using QObject::QObject;
     ~NodePool() override;
 
-    // node: http://host:port; the rest of the URL is ignored. Calls done exactly once, from the event loop,
-    // unless the pool is destroyed first. done may delete the pool. The timeout starts when the request is
-    // sent.
+    // Replaces the keyring for all later requests of this pool.
+    void setCredentials(std::shared_ptr<const Credentials> credentials)
+    {
+        m_credentials = std::move(credentials);
+    }
+
+    // node: http://host:port or https://host:port; the rest of the URL is ignored. Calls done exactly once,
+    // from the event loop, unless the pool is destroyed first. done may delete the pool. The timeout starts
+    // when the request is sent.
     void send(const QUrl& node, NodeRequest request, std::chrono::milliseconds timeout, Done done);
 
 private:
@@ -40,10 +45,12 @@ private:
         std::deque<Waiting> waiting;
     };
 
+    void refuse(const QString& reason, Done done);
     void pump(const QUrl& node);
     NodeConnection* idleConnection(const QUrl& node, Node& to);
 
-    QHash<QUrl, Node*> m_nodes; // owned
+    QHash<QUrl, Node*> m_nodes;                       // owned
+    std::shared_ptr<const Credentials> m_credentials; // null: those of the keyring
 };
 
 } // namespace ringmaster

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/load/generator.h"
 
-#include "nodecore/httpclient/node_request.h"
+#include "nodecore/httpclient/keyring.h"
+#include "nodecore/httpclient/node_socket.h"
 #include "nodecore/httpclient/response_parser.h"
 
 #include <QElapsedTimer>
-#include <QTcpSocket>
 #include <QTimer>
 
 #include <algorithm>
@@ -49,8 +49,7 @@ public:
             : node(std::move(to))
         {}
         QUrl node;
-        QByteArray host; // for the Host header
-        QTcpSocket socket;
+        std::unique_ptr<NodeSocket> socket;
         HttpResponseParser parser{maxAnswerBytes};
         bool waiting = false; // for an answer
         bool read = false;
@@ -125,22 +124,24 @@ void LoadGenerator::Impl::start()
         connections.push_back(std::make_unique<Connection>(spec.nodes.at(i % spec.nodes.size())));
         Connection* connection = connections.back().get();
         connection->number = i;
-        connection->host = connection->node.authority().toLatin1();
-        QObject::connect(&connection->socket, &QTcpSocket::connected, q, [this, connection] {
-            connection->socket.setSocketOption(QAbstractSocket::LowDelayOption, 1);
-            sendNext(*connection);
-        });
-        QObject::connect(&connection->socket, &QTcpSocket::readyRead, q,
-                         [this, connection] { answered(*connection); });
-        QObject::connect(&connection->socket, &QTcpSocket::errorOccurred, q,
-                         [this, connection] { failed(*connection, connection->socket.errorString()); });
         open(*connection);
     }
 }
 
 void LoadGenerator::Impl::open(Connection& connection)
 {
-    connection.socket.connectToHost(connection.node.host(), static_cast<quint16>(connection.node.port(80)));
+    SharedCredentials credentials;
+    if (usesTls(connection.node))
+        credentials = keyring::credentialsFor(connection.node);
+    connection.socket = std::make_unique<NodeSocket>(connection.node, credentials);
+    NodeSocket* socket = connection.socket.get();
+    QObject::connect(socket, &NodeSocket::ready, q, [this, &connection] { sendNext(connection); });
+    QObject::connect(socket, &NodeSocket::readyRead, q, [this, &connection] { answered(connection); });
+    QObject::connect(socket, &NodeSocket::ended, q, [this, &connection, socket] {
+        const std::optional<NodeFailure> refusal = socket->tlsFailure();
+        failed(connection, refusal ? refusal->detail : socket->errorString());
+    });
+    socket->open();
 }
 
 void LoadGenerator::Impl::sendNext(Connection& connection)
@@ -162,7 +163,7 @@ void LoadGenerator::Impl::sendDue()
         if (!running || due > now)
             return;
         Connection& connection = *connections[nextConnection++ % connections.size()];
-        if (connection.waiting || connection.socket.state() != QAbstractSocket::ConnectedState)
+        if (connection.waiting || !connection.socket->isReady())
             continue;
         ++begun;
         send(connection, due);
@@ -192,8 +193,7 @@ void LoadGenerator::Impl::send(Connection& connection, qint64 dueNs)
     connection.waiting = true;
     connection.dueNs = dueNs;
     connection.sentNs = clock.nsecsElapsed();
-    connection.socket.write(request.serialised(connection.host));
-    connection.socket.flush(); // saves a turn of the event loop
+    connection.socket->write(connection.socket->serialised(request));
 }
 
 // Returns the key nearest to `drawn` that only this connection writes; nothing if it has none.
@@ -224,7 +224,7 @@ void LoadGenerator::Impl::giveAnotherName(int key)
 
 void LoadGenerator::Impl::answered(Connection& connection)
 {
-    connection.parser.feed(connection.socket.readAll());
+    connection.parser.feed(connection.socket->readAll());
     if (connection.parser.failed()) {
         failed(connection, connection.parser.problem());
     } else if (connection.parser.finished() && connection.waiting) {
@@ -232,7 +232,7 @@ void LoadGenerator::Impl::answered(Connection& connection)
         if (connection.parser.keepAlive())
             sendNext(connection);
         else
-            connection.socket.disconnectFromHost(); // opened again at the next check
+            connection.socket->close(); // opened again at the next check
     }
 }
 
@@ -269,8 +269,7 @@ void LoadGenerator::Impl::failed(Connection& connection, const QString& why)
     ++result.errors[why];
     // Connect again at the next check instead of at once, because a failed node refuses connections
     // immediately.
-    QMetaObject::invokeMethod(
-        q, [&connection] { connection.socket.abort(); }, Qt::QueuedConnection);
+    QMetaObject::invokeMethod(connection.socket.get(), &NodeSocket::abort, Qt::QueuedConnection);
 }
 
 void LoadGenerator::Impl::checkTime()
@@ -282,7 +281,7 @@ void LoadGenerator::Impl::checkTime()
         return;
     }
     for (const auto& connection : connections) {
-        if (connection->socket.state() == QAbstractSocket::UnconnectedState)
+        if (connection->socket->isClosed())
             open(*connection);
         else if (connection->waiting && now - connection->sentNs > answerTimeoutNs)
             failed(*connection, QStringLiteral("no answer"));

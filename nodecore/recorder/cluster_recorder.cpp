@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/recorder/cluster_recorder.h"
 
-#include "nodecore/client/snapshot_builder.h"
 #include "nodecore/recorder/trace_events.h"
 #include "nodecore/ring/partitioner.h"
 
@@ -64,7 +63,7 @@ void ClusterRecorder::takeSnapshot(const ClusterSnapshot& snapshot)
             tap = std::make_unique<NodeTap>(member.name, nodeCount(), m_clock);
             connect(tap.get(), &NodeTap::polled, this, &ClusterRecorder::checkProgress, Qt::QueuedConnection);
         }
-        tap->setMember(member, urlOfAddress(member.httpAddress));
+        tap->setMember(member, member.url());
     }
     const recording::Ring ring = recordedRing(snapshot);
     if (!ring.members.isEmpty() && (m_rings.empty() || *m_rings.back().as<recording::Ring>() != ring))

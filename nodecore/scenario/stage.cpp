@@ -109,7 +109,7 @@ void Stage::readRing(const Done& done)
         if (!members || !ring)
             return {false, members ? ring.error() : members.error()};
         SnapshotBuilder builder;
-        builder.setMembers({}, *members);
+        builder.setMembers(m_anyNode.nodes().value(0), *members);
         builder.setRing(*ring);
         m_cluster = builder.snapshot({});
         const Partitioner partitioner = partitionerNamed(m_cluster.partitioner).value_or(Partitioner::Md5);
@@ -149,7 +149,7 @@ void Stage::addMember(const MemberSnapshot& member)
     if (m_members.contains(member.name))
         return;
     m_members.append(member.name);
-    m_clients[member.name] = std::make_unique<NodeClient>(QList<QUrl>{urlOfAddress(member.httpAddress)});
+    m_clients[member.name] = std::make_unique<NodeClient>(QList<QUrl>{member.url()});
 }
 
 QStringList Stage::runningNodes() const

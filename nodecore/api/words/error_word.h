@@ -27,6 +27,7 @@ enum class ErrorWord : quint8 {
     Internal,
     NoAnswer,  // reported only by clients: no node answered
     BadAnswer, // reported only by clients: the answer is not from a Ringmaster node
+    TlsFailed, // reported only by clients: no trusted connection could be made
 };
 
 struct ErrorWordRow {
@@ -56,6 +57,7 @@ inline constexpr auto wordsOf<ErrorWord> = std::to_array<ErrorWordRow>({
     {ErrorWord::Internal, QLatin1StringView("internal"), 500},
     {ErrorWord::NoAnswer, QLatin1StringView("no_answer"), 0},
     {ErrorWord::BadAnswer, QLatin1StringView("bad_answer"), 0},
+    {ErrorWord::TlsFailed, QLatin1StringView("tls_failed"), 0},
 });
 
 constexpr int httpStatusOf(ErrorWord word)

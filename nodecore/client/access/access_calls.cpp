@@ -1,0 +1,42 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "nodecore/client/access/access_calls.h"
+
+namespace ringmaster {
+
+using namespace Qt::StringLiterals;
+
+void askIdentity(NodeClient& client, QObject* context, ClientCallback<ClientIdentity> done)
+{
+    client.json(u"/api/v1/whoami"_s, context,
+                [done = std::move(done)](const ClientResult<QJsonObject>& answer) {
+                    done(parsedAnswer(answer, identityFrom));
+                });
+}
+
+void createToken(NodeClient& client, const TokenWish& wish, QObject* context,
+                 ClientCallback<ClientToken> done)
+{
+    QJsonObject body{{field::ttlS, static_cast<qint64>(wish.lifetime.count())}};
+    if (!wish.user.isEmpty())
+        body.insert(field::user, wish.user);
+    if (!wish.label.isEmpty())
+        body.insert(field::label, wish.label);
+    client.post(u"/api/v1/tokens"_s, body, context,
+                [done = std::move(done)](const ClientResult<QJsonObject>& answer) {
+                    done(parsedAnswer(answer, newTokenFrom));
+                });
+}
+
+void revokeToken(NodeClient& client, const QString& id, QObject* context, ClientCallback<QJsonObject> done)
+{
+    client.send("DELETE", u"/api/v1/tokens/"_s + QString::fromLatin1(pathSegment(id.toUtf8())), {}, context,
+                std::move(done));
+}
+
+bool needsSignIn(const ClientError& error)
+{
+    return error.word == ErrorWord::Unauthenticated || error.tls == TlsProblem::UnknownAuthority ||
+           error.tls == TlsProblem::ClientCertificate;
+}
+
+} // namespace ringmaster

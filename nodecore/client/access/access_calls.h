@@ -1,0 +1,34 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Calls about who the client is, and about its tokens. Callbacks behave like those of NodeClient.
+#pragma once
+
+#include "nodecore/client/access/access_json.h"
+
+#include <chrono>
+
+namespace ringmaster {
+
+struct TokenWish {
+    QString user; // empty: the client itself
+    std::chrono::seconds lifetime;
+    QString label;
+};
+
+void askIdentity(NodeClient& client, QObject* context, ClientCallback<ClientIdentity> done);
+void createToken(NodeClient& client, const TokenWish& wish, QObject* context,
+                 ClientCallback<ClientToken> done);
+void revokeToken(NodeClient& client, const QString& id, QObject* context, ClientCallback<QJsonObject> done);
+
+// Returns true if a closed node has answered, and other credentials would help.
+bool needsSignIn(const ClientError& error);
+
+// Converts an answer; one that parse refuses becomes the error "bad_answer".
+template <class T>
+ClientResult<T> parsedAnswer(const ClientResult<QJsonObject>& answer, Parsed<T> (*parse)(const QJsonObject&))
+{
+    return answer.and_then([parse](const QJsonObject& object) {
+        return parse(object).map_error([](const QString& problem) { return badAnswer({}, problem); });
+    });
+}
+
+} // namespace ringmaster

@@ -1,0 +1,43 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Users and tokens of a closed cluster as values, and their conversion from the API's JSON. Pure functions;
+// the input is untrusted, as in client_json.h.
+#pragma once
+
+#include "nodecore/api/words/access_words.h"
+#include "nodecore/api/words/security.h"
+#include "nodecore/client/client_json.h"
+
+namespace ringmaster {
+
+struct ClientGrant {
+    QByteArray prefix;
+    ApiWord<UserRole> role;
+    friend bool operator==(const ClientGrant&, const ClientGrant&) = default;
+};
+
+struct ClientIdentity {
+    QString user; // empty: anonymous
+    ApiWord<UserRole> role;
+    QList<ClientGrant> grants;
+    bool hasPassword = false; // known only in the list of users
+    friend bool operator==(const ClientIdentity&, const ClientIdentity&) = default;
+};
+
+struct ClientToken {
+    QString id;
+    QString user;
+    QString label;
+    qint64 expires = 0; // seconds since 1970
+    QString secret;     // only in the answer that creates the token
+};
+
+Parsed<ClientIdentity> identityFrom(const QJsonObject& object);
+Parsed<QList<ClientIdentity>> usersFrom(const QJsonObject& object);
+Parsed<ClientToken> newTokenFrom(const QJsonObject& object);
+Parsed<QList<ClientToken>> accessTokensFrom(const QJsonObject& object);
+// stats: the answer of /api/v1/stats. An earlier version of the node counts as open and not insecure.
+Parsed<NodeSecurity> securityInStats(const QJsonObject& stats);
+
+QJsonObject grantsBody(const QList<ClientGrant>& grants);
+
+} // namespace ringmaster

@@ -1,0 +1,157 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "nodecore/httpclient/node_socket.h"
+
+#include "nodecore/httpclient/credentials.h"
+#include "nodecore/tls/certificate.h"
+
+#include <QSslSocket>
+
+#include <algorithm>
+#include <array>
+
+namespace ringmaster {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr qint64 socketBufferBytes = 1024 * 1024;
+
+NodeFailure failureOfTls(TlsProblem problem, const QString& detail)
+{
+    return {NodeFailure::Kind::NotConnected, detail, problem};
+}
+
+// Returns an empty text if the alert is not about the client's certificate.
+QString refusalInAlert(QSsl::AlertType alert)
+{
+    switch (alert) {
+    case QSsl::AlertType::UnknownCa:
+    case QSsl::AlertType::DecryptError:
+        return u"it refuses your certificate, which is from another authority"_s;
+    case QSsl::AlertType::CertificateExpired:
+        return u"it refuses your certificate, which has expired"_s;
+    case QSsl::AlertType::BadCertificate:
+    case QSsl::AlertType::UnsupportedCertificate:
+    case QSsl::AlertType::CertificateRevoked:
+    case QSsl::AlertType::CertificateUnknown:
+        return u"it refuses your certificate"_s;
+    default:
+        return {};
+    }
+}
+
+bool isOfUnknownAuthority(const QSslError& error)
+{
+    static constexpr std::array kinds{QSslError::UnableToGetIssuerCertificate,
+                                      QSslError::UnableToGetLocalIssuerCertificate,
+                                      QSslError::UnableToVerifyFirstCertificate,
+                                      QSslError::SelfSignedCertificate,
+                                      QSslError::SelfSignedCertificateInChain,
+                                      QSslError::CertificateSignatureFailed,
+                                      QSslError::CertificateUntrusted};
+    return std::ranges::find(kinds, error.error()) != kinds.end();
+}
+
+// REQUIRES: errors is not empty.
+NodeFailure failureOfVerification(const QList<QSslError>& errors, const QString& host)
+{
+    if (std::ranges::any_of(errors, isOfUnknownAuthority))
+        return failureOfTls(TlsProblem::UnknownAuthority, u"its certificate is from an unknown authority"_s);
+    const QSslError& error = errors.first();
+    QString detail = u"its certificate is invalid: "_s + error.errorString();
+    if (error.error() == QSslError::CertificateExpired)
+        detail = u"its certificate expired on "_s + certificateTimeText(error.certificate().expiryDate());
+    else if (error.error() == QSslError::CertificateNotYetValid)
+        detail = u"its certificate is not valid yet by this machine's clock"_s;
+    else if (error.error() == QSslError::HostNameMismatch)
+        detail = u"its certificate is not for "_s + host;
+    return failureOfTls(TlsProblem::NodeCertificate, detail);
+}
+
+} // namespace
+
+NodeSocket::NodeSocket(const QUrl& node, SharedCredentials credentials)
+    : m_node(originOf(node))
+    , m_hostField(m_node.authority(QUrl::FullyEncoded).toLatin1())
+    , m_credentials(std::move(credentials))
+{
+    // A QSslSocket loads OpenSSL and its configuration, which a client of an open cluster can do without.
+    if (usesTls(m_node))
+        m_tls = new QSslSocket;
+    m_socket.reset(m_tls != nullptr ? m_tls : new QTcpSocket);
+    const auto becomeReady = [this] {
+        m_wasReady = true;
+        Q_EMIT ready();
+    };
+    connect(m_socket.get(), &QTcpSocket::connected, this, [this] {
+        m_isConnected = true;
+        m_socket->setSocketOption(QAbstractSocket::LowDelayOption, 1);
+    });
+    connect(m_socket.get(), &QTcpSocket::readyRead, this, &NodeSocket::readyRead);
+    connect(m_socket.get(), &QTcpSocket::errorOccurred, this, &NodeSocket::ended);
+    if (m_tls == nullptr) {
+        m_socket->setReadBufferSize(socketBufferBytes);
+        connect(m_socket.get(), &QTcpSocket::connected, this, becomeReady);
+        return;
+    }
+    if (!m_credentials)
+        m_credentials = Credentials::anonymous();
+    m_tls->setSslConfiguration(m_credentials->tls());
+    connect(m_tls, &QSslSocket::encrypted, this, becomeReady);
+    // In TLS 1.3 the node judges the client's certificate after the client has finished its handshake.
+    connect(m_tls, &QSslSocket::alertReceived, this, [this](QSsl::AlertLevel, QSsl::AlertType alert) {
+        if (m_refusal.isEmpty())
+            m_refusal = refusalInAlert(alert);
+    });
+}
+
+NodeSocket::~NodeSocket()
+{
+    m_socket->disconnect(this); // a socket emits signals while it is destroyed
+}
+
+void NodeSocket::open()
+{
+    const auto port = static_cast<quint16>(m_node.port());
+    if (m_tls != nullptr)
+        m_tls->connectToHostEncrypted(m_node.host(), port, m_credentials->member());
+    else
+        m_socket->connectToHost(m_node.host(), port);
+}
+
+bool NodeSocket::isReady() const
+{
+    return m_wasReady && m_socket->state() == QAbstractSocket::ConnectedState;
+}
+
+QByteArray NodeSocket::serialised(const NodeRequest& request) const
+{
+    const bool isVerified = m_tls != nullptr && m_wasReady;
+    return request.serialised(m_hostField, isVerified ? m_credentials->authorization() : QByteArray());
+}
+
+void NodeSocket::write(const QByteArray& bytes)
+{
+    m_socket->write(bytes);
+    m_socket->flush(); // saves a turn of the event loop
+}
+
+std::optional<NodeFailure> NodeSocket::tlsFailure() const
+{
+    if (!m_refusal.isEmpty())
+        return failureOfTls(TlsProblem::ClientCertificate, m_refusal);
+    if (m_tls == nullptr || m_wasReady || !m_isConnected)
+        return std::nullopt;
+    if (const QList<QSslError> errors = m_tls->sslHandshakeErrors(); !errors.isEmpty())
+        return failureOfVerification(errors, m_credentials->member().isEmpty() ? m_node.host()
+                                                                               : m_credentials->member());
+    // OpenSSL has read a line of HTTP as the header of a record.
+    if (errorString().contains("wrong version number"_L1) ||
+        errorString().contains("packet length too long"_L1))
+        return failureOfTls(TlsProblem::NodeWithoutTls,
+                            u"it does not use TLS; its address begins with http://"_s);
+    return std::nullopt;
+}
+
+} // namespace ringmaster
