@@ -9,6 +9,7 @@
 
 #include "nodecore/client/node_client.h"
 #include "nodecore/members/member.h"
+#include "nodecore/tls/files.h"
 
 #include <QObject>
 #include <QTimer>
@@ -21,8 +22,10 @@ namespace ringmaster {
 class CopiedStore : public QObject {
     Q_OBJECT
 public:
-    // others: the other members that the folder knows; not empty.
-    explicit CopiedStore(const std::vector<Member>& others);
+    // others: the other members that the folder knows; not empty. tls: the node's own files, if its cluster
+    // is closed. Fails if they cannot be used.
+    [[nodiscard]] static Result<std::unique_ptr<CopiedStore>> create(const std::vector<Member>& others,
+                                                                     const std::optional<TlsFiles>& tls);
 
     // Asks the other members every half second until one serves.
     void start();
@@ -33,6 +36,7 @@ Q_SIGNALS:
     void memberServes(const QString& name);
 
 private:
+    CopiedStore();
     void askAll();
 
     QStringList m_names;

@@ -105,7 +105,11 @@ std::optional<NodeExitCode> NodeProgram::checkDataFolder()
     if (!verdict)
         return refuse(NodeExitCode::DataRefused, verdict.error());
     if (verdict->use == Use::NotServed) {
-        waitForMembers(verdict->others);
+        auto copy = CopiedStore::create(verdict->others, m_options.host.tls);
+        if (!copy)
+            return refuse(NodeExitCode::Usage, copy.error());
+        m_copy = std::move(*copy);
+        waitForMembers();
         return std::nullopt;
     }
     if (verdict->use == Use::OnlyCopy)
@@ -119,9 +123,8 @@ std::optional<NodeExitCode> NodeProgram::checkDataFolder()
     return serve();
 }
 
-void NodeProgram::waitForMembers(const std::vector<Member>& others)
+void NodeProgram::waitForMembers()
 {
-    m_copy = std::make_unique<CopiedStore>(others);
     m_log.write(
         {Severity::Warning, "copy-not-served",
          QStringLiteral(

@@ -34,7 +34,7 @@ private:
     // The functions that return an optional exit code return nothing on success.
     std::optional<NodeExitCode> openStore();
     std::optional<NodeExitCode> checkDataFolder();
-    void waitForMembers(const std::vector<Member>& others);
+    void waitForMembers();
     std::optional<NodeExitCode> serve();
     std::optional<NodeExitCode> refillFromMembers(const QString& servingMember);
     // For a removed node: hands its data to the current owners first if they take it, then joins again as a

@@ -107,8 +107,12 @@ HttpServer::Impl::Impl(Node& node, HttpServerOptions given, HttpServer& owner)
 {
     m_router.add(nativeApi(
         node, [this] { return outside(); }, m_options));
-    const DialectPorts ports{
-        .keys = node, .copies = node, .changes = node, .node = node, .mayBeCleared = m_options.mayBeCleared};
+    const DialectPorts ports{.keys = node,
+                             .copies = node,
+                             .changes = node,
+                             .node = node,
+                             .mayBeCleared = m_options.mayBeCleared,
+                             .tls = m_options.tls};
     for (const Dialect& dialect : allDialects()) {
         if (m_options.dialects.contains(dialect.name))
             m_router.add(dialect.routes(ports), Router::Taken::KeepsFirst);

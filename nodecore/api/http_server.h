@@ -12,6 +12,7 @@
 #include "nodecore/http/routing/route.h"
 #include "nodecore/node/node.h"
 #include "nodecore/stream/socket_stream.h"
+#include "nodecore/tls/files.h"
 
 #include <QObject>
 
@@ -36,6 +37,8 @@ struct HttpServerOptions {
     Duration headTimeout = std::chrono::seconds(10); // from the first byte of a head to its end
     Duration bodyTimeout = std::chrono::seconds(60);
     StreamMaker makeStream = SocketStream::over;
+    std::optional<TlsFiles>
+        tls; // on a closed cluster: the node's own files, for its requests to other members
     // Host names that requests may use besides the listening address, localhost and numeric addresses.
     QStringList allowedHosts;
     // Origins of other web pages that may use the API, such as "https://app.example.org".

@@ -188,6 +188,7 @@ Result<void> NodeHost::Impl::open()
         return controlled;
     HttpServerOptions httpOptions = options.http;
     httpOptions.makeStream = doors->forHttp();
+    httpOptions.tls = options.tls;
     httpOptions.security = [this] { return doors->security(); };
     httpOptions.allowedHosts += doors->certifiedHosts();
     httpOptions.access = access.get();

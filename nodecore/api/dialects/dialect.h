@@ -6,6 +6,7 @@
 #include "nodecore/access/client_keys.h"
 #include "nodecore/http/routing/route.h"
 #include "nodecore/node/services.h"
+#include "nodecore/tls/files.h"
 
 #include <memory>
 
@@ -17,7 +18,8 @@ struct DialectPorts {
     const OwnCopyService& copies;
     RingChangeService& changes;
     const NodeHealth& node;
-    bool mayBeCleared = false; // see HttpServerOptions
+    bool mayBeCleared = false;        // see HttpServerOptions
+    std::optional<TlsFiles> tls = {}; // likewise
     // How many listings of many keys are being made now; see ListingPermit. Shared by all dialects of a
     // server.
     std::shared_ptr<int> listings = std::make_shared<int>(0);

@@ -4,6 +4,7 @@
 #include "nodecore/api/dialects/flask/token_position.h"
 #include "nodecore/api/words/field.h"
 #include "nodecore/http/json_writer.h"
+#include "nodecore/httpclient/credentials.h"
 
 #include <QJsonDocument>
 #include <QJsonObject>
@@ -57,8 +58,9 @@ HttpRefusal refusalIn(const NodeAnswer& answer, const QString& address)
 
 } // namespace
 
-RingChanger::RingChanger(const NodeHealth& node)
+RingChanger::RingChanger(const NodeHealth& node, std::optional<TlsFiles> tls)
     : m_node(node)
+    , m_tls(std::move(tls))
 {
     QObject::connect(&m_looks, &QTimer::timeout, &m_looks, [this] { look(); });
 }
@@ -90,8 +92,14 @@ void RingChanger::beginStep()
                              .arg(positionOfToken(m_node.config().partitioner, token.slot))
                              .arg(m_node.nameOf(token.node))});
     }
+    if (m_tls) { // read for each step, because the certificate may have been renewed
+        const Result<SharedCredentials> credentials = Credentials::ofNode(*m_tls, m_node.nameOf(step.member));
+        if (!credentials)
+            return fail({ErrorWord::Unavailable, credentials.error().message});
+        m_pool.setCredentials(*credentials);
+    }
     m_sinceStep.start();
-    m_pool.send(QUrl(QStringLiteral("http://") + step.httpAddress),
+    m_pool.send(QUrl((m_tls ? QStringLiteral("https://") : QStringLiteral("http://")) + step.httpAddress),
                 {"POST", "/api/v1/cluster/" + actOf(step.kind), {}, bodyOf(step)}, acceptTimeout,
                 [this](const NodeResult& result) { answered(result); });
 }

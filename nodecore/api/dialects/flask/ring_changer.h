@@ -4,7 +4,8 @@
 //
 // Only a member itself can join, move or leave. So each step is a request to the native API of the member
 // that it changes, this node included, and has the same safety as there. A step is done when every reachable
-// member sees the same ring and the keys have moved.
+// member sees the same ring and the keys have moved. A request goes to the address in the member's own
+// record, never to one that a client has named.
 #pragma once
 
 #include "nodecore/api/dialects/dialect.h"
@@ -23,7 +24,8 @@ public:
     // Then the client is told that the step still goes on.
     static constexpr std::chrono::minutes stepTimeout{10};
 
-    explicit RingChanger(const NodeHealth& node);
+    // tls: on a closed cluster, the files with which this node proves itself to the members.
+    RingChanger(const NodeHealth& node, std::optional<TlsFiles> tls);
 
     // Answers "OK" when all steps are done. A step that fails ends the series; the steps before it stay done.
     // Conflict while another series is under way here. A series goes on when its client has gone.
@@ -37,6 +39,7 @@ private:
     void fail(const HttpRefusal& error);
 
     const NodeHealth& m_node;
+    std::optional<TlsFiles> m_tls;
     std::deque<RingStep> m_steps; // empty: nothing is under way
     std::optional<HttpReply> m_reply;
     QElapsedTimer m_sinceStep;

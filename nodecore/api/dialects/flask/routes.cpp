@@ -168,7 +168,7 @@ void clearCache(const FlaskPorts& ports, ApiRequest& request, const HttpReply& r
 
 RouteFamily flaskDialect(const DialectPorts& node)
 {
-    const FlaskPorts ports{node, std::make_shared<RingChanger>(node.node)};
+    const FlaskPorts ports{node, std::make_shared<RingChanger>(node.node, node.tls)};
     const auto get = [&ports](const char* path, Permission permission,
                               void (*handle)(const FlaskPorts&, ApiRequest&, const HttpReply&),
                               std::vector<ParameterRule> parameters = {}) {
