@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/ringctl/all_commands.h"
 
+#include "app/ringctl/access/credential_options.h"
+
 namespace ringmaster::ctl {
 
 using namespace Qt::StringLiterals;
@@ -26,6 +28,7 @@ const QList<Group>& groups()
         {u"Changing the ring"_s, whatIfCommands() + changeCommands()},
         {u"Certificates"_s, pkiCommands()},
         {u"Restarts and upgrades"_s, upgradeCommands()},
+        {u"Users of a closed cluster"_s, userCommands() + grantCommands() + tokenCommands()},
         {u"Fault injection, for demos and tests"_s, faultCommands() + scenarioCommands()},
         {u"Shell and manual"_s, textCommands()}};
     return all;
@@ -57,10 +60,14 @@ cli::ProgramText makeText()
         {0, u"success"_s},
         {1, u"a failure without a code of its own"_s},
         {2, u"invalid command line; nothing was changed"_s},
-        {3, u"the key does not exist"_s},
+        {3, u"the key, user or token does not exist"_s},
         {4, u"the quorum was not met in time"_s},
         {5, u"no node answers"_s},
-        {6, u"conflict: the current state of the key or the cluster does not allow the command"_s}};
+        {6, u"conflict: the current state of the key or the cluster does not allow the command"_s},
+        {7, u"not signed in: the password, token or certificate is missing, wrong or revoked"_s},
+        {8, u"the user's role does not allow the command"_s},
+        {9,
+         u"no trusted connection: an unknown authority, an invalid certificate, or http and https mixed up"_s}};
     return text;
 }
 
@@ -79,13 +86,24 @@ const QList<Command>& allCommands()
 
 QList<QCommandLineOption> commonOptions()
 {
-    return {
+    const QList<QCommandLineOption> general{
         {u"url"_s,
          u"Addresses of the cluster's nodes, separated by commas; ringctl uses the first one that answers. "
          "Default: $RINGCTL_URL, or http://127.0.0.1:8101."_s,
          u"URL"_s},
         {u"json"_s, u"Print results and errors as JSON."_s},
         {{u"h"_s, u"help"_s}, u"Show this help."_s}};
+    return general.first(1) + credentialOptions() + general.sliced(1);
+}
+
+QList<QCommandLineOption> optionsOf(const Command& command)
+{
+    QList<QCommandLineOption> options = command.options;
+    for (const QCommandLineOption& common : commonOptions()) {
+        if (std::ranges::find(options, common.names(), &QCommandLineOption::names) == options.end())
+            options.append(common);
+    }
+    return options;
 }
 
 const cli::ProgramText& ringctlText()

@@ -8,8 +8,11 @@
 namespace ringmaster::ctl {
 
 const QList<Command>& allCommands();
-// The options that every command accepts: --url, --json, --help.
+// The options that every command accepts: --url, those for credentials, --json, --help.
 QList<QCommandLineOption> commonOptions();
+// The command's own options and the common ones. Only a command that asks no nodes may give a common name
+// another meaning.
+QList<QCommandLineOption> optionsOf(const Command& command);
 
 const cli::ProgramText& ringctlText();
 

@@ -4,6 +4,7 @@
 #include "app/cli/nearest_word.h"
 #include "app/cli/terminal.h"
 #include "app/cli/text/help_text.h"
+#include "app/ringctl/access/credential_options.h"
 #include "app/ringctl/all_commands.h"
 #include "app/ringctl/one_cluster.h"
 #include "app/ringctl/parts/output.h"
@@ -79,7 +80,7 @@ QString problemOf(const QCommandLineParser& parser, const Command& command)
     if (unknown.isEmpty())
         return parser.errorText();
     QStringList known;
-    for (const QCommandLineOption& option : command.options + commonOptions())
+    for (const QCommandLineOption& option : optionsOf(command))
         known += option.names();
     const QString guess = cli::suggestion(unknown.first(), known, u"--"_s);
     return u"There is no option --%1%2"_s.arg(unknown.first(), guess.isEmpty() ? u"."_s : guess);
@@ -89,19 +90,25 @@ QString problemOf(const QCommandLineParser& parser, const Command& command)
 bool changesNothing(const Command& command)
 {
     static const QStringList harmless{
-        u"get"_s,        u"keys"_s,         u"export"_s,           u"placement"_s,
-        u"conflicts"_s,  u"status"_s,       u"latency"_s,          u"ring"_s,
-        u"hints"_s,      u"trace"_s,        u"repair"_s,           u"scrub"_s,
-        u"fault show"_s, u"cluster plan"_s, u"cluster progress"_s, u"history"_s};
+        u"get"_s,     u"keys"_s,    u"export"_s,     u"placement"_s,    u"conflicts"_s,
+        u"status"_s,  u"latency"_s, u"ring"_s,       u"hints"_s,        u"trace"_s,
+        u"repair"_s,  u"scrub"_s,   u"fault show"_s, u"cluster plan"_s, u"cluster progress"_s,
+        u"history"_s, u"whoami"_s,  u"user list"_s,  u"token list"_s};
     return harmless.contains(command.name);
+}
+
+bool isCommonOptionWithValue(const QString& word)
+{
+    return std::ranges::any_of(commonOptions(), [&](const QCommandLineOption& option) {
+        return !option.valueName().isEmpty() && option.names().contains(word.mid(2));
+    });
 }
 
 ExitCode run(const Command& command, const QStringList& arguments)
 {
     QCommandLineParser parser;
     parser.setSingleDashWordOptionMode(QCommandLineParser::ParseAsLongOptions);
-    parser.addOptions(command.options);
-    parser.addOptions(commonOptions());
+    parser.addOptions(optionsOf(command));
     const bool parsed = parser.parse(QStringList{u"ringctl"_s} + arguments);
     const bool json = arguments.contains(u"--json"_s);
     const QString seeHelp = u" See \"ringctl %1 --help\"."_s.arg(command.name);
@@ -116,43 +123,50 @@ ExitCode run(const Command& command, const QStringList& arguments)
     invocation.arguments = parser.positionalArguments();
     invocation.json = parser.isSet(u"json"_s);
     invocation.options = &parser;
-    for (const QCommandLineOption& option : command.options + commonOptions()) {
+    for (const QCommandLineOption& option : optionsOf(command)) {
         if (parser.isSet(option))
             invocation.setOptions += option.names();
     }
     if (const QString wrong = wrongArguments(command, invocation.arguments.size()); !wrong.isEmpty())
         return usage(wrong + seeHelp, json);
-    const auto nodes =
-        nodesToAsk(parser.isSet(u"url"_s) ? std::optional(parser.value(u"url"_s)) : std::nullopt);
+    const auto nodes = nodesToAsk(invocation);
     if (!nodes)
         return fail(nodes.error(), json);
+    invocation.nodes = *nodes;
     if (command.asksNodes) {
+        if (const auto used = useCredentials(invocation, PasswordPrompt::Allowed); !used)
+            return fail(used.error(), json);
         if (const auto one = checkSingleCluster(*nodes, !changesNothing(command)); !one)
             return fail(one.error(), json);
     }
-    invocation.nodes = *nodes;
     invocation.nodesGiven = parser.isSet(u"url"_s) || qEnvironmentVariableIsSet("RINGCTL_URL");
     return command.run(invocation);
 }
 
 } // namespace
 
-Result<QList<QUrl>> nodesToAsk(const std::optional<QString>& given)
+Result<QList<QUrl>> nodesToAsk(const Invocation& in)
 {
     const QString byDefault = qEnvironmentVariableIsEmpty("RINGCTL_URL")
                                   ? u"http://127.0.0.1:8101"_s
                                   : qEnvironmentVariable("RINGCTL_URL");
-    const QString text = given.value_or(byDefault);
+    const QString text = in.isSet(u"url"_s) ? in.value(u"url"_s) : byDefault;
     QList<QUrl> nodes;
     for (const QString& part : text.split(u',', Qt::SkipEmptyParts)) {
         QString address = part.trimmed();
         if (!address.contains(u"://"_s))
-            address.prepend(u"http://"_s);
+            address.prepend(namesAuthority(in) ? u"https://"_s : u"http://"_s);
         const QUrl url(address, QUrl::StrictMode);
-        if (!url.isValid() || url.scheme() != "http"_L1 || url.host().isEmpty() || url.path().size() > 1)
+        if (address.contains(u'@'))
+            return failure(ErrorCode::Malformed,
+                           u"An address cannot contain a user or a password. Use --user."_s);
+        if (!isNodeUrl(url) || url.path().size() > 1)
             return failure(
                 ErrorCode::Malformed,
                 u"\"%1\" is not the address of a node, such as http://127.0.0.1:8101."_s.arg(part));
+        if (!nodes.isEmpty() && url.scheme() != nodes.first().scheme())
+            return failure(ErrorCode::Malformed,
+                           u"The addresses of one cluster are all http or all https."_s);
         nodes.append(url);
     }
     if (nodes.isEmpty())
@@ -183,7 +197,7 @@ ExitCode runCommandLine(const QStringList& arguments)
     QStringList rest = arguments;
     QStringList before;
     while (rest.value(0).startsWith(u"--"_s)) {
-        const bool takesValue = rest.first() == "--url"_L1;
+        const bool takesValue = isCommonOptionWithValue(rest.first());
         before += rest.mid(0, takesValue ? 2 : 1);
         rest = rest.mid(takesValue ? 2 : 1);
     }

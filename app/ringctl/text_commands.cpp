@@ -6,6 +6,7 @@
 #include "app/cli/text/completion.h"
 #include "app/cli/text/manual_page.h"
 #include "app/cli/text/shell_words.h"
+#include "app/ringctl/access/credential_options.h"
 #include "app/ringctl/all_commands.h"
 #include "app/ringctl/command_line.h"
 #include "app/ringctl/parts/key_pages.h"
@@ -22,13 +23,20 @@ namespace {
 
 constexpr int maxKeys = 100;
 
-// An invocation with the nodes of the line's --url or of RINGCTL_URL.
+// An invocation with the nodes of the line's --url or of RINGCTL_URL. Also uses the line's credentials.
 Invocation asTyped(const QStringList& words)
 {
+    QCommandLineParser parser;
+    parser.addOptions(commonOptions());
+    parser.parse(words); // fails at the command's own options, and still reads the others
     Invocation in;
-    const qsizetype at = words.indexOf(u"--url"_s);
-    if (const auto nodes = nodesToAsk(at < 0 ? std::nullopt : std::optional(words.value(at + 1))))
-        in.nodes = *nodes;
+    in.options = &parser;
+    in.setOptions = parser.optionNames();
+    in.nodes = nodesToAsk(in).value_or(QList<QUrl>());
+    if (!useCredentials(in, PasswordPrompt::Never))
+        in.nodes.clear();
+    in.options = nullptr;
+    in.setOptions.clear();
     return in;
 }
 

@@ -109,7 +109,7 @@ QString helpOf(const ProgramText& program, const CommandText& command, qsizetype
         parts.append(wrapped(command.help, columns));
     if (!command.options.isEmpty())
         parts.append(u"Options:\n"_s + optionsText(command.options, columns));
-    parts.append(u"Options of every command:\n"_s + optionsText(program.options, columns));
+    parts.append(u"Options of every command:\n"_s + optionsText(program.commonOptionsOf(command), columns));
     return parts.join(u"\n\n"_s);
 }
 

@@ -100,7 +100,7 @@ QString manualPage(const ProgramText& program, const CommandText& command)
            section(u"NAME"_s, troffOf(name) + u" \\- "_s + troffOf(command.summary)) +
            section(u"SYNOPSIS"_s, usageOf(program, command)) +
            section(u"DESCRIPTION"_s, paragraphs(command.help)) +
-           section(u"OPTIONS"_s, optionParagraphs(command.options + program.options)) +
+           section(u"OPTIONS"_s, optionParagraphs(command.options + program.commonOptionsOf(command))) +
            section(u"EXIT STATUS"_s, exitCodeParagraphs(program));
 }
 

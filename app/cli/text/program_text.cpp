@@ -11,6 +11,14 @@ QList<CommandText> ProgramText::commands() const
     return all;
 }
 
+QList<OptionText> ProgramText::commonOptionsOf(const CommandText& command) const
+{
+    QList<OptionText> common = options;
+    for (const OptionText& own : command.options)
+        common.removeIf([&own](const OptionText& option) { return option.names == own.names; });
+    return common;
+}
+
 const CommandText* ProgramText::find(const QStringList& words) const
 {
     const CommandText* found = nullptr;

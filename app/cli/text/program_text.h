@@ -48,6 +48,8 @@ struct ProgramText {
     QList<ExitCodeText> exitCodes;
 
     QList<CommandText> commands() const;
+    // The options of all commands, except those whose name has another meaning in this command.
+    QList<OptionText> commonOptionsOf(const CommandText& command) const;
     // Returns the command with the longest name that `words` begin with, or null.
     const CommandText* find(const QStringList& words) const;
 };

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "app/ringctl/access/account_calls.h"
 #include "app/ringctl/check/followed_cluster.h"
 #include "app/ringctl/parts/interrupt.h"
 #include "app/ringctl/parts/output.h"
@@ -126,6 +127,8 @@ void runUntilFinished(LiveChecker& checker, double seconds)
 
 ExitCode runCheck(const Invocation& in)
 {
+    if (const auto refused = refuseRoleBelow(in, UserRole::Writer))
+        return *refused;
     const auto seconds = in.realValue(u"seconds"_s, 0.1, 7 * 86400);
     const auto rate = in.realValue(u"rate"_s, 1, 1e6);
     if (!seconds || !rate)

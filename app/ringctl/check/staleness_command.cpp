@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "app/ringctl/access/account_calls.h"
 #include "app/ringctl/check/followed_cluster.h"
 #include "app/ringctl/parts/interrupt.h"
 #include "app/ringctl/parts/output.h"
@@ -148,6 +149,8 @@ void printStaleness(const StalenessReport& report)
 
 ExitCode runStaleness(const Invocation& in)
 {
+    if (const auto refused = refuseRoleBelow(in, UserRole::Writer))
+        return *refused;
     const auto view = followedCluster(in);
     if (!view)
         return fail(view.error(), in.json);

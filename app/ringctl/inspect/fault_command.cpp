@@ -26,7 +26,7 @@ ClientResult<QUrl> urlOfMember(const Invocation& in, const QString& name)
     QStringList names;
     for (const MemberSnapshot& member : *members) {
         if (member.name == name)
-            return urlOfAddress(member.httpAddress);
+            return member.url();
         names.append(member.name);
     }
     ClientError error;
@@ -139,7 +139,7 @@ ExitCode callAll(const Invocation& in,
     QJsonObject byName;
     bool failed = false;
     for (const MemberSnapshot& member : *members) {
-        NodeClient client({urlOfAddress(member.httpAddress)});
+        NodeClient client({member.url()});
         const auto answer =
             await<QJsonObject>([&](QObject* context, auto done) { ask(client, context, done); });
         failed = failed || !answer;

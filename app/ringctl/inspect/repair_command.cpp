@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // repair: starts anti-entropy on all nodes and waits for it.
+#include "app/ringctl/access/account_calls.h"
 #include "app/ringctl/parts/await.h"
 #include "app/ringctl/parts/command.h"
 #include "app/ringctl/parts/member_calls.h"
@@ -171,6 +172,8 @@ Result<std::optional<Slot>> slotFrom(const Invocation& in)
 
 ExitCode repair(const Invocation& in)
 {
+    if (const auto refused = refuseRoleBelow(in, UserRole::Operator))
+        return *refused;
     const auto slot = slotFrom(in);
     if (!slot)
         return fail(slot.error(), in.json);

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // scrub: makes all nodes read their disks and verify the checksums.
+#include "app/ringctl/access/account_calls.h"
 #include "app/ringctl/parts/await.h"
 #include "app/ringctl/parts/command.h"
 #include "app/ringctl/parts/member_calls.h"
@@ -158,6 +159,8 @@ void printScrub(const QList<NodeScrub>& nodes, const ScrubSum& sum)
 
 ExitCode scrub(const Invocation& in)
 {
+    if (const auto refused = refuseRoleBelow(in, UserRole::Operator))
+        return *refused;
     const auto seconds = in.intValue(u"timeout"_s, 1, 7 * 86'400);
     if (!seconds)
         return fail(seconds.error(), in.json);

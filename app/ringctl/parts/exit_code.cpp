@@ -32,8 +32,14 @@ ClientError inOptions(ClientError error)
 
 ExitCode exitCodeFor(const ClientError& error)
 {
+    if (error.tls != TlsProblem::None)
+        return ExitCode::Untrusted;
     if (error.status == 0)
         return ExitCode::NoAnswer;
+    if (error.word == ErrorWord::Unauthenticated)
+        return ExitCode::Unauthenticated;
+    if (error.word == ErrorWord::Forbidden)
+        return ExitCode::Forbidden;
     if (error.word.text() == refusedOption)
         return ExitCode::Usage;
     if (error.word == ErrorWord::Absent)
@@ -42,6 +48,28 @@ ExitCode exitCodeFor(const ClientError& error)
         return ExitCode::Quorum;
     const bool isConflict = error.word == ErrorWord::Conflict || error.word == ErrorWord::PreconditionFailed;
     return isConflict ? ExitCode::Conflict : ExitCode::Failed;
+}
+
+QString adviceFor(const ClientError& error)
+{
+    switch (error.tls) {
+    case TlsProblem::UnknownAuthority:
+        return u"Give the certificate of the cluster's authority, ca.crt, with --ca or RINGCTL_CA."_s;
+    case TlsProblem::NodeCertificate:
+        return u"Use an address that the certificate names, or renew it: see \"ringctl pki --help\"."_s;
+    case TlsProblem::ClientCertificate:
+        return u"Use a certificate from \"ringctl pki issue DIR --user NAME\" of this cluster's authority."_s;
+    case TlsProblem::NodeWithoutTls:
+    case TlsProblem::NodeNeedsTls:
+        return u"Correct the address in --url or RINGCTL_URL."_s;
+    case TlsProblem::None:
+        break;
+    }
+    if (error.word == ErrorWord::Unauthenticated)
+        return u"Sign in with --user NAME, with --cert FILE, or with a token in RINGCTL_TOKEN."_s;
+    if (error.status == 0)
+        return u"Start a cluster with \"ringctl cluster start\", or give its address with --url or RINGCTL_URL."_s;
+    return {};
 }
 
 ExitCode exitCodeFor(const Error& error)

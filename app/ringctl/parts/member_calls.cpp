@@ -17,7 +17,7 @@ ClientResult<Members> membersOf(const Invocation& in)
         return tl::make_unexpected(answer.error());
     const auto snapshot = membersFrom(*answer);
     if (snapshot)
-        return snapshot->members;
+        return withSchemeOf(in.nodes.first(), *snapshot).members;
     return tl::make_unexpected(badAnswer({}, snapshot.error()));
 }
 
@@ -27,7 +27,7 @@ QList<QUrl> nodesForManyKeys(const Invocation& in)
         return in.nodes;
     QList<QUrl> nodes;
     for (const MemberSnapshot& member : membersOf(in).value_or(Members())) {
-        const QUrl url = urlOfAddress(member.httpAddress);
+        const QUrl url = member.url();
         if (member.reachable && url.isValid())
             nodes.append(url);
     }
@@ -67,7 +67,7 @@ ClientError noAnswerError(const MemberSnapshot& member)
 
 QString noAnswerText(const ClientError& error)
 {
-    return error.status == 0 ? u"does not answer"_s : error.message;
+    return error.status == 0 && error.tls == TlsProblem::None ? u"does not answer"_s : error.message;
 }
 
 } // namespace ringmaster::ctl

@@ -67,7 +67,7 @@ QList<MemberAnswer<T>> askMembers(const Members& members, Start start)
     };
     for (const MemberSnapshot& member : members) {
         const size_t i = clients.size();
-        clients.push_back(std::make_unique<NodeClient>(QList<QUrl>{urlOfAddress(member.httpAddress)}));
+        clients.push_back(std::make_unique<NodeClient>(QList<QUrl>{member.url()}));
         start(*clients.back(), &context, [&, i](ClientResult<T> answer) {
             answers[i] = std::move(answer);
             endSoon();

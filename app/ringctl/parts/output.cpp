@@ -179,9 +179,8 @@ ExitCode fail(const ClientError& fromNode, bool json)
     }
     if (error.mayExist)
         note(u"  The write may still exist on some replica."_s);
-    if (error.status == 0)
-        note(u"  Start a cluster with \"ringctl cluster start\", or give its address with --url or "
-             "RINGCTL_URL."_s);
+    if (const QString advice = adviceFor(error); !advice.isEmpty())
+        note(u"  "_s + advice);
     return code;
 }
 

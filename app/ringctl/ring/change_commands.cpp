@@ -221,7 +221,7 @@ Result<void> checkReplacement(const Invocation& in, const QString& replacement, 
         u"ringnode --name %1 --data FOLDER --standby --replace %2 --join HOST:PORT"_s.arg(replacement, gone);
     if (!member)
         return failure(ErrorCode::Absent, u"There is no node %1. Start it with: %2"_s.arg(replacement, how));
-    NodeClient client({urlOfAddress(member->httpAddress)});
+    NodeClient client({member->url()});
     const auto progress =
         await<ClientProgress>([&](QObject* context, auto done) { client.progress(context, done); });
     if (progress && progress->replaces == gone)

@@ -135,7 +135,7 @@ tl::unexpected<ClientError> noSuchMember(const QString& name)
 
 ClientResult<QJsonObject> postTo(const MemberSnapshot& member, const QString& action, const QJsonObject& body)
 {
-    NodeClient client({urlOfAddress(member.httpAddress)});
+    NodeClient client({member.url()});
     return await<QJsonObject>([&](QObject* context, auto done) {
         client.post(u"/api/v1/cluster/"_s + action, body, context, done);
     });

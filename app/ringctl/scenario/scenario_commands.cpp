@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // scenario run, list, show: .ring scripts and the built-in stories.
 #include "app/cli/nearest_word.h"
+#include "app/ringctl/access/credential_options.h"
 #include "app/ringctl/one_cluster.h"
 #include "app/ringctl/parts/command.h"
 #include "app/ringctl/parts/interrupt.h"
@@ -62,6 +63,8 @@ Result<PortPointer> portFor(const Invocation& in)
         return portInFolder(in.value(u"dir"_s));
     if (in.isSet(u"temporary"_s) || !in.nodesGiven)
         return std::make_unique<scenario::TemporaryCluster>();
+    if (const auto used = useCredentials(in, PasswordPrompt::Allowed); !used)
+        return tl::make_unexpected(used.error());
     if (const auto one = checkSingleCluster(in.nodes, true); !one)
         return tl::make_unexpected(one.error());
     return std::make_unique<scenario::AttachedCluster>(in.nodes);

@@ -1,0 +1,174 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// whoami, user add, list, set, remove.
+#include "app/cli/file_bytes.h"
+#include "app/ringctl/access/account_calls.h"
+#include "app/ringctl/access/password_prompt.h"
+#include "app/ringctl/parts/output.h"
+#include "app/ringctl/ring/ring_change.h"
+
+namespace ringmaster::ctl {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr qint64 maxPasswordFileBytes = 4096;
+
+Result<QString> passwordInFile(const QString& path)
+{
+    return cli::bytesOfFile(path, maxPasswordFileBytes).and_then([](QByteArray line) -> Result<QString> {
+        while (line.endsWith('\n') || line.endsWith('\r'))
+            line.chop(1);
+        if (!line.isValidUtf8() || line.contains('\n'))
+            return failure(ErrorCode::Malformed, u"The password must be one line of UTF-8."_s);
+        return QString::fromUtf8(line);
+    });
+}
+
+Result<QString> passwordTypedTwice(const QString& user)
+{
+    const QString otherwise = u"Use --password-file FILE, or --no-password."_s;
+    const Result<QString> first = askPassword(u"New password of %1: "_s.arg(user), otherwise);
+    const Result<QString> second = first ? askPassword(u"Again: "_s, otherwise) : first;
+    if (second && *first != *second)
+        return failure(ErrorCode::Malformed, u"The passwords differ. Nothing was changed."_s);
+    return second;
+}
+
+// An empty password tells the cluster that the user has none.
+Result<QString> newPassword(const Invocation& in)
+{
+    if (in.isSet(u"no-password"_s))
+        return QString();
+    const Result<QString> password = in.isSet(u"password-file"_s)
+                                         ? passwordInFile(in.value(u"password-file"_s))
+                                         : passwordTypedTwice(in.arguments.first());
+    if (password && password->isEmpty())
+        return failure(ErrorCode::Malformed,
+                       u"The password is empty. For a user without one, use --no-password."_s);
+    return password;
+}
+
+enum class UserAct { Add, Set };
+
+// The cluster creates or changes a user with the same request, so a mistyped name would do the other one.
+ExitCode putUser(const Invocation& in, UserAct act)
+{
+    const int passwordOptions =
+        in.isSet(u"ask-password"_s) + in.isSet(u"password-file"_s) + in.isSet(u"no-password"_s);
+    if (passwordOptions > 1)
+        return fail(ExitCode::Usage, u"usage"_s, u"Give only one of the options for the password."_s,
+                    in.json);
+    if (act == UserAct::Set && passwordOptions == 0 && !in.isSet(u"role"_s))
+        return fail(ExitCode::Usage, u"usage"_s, u"Give --role, or an option for the password."_s, in.json);
+    QJsonObject body;
+    if (act == UserAct::Add || in.isSet(u"role"_s)) {
+        const Result<UserRole> role = roleOption(in, UserRole::None, UserRole::Admin);
+        if (!role)
+            return fail(role.error(), in.json);
+        body.insert(field::role, textOf(*role));
+    }
+    const auto existing = namedUser(in);
+    if (!existing && (act == UserAct::Set || existing.error().word != ErrorWord::Absent))
+        return fail(existing.error(), in.json);
+    if (existing && act == UserAct::Add)
+        return fail(ExitCode::Conflict, u"conflict"_s,
+                    u"The user %1 exists. Change it with \"ringctl user set\"."_s.arg(existing->user),
+                    in.json);
+    if (act == UserAct::Add || passwordOptions == 1) {
+        const Result<QString> password = newPassword(in);
+        if (!password)
+            return fail(password.error(), in.json);
+        body.insert(field::password, *password);
+    }
+    return printUser(in, sendToUser(in, "PUT", body));
+}
+
+ExitCode listUsers(const Invocation& in)
+{
+    const auto answer = getJson(in, u"/api/v1/users"_s);
+    const auto users = parsedAnswer(answer, usersFrom);
+    if (!users)
+        return fail(users.error(), in.json);
+    QList<QStringList> rows;
+    for (const ClientIdentity& user : *users)
+        rows.append({shown(user.user.toUtf8()), user.role.text(), user.hasPassword ? u"yes"_s : u"no"_s,
+                     grantsText(user.grants)});
+    if (in.json)
+        printJson(*answer);
+    else if (rows.isEmpty())
+        print(u"There are no users. Add one with \"ringctl user add NAME --role ROLE\"."_s);
+    else
+        print(table({u"USER"_s, u"ROLE"_s, u"PASSWORD"_s, u"GRANTS"_s}, rows));
+    return ExitCode::Ok;
+}
+
+ExitCode removeUser(const Invocation& in)
+{
+    const auto user = namedUser(in);
+    if (!user)
+        return fail(user.error(), in.json);
+    if (!in.isSet(u"yes"_s) && !in.json)
+        print(u"%1 (%2) will lose all access, with every token and certificate."_s.arg(user->user,
+                                                                                       user->role.text()));
+    if (const std::optional<ExitCode> declined = confirm(in))
+        return *declined;
+    const auto answer = sendToUser(in, "DELETE", {});
+    if (!answer)
+        return fail(answer.error(), in.json);
+    if (in.json)
+        printJson(*answer);
+    else
+        print(u"removed "_s + user->user);
+    return ExitCode::Ok;
+}
+
+} // namespace
+
+QList<Command> userCommands()
+{
+    const QCommandLineOption role(u"role"_s, u"What the user may do."_s,
+                                  u"none|reader|writer|operator|admin"_s);
+    const QCommandLineOption file(u"password-file"_s,
+                                  u"Read the password from this file; - is the standard input."_s, u"FILE"_s);
+    const QCommandLineOption none(u"no-password"_s,
+                                  u"The user signs in only with tokens or a certificate."_s);
+    return {
+        {u"whoami"_s,
+         {},
+         0,
+         u"Show as which user, with which role, the cluster knows you."_s,
+         {},
+         {},
+         [](const Invocation& in) { return printUser(in, getJson(in, u"/api/v1/whoami"_s)); }},
+        {u"user add"_s,
+         u"NAME"_s,
+         1,
+         u"Create a user."_s,
+         u"A reader reads all keys and the state of the cluster. A writer also writes keys. An operator also "
+         "starts repairs and reads logs. An admin also changes the ring, the users and the faults. A user "
+         "with the "
+         "role none may do only what \"ringctl grant add\" allows.\nAsks for the password, unless an option "
+         "says "
+         "otherwise. Create the first user with the certificate root.crt. Exit code 6 if the user exists."_s,
+         {role, file, none},
+         [](const Invocation& in) { return putUser(in, UserAct::Add); }},
+        {u"user list"_s, {}, 0, u"List the users with their roles and grants."_s, {}, {}, listUsers},
+        {u"user set"_s,
+         u"NAME"_s,
+         1,
+         u"Change the role or the password of a user."_s,
+         u"Exit code 3 if there is no such user."_s,
+         {role, {u"ask-password"_s, u"Ask for a new password."_s}, file, none},
+         [](const Invocation& in) { return putUser(in, UserAct::Set); }},
+        {u"user remove"_s,
+         u"NAME"_s,
+         1,
+         u"Remove a user."_s,
+         u"Within seconds every node refuses the user's password, tokens and certificates, also on open "
+         "connections. Exit code 3 if there is no such user."_s,
+         {{{u"y"_s, u"yes"_s}, u"Do not ask for confirmation."_s}},
+         removeUser}};
+}
+
+} // namespace ringmaster::ctl
