@@ -6,7 +6,9 @@
 #include "nodecore/members/member.h"
 #include "nodecore/remote/shell_words.h"
 
+#include <QCryptographicHash>
 #include <QSet>
+#include <QStandardPaths>
 #include <QTimer>
 
 #include <algorithm>
@@ -67,6 +69,15 @@ Result<void> checkSpec(const RemoteClusterSpec& spec)
     return {};
 }
 
+// Clusters with the same name on other servers, or in other folders, get authorities of their own.
+QString authorityFolderOf(const RemoteNode& first)
+{
+    const QByteArray place = QString(first.server + u':' + first.folder).toUtf8();
+    return u"%1/ringmaster/authorities/%2-%3"_s.arg(
+        QStandardPaths::writableLocation(QStandardPaths::GenericDataLocation), first.cluster,
+        QString::fromLatin1(QCryptographicHash::hash(place, QCryptographicHash::Sha256).toHex().left(8)));
+}
+
 // Not every process that was found: the folder may hold another cluster's node.
 bool mayBeStopped(const RemoteNodeState& state)
 {
@@ -114,12 +125,14 @@ Result<std::unique_ptr<RemoteCluster>> RemoteCluster::open(const RemoteClusterSp
             node.arguments += {u"--zone"_s, u"zone%1"_s.arg(spec.servers.indexOf(server) + 1)};
         nodes.push_back({node, Stage::Unchecked, {}, {}});
     }
-    return std::unique_ptr<RemoteCluster>(new RemoteCluster(std::move(nodes), std::move(ssh)));
+    const QString authority = authorityFolderOf(nodes.front().node);
+    return std::unique_ptr<RemoteCluster>(new RemoteCluster(std::move(nodes), std::move(ssh), authority));
 }
 
-RemoteCluster::RemoteCluster(std::vector<RemoteNodeState> nodes, Ssh ssh)
+RemoteCluster::RemoteCluster(std::vector<RemoteNodeState> nodes, Ssh ssh, const QString& authorityFolder)
     : m_nodes(std::move(nodes))
     , m_ssh(std::move(ssh))
+    , m_authority(authorityFolder)
     , m_looks(m_nodes.size())
     , m_waits(m_nodes.size())
 {}
@@ -155,11 +168,13 @@ bool RemoteCluster::holdsData() const
 
 QString RemoteCluster::commands() const
 {
+    const NodeCertificates placeholders{u"(the authority's certificate)"_s, u"(the node's certificate)"_s,
+                                        u"(the node's key)"_s};
     QStringList texts;
     for (const RemoteNodeState& state : m_nodes) {
         if (state.stage == Stage::Ready)
             texts.append(shellCommand(QStringList(m_ssh.program) + sshArguments(m_ssh, state.node.server)) +
-                         u" <<'END'\n"_s + startScript(state.node) + u"END\n"_s);
+                         u" <<'END'\n"_s + startScript(state.node, placeholders) + u"END\n"_s);
     }
     return texts.join(u'\n');
 }
@@ -168,10 +183,27 @@ QList<QUrl> RemoteCluster::urls() const
 {
     QList<QUrl> urls;
     for (const RemoteNodeState& state : m_nodes) {
-        if (state.stage == Stage::Serving)
-            urls.append(urlOfAddress(state.node.httpAddress()));
+        if (state.stage != Stage::Serving)
+            continue;
+        urls.append(urlOfAddress(state.node.httpAddress()));
+        if (!state.found.authority
+                 .isEmpty()) // otherwise an earlier version has started the node, without TLS
+            urls.last().setScheme(u"https"_s);
     }
     return urls;
+}
+
+Result<CredentialFiles> RemoteCluster::rootFiles() const
+{
+    const QString own = m_authority.checksum();
+    const bool isTrusted =
+        !own.isEmpty() && std::ranges::any_of(m_nodes, [&own](const RemoteNodeState& state) {
+            return state.stage == Stage::Serving && state.found.authority == own;
+        });
+    if (!isTrusted)
+        return failure(ErrorCode::Foreign,
+                       u"The authority of these nodes is not in %1."_s.arg(authorityFolder()));
+    return m_authority.certifyRoot();
 }
 
 void RemoteCluster::check()
@@ -210,6 +242,8 @@ void RemoteCluster::take(size_t index, const Result<QString>& output)
     std::optional<QString> why = obstacle(state.node, *found);
     if (const QString other = misplaced(state); !why && !other.isEmpty())
         why = other;
+    if (const QString foreign = foreignAuthority(state); !why && !foreign.isEmpty())
+        why = foreign;
     setStage(index,
              why                ? Stage::Blocked
              : found->pid == 0  ? Stage::Ready
@@ -237,6 +271,20 @@ QString RemoteCluster::misplaced(const RemoteNodeState& state) const
                    "launch, or choose another folder."_s.arg(state.node.server, name, state.node.name);
     }
     return {};
+}
+
+// New certificates would shut out the node's peers and all users.
+QString RemoteCluster::foreignAuthority(const RemoteNodeState& state) const
+{
+    const RemoteFindings& found = state.found;
+    if (found.pid != 0 || !found.holdsData || found.authority.isEmpty() ||
+        found.authority == m_authority.checksum())
+        return {};
+    return u"%1 on %2 trusts an authority that is not in %3. Copy the cluster's authority there from where "
+           u"the "
+           "cluster was first launched. If it is lost, delete %4/tls on the server, and likewise for all "
+           "other "
+           "nodes."_s.arg(state.node.name, state.node.server, authorityFolder(), state.node.folder);
 }
 
 // Decides how a node goes on that starts or stops.
@@ -307,7 +355,13 @@ void RemoteCluster::start(size_t index)
 {
     setStage(index, Stage::Starting);
     const RemoteNode& node = m_nodes[index].node;
-    runOverSsh(m_ssh, node.server, startScript(node), scriptTimeout, this,
+    const Result<NodeCertificates> certificates = m_authority.certify(node);
+    if (!certificates) { // queued, because startNext() is running
+        return QTimer::singleShot(0, this, [this, index, problem = certificates.error().message] {
+            setStage(index, Stage::Failed, problem);
+        });
+    }
+    runOverSsh(m_ssh, node.server, startScript(node, *certificates), scriptTimeout, this,
                [this, index](const Result<QString>& output) {
                    if (!output)
                        return setStage(index, Stage::Failed, output.error().message);

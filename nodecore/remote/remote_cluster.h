@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Checks, starts and stops the nodes of a cluster on servers, over ssh. Copies nothing there: ringnode must
-// be installed on each server.
+// Checks, starts and stops the nodes of a cluster on servers, over ssh. Copies only certificates there:
+// ringnode must be installed on each server. The cluster is closed; see LaunchAuthority.
 //
 // First check(), which only reads. Then commands() says exactly what start() will run. The nodes of a new
 // cluster start one after the other, so that they get even shares of the ring; later they start at the same
@@ -8,7 +8,7 @@
 // them.
 #pragma once
 
-#include "nodecore/remote/remote_node.h"
+#include "nodecore/remote/launch_authority.h"
 #include "nodecore/remote/ssh.h"
 
 #include <QObject>
@@ -63,10 +63,16 @@ public:
     // existing one that cannot start does not stop the others.
     bool canStart() const;
     bool canStop() const; // some node runs
-    // What start() runs: for each ready node the ssh command, and the script that it carries.
+    // What start() runs: for each ready node the ssh command, and the script that it carries, with
+    // placeholders for the certificates and the key.
     QString commands() const;
     // Of the serving nodes.
     QList<QUrl> urls() const;
+    // Usually ~/.local/share/ringmaster/authorities/NAME-1a2b3c4d; the first start() creates it.
+    QString authorityFolder() const { return m_authority.folder(); }
+    // The files with which a client signs in as root. Fails with Foreign if no serving node trusts this
+    // machine's authority.
+    [[nodiscard]] Result<CredentialFiles> rootFiles() const;
 
     void check();
     void start(); // does nothing unless canStart()
@@ -78,10 +84,11 @@ Q_SIGNALS:
 private:
     using Stage = RemoteNodeState::Stage;
 
-    RemoteCluster(std::vector<RemoteNodeState> nodes, Ssh ssh);
+    RemoteCluster(std::vector<RemoteNodeState> nodes, Ssh ssh, const QString& authorityFolder);
     void look(size_t index);
     bool holdsData() const; // any of them
     QString misplaced(const RemoteNodeState& state) const;
+    QString foreignAuthority(const RemoteNodeState& state) const;
     void take(size_t index, const Result<QString>& output);
     void follow(size_t index, const RemoteFindings& found);
     void connectNodes();
@@ -92,6 +99,7 @@ private:
 
     std::vector<RemoteNodeState> m_nodes;
     Ssh m_ssh;
+    LaunchAuthority m_authority;
     std::vector<int> m_looks; // by node: counts look(), so that only the answer to the latest one counts
     std::vector<int> m_waits; // by node: how often it was looked at since its stage began
     bool m_starting = false;

@@ -25,6 +25,12 @@ tr '\0' '\n' 2>/dev/null <"/proc/${pid:-none}/cmdline" | grep -Fxq -e %2 || pid=
 )sh"_s.arg(shellQuoted(fileIn(node, u"node.pid"_s)), shellQuoted(fileIn(node, u"data"_s)));
 }
 
+// A quoted here-document reaches cat as its input, and unchanged. No line of PEM is "PEM".
+QString writeTlsFile(const RemoteNode& node, const QString& name, const QString& text)
+{
+    return u"cat >%1 <<'PEM'\n%2\nPEM\n"_s.arg(shellQuoted(fileIn(node, u"tls/"_s + name)), text.trimmed());
+}
+
 QString hexPort(int port)
 {
     return QString::number(port, 16).toUpper().rightJustified(4, u'0');
@@ -44,6 +50,8 @@ void takeFinding(RemoteFindings& found, const QString& key, const QString& value
         found.searchPath = value;
     else if (key == "cluster"_L1)
         found.cluster = value;
+    else if (key == "authority"_L1)
+        found.authority = value;
     else if (key == "data"_L1)
         found.holdsData = true;
     else if (key == "neighbour"_L1)
@@ -83,6 +91,12 @@ QStringList RemoteNode::command() const
                       cluster,
                       u"--data"_s,
                       fileIn(*this, u"data"_s),
+                      u"--tls-cert"_s,
+                      fileIn(*this, u"tls/node.crt"_s),
+                      u"--tls-key"_s,
+                      fileIn(*this, u"tls/node.key"_s),
+                      u"--tls-ca"_s,
+                      fileIn(*this, u"tls/ca.crt"_s),
                       u"--http"_s,
                       httpAddress(),
                       u"--peer"_s,
@@ -109,6 +123,7 @@ if [ -e "$folder/data" ]; then
 elif [ -n "$(ls -A "$folder" 2>/dev/null)" ] && [ ! -e "$folder/cluster.name" ]; then
     tell other
 fi
+[ -r "$folder/tls/ca.crt" ] && tell authority "$(sha256sum <"$folder/tls/ca.crt" | cut -c 1-64)"
 for name in "$(dirname "$folder")"/*/cluster.name; do
     [ -e "$name" ] && tell neighbour "$(basename "$(dirname "$name")") $(cat "$name")"
 done
@@ -189,18 +204,23 @@ std::optional<QString> obstacle(const RemoteNode& node, const RemoteFindings& fo
     return std::nullopt;
 }
 
-QString startScript(const RemoteNode& node)
+QString startScript(const RemoteNode& node, const NodeCertificates& certificates)
 {
-    const QString log = shellQuoted(fileIn(node, u"node.log"_s));
-    return uR"sh(set -e
+    const QString prepare = uR"sh(set -e
 mkdir -p %1
 printf '%s\n' %2 >%3
-[ ! -e %4 ] || mv -f %4 %5
-setsid %6 </dev/null >%4 2>&1 &
-echo $! >%7
+umask 077
+mkdir -p %4
 )sh"_s.arg(shellQuoted(node.folder), shellQuoted(node.cluster), shellQuoted(fileIn(node, u"cluster.name"_s)),
-           log, shellQuoted(fileIn(node, u"node.log.old"_s)), shellCommand(node.command()),
-           shellQuoted(fileIn(node, u"node.pid"_s)));
+           shellQuoted(fileIn(node, u"tls"_s)));
+    const QString launch = uR"sh([ ! -e %1 ] || mv -f %1 %2
+setsid %3 </dev/null >%1 2>&1 &
+echo $! >%4
+)sh"_s.arg(shellQuoted(fileIn(node, u"node.log"_s)), shellQuoted(fileIn(node, u"node.log.old"_s)),
+           shellCommand(node.command()), shellQuoted(fileIn(node, u"node.pid"_s)));
+    return prepare + writeTlsFile(node, u"ca.crt"_s, certificates.authority) +
+           writeTlsFile(node, u"node.crt"_s, certificates.certificate) +
+           writeTlsFile(node, u"node.key"_s, certificates.key) + launch;
 }
 
 QString stopScript(const RemoteNode& node)

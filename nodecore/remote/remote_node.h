@@ -3,7 +3,8 @@
 // values and text; RemoteCluster runs the scripts.
 //
 // FOLDER/n1/ holds the node's data/, its log (node.log, and node.log.old of the run before), its pid
-// (node.pid) and the name of its cluster (cluster.name). A relative folder is below the account's home.
+// (node.pid), the name of its cluster (cluster.name) and its certificates (tls/). A relative folder is below
+// the account's home.
 #pragma once
 
 #include "nodecore/base/result.h"
@@ -33,6 +34,13 @@ struct RemoteNode {
     QStringList command() const;
 };
 
+// The content of a node's files for TLS, as PEM.
+struct NodeCertificates {
+    QString authority;
+    QString certificate;
+    QString key;
+};
+
 // What lookScript() has found.
 struct RemoteFindings {
     QString address;         // of the server, as the ssh connection reached it
@@ -41,6 +49,7 @@ struct RemoteFindings {
     QString programProblem;  // why it cannot be run, in the server's words
     QString searchPath;      // $PATH
     QString cluster;         // the node's data belongs to this cluster; empty if there is none
+    QString authority;       // the SHA-256 of the node's ca.crt in hexadecimal; empty if it has none
     bool holdsData = false;  // the node has run before
     QStringList neighbours;  // nodes in folders beside this one, as "n2 shop": its name and cluster
     bool holdsOther = false; // the folder holds files that are no node's
@@ -59,8 +68,9 @@ QString lookScript(const RemoteNode& node);
 // Says why the node cannot be started as things are, and what to do. Nothing if it can be, or runs already.
 std::optional<QString> obstacle(const RemoteNode& node, const RemoteFindings& found);
 
-// Starts the node in a session of its own, so that it survives the end of the ssh connection.
-QString startScript(const RemoteNode& node);
+// Writes the node's certificates, and starts the node in a session of its own, so that it survives the end of
+// the ssh connection. The script contains the key, but gives it to no program as an argument.
+QString startScript(const RemoteNode& node, const NodeCertificates& certificates);
 // Sends SIGTERM, if the process still is this node.
 QString stopScript(const RemoteNode& node);
 

@@ -37,6 +37,7 @@ private:
     void check();
     const RemoteNodeState& node(size_t index = 0) const { return m_cluster->nodes()[index]; }
     [[nodiscard]] bool leaveData(const QString& name) const;
+    SharedCredentials root() const;
     QByteArray get(const QByteArray& key);
     [[nodiscard]] bool put(const QByteArray& key);
 
@@ -57,6 +58,7 @@ void RemoteLaunchTest::initTestCase()
 void RemoteLaunchTest::init()
 {
     m_folder = std::make_unique<QTemporaryDir>();
+    qputenv("XDG_DATA_HOME", QFile::encodeName(m_folder->filePath(u"here"_s))); // for the authority
     const QList<int> ports = freePorts(1);
     m_spec = {.cluster = u"shop"_s,
               .servers = {SshServer::name(), SshServer::name()},
@@ -91,10 +93,16 @@ void RemoteLaunchTest::check()
     QTRY_VERIFY_WITH_TIMEOUT(!m_cluster->isBusy(), patienceMs);
 }
 
+SharedCredentials RemoteLaunchTest::root() const
+{
+    return Credentials::load(m_cluster->rootFiles().value_or(CredentialFiles())).value_or(nullptr);
+}
+
 bool RemoteLaunchTest::put(const QByteArray& key)
 {
     std::optional<ClientResult<ClientValue>> answer;
     NodeClient client(m_cluster->urls());
+    client.setCredentials(root());
     client.put(*Key::fromBytes(key), "value", {}, {}, this,
                [&](const ClientResult<ClientValue>& written) { answer = written; });
     return QTest::qWaitFor([&] { return answer.has_value(); }, patienceMs) && answer->has_value();
@@ -112,6 +120,7 @@ QByteArray RemoteLaunchTest::get(const QByteArray& key)
 {
     std::optional<QByteArray> value;
     NodeClient client(m_cluster->urls());
+    client.setCredentials(root());
     client.get(*Key::fromBytes(key), {}, this, [&](const ClientResult<ClientValue>& read) {
         value = read && read->siblings.size() == 1 ? read->siblings.first().value : "(none)";
     });
@@ -132,7 +141,10 @@ void RemoteLaunchTest::startsNodesThatOutliveTheConnectionAndStopsThem()
     QTRY_VERIFY_WITH_TIMEOUT(!m_cluster->isBusy(), patienceMs);
     for (size_t i = 0; i < 2; ++i)
         QVERIFY2(node(i).stage == Stage::Serving, qPrintable(node(i).problem));
+    QVERIFY(usesTls(m_cluster->urls().first()));
     QVERIFY(put("greeting"));
+    QCOMPARE(QDir(node().node.folder + u"/tls"_s).entryList(QDir::Files),
+             (QStringList{u"ca.crt"_s, u"node.crt"_s, u"node.key"_s}));
 
     open(m_server->client()); // another window finds them
     check();
@@ -143,6 +155,14 @@ void RemoteLaunchTest::startsNodesThatOutliveTheConnectionAndStopsThem()
     QCOMPARE(node().stage, Stage::Ready);
     QCOMPARE(node().found.pid, 0);
     QVERIFY(node().found.holdsData);
+
+    const QString authority = m_cluster->authorityFolder(); // another machine does not have it
+    QVERIFY(QDir().rename(authority, authority + u".away"_s));
+    check();
+    QVERIFY2(node().problem.contains(u"trusts an authority that is not in"_s), qPrintable(node().problem));
+    QVERIFY(!m_cluster->canStart());
+    QVERIFY(QDir().rename(authority + u".away"_s, authority));
+    check();
 
     m_cluster->start(); // again, with their data
     QTRY_VERIFY_WITH_TIMEOUT(!m_cluster->isBusy(), patienceMs);

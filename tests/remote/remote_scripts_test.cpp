@@ -104,7 +104,11 @@ void RemoteScriptsTest::hostileNamesStayNames()
     QVERIFY(before);
     QCOMPARE(before->version, u"ringnode 1"_s);
     QVERIFY(!obstacle(hostile, *before));
-    QCOMPARE(runInShell(startScript(hostile), home.path()).code, 0);
+    QCOMPARE(runInShell(startScript(hostile, {u"ca"_s, u"crt"_s, u"$key `x`\n"_s}), home.path()).code, 0);
+    QFile key(home.filePath(word + u"/n1/tls/node.key"_s));
+    QVERIFY(key.open(QIODevice::ReadOnly));
+    QCOMPARE(key.readAll(), "$key `x`\n");
+    QVERIFY(!key.permissions().testAnyFlags(QFile::ReadGroup | QFile::ReadOther));
     QFile log(home.filePath(word + u"/n1/node.log"_s));
     QTRY_VERIFY_WITH_TIMEOUT(log.size() > 0, 20000);
     QVERIFY(log.open(QIODevice::ReadOnly));
