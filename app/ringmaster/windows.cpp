@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/ringmaster/windows.h"
 
-#include "nodecore/client/snapshot_builder.h"
 #include "nodecore/supervise/known_clusters.h"
 #include "ui/clusters/cluster_memory.h"
 #include "ui/replay/replay_window.h"
@@ -79,7 +78,7 @@ void Windows::rememberAttached()
     disconnect(m_untilConnected);
     AttachedCluster cluster{*m_arguments.attach, snapshot.cluster, {}};
     for (const MemberSnapshot& member : snapshot.members)
-        cluster.others.append(urlOfAddress(member.httpAddress));
+        cluster.others.append(member.url());
     cluster.others.removeAll(cluster.url);
     cluster_memory::rememberAttached(cluster);
 }

@@ -242,12 +242,15 @@ void ClustersWindowTest::aClusterIsLaunchedOverSsh()
     QSignalSpy asked(m_window.get(), &ClustersWindow::urlAsked);
     press("sshOpen");
     QCOMPARE(asked.value(0).value(0).toUrl().port(), port);
+    m_folder = asked.first().first().toUrl().toString();
+    QVERIFY(m_folder.startsWith(QStringLiteral("https://")));
+    // The card of the closed cluster signs in as root, like the window that opens.
+    QTRY_VERIFY_WITH_TIMEOUT(cardWords().startsWith(QStringLiteral("Running, 1 of 1")), patienceMs);
     press("sshStop");
     QTest::mouseClick(part<QPushButton>("agree"), Qt::LeftButton);
     QTRY_VERIFY_WITH_TIMEOUT(state().contains(QStringLiteral("ready, with the data")), patienceMs);
 
     // Its card leads back to the servers.
-    m_folder = asked.first().first().toUrl().toString();
     QTRY_VERIFY_WITH_TIMEOUT(cardWords().startsWith(QStringLiteral("Cannot be reached")), patienceMs);
     type("sshServers", QStringLiteral("another"));
     press("clusterServers", card());

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/clusters/attach_form.h"
 
+#include "nodecore/client/access/access_calls.h"
 #include "nodecore/client/client_json.h"
 #include "ui/clusters/cluster_memory.h"
 #include "ui/clusters/node_url.h"
@@ -61,18 +62,33 @@ void AttachForm::attach()
         return say(url.error().message);
     say({});
     m_button->setBusy(true);
-    m_client = std::make_unique<NodeClient>(QList<QUrl>{*url});
-    m_client->json(
-        QStringLiteral("/api/v1/members"), this, [this, url = *url](const ClientResult<QJsonObject>& answer) {
-            const Parsed<ClusterSnapshot> members =
-                answer ? membersFrom(*answer) : tl::make_unexpected(answer.error().message);
-            cancel();
-            if (!members)
-                return say(tr("No node answers at %1. Correct the address, or start the node. (%2)")
-                               .arg(url.toDisplayString(), members.error()));
-            cluster_memory::rememberAttached({url, members->cluster, {}});
-            Q_EMIT attached(url);
-        });
+    ask(*url);
+}
+
+void AttachForm::ask(const QUrl& url)
+{
+    m_client = std::make_unique<NodeClient>(QList<QUrl>{url});
+    m_client->json(QStringLiteral("/api/v1/members"), this,
+                   [this, url](const ClientResult<QJsonObject>& answer) { takeAnswer(url, answer); });
+}
+
+void AttachForm::takeAnswer(const QUrl& url, const ClientResult<QJsonObject>& answer)
+{
+    if (!answer && answer.error().tls == TlsProblem::NodeNeedsTls) {
+        QUrl secure = url;
+        secure.setScheme(QStringLiteral("https"));
+        return ask(secure);
+    }
+    cancel();
+    if (!answer && needsSignIn(answer.error()))
+        return Q_EMIT attached(url);
+    const Parsed<ClusterSnapshot> members =
+        answer ? membersFrom(*answer) : tl::make_unexpected(answer.error().message);
+    if (!members)
+        return say(tr("No node answers at %1. Correct the address, or start the node. (%2)")
+                       .arg(url.toDisplayString(), members.error()));
+    cluster_memory::rememberAttached({url, members->cluster, {}});
+    Q_EMIT attached(url);
 }
 
 void AttachForm::cancel()

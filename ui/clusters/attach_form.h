@@ -27,11 +27,13 @@ public:
     void edit(const QString& address, const QString& problem = {});
 
 Q_SIGNALS:
-    // A node answers at this address.
+    // A node answers at this address. If its cluster is closed, the window will ask the user to sign in.
     void attached(const QUrl& url);
 
 private:
     void attach();
+    void ask(const QUrl& url);
+    void takeAnswer(const QUrl& url, const ClientResult<QJsonObject>& answer);
     void cancel();
     void say(const QString& problem);
 

@@ -96,7 +96,7 @@ void ClusterCard::setCluster(const KnownCluster& cluster)
     m_open->setVisible(!isUnreachable && state != State::Unusable);
     m_servers->setVisible(cluster.launch.has_value());
     m_change->setVisible(isUnreachable && !cluster.launch);
-    m_forget->setVisible(isUnreachable);
+    m_forget->setVisible(isUnreachable || state == State::Closed);
     m_stop->setVisible(cluster.isLocal && (state == State::Running || state == State::Starting));
     setLook(this, "card", cluster.mark.production ? QStringLiteral("production") : QStringLiteral("panel"));
     setAccessibleName(tr("Cluster %1").arg(cluster.mark.name));

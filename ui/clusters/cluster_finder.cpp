@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/clusters/cluster_finder.h"
 
+#include "nodecore/client/access/access_calls.h"
 #include "nodecore/client/node_client.h"
 #include "nodecore/client/snapshot_builder.h"
 #include "ui/clusters/cluster_memory.h"
@@ -148,15 +149,56 @@ void ClusterFinder::ask(const KnownCluster& cluster)
     if (client)
         return;
     client = std::make_unique<NodeClient>(cluster.urls);
-    client->json(QStringLiteral("/api/v1/members"), this,
-                 [this, place = cluster.place](const ClientResult<QJsonObject>& answer) {
-                     const Parsed<ClusterSnapshot> members =
-                         answer ? membersFrom(*answer) : tl::make_unexpected(answer.error().message);
-                     if (members)
-                         askForRing(place, *members);
-                     else
-                         takeAnswer(place, {}, members.error());
-                 });
+    if (usesTls(cluster.urls.value(0)))
+        signIn(cluster.place);
+    else
+        askForMembers(cluster.place);
+}
+
+// The key store is read only after a login has changed, because it may ask the user each time.
+void ClusterFinder::signIn(const QString& place)
+{
+    const auto proceed = [this, place] {
+        const SharedCredentials credentials = m_access.value(place).credentials;
+        if (!credentials)
+            return takeRefusal(place);
+        m_asked.at(place)->setCredentials(credentials);
+        askForMembers(place);
+    };
+    const Login login = login_store::find(place);
+    if (m_access.contains(place) && m_access.value(place).login == login)
+        return proceed();
+    login_store::loadCredentials(login, this, [=, this](const Result<SharedCredentials>& credentials) {
+        m_access.insert(place, {login, credentials.value_or(nullptr)});
+        proceed();
+    });
+}
+
+void ClusterFinder::takeRefusal(QString place)
+{
+    m_asked.erase(place);
+    m_access[place].credentials = nullptr;
+    QList<KnownCluster> clusters = m_clusters;
+    for (KnownCluster& cluster : clusters) {
+        if (cluster.place == place)
+            cluster.state = State::Closed;
+    }
+    update(clusters);
+}
+
+void ClusterFinder::askForMembers(const QString& place)
+{
+    m_asked.at(place)->json(
+        QStringLiteral("/api/v1/members"), this, [this, place](const ClientResult<QJsonObject>& answer) {
+            if (!answer && needsSignIn(answer.error()))
+                return takeRefusal(place);
+            const Parsed<ClusterSnapshot> members =
+                answer ? membersFrom(*answer) : tl::make_unexpected(answer.error().message);
+            if (members)
+                askForRing(place, *members);
+            else
+                takeAnswer(place, {}, members.error());
+        });
 }
 
 void ClusterFinder::askForRing(const QString& place, const ClusterSnapshot& members)

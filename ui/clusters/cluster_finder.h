@@ -3,11 +3,12 @@
 // machine, and those elsewhere that a window was attached to before.
 //
 // Nothing waits: folders are read on a thread of their own, nodes are asked over HTTP. A cluster whose nodes
-// do not answer stays in the list.
+// do not answer stays in the list. A closed cluster is asked with the login that its window has saved.
 #pragma once
 
 #include "ui/clusters/known_cluster.h"
 #include "ui/clusters/local_clusters.h"
+#include "ui/session/access/login_store.h"
 
 #include <QFutureWatcher>
 #include <QHash>
@@ -47,6 +48,9 @@ private:
     void takeLocal();
     void update(const QList<KnownCluster>& clusters);
     void ask(const KnownCluster& cluster);
+    void signIn(const QString& place);
+    void askForMembers(const QString& place);
+    void takeRefusal(QString place);
     void askForRing(const QString& place, const ClusterSnapshot& members);
     void takeAnswer(QString place, const ClusterSnapshot& snapshot, const QString& problem);
 
@@ -54,6 +58,11 @@ private:
     QFutureWatcher<QList<LocalClusterFacts>> m_local;
     QList<KnownCluster> m_clusters;
     std::map<QString, std::unique_ptr<NodeClient>> m_asked; // by place; one request at a time for each
+    struct Access {
+        Login login;
+        SharedCredentials credentials; // null: the cluster has refused them, and is not asked with them again
+    };
+    QHash<QString, Access> m_access; // by place, for closed clusters
     bool m_hasLooked = false;
 };
 

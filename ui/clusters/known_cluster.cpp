@@ -44,6 +44,8 @@ QString headlineOf(const KnownCluster& cluster)
         return KnownCluster::tr("Stopped");
     case State::Unreachable:
         return KnownCluster::tr("Cannot be reached");
+    case State::Closed:
+        return KnownCluster::tr("Not signed in");
     case State::Unusable:
         return KnownCluster::tr("Its folder cannot be used");
     case State::Running:
@@ -67,6 +69,8 @@ QString detailOf(const KnownCluster& cluster)
                  cluster.place);
     case State::Unreachable:
         return KnownCluster::tr("It may well be running. %1").arg(cluster.problem).trimmed();
+    case State::Closed:
+        return KnownCluster::tr("The cluster is closed. Open it to sign in.");
     case State::Unusable:
         return cluster.problem;
     case State::Running:

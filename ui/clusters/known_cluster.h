@@ -20,6 +20,7 @@ struct KnownCluster {
         Starting,    // processes run on this machine, but none answers
         Stopped,     // on this machine, without a process
         Unreachable, // elsewhere, and no node answers: it may well be running
+        Closed,      // the user must sign in first
         Unusable,    // its folder cannot be read; see problem
     };
 

@@ -8,7 +8,7 @@
 
 namespace ringmaster {
 
-// Accepts http://127.0.0.1:8101 and 127.0.0.1:8101. The error shows an example.
+// Accepts http://127.0.0.1:8101, https://db1:8101, and 127.0.0.1:8101 for http. The error shows an example.
 [[nodiscard]] Result<QUrl> nodeUrlFrom(const QString& text);
 
 } // namespace ringmaster

@@ -4,6 +4,7 @@
 #include "ui/clusters/cluster_memory.h"
 #include "ui/confirm/danger_prompt.h"
 #include "ui/forms/form_grid.h"
+#include "ui/session/access/login_store.h"
 #include "ui/session/words.h"
 #include "ui/theme/style_sheet.h"
 
@@ -71,7 +72,8 @@ SshForm::SshForm(QWidget* parent)
     , m_layout(new QVBoxLayout(this))
     , m_problem(makeLabel({}, QStringLiteral("bad"), this))
     , m_rows(new QVBoxLayout)
-    , m_willRun(makeLabel(tr("\"Start nodes\" runs exactly this:"), QStringLiteral("secondary"), this))
+    , m_willRun(makeLabel(tr("\"Start nodes\" runs exactly this, with the certificates filled in:"),
+                          QStringLiteral("secondary"), this))
     , m_commands(new QPlainTextEdit(this))
 {
     setProperty("card", QStringLiteral("panel"));
@@ -83,11 +85,11 @@ SshForm::SshForm(QWidget* parent)
     m_commands->setTabChangesFocus(true);
     m_commands->setWordWrapMode(QTextOption::WrapAnywhere);
     m_commands->setFixedHeight(commandsHeight);
-    auto* words =
-        makeLabel(tr("Uses your own ssh with its config, agent and jump hosts. ringnode must be installed "
-                     "there; nothing is copied. Everybody who reaches the nodes' ports can read and write: "
-                     "use a private network."),
-                  QStringLiteral("secondary"), this);
+    auto* words = makeLabel(
+        tr("Uses your own ssh with its config, agent and jump hosts. ringnode must be installed "
+           "there; only certificates are copied. The cluster is closed: its authority stays on this machine, "
+           "and the window signs in as root."),
+        QStringLiteral("secondary"), this);
     words->setWordWrap(true);
     m_layout->setContentsMargins(20, 14, 20, 16);
     m_layout->setSpacing(8);
@@ -285,6 +287,12 @@ void SshForm::open()
     const QUrl first = urls.takeFirst();
     cluster_memory::rememberAttached({first, m_name->text().trimmed(), urls});
     cluster_memory::setLaunchOf(first.toString(), typed());
+    // Without this machine's authority the window asks the user to sign in.
+    if (const Result<CredentialFiles> root = m_cluster->rootFiles()) {
+        Login login;
+        login.files = *root;
+        login_store::save(first.toString(), login);
+    }
     Q_EMIT openAsked(first);
 }
 

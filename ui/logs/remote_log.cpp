@@ -3,6 +3,7 @@
 
 #include "nodecore/api/words/field.h"
 #include "nodecore/client/answer_reader.h"
+#include "ui/session/access/cluster_access.h"
 #include "ui/session/words.h"
 
 #include <algorithm>
@@ -56,10 +57,15 @@ tl::expected<RemoteLogPage, QString> remoteLogPageFrom(const QJsonObject& answer
 RemoteLog::RemoteLog(ClusterSource& source, QObject* parent)
     : QObject(parent)
     , m_source(source)
-{}
+{
+    if (const ClusterAccess* access = source.access())
+        connect(access, &ClusterAccess::changed, this, [this] { m_refusal.clear(); });
+}
 
 void RemoteLog::ask(const QStringList& members)
 {
+    if (!m_refusal.isEmpty())
+        return;
     for (const QString& member : members) {
         if (!std::exchange(m_readers[member].isAwaited, true))
             m_queue.append(member);
@@ -87,6 +93,10 @@ void RemoteLog::take(const QString& member, const ClientResult<QJsonObject>& ans
 {
     Reader& reader = m_readers[member];
     reader.isAwaited = false;
+    if (!answer && answer.error().word == ErrorWord::Forbidden && m_source.access() != nullptr) {
+        m_refusal = visibleText(answer.error().message);
+        return;
+    }
     const auto page =
         answer ? remoteLogPageFrom(*answer, member) : tl::make_unexpected(answer.error().message);
     reader.problem = page ? QString() : visibleText(page.error());

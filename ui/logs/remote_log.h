@@ -28,6 +28,9 @@ public:
     void ask(const QStringList& members);
     // Why the member's last answer gave no lines; empty if it succeeded.
     QString problemOf(const QString& member) const { return m_readers.value(member).problem; }
+    // Why the user may not read logs; empty if nothing forbids it. No member is asked until the user or the
+    // role changes.
+    QString refusal() const { return m_refusal; }
 
 Q_SIGNALS:
     void received(const QList<ringmaster::LogRecord>& records); // of one member, the oldest first
@@ -45,6 +48,7 @@ private:
     ClusterSource& m_source;
     QHash<QString, Reader> m_readers; // by member
     QStringList m_queue;
+    QString m_refusal;
     int m_inFlight = 0;
 };
 

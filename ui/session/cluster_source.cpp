@@ -8,7 +8,7 @@ NodeClient& ClusterSource::clientOf(const QString& member)
     QUrl url;
     for (const MemberSnapshot& each : snapshot().members) {
         if (each.name == member && (url.isEmpty() || each.state != MemberState::Removed))
-            url = QUrl(QStringLiteral("http://") + each.httpAddress);
+            url = each.url();
     }
     std::unique_ptr<NodeClient>& client = m_clients[member];
     const QList<QUrl> nodes = url.isValid() ? QList<QUrl>{url} : QList<QUrl>();

@@ -12,6 +12,8 @@
 
 namespace ringmaster {
 
+class ClusterAccess;
+
 class ClusterSource : public QObject {
     Q_OBJECT
 public:
@@ -40,6 +42,8 @@ public:
     // For data of a single member, such as its traces and hints. Valid as long as the source. If there is no
     // such member, all its calls fail.
     virtual NodeClient& clientOf(const QString& member);
+    // Who the window is for a closed cluster; null for an open one. Valid as long as the source.
+    virtual ClusterAccess* access() { return nullptr; }
 
     virtual void start() = 0; // also to try again after Failed
     virtual void stopNode(const QString& name) = 0;

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/session/remote_source.h"
 
+#include "ui/session/access/cluster_access.h"
+
 namespace ringmaster {
 
 RemoteSource::RemoteSource(QUrl seed, QObject* parent)
@@ -16,9 +18,32 @@ RemoteSource::RemoteSource(QUrl seed, QObject* parent)
         m_snapshot = snapshot;
         m_everConnected = m_everConnected || snapshot.connected;
         const QList<QUrl> urls = m_view.nodeUrls();
+        if (m_access)
+            m_access->setNodes(urls);
         m_client.setNodes(urls.isEmpty() ? QList<QUrl>{m_seed} : urls);
         Q_EMIT changed();
     });
+    if (usesTls(m_seed)) {
+        m_access = std::make_unique<ClusterAccess>(m_seed);
+        connect(m_access.get(), &ClusterAccess::changed, this, &RemoteSource::followAccess);
+    }
+}
+
+RemoteSource::~RemoteSource() = default;
+
+void RemoteSource::followAccess()
+{
+    const bool wasSignedIn = std::exchange(m_isSignedIn, m_access->state() == ClusterAccess::State::SignedIn);
+    if (m_isSignedIn && !wasSignedIn)
+        m_view.start();
+    else if (wasSignedIn && !m_isSignedIn)
+        m_view.stop(tr("You are not signed in."));
+    Q_EMIT changed();
+}
+
+QString RemoteSource::problem() const
+{
+    return m_access && !m_isSignedIn ? m_access->problem() : m_snapshot.problem;
 }
 
 qint64 RemoteSource::snapshotAgeMs() const
@@ -28,7 +53,10 @@ qint64 RemoteSource::snapshotAgeMs() const
 
 void RemoteSource::start()
 {
-    m_view.start();
+    if (m_access)
+        m_access->start();
+    else
+        m_view.start();
 }
 
 void RemoteSource::stopNode(const QString&)

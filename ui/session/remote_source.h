@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A cluster that runs elsewhere. The window follows it, but never starts or stops it.
+// A cluster that runs elsewhere. The window follows it, but never starts or stops it. With an https address
+// it follows the cluster only while the user is signed in.
 #pragma once
 
 #include "nodecore/client/cluster_view.h"
@@ -13,9 +14,10 @@ class RemoteSource : public ClusterSource {
     Q_OBJECT
 public:
     explicit RemoteSource(QUrl seed, QObject* parent = nullptr);
+    ~RemoteSource() override;
 
     Phase phase() const override { return m_everConnected ? Phase::Running : Phase::Starting; }
-    QString problem() const override { return m_snapshot.problem; }
+    QString problem() const override;
     QString place() const override { return m_seed.toDisplayString(); }
     const ClusterSnapshot& snapshot() const override { return m_snapshot; }
     qint64 snapshotAgeMs() const override;
@@ -23,6 +25,7 @@ public:
     bool managesProcesses() const override { return false; }
     KeyValuePort& port() override { return m_port; }
     NodeClient& client() override { return m_client; }
+    ClusterAccess* access() override { return m_access.get(); }
 
     void start() override;
     void stopNode(const QString& name) override;
@@ -34,14 +37,17 @@ public:
 
 private:
     void refuse();
+    void followAccess();
 
     QUrl m_seed;
+    std::unique_ptr<ClusterAccess> m_access;
     ClusterView m_view;
     NodeClient m_client;
     NodeClientPort m_port;
     ClusterSnapshot m_snapshot;
     QElapsedTimer m_sinceSnapshot;
     bool m_everConnected = false;
+    bool m_isSignedIn = false;
 };
 
 } // namespace ringmaster

@@ -8,6 +8,7 @@
 #include "ui/clusters/new_cluster_form.h"
 #include "ui/clusters/ssh_form.h"
 #include "ui/confirm/danger_prompt.h"
+#include "ui/session/access/login_store.h"
 #include "ui/shell/theme_button.h"
 #include "ui/theme/style_sheet.h"
 #include "ui/theme/window_size.h"
@@ -236,6 +237,7 @@ void ClustersWindow::carryOut(ClusterAct act, const KnownCluster& cluster)
         return editAddress(cluster.place);
     case ClusterAct::Forget:
         cluster_memory::forget(cluster.place);
+        login_store::forget(cluster.place);
         return m_finder.refresh();
     }
 }

@@ -47,6 +47,7 @@ MainWindow::MainWindow(ClusterSource& source, Theme& theme, const QList<PageSpec
     setOpeningSize(this);
     build();
     addPages(pages);
+    addAccess();
     orderTabsAsLaidOut(centralWidget());
     connectParts();
     connectNodes();
@@ -282,9 +283,11 @@ void MainWindow::showPhase()
         m_everRan = true;
         readMark(); // a cluster elsewhere is also known by the addresses of its members
     }
+    if (showSignIn())
+        return;
     showStartPage();
     const bool usable = m_everRan && phase != Phase::Stopping && phase != Phase::Stopped;
-    const bool begins = usable && m_whole->currentWidget() == m_start;
+    const bool begins = usable && m_whole->currentIndex() != 1;
     m_whole->setCurrentIndex(usable ? 1 : 0);
     m_top->setUsable(usable);
     if (begins)

@@ -21,6 +21,7 @@ class DataDock;
 class InspectorPanel;
 class NodePanel;
 class PageList;
+class SignInPage;
 class StartPage;
 class StatusLine;
 class TopBar;
@@ -60,6 +61,8 @@ private:
     QWidget* buildLeft();
     QWidget* buildMiddle();
     void addPages(const QList<PageSpec>& pages);
+    void addAccess();
+    bool showSignIn(); // returns false if the user need not sign in
     void connectParts();
     void connectNodes();
     void connectProcesses();
@@ -102,6 +105,7 @@ private:
     NodePanel* m_nodes = nullptr;
     QStackedWidget* m_whole = nullptr; // the start page, or everything else
     StartPage* m_start = nullptr;
+    SignInPage* m_signIn = nullptr; // only for a closed cluster
     QStackedWidget* m_pages = nullptr;
     struct Place {
         Page* page = nullptr;

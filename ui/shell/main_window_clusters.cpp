@@ -1,12 +1,16 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What the window knows of its cluster's mark, and the way to the other clusters.
-#include "nodecore/client/snapshot_builder.h"
+// What the window knows of its cluster's mark and of who the user is there, and the way to the other
+// clusters.
+#include "ui/access/access_badge.h"
+#include "ui/access/sign_in_page.h"
 #include "ui/clusters/cluster_memory.h"
 #include "ui/clusters/mark_prompt.h"
 #include "ui/shell/main_window.h"
+#include "ui/shell/status_line.h"
 #include "ui/shell/top_bar.h"
 
 #include <QEvent>
+#include <QStackedWidget>
 
 namespace ringmaster {
 
@@ -23,9 +27,36 @@ void MainWindow::readMark()
     QList<QUrl> nodes;
     if (!m_source.managesProcesses()) {
         for (const MemberSnapshot& member : m_session.facts().snapshot.members)
-            nodes.append(urlOfAddress(member.httpAddress));
+            nodes.append(member.url());
     }
     m_session.setMark(cluster_memory::markOf(m_source.place(), nodes).value_or(ClusterMark()));
+}
+
+void MainWindow::addAccess()
+{
+    auto* badge = new AccessBadge(m_session, m_top);
+    m_top->addBadge(badge);
+    ClusterAccess* access = m_source.access();
+    if (access == nullptr)
+        return;
+    addAction(badge->signOutAction());
+    m_signIn = new SignInPage(*access, m_theme, m_whole);
+    m_whole->addWidget(m_signIn);
+    connect(m_signIn, &SignInPage::clustersAsked, this, [this] { Q_EMIT clustersAsked({}); });
+    connect(access, &ClusterAccess::said, m_status, &StatusLine::say);
+}
+
+bool MainWindow::showSignIn()
+{
+    if (m_signIn == nullptr || m_source.access()->state() != ClusterAccess::State::Asking)
+        return false;
+    m_top->setUsable(false);
+    if (m_whole->currentWidget() != m_signIn) {
+        m_whole->setCurrentWidget(m_signIn);
+        m_signIn->begin();
+        m_session.select(Selection()); // the next user may not be allowed to read the selected key
+    }
+    return true;
 }
 
 void MainWindow::showName()

@@ -63,6 +63,12 @@ void TopBar::setFacts(const ClusterFacts& facts, const ClusterMark& mark, const 
     m_add->setVisible(facts.managesProcesses);
 }
 
+void TopBar::addBadge(QWidget* badge)
+{
+    auto* row = static_cast<QHBoxLayout*>(layout());
+    row->insertWidget(row->count() - 1, badge);
+}
+
 void TopBar::focusFind()
 {
     m_find->setFocus(Qt::ShortcutFocusReason);

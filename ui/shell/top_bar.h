@@ -24,6 +24,8 @@ public:
 
     // place: the folder or address of the cluster.
     void setFacts(const ClusterFacts& facts, const ClusterMark& mark, const QString& place);
+    // Shows the widget at the right, before the theme button.
+    void addBadge(QWidget* badge);
     void focusFind();
     QLineEdit* findField() const { return m_find; }
     // usable: whether the cluster can already be searched and extended.

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/pages/keys/keys_page.h"
 
-#include "nodecore/client/snapshot_builder.h"
 #include "nodecore/ring/key_estimate.h"
 #include "ui/pages/keys/job_bar.h"
 #include "ui/pages/keys/key_delegate.h"
@@ -424,7 +423,7 @@ QList<QUrl> KeysPage::reachableNodes() const
     QList<QUrl> nodes;
     for (const MemberSnapshot& member : m_context.session.facts().snapshot.members) {
         if (member.reachable && !hasLeftRing(member))
-            nodes.append(urlOfAddress(member.httpAddress));
+            nodes.append(member.url());
     }
     return nodes.isEmpty() ? m_context.session.source().client().nodes() : nodes;
 }

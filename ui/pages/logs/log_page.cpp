@@ -151,6 +151,8 @@ void LogPage::followNodes()
 
 QStringList LogPage::problems() const
 {
+    if (const QString refusal = m_remote->refusal(); !refusal.isEmpty())
+        return {refusal};
     const QString& chosen = m_model->filter().node;
     QStringList found;
     for (const NodeRow& node : m_context.session.facts().nodes) {
@@ -241,7 +243,9 @@ void LogPage::showCount()
 {
     const qsizetype all = m_model->lineCount();
     const QString lines = counted(all, tr("line"), tr("lines"));
-    if (all == 0)
+    if (!m_remote->refusal().isEmpty())
+        m_subtitle->setWhole(tr("You may not read the logs."));
+    else if (all == 0)
         m_subtitle->setWhole(tr("No node has written anything yet."));
     else if (m_model->rowCount() == all)
         m_subtitle->setWhole(tr("The last %1").arg(lines));
