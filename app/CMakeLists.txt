@@ -3,7 +3,6 @@ file(GLOB_RECURSE cli_sources CONFIGURE_DEPENDS "cli/*.cpp" "cli/*.h")
 add_library(ringmaster_cli STATIC ${cli_sources})
 target_link_libraries(ringmaster_cli PUBLIC ringmaster_programs)
 ringmaster_quick(ringmaster_cli SAME_AS ringmaster_outside)
-find_library(RINGMASTER_SYSTEMD systemd REQUIRED DOC "sd_notify and the journal (Debian: libsystemd-dev)")
 target_link_libraries(ringmaster_cli PRIVATE "${RINGMASTER_SYSTEMD}")
 
 function(ringmaster_program name)

@@ -24,8 +24,7 @@ target_link_libraries(ringmaster_values PRIVATE OpenSSL::Crypto)
 
 # Floors 2 to 4: the engine. No threads, sockets or clocks: a whole cluster runs inside one test.
 ringmaster_library(ringmaster_engine
-    ROOMS storage wire members swim ringchange membership request repair node
-        restore
+    ROOMS storage wire members swim ringchange membership request repair node restore
     LIBS ringmaster_values
     HEADERS SAME_AS ringmaster_values)
 
@@ -47,23 +46,14 @@ set_target_properties(ringmaster_values ringmaster_engine ringmaster_history PRO
 
 # Floor 5: disks and sockets.
 ringmaster_library(ringmaster_outside
-    ROOMS sqlite stream peer http httpclient
-        tls
-        access
-        telemetry
+    ROOMS sqlite stream peer http httpclient tls access telemetry
     LIBS ringmaster_engine Qt6::Network Qt6::Sql Qt6::HttpServer Qt6::WebSockets
     HEADERS ${ringmaster_outside_headers})
-find_library(RINGMASTER_ARGON2 argon2 REQUIRED DOC "Argon2id, for passwords (Debian: libargon2-dev)")
-target_link_libraries(ringmaster_outside PRIVATE "${RINGMASTER_ARGON2}" OpenSSL::Crypto)
-
-target_link_libraries(ringmaster_outside PRIVATE OpenSSL::SSL)
+target_link_libraries(ringmaster_outside PRIVATE "${RINGMASTER_ARGON2}" OpenSSL::SSL)
 
 # Floors 6 and 7: what the programs are made of. A whole node, and what others see of one.
 ringmaster_library(ringmaster_programs
-    ROOMS api host client load recorder records staleness check supervise remote scenario
-        backup
-        rolling
-        pki
+    ROOMS api host client load recorder records staleness check supervise remote scenario backup rolling pki
     LIBS ringmaster_outside ringmaster_history ringmaster_recording
     HEADERS SAME_AS ringmaster_outside)
 
