@@ -78,8 +78,7 @@ void Surveyor::follow(const QList<MemberSnapshot>& members)
 {
     for (const MemberSnapshot& member : members) {
         if (!hasLeftRing(member) && !m_clients.contains(member.name))
-            m_clients[member.name] =
-                std::make_unique<NodeClient>(QList<QUrl>{urlOfAddress(member.httpAddress)});
+            m_clients[member.name] = std::make_unique<NodeClient>(QList<QUrl>{member.url()});
     }
 }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/ringctl/cluster/security_report.h"
 
+#include "nodecore/client/access/access_json.h"
 #include "nodecore/tls/certificate.h"
 
 namespace ringmaster::ctl {
@@ -26,10 +27,8 @@ SecurityReport SecurityReport::of(Members members)
     for (const auto& [name, stats] : askMembers<QJsonObject>(members, askStats)) {
         if (!stats)
             continue;
-        const QJsonValue security = stats->value(NodeSecurity::objectName);
-        report.byNode.insert(name, {.tls = security[NodeSecurity::tlsField].toBool(),
-                                    .insecure = security[NodeSecurity::insecureField].toBool(),
-                                    .certificateExpires = security[NodeSecurity::expiresField].toInteger()});
+        if (const auto security = securityInStats(*stats))
+            report.byNode.insert(name, *security);
     }
     return report;
 }
