@@ -70,6 +70,8 @@ Result<BackupFolder> BackupFolder::open(const QString& path, Access access)
 {
     if (path.isEmpty())
         return failure(ErrorCode::Malformed, u"The name of the backup folder is empty."_s);
+    if (QFileInfo(path).isFile())
+        return failure(ErrorCode::Malformed, u"\"%1\" is a file, but a backup is a folder."_s.arg(path));
     if (access == Access::Write) {
         const Result<void> made =
             makePrivateFolder(path).and_then([&] { return makePrivateFolder(path + u'/' + dataFolderName); });

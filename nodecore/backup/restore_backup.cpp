@@ -19,13 +19,16 @@ constexpr std::chrono::seconds restoreTimeout{60};
 constexpr size_t recordsPerRequest = 256;
 constexpr qsizetype framingBytes = 16; // more than the lengths and the count take for one record
 
+enum class RestoredKeys : quint8 { OfClients, Reserved };
+
 class RestoreRun {
 public:
     RestoreRun(ClusterPort& port, const ClusterSurvey& target, const VerifiedBackup& backup,
-               const RestoreOptions& options)
+               RestoredKeys wanted, const RestoreOptions& options)
         : m_port(port)
         , m_target(target)
         , m_backup(backup)
+        , m_wanted(wanted)
         , m_options(options)
         , m_path("/api/v1/restore?mode=" + textOf(options.mode).toLatin1() +
                  (backup.manifest().isOfCluster(target.clusterIds) ? "" : "&foreign=true"))
@@ -52,15 +55,17 @@ public:
 private:
     Result<void> enqueue(const SavedSegment& segment)
     {
+        if ((m_wanted == RestoredKeys::Reserved ? segment.counts.reserved : segment.counts.keys) == 0)
+            return {};
         const Result<SegmentContents> contents = m_backup.folder().load(segment);
         if (!contents)
             return tl::make_unexpected(contents.error());
         for (const auto& [slot, held] : *contents) {
             for (const SetRecord& record : held.records) {
                 const QByteArray& key = record.key.bytes();
-                const bool isWanted =
-                    isReservedKey(key) ? m_options.includesReserved : key.startsWith(m_options.prefix);
-                if (isWanted && hasValue(record)) {
+                const RestoredKeys kind =
+                    isReservedKey(key) ? RestoredKeys::Reserved : RestoredKeys::OfClients;
+                if (kind == m_wanted && key.startsWith(m_options.prefix) && hasValue(record)) {
                     m_queue.push_back(record);
                     m_enqueuedBytes += record.set.size();
                 }
@@ -166,7 +171,8 @@ private:
         const QString message = result.value(field::message).toString();
         if (const auto outcome = valueOf<RestoreOutcome>(result.value(field::outcome).toString())) {
             ++m_report.keys[*outcome];
-        } else if (error == ErrorWord::TooLarge || error == ErrorWord::Conflict) {
+        } else if (error == ErrorWord::TooLarge || error == ErrorWord::Conflict ||
+                   error == ErrorWord::Damaged) {
             if (++m_report.refused <= RestoreReport::mostListed)
                 m_report.firstRefused.emplaceBack(record.key.bytes(), message);
         } else {
@@ -180,6 +186,7 @@ private:
     ClusterPort& m_port;
     const ClusterSurvey& m_target;
     const VerifiedBackup& m_backup;
+    const RestoredKeys m_wanted;
     const RestoreOptions& m_options;
     const QByteArray m_path;
     std::deque<SetRecord> m_queue;
@@ -207,7 +214,12 @@ Result<VerifiedBackup> VerifiedBackup::open(const QString& path, std::optional<i
 RestoreReport restoreBackup(ClusterPort& port, const ClusterSurvey& target, const VerifiedBackup& backup,
                             const RestoreOptions& options)
 {
-    return RestoreRun(port, target, backup, options).run();
+    return RestoreRun(port, target, backup, RestoredKeys::OfClients, options).run();
+}
+
+RestoreReport restoreUsers(ClusterPort& port, const ClusterSurvey& target, const VerifiedBackup& backup)
+{
+    return RestoreRun(port, target, backup, RestoredKeys::Reserved, {.mode = RestoreMode::Replace}).run();
 }
 
 } // namespace ringmaster

@@ -10,17 +10,16 @@ namespace ringmaster {
 
 struct RestoreOptions {
     RestoreMode mode = RestoreMode::Merge;
-    QByteArray prefix = {}; // only the keys that begin with it; does not apply to reserved keys
-    // Also the reserved keys. These may bring back users, grants and tokens that were revoked since.
-    bool includesReserved = false;
+    QByteArray prefix = {};                                        // only the keys that begin with it
     std::chrono::milliseconds patience = std::chrono::seconds(30); // while no key can be restored
     std::function<void(int segments, qint64 keys)> progress = {};  // after each segment
 };
 
 struct RestoreReport {
     static constexpr qsizetype mostListed = 10;
-    std::map<RestoreOutcome, qint64> keys; // reserved ones included
-    // Keys that exceed a limit of the cluster; the first ones are listed with the reason.
+    std::map<RestoreOutcome, qint64> keys;
+    // Keys that exceed a limit of the cluster, or have a damaged copy there; the first ones are listed with
+    // the reason.
     qint64 refused = 0;
     QList<std::pair<QByteArray, QString>> firstRefused;
     // Why the restore has stopped before the end. It can be repeated: nothing is written twice.
@@ -49,7 +48,11 @@ private:
     Manifest m_manifest;
 };
 
+// Restores the keys of clients, and no reserved key.
 RestoreReport restoreBackup(ClusterPort& port, const ClusterSurvey& target, const VerifiedBackup& backup,
                             const RestoreOptions& options);
+// Replaces the cluster's users, grants and tokens by those of the backup, if it has any. Call this last,
+// because the caller's own credentials may be invalid afterwards.
+RestoreReport restoreUsers(ClusterPort& port, const ClusterSurvey& target, const VerifiedBackup& backup);
 
 } // namespace ringmaster

@@ -4,7 +4,7 @@
 #include "nodecore/backup/restore_backup.h"
 #include "nodecore/backup/segment_reader.h"
 #include "nodecore/backup/take_backup.h"
-#include "nodecore/base/reserved_keys.h"
+#include "tests/support/hosted_node.h"
 #include "tests/support/http_node_fixture.h"
 
 #include <QDirIterator>
@@ -19,14 +19,18 @@ namespace {
 // A cluster of one node, with calls that wait for their results.
 class SingleNode {
 public:
-    SingleNode()
+    explicit SingleNode(qsizetype maxValueBytes = NodeConfig().maxValueBytes)
+        : m_hosted(u"n1"_s, {}, [=](NodeHostOptions& options, MemoryStore&) {
+            options.node.replicas = 1;
+            options.node.maxValueBytes = maxValueBytes;
+        })
     {
-        if (!m_fixture.waitUntilServing())
+        if (!QTest::qWaitFor([this] { return node().isServing(); }, 60'000))
             qFatal("the node does not serve");
     }
-    Node& node() { return m_fixture.node(); }
-    MemoryStore& store() { return m_fixture.store(); }
-    quint16 port() const { return m_fixture.port(); }
+    Node& node() { return m_hosted.node(); }
+    MemoryStore& store() { return m_hosted.store; }
+    quint16 port() const { return m_hosted.httpPort(); }
     QUrl url() const { return QUrl(u"http://127.0.0.1:%1"_s.arg(port())); }
 
     void add(const QByteArray& key, SiblingSet::Content content, const VersionVector& context = {})
@@ -56,9 +60,16 @@ public:
         std::ranges::sort(all);
         return all;
     }
+    void changeUser(const QByteArray& method, const QByteArray& name, const QByteArray& body = {})
+    {
+        HttpApiClient client(port());
+        client.ask(method, "/api/v1/users/" + name, body, {}, "Content-Type: application/json\r\n");
+        QVERIFY2(client.last.status < 300, client.last.body);
+    }
+    QJsonObject users() { return HttpApiClient(port()).get("/api/v1/users"); }
 
 private:
-    HttpNodeFixture m_fixture;
+    HostedNode m_hosted;
 };
 
 // Loses the answers to the first restore requests, after the node has carried them out.
@@ -310,20 +321,78 @@ private Q_SLOTS:
         }
     }
 
-    void aRevokedUserReturnsOnlyOnRequest()
+    void usersGoBackOnlyOnRequestAndAsAWhole()
     {
         SingleNode node, other;
-        const QByteArray user = reservedKeyPrefix.toByteArray() + "user/mallory";
-        node.add(user, "admin");
-        QCOMPARE(backUp(node).value().manifest.counts().reserved, 1);
-        node.overwrite(user, std::nullopt);
-        for (const RestoreMode mode : {RestoreMode::Merge, RestoreMode::Undelete, RestoreMode::Replace}) {
-            restore(node, {.mode = mode});
-            restore(other, {.mode = mode});
-            QCOMPARE(node.values(user) + other.values(user), QByteArrayList());
+        node.changeUser("PUT", "ann", R"({"role":"admin"})");
+        node.changeUser("PUT", "bob", R"({"role":"writer"})");
+        const QJsonObject saved = node.users();
+        QVERIFY(backUp(node).value().manifest.counts() == BackupCounts{.reserved = 1});
+        node.changeUser("DELETE", "ann");
+        other.changeUser("PUT", "bob", R"({"role":"reader"})");
+        for (SingleNode* target : {&node, &other}) {
+            target->changeUser("PUT", "eve", R"({"role":"admin"})");
+            const QJsonObject later = target->users();
+            for (const RestoreMode mode : {RestoreMode::Merge, RestoreMode::Undelete, RestoreMode::Replace})
+                QVERIFY(restore(*target, {.mode = mode}).keys.empty());
+            QCOMPARE(target->users(), later);
+            for (const RestoreOutcome outcome : {RestoreOutcome::Written, RestoreOutcome::Unchanged}) {
+                PoolPort port;
+                const RestoreReport report = restoreUsers(port, surveyCluster(port, {target->url()}).value(),
+                                                          VerifiedBackup::open(folder(), {}).value());
+                QCOMPARE(report.count(outcome), 1);
+                QCOMPARE(target->users(), saved);
+            }
         }
-        restore(other, {.includesReserved = true});
-        QCOMPARE(other.values(user), QByteArrayList{"admin"});
+    }
+
+    void aKeyWithTooLargeAValueStaysAsItIs()
+    {
+        SingleNode node, target(1000);
+        node.add("fits", QByteArray(1000, 'v'));
+        node.add("large", "small sibling");
+        node.add("large", QByteArray(1001, 'v'));
+        target.add("large", "present");
+        QVERIFY(backUp(node));
+        const RestoreReport report = restore(target, {.mode = RestoreMode::Replace});
+        QVERIFY(!report.stoppedBy && report.refused == 1 && report.firstRefused.first().first == "large");
+        QCOMPARE(target.values("large") + target.values("fits"),
+                 (QByteArrayList{"present", QByteArray(1000, 'v')}));
+    }
+
+    void aKeyGetsAsManySiblingsAsFit()
+    {
+        SingleNode node, target;
+        node.fill(1);
+        for (int i = 0; i < 60; ++i) {
+            node.add("many", "saved" + QByteArray::number(i));
+            target.add("many", "own" + QByteArray::number(i));
+        }
+        QVERIFY(backUp(node));
+        for (int run = 0; run < 2; ++run) {
+            const RestoreReport report = restore(target);
+            QVERIFY(!report.stoppedBy && report.refused == 1 && report.firstRefused.first().first == "many");
+            const QByteArrayList values = target.values("many");
+            QCOMPARE(values.size(), 100);
+            QCOMPARE(values.join().count("own"), 60);
+            QCOMPARE(target.values("key0").size(), 1);
+        }
+    }
+
+    void aDamagedCopyDoesNotStopTheRestore()
+    {
+        SingleNode node;
+        node.fill(2);
+        QVERIFY(backUp(node));
+        node.overwrite("key1", "later");
+        const Key key = *Key::fromBytes("key0");
+        WriteBatch damage;
+        damage.putObject(slotOf(Partitioner::Md5, key), key, node.setOf("key0").encoded().replace("vv", "vw"),
+                         true);
+        node.store().write(std::move(damage), [](const Result<void>&) {});
+        const RestoreReport report = restore(node, {.mode = RestoreMode::Replace, .patience = {}});
+        QVERIFY(!report.stoppedBy && report.refused == 1 && report.firstRefused.first().first == "key0");
+        QCOMPARE(node.values("key1"), QByteArrayList{QByteArray(100, 'v')});
     }
 
     void badRequestsAreRefused()

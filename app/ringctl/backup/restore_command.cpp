@@ -24,8 +24,7 @@ Result<RestoreOptions> restoreOptionsFrom(const Invocation& in)
         return failure(ErrorCode::Malformed, u"--replace includes --undelete. Give only one of them."_s);
     if (in.isSet(u"prune"_s) && !replaces)
         return failure(ErrorCode::Malformed, u"--prune needs --replace."_s);
-    RestoreOptions options{.prefix = in.value(u"prefix"_s).toUtf8(),
-                           .includesReserved = in.isSet(u"users"_s)};
+    RestoreOptions options{.prefix = in.value(u"prefix"_s).toUtf8()};
     // An unset "$PREFIX" must not take everything back.
     if (in.isSet(u"prefix"_s) && options.prefix.isEmpty())
         return failure(ErrorCode::Malformed, u"--prefix is empty. Leave it out to restore all keys."_s);
@@ -47,17 +46,18 @@ QStringList consequencesOf(const Invocation& in, const RestoreOptions& options, 
         sentences.append(
             u"Keys without a value get that of the backup, even if they were deleted on purpose."_s);
     }
-    if (isForeign && options.mode != RestoreMode::Replace)
+    if (isForeign && options.mode == RestoreMode::Replace)
+        sentences.prepend(u"The backup is of another cluster."_s);
+    else if (isForeign)
         sentences.append(
             u"The backup is of another cluster. Its values are added beside those that are here, also "
             "to keys that were deleted here."_s);
-    if (options.includesReserved)
-        sentences.append(
-            u"Users, grants and tokens are restored too. Those that were revoked since the backup may "
-            "become valid again."_s);
     if (!sentences.isEmpty() && !options.prefix.isEmpty())
         sentences.append(
             u"Of the keys, only those with the prefix %1 are concerned."_s.arg(shown(options.prefix)));
+    if (in.isSet(u"users"_s))
+        sentences.append(u"Users, grants and tokens become those of the backup: later ones are removed, and "
+                         "revoked ones become valid again."_s);
     return sentences;
 }
 
@@ -111,10 +111,16 @@ Result<void> pruneKeys(const Invocation& in, const VerifiedBackup& backup, const
     return {};
 }
 
+// What has become of the users.
+struct UsersOutcome {
+    QLatin1StringView word; // for JSON
+    QLatin1StringView text;
+};
+
 struct RestoreSummary {
     RestoreReport report;
     qint64 pruned = 0;
-    qint64 reservedLeftOut = 0;
+    UsersOutcome users;
     double seconds = 0;
 };
 
@@ -129,7 +135,7 @@ void printRestoreJson(const Manifest& manifest, const RestoreSummary& summary)
     }
     QJsonObject json{
         {u"backup"_s, manifest.summary()}, {u"complete"_s, !report.stoppedBy && report.refused == 0},
-        {u"pruned"_s, summary.pruned},     {u"reserved_left_out"_s, summary.reservedLeftOut},
+        {u"pruned"_s, summary.pruned},     {u"users"_s, summary.users.word},
         {u"refused"_s, report.refused},    {u"first_refused"_s, refused}};
     for (const Word<RestoreOutcome>& outcome : wordsOf<RestoreOutcome>)
         json.insert(outcome.word, report.count(outcome.value));
@@ -152,15 +158,38 @@ void printRestoreText(const RestoreSummary& summary)
     line(report.count(RestoreOutcome::Deleted), u"key"_s,
          u"deleted since or lost, and NOT restored; --undelete restores them"_s);
     line(summary.pruned, u"key"_s, u"not in the backup, and deleted"_s);
-    if (summary.reservedLeftOut > 0)
-        print(u"  users and tokens: NOT restored; --users restores them"_s);
-    line(report.refused, u"key"_s, u"beyond the limits of this cluster, and NOT restored completely"_s);
+    if (!summary.users.text.isEmpty())
+        print(u"  users and tokens: "_s + summary.users.text);
+    line(report.refused, u"key"_s,
+         u"damaged in this cluster or beyond its limits, and NOT restored completely"_s);
     for (const auto& [key, why] : report.firstRefused)
         note(u"ringctl: %1: %2"_s.arg(shown(key), why));
     if (report.stoppedBy)
         note(
             u"ringctl: %1\n  The restore is incomplete. Run the same command again; it writes nothing twice."_s
                 .arg(report.stoppedBy->message));
+}
+
+// Adds a failure to the report of the keys.
+UsersOutcome restoreUsersIfAsked(const Invocation& in, const VerifiedBackup& backup,
+                                 const ClusterSurvey& target, RestoreReport& report)
+{
+    const bool isAsked = in.isSet(u"users"_s);
+    if (backup.manifest().counts().reserved == 0)
+        return {"none"_L1, isAsked ? "not in the backup; those of the cluster stay"_L1 : ""_L1};
+    if (!isAsked)
+        return {"left_out"_L1, "NOT restored; --users restores them"_L1};
+    if (!report.stoppedBy) {
+        InterruptiblePort port;
+        const RestoreReport users = restoreUsers(port, target, backup);
+        report.stoppedBy = users.stoppedBy;
+        if (users.refused > 0)
+            report.stoppedBy =
+                Error{ErrorCode::Conflict, u"The users: "_s + users.firstRefused.first().second};
+    }
+    if (report.stoppedBy)
+        return {"failed"_L1, "NOT restored"_L1};
+    return {"restored"_L1, "as in the backup"_L1};
 }
 
 RestoreSummary restoreKeys(const Invocation& in, const VerifiedBackup& backup, const ClusterSurvey& target,
@@ -178,7 +207,8 @@ RestoreSummary restoreKeys(const Invocation& in, const VerifiedBackup& backup, c
         if (const Result<void> pruned = pruneKeys(in, backup, options.prefix, summary.pruned); !pruned)
             summary.report.stoppedBy = pruned.error();
     }
-    summary.reservedLeftOut = options.includesReserved ? 0 : backup.manifest().counts().reserved;
+    // Last, because the credentials of this command may be among those that go.
+    summary.users = restoreUsersIfAsked(in, backup, target, summary.report);
     summary.seconds = progress.seconds();
     return summary;
 }
@@ -238,7 +268,7 @@ Command restoreCommand()
                     {u"replace"_s, u"Go back: give every key of the backup exactly its siblings of then."_s},
                     {u"prune"_s, u"With --replace: delete the keys that the backup does not have."_s},
                     {u"prefix"_s, u"Only keys that begin with this text."_s, u"TEXT"_s},
-                    {u"users"_s, u"Also restore users, grants and tokens, even those revoked since."_s},
+                    {u"users"_s, u"Also replace the users, grants and tokens by those of the backup."_s},
                     {u"yes"_s, u"Do not ask for confirmation."_s}},
         .run = restoreFromFolder};
 }

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/api/backup/key_restore.h"
 
+#include "nodecore/node/request_bounds.h"
+
 #include <QCryptographicHash>
 
 namespace ringmaster {
@@ -56,6 +58,13 @@ private:
             return later(QStringLiteral("The ring has changed while the key was read."));
         SiblingSet live;
         for (const PlacementReplica& replica : replicas) {
+            if (replica.isDamaged)
+                return m_done(
+                    failure(ErrorCode::Damaged,
+                            QStringLiteral(
+                                "The copy on %1 is damaged. Restore the key again when it is repaired. If no "
+                                "node has a sound copy, overwrite the key first.")
+                                .arg(m_ports.node.nameOf(replica.node))));
             if (!replica.siblings)
                 return later(
                     QStringLiteral("A restore needs every replica of a key, and %1 cannot be read (%2). "
@@ -92,8 +101,22 @@ private:
         });
     }
 
+    // Checks all saved values before the first write. Otherwise a replacement could delete the present value
+    // for a small sibling, and then fail at the large one.
+    std::optional<Error> valueBeyondBounds() const
+    {
+        for (const Sibling& version : m_saved.siblings()) {
+            const PutRequest request{.key = m_key, .content = version.value, .context = {}, .options = {}};
+            if (std::optional<Error> why = beyondBounds(request, m_ports.node.config().maxValueBytes))
+                return why;
+        }
+        return std::nullopt;
+    }
+
     void write(Edit edit, const SiblingSet& live)
     {
+        if (const std::optional<Error> why = m_writes == 0 ? valueBeyondBounds() : std::nullopt)
+            return m_done(tl::make_unexpected(*why));
         if (++m_writes > m_saved.siblingCount())
             return later(QStringLiteral("Other clients change the key while it is being restored."));
         const QByteArray name =

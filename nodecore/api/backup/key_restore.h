@@ -14,7 +14,8 @@ struct RestorePorts {
 
 // Calls done once, on the node's thread. After Written and Unchanged, W primaries hold the key's versions.
 // After an error some of them may be written; calling again continues there, and writes none twice. TooLarge
-// and Conflict mean that the cluster's limits do not allow the key; all other errors may pass.
+// and Conflict mean that the cluster's limits do not allow the key, and Damaged that a replica's copy is
+// damaged. All other errors may pass.
 // REQUIRES: saved.hasValue()
 void restoreKey(const RestorePorts& ports, const Key& key, SiblingSet saved, RestoreRules rules,
                 std::function<void(Result<RestoreOutcome>)> done);
