@@ -216,7 +216,8 @@ ProgramText nodeText()
     text.options.append(
         {{QStringLiteral("check")},
          {},
-         QStringLiteral("only check the options, and show the version and the peer protocols")});
+         QStringLiteral(
+             "only check the options and the TLS files, and show the version and the peer protocols")});
     text.options.append({{QStringLiteral("help")}, {}, QStringLiteral("show this")});
     text.options.append({{QStringLiteral("version")}, {}, QStringLiteral("show the version")});
     text.exitCodes = {

@@ -9,6 +9,7 @@
 #include "app/cli/terminal.h"
 #include "app/cli/text/help_text.h"
 #include "app/ringnode/node_program.h"
+#include "nodecore/host/node_doors.h"
 
 #include <QCoreApplication>
 #include <QProcessEnvironment>
@@ -85,6 +86,16 @@ int usageError(const Error& error)
     return static_cast<int>(NodeExitCode::Usage);
 }
 
+// Also loads the TLS files: a running node keeps its certificate when they become unfit, but could not
+// restart.
+int check(const cli::NodeOptions& options)
+{
+    cli::EventLog log(options.logFormat, Severity::Error, options.host.node.name);
+    if (const auto doors = NodeDoors::open(options.host, log); !doors)
+        return usageError(doors.error());
+    return print(NextProgram::checkAnswer(options.host.peers.speaks.newest));
+}
+
 // JSON stays on standard error: whoever asks for it has a program that reads it.
 void useJournalIfPresent(cli::EventLog& log, const cli::NodeOptions& options)
 {
@@ -128,7 +139,7 @@ int main(int argc, char* argv[])
     case cli::NodeCommand::Action::ShowVersion:
         return print(QStringLiteral("ringnode " RINGMASTER_VERSION "\n"));
     case cli::NodeCommand::Action::Check:
-        return print(NextProgram::checkAnswer(command->options.host.peers.speaks.newest));
+        return check(command->options);
     case cli::NodeCommand::Action::Run:
         break;
     }

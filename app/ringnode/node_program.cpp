@@ -28,7 +28,8 @@ constexpr std::chrono::seconds readyWithin{5};
 
 } // namespace
 
-NodeProgram::NodeProgram(cli::NodeOptions options, QStringList arguments, cli::EventLog log, Telemetry& telemetry)
+NodeProgram::NodeProgram(cli::NodeOptions options, QStringList arguments, cli::EventLog log,
+                         Telemetry& telemetry)
     : m_options(std::move(options))
     , m_arguments(std::move(arguments))
     , m_log(std::move(log))
@@ -328,6 +329,7 @@ QString NodeProgram::rejoinCommand() const
 {
     static const QRegularExpression special(QStringLiteral("[^A-Za-z0-9_./:,=@%+-]"));
     QStringList words = QCoreApplication::arguments().mid(1);
+    words.removeAll(QStringLiteral("--rejoin=false")); // a restart has added it
     if (words.filter(QRegularExpression(QStringLiteral("^--join(=|$)"))).isEmpty())
         words += {QStringLiteral("--join"), joinAddresses()};
     for (QString& word : words) {

@@ -62,8 +62,8 @@ void RollingRestart::check(const ClusterSurvey& survey, Time now)
 // Returns why node() must not restart now; empty if it may.
 QString RollingRestart::obstacle(const ClusterSurvey& survey) const
 {
-    if (!survey.members.value(node()).answers)
-        return u"It does not answer."_s;
+    if (const MemberSurvey own = survey.members.value(node()); !own.answers)
+        return u"It does not answer. %1"_s.arg(own.problem).trimmed();
     if (!survey.snapshot.connected)
         return survey.snapshot.problem;
     if (survey.isRingChanging)

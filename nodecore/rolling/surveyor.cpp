@@ -2,6 +2,7 @@
 #include "nodecore/rolling/surveyor.h"
 
 #include "nodecore/api/words/upgrade_words.h"
+#include "nodecore/client/answer_reader.h"
 #include "nodecore/client/snapshot_builder.h"
 #include "nodecore/rolling/cluster_versions.h"
 
@@ -97,6 +98,12 @@ void Surveyor::askMember(const std::shared_ptr<Round>& round, const QString& nam
         const bool isOlderProgram = !answer && answer.error().word == ErrorWord::Absent;
         if (!isOlderProgram)
             member.process = surveyed(member, answer, versionsFrom).value_or(ClusterVersions()).process;
+        // Behind a tunnel, a member's address may lead to another node, which must not be restarted.
+        if (const QString other = answer ? answer->value(field::node).toString() : name; other != name)
+            member = {.problem = u"%1 answers at its address."_s.arg(other.left(maxNameLength)),
+                      .process = {},
+                      .reaches = {},
+                      .hintsOwed = {}};
         // Only now, so that the answers of an old process cannot count for the new one.
         if (member.answers)
             askForState(round, name);

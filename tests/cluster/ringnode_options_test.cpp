@@ -67,7 +67,7 @@ private Q_SLOTS:
         QCOMPARE(next.join(QLatin1Char(' ')),
                  least +
                      QStringLiteral("--avro a:5 --http=localhost:40001 --redis=[::1]:40002 --rejoin=false "
-                                    "--trust-copy=false"));
+                                    "--trust-copy=false --keep-settings=true"));
         const auto again = parseNodeCommand(next, environment, noFile);
         QVERIFY(again && !again->options.rejoin && !again->options.host.node.trustsCopy);
     }

@@ -5,6 +5,7 @@
 // The "older" node is this build with --offer-protocol: it offers only the previous peer protocol and records
 // no version in use. It is no older build.
 #include "nodecore/client/snapshot_builder.h"
+#include "nodecore/rolling/surveyor.h"
 #include "nodecore/wire/hello.h"
 #include "tests/cluster/retrying_clients.h"
 #include "tests/cluster/ringctl_runner.h"
@@ -38,6 +39,7 @@ private Q_SLOTS:
     void finalizingChangesAllLinks();
     void aRollingRestartKeepsTheFinalizedProtocol();
     void aNodeKeepsRunningIfItsNextProgramIsUnfit();
+    void anotherNodeAtTheAddressOfAMemberDoesNotCount();
     void noAcknowledgedWriteIsLost();
     void anOlderNodeIsRefusedAfterFinalizing();
     void theRunStopsAtANodeThatDoesNotComeBack();
@@ -171,6 +173,7 @@ void RollingUpgradeTest::finalizingChangesAllLinks()
 void RollingUpgradeTest::aRollingRestartKeepsTheFinalizedProtocol()
 {
     const qsizetype starts = m_nodes[2]->log().count(u" listening "_s);
+    configure(2, u"write-quorum = 3\n"_s); // as if the cluster had changed W since the node's start
     QVERIFY(succeeds(u"cluster restart --rolling --yes"_s));
     QCOMPARE(versionsSpoken(), QList<int>(9, newer));
     QVERIFY(m_nodes[2]->isRunning()); // the process that the test has started
@@ -185,6 +188,8 @@ void RollingUpgradeTest::aNodeKeepsRunningIfItsNextProgramIsUnfit()
     QVERIFY(refusal().contains("but the cluster uses"));
     configure(0, u"no-such-option = 1\n"_s);
     QVERIFY(refusal().contains("no-such-option"));
+    configure(0, u"tls-cert = gone.pem\ntls-key = gone.pem\ntls-ca = gone.pem\n"_s);
+    QVERIFY(refusal().contains("gone.pem"));
     install(0, newer);
     linkProgram(0, path(0, ".missing"));
     QVERIFY(refusal().contains("cannot be run"));
@@ -192,6 +197,19 @@ void RollingUpgradeTest::aNodeKeepsRunningIfItsNextProgramIsUnfit()
     QVERIFY(refusal().contains("is not ringnode"));
     linkProgram(0, realProgram);
     QCOMPARE(m_nodes[0]->log().count(u" listening "_s), starts);
+}
+
+void RollingUpgradeTest::anotherNodeAtTheAddressOfAMemberDoesNotCount()
+{
+    MemberSnapshot member;
+    member.name = u"far"_s;
+    member.httpAddress = m_urls.first().authority();
+    std::optional<MemberSurvey> found;
+    Surveyor surveyor({member});
+    surveyor.survey([&](const ClusterSurvey& survey) { found = survey.members.value(member.name); });
+    QTRY_VERIFY_WITH_TIMEOUT(found, patienceMs);
+    QVERIFY(!found->answers);
+    QCOMPARE(found->problem, u"n1 answers at its address."_s);
 }
 
 void RollingUpgradeTest::noAcknowledgedWriteIsLost()

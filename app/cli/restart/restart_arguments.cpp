@@ -40,6 +40,8 @@ QStringList restartArguments(QStringList arguments, const NodeOptions& options,
         overrideOption(arguments, u"--rejoin"_s, 1, u"false"_s);
     if (options.host.node.trustsCopy)
         overrideOption(arguments, u"--trust-copy"_s, 1, u"false"_s);
+    if (!options.host.node.keepsSettings)
+        overrideOption(arguments, u"--keep-settings"_s, 1, u"true"_s);
     return arguments;
 }
 
