@@ -4,8 +4,8 @@
 
 #include "app/cli/node_options.h"
 #include "app/ringnode/copied_store.h"
-#include "app/ringnode/telemetry.h"
 #include "app/ringnode/next_program.h"
+#include "app/ringnode/telemetry.h"
 #include "nodecore/membership/records/identity.h"
 #include "nodecore/sqlite/sqlite_store.h"
 #include "nodecore/supervise/node_exit_code.h"

@@ -23,7 +23,7 @@ enum class RestoredKeys : quint8 { OfClients, Reserved };
 
 class RestoreRun {
 public:
-    RestoreRun(ClusterPort& port, const ClusterSurvey& target, const VerifiedBackup& backup,
+    RestoreRun(ClusterPort& port, const SourceSurvey& target, const VerifiedBackup& backup,
                RestoredKeys wanted, const RestoreOptions& options)
         : m_port(port)
         , m_target(target)
@@ -117,7 +117,7 @@ private:
         std::vector<AddressedRequest> requests;
         QStringList names;
         while (!m_queue.empty() && batches.size() < m_target.sources.size()) {
-            const ClusterSurvey::Source& node = m_target.sources[m_turn++ % m_target.sources.size()];
+            const SourceSurvey::Source& node = m_target.sources[m_turn++ % m_target.sources.size()];
             batches.push_back(takeBatch());
             requests.push_back(lastRequestFor(node.url, batches.back()));
             names.append(node.name);
@@ -184,7 +184,7 @@ private:
     }
 
     ClusterPort& m_port;
-    const ClusterSurvey& m_target;
+    const SourceSurvey& m_target;
     const VerifiedBackup& m_backup;
     const RestoredKeys m_wanted;
     const RestoreOptions& m_options;
@@ -211,13 +211,13 @@ Result<VerifiedBackup> VerifiedBackup::open(const QString& path, std::optional<i
     return folder->verify(*manifest, progress).map([&] { return VerifiedBackup(*folder, *manifest); });
 }
 
-RestoreReport restoreBackup(ClusterPort& port, const ClusterSurvey& target, const VerifiedBackup& backup,
+RestoreReport restoreBackup(ClusterPort& port, const SourceSurvey& target, const VerifiedBackup& backup,
                             const RestoreOptions& options)
 {
     return RestoreRun(port, target, backup, RestoredKeys::OfClients, options).run();
 }
 
-RestoreReport restoreUsers(ClusterPort& port, const ClusterSurvey& target, const VerifiedBackup& backup)
+RestoreReport restoreUsers(ClusterPort& port, const SourceSurvey& target, const VerifiedBackup& backup)
 {
     return RestoreRun(port, target, backup, RestoredKeys::Reserved, {.mode = RestoreMode::Replace}).run();
 }

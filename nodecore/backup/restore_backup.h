@@ -3,7 +3,7 @@
 #pragma once
 
 #include "nodecore/backup/backup_folder.h"
-#include "nodecore/backup/cluster_survey.h"
+#include "nodecore/backup/source_survey.h"
 #include "nodecore/restore/restore_plan.h"
 
 namespace ringmaster {
@@ -49,10 +49,10 @@ private:
 };
 
 // Restores the keys of clients, and no reserved key.
-RestoreReport restoreBackup(ClusterPort& port, const ClusterSurvey& target, const VerifiedBackup& backup,
+RestoreReport restoreBackup(ClusterPort& port, const SourceSurvey& target, const VerifiedBackup& backup,
                             const RestoreOptions& options);
 // Replaces the cluster's users, grants and tokens by those of the backup, if it has any. Call this last,
 // because the caller's own credentials may be invalid afterwards.
-RestoreReport restoreUsers(ClusterPort& port, const ClusterSurvey& target, const VerifiedBackup& backup);
+RestoreReport restoreUsers(ClusterPort& port, const SourceSurvey& target, const VerifiedBackup& backup);
 
 } // namespace ringmaster

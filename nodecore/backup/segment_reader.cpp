@@ -18,7 +18,7 @@ constexpr qsizetype maxCursorBytes = 2 * Key::maxBytes;
 
 class SegmentReader {
 public:
-    SegmentReader(ClusterPort& port, const ClusterSurvey& survey, int segment, const SegmentContents& known)
+    SegmentReader(ClusterPort& port, const SourceSurvey& survey, int segment, const SegmentContents& known)
         : m_port(port)
         , m_survey(survey)
         , m_segment(segment)
@@ -173,7 +173,7 @@ private:
     }
 
     ClusterPort& m_port;
-    const ClusterSurvey& m_survey;
+    const SourceSurvey& m_survey;
     int m_segment;
     const SegmentContents& m_known;
     SegmentContents m_reused; // the slots of m_known that some node still holds unchanged
@@ -183,7 +183,7 @@ private:
 
 } // namespace
 
-Result<SegmentCopy> readSegment(ClusterPort& port, const ClusterSurvey& survey, int segment,
+Result<SegmentCopy> readSegment(ClusterPort& port, const SourceSurvey& survey, int segment,
                                 const SegmentContents& known)
 {
     return SegmentReader(port, survey, segment, known).read();

@@ -2,8 +2,8 @@
 // Reads one segment from all sources and merges their copies. README.md explains why no write is missed.
 #pragma once
 
-#include "nodecore/backup/cluster_survey.h"
 #include "nodecore/backup/slot_file.h"
+#include "nodecore/backup/source_survey.h"
 
 namespace ringmaster {
 
@@ -14,7 +14,7 @@ struct SegmentCopy {
 
 // known: the segment in an earlier backup of this cluster; may be empty. A slot is not fetched from a node
 // whose hash shows that it holds just that. Fails unless every source answers under the survey's stamp.
-[[nodiscard]] Result<SegmentCopy> readSegment(ClusterPort& port, const ClusterSurvey& survey, int segment,
+[[nodiscard]] Result<SegmentCopy> readSegment(ClusterPort& port, const SourceSurvey& survey, int segment,
                                               const SegmentContents& known);
 
 } // namespace ringmaster

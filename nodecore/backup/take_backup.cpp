@@ -56,7 +56,7 @@ public:
 private:
     Result<void> survey()
     {
-        Result<ClusterSurvey> found = surveyCluster(m_port, m_entries);
+        Result<SourceSurvey> found = surveyCluster(m_port, m_entries);
         if (!found)
             return tl::make_unexpected(found.error());
         if (!m_manifest.clusterIds.isEmpty() && !m_manifest.isOfCluster(found->clusterIds))
@@ -68,7 +68,7 @@ private:
                 u"A backup could miss acknowledged writes: with W=%1 they may be only on the members that "
                 "cannot be read. %2"_s.arg(QString::number(copies), found->missing.values().join(u' ')));
         m_entries = m_options.nodes;
-        for (const ClusterSurvey::Source& source : found->sources)
+        for (const SourceSurvey::Source& source : found->sources)
             m_entries.append(source.url); // in case the given nodes fail
         m_survey = std::move(*found);
         return {};
@@ -199,7 +199,7 @@ private:
     BackupFolder& m_folder;
     const BackupOptions& m_options;
     QList<QUrl> m_entries = m_options.nodes;
-    std::optional<ClusterSurvey> m_survey;
+    std::optional<SourceSurvey> m_survey;
     BackupReport m_report;
     Manifest& m_manifest = m_report.manifest;
 };

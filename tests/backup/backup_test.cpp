@@ -184,7 +184,7 @@ private Q_SLOTS:
         set.write(key, {}, QByteArray("v"), ActorId{1}, {});
         const SetRecord record{key, set.encoded()};
         const Slot slot = slotOf(Partitioner::Md5, key);
-        ClusterSurvey survey;
+        SourceSurvey survey;
         for (int node = 0; node < 3; ++node)
             survey.sources.push_back({u"n"_s, QUrl(u"http://node:%1"_s.arg(node))});
         for (int firstMove = 0; firstMove < 12; ++firstMove) {

@@ -172,7 +172,7 @@ void printRestoreText(const RestoreSummary& summary)
 
 // Adds a failure to the report of the keys.
 UsersOutcome restoreUsersIfAsked(const Invocation& in, const VerifiedBackup& backup,
-                                 const ClusterSurvey& target, RestoreReport& report)
+                                 const SourceSurvey& target, RestoreReport& report)
 {
     const bool isAsked = in.isSet(u"users"_s);
     if (backup.manifest().counts().reserved == 0)
@@ -192,7 +192,7 @@ UsersOutcome restoreUsersIfAsked(const Invocation& in, const VerifiedBackup& bac
     return {"restored"_L1, "as in the backup"_L1};
 }
 
-RestoreSummary restoreKeys(const Invocation& in, const VerifiedBackup& backup, const ClusterSurvey& target,
+RestoreSummary restoreKeys(const Invocation& in, const VerifiedBackup& backup, const SourceSurvey& target,
                            RestoreOptions options)
 {
     RestoreSummary summary;
@@ -224,7 +224,7 @@ ExitCode restoreFromFolder(const Invocation& in)
     if (const auto members = membersOf(in); !members)
         return fail(members.error(), in.json);
     PoolPort port;
-    const Result<ClusterSurvey> target = surveyCluster(port, in.nodes);
+    const Result<SourceSurvey> target = surveyCluster(port, in.nodes);
     if (!target)
         return failBackup(target.error(), in.json);
     const QStringList consequences =

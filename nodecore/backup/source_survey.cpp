@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/backup/cluster_survey.h"
+#include "nodecore/backup/source_survey.h"
 
 #include "nodecore/api/words/backup_words.h"
 #include "nodecore/client/answer_reader.h"
@@ -65,7 +65,7 @@ Result<SourceFacts> sourceFactsFrom(const NodeResult& result, const QString& nod
 
 // The stamp is read before the members. So if the sources still have it later, the list belongs to their
 // rings.
-Result<ClusterSurvey> askEntry(ClusterPort& port, const QUrl& entry)
+Result<SourceSurvey> askEntry(ClusterPort& port, const QUrl& entry)
 {
     const QString name = entry.authority();
     const auto ask = [&](const char* path) {
@@ -84,14 +84,14 @@ Result<ClusterSurvey> askEntry(ClusterPort& port, const QUrl& entry)
     const std::optional<Partitioner> partitioner = partitionerNamed(members->partitioner);
     if (!partitioner)
         return notUnderstood(name, u"its partitioner is unknown"_s);
-    ClusterSurvey survey{.members = *members,
-                         .ring = *ring,
-                         .partitioner = *partitioner,
-                         .clusterIds = facts->clusterIds,
-                         .stamp = facts->stamp,
-                         .maxBodyBytes = facts->maxBodyBytes,
-                         .sources = {},
-                         .missing = {}};
+    SourceSurvey survey{.members = *members,
+                        .ring = *ring,
+                        .partitioner = *partitioner,
+                        .clusterIds = facts->clusterIds,
+                        .stamp = facts->stamp,
+                        .maxBodyBytes = facts->maxBodyBytes,
+                        .sources = {},
+                        .missing = {}};
     for (const MemberSnapshot& member : members->members) {
         const bool isChanging = member.state == MemberState::Pending || member.state == MemberState::Leaving;
         if (hasLeftRing(member) || (member.tokens == 0 && !isChanging))
@@ -106,11 +106,11 @@ Result<ClusterSurvey> askEntry(ClusterPort& port, const QUrl& entry)
 }
 
 // Moves the members that cannot be read from `sources` to `missing`.
-Result<ClusterSurvey> askSources(ClusterPort& port, ClusterSurvey survey)
+Result<SourceSurvey> askSources(ClusterPort& port, SourceSurvey survey)
 {
-    const std::vector<ClusterSurvey::Source> members = std::exchange(survey.sources, {});
+    const std::vector<SourceSurvey::Source> members = std::exchange(survey.sources, {});
     std::vector<AddressedRequest> requests;
-    for (const ClusterSurvey::Source& member : members)
+    for (const SourceSurvey::Source& member : members)
         requests.push_back(surveyRequest(member.url, "/api/v1/backup"));
     const std::vector<NodeResult> results = port.exchange(requests, surveyTimeout);
     for (size_t i = 0; i < members.size(); ++i) {
@@ -138,9 +138,9 @@ Result<ClusterSurvey> askSources(ClusterPort& port, ClusterSurvey survey)
 
 } // namespace
 
-Result<ClusterSurvey> surveyCluster(ClusterPort& port, const QList<QUrl>& nodes)
+Result<SourceSurvey> surveyCluster(ClusterPort& port, const QList<QUrl>& nodes)
 {
-    Result<ClusterSurvey> survey = failure(ErrorCode::Malformed, u"There is no node to ask."_s);
+    Result<SourceSurvey> survey = failure(ErrorCode::Malformed, u"There is no node to ask."_s);
     for (const QUrl& entry : nodes) {
         survey = askEntry(port, entry);
         if (survey)

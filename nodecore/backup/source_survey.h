@@ -11,7 +11,7 @@
 
 namespace ringmaster {
 
-struct ClusterSurvey {
+struct SourceSurvey {
     struct Source {
         QString name;
         QUrl url;
@@ -29,6 +29,6 @@ struct ClusterSurvey {
 
 // Starts at the first of `nodes` that answers. Returns Unavailable if none does, if no member can be read, or
 // if the members see different rings. Other errors: see answeredBody().
-[[nodiscard]] Result<ClusterSurvey> surveyCluster(ClusterPort& port, const QList<QUrl>& nodes);
+[[nodiscard]] Result<SourceSurvey> surveyCluster(ClusterPort& port, const QList<QUrl>& nodes);
 
 } // namespace ringmaster
