@@ -154,6 +154,13 @@ ClientIdentity ClientLogin::lookUp(const UserDirectory& directory)
     const UserRecord* record = directory.user(principal.name);
     if (!record || (principal.credential == CredentialKind::Password && record->passwordHash != m_proof))
         return tl::make_unexpected(wrongCredentials());
+    // A certificate has only the name, so it cannot tell this user from the deleted one.
+    if (principal.credential == CredentialKind::Certificate && directory.wasDeleted(principal.name))
+        return tl::make_unexpected(AccessRefusal{
+            ErrorWord::Unauthenticated,
+            QStringLiteral("An earlier user named %1 was deleted, so certificates of this name no longer "
+                           "count. Use a password or a token, or a user with a new name.")
+                .arg(principal.name)});
     principal.user = record->id;
     principal.rights = record->rights;
     return std::make_shared<const Principal>(std::move(principal));

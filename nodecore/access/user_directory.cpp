@@ -4,11 +4,20 @@
 #include "nodecore/access/secrets.h"
 #include "nodecore/members/member.h"
 
+#include <QCryptographicHash>
+#include <QtEndian>
+
 #include <algorithm>
 
 namespace ringmaster {
 
 namespace {
+
+quint64 digestOfUserName(const QString& name)
+{
+    return qFromBigEndian<quint64>(
+        QCryptographicHash::hash(name.toUtf8(), QCryptographicHash::Sha256).constData());
+}
 
 void markEdited(UserRecord& user, quint64 edit)
 {
@@ -72,6 +81,11 @@ const UserRecord* UserDirectory::user(const QString& name) const
     return found == m_users.end() ? nullptr : &found->second;
 }
 
+bool UserDirectory::wasDeleted(const QString& name) const
+{
+    return std::ranges::count(m_deleted, digestOfUserName(name), &Deletion::nameDigest) > 0;
+}
+
 Result<void> UserDirectory::setUser(const QString& name, const UserEdit& edit)
 {
     if (!isValidNodeName(name))
@@ -113,7 +127,7 @@ Result<void> UserDirectory::removeUser(const QString& name)
     const UserRecord* record = user(name);
     if (!record)
         return tl::make_unexpected(noSuchUser(name));
-    rememberDeletion(record->id);
+    rememberDeletion({record->id, digestOfUserName(name)});
     m_users.erase(name);
     dropOrphanedTokens();
     return {};
@@ -151,8 +165,8 @@ void UserDirectory::forgetTokensExpiredAt(WallTime now)
 
 void UserDirectory::merge(const UserDirectory& other)
 {
-    for (const UserId id : other.m_deleted)
-        rememberDeletion(id);
+    for (const Deletion deletion : other.m_deleted)
+        rememberDeletion(deletion);
     std::erase_if(m_users, [this](const auto& each) { return isDeleted(each.second.id); });
     for (const auto& [name, record] : other.m_users) {
         if (isDeleted(record.id))
@@ -178,18 +192,18 @@ Result<void> UserDirectory::checkSize() const
                        .arg(fullBytes / 1024));
 }
 
-void UserDirectory::rememberDeletion(UserId id)
+void UserDirectory::rememberDeletion(Deletion deletion)
 {
-    if (isDeleted(id))
+    if (isDeleted(deletion.user))
         return;
-    m_deleted.push_back(id);
+    m_deleted.push_back(deletion);
     if (m_deleted.size() > keptDeletions)
         m_deleted.erase(m_deleted.begin());
 }
 
 bool UserDirectory::isDeleted(UserId id) const
 {
-    return std::find(m_deleted.begin(), m_deleted.end(), id) != m_deleted.end();
+    return std::ranges::find(m_deleted, id, &Deletion::user) != m_deleted.end();
 }
 
 void UserDirectory::dropOrphanedTokens()

@@ -57,6 +57,8 @@ public:
     // Each token's user exists.
     const std::map<AccessTokenId, TokenRecord>& tokens() const { return m_tokens; }
     const UserRecord* user(const QString& name) const; // null if there is none
+    // Returns true if one of the last keptDeletions deleted users had this name.
+    bool wasDeleted(const QString& name) const;
 
     // Errors: Malformed, Absent, or Conflict at a limit. Discard the directory after an error.
     [[nodiscard]] Result<void> setUser(const QString& name, const UserEdit& edit);
@@ -76,14 +78,21 @@ public:
     friend bool operator==(const UserDirectory&, const UserDirectory&) = default;
 
 private:
+    struct Deletion {
+        UserId user;
+        quint64 nameDigest = 0;
+
+        friend bool operator==(const Deletion&, const Deletion&) = default;
+    };
+
     Result<void> checkSize() const;
-    void rememberDeletion(UserId id);
+    void rememberDeletion(Deletion deletion);
     bool isDeleted(UserId id) const;
     void dropOrphanedTokens();
 
     std::map<QString, UserRecord> m_users;
     std::map<AccessTokenId, TokenRecord> m_tokens;
-    std::vector<UserId> m_deleted; // the oldest first
+    std::vector<Deletion> m_deleted; // the oldest first
 };
 
 // Returns the Absent error for a name without a record.

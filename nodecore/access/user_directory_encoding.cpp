@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The stored form of a UserDirectory, in the types of base/bytes.h. A list is a varint and its elements.
 //
-//     directory  u8 format, list of users, list of tokens, list of u64 deleted user ids
+//     directory  u8 format, list of users, list of tokens, list of deletions
 //     user       text name, u64 id, u8 role, list of (bytes prefix, u8 role), bytes password hash,
 //                varint password changes, list of u64 edits
 //     token      u64 id, text user name, u64 user id, bytes hash, text label, u64 created, u64 expires
+//     deletion   u64 user id, u64 the first bytes of the SHA-256 of the name
 #include "nodecore/access/user_directory.h"
 #include "nodecore/base/bytes.h"
 
@@ -92,8 +93,10 @@ QByteArray UserDirectory::encoded() const
         writeToken(to, token);
     }
     to.varint(m_deleted.size());
-    for (const UserId id : m_deleted)
-        to.u64(id.value);
+    for (const Deletion deletion : m_deleted) {
+        to.u64(deletion.user.value);
+        to.u64(deletion.nameDigest);
+    }
     return to.take();
 }
 
@@ -114,8 +117,8 @@ Result<UserDirectory> UserDirectory::decode(QByteArrayView bytes)
         const AccessTokenId id{from.u64()};
         directory.m_tokens.emplace(id, readToken(from));
     }
-    for (quint64 left = from.count(8, keptDeletions); left > 0; --left)
-        directory.m_deleted.push_back(UserId{from.u64()});
+    for (quint64 left = from.count(16, keptDeletions); left > 0; --left)
+        directory.m_deleted.push_back({UserId{from.u64()}, from.u64()});
     if (format != directoryFormat || !from.finished())
         return failure(ErrorCode::Malformed, QStringLiteral("The record of the users cannot be read."));
     directory.dropOrphanedTokens();

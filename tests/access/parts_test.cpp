@@ -182,6 +182,7 @@ void AccessPartsTest::deletionsAndRevocationsWinAMerge()
     QVERIFY(deleted.setUser(ann, {UserRole::Reader}));
     const UserDirectory again = mergedBothWays(promoted, deleted);
     QCOMPARE(again.user(ann)->rights.role, UserRole::Reader);
+    QVERIFY(again.wasDeleted(ann) && !again.wasDeleted(u"bob"_s));
     QVERIFY(again.tokens().empty() && again.user(ann)->passwordHash.isEmpty());
 }
 

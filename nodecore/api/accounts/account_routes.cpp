@@ -29,6 +29,12 @@ AccountChange::AccountChange(AccessControl& access, const ApiRequest& request, c
 void AccountChange::store(std::function<Result<QJsonObject>(UserDirectory&)> apply,
                           const QJsonObject& details) const
 {
+    // Otherwise anybody could leave an admin behind for the day when the cluster is closed.
+    if (!m_access.options().isClosed)
+        return m_reply.fail(
+            Error{ErrorCode::Conflict,
+                  QStringLiteral("This node has no TLS, so everybody may do everything, and users cannot be "
+                                 "changed. Start it with --tls-cert, --tls-key and --tls-ca first.")});
     const bool isAdmin = m_client->rights.permits(Permission::Administer);
     if (m_access.directory().queuedChanges() >= (isAdmin ? mostQueuedForAdmins : mostQueuedForUsers))
         return m_reply.fail(
