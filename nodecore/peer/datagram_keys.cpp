@@ -63,6 +63,13 @@ void DatagramKeys::end(DatagramSessionId id, Time now)
     m_inUse.removeIf([this](const auto& entry) { return !m_sessions.contains(entry.value()); });
 }
 
+void DatagramKeys::forgetEnded(NodeId member)
+{
+    std::erase_if(m_sessions, [member](const auto& entry) {
+        return entry.second.member == member && entry.second.ended;
+    });
+}
+
 void DatagramKeys::forgetOldest(NodeId member)
 {
     std::multimap<Time, DatagramSessionId> ended;

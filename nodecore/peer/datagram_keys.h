@@ -48,6 +48,8 @@ public:
     void use(DatagramSessionId id);
     // The connection has ended. Ignores unknown sessions, as use() does.
     void end(DatagramSessionId id, Time now);
+    // Forgets the member's ended sessions at once: its certificate no longer counts.
+    void forgetEnded(NodeId member);
 
     // Returns nothing if there is no session with the member.
     std::optional<QByteArray> seal(NodeId to, QByteArrayView content, Time now);

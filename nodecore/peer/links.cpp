@@ -382,6 +382,8 @@ void PeerLinks::remove(PeerLink& link, const QString& why)
     link.deleteLater();
     if (isClosed())
         m_options.datagramKeys->end(link.datagramSession, std::chrono::steady_clock::now());
+    if (isClosed() && link.datagramSession != DatagramSessionId{} && !link.remoteCertificate())
+        m_options.datagramKeys->forgetEnded(link.peer.node);
     const bool wasUp = m_up.value(link.peer.node) == &link;
     if (wasUp)
         m_up.remove(link.peer.node);

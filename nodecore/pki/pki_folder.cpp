@@ -89,8 +89,8 @@ Result<PkiFolder::Entry> PkiFolder::issue(CertificateKind kind, const QString& n
         if (QFile::exists(file))
             return failure(
                 ErrorCode::Conflict,
-                u"%1 exists, and is unchanged. Renew it with \"ringctl pki renew\", or delete %2.crt "
-                "and %2.key to get a new key."_s.arg(file, name));
+                u"%1 exists, and is unchanged. Renew it with \"ringctl pki renew\", or free the name for a "
+                "new key with \"ringctl pki revoke\"."_s.arg(file));
     }
     const QStringList all = kind == CertificateKind::Node ? hostsOfNode(name, hosts) : QStringList();
     return sign({.kind = kind, .name = name, .hosts = all}, days).and_then([&](const CertifiedKey& made) {
@@ -114,6 +114,32 @@ Result<PkiFolder::Entry> PkiFolder::renew(const QString& name, const QStringList
     const QStringList all = hosts.isEmpty() ? was.hosts : hostsOfNode(was.name, hosts);
     return sign({.kind = was.kind, .name = was.name, .hosts = all, .key = *key}, days)
         .and_then([&](const CertifiedKey& made) { return storeCertificate(name, made.certificate); });
+}
+
+Result<PkiFolder::Entry> PkiFolder::revoke(const QString& name) const
+{
+    const auto found = judgeName(name).and_then([&] { return certificatesInFile(certificateFile(name)); });
+    if (!found)
+        return tl::make_unexpected(found.error());
+    const CertificateInfo& certificate = found->first();
+    const QString authority = certificateFile(authorityName);
+    const auto listed = readPemFile(authority).and_then([&](const QByteArray& text) {
+        const QByteArray line = revocationLine(certificate);
+        // In front, where RFC 7468 permits text.
+        return text.contains(line) ? Result<void>() : writeDurably(authority, line + text);
+    });
+    if (!listed)
+        return tl::make_unexpected(listed.error());
+    const QString kept =
+        u"revoked/%1-%2"_s.arg(name, QString::fromLatin1(certificate.fingerprint.first(4).toHex()));
+    const bool isMoved = m_folder.mkpath(u"revoked"_s) &&
+                         (!QFile::exists(keyFile(name)) || QFile::rename(keyFile(name), keyFile(kept))) &&
+                         QFile::rename(certificateFile(name), certificateFile(kept));
+    if (!isMoved)
+        return failure(ErrorCode::Unavailable,
+                       u"%1 now lists the key as revoked, but %2.crt and %2.key cannot be moved into the "
+                       "folder \"revoked\". Delete them."_s.arg(authority, name));
+    return Entry{certificateFile(kept), certificate};
 }
 
 // Sets the order's times. No certificate outlasts its authority.

@@ -37,6 +37,9 @@ public:
                                       int days) const;
     // Certifies the same key again, so that only one file changes. hosts: empty keeps the present ones.
     [[nodiscard]] Result<Entry> renew(const QString& name, const QStringList& hosts, int days) const;
+    // Lists the key as revoked in ca.crt, and moves certificate and key into the folder "revoked", so that
+    // nothing renews them and the name is free again. The entry names the moved certificate.
+    [[nodiscard]] Result<Entry> revoke(const QString& name) const;
 
 private:
     Result<CertifiedKey> sign(CertificateOrder order, int days) const;

@@ -74,8 +74,8 @@ public:
 
     // The other side's address; null if unknown.
     virtual QHostAddress remoteAddress() const = 0;
-    // Null if the other side has shown no certificate. Known once the first byte was read, and valid as long
-    // as the stream.
+    // Null if the other side has shown no certificate. Known once the first byte was read; null again once
+    // the certificate is revoked. Valid until the next read or write.
     virtual const RemoteCertificate* remoteCertificate() const { return nullptr; }
     // Returns sharedSecretBytes that only the two sides of this stream know, and that differ for each label
     // (RFC 5705). Available once the first byte was read; empty if the stream is not encrypted.

@@ -5,6 +5,7 @@
 
 #include <QFile>
 #include <QFileInfo>
+#include <QRegularExpression>
 
 namespace ringmaster {
 
@@ -43,6 +44,29 @@ Result<QList<CertificateInfo>> certificatesInFile(const QString& path)
     if (infos.isEmpty())
         return failure(ErrorCode::Malformed, u"%1 holds no intact certificate in PEM format."_s.arg(path));
     return infos;
+}
+
+QByteArray revocationLine(const CertificateInfo& certificate)
+{
+    return "revoked " + certificate.keyDigest.toHex() + ' ' + certificate.name.simplified().toUtf8() + '\n';
+}
+
+Result<QByteArrayList> revokedKeysInFile(const QString& path)
+{
+    static const QRegularExpression revocation(uR"(\Arevoked ([0-9a-fA-F]{64})( |\z))"_s);
+    const auto text = readPemFile(path);
+    if (!text)
+        return tl::make_unexpected(text.error());
+    QByteArrayList keys;
+    for (const QByteArray& raw : text->split('\n')) {
+        const QString line = QString::fromUtf8(raw).simplified();
+        if (const auto found = revocation.match(line); found.hasMatch())
+            keys += QByteArray::fromHex(found.captured(1).toLatin1());
+        else if (line.startsWith("revoked "_L1, Qt::CaseInsensitive))
+            return failure(ErrorCode::Malformed,
+                           u"%1 has a damaged line about a revoked key: %2"_s.arg(path, line.left(100)));
+    }
+    return keys;
 }
 
 QString certificateTimeText(const QDateTime& time)

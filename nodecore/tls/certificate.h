@@ -21,11 +21,18 @@ struct CertificateInfo {
     QDateTime validFrom;
     QDateTime expires;
     QByteArray fingerprint; // SHA-256
+    QByteArray keyDigest;   // SHA-256 of the public key, which a renewal keeps
 };
 
 // Returns the certificates in a PEM file, in order; at least one. Verifies nothing. Returns Malformed, with
 // the path, if the file cannot be read or holds no certificate.
 [[nodiscard]] Result<QList<CertificateInfo>> certificatesInFile(const QString& path);
+
+// The file of the authorities also lists the revoked keys, outside its PEM blocks: one line "revoked HEX
+// NAME" for each. HEX is the keyDigest; NAME is for people.
+QByteArray revocationLine(const CertificateInfo& certificate);
+// Returns the digests of the revoked keys. Returns Malformed, with the path, if a line is damaged.
+[[nodiscard]] Result<QByteArrayList> revokedKeysInFile(const QString& path);
 
 // Returns the content of a regular file of at most 1 MiB, or Malformed with the path and the reason.
 [[nodiscard]] Result<QByteArray> readPemFile(const QString& path);

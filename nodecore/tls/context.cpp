@@ -78,6 +78,18 @@ int selectProtocol(SSL* session, const unsigned char** selected, unsigned char* 
     return SSL_TLSEXT_ERR_ALERT_FATAL;
 }
 
+// Verifies the other side's chain. revokedKeys: a QByteArrayList.
+int verifyUnlessRevoked(X509_STORE_CTX* check, void* revokedKeys)
+{
+    if (X509_verify_cert(check) != 1)
+        return 0;
+    const QByteArray key = openssl::keyDigestOf(*X509_STORE_CTX_get0_cert(check));
+    if (!static_cast<const QByteArrayList*>(revokedKeys)->contains(key))
+        return 1;
+    X509_STORE_CTX_set_error(check, X509_V_ERR_CERT_REVOKED);
+    return 0;
+}
+
 bool install(SSL_CTX* context, const Certificates& chain, EVP_PKEY& key, const Certificates& authorities)
 {
     bool isInstalled = context && setProtocol(context) &&
@@ -122,7 +134,7 @@ Result<QDateTime> verifyOwn(SSL_CTX* context, const Certificates& chain, const T
     const Owned<STACK_OF(X509)> sent(sk_X509_new_null());
     for (const auto& certificate : chain)
         sk_X509_push(sent.get(), certificate.get());
-    QDateTime expires = openssl::describe(*chain.front()).expires;
+    QDateTime expires = openssl::expiryOf(*chain.front());
     for (const int purpose : {X509_PURPOSE_SSL_SERVER, X509_PURPOSE_SSL_CLIENT}) {
         const Owned<X509_STORE_CTX> check(X509_STORE_CTX_new());
         X509_STORE_CTX_init(check.get(), SSL_CTX_get_cert_store(context), chain.front().get(), sent.get());
@@ -136,7 +148,7 @@ Result<QDateTime> verifyOwn(SSL_CTX* context, const Certificates& chain, const T
         }
         const STACK_OF(X509)* verified = X509_STORE_CTX_get0_chain(check.get());
         for (int i = 0; i < sk_X509_num(verified); ++i)
-            expires = std::min(expires, openssl::describe(*sk_X509_value(verified, i)).expires);
+            expires = std::min(expires, openssl::expiryOf(*sk_X509_value(verified, i)));
     }
     return expires;
 }
@@ -169,6 +181,12 @@ Result<std::shared_ptr<const TlsContext>> TlsContext::load(const TlsFiles& files
     const CertificateInfo own = openssl::describe(*chain->front());
     if (const auto judged = judgeOwn(own, files.certificate, nodeName); !judged)
         return tl::make_unexpected(judged.error());
+    const auto revoked = revokedKeysInFile(files.authority);
+    if (!revoked)
+        return tl::make_unexpected(revoked.error());
+    if (revoked->contains(own.keyDigest))
+        return unfit(u"%1 says that the key in %2 is revoked. Make a new one with \"ringctl pki issue DIR "
+                     "--node %3\"."_s.arg(files.authority, files.key, nodeName));
 
     std::shared_ptr<TlsContext> made(new TlsContext);
     if (!install(made->m_context, *chain, **key, *authorities))
@@ -178,6 +196,8 @@ Result<std::shared_ptr<const TlsContext>> TlsContext::load(const TlsFiles& files
         return tl::make_unexpected(expires.error());
     made->m_certificate = own;
     made->m_expires = *expires;
+    made->m_revokedKeys = *revoked;
+    SSL_CTX_set_cert_verify_callback(made->m_context, verifyUnlessRevoked, &made->m_revokedKeys);
     return made;
 }
 
@@ -196,7 +216,7 @@ bool TlsContext::trusts(const SSL& session) const
                             SSL_get_peer_cert_chain(&session)) != 1)
         return false;
     X509_STORE_CTX_set_flags(check.get(), X509_V_FLAG_NO_CHECK_TIME);
-    return X509_verify_cert(check.get()) == 1;
+    return X509_verify_cert(check.get()) == 1 && !m_revokedKeys.contains(openssl::keyDigestOf(*remote));
 }
 
 } // namespace ringmaster

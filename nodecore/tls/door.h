@@ -39,7 +39,7 @@ public:
 
     const TlsDoorRules& rules() const { return m_rules; }
     // New streams use this context. An open stream breaks at its next read or write if the context no longer
-    // trusts the authority of the other side.
+    // trusts the other side.
     void setContext(std::shared_ptr<const TlsContext> context) { m_context = std::move(context); }
 
 private:

@@ -76,11 +76,13 @@ void TlsIdentity::reload()
     m_context = std::move(*context);
     for (const auto& door : m_doors)
         door->setContext(m_context);
-    m_log.write({Severity::Info,
-                 "tls-reloaded",
-                 QStringLiteral("loaded the TLS files again; the certificate is valid until {expires}"),
-                 {{"expires", certificateTimeText(m_context->expires())}},
-                 subject});
+    m_log.write(
+        {Severity::Info,
+         "tls-reloaded",
+         QStringLiteral("loaded the TLS files again; the certificate is valid until {expires}; "
+                        "revoked keys: {revoked}"),
+         {{"expires", certificateTimeText(m_context->expires())}, {"revoked", m_context->revokedKeyCount()}},
+         subject});
 }
 
 } // namespace ringmaster

@@ -113,6 +113,18 @@ QByteArray pemOf(EVP_PKEY& key)
     return contentOf(*memory);
 }
 
+QByteArray keyDigestOf(const X509& certificate)
+{
+    QByteArray digest(SHA256_DIGEST_LENGTH, '\0');
+    X509_pubkey_digest(&certificate, EVP_sha256(), reinterpret_cast<unsigned char*>(digest.data()), nullptr);
+    return digest;
+}
+
+QDateTime expiryOf(const X509& certificate)
+{
+    return timeOf(X509_get0_notAfter(&certificate));
+}
+
 QString commonNameOf(const X509_NAME& name)
 {
     const int index = X509_NAME_get_index_by_NID(&name, NID_commonName, -1);
@@ -136,8 +148,9 @@ CertificateInfo describe(X509& certificate)
             .issuer = commonNameOf(*X509_get_issuer_name(&certificate)),
             .hosts = hostsOf(certificate),
             .validFrom = timeOf(X509_get0_notBefore(&certificate)),
-            .expires = timeOf(X509_get0_notAfter(&certificate)),
-            .fingerprint = fingerprintOf(certificate)};
+            .expires = expiryOf(certificate),
+            .fingerprint = fingerprintOf(certificate),
+            .keyDigest = keyDigestOf(certificate)};
 }
 
 } // namespace ringmaster::openssl

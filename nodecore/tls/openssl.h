@@ -35,6 +35,8 @@ QByteArray pemOf(X509& certificate);
 QByteArray pemOf(EVP_PKEY& key);
 
 CertificateInfo describe(X509& certificate);
+QByteArray keyDigestOf(const X509& certificate);
+QDateTime expiryOf(const X509& certificate);
 // Returns the common name; empty if there is none or more than one.
 QString commonNameOf(const X509_NAME& name);
 // Returns true if the extended key usage names serverAuth. A certificate without that extension is no node's.

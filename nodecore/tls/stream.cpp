@@ -52,14 +52,18 @@ TlsStream::~TlsStream()
     SSL_free(m_session);
 }
 
-// Returns true if the stream is open, and the door's present authorities trust the other side.
+// Returns true if the stream is open, and the certificate of the other side still counts.
 bool TlsStream::isUsable()
 {
     if (m_stage == Stage::Open && m_context != m_door->m_context) {
         m_context = m_door->m_context;
-        if (!m_context->trusts(*m_session))
-            fail(QStringLiteral("the authority of its certificate is no longer trusted"));
+        if (!m_context->trusts(*m_session)) {
+            m_remote.reset();
+            fail(QStringLiteral("its key is revoked, or its authority is no longer trusted"));
+        }
     }
+    if (m_clientExpires && QDateTime::currentSecsSinceEpoch() > *m_clientExpires)
+        fail(QStringLiteral("its certificate has expired"));
     return m_stage == Stage::Open;
 }
 
@@ -203,7 +207,8 @@ void TlsStream::streamReadable()
         discardInput();
     else if (m_stage != Stage::Handshake && user())
         user()->streamReadable();
-    else if (m_stage == Stage::Handshake && m_door->takeHandshakeStep())
+    // Only accepted connections wait for their turn, so strangers cannot delay this node's own dialling.
+    else if (m_stage == Stage::Handshake && (!m_placeInDoor || m_door->takeHandshakeStep()))
         continueHandshake(); // otherwise the carrier calls again in the next turn
 }
 

@@ -70,6 +70,7 @@ private:
     Stage m_stage = Stage::Handshake;
     std::optional<std::list<TlsStream*>::iterator> m_placeInDoor;
     std::optional<RemoteCertificate> m_remote;
+    std::optional<qint64> m_clientExpires; // of a client's certificate, in seconds since 1970
     QString m_problem;
     qsizetype m_unconfirmed = 0; // the user's bytes that are encrypted, but not reported as accepted yet
     bool m_isBlocked = false;

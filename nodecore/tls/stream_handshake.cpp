@@ -26,6 +26,8 @@ QString verdictText(long verdict)
     switch (verdict) {
     case X509_V_ERR_CERT_HAS_EXPIRED:
         return u"its certificate has expired"_s;
+    case X509_V_ERR_CERT_REVOKED:
+        return u"its key is revoked"_s;
     case X509_V_ERR_INVALID_PURPOSE:
         return u"its certificate is not that of a node"_s;
     case X509_V_ERR_UNABLE_TO_GET_ISSUER_CERT_LOCALLY:
@@ -48,6 +50,8 @@ QString reasonText(int reason)
         return u"it does not trust the authority of this node's certificate"_s;
     case SSL_R_SSLV3_ALERT_CERTIFICATE_EXPIRED:
         return u"it says that this node's certificate has expired"_s;
+    case SSL_R_SSLV3_ALERT_CERTIFICATE_REVOKED:
+        return u"it says that this node's key is revoked"_s;
     default:
         return u"TLS failed: %1"_s.arg(openssl::takeError());
     }
@@ -95,9 +99,12 @@ void TlsStream::continueHandshake()
 
 void TlsStream::finishHandshake()
 {
-    if (X509* certificate = SSL_get0_peer_certificate(m_session))
+    if (X509* certificate = SSL_get0_peer_certificate(m_session)) {
         m_remote = {openssl::commonNameOf(*X509_get_subject_name(certificate)),
                     openssl::isOfNode(*certificate)};
+        if (m_door->rules().admits == TlsDoorRules::Admits::Anybody)
+            m_clientExpires = openssl::expiryOf(*certificate).toSecsSinceEpoch();
+    }
     m_stage = Stage::Open;
     m_hasBuffered = SSL_has_pending(m_session) == 1;
     endHandshake();

@@ -157,6 +157,24 @@ private Q_SLOTS:
         QVERIFY(shown.expiryDate() > QDateTime::currentDateTimeUtc().addDays(300));
         QVERIFY(shown.subjectAlternativeNames().values().contains(u"db1.example.org"_s));
     }
+
+    void aRevokedKeyIsShutOutAndItsNameIsFree()
+    {
+        RingnodeProcess node(closedNodeArguments());
+        QVERIFY(node.waitUntilServing());
+        const quint16 http = portOf(node, u"http"_s);
+        const auto thief = asRoot(http);
+        QCOMPARE(pki(u"renew"_s, u"root"_s).exitCode, 0); // the thief has the earlier certificate
+        QCOMPARE(pki(u"revoke"_s, u"root"_s).exitCode, 0);
+        QCOMPARE(pki(u"revoke"_s, u"root"_s).exitCode, 2);
+        QVERIFY(node.waitForLog(u"revoked keys: 1"_s));
+        QCOMPARE(answerTo(*thief, httpRequest("GET /api/v1/whoami")), "");
+        QCOMPARE(pki(u"issue"_s, u"--user root"_s).exitCode, 0);
+        QVERIFY(answerTo(*asRoot(http), httpRequest("GET /api/v1/whoami")).contains("admin"));
+
+        TestPki::write(file("ca.crt"), "revoked 12ab n2\n" + readPemFile(file("ca.crt")).value());
+        QVERIFY(node.waitForLog(u"damaged line about a revoked key"_s));
+    }
 };
 
 QTEST_GUILESS_MAIN(CertificatesTest)

@@ -251,6 +251,10 @@ private Q_SLOTS:
         QTRY_VERIFY_WITH_TIMEOUT(
             n1.recorder.isLinkedWith(n2.recorder) && n2.recorder.isLinkedWith(n1.recorder), patienceMs);
         QVERIFY(reaches(n1, n2) && reaches(n2, n1));
+        n1.recorder.transport.setOffer(ProtocolOffer().withVersionInUse(protocolVersion - 1));
+        QTRY_COMPARE_WITH_TIMEOUT(n2.recorder.transport.termsWith(n1.recorder.self.node).version,
+                                  protocolVersion - 1, patienceMs);
+        QCOMPARE(n2.recorder.receivedCount + n2.recorder.downs, 0);
         n2.recorder.transport.attach(nullptr);
         QTRY_COMPARE_WITH_TIMEOUT(n1.recorder.transport.linkCount(), 0, patienceMs);
         QVERIFY(reaches(n1, n2) && reaches(n2, n1));

@@ -28,11 +28,23 @@ public:
     TlsFiles node(const QString& name, QStringList hosts = {}, int days = 100) const
     {
         hosts += {QStringLiteral("localhost"), QStringLiteral("127.0.0.1"), QStringLiteral("::1")};
-        return issue(CertificateKind::Node, name, hosts, days);
+        return issue(CertificateKind::Node, name, hosts, inDays(days));
     }
     TlsFiles user(const QString& name, int days = 100) const
     {
-        return issue(CertificateKind::User, name, {}, days);
+        return issue(CertificateKind::User, name, {}, inDays(days));
+    }
+
+    // Returns the certificate of a user that expires at this time.
+    TlsFiles userUntil(const QString& name, const QDateTime& expires) const
+    {
+        return issue(CertificateKind::User, name, {}, expires);
+    }
+
+    void revoke(const TlsFiles& files) const
+    {
+        write(authorityFile(), revocationLine(orDie(certificatesInFile(files.certificate)).first()) +
+                                   orDie(readPemFile(authorityFile())));
     }
 
     // Returns the options of ringnode for these files.
@@ -72,13 +84,12 @@ private:
         return std::move(*result);
     }
 
-    TlsFiles issue(CertificateKind kind, const QString& name, const QStringList& hosts, int days) const
+    TlsFiles issue(CertificateKind kind, const QString& name, const QStringList& hosts,
+                   const QDateTime& expires) const
     {
-        const CertifiedKey made = orDie(issueCertificate(m_authority, {.kind = kind,
-                                                                       .name = name,
-                                                                       .hosts = hosts,
-                                                                       .validFrom = inDays(-500),
-                                                                       .expires = inDays(days)}));
+        const CertifiedKey made = orDie(issueCertificate(
+            m_authority,
+            {.kind = kind, .name = name, .hosts = hosts, .validFrom = inDays(-500), .expires = expires}));
         const QString stem = m_folder.filePath(nameOf(kind) + QLatin1Char('-') + name);
         const TlsFiles files{stem + QStringLiteral(".crt"), stem + QStringLiteral(".key"), authorityFile()};
         write(files.certificate, made.certificate);

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// pki init, issue, renew, show: a cluster's certificate authority. These commands ask no node.
+// pki init, issue, renew, revoke, show: a cluster's certificate authority. These commands ask no node.
 #include "app/ringctl/parts/command.h"
 #include "app/ringctl/parts/output.h"
 #include "nodecore/pki/pki_folder.h"
@@ -136,6 +136,18 @@ ExitCode renewSome(const Invocation& in)
         "it within seconds, without a restart."_s);
 }
 
+ExitCode revokeOne(const Invocation& in)
+{
+    const PkiFolder folder(in.arguments[0]);
+    const auto revoked = folder.revoke(in.arguments[1]);
+    if (!revoked)
+        return fail(revoked.error(), in.json);
+    return report(
+        in, {*revoked},
+        u"The key still works until you copy %1 over the --tls-ca file of EVERY node. Each node "
+        "loads it within seconds, and ends the key's connections."_s.arg(folder.certificateFile(u"ca"_s)));
+}
+
 ExitCode showCertificates(const Invocation& in)
 {
     const QString path = in.arguments[0];
@@ -203,10 +215,20 @@ QList<Command> pkiCommands()
          .summary = u"Renew one certificate, or all of them."_s,
          .help =
              u"Replaces NAME.crt in DIR by a certificate for the same key, name and hosts. A running node "
-             "loads its changed file by itself."_s,
+             "loads its changed file by itself, but answers to a new --host only after its next start."_s,
          .options = {hosts, days},
          .run = renewSome,
          .optionalCount = 1,
+         .asksNodes = false},
+        {.name = u"pki revoke"_s,
+         .arguments = u"DIR NAME"_s,
+         .argumentCount = 2,
+         .summary = u"Shut out the key of a node or a user, for example after a theft."_s,
+         .help = u"Lists the key as revoked in DIR/ca.crt; copy that file to every node. This ends all "
+                 "certificates of the key, also earlier ones. NAME.crt and NAME.key move to DIR/revoked, and "
+                 "\"ringctl pki issue\" can make new ones."_s,
+         .options = {},
+         .run = revokeOne,
          .asksNodes = false},
         {.name = u"pki show"_s,
          .arguments = u"DIR|FILE"_s,
