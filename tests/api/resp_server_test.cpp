@@ -25,7 +25,11 @@ public:
     }
     void put(PutRequest request, PutCallback done) override
     {
-        after(1, [this, request, done] { m_keys.put(request, done); });
+        after(1, [this, request, done] {
+            if (beforePut)
+                beforePut();
+            m_keys.put(request, done);
+        });
     }
     void placement(const Key& key, PlacementCallback done) override { m_keys.placement(key, done); }
     void keys(const ObjectCursor& from, const QByteArray& prefix, int limit, KeysCallback done) override
@@ -34,6 +38,8 @@ public:
     }
     const ClusterSecrets& secrets() const override { return m_keys.secrets(); }
     int mostReplicas() const override { return m_keys.mostReplicas(); }
+
+    std::function<void()> beforePut;
 
 private:
     void after(int turns, const std::function<void()>& call)
@@ -61,6 +67,7 @@ public:
             qFatal("The node does not serve.");
     }
     MemoryBudget& memory() { return m_fixture.server().clientMemory(); }
+    OverlappingKeys& keys() { return m_keys; }
     quint16 httpPort() const { return m_fixture.port(); }
 
 private:
@@ -132,6 +139,7 @@ private Q_SLOTS:
     void requestsOfBrowsersAreNotObeyed();
     void aClientThatEndsItsSideGetsItsReplies();
     void manySmallKeysCountAsMemory();
+    void aCommandThatWaitsCountsAsMemory();
     void aCommandStopsWithItsConnection();
     void bytesAreTheSameInBothApis();
 };
@@ -321,6 +329,17 @@ void RespServerTest::manySmallKeysCountAsMemory()
     QVERIFY(client.ask("MGET" + QByteArray(" k").repeated(1000) + "\r\n").startsWith("-BUSY"));
     QCOMPARE(client.ask(setCommand("k", QByteArray(30'000, 'v'))), QByteArray("+OK\r\n"));
     QVERIFY(client.ask("MGET k k\r\n", "at once\r\n").endsWith("use fewer keys at once\r\n"));
+}
+
+void RespServerTest::aCommandThatWaitsCountsAsMemory()
+{
+    RespNode node;
+    QList<qint64> held;
+    node.keys().beforePut = [&] { held += node.memory().held(); };
+    RespClient client(node);
+    const QByteArray replies = "+OK\r\n+OK\r\n";
+    QCOMPARE(client.ask(setCommand("k", "v") + setCommand("k", QByteArray(8000, 'v')), replies), replies);
+    QVERIFY(held.value(0) > 8000);
 }
 
 void RespServerTest::aCommandStopsWithItsConnection()

@@ -15,6 +15,14 @@ constexpr qsizetype maxReplyBytes = 16 * 1024 * 1024; // that wait for an earlie
 constexpr qsizetype bytesPerWord = 200;               // for the lists that hold a word, and its result
 constexpr qsizetype maxStrangerBytes = 16 * 1024;     // of a command before AUTH
 
+qsizetype memoryOfWords(const std::vector<QByteArray>& words)
+{
+    qsizetype bytes = 0;
+    for (const QByteArray& word : words)
+        bytes += bytesPerWord + word.size();
+    return bytes;
+}
+
 } // namespace
 
 RespConnection::RespConnection(RespServer& server, std::unique_ptr<ByteStream> stream, quint64 id)
@@ -32,6 +40,12 @@ bool RespConnection::isBusy() const
 {
     return m_login.isWaiting() || m_replies.size() >= static_cast<size_t>(m_server.options().maxCalls) ||
            m_replyBytes >= maxReplyBytes || (m_waiting && !mayBegin(*m_waiting));
+}
+
+qint64 RespConnection::heldBytes() const
+{
+    return m_reader.heldBytes() + m_replyBytes + (m_waiting ? m_waiting->bytes : 0) +
+           (m_unidentified ? memoryOfWords(m_unidentified->words) : 0);
 }
 
 bool RespConnection::takeRequest(QByteArrayView& from)
@@ -102,8 +116,7 @@ void RespConnection::handle(RespCommand received)
         if (const auto refusal = keys.refusalOf(key, spec->isWrite ? UserRole::Writer : UserRole::Reader))
             return answerAtOnce(respErrorOf(*refusal));
     }
-    for (const QByteArray& word : command.words)
-        command.bytes += bytesPerWord + word.size();
+    command.bytes = memoryOfWords(command.words);
     if (mayBegin(command))
         begin(std::move(command));
     else

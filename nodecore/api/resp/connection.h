@@ -38,7 +38,7 @@ private:
     bool takeRequest(QByteArrayView& from) override;
     bool isInRequest() const override { return m_reader.isInCommand(); }
     bool isBusy() const override;
-    qint64 heldBytes() const override { return m_reader.heldBytes() + m_replyBytes; }
+    qint64 heldBytes() const override;
 
     void handle(RespCommand received);
     bool mayBegin(const Command& command) const;
