@@ -43,13 +43,18 @@ void append(Routes& to, Routes group)
     std::move(group.begin(), group.end(), std::back_inserter(to));
 }
 
+HostPolicy::Scheme schemeOf(const HttpServerOptions& options)
+{
+    return options.security && options.security().tls ? HostPolicy::Scheme::Https : HostPolicy::Scheme::Http;
+}
+
 // Sorted by frequency of use.
 RouteFamily nativeApi(Node& node, const OutsideSource& outside, const HttpServerOptions& options)
 {
     Routes routes = keyRoutes(node, node, node);
     append(routes, batchRoutes(node, node, node));
     append(routes, clusterRoutes(node));
-    append(routes, healthRoutes(node, outside));
+    append(routes, healthRoutes(node, outside, schemeOf(options)));
     append(routes, traceRoutes(node, node, options.clock));
     append(routes, repairRoutes(node, node));
     append(routes, ownDataRoutes(node, node));
@@ -63,7 +68,7 @@ RouteFamily nativeApi(Node& node, const OutsideSource& outside, const HttpServer
         append(routes, userRoutes(*options.access));
         append(routes, tokenRoutes(*options.access));
     }
-    append(routes, frontRoutes(node));
+    append(routes, frontRoutes(node, schemeOf(options)));
     return {.routes = std::move(routes)};
 }
 
@@ -196,10 +201,8 @@ Result<void> HttpServer::Impl::listen(const QString& text)
     if (!address)
         return tl::make_unexpected(address.error());
 
-    const bool hasTls = m_options.security && m_options.security().tls;
-    const auto scheme = hasTls ? HostPolicy::Scheme::Https : HostPolicy::Scheme::Http;
-    auto listener = std::make_unique<HttpListener>(listenerOptions(),
-                                                   HostPolicy(where->host, m_options.allowedHosts, scheme));
+    auto listener = std::make_unique<HttpListener>(
+        listenerOptions(), HostPolicy(where->host, m_options.allowedHosts, schemeOf(m_options)));
     if (!listener->listen(*address, where->port)) {
         return failure(
             ErrorCode::Unavailable,

@@ -56,25 +56,33 @@ HttpAnswer webPage()
 
 // Returns the web page, which says nothing about the node, to browsers, and some lines of text to all other
 // clients.
-void answerFrontPage(const NodeNames& names, const ApiRequest& request, const HttpReply& reply)
+void answerFrontPage(const NodeNames& names, HostPolicy::Scheme scheme, const ApiRequest& request,
+                     const HttpReply& reply)
 {
     if (namesMediaType(request.http.field("Accept").value_or(QByteArrayView()), "text/html"))
         return reply.send(webPage());
     if (const auto refusal = request.principal->refusalOf(Permission::Identified))
         return reply.fail({refusal->word, refusal->message});
     const NodeConfig& config = names.config();
-    const QString text =
-        QStringLiteral("Ringmaster node %1 of the cluster %2.\n\n"
-                       "Write:  curl -X PUT --data-binary hello http://%3/api/v1/kv/greeting\n"
-                       "Read:   curl http://%3/api/v1/kv/greeting\n"
-                       "Look:   curl http://%3/api/v1/members\n")
-            .arg(config.name, config.cluster, config.httpAddress);
+    QString text = QStringLiteral("Ringmaster node %1 of the cluster %2.\n\n"
+                                  "Write:  curl -X PUT --data-binary hello %3/api/v1/kv/greeting\n"
+                                  "Read:   curl %3/api/v1/kv/greeting\n"
+                                  "Look:   curl %3/api/v1/members\n")
+                       .arg(config.name, config.cluster, urlOfNode(config, scheme));
+    if (scheme == HostPolicy::Scheme::Https)
+        text += QStringLiteral("Add to each: --cacert ca.crt, and --user NAME or --oauth2-bearer TOKEN\n");
     reply.send({.contentType = "text/plain; charset=utf-8",
                 .body = text.toUtf8(),
                 .moreFields = "Vary: Accept\r\n"});
 }
 
 } // namespace
+
+QString urlOfNode(const NodeConfig& config, HostPolicy::Scheme scheme)
+{
+    return QLatin1StringView(scheme == HostPolicy::Scheme::Https ? "https://" : "http://") +
+           config.httpAddress;
+}
 
 std::optional<HttpRefusal> judgeEventHandshake(const HttpRequest& request)
 {
@@ -86,7 +94,7 @@ std::optional<HttpRefusal> judgeEventHandshake(const HttpRequest& request)
     return isWhole ? std::nullopt : std::optional(badHandshake());
 }
 
-Routes frontRoutes(const NodeNames& names)
+Routes frontRoutes(const NodeNames& names, HostPolicy::Scheme scheme)
 {
     return {
         {.path = "/api/v1/events",
@@ -95,8 +103,9 @@ Routes frontRoutes(const NodeNames& names)
          .takesWebSocket = true},
         {.path = "/",
          .permission = Permission::None,
-         .handler = [&names](const ApiRequest& request,
-                             const HttpReply& reply) { answerFrontPage(names, request, reply); },
+         .handler = [&names,
+                     scheme](const ApiRequest& request,
+                             const HttpReply& reply) { answerFrontPage(names, scheme, request, reply); },
          .speaksToStrangers = true},
     };
 }

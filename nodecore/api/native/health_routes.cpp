@@ -13,9 +13,10 @@ namespace {
 struct HealthPorts {
     NodeHealth& node;
     OutsideSource outside;
+    HostPolicy::Scheme scheme;
 };
 
-QString howToServe(const NodeHealth& node)
+QString howToServe(const NodeHealth& node, HostPolicy::Scheme scheme)
 {
     const NodeConfig& config = node.config();
     if (const auto why = node.whyNotToAcknowledge(); why && node.state() == MemberState::Ready)
@@ -23,7 +24,7 @@ QString howToServe(const NodeHealth& node)
     if (const QString why = node.waitsBecause(); !why.isEmpty())
         return why;
     const QString join =
-        QStringLiteral("ringctl --url http://%1 cluster join %2").arg(config.httpAddress, config.name);
+        QStringLiteral("ringctl --url %1 cluster join %2").arg(urlOfNode(config, scheme), config.name);
     switch (node.state()) {
     case MemberState::Standby:
         return QStringLiteral(
@@ -47,7 +48,7 @@ QString howToServe(const NodeHealth& node)
     }
 }
 
-QString whyNotServing(const NodeHealth& node)
+QString whyNotServing(const NodeHealth& node, HostPolicy::Scheme scheme)
 {
     const StoreHealth storage = node.stats().storage;
     if (storage.state == StoreHealth::State::Failed)
@@ -68,7 +69,7 @@ QString whyNotServing(const NodeHealth& node)
             .arg(NodeHealth::startupBound / std::chrono::seconds(1));
     }
     return QStringLiteral("The node is %1 and does not serve. %2")
-        .arg(nameOf(node.state()), howToServe(node));
+        .arg(nameOf(node.state()), howToServe(node, scheme));
 }
 
 void showStats(const HealthPorts& ports, ApiRequest&, const HttpReply& reply)
@@ -93,7 +94,7 @@ void showHealth(const HealthPorts& ports, ApiRequest& request, const HttpReply& 
     const NodeHealth& node = ports.node;
     const bool isServing = node.isServing();
     if (!isServing && request.wantsText)
-        return reply.fail(HttpRefusal{ErrorWord::Unavailable, whyNotServing(node)});
+        return reply.fail(HttpRefusal{ErrorWord::Unavailable, whyNotServing(node, ports.scheme)});
     JsonWriter json;
     if (isServing) {
         const Availability availability = node.availability();
@@ -109,7 +110,7 @@ void showHealth(const HealthPorts& ports, ApiRequest& request, const HttpReply& 
         if (storage.state != StoreHealth::State::Ok)
             json.textField(field::storage, storage.reason);
     } else {
-        beginError(json, ErrorWord::Unavailable, whyNotServing(node));
+        beginError(json, ErrorWord::Unavailable, whyNotServing(node, ports.scheme));
     }
     json.textField(field::node, node.config().name);
     json.textField(field::state, node.refusedByMembers() ? QString(refusedState) : nameOf(node.state()));
@@ -121,9 +122,9 @@ void showHealth(const HealthPorts& ports, ApiRequest& request, const HttpReply& 
 
 } // namespace
 
-Routes healthRoutes(NodeHealth& node, const OutsideSource& outside)
+Routes healthRoutes(NodeHealth& node, const OutsideSource& outside, HostPolicy::Scheme scheme)
 {
-    const HealthPorts ports{node, outside};
+    const HealthPorts ports{node, outside, scheme};
     return {
         {HttpMethod::Get, "/api/v1/stats", Permission::Read, handledBy(showStats, ports)},
         {.path = "/health",

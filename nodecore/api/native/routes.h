@@ -6,6 +6,7 @@
 #pragma once
 
 #include "nodecore/api/outside_stats.h"
+#include "nodecore/http/hosts.h"
 #include "nodecore/http/routing/route.h"
 #include "nodecore/node/services.h"
 
@@ -23,7 +24,8 @@ using OutsideSource = std::function<OutsideStats()>;
 Routes keyRoutes(KeyService& keys, const TraceService& traces, const NodeNames& names);
 Routes batchRoutes(KeyService& keys, const TraceService& traces, const NodeNames& names);
 Routes clusterRoutes(const ClusterSight& cluster);
-Routes healthRoutes(NodeHealth& node, const OutsideSource& outside); // /health, /metrics and the statistics
+// /health, /metrics and the statistics.
+Routes healthRoutes(NodeHealth& node, const OutsideSource& outside, HostPolicy::Scheme scheme);
 Routes traceRoutes(const TraceService& traces, const NodeNames& names, const Clock* clock); // may be null
 Routes repairRoutes(RepairService& repair, const NodeHealth& node);
 Routes ownDataRoutes(const OwnCopyService& copies, const ClusterSight& cluster);
@@ -31,7 +33,11 @@ Routes inspectionRoutes(const Inspector& inspector, const ClusterSight& cluster)
 Routes changeRoutes(RingChangeService& changes, const ClusterSight& cluster);
 Routes faultRoutes(FaultPort* faults, const ClusterSight& cluster); // null: fault injection is disabled
 Routes logRoutes(const RecentLog* log, const NodeNames& names);     // null: the node keeps no lines
-Routes frontRoutes(const NodeNames& names);                         // "/", and the path of the event stream
+Routes frontRoutes(const NodeNames& names,
+                   HostPolicy::Scheme scheme); // "/", and the path of the event stream
+
+// Returns the URL of this node for hints to people, such as "https://db1:8101".
+QString urlOfNode(const NodeConfig& config, HostPolicy::Scheme scheme);
 
 // Returns why this request must not open the event stream; nothing if it may.
 std::optional<HttpRefusal> judgeEventHandshake(const HttpRequest& request);
