@@ -1,12 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Who may do what on a closed node: every route of the real table, and the doors for Redis, Avro and events.
 #include "nodecore/access/directory_cache.h"
-#include "nodecore/api/dialects/bitacora/avro/call.h"
-#include "nodecore/api/dialects/bitacora/avro/datum.h"
-#include "nodecore/api/dialects/bitacora/avro/netty_frames.h"
-#include "tests/access/closed_cluster.h"
+#include "tests/access/door_requests.h"
 
 #include <QRegularExpression>
+
+#include <set>
 
 using namespace ringmaster;
 using namespace std::chrono_literals;
@@ -31,79 +30,13 @@ QByteArray probeOf(const RouteFigures& route, const QByteArray& fields)
     return requestText(route.method.toByteArray() + ' ' + path + "?probe=1", fields);
 }
 
-struct KeyRequest {
-    QByteArray line;
-    QByteArray body = {};
-};
-
-std::vector<KeyRequest> readsOf(const QByteArray& key)
-{
-    const QByteArray encoded = key.toPercentEncoding();
-    return {{"GET /api/v1/kv/" + encoded},
-            {"GET /api/v1/placement/" + encoded},
-            {"GET /api/v1/keys?prefix=" + encoded},
-            {"GET /node/read_key?key=" + encoded},
-            {"GET /v1/" + encoded},
-            {"GET /storage/" + key.toBase64().toPercentEncoding()},
-            {"POST /storage", R"({"key":")" + key.toBase64() + "\"}"},
-            {"GET /route?key=" + encoded},
-            {"GET /rpc?key=" + encoded}};
-}
-
-std::vector<KeyRequest> writesOf(const QByteArray& key)
-{
-    const QByteArray encoded = key.toPercentEncoding();
-    return {{"POST /v1/" + encoded, R"({"value":"v"})"},
-            {"PUT /api/v1/kv/" + encoded, "v"},
-            {"DELETE /api/v1/kv/" + encoded},
-            {"POST /node/write_key", "key=" + encoded + "&value=v"},
-            {"PUT /storage", R"({"key":")" + key.toBase64() + R"(","value":"Vg=="})"},
-            {"POST /route?val=v&key=" + encoded},
-            {"POST /rpc?value=v&key=" + encoded},
-            {"DELETE /rpc?key=" + encoded}};
-}
-
-// Sends the bytes, and returns what has come when `end` has, or the connection is closed.
-QByteArray converse(QTcpSocket& socket, const QByteArray& bytes, const QByteArray& end = "\r\n")
-{
-    socket.write(bytes);
-    QByteArray received;
-    (void)QTest::qWaitFor(
-        [&] {
-            received += socket.readAll();
-            return received.contains(end) || socket.state() == QAbstractSocket::UnconnectedState;
-        },
-        patience);
-    return received;
-}
-
-QByteArray firstAvroCall(const QByteArray& name, const QByteArrayList& arguments)
-{
-    AvroWriter call;
-    for (int hash = 0; hash < 2; ++hash) {
-        call.fixed(avroProtocolHash());
-        call.number(0);
-    }
-    call.emptyMap();
-    call.string(name);
-    for (const QByteArray& argument : arguments)
-        call.string(argument);
-    return nettyFrame(1, call.take());
-}
-
-QByteArray eventHandshake(const QByteArray& fields)
-{
-    return requestText("GET /api/v1/events", fields + "Connection: Upgrade\r\nUpgrade: websocket\r\n"
-                                                      "Sec-WebSocket-Version: 13\r\n"
-                                                      "Sec-WebSocket-Key: AAAAAAAAAAAAAAAAAAAAAA==\r\n");
-}
-
 } // namespace
 
 class MatrixTest : public QObject {
     Q_OBJECT
 private Q_SLOTS:
     void initTestCase();
+    void init() { m_kept.reset(); }
     void onlyTheseRoutesNeedLessThanARole();
     void everyRouteAnswersAsItsPermissionSays_data();
     void everyRouteAnswersAsItsPermissionSays();
@@ -118,6 +51,11 @@ private Q_SLOTS:
     void anonymousClientsGetTheirRole();
     void changesReachKeptConnectionsOfOtherNodes();
     void withoutAQuorumOnlyRootOutlastsTheGrace();
+    void anOpenNodeTakesNoUsers();
+    void certificatesEndWithTheirUser();
+    void certificatesExpireOnKeptConnections();
+    void aStolenServerIsShutOut();
+    void aClosedNodeDrains();
 
 private:
     std::unique_ptr<HttpRawClient> dial(const QByteArray& way, const QSslConfiguration& configuration);
@@ -125,6 +63,7 @@ private:
     RawAnswer call(const QByteArray& user, const KeyRequest& request);
 
     std::unique_ptr<ClosedCluster> m_cluster;
+    std::unique_ptr<TlsCaller> m_kept;         // call() shares one connection, which saves handshakes
     std::map<QByteArray, QByteArray> m_tokens; // by "ROLE", "ROLE expired token" and "ROLE revoked token"
 };
 
@@ -148,7 +87,13 @@ void MatrixTest::initTestCase()
 RawAnswer MatrixTest::call(const QByteArray& user, const KeyRequest& request)
 {
     const QByteArray type = request.body.startsWith('{') ? "Content-Type: application/json\r\n" : "";
-    return m_cluster->caller(bearer(m_tokens.at(user)) + type).call(request.line, request.body);
+    if (!m_kept)
+        m_kept.reset(new TlsCaller(m_cluster->caller()));
+    const RawAnswer answer =
+        m_kept->ask(requestText(request.line, bearer(m_tokens.at(user)) + type, request.body));
+    if (answer.has("Connection: close"))
+        m_kept.reset();
+    return answer;
 }
 
 std::unique_ptr<QTcpSocket> MatrixTest::dialAs(const QString& address, const char* user)
@@ -180,8 +125,11 @@ void MatrixTest::onlyTheseRoutesNeedLessThanARole()
              "DELETE /api/v1/kv/{key}, DELETE /rpc, DELETE /v1/{key}, POST /node/write_key, POST /route, "
              "POST /rpc, POST /v1/{key}, PUT /api/v1/kv/{key}, PUT /storage, PUT /storage/, PUT /v1/{key}");
     QCOMPARE(listed(Permission::Read), "POST /api/v1/cluster/plan, POST /v1/ring/add"); // they change nothing
-    QVERIFY(listed(Permission::Administer).contains("GET /api/v1/faults"));
-    QVERIFY(listed(Permission::Administer).contains("POST /api/v1/faults"));
+    const QByteArrayList ofAdmins = found[Permission::Administer];
+    for (const char* route : {"GET /api/v1/faults", "POST /api/v1/faults", "GET /api/v1/backup",
+                              "GET /api/v1/backup/hashes", "GET /api/v1/backup/sets", "POST /api/v1/restore",
+                              "POST /api/v1/restart", "POST /api/v1/cluster/finalize"})
+        QVERIFY2(ofAdmins.contains(route), route);
 }
 
 void MatrixTest::everyRouteAnswersAsItsPermissionSays_data()
@@ -228,7 +176,12 @@ void MatrixTest::everyRouteAnswersAsItsPermissionSays()
     const bool isRefused = way.endsWith(" token") || way == "unknown certificate";
     const qsizetype rank = roles.contains(user) ? roles.indexOf(user) : roles.indexOf("admin");
 
-    const std::vector<RouteFigures> routes = m_cluster->host().http().routes();
+    std::vector<RouteFigures> routes = m_cluster->host().http().routes();
+    // Each refusal costs a handshake. The admin's tokens try every route, the others one for each permission.
+    if (isRefused && user != "admin") {
+        std::set<Permission> seen;
+        std::erase_if(routes, [&seen](const auto& route) { return !seen.insert(route.permission).second; });
+    }
     const QSslConfiguration configuration = m_cluster->pki.clientConfiguration(files);
     // A refused credential ends its connection.
     std::vector<std::unique_ptr<HttpRawClient>> clients(isRefused ? routes.size() : 1);
@@ -399,6 +352,7 @@ void MatrixTest::foreignPagesNeedAnAllowedOrigin()
     QCOMPARE(m_cluster->caller().call("GET /api/v1/kv/a?token=" + m_tokens["admin"]).status, 401);
 
     const RawAnswer page = m_cluster->caller("Accept: text/html\r\n").call("GET /");
+    QVERIFY(m_cluster->caller(user).call("GET /").body.contains("curl https://"));
     QVERIFY(page.head.contains("script-src 'sha256-") && page.head.contains("frame-ancestors 'none'"));
 }
 
@@ -528,6 +482,88 @@ void MatrixTest::withoutAQuorumOnlyRootOutlastsTheGrace()
     QTRY_COMPARE_WITH_TIMEOUT(cluster.nodes[0]->logged(QStringLiteral("cannot read the users")), 1, patience);
     QCOMPARE(cluster.asRoot("GET /api/v1/ring").status, 200);
     QVERIFY(cluster.asRoot("DELETE /api/v1/users/ann").status >= 503);
+}
+
+void MatrixTest::anOpenNodeTakesNoUsers()
+{
+    HostedNode open(QStringLiteral("n1"));
+    QTRY_VERIFY_WITH_TIMEOUT(open.node().isServing(), patience);
+    HttpRawClient client(open.httpPort());
+    QCOMPARE(client.ask(requestText("PUT /api/v1/users/eve", {}, R"({"role":"admin"})")).status, 409);
+    QCOMPARE(client.ask(requestText("GET /api/v1/users")).body, R"({"users":[]})");
+}
+
+void MatrixTest::certificatesEndWithTheirUser()
+{
+    const QString address = m_cluster->host().redisAddress();
+    m_cluster->addUser("leaver", "reader");
+    const auto kept = dialAs(address, "leaver");
+    QCOMPARE(converse(*kept, "PING\r\n"), "+PONG\r\n");
+    QCOMPARE(m_cluster->asRoot("DELETE /api/v1/users/leaver").status, 200);
+    const QByteArray token = m_cluster->addUser("leaver", "admin");
+    QVERIFY(converse(*kept, "PING\r\n").startsWith("-NOAUTH An earlier user named leaver"));
+    QCOMPARE(converse(*kept, "AUTH " + token + "\r\n"), "+OK\r\n");
+}
+
+void MatrixTest::certificatesExpireOnKeptConnections()
+{
+    const TestPki& pki = m_cluster->pki;
+    // On a slow machine the certificate may expire before its handshake.
+    for (int seconds = 1; seconds < 60; seconds *= 2) {
+        const TlsFiles files =
+            pki.userUntil(QStringLiteral("root"), QDateTime::currentDateTimeUtc().addSecs(seconds));
+        TlsCaller root(m_cluster->host().httpAddress(), pki.clientConfiguration(files));
+        if (root.call("GET /api/v1/whoami").status != 200)
+            continue;
+        QTRY_VERIFY_WITH_TIMEOUT(root.hasEnded() || root.call("GET /api/v1/whoami").status == 0, patience);
+        QVERIFY(root.hasEnded());
+        return;
+    }
+    QFAIL("no certificate was accepted");
+}
+
+// The steps of app/README.md, while the thief keeps n3 running.
+void MatrixTest::aStolenServerIsShutOut()
+{
+    TlsFiles stolen;
+    ClosedCluster cluster(3, [&stolen](NodeHostOptions& options) { stolen = *options.tls; });
+    const QSslConfiguration thief = cluster.pki.clientConfiguration(stolen);
+    TlsCaller kept(cluster.host().httpAddress(), thief);
+    QCOMPARE(textIn(kept.call("GET /api/v1/whoami"), "role"), "admin");
+
+    cluster.pki.revoke(stolen); // n3 refuses the file, and goes on with the previous one
+    for (const size_t node : {0U, 1U}) {
+        HostedNode& honest = *cluster.nodes[node];
+        QTRY_VERIFY_WITH_TIMEOUT(honest.logged(QStringLiteral("revoked keys: 1")) > 0, patience);
+        QCOMPARE(TlsCaller(honest.host->httpAddress(), thief).call("GET /api/v1/whoami").status, 0);
+        QCOMPARE(converse(*dialTls(honest.host->redisAddress(), thief), "PING\r\n"), "");
+        QTRY_COMPARE_WITH_TIMEOUT(honest.host->linkCount(), 1, patience);
+    }
+    QCOMPARE(kept.call("GET /api/v1/whoami").status, 0);
+    const QByteArray removal = R"({"node":"n3","force":true})"; // two members are fewer than N
+    QVERIFY(QTest::qWaitFor(
+        [&] { return cluster.asRoot("POST /api/v1/cluster/remove", removal).status / 100 == 2; }, patience));
+    QTRY_COMPARE_WITH_TIMEOUT(cluster.host(1).node().ring().nodes().size(), 2U, patience);
+    QCOMPARE(cluster.host(2).linkCount(), 0);
+}
+
+void MatrixTest::aClosedNodeDrains()
+{
+    ClosedCluster cluster(1);
+    QTcpSocket stalled; // never begins its handshake
+    stalled.connectToHost(QHostAddress::LocalHost,
+                          cluster.host().redisAddress().section(u':', -1).toUShort());
+    const QByteArray user = bearer(cluster.addUser("ann", "writer"));
+    TlsCaller idle = cluster.caller(user);
+    QCOMPARE(idle.call("GET /api/v1/whoami").status, 200);
+    TlsCaller writer = cluster.caller();
+    const QByteArray begun = "Content-Length: 1\r\nExpect: 100-continue\r\n";
+    QCOMPARE(writer.ask(requestText("PUT /api/v1/kv/a", user + begun)).status, 100);
+    cluster.host().drain();
+    QCOMPARE(idle.call("GET /api/v1/whoami").status, 503);
+    QVERIFY(!cluster.host().isDrained());
+    QCOMPARE(writer.ask("v").status, 200);
+    QTRY_VERIFY_WITH_TIMEOUT(cluster.host().isDrained(), patience);
 }
 
 QTEST_GUILESS_MAIN(MatrixTest)
