@@ -119,7 +119,7 @@ QJsonObject StatusReport::json() const
                           {u"zone"_s, member.zone},
                           {u"capacity"_s, member.capacity},
                           {NodeSecurity::objectName, security.json(member.name)},
-                                   {u"keys"_s, member.keys},
+                          {u"keys"_s, member.keys},
                           {u"primary_slots"_s, member.primarySlots},
                           {u"version"_s, member.version}};
         addProtocols(entry, versions, member.name);

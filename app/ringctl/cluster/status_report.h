@@ -15,7 +15,7 @@ namespace ringmaster::ctl {
 struct StatusReport {
     ClusterSnapshot snapshot;
     Availability availability;
-    QList<ClientProgress> progress;               // from every node that answers
+    QList<ClientProgress> progress; // from every node that answers
     SecurityReport security = {};
     std::optional<ClusterVersions> versions = {}; // nothing from an older node
 
