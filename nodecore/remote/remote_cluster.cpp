@@ -186,8 +186,8 @@ QList<QUrl> RemoteCluster::urls() const
         if (state.stage != Stage::Serving)
             continue;
         urls.append(urlOfAddress(state.node.httpAddress()));
-        if (!state.found.authority
-                 .isEmpty()) // otherwise an earlier version has started the node, without TLS
+        // Earlier versions started nodes without TLS.
+        if (!state.found.authority.isEmpty())
             urls.last().setScheme(u"https"_s);
     }
     return urls;
@@ -281,10 +281,8 @@ QString RemoteCluster::foreignAuthority(const RemoteNodeState& state) const
         found.authority == m_authority.checksum())
         return {};
     return u"%1 on %2 trusts an authority that is not in %3. Copy the cluster's authority there from where "
-           u"the "
-           "cluster was first launched. If it is lost, delete %4/tls on the server, and likewise for all "
-           "other "
-           "nodes."_s.arg(state.node.name, state.node.server, authorityFolder(), state.node.folder);
+           "the cluster was first launched. If it is lost, delete %4/tls on the server, and likewise for "
+           "all other nodes."_s.arg(state.node.name, state.node.server, authorityFolder(), state.node.folder);
 }
 
 // Decides how a node goes on that starts or stops.
