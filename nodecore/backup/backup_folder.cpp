@@ -230,8 +230,11 @@ Result<void> BackupFolder::commit(const Manifest& manifest)
 Result<int> BackupFolder::prune(std::optional<int> keep)
 {
     QList<int> kept = numbers();
+    qsizetype outdated = keep ? kept.size() : 0;
+    for (int sound = 0; outdated > 0 && sound < *keep;)
+        sound += readManifest(manifestName(kept[--outdated])) ? 1 : 0;
     int removed = 0;
-    for (; keep && kept.size() > *keep; ++removed) {
+    for (; removed < outdated; ++removed) {
         if (const QString name = manifestName(kept.takeFirst()); !m_folder.remove(name))
             return failure(ErrorCode::Unavailable,
                            u"\"%1\" cannot be removed."_s.arg(m_folder.filePath(name)));

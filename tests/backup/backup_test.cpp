@@ -245,6 +245,17 @@ private Q_SLOTS:
             QVERIFY(!QFile::permissions(file.next()).testAnyFlags(others));
     }
 
+    void aDamagedBackupDoesNotCountAsKept()
+    {
+        SingleNode node;
+        node.overwrite("key", "1");
+        QVERIFY(backUp(node));
+        QVERIFY(backUp(node));
+        QVERIFY(QFile::resize(folder() + "/000002.manifest"_L1, 100));
+        QVERIFY(backUp(node, 2));
+        QCOMPARE(problem(1) + problem(3), QString());
+    }
+
     void anInterruptedBackupIsRefusedAndThenContinued()
     {
         SingleNode node;
