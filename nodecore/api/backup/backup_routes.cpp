@@ -143,19 +143,21 @@ Routes backupRoutes(const Inspector& inspector, const KeyService& keys, const No
     const BackupPorts ports{inspector, keys, node, maxBodyBytes};
     const ParameterRule stamp = bytesParameter(parameter::stamp);
     const ParameterRule segment = numberParameter(parameter::segment, 0, segmentCount - 1);
+    // The audit log gets the request for the stamp, with which a backup begins, but not its thousand pages.
     return {
         {HttpMethod::Get, "/api/v1/backup", Permission::Administer, handledBy(describeSource, ports)},
-        {HttpMethod::Get,
-         "/api/v1/backup/hashes",
-         Permission::Administer,
-         handledBy(listSlotHashes, ports),
-         {stamp, segment}},
-        {HttpMethod::Get,
-         "/api/v1/backup/sets",
-         Permission::Administer,
-         handledBy(listSets, ports),
-         {stamp, segment, bytesParameter(parameter::holding), bytesParameter(parameter::choice),
-          bytesParameter(parameter::cursor)}},
+        audited(RouteAudit::Never, {HttpMethod::Get,
+                                    "/api/v1/backup/hashes",
+                                    Permission::Administer,
+                                    handledBy(listSlotHashes, ports),
+                                    {stamp, segment}}),
+        audited(RouteAudit::WithKeys,
+                {HttpMethod::Get,
+                 "/api/v1/backup/sets",
+                 Permission::Administer,
+                 handledBy(listSets, ports),
+                 {stamp, segment, bytesParameter(parameter::holding), bytesParameter(parameter::choice),
+                  bytesParameter(parameter::cursor)}}),
     };
 }
 
