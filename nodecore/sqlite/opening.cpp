@@ -17,7 +17,10 @@ Result<void> makeFolder(const QString& directory)
     QStringList parents;
     for (QString folder = directory; !QFileInfo::exists(folder); folder = parents.last())
         parents.append(QFileInfo(folder).path());
-    if (!QDir().mkpath(directory)) {
+    // The folder will hold values, the cluster's secrets and the hashes of passwords.
+    const auto ownerOnly = QFile::ReadOwner | QFile::WriteOwner | QFile::ExeOwner;
+    const bool isNew = !parents.isEmpty();
+    if (!QDir().mkpath(directory) || (isNew && !QFile::setPermissions(directory, ownerOnly))) {
         return failure(ErrorCode::Unavailable,
                        QStringLiteral("The data folder \"%1\" cannot be created. Check that the path is a "
                                       "folder and that this user may write there, or choose another one.")
