@@ -175,6 +175,10 @@ void RespServerTest::commandsAnswerAsInRedis_data()
         "$2\r\nid\r\n:1\r\n$4\r\nmode\r\n$10\r\nstandalone\r\n$4\r\nrole\r\n$6\r\nmaster\r\n$"
         "7\r\nmodules\r\n*0\r\n"
         "_\r\n$2\r\nme\r\n");
+    const QByteArray refused =
+        "-ERR there are no transactions: nothing from MULTI to EXEC or DISCARD is carried out\r\n";
+    row("transaction", "MULTI\r\nSET m 1\r\nEXEC\r\nGET m\r\n",
+        (refused.repeated(3) + "$-1\r\n").constData());
     row("quit", "QUIT\r\nPING\r\n", "+OK\r\n");
 }
 

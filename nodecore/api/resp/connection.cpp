@@ -95,6 +95,8 @@ void RespConnection::handle(RespCommand received)
     const auto client = m_login.admit(spec ? spec->neededPermission() : Permission::Identified);
     if (!client)
         return answerAtOnce(client.error());
+    if (const auto refusal = refusalOfTransaction(name))
+        return answerAtOnce(*refusal);
     if (!spec)
         return answerAtOnce(
             {.message = QStringLiteral("unknown command '%1'; COMMAND lists those of this node")
@@ -121,6 +123,22 @@ void RespConnection::handle(RespCommand received)
         begin(std::move(command));
     else
         m_waiting = std::move(command);
+}
+
+// Libraries send a whole transaction before they read the refusal of its MULTI. None of it may be carried
+// out.
+std::optional<RespError> RespConnection::refusalOfTransaction(const QByteArray& name)
+{
+    const auto is = [&name](QByteArrayView command) {
+        return name.compare(command, Qt::CaseInsensitive) == 0;
+    };
+    if (!m_isInTransaction && !is("MULTI"))
+        return std::nullopt;
+    m_isInTransaction = !is("EXEC") && !is("DISCARD") && !is("QUIT");
+    if (is("QUIT"))
+        return std::nullopt;
+    return RespError{.message = QStringLiteral(
+                         "there are no transactions: nothing from MULTI to EXEC or DISCARD is carried out")};
 }
 
 bool RespConnection::mayBegin(const Command& command) const

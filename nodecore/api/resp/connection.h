@@ -41,6 +41,7 @@ private:
     qint64 heldBytes() const override;
 
     void handle(RespCommand received);
+    std::optional<RespError> refusalOfTransaction(const QByteArray& name);
     bool mayBegin(const Command& command) const;
     void begin(Command command);
     void finish(const Command& command, quint64 number, QByteArray reply);
@@ -59,6 +60,7 @@ private:
     std::deque<std::optional<QByteArray>> m_replies;
     quint64 m_firstReply = 0;
     qsizetype m_replyBytes = 0;
+    bool m_isInTransaction = false; // between MULTI and its end
 };
 
 } // namespace ringmaster
