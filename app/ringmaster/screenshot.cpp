@@ -3,6 +3,7 @@
 
 #include "ui/pages/check/check_page.h"
 #include "ui/replay/replay_window.h"
+#include "ui/session/access/cluster_access.h"
 #include "ui/shell/main_window.h"
 
 #include <QApplication>
@@ -26,6 +27,13 @@ int failed(const QString& why)
 {
     std::fprintf(stderr, "ringmaster: %s\n", qPrintable(why));
     return 1;
+}
+
+QString signInFirst(const ClusterAccess& access)
+{
+    return QStringLiteral("sign in first, with the window: ringmaster --attach %1\n%2")
+        .arg(access.place(), access.problem())
+        .trimmed();
 }
 
 // On other pages the subject is a request, a plan or a story.
@@ -88,6 +96,9 @@ int takeScreenshot(MainWindow& window, ClusterSource& source, Theme& theme, cons
     bool isOpen = false;
     QTimer timer;
     QObject::connect(&timer, &QTimer::timeout, &window, [&] {
+        const ClusterAccess* access = source.access();
+        if (!isOpen && access != nullptr && access->state() == ClusterAccess::State::Asking)
+            return QApplication::exit(failed(signInFirst(*access)));
         const bool isReady =
             source.snapshot().connected && !window.session().facts().ring.hashRing().isEmpty();
         if (!isReady) {
