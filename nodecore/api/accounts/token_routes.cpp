@@ -39,8 +39,10 @@ std::optional<HttpRefusal> refusalOfNewToken(const Principal& client, const Toke
                            QStringLiteral("A token cannot make another token. Use your password or your "
                                           "certificate, or ask an admin.")};
     if (!body.user && client.user == UserId{})
-        return HttpRefusal{ErrorWord::Malformed,
-                           QStringLiteral("A token belongs to a user with a record. Name one in \"user\".")};
+        return HttpRefusal{
+            ErrorWord::Malformed,
+            QStringLiteral("A token belongs to a user with a record; root and nodes have none. "
+                           "Name the user that the token is for.")};
     return std::nullopt;
 }
 
