@@ -42,9 +42,14 @@ Result<SharedCredentials> credentialsOf(const Invocation& in, PasswordPrompt pro
             return checked;
         return passwordAuthorization(in.value(u"user"_s), prompt).and_then(withFiles);
     }
-    if (const QString token = qEnvironmentVariable("RINGCTL_TOKEN").trimmed();
-        !token.isEmpty() && !in.isSet(u"cert"_s))
+    if (qEnvironmentVariableIsSet("RINGCTL_TOKEN") && !in.isSet(u"cert"_s)) {
+        const QString token = qEnvironmentVariable("RINGCTL_TOKEN").trimmed();
+        // A failed $(ringctl token create) leaves it empty, and RINGCTL_CERT may have more rights.
+        if (token.isEmpty())
+            return failure(ErrorCode::Malformed,
+                           u"RINGCTL_TOKEN is set, but empty. Put a token into it, or unset it."_s);
         return bearerAuthorization(token).and_then(withFiles);
+    }
     files.certificate = optionOrVariable(in, u"cert"_s, "RINGCTL_CERT");
     // RINGCTL_KEY belongs to RINGCTL_CERT, not to another certificate on the command line.
     if (in.isSet(u"key"_s) || !in.isSet(u"cert"_s))
