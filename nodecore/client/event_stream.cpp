@@ -6,12 +6,27 @@
 
 #include <QJsonDocument>
 #include <QNetworkRequest>
+#include <QSslSocket>
 
 namespace ringmaster {
 
 namespace {
 
 constexpr qint64 retryMs = 1000;
+
+// Call this right after open(). QWebSocket has no signal between the TLS handshake and its request, but its
+// newest child, the QSslSocket, has one.
+void abortIfKeyIsRevoked(QWebSocket& webSocket, const SharedCredentials& credentials)
+{
+    const QList<QSslSocket*> sockets = webSocket.findChildren<QSslSocket*>();
+    if (sockets.isEmpty())
+        return webSocket.abort(); // the key cannot be checked
+    QSslSocket* socket = sockets.last();
+    QObject::connect(socket, &QSslSocket::encrypted, socket, [socket, credentials] {
+        if (credentials->isRevoked(socket->peerCertificate()))
+            socket->abort();
+    });
+}
 
 } // namespace
 
@@ -48,16 +63,17 @@ void EventStream::follow(const QUrl& node)
     url.setScheme(usesTls(node) ? QStringLiteral("wss") : QStringLiteral("ws"));
     url.setPath(QStringLiteral("/api/v1/events"));
     QNetworkRequest request(url);
-    if (usesTls(node)) {
-        const SharedCredentials credentials = keyring::credentialsFor(node);
-        if (!credentials)
-            return;
-        // QSslSocket writes nothing, and so no header field, until it has verified the node's certificate.
-        m_socket.setSslConfiguration(credentials->tls());
-        if (!credentials->authorization().isEmpty())
-            request.setRawHeader("Authorization", credentials->authorization());
-    }
+    if (!usesTls(node))
+        return m_socket.open(request);
+    const SharedCredentials credentials = keyring::credentialsFor(node);
+    if (!credentials)
+        return;
+    // QSslSocket writes nothing, and so no header field, until it has verified the node's certificate.
+    m_socket.setSslConfiguration(credentials->tls());
+    if (!credentials->authorization().isEmpty())
+        request.setRawHeader("Authorization", credentials->authorization());
     m_socket.open(request);
+    abortIfKeyIsRevoked(m_socket, credentials);
 }
 
 void EventStream::close()

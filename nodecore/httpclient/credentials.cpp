@@ -2,6 +2,7 @@
 #include "nodecore/httpclient/credentials.h"
 
 #include "nodecore/tls/certificate.h"
+#include "nodecore/tls/openssl.h"
 
 #include <QFile>
 #include <QSslKey>
@@ -114,6 +115,10 @@ Result<SharedCredentials> Credentials::load(const CredentialFiles& files, const 
     if (!files.authority.isEmpty()) {
         if (const auto trusted = trustAuthority(credentials.m_tls, files.authority); !trusted)
             return tl::make_unexpected(trusted.error());
+        const auto revoked = revokedKeysInFile(files.authority);
+        if (!revoked)
+            return tl::make_unexpected(revoked.error());
+        credentials.m_revokedKeys = *revoked;
     }
     if (!files.certificate.isEmpty()) {
         if (const auto presented = presentCertificate(credentials.m_tls, files); !presented)
@@ -136,6 +141,12 @@ SharedCredentials Credentials::anonymous()
 {
     static const SharedCredentials credentials = std::make_shared<const Credentials>(Credentials());
     return credentials;
+}
+
+bool Credentials::isRevoked(const QSslCertificate& certificate) const
+{
+    const auto* x509 = static_cast<const X509*>(certificate.handle());
+    return x509 != nullptr && m_revokedKeys.contains(openssl::keyDigestOf(*x509));
 }
 
 Result<QByteArray> bearerAuthorization(const QString& token)

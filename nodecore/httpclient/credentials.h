@@ -37,8 +37,11 @@ public:
     // Trusts the system's authorities and proves nothing.
     static SharedCredentials anonymous();
 
-    // Always verifies the node's certificate and its name; TLS 1.2 or later.
+    // Always verifies the node's certificate and its name; TLS 1.2 or later. Knows no revocations.
     const QSslConfiguration& tls() const { return m_tls; }
+    // Whether the authority's file listed the key of this certificate as revoked when it was read. Every
+    // connection must ask this after its handshake, before it sends or reads anything.
+    bool isRevoked(const QSslCertificate& certificate) const;
     // The value of the header field Authorization; may be empty.
     const QByteArray& authorization() const { return m_authorization; }
     // The name that the node's certificate must have; empty: the host of its address.
@@ -48,6 +51,7 @@ private:
     Credentials();
 
     QSslConfiguration m_tls;
+    QByteArrayList m_revokedKeys;
     QByteArray m_authorization;
     QString m_member;
 };

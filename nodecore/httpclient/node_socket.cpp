@@ -98,7 +98,13 @@ NodeSocket::NodeSocket(const QUrl& node, SharedCredentials credentials)
     if (!m_credentials)
         m_credentials = Credentials::anonymous();
     m_tls->setSslConfiguration(m_credentials->tls());
-    connect(m_tls, &QSslSocket::encrypted, this, becomeReady);
+    connect(m_tls, &QSslSocket::encrypted, this, [this, becomeReady] {
+        if (!m_credentials->isRevoked(m_tls->peerCertificate()))
+            return becomeReady();
+        m_tls->abort();
+        // Queued, because a receiver may delete the socket, which is still in its handshake.
+        QMetaObject::invokeMethod(this, &NodeSocket::ended, Qt::QueuedConnection);
+    });
     // In TLS 1.3 the node judges the client's certificate after the client has finished its handshake.
     connect(m_tls, &QSslSocket::alertReceived, this, [this](QSsl::AlertLevel, QSsl::AlertType alert) {
         if (m_refusal.isEmpty())
@@ -146,6 +152,8 @@ std::optional<NodeFailure> NodeSocket::tlsFailure() const
     if (const QList<QSslError> errors = m_tls->sslHandshakeErrors(); !errors.isEmpty())
         return failureOfVerification(errors, m_credentials->member().isEmpty() ? m_node.host()
                                                                                : m_credentials->member());
+    if (m_credentials->isRevoked(m_tls->peerCertificate()))
+        return failureOfTls(TlsProblem::NodeCertificate, u"its key is revoked, so nothing was sent to it"_s);
     // OpenSSL has read a line of HTTP as the header of a record.
     if (errorString().contains("wrong version number"_L1) ||
         errorString().contains("packet length too long"_L1))

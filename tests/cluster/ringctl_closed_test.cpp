@@ -83,6 +83,8 @@ private Q_SLOTS:
     void aPasswordIsTypedWithoutEcho();
     void eachMistakeHasItsMessageAndExitCode();
     void aTokenReachesOnlyAVerifiedNode();
+    void nothingIsSentToARevokedNode();
+    void aBackupLeavesOutARevokedMember();
     void aNodeAsksAMemberToJoinWithItsOwnCertificate();
     void aRestoredNodeFindsAMemberThatServes();
 
@@ -179,6 +181,10 @@ void RingctlClosedTest::eachMistakeHasItsMessageAndExitCode()
     const QStringList put = words("put greeting bye");
     const QString address = QUrl(m_nodes.url()).authority();
     VERIFY_ENDS(m_nodes.asStranger(put), 7, "--user NAME");
+    VERIFY_ENDS(m_nodes.asRoot(words("token create")), 1, "Name the user");
+    qputenv("RINGCTL_TOKEN", "");
+    VERIFY_ENDS(m_nodes.asStranger(put), 2, "RINGCTL_TOKEN is set, but empty");
+    qunsetenv("RINGCTL_TOKEN");
     qputenv("RINGCTL_PASSWORD", "wrong horse");
     VERIFY_ENDS(m_nodes.asStranger(put + words("--user ada")), 7);
     qputenv("RINGCTL_PASSWORD", "correct horse");
@@ -232,6 +238,43 @@ void RingctlClosedTest::aTokenReachesOnlyAVerifiedNode()
                              patienceMs);
     QVERIFY(!plain.heard.contains("canary"));
     QCOMPARE(QByteArray(expired.heard + user.heard), "");
+}
+
+void RingctlClosedTest::nothingIsSentToARevokedNode()
+{
+    qputenv("RINGCTL_TOKEN", "canary");
+    const TestPki pki;
+    const TlsFiles stolen = pki.node(u"n3"_s);
+    pki.revoke(stolen);
+    std::unique_ptr<QSslServer> server = serverWith(pki, stolen);
+    int endedConnections = 0;
+    connect(server.get(), &QSslServer::startedEncryptionHandshake, this, [&](QSslSocket* socket) {
+        connect(socket, &QSslSocket::disconnected, this, [&] { ++endedConnections; });
+    });
+    Eavesdropper thief(std::move(server));
+    const QString url = thief.at(u"https://127.0.0.1"_s);
+
+    keyring::setDefault(*Credentials::load({pki.authorityFile(), {}, {}}, "Bearer canary"));
+    EventStream stream;
+    for (int attempt = 1; attempt <= 2; ++attempt) { // each has a new socket
+        stream.follow(QUrl(url));
+        QTRY_COMPARE_WITH_TIMEOUT(endedConnections, attempt, patienceMs);
+        stream.close();
+    }
+    VERIFY_ENDS(ringctl(words("get greeting --ca") << pki.authorityFile(), {}, url), 9, "its key is revoked");
+    QTRY_VERIFY_WITH_TIMEOUT(endedConnections > 2, patienceMs);
+    QCOMPARE(thief.heard, "");
+}
+
+void RingctlClosedTest::aBackupLeavesOutARevokedMember()
+{
+    const QString authority = m_nodes.file(u"without-n2.crt"_s);
+    TestPki::write(authority, revocationLine(certificatesInFile(m_nodes.file(u"n2.crt"_s))->first()) +
+                                  *readPemFile(m_nodes.authority()));
+    const RingctlResult result =
+        m_nodes.asRoot({u"backup"_s, m_nodes.file(u"backup"_s), u"--ca"_s, authority});
+    VERIFY_ENDS(result, 0, "its key is revoked");
+    VERIFY_ENDS(ringctl({u"backup"_s, u"list"_s, m_nodes.file(u"backup"_s)}), 0, "made without n2");
 }
 
 void RingctlClosedTest::aNodeAsksAMemberToJoinWithItsOwnCertificate()

@@ -56,7 +56,7 @@ QString adviceFor(const ClientError& error)
     case TlsProblem::UnknownAuthority:
         return u"Give the certificate of the cluster's authority, ca.crt, with --ca or RINGCTL_CA."_s;
     case TlsProblem::NodeCertificate:
-        return u"Use an address that the certificate names, or renew it: see \"ringctl pki --help\"."_s;
+        return u"Use an address that the certificate names, or give the node a valid one: see \"ringctl pki --help\"."_s;
     case TlsProblem::ClientCertificate:
         return u"Use a certificate from \"ringctl pki issue DIR --user NAME\" of this cluster's authority."_s;
     case TlsProblem::NodeWithoutTls:

@@ -224,7 +224,8 @@ QList<Command> pkiCommands()
          .arguments = u"DIR NAME"_s,
          .argumentCount = 2,
          .summary = u"Shut out the key of a node or a user, for example after a theft."_s,
-         .help = u"Lists the key as revoked in DIR/ca.crt; copy that file to every node. This ends all "
+         .help = u"Lists the key as revoked in DIR/ca.crt; copy that file to every node and client. This "
+                 u"ends all "
                  "certificates of the key, also earlier ones. NAME.crt and NAME.key move to DIR/revoked, and "
                  "\"ringctl pki issue\" can make new ones."_s,
          .options = {},
