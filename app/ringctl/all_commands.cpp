@@ -65,7 +65,7 @@ cli::ProgramText makeText()
         {5, u"no node answers"_s},
         {6, u"conflict: the current state of the key or the cluster does not allow the command"_s},
         {7, u"not signed in: the password, token or certificate is missing, wrong or revoked"_s},
-        {8, u"the user's role does not allow the command"_s},
+        {8, u"the user's role or the node's options forbid the command"_s},
         {9,
          u"no trusted connection: an unknown authority, an invalid certificate, or http and https mixed up"_s}};
     return text;

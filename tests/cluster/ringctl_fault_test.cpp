@@ -143,7 +143,7 @@ void RingctlFaultTest::whatIsWithoutInjectionSaysHowToHaveIt()
     QVERIFY(!node.log().contains(u"FAULT INJECTION"_s));
     const QString url = u"http://"_s + node.listening(u"http"_s);
     const RingctlResult done = ringctl({u"fault"_s, u"disk"_s, u"n1"_s, u"full"_s}, {}, url);
-    QCOMPARE(done.exitCode, 1);
+    QCOMPARE(done.exitCode, 8);
     QVERIFY2(done.errors.contains("--enable-fault-injection"), done.errors.constData());
 
     QTemporaryDir other;
