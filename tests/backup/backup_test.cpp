@@ -23,6 +23,7 @@ public:
         : m_hosted(u"n1"_s, {}, [=](NodeHostOptions& options, MemoryStore&) {
             options.node.replicas = 1;
             options.node.maxValueBytes = maxValueBytes;
+            options.access = {.isClosed = true, .anonymous = UserRole::Admin}; // an open node has no users
         })
     {
         if (!QTest::qWaitFor([this] { return node().isServing(); }, 60'000))
