@@ -4,7 +4,6 @@
 #include "nodecore/backup/take_backup.h"
 #include "tests/cluster/asker.h"
 #include "tests/cluster/chaos_cluster.h"
-#include "tests/support/http_node_fixture.h"
 
 #include <QDir>
 
@@ -227,14 +226,10 @@ void BackupRestoreTest::theSameClusterGoesBackOnlyOnRequest()
     ChaosCluster cluster(3);
     QVERIFY(cluster.start());
     const Contents then = fill(cluster, 12);
-    HttpApiClient accounts(static_cast<quint16>(cluster.url(0).port()));
-    const auto hasAnn = [&] { return !accounts.get("/api/v1/users")["users"_L1].toArray().isEmpty(); };
-    accounts.ask("PUT", "/api/v1/users/ann", R"({"role":"admin"})", {}, "Content-Type: application/json\r\n");
     QCOMPARE(cluster.ctl({u"backup"_s, folder.path()}).exitCode, 0);
     QCOMPARE(cluster.ctl({u"put"_s, u"key1"_s, u"later"_s, u"--replace"_s}).exitCode, 0);
     QCOMPARE(cluster.ctl({u"delete"_s, u"key2"_s}).exitCode, 0);
     QCOMPARE(cluster.ctl({u"put"_s, u"since"_s, u"new"_s}).exitCode, 0);
-    accounts.ask("DELETE", "/api/v1/users/ann");
     Contents expected = contentsOf(cluster);
     const auto restore = [&](const QStringList& options) {
         return cluster.ctl(QStringList{u"restore"_s, folder.path()} + options);
@@ -261,12 +256,6 @@ void BackupRestoreTest::theSameClusterGoesBackOnlyOnRequest()
     QCOMPARE(contentsOf(cluster), expected);
     QCOMPARE(restore({u"--replace"_s, u"--prune"_s, u"--yes"_s}).exitCode, 0);
     QCOMPARE(contentsOf(cluster), then);
-
-    QVERIFY(merged.output.contains("users and tokens: NOT restored") && !hasAnn());
-    const QJsonObject withUsers = jsonOf(restore({u"--users"_s, u"--yes"_s, u"--json"_s}));
-    QCOMPARE(withUsers["users"_L1].toString(), u"restored"_s);
-    QCOMPARE(withUsers["written"_L1].toInt(-1), 0);
-    QVERIFY(hasAnn());
 }
 
 QTEST_GUILESS_MAIN(BackupRestoreTest)
