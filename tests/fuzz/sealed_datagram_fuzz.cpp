@@ -15,15 +15,19 @@ constexpr NodeId sender{1};
 constexpr NodeId receiver{2};
 constexpr DatagramKeys::Time now{};
 
+// libFuzzer watches comparisons, and so learns the real datagram. That one is no forgery.
 void checkForgeries(DatagramKeys& keys, const QByteArray& sealed, QByteArrayView input)
 {
-    require(!keys.open(input, now), "a forgery is refused");
-    require(!keys.open(sealed.first(sizeof(quint64)) + input.toByteArray(), now),
+    const auto isRefused = [&](const QByteArray& forgery) {
+        return forgery == sealed || !keys.open(forgery, now);
+    };
+    require(isRefused(input.toByteArray()), "a forgery is refused");
+    require(isRefused(sealed.first(sizeof(quint64)) + input.toByteArray()),
             "a forgery with a known id is refused");
     QByteArray changed = sealed;
     for (qsizetype i = 0; i < input.size(); ++i)
         changed[i % changed.size()] = static_cast<char>(changed[i % changed.size()] ^ input[i]);
-    require(changed == sealed || !keys.open(changed, now), "a changed datagram is refused");
+    require(isRefused(changed), "a changed datagram is refused");
 }
 
 void checkOrder(DatagramKeys& keys, const QByteArrayList& sealed, QByteArrayView order)
