@@ -54,7 +54,7 @@ install_without_services() (
     as_root env DEBIAN_FRONTEND=noninteractive apt-get install -q -y --no-install-recommends "$@" || exit
     declare -A services=([openssh-server]=ssh [prometheus]=prometheus [etcd-server]=etcd
         [redis-server]=redis-server [nginx]=nginx)
-    services+=([graphite-carbon]=carbon-cache [rsyslog]=rsyslog)
+    services+=([graphite-carbon]=carbon-cache [rsyslog]=rsyslog [haproxy]=haproxy)
     for package in "$@"; do
         if [ -n "${services[$package]:-}" ] && command -v systemctl >/dev/null; then
             as_root systemctl disable "${services[$package]}" || true

@@ -28,6 +28,7 @@ enum class SideTable : quint8 {
     Meta,    // the node's information about itself and its cluster
     Hints,   // sibling sets kept for other nodes
     History, // superseded versions; see version_history.h
+    Changes, // the most recent commits of objects, in order; see feed/
 };
 
 // The name in SideTable::Meta of the actor that mints on this store; see Store::isContinuation.
