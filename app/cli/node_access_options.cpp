@@ -22,6 +22,21 @@ void readAllowedOrigins(ValueReader& from, NodeOptions& to)
     }
 }
 
+void readTrustedProxies(ValueReader& from, NodeOptions& to)
+{
+    const QString option = u"trusted-proxy"_s;
+    for (const QString& text : from.list(option)) {
+        const QHostAddress address(text);
+        if (address.isNull())
+            from.fail(option, u"\"%1\" is not a numeric address such as 10.0.0.9."_s.arg(text.left(64)));
+        else if (!to.host.tls)
+            from.fail(option,
+                      u"without TLS the node does not identify its clients: leave this option out, or "
+                      "add --tls-cert, --tls-key and --tls-ca."_s);
+        to.host.access.trustedProxies.append(address);
+    }
+}
+
 } // namespace
 
 void readAccessOptions(ValueReader& from, NodeOptions& to)
@@ -43,6 +58,7 @@ void readAccessOptions(ValueReader& from, NodeOptions& to)
     access.auditFile =
         from.text(u"audit-log"_s, isAudited ? QDir(to.store.directory).filePath(u"audit.log"_s) : QString());
     readAllowedOrigins(from, to);
+    readTrustedProxies(from, to);
 }
 
 } // namespace ringmaster::cli

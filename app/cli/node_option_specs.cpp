@@ -132,6 +132,10 @@ const QList<OptionSpec>& processSpecs()
          QStringLiteral("MiB per second that repair may receive, and may send (default 0: no limit)")},
         {QStringLiteral("allow-host"), QStringLiteral("HOST,..."),
          QStringLiteral("additional host names that clients may send in the HTTP Host header")},
+        {QStringLiteral("drain-delay"), QStringLiteral("DURATION"),
+         QStringLiteral(
+             "before a stop or restart, keep serving this long while /health fails, so that a load "
+             "balancer stops using the node first (default 0s; at most 1m)")},
         {QStringLiteral("dialects"), QStringLiteral("NAME,...|none"),
          QStringLiteral("HTTP APIs of older systems to serve beside the native one (default: all): ") +
              dialectNames().join(QStringLiteral(", "))},
@@ -181,6 +185,10 @@ const QList<OptionSpec>& accessSpecs()
         {QStringLiteral("allow-origin"), QStringLiteral("ORIGIN,..."),
          QStringLiteral("web pages that may use the API, such as https://app.example.org (default: only the "
                         "node's own page)")},
+        {QStringLiteral("trusted-proxy"), QStringLiteral("ADDRESS,..."),
+         QStringLiteral(
+             "with TLS: numeric addresses of load balancers whose X-Forwarded-For names the client, "
+             "for the limits on wrong passwords and for the audit log")},
         {QStringLiteral("audit-log"), QStringLiteral("FILE"),
          QStringLiteral("append who changed the cluster or its users, as lines of JSON (default with TLS or "
                         "--audit-keys: audit.log in the data folder)")},

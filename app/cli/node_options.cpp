@@ -79,6 +79,7 @@ void readAddresses(ValueReader& from, NodeOptions& to)
         else
             node.join.append(member->toString());
     }
+    to.drainDelay = from.duration(QStringLiteral("drain-delay"), {}, {}, std::chrono::minutes(1));
     to.host.http.allowedHosts = from.list(QStringLiteral("allow-host"));
     for (const QString& host : to.host.http.allowedHosts) {
         if (!isHost(host))

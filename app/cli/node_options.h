@@ -19,6 +19,8 @@ struct NodeOptions {
     NodeHostOptions host;
     SqliteStoreOptions store;
     bool rejoin = false; // see --rejoin
+    // Before the node drains, /health fails for this long.
+    std::chrono::seconds drainDelay{0};
     EventLog::Format logFormat = EventLog::Format::Text;
     Severity logLevel = Severity::Info;
     TelemetryOptions telemetry;

@@ -55,10 +55,12 @@ std::chrono::seconds ValueReader::duration(const QString& name, std::chrono::sec
     const std::chrono::seconds value(count * unit);
     if (value >= least && value <= most)
         return value;
-    fail(name, QStringLiteral("%1 is outside the range %2s to %3d.")
+    const QChar unitOfMost = most < std::chrono::days(1) ? u's' : u'd';
+    fail(name, QStringLiteral("%1 is outside the range %2s to %3%4.")
                    .arg(quoted(given))
                    .arg(least.count())
-                   .arg(most.count() / units.value(u'd')));
+                   .arg(most.count() / units.value(unitOfMost))
+                   .arg(unitOfMost));
     return byDefault;
 }
 

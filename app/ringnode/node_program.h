@@ -54,8 +54,10 @@ private:
     void onRefused(const QString& address, const Refusal& why);
     void giveUpIfStillRefused();
     void restartIfPossible(quint16 protocolInUse, const std::function<void(Result<void>)>& answer);
-    // Stops with NodeExitCode::Ok when the clients have their answers, or after a time-out.
+    // Waits for --drain-delay. Then stops with NodeExitCode::Ok when the clients have their answers, or after
+    // a time-out.
     void drainAndStop();
+    void drainNow();
     void stop(NodeExitCode code);
     void close();
 
@@ -69,7 +71,7 @@ private:
     bool m_joinsAgainWhenRemoved = false;
     bool m_isCheckingProgram = false;
     std::optional<NextProgram> m_next; // the node drains in order to restart
-    QTimer m_drainTimer;               // runs while the node drains
+    QTimer m_drainTimer;               // runs while the node drains, or waits to drain
     QTimer m_refusalTimer;
     QString m_refusal;
     bool m_foundDamage = false; // the node ends because its store is damaged

@@ -49,7 +49,17 @@ void NodeProgram::drainAndStop()
         return stop(NodeExitCode::Ok);
     if (m_drainTimer.isActive())
         return;
-    m_host->drain();
+    if (m_options.drainDelay == std::chrono::seconds(0))
+        return drainNow();
+    m_host->announceStop();
+    connect(&m_drainTimer, &QTimer::timeout, this, &NodeProgram::drainNow, Qt::SingleShotConnection);
+    m_drainTimer.start(m_options.drainDelay);
+}
+
+void NodeProgram::drainNow()
+{
+    if (m_host)
+        m_host->drain();
     connect(&m_drainTimer, &QTimer::timeout, this, [this, deadline = QDeadlineTimer(drainTimeout)] {
         const bool isDrained = !m_host || m_host->isDrained();
         if (!isDrained && !deadline.hasExpired())

@@ -4,6 +4,8 @@
 
 #include "nodecore/access/secrets.h"
 
+#include <QHostAddress>
+
 namespace ringmaster {
 
 struct AccessOptions {
@@ -15,8 +17,9 @@ struct AccessOptions {
     // While the users cannot be read, the last copy is used for this long. Then users are refused.
     Duration grace = std::chrono::minutes(5);
     PasswordCost passwordCost = {};
-    QString auditFile = {};  // empty: no audit log
-    bool auditsKeys = false; // the audit log also gets every read and write of a key
+    QList<QHostAddress> trustedProxies = {}; // their X-Forwarded-For names the client
+    QString auditFile = {};                  // empty: no audit log
+    bool auditsKeys = false;                 // the audit log also gets every read and write of a key
 };
 
 } // namespace ringmaster

@@ -31,6 +31,8 @@ public:
     // False: credentials are ignored.
     bool isClosed() const;
 
+    // Names another client of this connection, for the credentials that are presented next.
+    void setAddress(const QHostAddress& address) { m_claimed.origin.address = address.toString(); }
     // Replaces the credentials. Returns true if identity() has the verdict already. Otherwise `settled` is
     // called later from the event loop, unless the login ends or gets other credentials first.
     [[nodiscard]] bool present(const PresentedCredentials& credentials, std::function<void()> settled);

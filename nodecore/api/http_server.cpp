@@ -49,12 +49,13 @@ HostPolicy::Scheme schemeOf(const HttpServerOptions& options)
 }
 
 // Sorted by frequency of use.
-RouteFamily nativeApi(Node& node, const OutsideSource& outside, const HttpServerOptions& options)
+RouteFamily nativeApi(Node& node, const OutsideSource& outside, const HttpServerOptions& options,
+                      const bool& isStopping)
 {
     Routes routes = keyRoutes(node, node, node);
     append(routes, batchRoutes(node, node, node));
     append(routes, clusterRoutes(node));
-    append(routes, healthRoutes(node, outside, schemeOf(options)));
+    append(routes, healthRoutes(node, outside, schemeOf(options), isStopping));
     append(routes, traceRoutes(node, node, options.clock));
     append(routes, repairRoutes(node, node));
     append(routes, ownDataRoutes(node, node));
@@ -87,6 +88,7 @@ public:
     EventMeter& eventMeter() { return m_eventMeter; }
     Router& router() { return m_router; }
     OutsideStats outside() const;
+    void announceStop() { m_isStopping = true; }
 
 private:
     void handle(HttpConnection& connection);
@@ -95,6 +97,7 @@ private:
 
     HttpServer& m_owner;
     HttpServerOptions m_options;
+    bool m_isStopping = false;
     EventMeter m_eventMeter;
     Router m_router;
     QtServer m_server; // owns the listener, which owns the connections
@@ -111,7 +114,7 @@ HttpServer::Impl::Impl(Node& node, HttpServerOptions given, HttpServer& owner)
     , m_events(node, [this] { return outside(); })
 {
     m_router.add(nativeApi(
-        node, [this] { return outside(); }, m_options));
+        node, [this] { return outside(); }, m_options, m_isStopping));
     const DialectPorts ports{.keys = node,
                              .copies = node,
                              .changes = node,
@@ -245,6 +248,11 @@ QString HttpServer::listeningAddress() const
 MemoryBudget& HttpServer::clientMemory()
 {
     return m_impl->clientMemory();
+}
+
+void HttpServer::announceStop()
+{
+    m_impl->announceStop();
 }
 
 void HttpServer::drain()

@@ -81,6 +81,8 @@ public:
     // succeeded.
     MemoryBudget& clientMemory();
 
+    // From now on /health answers 503. All other requests are still served.
+    void announceStop();
     // See HttpListener::drain. REQUIRES: listen() has succeeded.
     void drain();
     bool hasRequestsInProgress() const;

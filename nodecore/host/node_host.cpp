@@ -414,6 +414,11 @@ void NodeHost::writeMetrics(MetricWriter& to)
     m_impl->node->measureLinks(); // for the next call
 }
 
+void NodeHost::announceStop()
+{
+    m_impl->http->announceStop();
+}
+
 void NodeHost::drain()
 {
     m_impl->http->drain();

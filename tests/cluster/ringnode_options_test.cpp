@@ -236,6 +236,9 @@ private Q_SLOTS:
             words("--read-quorum|1 replicas cannot form a quorum of 2"));
         row("no replicas", "--name n1 --data d --replicas 0", words("--replicas|\"0\""));
         row("not a number", "--name n1 --data d --replicas three", words("--replicas|\"three\""));
+        row("a long drain delay", "--name n1 --data d --drain-delay 2m", words("--drain-delay|0s to 60s"));
+        row("a proxy's name", "--name n1 --data d --trusted-proxy lb", words("--trusted-proxy|numeric"));
+        row("a proxy without TLS", "--name n1 --data d --trusted-proxy ::1", words("--trusted-proxy|TLS"));
         row("no port", "--name n1 --data d --http localhost", words("--http|HOST:PORT"));
         row("port too large", "--name n1 --data d --http a:65536", words("--http|HOST:PORT"));
         row("no host", "--name n1 --data d --peer :7101", words("--peer|HOST:PORT"));

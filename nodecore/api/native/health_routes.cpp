@@ -14,6 +14,7 @@ struct HealthPorts {
     NodeHealth& node;
     OutsideSource outside;
     HostPolicy::Scheme scheme;
+    const bool& isStopping;
 };
 
 QString howToServe(const NodeHealth& node, HostPolicy::Scheme scheme)
@@ -48,8 +49,11 @@ QString howToServe(const NodeHealth& node, HostPolicy::Scheme scheme)
     }
 }
 
-QString whyNotServing(const NodeHealth& node, HostPolicy::Scheme scheme)
+QString whyNotServing(const HealthPorts& ports)
 {
+    if (ports.isStopping)
+        return QStringLiteral("The node is about to stop or restart. Send further requests to another node.");
+    const NodeHealth& node = ports.node;
     const StoreHealth storage = node.stats().storage;
     if (storage.state == StoreHealth::State::Failed)
         return QStringLiteral("The store has failed: %1. The other replicas keep the acknowledged data. "
@@ -69,7 +73,7 @@ QString whyNotServing(const NodeHealth& node, HostPolicy::Scheme scheme)
             .arg(NodeHealth::startupBound / std::chrono::seconds(1));
     }
     return QStringLiteral("The node is %1 and does not serve. %2")
-        .arg(nameOf(node.state()), howToServe(node, scheme));
+        .arg(nameOf(node.state()), howToServe(node, ports.scheme));
 }
 
 void showStats(const HealthPorts& ports, ApiRequest&, const HttpReply& reply)
@@ -92,9 +96,9 @@ void showMetrics(const HealthPorts& ports, ApiRequest&, const HttpReply& reply)
 void showHealth(const HealthPorts& ports, ApiRequest& request, const HttpReply& reply)
 {
     const NodeHealth& node = ports.node;
-    const bool isServing = node.isServing();
+    const bool isServing = node.isServing() && !ports.isStopping;
     if (!isServing && request.wantsText)
-        return reply.fail(HttpRefusal{ErrorWord::Unavailable, whyNotServing(node, ports.scheme)});
+        return reply.fail(HttpRefusal{ErrorWord::Unavailable, whyNotServing(ports)});
     JsonWriter json;
     if (isServing) {
         const Availability availability = node.availability();
@@ -110,7 +114,7 @@ void showHealth(const HealthPorts& ports, ApiRequest& request, const HttpReply& 
         if (storage.state != StoreHealth::State::Ok)
             json.textField(field::storage, storage.reason);
     } else {
-        beginError(json, ErrorWord::Unavailable, whyNotServing(node, ports.scheme));
+        beginError(json, ErrorWord::Unavailable, whyNotServing(ports));
     }
     json.textField(field::node, node.config().name);
     json.textField(field::state, node.refusedByMembers() ? QString(refusedState) : nameOf(node.state()));
@@ -122,9 +126,10 @@ void showHealth(const HealthPorts& ports, ApiRequest& request, const HttpReply& 
 
 } // namespace
 
-Routes healthRoutes(NodeHealth& node, const OutsideSource& outside, HostPolicy::Scheme scheme)
+Routes healthRoutes(NodeHealth& node, const OutsideSource& outside, HostPolicy::Scheme scheme,
+                    const bool& isStopping)
 {
-    const HealthPorts ports{node, outside, scheme};
+    const HealthPorts ports{.node = node, .outside = outside, .scheme = scheme, .isStopping = isStopping};
     return {
         {HttpMethod::Get, "/api/v1/stats", Permission::Read, handledBy(showStats, ports)},
         {.path = "/health",

@@ -24,8 +24,10 @@ using OutsideSource = std::function<OutsideStats()>;
 Routes keyRoutes(KeyService& keys, const TraceService& traces, const NodeNames& names);
 Routes batchRoutes(KeyService& keys, const TraceService& traces, const NodeNames& names);
 Routes clusterRoutes(const ClusterSight& cluster);
-// /health, /metrics and the statistics.
-Routes healthRoutes(NodeHealth& node, const OutsideSource& outside, HostPolicy::Scheme scheme);
+// /health, /metrics and the statistics. While isStopping is true, /health fails; the flag must outlive the
+// routes.
+Routes healthRoutes(NodeHealth& node, const OutsideSource& outside, HostPolicy::Scheme scheme,
+                    const bool& isStopping);
 Routes traceRoutes(const TraceService& traces, const NodeNames& names, const Clock* clock); // may be null
 Routes repairRoutes(RepairService& repair, const NodeHealth& node);
 Routes ownDataRoutes(const OwnCopyService& copies, const ClusterSight& cluster);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/http/admission/http_login.h"
 
+#include "nodecore/access/access_control.h"
 #include "nodecore/access/secrets.h"
 #include "nodecore/http/fields.h"
 
@@ -18,6 +19,13 @@ QByteArrayView authorizationOf(const HttpRequest& request)
     if (given && !*given)
         return {};
     return given && !(*given)->isEmpty() && (*given)->size() <= longestAuthorization ? **given : unreadable;
+}
+
+bool isTrustedProxy(const AccessOptions& options, const QHostAddress& address)
+{
+    return std::ranges::any_of(options.trustedProxies, [&address](const QHostAddress& proxy) {
+        return proxy.isEqual(address, QHostAddress::ConvertV4MappedToIPv4);
+    });
 }
 
 } // namespace
@@ -41,20 +49,42 @@ PresentedCredentials credentialsIn(QByteArrayView authorization)
 HttpLogin::HttpLogin(AccessControl* access, const QHostAddress& address)
     : m_login(std::make_shared<ClientLogin>(access, "http", address))
     , m_isClosed(m_login->isClosed())
+    , m_isTrustedProxy(m_isClosed && isTrustedProxy(access->options(), address))
 {}
+
+// A proxy appends its entry. The client may have made up all earlier ones.
+std::optional<QByteArrayView> HttpLogin::forwardedFor(const HttpRequest& request) const
+{
+    if (!m_isTrustedProxy)
+        return std::nullopt;
+    std::optional<QByteArrayView> last;
+    for (const HttpField& each : request.fields) {
+        if (equalsIgnoringCase(each.name, "X-Forwarded-For"))
+            last = trimmedField(each.value.sliced(each.value.lastIndexOf(',') + 1));
+    }
+    return last;
+}
 
 // A proxy sends the requests of many clients over one connection, so the comparison must not leak the last
 // client's field.
 bool HttpLogin::isKnown(const HttpRequest& request)
 {
-    return m_authorization && equalInConstantTime(*m_authorization, authorizationOf(request)) && identity();
+    return m_authorization && equalInConstantTime(*m_authorization, authorizationOf(request)) &&
+           m_forwardedFor == forwardedFor(request) && identity();
 }
 
 PresentedCredentials HttpLogin::takeCredentials(const HttpRequest& request, const ByteStream& stream)
 {
     m_authorization = authorizationOf(request).toByteArray();
-    return m_authorization->isEmpty() ? PresentedCredentials::ofCertificate(stream.remoteCertificate())
-                                      : credentialsIn(*m_authorization);
+    const std::optional<QByteArrayView> client = forwardedFor(request);
+    m_forwardedFor = client ? std::optional(client->toByteArray()) : std::nullopt;
+    if (m_isTrustedProxy) {
+        const QHostAddress named(QString::fromLatin1(m_forwardedFor.value_or(QByteArray())));
+        m_login->setAddress(named.isNull() ? stream.remoteAddress() : named);
+    }
+    if (!m_authorization->isEmpty())
+        return credentialsIn(*m_authorization);
+    return PresentedCredentials::ofCertificate(client ? nullptr : stream.remoteCertificate());
 }
 
 std::function<bool(Permission)> HttpLogin::watcher() const

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The identity of an HTTP connection's client: the Authorization field of each request, or else the client's
 // certificate. Credentials are checked again only when the field changes.
+//
+// A trusted proxy names the client of each request in X-Forwarded-For. The proxy's own certificate does not
+// count for such a request, because every client would get the rights of that certificate.
 #pragma once
 
 #include "nodecore/access/client_login.h"
@@ -30,13 +33,17 @@ public:
     std::function<bool(Permission)> watcher() const;
 
 private:
+    // Returns the client's address as a trusted proxy has written it; nothing if no such proxy has.
+    std::optional<QByteArrayView> forwardedFor(const HttpRequest& request) const;
     bool isKnown(const HttpRequest& request);
     PresentedCredentials takeCredentials(const HttpRequest& request, const ByteStream& stream);
 
     std::shared_ptr<ClientLogin> m_login;
     bool m_isClosed;
+    bool m_isTrustedProxy;
     bool m_hasWaited = false;
     std::optional<QByteArray> m_authorization; // of the last request, empty if it had none
+    std::optional<QByteArray> m_forwardedFor;  // of the last request
 };
 
 // Parses "Bearer TOKEN" (RFC 6750) and "Basic BASE64" (RFC 7617). Anything else is a token that nobody has.
