@@ -54,6 +54,7 @@ target_link_libraries(ringmaster_outside PRIVATE "${RINGMASTER_ARGON2}" OpenSSL:
 # Floors 6 and 7: what the programs are made of. A whole node, and what others see of one.
 ringmaster_library(ringmaster_programs
     ROOMS api host client load recorder records staleness check supervise remote scenario backup rolling pki
+        proxy
     LIBS ringmaster_outside ringmaster_history ringmaster_recording
     HEADERS SAME_AS ringmaster_outside)
 
@@ -66,6 +67,10 @@ target_sources(ringmaster_programs PRIVATE ${web_page})
 # The built-in stories.
 qt_add_resources(story_files "${CMAKE_SOURCE_DIR}/resources/stories/stories.qrc")
 target_sources(ringmaster_programs PRIVATE ${story_files})
+
+# The built-in templates of "ringctl proxy".
+qt_add_resources(proxy_files proxy/proxy_templates.qrc)
+target_sources(ringmaster_programs PRIVATE ${proxy_files})
 
 # A header that is a whole library, with macros of its own.
 set_source_files_properties(version/checksum.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)

@@ -18,6 +18,7 @@ install_printed(ringctl man/man1/ringctl.1 manual)
 install_printed(ringctl bash-completion/completions/ringctl completion bash)
 install_printed(ringctl zsh/vendor-completions/_ringctl completion zsh)
 install_printed(ringctl fish/vendor_completions.d/ringctl.fish completion fish)
+install(DIRECTORY haproxy nginx DESTINATION "${share}/ringmaster" COMPONENT ringctl)
 
 install(TARGETS ringnode COMPONENT ringnode-core)
 install_printed(ringnode-core man/man1/ringnode.1 manual ringnode)

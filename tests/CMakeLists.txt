@@ -84,12 +84,14 @@ foreach(room sqlite stream peer http httpclient api host client load records che
         tls access telemetry backup restore rolling)
     ringmaster_tests(${room} unit)
 endforeach()
+ringmaster_tests(proxy unit)
 # Some 4 000 runs over a disk that fails at every point: they wait for real syncs.
 set_tests_properties(sqlite_torture_test PROPERTIES TIMEOUT 900
     ENVIRONMENT "${test_environment};QTEST_FUNCTION_TIMEOUT=880000")
 ringmaster_tests(ui slow ringmaster_ui)
 ringmaster_tests(cluster slow ringmaster_cli)
 ringmaster_tests(cluster/dialects slow ringmaster_cli)
+ringmaster_tests(cluster/proxy slow)
 # Most tests of real processes wait most of the time. A cluster under load keeps two cores busy by itself.
 set_tests_properties(cluster_chaos_test cluster_kill_cycles_test cluster_ring_change_under_load_test
     PROPERTIES PROCESSORS 2)

@@ -3,6 +3,7 @@
 set(fuzzers peer_frame http_request context_token sibling_set client_json record_format http_answer
     fault_body swim_datagram change_body rails_call form_call json_call avro_call resp_command batch_body)
 list(APPEND fuzzers tls_door sealed_datagram)
+list(APPEND fuzzers proxy_template)
 
 add_executable(fuzz_make_corpus make_corpus.cpp)
 target_link_libraries(fuzz_make_corpus PRIVATE ringmaster_programs)
@@ -47,6 +48,7 @@ foreach(file env/timers members/member peer/frame_reader http/guard http/fields 
         api/native/batch_body client/batch/batch_json api/resp/command_reader api/resp/glob httpclient/response_parser)
     list(APPEND fuzzed "${CMAKE_SOURCE_DIR}/nodecore/${file}.cpp")
 endforeach()
+list(APPEND fuzzed "${CMAKE_SOURCE_DIR}/nodecore/proxy/config_template.cpp")
 file(GLOB found CONFIGURE_DEPENDS "${CMAKE_SOURCE_DIR}/nodecore/client/*_json.cpp")
 list(APPEND fuzzed ${found})
 add_library(ringmaster_fuzzed STATIC ${fuzzed})

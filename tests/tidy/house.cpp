@@ -166,6 +166,7 @@ const QList<Room>& rooms()
         {QStringLiteral("nodecore/supervise"), 7},
         {QStringLiteral("nodecore/remote"), 7},
         {QStringLiteral("nodecore/rolling"), 7},
+        {QStringLiteral("nodecore/proxy"), 7},
         {QStringLiteral("nodecore/scenario"), 7},
         {QStringLiteral("ui/theme"), 8},
         {QStringLiteral("ui/session"), 9},

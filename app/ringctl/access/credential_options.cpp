@@ -30,7 +30,7 @@ Result<QByteArray> passwordAuthorization(const QString& user, PasswordPrompt pro
 Result<SharedCredentials> credentialsOf(const Invocation& in, PasswordPrompt prompt)
 {
     CredentialFiles files;
-    files.authority = optionOrVariable(in, u"ca"_s, "RINGCTL_CA");
+    files.authority = authorityFile(in);
     const auto withFiles = [&files](const QByteArray& authorization) {
         return Credentials::load(files, authorization);
     };
@@ -78,9 +78,14 @@ QList<QCommandLineOption> credentialOptions()
          u"NAME"_s}};
 }
 
+QString authorityFile(const Invocation& in)
+{
+    return optionOrVariable(in, u"ca"_s, "RINGCTL_CA");
+}
+
 bool namesAuthority(const Invocation& in)
 {
-    return !optionOrVariable(in, u"ca"_s, "RINGCTL_CA").isEmpty();
+    return !authorityFile(in).isEmpty();
 }
 
 Result<void> useCredentials(const Invocation& in, PasswordPrompt prompt)

@@ -8,6 +8,8 @@ namespace ringmaster::ctl {
 
 QList<QCommandLineOption> credentialOptions();
 
+// Returns the file of --ca or RINGCTL_CA; empty if there is none.
+QString authorityFile(const Invocation& in);
 // Returns true if the user has named an authority, so that an address without a scheme means https.
 bool namesAuthority(const Invocation& in);
 

@@ -53,6 +53,7 @@ QList<Command> clusterListCommands(); // cluster list
 QList<Command> whatIfCommands();      // cluster whatif
 QList<Command> changeCommands();      // cluster plan, join, leave, remove, replace, move, cancel, progress
 QList<Command> upgradeCommands();     // cluster restart, finalize
+QList<Command> proxyCommands();       // proxy
 QList<Command> userCommands();        // whoami, user add, list, set, remove
 QList<Command> grantCommands();       // grant add, remove
 QList<Command> tokenCommands();       // token create, list, revoke

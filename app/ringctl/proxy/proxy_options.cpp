@@ -1,0 +1,147 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "app/ringctl/proxy/proxy_options.h"
+
+#include "app/cli/file_bytes.h"
+#include "app/ringctl/access/credential_options.h"
+#include "nodecore/proxy/built_in_templates.h"
+#include "nodecore/stream/address.h"
+
+#include <QFileInfo>
+
+namespace ringmaster::ctl {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+tl::unexpected<Error> badProxyOption(const QString& message)
+{
+    return failure(ErrorCode::Malformed, message);
+}
+
+Result<proxy::ConfigTemplate> templateOf(const Invocation& in)
+{
+    if (in.isSet(u"format"_s) == in.isSet(u"template"_s))
+        return badProxyOption(u"Give either --format haproxy, --format nginx, or --template FILE."_s);
+    if (in.isSet(u"format"_s))
+        return proxy::builtInTemplate(in.value(u"format"_s));
+    const QString path = in.value(u"template"_s);
+    const Result<QByteArray> text = cli::bytesOfFile(path, proxy::ConfigTemplate::maxBytes);
+    if (!text)
+        return badProxyOption(text.error().message);
+    return proxy::ConfigTemplate::parse(*text, path);
+}
+
+// Returns the absolute path, because the load balancer has another working directory. Empty stays empty.
+Result<QString> pathForProxy(const QString& option, const QString& path)
+{
+    if (path.isEmpty())
+        return path;
+    const QFileInfo file(path);
+    if (!file.isFile())
+        return badProxyOption(u"%1: there is no file \"%2\"."_s.arg(option, path));
+    if (!proxy::isPlainWord(file.absoluteFilePath()))
+        return badProxyOption(
+            u"%1: the path \"%2\" would need quotes in a configuration. Use one of letters, "
+            "digits and . _ - /"_s.arg(option, file.absoluteFilePath()));
+    return file.absoluteFilePath();
+}
+
+// Like a node, the load balancer is not open to the network unless the user says so.
+Result<QString> listenAddressOf(const Invocation& in, bool isProtected)
+{
+    const QString text = in.value(u"listen"_s);
+    const Result<HostPort> address = HostPort::parse(text);
+    if (!address || address->port == 0 || QHostAddress(address->host).isNull() || !proxy::isPlainWord(text))
+        return badProxyOption(u"--listen must be a numeric address and a port, such as 127.0.0.1:8100 or "
+                              "[::]:443, not \"%1\"."_s.arg(text));
+    const QHostAddress host(address->host);
+    if (!host.isLoopback() && !isProtected && !in.isSet(u"insecure"_s))
+        return badProxyOption(
+            u"--listen %1 can be reached from the network, where %2. Add --insecure if you trust everybody "
+            u"on "
+            "that network."_s.arg(
+                text, usesTls(in.nodes.first())
+                          ? u"passwords and tokens would not be encrypted without --listen-cert"_s
+                          : u"anybody could read, change and delete all data of this open cluster"_s));
+    return HostPort{host.toString(), address->port}.toString();
+}
+
+Result<proxy::TemplateValues> templateValuesOf(const Invocation& in)
+{
+    const bool isClosed = usesTls(in.nodes.first());
+    if (isClosed && !namesAuthority(in))
+        return badProxyOption(u"The load balancer verifies the nodes of a closed cluster with the cluster's "
+                              "authority. Give its ca.crt with --ca or RINGCTL_CA."_s);
+    const Result<QString> authority = pathForProxy(u"--ca"_s, isClosed ? authorityFile(in) : QString());
+    const Result<QString> certificate = pathForProxy(u"--listen-cert"_s, in.value(u"listen-cert"_s));
+    if (!authority || !certificate)
+        return tl::make_unexpected(authority ? certificate.error() : authority.error());
+    return listenAddressOf(in, isClosed && !certificate->isEmpty()).map([&](const QString& listen) {
+        return proxy::TemplateValues{.cluster = {},
+                                     .listen = listen,
+                                     .listenCert = *certificate,
+                                     .authority = *authority,
+                                     .members = {}};
+    });
+}
+
+Result<proxy::InstallerOptions> installerOptionsOf(const Invocation& in)
+{
+    const QString output = in.value(u"output"_s);
+    if (output == "-"_L1) {
+        if (in.isSet(u"watch"_s) || in.isSet(u"exec"_s) || in.json)
+            return badProxyOption(u"--watch, --exec and --json need --output FILE."_s);
+        return proxy::InstallerOptions{};
+    }
+    const QFileInfo file(output);
+    if (output.isEmpty() || (file.exists() && !file.isFile()) || !QFileInfo(file.absolutePath()).isDir())
+        return badProxyOption(u"--output must name a file in an existing folder, not \"%1\"."_s.arg(output));
+    if (in.isSet(u"template"_s) && file == QFileInfo(in.value(u"template"_s)))
+        return badProxyOption(u"--output would replace the template. Name another file."_s);
+    return in.intValue(u"exec-timeout"_s, 1, 3600).map([&](int seconds) {
+        return proxy::InstallerOptions{
+            .path = output, .command = in.value(u"exec"_s), .commandTimeout = std::chrono::seconds(seconds)};
+    });
+}
+
+} // namespace
+
+QList<QCommandLineOption> proxyOptionSpecs()
+{
+    return {
+        {u"format"_s, u"Use the built-in template for this load balancer."_s, u"haproxy|nginx"_s},
+        {u"template"_s, u"Use a template of your own. Start from a copy of one in /usr/share/ringmaster."_s,
+         u"FILE"_s},
+        {u"output"_s, u"The file to replace (default -: the standard output)."_s, u"FILE"_s, u"-"_s},
+        {u"watch"_s, u"Keep running, and write the file again when members come and go."_s},
+        {u"exec"_s,
+         u"Run this shell command at the start and after each change, to reload the load balancer."_s,
+         u"CMD"_s},
+        {u"exec-timeout"_s, u"Kill CMD after so many seconds (default 30)."_s, u"S"_s, u"30"_s},
+        {u"listen"_s, u"Where the load balancer listens (default 127.0.0.1:8100)."_s, u"ADDRESS:PORT"_s,
+         u"127.0.0.1:8100"_s},
+        {u"listen-cert"_s,
+         u"The load balancer speaks HTTPS, with the certificate and the key in this PEM file. Never give it "
+         "those of a node."_s,
+         u"FILE"_s},
+        {u"insecure"_s, u"Allow --listen beyond loopback for an open cluster, or without --listen-cert."_s}};
+}
+
+Result<ProxyOptions> proxyOptionsOf(const Invocation& in)
+{
+    const Result<proxy::ConfigTemplate> configTemplate = templateOf(in);
+    if (!configTemplate)
+        return tl::make_unexpected(configTemplate.error());
+    const Result<proxy::TemplateValues> values = templateValuesOf(in);
+    if (!values)
+        return tl::make_unexpected(values.error());
+    return installerOptionsOf(in).map([&](const proxy::InstallerOptions& installer) {
+        return ProxyOptions{.configTemplate = *configTemplate,
+                            .values = *values,
+                            .installer = installer,
+                            .watches = in.isSet(u"watch"_s)};
+    });
+}
+
+} // namespace ringmaster::ctl
