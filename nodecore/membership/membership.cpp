@@ -57,6 +57,17 @@ void Membership::start()
     m_records.start(m_secrets, [this] { ownRecordStored(); });
 }
 
+void Membership::found()
+{
+    if (!m_config.awaitsFounding || !m_records.isSettled() || !ring().isEmpty())
+        return;
+    m_config.awaitsFounding = false;
+    m_records.found(m_secrets, [this] {
+        tableChanged();
+        m_joining.takeTokens();
+    });
+}
+
 void Membership::ownRecordStored()
 {
     tableChanged();

@@ -48,6 +48,8 @@ public:
 
     // Stores identity and actor, then connects to peers and joins or serves.
     void start();
+    // See Node::found().
+    void found();
 
     // Stores another actor for this node and announces it. Calls done after the commit, or refused if the
     // store refuses it.

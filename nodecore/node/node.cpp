@@ -336,6 +336,11 @@ MemberState Node::state() const
     return m_impl->m_membership.own().state;
 }
 
+void Node::found()
+{
+    m_impl->m_membership.found();
+}
+
 bool Node::isDismissed() const
 {
     return m_impl->m_membership.isDismissed();

@@ -53,6 +53,10 @@ public:
 
     // Starts to join, or to serve. Call once.
     void start();
+    // Founds a cluster on a node with NodeConfig::awaitsFounding. The caller makes sure that no other node
+    // does. Does nothing if the node knows a ring, or is still storing its own record: call it until ring()
+    // is not empty.
+    void found();
 
     // Input 2, peer messages. The transport sends hello() to a peer, and calls judge() with the peer's Hello
     // before linkUp(); judge() returns why the peer is refused, or nothing.

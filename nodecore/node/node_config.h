@@ -22,6 +22,9 @@ struct NodeConfig {
     QString httpAddress; // announced to clients
     QString peerAddress; // announced to peers
     QList<QString> join; // peer addresses of existing members
+    // False: a new node without `join` founds a cluster when it starts. True: it waits until a member links
+    // with it, or until Node::found() is called.
+    bool awaitsFounding = false;
     // N, R and W belong to the cluster. The first node sets them (default: 3 replicas, majorities for R and
     // W); any other node must be started with the cluster's values or none.
     std::optional<int> replicas;

@@ -47,6 +47,7 @@ MembershipConfig membershipConfigOf(const NodeConfig& config, quint32 generation
             .zone = config.zone,
             .capacity = config.capacity,
             .join = config.join,
+            .awaitsFounding = config.awaitsFounding,
             .replication = wishOf(config),
             .keepsSettings = config.keepsSettings,
             .tokens = config.tokens,

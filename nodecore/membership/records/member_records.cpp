@@ -56,6 +56,12 @@ void MemberRecords::start(StoredSecrets& secrets, std::function<void()> done)
                         });
 }
 
+void MemberRecords::found(StoredSecrets& secrets, std::function<void()> done)
+{
+    foundSettings();
+    start(secrets, std::move(done));
+}
+
 MemberTable MemberRecords::tableAsWritten() const
 {
     MemberTable table = m_table;
@@ -79,7 +85,8 @@ QStringList MemberRecords::addressesOfOthers() const
 
 bool MemberRecords::isFirstOfItsCluster() const
 {
-    return std::all_of(m_config.join.begin(), m_config.join.end(),
+    return !m_config.awaitsFounding &&
+           std::all_of(m_config.join.begin(), m_config.join.end(),
                        [this](const QString& address) { return address == self().peerAddress; });
 }
 

@@ -31,6 +31,9 @@ public:
     // Stores this node's identity, and a first secret if it founds a cluster. Calls done once they are
     // durable.
     void start(StoredSecrets& secrets, std::function<void()> done);
+    // Stores the cluster's settings and first secret on a node that has become the first of its cluster after
+    // start(). Calls done once they are durable.
+    void found(StoredSecrets& secrets, std::function<void()> done);
 
     const MemberTable& table() const { return m_table; }
     const ClusterSettings& settings() const { return m_table.settings(); }

@@ -24,6 +24,7 @@ struct MembershipConfig {
     QString zone;
     double capacity = 1.0;
     QList<QString> join;
+    bool awaitsFounding = false; // see NodeConfig
     ReplicationWish replication; // as given at startup; the first node founds the cluster with it
     // `replication` only founds a cluster; the settings of an existing one are accepted
     bool keepsSettings = false;
