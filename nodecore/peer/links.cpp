@@ -404,14 +404,15 @@ void PeerLinks::remove(PeerLink& link, const QString& why)
     }
 }
 
-bool PeerLinks::isWorthDialling(const QString& address) const
+std::optional<NodeId> PeerLinks::nodeAt(const QString& address) const
 {
     if (address == m_self.peerAddress || m_ownAddresses.contains(address))
-        return false;
-    if (m_up.contains(m_memberAt.value(address)))
-        return false;
-    return std::none_of(m_up.begin(), m_up.end(),
-                        [&](const PeerLink* link) { return link->peer.peerAddress == address; });
+        return m_self.node;
+    if (const NodeId dialled = m_memberAt.value(address); m_up.contains(dialled))
+        return dialled;
+    const auto link = std::find_if(m_up.begin(), m_up.end(),
+                                   [&](const PeerLink* each) { return each->peer.peerAddress == address; });
+    return link == m_up.end() ? std::nullopt : std::optional(link.key());
 }
 
 LinkTerms PeerLinks::termsWith(NodeId member) const

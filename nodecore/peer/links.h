@@ -38,9 +38,8 @@ public:
     [[nodiscard]] SendResult send(NodeId to, const QByteArray& message);
     void setOffer(const ProtocolOffer& offer); // see PeerTransport::setOffer
 
-    // Returns false for this node's own address, and if there already is a link with the member at this
-    // address.
-    bool isWorthDialling(const QString& address) const;
+    // See PeerTransport::nodeAt().
+    std::optional<NodeId> nodeAt(const QString& address) const;
     LinkTerms termsWith(NodeId member) const;
     int linkCount() const { return static_cast<int>(m_up.size()); }
     int connectionCount() const { return static_cast<int>(m_links.size()); }

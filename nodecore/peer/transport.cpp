@@ -58,11 +58,18 @@ public:
             listener.pauseAccepting();
     }
 
+    void updateDialer()
+    {
+        if (dialer)
+            dialer->setAddresses(addresses + seeds);
+    }
+
     void attach(PeerHandler& handler);
 
     PeerTransportOptions options;
     QString host;
     QList<QString> addresses;
+    QList<QString> seeds;
     // The dialer uses the links, so it is destroyed first.
     std::unique_ptr<PeerLinks> links;
     std::unique_ptr<PeerDialer> dialer;
@@ -72,9 +79,8 @@ public:
 void PeerTransport::Impl::attach(PeerHandler& handler)
 {
     links = std::make_unique<PeerLinks>(options, handler);
-    dialer = std::make_unique<PeerDialer>(
-        [this](const QString& address) { return links->isWorthDialling(address); }, options.helloTimeout,
-        nullptr);
+    dialer = std::make_unique<PeerDialer>([this](const QString& address) { return !links->nodeAt(address); },
+                                          options.helloTimeout, nullptr);
     QObject::connect(dialer.get(), &PeerDialer::connected, links.get(), &PeerLinks::adopt);
     QObject::connect(dialer.get(), &PeerDialer::failed, links.get(),
                      [&handler](const QString& address, const QString& why) {
@@ -87,7 +93,7 @@ void PeerTransport::Impl::attach(PeerHandler& handler)
     QObject::connect(links.get(), &PeerLinks::dialledConnectionEnded, dialer.get(),
                      &PeerDialer::connectionEnded);
     QObject::connect(links.get(), &PeerLinks::linkLost, dialer.get(), &PeerDialer::wake);
-    dialer->setAddresses(addresses);
+    updateDialer();
 }
 
 PeerTransport::PeerTransport(PeerTransportOptions options, QObject* parent)
@@ -140,8 +146,18 @@ SendResult PeerTransport::send(NodeId to, const QByteArray& message)
 void PeerTransport::setPeers(const QList<QString>& addresses)
 {
     m_impl->addresses = addresses;
-    if (m_impl->dialer)
-        m_impl->dialer->setAddresses(addresses);
+    m_impl->updateDialer();
+}
+
+void PeerTransport::setSeeds(const QList<QString>& addresses)
+{
+    m_impl->seeds = addresses;
+    m_impl->updateDialer();
+}
+
+std::optional<NodeId> PeerTransport::nodeAt(const QString& address) const
+{
+    return m_impl->links ? m_impl->links->nodeAt(address) : std::nullopt;
 }
 
 void PeerTransport::setOffer(const ProtocolOffer& offer)

@@ -63,6 +63,10 @@ public:
     LinkTerms termsWith(NodeId to) const override;
     qint64 queuedBytes(NodeId to) const override;
     void setPeers(const QList<QString>& addresses) override;
+    // Sets further addresses to dial, besides those of setPeers(). Replaces the previous ones; links remain.
+    void setSeeds(const QList<QString>& addresses);
+    // Returns the node that has answered at this address: this node itself, or one whose link is up.
+    std::optional<NodeId> nodeAt(const QString& address) const;
 
     // Replaces PeerTransportOptions::speaks. Links stay up and get new terms; a link without a common version
     // is closed.
