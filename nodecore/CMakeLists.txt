@@ -60,6 +60,24 @@ ringmaster_library(ringmaster_programs
 
 target_link_libraries(ringmaster_programs PRIVATE Avro::C)
 
+# Service discovery. Its folder zookeeper/ needs an optional library.
+find_library(RINGMASTER_ZOOKEEPER zookeeper_mt DOC "For --discover zookeeper: (Debian: libzookeeper-mt-dev)")
+find_path(RINGMASTER_ZOOKEEPER_INCLUDE zookeeper/zookeeper.h DOC "The headers of RINGMASTER_ZOOKEEPER")
+file(GLOB_RECURSE discovery_sources CONFIGURE_DEPENDS "discovery/*.cpp" "discovery/*.h")
+add_library(ringmaster_discovery STATIC)
+if(RINGMASTER_ZOOKEEPER AND RINGMASTER_ZOOKEEPER_INCLUDE)
+    list(FILTER discovery_sources EXCLUDE REGEX "/zookeeper_absent\\.cpp$")
+    target_include_directories(ringmaster_discovery SYSTEM PRIVATE "${RINGMASTER_ZOOKEEPER_INCLUDE}")
+    target_link_libraries(ringmaster_discovery PRIVATE "${RINGMASTER_ZOOKEEPER}")
+else()
+    list(FILTER discovery_sources EXCLUDE REGEX "/discovery/zookeeper/[^/]*$")
+endif()
+target_sources(ringmaster_discovery PRIVATE ${discovery_sources})
+target_link_libraries(ringmaster_discovery PUBLIC ringmaster_outside)
+set_target_properties(ringmaster_discovery PROPERTIES AUTOMOC OFF)
+ringmaster_quick(ringmaster_discovery SAME_AS ringmaster_outside)
+target_link_libraries(ringmaster_programs PUBLIC ringmaster_discovery)
+
 # The web page that a node serves.
 qt_add_resources(web_page "${CMAKE_SOURCE_DIR}/resources/web/web.qrc")
 target_sources(ringmaster_programs PRIVATE ${web_page})

@@ -36,6 +36,7 @@ add_dependencies(unit_tests ringnode)
 # sanitizers, since all unit tests would take as long again as everything else.
 add_custom_target(door_tests)
 set(door_rooms version wire sqlite stream peer http httpclient api host client load records tls access)
+list(APPEND door_rooms discovery)
 
 set(test_environment "QT_QPA_PLATFORM=offscreen;QT_LOGGING_RULES=qt.qpa.*=false")
 # The window must neither read nor change the settings of the person who runs the tests.
@@ -92,6 +93,8 @@ ringmaster_tests(ui slow ringmaster_ui)
 ringmaster_tests(cluster slow ringmaster_cli)
 ringmaster_tests(cluster/dialects slow ringmaster_cli)
 ringmaster_tests(cluster/proxy slow)
+ringmaster_tests(discovery unit)
+ringmaster_tests(cluster/discovery slow ringmaster_cli)
 # Most tests of real processes wait most of the time. A cluster under load keeps two cores busy by itself.
 set_tests_properties(cluster_chaos_test cluster_kill_cycles_test cluster_ring_change_under_load_test
     PROPERTIES PROCESSORS 2)

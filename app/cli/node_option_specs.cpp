@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/cli/node_option_specs.h"
 
+#include "app/cli/node_discovery_options.h"
 #include "app/cli/telemetry_options.h"
 #include "nodecore/api/dialects/dialects.h"
 
@@ -23,8 +24,8 @@ const QList<OptionSpec>& clusterSpecs()
          QStringLiteral(
              "host that the node announces to others, if it differs from the host in --http and --peer")},
         {QStringLiteral("join"), QStringLiteral("HOST:PORT,..."),
-         QStringLiteral(
-             "peer addresses of members of the cluster; without this option the node founds a new cluster")},
+         QStringLiteral("peer addresses of members of the cluster; without this option and --discover the "
+                        "node founds a new cluster")},
         {QStringLiteral("cluster"), QStringLiteral("NAME"),
          QStringLiteral("the cluster's name (default ringmaster); the node refuses nodes of other clusters")},
         {QStringLiteral("replicas"), QStringLiteral("N"),
@@ -201,8 +202,8 @@ const QList<OptionSpec>& accessSpecs()
 
 const QList<OptionSpec>& nodeOptionSpecs()
 {
-    static const QList<OptionSpec> specs =
-        clusterSpecs() + tlsSpecs() + accessSpecs() + membershipSpecs() + processSpecs() + telemetrySpecs();
+    static const QList<OptionSpec> specs = clusterSpecs() + discoverySpecs() + tlsSpecs() + accessSpecs() +
+                                           membershipSpecs() + processSpecs() + telemetrySpecs();
     return specs;
 }
 

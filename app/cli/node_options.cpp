@@ -3,6 +3,7 @@
 
 #include "app/cli/nearest_word.h"
 #include "app/cli/node_access_options.h"
+#include "app/cli/node_discovery_options.h"
 #include "app/cli/node_option_specs.h"
 #include "app/cli/value_reader.h"
 #include "nodecore/members/member.h"
@@ -209,7 +210,7 @@ void readJoining(ValueReader& from, NodeOptions& to)
                     "cannot be combined with %1: the node takes the tokens of the member that it replaces.")
                     .arg(from.where(tokens)));
     }
-    const bool isAlone = node.join.isEmpty();
+    const bool isAlone = node.join.isEmpty() && !from.has(QStringLiteral("discover"));
     if (isAlone && (node.standby || from.has(replace)))
         from.fail(from.has(replace) ? replace : QStringLiteral("standby"),
                   QStringLiteral("the node needs the address of a member: add --join."));
@@ -346,6 +347,7 @@ Result<NodeCommand> parseNodeCommand(const QStringList& arguments, const QMap<QS
     readPlacement(reader, command.options);
     readTokens(reader, command.options);
     readJoining(reader, command.options);
+    readDiscovery(reader, environment, readFile, command.options.host);
     readAbsence(reader, command.options);
     readStorage(reader, command.options);
     readReaping(reader, command.options);

@@ -360,6 +360,8 @@ void NodeProgram::onRemoved()
 
 void NodeProgram::onRefused(const QString& address, const Refusal& why)
 {
+    if (m_options.host.discovery && why.code == ErrorCode::Foreign)
+        return; // the registry has listed a node of another cluster; the transport has logged that
     m_refusal = QStringLiteral("%1: %2").arg(address, why.message);
     if (why.code == ErrorCode::Malformed) // the node's own settings are wrong: waiting does not help
         return giveUpIfStillRefused();

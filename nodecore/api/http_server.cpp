@@ -142,6 +142,8 @@ OutsideStats HttpServer::Impl::outside() const
         stats.outboxes = m_options.outboxes();
     if (m_options.peers)
         stats.peers = m_options.peers();
+    if (m_options.discovery)
+        stats.discovery = m_options.discovery();
     if (m_options.store)
         stats.store = m_options.store();
     if (m_options.process)

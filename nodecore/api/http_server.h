@@ -58,6 +58,8 @@ struct HttpServerOptions {
     std::function<void(const QString&)> warn; // for the log; may be empty
     // Must outlive the server. Null: faults cannot be injected.
     FaultPort* faults = nullptr;
+    // For the statistics; may be empty.
+    std::function<std::optional<DiscoveryStats>()> discovery;
     // For the metrics; may be empty.
     std::function<std::vector<NamedOutboxStats>()> outboxes;
     // Must outlive the server. Null: the log cannot be read over HTTP.

@@ -137,6 +137,16 @@ void writeRingMetrics(MetricWriter& to, const NodeHealth& node)
                keysLeft);
 }
 
+void writeDiscoveryMetrics(MetricWriter& to, const DiscoveryStats& discovery)
+{
+    writeGauge(to, "discovery_up", "0 if the last exchange with the registry failed.", discovery.isUp);
+    writeGauge(to, "discovery_listed", "Entries in the registry's last valid answer.", discovery.listed);
+    writeGauge(to, "discovery_ignored", "Entries that are unreadable or belong to another cluster.",
+               discovery.ignored);
+    to.begin("discovery_failures_total", MetricKind::Counter, "Exchanges with the registry that failed.");
+    to.sample("discovery_failures_total", {}, static_cast<double>(discovery.failures));
+}
+
 void writeRoutes(MetricWriter& to, const std::vector<RouteFigures>& routes)
 {
     const auto write = [&](QByteArrayView name, QByteArrayView help, double (*value)(const RouteMeter&)) {
@@ -197,6 +207,8 @@ void writeMetrics(MetricWriter& to, const NodeHealth& node, const OutsideStats& 
     writeEventMetrics(to, outside.events ? *outside.events : noEvents);
     writeRingMetrics(to, node);
     writePeers(to, stats, node);
+    if (outside.discovery)
+        writeDiscoveryMetrics(to, *outside.discovery);
     writeRoutes(to, outside.routes);
     writeOutboxes(to, outside.outboxes);
 }

@@ -126,6 +126,21 @@ void writeLinks(JsonWriter& json, const StatsView& stats, const NodeNames& names
     json.endArray();
 }
 
+void writeDiscovery(JsonWriter& json, const DiscoveryStats& discovery)
+{
+    json.name(DiscoveryStats::objectName);
+    json.beginObject();
+    json.textField(DiscoveryStats::registryField, discovery.registry);
+    json.booleanField(DiscoveryStats::upField, discovery.isUp);
+    json.textField(DiscoveryStats::problemField, discovery.problem);
+    json.countField(DiscoveryStats::failuresField, discovery.failures);
+    json.integerField(DiscoveryStats::listedField, discovery.listed);
+    json.integerField(DiscoveryStats::ignoredField, discovery.ignored);
+    json.textField(DiscoveryStats::complaintField, discovery.complaint);
+    json.textField(DiscoveryStats::waitsField, discovery.waitsFor);
+    json.endObject();
+}
+
 void writeSection(JsonWriter& json, QByteArrayView name, const Figures& figures)
 {
     json.name(name);
@@ -195,6 +210,8 @@ void writeStatsInto(JsonWriter& json, const NodeHealth& node, const OutsideStats
     json.endObject();
     writeLinks(json, stats, node);
     json.endObject();
+    if (outside.discovery)
+        writeDiscovery(json, *outside.discovery);
     writeSection(json, "clients", figures);
     writeRepair(json, figures);
     json.name(field::hints);

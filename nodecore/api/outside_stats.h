@@ -2,6 +2,7 @@
 // Statistics of what surrounds a node, for /api/v1/stats: its connections, disk and process.
 #pragma once
 
+#include "nodecore/api/words/discovery_words.h"
 #include "nodecore/api/words/security.h"
 #include "nodecore/http/routing/router.h"
 #include "nodecore/sqlite/store_counters.h"
@@ -28,6 +29,7 @@ struct ProcessStats {
 struct OutsideStats {
     ProcessStats process;
     NodeSecurity security;
+    std::optional<DiscoveryStats> discovery; // nothing without a registry
     PeersOutside peers;
     int clientConnections = 0; // without listeners to events
     HeldStats clients;

@@ -4,6 +4,7 @@
 #include "nodecore/access/access_control.h"
 #include "nodecore/api/dialects/bitacora/avro/server.h"
 #include "nodecore/api/resp/server.h"
+#include "nodecore/discovery/discovery.h"
 #include "nodecore/host/node_doors.h"
 #include "nodecore/host/node_faults.h"
 #include "nodecore/host/system_clock.h"
@@ -66,12 +67,15 @@ public:
     std::unique_ptr<AvroServer> avro;  // null: disabled
     std::unique_ptr<RespServer> redis; // null: disabled
 
+    std::unique_ptr<Discovery> discovery; // null: disabled, or not started yet
+
 private:
     Result<void> listenToPeers();
     Result<void> controlAccess();
     Result<void> serveUpgrades();
     Result<void> serveAvro();
     Result<void> serveRedis();
+    void startDiscovery();
     void receiveDatagram(const QString& from, QByteArrayView datagram);
     Result<HostPort> takeHttpPort(std::optional<ReservedPort>& reserved) const;
     QString announced(const HostPort& listening) const;
@@ -180,6 +184,7 @@ Result<void> NodeHost::Impl::open()
     NodeConfig config = options.node;
     config.httpAddress = announced(*httpAddress);
     config.peerAddress = announced(*peerAddress);
+    config.awaitsFounding = options.discovery.has_value();
     auto made = Node::create(std::move(config), ports());
     if (!made)
         return tl::make_unexpected(made.error());
@@ -194,6 +199,7 @@ Result<void> NodeHost::Impl::open()
     httpOptions.access = access.get();
     httpOptions.faults = faults.get();
     httpOptions.clock = &clock;
+    httpOptions.discovery = [this] { return discovery ? std::optional(discovery->stats()) : std::nullopt; };
     httpOptions.peers = [this] { return PeersOutside{transport.queuedBytes(), transport.held()}; };
     httpOptions.warn = [this](const QString& line) { log.write({Severity::Warning, "http", line}); };
     httpOptions.allowedHosts.append(HostPort::parse(node->config().httpAddress).value_or(HostPort{}).host);
@@ -257,6 +263,14 @@ Result<void> NodeHost::Impl::serveRedis()
     return redis->serve(options.redisAddress);
 }
 
+void NodeHost::Impl::startDiscovery()
+{
+    const auto avroAddress = HostPort::parse(avro ? avro->listeningAddress() : QString());
+    discovery = std::make_unique<Discovery>(
+        *options.discovery, avroAddress ? announced(*avroAddress) : QString(),
+        DiscoveryPorts{.node = *node, .transport = transport, .clock = clock, .random = random, .log = log});
+}
+
 void NodeHost::Impl::start()
 {
     // After a turn of the event loop nextDue() cannot change any more: requests, messages of peers, timers
@@ -266,6 +280,8 @@ void NodeHost::Impl::start()
     protocol->start();
     node->start();
     transport.attach(this);
+    if (options.discovery)
+        startDiscovery();
     datagrams.setReceiver(
         [this](const QString& from, QByteArrayView datagram) { receiveDatagram(from, datagram); });
 }
@@ -319,6 +335,8 @@ void NodeHost::Impl::turnEnded()
     if (!m_wasServing && node->isServing()) {
         m_wasServing = true;
         protocol->followPeers();
+        if (discovery)
+            discovery->nodeChanged();
         Q_EMIT host->serving();
     }
     if (!m_wasRemoved && node->isDismissed()) {
@@ -374,6 +392,8 @@ void NodeHost::Impl::happened(const NodeEvent& event)
 {
     if (http)
         http->announce(event);
+    if (discovery && std::holds_alternative<MembersChanged>(event))
+        discovery->nodeChanged();
     if (const auto* damaged = std::get_if<StoreDamaged>(&event))
         Q_EMIT host->storeFailed(damaged->reason);
 }
@@ -421,6 +441,8 @@ void NodeHost::announceStop()
 
 void NodeHost::drain()
 {
+    if (m_impl->discovery)
+        m_impl->discovery->leave();
     m_impl->http->drain();
     if (m_impl->avro)
         m_impl->avro->drain();
@@ -430,6 +452,8 @@ void NodeHost::drain()
 
 bool NodeHost::isDrained() const
 {
+    if (m_impl->discovery && !m_impl->discovery->hasLeft())
+        return false;
     const auto isIdle = [](const ClientPort* port) { return port == nullptr || !port->hasConnections(); };
     return !m_impl->http->hasRequestsInProgress() && isIdle(m_impl->avro.get()) &&
            isIdle(m_impl->redis.get());

@@ -6,6 +6,7 @@
 #include "nodecore/access/access_options.h"
 #include "nodecore/api/http_server.h"
 #include "nodecore/api/resp/commands.h"
+#include "nodecore/discovery/discovery_options.h"
 #include "nodecore/host/upgrade/restart_hook.h"
 #include "nodecore/node/node.h"
 #include "nodecore/peer/transport.h"
@@ -33,6 +34,8 @@ struct NodeHostOptions {
     std::optional<TlsFiles> tls;
     bool insecure = false;
     AccessOptions access;
+    // With a registry, a new node founds a cluster only if it finds none there.
+    std::optional<DiscoveryOptions> discovery;
     RestartHook restart; // for POST /api/v1/restart; may be empty
     // Address for Bitacora's Avro protocol; empty: disabled.
     QString avroAddress;
@@ -66,7 +69,7 @@ public:
     // Closes the ports for clients, and takes no further request on open connections. The node continues to
     // answer requests in progress, and its peers. Ask for the addresses before.
     void drain();
-    bool isDrained() const; // no client waits for an answer
+    bool isDrained() const; // no client waits for an answer, and the node has left its registry
 
     Node& node();
     const Node& node() const;

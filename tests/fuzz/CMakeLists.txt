@@ -4,6 +4,7 @@ set(fuzzers peer_frame http_request context_token sibling_set client_json record
     fault_body swim_datagram change_body rails_call form_call json_call avro_call resp_command batch_body)
 list(APPEND fuzzers tls_door sealed_datagram)
 list(APPEND fuzzers proxy_template)
+list(APPEND fuzzers registry_answer)
 
 add_executable(fuzz_make_corpus make_corpus.cpp)
 target_link_libraries(fuzz_make_corpus PRIVATE ringmaster_programs)
@@ -39,6 +40,7 @@ foreach(room base version ring wire swim records tls)
 endforeach()
 foreach(file env/timers members/member peer/frame_reader http/guard http/fields http/query http/hosts http/chunks http/json_writer
         peer/datagram_keys stream/poller stream/socket stream/socket_stream env/log
+        discovery/listing discovery/verdict discovery/registries/answers
         api/cursor api/fault_body api/change_body api/dialects/rails/calls api/dialects/rails/form_fields
         api/dialects/any_base64 api/dialects/body_kind api/dialects/form_fields api/dialects/dropwizard/bodies
         api/dialects/dropwizard/version

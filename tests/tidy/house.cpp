@@ -156,6 +156,7 @@ const QList<Room>& rooms()
         {QStringLiteral("nodecore/telemetry"), 5},
         {QStringLiteral("nodecore/api"), 6},
         {QStringLiteral("nodecore/client"), 6},
+        {QStringLiteral("nodecore/discovery"), 6},
         {QStringLiteral("nodecore/load"), 6},
         {QStringLiteral("nodecore/pki"), 6},
         {QStringLiteral("nodecore/recorder"), 7},

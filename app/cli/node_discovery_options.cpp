@@ -1,0 +1,118 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "app/cli/node_discovery_options.h"
+
+#include "nodecore/discovery/registry.h"
+#include "nodecore/httpclient/node_request.h"
+
+#include <QHostAddress>
+#include <QRegularExpression>
+
+#include <algorithm>
+
+namespace ringmaster::cli {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+// A name server may list only the nodes that it has heard of so far.
+constexpr int expectedWithDns = 3;
+
+bool keepsSecretsPrivate(const QUrl& server)
+{
+    return usesTls(server) || server.host() == u"localhost" || QHostAddress(server.host()).isLoopback();
+}
+
+void readRegistrySecret(ValueReader& from, const ReadFile& readFile, DiscoveryOptions& to)
+{
+    static const QRegularExpression token(uR"(\A[!-~]{1,4096}\z)"_s);
+    static const QRegularExpression password(uR"(\A[^:\n]{1,256}:.{1,1024}\z)"_s);
+    const QString option = u"discover-secret"_s;
+    if (!from.has(option))
+        return;
+    if (!to.source.storesEntries())
+        return from.fail(option, u"has no effect with %1:."_s.arg(to.source.kindName()));
+    if (!std::ranges::all_of(to.source.servers, keepsSecretsPrivate))
+        return from.fail(option, u"needs https://, unless the registry is on this machine."_s);
+    const auto content = readFile(from.text(option));
+    if (!content)
+        return from.fail(option, content.error().message);
+    const bool isToken = to.source.kind == RegistrySource::Kind::Consul;
+    if (!(isToken ? token : password).match(content->trimmed()).hasMatch())
+        return from.fail(option, u"%1 must contain one line: %2."_s.arg(
+                                     from.text(option), isToken ? u"an ACL token"_s : u"USER:PASSWORD"_s));
+    to.secret = content->trimmed().toUtf8();
+}
+
+void readRegistryTls(ValueReader& from, DiscoveryOptions& to)
+{
+    const QString authority = u"discover-ca"_s;
+    const QString certificate = u"discover-cert"_s;
+    const QString given = from.has(certificate) ? certificate : authority;
+    if (!from.has(given))
+        return;
+    if (std::ranges::none_of(to.source.servers, usesTls))
+        return from.fail(given, u"has no effect without a registry at https://."_s);
+    const auto loaded = Credentials::load({from.text(authority), from.text(certificate), {}});
+    if (!loaded)
+        return from.fail(given, loaded.error().message);
+    to.tls = *loaded;
+}
+
+} // namespace
+
+const QList<OptionSpec>& discoverySpecs()
+{
+    static const QList<OptionSpec> specs{
+        {u"discover"_s, u"REGISTRY"_s,
+         u"find the other nodes in a registry, and found a cluster only if there is none: "
+         u"static:HOST:PORT,..., dns:NAME:PORT, etcd:URL,...[/PREFIX], consul:URL[/SERVICE] or "
+         u"zookeeper:[HOST:PORT,...][/CHROOT]"_s},
+        {u"discover-expect"_s, u"NODES"_s,
+         u"new nodes that must be present before one founds the cluster (default 1; 3 with dns:); 0: this "
+         u"node never founds one"_s},
+        {u"discover-ttl"_s, u"DURATION"_s,
+         u"how long a dead node stays in the registry, and how long new nodes look for members before they "
+         u"found a cluster (default 10s; at least 3s); the same on all nodes"_s},
+        {u"discover-secret"_s, u"FILE"_s,
+         u"a file with Consul's ACL token, or with USER:PASSWORD for etcd or ZooKeeper"_s},
+        {u"discover-ca"_s, u"FILE"_s,
+         u"the authority that has signed the certificate of an https:// registry (default: the system's "
+         u"authorities)"_s},
+        {u"discover-cert"_s, u"FILE"_s,
+         u"a certificate to show to an https:// registry; its key is in the same file, or in NAME.key "
+         u"beside NAME.crt"_s},
+    };
+    return specs;
+}
+
+void readDiscovery(ValueReader& from, const QMap<QString, QString>& environment, const ReadFile& readFile,
+                   NodeHostOptions& to)
+{
+    const QString discover = u"discover"_s;
+    if (!from.has(discover)) {
+        for (const OptionSpec& spec : discoverySpecs()) {
+            if (from.has(spec.name))
+                from.fail(spec.name, u"has no effect without --discover."_s);
+        }
+        return;
+    }
+    const auto source = RegistrySource::parse(from.text(discover), environment.value(u"ZOOKEEPER_HOSTS"_s));
+    if (!source)
+        return from.fail(discover, source.error().message);
+    if (const auto builtIn = checkIsBuiltIn(source->kind); !builtIn)
+        return from.fail(discover, builtIn.error().message);
+
+    DiscoveryOptions options{.source = *source};
+    options.ttl =
+        from.duration(u"discover-ttl"_s, options.ttl, std::chrono::seconds(3), std::chrono::hours(1));
+    const int byDefault = source->kind == RegistrySource::Kind::Dns ? expectedWithDns : options.expected;
+    options.expected = static_cast<int>(from.number(u"discover-expect"_s, byDefault, 0, Listing::maxEntries));
+    if (!to.node.join.isEmpty() || to.node.standby || !to.node.replaces.isEmpty())
+        options.expected = 0; // each of these options says that a cluster exists
+    readRegistrySecret(from, readFile, options);
+    readRegistryTls(from, options);
+    to.discovery = std::move(options);
+}
+
+} // namespace ringmaster::cli

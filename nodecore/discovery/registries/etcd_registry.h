@@ -1,0 +1,46 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// etcd 3.4 and later, through its JSON gateway. The node's key is bound to a lease, and a transaction creates
+// the founder mark. README.md lists the keys.
+#pragma once
+
+#include "nodecore/discovery/registries/registry_http.h"
+#include "nodecore/discovery/registry.h"
+
+#include <QJsonObject>
+
+namespace ringmaster {
+
+class EtcdRegistry final : public Registry {
+public:
+    EtcdRegistry(const DiscoveryOptions& options, const RegistryEntry& self);
+
+    void renew(const Registration& registration, Listed done) override;
+    void watch(std::function<void()> changed) override { m_changed = std::move(changed); }
+    void leave(std::function<void()> done) override;
+
+private:
+    // The steps of renew(), in order. Each one calls the next, or finish() with an error.
+    void signIn();
+    void keepLease();
+    void grantLease();
+    void putEntry();
+    void createMark();
+    void list();
+    void finish(const Result<Listing>& listing);
+
+    // Calls `next` with the body of an answer with status 200; otherwise calls finish().
+    void call(const char* path, const QJsonObject& request, std::function<void(const QByteArray&)> next);
+    QJsonObject folderRange() const;
+
+    DiscoveryOptions m_options;
+    QByteArray m_folder; // "/prefix/cluster/"
+    Registration m_wanted;
+    Listed m_done;
+    std::function<void()> m_changed;
+    bool m_isSignedIn = false;
+    QString m_lease;                       // empty: none
+    std::optional<RegistryEntry> m_stored; // what etcd holds under this lease, as far as this node knows
+    RegistryHttp m_http;
+};
+
+} // namespace ringmaster

@@ -1,0 +1,13 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// ZooKeeper, through its C library, which is optional. The node's znodes are ephemeral; README.md lists them.
+#pragma once
+
+#include "nodecore/discovery/registry.h"
+
+namespace ringmaster {
+
+bool hasZooKeeperLibrary();
+// Returns null without the library.
+std::unique_ptr<Registry> makeZooKeeperRegistry(const DiscoveryOptions& options, const RegistryEntry& self);
+
+} // namespace ringmaster
