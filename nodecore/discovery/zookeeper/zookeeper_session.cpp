@@ -13,6 +13,9 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
+// The library's own pauses between attempts grow with the session's timeout; a new session tries at once.
+constexpr std::chrono::seconds longestConnect{3};
+
 tl::unexpected<Error> znodeFailure(const QByteArray& path, int code)
 {
     return failure(ErrorCode::Unavailable,
@@ -30,8 +33,8 @@ Result<void> znodeOutcome(const QByteArray& path, int code, int tolerated = ZOK)
 } // namespace
 
 ZooKeeperSession::ZooKeeperSession(const DiscoveryOptions& options, std::function<void()> changed)
-    : m_patience(options.renewalInterval())
-    , m_isAuthenticated(!options.secret.isEmpty())
+    : m_patience(std::min<std::chrono::milliseconds>(options.renewalInterval(), longestConnect))
+    , m_secret(options.secret)
     , m_changed(std::move(changed))
 {
     // Level 0 turns the library's log off; it would write to standard error at every attempt to connect.
@@ -39,9 +42,6 @@ ZooKeeperSession::ZooKeeperSession(const DiscoveryOptions& options, std::functio
     const QByteArray servers = (options.source.addresses.join(u',') + options.source.path).toUtf8();
     const auto timeoutMs = static_cast<int>(std::chrono::milliseconds(options.ttl).count());
     m_handle = zookeeper_init(servers.constData(), notify, timeoutMs, nullptr, this, ZOO_NO_LOG_CLIENTENV);
-    if (m_handle && m_isAuthenticated)
-        zoo_add_auth(m_handle, "digest", options.secret.constData(), static_cast<int>(options.secret.size()),
-                     nullptr, nullptr);
 }
 
 ZooKeeperSession::~ZooKeeperSession()
@@ -69,11 +69,24 @@ Result<void> ZooKeeperSession::awaitConnection()
     m_stateChanged.wait_for(lock, m_patience, [this] {
         return m_state == ZOO_CONNECTED_STATE || m_state == ZOO_EXPIRED_SESSION_STATE;
     });
-    if (m_state == ZOO_CONNECTED_STATE)
-        return {};
-    return failure(ErrorCode::Unavailable, m_state == ZOO_EXPIRED_SESSION_STATE
+    const int state = m_state;
+    lock.unlock();
+    if (state == ZOO_CONNECTED_STATE)
+        return authenticate();
+    return failure(ErrorCode::Unavailable, state == ZOO_EXPIRED_SESSION_STATE
                                                ? u"the session has expired"_s
                                                : u"no server accepts a connection"_s);
+}
+
+// The library refuses a password between two attempts to connect. Once it has taken one, it sends it on every
+// new connection.
+Result<void> ZooKeeperSession::authenticate()
+{
+    if (m_secret.isEmpty() || std::exchange(m_isAuthenticated, true))
+        return {};
+    const auto length = static_cast<int>(m_secret.size());
+    return znodeOutcome("the password",
+                        zoo_add_auth(m_handle, "digest", m_secret.constData(), length, nullptr, nullptr));
 }
 
 int ZooKeeperSession::get(const QByteArray& path, Znode& to)
@@ -94,7 +107,7 @@ int ZooKeeperSession::create(const QByteArray& path, const QByteArray& data, int
     const ACL_vector guarded{static_cast<int32_t>(rights.size()), rights.data()};
     const auto attempt = [&] {
         return zoo_create(m_handle, path.constData(), data.constData(), static_cast<int>(data.size()),
-                          m_isAuthenticated ? &guarded : &ZOO_OPEN_ACL_UNSAFE, mode, nullptr, 0);
+                          m_secret.isEmpty() ? &ZOO_OPEN_ACL_UNSAFE : &guarded, mode, nullptr, 0);
     };
     const int code = attempt();
     const QByteArray parent = path.left(path.lastIndexOf('/'));

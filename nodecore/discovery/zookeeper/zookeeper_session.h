@@ -48,12 +48,14 @@ private:
     };
 
     static void notify(_zhandle* handle, int type, int state, const char* path, void* session);
+    Result<void> authenticate();
     // These return the library's error code.
     int get(const QByteArray& path, Znode& to);
     int create(const QByteArray& path, const QByteArray& data, int mode);
 
     std::chrono::milliseconds m_patience;
-    bool m_isAuthenticated;
+    QByteArray m_secret;
+    bool m_isAuthenticated = false;
     std::function<void()> m_changed;
     std::mutex m_mutex; // guards m_state
     std::condition_variable m_stateChanged;
