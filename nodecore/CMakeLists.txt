@@ -25,6 +25,7 @@ target_link_libraries(ringmaster_values PRIVATE OpenSSL::Crypto)
 # Floors 2 to 4: the engine. No threads, sockets or clocks: a whole cluster runs inside one test.
 ringmaster_library(ringmaster_engine
     ROOMS storage wire members swim ringchange membership request repair node restore
+        feed
     LIBS ringmaster_values
     HEADERS SAME_AS ringmaster_values)
 

@@ -122,6 +122,9 @@ const QList<OptionSpec>& processSpecs()
         {QStringLiteral("history"), QStringLiteral("VERSIONS"),
          QStringLiteral("superseded versions of each key to keep on disk, for the window and \"ringctl "
                         "history\" (default 0; at most 100). They are removed after 7 days")},
+        {QStringLiteral("change-log"), QStringLiteral("SIZE"),
+         QStringLiteral("disk space for a log of the latest changes, such as 256M, for \"ringctl watch\" and "
+                        "GET /api/v1/changes (default 0: no log; an earlier one is deleted)")},
         {QStringLiteral("max-value-bytes"), QStringLiteral("BYTES"),
          QStringLiteral("largest value that clients may write (default 1048576; at most 16 MiB)")},
         {QStringLiteral("cache-mb"), QStringLiteral("MIB"),

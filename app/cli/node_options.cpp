@@ -233,6 +233,7 @@ void readStorage(ValueReader& from, NodeOptions& to)
     const bool isRelaxed = from.choice(QStringLiteral("durability"), words, 0) == 1;
     to.store.durability = isRelaxed ? Durability::Relaxed : Durability::Fsync;
     to.store.cacheBytes = from.number(QStringLiteral("cache-mb"), 64, 0, maxCacheMib) * mib;
+    to.host.changeLogBytes = from.size(QStringLiteral("change-log"), 0);
     to.host.node.maxValueBytes = from.number(QStringLiteral("max-value-bytes"), mib, 1, maxValueMib * mib);
     to.host.http.maxBodyBytes = to.host.node.maxValueBytes;
     to.host.http.memory =

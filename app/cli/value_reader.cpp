@@ -5,6 +5,7 @@
 #include "nodecore/stream/address.h"
 
 #include <QMap>
+#include <QRegularExpression>
 
 namespace ringmaster::cli {
 
@@ -61,6 +62,18 @@ std::chrono::seconds ValueReader::duration(const QString& name, std::chrono::sec
                    .arg(least.count())
                    .arg(most.count() / units.value(unitOfMost))
                    .arg(unitOfMost));
+    return byDefault;
+}
+
+qint64 ValueReader::size(const QString& name, qint64 byDefault)
+{
+    if (!has(name))
+        return byDefault;
+    static const QRegularExpression pattern(QStringLiteral("\\A(?:0|([0-9]{1,7})([MG])(?:iB)?)\\z"));
+    const QRegularExpressionMatch match = pattern.match(text(name));
+    if (match.hasMatch())
+        return match.captured(1).toLongLong() << (match.captured(2) == u"G" ? 30 : 20);
+    fail(name, QStringLiteral("%1 is not a size such as 64M or 2G.").arg(quoted(text(name))));
     return byDefault;
 }
 

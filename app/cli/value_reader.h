@@ -25,6 +25,8 @@ public:
     // "90s", "10m", "2h", "1d".
     std::chrono::seconds duration(const QString& name, std::chrono::seconds byDefault,
                                   std::chrono::seconds least, std::chrono::seconds most);
+    // Bytes, given as "64M" or "2G" ("64MiB" and "2GiB" mean the same), or "0".
+    qint64 size(const QString& name, qint64 byDefault);
     // Returns the index of the option's value in words.
     int choice(const QString& name, const QStringList& words, int byDefault);
     // "host:port".

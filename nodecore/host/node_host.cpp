@@ -5,12 +5,14 @@
 #include "nodecore/api/dialects/bitacora/avro/server.h"
 #include "nodecore/api/resp/server.h"
 #include "nodecore/discovery/discovery.h"
+#include "nodecore/feed/change_log.h"
 #include "nodecore/host/node_doors.h"
 #include "nodecore/host/node_faults.h"
 #include "nodecore/host/system_clock.h"
 #include "nodecore/host/system_random.h"
 #include "nodecore/host/system_worker.h"
 #include "nodecore/host/upgrade/upgrade_routes.h"
+#include "nodecore/node/inspection/inspector.h"
 #include "nodecore/peer/datagrams.h"
 #include "nodecore/stream/address.h"
 #include "nodecore/stream/reserved_port.h"
@@ -60,6 +62,7 @@ public:
     PeerDatagrams datagrams;
     SystemWorker worker;
     std::unique_ptr<NodeFaults> faults; // null: the node uses the real ports
+    std::unique_ptr<ChangeLog> changeLog;
     std::unique_ptr<Node> node;
     std::unique_ptr<AccessControl> access;
     std::unique_ptr<ClusterProtocol> protocol;
@@ -71,6 +74,7 @@ public:
 
 private:
     Result<void> listenToPeers();
+    Result<void> openChangeLog();
     Result<void> controlAccess();
     Result<void> serveUpgrades();
     Result<void> serveAvro();
@@ -171,6 +175,13 @@ Result<void> NodeHost::Impl::listenToPeers()
     return listening;
 }
 
+Result<void> NodeHost::Impl::openChangeLog()
+{
+    Store& under = faults ? faults->store() : store;
+    return ChangeLog::open(under, static_cast<quint64>(options.changeLogBytes), random)
+        .map([this](std::unique_ptr<ChangeLog> opened) { changeLog = std::move(opened); });
+}
+
 Result<void> NodeHost::Impl::open()
 {
     if (const auto listening = listenToPeers(); !listening)
@@ -181,6 +192,8 @@ Result<void> NodeHost::Impl::open()
     if (!httpAddress || !peerAddress)
         return tl::make_unexpected(httpAddress ? peerAddress.error() : httpAddress.error());
 
+    if (const auto opened = openChangeLog(); !opened)
+        return opened;
     NodeConfig config = options.node;
     config.httpAddress = announced(*httpAddress);
     config.peerAddress = announced(*peerAddress);
@@ -277,6 +290,7 @@ void NodeHost::Impl::start()
     // and callbacks of the store all run before its end.
     m_turnEnd = std::make_unique<TurnEnd>([this] { turnEnded(); });
     doors->startWarnings();
+    changeLog->start([inspector = node->inspector()](const Key& key) { return inspector.isHeldBack(key); });
     protocol->start();
     node->start();
     transport.attach(this);
@@ -295,10 +309,9 @@ void NodeHost::Impl::receiveDatagram(const QString& from, QByteArrayView datagra
 NodePorts NodeHost::Impl::ports()
 {
     if (faults)
-        return {
-            faults->clock(), random, faults->transport(), faults->store(), *this, faults->datagrams(), log,
-            &worker};
-    return {clock, random, transport, store, *this, datagrams, log, &worker};
+        return {faults->clock(), random, faults->transport(), *changeLog, *this, faults->datagrams(), log,
+                &worker};
+    return {clock, random, transport, *changeLog, *this, datagrams, log, &worker};
 }
 
 void NodeHost::Impl::linkUp(const Hello& peer)
@@ -472,6 +485,11 @@ const Node& NodeHost::node() const
 const HttpServer& NodeHost::http() const
 {
     return *m_impl->http;
+}
+
+ChangeFeed* NodeHost::feed()
+{
+    return m_impl->changeLog->isOn() ? m_impl->changeLog.get() : nullptr;
 }
 
 QString NodeHost::httpAddress() const

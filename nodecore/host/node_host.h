@@ -20,6 +20,8 @@
 
 namespace ringmaster {
 
+class ChangeFeed;
+
 struct NodeHostOptions {
     // httpAddress and peerAddress are the addresses to listen on. The node gets the actual ones, with the
     // assigned port and the advertised host.
@@ -37,6 +39,8 @@ struct NodeHostOptions {
     // With a registry, a new node founds a cluster only if it finds none there.
     std::optional<DiscoveryOptions> discovery;
     RestartHook restart; // for POST /api/v1/restart; may be empty
+    // Capacity of the change log (feed/README.md); 0: the log is off.
+    qint64 changeLogBytes = 0;
     // Address for Bitacora's Avro protocol; empty: disabled.
     QString avroAddress;
     // Address for clients of Redis; empty: disabled.
@@ -74,6 +78,7 @@ public:
     Node& node();
     const Node& node() const;
     const HttpServer& http() const;
+    ChangeFeed* feed();          // null if the change log is off; valid as long as the host
     QString httpAddress() const; // the actual address and port
     QString peerAddress() const;
     QString avroAddress() const;  // empty if Avro is disabled

@@ -144,6 +144,7 @@ const QList<Room>& rooms()
         {QStringLiteral("nodecore/request"), 3},
         {QStringLiteral("nodecore/repair"), 3},
         {QStringLiteral("nodecore/restore"), 3},
+        {QStringLiteral("nodecore/feed"), 3},
         {QStringLiteral("nodecore/node"), 4},
         {QStringLiteral("nodecore/api/words"), 4}, // before the room that it stands in
         {QStringLiteral("nodecore/sqlite"), 5},

@@ -84,6 +84,11 @@ TreePath Inspector::treePath(const SharedRange& shared, Slot towards) const
     return path;
 }
 
+bool Inspector::isHeldBack(const Key& key) const
+{
+    return m_ports.replica.isHeldBack(key);
+}
+
 HeldCopy Inspector::copyOf(const ObjectRecord& record) const
 {
     HeldCopy copy{record.slot, record.key, recordHash(record.key, record.bytes),

@@ -108,6 +108,7 @@ public:
     [[nodiscard]] Result<PageOfLargest> largest(const ObjectCursor& from) const;
     ReapState reapState(const Key& key) const;
     HotSpots hotSpots() const;
+    bool isHeldBack(const Key& key) const; // see Replica::isHeldBack
 
     // Returns why a backup must not rely on the next two functions now; nothing if it may.
     std::optional<Error> whyNoBackupSource() const;

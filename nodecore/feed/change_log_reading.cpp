@@ -1,0 +1,86 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// ChangeLog: answers readers.
+#include "nodecore/feed/change_log.h"
+#include "nodecore/version/sibling_set.h"
+
+namespace ringmaster {
+
+std::optional<FeedGap> ChangeLog::gapAfter(FeedPosition position) const
+{
+    if (position.number < m_latest.oldest.number)
+        return FeedGap{FeedGap::Cause::Trimmed, newest()};
+    if (position.number > m_durable.end.number || position != m_lineage.positionAt(position.number))
+        return FeedGap{FeedGap::Cause::OtherHistory, newest()};
+    return std::nullopt;
+}
+
+// Looks the entry up by its name instead of scanning, so that the store answers from memory for recent ones.
+std::optional<ChangeEntry> ChangeLog::entryAt(quint64 number)
+{
+    const auto bytes = side(SideTable::Changes, ChangeEntry::nameOf(number));
+    return bytes && *bytes ? ChangeEntry::decode(**bytes, m_lineage.logId(), number) : std::nullopt;
+}
+
+// Returns no bytes if the key is gone or its copy is damaged. Its tombstone, or its repair, is a later
+// change.
+QByteArray ChangeLog::currentSetOf(const ChangeEntry& entry)
+{
+    const auto set = durableObject(entry.slot, entry.key);
+    return set && *set && SiblingSet::verify(entry.key, **set) == Soundness::Sound ? **set : QByteArray();
+}
+
+tl::expected<FeedPage, FeedGap> ChangeLog::read(FeedPosition after, int maxChanges, qsizetype maxBytes)
+{
+    if (const auto gap = gapAfter(after))
+        return tl::make_unexpected(*gap);
+    FeedPage page;
+    quint64 number = after.number;
+    qsizetype bytes = 0;
+    bool mustWait = false;
+    for (int left = maxChanges; left > 0 && bytes < maxBytes && number < m_durable.end.number; --left) {
+        const auto exception = m_lineage.exceptionAt(number);
+        if (exception && exception->kind == LogLineage::Exception::Kind::Refused) {
+            number = exception->end;
+            continue;
+        }
+        std::optional<ChangeEntry> entry = entryAt(number);
+        if (!entry && number == after.number)
+            return tl::make_unexpected(FeedGap{FeedGap::Cause::Damaged, newest()});
+        if (!entry)
+            break; // the next read reports the gap
+        // The logged set is missing or must not be shown. The key's current set includes all that is left of
+        // it.
+        if (exception || entry->set.isEmpty()) {
+            mustWait = m_isHeldBack && m_isHeldBack(entry->key);
+            if (mustWait)
+                break;
+            entry->set = currentSetOf(*entry);
+        }
+        ++number;
+        bytes += entry->key.bytes().size() + entry->set.size();
+        if (!entry->set.isEmpty())
+            page.changes.push_back(
+                {m_lineage.positionAt(number), std::move(entry->key), std::move(entry->set)});
+    }
+    page.next = m_lineage.positionAt(number);
+    page.hasMore = number < m_durable.end.number && !mustWait;
+    return page;
+}
+
+FeedBacklog ChangeLog::backlog(FeedPosition after)
+{
+    LogMark from = m_latest.oldest;
+    if (!gapAfter(after) && after.number > from.number) {
+        const auto exception = m_lineage.exceptionAt(after.number);
+        const bool isRefused = exception && exception->kind == LogLineage::Exception::Kind::Refused;
+        const quint64 number = isRefused ? exception->end : after.number;
+        if (number == m_durable.end.number)
+            return {};
+        const auto entry = entryAt(number);
+        from = entry ? entry->at : LogMark{number, from.offset};
+    }
+    return {.changes = m_durable.end.number - from.number - m_lineage.refusedFrom(from.number),
+            .bytes = m_durable.end.offset - from.offset};
+}
+
+} // namespace ringmaster
