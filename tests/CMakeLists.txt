@@ -81,6 +81,7 @@ endfunction()
 foreach(room base version ring env recording storage wire swim ringchange membership request repair node)
     ringmaster_tests(${room} unit)
 endforeach()
+ringmaster_tests(feed unit)
 foreach(room sqlite stream peer http httpclient api host client load records check supervise remote scenario
         tls access telemetry backup restore rolling)
     ringmaster_tests(${room} unit)

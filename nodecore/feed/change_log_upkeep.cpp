@@ -39,6 +39,8 @@ void ChangeLog::trim(WriteBatch& batch, quint64 limit, Removal most)
             ChangeEntry::decode(bytes.value_or(QByteArray()), m_lineage.logId(), oldest.number);
         oldest = entry ? entry->end() : LogMark{oldest.number + 1, oldest.offset};
     }
+    if (oldest.number == m_durable.end.number)
+        oldest = m_durable.end;
 }
 
 // Scans one entry at a time, because a scan has no limit in bytes.

@@ -16,7 +16,7 @@ QString fullMessage()
 } // namespace
 
 FaultyStore::FaultyStore(Store& under, const Clock& clock)
-    : m_under(under)
+    : ForwardingStore(under)
     , m_clock(clock)
 {}
 
@@ -33,13 +33,13 @@ void FaultyStore::write(WriteBatch batch, WriteDone done)
     // Writes without a fault are passed on directly, unless a callback would overtake one that is delayed.
     const bool isFaultless = m_fault == DiskFault{} && m_watched == 0 && m_held.empty();
     if (isFaultless) {
-        m_under.write(std::move(batch), std::move(done));
+        under().write(std::move(batch), std::move(done));
         return;
     }
     ++m_watched;
     // A refused write is passed on as an empty batch, so that its callback runs in order.
     const bool isRefused = m_fault.full && batch.storesValue();
-    m_under.write(isRefused ? WriteBatch{} : std::move(batch),
+    under().write(isRefused ? WriteBatch{} : std::move(batch),
                   [this, isRefused, done = std::move(done)](Result<void> outcome) mutable {
                       --m_watched;
                       if (isRefused && outcome)
@@ -81,7 +81,7 @@ std::optional<MonoTime> FaultyStore::nextDue() const
 
 StoreHealth FaultyStore::health() const
 {
-    StoreHealth health = m_under.health();
+    StoreHealth health = under().health();
     if (m_fault.full && health.state == StoreHealth::State::Ok)
         health = {StoreHealth::State::ReadOnly, fullMessage()};
     return health;

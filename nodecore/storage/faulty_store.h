@@ -10,7 +10,7 @@
 #pragma once
 
 #include "nodecore/env/clock.h"
-#include "nodecore/storage/store.h"
+#include "nodecore/storage/forwarding_store.h"
 
 #include <deque>
 
@@ -22,7 +22,7 @@ struct DiskFault {
     friend bool operator==(const DiskFault&, const DiskFault&) = default;
 };
 
-class FaultyStore final : public Store {
+class FaultyStore final : public ForwardingStore {
 public:
     // Both references must outlive this object.
     FaultyStore(Store& under, const Clock& clock);
@@ -34,45 +34,8 @@ public:
     void timePassed();
     std::optional<MonoTime> nextDue() const;
 
-    [[nodiscard]] Result<std::optional<QByteArray>> durableObject(Slot slot, const Key& key) override
-    {
-        return m_under.durableObject(slot, key);
-    }
-    [[nodiscard]] Result<std::optional<QByteArray>> latestObject(Slot slot, const Key& key) override
-    {
-        return m_under.latestObject(slot, key);
-    }
     void write(WriteBatch batch, WriteDone done) override;
-    [[nodiscard]] Result<ObjectPage> scan(const ObjectCursor& from, Slot last, int maxRecords,
-                                          qsizetype maxBytes) override
-    {
-        return m_under.scan(from, last, maxRecords, maxBytes);
-    }
-    [[nodiscard]] Result<ObjectPage> scanDisk(const ObjectCursor& from, Slot last, int maxRecords,
-                                              qsizetype maxBytes) override
-    {
-        return m_under.scanDisk(from, last, maxRecords, maxBytes);
-    }
-    SlotSummary slotSummary(Slot slot) const override { return m_under.slotSummary(slot); }
-    int nextUsedSlot(int from) const override { return m_under.nextUsedSlot(from); }
-    SlotSummary totals() const override { return m_under.totals(); }
-    [[nodiscard]] Result<std::optional<QByteArray>> side(SideTable table, const QByteArray& name) override
-    {
-        return m_under.side(table, name);
-    }
-    [[nodiscard]] Result<std::vector<SideEntry>> sideScan(SideTable table, const QByteArray& after,
-                                                          int max) override
-    {
-        return m_under.sideScan(table, after, max);
-    }
     StoreHealth health() const override;
-    bool isContinuation() const override { return m_under.isContinuation(); }
-    void forEachSlot(const std::function<void(Slot, const SlotSummary&)>& visit) const override
-    {
-        m_under.forEachSlot(visit);
-    }
-    bool holdsAllAcknowledged() const override { return m_under.holdsAllAcknowledged(); }
-    bool wasStoppedCleanly() const override { return m_under.wasStoppedCleanly(); }
 
 private:
     struct Held {
@@ -83,7 +46,6 @@ private:
 
     void finish(WriteDone done, Result<void> outcome);
 
-    Store& m_under;
     const Clock& m_clock;
     DiskFault m_fault;
     std::deque<Held> m_held; // sorted by due time
