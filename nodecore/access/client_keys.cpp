@@ -28,6 +28,13 @@ Callback withAudit(const PrincipalPtr& client, AuditEvent use, Callback done)
     };
 }
 
+void auditAtOnce(const Principal& client, QJsonObject use, const std::optional<Error>& refusal)
+{
+    if (refusal)
+        use.insert(field::error, textOf(ErrorWord::Forbidden));
+    client.audit->recordKeyUse(client, {.event = "key", .details = use});
+}
+
 tl::unexpected<RequestFailure> refusedRequest(Error why)
 {
     return tl::make_unexpected(RequestFailure{std::move(why), {}, false});
@@ -106,15 +113,19 @@ void ClientKeys::put(PutRequest request, PutCallback done) const
 void ClientKeys::placement(const Key& key, std::function<void(const Result<PlacementView>&)> done) const
 {
     std::optional<Error> why = refusalOf(key.bytes(), UserRole::Reader);
-    if (isAudited()) {
-        QJsonObject use = keyUse("placement", key.bytes());
-        if (why)
-            use.insert(field::error, textOf(ErrorWord::Forbidden));
-        m_client->audit->recordKeyUse(*m_client, {.event = "key", .details = use});
-    }
+    if (isAudited())
+        auditAtOnce(*m_client, keyUse("placement", key.bytes()), why);
     if (why)
         return done(tl::make_unexpected(*std::move(why)));
     m_service->placement(key, [done = std::move(done)](PlacementView view) { done(std::move(view)); });
+}
+
+std::optional<Error> ClientKeys::beginWatch(const QByteArray& prefix) const
+{
+    std::optional<Error> why = refusalOf(prefix, UserRole::Reader);
+    if (isAudited())
+        auditAtOnce(*m_client, keyUse("watch", prefix), why);
+    return why;
 }
 
 // Where a page ends depends on the keys after its cursor. A client that could choose any cursor could

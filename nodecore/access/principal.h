@@ -6,6 +6,7 @@
 #include "nodecore/api/words/error_word.h"
 #include "nodecore/base/types.h"
 
+#include <functional>
 #include <memory>
 
 namespace ringmaster {
@@ -46,6 +47,8 @@ struct Principal {
 
 using PrincipalPtr = std::shared_ptr<const Principal>;
 using ClientIdentity = tl::expected<PrincipalPtr, AccessRefusal>;
+// Returns who a connection's client is now; users and their rights may change while the connection is open.
+using ClientWatch = std::function<ClientIdentity()>;
 
 // May do nothing.
 const PrincipalPtr& strangerPrincipal();

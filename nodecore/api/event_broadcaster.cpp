@@ -3,7 +3,6 @@
 
 #include "nodecore/api/change_json.h"
 #include "nodecore/api/node_json.h"
-#include "nodecore/api/words/event_type.h"
 #include "nodecore/api/words/field.h"
 
 #include <QDateTime>
@@ -18,6 +17,14 @@ constexpr int ticksToPing = 20;
 constexpr int ticksToClose = 60;
 constexpr auto tickInterval = std::chrono::seconds(1);
 
+QByteArray ended(JsonWriter& json)
+{
+    json.endObject();
+    return json.take();
+}
+
+} // namespace
+
 JsonWriter beginEvent(EventType type)
 {
     JsonWriter json;
@@ -26,14 +33,6 @@ JsonWriter beginEvent(EventType type)
     json.integerField(field::atMs, QDateTime::currentMSecsSinceEpoch());
     return json;
 }
-
-QByteArray ended(JsonWriter& json)
-{
-    json.endObject();
-    return json.take();
-}
-
-} // namespace
 
 EventBroadcaster::EventBroadcaster(const NodeHealth& node, std::function<OutsideStats()> outside,
                                    QObject* parent)

@@ -8,6 +8,7 @@
 #pragma once
 
 #include "nodecore/api/outside_stats.h"
+#include "nodecore/api/words/event_type.h"
 #include "nodecore/http/web_socket.h"
 #include "nodecore/node/node_event.h"
 #include "nodecore/node/services.h"
@@ -23,6 +24,9 @@
 namespace ringmaster {
 
 class JsonWriter;
+
+// Opens the object of an event, and writes the fields that every event has.
+JsonWriter beginEvent(EventType type);
 
 class EventBroadcaster : public QObject {
     Q_OBJECT

@@ -5,6 +5,7 @@
 #include "nodecore/api/backup/backup_routes.h"
 #include "nodecore/api/event_broadcaster.h"
 #include "nodecore/api/event_meter.h"
+#include "nodecore/api/feed/feed_server.h"
 #include "nodecore/api/metrics.h"
 #include "nodecore/api/native/routes.h"
 #include "nodecore/http/listener.h"
@@ -50,10 +51,12 @@ HostPolicy::Scheme schemeOf(const HttpServerOptions& options)
 
 // Sorted by frequency of use.
 RouteFamily nativeApi(Node& node, const OutsideSource& outside, const HttpServerOptions& options,
-                      const bool& isStopping)
+                      const bool& isStopping,
+                      FeedServer& feed)
 {
     Routes routes = keyRoutes(node, node, node);
     append(routes, batchRoutes(node, node, node));
+    append(routes, feed.routes());
     append(routes, clusterRoutes(node));
     append(routes, healthRoutes(node, outside, schemeOf(options), isStopping));
     append(routes, traceRoutes(node, node, options.clock));
@@ -86,12 +89,14 @@ public:
     HttpListener& listener() { return *m_listener; }
     EventBroadcaster& events() { return m_events; }
     EventMeter& eventMeter() { return m_eventMeter; }
+    FeedServer& feed() { return m_feed; }
     Router& router() { return m_router; }
     OutsideStats outside() const;
     void announceStop() { m_isStopping = true; }
 
 private:
     void handle(HttpConnection& connection);
+    void takeWebSocket(WebSocketHandshake handshake);
     HttpListenerOptions listenerOptions();
     std::optional<HttpRefusal> judgeWebSocket(const HttpRequest& request);
 
@@ -99,6 +104,7 @@ private:
     HttpServerOptions m_options;
     bool m_isStopping = false;
     EventMeter m_eventMeter;
+    FeedServer m_feed;
     Router m_router;
     QtServer m_server; // owns the listener, which owns the connections
     HttpListener* m_listener = nullptr;
@@ -109,12 +115,13 @@ private:
 HttpServer::Impl::Impl(Node& node, HttpServerOptions given, HttpServer& owner)
     : m_owner(owner)
     , m_options(std::move(given))
+    , m_feed({.feed = m_options.feed, .keys = node, .node = node, .warn = m_options.warn})
     , m_router(QRandomGenerator::global()->generate64())
     , m_server([this](HttpConnection& connection) { handle(connection); })
     , m_events(node, [this] { return outside(); })
 {
     m_router.add(nativeApi(
-        node, [this] { return outside(); }, m_options, m_isStopping));
+        node, [this] { return outside(); }, m_options, m_isStopping, m_feed));
     const DialectPorts ports{.keys = node,
                              .copies = node,
                              .changes = node,
@@ -138,6 +145,7 @@ OutsideStats HttpServer::Impl::outside() const
     OutsideStats stats;
     stats.routes = m_router.figures();
     stats.events = &m_eventMeter;
+    stats.feed = m_feed.stats();
     if (m_options.outboxes)
         stats.outboxes = m_options.outboxes();
     if (m_options.peers)
@@ -163,12 +171,27 @@ std::optional<HttpRefusal> HttpServer::Impl::judgeWebSocket(const HttpRequest& r
         return refusal;
     if (auto refusal = judgeEventHandshake(request))
         return refusal;
+    if (auto refusal = m_feed.judgeEvents(request))
+        return refusal;
     if (m_events.isFull()) {
         return HttpRefusal{ErrorWord::Unavailable,
                            QStringLiteral("%1 programs already receive this node's events. Use another node.")
                                .arg(EventBroadcaster::maxListeners)};
     }
     return std::nullopt;
+}
+
+void HttpServer::Impl::takeWebSocket(WebSocketHandshake handshake)
+{
+    const ClientWatch client = handshake.client;
+    const QByteArray query = handshake.query;
+    auto socket = std::make_unique<WebSocket>(m_listener->budget(), std::move(handshake));
+    WebSocket& added = *socket;
+    m_events.add(std::move(socket), [client] {
+        const ClientIdentity now = client();
+        return now && !(*now)->refusalOf(Permission::Read);
+    });
+    m_feed.followWithEvents(added, query, client);
 }
 
 HttpListenerOptions HttpServer::Impl::listenerOptions()
@@ -190,10 +213,7 @@ HttpListenerOptions HttpServer::Impl::listenerOptions()
         options.allowedOrigins += origin.toUtf8();
     options.judgeHead = [this](const HttpRequest& request) { return m_router.judgeHead(request); };
     options.judgeWebSocket = [this](const HttpRequest& request) { return judgeWebSocket(request); };
-    options.takeWebSocket = [this](WebSocketHandshake handshake) {
-        const auto mayListen = [permits = handshake.permits] { return permits(Permission::Read); };
-        m_events.add(std::make_unique<WebSocket>(m_listener->budget(), std::move(handshake)), mayListen);
-    };
+    options.takeWebSocket = [this](WebSocketHandshake handshake) { takeWebSocket(std::move(handshake)); };
     return options;
 }
 
@@ -260,6 +280,7 @@ void HttpServer::announceStop()
 void HttpServer::drain()
 {
     m_impl->listener().drain();
+    m_impl->feed().drain();
 }
 
 bool HttpServer::hasRequestsInProgress() const

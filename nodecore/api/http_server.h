@@ -22,6 +22,7 @@
 namespace ringmaster {
 
 class AccessControl;
+class ChangeFeed;
 class Clock;
 class FaultPort;
 class MemoryBudget;
@@ -60,6 +61,8 @@ struct HttpServerOptions {
     FaultPort* faults = nullptr;
     // For the statistics; may be empty.
     std::function<std::optional<DiscoveryStats>()> discovery;
+    // Must outlive the server. Null: the node keeps no change log.
+    ChangeFeed* feed = nullptr;
     // For the metrics; may be empty.
     std::function<std::vector<NamedOutboxStats>()> outboxes;
     // Must outlive the server. Null: the log cannot be read over HTTP.

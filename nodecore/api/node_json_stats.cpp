@@ -219,6 +219,7 @@ void writeStatsInto(JsonWriter& json, const NodeHealth& node, const OutsideStats
     writeHintsOwed(json, stats, node);
     json.endObject();
     writeReaper(json, figures);
+    writeSection(json, "change_log", figures);
     writeSection(json, "siblings", figures);
     writeIntegrity(json, figures);
 }

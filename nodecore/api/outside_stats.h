@@ -26,7 +26,18 @@ struct ProcessStats {
     qint64 diskFreeBytes = 0;
 };
 
+// All 0 if the node keeps no change log.
+struct FeedStats {
+    quint64 capacityBytes = 0;
+    quint64 bytes = 0;
+    quint64 changes = 0; // in the log now
+    quint64 logged = 0;  // since the node's start
+    int readers = 0;     // long polls, streams and event streams that follow the log now
+    quint64 gaps = 0;    // readers that were told to list and start again
+};
+
 struct OutsideStats {
+    FeedStats feed;
     ProcessStats process;
     NodeSecurity security;
     std::optional<DiscoveryStats> discovery; // nothing without a registry

@@ -213,6 +213,7 @@ Result<void> NodeHost::Impl::open()
     httpOptions.faults = faults.get();
     httpOptions.clock = &clock;
     httpOptions.discovery = [this] { return discovery ? std::optional(discovery->stats()) : std::nullopt; };
+    httpOptions.feed = changeLog->isOn() ? changeLog.get() : nullptr;
     httpOptions.peers = [this] { return PeersOutside{transport.queuedBytes(), transport.held()}; };
     httpOptions.warn = [this](const QString& line) { log.write({Severity::Warning, "http", line}); };
     httpOptions.allowedHosts.append(HostPort::parse(node->config().httpAddress).value_or(HostPort{}).host);

@@ -29,6 +29,8 @@ QByteArrayView reasonOf(int status)
         return "408 Request Timeout";
     case 409:
         return "409 Conflict";
+    case 410:
+        return "410 Gone";
     case 412:
         return "412 Precondition Failed";
     case 413:
@@ -61,10 +63,12 @@ void writeHead(HttpHeadBuffer& to, const HttpAnswer& answer, const HttpHeadOptio
         add(to, "\r\nContent-Type: ");
         add(to, answer.contentType);
     }
-    add(to, "\r\nContent-Length: ");
-    char digits[20];
-    const auto written = std::to_chars(digits, digits + sizeof(digits), answer.body.size());
-    to.append(digits, written.ptr - digits);
+    if (!answer.isOpenEnded) {
+        add(to, "\r\nContent-Length: ");
+        char digits[20];
+        const auto written = std::to_chars(digits, digits + sizeof(digits), answer.body.size());
+        to.append(digits, written.ptr - digits);
+    }
     if (answer.status == 503)
         add(to, "\r\nRetry-After: 1");
     if (answer.status == 429)

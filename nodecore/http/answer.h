@@ -17,6 +17,8 @@ struct HttpAnswer {
     QByteArray allow = {}; // value of the Allow field; empty: none
     // A string literal with additional lines of the head, each with its "\r\n".
     QByteArrayView moreFields = {};
+    // The body is only the first part, and the answer ends with the connection; see HttpReply::beginStream.
+    bool isOpenEnded = false;
 };
 
 using HttpHeadBuffer = QVarLengthArray<char, 256>;

@@ -76,6 +76,7 @@ void HttpConnection::streamReadable()
     case State::Chunks:
     case State::Handling:
     case State::Writing:
+    case State::Streaming:
         receiveAhead();
         break;
     case State::Body:
@@ -179,6 +180,7 @@ bool HttpConnection::advance()
     case State::Login:
     case State::Handling:
     case State::Writing:
+    case State::Streaming:
     case State::Lingering:
     case State::Closed:
         return false;

@@ -54,6 +54,17 @@ public:
     void setStyle(const ReplyStyle& style) { m_style = style; }
     const ReplyStyle& style() const { return m_style; }
 
+    ClientWatch clientWatch() const { return m_login.watcher(); }
+    // True if the client has closed the connection, or only its sending side.
+    bool hasClientFinished() const { return m_peerIsDone; }
+
+    // For answers in parts; see HttpStream. beginStream() returns false if no parts can follow.
+    bool beginStream(quint64 serial, HttpAnswer first, std::function<void()> onSent);
+    bool isStreaming() const { return m_onPartSent && m_state != State::Closed; }
+    bool awaitsPart() const { return m_state == State::Streaming; }
+    void sendPart(QByteArray bytes);
+    void endStream();
+
     // Writes as much of the answer as the stream accepts. Called by the listener at the end of a turn.
     void flush();
     // Closes the connection if its deadline has passed.
@@ -77,6 +88,7 @@ private:
         Chunks,    // reading a body in chunks
         Handling,  // the handler is processing the request
         Writing,   // writing the answer
+        Streaming, // a part of the answer is sent, and the handler has no further one yet
         Lingering, // everything is sent; received bytes are discarded
         Closed,
     };
@@ -85,7 +97,10 @@ private:
     static constexpr qsizetype slowestProgress = 64 * 1024;
 
     qint64 moved() const override { return m_moved; }
-    bool isWaitedFor() const override { return m_state != State::Handling && m_state != State::Login; }
+    bool isWaitedFor() const override
+    {
+        return m_state != State::Handling && m_state != State::Login && m_state != State::Streaming;
+    }
     void cut() override;
     void account();
     void setHandled(qsizetype bytes);
@@ -139,6 +154,7 @@ private:
     MonoTime m_deadline;
     quint64 m_serial = 1;
     ReplyStyle m_style;
+    std::function<void()> m_onPartSent; // empty unless the answer is a stream that has not ended
     qsizetype m_sentAtDeadline = -slowestProgress;
     bool m_isFlushPending = false;
     bool m_headBegan = false;

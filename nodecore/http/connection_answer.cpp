@@ -32,6 +32,35 @@ void HttpConnection::answer(quint64 serial, const HttpAnswer& answer)
         account(); // many large answers may be created before the first one is sent
 }
 
+bool HttpConnection::beginStream(quint64 serial, HttpAnswer first, std::function<void()> onSent)
+{
+    if (serial != m_serial || m_state != State::Handling)
+        return false;
+    if (!m_isHeadRequest)
+        m_onPartSent = std::move(onSent);
+    first.isOpenEnded = true;
+    write(first, !m_isHeadRequest, false);
+    return isStreaming();
+}
+
+void HttpConnection::sendPart(QByteArray bytes)
+{
+    if (!awaitsPart())
+        return;
+    m_state = State::Writing;
+    m_sentAtDeadline = -slowestProgress;
+    m_output.putPart(std::move(bytes));
+    m_isFlushPending = true;
+    m_listener.flushLater(this);
+}
+
+void HttpConnection::endStream()
+{
+    m_onPartSent = {};
+    if (awaitsPart())
+        linger();
+}
+
 void HttpConnection::refuse(const HttpRefusal& refusal)
 {
     write(refusalAnswer(refusal), !m_isHeadRequest, false);
@@ -94,6 +123,10 @@ void HttpConnection::flush()
 
 void HttpConnection::finishAnswer()
 {
+    if (m_onPartSent) {
+        m_state = State::Streaming;
+        return m_onPartSent();
+    }
     if (!m_keepAlive) {
         linger();
         return;
@@ -155,7 +188,8 @@ void HttpConnection::checkDeadline(MonoTime now)
 void HttpConnection::handOver()
 {
     WebSocketHandshake handshake{std::move(m_stream), request().field("Sec-WebSocket-Key")->toByteArray(),
-                                 m_in.sliced(m_guard.headBytes()), m_login.watcher()};
+                                 m_in.sliced(m_guard.headBytes()), m_login.watcher(),
+                                 request().query.toByteArray()};
     drop();
     m_listener.options().takeWebSocket(std::move(handshake));
 }

@@ -13,6 +13,13 @@ void HttpOutput::put(const HttpAnswer& answer, bool withBody, const HttpHeadOpti
     m_sent = 0;
 }
 
+void HttpOutput::putPart(QByteArray bytes)
+{
+    m_head.clear();
+    m_body = std::move(bytes);
+    m_sent = 0;
+}
+
 HttpOutput::Outcome HttpOutput::sendTo(ByteStream& stream)
 {
     const qsizetype ofHead = std::min<qsizetype>(m_sent, m_head.size());

@@ -18,6 +18,7 @@ public:
 
     // REQUIRES: the previous answer is Done.
     void put(const HttpAnswer& answer, bool withBody, const HttpHeadOptions& head);
+    void putPart(QByteArray bytes); // continues an open-ended answer; requires the same
     Outcome sendTo(ByteStream& stream);
     qsizetype sent() const { return m_sent; }
     // Size of the answer in memory.

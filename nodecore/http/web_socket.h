@@ -5,7 +5,7 @@
 // reading the answers costs the node one answer, not one per ping.
 #pragma once
 
-#include "nodecore/access/rights.h"
+#include "nodecore/access/principal.h"
 #include "nodecore/http/web_socket_frames.h"
 #include "nodecore/stream/byte_stream.h"
 #include "nodecore/stream/memory_budget.h"
@@ -20,8 +20,8 @@ struct WebSocketHandshake {
     std::unique_ptr<ByteStream> stream;
     QByteArray key;      // value of Sec-WebSocket-Key
     QByteArray received; // bytes received after the handshake
-    // Tells whether the client has a permission now. Empty: the client has all.
-    std::function<bool(Permission)> permits = {};
+    ClientWatch client = [] { return openPrincipal(); };
+    QByteArray query = {}; // of the request, still percent-encoded
 };
 
 class WebSocket final : public QObject, private MemoryBudget::Holder, private ByteStream::User {

@@ -118,6 +118,7 @@ void MatrixTest::onlyTheseRoutesNeedLessThanARole()
     QCOMPARE(listed(Permission::Identified),
              "DELETE /api/v1/tokens/{id}, GET /api/v1/tokens, GET /api/v1/whoami, POST /api/v1/tokens");
     QCOMPARE(listed(Permission::ReadKeys),
+             "GET /api/v1/changes, "
              "GET /api/v1/keys, GET /api/v1/kv/{key}, GET /api/v1/placement/{key}, GET /node/read_key, "
              "GET /route, GET /rpc, GET /storage/, GET /storage/{base64}, GET /v1/{key}, POST /api/v1/batch, "
              "POST /storage, POST /storage/");

@@ -15,6 +15,7 @@ enum class ErrorWord : quint8 {
     MethodNotAllowed,
     TooSlow, // the rest of the request did not arrive in time
     Conflict,
+    TooFarBehind, // the change feed cannot continue at a token
     PreconditionFailed,
     TooLarge,
     TooManyAttempts,
@@ -45,6 +46,7 @@ inline constexpr auto wordsOf<ErrorWord> = std::to_array<ErrorWordRow>({
     {ErrorWord::MethodNotAllowed, QLatin1StringView("method_not_allowed"), 405},
     {ErrorWord::TooSlow, QLatin1StringView("too_slow"), 408},
     {ErrorWord::Conflict, QLatin1StringView("conflict"), 409},
+    {ErrorWord::TooFarBehind, QLatin1StringView("too_far_behind"), 410},
     {ErrorWord::PreconditionFailed, QLatin1StringView("precondition_failed"), 412},
     {ErrorWord::TooLarge, QLatin1StringView("too_large"), 413},
     {ErrorWord::TooManyAttempts, QLatin1StringView("too_many_attempts"), 429},

@@ -6,7 +6,18 @@
 
 namespace ringmaster {
 
-enum class EventType : quint8 { Hello, Members, Ring, Request, Hints, Removal, Transfers, Stats, Lagged };
+enum class EventType : quint8 {
+    Hello,
+    Members,
+    Ring,
+    Request,
+    Hints,
+    Removal,
+    Transfers,
+    Stats,
+    Lagged,
+    Changes
+};
 
 template <>
 inline constexpr auto wordsOf<EventType> = std::to_array<Word<EventType>>({
@@ -19,6 +30,7 @@ inline constexpr auto wordsOf<EventType> = std::to_array<Word<EventType>>({
     {EventType::Transfers, QLatin1StringView("transfers")},
     {EventType::Stats, QLatin1StringView("stats")},
     {EventType::Lagged, QLatin1StringView("lagged")},
+    {EventType::Changes, QLatin1StringView("changes")},
 });
 
 } // namespace ringmaster

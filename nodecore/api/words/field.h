@@ -102,6 +102,7 @@ inline constexpr QLatin1StringView members("members");
 inline constexpr QLatin1StringView memoryBytes("memory_bytes");
 inline constexpr QLatin1StringView message("message");
 inline constexpr QLatin1StringView missing("missing");
+inline constexpr QLatin1StringView more("more");
 inline constexpr QLatin1StringView most("most");
 inline constexpr QLatin1StringView ms("ms");
 inline constexpr QLatin1StringView n("n");

@@ -87,12 +87,9 @@ PresentedCredentials HttpLogin::takeCredentials(const HttpRequest& request, cons
     return PresentedCredentials::ofCertificate(client ? nullptr : stream.remoteCertificate());
 }
 
-std::function<bool(Permission)> HttpLogin::watcher() const
+ClientWatch HttpLogin::watcher() const
 {
-    return [login = m_login](Permission permission) {
-        const ClientIdentity& client = login->identity();
-        return client && !(*client)->refusalOf(permission);
-    };
+    return [login = m_login] { return login->identity(); };
 }
 
 } // namespace ringmaster

@@ -29,8 +29,8 @@ public:
     const ClientIdentity& identity() { return m_login->identity(); }
     bool isClosed() const { return m_isClosed; }
 
-    // Returns a function that tells whether the client still has the permission. It may outlive this object.
-    std::function<bool(Permission)> watcher() const;
+    // The result may outlive this object.
+    ClientWatch watcher() const;
 
 private:
     // Returns the client's address as a trusted proxy has written it; nothing if no such proxy has.

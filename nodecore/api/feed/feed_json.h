@@ -1,0 +1,48 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Writes the change feed as JSON; see API.md, Changes of keys.
+#pragma once
+
+#include "nodecore/feed/change_feed.h"
+#include "nodecore/http/json_writer.h"
+#include "nodecore/http/request.h"
+#include "nodecore/node/services.h"
+
+namespace ringmaster {
+
+// Why a reader gets no further changes.
+struct FeedRefusal {
+    HttpRefusal error;
+    std::optional<FeedPosition> resumeAt = {}; // after a gap
+};
+
+// Cheap to copy. Both services must outlive it.
+class FeedJson {
+public:
+    FeedJson(const KeyService& keys, const NodeNames& names)
+        : m_keys(keys)
+        , m_names(names)
+    {}
+
+    // Write the fields of an open object.
+    void writeInto(JsonWriter& json, const FeedPage& page) const;
+    void writeInto(JsonWriter& json, const FeedRefusal& refusal) const;
+    template <class Content>
+    QByteArray objectOf(const Content& content) const
+    {
+        JsonWriter json;
+        json.beginObject();
+        writeInto(json, content);
+        json.endObject();
+        return json.take();
+    }
+    // Returns one line for each change; for a page without changes, one line with only its token.
+    QByteArray linesOf(const FeedPage& page) const;
+
+private:
+    void writeChange(JsonWriter& json, const KeyChange& change) const;
+
+    const KeyService& m_keys;
+    const NodeNames& m_names;
+};
+
+} // namespace ringmaster

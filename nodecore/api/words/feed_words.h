@@ -1,0 +1,22 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The words of the change feed (API.md, Changes of keys).
+#pragma once
+
+#include "nodecore/api/words/access_words.h"
+#include "nodecore/api/words/field.h"
+#include "nodecore/api/words/parameter.h"
+
+namespace ringmaster {
+
+namespace parameter {
+inline constexpr QLatin1StringView changes("changes");
+inline constexpr QLatin1StringView since("since");
+inline constexpr QLatin1StringView stream("stream");
+inline constexpr QLatin1StringView waitMs("wait_ms");
+} // namespace parameter
+
+// Values of `since` that are no tokens.
+inline constexpr QLatin1StringView sinceNow("now");
+inline constexpr QLatin1StringView sinceOldest("oldest");
+
+} // namespace ringmaster
