@@ -20,6 +20,7 @@ const QList<Group>& groups()
         {u"Local cluster"_s, clusterCommands() + clusterListCommands()},
         {u"Keys and values"_s,
          keyCommands() + listCommands() + conflictCommands() + historyCommands() + resolveCommands()},
+        {u"Following changes"_s, watchCommands()},
         {u"State and maintenance"_s, statusCommands() + latencyCommands() + hintCommands() + traceCommands() +
                                          recordCommands() + repairCommands() + scrubCommands() +
                                          benchCommands()},

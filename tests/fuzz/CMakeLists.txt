@@ -47,6 +47,7 @@ foreach(file env/timers members/member peer/frame_reader http/guard http/fields 
         api/dialects/express/bodies api/dialects/express/clock api/dialects/flask/ring_request stream/address
         api/dialects/bitacora/avro/call api/dialects/bitacora/avro/datum api/dialects/bitacora/avro/handshake
         api/dialects/bitacora/avro/netty_frames api/dialects/bitacora/avro/protocol
+        client/watch/feed_answer
         api/native/batch_body client/batch/batch_json api/resp/command_reader api/resp/glob httpclient/response_parser)
     list(APPEND fuzzed "${CMAKE_SOURCE_DIR}/nodecore/${file}.cpp")
 endforeach()

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The body of a node's answer, read in every way that a client knows.
 #include "nodecore/client/batch/batch_json.h"
+#include "nodecore/client/watch/feed_answer.h"
 #include "tests/fuzz/fuzz.h"
 
 using namespace ringmaster;
@@ -47,6 +48,7 @@ int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size)
     checkParsed(keysPageFrom(*object));
     checkParsed(membersFrom(*object));
     checkParsed(ringFrom(*object));
+    checkParsed(feedPageFrom(*object));
     (void)statsFrom(*object);
     const auto results = batchResultsFrom(*object, {{.key = fuzz::anyKey()}});
     checkParsed(results);

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // cluster start, stop, status: ringnode processes on this machine.
+#include "app/cli/value_reader.h"
 #include "app/ringctl/cluster/node_states.h"
 #include "app/ringctl/parts/command.h"
 #include "app/ringctl/parts/interrupt.h"
@@ -135,6 +136,14 @@ Result<QStringList> nodeArguments(const Invocation& in)
             return failure(ErrorCode::Malformed,
                            u"--%1 is %2, but each key has only %3 replicas. Nothing was created."_s.arg(
                                quorum, in.value(quorum), QString::number(replicas)));
+    }
+    if (const QString name = u"change-log"_s; in.isSet(name)) {
+        const cli::OptionValues given{{name, {in.value(name), u"--"_s + name}}};
+        cli::ValueReader reader(given);
+        reader.size(name, 0);
+        if (reader.error())
+            return tl::make_unexpected(*reader.error());
+        arguments << u"--"_s + name << in.value(name);
     }
     if (in.isSet(u"partitioner"_s))
         arguments << u"--partitioner"_s << in.value(u"partitioner"_s);
@@ -412,6 +421,10 @@ QList<Command> clusterCommands()
           {u"history"_s,
            u"Superseded versions of each key that the nodes keep, for \"ringctl history\" (default 0)."_s,
            u"VERSIONS"_s},
+          {u"change-log"_s,
+           u"Size of each node's log of the latest changes, such as 64M, for \"ringctl watch\" (default: no "
+           "log)."_s,
+           u"SIZE"_s},
           {u"transfer-limit"_s,
            u"Limit for data that repair copies to and from each node, in MiB per second (default 0: no "
            "limit)."_s,

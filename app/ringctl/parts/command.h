@@ -46,6 +46,7 @@ struct Command {
 
 QList<Command> keyCommands();         // get, put, delete, placement
 QList<Command> listCommands();        // keys, import, export
+QList<Command> watchCommands();       // watch
 QList<Command> statusCommands();      // status, ring
 QList<Command> latencyCommands();     // latency
 QList<Command> clusterCommands();     // cluster start, stop, status

@@ -1,0 +1,60 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "app/ringctl/watch/watch_state.h"
+
+#include "app/cli/file_bytes.h"
+#include "app/ringctl/parts/output.h"
+#include "nodecore/api/words/feed_words.h"
+#include "nodecore/sqlite/folder/durable_file.h"
+
+#include <QFileInfo>
+
+namespace ringmaster::ctl {
+
+using namespace Qt::StringLiterals;
+
+Result<ClusterWatch::Tokens> readWatchTokens(const QString& path, const WatchState& wanted)
+{
+    constexpr qint64 mostBytes = 4 * 1024 * 1024;
+    const auto refuse = [&path](const QString& what) {
+        return failure(ErrorCode::Conflict,
+                       u"%1 %2. Choose another file for --state. Nothing was changed."_s.arg(path, what));
+    };
+    const QFileInfo file(path);
+    if (!file.exists())
+        return {};
+    if (!file.isFile())
+        return refuse(u"is not a regular file"_s);
+    const Result<QByteArray> bytes = cli::bytesOfFile(file.absoluteFilePath(), mostBytes);
+    if (!bytes)
+        return tl::make_unexpected(bytes.error());
+    if (bytes->isEmpty())
+        return {}; // as mktemp leaves it
+    const QJsonObject stored = documentFrom(*bytes).object();
+    const std::optional<QByteArray> prefix = bytesField(stored, field::prefix);
+    if (!prefix || !stored[field::tokens].isObject())
+        return refuse(u"is not a state file of \"ringctl watch\""_s);
+    if (const QString cluster = stored[field::cluster].toString(); cluster != wanted.cluster)
+        return refuse(u"belongs to a watch of the cluster \"%1\""_s.arg(cluster));
+    if (*prefix != wanted.prefix)
+        return refuse(u"belongs to a watch with the prefix \"%1\""_s.arg(shown(*prefix)));
+    ClusterWatch::Tokens tokens;
+    const QJsonObject byNode = stored[field::tokens].toObject();
+    for (const QString& node : byNode.keys()) {
+        if (byNode[node].toString().isEmpty())
+            return refuse(u"has no valid token for %1"_s.arg(node));
+        tokens.insert(node, byNode[node].toString());
+    }
+    return tokens;
+}
+
+Result<void> writeWatchState(const QString& path, const WatchState& state)
+{
+    QJsonObject byNode;
+    for (auto each = state.tokens.begin(); each != state.tokens.end(); ++each)
+        byNode.insert(each.key(), each.value());
+    QJsonObject stored{{field::cluster, state.cluster}, {field::tokens, byNode}};
+    setBytesField(stored, field::prefix, state.prefix);
+    return writeDurably(QFileInfo(path).absoluteFilePath(), QJsonDocument(stored).toJson());
+}
+
+} // namespace ringmaster::ctl

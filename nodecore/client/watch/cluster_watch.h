@@ -1,0 +1,69 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Follows the writes of a cluster. A node logs only the keys of which it is a replica, so the watch follows
+// every member, also those that join later, and drops the repetitions (write_filter.h).
+//
+// Every write that a primary stores is reported at least once, unless gapFound() says otherwise. To keep that
+// across restarts of the program, handle each signal's writes before you store tokens(). The signals come
+// from the event loop.
+#pragma once
+
+#include "nodecore/client/watch/node_watch.h"
+#include "nodecore/client/watch/write_filter.h"
+
+#include <QMap>
+
+#include <map>
+
+namespace ringmaster {
+
+class ClusterWatch : public QObject {
+    Q_OBJECT
+public:
+    using Tokens = QMap<QString, QString>; // by node
+
+    struct Options {
+        QList<QUrl> nodes;
+        // The members at the start. If there are none, the watch follows just `nodes`, and names them by
+        // their addresses. That is for users who may not list the members.
+        QList<MemberSnapshot> members = {};
+        QString cluster = {};    // member lists of other clusters are ignored
+        QString onlyMember = {}; // empty: all
+        QByteArray prefix = {};
+        Tokens tokens = {}; // where an earlier watch has ended
+        // Without tokens, skip what the nodes have logged so far. A node that joins later, or that does not
+        // answer at the start, is always read from its oldest change.
+        bool startsNow = true;
+    };
+    explicit ClusterWatch(Options options);
+
+    const Tokens& tokens() const { return m_options.tokens; }
+
+Q_SIGNALS:
+    // Every node has answered or failed once. answering: the number of those that have answered.
+    void started(int answering);
+    void writesCame(const QString& node, const QList<ringmaster::WatchedWrite>& writes);
+    // The node cannot tell what has happened since its token. The watch continues with its newest change.
+    void gapFound(const QString& node, const QString& message);
+    void nodeFailed(const QString& node, const ringmaster::ClientError& error);
+    void nodeReturned(const QString& node);
+    // No node is followed, and one refuses this client or keeps no log. Waiting will not help.
+    void refused(const ringmaster::ClientError& error);
+
+private:
+    void askForMembers();
+    void followMembers(const QList<MemberSnapshot>& members);
+    void follow(const QString& node, const QUrl& url);
+    void takePage(const QString& node, const ClientFeedPage& page);
+    void takeOutcome(const QString& node);
+    std::optional<ClientError> refusalByAll() const;
+
+    Options m_options;
+    NodeClient m_client;
+    QTimer m_memberTimer;
+    std::map<QString, std::unique_ptr<NodeWatch>> m_watches;
+    WriteFilter m_filter;
+    QSet<QString> m_reportedFailures;
+    bool m_hasStarted = false;
+};
+
+} // namespace ringmaster

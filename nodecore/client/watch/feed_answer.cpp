@@ -1,0 +1,47 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "nodecore/client/watch/feed_answer.h"
+
+#include "nodecore/api/words/feed_words.h"
+#include "nodecore/client/answer_reader.h"
+
+namespace ringmaster {
+
+namespace {
+
+constexpr qsizetype maxChangesInPage = 10000;
+
+ClientFeedPage positionFrom(AnswerReader& from)
+{
+    ClientFeedPage page;
+    page.node = from.requiredText(field::node, maxNameLength);
+    page.token = from.requiredText(field::token, maxNameLength);
+    return page;
+}
+
+} // namespace
+
+Parsed<ClientFeedPage> feedPageFrom(const QJsonObject& object)
+{
+    AnswerReader reader(object, {});
+    ClientFeedPage page = positionFrom(reader);
+    page.hasMore = reader.boolean(field::more, false);
+    reader.require(field::changes);
+    reader.each(field::changes, maxChangesInPage, [&page](AnswerReader& one) {
+        std::optional<QByteArray> key = bytesField(one.object(), field::key);
+        Parsed<ClientValue> value = batchedValueFrom(one.object());
+        if (key && value && !value->siblings.isEmpty())
+            page.changes.append({std::move(*key), std::move(value->siblings)});
+        else
+            one.fail(key ? field::siblings : field::key);
+    });
+    return finished(reader, std::move(page));
+}
+
+Parsed<ClientFeedPage> feedGapFrom(const QJsonObject& object)
+{
+    AnswerReader reader(object, {});
+    ClientFeedPage page = positionFrom(reader);
+    return finished(reader, std::move(page));
+}
+
+} // namespace ringmaster

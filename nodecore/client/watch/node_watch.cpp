@@ -1,0 +1,79 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "nodecore/client/watch/node_watch.h"
+
+#include "nodecore/api/words/feed_words.h"
+
+namespace ringmaster {
+
+using namespace std::chrono_literals;
+
+namespace {
+
+constexpr int longPollMs = 3000; // well below the time for which a NodeClient waits
+// Under load, this pause lets changes gather, so that the node answers few requests.
+constexpr auto pauseAfterPage = 20ms;
+constexpr auto pauseAfterError = 500ms;
+
+} // namespace
+
+NodeWatch::NodeWatch(Options options)
+    : m_options(std::move(options))
+    , m_client({m_options.url})
+{
+    m_pause.setSingleShot(true);
+    connect(&m_pause, &QTimer::timeout, this, &NodeWatch::poll);
+    poll();
+}
+
+void NodeWatch::setUrl(const QUrl& url)
+{
+    if (std::exchange(m_options.url, url) != url)
+        m_client.setNodes({url});
+}
+
+void NodeWatch::poll()
+{
+    const auto pair = [](QLatin1StringView name, const QByteArray& value) {
+        return QString(name) + u'=' + QString::fromLatin1(pathSegment(value));
+    };
+    const bool isFollowing = m_hasOutcome && !m_error;
+    const QStringList query{pair(parameter::since, m_options.since.toUtf8()),
+                            pair(parameter::prefix, m_options.prefix),
+                            pair(parameter::waitMs, QByteArray::number(isFollowing ? longPollMs : 0))};
+    m_client.json(QStringLiteral("/api/v1/changes?") + query.join(u'&'), this,
+                  [this](const ClientResult<QJsonObject>& answer) { take(answer); });
+}
+
+ClientResult<ClientFeedPage> NodeWatch::pageIn(const ClientResult<QJsonObject>& answer) const
+{
+    if (!answer && answer.error().word != ErrorWord::TooFarBehind)
+        return tl::make_unexpected(answer.error());
+    Parsed<ClientFeedPage> page = answer ? feedPageFrom(*answer) : feedGapFrom(answer.error().body);
+    const QString address = m_options.url.authority();
+    if (!page)
+        return tl::make_unexpected(badAnswer(address, page.error()));
+    // Another node may have taken the address. Its gap must not replace this node's token.
+    if (!m_options.name.isEmpty() && page->node != m_options.name)
+        return tl::make_unexpected(badAnswer(address, QStringLiteral("it calls itself ") + page->node));
+    return std::move(*page);
+}
+
+void NodeWatch::take(const ClientResult<QJsonObject>& answer)
+{
+    const ClientResult<ClientFeedPage> page = pageIn(answer);
+    const bool isAsBefore = page ? !m_error : m_error && m_error->word == page.error().word;
+    m_error = page ? std::nullopt : std::optional(page.error());
+    if (!page && m_options.since == sinceNow)
+        m_options.since = sinceOldest; // the node may commit changes before the next request reaches it
+    m_pause.start(!page ? pauseAfterError : page->hasMore || !answer ? 0ms : pauseAfterPage);
+    if (page) {
+        m_options.since = page->token;
+        if (!answer)
+            Q_EMIT gapFound(answer.error().message);
+        Q_EMIT pageCame(*page);
+    }
+    if (!std::exchange(m_hasOutcome, true) || !isAsBefore)
+        Q_EMIT outcomeChanged();
+}
+
+} // namespace ringmaster

@@ -1,0 +1,242 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The real "ringctl watch" on real nodes.
+//
+// RINGMASTER_WATCH_KILLS: how often the watch is killed under load (default 10; 50 for the full run).
+#include "tests/cluster/chaos_cluster.h"
+
+#include <QRandomGenerator>
+#include <QTimer>
+
+using namespace ringmaster;
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr int deadlineMs = 120'000;
+
+// QTest::qWaitFor() sleeps between its checks, which would slow the writers down to a trickle.
+bool runUntil(const std::function<bool()>& condition)
+{
+    const QDeadlineTimer deadline(deadlineMs);
+    while (!condition() && !deadline.hasExpired()) {
+        QEventLoop loop;
+        QTimer::singleShot(10, &loop, &QEventLoop::quit);
+        loop.exec();
+    }
+    return condition();
+}
+
+// A run of "ringctl watch". The destructor kills it.
+class Watch {
+public:
+    Watch(const QUrl& node, const QStringList& arguments)
+    {
+        m_process.start(QStringLiteral(RINGMASTER_BIN_DIR "/ringctl"),
+                        QStringList{u"watch"_s, u"--url"_s, node.toString()} + arguments);
+    }
+    ~Watch() { end(SIGKILL); }
+
+    // Returns the exit code.
+    int end(int signal)
+    {
+        if (m_process.state() != QProcess::NotRunning && m_process.waitForStarted()) {
+            ::kill(static_cast<pid_t>(m_process.processId()), signal);
+            m_process.waitForFinished(deadlineMs);
+        }
+        return m_process.exitStatus() == QProcess::NormalExit ? m_process.exitCode() : -1;
+    }
+    const QByteArray& output() { return m_output += m_process.readAllStandardOutput(); }
+    const QByteArray& errors() { return m_errors += m_process.readAllStandardError(); }
+    [[nodiscard]] bool says(const QByteArray& words)
+    {
+        return QTest::qWaitFor([&] { return errors().contains(words) || output().contains(words); },
+                               deadlineMs);
+    }
+    // Returns the complete lines of JSON since the last call.
+    QList<QJsonObject> takeLines()
+    {
+        QByteArrayList lines = output().split('\n');
+        m_output = lines.takeLast();
+        QList<QJsonObject> objects;
+        for (const QByteArray& line : std::as_const(lines))
+            objects += QJsonDocument::fromJson(line).object();
+        return objects;
+    }
+
+private:
+    QProcess m_process;
+    QByteArray m_output;
+    QByteArray m_errors;
+};
+
+// Writers that each write a key, overwrite it, delete it, and go on to the next key.
+class WatchedLoad : public QObject {
+public:
+    WatchedLoad(const QList<QUrl>& nodes, int writers)
+    {
+        for (int i = 0; i < writers; ++i) {
+            QList<QUrl> order = nodes;
+            std::rotate(order.begin(), order.begin() + i % order.size(), order.end());
+            beginKey(new NodeClient(order, this));
+            ++running;
+        }
+    }
+
+    QSet<QString> acknowledged; // "key value", or "key deleted"
+    bool isStopped = false;
+    int running = 0;
+
+private:
+    void beginKey(NodeClient* client) { write(client, u"load/%1"_s.arg(++m_keys), 0, {}); }
+    void write(NodeClient* client, const QString& name, int step, const QByteArray& context)
+    {
+        const QString value = step < 2 ? QString::number(step) : u"deleted"_s;
+        const auto done = [=, this](const ClientResult<ClientValue>& written) {
+            if (written)
+                acknowledged += name + u' ' + value;
+            if (isStopped)
+                --running;
+            else if (written && step < 2)
+                write(client, name, step + 1, written->context);
+            else
+                beginKey(client);
+        };
+        ClientOptions options;
+        options.sloppy = false; // a write that is superseded while it is only a hint reaches no log
+        const Key key = *Key::fromBytes(name.toUtf8());
+        if (step < 2)
+            client->put(key, value.toUtf8(), context, options, this, done);
+        else
+            client->remove(key, context, options, this, done);
+    }
+
+    int m_keys = 0;
+};
+
+const QStringList withLog{u"--change-log"_s, u"64M"_s};
+
+} // namespace
+
+class RingctlWatchTest : public QObject {
+    Q_OBJECT
+private Q_SLOTS:
+    void aWatchThatIsKilledAgainAndAgainMissesNoAcknowledgedWrite();
+    void aWatchPrintsEachWriteOnceAndFollowsANewMember();
+    void aWatchSaysWhenItCannotWorkOrHasMissedWrites();
+};
+
+// With one replica of each key, no other node can make up for a change that the watch misses.
+void RingctlWatchTest::aWatchThatIsKilledAgainAndAgainMissesNoAcknowledgedWrite()
+{
+    const int kills = std::max(qEnvironmentVariableIntValue("RINGMASTER_WATCH_KILLS"), 10);
+    ChaosCluster cluster(3, withLog + QStringList{u"--replicas"_s, u"1"_s});
+    QVERIFY(cluster.start());
+    const QTemporaryDir folder;
+    const QStringList arguments{u"--json"_s, u"--state"_s, folder.filePath(u"state"_s)};
+    auto watch = std::make_unique<Watch>(cluster.url(0), arguments);
+    QVERIFY2(watch->says("Watching 3 nodes"), watch->errors());
+
+    WatchedLoad load(cluster.local().urls(), 4);
+    QSet<QString> printed;
+    qsizetype lines = 0;
+    int badLines = 0; // gaps, and what is no JSON
+    const auto collect = [&] {
+        for (const QJsonObject& line : watch->takeLines()) {
+            ++lines;
+            badLines += line.contains("key"_L1) ? 0 : 1;
+            printed += line["key"_L1].toString() + u' ' + line["value"_L1].toString(u"deleted"_s);
+        }
+        return printed.size();
+    };
+    for (int kill = 0; kill < kills; ++kill) {
+        // Some runs die before they have stored their tokens, most of them later.
+        const qsizetype enough = collect() + 1 + QRandomGenerator::global()->bounded(1500);
+        QVERIFY2(runUntil([&] { return collect() >= enough; }), watch->errors());
+        if (kill % 10 == 3) {
+            NodeProcess* victim = cluster.node(1 + kill / 10 % 2);
+            ::kill(static_cast<pid_t>(victim->pid()), SIGKILL);
+            QTRY_COMPARE_WITH_TIMEOUT(victim->pid(), 0, deadlineMs);
+            QVERIFY2(watch->says("Waiting for"), watch->errors());
+            victim->start();
+            QTRY_COMPARE_WITH_TIMEOUT(victim->state(), NodeProcess::State::Serving, deadlineMs);
+        }
+        QCOMPARE(watch->end(SIGKILL), -1);
+        collect();
+        watch = std::make_unique<Watch>(cluster.url(0), arguments);
+    }
+    load.isStopped = true;
+    QTRY_COMPARE_WITH_TIMEOUT(load.running, 0, deadlineMs);
+    const auto missed = [&] { return collect(), load.acknowledged - printed; };
+    QTRY_VERIFY2_WITH_TIMEOUT(missed().isEmpty(), qPrintable(missed().values().mid(0, 20).join(u", "_s)),
+                              deadlineMs);
+    QCOMPARE(badLines, 0);
+    qInfo("%d kills, %lld acknowledged writes, %lld lines", kills, qint64(load.acknowledged.size()),
+          qint64(lines));
+}
+
+void RingctlWatchTest::aWatchPrintsEachWriteOnceAndFollowsANewMember()
+{
+    ChaosCluster cluster(2, withLog + QStringList{u"--replicas"_s, u"2"_s});
+    QVERIFY(cluster.start());
+    const auto put = [&cluster](const QString& key) {
+        return cluster.ctl({u"put"_s, key, u"milk"_s}).exitCode;
+    };
+    QCOMPARE(put(u"cart:early"_s), 0);
+    const QTemporaryDir folder;
+    const QStringList arguments{u"--prefix"_s, u"cart:"_s, u"--state"_s, folder.filePath(u"state"_s)};
+    Watch watch(cluster.url(0), arguments);
+    QVERIFY2(watch.says("Watching 2 nodes"), watch.errors());
+    QCOMPARE(put(u"shop:1"_s), 0);
+    QCOMPARE(put(u"cart:1"_s), 0);
+    QCOMPARE(cluster.ctl({u"delete"_s, u"cart:1"_s}).exitCode, 0);
+    QVERIFY(watch.says("delete  cart:1\n"));
+    QCOMPARE(watch.output().count('\n'), 2);
+    QVERIFY2(watch.output().contains("put     cart:1  milk\n"), watch.output());
+
+    QVERIFY(cluster.addNode() >= 0);
+    const auto state = [&folder] {
+        QFile file(folder.filePath(u"state"_s));
+        return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
+    };
+    QTRY_VERIFY_WITH_TIMEOUT(state().contains('"' + cluster.name(2).toUtf8() + '"'), deadlineMs);
+    QCOMPARE(watch.end(SIGINT), 0);
+
+    QCOMPARE(put(u"cart:2"_s), 0);
+    Watch again(cluster.url(0), arguments);
+    QVERIFY2(again.says("cart:2"), again.errors());
+    Watch history(cluster.url(0), {u"--since"_s, u"oldest"_s, u"--node"_s, cluster.name(1)});
+    QVERIFY2(history.says("cart:early") && history.says("Watching 1 node."), history.errors());
+
+    const RingctlResult otherPrefix = cluster.ctl(QStringList{u"watch"_s} + arguments.sliced(2));
+    QCOMPARE(otherPrefix.exitCode, 6);
+    QCOMPARE(cluster.ctl({u"watch"_s, u"--node"_s, u"n9"_s}).exitCode, 2);
+    QCOMPARE(cluster.ctl({u"watch"_s, u"--state"_s, folder.filePath(u"no/folder"_s)}).exitCode, 1);
+}
+
+void RingctlWatchTest::aWatchSaysWhenItCannotWorkOrHasMissedWrites()
+{
+    ChaosCluster plain(1, {u"--replicas"_s, u"1"_s});
+    QVERIFY(plain.start());
+    const RingctlResult off = plain.ctl({u"watch"_s});
+    QCOMPARE(off.exitCode, 8);
+    QVERIFY2(off.errors.contains("--change-log"), off.errors);
+    const QTemporaryDir folder;
+    const RingctlResult badSize =
+        ringctl({u"cluster"_s, u"start"_s, u"--dir"_s, folder.path(), u"--change-log"_s, u"64"_s});
+    QCOMPARE(badSize.exitCode, 2);
+
+    ChaosCluster small(1, {u"--replicas"_s, u"1"_s, u"--change-log"_s, u"1M"_s});
+    QVERIFY(small.start());
+    const QStringList arguments{u"--json"_s, u"--state"_s, folder.filePath(u"state"_s)};
+    QVERIFY(Watch(small.url(0), arguments).says("Watching 1 node."));
+    for (const QString& key : {u"a"_s, u"b"_s})
+        QCOMPARE(ringctl({u"put"_s, key, u"-"_s}, QByteArray(700'000, 'x'), small.url(0).toString()).exitCode,
+                 0);
+    Watch late(small.url(0), arguments);
+    QVERIFY(late.says("Writes may be missing") && late.says(R"("error":"too_far_behind")"));
+    QCOMPARE(small.ctl({u"put"_s, u"after"_s, u"v"_s}).exitCode, 0);
+    QVERIFY(late.says(R"("key":"after")"));
+}
+
+QTEST_GUILESS_MAIN(RingctlWatchTest)
+#include "ringctl_watch_test.moc"
