@@ -429,6 +429,14 @@ void Node::scrubNow()
     m_impl->m_scrubber.runNow();
 }
 
+void Node::repairFrom(SetCache* cache)
+{
+    // The reaper must learn of every set that arrives, as in Impl::guardAgainst().
+    m_impl->m_antiEntropy.useCache(cache, [impl = m_impl.get()](const Key& key, QByteArrayView set) {
+        impl->m_reaper.received(key, set);
+    });
+}
+
 int Node::repairNow(std::optional<Slot> slot)
 {
     return m_impl->m_antiEntropy.requestComparison(slot);

@@ -22,6 +22,7 @@
 namespace ringmaster {
 
 class Inspector;
+class SetCache;
 
 // All ports must outlive the node. The worker must not call `done` after the node is destroyed.
 struct NodePorts {
@@ -80,6 +81,10 @@ public:
     // True if this node was removed and has no data left to give back, or no member accepts any. Its process
     // can end.
     bool isDismissed() const;
+
+    // Lets repair take sets from the cache instead of transferring them; see repair/set_cache.h. cache: null,
+    // or valid until the next call.
+    void repairFrom(SetCache* cache);
 
     // Shows this node's hash trees, copies and hot keys; see inspection/inspector.h.
     Inspector inspector() const;

@@ -29,6 +29,12 @@ void AntiEntropy::start()
     beginLater();
 }
 
+void AntiEntropy::useCache(SetCache* cache, std::function<void(const Key&, QByteArrayView)> onTaken)
+{
+    m_cache = cache;
+    m_onTakenFromCache = std::move(onTaken);
+}
+
 void AntiEntropy::beginLater()
 {
     const Duration usual = m_ports.peers.rings().isChanging() ? changeInterval : roundInterval;
@@ -114,6 +120,10 @@ std::optional<NodeId> AntiEntropy::nextPeer()
 
 void AntiEntropy::beginNext()
 {
+    if (cacheState() == SetCache::State::Filling) {
+        m_roundTimer = m_ports.timers.startAt(m_ports.clock.now() + changeInterval, [this] { beginNext(); });
+        return;
+    }
     const std::optional<NodeId> peer = nextPeer();
     if (!peer)
         return beginLater();

@@ -12,6 +12,9 @@
 // active, and a few requests otherwise. If two nodes start a round with each other, the one that holds less
 // continues, because it copies whole slots; the other tries again later. Rounds have no state on disk: an
 // interrupted round is forgotten.
+//
+// A new node may have a SetCache. It then asks for listings without sets, and takes the sets that they
+// confirm from the cache.
 #pragma once
 
 #include "nodecore/env/clock.h"
@@ -20,6 +23,7 @@
 #include "nodecore/repair/anti_entropy_answers.h"
 #include "nodecore/repair/pacing.h"
 #include "nodecore/repair/peer_differences.h"
+#include "nodecore/repair/set_cache.h"
 #include "nodecore/repair/skipped_keys.h"
 #include "nodecore/repair/slot_listing.h"
 #include "nodecore/ring/peer_directory.h"
@@ -90,6 +94,9 @@ public:
     // Returns the number of peers.
     int requestComparison(std::optional<Slot> slot);
     void linkLost(NodeId peer);
+    // cache: null, or valid until the next call. onTaken: called for each set that is taken from the cache,
+    // in the moment in which the listing that confirms the set arrives.
+    void useCache(SetCache* cache, std::function<void(const Key&, QByteArrayView set)> onTaken);
 
     // Requests of a peer's round.
     void handle(NodeId from, const wire::TreeRequest& request) { m_answers.answer(from, request, m_started); }
@@ -109,6 +116,8 @@ public:
 private:
     struct Round;
     struct Exchange;
+    struct SetsToMerge;
+    SetCache::State cacheState() const { return m_cache ? m_cache->state() : SetCache::State::Unused; }
     std::vector<NodeId> partners() const;
     std::optional<NodeId> nextPeer();
     void beginLater();
@@ -125,13 +134,18 @@ private:
     template <class Request>
     void sendRequest(const Request& request, Exchange exchange);
     void compareSlots(const Exchange& exchange, const wire::SlotsReply& theirs);
+    // Queues the keys whose sets must be exchanged, and returns the sets that are at hand. Lowers `reached`
+    // if the cache has more of them than can be merged at once.
+    SetsToMerge sortDifferences(const std::vector<Difference>& found, ListedUpTo& reached);
+    // Returns the cached set that equals the peer's; empty if there is none.
+    QByteArray confirmedSet(const wire::SlotsReply::Item& theirs);
     // Queues the key, unless it failed recently and has not changed since.
     void queueForSync(const Difference& found);
     void requeueFrom(const std::vector<Key>& keys, size_t from);
     void skipKey(const Key& key);
     void countReceived(TransferView::Moved moved);
     // Merges the received sets. `asked`: when the request was sent, for the rest that follows.
-    void mergeReceived(std::vector<Replica::Received> received, MonoTime asked);
+    void mergeReceived(SetsToMerge sets, MonoTime asked);
     void endRound(bool completed);
     bool isCurrent(wire::RequestId round) const;
     // Removes and returns the request that this reply answers. Returns nullopt, and counts the reply as
@@ -147,6 +161,8 @@ private:
     Counters m_counters;
     PeerDifferences m_differences;
     bool m_started = false;
+    SetCache* m_cache = nullptr;
+    std::function<void(const Key&, QByteArrayView)> m_onTakenFromCache;
     std::unique_ptr<Round> m_round;
     std::deque<NodeId> m_urgent;
     std::map<NodeId, MonoTime> m_deferred; // peers that run a round with this node: not before this time

@@ -105,8 +105,10 @@ void AntiEntropyAnswers::answer(NodeId from, const wire::SlotsRequest& request)
     whenBandwidthAllows(from, [this, from, request] {
         wire::SlotsReply reply = listSlots(m_ports.store, request, maxAnswerBytes(m_ports.bandwidth));
         for (wire::SlotsReply::Item& item : reply.items) {
-            if (m_ports.replica.isHeldBack(item.key))
+            if (m_ports.replica.isHeldBack(item.key)) {
                 item.set.clear(); // the asking node will request the key on its own
+                item.hash = 0;    // and does not take the set from a SetCache
+            }
         }
         const size_t unlisted = request.slots.size() - reply.complete;
         m_ports.meter.compared(from, reply.complete, request.slotsLeft + unlisted, m_ports.clock.now());

@@ -134,8 +134,8 @@ void AntiEntropy::requestSlots()
                round.rate.itemsPerRequest,
                {}};
     for (const auto& [slot, after] : places) {
-        const bool wants =
-            m_ports.peers.rings().holds(m_ports.peers.self(), slot) && holdsNothingAfter({slot, after});
+        const bool wants = m_ports.peers.rings().holds(m_ports.peers.self(), slot) &&
+                           !(m_cache && m_cache->hasSetsIn(slot)) && holdsNothingAfter({slot, after});
         request.slots.push_back({slot, wants, after});
     }
     const wire::SlotsRequest sent = request;
@@ -147,7 +147,10 @@ void AntiEntropy::handle(NodeId from, const wire::SlotsRequest& request)
     const bool isComparing = m_round && m_round->peer == from; // in any phase of the round
     const bool goesFirst = isComparing && std::pair(m_round->shared.objects, m_ports.peers.self()) <
                                               std::pair(request.held, from);
-    if (goesFirst)
+    // A peer that holds more would send what the cache has. Two nodes cannot both refuse for this reason.
+    const bool prefersCache = cacheState() != SetCache::State::Unused &&
+                              slotsSharedWith(from, m_ports.store, m_ports.peers).objects < request.held;
+    if (goesFirst || prefersCache)
         m_answers.refuse(from, request);
     else
         m_answers.answer(from, request);
@@ -182,7 +185,8 @@ void AntiEntropy::compareSlots(const Exchange& exchange, const wire::SlotsReply&
     const wire::SlotsReply ours = listSlots(m_ports.store, own, round.rate.bytesPerRequest);
     if (ours.error)
         return endRound(false);
-    const ListedUpTo reached = std::min(listedUpTo(request, ours), listedUpTo(request, theirs));
+    ListedUpTo reached = std::min(listedUpTo(request, ours), listedUpTo(request, theirs));
+    SetsToMerge sets = sortDifferences(differences(ours.items, theirs.items, reached), reached);
     const std::vector<ObjectCursor> left = slotsAfter(request, reached);
     if (!isMutant(Mutant::ForgetUnlistedSlots))
         round.slots.insert(round.slots.begin(), left.begin(), left.end());
@@ -190,16 +194,43 @@ void AntiEntropy::compareSlots(const Exchange& exchange, const wire::SlotsReply&
     m_meter.compared(round.peer, request.slots.size() - left.size(), round.slotsLeft(), m_ports.clock.now());
     // The slots whose sets are being exchanged now are not equal yet.
     m_differences.repaired(round.peer, round.slotsLeft() + request.slots.size() - left.size());
+    mergeReceived(std::move(sets), exchange.asked);
+}
 
-    std::vector<Replica::Received> whole;
-    for (const Difference& found : differences(ours.items, theirs.items, reached)) {
-        if (found.ours || found.theirs->set.isEmpty()) {
-            queueForSync(found);
+AntiEntropy::SetsToMerge AntiEntropy::sortDifferences(const std::vector<Difference>& found,
+                                                      ListedUpTo& reached)
+{
+    SetsToMerge sets;
+    qsizetype cachedBytes = 0;
+    for (const Difference& each : found) {
+        const wire::SlotsReply::Item* theirs = each.theirs;
+        if (!each.ours && !theirs->set.isEmpty()) {
+            sets.received.push_back({theirs->key, theirs->set});
             continue;
         }
-        whole.push_back({found.theirs->key, found.theirs->set});
+        const QByteArray cached = each.ours ? QByteArray() : confirmedSet(*theirs);
+        if (cached.isEmpty()) {
+            queueForSync(each);
+            continue;
+        }
+        m_onTakenFromCache(theirs->key, cached);
+        sets.received.push_back({theirs->key, cached});
+        ++sets.cached;
+        cachedBytes += cached.size();
+        if (cachedBytes >= Replica::mostBytesMerged / 2) {
+            reached = {theirs->slot.value, theirs->key};
+            break;
+        }
     }
-    mergeReceived(std::move(whole), exchange.asked);
+    return sets;
+}
+
+QByteArray AntiEntropy::confirmedSet(const wire::SlotsReply::Item& theirs)
+{
+    if (!m_cache || !m_ports.peers.rings().holds(m_ports.peers.self(), theirs.slot))
+        return {};
+    const QByteArray set = m_cache->find(theirs.key, theirs.hash);
+    return !set.isEmpty() && recordHash(theirs.key, set) == theirs.hash ? set : QByteArray();
 }
 
 void AntiEntropy::queueForSync(const Difference& found)
@@ -265,7 +296,7 @@ void AntiEntropy::handle(NodeId from, const wire::SyncReply& reply)
             m_round->hasDamage = true; // the peer's copy is damaged
         received.push_back({item.key, item.set});
     }
-    mergeReceived(std::move(received), exchange->asked);
+    mergeReceived({std::move(received)}, exchange->asked);
 }
 
 // Queues the keys again that did not fit into the reply, and asks for fewer keys at once from now on.
@@ -296,8 +327,9 @@ void AntiEntropy::countReceived(TransferView::Moved moved)
     m_meter.taken(m_round->peer, moved, now);
 }
 
-void AntiEntropy::mergeReceived(std::vector<Replica::Received> received, MonoTime asked)
+void AntiEntropy::mergeReceived(SetsToMerge sets, MonoTime asked)
 {
+    std::vector<Replica::Received>& received = sets.received;
     // Ignore sets of unowned slots: this node keeps those only until their owners have them.
     received.erase(std::remove_if(received.begin(), received.end(),
                                   [this](const Replica::Received& one) {
@@ -309,9 +341,12 @@ void AntiEntropy::mergeReceived(std::vector<Replica::Received> received, MonoTim
         return sendRequests();
     const wire::RequestId round = m_round->id;
     ++m_round->merging;
-    m_ports.replica.mergeAll(received, [this, round, asked, received](const Result<Replica::Merged>& merged) {
-        if (merged)
-            m_counters.objectsTaken += merged->complete - merged->skipped.size();
+    m_ports.replica.mergeAll(received, [this, round, asked, received,
+                                        cached = sets.cached](const Result<Replica::Merged>& merged) {
+        const size_t taken = merged ? merged->complete - merged->skipped.size() : 0;
+        m_counters.objectsTaken += taken - std::min(taken, cached);
+        if (m_cache)
+            m_cache->countMerged(std::min(taken, cached));
         if (!isCurrent(round))
             return;
         --m_round->merging;

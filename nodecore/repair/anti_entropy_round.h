@@ -29,6 +29,11 @@ struct AntiEntropy::Exchange {
     std::vector<Key> keys = {};      // the keys, if it exchanged sets
 };
 
+struct AntiEntropy::SetsToMerge {
+    std::vector<Replica::Received> received;
+    size_t cached = 0; // how many of them come from the SetCache
+};
+
 struct AntiEntropy::Round {
     wire::RequestId id; // tells callbacks of earlier rounds apart
     NodeId peer;
