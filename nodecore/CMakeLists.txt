@@ -79,6 +79,27 @@ set_target_properties(ringmaster_discovery PROPERTIES AUTOMOC OFF)
 ringmaster_quick(ringmaster_discovery SAME_AS ringmaster_outside)
 target_link_libraries(ringmaster_programs PUBLIC ringmaster_discovery)
 
+# The commit log in Kafka. One of two sources implements kafka_client.h, depending on whether librdkafka is found.
+find_path(RINGMASTER_RDKAFKA_INCLUDE librdkafka/rdkafka.h DOC "Optional: a client of Kafka (Debian: librdkafka-dev)")
+find_library(RINGMASTER_RDKAFKA rdkafka DOC "Optional: a client of Kafka (Debian: librdkafka-dev)")
+set(unused_client kafka/rdkafka_client.cpp)
+if(RINGMASTER_RDKAFKA AND RINGMASTER_RDKAFKA_INCLUDE)
+    add_library(RdKafka::rdkafka UNKNOWN IMPORTED GLOBAL)
+    set_target_properties(RdKafka::rdkafka PROPERTIES
+        IMPORTED_LOCATION "${RINGMASTER_RDKAFKA}" INTERFACE_INCLUDE_DIRECTORIES "${RINGMASTER_RDKAFKA_INCLUDE}")
+    set(unused_client kafka/missing_client.cpp)
+endif()
+set_source_files_properties(${unused_client} PROPERTIES HEADER_FILE_ONLY ON)
+# Programs that only parse options then do not load the library.
+set_source_files_properties(kafka/kafka_options.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
+ringmaster_library(ringmaster_kafka
+    ROOMS kafka
+    LIBS ringmaster_outside
+    HEADERS SAME_AS ringmaster_outside)
+set_target_properties(ringmaster_kafka PROPERTIES AUTOMOC OFF)
+target_link_libraries(ringmaster_kafka PRIVATE $<TARGET_NAME_IF_EXISTS:RdKafka::rdkafka>)
+target_link_libraries(ringmaster_programs PUBLIC ringmaster_kafka)
+
 # The web page that a node serves.
 qt_add_resources(web_page "${CMAKE_SOURCE_DIR}/resources/web/web.qrc")
 target_sources(ringmaster_programs PRIVATE ${web_page})

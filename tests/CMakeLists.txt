@@ -37,6 +37,7 @@ add_dependencies(unit_tests ringnode)
 add_custom_target(door_tests)
 set(door_rooms version wire sqlite stream peer http httpclient api host client load records tls access)
 list(APPEND door_rooms discovery)
+list(APPEND door_rooms kafka)
 
 set(test_environment "QT_QPA_PLATFORM=offscreen;QT_LOGGING_RULES=qt.qpa.*=false")
 # The window must neither read nor change the settings of the person who runs the tests.
@@ -96,6 +97,14 @@ ringmaster_tests(cluster/dialects slow ringmaster_cli)
 ringmaster_tests(cluster/proxy slow)
 ringmaster_tests(discovery unit)
 ringmaster_tests(cluster/discovery slow ringmaster_cli)
+if(TARGET RdKafka::rdkafka)
+    add_executable(kafka_mock_broker kafka/mock_broker.cpp)
+    target_link_libraries(kafka_mock_broker PRIVATE ringmaster_options RdKafka::rdkafka)
+    ringmaster_tests(kafka unit ringmaster_cli)
+    ringmaster_tests(cluster/kafka slow)
+    add_dependencies(kafka_topic_test kafka_mock_broker)
+    add_dependencies(cluster_kafka_commit_log_test kafka_mock_broker)
+endif()
 # Most tests of real processes wait most of the time. A cluster under load keeps two cores busy by itself.
 set_tests_properties(cluster_chaos_test cluster_kill_cycles_test cluster_ring_change_under_load_test
     PROPERTIES PROCESSORS 2)

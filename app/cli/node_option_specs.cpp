@@ -2,6 +2,7 @@
 #include "app/cli/node_option_specs.h"
 
 #include "app/cli/node_discovery_options.h"
+#include "app/cli/kafka/kafka_option_reader.h"
 #include "app/cli/telemetry_options.h"
 #include "nodecore/api/dialects/dialects.h"
 
@@ -206,7 +207,8 @@ const QList<OptionSpec>& accessSpecs()
 const QList<OptionSpec>& nodeOptionSpecs()
 {
     static const QList<OptionSpec> specs = clusterSpecs() + discoverySpecs() + tlsSpecs() + accessSpecs() +
-                                           membershipSpecs() + processSpecs() + telemetrySpecs();
+                                           membershipSpecs() +
+                                           processSpecs() + telemetrySpecs() + kafkaSpecs();
     return specs;
 }
 

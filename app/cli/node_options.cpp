@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/cli/node_options.h"
 
+#include "app/cli/kafka/kafka_option_reader.h"
 #include "app/cli/nearest_word.h"
 #include "app/cli/node_access_options.h"
 #include "app/cli/node_discovery_options.h"
@@ -351,6 +352,7 @@ Result<NodeCommand> parseNodeCommand(const QStringList& arguments, const QMap<QS
     readDiscovery(reader, environment, readFile, command.options.host);
     readAbsence(reader, command.options);
     readStorage(reader, command.options);
+    readKafkaOptions(reader, environment, readFile, command.options);
     readReaping(reader, command.options);
     readUpkeep(reader, command.options);
     readFlags(reader, command.options);

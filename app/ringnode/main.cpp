@@ -10,6 +10,7 @@
 #include "app/cli/text/help_text.h"
 #include "app/ringnode/node_program.h"
 #include "nodecore/host/node_doors.h"
+#include "nodecore/kafka/kafka_client.h"
 
 #include <QCoreApplication>
 #include <QProcessEnvironment>
@@ -133,6 +134,10 @@ int main(int argc, char* argv[])
     const auto command = cli::parseNodeCommand(*arguments, environment(), readConfigFile);
     if (!command)
         return usageError(command.error());
+    if (const auto& kafka = command->options.host.kafka) {
+        if (const Result<void> usable = checkKafkaClient(*kafka); !usable)
+            return usageError(usable.error());
+    }
     switch (command->action) {
     case cli::NodeCommand::Action::ShowHelp:
         return print(cli::helpOf(cli::nodeText(), cli::helpColumns()) + QLatin1Char('\n'));

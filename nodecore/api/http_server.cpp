@@ -148,6 +148,8 @@ OutsideStats HttpServer::Impl::outside() const
     stats.feed = m_feed.stats();
     if (m_options.outboxes)
         stats.outboxes = m_options.outboxes();
+    if (m_options.kafka)
+        stats.kafka = m_options.kafka();
     if (m_options.peers)
         stats.peers = m_options.peers();
     if (m_options.discovery)

@@ -2,6 +2,7 @@
 // writeMetrics() of metrics.h: the table of metrics.cpp, and the metrics that /api/v1/stats has in another
 // shape, or that /api/v1/ring and /api/v1/members show.
 #include "nodecore/api/event_meter.h"
+#include "nodecore/api/kafka/kafka_figures.h"
 #include "nodecore/api/metrics.h"
 #include "nodecore/api/words/error_word.h"
 #include "nodecore/node/services.h"
@@ -209,6 +210,8 @@ void writeMetrics(MetricWriter& to, const NodeHealth& node, const OutsideStats& 
     writePeers(to, stats, node);
     if (outside.discovery)
         writeDiscoveryMetrics(to, *outside.discovery);
+    if (outside.kafka)
+        writeKafkaMetrics(to, *outside.kafka);
     writeRoutes(to, outside.routes);
     writeOutboxes(to, outside.outboxes);
 }

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The functions of node_json.h for statistics.
+#include "nodecore/api/kafka/kafka_figures.h"
 #include "nodecore/api/metrics.h"
 #include "nodecore/api/node_json.h"
 #include "nodecore/api/words/field.h"
@@ -218,6 +219,8 @@ void writeStatsInto(JsonWriter& json, const NodeHealth& node, const OutsideStats
     json.beginObject();
     writeHintsOwed(json, stats, node);
     json.endObject();
+    if (outside.kafka)
+        writeKafkaStats(json, *outside.kafka);
     writeReaper(json, figures);
     writeSection(json, "change_log", figures);
     writeSection(json, "siblings", figures);

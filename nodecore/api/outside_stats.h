@@ -5,6 +5,7 @@
 #include "nodecore/api/words/discovery_words.h"
 #include "nodecore/api/words/security.h"
 #include "nodecore/http/routing/router.h"
+#include "nodecore/kafka/kafka_stats.h"
 #include "nodecore/sqlite/store_counters.h"
 #include "nodecore/stream/memory_budget.h"
 #include "nodecore/telemetry/outbox_stats.h"
@@ -46,6 +47,7 @@ struct OutsideStats {
     HeldStats clients;
     const EventMeter* events = nullptr; // valid as long as the HTTP server; null: none are counted
     std::vector<NamedOutboxStats> outboxes;
+    std::optional<KafkaStats> kafka; // nothing: the node has no commit log in Kafka
     std::vector<RouteFigures> routes;
     StoreCounters store;
 };

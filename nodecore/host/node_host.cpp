@@ -12,6 +12,7 @@
 #include "nodecore/host/system_random.h"
 #include "nodecore/host/system_worker.h"
 #include "nodecore/host/upgrade/upgrade_routes.h"
+#include "nodecore/kafka/kafka_log.h"
 #include "nodecore/node/inspection/inspector.h"
 #include "nodecore/peer/datagrams.h"
 #include "nodecore/stream/address.h"
@@ -64,6 +65,7 @@ public:
     std::unique_ptr<NodeFaults> faults; // null: the node uses the real ports
     std::unique_ptr<ChangeLog> changeLog;
     std::unique_ptr<Node> node;
+    std::unique_ptr<KafkaLog> kafka; // null: disabled, or not started
     std::unique_ptr<AccessControl> access;
     std::unique_ptr<ClusterProtocol> protocol;
     std::unique_ptr<HttpServer> http;
@@ -177,6 +179,8 @@ Result<void> NodeHost::Impl::listenToPeers()
 
 Result<void> NodeHost::Impl::openChangeLog()
 {
+    if (options.kafka && options.changeLogBytes == 0)
+        return failure(ErrorCode::Malformed, QStringLiteral("A log in Kafka needs the change log."));
     Store& under = faults ? faults->store() : store;
     return ChangeLog::open(under, static_cast<quint64>(options.changeLogBytes), random)
         .map([this](std::unique_ptr<ChangeLog> opened) { changeLog = std::move(opened); });
@@ -214,6 +218,7 @@ Result<void> NodeHost::Impl::open()
     httpOptions.clock = &clock;
     httpOptions.discovery = [this] { return discovery ? std::optional(discovery->stats()) : std::nullopt; };
     httpOptions.feed = changeLog->isOn() ? changeLog.get() : nullptr;
+    httpOptions.kafka = [this] { return kafka ? std::optional(kafka->stats()) : std::nullopt; };
     httpOptions.peers = [this] { return PeersOutside{transport.queuedBytes(), transport.held()}; };
     httpOptions.warn = [this](const QString& line) { log.write({Severity::Warning, "http", line}); };
     httpOptions.allowedHosts.append(HostPort::parse(node->config().httpAddress).value_or(HostPort{}).host);
@@ -292,6 +297,9 @@ void NodeHost::Impl::start()
     m_turnEnd = std::make_unique<TurnEnd>([this] { turnEnded(); });
     doors->startWarnings();
     changeLog->start([inspector = node->inspector()](const Key& key) { return inspector.isHeldBack(key); });
+    if (options.kafka)
+        kafka = std::make_unique<KafkaLog>(*options.kafka,
+                                           KafkaLog::Ports{*node, *changeLog, *changeLog, clock, log});
     protocol->start();
     node->start();
     transport.attach(this);
@@ -458,6 +466,8 @@ void NodeHost::drain()
     if (m_impl->discovery)
         m_impl->discovery->leave();
     m_impl->http->drain();
+    if (m_impl->kafka)
+        m_impl->kafka->storeCursor();
     if (m_impl->avro)
         m_impl->avro->drain();
     if (m_impl->redis)

@@ -8,6 +8,7 @@
 #include "nodecore/api/resp/commands.h"
 #include "nodecore/discovery/discovery_options.h"
 #include "nodecore/host/upgrade/restart_hook.h"
+#include "nodecore/kafka/kafka_options.h"
 #include "nodecore/node/node.h"
 #include "nodecore/peer/transport.h"
 #include "nodecore/tls/files.h"
@@ -41,6 +42,8 @@ struct NodeHostOptions {
     RestartHook restart; // for POST /api/v1/restart; may be empty
     // Capacity of the change log (feed/README.md); 0: the log is off.
     qint64 changeLogBytes = 0;
+    // The topic that gets every change (kafka/README.md). Needs the change log.
+    std::optional<KafkaOptions> kafka;
     // Address for Bitacora's Avro protocol; empty: disabled.
     QString avroAddress;
     // Address for clients of Redis; empty: disabled.

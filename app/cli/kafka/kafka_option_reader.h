@@ -1,0 +1,15 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The options of ringnode for its commit log in Kafka.
+#pragma once
+
+#include "app/cli/node_options.h"
+
+namespace ringmaster::cli {
+
+const QList<OptionSpec>& kafkaSpecs();
+
+// Reports invalid values to `from`. Call this after the data folder and the change log's size have been read.
+void readKafkaOptions(ValueReader& from, const QMap<QString, QString>& environment, const ReadFile& readFile,
+                      NodeOptions& to);
+
+} // namespace ringmaster::cli
