@@ -90,8 +90,6 @@ if(RINGMASTER_RDKAFKA AND RINGMASTER_RDKAFKA_INCLUDE)
     set(unused_client kafka/missing_client.cpp)
 endif()
 set_source_files_properties(${unused_client} PROPERTIES HEADER_FILE_ONLY ON)
-# Programs that only parse options then do not load the library.
-set_source_files_properties(kafka/kafka_options.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 ringmaster_library(ringmaster_kafka
     ROOMS kafka
     LIBS ringmaster_outside
