@@ -41,6 +41,9 @@ enum class Mutant {
     CheckConditionsOnce,
     JudgeLeavesOnce,
     FilterForgetsKeys,
+    OrderByWallClock,
+    ExpireOlderSiblings,
+    ExpireWithoutVotes,
 };
 
 #ifdef RINGMASTER_MUTANTS

@@ -41,6 +41,7 @@ public:
 
     [[nodiscard]] SendResult send(NodeId to, const QByteArray& message) override;
     LinkTerms termsWith(NodeId to) const override { return m_under.termsWith(to); }
+    std::optional<quint16> versionInUse() const override { return m_under.versionInUse(); }
     qint64 queuedBytes(NodeId to) const override { return m_under.queuedBytes(to); }
     void setPeers(const QList<QString>& addresses) override { m_under.setPeers(addresses); }
 

@@ -15,6 +15,8 @@
 #include <QList>
 #include <QString>
 
+#include <optional>
+
 namespace ringmaster {
 
 enum class SendResult {
@@ -32,6 +34,10 @@ public:
 
     // Returns the terms for messages to this node; version 0 if there is no link.
     virtual LinkTerms termsWith(NodeId /*to*/) const { return {}; }
+
+    // Returns the protocol version that the whole cluster speaks (wire/README.md); nothing if that is the
+    // newest one because the transport knows no versions.
+    virtual std::optional<quint16> versionInUse() const { return std::nullopt; }
 
     // Returns the number of bytes that wait to be sent to this node; 0 if there is no link or no queue.
     virtual qint64 queuedBytes(NodeId /*to*/) const { return 0; }

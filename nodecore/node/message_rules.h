@@ -23,7 +23,7 @@ constexpr bool bringsNone =
             wire::KeysRequest, wire::KeysReply, wire::Probe, wire::Members, wire::TreeRequest,
             wire::TreeReply, wire::SlotsRequest, wire::HandoffReply, wire::HintsReturned,
             wire::ReapCheckRequest, wire::ReapCheckReply, wire::ReapRequest, wire::Echo, wire::CountsRequest,
-            wire::CountsReply, wire::RingState>;
+            wire::CountsReply, wire::RingState, wire::ExpiryCheckRequest, wire::ExpiryCheckReply>;
 
 // Returns true if the message carries sets that must not be used, because they may have been deleted and
 // reaped since or because this node has left the ring. sender is null if its record is unknown.

@@ -139,6 +139,7 @@ void Node::start()
     m_impl->m_treeCheck.start();
     m_impl->m_handoff.start();
     m_impl->m_reaper.start();
+    m_impl->m_expirer.start();
     m_impl->m_scrubber.start();
     m_impl->m_history.start();
     if (m_impl->m_hints.hasDamaged())
@@ -191,6 +192,10 @@ void Node::put(PutRequest request, PutCallback done)
 {
     if (std::optional<Error> refusal = beyondBounds(request, m_impl->m_config.maxValueBytes))
         return done(tl::make_unexpected(unanswered(std::move(*refusal))));
+    if (request.ttl != noTtl) {
+        if (std::optional<Error> refusal = whyNoTtl(m_impl->m_transport.versionInUse()))
+            return done(tl::make_unexpected(unanswered(std::move(*refusal))));
+    }
     const RequestTrace::Kind kind = request.content ? RequestTrace::Kind::Put : RequestTrace::Kind::Delete;
     PutCallback metered = m_impl->metered(kind, request, std::move(done));
     if (std::optional<Error> refusal = refusalOfClients())
@@ -202,7 +207,14 @@ void Node::put(PutRequest request, PutCallback done)
 
 void Node::placement(const Key& key, PlacementCallback done)
 {
-    m_impl->m_coordinator.placement(key, positionOf(m_impl->m_config.partitioner, key), std::move(done));
+    m_impl->m_coordinator.placement(
+        key, positionOf(m_impl->m_config.partitioner, key),
+        [&clock = m_impl->m_ports.clock, done = std::move(done)](PlacementView view) {
+            view.at = clock.wallNow();
+            for (PlacementReplica& replica : view.preferenceList)
+                replica.set.hideExpired(view.at);
+            done(std::move(view));
+        });
 }
 
 void Node::keys(const ObjectCursor& from, const QByteArray& prefix, int limit, KeysCallback done)

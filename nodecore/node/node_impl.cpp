@@ -99,6 +99,8 @@ Node::Impl::Impl(NodeConfig config, NodePorts ports, Remembered remembered, Acto
                {[this] { return membersThatMayHold(); },
                 [this](const std::vector<Key>& keys) { return m_coordinator.areInFlight(keys); }},
                m_config.reap)
+    , m_expirer({ports.clock, m_timers, m_transport, ports.store, m_replica, *this, m_ids, ports.log},
+                expiryDelete())
     , m_treeCheck(
           {ports.clock, m_timers, ports.store,
            [this](const ObjectRecord& record) { m_replica.inspect(record); }},
@@ -202,6 +204,7 @@ Membership::Events Node::Impl::membershipEvents()
         m_antiEntropy.linkLost(node);
         m_handoff.linkLost(node);
         m_reaper.linkLost(node);
+        m_expirer.linkLost(node);
     };
     events.ownVitals = [this] {
         return PeerVitals{m_ports.store.totals().live, m_meter.perSecond(m_ports.clock.now()),
@@ -266,6 +269,16 @@ Pacing Node::Impl::pacing() const
                    m_membership.vitalsOf(entry.first).requestsPerSecond > fewRequests;
         });
     }};
+}
+
+// No client's request: it gets no trace, no event and no statistics.
+Expirer::Delete Node::Impl::expiryDelete()
+{
+    return [this](const Key& key, const VersionVector& context, std::function<void(bool)> done) {
+        m_coordinator.put(
+            {.key = key, .content = std::nullopt, .context = context, .options = {}, .isExpiry = true},
+            [done = std::move(done)](const RequestResult<PutResponse>& result) { done(result.has_value()); });
+    };
 }
 
 void Node::Impl::afterComparison(const AntiEntropy::CompletedRound& compared)
@@ -369,6 +382,8 @@ bool Node::Impl::dispatch(NodeId from, wire::Message message)
         else if constexpr (isAnyOf<M, wire::ReapCheckRequest, wire::ReapCheckReply, wire::ReapRequest,
                                    wire::Echo>)
             m_reaper.handle(from, m);
+        else if constexpr (isAnyOf<M, wire::ExpiryCheckRequest, wire::ExpiryCheckReply>)
+            m_expirer.handle(from, m);
         else if constexpr (isAnyOf<M, wire::CountsRequest, wire::CountsReply>)
             m_planner.handle(from, m);
         else

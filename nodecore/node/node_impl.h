@@ -10,6 +10,7 @@
 #include "nodecore/node/object_listing.h"
 #include "nodecore/node/request_meter.h"
 #include "nodecore/repair/anti_entropy.h"
+#include "nodecore/repair/expiry/expirer.h"
 #include "nodecore/repair/hinted_handoff.h"
 #include "nodecore/repair/range_dropper.h"
 #include "nodecore/repair/reaping/tombstone_reaper.h"
@@ -39,6 +40,7 @@ public:
         return result;
     }
     LinkTerms termsWith(NodeId to) const override { return m_under.termsWith(to); }
+    std::optional<quint16> versionInUse() const override { return m_under.versionInUse(); }
     qint64 queuedBytes(NodeId to) const override { return m_under.queuedBytes(to); }
     void setPeers(const QList<QString>& addresses) override { m_under.setPeers(addresses); }
 
@@ -113,6 +115,7 @@ public:
     AntiEntropy m_antiEntropy;
     HintedHandoff m_handoff;
     TombstoneReaper m_reaper;
+    Expirer m_expirer;
     TreeCheck m_treeCheck;
     RangeDropper m_dropper;
     ChangePlanner m_planner;
@@ -138,6 +141,7 @@ private:
     template <class Request>
     bool refusedAsOverdue(NodeId from, const Request& request);
     Pacing pacing() const;
+    Expirer::Delete expiryDelete();
     void skipped(const Key& key, const QString& why);
     void afterComparison(const AntiEntropy::CompletedRound& compared);
     // Returns, in ascending order, all members that may hold data: those in the table or linked with this

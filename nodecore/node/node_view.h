@@ -108,6 +108,12 @@ struct ReaperView {
     QString waitsFor;       // why the last check reaped nothing; empty if nothing prevents it
 };
 
+// The deletion of values whose TTL is over; see repair/expiry/README.md.
+struct ExpiryView {
+    quint64 deleted = 0; // values, by this node since it started
+    QString waitsFor;    // why due values of this node cannot be deleted; empty if nothing prevents it
+};
+
 // Keys with many siblings, which are usually written without being read.
 struct SiblingsView {
     quint64 warnAbove = 0;
@@ -170,6 +176,7 @@ struct StatsView {
     std::vector<HintsView> hintsOwed; // per owner, by name
     std::vector<LinkView> links;      // with all other members
     ReaperView reaper;
+    ExpiryView expiry;
     SiblingsView siblings;
     wire::DroppedReplies droppedReplies; // replies of peers; see wire/request_id.h
     quint64 overdueRequests = 0;         // requests of peers, refused because their deadline had passed

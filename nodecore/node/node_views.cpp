@@ -153,6 +153,7 @@ StatsView Node::stats() const
     view.siblings = {Replica::siblingsWarnedOf, siblings.keysAbove, siblings.most};
     view.reaper = {m_impl->m_reaper.isEnabled(), view.totals.objects - view.totals.live,
                    m_impl->m_reaper.watched(), m_impl->m_reaper.reapedCount(), m_impl->m_reaper.waitsFor()};
+    view.expiry = {m_impl->m_expirer.deletedCount(), m_impl->m_expirer.waitsFor()};
     view.integrity = m_impl->integrityView();
     for (const auto& [owner, tally] : m_impl->m_hints.owed())
         view.hintsOwed.push_back({owner, tally.hints, tally.bytes, m_impl->isReachable(owner)});
@@ -179,10 +180,7 @@ Result<SiblingSet> Node::ownCopy(const Key& key) const
         return tl::make_unexpected(*refusal);
     if (isReservedKey(key.bytes()) || !ring().isPrimary(id(), m_impl->m_replica.slot(key)))
         return SiblingSet();
-    const Result<QByteArray> bytes = m_impl->m_replica.read(key);
-    if (!bytes)
-        return tl::make_unexpected(bytes.error());
-    return bytes->isEmpty() ? SiblingSet() : SiblingSet::decode(key, *bytes);
+    return shownCopy(m_impl->m_replica, key);
 }
 
 Result<OwnObjectsPage> Node::ownObjects(const ObjectCursor& from) const
@@ -194,7 +192,7 @@ Result<OwnObjectsPage> Node::ownObjects(const ObjectCursor& from) const
 
 Result<PageOfConflicts> Node::conflicts(const ObjectCursor& from, int limit) const
 {
-    return findConflicts(m_impl->m_ports.store, from, limit);
+    return findConflicts(m_impl->m_ports.store, from, limit, m_impl->m_ports.clock.wallNow());
 }
 
 Result<KeyHistory> Node::history(const Key& key) const

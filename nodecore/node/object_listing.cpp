@@ -12,9 +12,29 @@ constexpr qsizetype conflictBytesAtOnce = 4 * 1024 * 1024;
 constexpr int ownRecordsAtOnce = 200;
 constexpr qsizetype ownBytesAtOnce = 1024 * 1024;
 
+size_t siblingsShown(const ObjectRecord& record, WallTime now)
+{
+    if (!SiblingSet::hasExpiry(record.bytes))
+        return SiblingSet::dotsIn(record.bytes, SiblingSet::maxSiblings).size();
+    SiblingSet set = SiblingSet::decodeForRepair(record.key, record.bytes).value_or(SiblingSet());
+    set.hideExpired(now);
+    return set.siblingCount();
+}
+
 } // namespace
 
-Result<PageOfConflicts> findConflicts(Store& store, const ObjectCursor& from, int limit)
+Result<SiblingSet> shownCopy(Replica& replica, const Key& key)
+{
+    const Result<QByteArray> bytes = replica.read(key);
+    if (!bytes)
+        return tl::make_unexpected(bytes.error());
+    Result<SiblingSet> set = bytes->isEmpty() ? SiblingSet() : SiblingSet::decode(key, *bytes);
+    if (set)
+        set->hideExpired(replica.wallNow());
+    return set;
+}
+
+Result<PageOfConflicts> findConflicts(Store& store, const ObjectCursor& from, int limit, WallTime now)
 {
     const Result<ObjectPage> page = store.scan(from, lastSlot, conflictRecordsAtOnce, conflictBytesAtOnce);
     if (!page)
@@ -26,7 +46,9 @@ Result<PageOfConflicts> findConflicts(Store& store, const ObjectCursor& from, in
         if (SiblingSet::dotsIn(record.bytes, 2).size() < 2 || isReservedKey(record.key.bytes()) ||
             SiblingSet::verify(record.key, record.bytes) > Soundness::Incomplete)
             continue;
-        const quint64 siblings = SiblingSet::dotsIn(record.bytes, SiblingSet::maxSiblings).size();
+        const quint64 siblings = siblingsShown(record, now);
+        if (siblings < 2)
+            continue;
         found.conflicts.push_back({record.key, siblings});
         if (found.conflicts.size() == static_cast<size_t>(limit)) {
             if (&record != &page->records.back())
@@ -47,9 +69,9 @@ Result<OwnObjectsPage> listOwnObjects(const OwnObjects& own, const ObjectCursor&
     for (const ObjectRecord& record : page->records) {
         if (!record.live || isReservedKey(record.key.bytes()) || !own.ring.isPrimary(own.self, record.slot))
             continue;
-        const Result<QByteArray> bytes = own.replica.read(record.key);
-        found.objects.push_back({record.key, bytes ? SiblingSet::decode(record.key, *bytes)
-                                                   : tl::make_unexpected(bytes.error())});
+        Result<SiblingSet> set = shownCopy(own.replica, record.key);
+        if (!set || set->hasValue())
+            found.objects.push_back({record.key, std::move(set)});
     }
     return found;
 }

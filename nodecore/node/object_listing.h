@@ -9,8 +9,12 @@
 
 namespace ringmaster {
 
-// Keys with more than one sibling. limit: 1 and up.
-[[nodiscard]] Result<PageOfConflicts> findConflicts(Store& store, const ObjectCursor& from, int limit);
+// Returns the replica's own durable set, which hides what has expired by this node's clock.
+[[nodiscard]] Result<SiblingSet> shownCopy(Replica& replica, const Key& key);
+
+// Keys with more than one sibling that has not expired at `now`. limit: 1 and up.
+[[nodiscard]] Result<PageOfConflicts> findConflicts(Store& store, const ObjectCursor& from, int limit,
+                                                    WallTime now);
 
 // Objects with a value whose primaries include self.
 struct OwnObjects {

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/node/request_bounds.h"
 
+#include "nodecore/wire/hello.h"
+
 namespace ringmaster {
 
 std::optional<Error> beyondBounds(const PutRequest& request, qsizetype maxValueBytes)
@@ -22,7 +24,24 @@ std::optional<Error> beyondBounds(const PutRequest& request, qsizetype maxValueB
             QStringLiteral("The write names %1 versions to replace; the limit is %2. Nothing was written.")
                 .arg(request.replaces.size())
                 .arg(wire::maxReplacedDots)};
+    if (request.ttl < noTtl || request.ttl > maxTtl || (request.ttl != noTtl && !request.content))
+        return Error{
+            ErrorCode::Malformed,
+            QStringLiteral("Only a value can have a TTL, of at most %1 seconds. Nothing was written.")
+                .arg(maxTtl.count())};
     return std::nullopt;
+}
+
+std::optional<Error> whyNoTtl(std::optional<quint16> versionInUse)
+{
+    if (!versionInUse || *versionInUse >= firstVersionWithTtl)
+        return std::nullopt;
+    return Error{
+        ErrorCode::Conflict,
+        QStringLiteral("A TTL needs peer protocol %1, and this cluster still uses %2. Nothing was written. "
+                       "Upgrade all nodes and finalize the upgrade, or write without a TTL.")
+            .arg(firstVersionWithTtl)
+            .arg(*versionInUse)};
 }
 
 std::optional<Error> prefixBeyondBounds(QByteArrayView prefix)

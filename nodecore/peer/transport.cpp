@@ -167,6 +167,12 @@ void PeerTransport::setOffer(const ProtocolOffer& offer)
         m_impl->links->setOffer(offer);
 }
 
+std::optional<quint16> PeerTransport::versionInUse() const
+{
+    const ProtocolOffer& offer = m_impl->options.speaks;
+    return offer.namesVersionInUse() ? offer.oldest : offer.newest;
+}
+
 int PeerTransport::linkCount() const
 {
     return m_impl->links ? m_impl->links->linkCount() : 0;

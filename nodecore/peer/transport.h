@@ -61,6 +61,7 @@ public:
 
     [[nodiscard]] SendResult send(NodeId to, const QByteArray& message) override;
     LinkTerms termsWith(NodeId to) const override;
+    std::optional<quint16> versionInUse() const override;
     qint64 queuedBytes(NodeId to) const override;
     void setPeers(const QList<QString>& addresses) override;
     // Sets further addresses to dial, besides those of setPeers(). Replaces the previous ones; links remain.

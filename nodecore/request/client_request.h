@@ -36,7 +36,7 @@ struct GetRequest {
 };
 
 struct GetResponse {
-    SiblingSet siblings; // empty or only tombstones: the key is absent
+    SiblingSet siblings; // hides what has expired; without a value: the key is absent
     QuorumReport quorum;
 };
 
@@ -58,6 +58,9 @@ struct PutRequest {
     // writes of a key go to the same coordinator while it is reachable, so they become siblings only around
     // a failure.
     bool replacesAll = false;
+    // Of a value: it expires after this time, at most maxTtl. See repair/expiry/README.md.
+    Ttl ttl = noTtl;
+    bool isExpiry = false; // a delete by the Expirer; its tombstone is shown to no client
 };
 
 struct PutResponse {
@@ -71,7 +74,7 @@ struct PlacementReplica {
     bool reachable = false;
     // The siblings that the node holds now; nullopt if it did not answer, and then error says why.
     std::optional<std::vector<Sibling>> siblings;
-    SiblingSet set; // the same siblings as a set
+    SiblingSet set; // the same siblings as a set; in Node::placement() it hides what has expired
     QString error;
     bool isDamaged = false; // the node's copy fails its checksum
 };
@@ -80,6 +83,7 @@ struct PlacementView {
     Position position;
     Slot slot;
     std::vector<PlacementReplica> preferenceList; // primaries only
+    WallTime at;                                  // by the clock of the node that has asked
 };
 
 struct PageOfKeys {

@@ -45,7 +45,18 @@ Slot lastWithSameReplicas(const HashRing& ring, Slot from)
 
 namespace {
 
-wire::KeysReply listObjects(Store& store, const wire::KeysRequest& request)
+// A damaged record counts as having a value, as its label says.
+bool showsValue(const ObjectRecord& record, WallTime now)
+{
+    if (!record.live || !SiblingSet::hasExpiry(record.bytes))
+        return record.live;
+    Result<SiblingSet> set = SiblingSet::decode(record.key, record.bytes);
+    if (set)
+        set->hideExpired(now);
+    return !set || set->hasValue();
+}
+
+wire::KeysReply listObjects(Store& store, const wire::KeysRequest& request, WallTime now)
 {
     wire::KeysReply reply;
     const Result<ObjectPage> page =
@@ -57,7 +68,7 @@ wire::KeysReply listObjects(Store& store, const wire::KeysRequest& request)
     const auto limit = std::min<quint64>(request.limit, wire::maxKeysInPage);
     qsizetype keyBytes = 0;
     for (const ObjectRecord& record : page->records) {
-        if (!record.live || !record.key.bytes().startsWith(request.prefix))
+        if (!record.key.bytes().startsWith(request.prefix) || !showsValue(record, now))
             continue;
         reply.items.push_back({record.slot, record.key});
         keyBytes += record.key.bytes().size();
@@ -78,7 +89,7 @@ wire::KeysReply listObjects(Store& store, const wire::KeysRequest& request)
 
 // A hint's set is read from the store to see whether it has a value, so the number of hints per call is
 // limited.
-wire::KeysReply listHints(HintStore& hints, const wire::KeysRequest& request)
+wire::KeysReply listHints(HintStore& hints, const wire::KeysRequest& request, WallTime now)
 {
     wire::KeysReply reply;
     const std::vector<HintStore::Place> places =
@@ -96,11 +107,12 @@ wire::KeysReply listHints(HintStore& hints, const wire::KeysRequest& request)
         reply.nextAfter = place.key;
         if (!place.key.bytes().startsWith(request.prefix))
             continue;
-        const Result<SiblingSet> kept = hints.durableFor(place.key);
+        Result<SiblingSet> kept = hints.durableFor(place.key);
         if (!kept) {
             reply.error = kept.error();
             return reply;
         }
+        kept->hideExpired(now);
         if (!kept->hasValue())
             continue;
         reply.items.push_back({place.slot, place.key});
@@ -116,11 +128,11 @@ wire::KeysReply listKeys(Store& store, const Replica& replica, HintStore& hints,
 {
     wire::KeysReply reply;
     if (request.ofHints)
-        reply = listHints(hints, request);
+        reply = listHints(hints, request, replica.wallNow());
     else if (const std::optional<Error> why = replica.whyAbsenceIsUnproven(request.slot))
         reply.error = why;
     else
-        reply = listObjects(store, request);
+        reply = listObjects(store, request, replica.wallNow());
     reply.to = wire::replyTo(request);
     return reply;
 }

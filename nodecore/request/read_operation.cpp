@@ -130,6 +130,8 @@ bool ReadOperation::replied(NodeId from, const wire::ReadReply& reply)
 {
     if (!m_tally.isWaiting(from) || !isAbout(reply.to, wire::subjectOf(m_request.key)))
         return false;
+    if (reply.clock)
+        m_earliestClock = std::min(*reply.clock, m_earliestClock.value_or(*reply.clock));
     if (reply.error)
         addReply(from, tl::make_unexpected(*reply.error));
     else
@@ -154,10 +156,12 @@ void ReadOperation::deadlineReached()
     m_isStopped = true;
     if (!m_done)
         return;
-    // R primaries have answered; only fallbacks have not. (Verdict::Met: PR may need more primaries than
-    // absence.)
-    if (m_tally.verdict() == QuorumTally::Verdict::Met && isAbsenceProven())
-        return answer(mergedReplies());
+    // The quorum has answered; only fallbacks have not, or replicas that were asked for their clocks.
+    // (Verdict::Met: PR may need more primaries than absence.)
+    if (m_tally.verdict() == QuorumTally::Verdict::Met) {
+        if (SiblingSet merged = shownReplies(); merged.hasValue() || isAbsenceProven())
+            return answer(std::move(merged));
+    }
     fail(deadlinePassed(m_tally, m_n, m_ports.peers, RequestEffect::OnlyRead));
 }
 
@@ -173,7 +177,7 @@ void ReadOperation::conclude()
         case QuorumTally::Verdict::Pending:
             return;
         case QuorumTally::Verdict::Met: {
-            SiblingSet merged = mergedReplies();
+            SiblingSet merged = shownReplies();
             if (!isConclusive(merged))
                 return askRemainingOrFail();
             answer(std::move(merged));
@@ -215,6 +219,20 @@ SiblingSet ReadOperation::mergedReplies(std::vector<Dot>* contradictions) const
     return merged;
 }
 
+// The earliest clock decides, so that one wrong clock hides nothing early. If no value has expired by this
+// node's clock, the others do not matter, and the time left is counted on this node's clock.
+SiblingSet ReadOperation::shownReplies() const
+{
+    SiblingSet merged = mergedReplies();
+    if (!merged.hasExpiry())
+        return merged;
+    const WallTime now = m_ports.clock.wallNow();
+    merged.hideExpired(now);
+    if (merged.hidesValue())
+        merged.hideExpired(std::min(now, m_earliestClock.value_or(now)));
+    return merged;
+}
+
 // A replica that has lost its disk answers only if it has a value. If another reply has deleted that value,
 // the answer proves nothing: the lost disk may have held a later one.
 bool ReadOperation::isAbsenceProven() const
@@ -234,6 +252,8 @@ bool ReadOperation::isAbsenceProven() const
 
 bool ReadOperation::isConclusive(const SiblingSet& merged) const
 {
+    if (merged.hidesValue() && canHearMore())
+        return false;
     return merged.hasValue() || (isAbsenceProven() && !(m_hadUnreachablePrimary && canHearMore()));
 }
 

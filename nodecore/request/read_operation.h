@@ -55,7 +55,8 @@ private:
     void addReply(NodeId from, const Result<QByteArray>& held);
     void askForShortfall();
     void conclude();
-    // True if the merged set answers the read: it has a value, or the key is proven absent.
+    // True if the merged set answers the read: it has a value, or the key is proven absent. A value counts as
+    // expired only after every reachable replica has told its time.
     bool isConclusive(const SiblingSet& merged) const;
     bool canHearMore() const;
     void askRemainingOrFail();
@@ -71,6 +72,7 @@ private:
     };
     [[nodiscard]] Result<Reply> decoded(NodeId from, const QByteArray& set) const;
     SiblingSet mergedReplies(std::vector<Dot>* contradictions = nullptr) const;
+    SiblingSet shownReplies() const; // merged, and without what has expired
     void note(TraceEvent event, NodeId node, const QString& detail = {}) const;
     void traceUnreachablePrimaries() const;
     bool isPrimary(NodeId node) const;
@@ -86,8 +88,9 @@ private:
     std::vector<Reply> m_replies;
     std::vector<NodeId> m_damaged; // primaries whose copy fails its checksum
     std::vector<NodeId> m_primaries;
-    bool m_hadUnreachablePrimary = false; // when the read began
-    bool m_isStopped = false;             // failed or past the deadline: waits for no more replies
+    std::optional<WallTime> m_earliestClock; // in the replies of other nodes
+    bool m_hadUnreachablePrimary = false;    // when the read began
+    bool m_isStopped = false;                // failed or past the deadline: waits for no more replies
     int m_repaired = 0;
     GetCallback m_done; // null once called
 };

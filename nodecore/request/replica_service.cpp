@@ -90,7 +90,9 @@ void ReplicaService::answer(NodeId from, const wire::ReadRequest& request)
     }
     if (!held)
         return reply(from, wire::ReadReply{wire::replyTo(request), held.error(), {}});
-    const wire::ReadReply copy{wire::replyTo(request), std::nullopt, std::move(*held)};
+    wire::ReadReply copy{wire::replyTo(request), std::nullopt, std::move(*held)};
+    if (SiblingSet::hasExpiry(copy.set))
+        copy.clock = m_ports.clock.wallNow();
     if (m_ports.transport.send(from, wire::encode(copy)) != SendResult::Overloaded)
         return;
     // Answer with an error, so that the coordinator can ask another replica before its deadline.

@@ -257,6 +257,8 @@ void WriteOperation::conclude()
         return;
     case QuorumTally::Verdict::Met: {
         PutResponse response{m_minted->dot, m_minted->set, completedReport(m_tally, n(), m_ports.peers)};
+        // At the time of the write, so that the answer shows the write itself, however short its TTL.
+        response.siblings.hideExpired(m_minted->written);
         std::exchange(m_done, nullptr)(std::move(response));
         return;
     }

@@ -2,6 +2,7 @@
 #include "nodecore/restore/restore_plan.h"
 
 #include "nodecore/version/checksum.h"
+#include "nodecore/version/expiry.h"
 
 #include <algorithm>
 
@@ -38,6 +39,8 @@ ActorId undeleteCounterOf(const Versions& saved)
 Versions inWritingOrder(const SiblingSet& saved)
 {
     Versions versions = saved.siblings();
+    for (Sibling& version : versions) // a copy gets the rest of the TTL, and no other metadata
+        version.metadata = withTtl({}, timeLeft(version, saved));
     std::reverse(versions.begin(), versions.end());
     for (size_t i = 1; i < versions.size(); ++i) {
         if (versions[i].dot.actor == versions[i - 1].dot.actor)
@@ -53,7 +56,8 @@ Versions unmatched(Versions all, const Versions& others)
 {
     for (const Sibling& other : others) {
         const auto match = std::ranges::find_if(all, [&](const Sibling& version) {
-            return version.tombstone == other.tombstone && version.value == other.value;
+            return version.tombstone == other.tombstone && version.value == other.value &&
+                   expiryOf(version).has_value() == expiryOf(other).has_value();
         });
         if (match != all.end())
             all.erase(match);
@@ -64,7 +68,8 @@ Versions unmatched(Versions all, const Versions& others)
 // A write that adds a copy of the version, and replaces no sibling.
 Edit copyOf(const Sibling& version, const SiblingSet& live)
 {
-    Edit edit{.content = version.tombstone ? SiblingSet::Content() : version.value};
+    Edit edit{.content = version.tombstone ? SiblingSet::Content() : version.value,
+              .metadata = version.metadata};
     const Dot receipt = receiptOf(version.dot);
     edit.context.raise(receipt.actor, receipt.counter);
     if (live.isEmpty())
@@ -112,6 +117,16 @@ std::optional<Edit> planUndeletion(const Versions& saved, const SiblingSet& live
     return edit;
 }
 
+// All saved values have expired, so the backup says that the key is absent.
+RestoreStep planExpired(const SiblingSet& live, RestoreMode mode)
+{
+    if (!live.hasValue())
+        return RestoreOutcome::Unchanged;
+    if (mode != RestoreMode::Replace)
+        return RestoreOutcome::Newer;
+    return Edit{.content = std::nullopt, .context = live.context(), .precondition = Precondition::Unchanged};
+}
+
 // A value that the backup knows and the key still has proves that the key was not reaped since the backup.
 bool wasNotReaped(const SiblingSet& saved, const SiblingSet& live)
 {
@@ -124,6 +139,8 @@ bool wasNotReaped(const SiblingSet& saved, const SiblingSet& live)
 
 RestoreStep planRestore(const SiblingSet& saved, const SiblingSet& live, RestoreRules rules)
 {
+    if (!saved.hasValue())
+        return planExpired(live, rules.mode);
     const Versions versions = inWritingOrder(saved);
     if (rules.mode == RestoreMode::Replace)
         return planReplacement(versions, live);

@@ -31,8 +31,9 @@ enum class RestoreOutcome : quint8 {
 // after at most one write for each sibling of the backup the result is an outcome, unless others write too.
 //
 // saved: the key in the backup. live: the key in the cluster, merged from all its replicas. The write has
-// only content, context and precondition; its context covers no dot of `saved` that `live` does not cover.
-// REQUIRES: saved.hasValue()
+// only content, context, precondition and a TTL; its context covers no dot of `saved` that `live` does not
+// cover. Both sets should hide what has expired: a hidden value is not restored, and the others keep the rest
+// of their TTL.
 std::variant<Edit, RestoreOutcome> planRestore(const SiblingSet& saved, const SiblingSet& live,
                                                RestoreRules rules);
 

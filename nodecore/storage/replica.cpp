@@ -73,6 +73,8 @@ size_t Replica::forget(const std::vector<Reaped>& keys, bool evenValues)
             continue;
         floor = std::max(floor, held->set.context().counterOf(m_actor));
         batch.removeObject(at, one.key);
+        if (held->mayBeIndexed)
+            m_expiries.update(batch, one.key, {});
     }
     const size_t reaped = batch.objects.size();
     if (reaped == 0)
@@ -121,7 +123,7 @@ Result<Replica::Minted> Replica::mintOnto(const Key& key, Held& held, Edit edit)
     // The coordinator has just found the key unchanged on a quorum. So an empty copy has missed the key's
     // writes; it was not reaped.
     const bool isBehind = edit.precondition == Precondition::Unchanged && held.set.isEmpty();
-    if (!isBehind && !isMet(edit.precondition, held.set, edit.context) &&
+    if (!isBehind && !isStillMet(edit.precondition, held.set, edit.context) &&
         !isMutant(Mutant::CheckConditionsOnce))
         return failure(ErrorCode::PreconditionFailed,
                        QStringLiteral("The key has changed in the meantime. Nothing was written."));
@@ -140,7 +142,8 @@ Result<Replica::Minted> Replica::mintOnto(const Key& key, Held& held, Edit edit)
     // The new version replaces damaged versions that no node has a sound copy of.
     if (isBeyondRepair)
         edit.context.merge(held.set.contextOfDamaged().value_or(VersionVector()));
-    minted.dot = apply(std::move(edit), held.set, key, m_actor, m_clock.wallNow(), m_counterFloor);
+    minted.written = m_clock.wallNow();
+    minted.dot = apply(std::move(edit), held.set, key, m_actor, minted.written, m_counterFloor);
     if (held.set.hasDamagedVersion())
         return damaged();
     // Other nodes receive it like any other set.
@@ -356,10 +359,12 @@ Result<qsizetype> Replica::addMerge(WriteBatch& batch, const Key& key, const QBy
     else if (!isNews)
         return encoded.size() + sizeOf(held->set);
     const auto healed = static_cast<ptrdiff_t>(m_healed.size());
+    const auto sideChanges = std::ssize(batch.side);
     put(batch, at, key, *held);
     const qsizetype bytes = batch.objects.back().bytes->size();
     if (bytes > m_maxSetBytes && isNews) {
         batch.objects.pop_back();
+        batch.side.erase(batch.side.begin() + sideChanges, batch.side.end());
         m_healed.erase(m_healed.begin() + healed, m_healed.end());
         return failure(
             ErrorCode::TooLarge,

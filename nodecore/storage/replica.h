@@ -13,6 +13,7 @@
 
 #include "nodecore/env/clock.h"
 #include "nodecore/ring/partitioner.h"
+#include "nodecore/storage/expiry_index.h"
 #include "nodecore/storage/hint_store.h"
 #include "nodecore/storage/integrity_log.h"
 #include "nodecore/storage/store.h"
@@ -95,6 +96,13 @@ public:
 
     Slot slot(const Key& key) const { return slotOf(m_partitioner, key); }
 
+    WallTime wallNow() const { return m_clock.wallNow(); }
+
+    // Follows every change of this node's sets; hints are not in it.
+    ExpiryIndex& expiries() { return m_expiries; }
+    // Corrects the key's entries in that index, after damage or after the clock was set back.
+    void renewExpiries(const Key& key);
+
     IntegrityLog& integrity() { return m_integrity; }
     const IntegrityLog& integrity() const { return m_integrity; }
     // Checks a record as it was read from the disk. If it is damaged and the store has a sound copy in
@@ -132,6 +140,7 @@ public:
         Dot dot;
         SiblingSet set; // the key's set after the write
         QByteArray encoded;
+        WallTime written = {}; // the time of the new version
     };
     // Applies the edit with a new dot of this node, and calls done when it is durable. Returns
     // PreconditionFailed, and writes nothing, if the latest set, durable or not, does not meet the
@@ -193,6 +202,7 @@ private:
         bool hasOtherBytes = false;
         bool isDamaged = false; // on the disk; see WriteBatch::ObjectChange::replacesDamaged
         bool wasUnsound = false;
+        bool mayBeIndexed = false; // the ExpiryIndex may have entries for the key
     };
     [[nodiscard]] Result<Held> latest(Slot at, const Key& key);
     [[nodiscard]] Result<Held> latestWithHints(Slot at, const Key& key);
@@ -246,6 +256,7 @@ private:
     quint64 m_counterFloor = 0;                   // largest counter of this node's reaped dots
     SiblingWatch m_siblings;
     IntegrityLog m_integrity;
+    ExpiryIndex m_expiries{m_store, m_clock};
     std::vector<Key> m_healed; // keys that the current batch repairs
     qsizetype m_maxSetBytes = maxSetBytes;
     std::function<void(const Key&, const Error&)> m_onSkipped;

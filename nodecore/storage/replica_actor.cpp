@@ -115,10 +115,12 @@ void Replica::undoMints(ActorId spent, const UnderWayList& mints)
             held->set.contradicts(last->minted.set, spent))
             continue;
         held->set.adoptEntry(spent, first.before);
-        if (held->set.isEmpty())
+        if (held->set.isEmpty()) {
             batch.removeObject(at, first.key);
-        else
+            m_expiries.update(batch, first.key, {});
+        } else {
             put(batch, at, first.key, *held);
+        }
     }
     batch.isRestoring = true; // accepted even on a full disk
     const auto restored = [this, seen](const Result<void>& stored) {

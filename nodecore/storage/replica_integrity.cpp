@@ -100,6 +100,7 @@ Result<Replica::Held> Replica::latest(Slot at, const Key& key)
     held.set = std::move(*set);
     held.isDamaged = held.set.hasDamagedVersion();
     held.wasUnsound = !held.set.isSound();
+    held.mayBeIndexed = held.wasUnsound || held.set.hasExpiry();
     held.hasOtherBytes = held.isDamaged || !SiblingSet::hasChecksums(**bytes);
     if (held.wasUnsound)
         foundUnsound(at, key, held.isDamaged ? Soundness::DamagedVersion : Soundness::Incomplete);
@@ -115,7 +116,7 @@ Result<Replica::Held> Replica::replaceDamaged(Slot at, const Key& key)
         return damagedCopy();
     Held held;
     held.set.markIncomplete();
-    held.hasOtherBytes = held.isDamaged = held.wasUnsound = true;
+    held.hasOtherBytes = held.isDamaged = held.wasUnsound = held.mayBeIndexed = true;
     return held;
 }
 
@@ -163,8 +164,22 @@ void Replica::put(WriteBatch& batch, Slot at, const Key& key, const Held& held)
 {
     batch.putObject(at, key, held.set.encoded(), held.set.hasValue());
     batch.objects.back().replacesDamaged = held.isDamaged;
+    // A damaged TTL might be too short, so a damaged set keeps the due times that it had.
+    if ((held.mayBeIndexed || held.set.hasExpiry()) && !held.set.hasDamagedVersion())
+        m_expiries.update(batch, key, held.set);
     if (held.wasUnsound && held.set.isSound())
         m_healed.push_back(key);
+}
+
+void Replica::renewExpiries(const Key& key)
+{
+    const Result<Held> held = latest(slot(key), key);
+    if (!held || held->isDamaged)
+        return;
+    WriteBatch batch;
+    m_expiries.update(batch, key, held->set);
+    if (!batch.side.empty())
+        m_store.write(std::move(batch), [](const Result<void>&) {}); // refused: the next scrub repeats it
 }
 
 std::function<void(Result<void>)> Replica::noting(std::vector<Key> healed,
@@ -254,6 +269,8 @@ void Replica::correctLabel(Slot at, const Key& key)
 void Replica::inspect(const ObjectRecord& onDisk)
 {
     const Soundness soundness = SiblingSet::verify(onDisk.key, onDisk.bytes);
+    if (soundness == Soundness::Sound && SiblingSet::hasExpiry(onDisk.bytes))
+        renewExpiries(onDisk.key);
     if (soundness == Soundness::Sound && !isMislabelled(onDisk))
         return;
     if (soundness == Soundness::Sound)

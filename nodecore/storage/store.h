@@ -29,6 +29,7 @@ enum class SideTable : quint8 {
     Hints,   // sibling sets kept for other nodes
     History, // superseded versions; see version_history.h
     Changes, // the most recent commits of objects, in order; see feed/
+    Expiry,  // when the values with a TTL are due; see expiry_index.h
 };
 
 // The name in SideTable::Meta of the actor that mints on this store; see Store::isContinuation.

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/version/edit.h"
 
+#include "nodecore/version/expiry.h"
+
 #include <algorithm>
 
 namespace ringmaster {
@@ -19,9 +21,18 @@ bool isMet(Precondition precondition, const SiblingSet& siblings, const VersionV
     }
     if (siblings.isEmpty())
         return context.isEmpty(); // otherwise what was read has been deleted and reaped
-    const std::vector<Sibling> all = siblings.siblings();
+    const std::vector<Sibling> all = siblings.allSiblings();
     return std::all_of(all.begin(), all.end(),
                        [&](const Sibling& sibling) { return context.covers(sibling.dot); });
+}
+
+bool isStillMet(Precondition precondition, const SiblingSet& siblings, const VersionVector& context)
+{
+    if (precondition != Precondition::Absent)
+        return isMet(precondition, siblings, context);
+    return std::ranges::all_of(siblings.allSiblings(), [&](const Sibling& sibling) {
+        return sibling.tombstone || (expiryOf(sibling) && context.covers(sibling.dot));
+    });
 }
 
 Dot apply(Edit edit, SiblingSet& siblings, const Key& key, ActorId actor, WallTime now, quint64 counterFloor)

@@ -23,7 +23,11 @@ struct Edit {
     bool replacesAll = false; // replaces every sibling that the minting replica holds
 };
 
+// A value that the set hides because it has expired counts as absent.
 bool isMet(Precondition precondition, const SiblingSet& siblings, const VersionVector& context);
+// The second check, on the set of the minting replica, after a read has found the precondition met. Reads no
+// clock: if the key had to be absent, a value with a TTL that the context covers had expired for that read.
+bool isStillMet(Precondition precondition, const SiblingSet& siblings, const VersionVector& context);
 
 // Applies the edit without checking its precondition, and returns the new version's dot. actor, now and
 // counterFloor: see SiblingSet::write().

@@ -82,7 +82,7 @@ ReadView readView(const SiblingSet& set, const ReadLimits& limits)
         return partOf(siblings, seen, limits);
     if (seen.entries().size() > limits.contextEntries) {
         std::vector<ActorId> needed;
-        for (const Sibling& sibling : siblings) {
+        for (const Sibling& sibling : set.allSiblings()) {
             if (needed.empty() || needed.back() != sibling.dot.actor)
                 needed.push_back(sibling.dot.actor);
         }

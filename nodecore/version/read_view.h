@@ -7,6 +7,8 @@
 // maxContextEntries are left, those with the oldest times first (for equal times, the smaller actor first). A
 // trimmed context may leave an unnecessary sibling, but never loses a value.
 //
+// The context also covers the siblings that the set hides because they have expired.
+//
 // A set beyond the limits is returned in parts: `left` is the number of siblings outside the view, and the
 // context does not cover them. Resolve the part, then read again.
 #pragma once

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/version/sibling_set.h"
 
+#include "nodecore/version/expiry.h"
+
 #include <algorithm>
 #include <tuple>
 
@@ -15,6 +17,15 @@ quint64 withoutValueUpTo(const Entry& entry)
     return entry.counter - entry.values.size();
 }
 
+template <class Version>
+bool isHiddenAt(WallTime now, const Version& version)
+{
+    if (version.tombstone)
+        return hasExpiredMark(version.metadata);
+    const std::optional<WallTime> expiry = expiryOf(version.written, version.metadata);
+    return expiry && *expiry <= now;
+}
+
 } // namespace
 
 bool SiblingSet::Stored::precedes(const Stored& other) const
@@ -26,20 +37,58 @@ bool SiblingSet::Stored::precedes(const Stored& other) const
 size_t SiblingSet::siblingCount() const
 {
     size_t count = 0;
-    for (const Entry& entry : m_entries)
-        count += entry.values.size();
+    for (const Entry& entry : m_entries) {
+        for (const Stored& stored : entry.values)
+            count += isHidden(stored) ? 0 : 1;
+    }
     return count;
 }
 
 bool SiblingSet::hasValue() const
 {
-    return std::any_of(m_entries.begin(), m_entries.end(), [](const Entry& entry) {
+    return std::any_of(m_entries.begin(), m_entries.end(), [this](const Entry& entry) {
         return std::any_of(entry.values.begin(), entry.values.end(),
-                           [](const Stored& stored) { return !stored.tombstone; });
+                           [this](const Stored& stored) { return !stored.tombstone && !isHidden(stored); });
     });
 }
 
+bool SiblingSet::hidesValue() const
+{
+    return m_shownAt && std::any_of(m_entries.begin(), m_entries.end(), [this](const Entry& entry) {
+               return std::any_of(entry.values.begin(), entry.values.end(), [this](const Stored& stored) {
+                   return !stored.tombstone && isHidden(stored);
+               });
+           });
+}
+
+bool SiblingSet::hasExpiry() const
+{
+    return std::any_of(m_entries.begin(), m_entries.end(), [](const Entry& entry) {
+        return std::any_of(entry.values.begin(), entry.values.end(),
+                           [](const Stored& stored) { return isAboutExpiry(stored.metadata); });
+    });
+}
+
+void SiblingSet::hideExpired(WallTime now)
+{
+    if (hasExpiry())
+        m_shownAt = now;
+}
+
+bool SiblingSet::isHidden(const Stored& stored) const
+{
+    return m_shownAt && isHiddenAt(*m_shownAt, stored);
+}
+
 std::vector<Sibling> SiblingSet::siblings() const
+{
+    std::vector<Sibling> shown = allSiblings();
+    if (m_shownAt)
+        std::erase_if(shown, [this](const Sibling& sibling) { return isHiddenAt(*m_shownAt, sibling); });
+    return shown;
+}
+
+std::vector<Sibling> SiblingSet::allSiblings() const
 {
     std::vector<Sibling> all;
     all.reserve(siblingCount());

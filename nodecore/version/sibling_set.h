@@ -74,6 +74,20 @@ public:
     // Actors ascending, newest first within an actor.
     std::vector<Sibling> siblings() const;
 
+    // Turns the set into what a client is shown at `now` (expiry.h): siblingCount(), hasValue() and
+    // siblings() then leave out expired values and expiry tombstones. The context still covers them. The
+    // encoding is unchanged, and merging this set into another one hides nothing there.
+    void hideExpired(WallTime now);
+    // The time given to hideExpired(); nothing if the set has nothing that could be hidden.
+    std::optional<WallTime> shownAt() const { return m_shownAt; }
+    // Like siblings(), including the hidden ones.
+    std::vector<Sibling> allSiblings() const;
+    bool hidesValue() const;
+    // True if a version has a TTL or is an expiry tombstone.
+    bool hasExpiry() const;
+    // The same for an encoded set. Does not verify or copy its values.
+    static bool hasExpiry(QByteArrayView bytes);
+
     // Returns the largest known counter of the actor, 0 if there is none.
     quint64 counterOf(ActorId actor) const;
     // Returns true if both sets have the same newest dot of the actor, but for different writes (time or
@@ -161,6 +175,7 @@ private:
     };
     struct Codec; // reads both formats; sibling_set_codec.h
 
+    bool isHidden(const Stored& stored) const;
     const Entry* find(ActorId actor) const;
     Entry& entryOf(ActorId actor); // creates an entry with counter 0 if there is none
     void discard(const VersionVector& context);
@@ -169,6 +184,7 @@ private:
 
     std::vector<Entry> m_entries; // ascending by actor
     bool m_isIncomplete = false;
+    std::optional<WallTime> m_shownAt;
 };
 
 // Returns the checksum of one version.

@@ -22,6 +22,7 @@
 // Varints have their shortest form, so each set has exactly one encoding in each format.
 #include "nodecore/base/mutant.h"
 #include "nodecore/version/checksum.h"
+#include "nodecore/version/expiry.h"
 #include "nodecore/version/metadata.h"
 #include "nodecore/version/sibling_set_codec.h"
 
@@ -278,6 +279,23 @@ std::optional<SiblingSet> SiblingSet::Codec::read(const Key& key, QByteArrayView
 bool SiblingSet::hasChecksums(QByteArrayView bytes)
 {
     return bytes.startsWith(marker);
+}
+
+bool SiblingSet::hasExpiry(QByteArrayView bytes)
+{
+    const std::optional<Parts> parts = bytes.startsWith(marker) ? partsOf(bytes) : std::nullopt;
+    if (!parts)
+        return false;
+    bool found = false;
+    QByteArrayView body = parts->body;
+    ByteReader from(parts->head);
+    walkHead(
+        from, [](const codec::EntryHead&) {},
+        [&](const ValueHead& value) {
+            found = found || isAboutExpiry(body.first(value.metadataBytes));
+            body = body.sliced(value.metadataBytes + value.valueBytes);
+        });
+    return found;
 }
 
 Result<SiblingSet> SiblingSet::decodeForRepair(const Key& key, QByteArrayView bytes)

@@ -12,6 +12,7 @@
 #include "nodecore/storage/store.h"
 #include "nodecore/version/cluster_secrets.h"
 #include "nodecore/version/edit.h"
+#include "nodecore/version/expiry.h"
 #include "nodecore/wire/request_id.h"
 #include "nodecore/wire/trace_step.h"
 
@@ -43,6 +44,7 @@ inline constexpr quint64 maxSyncItems = 4096;
 inline constexpr quint64 maxTraceSteps = 256;
 inline constexpr quint64 maxReplacedDots = 1024;
 inline constexpr quint64 maxReapItems = 1024;
+inline constexpr quint64 maxExpiryItems = 1024;
 inline constexpr quint64 maxCountedRanges = 65'536;
 inline constexpr quint64 maxHintsReturned = 4096;
 
@@ -67,6 +69,8 @@ struct ReadReply {
     ReplyTo to;
     std::optional<Error> error;
     QByteArray set; // an encoded SiblingSet; empty: nothing held
+    // The sender's wall clock, if SiblingSet::hasExpiry().
+    std::optional<WallTime> clock = {};
     friend bool operator==(const ReadReply&, const ReadReply&) = default;
 };
 
@@ -105,7 +109,11 @@ struct ForwardRequest {
     Precondition precondition = Precondition::None;
     std::vector<Dot> replaces = {};
     bool replacesAll = false;
-    bool isEdit() const { return precondition != Precondition::None || !replaces.empty() || replacesAll; }
+    Ttl ttl = noTtl; // needs firstVersionWithTtl
+    bool isEdit() const
+    {
+        return precondition != Precondition::None || !replaces.empty() || replacesAll || ttl != noTtl;
+    }
     friend bool operator==(const ForwardRequest&, const ForwardRequest&) = default;
 };
 // The outcome for one replica, as the coordinator saw it. Corresponds to QuorumReport, with types of this
@@ -128,7 +136,8 @@ struct ForwardReply {
     quint8 needed = 0;
     NodeId coordinator;
     std::vector<ReplicaOutcome> replicas;
-    std::vector<TraceStep> steps = {}; // if requested
+    std::vector<TraceStep> steps = {};    // if requested
+    std::optional<WallTime> shownAt = {}; // SiblingSet::shownAt() of the set
     friend bool operator==(const ForwardReply&, const ForwardReply&) = default;
 };
 
@@ -350,11 +359,29 @@ struct Echo {
     friend bool operator==(const Echo&, const Echo&) = default;
 };
 
-using Message =
-    std::variant<ReadRequest, ReadReply, WriteRequest, WriteReply, ForwardRequest, ForwardReply, KeysRequest,
-                 KeysReply, Probe, Members, TreeRequest, TreeReply, SlotsRequest, SlotsReply, SyncRequest,
-                 SyncReply, HandoffRequest, HandoffReply, HintsReturned, ReapCheckRequest, ReapCheckReply,
-                 ReapRequest, Echo, CountsRequest, CountsReply, RingState>;
+// "Is the TTL of these values over by your count?" Sent to the keys' primaries; see repair/expiry/README.md.
+// Needs firstVersionWithTtl.
+struct ExpiryCheckRequest {
+    struct Item {
+        Key key;
+        Dot dot;
+        friend bool operator==(const Item&, const Item&) = default;
+    };
+    RequestId id;
+    std::vector<Item> items;
+    friend bool operator==(const ExpiryCheckRequest&, const ExpiryCheckRequest&) = default;
+};
+struct ExpiryCheckReply {
+    ReplyTo to;
+    std::vector<quint8> due; // per item: 1 if the TTL is over
+    friend bool operator==(const ExpiryCheckReply&, const ExpiryCheckReply&) = default;
+};
+
+using Message = std::variant<ReadRequest, ReadReply, WriteRequest, WriteReply, ForwardRequest, ForwardReply,
+                             KeysRequest, KeysReply, Probe, Members, TreeRequest, TreeReply, SlotsRequest,
+                             SlotsReply, SyncRequest, SyncReply, HandoffRequest, HandoffReply, HintsReturned,
+                             ReapCheckRequest, ReapCheckReply, ReapRequest, Echo, CountsRequest, CountsReply,
+                             RingState, ExpiryCheckRequest, ExpiryCheckReply>;
 
 // Hashes of the subjects of requests: their keys, slots or ranges. Equal on both sides of a link.
 quint64 subjectOf(const Key& key); // for a request about one key
@@ -368,6 +395,7 @@ quint64 subjectOf(const SyncRequest& request);
 quint64 subjectOf(const HandoffRequest& request);
 quint64 subjectOf(const ReapCheckRequest& request);
 quint64 subjectOf(const CountsRequest& request);
+quint64 subjectOf(const ExpiryCheckRequest& request);
 
 // Returns the fields with which a reply names this request.
 template <class Request>

@@ -53,6 +53,10 @@ void write(ByteWriter& to, const ReapCheckReply& m);
 ReapCheckReply read(ByteReader& from, std::in_place_type_t<ReapCheckReply>);
 void write(ByteWriter& to, const ReapRequest& m);
 ReapRequest read(ByteReader& from, std::in_place_type_t<ReapRequest>);
+void write(ByteWriter& to, const ExpiryCheckRequest& m);
+ExpiryCheckRequest read(ByteReader& from, std::in_place_type_t<ExpiryCheckRequest>);
+void write(ByteWriter& to, const ExpiryCheckReply& m);
+ExpiryCheckReply read(ByteReader& from, std::in_place_type_t<ExpiryCheckReply>);
 
 // cluster_messages.cpp
 void write(ByteWriter& to, const Probe& m);

@@ -231,4 +231,35 @@ ReapRequest read(ByteReader& from, std::in_place_type_t<ReapRequest>)
     return {readReapItems(from)};
 }
 
+void write(ByteWriter& to, const ExpiryCheckRequest& m)
+{
+    writeRequestId(to, m.id);
+    writeList(to, m.items, [&to](const ExpiryCheckRequest::Item& item) {
+        writeKey(to, item.key);
+        to.u64(item.dot.actor.value);
+        to.varint(item.dot.counter);
+    });
+}
+
+ExpiryCheckRequest read(ByteReader& from, std::in_place_type_t<ExpiryCheckRequest>)
+{
+    constexpr qsizetype leastBytes = 2 + 8 + 1;
+    const auto item = [](ByteReader& reader) {
+        return ExpiryCheckRequest::Item{readKey(reader), Dot{ActorId{reader.u64()}, reader.varint()}};
+    };
+    return {readRequestId(from), readList<ExpiryCheckRequest::Item>(from, leastBytes, maxExpiryItems, item)};
+}
+
+void write(ByteWriter& to, const ExpiryCheckReply& m)
+{
+    writeReplyTo(to, m.to);
+    writeList(to, m.due, [&to](quint8 isDue) { to.u8(isDue); });
+}
+
+ExpiryCheckReply read(ByteReader& from, std::in_place_type_t<ExpiryCheckReply>)
+{
+    const auto vote = [](ByteReader& reader) { return static_cast<quint8>(readFlag(reader)); };
+    return {readReplyTo(from), readList<quint8>(from, 1, maxExpiryItems, vote)};
+}
+
 } // namespace ringmaster::wire

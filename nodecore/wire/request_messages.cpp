@@ -20,6 +20,19 @@ Budget readBudget(ByteReader& from)
     return {ms, from.u64()};
 }
 
+// A time at the end of a message. Only sets with a TTL need one, so nodes before firstVersionWithTtl get
+// none.
+void writeTrailingTime(ByteWriter& to, std::optional<WallTime> time)
+{
+    if (time)
+        to.u64(static_cast<quint64>(time->msSinceEpoch));
+}
+
+std::optional<WallTime> readTrailingTime(ByteReader& from)
+{
+    return from.remaining() > 0 ? std::optional(WallTime{static_cast<qint64>(from.u64())}) : std::nullopt;
+}
+
 } // namespace
 
 void write(ByteWriter& to, const ReadRequest& m)
@@ -40,11 +53,12 @@ void write(ByteWriter& to, const ReadReply& m)
     writeReplyTo(to, m.to);
     writeError(to, m.error);
     to.bytes(m.set);
+    writeTrailingTime(to, m.clock);
 }
 
 ReadReply read(ByteReader& from, std::in_place_type_t<ReadReply>)
 {
-    return {readReplyTo(from), readError(from), from.bytes(maxSetBytes)};
+    return {readReplyTo(from), readError(from), from.bytes(maxSetBytes), readTrailingTime(from)};
 }
 
 void write(ByteWriter& to, const WriteRequest& m)
@@ -97,16 +111,21 @@ quint64 checkOf(const ForwardRequest& m)
     return checksumOf(m.content.value_or(QByteArray()), checksumOf(rest.result()));
 }
 
-constexpr quint8 replacesAllFlag = 0x80; // in the byte of the precondition
+// In the byte of the precondition.
+constexpr quint8 replacesAllFlag = 0x80;
+constexpr quint8 hasTtlFlag = 0x40;
 
 QByteArray editOf(const ForwardRequest& m)
 {
     ByteWriter to;
-    to.u8(static_cast<quint8>(m.precondition) | (m.replacesAll ? replacesAllFlag : 0));
+    to.u8(static_cast<quint8>(m.precondition) | (m.replacesAll ? replacesAllFlag : 0) |
+          (m.ttl != noTtl ? hasTtlFlag : 0));
     writeList(to, m.replaces, [&to](Dot dot) {
         to.u64(dot.actor.value);
         to.varint(dot.counter);
     });
+    if (m.ttl != noTtl)
+        to.varint(static_cast<quint64>(m.ttl.count()));
     return to.take();
 }
 
@@ -115,13 +134,18 @@ void readEdit(ByteReader& from, ForwardRequest& m)
     constexpr qsizetype leastDotBytes = 9;
     const quint8 conditions = from.u8();
     m.replacesAll = (conditions & replacesAllFlag) != 0;
-    const quint8 precondition = conditions & static_cast<quint8>(~replacesAllFlag);
+    const quint8 precondition = conditions & static_cast<quint8>(~(replacesAllFlag | hasTtlFlag));
     if (precondition > static_cast<quint8>(Precondition::Unchanged))
         from.fail();
     m.precondition = static_cast<Precondition>(precondition);
     m.replaces = readList<Dot>(from, leastDotBytes, maxReplacedDots, [](ByteReader& dot) {
         return Dot{ActorId{dot.u64()}, dot.varint()};
     });
+    if ((conditions & hasTtlFlag) != 0) {
+        m.ttl = Ttl(static_cast<qint64>(from.varint()));
+        if (m.ttl <= noTtl || m.ttl > maxTtl || !m.content)
+            from.fail();
+    }
     if (from.u64() != checksumOf(editOf(m)) || !m.isEdit())
         from.fail();
 }
@@ -214,6 +238,7 @@ void write(ByteWriter& to, const ForwardReply& m)
     to.u64(m.coordinator.value);
     writeList(to, m.replicas, [&to](const ReplicaOutcome& outcome) { write(to, outcome); });
     writeList(to, m.steps, [&to](const TraceStep& step) { writeTraceStep(to, step); });
+    writeTrailingTime(to, m.shownAt);
 }
 
 ForwardReply read(ByteReader& from, std::in_place_type_t<ForwardReply>)
@@ -229,7 +254,8 @@ ForwardReply read(ByteReader& from, std::in_place_type_t<ForwardReply>)
             from.u8(),
             NodeId{from.u64()},
             readList<ReplicaOutcome>(from, leastOutcomeBytes, maxMembers, readOutcome),
-            readList<TraceStep>(from, leastStepBytes, maxTraceSteps, readTraceStep)};
+            readList<TraceStep>(from, leastStepBytes, maxTraceSteps, readTraceStep),
+            readTrailingTime(from)};
 }
 
 void write(ByteWriter& to, const KeysRequest& m)

@@ -116,4 +116,9 @@ quint64 subjectOf(const CountsRequest& request)
     return hash.value();
 }
 
+quint64 subjectOf(const ExpiryCheckRequest& request)
+{
+    return subjectOfKeys(request.items);
+}
+
 } // namespace ringmaster::wire

@@ -185,10 +185,12 @@ namespace {
 
 Edit editOf(const PutRequest& request)
 {
+    const QByteArray metadata = request.isExpiry ? withExpiredMark({}) : withTtl({}, request.ttl);
     return {.content = request.content,
             .context = request.context,
             .replaces = request.replaces,
             .precondition = request.precondition,
+            .metadata = metadata,
             .replacesAll = request.replacesAll};
 }
 

@@ -29,6 +29,12 @@ quint64 capabilitiesFor(const wire::ForwardRequest& request)
            (request.replacesAll ? ProtocolOffer::understandsOverwrites : 0);
 }
 
+bool isUnderstood(const wire::ForwardRequest& request, LinkTerms terms)
+{
+    return (~terms.capabilities & capabilitiesFor(request)) == 0 &&
+           (request.ttl == noTtl || terms.version >= firstVersionWithTtl);
+}
+
 } // namespace
 
 // Forwards the write to the first primary that can take it, or to the first healthy fallback. If that node is
@@ -53,7 +59,8 @@ void Coordinator::forward(PutRequest request, OperationTime time, PutCallback do
                                        request.idempotencyId,
                                        request.precondition,
                                        request.replaces,
-                                       request.replacesAll};
+                                       request.replacesAll,
+                                       request.ttl};
     // If a message could not be queued, nothing was sent: it is safe to try the next node.
     const RingView& rings = m_ports.peers.rings();
     QuorumTally tally(answersNeeded(rings, request.options, &Replication::writeQuorum),
@@ -73,7 +80,7 @@ void Coordinator::forward(PutRequest request, OperationTime time, PutCallback do
         tally.markAsked(*next);
         if (*next == m_ports.peers.self())
             return coordinate(std::move(request), time, std::move(done), std::move(permit));
-        if (~m_ports.transport.termsWith(*next).capabilities & capabilitiesFor(forward)) {
+        if (!isUnderstood(forward, m_ports.transport.termsWith(*next))) {
             tally.markMissing(*next, MissingReason::Refused,
                               QStringLiteral("its version is too old for this kind of write"));
             continue;

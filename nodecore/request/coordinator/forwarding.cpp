@@ -67,7 +67,8 @@ PutRequest putRequestOf(wire::ForwardRequest message)
             message.trace,
             isMutant(Mutant::ForgetForwardedConditions) ? Precondition::None : message.precondition,
             std::move(message.replaces),
-            message.replacesAll};
+            message.replacesAll,
+            message.ttl};
 }
 
 wire::ForwardReply forwardReply(const wire::ReplyTo& to, const RequestResult<PutResponse>& result)
@@ -82,11 +83,14 @@ wire::ForwardReply forwardReply(const wire::ReplyTo& to, const RequestResult<Put
     if (result) {
         reply.dot = result->dot;
         reply.set = result->siblings.encoded();
+        reply.shownAt = result->siblings.shownAt();
     } else {
         reply.error = result.error().error;
         reply.mayExist = result.error().mayExist;
-        if (result.error().present)
-            reply.set = result.error().present->encoded();
+        if (const std::optional<SiblingSet>& present = result.error().present) {
+            reply.set = present->encoded();
+            reply.shownAt = present->shownAt();
+        }
     }
     return reply;
 }
@@ -94,6 +98,8 @@ wire::ForwardReply forwardReply(const wire::ReplyTo& to, const RequestResult<Put
 RequestResult<PutResponse> putResultOf(const Key& key, const wire::ForwardReply& reply)
 {
     Result<SiblingSet> set = SiblingSet::decode(key, reply.set);
+    if (set && reply.shownAt)
+        set->hideExpired(*reply.shownAt);
     if (reply.error) {
         RequestFailure failure{*reply.error, reportOf(reply), reply.mayExist};
         if (reply.error->code == ErrorCode::PreconditionFailed && set)

@@ -1,0 +1,255 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "nodecore/repair/expiry/expirer.h"
+
+#include "nodecore/base/mutant.h"
+#include "nodecore/wire/hello.h"
+
+#include <algorithm>
+
+namespace ringmaster {
+
+namespace {
+
+// Limits of one step. The last key may exceed the second and the third one.
+constexpr int dueKeysPerStep = 256;
+constexpr size_t dueValuesPerStep = 128;
+constexpr qsizetype bytesReadPerStep = 4 * 1024 * 1024;
+constexpr size_t dueValuesPerKey = 64;
+static_assert(dueValuesPerStep + dueValuesPerKey <= wire::maxExpiryItems);
+
+// Pauses within a pass. The longer one keeps the cost low while due keys wait for another node.
+constexpr Duration pauseAfterDeletes = std::chrono::milliseconds(1);
+constexpr Duration pauseAfterNothing = std::chrono::milliseconds(50);
+
+} // namespace
+
+Expirer::Expirer(Ports ports, Delete deleteValues)
+    : m_ports(ports)
+    , m_delete(std::move(deleteValues))
+{}
+
+void Expirer::start()
+{
+    m_ports.replica.expiries().onScheduled([this] { wake(); });
+    const Result<ExpiryIndex::Page> page = m_ports.replica.expiries().dueKeys({}, 1);
+    if (!page || !page->isEnd)
+        wake();
+}
+
+void Expirer::wake()
+{
+    if (!std::exchange(m_isAwake, true))
+        schedule(passInterval);
+}
+
+void Expirer::schedule(Duration delay)
+{
+    m_ports.timers.startAt(m_ports.clock.now() + delay, [this] { step(); });
+}
+
+void Expirer::step()
+{
+    const bool isFirst = m_place.isEmpty();
+    const Result<ExpiryIndex::Page> page =
+        m_ports.replica.expiries().dueKeys(std::exchange(m_place, {}), dueKeysPerStep);
+    if (!page) {
+        m_obstacle = page.error().message;
+        return endStep();
+    }
+    if (isFirst && page->keys.empty() && page->isEnd) {
+        m_isAwake = false;
+        return endPass();
+    }
+    const size_t taken = collect(*page);
+    if (taken < page->keys.size() || !page->isLast)
+        m_place = page->places[taken - 1];
+    ask();
+}
+
+size_t Expirer::collect(const ExpiryIndex::Page& page)
+{
+    size_t taken = 0;
+    size_t values = 0;
+    qsizetype bytes = 0;
+    for (; taken < page.keys.size() && values < dueValuesPerStep && bytes < bytesReadPerStep; ++taken) {
+        const Key& key = page.keys[taken];
+        if (m_ports.peers.ring().isEmpty() || primariesOf(key).front() != m_ports.peers.self())
+            continue;
+        if (const QString why = whyNoVote(key); !why.isEmpty()) {
+            m_obstacle = why;
+            continue;
+        }
+        bytes += consider(key, page.places[taken]);
+        if (const auto found = m_candidates.find(key); found != m_candidates.end())
+            values += found->second.due.size();
+    }
+    return taken;
+}
+
+const std::vector<NodeId>& Expirer::primariesOf(const Key& key) const
+{
+    return m_ports.peers.ring().preferenceList(m_ports.replica.slot(key));
+}
+
+QString Expirer::whyNoVote(const Key& key) const
+{
+    const PeerDirectory& peers = m_ports.peers;
+    if (peers.rings().isChanging())
+        return QStringLiteral("the ring is changing");
+    for (const NodeId primary : primariesOf(key)) {
+        if (primary == peers.self())
+            continue;
+        if (!peers.isReachable(primary) || m_ports.transport.termsWith(primary).version < firstVersionWithTtl)
+            return QStringLiteral("%1 cannot be reached").arg(peers.nameOf(primary));
+    }
+    return {};
+}
+
+qsizetype Expirer::consider(const Key& key, const QByteArray& place)
+{
+    Replica& replica = m_ports.replica;
+    const Result<QByteArray> bytes = replica.read(key);
+    if (!bytes || !replica.canMint(key))
+        return 0; // the copy is being repaired
+    const std::vector<Dot> due = replica.expiries().dueValuesOf(key);
+    Candidate candidate{SiblingSet::decode(key, *bytes).value_or(SiblingSet()).allSiblings(), {}};
+    for (Sibling& sibling : candidate.siblings)
+        sibling.value.clear();
+    candidate.due = planExpiry(candidate.siblings, [&due](Dot dot) {
+                        return std::ranges::binary_search(due, dot);
+                    }).values;
+    candidate.due.resize(std::min(candidate.due.size(), dueValuesPerKey));
+    if (!candidate.due.empty()) {
+        m_candidates[key] = std::move(candidate);
+        return bytes->size();
+    }
+    // The index is ahead of the durable set, or it is damaged.
+    replica.renewExpiries(key);
+    WriteBatch batch;
+    replica.expiries().removeIfStale(batch, key, place);
+    m_ports.store.write(std::move(batch), [](const Result<void>&) {});
+    return bytes->size();
+}
+
+void Expirer::ask()
+{
+    m_ringDigest = m_ports.peers.rings().digest();
+    for (const auto& [key, candidate] : m_candidates) {
+        for (const NodeId primary : primariesOf(key)) {
+            if (primary == m_ports.peers.self() || isMutant(Mutant::ExpireWithoutVotes))
+                continue;
+            for (const Dot dot : candidate.due)
+                m_asked[primary].items.push_back({key, dot});
+        }
+    }
+    if (m_asked.empty())
+        return deleteAgreed();
+    m_replyTimer = m_ports.timers.startAt(m_ports.clock.now() + replyTimeout, [this] {
+        while (!m_asked.empty())
+            giveUpOn(m_asked.begin()->first);
+    });
+    std::vector<NodeId> unasked;
+    for (auto& [primary, request] : m_asked) {
+        request.id = m_ports.ids.next();
+        if (m_ports.transport.send(primary, wire::encode(request)) != SendResult::Queued)
+            unasked.push_back(primary);
+    }
+    for (const NodeId primary : unasked)
+        giveUpOn(primary);
+}
+
+void Expirer::handle(NodeId from, const wire::ExpiryCheckRequest& request)
+{
+    wire::ExpiryCheckReply reply{wire::replyTo(request), {}};
+    for (const wire::ExpiryCheckRequest::Item& item : request.items) {
+        const std::vector<Dot> due = m_ports.replica.expiries().dueValuesOf(item.key);
+        reply.due.push_back(std::ranges::binary_search(due, item.dot) ? 1 : 0);
+    }
+    (void)m_ports.transport.send(from, wire::encode(reply)); // if it is lost, the next pass asks again
+}
+
+void Expirer::handle(NodeId from, const wire::ExpiryCheckReply& reply)
+{
+    const auto asked = m_asked.find(from);
+    if (asked == m_asked.end() || asked->second.id != reply.to.id)
+        return m_ports.ids.droppedAsUnknown(reply.to.id);
+    if (wire::replyTo(asked->second) != reply.to || reply.due.size() != asked->second.items.size())
+        return m_ports.ids.droppedAsMismatched();
+    count(from, reply.due);
+}
+
+void Expirer::linkLost(NodeId peer)
+{
+    if (m_asked.contains(peer))
+        giveUpOn(peer);
+}
+
+void Expirer::giveUpOn(NodeId voter)
+{
+    m_obstacle = QStringLiteral("%1 cannot be reached").arg(m_ports.peers.nameOf(voter));
+    count(voter, {});
+}
+
+void Expirer::count(NodeId voter, const std::vector<quint8>& due)
+{
+    const auto items = std::move(m_asked.extract(voter).mapped().items);
+    for (size_t i = 0; i < items.size(); ++i) {
+        if (i >= due.size() || due[i] == 0)
+            std::erase(m_candidates.at(items[i].key).due, items[i].dot);
+    }
+    if (!m_asked.empty())
+        return;
+    m_ports.timers.cancel(m_replyTimer);
+    // By a timer: a link may be lost in the middle of a change of the membership.
+    m_ports.timers.startAt(m_ports.clock.now(), [this] { deleteAgreed(); });
+}
+
+void Expirer::deleteAgreed()
+{
+    if (m_ringDigest != m_ports.peers.rings().digest())
+        m_candidates.clear(); // other nodes may be the primaries now
+    const auto finishOne = [this] {
+        if (--m_deleting == 0)
+            endStep();
+    };
+    m_deleting = 1; // for this loop, because a delete may be answered at once
+    for (const auto& [key, candidate] : m_candidates) {
+        const ExpiryDelete plan = planExpiry(candidate.siblings, [&agreed = candidate.due](Dot dot) {
+            return std::ranges::binary_search(agreed, dot);
+        });
+        if (plan.values.empty())
+            continue;
+        ++m_deleting;
+        m_delete(key, plan.context, [this, finishOne, values = plan.values.size()](bool isDeleted) {
+            m_deleted += isDeleted ? values : 0;
+            finishOne();
+        });
+    }
+    finishOne();
+}
+
+void Expirer::endStep()
+{
+    const bool hadWork = !std::exchange(m_candidates, {}).empty();
+    if (!m_place.isEmpty())
+        return schedule(hadWork ? pauseAfterDeletes : pauseAfterNothing);
+    endPass();
+    schedule(passInterval);
+}
+
+void Expirer::endPass()
+{
+    const QString before = std::exchange(m_waitsFor, std::exchange(m_obstacle, {}));
+    if (before.isEmpty() == m_waitsFor.isEmpty())
+        return;
+    if (m_waitsFor.isEmpty())
+        return m_ports.log.write(
+            {Severity::Info, "expiry-resumed", QStringLiteral("expired values are deleted again")});
+    m_ports.log.write(
+        {Severity::Info,
+         "expiry-waits",
+         QStringLiteral("expired values stay on the disk for now, because {why}. Reads do not return them"),
+         {{"why", m_waitsFor}}});
+}
+
+} // namespace ringmaster

@@ -1,0 +1,157 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "nodecore/storage/expiry_index.h"
+
+#include <algorithm>
+
+namespace ringmaster {
+
+namespace {
+
+constexpr char byKey = 'k';
+constexpr char byTime = 't'; // sorts last, so a scan by time ends with the table
+constexpr qsizetype timeNameBytes = 1 + 8;
+constexpr quint64 signBit = quint64{1} << 63;
+
+QByteArray nameByKey(const Key& key)
+{
+    return byKey + key.bytes();
+}
+
+// The bytes sort like the times, also before 1970.
+void writeSortable(ByteWriter& to, WallTime time)
+{
+    to.u64(static_cast<quint64>(time.msSinceEpoch) ^ signBit);
+}
+
+WallTime readSortable(ByteReader& from)
+{
+    return {static_cast<qint64>(from.u64() ^ signBit)};
+}
+
+QByteArray nameByTime(WallTime time, const Key& key)
+{
+    ByteWriter to(timeNameBytes + key.bytes().size());
+    to.u8(byTime);
+    writeSortable(to, time);
+    to.raw(key.bytes());
+    return to.take();
+}
+
+WallTime dueIfStoredAt(WallTime now, const Sibling& version)
+{
+    const Ttl wait = std::min(ttlIn(version.metadata), timeLeft(version, now) + ExpiryIndex::longestDelay);
+    return {now.msSinceEpoch + wait.count()};
+}
+
+} // namespace
+
+ExpiryIndex::Entry ExpiryIndex::entryOf(const Key& key) const
+{
+    const Result<std::optional<QByteArray>> bytes = m_store.side(SideTable::Expiry, nameByKey(key));
+    if (!bytes || !*bytes)
+        return {};
+    Entry entry;
+    ByteReader from(**bytes);
+    if (from.u8() != 0)
+        entry.first = readSortable(from);
+    while (from.remaining() > 0 && !from.failed()) {
+        const Dot dot{ActorId{from.u64()}, from.varint()};
+        entry.due[dot] = readSortable(from);
+    }
+    return from.finished() ? entry : Entry();
+}
+
+ExpiryIndex::Entry ExpiryIndex::entryFor(const SiblingSet& set, const Entry& before) const
+{
+    Entry entry;
+    const WallTime now = m_clock.wallNow();
+    const std::vector<Sibling> siblings = set.allSiblings();
+    for (const Sibling& version : siblings) {
+        if (version.tombstone || !expiryOf(version))
+            continue;
+        const auto known = before.due.find(version.dot);
+        const WallTime anew = dueIfStoredAt(now, version);
+        entry.due[version.dot] = known == before.due.end() ? anew : std::min(known->second, anew);
+    }
+    // The values of one actor can only be deleted from the oldest on.
+    std::optional<ActorId> actor;
+    for (const Dot dot : planExpiry(siblings, [](Dot) { return true; }).values) {
+        if (std::exchange(actor, dot.actor) != dot.actor)
+            entry.first = std::min(entry.first.value_or(entry.due[dot]), entry.due[dot]);
+    }
+    return entry;
+}
+
+void ExpiryIndex::update(WriteBatch& batch, const Key& key, const SiblingSet& set)
+{
+    const Entry before = entryOf(key);
+    const Entry after = entryFor(set, before);
+    if (before.first && before.first != after.first)
+        batch.remove(SideTable::Expiry, nameByTime(*before.first, key));
+    if (after.first) {
+        const QByteArray name = nameByTime(*after.first, key);
+        if (before.first != after.first || !m_store.side(SideTable::Expiry, name).value_or(std::nullopt)) {
+            batch.put(SideTable::Expiry, name, QByteArray(1, 0));
+            if (m_onScheduled)
+                m_onScheduled();
+        }
+    }
+    if (before == after)
+        return;
+    if (after.due.empty())
+        return batch.remove(SideTable::Expiry, nameByKey(key));
+    ByteWriter to;
+    to.u8(after.first ? 1 : 0);
+    if (after.first)
+        writeSortable(to, *after.first);
+    for (const auto& [dot, due] : after.due) {
+        to.u64(dot.actor.value);
+        to.varint(dot.counter);
+        writeSortable(to, due);
+    }
+    batch.put(SideTable::Expiry, nameByKey(key), to.take());
+}
+
+std::vector<Dot> ExpiryIndex::dueValuesOf(const Key& key) const
+{
+    std::vector<Dot> dots;
+    const WallTime now = m_clock.wallNow();
+    for (const auto& [dot, due] : entryOf(key).due) {
+        if (due < now) // not at `due`: the clock counts whole milliseconds
+            dots.push_back(dot);
+    }
+    return dots;
+}
+
+Result<ExpiryIndex::Page> ExpiryIndex::dueKeys(const QByteArray& after, int most) const
+{
+    const auto entries =
+        m_store.sideScan(SideTable::Expiry, after.isEmpty() ? QByteArray(1, byTime) : after, most);
+    if (!entries)
+        return tl::make_unexpected(entries.error());
+    Page page;
+    const WallTime now = m_clock.wallNow();
+    for (const SideEntry& entry : *entries) {
+        const Result<Key> key = Key::fromBytes(entry.name.mid(timeNameBytes));
+        if (!key)
+            continue;
+        ByteReader from(QByteArrayView(entry.name).sliced(1));
+        if (readSortable(from) >= now) {
+            page.isLast = true;
+            return page;
+        }
+        page.keys.push_back(*key);
+        page.places.push_back(entry.name);
+    }
+    page.isLast = page.isEnd = std::ssize(*entries) < most || page.keys.empty();
+    return page;
+}
+
+void ExpiryIndex::removeIfStale(WriteBatch& batch, const Key& key, const QByteArray& place) const
+{
+    const std::optional<WallTime> first = entryOf(key).first;
+    if (!first || nameByTime(*first, key) != place)
+        batch.remove(SideTable::Expiry, place);
+}
+
+} // namespace ringmaster

@@ -1,0 +1,104 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "nodecore/version/expiry.h"
+
+#include "nodecore/base/mutant.h"
+#include "nodecore/version/metadata.h"
+
+#include <algorithm>
+#include <limits>
+
+namespace ringmaster {
+
+QByteArray withTtl(const QByteArray& metadata, Ttl ttl)
+{
+    if (ttl == noTtl)
+        return metadata;
+    ByteWriter to;
+    to.varint(static_cast<quint64>(ttl.count()));
+    return withMetadataField(metadata, metadata_tag::ttl, to.result());
+}
+
+Ttl ttlIn(QByteArrayView metadata)
+{
+    const std::optional<QByteArrayView> field = metadataField(metadata, metadata_tag::ttl);
+    if (!field)
+        return noTtl;
+    ByteReader from(*field);
+    const quint64 ms = from.varint();
+    const bool isValid = from.finished() && ms <= static_cast<quint64>(Ttl(maxTtl).count());
+    return isValid ? Ttl(static_cast<qint64>(ms)) : noTtl;
+}
+
+QByteArray withExpiredMark(const QByteArray& metadata)
+{
+    return withMetadataField(metadata, metadata_tag::expired, {});
+}
+
+bool hasExpiredMark(QByteArrayView metadata)
+{
+    return metadataField(metadata, metadata_tag::expired).has_value();
+}
+
+std::optional<WallTime> expiryOf(WallTime written, QByteArrayView metadata)
+{
+    const Ttl ttl = ttlIn(metadata);
+    if (ttl == noTtl)
+        return std::nullopt;
+    // The time of a version may come from anybody, so the sum must not overflow.
+    return WallTime{std::min(written.msSinceEpoch, std::numeric_limits<qint64>::max() - ttl.count()) +
+                    ttl.count()};
+}
+
+Ttl timeLeft(const Sibling& version, WallTime now)
+{
+    const std::optional<WallTime> expiry = expiryOf(version);
+    if (!expiry)
+        return noTtl;
+    if (now <= version.written)
+        return ttlIn(version.metadata);
+    return now < *expiry ? Ttl(expiry->msSinceEpoch - now.msSinceEpoch) : Ttl(1);
+}
+
+Ttl timeLeft(const Sibling& version, const SiblingSet& shown)
+{
+    return timeLeft(version, shown.shownAt().value_or(version.written));
+}
+
+namespace {
+
+// The mutant's rule: the delete also replaces everything that was written earlier, by the clocks.
+void coverEarlierWrites(ExpiryDelete& plan, const std::vector<Sibling>& siblings, WallTime time)
+{
+    for (const Sibling& other : siblings) {
+        if (other.written < time)
+            plan.context.raise(other.dot.actor, other.dot.counter);
+    }
+}
+
+} // namespace
+
+ExpiryDelete planExpiry(const std::vector<Sibling>& siblings, const std::function<bool(Dot)>& isDue)
+{
+    ExpiryDelete plan;
+    std::optional<ActorId> blocked; // the actor of the last value that stays
+    for (auto version = siblings.rbegin(); version != siblings.rend(); ++version) {
+        const Dot dot = version->dot;
+        if (dot.actor == blocked && !isMutant(Mutant::ExpireOlderSiblings))
+            continue;
+        if (version->tombstone) {
+            if (hasExpiredMark(version->metadata))
+                plan.context.raise(dot.actor, dot.counter);
+        } else if (ttlIn(version->metadata) != noTtl && isDue(dot)) {
+            plan.values.push_back(dot);
+            plan.context.raise(dot.actor, dot.counter);
+            if (isMutant(Mutant::OrderByWallClock))
+                coverEarlierWrites(plan, siblings, version->written);
+        } else {
+            blocked = dot.actor;
+        }
+    }
+    std::sort(plan.values.begin(), plan.values.end());
+    return plan;
+}
+
+} // namespace ringmaster
