@@ -35,6 +35,7 @@ private:
     void checkWrite(const Operation& write, const Operations& ofKey);
     void checkWritten(const Operation& answer);
     void checkDots(const Operation& answer);
+    void checkExpiry(const Operation& answer);
     void checkNotSuperseded(const Operation& read, const Operations& ofKey);
     void checkSeesWrites(int rule, const Operation& read, const Operations& ofKey, const OpSet& deleted);
     void checkContext(const Operation& write);
@@ -90,6 +91,25 @@ void HistoryChecker::checkDots(const Operation& answer)
         object(2, answer,
                QStringLiteral("one dot with two contents: \"%1\" and \"%2\"")
                    .arg(QString::fromUtf8(first.value), QString::fromUtf8(seen.value)));
+    }
+}
+
+// Rule 13. A placement, which has no quorum, shows what is stored.
+void HistoryChecker::checkExpiry(const Operation& answer)
+{
+    for (const Seen& seen : answer.answer) {
+        const std::optional<OpId> id =
+            seen.tombstone ? std::nullopt : m_history.writerOf(answer.key, seen.value);
+        if (!id)
+            continue;
+        const Operation& write = m_history.at(*id);
+        const bool isJudged = write.ttl == Duration{0} || !m_promises.clocksDiffer;
+        if (isJudged && seen.isHidden && !mayBeDue(write, answer.ended.time))
+            object(13, answer, QStringLiteral("hidden, although it has not expired: ") + describe(write));
+        const bool isOver =
+            write.ttl > Duration{0} && write.answered() && answer.began.time - write.ended.time >= write.ttl;
+        if (isJudged && !seen.isHidden && isOver && answer.quorum > 0)
+            object(13, answer, QStringLiteral("shown, although it has expired: ") + describe(write));
     }
 }
 
@@ -206,6 +226,7 @@ void HistoryChecker::checkRead(const Operation& read, const Operations& ofKey)
 {
     checkWritten(read);
     checkDots(read);
+    checkExpiry(read);
     if (!read.isFinal && !m_promises.overlapCounts)
         return;
     const OpSet deleted = m_visibility.supersededByDeletes(read, ofKey);
@@ -226,6 +247,7 @@ void HistoryChecker::checkWrite(const Operation& write, const Operations& ofKey)
         return;
     checkWritten(write);
     checkDots(write);
+    checkExpiry(write);
     checkContext(write);
     checkShowsWrite(write);
     checkCopies(write);

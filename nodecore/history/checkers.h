@@ -15,6 +15,8 @@
 //  11. If only nodes that the quorums can spare are down, requests succeed within a bounded time.
 //  12. A conditional write is refused only if the key did not meet its condition, and accepted only if its
 //      coordinator knew of no write that breaks the condition.
+//  13. Only values with a TTL expire. With correct clocks an answer hides exactly those whose TTL is over.
+//      Rules 1, 4 and 8 hold for such a value until its TTL is over, and by rule 3 it leaves the disks then.
 #pragma once
 
 #include "nodecore/history/history.h"
@@ -61,6 +63,10 @@ struct Promises {
     // Tombstones are reaped, so a key may lose its deletes and everything that they superseded from its
     // context.
     bool reaps = false;
+    // Some wall clock is wrong, so an answer may hide a value with a TTL early or late.
+    bool clocksDiffer = false;
+    // The clocks of all primaries of a key may have jumped forward, so its values may be deleted early.
+    bool allClocksJump = false;
 };
 
 // The largest answer that a peer can request; it may be exceeded by one object.
@@ -71,7 +77,7 @@ std::optional<QString> checkMessageSize(qsizetype largestMessage, qsizetype larg
 // Checks rule 11: every probe must have been answered.
 std::vector<Violation> checkProbes(const History& history);
 
-// Checks rules 1, 2, 4 to 8 and 12. Returns the violations in the order of their steps.
+// Checks rules 1, 2, 4 to 8, 12 and 13. Returns the violations in the order of their steps.
 std::vector<Violation> checkHistory(const History& history, const Promises& promises);
 
 } // namespace ringmaster::history

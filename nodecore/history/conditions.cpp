@@ -23,7 +23,7 @@ bool isTruthful(const Operation& refused)
     if (refused.condition.kind == ConditionKind::Unchanged && refused.answer.empty())
         return !refused.sent.empty(); // what the client had read is gone
     return std::any_of(refused.answer.begin(), refused.answer.end(), [&refused](const Seen& seen) {
-        return refused.condition.kind == ConditionKind::Absent ? !seen.tombstone
+        return refused.condition.kind == ConditionKind::Absent ? !seen.tombstone && !seen.isHidden
                                                                : !covers(refused.sent, seen.dot);
     });
 }

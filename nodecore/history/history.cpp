@@ -73,6 +73,8 @@ QString describe(const Operation& operation)
         text += QStringLiteral(", having seen the answer of op %1").arg(*operation.basedOn);
     if (operation.replacesAll)
         text += QStringLiteral(", replacing every version");
+    if (operation.ttl > Duration{0})
+        text += QStringLiteral(", for %1 ms").arg(operation.ttl / std::chrono::milliseconds(1));
     text += conditionOf(operation) + QStringLiteral(" [") + outcomeOf(operation) + QLatin1Char(']');
     QStringList values;
     for (const Seen& seen : operation.answer) {
@@ -80,6 +82,8 @@ QString describe(const Operation& operation)
                       .arg(seen.tombstone ? QStringLiteral("(deleted)") : shown(seen.value))
                       .arg(seen.dot.first, 16, 16, QLatin1Char('0'))
                       .arg(seen.dot.second);
+        if (seen.isHidden)
+            values.last() += QStringLiteral("(hidden)");
     }
     if (operation.answered() || operation.isRefused)
         text += QStringLiteral(" {%1}").arg(operation.kind == OpKind::List
@@ -91,7 +95,8 @@ QString describe(const Operation& operation)
 bool Operation::isAbsent() const
 {
     return kind == OpKind::Read && answered() &&
-           std::all_of(answer.begin(), answer.end(), [](const Seen& seen) { return seen.tombstone; });
+           std::all_of(answer.begin(), answer.end(),
+                       [](const Seen& seen) { return seen.tombstone || seen.isHidden; });
 }
 
 OpId History::begin(Operation operation)

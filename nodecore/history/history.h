@@ -53,7 +53,8 @@ struct Moment {
 struct Seen {
     Label dot;
     bool tombstone = false;
-    QByteArray value; // empty in a tombstone
+    QByteArray value;      // empty in a tombstone
+    bool isHidden = false; // as expired: the client is not shown it, but the answer's context covers it
 };
 
 // A node that had stored a write when it was acknowledged, or that answered a read.
@@ -85,6 +86,7 @@ struct Operation {
     std::optional<OpId> basedOn; // the answer whose context the write carried; empty for a blind write
     PlainContext sent;           // the context as sent, possibly trimmed
     bool replacesAll = false;    // a write that replaces every version that its coordinator holds
+    Duration ttl{0};             // of a Write; 0: none
     bool isFinal = false;        // a read or listing after convergence
     bool isProbe = false;        // sent while only nodes that the quorums can spare are down
     int quorum = 0;              // R or W of the request
@@ -105,7 +107,7 @@ struct Operation {
 
     bool isWriting() const { return kind == OpKind::Write || kind == OpKind::Delete; }
     bool answered() const { return outcome == Outcome::Acknowledged; }
-    // True for an answered read without a value.
+    // True for an answered read that shows no value.
     bool isAbsent() const;
     // True for a write whose value may be visible.
     bool mayBeThere() const { return isWriting() && outcome != Outcome::NotDone; }

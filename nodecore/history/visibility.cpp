@@ -55,10 +55,33 @@ bool Visibility::mustBeVisible(const Operation& write, const Operation& read) co
            asked + write.primaries > m_promises.replicas && !isOnlyPrimaryBypassed(write, read, m_promises);
 }
 
+bool mayBeDue(const Operation& write, MonoTime time)
+{
+    return write.ttl > Duration{0} && time - write.began.time >= write.ttl - std::chrono::milliseconds(1);
+}
+
+bool Visibility::mayHaveExpired(const Operation& write, const Operation& answer, bool mayBeHidden) const
+{
+    return write.ttl > Duration{0} && write.mayBeThere() && write.began.step < answer.ended.step &&
+           (mayBeDue(write, answer.ended.time) || m_promises.allClocksJump || mayBeHidden);
+}
+
 OpSet Visibility::supersededByDeletes(const Operation& answer, const Operations& ofKey) const
 {
+    // Other answers record what a wrong clock has hidden. A listing does not, and neither does the read
+    // before a write that needs an absent key, which replaces what was hidden.
+    const auto neededAbsence = [&answer](const Operation* write) {
+        return write->condition.kind == ConditionKind::Absent && write->mayBeThere() &&
+               write->began.step < answer.ended.step;
+    };
+    const bool mayBeHidden =
+        m_promises.clocksDiffer && (answer.kind == OpKind::List || std::ranges::any_of(ofKey, neededAbsence));
     OpSet seen;
     for (const Operation* other : ofKey) {
+        if (mayHaveExpired(*other, answer, mayBeHidden)) {
+            seen.insert(other->id);
+            seen.insertAll(m_causality.behind(other->id).maybe);
+        }
         if (other->kind == OpKind::Delete && other->mayBeThere() && other->began.step < answer.ended.step)
             seen.insertAll(m_causality.behind(other->id).maybe);
     }

@@ -9,6 +9,9 @@ namespace ringmaster::history {
 
 using Operations = std::vector<const Operation*>; // of one key
 
+// True if the write has a TTL that may be over at this time, by a correct clock that counts milliseconds.
+bool mayBeDue(const Operation& write, MonoTime time);
+
 class Visibility {
 public:
     // Both must outlive this object.
@@ -21,11 +24,13 @@ public:
     // have answered both.
     bool mustBeVisible(const Operation& write, const Operation& read) const;
     // The operations superseded by deletes that may have taken effect before the answer. A reaped delete
-    // leaves no trace in the answer.
+    // leaves no trace in the answer. A write that may have expired counts as deleted, with all that it had
+    // seen.
     OpSet supersededByDeletes(const Operation& answer, const Operations& ofKey) const;
 
 private:
     bool mustSurvive(const Operation& write) const;
+    bool mayHaveExpired(const Operation& write, const Operation& answer, bool mayBeHidden) const;
 
     const Promises& m_promises;
     const Causality& m_causality;

@@ -3,6 +3,7 @@
 
 #include "nodecore/members/member.h"
 #include "tests/sim/copies.h"
+#include "tests/sim/scenario.h"
 #include "tests/sim/trace.h"
 
 #include <algorithm>
@@ -192,6 +193,32 @@ std::optional<QString> anyTombstone(VirtualCluster& cluster, const std::vector<Q
             if (set && !set->isEmpty() && !set->hasValue())
                 return QStringLiteral("%1 still holds the tombstone of %2. Its last check: %3")
                     .arg(nodeName(i), QString::fromUtf8(bytes), cluster.node(i).stats().reaper.waitsFor);
+        }
+    }
+    return std::nullopt;
+}
+
+std::optional<QString> anyShortLivedValue(VirtualCluster& cluster, const std::vector<QByteArray>& keys,
+                                          const History& history)
+{
+    for (const QByteArray& bytes : keys) {
+        const Key key = keyOf(bytes);
+        const Slot slot = slotOf(Partitioner::Md5, key);
+        for (const int i : primariesOf(cluster, slot)) {
+            const auto object = cluster.disk(i).store().durableObject(slot, key);
+            const std::optional<SiblingSet> set = object && *object ? readSet(key, **object) : std::nullopt;
+            std::map<ActorId, QByteArray> oldestValues;
+            for (const Sibling& sibling : set ? set->allSiblings() : std::vector<Sibling>()) {
+                if (!sibling.tombstone)
+                    oldestValues[sibling.dot.actor] = sibling.value;
+            }
+            for (const auto& [actor, value] : oldestValues) {
+                const std::optional<OpId> writer = history.writerOf(bytes, value);
+                const Duration ttl = writer ? history.at(*writer).ttl : Duration{0};
+                if (ttl > Duration{0} && ttl <= longestShortTtl)
+                    return QStringLiteral("%1 still holds the value of %2")
+                        .arg(nodeName(i), describe(history.at(*writer)));
+            }
         }
     }
     return std::nullopt;

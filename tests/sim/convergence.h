@@ -2,6 +2,7 @@
 // Checks rule 3, convergence, by comparing the nodes' stores byte for byte.
 #pragma once
 
+#include "tests/sim/judges.h"
 #include "tests/support/virtual_cluster.h"
 
 namespace ringmaster::sim {
@@ -19,5 +20,10 @@ std::optional<QString> anyMissingReplicas(VirtualCluster& cluster);
 
 // Describes a tombstone that is still stored, if there is one.
 std::optional<QString> anyTombstone(VirtualCluster& cluster, const std::vector<QByteArray>& keys);
+
+// Describes a value with a short TTL that a disk still holds although a delete could remove it alone; nothing
+// if there is none. The TTLs are taken from the history.
+std::optional<QString> anyShortLivedValue(VirtualCluster& cluster, const std::vector<QByteArray>& keys,
+                                          const History& history);
 
 } // namespace ringmaster::sim

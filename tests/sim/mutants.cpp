@@ -64,6 +64,14 @@ bool hasLeaves(const Scenario& scenario)
     return std::any_of(scenario.ringActs.begin(), scenario.ringActs.end(),
                        [](const RingAct& act) { return act.kind == RingActKind::Leave; });
 }
+bool hasTtls(const Scenario& scenario)
+{
+    return scenario.own.ttl > 0;
+}
+bool hasTtlsAndJumps(const Scenario& scenario)
+{
+    return hasTtls(scenario) && scenario.has(FaultKind::ClockJump);
+}
 bool reaps(const Scenario& scenario)
 {
     return scenario.reap.after > Duration{0};
@@ -134,6 +142,12 @@ const std::vector<MutantCase>& mutantCases()
          "a member leaves only if the ring can still spare it when its turn has come", false, hasLeaves},
         {Mutant::FilterForgetsKeys, "FilterForgetsKeys",
          "the filter of the store knows every key that is on the disk", false, nullptr, true},
+        {Mutant::OrderByWallClock, "OrderByWallClock",
+         "an expiry leaves concurrent values, even if the clocks call them older", true, hasTtls},
+        {Mutant::ExpireOlderSiblings, "ExpireOlderSiblings",
+         "an expiry leaves the older values of the same actor", true, hasTtls},
+        {Mutant::ExpireWithoutVotes, "ExpireWithoutVotes",
+         "a value is deleted when it is due on all primaries", false, hasTtlsAndJumps},
     };
     return cases;
 }

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/sim/recorded_answer.h"
 
+#include <algorithm>
+
 namespace ringmaster::sim {
 
 PlainContext plain(const VersionVector& context)
@@ -15,9 +17,12 @@ Operation answerOf(const SiblingSet& set)
 {
     Operation answer;
     answer.outcome = Outcome::Acknowledged;
-    for (const Sibling& sibling : set.siblings())
+    const std::vector<Sibling> shown = set.siblings();
+    for (const Sibling& sibling : set.allSiblings()) {
+        const bool isHidden = std::ranges::find(shown, sibling.dot, &Sibling::dot) == shown.end();
         answer.answer.push_back(
-            {{sibling.dot.actor.value, sibling.dot.counter}, sibling.tombstone, sibling.value});
+            {{sibling.dot.actor.value, sibling.dot.counter}, sibling.tombstone, sibling.value, isHidden});
+    }
     answer.got = plain(set.context());
     return answer;
 }

@@ -327,6 +327,35 @@ void drawReplacements(Scenario& scenario)
         scenario.own.replacesAll = 0.1 * from(random, 1, 7);
 }
 
+// Chosen by the seed's last digit, so that the seeds in README.md keep their runs.
+void drawExpiry(Scenario& scenario)
+{
+    const quint64 digit = scenario.seed % 10;
+    if (digit != 0 && digit != 9 && scenario.seed < firstSeedWithTtlOnly)
+        return;
+    SeededRandom random(scenario.seed ^ 0x657870697279ULL);
+    scenario.own.ttl = 0.1 * from(random, 2, 9);
+    scenario.operations.blind += from(random, 0, 4); // siblings with and without a TTL
+    if (scenario.keys <= 10 && scenario.keyTurn == 0ns && random.chance(0.6)) {
+        scenario.keys = from(random, 3, 8); // values expire only if their key is left alone
+        scenario.keyTurn = random.between(200ms, 1500ms);
+    }
+    if (random.chance(0.35))
+        return;
+    constexpr int hours = 5 * 24;
+    for (int node = 0; node < scenario.nodes + scenario.latecomers(); ++node)
+        scenario.clockErrors.push_back(std::chrono::hours(from(random, -hours, hours)));
+    if (random.chance(0.4))
+        return;
+    scenario.faults.push_back({.kind = FaultKind::ClockJump,
+                               .begins = random.between(0ns, scenario.faultyFor),
+                               .lasts = 20ms,
+                               .node = from(random, 0, scenario.nodes - 1),
+                               .jump = std::chrono::hours(from(random, 24, hours))});
+    std::stable_sort(scenario.faults.begin(), scenario.faults.end(),
+                     [](const Fault& a, const Fault& b) { return a.begins < b.begins; });
+}
+
 } // namespace
 
 bool Scenario::has(FaultKind kind) const
@@ -388,6 +417,7 @@ Scenario drawScenario(quint64 seed)
         scenario.leastWriteQuorum = 2;
     drawConditions(scenario);
     drawReplacements(scenario);
+    drawExpiry(scenario);
     return scenario;
 }
 

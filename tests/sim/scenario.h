@@ -32,6 +32,7 @@ struct OwnOptions {
     double otherSloppiness = 0; // the opposite of Scenario::sloppy
     double condition = 0;       // of a write: that the key is absent, or unchanged since a read
     double replacesAll = 0;     // of a write: it replaces every version that its coordinator holds
+    double ttl = 0;             // of a value: it expires
 };
 
 // The distribution of value lengths. Some values exceed the limit of the nodes.
@@ -83,6 +84,8 @@ struct Scenario {
     std::optional<Removal> otherRemoval;
     Duration removedMayReturn = std::chrono::hours(24);
     Duration autoRemoveAfter{0}; // 0: never
+    // By node: how far its wall clock is wrong from the start. Empty: all are right.
+    std::vector<std::chrono::milliseconds> clockErrors;
 
     bool losesStore() const;
     bool has(FaultKind kind) const;
@@ -92,6 +95,11 @@ struct Scenario {
     // True if with the default options every read sees all writes acknowledged before it.
     bool isStrict() const { return !sloppy && readQuorum + writeQuorum > replicas && !losesStore(); }
 };
+
+// From this seed on, every run has values with a TTL. Below it, one run in five has.
+inline constexpr quint64 firstSeedWithTtlOnly = 100'000'000;
+// Most values with a TTL get at most this one, and expire during the run. The others outlive it.
+inline constexpr Duration longestShortTtl = std::chrono::seconds(4);
 
 Scenario drawScenario(quint64 seed);
 QString describe(const Scenario& scenario);

@@ -68,6 +68,10 @@ QString describeBounds(const Scenario& scenario)
         parts << QStringLiteral("automatic removal after %1 ms").arg(inMs(scenario.autoRemoveAfter));
     if (scenario.transferBytesPerSecond > 0)
         parts << QStringLiteral("repair at %1 bytes/s").arg(scenario.transferBytesPerSecond);
+    if (scenario.own.ttl > 0)
+        parts << QStringLiteral("%1 of values with a TTL").arg(percent(scenario.own.ttl));
+    for (size_t node = 0; node < scenario.clockErrors.size(); ++node)
+        parts << QStringLiteral("n%1's clock %2 h off").arg(node + 1).arg(scenario.clockErrors[node] / 1h);
     if (scenario.zones > 0)
         parts << QStringLiteral("%1 zones").arg(scenario.zones);
     if (scenario.rotInFlight > 0)

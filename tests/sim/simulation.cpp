@@ -8,6 +8,7 @@
 #include "tests/sim/store_checker.h"
 #include "tests/sim/workload.h"
 
+#include <algorithm>
 #include <set>
 
 namespace ringmaster::sim {
@@ -54,6 +55,19 @@ int leastNodes(const Scenario& scenario)
     return std::max(3, scenario.replicas) + (scenario.removal ? 1 : 0) + (scenario.otherRemoval ? 1 : 0);
 }
 
+// True if the clocks of as many nodes jump forward as a key has primaries. N may shrink to 2 in a run.
+bool allClocksMayJump(const Scenario& scenario)
+{
+    std::set<int> nodes;
+    for (const Fault& fault : scenario.faults) {
+        if (fault.kind == FaultKind::ClockJump && fault.jump > 0ms)
+            nodes.insert(fault.node);
+    }
+    const bool changesN = std::ranges::any_of(
+        scenario.ringActs, [](const RingAct& act) { return act.kind == RingActKind::Set; });
+    return std::ssize(nodes) >= (changesN ? std::min(scenario.replicas, 2) : scenario.replicas);
+}
+
 // Finds "=w" between two digits, as in "k1=w2". Returns -1 if there is none.
 qsizetype findValue(const QByteArray& message)
 {
@@ -78,6 +92,7 @@ private:
     bool mustStayDown(int node) const;
     void comeTogether(std::optional<int> spared = {});
     void serveWithoutTheSpared();
+    void letValuesExpire();
     void letTombstonesGo();
     void lookAtRings();
     void secondAct();
@@ -134,6 +149,8 @@ Simulation::Simulation(const Scenario& scenario, Trace& trace)
     m_promises.overlapCounts = !scenario.losesStore();
     m_promises.replicas = scenario.replicas;
     m_promises.reaps = scenario.reap.after > 0ns;
+    m_promises.clocksDiffer = !scenario.clockErrors.empty() || scenario.has(FaultKind::ClockJump);
+    m_promises.allClocksJump = allClocksMayJump(scenario);
     m_cluster.network().tamper([this](int, int, QByteArray& message) {
         if (const auto beyond = checkTransferLimit(message, m_scenario.transferBytesPerSecond))
             object(10, *beyond);
@@ -168,6 +185,8 @@ bool Simulation::buildCluster()
 {
     const auto configure = [this](int i) {
         m_cluster.configOf(i).tokenSlots = m_scenario.tokenSlots[size_t(i)];
+        if (!m_scenario.clockErrors.empty())
+            m_cluster.clock(i).jump(m_scenario.clockErrors[size_t(i)]);
         m_cluster.setRelaxed(i, m_scenario.has(FaultKind::LosePower));
         if (m_scenario.zones > 0)
             m_cluster.configOf(i).zone = QStringLiteral("z%1").arg(i % m_scenario.zones);
@@ -243,6 +262,20 @@ void Simulation::serveWithoutTheSpared()
     const int back = *std::exchange(m_spared, std::nullopt);
     m_trace.line(m_cluster.queue(), nodeName(back) + QStringLiteral(" restarts"));
     m_cluster.start(back);
+}
+
+void Simulation::letValuesExpire()
+{
+    const MonoTime began = m_cluster.queue().now();
+    std::optional<QString> left;
+    do {
+        m_cluster.runFor(lookEvery);
+        left = anyShortLivedValue(m_cluster, m_workload.keys(), m_history);
+    } while (left && m_cluster.queue().now() - began < reapingBound);
+    if (left)
+        object(3, QStringLiteral("not expired in time: ") + *left);
+    else
+        comeTogether();
 }
 
 void Simulation::letTombstonesGo()
@@ -339,6 +372,8 @@ RunResult Simulation::run()
     comeTogether();
     if (m_scenario.calmFor > 0ns && m_result.violations.empty())
         secondAct();
+    if (m_scenario.own.ttl > 0 && m_result.violations.empty())
+        letValuesExpire();
     if (m_promises.reaps && m_result.violations.empty())
         letTombstonesGo();
     if (const auto missing = anyMissingReplicas(m_cluster))

@@ -169,6 +169,17 @@ bool Workload::drawReplacesAll(const Operation& write)
     return isPossible && m_conditions.chance(share);
 }
 
+Ttl Workload::drawTtl(const Operation& write)
+{
+    const double share = m_scenario.own.ttl;
+    if (share == 0 || write.kind != OpKind::Write || !m_conditions.chance(share))
+        return noTtl;
+    if (m_conditions.chance(0.25))
+        return 1h;
+    return std::chrono::ceil<Ttl>(
+        m_conditions.between(1ms, m_conditions.chance(0.5) ? 300ms : longestShortTtl));
+}
+
 QByteArray Workload::drawValue(const QByteArray& key)
 {
     if (m_random.chance(emptyValues) && m_hadEmpty.insert(key).second)
@@ -275,11 +286,12 @@ void Workload::write(Client& client, int node, const QByteArray& key, bool isDel
         operation.basedOn = std::nullopt;
         operation.sent = {};
     }
-    const bool replacesAll = operation.replacesAll;
-    const Precondition precondition = preconditionOf(operation.condition.kind);
-    SiblingSet::Content content;
+    PutRequest request{keyOf(key), std::nullopt, operation.replacesAll ? VersionVector() : *context, options};
+    request.precondition = preconditionOf(operation.condition.kind);
+    request.replacesAll = operation.replacesAll;
+    operation.ttl = request.ttl = drawTtl(operation);
     if (!isDelete)
-        operation.value = *(content = drawValue(key));
+        operation.value = *(request.content = drawValue(key));
     const OpId id = began(std::move(operation));
     m_underWay[id] = &client;
     const auto done = [this, id, node, key, &client,
@@ -302,9 +314,6 @@ void Workload::write(Client& client, int node, const QByteArray& key, bool isDel
         client.sessions[key] = sessionAfter(id, node, key, put->siblings);
         next(client.sessions[key]);
     };
-    PutRequest request{keyOf(key), std::move(content), replacesAll ? VersionVector() : *context, options};
-    request.precondition = precondition;
-    request.replacesAll = replacesAll;
     m_cluster.node(node).put(std::move(request), done);
     m_cluster.touched(node);
 }

@@ -67,6 +67,7 @@ private:
     Operation operationWith(const RequestOptions& options, int standard) const;
     Condition drawCondition(const Session& session, bool isSloppy);
     bool drawReplacesAll(const Operation& write);
+    Ttl drawTtl(const Operation& write);
     QByteArray drawValue(const QByteArray& key);
     void trace(OpId id);
     OpId began(Operation operation);
