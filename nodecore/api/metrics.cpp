@@ -170,6 +170,13 @@ const Metric table[] = {
      "Clients that have missed changes, and were told to list the keys and start again.",
      [](const Figures& f) { return whole(f.outside.feed.gaps); }},
 
+    {"expiry", field::deleted, Kind::Counter, "expiry_deleted_total", "",
+     "Values that this node has deleted because their TTL was over.",
+     [](const Figures& f) { return whole(f.node.expiry.deleted); }},
+    {"expiry", field::waiting, Kind::Gauge, "expiry_waiting", "",
+     "1 while this node cannot delete expired values, else 0.",
+     [](const Figures& f) { return qint64{f.node.expiry.waitsFor.isEmpty() ? 0 : 1}; }},
+
     {"siblings", "warn_above", Kind::Gauge, "siblings_warned_of", "",
      "Number of siblings of a key above which the node logs a warning.",
      [](const Figures& f) { return whole(f.node.siblings.warnAbove); }},

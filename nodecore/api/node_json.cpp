@@ -115,6 +115,11 @@ void writeSiblings(JsonWriter& json, const ShownSet& shown)
         }
         json.endObject();
         json.integerField(field::writtenMs, sibling.written.msSinceEpoch);
+        if (const std::optional<WallTime> expiry = expiryOf(sibling)) {
+            json.integerField(field::expiresMs, expiry->msSinceEpoch);
+            json.integerField(field::ttlS,
+                              std::chrono::ceil<std::chrono::seconds>(timeLeft(sibling, shown.set)).count());
+        }
         // A single sibling has the same context as the whole answer.
         if (shown.view.siblings.size() > 1)
             json.textField(field::context,

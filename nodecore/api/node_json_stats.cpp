@@ -70,6 +70,15 @@ void writeReaper(JsonWriter& json, const Figures& figures)
     json.endObject();
 }
 
+void writeExpiry(JsonWriter& json, const Figures& figures)
+{
+    json.name(field::expiry);
+    json.beginObject();
+    writeFigures(json, "expiry", figures);
+    json.textField(field::waitsFor, figures.node.expiry.waitsFor);
+    json.endObject();
+}
+
 void writeScrub(JsonWriter& json, const Figures& figures)
 {
     const Scrubber::Progress& scrub = figures.node.integrity.scrub;
@@ -223,6 +232,7 @@ void writeStatsInto(JsonWriter& json, const NodeHealth& node, const OutsideStats
         writeKafkaStats(json, *outside.kafka);
     writeReaper(json, figures);
     writeSection(json, "change_log", figures);
+    writeExpiry(json, figures);
     writeSection(json, "siblings", figures);
     writeIntegrity(json, figures);
 }

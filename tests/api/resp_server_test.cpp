@@ -128,6 +128,7 @@ class RespServerTest : public QObject {
 private Q_SLOTS:
     void commandsAnswerAsInRedis_data();
     void commandsAnswerAsInRedis();
+    void aValueKeepsItsTtlAndExpires();
     void aPipelineIsAnsweredInOrder();
     void aConflictIsSeenAndResolved();
     void theNewestVersionIsForThoseWhoAskForIt();
@@ -163,9 +164,15 @@ void RespServerTest::commandsAnswerAsInRedis_data()
     row("scan after a write", "SET k v\r\nSCAN 0\r\n", "+OK\r\n*2\r\n$1\r\n0\r\n*1\r\n$1\r\nk\r\n");
     row("write after reads", "SET k a\r\nGET k\r\nGET k\r\nSET k b\r\nGET k\r\n",
         "+OK\r\n$1\r\na\r\n$1\r\na\r\n+OK\r\n$1\r\nb\r\n");
-    row("wrong", "GET\r\nSET k v EX 5\r\nSET k v WHAT\r\nFLUSHALL\r\nMSET a 1 b\r\nSELECT 1\r\n",
+    row("no ttl", "TTL k\r\nSETEX k 1000 a\r\nSET k b\r\nPTTL k\r\nSET k c KEEPTTL\r\nTTL k\r\nGET k\r\n",
+        ":-2\r\n+OK\r\n+OK\r\n:-1\r\n+OK\r\n:-1\r\n$1\r\nc\r\n");
+    row("wrong ttl", "SET k v EX 0\r\nSETEX k soon v\r\nSET k v PX\r\nSET k v EX 5 KEEPTTL\r\nEXISTS k\r\n",
+        "-ERR invalid expire time: use a whole number from 1 to 315360000\r\n"
+        "-ERR invalid expire time: use a whole number from 1 to 315360000\r\n"
+        "-ERR syntax error\r\n-ERR syntax error\r\n:0\r\n");
+    row("wrong", "GET\r\nSET k v EXAT 5\r\nSET k v WHAT\r\nFLUSHALL\r\nMSET a 1 b\r\nSELECT 1\r\n",
         "-ERR wrong number of arguments for 'get' command\r\n"
-        "-ERR values do not expire here: leave out EX. Nothing was written\r\n"
+        "-ERR the nodes share no clock: use EX or PX instead of EXAT. Nothing was written\r\n"
         "-ERR syntax error\r\n"
         "-ERR unknown command 'FLUSHALL'; COMMAND lists those of this node\r\n"
         "-ERR wrong number of arguments for 'mset' command\r\n"
@@ -190,6 +197,18 @@ void RespServerTest::commandsAnswerAsInRedis()
     RespClient client(node);
     QCOMPARE(client.ask(commands, replies), replies);
     QCOMPARE(node.log, QStringList());
+}
+
+void RespServerTest::aValueKeepsItsTtlAndExpires()
+{
+    const RespNode node;
+    RespClient client(node);
+    QCOMPARE(client.ask("SET k a EX 9000\r\nSET k b KEEPTTL\r\n", "+OK\r\n+OK\r\n"), "+OK\r\n+OK\r\n");
+    const qint64 left = client.ask("PTTL k\r\n", "\r\n").mid(1).trimmed().toLongLong();
+    QVERIFY(left > 8'000'000 && left <= 9'000'000);
+    QCOMPARE(client.ask("PSETEX k 1 c\r\n", "\r\n"), "+OK\r\n");
+    QTRY_COMPARE(client.ask("TTL k\r\n", "\r\n"), ":-2\r\n");
+    QCOMPARE(client.ask("SET k d NX PX 9000000\r\n", "\r\n"), "+OK\r\n");
 }
 
 void RespServerTest::aPipelineIsAnsweredInOrder()

@@ -43,7 +43,7 @@ public:
             return later(QStringLiteral("The ring is changing; a restore has to wait until that is over."));
         m_rings = m_ports.node.rings().digest();
         m_ports.keys.placement(m_key, [self = shared_from_this()](const PlacementView& found) {
-            self->decide(found.preferenceList);
+            self->decide(found.preferenceList, found.at);
         });
     }
 
@@ -52,7 +52,7 @@ private:
 
     void later(const QString& why) { m_done(failure(ErrorCode::Unavailable, why)); }
 
-    void decide(const Replicas& replicas)
+    void decide(const Replicas& replicas, WallTime now)
     {
         if (m_rings != m_ports.node.rings().digest())
             return later(QStringLiteral("The ring has changed while the key was read."));
@@ -72,6 +72,8 @@ private:
                         .arg(m_ports.node.nameOf(replica.node), replica.error));
             live.merge(replica.set);
         }
+        live.hideExpired(now);
+        m_saved.hideExpired(now);
         auto step = planRestore(m_saved, live, m_rules);
         if (Edit* edit = std::get_if<Edit>(&step))
             return write(std::move(*edit), live);
@@ -117,7 +119,7 @@ private:
     {
         if (const std::optional<Error> why = m_writes == 0 ? valueBeyondBounds() : std::nullopt)
             return m_done(tl::make_unexpected(*why));
-        if (++m_writes > m_saved.siblingCount())
+        if (++m_writes > m_mostWrites)
             return later(QStringLiteral("Other clients change the key while it is being restored."));
         const QByteArray name =
             edit.precondition == Precondition::None ? nameOfAddition(edit, live) : QByteArray();
@@ -127,12 +129,13 @@ private:
                            .context = std::move(edit.context),
                            .options = {.sloppy = false},
                            .idempotencyId = name,
-                           .precondition = edit.precondition};
+                           .precondition = edit.precondition,
+                           .ttl = ttlIn(edit.metadata)};
         m_ports.keys.put(std::move(request),
                          [self = shared_from_this()](const RequestResult<PutResponse>& result) {
                              if (!result)
                                  self->m_done(tl::make_unexpected(result.error().error));
-                             else if (self->m_saved.siblingCount() == 1)
+                             else if (self->m_mostWrites == 1)
                                  self->m_done(RestoreOutcome::Written);
                              else
                                  self->read();
@@ -142,6 +145,7 @@ private:
     RestorePorts m_ports;
     Key m_key;
     SiblingSet m_saved;
+    size_t m_mostWrites = m_saved.siblingCount(); // counted before expired siblings are hidden
     RestoreRules m_rules;
     std::function<void(Result<RestoreOutcome>)> m_done;
     quint64 m_rings = 0; // their digest when the read began

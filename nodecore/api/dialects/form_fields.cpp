@@ -64,9 +64,14 @@ Result<FormEntry> formEntry(const HttpRequest& request, QByteArrayView valueName
     Result<QueryReader> fields = formFields(request);
     if (!fields)
         return tl::make_unexpected(fields.error());
-    const std::optional<QByteArray> givenKey = fields->bytes("key");
-    const std::optional<QByteArray> givenValue = fields->bytes(valueName);
-    if (const Result<void> read = fields->finish(); !read)
+    return formEntry(*fields, valueName);
+}
+
+Result<FormEntry> formEntry(QueryReader& fields, QByteArrayView valueName)
+{
+    const std::optional<QByteArray> givenKey = fields.bytes("key");
+    const std::optional<QByteArray> givenValue = fields.bytes(valueName);
+    if (const Result<void> read = fields.finish(); !read)
         return tl::make_unexpected(read.error());
     Result<Key> key = keyIn(givenKey);
     if (!key)

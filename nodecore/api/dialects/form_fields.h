@@ -22,5 +22,7 @@ struct FormEntry {
 [[nodiscard]] Result<Key> formKey(const HttpRequest& request);
 // The field "key" and the field of the value, which may be empty but must be UTF-8, too.
 [[nodiscard]] Result<FormEntry> formEntry(const HttpRequest& request, QByteArrayView valueName);
+// The same, after the caller has read further fields of its own.
+[[nodiscard]] Result<FormEntry> formEntry(QueryReader& fields, QByteArrayView valueName);
 
 } // namespace ringmaster

@@ -21,16 +21,21 @@ std::optional<Sibling> latestValue(const SiblingSet& siblings)
 }
 
 void replaceValue(const ClientKeys& keys, Key key, SiblingSet::Content content, RequestOptions options,
-                  PutCallback done)
+                  PutCallback done, Ttl ttl)
 {
     GetRequest read{key, options};
-    keys.get(std::move(read), [keys, key = std::move(key), content = std::move(content), options,
+    keys.get(std::move(read), [keys, key = std::move(key), content = std::move(content), options, ttl,
                                done = std::move(done)](const RequestResult<GetResponse>& seen) {
         if (!seen)
             return done(tl::make_unexpected(seen.error()));
         // Nobody is shown the siblings, so their size does not matter.
         const ReadLimits limits{.valueBytes = std::numeric_limits<qsizetype>::max()};
-        keys.put({key, content, readView(seen->siblings, limits).context, options}, done);
+        keys.put({.key = key,
+                  .content = content,
+                  .context = readView(seen->siblings, limits).context,
+                  .options = options,
+                  .ttl = ttl},
+                 done);
     });
 }
 

@@ -17,7 +17,7 @@ std::optional<Sibling> latestValue(const SiblingSet& siblings);
 // Two clients that write a key at the same time may both read before either has written. Then both values
 // stay, as siblings: latestValue() shows the later one, and the next write replaces both.
 void replaceValue(const ClientKeys& keys, Key key, SiblingSet::Content content, RequestOptions options,
-                  PutCallback done);
+                  PutCallback done, Ttl ttl = noTtl);
 
 // The error for a value that a dialect cannot show because it is not text.
 Error notText(const Key& key);

@@ -38,6 +38,19 @@ public:
         const std::optional<QString> value = text(name);
         return value ? std::optional(value->toUtf8()) : std::nullopt;
     }
+    Ttl ttl()
+    {
+        const QJsonValue value =
+            m_read == m_object.size() ? QJsonValue(QJsonValue::Undefined) : m_object.value(field::ttlS);
+        if (value.isUndefined())
+            return noTtl;
+        ++m_read;
+        const std::chrono::seconds given(value.toInteger());
+        if (given.count() >= 1 && given <= maxTtl)
+            return given;
+        fail(u"\"%1\" has to be a whole number from 1 to %2"_s.arg(field::ttlS).arg(maxTtl.count()));
+        return noTtl;
+    }
     // Reads the field with this name or, for any bytes, with the suffix "_base64".
     QByteArray bytes(const QString& name)
     {
@@ -77,8 +90,10 @@ Result<BatchEntry> entryFrom(const QJsonObject& object)
         return failure(ErrorCode::Malformed, u"\"op\" has to be get, put or delete"_s);
     entry.op = *op;
     Result<Key> key = Key::fromBytes(reader.bytes(keyName));
-    if (entry.op == RequestTrace::Kind::Put)
+    if (entry.op == RequestTrace::Kind::Put) {
         entry.value = reader.bytes(valueName);
+        entry.ttl = reader.ttl();
+    }
     if (entry.op != RequestTrace::Kind::Get) {
         entry.context = reader.utf8(field::context);
         entry.ifMatch = reader.utf8(field::ifMatch);

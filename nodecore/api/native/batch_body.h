@@ -2,13 +2,14 @@
 // Reads the body of POST /api/v1/batch. Strict: an error names the entry, and concerns the whole batch.
 //
 //     {"entries": [{"op": "get", "key": "a"},
-//                  {"op": "put", "key": "b", "value": "1", "context": "AbC..."},
+//                  {"op": "put", "key": "b", "value": "1", "context": "AbC...", "ttl_s": 60},
 //                  {"op": "put", "key": "c", "value_base64": "/w==", "if_none_match": "*"},
 //                  {"op": "delete", "key": "d", "if_match": "*", "idempotency_key": "4f1c"}]}
 #pragma once
 
 #include "nodecore/base/key.h"
 #include "nodecore/request/request_trace.h"
+#include "nodecore/version/expiry.h"
 
 #include <QByteArray>
 
@@ -21,6 +22,7 @@ struct BatchEntry {
     RequestTrace::Kind op = RequestTrace::Kind::Get;
     Key key = Key::placeholder(); // no other entry has it
     QByteArray value = {};        // of a put
+    Ttl ttl = noTtl;              // of a put
     // Of a write, as in the header fields of a single one; not checked.
     std::optional<QByteArray> context = {};
     std::optional<QByteArray> ifMatch = {};

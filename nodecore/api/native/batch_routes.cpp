@@ -186,6 +186,7 @@ Result<std::vector<BatchRequest>> requestsOf(std::vector<BatchEntry> entries, co
         if (entry.op == RequestTrace::Kind::Put)
             content = std::move(entry.value);
         PutRequest write{std::move(entry.key), std::move(content), {}, writing};
+        write.ttl = entry.ttl;
         const WriteTerms terms{entry.context, entry.ifMatch, entry.ifNoneMatch, entry.idempotencyKey};
         if (const Result<void> valid = applyTerms(terms, secrets, write); !valid)
             return tl::make_unexpected(batchError(requests.size(), valid.error()));

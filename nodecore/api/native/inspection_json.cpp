@@ -55,6 +55,8 @@ void writeHeldVersions(JsonWriter& json, const Result<SiblingSet>& set)
         json.booleanField(field::deleted, sibling.tombstone);
         json.integerField(field::bytes, sibling.value.size());
         json.integerField(field::writtenMs, sibling.written.msSinceEpoch);
+        if (const std::optional<WallTime> expiry = expiryOf(sibling))
+            json.integerField(field::expiresMs, expiry->msSinceEpoch);
     });
     json.name(field::clock);
     json.beginObject();

@@ -75,6 +75,7 @@ void write(const KeyPorts& ports, ApiRequest& request, SiblingSet::Content conte
     if (!terms)
         return reply.fail(terms.error());
     PutRequest write{request.key, std::move(content), {}, optionsOf(request, ofWrites)};
+    write.ttl = std::chrono::seconds(request.parameters.number(parameter::ttlS).value_or(0));
     if (const Result<void> valid = applyTerms(*terms, ports.keys.secrets(), write); !valid)
         return reply.fail(valid.error());
 
@@ -206,10 +207,12 @@ Routes keyRoutes(KeyService& keys, const TraceService& traces, const NodeNames& 
     const std::vector<ParameterRule> ofRead = requestParameters(ofReads, keys);
     std::vector<ParameterRule> ofWrite = requestParameters(ofWrites, keys);
     ofWrite.push_back(wordParameter(parameter::returned, QLatin1StringView("siblings")));
+    std::vector<ParameterRule> ofPut = ofWrite;
+    ofPut.push_back(numberParameter(parameter::ttlS, 1, static_cast<int>(maxTtl.count())));
     constexpr const char* value = "/api/v1/kv/{key}";
     return {
         {HttpMethod::Get, value, Permission::ReadKeys, handledBy(getValue, ports), ofRead},
-        {HttpMethod::Put, value, Permission::WriteKeys, handledBy(putValue, ports), ofWrite},
+        {HttpMethod::Put, value, Permission::WriteKeys, handledBy(putValue, ports), ofPut},
         {HttpMethod::Delete, value, Permission::WriteKeys, handledBy(deleteValue, ports), ofWrite},
         {HttpMethod::Get, "/api/v1/placement/{key}", Permission::ReadKeys, handledBy(showPlacement, ports)},
         {HttpMethod::Get,

@@ -53,6 +53,8 @@ void beginVersion(JsonWriter& json, const Sibling& version)
     json.name(field::dot);
     json.hexAndCount(version.dot.actor.value, version.dot.counter);
     json.integerField(field::writtenMs, version.written.msSinceEpoch);
+    if (const std::optional<WallTime> expiry = expiryOf(version))
+        json.integerField(field::expiresMs, expiry->msSinceEpoch);
     if (version.tombstone)
         json.booleanField(field::deleted, true);
     else

@@ -75,7 +75,7 @@ void readValue(const RespPorts& ports, const QByteArray& name, RespSiblings poli
 using Written = std::function<void(RequestResult<PutResponse>)>;
 
 void writeValue(const RespPorts& ports, const QByteArray& name, SiblingSet::Content content,
-                Precondition precondition, Written done)
+                Precondition precondition, Ttl ttl, Written done)
 {
     const Result<Key> key = Key::fromBytes(name);
     if (!key)
@@ -83,6 +83,7 @@ void writeValue(const RespPorts& ports, const QByteArray& name, SiblingSet::Cont
     PutRequest request{*key, std::move(content), {}, {}};
     request.precondition = precondition;
     request.replacesAll = true;
+    request.ttl = ttl;
     ports.keys.put(std::move(request), std::move(done));
 }
 
@@ -120,6 +121,37 @@ void answerStrlen(RespCall call)
                         : writeError(reply, value.error());
                   done(reply.take());
               });
+}
+
+// Returns the time left of the value that valueIn() returns; noTtl if there is none.
+Ttl timeLeftIn(const SiblingSet& siblings)
+{
+    const std::optional<Sibling> latest = latestValue(siblings);
+    return latest ? timeLeft(*latest, siblings) : noTtl;
+}
+
+// TTL and PTTL.
+template <class Unit>
+void answerTtl(RespCall call)
+{
+    constexpr int noKey = -2;
+    constexpr int noExpiry = -1;
+    const Result<Key> key = Key::fromBytes(call.words[1]);
+    if (!key)
+        return call.done(errorReply(call, key.error().message));
+    call.ports.keys.get(
+        {*key, {}}, [policy = call.session.siblings, reply = call.writer(),
+                     done = std::move(call.done)](const RequestResult<GetResponse>& read) mutable {
+            const RespResult<Value> value =
+                read ? valueIn(read->siblings, policy) : tl::make_unexpected(respErrorOf(read.error().error));
+            if (!value)
+                writeError(reply, value.error());
+            else if (const Ttl left = timeLeftIn(read->siblings); left != noTtl)
+                reply.number(std::chrono::ceil<Unit>(left).count());
+            else
+                reply.number(*value ? noExpiry : noKey);
+            done(reply.take());
+        });
 }
 
 struct Reads {
@@ -206,7 +238,18 @@ void answerExists(RespCall call)
 struct SetOptions {
     Precondition precondition = Precondition::None;
     bool returnsOld = false;
+    Ttl ttl = noTtl;
+    bool keepsTtl = false;
 };
+
+Result<Ttl> ttlFrom(const QByteArray& word, Ttl unit)
+{
+    const qint64 count = word.toLongLong();
+    if (count >= 1 && count <= maxTtl / unit)
+        return count * unit;
+    return failure(ErrorCode::Malformed,
+                   QStringLiteral("invalid expire time: use a whole number from 1 to %1").arg(maxTtl / unit));
+}
 
 Result<SetOptions> setOptionsIn(const std::vector<QByteArray>& words)
 {
@@ -214,23 +257,33 @@ Result<SetOptions> setOptionsIn(const std::vector<QByteArray>& words)
     for (size_t i = 3; i < words.size(); ++i) {
         const QByteArray word = words[i].toUpper();
         const bool isCondition = word == "NX" || word == "XX";
-        if (isCondition && options.precondition == Precondition::None)
+        const bool hasTtl = options.ttl != noTtl || options.keepsTtl;
+        if (isCondition && options.precondition == Precondition::None) {
             options.precondition = word == "NX" ? Precondition::Absent : Precondition::Present;
-        else if (word == "GET" && !options.returnsOld)
+        } else if (word == "GET" && !options.returnsOld) {
             options.returnsOld = true;
-        else if (word == "EX" || word == "PX" || word == "EXAT" || word == "PXAT")
-            return failure(ErrorCode::Malformed,
-                           QStringLiteral("values do not expire here: leave out %1. Nothing was written")
-                               .arg(QString::fromLatin1(word)));
-        else if (word != "KEEPTTL")
+        } else if (word == "KEEPTTL" && !hasTtl) {
+            options.keepsTtl = true;
+        } else if ((word == "EX" || word == "PX") && !hasTtl && i + 1 < words.size()) {
+            const Result<Ttl> ttl = ttlFrom(words[++i], Ttl(word == "EX" ? 1000 : 1));
+            if (!ttl)
+                return tl::make_unexpected(ttl.error());
+            options.ttl = *ttl;
+        } else if (word == "EXAT" || word == "PXAT") {
+            return failure(
+                ErrorCode::Malformed,
+                QStringLiteral("the nodes share no clock: use EX or PX instead of %1. Nothing was written")
+                    .arg(QString::fromLatin1(word)));
+        } else {
             return failure(ErrorCode::Malformed, QStringLiteral("syntax error"));
+        }
     }
     return options;
 }
 
-// SET ... GET: replaces exactly the value that it returns, so it reads and writes again if another write came
-// in between.
-void exchangeValue(RespCall call, Precondition precondition, int attempt)
+// SET with GET or KEEPTTL: replaces exactly the value that it has read, so it reads and writes again if
+// another write came in between.
+void exchangeValue(RespCall call, SetOptions options, int attempt)
 {
     const Result<Key> key = Key::fromBytes(call.words[1]);
     if (!key)
@@ -245,26 +298,30 @@ void exchangeValue(RespCall call, Precondition precondition, int attempt)
     const auto self = std::make_shared<Exchange>(
         Exchange{call.ports, std::move(call.words), std::move(call.done), call.writer(), call.session});
     self->ports.keys.get(
-        {*key, {}}, [self, key = *key, precondition, attempt](const RequestResult<GetResponse>& read) {
+        {*key, {}}, [self, key = *key, options, attempt](const RequestResult<GetResponse>& read) {
             const RespResult<Value> old = read ? valueIn(read->siblings, self->session.siblings)
                                                : tl::make_unexpected(respErrorOf(read.error().error));
             if (!old) {
                 writeError(self->reply, old.error());
                 return self->done(self->reply.take());
             }
-            if ((precondition == Precondition::Absent && *old) ||
-                (precondition == Precondition::Present && !*old)) {
-                writeValueOrNull(self->reply, *old);
+            if ((options.precondition == Precondition::Absent && *old) ||
+                (options.precondition == Precondition::Present && !*old)) {
+                writeValueOrNull(self->reply, options.returnsOld ? *old : std::nullopt);
                 return self->done(self->reply.take());
             }
             PutRequest write{key, self->words[2], readView(read->siblings).context, {}};
             write.precondition = *old ? Precondition::Unchanged : Precondition::Absent;
-            self->ports.keys.put(std::move(write), [self, precondition, attempt,
+            write.ttl = options.keepsTtl ? timeLeftIn(read->siblings) : options.ttl;
+            self->ports.keys.put(std::move(write), [self, options, attempt,
                                                     old = *old](const RequestResult<PutResponse>& result) {
                 if (isRefused(result) && attempt < mostAttempts)
-                    return exchangeValue({self->ports, self->session, self->words, self->done}, precondition,
+                    return exchangeValue({self->ports, self->session, self->words, self->done}, options,
                                          attempt + 1);
-                result ? writeValueOrNull(self->reply, old) : writeFailure(self->reply, result.error());
+                if (!result)
+                    writeFailure(self->reply, result.error());
+                else
+                    options.returnsOld ? writeValueOrNull(self->reply, old) : self->reply.ok();
                 self->done(self->reply.take());
             });
         });
@@ -275,9 +332,9 @@ void answerSet(RespCall call)
     const Result<SetOptions> options = setOptionsIn(call.words);
     if (!options)
         return call.done(errorReply(call, options.error().message));
-    if (options->returnsOld)
-        return exchangeValue(std::move(call), options->precondition, 1);
-    writeValue(call.ports, call.words[1], call.words[2], options->precondition,
+    if (options->returnsOld || options->keepsTtl)
+        return exchangeValue(std::move(call), *options, 1);
+    writeValue(call.ports, call.words[1], call.words[2], options->precondition, options->ttl,
                [reply = call.writer(),
                 done = std::move(call.done)](const RequestResult<PutResponse>& result) mutable {
                    if (result)
@@ -288,6 +345,14 @@ void answerSet(RespCall call)
                        writeFailure(reply, result.error());
                    done(reply.take());
                });
+}
+
+// SETEX key seconds value, and PSETEX key milliseconds value.
+void answerSetex(RespCall call)
+{
+    const QByteArray unit = call.words[0].toUpper() == "SETEX" ? "EX" : "PX";
+    call.words = {"SET", call.words[1], call.words[3], unit, call.words[2]};
+    answerSet(std::move(call));
 }
 
 // ---- several keys ---------------------------------------------------------------------------------------
@@ -330,7 +395,7 @@ void writeAll(RespCall call, bool hasValues, void (*succeed)(Writes& writes))
             }
             const size_t at = 1 + i * step;
             writeValue(ports, words[at], step == 2 ? SiblingSet::Content(words[at + 1]) : std::nullopt,
-                       step == 2 ? Precondition::None : Precondition::Present,
+                       step == 2 ? Precondition::None : Precondition::Present, noTtl,
                        [writes, finished = std::move(finished)](const RequestResult<PutResponse>& result) {
                            writes->count(result);
                            finished();
@@ -366,10 +431,17 @@ void answerMset(RespCall call)
 std::vector<RespCommandSpec> respKeyCommands()
 {
     return {
-        {"get", 2, false, 1, 1, 1, answerGet},         {"set", -3, true, 1, 1, 1, answerSet},
-        {"strlen", 2, false, 1, 1, 1, answerStrlen},   {"del", -2, true, 1, -1, 1, answerDel},
-        {"exists", -2, false, 1, -1, 1, answerExists}, {"mget", -2, false, 1, -1, 1, answerMget},
+        {"get", 2, false, 1, 1, 1, answerGet},
+        {"set", -3, true, 1, 1, 1, answerSet},
+        {"strlen", 2, false, 1, 1, 1, answerStrlen},
+        {"del", -2, true, 1, -1, 1, answerDel},
+        {"exists", -2, false, 1, -1, 1, answerExists},
+        {"mget", -2, false, 1, -1, 1, answerMget},
         {"mset", -3, true, 1, -1, 2, answerMset},
+        {"setex", 4, true, 1, 1, 1, answerSetex},
+        {"psetex", 4, true, 1, 1, 1, answerSetex},
+        {"ttl", 2, false, 1, 1, 1, answerTtl<std::chrono::seconds>},
+        {"pttl", 2, false, 1, 1, 1, answerTtl<std::chrono::milliseconds>},
     };
 }
 

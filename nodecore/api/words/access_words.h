@@ -37,7 +37,6 @@ inline constexpr QLatin1StringView label("label");
 inline constexpr QLatin1StringView password("password");
 inline constexpr QLatin1StringView prefix("prefix");
 inline constexpr QLatin1StringView token("token");
-inline constexpr QLatin1StringView ttlS("ttl_s");
 inline constexpr QLatin1StringView user("user");
 inline constexpr QLatin1StringView users("users");
 

@@ -14,6 +14,7 @@ inline constexpr QLatin1StringView pw("pw");
 inline constexpr QLatin1StringView sloppy("sloppy");
 inline constexpr QLatin1StringView timeoutMs("timeout_ms");
 inline constexpr QLatin1StringView trace("trace");
+inline constexpr QLatin1StringView ttlS("ttl_s");
 inline constexpr QLatin1StringView returned("return");
 inline constexpr QLatin1StringView prefix("prefix");
 inline constexpr QLatin1StringView cursor("cursor");

@@ -17,8 +17,6 @@ namespace {
 // Where an entry comes from, in the numbers of the original.
 enum class EntrySource : quint8 { OwnCopy = 1, Peer = 2 };
 
-constexpr int forever = 0; // a "ttl"
-
 HttpAnswer bitacoraError(const HttpRefusal& error)
 {
     JsonWriter json;
@@ -56,7 +54,7 @@ void answerEntry(const HttpReply& reply, const Key& key, const SiblingSet& sibli
     json.textField("value", latest->value);
     json.integerField("timestamp", latest->written.msSinceEpoch);
     json.integerField("source", static_cast<int>(source));
-    json.integerField("ttl", forever);
+    json.integerField("ttl", std::chrono::ceil<std::chrono::seconds>(timeLeft(*latest, siblings)).count());
     json.textField("uuid", uuidOf(key, latest->dot));
     json.endObject();
     reply.send({.body = json.take()});
@@ -95,23 +93,29 @@ void readOwnEntry(const DialectPorts& ports, ApiRequest& request, const HttpRepl
 }
 
 void replaceEntry(const DialectPorts& ports, const ApiRequest& request, const Key& key,
-                  SiblingSet::Content content, const HttpReply& reply)
+                  SiblingSet::Content content, Ttl ttl, const HttpReply& reply)
 {
     const RequestOptions options{.timeout = request.timeout, .correlation = request.correlation};
-    replaceValue(ports.keys, key, std::move(content), options,
-                 [reply](const RequestResult<PutResponse>& result) {
-                     if (!result)
-                         return reply.fail(result.error().error);
-                     reply.send({.contentType = {}});
-                 });
+    replaceValue(
+        ports.keys, key, std::move(content), options,
+        [reply](const RequestResult<PutResponse>& result) {
+            if (!result)
+                return reply.fail(result.error().error);
+            reply.send({.contentType = {}});
+        },
+        ttl);
 }
 
 void writeEntry(const DialectPorts& ports, ApiRequest& request, const HttpReply& reply)
 {
-    const Result<FormEntry> entry = formEntry(request.http, "value");
+    Result<QueryReader> fields = formFields(request.http);
+    if (!fields)
+        return reply.fail(fields.error());
+    const std::chrono::seconds ttl(fields->integer("ttl", 0, static_cast<int>(maxTtl.count())).value_or(0));
+    const Result<FormEntry> entry = formEntry(*fields, "value");
     if (!entry)
         return reply.fail(entry.error());
-    replaceEntry(ports, request, entry->key, entry->value, reply);
+    replaceEntry(ports, request, entry->key, entry->value, ttl, reply);
 }
 
 void deleteEntry(const DialectPorts& ports, ApiRequest& request, const HttpReply& reply)
@@ -119,7 +123,7 @@ void deleteEntry(const DialectPorts& ports, ApiRequest& request, const HttpReply
     const Result<Key> key = formKey(request.http);
     if (!key)
         return reply.fail(key.error());
-    replaceEntry(ports, request, *key, std::nullopt, reply);
+    replaceEntry(ports, request, *key, std::nullopt, noTtl, reply);
 }
 
 } // namespace
@@ -128,12 +132,17 @@ RouteFamily bitacoraDialect(const DialectPorts& ports)
 {
     const ParameterRule key = bytesParameter(QLatin1StringView("key"));
     const ParameterRule value = bytesParameter(QLatin1StringView("value"));
+    const ParameterRule ttl = bytesParameter(QLatin1StringView("ttl"));
     return {
         .root = "/rpc",
         .errors = bitacoraError,
         .routes = {
             {HttpMethod::Get, "/rpc", Permission::ReadKeys, handledBy(readEntry, ports), {key}},
-            {HttpMethod::Post, "/rpc", Permission::WriteKeys, handledBy(writeEntry, ports), {key, value}},
+            {HttpMethod::Post,
+             "/rpc",
+             Permission::WriteKeys,
+             handledBy(writeEntry, ports),
+             {key, value, ttl}},
             {HttpMethod::Delete, "/rpc", Permission::WriteKeys, handledBy(deleteEntry, ports), {key}},
             audited(
                 RouteAudit::WithKeys,

@@ -3,6 +3,7 @@
 //
 //     GET    /rpc?key=K           {"key", "value", "timestamp", "source", "ttl", "uuid"}
 //     POST   /rpc?key=K&value=V   replaces the value; the fields may also be a form in the body
+//                                 optional: &ttl=SECONDS
 //     DELETE /rpc?key=K
 //     GET    /rpc/cluster?key=K   as GET /rpc, from the copy of the node that is asked
 //
