@@ -3,6 +3,7 @@
 
 #include "nodecore/api/words/field.h"
 #include "nodecore/client/answer_reader.h"
+#include "nodecore/version/expiry.h"
 
 #include <QJsonDocument>
 
@@ -24,6 +25,7 @@ ClientSibling siblingFrom(AnswerReader& from, bool placed)
     sibling.deleted = from.boolean(field::deleted, false);
     sibling.dot = from.requiredText(field::dot, 64);
     sibling.writtenMs = from.integer(field::writtenMs, 0);
+    sibling.ttl = std::chrono::seconds(std::clamp<qint64>(from.integer(field::ttlS, 0), 0, maxTtl.count()));
     sibling.context = from.text(field::context, 64 * 1024, {}).toLatin1();
     if (auto value = bytesField(from.object(), field::value))
         sibling.value = std::move(*value);

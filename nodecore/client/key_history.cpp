@@ -4,6 +4,7 @@
 #include "nodecore/api/words/field.h"
 #include "nodecore/client/answer_reader.h"
 #include "nodecore/client/client_json.h"
+#include "nodecore/version/expiry.h"
 
 #include <algorithm>
 
@@ -19,6 +20,10 @@ ClientVersion versionFrom(AnswerReader& from)
     ClientVersion version;
     version.dot = from.requiredText(field::dot, maxWordLength);
     version.writtenMs = from.integer(field::writtenMs, 0);
+    if (const qint64 expiresMs = from.integer(field::expiresMs, 0);
+        version.writtenMs >= 0 && expiresMs > version.writtenMs)
+        version.ttl = std::chrono::ceil<std::chrono::seconds>(
+            std::min<Ttl>(Ttl(expiresMs - version.writtenMs), maxTtl));
     version.deleted = from.boolean(field::deleted, false);
     if (std::optional<QByteArray> value = bytesField(from.object(), field::value))
         version.value = std::move(*value);

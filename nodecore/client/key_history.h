@@ -8,6 +8,7 @@
 #include <QMap>
 #include <QString>
 
+#include <chrono>
 #include <optional>
 
 namespace ringmaster {
@@ -21,6 +22,7 @@ struct ClientVersion {
     std::optional<QMap<QString, quint64>> seen;
     // By the clock of the node that superseded it; std::nullopt: the version is a present sibling.
     std::optional<qint64> supersededMs;
+    std::chrono::seconds ttl{0}; // the whole TTL that it was written with; 0: none
     friend bool operator==(const ClientVersion&, const ClientVersion&) = default;
 };
 

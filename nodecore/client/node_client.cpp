@@ -45,6 +45,8 @@ QByteArray queryOf(const ClientOptions& options, bool write)
         query.addQueryItem(parameter::timeoutMs, QString::number(*options.timeoutMs));
     if (options.trace)
         query.addQueryItem(parameter::trace, u"true"_s);
+    if (write && options.ttl.count() > 0)
+        query.addQueryItem(parameter::ttlS, QString::number(options.ttl.count()));
     if (write && options.returnSiblings)
         query.addQueryItem(parameter::returned, u"siblings"_s);
     return query.isEmpty() ? QByteArray() : '?' + query.toString(QUrl::FullyEncoded).toLatin1();

@@ -25,6 +25,7 @@
 #include <QPair>
 #include <QUrl>
 
+#include <chrono>
 #include <functional>
 #include <memory>
 #include <optional>
@@ -58,8 +59,9 @@ struct ClientSibling {
     QString dot;                          // "<actor>:<counter>"
     QList<QPair<QString, quint64>> clock; // actor (16 hexadecimal digits) and counter; sorted by actor
     qint64 writtenMs = 0;
-    QByteArray context; // replaces only this sibling; empty if it is the only one in the answer
-    qint64 bytes = 0;   // size of the value; known in a placement, too
+    QByteArray context;          // replaces only this sibling; empty if it is the only one in the answer
+    qint64 bytes = 0;            // size of the value; known in a placement, too
+    std::chrono::seconds ttl{0}; // time left when the node answered; 0: the value does not expire
 };
 
 struct ClientValue {
@@ -124,9 +126,10 @@ struct ClientOptions {
     bool ifAbsent = false; // for writes: fail with PreconditionFailed if the key has a value
     // For writes: fail with PreconditionFailed if the key has changed since the read of the write's context.
     bool ifUnchanged = false;
+    std::chrono::seconds ttl{0}; // for put(): the value expires after this time; 0: never
 };
 
-// One read or write of a batch; the last four are only for writes.
+// One read or write of a batch; the last five are only for writes.
 struct ClientBatchEntry {
     RequestTrace::Kind op = RequestTrace::Kind::Get;
     Key key;
@@ -134,6 +137,7 @@ struct ClientBatchEntry {
     QByteArray ringContext = {};
     QByteArray idempotencyId = {}; // see ClientOptions
     bool ifUnchanged = false;      // see ClientOptions
+    std::chrono::seconds ttl{0};   // see ClientOptions
 };
 
 class NodeClient : public QObject {

@@ -97,6 +97,7 @@ void DoubledRecords::writeOnce(const JobPtr& job, const QByteArray& ringContext)
 {
     ClientOptions options = m_writing;
     options.ifUnchanged = true;
+    options.ttl = job->record.ttlOf(0);
     m_client.put(*Key::fromBytes(job->record.key), job->record.values.first(), ringContext, options, this,
                  [this, job](const ClientResult<ClientValue>& written) {
                      if (written)

@@ -4,6 +4,7 @@
 #include "nodecore/base/key.h"
 #include "nodecore/base/utf8.h"
 #include "nodecore/client/client_json.h"
+#include "nodecore/version/expiry.h"
 
 #include <QJsonDocument>
 
@@ -28,17 +29,32 @@ QByteArray csvField(const QByteArray& bytes)
     return '"' + quoted + '"';
 }
 
+void setValueFields(QJsonObject& object, const Record& record, qsizetype value)
+{
+    setBytesField(object, u"value"_s, record.values.at(value));
+    if (const qint64 seconds = record.ttlOf(value).count(); seconds > 0)
+        object.insert(u"ttl_s"_s, seconds);
+}
+
+// Returns nothing if the field is invalid, and 0 if there is none.
+std::optional<std::chrono::seconds> ttlFieldOf(const QJsonObject& object)
+{
+    const QJsonValue given = object.value("ttl_s"_L1);
+    const std::chrono::seconds ttl(given.toInteger());
+    return given.isUndefined() || (ttl.count() >= 1 && ttl <= maxTtl) ? std::optional(ttl) : std::nullopt;
+}
+
 QByteArray jsonLine(const Record& record)
 {
     QJsonObject object;
     setBytesField(object, u"key"_s, record.key);
     if (record.values.size() == 1) {
-        setBytesField(object, u"value"_s, record.values.first());
+        setValueFields(object, record, 0);
     } else {
         QJsonArray values;
-        for (const QByteArray& value : record.values) {
+        for (qsizetype value = 0; value < record.values.size(); ++value) {
             QJsonObject sibling;
-            setBytesField(sibling, u"value"_s, value);
+            setValueFields(sibling, record, value);
             values.append(sibling);
         }
         object.insert(u"values"_s, values);
@@ -47,6 +63,15 @@ QByteArray jsonLine(const Record& record)
 }
 
 } // namespace
+
+void Record::append(const QByteArray& value, std::chrono::seconds ttl)
+{
+    values.append(value);
+    if (ttl.count() == 0 && ttls.isEmpty())
+        return;
+    ttls.resize(values.size(), std::chrono::seconds(0));
+    ttls.last() = ttl;
+}
 
 std::optional<RecordFormat> recordFormatNamed(const QString& name)
 {
@@ -85,6 +110,9 @@ Result<QByteArray> formatRecord(RecordFormat format, const Record& record)
         return failure(ErrorCode::Malformed,
                        u"it has %1 siblings, but this format has one value per key; use jsonl"_s.arg(
                            record.values.size()));
+    if (!record.ttls.isEmpty())
+        return failure(ErrorCode::Malformed,
+                       u"it has a TTL, which this format cannot represent; use jsonl"_s);
     const QByteArray& value = record.values.first();
     if (format == RecordFormat::Csv)
         return csvField(record.key) + ',' + csvField(value) + '\n';
@@ -110,24 +138,32 @@ Result<Record> recordFromJson(const QByteArray& line)
     if (!key)
         return failure(ErrorCode::Malformed, u"\"key\" or \"key_base64\" must be a string"_s);
 
-    QList<QByteArray> values;
-    if (object.contains("values"_L1)) {
-        for (const QJsonValue& sibling : object.value("values"_L1).toArray()) {
-            const auto value = bytesField(sibling.toObject(), u"value"_s);
-            if (!value)
-                return failure(
-                    ErrorCode::Malformed,
-                    u"each of \"values\" must be {\"value\": string} or {\"value_base64\": string}"_s);
-            values.append(*value);
-        }
-        if (values.isEmpty())
-            return failure(ErrorCode::Malformed, u"\"values\" must be an array with at least one element"_s);
-    } else if (const auto value = bytesField(object, u"value"_s)) {
-        values.append(*value);
-    } else {
-        return failure(ErrorCode::Malformed, u"\"value\" or \"value_base64\" must be a string"_s);
+    const bool hasSiblings = object.contains("values"_L1);
+    QList<QJsonObject> values;
+    for (const QJsonValue& each : object.value("values"_L1).toArray())
+        values.append(each.toObject());
+    if (!hasSiblings)
+        values.append(object);
+    if (values.isEmpty())
+        return failure(ErrorCode::Malformed, u"\"values\" must be an array with at least one element"_s);
+    if (hasSiblings && object.contains("ttl_s"_L1))
+        return failure(ErrorCode::Malformed, u"\"ttl_s\" belongs into the elements of \"values\""_s);
+    Record record{*key, {}, 0};
+    for (const QJsonObject& each : std::as_const(values)) {
+        const auto value = bytesField(each, u"value"_s);
+        if (!value)
+            return failure(
+                ErrorCode::Malformed,
+                hasSiblings
+                    ? u"each of \"values\" must be {\"value\": string} or {\"value_base64\": string}"_s
+                    : u"\"value\" or \"value_base64\" must be a string"_s);
+        const auto ttl = ttlFieldOf(each);
+        if (!ttl)
+            return failure(ErrorCode::Malformed,
+                           u"\"ttl_s\" must be a whole number from 1 to %1"_s.arg(maxTtl.count()));
+        record.append(*value, *ttl);
     }
-    return recordFrom(*key, values);
+    return Key::fromBytes(record.key).map([&record](const Key&) { return record; });
 }
 
 Result<Record> recordFrom(const QByteArray& key, const QList<QByteArray>& values)

@@ -3,14 +3,15 @@
 //
 //   jsonl  {"key": "k", "value": "v"}
 //          key_base64 and value_base64 for bytes that are not UTF-8; a key with siblings has
-//          "values": [{"value": ...}, ...] instead of "value"
+//          "values": [{"value": ...}, ...] instead of "value"; "ttl_s" beside a value: it expires that
+//          many seconds after it is imported
 //   csv    k,v
 //          RFC 4180: quoted if necessary, "" is a quote, quoted fields may contain line ends
 //   tsv    k<TAB>v
 //          no quoting, so neither may contain a tab or a line end, and a key must not begin with a byte order
 //          mark
 //
-// csv and tsv contain one value per key; all other bytes are allowed.
+// csv and tsv contain one value per key and no TTL; all other bytes are allowed.
 #pragma once
 
 #include "nodecore/base/result.h"
@@ -19,6 +20,7 @@
 #include <QList>
 #include <QString>
 
+#include <chrono>
 #include <optional>
 
 namespace ringmaster {
@@ -33,8 +35,12 @@ std::optional<RecordFormat> recordFormatOfLine(const QByteArray& firstLine);
 
 struct Record {
     QByteArray key;
-    QList<QByteArray> values; // one value, or the siblings
-    qint64 line = 0;          // number of its first line, from 1
+    QList<QByteArray> values;              // one value, or the siblings
+    qint64 line = 0;                       // number of its first line, from 1
+    QList<std::chrono::seconds> ttls = {}; // of each value, 0 for none; empty if no value has one
+
+    std::chrono::seconds ttlOf(qsizetype value) const { return ttls.value(value, std::chrono::seconds(0)); }
+    void append(const QByteArray& value, std::chrono::seconds ttl);
 
     friend bool operator==(const Record&, const Record&) = default;
 };

@@ -150,22 +150,25 @@ void Importer::readThenWrite(const JobPtr& job)
 // The first attempt needs the idempotency id, too: a retry can then complete it, or get its answer.
 void Importer::writeNext(const JobPtr& job)
 {
-    m_keys.put(*Key::fromBytes(job->record.key), job->nextValue(),
-               job->next == 0 ? *job->context : QByteArray(), job->nextId(),
-               [this, job](const ClientResult<ClientValue>& written) { writeEnded(job, written); });
+    m_keys.put(
+        *Key::fromBytes(job->record.key), job->nextValue(), job->next == 0 ? *job->context : QByteArray(),
+        job->nextId(), [this, job](const ClientResult<ClientValue>& written) { writeEnded(job, written); },
+        job->nextTtl());
 }
 
 // The coordinator may have forgotten the id, and another client may have read and deleted the value. "If
 // absent" would not notice that, but the tombstone is a change of the key.
 void Importer::rewriteFirst(const JobPtr& job)
 {
-    m_keys.putIfUnchanged(*Key::fromBytes(job->record.key), job->nextValue(), *job->context, job->nextId(),
-                          [this, job](const ClientResult<ClientValue>& written) {
-                              if (!written && written.error().word == ErrorWord::PreconditionFailed)
-                                  lookForNext(job);
-                              else
-                                  writeEnded(job, written);
-                          });
+    m_keys.putIfUnchanged(
+        *Key::fromBytes(job->record.key), job->nextValue(), *job->context, job->nextId(),
+        [this, job](const ClientResult<ClientValue>& written) {
+            if (!written && written.error().word == ErrorWord::PreconditionFailed)
+                lookForNext(job);
+            else
+                writeEnded(job, written);
+        },
+        job->nextTtl());
 }
 
 // Reads the key to find out what became of a write without an answer. A further value of a record cannot be

@@ -70,6 +70,7 @@ private:
 
         // The record lists its latest value first, so the values are written in reverse order.
         const QByteArray& nextValue() const { return record.values.at(record.values.size() - 1 - next); }
+        std::chrono::seconds nextTtl() const { return record.ttlOf(record.values.size() - 1 - next); }
         QByteArray nextId() const { return name + '-' + QByteArray::number(next); }
     };
     using JobPtr = std::shared_ptr<Job>;

@@ -12,7 +12,7 @@ Record recordOf(const QByteArray& key, const ClientValue& value)
     Record record{key, {}, 0};
     for (const ClientSibling& sibling : value.siblings) {
         if (!sibling.deleted)
-            record.values.append(sibling.value);
+            record.append(sibling.value, sibling.ttl);
     }
     return record;
 }

@@ -2,8 +2,8 @@
 // Three real nodes are upgraded, taken back, finalized and restarted under load. The tests build on each
 // other.
 //
-// The "older" node is this build with --offer-protocol: it offers only the previous peer protocol and records
-// no version in use. It is no older build.
+// The "older" node is this build with --offer-protocol: it offers only the previous peer protocol. It is no
+// older build.
 #include "nodecore/client/snapshot_builder.h"
 #include "nodecore/rolling/surveyor.h"
 #include "nodecore/wire/hello.h"
@@ -148,6 +148,8 @@ void RollingUpgradeTest::upgradedNodesKeepSpeakingTheOlderProtocol()
     QVERIFY(succeeds(u"cluster restart --rolling --yes"_s));
     QCOMPARE(versionsSpoken(), QList<int>(9, older));
     QVERIFY(ask(u"status"_s).output.contains("All members are upgraded."));
+    if (older < firstVersionWithTtl)
+        QVERIFY(ask(u"put session 1 --ttl 1h"_s).errors.contains("finalize the upgrade"));
 }
 
 void RollingUpgradeTest::aNodeGoesBackBeforeFinalizing()
@@ -168,6 +170,7 @@ void RollingUpgradeTest::finalizingChangesAllLinks()
     QTRY_COMPARE_WITH_TIMEOUT(versionsSpoken(), QList<int>(9, newer), patienceMs);
     QCOMPARE(m_load->retries, retries);
     QVERIFY(ask(u"cluster finalize"_s).output.contains("already uses"));
+    QVERIFY(succeeds(u"put session 1 --ttl 1h"_s));
 }
 
 void RollingUpgradeTest::aRollingRestartKeepsTheFinalizedProtocol()

@@ -7,6 +7,7 @@
 #include "app/ringctl/parts/output.h"
 #include "app/ringctl/ring/ring_change.h"
 #include "nodecore/client/client_json.h"
+#include "nodecore/client/expiry/client_ttl.h"
 #include "nodecore/client/undo/undo.h"
 #include "nodecore/records/write_name.h"
 
@@ -66,6 +67,8 @@ void printUndo(const Key& key, const KeyPast& past, const ClientVersion& earlier
     print(u"\nIt writes the value of %1 again (%2, %3):\n%4"_s.arg(timeText(earlier.writtenMs), earlier.dot,
                                                                    counted(earlier.value.size(), u"byte"_s),
                                                                    preview(earlier.value, undoPreviewBytes)));
+    if (earlier.ttl.count() > 0)
+        print(u"The value gets its TTL of %1 again."_s.arg(ttlText(earlier.ttl)));
 }
 
 QJsonObject undoJson(const Key& key, const KeyPast& past, const ClientVersion& earlier)

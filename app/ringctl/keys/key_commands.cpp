@@ -7,6 +7,7 @@
 #include "app/ringctl/parts/key_call.h"
 #include "app/ringctl/parts/output.h"
 #include "nodecore/client/client_json.h"
+#include "nodecore/client/expiry/client_ttl.h"
 
 #include <unistd.h>
 
@@ -70,6 +71,8 @@ ExitCode printValue(const Invocation& in, const ClientValue& value)
                   .arg(bytes.size()));
     else
         print(shown(bytes));
+    if (const auto ttl = value.siblings.first().ttl; ttl.count() > 0 && !in.isSet(u"raw"_s))
+        note(u"(expires in %1)"_s.arg(ttlText(ttl)));
     return ExitCode::Ok;
 }
 
@@ -177,6 +180,12 @@ ExitCode put(const Invocation& in)
                     in.json);
     ClientOptions options = call->options;
     options.ifAbsent = in.isSet(u"if-absent"_s);
+    if (in.isSet(u"ttl"_s)) {
+        const auto ttl = parseTtl(in.value(u"ttl"_s));
+        if (!ttl)
+            return fail(ExitCode::Usage, u"usage"_s, u"--ttl: "_s + ttl.error().message, in.json);
+        options.ttl = *ttl;
+    }
     NodeClient client(in.nodes);
     const auto ringContext = contextFor(in, client, *call, in.isSet(u"replace"_s));
     if (!ringContext)
@@ -184,7 +193,9 @@ ExitCode put(const Invocation& in)
     const auto written = await<ClientValue>([&](QObject* context, auto done) {
         client.put(call->key, *value, *ringContext, options, context, done);
     });
-    return written ? reportWrite(in, call->key, *written, u"wrote %1"_s) : failWithTrace(in, written.error());
+    const QString what =
+        options.ttl.count() > 0 ? u"wrote %1, which expires in "_s + ttlText(options.ttl) : u"wrote %1"_s;
+    return written ? reportWrite(in, call->key, *written, what) : failWithTrace(in, written.error());
 }
 
 ExitCode remove(const Invocation& in)
@@ -282,6 +293,7 @@ QList<Command> keyCommands()
           contextOption(),
           replace,
           {u"if-absent"_s, u"Write only if the key has no value. Exit code 6 if it has one."_s},
+          {u"ttl"_s, u"Let the value expire after this time, such as 90s, 10m, 2h or 7d."_s, u"TIME"_s},
           timeoutOption(),
           keyBase64Option(),
           traceOption()},

@@ -6,6 +6,7 @@
 #include "app/ringctl/parts/key_call.h"
 #include "app/ringctl/parts/output.h"
 #include "nodecore/client/client_json.h"
+#include "nodecore/client/expiry/client_ttl.h"
 
 #include <QJsonArray>
 
@@ -25,6 +26,7 @@ namespace {
 struct Decision {
     std::optional<QByteArray> value;
     QString what;
+    std::optional<std::chrono::seconds> ttl = {}; // of a sibling that was taken; nothing: see ttlOfMerge()
 };
 
 tl::unexpected<Error> noSuchSibling(const QString& given, qsizetype count)
@@ -42,7 +44,7 @@ Result<Decision> take(const QString& which, const QList<ClientSibling>& siblings
         if (which != QString::number(i + 1) && which != sibling.dot)
             continue;
         const QString what = u"took sibling %1 (%2)"_s.arg(i + 1).arg(sibling.dot);
-        return sibling.deleted ? Decision{std::nullopt, what} : Decision{sibling.value, what};
+        return sibling.deleted ? Decision{std::nullopt, what} : Decision{sibling.value, what, sibling.ttl};
     }
     return noSuchSibling(which, siblings.size());
 }
@@ -125,6 +127,8 @@ ExitCode carryOut(const Invocation& in, NodeClient& client, const KeyCall& call,
     // The output does not show the siblings after the write, so its context must not cover them.
     ClientOptions options = call.options;
     options.returnSiblings = false;
+    if (decision.value)
+        options.ttl = decision.ttl.value_or(ttlOfMerge(seen.siblings));
     const auto written = await<ClientValue>([&](QObject* context, auto done) {
         if (decision.value)
             client.put(call.key, *decision.value, seen.context, options, context, done);
@@ -142,6 +146,12 @@ ExitCode carryOut(const Invocation& in, NodeClient& client, const KeyCall& call,
         dots.append(sibling.dot);
     print(u"%1: %2 (%3)"_s.arg(shown(call.key.bytes()), decision.what, quorumText(written->quorum)));
     print(u"replaced: %1"_s.arg(dots.join(u", "_s)));
+    if (options.ttl.count() > 0)
+        print(u"The value expires in %1."_s.arg(ttlText(options.ttl)));
+    else if (decision.value && std::ranges::any_of(seen.siblings, [](const ClientSibling& each) {
+                 return each.ttl.count() > 0;
+             }))
+        print(u"The value does not expire."_s);
     if (seen.siblingsLeft > 0)
         print(siblingsLeftText(seen.siblingsLeft));
     else if (written->siblingCount > 1)
@@ -212,7 +222,7 @@ QList<Command> resolveCommands()
          u"Show the siblings of a key and replace them by one value."_s,
          u"Replaces exactly the siblings that it shows; a concurrent write becomes a sibling again. Without "
          "an option it asks on the terminal. The column SEEN is the version vector of a sibling. Exit code 6 "
-         "if the key keeps its siblings."_s,
+         "if the key keeps its siblings.\nA sibling that is taken keeps the rest of its TTL. A merged value gets the longest TTL of the siblings, and none if one of them has none."_s,
          {{u"take"_s,
            u"Keep the sibling with this number or dot. Use the dot in scripts: numbers can change."_s,
            u"N|DOT"_s},

@@ -4,6 +4,7 @@
 #include "app/cli/file_bytes.h"
 #include "app/ringctl/parts/await.h"
 #include "app/ringctl/parts/output.h"
+#include "nodecore/client/expiry/client_ttl.h"
 
 #include <QDateTime>
 #include <QFile>
@@ -109,6 +110,8 @@ QString timeText(qint64 ms)
 
 QString siblingsText(const QList<ClientSibling>& siblings)
 {
+    const bool hasTtls =
+        std::ranges::any_of(siblings, [](const ClientSibling& each) { return each.ttl.count() > 0; });
     QList<QStringList> rows;
     for (const ClientSibling& sibling : siblings) {
         QStringList clock;
@@ -117,8 +120,13 @@ QString siblingsText(const QList<ClientSibling>& siblings)
         rows.append({QString::number(rows.size() + 1), sibling.dot, timeText(sibling.writtenMs),
                      clock.join(u' '), sibling.deleted ? u"-"_s : QString::number(sibling.value.size()),
                      sibling.deleted ? u"(deleted)"_s : preview(sibling.value, maxInTable)});
+        if (hasTtls)
+            rows.last().insert(5, sibling.ttl.count() > 0 ? ttlText(sibling.ttl) : u"-"_s);
     }
-    return table({{}, u"DOT"_s, u"WRITTEN"_s, u"SEEN"_s, u"BYTES"_s, u"VALUE"_s}, rows, {0, 4});
+    QStringList head{{}, u"DOT"_s, u"WRITTEN"_s, u"SEEN"_s, u"BYTES"_s, u"VALUE"_s};
+    if (hasTtls)
+        head.insert(5, u"EXPIRES IN"_s);
+    return table(head, rows, {0, 4});
 }
 
 QString siblingsLeftText(int left)

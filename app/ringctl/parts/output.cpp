@@ -220,6 +220,8 @@ QJsonObject siblingJson(const ClientSibling& sibling)
         object.insert(u"deleted"_s, true);
     else
         setBytesField(object, u"value"_s, sibling.value);
+    if (sibling.ttl.count() > 0)
+        object.insert(u"ttl_s"_s, static_cast<qint64>(sibling.ttl.count()));
     QJsonObject clock;
     for (const auto& [actor, counter] : sibling.clock)
         clock.insert(actor, static_cast<qint64>(counter));

@@ -21,6 +21,8 @@ QByteArray batchBody(const QList<ClientBatchEntry>& entries)
         json.bytesField(field::key, entry.key.bytes());
         if (entry.op == RequestTrace::Kind::Put)
             json.bytesField(field::value, entry.value);
+        if (entry.ttl.count() > 0)
+            json.integerField(field::ttlS, entry.ttl.count());
         if (entry.ifUnchanged)
             json.textField(field::ifMatch, QByteArrayView(entry.ringContext));
         else if (!entry.ringContext.isEmpty())

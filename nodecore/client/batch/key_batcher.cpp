@@ -60,19 +60,8 @@ void KeyBatcher::get(const Key& key, ClientCallback<ClientValue> done)
 }
 
 void KeyBatcher::put(const Key& key, const QByteArray& value, const QByteArray& ringContext,
-                     const QByteArray& idempotencyId, ClientCallback<ClientValue> done)
-{
-    add(m_writes,
-        {.op = RequestTrace::Kind::Put,
-         .key = key,
-         .value = value,
-         .ringContext = ringContext,
-         .idempotencyId = idempotencyId},
-        std::move(done));
-}
-
-void KeyBatcher::putIfUnchanged(const Key& key, const QByteArray& value, const QByteArray& ringContext,
-                                const QByteArray& idempotencyId, ClientCallback<ClientValue> done)
+                     const QByteArray& idempotencyId, ClientCallback<ClientValue> done,
+                     std::chrono::seconds ttl)
 {
     add(m_writes,
         {.op = RequestTrace::Kind::Put,
@@ -80,7 +69,22 @@ void KeyBatcher::putIfUnchanged(const Key& key, const QByteArray& value, const Q
          .value = value,
          .ringContext = ringContext,
          .idempotencyId = idempotencyId,
-         .ifUnchanged = true},
+         .ttl = ttl},
+        std::move(done));
+}
+
+void KeyBatcher::putIfUnchanged(const Key& key, const QByteArray& value, const QByteArray& ringContext,
+                                const QByteArray& idempotencyId, ClientCallback<ClientValue> done,
+                                std::chrono::seconds ttl)
+{
+    add(m_writes,
+        {.op = RequestTrace::Kind::Put,
+         .key = key,
+         .value = value,
+         .ringContext = ringContext,
+         .idempotencyId = idempotencyId,
+         .ifUnchanged = true,
+         .ttl = ttl},
         std::move(done));
 }
 
@@ -181,6 +185,7 @@ void KeyBatcher::sendSingly(const ClientBatchEntry& entry, Done done)
     ClientOptions options = m_writing;
     options.idempotencyId = entry.idempotencyId;
     options.ifUnchanged = entry.ifUnchanged;
+    options.ttl = entry.ttl;
     if (entry.op == RequestTrace::Kind::Delete)
         return nextNode().client->remove(entry.key, entry.ringContext, options, this, std::move(done));
     nextNode().client->put(entry.key, entry.value, entry.ringContext, options, this, std::move(done));

@@ -29,12 +29,14 @@ public:
 
     // REQUIRES: no other call for this key is under way. This holds for all four functions.
     void get(const Key& key, ClientCallback<ClientValue> done);
-    // idempotencyId: as in ClientOptions; may be empty.
+    // idempotencyId, ttl: as in ClientOptions; may be empty.
     void put(const Key& key, const QByteArray& value, const QByteArray& ringContext,
-             const QByteArray& idempotencyId, ClientCallback<ClientValue> done);
+             const QByteArray& idempotencyId, ClientCallback<ClientValue> done,
+             std::chrono::seconds ttl = {});
     // Like put(), with ClientOptions::ifUnchanged.
     void putIfUnchanged(const Key& key, const QByteArray& value, const QByteArray& ringContext,
-                        const QByteArray& idempotencyId, ClientCallback<ClientValue> done);
+                        const QByteArray& idempotencyId, ClientCallback<ClientValue> done,
+                        std::chrono::seconds ttl = {});
     void remove(const Key& key, const QByteArray& ringContext, const QByteArray& idempotencyId,
                 ClientCallback<ClientValue> done);
 
