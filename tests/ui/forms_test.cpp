@@ -38,6 +38,9 @@ private Q_SLOTS:
     void aClockOfNoAnswerIsSaidAtTheFieldAndNothingIsSent();
     void aQuorumAboveNIsSaidAtTheField();
     void aFailureIsSaidInWords();
+    void aLongFailureGetsTheWidthOfTheForm();
+    void aTtlIsSentOrRefusedAtTheField();
+    void aClockBringsTheRestOfItsRowsTtl();
     void aRequestUnderWayCanBeCancelled();
     void aWriteThatIsAskedForAgainAfterAFailureIsTheSameWrite();
     void aSecondClickDoesNotSendTwice();
@@ -336,6 +339,49 @@ void FormsTest::aFailureIsSaidInWords()
     QVERIFY(!find<RequestButton>("writeData")->isBusy());
 }
 
+void FormsTest::aLongFailureGetsTheWidthOfTheForm()
+{
+    type("writeKey", QStringLiteral("k"));
+    click("writeData");
+    ClientError error;
+    error.message = QStringLiteral("Nothing was written. ").repeated(20);
+    m_port->writes.last().answer(tl::make_unexpected(error));
+    const auto* outcome = m_dock->writeForm()->findChild<OutcomeView*>();
+    QTRY_VERIFY(outcome->width() > m_dock->writeForm()->width() * 9 / 10);
+    QTRY_VERIFY(outcome->height() >= outcome->heightForWidth(outcome->width()));
+
+    click("writeData");
+    m_port->writes.last().answer(valueWith({sibling("milk", 1, 4)}));
+    QTRY_VERIFY(outcome->isVisible() && outcome->width() < m_dock->writeForm()->width() / 2);
+    QVERIFY(find<SiblingList>("writeSiblings")->isVisible());
+}
+
+void FormsTest::aTtlIsSentOrRefusedAtTheField()
+{
+    type("writeKey", QStringLiteral("k"));
+    type("writeTtl", QStringLiteral("soon"));
+    click("writeData");
+    QVERIFY(m_port->orders.isEmpty());
+    QVERIFY(!errorAt("writeTtl").isEmpty());
+    type("writeTtl", QStringLiteral("2h"));
+    click("writeData");
+    QCOMPARE(m_port->orders.last().ttl.count(), 7200);
+}
+
+void FormsTest::aClockBringsTheRestOfItsRowsTtl()
+{
+    ClientSibling expiring = sibling("milk", 1, 4);
+    expiring.ttl = std::chrono::seconds(90);
+    type("readKey", QStringLiteral("k"));
+    click("getData");
+    m_port->reads.last().answer(valueWith({expiring}));
+    QCOMPARE(find<QLabel>("siblingTtl")->text(), QStringLiteral("1m 30s left"));
+    link("readSiblings", "useClock")->click();
+    QCOMPARE(find<QLineEdit>("writeTtl")->text(), QStringLiteral("1m 30s"));
+    type("writeKey", QStringLiteral("another"));
+    QVERIFY(find<QLineEdit>("writeTtl")->text().isEmpty());
+}
+
 void FormsTest::aRequestUnderWayCanBeCancelled()
 {
     type("writeKey", QStringLiteral("k"));
@@ -390,13 +436,13 @@ void FormsTest::fieldsComeInTheOrderOfTheOriginal()
 {
     find<QLineEdit>("writeKey")->setFocus();
     QStringList order;
-    for (int i = 0; i < 5; ++i) {
+    for (int i = 0; i < 6; ++i) {
         order.append(QApplication::focusWidget()->objectName());
         QTest::keyClick(QApplication::focusWidget(), Qt::Key_Tab);
     }
     QCOMPARE(order, QStringList({QStringLiteral("writeKey"), QStringLiteral("writeValue"),
                                  QStringLiteral("writeQuorum"), QStringLiteral("vectorClock"),
-                                 QStringLiteral("writeData")}));
+                                 QStringLiteral("writeTtl"), QStringLiteral("writeData")}));
 }
 
 QTEST_MAIN(FormsTest)

@@ -82,8 +82,10 @@ QList<RailsRow> railsRows(const QList<ClientSibling>& siblings, const QStringLis
     if (siblings.isEmpty())
         return {rowOf(ClientSibling{}, replicas, facts)};
     QList<RailsRow> rows;
-    for (const ClientSibling& sibling : siblings)
+    for (const ClientSibling& sibling : siblings) {
         rows.append(rowOf(sibling, replicas, facts));
+        rows.last().ttl = sibling.ttl;
+    }
     return rows;
 }
 

@@ -24,6 +24,7 @@ struct RailsRow {
     QString words;      // the clock as in the rest of the window: n1:1
     QString value;      // safe to display, and cut where it is long; empty for a delete
     bool isDeleted = false;
+    std::chrono::seconds ttl{0}; // time left when it was read; 0: the value does not expire
     friend bool operator==(const RailsRow&, const RailsRow&) = default;
 };
 

@@ -9,6 +9,7 @@
 #include <QGridLayout>
 #include <QKeyEvent>
 #include <QLineEdit>
+#include <QScrollArea>
 
 namespace ringmaster {
 
@@ -19,7 +20,13 @@ RequestForm::RequestForm(Kind kind, QWidget* parent)
     , m_key(addLine(tr("Key"), m_kind.name + QStringLiteral("Key"), true))
     , m_outcome(new OutcomeView(this))
     , m_siblings(new SiblingList(m_kind.separator, this))
+    , m_below(new QScrollArea(this))
 {
+    m_below->setObjectName(m_kind.name + QStringLiteral("Failure"));
+    m_below->setAccessibleName(tr("Why the request failed"));
+    m_below->setWidgetResizable(true);
+    m_below->setFrameShape(QFrame::NoFrame);
+    m_below->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     m_siblings->setObjectName(m_kind.name + QStringLiteral("Siblings"));
     m_siblings->setMinimumHeight(1); // the rows take no room before the first request
     connect(m_key, &QLineEdit::textChanged, this, &RequestForm::forgetOtherKey);
@@ -51,7 +58,8 @@ void RequestForm::addButton(RequestButton* button, const QString& siblings)
     layout->setColumnStretch(1, 5);
     layout->setColumnStretch(2, 3);
     layout->addWidget(m_button, 0, 2, Qt::AlignLeft | Qt::AlignTop);
-    layout->addWidget(m_outcome, 1, 2, m_grid->rows() - 1, 1, Qt::AlignTop);
+    placeOutcomeBeside();
+    layout->addWidget(m_below, m_grid->rows(), 0, 1, 3);
     layout->addWidget(m_siblings, m_grid->rows(), 0, 1, 3);
     // If the result is higher than the fields, the additional space goes below the last field, not between
     // them.
@@ -59,6 +67,26 @@ void RequestForm::addButton(RequestButton* button, const QString& siblings)
     layout->setRowStretch(m_grid->rows(), 1000);
     connect(m_button, &RequestButton::asked, this, &RequestForm::submit);
     connect(m_button, &RequestButton::cancelAsked, this, &RequestForm::cancel);
+}
+
+void RequestForm::placeOutcomeBeside()
+{
+    if (layout()->indexOf(m_outcome) >= 0)
+        return;
+    m_below->takeWidget();
+    m_below->hide();
+    m_siblings->show();
+    static_cast<QGridLayout*>(layout())->addWidget(m_outcome, 1, 2, m_grid->rows() - 1, 1, Qt::AlignTop);
+    m_outcome->show();
+}
+
+// The column beside the fields is too narrow for the reason of a failure, and a failure has no rows.
+void RequestForm::placeOutcomeBelow()
+{
+    layout()->removeWidget(m_outcome);
+    m_below->setWidget(m_outcome);
+    m_siblings->hide();
+    m_below->show();
 }
 
 void RequestForm::setFacts(const ClusterFacts& facts)
@@ -114,6 +142,7 @@ void RequestForm::submit()
         (key ? m_quorum : m_key)->setFocus();
     const Send send = key && quorum ? prepare(*key, *quorum) : Send();
     m_outcome->clear(); // the result of the previous request
+    placeOutcomeBeside();
     if (!send)
         return;
     m_siblings->clear();
@@ -135,8 +164,10 @@ void RequestForm::showAnswer(const Key& key, const ClientResult<ClientValue>& re
 {
     finish(m_call);
     m_button->setBusy(false);
-    if (!result)
+    if (!result) {
+        placeOutcomeBelow();
         return m_outcome->showFailed(result.error(), m_shownKey);
+    }
     m_outcome->showDone(m_kind.letter, *result, m_shownKey);
     m_siblings->setRows(railsRows(result->siblings, replicaActors(m_facts, key), m_facts));
     take(key, *result);

@@ -15,6 +15,7 @@
 #include <QWidget>
 
 class QLineEdit;
+class QScrollArea;
 
 namespace ringmaster {
 
@@ -77,6 +78,8 @@ protected:
 private:
     void cancel();
     void forgetOtherKey();
+    void placeOutcomeBeside();
+    void placeOutcomeBelow();
     void showAnswer(const Key& key, const ClientResult<ClientValue>& result);
 
     Kind m_kind;
@@ -89,6 +92,7 @@ private:
     RequestButton* m_button = nullptr;
     OutcomeView* m_outcome;
     SiblingList* m_siblings;
+    QScrollArea* m_below; // holds m_outcome in the place of the rows after a failure
 };
 
 } // namespace ringmaster

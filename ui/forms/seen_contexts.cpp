@@ -1,14 +1,16 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/forms/seen_contexts.h"
 
+#include "nodecore/client/expiry/client_ttl.h"
+
 namespace ringmaster {
 
 namespace {
 
-VersionVector clockOf(const ClientSibling& sibling)
+VersionVector clockOf(const QList<QPair<QString, quint64>>& entries)
 {
     VersionVector clock;
-    for (const auto& [actor, count] : sibling.clock)
+    for (const auto& [actor, count] : entries)
         clock.raise(ActorId{actor.toULongLong(nullptr, 16)}, count);
     return clock;
 }
@@ -28,31 +30,43 @@ void SeenContexts::remember(const Key& key, const ClientValue& answer)
     Answer seen{key, {}};
     VersionVector all;
     for (const ClientSibling& sibling : answer.siblings) {
-        const VersionVector clock = clockOf(sibling);
+        const VersionVector clock = clockOf(sibling.clock);
         all.merge(clock);
         if (!sibling.context.isEmpty())
-            seen.contexts.push_back({clock, sibling.context});
+            seen.contexts.push_back({clock, sibling.context, sibling.ttl});
     }
     // First, because the whole answer's context is preferable for a single sibling, or for several with the
     // same clock.
     if (!answer.siblings.isEmpty())
-        seen.contexts.insert(seen.contexts.begin(), {all, answer.context});
+        seen.contexts.insert(seen.contexts.begin(), {all, answer.context, ttlOfMerge(answer.siblings)});
     m_answers.push_front(std::move(seen));
     if (m_answers.size() > maxAnswers)
         m_answers.pop_back();
 }
 
-std::optional<QByteArray> SeenContexts::find(const Key& key, const VersionVector& clock) const
+const SeenContexts::Named* SeenContexts::entryFor(const Key& key, const VersionVector& clock) const
 {
     for (const Answer& answer : m_answers) {
         if (answer.key != key)
             continue;
-        for (const Named& named : answer.contexts) {
-            if (named.clock == clock)
-                return named.token;
+        for (const Named& each : answer.contexts) {
+            if (each.clock == clock)
+                return &each;
         }
     }
-    return std::nullopt;
+    return nullptr;
+}
+
+std::optional<QByteArray> SeenContexts::find(const Key& key, const VersionVector& clock) const
+{
+    const Named* found = entryFor(key, clock);
+    return found ? std::optional(found->token) : std::nullopt;
+}
+
+std::chrono::seconds SeenContexts::ttlOf(const Key& key, const QList<QPair<QString, quint64>>& clock) const
+{
+    const Named* found = entryFor(key, clockOf(clock));
+    return found ? found->ttl : std::chrono::seconds(0);
 }
 
 std::optional<QByteArray> SeenContexts::find(const Key& key, const QString& words,

@@ -23,16 +23,21 @@ public:
     // The same for a clock in the words of the window, "n1:4 n2:2". Returns nothing if several clocks of the
     // key have these words.
     std::optional<QByteArray> find(const Key& key, const QString& words, const ClusterFacts& facts) const;
+    // Returns the TTL that the versions of such a clock had left (see ttlOfMerge); 0 if no answer had it.
+    std::chrono::seconds ttlOf(const Key& key, const QList<QPair<QString, quint64>>& clock) const;
 
 private:
     struct Named {
         VersionVector clock; // without times
         QByteArray token;
+        std::chrono::seconds ttl{0};
     };
     struct Answer {
         Key key;
         std::vector<Named> contexts;
     };
+    const Named* entryFor(const Key& key, const VersionVector& clock) const;
+
     std::deque<Answer> m_answers; // newest first
 };
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/forms/sibling_list.h"
 
+#include "nodecore/client/expiry/client_ttl.h"
 #include "ui/session/words.h"
 #include "ui/theme/elided_label.h"
 #include "ui/theme/style_sheet.h"
@@ -133,6 +134,13 @@ void SiblingList::addWords(QWidget* frame, const RailsRow& row) const
     auto* value = new ElidedLabel(QStringLiteral("mono"), frame);
     value->setWhole(row.value, Qt::ElideRight);
     layout->addWidget(value, 1);
+    if (row.ttl.count() == 0)
+        return;
+    auto* ttl = makeLabel(tr("%1 left").arg(ttlText(row.ttl)), QStringLiteral("secondary"), frame);
+    ttl->setObjectName(QStringLiteral("siblingTtl"));
+    ttl->setToolTip(plainToolTip(tr("The time until the value expires, when it was read.")));
+    layout->addSpacing(8);
+    layout->addWidget(ttl);
 }
 
 void SiblingList::addOriginal(QWidget* frame, const RailsRow& row) const

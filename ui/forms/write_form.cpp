@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/forms/write_form.h"
 
+#include "nodecore/client/expiry/client_ttl.h"
 #include "ui/forms/clock_parser.h"
 #include "ui/forms/form_checks.h"
 #include "ui/forms/outcome_view.h"
@@ -33,6 +34,8 @@ WriteForm::WriteForm(KeyValuePort& port, const Theme& theme, QWidget* parent)
     m_clock = addLine(tr("Vector clock"), QStringLiteral("vectorClock"), true);
     m_clock->setMaxLength(maxClockText);
     m_clock->setPlaceholderText(tr("from a read, or none"));
+    m_ttl = addLine(tr("Expires after"), QStringLiteral("writeTtl"), false);
+    m_ttl->setPlaceholderText(tr("never, or 90s, 2h, 7d"));
     auto* button = new RequestButton(tr("Write data"), QStringLiteral("good"), theme, this);
     button->setObjectName(QStringLiteral("writeData"));
     addButton(button, tr("Siblings after the write"));
@@ -91,6 +94,8 @@ void WriteForm::dropClockOfOtherKey()
     m_clock->clear();
     grid().setError(m_clock, {});
     m_clockOf.clear();
+    if (!m_ttl->isModified()) // it came with the clock
+        m_ttl->clear();
 }
 
 // If another key is selected, the value that was written last must not be one click away from that key.
@@ -102,6 +107,7 @@ void WriteForm::dropWrittenValue()
         return;
     if (m_value->bytes() == m_written->value)
         m_value->clear();
+    m_ttl->clear();
     m_written.reset();
 }
 
@@ -120,6 +126,9 @@ void WriteForm::useClock(const QString& key, const SiblingClock& clock)
     m_clockOf = key;
     m_clock->setCursorPosition(0);
     grid().setError(m_clock, {});
+    const Result<Key> checked = checkKey(key);
+    if (!m_ttl->isModified() || m_ttl->text().isEmpty())
+        m_ttl->setText(checked ? ttlText(m_seen.ttlOf(*checked, clock)) : QString());
     m_value->setFocus();
     m_value->selectAll();
 }
@@ -133,6 +142,15 @@ RequestForm::Send WriteForm::prepare(const Key& key, std::optional<int> quorum)
         return {};
     }
     WriteOrder order{key, m_value->bytes(), *context, quorum};
+    if (const QString text = m_ttl->text().trimmed(); !text.isEmpty() && text != tr("never")) {
+        const Result<std::chrono::seconds> ttl = parseTtl(text);
+        if (!ttl) {
+            grid().setError(m_ttl, tr("A time such as 90s, 10m, 2h or 7d, or empty."));
+            m_ttl->setFocus();
+            return {};
+        }
+        order.ttl = *ttl;
+    }
     setIdempotencyId(order);
     return [this, order](ClientCallback<ClientValue> done) { return m_port.write(order, std::move(done)); };
 }
@@ -152,6 +170,7 @@ void WriteForm::setIdempotencyId(WriteOrder& order)
 void WriteForm::take(const Key& key, const ClientValue& value)
 {
     m_written = std::exchange(m_unanswered, std::nullopt);
+    m_ttl->setModified(false); // what was typed belonged to this write
     remember(key, value);
     if (shownKey() != keyField()->text())
         return;

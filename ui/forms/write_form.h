@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The left panel of the original web GUI: key, value, optional write quorum and vector clock, "Write data",
-// and a row for each sibling that the key has after the write.
+// The left panel of the original web GUI: key, value, optional write quorum, vector clock and TTL, "Write
+// data", and a row for each sibling that the key has after the write.
 //
 // A clock that was copied from a row belongs to that row's key, and is removed when the key field changes.
+// Copying it also fills in the rest of the row's TTL, so that an edit keeps the TTL.
 #pragma once
 
 #include "ui/forms/request_form.h"
@@ -47,6 +48,7 @@ private:
     std::optional<WriteOrder> m_written;    // the last one that was answered
     ValueEdit* m_value;
     QLineEdit* m_clock;
+    QLineEdit* m_ttl;
 };
 
 } // namespace ringmaster

@@ -97,6 +97,7 @@ VersionCard cardOf(const ClientSibling& sibling, const ClusterFacts& facts)
     card.bytesOfValue = sibling.value;
     card.writtenMs = sibling.writtenMs;
     card.deleted = sibling.deleted;
+    card.ttl = sibling.ttl;
     card.utf8 = isUtf8(sibling.value);
     const bool cut = sibling.value.size() > mostInCard;
     if (card.utf8)

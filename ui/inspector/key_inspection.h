@@ -42,6 +42,7 @@ struct VersionCard {
     qint64 writtenMs = 0;
     bool deleted = false;
     bool utf8 = true;
+    std::chrono::seconds ttl{0}; // time left when it was read; 0: the value does not expire
     friend bool operator==(const VersionCard&, const VersionCard&) = default;
 };
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/inspector/key_pane.h"
 
+#include "nodecore/client/expiry/client_ttl.h"
 #include "ui/inspector/placement_table.h"
 #include "ui/inspector/scroll_body.h"
 #include "ui/session/words.h"
@@ -59,6 +60,8 @@ QString cardFacts(const VersionCard& card)
         facts.append(KeyPane::tr("written %1")
                          .arg(QDateTime::fromMSecsSinceEpoch(card.writtenMs)
                                   .toString(QStringLiteral("yyyy-MM-dd HH:mm:ss"))));
+    if (card.ttl.count() > 0)
+        facts.append(KeyPane::tr("expires in %1").arg(ttlText(card.ttl)));
     return facts.join(QStringLiteral(" · "));
 }
 

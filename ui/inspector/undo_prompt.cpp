@@ -2,6 +2,7 @@
 #include "ui/inspector/undo_prompt.h"
 
 #include "nodecore/base/utf8.h"
+#include "nodecore/client/expiry/client_ttl.h"
 #include "nodecore/records/write_name.h"
 #include "ui/confirm/danger_prompt.h"
 #include "ui/session/words.h"
@@ -233,6 +234,9 @@ void UndoPrompt::showChoice()
 {
     const std::optional<ClientVersion> earlier = chosenVersion();
     m_written->setPlainText(earlier ? undoValueText(earlier->value) : QString());
+    m_write->setText(earlier && earlier->ttl.count() > 0
+                         ? tr("Write the earlier value, for %1").arg(ttlText(earlier->ttl))
+                         : tr("Write the earlier value"));
     m_write->setEnabled(earlier && m_past->present.siblingsLeft == 0);
 }
 

@@ -9,6 +9,7 @@ PendingCall NodeClientPort::write(const WriteOrder& order, ClientCallback<Client
     ClientOptions options;
     options.quorum = order.quorum;
     options.idempotencyId = order.idempotencyId;
+    options.ttl = order.ttl;
     m_client.put(order.key, order.value, order.context, options, call.get(), std::move(done));
     return call;
 }

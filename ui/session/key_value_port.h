@@ -19,6 +19,7 @@ struct WriteOrder {
     QByteArray context; // empty: a concurrent write
     std::optional<int> quorum;
     QByteArray idempotencyId = {}; // identifies this write; a retry uses the same id
+    std::chrono::seconds ttl{0};   // 0: the value does not expire
     friend bool operator==(const WriteOrder&, const WriteOrder&) = default;
 };
 

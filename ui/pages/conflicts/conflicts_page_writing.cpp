@@ -12,6 +12,7 @@ void ConflictsPage::write()
         return;
     WriteOrder order{
         *m_key, m_merge->value(), m_value->context, {}, m_order ? m_order->idempotencyId : QByteArray()};
+    order.ttl = m_merge->ttl();
     if (m_order != order)
         order.idempotencyId = newWriteName();
     m_order = order;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/pages/conflicts/merge_card.h"
 
+#include "nodecore/client/expiry/client_ttl.h"
 #include "ui/theme/style_sheet.h"
 
 #include <QButtonGroup>
@@ -29,6 +30,7 @@ MergeCard::MergeCard(QWidget* parent)
     , m_buttons(new QHBoxLayout)
     , m_note(makeLabel({}, QStringLiteral("secondary"), this))
     , m_validity(makeLabel({}, QStringLiteral("secondary"), this))
+    , m_expiry(makeLabel({}, QStringLiteral("secondary"), this))
     , m_foot(makeLabel({}, QStringLiteral("secondary"), this))
     , m_write(new QPushButton(tr("Write the merge"), this))
 {
@@ -52,6 +54,8 @@ void MergeCard::build()
     m_write->setProperty("kind", QStringLiteral("primary"));
     m_note->setWordWrap(true);
     m_note->setObjectName(QStringLiteral("mergeNote"));
+    m_expiry->setObjectName(QStringLiteral("mergeExpiry"));
+    m_expiry->hide();
     m_foot->setWordWrap(true);
     m_foot->setObjectName(QStringLiteral("mergeFoot"));
     auto* head = new QHBoxLayout;
@@ -61,6 +65,7 @@ void MergeCard::build()
     head->addWidget(m_validity);
     auto* foot = new QHBoxLayout;
     foot->addWidget(m_foot, 1);
+    foot->addWidget(m_expiry);
     foot->addWidget(m_write);
     auto* layout = new QVBoxLayout(this);
     layout->setContentsMargins(12, 10, 12, 10);
@@ -111,6 +116,19 @@ int MergeCard::choice() const
 bool MergeCard::deletesKey() const
 {
     return choice() > unionChoice && m_siblings.at(choice() - 1).deleted;
+}
+
+std::chrono::seconds MergeCard::ttl() const
+{
+    return choice() > unionChoice ? m_siblings.at(choice() - 1).ttl : ttlOfMerge(m_siblings);
+}
+
+void MergeCard::showExpiry()
+{
+    const bool hasTtls =
+        std::ranges::any_of(m_siblings, [](const ClientSibling& each) { return each.ttl.count() > 0; });
+    m_expiry->setVisible(hasTtls && !deletesKey());
+    m_expiry->setText(ttl().count() > 0 ? tr("expires in %1").arg(ttlText(ttl())) : tr("does not expire"));
 }
 
 void MergeCard::offerChoices()
@@ -213,6 +231,7 @@ void MergeCard::showDraft()
 
 void MergeCard::showWriteButton()
 {
+    showExpiry();
     m_write->setEnabled(!m_isBusy && choice() != noChoice);
     m_write->setText(m_isBusy ? tr("Writing…") : deletesKey() ? tr("Delete the key") : tr("Write the merge"));
 }

@@ -33,6 +33,8 @@ public:
     bool deletesKey() const;
     // What the button writes otherwise.
     QByteArray value() const;
+    // The TTL of that value: the rest of the chosen sibling's, or ttlOfMerge(). The card says so.
+    std::chrono::seconds ttl() const;
 
 Q_SIGNALS:
     void writeAsked();
@@ -47,6 +49,7 @@ private:
     QString siblingNote() const;
     void showDraft();
     void showWriteButton();
+    void showExpiry();
     void judge();
 
     QList<ClientSibling> m_siblings;
@@ -61,6 +64,7 @@ private:
     QHBoxLayout* m_buttons;
     QLabel* m_note;
     QLabel* m_validity;
+    QLabel* m_expiry;
     QLabel* m_foot;
     QPushButton* m_write;
 };
