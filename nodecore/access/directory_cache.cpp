@@ -45,7 +45,7 @@ std::function<void(RequestResult<Response>)> afterEngine(QObject* owner, Then th
 
 const Key& userDirectoryKey()
 {
-    static const Key key = *Key::fromBytes(reservedKeyPrefix.toByteArray() + "users");
+    static const Key key = *Key::fromBytes(usersKeyBytes.toByteArray());
     return key;
 }
 

@@ -10,6 +10,9 @@ namespace ringmaster {
 // No text begins like this, because 0xFF does not occur in UTF-8.
 inline constexpr QByteArrayView reservedKeyPrefix = "\xFF"
                                                     "ringmaster/";
+// The only reserved key so far. Its value has all users and tokens, and is never deleted.
+inline constexpr QByteArrayView usersKeyBytes = "\xFF"
+                                                "ringmaster/users";
 
 inline bool isReservedKey(QByteArrayView key)
 {

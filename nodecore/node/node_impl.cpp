@@ -207,7 +207,7 @@ Membership::Events Node::Impl::membershipEvents()
         m_expirer.linkLost(node);
     };
     events.ownVitals = [this] {
-        return PeerVitals{m_ports.store.totals().live, m_meter.perSecond(m_ports.clock.now()),
+        return PeerVitals{totalsOfClients().live, m_meter.perSecond(m_ports.clock.now()),
                           m_ports.store.health().state == StoreHealth::State::Ok};
     };
     events.holdsNothing = [this] { return m_ports.store.totals().objects == 0 && m_hints.isEmptyForGood(); };

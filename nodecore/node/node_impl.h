@@ -65,6 +65,8 @@ public:
     bool isUnfilled(NodeId node) const override;
     std::optional<Error> whyNotToAcknowledge() const override { return m_membership.whyNotToAcknowledge(); }
 
+    // The store's totals, with counts that leave out the users' record.
+    SlotSummary totalsOfClients() const;
     IntegrityView integrityView() const;
     std::vector<LinkView> linksView() const;
     bool dispatch(NodeId from, wire::Message message);

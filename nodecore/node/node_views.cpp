@@ -11,6 +11,16 @@
 
 namespace ringmaster {
 
+SlotSummary Node::Impl::totalsOfClients() const
+{
+    SlotSummary totals = m_ports.store.totals();
+    if (slotOfHeldUsers(m_ports.store, m_replica)) {
+        --totals.objects;
+        --totals.live;
+    }
+    return totals;
+}
+
 IntegrityView Node::Impl::integrityView() const
 {
     constexpr size_t mostNamed = 10;
@@ -130,7 +140,7 @@ StatsView Node::stats() const
     const MonoTime now = m_impl->m_ports.clock.now();
     StatsView view = m_impl->m_meter.view(now);
     view.uptime = now - m_impl->m_began;
-    view.totals = m_impl->m_ports.store.totals();
+    view.totals = m_impl->totalsOfClients();
     view.storage = m_impl->m_ports.store.health();
     view.connectedPeers = m_impl->m_membership.linkCount();
     view.hints = m_impl->m_hints.total().hints;
@@ -211,8 +221,10 @@ Result<KeyHistory> Node::history(const Key& key) const
 std::vector<quint64> Node::density(int parts) const
 {
     std::vector<quint64> keys(static_cast<size_t>(parts));
+    const std::optional<Slot> ofUsers = slotOfHeldUsers(m_impl->m_ports.store, m_impl->m_replica);
     m_impl->m_ports.store.forEachSlot([&](Slot slot, const SlotSummary& summary) {
-        keys[static_cast<size_t>(slot.value) * keys.size() / slotCount] += summary.live;
+        keys[static_cast<size_t>(slot.value) * keys.size() / slotCount] +=
+            summary.live - (slot == ofUsers ? 1 : 0);
     });
     return keys;
 }

@@ -23,6 +23,16 @@ size_t siblingsShown(const ObjectRecord& record, WallTime now)
 
 } // namespace
 
+std::optional<Slot> slotOfHeldUsers(Store& store, const Replica& replica)
+{
+    static const Key key = *Key::fromBytes(usersKeyBytes.toByteArray());
+    const Slot slot = replica.slot(key);
+    if (store.slotSummary(slot).live == 0)
+        return std::nullopt;
+    const Result<std::optional<QByteArray>> held = store.durableObject(slot, key);
+    return held && *held ? std::optional(slot) : std::nullopt;
+}
+
 Result<SiblingSet> shownCopy(Replica& replica, const Key& key)
 {
     const Result<QByteArray> bytes = replica.read(key);
