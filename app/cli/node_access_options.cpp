@@ -53,6 +53,8 @@ void readAccessOptions(ValueReader& from, NodeOptions& to)
     }
     access.grace = from.duration(u"access-grace"_s, std::chrono::duration_cast<seconds>(access.grace),
                                  seconds(5), std::chrono::days(7));
+    access.maxUnauthenticated =
+        static_cast<int>(from.number(u"max-unauthenticated"_s, access.maxUnauthenticated, 0, 1'000'000));
     access.auditsKeys = from.choice(u"audit-keys"_s, {u"false"_s, u"true"_s}, 0) == 1;
     const bool isAudited = isClosed || access.auditsKeys;
     access.auditFile =

@@ -187,6 +187,10 @@ const QList<OptionSpec>& accessSpecs()
         {QStringLiteral("access-grace"), QStringLiteral("DURATION"),
          QStringLiteral("how long the node trusts its copy of the users while it cannot read them from a "
                         "quorum (at least 5s; default 5m)")},
+        {QStringLiteral("max-unauthenticated"), QStringLiteral("N"),
+         QStringLiteral(
+             "with TLS: how many connections that have not authenticated one address may hold; a "
+             "further one closes the oldest (default 256; 0: no limit, as for 127.0.0.1 and ::1)")},
         {QStringLiteral("allow-origin"), QStringLiteral("ORIGIN,..."),
          QStringLiteral("web pages that may use the API, such as https://app.example.org (default: only the "
                         "node's own page)")},

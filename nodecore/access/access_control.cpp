@@ -12,6 +12,7 @@ AccessControl::AccessControl(const AccessOptions& options, const DirectoryCache:
     , m_worker(std::move(worker))
     , m_directory(ports, options)
     , m_passwords(m_directory, *m_worker, ports.clock, options.passwordCost)
+    , m_strangers(options.maxUnauthenticated, ports.clock, ports.log)
 {}
 
 Result<std::unique_ptr<AccessControl>> AccessControl::create(const AccessOptions& options,

@@ -5,6 +5,7 @@
 
 #include "nodecore/access/audit_log.h"
 #include "nodecore/access/password_checker.h"
+#include "nodecore/access/stranger_limit.h"
 
 namespace ringmaster {
 
@@ -24,6 +25,7 @@ public:
     AuditLog* audit() { return m_audit.get(); } // null if there is none
     // Counts, by address, the tokens and certificates that made the node read the users again.
     AttemptLimiter& unknownCredentials() { return m_unknownCredentials; }
+    StrangerLimit& strangers() { return m_strangers; }
 
 private:
     AccessControl(const AccessOptions& options, const DirectoryCache::Ports& ports,
@@ -34,6 +36,7 @@ private:
     std::unique_ptr<Worker> m_worker;
     DirectoryCache m_directory;
     PasswordChecker m_passwords;
+    StrangerLimit m_strangers;
     std::unique_ptr<AuditLog> m_audit;
     AttemptLimiter m_unknownCredentials{200, std::chrono::milliseconds(100)};
 };

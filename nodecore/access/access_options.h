@@ -16,6 +16,7 @@ struct AccessOptions {
     Duration refreshEvery = std::chrono::seconds(2);
     // While the users cannot be read, the last copy is used for this long. Then users are refused.
     Duration grace = std::chrono::minutes(5);
+    int maxUnauthenticated = 256; // connections of one address; 0: no limit
     PasswordCost passwordCost = {};
     QList<QHostAddress> trustedProxies = {}; // their X-Forwarded-For names the client
     QString auditFile = {};                  // empty: no audit log

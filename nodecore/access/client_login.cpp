@@ -13,7 +13,8 @@ PresentedCredentials PresentedCredentials::ofCertificate(const RemoteCertificate
     return {.kind = CredentialKind::Certificate, .user = certificate->name, .isOfNode = certificate->isNode};
 }
 
-ClientLogin::ClientLogin(AccessControl* access, const char* door, const QHostAddress& address)
+ClientLogin::ClientLogin(AccessControl* access, const char* door, const QHostAddress& address,
+                         std::function<void()> close)
     : m_access(access)
     , m_identity(openPrincipal())
 {
@@ -22,6 +23,14 @@ ClientLogin::ClientLogin(AccessControl* access, const char* door, const QHostAdd
     m_claimed.origin = {door, address.toString()};
     m_claimed.audit = access->audit();
     settleAs({}, isClosed() ? access->options().anonymous : UserRole::Admin);
+    if (isClosed())
+        m_asStranger = access->strangers().enter(address, std::move(close));
+}
+
+ClientLogin::~ClientLogin()
+{
+    if (m_asStranger)
+        m_access->strangers().leave(*m_asStranger);
 }
 
 bool ClientLogin::isClosed() const
@@ -125,8 +134,15 @@ void ClientLogin::takePasswordVerdict(const PasswordChecker::Verdict& verdict)
 
 const ClientIdentity& ClientLogin::identity()
 {
-    if (!m_followsRecord)
-        return m_identity;
+    if (m_followsRecord)
+        followRecord();
+    if (m_asStranger && m_identity && !(*m_identity)->isStranger())
+        m_access->strangers().leave(*std::exchange(m_asStranger, std::nullopt));
+    return m_identity;
+}
+
+void ClientLogin::followRecord()
+{
     const DirectoryCache& cache = m_access->directory();
     const UserDirectory* directory = cache.usable();
     if (!directory) {
@@ -137,7 +153,6 @@ const ClientIdentity& ClientLogin::identity()
         m_generation = cache.generation();
         m_identity = lookUp(*directory);
     }
-    return m_identity;
 }
 
 ClientIdentity ClientLogin::lookUp(const UserDirectory& directory)

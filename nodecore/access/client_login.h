@@ -5,6 +5,7 @@
 #pragma once
 
 #include "nodecore/access/principal.h"
+#include "nodecore/access/stranger_limit.h"
 #include "nodecore/stream/byte_stream.h"
 
 namespace ringmaster {
@@ -25,7 +26,11 @@ struct PresentedCredentials {
 class ClientLogin {
 public:
     // access: must outlive the login; null: the node is open. The client begins without credentials.
-    ClientLogin(AccessControl* access, const char* door, const QHostAddress& address);
+    // close: ends the connection if its address has too many strangers. Never called after identity() has
+    // returned a client who is no stranger.
+    ClientLogin(AccessControl* access, const char* door, const QHostAddress& address,
+                std::function<void()> close);
+    ~ClientLogin();
     Q_DISABLE_COPY_MOVE(ClientLogin)
 
     // False: credentials are ignored.
@@ -45,6 +50,7 @@ private:
     bool presentPassword(const QByteArray& password, std::function<void()> settled);
     void takePasswordVerdict(const tl::expected<QByteArray, AccessRefusal>& verdict);
     bool presentRecordName(std::function<void()> settled);
+    void followRecord();
     ClientIdentity lookUp(const UserDirectory& directory);
     void settleAs(QString name, UserRole role);
     void recordFailure();
@@ -56,7 +62,8 @@ private:
     bool m_followsRecord = false; // m_identity is derived from the directory
     quint64 m_generation = 0;     // of that directory
     std::optional<WallTime> m_expires;
-    std::shared_ptr<int> m_attempt; // callbacks of earlier attempts find it expired
+    std::shared_ptr<int> m_attempt;                    // callbacks of earlier attempts find it expired
+    std::optional<StrangerLimit::Ticket> m_asStranger; // while the connection counts towards the limit
 };
 
 } // namespace ringmaster

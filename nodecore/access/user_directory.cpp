@@ -95,6 +95,10 @@ Result<void> UserDirectory::setUser(const QString& name, const UserEdit& edit)
         return failure(ErrorCode::Malformed,
                        QStringLiteral("The user root has no record: its certificate is always admin. Choose "
                                       "another name."));
+    if (edit.exists == true && !user(name))
+        return tl::make_unexpected(noSuchUser(name));
+    if (edit.exists == false && user(name))
+        return failure(ErrorCode::Conflict, QStringLiteral("The user %1 exists.").arg(name));
     const auto [place, isNew] = m_users.try_emplace(name, UserRecord{UserId{randomRecordId()}});
     if (isNew && m_users.size() > maxUsers)
         return failure(ErrorCode::Conflict, QStringLiteral("A cluster has at most %1 users.").arg(maxUsers));
@@ -120,6 +124,29 @@ Result<void> UserDirectory::setGrants(const QString& name, std::vector<PrefixGra
     const bool hasGrown = encoded().size() > before;
     markEdited(found->second, randomRecordId());
     return hasGrown ? checkSize() : Result<void>();
+}
+
+Result<void> UserDirectory::addGrant(const QString& name, const PrefixGrant& grant)
+{
+    const UserRecord* record = user(name);
+    if (!record)
+        return tl::make_unexpected(noSuchUser(name));
+    std::vector<PrefixGrant> grants = record->rights.grants;
+    std::erase_if(grants, [&grant](const PrefixGrant& each) { return each.prefix == grant.prefix; });
+    grants.push_back(grant);
+    return setGrants(name, std::move(grants));
+}
+
+Result<void> UserDirectory::removeGrant(const QString& name, const QByteArray& prefix)
+{
+    const UserRecord* record = user(name);
+    if (!record)
+        return tl::make_unexpected(noSuchUser(name));
+    std::vector<PrefixGrant> grants = record->rights.grants;
+    if (std::erase_if(grants, [&prefix](const PrefixGrant& each) { return each.prefix == prefix; }) == 0)
+        return failure(ErrorCode::Absent,
+                       QStringLiteral("%1 has no grant for exactly this prefix.").arg(name));
+    return setGrants(name, std::move(grants));
 }
 
 Result<void> UserDirectory::removeUser(const QString& name)

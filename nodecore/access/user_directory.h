@@ -41,6 +41,7 @@ struct TokenRecord {
 struct UserEdit {
     std::optional<UserRole> role = {};           // nothing: unchanged; None for a new user
     std::optional<QByteArray> passwordHash = {}; // nothing: unchanged; empty: no password
+    std::optional<bool> exists = {}; // the edit fails unless this is true of the user; nothing: either way
 };
 
 class UserDirectory {
@@ -63,6 +64,9 @@ public:
     // Errors: Malformed, Absent, or Conflict at a limit. Discard the directory after an error.
     [[nodiscard]] Result<void> setUser(const QString& name, const UserEdit& edit);
     [[nodiscard]] Result<void> setGrants(const QString& name, std::vector<PrefixGrant> grants);
+    // Replaces the user's grant for the same prefix, and keeps the other grants.
+    [[nodiscard]] Result<void> addGrant(const QString& name, const PrefixGrant& grant);
+    [[nodiscard]] Result<void> removeGrant(const QString& name, const QByteArray& prefix);
     [[nodiscard]] Result<void> removeUser(const QString& name); // and the user's tokens
     [[nodiscard]] Result<void> addToken(AccessTokenId id, TokenRecord token);
     void revokeToken(AccessTokenId id);

@@ -25,7 +25,7 @@ HttpConnection::HttpConnection(HttpListener& listener, std::unique_ptr<ByteStrea
     , m_listener(listener)
     , m_stream(std::move(stream))
     , m_guard(listener.options().limits)
-    , m_login(listener.options().access, m_stream->remoteAddress())
+    , m_login(listener.options().access, m_stream->remoteAddress(), [this] { drop(); })
     , m_given(shownRequest.size())
     , m_deadline(HttpListener::now() + listener.options().idleTimeout)
 {

@@ -111,7 +111,7 @@ struct AccessBench {
         std::deque<ClientLogin> logins;
         int waiting = 0;
         for (const PresentedCredentials& attempt : attempts) {
-            ClientLogin& login = logins.emplace_back(access.get(), "test", QHostAddress(address));
+            ClientLogin& login = logins.emplace_back(access.get(), "test", QHostAddress(address), [] {});
             waiting += login.present(attempt, [&waiting] { --waiting; }) ? 0 : 1;
         }
         (void)QTest::qWaitFor([&] { return waiting == 0; }, 60'000);
@@ -150,6 +150,7 @@ private Q_SLOTS:
     void deletionsAndRevocationsWinAMerge();
     void concurrentEditsKeepWhatBothAllow();
     void aLaterEditWinsOverItsAncestor();
+    void anEditCanDependOnTheUsersExistence();
     void aFullDirectoryStillTakesRightsAway();
     void onlyWholeEncodingsAreDecoded();
     void passwordsAreCheckedOnceAndUnknownUsersToo();
@@ -207,6 +208,19 @@ void AccessPartsTest::aLaterEditWinsOverItsAncestor()
     UserDirectory later = base;
     QVERIFY(later.setUser(ann, {UserRole::Admin}));
     QCOMPARE(mergedBothWays(base, later), later);
+}
+
+void AccessPartsTest::anEditCanDependOnTheUsersExistence()
+{
+    UserDirectory directory = withAnn();
+    QCOMPARE(directory.setUser(ann, {.role = UserRole::Admin, .exists = false}).error().code,
+             ErrorCode::Conflict);
+    QVERIFY(directory.setUser(ann, {.role = UserRole::Admin, .exists = true}));
+    QVERIFY(directory.removeUser(ann));
+    QCOMPARE(directory.setUser(ann, {.role = UserRole::Admin, .exists = true}).error().code,
+             ErrorCode::Absent);
+    QCOMPARE(directory.addGrant(ann, {"cart/"}).error().code, ErrorCode::Absent);
+    QVERIFY(directory.users().empty());
 }
 
 void AccessPartsTest::aFullDirectoryStillTakesRightsAway()
@@ -350,7 +364,7 @@ void AccessPartsTest::anOpenNodeKeepsReservedKeysToo()
     client.get("/storage/" + userDirectoryKey().bytes().toBase64().toPercentEncoding());
     QCOMPARE(client.last.status, 403);
     QVERIFY(client.get("/api/v1/keys").value("keys"_L1).toArray().isEmpty());
-    QCOMPARE(bench.node.node().stats().totals.live, 1U);
+    QCOMPARE(bench.node.store().totals().live, 1U);
 }
 
 void AccessPartsTest::theAuditFileSurvivesRotationAndFailure()

@@ -94,7 +94,7 @@ void AccessBadge::showUser()
 {
     const ClusterAccess& access = *m_session.source().access();
     const bool isSignedIn = access.state() == ClusterAccess::State::SignedIn;
-    const ClientIdentity& identity = access.identity();
+    const ClientUser& identity = access.identity();
     const QString user = identity.user.isEmpty() ? tr("anonymous") : visibleText(identity.user);
     const QString role = visibleText(identity.role.text());
     QString text = fontMetrics().elidedText(user, Qt::ElideRight, mostUserWidth) + u" · "_s + role;

@@ -24,12 +24,12 @@ ClientResult<QJsonObject> sendToUser(const Invocation& in, const QByteArray& met
         [&](QObject* context, auto done) { client.send(method, path, body, context, done); });
 }
 
-ClientResult<ClientIdentity> namedUser(const Invocation& in)
+ClientResult<ClientUser> namedUser(const Invocation& in)
 {
     const auto users = parsedAnswer(getJson(in, u"/api/v1/users"_s), usersFrom);
     if (!users)
         return tl::make_unexpected(users.error());
-    const auto user = std::ranges::find(*users, in.arguments.first(), &ClientIdentity::user);
+    const auto user = std::ranges::find(*users, in.arguments.first(), &ClientUser::user);
     if (user != users->end())
         return *user;
     ClientError error;

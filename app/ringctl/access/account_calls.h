@@ -12,7 +12,7 @@ ClientResult<QJsonObject> getJson(const Invocation& in, const QString& path);
 ClientResult<QJsonObject> sendToUser(const Invocation& in, const QByteArray& method, const QJsonObject& body,
                                      const QString& below = {});
 // The user that the first argument names. Fails with "absent" if there is none.
-ClientResult<ClientIdentity> namedUser(const Invocation& in);
+ClientResult<ClientUser> namedUser(const Invocation& in);
 
 // For commands that send many requests and would report each refusal as a failure of the cluster. Prints an
 // error and returns its exit code if the user of a closed cluster has a lower role.

@@ -9,28 +9,17 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-// role: nothing removes the grant.
-ExitCode changeGrant(const Invocation& in, std::optional<UserRole> role)
+// The cluster changes the one grant, so that commands which run at the same time lose none.
+ExitCode sendToGrant(const Invocation& in, const QByteArray& method, const QJsonObject& body)
 {
-    const QByteArray prefix = in.arguments.at(1).toUtf8();
-    const auto user = namedUser(in);
-    if (!user)
-        return fail(user.error(), in.json);
-    QList<ClientGrant> grants = user->grants;
-    const bool existed =
-        grants.removeIf([&](const ClientGrant& grant) { return grant.prefix == prefix; }) > 0;
-    if (role)
-        grants.append({prefix, *role});
-    else if (!existed)
-        return fail(ExitCode::Absent, u"absent"_s,
-                    u"%1 has no grant for the prefix %2."_s.arg(user->user, shown(prefix)), in.json);
-    return printUser(in, sendToUser(in, "PUT", grantsBody(grants), u"/grants"_s));
+    const QString prefix = QString::fromLatin1(pathSegment(in.arguments.at(1).toUtf8()));
+    return printUser(in, sendToUser(in, method, body, u"/grants/"_s + prefix));
 }
 
 ExitCode addGrant(const Invocation& in)
 {
     const Result<UserRole> role = roleOption(in, UserRole::Reader, UserRole::Writer);
-    return role ? changeGrant(in, *role) : fail(role.error(), in.json);
+    return role ? sendToGrant(in, "PUT", {{field::role, textOf(*role)}}) : fail(role.error(), in.json);
 }
 
 } // namespace
@@ -52,7 +41,7 @@ QList<Command> grantCommands()
          u"Take a grant away."_s,
          u"Exit code 3 if the user has no grant for exactly this prefix."_s,
          {},
-         [](const Invocation& in) { return changeGrant(in, std::nullopt); }}};
+         [](const Invocation& in) { return sendToGrant(in, "DELETE", {}); }}};
 }
 
 } // namespace ringmaster::ctl

@@ -4,6 +4,7 @@
 #include "app/ringctl/access/account_calls.h"
 #include "app/ringctl/parts/await.h"
 #include "app/ringctl/parts/output.h"
+#include "nodecore/access/secrets.h"
 
 #include <QDateTime>
 
@@ -69,15 +70,18 @@ ExitCode listTokensCommand(const Invocation& in)
 
 ExitCode revokeTokenCommand(const Invocation& in)
 {
+    // A token that was given in place of its id must not travel in a URL.
+    const std::optional<AccessTokenId> ofToken = idOfTokenText(in.arguments.first().toUtf8());
+    const QString id = ofToken ? ofToken->toString() : in.arguments.first();
     NodeClient client(in.nodes);
-    const auto answer = await<QJsonObject>(
-        [&](QObject* context, auto done) { revokeToken(client, in.arguments.first(), context, done); });
+    const auto answer =
+        await<QJsonObject>([&](QObject* context, auto done) { revokeToken(client, id, context, done); });
     if (!answer)
         return fail(answer.error(), in.json);
     if (in.json)
         printJson(*answer);
     else
-        print(u"revoked "_s + in.arguments.first());
+        print(u"revoked "_s + id);
     return ExitCode::Ok;
 }
 
@@ -107,7 +111,7 @@ QList<Command> tokenCommands()
          u"ID"_s,
          1,
          u"End a token before it expires."_s,
-         u"ID is in \"ringctl token list\". Exit code 3 if there is no such token."_s,
+         u"ID is in \"ringctl token list\"; a token that has leaked can stand for its ID. Exit code 3 if there is no such token."_s,
          {},
          revokeTokenCommand}};
 }

@@ -51,7 +51,6 @@ Result<QString> newPassword(const Invocation& in)
 
 enum class UserAct { Add, Set };
 
-// The cluster creates or changes a user with the same request, so a mistyped name would do the other one.
 ExitCode putUser(const Invocation& in, UserAct act)
 {
     const int passwordOptions =
@@ -61,13 +60,14 @@ ExitCode putUser(const Invocation& in, UserAct act)
                     in.json);
     if (act == UserAct::Set && passwordOptions == 0 && !in.isSet(u"role"_s))
         return fail(ExitCode::Usage, u"usage"_s, u"Give --role, or an option for the password."_s, in.json);
-    QJsonObject body;
+    QJsonObject body{{field::exists, act == UserAct::Set}};
     if (act == UserAct::Add || in.isSet(u"role"_s)) {
         const Result<UserRole> role = roleOption(in, UserRole::None, UserRole::Admin);
         if (!role)
             return fail(role.error(), in.json);
         body.insert(field::role, textOf(*role));
     }
+    // The cluster checks this again with the change. Checking it first saves typing a password for nothing.
     const auto existing = namedUser(in);
     if (!existing && (act == UserAct::Set || existing.error().word != ErrorWord::Absent))
         return fail(existing.error(), in.json);
@@ -91,7 +91,7 @@ ExitCode listUsers(const Invocation& in)
     if (!users)
         return fail(users.error(), in.json);
     QList<QStringList> rows;
-    for (const ClientIdentity& user : *users)
+    for (const ClientUser& user : *users)
         rows.append({shown(user.user.toUtf8()), user.role.text(), user.hasPassword ? u"yes"_s : u"no"_s,
                      grantsText(user.grants)});
     if (in.json)

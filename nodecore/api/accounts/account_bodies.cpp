@@ -38,7 +38,7 @@ std::optional<UserRole> roleIn(BodyReader& from, UserRole least, UserRole most)
 
 UserBody userIn(BodyReader& from)
 {
-    UserBody body{roleIn(from, UserRole::None, UserRole::Admin), std::nullopt};
+    UserBody body{roleIn(from, UserRole::None, UserRole::Admin), std::nullopt, from.flag(field::exists)};
     if (const std::optional<QString> password = from.text(field::password))
         body.password = password->toUtf8();
     const qsizetype bytes = body.password ? body.password->size() : 0;
@@ -71,6 +71,14 @@ std::vector<PrefixGrant> grantsIn(BodyReader& from)
     return grants;
 }
 
+UserRole grantedRoleIn(BodyReader& from)
+{
+    const std::optional<UserRole> role = roleIn(from, UserRole::Reader, UserRole::Writer);
+    if (!role)
+        from.fail(QStringLiteral("\"role\" is missing"));
+    return role.value_or(UserRole::None);
+}
+
 TokenBody tokenIn(BodyReader& from)
 {
     const auto life = from.number(field::ttlS, 1, static_cast<double>(TokenBody::longestLife.count()));
@@ -90,6 +98,11 @@ Result<UserBody> parseUserBody(const QByteArray& json)
 Result<std::vector<PrefixGrant>> parseGrantsBody(const QByteArray& json)
 {
     return parseAccountBody(json, grantsIn);
+}
+
+Result<UserRole> parseGrantBody(const QByteArray& json)
+{
+    return parseAccountBody(json, grantedRoleIn);
 }
 
 Result<TokenBody> parseTokenBody(const QByteArray& json)

@@ -10,15 +10,19 @@
 
 namespace ringmaster {
 
-// {"role": "writer", "password": "..."}
+// {"role": "writer", "password": "...", "exists": false}
 struct UserBody {
     std::optional<UserRole> role;
     std::optional<QByteArray> password; // empty: the user is to have none
+    std::optional<bool> exists;         // as in UserEdit
 };
 [[nodiscard]] Result<UserBody> parseUserBody(const QByteArray& json);
 
 // {"grants": [{"prefix": "cart/", "role": "writer"}]}
 [[nodiscard]] Result<std::vector<PrefixGrant>> parseGrantsBody(const QByteArray& json);
+
+// {"role": "writer"}
+[[nodiscard]] Result<UserRole> parseGrantBody(const QByteArray& json);
 
 // {"user": "alice", "ttl_s": 3600, "label": "ci"}
 struct TokenBody {

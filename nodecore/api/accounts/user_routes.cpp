@@ -54,6 +54,14 @@ void listUsers(AccessControl* const& access, ApiRequest&, const HttpReply& reply
     });
 }
 
+// Returns a change that answers with the user as `edit` has left it.
+auto userAfter(const QString& name, std::function<Result<void>(UserDirectory&)> edit)
+{
+    return [name, edit](UserDirectory& directory) {
+        return edit(directory).map([&] { return userJson(name, *directory.user(name)); });
+    };
+}
+
 void storeUser(const AccountChange& change, const QString& name, const UserEdit& edit)
 {
     QJsonObject details{{field::name, name}};
@@ -61,11 +69,8 @@ void storeUser(const AccountChange& change, const QString& name, const UserEdit&
         details.insert(field::role, textOf(*edit.role));
     if (edit.passwordHash)
         details.insert(field::hasPassword, !edit.passwordHash->isEmpty());
-    change.store(
-        [name, edit](UserDirectory& directory) {
-            return directory.setUser(name, edit).map([&] { return userJson(name, *directory.user(name)); });
-        },
-        details);
+    const auto set = [name, edit](UserDirectory& directory) { return directory.setUser(name, edit); };
+    change.store(userAfter(name, set), details);
 }
 
 void putUser(AccessControl* const& access, ApiRequest& request, const HttpReply& reply)
@@ -76,14 +81,14 @@ void putUser(AccessControl* const& access, ApiRequest& request, const HttpReply&
     const AccountChange change(*access, request, reply, "user-set");
     const QString name = userNameIn(request);
     if (!body->password || body->password->isEmpty())
-        return storeUser(change, name, {body->role, body->password});
-    access->passwords().hash(
-        *body->password, [change, name, role = body->role, reply](const QByteArray& hash) {
-            if (hash.isEmpty())
-                return reply.fail(Error{ErrorCode::Unavailable,
-                                        QStringLiteral("This node lacks the memory to hash the password.")});
-            storeUser(change, name, {role, hash});
-        });
+        return storeUser(change, name, {body->role, body->password, body->exists});
+    access->passwords().hash(*body->password, [change, name, role = body->role, exists = body->exists,
+                                               reply](const QByteArray& hash) {
+        if (hash.isEmpty())
+            return reply.fail(Error{ErrorCode::Unavailable,
+                                    QStringLiteral("This node lacks the memory to hash the password.")});
+        storeUser(change, name, {role, hash, exists});
+    });
 }
 
 void deleteUser(AccessControl* const& access, ApiRequest& request, const HttpReply& reply)
@@ -102,10 +107,41 @@ void putGrants(AccessControl* const& access, ApiRequest& request, const HttpRepl
         return reply.fail(grants.error());
     const QString name = userNameIn(request);
     const auto set = [name, wanted = *grants](UserDirectory& directory) {
-        return directory.setGrants(name, wanted).map([&] { return userJson(name, *directory.user(name)); });
+        return directory.setGrants(name, wanted);
     };
     AccountChange(*access, request, reply, "grants-set")
-        .store(set, {{field::name, name}, {field::grants, grantsJson(*grants)}});
+        .store(userAfter(name, set), {{field::name, name}, {field::grants, grantsJson(*grants)}});
+}
+
+// A prefix with a broken encoding is empty, which no grant may be.
+QByteArray grantedPrefixIn(const ApiRequest& request)
+{
+    return percentDecoded(request.path.back().encoded).value_or(QByteArray());
+}
+
+void putGrant(AccessControl* const& access, ApiRequest& request, const HttpReply& reply)
+{
+    const Result<UserRole> role = parseGrantBody(request.http.body);
+    if (!role)
+        return reply.fail(role.error());
+    const QString name = userNameIn(request);
+    const PrefixGrant grant{grantedPrefixIn(request), *role};
+    QJsonObject details{{field::name, name}, {field::role, textOf(*role)}};
+    setBytesField(details, field::prefix, grant.prefix);
+    const auto add = [name, grant](UserDirectory& directory) { return directory.addGrant(name, grant); };
+    AccountChange(*access, request, reply, "grant-added").store(userAfter(name, add), details);
+}
+
+void deleteGrant(AccessControl* const& access, ApiRequest& request, const HttpReply& reply)
+{
+    const QString name = userNameIn(request);
+    const QByteArray prefix = grantedPrefixIn(request);
+    QJsonObject details{{field::name, name}};
+    setBytesField(details, field::prefix, prefix);
+    const auto remove = [name, prefix](UserDirectory& directory) {
+        return directory.removeGrant(name, prefix);
+    };
+    AccountChange(*access, request, reply, "grant-removed").store(userAfter(name, remove), details);
 }
 
 } // namespace
@@ -114,11 +150,14 @@ std::vector<Route> userRoutes(AccessControl& access)
 {
     AccessControl* const ports = &access;
     constexpr const char* user = "/api/v1/users/{name}";
+    constexpr const char* grant = "/api/v1/users/{name}/grants/{prefix}";
     return {
         {HttpMethod::Get, "/api/v1/whoami", Permission::Identified, handledBy(showCaller, ports)},
         audited(RouteAudit::Never,
                 {HttpMethod::Get, "/api/v1/users", Permission::Administer, handledBy(listUsers, ports)}),
         {HttpMethod::Put, "/api/v1/users/{name}/grants", Permission::Administer, handledBy(putGrants, ports)},
+        {HttpMethod::Put, grant, Permission::Administer, handledBy(putGrant, ports)},
+        {HttpMethod::Delete, grant, Permission::Administer, handledBy(deleteGrant, ports)},
         {HttpMethod::Put, user, Permission::Administer, handledBy(putUser, ports)},
         {HttpMethod::Delete, user, Permission::Administer, handledBy(deleteUser, ports)},
     };

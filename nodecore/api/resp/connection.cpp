@@ -29,7 +29,8 @@ RespConnection::RespConnection(RespServer& server, std::unique_ptr<ByteStream> s
     : ClientConnection(server, std::move(stream))
     , m_server(server)
     , m_reader(server.options().maxCommandBytes)
-    , m_login(server.options().access, clientStream(), [this] { resume(); })
+    , m_login(
+          server.options().access, clientStream(), [this] { resume(); }, [this] { close(); })
 {
     m_session.hasUsers = m_login.isClosed();
     m_session.id = id;

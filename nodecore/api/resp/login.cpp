@@ -35,8 +35,9 @@ std::optional<PresentedCredentials> credentialsInCommand(const std::vector<QByte
 
 } // namespace
 
-RespLogin::RespLogin(AccessControl* access, const ByteStream& stream, std::function<void()> settled)
-    : m_login(access, "redis", stream.remoteAddress())
+RespLogin::RespLogin(AccessControl* access, const ByteStream& stream, std::function<void()> settled,
+                     std::function<void()> close)
+    : m_login(access, "redis", stream.remoteAddress(), std::move(close))
     , m_stream(stream)
     , m_settled(std::move(settled))
     , m_isClosed(m_login.isClosed())

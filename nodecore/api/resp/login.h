@@ -10,8 +10,10 @@ namespace ringmaster {
 
 class RespLogin {
 public:
-    // access: as for ClientLogin. stream: must outlive this object. settled: called when a wait has ended.
-    RespLogin(AccessControl* access, const ByteStream& stream, std::function<void()> settled);
+    // access, close: as for ClientLogin. stream: must outlive this object. settled: called when a wait has
+    // ended.
+    RespLogin(AccessControl* access, const ByteStream& stream, std::function<void()> settled,
+              std::function<void()> close);
 
     bool isClosed() const { return m_isClosed; }
     bool isWaiting() const { return m_isWaiting; }

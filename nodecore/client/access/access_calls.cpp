@@ -5,7 +5,7 @@ namespace ringmaster {
 
 using namespace Qt::StringLiterals;
 
-void askIdentity(NodeClient& client, QObject* context, ClientCallback<ClientIdentity> done)
+void askIdentity(NodeClient& client, QObject* context, ClientCallback<ClientUser> done)
 {
     client.json(u"/api/v1/whoami"_s, context,
                 [done = std::move(done)](const ClientResult<QJsonObject>& answer) {
@@ -37,6 +37,11 @@ bool needsSignIn(const ClientError& error)
 {
     return error.word == ErrorWord::Unauthenticated || error.tls == TlsProblem::UnknownAuthority ||
            error.tls == TlsProblem::ClientCertificate;
+}
+
+bool lacksRights(const ClientError& error)
+{
+    return error.word == ErrorWord::Unauthenticated || error.word == ErrorWord::Forbidden;
 }
 
 } // namespace ringmaster

@@ -14,13 +14,15 @@ struct TokenWish {
     QString label;
 };
 
-void askIdentity(NodeClient& client, QObject* context, ClientCallback<ClientIdentity> done);
+void askIdentity(NodeClient& client, QObject* context, ClientCallback<ClientUser> done);
 void createToken(NodeClient& client, const TokenWish& wish, QObject* context,
                  ClientCallback<ClientToken> done);
 void revokeToken(NodeClient& client, const QString& id, QObject* context, ClientCallback<QJsonObject> done);
 
 // Returns true if a closed node has answered, and other credentials would help.
 bool needsSignIn(const ClientError& error);
+// Returns true if the node does not know the client, or does not allow the request (401 or 403).
+bool lacksRights(const ClientError& error);
 
 // Converts an answer; one that parse refuses becomes the error "bad_answer".
 template <class T>

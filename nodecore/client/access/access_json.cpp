@@ -10,12 +10,12 @@ namespace {
 constexpr qsizetype mostAccessRecords = 100'000;
 constexpr qsizetype maxTokenTextLength = 1024;
 
-ClientIdentity readIdentity(AnswerReader& from)
+ClientUser readIdentity(AnswerReader& from)
 {
-    ClientIdentity identity{.user = from.text(field::user, maxNameLength, {}),
-                            .role = from.requiredWord<UserRole>(field::role),
-                            .grants = {},
-                            .hasPassword = from.boolean(field::hasPassword, false)};
+    ClientUser identity{.user = from.text(field::user, maxNameLength, {}),
+                        .role = from.requiredWord<UserRole>(field::role),
+                        .grants = {},
+                        .hasPassword = from.boolean(field::hasPassword, false)};
     from.each(field::grants, mostAccessRecords, [&](AnswerReader& grant) {
         const std::optional<QByteArray> prefix = bytesField(grant.object(), field::prefix);
         if (!prefix)
@@ -46,14 +46,14 @@ Parsed<QList<T>> accessRecordsIn(const QJsonObject& object, QLatin1StringView na
 
 } // namespace
 
-Parsed<ClientIdentity> identityFrom(const QJsonObject& object)
+Parsed<ClientUser> identityFrom(const QJsonObject& object)
 {
     AnswerReader from(object, {});
-    const ClientIdentity identity = readIdentity(from);
+    const ClientUser identity = readIdentity(from);
     return finished(from, identity);
 }
 
-Parsed<QList<ClientIdentity>> usersFrom(const QJsonObject& object)
+Parsed<QList<ClientUser>> usersFrom(const QJsonObject& object)
 {
     return accessRecordsIn(object, field::users, readIdentity);
 }
@@ -79,17 +79,6 @@ Parsed<NodeSecurity> securityInStats(const QJsonObject& stats)
                                 .certificateExpires =
                                     qMax(0, from.object().value(NodeSecurity::expiresField).toInteger())};
     return finished(from, security);
-}
-
-QJsonObject grantsBody(const QList<ClientGrant>& grants)
-{
-    QJsonArray array;
-    for (const ClientGrant& grant : grants) {
-        QJsonObject object{{field::role, grant.role.text()}};
-        setBytesField(object, field::prefix, grant.prefix);
-        array.append(object);
-    }
-    return {{field::grants, array}};
 }
 
 } // namespace ringmaster

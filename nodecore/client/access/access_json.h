@@ -15,12 +15,12 @@ struct ClientGrant {
     friend bool operator==(const ClientGrant&, const ClientGrant&) = default;
 };
 
-struct ClientIdentity {
+struct ClientUser {
     QString user; // empty: anonymous
     ApiWord<UserRole> role;
     QList<ClientGrant> grants;
     bool hasPassword = false; // known only in the list of users
-    friend bool operator==(const ClientIdentity&, const ClientIdentity&) = default;
+    friend bool operator==(const ClientUser&, const ClientUser&) = default;
 };
 
 struct ClientToken {
@@ -31,13 +31,11 @@ struct ClientToken {
     QString secret;     // only in the answer that creates the token
 };
 
-Parsed<ClientIdentity> identityFrom(const QJsonObject& object);
-Parsed<QList<ClientIdentity>> usersFrom(const QJsonObject& object);
+Parsed<ClientUser> identityFrom(const QJsonObject& object);
+Parsed<QList<ClientUser>> usersFrom(const QJsonObject& object);
 Parsed<ClientToken> newTokenFrom(const QJsonObject& object);
 Parsed<QList<ClientToken>> accessTokensFrom(const QJsonObject& object);
 // stats: the answer of /api/v1/stats. An earlier version of the node counts as open and not insecure.
 Parsed<NodeSecurity> securityInStats(const QJsonObject& stats);
-
-QJsonObject grantsBody(const QList<ClientGrant>& grants);
 
 } // namespace ringmaster

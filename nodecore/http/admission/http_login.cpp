@@ -46,8 +46,8 @@ PresentedCredentials credentialsIn(QByteArrayView authorization)
             .secret = decoded.decoded.sliced(colon + 1)};
 }
 
-HttpLogin::HttpLogin(AccessControl* access, const QHostAddress& address)
-    : m_login(std::make_shared<ClientLogin>(access, "http", address))
+HttpLogin::HttpLogin(AccessControl* access, const QHostAddress& address, std::function<void()> close)
+    : m_login(std::make_shared<ClientLogin>(access, "http", address, std::move(close)))
     , m_isClosed(m_login->isClosed())
     , m_isTrustedProxy(m_isClosed && isTrustedProxy(access->options(), address))
 {}

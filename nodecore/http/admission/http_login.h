@@ -13,8 +13,8 @@ namespace ringmaster {
 
 class HttpLogin {
 public:
-    // access: as for ClientLogin.
-    HttpLogin(AccessControl* access, const QHostAddress& address);
+    // access, close: as for ClientLogin.
+    HttpLogin(AccessControl* access, const QHostAddress& address, std::function<void()> close);
 
     // Returns true if identity() has the verdict for this request. Otherwise `settled` is called later; then
     // call this function again with the same request.

@@ -15,7 +15,7 @@ bool isRefusalOfProof(const ClientError& error)
 }
 
 // Grants alone allow some keys, but none of the calls that follow a cluster.
-QString tooFewRights(const ClientIdentity& identity)
+QString tooFewRights(const ClientUser& identity)
 {
     return ClusterAccess::tr(
                "%1 may not see the state of the cluster. The window needs at least the role reader.")
@@ -82,10 +82,10 @@ void ClusterAccess::use(const SharedCredentials& credentials)
 
 void ClusterAccess::check()
 {
-    askIdentity(*m_checker, this, [this](const ClientResult<ClientIdentity>& answer) { takeCheck(answer); });
+    askIdentity(*m_checker, this, [this](const ClientResult<ClientUser>& answer) { takeCheck(answer); });
 }
 
-void ClusterAccess::takeCheck(const ClientResult<ClientIdentity>& answer)
+void ClusterAccess::takeCheck(const ClientResult<ClientUser>& answer)
 {
     if (!answer && isRefusalOfProof(answer.error())) {
         const bool hadProof =
@@ -128,7 +128,7 @@ void ClusterAccess::signIn(const SignIn& entered)
         return ask(credentials.error().message);
     m_attempt = std::make_unique<NodeClient>(m_nodes);
     m_attempt->setCredentials(*credentials);
-    askIdentity(*m_attempt, this, [this, entered](const ClientResult<ClientIdentity>& identity) {
+    askIdentity(*m_attempt, this, [this, entered](const ClientResult<ClientUser>& identity) {
         if (!identity)
             return refuseSignIn(entered, identity.error());
         if (identity->role == UserRole::None)
@@ -143,7 +143,7 @@ void ClusterAccess::signIn(const SignIn& entered)
     Q_EMIT changed();
 }
 
-void ClusterAccess::exchangePassword(const SignIn& entered, const ClientIdentity& identity)
+void ClusterAccess::exchangePassword(const SignIn& entered, const ClientUser& identity)
 {
     const TokenWish wish{.user = {},
                          .lifetime = tokenLifetime,
@@ -159,7 +159,7 @@ void ClusterAccess::exchangePassword(const SignIn& entered, const ClientIdentity
     });
 }
 
-void ClusterAccess::finishSignIn(const Login& login, const QString& token, const ClientIdentity& identity)
+void ClusterAccess::finishSignIn(const Login& login, const QString& token, const ClientUser& identity)
 {
     const Result<SharedCredentials> credentials =
         Credentials::load(login.files, bearerAuthorization(token).value_or(QByteArray()));
@@ -188,10 +188,11 @@ void ClusterAccess::refuseSignIn(const SignIn& entered, const ClientError& error
                 : tr("The node's certificate is not from this authority, so nothing was sent to it."));
     if (error.word != ErrorWord::Unauthenticated)
         return ask(error.message);
-    ask(!entered.user.isEmpty()                ? tr("The user or the password is wrong.")
-        : !entered.token.isEmpty()             ? tr("This token is wrong, has expired or was revoked.")
-        : !entered.files.certificate.isEmpty() ? tr("This certificate names no user of the cluster.")
-                                               : tr("The cluster wants to know who you are."));
+    ask(!entered.user.isEmpty()    ? tr("The user or the password is wrong.")
+        : !entered.token.isEmpty() ? tr("This token is wrong, has expired or was revoked.")
+        : !entered.files.certificate.isEmpty()
+            ? tr("This certificate names no user of the cluster, or a name that was once removed.")
+            : tr("The cluster wants to know who you are."));
 }
 
 void ClusterAccess::cancelSignIn()

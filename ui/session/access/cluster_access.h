@@ -54,7 +54,7 @@ public:
     // empty.
     QString problem() const { return m_problem; }
     const Login& login() const { return m_login; }
-    const ClientIdentity& identity() const { return m_identity; } // while SignedIn
+    const ClientUser& identity() const { return m_identity; } // while SignedIn
     QString place() const { return m_seed.toString(); }
 
 Q_SIGNALS:
@@ -65,10 +65,10 @@ Q_SIGNALS:
 private:
     void use(const SharedCredentials& credentials);
     void check();
-    void takeCheck(const ClientResult<ClientIdentity>& answer);
+    void takeCheck(const ClientResult<ClientUser>& answer);
     void ask(const QString& problem);
-    void exchangePassword(const SignIn& entered, const ClientIdentity& identity);
-    void finishSignIn(const Login& login, const QString& token, const ClientIdentity& identity);
+    void exchangePassword(const SignIn& entered, const ClientUser& identity);
+    void finishSignIn(const Login& login, const QString& token, const ClientUser& identity);
     void refuseSignIn(const SignIn& entered, const ClientError& error);
 
     QUrl m_seed;
@@ -76,7 +76,7 @@ private:
     State m_state = State::Connecting;
     QString m_problem;
     Login m_login;
-    ClientIdentity m_identity;
+    ClientUser m_identity;
     SharedCredentials m_credentials;       // null unless they may be used
     std::unique_ptr<NodeClient> m_checker; // asks who the window is; exists with the credentials
     std::unique_ptr<NodeClient> m_attempt; // while the user signs in

@@ -33,7 +33,7 @@ AvroConnection::AvroConnection(AvroServer& server, std::unique_ptr<ByteStream> s
     : ClientConnection(server, std::move(stream))
     , m_server(server)
     , m_frames(server.options().maxValueBytes + besideValue)
-    , m_login(server.options().access, "avro", clientStream().remoteAddress())
+    , m_login(server.options().access, "avro", clientStream().remoteAddress(), [this] { close(); })
 {}
 
 bool AvroConnection::isBusy() const
