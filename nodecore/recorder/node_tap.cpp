@@ -6,6 +6,7 @@
 #include "nodecore/api/words/parameter.h"
 #include "nodecore/client/client_json.h"
 #include "nodecore/client/faults/fault_text.h"
+#include "nodecore/client/faults/injection.h"
 #include "nodecore/client/timeline/timeline.h"
 
 namespace ringmaster {
@@ -141,9 +142,8 @@ QString NodeTap::takeTraces(const QJsonObject& answer, Time asked)
 
 void NodeTap::takeFaults(const ClientResult<QJsonObject>& answer)
 {
-    constexpr int forbidden = 403;
     if (!answer) {
-        m_mayHaveFaults = answer.error().status != forbidden;
+        m_mayHaveFaults = !isRefused(injectionIn(answer));
         return;
     }
     const QString faults = faultsText(*answer);

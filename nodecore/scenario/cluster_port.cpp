@@ -39,6 +39,8 @@ QString whyNotPlayable(const Script& script, const ClusterSnapshot& cluster, Con
         return u"It kills or pauses nodes, and this program has not started them."_s;
     if (script.has(Subject::Fault) && injection == Injection::Disabled)
         return u"It injects faults, and the nodes run without --enable-fault-injection."_s;
+    if (script.has(Subject::Fault) && injection == Injection::Forbidden)
+        return u"It injects faults, which only an admin may do."_s;
     if (members.size() < needed)
         return u"It needs %1 nodes, and this cluster has %2."_s.arg(needed).arg(members.size());
     if (needed > 0 && cluster.replicas != 3)

@@ -5,6 +5,7 @@
 
 #include "nodecore/base/result.h"
 #include "nodecore/client/cluster_snapshot.h"
+#include "nodecore/client/faults/injection.h"
 #include "nodecore/scenario/script.h"
 
 #include <functional>
@@ -39,8 +40,6 @@ public:
 QList<MemberSnapshot> ringMembers(const ClusterSnapshot& cluster);
 // The fewest nodes on which the script's roles can be played.
 int nodesForRoles(const Script& script);
-
-enum class Injection { Enabled, Disabled };
 
 // Returns a sentence that says what the script needs and the cluster lacks; empty if the script can run.
 QString whyNotPlayable(const Script& script, const ClusterSnapshot& cluster, Control control,

@@ -132,14 +132,16 @@ void Stage::readRing(const Done& done)
 
 void Stage::checkAbilities(const Done& done)
 {
-    const auto askForFaults = [this](const QString& node, const Done& asked) {
-        client(node).json(u"/api/v1/faults"_s, this, [asked](const ClientResult<QJsonObject>& answer) {
-            asked({answer || answer.error().word != ErrorWord::Forbidden});
+    const auto injection = std::make_shared<Injection>(Injection::Enabled);
+    const auto askForFaults = [this, injection](const QString& node, const Done& asked) {
+        client(node).json(u"/api/v1/faults"_s, this, [=](const ClientResult<QJsonObject>& answer) {
+            if (isRefused(injectionIn(answer)))
+                *injection = injectionIn(answer);
+            asked({});
         });
     };
-    forEach(m_members, askForFaults, [=, this](const Verdict& injects) {
-        const QString why = whyNotPlayable(m_script, m_cluster, m_port.control(),
-                                           injects.isOk ? Injection::Enabled : Injection::Disabled);
+    forEach(m_members, askForFaults, [=, this](const Verdict&) {
+        const QString why = whyNotPlayable(m_script, m_cluster, m_port.control(), *injection);
         done({why.isEmpty(), why});
     });
 }

@@ -2,6 +2,7 @@
 #include "ui/logs/remote_log.h"
 
 #include "nodecore/api/words/field.h"
+#include "nodecore/client/access/access_calls.h"
 #include "nodecore/client/answer_reader.h"
 #include "ui/session/access/cluster_access.h"
 #include "ui/session/words.h"
@@ -93,7 +94,7 @@ void RemoteLog::take(const QString& member, const ClientResult<QJsonObject>& ans
 {
     Reader& reader = m_readers[member];
     reader.isAwaited = false;
-    if (!answer && answer.error().word == ErrorWord::Forbidden && m_source.access() != nullptr) {
+    if (!answer && lacksRights(answer.error()) && m_source.access() != nullptr) {
         m_refusal = visibleText(answer.error().message);
         return;
     }

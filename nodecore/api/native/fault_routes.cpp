@@ -2,6 +2,7 @@
 // Routes for fault injection.
 #include "nodecore/api/fault_port.h"
 #include "nodecore/api/native/routes.h"
+#include "nodecore/api/words/access_words.h"
 #include "nodecore/http/json_writer.h"
 
 namespace ringmaster {
@@ -13,16 +14,22 @@ struct FaultPorts {
     const ClusterSight& cluster;
 };
 
-HttpRefusal notEnabled()
+// The field tells this 403 from that for a missing role.
+HttpAnswer notEnabled()
 {
-    return {ErrorWord::Forbidden, QStringLiteral("Fault injection is disabled on this node. To enable it, "
-                                                 "start the node with --enable-fault-injection.")};
+    JsonWriter json;
+    beginError(json, ErrorWord::Forbidden,
+               QStringLiteral("Fault injection is disabled on this node. To enable it, start the node with "
+                              "--enable-fault-injection."));
+    json.booleanField(field::disabled, true);
+    json.endObject();
+    return {.status = httpStatusOf(ErrorWord::Forbidden), .body = json.take()};
 }
 
 void showFaults(const FaultPorts& ports, ApiRequest&, const HttpReply& reply)
 {
     if (!ports.faults)
-        return reply.fail(notEnabled());
+        return reply.send(notEnabled());
     JsonWriter json;
     json.beginObject();
     ports.faults->writeInto(json, ports.cluster);
@@ -33,7 +40,7 @@ void showFaults(const FaultPorts& ports, ApiRequest&, const HttpReply& reply)
 void setFaults(const FaultPorts& ports, ApiRequest& request, const HttpReply& reply)
 {
     if (!ports.faults)
-        return reply.fail(notEnabled());
+        return reply.send(notEnabled());
     const Result<FaultBody> body = parseFaultBody(request.http.body);
     if (!body)
         return reply.fail(body.error());

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/pages/faults/fault_watch.h"
 
+#include "ui/session/access/cluster_access.h"
 #include "ui/session/session.h"
 
 #include <algorithm>
@@ -33,6 +34,8 @@ FaultWatch::FaultWatch(Session& session, QObject* parent)
     m_soon.setInterval(gatherAnswersFor);
     connect(&m_soon, &QTimer::timeout, this, &FaultWatch::changed);
     connect(&session, &Session::factsChanged, this, &FaultWatch::takeFacts);
+    if (const ClusterAccess* access = session.source().access())
+        connect(access, &ClusterAccess::changed, this, &FaultWatch::takeUser);
     takeFacts();
     m_next.start(interval());
 }
@@ -82,6 +85,15 @@ void FaultWatch::takeFacts()
         changeSoon();
 }
 
+// Another user, or the same one with another role, may be allowed to see the faults.
+void FaultWatch::takeUser()
+{
+    for (Known& known : m_known) {
+        if (known.injection == Injection::Forbidden)
+            known.injection = Injection::Unknown;
+    }
+}
+
 const ClientLink* FaultWatch::link(const QString& from, const QString& to) const
 {
     const auto known = m_known.constFind(from);
@@ -104,7 +116,8 @@ void FaultWatch::askAll()
 {
     m_next.start(interval());
     for (const QString& member : std::as_const(m_members)) {
-        if (m_isOn || injection(member) != Injection::Disabled)
+        // Each request without the role would be a line in the node's audit log.
+        if (injection(member) != Injection::Forbidden && (m_isOn || injection(member) != Injection::Disabled))
             ask(member);
     }
 }
@@ -179,8 +192,10 @@ void FaultWatch::takeAnswer(const QString& member, const ClientResult<QJsonObjec
 {
     if (answer) {
         takeReport(member, *answer);
-    } else if (answer.error().word == ErrorWord::Forbidden) {
-        m_known[member].injection = Injection::Disabled;
+    } else if (const Injection told = injectionIn(answer); isRefused(told)) {
+        m_known[member].injection = told;
+        m_board.setSilent(member);
+        changeSoon();
     } else if (hasEnded(member)) {
         m_board.setSilent(member);
         changeSoon();

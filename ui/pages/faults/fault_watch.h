@@ -6,7 +6,7 @@
 // inject faults. GUI thread.
 #pragma once
 
-#include "nodecore/client/node_client.h"
+#include "nodecore/client/faults/injection.h"
 #include "ui/pages/faults/fault_board.h"
 
 #include <QObject>
@@ -21,12 +21,6 @@ class FaultWatch : public QObject {
 public:
     // Larger clusters have too many links for a matrix; the first members are followed.
     static constexpr int mostMembers = 64;
-
-    enum class Injection {
-        Unknown, // the member has not answered yet
-        Enabled,
-        Disabled, // it runs without --enable-fault-injection
-    };
 
     // session: must outlive the watch.
     FaultWatch(Session& session, QObject* parent);
@@ -67,6 +61,7 @@ private:
     };
 
     void takeFacts();
+    void takeUser();
     bool isIdle() const { return !m_isOn && m_board.faults().isEmpty(); }
     std::chrono::milliseconds interval() const;
     void askAll();

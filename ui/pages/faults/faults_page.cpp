@@ -186,19 +186,22 @@ void FaultsPage::hideEvent(QHideEvent* event)
 
 void FaultsPage::showNow()
 {
-    using Injection = FaultWatch::Injection;
     const QList<Fault> faults = m_watch.board().faults();
     setBadge(faults.isEmpty() ? PageBadge{} : PageBadge{tr("%1 on").arg(faults.size()), Health::Warning});
     m_faults->setFaults(faults, QDateTime::currentMSecsSinceEpoch());
     closeIfHealed();
     if (!isVisible())
         return;
-    m_why->setText(m_watch.anyMemberHas(Injection::Disabled)
-                       ? tr("The nodes of this cluster cannot be broken on purpose, because they run without "
-                            "fault injection.\n\nTo try faults, create a local cluster: its nodes have it. "
-                            "Nodes on servers have it if they are started with\n"
-                            "ringnode --enable-fault-injection")
-                       : tr("No node has answered yet."));
+    m_why->setText(
+        m_watch.anyMemberHas(Injection::Forbidden)
+            ? tr("Only an admin may see and inject faults.\n\nSign in as an admin of this cluster, "
+                 "or create a local cluster to try faults.")
+        : m_watch.anyMemberHas(Injection::Disabled)
+            ? tr("The nodes of this cluster cannot be broken on purpose, because they run without "
+                 "fault injection.\n\nTo try faults, create a local cluster: its nodes have it. "
+                 "Nodes on servers have it if they are started with\n"
+                 "ringnode --enable-fault-injection")
+            : tr("No node has answered yet."));
     m_whole->setCurrentIndex(m_watch.anyMemberHas(Injection::Enabled) ? 1 : 0);
     m_healAll->setEnabled(!faults.isEmpty());
     m_count->setText(faults.isEmpty() ? tr("Nothing") : counted(faults.size(), tr("fault"), tr("faults")));

@@ -58,7 +58,7 @@ void FaultsPage::fillMenu(QMenu* menu, NodeAct act)
         QAction* entry = menu->addAction(node);
         entry->setCheckable(true);
         entry->setEnabled(act == NodeAct::Pause ? row != nullptr && canPause(*row)
-                                                : m_watch.injection(node) == FaultWatch::Injection::Enabled);
+                                                : m_watch.injection(node) == Injection::Enabled);
         entry->setChecked(act == NodeAct::Pause      ? row != nullptr && row->state == NodeState::Paused
                           : act == NodeAct::FillDisk ? report.diskFull
                                                      : report.diskSlowMs > 0);
@@ -88,7 +88,7 @@ void FaultsPage::doToNode(NodeAct act, const QString& node, bool isOn)
 void FaultsPage::addClockMenu(QMenu* menu, const QString& node)
 {
     QMenu* offsets = menu->addMenu(node);
-    offsets->setEnabled(m_watch.injection(node) == FaultWatch::Injection::Enabled);
+    offsets->setEnabled(m_watch.injection(node) == Injection::Enabled);
     for (const qint64 offsetMs : clockOffsetsMs) {
         QAction* entry =
             offsets->addAction(offsetMs == 0 ? tr("The right time") : clockOffsetWords(offsetMs));

@@ -41,7 +41,7 @@ bool FaultsPage::isWhole() const
 bool FaultsPage::mayClose(const std::function<void()>& proceed)
 {
     m_closing.reset();
-    if (isWhole() && !m_watch.anyMemberHas(FaultWatch::Injection::Enabled))
+    if (isWhole() && !m_watch.anyMemberHas(Injection::Enabled))
         return true;
     m_watch.refresh([this, proceed] { isWhole() ? proceed() : askToHeal(proceed); });
     return false;

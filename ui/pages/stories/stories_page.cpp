@@ -63,8 +63,7 @@ void StoriesPage::showEvent(QShowEvent* event)
     if (m_stories->isEnabled())
         m_stories->setFocus();
     const auto take = [this](const ClientResult<QJsonObject>& answer) {
-        const bool isForbidden = !answer && answer.error().word == ErrorWord::Forbidden;
-        m_injection = isForbidden ? scenario::Injection::Disabled : scenario::Injection::Enabled;
+        m_injection = injectionIn(answer);
         showPlace();
     };
     m_context.session.source().client().json(QStringLiteral("/api/v1/faults"), this, take);

@@ -73,7 +73,7 @@ private:
     bool m_showsRunner = false;        // the runner's run is of the chosen script
     bool m_wantsOwn = false;           // the user's choice, where there is one
     bool m_runsOnOwn = false;          // of the latest run
-    scenario::Injection m_injection = scenario::Injection::Enabled;
+    Injection m_injection = Injection::Unknown;
     int m_dueStep = -1; // the step that the list has followed last
     int m_round = 0;    // counts repeated runs from 1
     QString m_fileProblem;
