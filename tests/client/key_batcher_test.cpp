@@ -157,6 +157,23 @@ private Q_SLOTS:
         QCOMPARE(node.count("/api/v1/batch"), 1);
     }
 
+    void aRefusedClientIsNotTriedAgainForEachKey()
+    {
+        for (const ErrorWord word :
+             {ErrorWord::Unauthenticated, ErrorWord::Forbidden, ErrorWord::TooManyAttempts}) {
+            const int status = httpStatusOf(word);
+            FakeNode node([=](const FakeRequest&) {
+                return FakeAnswer::json(status, failed(status, wordOf(word).data()));
+            });
+            KeyBatcher batcher({node.url()}, {}, {});
+            Answers answers;
+            for (int i = 0; i < 10; ++i)
+                batcher.get(key(i), answers.counter());
+            QTRY_COMPARE(answers.errors, 10);
+            QCOMPARE(node.requests().size(), 1);
+        }
+    }
+
     void aValueThatTheAnswerHadNoRoomForIsAskedForAgain()
     {
         FakeNode node([](const FakeRequest& request) {

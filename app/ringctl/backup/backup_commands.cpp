@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // ringctl backup, backup list and backup verify.
+#include "app/ringctl/access/account_calls.h"
 #include "app/ringctl/backup/backup_parts.h"
 #include "app/ringctl/parts/key_call.h"
 #include "app/ringctl/parts/member_calls.h"
@@ -44,6 +45,8 @@ ExitCode backUp(const Invocation& in)
             return fail(keep.error(), in.json);
         options.keep = *keep;
     }
+    if (const auto refused = refuseRoleBelow(in, UserRole::Admin))
+        return *refused;
     if (const auto members = membersOf(in); !members)
         return fail(members.error(), in.json);
     Result<BackupFolder> folder = BackupFolder::open(in.arguments.at(0), BackupFolder::Access::Write);

@@ -54,6 +54,8 @@ QString backupText(const Manifest& manifest)
 
 ExitCode backupExitCodeFor(const Error& error)
 {
+    if (error.code == ErrorCode::Malformed) // a node has refused a request; the command line is right
+        return ExitCode::Failed;
     return error.code == ErrorCode::QuorumNotMet ? ExitCode::Quorum : exitCodeFor(error);
 }
 

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // ringctl restore.
+#include "app/ringctl/access/account_calls.h"
 #include "app/ringctl/backup/backup_parts.h"
 #include "app/ringctl/parts/key_call.h"
 #include "app/ringctl/parts/key_pages.h"
@@ -218,6 +219,8 @@ ExitCode restoreFromFolder(const Invocation& in)
     const Result<RestoreOptions> options = restoreOptionsFrom(in);
     if (!options)
         return fail(options.error(), in.json);
+    if (const auto refused = refuseRoleBelow(in, UserRole::Admin))
+        return *refused;
     const Result<VerifiedBackup> backup = verifiedBackupOf(in);
     if (!backup)
         return fail(Error{backup.error().code, backup.error().message + u" Nothing was written."_s}, in.json);

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // cluster restart, cluster finalize.
+#include "app/ringctl/access/account_calls.h"
 #include "app/ringctl/cluster/version_report.h"
 #include "app/ringctl/parts/await.h"
 #include "app/ringctl/parts/interrupt.h"
@@ -76,6 +77,8 @@ ExitCode restartNodes(const Invocation& in)
     const auto timeout = restartTimeout(in);
     if (!timeout)
         return fail(timeout.error(), in.json);
+    if (const auto refused = refuseRoleBelow(in, UserRole::Admin))
+        return *refused;
     const auto members = membersOf(in);
     if (!members)
         return fail(members.error(), in.json);
@@ -119,6 +122,8 @@ ExitCode awaitFinalized(const Invocation& in, NodeClient& client)
 
 ExitCode finalizeUpgrade(const Invocation& in)
 {
+    if (const auto refused = refuseRoleBelow(in, UserRole::Admin))
+        return *refused;
     NodeClient client(in.nodes);
     const auto versions = versionsOf(client);
     const bool isOlderProgram = !versions && versions.error().word == ErrorWord::Absent;

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // fault: injects faults into a node's links, disk or clock.
+#include "app/ringctl/access/account_calls.h"
 #include "app/ringctl/parts/await.h"
 #include "app/ringctl/parts/command.h"
 #include "app/ringctl/parts/member_calls.h"
@@ -132,6 +133,8 @@ ExitCode disk(const Invocation& in)
 ExitCode callAll(const Invocation& in,
                  const std::function<void(NodeClient&, QObject*, ClientCallback<QJsonObject>)>& ask)
 {
+    if (const auto refused = refuseRoleBelow(in, UserRole::Admin))
+        return *refused;
     const auto members = membersToAsk(in);
     if (!members)
         return fail(members.error(), in.json);

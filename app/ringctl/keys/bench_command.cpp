@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "app/ringctl/access/account_calls.h"
 #include "app/ringctl/parts/command.h"
 #include "app/ringctl/parts/interrupt.h"
 #include "app/ringctl/parts/member_calls.h"
@@ -125,13 +126,28 @@ struct BenchOutcome {
     std::optional<BenchCleanup> cleanup; // empty if the keys were kept
 };
 
+// Other errors are part of the measurement, but a run that lost its rights has measured only refusals.
+ExitCode exitCodeOfBench(const LoadResult& result, bool isClean)
+{
+    const auto hasMet = [&](ErrorWord word) {
+        return result.errors.contains(QString::number(httpStatusOf(word)));
+    };
+    if (hasMet(ErrorWord::Unauthenticated))
+        return ExitCode::Unauthenticated;
+    if (hasMet(ErrorWord::Forbidden))
+        return ExitCode::Forbidden;
+    if (result.reads.count() + result.writes.count() == 0)
+        return ExitCode::NoAnswer;
+    return isClean ? ExitCode::Ok : ExitCode::Failed;
+}
+
 ExitCode report(const Invocation& in, const LoadSpec& spec, const BenchOutcome& outcome)
 {
     const auto& [result, processorUs, cleanup] = outcome;
     LoadHistogram all = result.reads;
     all.add(result.writes);
     const bool isClean = !cleanup || cleanup->left == 0;
-    const ExitCode code = all.count() == 0 ? ExitCode::NoAnswer : isClean ? ExitCode::Ok : ExitCode::Failed;
+    const ExitCode code = exitCodeOfBench(result, isClean);
     if (in.json) {
         QJsonObject errors;
         for (auto it = result.errors.begin(); it != result.errors.end(); ++it)
@@ -180,6 +196,8 @@ ExitCode bench(const Invocation& in)
     auto spec = specFrom(in);
     if (!spec)
         return fail(spec.error(), in.json);
+    if (const auto refused = refuseRoleBelow(in, spec->readRatio < 1 ? UserRole::Writer : UserRole::Reader))
+        return *refused;
     auto members = membersOf(in);
     if (!members)
         return fail(members.error(), in.json);

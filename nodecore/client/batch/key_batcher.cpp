@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/client/batch/key_batcher.h"
 
+#include "nodecore/client/access/access_calls.h"
+
 #include <algorithm>
 
 namespace ringmaster {
@@ -26,10 +28,12 @@ qsizetype bytesOf(const ClientBatchEntry& entry)
     return entry.key.bytes().size() + entry.value.size() + entry.ringContext.size();
 }
 
-// True if the node has refused the batch as such and carried out no entry.
-bool isRefusedWhole(const ClientError& error)
+// True if the node has refused the batch as such and carried out no entry. A node that has refused the client
+// would refuse each entry again, and count each as another guess of the password.
+bool isWorthSendingSingly(const ClientError& error)
 {
-    return error.status >= 400 && error.status < 500;
+    const bool isAboutClient = lacksRights(error) || error.word == ErrorWord::TooManyAttempts;
+    return error.status >= 400 && error.status < 500 && !isAboutClient;
 }
 
 } // namespace
@@ -169,7 +173,7 @@ void KeyBatcher::answered(Batch& batch, const ClientResult<Results>& results)
         // The answer had no room for this value.
         const bool isLeftOut = results && !results->at(i) && entry.op == RequestTrace::Kind::Get &&
                                results->at(i).error().word == ErrorWord::TooLarge;
-        if (isLeftOut || (!results && isRefusedWhole(results.error())))
+        if (isLeftOut || (!results && isWorthSendingSingly(results.error())))
             sendSingly(entry, std::move(done));
         else if (results)
             done(results->at(i));
