@@ -27,6 +27,13 @@ QString manifestName(int number)
     return u"%1.manifest"_s.arg(number, 6, 10, QChar(u'0'));
 }
 
+// Returns 0 if the name is not that of a manifest.
+int numberOfManifest(const QString& name)
+{
+    const int number = name.section(u'.', 0, 0).toInt();
+    return number > 0 && name == manifestName(number) ? number : 0;
+}
+
 QString dataFileName(const QString& sha256)
 {
     return dataFolderName + u'/' + sha256;
@@ -47,6 +54,27 @@ Result<void> makePrivateFolder(const QString& path)
         return failure(ErrorCode::Unavailable,
                        u"The folder \"%1\" cannot be created: %2."_s.arg(path, qt_error_string(errno)));
     return syncFolder(folder.absolutePath());
+}
+
+// Returns the name of something that shows that the folder has another purpose; empty if there is none. The
+// user may keep other files beside backups.
+QString foreignEntryOf(const QDir& folder)
+{
+    constexpr auto everything = QDir::AllEntries | QDir::Hidden | QDir::System | QDir::NoDotAndDotDot;
+    QStringList names = folder.entryList(everything);
+    if (std::ranges::any_of(names, [](const QString& name) { return numberOfManifest(name) > 0; }))
+        return {};
+    // What the root of a disk has, and what a first backup leaves if it is interrupted.
+    names.removeAll("lost+found"_L1);
+    if (QFileInfo(folder, dataFolderName).isDir()) {
+        names.removeAll(dataFolderName);
+        names.removeAll(unfinishedName);
+        for (const QString& name : QDir(folder.filePath(dataFolderName)).entryList(everything)) {
+            if (!isSha256(name) && !name.startsWith(scratchPrefix))
+                names.append(dataFileName(name));
+        }
+    }
+    return names.value(0);
 }
 
 } // namespace
@@ -73,6 +101,10 @@ Result<BackupFolder> BackupFolder::open(const QString& path, Access access)
     if (QFileInfo(path).isFile())
         return failure(ErrorCode::Malformed, u"\"%1\" is a file, but a backup is a folder."_s.arg(path));
     if (access == Access::Write) {
+        if (const QString foreign = foreignEntryOf(QDir(path)); !foreign.isEmpty())
+            return failure(ErrorCode::Conflict,
+                           u"\"%1\" holds no backup, but other files, such as \"%2\". Nothing was written. "
+                           "Choose a new or empty folder."_s.arg(path, foreign));
         const Result<void> made =
             makePrivateFolder(path).and_then([&] { return makePrivateFolder(path + u'/' + dataFolderName); });
         if (!made)
@@ -96,7 +128,7 @@ QList<int> BackupFolder::numbers() const
 {
     QList<int> found;
     for (const QString& name : m_folder.entryList({u"*.manifest"_s}, QDir::Files)) {
-        if (const int number = name.section(u'.', 0, 0).toInt(); number > 0 && name == manifestName(number))
+        if (const int number = numberOfManifest(name); number > 0)
             found.append(number);
     }
     std::ranges::sort(found);

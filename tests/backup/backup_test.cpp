@@ -316,6 +316,31 @@ private Q_SLOTS:
         QCOMPARE(backUp(node).error().code, ErrorCode::Conflict);
     }
 
+    void aFolderWithAnotherPurposeIsRefused()
+    {
+        SingleNode node;
+        for (const QString& other : {u"photos"_s, u".git"_s, u"data/tables"_s}) {
+            QVERIFY(QDir().mkpath(folder() + u'/' + other));
+            QVERIFY(backUp(node).error().message.contains(other));
+            QVERIFY(QDir(folder()).rmdir(other));
+        }
+        QVERIFY(QDir(folder()).mkdir(u"lost+found"_s));
+        QVERIFY(backUp(node));
+        QVERIFY(QDir(folder()).mkdir(u"notes"_s));
+        QVERIFY(backUp(node));
+    }
+
+    void theUsersCountAsNoKey()
+    {
+        SingleNode node;
+        node.fill(2);
+        node.changeUser("PUT", "ann", "{}");
+        QCOMPARE(node.store().totals().live, 3U);
+        QCOMPARE(node.node().stats().totals.live, 2U);
+        QCOMPARE(node.node().members().members.front().keys, 2U);
+        QCOMPARE(node.node().density(1).front(), 2U);
+    }
+
     void lostAnswersAndLargeKeysMakeNoDuplicates()
     {
         SingleNode node, target;

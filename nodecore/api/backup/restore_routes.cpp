@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The route that restores keys.
+#include "nodecore/access/audit_log.h"
 #include "nodecore/api/backup/backup_routes.h"
 #include "nodecore/api/backup/key_restore.h"
 #include "nodecore/api/side_by_side.h"
 #include "nodecore/api/words/backup_words.h"
+#include "nodecore/base/reserved_keys.h"
 #include "nodecore/http/json_writer.h"
 
 #include <QTimer>
@@ -101,16 +103,34 @@ void sendOutcomes(const HttpReply& reply, const std::vector<RestoredKey>& keys)
     reply.send({.body = json.take()});
 }
 
+// A write that has failed may still take effect, so it is recorded too.
+void auditRestoredUsers(const Principal& client, const CorrelationId& correlation,
+                        const Result<RestoreOutcome>& result)
+{
+    if (!client.audit)
+        return;
+    const QJsonObject details = result
+                                    ? QJsonObject{{field::outcome, textOf(*result)}}
+                                    : QJsonObject{{field::error, textOf(errorWordOf(result.error().code))}};
+    client.audit->recordChange(client, {"users-restored", correlation, details});
+}
+
 void restoreAll(const RestorePorts& ports, std::vector<RestoredKey> given, RestoreRules rules,
-                const HttpReply& reply)
+                const ApiRequest& request, const HttpReply& reply)
 {
     const auto keys = std::make_shared<std::vector<RestoredKey>>(std::move(given));
-    const auto restoreOne = [ports, keys, rules, reply](size_t i, std::function<void()> finished) {
+    const auto keep = [keys, client = request.principal,
+                       correlation = request.correlation](size_t i, Result<RestoreOutcome> result) {
+        if ((*keys)[i].key.bytes() == usersKeyBytes)
+            auditRestoredUsers(*client, correlation, result);
+        (*keys)[i].result = std::move(result);
+    };
+    const auto restoreOne = [ports, keys, rules, reply, keep](size_t i, std::function<void()> finished) {
         if (!reply.isAwaited())
             return finished(); // the client has gone: the rest does not begin
         restoreKey(ports, (*keys)[i].key, std::move((*keys)[i].saved), rules,
-                   [keys, i, finished](Result<RestoreOutcome> result) {
-                       (*keys)[i].result = std::move(result);
+                   [keep, i, finished](Result<RestoreOutcome> result) {
+                       keep(i, std::move(result));
                        finished();
                    });
     };
@@ -140,7 +160,7 @@ void restore(const RestoreRoutePorts& ports, ApiRequest& request, const HttpRepl
     if (!keys)
         return reply.fail(keys.error());
     restoreAll(ports.engine, std::move(*keys), {*mode, given.flag(parameter::foreign).value_or(false)},
-               reply);
+               request, reply);
 }
 
 } // namespace
