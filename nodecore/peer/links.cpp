@@ -364,9 +364,13 @@ void PeerLinks::dropBroken(PeerLink& link, const QString& why)
 void PeerLinks::connectionLost(PeerConnection& from, const QString& why)
 {
     auto& link = static_cast<PeerLink&>(from);
-    const QString reason = why.isEmpty() ? QStringLiteral("the other side closed it") : why;
+    QString reason = why.isEmpty() ? QStringLiteral("the other side closed it") : why;
     const bool isBroken = link.stage == Stage::AwaitHello && link.wasDialled();
     const bool isGarbage = link.stage != Stage::Up && link.hasFailedFraming();
+    // A closed node tells a stranger nothing, so this is all that a node without TLS ever learns.
+    if (isBroken && !isGarbage && !isClosed() && !m_memberAt.contains(link.dialled))
+        reason += QStringLiteral(". If its cluster uses TLS, start this node with --tls-cert, --tls-key and "
+                                 "--tls-ca");
     const bool hasFailedTls = isStranger(link) && !link.remoteCertificate();
     if (isBroken || isGarbage || hasFailedTls)
         return dropBroken(link, reason);

@@ -17,14 +17,18 @@ QString describe(const QuorumReport& report, const PeerDirectory& peers)
     QStringList names;
     for (const QuorumReport::Answer& answer : report.answered)
         names << peers.nameOf(answer.node);
+    const bool hasTooFew = report.needed > report.n;
     QString text =
-        QStringLiteral("%1 of %2 replicas had to answer%3; %4 did%5.")
-            .arg(report.needed)
-            .arg(report.n)
+        QStringLiteral("%1 replicas had to answer%2; %3 did%4.")
+            .arg(hasTooFew ? QString::number(report.needed)
+                           : QStringLiteral("%1 of %2").arg(report.needed).arg(report.n))
             .arg(peers.rings().isChanging() ? QStringLiteral(" in both the current and the next ring")
                                             : QString())
             .arg(report.answered.size())
             .arg(names.isEmpty() ? QString() : QStringLiteral(" (%1)").arg(names.join(QLatin1String(", "))));
+    if (hasTooFew)
+        text += QStringLiteral(" The ring has only %1: add nodes, or ask for a smaller quorum.")
+                    .arg(report.n == 1 ? QStringLiteral("1 node") : QStringLiteral("%1 nodes").arg(report.n));
     for (const QuorumReport::Missing& missing : report.missing)
         text += QStringLiteral(" %1 %2.").arg(peers.nameOf(missing.node),
                                               describeMissing(missing.reason, missing.detail));

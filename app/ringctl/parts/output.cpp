@@ -189,10 +189,10 @@ QString quorumText(const ClientQuorum& quorum)
     QStringList answered;
     for (const ClientQuorum::Answer& answer : quorum.answered)
         answered.append(u"%1 %2 ms"_s.arg(answer.node, QString::number(answer.ms, 'f', 1)));
-    return u"%1; %2 of N=%3 needed, coordinated by %4"_s
-        .arg(answered.isEmpty() ? u"no node"_s : answered.join(u", "_s))
-        .arg(quorum.needed)
-        .arg(quorum.n)
+    const QString needed = quorum.needed > quorum.n ? QString::number(quorum.needed)
+                                                    : u"%1 of N=%2"_s.arg(quorum.needed).arg(quorum.n);
+    return u"%1; %2 needed, coordinated by %3"_s
+        .arg(answered.isEmpty() ? u"no node"_s : answered.join(u", "_s), needed)
         .arg(quorum.coordinator);
 }
 
