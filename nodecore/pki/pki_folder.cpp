@@ -4,7 +4,10 @@
 #include "nodecore/members/member.h"
 #include "nodecore/sqlite/folder/durable_file.h"
 
+#include <fcntl.h>
+#include <sys/file.h>
 #include <sys/stat.h>
+#include <unistd.h>
 
 namespace ringmaster {
 
@@ -32,6 +35,28 @@ QStringList hostsOfNode(const QString& name, QStringList hosts)
     hosts.removeDuplicates();
     return hosts;
 }
+
+// Waits until no other process changes the folder. Otherwise one of two revocations would be lost, or a
+// certificate would get another one's key. Does nothing if the folder is missing or cannot be locked.
+class PkiLock {
+public:
+    explicit PkiLock(const QDir& folder)
+        : m_descriptor(
+              ::open(QFile::encodeName(folder.path()).constData(), O_RDONLY | O_DIRECTORY | O_CLOEXEC))
+    {
+        while (m_descriptor >= 0 && ::flock(m_descriptor, LOCK_EX) != 0 && errno == EINTR) {
+        }
+    }
+    ~PkiLock()
+    {
+        if (m_descriptor >= 0)
+            ::close(m_descriptor);
+    }
+    Q_DISABLE_COPY_MOVE(PkiLock)
+
+private:
+    int m_descriptor;
+};
 
 Result<void> writeSecret(const QString& path, const QByteArray& bytes)
 {
@@ -67,14 +92,15 @@ QStringList PkiFolder::issuedNames() const
 
 Result<PkiFolder::Entry> PkiFolder::createAuthority(int days) const
 {
+    if (!m_folder.mkpath(u"."_s))
+        return failure(ErrorCode::Unavailable, u"The folder %1 cannot be created."_s.arg(m_folder.path()));
+    const PkiLock lock(m_folder);
     for (const QString& file : {keyFile(authorityName), certificateFile(authorityName)}) {
         if (QFile::exists(file))
             return failure(ErrorCode::Conflict,
                            u"%1 exists, and is unchanged. Add certificates with \"ringctl "
                            "pki issue\", or choose another folder."_s.arg(file));
     }
-    if (!m_folder.mkpath(u"."_s))
-        return failure(ErrorCode::Unavailable, u"The folder %1 cannot be created."_s.arg(m_folder.path()));
     const QDateTime now = QDateTime::currentDateTimeUtc();
     return ringmaster::createAuthority(now.addSecs(-backdatedSeconds), now.addDays(days))
         .and_then([this](const CertifiedKey& made) { return storeNew(authorityName, made); });
@@ -85,6 +111,7 @@ Result<PkiFolder::Entry> PkiFolder::issue(CertificateKind kind, const QString& n
 {
     if (const auto judged = judgeName(name); !judged)
         return tl::make_unexpected(judged.error());
+    const PkiLock lock(m_folder);
     for (const QString& file : {certificateFile(name), keyFile(name)}) {
         if (QFile::exists(file))
             return failure(
@@ -100,6 +127,7 @@ Result<PkiFolder::Entry> PkiFolder::issue(CertificateKind kind, const QString& n
 
 Result<PkiFolder::Entry> PkiFolder::renew(const QString& name, const QStringList& hosts, int days) const
 {
+    const PkiLock lock(m_folder);
     const auto old = judgeName(name).and_then([&] { return certificatesInFile(certificateFile(name)); });
     if (!old)
         return tl::make_unexpected(old.error());
@@ -118,6 +146,7 @@ Result<PkiFolder::Entry> PkiFolder::renew(const QString& name, const QStringList
 
 Result<PkiFolder::Entry> PkiFolder::revoke(const QString& name) const
 {
+    const PkiLock lock(m_folder);
     const auto found = judgeName(name).and_then([&] { return certificatesInFile(certificateFile(name)); });
     if (!found)
         return tl::make_unexpected(found.error());

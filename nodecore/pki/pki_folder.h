@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The folder of a cluster's certificate authority: ca.crt and ca.key, and NAME.crt and NAME.key for each node
-// and user. Only the owner may read a key, and no key is ever overwritten.
+// and user. Only the owner may read a key, and no key is ever overwritten. Changes of several processes
+// take turns.
 #pragma once
 
 #include "nodecore/tls/authority.h"
