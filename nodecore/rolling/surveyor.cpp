@@ -131,7 +131,7 @@ void Surveyor::askForState(const std::shared_ptr<Round>& round, const QString& n
             if (round->members || !seen->refusedByMembers.isEmpty())
                 return;
             round->members = seen;
-            follow(seen->members);
+            follow(withSchemeOf(clientOf(name).nodes().first(), *seen).members);
             askForRing(round, name);
         });
 }
