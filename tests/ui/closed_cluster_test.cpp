@@ -36,6 +36,7 @@ private Q_SLOTS:
     void onlyATokenIsKeptInAPrivateFile();
     void theNextWindowAndTheStartScreenDoNotAskAgain();
     void aReaderIsRefusedOnlyWhatItAsksFor();
+    void aReaderIsToldWhatOnlyAdminsMayDo();
     void aCertificateIsRenewedWithoutARestart();
     void signingOutRevokesTheToken();
     void aRemovedUserIsAskedAgain();
@@ -229,6 +230,20 @@ void ClosedClusterTest::aReaderIsRefusedOnlyWhatItAsksFor()
     QVERIFY(!isAsking());
 }
 
+void ClosedClusterTest::aReaderIsToldWhatOnlyAdminsMayDo()
+{
+    m_window->openPage(u"stories"_s);
+    QTRY_COMPARE_WITH_TIMEOUT(labelsWith(u"only an admin"_s).size(), 1, patienceMs);
+    m_window->openPage(u"faults"_s);
+    QTRY_COMPARE_WITH_TIMEOUT(labelsWith(u"Only an admin may see"_s).size(), 1, patienceMs);
+
+    part<QAction>("restartAllNodes")->trigger();
+    QVERIFY(shown("restartStatus").startsWith(u"Only an admin"_s));
+    QVERIFY(!part<QPushButton>("startRestart")->isEnabled());
+    keepScreenshot(*part<QWidget>("restartStatus")->window(), u"closed-reader-restart"_s);
+    part<QPushButton>("cancelRestart")->click();
+}
+
 void ClosedClusterTest::aCertificateIsRenewedWithoutARestart()
 {
     QTRY_VERIFY_WITH_TIMEOUT(!shown("expiryNotice").isEmpty(), patienceMs);
@@ -295,6 +310,8 @@ void ClosedClusterTest::aCertificateSignsInToo()
     QTRY_COMPARE_WITH_TIMEOUT(shown("signedInAs"), u"root · admin"_s, patienceMs);
     QTRY_COMPARE_WITH_TIMEOUT(reachableNodes(), 3, patienceMs);
     QTRY_VERIFY_WITH_TIMEOUT(!events.isEmpty(), patienceMs);
+    m_window->openPage(u"faults"_s); // an admin learns the other reason
+    QTRY_COMPARE_WITH_TIMEOUT(labelsWith(u"--enable-fault-injection"_s).size(), 1, patienceMs);
 }
 
 void ClosedClusterTest::theTopBarWarnsOfAnInsecureNode()
@@ -316,6 +333,7 @@ void ClosedClusterTest::theFirstCertificateToExpireIsNamed()
     QCOMPARE(expiryNotice({{u"n1"_s, inHours(14 * 24 + 1)}, {u"open"_s, {}}}, now).text, QString());
     QCOMPARE(expiryNotice({{u"n1"_s, inHours(14 * 24)}}, now).text, u"certificate expires in 14 days"_s);
     QCOMPARE(expiryNotice({{u"n1"_s, inHours(-1)}}, now).text, u"certificate has expired"_s);
+    QVERIFY(expiryNotice({{u"n1"_s, inHours(-1)}}, now).detail.contains(u"expired on"_s));
     const SecurityNotice notice = expiryNotice({{u"n1"_s, inHours(50)}, {u"n2"_s, inHours(5)}}, now);
     QCOMPARE(notice.text, u"certificate expires within a day"_s);
     QVERIFY(notice.detail.contains(u"of n2"_s));

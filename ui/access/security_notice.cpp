@@ -37,13 +37,16 @@ SecurityNotice expiryNotice(const SecurityByNode& nodes, const QDateTime& now)
     const qint64 left = expires - now.toSecsSinceEpoch();
     const QString days =
         counted((left + day / 2) / day, SecurityNotice::tr("day"), SecurityNotice::tr("days"));
+    const QString when = left <= 0 ? SecurityNotice::tr("The certificate of %1 expired on %2.")
+                                   : SecurityNotice::tr("The certificate of %1 is valid until %2.");
+    const QString time = QDateTime::fromSecsSinceEpoch(expires).toString(QStringLiteral("yyyy-MM-dd HH:mm"));
     return {
         left <= 0    ? SecurityNotice::tr("certificate has expired")
         : left < day ? SecurityNotice::tr("certificate expires within a day")
                      : SecurityNotice::tr("certificate expires in %1").arg(days),
-        SecurityNotice::tr("The certificate of %1 is valid until %2. Renew it with \"ringctl pki renew\" and "
-                           "copy it to the node, which needs no restart.")
-            .arg(first, QDateTime::fromSecsSinceEpoch(expires).toString(QStringLiteral("yyyy-MM-dd HH:mm")))};
+        SecurityNotice::tr("%1 Renew it with \"ringctl pki renew\" and copy it to the node, which needs no "
+                           "restart.")
+            .arg(when.arg(first, time))};
 }
 
 } // namespace ringmaster

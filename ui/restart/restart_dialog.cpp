@@ -2,6 +2,7 @@
 #include "ui/restart/restart_dialog.h"
 
 #include "ui/confirm/danger_prompt.h"
+#include "ui/session/access/cluster_access.h"
 #include "ui/theme/style_sheet.h"
 
 #include <QBoxLayout>
@@ -13,6 +14,12 @@ namespace ringmaster {
 namespace {
 
 constexpr int restartRowsShown = 7;
+
+bool mayRestartNodes(ClusterSource& source)
+{
+    const ClusterAccess* access = source.access();
+    return access == nullptr || access->identity().role == UserRole::Admin;
+}
 
 } // namespace
 
@@ -59,8 +66,7 @@ void RestartDialog::buildLayout()
     auto* explanation = makeLabel(
         tr("A node restarts only while every key keeps its quorums without it. The next one follows when it "
            "serves again and has received the writes that it missed. Each node then runs the ringnode that "
-           "is "
-           "installed on its machine."),
+           "is installed on its machine."),
         QStringLiteral("secondary"), this);
     explanation->setWordWrap(true);
     m_status->setAlignment(Qt::AlignTop);
@@ -128,10 +134,13 @@ void RestartDialog::showState()
     m_table->setRows(rows);
     m_table->fitHeight(restartRowsShown);
     const bool hasStopped = m_run && m_run->state().stage() == RollingRestart::Stage::Stopped;
-    m_status->setText(m_run ? m_run->state().status() : QString());
+    const bool isAllowed = mayRestartNodes(m_session.source());
+    m_status->setText(m_run       ? m_run->state().status()
+                      : isAllowed ? QString()
+                                  : tr("Only an admin may restart nodes. Sign in as one."));
     setLook(m_status, "role", hasStopped ? QStringLiteral("bad") : QStringLiteral("body"));
     m_cancel->setText(isRunning() ? tr("Cancel") : tr("Close"));
-    m_start->setEnabled(!isRunning() && !names.isEmpty());
+    m_start->setEnabled(isAllowed && !isRunning() && !names.isEmpty());
     if (const int needed = heightForWidth(width()); isVisible() && needed > height())
         resize(width(), needed);
 }
