@@ -1,41 +1,17 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Who may do what on a closed node: every route of the real table, and the doors for Redis, Avro and events.
 #include "nodecore/access/directory_cache.h"
-#include "tests/access/door_requests.h"
-
-#include <QRegularExpression>
+#include "tests/access/matrix_fixture.h"
 
 #include <set>
 
 using namespace ringmaster;
 using namespace std::chrono_literals;
 
-namespace {
-
-constexpr int patience = 60'000;
-
-// Each is also the name of a user. "none" has grants.
-const QByteArrayList roles{"none", "reader", "writer", "operator", "admin"};
-const QByteArray cartGrants = R"([{"prefix":"cart/","role":"writer"},{"prefix":"shop/","role":"reader"}])";
-const QByteArray reservedInUrl = "%FFringmaster%2Fusers";
-
-// Indexed by Permission: whether each of `roles` has it.
-constexpr const char* holdersOf[] = {"xxxxx", "xxxxx", "xxxxx", "x.xxx", ".xxxx", "..xxx", "...xx", "....x"};
-
-// The unknown parameter makes a permitted request fail with 400, so no handler runs.
-QByteArray probeOf(const RouteFigures& route, const QByteArray& fields)
-{
-    static const QRegularExpression parameter(QStringLiteral(R"(\{[^}]*\})"));
-    const QByteArray path = QString::fromUtf8(route.path).replace(parameter, QStringLiteral("x")).toUtf8();
-    return requestText(route.method.toByteArray() + ' ' + path + "?probe=1", fields);
-}
-
-} // namespace
-
-class MatrixTest : public QObject {
+class MatrixTest : public QObject, private MatrixFixture {
     Q_OBJECT
 private Q_SLOTS:
-    void initTestCase();
+    void initTestCase() { startWithUsers(); }
     void init() { m_kept.reset(); }
     void onlyTheseRoutesNeedLessThanARole();
     void everyRouteAnswersAsItsPermissionSays_data();
@@ -56,51 +32,7 @@ private Q_SLOTS:
     void certificatesExpireOnKeptConnections();
     void aStolenServerIsShutOut();
     void aClosedNodeDrains();
-
-private:
-    std::unique_ptr<HttpRawClient> dial(const QByteArray& way, const QSslConfiguration& configuration);
-    std::unique_ptr<QTcpSocket> dialAs(const QString& address, const char* user = nullptr);
-    RawAnswer call(const QByteArray& user, const KeyRequest& request);
-
-    std::unique_ptr<ClosedCluster> m_cluster;
-    std::unique_ptr<TlsCaller> m_kept;         // call() shares one connection, which saves handshakes
-    std::map<QByteArray, QByteArray> m_tokens; // by "ROLE", "ROLE expired token" and "ROLE revoked token"
 };
-
-void MatrixTest::initTestCase()
-{
-    m_cluster = std::make_unique<ClosedCluster>(1, [](NodeHostOptions& options) {
-        options.http.allowedOrigins = {QStringLiteral("https://app.example.org")};
-        options.http.mayBeCleared = true;
-        options.node.history.versions = 4;
-    });
-    for (const QByteArray& role : roles) {
-        m_tokens[role] = m_cluster->addUser(role, role, role == "none" ? cartGrants : "[]");
-        m_tokens[role + " expired token"] = textIn(m_cluster->addToken(role, 1), "token");
-        const RawAnswer revoked = m_cluster->addToken(role);
-        m_tokens[role + " revoked token"] = textIn(revoked, "token");
-        QCOMPARE(m_cluster->asRoot("DELETE /api/v1/tokens/" + textIn(revoked, "id")).status, 200);
-    }
-    QTRY_COMPARE_WITH_TIMEOUT(call("admin expired token", {"GET /api/v1/whoami"}).status, 401, patience);
-}
-
-RawAnswer MatrixTest::call(const QByteArray& user, const KeyRequest& request)
-{
-    const QByteArray type = request.body.startsWith('{') ? "Content-Type: application/json\r\n" : "";
-    if (!m_kept)
-        m_kept.reset(new TlsCaller(m_cluster->caller()));
-    const RawAnswer answer =
-        m_kept->ask(requestText(request.line, bearer(m_tokens.at(user)) + type, request.body));
-    if (answer.has("Connection: close"))
-        m_kept.reset();
-    return answer;
-}
-
-std::unique_ptr<QTcpSocket> MatrixTest::dialAs(const QString& address, const char* user)
-{
-    const TestPki& pki = m_cluster->pki;
-    return dialTls(address, pki.clientConfiguration(user ? pki.user(QLatin1StringView(user)) : TlsFiles()));
-}
 
 // Whoever adds to these lists must make sure that the handler reaches keys only through ClientKeys.
 void MatrixTest::onlyTheseRoutesNeedLessThanARole()
@@ -149,30 +81,12 @@ void MatrixTest::everyRouteAnswersAsItsPermissionSays_data()
     QTest::newRow("a user without a record") << QByteArray("n1") << QByteArray("unknown certificate");
 }
 
-std::unique_ptr<HttpRawClient> MatrixTest::dial(const QByteArray& way, const QSslConfiguration& configuration)
-{
-    if (way == "plain bytes")
-        return std::make_unique<HttpRawClient>(m_cluster->nodes[0]->httpPort());
-    return std::make_unique<HttpRawClient>(dialTls(m_cluster->host().httpAddress(), configuration));
-}
-
 void MatrixTest::everyRouteAnswersAsItsPermissionSays()
 {
     QFETCH(QByteArray, user);
     QFETCH(QByteArray, way);
     const TestPki other;
-    const TestPki& pki = way == "wrong authority" ? other : m_cluster->pki;
-    const QString name = QString::fromUtf8(user);
-    TlsFiles files;
-    QByteArray fields;
-    if (way == "node's certificate")
-        files = pki.node(name);
-    else if (way.endsWith("certificate") || way == "wrong authority")
-        files = pki.user(name, way == "expired certificate" ? -1 : 1);
-    else if (way == "password")
-        fields = basic(user, "secret of " + user);
-    else if (way != "TLS")
-        fields = bearer(m_tokens.at(way.endsWith(" token") ? user + ' ' + way : user));
+    const auto [files, fields] = proofOf(user, way, way == "wrong authority" ? other : m_cluster->pki);
     const bool isUnheard = way == "plain bytes" || way == "wrong authority" || way == "expired certificate";
     const bool isRefused = way.endsWith(" token") || way == "unknown certificate";
     const qsizetype rank = roles.contains(user) ? roles.indexOf(user) : roles.indexOf("admin");
@@ -237,15 +151,6 @@ void MatrixTest::strangersLearnNothing()
 
 void MatrixTest::grantsAndReservedKeysHoldInEveryDialect()
 {
-    const auto isAnswered = [this](const QByteArray& user, const std::vector<KeyRequest>& requests,
-                                   int status) {
-        return std::all_of(requests.begin(), requests.end(), [&](const KeyRequest& request) {
-            const RawAnswer answer = call(user, request);
-            if (answer.status != status)
-                qWarning("%s: %d %s", request.line.constData(), answer.status, answer.body.constData());
-            return answer.status == status;
-        });
-    };
     for (const QByteArray key : {"cart/1", "shop/1", "other"})
         QCOMPARE(call("writer", {"PUT /api/v1/kv/" + key, "v"}).status, 200);
     QVERIFY(isAnswered("none", readsOf("cart/1"), 200));
@@ -316,13 +221,6 @@ void MatrixTest::usersManageOnlyTheirOwnTokens()
 void MatrixTest::guessingLocksOutNobodyElse()
 {
     const QByteArray token = m_cluster->addUser("victim", "reader");
-    const auto fromElsewhere = [this](const QByteArray& fields) {
-        auto socket = std::make_unique<QSslSocket>();
-        socket->setSslConfiguration(m_cluster->pki.clientConfiguration());
-        socket->bind(QHostAddress(QStringLiteral("127.0.0.2")));
-        socket->connectToHostEncrypted(QStringLiteral("127.0.0.1"), m_cluster->nodes[0]->httpPort());
-        return HttpRawClient(std::move(socket)).ask(requestText("GET /api/v1/whoami", fields));
-    };
     const RawAnswer wrong = fromElsewhere(basic("victim", "wrong"));
     QCOMPARE(wrong.status, 401);
     QCOMPARE(fromElsewhere(basic("nobody", "wrong")).body, wrong.body);
@@ -441,10 +339,6 @@ void MatrixTest::changesReachKeptConnectionsOfOtherNodes()
     QCOMPARE(cluster.caller().ask(eventHandshake(bearer(cluster.addUser("bob", "none", cartGrants)))).status,
              403);
 
-    const auto becomes = [](TlsCaller& caller, const QByteArray& line, int status) {
-        return QTest::qWaitFor([&] { return caller.call(line).status == status || caller.hasEnded(); },
-                               patience);
-    };
     QCOMPARE(cluster.asRoot("PUT /api/v1/users/ann", R"({"role":"reader","password":"another one"})").status,
              200);
     QVERIFY(becomes(byToken, "DELETE /rpc?key=b", 403));

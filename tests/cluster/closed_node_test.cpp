@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // A real ringnode with TLS and users: its web page in a browser, its audit log, and what no log may contain.
-#include "tests/access/closed_cluster.h"
+#include "tests/access/door_requests.h"
 #include "tests/cluster/browser.h"
 #include "tests/cluster/ringnode_process.h"
 
@@ -13,6 +13,7 @@ private Q_SLOTS:
     void initTestCase();
     void refusesOptionsThatMakeNoSense();
     void theWebPageAsksToSignIn();
+    void strangersDisplaceOnlyStrangersOfTheirAddress();
     void theLogsSayWhoDidWhatButNoSecret();
 
 private:
@@ -35,8 +36,8 @@ void ClosedNodeTest::initTestCase()
 {
     m_node = std::make_unique<RingnodeProcess>(
         RingnodeProcess::alone(u"n1"_s, m_folder.path()) + TestPki::nodeArguments(m_pki.node(u"n1"_s)) +
-        u"--replicas 1 --log-level debug --audit-keys --redis 127.0.0.1:0 --enable-fault-injection"_s.split(
-            u' '));
+        u"--replicas 1 --log-level debug --audit-keys --redis 127.0.0.1:0 --enable-fault-injection "
+        "--avro 127.0.0.1:0 --max-unauthenticated 3"_s.split(u' '));
     QVERIFY2(m_node->waitUntilServing(), qPrintable(m_node->log()));
     TlsCaller root = caller("X-Correlation-Id: setup-1\r\n", m_root);
     QCOMPARE(root.call("PUT /api/v1/users/ann", R"({"role":"writer","password":"CANARY password"})").status,
@@ -96,6 +97,39 @@ void ClosedNodeTest::theWebPageAsksToSignIn()
     QVERIFY(shows(u"serves only its users"_s));
     submit(u"sign-in"_s, u"user: '', secret: '%1'"_s.arg(QString::fromLatin1(m_token)));
     QVERIFY(shows(u"ann, writer"_s));
+}
+
+void ClosedNodeTest::strangersDisplaceOnlyStrangersOfTheirAddress()
+{
+    using Sockets = std::vector<std::unique_ptr<QTcpSocket>>;
+    const auto open = [this](Sockets& to, const char* door, auto dial) -> QTcpSocket& {
+        to.push_back(dial(m_node->listening(QLatin1StringView(door)), m_pki.clientConfiguration()));
+        const auto& socket = static_cast<QSslSocket&>(*to.back());
+        (void)QTest::qWaitFor([&] { return socket.isEncrypted(); }, RingnodeProcess::deadlineMs);
+        return *to.back();
+    };
+    const auto connected = [](const Sockets& sockets) {
+        QByteArray marks;
+        for (const auto& socket : sockets)
+            marks += socket->state() == QAbstractSocket::ConnectedState ? 'x' : '.';
+        return marks;
+    };
+    const QByteArray whoami = requestText("GET /api/v1/whoami", bearer(m_token));
+    Sockets users, local, strangers;
+    for (int i = 0; i < 4; ++i) {
+        QVERIFY(converse(open(users, "http", dialTlsFromElsewhere), whoami, "ann").contains("ann"));
+        QCOMPARE(converse(open(users, "redis", dialTlsFromElsewhere), "AUTH " + m_token + "\r\n"), "+OK\r\n");
+        open(local, "http", dialTls);
+    }
+    QVERIFY(converse(open(strangers, "http", dialTlsFromElsewhere), requestText("GET /health"))
+                .contains(" 200 "));
+    for (const char* door : {"redis", "avro", "http", "http", "http"})
+        open(strangers, door, dialTlsFromElsewhere);
+    QTRY_COMPARE_WITH_TIMEOUT(connected(strangers), "...xxx", RingnodeProcess::deadlineMs);
+    QVERIFY(converse(open(users, "http", dialTlsFromElsewhere), whoami, "ann").contains("ann"));
+    QCOMPARE(connected(users) + connected(local), QByteArray(13, 'x'));
+    QVERIFY(m_node->waitForLog(u"--max-unauthenticated"_s));
+    QCOMPARE(m_node->log().count(u"127.0.0.2 has too many"_s), 1);
 }
 
 void ClosedNodeTest::leaveCanaries()

@@ -2,6 +2,7 @@
 // ringctl against real nodes with TLS and users, and what such nodes ask of each other over HTTP.
 #include "nodecore/client/event_stream.h"
 #include "nodecore/httpclient/keyring.h"
+#include "nodecore/rolling/surveyor.h"
 #include "tests/cluster/closed_nodes.h"
 #include "tests/support/test_pki.h"
 
@@ -80,6 +81,10 @@ private Q_SLOTS:
     void commandsWorkOverTls_data();
     void commandsWorkOverTls();
     void usersGrantsAndTokensAreManaged();
+    void changesAtTheSameTimeAreAllKept();
+    void aRestoreOfTheUsersIsAudited();
+    void aNodeWithoutTlsIsToldWhatItLacks();
+    void aSurveyAsksNewMembersOverTls();
     void aPasswordIsTypedWithoutEcho();
     void eachMistakeHasItsMessageAndExitCode();
     void aTokenReachesOnlyAVerifiedNode();
@@ -156,8 +161,66 @@ void RingctlClosedTest::usersGrantsAndTokensAreManaged()
     const QString id = QString::fromUtf8(listed.output).section(u'\n', 1, 1).section(u' ', 0, 0);
     VERIFY_ENDS(m_nodes.asRoot(words("token revoke") << id), 0);
     QTRY_COMPARE_WITH_TIMEOUT(m_nodes.asStranger(words("whoami")).exitCode, 7, patienceMs);
+    const QString leaked = QString::fromUtf8(m_nodes.asRoot(words("token create shop")).output).trimmed();
+    const RingctlResult revoked = m_nodes.asRoot(words("token revoke") << leaked);
+    VERIFY_ENDS(revoked, 0, "revoked ");
+    QVERIFY(!revoked.output.contains(leaked.toUtf8()));
     VERIFY_ENDS(m_nodes.asRoot(words("user remove shop")), 2, "--yes");
     VERIFY_ENDS(m_nodes.asRoot(words("user remove shop --yes")), 0, "removed shop");
+}
+
+void RingctlClosedTest::changesAtTheSameTimeAreAllKept()
+{
+    // Runs the command six times at once, with $i from 1 to 6 and $url alternating between the nodes.
+    const auto atOnce = [this](const QString& command) {
+        return ringctlInShell(u"cd '%1'; export RINGCTL_CA=ca.crt RINGCTL_CERT=root.crt; url=%2; other=%3; "
+                              "for i in 1 2 3 4 5 6; do '" RINGMASTER_BIN_DIR "/ringctl' %4 & "
+                              "was=$url; url=$other; other=$was; done; wait"_s.arg(
+                                  m_nodes.file(u"."_s), m_nodes.url(1), m_nodes.url(2), command),
+                              {});
+    };
+    QCOMPARE(atOnce(u"user add team --role none --no-password --url $url"_s).output.count("team: none"), 1);
+    atOnce(u"grant add team p/$i% --role reader --url $url"_s);
+    QCOMPARE(m_nodes.asRoot(words("user list")).output.count("reader of p/"), 6);
+    atOnce(u"grant remove team p/$i% --url $url"_s);
+    QCOMPARE(m_nodes.asRoot(words("user list")).output.count("reader of p/"), 0);
+
+    VERIFY_ENDS(ringctl({u"pki"_s, u"init"_s, m_nodes.file(u"other"_s)}), 0);
+    atOnce(u"pki issue other --user u$i"_s);
+    atOnce(u"pki revoke other u$i"_s);
+    QCOMPARE(revokedKeysInFile(m_nodes.file(u"other/ca.crt"_s))->size(), 6);
+}
+
+void RingctlClosedTest::aRestoreOfTheUsersIsAudited()
+{
+    const QString folder = m_nodes.file(u"users"_s);
+    VERIFY_ENDS(m_nodes.asRoot({u"backup"_s, folder}), 0);
+    VERIFY_ENDS(m_nodes.asRoot(words("user add late --role admin --no-password")), 0);
+    VERIFY_ENDS(m_nodes.asRoot(words("restore --users --yes") << folder), 0, "as in the backup");
+    const QString search = u"cd '%1'; grep -h users-restored n?-data/audit.log"_s.arg(m_nodes.file(u"."_s));
+    QTRY_VERIFY_WITH_TIMEOUT(
+        ringctlInShell(search, {}).output.contains(R"("outcome":"written","user":"root")"), patienceMs);
+}
+
+void RingctlClosedTest::aNodeWithoutTlsIsToldWhatItLacks()
+{
+    RingnodeProcess plain(RingnodeProcess::alone(u"plain"_s, m_nodes.file(u"plain"_s))
+                          << u"--join"_s << m_nodes.node(1).listening(u"peer"_s));
+    QVERIFY2(plain.waitForLog(u"If its cluster uses TLS"_s), qPrintable(plain.log()));
+}
+
+void RingctlClosedTest::aSurveyAsksNewMembersOverTls()
+{
+    keyring::setDefault(*Credentials::load({m_nodes.authority(), m_nodes.file(u"root.crt"_s), {}}));
+    MemberSnapshot first;
+    first.name = u"n1"_s;
+    first.httpAddress = QUrl(m_nodes.url(1)).authority();
+    first.usesTls = true;
+    Surveyor surveyor({first});
+    bool isDone = false;
+    surveyor.survey([&](const ClusterSurvey&) { isDone = true; });
+    QTRY_VERIFY_WITH_TIMEOUT(isDone, patienceMs);
+    QCOMPARE(surveyor.clientOf(u"n2"_s).nodes(), QList<QUrl>{QUrl(m_nodes.url(2))});
 }
 
 void RingctlClosedTest::aPasswordIsTypedWithoutEcho()
@@ -189,8 +252,13 @@ void RingctlClosedTest::eachMistakeHasItsMessageAndExitCode()
     VERIFY_ENDS(m_nodes.asStranger(put + words("--user ada")), 7);
     qputenv("RINGCTL_PASSWORD", "correct horse");
     VERIFY_ENDS(m_nodes.asStranger(put + words("--user ada --url") << address), 8, "writer");
-    for (const char* command : {"repair", "scrub", "check", "staleness"})
-        VERIFY_ENDS(m_nodes.asStranger(words(command) + words("--user ada")), 8, "needs the role");
+    for (const char* command :
+         {"repair", "scrub", "check", "staleness", "bench", "backup DIR", "restore DIR",
+          "cluster restart --rolling --yes", "cluster finalize", "fault show", "fault clear"}) {
+        const QStringList arguments = words(command).replaceInStrings(u"DIR"_s, m_nodes.file(u"refused"_s));
+        VERIFY_ENDS(m_nodes.asStranger(arguments + words("--user ada")), 8, "needs the role");
+    }
+    VERIFY_ENDS(m_nodes.asStranger(words("import - --format csv --user ada"), "a,1\nb,2\n"), 8);
     VERIFY_ENDS(ringctl(put, {}, m_nodes.url()), 9, "unknown authority");
     VERIFY_ENDS(ringctl(put + words("--json"), {}, m_nodes.url()), 9, "\"tls_failed\"");
     VERIFY_ENDS(ringctl(put, {}, u"http://"_s + address), 9, "begins with https://");
@@ -210,6 +278,7 @@ void RingctlClosedTest::eachMistakeHasItsMessageAndExitCode()
     RingnodeProcess open(RingnodeProcess::alone(u"open"_s, m_nodes.file(u"open"_s)));
     QVERIFY(open.waitUntilServing());
     VERIFY_ENDS(ringctl(put, {}, u"https://"_s + open.listening(u"http"_s)), 9, "does not use TLS");
+    VERIFY_ENDS(ringctl(put, {}, u"http://"_s + open.listening(u"http"_s)), 4, "The ring has only 1 node");
 }
 
 void RingctlClosedTest::aTokenReachesOnlyAVerifiedNode()
