@@ -92,7 +92,7 @@ std::optional<ChunkDecoder::Verdict> ChunkDecoder::takeSize(QByteArrayView& rest
         return refuse(ErrorWord::Malformed, QStringLiteral("A chunk's size line ends without CR LF."));
 
     QByteArrayView text = line->chopped(2);
-    if (!std::all_of(text.begin(), text.end(), isFieldValueByte))
+    if (!isFieldValue(text))
         return refuse(ErrorWord::Malformed, QStringLiteral("A chunk's size line contains a control byte."));
     if (const qsizetype semicolon = text.indexOf(';'); semicolon >= 0)
         text = trimmedField(text.first(semicolon));

@@ -44,10 +44,10 @@ bool isToken(QByteArrayView bytes)
     return !bytes.isEmpty() && std::all_of(bytes.begin(), bytes.end(), isTokenByte);
 }
 
-bool isFieldValueByte(char byte)
+bool isFieldValue(QByteArrayView bytes)
 {
-    const auto value = static_cast<uchar>(byte);
-    return (value >= 0x20 && value != 0x7f) || value == '\t';
+    return std::all_of(bytes.begin(), bytes.end(),
+                       [](uchar byte) { return (byte >= 0x20 && byte != 0x7f) || byte == '\t'; });
 }
 
 bool isTargetByte(char byte)

@@ -12,7 +12,7 @@ namespace ringmaster {
 bool isTokenByte(char byte);
 bool isToken(QByteArrayView bytes);
 // Control bytes are not allowed in field values, except tabs.
-bool isFieldValueByte(char byte);
+bool isFieldValue(QByteArrayView bytes);
 // Bytes of a request target. Bytes from 0x80 are allowed, because curl sends paths as they were typed.
 bool isTargetByte(char byte);
 

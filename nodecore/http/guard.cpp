@@ -188,7 +188,7 @@ bool HttpGuard::parseField(QByteArrayView line)
         return false;
     }
     const HttpField field{line.first(colon), trimmedField(line.sliced(colon + 1))};
-    if (!std::all_of(field.value.begin(), field.value.end(), isFieldValueByte)) {
+    if (!isFieldValue(field.value)) {
         malformed(QStringLiteral("A header contains a control byte."));
         return false;
     }

@@ -30,6 +30,9 @@ struct TlsDoorRules {
     // A step of a handshake may take a millisecond. Further steps wait for the next turn of the event loop,
     // so that a flood of handshakes does not keep the node from its requests and its failure detection.
     int handshakeStepsPerTurn = 4;
+    // So many open streams keep OpenSSL's two buffers, 34 KiB together. All others allocate them for each
+    // record, which is slower, but takes no memory while the stream is idle.
+    size_t streamsKeepingBuffers = 256;
     StreamMaker makeCarrier = SocketStream::over; // makes the stream that carries the records
 };
 
@@ -51,6 +54,7 @@ private:
     std::shared_ptr<const TlsContext> m_context;
     const TlsDoorRules m_rules;
     std::list<TlsStream*> m_handshakes; // of accepted connections, oldest first
+    size_t m_streamsKeepingBuffers = 0;
     int m_stepsInTurn = 0;
     QTimer m_nextTurn;
 };

@@ -34,6 +34,13 @@ QByteArrayView nextRecord(std::span<const QByteArrayView> parts, qsizetype skipp
     return {buffer, filled};
 }
 
+// SSL_get_error() needs an empty queue of errors. Looking at it is much cheaper than clearing it.
+void forgetErrors()
+{
+    if (ERR_peek_error() != 0)
+        ERR_clear_error();
+}
+
 } // namespace
 
 TlsStream::TlsStream(std::shared_ptr<TlsDoor> door, std::unique_ptr<ByteStream> carrier, StreamSide side)
@@ -50,6 +57,8 @@ TlsStream::~TlsStream()
 {
     close();
     SSL_free(m_session);
+    if (m_keepsBuffers)
+        --m_door->m_streamsKeepingBuffers;
 }
 
 // Returns true if the stream is open, and the certificate of the other side still counts.
@@ -73,7 +82,7 @@ ByteStream::Moved TlsStream::read(std::span<char> into)
     m_pipe.allowReads();
     while (isUsable() && !m_hasEnded && total < into.size()) {
         size_t count = 0;
-        ERR_clear_error();
+        forgetErrors();
         const int result = SSL_read_ex(m_session, into.data() + total, into.size() - total, &count);
         const int error = result == 1 ? SSL_ERROR_NONE : SSL_get_error(m_session, result);
         total += count;
@@ -122,7 +131,7 @@ qsizetype TlsStream::encrypt(std::span<const QByteArrayView> parts, qsizetype sk
         const QByteArrayView record = nextRecord(parts, skipped + done, buffer);
         if (record.isEmpty())
             break;
-        ERR_clear_error();
+        forgetErrors();
         if (SSL_write(m_session, record.data(), static_cast<int>(record.size())) <= 0) {
             fail(failureText());
             break;

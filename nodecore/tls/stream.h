@@ -78,7 +78,8 @@ private:
     bool m_hasBuffered = false; // OpenSSL may hold complete records, for which the carrier reports nothing
     bool m_hasEnded = false;
     bool m_isFinishing = false;
-    QBasicTimer m_deadline; // of the handshake
+    bool m_keepsBuffers = false; // see TlsDoorRules::streamsKeepingBuffers
+    QBasicTimer m_deadline;      // of the handshake
     QBasicTimer
         m_callbacks; // runs in every turn while the user is owed a callback that the carrier won't cause
 };

@@ -105,6 +105,11 @@ void TlsStream::finishHandshake()
         if (m_door->rules().admits == TlsDoorRules::Admits::Anybody)
             m_clientExpires = openssl::expiryOf(*certificate).toSecsSinceEpoch();
     }
+    m_keepsBuffers = m_door->m_streamsKeepingBuffers < m_door->rules().streamsKeepingBuffers;
+    if (m_keepsBuffers) {
+        ++m_door->m_streamsKeepingBuffers;
+        SSL_clear_mode(m_session, SSL_MODE_RELEASE_BUFFERS);
+    }
     m_stage = Stage::Open;
     m_hasBuffered = SSL_has_pending(m_session) == 1;
     endHandshake();
