@@ -24,8 +24,7 @@ target_link_libraries(ringmaster_values PRIVATE OpenSSL::Crypto)
 
 # Floors 2 to 4: the engine. No threads, sockets or clocks: a whole cluster runs inside one test.
 ringmaster_library(ringmaster_engine
-    ROOMS storage wire members swim ringchange membership request repair node restore
-        feed
+    ROOMS storage wire members swim ringchange membership request repair node restore feed
     LIBS ringmaster_values
     HEADERS SAME_AS ringmaster_values)
 
@@ -54,8 +53,7 @@ target_link_libraries(ringmaster_outside PRIVATE "${RINGMASTER_ARGON2}" OpenSSL:
 
 # Floors 6 and 7: what the programs are made of. A whole node, and what others see of one.
 ringmaster_library(ringmaster_programs
-    ROOMS api host client load recorder records staleness check supervise remote scenario backup rolling pki
-        proxy
+    ROOMS api host client load recorder records staleness check supervise remote scenario backup rolling pki proxy
     LIBS ringmaster_outside ringmaster_history ringmaster_recording
     HEADERS SAME_AS ringmaster_outside)
 

@@ -35,9 +35,8 @@ add_dependencies(unit_tests ringnode)
 # Those of the rooms that read bytes from outside, and own sockets, threads and files: every CI run builds these with
 # sanitizers, since all unit tests would take as long again as everything else.
 add_custom_target(door_tests)
-set(door_rooms version wire sqlite stream peer http httpclient api host client load records tls access)
-list(APPEND door_rooms discovery)
-list(APPEND door_rooms kafka)
+set(door_rooms version wire sqlite stream peer http httpclient api host client load records tls access
+    discovery kafka)
 
 set(test_environment "QT_QPA_PLATFORM=offscreen;QT_LOGGING_RULES=qt.qpa.*=false")
 # The window must neither read nor change the settings of the person who runs the tests.
@@ -79,15 +78,11 @@ function(ringmaster_tests room label)
     endforeach()
 endfunction()
 
-foreach(room base version ring env recording storage wire swim ringchange membership request repair node)
+foreach(room base version ring env recording storage wire swim ringchange membership request repair feed node
+        sqlite stream peer http httpclient api host client load records check supervise remote scenario
+        tls access telemetry backup restore rolling proxy discovery)
     ringmaster_tests(${room} unit)
 endforeach()
-ringmaster_tests(feed unit)
-foreach(room sqlite stream peer http httpclient api host client load records check supervise remote scenario
-        tls access telemetry backup restore rolling)
-    ringmaster_tests(${room} unit)
-endforeach()
-ringmaster_tests(proxy unit)
 # Some 4 000 runs over a disk that fails at every point: they wait for real syncs.
 set_tests_properties(sqlite_torture_test PROPERTIES TIMEOUT 900
     ENVIRONMENT "${test_environment};QTEST_FUNCTION_TIMEOUT=880000")
@@ -95,7 +90,6 @@ ringmaster_tests(ui slow ringmaster_ui)
 ringmaster_tests(cluster slow ringmaster_cli)
 ringmaster_tests(cluster/dialects slow ringmaster_cli)
 ringmaster_tests(cluster/proxy slow)
-ringmaster_tests(discovery unit)
 ringmaster_tests(cluster/discovery slow ringmaster_cli)
 if(TARGET RdKafka::rdkafka)
     add_executable(kafka_mock_broker kafka/mock_broker.cpp)

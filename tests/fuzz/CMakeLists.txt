@@ -1,11 +1,8 @@
 # Fuzzers. Each <name>_fuzz.cpp is built twice: with any compiler as fuzz_<name>, which replays the files of
 # corpus/<name>/ as a test; and, with RINGMASTER_FUZZERS=ON and clang, as <name>_fuzzer, which looks for more.
 set(fuzzers peer_frame http_request context_token sibling_set client_json record_format http_answer
-    fault_body swim_datagram change_body rails_call form_call json_call avro_call resp_command batch_body)
-list(APPEND fuzzers tls_door sealed_datagram)
-list(APPEND fuzzers proxy_template)
-list(APPEND fuzzers registry_answer)
-list(APPEND fuzzers topic_record)
+    fault_body swim_datagram change_body rails_call form_call json_call avro_call resp_command batch_body
+    tls_door sealed_datagram proxy_template registry_answer topic_record)
 
 add_executable(fuzz_make_corpus make_corpus.cpp)
 target_link_libraries(fuzz_make_corpus PRIVATE ringmaster_programs)
@@ -48,14 +45,12 @@ foreach(file env/timers members/member peer/frame_reader http/guard http/fields 
         api/dialects/express/bodies api/dialects/express/clock api/dialects/flask/ring_request stream/address
         api/dialects/bitacora/avro/call api/dialects/bitacora/avro/datum api/dialects/bitacora/avro/handshake
         api/dialects/bitacora/avro/netty_frames api/dialects/bitacora/avro/protocol
-        client/watch/feed_answer
+        client/watch/feed_answer proxy/config_template kafka/topic_record
         api/native/batch_body client/batch/batch_json api/resp/command_reader api/resp/glob httpclient/response_parser)
     list(APPEND fuzzed "${CMAKE_SOURCE_DIR}/nodecore/${file}.cpp")
 endforeach()
-list(APPEND fuzzed "${CMAKE_SOURCE_DIR}/nodecore/proxy/config_template.cpp")
 file(GLOB found CONFIGURE_DEPENDS "${CMAKE_SOURCE_DIR}/nodecore/client/*_json.cpp")
 list(APPEND fuzzed ${found})
-list(APPEND fuzzed "${CMAKE_SOURCE_DIR}/nodecore/kafka/topic_record.cpp")
 add_library(ringmaster_fuzzed STATIC ${fuzzed})
 target_link_libraries(ringmaster_fuzzed PUBLIC ringmaster_options Qt6::Network tl::expected Avro::C OpenSSL::Crypto)
 target_link_libraries(ringmaster_fuzzed PUBLIC OpenSSL::SSL)
