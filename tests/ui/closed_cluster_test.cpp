@@ -149,6 +149,7 @@ void ClosedClusterTest::theWindowAsksUntilAuthorityAndPasswordAreRight()
 {
     openWindow(m_nodes->url());
     QTRY_VERIFY_WITH_TIMEOUT(isAsking(), patienceMs);
+    QCOMPARE(m_source->snapshot().problem, u"You are not signed in."_s);
     keepScreenshot(*m_window, u"closed-sign-in"_s);
     const ClosedNodes other(m_network);
     signIn(other.authority(), password);
@@ -232,7 +233,7 @@ void ClosedClusterTest::aReaderIsRefusedOnlyWhatItAsksFor()
 
 void ClosedClusterTest::aReaderIsToldWhatOnlyAdminsMayDo()
 {
-    m_window->openPage(u"stories"_s);
+    m_window->openPage(u"stories"_s, u"split"_s);
     QTRY_COMPARE_WITH_TIMEOUT(labelsWith(u"only an admin"_s).size(), 1, patienceMs);
     m_window->openPage(u"faults"_s);
     QTRY_COMPARE_WITH_TIMEOUT(labelsWith(u"Only an admin may see"_s).size(), 1, patienceMs);

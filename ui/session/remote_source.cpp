@@ -36,7 +36,7 @@ void RemoteSource::followAccess()
     const bool wasSignedIn = std::exchange(m_isSignedIn, m_access->state() == ClusterAccess::State::SignedIn);
     if (m_isSignedIn && !wasSignedIn)
         m_view.start();
-    else if (wasSignedIn && !m_isSignedIn)
+    else if (m_access->state() == ClusterAccess::State::Asking)
         m_view.stop(tr("You are not signed in."));
     Q_EMIT changed();
 }
