@@ -88,6 +88,23 @@ need_packages() {
             "See its message above. The packages are part of Debian 12 (bookworm)."
 }
 
+# offer_consul: Debian has no Consul. Where micromamba is installed, this fetches conda-forge's into build/, and names it
+# to the tests. Without it they use only their stub.
+offer_consul() {
+    local prefix="$ringmaster_source/build/consul"
+    if [ -n "${RINGMASTER_CONSUL:-}" ] || command -v consul >/dev/null || ! command -v micromamba >/dev/null; then
+        return
+    fi
+    if [ ! -x "$prefix/bin/consul" ]; then
+        say "Installing Consul into build/consul"
+        if ! timeout 120 micromamba create -q -y -p "$prefix" --override-channels -c conda-forge consul >&2; then
+            say "Consul could not be installed. The tests use only their stub."
+            return
+        fi
+    fi
+    export RINGMASTER_CONSUL="$prefix/bin/consul"
+}
+
 # configure PRESET: configures build/PRESET if it is new or CMakePresets.json has changed.
 configure() {
     local preset="$1" build="$ringmaster_source/build/$1"

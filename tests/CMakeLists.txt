@@ -99,9 +99,10 @@ if(TARGET RdKafka::rdkafka)
     add_dependencies(kafka_topic_test kafka_mock_broker)
     add_dependencies(cluster_kafka_commit_log_test kafka_mock_broker)
 endif()
-# Most tests of real processes wait most of the time. A cluster under load keeps two cores busy by itself.
+# Most tests of real processes wait most of the time. A cluster under load keeps two cores busy by itself, so on
+# such a machine only one other test runs beside it (packaging/test gives each core two places).
 set_tests_properties(cluster_chaos_test cluster_kill_cycles_test cluster_ring_change_under_load_test
-    PROPERTIES PROCESSORS 2)
+    PROPERTIES PROCESSORS 3)
 # The longest tests start first, so that none of them runs alone at the end.
 set_tests_properties(sqlite_torture_test cluster_network_cut_test cluster_udp_cut_test PROPERTIES COST 100)
 
