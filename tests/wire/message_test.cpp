@@ -138,7 +138,6 @@ std::vector<std::pair<const char*, Message>> allMessages()
         {"counts", CountsRequest{id(20), {{Slot{1}, Slot{5}}, {Slot{7}, lastSlot}}}},
         {"counts reply", CountsReply{to(21), {3, 300}, 120}},
         {"expiry check", ExpiryCheckRequest{id(23), {{key("a"), Dot{ActorId{3}, 300}}}}},
-        {"expiry check reply", ExpiryCheckReply{to(23), {1, 0}}},
         {"reap", ReapRequest{{{key("a"), 5}}}},
     };
 }
@@ -209,6 +208,7 @@ void MessageTest::whatIsAtItsBoundsCanBeDecoded()
         ForwardRequest{
             .id = id(1), .budget = {1}, .key = longKey, .content = "v", .context = {}, .ttl = maxTtl},
         ReadReply{to(1), {}, someSet(), WallTime{-1}},
+        ExpiryCheckReply{to(1), std::vector<quint8>(maxExpiryItems, 1)},
         CountsRequest{id(1), std::vector(maxCountedRanges, CountsRequest::Range{Slot{0}, lastSlot})},
         CountsReply{to(1), std::vector<quint64>(maxCountedRanges, ~quint64{0}), 1},
         HintsReturned{NodeId{1}, std::vector(maxHintsReturned, TraceId{1})},

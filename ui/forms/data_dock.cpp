@@ -5,12 +5,66 @@
 #include "ui/theme/elided_label.h"
 #include "ui/theme/style_sheet.h"
 
+#include <QEvent>
 #include <QHBoxLayout>
 #include <QLabel>
+#include <QPointer>
 #include <QPushButton>
+#include <QScrollArea>
+#include <QScrollBar>
 #include <QVBoxLayout>
 
 namespace ringmaster {
+
+namespace {
+
+// Asks for the height of its form. If the window is too small for that, scrolls to the form's last problem.
+class FormScroller final : public QScrollArea {
+public:
+    FormScroller(RequestForm* form, QWidget* parent)
+        : QScrollArea(parent)
+    {
+        setWidgetResizable(true);
+        setFrameShape(QFrame::NoFrame);
+        setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+        setFocusPolicy(Qt::NoFocus);
+        setWidget(form);
+        connect(form, &RequestForm::asked, this, [this] {
+            m_problem = nullptr;
+            verticalScrollBar()->setValue(0);
+        });
+        connect(form, &RequestForm::problemShown, this, [this](QWidget* where) {
+            m_problem = where;
+            showProblem();
+        });
+        // The form gets its new height later, and places its widgets after that.
+        connect(verticalScrollBar(), &QScrollBar::rangeChanged, this, &FormScroller::showProblem,
+                Qt::QueuedConnection);
+    }
+
+    QSize minimumSizeHint() const override { return widget()->minimumSizeHint(); }
+    QSize sizeHint() const override { return widget()->sizeHint(); }
+
+private:
+    bool event(QEvent* event) override
+    {
+        if (event->type() == QEvent::LayoutRequest)
+            updateGeometry();
+        return QScrollArea::event(event);
+    }
+    void showProblem()
+    {
+        constexpr int messageHeight = 48; // below a field
+        if (!m_problem)
+            return;
+        ensureVisible(0, m_problem->geometry().bottom(), 0, messageHeight);
+        ensureVisible(0, m_problem->y(), 0, 0);
+    }
+
+    QPointer<QWidget> m_problem;
+};
+
+} // namespace
 
 DataDock::DataDock(KeyValuePort& port, const Theme& theme, QWidget* parent)
     : QWidget(parent)
@@ -66,9 +120,9 @@ QWidget* DataDock::makeBody()
     auto* layout = new QHBoxLayout(body);
     layout->setContentsMargins(24, 0, 24, 12);
     layout->setSpacing(24);
-    layout->addWidget(m_write, 1);
+    layout->addWidget(new FormScroller(m_write, body), 1);
     layout->addWidget(rule);
-    layout->addWidget(m_read, 1);
+    layout->addWidget(new FormScroller(m_read, body), 1);
     return body;
 }
 

@@ -41,7 +41,7 @@ void FormGrid::addField(const QString& label, const QString& name, QWidget* fiel
     error->hide();
     m_layout->addWidget(words, m_row, 0, Qt::AlignVCenter);
     m_layout->addWidget(field, m_row, 1);
-    m_layout->addWidget(error, m_row + 1, 1);
+    m_layout->addWidget(error, m_row + 1, 1, 1, -1);
     m_errors.insert(field, error);
     m_row += 2;
 }

@@ -9,7 +9,6 @@
 #include <QGridLayout>
 #include <QKeyEvent>
 #include <QLineEdit>
-#include <QScrollArea>
 
 namespace ringmaster {
 
@@ -20,13 +19,7 @@ RequestForm::RequestForm(Kind kind, QWidget* parent)
     , m_key(addLine(tr("Key"), m_kind.name + QStringLiteral("Key"), true))
     , m_outcome(new OutcomeView(this))
     , m_siblings(new SiblingList(m_kind.separator, this))
-    , m_below(new QScrollArea(this))
 {
-    m_below->setObjectName(m_kind.name + QStringLiteral("Failure"));
-    m_below->setAccessibleName(tr("Why the request failed"));
-    m_below->setWidgetResizable(true);
-    m_below->setFrameShape(QFrame::NoFrame);
-    m_below->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     m_siblings->setObjectName(m_kind.name + QStringLiteral("Siblings"));
     m_siblings->setMinimumHeight(1); // the rows take no room before the first request
     connect(m_key, &QLineEdit::textChanged, this, &RequestForm::forgetOtherKey);
@@ -58,8 +51,7 @@ void RequestForm::addButton(RequestButton* button, const QString& siblings)
     layout->setColumnStretch(1, 5);
     layout->setColumnStretch(2, 3);
     layout->addWidget(m_button, 0, 2, Qt::AlignLeft | Qt::AlignTop);
-    placeOutcomeBeside();
-    layout->addWidget(m_below, m_grid->rows(), 0, 1, 3);
+    placeOutcome(false);
     layout->addWidget(m_siblings, m_grid->rows(), 0, 1, 3);
     // If the result is higher than the fields, the additional space goes below the last field, not between
     // them.
@@ -69,24 +61,17 @@ void RequestForm::addButton(RequestButton* button, const QString& siblings)
     connect(m_button, &RequestButton::cancelAsked, this, &RequestForm::cancel);
 }
 
-void RequestForm::placeOutcomeBeside()
+// The column beside the fields is too narrow for the reason of a failure, so that takes the place of the
+// rows.
+void RequestForm::placeOutcome(bool isFailure)
 {
-    if (layout()->indexOf(m_outcome) >= 0)
-        return;
-    m_below->takeWidget();
-    m_below->hide();
-    m_siblings->show();
-    static_cast<QGridLayout*>(layout())->addWidget(m_outcome, 1, 2, m_grid->rows() - 1, 1, Qt::AlignTop);
-    m_outcome->show();
-}
-
-// The column beside the fields is too narrow for the reason of a failure, and a failure has no rows.
-void RequestForm::placeOutcomeBelow()
-{
-    layout()->removeWidget(m_outcome);
-    m_below->setWidget(m_outcome);
-    m_siblings->hide();
-    m_below->show();
+    auto* layout = static_cast<QGridLayout*>(this->layout());
+    layout->removeWidget(m_outcome);
+    m_siblings->setVisible(!isFailure);
+    if (isFailure)
+        layout->addWidget(m_outcome, m_grid->rows(), 0, 1, 3);
+    else
+        layout->addWidget(m_outcome, 1, 2, m_grid->rows() - 1, 1, Qt::AlignTop);
 }
 
 void RequestForm::setFacts(const ClusterFacts& facts)
@@ -142,9 +127,11 @@ void RequestForm::submit()
         (key ? m_quorum : m_key)->setFocus();
     const Send send = key && quorum ? prepare(*key, *quorum) : Send();
     m_outcome->clear(); // the result of the previous request
-    placeOutcomeBeside();
-    if (!send)
+    placeOutcome(false);
+    if (!send) {
+        Q_EMIT problemShown(focusWidget());
         return;
+    }
     m_siblings->clear();
     m_button->setBusy(true);
     m_shownKey = m_key->text();
@@ -165,8 +152,10 @@ void RequestForm::showAnswer(const Key& key, const ClientResult<ClientValue>& re
     finish(m_call);
     m_button->setBusy(false);
     if (!result) {
-        placeOutcomeBelow();
-        return m_outcome->showFailed(result.error(), m_shownKey);
+        placeOutcome(true);
+        m_outcome->showFailed(result.error(), m_shownKey);
+        Q_EMIT problemShown(m_outcome);
+        return;
     }
     m_outcome->showDone(m_kind.letter, *result, m_shownKey);
     m_siblings->setRows(railsRows(result->siblings, replicaActors(m_facts, key), m_facts));

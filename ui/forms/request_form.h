@@ -15,7 +15,6 @@
 #include <QWidget>
 
 class QLineEdit;
-class QScrollArea;
 
 namespace ringmaster {
 
@@ -37,6 +36,8 @@ Q_SIGNALS:
     void answered(const ringmaster::Key& key, const ringmaster::ClientValue& value);
     // The user wants to write with the clock of this row.
     void clockTaken(const QString& key, const ringmaster::SiblingClock& clock);
+    // This widget, a field or the result, now shows why the request was refused.
+    void problemShown(QWidget* where);
 
 protected:
     struct Kind {
@@ -78,8 +79,7 @@ protected:
 private:
     void cancel();
     void forgetOtherKey();
-    void placeOutcomeBeside();
-    void placeOutcomeBelow();
+    void placeOutcome(bool isFailure);
     void showAnswer(const Key& key, const ClientResult<ClientValue>& result);
 
     Kind m_kind;
@@ -92,7 +92,6 @@ private:
     RequestButton* m_button = nullptr;
     OutcomeView* m_outcome;
     SiblingList* m_siblings;
-    QScrollArea* m_below; // holds m_outcome in the place of the rows after a failure
 };
 
 } // namespace ringmaster

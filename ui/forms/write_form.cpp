@@ -35,7 +35,8 @@ WriteForm::WriteForm(KeyValuePort& port, const Theme& theme, QWidget* parent)
     m_clock->setMaxLength(maxClockText);
     m_clock->setPlaceholderText(tr("from a read, or none"));
     m_ttl = addLine(tr("Expires after"), QStringLiteral("writeTtl"), false);
-    m_ttl->setPlaceholderText(tr("never, or 90s, 2h, 7d"));
+    m_ttl->setPlaceholderText(tr("never"));
+    m_ttl->setToolTip(tr("A time such as 90s, 10m, 2h or 7d"));
     auto* button = new RequestButton(tr("Write data"), QStringLiteral("good"), theme, this);
     button->setObjectName(QStringLiteral("writeData"));
     addButton(button, tr("Siblings after the write"));
