@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/cli/node_option_specs.h"
 
-#include "app/cli/node_discovery_options.h"
 #include "app/cli/kafka/kafka_option_reader.h"
+#include "app/cli/node_discovery_options.h"
 #include "app/cli/telemetry_options.h"
 #include "nodecore/api/dialects/dialects.h"
 
@@ -197,7 +197,8 @@ const QList<OptionSpec>& accessSpecs()
         {QStringLiteral("trusted-proxy"), QStringLiteral("ADDRESS,..."),
          QStringLiteral(
              "with TLS: numeric addresses of load balancers whose X-Forwarded-For names the client, "
-             "for the limits on wrong passwords and for the audit log")},
+             "for the limits on wrong passwords and for the audit log; --max-unauthenticated does not "
+             "limit their HTTP connections")},
         {QStringLiteral("audit-log"), QStringLiteral("FILE"),
          QStringLiteral("append who changed the cluster or its users, as lines of JSON (default with TLS or "
                         "--audit-keys: audit.log in the data folder)")},
@@ -211,8 +212,8 @@ const QList<OptionSpec>& accessSpecs()
 const QList<OptionSpec>& nodeOptionSpecs()
 {
     static const QList<OptionSpec> specs = clusterSpecs() + discoverySpecs() + tlsSpecs() + accessSpecs() +
-                                           membershipSpecs() +
-                                           processSpecs() + telemetrySpecs() + kafkaSpecs();
+                                           membershipSpecs() + processSpecs() + telemetrySpecs() +
+                                           kafkaSpecs();
     return specs;
 }
 

@@ -23,7 +23,7 @@ ClientLogin::ClientLogin(AccessControl* access, const char* door, const QHostAdd
     m_claimed.origin = {door, address.toString()};
     m_claimed.audit = access->audit();
     settleAs({}, isClosed() ? access->options().anonymous : UserRole::Admin);
-    if (isClosed())
+    if (isClosed() && close)
         m_asStranger = access->strangers().enter(address, std::move(close));
 }
 

@@ -27,7 +27,7 @@ class ClientLogin {
 public:
     // access: must outlive the login; null: the node is open. The client begins without credentials.
     // close: ends the connection if its address has too many strangers. Never called after identity() has
-    // returned a client who is no stranger.
+    // returned a client who is no stranger. Empty: the connection does not count towards that limit.
     ClientLogin(AccessControl* access, const char* door, const QHostAddress& address,
                 std::function<void()> close);
     ~ClientLogin();

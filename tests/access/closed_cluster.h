@@ -20,15 +20,21 @@ inline std::unique_ptr<QTcpSocket> dialTls(const QString& address, const QSslCon
     return socket;
 }
 
-// The same from 127.0.0.2, which the node takes for another machine.
-inline std::unique_ptr<QTcpSocket> dialTlsFromElsewhere(const QString& address,
-                                                        const QSslConfiguration& configuration)
+// The same from another loopback address, which the node takes for another machine.
+inline std::unique_ptr<QTcpSocket> dialTlsFrom(const QString& source, const QString& address,
+                                               const QSslConfiguration& configuration)
 {
     auto socket = std::make_unique<QSslSocket>();
     socket->setSslConfiguration(configuration);
-    socket->bind(QHostAddress(QStringLiteral("127.0.0.2")));
+    socket->bind(QHostAddress(source));
     socket->connectToHostEncrypted(QStringLiteral("127.0.0.1"), address.section(u':', -1).toUShort());
     return socket;
+}
+
+inline std::unique_ptr<QTcpSocket> dialTlsFromElsewhere(const QString& address,
+                                                        const QSslConfiguration& configuration)
+{
+    return dialTlsFrom(QStringLiteral("127.0.0.2"), address, configuration);
 }
 
 // line: "METHOD path". fields: each with its "\r\n".

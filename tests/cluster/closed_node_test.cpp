@@ -37,7 +37,7 @@ void ClosedNodeTest::initTestCase()
     m_node = std::make_unique<RingnodeProcess>(
         RingnodeProcess::alone(u"n1"_s, m_folder.path()) + TestPki::nodeArguments(m_pki.node(u"n1"_s)) +
         u"--replicas 1 --log-level debug --audit-keys --redis 127.0.0.1:0 --enable-fault-injection "
-        "--avro 127.0.0.1:0 --max-unauthenticated 3"_s.split(u' '));
+        "--avro 127.0.0.1:0 --max-unauthenticated 3 --trusted-proxy 127.0.0.3"_s.split(u' '));
     QVERIFY2(m_node->waitUntilServing(), qPrintable(m_node->log()));
     TlsCaller root = caller("X-Correlation-Id: setup-1\r\n", m_root);
     QCOMPARE(root.call("PUT /api/v1/users/ann", R"({"role":"writer","password":"CANARY password"})").status,
@@ -115,11 +115,15 @@ void ClosedNodeTest::strangersDisplaceOnlyStrangersOfTheirAddress()
         return marks;
     };
     const QByteArray whoami = requestText("GET /api/v1/whoami", bearer(m_token));
-    Sockets users, local, strangers;
+    const auto dialFromProxy = [](const QString& address, const QSslConfiguration& configuration) {
+        return dialTlsFrom(u"127.0.0.3"_s, address, configuration);
+    };
+    Sockets users, unlimited, strangers;
     for (int i = 0; i < 4; ++i) {
         QVERIFY(converse(open(users, "http", dialTlsFromElsewhere), whoami, "ann").contains("ann"));
         QCOMPARE(converse(open(users, "redis", dialTlsFromElsewhere), "AUTH " + m_token + "\r\n"), "+OK\r\n");
-        open(local, "http", dialTls);
+        open(unlimited, "http", dialTls);
+        open(unlimited, "http", dialFromProxy);
     }
     QVERIFY(converse(open(strangers, "http", dialTlsFromElsewhere), requestText("GET /health"))
                 .contains(" 200 "));
@@ -127,7 +131,7 @@ void ClosedNodeTest::strangersDisplaceOnlyStrangersOfTheirAddress()
         open(strangers, door, dialTlsFromElsewhere);
     QTRY_COMPARE_WITH_TIMEOUT(connected(strangers), "...xxx", RingnodeProcess::deadlineMs);
     QVERIFY(converse(open(users, "http", dialTlsFromElsewhere), whoami, "ann").contains("ann"));
-    QCOMPARE(connected(users) + connected(local), QByteArray(13, 'x'));
+    QCOMPARE(connected(users) + connected(unlimited), QByteArray(17, 'x'));
     QVERIFY(m_node->waitForLog(u"--max-unauthenticated"_s));
     QCOMPARE(m_node->log().count(u"127.0.0.2 has too many"_s), 1);
 }

@@ -21,11 +21,11 @@ QByteArrayView authorizationOf(const HttpRequest& request)
     return given && !(*given)->isEmpty() && (*given)->size() <= longestAuthorization ? **given : unreadable;
 }
 
-bool isTrustedProxy(const AccessOptions& options, const QHostAddress& address)
+bool isTrustedProxy(const AccessControl* access, const QHostAddress& address)
 {
-    return std::ranges::any_of(options.trustedProxies, [&address](const QHostAddress& proxy) {
-        return proxy.isEqual(address, QHostAddress::ConvertV4MappedToIPv4);
-    });
+    return access && std::ranges::any_of(access->options().trustedProxies, [&address](const auto& proxy) {
+               return proxy.isEqual(address, QHostAddress::ConvertV4MappedToIPv4);
+           });
 }
 
 } // namespace
@@ -46,10 +46,13 @@ PresentedCredentials credentialsIn(QByteArrayView authorization)
             .secret = decoded.decoded.sliced(colon + 1)};
 }
 
+// The limit for strangers does not apply to a trusted proxy. It would close the connections of users during
+// their handshakes, whenever the proxy opens many at once.
 HttpLogin::HttpLogin(AccessControl* access, const QHostAddress& address, std::function<void()> close)
-    : m_login(std::make_shared<ClientLogin>(access, "http", address, std::move(close)))
+    : m_login(std::make_shared<ClientLogin>(access, "http", address,
+                                            isTrustedProxy(access, address) ? nullptr : std::move(close)))
     , m_isClosed(m_login->isClosed())
-    , m_isTrustedProxy(m_isClosed && isTrustedProxy(access->options(), address))
+    , m_isTrustedProxy(m_isClosed && isTrustedProxy(access, address))
 {}
 
 // A proxy appends its entry. The client may have made up all earlier ones.
