@@ -88,9 +88,11 @@ Result<RegistrySource> RegistrySource::parse(const QString& text, const QString&
                        u"begin with the kind of registry: static:, dns:, etcd:, consul: or zookeeper:."_s);
     RegistrySource source{.kind = static_cast<Kind>(form - sourceForms.begin())};
     QString rest = text.section(u':', 1);
-    const bool usesEnvironment = source.kind == Kind::ZooKeeper && rest.isEmpty();
+    QString hosts = rest;
+    takePath(hosts);
+    const bool usesEnvironment = source.kind == Kind::ZooKeeper && hosts.isEmpty();
     if (usesEnvironment)
-        rest = zookeeperHosts.isEmpty() ? u"127.0.0.1:2181"_s : zookeeperHosts;
+        rest.prepend(zookeeperHosts.isEmpty() ? u"127.0.0.1:2181"_s : zookeeperHosts);
     if (readSource(rest, source))
         return source;
     if (usesEnvironment)

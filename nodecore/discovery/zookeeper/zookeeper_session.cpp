@@ -82,11 +82,12 @@ Result<void> ZooKeeperSession::awaitConnection()
 // new connection.
 Result<void> ZooKeeperSession::authenticate()
 {
-    if (m_secret.isEmpty() || std::exchange(m_isAuthenticated, true))
+    if (m_secret.isEmpty() || m_isAuthenticated)
         return {};
     const auto length = static_cast<int>(m_secret.size());
-    return znodeOutcome("the password",
-                        zoo_add_auth(m_handle, "digest", m_secret.constData(), length, nullptr, nullptr));
+    const int code = zoo_add_auth(m_handle, "digest", m_secret.constData(), length, nullptr, nullptr);
+    m_isAuthenticated = code == ZOK;
+    return znodeOutcome("the password", code);
 }
 
 int ZooKeeperSession::get(const QByteArray& path, Znode& to)
