@@ -17,8 +17,8 @@ class BackupFolder {
 public:
     enum class Access { Read, Write };
     // Write creates the folder, with mode 0700, and returns Conflict if it has other files but no backup.
-    // The folder stays locked as long as this object or a copy
-    // lives: returns Conflict if another process writes it, or reads it and this one wants to write.
+    // The folder stays locked as long as this object or a copy lives: returns Conflict if another process
+    // writes it, or reads it and this one wants to write.
     [[nodiscard]] static Result<BackupFolder> open(const QString& path, Access access);
 
     QString path() const { return m_folder.path(); }
