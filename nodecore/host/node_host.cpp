@@ -458,6 +458,8 @@ void NodeHost::writeMetrics(MetricWriter& to)
 
 void NodeHost::announceStop()
 {
+    if (m_impl->discovery)
+        m_impl->discovery->leave();
     m_impl->http->announceStop();
 }
 

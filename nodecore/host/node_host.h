@@ -71,7 +71,7 @@ public:
     void reloadTls();
     // Writes the metrics that GET /metrics shows.
     void writeMetrics(MetricWriter& to);
-    // Makes /health fail, so that load balancers stop using the node. All other requests are still served.
+    // Fails /health and leaves the registry, so that clients stop using the node. Requests are still served.
     void announceStop();
     // Closes the ports for clients, and takes no further request on open connections. The node continues to
     // answer requests in progress, and its peers. Ask for the addresses before.

@@ -210,8 +210,8 @@ void joinThroughAnEmptiedRegistry(Shop& shop, TestRegistry& registry)
     for (const QString& name : three)
         shop[name].signal(SIGSTOP);
     registry.startEmpty();
-    QVERIFY(
-        shop.start(u"n4"_s, {{u"discover-ttl"_s, u"10m"_s}}).waitForLog(u"waits for members to appear"_s));
+    shop.start(u"n4"_s, {{u"discover-ttl"_s, u"10m"_s}, {u"drain-delay"_s, u"1m"_s}});
+    QVERIFY(shop[u"n4"_s].waitForLog(u"waits for members to appear"_s));
     for (const QString& name : three)
         shop[name].signal(SIGCONT);
     EVENTUALLY(shop.ring(u"n4"_s), u"n1 n2 n3 n4"_s);
@@ -220,13 +220,14 @@ void joinThroughAnEmptiedRegistry(Shop& shop, TestRegistry& registry)
     EVENTUALLY(shop.asker(u"n4"_s).get("cart").result.has_value(), true);
 }
 
+// n4 leaves the registry while it still serves, so that clients can stop using it in time.
 void dropOut(Shop& shop, TestRegistry& registry)
 {
     shop[u"n3"_s].signal(SIGKILL);
-    EVENTUALLY(registry.names(), u"n1 n2 n4"_s);
     shop[u"n4"_s].signal(SIGTERM);
-    EVENTUALLY(shop[u"n4"_s].isRunning(), false);
-    QVERIFY(!registry.names().contains(u"n4"));
+    EVENTUALLY(registry.names(), u"n1 n2"_s);
+    QCOMPARE(shop.ring(u"n4"_s), u"n1 n2 n3 n4"_s);
+    shop[u"n4"_s].signal(SIGKILL);
     EVENTUALLY(shop.discoveryStat(u"n1"_s, "listed").toInt(), 2);
     QCOMPARE(shop.ring(u"n1"_s), u"n1 n2 n3 n4"_s);
 }
@@ -234,10 +235,9 @@ void dropOut(Shop& shop, TestRegistry& registry)
 // The members have restored the founder mark, so a new node waits. They return on other ports.
 void restartAllMembers(Shop& shop)
 {
-    for (const QString& name : three.first(2)) {
+    for (const QString& name : three.first(2))
         shop[name].signal(SIGTERM);
-        EVENTUALLY(shop[name].isRunning(), false);
-    }
+    EVENTUALLY(shop[u"n1"_s].isRunning() || shop[u"n2"_s].isRunning(), false);
     QVERIFY(shop.start(u"n5"_s).waitForLog(u"the cluster was founded already"_s));
     shop[u"n5"_s].signal(SIGKILL);
     shop.start(u"n1"_s);
@@ -315,15 +315,30 @@ private Q_SLOTS:
         Shop shop(consul.source(), consul.secret());
         QVERIFY(shop.start(u"n1"_s).waitForLog(u"waits for the registry to list this node"_s));
         const QByteArray crowd = '[' + QByteArrayList(5000, R"({"Service":{},"Checks":[]})").join(',') + ']';
+        // On a slow machine, a request may have timed out before the first lie.
+        std::optional<qsizetype> reports;
         for (const auto& [body, problem] :
              {std::pair{"<html>"_ba, u"its answer is not a list of services"_s},
               std::pair{crowd, u"it lists more than 512 nodes"_s},
               std::pair{QByteArray(3 << 20, ' '), u"its answer has more than 2 MiB"_s}}) {
             consul.stub->lieAboutHealth(body);
             EVENTUALLY(shop.discoveryStat(u"n1"_s, "problem").toString(), problem);
+            QVERIFY(shop[u"n1"_s].waitForLog(registryDown));
+            reports = reports.value_or(shop[u"n1"_s].log().count(registryDown));
         }
         QCOMPARE(shop.ring(u"n1"_s), QString());
-        QCOMPARE(shop[u"n1"_s].log().count(registryDown), 1);
+        QCOMPARE(shop[u"n1"_s].log().count(registryDown), *reports);
+    }
+
+    void aNodeWithoutADrainDelayAlsoRemovesItsEntry()
+    {
+        RealEtcd etcd;
+        etcd.startEmpty();
+        Shop shop(etcd.source());
+        QVERIFY(shop.start(u"n1"_s, {{u"discover-ttl"_s, u"10m"_s}}).waitForLog(u"(etcd) answers"_s));
+        QCOMPARE(etcd.names(), u"n1"_s);
+        shop[u"n1"_s].signal(SIGTERM);
+        EVENTUALLY(etcd.names(), QString());
     }
 
     void aSilentRegistryDoesNotKeepANodeFromStopping()
