@@ -17,3 +17,6 @@ ringmaster_quick(ringnode SAME_AS ringmaster_outside)
 ringmaster_program(ringctl)
 ringmaster_quick(ringctl SAME_AS ringmaster_outside)
 ringmaster_program(ringmaster ringmaster_ui)
+# Only ringnode uses the libraries for Kafka and ZooKeeper. Not every compiler leaves them out by default.
+target_link_options(ringctl PRIVATE LINKER:--as-needed)
+target_link_options(ringmaster PRIVATE LINKER:--as-needed)

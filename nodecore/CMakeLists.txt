@@ -75,6 +75,9 @@ target_sources(ringmaster_discovery PRIVATE ${discovery_sources})
 target_link_libraries(ringmaster_discovery PUBLIC ringmaster_outside)
 set_target_properties(ringmaster_discovery PROPERTIES AUTOMOC OFF)
 ringmaster_quick(ringmaster_discovery SAME_AS ringmaster_outside)
+# All programs link the options. In a unit of their own, they do not bring ZooKeeper's library with them.
+set_source_files_properties(discovery/discovery_options.cpp discovery/listing.cpp
+    PROPERTIES UNITY_GROUP nodecore_discovery_options)
 target_link_libraries(ringmaster_programs PUBLIC ringmaster_discovery)
 
 # The commit log in Kafka. One of two sources implements kafka_client.h, depending on whether librdkafka is found.

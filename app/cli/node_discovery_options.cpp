@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/cli/node_discovery_options.h"
 
-#include "nodecore/discovery/registry.h"
+#include "nodecore/discovery/listing.h"
 #include "nodecore/httpclient/node_request.h"
 
 #include <QHostAddress>
@@ -100,8 +100,6 @@ void readDiscovery(ValueReader& from, const QMap<QString, QString>& environment,
     const auto source = RegistrySource::parse(from.text(discover), environment.value(u"ZOOKEEPER_HOSTS"_s));
     if (!source)
         return from.fail(discover, source.error().message);
-    if (const auto builtIn = checkIsBuiltIn(source->kind); !builtIn)
-        return from.fail(discover, builtIn.error().message);
 
     DiscoveryOptions options{.source = *source};
     options.ttl =

@@ -9,6 +9,7 @@
 #include "app/cli/terminal.h"
 #include "app/cli/text/help_text.h"
 #include "app/ringnode/node_program.h"
+#include "nodecore/discovery/registry.h"
 #include "nodecore/host/node_doors.h"
 #include "nodecore/kafka/kafka_client.h"
 
@@ -121,6 +122,16 @@ int run(const cli::NodeCommand& command, const QStringList& arguments)
     return static_cast<int>(code);
 }
 
+// Not a part of parseNodeCommand(), because ringctl and the window would then load these libraries too.
+Result<void> checkOptionalLibraries(const NodeHostOptions& options)
+{
+    if (options.discovery) {
+        if (const Result<void> builtIn = checkIsBuiltIn(options.discovery->source.kind); !builtIn)
+            return failure(ErrorCode::Malformed, QStringLiteral("--discover: ") + builtIn.error().message);
+    }
+    return options.kafka ? checkKafkaClient(*options.kafka) : Result<void>();
+}
+
 } // namespace
 
 int main(int argc, char* argv[])
@@ -134,10 +145,8 @@ int main(int argc, char* argv[])
     const auto command = cli::parseNodeCommand(*arguments, environment(), readConfigFile);
     if (!command)
         return usageError(command.error());
-    if (const auto& kafka = command->options.host.kafka) {
-        if (const Result<void> usable = checkKafkaClient(*kafka); !usable)
-            return usageError(usable.error());
-    }
+    if (const Result<void> usable = checkOptionalLibraries(command->options.host); !usable)
+        return usageError(usable.error());
     switch (command->action) {
     case cli::NodeCommand::Action::ShowHelp:
         return print(cli::helpOf(cli::nodeText(), cli::helpColumns()) + QLatin1Char('\n'));

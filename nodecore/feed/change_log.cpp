@@ -135,9 +135,8 @@ void ChangeLog::finish(const Result<void>& stored)
         m_storedLineageVersion = batch.lineageVersion;
     else if (m_pending.empty())
         m_latest = m_durable; // no reader has seen these numbers
-    else if (!batch.isUpkeep)
-        m_sweptUpTo =
-            QByteArray(); // a later batch may move the bounds past entries that this one had trimmed
+    else if (!batch.isUpkeep) // a later batch may move the bounds past entries that this one had trimmed
+        m_sweptUpTo = QByteArray();
     // The callback comes first, because the replica decides in it whether a key is held back.
     if (batch.done)
         batch.done(stored);

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-//   cursor = topic (text), position (token as bytes), scans (1 byte), [slot (u16), key (bytes, may be
-//   empty)],
-//            checksum (u64)
+//   cursor = topic (text), position (token as bytes), has a scan (u8), [scan], checksum (u64)
+//   scan   = slot (u16), key (bytes, may be empty)
 #include "nodecore/kafka/topic_cursor.h"
 
 #include "nodecore/feed/log_records.h"

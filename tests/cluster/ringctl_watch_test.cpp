@@ -3,6 +3,7 @@
 //
 // RINGMASTER_WATCH_KILLS: how often the watch is killed under load (default 10; 50 for the full run).
 #include "tests/cluster/chaos_cluster.h"
+#include "tests/cluster/closed_nodes.h"
 
 #include <QRandomGenerator>
 #include <QTimer>
@@ -36,7 +37,7 @@ public:
     }
     ~Watch() { end(SIGKILL); }
 
-    // Returns the exit code.
+    // Returns the exit code. With the signal 0, waits for the watch to end by itself.
     int end(int signal)
     {
         if (m_process.state() != QProcess::NotRunning && m_process.waitForStarted()) {
@@ -123,6 +124,7 @@ private Q_SLOTS:
     void aWatchThatIsKilledAgainAndAgainMissesNoAcknowledgedWrite();
     void aWatchPrintsEachWriteOnceAndFollowsANewMember();
     void aWatchSaysWhenItCannotWorkOrHasMissedWrites();
+    void aWatchOfAClosedClusterShowsWhatItsUserMayRead();
 };
 
 // With one replica of each key, no other node can make up for a change that the watch misses.
@@ -192,6 +194,9 @@ void RingctlWatchTest::aWatchPrintsEachWriteOnceAndFollowsANewMember()
     QVERIFY(watch.says("delete  cart:1\n"));
     QCOMPARE(watch.output().count('\n'), 2);
     QVERIFY2(watch.output().contains("put     cart:1  milk\n"), watch.output());
+    QCOMPARE(cluster.ctl({u"put"_s, u"cart:brief"_s, u"milk"_s, u"--ttl"_s, u"1s"_s}).exitCode, 0);
+    QVERIFY2(watch.says("put     cart:brief  milk  (TTL 1s)\n") && watch.says("delete  cart:brief\n"),
+             watch.output());
 
     QVERIFY(cluster.addNode() >= 0);
     const auto state = [&folder] {
@@ -236,6 +241,37 @@ void RingctlWatchTest::aWatchSaysWhenItCannotWorkOrHasMissedWrites()
     QVERIFY(late.says("Writes may be missing") && late.says(R"("error":"too_far_behind")"));
     QCOMPARE(small.ctl({u"put"_s, u"after"_s, u"v"_s}).exitCode, 0);
     QVERIFY(late.says(R"("key":"after")"));
+}
+
+void RingctlWatchTest::aWatchOfAClosedClusterShowsWhatItsUserMayRead()
+{
+    const TestNetwork network;
+    ClosedNodes nodes(network);
+    QVERIFY(nodes.start(1, withLog) && nodes.start(2, withLog));
+    const auto asRoot = [&nodes](const QString& line) { return nodes.asRoot(line.split(u' ')).exitCode; };
+    QTRY_COMPARE_WITH_TIMEOUT(asRoot(u"put early v"_s), 0, deadlineMs);
+    const QUrl url(nodes.url());
+    const QStringList trusting{u"--ca"_s, nodes.authority()};
+    Watch all(url, trusting + QStringList{u"--cert"_s, nodes.file(u"root.crt"_s)});
+    QVERIFY2(all.says("Watching 2 nodes"), all.errors());
+    QCOMPARE(nodes.asStranger({u"watch"_s}).exitCode, 7);
+
+    QCOMPARE(asRoot(u"user add shop --role none --no-password"_s), 0);
+    QCOMPARE(asRoot(u"grant add shop cart: --role reader"_s), 0);
+    qputenv("RINGCTL_TOKEN", nodes.asRoot({u"token"_s, u"create"_s, u"shop"_s}).output);
+    const int withoutPrefix = nodes.asStranger({u"watch"_s}).exitCode;
+    Watch granted(url, trusting + QStringList{u"--prefix"_s, u"cart:"_s});
+    qunsetenv("RINGCTL_TOKEN");
+    QCOMPARE(withoutPrefix, 8);
+    QVERIFY2(granted.says("only the nodes in --url") && granted.says("Watching 1 node."), granted.errors());
+
+    QCOMPARE(asRoot(u"put secret v"_s), 0);
+    QCOMPARE(asRoot(u"put cart:1 milk"_s), 0);
+    QVERIFY(all.says("cart:1  milk\n") && granted.says("cart:1  milk\n"));
+    QCOMPARE(all.output().count('\n'), 2); // no user and no token
+    QCOMPARE(granted.output().count('\n'), 1);
+    QCOMPARE(asRoot(u"user remove shop --yes"_s), 0);
+    QCOMPARE(granted.end(0), 7);
 }
 
 QTEST_GUILESS_MAIN(RingctlWatchTest)

@@ -60,6 +60,7 @@ private Q_SLOTS:
     void headlessCodeIncludesNothingOfTheWindow();
     void headlessProgramsNeedNoDisplay_data();
     void headlessProgramsNeedNoDisplay();
+    void ringctlLoadsNoLibraryThatOnlyANodeUses();
     void nothingWaitsAFixedTime() { expectNone(checkWaits); }
     void knownTrapsOfQtAreAvoided() { expectNone(checkQtTraps); }
     void everySourceSaysItsLicence() { expectNone(checkHeading); }
@@ -133,6 +134,15 @@ void TreeTest::headlessProgramsNeedNoDisplay()
     QVERIFY2(libraries.ok, qPrintable(libraries.output));
     QVERIFY2(libraries.output.contains(QLatin1String("libQt6Core")), qPrintable(libraries.output));
     for (const char* library : {"libQt6Gui", "libQt6Widgets", "libQt6Charts", "libX11", "libwayland"}) {
+        QVERIFY2(!libraries.output.contains(QLatin1String(library)), library);
+    }
+}
+
+void TreeTest::ringctlLoadsNoLibraryThatOnlyANodeUses()
+{
+    const Run libraries = runProgram(QStringLiteral("ldd"), {QStringLiteral(RINGMASTER_BIN_DIR "/ringctl")});
+    QVERIFY2(libraries.ok, qPrintable(libraries.output));
+    for (const char* library : {"librdkafka", "libzookeeper"}) {
         QVERIFY2(!libraries.output.contains(QLatin1String(library)), library);
     }
 }

@@ -16,8 +16,7 @@ const QList<OptionSpec>& kafkaSpecs()
          u"properties of librdkafka, one name=value a line, for example for TLS and SASL"_s},
         {u"kafka-load"_s, u"DURATION"_s,
          u"a node without data first reads the topic, for at most this long, and takes from it what the "
-         u"other "
-         "members confirm (default: it gets everything from the members)"_s},
+         "other members confirm (default: it gets everything from the members)"_s},
     };
     return specs;
 }

@@ -17,18 +17,12 @@ QString expiryText(const NodeSecurity& security)
 
 } // namespace
 
-SecurityReport SecurityReport::of(Members members)
+SecurityReport SecurityReport::of(const StatsByNode& stats)
 {
-    members.removeIf([](const MemberSnapshot& member) { return !member.reachable || hasLeftRing(member); });
-    const auto askStats = [](NodeClient& client, QObject* context, ClientCallback<QJsonObject> done) {
-        client.json(u"/api/v1/stats"_s, context, std::move(done));
-    };
     SecurityReport report;
-    for (const auto& [name, stats] : askMembers<QJsonObject>(members, askStats)) {
-        if (!stats)
-            continue;
-        if (const auto security = securityInStats(*stats))
-            report.byNode.insert(name, *security);
+    for (auto node = stats.begin(); node != stats.end(); ++node) {
+        if (const auto security = securityInStats(*node))
+            report.byNode.insert(node.key(), *security);
     }
     return report;
 }

@@ -2,17 +2,13 @@
 // The part of "ringctl status" that says which nodes are insecure, and when their certificates expire.
 #pragma once
 
-#include "app/ringctl/parts/member_calls.h"
+#include "app/ringctl/cluster/node_stats.h"
 #include "nodecore/api/words/security.h"
-
-#include <QJsonObject>
-#include <QMap>
 
 namespace ringmaster::ctl {
 
 struct SecurityReport {
-    // Asks the reachable members. Those that do not answer are left out.
-    static SecurityReport of(Members members);
+    static SecurityReport of(const StatsByNode& stats);
 
     // Empty for nodes on loopback without TLS. now: in seconds since 1970.
     QStringList lines(qint64 now) const;

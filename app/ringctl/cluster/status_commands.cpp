@@ -49,10 +49,13 @@ ClientResult<StatusReport> fetchReport(const Invocation& in, NodeClient& client)
     const auto snapshot = fetchSnapshot(client);
     if (!snapshot)
         return tl::make_unexpected(snapshot.error());
+    const StatsByNode stats = statsOf(snapshot->members);
     // Transfers are optional: without an answer the report shows none.
-    StatusReport report{*snapshot, availabilityOf(*snapshot),
-                        progressOfAll(in).value_or(QList<ClientProgress>()),
-                        SecurityReport::of(snapshot->members)};
+    StatusReport report{.snapshot = *snapshot,
+                        .availability = availabilityOf(*snapshot),
+                        .progress = progressOfAll(in).value_or(QList<ClientProgress>()),
+                        .security = SecurityReport::of(stats),
+                        .integrations = {stats}};
     if (const auto versions = versionsOf(client))
         report.versions = *versions;
     return report;
@@ -112,7 +115,8 @@ QList<Command> statusCommands()
          {},
          0,
          u"Show the nodes and whether every key can be read and written."_s,
-         u"PROTOCOL shows the peer protocols that a node accepts, the first line the one in use.\n"
+         u"PROTOCOL shows the peer protocols that a node accepts, the first line the one in use. Further "
+         u"lines say how far behind a log in Kafka is, and which nodes cannot use their registry.\n"
          "Exit code 4 if some keys cannot be read or written now. With --watch, a terminal is updated every "
          "second; a pipe gets a new report (with --json, a new line) after each change."_s,
          {{u"all"_s, u"Also show members that left or were removed."_s},

@@ -97,6 +97,7 @@ QString StatusReport::text(bool showDeparted) const
     else
         parts.append(availability.sentence);
     parts += security.lines(QDateTime::currentSecsSinceEpoch());
+    parts += integrations.lines();
     if (const QString upgrade = versions ? upgradeText(*versions) : QString(); !upgrade.isEmpty())
         parts.append(upgrade);
     if (const QString transfers = transfersText(progress); !transfers.isEmpty())
@@ -123,6 +124,7 @@ QJsonObject StatusReport::json() const
                           {u"primary_slots"_s, member.primarySlots},
                           {u"version"_s, member.version}};
         addProtocols(entry, versions, member.name);
+        integrations.addTo(entry, member.name);
         members.append(entry);
     }
     QJsonObject object{{u"cluster"_s, snapshot.cluster},
@@ -145,7 +147,8 @@ QJsonObject StatusReport::json() const
 
 QString StatusReport::fingerprint() const
 {
-    QStringList parts{snapshot.cluster, snapshot.refusedByMembers, availability.sentence};
+    QStringList parts{snapshot.cluster, snapshot.refusedByMembers, availability.sentence,
+                      integrations.fingerprint()};
     parts += security.lines(QDateTime::currentSecsSinceEpoch());
     for (const MemberSnapshot& member : snapshot.members)
         parts += {member.name,

@@ -2,6 +2,7 @@
 // The report of "ringctl status": the nodes, and whether every key can be read and written.
 #pragma once
 
+#include "app/ringctl/cluster/integration_report.h"
 #include "app/ringctl/cluster/security_report.h"
 #include "nodecore/client/availability.h"
 #include "nodecore/client/cluster_snapshot.h"
@@ -17,6 +18,7 @@ struct StatusReport {
     Availability availability;
     QList<ClientProgress> progress; // from every node that answers
     SecurityReport security = {};
+    IntegrationReport integrations = {};
     std::optional<ClusterVersions> versions = {}; // nothing from an older node
 
     // True if every key can be read and written, also through the node that answered.

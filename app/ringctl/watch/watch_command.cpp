@@ -81,13 +81,11 @@ QList<Command> watchCommands()
          {},
          0,
          u"Print writes and deletes as they happen."_s,
-         u"Follows all members, also through restarts and joins, and prints one line for each write; with "
-         u"--json "
-         "one object per line. A write may be printed more than once. If writes may be missing, the watch "
-         "says "
-         "so and goes on. The nodes must run with --change-log; otherwise the exit code is 8. Ctrl-C ends "
-         "the "
-         "watch."_s,
+         u"Follows all members, also through restarts and joins, and prints one line for each write; "
+         "with --json one object per line. A write may be printed more than once. A write that only "
+         "fallbacks hold is printed when its hint is delivered. If writes may be missing, the watch says "
+         "so and goes on. The nodes must run with --change-log; otherwise the exit code is 8. Ctrl-C "
+         "ends the watch."_s,
          {{u"prefix"_s, u"Only keys that begin with P."_s, u"P"_s},
           {u"state"_s,
            u"Remember in FILE what was printed, and continue there at the next start, even after a kill."_s,

@@ -5,6 +5,7 @@
 #include "app/ringctl/parts/output.h"
 #include "app/ringctl/parts/standard_output.h"
 #include "nodecore/api/words/field.h"
+#include "nodecore/client/expiry/client_ttl.h"
 
 #include <QDateTime>
 
@@ -28,7 +29,8 @@ QString lineFor(const WatchedWrite& write)
     const QString what =
         version.deleted ? u"delete  "_s + shown(write.key)
                         : u"put     %1  %2"_s.arg(shown(write.key), preview(version.value, shownValueBytes));
-    return time + u"  "_s + what + (write.isSuperseded ? u"  (already superseded)"_s : QString());
+    const QString ttl = version.ttl.count() > 0 ? u"  (TTL %1)"_s.arg(ttlText(version.ttl)) : QString();
+    return time + u"  "_s + what + ttl + (write.isSuperseded ? u"  (already superseded)"_s : QString());
 }
 
 QJsonObject objectFor(const WatchedWrite& write, const QString& node)

@@ -39,6 +39,18 @@ bool startsNow(const Parameters& parameters)
            QLatin1StringView(parameters.bytes(parameter::since)) == sinceNow;
 }
 
+// Returns the work for a page as a number of changes. A page that is full by its bytes counts as much as one
+// that is full by its changes.
+quint64 workFor(const FeedPage& page)
+{
+    if (page.hasMore)
+        return mostChangesInPage;
+    quint64 bytes = 0;
+    for (const KeyChange& change : page.changes)
+        bytes += static_cast<quint64>(change.set.size());
+    return std::max<quint64>(page.changes.size(), bytes * mostChangesInPage / pageBytes);
+}
+
 Result<FeedPosition> startOf(const Parameters& parameters, const ChangeFeed& feed)
 {
     if (startsNow(parameters))
@@ -186,7 +198,7 @@ quint64 FeedServer::sendPage(Reader& reader)
         std::exchange(reader.sink, nullptr)->refuse(refusalFor(page.error()));
         return 0;
     }
-    const quint64 read = page->hasMore ? mostChangesInPage : page->changes.size();
+    const quint64 read = workFor(*page);
     reader.position = page->next;
     std::erase_if(page->changes, [&reader](const KeyChange& change) {
         return !change.key.bytes().startsWith(reader.prefix);

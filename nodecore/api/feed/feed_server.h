@@ -55,7 +55,7 @@ private:
     std::optional<HttpRefusal> refusalOfNewReaders() const;
     std::optional<HttpRefusal> refusalOf(const Reader& reader) const;
     FeedRefusal refusalFor(const FeedGap& gap);
-    // Both return how many changes they have read; a page that has left some behind counts as a full one.
+    // Both return their work as a number of changes; large changes count as several.
     quint64 sendPage(Reader& reader);
     quint64 serve(Reader reader);
     void serveAll();

@@ -10,9 +10,11 @@ namespace {
 
 constexpr std::chrono::seconds memberInterval{2};
 
+// Returns true if trying again will not help.
 bool isRefusal(const ClientError& error)
 {
-    return error.tls != TlsProblem::None || (error.status >= 400 && error.status < 500);
+    const bool isTemporary = error.word == ErrorWord::TooSlow || error.word == ErrorWord::TooManyAttempts;
+    return error.tls != TlsProblem::None || (error.status >= 400 && error.status < 500 && !isTemporary);
 }
 
 } // namespace

@@ -3,6 +3,7 @@
 //
 //   RINGMASTER_KAFKA_WRITES=100000 RINGMASTER_KAFKA_OUTAGE_SECONDS=60     the full size
 #include "nodecore/client/node_client.h"
+#include "tests/cluster/ringctl_runner.h"
 #include "tests/cluster/ringnode_process.h"
 #include "tests/kafka/mock_broker_process.h"
 #include "tests/support/http_node_fixture.h"
@@ -110,6 +111,9 @@ private Q_SLOTS:
             QVERIFY(!kafkaStats(i)[u"problem"].toString().isEmpty());
             QVERIFY(kafkaStats(i)[u"behind_changes"].toInt() >= m_keys);
         }
+        QTRY_VERIFY2_WITH_TIMEOUT(status().contains("WARNING: n1, n2, n3 cannot deliver to Kafka: "),
+                                  status(), deadlineMs);
+        QVERIFY2(status().contains(" changes behind, on n"), status());
         const int outageMs = 1000 * sizeFrom("RINGMASTER_KAFKA_OUTAGE_SECONDS", 0);
         QTRY_VERIFY_WITH_TIMEOUT(kafkaStats(0)[u"waiting_ms"].toInt() >= outageMs, outageMs + deadlineMs);
         QVERIFY(m_broker.obey("up"));
@@ -122,7 +126,10 @@ private Q_SLOTS:
             flaw = flawOfTopic();
         }
         QVERIFY2(flaw.isEmpty(), qPrintable(flaw));
-        QCOMPARE(m_nodes[0]->log().count(u"cannot deliver"_s), m_nodes[0]->log().count(u"writes again"_s));
+        QTRY_COMPARE_WITH_TIMEOUT(m_nodes[0]->log().count(u"cannot deliver"_s),
+                                  m_nodes[0]->log().count(u"writes again"_s), deadlineMs);
+        QTRY_VERIFY2_WITH_TIMEOUT(status().contains("no change waits") && !status().contains("WARNING"),
+                                  status(), deadlineMs);
         for (int i = 0; i < 3; ++i)
             QCOMPARE(kafkaStats(i)[u"scans"], 0);
     }
@@ -180,9 +187,19 @@ private Q_SLOTS:
         QVERIFY2(produced >= behind && produced <= 30, qPrintable(QString::number(produced)));
     }
 
+    void theStatusAlsoNamesANodeThatCannotUseItsRegistry()
+    {
+        QVERIFY(start(1, {u"--discover"_s, u"etcd:http://127.0.0.1:1"_s}));
+        QTRY_VERIFY2_WITH_TIMEOUT(status().contains("WARNING: n2 cannot use the registry: "), status(),
+                                  deadlineMs);
+        const QJsonValue member = QJsonDocument::fromJson(status({u"--json"_s}))[u"members"][1];
+        QCOMPARE(member[u"discovery"][u"up"], false);
+        QCOMPARE(member[u"kafka"][u"topic"].toString(), u"writes");
+    }
+
 private:
     // Kills the node first if it runs.
-    bool start(int i)
+    bool start(int i, const QStringList& more = {})
     {
         const QString name = u"n%1"_s.arg(i + 1);
         QStringList arguments{u"--name"_s, name, u"--data"_s, m_folder.filePath(name)};
@@ -192,7 +209,7 @@ private:
         if (i > 0)
             arguments += {u"--join"_s, m_nodes[0]->listening(u"peer"_s)};
         m_nodes[i].reset();
-        m_nodes[i] = std::make_unique<RingnodeProcess>(arguments);
+        m_nodes[i] = std::make_unique<RingnodeProcess>(arguments + more);
         RingnodeProcess& node = *m_nodes[i];
         const auto isServing = [&node] { return node.log().contains(u" serving "); };
         return QTest::qWaitFor([&] { return isServing() || !node.isRunning(); }, deadlineMs) && isServing();
@@ -200,6 +217,11 @@ private:
 
     quint16 portOf(int i) { return m_nodes[i]->listening(u"http"_s).section(u':', -1).toUShort(); }
     QJsonValue kafkaStats(int i) { return HttpApiClient(portOf(i)).get("/api/v1/stats").value(u"kafka"); }
+    QByteArray status(const QStringList& options = {})
+    {
+        return ringctl(QStringList{u"status"_s} + options, {}, u"http://127.0.0.1:%1"_s.arg(portOf(0)))
+            .output;
+    }
     bool haveCaughtUp()
     {
         return std::ranges::all_of(std::array{0, 1, 2},
