@@ -2,6 +2,7 @@
 #include "nodecore/request/replica_service.h"
 
 #include "nodecore/request/keys_operation.h"
+#include "nodecore/wire/hello.h"
 
 namespace ringmaster {
 
@@ -91,7 +92,7 @@ void ReplicaService::answer(NodeId from, const wire::ReadRequest& request)
     if (!held)
         return reply(from, wire::ReadReply{wire::replyTo(request), held.error(), {}});
     wire::ReadReply copy{wire::replyTo(request), std::nullopt, std::move(*held)};
-    if (SiblingSet::hasExpiry(copy.set))
+    if (SiblingSet::hasExpiry(copy.set) && m_ports.transport.termsWith(from).version >= firstVersionWithTtl)
         copy.clock = m_ports.clock.wallNow();
     if (m_ports.transport.send(from, wire::encode(copy)) != SendResult::Overloaded)
         return;

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Values with a TTL in a cluster in virtual time: what is shown, what is deleted, and what wrong clocks do.
+#include "nodecore/repair/expiry/expirer.h"
 #include "nodecore/restore/restore_plan.h"
 #include "nodecore/ring/partitioner.h"
 #include "tests/support/virtual_cluster.h"
@@ -237,6 +238,32 @@ private Q_SLOTS:
         cluster.runFor(14s);
         for (int i = 0; i < cluster.size(); ++i)
             QCOMPARE(cluster.store(i).totals().live, 0u);
+    }
+
+    void aLeaderGoesSlowlyOverValuesThatAnotherPrimaryRefuses()
+    {
+        Expiring cluster;
+        for (int i = 0; i < 700; ++i)
+            QVERIFY(cluster.send(0, {.key = keyOf(QByteArray::number(i)),
+                                     .content = "v",
+                                     .context = {},
+                                     .options = {},
+                                     .ttl = 10s}));
+        cluster.runFor(1s);
+        cluster.clock(3).jump(-threeDays);
+        cluster.runFor(15s);
+        std::optional<MonoTime> last;
+        Duration shortestGap = 1h;
+        cluster.network().watch([&](int from, int to, auto, QByteArrayView bytes, MonoTime sent) {
+            const auto message = wire::decode(bytes);
+            if (from != 0 || to != 3 || !std::holds_alternative<wire::ExpiryCheckRequest>(message.value()))
+                return;
+            if (const std::optional<MonoTime> before = std::exchange(last, sent))
+                shortestGap = std::min<Duration>(shortestGap, sent - *before);
+        });
+        cluster.runFor(3s);
+        cluster.network().watch({});
+        QVERIFY(shortestGap >= 50ms && shortestGap < Expirer::passInterval);
     }
 
     void aScrubRebuildsALostIndex()

@@ -99,8 +99,11 @@ QString Expirer::whyNoVote(const Key& key) const
     for (const NodeId primary : primariesOf(key)) {
         if (primary == peers.self())
             continue;
-        if (!peers.isReachable(primary) || m_ports.transport.termsWith(primary).version < firstVersionWithTtl)
+        const quint16 version = m_ports.transport.termsWith(primary).version;
+        if (!peers.isReachable(primary) || version == 0)
             return QStringLiteral("%1 cannot be reached").arg(peers.nameOf(primary));
+        if (version < firstVersionWithTtl)
+            return QStringLiteral("the cluster still uses peer protocol %1").arg(version);
     }
     return {};
 }
@@ -230,9 +233,11 @@ void Expirer::deleteAgreed()
 
 void Expirer::endStep()
 {
-    const bool hadWork = !std::exchange(m_candidates, {}).empty();
+    const bool hadDeletes =
+        std::ranges::any_of(m_candidates, [](const auto& each) { return !each.second.due.empty(); });
+    m_candidates.clear();
     if (!m_place.isEmpty())
-        return schedule(hadWork ? pauseAfterDeletes : pauseAfterNothing);
+        return schedule(hadDeletes ? pauseAfterDeletes : pauseAfterNothing);
     endPass();
     schedule(passInterval);
 }

@@ -138,6 +138,8 @@ void Coordinator::handle(NodeId from, wire::ForwardRequest request)
         if (const std::optional<Error> why = m_ports.peers.whyNotToAcknowledge(); why && result)
             result = tl::make_unexpected(RequestFailure{*why, result->quorum, true});
         wire::ForwardReply reply = forwardReply(to, result);
+        if (reply.shownAt && m_ports.transport.termsWith(from).version < firstVersionWithTtl)
+            reply.shownAt.reset();
         if (const RequestTrace* traced = m_ports.traces.find(trace); traced && wantsSteps)
             reply.steps = traced->steps;
         m_ports.traces.end(trace, m_ports.clock.now(), result ? QString() : result.error().error.message);
