@@ -158,7 +158,8 @@ void writeReplica(JsonWriter& json, const PlacementReplica& replica, const NodeN
     if (replica.siblings) {
         json.name(field::siblings);
         json.beginArray();
-        for (const Sibling& sibling : *replica.siblings) {
+        // Beside a value, what has expired would look like a conflict, or like a replica that is behind.
+        for (const Sibling& sibling : replica.set.hasValue() ? replica.set.siblings() : *replica.siblings) {
             json.beginObject();
             json.name(field::dot);
             json.hexAndCount(sibling.dot.actor.value, sibling.dot.counter);
