@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/api/node_json.h"
 
-#include "nodecore/api/words/field.h"
+#include "nodecore/api/words/feed_words.h"
 #include "nodecore/api/words/request_words.h"
 #include "nodecore/version/context_token.h"
 
@@ -104,6 +104,8 @@ void writeSiblings(JsonWriter& json, const ShownSet& shown)
             json.booleanField(field::deleted, true);
         else
             json.bytesField(field::value, sibling.value);
+        if (sibling.tombstone && hasExpiredMark(sibling.metadata)) // only the change feed shows these
+            json.booleanField(field::expired, true);
         json.name(field::dot);
         json.hexAndCount(sibling.dot.actor.value, sibling.dot.counter);
         json.name(field::clock);

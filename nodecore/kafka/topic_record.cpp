@@ -8,6 +8,7 @@
 #include "nodecore/kafka/topic_record.h"
 
 #include "nodecore/base/reserved_keys.h"
+#include "nodecore/version/expiry.h"
 
 #include <algorithm>
 
@@ -36,6 +37,23 @@ std::vector<const Sibling*> valuesAmong(const std::vector<Sibling>& siblings)
         return std::pair(a->written, a->dot) > std::pair(b->written, b->dot);
     });
     return values;
+}
+
+void addExpiryHeaders(TopicRecord& record, const std::vector<Sibling>& siblings)
+{
+    QByteArray expires, expired;
+    for (const Sibling& sibling : siblings) {
+        if (const std::optional<WallTime> time = expiryOf(sibling)) {
+            appendDot(expires, sibling.dot);
+            expires += '=' + QByteArray::number(time->msSinceEpoch);
+        } else if (hasExpiredMark(sibling.metadata)) {
+            appendDot(expired, sibling.dot);
+        }
+    }
+    if (!expires.isEmpty())
+        record.headers.push_back({record_header::expires.toByteArray(), expires});
+    if (!expired.isEmpty())
+        record.headers.push_back({record_header::expired.toByteArray(), expired});
 }
 
 // An encoded set ends with the metadata and the value of each sibling; see sibling_set_encoding.cpp.
@@ -115,6 +133,7 @@ Result<TopicRecord> recordOf(const KeyedSet& change, const RecordOrigin& origin)
         add(record_header::dots, dots);
     if (!tombstones.isEmpty())
         add(record_header::tombstones, tombstones);
+    addExpiryHeaders(record, siblings);
     for (size_t i = 1; i < values.size(); ++i)
         add(record_header::sibling, values[i]->value);
     const QByteArray encoded = SiblingSet::hasChecksums(change.set) ? change.set : set->encoded();

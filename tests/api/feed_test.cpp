@@ -170,6 +170,26 @@ private Q_SLOTS:
         QCOMPARE(node.figure("logged"), 3);
     }
 
+    void aReaderLearnsTheTtlAndTheExpiry()
+    {
+        FeedNode node;
+        QByteArray token = node.now();
+        node.put("a?ttl_s=1", "goes");
+        node.put("a", "stays");
+        WriteFilter filter;
+        QList<WatchedWrite> writes;
+        while (writes.size() < 3) {
+            const auto page = feedPageFrom(objectIn(node.changes("wait_ms=30000&since=" + token).body));
+            QVERIFY(page && !page->changes.isEmpty());
+            for (const ClientKeyChange& change : page->changes)
+                writes += filter.newWritesIn(change);
+            token = page->token.toLatin1();
+        }
+        QCOMPARE(writes[0].version.ttl.count(), 1);
+        QCOMPARE(std::ranges::count(writes, true, &WatchedWrite::isExpiry), 1);
+        QCOMPARE(node.call("GET /api/v1/placement/a").body.count(R"("dot")"), 1); // as in a read
+    }
+
     void aLongPollWaitsForAKeyWithItsPrefix()
     {
         FeedNode node;

@@ -195,7 +195,7 @@ void RingctlWatchTest::aWatchPrintsEachWriteOnceAndFollowsANewMember()
     QCOMPARE(watch.output().count('\n'), 2);
     QVERIFY2(watch.output().contains("put     cart:1  milk\n"), watch.output());
     QCOMPARE(cluster.ctl({u"put"_s, u"cart:brief"_s, u"milk"_s, u"--ttl"_s, u"1s"_s}).exitCode, 0);
-    QVERIFY2(watch.says("put     cart:brief  milk  (TTL 1s)\n") && watch.says("delete  cart:brief\n"),
+    QVERIFY2(watch.says("put     cart:brief  milk  (TTL 1s)\n") && watch.says("expire  cart:brief\n"),
              watch.output());
 
     QVERIFY(cluster.addNode() >= 0);

@@ -132,6 +132,20 @@ private Q_SLOTS:
         QVERIFY(!record.header(record_header::set)->contains("new"));
     }
 
+    void aRecordTellsWhatExpires()
+    {
+        const Key key = keyOf("k");
+        SiblingSet set;
+        set.write(key, {}, "stays", ActorId{1}, WallTime{1000});
+        QVERIFY(!recordFor({key, set.encoded()}).header(record_header::expires));
+        set.write(key, {}, "goes", ActorId{2}, WallTime{1000}, 0, withTtl({}, Ttl(500)));
+        set.write(key, {}, std::nullopt, ActorId{3}, WallTime{1000}, 0, withExpiredMark({}));
+        const TopicRecord record = recordFor({key, set.encoded()});
+        QCOMPARE(record.header(record_header::expires), "0000000000000002:1=1500");
+        QCOMPARE(record.header(record_header::expired), "0000000000000003:1");
+        QCOMPARE(setIn(record).value().set, set.encoded());
+    }
+
     void aRecordContainsItsExactSet()
     {
         using Contents = std::vector<SiblingSet::Content>;

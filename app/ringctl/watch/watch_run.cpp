@@ -4,7 +4,7 @@
 #include "app/ringctl/parts/interrupt.h"
 #include "app/ringctl/parts/output.h"
 #include "app/ringctl/parts/standard_output.h"
-#include "nodecore/api/words/field.h"
+#include "nodecore/api/words/feed_words.h"
 #include "nodecore/client/expiry/client_ttl.h"
 
 #include <QDateTime>
@@ -20,17 +20,22 @@ namespace {
 constexpr std::chrono::milliseconds saveInterval{250};
 constexpr qsizetype shownValueBytes = 200;
 
+QString actionOf(const WatchedWrite& write)
+{
+    const ClientSibling& version = write.version;
+    if (version.deleted)
+        return (write.isExpiry ? u"expire  "_s : u"delete  "_s) + shown(write.key);
+    const QString put = u"put     %1  %2"_s.arg(shown(write.key), preview(version.value, shownValueBytes));
+    return version.ttl.count() > 0 ? put + u"  (TTL %1)"_s.arg(ttlText(version.ttl)) : put;
+}
+
 QString lineFor(const WatchedWrite& write)
 {
     const ClientSibling& version = write.version;
     const QDateTime written = QDateTime::fromMSecsSinceEpoch(version.writtenMs);
     const bool isOfToday = written.date() == QDate::currentDate();
     const QString time = written.toString(isOfToday ? u"HH:mm:ss.zzz"_s : u"yyyy-MM-dd HH:mm:ss"_s);
-    const QString what =
-        version.deleted ? u"delete  "_s + shown(write.key)
-                        : u"put     %1  %2"_s.arg(shown(write.key), preview(version.value, shownValueBytes));
-    const QString ttl = version.ttl.count() > 0 ? u"  (TTL %1)"_s.arg(ttlText(version.ttl)) : QString();
-    return time + u"  "_s + what + ttl + (write.isSuperseded ? u"  (already superseded)"_s : QString());
+    return time + u"  "_s + actionOf(write) + (write.isSuperseded ? u"  (already superseded)"_s : QString());
 }
 
 QJsonObject objectFor(const WatchedWrite& write, const QString& node)
@@ -38,6 +43,8 @@ QJsonObject objectFor(const WatchedWrite& write, const QString& node)
     QJsonObject object = siblingJson(write.version);
     setBytesField(object, field::key, write.key);
     object.insert(field::node, node);
+    if (write.isExpiry)
+        object.insert(field::expired, true);
     if (write.isSuperseded)
         object.insert(field::superseded, true);
     return object;

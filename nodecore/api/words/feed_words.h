@@ -8,6 +8,10 @@
 
 namespace ringmaster {
 
+namespace field {
+inline constexpr QLatin1StringView expired("expired");
+} // namespace field
+
 namespace parameter {
 inline constexpr QLatin1StringView changes("changes");
 inline constexpr QLatin1StringView since("since");

@@ -18,6 +18,16 @@ ClientFeedPage positionFrom(AnswerReader& from)
     return page;
 }
 
+QStringList expiriesIn(const QJsonObject& change)
+{
+    QStringList dots;
+    for (const QJsonValue& sibling : change.value(field::siblings).toArray()) {
+        if (sibling[field::expired].toBool())
+            dots.append(sibling[field::dot].toString());
+    }
+    return dots;
+}
+
 } // namespace
 
 Parsed<ClientFeedPage> feedPageFrom(const QJsonObject& object)
@@ -30,7 +40,7 @@ Parsed<ClientFeedPage> feedPageFrom(const QJsonObject& object)
         std::optional<QByteArray> key = bytesField(one.object(), field::key);
         Parsed<ClientValue> value = batchedValueFrom(one.object());
         if (key && value && !value->siblings.isEmpty())
-            page.changes.append({std::move(*key), std::move(value->siblings)});
+            page.changes.append({std::move(*key), std::move(value->siblings), expiriesIn(one.object())});
         else
             one.fail(key ? field::siblings : field::key);
     });

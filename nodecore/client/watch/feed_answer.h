@@ -10,6 +10,7 @@ namespace ringmaster {
 struct ClientKeyChange {
     QByteArray key;
     QList<ClientSibling> siblings;
+    QStringList expiries = {}; // the dots of the tombstones that a node wrote because a TTL was over
 };
 
 struct ClientFeedPage {

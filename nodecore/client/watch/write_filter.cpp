@@ -45,7 +45,11 @@ QList<WatchedWrite> WriteFilter::newWritesIn(const ClientKeyChange& change)
         if (recall(name) == 0) {
             const quint64 seen = recall(nameOfCounter(change.key, version.dot.section(u':', 0, 0)));
             const bool isSuperseded = seen > 0 && version.dot.section(u':', 1).toULongLong() <= seen;
-            writes.prepend({change.key, version, isSuperseded}); // a node lists the newest first
+            // A node lists the newest first.
+            writes.prepend({.key = change.key,
+                            .version = version,
+                            .isSuperseded = isSuperseded,
+                            .isExpiry = change.expiries.contains(version.dot)});
         }
         remember(name, 1);
     }

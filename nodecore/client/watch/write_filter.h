@@ -18,6 +18,7 @@ struct WatchedWrite {
     ClientSibling version; // a value or a tombstone
     // A write that has replaced this one was passed earlier, because it came from a faster node.
     bool isSuperseded = false;
+    bool isExpiry = false; // a tombstone for values whose TTL is over; other values of the key stay
 };
 
 class WriteFilter {
