@@ -117,16 +117,6 @@ std::optional<Edit> planUndeletion(const Versions& saved, const SiblingSet& live
     return edit;
 }
 
-// All saved values have expired, so the backup says that the key is absent.
-RestoreStep planExpired(const SiblingSet& live, RestoreMode mode)
-{
-    if (!live.hasValue())
-        return RestoreOutcome::Unchanged;
-    if (mode != RestoreMode::Replace)
-        return RestoreOutcome::Newer;
-    return Edit{.content = std::nullopt, .context = live.context(), .precondition = Precondition::Unchanged};
-}
-
 // A value that the backup knows and the key still has proves that the key was not reaped since the backup.
 bool wasNotReaped(const SiblingSet& saved, const SiblingSet& live)
 {
@@ -139,8 +129,9 @@ bool wasNotReaped(const SiblingSet& saved, const SiblingSet& live)
 
 RestoreStep planRestore(const SiblingSet& saved, const SiblingSet& live, RestoreRules rules)
 {
+    // All saved values have expired. Only one clock says so, and a clock must not delete a later value.
     if (!saved.hasValue())
-        return planExpired(live, rules.mode);
+        return live.hasValue() ? RestoreOutcome::Newer : RestoreOutcome::Unchanged;
     const Versions versions = inWritingOrder(saved);
     if (rules.mode == RestoreMode::Replace)
         return planReplacement(versions, live);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What a restore writes to one key, with sibling sets in place of a cluster.
 #include "nodecore/restore/restore_plan.h"
+#include "nodecore/version/expiry.h"
 
 #include <QRandomGenerator>
 #include <QTest>
@@ -90,6 +91,19 @@ void changeAtRandom(Held& held, ActorId firstActor, QRandomGenerator& random)
 class RestorePlanTest : public QObject {
     Q_OBJECT
 private Q_SLOTS:
+    void anExpiredBackupDeletesNoLaterValue()
+    {
+        Held saved;
+        saved.set.write(saved.key, {}, "old", first, WallTime{1}, 0, withTtl({}, Ttl(10)));
+        Held live = saved;
+        live.overwrite("later");
+        saved.set.hideExpired(WallTime{100});
+        for (const RestoreRules rules : {merge, mergeForeign, undelete, replace}) {
+            QCOMPARE(live.restore(saved, rules, 0), RestoreOutcome::Newer);
+            QCOMPARE(Held().restore(saved, rules, 0), RestoreOutcome::Unchanged);
+        }
+    }
+
     void aNewClusterGetsEverySiblingAndNoOldActor()
     {
         Held live;

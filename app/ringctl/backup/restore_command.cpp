@@ -155,7 +155,8 @@ void printRestoreText(const RestoreSummary& summary)
     print(u"Restored %1 in %2 s."_s.arg(counted(report.count(RestoreOutcome::Written), u"key"_s),
                                         QString::number(summary.seconds, 'f', 1)));
     line(report.count(RestoreOutcome::Unchanged), u"key"_s, u"already as in the backup"_s);
-    line(report.count(RestoreOutcome::Newer), u"key"_s, u"changed since, and kept; --replace goes back"_s);
+    line(report.count(RestoreOutcome::Newer), u"key"_s,
+         u"changed since, and kept; --replace goes back, unless the saved value has expired"_s);
     line(report.count(RestoreOutcome::Deleted), u"key"_s,
          u"deleted since or lost, and NOT restored; --undelete restores them"_s);
     line(summary.pruned, u"key"_s, u"not in the backup, and deleted"_s);
