@@ -11,6 +11,8 @@
 #include "nodecore/version/expiry.h"
 
 #include <algorithm>
+#include <limits>
+#include <tuple>
 
 namespace ringmaster {
 
@@ -24,8 +26,8 @@ void appendDot(QByteArray& list, Dot dot)
             QByteArray::number(dot.counter);
 }
 
-// Returns the siblings that have a value, the one with the latest time first. All replicas agree on this
-// order.
+// Returns the siblings that have a value: first the one that lives longest, and among equals the one written
+// last. All replicas agree on this order, and an expired value never stands for a key that has another.
 std::vector<const Sibling*> valuesAmong(const std::vector<Sibling>& siblings)
 {
     std::vector<const Sibling*> values;
@@ -33,8 +35,9 @@ std::vector<const Sibling*> valuesAmong(const std::vector<Sibling>& siblings)
         if (!sibling.tombstone)
             values.push_back(&sibling);
     }
-    std::sort(values.begin(), values.end(), [](const Sibling* a, const Sibling* b) {
-        return std::pair(a->written, a->dot) > std::pair(b->written, b->dot);
+    std::ranges::sort(values, std::greater(), [](const Sibling* value) {
+        constexpr WallTime never{std::numeric_limits<qint64>::max()};
+        return std::tuple(expiryOf(*value).value_or(never), value->written, value->dot);
     });
     return values;
 }

@@ -141,6 +141,7 @@ private Q_SLOTS:
         set.write(key, {}, "goes", ActorId{2}, WallTime{1000}, 0, withTtl({}, Ttl(500)));
         set.write(key, {}, std::nullopt, ActorId{3}, WallTime{1000}, 0, withExpiredMark({}));
         const TopicRecord record = recordFor({key, set.encoded()});
+        QCOMPARE(record.value, "stays");
         QCOMPARE(record.header(record_header::expires), "0000000000000002:1=1500");
         QCOMPARE(record.header(record_header::expired), "0000000000000003:1");
         QCOMPARE(setIn(record).value().set, set.encoded());
