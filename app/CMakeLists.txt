@@ -1,7 +1,7 @@
 # Three small programs; what they share is the command-line parsing in app/cli.
 file(GLOB_RECURSE cli_sources CONFIGURE_DEPENDS "cli/*.cpp" "cli/*.h")
 add_library(ringmaster_cli STATIC ${cli_sources})
-target_link_libraries(ringmaster_cli PUBLIC ringmaster_programs)
+target_link_libraries(ringmaster_cli PUBLIC ringmaster_programs ringmaster_host_options)
 ringmaster_quick(ringmaster_cli SAME_AS ringmaster_outside)
 target_link_libraries(ringmaster_cli PRIVATE "${RINGMASTER_SYSTEMD}")
 
@@ -12,11 +12,8 @@ function(ringmaster_program name)
     target_link_options(${name} PRIVATE LINKER:-z,relro,-z,now) # the table of library functions is read-only
 endfunction()
 
-ringmaster_program(ringnode ringmaster_allocator)
+ringmaster_program(ringnode ringmaster_host ringmaster_allocator)
 ringmaster_quick(ringnode SAME_AS ringmaster_outside)
 ringmaster_program(ringctl)
 ringmaster_quick(ringctl SAME_AS ringmaster_outside)
 ringmaster_program(ringmaster ringmaster_ui)
-# Only ringnode uses the libraries for Kafka and ZooKeeper. Not every compiler leaves them out by default.
-target_link_options(ringctl PRIVATE LINKER:--as-needed)
-target_link_options(ringmaster PRIVATE LINKER:--as-needed)

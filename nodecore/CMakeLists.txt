@@ -2,12 +2,13 @@
 # may use, so that a forbidden include is a missing header or symbol, not a matter of discipline.
 
 function(ringmaster_library name)
-    cmake_parse_arguments(ARG "" "" "ROOMS;LIBS;HEADERS" ${ARGN})
+    cmake_parse_arguments(ARG "" "" "ROOMS;EXCEPT;LIBS;HEADERS" ${ARGN})
     set(sources)
     foreach(room IN LISTS ARG_ROOMS)
         file(GLOB_RECURSE found CONFIGURE_DEPENDS "${room}/*.cpp" "${room}/*.h")
         list(APPEND sources ${found})
     endforeach()
+    list(REMOVE_ITEM sources ${ARG_EXCEPT})
     add_library(${name} STATIC ${sources})
     target_link_libraries(${name} PUBLIC ringmaster_options ${ARG_LIBS})
     # Qt asks for -fPIC. GCC then inlines no function that another library could replace, not even within one file.
@@ -51,18 +52,27 @@ ringmaster_library(ringmaster_outside
     HEADERS ${ringmaster_outside_headers})
 target_link_libraries(ringmaster_outside PRIVATE "${RINGMASTER_ARGON2}" OpenSSL::SSL)
 
-# Floors 6 and 7: what the programs are made of. A whole node, and what others see of one.
+# Floors 6 and 7: what the programs are made of. The API of a node, and what others see of one.
 ringmaster_library(ringmaster_programs
-    ROOMS api host client load recorder records staleness check supervise remote scenario backup rolling pki proxy
+    ROOMS api client load recorder records staleness check supervise remote scenario backup rolling pki proxy
     LIBS ringmaster_outside ringmaster_history ringmaster_recording
     HEADERS SAME_AS ringmaster_outside)
 
 target_link_libraries(ringmaster_programs PRIVATE Avro::C)
 
+# The options for Kafka and discovery. Every program links them, but only a node links those rooms.
+set(host_options discovery/discovery_options.cpp discovery/listing.cpp kafka/kafka_options.cpp)
+list(TRANSFORM host_options PREPEND "${CMAKE_CURRENT_SOURCE_DIR}/")
+add_library(ringmaster_host_options STATIC ${host_options})
+target_link_libraries(ringmaster_host_options PUBLIC ringmaster_outside)
+set_target_properties(ringmaster_host_options PROPERTIES AUTOMOC OFF)
+ringmaster_quick(ringmaster_host_options SAME_AS ringmaster_outside)
+
 # Service discovery. Its folder zookeeper/ needs an optional library.
 find_library(RINGMASTER_ZOOKEEPER zookeeper_mt DOC "For --discover zookeeper: (Debian: libzookeeper-mt-dev)")
 find_path(RINGMASTER_ZOOKEEPER_INCLUDE zookeeper/zookeeper.h DOC "The headers of RINGMASTER_ZOOKEEPER")
 file(GLOB_RECURSE discovery_sources CONFIGURE_DEPENDS "discovery/*.cpp" "discovery/*.h")
+list(REMOVE_ITEM discovery_sources ${host_options})
 add_library(ringmaster_discovery STATIC)
 if(RINGMASTER_ZOOKEEPER AND RINGMASTER_ZOOKEEPER_INCLUDE)
     list(FILTER discovery_sources EXCLUDE REGEX "/zookeeper_absent\\.cpp$")
@@ -72,13 +82,9 @@ else()
     list(FILTER discovery_sources EXCLUDE REGEX "/discovery/zookeeper/[^/]*$")
 endif()
 target_sources(ringmaster_discovery PRIVATE ${discovery_sources})
-target_link_libraries(ringmaster_discovery PUBLIC ringmaster_outside)
+target_link_libraries(ringmaster_discovery PUBLIC ringmaster_host_options)
 set_target_properties(ringmaster_discovery PROPERTIES AUTOMOC OFF)
 ringmaster_quick(ringmaster_discovery SAME_AS ringmaster_outside)
-# All programs link the options. In a unit of their own, they do not bring ZooKeeper's library with them.
-set_source_files_properties(discovery/discovery_options.cpp discovery/listing.cpp
-    PROPERTIES UNITY_GROUP nodecore_discovery_options)
-target_link_libraries(ringmaster_programs PUBLIC ringmaster_discovery)
 
 # The commit log in Kafka. One of two sources implements kafka_client.h, depending on whether librdkafka is found.
 find_path(RINGMASTER_RDKAFKA_INCLUDE librdkafka/rdkafka.h DOC "Optional: a client of Kafka (Debian: librdkafka-dev)")
@@ -93,11 +99,17 @@ endif()
 set_source_files_properties(${unused_client} PROPERTIES HEADER_FILE_ONLY ON)
 ringmaster_library(ringmaster_kafka
     ROOMS kafka
-    LIBS ringmaster_outside
+    EXCEPT ${host_options}
+    LIBS ringmaster_host_options
     HEADERS SAME_AS ringmaster_outside)
 set_target_properties(ringmaster_kafka PROPERTIES AUTOMOC OFF)
 target_link_libraries(ringmaster_kafka PRIVATE $<TARGET_NAME_IF_EXISTS:RdKafka::rdkafka>)
-target_link_libraries(ringmaster_programs PUBLIC ringmaster_kafka)
+
+# A whole node. ringctl and the window do not link it, and so do not need the libraries for Kafka and ZooKeeper.
+ringmaster_library(ringmaster_host
+    ROOMS host
+    LIBS ringmaster_programs ringmaster_discovery ringmaster_kafka
+    HEADERS SAME_AS ringmaster_outside)
 
 # The web page that a node serves.
 qt_add_resources(web_page "${CMAKE_SOURCE_DIR}/resources/web/web.qrc")

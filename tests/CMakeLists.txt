@@ -20,7 +20,7 @@ endfunction()
 
 file(GLOB support_sources CONFIGURE_DEPENDS "support/*.cpp" "support/*.h")
 add_library(ringmaster_test_support STATIC ${support_sources})
-target_link_libraries(ringmaster_test_support PUBLIC ringmaster_programs Qt6::Test)
+target_link_libraries(ringmaster_test_support PUBLIC ringmaster_host Qt6::Test)
 target_compile_definitions(ringmaster_test_support PUBLIC
     RINGMASTER_SOURCE_DIR="${CMAKE_SOURCE_DIR}" RINGMASTER_BIN_DIR="${CMAKE_BINARY_DIR}/bin")
 # Optimising the tests' own code would take longer than running it. The code under test is optimised as always.

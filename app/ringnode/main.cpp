@@ -122,7 +122,7 @@ int run(const cli::NodeCommand& command, const QStringList& arguments)
     return static_cast<int>(code);
 }
 
-// Not a part of parseNodeCommand(), because ringctl and the window would then load these libraries too.
+// Not a part of parseNodeCommand(), which ringctl and the window link without these libraries.
 Result<void> checkOptionalLibraries(const NodeHostOptions& options)
 {
     if (options.discovery) {

@@ -531,6 +531,3 @@ int NodeHost::linkCount() const
 }
 
 } // namespace ringmaster
-
-// In the library's common file for moc, this would link a whole node into ringctl and the window.
-#include "moc_node_host.cpp"

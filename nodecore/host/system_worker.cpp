@@ -43,5 +43,3 @@ void SystemWorker::run(std::function<void()> work, std::function<void()> done)
 }
 
 } // namespace ringmaster
-
-#include "moc_system_worker.cpp" // see the end of node_host.cpp

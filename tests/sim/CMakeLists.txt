@@ -66,7 +66,7 @@ set_tests_properties(sim_mutants PROPERTIES LABELS sim TIMEOUT 1800 PROCESSORS 2
 # linker takes nothing from the correct engine.
 add_executable(ringnode_mutant mutant_from_environment.cpp
     $<TARGET_OBJECTS:ringnode> $<TARGET_OBJECTS:ringmaster_engine_mutants>)
-target_link_libraries(ringnode_mutant PRIVATE ringmaster_sim ringmaster_cli OpenSSL::Crypto)
+target_link_libraries(ringnode_mutant PRIVATE ringmaster_sim ringmaster_cli ringmaster_host OpenSSL::Crypto)
 set_target_properties(ringnode_mutant PROPERTIES RUNTIME_OUTPUT_DIRECTORY "${CMAKE_BINARY_DIR}/tests")
 add_dependencies(cluster_check_test ringnode_mutant)
 add_dependencies(ui_check_on_nodes_test ringnode_mutant)

@@ -26,9 +26,7 @@ const QRegularExpression& includePattern()
 
 bool isGenerated(const QString& included)
 {
-    const bool isOfMoc =
-        included.endsWith(QLatin1String(".moc")) || included.startsWith(QLatin1String("moc_"));
-    return isOfMoc && !included.contains(QLatin1Char('/'));
+    return included.endsWith(QLatin1String(".moc")) && !included.contains(QLatin1Char('/'));
 }
 
 // "keys" for ui/pages/keys/key_model.h; empty for what is in no page's folder.
