@@ -93,7 +93,8 @@ bool changesNothing(const Command& command)
         u"get"_s,     u"keys"_s,    u"export"_s,     u"placement"_s,    u"conflicts"_s,
         u"status"_s,  u"latency"_s, u"ring"_s,       u"hints"_s,        u"trace"_s,
         u"repair"_s,  u"scrub"_s,   u"fault show"_s, u"cluster plan"_s, u"cluster progress"_s,
-        u"history"_s, u"whoami"_s,  u"user list"_s,  u"token list"_s,   u"proxy"_s,   u"watch"_s};
+        u"history"_s, u"whoami"_s,  u"user list"_s,  u"token list"_s,   u"proxy"_s,
+        u"watch"_s};
     return harmless.contains(command.name);
 }
 

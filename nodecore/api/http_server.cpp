@@ -51,8 +51,7 @@ HostPolicy::Scheme schemeOf(const HttpServerOptions& options)
 
 // Sorted by frequency of use.
 RouteFamily nativeApi(Node& node, const OutsideSource& outside, const HttpServerOptions& options,
-                      const bool& isStopping,
-                      FeedServer& feed)
+                      const bool& isStopping, FeedServer& feed)
 {
     Routes routes = keyRoutes(node, node, node);
     append(routes, batchRoutes(node, node, node));
