@@ -327,7 +327,7 @@ QString Node::nameOf(NodeId node) const
 
 std::vector<NodeId> Node::awaited() const
 {
-    if (!m_impl->m_isStarting)
+    if (!m_impl->m_isStarting || m_impl->m_hasServed)
         return {};
     if (m_impl->reachesQuorum())
         return m_impl->m_membership.unreachableButAlive();
@@ -338,9 +338,11 @@ std::vector<NodeId> Node::awaited() const
 
 bool Node::isServing() const
 {
-    return !refusalOfClients() && m_impl->m_membership.own().state == MemberState::Ready &&
-           !secrets().isEmpty() && awaited().empty() && !whyNotToAcknowledge() &&
-           m_impl->m_ports.store.health().state != StoreHealth::State::Failed;
+    const bool serves = !refusalOfClients() && m_impl->m_membership.own().state == MemberState::Ready &&
+                        !secrets().isEmpty() && awaited().empty() && !whyNotToAcknowledge() &&
+                        m_impl->m_ports.store.health().state != StoreHealth::State::Failed;
+    m_impl->m_hasServed |= serves;
+    return serves;
 }
 
 MemberState Node::state() const

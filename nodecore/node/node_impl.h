@@ -126,6 +126,7 @@ public:
     GiveBack m_giveBack;
     bool m_summariesAreSound = false; // TreeCheck has finished
     bool m_isStarting = true;         // startupBound has not passed since the start
+    mutable bool m_hasServed = false; // isServing() has returned true, so the node awaits nobody any more
     struct KnownAvailability {
         // The inputs of `availability`; `rings` is their digest, quorums included.
         quint64 rings = 0;

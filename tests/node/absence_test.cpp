@@ -16,6 +16,7 @@ private Q_SLOTS:
     void aNodeThatHasJustRestartedTellsNobodyThatAKeyIsAbsent();
     void aNodeThatHasRestartedIsReadyWhenItIsLinkedWithAll();
     void itDoesNotWaitForAMemberThatItsPeersSeeDown();
+    void itStaysReadyWhenAMemberDiesSoonAfterItsStart();
     void withoutItsPeersItIsReadyAfterTheBound();
     void aListingNeedsThePrimariesOfItsSlots();
     void aKeyThatOnlyStandInsHoldIsListed();
@@ -166,6 +167,22 @@ void AbsenceTest::itDoesNotWaitForAMemberThatItsPeersSeeDown()
     cluster.start(3);
     QVERIFY(cluster.runUntil([&] { return cluster.node(3).isServing(); }));
     QVERIFY(cluster.queue().now() - began < 1s);
+}
+
+void AbsenceTest::itStaysReadyWhenAMemberDiesSoonAfterItsStart()
+{
+    VirtualCluster cluster({});
+    QVERIFY(cluster.startAll());
+    cluster.crash(0);
+    cluster.runFor(300ms);
+    const MonoTime bound = cluster.queue().now() + Node::startupBound;
+    cluster.start(0);
+    QVERIFY(cluster.runUntil([&] { return cluster.node(0).isServing(); }));
+    cluster.crash(2);
+    QVERIFY(cluster.runUntil([&] { return !reachesAll(cluster, 0); }));
+    QVERIFY(cluster.queue().now() < bound);
+    QVERIFY(cluster.node(0).awaited().empty());
+    QVERIFY(cluster.node(0).isServing());
 }
 
 void AbsenceTest::withoutItsPeersItIsReadyAfterTheBound()
