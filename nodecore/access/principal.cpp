@@ -21,6 +21,14 @@ std::optional<AccessRefusal> Principal::refusalOf(Permission permission) const
         return AccessRefusal{ErrorWord::Unauthenticated,
                              QStringLiteral("This request needs credentials: a token, a user's name and "
                                             "password, or a client certificate.")};
+    if (permission == Permission::ReadKeys || permission == Permission::WriteKeys)
+        return AccessRefusal{
+            ErrorWord::Forbidden,
+            QStringLiteral(
+                "%1 has no grant to %2 these keys. Without one, this request needs the role %3, but "
+                "%1 has the role %4.")
+                .arg(name, QLatin1StringView(permission == Permission::ReadKeys ? "read" : "write"),
+                     textOf(leastRoleFor(permission)), textOf(rights.role))};
     return AccessRefusal{ErrorWord::Forbidden,
                          QStringLiteral("This request needs the role %1, but %2 has the role %3.")
                              .arg(textOf(leastRoleFor(permission)), name, textOf(rights.role))};
