@@ -2,6 +2,7 @@
 // The real "ringctl watch" on real nodes.
 //
 // RINGMASTER_WATCH_KILLS: how often the watch is killed under load (default 10; 50 for the full run).
+#include "tests/client/fake_node.h"
 #include "tests/cluster/chaos_cluster.h"
 #include "tests/cluster/closed_nodes.h"
 
@@ -124,6 +125,7 @@ private Q_SLOTS:
     void aWatchThatIsKilledAgainAndAgainMissesNoAcknowledgedWrite();
     void aWatchPrintsEachWriteOnceAndFollowsANewMember();
     void aWatchSaysWhenItCannotWorkOrHasMissedWrites();
+    void aWatchPausesBetweenGapsAndEndsWhenAnotherNodeAnswers();
     void aWatchOfAClosedClusterShowsWhatItsUserMayRead();
 };
 
@@ -243,6 +245,28 @@ void RingctlWatchTest::aWatchSaysWhenItCannotWorkOrHasMissedWrites()
     QVERIFY(late.says(R"("key":"after")"));
 }
 
+void RingctlWatchTest::aWatchPausesBetweenGapsAndEndsWhenAnotherNodeAnswers()
+{
+    constexpr int gaps = 5;
+    int polls = 0;
+    QElapsedTimer sinceFirstPoll;
+    const FakeNode balancer([&](const FakeRequest& request) {
+        if (request.path != "/api/v1/changes")
+            return FakeAnswer::json(403, {{u"error"_s, u"forbidden"_s}, {u"message"_s, u"No."_s}});
+        if (++polls == 1)
+            sinceFirstPoll.start();
+        return FakeAnswer::json(410, {{u"error"_s, u"too_far_behind"_s},
+                                      {u"message"_s, u"A gap."_s},
+                                      {u"node"_s, polls <= gaps ? u"n1"_s : u"n2"_s},
+                                      {u"token"_s, u"t"_s}});
+    });
+    const RingctlResult result = ringctl({u"watch"_s, u"--json"_s}, {}, balancer.url().toString());
+    QCOMPARE(result.exitCode, 6);
+    QVERIFY2(result.output.contains("first n1 has answered and then n2"), result.output);
+    QCOMPARE(result.output.count("too_far_behind"), gaps);
+    QVERIFY(sinceFirstPoll.elapsed() >= 500); // the pauses add up to 620 ms; a slow machine only adds to them
+}
+
 void RingctlWatchTest::aWatchOfAClosedClusterShowsWhatItsUserMayRead()
 {
     const TestNetwork network;
@@ -258,7 +282,8 @@ void RingctlWatchTest::aWatchOfAClosedClusterShowsWhatItsUserMayRead()
 
     QCOMPARE(asRoot(u"user add shop --role none --no-password"_s), 0);
     QCOMPARE(asRoot(u"grant add shop cart: --role reader"_s), 0);
-    qputenv("RINGCTL_TOKEN", nodes.asRoot({u"token"_s, u"create"_s, u"shop"_s}).output);
+    const QByteArray token = nodes.asRoot({u"token"_s, u"create"_s, u"shop"_s}).output;
+    qputenv("RINGCTL_TOKEN", token);
     const int withoutPrefix = nodes.asStranger({u"watch"_s}).exitCode;
     Watch granted(url, trusting + QStringList{u"--prefix"_s, u"cart:"_s});
     qunsetenv("RINGCTL_TOKEN");
@@ -270,8 +295,20 @@ void RingctlWatchTest::aWatchOfAClosedClusterShowsWhatItsUserMayRead()
     QVERIFY(all.says("cart:1  milk\n") && granted.says("cart:1  milk\n"));
     QCOMPARE(all.output().count('\n'), 2); // no user and no token
     QCOMPARE(granted.output().count('\n'), 1);
+    QCOMPARE(asRoot(u"grant remove shop cart:"_s), 0);
+    QCOMPARE(granted.end(0), 8);
+    qputenv("RINGCTL_TOKEN", token);
+    const RingctlResult withoutGrant = nodes.asStranger({u"watch"_s, u"--prefix"_s, u"cart:"_s});
+    qunsetenv("RINGCTL_TOKEN");
+    QVERIFY2(withoutGrant.errors.contains("shop has no grant to read these keys"), withoutGrant.errors);
+
+    QCOMPARE(asRoot(u"grant add shop cart: --role reader"_s), 0);
+    qputenv("RINGCTL_TOKEN", token);
+    Watch removed(url, trusting + QStringList{u"--prefix"_s, u"cart:"_s});
+    qunsetenv("RINGCTL_TOKEN");
+    QVERIFY2(removed.says("Watching 1 node."), removed.errors());
     QCOMPARE(asRoot(u"user remove shop --yes"_s), 0);
-    QCOMPARE(granted.end(0), 7);
+    QCOMPARE(removed.end(0), 7);
 }
 
 QTEST_GUILESS_MAIN(RingctlWatchTest)

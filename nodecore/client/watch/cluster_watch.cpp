@@ -82,6 +82,7 @@ void ClusterWatch::follow(const QString& node, const QUrl& url)
     connect(watch.get(), &NodeWatch::pageCame, this,
             [this, node](const ClientFeedPage& page) { takePage(node, page); });
     connect(watch.get(), &NodeWatch::outcomeChanged, this, [this, node] { takeOutcome(node); });
+    connect(watch.get(), &NodeWatch::nodeChanged, this, &ClusterWatch::refused);
     connect(watch.get(), &NodeWatch::gapFound, this,
             [this, node](const QString& message) { Q_EMIT gapFound(node, message); });
 }

@@ -46,7 +46,8 @@ Q_SIGNALS:
     void gapFound(const QString& node, const QString& message);
     void nodeFailed(const QString& node, const ringmaster::ClientError& error);
     void nodeReturned(const QString& node);
-    // No node is followed, and one refuses this client or keeps no log. Waiting will not help.
+    // Waiting will not help: no node is followed, and one refuses this client or keeps no log; or different
+    // nodes answer at one of the addresses in `nodes`.
     void refused(const ringmaster::ClientError& error);
 
 private:

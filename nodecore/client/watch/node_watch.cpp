@@ -14,6 +14,18 @@ constexpr int longPollMs = 3000; // well below the time for which a NodeClient w
 constexpr auto pauseAfterPage = 20ms;
 constexpr auto pauseAfterError = 500ms;
 
+ClientError changeOfNode(const QString& address, const QString& before, const QString& now)
+{
+    ClientError error;
+    error.status = httpStatusOf(ErrorWord::Conflict);
+    error.word = ErrorWord::Conflict;
+    error.message =
+        QStringLiteral("At %1, first %2 has answered and then %3; it is probably a load balancer. "
+                       "Each node has its own change log, so a watch needs the nodes' own addresses.")
+            .arg(address, before, now);
+    return error;
+}
+
 } // namespace
 
 NodeWatch::NodeWatch(Options options)
@@ -58,14 +70,31 @@ ClientResult<ClientFeedPage> NodeWatch::pageIn(const ClientResult<QJsonObject>& 
     return std::move(*page);
 }
 
+// The first gap gets a short pause, because a small log may be overwritten again during a long one.
+std::chrono::milliseconds NodeWatch::pauseAfter(const ClientFeedPage& page, bool isGap)
+{
+    if (isGap) {
+        m_lastGapPause = std::clamp(2 * m_lastGapPause, pauseAfterPage, pauseAfterError);
+        return m_lastGapPause;
+    }
+    if (page.hasMore)
+        return 0ms;
+    m_lastGapPause = 0ms;
+    return pauseAfterPage;
+}
+
 void NodeWatch::take(const ClientResult<QJsonObject>& answer)
 {
     const ClientResult<ClientFeedPage> page = pageIn(answer);
+    if (page && m_answeringNode.isEmpty())
+        m_answeringNode = page->node;
+    if (page && page->node != m_answeringNode)
+        return Q_EMIT nodeChanged(changeOfNode(m_options.url.authority(), m_answeringNode, page->node));
     const bool isAsBefore = page ? !m_error : m_error && m_error->word == page.error().word;
     m_error = page ? std::nullopt : std::optional(page.error());
     if (!page && m_options.since == sinceNow)
         m_options.since = sinceOldest; // the node may commit changes before the next request reaches it
-    m_pause.start(!page ? pauseAfterError : page->hasMore || !answer ? 0ms : pauseAfterPage);
+    m_pause.start(page ? pauseAfter(*page, !answer) : pauseAfterError);
     if (page) {
         m_options.since = page->token;
         if (!answer)
