@@ -5,6 +5,7 @@
 #include "app/ringctl/access/credential_options.h"
 #include "nodecore/proxy/built_in_templates.h"
 #include "nodecore/stream/address.h"
+#include "nodecore/tls/proxy_certificate.h"
 
 #include <QFileInfo>
 
@@ -77,6 +78,11 @@ Result<proxy::TemplateValues> templateValuesOf(const Invocation& in)
     const Result<QString> certificate = pathForProxy(u"--listen-cert"_s, in.value(u"listen-cert"_s));
     if (!authority || !certificate)
         return tl::make_unexpected(authority ? certificate.error() : authority.error());
+    // Often only the load balancer may read its key.
+    if (!certificate->isEmpty() && QFileInfo(*certificate).isReadable()) {
+        if (const Result<void> fit = checkProxyCertificate(*certificate, *authority); !fit)
+            return badProxyOption(u"--listen-cert: "_s + fit.error().message);
+    }
     return listenAddressOf(in, isClosed && !certificate->isEmpty()).map([&](const QString& listen) {
         return proxy::TemplateValues{.cluster = {},
                                      .listen = listen,

@@ -267,6 +267,17 @@ private Q_SLOTS:
                                   u"--ca"_s,          authority,
                                   u"--cert"_s,        nodes.file(u"root.crt"_s),
                                   u"--listen-cert"_s, other.file(u"lb.pem"_s)};
+        for (const auto& [parts, why] : {std::pair(nodes.file(u"n1.crt"_s) + u' ' + nodes.file(u"n1.key"_s),
+                                                   "the cluster's own authority"),
+                                         {u"lb.crt"_s, "no private key"},
+                                         {u"lb.crt root.key"_s, "does not belong"},
+                                         {u"lb.key"_s, "no intact certificate"}}) {
+            QCOMPARE(ringctlInShell(u"cd %1 && cat %2 >bad.pem"_s.arg(other.file({}), parts), {}).exitCode,
+                     0);
+            const RingctlResult refused = nodes.asRoot(
+                {u"proxy"_s, u"--format"_s, format, u"--listen-cert"_s, other.file(u"bad.pem"_s)});
+            QVERIFY2(refused.exitCode == 2 && refused.errors.contains(why), refused.errors);
+        }
         LoadBalancer balancer(format, options);
         QVERIFY(balancer.write() && balancer.start());
         const auto signIn = [&other](const LoadBalancer& at, const QString& from, const QString& password) {
