@@ -307,7 +307,8 @@ private Q_SLOTS:
         SiblingSet live;
         live.write(key, {}, "later", ActorId{2}, WallTime{2000});
         QCOMPARE(std::get<RestoreOutcome>(planRestore(saved, live, {})), RestoreOutcome::Newer);
-        QVERIFY(!std::get<Edit>(planRestore(saved, live, {RestoreMode::Replace})).content);
+        QCOMPARE(std::get<RestoreOutcome>(planRestore(saved, live, {RestoreMode::Replace})),
+                 RestoreOutcome::Newer);
     }
 };
 
