@@ -205,7 +205,7 @@ private Q_SLOTS:
             readers.push_back(std::make_unique<HttpRawClient>(node.port()));
         node.longestTurn();
         for (const auto& reader : readers)
-            reader->send("GET /api/v1/kv/large HTTP/1.1\r\nHost: localhost\r\n\r\n");
+            reader->send("GET /api/v1/kv/large?timeout_ms=60000 HTTP/1.1\r\nHost: localhost\r\n\r\n");
         for (const auto& reader : readers)
             QCOMPARE(reader->next().status, 200);
         const qint64 longest = node.longestTurn();
