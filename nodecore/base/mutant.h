@@ -44,6 +44,12 @@ enum class Mutant {
     OrderByWallClock,
     ExpireOlderSiblings,
     ExpireWithoutVotes,
+    JudgeRemovalsOnce,
+    HideLogGaps,
+    SetAsideLatestCopy,
+    BelieveWipedFounder,
+    IgnoreClusterId,
+    MergeOlderStore,
 };
 
 #ifdef RINGMASTER_MUTANTS
