@@ -5,6 +5,9 @@
 # for it, which took a third of a fresh build.
 set(CMAKE_AUTOMOC OFF)
 
+# Turns a QSKIP into the exit code 77.
+set(report_skips "${CMAKE_CURRENT_SOURCE_DIR}/support/report_skips")
+
 # ringmaster_test_program(TARGET SOURCE): a Qt Test program whose source ends with #include "<source>.moc".
 function(ringmaster_test_program target source)
     get_filename_component(path "${source}" ABSOLUTE)
@@ -16,6 +19,18 @@ function(ringmaster_test_program target source)
     add_executable(${target} "${source}" "${folder}/${stem}.moc")
     target_include_directories(${target} PRIVATE "${folder}")
     set_target_properties(${target} PROPERTIES RUNTIME_OUTPUT_DIRECTORY "${CMAKE_BINARY_DIR}/tests")
+    # add_test() runs the program through this script. CMake before 3.29 has only the second property for that.
+    set_target_properties(${target} PROPERTIES TEST_LAUNCHER "${report_skips}")
+    if(CMAKE_VERSION VERSION_LESS 3.29)
+        set_target_properties(${target} PROPERTIES CROSSCOMPILING_EMULATOR "${report_skips}")
+    endif()
+endfunction()
+
+# ringmaster_python_test(NAME SCRIPT LABEL [ARGUMENT...]): a script of unittest. RINGMASTER_BIN_DIR names the programs.
+function(ringmaster_python_test name script label)
+    add_test(NAME ${name} COMMAND python3 -B "${CMAKE_CURRENT_SOURCE_DIR}/${script}" ${ARGN})
+    set_tests_properties(${name} PROPERTIES LABELS "${label}" TIMEOUT 900 FAIL_REGULAR_EXPRESSION "OK \\(skipped="
+        ENVIRONMENT "${test_environment};RINGMASTER_BIN_DIR=${CMAKE_BINARY_DIR}/bin")
 endfunction()
 
 file(GLOB support_sources CONFIGURE_DEPENDS "support/*.cpp" "support/*.h")
@@ -37,6 +52,13 @@ add_dependencies(unit_tests ringnode)
 add_custom_target(door_tests)
 set(door_rooms version wire sqlite stream peer http httpclient api host client load records tls access
     discovery kafka)
+# The tests of code with threads, for the thread sanitizer: whole folders, and single tests of other folders.
+add_custom_target(thread_tests)
+add_dependencies(thread_tests ringnode ringctl ringsim ringsim_mutants)
+set(thread_rooms sqlite host access telemetry discovery kafka cluster/discovery cluster/kafka)
+set(thread_programs api_bounds_test api_change_test api_metrics_test api_slow_clients_test backup_backup_test
+    feed_change_log_test peer_closed_test cluster_monitoring_test cluster_systemd_notify_test
+    ui_clusters_window_test ui_replay_test)
 
 set(test_environment "QT_QPA_PLATFORM=offscreen;QT_LOGGING_RULES=qt.qpa.*=false")
 # The window must neither read nor change the settings of the person who runs the tests.
@@ -64,7 +86,7 @@ function(ringmaster_tests room label)
                 <QAction> <QLabel> <QLineEdit> <QListView> <QMainWindow> <QPlainTextEdit> <QPushButton> <QtTest>)
         endif()
         add_test(NAME ${name} COMMAND ${name})
-        set_tests_properties(${name} PROPERTIES LABELS "${label}" TIMEOUT 300
+        set_tests_properties(${name} PROPERTIES LABELS "${label}" TIMEOUT 300 SKIP_RETURN_CODE 77
             ENVIRONMENT "${test_environment}")
         if(label STREQUAL "unit")
             add_dependencies(unit_tests ${name})
@@ -74,6 +96,10 @@ function(ringmaster_tests room label)
             endif()
         else()
             set_tests_properties(${name} PROPERTIES TIMEOUT 900)
+        endif()
+        if(room IN_LIST thread_rooms OR name IN_LIST thread_programs)
+            add_dependencies(thread_tests ${name})
+            set_property(TEST ${name} APPEND PROPERTY LABELS threads)
         endif()
     endforeach()
 endfunction()
@@ -99,6 +125,11 @@ if(TARGET RdKafka::rdkafka)
     add_dependencies(kafka_topic_test kafka_mock_broker)
     add_dependencies(cluster_kafka_commit_log_test kafka_mock_broker)
 endif()
+foreach(name IN LISTS thread_programs)
+    if(NOT TARGET ${name})
+        message(FATAL_ERROR "thread_programs names ${name}, which is no test")
+    endif()
+endforeach()
 # Most tests of real processes wait most of the time. A cluster under load keeps two cores busy by itself, so on
 # such a machine only one other test runs beside it (packaging/test gives each core two places).
 set_tests_properties(cluster_chaos_test cluster_kill_cycles_test cluster_ring_change_under_load_test
@@ -106,7 +137,7 @@ set_tests_properties(cluster_chaos_test cluster_kill_cycles_test cluster_ring_ch
 # The longest tests start first, so that none of them runs alone at the end.
 set_tests_properties(sqlite_torture_test cluster_network_cut_test cluster_udp_cut_test PROPERTIES COST 100)
 
-foreach(part tidy bench sim fuzz packaging)
+foreach(part tidy bench sim fuzz packaging compat)
     if(EXISTS "${CMAKE_CURRENT_SOURCE_DIR}/${part}/CMakeLists.txt")
         add_subdirectory(${part})
     endif()

@@ -10,7 +10,7 @@ foreach(name rules tree)
     target_compile_definitions(${target} PRIVATE
         RINGMASTER_SOURCE_DIR="${CMAKE_SOURCE_DIR}" RINGMASTER_BIN_DIR="${CMAKE_BINARY_DIR}/bin")
     add_test(NAME ${target} COMMAND ${target})
-    set_tests_properties(${target} PROPERTIES LABELS unit TIMEOUT 120)
+    set_tests_properties(${target} PROPERTIES LABELS unit TIMEOUT 120 SKIP_RETURN_CODE 77)
     add_dependencies(unit_tests ${target})
 endforeach()
 
