@@ -24,7 +24,7 @@
 namespace ringmaster {
 
 // The newest and the oldest version that this program supports. README.md describes when to raise them.
-inline constexpr quint16 protocolVersion = 9;
+inline constexpr quint16 protocolVersion = 10;
 inline constexpr quint16 oldestProtocolVersion = 6;
 // Values get a TTL only in clusters that use this version or a later one.
 inline constexpr quint16 firstVersionWithTtl = 9;
