@@ -154,6 +154,7 @@ void Membership::reevaluate()
     m_replacement.cancelIfReplacedReturned();
     m_joining.takeTokens();
     m_ownChanges.reconsiderLeave();
+    m_removals.cancelExcessRemoval();
     finishChangeIfOver();
     m_ownChanges.endLeavingIfEmpty();
 }

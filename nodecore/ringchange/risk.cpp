@@ -42,12 +42,11 @@ public:
         if (!meet(m_rules.before, m_rules.after))
             collectAway(after, membersAway);
         if (!incoming.empty())
-            weighSources(before, count);
+            weighSources(before);
         weighAfter(before, after, count);
     }
 
     int slotsAtRisk = 0;
-    int slotsLost = 0;
     int slotsWithoutQuorumAfter = 0;
     int slotsBelowReplicasAfter = 0;
     // Smallest number of replicas that remain of a slot that loses some.
@@ -68,13 +67,11 @@ private:
         std::copy_if(nodes.begin(), nodes.end(), std::inserter(to, to.end()),
                      [this](NodeId node) { return !m_isReachable(node); });
     }
-    void weighSources(const std::vector<NodeId>& before, int count)
+    void weighSources(const std::vector<NodeId>& before)
     {
         std::vector<NodeId> sources;
         std::copy_if(before.begin(), before.end(), std::back_inserter(sources),
                      [this](NodeId node) { return m_removed.find(node) == m_removed.end(); });
-        if (sources.empty() && !before.empty())
-            slotsLost += count;
         const ptrdiff_t wanted = comparisonsNeeded(before.size(), m_rules.before.smallerQuorum());
         const auto there = std::count_if(sources.begin(), sources.end(), m_isReachable);
         if (there < std::min(wanted, static_cast<ptrdiff_t>(sources.size())))
@@ -152,15 +149,15 @@ QString needsMoreThan(int replicas, const Replication& rules)
            (quorums.size() == 1 ? QStringLiteral(" needs") : QStringLiteral(" need"));
 }
 
-QString consequenceOf(const Weighing& weighed, const Replication& rules)
+QString consequenceOf(const Weighing& weighed, int slotsLost, const Replication& rules)
 {
     QStringList parts;
     const auto fewest = static_cast<int>(weighed.fewestAfter);
     const QString left =
         fewest == 1 ? QStringLiteral("1 replica") : QStringLiteral("%1 replicas").arg(fewest);
-    if (weighed.slotsLost > 0)
-        parts.append(QStringLiteral("%1 lose their last replica: their data is lost")
-                         .arg(slotsOfAll(weighed.slotsLost)));
+    if (slotsLost > 0)
+        parts.append(
+            QStringLiteral("%1 lose their last replica: their data is lost").arg(slotsOfAll(slotsLost)));
     if (weighed.slotsWithoutQuorumAfter > 0) {
         const bool reads = rules.readQuorum > fewest;
         const bool writes = rules.writeQuorum > fewest;
@@ -201,6 +198,22 @@ Error refusalOf(const ChangeRisk& risk, const QString& act)
                                      .arg(act, risk.consequence)};
 }
 
+int slotsLosingLastCopy(const HashRing& ring, const MemberTable& members, const std::set<NodeId>& removed)
+{
+    const auto isRemoved = [&removed](NodeId node) { return removed.contains(node); };
+    const auto keepsCopy = [&](NodeId node) {
+        const Member* member = members.find(node);
+        return !isRemoved(node) && (member == nullptr || !member->isUnfilled);
+    };
+    int lost = 0;
+    for (const SlotRange range : replicaRanges(ring)) {
+        const std::vector<NodeId>& replicas = ring.preferenceList(range.last);
+        if (std::ranges::any_of(replicas, isRemoved) && std::ranges::none_of(replicas, keepsCopy))
+            lost += range.slots();
+    }
+    return lost;
+}
+
 ChangeRisk riskOf(const HashRing& before, const HashRing& after, const MemberTable& members,
                   const std::set<NodeId>& removed, const PlanRules& rules,
                   const std::function<bool(NodeId)>& isReachable)
@@ -209,10 +222,11 @@ ChangeRisk riskOf(const HashRing& before, const HashRing& after, const MemberTab
     for (const SlotRange range : commonRanges(before, after))
         weighed.weigh(range.first, range.slots());
     const QString words = wordsFor(weighed, members);
-    const QString consequence = consequenceOf(weighed, rules.after);
+    const int slotsLost = slotsLosingLastCopy(before, members, removed);
+    const QString consequence = consequenceOf(weighed, slotsLost, rules.after);
     ChangeRisk risk{
         .slotsAtRisk = weighed.slotsAtRisk,
-        .slotsLost = weighed.slotsLost,
+        .slotsLost = slotsLost,
         .slotsWithoutQuorumAfter = weighed.slotsWithoutQuorumAfter,
         .slotsBelowReplicasAfter = weighed.slotsBelowReplicasAfter,
         .waitsFor = weighed.receiversAway,

@@ -21,7 +21,7 @@ struct ChangeRisk {
     // Slots for which fewer replicas than a quorum are reachable during the change, on the current or the
     // next ring.
     int slotsAtRisk = 0;
-    // Slots whose replicas are all removed or replaced, so that their data is lost.
+    // Slots whose data is lost; see slotsLosingLastCopy().
     int slotsLost = 0;
     // Slots that lack more replicas for R or W than before: their keys cannot be read, or written, after the
     // change.
@@ -43,6 +43,10 @@ struct ChangeRisk {
 
 // Returns the error that refuses such a change and says how to force it. act: for example "n2 cannot leave".
 Error refusalOf(const ChangeRisk& risk, const QString& act);
+
+// Returns the number of slots that lose a replica and keep none with their data. A replica that has lost its
+// disk and is not refilled yet does not have the data.
+int slotsLosingLastCopy(const HashRing& ring, const MemberTable& members, const std::set<NodeId>& removed);
 
 // members: the members of both rings, for their names. removed: those that the change removes or replaces.
 ChangeRisk riskOf(const HashRing& before, const HashRing& after, const MemberTable& members,

@@ -41,13 +41,6 @@ bool primariesHave(VirtualCluster& cluster, const QByteArray& key, const QByteAr
     return read && valuesOf(read->siblings) == values;
 }
 
-VirtualClusterConfig fiveNodesWithTwoReplicas()
-{
-    VirtualClusterConfig config{.nodes = 5};
-    config.node.replicas = 2;
-    return config;
-}
-
 bool beginRemoval(VirtualCluster& cluster, int asked, int member)
 {
     const bool hasBegun = cluster.node(asked).remove(idOf(cluster, member), Force::No).has_value();
@@ -152,17 +145,18 @@ private Q_SLOTS:
         QCOMPARE(cluster.store(3).totals().objects, quint64{1}); // it stays in the member's folder
     }
 
-    void twoRemovalsAtOnceMayHideAKeyUntilAMemberReturns()
+    void twoRemovalsMayHideAWriteThatOnlyTheseMembersAcknowledged()
     {
-        VirtualCluster cluster(fiveNodesWithTwoReplicas());
+        VirtualCluster cluster({.nodes = 5});
         QVERIFY(cluster.startAll());
-        const QByteArray key = keyWithPrimaries(cluster, {3, 4});
-        QVERIFY(cluster.put(0, key, "v"));
+        const QByteArray key = keyWithPrimaries(cluster, {0, 3, 4});
+        cutApart(cluster, {0, 1, 2}, {3, 4});
+        QVERIFY(cluster.put(3, key, "v"));
         cluster.crash(3);
         cluster.crash(4);
+        cluster.network().healAll();
         cluster.runFor(15s);
-        QVERIFY(beginRemoval(cluster, 0, 3));
-        QVERIFY(beginRemoval(cluster, 1, 4));
+        QVERIFY(beginRemoval(cluster, 0, 3) && beginRemoval(cluster, 0, 4));
         QVERIFY(awaitRemoval(cluster, 3) && awaitRemoval(cluster, 4));
         cluster.runFor(1s);
         QVERIFY(primariesHave(cluster, key, {}));

@@ -2,23 +2,26 @@
 #include "nodecore/membership/changes/change_objections.h"
 
 #include "nodecore/members/member_stages.h"
-#include "nodecore/ring/common_ranges.h"
 
 #include <algorithm>
 
 namespace ringmaster {
 
+Result<ChangeRisk> ChangeObjections::riskOf(const ChangeWish& wish, const MemberTable& table) const
+{
+    const auto isReachable = [this](NodeId node) { return m_picture.isReachable(node); };
+    return planChange(table, {wish}, table.settings().now, isReachable, m_random)
+        .map([](const ChangePlan& plan) { return plan.risk; });
+}
+
 Result<void> ChangeObjections::refuseForItsConsequence(const ChangeWish& wish, const QString& act) const
 {
-    const MemberTable& table = m_picture.table();
-    const auto plan = planChange(
-        table, {wish}, table.settings().now, [this](NodeId node) { return m_picture.isReachable(node); },
-        m_random);
-    if (!plan)
-        return tl::make_unexpected(plan.error());
-    if (plan->risk.consequence.isEmpty())
+    const Result<ChangeRisk> risk = riskOf(wish, m_picture.table());
+    if (!risk)
+        return tl::make_unexpected(risk.error());
+    if (risk->consequence.isEmpty())
         return {};
-    return tl::make_unexpected(refusalOf(plan->risk, act));
+    return tl::make_unexpected(refusalOf(*risk, act));
 }
 
 Result<void> ChangeObjections::refuseWithoutVotes(const Member& gone) const
@@ -45,16 +48,12 @@ Result<void> ChangeObjections::refuseWithoutVotes(const Member& gone) const
 
 Result<void> ChangeObjections::refuseLastCopies(const Member& gone) const
 {
-    const auto isLost = [&](NodeId node) {
-        const Member* found = m_picture.table().find(node);
-        return node == gone.id || (found != nullptr && isBeingRemoved(*found));
-    };
-    int lost = 0;
-    for (const SlotRange range : replicaRanges(m_picture.ring())) {
-        const std::vector<NodeId>& replicas = m_picture.ring().preferenceList(range.last);
-        const bool areLost = !replicas.empty() && std::all_of(replicas.begin(), replicas.end(), isLost);
-        lost += areLost ? range.slots() : 0;
+    std::set<NodeId> removed{gone.id};
+    for (const auto& [id, member] : m_picture.table().members()) {
+        if (isBeingRemoved(member))
+            removed.insert(id);
     }
+    const int lost = slotsLosingLastCopy(m_picture.ring(), m_picture.table(), removed);
     if (lost == 0)
         return {};
     return failure(

@@ -17,6 +17,8 @@ public:
         , m_random(random)
     {}
 
+    // Plans the change on this table. Fails like planChange().
+    [[nodiscard]] Result<ChangeRisk> riskOf(const ChangeWish& wish, const MemberTable& table) const;
     // Returns Conflict if the new ring would lack data, quorums or replicas (ChangeRisk::consequence). act:
     // see refusalOf().
     [[nodiscard]] Result<void> refuseForItsConsequence(const ChangeWish& wish, const QString& act) const;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/membership/changes/removals.h"
 
+#include "nodecore/base/mutant.h"
 #include "nodecore/members/member_stages.h"
 
 #include <algorithm>
@@ -31,6 +32,18 @@ tl::unexpected<Error> noSuchMember()
     return failure(ErrorCode::Absent, QStringLiteral("There is no such member."));
 }
 
+Member recordAfterCancel(Member record)
+{
+    record.target.reset();
+    record.isRemoval = false;
+    record.isForced = false;
+    record.supporters = 0;
+    record.removedBy = NodeId{};
+    record.state = MemberState::Ready;
+    record.raiseVersionForIt();
+    return record;
+}
+
 } // namespace
 
 // ---- beginning ------------------------------------------------------------------------------------------
@@ -57,16 +70,22 @@ Result<void> Removals::judge(const Member& found) const
     return {};
 }
 
-// Reports lost data first, then other consequences.
-Result<void> Removals::refuseForItsRisks(const Member& member) const
+// Returns the consequences that the removal may have. Without Force there must be none; lost data is reported
+// first.
+Result<RemovalLimit> Removals::limitFor(const Member& member, Force force) const
 {
-    if (const auto refused = m_objections.refuseLastCopies(member); !refused)
-        return refused;
+    if (force == Force::No) {
+        if (const auto refused = m_objections.refuseLastCopies(member); !refused)
+            return tl::make_unexpected(refused.error());
+    }
     ChangeWish wish;
     wish.kind = ChangeWish::Kind::Remove;
     wish.name = member.name;
-    return m_objections.refuseForItsConsequence(wish,
-                                                QStringLiteral("%1 cannot be removed").arg(member.name));
+    // The plan includes the removals that this node is still storing.
+    const Result<ChangeRisk> risk = m_objections.riskOf(wish, m_records.tableAsWritten());
+    if (risk && force == Force::No && !risk->consequence.isEmpty())
+        return tl::make_unexpected(refusalOf(*risk, QStringLiteral("%1 cannot be removed").arg(member.name)));
+    return risk.map(RemovalLimit::accepting);
 }
 
 Result<void> Removals::remove(NodeId member, Force force)
@@ -82,10 +101,6 @@ Result<void> Removals::remove(NodeId member, Force force)
             return refused;
         }
     }
-    if (force == Force::No && holdsTokens(*found)) {
-        if (const auto refused = refuseForItsRisks(*found); !refused)
-            return refused;
-    }
     const AbsenceVotes votes = m_absences.votesOn(member);
     Member record = *found;
     record.removedBy = m_records.id();
@@ -95,6 +110,12 @@ Result<void> Removals::remove(NodeId member, Force force)
     if (!holdsTokens(*found)) {
         m_records.changeOther(removedRecord(std::move(record), m_records.id()));
         return {};
+    }
+    if (force != Force::Yes) {
+        const Result<RemovalLimit> limit = limitFor(*found, force);
+        if (!limit)
+            return tl::make_unexpected(limit.error());
+        limit->storeIn(record);
     }
     record.target = std::vector<Slot>();
     record.isRemoval = true;
@@ -159,15 +180,7 @@ Result<void> Removals::cancel(NodeId member)
                            "started during the removal, so the removal may be complete. Ask the other "
                            "members. If none of them can cancel it, it ends soon.")
                 .arg(found->name));
-    Member record = *found;
-    record.target.reset();
-    record.isRemoval = false;
-    record.isForced = false;
-    record.supporters = 0;
-    record.removedBy = NodeId{};
-    record.state = MemberState::Ready;
-    record.raiseVersionForIt();
-    m_records.changeOther(std::move(record));
+    m_records.changeOther(recordAfterCancel(*found));
     return {};
 }
 
@@ -181,6 +194,32 @@ void Removals::cancelForReturnedMembers()
                          QStringLiteral("{member} is back: cancelling its removal"),
                          {{"member", m_picture.nameOf(member)}}});
     }
+}
+
+const std::optional<ExcessRemoval>& Removals::excessRemoval()
+{
+    const quint64 table = m_picture.table().digest();
+    if (std::exchange(m_excessFoundIn, table) != table && !isMutant(Mutant::JudgeRemovalsOnce))
+        m_excess = findExcessRemoval(m_picture.table());
+    return m_excess;
+}
+
+// Needs no veto: no member that sees these removals ends them, and a majority sees them.
+void Removals::cancelExcessRemoval()
+{
+    if (!m_records.isSettled() || finisher() != m_records.id() || !m_picture.change().allAgree())
+        return;
+    const std::optional<ExcessRemoval>& excess = excessRemoval();
+    if (!excess || m_records.isChangingOther(excess->member) || !m_picture.isSeenByMajority())
+        return;
+    m_log.write(
+        {Severity::Warning,
+         "removal-not-accepted",
+         QStringLiteral("cancelling the removal of {member}: the cluster has changed since the removal "
+                        "was accepted, and now {why}. Bring {member} back, or remove it again with "
+                        "--force"),
+         {{"member", m_picture.nameOf(excess->member)}, {"why", excess->consequence}}});
+    m_records.changeOther(recordAfterCancel(*m_picture.table().find(excess->member)));
 }
 
 // ---- ending ---------------------------------------------------------------------------------------------
@@ -198,7 +237,7 @@ NodeId Removals::finisher() const
 
 void Removals::finish()
 {
-    if (finisher() != m_records.id())
+    if (finisher() != m_records.id() || excessRemoval())
         return;
     std::vector<Member> gone;
     for (const auto& [id, member] : m_picture.table().members()) {

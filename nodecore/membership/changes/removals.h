@@ -3,10 +3,12 @@
 // ending them, and writing off data that a removed member may still hold.
 //
 // Several members see a removal at the same time. Exactly one of them ends it, and one that still waits for
-// data may cancel it; see ringchange/removal_vetoes.h.
+// data may cancel it; see ringchange/removal_vetoes.h. Removals end only if their consequences are
+// still those that were accepted; see ringchange/removal_limit.h.
 #pragma once
 
 #include "nodecore/membership/changes/change_objections.h"
+#include "nodecore/ringchange/removal_limit.h"
 #include "nodecore/ringchange/removal_vetoes.h"
 
 #include <functional>
@@ -46,6 +48,7 @@ public:
     void refreshVetoes();
     // Call the following functions periodically.
     void cancelForReturnedMembers();
+    void cancelExcessRemoval();
     void removeLongAbsent();
     void writeOffLongAbsent();
     // Ends the removals if this node is responsible for that. Call it when every receiving node has its data.
@@ -53,7 +56,8 @@ public:
 
 private:
     [[nodiscard]] Result<void> judge(const Member& found) const;
-    [[nodiscard]] Result<void> refuseForItsRisks(const Member& member) const;
+    [[nodiscard]] Result<RemovalLimit> limitFor(const Member& member, Force force) const;
+    const std::optional<ExcessRemoval>& excessRemoval();
     // Returns the reachable member that ends removals.
     NodeId finisher() const;
     bool isReadyToFinish(const std::vector<Member>& gone) const;
@@ -67,6 +71,8 @@ private:
     Log& m_log;
     Events m_events;
     RemovalVetoes m_vetoes;
+    std::optional<ExcessRemoval> m_excess;
+    quint64 m_excessFoundIn = 0;               // digest of the member table
     std::map<NodeId, MonoTime> m_awaitedSince; // removed members that may give back data but are unreachable
 };
 

@@ -105,10 +105,20 @@ void Replacement::cancelIfReplacedReturned()
                 .arg(m_picture.nameOf(self.replaces), m_picture.namesOf(reaching)));
 }
 
-bool Replacement::mayFinish() const
+// Checks the last copies again: another replica may have lost its disk since the replacement began.
+bool Replacement::mayFinish()
 {
     const NodeId gone = m_records.self().replaces;
-    return gone == NodeId{} || m_force == Force::Yes || m_absences.votesOn(gone).isMajority();
+    if (gone == NodeId{} || m_force == Force::Yes)
+        return true;
+    const Member* member = m_picture.table().find(gone);
+    if (m_force == Force::No && member != nullptr) {
+        if (const auto refused = m_objections.refuseLastCopies(*member); !refused) {
+            standBy(refused.error().message);
+            return false;
+        }
+    }
+    return m_absences.votesOn(gone).isMajority();
 }
 
 } // namespace ringmaster

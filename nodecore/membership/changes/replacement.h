@@ -37,7 +37,9 @@ public:
     // Returns true if the tokens may be taken now. Otherwise waitsBecause() has the reason, and this node may
     // become STANDBY.
     bool mayBegin();
-    bool mayFinish() const;
+    // Returns true if the replacement may end now. This node becomes STANDBY if it would lose data that no
+    // operator has given up.
+    bool mayFinish();
     // Call this periodically.
     void cancelIfReplacedReturned();
 
