@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // ChangeLog: answers readers.
+#include "nodecore/base/mutant.h"
 #include "nodecore/feed/change_log.h"
 #include "nodecore/version/sibling_set.h"
 
@@ -31,6 +32,8 @@ QByteArray ChangeLog::currentSetOf(const ChangeEntry& entry)
 
 tl::expected<FeedPage, FeedGap> ChangeLog::read(FeedPosition after, int maxChanges, qsizetype maxBytes)
 {
+    if (isMutant(Mutant::HideLogGaps) && gapAfter(after))
+        after = newest();
     if (const auto gap = gapAfter(after))
         return tl::make_unexpected(*gap);
     FeedPage page;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The checkers of a run. They see only the history: the clients' requests and answers.
 //
-// The rules (3, 9 and the hints of 10 need the disks, so tests/sim has their checkers):
+// The rules (3, 9, 14 and the hints of 10 need the disks, so tests/sim has their checkers):
 //   1. After healing, every acknowledged write is present, or superseded by a write whose author had seen it.
 //   2. No deleted or superseded value returns, and no value appears that was never written.
 //   3. Within a bounded time all replicas are equal, hash trees agree, and hints and tombstones are gone.
@@ -17,6 +17,7 @@
 //      coordinator knew of no write that breaks the condition.
 //  13. Only values with a TTL expire. With correct clocks an answer hides exactly those whose TTL is over.
 //      Rules 1, 4 and 8 hold for such a value until its TTL is over, and by rule 3 it leaves the disks then.
+//  14. A reader of a change log gets every committed change in order, or is told of a gap that has a cause.
 #pragma once
 
 #include "nodecore/history/history.h"
@@ -51,9 +52,9 @@ struct Promises {
     // Rule 4 applies only to reads with at least this many primaries: a smaller read may ask only a removed
     // member that does not know of its removal.
     int leastPrimaries = 1;
-    // Members that were removed and may not have known it. If one of them is the only primary that has a
-    // write, reads that overlap its handover may miss the write, unless that member answers them. Rule 1
-    // still applies.
+    // Members that were removed and may not have known it. If only they have a write, and the key has another
+    // primary, reads that overlap their handover may miss the write, unless one of them answers. Rule 1 still
+    // applies.
     std::map<int, Handover> removed = {};
     // "Absent" needs R primaries, even in sloppy reads.
     bool absentNeedsPrimaries = true;

@@ -19,9 +19,10 @@ bool isBypassed(int node, const Operation& read, const Promises& promises)
                         [node](const Holder& holder) { return holder.node == node; });
 }
 
-bool isOnlyPrimaryBypassed(const Operation& write, const Operation& read, const Promises& promises)
+// A write that all primaries acknowledged has no such excuse: removals may not take every replica of a key.
+bool arePrimariesBypassed(const Operation& write, const Operation& read, const Promises& promises)
 {
-    return write.primaries == 1 && !promises.removed.empty() &&
+    return write.primaries > 0 && write.primaries < promises.replicas && !promises.removed.empty() &&
            std::all_of(write.holders.begin(), write.holders.end(), [&](const Holder& holder) {
                return holder.isFallback || isBypassed(holder.node, read, promises);
            });
@@ -52,7 +53,7 @@ bool Visibility::mustBeVisible(const Operation& write, const Operation& read) co
     const bool saysAbsent = m_promises.absentNeedsPrimaries && (read.isAbsent() || read.kind == OpKind::List);
     const int asked = saysAbsent ? std::max(read.primaries, read.quorum) : read.primaries;
     return m_promises.overlapCounts && asked >= m_promises.leastPrimaries &&
-           asked + write.primaries > m_promises.replicas && !isOnlyPrimaryBypassed(write, read, m_promises);
+           asked + write.primaries > m_promises.replicas && !arePrimariesBypassed(write, read, m_promises);
 }
 
 bool mayBeDue(const Operation& write, MonoTime time)

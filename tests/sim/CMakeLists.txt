@@ -7,6 +7,8 @@ set(sim_sources
     fault.cpp fault.h
     fault_injector.cpp fault_injector.h
     fault_schedule.cpp fault_schedule.h
+    feed/log_readers.cpp feed/log_readers.h
+    feed/reader_checker.cpp feed/reader_checker.h
     judges.h
     scenario.cpp scenario.h
     scenario_text.cpp
@@ -81,9 +83,10 @@ ringmaster_quick(ringsim_sqlite_mutants ${ringmaster_core_headers})
 add_test(NAME sim_sqlite_mutants COMMAND ringsim_sqlite_mutants --mutant disk --jobs 2)
 set_tests_properties(sim_sqlite_mutants PROPERTIES LABELS sim TIMEOUT 1800 PROCESSORS 2)
 
-foreach(name answers checkers conditions simulation store_checker)
+foreach(path answers checkers conditions feed/reader_checker simulation store_checker)
+    get_filename_component(name ${path} NAME)
     set(target sim_${name}_test)
-    ringmaster_test_program(${target} ${name}_test.cpp)
+    ringmaster_test_program(${target} ${path}_test.cpp)
     target_link_libraries(${target} PRIVATE ringmaster_sim ringmaster_engine Qt6::Test)
     add_test(NAME ${target} COMMAND ${target})
     set_tests_properties(${target} PROPERTIES LABELS unit TIMEOUT 300)

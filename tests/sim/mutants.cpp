@@ -19,6 +19,14 @@ bool removesMembers(const Scenario& scenario)
 {
     return scenario.removal.has_value();
 }
+bool removesTwoOfTwoReplicas(const Scenario& scenario)
+{
+    return scenario.otherRemoval && scenario.replicas == 2;
+}
+bool hasChangeLog(const Scenario& scenario)
+{
+    return scenario.changeLogBytes > 0;
+}
 bool changesTheRingInPieces(const Scenario& scenario)
 {
     return changesTheRing(scenario) && (scenario.transferBytesPerSecond > 0 || scenario.keys >= 100);
@@ -148,6 +156,11 @@ const std::vector<MutantCase>& mutantCases()
          "an expiry leaves the older values of the same actor", true, hasTtls},
         {Mutant::ExpireWithoutVotes, "ExpireWithoutVotes",
          "a value is deleted when it is due on all primaries", false, hasTtlsAndJumps},
+        {Mutant::JudgeRemovalsOnce, "JudgeRemovalsOnce",
+         "removals end only if together they do no more harm than was accepted", true,
+         removesTwoOfTwoReplicas},
+        {Mutant::HideLogGaps, "HideLogGaps", "a reader that the change log has left behind is told so", true,
+         hasChangeLog},
     };
     return cases;
 }

@@ -82,6 +82,21 @@ Removal drawOtherRemoval(const Removal& one, int nodes, Duration within, SeededR
     return other;
 }
 
+void makeSimultaneous(Removal& one, Removal& other, int nodes, Duration within, SeededRandom& random)
+{
+    const Duration killed = random.between(within / 8, within / 3);
+    const Duration asked = killed + random.between(100ms, 1s);
+    const Duration askedAgain = asked + random.between(100ms, 1s);
+    for (Removal* removal : {&one, &other}) {
+        removal->acts = {{Kind::Kill, killed, 0}};
+        for (const Duration when : {asked, askedAgain})
+            removal->acts.push_back({Kind::Remove, when + random.between(0ns, 200us),
+                                     static_cast<int>(random.below(quint64(nodes)))});
+        if (random.chance(0.4))
+            removal->acts.push_back({Kind::Restart, askedAgain + random.between(1ms, 6s), 0});
+    }
+}
+
 Removal drawAbsence(int nodes, Duration longerThan, SeededRandom& random)
 {
     Removal removal;

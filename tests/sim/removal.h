@@ -40,6 +40,9 @@ struct Removal {
 Removal drawRemoval(int nodes, Duration within, SeededRandom& random);
 // Draws the removal of another member, which returns and hands over its data.
 Removal drawOtherRemoval(const Removal& one, int nodes, Duration within, SeededRandom& random);
+// Replaces the acts of both removals: the members are killed together, and two operators ask for their
+// removals at the same moment. The members return late, or when the faults heal.
+void makeSimultaneous(Removal& one, Removal& other, int nodes, Duration within, SeededRandom& random);
 // Draws an absence that is long enough for an automatic removal.
 Removal drawAbsence(int nodes, Duration longerThan, SeededRandom& random);
 QString describe(const Removal& removal);

@@ -2,6 +2,7 @@
 #include "tests/sim/scenario.h"
 
 #include "tests/sim/fault_schedule.h"
+#include "tests/sim/feed/log_readers.h"
 
 #include <algorithm>
 #include <set>
@@ -327,6 +328,19 @@ void drawReplacements(Scenario& scenario)
         scenario.own.replacesAll = 0.1 * from(random, 1, 7);
 }
 
+// In most runs with two removals both begin at the same moment. With N=2 they would take all copies of some
+// keys, which strict reads of both replicas then show. Uses its own random sequence, so that the rest of the
+// scenario is unaffected.
+void drawRemovalsAtOnce(Scenario& scenario)
+{
+    SeededRandom random(scenario.seed ^ 0x6174206f6e6365ULL);
+    if (!scenario.otherRemoval || scenario.removal->cut || random.chance(0.2))
+        return;
+    makeSimultaneous(*scenario.removal, *scenario.otherRemoval, scenario.nodes, scenario.faultyFor, random);
+    scenario.readQuorum = std::max(scenario.readQuorum, 2);
+    scenario.sloppy = false;
+}
+
 // Chosen by the seed's last digit, so that the seeds in README.md keep their runs.
 void drawExpiry(Scenario& scenario)
 {
@@ -418,6 +432,8 @@ Scenario drawScenario(quint64 seed)
     drawConditions(scenario);
     drawReplacements(scenario);
     drawExpiry(scenario);
+    drawRemovalsAtOnce(scenario);
+    scenario.changeLogBytes = drawChangeLogBytes(seed);
     return scenario;
 }
 

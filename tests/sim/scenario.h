@@ -86,6 +86,7 @@ struct Scenario {
     Duration autoRemoveAfter{0}; // 0: never
     // By node: how far its wall clock is wrong from the start. Empty: all are right.
     std::vector<std::chrono::milliseconds> clockErrors;
+    quint64 changeLogBytes = 0; // of each node; 0: no change log
 
     bool losesStore() const;
     bool has(FaultKind kind) const;

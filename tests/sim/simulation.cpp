@@ -3,6 +3,7 @@
 
 #include "tests/sim/convergence.h"
 #include "tests/sim/fault_injector.h"
+#include "tests/sim/feed/log_readers.h"
 #include "tests/sim/recording/run_recorder.h"
 #include "tests/sim/repair_answers.h"
 #include "tests/sim/store_checker.h"
@@ -115,6 +116,7 @@ private:
     RemovalActor m_removalActor;
     RemovalActor m_otherRemovalActor;
     StoreChecker m_storeChecker;
+    LogReaders m_logReaders;
     std::optional<int> m_spared; // while it is down
     bool m_isHealed = false;
     std::set<quint64> m_ringsSeen; // rings that nodes had at the previous check
@@ -145,6 +147,7 @@ Simulation::Simulation(const Scenario& scenario, Trace& trace)
           m_cluster, scenario.hints,
           [this](const Key& key, Label dot) { return m_history.wasTold(key.bytes(), dot); },
           [this](int rule, const QString& what) { object(rule, what); })
+    , m_logReaders(m_cluster, scenario, [this](const QString& what) { object(14, what); })
 {
     m_promises.overlapCounts = !scenario.losesStore();
     m_promises.replicas = scenario.replicas;
@@ -173,6 +176,7 @@ void Simulation::storeLost(int node)
 {
     m_promises.loss = StoreLoss{node, m_history.steps()};
     m_storeChecker.ignoreDisk(node);
+    m_logReaders.storeLost(node);
 }
 
 void Simulation::object(int rule, const QString& what)
@@ -336,9 +340,6 @@ void Simulation::allowForRemovals()
     };
     allowForHandover(m_removalActor, m_scenario.removal);
     allowForHandover(m_otherRemovalActor, m_scenario.otherRemoval);
-    // Writes that only the two removed members acknowledged are missing until they return.
-    if (over.size() > 1)
-        m_promises.overlapCounts = false;
 }
 
 RunResult Simulation::run()
@@ -379,6 +380,7 @@ RunResult Simulation::run()
     if (const auto missing = anyMissingReplicas(m_cluster))
         object(3, *missing);
     readAll();
+    m_logReaders.readToEnd();
     checkMessages();
     allowForRemovals();
     if (m_workload.refusedToken())

@@ -100,6 +100,7 @@ void SimulationTest::everyOptionAndFaultIsDrawn()
         drawn[QStringLiteral("spared")] += scenario.spared ? 1 : 0;
         drawn[QStringLiteral("removed by itself")] += scenario.autoRemoveAfter.count() > 0 ? 1 : 0;
         drawn[QStringLiteral("two removals")] += scenario.otherRemoval ? 1 : 0;
+        drawn[QStringLiteral("change logs")] += scenario.changeLogBytes > 0 ? 1 : 0;
         drawn[QStringLiteral("replacements")] += scenario.replaces() ? 1 : 0;
         for (const Fault& fault : scenario.faults) {
             kinds << static_cast<int>(fault.kind);

@@ -98,16 +98,19 @@ void VirtualCluster::start(int i)
     setCopyAside(machine);
     machine.disk->setRelaxed(machine.isRelaxed);
     machine.watched.reset();
+    Store& under = m_storeLayer ? m_storeLayer->open(i, machine.disk->store()) : machine.disk->store();
     if (m_writeWatcher)
         machine.watched = std::make_unique<WatchedStore>(
-            machine.disk->store(), [this, i](const WriteBatch& batch) { m_writeWatcher(i, batch); });
-    Store& store = machine.watched ? static_cast<Store&>(*machine.watched) : machine.disk->store();
+            under, [this, i](const WriteBatch& batch) { m_writeWatcher(i, batch); });
+    Store& store = machine.watched ? static_cast<Store&>(*machine.watched) : under;
     Result<std::unique_ptr<Node>> created =
         Node::create(machine.config, {machine.clock, machine.random, m_network.transportAt(address(i)), store,
                                       machine, m_network.datagramsAt(address(i)), machine});
     if (!created)
         qFatal("%s", qPrintable(created.error().message));
     machine.node = std::move(*created);
+    if (m_storeLayer)
+        m_storeLayer->started(i);
     machine.node->start();
     m_network.plugIn(address(i), *machine.node);
     touched(i);

@@ -80,6 +80,13 @@ public:
     void watchWrites(WriteWatcher watcher) { m_writeWatcher = std::move(watcher); }
     const WriteWatcher& writeWatcher() const { return m_writeWatcher; }
 
+    // A store between each node and its disk, as NodeHost has for the change log.
+    struct StoreLayer {
+        std::function<Store&(int node, Store& disk)> open; // before each start; returns the node's store
+        std::function<void(int node)> started;
+    };
+    void setStoreLayer(StoreLayer layer) { m_storeLayer = std::move(layer); }
+
     void runFor(Duration duration) { m_queue.runFor(duration); }
     [[nodiscard]] bool runUntil(const std::function<bool()>& condition,
                                 Duration limit = std::chrono::seconds(60))
@@ -109,6 +116,7 @@ private:
     QStringList m_log;
     LogWatcher m_logWatcher;
     WriteWatcher m_writeWatcher;
+    std::optional<StoreLayer> m_storeLayer;
 
     struct Machine final : NodeObserver, Log {
         Machine(EventQueue& queue, quint64 seed)
