@@ -34,6 +34,8 @@ void writeMember(JsonWriter& json, const MemberView& view)
     if (view.isAwaited)
         json.booleanField(field::awaited, true);
     json.booleanField(field::takesWrites, view.takesWrites);
+    if (!view.takesHints)
+        json.booleanField(field::takesHints, false);
     if (member.isUnfilled)
         json.booleanField(field::beingFilled, true);
     if (member.state == MemberState::Removed && member.mayGiveBack)

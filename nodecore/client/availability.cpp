@@ -38,7 +38,8 @@ std::vector<MemberReach> reachOf(const ClusterSnapshot& snapshot)
                          .isKnown = !member.isAwaited,
                          .isUp = member.reachable,
                          .takesWrites = member.takesWrites,
-                         .zone = member.zone});
+                         .zone = member.zone,
+                         .takesHints = member.takesHints});
     }
     return reach;
 }

@@ -42,6 +42,7 @@ MemberSnapshot memberFrom(AnswerReader& from)
     member.reachable = from.boolean(field::reachable, false);
     member.isAwaited = from.boolean(field::awaited, false);
     member.takesWrites = from.boolean(field::takesWrites, true);
+    member.takesHints = from.boolean(field::takesHints, true);
     member.isBeingFilled = from.boolean(field::beingFilled, false);
     member.mayGiveBack = from.boolean(field::mayGiveBack, false);
     member.unreachableMs = from.integer(field::unreachableMs, 0);

@@ -28,6 +28,7 @@ struct MemberSnapshot {
     // up.
     bool isAwaited = false;
     bool takesWrites = true;    // false: its store is read-only or has failed
+    bool takesHints = true;     // false: it has reached its limit for hints
     bool isBeingFilled = false; // the other members are refilling it after its disk was lost
     bool mayGiveBack = false;   // it was removed, and its data is awaited: it should run once more
     qint64 unreachableMs = 0;

@@ -208,7 +208,7 @@ Membership::Events Node::Impl::membershipEvents()
     };
     events.ownVitals = [this] {
         return PeerVitals{totalsOfClients().live, m_meter.perSecond(m_ports.clock.now()),
-                          m_ports.store.health().state == StoreHealth::State::Ok};
+                          m_ports.store.health().state == StoreHealth::State::Ok, !m_hints.isFull()};
     };
     events.holdsNothing = [this] { return m_ports.store.totals().objects == 0 && m_hints.isEmptyForGood(); };
     events.knowsWhatItHolds = [this] { return m_summariesAreSound; };

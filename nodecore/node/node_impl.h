@@ -62,6 +62,7 @@ public:
     QString nameOf(NodeId node) const override { return m_membership.nameOf(node); }
     ActorId actorOf(NodeId node) const override;
     bool takesValues(NodeId node) const override;
+    bool takesHints(NodeId node) const override { return m_membership.vitalsOf(node).takesHints; }
     bool isUnfilled(NodeId node) const override;
     std::optional<Error> whyNotToAcknowledge() const override { return m_membership.whyNotToAcknowledge(); }
 

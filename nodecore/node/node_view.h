@@ -36,6 +36,7 @@ struct MemberView {
     quint64 keys = 0; // live keys held, as last reported by the member
     double requestsPerSecond = 0;
     bool takesWrites = true; // as last reported by the member: its store is neither read-only nor failed
+    bool takesHints = true;  // as last reported by the member: it is below its limit for hints
     bool isAwaited = false;  // see Node::awaited()
 };
 

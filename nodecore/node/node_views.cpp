@@ -73,7 +73,7 @@ MembersView Node::members() const
         view.members.push_back({member, membership.observed(id), membership.isReachable(id),
                                 membership.unreachableFor(id), membership.ring().primarySlots(id),
                                 membership.ring().replicaSlots(id), vitals.keys, vitals.requestsPerSecond,
-                                vitals.takesWrites});
+                                vitals.takesWrites, vitals.takesHints});
     }
     for (const NodeId node : awaited()) {
         for (MemberView& member : view.members)
@@ -98,7 +98,8 @@ std::vector<MemberReach> Node::reach() const
                          .isKnown = !isAwaited,
                          .isUp = membership.isReachable(id),
                          .takesWrites = membership.vitalsOf(id).takesWrites,
-                         .zone = member.zone});
+                         .zone = member.zone,
+                         .takesHints = membership.vitalsOf(id).takesHints});
     }
     std::sort(reach.begin(), reach.end(),
               [](const MemberReach& a, const MemberReach& b) { return a.name < b.name; });

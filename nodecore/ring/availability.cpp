@@ -26,6 +26,25 @@ std::vector<int> soleSlotsOf(const ReplicaRanges& ranges, const ReachableMembers
     return sole;
 }
 
+// Returns for each member the number of slots that can be written now, but not without this member.
+std::vector<int> writesThatNeed(const ReplicaRanges& ranges, const ReachableMembers& reachable, int quorum)
+{
+    std::vector<int> needing(reachable.toWrite.size(), 0);
+    int withoutSpare = 0;
+    ranges.each([&](auto first, auto last, int slots) {
+        if (reachable.writersFor(first, last) != quorum)
+            return;
+        withoutSpare += slots;
+        std::for_each(first, last,
+                      [&](size_t member) { needing[member] += reachable.toWrite[member] * slots; });
+    });
+    for (size_t i = 0; i < needing.size(); ++i) {
+        if (reachable.toHint[i] != 0)
+            needing[i] = withoutSpare;
+    }
+    return needing;
+}
+
 template <class Condition>
 QStringList namesOf(const Members& members, Condition condition)
 {
@@ -60,8 +79,9 @@ QString headlineOf(const SlotLosses& now)
                                   : u"No key can be written"_s;
     if (noRead)
         return u"No key can be read"_s;
-    // A write may use any W nodes, so either all writes are possible or none.
-    return u"Some keys cannot be read"_s;
+    if (now.unwritable == 0)
+        return u"Some keys cannot be read"_s;
+    return now.unreadable == 0 ? u"Some keys cannot be written"_s : u"Some keys cannot be read or written"_s;
 }
 
 QString standInSentence(const Members& members, const SlotLosses& now)
@@ -83,11 +103,16 @@ QString nowSentence(const SlotLosses& now, const ReachableMembers& reachable, co
     const QString writeNeeds =
         needs(u"W"_s, quorums.write, reachable.writers, reachable.writers < reachable.readers);
     const bool lacksReaders = reachable.readers < quorums.read;
-    if (lacksReaders && now.unwritable == slotCount)
+    const bool lacksWriters = reachable.writers < quorums.write;
+    if (lacksReaders && lacksWriters)
         return u"No key can be read or written: %1, %2."_s.arg(readNeeds, writeNeeds);
     QStringList sentences;
-    if (now.unwritable > 0)
+    if (lacksWriters)
         sentences += u"No key can be written: %1."_s.arg(writeNeeds);
+    else if (now.unwritable > 0)
+        sentences += u"Writes fail for %1: W=%2 needs a fallback with room for hints."_s
+                         .arg(shareOfKeys(now.unwritable))
+                         .arg(quorums.write);
     if (lacksReaders)
         sentences += u"No key can be read: %1."_s.arg(readNeeds);
     else if (now.unreadable > 0)
@@ -135,6 +160,11 @@ QString counts(const Availability& availability, const Members& members)
             (full.size() == 1 ? u"%1 takes no writes: its disk is full, or its store has failed. "_s
                               : u"%1 take no writes: their disks are full, or their stores have failed. "_s)
                 .arg(fewNames(full, u"and"_s, u"%1 nodes"_s));
+    const QStringList atLimit =
+        namesOf(members, [](const MemberReach& m) { return m.isUp && !m.takesHints; });
+    if (!atLimit.isEmpty())
+        words += u"%1 %2 reached the limit for hints. "_s.arg(fewNames(atLimit, u"and"_s, u"%1 nodes"_s),
+                                                              atLimit.size() == 1 ? u"has"_s : u"have"_s);
     return words;
 }
 
@@ -171,14 +201,14 @@ Availability availabilityOf(const ReplicaRanges& ranges, const Members& members,
         return availability;
     }
     const std::vector<int> soleSlots = soleSlotsOf(ranges, reachable);
+    const std::vector<int> neededSlots = writesThatNeed(ranges, reachable, quorums.write);
     SlotLosses worst = now;
     for (size_t i = 0; i < members.size(); ++i) {
         if (reachable.toRead[i] == 0)
             continue;
         SlotLosses then = now;
         then.unreadable = reachable.readers <= quorums.read ? slotCount : now.unreadable + soleSlots[i];
-        if (reachable.toWrite[i] != 0 && reachable.writers == quorums.write)
-            then.unwritable = slotCount;
+        then.unwritable += neededSlots[i];
         if (then.unreadable > now.unreadable || then.unwritable > now.unwritable)
             availability.critical.append(members[i].name);
         worst.unreadable = qMax(worst.unreadable, then.unreadable);

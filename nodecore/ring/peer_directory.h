@@ -25,6 +25,8 @@ public:
     // Returns false if this node knows that the other one has no disk space for values. It may still accept
     // deletes.
     virtual bool takesValues(NodeId) const { return true; }
+    // Returns false if this node knows that the other one has reached its limit for hints.
+    virtual bool takesHints(NodeId) const { return true; }
     // Returns true if this node knows that the other one has lost its disk and is not refilled yet.
     virtual bool isUnfilled(NodeId) const { return false; }
     // Returns why this node must not acknowledge writes or answer reads now; nothing if it may.

@@ -153,6 +153,7 @@ Result<void> HintStore::load()
 
 void HintStore::insert(HintNumber number, Entry entry)
 {
+    m_hasRefused = false;
     Tally& owed = m_owed[entry.owner];
     for (Tally* tally : {&owed, &m_total}) {
         ++tally->hints;
@@ -169,6 +170,7 @@ void HintStore::erase(HintNumber number)
     const auto found = m_index.find(number);
     if (found == m_index.end())
         return;
+    m_hasRefused = false;
     const Entry& entry = found->second;
     Tally& owed = m_owed[entry.owner];
     for (Tally* tally : {&owed, &m_total}) {
@@ -287,6 +289,7 @@ void HintStore::keep(NodeId owner, Slot slot, const Key& key, const QByteArray& 
                      std::function<void(Result<void>)> done)
 {
     if (m_total.hints >= m_limits.hints || m_total.bytes + quint64(set.size()) > m_limits.bytes) {
+        m_hasRefused = !isEmpty(); // otherwise the set alone is too large, and nothing would end the state
         if (isMutant(Mutant::AcknowledgeDroppedHints))
             return done({});
         return done(

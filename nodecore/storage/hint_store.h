@@ -80,6 +80,10 @@ public:
     void keep(NodeId owner, Slot slot, const Key& key, const QByteArray& set, HintOrigin origin,
               std::function<void(Result<void>)> done);
 
+    // True if the number of hints is at its limit, or if keep() has refused a set for its size and no hint
+    // was added or deleted since.
+    bool isFull() const { return m_total.hints >= m_limits.hints || m_hasRefused; }
+
     // Return the merged sets of all hints for this key, usually an empty set. The durable set may be shown;
     // the latest one is the basis of the next write.
     [[nodiscard]] Result<SiblingSet> durableFor(const Key& key) { return heldFor(key, true); }
@@ -141,6 +145,7 @@ private:
     std::map<NodeId, std::set<HintNumber>> m_byOwner;
     std::map<NodeId, Tally> m_owed;
     Tally m_total;
+    bool m_hasRefused = false;
     HintNumber m_last = 0;
     std::map<QByteArray, std::optional<Saved>> m_damaged; // by name in the side table
     IntegrityLog* m_integrity = nullptr;

@@ -68,6 +68,8 @@ class AvailabilityTruthTest : public QObject {
 private Q_SLOTS:
     void everySubsetMayDie_data();
     void everySubsetMayDie();
+    void hintsReachTheirLimit_data();
+    void hintsReachTheirLimit();
 };
 
 void AvailabilityTruthTest::everySubsetMayDie_data()
@@ -111,6 +113,45 @@ void AvailabilityTruthTest::everySubsetMayDie()
     const Refused strictly = refusedBy(cluster, asked, strict);
     compare(losses.strictlyUnreadable, strictly.reads, "strict reads", said.sentence);
     compare(losses.strictlyUnwritable, strictly.writes, "strict writes", said.sentence);
+}
+
+void AvailabilityTruthTest::hintsReachTheirLimit_data()
+{
+    QTest::addColumn<quint64>("hints");
+    QTest::addColumn<quint64>("bytes");
+    QTest::addColumn<int>("limited"); // the nodes below this number have these limits
+    QTest::addColumn<bool>("failsWrites");
+    QTest::newRow("in number") << quint64{5} << HintLimits().bytes << 3 << true;
+    QTest::newRow("in bytes") << HintLimits().hints << quint64{500} << 3 << true;
+    QTest::newRow("on one node") << quint64{5} << HintLimits().bytes << 1 << false;
+}
+
+void AvailabilityTruthTest::hintsReachTheirLimit()
+{
+    QFETCH(quint64, hints);
+    QFETCH(quint64, bytes);
+    QFETCH(int, limited);
+    QFETCH(bool, failsWrites);
+    VirtualCluster cluster({.nodes = 6, .seed = 7});
+    for (int i = 0; i < limited; ++i)
+        cluster.configOf(i).hintLimits = {.hints = hints, .bytes = bytes};
+    QVERIFY(cluster.startAll());
+    for (const int dead : {3, 4, 5})
+        cluster.crash(dead);
+    const Node& asked = cluster.node(1);
+    QVERIFY(cluster.runUntil([&] { return asked.availability().membersUp == 3; }));
+    QCOMPARE(asked.availability().unwritableSlots, 0);
+    refusedBy(cluster, 1, {});
+    QVERIFY(cluster.runUntil(
+        [&] { return std::ranges::count(asked.reach(), false, &MemberReach::takesHints) == limited; }));
+    const Availability said = asked.availability();
+    QVERIFY2(said.sentence.contains(QStringLiteral("limit for hints")), qPrintable(said.sentence));
+    QCOMPARE(said.unwritableSlots > 0, failsWrites);
+    compare(said.unwritableSlots, refusedBy(cluster, 1, {}).writes, "writes", said.sentence);
+
+    for (const int dead : {3, 4, 5})
+        cluster.start(dead);
+    QVERIFY(cluster.runUntil([&] { return std::ranges::all_of(asked.reach(), &MemberReach::takesHints); }));
 }
 
 QTEST_GUILESS_MAIN(AvailabilityTruthTest)

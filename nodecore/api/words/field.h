@@ -186,6 +186,7 @@ inline constexpr QLatin1StringView strictlyUnwritableSlots("strictly_unwritable_
 inline constexpr QLatin1StringView superseded("superseded");
 inline constexpr QLatin1StringView supersededMs("superseded_ms");
 inline constexpr QLatin1StringView taken("taken");
+inline constexpr QLatin1StringView takesHints("takes_hints");
 inline constexpr QLatin1StringView takesWrites("takes_writes");
 inline constexpr QLatin1StringView targetTokens("target_tokens");
 inline constexpr QLatin1StringView timeLeftMs("time_left_ms");

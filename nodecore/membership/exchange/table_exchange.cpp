@@ -92,6 +92,13 @@ void TableExchange::sendSoon(NodeId to)
 
 // ---- cards and news -------------------------------------------------------------------------------------
 
+namespace {
+
+// The last byte of a card. Programs that know only 0 and 1 read every other value as 1.
+enum CardWrites : quint8 { NoWrites = 0, WritesAndHints = 1, WritesButNoHints = 2 };
+
+} // namespace
+
 QByteArray TableExchange::ownCard() const
 {
     const PeerVitals own = m_questions.ownVitals();
@@ -99,7 +106,7 @@ QByteArray TableExchange::ownCard() const
     to.u64(digest());
     to.varint(own.keys);
     to.u32(static_cast<quint32>(own.requestsPerSecond * 10));
-    to.u8(own.takesWrites ? 1 : 0);
+    to.u8(!own.takesWrites ? NoWrites : own.takesHints ? WritesAndHints : WritesButNoHints);
     return to.take();
 }
 
@@ -107,7 +114,10 @@ void TableExchange::takeCard(NodeId from, const QByteArray& card)
 {
     ByteReader reader(card);
     const quint64 theirs = reader.u64();
-    const PeerVitals vitals{reader.varint(), reader.u32() / 10.0, reader.u8() != 0};
+    PeerVitals vitals{reader.varint(), reader.u32() / 10.0};
+    const quint8 writes = reader.u8();
+    vitals.takesWrites = writes != NoWrites;
+    vitals.takesHints = writes != WritesButNoHints;
     if (!reader.finished())
         return;
     m_vitals[from] = vitals;

@@ -16,6 +16,7 @@ struct PeerVitals {
     quint64 keys = 0;
     double requestsPerSecond = 0;
     bool takesWrites = true; // false if its store is read-only or has failed
+    bool takesHints = true;  // false if it has reached its limit for hints
 };
 
 // Returns nothing if the message is damaged.

@@ -35,6 +35,13 @@ bool isUnderstood(const wire::ForwardRequest& request, LinkTerms terms)
            (request.ttl == noTtl || terms.version >= firstVersionWithTtl);
 }
 
+// Returns the nodes of the walk, those that can keep a hint first.
+std::vector<NodeId> fallbacksInOrder(std::vector<NodeId> walk, const PeerDirectory& peers)
+{
+    std::ranges::stable_partition(walk, [&peers](NodeId node) { return peers.takesHints(node); });
+    return walk;
+}
+
 } // namespace
 
 // Forwards the write to the first primary that can take it, or to the first healthy fallback. If that node is
@@ -75,7 +82,7 @@ void Coordinator::forward(PutRequest request, OperationTime time, PutCallback do
     }
     const auto isReachable = [this](NodeId node) { return m_ports.peers.isReachable(node); };
     if (request.options.sloppy && !std::all_of(primaries.begin(), primaries.end(), isReachable))
-        addFallbacks(tally, ring.walk(slot), primaries, m_ports.peers);
+        addFallbacks(tally, fallbacksInOrder(ring.walk(slot), m_ports.peers), primaries, m_ports.peers);
     while (const std::optional<NodeId> next = tally.nextToAsk()) {
         tally.markAsked(*next);
         if (*next == m_ports.peers.self())

@@ -16,6 +16,7 @@ struct MemberReach {
     bool isUp = false;       // reachable
     bool takesWrites = true; // false: its store is read-only or has failed
     QString zone = {};       // as on the ring
+    bool takesHints = true;  // false: it has reached its limit for hints, so it is no fallback for writes
 
     friend bool operator==(const MemberReach&, const MemberReach&) = default;
 };

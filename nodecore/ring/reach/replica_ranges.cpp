@@ -67,12 +67,14 @@ void ReplicaRanges::unite()
 
 ReachableMembers ReplicaRanges::reachable(const std::vector<MemberReach>& members, bool ifUnknown) const
 {
-    ReachableMembers reachable{std::vector<char>(members.size() + 1, 0),
-                               std::vector<char>(members.size() + 1, 0)};
+    const std::vector<char> nobody(members.size() + 1, 0);
+    ReachableMembers reachable{.toRead = nobody, .toWrite = nobody, .toHint = nobody};
     for (const size_t i : m_onRing) {
         const bool isUp = members[i].isKnown ? members[i].isUp : ifUnknown;
         reachable.toRead[i] = isUp ? 1 : 0;
         reachable.toWrite[i] = isUp && members[i].takesWrites ? 1 : 0;
+        reachable.toHint[i] = members[i].takesHints ? reachable.toWrite[i] : char{0};
+        reachable.hintTakers += reachable.toHint[i];
         reachable.readers += reachable.toRead[i];
         reachable.writers += reachable.toWrite[i];
     }
@@ -92,7 +94,7 @@ SlotLosses ReplicaRanges::losses(const ReachableMembers& reachable, const Quorum
         losses.strictlyUnreadable += readers < quorums.read ? slots : 0;
         losses.strictlyUnwritable += writers < quorums.write ? slots : 0;
         const bool canRead = reachable.readers >= quorums.read && readers > 0;
-        const bool canWrite = reachable.writers >= quorums.write;
+        const bool canWrite = reachable.writersFor(first, last) >= quorums.write;
         losses.unreadable += canRead ? 0 : slots;
         losses.unwritable += canWrite ? 0 : slots;
         if (!canRead || !canWrite)
@@ -105,7 +107,8 @@ SlotLosses ReplicaRanges::losses(const ReachableMembers& reachable, const Quorum
 
 bool ReplicaRanges::isServed(size_t range, const ReachableMembers& reachable, const Quorums& quorums) const
 {
-    return reachable.readers >= quorums.read && reachable.writers >= quorums.write &&
+    return reachable.readers >= quorums.read &&
+           reachable.writersFor(primariesOf(range), primariesOf(range + 1)) >= quorums.write &&
            std::any_of(primariesOf(range), primariesOf(range + 1),
                        [&](size_t member) { return reachable.toRead[member] != 0; });
 }

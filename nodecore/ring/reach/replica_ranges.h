@@ -3,7 +3,8 @@
 //
 // Quorums are sloppy: if a primary is unreachable or accepts no writes, the next node on the ring replaces
 // it. So
-// - a key can be written if W nodes of the ring are reachable and accept writes;
+// - a key can be written if W nodes of the ring are reachable and accept writes. A node at its limit for
+//   hints counts only for the keys of which it is a primary;
 // - a stored value can be read if R nodes of the ring are reachable, including at least one primary;
 // - a key can be reported as absent if R of its primaries are reachable.
 // A strict request (sloppy=false) needs R or W reachable primaries.
@@ -24,8 +25,20 @@ struct Quorums {
 struct ReachableMembers {
     std::vector<char> toRead;
     std::vector<char> toWrite;
+    std::vector<char> toHint; // subset of toWrite
     int readers = 0;
     int writers = 0;
+    int hintTakers = 0;
+
+    // Returns the number of members that can store a write of the range with these primaries.
+    template <class Primary>
+    int writersFor(Primary first, Primary last) const
+    {
+        int count = hintTakers;
+        for (; first != last; ++first)
+            count += toWrite[*first] - toHint[*first];
+        return count;
+    }
 };
 
 // Numbers of slots, out of slotCount.
