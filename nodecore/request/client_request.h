@@ -45,7 +45,7 @@ struct PutRequest {
     SiblingSet::Content content; // nullopt: delete
     VersionVector context;       // what the client has read; empty: concurrent with every stored version
     RequestOptions options;
-    // Optional name of the write. A retry with the same id and the same context does not write twice; see
+    // Optional name of the write. A retry of the same write with the same id does not write twice; see
     // coordinator/remembered_writes.h.
     QByteArray idempotencyId = {};
     TraceId trace = {}; // set by the node that receives the request

@@ -15,6 +15,11 @@ RememberedWrites::Name named(const QByteArray& id, const QByteArray& key = "k")
     return {id, *Key::fromBytes(key)};
 }
 
+PutRequest writeOf(const RememberedWrites::Name& name, const SiblingSet::Content& content)
+{
+    return {.key = name.key, .content = content, .context = {}, .options = {}, .idempotencyId = name.id};
+}
+
 MonoTime at(Duration time)
 {
     return MonoTime{time};
@@ -42,7 +47,7 @@ RequestFailure failed(bool mayExist)
 void complete(RememberedWrites& writes, const RememberedWrites::Name& name, const QByteArray& value,
               MonoTime now)
 {
-    QVERIFY(std::holds_alternative<RememberedWrites::Unknown>(writes.begin(name, value, now)));
+    QVERIFY(std::holds_alternative<RememberedWrites::Unknown>(writes.begin(writeOf(name, value), now)));
     writes.mintFinished(name, minted(value), now);
     writes.answered(name, responseOf(minted(value)), now);
 }
@@ -57,9 +62,50 @@ private Q_SLOTS:
     {
         RememberedWrites writes;
         complete(writes, named("id"), "v", at(0s));
-        const Lookup again = writes.begin(named("id"), QByteArray("v"), at(1s));
+        const Lookup again = writes.begin(writeOf(named("id"), QByteArray("v")), at(1s));
         QVERIFY(std::holds_alternative<RememberedWrites::Acknowledged>(again));
         QCOMPARE(std::get<RememberedWrites::Acknowledged>(again).response.siblings, minted("v").set);
+    }
+
+    void idBelongsToOneContextTtlAndCondition()
+    {
+        const std::function<void(PutRequest&)> changes[] = {
+            [](PutRequest& write) { write.ttl = 5s; },
+            [](PutRequest& write) { write.context.raise(ActorId{1}, 1); },
+            [](PutRequest& write) {
+                write.replaces = {Dot{ActorId{1}, 1}};
+            },
+            [](PutRequest& write) { write.replacesAll = true; },
+            [](PutRequest& write) { write.precondition = Precondition::Absent; },
+            [](PutRequest& write) { write.precondition = Precondition::Present; }};
+        RememberedWrites writes;
+        complete(writes, named("id"), "v", at(0s));
+        for (const auto& change : changes) {
+            PutRequest other = writeOf(named("id"), QByteArray("v"));
+            change(other);
+            QVERIFY(std::holds_alternative<RememberedWrites::IdReused>(writes.begin(other, at(1s))));
+        }
+    }
+
+    void retryMayRequireAnUnchangedKey()
+    {
+        RememberedWrites writes;
+        complete(writes, named("id"), "v", at(0s));
+        PutRequest retry = writeOf(named("id"), QByteArray("v"));
+        retry.precondition = Precondition::Unchanged;
+        QVERIFY(std::holds_alternative<RememberedWrites::Acknowledged>(writes.begin(retry, at(1s))));
+    }
+
+    void retryWithAnotherQuorumHasToMeetIt()
+    {
+        RememberedWrites writes;
+        complete(writes, named("id"), "v", at(0s));
+        PutRequest retry = writeOf(named("id"), QByteArray("v"));
+        retry.options.quorum = 3;
+        for (int attempt = 0; attempt < 2; ++attempt) {
+            QVERIFY(std::holds_alternative<RememberedWrites::Minted>(writes.begin(retry, at(1s))));
+            writes.answered(named("id"), tl::make_unexpected(failed(true)), at(1s));
+        }
     }
 
     void idBelongsToOneKeyAndContent()
@@ -67,20 +113,20 @@ private Q_SLOTS:
         RememberedWrites writes;
         complete(writes, named("id"), "v", at(0s));
         QVERIFY(std::holds_alternative<RememberedWrites::Unknown>(
-            writes.begin(named("id", "another"), QByteArray("w"), at(1s))));
+            writes.begin(writeOf(named("id", "another"), QByteArray("w")), at(1s))));
         QVERIFY(std::holds_alternative<RememberedWrites::IdReused>(
-            writes.begin(named("id"), QByteArray("w"), at(1s))));
+            writes.begin(writeOf(named("id"), QByteArray("w")), at(1s))));
         QVERIFY(std::holds_alternative<RememberedWrites::IdReused>(
-            writes.begin(named("id"), std::nullopt, at(1s))));
+            writes.begin(writeOf(named("id"), std::nullopt), at(1s))));
     }
 
     void refusesRetryWhileFirstAttemptIsInProgress()
     {
         RememberedWrites writes;
-        (void)writes.begin(named("id"), QByteArray("v"), at(0s));
+        (void)writes.begin(writeOf(named("id"), QByteArray("v")), at(0s));
         const auto isUnderWay = [&] {
             return std::holds_alternative<RememberedWrites::InProgress>(
-                writes.begin(named("id"), QByteArray("v"), at(1s)));
+                writes.begin(writeOf(named("id"), QByteArray("v")), at(1s)));
         };
         QVERIFY(isUnderWay());
         // The client's deadline has passed, but the mint may still succeed.
@@ -93,15 +139,15 @@ private Q_SLOTS:
     void retryCompletesWriteWithoutMintingAgain()
     {
         RememberedWrites writes;
-        (void)writes.begin(named("id"), QByteArray("v"), at(0s));
+        (void)writes.begin(writeOf(named("id"), QByteArray("v")), at(0s));
         writes.mintFinished(named("id"), minted("v"), at(0s));
         writes.answered(named("id"), tl::make_unexpected(failed(true)), at(0s));
         for (int i = 0; i < 2; ++i) {
-            const Lookup again = writes.begin(named("id"), QByteArray("v"), at(1s));
+            const Lookup again = writes.begin(writeOf(named("id"), QByteArray("v")), at(1s));
             QVERIFY(std::holds_alternative<RememberedWrites::Minted>(again));
             QCOMPARE(std::get<RememberedWrites::Minted>(again).minted.dot, minted("v").dot);
             QVERIFY(std::holds_alternative<RememberedWrites::InProgress>(
-                writes.begin(named("id"), QByteArray("v"), at(1s))));
+                writes.begin(writeOf(named("id"), QByteArray("v")), at(1s))));
             writes.answered(named("id"), tl::make_unexpected(failed(true)), at(1s));
         }
     }
@@ -109,9 +155,9 @@ private Q_SLOTS:
     void forgetsWriteThatMintedNothing()
     {
         RememberedWrites writes;
-        (void)writes.begin(named("refused"), QByteArray("v"), at(0s));
+        (void)writes.begin(writeOf(named("refused"), QByteArray("v")), at(0s));
         writes.answered(named("refused"), tl::make_unexpected(failed(false)), at(0s));
-        (void)writes.begin(named("no disk"), QByteArray("v"), at(0s));
+        (void)writes.begin(writeOf(named("no disk"), QByteArray("v")), at(0s));
         writes.mintFinished(named("no disk"), tl::make_unexpected(Error{ErrorCode::ReadOnly, {}}), at(0s));
         writes.answered(named("no disk"), tl::make_unexpected(failed(false)), at(0s));
         QCOMPARE(writes.size(), size_t{0});
@@ -122,9 +168,9 @@ private Q_SLOTS:
         RememberedWrites writes({.keepFor = 10s});
         complete(writes, named("id"), "v", at(0s));
         QVERIFY(std::holds_alternative<RememberedWrites::Acknowledged>(
-            writes.begin(named("id"), QByteArray("v"), at(9s))));
+            writes.begin(writeOf(named("id"), QByteArray("v")), at(9s))));
         QVERIFY(std::holds_alternative<RememberedWrites::Unknown>(
-            writes.begin(named("id"), QByteArray("v"), at(10s))));
+            writes.begin(writeOf(named("id"), QByteArray("v")), at(10s))));
     }
 
     void forgetsOldestAboveMaximumNumber()
@@ -134,9 +180,9 @@ private Q_SLOTS:
             complete(writes, named(id), "v", at(0s));
         QCOMPARE(writes.size(), size_t{3});
         QVERIFY(std::holds_alternative<RememberedWrites::Unknown>(
-            writes.begin(named("a"), QByteArray("v"), at(0s))));
+            writes.begin(writeOf(named("a"), QByteArray("v")), at(0s))));
         QVERIFY(std::holds_alternative<RememberedWrites::Acknowledged>(
-            writes.begin(named("d"), QByteArray("v"), at(0s))));
+            writes.begin(writeOf(named("d"), QByteArray("v")), at(0s))));
     }
 
     void forgetsOldestAboveMaximumSize()

@@ -134,12 +134,21 @@ private:
         m_ports.keys.put(std::move(request),
                          [self = shared_from_this()](const RequestResult<PutResponse>& result) {
                              if (!result)
-                                 self->m_done(tl::make_unexpected(result.error().error));
+                                 self->writeFailed(result.error().error);
                              else if (self->m_mostWrites == 1)
                                  self->m_done(RestoreOutcome::Written);
                              else
                                  self->read();
                          });
+    }
+
+    // Another restore may have added the same version under the same id, with a TTL that was longer then.
+    void writeFailed(const Error& why)
+    {
+        if (why.code != ErrorCode::Conflict || std::exchange(m_hadConflict, true))
+            return m_done(tl::make_unexpected(why));
+        --m_writes;
+        read();
     }
 
     RestorePorts m_ports;
@@ -150,6 +159,7 @@ private:
     std::function<void(Result<RestoreOutcome>)> m_done;
     quint64 m_rings = 0; // their digest when the read began
     size_t m_writes = 0;
+    bool m_hadConflict = false;
 };
 
 } // namespace

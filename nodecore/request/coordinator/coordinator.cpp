@@ -163,7 +163,7 @@ void Coordinator::coordinate(PutRequest request, OperationTime time, PutCallback
     if (request.idempotencyId.isEmpty())
         return checkAndWrite(std::move(request), time, std::move(done), std::move(permit));
     const RememberedWrites::Name name{request.idempotencyId, request.key};
-    RememberedWrites::Lookup known = m_remembered.begin(name, request.content, m_ports.clock.now());
+    RememberedWrites::Lookup known = m_remembered.begin(request, m_ports.clock.now());
     if (std::holds_alternative<RememberedWrites::InProgress>(known))
         return done(tl::make_unexpected(firstAttemptInProgress()));
     if (std::holds_alternative<RememberedWrites::IdReused>(known))

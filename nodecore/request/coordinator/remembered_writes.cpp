@@ -7,9 +7,29 @@ namespace ringmaster {
 
 namespace {
 
-QByteArray digestOf(const SiblingSet::Content& content)
+// Covers everything that decides what the write does to the key.
+QByteArray digestOf(const PutRequest& request)
 {
-    return content ? QCryptographicHash::hash(*content, QCryptographicHash::Md5) : QByteArray("delete");
+    ByteWriter terms;
+    const auto add = [&terms](ActorId actor, quint64 counter) {
+        terms.u64(actor.value);
+        terms.varint(counter);
+    };
+    const bool mayBeAdded = request.precondition == Precondition::Unchanged;
+    terms.u8(static_cast<quint8>(mayBeAdded ? Precondition::None : request.precondition));
+    terms.u8(request.content ? 1 : 0);
+    terms.u8(request.replacesAll ? 1 : 0);
+    terms.varint(static_cast<quint64>(request.ttl.count()));
+    terms.varint(request.replaces.size());
+    for (const Dot& dot : request.replaces)
+        add(dot.actor, dot.counter);
+    terms.varint(request.context.entries().size());
+    for (const VersionVector::Entry& entry : request.context.entries())
+        add(entry.actor, entry.counter);
+    QCryptographicHash hash(QCryptographicHash::Md5);
+    hash.addData(terms.result());
+    hash.addData(request.content.value_or(QByteArray()));
+    return hash.result();
 }
 
 qsizetype bytesOf(const SiblingSet& set)
@@ -23,25 +43,30 @@ qsizetype bytesOf(const SiblingSet& set)
 
 } // namespace
 
-RememberedWrites::Lookup RememberedWrites::begin(const Name& name, const SiblingSet::Content& content,
-                                                 MonoTime now)
+RememberedWrites::Lookup RememberedWrites::begin(const PutRequest& request, MonoTime now)
 {
     forgetExpired(now);
+    const Name name{request.idempotencyId, request.key};
+    const Quorum quorum{request.options.quorum, request.options.primaryQuorum.value_or(0),
+                        request.options.sloppy};
     const auto found = m_writes.find(name);
     if (found == m_writes.end()) {
         Write write;
-        write.digest = digestOf(content);
+        write.digest = digestOf(request);
+        write.quorum = quorum;
         write.isMinting = write.isClientWaiting = true;
         m_writes.emplace(name, std::move(write));
         return Unknown{};
     }
     Write& write = found->second;
-    if (write.digest != digestOf(content))
-        return IdReused{};
     if (write.isMinting || write.isClientWaiting)
         return InProgress{};
-    if (write.response)
+    if (write.digest != digestOf(request))
+        return IdReused{};
+    if (write.response && write.quorum == quorum)
         return Acknowledged{*write.response};
+    write.response.reset();
+    write.quorum = quorum;
     write.isClientWaiting = true;
     write.settledAs = 0;
     return Minted{*write.minted};

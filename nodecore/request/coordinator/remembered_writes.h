@@ -5,6 +5,9 @@
 // forgotten first. A retry of an unknown write (another coordinator, a restart, or forgotten) writes again.
 // With the first attempt's context the two versions become siblings, so no write made in between is lost.
 //
+// A retry is the same write if it has the same content, context, TTL and condition. It may add the condition
+// that the key is unchanged, which guards against a coordinator that has forgotten the first attempt.
+//
 // A plain value; the time is passed in.
 #pragma once
 
@@ -34,11 +37,12 @@ public:
     // What the coordinator has to do with a write.
     struct Unknown {};    // first attempt: mint it, then call mintFinished() and answered()
     struct InProgress {}; // an earlier attempt has not finished: refuse
-    struct IdReused {};   // the id belongs to a write with other content: refuse
+    struct IdReused {};   // the id belongs to a different write: refuse
     struct Acknowledged { // an earlier attempt succeeded: return its response
         PutResponse response;
     };
-    struct Minted { // an earlier attempt missed its quorum: replicate this version, then call answered()
+    // An earlier attempt missed its quorum, or met another one: replicate this version, then call answered().
+    struct Minted {
         Replica::Minted minted;
     };
     using Lookup = std::variant<Unknown, InProgress, IdReused, Acknowledged, Minted>;
@@ -51,7 +55,7 @@ public:
     {}
 
     // Looks up a write, and remembers it from now on if it is unknown.
-    Lookup begin(const Name& name, const SiblingSet::Content& content, MonoTime now);
+    Lookup begin(const PutRequest& request, MonoTime now);
     // Minting has succeeded or failed. May be called after answered().
     void mintFinished(const Name& name, const Result<Replica::Minted>& minted, MonoTime now);
     void answered(const Name& name, const RequestResult<PutResponse>& result, MonoTime now);
@@ -59,8 +63,15 @@ public:
     size_t size() const { return m_writes.size(); }
 
 private:
+    struct Quorum {
+        std::optional<int> answers;
+        int primaries = 0;
+        bool sloppy = true;
+        friend bool operator==(const Quorum&, const Quorum&) = default;
+    };
     struct Write {
-        QByteArray digest; // of the content; detects a reused id
+        QByteArray digest; // detects a reused id
+        Quorum quorum;     // of the latest attempt
         bool isMinting = false;
         bool isClientWaiting = false;
         std::optional<Replica::Minted> minted;
