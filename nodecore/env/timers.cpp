@@ -20,8 +20,14 @@ void Timers::cancel(TimerId id)
     m_dueById.erase(found);
 }
 
+MonoTime Timers::lastStall(MonoTime now) const
+{
+    return !m_queue.empty() && now - m_queue.begin()->first.due >= stallLimit ? now : m_lastStall;
+}
+
 void Timers::runDue(MonoTime now)
 {
+    m_lastStall = lastStall(now);
     const quint64 lastBefore = m_lastId;
     auto next = m_queue.begin();
     while (next != m_queue.end() && next->first.due <= now) {

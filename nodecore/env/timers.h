@@ -27,6 +27,10 @@ public:
     // callback that restarts itself cannot loop forever.
     void runDue(MonoTime now);
     std::optional<MonoTime> nextDue() const;
+    // Returns the last time, up to `now`, at which a timer was overdue by stallLimit or more, because the
+    // process was suspended or busy.
+    MonoTime lastStall(MonoTime now) const;
+    static constexpr Duration stallLimit = std::chrono::milliseconds(500);
 
 private:
     struct Order {
@@ -37,6 +41,7 @@ private:
     std::map<Order, std::function<void()>> m_queue;
     std::unordered_map<quint64, MonoTime> m_dueById;
     quint64 m_lastId = 0;
+    MonoTime m_lastStall;
 };
 
 } // namespace ringmaster

@@ -194,6 +194,7 @@ Membership::Events Node::Impl::membershipEvents()
         publish(RingChanged{});
     };
     events.reachable = [this](NodeId node) {
+        m_coordinator.missedWrites().becameReachable(node, m_ports.clock.now());
         m_handoff.deliverTo(node);
         m_antiEntropy.compareSoon(node);
         if (!m_replica.integrity().damaged().empty())
@@ -285,6 +286,8 @@ void Node::Impl::afterComparison(const AntiEntropy::CompletedRound& compared)
 {
     if (compared.coversAllKeys)
         m_membership.compared(compared.peer, compared.began);
+    if (compared.coversAllKeys)
+        m_coordinator.missedWrites().compared(compared.peer, compared.began);
     m_dropper.confirmHeld(compared.peer, compared.ringDigest, compared.unownedSlots);
 }
 
@@ -361,6 +364,8 @@ bool Node::Impl::dispatch(NodeId from, wire::Message message)
     if (bringsOutdatedSets(m_membership.own(), sender, message))
         return true;
     guardAgainst(message);
+    if (std::holds_alternative<wire::HandoffRequest>(message))
+        m_coordinator.missedWrites().suspectOwnCopies(m_ports.clock.now());
     bool sound = true;
     const auto handle = [&](auto&& m) {
         using M = std::decay_t<decltype(m)>;

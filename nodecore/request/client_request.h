@@ -33,6 +33,8 @@ struct GetRequest {
     Key key;
     RequestOptions options;
     TraceId trace = {}; // set by the node that receives the request
+    // Asks all replicas at once, and waits briefly for those beyond the quorum.
+    bool asksAll = false;
 };
 
 struct GetResponse {
@@ -54,9 +56,9 @@ struct PutRequest {
     // succeed, and become siblings.
     Precondition precondition = Precondition::None;
     std::vector<Dot> replaces = {};
-    // For clients without contexts: the write replaces every version that its coordinator holds. All such
-    // writes of a key go to the same coordinator while it is reachable, so they become siblings only around
-    // a failure.
+    // An overwrite, for clients without contexts: the write replaces every version that its coordinator
+    // holds. All overwrites of a key go to the same coordinator while it is reachable. If that node may have
+    // missed writes, the key is read first (coordinator/missed_writes.h).
     bool replacesAll = false;
     // Of a value: it expires after this time, at most maxTtl. See repair/expiry/README.md.
     Ttl ttl = noTtl;

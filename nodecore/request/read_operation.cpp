@@ -56,6 +56,8 @@ void ReadOperation::start()
         traceUnreachablePrimaries();
     if (m_request.options.sloppy && m_hadUnreachablePrimary)
         addFallbacks(m_tally, m_ports.peers.ring().walk(slot), m_primaries, m_ports.peers);
+    if (m_request.asksAll)
+        return askEveryone();
     askForShortfall();
     conclude();
 }
@@ -76,6 +78,12 @@ void ReadOperation::askForShortfall()
             return;
         ask(*next);
     }
+}
+
+void ReadOperation::hedge()
+{
+    m_isHedged = true;
+    askEveryone();
 }
 
 void ReadOperation::askEveryone()
@@ -252,7 +260,7 @@ bool ReadOperation::isAbsenceProven() const
 
 bool ReadOperation::isConclusive(const SiblingSet& merged) const
 {
-    if (merged.hidesValue() && canHearMore())
+    if ((merged.hidesValue() || (m_request.asksAll && !m_isHedged)) && canHearMore())
         return false;
     return merged.hasValue() || (isAbsenceProven() && !(m_hadUnreachablePrimary && canHearMore()));
 }

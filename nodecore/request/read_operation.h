@@ -27,8 +27,8 @@ public:
     // Returns false and changes nothing if the operation does not wait for this reply from this node.
     [[nodiscard]] bool replied(NodeId from, const wire::ReadReply& reply);
     void linkLost(NodeId node);
-    // Asks all remaining candidates, because those asked so far are slow.
-    void askEveryone();
+    // The replies are slow: asks all remaining candidates, and waits for no more replies than the quorum.
+    void hedge();
     void deadlineReached();
     // Fails the read with this error unless the client has been answered.
     void giveUp(const Error& why);
@@ -54,6 +54,7 @@ private:
     void ask(NodeId node);
     void addReply(NodeId from, const Result<QByteArray>& held);
     void askForShortfall();
+    void askEveryone();
     void conclude();
     // True if the merged set answers the read: it has a value, or the key is proven absent. A value counts as
     // expired only after every reachable replica has told its time.
@@ -91,6 +92,7 @@ private:
     std::optional<WallTime> m_earliestClock; // in the replies of other nodes
     bool m_hadUnreachablePrimary = false;    // when the read began
     bool m_isStopped = false;                // failed or past the deadline: waits for no more replies
+    bool m_isHedged = false;
     int m_repaired = 0;
     GetCallback m_done; // null once called
 };

@@ -79,7 +79,7 @@ public:
         peers.away = std::move(away);
     }
     void begin() { m_operation.start(); }
-    void askEveryone() { m_operation.askEveryone(); }
+    void askEveryone() { m_operation.hedge(); }
     void replied(NodeId from, const QByteArray& set)
     {
         const wire::ReplyTo to{wire::RequestId::received(5, 1), wire::subjectOf(key())};

@@ -78,9 +78,8 @@ void Coordinator::beginRead(GetRequest request, MonoTime deadline, GetCallback d
     if (operation.finished())
         return; // answered from this node's own copy, or failed
     track(m_reads, id, std::move(operation), deadline, std::move(permit)).hedge =
-        m_timers.startAt(time.began + hedgeDelay, [this, id] {
-            feed(m_reads, id, [](ReadOperation& running) { running.askEveryone(); });
-        });
+        m_timers.startAt(time.began + hedgeDelay,
+                         [this, id] { feed(m_reads, id, [](ReadOperation& running) { running.hedge(); }); });
 }
 
 void Coordinator::beginAnew(Running<ReadOperation> outdated)
@@ -123,6 +122,13 @@ void Coordinator::coordinateOrForward(PutRequest request, OperationTime time, Pu
 {
     if (std::optional<RequestFailure> refused = validate(request.options, "w"))
         return done(tl::make_unexpected(std::move(*refused)));
+    if (mustReadBeforeForwarding(request)) {
+        return readBeforeOverwrite(
+            std::move(request), time, std::move(done), std::move(permit),
+            [this, time](PutRequest read, PutCallback answer, LargeRequests::Permit held) {
+                forward(std::move(read), time, std::move(answer), std::move(held));
+            });
+    }
     const bool isReplica =
         m_ports.peers.ring().isPrimary(m_ports.peers.self(), m_ports.replica.slot(request.key));
     const bool isForFirstPrimary =
@@ -269,6 +275,7 @@ std::optional<Key> Coordinator::keyOfRead(wire::RequestId id) const
 
 void Coordinator::linkLost(NodeId node)
 {
+    m_missed.becameUnreachable(node);
     const auto tell = [node](auto& running) { running.linkLost(node); };
     feedAll(m_reads, tell);
     feedAll(m_writes, tell);
@@ -280,6 +287,7 @@ void Coordinator::linkLost(NodeId node)
 // By a timer: a client's callback must not be called in the middle of a change of the membership.
 void Coordinator::ringChanged()
 {
+    m_missed.suspectOwnCopies(m_ports.clock.now());
     m_timers.startAt(m_ports.clock.now(), [this] {
         feedAll(m_reads, [](auto&) {}); // feed() begins them anew
         feedAll(m_listings, [](auto&) {});

@@ -13,6 +13,7 @@
 #pragma once
 
 #include "nodecore/env/timers.h"
+#include "nodecore/request/coordinator/missed_writes.h"
 #include "nodecore/request/coordinator/remembered_writes.h"
 #include "nodecore/request/keys_operation.h"
 #include "nodecore/request/large_requests.h"
@@ -53,6 +54,8 @@ public:
     void linkLost(NodeId node);
     // Reads and listings that have not been answered begin anew: a node that has left answers no more.
     void ringChanged();
+    // The node reports comparisons, hints and returning peers here.
+    MissedWrites& missedWrites() { return m_missed; }
 
     // For each key: whether a read or write coordinated by this node is still in flight. Such a request may
     // still send old versions to replicas.
@@ -126,6 +129,12 @@ private:
     void coordinate(PutRequest request, OperationTime time, PutCallback done, LargeRequests::Permit permit);
     void checkAndWrite(PutRequest request, OperationTime time, PutCallback done,
                        LargeRequests::Permit permit);
+    const std::vector<NodeId>& primariesOf(const Key& key) const;
+    bool mustReadBeforeMinting(const PutRequest& request);
+    bool mustReadBeforeForwarding(const PutRequest& request) const;
+    // Calls begin with the context of a read in the request, or with the request unchanged if the read fails.
+    void readBeforeOverwrite(PutRequest request, OperationTime time, PutCallback done,
+                             LargeRequests::Permit permit, BeginWrite begin);
     // earlier: the version that a previous attempt minted without reaching its quorum; nothing is minted
     // again.
     void beginWrite(PutRequest request, OperationTime time, PutCallback done,
@@ -146,6 +155,7 @@ private:
     Table<ReadOperation> m_reads;
     Table<WriteOperation> m_writes;
     RememberedWrites m_remembered;
+    MissedWrites m_missed;
     Table<KeysOperation> m_listings;
     Table<PlacementOperation> m_placements;
     std::unordered_map<wire::RequestId, Forwarded> m_forwarded;

@@ -60,6 +60,13 @@ RequestFailure notRead(RequestFailure failure)
 void Coordinator::checkAndWrite(PutRequest request, OperationTime time, PutCallback done,
                                 LargeRequests::Permit permit)
 {
+    if (mustReadBeforeMinting(request)) {
+        return readBeforeOverwrite(
+            std::move(request), time, std::move(done), std::move(permit),
+            [this, time](PutRequest read, PutCallback answer, LargeRequests::Permit held) {
+                beginWrite(std::move(read), time, std::move(answer), std::nullopt, std::move(held));
+            });
+    }
     if (request.precondition == Precondition::None)
         return beginWrite(std::move(request), time, std::move(done), std::nullopt, std::move(permit));
     GetRequest read{request.key, {.sloppy = request.options.sloppy}};

@@ -85,6 +85,8 @@ void Coordinator::forward(PutRequest request, OperationTime time, PutCallback do
         addFallbacks(tally, fallbacksInOrder(ring.walk(slot), m_ports.peers), primaries, m_ports.peers);
     while (const std::optional<NodeId> next = tally.nextToAsk()) {
         tally.markAsked(*next);
+        if (request.replacesAll && *next != primaries.front())
+            m_missed.passedOver(primaries.front(), m_ports.clock.now());
         if (*next == m_ports.peers.self())
             return coordinate(std::move(request), time, std::move(done), std::move(permit));
         if (!isUnderstood(forward, m_ports.transport.termsWith(*next))) {
