@@ -40,6 +40,7 @@ public:
     // listing. Returns what refusalOf() returns for a reader.
     std::optional<Error> beginWatch(const QByteArray& prefix) const;
     const ClusterSecrets& secrets() const { return m_service->secrets(); }
+    TokenIssuer tokens() const { return m_service->tokens(); }
     int mostReplicas() const { return m_service->mostReplicas(); }
 
 private:

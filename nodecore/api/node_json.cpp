@@ -127,7 +127,7 @@ void writeSiblings(JsonWriter& json, const ShownSet& shown)
         // A single sibling has the same context as the whole answer.
         if (shown.view.siblings.size() > 1)
             json.textField(field::context,
-                           encodeContextToken(contextOf(sibling, shown.set), shown.key, shown.secrets));
+                           shown.tokens.tokenOf(contextOf(sibling, shown.set), shown.set, shown.key));
         json.endObject();
     }
     json.endArray();
@@ -137,7 +137,7 @@ void writeSiblings(JsonWriter& json, const ShownSet& shown)
 
 void writeContext(JsonWriter& json, const ShownSet& shown)
 {
-    json.textField(field::context, encodeContextToken(shown.view.context, shown.key, shown.secrets));
+    json.textField(field::context, shown.tokens.tokenOf(shown.view.context, shown.set, shown.key));
 }
 
 void writeReplication(JsonWriter& json, const Replication& replication)

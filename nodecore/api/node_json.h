@@ -15,7 +15,7 @@ void writeQuorum(JsonWriter& json, const QuorumReport& quorum, const NodeNames& 
 struct ShownSet {
     const Key& key;
     const SiblingSet& set;
-    const ClusterSecrets& secrets; // not empty
+    TokenIssuer tokens;            // its secrets are not empty
     ReadView view;                 // made from `set`
 };
 // Writes "siblings" and, if the view does not contain all of them, "siblings_left".

@@ -14,8 +14,7 @@ void ActorSuccession::retireIfDotsWouldBeLost(const std::vector<HintStore::Hint>
 {
     const bool forgets = std::any_of(hints.begin(), hints.end(), [this](const HintStore::Hint& hint) {
         const Result<SiblingSet> set = SiblingSet::decode(hint.key, hint.set);
-        const quint64 minted = set ? set->context().counterOf(m_replica.actor()) : 0;
-        return minted > 0 && m_replica.counterHeld(hint.key) < minted;
+        return set && m_replica.lacksOwnDotsOf(hint.key, *set);
     });
     if (forgets && !isMutant(Mutant::ReuseActor))
         retire(std::move(goOn));

@@ -4,6 +4,7 @@
 #include "nodecore/base/reserved_keys.h"
 #include "nodecore/node/node_impl.h"
 #include "nodecore/node/request_bounds.h"
+#include "nodecore/wire/hello.h"
 
 #include <algorithm>
 
@@ -307,6 +308,12 @@ const RingView& Node::rings() const
 {
     return m_impl->rings();
 }
+TokenIssuer Node::tokens() const
+{
+    const quint16 inUse = m_impl->m_transport.versionInUse().value_or(protocolVersion);
+    return {.secrets = secrets(), .namesExpiry = inUse >= firstVersionWithExactContexts};
+}
+
 int Node::mostReplicas() const
 {
     return std::max(ring().replicas(), rings().next().replicas());

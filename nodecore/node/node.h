@@ -95,6 +95,7 @@ public:
     void placement(const Key& key, PlacementCallback done) override;
     void keys(const ObjectCursor& from, const QByteArray& prefix, int limit, KeysCallback done) override;
     const ClusterSecrets& secrets() const override;
+    TokenIssuer tokens() const override;
     int mostReplicas() const override;
 
     // OwnCopyService

@@ -132,6 +132,7 @@ Node::Impl::Impl(NodeConfig config, NodePorts ports, Remembered remembered, Acto
     watchIntegrity();
     if (m_history.isOn())
         m_replica.keepHistoryIn(m_history);
+    m_replica.useSpareActors(m_ids.process());
     m_replica.setActor(actor);
     m_replica.setMayLack([this](Slot slot) { return m_membership.mayLack(slot); });
     m_replica.onSpentActor([this] {

@@ -13,7 +13,7 @@
 #include "nodecore/ring/availability.h"
 #include "nodecore/ring/ring_view.h"
 #include "nodecore/ringchange/force.h"
-#include "nodecore/version/cluster_secrets.h"
+#include "nodecore/version/context_token.h"
 
 namespace ringmaster {
 
@@ -27,6 +27,7 @@ public:
     // Returns the secrets that seal context tokens. They are empty until this node has learned them from the
     // cluster; until then it answers no request for a key.
     virtual const ClusterSecrets& secrets() const = 0;
+    virtual TokenIssuer tokens() const { return {secrets()}; }
     // Returns the largest quorum that a request may ask for. During a change of N this is the larger N.
     virtual int mostReplicas() const = 0;
 

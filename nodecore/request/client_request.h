@@ -63,6 +63,9 @@ struct PutRequest {
     // Of a value: it expires after this time, at most maxTtl. See repair/expiry/README.md.
     Ttl ttl = noTtl;
     bool isExpiry = false; // a delete by the Expirer; its tombstone is shown to no client
+    // With Precondition::Unchanged: the key has changed at this time. See ClientContext::expiry.
+    std::optional<WallTime> contextExpiry = {};
+    bool wantsOwnContext = false; // the answer will not show the siblings; see Edit
 };
 
 struct PutResponse {

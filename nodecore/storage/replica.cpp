@@ -25,6 +25,14 @@ QByteArray counterFloorName()
     return QByteArrayLiteral("counter floor");
 }
 
+bool coversDamage(const VersionVector& context, const SiblingSet& set)
+{
+    if (!set.hasDamagedVersion())
+        return true;
+    const std::optional<VersionVector> damaged = set.contextOfDamaged();
+    return damaged && context.descends(*damaged);
+}
+
 } // namespace
 
 Result<void> Replica::load()
@@ -112,7 +120,7 @@ Result<void> Replica::checkContext(const Held& held, const VersionVector& contex
                        "written. Read the key again and write with the context of that read."));
 }
 
-Result<Replica::Minted> Replica::mintOnto(const Key& key, Held& held, Edit edit) const
+Result<Replica::Minted> Replica::mintOnto(const Key& key, Held& held, Edit edit)
 {
     const auto damaged = [] {
         return failure(
@@ -130,7 +138,8 @@ Result<Replica::Minted> Replica::mintOnto(const Key& key, Held& held, Edit edit)
     // Giving a version another dot computes a new checksum, which would make damage look sound.
     const IntegrityLog::Damaged* record = m_integrity.find(key);
     const bool isBeyondRepair = record && record->isBeyondRepair;
-    if ((!edit.replaces.empty() || (edit.replacesAll && !isBeyondRepair)) && held.set.hasDamagedVersion())
+    const bool replacesUnread = edit.replacesAll && !isBeyondRepair && !coversDamage(edit.context, held.set);
+    if (replacesUnread || (!edit.replaces.empty() && held.set.hasDamagedVersion()))
         return damaged();
     if (edit.replacesAll)
         edit.context.merge(held.set.context());
@@ -143,7 +152,10 @@ Result<Replica::Minted> Replica::mintOnto(const Key& key, Held& held, Edit edit)
     if (isBeyondRepair)
         edit.context.merge(held.set.contextOfDamaged().value_or(VersionVector()));
     minted.written = m_clock.wallNow();
-    minted.dot = apply(std::move(edit), held.set, key, m_actor, minted.written, m_counterFloor);
+    SpareActors::Minter minter{m_actor, m_counterFloor};
+    if (edit.wantsOwnContext && m_spares)
+        minter = m_spares->take(held.set, edit.context, minted.written).value_or(minter);
+    minted.dot = apply(std::move(edit), held.set, key, minter.actor, minted.written, minter.counterFloor);
     if (held.set.hasDamagedVersion())
         return damaged();
     // Other nodes receive it like any other set.
@@ -229,7 +241,10 @@ void Replica::mint(const Key& key, Edit edit, std::function<void(Result<Minted>)
     const std::vector<Sibling> versionsBefore = m_history ? held->set.siblings() : std::vector<Sibling>();
     const size_t siblingsBefore = held->set.siblingCount();
     SiblingSet before;
-    before.adoptEntry(m_actor, held->set);
+    if (edit.wantsOwnContext && edit.context.counterOf(m_actor) < held->set.counterOf(m_actor))
+        before = held->set; // a spare actor may mint
+    else
+        before.adoptEntry(m_actor, held->set);
     Result<Minted> minted = mintOnto(key, *held, edit);
     if (!minted)
         return done(std::move(minted));
@@ -279,7 +294,7 @@ void Replica::mintAsHint(NodeId owner, const Key& key, Edit edit, HintOrigin ori
                          done = std::move(done)](const Result<void>& kept) {
         if (!kept)
             done(tl::make_unexpected(kept.error()));
-        else if (m_isSpent && minted.dot.actor == m_actor)
+        else if (m_isSpent && isOwn(minted.dot.actor))
             done(failure(ErrorCode::Internal, spentWhileWriting())); // the write may exist
         else
             done(minted);

@@ -18,6 +18,7 @@
 #include "nodecore/storage/integrity_log.h"
 #include "nodecore/storage/store.h"
 #include "nodecore/version/edit.h"
+#include "nodecore/version/spare_actors.h"
 
 #include <QSet>
 
@@ -64,6 +65,9 @@ public:
     // written there before it.
     void setActor(ActorId actor);
     ActorId actor() const { return m_actor; }
+    // Lets edits that want their own context use spare actors. process: see SpareActors. Call this before
+    // setActor().
+    void useSpareActors(quint64 process) { m_process = process; }
 
     // Sets a callback that runs once per actor, when a set from another node contains a dot of this node's
     // actor that this store has not minted. The store is then older than what the node has given out, because
@@ -86,6 +90,8 @@ public:
     // Returns the counter of this node's actor in its own copy of the key, durable or not; 0 if there is
     // none.
     quint64 counterHeld(const Key& key);
+    // Returns true if the set has a dot of this node's actor or spare actors that its own copy lacks.
+    bool lacksOwnDotsOf(const Key& key, const SiblingSet& set);
 
     const SiblingWatch& siblings() const { return m_siblings; }
     // Sets a callback for keys that exceed siblingsWarnedOf.
@@ -212,7 +218,7 @@ private:
     void foundUnsound(Slot at, const Key& key, Soundness how);
     void correctLabel(Slot at, const Key& key);
     void put(WriteBatch& batch, Slot at, const Key& key, const Held& held);
-    Result<Minted> mintOnto(const Key& key, Held& held, Edit edit) const;
+    Result<Minted> mintOnto(const Key& key, Held& held, Edit edit);
     // Returns Malformed if the context contains a dot of this actor that nobody has ever seen.
     [[nodiscard]] Result<void> checkContext(const Held& held, const VersionVector& context);
     // Returns Conflict if the write exceeds the limits for siblings and makes the set larger.
@@ -226,7 +232,7 @@ private:
     struct UnderWay {
         Key key;
         Edit edit;
-        SiblingSet before; // the key's set before the mint, only with this actor's entry
+        SiblingSet before; // the key's set before the mint, with at least the entry of the dot's actor
         Minted minted;
         std::function<void(Result<Minted>)> done;
         bool isStored = false;
@@ -234,7 +240,8 @@ private:
     using UnderWayList = std::list<UnderWay>;
     bool hasForgotten(const Key& key, const SiblingSet& held, const SiblingSet& seen);
     void mintStored(UnderWayList::iterator mint, const Result<void>& stored);
-    void undoMints(ActorId spent, const UnderWayList& mints);
+    void undoMints(const UnderWayList& mints);
+    bool isOwn(ActorId actor) const { return actor == m_actor || (m_spares && m_spares->contains(actor)); }
 
     Store& m_store;
     HintStore& m_hints;
@@ -244,6 +251,8 @@ private:
 
     Partitioner m_partitioner;
     ActorId m_actor;
+    std::optional<quint64> m_process;
+    std::optional<SpareActors> m_spares; // of m_actor
     bool m_isSpent = false;
     std::function<void()> m_onSpentActor;
     std::function<bool(Slot)> m_mayLack;

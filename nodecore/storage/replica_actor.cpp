@@ -40,6 +40,16 @@ bool Replica::holdsLostDotsOf(ActorId minter, const Key& key, const SiblingSet& 
     return kept && isMore(*kept);
 }
 
+bool Replica::lacksOwnDotsOf(const Key& key, const SiblingSet& set)
+{
+    return std::ranges::any_of(set.context().entries(), [&](const VersionVector::Entry& entry) {
+        if (!isOwn(entry.actor))
+            return false;
+        const Result<Held> held = latest(slot(key), key);
+        return !held || held->set.counterOf(entry.actor) < entry.counter;
+    });
+}
+
 void Replica::noteSeen(const Key& key, const SiblingSet& seen)
 {
     if (m_isSpent || seen.counterOf(m_actor) == 0)
@@ -59,7 +69,7 @@ void Replica::actorIsSpent()
 
 void Replica::mintStored(UnderWayList::iterator mint, const Result<void>& stored)
 {
-    const bool isSpent = m_isSpent && mint->minted.dot.actor == m_actor;
+    const bool isSpent = m_isSpent && isOwn(mint->minted.dot.actor);
     if (stored && isSpent) {
         // The version is stored but was not given to anybody. If it were shown now, readers would see the
         // write twice: with this dot, and with that of the next actor.
@@ -77,7 +87,8 @@ void Replica::mintStored(UnderWayList::iterator mint, const Result<void>& stored
 
 void Replica::setActor(ActorId actor)
 {
-    const ActorId spent = std::exchange(m_actor, actor);
+    if (std::exchange(m_actor, actor) != actor && m_process)
+        m_spares.emplace(actor, *m_process);
     m_whyNoActor.reset();
     if (!std::exchange(m_isSpent, false))
         return;
@@ -88,7 +99,7 @@ void Replica::setActor(ActorId actor)
             again.splice(again.end(), m_underWay, mint);
         mint = next;
     }
-    undoMints(spent, again);
+    undoMints(again);
     for (UnderWay& one : again)
         mint(one.key, std::move(one.edit), std::move(one.done));
     for (const std::function<void()>& one : std::exchange(m_waiting, {}))
@@ -96,8 +107,8 @@ void Replica::setActor(ActorId actor)
 }
 
 // Undoes mints whose dots nobody has seen, because other nodes may have other writes with the same dots. The
-// spent actor's entries return to their earlier state, and the caller repeats the mints.
-void Replica::undoMints(ActorId spent, const UnderWayList& mints)
+// entries of the dots' actors return to their earlier state, and the caller repeats the mints.
+void Replica::undoMints(const UnderWayList& mints)
 {
     WriteBatch batch;
     m_healed.clear();
@@ -106,15 +117,22 @@ void Replica::undoMints(ActorId spent, const UnderWayList& mints)
         if (seen.contains(first.key))
             continue;
         seen.insert(first.key);
-        const auto last = std::find_if(mints.rbegin(), mints.rend(),
-                                       [&](const UnderWay& other) { return other.key == first.key; });
         const Slot at = slot(first.key);
         Result<Held> held = latest(at, first.key);
-        // Keep the entry if a set from another node was merged meanwhile.
-        if (!held || held->set.counterOf(spent) != last->minted.dot.counter ||
-            held->set.contradicts(last->minted.set, spent))
+        if (!held)
             continue;
-        held->set.adoptEntry(spent, first.before);
+        bool isUndone = false;
+        for (auto mint = mints.rbegin(); mint != mints.rend(); ++mint) {
+            const Dot dot = mint->minted.dot;
+            // Keep the entry if a set from another node was merged meanwhile.
+            if (mint->key != first.key || held->set.counterOf(dot.actor) != dot.counter ||
+                held->set.contradicts(mint->minted.set, dot.actor))
+                continue;
+            held->set.adoptEntry(dot.actor, mint->before);
+            isUndone = true;
+        }
+        if (!isUndone)
+            continue;
         if (held->set.isEmpty()) {
             batch.removeObject(at, first.key);
             m_expiries.update(batch, first.key, {});

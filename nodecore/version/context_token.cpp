@@ -5,12 +5,16 @@
 //   fingerprint = the first 4 bytes of MD5(key), so that an error can say whether the token belongs to
 //   another key seal     = over "ringmaster context", the key with its length, and the body
 //
+// Format 3 is format 2 with the expiry (varint ms since 1970) after the entries. A context without an expiry
+// has format 2.
+//
 // All later formats must keep the first byte, which distinguishes newer tokens from forged ones. Format 1 had
 // a checksum instead of the seal. It is refused, because anybody could make such a token.
 #include "nodecore/version/context_token.h"
 
 #include "nodecore/base/bytes.h"
 #include "nodecore/base/md5.h"
+#include "nodecore/version/expiry.h"
 #include "nodecore/version/read_view.h"
 
 #include <algorithm>
@@ -20,7 +24,8 @@ namespace ringmaster {
 
 namespace {
 
-constexpr quint8 currentFormat = 2;
+constexpr quint8 expiringFormat = 3;
+constexpr quint8 plainFormat = 2;
 constexpr quint8 unsealedFormat = 1;
 constexpr qsizetype fingerprintBytes = 4;
 constexpr qsizetype leastBytes = 1 + fingerprintBytes + 4 + 1 + ClusterSecrets::sealBytes;
@@ -58,7 +63,7 @@ tl::unexpected<Error> newer(quint8 format)
                        "knows %2). Nothing was written. Ask a node of that version, or read the "
                        "key again here.")
             .arg(format)
-            .arg(currentFormat));
+            .arg(expiringFormat));
 }
 
 Result<QByteArray> bytesOf(QByteArrayView token)
@@ -81,12 +86,12 @@ Result<QByteArray> bytesOf(QByteArrayView token)
 Result<QByteArray> openedBody(const QByteArray& bytes, const Key& key, const ClusterSecrets& secrets)
 {
     const auto format = static_cast<quint8>(bytes.front());
-    if (format > currentFormat)
+    if (format > expiringFormat)
         return newer(format);
     if (format == unsealedFormat)
         return malformed(u"The context was made by an earlier version of Ringmaster, which did not seal "
                          u"contexts.");
-    if (format != currentFormat || bytes.size() < leastBytes)
+    if (format < plainFormat || bytes.size() < leastBytes)
         return malformed(u"The context is not one of ours, or was cut short.");
     if (bytes.sliced(1, fingerprintBytes) != fingerprintOf(key))
         return malformed(u"The context was read from another key.");
@@ -106,12 +111,13 @@ Result<QByteArray> openedBody(const QByteArray& bytes, const Key& key, const Clu
 
 } // namespace
 
-QByteArray encodeContextToken(const VersionVector& context, const Key& key, const ClusterSecrets& secrets)
+QByteArray encodeContextToken(const VersionVector& context, const Key& key, const ClusterSecrets& secrets,
+                              std::optional<WallTime> expiry)
 {
     if (context.isEmpty() || secrets.isEmpty())
         return {};
     ByteWriter to(64 + 16 * static_cast<qsizetype>(context.entries().size()));
-    to.u8(currentFormat);
+    to.u8(expiry ? expiringFormat : plainFormat);
     to.raw(fingerprintOf(key));
     to.u32(secrets.sealingName());
     to.varint(context.entries().size());
@@ -120,15 +126,23 @@ QByteArray encodeContextToken(const VersionVector& context, const Key& key, cons
         to.varint(entry.counter);
         to.varint(static_cast<quint64>(std::max<qint64>(0, entry.minted.msSinceEpoch) / 1000));
     }
+    if (expiry)
+        to.varint(static_cast<quint64>(std::max<qint64>(0, expiry->msSinceEpoch)));
     to.raw(secrets.seal(sealedBytes(key, to.result())));
     return to.take().toBase64(base64Url);
 }
 
-Result<VersionVector> decodeContextToken(QByteArrayView token, const Key& key, const ClusterSecrets& secrets)
+QByteArray TokenIssuer::tokenOf(const VersionVector& context, const SiblingSet& shown, const Key& key) const
+{
+    return encodeContextToken(context, key, secrets,
+                              namesExpiry ? firstExpiry(shown, context) : std::nullopt);
+}
+
+Result<ClientContext> decodeClientContext(QByteArrayView token, const Key& key, const ClusterSecrets& secrets)
 {
     VersionVector context;
     if (token.isEmpty())
-        return context;
+        return ClientContext{};
     const Result<QByteArray> bytes = bytesOf(token);
     if (!bytes)
         return tl::make_unexpected(bytes.error());
@@ -150,9 +164,19 @@ Result<VersionVector> decodeContextToken(QByteArrayView token, const Key& key, c
         else
             context.raise(actor, counter, WallTime{static_cast<qint64>(seconds) * 1000});
     }
+    std::optional<WallTime> expiry;
+    if (static_cast<quint8>(body->front()) == expiringFormat)
+        expiry = WallTime{static_cast<qint64>(from.varint())};
     if (!from.finished() || context.isEmpty())
         return malformed(u"The context is not one of ours.");
-    return context;
+    return ClientContext{std::move(context), expiry};
+}
+
+Result<VersionVector> decodeContextToken(QByteArrayView token, const Key& key, const ClusterSecrets& secrets)
+{
+    return decodeClientContext(token, key, secrets).map([](ClientContext context) {
+        return std::move(context.seen);
+    });
 }
 
 } // namespace ringmaster

@@ -7,7 +7,8 @@
 
 namespace ringmaster {
 
-bool isMet(Precondition precondition, const SiblingSet& siblings, const VersionVector& context)
+bool isMet(Precondition precondition, const SiblingSet& siblings, const VersionVector& context,
+           std::optional<WallTime> contextExpiry)
 {
     switch (precondition) {
     case Precondition::None:
@@ -21,6 +22,8 @@ bool isMet(Precondition precondition, const SiblingSet& siblings, const VersionV
     }
     if (siblings.isEmpty())
         return context.isEmpty(); // otherwise what was read has been deleted and reaped
+    if (contextExpiry && siblings.shownAt() && *contextExpiry <= *siblings.shownAt())
+        return false;
     const std::vector<Sibling> all = siblings.allSiblings();
     return std::all_of(all.begin(), all.end(),
                        [&](const Sibling& sibling) { return context.covers(sibling.dot); });

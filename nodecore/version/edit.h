@@ -11,7 +11,7 @@ enum class Precondition : quint8 {
     None,
     Absent,    // the key has no value
     Present,   // the key has a value
-    Unchanged, // the context covers every sibling, and the key was not reaped since that read
+    Unchanged, // the context covers every sibling, and no value has expired or was reaped since
 };
 
 struct Edit {
@@ -21,10 +21,12 @@ struct Edit {
     Precondition precondition = Precondition::None;
     QByteArray metadata = {}; // of the new version; see metadata.h
     bool replacesAll = false; // replaces every sibling that the minting replica holds
+    bool wantsOwnContext = false; // a context must be able to cover the new version alone; see spare_actors.h
 };
 
-// A value that the set hides because it has expired counts as absent.
-bool isMet(Precondition precondition, const SiblingSet& siblings, const VersionVector& context);
+// A value that the set hides because it has expired counts as absent. contextExpiry: see ClientContext.
+bool isMet(Precondition precondition, const SiblingSet& siblings, const VersionVector& context,
+           std::optional<WallTime> contextExpiry = {});
 // The second check, on the set of the minting replica, after a read has found the precondition met. Reads no
 // clock: if the key had to be absent, a value with a TTL that the context covers had expired for that read.
 bool isStillMet(Precondition precondition, const SiblingSet& siblings, const VersionVector& context);

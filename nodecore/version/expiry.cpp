@@ -64,6 +64,19 @@ Ttl timeLeft(const Sibling& version, const SiblingSet& shown)
     return timeLeft(version, shown.shownAt().value_or(version.written));
 }
 
+std::optional<WallTime> firstExpiry(const SiblingSet& shown, const VersionVector& context)
+{
+    std::optional<WallTime> first;
+    if (!shown.hasExpiry())
+        return first;
+    for (const Sibling& sibling : shown.siblings()) {
+        const std::optional<WallTime> expiry = expiryOf(sibling);
+        if (expiry && context.covers(sibling.dot) && (!first || *expiry < *first))
+            first = expiry;
+    }
+    return first;
+}
+
 namespace {
 
 // The mutant's rule: the delete also replaces everything that was written earlier, by the clocks.

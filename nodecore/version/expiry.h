@@ -44,6 +44,9 @@ Ttl timeLeft(const Sibling& version, WallTime now);
 // The same for a sibling that `shown` shows, at the time of SiblingSet::hideExpired().
 Ttl timeLeft(const Sibling& version, const SiblingSet& shown);
 
+// Returns when the first value expires that `shown` shows and `context` covers; nothing if none has a TTL.
+std::optional<WallTime> firstExpiry(const SiblingSet& shown, const VersionVector& context);
+
 // A delete of expired values.
 struct ExpiryDelete {
     std::vector<Dot> values; // the values that it removes: actors ascending, oldest first within an actor

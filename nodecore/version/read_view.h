@@ -43,7 +43,8 @@ VersionVector contextOf(const Sibling& sibling, const SiblingSet& set, size_t ma
 
 // Returns the context for a writer that is not shown the siblings. It covers no sibling but the writer's own.
 // set: the key after the write. sent: the context of the write. The result does not cover `written` if an
-// older sibling has the same actor, because a version vector would cover that sibling too.
+// older sibling has the same actor, because a version vector would cover that sibling too. A write
+// avoids that with Edit::wantsOwnContext.
 VersionVector contextAfterWrite(const SiblingSet& set, Dot written, const VersionVector& sent);
 
 } // namespace ringmaster

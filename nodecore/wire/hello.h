@@ -28,6 +28,8 @@ inline constexpr quint16 protocolVersion = 10;
 inline constexpr quint16 oldestProtocolVersion = 6;
 // Values get a TTL only in clusters that use this version or a later one.
 inline constexpr quint16 firstVersionWithTtl = 9;
+// From this version on, a context names the expiry of its values, and a write may ask for its own context.
+inline constexpr quint16 firstVersionWithExactContexts = 10;
 
 struct ProtocolOffer {
     quint16 newest = protocolVersion;

@@ -110,9 +110,13 @@ struct ForwardRequest {
     std::vector<Dot> replaces = {};
     bool replacesAll = false;
     Ttl ttl = noTtl; // needs firstVersionWithTtl
+    // See PutRequest. Both need firstVersionWithExactContexts.
+    std::optional<WallTime> contextExpiry = {};
+    bool wantsOwnContext = false;
     bool isEdit() const
     {
-        return precondition != Precondition::None || !replaces.empty() || replacesAll || ttl != noTtl;
+        return precondition != Precondition::None || !replaces.empty() || replacesAll || ttl != noTtl ||
+               contextExpiry || wantsOwnContext;
     }
     friend bool operator==(const ForwardRequest&, const ForwardRequest&) = default;
 };

@@ -70,6 +70,7 @@ public:
     RequestIds& operator=(const RequestIds&) = delete;
 
     RequestId next() { return {m_process, ++m_last}; }
+    quint64 process() const { return m_process; } // random; differs between the starts of a node
     // Returns true if this process has created the id.
     bool isOwn(const RequestId& id) const { return id.process() == m_process && !id.isNone(); }
 

@@ -114,18 +114,24 @@ quint64 checkOf(const ForwardRequest& m)
 // In the byte of the precondition.
 constexpr quint8 replacesAllFlag = 0x80;
 constexpr quint8 hasTtlFlag = 0x40;
+constexpr quint8 hasContextExpiryFlag = 0x20;
+constexpr quint8 wantsOwnContextFlag = 0x10;
+constexpr quint8 preconditionBits = 0x0f;
 
 QByteArray editOf(const ForwardRequest& m)
 {
     ByteWriter to;
     to.u8(static_cast<quint8>(m.precondition) | (m.replacesAll ? replacesAllFlag : 0) |
-          (m.ttl != noTtl ? hasTtlFlag : 0));
+          (m.ttl != noTtl ? hasTtlFlag : 0) | (m.contextExpiry ? hasContextExpiryFlag : 0) |
+          (m.wantsOwnContext ? wantsOwnContextFlag : 0));
     writeList(to, m.replaces, [&to](Dot dot) {
         to.u64(dot.actor.value);
         to.varint(dot.counter);
     });
     if (m.ttl != noTtl)
         to.varint(static_cast<quint64>(m.ttl.count()));
+    if (m.contextExpiry)
+        to.u64(static_cast<quint64>(m.contextExpiry->msSinceEpoch));
     return to.take();
 }
 
@@ -134,7 +140,8 @@ void readEdit(ByteReader& from, ForwardRequest& m)
     constexpr qsizetype leastDotBytes = 9;
     const quint8 conditions = from.u8();
     m.replacesAll = (conditions & replacesAllFlag) != 0;
-    const quint8 precondition = conditions & static_cast<quint8>(~(replacesAllFlag | hasTtlFlag));
+    m.wantsOwnContext = (conditions & wantsOwnContextFlag) != 0;
+    const quint8 precondition = conditions & preconditionBits;
     if (precondition > static_cast<quint8>(Precondition::Unchanged))
         from.fail();
     m.precondition = static_cast<Precondition>(precondition);
@@ -146,6 +153,8 @@ void readEdit(ByteReader& from, ForwardRequest& m)
         if (m.ttl <= noTtl || m.ttl > maxTtl || !m.content)
             from.fail();
     }
+    if ((conditions & hasContextExpiryFlag) != 0)
+        m.contextExpiry = WallTime{static_cast<qint64>(from.u64())};
     if (from.u64() != checksumOf(editOf(m)) || !m.isEdit())
         from.fail();
 }

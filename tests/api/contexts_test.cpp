@@ -31,6 +31,8 @@ private Q_SLOTS:
     void eachOfSeveralSiblingsComesWithAContextOfItsOwn();
     void theAnswerToAWriteCoversNoSiblingThatItDoesNotShow();
     void theAnswerToAWriteCoversThatWriteBesideSiblingsOfOtherNodes();
+    void aChainOfWritesKeepsOneValueBesideAnOlderSiblingOfItsNode();
+    void ifMatchFailsOnceAValueOfItsContextHasExpired();
 
 private:
     std::unique_ptr<HttpNodeFixture> m_fixture;
@@ -134,7 +136,7 @@ void ApiContextsTest::theAnswerToAWriteCoversNoSiblingThatItDoesNotShow()
     const QJsonObject a2 = m_client->ask("PUT", kv + "shared", "a2", contextOf(a1));
     QCOMPARE(at(a2, "sibling_count").toInt(), 2);
     const QJsonObject a3 = m_client->ask("PUT", kv + "shared?return=siblings", "a3", contextOf(a2));
-    QCOMPARE(valuesOf(a3), words("b1 a2 a3"));
+    QCOMPARE(valuesOf(a3), words("b1 a3"));
     m_client->ask("PUT", kv + "shared", "merged", contextOf(a3));
     QCOMPARE(valuesOf(m_client->get(kv + "shared")), words("merged"));
 }
@@ -152,6 +154,37 @@ void ApiContextsTest::theAnswerToAWriteCoversThatWriteBesideSiblingsOfOtherNodes
     for (const char* value : {"a1", "a2", "a3"})
         context = contextOf(m_client->ask("PUT", kv + "shared", value, context));
     QCOMPARE(valuesOf(m_client->get(kv + "shared")), words("b1 a3"));
+}
+
+void ApiContextsTest::aChainOfWritesKeepsOneValueBesideAnOlderSiblingOfItsNode()
+{
+    m_client->ask("PUT", kv + "shared", "unseen");
+    QByteArray context;
+    for (const char* value : {"a1", "a2", "a3"}) {
+        const QJsonObject written = m_client->ask("PUT", kv + "shared", value, context);
+        QCOMPARE(at(written, "sibling_count").toInt(), 2);
+        context = contextOf(written);
+    }
+    QVERIFY(valuesOf(m_client->get(kv + "shared")).contains(QStringLiteral("unseen")));
+}
+
+void ApiContextsTest::ifMatchFailsOnceAValueOfItsContextHasExpired()
+{
+    const Key key = *Key::fromBytes("lease");
+    const ClusterSecrets& secrets = m_fixture->node().secrets();
+    const QByteArray written = contextOf(m_client->ask("PUT", kv + "lease?ttl_s=3600", "me"));
+    QCOMPARE(contextOf(m_client->get(kv + "lease")), written);
+    const ClientContext context = decodeClientContext(written, key, secrets).value();
+    QVERIFY(context.expiry);
+    const QByteArray expired = encodeContextToken(context.seen, key, secrets, WallTime{1});
+    const auto renewWith = [this](const QByteArray& token) {
+        const QByteArray entry =
+            R"({"op": "put", "key": "lease", "value": "me", "if_match": ")" + token + "\"}";
+        const QJsonObject batch = m_client->ask("POST", "/api/v1/batch", R"({"entries": [)" + entry + "]}");
+        return at(batch, "results").toArray().first().toObject().value(QLatin1StringView("status")).toInt();
+    };
+    QCOMPARE(renewWith(expired), 412);
+    QCOMPARE(renewWith(written), 200);
 }
 
 QTEST_GUILESS_MAIN(ApiContextsTest)

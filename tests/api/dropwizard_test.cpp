@@ -172,7 +172,8 @@ void DropwizardTest::aVersionOfManyActorsFitsIntoTenEntries()
     VersionVector context;
     for (quint64 actor = 1; actor <= dropwizard::maxActorsInVersion; ++actor)
         context.raise(ActorId{actor}, 10'000'000'000, WallTime{4'000'000'000'000});
-    const QByteArray version = reencoded(dropwizard::encodeVersion(context, key, secrets));
+    const QByteArray version =
+        reencoded(dropwizard::encodeVersion(encodeContextToken(context, key, secrets)));
     const auto decoded = dropwizard::decodeVersion(version, key, secrets);
     QVERIFY(decoded && decoded->context == context);
 }

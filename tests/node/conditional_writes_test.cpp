@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Writes with a precondition, in virtual time: what they promise, and what they do not.
-#include "tests/support/virtual_cluster.h"
+#include "nodecore/wire/hello.h"
+#include "tests/node/key_writes.h"
 
 #include <QtTest>
 
@@ -17,16 +18,6 @@ PutRequest conditional(const QByteArray& key, const QByteArray& value, Precondit
     PutRequest request{keyOf(key), value, context, {}};
     request.precondition = precondition;
     return request;
-}
-
-PutResult put(VirtualCluster& cluster, int i, PutRequest request)
-{
-    std::optional<PutResult> result;
-    cluster.node(i).put(std::move(request), [&](PutResult answer) { result = std::move(answer); });
-    cluster.touched(i);
-    if (!cluster.runUntil([&] { return result.has_value(); }))
-        qFatal("the write was not answered");
-    return *result;
 }
 
 bool isRefused(const PutResult& result)
@@ -52,20 +43,23 @@ private Q_SLOTS:
     void oneSiblingIsReplacedAndTheOtherStays();
     void aStalledDiskHoldsUpNoDecisionBeyondTheDeadline();
     void overwritesThroughAllNodesLeaveNoSiblings();
+    void racingWritesOfAPresentKeyLeaveNoSiblings();
+    void anExpiryIsAChangeBeforeTheValueIsDeleted();
+    void beforeFinalizeATokenIsOneThatTheLastReleaseReads();
 };
 
 void ConditionalWritesTest::aKeyIsCreatedOnceThroughWhicheverNode()
 {
     VirtualCluster cluster({.nodes = 5});
     QVERIFY(cluster.startAll());
-    QVERIFY(put(cluster, 0, conditional("k", "first", Precondition::Absent)));
+    QVERIFY(putThrough(cluster, 0, conditional("k", "first", Precondition::Absent)));
     for (int i = 0; i < 5; ++i) {
-        const PutResult refused = put(cluster, i, conditional("k", "second", Precondition::Absent));
+        const PutResult refused = putThrough(cluster, i, conditional("k", "second", Precondition::Absent));
         QVERIFY(isRefused(refused));
         QCOMPARE(valuesOf(*refused.error().present), QByteArrayList{"first"});
     }
-    QVERIFY(!put(cluster, 1, conditional("other", "x", Precondition::Present)));
-    QVERIFY(put(cluster, 1, conditional("k", "x", Precondition::Present)));
+    QVERIFY(!putThrough(cluster, 1, conditional("other", "x", Precondition::Present)));
+    QVERIFY(putThrough(cluster, 1, conditional("k", "x", Precondition::Present)));
 }
 
 void ConditionalWritesTest::ofManyCreationsAtOnceOneSucceeds()
@@ -94,9 +88,9 @@ void ConditionalWritesTest::onlyWhatWasReadIsReplaced()
     QVERIFY(cluster.startAll());
     QVERIFY(cluster.put(0, "k", "old"));
     const VersionVector read = cluster.get(1, "k")->siblings.context();
-    QVERIFY(put(cluster, 2, conditional("k", "new", Precondition::Unchanged, read)));
-    QVERIFY(isRefused(put(cluster, 3, conditional("k", "late", Precondition::Unchanged, read))));
-    QVERIFY(isRefused(put(cluster, 3, conditional("k", "blind", Precondition::Unchanged))));
+    QVERIFY(putThrough(cluster, 2, conditional("k", "new", Precondition::Unchanged, read)));
+    QVERIFY(isRefused(putThrough(cluster, 3, conditional("k", "late", Precondition::Unchanged, read))));
+    QVERIFY(isRefused(putThrough(cluster, 3, conditional("k", "blind", Precondition::Unchanged))));
     QCOMPARE(valuesOf(cluster.get(0, "k")->siblings), QByteArrayList{"new"});
 }
 
@@ -106,7 +100,7 @@ void ConditionalWritesTest::aDeletedKeyIsCreatedAgain()
     QVERIFY(cluster.startAll());
     QVERIFY(cluster.put(0, "k", "old"));
     QVERIFY(cluster.put(0, "k", std::nullopt, cluster.get(0, "k")->siblings.context()));
-    QVERIFY(put(cluster, 1, conditional("k", "new", Precondition::Absent)));
+    QVERIFY(putThrough(cluster, 1, conditional("k", "new", Precondition::Absent)));
     QCOMPARE(valuesOf(cluster.get(2, "k")->siblings), QByteArrayList{"new"}); // without a tombstone beside it
 }
 
@@ -118,11 +112,11 @@ void ConditionalWritesTest::aDeletedKeyHasChangedAlsoAfterItWasReaped()
     QVERIFY(cluster.startAll());
     const VersionVector read = cluster.put(0, "k", "old")->siblings.context();
     QVERIFY(cluster.put(0, "k", std::nullopt, read));
-    QVERIFY(isRefused(put(cluster, 1, conditional("k", "late", Precondition::Unchanged, read))));
+    QVERIFY(isRefused(putThrough(cluster, 1, conditional("k", "late", Precondition::Unchanged, read))));
     const auto isEmpty = [&](int node) { return cluster.store(node).totals().objects == 0; };
     QVERIFY(cluster.runUntil([&] { return isEmpty(0) && isEmpty(1) && isEmpty(2); }, 300s));
-    QVERIFY(isRefused(put(cluster, 1, conditional("k", "late", Precondition::Unchanged, read))));
-    QVERIFY(put(cluster, 1, conditional("k", "new", Precondition::Unchanged)));
+    QVERIFY(isRefused(putThrough(cluster, 1, conditional("k", "late", Precondition::Unchanged, read))));
+    QVERIFY(putThrough(cluster, 1, conditional("k", "new", Precondition::Unchanged)));
 }
 
 // The first primary was away when the key was written. It must not create the key again from what it holds.
@@ -140,7 +134,7 @@ void ConditionalWritesTest::theCoordinatorsOwnCopyMayBeOld()
     QVERIFY(cluster.put(other, "k", "there"));
     cluster.start(first);
     QVERIFY(cluster.runUntil([&] { return cluster.node(first).isServing(); }));
-    QVERIFY(isRefused(put(cluster, first, conditional("k", "again", Precondition::Absent))));
+    QVERIFY(isRefused(putThrough(cluster, first, conditional("k", "again", Precondition::Absent))));
 }
 
 void ConditionalWritesTest::aFallbackWithoutACopyDoesNotTakeTheKeyForReaped()
@@ -160,7 +154,8 @@ void ConditionalWritesTest::aFallbackWithoutACopyDoesNotTakeTheKeyForReaped()
     QVERIFY(old);
     cluster.start(walk[3]);
     QVERIFY(cluster.runUntil([&] { return cluster.node(walk[3]).isServing(); }));
-    QVERIFY(put(cluster, walk[3], conditional("k", "new", Precondition::Unchanged, old->siblings.context())));
+    QVERIFY(putThrough(cluster, walk[3],
+                       conditional("k", "new", Precondition::Unchanged, old->siblings.context())));
 }
 
 void ConditionalWritesTest::aRetryFindsItsOwnWrite()
@@ -169,8 +164,8 @@ void ConditionalWritesTest::aRetryFindsItsOwnWrite()
     QVERIFY(cluster.startAll());
     PutRequest named = conditional("k", "mine", Precondition::Absent);
     named.idempotencyId = "one";
-    const PutResult first = put(cluster, 0, named);
-    const PutResult retry = put(cluster, 1, named);
+    const PutResult first = putThrough(cluster, 0, named);
+    const PutResult retry = putThrough(cluster, 1, named);
     QVERIFY(first && retry);
     QCOMPARE(retry->dot, first->dot);
 }
@@ -182,7 +177,7 @@ void ConditionalWritesTest::withoutAQuorumNothingIsWritten()
     cluster.crash(1);
     cluster.crash(2);
     cluster.runFor(std::chrono::seconds(2));
-    const PutResult failed = put(cluster, 0, conditional("k", "v", Precondition::Absent));
+    const PutResult failed = putThrough(cluster, 0, conditional("k", "v", Precondition::Absent));
     QVERIFY(!failed && !failed.error().mayExist);
     QVERIFY2(failed.error().error.message.contains(QStringLiteral("Nothing was written")),
              qPrintable(failed.error().error.message));
@@ -203,7 +198,7 @@ void ConditionalWritesTest::oneSiblingIsReplacedAndTheOtherStays()
             if (sibling.value == "two")
                 request.replaces.push_back(sibling.dot);
         }
-        QVERIFY(put(cluster, i, request));
+        QVERIFY(putThrough(cluster, i, request));
         QCOMPARE(valuesOf(cluster.get((i + 1) % 5, "k")->siblings), (QByteArrayList{"one", "three", "two"}));
     }
 }
@@ -220,7 +215,7 @@ void ConditionalWritesTest::aStalledDiskHoldsUpNoDecisionBeyondTheDeadline()
     PutRequest request = conditional("k", "mine", Precondition::Absent);
     request.options.timeout = 500ms;
     const MonoTime began = cluster.queue().now();
-    const PutResult late = put(cluster, 0, std::move(request));
+    const PutResult late = putThrough(cluster, 0, std::move(request));
     QVERIFY(cluster.queue().now() - began < 1s);
     QVERIFY(!late && !late.error().mayExist);
     QCOMPARE(late.error().error.code, ErrorCode::DeadlinePassed);
@@ -242,9 +237,69 @@ void ConditionalWritesTest::overwritesThroughAllNodesLeaveNoSiblings()
     QVERIFY(cluster.runUntil([&] { return answered == writes; }));
     PutRequest last{keyOf("k"), QByteArray("last"), {}, {}};
     last.replacesAll = true;
-    const PutResult written = put(cluster, 3, last);
+    const PutResult written = putThrough(cluster, 3, last);
     QVERIFY(written);
     QCOMPARE(valuesOf(written->siblings), QByteArrayList{"last"});
+}
+
+void ConditionalWritesTest::racingWritesOfAPresentKeyLeaveNoSiblings()
+{
+    VirtualCluster cluster({.nodes = 5});
+    QVERIFY(cluster.startAll());
+    QVERIFY(cluster.put(0, "k", "old"));
+    int written = 0;
+    constexpr int writes = 20;
+    for (int i = 0; i < writes; ++i) {
+        cluster.node(i % 5).put(conditional("k", QByteArray::number(i), Precondition::Present),
+                                [&](const PutResult& result) { written += result ? 1 : 0; });
+        cluster.touched(i % 5);
+    }
+    QVERIFY(cluster.runUntil([&] { return written == writes; }));
+    QCOMPARE(cluster.get(0, "k", {.quorum = 3})->siblings.siblingCount(), size_t(1));
+}
+
+// While a primary is down, nobody deletes an expired value.
+void ConditionalWritesTest::anExpiryIsAChangeBeforeTheValueIsDeleted()
+{
+    VirtualCluster cluster({.nodes = 4});
+    QVERIFY(cluster.startAll());
+    const std::vector<int> walk = walkOf(cluster, "k");
+    cluster.crash(walk[2]);
+    const int entry = walk[3];
+    QVERIFY(runUntilReaches(cluster, entry, 3));
+    const auto leaseAfter = [&](const SiblingSet& shown) {
+        const TokenIssuer tokens = cluster.node(entry).tokens();
+        const QByteArray token = tokens.tokenOf(shown.context(), shown, keyOf("k"));
+        const ClientContext context = decodeClientContext(token, keyOf("k"), tokens.secrets).value();
+        PutRequest lease = conditional("k", "me", Precondition::Unchanged, context.seen);
+        lease.contextExpiry = context.expiry;
+        lease.ttl = 2s;
+        return lease;
+    };
+    const PutResult taken = putThrough(cluster, entry, leaseAfter({}));
+    QVERIFY(taken);
+    cluster.runFor(1s);
+    const PutResult renewed = putThrough(cluster, entry, leaseAfter(taken->siblings));
+    QVERIFY(renewed);
+    cluster.runFor(3s);
+    const PutResult late = putThrough(cluster, entry, leaseAfter(renewed->siblings));
+    QVERIFY(isRefused(late));
+    QVERIFY(late.error().present->hidesValue());
+    QVERIFY(
+        putThrough(cluster, entry, leaseAfter(*late.error().present))); // this client has seen the key absent
+}
+
+void ConditionalWritesTest::beforeFinalizeATokenIsOneThatTheLastReleaseReads()
+{
+    VirtualCluster cluster({});
+    cluster.network().useVersion(firstVersionWithExactContexts - 1);
+    QVERIFY(cluster.startAll());
+    PutRequest lease = conditional("k", "me", Precondition::Absent);
+    lease.ttl = 2s;
+    const SiblingSet shown = putThrough(cluster, 0, lease).value().siblings;
+    const TokenIssuer tokens = cluster.node(0).tokens();
+    QCOMPARE(tokens.tokenOf(shown.context(), shown, lease.key),
+             encodeContextToken(shown.context(), lease.key, tokens.secrets));
 }
 
 QTEST_GUILESS_MAIN(ConditionalWritesTest)

@@ -293,6 +293,7 @@ void Workload::write(Client& client, int node, const QByteArray& key, bool isDel
     if (!isDelete)
         operation.value = *(request.content = drawValue(key));
     const OpId id = began(std::move(operation));
+    request.wantsOwnContext = id % 2 == 0 && !request.replacesAll;
     m_underWay[id] = &client;
     const auto done = [this, id, node, key, &client,
                        next = std::move(next)](const RequestResult<PutResponse>& put) {

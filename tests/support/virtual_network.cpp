@@ -49,6 +49,8 @@ public:
         return found == ways.end() ? LinkTerms() : found->terms;
     }
 
+    std::optional<quint16> versionInUse() const override { return m_network.m_versionInUse; }
+
     void setPeers(const QList<QString>& addresses) override
     {
         peers.clear();
@@ -164,6 +166,7 @@ void VirtualNetwork::dial(int from, int to)
         direction.linked = true;
         direction.peer = peer;
         direction.terms = commonTerms(a.hello().offer, b.hello().offer).value_or(LinkTerms());
+        direction.terms.version = m_versionInUse.value_or(direction.terms.version);
         direction.epoch = epoch;
         direction.underWay = 0;
         direction.lastArrival = m_queue.now();

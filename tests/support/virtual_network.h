@@ -58,6 +58,8 @@ public:
     // Breaks the link; it is dialled again.
     void reset(const QString& a, const QString& b);
     void healAll(); // cuts and clogs
+    // Lets the cluster speak an older peer protocol, as before an upgrade is finalized. Call this first.
+    void useVersion(quint16 version) { m_versionInUse = version; }
     NetworkFaults& faults() { return m_faults; }
     // A paused node receives nothing; resume() delivers everything that arrived meanwhile.
     void pause(const QString& address);
@@ -117,6 +119,7 @@ private:
     quint64 m_epoch = 0;
     quint64 m_messages = 0;
     qsizetype m_largest = 0;
+    std::optional<quint16> m_versionInUse;
 };
 
 } // namespace ringmaster

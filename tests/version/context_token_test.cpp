@@ -179,7 +179,7 @@ private Q_SLOTS:
 
     void refusesATokenOfANewerVersion()
     {
-        verifyRefused(sealed(3, 1, {{ActorId{1}, 1, {}}}), "newer version", ErrorCode::Newer);
+        verifyRefused(sealed(4, 1, {{ActorId{1}, 1, {}}}), "newer version", ErrorCode::Newer);
     }
 
     // Another key with the same fingerprint cannot be told by it; the seal covers the whole key.

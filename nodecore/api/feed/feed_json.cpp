@@ -12,7 +12,7 @@ void FeedJson::writeChange(JsonWriter& json, const KeyChange& change) const
     json.beginObject();
     json.textField(field::token, change.position.token());
     writeKey(json, change.key);
-    const ShownSet shown{change.key, set, m_keys.secrets(), readView(set)};
+    const ShownSet shown{change.key, set, m_keys.tokens(), readView(set)};
     writeSiblings(json, shown);
     writeContext(json, shown);
     json.endObject();

@@ -66,10 +66,12 @@ Result<void> applyTerms(const WriteTerms& terms, const ClusterSecrets& secrets, 
         to.precondition = Precondition::Unchanged;
     }
     if (seen) {
-        Result<VersionVector> context = decodeContextToken(*seen, to.key, secrets);
+        Result<ClientContext> context = decodeClientContext(*seen, to.key, secrets);
         if (!context)
             return tl::make_unexpected(context.error());
-        to.context = std::move(*context);
+        to.context = std::move(context->seen);
+        if (to.precondition == Precondition::Unchanged)
+            to.contextExpiry = context->expiry;
     }
     if (!terms.idempotencyId)
         return {};
@@ -97,7 +99,7 @@ void writeTraceIfWanted(JsonWriter& json, const QuorumReport& quorum, AnswerPart
 
 void writeSiblingsAndContext(JsonWriter& json, const SiblingSet& set, const Key& key, const KeyPorts& ports)
 {
-    const ShownSet shown{key, set, ports.keys.secrets(), readView(set)};
+    const ShownSet shown{key, set, ports.keys.tokens(), readView(set)};
     writeSiblings(json, shown);
     writeContext(json, shown);
 }
@@ -114,7 +116,7 @@ void writeQuorumParts(JsonWriter& json, const QuorumReport& quorum, AnswerParts 
 int beginRead(JsonWriter& json, const GetResponse& response, const Key& key, AnswerParts with,
               const KeyPorts& ports)
 {
-    const ShownSet shown{key, response.siblings, ports.keys.secrets(), readView(response.siblings)};
+    const ShownSet shown{key, response.siblings, ports.keys.tokens(), readView(response.siblings)};
     const bool isAbsent = !response.siblings.hasValue();
     if (isAbsent) {
         beginError(json, ErrorWord::Absent, QStringLiteral("Nothing is stored under this key."));
@@ -141,7 +143,7 @@ int beginWritten(JsonWriter& json, const PutResponse& response, const Key& key, 
         writeSiblingsAndContext(json, response.siblings, key, ports);
     } else {
         const VersionVector known = contextAfterWrite(response.siblings, response.dot, sent);
-        json.textField(field::context, encodeContextToken(known, key, ports.keys.secrets()));
+        json.textField(field::context, ports.keys.tokens().tokenOf(known, response.siblings, key));
     }
     writeQuorumParts(json, response.quorum, with, ports);
     return 200;

@@ -81,6 +81,7 @@ void write(const KeyPorts& ports, ApiRequest& request, SiblingSet::Content conte
 
     const AnswerParts with{.siblings = request.parameters.has(parameter::returned),
                            .trace = write.options.wantsTrace};
+    write.wantsOwnContext = !with.siblings;
     PutCallback done = [reply, ports, key = request.key, sent = write.context,
                         with](const RequestResult<PutResponse>& result) {
         if (reply.isAwaited())

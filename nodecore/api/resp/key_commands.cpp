@@ -312,6 +312,8 @@ void exchangeValue(RespCall call, SetOptions options, int attempt)
             }
             PutRequest write{key, self->words[2], readView(read->siblings).context, {}};
             write.precondition = *old ? Precondition::Unchanged : Precondition::Absent;
+            if (*old && self->ports.keys.tokens().namesExpiry)
+                write.contextExpiry = firstExpiry(read->siblings, write.context);
             write.ttl = options.keepsTtl ? timeLeftIn(read->siblings) : options.ttl;
             self->ports.keys.put(std::move(write), [self, options, attempt,
                                                     old = *old](const RequestResult<PutResponse>& result) {

@@ -9,11 +9,12 @@ namespace ringmaster {
 
 namespace {
 
-void writeVersions(RespWriter& to, const ReadView& view, const Key& key, const ClusterSecrets& secrets)
+void writeVersions(RespWriter& to, const SiblingSet& set, const Key& key, const TokenIssuer& tokens)
 {
+    const ReadView view = readView(set);
     to.map(2);
     to.string("context");
-    to.string(encodeContextToken(view.context, key, secrets));
+    to.string(tokens.tokenOf(view.context, set, key));
     to.string("versions");
     to.array(static_cast<qsizetype>(view.siblings.size()));
     for (const Sibling& sibling : view.siblings) {
@@ -39,7 +40,7 @@ void ringGet(RespCall call)
                             else if (!result->siblings.hasValue())
                                 reply.null();
                             else
-                                writeVersions(reply, readView(result->siblings), key, ports.keys.secrets());
+                                writeVersions(reply, result->siblings, key, ports.keys.tokens());
                             done(reply.take());
                         });
 }
@@ -62,7 +63,7 @@ void ringSet(RespCall call)
                         [ports = call.ports, key = *key, reply = call.writer(),
                          done = std::move(call.done)](const RequestResult<PutResponse>& result) mutable {
                             if (result)
-                                writeVersions(reply, readView(result->siblings), key, ports.keys.secrets());
+                                writeVersions(reply, result->siblings, key, ports.keys.tokens());
                             else
                                 writeError(reply, respErrorOf(result.error().error));
                             done(reply.take());

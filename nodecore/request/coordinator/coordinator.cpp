@@ -197,7 +197,8 @@ Edit editOf(const PutRequest& request)
             .replaces = request.replaces,
             .precondition = request.precondition,
             .metadata = metadata,
-            .replacesAll = request.replacesAll};
+            .replacesAll = request.replacesAll,
+            .wantsOwnContext = request.wantsOwnContext};
 }
 
 } // namespace

@@ -76,13 +76,16 @@ void Coordinator::checkAndWrite(PutRequest request, OperationTime time, PutCallb
                           held](const RequestResult<GetResponse>& present) mutable {
         if (!present)
             return done(tl::make_unexpected(notRead(present.error())));
-        if (!isMet(request.precondition, present->siblings, request.context))
+        if (!isMet(request.precondition, present->siblings, request.context, request.contextExpiry))
             return done(tl::make_unexpected(preconditionFailed(request.precondition, *present)));
         PutRequest write = request;
         // Without a context of its own, the write replaces what was checked. An absent key may have
         // tombstones.
         if (request.precondition == Precondition::Absent || request.context.isEmpty())
             write.context.merge(present->siblings.context());
+        // Values that were written here since the read meet this condition too, so they are replaced as well.
+        if (request.precondition == Precondition::Present && request.context.isEmpty())
+            write.replacesAll = true;
         const auto written = [this, request = std::move(request), time, done = std::move(done),
                               held](const RequestResult<PutResponse>& result) mutable {
             if (result || result.error().error.code != ErrorCode::PreconditionFailed)

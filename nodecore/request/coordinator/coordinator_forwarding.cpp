@@ -32,7 +32,8 @@ quint64 capabilitiesFor(const wire::ForwardRequest& request)
 bool isUnderstood(const wire::ForwardRequest& request, LinkTerms terms)
 {
     return (~terms.capabilities & capabilitiesFor(request)) == 0 &&
-           (request.ttl == noTtl || terms.version >= firstVersionWithTtl);
+           (request.ttl == noTtl || terms.version >= firstVersionWithTtl) &&
+           (!request.contextExpiry || terms.version >= firstVersionWithExactContexts);
 }
 
 // Returns the nodes of the walk, those that can keep a hint first.
@@ -53,21 +54,7 @@ void Coordinator::forward(PutRequest request, OperationTime time, PutCallback do
     const HashRing& ring = m_ports.peers.ring();
     const Slot slot = m_ports.replica.slot(request.key);
     const std::vector<NodeId>& primaries = ring.preferenceList(slot);
-    const wire::ForwardRequest forward{id,
-                                       time.budget(m_ports.clock),
-                                       request.key,
-                                       request.content,
-                                       request.context,
-                                       static_cast<quint8>(request.options.quorum.value_or(0)),
-                                       static_cast<quint8>(request.options.primaryQuorum.value_or(0)),
-                                       request.options.sloppy,
-                                       request.trace,
-                                       request.options.wantsTrace,
-                                       request.idempotencyId,
-                                       request.precondition,
-                                       request.replaces,
-                                       request.replacesAll,
-                                       request.ttl};
+    wire::ForwardRequest forward = forwardRequestOf(request, id, time.budget(m_ports.clock));
     // If a message could not be queued, nothing was sent: it is safe to try the next node.
     const RingView& rings = m_ports.peers.rings();
     QuorumTally tally(answersNeeded(rings, request.options, &Replication::writeQuorum),
@@ -89,7 +76,9 @@ void Coordinator::forward(PutRequest request, OperationTime time, PutCallback do
             m_missed.passedOver(primaries.front(), m_ports.clock.now());
         if (*next == m_ports.peers.self())
             return coordinate(std::move(request), time, std::move(done), std::move(permit));
-        if (!isUnderstood(forward, m_ports.transport.termsWith(*next))) {
+        const LinkTerms terms = m_ports.transport.termsWith(*next);
+        forward.wantsOwnContext = request.wantsOwnContext && terms.version >= firstVersionWithExactContexts;
+        if (!isUnderstood(forward, terms)) {
             tally.markMissing(*next, MissingReason::Refused,
                               QStringLiteral("its version is too old for this kind of write"));
             continue;

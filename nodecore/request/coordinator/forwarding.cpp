@@ -50,6 +50,27 @@ QuorumReport reportOf(const wire::ForwardReply& reply)
 
 } // namespace
 
+wire::ForwardRequest forwardRequestOf(const PutRequest& request, wire::RequestId id, wire::Budget budget)
+{
+    return {.id = id,
+            .budget = budget,
+            .key = request.key,
+            .content = request.content,
+            .context = request.context,
+            .quorum = static_cast<quint8>(request.options.quorum.value_or(0)),
+            .primaryQuorum = static_cast<quint8>(request.options.primaryQuorum.value_or(0)),
+            .sloppy = request.options.sloppy,
+            .trace = request.trace,
+            .wantsSteps = request.options.wantsTrace,
+            .idempotencyId = request.idempotencyId,
+            .precondition = request.precondition,
+            .replaces = request.replaces,
+            .replacesAll = request.replacesAll,
+            .ttl = request.ttl,
+            .contextExpiry = request.contextExpiry,
+            .wantsOwnContext = request.wantsOwnContext};
+}
+
 PutRequest putRequestOf(wire::ForwardRequest message)
 {
     RequestOptions options;
@@ -59,16 +80,19 @@ PutRequest putRequestOf(wire::ForwardRequest message)
     options.sloppy = message.sloppy;
     options.timeout = std::chrono::milliseconds(message.budget.ms);
     options.wantsTrace = message.wantsSteps;
-    return {std::move(message.key),
-            std::move(message.content),
-            std::move(message.context),
-            options,
-            std::move(message.idempotencyId),
-            message.trace,
-            isMutant(Mutant::ForgetForwardedConditions) ? Precondition::None : message.precondition,
-            std::move(message.replaces),
-            message.replacesAll,
-            message.ttl};
+    return {.key = std::move(message.key),
+            .content = std::move(message.content),
+            .context = std::move(message.context),
+            .options = options,
+            .idempotencyId = std::move(message.idempotencyId),
+            .trace = message.trace,
+            .precondition =
+                isMutant(Mutant::ForgetForwardedConditions) ? Precondition::None : message.precondition,
+            .replaces = std::move(message.replaces),
+            .replacesAll = message.replacesAll,
+            .ttl = message.ttl,
+            .contextExpiry = message.contextExpiry,
+            .wantsOwnContext = message.wantsOwnContext};
 }
 
 wire::ForwardReply forwardReply(const wire::ReplyTo& to, const RequestResult<PutResponse>& result)

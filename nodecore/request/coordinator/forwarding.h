@@ -7,6 +7,7 @@
 
 namespace ringmaster {
 
+wire::ForwardRequest forwardRequestOf(const PutRequest& request, wire::RequestId id, wire::Budget budget);
 PutRequest putRequestOf(wire::ForwardRequest message);
 wire::ForwardReply forwardReply(const wire::ReplyTo& to, const RequestResult<PutResponse>& result);
 RequestResult<PutResponse> putResultOf(const Key& key, const wire::ForwardReply& reply);

@@ -41,19 +41,19 @@ QByteArray dumpOf(quint64 count, const QByteArray& entries, bool isWhole)
 }
 
 // "KEY": {"version": ..., "values": [...]}
-QByteArray entryOf(const Key& key, const SiblingSet& siblings, const ClusterSecrets& secrets)
+QByteArray entryOf(const Key& key, const SiblingSet& siblings, const TokenIssuer& tokens)
 {
     JsonWriter json;
-    writeVersionedValue(json, key, siblings, secrets);
+    writeVersionedValue(json, key, siblings, tokens);
     return '"' + key.bytes().toBase64() + "\":" + json.take();
 }
 
-QByteArray dumpOf(NodeId node, const Dump::Held& held, const ClusterSecrets& secrets)
+QByteArray dumpOf(NodeId node, const Dump::Held& held, const TokenIssuer& tokens)
 {
     QByteArrayList entries;
     if (const auto found = held.byNode.find(node); found != held.byNode.end()) {
         for (const auto& [key, siblings] : found->second)
-            entries += entryOf(key, siblings, secrets);
+            entries += entryOf(key, siblings, tokens);
     }
     return dumpOf(static_cast<quint64>(entries.size()), entries.join(','), held.isWhole);
 }
@@ -68,7 +68,7 @@ void dumpMine(const DialectPorts& ports, ApiRequest&, const HttpReply& reply)
     if (const auto refused = refusedWithoutSecret(ports.keys.secrets()))
         return reply.fail(*refused);
     const auto entry = [keys = ports.keys](const OwnObject& object) {
-        return object.siblings ? entryOf(object.key, *object.siblings, keys.secrets()) : QByteArray();
+        return object.siblings ? entryOf(object.key, *object.siblings, keys.tokens()) : QByteArray();
     };
     listOwnObjects(ports, reply, entry, [reply](const OwnListing& listing) {
         sendText(reply, dumpOf(listing.count, listing.entries, listing.isWhole));
@@ -88,12 +88,12 @@ void dumpAll(const DialectPorts& ports, ApiRequest&, const HttpReply& reply)
                     if (!held)
                         return reply.fail(held.error());
                     const MembersView view = ports.node.members();
-                    QByteArray text = dumpOf(view.self, *held, ports.keys.secrets());
+                    QByteArray text = dumpOf(view.self, *held, ports.keys.tokens());
                     for (const MemberView& each : view.members) {
                         if (each.member.id == view.self || !held->byNode.contains(each.member.id))
                             continue;
                         text += '\n' + each.member.httpAddress.toUtf8() + "\n######################\n" +
-                                dumpOf(each.member.id, *held, ports.keys.secrets());
+                                dumpOf(each.member.id, *held, ports.keys.tokens());
                     }
                     sendText(reply, text);
                 });

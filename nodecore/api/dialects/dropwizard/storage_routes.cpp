@@ -37,7 +37,7 @@ void read(const DialectPorts& ports, const Key& key, const RequestOptions& optio
         json.beginObject();
         json.textField("key", key.bytes().toBase64());
         json.name("value");
-        writeVersionedValue(json, key, result->siblings, ports.keys.secrets());
+        writeVersionedValue(json, key, result->siblings, ports.keys.tokens());
         json.endObject();
         reply.send({.body = json.take()});
     });
@@ -102,6 +102,8 @@ void write(const DialectPorts& ports, ApiRequest& request, const HttpReply& repl
     PutRequest put{body->key, body->value.isEmpty() ? SiblingSet::Content() : body->value, version->context,
                    optionsOf(request, body->minNumWrites)};
     put.precondition = preconditionOf(*version);
+    if (put.precondition == Precondition::Unchanged)
+        put.contextExpiry = version->expiry;
     // The original's client writes with a quorum of 1 and expects its next read to return the value. The
     // check of the precondition needs R replicas anyway, so the write waits for as many.
     if (put.options.quorum && put.precondition != Precondition::None)

@@ -24,9 +24,9 @@ tl::unexpected<Error> notAVersion()
 
 } // namespace
 
-QByteArray encodeVersion(const VersionVector& context, const Key& key, const ClusterSecrets& secrets)
+QByteArray encodeVersion(const QByteArray& contextToken)
 {
-    const QByteArray token = QByteArray::fromBase64(encodeContextToken(context, key, secrets), tokenBase64);
+    const QByteArray token = QByteArray::fromBase64(contextToken, tokenBase64);
     ByteWriter to(2 * token.size());
     for (quint16 index = 0; index * partBytes < token.size(); ++index) {
         const QByteArray part = token.mid(index * partBytes, partBytes);
@@ -60,10 +60,10 @@ Result<Version> decodeVersion(QByteArrayView text, const Key& key, const Cluster
     QByteArray token;
     for (const auto& [index, part] : parts)
         token.append(part);
-    Result<VersionVector> context = decodeContextToken(token.toBase64(tokenBase64), key, secrets);
+    Result<ClientContext> context = decodeClientContext(token.toBase64(tokenBase64), key, secrets);
     if (!context)
         return tl::make_unexpected(context.error());
-    return Version{*std::move(context), isRaised};
+    return Version{std::move(context->seen), isRaised, context->expiry};
 }
 
 } // namespace ringmaster::dropwizard

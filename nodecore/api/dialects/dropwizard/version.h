@@ -20,10 +20,11 @@ inline constexpr size_t maxActorsInVersion = 5;
 struct Version {
     VersionVector context; // what the read has returned; the client's entries add nothing to it
     bool isRaised = false; // the client has added an entry
+    std::optional<WallTime> expiry = {}; // see ClientContext
 };
 
-// The empty context has the empty version.
-QByteArray encodeVersion(const VersionVector& context, const Key& key, const ClusterSecrets& secrets);
+// The empty token has the empty version.
+QByteArray encodeVersion(const QByteArray& contextToken);
 
 // Takes the entries in any order. Fails if the text is no list of entries, or as decodeContextToken() does.
 [[nodiscard]] Result<Version> decodeVersion(QByteArrayView text, const Key& key,

@@ -7,11 +7,11 @@
 namespace ringmaster::dropwizard {
 
 void writeVersionedValue(JsonWriter& json, const Key& key, const SiblingSet& siblings,
-                         const ClusterSecrets& secrets)
+                         const TokenIssuer& tokens)
 {
     const ReadView view = readView(siblings, {.contextEntries = maxActorsInVersion});
     json.beginObject();
-    json.textField("version", encodeVersion(view.context, key, secrets));
+    json.textField("version", encodeVersion(tokens.tokenOf(view.context, siblings, key)));
     json.name("values");
     json.beginArray();
     for (const Sibling& sibling : view.siblings) {

@@ -4,12 +4,12 @@
 #pragma once
 
 #include "nodecore/http/json_writer.h"
-#include "nodecore/version/cluster_secrets.h"
+#include "nodecore/version/context_token.h"
 #include "nodecore/version/sibling_set.h"
 
 namespace ringmaster::dropwizard {
 
 void writeVersionedValue(JsonWriter& json, const Key& key, const SiblingSet& siblings,
-                         const ClusterSecrets& secrets);
+                         const TokenIssuer& tokens);
 
 } // namespace ringmaster::dropwizard
