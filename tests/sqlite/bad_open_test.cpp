@@ -2,10 +2,9 @@
 // What is found in the data folder and cannot be opened: a clear error, and the file stays as it is.
 #include "nodecore/sqlite/tables/schema.h"
 #include "tests/sqlite/sqlite_harness.h"
+#include "tests/support/file_permissions_apply.h"
 
 #include <QFileInfo>
-
-#include <unistd.h>
 
 using namespace ringmaster;
 
@@ -197,8 +196,8 @@ private Q_SLOTS:
 
     void aFolderThatCannotBeWrittenIsRefused()
     {
-        if (::geteuid() == 0)
-            QSKIP("root may write everywhere");
+        const FilePermissionsApply evenToRoot;
+        QVERIFY(evenToRoot.isInForce());
         SqliteHarness harness;
         fill(harness);
         QVERIFY(QFile::remove(harness.path(QStringLiteral("ringmaster.lock"))));
