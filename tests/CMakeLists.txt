@@ -54,7 +54,7 @@ set(door_rooms version wire sqlite stream peer http httpclient api host client l
     discovery kafka)
 # The tests of code with threads, for the thread sanitizer: whole folders, and single tests of other folders.
 add_custom_target(thread_tests)
-add_dependencies(thread_tests ringnode ringctl ringsim ringsim_mutants)
+add_dependencies(thread_tests ringnode ringctl ringmaster ringsim ringsim_mutants) # some of the tests start these
 set(thread_rooms sqlite host access telemetry discovery kafka cluster/discovery cluster/kafka)
 set(thread_programs api_bounds_test api_change_test api_metrics_test api_slow_clients_test backup_backup_test
     feed_change_log_test peer_closed_test cluster_monitoring_test cluster_systemd_notify_test

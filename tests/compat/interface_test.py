@@ -1,0 +1,31 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Every fact about a release's interface is still true. Usage: interface_test.py TOUR"""
+
+import os
+import sys
+from pathlib import Path
+
+from stored_format import RELEASES
+from tours import RUNS, take
+
+
+def main(tour):
+    promised = {fact: path.parents[1].name for path in sorted(RELEASES.glob(f"*/interface/{tour}.txt"))
+                for fact in path.read_text().splitlines()}
+    if not promised:
+        sys.exit(f"FAIL: no release has interface/{tour}.txt")
+    seen = set()
+    for _ in range(RUNS):
+        seen |= take(tour, Path(os.environ["RINGMASTER_BIN_DIR"]))
+        if seen >= promised.keys():
+            print(f"All {len(promised)} facts hold.")
+            return
+    for fact in sorted(promised.keys() - seen):
+        print(f"FAIL: true in {promised[fact]}, but not now: {fact}")
+        for other in sorted(each for each in seen - promised.keys() if each.rpartition(" ")[0] == fact.rpartition(" ")[0])[:3]:
+            print(f"      now: {other}")
+    sys.exit(1)
+
+
+if __name__ == "__main__":
+    main(sys.argv[1])

@@ -1,0 +1,221 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""What each release has stored opens whole: this build says about it what the release's own programs said."""
+
+import base64
+import json
+import os
+import time
+import unittest
+import urllib.parse
+from contextlib import contextmanager
+from pathlib import Path
+
+from processes import Node, Sandbox, found, settle, wait_for
+from stored_format import (NAMES, RELEASES, bytes_of, changes_of, contents, only, outlines, ring_of, tokens_of, unpack,
+                           users_of, versions)
+
+PROGRAMS = Path(os.environ["RINGMASTER_BIN_DIR"])
+
+
+def key_of(entry):
+    return urllib.parse.unquote_to_bytes(entry["key"])
+
+
+def alive(siblings):
+    """The siblings that a read returns today. The day will come when the longest TTL is over, too."""
+    return [each for each in siblings if each.get("expires_ms", float("inf")) > time.time() * 1000]
+
+
+def values(siblings):
+    return sorted(bytes_of(each, "value") for each in siblings if not each.get("deleted"))
+
+
+def pages(node, path, field):
+    page = node.api(path)
+    yield from page[field]
+    while page["next_cursor"]:
+        page = node.api(f"{path}?cursor={page['next_cursor']}")
+        yield from page[field]
+
+
+class StoredTest(unittest.TestCase):
+    maxDiff = None
+
+    def stored(self, pattern):
+        paths = sorted(RELEASES.glob(f"*/{pattern}"))
+        self.assertTrue(paths, f"no release has {pattern}")
+        return paths
+
+    @contextmanager
+    def unpacked(self, archive, record):
+        with self.subTest(f"{archive.parent.name}/{archive.name}"), Sandbox(PROGRAMS) as sandbox:
+            unpack(archive, sandbox.folder)
+            if record.get("access"):
+                sandbox.use_tls()
+            yield sandbox
+
+    def on_each_cluster(self, check, *options):
+        for archive in self.stored("stopped.tar.xz") + self.stored("killed.tar.xz"):
+            record = json.loads(archive.with_name(archive.name.replace("tar.xz", "json")).read_text())
+            with self.unpacked(archive, record) as sandbox:
+                check([Node(sandbox, name, [*record["options"].split(), *options]) for name in NAMES], record)
+
+    def check_access(self, node, access):
+        self.assertEqual(users_of(node), access["users"])
+        valid = [each for each in access["tokens"] if each["expires"] > time.time()]
+        self.assertEqual(tokens_of(node), valid)
+
+        def status(authorization, path="whoami"):
+            return node.call("GET", f"/api/v1/{path}", headers={"Authorization": authorization}).status
+
+        for user, expected in (("writer", 200), ("removed", 401)):
+            self.assertEqual(status("Basic " + base64.b64encode(f"{user}:{access['password']}".encode()).decode()), expected)
+        self.assertEqual(status(f"Bearer {access['revoked_token']}"), 401)
+        self.assertEqual([status(f"Bearer {access['valid_token']}", path) for path in ("kv/cart", "kv/other")],
+                         [404, 403] if valid else [401, 401])
+
+
+class EachNodeAloneTest(StoredTest):
+    """Without its peers, so that no repair can hide what a node has lost."""
+
+    def test_a_node_has_all_that_it_had(self):
+        self.on_each_cluster(self.check_nodes, "--trust-copy")
+
+    def check_nodes(self, nodes, record):
+        # Nobody listens at the addresses that the folders name, so the nodes do not meet.
+        for node in nodes:
+            node.start()
+        for node in nodes:
+            wait_for(f"{node.name} shows its copies", lambda: node.api("history/any"))
+            self.assertEqual(ring_of(node), record["ring"])
+            self.check_integrity(node)
+            for entry in record["keys"]:
+                self.check_key(node, entry)
+            self.check_counts(node, record)
+            if recorded := [each for each in record["changes"] if each["node"] == node.name]:
+                changes = [{"node": node.name} | each for each in changes_of(node, "oldest")]
+                self.assertEqual(changes[:len(recorded)], recorded)
+                self.assertEqual(changes_of(node, recorded[4]["token"])[0]["token"], recorded[5]["token"])
+            self.assertEqual(node.reaches(), {node.name})
+
+    def check_integrity(self, node):
+        passes = node.api("scrub", "POST")["passes"]
+        wait_for("the scrub has ended", lambda: node.api("stats")["integrity"]["scrub"]["passes"] > passes)
+        integrity = node.api("stats")["integrity"]
+        damage = only(integrity, "damaged_records", "damaged_hints", "contradictions") | only(integrity["scrub"], "unreadable")
+        self.assertEqual(set(damage.values()), {0}, f"{node.name}: {integrity}")
+
+    def check_key(self, node, entry):
+        where = f"{entry['key'][:60]} on {node.name}"
+        held = node.api(f"reaping/{entry['key']}")
+        self.assertEqual(outlines(held["copy"]["siblings"]), entry["copies"][node.name], where)
+        if node.name in entry["hints"]:
+            self.assertEqual(outlines(held["hinted"]["siblings"]), entry["hints"][node.name], where)
+        fields = ("value", "value_base64", "written_ms", "expires_ms")
+        own = {each["dot"] for each in entry["copies"][node.name]} & {each["dot"] for each in alive(entry["siblings"])}
+        on_disk = node.api(f"history/{entry['key']}")["siblings"]
+        self.assertEqual(versions([each for each in on_disk if each["dot"] in own], *fields),
+                         versions([each for each in entry["siblings"] if each["dot"] in own], *fields), where)
+
+    def check_counts(self, node, record):
+        copies = [entry["copies"][node.name] for entry in record["keys"] if entry["copies"][node.name]]
+        tombstones = sum(all(each["deleted"] for each in copy) for copy in copies)
+        self.assertEqual(only(node.api("stats"), "keys", "tombstones"),
+                         {"keys": len(copies) - tombstones, "tombstones": tombstones}, node.name)
+        self.assertEqual(node.api("hints")["count"], record["hint_counts"][node.name], node.name)
+
+
+class WholeClusterTest(StoredTest):
+    """An unpacked folder has other inodes, so the nodes see copies of their latest folders."""
+
+    def test_the_cluster_serves_without_an_option(self):
+        self.on_each_cluster(self.check_cluster)
+
+    def test_the_cluster_serves_with_trust_copy(self):
+        self.on_each_cluster(self.check_cluster, "--trust-copy")
+
+    def check_cluster(self, nodes, record):
+        for node in nodes:
+            node.start(nodes)
+        settle(nodes)
+        wait_for("the hints are delivered", lambda: all(node.api("hints")["count"] == 0 for node in nodes))
+        for node in nodes:
+            self.assertEqual(ring_of(node), record["ring"])
+            self.assertEqual(list(node.data.glob("set-aside*")), [])
+            if record["access"]:
+                self.check_access(node, record["access"])
+        for entry in record["keys"]:
+            self.check_key(nodes, entry)
+        self.assertEqual(sorted(bytes_of(each, "key") for each in pages(nodes[0], "keys", "keys")),
+                         sorted(key_of(entry) for entry in record["keys"] if values(alive(entry["siblings"]))))
+        if context := record["context"]:
+            nodes[2].write(context["key"].encode(), b"resolved", context["context"])
+            self.assertEqual(values(nodes[0].read(context["key"].encode())["siblings"]), [b"resolved"])
+        # A node that had forgotten its counter would mint a dot again, and the write would vanish.
+        for node in nodes:
+            before = values(node.read(b"recent siblings")["siblings"])
+            node.write(b"recent siblings", node.name.encode())
+            self.assertEqual(values(node.read(b"recent siblings")["siblings"]), sorted([*before, node.name.encode()]))
+
+    def check_key(self, nodes, entry):
+        def replicas():
+            return [outlines(each["siblings"]) for each in nodes[0].api(f"placement/{entry['key']}")["preference_list"]]
+
+        if entry["is_expired"]:
+            wait_for("the primaries have deleted the expired value",
+                     lambda: [[each["deleted"] for each in replica] for replica in replicas()] == [[True], [True]])
+        elif alive(entry["siblings"]) == entry["siblings"]:
+            # Before any read, which would repair a hint that was not delivered.
+            latest = entry["copies"]["n1"] or entry["copies"]["n2"]
+            self.assertEqual(replicas(), [latest, latest], entry["key"])
+        for node in nodes:
+            self.assertEqual(contents(node.read(key_of(entry))["siblings"]), alive(entry["siblings"]), entry["key"])
+
+
+class OtherFilesTest(StoredTest):
+    def test_a_backup_is_restored_into_a_new_cluster(self):
+        for archive in self.stored("backup.tar.xz"):
+            record = json.loads(archive.with_name("stopped.json").read_text())
+            with self.unpacked(archive, record) as sandbox:
+                node = Node(sandbox, "new", ["--replicas", 1])
+                found([node])
+                sandbox.ctl("backup", "verify", "backup")
+                sandbox.ctl("restore", "backup", "--users", "--yes", "--url", node.url)
+                for entry in record["keys"]:
+                    restored, expected = node.read(key_of(entry))["siblings"], alive(entry["siblings"])
+                    self.assertEqual(values(restored), values(expected), entry["key"])
+                    self.assertEqual(self.expiries(restored), self.expiries(expected), entry["key"])
+                self.assertEqual(len(list(pages(node, "keys", "keys"))),
+                                 sum(bool(values(alive(entry["siblings"]))) for entry in record["keys"]))
+                self.check_access(node, record["access"])
+
+    @staticmethod
+    def expiries(siblings):
+        return [each["expires_ms"] for each in siblings if "expires_ms" in each]
+
+    def test_a_local_cluster_starts_from_its_cluster_json(self):
+        for archive in self.stored("local.tar.xz"):
+            record = json.loads(archive.with_name("local.json").read_text())
+            with self.unpacked(archive, record) as sandbox:
+                url = self.move_to_free_ports(sandbox, sandbox.folder / "local/cluster.json")
+                sandbox.callback(sandbox.run, "ringctl", "cluster", "stop", "--dir", "local")
+                sandbox.ctl("cluster", "start", "--dir", "local", "--detach")
+                read = json.loads(sandbox.ctl("get", record["key"], "--json", "--url", url))
+                self.assertEqual(contents(read["siblings"]), record["siblings"])
+                node = Node(sandbox, "n1")
+                node.http = url.removeprefix("http://")
+                self.assertEqual(ring_of(node), record["ring"])
+                self.assertEqual(node.api("stats")["change_log"]["capacity_bytes"], record["change_log_bytes"])
+
+    @staticmethod
+    def move_to_free_ports(sandbox, path):
+        file = json.loads(path.read_text())
+        http, peer = (sandbox.free_port("127.0.0.1") for _ in range(2))
+        file |= {"base_port": http - 1, "peer_base_port": peer - 1}
+        file["nodes"][0] |= {"http": f"127.0.0.1:{http}", "peer": f"127.0.0.1:{peer}"}
+        path.write_text(json.dumps(file))
+        return f"http://127.0.0.1:{http}"
+
+
+if __name__ == "__main__":
+    unittest.main()
