@@ -12,7 +12,7 @@ from pathlib import Path
 import stored_data
 from processes import Sandbox
 from release_programs import add_release_arguments, build_release, short_hash
-from stored_format import RELEASES
+from stored_format import RELEASES, checksums_of
 from tours import RUNS, TOURS, take
 
 
@@ -44,6 +44,7 @@ def main() -> None:
         stored_data.make(programs, made, is_first_release)
         if not is_first_release:
             write_facts(programs, made / "interface")
+        (made / "SHA256SUMS").write_text(checksums_of(made))
         shutil.copytree(made, target)
     print(f"Made {target}")
 

@@ -11,8 +11,8 @@ from contextlib import contextmanager
 from pathlib import Path
 
 from processes import Node, Sandbox, found, settle, wait_for
-from stored_format import (NAMES, RELEASES, bytes_of, changes_of, contents, only, outlines, ring_of, tokens_of, unpack,
-                           users_of, versions)
+from stored_format import (NAMES, RELEASES, bytes_of, changes_of, checksums_of, contents, only, outlines, ring_of, tokens_of,
+                           unpack, users_of, versions)
 
 PROGRAMS = Path(os.environ["RINGMASTER_BIN_DIR"])
 
@@ -103,7 +103,7 @@ class EachNodeAloneTest(StoredTest):
         wait_for("the scrub has ended", lambda: node.api("stats")["integrity"]["scrub"]["passes"] > passes)
         integrity = node.api("stats")["integrity"]
         damage = only(integrity, "damaged_records", "damaged_hints", "contradictions") | only(integrity["scrub"], "unreadable")
-        self.assertEqual(set(damage.values()), {0}, f"{node.name}: {integrity}")
+        self.assertEqual(list(damage.values()), [0, 0, 0, 0], f"{node.name} has found damage: {integrity}")
 
     def check_key(self, node, entry):
         where = f"{entry['key'][:60]} on {node.name}"
@@ -173,6 +173,10 @@ class WholeClusterTest(StoredTest):
 
 
 class OtherFilesTest(StoredTest):
+    def test_no_file_of_a_release_has_changed(self):
+        for release in sorted(RELEASES.iterdir()):
+            self.assertEqual(checksums_of(release), (release / "SHA256SUMS").read_text())
+
     def test_a_backup_is_restored_into_a_new_cluster(self):
         for archive in self.stored("backup.tar.xz"):
             record = json.loads(archive.with_name("stopped.json").read_text())

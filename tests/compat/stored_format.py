@@ -2,6 +2,7 @@
 """What the maker of a release's files and their tests share: the archives, and the form in which answers are compared."""
 
 import base64
+import hashlib
 import json
 import subprocess
 from collections.abc import Sequence
@@ -20,6 +21,12 @@ def pack(archive: Path, folder: Path, names: Sequence[str]) -> None:
 
 def unpack(archive: Path, folder: Path) -> None:
     subprocess.run(["tar", "-xJf", archive, "-C", folder, "--no-same-owner"], check=True)
+
+
+def checksums_of(release: Path) -> str:
+    """Returns the text of the release's SHA256SUMS."""
+    files = sorted(path for path in release.rglob("*") if path.is_file() and path.name != "SHA256SUMS")
+    return "".join(f"{hashlib.sha256(path.read_bytes()).hexdigest()}  {path.relative_to(release)}\n" for path in files)
 
 
 def save(path: Path, record: dict[str, Json]) -> None:
