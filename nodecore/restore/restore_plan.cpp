@@ -50,17 +50,35 @@ Versions inWritingOrder(const SiblingSet& saved)
     return versions;
 }
 
-// Returns the versions of `all` for which `others` has no version with the same content. Each of the others
-// stands for one version only.
-Versions unmatched(Versions all, const Versions& others)
+// Returns the live siblings. As in inWritingOrder(), each TTL is the rest at the time of `saved`.
+Versions presentIn(const SiblingSet& live, const SiblingSet& saved, const RestoredCopies& copies)
+{
+    Versions versions = live.siblings();
+    for (Sibling& version : versions) {
+        if (const auto copy = copies.find(version.dot); copy != copies.end())
+            version.written = copy->second;
+        version.metadata = withTtl({}, timeLeft(version, saved));
+    }
+    return versions;
+}
+
+// A copy expires a little later than its original, because the write takes time.
+constexpr Ttl sameExpiryWithin = std::chrono::seconds(1);
+
+// Returns the versions of `all` for which `others` has no version with the same content, and a TTL that
+// differs by at most `tolerance`. Each of the others stands for one version only: the nearest in TTL.
+Versions unmatched(Versions all, const Versions& others, Ttl tolerance = sameExpiryWithin)
 {
     for (const Sibling& other : others) {
-        const auto match = std::ranges::find_if(all, [&](const Sibling& version) {
-            return version.tombstone == other.tombstone && version.value == other.value &&
-                   expiryOf(version).has_value() == expiryOf(other).has_value();
-        });
-        if (match != all.end())
-            all.erase(match);
+        const auto distance = [&other, otherTtl = ttlIn(other.metadata)](const Sibling& version) {
+            const Ttl ttl = ttlIn(version.metadata);
+            const bool isSame = version.tombstone == other.tombstone && version.value == other.value &&
+                                (ttl == noTtl) == (otherTtl == noTtl);
+            return isSame ? std::chrono::abs(ttl - otherTtl) : Ttl::max();
+        };
+        const auto nearest = std::ranges::min_element(all, {}, distance);
+        if (nearest != all.end() && distance(*nearest) <= tolerance)
+            all.erase(nearest);
     }
     return all;
 }
@@ -88,9 +106,8 @@ Edit replacementBy(const Sibling& version, const SiblingSet& live)
     return edit;
 }
 
-RestoreStep planReplacement(const Versions& saved, const SiblingSet& live)
+RestoreStep planReplacement(const Versions& saved, const Versions& present, const SiblingSet& live)
 {
-    const Versions present = live.siblings();
     if (!unmatched(present, saved).empty())
         return replacementBy(saved.front(), live);
     const Versions missing = unmatched(saved, present);
@@ -102,12 +119,13 @@ RestoreStep planReplacement(const Versions& saved, const SiblingSet& live)
 // Some of the saved values may be what an interrupted run has left, or what a client has chosen. The history
 // does not tell, because it may cover all of them. A counter does: a complete run leaves it at a multiple of
 // the number of versions.
-std::optional<Edit> planUndeletion(const Versions& saved, const SiblingSet& live)
+std::optional<Edit> planUndeletion(const Versions& saved, const Versions& present, const SiblingSet& live)
 {
     const ActorId counter = undeleteCounterOf(saved);
     const quint64 written = live.counterOf(counter);
     const size_t left = (saved.size() - written % saved.size()) % saved.size(); // of the last run
-    const Versions missing = unmatched(saved, live.siblings());
+    // An interrupted run must resume even if a wrong clock has shifted the expiry of its copies.
+    const Versions missing = unmatched(saved, present, maxTtl);
     const bool isResumed = left > 0 && missing.size() == left;
     if (!isResumed && live.hasValue())
         return std::nullopt;
@@ -127,19 +145,21 @@ bool wasNotReaped(const SiblingSet& saved, const SiblingSet& live)
 
 } // namespace
 
-RestoreStep planRestore(const SiblingSet& saved, const SiblingSet& live, RestoreRules rules)
+RestoreStep planRestore(const SiblingSet& saved, const SiblingSet& live, RestoreRules rules,
+                        const RestoredCopies& copies)
 {
     // All saved values have expired. Only one clock says so, and a clock must not delete a later value.
     if (!saved.hasValue())
         return live.hasValue() ? RestoreOutcome::Newer : RestoreOutcome::Unchanged;
     const Versions versions = inWritingOrder(saved);
+    const Versions present = presentIn(live, saved, copies);
     if (rules.mode == RestoreMode::Replace)
-        return planReplacement(versions, live);
+        return planReplacement(versions, present, live);
     if (rules.mode == RestoreMode::Undelete) {
-        if (std::optional<Edit> edit = planUndeletion(versions, live))
+        if (std::optional<Edit> edit = planUndeletion(versions, present, live))
             return std::move(*edit);
     }
-    const Versions missing = unmatched(versions, live.siblings());
+    const Versions missing = unmatched(versions, present);
     if (missing.empty())
         return RestoreOutcome::Unchanged;
     const auto unseen = std::ranges::find_if(missing, [seen = live.context()](const Sibling& version) {

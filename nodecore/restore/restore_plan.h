@@ -4,6 +4,7 @@
 
 #include "nodecore/version/edit.h"
 
+#include <map>
 #include <variant>
 
 namespace ringmaster {
@@ -27,14 +28,18 @@ enum class RestoreOutcome : quint8 {
     Deleted,   // the key has no value and gets none: it was deleted since the backup, or may have been
 };
 
+// The values that the running restore has written to the key, each with the time at which it computed the
+// rest of the TTL. Another node's clock has stamped these values, so their own times may mislead.
+using RestoredCopies = std::map<Dot, WallTime>;
+
 // Returns the next write, or the outcome if the key needs none. Apply the write, read the key, and ask again:
 // after at most one write for each sibling of the backup the result is an outcome, unless others write too.
 //
 // saved: the key in the backup. live: the key in the cluster, merged from all its replicas. The write has
 // only content, context, precondition and a TTL; its context covers no dot of `saved` that `live` does not
 // cover. Both sets should hide what has expired: a hidden value is not restored, and the others keep the rest
-// of their TTL.
+// of their TTL. A live value counts as a saved one only if both expire within a second of each other.
 std::variant<Edit, RestoreOutcome> planRestore(const SiblingSet& saved, const SiblingSet& live,
-                                               RestoreRules rules);
+                                               RestoreRules rules, const RestoredCopies& copies = {});
 
 } // namespace ringmaster

@@ -21,6 +21,7 @@ struct Held {
     SiblingSet set;
     quint64 counterFloor = 0;
     Key key = Key::placeholder();
+    qint64 clockErrorMs = 0; // of the node that stamps the writes of a restore
 
     Held& add(SiblingSet::Content content, ActorId actor, qint64 time = 1)
     {
@@ -30,6 +31,12 @@ struct Held {
     Held& overwrite(SiblingSet::Content content, ActorId actor = first)
     {
         set.write(key, set.context(), std::move(content), actor, WallTime{1}, counterFloor);
+        return *this;
+    }
+    Held& addExpiring(const QByteArray& value, ActorId actor, qint64 time, Ttl ttl,
+                      const VersionVector& context = {})
+    {
+        set.write(key, context, value, actor, WallTime{time}, counterFloor, withTtl({}, ttl));
         return *this;
     }
     Held& deleteAndReap()
@@ -44,15 +51,26 @@ struct Held {
     std::optional<RestoreOutcome> restore(const Held& saved, RestoreRules rules, size_t mostWrites = 100,
                                           ActorId coordinator = newcomer)
     {
+        const WallTime now = saved.set.shownAt().value_or(WallTime{9});
+        RestoredCopies copies;
         for (;; --mostWrites) {
-            const auto step = planRestore(saved.set, set, rules);
+            const auto step = planRestore(saved.set, set, rules, copies);
             const Edit* edit = std::get_if<Edit>(&step);
             if (!edit)
                 return std::get<RestoreOutcome>(step);
             if (mostWrites == 0 || !isMet(edit->precondition, set, edit->context))
                 return std::nullopt;
-            apply(*edit, set, key, coordinator, WallTime{9}, counterFloor);
+            apply(*edit, set, key, coordinator, WallTime{now.msSinceEpoch + clockErrorMs}, counterFloor);
+            copies.emplace(Dot{coordinator, set.counterOf(coordinator)}, now);
         }
+    }
+    QList<qint64> expiries() const
+    {
+        QList<qint64> all;
+        for (const Sibling& sibling : set.siblings())
+            all.append(expiryOf(sibling).value_or(WallTime{}).msSinceEpoch);
+        std::ranges::sort(all);
+        return all;
     }
     QByteArrayList values() const
     {
@@ -101,6 +119,54 @@ private Q_SLOTS:
         for (const RestoreRules rules : {merge, mergeForeign, undelete, replace}) {
             QCOMPARE(live.restore(saved, rules, 0), RestoreOutcome::Newer);
             QCOMPARE(Held().restore(saved, rules, 0), RestoreOutcome::Unchanged);
+        }
+    }
+
+    void theSameValueWithAnotherExpiryWasOverwritten_data()
+    {
+        QTest::addColumn<int>("ttlMs");
+        QTest::newRow("shorter") << 6'000;
+        QTest::newRow("longer") << 900'000;
+        QTest::newRow("equal but later") << 100'000;
+        QTest::newRow("none") << 0;
+    }
+
+    void theSameValueWithAnotherExpiryWasOverwritten()
+    {
+        QFETCH(int, ttlMs);
+        Held saved = Held().addExpiring("v", first, 1000, Ttl(100'000));
+        Held live = saved;
+        live.addExpiring("v", first, 5000, Ttl(ttlMs), live.set.context());
+        saved.set.hideExpired(WallTime{8000});
+        QCOMPARE(live.restore(saved, merge, 0), RestoreOutcome::Newer);
+        QCOMPARE(live.restore(saved, undelete, 0), RestoreOutcome::Newer);
+        QCOMPARE(live.restore(saved, replace, 1), RestoreOutcome::Unchanged);
+        QCOMPARE(live.expiries(), QList<qint64>{101'000});
+        saved.set.hideExpired(WallTime{50'000});
+        QCOMPARE(live.restore(saved, replace, 0), RestoreOutcome::Unchanged);
+    }
+
+    void anotherClustersShortLivedValueDoesNotStandForTheSavedOne()
+    {
+        Held saved = Held().addExpiring("v", first, 1000, Ttl(100'000));
+        saved.set.hideExpired(WallTime{8000});
+        Held live = Held().addExpiring("v", second, 5000, Ttl(6000));
+        QCOMPARE(live.restore(saved, mergeForeign, 1), RestoreOutcome::Unchanged);
+        QCOMPARE(live.expiries(), (QList<qint64>{11'000, 101'000}));
+    }
+
+    void siblingsWithATtlAreWrittenOnceWhateverTheClocksSay()
+    {
+        Held saved = Held().addExpiring("v", first, 1000, Ttl(100'000));
+        saved.addExpiring("v", second, 1000, Ttl(200'000));
+        saved.set.hideExpired(WallTime{8000});
+        for (const RestoreRules rules : {mergeForeign, undelete, replace}) {
+            for (const qint64 error : {-5000, 60'000}) {
+                Held live{.set = {}, .clockErrorMs = error};
+                QCOMPARE(live.restore(saved, rules, 2), RestoreOutcome::Unchanged);
+                QVERIFY(live.restore(saved, rules, 2));
+                QCOMPARE(live.expiries(), (QList<qint64>{101'000 + error, 201'000 + error}));
+            }
         }
     }
 

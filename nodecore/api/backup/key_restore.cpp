@@ -74,9 +74,9 @@ private:
         }
         live.hideExpired(now);
         m_saved.hideExpired(now);
-        auto step = planRestore(m_saved, live, m_rules);
+        auto step = planRestore(m_saved, live, m_rules, m_copies);
         if (Edit* edit = std::get_if<Edit>(&step))
-            return write(std::move(*edit), live);
+            return write(std::move(*edit), live, now);
         const RestoreOutcome outcome = std::get<RestoreOutcome>(step);
         if (outcome == RestoreOutcome::Unchanged && !isAtQuorum(replicas))
             return repair();
@@ -87,7 +87,7 @@ private:
     bool isAtQuorum(const Replicas& replicas) const
     {
         const auto complete = std::ranges::count_if(replicas, [this](const PlacementReplica& replica) {
-            const auto step = planRestore(m_saved, replica.set, m_rules);
+            const auto step = planRestore(m_saved, replica.set, m_rules, m_copies);
             const RestoreOutcome* outcome = std::get_if<RestoreOutcome>(&step);
             return outcome && *outcome == RestoreOutcome::Unchanged;
         });
@@ -115,7 +115,7 @@ private:
         return std::nullopt;
     }
 
-    void write(Edit edit, const SiblingSet& live)
+    void write(Edit edit, const SiblingSet& live, WallTime now)
     {
         if (const std::optional<Error> why = m_writes == 0 ? valueBeyondBounds() : std::nullopt)
             return m_done(tl::make_unexpected(*why));
@@ -132,13 +132,13 @@ private:
                            .precondition = edit.precondition,
                            .ttl = ttlIn(edit.metadata)};
         m_ports.keys.put(std::move(request),
-                         [self = shared_from_this()](const RequestResult<PutResponse>& result) {
+                         [self = shared_from_this(), now](const RequestResult<PutResponse>& result) {
                              if (!result)
-                                 self->writeFailed(result.error().error);
-                             else if (self->m_mostWrites == 1)
-                                 self->m_done(RestoreOutcome::Written);
-                             else
-                                 self->read();
+                                 return self->writeFailed(result.error().error);
+                             if (self->m_mostWrites == 1)
+                                 return self->m_done(RestoreOutcome::Written);
+                             self->m_copies.emplace(result->dot, now);
+                             self->read();
                          });
     }
 
@@ -160,6 +160,7 @@ private:
     quint64 m_rings = 0; // their digest when the read began
     size_t m_writes = 0;
     bool m_hadConflict = false;
+    RestoredCopies m_copies;
 };
 
 } // namespace
