@@ -64,10 +64,10 @@ ExitCode watchCluster(const Invocation& in)
             return fail(known.error(), in.json);
     }
     if (!stateFile.isEmpty()) {
-        const auto tokens = readWatchTokens(stateFile, {options.cluster, options.prefix});
-        if (!tokens)
-            return fail(tokens.error(), in.json);
-        options.tokens = *tokens;
+        const auto position = readWatchPosition(stateFile, {options.cluster, options.prefix});
+        if (!position)
+            return fail(position.error(), in.json);
+        options.position = *position;
     }
     return WatchRun(options, stateFile, in.json).run();
 }

@@ -55,7 +55,7 @@ QJsonObject objectFor(const WatchedWrite& write, const QString& node)
 WatchRun::WatchRun(const ClusterWatch::Options& options, QString stateFile, bool json)
     : m_watch(options)
     , m_stateFile(std::move(stateFile))
-    , m_saved{options.cluster, options.prefix, options.tokens}
+    , m_saved{options.cluster, options.prefix, options.position}
     , m_json(json)
 {}
 
@@ -133,12 +133,12 @@ void WatchRun::endLine()
 
 void WatchRun::saveState()
 {
-    if (m_stateFile.isEmpty() || m_saved.tokens == m_watch.tokens() || outputFailed())
+    if (m_stateFile.isEmpty() || m_saved.position == m_watch.position() || outputFailed())
         return;
     // If the output is a file, a power failure must not keep the tokens and lose the lines. A pipe or a
     // terminal cannot be synced.
     const bool isSynced = ::fdatasync(STDOUT_FILENO) == 0 || errno == EINVAL || errno == EROFS;
-    m_saved.tokens = m_watch.tokens();
+    m_saved.position = m_watch.position();
     const Result<void> saved =
         isSynced ? writeWatchState(m_stateFile, m_saved)
                  : failure(ErrorCode::Unavailable, u"The output cannot be written to its disk."_s);

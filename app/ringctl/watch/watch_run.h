@@ -5,6 +5,7 @@
 
 #include "app/ringctl/parts/exit_code.h"
 #include "app/ringctl/watch/watch_state.h"
+#include "nodecore/client/watch/cluster_watch.h"
 
 #include <QEventLoop>
 

@@ -7,12 +7,28 @@
 #include "nodecore/sqlite/folder/durable_file.h"
 
 #include <QFileInfo>
+#include <QJsonDocument>
+#include <QJsonObject>
 
 namespace ringmaster::ctl {
 
 using namespace Qt::StringLiterals;
 
-Result<ClusterWatch::Tokens> readWatchTokens(const QString& path, const WatchState& wanted)
+namespace {
+
+constexpr QLatin1StringView formerMembersField("former_members");
+
+QJsonObject objectOf(const QMap<QString, QString>& texts)
+{
+    QJsonObject object;
+    for (auto each = texts.begin(); each != texts.end(); ++each)
+        object.insert(each.key(), each.value());
+    return object;
+}
+
+} // namespace
+
+Result<WatchPosition> readWatchPosition(const QString& path, const WatchState& wanted)
 {
     constexpr qint64 mostBytes = 4 * 1024 * 1024;
     const auto refuse = [&path](const QString& what) {
@@ -37,22 +53,24 @@ Result<ClusterWatch::Tokens> readWatchTokens(const QString& path, const WatchSta
         return refuse(u"belongs to a watch of the cluster \"%1\""_s.arg(cluster));
     if (*prefix != wanted.prefix)
         return refuse(u"belongs to a watch with the prefix \"%1\""_s.arg(shown(*prefix)));
-    ClusterWatch::Tokens tokens;
+    WatchPosition position;
     const QJsonObject byNode = stored[field::tokens].toObject();
     for (const QString& node : byNode.keys()) {
         if (byNode[node].toString().isEmpty())
             return refuse(u"has no valid token for %1"_s.arg(node));
-        tokens.insert(node, byNode[node].toString());
+        position.tokens.insert(node, byNode[node].toString());
     }
-    return tokens;
+    const QJsonObject former = stored[formerMembersField].toObject();
+    for (const QString& id : former.keys())
+        position.formerMembers.insert(id, former[id].toString());
+    return position;
 }
 
 Result<void> writeWatchState(const QString& path, const WatchState& state)
 {
-    QJsonObject byNode;
-    for (auto each = state.tokens.begin(); each != state.tokens.end(); ++each)
-        byNode.insert(each.key(), each.value());
-    QJsonObject stored{{field::cluster, state.cluster}, {field::tokens, byNode}};
+    QJsonObject stored{{field::cluster, state.cluster},
+                       {field::tokens, objectOf(state.position.tokens)},
+                       {formerMembersField, objectOf(state.position.formerMembers)}};
     setBytesField(stored, field::prefix, state.prefix);
     return writeDurably(QFileInfo(path).absoluteFilePath(), QJsonDocument(stored).toJson());
 }
