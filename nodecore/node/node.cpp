@@ -42,9 +42,9 @@ Result<void> checkConfig(const NodeConfig& config)
 
 // If the folder has no settings, the first node founds the cluster with these. A joining node learns N from
 // the cluster.
-Result<void> checkReplication(const ClusterSettings& known, const NodeConfig& config)
+Result<void> checkReplication(const ClusterSettings& known, const NodeConfig& config, const OwnQuorums& own)
 {
-    const auto why = whyNotFitting(known, wishOf(config), config.name);
+    const auto why = whyNotFitting(known, own.clusterOptions(), config.name);
     if (why && !config.keepsSettings)
         return failure(ErrorCode::Conflict, *why);
     const auto founded = changed({}, wishOf(config));
@@ -117,10 +117,15 @@ Result<std::unique_ptr<Node>> Node::create(NodeConfig config, NodePorts ports)
         checkIdentity(remembered->identity, {config.cluster, config.name, config.partitioner, generation});
     if (!ours)
         return tl::make_unexpected(ours.error());
-    if (const auto fits = checkReplication(remembered->members.settings(), config); !fits)
+    const Result<OwnQuorums> quorums =
+        OwnQuorums::recall(*remembered, wishOf(config), ports.store, ports.log);
+    if (!quorums)
+        return tl::make_unexpected(quorums.error());
+    if (const auto fits = checkReplication(remembered->members.settings(), config, *quorums); !fits)
         return tl::make_unexpected(fits.error());
     const ActorId actor = chooseActor(*remembered, ports.store, ports.random);
     auto impl = std::make_unique<Impl>(std::move(config), ports, std::move(*remembered), actor, generation);
+    impl->m_ownQuorums.emplace(*quorums);
     const Result<void> hints = impl->m_hints.load();
     const Result<void> reaped = impl->m_replica.load();
     if (!hints || !reaped)
@@ -136,6 +141,7 @@ Node::~Node() = default;
 
 void Node::start()
 {
+    m_impl->m_ownQuorums->update(m_impl->m_membership.settings());
     m_impl->m_membership.start();
     m_impl->m_treeCheck.start();
     m_impl->m_handoff.start();

@@ -188,7 +188,10 @@ void Node::Impl::skipped(const Key& key, const QString& why)
 Membership::Events Node::Impl::membershipEvents()
 {
     Membership::Events events;
-    events.membersChanged = [this] { publish(MembersChanged{}); };
+    events.membersChanged = [this] {
+        m_ownQuorums->update(m_membership.settings());
+        publish(MembersChanged{});
+    };
     events.ringChanged = [this] {
         m_coordinator.ringChanged();
         m_antiEntropy.compareSoonWithAll();

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "nodecore/membership/membership.h"
+#include "nodecore/membership/records/own_quorums.h"
 #include "nodecore/node/actor_succession.h"
 #include "nodecore/node/give_back.h"
 #include "nodecore/node/inspection/hot_spots.h"
@@ -64,6 +65,7 @@ public:
     bool takesValues(NodeId node) const override;
     bool takesHints(NodeId node) const override { return m_membership.vitalsOf(node).takesHints; }
     bool isUnfilled(NodeId node) const override;
+    int leastQuorum(int Replication::*quorum) const override { return m_ownQuorums->atLeast(quorum); }
     std::optional<Error> whyNotToAcknowledge() const override { return m_membership.whyNotToAcknowledge(); }
 
     // The store's totals, with counts that leave out the users' record.
@@ -105,6 +107,7 @@ public:
     VersionHistory m_history;
     Replica m_replica;
     Membership m_membership;
+    std::optional<OwnQuorums> m_ownQuorums; // set by Node::create()
     ActorSuccession m_actors;
     LargeRequests m_largeReads; // for clients
     LargeRequests m_largeWrites;

@@ -151,7 +151,8 @@ KeysOperation::KeysOperation(wire::RequestId id, const OperationPorts& ports, St
                 static_cast<quint16>(page.limit)}
     , m_limit(page.limit)
     , m_time(time)
-    , m_tally(answersNeeded(ports.peers.rings(), {}, &Replication::readQuorum))
+    , m_tally(answersNeeded(ports.peers.rings(), withOwnQuorum({}, ports.peers, &Replication::readQuorum),
+                            &Replication::readQuorum))
     , m_done(std::move(done))
 {}
 

@@ -29,6 +29,9 @@ public:
     virtual bool takesHints(NodeId) const { return true; }
     // Returns true if this node knows that the other one has lost its disk and is not refilled yet.
     virtual bool isUnfilled(NodeId) const { return false; }
+    // Returns the R or W that this node's requests need by default even if the cluster's is smaller; 0 if
+    // none.
+    virtual int leastQuorum(int Replication::* /*quorum*/) const { return 0; }
     // Returns why this node must not acknowledge writes or answer reads now; nothing if it may.
     virtual std::optional<Error> whyNotToAcknowledge() const { return std::nullopt; }
 };

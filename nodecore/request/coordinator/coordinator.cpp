@@ -53,6 +53,7 @@ OperationTime Coordinator::timeLimitsOf(const RequestOptions& options) const
 
 void Coordinator::get(GetRequest request, GetCallback done)
 {
+    request.options = withOwnQuorum(std::move(request.options), m_ports.peers, &Replication::readQuorum);
     const MonoTime deadline = timeLimitsOf(request.options).deadline;
     const Key key = request.key;
     m_largeReads.admit(key, 0, deadline,
@@ -91,6 +92,7 @@ void Coordinator::beginAnew(Running<ReadOperation> outdated)
 
 void Coordinator::put(PutRequest request, PutCallback done)
 {
+    request.options = withOwnQuorum(std::move(request.options), m_ports.peers, &Replication::writeQuorum);
     const OperationTime time = timeLimitsOf(request.options);
     admitWrite(std::move(request), time, std::move(done),
                [this, time](PutRequest admitted, PutCallback answer, LargeRequests::Permit permit) {
