@@ -39,7 +39,7 @@ def wait_for(what: str, condition: Callable[[], object], seconds: float = WAIT_S
         except (OSError, http.client.HTTPException, Refused) as error:
             problem = error
         time.sleep(0.05)
-    raise Failure(f"waited {seconds} s in vain until {what}: {problem}")
+    raise Failure(f"waited {seconds:.0f} s in vain until {what}: {problem}")
 
 
 def quoted(key: bytes) -> str:
