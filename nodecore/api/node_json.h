@@ -15,8 +15,8 @@ void writeQuorum(JsonWriter& json, const QuorumReport& quorum, const NodeNames& 
 struct ShownSet {
     const Key& key;
     const SiblingSet& set;
-    TokenIssuer tokens;            // its secrets are not empty
-    ReadView view;                 // made from `set`
+    TokenIssuer tokens; // its secrets are not empty
+    ReadView view;      // made from `set`
 };
 // Writes "siblings" and, if the view does not contain all of them, "siblings_left".
 void writeSiblings(JsonWriter& json, const ShownSet& shown);

@@ -19,8 +19,8 @@ struct Edit {
     VersionVector context = {};     // the write replaces every sibling that the context covers
     std::vector<Dot> replaces = {}; // and these siblings; dots that have no sibling any more are ignored
     Precondition precondition = Precondition::None;
-    QByteArray metadata = {}; // of the new version; see metadata.h
-    bool replacesAll = false; // replaces every sibling that the minting replica holds
+    QByteArray metadata = {};     // of the new version; see metadata.h
+    bool replacesAll = false;     // replaces every sibling that the minting replica holds
     bool wantsOwnContext = false; // a context must be able to cover the new version alone; see spare_actors.h
 };
 

@@ -18,8 +18,8 @@ namespace ringmaster::dropwizard {
 inline constexpr size_t maxActorsInVersion = 5;
 
 struct Version {
-    VersionVector context; // what the read has returned; the client's entries add nothing to it
-    bool isRaised = false; // the client has added an entry
+    VersionVector context;               // what the read has returned; the client's entries add nothing to it
+    bool isRaised = false;               // the client has added an entry
     std::optional<WallTime> expiry = {}; // see ClientContext
 };
 
