@@ -85,11 +85,9 @@ bool reaps(const Scenario& scenario)
     return scenario.reap.after > Duration{0};
 }
 
-} // namespace
-
-const std::vector<MutantCase>& mutantCases()
+std::vector<MutantCase> mutantsOfData()
 {
-    static const std::vector<MutantCase> cases = {
+    return {
         {Mutant::AckBeforeCommit, "AckBeforeCommit", "a dot is durable before another node or client sees it",
          true},
         {Mutant::ReuseActor, "ReuseActor", "an actor whose store lost one of its dots mints no more", false,
@@ -114,12 +112,6 @@ const std::vector<MutantCase>& mutantCases()
          "the dots of a reaped key are not minted again", true, reaps},
         {Mutant::CountStandInsTwice, "CountStandInsTwice", "a primary and its fallback count as one copy",
          false, standsIn},
-        {Mutant::IgnoreNextRing, "IgnoreNextRing",
-         "during a change of the ring, a quorum is needed in both rings", false, changesTheRing},
-        {Mutant::DropAfterOneOwner, "DropAfterOneOwner", "a range is dropped only when every owner holds it",
-         true, changesTheRing},
-        {Mutant::ForgetHintsOfRemoved, "ForgetHintsOfRemoved",
-         "hints for a removed member go to the new owners", true, removesMembers},
         {Mutant::RepeatRequestIds, "RepeatRequestIds", "an answer counts only for its own request", false,
          crashes},
         {Mutant::BelieveStandInsAbsence, "BelieveStandInsAbsence",
@@ -138,16 +130,12 @@ const std::vector<MutantCase>& mutantCases()
          "a trimmed context keeps the entries that its siblings need", true},
         {Mutant::AnswerWithoutBound, "AnswerWithoutBound", "repair answers in bounded pieces", false,
          limitsTransfers},
-        {Mutant::AcknowledgeUnleased, "AcknowledgeUnleased",
-         "a node that may be removed automatically acknowledges nothing", false, removesByItself},
         {Mutant::IgnoreSetsBetweenVotes, "IgnoreSetsBetweenVotes",
          "a set that arrives between two votes cancels the first vote", false, reaps},
         {Mutant::ForgetForwardedConditions, "ForgetForwardedConditions",
          "the condition of a write is checked by its coordinator", false, hasConditions},
         {Mutant::CheckConditionsOnce, "CheckConditionsOnce",
          "the condition of a write holds when its dot is minted", false, hasConditions},
-        {Mutant::JudgeLeavesOnce, "JudgeLeavesOnce",
-         "a member leaves only if the ring can still spare it when its turn has come", false, hasLeaves},
         {Mutant::FilterForgetsKeys, "FilterForgetsKeys",
          "the filter of the store knows every key that is on the disk", false, nullptr, true},
         {Mutant::OrderByWallClock, "OrderByWallClock",
@@ -156,12 +144,39 @@ const std::vector<MutantCase>& mutantCases()
          "an expiry leaves the older values of the same actor", true, hasTtls},
         {Mutant::ExpireWithoutVotes, "ExpireWithoutVotes",
          "a value is deleted when it is due on all primaries", false, hasTtlsAndJumps},
-        {Mutant::JudgeRemovalsOnce, "JudgeRemovalsOnce",
-         "removals end only if together they do no more harm than was accepted", true,
-         removesTwoOfTwoReplicas},
         {Mutant::HideLogGaps, "HideLogGaps", "a reader that the change log has left behind is told so", true,
          hasChangeLog},
     };
+}
+
+std::vector<MutantCase> mutantsOfMembership()
+{
+    return {
+        {Mutant::IgnoreNextRing, "IgnoreNextRing",
+         "during a change of the ring, a quorum is needed in both rings", false, changesTheRing},
+        {Mutant::DropAfterOneOwner, "DropAfterOneOwner", "a range is dropped only when every owner holds it",
+         true, changesTheRing},
+        {Mutant::ForgetHintsOfRemoved, "ForgetHintsOfRemoved",
+         "hints for a removed member go to the new owners", true, removesMembers},
+        {Mutant::AcknowledgeUnleased, "AcknowledgeUnleased",
+         "a node that may be removed automatically acknowledges nothing", false, removesByItself},
+        {Mutant::JudgeLeavesOnce, "JudgeLeavesOnce",
+         "a member leaves only if the ring can still spare it when its turn has come", false, hasLeaves},
+        {Mutant::JudgeRemovalsOnce, "JudgeRemovalsOnce",
+         "removals end only if together they do no more harm than was accepted", true,
+         removesTwoOfTwoReplicas},
+    };
+}
+
+} // namespace
+
+const std::vector<MutantCase>& mutantCases()
+{
+    static const std::vector<MutantCase> cases = [] {
+        std::vector<MutantCase> all = mutantsOfData();
+        std::ranges::copy(mutantsOfMembership(), std::back_inserter(all));
+        return all;
+    }();
     return cases;
 }
 
