@@ -63,8 +63,15 @@ const QList<OptionSpec>& membershipSpecs()
                         "a majority of the ring's members cannot reach NAME")},
         {QStringLiteral("rejoin"),
          {},
-         QStringLiteral("for a removed node: hand its data to the current owners, then join again as a new "
-                        "member with the same name and data folder. Use it for one start only")},
+         QStringLiteral(
+             "for a removed node: hand its data to the current owners, then join again as a new "
+             "member with the same name and data folder. Also sets aside a data folder that the node says is "
+             "outdated, or holds a cluster that it has founded by mistake. Use it for one start only")},
+        {QStringLiteral("first-start"),
+         {},
+         QStringLiteral(
+             "this node has never run, so it is no member that has lost its disk: without --join it founds a "
+             "cluster at once, and no other cluster can claim it. Use it for one start only")},
         {QStringLiteral("auto-remove-after"), QStringLiteral("DURATION"),
          QStringLiteral(
              "remove a member after this node and a majority of the ring's members have seen it down for "
@@ -111,9 +118,10 @@ const QList<OptionSpec>& processSpecs()
                         "a power failure may lose the latest acknowledged writes")},
         {QStringLiteral("trust-copy"),
          {},
-         QStringLiteral(
-             "serve from a data folder that was restored from a copy, because no newer one exists. Without "
-             "this option the node sets a copy aside and gets its data from the other members")},
+         QStringLiteral("serve from a data folder that is older than the one that this node ran with last, "
+                        "because no newer one exists; deleted values may return. Without this option the "
+                        "node sets such a folder aside when the other members can refill it. A folder that "
+                        "was only moved needs no option. Use it for one start only")},
         {QStringLiteral("reap-after"), QStringLiteral("SECONDS"),
          QStringLiteral("minimum age of a tombstone before it is reaped (default 600); 0: never reap")},
         {QStringLiteral("reap-quiet"), QStringLiteral("SECONDS"),

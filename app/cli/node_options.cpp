@@ -256,6 +256,7 @@ void readFlags(ValueReader& from, NodeOptions& to)
     to.host.faultInjection = readFlag(from, QStringLiteral("enable-fault-injection"));
     to.host.http.mayBeCleared = readFlag(from, QStringLiteral("allow-clear-cache"));
     to.rejoin = readFlag(from, QStringLiteral("rejoin"));
+    to.host.node.isFirstStart = readFlag(from, QStringLiteral("first-start"));
     to.host.node.trustsCopy = readFlag(from, QStringLiteral("trust-copy"));
 }
 

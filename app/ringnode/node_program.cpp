@@ -7,9 +7,6 @@
 #include "app/ringnode/stop_signals.h"
 #include "nodecore/host/node_doors.h"
 #include "nodecore/host/process_stats.h"
-#include "nodecore/host/system_random.h"
-#include "nodecore/node/data_folder.h"
-#include "nodecore/sqlite/set_aside.h"
 
 #include <QCoreApplication>
 #include <QRegularExpression>
@@ -76,7 +73,7 @@ NodeExitCode NodeProgram::runUntilStopped()
         m_log.write({Severity::Info, "stopping"});
         drainAndStop();
     });
-    if (const auto failed = m_options.rejoin ? rejoin() : checkDataFolder())
+    if (const auto failed = m_options.rejoin ? rejoin() : serve())
         return *failed;
     QTimer logTimer;
     connect(&logTimer, &QTimer::timeout, this, [this] { m_log.writeDueRepeats(); });
@@ -99,158 +96,12 @@ std::optional<NodeExitCode> NodeProgram::openStore()
     return std::nullopt;
 }
 
-std::optional<NodeExitCode> NodeProgram::checkDataFolder()
-{
-    using Use = DataFolderVerdict::Use;
-    const auto verdict = judgeDataFolder(*m_store, m_options.host.node);
-    if (!verdict)
-        return refuse(NodeExitCode::DataRefused, verdict.error());
-    if (verdict->use == Use::NotServed) {
-        auto copy = CopiedStore::create(verdict->others, m_options.host.tls);
-        if (!copy)
-            return refuse(NodeExitCode::Usage, copy.error());
-        m_copy = std::move(*copy);
-        waitForMembers();
-        return std::nullopt;
-    }
-    if (verdict->use == Use::OnlyCopy)
-        m_log.write({Severity::Warning, "copy-used",
-                     QStringLiteral("the data folder is a copy of the one that this node used last. The node "
-                                    "uses it, because no other member holds all of its data. Writes made "
-                                    "after the copy are missing, and deletes made since may be undone")});
-    if (verdict->use == Use::Trusted)
-        m_log.write({Severity::Warning, "copy-trusted",
-                     QStringLiteral("the data folder is a copy; the node uses it because of --trust-copy")});
-    return serve();
-}
-
-void NodeProgram::waitForMembers()
-{
-    m_log.write(
-        {Severity::Warning, "copy-not-served",
-         QStringLiteral(
-             "the data folder is a copy of the one that this node used last. This node does not serve it. As "
-             "soon as another member serves (%1), this node sets the copy aside and gets its data from the "
-             "members. If you restored or moved the whole cluster, start every node with --trust-copy")
-             .arg(m_copy->names().join(QStringLiteral(", ")))});
-    connect(m_copy.get(), &CopiedStore::memberServes, this, [this](const QString& name) {
-        m_copy.release()->deleteLater();
-        auto failed = refillFromMembers(name);
-        if (!failed)
-            failed = serve();
-        if (failed)
-            stop(*failed);
-    });
-    m_copy->start();
-}
-
-Result<QString> NodeProgram::replaceStore(WriteBatch batch)
-{
-    m_store->close();
-    m_store.reset();
-    auto folder = ringmaster::setStoreAside(m_options.store.directory);
-    if (!folder)
-        return folder;
-    auto store = SqliteStore::open(m_options.store);
-    if (!store)
-        return tl::make_unexpected(store.error());
-    m_store = std::move(*store);
-    m_store->write(std::move(batch),
-                   [](const Result<void>&) {}); // committed before anything that serve() writes
-    return folder;
-}
-
-std::optional<NodeExitCode> NodeProgram::refillFromMembers(const QString& servingMember)
-{
-    Result<WriteBatch> members = membersKnownTo(*m_store);
-    if (!members)
-        return refuse(NodeExitCode::DataRefused, members.error());
-    const auto folder = replaceStore(std::move(*members));
-    if (!folder)
-        return refuse(NodeExitCode::DataRefused, folder.error());
-    m_log.write(
-        {Severity::Warning,
-         "copy-set-aside",
-         QStringLiteral("%1 serves: this node has set the copy aside and gets its data from the members")
-             .arg(servingMember),
-         {{"folder", *folder}}});
-    return std::nullopt;
-}
-
-Identity NodeProgram::identityIn(const Remembered& remembered) const
-{
-    const NodeConfig& config = m_options.host.node;
-    return {config.cluster, config.name, config.partitioner,
-            remembered.identity ? remembered.identity->generation : 0};
-}
-
-std::optional<NodeExitCode> NodeProgram::rejoin()
-{
-    const auto remembered = recall(*m_store);
-    if (!remembered)
-        return refuse(NodeExitCode::DataRefused, remembered.error());
-    const Identity identity = identityIn(*remembered);
-    if (const auto generation = generationToRejoin(*remembered, identity); !generation)
-        return refuse(NodeExitCode::DataRefused, generation.error());
-    const Member* removed = remembered->members.find(nodeIdFor(identity.name, identity.generation));
-    if (!removed->mayGiveBack)
-        return joinAgain(*remembered);
-    m_log.write({Severity::Warning, "gives-back-before-rejoining",
-                 QStringLiteral("%1 was removed from the cluster: it hands its data to the current owners, "
-                                "then joins again as a new member")
-                     .arg(identity.name)});
-    m_joinsAgainWhenRemoved = true;
-    return serve();
-}
-
-// Creates a store with the next generation of the node's name, and therefore a new node id.
-std::optional<NodeExitCode> NodeProgram::joinAgain(const Remembered& removed)
-{
-    Identity identity = identityIn(removed);
-    const auto generation = generationToRejoin(removed, identity);
-    if (!generation)
-        return refuse(NodeExitCode::DataRefused, generation.error());
-    const quint64 left = m_store->totals().objects;
-    identity.generation = *generation;
-    SystemRandom random;
-    WriteBatch batch;
-    rememberIdentity(batch, identity, ActorId{random.next()});
-    rememberMembers(batch, removed.members);
-    rememberSecrets(batch, removed.secrets);
-    m_store->close(); // before the host, as in close()
-    m_host.reset();
-    const auto folder = replaceStore(std::move(batch));
-    if (!folder)
-        return refuse(NodeExitCode::DataRefused, folder.error());
-    const QString what = left == 0 ? QStringLiteral("the current owners hold all its data")
-                                   : QStringLiteral("the cluster had stopped waiting for its data, so %1 "
-                                                    "keys were set aside and are not served")
-                                         .arg(left);
-    m_log.write({Severity::Warning,
-                 "joins-again",
-                 QStringLiteral(
-                     "%1 was removed and now joins as a new member: %2. Leave out --rejoin at the next start")
-                     .arg(identity.name, what),
-                 {{"folder", *folder}}});
-    return serve();
-}
-
-// Runs from the event loop, because it destroys the node whose signal asked for it.
-void NodeProgram::joinAgainNow()
-{
-    m_joinsAgainWhenRemoved = false;
-    const auto remembered = recall(*m_store);
-    const auto failed =
-        remembered ? joinAgain(*remembered) : refuse(NodeExitCode::DataRefused, remembered.error());
-    if (failed)
-        stop(*failed);
-}
-
 std::optional<NodeExitCode> NodeProgram::serve()
 {
     m_options.host.http.store = [this] { return m_store ? m_store->counters() : StoreCounters(); };
     m_options.host.http.process = [folder = m_options.store.directory] { return processStats(folder); };
     m_options.host.http.outboxes = [this] { return m_telemetry.stats(); };
+    m_options.host.dataFolder = m_options.store.directory;
     m_options.host.http.log = &m_log.recent();
     m_options.host.restart = std::bind_front(&NodeProgram::restartIfPossible, this);
     auto host = NodeHost::create(m_options.host, *m_store, m_log);
@@ -308,6 +159,8 @@ void NodeProgram::watch()
         m_log.write({Severity::Info, "serving", {}, {{"http", m_host->httpAddress()}}});
     });
     connect(m_host.get(), &NodeHost::removed, this, &NodeProgram::onRemoved);
+    connect(m_host.get(), &NodeHost::storeRejected, this, &NodeProgram::followStoreVerdict,
+            Qt::QueuedConnection);
     connect(m_host.get(), &NodeHost::storeFailed, this, [this] { stop(NodeExitCode::StoreFailed); });
     connect(m_host.get(), &NodeHost::refused, this, &NodeProgram::onRefused);
 }

@@ -3,7 +3,6 @@
 #pragma once
 
 #include "app/cli/node_options.h"
-#include "app/ringnode/copied_store.h"
 #include "app/ringnode/next_program.h"
 #include "app/ringnode/telemetry.h"
 #include "nodecore/membership/records/identity.h"
@@ -33,17 +32,19 @@ private:
     NodeExitCode runUntilStopped();
     // The functions that return an optional exit code return nothing on success.
     std::optional<NodeExitCode> openStore();
-    std::optional<NodeExitCode> checkDataFolder();
-    void waitForMembers();
     std::optional<NodeExitCode> serve();
-    std::optional<NodeExitCode> refillFromMembers(const QString& servingMember);
+    // Runs from the event loop after NodeHost::storeRejected, and destroys the host.
+    void followStoreVerdict();
+    // Ends the node if it runs, and starts it with the store that succeeds the present one.
+    std::optional<NodeExitCode> serveFromSuccessor(const Remembered& old);
     // For a removed node: hands its data to the current owners first if they take it, then joins again as a
     // new member.
     std::optional<NodeExitCode> rejoin();
     std::optional<NodeExitCode> joinAgain(const Remembered& removed);
     void joinAgainNow();
     Identity identityIn(const Remembered& remembered) const;
-    // Sets the store aside and opens a new one that starts with `batch`. Returns the folder of the old store.
+    // Ends the node if it runs, sets the store aside and opens a new one that starts with `batch`. Returns
+    // the folder of the old store.
     Result<QString> replaceStore(WriteBatch batch);
     void logAddresses();
     NodeExitCode refuse(NodeExitCode code, const Error& error);
@@ -66,7 +67,6 @@ private:
     cli::EventLog m_log;
     Telemetry& m_telemetry;
     std::unique_ptr<SqliteStore> m_store;
-    std::unique_ptr<CopiedStore> m_copy; // while the node waits for other members
     std::unique_ptr<NodeHost> m_host;
     bool m_joinsAgainWhenRemoved = false;
     bool m_isCheckingProgram = false;

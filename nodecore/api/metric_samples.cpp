@@ -198,6 +198,11 @@ void writeMetrics(MetricWriter& to, const NodeHealth& node, const OutsideStats& 
     writeGauge(to, "serving", "1 if the node serves clients.", node.isServing());
     writeGauge(to, "storage_writable", "0 if the disk is full or has failed.",
                stats.storage.state == StoreHealth::State::Ok);
+    writeGauge(to, "being_filled", "1 while the node's store is not known to be complete.",
+               stats.refill.condition != StoreCondition::Complete);
+    writeGauge(to, "lost_slots",
+               "Slots in which acknowledged writes may be lost, until an operator accepts that.",
+               stats.refill.lostSlots);
     if (outside.security.tls)
         writeGauge(to, "certificate_expiry_timestamp_seconds",
                    "When the node's certificate, or that of its authority, expires.",

@@ -3,6 +3,7 @@
 
 #include "nodecore/api/words/feed_words.h"
 #include "nodecore/api/words/request_words.h"
+#include "nodecore/api/words/store_words.h"
 #include "nodecore/version/context_token.h"
 
 namespace ringmaster {
@@ -38,6 +39,8 @@ void writeMember(JsonWriter& json, const MemberView& view)
         json.booleanField(field::takesHints, false);
     if (member.isUnfilled)
         json.booleanField(field::beingFilled, true);
+    if (view.condition)
+        json.textField(store_word::condition, store_word::wordOf(*view.condition));
     if (member.state == MemberState::Removed && member.mayGiveBack)
         json.booleanField(field::mayGiveBack, true);
     json.integerField(field::unreachableMs,
@@ -153,6 +156,7 @@ void writeMembersInto(JsonWriter& json, const ClusterSight& cluster)
     const NodeConfig& config = cluster.config();
     json.textField(field::cluster, config.cluster);
     json.textField(field::self, cluster.nameOf(view.self));
+    json.textField(store_word::clusterId, view.clusterId);
     json.textField("observer", cluster.nameOf(view.self));
     writeReplication(json, cluster.settings().now);
     json.textField(field::partitioner, nameOf(config.partitioner));

@@ -39,7 +39,8 @@ std::vector<MemberReach> reachOf(const ClusterSnapshot& snapshot)
                          .isUp = member.reachable,
                          .takesWrites = member.takesWrites,
                          .zone = member.zone,
-                         .takesHints = member.takesHints});
+                         .takesHints = member.takesHints,
+                         .isEmptied = member.isEmptied});
     }
     return reach;
 }

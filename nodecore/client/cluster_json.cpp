@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The functions of client_json.h for the cluster: members, ring, health.
 #include "nodecore/api/words/field.h"
+#include "nodecore/api/words/store_words.h"
 #include "nodecore/client/answer_reader.h"
 #include "nodecore/client/client_json.h"
 
@@ -44,6 +45,8 @@ MemberSnapshot memberFrom(AnswerReader& from)
     member.takesWrites = from.boolean(field::takesWrites, true);
     member.takesHints = from.boolean(field::takesHints, true);
     member.isBeingFilled = from.boolean(field::beingFilled, false);
+    member.isEmptied =
+        from.text(store_word::condition, 32, {}) == store_word::wordOf(StoreCondition::Emptied);
     member.mayGiveBack = from.boolean(field::mayGiveBack, false);
     member.unreachableMs = from.integer(field::unreachableMs, 0);
     member.tokens = from.smallInteger(field::tokens, 0);

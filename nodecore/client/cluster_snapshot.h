@@ -30,6 +30,7 @@ struct MemberSnapshot {
     bool takesWrites = true;    // false: its store is read-only or has failed
     bool takesHints = true;     // false: it has reached its limit for hints
     bool isBeingFilled = false; // the other members are refilling it after its disk was lost
+    bool isEmptied = false;     // it is being filled, and its data folder was new, not only moved or older
     bool mayGiveBack = false;   // it was removed, and its data is awaited: it should run once more
     qint64 unreachableMs = 0;
     int tokens = 0;

@@ -8,6 +8,7 @@
 #include "nodecore/feed/change_log.h"
 #include "nodecore/host/node_doors.h"
 #include "nodecore/host/node_faults.h"
+#include "nodecore/host/stores/store_routes.h"
 #include "nodecore/host/system_clock.h"
 #include "nodecore/host/system_random.h"
 #include "nodecore/host/system_worker.h"
@@ -15,6 +16,7 @@
 #include "nodecore/kafka/kafka_log.h"
 #include "nodecore/node/inspection/inspector.h"
 #include "nodecore/peer/datagrams.h"
+#include "nodecore/peer/dialer.h"
 #include "nodecore/stream/address.h"
 #include "nodecore/stream/reserved_port.h"
 #include "nodecore/stream/turn_end.h"
@@ -42,6 +44,7 @@ public:
 
     // PeerHandler
     Hello hello() const override { return node->hello(); }
+    void greeted(const Hello& peer) override { node->greeted(peer); }
     std::optional<Error> judge(const Hello& peer) const override { return node->judge(peer); }
     void linkUp(const Hello& peer) override;
     void offerChanged(NodeId peer, const ProtocolOffer& offer) override { protocol->peerOffers(peer, offer); }
@@ -68,6 +71,7 @@ public:
     std::unique_ptr<KafkaLog> kafka; // null: disabled, or not started
     std::unique_ptr<AccessControl> access;
     std::unique_ptr<ClusterProtocol> protocol;
+    std::unique_ptr<SetAsideMerge> merge;
     std::unique_ptr<HttpServer> http;
     std::unique_ptr<AvroServer> avro;  // null: disabled
     std::unique_ptr<RespServer> redis; // null: disabled
@@ -95,6 +99,7 @@ private:
     std::optional<MonoTime> m_armedFor;
     bool m_wasServing = false;
     bool m_wasRemoved = false;
+    bool m_wasRejected = false;
     StoreHealth::State m_lastHealth = StoreHealth::State::Ok;
     std::unique_ptr<TurnEnd> m_turnEnd;
 };
@@ -202,6 +207,9 @@ Result<void> NodeHost::Impl::open()
     config.httpAddress = announced(*httpAddress);
     config.peerAddress = announced(*peerAddress);
     config.awaitsFounding = options.discovery.has_value();
+    // Members can only know a port that was given. They dial it again at least this often.
+    if (HostPort::parse(options.node.peerAddress).value_or(HostPort{}).port != 0)
+        config.foundsAfter = PeerDialer::lastDelay + std::chrono::milliseconds(500);
     auto made = Node::create(std::move(config), ports());
     if (!made)
         return tl::make_unexpected(made.error());
@@ -225,6 +233,8 @@ Result<void> NodeHost::Impl::open()
     http = std::make_unique<HttpServer>(*node, httpOptions);
     if (const auto served = serveUpgrades(); !served)
         return served;
+    merge = std::make_unique<SetAsideMerge>(*node, log);
+    http->add(storeRoutes({.node = *node, .merge = *merge, .dataFolder = options.dataFolder}));
     auto listening = http->listen(httpAddress->toString());
     if (listening && !options.avroAddress.isEmpty())
         listening = serveAvro();
@@ -364,6 +374,10 @@ void NodeHost::Impl::turnEnded()
     if (!m_wasRemoved && node->isDismissed()) {
         m_wasRemoved = true;
         Q_EMIT host->removed();
+    }
+    if (!m_wasRejected && node->storeVerdict() != StoreVerdict::Keep) {
+        m_wasRejected = true;
+        Q_EMIT host->storeRejected();
     }
 }
 

@@ -40,6 +40,8 @@ struct NodeHostOptions {
     // With a registry, a new node founds a cluster only if it finds none there.
     std::optional<DiscoveryOptions> discovery;
     RestartHook restart; // for POST /api/v1/restart; may be empty
+    // The folder of the store, in which earlier stores may be set aside; empty if the store has none.
+    QString dataFolder;
     // Capacity of the change log (feed/README.md); 0: the log is off.
     qint64 changeLogBytes = 0;
     // The topic that gets every change (kafka/README.md). Needs the change log.
@@ -93,6 +95,8 @@ Q_SIGNALS:
     void serving();
     // The cluster has removed this node permanently, so it will not serve again.
     void removed();
+    // Node::storeVerdict() is no longer Keep. Emitted once.
+    void storeRejected();
     // The content of the disk is unknown, so the program must end.
     void storeFailed(const QString& reason);
     // See PeerHandler::refused.

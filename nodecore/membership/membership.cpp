@@ -3,6 +3,7 @@
 #include "nodecore/membership/membership.h"
 
 #include "nodecore/members/member_stages.h"
+#include "nodecore/wire/numbered_rounds.h"
 
 #include <algorithm>
 
@@ -22,13 +23,16 @@ Membership::Membership(MembershipConfig config, MembershipPorts ports, Events ev
     , m_watch(m_config.swim, nodeIdFor(m_config.identity.name, m_config.identity.generation),
               m_config.identity.cluster,
               {ports.clock, ports.timers, ports.random, ports.transport, ports.datagrams}, watchEvents())
-    , m_records(m_config, ports, recordEvents(), std::move(remembered.members), !remembered.identity, actor)
+    , m_records(m_config, ports, recordEvents(), remembered, actor)
     , m_secrets(std::move(remembered.secrets), ports.store, ports.log)
     , m_picture(m_records, m_watch)
-    , m_introductions(m_config, m_records, m_picture, ports.log)
-    , m_tables(m_records, m_secrets, m_picture, m_watch, ports, {m_events.ownVitals, m_events.hasForgotten})
+    , m_cluster(m_config, m_records, m_secrets)
+    , m_stores(m_config, m_records, m_picture, ports, m_events.holdsNothing)
+    , m_introductions(m_config, m_records, m_picture, m_cluster, m_stores, ports.log)
+    , m_tables(m_records, m_secrets, m_picture, m_watch, ports,
+               {m_events.ownVitals, [this](OwnRecord::Forgotten what) { storeHasForgotten(what); }})
     , m_absences(m_config.autoRemoveAfter, m_records, m_picture, ports.clock)
-    , m_states(m_records, m_picture, m_absences, m_tables, m_watch, ports.clock, ports.transport)
+    , m_states(m_records, m_picture, m_absences, m_tables, m_stores, m_watch, ports.clock, ports.transport)
     , m_objections(m_picture, m_absences, ports.random)
     , m_refill(m_records, m_picture, ports.clock, ports.log)
     , m_removals(m_config.removedMayReturn, m_records, m_picture, m_absences, m_objections, ports.clock,
@@ -73,6 +77,7 @@ void Membership::ownRecordStored()
     tableChanged();
     m_joining.takeTokens();
     reevaluateLater();
+    m_stores.start();
     m_watch.start();
 }
 
@@ -91,6 +96,7 @@ void Membership::tableChanged()
 {
     const bool isOtherRing = refreshPicture();
     m_tables.tableChanged();
+    refreshConditions();
     QList<QString> addresses = m_config.join;
     std::vector<PeerWatch::MemberAddress> others;
     std::vector<NodeId> otherIds;
@@ -131,9 +137,12 @@ void Membership::reevaluateLater()
         for (const NodeId peer : m_watch.linked()) {
             if (rings().isChanging() || !change().isSeenBy(peer) ||
                 m_absences.watch().isAsking(m_ports.clock.now()) || m_replacement.isPending() ||
-                isWrittenOff(m_records.self()))
+                isWrittenOff(m_records.self()) || m_records.self().isUnfilled ||
+                m_conditions.now(peer) != StoreCondition::Complete)
                 m_states.ask(peer);
         }
+        if (!ring().isEmpty() && areRoundsNumbered(m_ports.transport, m_watch.linked()))
+            m_ports.rounds.keepStored();
         if (m_absences.isLeaseToBeAsked())
             m_states.askAll();
         reevaluate();
@@ -205,9 +214,11 @@ Result<void> Membership::cancel()
 
 void Membership::compared(NodeId peer, MonoTime began)
 {
-    const bool isFilled = m_records.wasFilled(peer, began);
-    m_picture.change().compared(rings(), peer, began, isFilled);
-    m_refill.compared(peer, began, isFilled);
+    const std::optional<StoreCondition> condition = m_conditions.since(peer, began);
+    if (!condition)
+        return;
+    m_picture.change().compared(rings(), peer, began, *condition == StoreCondition::Complete);
+    m_refill.compared(peer, began, *condition);
     m_refill.endIfOver();
     m_removals.refreshVetoes();
     if (m_states.hasNews())

@@ -4,6 +4,8 @@
 //
 // MemberRecords    the durable member table, with this node's own record
 // ClusterPicture   the rings derived from it, and who is reachable; all parts read it
+// ClusterCheck     keeps clusters of the same name apart
+// StoreCheck       keeps outdated stores out
 // Introductions    the handshake: who accepts whom
 // TableExchange    exchanges member tables and secrets
 // StateExchange    exchanges the progress of ring changes
@@ -11,7 +13,7 @@
 // SettingsChange   changes N, R and W
 // Absences         votes about absent members, and the lease to acknowledge
 // Removals         removes absent members
-// DiskRefill       refills a node that has lost its disk
+// DiskRefill       refills a store that is not known to be complete
 #pragma once
 
 #include "nodecore/membership/changes/disk_refill.h"
@@ -19,6 +21,8 @@
 #include "nodecore/membership/changes/removals.h"
 #include "nodecore/membership/changes/settings_change.h"
 #include "nodecore/membership/exchange/introductions.h"
+#include "nodecore/membership/exchange/peer_conditions.h"
+#include "nodecore/membership/exchange/store_verdict.h"
 #include "nodecore/membership/state_exchange.h"
 
 namespace ringmaster {
@@ -37,9 +41,10 @@ public:
         // The store's slot summaries have been verified.
         std::function<bool()> knowsWhatItHolds;
         std::function<void(NodeId, Duration absent)> removing; // an automatic removal has begun
-        // The members know a later record of this node with the same actor, so its store was restored to an
-        // older state. If the first member that this node meets knows this, the call comes before
-        // hasMetMembers() returns true.
+        // A comparison with the peer can now help to end a refill.
+        std::function<void(NodeId)> comparisonWanted;
+        // The members know a later record of this node than its store, so the store is an older one. If the
+        // first member that this node meets knows this, the call comes before hasMetMembers() returns true.
         std::function<void()> hasForgotten;
     };
 
@@ -104,7 +109,18 @@ public:
     // Call this when an anti-entropy round that started at `began` found no difference between this node and
     // peer.
     void compared(NodeId peer, MonoTime began);
+
+    // ---- this node's store ----
+
     bool mayLack(Slot slot) const { return m_refill.mayLack(slot); }
+    // Returns nothing if the member is unreachable, or has not said it yet.
+    std::optional<StoreCondition> conditionOf(NodeId member) const;
+    const StoreStanding& standing() const { return m_records.standing(); }
+    bool awaitsAcceptance() const { return m_refill.awaitsAcceptance(); }
+    [[nodiscard]] Result<void> acceptLoss() { return m_refill.acceptLoss(); }
+    // Returns why nothing of the store may be shown to anybody; nothing if it may.
+    std::optional<QString> whyStoreIsWithheld() const;
+    StoreVerdict storeVerdict() const;
 
     // ---- what this node knows ----
 
@@ -151,6 +167,9 @@ public:
 
     Hello hello() const { return m_introductions.hello(); }
     [[nodiscard]] std::optional<Error> judge(const Hello& peer) const { return m_introductions.judge(peer); }
+    void greeted(const Hello& peer);
+    // Returns false if no message may pass over the link with this peer any more.
+    bool isAccepted(NodeId peer) const { return m_introductions.isAccepted(peer); }
     void linkUp(const Hello& peer);
     void linkDown(NodeId peer);
     // This node and the peer at this address refused each other.
@@ -166,12 +185,9 @@ public:
     void sent(NodeId peer) { m_watch.sent(peer); }
     void handle(NodeId from, const wire::Probe& probe) { m_watch.handle(from, probe); }
     void handle(NodeId from, const wire::RingState& state);
-    // Returns false if the message is damaged.
+    // Returns false if the message is damaged, or comes from another cluster.
     [[nodiscard]] bool handle(NodeId from, const wire::Members& members);
-    void receiveDatagram(const QString& fromAddress, QByteArrayView datagram)
-    {
-        m_watch.receive(fromAddress, datagram);
-    }
+    void receiveDatagram(const QString& fromAddress, QByteArrayView datagram);
 
 private:
     PeerWatch::Events watchEvents();
@@ -184,6 +200,8 @@ private:
     void sendStateSoon();
     void finishChangeIfOver();
     void tableCameFrom(NodeId peer);
+    void refreshConditions();
+    void storeHasForgotten(OwnRecord::Forgotten what);
     void reportRefusal();
     void reachabilityChanged();
     void becameUnresponsive(NodeId peer);
@@ -196,6 +214,9 @@ private:
     MemberRecords m_records;
     StoredSecrets m_secrets;
     ClusterPicture m_picture;
+    ClusterCheck m_cluster;
+    StoreCheck m_stores;
+    PeerConditions m_conditions;
     Introductions m_introductions;
     TableExchange m_tables;
     Absences m_absences;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Membership: links and the messages that arrive over them.
 #include "nodecore/membership/membership.h"
+#include "nodecore/swim/message.h"
 
 #include <algorithm>
 
@@ -23,9 +24,25 @@ QString answersOf(const QString& name)
 
 // ---- links ----------------------------------------------------------------------------------------------
 
+void Membership::greeted(const Hello& peer)
+{
+    m_cluster.greeted(peer);
+    // While the id is open, the peer may belong to another cluster, whose rounds say nothing about this
+    // store.
+    if (peer.cluster == m_config.identity.cluster && !standing().isClusterIdOpen && !m_cluster.validate(peer))
+        m_stores.greeted(peer);
+}
+
+// The link with a peer that is not accepted is closed when its first message arrives.
 void Membership::linkUp(const Hello& peer)
 {
     m_introductions.linked(peer);
+    if (!isAccepted(peer.node))
+        return;
+    if (m_stores.linked(peer))
+        m_introductions.validateLinks();
+    m_conditions.linked(peer);
+    refreshConditions();
     m_awaitingTable.insert(peer.node);
     m_ports.log.write({Severity::Info,
                        "link-up",
@@ -41,6 +58,7 @@ void Membership::linkUp(const Hello& peer)
 void Membership::linkDown(NodeId peer)
 {
     m_introductions.unlinked(peer);
+    m_conditions.unlinked(peer);
     m_awaitingTable.erase(peer);
     m_tables.forget(peer);
     m_picture.change().forget(peer);
@@ -176,10 +194,22 @@ PeerWatch::Events Membership::watchEvents()
 
 // ---- messages -------------------------------------------------------------------------------------------
 
+void Membership::receiveDatagram(const QString& fromAddress, QByteArrayView datagram)
+{
+    const NodeId sender = SwimMessage::senderOf(datagram);
+    if (!m_cluster.isForeign(sender) || isReachable(sender))
+        m_watch.receive(fromAddress, datagram);
+}
+
 void Membership::handle(NodeId from, const wire::RingState& state)
 {
     m_picture.change().reported(from, {state.change, state.caughtUp});
     m_absences.take(from, state);
+    if (state.store) {
+        m_stores.reported(*state.store, state.membersDigest == m_tables.digest());
+        m_conditions.reported(from, state.store->condition);
+        refreshConditions();
+    }
     if (state.membersDigest != m_tables.digest()) {
         m_tables.send(from);
     } else {
@@ -194,18 +224,21 @@ void Membership::handle(NodeId from, const wire::RingState& state)
 bool Membership::handle(NodeId from, const wire::Members& members)
 {
     const std::optional<MemberTable> theirs = tableIn(members);
-    if (!theirs)
+    const Hello* sender = m_introductions.helloOf(from);
+    if (!theirs || (sender && !m_cluster.acceptsTable(*sender, members.secrets)))
         return false;
-    const bool isNews = m_tables.take(from, *theirs);
+    // The secrets come first: no store may know the members of a cluster without knowing its id.
     m_secrets.take(members.secrets, [this] {
         m_tables.sendToFew();
         m_events.membersChanged();
         sendStateSoon();
     });
-    if (isNews) {
+    if (m_tables.take(from, *theirs)) {
         m_records.store();
         tableChanged();
     }
+    if (sender)
+        m_cluster.tookTable(*sender);
     tableCameFrom(from);
     m_joining.takeTokens();
     return true;

@@ -32,17 +32,19 @@ void StateExchange::send(NodeId to, bool wantsReply, std::optional<MonoTime> que
     const MonoTime now = m_clock.now();
     const auto stampOf = [](MonoTime when) { return static_cast<quint64>(when.sinceStart.count()); };
     AbsenceWatch& absences = m_absences.watch();
-    const wire::RingState state{
-        .membersDigest = m_tables.digest(),
-        .change = m_lastReport.change,
-        .caughtUp = m_lastReport.caughtUp,
-        .wantsReply = wantsReply,
-        .asked = wantsReply ? stampOf(now) : 0,
-        .answers = question ? stampOf(*question) : 0,
-        .grantsLease = question && absences.mayGrantLease(to, now),
-        .removeAfterMs = static_cast<quint32>(
-            std::chrono::ceil<std::chrono::milliseconds>(absences.removeAfter()).count()),
-        .absent = absences.ownReport(m_picture.unreachableMembers(), question.has_value(), now)};
+    wire::RingState state{.membersDigest = m_tables.digest(),
+                          .change = m_lastReport.change,
+                          .caughtUp = m_lastReport.caughtUp,
+                          .wantsReply = wantsReply,
+                          .asked = wantsReply ? stampOf(now) : 0,
+                          .answers = question ? stampOf(*question) : 0,
+                          .grantsLease = question && absences.mayGrantLease(to, now),
+                          .removeAfterMs = static_cast<quint32>(
+                              std::chrono::ceil<std::chrono::milliseconds>(absences.removeAfter()).count()),
+                          .absent =
+                              absences.ownReport(m_picture.unreachableMembers(), question.has_value(), now)};
+    if ((m_transport.termsWith(to).capabilities & ProtocolOffer::describesStores) != 0)
+        state.store = m_stores.ownStore();
     (void)m_transport.send(to, wire::encode(state));
 }
 

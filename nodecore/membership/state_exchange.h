@@ -4,6 +4,7 @@
 #pragma once
 
 #include "nodecore/membership/changes/absences.h"
+#include "nodecore/membership/exchange/store_check.h"
 #include "nodecore/membership/exchange/table_exchange.h"
 
 namespace ringmaster {
@@ -12,12 +13,13 @@ class StateExchange {
 public:
     // All references must outlive this object.
     StateExchange(const MemberRecords& records, const ClusterPicture& picture, Absences& absences,
-                  const TableExchange& tables, const PeerWatch& watch, const Clock& clock,
-                  Transport& transport)
+                  const TableExchange& tables, const StoreCheck& stores, const PeerWatch& watch,
+                  const Clock& clock, Transport& transport)
         : m_records(records)
         , m_picture(picture)
         , m_absences(absences)
         , m_tables(tables)
+        , m_stores(stores)
         , m_watch(watch)
         , m_clock(clock)
         , m_transport(transport)
@@ -38,6 +40,7 @@ private:
     const ClusterPicture& m_picture;
     Absences& m_absences;
     const TableExchange& m_tables;
+    const StoreCheck& m_stores;
     const PeerWatch& m_watch;
     const Clock& m_clock;
     Transport& m_transport;

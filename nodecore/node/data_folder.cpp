@@ -1,66 +1,55 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/node/data_folder.h"
 
-#include "nodecore/members/member_stages.h"
-#include "nodecore/node/node.h"
-#include "nodecore/ring/common_ranges.h"
-
-#include <algorithm>
+#include "nodecore/node/node_config.h"
 
 namespace ringmaster {
 
-namespace {
-
-// Returns true if the node is the only replica of some slot, so that no other member could fill it again.
-bool isOnlyReplica(const Remembered& remembered)
+WriteBatch successorOf(const Remembered& old, Random& random)
 {
-    const NodeId self = nodeIdFor(remembered.identity->name, remembered.identity->generation);
-    const HashRing ring(remembered.members.ringMembers(), remembered.members.settings().now.replicas);
-    const std::vector<SlotRange> ranges = replicaRanges(ring);
-    return std::any_of(ranges.begin(), ranges.end(), [&](SlotRange range) {
-        return ring.preferenceList(range.last) == std::vector<NodeId>{self};
-    });
-}
-
-std::vector<Member> othersIn(const Remembered& remembered)
-{
-    std::vector<Member> others;
-    for (const auto& [id, member] : remembered.members.members()) {
-        if (member.name != remembered.identity->name && !isFormer(member))
-            others.push_back(member);
-    }
-    return others;
-}
-
-} // namespace
-
-Result<DataFolderVerdict> judgeDataFolder(Store& store, const NodeConfig& config)
-{
-    using Use = DataFolderVerdict::Use;
-    const Result<Remembered> remembered = recall(store);
-    if (!remembered)
-        return tl::make_unexpected(remembered.error());
-    // Check this first: another node's folder is refused, whether it is a copy or not.
-    const Identity wanted{config.cluster, config.name, config.partitioner, 0};
-    if (const auto ours = checkIdentity(remembered->identity, wanted); !ours)
-        return tl::make_unexpected(ours.error());
-    if (!remembered->identity || store.isContinuation())
-        return DataFolderVerdict{};
-    std::vector<Member> others = othersIn(*remembered);
-    if (others.empty() || isOnlyReplica(*remembered))
-        return DataFolderVerdict{Use::OnlyCopy, {}};
-    return DataFolderVerdict{config.trustsCopy ? Use::Trusted : Use::NotServed, std::move(others)};
-}
-
-Result<WriteBatch> membersKnownTo(Store& copy)
-{
-    const Result<Remembered> remembered = recall(copy);
-    if (!remembered)
-        return tl::make_unexpected(remembered.error());
     WriteBatch batch;
-    rememberMembers(batch, remembered->members);
-    rememberSecrets(batch, remembered->secrets);
+    StoreStanding standing;
+    if (old.standing.isClaimed) {
+        standing.claimantAddress = old.standing.claimantAddress;
+    } else if (old.identity) {
+        MemberTable members = old.members;
+        if (const Member* found = members.find(nodeIdFor(old.identity->name, old.identity->generation))) {
+            Member self = *found;
+            self.isUnfilled = !self.tokens.empty();
+            members.restore(self);
+        }
+        standing.isClusterIdOpen = old.standing.isClusterIdOpen;
+        standing.lostSlots = old.standing.lostSlots;
+        rememberIdentity(batch, *old.identity, ActorId{random.next()});
+        rememberMembers(batch, members);
+        rememberSecrets(batch, old.secrets);
+    }
+    rememberStanding(batch, standing);
     return batch;
+}
+
+Error claimedStoreError(const StoreStanding& standing, const QString& nodeName)
+{
+    return {ErrorCode::Conflict,
+            QStringLiteral(
+                "%1 founded a new cluster in this data folder and took writes, but the cluster of the "
+                "node at %2 has %1 as a member. Probably %1 has lost its disk, or --data is wrong. The "
+                "writes are kept. If the right folder still exists, start %1 with it. Otherwise start "
+                "%1 once with --rejoin: it sets this folder aside and is refilled, and \"ringctl "
+                "cluster merge %1\" then adds the writes to the cluster. To keep a separate cluster "
+                "instead, start %1 once with --first-start.")
+                .arg(nodeName, standing.claimantAddress)};
+}
+
+Result<void> applyClaim(const Remembered& remembered, NodeConfig& config)
+{
+    const StoreStanding& standing = remembered.standing;
+    if (standing.isClaimed && !config.isFirstStart)
+        return tl::make_unexpected(claimedStoreError(standing, config.name));
+    if (!standing.isClaimed && !standing.claimantAddress.isEmpty() &&
+        remembered.members.ringMembers().empty())
+        config.join.append(standing.claimantAddress);
+    return {};
 }
 
 } // namespace ringmaster

@@ -2,6 +2,7 @@
 #include "nodecore/node/node.h"
 
 #include "nodecore/base/reserved_keys.h"
+#include "nodecore/node/data_folder.h"
 #include "nodecore/node/node_impl.h"
 #include "nodecore/node/request_bounds.h"
 #include "nodecore/wire/hello.h"
@@ -123,6 +124,8 @@ Result<std::unique_ptr<Node>> Node::create(NodeConfig config, NodePorts ports)
         return tl::make_unexpected(quorums.error());
     if (const auto fits = checkReplication(remembered->members.settings(), config, *quorums); !fits)
         return tl::make_unexpected(fits.error());
+    if (const auto usable = applyClaim(*remembered, config); !usable)
+        return tl::make_unexpected(usable.error());
     const ActorId actor = chooseActor(*remembered, ports.store, ports.random);
     auto impl = std::make_unique<Impl>(std::move(config), ports, std::move(*remembered), actor, generation);
     impl->m_ownQuorums.emplace(*quorums);
@@ -130,6 +133,8 @@ Result<std::unique_ptr<Node>> Node::create(NodeConfig config, NodePorts ports)
     const Result<void> reaped = impl->m_replica.load();
     if (!hints || !reaped)
         return tl::make_unexpected(hints ? reaped.error() : hints.error());
+    if (const Result<void> rounds = impl->m_rounds.load(); !rounds)
+        return tl::make_unexpected(rounds.error());
     return std::unique_ptr<Node>(new Node(std::move(impl)));
 }
 
@@ -152,6 +157,7 @@ void Node::start()
     if (m_impl->m_hints.hasDamaged())
         m_impl->m_healer.wake();
     m_impl->m_giveBack.start();
+    m_impl->foundLater();
     m_impl->m_timers.startAt(m_impl->m_began + startupBound, [impl = m_impl.get()] { impl->endStartup(); });
 }
 
@@ -171,6 +177,8 @@ std::optional<QString> Node::refusedByMembers() const
 
 std::optional<Error> Node::refusalOfClients() const
 {
+    if (const std::optional<QString> why = m_impl->m_membership.whyStoreIsWithheld())
+        return Error{ErrorCode::Unavailable, *why};
     if (const std::optional<QString> why = refusedByMembers())
         return Error{
             ErrorCode::Unavailable,
@@ -245,6 +253,11 @@ Hello Node::hello() const
 {
     return m_impl->m_membership.hello();
 }
+void Node::greeted(const Hello& peer)
+{
+    m_impl->m_membership.greeted(peer);
+}
+
 std::optional<Error> Node::judge(const Hello& peer) const
 {
     return m_impl->m_membership.judge(peer);
@@ -276,7 +289,7 @@ bool Node::receive(NodeId from, QByteArrayView message)
     // Run overdue timers first: a node that was suspended must not answer as if its deadlines had not passed.
     m_impl->m_timers.runDue(m_impl->m_ports.clock.now());
     std::optional<wire::Message> decoded = wire::decode(message);
-    return decoded && m_impl->dispatch(from, std::move(*decoded));
+    return decoded && m_impl->m_membership.isAccepted(from) && m_impl->dispatch(from, std::move(*decoded));
 }
 
 void Node::receiveDatagram(const QString& fromAddress, QByteArrayView datagram)

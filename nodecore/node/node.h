@@ -13,8 +13,10 @@
 #include "nodecore/env/timers.h"
 #include "nodecore/env/transport.h"
 #include "nodecore/env/worker.h"
+#include "nodecore/membership/exchange/store_verdict.h"
 #include "nodecore/node/node_event.h"
 #include "nodecore/node/services.h"
+#include "nodecore/storage/replica.h"
 #include "nodecore/wire/hello.h"
 
 #include <memory>
@@ -59,9 +61,10 @@ public:
     // is not empty.
     void found();
 
-    // Input 2, peer messages. The transport sends hello() to a peer, and calls judge() with the peer's Hello
-    // before linkUp(); judge() returns why the peer is refused, or nothing.
+    // Input 2, peer messages. The transport sends hello() to a peer, and calls greeted() and then judge()
+    // with the peer's Hello before linkUp(); judge() returns why the peer is refused, or nothing.
     Hello hello() const;
+    void greeted(const Hello& peer);
     [[nodiscard]] std::optional<Error> judge(const Hello& peer) const;
     void linkUp(const Hello& peer);
     void linkDown(NodeId peer);
@@ -69,7 +72,8 @@ public:
     void refused(const QString& address, const Refusal& why);
     // The link to the peer at this address broke or could not be opened.
     void linkFailed(const QString& address, const QString& why);
-    // Returns false if the message cannot be decoded; the transport then closes the link.
+    // Returns false if the message cannot be decoded, or if the peer is no longer accepted; the transport
+    // then closes the link.
     [[nodiscard]] bool receive(NodeId from, QByteArrayView message);
     // Ignores datagrams that are not from this cluster; anybody may have sent them.
     void receiveDatagram(const QString& fromAddress, QByteArrayView datagram);
@@ -81,6 +85,16 @@ public:
     // True if this node was removed and has no data left to give back, or no member accepts any. Its process
     // can end.
     bool isDismissed() const;
+
+    // What the owner must do with the store. Anything but Keep is final; see data_folder.h for the next
+    // steps.
+    StoreVerdict storeVerdict() const;
+    // See DiskRefill::acceptLoss().
+    [[nodiscard]] Result<void> acceptLoss();
+    // Merges sets from outside the cluster into this node's copies, as Replica::mergeAll() does; repair takes
+    // them to their replicas. They may bring back deleted values. Returns Conflict unless the node serves.
+    void mergeSets(const std::vector<Replica::Received>& sets,
+                   std::function<void(Result<Replica::Merged>)> done);
 
     // Lets repair take sets from the cache instead of transferring them; see repair/set_cache.h. cache: null,
     // or valid until the next call.

@@ -25,6 +25,12 @@ struct NodeConfig {
     // False: a new node without `join` founds a cluster when it starts. True: it waits until a member links
     // with it, or until Node::found() is called.
     bool awaitsFounding = false;
+    // A node that would found a cluster first waits this long, in case it is a member that has lost its disk
+    // and the others dial it.
+    Duration foundsAfter{0};
+    // An operator says that this node has never run. No cluster can then claim it as a member that lost its
+    // disk.
+    bool isFirstStart = false;
     // N, R and W belong to the cluster. The first node sets them (default: 3 replicas, majorities for R and
     // W); any other node must be started with the cluster's values or none.
     std::optional<int> replicas;
@@ -52,7 +58,7 @@ struct NodeConfig {
     ReapRules reap;
     Duration scrubWithin = std::chrono::hours(7 * 24); // see repair/scrubber.h; 0: only on request
     SwimRules swim;
-    // The store is a copy that an operator declared to be the newest one. Other members are told.
+    // An operator declared the store to be the newest one. It is served even if it is outdated.
     bool trustsCopy = false;
 };
 

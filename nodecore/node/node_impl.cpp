@@ -47,7 +47,9 @@ MembershipConfig membershipConfigOf(const NodeConfig& config, quint32 generation
             .zone = config.zone,
             .capacity = config.capacity,
             .join = config.join,
-            .awaitsFounding = config.awaitsFounding,
+            .awaitsFounding = config.awaitsFounding || delaysFounding(config),
+            .isFirstStart = config.isFirstStart,
+            .trustsCopy = config.trustsCopy,
             .replication = wishOf(config),
             .keepsSettings = config.keepsSettings,
             .tokens = config.tokens,
@@ -64,7 +66,9 @@ MembershipConfig membershipConfigOf(const NodeConfig& config, quint32 generation
 Node::Impl::Impl(NodeConfig config, NodePorts ports, Remembered remembered, ActorId actor, quint32 generation)
     : m_config(std::move(config))
     , m_ports(ports)
-    , m_transport(ports.transport, [this](NodeId to) { m_membership.sent(to); })
+    , m_transport(
+          ports.transport, [this](NodeId to) { return m_membership.isAccepted(to); },
+          [this](NodeId to) { m_membership.sent(to); })
     , m_meter(ports.clock.now())
     , m_ids(randomForIds(ports))
     , m_began(ports.clock.now())
@@ -72,10 +76,10 @@ Node::Impl::Impl(NodeConfig config, NodePorts ports, Remembered remembered, Acto
     , m_hints(ports.store, m_config.hintLimits)
     , m_history(ports.store, ports.clock, m_timers, m_config.history)
     , m_replica(ports.store, m_hints, ports.clock, m_config.partitioner)
-    , m_membership(
-          membershipConfigOf(m_config, generation),
-          {ports.clock, m_timers, ports.random, ports.transport, ports.datagrams, ports.store, ports.log},
-          membershipEvents(), std::move(remembered), actor)
+    , m_membership(membershipConfigOf(m_config, generation),
+                   {ports.clock, m_timers, ports.random, ports.transport, ports.datagrams, ports.store,
+                    ports.log, m_rounds},
+                   membershipEvents(), std::move(remembered), actor)
     , m_actors(m_replica, m_membership, ports.clock, m_timers, ports.random)
     , m_largeReads(ports.clock, m_timers, [this](const Key& key) { return sizeOf(key); }, {})
     , m_largeWrites(ports.clock, m_timers, [this](const Key& key) { return sizeOf(key); }, {})
@@ -95,7 +99,7 @@ Node::Impl::Impl(NodeConfig config, NodePorts ports, Remembered remembered, Acto
               m_actors.retireIfDotsWouldBeLost(hints, std::move(goOn));
           },
           [this](NodeId owner, const std::vector<HintStore::Hint>& hints) { hintsReturned(owner, hints); })
-    , m_reaper({ports.clock, m_timers, m_transport, ports.store, m_hints, m_replica, *this, m_ids},
+    , m_reaper({ports.clock, m_timers, m_transport, ports.store, m_hints, m_replica, *this, m_ids, m_rounds},
                {[this] { return membersThatMayHold(); },
                 [this](const std::vector<Key>& keys) { return m_coordinator.areInFlight(keys); }},
                m_config.reap)
@@ -137,7 +141,7 @@ Node::Impl::Impl(NodeConfig config, NodePorts ports, Remembered remembered, Acto
     m_replica.setMayLack([this](Slot slot) { return m_membership.mayLack(slot); });
     m_replica.onSpentActor([this] {
         const bool isForWantOfMembers = !m_isStarting && !m_membership.hasMetMembers(); // see endStartup()
-        if (!isForWantOfMembers)
+        if (!isForWantOfMembers && !m_membership.whyStoreIsWithheld())
             m_ports.log.write(
                 {Severity::Warning, "store-put-back",
                  QStringLiteral("the disk or the machine was restored to an older state: other members know "
@@ -217,6 +221,7 @@ Membership::Events Node::Impl::membershipEvents()
     };
     events.holdsNothing = [this] { return m_ports.store.totals().objects == 0 && m_hints.isEmptyForGood(); };
     events.knowsWhatItHolds = [this] { return m_summariesAreSound; };
+    events.comparisonWanted = [this](NodeId node) { m_antiEntropy.compareSoon(node); };
     events.hasForgotten = [this] { m_replica.actorIsSpent(); };
     events.removing = [this](NodeId member, Duration absent) {
         publish(AbsentMemberRemoved{member, nameOf(member), absent});
@@ -242,6 +247,8 @@ bool Node::Impl::takesValues(NodeId node) const
 
 bool Node::Impl::isUnfilled(NodeId node) const
 {
+    if (m_membership.conditionOf(node).value_or(StoreCondition::Complete) != StoreCondition::Complete)
+        return true;
     const Member* member = m_membership.table().find(node);
     return member != nullptr && member->isUnfilled;
 }

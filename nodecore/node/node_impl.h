@@ -25,17 +25,20 @@
 
 namespace ringmaster {
 
-// Calls `sent` for each queued message, so that the node can notice peers that do not answer.
+// Calls `sent` for each queued message, so that the node can notice peers that do not answer. Sends nothing
+// to a peer for which `isAccepted` returns false.
 class WatchedTransport final : public Transport {
 public:
-    WatchedTransport(Transport& under, std::function<void(NodeId)> sent)
+    WatchedTransport(Transport& under, std::function<bool(NodeId)> isAccepted,
+                     std::function<void(NodeId)> sent)
         : m_under(under)
+        , m_isAccepted(std::move(isAccepted))
         , m_sent(std::move(sent))
     {}
 
     SendResult send(NodeId to, const QByteArray& message) override
     {
-        const SendResult result = m_under.send(to, message);
+        const SendResult result = m_isAccepted(to) ? m_under.send(to, message) : SendResult::NoLink;
         if (result == SendResult::Queued)
             m_sent(to);
         return result;
@@ -47,11 +50,14 @@ public:
 
 private:
     Transport& m_under;
+    std::function<bool(NodeId)> m_isAccepted;
     std::function<void(NodeId)> m_sent;
 };
 
 // Returns the N, R and W that the node was started with.
 ReplicationWish wishOf(const NodeConfig& config);
+// Returns true if the node, unless it knows a ring, founds a cluster after NodeConfig::foundsAfter.
+bool delaysFounding(const NodeConfig& config);
 
 class Node::Impl final : public PeerDirectory {
 public:
@@ -106,6 +112,7 @@ public:
     HintStore m_hints;
     VersionHistory m_history;
     Replica m_replica;
+    ReapRounds m_rounds{m_ports.store};
     Membership m_membership;
     std::optional<OwnQuorums> m_ownQuorums; // set by Node::create()
     ActorSuccession m_actors;
@@ -141,12 +148,14 @@ public:
     mutable std::optional<KnownAvailability> m_availability;
 
     void endStartup();
+    void foundLater();
 
 private:
     Membership::Events membershipEvents();
     // Counts and refuses a request whose deadline has passed.
     template <class Request>
     bool refusedAsOverdue(NodeId from, const Request& request);
+    void foundAt(MonoTime when);
     Pacing pacing() const;
     Expirer::Delete expiryDelete();
     void skipped(const Key& key, const QString& why);

@@ -15,6 +15,7 @@
 #include "nodecore/swim/message.h"
 #include "nodecore/version/sibling_set.h"
 #include "nodecore/wire/request_id.h"
+#include "nodecore/wire/store_condition.h"
 
 #include <QList>
 #include <QString>
@@ -38,12 +39,14 @@ struct MemberView {
     bool takesWrites = true; // as last reported by the member: its store is neither read-only nor failed
     bool takesHints = true;  // as last reported by the member: it is below its limit for hints
     bool isAwaited = false;  // see Node::awaited()
+    std::optional<StoreCondition> condition = {}; // nothing while it is unreachable, or has not said it
 };
 
 struct MembersView {
     NodeId self;
     std::vector<MemberView> members; // sorted by name
     QString ringDigest;
+    QString clusterId = {}; // empty until the node belongs to a cluster
 };
 
 // The current change of the ring, as this node sees it.
@@ -157,6 +160,13 @@ struct OwnObjectsPage {
     std::optional<ObjectCursor> next; // nullopt: this is the last page
 };
 
+// Whether this node's store is complete; see membership/changes/disk_refill.h.
+struct RefillView {
+    StoreCondition condition = StoreCondition::Complete;
+    quint32 lostSlots = 0; // in which acknowledged writes may be lost; 0 once an operator has accepted that
+    bool awaitsAcceptance = false; // all replicas of some slots are empty
+};
+
 struct StatsView {
     Duration uptime{0};
     quint64 gets = 0;
@@ -171,6 +181,7 @@ struct StatsView {
     LatencyHistogram allPuts; // the same for writes and deletes
     SlotSummary totals;
     StoreHealth storage;
+    RefillView refill;
     int connectedPeers = 0;
     RepairView repair;
     quint64 hints = 0;                // kept for others

@@ -64,7 +64,8 @@ std::vector<LinkView> Node::Impl::linksView() const
 MembersView Node::members() const
 {
     const Membership& membership = m_impl->m_membership;
-    MembersView view{membership.self(), {}, membership.ring().digest()};
+    MembersView view{
+        membership.self(), {}, membership.ring().digest(), clusterIdText(membership.secrets().clusterIds())};
     for (const auto& [id, member] : membership.table().members()) {
         // Hide a removed member if its name has joined again.
         if (member.state == MemberState::Removed && membership.table().latestNamed(member.name)->id != id)
@@ -74,6 +75,7 @@ MembersView Node::members() const
                                 membership.unreachableFor(id), membership.ring().primarySlots(id),
                                 membership.ring().replicaSlots(id), vitals.keys, vitals.requestsPerSecond,
                                 vitals.takesWrites, vitals.takesHints});
+        view.members.back().condition = membership.conditionOf(id);
     }
     for (const NodeId node : awaited()) {
         for (MemberView& member : view.members)
@@ -99,7 +101,8 @@ std::vector<MemberReach> Node::reach() const
                          .isUp = membership.isReachable(id),
                          .takesWrites = membership.vitalsOf(id).takesWrites,
                          .zone = member.zone,
-                         .takesHints = membership.vitalsOf(id).takesHints});
+                         .takesHints = membership.vitalsOf(id).takesHints,
+                         .isEmptied = membership.conditionOf(id) == StoreCondition::Emptied});
     }
     std::sort(reach.begin(), reach.end(),
               [](const MemberReach& a, const MemberReach& b) { return a.name < b.name; });
@@ -143,6 +146,9 @@ StatsView Node::stats() const
     view.uptime = now - m_impl->m_began;
     view.totals = m_impl->totalsOfClients();
     view.storage = m_impl->m_ports.store.health();
+    const Membership& membership = m_impl->m_membership;
+    view.refill = {*membership.conditionOf(id()), membership.standing().lostSlots,
+                   membership.awaitsAcceptance()};
     view.connectedPeers = m_impl->m_membership.linkCount();
     view.hints = m_impl->m_hints.total().hints;
     const AntiEntropy::Counters& repair = m_impl->m_antiEntropy.counters();

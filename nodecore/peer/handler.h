@@ -20,6 +20,8 @@ public:
 
     // Returns the Hello of this node. Its node id and process number never change.
     virtual Hello hello() const = 0;
+    // Called for the hello of every other node, before judge().
+    virtual void greeted(const Hello& /*peer*/) {}
     // Returns why this node refuses the peer, which is told the reason; nothing if the peer is accepted.
     [[nodiscard]] virtual std::optional<Error> judge(const Hello& peer) const = 0;
     // Each member has at most one link, so linkUp and linkDown of a member alternate.

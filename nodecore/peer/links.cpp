@@ -179,6 +179,7 @@ void PeerLinks::helloArrived(PeerLink& link, QByteArrayView frame)
         m_ownAddresses.insert(link.dialled);
         return remove(link, {});
     }
+    m_handler.greeted(link.peer);
     if (const auto verdict = judge(link.peer))
         return refuse(link, *verdict);
     if (link.wasDialled()) {

@@ -116,8 +116,9 @@ QString nowSentence(const SlotLosses& now, const ReachableMembers& reachable, co
     if (lacksReaders)
         sentences += u"No key can be read: %1."_s.arg(readNeeds);
     else if (now.unreadable > 0)
-        sentences += u"Values of %1 cannot be read: all nodes that hold them are down."_s.arg(
-            shareOfKeys(now.unreadable));
+        sentences += u"Values of %1 cannot be read: all nodes that hold them are down%2."_s.arg(
+            shareOfKeys(now.unreadable),
+            reachable.withValues == reachable.toRead ? QString() : u" or have lost their disks"_s);
     if (now.unwritable == 0)
         sentences += u"Every key can be written."_s;
     if (now.unreadable == 0)

@@ -7,6 +7,8 @@
 #include <QDir>
 #include <QFileInfo>
 
+#include <algorithm>
+
 namespace ringmaster {
 
 namespace {
@@ -19,6 +21,11 @@ QString unusedFolder(const QDir& directory)
         if (!directory.exists(name))
             return directory.filePath(name);
     }
+}
+
+QString mergedMarkIn(const QString& folder)
+{
+    return QDir(folder).filePath(QStringLiteral("merged"));
 }
 
 } // namespace
@@ -46,6 +53,31 @@ Result<QString> setStoreAside(const QString& directory)
             return tl::make_unexpected(moved.error());
     }
     return folder;
+}
+
+std::vector<SetAsideStore> unmergedStoresIn(const QString& directory)
+{
+    std::vector<SetAsideStore> stores;
+    for (const QFileInfo& folder :
+         QDir(directory).entryInfoList({QStringLiteral("set-aside-*")}, QDir::Dirs)) {
+        const StorePaths paths(folder.filePath());
+        if (!QFileInfo::exists(paths.database) || QFileInfo::exists(mergedMarkIn(paths.directory)))
+            continue;
+        const qint64 bytes =
+            QFileInfo(paths.database).size() + QFileInfo(paths.database + QStringLiteral("-wal")).size();
+        stores.push_back({folder.fileName(), paths.directory, bytes});
+    }
+    std::sort(stores.begin(), stores.end(), [](const SetAsideStore& a, const SetAsideStore& b) {
+        return std::pair(a.name.size(), a.name) < std::pair(b.name.size(), b.name);
+    });
+    return stores;
+}
+
+Result<void> markAsMerged(const QString& setAsideFolder)
+{
+    return writeDurably(mergedMarkIn(setAsideFolder),
+                        "The keys of this folder were merged into its node; users and tokens were "
+                        "not.\nDelete it after \"ringctl repair\" has copied them to the other replicas.\n");
 }
 
 } // namespace ringmaster

@@ -6,11 +6,24 @@
 
 #include <QString>
 
+#include <vector>
+
 namespace ringmaster {
 
 // Moves the files of a closed store into a new folder beside them, and returns that folder. The next open()
 // creates a new store. If this fails halfway, call it again to move the rest. Returns Conflict if the store
 // is open.
 [[nodiscard]] Result<QString> setStoreAside(const QString& directory);
+
+struct SetAsideStore {
+    QString name; // "set-aside-1"
+    QString path;
+    qint64 bytes = 0;
+};
+
+// Returns the stores that are set aside in this data folder and have not been merged back, by number.
+std::vector<SetAsideStore> unmergedStoresIn(const QString& directory);
+// Records durably that the cluster has all data of the store in this folder. Deletes nothing.
+[[nodiscard]] Result<void> markAsMerged(const QString& setAsideFolder);
 
 } // namespace ringmaster

@@ -32,9 +32,11 @@ void ClusterSecrets::update()
     m_secrets.resize(std::min(m_secrets.size(), maxSecrets));
     m_macs.clear();
     m_names.clear();
+    m_clusterIds.clear();
     for (const QByteArray& secret : m_secrets) {
         const Hmac& mac = m_macs.emplace_back(secret);
         m_names.push_back(qFromBigEndian<quint32>(mac.of("the name of this secret").constData()));
+        m_clusterIds.push_back(qFromBigEndian<quint64>(mac.of("the id of this cluster").constData()));
     }
     const QByteArray hash = QCryptographicHash::hash(encoded(), QCryptographicHash::Sha256);
     m_digest = m_secrets.empty() ? 0 : qFromBigEndian<quint64>(hash.constData());

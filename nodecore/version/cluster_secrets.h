@@ -42,6 +42,11 @@ public:
     // 0 if the set is empty; equal for equal sets.
     quint64 digest() const { return m_digest; }
 
+    // One public number for each secret, which reveals nothing about it. Two nodes belong to the same cluster
+    // if they share one. The first is the id that people see. There are several only in a cluster that began
+    // without secrets.
+    const std::vector<quint64>& clusterIds() const { return m_clusterIds; }
+
     // Returns true if the set has changed. Ignores secrets that are not secretBytes long.
     bool add(const QByteArray& secret);
     bool merge(const ClusterSecrets& other);
@@ -68,6 +73,7 @@ private:
     // Of the secrets, in the same order.
     std::vector<Hmac> m_macs;
     std::vector<quint32> m_names;
+    std::vector<quint64> m_clusterIds;
     quint64 m_digest = 0;
 };
 

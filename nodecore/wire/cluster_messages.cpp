@@ -89,6 +89,11 @@ void write(ByteWriter& to, const RingState& m)
         to.u32(absence.seconds);
         to.u8(absence.agrees ? 1 : 0);
     });
+    if (!m.store)
+        return;
+    to.u8(static_cast<quint8>(m.store->condition));
+    to.varint(m.store->votedRound);
+    to.varint(m.store->reapedRound);
 }
 
 RingState read(ByteReader& from, std::in_place_type_t<RingState>)
@@ -96,10 +101,16 @@ RingState read(ByteReader& from, std::in_place_type_t<RingState>)
     const auto absence = [](ByteReader& reader) {
         return RingState::Absence{NodeId{reader.u64()}, reader.u32(), readFlag(reader)};
     };
-    return {
+    RingState state{
         from.u64(),     from.u64(), from.u64(),
         readFlag(from), from.u64(), from.u64(),
         readFlag(from), from.u32(), readList<RingState::Absence>(from, 13, RingState::maxAbsent, absence)};
+    if (from.failed() || from.finished())
+        return state;
+    state.store = {static_cast<StoreCondition>(from.u8()), from.varint(), from.varint()};
+    if (state.store->condition > StoreCondition::Emptied)
+        from.fail();
+    return state;
 }
 
 } // namespace ringmaster::wire

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/wire/hello.h"
 
+#include "nodecore/wire/fields.h"
+
 #include <algorithm>
 
 namespace ringmaster {
@@ -54,7 +56,50 @@ QString versionsOf(const ProtocolOffer& offer)
     return QStringLiteral("%1 to %2").arg(offer.oldest).arg(offer.newest);
 }
 
+bool carriesStoreClaim(const ProtocolOffer& offer)
+{
+    return hasRange(offer) && (offer.capabilities & ProtocolOffer::describesStores) != 0;
+}
+
+void writeStoreClaim(ByteWriter& to, const StoreClaim& claim)
+{
+    wire::writeList(to, claim.clusterIds, [&to](quint64 id) { to.u64(id); });
+    to.u8(claim.isClusterIdOpen ? 1 : 0);
+    to.varint(claim.votedRound);
+    to.varint(claim.reapedRound);
+    to.u8(claim.adoptsRounds ? 1 : 0);
+    to.u8(claim.isOutdated ? 1 : 0);
+    wire::writeList(to, claim.missing, [&to](const StoreClaim::MissingMember& member) {
+        to.u64(member.id.value);
+        to.u8(member.holdsTokens ? 1 : 0);
+        to.u8(member.isCovered ? 1 : 0);
+    });
+}
+
+StoreClaim readStoreClaim(ByteReader& from)
+{
+    using Missing = StoreClaim::MissingMember;
+    const auto id = [](ByteReader& reader) { return reader.u64(); };
+    const auto missing = [](ByteReader& reader) {
+        return Missing{NodeId{reader.u64()}, wire::readFlag(reader), wire::readFlag(reader)};
+    };
+    return {.clusterIds = wire::readList<quint64>(from, 8, StoreClaim::maxClusterIds, id),
+            .isClusterIdOpen = wire::readFlag(from),
+            .votedRound = from.varint(),
+            .reapedRound = from.varint(),
+            .adoptsRounds = wire::readFlag(from),
+            .isOutdated = wire::readFlag(from),
+            .missing = wire::readList<Missing>(from, 10, StoreClaim::maxMissing, missing)};
+}
+
 } // namespace
+
+const StoreClaim::MissingMember* StoreClaim::findMissing(NodeId id) const
+{
+    const auto found = std::find_if(missing.begin(), missing.end(),
+                                    [id](const MissingMember& member) { return member.id == id; });
+    return found == missing.end() ? nullptr : &*found;
+}
 
 ProtocolOffer ProtocolOffer::readableBy(const ProtocolOffer& peer) const
 {
@@ -101,6 +146,11 @@ QByteArray Hello::encoded() const
     to.u8(replicas);
     to.u8(readQuorum);
     to.u8(writeQuorum);
+    if (carriesStoreClaim(offer)) {
+        to.u8(store ? 1 : 0);
+        if (store)
+            writeStoreClaim(to, *store);
+    }
     return to.take();
 }
 
@@ -129,6 +179,8 @@ Result<Hello> Hello::decode(QByteArrayView bytes)
     hello.replicas = from.u8();
     hello.readQuorum = from.u8();
     hello.writeQuorum = from.u8();
+    if (carriesStoreClaim(hello.offer) && wire::readFlag(from))
+        hello.store = readStoreClaim(from);
     const bool isWhole = hasRange(hello.offer) ? !from.failed() : from.finished();
     if (!isWhole)
         return failure(ErrorCode::Malformed, QStringLiteral("The other side sent an invalid handshake."));

@@ -20,6 +20,7 @@
 #include <QString>
 
 #include <optional>
+#include <vector>
 
 namespace ringmaster {
 
@@ -30,6 +31,8 @@ inline constexpr quint16 oldestProtocolVersion = 6;
 inline constexpr quint16 firstVersionWithTtl = 9;
 // From this version on, a context names the expiry of its values, and a write may ask for its own context.
 inline constexpr quint16 firstVersionWithExactContexts = 10;
+// Rounds of reaping get numbers only in clusters that use this version or a later one.
+inline constexpr quint16 firstVersionWithReapRounds = 10;
 
 struct ProtocolOffer {
     quint16 newest = protocolVersion;
@@ -37,7 +40,8 @@ struct ProtocolOffer {
     // One bit each; unknown bits are ignored.
     static constexpr quint64 understandsEdits = 1;      // see ForwardRequest::isEdit()
     static constexpr quint64 understandsOverwrites = 2; // see ForwardRequest::replacesAll
-    quint64 capabilities = understandsEdits | understandsOverwrites;
+    static constexpr quint64 describesStores = 4;       // see Hello::store and RingState::store
+    quint64 capabilities = describesStores | understandsEdits | understandsOverwrites;
     // Not a feature: this bit says that `oldest` is the version in use of the node's cluster.
     static constexpr quint64 oldestIsInUse = quint64{1} << 63;
 
@@ -59,6 +63,33 @@ struct ProtocolOffer {
 // node knows no version in use, it speaks the newest common version.
 std::optional<LinkTerms> commonTerms(const ProtocolOffer& a, const ProtocolOffer& b);
 
+// What a node says about its own store, and about the members that it misses. From this each side decides
+// whose data the other one holds, before any record or set passes (membership/README.md).
+struct StoreClaim {
+    static constexpr quint64 maxClusterIds = 8;
+    static constexpr quint64 maxMissing = 128;
+
+    // A member that the sender has no link with.
+    struct MissingMember {
+        NodeId id;
+        bool holdsTokens = false;
+        bool isCovered = false; // complete replicas of all its slots serve
+        friend bool operator==(const MissingMember&, const MissingMember&) = default;
+    };
+
+    std::vector<quint64> clusterIds; // see ClusterSecrets::clusterIds(); empty: it has no cluster yet
+    bool isClusterIdOpen = false;    // see StoreStanding::isClusterIdOpen
+    quint64 votedRound = 0;          // see storage/reap_rounds.h
+    quint64 reapedRound = 0;
+    bool adoptsRounds = false; // the store is empty, or an operator trusts it: its rounds do not matter
+    bool isOutdated = false;   // the node knows that its store may hold values that were reaped
+    std::vector<MissingMember> missing;
+
+    friend bool operator==(const StoreClaim&, const StoreClaim&) = default;
+
+    const MissingMember* findMissing(NodeId id) const; // null if the sender does not miss this member
+};
+
 struct Hello {
     ProtocolOffer offer;
     QString cluster;
@@ -78,6 +109,7 @@ struct Hello {
     quint8 replicas = 0;
     quint8 readQuorum = 0;
     quint8 writeQuorum = 0;
+    std::optional<StoreClaim> store = {}; // sent only with ProtocolOffer::describesStores
 
     friend bool operator==(const Hello&, const Hello&) = default;
 

@@ -14,6 +14,7 @@
 #include "nodecore/version/edit.h"
 #include "nodecore/version/expiry.h"
 #include "nodecore/wire/request_id.h"
+#include "nodecore/wire/store_condition.h"
 #include "nodecore/wire/trace_step.h"
 
 #include <QByteArray>
@@ -192,6 +193,13 @@ struct RingState {
         friend bool operator==(const Absence&, const Absence&) = default;
     };
 
+    struct OwnStore {
+        StoreCondition condition = StoreCondition::Complete;
+        quint64 votedRound = 0; // see storage/reap_rounds.h
+        quint64 reapedRound = 0;
+        friend bool operator==(const OwnStore&, const OwnStore&) = default;
+    };
+
     quint64 membersDigest = 0; // equal for equal member tables
     quint64 change = 0;        // the ring change that the sender sees; see ring_change.h
     quint64 caughtUp = 0;      // the change for which the sender has all its data
@@ -201,6 +209,7 @@ struct RingState {
     bool grantsLease = false;    // for the node that asked; see ringchange/acknowledge_lease.h
     quint32 removeAfterMs = 0;   // length of absence after which the sender expects to be removed; 0: never
     std::vector<Absence> absent; // members that the sender cannot reach
+    std::optional<OwnStore> store = {}; // only on links with ProtocolOffer::describesStores
     friend bool operator==(const RingState&, const RingState&) = default;
 };
 
@@ -323,17 +332,20 @@ struct ReapCheckRequest {
     QByteArray ringDigest; // ReapVoter::view of the sender
     RequestId firstId;     // id of the first check of these items; none: this is the first check
     std::vector<Item> items;
+    quint64 round = 0; // of a second check, see storage/reap_rounds.h; 0: the round has no number
     friend bool operator==(const ReapCheckRequest&, const ReapCheckRequest&) = default;
 };
 struct ReapCheckReply {
     ReplyTo to;
     std::optional<Error> error; // why this node cannot answer; applies to all items
     std::vector<quint8> clear;  // per item: 1 if there is nothing but the tombstone
+    quint64 highestRound = 0;   // that the voter knows; 0 before protocol 10
     friend bool operator==(const ReapCheckReply&, const ReapCheckReply&) = default;
 };
 // "All members have confirmed this twice. Remove these sets if they are unchanged."
 struct ReapRequest {
     std::vector<ReapCheckRequest::Item> items;
+    quint64 round = 0; // of the second check
     friend bool operator==(const ReapRequest&, const ReapRequest&) = default;
 };
 

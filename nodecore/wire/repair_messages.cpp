@@ -193,6 +193,23 @@ std::vector<ReapCheckRequest::Item> readReapItems(ByteReader& from)
     return readList<ReapCheckRequest::Item>(from, leastItemBytes, maxReapItems, item);
 }
 
+// The number of a round ends its message, and is left out if it is 0. Protocol 9 knows no such numbers.
+void writeRound(ByteWriter& to, quint64 round)
+{
+    if (round != 0)
+        to.varint(round);
+}
+
+quint64 readRound(ByteReader& from)
+{
+    if (from.failed() || from.finished())
+        return 0;
+    const quint64 round = from.varint();
+    if (round == 0)
+        from.fail();
+    return round;
+}
+
 } // namespace
 
 void write(ByteWriter& to, const ReapCheckRequest& m)
@@ -201,11 +218,12 @@ void write(ByteWriter& to, const ReapCheckRequest& m)
     to.bytes(m.ringDigest);
     writeRequestId(to, m.firstId);
     writeReapItems(to, m.items);
+    writeRound(to, m.round);
 }
 
 ReapCheckRequest read(ByteReader& from, std::in_place_type_t<ReapCheckRequest>)
 {
-    return {readRequestId(from), from.bytes(64), readRequestId(from), readReapItems(from)};
+    return {readRequestId(from), from.bytes(64), readRequestId(from), readReapItems(from), readRound(from)};
 }
 
 void write(ByteWriter& to, const ReapCheckReply& m)
@@ -213,22 +231,25 @@ void write(ByteWriter& to, const ReapCheckReply& m)
     writeReplyTo(to, m.to);
     writeError(to, m.error);
     writeList(to, m.clear, [&to](quint8 clear) { to.u8(clear); });
+    writeRound(to, m.highestRound);
 }
 
 ReapCheckReply read(ByteReader& from, std::in_place_type_t<ReapCheckReply>)
 {
     const auto clear = [](ByteReader& reader) { return static_cast<quint8>(readFlag(reader) ? 1 : 0); };
-    return {readReplyTo(from), readError(from), readList<quint8>(from, 1, maxReapItems, clear)};
+    return {readReplyTo(from), readError(from), readList<quint8>(from, 1, maxReapItems, clear),
+            readRound(from)};
 }
 
 void write(ByteWriter& to, const ReapRequest& m)
 {
     writeReapItems(to, m.items);
+    writeRound(to, m.round);
 }
 
 ReapRequest read(ByteReader& from, std::in_place_type_t<ReapRequest>)
 {
-    return {readReapItems(from)};
+    return {readReapItems(from), readRound(from)};
 }
 
 void write(ByteWriter& to, const ExpiryCheckRequest& m)

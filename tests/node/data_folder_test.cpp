@@ -1,108 +1,258 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What a node does with the data folder that it finds when it starts.
-#include "nodecore/node/data_folder.h"
-#include "tests/support/virtual_cluster.h"
+// What becomes of a node that returns with its latest data folder, with an older one, or with an empty one.
+#include "tests/node/folder_cluster.h"
 
 #include <QtTest>
 
 using namespace ringmaster;
-using Use = DataFolderVerdict::Use;
+using namespace std::chrono_literals;
+using Restored = VirtualDisk::Restored;
+
+namespace {
+
+constexpr int allKeys = FolderCluster::keys;
+
+// n3 has run with an empty folder while all keys were deleted and reaped. It is down, and has its own folder
+// back.
+bool returnAfterReaping(FolderCluster& cluster)
+{
+    const auto own = cluster.takeFolder(2);
+    cluster.loseStore(2);
+    cluster.start(2);
+    if (!cluster.settle() || !cluster.deleteAndReapAll())
+        return false;
+    cluster.restoreStore(2, *own, Restored::Unseen);
+    return true;
+}
+
+void addProtocolRows()
+{
+    QTest::addColumn<int>("protocol");
+    QTest::newRow("finalized") << int{protocolVersion};
+    QTest::newRow("not finalized") << firstVersionWithReapRounds - 1;
+}
+
+} // namespace
 
 class DataFolderTest : public QObject {
     Q_OBJECT
 private Q_SLOTS:
-    void aNewFolderAndTheLastUsedOneAreUsed();
-    void aCopyIsServedOnlyWhereNobodyCanFillTheNode_data();
-    void aCopyIsServedOnlyWhereNobodyCanFillTheNode();
-    void anotherNodesFolderIsRefused();
-    void whatTakesACopysPlaceKnowsTheMembersOnly();
-};
-
-namespace {
-
-// Member 0 of a cluster at work, and a copy of its folder.
-struct Copied {
-    explicit Copied(int nodes, int replicas)
-        : cluster([&] {
-            VirtualClusterConfig config{.nodes = nodes};
-            config.node.replicas = replicas;
-            return config;
-        }())
+    void movedFoldersLoseNothing_data()
     {
-        isReady = cluster.startAll() && cluster.put(0, "key", "value").has_value();
-        copy.restore(cluster.store(0));
+        QTest::addColumn<int>("nodes");
+        QTest::addColumn<int>("moved");
+        QTest::newRow("the only node") << 1 << 1;
+        QTest::newRow("one of three") << 3 << 1;
+        QTest::newRow("three of five") << 5 << 3;
+        QTest::newRow("all five") << 5 << 5;
     }
-    VirtualCluster cluster;
-    MemoryStore copy;
-    bool isReady = false;
+
+    void movedFoldersLoseNothing()
+    {
+        QFETCH(const int, nodes);
+        QFETCH(const int, moved);
+        FolderCluster cluster(nodes, std::min(nodes, 3));
+        QVERIFY(cluster.begin());
+        for (int i = nodes - moved; i < nodes; ++i)
+            cluster.restoreStore(i, *cluster.takeFolder(i), Restored::Copied);
+        for (int i = 0; i < nodes; ++i)
+            cluster.start(i);
+        QVERIFY(cluster.settle());
+        QCOMPARE(cluster.readAll().found, allKeys);
+        QVERIFY(cluster.verdicts.empty());
+        QVERIFY(!cluster.hasLog("accept-loss"));
+    }
+
+    void aMovedFolderServesValuesButProvesNoAbsenceUntilCompared()
+    {
+        FolderCluster cluster(3);
+        QVERIFY(cluster.begin());
+        cluster.stop(1);
+        cluster.restoreStore(2, *cluster.takeFolder(2), Restored::Copied);
+        cluster.start(2);
+        cluster.runFor(10s);
+        QCOMPARE(cluster.node(2).stats().refill.condition, StoreCondition::Unverified);
+        QCOMPARE(cluster.readAll().found, allKeys);
+        QVERIFY(!cluster.get(0, "never written"));
+        cluster.start(1);
+        QVERIFY(cluster.settle());
+        QVERIFY(cluster.get(0, "never written"));
+    }
+
+    void anOlderFolderThatMissedNoReapingIsRefilledInPlace()
+    {
+        FolderCluster cluster(3);
+        QVERIFY(cluster.begin());
+        cluster.runFor(1s);
+        const auto own = cluster.takeFolder(2);
+        cluster.loseStore(2);
+        cluster.start(2);
+        QVERIFY(cluster.settle());
+        cluster.stop(1);
+        QVERIFY(cluster.put(0, "later", "v"));
+        cluster.restoreStore(2, *own, Restored::Unseen);
+        cluster.start(2);
+        cluster.runFor(10s);
+        QCOMPARE(cluster.node(2).stats().refill.condition, StoreCondition::Older);
+        cluster.start(1);
+        QVERIFY(cluster.settle());
+        QVERIFY(cluster.verdicts.empty());
+        QCOMPARE(cluster.store(2).totals().live, quint64{allKeys + 1});
+    }
+
+    void aFolderThatMissedReapingIsSetAside_data() { addProtocolRows(); }
+
+    void aFolderThatMissedReapingIsSetAside()
+    {
+        QFETCH(const int, protocol);
+        FolderCluster cluster(3);
+        cluster.network().useVersion(static_cast<quint16>(protocol));
+        QVERIFY(cluster.begin() && returnAfterReaping(cluster));
+        cluster.start(2);
+        QVERIFY(cluster.runUntil([&] { return !cluster.verdicts.empty(); }));
+        QVERIFY(cluster.settle());
+        QCOMPARE(cluster.verdicts, (decltype(cluster.verdicts){{2, StoreVerdict::SetAside}}));
+        QCOMPARE(cluster.readAll(2).absent, allKeys);
+    }
+
+    void aSnapshotOfARunningMachineIsSetAsideAfterReaping()
+    {
+        FolderCluster cluster(3);
+        QVERIFY(cluster.begin());
+        const auto snapshot = cluster.disk(2).backup();
+        QVERIFY(cluster.deleteAndReapAll());
+        cluster.restoreStore(2, *snapshot, Restored::RolledBack);
+        cluster.start(2);
+        QVERIFY(cluster.settle());
+        QCOMPARE(cluster.verdicts.size(), size_t{1});
+        QCOMPARE(cluster.readAll(2).absent, allKeys);
+    }
+
+    void nothingIsSetAsideWhileAReplicaIsDown_data() { addProtocolRows(); }
+
+    void nothingIsSetAsideWhileAReplicaIsDown()
+    {
+        QFETCH(const int, protocol);
+        FolderCluster cluster(3);
+        cluster.network().useVersion(static_cast<quint16>(protocol));
+        QVERIFY(cluster.begin() && returnAfterReaping(cluster));
+        cluster.stop(1);
+        // Each start raises the version of the node's record, which must not make the folder look new.
+        for (int starts = 0; starts < 12; ++starts) {
+            cluster.stop(2);
+            cluster.start(2);
+            cluster.runFor(3s);
+        }
+        QVERIFY(cluster.verdicts.empty());
+        QCOMPARE(cluster.store(2).totals().live, quint64{allKeys});
+        QCOMPARE(cluster.store(0).totals().live, quint64{0});
+        QVERIFY(cluster.node(2).refusalOfClients().value_or(Error{}).message.contains(u"--trust-copy"));
+        cluster.start(1);
+        QVERIFY(cluster.settle());
+        QCOMPARE(cluster.readAll().absent, allKeys);
+    }
+
+    void aRefilledSuccessorIsNotJudgedByWhatALateMemberRemembers()
+    {
+        FolderCluster cluster(5);
+        cluster.network().useVersion(firstVersionWithReapRounds - 1);
+        QVERIFY(cluster.begin() && returnAfterReaping(cluster) && cluster.writeAll("later"));
+        cluster.network().clog(cluster.address(4), cluster.address(2));
+        cluster.start(2);
+        QVERIFY(cluster.runUntil(
+            [&] { return !cluster.verdicts.empty() && cluster.store(2).totals().live > 0; }));
+        cluster.network().healAll();
+        QVERIFY(cluster.settle());
+        cluster.runFor(10s);
+        QCOMPARE(cluster.verdicts.size(), size_t{1});
+    }
+
+    void aNodeThatHasMetNobodyNumbersNoRounds()
+    {
+        FolderCluster cluster(1, 1);
+        QVERIFY(cluster.begin() && cluster.deleteAndReapAll());
+        QCOMPARE(cluster.node(0).hello().store.value_or(StoreClaim{}).reapedRound, quint64{0});
+    }
+
+    void anOperatorCanTrustAnOutdatedFolder()
+    {
+        FolderCluster cluster(3);
+        QVERIFY(cluster.begin() && returnAfterReaping(cluster));
+        cluster.configOf(2).trustsCopy = true;
+        cluster.start(2);
+        QVERIFY(cluster.runUntil([&] { return cluster.store(0).totals().live == allKeys; }));
+        cluster.stop(2);
+        cluster.configOf(2).trustsCopy = false;
+        cluster.start(2);
+        QVERIFY(cluster.settle());
+        QVERIFY(cluster.verdicts.empty());
+    }
+
+    void emptyReplicasDoNotVouchForEachOther()
+    {
+        FolderCluster cluster(4);
+        QVERIFY(cluster.begin());
+        for (const int i : {1, 2, 3})
+            cluster.loseStore(i);
+        for (const int i : {1, 2, 3})
+            cluster.start(i);
+        cluster.runFor(60s);
+        const FolderCluster::Reads before = cluster.readAll();
+        QCOMPARE(before.absent, 0);
+        QVERIFY(before.found > 0 && before.failed > 0);
+        QVERIFY(!cluster.node(0).availability().isWhole());
+        for (const int i : {1, 2, 3}) {
+            const RefillView refill = cluster.node(i).stats().refill;
+            QVERIFY(refill.awaitsAcceptance && refill.lostSlots > 0);
+        }
+        for (const int i : {1, 2, 3}) {
+            QVERIFY(cluster.node(i).acceptLoss());
+            cluster.touched(i);
+        }
+        QVERIFY(cluster.settle());
+        QCOMPARE(cluster.readAll().absent, before.failed);
+        QCOMPARE(cluster.node(1).stats().refill.lostSlots, 0U);
+    }
+
+    void foldersThatWereOnlyUnmountedEndTheLoss()
+    {
+        FolderCluster cluster(4);
+        QVERIFY(cluster.begin());
+        cluster.runFor(1s);
+        std::map<int, std::unique_ptr<VirtualDisk::Backup>> own;
+        for (const int i : {1, 2, 3}) {
+            own[i] = cluster.takeFolder(i);
+            cluster.loseStore(i);
+        }
+        for (const int i : {1, 2, 3})
+            cluster.start(i);
+        QVERIFY(cluster.runUntil([&] { return cluster.node(1).stats().refill.awaitsAcceptance; }));
+        for (const int i : {1, 2, 3}) {
+            cluster.restoreStore(i, *own[i], Restored::Unseen);
+            cluster.start(i);
+        }
+        QVERIFY(cluster.settle());
+        QCOMPARE(cluster.readAll().found, allKeys);
+    }
+
+    void theLossOfWDisksIsReportedUntilItIsAccepted()
+    {
+        FolderCluster cluster(3);
+        QVERIFY(cluster.begin());
+        cluster.loseStore(1);
+        cluster.loseStore(2);
+        cluster.start(1);
+        cluster.start(2);
+        QVERIFY(cluster.settle());
+        const int reporter = cluster.node(1).stats().refill.lostSlots > 0 ? 1 : 2;
+        cluster.stop(reporter);
+        cluster.start(reporter);
+        QVERIFY(cluster.settle());
+        QCOMPARE(cluster.node(reporter).stats().refill.lostSlots, quint32{slotCount});
+        QVERIFY(cluster.node(reporter).acceptLoss());
+        QCOMPARE(cluster.node(reporter).stats().refill.lostSlots, 0U);
+    }
 };
-
-} // namespace
-
-void DataFolderTest::aNewFolderAndTheLastUsedOneAreUsed()
-{
-    Copied member(3, 3);
-    QVERIFY(member.isReady);
-    MemoryStore empty;
-    QCOMPARE(judgeDataFolder(empty, member.cluster.configOf(0))->use, Use::AsItIs);
-    member.cluster.stop(0);
-    QCOMPARE(judgeDataFolder(member.cluster.store(0), member.cluster.configOf(0))->use, Use::AsItIs);
-}
-
-void DataFolderTest::aCopyIsServedOnlyWhereNobodyCanFillTheNode_data()
-{
-    QTest::addColumn<int>("nodes");
-    QTest::addColumn<int>("replicas");
-    QTest::addColumn<bool>("trusted");
-    QTest::addColumn<Use>("use");
-    QTest::addColumn<size_t>("others");
-    QTest::newRow("all slots are elsewhere too") << 3 << 3 << false << Use::NotServed << size_t(2);
-    QTest::newRow("trusted by a person") << 3 << 3 << true << Use::Trusted << size_t(2);
-    QTest::newRow("one replica of each slot") << 3 << 1 << false << Use::OnlyCopy << size_t(0);
-    QTest::newRow("alone") << 1 << 1 << false << Use::OnlyCopy << size_t(0);
-}
-
-void DataFolderTest::aCopyIsServedOnlyWhereNobodyCanFillTheNode()
-{
-    QFETCH(int, nodes);
-    QFETCH(int, replicas);
-    QFETCH(bool, trusted);
-    Copied member(nodes, replicas);
-    QVERIFY(member.isReady);
-    NodeConfig config = member.cluster.configOf(0);
-    config.trustsCopy = trusted;
-    const auto verdict = judgeDataFolder(member.copy, config);
-    QVERIFY(verdict);
-    QTEST(verdict->use, "use");
-    QTEST(verdict->others.size(), "others");
-}
-
-void DataFolderTest::anotherNodesFolderIsRefused()
-{
-    Copied member(3, 3);
-    QVERIFY(member.isReady);
-    const auto verdict = judgeDataFolder(member.copy, member.cluster.configOf(1));
-    QVERIFY(!verdict);
-    QCOMPARE(verdict.error().code, ErrorCode::Conflict);
-}
-
-void DataFolderTest::whatTakesACopysPlaceKnowsTheMembersOnly()
-{
-    Copied member(3, 3);
-    QVERIFY(member.isReady);
-    auto batch = membersKnownTo(member.copy);
-    QVERIFY(batch);
-    MemoryStore fresh(MemoryStore::Commit::AtOnce);
-    fresh.write(std::move(*batch), [](const Result<void>&) {});
-    const auto remembered = recall(fresh);
-    QVERIFY(remembered);
-    QVERIFY(!remembered->identity);
-    QCOMPARE(remembered->members.members().size(), size_t(3));
-    QVERIFY(!remembered->secrets.isEmpty());
-    QCOMPARE(fresh.totals().objects, quint64(0));
-}
-
-Q_DECLARE_METATYPE(DataFolderVerdict::Use)
 
 QTEST_GUILESS_MAIN(DataFolderTest)
 #include "data_folder_test.moc"

@@ -157,7 +157,7 @@ private Q_SLOTS:
         QVERIFY(!test.cluster.get(1, "k", quorum(2)));
     }
 
-    // Nobody can fill it, so it is as full as it will ever be.
+    // Nobody can fill it, so only an operator can say that it is as full as it will ever be.
     void withoutOtherReplicasItSaysWhatIsGone()
     {
         VirtualCluster cluster(withoutReplicas(3));
@@ -169,6 +169,8 @@ private Q_SLOTS:
         QVERIFY(
             cluster.runUntil([&] { return hasLog(cluster, QStringLiteral("no other member has a copy")); }));
         QVERIFY(cluster.runUntil([&] { return cluster.node(1).isServing(); }));
+        QVERIFY(cluster.node(1).acceptLoss());
+        cluster.touched(1);
         int lost = 0;
         for (int k = 0; k < 20; ++k) {
             const auto read = cluster.get(0, QByteArray::number(k));

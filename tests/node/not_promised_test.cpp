@@ -187,11 +187,12 @@ private Q_SLOTS:
         QVERIFY(primariesHave(cluster, "k", {"blind"}));
     }
 
-    void aSnapshotFromBeforeAReapedDeleteBringsTheValueBack()
+    void beforeFinalizingASnapshotFromBeforeAReapedDeleteBringsTheValueBack()
     {
         VirtualClusterConfig config;
         config.node.reap = {.after = 5s, .quiet = 1s};
         VirtualCluster cluster(config);
+        cluster.network().useVersion(firstVersionWithReapRounds - 1);
         QVERIFY(cluster.startAll());
         const auto written = cluster.put(0, "k", "deleted");
         QVERIFY(written);

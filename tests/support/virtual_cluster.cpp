@@ -70,18 +70,32 @@ bool VirtualCluster::startAll()
     });
 }
 
-// Does what ringnode does with a copied data folder, but without waiting until another member serves.
-void VirtualCluster::setCopyAside(Machine& machine)
+void VirtualCluster::followVerdictLater(Machine& machine)
 {
-    const auto verdict = judgeDataFolder(machine.disk->store(), machine.config);
-    if (!verdict || verdict->use != DataFolderVerdict::Use::NotServed)
+    if (machine.node->storeVerdict() == StoreVerdict::Keep)
         return;
-    Result<WriteBatch> members = membersKnownTo(machine.disk->store());
-    if (!members)
-        return;
+    m_queue.after(Duration{0}, [this, &machine, life = machine.life] {
+        if (machine.life != life || machine.paused)
+            return;
+        const StoreVerdict verdict = machine.node->storeVerdict();
+        stop(machine.number);
+        if (m_verdictWatcher)
+            m_verdictWatcher(machine.number, verdict);
+        if (verdict != StoreVerdict::Stop)
+            setAsideAndStart(machine.number);
+    });
+}
+
+void VirtualCluster::setAsideAndStart(int i)
+{
+    Machine& machine = *m_machines[size_t(i)];
+    const Result<Remembered> old = recall(machine.disk->store());
+    if (!old)
+        qFatal("%s", qPrintable(old.error().message));
     machine.disk->wipe();
-    machine.disk->store().write(std::move(*members), [](const Result<void>&) {});
+    machine.disk->store().write(successorOf(*old, machine.random), [](const Result<void>&) {});
     machine.disk->commitPending();
+    start(i);
 }
 
 void VirtualCluster::start(int i)
@@ -95,7 +109,9 @@ void VirtualCluster::start(int i)
         machine.clock.beginAt(m_random.between(Duration{0}, std::chrono::hours(1000)));
     machine.wake.reset();
     machine.commitComing = false;
-    setCopyAside(machine);
+    const Result<Remembered> found = recall(machine.disk->store());
+    if (found && found->standing.isClaimed && !machine.config.isFirstStart)
+        return;
     machine.disk->setRelaxed(machine.isRelaxed);
     machine.watched.reset();
     Store& under = m_storeLayer ? m_storeLayer->open(i, machine.disk->store()) : machine.disk->store();
@@ -213,6 +229,7 @@ void VirtualCluster::commitLater(Machine& machine)
 
 void VirtualCluster::wakeLater(Machine& machine)
 {
+    followVerdictLater(machine);
     const std::optional<MonoTime> nodesDue = machine.node->nextDue();
     const std::optional<MonoTime> due =
         nodesDue ? std::optional(machine.clock.onQueue(*nodesDue)) : std::nullopt;

@@ -36,7 +36,7 @@ public:
     // minute.
     [[nodiscard]] bool startAll();
 
-    void start(int i); // the node must be down
+    void start(int i); // the node must be down; it stays down if its store is claimed
     // Kills the node. Uncommitted batches are lost, except the oldest `survivors`, which reached the disk.
     void crash(int i, size_t survivors = 0);
     // Cuts the power. A relaxed store also loses the batches that it acknowledged since its last sync, except
@@ -49,6 +49,12 @@ public:
     void loseStore(int i);
     // Kills the node and restores an older state of its disk.
     void restoreStore(int i, const VirtualDisk::Backup& backup, VirtualDisk::Restored how);
+    // Does what "ringnode --rejoin" does with a claimed store. The node must be down.
+    void setAsideAndStart(int i);
+    // watcher: called when the members have rejected a node's store. The node has ended, and its disk is
+    // unchanged. Unless the verdict is Stop, the node then starts with a new store, as ringnode does.
+    using VerdictWatcher = std::function<void(int node, StoreVerdict verdict)>;
+    void watchVerdicts(VerdictWatcher watcher) { m_verdictWatcher = std::move(watcher); }
     // Takes effect at the next start of the node.
     void setRelaxed(int i, bool relaxed) { m_machines[size_t(i)]->isRelaxed = relaxed; }
     void pause(int i);
@@ -105,7 +111,7 @@ public:
 private:
     struct Machine;
     void end(Machine& machine);
-    static void setCopyAside(Machine& machine);
+    void followVerdictLater(Machine& machine);
     void commitLater(Machine& machine);
     void wakeLater(Machine& machine);
 
@@ -117,6 +123,7 @@ private:
     LogWatcher m_logWatcher;
     WriteWatcher m_writeWatcher;
     std::optional<StoreLayer> m_storeLayer;
+    VerdictWatcher m_verdictWatcher;
 
     struct Machine final : NodeObserver, Log {
         Machine(EventQueue& queue, quint64 seed)

@@ -154,10 +154,15 @@ void VirtualNetwork::dial(int from, int to)
         return dialLater(from, to, redialDelay);
     Node& a = *caller.node;
     Node& b = *endpoint(to).node;
-    const std::optional<Error> unfit = a.judge(b.hello());
-    if (const std::optional<Error> refusal = unfit ? unfit : b.judge(a.hello())) {
+    const Hello ofA = a.hello();
+    const Hello ofB = b.hello();
+    a.greeted(ofB);
+    b.greeted(ofA);
+    const std::optional<Error> unfit = a.judge(ofB);
+    if (const std::optional<Error> refusal = unfit ? unfit : b.judge(ofA)) {
         a.refused(endpoint(to).address, {refusal->code, refusal->message});
         m_touched(from);
+        m_touched(to);
         return dialLater(from, to, redialRefusedDelay);
     }
     const quint64 epoch = ++m_epoch;
@@ -165,14 +170,14 @@ void VirtualNetwork::dial(int from, int to)
         Way& direction = way(here, there);
         direction.linked = true;
         direction.peer = peer;
-        direction.terms = commonTerms(a.hello().offer, b.hello().offer).value_or(LinkTerms());
+        direction.terms = commonTerms(ofA.offer, ofB.offer).value_or(LinkTerms());
         direction.terms.version = m_versionInUse.value_or(direction.terms.version);
         direction.epoch = epoch;
         direction.underWay = 0;
         direction.lastArrival = m_queue.now();
     }
-    a.linkUp(b.hello());
-    b.linkUp(a.hello());
+    a.linkUp(ofB);
+    b.linkUp(ofA);
     m_touched(from);
     m_touched(to);
 }

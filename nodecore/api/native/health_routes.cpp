@@ -10,6 +10,8 @@ namespace ringmaster {
 
 namespace {
 
+constexpr QLatin1StringView filledParameter("filled");
+
 struct HealthPorts {
     NodeHealth& node;
     OutsideSource outside;
@@ -76,6 +78,17 @@ QString whyNotServing(const HealthPorts& ports)
         .arg(nameOf(node.state()), howToServe(node, ports.scheme));
 }
 
+QString whyNotFilled(const RefillView& refill)
+{
+    if (refill.awaitsAcceptance)
+        return QStringLiteral(
+            "The node serves, but all replicas of some of its keys have lost their data folders. "
+            "\"ringctl status\" says what to do.");
+    return QStringLiteral(
+        "The node serves, but is still being compared with the other replicas of its keys, and "
+        "refilled from them.");
+}
+
 void showStats(const HealthPorts& ports, ApiRequest&, const HttpReply& reply)
 {
     JsonWriter json(1024);
@@ -96,14 +109,20 @@ void showMetrics(const HealthPorts& ports, ApiRequest&, const HttpReply& reply)
 void showHealth(const HealthPorts& ports, ApiRequest& request, const HttpReply& reply)
 {
     const NodeHealth& node = ports.node;
-    const bool isServing = node.isServing() && !ports.isStopping;
+    const StatsView stats = node.stats();
+    const bool isBeingFilled = stats.refill.condition != StoreCondition::Complete;
+    const bool awaitsRefill = isBeingFilled && request.parameters.flag(filledParameter).value_or(false);
+    const bool serves = node.isServing() && !ports.isStopping;
+    const bool isServing = serves && !awaitsRefill;
+    const auto why = [&] { return serves ? whyNotFilled(stats.refill) : whyNotServing(ports); };
     if (!isServing && request.wantsText)
-        return reply.fail(HttpRefusal{ErrorWord::Unavailable, whyNotServing(ports)});
+        return reply.fail(HttpRefusal{ErrorWord::Unavailable, why()});
     JsonWriter json;
     if (isServing) {
         const Availability availability = node.availability();
-        const StoreHealth storage = node.stats().storage;
-        const bool isWhole = availability.isWhole() && storage.state == StoreHealth::State::Ok;
+        const StoreHealth& storage = stats.storage;
+        const bool isWhole =
+            availability.isWhole() && !isBeingFilled && storage.state == StoreHealth::State::Ok;
         const QLatin1StringView status = wordOf(isWhole ? HealthStatus::Ok : HealthStatus::Degraded);
         if (request.wantsText)
             return reply.send({.contentType = "text/plain; charset=utf-8",
@@ -114,10 +133,12 @@ void showHealth(const HealthPorts& ports, ApiRequest& request, const HttpReply& 
         if (storage.state != StoreHealth::State::Ok)
             json.textField(field::storage, storage.reason);
     } else {
-        beginError(json, ErrorWord::Unavailable, whyNotServing(ports));
+        beginError(json, ErrorWord::Unavailable, why());
     }
     json.textField(field::node, node.config().name);
     json.textField(field::state, node.refusedByMembers() ? QString(refusedState) : nameOf(node.state()));
+    if (isBeingFilled)
+        json.booleanField(field::beingFilled, true);
     if (node.config().trustsCopy)
         json.booleanField("trusts_copy", true);
     json.endObject();
@@ -135,6 +156,7 @@ Routes healthRoutes(NodeHealth& node, const OutsideSource& outside, HostPolicy::
         {.path = "/health",
          .permission = Permission::None,
          .handler = handledBy(showHealth, ports),
+         .parameters = {flagParameter(filledParameter)},
          .speaksText = true},
         {HttpMethod::Get, "/metrics", Permission::Read, handledBy(showMetrics, ports)},
     };

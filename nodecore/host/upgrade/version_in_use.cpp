@@ -14,6 +14,7 @@ namespace {
 // In SideTable::Meta: the version (u16), and whether it is settled (u8).
 constexpr QByteArrayView versionEntryName = "protocol in use";
 constexpr quint16 lastUnrecordedVersion = 7;
+constexpr quint16 lastUnsettledVersion = 9;
 
 Result<VersionInUse> decodeVersionInUse(QByteArrayView bytes)
 {
@@ -37,6 +38,8 @@ Result<VersionInUse> recallVersionInUse(Store& store, const ProtocolOffer& progr
     if (!*entry)
         return VersionInUse{program.newest, false};
     const Result<VersionInUse> inUse = decodeVersionInUse(**entry);
+    if (inUse && !inUse->isSettled)
+        return VersionInUse{program.newest, false};
     if (!inUse || inUse->version <= program.newest)
         return inUse;
     return failure(ErrorCode::Newer,
@@ -48,7 +51,8 @@ Result<VersionInUse> recallVersionInUse(Store& store, const ProtocolOffer& progr
 void rememberVersionInUse(WriteBatch& batch, VersionInUse inUse)
 {
     ByteWriter to;
-    to.u16(inUse.version);
+    // An older program refuses a later version than its own, even one that is not settled.
+    to.u16(inUse.isSettled ? inUse.version : std::min(inUse.version, lastUnsettledVersion));
     to.u8(inUse.isSettled ? 1 : 0);
     batch.put(SideTable::Meta, versionEntryName.toByteArray(), to.take());
     batch.isSynced = true;

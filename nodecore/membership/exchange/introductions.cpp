@@ -37,6 +37,9 @@ Hello Introductions::hello() const
     hello.httpAddress = self.httpAddress;
     hello.partitioner = static_cast<quint8>(m_config.identity.partitioner);
     addSettings(hello);
+    hello.store.emplace();
+    m_cluster.describe(*hello.store);
+    m_stores.describe(*hello.store);
     return hello;
 }
 
@@ -61,6 +64,8 @@ std::optional<Error> Introductions::judge(const Hello& peer) const
             QStringLiteral("%1 belongs to cluster \"%2\", this node to \"%3\". Check --cluster and --join.")
                 .arg(peer.name, peer.cluster, m_config.identity.cluster)};
     }
+    if (std::optional<Error> unfit = validateStore(peer))
+        return unfit;
     if (peer.partitioner != static_cast<quint8>(m_config.identity.partitioner))
         return Error{
             ErrorCode::Conflict,
@@ -69,6 +74,12 @@ std::optional<Error> Introductions::judge(const Hello& peer) const
     if (std::optional<Error> unfit = judgeSettings(peer))
         return unfit;
     return judgeIdentity(peer);
+}
+
+std::optional<Error> Introductions::validateStore(const Hello& peer) const
+{
+    const std::optional<Error> foreign = m_cluster.validate(peer);
+    return foreign ? foreign : m_stores.validate(peer);
 }
 
 std::optional<Error> Introductions::judgeIdentity(const Hello& peer) const
@@ -127,6 +138,28 @@ void Introductions::linked(const Hello& peer)
 {
     m_linkedAs[peer.node] = peer;
     m_refusals.accepted(peer.peerAddress);
+    if (validateStore(peer))
+        m_unfit.insert(peer.node);
+}
+
+void Introductions::unlinked(NodeId peer)
+{
+    m_linkedAs.erase(peer);
+    m_unfit.erase(peer);
+}
+
+void Introductions::validateLinks()
+{
+    for (const auto& [id, hello] : m_linkedAs) {
+        if (validateStore(hello))
+            m_unfit.insert(id);
+    }
+}
+
+const Hello* Introductions::helloOf(NodeId linkedPeer) const
+{
+    const auto found = m_linkedAs.find(linkedPeer);
+    return found == m_linkedAs.end() ? nullptr : &found->second;
 }
 
 std::vector<NodeId> Introductions::linkedPeers() const

@@ -2,8 +2,10 @@
 // The handshake on a new link: what this node sends, which peers it accepts, and which peers accept it.
 #pragma once
 
+#include "nodecore/membership/exchange/cluster_check.h"
 #include "nodecore/membership/exchange/cluster_picture.h"
 #include "nodecore/membership/exchange/peer_refusals.h"
+#include "nodecore/membership/exchange/store_check.h"
 #include "nodecore/wire/hello.h"
 
 namespace ringmaster {
@@ -12,10 +14,12 @@ class Introductions {
 public:
     // All references must outlive this object.
     Introductions(const MembershipConfig& config, const MemberRecords& records, const ClusterPicture& picture,
-                  Log& log)
+                  const ClusterCheck& cluster, const StoreCheck& stores, Log& log)
         : m_config(config)
         , m_records(records)
         , m_picture(picture)
+        , m_cluster(cluster)
+        , m_stores(stores)
         , m_log(log)
     {}
 
@@ -24,11 +28,20 @@ public:
     [[nodiscard]] std::optional<Error> judge(const Hello& peer) const;
 
     void linked(const Hello& peer);
-    void unlinked(NodeId peer) { m_linkedAs.erase(peer); }
+    void unlinked(NodeId peer);
     // This node and the peer at this address refused each other.
     void refused(const QString& address, const QString& why) { m_refusals.refused(address, why); }
 
-    std::vector<NodeId> linkedPeers() const; // ascending
+    std::vector<NodeId> linkedPeers() const;       // ascending
+    const Hello* helloOf(NodeId linkedPeer) const; // null if there is no link
+    // Repeats the checks of cluster and store for all linked peers. Two links may come up at the same moment,
+    // and this node may have learned from the first that the second peer is unfit.
+    void validateLinks();
+    // Returns false if nothing may pass over the link with this peer, which then has to be closed.
+    bool isAccepted(NodeId peer) const
+    {
+        return !m_unfit.contains(peer) && !m_stores.isOutdated() && !m_records.standing().isClaimed;
+    }
     // Returns why no member accepts this node; nothing if one does, or if all are merely unreachable.
     std::optional<QString> refusedByMembers() const;
     // Logs once that no member accepts this node, and once that one does again. Returns true if it logged a
@@ -37,14 +50,18 @@ public:
 
 private:
     void addSettings(Hello& hello) const;
+    std::optional<Error> validateStore(const Hello& peer) const;
     std::optional<Error> judgeIdentity(const Hello& peer) const;
     std::optional<Error> judgeSettings(const Hello& peer) const;
 
     const MembershipConfig& m_config;
     const MemberRecords& m_records;
     const ClusterPicture& m_picture;
+    const ClusterCheck& m_cluster;
+    const StoreCheck& m_stores;
     Log& m_log;
     std::map<NodeId, Hello> m_linkedAs;
+    std::set<NodeId> m_unfit; // linked peers
     PeerRefusals m_refusals;
     bool m_isReportedRefused = false;
 };

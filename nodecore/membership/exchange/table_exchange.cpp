@@ -60,7 +60,7 @@ void TableExchange::send(NodeId to) const
     const ClusterSettings& settings = m_records.settings();
     // If the link accepts nothing now, the peer gets the table when the next card shows different digests.
     (void)m_ports.transport.send(
-        to, wire::encode(wire::Members{m_records.table().encodedRecords(), m_secrets.durable().all(),
+        to, wire::encode(wire::Members{m_records.table().encodedRecords(), m_secrets.known().all(),
                                        settings.isKnown() ? settings.encoded() : QByteArray()}));
 }
 
@@ -179,9 +179,10 @@ bool TableExchange::take(NodeId from, const MemberTable& theirs)
             changed = m_records.take(record) || changed;
             continue;
         }
-        if (m_records.hasForgotten(record))
-            m_questions.hasForgotten();
+        const OwnRecord::Forgotten forgotten = m_records.forgotten(record);
         m_records.takeOwn(record);
+        if (forgotten != OwnRecord::Forgotten::Nothing)
+            m_questions.hasForgotten(forgotten);
     }
     return changed;
 }

@@ -28,7 +28,8 @@ class TableExchange {
 public:
     struct Questions {
         std::function<PeerVitals()> ownVitals;
-        std::function<void()> hasForgotten; // see Membership::Events
+        // The peer's record of this node shows that this node's store is older than its node.
+        std::function<void(OwnRecord::Forgotten)> hasForgotten;
     };
 
     // All references must outlive this object.

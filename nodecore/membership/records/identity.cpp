@@ -30,6 +30,11 @@ QByteArray settingsName()
     return QByteArrayLiteral("cluster settings");
 }
 
+QByteArray standingName()
+{
+    return QByteArrayLiteral("store standing");
+}
+
 QByteArray encoded(const Identity& identity)
 {
     ByteWriter to;
@@ -54,6 +59,17 @@ Result<Identity> decodeIdentity(QByteArrayView bytes)
     return identity;
 }
 
+// See StoreStanding::process.
+void forgetOvertakenVerdicts(Remembered& remembered)
+{
+    if (!remembered.identity)
+        return;
+    const Member* self =
+        remembered.members.find(nodeIdFor(remembered.identity->name, remembered.identity->generation));
+    if (self != nullptr && self->process != remembered.standing.process)
+        remembered.standing.isOutdated = remembered.standing.isClaimed = false;
+}
+
 } // namespace
 
 Result<Remembered> recall(Store& store)
@@ -64,7 +80,8 @@ Result<Remembered> recall(Store& store)
     const auto members = store.side(SideTable::Meta, membersName());
     const auto secrets = store.side(SideTable::Meta, secretsName());
     const auto settings = store.side(SideTable::Meta, settingsName());
-    for (const auto* entry : {&identity, &actor, &members, &secrets, &settings}) {
+    const auto standing = store.side(SideTable::Meta, standingName());
+    for (const auto* entry : {&identity, &actor, &members, &secrets, &settings, &standing}) {
         if (!*entry)
             return tl::make_unexpected(entry->error());
     }
@@ -99,6 +116,13 @@ Result<Remembered> recall(Store& store)
         if (!decoded)
             return tl::make_unexpected(decoded.error());
         remembered.secrets = std::move(*decoded);
+    }
+    if (*standing) {
+        Result<StoreStanding> decoded = StoreStanding::decode(**standing);
+        if (!decoded)
+            return tl::make_unexpected(decoded.error());
+        remembered.standing = std::move(*decoded);
+        forgetOvertakenVerdicts(remembered);
     }
     return remembered;
 }
@@ -162,6 +186,11 @@ void rememberMembers(WriteBatch& batch, const MemberTable& members)
     batch.put(SideTable::Meta, membersName(), members.encoded());
     if (members.settings().isKnown() && !members.settings().isAssumed())
         batch.put(SideTable::Meta, settingsName(), members.settings().encoded());
+}
+
+void rememberStanding(WriteBatch& batch, const StoreStanding& standing)
+{
+    batch.put(SideTable::Meta, standingName(), standing.encoded());
 }
 
 void rememberSecrets(WriteBatch& batch, const ClusterSecrets& secrets)

@@ -6,6 +6,7 @@
 #include "nodecore/base/result.h"
 #include "nodecore/env/random.h"
 #include "nodecore/members/member_table.h"
+#include "nodecore/membership/records/store_standing.h"
 #include "nodecore/ring/partitioner.h"
 #include "nodecore/storage/store.h"
 #include "nodecore/version/cluster_secrets.h"
@@ -28,6 +29,7 @@ struct Remembered {
     std::optional<ActorId> actor;
     MemberTable members;    // without settings if an earlier version wrote the folder
     ClusterSecrets secrets; // empty if an earlier version wrote the folder
+    StoreStanding standing;
 };
 
 [[nodiscard]] Result<Remembered> recall(Store& store);
@@ -46,5 +48,6 @@ ActorId chooseActor(const Remembered& remembered, const Store& store, Random& ra
 void rememberIdentity(WriteBatch& batch, const Identity& identity, ActorId actor);
 void rememberMembers(WriteBatch& batch, const MemberTable& members); // includes the cluster's settings
 void rememberSecrets(WriteBatch& batch, const ClusterSecrets& secrets);
+void rememberStanding(WriteBatch& batch, const StoreStanding& standing);
 
 } // namespace ringmaster

@@ -8,19 +8,22 @@
 namespace ringmaster {
 
 MemberRecords::MemberRecords(const MembershipConfig& config, MembershipPorts ports, Events events,
-                             MemberTable found, bool isNewStore, ActorId actor)
+                             const Remembered& found, ActorId actor)
     : m_config(config)
     , m_ports(ports)
     , m_events(std::move(events))
-    , m_table(std::move(found))
+    , m_table(found.members)
     , m_self(config, m_table.find(nodeIdFor(config.identity.name, config.identity.generation)), actor,
              ports.random.next())
+    , m_standing(found.standing)
     , m_storedSettings(m_table.settings())
 {
-    if (isNewStore && !self().tokens.empty())
-        diskWasLost(); // the member table in this new store was copied from the old one
+    judgeStoreAtStart(!found.identity);
     m_self.now.raiseVersion();
-    m_table.merge(self());
+    // Until start() has stored the record, the members get the previous one. They would otherwise know a
+    // start that the store does not, if the node is killed now.
+    if (m_table.find(id()) == nullptr)
+        m_table.merge(self());
     foundSettings();
 }
 
@@ -29,18 +32,22 @@ MemberRecords::MemberRecords(const MembershipConfig& config, MembershipPorts por
 // first member table.
 void MemberRecords::start(StoredSecrets& secrets, std::function<void()> done)
 {
-    if (isFirstOfItsCluster() || !self().tokens.empty())
+    if (secrets.written().isEmpty() && (isFirstOfItsCluster() || !self().tokens.empty())) {
         secrets.makeFirst(m_ports.random);
+        m_standing.isClusterIdOpen = !addressesOfOthers().isEmpty();
+    }
     WriteBatch batch;
     rememberIdentity(batch, m_config.identity, self().actor);
-    rememberMembers(batch, m_table);
+    rememberMembers(batch, tableAsWritten());
     rememberSecrets(batch, secrets.written());
+    rememberStanding(batch, m_standing);
     m_ports.store.write(std::move(batch),
-                        [this, &secrets, done = std::move(done), written = secrets.written(),
+                        [this, &secrets, done = std::move(done), written = secrets.written(), record = self(),
                          settings = settings()](const Result<void>& stored) {
                             if (stored) {
                                 secrets.committed(written);
                                 m_storedSettings = settings;
+                                m_table.merge(record);
                                 m_isStarted = true;
                                 warnOfAnotherZone();
                                 return done();
@@ -106,6 +113,7 @@ void MemberRecords::storeOwn(const std::vector<Member>& others)
         m_changingOthers[other.id] = other;
     WriteBatch batch;
     rememberMembers(batch, tableAsWritten());
+    rememberStanding(batch, m_standing);
     m_ports.store.write(std::move(batch), [this, record = self(), others](const Result<void>& stored) {
         // A refused write is tried again. Until then the published record is not the one that this node
         // wants.
@@ -180,16 +188,6 @@ void MemberRecords::reclaim(const Member& olderSelf)
     storeOwn({});
 }
 
-void MemberRecords::diskWasLost()
-{
-    if (std::exchange(m_self.now.isUnfilled, true))
-        return;
-    m_ports.log.write(
-        {Severity::Warning, "disk-lost",
-         QStringLiteral("this node has tokens, but its data folder is new: its disk was lost. The other "
-                        "members refill it. Until then it cannot confirm that a key is absent")});
-}
-
 // Replica placement depends on zones, so a node with tokens keeps its zone.
 void MemberRecords::warnOfAnotherZone() const
 {
@@ -235,8 +233,6 @@ bool MemberRecords::isCancellingRemoval() const
 
 bool MemberRecords::take(const Member& record)
 {
-    if (const Member* known = m_table.find(record.id); known != nullptr && known->isUnfilled)
-        m_unfilledUntil[record.id] = m_ports.clock.now();
     if (!m_table.merge(record))
         return false;
     m_events.taken(record);
@@ -251,13 +247,6 @@ void MemberRecords::restore(const Member& member)
         m_self.copyStateFrom(member);
         storeOwn({});
     }
-}
-
-bool MemberRecords::wasFilled(NodeId peer, MonoTime at) const
-{
-    const Member* member = m_table.find(peer);
-    const auto until = m_unfilledUntil.find(peer);
-    return member != nullptr && !member->isUnfilled && (until == m_unfilledUntil.end() || at > until->second);
 }
 
 void MemberRecords::store()

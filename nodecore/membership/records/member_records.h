@@ -25,8 +25,8 @@ public:
         std::function<bool()> holdsNothing;       // this node has no object and no hint
     };
 
-    MemberRecords(const MembershipConfig& config, MembershipPorts ports, Events events, MemberTable found,
-                  bool isNewStore, ActorId actor);
+    MemberRecords(const MembershipConfig& config, MembershipPorts ports, Events events,
+                  const Remembered& found, ActorId actor);
 
     // Stores this node's identity, and a first secret if it founds a cluster. Calls done once they are
     // durable.
@@ -60,6 +60,15 @@ public:
     // refuses it.
     void changeActor(ActorId actor, std::function<void()> done, std::function<void(const Error&)> refused);
 
+    // ---- this node's own store ----
+
+    // Includes changes that are still being written.
+    const StoreStanding& standing() const { return m_standing; }
+    void changeStanding(StoreStanding standing, Store::WriteDone done = nullptr);
+    StoreCondition condition() const;
+    // From now on the store proves no absence, until DiskRefill has compared it with the other replicas.
+    void storeIsOlder();
+
     // ---- records that this node writes for others: only removals do ----
 
     void changeOther(Member record);
@@ -84,17 +93,17 @@ public:
     // Undoes a void removal of this member. This node's own record changes only if it is not REMOVED yet.
     void restore(const Member& member);
     // ownRecord: this node's record as another member has it.
-    bool hasForgotten(const Member& ownRecord) const { return m_self.hasForgotten(ownRecord); }
+    OwnRecord::Forgotten forgotten(const Member& ownRecord) { return m_self.forgotten(ownRecord); }
     void takeOwn(const Member& ownRecord);
     void store();
-    // Returns true if the peer had all its data at that time, as far as this node was told.
-    bool wasFilled(NodeId peer, MonoTime at) const;
 
 private:
     void foundSettings();
     void storeOwn(const std::vector<Member>& others);
     void reclaim(const Member& olderSelf);
     void diskWasLost();
+    void judgeStoreAtStart(bool isNewStore);
+    bool markUnfilled(StoreCondition why);
     void warnOfAnotherZone() const;
 
     const MembershipConfig& m_config;
@@ -102,12 +111,12 @@ private:
     Events m_events;
     MemberTable m_table;
     OwnRecord m_self;
+    StoreStanding m_standing;
     bool m_isStarted = false;
     bool m_isStoringOwn = false;
     std::map<NodeId, Member> m_changingOthers;    // being written
     std::optional<ClusterSettings> m_newSettings; // being written
     ClusterSettings m_storedSettings;
-    std::map<NodeId, MonoTime> m_unfilledUntil; // for members that have lost their disk
 };
 
 } // namespace ringmaster

@@ -9,6 +9,7 @@
 #include "nodecore/env/timers.h"
 #include "nodecore/env/transport.h"
 #include "nodecore/membership/records/identity.h"
+#include "nodecore/storage/reap_rounds.h"
 #include "nodecore/storage/store.h"
 #include "nodecore/swim/rules.h"
 
@@ -25,6 +26,8 @@ struct MembershipConfig {
     double capacity = 1.0;
     QList<QString> join;
     bool awaitsFounding = false; // see NodeConfig
+    bool isFirstStart = false;   // see NodeConfig
+    bool trustsCopy = false;     // see NodeConfig
     ReplicationWish replication; // as given at startup; the first node founds the cluster with it
     // `replication` only founds a cluster; the settings of an existing one are accepted
     bool keepsSettings = false;
@@ -46,6 +49,7 @@ struct MembershipPorts {
     Datagrams& datagrams;
     Store& store;
     Log& log;
+    ReapRounds& rounds;
 };
 
 // Time until a write that a full disk refused is tried again.

@@ -37,12 +37,16 @@ bool OwnRecord::isSupersededBy(const Member& heldByOthers) const
 // The store was restored if another member has a record of a start that the store does not know, with a later
 // version than the stored one; or a record of a known start that is later than everything this node has
 // written. Versions raised by other members, for a removal, prove nothing.
-bool OwnRecord::hasForgotten(const Member& heldByOthers) const
+OwnRecord::Forgotten OwnRecord::forgotten(const Member& heldByOthers)
 {
-    const bool isOfKnownStart =
-        heldByOthers.process == m_found.process || heldByOthers.process == now.process;
-    const quint64 known = isOfKnownStart ? now.version : m_found.version;
-    return heldByOthers.actor == now.actor && heldByOthers.version - heldByOthers.raisedByOthers > known;
+    const quint64 written = heldByOthers.version - heldByOthers.raisedByOthers;
+    const bool isNewStore = m_found.version == 0;
+    if (isNewStore || written <= m_latestSeen)
+        return Forgotten::Nothing;
+    m_latestSeen = written;
+    if (heldByOthers.process == m_found.process || heldByOthers.process == now.process)
+        return written > now.version ? Forgotten::Changes : Forgotten::Nothing;
+    return written >= m_found.version ? Forgotten::Start : Forgotten::Nothing;
 }
 
 void OwnRecord::copyStateFrom(const Member& heldByOthers)

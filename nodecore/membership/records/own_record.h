@@ -19,9 +19,14 @@ public:
     // Returns true if the members know a later state of this node than it does: it has lost its disk, or they
     // have removed it.
     bool isSupersededBy(const Member& heldByOthers) const;
-    // Returns true if this node wrote that record with its present actor but its store does not contain it.
-    // The store was then restored to an older state.
-    bool hasForgotten(const Member& heldByOthers) const;
+    // What the members' record of this node shows that its store does not contain.
+    enum class Forgotten {
+        Nothing,
+        Changes, // later versions of the record from the last start: the store lost its latest batches
+        Start,   // a later start: the store is a backup or a snapshot, or another store ran meanwhile
+    };
+    // Returns Nothing for a record that is no later than one that this function has seen before.
+    Forgotten forgotten(const Member& heldByOthers);
     // Copies tokens, state and removal from a record that other members have.
     void copyStateFrom(const Member& heldByOthers);
     // True if the node was removed and had nothing left to give back before this start.
@@ -29,6 +34,7 @@ public:
 
 private:
     Member m_found;
+    quint64 m_latestSeen = 0; // the version of such a record
     bool m_wasDismissed = false;
 };
 

@@ -18,8 +18,10 @@ void StoredSecrets::makeFirst(Random& random)
 void StoredSecrets::take(const std::vector<QByteArray>& secrets, std::function<void()> onNews)
 {
     bool isNews = false;
-    for (const QByteArray& secret : secrets)
+    for (const QByteArray& secret : secrets) {
+        m_known.add(secret);
         isNews = m_written.add(secret) || isNews;
+    }
     if (!isNews)
         return;
     WriteBatch batch;

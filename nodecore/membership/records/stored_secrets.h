@@ -17,10 +17,14 @@ public:
         , m_log(log)
         , m_durable(std::move(found))
         , m_written(m_durable)
+        , m_known(m_durable)
     {}
 
     const ClusterSecrets& durable() const { return m_durable; }
 
+    // Also those that are durable on another member. From its first member table on, they tell a new node
+    // which cluster it belongs to.
+    const ClusterSecrets& known() const { return m_known; }
     // Stores those secrets of another member that are new. Calls onNews once durable() has changed.
     void take(const std::vector<QByteArray>& secrets, std::function<void()> onNews);
 
@@ -29,13 +33,18 @@ public:
     // Includes secrets that are still being written.
     const ClusterSecrets& written() const { return m_written; }
     // The batch with these written() secrets has been committed.
-    bool committed(const ClusterSecrets& written) { return m_durable.merge(written); }
+    bool committed(const ClusterSecrets& written)
+    {
+        m_known.merge(written);
+        return m_durable.merge(written);
+    }
 
 private:
     Store& m_store;
     Log& m_log;
     ClusterSecrets m_durable;
     ClusterSecrets m_written;
+    ClusterSecrets m_known;
 };
 
 } // namespace ringmaster

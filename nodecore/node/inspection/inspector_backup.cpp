@@ -77,8 +77,8 @@ std::optional<Error> Inspector::whyNoBackupSource() const
     if (peers.ring().isEmpty())
         return because(QStringLiteral("This node does not know the ring yet."));
     if (peers.isUnfilled(peers.self()))
-        return because(
-            QStringLiteral("This node has lost its disk, and the others have not refilled it yet."));
+        return because(QStringLiteral("This node has lost its disk or its data folder was moved, and the "
+                                      "others have not refilled it yet."));
     if (!m_ports.summariesAreSound)
         return because(QStringLiteral("This node was not stopped cleanly, and is still checking its data."));
     return std::nullopt;

@@ -39,6 +39,11 @@ std::optional<Error> ReapVoter::whyNoVote(const QByteArray& askersView, const st
     const QByteArray own = view();
     if (own.isEmpty())
         return unavailable(QStringLiteral("the ring is changing"));
+    // The refill may fail, and the store that this one has replaced may then return.
+    if (m_ports.peers.isUnfilled(m_ports.peers.self())) {
+        return unavailable(
+            QStringLiteral("%1 is being refilled").arg(m_ports.peers.nameOf(m_ports.peers.self())));
+    }
     if (own != askersView) {
         return unavailable(QStringLiteral("%1 sees a different ring or different members")
                                .arg(m_ports.peers.nameOf(m_ports.peers.self())));

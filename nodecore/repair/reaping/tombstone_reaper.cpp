@@ -2,6 +2,8 @@
 #include "nodecore/repair/reaping/tombstone_reaper.h"
 
 #include "nodecore/base/mutant.h"
+#include "nodecore/wire/hello.h"
+#include "nodecore/wire/numbered_rounds.h"
 
 #include <algorithm>
 
@@ -130,19 +132,19 @@ private:
 } // namespace
 
 // Items of the check whose first votes are the oldest, if it is time for the second vote.
-std::vector<TombstoneReaper::Item> TombstoneReaper::itemsForSecondVote(wire::RequestId& firstCheck) const
+std::vector<TombstoneReaper::Item> TombstoneReaper::itemsForSecondVote(Agreed& first) const
 {
     const Agreed* longest = nullptr;
     for (const auto& [key, watched] : m_watched) {
         if (watched.agreed && (!longest || watched.agreed->when < longest->when))
             longest = &*watched.agreed;
     }
-    if (!longest || m_ports.clock.now() < longest->when + m_rules.quiet)
+    if (!longest || m_ports.clock.now() < longest->when + m_rules.quiet || longest->round > m_proposedRound)
         return {};
-    firstCheck = longest->check;
+    first = *longest;
     Batch batch;
     for (const auto& [key, watched] : m_watched) {
-        if (watched.agreed && watched.agreed->check == firstCheck && !batch.isFull())
+        if (watched.agreed && watched.agreed->check == first.check && !batch.isFull())
             batch.add(key, watched.hash);
     }
     return batch.take();
@@ -166,18 +168,19 @@ void TombstoneReaper::startNextCheck()
 {
     if (m_check)
         return;
-    wire::RequestId firstCheck;
-    std::vector<Item> items = itemsForSecondVote(firstCheck);
+    Agreed first;
+    std::vector<Item> items = itemsForSecondVote(first);
     if (items.empty())
         items = itemsForFirstVote();
     if (!items.empty())
-        ask(std::move(items), firstCheck);
+        ask(std::move(items), first);
 }
 
-void TombstoneReaper::ask(std::vector<Item> items, wire::RequestId firstCheck)
+void TombstoneReaper::ask(std::vector<Item> items, const Agreed& first)
 {
     const NodeId self = m_ports.peers.self();
-    m_check = Check{{m_ports.ids.next(), m_voter.view(), firstCheck, std::move(items)}, {}, {}, {}};
+    m_check =
+        Check{{m_ports.ids.next(), m_voter.view(), first.check, std::move(items), first.round}, {}, {}, {}};
     const wire::ReapCheckRequest request = m_check->request;
     m_check->clear.assign(request.items.size(), true);
     if (isMutant(Mutant::ReapTooEarly)) {
@@ -195,11 +198,55 @@ void TombstoneReaper::ask(std::vector<Item> items, wire::RequestId firstCheck)
         abandonCheck(
             QStringLiteral("%1 did not answer").arg(m_ports.peers.nameOf(*m_check->waitingFor.begin())));
     });
-    const auto done = [this, self, id = request.id](const ReapVoter::Vote& vote) { voted(self, id, vote); };
-    if (firstCheck.isNone())
-        m_voter.voteFirst(self, request.id, request.ringDigest, request.items, done);
-    else
-        done(m_voter.voteSecond(self, firstCheck, request.ringDigest, request.items));
+    if (request.round == 0 || members.size() == 1)
+        castOwnVote();
+}
+
+void TombstoneReaper::castOwnVote()
+{
+    const NodeId self = m_ports.peers.self();
+    const wire::ReapCheckRequest request = m_check->request;
+    vote(self, request, [this, self, id = request.id](const ReapVoter::Vote& own) { voted(self, id, own); });
+}
+
+void TombstoneReaper::vote(NodeId asker, const wire::ReapCheckRequest& request,
+                           const ReapVoter::VoteDone& done)
+{
+    if (request.firstId.isNone())
+        return m_voter.voteFirst(asker, request.id, request.ringDigest, request.items, done);
+    const ReapVoter::Vote second =
+        m_voter.voteSecond(asker, request.firstId, request.ringDigest, request.items);
+    if (!second || request.round == 0)
+        return done(second);
+    m_ports.rounds.vote(request.round, [second, done](const Result<void>& stored) {
+        done(stored ? second : tl::make_unexpected(stored.error()));
+    });
+}
+
+// Returns 0 if the cluster does not number its rounds yet.
+quint64 TombstoneReaper::nextRound(quint64 highestOfVoters) const
+{
+    std::vector<NodeId> others = m_voter.members();
+    std::erase(others, m_ports.peers.self());
+    if (!areRoundsNumbered(m_ports.transport, others))
+        return 0;
+    return std::max(highestOfVoters, m_ports.rounds.highestRound()) + 1;
+}
+
+// The second check waits until its number is durable.
+void TombstoneReaper::proposeRound(quint64 round)
+{
+    m_ports.rounds.propose(round, [this, round](const Result<void>& stored) {
+        if (stored) {
+            m_proposedRound = round;
+            return startNextCheck();
+        }
+        m_waitsFor = stored.error().message;
+        for (auto& [key, watched] : m_watched) {
+            if (watched.agreed && watched.agreed->round == round)
+                watched.agreed.reset();
+        }
+    });
 }
 
 void TombstoneReaper::handle(NodeId from, const wire::ReapCheckRequest& request)
@@ -211,12 +258,11 @@ void TombstoneReaper::handle(NodeId from, const wire::ReapCheckRequest& request)
             reply.clear.assign(vote->begin(), vote->end());
         else
             reply.error = vote.error();
+        if (m_ports.transport.termsWith(from).version >= firstVersionWithReapRounds)
+            reply.highestRound = m_ports.rounds.highestRound();
         (void)m_ports.transport.send(from, wire::encode(reply));
     };
-    if (request.firstId.isNone())
-        m_voter.voteFirst(from, request.id, request.ringDigest, request.items, done);
-    else
-        done(m_voter.voteSecond(from, request.firstId, request.ringDigest, request.items));
+    vote(from, request, done);
 }
 
 void TombstoneReaper::handle(NodeId from, const wire::ReapCheckReply& reply)
@@ -225,6 +271,7 @@ void TombstoneReaper::handle(NodeId from, const wire::ReapCheckReply& reply)
         return m_ports.ids.droppedAsUnknown(reply.to.id);
     if (wire::replyTo(m_check->request) != reply.to || !m_check->waitingFor.contains(from))
         return m_ports.ids.droppedAsMismatched();
+    m_check->highestRound = std::max(m_check->highestRound, reply.highestRound);
     if (reply.error)
         voted(from, reply.to.id, tl::make_unexpected(*reply.error));
     else
@@ -246,6 +293,8 @@ void TombstoneReaper::voted(NodeId member, wire::RequestId check, const ReapVote
     }
     if (m_check->waitingFor.empty())
         concludeCheck();
+    else if (m_check->request.round != 0 && m_check->waitingFor == std::set{m_ports.peers.self()})
+        castOwnVote(); // last; see ReapRounds::propose()
 }
 
 void TombstoneReaper::concludeCheck()
@@ -253,6 +302,7 @@ void TombstoneReaper::concludeCheck()
     const Check check = std::move(*m_check);
     endCheck(check.objection);
     const MonoTime now = m_ports.clock.now();
+    const quint64 round = check.isSecond() ? check.request.round : nextRound(check.highestRound);
     std::vector<Item> agreed;
     for (size_t i = 0; i < check.request.items.size(); ++i) {
         const Item& item = check.request.items[i];
@@ -265,22 +315,24 @@ void TombstoneReaper::concludeCheck()
         else if (check.isSecond())
             agreed.push_back(item);
         else
-            watched->second.agreed = Agreed{now, check.request.id};
+            watched->second.agreed = Agreed{now, check.request.id, round};
     }
     if (!agreed.empty())
-        reapEverywhere(agreed);
+        reapEverywhere({std::move(agreed), round});
+    if (!check.isSecond() && round != 0)
+        proposeRound(round);
     startNextCheck();
 }
 
-void TombstoneReaper::reapEverywhere(const std::vector<Item>& items)
+void TombstoneReaper::reapEverywhere(const wire::ReapRequest& request)
 {
-    const QByteArray message = wire::encode(wire::ReapRequest{items});
+    const QByteArray message = wire::encode(request);
     for (const NodeId member : m_voter.members()) {
         if (member != m_ports.peers.self())
             (void)m_ports.transport.send(member,
                                          message); // if it is lost, anti-entropy restores the tombstone here
     }
-    removeLocally(items);
+    removeLocally(request);
 }
 
 // Without all votes the result is unknown, so the items start again with a first vote.
@@ -303,13 +355,14 @@ void TombstoneReaper::endCheck(const QString& waitsFor)
 
 void TombstoneReaper::handle(NodeId /*from*/, const wire::ReapRequest& request)
 {
-    removeLocally(request.items);
+    removeLocally(request);
 }
 
-void TombstoneReaper::removeLocally(const std::vector<Item>& items)
+void TombstoneReaper::removeLocally(const wire::ReapRequest& request)
 {
+    m_ports.rounds.noteReaped(request.round);
     std::vector<Replica::Reaped> keys;
-    for (const Item& item : items) {
+    for (const Item& item : request.items) {
         m_watched.erase(item.key);
         if (!m_ports.hints.holds(item.key))
             keys.push_back({item.key, item.hash});
@@ -339,7 +392,8 @@ ReapProgress TombstoneReaper::progressOf(const Item& tombstone) const
 void TombstoneReaper::linkLost(NodeId peer)
 {
     m_voter.linkLost(peer);
-    if (m_check && m_check->waitingFor.contains(peer))
+    // A member that has given its second vote may return with another store, which has not.
+    if (m_check && (m_check->isSecond() || m_check->waitingFor.contains(peer)))
         abandonCheck(QStringLiteral("%1 cannot be reached").arg(m_ports.peers.nameOf(peer)));
 }
 

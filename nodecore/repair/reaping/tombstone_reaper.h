@@ -11,6 +11,7 @@
 #include "nodecore/repair/reaping/reap_progress.h"
 #include "nodecore/repair/reaping/reap_rules.h"
 #include "nodecore/repair/reaping/reap_voter.h"
+#include "nodecore/storage/reap_rounds.h"
 
 #include <map>
 
@@ -27,6 +28,7 @@ public:
         Replica& replica;
         const PeerDirectory& peers;
         wire::RequestIds& ids;
+        ReapRounds& rounds;
     };
     // Time between two scans of this node's store.
     static constexpr Duration scanInterval = std::chrono::seconds(2);
@@ -65,6 +67,7 @@ private:
     struct Agreed {
         MonoTime when; // when the last first vote arrived
         wire::RequestId check;
+        quint64 round = 0; // for the second check
     };
     struct Watched {
         quint64 hash = 0;
@@ -77,6 +80,7 @@ private:
         std::vector<bool> clear;
         std::set<NodeId> waitingFor; // members that have not voted, including this node
         QString objection;           // why some items are not clear
+        quint64 highestRound = 0;    // that a voter knows
         bool isSecond() const { return !request.firstId.isNone(); }
     };
 
@@ -86,15 +90,19 @@ private:
     bool scanSlot(Slot slot);
     void endPass();
     void startNextCheck();
-    std::vector<Item> itemsForSecondVote(wire::RequestId& firstCheck) const;
+    std::vector<Item> itemsForSecondVote(Agreed& first) const;
     std::vector<Item> itemsForFirstVote() const;
-    void ask(std::vector<Item> items, wire::RequestId firstCheck);
+    void ask(std::vector<Item> items, const Agreed& first);
+    void vote(NodeId asker, const wire::ReapCheckRequest& request, const ReapVoter::VoteDone& done);
+    void castOwnVote();
+    quint64 nextRound(quint64 highestOfVoters) const;
+    void proposeRound(quint64 round);
     void voted(NodeId member, wire::RequestId check, const ReapVoter::Vote& vote);
     void concludeCheck();
-    void reapEverywhere(const std::vector<Item>& items);
+    void reapEverywhere(const wire::ReapRequest& request);
     void abandonCheck(const QString& waitsFor);
     void endCheck(const QString& waitsFor);
-    void removeLocally(const std::vector<Item>& items);
+    void removeLocally(const wire::ReapRequest& request);
 
     Ports m_ports;
     ReapRules m_rules;
@@ -104,6 +112,7 @@ private:
     quint64 m_pass = 1;
     std::optional<Check> m_check;
     TimerId m_replyTimer;
+    quint64 m_proposedRound = 0; // the last one that is durable
     quint64 m_reaped = 0;
     QString m_waitsFor;
 };

@@ -17,6 +17,7 @@ struct MemberReach {
     bool takesWrites = true; // false: its store is read-only or has failed
     QString zone = {};       // as on the ring
     bool takesHints = true;  // false: it has reached its limit for hints, so it is no fallback for writes
+    bool isEmptied = false;  // it has lost its disk, and has not been refilled yet
 
     friend bool operator==(const MemberReach&, const MemberReach&) = default;
 };

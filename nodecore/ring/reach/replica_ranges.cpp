@@ -68,10 +68,11 @@ void ReplicaRanges::unite()
 ReachableMembers ReplicaRanges::reachable(const std::vector<MemberReach>& members, bool ifUnknown) const
 {
     const std::vector<char> nobody(members.size() + 1, 0);
-    ReachableMembers reachable{.toRead = nobody, .toWrite = nobody, .toHint = nobody};
+    ReachableMembers reachable{.toRead = nobody, .withValues = nobody, .toWrite = nobody, .toHint = nobody};
     for (const size_t i : m_onRing) {
         const bool isUp = members[i].isKnown ? members[i].isUp : ifUnknown;
         reachable.toRead[i] = isUp ? 1 : 0;
+        reachable.withValues[i] = isUp && !members[i].isEmptied ? 1 : 0;
         reachable.toWrite[i] = isUp && members[i].takesWrites ? 1 : 0;
         reachable.toHint[i] = members[i].takesHints ? reachable.toWrite[i] : char{0};
         reachable.hintTakers += reachable.toHint[i];
@@ -86,14 +87,16 @@ SlotLosses ReplicaRanges::losses(const ReachableMembers& reachable, const Quorum
     SlotLosses losses;
     each([&](Primary first, Primary last, int slots) {
         int readers = 0;
+        int holders = 0;
         int writers = 0;
         for (auto member = first; member != last; ++member) {
             readers += reachable.toRead[*member];
+            holders += reachable.withValues[*member];
             writers += reachable.toWrite[*member];
         }
         losses.strictlyUnreadable += readers < quorums.read ? slots : 0;
         losses.strictlyUnwritable += writers < quorums.write ? slots : 0;
-        const bool canRead = reachable.readers >= quorums.read && readers > 0;
+        const bool canRead = reachable.readers >= quorums.read && holders > 0;
         const bool canWrite = reachable.writersFor(first, last) >= quorums.write;
         losses.unreadable += canRead ? 0 : slots;
         losses.unwritable += canWrite ? 0 : slots;
@@ -110,7 +113,7 @@ bool ReplicaRanges::isServed(size_t range, const ReachableMembers& reachable, co
     return reachable.readers >= quorums.read &&
            reachable.writersFor(primariesOf(range), primariesOf(range + 1)) >= quorums.write &&
            std::any_of(primariesOf(range), primariesOf(range + 1),
-                       [&](size_t member) { return reachable.toRead[member] != 0; });
+                       [&](size_t member) { return reachable.withValues[member] != 0; });
 }
 
 } // namespace ringmaster

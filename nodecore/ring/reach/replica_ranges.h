@@ -24,6 +24,7 @@ struct Quorums {
 // ring that are not in the list; these are never reachable.
 struct ReachableMembers {
     std::vector<char> toRead;
+    std::vector<char> withValues; // subset of toRead: not emptied
     std::vector<char> toWrite;
     std::vector<char> toHint; // subset of toWrite
     int readers = 0;
