@@ -149,6 +149,8 @@ void LocalCluster::Impl::startNextNodes(bool all)
             before->state() != NodeProcess::State::Died && !before->isOutsideRing())
             return;
         NodeProcess* next = nodes.at(startedCount++);
+        if (isFounding && next->pid() == 0)
+            next->markAsNew();
         if (!isDone(*next))
             next->start();
     }

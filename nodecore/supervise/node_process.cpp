@@ -53,6 +53,7 @@ public:
     std::unique_ptr<ProcessWatch> watch;
     bool restartWhenEnded = false;
     bool suspended = false;
+    bool isNew = false; // until the next launch
     HealthProbe probe;
 
     QString file(const QString& name) const { return QDir(spec.folder).filePath(name); }
@@ -207,6 +208,12 @@ void NodeProcess::Impl::launch(const QStringList& onceArguments)
     process.setProgram(program);
     process.setArguments(arguments() + onceArguments);
     process.setWorkingDirectory(spec.folder);
+    if (std::exchange(isNew, false)) {
+        // An older ringnode would refuse the option, but only warns of the variable.
+        QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
+        environment.insert(u"RINGNODE_FIRST_START"_s, u"true"_s);
+        process.setProcessEnvironment(environment);
+    }
     process.setStandardInputFile(QProcess::nullDevice());
     process.setStandardOutputFile(logFile(), QIODevice::Append);
     process.setStandardErrorFile(logFile(), QIODevice::Append);
@@ -359,6 +366,11 @@ bool NodeProcess::adoptRunning()
         return true;
     m_impl->reportUnwatchedEnd();
     return false;
+}
+
+void NodeProcess::markAsNew()
+{
+    m_impl->isNew = true;
 }
 
 void NodeProcess::start(const QStringList& onceArguments)

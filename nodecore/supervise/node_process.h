@@ -69,6 +69,8 @@ public:
     // Adopts the process that runs for this folder, and returns true if there is one. If it has ended without
     // a request, the state becomes Died.
     bool adoptRunning();
+    // The next process is told that this node has never run (ringnode --first-start).
+    void markAsNew();
     // Does nothing if the process runs. onceArguments: additional ones for this start only.
     void start(const QStringList& onceArguments = {});
     void terminate(); // SIGTERM; SIGKILL after 10 s
