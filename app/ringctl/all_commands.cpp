@@ -29,6 +29,7 @@ const QList<Group>& groups()
         {u"Changing the ring"_s, whatIfCommands() + changeCommands()},
         {u"Certificates"_s, pkiCommands()},
         {u"Restarts and upgrades"_s, upgradeCommands()},
+        {u"After a lost or outdated data folder"_s, storeCommands()},
         {u"Load balancers"_s, proxyCommands()},
         {u"Users of a closed cluster"_s, userCommands() + grantCommands() + tokenCommands()},
         {u"Fault injection, for demos and tests"_s, faultCommands() + scenarioCommands()},

@@ -29,6 +29,13 @@ groups:
           summary: '{{ $labels.instance }} takes no writes.'
           description: 'Its disk is full or has failed. After space is freed, the node recovers by itself.'
 
+      - alert: RingmasterWritesLost
+        expr: ringmaster_lost_slots > 0
+        labels: {severity: critical}
+        annotations:
+          summary: '{{ $labels.instance }} reports that acknowledged writes may be lost.'
+          description: 'Several replicas have lost their data folders. "ringctl status" says what to do.'
+
       - alert: RingmasterContradiction
         expr: ringmaster_contradictions_total > 0
         labels: {severity: critical}

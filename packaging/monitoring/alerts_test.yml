@@ -18,6 +18,8 @@ tests:
         values: 0+500x120
       - series: 'ringmaster_storage_writable{cluster="c", instance="n1"}'
         values: 1x60 0x60
+      - series: 'ringmaster_lost_slots{cluster="c", instance="n1"}'
+        values: 0x60 1024x60
       - series: 'ringmaster_contradictions_total{cluster="c", instance="n1"}'
         values: 0x60 1x60
       - series: 'ringmaster_serving{cluster="c", instance="n1"}'
@@ -78,6 +80,7 @@ tests:
           - {labels: '{alertname="RingmasterKeysUnavailable"}', value: 1}
           - {labels: '{alertname="RingmasterRequestsFail"}', value: 1}
           - {labels: '{alertname="RingmasterStoreNotWritable"}', value: 1}
+          - {labels: '{alertname="RingmasterWritesLost"}', value: 1}
           - {labels: '{alertname="RingmasterContradiction"}', value: 1}
           - {labels: '{alertname="RingmasterNodeDown"}', value: 1}
           - {labels: '{alertname="RingmasterNodeNotServing"}', value: 1}

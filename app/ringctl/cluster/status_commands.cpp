@@ -55,7 +55,8 @@ ClientResult<StatusReport> fetchReport(const Invocation& in, NodeClient& client)
                         .availability = availabilityOf(*snapshot),
                         .progress = progressOfAll(in).value_or(QList<ClientProgress>()),
                         .security = SecurityReport::of(stats),
-                        .integrations = {stats}};
+                        .integrations = {stats},
+                        .stores = StoreReport::of(snapshot->members)};
     if (const auto versions = versionsOf(client))
         report.versions = *versions;
     return report;
@@ -116,7 +117,8 @@ QList<Command> statusCommands()
          0,
          u"Show the nodes and whether every key can be read and written."_s,
          u"PROTOCOL shows the peer protocols that a node accepts, the first line the one in use. Further "
-         u"lines say how far behind a log in Kafka is, and which nodes cannot use their registry.\n"
+         u"lines name lost writes and data that was set aside, and say how far behind a log in Kafka is, and "
+         u"which nodes cannot use their registry.\n"
          "Exit code 4 if some keys cannot be read or written now. With --watch, a terminal is updated every "
          "second; a pipe gets a new report (with --json, a new line) after each change."_s,
          {{u"all"_s, u"Also show members that left or were removed."_s},

@@ -5,6 +5,7 @@
 #include "app/ringctl/parts/member_calls.h"
 #include "app/ringctl/parts/output.h"
 #include "app/ringctl/ring/change_report.h"
+#include "nodecore/api/words/store_words.h"
 #include "nodecore/api/words/upgrade_words.h"
 
 #include <QDateTime>
@@ -66,7 +67,7 @@ QStringList rowOf(const MemberSnapshot& member, const std::optional<ClusterVersi
 
 bool StatusReport::isWhole() const
 {
-    return availability.isWhole() && snapshot.refusedByMembers.isEmpty();
+    return availability.isWhole() && snapshot.refusedByMembers.isEmpty() && !stores.awaitsAcceptance();
 }
 
 QString StatusReport::text(bool showDeparted) const
@@ -96,6 +97,7 @@ QString StatusReport::text(bool showDeparted) const
             snapshot.answeredBy, snapshot.refusedByMembers));
     else
         parts.append(availability.sentence);
+    parts += stores.lines();
     parts += security.lines(QDateTime::currentSecsSinceEpoch());
     parts += integrations.lines();
     if (const QString upgrade = versions ? upgradeText(*versions) : QString(); !upgrade.isEmpty())
@@ -125,6 +127,7 @@ QJsonObject StatusReport::json() const
                           {u"version"_s, member.version}};
         addProtocols(entry, versions, member.name);
         integrations.addTo(entry, member.name);
+        stores.addTo(entry, member.name);
         members.append(entry);
     }
     QJsonObject object{{u"cluster"_s, snapshot.cluster},
@@ -138,6 +141,8 @@ QJsonObject StatusReport::json() const
                        {u"unwritable_slots"_s, availability.unwritableSlots},
                        {u"stood_in_slots"_s, availability.stoodInSlots},
                        {u"summary"_s, availability.sentence}};
+    if (const QString id = stores.clusterId(); !id.isEmpty())
+        object.insert(store_word::clusterId, id);
     if (versions)
         object.insert(field::protocolInUse, versions->inUse);
     if (const QJsonArray transfers = transfersJson(progress); !transfers.isEmpty())
@@ -149,6 +154,7 @@ QString StatusReport::fingerprint() const
 {
     QStringList parts{snapshot.cluster, snapshot.refusedByMembers, availability.sentence,
                       integrations.fingerprint()};
+    parts += stores.lines();
     parts += security.lines(QDateTime::currentSecsSinceEpoch());
     for (const MemberSnapshot& member : snapshot.members)
         parts += {member.name,
@@ -160,6 +166,7 @@ QString StatusReport::fingerprint() const
                   placeText(member),
                   member.reachable ? u"reachable"_s : QString(),
                   member.takesWrites ? u"takes writes"_s : QString(),
+                  member.isBeingFilled ? u"refilling"_s : QString(),
                   member.isAwaited ? u"awaited"_s : QString()};
     return parts.join(u'\n');
 }

@@ -4,6 +4,7 @@
 
 #include "app/ringctl/cluster/integration_report.h"
 #include "app/ringctl/cluster/security_report.h"
+#include "app/ringctl/cluster/store_report.h"
 #include "nodecore/client/availability.h"
 #include "nodecore/client/cluster_snapshot.h"
 #include "nodecore/client/ring_change.h"
@@ -19,6 +20,7 @@ struct StatusReport {
     QList<ClientProgress> progress; // from every node that answers
     SecurityReport security = {};
     IntegrationReport integrations = {};
+    StoreReport stores = {};
     std::optional<ClusterVersions> versions = {}; // nothing from an older node
 
     // True if every key can be read and written, also through the node that answered.

@@ -54,6 +54,7 @@ QList<Command> clusterListCommands(); // cluster list
 QList<Command> whatIfCommands();      // cluster whatif
 QList<Command> changeCommands();      // cluster plan, join, leave, remove, replace, move, cancel, progress
 QList<Command> upgradeCommands();     // cluster restart, finalize
+QList<Command> storeCommands();       // cluster merge, accept-loss
 QList<Command> proxyCommands();       // proxy
 QList<Command> userCommands();        // whoami, user add, list, set, remove
 QList<Command> grantCommands();       // grant add, remove
