@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The checkers of a run. They see only the history: the clients' requests and answers.
 //
-// The rules (3, 9, 14 and the hints of 10 need the disks, so tests/sim has their checkers):
+// The rules (3, 9, 14, 15 and the hints of 10 need the disks, so tests/sim has their checkers):
 //   1. After healing, every acknowledged write is present, or superseded by a write whose author had seen it.
 //   2. No deleted or superseded value returns, and no value appears that was never written.
 //   3. Within a bounded time all replicas are equal, hash trees agree, and hints and tombstones are gone.
@@ -18,6 +18,7 @@
 //  13. Only values with a TTL expire. With correct clocks an answer hides exactly those whose TTL is over.
 //      Rules 1, 4 and 8 hold for such a value until its TTL is over, and by rule 3 it leaves the disks then.
 //  14. A reader of a change log gets every committed change in order, or is told of a gap that has a cause.
+//  15. Only an outdated store is set aside, and a loss is reported only if W disks were harmed.
 #pragma once
 
 #include "nodecore/history/history.h"

@@ -10,6 +10,10 @@ set(sim_sources
     feed/log_readers.cpp feed/log_readers.h
     feed/reader_checker.cpp feed/reader_checker.h
     judges.h
+    operators/ledger_clients.cpp operators/ledger_clients.h
+    operators/operator.cpp operators/operator.h
+    operators/operator_plan.cpp operators/operator_plan.h
+    operators/operator_run.cpp operators/operator_run.h
     scenario.cpp scenario.h
     scenario_text.cpp
     recorded_answer.cpp recorded_answer.h

@@ -23,6 +23,11 @@ bool removesTwoOfTwoReplicas(const Scenario& scenario)
 {
     return scenario.otherRemoval && scenario.replicas == 2;
 }
+template <OperatorAct Act>
+bool operatorDoes(const Scenario& scenario)
+{
+    return scenario.operatorPlan.has(Act);
+}
 bool hasChangeLog(const Scenario& scenario)
 {
     return scenario.changeLogBytes > 0;
@@ -146,6 +151,15 @@ std::vector<MutantCase> mutantsOfData()
          "a value is deleted when it is due on all primaries", false, hasTtlsAndJumps},
         {Mutant::HideLogGaps, "HideLogGaps", "a reader that the change log has left behind is told so", true,
          hasChangeLog},
+        {Mutant::SetAsideLatestCopy, "SetAsideLatestCopy", "a folder that was only moved keeps its data",
+         true, operatorDoes<OperatorAct::MoveFolders>},
+        {Mutant::BelieveWipedFounder, "BelieveWipedFounder", "a founder with an empty disk proves no absence",
+         true, operatorDoes<OperatorAct::WipeFounder>},
+        {Mutant::IgnoreClusterId, "IgnoreClusterId", "two clusters of one name exchange nothing", true,
+         operatorDoes<OperatorAct::SecondCluster>},
+        {Mutant::MergeOlderStore, "MergeOlderStore",
+         "a store that has missed a round of reaping is not merged", true,
+         operatorDoes<OperatorAct::SwapFolder>},
     };
 }
 

@@ -413,17 +413,14 @@ Scenario drawScenario(quint64 seed)
         scenario.leastWriteQuorum = 2;
     drawForgetfulness(scenario, random);
     drawCrowd(scenario, random);
-    // A rolled-back disk may bring back reaped values, and nothing shows that they are old.
-    if (scenario.has(FaultKind::RollBack))
-        scenario.reap.after = 0ms;
     drawLateTombstones(scenario);
     const int others = scenario.replicas - 1;
     // A lost disk cannot be refilled while another replica is down. A power failure may empty a relaxed
     // store.
     const bool canSpare = scenario.ringActs.empty() && !scenario.has(FaultKind::RotDisk) &&
                           !scenario.has(FaultKind::LoseStore) && !scenario.has(FaultKind::RestoreStore) &&
-                          !scenario.has(FaultKind::LosePower) && scenario.readQuorum <= others &&
-                          scenario.writeQuorum <= others;
+                          !scenario.has(FaultKind::LosePower) && !scenario.has(FaultKind::RollBack) &&
+                          scenario.readQuorum <= others && scenario.writeQuorum <= others;
     if (canSpare && random.chance(0.4))
         scenario.spared = from(random, 0, scenario.nodes - 1);
     // If one disk is lost, another copy must remain, also after a change of the ring.
@@ -434,6 +431,7 @@ Scenario drawScenario(quint64 seed)
     drawExpiry(scenario);
     drawRemovalsAtOnce(scenario);
     scenario.changeLogBytes = drawChangeLogBytes(seed);
+    scenario.operatorPlan = drawOperatorPlan(seed);
     return scenario;
 }
 

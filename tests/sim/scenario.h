@@ -6,6 +6,7 @@
 #include "nodecore/storage/hint_store.h"
 #include "nodecore/version/read_view.h"
 #include "tests/sim/fault.h"
+#include "tests/sim/operators/operator_plan.h"
 #include "tests/sim/removal.h"
 #include "tests/sim/ring_acts.h"
 #include "tests/support/virtual_network.h"
@@ -87,6 +88,8 @@ struct Scenario {
     // By node: how far its wall clock is wrong from the start. Empty: all are right.
     std::vector<std::chrono::milliseconds> clockErrors;
     quint64 changeLogBytes = 0; // of each node; 0: no change log
+    // What an operator does to the data folders of another cluster, after the rest has held.
+    OperatorPlan operatorPlan;
 
     bool losesStore() const;
     bool has(FaultKind kind) const;

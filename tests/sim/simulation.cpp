@@ -4,6 +4,7 @@
 #include "tests/sim/convergence.h"
 #include "tests/sim/fault_injector.h"
 #include "tests/sim/feed/log_readers.h"
+#include "tests/sim/operators/operator_run.h"
 #include "tests/sim/recording/run_recorder.h"
 #include "tests/sim/repair_answers.h"
 #include "tests/sim/store_checker.h"
@@ -102,6 +103,8 @@ private:
     void allowForRemovals();
     void object(int rule, const QString& what);
     void storeLost(int node);
+    void storeWasRejected(int node);
+    void giveUpLostData(int node);
     quint64 fingerprint();
 
     const Scenario& m_scenario;
@@ -159,6 +162,7 @@ Simulation::Simulation(const Scenario& scenario, Trace& trace)
             object(10, *beyond);
         rot(message);
     });
+    m_cluster.watchVerdicts([this](int node, StoreVerdict) { storeWasRejected(node); });
     if (RunRecorder* recorder = trace.recorder())
         recorder->watch(m_cluster);
     if (!trace.isOn())
@@ -177,6 +181,26 @@ void Simulation::storeLost(int node)
     m_promises.loss = StoreLoss{node, m_history.steps()};
     m_storeChecker.ignoreDisk(node);
     m_logReaders.storeLost(node);
+}
+
+void Simulation::storeWasRejected(int node)
+{
+    if (!m_promises.loss || m_promises.loss->node != node)
+        object(15, QStringLiteral("the latest store of %1 is set aside").arg(nodeName(node)));
+    m_workload.nodeCrashed(node);
+    storeLost(node);
+}
+
+// Does what the nodes leave to an operator. With N=1 nobody covers the slots of an outdated store.
+void Simulation::giveUpLostData(int node)
+{
+    acceptReportedLosses(m_cluster);
+    if (m_scenario.replicas > 1 || !m_cluster.isUp(node) ||
+        !m_cluster.node(node).hello().store.value_or(StoreClaim{}).isOutdated)
+        return;
+    m_cluster.stop(node);
+    storeWasRejected(node);
+    m_cluster.setAsideAndStart(node);
 }
 
 void Simulation::object(int rule, const QString& what)
@@ -243,6 +267,8 @@ void Simulation::comeTogether(std::optional<int> spared)
     std::optional<QString> apart;
     do {
         m_cluster.runFor(lookEvery);
+        if (m_promises.loss)
+            giveUpLostData(m_promises.loss->node);
         apart = m_workload.isIdle() ? findDivergence(m_cluster, m_workload.keys(), spared, putBack)
                                     : std::optional(QStringLiteral("a request is not answered"));
         m_result.healedAfter = m_cluster.queue().now() - healed;
@@ -450,7 +476,10 @@ void setDiskMaker(DiskMaker maker)
 
 RunResult simulate(const Scenario& scenario, Trace& trace)
 {
-    return Simulation(scenario, trace).run();
+    RunResult result = Simulation(scenario, trace).run();
+    if (result.violations.empty() && !scenario.operatorPlan.acts.empty())
+        result.violations = runOperatorPlan(scenario.operatorPlan, trace);
+    return result;
 }
 
 } // namespace ringmaster::sim
