@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Five real nodes with N=3 under load, while nodes are killed, paused and cut off, disks are full, and
-// members join, leave and are removed. Tombstones are reaped within seconds. No read may miss an acknowledged
-// write, and afterwards exactly the written data must be there.
+// members join, leave and are removed. Values expire, tombstones are reaped within seconds, and the change
+// log is on. No read may miss an acknowledged write, and afterwards exactly the written data must be there.
 //
 // RINGMASTER_CHAOS_SECONDS: duration of each variant (default 20; 600 for the full run).
 // RINGMASTER_CHAOS_SEED: repeats the random choices of a run, but not its timing.
@@ -69,6 +69,19 @@ QList<QByteArray> unequalKeys(const ChaosCluster& cluster, const QList<QByteArra
     return all ? unequal : keys;
 }
 
+void verifyAtRest(ChaosCluster& cluster, const ChaosHistory& history)
+{
+    QVERIFY(sumOfStats(cluster, QStringLiteral("expiry"), QStringLiteral("deleted")) > 0);
+    QVERIFY(sumOfStats(cluster, QStringLiteral("change_log"), QStringLiteral("logged")) > 0);
+    QCOMPARE(cluster.ctl({QStringLiteral("status")}).exitCode, 0);
+    const QList<int> present = cluster.present();
+    const ChaosHistory::Found found = exported(cluster, present.first());
+    QCOMPARE(exported(cluster, present.last()), found);
+    QVERIFY(found.keys().join(' ').count("brief/") == 0);
+    const QString trouble = violations(history, found);
+    QVERIFY2(trouble.isEmpty(), qPrintable(trouble));
+}
+
 } // namespace
 
 class ChaosTest : public QObject {
@@ -96,11 +109,12 @@ void ChaosTest::nothingAcknowledgedIsLost()
     qInfo("seed %llu, %d s", static_cast<unsigned long long>(seed), seconds);
 
     // A removed member never returns here, and would keep all tombstones from being reaped.
-    ChaosCluster cluster(nodes,
-                         QStringLiteral("--reap-after 1 --reap-quiet 1 --removed-may-return 2s").split(u' '));
+    ChaosCluster cluster(
+        nodes,
+        QStringLiteral("--reap-after 1 --reap-quiet 1 --removed-may-return 2s --change-log 16M").split(u' '));
     QVERIFY(cluster.start());
     ChaosHistory history;
-    ChaosWriters clients(cluster.local().urls(), history, seed, {.deletesNewKeys = true});
+    ChaosWriters clients(cluster.local().urls(), history, seed, {.deletesNewKeys = true, .hasTtls = true});
     ChaosFaults faults(cluster.local(), disaster, seed);
     ChaosRing ring(cluster.local(), faults, clients);
     if (disaster != Disaster::None)
@@ -126,6 +140,8 @@ void ChaosTest::nothingAcknowledgedIsLost()
     const int reapedUnderLoad = sumOfStats(cluster, QStringLiteral("reaper"), QStringLiteral("reaped"));
     QElapsedTimer healing;
     healing.start();
+    QTRY_COMPARE_WITH_TIMEOUT(cluster.ctl(QStringLiteral("keys --prefix brief/").split(u' ')).output, "",
+                              healDeadlineMs);
     QTRY_COMPARE_WITH_TIMEOUT(sumOfRepair(cluster, QStringLiteral("hints")), 0, healDeadlineMs);
     const qint64 hintsGoneMs = healing.elapsed();
     QList<QByteArray> unequal = history.keys();
@@ -151,12 +167,7 @@ void ChaosTest::nothingAcknowledgedIsLost()
     QVERIFY2(faults.trouble().isEmpty(), qPrintable(faults.trouble()));
     QVERIFY(history.acknowledged() > 10 * seconds);
     QVERIFY(reaped > 0);
-    QCOMPARE(cluster.ctl({QStringLiteral("status")}).exitCode, 0);
-    const QList<int> present = cluster.present();
-    const ChaosHistory::Found found = exported(cluster, present.first());
-    QCOMPARE(exported(cluster, present.last()), found);
-    const QString trouble = violations(history, found);
-    QVERIFY2(trouble.isEmpty(), qPrintable(trouble));
+    verifyAtRest(cluster, history);
 }
 
 QTEST_GUILESS_MAIN(ChaosTest)

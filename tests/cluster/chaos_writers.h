@@ -20,6 +20,9 @@ struct ChaosLoad {
     std::optional<int> quorum = {}; // R and W; default: the cluster's
     // Also delete some of the new keys. The tombstones of hot keys are replaced before they can be reaped.
     bool deletesNewKeys = false;
+    // A third of the values get a TTL that outlives the run. Keys below brief/ expire after a second; the
+    // history does not know them.
+    bool hasTtls = false;
 };
 
 class ChaosWriters : public QObject {
@@ -104,6 +107,8 @@ private:
         }
         Task task;
         task.node = below(m_clients.size());
+        if (m_load.hasTtls && below(20) == 0)
+            return writeBriefKey(task);
         const quint64 kind = below(11);
         if (kind == 10 && !m_newKeys.isEmpty()) {
             task.key = m_newKeys.at(static_cast<qsizetype>(below(static_cast<quint64>(m_newKeys.size()))));
@@ -219,10 +224,21 @@ private:
                 later();
         };
         const Key key = *Key::fromBytes(task.key);
+        ClientOptions ofValue = options();
+        if (m_load.hasTtls && below(3) == 0)
+            ofValue.ttl = std::chrono::hours(24);
         if (task.isDelete)
             client(task).remove(key, task.context, options(), this, done);
         else
-            client(task).put(key, ChaosHistory::valueOf(number), task.context, options(), this, done);
+            client(task).put(key, ChaosHistory::valueOf(number), task.context, ofValue, this, done);
+    }
+
+    void writeBriefKey(const Task& task)
+    {
+        ClientOptions brief = options();
+        brief.ttl = std::chrono::seconds(1);
+        client(task).put(*Key::fromBytes("brief/" + QByteArray::number(quint64{m_random()})), "v", {}, brief,
+                         this, [this](const ClientResult<ClientValue>&) { later(); });
     }
 
     void remember(const QByteArray& key)
