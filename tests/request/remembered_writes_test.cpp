@@ -108,6 +108,15 @@ private Q_SLOTS:
         }
     }
 
+    void retryThatAsksForLessGetsFirstResponse()
+    {
+        RememberedWrites writes;
+        complete(writes, named("id"), "v", at(0s));
+        PutRequest retry = writeOf(named("id"), QByteArray("v"));
+        retry.options.quorum = 1;
+        QVERIFY(std::holds_alternative<RememberedWrites::Acknowledged>(writes.begin(retry, at(1s))));
+    }
+
     void idBelongsToOneKeyAndContent()
     {
         RememberedWrites writes;

@@ -63,7 +63,11 @@ RememberedWrites::Lookup RememberedWrites::begin(const PutRequest& request, Mono
         return InProgress{};
     if (write.digest != digestOf(request))
         return IdReused{};
-    if (write.response && write.quorum == quorum)
+    const Quorum& met = write.quorum;
+    const bool asksNoMoreAnswers = quorum.answers == met.answers || quorum.answers == 1 ||
+                                   (quorum.answers && met.answers && *quorum.answers < *met.answers);
+    if (write.response && asksNoMoreAnswers && quorum.primaries <= met.primaries &&
+        (quorum.sloppy || !met.sloppy))
         return Acknowledged{*write.response};
     write.response.reset();
     write.quorum = quorum;
