@@ -22,7 +22,7 @@ namespace {
 
 constexpr int patienceMs = 60'000;
 constexpr int newer = protocolVersion;
-constexpr int older = protocolVersion - 1;
+constexpr int older = firstVersionWithTtl - 1;
 const QString realProgram = QStringLiteral(RINGMASTER_BIN_DIR "/ringnode");
 
 } // namespace
@@ -148,8 +148,7 @@ void RollingUpgradeTest::upgradedNodesKeepSpeakingTheOlderProtocol()
     QVERIFY(succeeds(u"cluster restart --rolling --yes"_s));
     QCOMPARE(versionsSpoken(), QList<int>(9, older));
     QVERIFY(ask(u"status"_s).output.contains("All members are upgraded."));
-    if (older < firstVersionWithTtl)
-        QVERIFY(ask(u"put session 1 --ttl 1h"_s).errors.contains("finalize the upgrade"));
+    QVERIFY(ask(u"put session 1 --ttl 1h"_s).errors.contains("finalize the upgrade"));
 }
 
 void RollingUpgradeTest::aNodeGoesBackBeforeFinalizing()
