@@ -105,9 +105,15 @@ VersionVector contextAfterWrite(const SiblingSet& set, Dot written, const Versio
     const auto oldest = std::find_if(siblings.rbegin(), siblings.rend(), [written](const Sibling& sibling) {
         return sibling.dot.actor == written.actor;
     });
-    if (oldest == siblings.rend() || oldest->dot != written)
+    if (oldest == siblings.rend())
         return sent;
     VersionVector known = sent;
+    if (oldest->dot != written) {
+        // Covers no sibling, but shows that the next write continues a chain; see spare_actors.cpp.
+        if (sent.entries().empty() && oldest->dot.counter > 1)
+            known.raise(written.actor, oldest->dot.counter - 1);
+        return known;
+    }
     known.raise(written.actor, written.counter, oldest->written);
     return known.trimmed(maxContextEntries, {written.actor});
 }

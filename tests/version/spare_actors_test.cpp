@@ -56,6 +56,24 @@ private Q_SLOTS:
         QVERIFY(!SpareActors(ActorId{8}, 1).contains(spare));
     }
 
+    void blindWritesUseFewActorsAndAreListedWithTheLatestFirst()
+    {
+        const ActorId own{0x8000'0000'0000'0000ULL};
+        SpareActors spares(own, 1);
+        SiblingSet set;
+        QByteArrayList latestFirst;
+        for (int i = 0; i < 20; ++i) {
+            const auto minter = spares.take(set, {}, WallTime{0}).value_or(SpareActors::Minter{own});
+            latestFirst.prepend(QByteArray::number(i));
+            set.write(anyKey(), {}, latestFirst.first(), minter.actor, WallTime{0}, minter.counterFloor);
+        }
+        QCOMPARE(set.context().entries().size(), size_t{5});
+        QByteArrayList listed;
+        for (const Sibling& sibling : set.siblings())
+            listed.append(sibling.value);
+        QCOMPARE(listed, latestFirst);
+    }
+
     void theyDoNotFillASet()
     {
         SiblingSet set = withValueOfNode();

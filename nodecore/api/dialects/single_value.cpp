@@ -5,7 +5,6 @@
 #include "nodecore/version/read_view.h"
 
 #include <limits>
-#include <tuple>
 
 namespace ringmaster {
 
@@ -13,8 +12,8 @@ std::optional<Sibling> latestValue(const SiblingSet& siblings)
 {
     std::optional<Sibling> latest;
     for (const Sibling& each : siblings.siblings()) {
-        if (!each.tombstone &&
-            (!latest || std::tie(latest->written, latest->dot) < std::tie(each.written, each.dot)))
+        // Of the writes of one node, the set lists the latest first.
+        if (!each.tombstone && (!latest || latest->written < each.written))
             latest = each;
     }
     return latest;
