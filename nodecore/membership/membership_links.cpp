@@ -29,8 +29,12 @@ void Membership::greeted(const Hello& peer)
     m_cluster.greeted(peer);
     // While the id is open, the peer may belong to another cluster, whose rounds say nothing about this
     // store.
-    if (peer.cluster == m_config.identity.cluster && !standing().isClusterIdOpen && !m_cluster.validate(peer))
+    const bool isOfThisCluster =
+        peer.cluster == m_config.identity.cluster && !standing().isClusterIdOpen && !m_cluster.validate(peer);
+    if (isOfThisCluster)
         m_stores.greeted(peer);
+    m_introductions.setOutdated(peer.peerAddress,
+                                isOfThisCluster && !m_stores.isOutdated() && m_stores.validate(peer));
 }
 
 // The link with a peer that is not accepted is closed when its first message arrives.

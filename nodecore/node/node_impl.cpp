@@ -144,9 +144,11 @@ Node::Impl::Impl(NodeConfig config, NodePorts ports, Remembered remembered, Acto
         if (!isForWantOfMembers && !m_membership.whyStoreIsWithheld())
             m_ports.log.write(
                 {Severity::Warning, "store-put-back",
-                 QStringLiteral("the disk or the machine was restored to an older state: other members know "
-                                "later writes by this node than its data folder. The node continues with a "
-                                "new actor, and the members send it the missing data. No action is needed")});
+                 QStringLiteral(
+                     "the disk or the machine was restored to an older state: other members know later "
+                     "writes by this node than its data folder. The node continues with a new actor, and the "
+                     "members send it the missing data. If it has run with another folder meanwhile, keep "
+                     "that one until \"ringctl status\" reports no loss")});
         m_actors.replaceSpent();
     });
     m_replica.setMaxSetBytes(m_config.maxSetBytes);

@@ -46,10 +46,9 @@ std::optional<Error> Replica::whyAbsenceIsUnproven(Slot at) const
 {
     if (!m_mayLack || !m_mayLack(at))
         return std::nullopt;
-    return Error{
-        ErrorCode::Unavailable,
-        QStringLiteral(
-            "its disk was lost or its data folder was moved, and the others have not refilled it yet")};
+    return Error{ErrorCode::Unavailable,
+                 QStringLiteral("it has not been compared with the other replicas since its data folder was "
+                                "moved or its disk was lost")};
 }
 
 // A tombstone proves no more than an absent key, because the missing data may include a later value.

@@ -144,6 +144,7 @@ private Q_SLOTS:
             cluster.runFor(3s);
         }
         QVERIFY(cluster.verdicts.empty());
+        QVERIFY(cluster.node(0).isServing());
         QCOMPARE(cluster.store(2).totals().live, quint64{allKeys});
         QCOMPARE(cluster.store(0).totals().live, quint64{0});
         QVERIFY(cluster.node(2).refusalOfClients().value_or(Error{}).message.contains(u"--trust-copy"));
@@ -205,6 +206,10 @@ private Q_SLOTS:
             const RefillView refill = cluster.node(i).stats().refill;
             QVERIFY(refill.awaitsAcceptance && refill.lostSlots > 0);
         }
+        cluster.stop(3);
+        QVERIFY(!cluster.node(1).acceptLoss());
+        cluster.start(3);
+        cluster.runFor(30s);
         for (const int i : {1, 2, 3}) {
             QVERIFY(cluster.node(i).acceptLoss());
             cluster.touched(i);

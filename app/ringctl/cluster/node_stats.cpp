@@ -3,11 +3,11 @@
 
 namespace ringmaster::ctl {
 
-StatsByNode statsOf(Members members, const QString& path)
+StatsByNode statsOf(Members members)
 {
     members.removeIf([](const MemberSnapshot& member) { return !member.reachable || hasLeftRing(member); });
-    const auto askStats = [&path](NodeClient& client, QObject* context, ClientCallback<QJsonObject> done) {
-        client.json(path, context, std::move(done));
+    const auto askStats = [](NodeClient& client, QObject* context, ClientCallback<QJsonObject> done) {
+        client.json(QStringLiteral("/api/v1/stats"), context, std::move(done));
     };
     StatsByNode byNode;
     for (const auto& [name, stats] : askMembers<QJsonObject>(members, askStats)) {

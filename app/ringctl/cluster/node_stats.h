@@ -12,6 +12,6 @@ namespace ringmaster::ctl {
 using StatsByNode = QMap<QString, QJsonObject>; // answers of /api/v1/stats
 
 // Asks the reachable members of the ring. Those that do not answer are left out.
-StatsByNode statsOf(Members members, const QString& path = QStringLiteral("/api/v1/stats"));
+StatsByNode statsOf(Members members);
 
 } // namespace ringmaster::ctl

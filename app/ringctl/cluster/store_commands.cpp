@@ -80,13 +80,24 @@ ExitCode mergeSetAside(const Invocation& in)
         return fail(member.error(), in.json);
     NodeClient client(QList<QUrl>{member->url()});
     const auto store = fetchStore(client);
+    if (!store && !member->reachable)
+        return fail(ExitCode::Conflict, u"conflict"_s,
+                    u"%1 is down. Start it, and try again."_s.arg(member->name), in.json);
     if (!store)
         return fail(store.error(), in.json);
     QStringList folders;
     for (const QJsonValue folder : store->value(store_word::setAside).toArray())
         folders += folder[store_word::folder].toString();
-    if (in.isSet(u"folder"_s))
-        folders = {in.value(u"folder"_s)};
+    if (in.isSet(u"folder"_s)) {
+        const QString wanted = in.value(u"folder"_s);
+        if (!folders.contains(wanted))
+            return fail(
+                ExitCode::Usage, u"usage"_s,
+                u"%1 has no folder \"%2\" that is set aside and not merged yet; see \"ringctl status\"."_s
+                    .arg(member->name, wanted),
+                in.json);
+        folders = {wanted};
+    }
     if (folders.isEmpty())
         return fail(ExitCode::Conflict, u"conflict"_s,
                     u"%1 has no data that is set aside and not merged yet."_s.arg(member->name), in.json);

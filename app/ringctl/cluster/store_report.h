@@ -7,7 +7,8 @@
 namespace ringmaster::ctl {
 
 struct StoreReport {
-    // Asks the reachable members. Those with an older program add nothing.
+    // Also asks unreachable members, because one with an outdated store runs without links. Members with an
+    // older program add nothing.
     static StoreReport of(const Members& members);
 
     QString clusterId() const; // empty if no node has said it

@@ -16,6 +16,7 @@ inline constexpr QLatin1StringView clusterId("cluster_id");
 inline constexpr QLatin1StringView condition("condition");
 inline constexpr QLatin1StringView lostSlots("lost_slots");
 inline constexpr QLatin1StringView awaitsAcceptance("awaits_acceptance");
+inline constexpr QLatin1StringView outdated("outdated");
 inline constexpr QLatin1StringView setAside("set_aside");
 inline constexpr QLatin1StringView folder("folder");
 inline constexpr QLatin1StringView folderPath("path");

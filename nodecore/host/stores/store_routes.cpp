@@ -40,6 +40,9 @@ void showStore(const StoreRoutePorts& ports, ApiRequest& /*request*/, const Http
     json.textField(store_word::condition, store_word::wordOf(refill.condition));
     json.countField(store_word::lostSlots, refill.lostSlots);
     json.booleanField(store_word::awaitsAcceptance, refill.awaitsAcceptance);
+    if (const std::optional<Error> refusal = ports.node.refusalOfClients();
+        refusal && ports.node.hello().store.value_or(StoreClaim{}).isOutdated)
+        json.textField(store_word::outdated, refusal->message);
     json.name(store_word::setAside);
     json.beginArray();
     for (const SetAsideStore& store : setAsideStoresOf(ports)) {

@@ -74,8 +74,8 @@ void DiskRefill::endIfOver()
                  "slots-lost",
                  QStringLiteral(
                      "no other member has a copy of {lost} of {slots} slots: all their replicas have lost "
-                     "their data folders. Reads of keys that are not found there fail. If the folders "
-                     "still exist, start the nodes with them. Otherwise run \"ringctl cluster "
+                     "their data folders. Reads of keys that are not found there fail. \"ringctl status\" "
+                     "says how to return to the folders if they still exist. Otherwise run \"ringctl cluster "
                      "accept-loss\", and restore a backup if there is one"),
                  {{"lost", slots[Outcome::Lost]}, {"slots", slotCount}}});
         return;
@@ -84,14 +84,13 @@ void DiskRefill::endIfOver()
         return;
     if (slots[Outcome::MayBeLost] > 0) {
         report(slots[Outcome::MayBeLost]);
-        m_log.write(
-            {Severity::Error,
-             "writes-may-be-lost",
-             QStringLiteral("as many replicas as acknowledge a write (W) have lost data in {lost} of {slots} "
-                            "slots. This node now has all that is left, but writes that only those "
-                            "replicas held are gone. \"ringctl status\" shows this until you run "
-                            "\"ringctl cluster accept-loss\""),
-             {{"lost", slots[Outcome::MayBeLost]}, {"slots", slotCount}}});
+        m_log.write({Severity::Error,
+                     "writes-may-be-lost",
+                     QStringLiteral("as many replicas as acknowledge a write (W) have lost data in {lost} of "
+                                    "{slots} slots. This node now has all that the replicas have, but writes "
+                                    "that only their previous folders held are missing. \"ringctl status\" "
+                                    "shows this until you run \"ringctl cluster accept-loss\""),
+                     {{"lost", slots[Outcome::MayBeLost]}, {"slots", slotCount}}});
     }
     m_log.write({Severity::Info, "filled-again",
                  m_records.condition() == StoreCondition::Unverified
@@ -127,12 +126,18 @@ Result<void> DiskRefill::acceptLoss()
     if (standing.lostSlots == 0)
         return {};
     const bool isUnfilled = m_records.self().isUnfilled;
-    if (isUnfilled && (!m_records.isSettled() || countOutcomes().contains(Outcome::Pending)))
+    // A replica that is down may be about to return with its right folder.
+    const bool reachesCompared =
+        std::all_of(m_bestCompared.begin(), m_bestCompared.end(), [this](const auto& entry) {
+            return entry.second != StoreCondition::Emptied || m_picture.isReachable(entry.first);
+        });
+    if (isUnfilled &&
+        (!m_records.isSettled() || !reachesCompared || countOutcomes().contains(Outcome::Pending)))
         return failure(
             ErrorCode::Conflict,
-            QStringLiteral("%1 has not been compared with all other replicas of its keys yet, and they "
-                           "may have data. Nothing was changed. Start or remove the members that are "
-                           "down, and try again.")
+            QStringLiteral(
+                "Other replicas of the keys of %1 are down or have not been compared yet, and they may have "
+                "data. Nothing was changed. Start or remove the members that are down, and try again.")
                 .arg(m_records.self().name));
     m_log.write({Severity::Warning,
                  "loss-accepted",

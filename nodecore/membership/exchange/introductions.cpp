@@ -148,6 +148,14 @@ void Introductions::unlinked(NodeId peer)
     m_unfit.erase(peer);
 }
 
+void Introductions::setOutdated(const QString& address, bool isOutdated)
+{
+    if (m_outdatedAddresses.removeAll(address) > 0)
+        m_refusals.accepted(address);
+    if (isOutdated && m_records.addressesOfOthers().contains(address))
+        m_outdatedAddresses.append(address);
+}
+
 void Introductions::validateLinks()
 {
     for (const auto& [id, hello] : m_linkedAs) {
@@ -174,7 +182,9 @@ std::optional<QString> Introductions::refusedByMembers() const
 {
     if (!m_linkedAs.empty())
         return std::nullopt;
-    return m_refusals.reasonsOf(m_records.addressesOfOthers());
+    QStringList addresses = m_records.addressesOfOthers();
+    addresses.removeIf([this](const QString& address) { return m_outdatedAddresses.contains(address); });
+    return m_refusals.reasonsOf(addresses);
 }
 
 bool Introductions::reportRefusal()

@@ -31,6 +31,8 @@ public:
     void unlinked(NodeId peer);
     // This node and the peer at this address refused each other.
     void refused(const QString& address, const QString& why) { m_refusals.refused(address, why); }
+    // A member with an outdated store counts as down, not as one that refuses this node.
+    void setOutdated(const QString& address, bool isOutdated);
 
     std::vector<NodeId> linkedPeers() const;       // ascending
     const Hello* helloOf(NodeId linkedPeer) const; // null if there is no link
@@ -61,7 +63,8 @@ private:
     const StoreCheck& m_stores;
     Log& m_log;
     std::map<NodeId, Hello> m_linkedAs;
-    std::set<NodeId> m_unfit; // linked peers
+    std::set<NodeId> m_unfit;        // linked peers
+    QStringList m_outdatedAddresses; // of members
     PeerRefusals m_refusals;
     bool m_isReportedRefused = false;
 };

@@ -151,11 +151,11 @@ QString StoreCheck::whyOutdated() const
 {
     return QStringLiteral(
                "The data folder of %1 is older than the one that it ran with last, and may hold values that "
-               "have been deleted since. It is not served, and none of its data was changed. If the latest "
-               "folder still exists, start %1 with that one. Otherwise %1 sets this one aside and is "
-               "refilled, as soon as complete replicas of all its keys serve. If they never will, start %1 "
-               "once with --trust-copy, which uses this folder although deleted values may return, or with "
-               "--rejoin, which sets it aside at once.")
+               "have been deleted since. It is not served, and none of its data was changed. %1 sets it "
+               "aside and is refilled as soon as complete replicas of all its keys serve. That does not "
+               "happen while one of them is down, empty or outdated too. To decide now, start %1 with its "
+               "latest folder; or once with --rejoin, which sets this one aside; or once with --trust-copy, "
+               "which uses it although deleted values may return.")
         .arg(m_records.self().name);
 }
 
