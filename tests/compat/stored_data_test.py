@@ -138,6 +138,9 @@ class WholeClusterTest(StoredTest):
         for node in nodes:
             node.start(nodes)
         settle(nodes)
+        wait_for("the moved folders are compared", lambda: all(
+            node.call("GET", "/health").status == 200 and not any(
+                member.get("being_filled") for member in node.api("members")["members"]) for node in nodes))
         wait_for("the hints are delivered", lambda: all(node.api("hints")["count"] == 0 for node in nodes))
         for node in nodes:
             self.assertEqual(ring_of(node), record["ring"])

@@ -93,7 +93,7 @@ def access(ctl: Ringctl) -> None:
 
 def operation(ctl: Ringctl, nodes: list[Node]) -> None:
     ctl.each("status; ring --tokens; latency; repair; repair --slot 1; scrub; record run.jsonl --seconds 1; "
-             "bench --seconds 1 --rate 50 --keys 10; check --seconds 3; staleness --trials 5; "
+             "bench --seconds 3 --rate 50 --keys 10; check --seconds 3; staleness --trials 5; "
              "proxy --format haproxy --output haproxy.cfg; cluster whatif --lose n2; "
              "cluster plan --join n9 --leave n2; cluster progress; cluster cancel; cluster finalize --yes; "
              "fault delay n1 n2 1; fault loss n1 n2 0; fault disk n1 slow --ms 1; fault clock n1 1; fault pause n1 1; "
