@@ -67,6 +67,12 @@ const QList<OptionSpec>& membershipSpecs()
              "for a removed node: hand its data to the current owners, then join again as a new "
              "member with the same name and data folder. Also sets aside a data folder that the node says is "
              "outdated, or holds a cluster that it has founded by mistake. Use it for one start only")},
+        {QStringLiteral("trust-copy"),
+         {},
+         QStringLiteral("serve from a data folder that is older than the one that this node ran with last, "
+                        "because no newer one exists; deleted values may return. Without this option the "
+                        "node sets such a folder aside when the other members can refill it. A folder that "
+                        "was only moved needs no option. Use it for one start only")},
         {QStringLiteral("first-start"),
          {},
          QStringLiteral(
@@ -116,12 +122,6 @@ const QList<OptionSpec>& processSpecs()
         {QStringLiteral("durability"), QStringLiteral("fsync|relaxed"),
          QStringLiteral("fsync (default): acknowledged writes survive a power failure. relaxed: faster, but "
                         "a power failure may lose the latest acknowledged writes")},
-        {QStringLiteral("trust-copy"),
-         {},
-         QStringLiteral("serve from a data folder that is older than the one that this node ran with last, "
-                        "because no newer one exists; deleted values may return. Without this option the "
-                        "node sets such a folder aside when the other members can refill it. A folder that "
-                        "was only moved needs no option. Use it for one start only")},
         {QStringLiteral("reap-after"), QStringLiteral("SECONDS"),
          QStringLiteral("minimum age of a tombstone before it is reaped (default 600); 0: never reap")},
         {QStringLiteral("reap-quiet"), QStringLiteral("SECONDS"),

@@ -3,7 +3,7 @@
 // again.
 #include "app/ringnode/node_program.h"
 #include "nodecore/host/system_random.h"
-#include "nodecore/node/data_folder.h"
+#include "nodecore/node/store/data_folder.h"
 #include "nodecore/sqlite/set_aside.h"
 
 #include <QDir>

@@ -141,8 +141,6 @@ void Membership::reevaluateLater()
                 m_conditions.now(peer) != StoreCondition::Complete)
                 m_states.ask(peer);
         }
-        if (!ring().isEmpty() && areRoundsNumbered(m_ports.transport, m_watch.linked()))
-            m_ports.rounds.keepStored();
         if (m_absences.isLeaseToBeAsked())
             m_states.askAll();
         reevaluate();
@@ -157,6 +155,8 @@ void Membership::reevaluate()
 {
     m_picture.change().observe(
         rings(), m_watch.linked(), [this](NodeId node) { return isReachable(node); }, m_ports.clock.now());
+    if (!ring().isEmpty() && areRoundsNumbered(m_ports.transport, m_watch.linked()))
+        m_ports.rounds.keepStored();
     m_joining.settleClaims();
     m_joining.joinAgainIfTokensAreTaken();
     m_refill.endIfOver();

@@ -2,9 +2,9 @@
 #include "nodecore/node/node.h"
 
 #include "nodecore/base/reserved_keys.h"
-#include "nodecore/node/data_folder.h"
 #include "nodecore/node/node_impl.h"
 #include "nodecore/node/request_bounds.h"
+#include "nodecore/node/store/data_folder.h"
 #include "nodecore/wire/hello.h"
 
 #include <algorithm>

@@ -357,17 +357,16 @@ void ApiRoutesTest::describesTheRing()
 void ApiRoutesTest::describesTheMembers()
 {
     const QJsonObject members = m_client->get("/api/v1/members");
-    QCOMPARE(
-        namesOf(members),
-        words("cluster self observer replicas read_quorum write_quorum partitioner ring_digest availability "
-              "members"));
+    QCOMPARE(namesOf(members), words("cluster cluster_id self observer replicas read_quorum write_quorum "
+                                     "partitioner ring_digest availability "
+                                     "members"));
     QCOMPARE(text(members, "availability"),
              QStringLiteral("1 of 1 node up. Every key can be read and written. Losing n1 would stop reads "
                             "and writes for all keys."));
     QCOMPARE(text(members, "self"), QStringLiteral("n1"));
     const QJsonObject member = first(members, "members");
     QCOMPARE(namesOf(member),
-             words("name id actor state http peer zone capacity observed reachable takes_writes "
+             words("name id actor state http peer zone capacity observed reachable takes_writes condition "
                    "unreachable_ms tokens "
                    "primary_slots replica_slots keys requests_per_second version"));
     QCOMPARE(text(member, "state"), QStringLiteral("READY"));

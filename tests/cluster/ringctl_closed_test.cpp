@@ -91,7 +91,7 @@ private Q_SLOTS:
     void nothingIsSentToARevokedNode();
     void aBackupLeavesOutARevokedMember();
     void aNodeAsksAMemberToJoinWithItsOwnCertificate();
-    void aRestoredNodeFindsAMemberThatServes();
+    void aMovedNodeIsComparedWithTheMembers();
 
 private:
     TestNetwork m_network;
@@ -363,7 +363,7 @@ void RingctlClosedTest::aNodeAsksAMemberToJoinWithItsOwnCertificate()
     VERIFY_ENDS(addNode(QUrl(m_nodes.url(3)).authority()), 0, "OK");
 }
 
-void RingctlClosedTest::aRestoredNodeFindsAMemberThatServes()
+void RingctlClosedTest::aMovedNodeIsComparedWithTheMembers()
 {
     m_nodes.node(2).signal(SIGTERM);
     QVERIFY(m_nodes.node(2).waitForEnd());
@@ -372,7 +372,7 @@ void RingctlClosedTest::aRestoredNodeFindsAMemberThatServes()
             u"cd '%1' && mv n2-data original && cp -r original n2-data"_s.arg(m_nodes.file(u"."_s)), {}),
         0);
     QVERIFY(m_nodes.start(2));
-    QVERIFY(m_nodes.node(2).log().contains(u"does not serve it"_s));
+    QVERIFY(m_nodes.node(2).waitForLog(u"has been compared with the other replicas, and is complete"_s));
 }
 
 QTEST_GUILESS_MAIN(RingctlClosedTest)

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/node/data_folder.h"
+#include "nodecore/node/store/data_folder.h"
 
 #include "nodecore/node/node_config.h"
 
