@@ -250,8 +250,9 @@ void Operator::runSecondCluster()
     pass(1s, 8s);
     for (const auto& [node, folder] : ours) {
         const Result<ObjectPage> held = m_cluster.disk(node).store().scan({}, lastSlot, 1000, 1 << 20);
-        if (!held ||
-            std::ranges::any_of(held->records, [](const ObjectRecord& r) { return r.bytes.contains("=w"); }))
+        if (!held || std::ranges::any_of(held->records, [](const ObjectRecord& r) {
+                return r.bytes.contains(r.key.bytes() + "=w");
+            }))
             m_events.violation(
                 QStringLiteral("the second cluster's %1 holds our values").arg(nodeName(node)));
         m_cluster.restoreStore(node, *folder, Restored::Unseen);
