@@ -184,7 +184,8 @@ std::optional<QString> anyTombstone(VirtualCluster& cluster, const std::vector<Q
 {
     for (int i = 0; i < cluster.size(); ++i) {
         const SlotSummary held = cluster.disk(i).store().totals();
-        if (!cluster.isUp(i) || held.objects == held.live)
+        // findDivergence() allows data on a LEFT node only if its disk was restored.
+        if (!cluster.isUp(i) || held.objects == held.live || cluster.node(i).state() == MemberState::Left)
             continue;
         for (const QByteArray& bytes : keys) {
             const Key key = keyOf(bytes);
