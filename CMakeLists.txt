@@ -21,6 +21,36 @@ find_library(RINGMASTER_AVRO avro REQUIRED DOC "Avro's C library (Debian: libavr
 add_library(Avro::C UNKNOWN IMPORTED)
 set_target_properties(Avro::C PROPERTIES
     IMPORTED_LOCATION "${RINGMASTER_AVRO}" INTERFACE_INCLUDE_DIRECTORIES "${RINGMASTER_AVRO_INCLUDE}")
+
+# ringmaster_find_optional(TARGET NAME HEADER LIBRARY PURPOSE): defines the imported TARGET if the library is installed.
+# -DRINGMASTER_<NAME>= leaves it out.
+function(ringmaster_find_optional target name header library purpose)
+    find_path(RINGMASTER_${name}_INCLUDE ${header} DOC "The headers of RINGMASTER_${name}")
+    find_library(RINGMASTER_${name} ${library} DOC "Optional: ${purpose}")
+    if(NOT RINGMASTER_${name} OR NOT RINGMASTER_${name}_INCLUDE)
+        message(STATUS "Building without lib${library}: ${purpose}")
+        return()
+    endif()
+    add_library(${target} UNKNOWN IMPORTED)
+    set_target_properties(${target} PROPERTIES IMPORTED_LOCATION "${RINGMASTER_${name}}"
+        INTERFACE_INCLUDE_DIRECTORIES "${RINGMASTER_${name}_INCLUDE}")
+endfunction()
+ringmaster_find_optional(RdKafka::rdkafka RDKAFKA librdkafka/rdkafka.h rdkafka "ringnode --log kafka:")
+ringmaster_find_optional(ZooKeeper::mt ZOOKEEPER zookeeper/zookeeper.h zookeeper_mt "ringnode --discover zookeeper:")
+
+# ringmaster_optional(TARGET LIBRARY WITH GLOB... WITHOUT GLOB...): of the target's sources, compiles those after WITH if
+# the optional library was found, and otherwise those after WITHOUT.
+function(ringmaster_optional target library)
+    cmake_parse_arguments(ARG "" "" "WITH;WITHOUT" ${ARGN})
+    if(TARGET ${library})
+        target_link_libraries(${target} PRIVATE ${library})
+        file(GLOB unused ${ARG_WITHOUT})
+    else()
+        file(GLOB unused ${ARG_WITH})
+    endif()
+    set_source_files_properties(${unused} PROPERTIES HEADER_FILE_ONLY ON)
+endfunction()
+
 # Optional. The package libjemalloc2 is enough, without the -dev package.
 find_library(RINGMASTER_JEMALLOC NAMES jemalloc libjemalloc.so.2 DOC "A node's allocator")
 # A node allocates many small objects and frees them in another order. jemalloc saves a quarter of a write's processor time.

@@ -31,8 +31,8 @@ install(TARGETS ringmaster ${window})
 install(FILES desktop/ringmaster.1 DESTINATION "${share}/man/man1" ${window})
 install(FILES desktop/ringmaster.desktop DESTINATION "${share}/applications" ${window})
 install(FILES desktop/example.ringmaster.ringmaster.metainfo.xml DESTINATION "${share}/metainfo" ${window})
-install(FILES ../resources/icon.svg DESTINATION "${share}/icons/hicolor/scalable/apps" RENAME ringmaster.svg ${window})
-install(FILES ../resources/icon.png DESTINATION "${share}/icons/hicolor/256x256/apps" RENAME ringmaster.png ${window})
+install(FILES ../resources/images/icon.svg DESTINATION "${share}/icons/hicolor/scalable/apps" RENAME ringmaster.svg ${window})
+install(FILES ../resources/images/icon.png DESTINATION "${share}/icons/hicolor/256x256/apps" RENAME ringmaster.png ${window})
 
 # The service is installed only on request, because it overwrites files in /etc. Its units expect the prefix /usr.
 set(service COMPONENT ringnode EXCLUDE_FROM_ALL)

@@ -1,5 +1,6 @@
-# Each <room>/*_test.cpp is one Qt Test program of its own, named after its path. Real processes
-# (cluster/) and the window (ui/) get the label "slow" so that the unit tests can run by themselves.
+# Each *_test.cpp is one Qt Test program. Its name begins with that of its folder: unit/engine/ring/hash_ring_test.cpp
+# is ring_hash_ring_test. Real processes (cluster/) and the window (ui/) get the label "slow" so that the unit tests
+# can run by themselves.
 
 # A test's moc is one command for one file. AUTOMOC would scan each program by itself and compile an empty file
 # for it, which took a third of a fresh build.
@@ -35,7 +36,7 @@ endfunction()
 
 file(GLOB support_sources CONFIGURE_DEPENDS "support/*.cpp" "support/*.h")
 add_library(ringmaster_test_support STATIC ${support_sources})
-target_link_libraries(ringmaster_test_support PUBLIC ringmaster_host Qt6::Test)
+target_link_libraries(ringmaster_test_support PUBLIC ringmaster_server ringmaster_lab Qt6::Test)
 target_compile_definitions(ringmaster_test_support PUBLIC
     RINGMASTER_SOURCE_DIR="${CMAKE_SOURCE_DIR}" RINGMASTER_BIN_DIR="${CMAKE_BINARY_DIR}/bin")
 # Optimising the tests' own code would take longer than running it. The code under test is optimised as always.
@@ -47,36 +48,37 @@ ringmaster_quick(ringmaster_test_support ${ringmaster_outside_headers} <QSignalS
 # What the sanitizers build: the unit tests, and the node that some of them start.
 add_custom_target(unit_tests)
 add_dependencies(unit_tests ringnode)
-# Those of the rooms that read bytes from outside, and own sockets, threads and files: every CI run builds these with
+# Those of the folders that read bytes from outside, and own sockets, threads and files: every CI run builds these with
 # sanitizers, since all unit tests would take as long again as everything else.
 add_custom_target(door_tests)
-set(door_rooms version wire sqlite stream peer http httpclient api host client load records tls access
-    discovery kafka)
+set(door_folders version wire sqlite files stream peer httpclient tls protocol http access api host discovery kafka
+    client bulk bench)
 # The tests of code with threads, for the thread sanitizer: whole folders, and single tests of other folders.
 add_custom_target(thread_tests)
 add_dependencies(thread_tests ringnode ringctl ringmaster ringsim ringsim_mutants) # some of the tests start these
-set(thread_rooms sqlite host access telemetry discovery kafka cluster/discovery cluster/kafka)
+set(thread_folders sqlite host access telemetry discovery kafka cluster_discovery cluster_kafka)
 set(thread_programs api_bounds_test api_change_test api_metrics_test api_slow_clients_test backup_backup_test
-    feed_change_log_test peer_closed_test cluster_monitoring_test cluster_systemd_notify_test
+    storage_change_log_test peer_closed_test cluster_monitoring_test cluster_systemd_notify_test
     ui_clusters_window_test ui_replay_test)
 
 set(test_environment "QT_QPA_PLATFORM=offscreen;QT_LOGGING_RULES=qt.qpa.*=false")
 # The window must neither read nor change the settings of the person who runs the tests.
 list(APPEND test_environment "XDG_CONFIG_HOME=${CMAKE_BINARY_DIR}/tests/config")
 if(RINGMASTER_SANITIZE MATCHES "address")
-    list(APPEND test_environment "LSAN_OPTIONS=suppressions=${CMAKE_CURRENT_SOURCE_DIR}/lsan.supp")
+    list(APPEND test_environment "LSAN_OPTIONS=suppressions=${CMAKE_CURRENT_SOURCE_DIR}/support/lsan.supp")
 endif()
 
-function(ringmaster_tests room label)
-    file(GLOB found CONFIGURE_DEPENDS "${room}/*_test.cpp")
+function(ringmaster_tests folder label)
+    file(GLOB found CONFIGURE_DEPENDS "${folder}/*_test.cpp")
+    string(REGEX REPLACE "^unit/(.*/)?" "" prefix "${folder}")
+    string(REPLACE "/" "_" prefix "${prefix}")
     foreach(source IN LISTS found)
         get_filename_component(stem "${source}" NAME_WE)
-        string(REPLACE "/" "_" prefix "${room}")
         set(name "${prefix}_${stem}")
         ringmaster_test_program(${name} "${source}")
         target_link_libraries(${name} PRIVATE ringmaster_test_support ${ARGN})
         # The window's tests are compiled with more definitions than those headers were.
-        if(NOT room STREQUAL "ui")
+        if(NOT folder STREQUAL "ui")
             target_precompile_headers(${name} REUSE_FROM ringmaster_test_support)
         elseif(first_window_test)
             target_precompile_headers(${name} REUSE_FROM ${first_window_test})
@@ -90,37 +92,39 @@ function(ringmaster_tests room label)
             ENVIRONMENT "${test_environment}")
         if(label STREQUAL "unit")
             add_dependencies(unit_tests ${name})
-            if(room IN_LIST door_rooms)
+            if(prefix IN_LIST door_folders)
                 add_dependencies(door_tests ${name})
                 set_tests_properties(${name} PROPERTIES LABELS "unit;door")
             endif()
         else()
             set_tests_properties(${name} PROPERTIES TIMEOUT 900)
         endif()
-        if(room IN_LIST thread_rooms OR name IN_LIST thread_programs)
+        if(prefix IN_LIST thread_folders OR name IN_LIST thread_programs)
             add_dependencies(thread_tests ${name})
             set_property(TEST ${name} APPEND PROPERTY LABELS threads)
         endif()
     endforeach()
 endfunction()
 
-foreach(room base version ring env recording storage wire swim ringchange membership request repair feed node
-        sqlite stream peer http httpclient api host client load records check supervise remote scenario
-        tls access telemetry backup restore rolling proxy discovery)
-    ringmaster_tests(${room} unit)
+file(GLOB_RECURSE unit_folders CONFIGURE_DEPENDS RELATIVE "${CMAKE_CURRENT_SOURCE_DIR}" "unit/*_test.cpp")
+list(TRANSFORM unit_folders REPLACE "/[^/]*$" "")
+list(REMOVE_DUPLICATES unit_folders)
+list(REMOVE_ITEM unit_folders unit/server/kafka) # needs an optional library; see below
+foreach(folder IN LISTS unit_folders)
+    ringmaster_tests(${folder} unit)
 endforeach()
 # Some 4 000 runs over a disk that fails at every point: they wait for real syncs.
 set_tests_properties(sqlite_torture_test PROPERTIES TIMEOUT 900
     ENVIRONMENT "${test_environment};QTEST_FUNCTION_TIMEOUT=880000")
 ringmaster_tests(ui slow ringmaster_ui)
-ringmaster_tests(cluster slow ringmaster_cli)
-ringmaster_tests(cluster/dialects slow ringmaster_cli)
+ringmaster_tests(cluster slow ringnode_parts)
+ringmaster_tests(cluster/dialects slow ringnode_parts)
 ringmaster_tests(cluster/proxy slow)
-ringmaster_tests(cluster/discovery slow ringmaster_cli)
+ringmaster_tests(cluster/discovery slow ringnode_parts)
 if(TARGET RdKafka::rdkafka)
-    add_executable(kafka_mock_broker kafka/mock_broker.cpp)
+    add_executable(kafka_mock_broker unit/server/kafka/mock_broker.cpp)
     target_link_libraries(kafka_mock_broker PRIVATE ringmaster_options RdKafka::rdkafka)
-    ringmaster_tests(kafka unit ringmaster_cli)
+    ringmaster_tests(unit/server/kafka unit ringnode_parts)
     ringmaster_tests(cluster/kafka slow)
     add_dependencies(kafka_topic_test kafka_mock_broker)
     add_dependencies(cluster_kafka_commit_log_test kafka_mock_broker)
@@ -137,8 +141,6 @@ set_tests_properties(cluster_chaos_test cluster_kill_cycles_test cluster_ring_ch
 # The longest tests start first, so that none of them runs alone at the end.
 set_tests_properties(sqlite_torture_test cluster_network_cut_test cluster_udp_cut_test PROPERTIES COST 100)
 
-foreach(part tidy bench sim fuzz packaging compat)
-    if(EXISTS "${CMAKE_CURRENT_SOURCE_DIR}/${part}/CMakeLists.txt")
-        add_subdirectory(${part})
-    endif()
+foreach(part repo bench sim fuzz compat)
+    add_subdirectory(${part})
 endforeach()

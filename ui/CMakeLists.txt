@@ -1,7 +1,7 @@
 file(GLOB_RECURSE sources CONFIGURE_DEPENDS "*.cpp" "*.h")
-qt_add_resources(resource_sources "${CMAKE_SOURCE_DIR}/resources/resources.qrc")
+qt_add_resources(resource_sources "${CMAKE_SOURCE_DIR}/resources/images/resources.qrc")
 add_library(ringmaster_ui STATIC ${sources} ${resource_sources})
-target_link_libraries(ringmaster_ui PUBLIC ringmaster_programs Qt6::Widgets Qt6::Charts)
+target_link_libraries(ringmaster_ui PUBLIC ringmaster_lab Qt6::Widgets Qt6::Charts)
 target_link_libraries(ringmaster_ui INTERFACE $<LINK_ONLY:qt6keychain>) # without the definitions of Qt D-Bus
 ringmaster_quick(ringmaster_ui ${ringmaster_outside_headers}
     <QAction> <QBoxLayout> <QFormLayout> <QGridLayout> <QLabel> <QLineEdit> <QPainter> <QPlainTextEdit> <QPushButton>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "app/cli/file_bytes.h"
+#include "app/common/file_bytes.h"
 
 #include <QFile>
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "app/cli/nearest_word.h"
+#include "app/common/nearest_word.h"
 
 #include <algorithm>
 #include <numeric>

@@ -1,12 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "app/cli/node_option_specs.h"
+#include "app/common/node_option_specs.h"
 
-#include "app/cli/kafka/kafka_option_reader.h"
-#include "app/cli/node_discovery_options.h"
-#include "app/cli/telemetry_options.h"
-#include "nodecore/api/dialects/dialects.h"
+#include "nodecore/protocol/words/dialect_names.h"
 
 namespace ringmaster::cli {
+
+using namespace Qt::StringLiterals;
 
 namespace {
 
@@ -215,7 +214,69 @@ const QList<OptionSpec>& accessSpecs()
     return specs;
 }
 
+const QList<OptionSpec>& telemetrySpecs()
+{
+    static const QList<OptionSpec> specs{
+        {QStringLiteral("syslog"), QStringLiteral("URL"),
+         QStringLiteral(
+             "also send the log to a syslog server (RFC 5424): udp://HOST:PORT, tcp://HOST:PORT or "
+             "tls://HOST:PORT. Lines wait in a queue while the server is away")},
+        {QStringLiteral("syslog-ca"), QStringLiteral("FILE"),
+         QStringLiteral("the authority that has signed the certificate of a tls:// server (default: the "
+                        "system's authorities)")},
+        {QStringLiteral("graphite"), QStringLiteral("HOST:PORT"),
+         QStringLiteral(
+             "send the metrics to Graphite's carbon, as plain text over TCP (its usual port is 2003)")},
+        {QStringLiteral("graphite-prefix"), QStringLiteral("PATH"),
+         QStringLiteral("start of this node's paths in Graphite (default ringmaster.CLUSTER.NAME)")},
+        {QStringLiteral("graphite-interval"), QStringLiteral("DURATION"),
+         QStringLiteral("time between two reports to Graphite (default 10s)")},
+    };
+    return specs;
+}
+
+const QList<OptionSpec>& kafkaSpecs()
+{
+    static const QList<OptionSpec> specs{
+        {u"log"_s, u"kafka:BROKERS/TOPIC"_s,
+         u"also write every change of a key to a topic of Kafka. BROKERS is HOST:PORT,...; if it is empty, "
+         "$BROKER_LIST or 127.0.0.1:9092. While the brokers are away, changes wait in the change log (then "
+         "1G by default)"_s},
+        {u"kafka-properties"_s, u"FILE"_s,
+         u"properties of librdkafka, one name=value a line, for example for TLS and SASL"_s},
+        {u"kafka-load"_s, u"DURATION"_s,
+         u"a node without data first reads the topic, for at most this long, and takes from it what the "
+         "other members confirm (default: it gets everything from the members)"_s},
+    };
+    return specs;
+}
+
 } // namespace
+
+const QList<OptionSpec>& discoverySpecs()
+{
+    static const QList<OptionSpec> specs{
+        {u"discover"_s, u"REGISTRY"_s,
+         u"find the other nodes in a registry, and found a cluster only if there is none: "
+         u"static:HOST:PORT,..., dns:NAME:PORT, etcd:URL,...[/PREFIX], consul:URL[/SERVICE] or "
+         u"zookeeper:[HOST:PORT,...][/CHROOT]"_s},
+        {u"discover-expect"_s, u"NODES"_s,
+         u"new nodes that must be present before one founds the cluster (default 1; 3 with dns:); 0: this "
+         u"node never founds one"_s},
+        {u"discover-ttl"_s, u"DURATION"_s,
+         u"how long a dead node stays in the registry, and how long new nodes look for members before they "
+         u"found a cluster (default 10s; at least 3s); the same on all nodes"_s},
+        {u"discover-secret"_s, u"FILE"_s,
+         u"a file with Consul's ACL token, or with USER:PASSWORD for etcd or ZooKeeper"_s},
+        {u"discover-ca"_s, u"FILE"_s,
+         u"the authority that has signed the certificate of an https:// registry (default: the system's "
+         u"authorities)"_s},
+        {u"discover-cert"_s, u"FILE"_s,
+         u"a certificate to show to an https:// registry; its key is in the same file, or in NAME.key "
+         u"beside NAME.crt"_s},
+    };
+    return specs;
+}
 
 const QList<OptionSpec>& nodeOptionSpecs()
 {

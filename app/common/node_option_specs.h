@@ -2,13 +2,15 @@
 // The options of ringnode and their help texts.
 #pragma once
 
-#include "app/cli/option_values.h"
-#include "app/cli/text/program_text.h"
+#include "app/common/option_values.h"
+#include "app/common/text/program_text.h"
 
 namespace ringmaster::cli {
 
 // All options except --help and --version.
 const QList<OptionSpec>& nodeOptionSpecs();
+// --discover and the options that depend on it.
+const QList<OptionSpec>& discoverySpecs();
 
 // The source of ringnode's help, manual page and shell completion.
 ProgramText nodeText();

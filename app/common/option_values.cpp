@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "app/cli/option_values.h"
+#include "app/common/option_values.h"
 
-#include "app/cli/nearest_word.h"
+#include "app/common/nearest_word.h"
 
 #include <QRegularExpression>
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "app/cli/program_arguments.h"
+#include "app/common/program_arguments.h"
 
 #include "nodecore/base/utf8.h"
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "app/cli/standard_streams.h"
+#include "app/common/standard_streams.h"
 
 #include <cerrno>
 #include <cstdio>

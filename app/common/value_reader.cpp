@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "app/cli/value_reader.h"
+#include "app/common/value_reader.h"
 
-#include "app/cli/nearest_word.h"
-#include "nodecore/stream/address.h"
+#include "app/common/nearest_word.h"
+#include "nodecore/io/stream/address.h"
 
 #include <QMap>
 #include <QRegularExpression>

@@ -3,7 +3,7 @@
 // failure.
 #pragma once
 
-#include "app/cli/option_values.h"
+#include "app/common/option_values.h"
 
 #include <chrono>
 #include <functional>

@@ -2,7 +2,7 @@
 // The table of all ringctl commands, and the description made from it for help, manual and completion.
 #pragma once
 
-#include "app/cli/text/program_text.h"
+#include "app/common/text/program_text.h"
 #include "app/ringctl/parts/command.h"
 
 namespace ringmaster::ctl {

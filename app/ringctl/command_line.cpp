@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/ringctl/command_line.h"
 
-#include "app/cli/nearest_word.h"
-#include "app/cli/terminal.h"
-#include "app/cli/text/help_text.h"
+#include "app/common/nearest_word.h"
+#include "app/common/terminal.h"
+#include "app/common/text/help_text.h"
 #include "app/ringctl/access/credential_options.h"
 #include "app/ringctl/all_commands.h"
 #include "app/ringctl/one_cluster.h"

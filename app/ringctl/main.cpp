@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "app/cli/program_arguments.h"
-#include "app/cli/standard_streams.h"
+#include "app/common/program_arguments.h"
+#include "app/common/standard_streams.h"
 #include "app/ringctl/command_line.h"
 #include "app/ringctl/parts/output.h"
 #include "app/ringctl/parts/standard_output.h"

@@ -2,10 +2,10 @@
 // completion, manual.
 #include "app/ringctl/text_commands.h"
 
-#include "app/cli/node_option_specs.h"
-#include "app/cli/text/completion.h"
-#include "app/cli/text/manual_page.h"
-#include "app/cli/text/shell_words.h"
+#include "app/common/node_option_specs.h"
+#include "app/common/text/completion.h"
+#include "app/common/text/manual_page.h"
+#include "app/common/text/shell_words.h"
 #include "app/ringctl/access/credential_options.h"
 #include "app/ringctl/all_commands.h"
 #include "app/ringctl/command_line.h"

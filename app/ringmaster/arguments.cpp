@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/ringmaster/arguments.h"
 
-#include "nodecore/supervise/cluster_folder.h"
-#include "ui/clusters/node_url.h"
+#include "nodecore/admin/launch/local/cluster_folder.h"
+#include "ui/flows/clusters/node_url.h"
 
 #include <QCommandLineParser>
 #include <QDir>

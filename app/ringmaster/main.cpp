@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "app/cli/program_arguments.h"
-#include "app/cli/standard_streams.h"
+#include "app/common/program_arguments.h"
+#include "app/common/standard_streams.h"
 #include "app/ringmaster/arguments.h"
 #include "app/ringmaster/display_check.h"
 #include "app/ringmaster/screenshot.h"
 #include "app/ringmaster/windows.h"
-#include "nodecore/supervise/known_clusters.h"
-#include "ui/clusters/cluster_memory.h"
+#include "nodecore/admin/launch/local/known_clusters.h"
+#include "ui/flows/clusters/cluster_memory.h"
 #include "ui/shell/main_window.h"
 
 #include <QApplication>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/ringmaster/windows.h"
 
-#include "nodecore/supervise/known_clusters.h"
-#include "ui/clusters/cluster_memory.h"
+#include "nodecore/admin/launch/local/known_clusters.h"
+#include "ui/flows/clusters/cluster_memory.h"
 #include "ui/replay/replay_window.h"
 #include "ui/session/local_source.h"
 #include "ui/session/remote_source.h"

@@ -1,17 +1,17 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // ringnode: one node of a cluster, headless. See --help and app/README.md.
-#include "app/cli/file_bytes.h"
-#include "app/cli/node_option_specs.h"
-#include "app/cli/program_arguments.h"
-#include "app/cli/standard_streams.h"
-#include "app/cli/systemd/journal_sink.h"
-#include "app/cli/systemd/service_notifier.h"
-#include "app/cli/terminal.h"
-#include "app/cli/text/help_text.h"
+#include "app/common/file_bytes.h"
+#include "app/common/node_option_specs.h"
+#include "app/common/program_arguments.h"
+#include "app/common/standard_streams.h"
+#include "app/common/terminal.h"
+#include "app/common/text/help_text.h"
 #include "app/ringnode/node_program.h"
-#include "nodecore/discovery/registry.h"
-#include "nodecore/host/node_doors.h"
-#include "nodecore/kafka/kafka_client.h"
+#include "app/ringnode/systemd/journal_sink.h"
+#include "app/ringnode/systemd/service_notifier.h"
+#include "nodecore/server/discovery/registry.h"
+#include "nodecore/server/host/node_doors.h"
+#include "nodecore/server/kafka/kafka_client.h"
 
 #include <QCoreApplication>
 #include <QProcessEnvironment>

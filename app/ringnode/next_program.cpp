@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/ringnode/next_program.h"
 
-#include "nodecore/wire/hello.h"
+#include "nodecore/engine/wire/hello.h"
 
 #include <QDir>
 #include <QProcess>

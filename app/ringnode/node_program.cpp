@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/ringnode/node_program.h"
 
-#include "app/cli/systemd/long_step.h"
 #include "app/ringnode/reload_signal.h"
 #include "app/ringnode/service_status.h"
 #include "app/ringnode/stop_signals.h"
-#include "nodecore/host/node_doors.h"
-#include "nodecore/host/process_stats.h"
+#include "app/ringnode/systemd/long_step.h"
+#include "nodecore/server/host/node_doors.h"
+#include "nodecore/server/host/process_stats.h"
 
 #include <QCoreApplication>
 #include <QRegularExpression>

@@ -2,12 +2,12 @@
 // The life of one ringnode process: opens the store, creates the node, runs it and closes both.
 #pragma once
 
-#include "app/cli/node_options.h"
 #include "app/ringnode/next_program.h"
+#include "app/ringnode/options/node_options.h"
 #include "app/ringnode/telemetry.h"
-#include "nodecore/membership/records/identity.h"
-#include "nodecore/sqlite/sqlite_store.h"
-#include "nodecore/supervise/node_exit_code.h"
+#include "nodecore/admin/launch/local/node_exit_code.h"
+#include "nodecore/engine/membership/records/identity.h"
+#include "nodecore/io/sqlite/sqlite_store.h"
 
 #include <QObject>
 #include <QTimer>

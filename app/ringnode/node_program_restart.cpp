@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // NodeProgram: draining before a stop, and restarts.
-#include "app/cli/restart/restart_arguments.h"
 #include "app/ringnode/node_program.h"
+#include "app/ringnode/options/restart_arguments.h"
 
 #include <QDeadlineTimer>
 

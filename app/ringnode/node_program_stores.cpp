@@ -2,9 +2,9 @@
 // NodeProgram: replaces the store in the data folder, when the members reject it or a removed node joins
 // again.
 #include "app/ringnode/node_program.h"
-#include "nodecore/host/system_random.h"
-#include "nodecore/node/store/data_folder.h"
-#include "nodecore/sqlite/set_aside.h"
+#include "nodecore/engine/node/data_folder.h"
+#include "nodecore/io/sqlite/set_aside.h"
+#include "nodecore/server/host/system_random.h"
 
 #include <QDir>
 

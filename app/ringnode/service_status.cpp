@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/ringnode/service_status.h"
 
-#include "nodecore/host/node_host.h"
+#include "nodecore/server/host/node_host.h"
 
 namespace ringmaster {
 

@@ -2,7 +2,7 @@
 // What "systemctl status" says about a node.
 #pragma once
 
-#include "app/cli/systemd/service_notifier.h"
+#include "app/ringnode/systemd/service_notifier.h"
 
 namespace ringmaster {
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/ringnode/telemetry.h"
 
-#include "nodecore/telemetry/metric_writer.h"
-#include "nodecore/telemetry/syslog_message.h"
+#include "nodecore/server/telemetry/metric_writer.h"
+#include "nodecore/server/telemetry/syslog_message.h"
 
 #include <QCoreApplication>
 #include <QSysInfo>

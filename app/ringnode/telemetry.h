@@ -3,8 +3,8 @@
 // when a receiver fails and when it is back. Used on the node's thread.
 #pragma once
 
-#include "app/cli/node_options.h"
-#include "nodecore/telemetry/outbox.h"
+#include "app/ringnode/options/node_options.h"
+#include "nodecore/server/telemetry/outbox.h"
 
 #include <QPointer>
 #include <QTimer>

@@ -3,8 +3,8 @@
 // remembers the first field with a wrong type or size, and returns defaults for such fields.
 #pragma once
 
-#include "nodecore/api/words/api_word.h"
 #include "nodecore/base/result.h"
+#include "nodecore/protocol/words/api_word.h"
 
 #include <QJsonArray>
 #include <QJsonObject>

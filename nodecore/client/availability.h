@@ -3,7 +3,7 @@
 #pragma once
 
 #include "nodecore/client/cluster_ring.h"
-#include "nodecore/ring/reach/what_if.h"
+#include "nodecore/engine/ring/reach/what_if.h"
 
 namespace ringmaster {
 

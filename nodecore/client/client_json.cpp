@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/client/client_json.h"
 
-#include "nodecore/api/words/field.h"
 #include "nodecore/client/answer_reader.h"
-#include "nodecore/version/expiry.h"
+#include "nodecore/engine/version/expiry.h"
+#include "nodecore/protocol/words/field.h"
 
 #include <QJsonDocument>
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/client/expiry/client_ttl.h"
+#include "nodecore/client/client_ttl.h"
 
-#include "nodecore/version/expiry.h"
+#include "nodecore/engine/version/expiry.h"
 
 #include <QRegularExpression>
 

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The functions of client_json.h for the cluster: members, ring, health.
-#include "nodecore/api/words/field.h"
-#include "nodecore/api/words/store_words.h"
 #include "nodecore/client/answer_reader.h"
 #include "nodecore/client/client_json.h"
+#include "nodecore/protocol/words/field.h"
+#include "nodecore/protocol/words/store_words.h"
 
 #include <algorithm>
 

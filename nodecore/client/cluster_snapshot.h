@@ -2,9 +2,9 @@
 // The state of a cluster at one moment, as seen from outside. Plain values: copy them into models.
 #pragma once
 
-#include "nodecore/api/words/api_word.h"
-#include "nodecore/api/words/member_words.h"
 #include "nodecore/base/types.h"
+#include "nodecore/protocol/words/api_word.h"
+#include "nodecore/protocol/words/member_words.h"
 
 #include <QList>
 #include <QString>

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/client/cluster_view.h"
 
-#include "nodecore/api/words/event_type.h"
-#include "nodecore/api/words/field.h"
 #include "nodecore/client/event_stream.h"
 #include "nodecore/client/members_query.h"
 #include "nodecore/client/snapshot_builder.h"
+#include "nodecore/protocol/words/event_type.h"
+#include "nodecore/protocol/words/field.h"
 
 #include <QElapsedTimer>
 #include <QSet>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/client/event_stream.h"
 
-#include "nodecore/httpclient/keyring.h"
-#include "nodecore/httpclient/node_request.h"
+#include "nodecore/io/httpclient/keyring.h"
+#include "nodecore/io/httpclient/node_request.h"
 
 #include <QJsonDocument>
 #include <QNetworkRequest>

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/client/key_history.h"
 
-#include "nodecore/api/words/field.h"
 #include "nodecore/client/answer_reader.h"
 #include "nodecore/client/client_json.h"
-#include "nodecore/version/expiry.h"
+#include "nodecore/engine/version/expiry.h"
+#include "nodecore/protocol/words/field.h"
 
 #include <algorithm>
 

@@ -5,7 +5,7 @@
 #pragma once
 
 #include "nodecore/client/cluster_snapshot.h"
-#include "nodecore/httpclient/node_pool.h"
+#include "nodecore/io/httpclient/node_pool.h"
 
 #include <QObject>
 #include <QStringList>

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/client/node_client.h"
 
-#include "nodecore/api/words/field.h"
-#include "nodecore/api/words/parameter.h"
 #include "nodecore/client/batch/batch_json.h"
-#include "nodecore/httpclient/node_pool.h"
+#include "nodecore/io/httpclient/node_pool.h"
+#include "nodecore/protocol/words/field.h"
+#include "nodecore/protocol/words/parameter.h"
 
 #include <QElapsedTimer>
 #include <QJsonDocument>

@@ -9,13 +9,13 @@
 // write that was sent is never repeated, and its error says that it may exist.
 #pragma once
 
-#include "nodecore/api/words/error_word.h"
 #include "nodecore/base/key.h"
 #include "nodecore/client/cluster_snapshot.h"
 #include "nodecore/client/key_history.h"
 #include "nodecore/client/node_inspection.h"
 #include "nodecore/client/ring_change.h"
-#include "nodecore/httpclient/node_request.h"
+#include "nodecore/io/httpclient/node_request.h"
+#include "nodecore/protocol/words/error_word.h"
 
 #include <QByteArray>
 #include <QJsonArray>

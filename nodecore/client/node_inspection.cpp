@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // NodeClient: data of a single node.
-#include "nodecore/api/words/field.h"
 #include "nodecore/client/inspection/parsed_by.h"
+#include "nodecore/protocol/words/field.h"
 
 #include <QUrl>
 

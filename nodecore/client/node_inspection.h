@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Data about a node's work: traces, statistics, hints, conflicts. Plain values; see nodecore/api/API.md.
+// Data about a node's work: traces, statistics, hints, conflicts. Plain values; see
+// nodecore/server/api/API.md.
 #pragma once
 
-#include "nodecore/api/words/api_word.h"
-#include "nodecore/api/words/error_word.h"
-#include "nodecore/api/words/request_words.h"
 #include "nodecore/client/cluster_snapshot.h"
+#include "nodecore/protocol/words/api_word.h"
+#include "nodecore/protocol/words/error_word.h"
+#include "nodecore/protocol/words/request_words.h"
 
 #include <QByteArray>
 #include <QList>

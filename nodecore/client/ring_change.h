@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Plans and progress of changes of the ring. Plain values; see nodecore/api/API.md, Changes of the ring.
+// Plans and progress of changes of the ring. Plain values; see nodecore/server/api/API.md, Changes of the
+// ring.
 #pragma once
 
-#include "nodecore/api/words/api_word.h"
-#include "nodecore/api/words/member_words.h"
 #include "nodecore/base/types.h"
+#include "nodecore/protocol/words/api_word.h"
+#include "nodecore/protocol/words/member_words.h"
 
 #include <QList>
 #include <QString>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The functions of client_json.h for changes of the ring.
-#include "nodecore/api/words/field.h"
 #include "nodecore/client/answer_reader.h"
 #include "nodecore/client/client_json.h"
+#include "nodecore/protocol/words/field.h"
 
 #include <algorithm>
 #include <numeric>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/client/undo/undo.h"
+#include "nodecore/client/undo.h"
 
 #include <algorithm>
 

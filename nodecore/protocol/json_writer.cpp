@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/http/json_writer.h"
+#include "nodecore/protocol/json_writer.h"
 
 #include <array>
 #include <charconv>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // "ringctl backup" and "ringctl restore" with real nodes.
-#include "nodecore/backup/pool_port.h"
-#include "nodecore/backup/take_backup.h"
+#include "nodecore/admin/backup/pool_port.h"
+#include "nodecore/admin/backup/take_backup.h"
 #include "tests/cluster/asker.h"
 #include "tests/cluster/chaos_cluster.h"
 

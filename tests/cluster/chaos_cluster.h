@@ -2,8 +2,8 @@
 // A local cluster of real processes on free ports. The processes always end with the test.
 #pragma once
 
+#include "nodecore/admin/launch/local/local_cluster.h"
 #include "nodecore/client/node_client.h"
-#include "nodecore/supervise/local_cluster.h"
 #include "tests/cluster/ringctl_runner.h"
 
 #include <QJsonArray>

@@ -3,8 +3,8 @@
 // fault before the next. One of the kills may also delete the node's data.
 #pragma once
 
+#include "nodecore/admin/launch/local/local_cluster.h"
 #include "nodecore/client/node_client.h"
-#include "nodecore/supervise/local_cluster.h"
 
 #include <QDir>
 #include <QElapsedTimer>

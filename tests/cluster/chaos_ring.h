@@ -6,8 +6,8 @@
 // the change as long as they last.
 #pragma once
 
+#include "nodecore/admin/launch/local/local_cluster.h"
 #include "nodecore/client/node_client.h"
-#include "nodecore/supervise/local_cluster.h"
 #include "tests/cluster/chaos_faults.h"
 #include "tests/cluster/chaos_writers.h"
 

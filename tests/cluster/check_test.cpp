@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The live checker and the staleness forecast on real processes.
-#include "nodecore/check/live_checker.h"
 #include "nodecore/client/cluster_view.h"
+#include "nodecore/lab/check/live_checker.h"
 #include "tests/cluster/cut_cluster.h"
 #include "tests/cluster/mutant_node.h"
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // A real ringnode with TLS and users: its web page in a browser, its audit log, and what no log may contain.
-#include "tests/access/door_requests.h"
 #include "tests/cluster/browser.h"
 #include "tests/cluster/ringnode_process.h"
+#include "tests/unit/server/access/door_requests.h"
 
 using namespace ringmaster;
 using namespace Qt::StringLiterals;

@@ -3,11 +3,11 @@
 // every key is on exactly its owners. Each check returns a description of the problem, or an empty string.
 #pragma once
 
-#include "nodecore/members/member.h"
-#include "nodecore/records/reader.h"
-#include "nodecore/ring/hash_ring.h"
-#include "nodecore/ring/partitioner.h"
-#include "nodecore/sqlite/sqlite_store.h"
+#include "nodecore/admin/bulk/reader.h"
+#include "nodecore/engine/membership/table/member.h"
+#include "nodecore/engine/ring/hash_ring.h"
+#include "nodecore/engine/ring/partitioner.h"
+#include "nodecore/io/sqlite/sqlite_store.h"
 #include "tests/cluster/chaos_cluster.h"
 #include "tests/cluster/chaos_history.h"
 

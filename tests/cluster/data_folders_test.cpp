@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What ringnode and ringctl do with data folders that an operator has moved, restored or lost.
-#include "nodecore/supervise/ports.h"
+#include "nodecore/admin/launch/local/ports.h"
 #include "tests/cluster/ringctl_runner.h"
 #include "tests/cluster/ringnode_process.h"
 

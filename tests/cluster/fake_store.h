@@ -3,8 +3,8 @@
 #pragma once
 
 #include "nodecore/base/utf8.h"
-#include "tests/client/fake_node.h"
 #include "tests/cluster/ringctl_runner.h"
+#include "tests/unit/client/fake_node.h"
 
 #include <QMap>
 #include <QUrlQuery>

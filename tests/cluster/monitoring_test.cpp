@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // A real node, seen by the real promtool, carbon and rsyslog; and the files in packaging/monitoring.
-#include "nodecore/telemetry/json_line.h"
+#include "nodecore/server/telemetry/json_line.h"
 #include "tests/cluster/ringnode_process.h"
 #include "tests/cluster/telemetry_receivers.h"
 #include "tests/support/http_node_fixture.h"

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Real processes and real input: imports the machine's package list and kills a node; nothing may be lost.
+#include "nodecore/admin/bulk/import_feed.h"
+#include "nodecore/admin/launch/local/local_cluster.h"
 #include "nodecore/client/availability.h"
 #include "nodecore/client/cluster_view.h"
 #include "nodecore/client/node_client.h"
-#include "nodecore/records/import_feed.h"
-#include "nodecore/supervise/local_cluster.h"
 #include "tests/cluster/ringctl_runner.h"
 
 #include <QElapsedTimer>

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Tests the help, manual pages and shell completion that are generated from a ProgramText.
-#include "app/cli/text/completion.h"
-#include "app/cli/text/help_text.h"
-#include "app/cli/text/manual_page.h"
-#include "app/cli/text/shell_words.h"
+#include "app/common/text/completion.h"
+#include "app/common/text/help_text.h"
+#include "app/common/text/manual_page.h"
+#include "app/common/text/shell_words.h"
 
 #include <QTest>
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Launches ringnode over ssh, on a real sshd of this machine.
+#include "nodecore/admin/launch/ssh/remote_cluster.h"
 #include "nodecore/client/node_client.h"
-#include "nodecore/remote/remote_cluster.h"
 #include "tests/support/ssh_server.h"
 
 #include <QTcpServer>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "app/cli/repeated_lines.h"
+#include "app/ringnode/log/repeated_lines.h"
 
 #include <QTest>
 

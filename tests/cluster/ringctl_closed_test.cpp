@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // ringctl against real nodes with TLS and users, and what such nodes ask of each other over HTTP.
+#include "nodecore/admin/rolling/surveyor.h"
 #include "nodecore/client/event_stream.h"
-#include "nodecore/httpclient/keyring.h"
-#include "nodecore/rolling/surveyor.h"
+#include "nodecore/io/httpclient/keyring.h"
 #include "tests/cluster/closed_nodes.h"
 #include "tests/support/test_pki.h"
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Tests "ringctl status" and "latency" against a fake node.
-#include "tests/client/fake_node.h"
 #include "tests/cluster/ringctl_runner.h"
+#include "tests/unit/client/fake_node.h"
 
 #include <QRegularExpression>
 

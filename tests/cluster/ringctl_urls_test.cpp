@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Tests how ringctl checks the addresses in --url: they must belong to one cluster and to Ringmaster nodes.
 // Also tests that it does not wait for removed members.
-#include "tests/client/fake_node.h"
 #include "tests/cluster/ringctl_runner.h"
+#include "tests/unit/client/fake_node.h"
 
 using namespace ringmaster;
 using namespace Qt::StringLiterals;

@@ -2,9 +2,9 @@
 // The real "ringctl watch" on real nodes.
 //
 // RINGMASTER_WATCH_KILLS: how often the watch is killed under load (default 10; 50 for the full run).
-#include "tests/client/fake_node.h"
 #include "tests/cluster/chaos_cluster.h"
 #include "tests/cluster/closed_nodes.h"
+#include "tests/unit/client/fake_node.h"
 
 #include <QRandomGenerator>
 #include <QTimer>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "app/cli/node_option_specs.h"
-#include "app/cli/node_options.h"
-#include "app/cli/restart/restart_arguments.h"
-#include "app/cli/text/help_text.h"
+#include "app/common/node_option_specs.h"
+#include "app/common/text/help_text.h"
+#include "app/ringnode/options/node_options.h"
+#include "app/ringnode/options/restart_arguments.h"
 
 #include <QTest>
 

@@ -4,9 +4,9 @@
 //
 // The "older" node is this build with --offer-protocol: it offers only the previous peer protocol. It is no
 // older build.
+#include "nodecore/admin/rolling/surveyor.h"
 #include "nodecore/client/snapshot_builder.h"
-#include "nodecore/rolling/surveyor.h"
-#include "nodecore/wire/hello.h"
+#include "nodecore/engine/wire/hello.h"
 #include "tests/cluster/retrying_clients.h"
 #include "tests/cluster/ringctl_runner.h"
 #include "tests/cluster/ringnode_process.h"

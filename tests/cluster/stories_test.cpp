@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The stories, the runner and "ringctl scenario" on real processes. All tests share one cluster.
-#include "nodecore/scenario/clusters.h"
-#include "nodecore/scenario/parser.h"
-#include "nodecore/scenario/runner.h"
-#include "nodecore/scenario/stories.h"
-#include "nodecore/supervise/known_clusters.h"
+#include "nodecore/admin/launch/local/known_clusters.h"
+#include "nodecore/lab/scenario/clusters.h"
+#include "nodecore/lab/scenario/parser.h"
+#include "nodecore/lab/scenario/runner.h"
+#include "nodecore/lab/scenario/stories.h"
 #include "tests/cluster/ringctl_runner.h"
 
 #include <QJsonArray>

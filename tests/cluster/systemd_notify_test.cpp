@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What ringnode tells systemd, read from a socket that stands in for systemd. tests/packaging uses a real
-// one.
-#include "app/cli/systemd/journal_sink.h"
-#include "app/cli/systemd/long_step.h"
-#include "app/cli/systemd/service_notifier.h"
+// What ringnode tells systemd, read from a socket that stands in for systemd. tests/repo/packaging uses a
+// real one.
+#include "app/ringnode/systemd/journal_sink.h"
+#include "app/ringnode/systemd/long_step.h"
+#include "app/ringnode/systemd/service_notifier.h"
 #include "tests/cluster/ringnode_process.h"
 
 #include <QTemporaryDir>

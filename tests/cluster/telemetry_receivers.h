@@ -2,8 +2,8 @@
 // The real rsyslog and carbon, each on a free port and in a folder of its own. The destructors end them.
 #pragma once
 
-#include "nodecore/stream/reserved_port.h"
-#include "nodecore/tls/files.h"
+#include "nodecore/io/stream/reserved_port.h"
+#include "nodecore/io/tls/files.h"
 
 #include <QFile>
 #include <QJsonDocument>

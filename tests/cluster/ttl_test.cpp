@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Values with a TTL on three real nodes, through the native API, a dialect and ringctl.
-#include "nodecore/client/expiry/client_ttl.h"
+#include "nodecore/client/client_ttl.h"
 #include "tests/cluster/chaos_cluster.h"
 #include "tests/support/http_node_fixture.h"
 

@@ -5,7 +5,7 @@ foreach(tour help http dialects redis node ringctl)
 endforeach()
 
 ringmaster_test_program(compat_recording_test recording_test.cpp)
-target_link_libraries(compat_recording_test PRIVATE ringmaster_recording ringmaster_unoptimised Qt6::Test)
+target_link_libraries(compat_recording_test PRIVATE ringmaster_lab ringmaster_unoptimised Qt6::Test)
 target_compile_definitions(compat_recording_test PRIVATE RINGMASTER_SOURCE_DIR="${CMAKE_SOURCE_DIR}")
 add_test(NAME compat_recording_test COMMAND compat_recording_test)
 set_tests_properties(compat_recording_test PROPERTIES LABELS "unit;compat" TIMEOUT 60 SKIP_RETURN_CODE 77)

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The recordings of the releases are read whole.
-#include "nodecore/recording/recording_reader.h"
-#include "nodecore/recording/recording_writer.h"
+#include "nodecore/lab/recording/recording_reader.h"
+#include "nodecore/lab/recording/recording_writer.h"
 
 #include <QDirIterator>
 #include <QFile>

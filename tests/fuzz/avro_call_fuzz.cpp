@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // A client's stream of bytes at Bitacora's Avro port: cut into frames, the first with a handshake, all with a
 // call. The first byte of the input says how the stream is cut up.
-#include "nodecore/api/dialects/bitacora/avro/call.h"
-#include "nodecore/api/dialects/bitacora/avro/datum.h"
-#include "nodecore/api/dialects/bitacora/avro/handshake.h"
-#include "nodecore/api/dialects/bitacora/avro/netty_frames.h"
+#include "nodecore/server/api/dialects/bitacora/avro/call.h"
+#include "nodecore/server/api/dialects/bitacora/avro/datum.h"
+#include "nodecore/server/api/dialects/bitacora/avro/handshake.h"
+#include "nodecore/server/api/dialects/bitacora/avro/netty_frames.h"
 #include "tests/fuzz/fuzz.h"
 
 #include <vector>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The body of POST /api/v1/batch, and the body that a client writes for the same entries.
-#include "nodecore/api/native/batch_body.h"
 #include "nodecore/client/batch/batch_json.h"
+#include "nodecore/server/api/native/batch_body.h"
 #include "tests/fuzz/fuzz.h"
 
 #include <QSet>

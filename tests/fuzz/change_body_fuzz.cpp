@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The bodies of POST /api/v1/cluster/...: the same bytes as a plan, as tokens, as a member, and as nothing.
 // The first byte of the input says with which partitioner.
-#include "nodecore/api/change_body.h"
+#include "nodecore/server/api/change_body.h"
 #include "tests/fuzz/fuzz.h"
 
 #include <algorithm>

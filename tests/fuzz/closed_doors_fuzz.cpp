@@ -4,8 +4,8 @@
 // them.
 //
 // Unlike the other fuzzers this one keeps its node, and with it the limits for wrong passwords.
-#include "nodecore/host/node_host.h"
-#include "nodecore/storage/memory_store.h"
+#include "nodecore/engine/storage/memory_store.h"
+#include "nodecore/server/host/node_host.h"
 #include "tests/fuzz/fuzz.h"
 #include "tests/support/no_log.h"
 

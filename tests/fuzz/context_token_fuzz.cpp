@@ -2,10 +2,10 @@
 // The words that a client carries about: context tokens and cursors. The first byte of the input says how
 // the rest is read: as a token; as the bytes inside one, which get the seal that chance would not find; as a
 // cursor.
-#include "nodecore/api/cursor.h"
 #include "nodecore/base/bytes.h"
-#include "nodecore/version/context_token.h"
-#include "nodecore/version/read_view.h"
+#include "nodecore/engine/version/context_token.h"
+#include "nodecore/engine/version/read_view.h"
+#include "nodecore/server/api/cursor.h"
 #include "tests/fuzz/fuzz.h"
 
 using namespace ringmaster;

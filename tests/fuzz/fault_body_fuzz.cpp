@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The body of POST /api/v1/faults.
-#include "nodecore/api/fault_body.h"
+#include "nodecore/server/api/fault_body.h"
 #include "tests/fuzz/fuzz.h"
 
 #include <set>

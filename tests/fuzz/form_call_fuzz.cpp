@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The requests of the Flask and Bitacora dialects: the fields of a query and of a form, and changes of a ring
 // with hand-placed tokens. The first byte of the input says how long the query is.
-#include "nodecore/api/dialects/flask/ring_request.h"
-#include "nodecore/api/dialects/form_fields.h"
+#include "nodecore/server/api/dialects/flask/ring_request.h"
+#include "nodecore/server/api/dialects/form_fields.h"
 #include "tests/fuzz/fuzz.h"
 
 using namespace ringmaster;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The bytes of an HTTP answer, as a client reads them. The first byte of the input says how they are cut up,
 // and whether the connection ends after them.
-#include "nodecore/httpclient/response_parser.h"
+#include "nodecore/io/httpclient/response_parser.h"
 #include "tests/fuzz/fuzz.h"
 
 using namespace ringmaster;

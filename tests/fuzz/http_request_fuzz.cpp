@@ -2,11 +2,11 @@
 // A client's bytes: the head of a request, its target and its body. The first byte of the input says how
 // they are cut up.
 #include "nodecore/client/client_json.h"
-#include "nodecore/http/chunks.h"
-#include "nodecore/http/fields.h"
-#include "nodecore/http/guard.h"
-#include "nodecore/http/hosts.h"
-#include "nodecore/http/query.h"
+#include "nodecore/server/http/chunks.h"
+#include "nodecore/server/http/fields.h"
+#include "nodecore/server/http/guard.h"
+#include "nodecore/server/http/hosts.h"
+#include "nodecore/server/http/query.h"
 #include "tests/fuzz/fuzz.h"
 
 using namespace ringmaster;

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The bodies of the Express and Dropwizard dialects, with the clocks and the base64 in them. The first byte
 // of the input says as what the body is sent.
-#include "nodecore/api/dialects/any_base64.h"
-#include "nodecore/api/dialects/dropwizard/bodies.h"
-#include "nodecore/api/dialects/dropwizard/version.h"
-#include "nodecore/api/dialects/express/bodies.h"
-#include "nodecore/api/dialects/express/clock.h"
+#include "nodecore/server/api/dialects/any_base64.h"
+#include "nodecore/server/api/dialects/dropwizard/bodies.h"
+#include "nodecore/server/api/dialects/dropwizard/version.h"
+#include "nodecore/server/api/dialects/express/bodies.h"
+#include "nodecore/server/api/dialects/express/clock.h"
 #include "tests/fuzz/fuzz.h"
 
 using namespace ringmaster;

@@ -1,17 +1,17 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Writes inputs for the fuzzers to begin with, made by the encoders of the tree: make_corpus FOLDER. Each
 // fuzzer gets a folder of its own there; README.md says how they become the corpus.
-#include "nodecore/api/cursor.h"
-#include "nodecore/api/dialects/bitacora/avro/datum.h"
-#include "nodecore/api/dialects/bitacora/avro/netty_frames.h"
-#include "nodecore/api/dialects/bitacora/avro/protocol.h"
-#include "nodecore/api/dialects/express/clock.h"
-#include "nodecore/members/member.h"
-#include "nodecore/records/format.h"
-#include "nodecore/swim/message.h"
-#include "nodecore/version/context_token.h"
-#include "nodecore/wire/hello.h"
-#include "nodecore/wire/message.h"
+#include "nodecore/admin/bulk/format.h"
+#include "nodecore/engine/membership/swim/message.h"
+#include "nodecore/engine/membership/table/member.h"
+#include "nodecore/engine/version/context_token.h"
+#include "nodecore/engine/wire/hello.h"
+#include "nodecore/engine/wire/message.h"
+#include "nodecore/server/api/cursor.h"
+#include "nodecore/server/api/dialects/bitacora/avro/datum.h"
+#include "nodecore/server/api/dialects/bitacora/avro/netty_frames.h"
+#include "nodecore/server/api/dialects/bitacora/avro/protocol.h"
+#include "nodecore/server/api/dialects/express/clock.h"
 #include "tests/fuzz/fuzz.h"
 
 #include <QDir>

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // A peer's stream of bytes: cut into frames, the first read as an introduction, all others as messages.
 // The first byte of the input says how the stream is cut up.
-#include "nodecore/members/member.h"
-#include "nodecore/peer/frame_reader.h"
-#include "nodecore/wire/hello.h"
-#include "nodecore/wire/message.h"
+#include "nodecore/engine/membership/table/member.h"
+#include "nodecore/engine/wire/hello.h"
+#include "nodecore/engine/wire/message.h"
+#include "nodecore/io/peer/frame_reader.h"
 #include "tests/fuzz/fuzz.h"
 
 using namespace ringmaster;

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // A template of "ringctl proxy". The first line of the input is a member's name instead.
-#include "nodecore/proxy/config_template.h"
+#include "nodecore/admin/proxy/config_template.h"
 #include "tests/fuzz/fuzz.h"
 
 using namespace ringmaster;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The calls of the Rails dialect. The first byte of the input says which: a query of a read, or a write as
 // JSON or as a form.
-#include "nodecore/api/dialects/rails/calls.h"
+#include "nodecore/server/api/dialects/rails/calls.h"
 #include "tests/fuzz/fuzz.h"
 
 #include <algorithm>

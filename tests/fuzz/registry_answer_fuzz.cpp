@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The answers of etcd and Consul, an entry as ZooKeeper stores it, and the verdict on them.
-#include "nodecore/discovery/registries/answers.h"
-#include "nodecore/discovery/verdict.h"
+#include "nodecore/server/discovery/registries/answers.h"
+#include "nodecore/server/discovery/verdict.h"
 #include "tests/fuzz/fuzz.h"
 
 using namespace ringmaster;

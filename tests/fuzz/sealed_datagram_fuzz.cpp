@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Datagrams at a closed node: the input as a forgery, as a change of a sealed datagram, and as the order in
 // which sealed datagrams arrive.
-#include "nodecore/peer/datagram_keys.h"
+#include "nodecore/io/peer/datagram_keys.h"
 #include "tests/fuzz/fuzz.h"
 
 #include <set>

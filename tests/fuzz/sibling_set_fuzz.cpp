@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Encoded sibling sets, as they come from a peer or from the disk. The first two bytes of the input say how
 // it is cut into three: the sets are read, merged in several orders, and written to.
-#include "nodecore/version/sibling_set.h"
+#include "nodecore/engine/version/sibling_set.h"
 #include "tests/fuzz/fuzz.h"
 
 using namespace ringmaster;

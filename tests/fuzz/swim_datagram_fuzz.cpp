@@ -2,7 +2,7 @@
 // Datagrams of failure detection. The input is several, each behind its length, without the head that says
 // whose they are: what has another head is nothing at all. A detector that knows three members hears them one
 // by one, and its timers run between them.
-#include "nodecore/swim/detector.h"
+#include "nodecore/engine/membership/swim/detector.h"
 #include "tests/fuzz/fuzz.h"
 
 using namespace ringmaster;

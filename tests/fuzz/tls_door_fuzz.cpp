@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // A stranger's bytes at a port with TLS: in place of a handshake, or put into a connection after one.
 // The first byte of the input chooses between these and between the ports; the second cuts the stream up.
-#include "nodecore/tls/stream.h"
+#include "nodecore/io/tls/stream.h"
 #include "tests/fuzz/fuzz.h"
 #include "tests/support/test_pki.h"
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // A record from a topic of Kafka. The input is a list of byte strings, each after its length as a varint: the
 // header ringmaster-set, the record's value if it has one, and the values of its siblings.
-#include "nodecore/kafka/topic_record.h"
+#include "nodecore/server/kafka/topic_record.h"
 #include "tests/fuzz/fuzz.h"
 
 using namespace ringmaster;

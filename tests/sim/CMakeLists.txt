@@ -1,4 +1,4 @@
-# The simulator: see README.md. It uses only the virtual cluster from tests/support, so it needs only the
+# The simulator (resources/manual/internals/simulator.md) uses only the virtual cluster from tests/support, so it needs only the
 # engine.
 file(GLOB virtual_sources CONFIGURE_DEPENDS "../support/virtual_*.cpp" "../support/virtual_*.h")
 set(sim_sources
@@ -32,9 +32,12 @@ set(sim_sources
     workload_checks.cpp)
 # Without an engine: each program links the engine that it tests.
 add_library(ringmaster_sim STATIC ${sim_sources} ${virtual_sources})
-target_link_libraries(ringmaster_sim PUBLIC ringmaster_history ringmaster_recording ringmaster_allocator Qt6::Core tl::expected)
+target_link_libraries(ringmaster_sim PUBLIC ringmaster_options ringmaster_allocator Qt6::Core tl::expected)
+# Only the archive of lab/, without the libraries below it: the checkers and the recordings call no engine.
+target_link_libraries(ringmaster_sim INTERFACE $<TARGET_FILE:ringmaster_lab>)
+add_dependencies(ringmaster_sim ringmaster_lab)
 target_compile_options(ringmaster_sim PRIVATE -fno-semantic-interposition) # see nodecore/CMakeLists.txt
-ringmaster_quick(ringmaster_sim SAME_AS ringmaster_values)
+ringmaster_quick(ringmaster_sim SAME_AS ringmaster_base)
 
 add_executable(ringsim main.cpp)
 target_link_libraries(ringsim PRIVATE ringmaster_sim ringmaster_engine)
@@ -44,21 +47,21 @@ set_tests_properties(sim_seeds PROPERTIES LABELS sim TIMEOUT 900 PROCESSORS 2)
 
 # One node of each run has the production store: slower, so fewer seeds.
 add_executable(ringsim_sqlite main.cpp sqlite_disks.cpp sqlite_disk.cpp sqlite_disk.h)
-target_link_libraries(ringsim_sqlite PRIVATE ringmaster_sim ringmaster_outside)
+target_link_libraries(ringsim_sqlite PRIVATE ringmaster_sim ringmaster_io)
 add_test(NAME sim_sqlite_seeds COMMAND ringsim_sqlite --seeds 1..40 --jobs 2)
 set_tests_properties(sim_sqlite_seeds PROPERTIES LABELS sim TIMEOUT 900 PROCESSORS 2)
 
 ringmaster_test_program(sim_sqlite_disk_test sqlite_disk_test.cpp)
 target_sources(sim_sqlite_disk_test PRIVATE sqlite_disk.cpp)
-target_link_libraries(sim_sqlite_disk_test PRIVATE ringmaster_sim ringmaster_outside Qt6::Test)
+target_link_libraries(sim_sqlite_disk_test PRIVATE ringmaster_sim ringmaster_io Qt6::Test)
 add_test(NAME sim_sqlite_disk_test COMMAND sim_sqlite_disk_test)
 set_tests_properties(sim_sqlite_disk_test PROPERTIES LABELS unit TIMEOUT 300)
 add_dependencies(unit_tests sim_sqlite_disk_test)
 
 # The engine compiled with all mutants; the program activates one of them at run time.
-get_target_property(value_sources ringmaster_values SOURCES)
+get_target_property(base_sources ringmaster_base SOURCES)
 get_target_property(engine_sources ringmaster_engine SOURCES)
-add_library(ringmaster_engine_mutants STATIC ${value_sources} ${engine_sources} mutants.cpp mutants.h)
+add_library(ringmaster_engine_mutants STATIC ${base_sources} ${engine_sources} mutants.cpp mutants.h)
 target_compile_definitions(ringmaster_engine_mutants PUBLIC RINGMASTER_MUTANTS)
 target_link_libraries(ringmaster_engine_mutants PUBLIC ringmaster_options Qt6::Core tl::expected OpenSSL::Crypto)
 ringmaster_quick(ringmaster_engine_mutants ${ringmaster_core_headers})
@@ -72,16 +75,16 @@ set_tests_properties(sim_mutants PROPERTIES LABELS sim TIMEOUT 1800 PROCESSORS 2
 # linker takes nothing from the correct engine.
 add_executable(ringnode_mutant mutant_from_environment.cpp
     $<TARGET_OBJECTS:ringnode> $<TARGET_OBJECTS:ringmaster_engine_mutants>)
-target_link_libraries(ringnode_mutant PRIVATE ringmaster_sim ringmaster_cli ringmaster_host OpenSSL::Crypto)
+target_link_libraries(ringnode_mutant PRIVATE ringmaster_sim ringnode_parts OpenSSL::Crypto)
 set_target_properties(ringnode_mutant PROPERTIES RUNTIME_OUTPUT_DIRECTORY "${CMAKE_BINARY_DIR}/tests")
 add_dependencies(cluster_check_test ringnode_mutant)
 add_dependencies(ui_check_on_nodes_test ringnode_mutant)
 
 # ringsim_mutants with the store on disk in one node of each run, for mutants of that store.
-get_target_property(outside_sources ringmaster_outside SOURCES)
-list(FILTER outside_sources INCLUDE REGEX "/sqlite/")
+get_target_property(io_sources ringmaster_io SOURCES)
+list(FILTER io_sources INCLUDE REGEX "/io/(sqlite|files)/")
 add_executable(ringsim_sqlite_mutants mutants_main.cpp sqlite_disks.cpp sqlite_disk.cpp sqlite_disk.h
-    ${outside_sources})
+    ${io_sources})
 target_link_libraries(ringsim_sqlite_mutants PRIVATE ringmaster_sim ringmaster_engine_mutants Qt6::Sql)
 ringmaster_quick(ringsim_sqlite_mutants ${ringmaster_core_headers})
 add_test(NAME sim_sqlite_mutants COMMAND ringsim_sqlite_mutants --mutant disk --jobs 2)

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Histories that the checkers must accept, and the same histories with one error.
-#include "nodecore/history/causality.h"
+#include "nodecore/lab/check/history/causality.h"
 #include "tests/sim/history_builder.h"
 
 #include <QtTest>

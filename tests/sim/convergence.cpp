@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/sim/convergence.h"
 
-#include "nodecore/members/member.h"
+#include "nodecore/engine/membership/table/member.h"
 #include "tests/sim/copies.h"
 #include "tests/sim/scenario.h"
 #include "tests/sim/trace.h"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/sim/copies.h"
 
-#include "nodecore/storage/hint_store.h"
+#include "nodecore/engine/storage/hint_store.h"
 #include "tests/sim/trace.h"
 
 #include <algorithm>

@@ -2,7 +2,7 @@
 // Makes the history and its checkers part of the simulator's vocabulary.
 #pragma once
 
-#include "nodecore/history/checkers.h"
+#include "nodecore/lab/check/history/checkers.h"
 
 namespace ringmaster::sim {
 

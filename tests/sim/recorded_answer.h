@@ -2,7 +2,7 @@
 // Converts the answers of a node into the plain types of the history.
 #pragma once
 
-#include "nodecore/request/client_request.h"
+#include "nodecore/engine/request/client_request.h"
 #include "tests/sim/judges.h"
 
 namespace ringmaster::sim {

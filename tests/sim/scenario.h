@@ -3,8 +3,8 @@
 // behaviour.
 #pragma once
 
-#include "nodecore/storage/hint_store.h"
-#include "nodecore/version/read_view.h"
+#include "nodecore/engine/storage/hint_store.h"
+#include "nodecore/engine/version/read_view.h"
 #include "tests/sim/fault.h"
 #include "tests/sim/operators/operator_plan.h"
 #include "tests/sim/removal.h"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The simulator itself: a run is a function of its seed, and its log can be read.
-#include "nodecore/recording/recording_reader.h"
-#include "nodecore/recording/recording_writer.h"
+#include "nodecore/lab/recording/recording_reader.h"
+#include "nodecore/lab/recording/recording_writer.h"
 #include "tests/sim/recording/saved_seed.h"
 #include "tests/sim/simulation.h"
 

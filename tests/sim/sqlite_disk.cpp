@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/sim/sqlite_disk.h"
 
-#include "tests/sqlite/torture_calls.h"
+#include "tests/unit/io/sqlite/torture_calls.h"
 
 #include <QDir>
 #include <QFileInfo>

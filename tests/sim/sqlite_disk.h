@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The production SqliteStore for a simulated machine, without its thread, with virtual time, and on a disk
-// that loses unsynced data (tests/sqlite/torture_disk.h).
+// that loses unsynced data (tests/unit/io/sqlite/torture_disk.h).
 //
 // A crash during a commit is realistic: SQLite's file operations stop at some point, and the next open finds
 // what was written until then. A run is determined by its seed, as with a MemoryDisk.
@@ -10,7 +10,7 @@
 #pragma once
 
 #include "nodecore/base/types.h"
-#include "nodecore/sqlite/sqlite_store.h"
+#include "nodecore/io/sqlite/sqlite_store.h"
 #include "tests/support/virtual_disk.h"
 
 namespace ringmaster {
@@ -34,7 +34,7 @@ public:
     void wipe() override;
     std::unique_ptr<Backup> backup() const override;
     // The store also detects RolledBack if it was opened after the backup: see
-    // nodecore/sqlite/folder/identity.h.
+    // nodecore/io/sqlite/folder/identity.h.
     void restore(const Backup& backup, Restored how) override;
     void becomeReadOnly(const QString& reason) override;
     void recover() override;

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The real store under the simulator: what it keeps over crashes, and that its runs can be repeated.
 #include "tests/sim/sqlite_disk.h"
-#include "tests/storage/store_contract.h"
 #include "tests/support/virtual_cluster.h"
+#include "tests/unit/engine/storage/store_contract.h"
 
 using namespace ringmaster;
 using namespace ringmaster::contract;

@@ -3,7 +3,7 @@
 // writes it, and compares it with all disks.
 #pragma once
 
-#include "nodecore/storage/hint_store.h"
+#include "nodecore/engine/storage/hint_store.h"
 #include "tests/sim/copies.h"
 
 namespace ringmaster::sim {

@@ -3,7 +3,7 @@
 // number. Prints nothing without an output stream. A trace can record the run instead.
 #pragma once
 
-#include "nodecore/wire/message.h"
+#include "nodecore/engine/wire/message.h"
 #include "tests/support/virtual_network.h"
 
 #include <QTextStream>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/sim/workload.h"
 
-#include "nodecore/version/context_token.h"
+#include "nodecore/engine/version/context_token.h"
 #include "tests/sim/copies.h"
 #include "tests/sim/recorded_answer.h"
 #include "tests/sim/recording/run_recorder.h"

@@ -2,10 +2,10 @@
 // A single node with its HTTP server, a store in memory and no peers.
 #pragma once
 
-#include "nodecore/api/http_server.h"
-#include "nodecore/host/system_clock.h"
-#include "nodecore/host/system_random.h"
-#include "nodecore/storage/memory_store.h"
+#include "nodecore/engine/storage/memory_store.h"
+#include "nodecore/server/api/http_server.h"
+#include "nodecore/server/host/system_clock.h"
+#include "nodecore/server/host/system_random.h"
 #include "tests/support/http_raw_client.h"
 #include "tests/support/no_log.h"
 

@@ -3,8 +3,8 @@
 // test supplies.
 #pragma once
 
-#include "nodecore/http/listener.h"
-#include "nodecore/http/reply.h"
+#include "nodecore/server/http/listener.h"
+#include "nodecore/server/http/reply.h"
 
 #include <QAbstractHttpServer>
 #include <QHostAddress>

@@ -2,7 +2,7 @@
 // A log that nobody reads.
 #pragma once
 
-#include "nodecore/env/log.h"
+#include "nodecore/base/env/log.h"
 
 namespace ringmaster {
 

@@ -2,7 +2,7 @@
 // The meanest stream that is still one: it gives one byte at a time, and takes one byte at a time.
 #pragma once
 
-#include "nodecore/stream/socket_stream.h"
+#include "nodecore/io/stream/socket_stream.h"
 
 #include <QSocketNotifier>
 

@@ -3,8 +3,8 @@
 // only the key that it has made for the test. The destructor ends it.
 #pragma once
 
-#include "nodecore/remote/ssh.h"
-#include "nodecore/supervise/ports.h"
+#include "nodecore/admin/launch/local/ports.h"
+#include "nodecore/admin/launch/ssh/ssh.h"
 
 #include <QDir>
 #include <QProcess>

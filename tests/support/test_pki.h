@@ -2,8 +2,8 @@
 // A certificate authority in a temporary folder. Two of them do not trust each other.
 #pragma once
 
-#include "nodecore/tls/authority.h"
-#include "nodecore/tls/files.h"
+#include "nodecore/io/tls/authority.h"
+#include "nodecore/io/tls/files.h"
 
 #include <QFile>
 #include <QSslConfiguration>

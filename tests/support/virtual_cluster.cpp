@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/support/virtual_cluster.h"
 
-#include "nodecore/node/store/data_folder.h"
+#include "nodecore/engine/node/data_folder.h"
 
 #include <algorithm>
 

@@ -3,7 +3,7 @@
 // after a delay, and a crash loses uncommitted writes. A run is determined by its seed.
 #pragma once
 
-#include "nodecore/node/node.h"
+#include "nodecore/engine/node/node.h"
 #include "tests/support/virtual_disk.h"
 #include "tests/support/virtual_network.h"
 #include "tests/support/watched_store.h"

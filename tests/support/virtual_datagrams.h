@@ -3,7 +3,7 @@
 // Datagrams for a paused node wait in a buffer of limited size, like a socket's; the rest is lost.
 #pragma once
 
-#include "nodecore/env/datagrams.h"
+#include "nodecore/base/env/datagrams.h"
 #include "tests/support/virtual_time.h"
 
 #include <QHash>

@@ -6,7 +6,7 @@
 // crash() ends a life.
 #pragma once
 
-#include "nodecore/storage/memory_store.h"
+#include "nodecore/engine/storage/memory_store.h"
 
 #include <memory>
 

@@ -6,8 +6,8 @@
 // until it is unclogged. Endpoints are numbered in the order in which their addresses are first used.
 #pragma once
 
-#include "nodecore/env/transport.h"
-#include "nodecore/node/node.h"
+#include "nodecore/base/env/transport.h"
+#include "nodecore/engine/node/node.h"
 #include "tests/support/virtual_datagrams.h"
 #include "tests/support/virtual_time.h"
 

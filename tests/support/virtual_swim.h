@@ -3,7 +3,7 @@
 // its seed.
 #pragma once
 
-#include "nodecore/swim/detector.h"
+#include "nodecore/engine/membership/swim/detector.h"
 #include "tests/support/virtual_datagrams.h"
 
 namespace ringmaster {

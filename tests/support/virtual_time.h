@@ -2,8 +2,8 @@
 // Virtual time and seeded randomness for tests. Events run in the order of their times, without real waiting.
 #pragma once
 
-#include "nodecore/env/clock.h"
-#include "nodecore/env/random.h"
+#include "nodecore/base/env/clock.h"
+#include "nodecore/base/env/random.h"
 
 #include <functional>
 #include <map>

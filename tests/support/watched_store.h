@@ -2,7 +2,7 @@
 // A store that passes each batch to a watcher before writing it.
 #pragma once
 
-#include "nodecore/storage/store.h"
+#include "nodecore/engine/storage/store.h"
 
 namespace ringmaster {
 

@@ -2,13 +2,13 @@
 // The Check page on a cluster of real processes, by keyboard alone.
 #include "tests/cluster/mutant_node.h"
 #include "tests/ui/screenshots.h"
-#include "ui/confirm/danger_prompt.h"
 #include "ui/pages/check/check_page.h"
 #include "ui/pages/check/freshness_chart.h"
 #include "ui/pages/check/witness_view.h"
 #include "ui/pages/faults/faults_page.h"
 #include "ui/session/local_source.h"
 #include "ui/shell/main_window.h"
+#include "ui/widgets/confirm/danger_prompt.h"
 
 #include <QAbstractItemView>
 #include <QApplication>

@@ -2,12 +2,12 @@
 // The start screen with real nodes, used by mouse and keyboard.
 #include "tests/support/ssh_server.h"
 #include "tests/ui/screenshots.h"
-#include "ui/clusters/cluster_memory.h"
-#include "ui/confirm/danger_prompt.h"
+#include "ui/flows/clusters/cluster_memory.h"
 #include "ui/session/local_source.h"
 #include "ui/session/remote_source.h"
 #include "ui/shell/clusters_window.h"
 #include "ui/shell/main_window.h"
+#include "ui/widgets/confirm/danger_prompt.h"
 
 #include <QCheckBox>
 #include <QLabel>

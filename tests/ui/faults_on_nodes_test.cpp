@@ -3,12 +3,12 @@
 // keyboard.
 #include "tests/cluster/ringnode_process.h"
 #include "tests/ui/screenshots.h"
-#include "ui/confirm/danger_prompt.h"
 #include "ui/pages/faults/faults_page.h"
-#include "ui/ring/ring_widget.h"
 #include "ui/session/local_source.h"
 #include "ui/session/remote_source.h"
 #include "ui/shell/main_window.h"
+#include "ui/widgets/confirm/danger_prompt.h"
+#include "ui/widgets/ring/ring_widget.h"
 
 #include <QAction>
 #include <QLabel>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The parts of the Faults page without nodes: what is broken, the requests that change it, the matrix of
 // links and the layout of its cells.
-#include "nodecore/scenario/parser.h"
+#include "nodecore/lab/scenario/parser.h"
 #include "tests/ui/fake_source.h"
 #include "tests/ui/sample_cluster.h"
 #include "ui/pages/faults/fault_list.h"

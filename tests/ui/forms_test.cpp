@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/ui/fake_port.h"
 #include "tests/ui/sample_cluster.h"
-#include "ui/forms/data_dock.h"
-#include "ui/forms/outcome_view.h"
-#include "ui/forms/request_button.h"
-#include "ui/forms/sibling_list.h"
-#include "ui/forms/value_edit.h"
 #include "ui/theme/elided_label.h"
+#include "ui/widgets/forms/data_dock.h"
+#include "ui/widgets/forms/outcome_view.h"
+#include "ui/widgets/forms/request_button.h"
+#include "ui/widgets/forms/sibling_list.h"
+#include "ui/widgets/forms/value_edit.h"
 
 #include <QLabel>
 #include <QLineEdit>

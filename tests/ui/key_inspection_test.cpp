@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/ui/fake_port.h"
 #include "tests/ui/sample_cluster.h"
-#include "ui/inspector/placement_model.h"
 #include "ui/session/key_probe.h"
+#include "ui/widgets/inspector/placement_model.h"
 
 #include <QTest>
 

@@ -4,7 +4,7 @@
 #include "ui/pages/page.h"
 #include "ui/session/local_source.h"
 #include "ui/shell/main_window.h"
-#include "ui/timeline/timeline_view.h"
+#include "ui/widgets/timeline/timeline_view.h"
 
 #include <QAbstractItemView>
 #include <QApplication>

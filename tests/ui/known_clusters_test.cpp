@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What the start screen says and remembers about clusters, without a window.
-#include "ui/clusters/cluster_memory.h"
-#include "ui/clusters/known_cluster.h"
-#include "ui/clusters/new_cluster.h"
-#include "ui/clusters/node_url.h"
+#include "ui/flows/clusters/cluster_memory.h"
+#include "ui/flows/clusters/known_cluster.h"
+#include "ui/flows/clusters/new_cluster.h"
+#include "ui/flows/clusters/node_url.h"
 
 #include <QDir>
 #include <QTcpServer>

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/logs/log_model.h"
-#include "ui/logs/remote_log.h"
+#include "ui/flows/logs/log_model.h"
+#include "ui/flows/logs/remote_log.h"
 
 #include <QAbstractItemModelTester>
 #include <QFile>

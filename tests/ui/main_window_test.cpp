@@ -3,16 +3,16 @@
 #include "tests/ui/fake_source.h"
 #include "tests/ui/sample_cluster.h"
 #include "tests/ui/screenshots.h"
-#include "ui/forms/data_dock.h"
-#include "ui/inspector/inspector_panel.h"
-#include "ui/nodes/node_panel.h"
 #include "ui/pages/logs/log_page.h"
 #include "ui/pages/plan/plan_page.h"
-#include "ui/ring/ring_widget.h"
 #include "ui/shell/leave_prompt.h"
 #include "ui/shell/main_window.h"
 #include "ui/shell/start_page.h"
 #include "ui/shell/status_line.h"
+#include "ui/widgets/forms/data_dock.h"
+#include "ui/widgets/inspector/inspector_panel.h"
+#include "ui/widgets/nodes/node_panel.h"
+#include "ui/widgets/ring/ring_widget.h"
 
 #include <QAction>
 #include <QDialog>

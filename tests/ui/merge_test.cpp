@@ -6,7 +6,7 @@
 #include "ui/pages/conflicts/merge_card.h"
 #include "ui/pages/conflicts/merge_draft.h"
 #include "ui/pages/conflicts/sibling_card.h"
-#include "ui/values/value_text.h"
+#include "ui/widgets/values/value_text.h"
 
 #include <QAbstractButton>
 #include <QButtonGroup>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/ui/sample_cluster.h"
-#include "ui/nodes/node_list_model.h"
 #include "ui/session/remedy.h"
 #include "ui/theme/palette.h"
+#include "ui/widgets/nodes/node_list_model.h"
 
 #include <QAbstractItemModelTester>
 #include <QSignalSpy>

@@ -3,13 +3,13 @@
 #include "tests/ui/fake_port.h"
 #include "tests/ui/fake_source.h"
 #include "tests/ui/sample_cluster.h"
-#include "ui/causality/causal_geometry.h"
 #include "ui/pages/conflicts/conflict_list.h"
 #include "ui/pages/events/event_log.h"
 #include "ui/pages/events/events_page.h"
 #include "ui/pages/keys/chosen_keys.h"
 #include "ui/pages/keys/key_table_model.h"
 #include "ui/pages/requests/request_table.h"
+#include "ui/widgets/causality/causal_geometry.h"
 
 #include <QAbstractItemModelTester>
 #include <QTest>

@@ -2,8 +2,6 @@
 // The pages Keys, Conflicts, Requests, Events and Dashboard on a cluster of real ringnode processes, used by
 // mouse and keyboard.
 #include "tests/ui/screenshots.h"
-#include "ui/confirm/danger_prompt.h"
-#include "ui/inspector/placement_model.h"
 #include "ui/pages/conflicts/conflicts_page.h"
 #include "ui/pages/dashboard/dashboard_page.h"
 #include "ui/pages/keys/keys_page.h"
@@ -11,7 +9,9 @@
 #include "ui/session/local_source.h"
 #include "ui/session/remote_source.h"
 #include "ui/shell/main_window.h"
-#include "ui/timeline/timeline_view.h"
+#include "ui/widgets/confirm/danger_prompt.h"
+#include "ui/widgets/inspector/placement_model.h"
+#include "ui/widgets/timeline/timeline_view.h"
 
 #include <QAbstractItemModelTester>
 #include <QFile>

@@ -5,9 +5,9 @@
 #include "tests/ui/hello/hello_page.h"
 #include "tests/ui/sample_cluster.h"
 #include "tests/ui/screenshots.h"
-#include "ui/forms/data_dock.h"
-#include "ui/inspector/inspector_panel.h"
 #include "ui/shell/main_window.h"
+#include "ui/widgets/forms/data_dock.h"
+#include "ui/widgets/inspector/inspector_panel.h"
 
 #include <QAbstractItemView>
 #include <QCompleter>

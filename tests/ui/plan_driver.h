@@ -2,8 +2,8 @@
 // Works the page Plan of a window, for tests on real nodes.
 #pragma once
 
-#include "ui/confirm/danger_prompt.h"
 #include "ui/pages/plan/plan_page.h"
+#include "ui/widgets/confirm/danger_prompt.h"
 
 #include <QPushButton>
 #include <QTest>

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The page Plan on real ringnode processes, by keyboard alone: what it predicts beside what then happens.
 #include "tests/ui/screenshots.h"
-#include "ui/changes/positions_field.h"
-#include "ui/confirm/danger_prompt.h"
+#include "ui/flows/changes/positions_field.h"
 #include "ui/pages/plan/plan_page.h"
 #include "ui/pages/plan/plan_report.h"
 #include "ui/session/local_source.h"
 #include "ui/shell/main_window.h"
+#include "ui/widgets/confirm/danger_prompt.h"
 
 #include <QApplication>
 #include <QPushButton>

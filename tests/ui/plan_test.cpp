@@ -7,9 +7,9 @@
 #include "ui/pages/plan/plan_report.h"
 #include "ui/pages/plan/plan_ring.h"
 #include "ui/pages/plan/what_if_panel.h"
-#include "ui/ring/loss_chooser.h"
-#include "ui/ring/supposed_loss.h"
 #include "ui/shell/main_window.h"
+#include "ui/widgets/ring/loss_chooser.h"
+#include "ui/widgets/ring/supposed_loss.h"
 
 #include <QPushButton>
 #include <QScrollArea>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/forms/clock_parser.h"
-#include "ui/forms/form_checks.h"
-#include "ui/forms/quorum_text.h"
-#include "ui/forms/rails_text.h"
+#include "ui/widgets/forms/clock_parser.h"
+#include "ui/widgets/forms/form_checks.h"
+#include "ui/widgets/forms/quorum_text.h"
+#include "ui/widgets/forms/rails_text.h"
 
 #include <QTest>
 

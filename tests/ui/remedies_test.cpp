@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Real ringnode processes that cannot start or are off the ring, and the buttons that help them.
-#include "nodecore/supervise/cluster_folder.h"
+#include "nodecore/admin/launch/local/cluster_folder.h"
 #include "tests/ui/plan_driver.h"
 #include "tests/ui/screenshots.h"
-#include "ui/confirm/danger_prompt.h"
-#include "ui/nodes/node_panel.h"
 #include "ui/session/local_source.h"
 #include "ui/shell/main_window.h"
+#include "ui/widgets/confirm/danger_prompt.h"
+#include "ui/widgets/nodes/node_panel.h"
 
 #include <QAction>
 #include <QLabel>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The replay window, by keyboard alone: on a seed of the real simulator, and on what ringctl has recorded of
 // real nodes.
-#include "nodecore/recording/recording_writer.h"
+#include "nodecore/lab/recording/recording_writer.h"
 #include "tests/cluster/chaos_cluster.h"
 #include "tests/ui/fake_source.h"
 #include "tests/ui/screenshots.h"

@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The page Replicas, causal undo and the Dashboard's hot keys, on real ringnode processes and by keyboard
 // alone.
-#include "nodecore/ring/partitioner.h"
+#include "nodecore/engine/ring/partitioner.h"
 #include "tests/ui/screenshots.h"
-#include "ui/confirm/danger_prompt.h"
-#include "ui/inspector/undo_prompt.h"
 #include "ui/session/local_source.h"
 #include "ui/session/words.h"
 #include "ui/shell/main_window.h"
 #include "ui/theme/elided_label.h"
 #include "ui/theme/text_table.h"
+#include "ui/widgets/confirm/danger_prompt.h"
+#include "ui/widgets/inspector/undo_prompt.h"
 
 #include <QApplication>
 #include <QPlainTextEdit>

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The window's rolling restart, on a local cluster of real nodes.
-#include "nodecore/supervise/process_identity.h"
+#include "nodecore/admin/launch/local/process_identity.h"
 #include "tests/ui/screenshots.h"
-#include "ui/confirm/danger_prompt.h"
-#include "ui/restart/restart_dialog.h"
+#include "ui/flows/restart/restart_dialog.h"
 #include "ui/session/local_source.h"
 #include "ui/shell/main_window.h"
+#include "ui/widgets/confirm/danger_prompt.h"
 
 #include <QAction>
 #include <QLabel>

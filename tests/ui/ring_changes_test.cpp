@@ -2,9 +2,9 @@
 // A cluster of real ringnode processes whose ring is changed in the window alone: a node joins, another
 // leaves, and a dead one is replaced, each after its plan. No key is lost.
 #include "tests/ui/plan_driver.h"
-#include "ui/nodes/node_panel.h"
 #include "ui/session/local_source.h"
 #include "ui/shell/main_window.h"
+#include "ui/widgets/nodes/node_panel.h"
 
 #include <QAction>
 #include <QLabel>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/ui/sample_cluster.h"
-#include "ui/ring/ring_words.h"
-#include "ui/ring/transfer_watch.h"
+#include "ui/widgets/ring/ring_words.h"
+#include "ui/widgets/ring/transfer_watch.h"
 
 #include <QTest>
 

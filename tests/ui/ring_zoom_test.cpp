@@ -2,7 +2,7 @@
 // Zooming and panning the ring: the arithmetic, and the widget by mouse and keyboard.
 #include "tests/ui/sample_cluster.h"
 #include "tests/ui/screenshots.h"
-#include "ui/ring/ring_widget.h"
+#include "ui/widgets/ring/ring_widget.h"
 
 #include <QSignalSpy>
 #include <QTest>

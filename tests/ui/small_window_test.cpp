@@ -3,9 +3,9 @@
 #include "tests/ui/fake_source.h"
 #include "tests/ui/sample_cluster.h"
 #include "tests/ui/screenshots.h"
-#include "ui/inspector/placement_table.h"
-#include "ui/ring/ring_widget.h"
 #include "ui/shell/main_window.h"
+#include "ui/widgets/inspector/placement_table.h"
+#include "ui/widgets/ring/ring_widget.h"
 
 #include <QLabel>
 #include <QTest>

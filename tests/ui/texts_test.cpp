@@ -5,13 +5,13 @@
 #include "tests/ui/pseudo_locale.h"
 #include "tests/ui/sample_cluster.h"
 #include "tests/ui/screenshots.h"
-#include "ui/confirm/danger_prompt.h"
-#include "ui/forms/data_dock.h"
-#include "ui/inspector/inspector_panel.h"
 #include "ui/shell/leave_prompt.h"
 #include "ui/shell/main_window.h"
 #include "ui/shell/shortcut_sheet.h"
 #include "ui/theme/elided_label.h"
+#include "ui/widgets/confirm/danger_prompt.h"
+#include "ui/widgets/forms/data_dock.h"
+#include "ui/widgets/inspector/inspector_panel.h"
 
 #include <QAbstractButton>
 #include <QAbstractItemView>

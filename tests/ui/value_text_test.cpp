@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // How values are shown: what is detected, what is cut, and that nothing is changed on the way.
-#include "ui/values/fold_text.h"
-#include "ui/values/value_text.h"
-#include "ui/values/value_view.h"
+#include "ui/widgets/values/fold_text.h"
+#include "ui/widgets/values/value_text.h"
+#include "ui/widgets/values/value_view.h"
 
 #include <QBuffer>
 #include <QFile>

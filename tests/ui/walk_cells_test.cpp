@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The walk along the ring that decides where a key lives, cell by cell.
 #include "tests/ui/sample_cluster.h"
-#include "ui/ring/walk_cells.h"
+#include "ui/widgets/ring/walk_cells.h"
 
 #include <QTest>
 

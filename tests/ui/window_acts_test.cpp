@@ -2,13 +2,13 @@
 // What the window offers for a selection, what it asks first, and what it remembers; on a made-up cluster.
 #include "tests/ui/fake_source.h"
 #include "tests/ui/sample_cluster.h"
-#include "ui/confirm/danger_prompt.h"
-#include "ui/inspector/ownership_bars.h"
 #include "ui/pages/keys/keys_page.h"
 #include "ui/pages/plan/plan_page.h"
-#include "ui/ring/walk_strip.h"
 #include "ui/shell/main_window.h"
 #include "ui/shell/page_list.h"
+#include "ui/widgets/confirm/danger_prompt.h"
+#include "ui/widgets/inspector/ownership_bars.h"
+#include "ui/widgets/ring/walk_strip.h"
 
 #include <QAction>
 #include <QFileDialog>

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The window on a cluster of real ringnode processes, used as a person would use it.
-#include "nodecore/supervise/local_cluster.h"
+#include "nodecore/admin/launch/local/local_cluster.h"
 #include "tests/ui/screenshots.h"
-#include "ui/forms/sibling_list.h"
-#include "ui/nodes/node_panel.h"
-#include "ui/ring/ring_widget.h"
 #include "ui/session/local_source.h"
 #include "ui/session/remote_source.h"
 #include "ui/shell/main_window.h"
+#include "ui/widgets/forms/sibling_list.h"
+#include "ui/widgets/nodes/node_panel.h"
+#include "ui/widgets/ring/ring_widget.h"
 
 #include <QAction>
 #include <QFileInfo>

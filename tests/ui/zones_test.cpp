@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The window on real nodes in two zones: the primaries that it shows are those that the cluster uses.
 #include "tests/support/hosted_node.h"
-#include "ui/inspector/key_pane.h"
-#include "ui/inspector/placement_table.h"
-#include "ui/ring/ring_widget.h"
 #include "ui/session/remote_source.h"
 #include "ui/shell/main_window.h"
+#include "ui/widgets/inspector/key_pane.h"
+#include "ui/widgets/inspector/placement_table.h"
+#include "ui/widgets/ring/ring_widget.h"
 
 #include <QTest>
 

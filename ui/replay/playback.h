@@ -5,7 +5,7 @@
 // because a run is bursts of microseconds between seconds of silence. GUI thread.
 #pragma once
 
-#include "nodecore/recording/run.h"
+#include "nodecore/lab/recording/run.h"
 #include "ui/session/node_hues.h"
 
 #include <QObject>

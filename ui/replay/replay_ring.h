@@ -3,7 +3,7 @@
 #pragma once
 
 #include "ui/replay/playback.h"
-#include "ui/ring/ring_painter.h"
+#include "ui/widgets/ring/ring_painter.h"
 
 #include <QWidget>
 

@@ -2,7 +2,7 @@
 // The window's words for the events of a recording. All results are safe to display.
 #pragma once
 
-#include "nodecore/recording/recording.h"
+#include "nodecore/lab/recording/recording.h"
 #include "ui/theme/glyphs.h"
 
 #include <QCoreApplication>

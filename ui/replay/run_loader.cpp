@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/replay/run_loader.h"
 
-#include "nodecore/recording/recording_reader.h"
+#include "nodecore/lab/recording/recording_reader.h"
 
 #include <QFileInfo>
 #include <QPromise>

@@ -4,7 +4,7 @@
 #pragma once
 
 #include "nodecore/base/result.h"
-#include "nodecore/recording/run.h"
+#include "nodecore/lab/recording/run.h"
 
 #include <QFutureWatcher>
 #include <QProcess>

@@ -2,8 +2,8 @@
 // A cluster of processes on this machine that the window starts and watches.
 #pragma once
 
+#include "nodecore/admin/launch/local/local_cluster.h"
 #include "nodecore/client/cluster_view.h"
-#include "nodecore/supervise/local_cluster.h"
 #include "ui/session/cluster_source.h"
 
 #include <QElapsedTimer>

@@ -2,8 +2,8 @@
 // The state of a node's process on this machine. Used to correct a ClusterSnapshot.
 #pragma once
 
+#include "nodecore/admin/launch/local/node_process.h"
 #include "nodecore/client/cluster_snapshot.h"
-#include "nodecore/supervise/node_process.h"
 
 #include <QList>
 #include <QString>

@@ -1,17 +1,17 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/shell/clusters_window.h"
 
-#include "nodecore/supervise/local_cluster.h"
-#include "ui/clusters/attach_form.h"
-#include "ui/clusters/cluster_memory.h"
-#include "ui/clusters/mark_prompt.h"
-#include "ui/clusters/new_cluster_form.h"
-#include "ui/clusters/ssh_form.h"
-#include "ui/confirm/danger_prompt.h"
+#include "nodecore/admin/launch/local/local_cluster.h"
+#include "ui/flows/clusters/attach_form.h"
+#include "ui/flows/clusters/cluster_memory.h"
+#include "ui/flows/clusters/mark_prompt.h"
+#include "ui/flows/clusters/new_cluster_form.h"
+#include "ui/flows/clusters/ssh_form.h"
 #include "ui/session/access/login_store.h"
 #include "ui/shell/theme_button.h"
 #include "ui/theme/style_sheet.h"
 #include "ui/theme/window_size.h"
+#include "ui/widgets/confirm/danger_prompt.h"
 
 #include <QAction>
 #include <QGridLayout>

@@ -3,8 +3,8 @@
 // one, and to launch one on servers. Each cluster opens in a window of its own.
 #pragma once
 
-#include "ui/clusters/cluster_card.h"
-#include "ui/clusters/cluster_finder.h"
+#include "ui/flows/clusters/cluster_card.h"
+#include "ui/flows/clusters/cluster_finder.h"
 #include "ui/theme/theme.h"
 
 #include <QMainWindow>

@@ -1,10 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/shell/main_window.h"
 
-#include "ui/forms/data_dock.h"
-#include "ui/forms/form_checks.h"
-#include "ui/inspector/inspector_panel.h"
-#include "ui/nodes/node_panel.h"
 #include "ui/session/words.h"
 #include "ui/shell/page_list.h"
 #include "ui/shell/shortcut_sheet.h"
@@ -14,6 +10,10 @@
 #include "ui/theme/focus.h"
 #include "ui/theme/style_sheet.h"
 #include "ui/theme/window_size.h"
+#include "ui/widgets/forms/data_dock.h"
+#include "ui/widgets/forms/form_checks.h"
+#include "ui/widgets/inspector/inspector_panel.h"
+#include "ui/widgets/nodes/node_panel.h"
 
 #include <QAction>
 #include <QIcon>

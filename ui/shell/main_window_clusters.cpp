@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What the window knows of its cluster's mark and of who the user is there, and the way to the other
 // clusters.
-#include "ui/access/access_badge.h"
-#include "ui/access/sign_in_page.h"
-#include "ui/clusters/cluster_memory.h"
-#include "ui/clusters/mark_prompt.h"
+#include "ui/flows/access/access_badge.h"
+#include "ui/flows/access/sign_in_page.h"
+#include "ui/flows/clusters/cluster_memory.h"
+#include "ui/flows/clusters/mark_prompt.h"
 #include "ui/shell/main_window.h"
 #include "ui/shell/status_line.h"
 #include "ui/shell/top_bar.h"

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // MainWindow: the actions on nodes.
-#include "ui/confirm/danger_prompt.h"
-#include "ui/inspector/inspector_panel.h"
-#include "ui/nodes/node_panel.h"
-#include "ui/restart/restart_dialog.h"
+#include "ui/flows/restart/restart_dialog.h"
 #include "ui/session/remedy.h"
 #include "ui/shell/main_window.h"
 #include "ui/shell/status_line.h"
+#include "ui/widgets/confirm/danger_prompt.h"
+#include "ui/widgets/inspector/inspector_panel.h"
+#include "ui/widgets/nodes/node_panel.h"
 
 namespace ringmaster {
 

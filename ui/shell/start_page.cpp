@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/shell/start_page.h"
 
-#include "ui/nodes/node_delegate.h"
-#include "ui/nodes/node_list_model.h"
 #include "ui/session/remedy.h"
 #include "ui/theme/style_sheet.h"
+#include "ui/widgets/nodes/node_delegate.h"
+#include "ui/widgets/nodes/node_list_model.h"
 
 #include <QHBoxLayout>
 #include <QLabel>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "app/cli/text/completion.h"
+#include "app/common/text/completion.h"
 
-#include "app/cli/text/shell_words.h"
+#include "app/common/text/shell_words.h"
 
 namespace ringmaster::cli {
 

@@ -3,7 +3,7 @@
 // here.
 #pragma once
 
-#include "app/cli/text/program_text.h"
+#include "app/common/text/program_text.h"
 
 #include <optional>
 

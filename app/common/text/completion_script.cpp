@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The scripts that completion.h declares.
-#include "app/cli/text/completion.h"
+#include "app/common/text/completion.h"
 
 #include <QMap>
 

@@ -2,7 +2,7 @@
 // Formats the text that --help prints.
 #pragma once
 
-#include "app/cli/text/program_text.h"
+#include "app/common/text/program_text.h"
 
 namespace ringmaster::cli {
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "app/cli/text/manual_page.h"
+#include "app/common/text/manual_page.h"
 
 namespace ringmaster::cli {
 

@@ -2,7 +2,7 @@
 // Generates manual pages in man(7) format; "man -l -" shows them.
 #pragma once
 
-#include "app/cli/text/program_text.h"
+#include "app/common/text/program_text.h"
 
 namespace ringmaster::cli {
 

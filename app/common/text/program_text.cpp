@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "app/cli/text/program_text.h"
+#include "app/common/text/program_text.h"
 
 namespace ringmaster::cli {
 

@@ -2,7 +2,7 @@
 #include "app/ringctl/access/credential_options.h"
 
 #include "app/ringctl/access/password_prompt.h"
-#include "nodecore/httpclient/keyring.h"
+#include "nodecore/io/httpclient/keyring.h"
 
 namespace ringmaster::ctl {
 

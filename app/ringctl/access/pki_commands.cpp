@@ -2,7 +2,7 @@
 // pki init, issue, renew, revoke, show: a cluster's certificate authority. These commands ask no node.
 #include "app/ringctl/parts/command.h"
 #include "app/ringctl/parts/output.h"
-#include "nodecore/pki/pki_folder.h"
+#include "nodecore/io/tls/pki_folder.h"
 
 #include <QJsonArray>
 

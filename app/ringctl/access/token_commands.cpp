@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // token create, list, revoke.
-#include "app/cli/value_reader.h"
+#include "app/common/value_reader.h"
 #include "app/ringctl/access/account_calls.h"
 #include "app/ringctl/parts/await.h"
 #include "app/ringctl/parts/output.h"
-#include "nodecore/access/secrets.h"
+#include "nodecore/protocol/token_text.h"
 
 #include <QDateTime>
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // whoami, user add, list, set, remove.
-#include "app/cli/file_bytes.h"
+#include "app/common/file_bytes.h"
 #include "app/ringctl/access/account_calls.h"
 #include "app/ringctl/access/password_prompt.h"
 #include "app/ringctl/parts/output.h"

@@ -6,7 +6,7 @@
 #include "app/ringctl/parts/member_calls.h"
 #include "app/ringctl/parts/output.h"
 #include "app/ringctl/parts/progress.h"
-#include "nodecore/backup/take_backup.h"
+#include "nodecore/admin/backup/take_backup.h"
 
 #include <QJsonArray>
 

@@ -4,8 +4,8 @@
 
 #include "app/ringctl/parts/command.h"
 #include "app/ringctl/parts/interrupt.h"
-#include "nodecore/backup/pool_port.h"
-#include "nodecore/backup/restore_backup.h"
+#include "nodecore/admin/backup/pool_port.h"
+#include "nodecore/admin/backup/restore_backup.h"
 
 namespace ringmaster::ctl {
 

@@ -8,9 +8,9 @@
 #include "app/ringctl/parts/output.h"
 #include "app/ringctl/parts/removal_run.h"
 #include "app/ringctl/ring/ring_change.h"
-#include "nodecore/api/words/backup_words.h"
 #include "nodecore/base/json_document.h"
 #include "nodecore/base/reserved_keys.h"
+#include "nodecore/protocol/words/backup_words.h"
 
 namespace ringmaster::ctl {
 

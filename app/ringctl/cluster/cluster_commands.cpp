@@ -1,16 +1,16 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // cluster start, stop, status: ringnode processes on this machine.
-#include "app/cli/value_reader.h"
+#include "app/common/value_reader.h"
 #include "app/ringctl/cluster/node_states.h"
 #include "app/ringctl/parts/command.h"
 #include "app/ringctl/parts/interrupt.h"
 #include "app/ringctl/parts/output.h"
-#include "nodecore/members/member.h"
-#include "nodecore/storage/version_history.h"
-#include "nodecore/supervise/cluster_file.h"
-#include "nodecore/supervise/cluster_folder.h"
-#include "nodecore/supervise/known_clusters.h"
-#include "nodecore/supervise/local_cluster.h"
+#include "nodecore/admin/launch/local/cluster_file.h"
+#include "nodecore/admin/launch/local/cluster_folder.h"
+#include "nodecore/admin/launch/local/known_clusters.h"
+#include "nodecore/admin/launch/local/local_cluster.h"
+#include "nodecore/engine/membership/table/member.h"
+#include "nodecore/engine/storage/version_history.h"
 
 #include <QDir>
 #include <QEventLoop>

@@ -3,8 +3,8 @@
 #include "app/ringctl/cluster/node_states.h"
 #include "app/ringctl/parts/command.h"
 #include "app/ringctl/parts/output.h"
-#include "nodecore/supervise/known_clusters.h"
-#include "nodecore/supervise/local_cluster.h"
+#include "nodecore/admin/launch/local/known_clusters.h"
+#include "nodecore/admin/launch/local/local_cluster.h"
 
 #include <QJsonArray>
 #include <QRegularExpression>

@@ -2,8 +2,8 @@
 #include "app/ringctl/cluster/integration_report.h"
 
 #include "app/ringctl/parts/output.h"
-#include "nodecore/api/words/discovery_words.h"
-#include "nodecore/api/words/kafka_words.h"
+#include "nodecore/protocol/words/discovery_words.h"
+#include "nodecore/protocol/words/kafka_words.h"
 
 #include <array>
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "nodecore/supervise/node_process.h"
+#include "nodecore/admin/launch/local/node_process.h"
 
 #include <QList>
 

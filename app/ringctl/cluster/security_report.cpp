@@ -2,7 +2,7 @@
 #include "app/ringctl/cluster/security_report.h"
 
 #include "nodecore/client/access/access_json.h"
-#include "nodecore/tls/certificate.h"
+#include "nodecore/io/tls/certificate.h"
 
 namespace ringmaster::ctl {
 

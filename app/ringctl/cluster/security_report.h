@@ -3,7 +3,7 @@
 #pragma once
 
 #include "app/ringctl/cluster/node_stats.h"
-#include "nodecore/api/words/security.h"
+#include "nodecore/protocol/words/security.h"
 
 namespace ringmaster::ctl {
 

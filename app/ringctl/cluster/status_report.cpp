@@ -5,8 +5,8 @@
 #include "app/ringctl/parts/member_calls.h"
 #include "app/ringctl/parts/output.h"
 #include "app/ringctl/ring/change_report.h"
-#include "nodecore/api/words/store_words.h"
-#include "nodecore/api/words/upgrade_words.h"
+#include "nodecore/protocol/words/store_words.h"
+#include "nodecore/protocol/words/upgrade_words.h"
 
 #include <QDateTime>
 #include <QJsonArray>

@@ -5,10 +5,10 @@
 #include "app/ringctl/cluster/integration_report.h"
 #include "app/ringctl/cluster/security_report.h"
 #include "app/ringctl/cluster/store_report.h"
+#include "nodecore/admin/rolling/cluster_versions.h"
 #include "nodecore/client/availability.h"
 #include "nodecore/client/cluster_snapshot.h"
 #include "nodecore/client/ring_change.h"
-#include "nodecore/rolling/cluster_versions.h"
 
 #include <QJsonObject>
 

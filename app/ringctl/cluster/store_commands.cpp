@@ -5,8 +5,8 @@
 #include "app/ringctl/parts/await.h"
 #include "app/ringctl/parts/output.h"
 #include "app/ringctl/ring/ring_change.h"
-#include "nodecore/api/words/field.h"
-#include "nodecore/api/words/store_words.h"
+#include "nodecore/protocol/words/field.h"
+#include "nodecore/protocol/words/store_words.h"
 
 #include <QJsonArray>
 

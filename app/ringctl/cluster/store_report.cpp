@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/ringctl/cluster/store_report.h"
 
-#include "nodecore/api/words/store_words.h"
-#include "nodecore/ring/reach/key_shares.h"
+#include "nodecore/engine/ring/reach/key_shares.h"
+#include "nodecore/protocol/words/store_words.h"
 
 #include <QJsonArray>
 

@@ -7,8 +7,8 @@
 #include "app/ringctl/parts/member_calls.h"
 #include "app/ringctl/parts/output.h"
 #include "app/ringctl/ring/ring_change.h"
-#include "nodecore/api/words/upgrade_words.h"
-#include "nodecore/rolling/restart_run.h"
+#include "nodecore/admin/rolling/restart_run.h"
+#include "nodecore/protocol/words/upgrade_words.h"
 
 #include <QDeadlineTimer>
 

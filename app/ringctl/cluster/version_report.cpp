@@ -2,7 +2,7 @@
 #include "app/ringctl/cluster/version_report.h"
 
 #include "app/ringctl/parts/await.h"
-#include "nodecore/api/words/upgrade_words.h"
+#include "nodecore/protocol/words/upgrade_words.h"
 
 namespace ringmaster::ctl {
 

@@ -2,7 +2,7 @@
 // The peer protocols of a cluster, for "ringctl status" and "ringctl cluster finalize".
 #pragma once
 
-#include "nodecore/rolling/cluster_versions.h"
+#include "nodecore/admin/rolling/cluster_versions.h"
 
 namespace ringmaster::ctl {
 

@@ -3,8 +3,8 @@
 #include "app/ringctl/parts/await.h"
 #include "app/ringctl/parts/command.h"
 #include "app/ringctl/parts/output.h"
-#include "nodecore/api/words/field.h"
-#include "nodecore/ring/replication.h"
+#include "nodecore/engine/ring/replication.h"
+#include "nodecore/protocol/words/field.h"
 
 #include <QUrl>
 

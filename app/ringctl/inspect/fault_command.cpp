@@ -5,8 +5,8 @@
 #include "app/ringctl/parts/command.h"
 #include "app/ringctl/parts/member_calls.h"
 #include "app/ringctl/parts/output.h"
-#include "nodecore/api/words/field.h"
 #include "nodecore/client/faults/fault_text.h"
+#include "nodecore/protocol/words/field.h"
 
 #include <QJsonArray>
 

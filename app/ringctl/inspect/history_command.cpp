@@ -5,7 +5,7 @@
 #include "app/ringctl/parts/key_call.h"
 #include "app/ringctl/parts/output.h"
 #include "nodecore/client/client_json.h"
-#include "nodecore/client/undo/undo.h"
+#include "nodecore/client/undo.h"
 
 #include <QJsonArray>
 

@@ -5,8 +5,8 @@
 #include "app/ringctl/parts/interrupt.h"
 #include "app/ringctl/parts/member_calls.h"
 #include "app/ringctl/parts/output.h"
-#include "nodecore/recorder/cluster_recorder.h"
-#include "nodecore/recording/recording_writer.h"
+#include "nodecore/lab/recording/recorder/cluster_recorder.h"
+#include "nodecore/lab/recording/recording_writer.h"
 
 #include <QCryptographicHash>
 #include <QJsonArray>

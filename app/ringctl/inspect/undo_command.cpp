@@ -6,10 +6,10 @@
 #include "app/ringctl/parts/key_call.h"
 #include "app/ringctl/parts/output.h"
 #include "app/ringctl/ring/ring_change.h"
+#include "nodecore/admin/bulk/write_name.h"
 #include "nodecore/client/client_json.h"
-#include "nodecore/client/expiry/client_ttl.h"
-#include "nodecore/client/undo/undo.h"
-#include "nodecore/records/write_name.h"
+#include "nodecore/client/client_ttl.h"
+#include "nodecore/client/undo.h"
 
 #include <QJsonArray>
 

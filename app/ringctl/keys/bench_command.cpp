@@ -6,7 +6,7 @@
 #include "app/ringctl/parts/output.h"
 #include "app/ringctl/parts/removal_run.h"
 #include "nodecore/client/snapshot_builder.h"
-#include "nodecore/load/generator.h"
+#include "nodecore/lab/bench/generator.h"
 
 #include <QJsonArray>
 #include <QRandomGenerator>

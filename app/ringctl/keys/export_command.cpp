@@ -7,8 +7,8 @@
 #include "app/ringctl/parts/member_calls.h"
 #include "app/ringctl/parts/output.h"
 #include "app/ringctl/parts/progress.h"
+#include "nodecore/admin/bulk/key_exporter.h"
 #include "nodecore/client/batch/key_batcher.h"
-#include "nodecore/records/key_exporter.h"
 
 #include <QEventLoop>
 

@@ -4,7 +4,7 @@
 // directly. "-" is the standard output.
 #pragma once
 
-#include "nodecore/sqlite/folder/durable_file.h"
+#include "nodecore/io/files/durable_file.h"
 
 #include <QFile>
 

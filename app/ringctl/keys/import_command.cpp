@@ -5,7 +5,7 @@
 #include "app/ringctl/parts/member_calls.h"
 #include "app/ringctl/parts/output.h"
 #include "app/ringctl/parts/progress.h"
-#include "nodecore/records/import_feed.h"
+#include "nodecore/admin/bulk/import_feed.h"
 
 #include <QEventLoop>
 

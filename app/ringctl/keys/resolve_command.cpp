@@ -6,7 +6,7 @@
 #include "app/ringctl/parts/key_call.h"
 #include "app/ringctl/parts/output.h"
 #include "nodecore/client/client_json.h"
-#include "nodecore/client/expiry/client_ttl.h"
+#include "nodecore/client/client_ttl.h"
 
 #include <QJsonArray>
 

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // watch: prints the writes and deletes of the cluster as they happen.
+#include "app/ringctl/keys/watch_run.h"
 #include "app/ringctl/parts/await.h"
 #include "app/ringctl/parts/member_calls.h"
 #include "app/ringctl/parts/output.h"
-#include "app/ringctl/watch/watch_run.h"
-#include "nodecore/api/words/feed_words.h"
 #include "nodecore/client/inspection/parsed_by.h"
+#include "nodecore/protocol/words/feed_words.h"
 
 namespace ringmaster::ctl {
 

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "app/ringctl/watch/watch_run.h"
+#include "app/ringctl/keys/watch_run.h"
 
 #include "app/ringctl/parts/interrupt.h"
 #include "app/ringctl/parts/output.h"
 #include "app/ringctl/parts/standard_output.h"
-#include "nodecore/api/words/feed_words.h"
-#include "nodecore/client/expiry/client_ttl.h"
+#include "nodecore/client/client_ttl.h"
+#include "nodecore/protocol/words/feed_words.h"
 
 #include <QDateTime>
 

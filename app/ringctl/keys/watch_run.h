@@ -3,8 +3,8 @@
 // moment repeats writes, and loses none.
 #pragma once
 
+#include "app/ringctl/keys/watch_state.h"
 #include "app/ringctl/parts/exit_code.h"
-#include "app/ringctl/watch/watch_state.h"
 #include "nodecore/client/watch/cluster_watch.h"
 
 #include <QEventLoop>

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "app/ringctl/watch/watch_state.h"
+#include "app/ringctl/keys/watch_state.h"
 
-#include "app/cli/file_bytes.h"
+#include "app/common/file_bytes.h"
 #include "app/ringctl/parts/output.h"
-#include "nodecore/api/words/feed_words.h"
-#include "nodecore/sqlite/folder/durable_file.h"
+#include "nodecore/io/files/durable_file.h"
+#include "nodecore/protocol/words/feed_words.h"
 
 #include <QFileInfo>
 #include <QJsonDocument>

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/ringctl/access/account_calls.h"
-#include "app/ringctl/check/followed_cluster.h"
+#include "app/ringctl/lab/followed_cluster.h"
 #include "app/ringctl/parts/interrupt.h"
 #include "app/ringctl/parts/output.h"
 #include "app/ringctl/parts/progress.h"
-#include "nodecore/check/live_checker.h"
+#include "nodecore/lab/check/live_checker.h"
 
 #include <QEventLoop>
 #include <QJsonArray>

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "app/ringctl/check/followed_cluster.h"
+#include "app/ringctl/lab/followed_cluster.h"
 
 #include "app/ringctl/parts/member_calls.h"
 #include "app/ringctl/parts/output.h"
-#include "nodecore/check/continuity.h"
+#include "nodecore/lab/check/continuity.h"
 
 namespace ringmaster::ctl {
 

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // scenario run, list, show: .ring scripts and the built-in stories.
-#include "app/cli/nearest_word.h"
+#include "app/common/nearest_word.h"
 #include "app/ringctl/access/credential_options.h"
+#include "app/ringctl/lab/scenario_report.h"
 #include "app/ringctl/one_cluster.h"
 #include "app/ringctl/parts/command.h"
 #include "app/ringctl/parts/interrupt.h"
@@ -9,11 +10,10 @@
 #include "app/ringctl/parts/output.h"
 #include "app/ringctl/parts/standard_output.h"
 #include "app/ringctl/ring/ring_change.h"
-#include "app/ringctl/scenario/scenario_report.h"
-#include "nodecore/scenario/clusters.h"
-#include "nodecore/scenario/parser.h"
-#include "nodecore/scenario/stories.h"
-#include "nodecore/supervise/cluster_file.h"
+#include "nodecore/admin/launch/local/cluster_file.h"
+#include "nodecore/lab/scenario/clusters.h"
+#include "nodecore/lab/scenario/parser.h"
+#include "nodecore/lab/scenario/stories.h"
 
 #include <QFileInfo>
 #include <QJsonArray>

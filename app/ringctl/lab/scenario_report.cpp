@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "app/ringctl/scenario/scenario_report.h"
+#include "app/ringctl/lab/scenario_report.h"
 
 #include "app/ringctl/parts/output.h"
 #include "app/ringctl/parts/standard_output.h"

@@ -2,7 +2,7 @@
 // Prints the run of a script: line by line for people, or as one JSON object.
 #pragma once
 
-#include "nodecore/scenario/runner.h"
+#include "nodecore/lab/scenario/runner.h"
 
 #include <QJsonObject>
 

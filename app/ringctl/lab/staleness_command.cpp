@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/ringctl/access/account_calls.h"
-#include "app/ringctl/check/followed_cluster.h"
+#include "app/ringctl/lab/followed_cluster.h"
 #include "app/ringctl/parts/interrupt.h"
 #include "app/ringctl/parts/output.h"
 #include "app/ringctl/parts/progress.h"
-#include "nodecore/check/continuity.h"
-#include "nodecore/check/staleness_probe.h"
+#include "nodecore/lab/check/continuity.h"
+#include "nodecore/lab/check/staleness_probe.h"
 
 #include <QEventLoop>
 #include <QJsonArray>

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/ringctl/parts/key_call.h"
 
-#include "app/cli/file_bytes.h"
+#include "app/common/file_bytes.h"
 #include "app/ringctl/parts/await.h"
 #include "app/ringctl/parts/output.h"
-#include "nodecore/client/expiry/client_ttl.h"
+#include "nodecore/client/client_ttl.h"
 
 #include <QDateTime>
 #include <QFile>

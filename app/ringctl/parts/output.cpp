@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/ringctl/parts/output.h"
 
-#include "app/cli/terminal.h"
+#include "app/common/terminal.h"
 #include "app/ringctl/parts/standard_output.h"
 #include "nodecore/base/utf8.h"
 #include "nodecore/client/client_json.h"

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "app/ringctl/parts/progress.h"
-#include "nodecore/records/key_remover.h"
+#include "nodecore/admin/bulk/key_remover.h"
 
 #include <QEventLoop>
 

@@ -5,7 +5,7 @@
 #include "app/ringctl/parts/output.h"
 #include "app/ringctl/proxy/proxy_options.h"
 #include "app/ringctl/proxy/proxy_report.h"
-#include "nodecore/proxy/backend_watch.h"
+#include "nodecore/admin/proxy/backend_watch.h"
 
 namespace ringmaster::ctl {
 

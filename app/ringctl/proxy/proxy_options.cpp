@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/ringctl/proxy/proxy_options.h"
 
-#include "app/cli/file_bytes.h"
+#include "app/common/file_bytes.h"
 #include "app/ringctl/access/credential_options.h"
-#include "nodecore/proxy/built_in_templates.h"
-#include "nodecore/stream/address.h"
-#include "nodecore/tls/proxy_certificate.h"
+#include "nodecore/admin/proxy/built_in_templates.h"
+#include "nodecore/io/stream/address.h"
+#include "nodecore/io/tls/proxy_certificate.h"
 
 #include <QFileInfo>
 

@@ -3,8 +3,8 @@
 #pragma once
 
 #include "app/ringctl/parts/command.h"
-#include "nodecore/proxy/config_installer.h"
-#include "nodecore/proxy/config_template.h"
+#include "nodecore/admin/proxy/config_installer.h"
+#include "nodecore/admin/proxy/config_template.h"
 
 namespace ringmaster::ctl {
 

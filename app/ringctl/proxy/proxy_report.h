@@ -4,7 +4,7 @@
 // standard output.
 #pragma once
 
-#include "nodecore/proxy/backend_table.h"
+#include "nodecore/admin/proxy/backend_table.h"
 
 #include <QJsonObject>
 

@@ -7,9 +7,9 @@
 #include "app/ringctl/ring/rebalance_command.h"
 #include "app/ringctl/ring/ring_change.h"
 #include "app/ringctl/ring/settings_command.h"
-#include "nodecore/api/words/field.h"
-#include "nodecore/supervise/cluster_file.h"
-#include "nodecore/supervise/local_cluster.h"
+#include "nodecore/admin/launch/local/cluster_file.h"
+#include "nodecore/admin/launch/local/local_cluster.h"
+#include "nodecore/protocol/words/field.h"
 
 #include <QElapsedTimer>
 

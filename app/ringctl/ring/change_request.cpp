@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/ringctl/ring/change_request.h"
 
-#include "nodecore/api/words/field.h"
-#include "nodecore/members/member.h"
+#include "nodecore/engine/membership/table/member.h"
+#include "nodecore/protocol/words/field.h"
 
 namespace ringmaster::ctl {
 

@@ -4,7 +4,7 @@
 #pragma once
 
 #include "app/ringctl/parts/command.h"
-#include "nodecore/api/words/member_words.h"
+#include "nodecore/protocol/words/member_words.h"
 
 #include <QJsonArray>
 #include <QJsonObject>

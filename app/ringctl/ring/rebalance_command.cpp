@@ -4,7 +4,7 @@
 #include "app/ringctl/parts/output.h"
 #include "app/ringctl/ring/change_report.h"
 #include "app/ringctl/ring/ring_change.h"
-#include "nodecore/api/words/field.h"
+#include "nodecore/protocol/words/field.h"
 
 #include <QElapsedTimer>
 

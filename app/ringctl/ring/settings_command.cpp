@@ -4,11 +4,11 @@
 #include "app/ringctl/parts/await.h"
 #include "app/ringctl/parts/output.h"
 #include "app/ringctl/ring/ring_change.h"
-#include "nodecore/api/words/field.h"
+#include "nodecore/admin/launch/local/cluster_file.h"
+#include "nodecore/admin/launch/local/cluster_folder.h"
 #include "nodecore/client/client_json.h"
-#include "nodecore/ring/replication.h"
-#include "nodecore/supervise/cluster_file.h"
-#include "nodecore/supervise/cluster_folder.h"
+#include "nodecore/engine/ring/replication.h"
+#include "nodecore/protocol/words/field.h"
 
 #include <algorithm>
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "app/cli/event_log.h"
+#include "app/ringnode/log/event_log.h"
 
-#include "nodecore/env/log_line.h"
-#include "nodecore/telemetry/json_line.h"
+#include "nodecore/base/env/log_line.h"
+#include "nodecore/server/telemetry/json_line.h"
 
 #include <QRandomGenerator>
 

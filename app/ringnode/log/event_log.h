@@ -8,9 +8,9 @@
 // memory, for the API.
 #pragma once
 
-#include "app/cli/log_sink.h"
-#include "app/cli/repeated_lines.h"
-#include "nodecore/api/recent_log.h"
+#include "app/ringnode/log/log_sink.h"
+#include "app/ringnode/log/repeated_lines.h"
+#include "nodecore/server/api/recent_log.h"
 
 #include <QByteArray>
 

@@ -2,7 +2,7 @@
 // A destination of a program's log besides standard error, such as a syslog server.
 #pragma once
 
-#include "app/cli/repeated_lines.h"
+#include "app/ringnode/log/repeated_lines.h"
 
 namespace ringmaster::cli {
 

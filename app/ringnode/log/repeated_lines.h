@@ -9,7 +9,7 @@
 // subject's previous line ("n2 is alive"). So the last written line of a subject is always true.
 #pragma once
 
-#include "nodecore/env/log.h"
+#include "nodecore/base/env/log.h"
 
 #include <QDateTime>
 #include <QHash>

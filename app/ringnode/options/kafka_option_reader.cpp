@@ -1,25 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "app/cli/kafka/kafka_option_reader.h"
+#include "app/ringnode/options/kafka_option_reader.h"
 
 namespace ringmaster::cli {
 
 using namespace Qt::StringLiterals;
-
-const QList<OptionSpec>& kafkaSpecs()
-{
-    static const QList<OptionSpec> specs{
-        {u"log"_s, u"kafka:BROKERS/TOPIC"_s,
-         u"also write every change of a key to a topic of Kafka. BROKERS is HOST:PORT,...; if it is empty, "
-         "$BROKER_LIST or 127.0.0.1:9092. While the brokers are away, changes wait in the change log (then "
-         "1G by default)"_s},
-        {u"kafka-properties"_s, u"FILE"_s,
-         u"properties of librdkafka, one name=value a line, for example for TLS and SASL"_s},
-        {u"kafka-load"_s, u"DURATION"_s,
-         u"a node without data first reads the topic, for at most this long, and takes from it what the "
-         "other members confirm (default: it gets everything from the members)"_s},
-    };
-    return specs;
-}
 
 void readKafkaOptions(ValueReader& from, const QMap<QString, QString>& environment, const ReadFile& readFile,
                       NodeOptions& to)

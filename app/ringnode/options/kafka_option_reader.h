@@ -2,11 +2,9 @@
 // The options of ringnode for its commit log in Kafka.
 #pragma once
 
-#include "app/cli/node_options.h"
+#include "app/ringnode/options/node_options.h"
 
 namespace ringmaster::cli {
-
-const QList<OptionSpec>& kafkaSpecs();
 
 // Reports invalid values to `from`. Call this after the data folder and the change log's size have been read.
 void readKafkaOptions(ValueReader& from, const QMap<QString, QString>& environment, const ReadFile& readFile,

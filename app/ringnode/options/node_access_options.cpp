@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "app/cli/node_access_options.h"
+#include "app/ringnode/options/node_access_options.h"
 
 #include <QDir>
 #include <QRegularExpression>

@@ -2,8 +2,8 @@
 // Reads ringnode's options about who may do what, and about the audit log.
 #pragma once
 
-#include "app/cli/node_options.h"
-#include "app/cli/value_reader.h"
+#include "app/common/value_reader.h"
+#include "app/ringnode/options/node_options.h"
 
 namespace ringmaster::cli {
 

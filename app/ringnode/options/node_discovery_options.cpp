@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "app/cli/node_discovery_options.h"
+#include "app/ringnode/options/node_discovery_options.h"
 
-#include "nodecore/discovery/listing.h"
-#include "nodecore/httpclient/node_request.h"
+#include "app/common/node_option_specs.h"
+#include "nodecore/io/httpclient/node_request.h"
+#include "nodecore/server/discovery/listing.h"
 
 #include <QHostAddress>
 #include <QRegularExpression>
@@ -60,31 +61,6 @@ void readRegistryTls(ValueReader& from, DiscoveryOptions& to)
 }
 
 } // namespace
-
-const QList<OptionSpec>& discoverySpecs()
-{
-    static const QList<OptionSpec> specs{
-        {u"discover"_s, u"REGISTRY"_s,
-         u"find the other nodes in a registry, and found a cluster only if there is none: "
-         u"static:HOST:PORT,..., dns:NAME:PORT, etcd:URL,...[/PREFIX], consul:URL[/SERVICE] or "
-         u"zookeeper:[HOST:PORT,...][/CHROOT]"_s},
-        {u"discover-expect"_s, u"NODES"_s,
-         u"new nodes that must be present before one founds the cluster (default 1; 3 with dns:); 0: this "
-         u"node never founds one"_s},
-        {u"discover-ttl"_s, u"DURATION"_s,
-         u"how long a dead node stays in the registry, and how long new nodes look for members before they "
-         u"found a cluster (default 10s; at least 3s); the same on all nodes"_s},
-        {u"discover-secret"_s, u"FILE"_s,
-         u"a file with Consul's ACL token, or with USER:PASSWORD for etcd or ZooKeeper"_s},
-        {u"discover-ca"_s, u"FILE"_s,
-         u"the authority that has signed the certificate of an https:// registry (default: the system's "
-         u"authorities)"_s},
-        {u"discover-cert"_s, u"FILE"_s,
-         u"a certificate to show to an https:// registry; its key is in the same file, or in NAME.key "
-         u"beside NAME.crt"_s},
-    };
-    return specs;
-}
 
 void readDiscovery(ValueReader& from, const QMap<QString, QString>& environment, const ReadFile& readFile,
                    NodeHostOptions& to)

@@ -2,12 +2,10 @@
 // ringnode's options for service discovery: --discover and the options that go with it.
 #pragma once
 
-#include "app/cli/node_options.h"
-#include "app/cli/value_reader.h"
+#include "app/common/value_reader.h"
+#include "app/ringnode/options/node_options.h"
 
 namespace ringmaster::cli {
-
-const QList<OptionSpec>& discoverySpecs();
 
 // REQUIRES: --join, --standby and --replace have been read into `to`.
 void readDiscovery(ValueReader& from, const QMap<QString, QString>& environment, const ReadFile& readFile,

@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "app/cli/node_options.h"
+#include "app/ringnode/options/node_options.h"
 
-#include "app/cli/kafka/kafka_option_reader.h"
-#include "app/cli/nearest_word.h"
-#include "app/cli/node_access_options.h"
-#include "app/cli/node_discovery_options.h"
-#include "app/cli/node_option_specs.h"
-#include "app/cli/value_reader.h"
-#include "nodecore/members/member.h"
-#include "nodecore/ringchange/absence_watch.h"
-#include "nodecore/stream/address.h"
+#include "app/common/nearest_word.h"
+#include "app/common/node_option_specs.h"
+#include "app/common/value_reader.h"
+#include "app/ringnode/options/kafka_option_reader.h"
+#include "app/ringnode/options/node_access_options.h"
+#include "app/ringnode/options/node_discovery_options.h"
+#include "nodecore/engine/membership/rules/absence_watch.h"
+#include "nodecore/engine/membership/table/member.h"
+#include "nodecore/io/stream/address.h"
 
 #include <QRegularExpression>
 

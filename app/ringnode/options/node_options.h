@@ -3,10 +3,10 @@
 // the environment and the means to read a file.
 #pragma once
 
-#include "app/cli/event_log.h"
-#include "app/cli/telemetry_options.h"
-#include "nodecore/host/node_host.h"
-#include "nodecore/sqlite/sqlite_store_options.h"
+#include "app/ringnode/log/event_log.h"
+#include "app/ringnode/options/telemetry_options.h"
+#include "nodecore/io/sqlite/sqlite_store_options.h"
+#include "nodecore/server/host/node_host.h"
 
 #include <QMap>
 #include <QStringList>

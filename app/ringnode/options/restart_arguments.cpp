@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "app/cli/restart/restart_arguments.h"
+#include "app/ringnode/options/restart_arguments.h"
 
-#include "nodecore/stream/address.h"
+#include "nodecore/io/stream/address.h"
 
 namespace ringmaster::cli {
 

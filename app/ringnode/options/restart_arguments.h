@@ -2,7 +2,7 @@
 // The command line with which a ringnode process replaces itself. Pure.
 #pragma once
 
-#include "app/cli/node_options.h"
+#include "app/ringnode/options/node_options.h"
 
 namespace ringmaster::cli {
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "app/cli/telemetry_options.h"
+#include "app/ringnode/options/telemetry_options.h"
 
 #include <QRegularExpression>
 #include <QSslCertificate>
@@ -63,27 +63,6 @@ void readSyslog(ValueReader& from, const std::function<Result<QString>(const QSt
 }
 
 } // namespace
-
-const QList<OptionSpec>& telemetrySpecs()
-{
-    static const QList<OptionSpec> specs{
-        {QStringLiteral("syslog"), QStringLiteral("URL"),
-         QStringLiteral(
-             "also send the log to a syslog server (RFC 5424): udp://HOST:PORT, tcp://HOST:PORT or "
-             "tls://HOST:PORT. Lines wait in a queue while the server is away")},
-        {QStringLiteral("syslog-ca"), QStringLiteral("FILE"),
-         QStringLiteral("the authority that has signed the certificate of a tls:// server (default: the "
-                        "system's authorities)")},
-        {QStringLiteral("graphite"), QStringLiteral("HOST:PORT"),
-         QStringLiteral(
-             "send the metrics to Graphite's carbon, as plain text over TCP (its usual port is 2003)")},
-        {QStringLiteral("graphite-prefix"), QStringLiteral("PATH"),
-         QStringLiteral("start of this node's paths in Graphite (default ringmaster.CLUSTER.NAME)")},
-        {QStringLiteral("graphite-interval"), QStringLiteral("DURATION"),
-         QStringLiteral("time between two reports to Graphite (default 10s)")},
-    };
-    return specs;
-}
 
 TelemetryOptions readTelemetry(ValueReader& from,
                                const std::function<Result<QString>(const QString&)>& readFile)

@@ -2,8 +2,8 @@
 // The options of ringnode for Graphite and syslog.
 #pragma once
 
-#include "app/cli/value_reader.h"
-#include "nodecore/telemetry/destination.h"
+#include "app/common/value_reader.h"
+#include "nodecore/server/telemetry/destination.h"
 
 #include <optional>
 
@@ -15,8 +15,6 @@ struct TelemetryOptions {
     std::chrono::seconds graphiteInterval{10};
     std::optional<Destination> syslog;
 };
-
-const QList<OptionSpec>& telemetrySpecs();
 
 // Reports invalid values to `from`. readFile: returns the content of a file, or why it cannot be read.
 TelemetryOptions readTelemetry(ValueReader& from,

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "app/cli/systemd/journal_sink.h"
+#include "app/ringnode/systemd/journal_sink.h"
 
 #define SD_JOURNAL_SUPPRESS_LOCATION // every entry would name this file
 #include <sys/stat.h>

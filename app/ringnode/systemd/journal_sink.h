@@ -5,7 +5,7 @@
 //     RINGMASTER_NODE=n1     RINGMASTER_EVENT=listening     RINGMASTER_FIELD_HTTP=127.0.0.1:8101
 #pragma once
 
-#include "app/cli/log_sink.h"
+#include "app/ringnode/log/log_sink.h"
 
 #include <QByteArrayList>
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "app/cli/systemd/long_step.h"
+#include "app/ringnode/systemd/long_step.h"
 
-#include "app/cli/systemd/service_notifier.h"
+#include "app/ringnode/systemd/service_notifier.h"
 
 #include <condition_variable>
 #include <ctime>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "app/cli/systemd/service_notifier.h"
+#include "app/ringnode/systemd/service_notifier.h"
 
 #include <systemd/sd-daemon.h>
 

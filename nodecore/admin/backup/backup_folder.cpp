@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/backup/backup_folder.h"
+#include "nodecore/admin/backup/backup_folder.h"
 
-#include "nodecore/sqlite/folder/durable_file.h"
+#include "nodecore/io/files/durable_file.h"
 
 #include <QSet>
 #include <QTemporaryFile>

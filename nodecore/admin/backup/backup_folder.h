@@ -3,7 +3,7 @@
 // gets its name, and has mode 0600. Errors name the file. Blocks on the disk.
 #pragma once
 
-#include "nodecore/backup/manifest.h"
+#include "nodecore/admin/backup/manifest.h"
 
 #include <QDir>
 

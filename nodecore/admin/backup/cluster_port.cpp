@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/backup/cluster_port.h"
+#include "nodecore/admin/backup/cluster_port.h"
 
 #include "nodecore/client/client_json.h"
 

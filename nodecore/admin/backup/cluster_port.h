@@ -4,7 +4,7 @@
 #pragma once
 
 #include "nodecore/base/result.h"
-#include "nodecore/httpclient/node_request.h"
+#include "nodecore/io/httpclient/node_request.h"
 
 #include <QDeadlineTimer>
 #include <QUrl>

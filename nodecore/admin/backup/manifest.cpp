@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/backup/manifest.h"
+#include "nodecore/admin/backup/manifest.h"
 
 #include "nodecore/client/answer_reader.h"
 

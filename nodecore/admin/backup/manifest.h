@@ -2,8 +2,8 @@
 // What one backup consists of, and where it came from (format: README.md). A plain value.
 #pragma once
 
-#include "nodecore/backup/slot_file.h"
-#include "nodecore/ring/replication.h"
+#include "nodecore/admin/backup/slot_file.h"
+#include "nodecore/engine/ring/replication.h"
 
 #include <QDateTime>
 #include <QJsonObject>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/backup/pool_port.h"
+#include "nodecore/admin/backup/pool_port.h"
 
 #include <QEventLoop>
 #include <QTimer>

@@ -3,8 +3,8 @@
 // callback.
 #pragma once
 
-#include "nodecore/backup/cluster_port.h"
-#include "nodecore/httpclient/node_pool.h"
+#include "nodecore/admin/backup/cluster_port.h"
+#include "nodecore/io/httpclient/node_pool.h"
 
 namespace ringmaster {
 

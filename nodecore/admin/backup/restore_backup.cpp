@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/backup/restore_backup.h"
+#include "nodecore/admin/backup/restore_backup.h"
 
-#include "nodecore/api/words/backup_words.h"
 #include "nodecore/base/reserved_keys.h"
 #include "nodecore/client/client_json.h"
+#include "nodecore/protocol/words/backup_words.h"
 
 #include <QUuid>
 

@@ -2,9 +2,9 @@
 // Sends the keys of a backup to a running cluster. ../restore/README.md says what becomes of each key.
 #pragma once
 
-#include "nodecore/backup/backup_folder.h"
-#include "nodecore/backup/source_survey.h"
-#include "nodecore/restore/restore_plan.h"
+#include "nodecore/admin/backup/backup_folder.h"
+#include "nodecore/admin/backup/source_survey.h"
+#include "nodecore/engine/storage/restore/restore_plan.h"
 
 namespace ringmaster {
 

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/backup/segment_reader.h"
+#include "nodecore/admin/backup/segment_reader.h"
 
-#include "nodecore/api/words/backup_words.h"
-#include "nodecore/storage/store.h"
-#include "nodecore/version/sibling_set.h"
+#include "nodecore/engine/storage/store.h"
+#include "nodecore/engine/version/sibling_set.h"
+#include "nodecore/protocol/words/backup_words.h"
 
 #include <set>
 

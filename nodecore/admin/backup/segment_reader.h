@@ -2,8 +2,8 @@
 // Reads one segment from all sources and merges their copies. README.md explains why no write is missed.
 #pragma once
 
-#include "nodecore/backup/slot_file.h"
-#include "nodecore/backup/source_survey.h"
+#include "nodecore/admin/backup/slot_file.h"
+#include "nodecore/admin/backup/source_survey.h"
 
 namespace ringmaster {
 

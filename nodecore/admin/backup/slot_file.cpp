@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/backup/slot_file.h"
+#include "nodecore/admin/backup/slot_file.h"
 
 #include "nodecore/base/reserved_keys.h"
-#include "nodecore/version/checksum.h"
-#include "nodecore/version/sibling_set.h"
+#include "nodecore/engine/version/checksum.h"
+#include "nodecore/engine/version/sibling_set.h"
 
 namespace ringmaster {
 

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "nodecore/base/result.h"
-#include "nodecore/restore/set_records.h"
+#include "nodecore/engine/storage/restore/set_records.h"
 
 #include <map>
 

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/backup/source_survey.h"
+#include "nodecore/admin/backup/source_survey.h"
 
-#include "nodecore/api/words/backup_words.h"
 #include "nodecore/client/answer_reader.h"
 #include "nodecore/client/snapshot_builder.h"
+#include "nodecore/protocol/words/backup_words.h"
 
 namespace ringmaster {
 

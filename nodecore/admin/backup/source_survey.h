@@ -2,9 +2,9 @@
 // Finds the members of a cluster that may hold data, and which of them can be read now.
 #pragma once
 
-#include "nodecore/backup/cluster_port.h"
+#include "nodecore/admin/backup/cluster_port.h"
 #include "nodecore/client/cluster_snapshot.h"
-#include "nodecore/ring/partitioner.h"
+#include "nodecore/engine/ring/partitioner.h"
 
 #include <QJsonObject>
 #include <QMap>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/backup/take_backup.h"
+#include "nodecore/admin/backup/take_backup.h"
 
-#include "nodecore/backup/segment_reader.h"
+#include "nodecore/admin/backup/segment_reader.h"
 
 #include <QElapsedTimer>
 

@@ -2,8 +2,8 @@
 // Makes a backup of a running cluster. README.md says what it contains.
 #pragma once
 
-#include "nodecore/backup/backup_folder.h"
-#include "nodecore/backup/cluster_port.h"
+#include "nodecore/admin/backup/backup_folder.h"
+#include "nodecore/admin/backup/cluster_port.h"
 
 namespace ringmaster {
 

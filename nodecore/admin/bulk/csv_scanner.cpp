@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/records/csv_scanner.h"
+#include "nodecore/admin/bulk/csv_scanner.h"
 
 namespace ringmaster {
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/records/doubled_records.h"
+#include "nodecore/admin/bulk/doubled_records.h"
 
 #include <algorithm>
 

@@ -8,8 +8,8 @@
 // takes several writes, and one of them could fail.
 #pragma once
 
+#include "nodecore/admin/bulk/format.h"
 #include "nodecore/client/node_client.h"
-#include "nodecore/records/format.h"
 
 #include <QElapsedTimer>
 #include <QObject>

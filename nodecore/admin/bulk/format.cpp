@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/records/format.h"
+#include "nodecore/admin/bulk/format.h"
 
 #include "nodecore/base/key.h"
 #include "nodecore/base/utf8.h"
 #include "nodecore/client/client_json.h"
-#include "nodecore/version/expiry.h"
+#include "nodecore/engine/version/expiry.h"
 
 #include <QJsonDocument>
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/records/import_feed.h"
+#include "nodecore/admin/bulk/import_feed.h"
 
 namespace ringmaster {
 

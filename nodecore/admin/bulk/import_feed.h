@@ -6,8 +6,8 @@
 //   feed bytes while wantsBytes(), then end(); finished() follows.
 #pragma once
 
-#include "nodecore/records/importer.h"
-#include "nodecore/records/reader.h"
+#include "nodecore/admin/bulk/importer.h"
+#include "nodecore/admin/bulk/reader.h"
 
 namespace ringmaster {
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/records/importer.h"
+#include "nodecore/admin/bulk/importer.h"
 
-#include "nodecore/records/write_name.h"
+#include "nodecore/admin/bulk/write_name.h"
 
 #include <QTimer>
 

@@ -9,8 +9,8 @@
 // makes it one.
 #pragma once
 
+#include "nodecore/admin/bulk/doubled_records.h"
 #include "nodecore/client/batch/key_batcher.h"
-#include "nodecore/records/doubled_records.h"
 
 #include <QElapsedTimer>
 #include <QHash>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/records/key_exporter.h"
+#include "nodecore/admin/bulk/key_exporter.h"
 
 #include <numeric>
 

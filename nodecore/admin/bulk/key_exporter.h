@@ -2,8 +2,8 @@
 // Reads many keys in parallel and writes their records in the order of the keys.
 #pragma once
 
+#include "nodecore/admin/bulk/format.h"
 #include "nodecore/client/batch/key_batcher.h"
-#include "nodecore/records/format.h"
 
 #include <QObject>
 

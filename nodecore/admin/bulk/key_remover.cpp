@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/records/key_remover.h"
+#include "nodecore/admin/bulk/key_remover.h"
 
-#include "nodecore/records/write_name.h"
+#include "nodecore/admin/bulk/write_name.h"
 
 #include <QTimer>
 

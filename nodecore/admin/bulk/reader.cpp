@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/records/reader.h"
+#include "nodecore/admin/bulk/reader.h"
 
 #include "nodecore/base/utf8.h"
 

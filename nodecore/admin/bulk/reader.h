@@ -5,8 +5,8 @@
 // first line and continues with the next line.
 #pragma once
 
-#include "nodecore/records/csv_scanner.h"
-#include "nodecore/records/format.h"
+#include "nodecore/admin/bulk/csv_scanner.h"
+#include "nodecore/admin/bulk/format.h"
 
 namespace ringmaster {
 

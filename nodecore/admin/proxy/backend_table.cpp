@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/proxy/backend_table.h"
+#include "nodecore/admin/proxy/backend_table.h"
 
-#include "nodecore/api/words/field.h"
 #include "nodecore/client/client_json.h"
 #include "nodecore/client/snapshot_builder.h"
-#include "nodecore/stream/address.h"
+#include "nodecore/io/stream/address.h"
+#include "nodecore/protocol/words/field.h"
 
 namespace ringmaster::proxy {
 

@@ -5,9 +5,9 @@
 // machine notices a dead node seconds before the cluster declares it down.
 #pragma once
 
+#include "nodecore/admin/proxy/config_template.h"
 #include "nodecore/client/cluster_agreement.h"
-#include "nodecore/httpclient/node_request.h"
-#include "nodecore/proxy/config_template.h"
+#include "nodecore/io/httpclient/node_request.h"
 
 #include <QMap>
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/proxy/backend_watch.h"
+#include "nodecore/admin/proxy/backend_watch.h"
 
 namespace ringmaster::proxy {
 

@@ -3,8 +3,8 @@
 // most one request of each kind is under way for a node. Lives on one thread, which needs an event loop.
 #pragma once
 
+#include "nodecore/admin/proxy/backend_table.h"
 #include "nodecore/client/members_query.h"
-#include "nodecore/proxy/backend_table.h"
 
 #include <functional>
 #include <map>

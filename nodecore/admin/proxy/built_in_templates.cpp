@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/proxy/built_in_templates.h"
+#include "nodecore/admin/proxy/built_in_templates.h"
 
 #include <QDir>
 #include <QFile>

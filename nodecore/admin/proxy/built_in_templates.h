@@ -2,7 +2,7 @@
 // The templates of packaging/haproxy and packaging/nginx, compiled into the program.
 #pragma once
 
-#include "nodecore/proxy/config_template.h"
+#include "nodecore/admin/proxy/config_template.h"
 
 namespace ringmaster::proxy {
 

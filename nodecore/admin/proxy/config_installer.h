@@ -3,7 +3,7 @@
 // Lives on one thread, which needs an event loop.
 #pragma once
 
-#include "nodecore/proxy/reload_command.h"
+#include "nodecore/admin/proxy/reload_command.h"
 
 #include <optional>
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/proxy/config_template.h"
+#include "nodecore/admin/proxy/config_template.h"
 
 #include <QStringList>
 

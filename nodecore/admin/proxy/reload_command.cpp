@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/proxy/reload_command.h"
+#include "nodecore/admin/proxy/reload_command.h"
 
 #include <csignal>
 #include <unistd.h>

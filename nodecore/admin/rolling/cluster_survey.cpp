@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/rolling/cluster_survey.h"
+#include "nodecore/admin/rolling/cluster_survey.h"
 
 #include "nodecore/client/availability.h"
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/rolling/cluster_versions.h"
+#include "nodecore/admin/rolling/cluster_versions.h"
 
-#include "nodecore/api/words/upgrade_words.h"
 #include "nodecore/client/answer_reader.h"
+#include "nodecore/protocol/words/upgrade_words.h"
 
 #include <algorithm>
 

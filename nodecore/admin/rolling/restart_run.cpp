@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/rolling/restart_run.h"
+#include "nodecore/admin/rolling/restart_run.h"
 
-#include "nodecore/api/words/upgrade_words.h"
+#include "nodecore/protocol/words/upgrade_words.h"
 
 #include <QTimer>
 

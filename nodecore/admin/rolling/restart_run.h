@@ -2,8 +2,8 @@
 // Carries out a RollingRestart over the API. Asynchronous, on one thread. Destroying the run cancels it.
 #pragma once
 
-#include "nodecore/rolling/rolling_restart.h"
-#include "nodecore/rolling/surveyor.h"
+#include "nodecore/admin/rolling/rolling_restart.h"
+#include "nodecore/admin/rolling/surveyor.h"
 
 #include <QElapsedTimer>
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/rolling/rolling_restart.h"
+#include "nodecore/admin/rolling/rolling_restart.h"
 
 #include <limits>
 

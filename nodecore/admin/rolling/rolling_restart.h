@@ -3,7 +3,7 @@
 // sends the request to restart, and passes the time in.
 #pragma once
 
-#include "nodecore/rolling/cluster_survey.h"
+#include "nodecore/admin/rolling/cluster_survey.h"
 
 #include <chrono>
 

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/rolling/surveyor.h"
+#include "nodecore/admin/rolling/surveyor.h"
 
-#include "nodecore/api/words/upgrade_words.h"
+#include "nodecore/admin/rolling/cluster_versions.h"
 #include "nodecore/client/answer_reader.h"
 #include "nodecore/client/snapshot_builder.h"
-#include "nodecore/rolling/cluster_versions.h"
+#include "nodecore/protocol/words/upgrade_words.h"
 
 namespace ringmaster {
 

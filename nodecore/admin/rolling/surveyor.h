@@ -2,8 +2,8 @@
 // Asks all members of a cluster in parallel for what a ClusterSurvey holds. Asynchronous, on one thread.
 #pragma once
 
+#include "nodecore/admin/rolling/cluster_survey.h"
 #include "nodecore/client/node_client.h"
-#include "nodecore/rolling/cluster_survey.h"
 
 #include <map>
 

@@ -3,7 +3,7 @@
 // time is unchanged.
 #pragma once
 
-#include "nodecore/env/clock.h"
+#include "nodecore/base/env/clock.h"
 
 namespace ringmaster {
 

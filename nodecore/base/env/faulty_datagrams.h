@@ -3,8 +3,8 @@
 // not. Datagrams can also be cut alone.
 #pragma once
 
-#include "nodecore/env/datagrams.h"
-#include "nodecore/env/faulty_transport.h"
+#include "nodecore/base/env/datagrams.h"
+#include "nodecore/base/env/faulty_transport.h"
 
 namespace ringmaster {
 

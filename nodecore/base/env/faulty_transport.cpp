@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/env/faulty_transport.h"
+#include "nodecore/base/env/faulty_transport.h"
 
 #include <algorithm>
 #include <tuple>

@@ -9,9 +9,9 @@
 // every Transport.
 #pragma once
 
-#include "nodecore/env/clock.h"
-#include "nodecore/env/random.h"
-#include "nodecore/env/transport.h"
+#include "nodecore/base/env/clock.h"
+#include "nodecore/base/env/random.h"
+#include "nodecore/base/env/transport.h"
 
 #include <deque>
 #include <map>

@@ -4,7 +4,7 @@
 //     2026-12-17T15:57:25.836Z error n3 This data folder ...
 #pragma once
 
-#include "nodecore/env/log.h"
+#include "nodecore/base/env/log.h"
 
 #include <QDateTime>
 

@@ -8,8 +8,8 @@
 // announcements happen on the node's thread.
 #pragma once
 
+#include "nodecore/base/env/link_terms.h"
 #include "nodecore/base/types.h"
-#include "nodecore/env/link_terms.h"
 
 #include <QByteArray>
 #include <QList>

@@ -3,9 +3,9 @@
 // the input is untrusted, as in client_json.h.
 #pragma once
 
-#include "nodecore/api/words/access_words.h"
-#include "nodecore/api/words/security.h"
 #include "nodecore/client/client_json.h"
+#include "nodecore/protocol/words/access_words.h"
+#include "nodecore/protocol/words/security.h"
 
 namespace ringmaster {
 

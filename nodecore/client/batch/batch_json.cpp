@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/client/batch/batch_json.h"
 
-#include "nodecore/api/words/field.h"
-#include "nodecore/api/words/request_words.h"
-#include "nodecore/http/json_writer.h"
+#include "nodecore/protocol/json_writer.h"
+#include "nodecore/protocol/words/field.h"
+#include "nodecore/protocol/words/request_words.h"
 
 namespace ringmaster {
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/client/faults/fault_text.h"
 
-#include "nodecore/api/words/field.h"
+#include "nodecore/protocol/words/field.h"
 
 #include <QJsonArray>
 

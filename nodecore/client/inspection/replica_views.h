@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What one node shows of its replica: hash trees, copies, tombstones, hot and large keys. Plain values; see
-// "Looking into a replica" in nodecore/api/API.md.
+// "Looking into a replica" in nodecore/server/api/API.md.
 #pragma once
 
-#include "nodecore/api/words/inspection_words.h"
 #include "nodecore/client/node_client.h"
-#include "nodecore/node/inspection/space_saving.h"
-#include "nodecore/storage/hash_tree.h"
+#include "nodecore/engine/node/inspection/space_saving.h"
+#include "nodecore/engine/storage/hash_tree.h"
+#include "nodecore/protocol/words/inspection_words.h"
 
 #include <QMap>
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/client/timeline/redecision.h"
 
-#include "nodecore/request/quorum_tally.h"
+#include "nodecore/engine/request/quorum_tally.h"
 
 #include <QSet>
 

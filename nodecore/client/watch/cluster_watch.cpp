@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/client/watch/cluster_watch.h"
 
-#include "nodecore/api/words/feed_words.h"
 #include "nodecore/client/snapshot_builder.h"
+#include "nodecore/protocol/words/feed_words.h"
 
 namespace ringmaster {
 

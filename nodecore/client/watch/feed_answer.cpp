@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/client/watch/feed_answer.h"
 
-#include "nodecore/api/words/feed_words.h"
 #include "nodecore/client/answer_reader.h"
+#include "nodecore/protocol/words/feed_words.h"
 
 namespace ringmaster {
 

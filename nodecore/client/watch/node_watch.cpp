@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/client/watch/node_watch.h"
 
-#include "nodecore/api/words/feed_words.h"
+#include "nodecore/protocol/words/feed_words.h"
 
 namespace ringmaster {
 

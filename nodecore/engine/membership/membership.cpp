@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Membership: connects its parts, and defines the order in which they handle changes.
-#include "nodecore/membership/membership.h"
+#include "nodecore/engine/membership/membership.h"
 
-#include "nodecore/members/member_stages.h"
-#include "nodecore/wire/numbered_rounds.h"
+#include "nodecore/engine/membership/table/member_stages.h"
+#include "nodecore/engine/wire/numbered_rounds.h"
 
 #include <algorithm>
 

@@ -16,14 +16,14 @@
 // DiskRefill       refills a store that is not known to be complete
 #pragma once
 
-#include "nodecore/membership/changes/disk_refill.h"
-#include "nodecore/membership/changes/own_changes.h"
-#include "nodecore/membership/changes/removals.h"
-#include "nodecore/membership/changes/settings_change.h"
-#include "nodecore/membership/exchange/introductions.h"
-#include "nodecore/membership/exchange/peer_conditions.h"
-#include "nodecore/membership/exchange/store_verdict.h"
-#include "nodecore/membership/state_exchange.h"
+#include "nodecore/engine/membership/changes/disk_refill.h"
+#include "nodecore/engine/membership/changes/own_changes.h"
+#include "nodecore/engine/membership/changes/removals.h"
+#include "nodecore/engine/membership/changes/settings_change.h"
+#include "nodecore/engine/membership/exchange/introductions.h"
+#include "nodecore/engine/membership/exchange/peer_conditions.h"
+#include "nodecore/engine/membership/exchange/store_verdict.h"
+#include "nodecore/engine/membership/state_exchange.h"
 
 namespace ringmaster {
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Membership: links and the messages that arrive over them.
-#include "nodecore/membership/membership.h"
-#include "nodecore/swim/message.h"
+#include "nodecore/engine/membership/membership.h"
+#include "nodecore/engine/membership/swim/message.h"
 
 #include <algorithm>
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Membership: this node's own store, and the condition of the others.
 #include "nodecore/base/mutant.h"
-#include "nodecore/membership/membership.h"
+#include "nodecore/engine/membership/membership.h"
 
 namespace ringmaster {
 

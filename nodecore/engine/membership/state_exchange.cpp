@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/membership/state_exchange.h"
+#include "nodecore/engine/membership/state_exchange.h"
 
 namespace ringmaster {
 

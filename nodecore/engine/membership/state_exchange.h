@@ -3,9 +3,9 @@
 // it has the data for it, which members it cannot reach, and whether it grants the peer a part of its lease.
 #pragma once
 
-#include "nodecore/membership/changes/absences.h"
-#include "nodecore/membership/exchange/store_check.h"
-#include "nodecore/membership/exchange/table_exchange.h"
+#include "nodecore/engine/membership/changes/absences.h"
+#include "nodecore/engine/membership/exchange/store_check.h"
+#include "nodecore/engine/membership/exchange/table_exchange.h"
 
 namespace ringmaster {
 

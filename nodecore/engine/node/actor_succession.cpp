@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/node/actor_succession.h"
+#include "nodecore/engine/node/actor_succession.h"
 
 #include "nodecore/base/mutant.h"
 

@@ -3,12 +3,12 @@
 // is durable before it mints.
 #pragma once
 
-#include "nodecore/env/clock.h"
-#include "nodecore/env/random.h"
-#include "nodecore/env/timers.h"
-#include "nodecore/membership/membership.h"
-#include "nodecore/storage/hint_store.h"
-#include "nodecore/storage/replica.h"
+#include "nodecore/base/env/clock.h"
+#include "nodecore/base/env/random.h"
+#include "nodecore/base/env/timers.h"
+#include "nodecore/engine/membership/membership.h"
+#include "nodecore/engine/storage/hint_store.h"
+#include "nodecore/engine/storage/replica.h"
 
 #include <functional>
 #include <vector>

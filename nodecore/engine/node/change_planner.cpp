@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/node/change_planner.h"
+#include "nodecore/engine/node/change_planner.h"
 
 #include <numeric>
 #include <random>

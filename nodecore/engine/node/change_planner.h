@@ -3,14 +3,14 @@
 // take seconds; then the source nodes report how many objects they hold.
 #pragma once
 
-#include "nodecore/env/clock.h"
-#include "nodecore/env/timers.h"
-#include "nodecore/env/transport.h"
-#include "nodecore/env/worker.h"
-#include "nodecore/node/planned_moves.h"
-#include "nodecore/ringchange/plan.h"
-#include "nodecore/storage/store.h"
-#include "nodecore/wire/message.h"
+#include "nodecore/base/env/clock.h"
+#include "nodecore/base/env/timers.h"
+#include "nodecore/base/env/transport.h"
+#include "nodecore/base/env/worker.h"
+#include "nodecore/engine/membership/rules/plan.h"
+#include "nodecore/engine/node/planned_moves.h"
+#include "nodecore/engine/storage/store.h"
+#include "nodecore/engine/wire/message.h"
 
 #include <atomic>
 #include <functional>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/node/store/data_folder.h"
+#include "nodecore/engine/node/data_folder.h"
 
-#include "nodecore/node/node_config.h"
+#include "nodecore/engine/node/node_config.h"
 
 namespace ringmaster {
 

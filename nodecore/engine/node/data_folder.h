@@ -3,7 +3,7 @@
 // `ringnode` and the simulator both use this.
 #pragma once
 
-#include "nodecore/membership/records/identity.h"
+#include "nodecore/engine/membership/records/identity.h"
 
 namespace ringmaster {
 

@@ -13,10 +13,10 @@
 // had not given back stays in its folder, which is set aside.
 #pragma once
 
-#include "nodecore/env/clock.h"
-#include "nodecore/env/timers.h"
-#include "nodecore/storage/hint_store.h"
-#include "nodecore/storage/store.h"
+#include "nodecore/base/env/clock.h"
+#include "nodecore/base/env/timers.h"
+#include "nodecore/engine/storage/hint_store.h"
+#include "nodecore/engine/storage/store.h"
 
 #include <functional>
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/node/latency_histogram.h"
+#include "nodecore/engine/node/latency_histogram.h"
 
 #include <algorithm>
 #include <bit>

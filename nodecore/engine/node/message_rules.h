@@ -2,8 +2,8 @@
 // Decides which messages a node ignores because of the sender's state or its own. Pure functions.
 #pragma once
 
-#include "nodecore/members/member.h"
-#include "nodecore/wire/message.h"
+#include "nodecore/engine/membership/table/member.h"
+#include "nodecore/engine/wire/message.h"
 
 #include <type_traits>
 

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/node/node.h"
+#include "nodecore/engine/node/node.h"
 
 #include "nodecore/base/reserved_keys.h"
-#include "nodecore/node/node_impl.h"
-#include "nodecore/node/request_bounds.h"
-#include "nodecore/node/store/data_folder.h"
-#include "nodecore/wire/hello.h"
+#include "nodecore/engine/node/data_folder.h"
+#include "nodecore/engine/node/node_impl.h"
+#include "nodecore/engine/node/request_bounds.h"
+#include "nodecore/engine/wire/hello.h"
 
 #include <algorithm>
 

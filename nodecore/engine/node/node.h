@@ -6,18 +6,18 @@
 // before the call that received it returns, and must not destroy the node.
 #pragma once
 
-#include "nodecore/env/clock.h"
-#include "nodecore/env/datagrams.h"
-#include "nodecore/env/log.h"
-#include "nodecore/env/random.h"
-#include "nodecore/env/timers.h"
-#include "nodecore/env/transport.h"
-#include "nodecore/env/worker.h"
-#include "nodecore/membership/exchange/store_verdict.h"
-#include "nodecore/node/node_event.h"
-#include "nodecore/node/services.h"
-#include "nodecore/storage/replica.h"
-#include "nodecore/wire/hello.h"
+#include "nodecore/base/env/clock.h"
+#include "nodecore/base/env/datagrams.h"
+#include "nodecore/base/env/log.h"
+#include "nodecore/base/env/random.h"
+#include "nodecore/base/env/timers.h"
+#include "nodecore/base/env/transport.h"
+#include "nodecore/base/env/worker.h"
+#include "nodecore/engine/membership/exchange/store_verdict.h"
+#include "nodecore/engine/node/node_event.h"
+#include "nodecore/engine/node/services.h"
+#include "nodecore/engine/storage/replica.h"
+#include "nodecore/engine/wire/hello.h"
 
 #include <memory>
 

@@ -2,11 +2,11 @@
 // Options that a node is started with.
 #pragma once
 
-#include "nodecore/repair/reaping/reap_rules.h"
-#include "nodecore/ring/partitioner.h"
-#include "nodecore/storage/hint_store.h"
-#include "nodecore/storage/version_history.h"
-#include "nodecore/swim/rules.h"
+#include "nodecore/engine/membership/swim/rules.h"
+#include "nodecore/engine/repair/reaping/reap_rules.h"
+#include "nodecore/engine/ring/partitioner.h"
+#include "nodecore/engine/storage/hint_store.h"
+#include "nodecore/engine/storage/version_history.h"
 
 #include <QList>
 #include <QString>

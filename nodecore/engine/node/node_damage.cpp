@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Node: asks the other members for what they hold of damaged records.
-#include "nodecore/node/node_impl.h"
+#include "nodecore/engine/node/node_impl.h"
 
 namespace ringmaster {
 

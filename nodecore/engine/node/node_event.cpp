@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/node/node_event.h"
+#include "nodecore/engine/node/node_event.h"
 
 namespace ringmaster {
 

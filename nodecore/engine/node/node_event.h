@@ -2,10 +2,10 @@
 // Events inside a node as one variant. The node publishes each event once, to its log and to its observer.
 #pragma once
 
+#include "nodecore/base/env/log.h"
 #include "nodecore/base/key.h"
-#include "nodecore/env/log.h"
-#include "nodecore/request/quorum_report.h"
-#include "nodecore/request/request_trace.h"
+#include "nodecore/engine/request/quorum_report.h"
+#include "nodecore/engine/request/request_trace.h"
 
 #include <QString>
 

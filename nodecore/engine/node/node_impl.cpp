@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/node/node_impl.h"
+#include "nodecore/engine/node/node_impl.h"
 
 #include "nodecore/base/mutant.h"
-#include "nodecore/members/member_stages.h"
-#include "nodecore/node/message_rules.h"
+#include "nodecore/engine/membership/table/member_stages.h"
+#include "nodecore/engine/node/message_rules.h"
 
 #include <algorithm>
 #include <limits>

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Node: founding a cluster, and what its owner and operators do with its store.
-#include "nodecore/node/node_impl.h"
+#include "nodecore/engine/node/node_impl.h"
 
 namespace ringmaster {
 

@@ -3,19 +3,19 @@
 #pragma once
 
 #include "nodecore/base/key.h"
-#include "nodecore/members/member.h"
-#include "nodecore/node/latency_histogram.h"
-#include "nodecore/repair/peer_differences.h"
-#include "nodecore/repair/scrubber.h"
-#include "nodecore/repair/transfer_meter.h"
-#include "nodecore/request/client_request.h"
-#include "nodecore/request/request_trace.h"
-#include "nodecore/storage/store.h"
-#include "nodecore/storage/version_history.h"
-#include "nodecore/swim/message.h"
-#include "nodecore/version/sibling_set.h"
-#include "nodecore/wire/request_id.h"
-#include "nodecore/wire/store_condition.h"
+#include "nodecore/engine/membership/swim/message.h"
+#include "nodecore/engine/membership/table/member.h"
+#include "nodecore/engine/node/latency_histogram.h"
+#include "nodecore/engine/repair/peer_differences.h"
+#include "nodecore/engine/repair/scrubber.h"
+#include "nodecore/engine/repair/transfer_meter.h"
+#include "nodecore/engine/request/client_request.h"
+#include "nodecore/engine/request/request_trace.h"
+#include "nodecore/engine/storage/store.h"
+#include "nodecore/engine/storage/version_history.h"
+#include "nodecore/engine/version/sibling_set.h"
+#include "nodecore/engine/wire/request_id.h"
+#include "nodecore/engine/wire/store_condition.h"
 
 #include <QList>
 #include <QString>

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The snapshots that Node returns.
 #include "nodecore/base/reserved_keys.h"
-#include "nodecore/members/member_stages.h"
-#include "nodecore/node/inspection/inspector.h"
-#include "nodecore/node/node_impl.h"
-#include "nodecore/ring/common_ranges.h"
-#include "nodecore/version/read_view.h"
+#include "nodecore/engine/membership/table/member_stages.h"
+#include "nodecore/engine/node/inspection/inspector.h"
+#include "nodecore/engine/node/node_impl.h"
+#include "nodecore/engine/ring/common_ranges.h"
+#include "nodecore/engine/version/read_view.h"
 
 #include <algorithm>
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/node/object_listing.h"
+#include "nodecore/engine/node/object_listing.h"
 
 #include "nodecore/base/reserved_keys.h"
 

@@ -3,9 +3,9 @@
 // the last.
 #pragma once
 
-#include "nodecore/node/node_view.h"
-#include "nodecore/ring/hash_ring.h"
-#include "nodecore/storage/replica.h"
+#include "nodecore/engine/node/node_view.h"
+#include "nodecore/engine/ring/hash_ring.h"
+#include "nodecore/engine/storage/replica.h"
 
 namespace ringmaster {
 

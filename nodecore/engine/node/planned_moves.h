@@ -6,8 +6,8 @@
 // decoded.
 #pragma once
 
-#include "nodecore/ring/ring_plan.h"
-#include "nodecore/wire/message.h"
+#include "nodecore/engine/ring/ring_plan.h"
+#include "nodecore/engine/wire/message.h"
 
 #include <map>
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/node/request_bounds.h"
+#include "nodecore/engine/node/request_bounds.h"
 
-#include "nodecore/wire/hello.h"
+#include "nodecore/engine/wire/hello.h"
 
 namespace ringmaster {
 

@@ -4,7 +4,7 @@
 // encodable.
 #pragma once
 
-#include "nodecore/request/client_request.h"
+#include "nodecore/engine/request/client_request.h"
 
 namespace ringmaster {
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/node/request_meter.h"
+#include "nodecore/engine/node/request_meter.h"
 
 namespace ringmaster {
 

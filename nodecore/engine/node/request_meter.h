@@ -2,9 +2,9 @@
 // Counts a node's client requests, and measures the latency of those that succeed.
 #pragma once
 
-#include "nodecore/node/latency_histogram.h"
-#include "nodecore/node/node_view.h"
-#include "nodecore/request/request_trace.h"
+#include "nodecore/engine/node/latency_histogram.h"
+#include "nodecore/engine/node/node_view.h"
+#include "nodecore/engine/request/request_trace.h"
 
 namespace ringmaster {
 

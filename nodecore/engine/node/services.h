@@ -5,15 +5,15 @@
 // Call them on the node's thread. A callback may run before the call that received it returns.
 #pragma once
 
-#include "nodecore/members/cluster_settings.h"
-#include "nodecore/node/change_planner.h"
-#include "nodecore/node/node_config.h"
-#include "nodecore/node/node_view.h"
-#include "nodecore/request/client_request.h"
-#include "nodecore/ring/availability.h"
-#include "nodecore/ring/ring_view.h"
-#include "nodecore/ringchange/force.h"
-#include "nodecore/version/context_token.h"
+#include "nodecore/engine/membership/rules/force.h"
+#include "nodecore/engine/membership/table/cluster_settings.h"
+#include "nodecore/engine/node/change_planner.h"
+#include "nodecore/engine/node/node_config.h"
+#include "nodecore/engine/node/node_view.h"
+#include "nodecore/engine/request/client_request.h"
+#include "nodecore/engine/ring/availability.h"
+#include "nodecore/engine/ring/ring_view.h"
+#include "nodecore/engine/version/context_token.h"
 
 namespace ringmaster {
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/repair/anti_entropy.h"
+#include "nodecore/engine/repair/anti_entropy.h"
 
-#include "nodecore/repair/anti_entropy_round.h"
+#include "nodecore/engine/repair/anti_entropy_round.h"
 
 #include <algorithm>
 

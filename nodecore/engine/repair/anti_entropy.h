@@ -17,18 +17,18 @@
 // confirm from the cache.
 #pragma once
 
-#include "nodecore/env/clock.h"
-#include "nodecore/env/timers.h"
-#include "nodecore/env/transport.h"
-#include "nodecore/repair/anti_entropy_answers.h"
-#include "nodecore/repair/pacing.h"
-#include "nodecore/repair/peer_differences.h"
-#include "nodecore/repair/set_cache.h"
-#include "nodecore/repair/skipped_keys.h"
-#include "nodecore/repair/slot_listing.h"
-#include "nodecore/ring/peer_directory.h"
-#include "nodecore/storage/replica.h"
-#include "nodecore/wire/message.h"
+#include "nodecore/base/env/clock.h"
+#include "nodecore/base/env/timers.h"
+#include "nodecore/base/env/transport.h"
+#include "nodecore/engine/repair/anti_entropy_answers.h"
+#include "nodecore/engine/repair/pacing.h"
+#include "nodecore/engine/repair/peer_differences.h"
+#include "nodecore/engine/repair/set_cache.h"
+#include "nodecore/engine/repair/skipped_keys.h"
+#include "nodecore/engine/repair/slot_listing.h"
+#include "nodecore/engine/ring/peer_directory.h"
+#include "nodecore/engine/storage/replica.h"
+#include "nodecore/engine/wire/message.h"
 
 #include <deque>
 #include <functional>

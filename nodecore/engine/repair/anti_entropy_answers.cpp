@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/repair/anti_entropy_answers.h"
+#include "nodecore/engine/repair/anti_entropy_answers.h"
 
 #include "nodecore/base/mutant.h"
-#include "nodecore/repair/shared_slots.h"
-#include "nodecore/repair/slot_listing.h"
+#include "nodecore/engine/repair/shared_slots.h"
+#include "nodecore/engine/repair/slot_listing.h"
 
 #include <algorithm>
 #include <limits>

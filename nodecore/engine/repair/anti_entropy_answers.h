@@ -2,14 +2,14 @@
 // Answers the requests of other nodes' anti-entropy rounds: hash trees, key listings, and sets to merge.
 #pragma once
 
-#include "nodecore/env/clock.h"
-#include "nodecore/env/timers.h"
-#include "nodecore/env/transport.h"
-#include "nodecore/repair/bandwidth_limit.h"
-#include "nodecore/repair/transfer_meter.h"
-#include "nodecore/ring/peer_directory.h"
-#include "nodecore/storage/replica.h"
-#include "nodecore/wire/message.h"
+#include "nodecore/base/env/clock.h"
+#include "nodecore/base/env/timers.h"
+#include "nodecore/base/env/transport.h"
+#include "nodecore/engine/repair/bandwidth_limit.h"
+#include "nodecore/engine/repair/transfer_meter.h"
+#include "nodecore/engine/ring/peer_directory.h"
+#include "nodecore/engine/storage/replica.h"
+#include "nodecore/engine/wire/message.h"
 
 #include <functional>
 #include <map>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // AntiEntropy: the requests of this node's rounds, and the replies to them.
 #include "nodecore/base/mutant.h"
-#include "nodecore/repair/anti_entropy_round.h"
-#include "nodecore/repair/slot_listing.h"
+#include "nodecore/engine/repair/anti_entropy_round.h"
+#include "nodecore/engine/repair/slot_listing.h"
 
 #include <QSet>
 

@@ -2,8 +2,8 @@
 // The state of one anti-entropy round. Only for anti_entropy*.cpp.
 #pragma once
 
-#include "nodecore/repair/anti_entropy.h"
-#include "nodecore/repair/shared_slots.h"
+#include "nodecore/engine/repair/anti_entropy.h"
+#include "nodecore/engine/repair/shared_slots.h"
 
 #include <deque>
 #include <map>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/repair/expiry/expirer.h"
+#include "nodecore/engine/repair/expirer.h"
 
 #include "nodecore/base/mutant.h"
-#include "nodecore/wire/hello.h"
+#include "nodecore/engine/wire/hello.h"
 
 #include <algorithm>
 

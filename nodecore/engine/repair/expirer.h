@@ -6,12 +6,12 @@
 // will be due.
 #pragma once
 
-#include "nodecore/env/log.h"
-#include "nodecore/env/timers.h"
-#include "nodecore/env/transport.h"
-#include "nodecore/ring/peer_directory.h"
-#include "nodecore/storage/replica.h"
-#include "nodecore/wire/message.h"
+#include "nodecore/base/env/log.h"
+#include "nodecore/base/env/timers.h"
+#include "nodecore/base/env/transport.h"
+#include "nodecore/engine/ring/peer_directory.h"
+#include "nodecore/engine/storage/replica.h"
+#include "nodecore/engine/wire/message.h"
 
 #include <map>
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/repair/hinted_handoff.h"
+#include "nodecore/engine/repair/hinted_handoff.h"
 
 #include "nodecore/base/mutant.h"
 

@@ -10,15 +10,15 @@
 // anti-entropy copies it to the current owners, like any unowned slot.
 #pragma once
 
-#include "nodecore/env/clock.h"
-#include "nodecore/env/timers.h"
-#include "nodecore/env/transport.h"
-#include "nodecore/repair/bandwidth_limit.h"
-#include "nodecore/repair/pacing.h"
-#include "nodecore/ring/peer_directory.h"
-#include "nodecore/storage/hint_store.h"
-#include "nodecore/storage/replica.h"
-#include "nodecore/wire/message.h"
+#include "nodecore/base/env/clock.h"
+#include "nodecore/base/env/timers.h"
+#include "nodecore/base/env/transport.h"
+#include "nodecore/engine/repair/bandwidth_limit.h"
+#include "nodecore/engine/repair/pacing.h"
+#include "nodecore/engine/ring/peer_directory.h"
+#include "nodecore/engine/storage/hint_store.h"
+#include "nodecore/engine/storage/replica.h"
+#include "nodecore/engine/wire/message.h"
 
 namespace ringmaster {
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/repair/range_dropper.h"
+#include "nodecore/engine/repair/range_dropper.h"
 
 #include "nodecore/base/mutant.h"
 

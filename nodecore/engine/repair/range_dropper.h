@@ -12,10 +12,10 @@
 // a dot twice.
 #pragma once
 
-#include "nodecore/env/clock.h"
-#include "nodecore/env/timers.h"
-#include "nodecore/ring/peer_directory.h"
-#include "nodecore/storage/replica.h"
+#include "nodecore/base/env/clock.h"
+#include "nodecore/base/env/timers.h"
+#include "nodecore/engine/ring/peer_directory.h"
+#include "nodecore/engine/storage/replica.h"
 
 #include <functional>
 #include <map>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/repair/record_healer.h"
+#include "nodecore/engine/repair/record_healer.h"
 
 #include <algorithm>
 

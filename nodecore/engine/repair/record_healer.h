@@ -15,9 +15,9 @@
 // replica, and the hints are deleted. Records that cannot be repaired yet are retried.
 #pragma once
 
-#include "nodecore/env/clock.h"
-#include "nodecore/env/timers.h"
-#include "nodecore/storage/replica.h"
+#include "nodecore/base/env/clock.h"
+#include "nodecore/base/env/timers.h"
+#include "nodecore/engine/storage/replica.h"
 
 #include <functional>
 #include <map>

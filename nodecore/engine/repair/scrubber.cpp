@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/repair/scrubber.h"
+#include "nodecore/engine/repair/scrubber.h"
 
 #include <algorithm>
 

@@ -7,10 +7,10 @@
 // damage.
 #pragma once
 
-#include "nodecore/env/clock.h"
-#include "nodecore/env/timers.h"
-#include "nodecore/repair/pacing.h"
-#include "nodecore/storage/replica.h"
+#include "nodecore/base/env/clock.h"
+#include "nodecore/base/env/timers.h"
+#include "nodecore/engine/repair/pacing.h"
+#include "nodecore/engine/storage/replica.h"
 
 namespace ringmaster {
 

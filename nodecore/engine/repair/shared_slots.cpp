@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/repair/shared_slots.h"
+#include "nodecore/engine/repair/shared_slots.h"
 
 namespace ringmaster {
 

@@ -3,9 +3,9 @@
 // summaries.
 #pragma once
 
-#include "nodecore/ring/peer_directory.h"
-#include "nodecore/storage/hash_tree.h"
-#include "nodecore/storage/store.h"
+#include "nodecore/engine/ring/peer_directory.h"
+#include "nodecore/engine/storage/hash_tree.h"
+#include "nodecore/engine/storage/store.h"
 
 namespace ringmaster {
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/repair/skipped_keys.h"
+#include "nodecore/engine/repair/skipped_keys.h"
 
 #include <algorithm>
 

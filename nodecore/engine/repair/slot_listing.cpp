@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/repair/slot_listing.h"
+#include "nodecore/engine/repair/slot_listing.h"
 
 #include <algorithm>
 

@@ -3,9 +3,9 @@
 // the store.
 #pragma once
 
-#include "nodecore/storage/listed_up_to.h"
-#include "nodecore/storage/store.h"
-#include "nodecore/wire/message.h"
+#include "nodecore/engine/storage/listed_up_to.h"
+#include "nodecore/engine/storage/store.h"
+#include "nodecore/engine/wire/message.h"
 
 namespace ringmaster {
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/repair/transfer_meter.h"
+#include "nodecore/engine/repair/transfer_meter.h"
 
 #include <algorithm>
 

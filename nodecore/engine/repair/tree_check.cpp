@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/repair/tree_check.h"
+#include "nodecore/engine/repair/tree_check.h"
 
-#include "nodecore/version/sibling_set.h"
+#include "nodecore/engine/version/sibling_set.h"
 
 namespace ringmaster {
 

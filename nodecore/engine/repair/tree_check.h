@@ -7,9 +7,9 @@
 // its slot are compared.
 #pragma once
 
-#include "nodecore/env/clock.h"
-#include "nodecore/env/timers.h"
-#include "nodecore/storage/store.h"
+#include "nodecore/base/env/clock.h"
+#include "nodecore/base/env/timers.h"
+#include "nodecore/engine/storage/store.h"
 
 #include <functional>
 #include <map>

@@ -4,11 +4,11 @@
 #pragma once
 
 #include "nodecore/base/key.h"
-#include "nodecore/request/correlation_id.h"
-#include "nodecore/request/quorum_report.h"
-#include "nodecore/storage/store.h"
-#include "nodecore/version/edit.h"
-#include "nodecore/wire/message.h"
+#include "nodecore/engine/request/correlation_id.h"
+#include "nodecore/engine/request/quorum_report.h"
+#include "nodecore/engine/storage/store.h"
+#include "nodecore/engine/version/edit.h"
+#include "nodecore/engine/wire/message.h"
 
 #include <functional>
 #include <optional>

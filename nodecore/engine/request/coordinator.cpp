@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/request/coordinator/running_operations.h"
+#include "nodecore/engine/request/running_operations.h"
 
 #include <QSet>
 

@@ -12,14 +12,14 @@
 // Single-threaded. Each callback is called exactly once, possibly before the call returns.
 #pragma once
 
-#include "nodecore/env/timers.h"
-#include "nodecore/request/coordinator/missed_writes.h"
-#include "nodecore/request/coordinator/remembered_writes.h"
-#include "nodecore/request/keys_operation.h"
-#include "nodecore/request/large_requests.h"
-#include "nodecore/request/placement_operation.h"
-#include "nodecore/request/read_operation.h"
-#include "nodecore/request/write_operation.h"
+#include "nodecore/base/env/timers.h"
+#include "nodecore/engine/request/keys_operation.h"
+#include "nodecore/engine/request/large_requests.h"
+#include "nodecore/engine/request/missed_writes.h"
+#include "nodecore/engine/request/placement_operation.h"
+#include "nodecore/engine/request/read_operation.h"
+#include "nodecore/engine/request/remembered_writes.h"
+#include "nodecore/engine/request/write_operation.h"
 
 #include <unordered_map>
 

@@ -5,7 +5,7 @@
 // Two coordinators may each find the precondition met and write: their versions become siblings. All nodes
 // forward conditional writes of a key to its first reachable primary, so that takes an unreachable primary or
 // a change of the ring.
-#include "nodecore/request/coordinator/coordinator.h"
+#include "nodecore/engine/request/coordinator.h"
 
 namespace ringmaster {
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Coordinator: writes that one node receives and another node coordinates.
-#include "nodecore/request/coordinator/coordinator.h"
-#include "nodecore/request/coordinator/forwarding.h"
-#include "nodecore/wire/hello.h"
+#include "nodecore/engine/request/coordinator.h"
+#include "nodecore/engine/request/forwarding.h"
+#include "nodecore/engine/wire/hello.h"
 
 #include <algorithm>
 

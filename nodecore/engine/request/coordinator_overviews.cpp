@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Coordinator: what a key's nodes hold, and listings.
-#include "nodecore/request/coordinator/running_operations.h"
+#include "nodecore/engine/request/running_operations.h"
 
 namespace ringmaster {
 

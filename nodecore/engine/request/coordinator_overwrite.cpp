@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Coordinator: overwrites whose coordinator may have missed writes. The key is read first, and the overwrite
 // carries the context of that read. See missed_writes.h.
-#include "nodecore/request/coordinator/coordinator.h"
-#include "nodecore/version/read_view.h"
+#include "nodecore/engine/request/coordinator.h"
+#include "nodecore/engine/version/read_view.h"
 
 #include <algorithm>
 #include <limits>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/request/coordinator/forwarding.h"
+#include "nodecore/engine/request/forwarding.h"
 
 #include "nodecore/base/mutant.h"
 

@@ -2,8 +2,8 @@
 // Forwarded writes: conversion between the request types and the wire messages.
 #pragma once
 
-#include "nodecore/request/client_request.h"
-#include "nodecore/wire/message.h"
+#include "nodecore/engine/request/client_request.h"
+#include "nodecore/engine/wire/message.h"
 
 namespace ringmaster {
 

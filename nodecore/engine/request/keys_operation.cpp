@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/request/keys_operation.h"
+#include "nodecore/engine/request/keys_operation.h"
 
-#include "nodecore/storage/listed_up_to.h"
+#include "nodecore/engine/storage/listed_up_to.h"
 
 #include <algorithm>
 

@@ -9,7 +9,7 @@
 // Like a read, a listing begins anew if the rings have changed before it is answered.
 #pragma once
 
-#include "nodecore/request/operation.h"
+#include "nodecore/engine/request/operation.h"
 
 #include <set>
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/request/large_requests.h"
+#include "nodecore/engine/request/large_requests.h"
 
 #include <algorithm>
 

@@ -9,9 +9,9 @@
 // Single-threaded. Must outlive its permits.
 #pragma once
 
+#include "nodecore/base/env/clock.h"
+#include "nodecore/base/env/timers.h"
 #include "nodecore/base/key.h"
-#include "nodecore/env/clock.h"
-#include "nodecore/env/timers.h"
 
 #include <functional>
 #include <list>

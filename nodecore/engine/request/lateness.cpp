@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/request/lateness.h"
+#include "nodecore/engine/request/lateness.h"
 
 #include <algorithm>
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/request/coordinator/missed_writes.h"
+#include "nodecore/engine/request/missed_writes.h"
 
 #include <algorithm>
 

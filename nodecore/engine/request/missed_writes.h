@@ -11,7 +11,7 @@
 // A wrong "may have missed" costs one read. A plain value; the time is passed in.
 #pragma once
 
-#include "nodecore/env/clock.h"
+#include "nodecore/base/env/clock.h"
 
 #include <map>
 #include <set>

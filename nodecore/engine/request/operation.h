@@ -2,15 +2,15 @@
 // What the coordinated operations (read, write, keys, placement) share.
 #pragma once
 
-#include "nodecore/env/clock.h"
-#include "nodecore/env/transport.h"
-#include "nodecore/request/client_request.h"
-#include "nodecore/request/quorum_tally.h"
-#include "nodecore/request/request_trace.h"
-#include "nodecore/ring/peer_directory.h"
-#include "nodecore/storage/hint_store.h"
-#include "nodecore/storage/replica.h"
-#include "nodecore/wire/message.h"
+#include "nodecore/base/env/clock.h"
+#include "nodecore/base/env/transport.h"
+#include "nodecore/engine/request/client_request.h"
+#include "nodecore/engine/request/quorum_tally.h"
+#include "nodecore/engine/request/request_trace.h"
+#include "nodecore/engine/ring/peer_directory.h"
+#include "nodecore/engine/storage/hint_store.h"
+#include "nodecore/engine/storage/replica.h"
+#include "nodecore/engine/wire/message.h"
 
 namespace ringmaster {
 

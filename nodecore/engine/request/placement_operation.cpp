@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/request/placement_operation.h"
+#include "nodecore/engine/request/placement_operation.h"
 
 #include <algorithm>
 

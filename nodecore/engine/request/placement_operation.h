@@ -3,7 +3,7 @@
 // or for the deadline. Changes nothing and repairs nothing.
 #pragma once
 
-#include "nodecore/request/operation.h"
+#include "nodecore/engine/request/operation.h"
 
 namespace ringmaster {
 

@@ -4,8 +4,8 @@
 
 #include "nodecore/base/result.h"
 #include "nodecore/base/types.h"
-#include "nodecore/version/sibling_set.h"
-#include "nodecore/wire/trace_step.h"
+#include "nodecore/engine/version/sibling_set.h"
+#include "nodecore/engine/wire/trace_step.h"
 
 #include <QString>
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/request/quorum_tally.h"
+#include "nodecore/engine/request/quorum_tally.h"
 
 #include "nodecore/base/mutant.h"
 

@@ -2,7 +2,7 @@
 // Counts the answers to one request and decides whether its quorum is met or can still be met. Pure.
 #pragma once
 
-#include "nodecore/request/quorum_report.h"
+#include "nodecore/engine/request/quorum_report.h"
 
 #include <algorithm>
 #include <optional>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/request/read_operation.h"
+#include "nodecore/engine/request/read_operation.h"
 
 #include "nodecore/base/mutant.h"
 

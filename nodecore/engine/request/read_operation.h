@@ -13,7 +13,7 @@
 // joined it again, may hold nothing any more. If the rings have changed, the read has to begin anew.
 #pragma once
 
-#include "nodecore/request/operation.h"
+#include "nodecore/engine/request/operation.h"
 
 namespace ringmaster {
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/request/coordinator/remembered_writes.h"
+#include "nodecore/engine/request/remembered_writes.h"
 
 #include <QCryptographicHash>
 

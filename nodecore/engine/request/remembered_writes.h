@@ -11,8 +11,8 @@
 // A plain value; the time is passed in.
 #pragma once
 
-#include "nodecore/request/client_request.h"
-#include "nodecore/storage/replica.h"
+#include "nodecore/engine/request/client_request.h"
+#include "nodecore/engine/storage/replica.h"
 
 #include <deque>
 #include <unordered_map>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/request/replica_service.h"
+#include "nodecore/engine/request/replica_service.h"
 
-#include "nodecore/request/keys_operation.h"
-#include "nodecore/wire/hello.h"
+#include "nodecore/engine/request/keys_operation.h"
+#include "nodecore/engine/wire/hello.h"
 
 namespace ringmaster {
 

@@ -2,12 +2,12 @@
 // Answers read, write and listing requests from other nodes with this node's replica and hints.
 #pragma once
 
-#include "nodecore/env/clock.h"
-#include "nodecore/env/transport.h"
-#include "nodecore/request/large_requests.h"
-#include "nodecore/ring/peer_directory.h"
-#include "nodecore/storage/replica.h"
-#include "nodecore/wire/message.h"
+#include "nodecore/base/env/clock.h"
+#include "nodecore/base/env/transport.h"
+#include "nodecore/engine/request/large_requests.h"
+#include "nodecore/engine/ring/peer_directory.h"
+#include "nodecore/engine/storage/replica.h"
+#include "nodecore/engine/wire/message.h"
 
 namespace ringmaster {
 

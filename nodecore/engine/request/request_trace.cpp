@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/request/request_trace.h"
+#include "nodecore/engine/request/request_trace.h"
 
 namespace ringmaster {
 

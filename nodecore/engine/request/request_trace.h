@@ -3,11 +3,11 @@
 // no decision depends on it.
 #pragma once
 
+#include "nodecore/base/env/clock.h"
 #include "nodecore/base/key.h"
 #include "nodecore/base/types.h"
-#include "nodecore/env/clock.h"
-#include "nodecore/request/correlation_id.h"
-#include "nodecore/wire/trace_step.h"
+#include "nodecore/engine/request/correlation_id.h"
+#include "nodecore/engine/wire/trace_step.h"
 
 #include <optional>
 #include <unordered_map>

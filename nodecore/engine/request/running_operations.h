@@ -2,7 +2,7 @@
 // Coordinator: the templates that pass events to its running operations. Only for its source files.
 #pragma once
 
-#include "nodecore/request/coordinator/coordinator.h"
+#include "nodecore/engine/request/coordinator.h"
 
 #include <algorithm>
 

@@ -11,8 +11,8 @@
 // write may finish after a ring change has copied the data, and the copy would lack the write.
 #pragma once
 
-#include "nodecore/request/operation.h"
-#include "nodecore/storage/hint_store.h"
+#include "nodecore/engine/request/operation.h"
+#include "nodecore/engine/storage/hint_store.h"
 
 #include <map>
 

@@ -4,7 +4,7 @@
 // reach/replica_ranges.h has the rules for a single key.
 #pragma once
 
-#include "nodecore/ring/reach/replica_ranges.h"
+#include "nodecore/engine/ring/reach/replica_ranges.h"
 
 #include <QStringList>
 

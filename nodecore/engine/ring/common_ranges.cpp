@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/ring/common_ranges.h"
+#include "nodecore/engine/ring/common_ranges.h"
 
 #include <algorithm>
 

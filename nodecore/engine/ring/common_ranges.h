@@ -2,7 +2,7 @@
 // Ranges of slots with the same replicas, in one ring or in two. There are far fewer of them than slots.
 #pragma once
 
-#include "nodecore/ring/hash_ring.h"
+#include "nodecore/engine/ring/hash_ring.h"
 
 namespace ringmaster {
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/ring/hash_ring.h"
+#include "nodecore/engine/ring/hash_ring.h"
 
 #include "nodecore/base/bytes.h"
 #include "nodecore/base/md5.h"

@@ -9,7 +9,7 @@
 #pragma once
 
 #include "nodecore/base/types.h"
-#include "nodecore/ring/preference_walk.h"
+#include "nodecore/engine/ring/preference_walk.h"
 
 #include <QByteArray>
 #include <QString>

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "nodecore/base/result.h"
-#include "nodecore/ring/ring_view.h"
+#include "nodecore/engine/ring/ring_view.h"
 
 #include <optional>
 

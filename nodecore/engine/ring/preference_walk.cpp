@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/ring/preference_walk.h"
+#include "nodecore/engine/ring/preference_walk.h"
 
 #include <QHash>
 

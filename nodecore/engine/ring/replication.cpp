@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/ring/replication.h"
+#include "nodecore/engine/ring/replication.h"
 
 #include <QStringList>
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/ring/ring_plan.h"
+#include "nodecore/engine/ring/ring_plan.h"
 
-#include "nodecore/ring/common_ranges.h"
+#include "nodecore/engine/ring/common_ranges.h"
 
 #include <algorithm>
 #include <iterator>

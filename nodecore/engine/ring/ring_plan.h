@@ -2,7 +2,7 @@
 // The data that a change of the ring moves: the difference between two rings.
 #pragma once
 
-#include "nodecore/ring/hash_ring.h"
+#include "nodecore/engine/ring/hash_ring.h"
 
 #include <functional>
 

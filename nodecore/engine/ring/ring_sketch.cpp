@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/ring/ring_sketch.h"
+#include "nodecore/engine/ring/ring_sketch.h"
 
 #include <algorithm>
 #include <cmath>

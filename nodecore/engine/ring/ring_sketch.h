@@ -6,8 +6,8 @@
 // Ranges are indices in the order of the tokens at their ends.
 #pragma once
 
-#include "nodecore/ring/hash_ring.h"
-#include "nodecore/ring/preference_walk.h"
+#include "nodecore/engine/ring/hash_ring.h"
+#include "nodecore/engine/ring/preference_walk.h"
 
 #include <optional>
 

@@ -6,8 +6,8 @@
 // of them knows of the change. An immutable value.
 #pragma once
 
-#include "nodecore/ring/hash_ring.h"
-#include "nodecore/ring/replication.h"
+#include "nodecore/engine/ring/hash_ring.h"
+#include "nodecore/engine/ring/replication.h"
 
 #include <algorithm>
 

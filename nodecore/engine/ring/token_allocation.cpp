@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/ring/token_allocation.h"
+#include "nodecore/engine/ring/token_allocation.h"
 
-#include "nodecore/ring/token_allocator.h"
+#include "nodecore/engine/ring/token_allocator.h"
 
 namespace ringmaster {
 

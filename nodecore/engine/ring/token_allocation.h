@@ -2,8 +2,8 @@
 // Chooses a node's tokens so that the load is even.
 #pragma once
 
-#include "nodecore/env/random.h"
-#include "nodecore/ring/hash_ring.h"
+#include "nodecore/base/env/random.h"
+#include "nodecore/engine/ring/hash_ring.h"
 
 namespace ringmaster {
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/ring/token_allocator.h"
+#include "nodecore/engine/ring/token_allocator.h"
 
 #include <algorithm>
 #include <cmath>

@@ -11,8 +11,8 @@
 // ever be relieved.
 #pragma once
 
-#include "nodecore/env/random.h"
-#include "nodecore/ring/ring_sketch.h"
+#include "nodecore/base/env/random.h"
+#include "nodecore/engine/ring/ring_sketch.h"
 
 namespace ringmaster {
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/ring/token_rebalance.h"
+#include "nodecore/engine/ring/token_rebalance.h"
 
-#include "nodecore/ring/ring_sketch.h"
-#include "nodecore/ring/token_allocation.h"
+#include "nodecore/engine/ring/ring_sketch.h"
+#include "nodecore/engine/ring/token_allocation.h"
 
 #include <algorithm>
 #include <cmath>

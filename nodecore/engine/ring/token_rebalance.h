@@ -6,8 +6,8 @@
 // makes the load more even.
 #pragma once
 
-#include "nodecore/env/random.h"
-#include "nodecore/ring/hash_ring.h"
+#include "nodecore/base/env/random.h"
+#include "nodecore/engine/ring/hash_ring.h"
 
 #include <functional>
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/storage/expiry_index.h"
+#include "nodecore/engine/storage/expiry_index.h"
 
 #include <algorithm>
 

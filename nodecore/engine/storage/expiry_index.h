@@ -13,9 +13,9 @@
 // An entry that cannot be read counts as missing. Its values are then not due, until update() counts anew.
 #pragma once
 
-#include "nodecore/env/clock.h"
-#include "nodecore/storage/store.h"
-#include "nodecore/version/expiry.h"
+#include "nodecore/base/env/clock.h"
+#include "nodecore/engine/storage/store.h"
+#include "nodecore/engine/version/expiry.h"
 
 #include <functional>
 #include <map>

@@ -9,8 +9,8 @@
 // wrapped store must not run callbacks after this object is destroyed.
 #pragma once
 
-#include "nodecore/env/clock.h"
-#include "nodecore/storage/forwarding_store.h"
+#include "nodecore/base/env/clock.h"
+#include "nodecore/engine/storage/forwarding_store.h"
 
 #include <deque>
 

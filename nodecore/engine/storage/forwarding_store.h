@@ -2,7 +2,7 @@
 // The base of stores that wrap another store: forwards every call that the subclass does not override.
 #pragma once
 
-#include "nodecore/storage/store.h"
+#include "nodecore/engine/storage/store.h"
 
 namespace ringmaster {
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/storage/hash_tree.h"
+#include "nodecore/engine/storage/hash_tree.h"
 
 #include <algorithm>
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/storage/hint_store.h"
+#include "nodecore/engine/storage/hint_store.h"
 
 #include "nodecore/base/mutant.h"
-#include "nodecore/version/checksum.h"
+#include "nodecore/engine/version/checksum.h"
 
 #include <QtEndian>
 

@@ -10,9 +10,9 @@
 // it is dropped (dropDamaged()).
 #pragma once
 
-#include "nodecore/storage/integrity_log.h"
-#include "nodecore/storage/store.h"
-#include "nodecore/version/sibling_set.h"
+#include "nodecore/engine/storage/integrity_log.h"
+#include "nodecore/engine/storage/store.h"
+#include "nodecore/engine/version/sibling_set.h"
 
 #include <QHash>
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/storage/integrity_log.h"
+#include "nodecore/engine/storage/integrity_log.h"
 
 #include <QStringList>
 

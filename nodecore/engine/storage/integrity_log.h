@@ -7,7 +7,7 @@
 
 #include "nodecore/base/key.h"
 #include "nodecore/base/types.h"
-#include "nodecore/version/sibling_set.h"
+#include "nodecore/engine/version/sibling_set.h"
 
 #include <functional>
 #include <map>

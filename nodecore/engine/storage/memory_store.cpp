@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/storage/memory_store.h"
+#include "nodecore/engine/storage/memory_store.h"
 
 #include <algorithm>
 

@@ -10,7 +10,7 @@
 // last sync. A batch that stores an actor syncs itself and all earlier ones.
 #pragma once
 
-#include "nodecore/storage/store.h"
+#include "nodecore/engine/storage/store.h"
 
 #include <bitset>
 #include <deque>

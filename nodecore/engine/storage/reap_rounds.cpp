@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/storage/reap_rounds.h"
+#include "nodecore/engine/storage/reap_rounds.h"
 
 #include "nodecore/base/bytes.h"
 

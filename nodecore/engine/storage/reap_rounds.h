@@ -10,7 +10,7 @@
 // Numbers only rise. The accessors include changes that are still being written.
 #pragma once
 
-#include "nodecore/storage/store.h"
+#include "nodecore/engine/storage/store.h"
 
 namespace ringmaster {
 

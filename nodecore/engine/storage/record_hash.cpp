@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/storage/store.h"
+#include "nodecore/engine/storage/store.h"
 
 #include <QCryptographicHash>
 #include <QtEndian>

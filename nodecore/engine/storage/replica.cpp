@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/storage/replica.h"
+#include "nodecore/engine/storage/replica.h"
 
 #include "nodecore/base/mutant.h"
-#include "nodecore/storage/version_history.h"
-#include "nodecore/version/seen.h"
+#include "nodecore/engine/storage/version_history.h"
+#include "nodecore/engine/version/seen.h"
 
 #include <QSet>
 

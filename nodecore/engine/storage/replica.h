@@ -11,14 +11,14 @@
 // incomplete until all other replicas have answered (heal()).
 #pragma once
 
-#include "nodecore/env/clock.h"
-#include "nodecore/ring/partitioner.h"
-#include "nodecore/storage/expiry_index.h"
-#include "nodecore/storage/hint_store.h"
-#include "nodecore/storage/integrity_log.h"
-#include "nodecore/storage/store.h"
-#include "nodecore/version/edit.h"
-#include "nodecore/version/spare_actors.h"
+#include "nodecore/base/env/clock.h"
+#include "nodecore/engine/ring/partitioner.h"
+#include "nodecore/engine/storage/expiry_index.h"
+#include "nodecore/engine/storage/hint_store.h"
+#include "nodecore/engine/storage/integrity_log.h"
+#include "nodecore/engine/storage/store.h"
+#include "nodecore/engine/version/edit.h"
+#include "nodecore/engine/version/spare_actors.h"
 
 #include <QSet>
 

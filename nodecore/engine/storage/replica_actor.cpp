@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Replica: detects that the store has lost dots that its actor has given out, and changes to another actor.
 #include "nodecore/base/mutant.h"
-#include "nodecore/storage/replica.h"
+#include "nodecore/engine/storage/replica.h"
 
 #include <QSet>
 

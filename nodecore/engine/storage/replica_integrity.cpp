@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Replica: reads with checksums, and handles damaged copies.
-#include "nodecore/storage/replica.h"
+#include "nodecore/engine/storage/replica.h"
 
 namespace ringmaster {
 

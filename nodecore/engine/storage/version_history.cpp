@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/storage/version_history.h"
+#include "nodecore/engine/storage/version_history.h"
 
 #include "nodecore/base/bytes.h"
 

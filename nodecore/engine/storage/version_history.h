@@ -9,10 +9,10 @@
 // On the node's thread.
 #pragma once
 
-#include "nodecore/env/clock.h"
-#include "nodecore/env/timers.h"
-#include "nodecore/storage/store.h"
-#include "nodecore/version/sibling_set.h"
+#include "nodecore/base/env/clock.h"
+#include "nodecore/base/env/timers.h"
+#include "nodecore/engine/storage/store.h"
+#include "nodecore/engine/version/sibling_set.h"
 
 namespace ringmaster {
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/version/checksum.h"
+#include "nodecore/engine/version/checksum.h"
 
 #define XXH_INLINE_ALL
 #include <xxhash.h>

@@ -10,7 +10,7 @@
 #pragma once
 
 #include "nodecore/base/result.h"
-#include "nodecore/version/hmac.h"
+#include "nodecore/engine/version/hmac.h"
 
 #include <QByteArray>
 #include <QByteArrayView>

@@ -10,12 +10,12 @@
 //
 // All later formats must keep the first byte, which distinguishes newer tokens from forged ones. Format 1 had
 // a checksum instead of the seal. It is refused, because anybody could make such a token.
-#include "nodecore/version/context_token.h"
+#include "nodecore/engine/version/context_token.h"
 
 #include "nodecore/base/bytes.h"
 #include "nodecore/base/md5.h"
-#include "nodecore/version/expiry.h"
-#include "nodecore/version/read_view.h"
+#include "nodecore/engine/version/expiry.h"
+#include "nodecore/engine/version/read_view.h"
 
 #include <algorithm>
 #include <limits>

@@ -8,8 +8,8 @@
 #pragma once
 
 #include "nodecore/base/key.h"
-#include "nodecore/version/cluster_secrets.h"
-#include "nodecore/version/sibling_set.h"
+#include "nodecore/engine/version/cluster_secrets.h"
+#include "nodecore/engine/version/sibling_set.h"
 
 namespace ringmaster {
 

@@ -3,7 +3,7 @@
 // write's dot checks the condition and applies the edit to its own set.
 #pragma once
 
-#include "nodecore/version/sibling_set.h"
+#include "nodecore/engine/version/sibling_set.h"
 
 namespace ringmaster {
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/version/expiry.h"
+#include "nodecore/engine/version/expiry.h"
 
 #include "nodecore/base/mutant.h"
-#include "nodecore/version/metadata.h"
+#include "nodecore/engine/version/metadata.h"
 
 #include <algorithm>
 #include <limits>

@@ -5,7 +5,7 @@
 // The TTL is a field of the version's metadata, so it goes wherever the version goes.
 #pragma once
 
-#include "nodecore/version/sibling_set.h"
+#include "nodecore/engine/version/sibling_set.h"
 
 #include <chrono>
 #include <functional>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/version/hmac.h"
+#include "nodecore/engine/version/hmac.h"
 
 #include <array>
 #include <openssl/core_names.h>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/version/metadata.h"
+#include "nodecore/engine/version/metadata.h"
 
 #include "nodecore/base/bytes.h"
 

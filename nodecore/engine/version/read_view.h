@@ -13,7 +13,7 @@
 // context does not cover them. Resolve the part, then read again.
 #pragma once
 
-#include "nodecore/version/sibling_set.h"
+#include "nodecore/engine/version/sibling_set.h"
 
 namespace ringmaster {
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/version/seen.h"
+#include "nodecore/engine/version/seen.h"
 
-#include "nodecore/version/metadata.h"
+#include "nodecore/engine/version/metadata.h"
 
 namespace ringmaster {
 

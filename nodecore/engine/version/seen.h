@@ -3,7 +3,7 @@
 // graph. For showing only; what a write replaces is decided by its context.
 #pragma once
 
-#include "nodecore/version/edit.h"
+#include "nodecore/engine/version/edit.h"
 
 namespace ringmaster {
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/version/sibling_set.h"
+#include "nodecore/engine/version/sibling_set.h"
 
-#include "nodecore/version/expiry.h"
+#include "nodecore/engine/version/expiry.h"
 
 #include <algorithm>
 #include <tuple>

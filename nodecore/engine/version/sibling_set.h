@@ -21,7 +21,7 @@
 #include "nodecore/base/bytes.h"
 #include "nodecore/base/key.h"
 #include "nodecore/base/result.h"
-#include "nodecore/version/version_vector.h"
+#include "nodecore/engine/version/version_vector.h"
 
 #include <QByteArray>
 

@@ -3,7 +3,7 @@
 // format 2; sibling_set_format1.cpp reads format 1.
 #pragma once
 
-#include "nodecore/version/sibling_set.h"
+#include "nodecore/engine/version/sibling_set.h"
 
 namespace ringmaster {
 

@@ -21,10 +21,10 @@
 //
 // Varints have their shortest form, so each set has exactly one encoding in each format.
 #include "nodecore/base/mutant.h"
-#include "nodecore/version/checksum.h"
-#include "nodecore/version/expiry.h"
-#include "nodecore/version/metadata.h"
-#include "nodecore/version/sibling_set_codec.h"
+#include "nodecore/engine/version/checksum.h"
+#include "nodecore/engine/version/expiry.h"
+#include "nodecore/engine/version/metadata.h"
+#include "nodecore/engine/version/sibling_set_codec.h"
 
 #include <QtEndian>
 

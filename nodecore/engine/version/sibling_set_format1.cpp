@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Reads format 1 of an encoded sibling set (see sibling_set_encoding.cpp). It is never written.
-#include "nodecore/version/sibling_set_codec.h"
+#include "nodecore/engine/version/sibling_set_codec.h"
 
 namespace ringmaster {
 

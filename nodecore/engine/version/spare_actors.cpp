@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/version/spare_actors.h"
+#include "nodecore/engine/version/spare_actors.h"
 
-#include "nodecore/version/checksum.h"
+#include "nodecore/engine/version/checksum.h"
 
 #include <set>
 

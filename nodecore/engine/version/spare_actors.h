@@ -12,7 +12,7 @@
 // A plain value.
 #pragma once
 
-#include "nodecore/version/sibling_set.h"
+#include "nodecore/engine/version/sibling_set.h"
 
 namespace ringmaster {
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Messages about members, the ring, and the amount of data that nodes hold.
-#include "nodecore/wire/fields.h"
-#include "nodecore/wire/message_codecs.h"
+#include "nodecore/engine/wire/fields.h"
+#include "nodecore/engine/wire/message_codecs.h"
 
 namespace ringmaster::wire {
 

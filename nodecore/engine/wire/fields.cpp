@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/wire/fields.h"
+#include "nodecore/engine/wire/fields.h"
 
-#include "nodecore/wire/message.h"
+#include "nodecore/engine/wire/message.h"
 
 #include <algorithm>
 

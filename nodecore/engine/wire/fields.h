@@ -5,8 +5,8 @@
 
 #include "nodecore/base/bytes.h"
 #include "nodecore/base/key.h"
-#include "nodecore/version/version_vector.h"
-#include "nodecore/wire/request_id.h"
+#include "nodecore/engine/version/version_vector.h"
+#include "nodecore/engine/wire/request_id.h"
 
 #include <optional>
 #include <vector>

@@ -13,9 +13,9 @@
 #pragma once
 
 #include "nodecore/base/bytes.h"
+#include "nodecore/base/env/link_terms.h"
 #include "nodecore/base/result.h"
 #include "nodecore/base/types.h"
-#include "nodecore/env/link_terms.h"
 
 #include <QString>
 

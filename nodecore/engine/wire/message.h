@@ -6,16 +6,16 @@
 // recognised without decoding them.
 #pragma once
 
+#include "nodecore/base/env/datagrams.h"
 #include "nodecore/base/key.h"
 #include "nodecore/base/types.h"
-#include "nodecore/env/datagrams.h"
-#include "nodecore/storage/store.h"
-#include "nodecore/version/cluster_secrets.h"
-#include "nodecore/version/edit.h"
-#include "nodecore/version/expiry.h"
-#include "nodecore/wire/request_id.h"
-#include "nodecore/wire/store_condition.h"
-#include "nodecore/wire/trace_step.h"
+#include "nodecore/engine/storage/store.h"
+#include "nodecore/engine/version/cluster_secrets.h"
+#include "nodecore/engine/version/edit.h"
+#include "nodecore/engine/version/expiry.h"
+#include "nodecore/engine/wire/request_id.h"
+#include "nodecore/engine/wire/store_condition.h"
+#include "nodecore/engine/wire/trace_step.h"
 
 #include <QByteArray>
 #include <QByteArrayView>

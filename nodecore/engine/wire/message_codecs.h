@@ -4,7 +4,7 @@
 #pragma once
 
 #include "nodecore/base/bytes.h"
-#include "nodecore/wire/message.h"
+#include "nodecore/engine/wire/message.h"
 
 #include <utility>
 

@@ -2,8 +2,8 @@
 // Whether a cluster numbers its rounds of reaping (storage/reap_rounds.h).
 #pragma once
 
-#include "nodecore/env/transport.h"
-#include "nodecore/wire/hello.h"
+#include "nodecore/base/env/transport.h"
+#include "nodecore/engine/wire/hello.h"
 
 #include <algorithm>
 #include <vector>

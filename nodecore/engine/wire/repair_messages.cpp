@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Messages of anti-entropy, hinted handoff and reaping.
-#include "nodecore/wire/fields.h"
-#include "nodecore/wire/message_codecs.h"
+#include "nodecore/engine/wire/fields.h"
+#include "nodecore/engine/wire/message_codecs.h"
 
 namespace ringmaster::wire {
 

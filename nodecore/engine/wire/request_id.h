@@ -6,7 +6,7 @@
 // current one.
 #pragma once
 
-#include "nodecore/env/random.h"
+#include "nodecore/base/env/random.h"
 
 #include <QString>
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Messages between coordinators and replicas: reads, writes, deletes and listings.
-#include "nodecore/version/checksum.h"
-#include "nodecore/wire/fields.h"
-#include "nodecore/wire/message_codecs.h"
+#include "nodecore/engine/version/checksum.h"
+#include "nodecore/engine/wire/fields.h"
+#include "nodecore/engine/wire/message_codecs.h"
 
 namespace ringmaster::wire {
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/wire/message.h"
+#include "nodecore/engine/wire/message.h"
 
 namespace ringmaster::wire {
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/wire/trace_step.h"
+#include "nodecore/engine/wire/trace_step.h"
 
-#include "nodecore/wire/fields.h"
+#include "nodecore/engine/wire/fields.h"
 
 namespace ringmaster::wire {
 

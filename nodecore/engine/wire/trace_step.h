@@ -5,7 +5,7 @@
 
 #include "nodecore/base/bytes.h"
 #include "nodecore/base/types.h"
-#include "nodecore/version/version_vector.h"
+#include "nodecore/engine/version/version_vector.h"
 
 #include <QString>
 

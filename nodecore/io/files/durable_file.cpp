@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/sqlite/folder/durable_file.h"
+#include "nodecore/io/files/durable_file.h"
 
 #include <QFile>
 #include <QFileInfo>

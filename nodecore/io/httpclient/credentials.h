@@ -5,7 +5,7 @@
 #pragma once
 
 #include "nodecore/base/result.h"
-#include "nodecore/tls/files.h"
+#include "nodecore/io/tls/files.h"
 
 #include <QSslConfiguration>
 

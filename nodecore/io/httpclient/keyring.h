@@ -6,7 +6,7 @@
 // process may hold several nodes. Thread-safe.
 #pragma once
 
-#include "nodecore/httpclient/credentials.h"
+#include "nodecore/io/httpclient/credentials.h"
 
 #include <QUrl>
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/httpclient/node_connection.h"
+#include "nodecore/io/httpclient/node_connection.h"
 
 namespace ringmaster {
 

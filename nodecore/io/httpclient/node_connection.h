@@ -5,8 +5,8 @@
 // repeated write leaves an unwanted sibling.
 #pragma once
 
-#include "nodecore/httpclient/node_socket.h"
-#include "nodecore/httpclient/response_parser.h"
+#include "nodecore/io/httpclient/node_socket.h"
+#include "nodecore/io/httpclient/response_parser.h"
 
 #include <QObject>
 #include <QTimer>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/httpclient/node_pool.h"
+#include "nodecore/io/httpclient/node_pool.h"
 
-#include "nodecore/httpclient/keyring.h"
+#include "nodecore/io/httpclient/keyring.h"
 
 namespace ringmaster {
 

@@ -3,7 +3,7 @@
 // further ones wait.
 #pragma once
 
-#include "nodecore/httpclient/node_connection.h"
+#include "nodecore/io/httpclient/node_connection.h"
 
 #include <QHash>
 #include <QObject>

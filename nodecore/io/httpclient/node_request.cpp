@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/httpclient/node_request.h"
+#include "nodecore/io/httpclient/node_request.h"
 
 namespace ringmaster {
 

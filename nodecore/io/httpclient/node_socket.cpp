@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/httpclient/node_socket.h"
+#include "nodecore/io/httpclient/node_socket.h"
 
-#include "nodecore/httpclient/credentials.h"
-#include "nodecore/tls/certificate.h"
+#include "nodecore/io/httpclient/credentials.h"
+#include "nodecore/io/tls/certificate.h"
 
 #include <QSslSocket>
 

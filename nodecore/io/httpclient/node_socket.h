@@ -5,7 +5,7 @@
 // address never gets any, also not on loopback, because a node without TLS asks for none.
 #pragma once
 
-#include "nodecore/httpclient/node_request.h"
+#include "nodecore/io/httpclient/node_request.h"
 
 #include <QTcpSocket>
 #include <QUrl>

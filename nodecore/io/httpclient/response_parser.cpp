@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/httpclient/response_parser.h"
+#include "nodecore/io/httpclient/response_parser.h"
 
 #include <QList>
 

@@ -3,10 +3,10 @@
 // Its owner interprets them.
 #pragma once
 
-#include "nodecore/peer/frame_reader.h"
-#include "nodecore/peer/send_queue.h"
-#include "nodecore/stream/byte_stream.h"
-#include "nodecore/stream/memory_budget.h"
+#include "nodecore/io/peer/frame_reader.h"
+#include "nodecore/io/peer/send_queue.h"
+#include "nodecore/io/stream/byte_stream.h"
+#include "nodecore/io/stream/memory_budget.h"
 
 #include <QObject>
 

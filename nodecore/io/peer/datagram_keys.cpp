@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/peer/datagram_keys.h"
+#include "nodecore/io/peer/datagram_keys.h"
 
 #include "nodecore/base/bytes.h"
 

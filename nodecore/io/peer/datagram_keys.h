@@ -13,8 +13,8 @@
 #pragma once
 
 #include "nodecore/base/types.h"
-#include "nodecore/peer/sequence_window.h"
-#include "nodecore/version/hmac.h"
+#include "nodecore/engine/version/hmac.h"
+#include "nodecore/io/peer/sequence_window.h"
 
 #include <QHash>
 

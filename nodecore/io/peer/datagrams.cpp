@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/peer/datagrams.h"
+#include "nodecore/io/peer/datagrams.h"
 
-#include "nodecore/peer/datagram_keys.h"
-#include "nodecore/stream/address.h"
-#include "nodecore/swim/message.h"
+#include "nodecore/engine/membership/swim/message.h"
+#include "nodecore/io/peer/datagram_keys.h"
+#include "nodecore/io/stream/address.h"
 
 #include <QHostInfo>
 #include <QNetworkDatagram>

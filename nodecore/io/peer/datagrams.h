@@ -6,8 +6,8 @@
 // unless they are sealed.
 #pragma once
 
+#include "nodecore/base/env/datagrams.h"
 #include "nodecore/base/result.h"
-#include "nodecore/env/datagrams.h"
 
 #include <QElapsedTimer>
 #include <QHash>

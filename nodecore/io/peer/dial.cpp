@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/peer/dial.h"
+#include "nodecore/io/peer/dial.h"
 
-#include "nodecore/stream/address.h"
-#include "nodecore/stream/socket.h"
+#include "nodecore/io/stream/address.h"
+#include "nodecore/io/stream/socket.h"
 
 #include <QHostInfo>
 

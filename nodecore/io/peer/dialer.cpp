@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/peer/dialer.h"
+#include "nodecore/io/peer/dialer.h"
 
-#include "nodecore/peer/dial.h"
+#include "nodecore/io/peer/dial.h"
 
 #include <QRandomGenerator>
 #include <QTimer>

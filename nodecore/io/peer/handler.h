@@ -2,9 +2,9 @@
 // The user of a PeerTransport: usually a Node (see NodeHost), or a test.
 #pragma once
 
+#include "nodecore/base/env/log.h"
 #include "nodecore/base/result.h"
-#include "nodecore/env/log.h"
-#include "nodecore/wire/hello.h"
+#include "nodecore/engine/wire/hello.h"
 
 #include <QByteArrayView>
 

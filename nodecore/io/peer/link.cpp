@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/peer/link.h"
+#include "nodecore/io/peer/link.h"
 
 namespace ringmaster {
 

@@ -2,9 +2,9 @@
 // A connection to another node, from its handshake to its end. PeerLinks controls it.
 #pragma once
 
-#include "nodecore/peer/connection.h"
-#include "nodecore/peer/datagram_keys.h"
-#include "nodecore/wire/hello.h"
+#include "nodecore/engine/wire/hello.h"
+#include "nodecore/io/peer/connection.h"
+#include "nodecore/io/peer/datagram_keys.h"
 
 #include <QElapsedTimer>
 #include <QTimer>

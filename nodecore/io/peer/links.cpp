@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/peer/links.h"
+#include "nodecore/io/peer/links.h"
 
-#include "nodecore/stream/descriptors.h"
+#include "nodecore/io/stream/descriptors.h"
 
 #include <algorithm>
 #include <unistd.h>

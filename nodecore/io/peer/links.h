@@ -12,12 +12,12 @@
 // node of version 6 cannot read our Hello; it is dialled again with the hello of its version.
 #pragma once
 
-#include "nodecore/env/transport.h"
-#include "nodecore/peer/handler.h"
-#include "nodecore/peer/link.h"
-#include "nodecore/peer/strangers.h"
-#include "nodecore/peer/transport.h"
-#include "nodecore/stream/turn_end.h"
+#include "nodecore/base/env/transport.h"
+#include "nodecore/io/peer/handler.h"
+#include "nodecore/io/peer/link.h"
+#include "nodecore/io/peer/strangers.h"
+#include "nodecore/io/peer/transport.h"
+#include "nodecore/io/stream/turn_end.h"
 
 #include <QHash>
 #include <QSet>

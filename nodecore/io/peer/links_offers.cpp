@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // PeerLinks: offers that change while links are up, when a cluster's version in use changes.
-#include "nodecore/peer/links.h"
+#include "nodecore/io/peer/links.h"
 
 namespace ringmaster {
 

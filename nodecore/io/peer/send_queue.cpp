@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/peer/send_queue.h"
+#include "nodecore/io/peer/send_queue.h"
 
 #include <QtEndian>
 

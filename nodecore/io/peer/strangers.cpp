@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/peer/strangers.h"
+#include "nodecore/io/peer/strangers.h"
 
-#include "nodecore/members/member.h"
+#include "nodecore/engine/membership/table/member.h"
 
 namespace ringmaster {
 

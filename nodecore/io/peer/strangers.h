@@ -2,9 +2,9 @@
 // Who may become a link of a closed node, and what the log says about the others. Plain values.
 #pragma once
 
-#include "nodecore/env/log.h"
-#include "nodecore/stream/byte_stream.h"
-#include "nodecore/wire/hello.h"
+#include "nodecore/base/env/log.h"
+#include "nodecore/engine/wire/hello.h"
+#include "nodecore/io/stream/byte_stream.h"
 
 #include <QSet>
 

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/peer/transport.h"
+#include "nodecore/io/peer/transport.h"
 
-#include "nodecore/peer/dialer.h"
-#include "nodecore/peer/links.h"
-#include "nodecore/stream/address.h"
-#include "nodecore/stream/socket.h"
+#include "nodecore/io/peer/dialer.h"
+#include "nodecore/io/peer/links.h"
+#include "nodecore/io/stream/address.h"
+#include "nodecore/io/stream/socket.h"
 
 #include <QTcpServer>
 #include <QTimer>

@@ -13,11 +13,11 @@
 // it dialled. See PeerLinks.
 #pragma once
 
+#include "nodecore/base/env/transport.h"
 #include "nodecore/base/result.h"
-#include "nodecore/env/transport.h"
-#include "nodecore/peer/handler.h"
-#include "nodecore/stream/memory_budget.h"
-#include "nodecore/stream/socket_stream.h"
+#include "nodecore/io/peer/handler.h"
+#include "nodecore/io/stream/memory_budget.h"
+#include "nodecore/io/stream/socket_stream.h"
 
 #include <QObject>
 

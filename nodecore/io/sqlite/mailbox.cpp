@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/sqlite/mailbox.h"
+#include "nodecore/io/sqlite/mailbox.h"
 
 namespace ringmaster {
 

@@ -8,7 +8,7 @@
 // Every function may be called from any thread.
 #pragma once
 
-#include "nodecore/sqlite/pending_batch.h"
+#include "nodecore/io/sqlite/pending_batch.h"
 
 #include <chrono>
 #include <condition_variable>

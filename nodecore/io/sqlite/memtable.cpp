@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/sqlite/memtable.h"
+#include "nodecore/io/sqlite/memtable.h"
 
 namespace ringmaster {
 

@@ -12,7 +12,7 @@
 // Not thread-safe. Entries keep their address until trim() evicts them.
 #pragma once
 
-#include "nodecore/sqlite/tables/change.h"
+#include "nodecore/io/sqlite/tables/change.h"
 
 #include <QVarLengthArray>
 

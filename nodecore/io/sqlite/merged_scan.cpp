@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/sqlite/merged_scan.h"
+#include "nodecore/io/sqlite/merged_scan.h"
 
 namespace ringmaster {
 

@@ -8,8 +8,8 @@
 // OnDisk is like Durable, but returns the table's row if memory only caches it.
 #pragma once
 
-#include "nodecore/sqlite/memtable.h"
-#include "nodecore/sqlite/tables/keyed_reader.h"
+#include "nodecore/io/sqlite/memtable.h"
+#include "nodecore/io/sqlite/tables/keyed_reader.h"
 
 namespace ringmaster {
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/sqlite/name_filter.h"
+#include "nodecore/io/sqlite/name_filter.h"
 
 #include "nodecore/base/mutant.h"
-#include "nodecore/version/checksum.h"
+#include "nodecore/engine/version/checksum.h"
 
 #include <algorithm>
 

@@ -7,7 +7,7 @@
 // one before. It takes 12 bits a name, up to three times that after it has grown. Not thread-safe.
 #pragma once
 
-#include "nodecore/sqlite/tables/change.h"
+#include "nodecore/io/sqlite/tables/change.h"
 
 #include <array>
 #include <vector>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/sqlite/opening.h"
+#include "nodecore/io/sqlite/opening.h"
 
-#include "nodecore/sqlite/folder/durable_file.h"
-#include "nodecore/sqlite/tables/schema.h"
+#include "nodecore/io/files/durable_file.h"
+#include "nodecore/io/sqlite/tables/schema.h"
 
 #include <QDir>
 #include <QFileInfo>

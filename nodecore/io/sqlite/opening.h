@@ -3,10 +3,10 @@
 // the content of an existing database.
 #pragma once
 
-#include "nodecore/sqlite/folder/reserve_file.h"
-#include "nodecore/sqlite/folder/store_lock.h"
-#include "nodecore/sqlite/sqlite_store_options.h"
-#include "nodecore/sqlite/tables/loader.h"
+#include "nodecore/io/sqlite/folder/reserve_file.h"
+#include "nodecore/io/sqlite/folder/store_lock.h"
+#include "nodecore/io/sqlite/sqlite_store_options.h"
+#include "nodecore/io/sqlite/tables/loader.h"
 
 namespace ringmaster {
 

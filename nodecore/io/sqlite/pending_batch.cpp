@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/sqlite/pending_batch.h"
+#include "nodecore/io/sqlite/pending_batch.h"
 
 #include <algorithm>
 

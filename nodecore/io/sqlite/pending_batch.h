@@ -2,7 +2,7 @@
 // A batch on its way from the owner's thread to the writer thread and back.
 #pragma once
 
-#include "nodecore/sqlite/memtable.h"
+#include "nodecore/io/sqlite/memtable.h"
 
 namespace ringmaster {
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/sqlite/sqlite_store.h"
+#include "nodecore/io/sqlite/sqlite_store.h"
 
 #include <QSysInfo>
 #include <QTimer>

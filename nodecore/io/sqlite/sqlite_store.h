@@ -14,13 +14,13 @@
 // holdsAllAcknowledged() reports that the machine went down, whatever durability is requested then.
 #pragma once
 
-#include "nodecore/sqlite/folder/identity.h"
-#include "nodecore/sqlite/folder/open_mark.h"
-#include "nodecore/sqlite/merged_scan.h"
-#include "nodecore/sqlite/opening.h"
-#include "nodecore/sqlite/store_counters.h"
-#include "nodecore/sqlite/stored_names.h"
-#include "nodecore/sqlite/writer.h"
+#include "nodecore/io/sqlite/folder/identity.h"
+#include "nodecore/io/sqlite/folder/open_mark.h"
+#include "nodecore/io/sqlite/merged_scan.h"
+#include "nodecore/io/sqlite/opening.h"
+#include "nodecore/io/sqlite/store_counters.h"
+#include "nodecore/io/sqlite/stored_names.h"
+#include "nodecore/io/sqlite/writer.h"
 
 #include <QObject>
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // SqliteStore: creates the memtable, the writer and the identity from an opened database.
-#include "nodecore/sqlite/folder/blocks.h"
-#include "nodecore/sqlite/sqlite_store.h"
-#include "nodecore/sqlite/tables/slot_group.h"
+#include "nodecore/io/files/blocks.h"
+#include "nodecore/io/sqlite/sqlite_store.h"
+#include "nodecore/io/sqlite/tables/slot_group.h"
 
 namespace ringmaster {
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/sqlite/stored_names.h"
+#include "nodecore/io/sqlite/stored_names.h"
 
 #include <algorithm>
 

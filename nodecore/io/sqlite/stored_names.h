@@ -10,9 +10,9 @@
 // Used by the owner's thread.
 #pragma once
 
-#include "nodecore/sqlite/memtable.h"
-#include "nodecore/sqlite/name_filter.h"
-#include "nodecore/sqlite/tables/keyed_reader.h"
+#include "nodecore/io/sqlite/memtable.h"
+#include "nodecore/io/sqlite/name_filter.h"
+#include "nodecore/io/sqlite/tables/keyed_reader.h"
 
 namespace ringmaster {
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/sqlite/writer.h"
+#include "nodecore/io/sqlite/writer.h"
 
-#include "nodecore/sqlite/tables/journal_codec.h"
+#include "nodecore/io/sqlite/tables/journal_codec.h"
 
 namespace ringmaster {
 

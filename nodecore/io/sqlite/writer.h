@@ -13,9 +13,9 @@
 // Without a thread, the owner runs the same steps explicitly, for simulations.
 #pragma once
 
-#include "nodecore/sqlite/mailbox.h"
-#include "nodecore/sqlite/tables/fold.h"
-#include "nodecore/sqlite/tables/write_ahead_log.h"
+#include "nodecore/io/sqlite/mailbox.h"
+#include "nodecore/io/sqlite/tables/fold.h"
+#include "nodecore/io/sqlite/tables/write_ahead_log.h"
 
 #include <future>
 #include <thread>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/stream/address.h"
+#include "nodecore/io/stream/address.h"
 
 #include <QHostInfo>
 

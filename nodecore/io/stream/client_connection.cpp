@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/stream/client_connection.h"
+#include "nodecore/io/stream/client_connection.h"
 
-#include "nodecore/stream/client_port.h"
+#include "nodecore/io/stream/client_port.h"
 
 namespace ringmaster {
 

@@ -7,8 +7,8 @@
 #pragma once
 
 #include "nodecore/base/types.h"
-#include "nodecore/stream/byte_stream.h"
-#include "nodecore/stream/memory_budget.h"
+#include "nodecore/io/stream/byte_stream.h"
+#include "nodecore/io/stream/memory_budget.h"
 
 #include <QObject>
 

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/stream/client_port.h"
+#include "nodecore/io/stream/client_port.h"
 
-#include "nodecore/stream/address.h"
-#include "nodecore/stream/client_connection.h"
-#include "nodecore/stream/descriptors.h"
-#include "nodecore/stream/socket.h"
+#include "nodecore/io/stream/address.h"
+#include "nodecore/io/stream/client_connection.h"
+#include "nodecore/io/stream/descriptors.h"
+#include "nodecore/io/stream/socket.h"
 
 #include <algorithm>
 

@@ -5,9 +5,9 @@
 
 #include "nodecore/base/result.h"
 #include "nodecore/base/types.h"
-#include "nodecore/stream/memory_budget.h"
-#include "nodecore/stream/socket_stream.h"
-#include "nodecore/stream/turn_end.h"
+#include "nodecore/io/stream/memory_budget.h"
+#include "nodecore/io/stream/socket_stream.h"
+#include "nodecore/io/stream/turn_end.h"
 
 #include <QTcpServer>
 #include <QTimer>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/stream/descriptors.h"
+#include "nodecore/io/stream/descriptors.h"
 
 #include <algorithm>
 #include <fcntl.h>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/stream/memory_budget.h"
+#include "nodecore/io/stream/memory_budget.h"
 
 #include <utility>
 

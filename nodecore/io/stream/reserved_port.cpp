@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/stream/reserved_port.h"
+#include "nodecore/io/stream/reserved_port.h"
 
-#include "nodecore/stream/socket.h"
+#include "nodecore/io/stream/socket.h"
 
 #include <cerrno>
 #include <sys/socket.h>

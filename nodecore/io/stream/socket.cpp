@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/stream/socket.h"
+#include "nodecore/io/stream/socket.h"
 
 #include <QString>
 #include <QtEndian>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/stream/socket_stream.h"
+#include "nodecore/io/stream/socket_stream.h"
 
-#include "nodecore/stream/socket.h"
+#include "nodecore/io/stream/socket.h"
 
 #include <algorithm>
 #include <cerrno>

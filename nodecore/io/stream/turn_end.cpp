@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/stream/turn_end.h"
+#include "nodecore/io/stream/turn_end.h"
 
 #include <QAbstractEventDispatcher>
 

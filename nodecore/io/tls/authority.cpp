@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/tls/authority.h"
+#include "nodecore/io/tls/authority.h"
 
-#include "nodecore/tls/openssl.h"
+#include "nodecore/io/tls/openssl.h"
 
 #include <QHostAddress>
 #include <QRandomGenerator>

@@ -3,7 +3,7 @@
 // PEM text in memory, and reads no clock.
 #pragma once
 
-#include "nodecore/tls/certificate.h"
+#include "nodecore/io/tls/certificate.h"
 
 namespace ringmaster {
 

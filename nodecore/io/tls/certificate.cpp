@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/tls/certificate.h"
+#include "nodecore/io/tls/certificate.h"
 
-#include "nodecore/tls/openssl.h"
+#include "nodecore/io/tls/openssl.h"
 
 #include <QFile>
 #include <QFileInfo>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/tls/context.h"
+#include "nodecore/io/tls/context.h"
 
-#include "nodecore/tls/openssl.h"
+#include "nodecore/io/tls/openssl.h"
 
 #include <algorithm>
 #include <openssl/err.h>

@@ -5,8 +5,8 @@
 // connection is judged by the authorities and the time of its own handshake.
 #pragma once
 
-#include "nodecore/tls/certificate.h"
-#include "nodecore/tls/files.h"
+#include "nodecore/io/tls/certificate.h"
+#include "nodecore/io/tls/files.h"
 
 #include <memory>
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/tls/door.h"
+#include "nodecore/io/tls/door.h"
 
-#include "nodecore/tls/stream.h"
+#include "nodecore/io/tls/stream.h"
 
 namespace ringmaster {
 

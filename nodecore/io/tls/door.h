@@ -4,8 +4,8 @@
 #pragma once
 
 #include "nodecore/base/types.h"
-#include "nodecore/stream/socket_stream.h"
-#include "nodecore/tls/context.h"
+#include "nodecore/io/stream/socket_stream.h"
+#include "nodecore/io/tls/context.h"
 
 #include <QTimer>
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/tls/identity.h"
+#include "nodecore/io/tls/identity.h"
 
 #include <QFile>
 

@@ -3,8 +3,8 @@
 // change. Single-threaded; needs an event loop.
 #pragma once
 
-#include "nodecore/env/log.h"
-#include "nodecore/tls/door.h"
+#include "nodecore/base/env/log.h"
+#include "nodecore/io/tls/door.h"
 
 #include <QTimer>
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/tls/openssl.h"
+#include "nodecore/io/tls/openssl.h"
 
 #include <QHostAddress>
 #include <QtEndian>

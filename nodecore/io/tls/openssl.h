@@ -2,7 +2,7 @@
 // Ownership of OpenSSL's objects, and their conversion from and to PEM. For the sources of this room only.
 #pragma once
 
-#include "nodecore/tls/certificate.h"
+#include "nodecore/io/tls/certificate.h"
 
 #include <memory>
 #include <openssl/ssl.h>

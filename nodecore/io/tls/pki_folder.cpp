@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/pki/pki_folder.h"
+#include "nodecore/io/tls/pki_folder.h"
 
-#include "nodecore/members/member.h"
-#include "nodecore/sqlite/folder/durable_file.h"
+#include "nodecore/engine/membership/table/member.h"
+#include "nodecore/io/files/durable_file.h"
 
 #include <fcntl.h>
 #include <sys/file.h>

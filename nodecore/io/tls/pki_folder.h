@@ -4,7 +4,7 @@
 // take turns.
 #pragma once
 
-#include "nodecore/tls/authority.h"
+#include "nodecore/io/tls/authority.h"
 
 #include <QDir>
 

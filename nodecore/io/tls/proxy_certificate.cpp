@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/tls/proxy_certificate.h"
+#include "nodecore/io/tls/proxy_certificate.h"
 
-#include "nodecore/tls/openssl.h"
+#include "nodecore/io/tls/openssl.h"
 
 #include <algorithm>
 #include <openssl/err.h>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/tls/record_pipe.h"
+#include "nodecore/io/tls/record_pipe.h"
 
 #include <openssl/bio.h>
 #include <openssl/ssl3.h>

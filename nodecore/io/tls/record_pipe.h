@@ -3,7 +3,7 @@
 // raises no SIGPIPE, and its writes never block: they wait here until flush().
 #pragma once
 
-#include "nodecore/stream/byte_stream.h"
+#include "nodecore/io/stream/byte_stream.h"
 
 #include <QByteArray>
 

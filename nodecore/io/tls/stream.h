@@ -6,8 +6,8 @@
 // records are in the carrier, so closing after a complete write loses nothing.
 #pragma once
 
-#include "nodecore/tls/door.h"
-#include "nodecore/tls/record_pipe.h"
+#include "nodecore/io/tls/door.h"
+#include "nodecore/io/tls/record_pipe.h"
 
 #include <QBasicTimer>
 #include <QObject>

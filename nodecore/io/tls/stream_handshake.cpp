@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // TlsStream: the handshake, and the refusal of those who fail it.
-#include "nodecore/tls/openssl.h"
-#include "nodecore/tls/stream.h"
+#include "nodecore/io/tls/openssl.h"
+#include "nodecore/io/tls/stream.h"
 
 #include <openssl/err.h>
 

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/load/generator.h"
+#include "nodecore/lab/bench/generator.h"
 
-#include "nodecore/httpclient/keyring.h"
-#include "nodecore/httpclient/node_socket.h"
-#include "nodecore/httpclient/response_parser.h"
+#include "nodecore/io/httpclient/keyring.h"
+#include "nodecore/io/httpclient/node_socket.h"
+#include "nodecore/io/httpclient/response_parser.h"
 
 #include <QElapsedTimer>
 #include <QTimer>

@@ -12,7 +12,7 @@
 // exist, the connection continues with a new key.
 #pragma once
 
-#include "nodecore/load/histogram.h"
+#include "nodecore/lab/bench/histogram.h"
 
 #include <QList>
 #include <QMap>

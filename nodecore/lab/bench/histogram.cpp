@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/load/histogram.h"
+#include "nodecore/lab/bench/histogram.h"
 
 #include <algorithm>
 #include <bit>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/check/continuity.h"
+#include "nodecore/lab/check/continuity.h"
 
 #include <algorithm>
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/check/key_record.h"
+#include "nodecore/lab/check/key_record.h"
 
-#include "nodecore/check/delta_debugging.h"
-#include "nodecore/history/visibility.h"
+#include "nodecore/lab/check/delta_debugging.h"
+#include "nodecore/lab/check/history/visibility.h"
 
 #include <QRegularExpression>
 

@@ -2,9 +2,9 @@
 // The short history of one key, and its judgement by history/checkers.h. Pure.
 #pragma once
 
-#include "nodecore/check/continuity.h"
-#include "nodecore/check/report.h"
-#include "nodecore/history/checkers.h"
+#include "nodecore/lab/check/continuity.h"
+#include "nodecore/lab/check/history/checkers.h"
+#include "nodecore/lab/check/report.h"
 
 namespace ringmaster::check {
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/check/live_checker.h"
+#include "nodecore/lab/check/live_checker.h"
 
 #include "nodecore/client/client_json.h"
 

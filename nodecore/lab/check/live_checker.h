@@ -5,9 +5,9 @@
 // Destroying it before finished() leaves keys below prefix() in the cluster.
 #pragma once
 
-#include "nodecore/check/member_clients.h"
-#include "nodecore/check/scratch_keys.h"
-#include "nodecore/check/workload.h"
+#include "nodecore/lab/check/member_clients.h"
+#include "nodecore/lab/check/scratch_keys.h"
+#include "nodecore/lab/check/workload.h"
 
 #include <QElapsedTimer>
 #include <QTimer>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/check/member_clients.h"
+#include "nodecore/lab/check/member_clients.h"
 
 namespace ringmaster::check {
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/check/recorded_answer.h"
+#include "nodecore/lab/check/recorded_answer.h"
 
-#include "nodecore/version/read_view.h"
+#include "nodecore/engine/version/read_view.h"
 
 #include <algorithm>
 

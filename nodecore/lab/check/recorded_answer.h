@@ -3,7 +3,7 @@
 #pragma once
 
 #include "nodecore/client/node_client.h"
-#include "nodecore/history/history.h"
+#include "nodecore/lab/check/history/history.h"
 
 namespace ringmaster::check {
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/check/report.h"
+#include "nodecore/lab/check/report.h"
 
 namespace ringmaster::check {
 

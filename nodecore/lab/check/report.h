@@ -2,7 +2,7 @@
 // The results of a check: counts for each promise, and the operations that show a violation. Plain values.
 #pragma once
 
-#include "nodecore/history/history.h"
+#include "nodecore/lab/check/history/history.h"
 
 #include <QStringList>
 

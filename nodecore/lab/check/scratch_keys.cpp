@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/check/scratch_keys.h"
+#include "nodecore/lab/check/scratch_keys.h"
 
 #include <QRandomGenerator>
 

@@ -3,7 +3,7 @@
 // one thread.
 #pragma once
 
-#include "nodecore/records/key_remover.h"
+#include "nodecore/admin/bulk/key_remover.h"
 
 namespace ringmaster::check {
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/check/staleness_probe.h"
+#include "nodecore/lab/check/staleness_probe.h"
 
-#include "nodecore/check/continuity.h"
+#include "nodecore/lab/check/continuity.h"
 
 #include <QTimer>
 

@@ -6,9 +6,9 @@
 // keys below prefix() in the cluster.
 #pragma once
 
-#include "nodecore/check/scratch_keys.h"
-#include "nodecore/check/trace_sampler.h"
-#include "nodecore/staleness/measurement.h"
+#include "nodecore/lab/check/scratch_keys.h"
+#include "nodecore/lab/check/trace_sampler.h"
+#include "nodecore/lab/staleness/measurement.h"
 
 namespace ringmaster::check {
 

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/check/trace_sampler.h"
+#include "nodecore/lab/check/trace_sampler.h"
 
-#include "nodecore/check/continuity.h"
 #include "nodecore/client/cluster_ring.h"
 #include "nodecore/client/timeline/timeline.h"
+#include "nodecore/lab/check/continuity.h"
 
 #include <QElapsedTimer>
 

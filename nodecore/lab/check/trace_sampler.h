@@ -3,8 +3,8 @@
 // thread.
 #pragma once
 
-#include "nodecore/check/member_clients.h"
-#include "nodecore/staleness/forecast.h"
+#include "nodecore/lab/check/member_clients.h"
+#include "nodecore/lab/staleness/forecast.h"
 
 namespace ringmaster::check {
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Workload: the requests and their answers. workload_closing.cpp has the end of a key's life.
-#include "nodecore/check/workload.h"
+#include "nodecore/lab/check/workload.h"
 
-#include "nodecore/check/recorded_answer.h"
+#include "nodecore/lab/check/recorded_answer.h"
 
 namespace ringmaster::check {
 

@@ -9,8 +9,8 @@
 //   4. When a final read finds the key absent, its history is dropped.
 #pragma once
 
-#include "nodecore/check/key_record.h"
 #include "nodecore/client/node_client.h"
+#include "nodecore/lab/check/key_record.h"
 
 #include <deque>
 #include <random>

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Workload: final reads, the deletes between them, and the retirement of keys.
-#include "nodecore/check/workload.h"
+#include "nodecore/lab/check/workload.h"
 
 namespace ringmaster::check {
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/recording/field_reader.h"
+#include "nodecore/lab/recording/field_reader.h"
 
 namespace ringmaster::recording {
 

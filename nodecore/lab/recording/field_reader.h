@@ -2,7 +2,7 @@
 // Reads the fields of one JSON object strictly, and remembers the first problem. Private to this room.
 #pragma once
 
-#include "nodecore/recording/line_fields.h"
+#include "nodecore/lab/recording/line_fields.h"
 
 #include <QJsonArray>
 #include <QJsonObject>

@@ -3,7 +3,7 @@
 // reader's. Private to this room.
 #pragma once
 
-#include "nodecore/recording/recording.h"
+#include "nodecore/lab/recording/recording.h"
 
 #include <array>
 #include <limits>

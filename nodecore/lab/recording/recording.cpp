@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/recording/recording.h"
+#include "nodecore/lab/recording/recording.h"
 
 namespace ringmaster::recording {
 

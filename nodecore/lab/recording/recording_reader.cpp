@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/recording/recording_reader.h"
+#include "nodecore/lab/recording/recording_reader.h"
 
 #include "nodecore/base/json_document.h"
-#include "nodecore/recording/field_reader.h"
+#include "nodecore/lab/recording/field_reader.h"
 
 namespace ringmaster::recording {
 

@@ -8,7 +8,7 @@
 #pragma once
 
 #include "nodecore/base/result.h"
-#include "nodecore/recording/recording.h"
+#include "nodecore/lab/recording/recording.h"
 
 #include <QByteArray>
 #include <QJsonObject>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/recording/recording_writer.h"
+#include "nodecore/lab/recording/recording_writer.h"
 
-#include "nodecore/recording/line_fields.h"
+#include "nodecore/lab/recording/line_fields.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>

@@ -2,7 +2,7 @@
 // Turns a recording into the bytes of its file.
 #pragma once
 
-#include "nodecore/recording/recording.h"
+#include "nodecore/lab/recording/recording.h"
 
 #include <QByteArray>
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/recording/run.h"
+#include "nodecore/lab/recording/run.h"
 
 #include <limits>
 

@@ -3,7 +3,7 @@
 // before it. Immutable; any thread may read it.
 #pragma once
 
-#include "nodecore/recording/recording.h"
+#include "nodecore/lab/recording/recording.h"
 
 #include <QHash>
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/scenario/cluster_port.h"
+#include "nodecore/lab/scenario/cluster_port.h"
 
 #include <algorithm>
 

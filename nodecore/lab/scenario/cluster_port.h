@@ -6,7 +6,7 @@
 #include "nodecore/base/result.h"
 #include "nodecore/client/cluster_snapshot.h"
 #include "nodecore/client/faults/injection.h"
-#include "nodecore/scenario/script.h"
+#include "nodecore/lab/scenario/script.h"
 
 #include <functional>
 

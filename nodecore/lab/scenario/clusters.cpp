@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/scenario/clusters.h"
+#include "nodecore/lab/scenario/clusters.h"
 
 #include <QDir>
 

@@ -2,8 +2,8 @@
 // Three ClusterPorts: a cluster elsewhere, a local cluster in a folder, and a temporary one.
 #pragma once
 
-#include "nodecore/scenario/cluster_port.h"
-#include "nodecore/supervise/local_cluster.h"
+#include "nodecore/admin/launch/local/local_cluster.h"
+#include "nodecore/lab/scenario/cluster_port.h"
 
 #include <QTemporaryDir>
 

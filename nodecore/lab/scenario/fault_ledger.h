@@ -5,7 +5,7 @@
 // faults of its node, so it can be repeated, and a node that is paused or killed gets it when it is back.
 #pragma once
 
-#include "nodecore/scenario/script.h"
+#include "nodecore/lab/scenario/script.h"
 
 #include <QJsonObject>
 #include <QSet>

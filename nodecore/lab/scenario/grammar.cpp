@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/scenario/grammar.h"
+#include "nodecore/lab/scenario/grammar.h"
 
-#include "nodecore/members/member.h"
+#include "nodecore/engine/membership/table/member.h"
 
 #include <QRegularExpression>
 

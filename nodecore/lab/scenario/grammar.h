@@ -2,7 +2,7 @@
 // The grammar of one statement of a .ring script: a table of phrases, and the matching of a line against it.
 #pragma once
 
-#include "nodecore/scenario/script.h"
+#include "nodecore/lab/scenario/script.h"
 
 #include <tl/expected.hpp>
 

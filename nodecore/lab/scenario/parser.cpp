@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/scenario/parser.h"
+#include "nodecore/lab/scenario/parser.h"
 
-#include "nodecore/scenario/grammar.h"
+#include "nodecore/lab/scenario/grammar.h"
 
 #include <QFile>
 #include <QFileInfo>

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "nodecore/base/result.h"
-#include "nodecore/scenario/script.h"
+#include "nodecore/lab/scenario/script.h"
 
 namespace ringmaster::scenario {
 

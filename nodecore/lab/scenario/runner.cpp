@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/scenario/runner.h"
+#include "nodecore/lab/scenario/runner.h"
 
 namespace ringmaster::scenario {
 

@@ -6,7 +6,7 @@
 // before an active runner is destroyed.
 #pragma once
 
-#include "nodecore/scenario/stage.h"
+#include "nodecore/lab/scenario/stage.h"
 
 namespace ringmaster::scenario {
 

@@ -4,7 +4,7 @@
 // Each node is asked for its own disk. Nothing is read through a quorum, so looking repairs nothing.
 #pragma once
 
-#include "nodecore/scenario/fault_ledger.h"
+#include "nodecore/lab/scenario/fault_ledger.h"
 
 namespace ringmaster::scenario {
 

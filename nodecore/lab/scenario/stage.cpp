@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/scenario/stage.h"
+#include "nodecore/lab/scenario/stage.h"
 
 #include "nodecore/client/cluster_ring.h"
 #include "nodecore/client/snapshot_builder.h"
-#include "nodecore/ring/partitioner.h"
+#include "nodecore/engine/ring/partitioner.h"
 
 #include <QPointer>
 #include <QRandomGenerator>

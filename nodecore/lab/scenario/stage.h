@@ -5,9 +5,9 @@
 // Each callback runs once, now or later, unless the stage is destroyed first. Lives on one thread.
 #pragma once
 
-#include "nodecore/scenario/cluster_port.h"
-#include "nodecore/scenario/sight.h"
-#include "nodecore/scenario/write_load.h"
+#include "nodecore/lab/scenario/cluster_port.h"
+#include "nodecore/lab/scenario/sight.h"
+#include "nodecore/lab/scenario/write_load.h"
 
 #include <QDeadlineTimer>
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Stage: the statements that do something.
-#include "nodecore/scenario/stage.h"
+#include "nodecore/lab/scenario/stage.h"
 
 #include <QRandomGenerator>
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Stage: the conditions of "wait" and "expect". Each function looks once.
 #include "nodecore/client/client_json.h"
-#include "nodecore/scenario/stage.h"
+#include "nodecore/lab/scenario/stage.h"
 
 #include <algorithm>
 

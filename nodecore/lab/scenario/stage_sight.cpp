@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Stage: looks at what the nodes hold.
-#include "nodecore/scenario/stage.h"
+#include "nodecore/lab/scenario/stage.h"
 
 #include <algorithm>
 

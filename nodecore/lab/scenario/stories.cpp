@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/scenario/stories.h"
+#include "nodecore/lab/scenario/stories.h"
 
-#include "nodecore/scenario/parser.h"
+#include "nodecore/lab/scenario/parser.h"
 
 #include <QFile>
 

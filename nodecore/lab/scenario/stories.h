@@ -2,7 +2,7 @@
 // The scripts that are built into the programs, from resources/stories.
 #pragma once
 
-#include "nodecore/scenario/script.h"
+#include "nodecore/lab/scenario/script.h"
 
 namespace ringmaster::scenario {
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/scenario/write_load.h"
+#include "nodecore/lab/scenario/write_load.h"
 
 #include <algorithm>
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/staleness/forecast.h"
+#include "nodecore/lab/staleness/forecast.h"
 
 #include <algorithm>
 #include <cmath>

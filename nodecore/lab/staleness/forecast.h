@@ -7,7 +7,7 @@
 // differs from the paper's.
 #pragma once
 
-#include "nodecore/staleness/samples.h"
+#include "nodecore/lab/staleness/samples.h"
 
 #include <optional>
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/staleness/samples.h"
+#include "nodecore/lab/staleness/samples.h"
 
 #include <algorithm>
 

@@ -2,8 +2,8 @@
 // Words of the API for users, grants and tokens.
 #pragma once
 
-#include "nodecore/api/words/field.h"
-#include "nodecore/api/words/word.h"
+#include "nodecore/protocol/words/field.h"
+#include "nodecore/protocol/words/word.h"
 
 namespace ringmaster {
 

@@ -3,7 +3,7 @@
 // also keeps words of later API versions that this program does not know.
 #pragma once
 
-#include "nodecore/api/words/word.h"
+#include "nodecore/protocol/words/word.h"
 
 #include <QString>
 

@@ -2,11 +2,11 @@
 // Words of the API for backup and restore.
 #pragma once
 
-#include "nodecore/api/words/field.h"
-#include "nodecore/api/words/parameter.h"
-#include "nodecore/api/words/word.h"
-#include "nodecore/restore/restore_plan.h"
-#include "nodecore/restore/set_records.h"
+#include "nodecore/engine/storage/restore/restore_plan.h"
+#include "nodecore/engine/storage/restore/set_records.h"
+#include "nodecore/protocol/words/field.h"
+#include "nodecore/protocol/words/parameter.h"
+#include "nodecore/protocol/words/word.h"
 
 namespace ringmaster {
 

@@ -2,8 +2,8 @@
 // The kinds of errors in the API, and their HTTP statuses.
 #pragma once
 
-#include "nodecore/api/words/word.h"
 #include "nodecore/base/result.h"
+#include "nodecore/protocol/words/word.h"
 
 namespace ringmaster {
 

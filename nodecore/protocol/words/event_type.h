@@ -2,7 +2,7 @@
 // The types of events that a node sends to listeners (API.md, Events).
 #pragma once
 
-#include "nodecore/api/words/word.h"
+#include "nodecore/protocol/words/word.h"
 
 namespace ringmaster {
 

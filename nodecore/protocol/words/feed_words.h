@@ -2,9 +2,9 @@
 // The words of the change feed (API.md, Changes of keys).
 #pragma once
 
-#include "nodecore/api/words/access_words.h"
-#include "nodecore/api/words/field.h"
-#include "nodecore/api/words/parameter.h"
+#include "nodecore/protocol/words/access_words.h"
+#include "nodecore/protocol/words/field.h"
+#include "nodecore/protocol/words/parameter.h"
 
 namespace ringmaster {
 

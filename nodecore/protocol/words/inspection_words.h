@@ -2,10 +2,10 @@
 // Words of the API for looking into a replica: hash trees, copies, tombstones, hot and large keys.
 #pragma once
 
-#include "nodecore/api/words/field.h"
-#include "nodecore/api/words/parameter.h"
-#include "nodecore/api/words/word.h"
-#include "nodecore/repair/reaping/reap_progress.h"
+#include "nodecore/engine/repair/reaping/reap_progress.h"
+#include "nodecore/protocol/words/field.h"
+#include "nodecore/protocol/words/parameter.h"
+#include "nodecore/protocol/words/word.h"
 
 namespace ringmaster {
 

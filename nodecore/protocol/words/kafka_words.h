@@ -2,7 +2,7 @@
 // The fields and words of the section "kafka" in /api/v1/stats (API.md).
 #pragma once
 
-#include "nodecore/api/words/field.h"
+#include "nodecore/protocol/words/field.h"
 
 #include <array>
 

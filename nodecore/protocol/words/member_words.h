@@ -3,10 +3,10 @@
 // logs them.
 #pragma once
 
-#include "nodecore/api/words/word.h"
-#include "nodecore/members/member.h"
-#include "nodecore/ringchange/plan.h"
-#include "nodecore/storage/store.h"
+#include "nodecore/engine/membership/rules/plan.h"
+#include "nodecore/engine/membership/table/member.h"
+#include "nodecore/engine/storage/store.h"
+#include "nodecore/protocol/words/word.h"
 
 namespace ringmaster {
 

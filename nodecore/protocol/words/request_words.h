@@ -2,9 +2,9 @@
 // Words of the API for requests.
 #pragma once
 
-#include "nodecore/api/words/word.h"
-#include "nodecore/request/quorum_report.h"
-#include "nodecore/request/request_trace.h"
+#include "nodecore/engine/request/quorum_report.h"
+#include "nodecore/engine/request/request_trace.h"
+#include "nodecore/protocol/words/word.h"
 
 namespace ringmaster {
 

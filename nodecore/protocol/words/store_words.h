@@ -2,7 +2,7 @@
 // The paths and fields of the routes about a node's own store (API.md, "A node's store").
 #pragma once
 
-#include "nodecore/wire/store_condition.h"
+#include "nodecore/engine/wire/store_condition.h"
 
 #include <QString>
 

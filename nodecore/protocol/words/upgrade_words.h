@@ -2,7 +2,7 @@
 // The paths and fields of the API for upgrades and restarts (API.md, Upgrades).
 #pragma once
 
-#include "nodecore/api/words/field.h"
+#include "nodecore/protocol/words/field.h"
 
 namespace ringmaster {
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/access/access_control.h"
+#include "nodecore/server/access/access_control.h"
 
-#include "nodecore/access/audit_file.h"
+#include "nodecore/server/access/audit_file.h"
 
 namespace ringmaster {
 

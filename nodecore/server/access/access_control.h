@@ -3,9 +3,9 @@
 // audit log. Each connection uses it through a ClientLogin. On the node's thread.
 #pragma once
 
-#include "nodecore/access/audit_log.h"
-#include "nodecore/access/password_checker.h"
-#include "nodecore/access/stranger_limit.h"
+#include "nodecore/server/access/audit_log.h"
+#include "nodecore/server/access/password_checker.h"
+#include "nodecore/server/access/stranger_limit.h"
 
 namespace ringmaster {
 

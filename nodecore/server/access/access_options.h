@@ -2,7 +2,7 @@
 // How a node decides who may do what. README.md explains the trade-offs.
 #pragma once
 
-#include "nodecore/access/secrets.h"
+#include "nodecore/server/access/secrets.h"
 
 #include <QHostAddress>
 

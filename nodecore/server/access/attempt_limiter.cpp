@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/access/attempt_limiter.h"
+#include "nodecore/server/access/attempt_limiter.h"
 
 #include <QHostAddress>
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/access/audit_file.h"
+#include "nodecore/server/access/audit_file.h"
 
 #include <QFile>
 #include <QScopeGuard>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/access/audit_log.h"
+#include "nodecore/server/access/audit_log.h"
 
-#include "nodecore/access/audit_file.h"
+#include "nodecore/server/access/audit_file.h"
 
 #include <QDateTime>
 #include <QJsonDocument>

@@ -5,11 +5,11 @@
 // too slowly, lines are dropped and counted, those about keys and refusals first.
 #pragma once
 
-#include "nodecore/access/attempt_limiter.h"
-#include "nodecore/access/principal.h"
-#include "nodecore/env/clock.h"
-#include "nodecore/env/log.h"
-#include "nodecore/request/correlation_id.h"
+#include "nodecore/base/env/clock.h"
+#include "nodecore/base/env/log.h"
+#include "nodecore/engine/request/correlation_id.h"
+#include "nodecore/server/access/attempt_limiter.h"
+#include "nodecore/server/access/principal.h"
 
 #include <QJsonObject>
 #include <QObject>

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/access/client_keys.h"
+#include "nodecore/server/access/client_keys.h"
 
-#include "nodecore/access/audit_log.h"
 #include "nodecore/base/json_document.h"
 #include "nodecore/base/reserved_keys.h"
+#include "nodecore/server/access/audit_log.h"
 
 namespace ringmaster {
 

@@ -7,8 +7,8 @@
 // code that forgets forClient() fails, instead of letting everybody in.
 #pragma once
 
-#include "nodecore/access/principal.h"
-#include "nodecore/node/services.h"
+#include "nodecore/engine/node/services.h"
+#include "nodecore/server/access/principal.h"
 
 namespace ringmaster {
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/access/client_login.h"
+#include "nodecore/server/access/client_login.h"
 
-#include "nodecore/access/access_control.h"
-#include "nodecore/members/member.h"
+#include "nodecore/engine/membership/table/member.h"
+#include "nodecore/server/access/access_control.h"
 
 namespace ringmaster {
 

@@ -4,9 +4,9 @@
 // thread.
 #pragma once
 
-#include "nodecore/access/principal.h"
-#include "nodecore/access/stranger_limit.h"
-#include "nodecore/stream/byte_stream.h"
+#include "nodecore/io/stream/byte_stream.h"
+#include "nodecore/server/access/principal.h"
+#include "nodecore/server/access/stranger_limit.h"
 
 namespace ringmaster {
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/access/directory_cache.h"
+#include "nodecore/server/access/directory_cache.h"
 
 #include "nodecore/base/reserved_keys.h"
 

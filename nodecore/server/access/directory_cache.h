@@ -6,11 +6,11 @@
 // event loop, and not after the cache is destroyed.
 #pragma once
 
-#include "nodecore/access/access_options.h"
-#include "nodecore/access/user_directory.h"
-#include "nodecore/env/clock.h"
-#include "nodecore/env/log.h"
-#include "nodecore/node/services.h"
+#include "nodecore/base/env/clock.h"
+#include "nodecore/base/env/log.h"
+#include "nodecore/engine/node/services.h"
+#include "nodecore/server/access/access_options.h"
+#include "nodecore/server/access/user_directory.h"
 
 #include <QTimer>
 

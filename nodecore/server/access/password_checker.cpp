@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/access/password_checker.h"
+#include "nodecore/server/access/password_checker.h"
 
 namespace ringmaster {
 

@@ -6,10 +6,10 @@
 // the user's record keeps its hash. On the node's thread.
 #pragma once
 
-#include "nodecore/access/attempt_limiter.h"
-#include "nodecore/access/directory_cache.h"
-#include "nodecore/env/worker.h"
-#include "nodecore/version/hmac.h"
+#include "nodecore/base/env/worker.h"
+#include "nodecore/engine/version/hmac.h"
+#include "nodecore/server/access/attempt_limiter.h"
+#include "nodecore/server/access/directory_cache.h"
 
 namespace ringmaster {
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/access/principal.h"
+#include "nodecore/server/access/principal.h"
 
 namespace ringmaster {
 

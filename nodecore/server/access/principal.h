@@ -2,9 +2,10 @@
 // The client of a request: who it is, where it connects from, and what it may do. Immutable.
 #pragma once
 
-#include "nodecore/access/rights.h"
-#include "nodecore/api/words/error_word.h"
 #include "nodecore/base/types.h"
+#include "nodecore/protocol/token_text.h"
+#include "nodecore/protocol/words/error_word.h"
+#include "nodecore/server/access/rights.h"
 
 #include <functional>
 #include <memory>
@@ -15,7 +16,6 @@ class AuditLog;
 
 // Drawn at random when a user is created, so a later user with the same name is another user.
 using UserId = StrongId<struct UserIdTag>;
-using AccessTokenId = StrongId<struct AccessTokenIdTag>;
 
 enum class CredentialKind : quint8 { None, Certificate, Token, Password };
 

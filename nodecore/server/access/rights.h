@@ -2,7 +2,7 @@
 // What a client may do: a role for the whole cluster, and grants for keys with a prefix. Plain values.
 #pragma once
 
-#include "nodecore/api/words/access_words.h"
+#include "nodecore/protocol/words/access_words.h"
 
 #include <QByteArray>
 

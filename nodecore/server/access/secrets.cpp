@@ -1,11 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/access/secrets.h"
+#include "nodecore/server/access/secrets.h"
 
 #include <QCryptographicHash>
 #include <QtEndian>
 
 #include <argon2.h>
-#include <charconv>
 #include <openssl/crypto.h>
 #include <openssl/rand.h>
 
@@ -13,9 +12,6 @@ namespace ringmaster {
 
 namespace {
 
-constexpr QByteArrayView tokenSign = "rmt_";
-constexpr qsizetype tokenIdDigits = 16;
-constexpr qsizetype tokenSecretBytes = 32;
 constexpr quint32 saltBytes = 16;
 constexpr quint32 passwordHashBytes = 32;
 
@@ -41,18 +37,7 @@ bool equalInConstantTime(QByteArrayView a, QByteArrayView b)
 
 QByteArray newTokenText(AccessTokenId id)
 {
-    return tokenSign.toByteArray() + id.toString().toLatin1() + '_' + secretBytes(tokenSecretBytes).toHex();
-}
-
-std::optional<AccessTokenId> idOfTokenText(QByteArrayView text)
-{
-    if (text.size() != tokenSign.size() + tokenIdDigits + 1 + 2 * tokenSecretBytes ||
-        !text.startsWith(tokenSign))
-        return std::nullopt;
-    const QByteArrayView digits = text.sliced(tokenSign.size(), tokenIdDigits);
-    AccessTokenId id;
-    const auto parsed = std::from_chars(digits.begin(), digits.end(), id.value, 16);
-    return parsed.ptr == digits.end() ? std::optional(id) : std::nullopt;
+    return tokenText(id, secretBytes(tokenSecretBytes));
 }
 
 QByteArray hashOfTokenText(QByteArrayView text)

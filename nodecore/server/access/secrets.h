@@ -2,7 +2,7 @@
 // Makes and compares tokens and the hashes of passwords, with OpenSSL and libargon2. Thread-safe.
 #pragma once
 
-#include "nodecore/access/principal.h"
+#include "nodecore/server/access/principal.h"
 
 namespace ringmaster {
 
@@ -13,10 +13,8 @@ quint64 randomRecordId(); // never 0
 // The time depends only on the lengths.
 bool equalInConstantTime(QByteArrayView a, QByteArrayView b);
 
-// Returns "rmt_<id>_<secret>" with 256 random bits. The fixed beginning lets scanners find leaked tokens.
+// Returns a token with 256 random bits.
 QByteArray newTokenText(AccessTokenId id);
-// Returns nothing if the text does not have the form of a token.
-std::optional<AccessTokenId> idOfTokenText(QByteArrayView text);
 // SHA-256. A token is too random to be guessed, so it needs neither a salt nor a slow hash.
 QByteArray hashOfTokenText(QByteArrayView text);
 

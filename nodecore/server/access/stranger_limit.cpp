@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/access/stranger_limit.h"
+#include "nodecore/server/access/stranger_limit.h"
 
 namespace ringmaster {
 

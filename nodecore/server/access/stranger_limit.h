@@ -5,9 +5,9 @@
 // all users who share their address, for example behind a load balancer.
 #pragma once
 
-#include "nodecore/access/attempt_limiter.h"
-#include "nodecore/env/clock.h"
-#include "nodecore/env/log.h"
+#include "nodecore/base/env/clock.h"
+#include "nodecore/base/env/log.h"
+#include "nodecore/server/access/attempt_limiter.h"
 
 #include <QHostAddress>
 

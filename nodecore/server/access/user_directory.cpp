@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/access/user_directory.h"
+#include "nodecore/server/access/user_directory.h"
 
-#include "nodecore/access/secrets.h"
-#include "nodecore/members/member.h"
+#include "nodecore/engine/membership/table/member.h"
+#include "nodecore/server/access/secrets.h"
 
 #include <QCryptographicHash>
 #include <QtEndian>

@@ -3,7 +3,7 @@
 // hashes, never a password or a token. README.md explains how siblings are merged.
 #pragma once
 
-#include "nodecore/access/principal.h"
+#include "nodecore/server/access/principal.h"
 
 #include <map>
 

@@ -6,8 +6,8 @@
 //                varint password changes, list of u64 edits
 //     token      u64 id, text user name, u64 user id, bytes hash, text label, u64 created, u64 expires
 //     deletion   u64 user id, u64 the first bytes of the SHA-256 of the name
-#include "nodecore/access/user_directory.h"
 #include "nodecore/base/bytes.h"
+#include "nodecore/server/access/user_directory.h"
 
 namespace ringmaster {
 

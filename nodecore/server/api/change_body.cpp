@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/api/change_body.h"
+#include "nodecore/server/api/change_body.h"
 
-#include "nodecore/api/body_reader.h"
-#include "nodecore/api/words/field.h"
-#include "nodecore/api/words/member_words.h"
+#include "nodecore/protocol/words/field.h"
+#include "nodecore/protocol/words/member_words.h"
+#include "nodecore/server/api/body_reader.h"
 
 #include <algorithm>
 

@@ -16,9 +16,9 @@
 // Tokens are given as "slots" (0..65535) or as "positions", like those of --token-positions.
 #pragma once
 
-#include "nodecore/ring/partitioner.h"
-#include "nodecore/ringchange/force.h"
-#include "nodecore/ringchange/plan.h"
+#include "nodecore/engine/membership/rules/force.h"
+#include "nodecore/engine/membership/rules/plan.h"
+#include "nodecore/engine/ring/partitioner.h"
 
 #include <QByteArray>
 

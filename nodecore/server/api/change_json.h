@@ -2,8 +2,8 @@
 // Writes planned and running changes of the ring as JSON; see API.md for the format.
 #pragma once
 
-#include "nodecore/http/json_writer.h"
-#include "nodecore/node/services.h"
+#include "nodecore/engine/node/services.h"
+#include "nodecore/protocol/json_writer.h"
 
 namespace ringmaster {
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/api/cursor.h"
+#include "nodecore/server/api/cursor.h"
 
-#include "nodecore/api/words/field.h"
 #include "nodecore/base/bytes.h"
+#include "nodecore/protocol/words/field.h"
 
 namespace ringmaster {
 

@@ -6,8 +6,8 @@
 // listing shows.
 #pragma once
 
-#include "nodecore/http/json_writer.h"
-#include "nodecore/storage/store.h"
+#include "nodecore/engine/storage/store.h"
+#include "nodecore/protocol/json_writer.h"
 
 namespace ringmaster {
 

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/api/event_broadcaster.h"
+#include "nodecore/server/api/event_broadcaster.h"
 
-#include "nodecore/api/change_json.h"
-#include "nodecore/api/node_json.h"
-#include "nodecore/api/words/field.h"
+#include "nodecore/protocol/words/field.h"
+#include "nodecore/server/api/change_json.h"
+#include "nodecore/server/api/node_json.h"
 
 #include <QDateTime>
 

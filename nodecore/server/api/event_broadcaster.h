@@ -7,11 +7,11 @@
 // answer pings for a while is disconnected.
 #pragma once
 
-#include "nodecore/api/outside_stats.h"
-#include "nodecore/api/words/event_type.h"
-#include "nodecore/http/web_socket.h"
-#include "nodecore/node/node_event.h"
-#include "nodecore/node/services.h"
+#include "nodecore/engine/node/node_event.h"
+#include "nodecore/engine/node/services.h"
+#include "nodecore/protocol/words/event_type.h"
+#include "nodecore/server/api/outside_stats.h"
+#include "nodecore/server/http/web_socket.h"
 
 #include <QObject>
 #include <QTimer>

@@ -2,8 +2,8 @@
 // Counts the events of a node for its metrics. A plain value.
 #pragma once
 
-#include "nodecore/node/latency_histogram.h"
-#include "nodecore/node/node_event.h"
+#include "nodecore/engine/node/latency_histogram.h"
+#include "nodecore/engine/node/node_event.h"
 
 #include <map>
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/api/fault_body.h"
+#include "nodecore/server/api/fault_body.h"
 
-#include "nodecore/api/body_reader.h"
-#include "nodecore/api/words/field.h"
+#include "nodecore/protocol/words/field.h"
+#include "nodecore/server/api/body_reader.h"
 
 #include <QSet>
 

@@ -10,9 +10,9 @@
 // Faults that are not mentioned remain unchanged.
 #pragma once
 
+#include "nodecore/base/env/faulty_transport.h"
 #include "nodecore/base/result.h"
-#include "nodecore/env/faulty_transport.h"
-#include "nodecore/storage/faulty_store.h"
+#include "nodecore/engine/storage/faulty_store.h"
 
 #include <QByteArray>
 #include <QString>

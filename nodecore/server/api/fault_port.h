@@ -2,7 +2,7 @@
 // Injects faults into one node, for /api/v1/faults. NodeFaults (host/) implements it.
 #pragma once
 
-#include "nodecore/api/fault_body.h"
+#include "nodecore/server/api/fault_body.h"
 
 namespace ringmaster {
 

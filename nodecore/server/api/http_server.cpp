@@ -1,17 +1,17 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/api/http_server.h"
+#include "nodecore/server/api/http_server.h"
 
-#include "nodecore/api/accounts/account_routes.h"
-#include "nodecore/api/backup/backup_routes.h"
-#include "nodecore/api/event_broadcaster.h"
-#include "nodecore/api/event_meter.h"
-#include "nodecore/api/feed/feed_server.h"
-#include "nodecore/api/metrics.h"
-#include "nodecore/api/native/routes.h"
-#include "nodecore/http/listener.h"
-#include "nodecore/http/routing/router.h"
-#include "nodecore/node/inspection/inspector.h"
-#include "nodecore/stream/address.h"
+#include "nodecore/engine/node/inspection/inspector.h"
+#include "nodecore/io/stream/address.h"
+#include "nodecore/server/api/accounts/account_routes.h"
+#include "nodecore/server/api/backup/backup_routes.h"
+#include "nodecore/server/api/event_broadcaster.h"
+#include "nodecore/server/api/event_meter.h"
+#include "nodecore/server/api/feed/feed_server.h"
+#include "nodecore/server/api/metrics.h"
+#include "nodecore/server/api/native/routes.h"
+#include "nodecore/server/http/listener.h"
+#include "nodecore/server/http/routing/router.h"
 
 #include <QAbstractHttpServer>
 #include <QRandomGenerator>

@@ -5,14 +5,14 @@
 // limited; see http/connection.h.
 #pragma once
 
-#include "nodecore/api/dialects/dialects.h"
-#include "nodecore/api/outside_stats.h"
 #include "nodecore/base/result.h"
-#include "nodecore/http/guard.h"
-#include "nodecore/http/routing/route.h"
-#include "nodecore/node/node.h"
-#include "nodecore/stream/socket_stream.h"
-#include "nodecore/tls/files.h"
+#include "nodecore/engine/node/node.h"
+#include "nodecore/io/stream/socket_stream.h"
+#include "nodecore/io/tls/files.h"
+#include "nodecore/server/api/dialects/dialects.h"
+#include "nodecore/server/api/outside_stats.h"
+#include "nodecore/server/http/guard.h"
+#include "nodecore/server/http/routing/route.h"
 
 #include <QObject>
 

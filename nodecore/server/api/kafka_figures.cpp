@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/api/kafka/kafka_figures.h"
+#include "nodecore/server/api/kafka_figures.h"
 
-#include "nodecore/api/words/kafka_words.h"
-#include "nodecore/http/json_writer.h"
-#include "nodecore/telemetry/metric_writer.h"
+#include "nodecore/protocol/json_writer.h"
+#include "nodecore/protocol/words/kafka_words.h"
+#include "nodecore/server/telemetry/metric_writer.h"
 
 #include <vector>
 

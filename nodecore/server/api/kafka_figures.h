@@ -3,7 +3,7 @@
 // neither.
 #pragma once
 
-#include "nodecore/kafka/kafka_stats.h"
+#include "nodecore/server/kafka/kafka_stats.h"
 
 namespace ringmaster {
 

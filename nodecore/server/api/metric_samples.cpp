@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // writeMetrics() of metrics.h: the table of metrics.cpp, and the metrics that /api/v1/stats has in another
 // shape, or that /api/v1/ring and /api/v1/members show.
-#include "nodecore/api/event_meter.h"
-#include "nodecore/api/kafka/kafka_figures.h"
-#include "nodecore/api/metrics.h"
-#include "nodecore/api/words/error_word.h"
-#include "nodecore/node/services.h"
+#include "nodecore/engine/node/services.h"
+#include "nodecore/protocol/words/error_word.h"
+#include "nodecore/server/api/event_meter.h"
+#include "nodecore/server/api/kafka_figures.h"
+#include "nodecore/server/api/metrics.h"
 
 #include <functional>
 

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/api/metrics.h"
+#include "nodecore/server/api/metrics.h"
 
-#include "nodecore/api/words/error_word.h"
-#include "nodecore/api/words/field.h"
-#include "nodecore/http/json_writer.h"
+#include "nodecore/protocol/json_writer.h"
+#include "nodecore/protocol/words/error_word.h"
+#include "nodecore/protocol/words/field.h"
 
 namespace ringmaster {
 

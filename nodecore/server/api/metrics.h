@@ -3,9 +3,9 @@
 // /api/v1/stats, /metrics and Graphite use this table. metric_samples.cpp adds those with variable labels.
 #pragma once
 
-#include "nodecore/api/outside_stats.h"
-#include "nodecore/node/node_view.h"
-#include "nodecore/telemetry/metric_writer.h"
+#include "nodecore/engine/node/node_view.h"
+#include "nodecore/server/api/outside_stats.h"
+#include "nodecore/server/telemetry/metric_writer.h"
 
 #include <map>
 #include <span>

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/api/node_json.h"
+#include "nodecore/server/api/node_json.h"
 
-#include "nodecore/api/words/feed_words.h"
-#include "nodecore/api/words/request_words.h"
-#include "nodecore/api/words/store_words.h"
-#include "nodecore/version/context_token.h"
+#include "nodecore/engine/version/context_token.h"
+#include "nodecore/protocol/words/feed_words.h"
+#include "nodecore/protocol/words/request_words.h"
+#include "nodecore/protocol/words/store_words.h"
 
 namespace ringmaster {
 

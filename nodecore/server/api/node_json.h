@@ -2,10 +2,10 @@
 // Writes the node's values as JSON; see API.md for the format.
 #pragma once
 
-#include "nodecore/api/outside_stats.h"
-#include "nodecore/http/json_writer.h"
-#include "nodecore/node/services.h"
-#include "nodecore/version/read_view.h"
+#include "nodecore/engine/node/services.h"
+#include "nodecore/engine/version/read_view.h"
+#include "nodecore/protocol/json_writer.h"
+#include "nodecore/server/api/outside_stats.h"
 
 namespace ringmaster {
 

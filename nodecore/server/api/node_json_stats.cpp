@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The functions of node_json.h for statistics.
-#include "nodecore/api/kafka/kafka_figures.h"
-#include "nodecore/api/metrics.h"
-#include "nodecore/api/node_json.h"
-#include "nodecore/api/words/field.h"
-#include "nodecore/api/words/member_words.h"
+#include "nodecore/protocol/words/field.h"
+#include "nodecore/protocol/words/member_words.h"
+#include "nodecore/server/api/kafka_figures.h"
+#include "nodecore/server/api/metrics.h"
+#include "nodecore/server/api/node_json.h"
 
 namespace ringmaster {
 

@@ -2,13 +2,13 @@
 // Statistics of what surrounds a node, for /api/v1/stats: its connections, disk and process.
 #pragma once
 
-#include "nodecore/api/words/discovery_words.h"
-#include "nodecore/api/words/security.h"
-#include "nodecore/http/routing/router.h"
-#include "nodecore/kafka/kafka_stats.h"
-#include "nodecore/sqlite/store_counters.h"
-#include "nodecore/stream/memory_budget.h"
-#include "nodecore/telemetry/outbox_stats.h"
+#include "nodecore/io/sqlite/store_counters.h"
+#include "nodecore/io/stream/memory_budget.h"
+#include "nodecore/protocol/words/discovery_words.h"
+#include "nodecore/protocol/words/security.h"
+#include "nodecore/server/http/routing/router.h"
+#include "nodecore/server/kafka/kafka_stats.h"
+#include "nodecore/server/telemetry/outbox_stats.h"
 
 namespace ringmaster {
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/api/recent_log.h"
+#include "nodecore/server/api/recent_log.h"
 
 #include <algorithm>
 

@@ -3,7 +3,7 @@
 // lines. Thread-safe, because Qt's own messages come from any thread.
 #pragma once
 
-#include "nodecore/env/log.h"
+#include "nodecore/base/env/log.h"
 
 #include <deque>
 #include <mutex>

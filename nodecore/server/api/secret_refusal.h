@@ -4,7 +4,7 @@
 #pragma once
 
 #include "nodecore/base/result.h"
-#include "nodecore/version/cluster_secrets.h"
+#include "nodecore/engine/version/cluster_secrets.h"
 
 #include <optional>
 

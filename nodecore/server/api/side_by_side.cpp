@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/api/side_by_side.h"
+#include "nodecore/server/api/side_by_side.h"
 
 namespace ringmaster {
 

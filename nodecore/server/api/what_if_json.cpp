@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/api/what_if_json.h"
+#include "nodecore/server/api/what_if_json.h"
 
-#include "nodecore/api/node_json.h"
-#include "nodecore/api/words/field.h"
+#include "nodecore/protocol/words/field.h"
+#include "nodecore/server/api/node_json.h"
 
 namespace ringmaster {
 

@@ -2,8 +2,8 @@
 // Writes the effects of a loss of members as fields of the open object; see "What if" in API.md.
 #pragma once
 
-#include "nodecore/http/json_writer.h"
-#include "nodecore/ring/reach/what_if.h"
+#include "nodecore/engine/ring/reach/what_if.h"
+#include "nodecore/protocol/json_writer.h"
 
 namespace ringmaster {
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/discovery/discovery.h"
+#include "nodecore/server/discovery/discovery.h"
 
-#include "nodecore/members/member_stages.h"
+#include "nodecore/engine/membership/table/member_stages.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>

@@ -3,11 +3,11 @@
 // node's thread.
 #pragma once
 
-#include "nodecore/api/words/discovery_words.h"
-#include "nodecore/discovery/registry.h"
-#include "nodecore/discovery/verdict.h"
-#include "nodecore/node/node.h"
-#include "nodecore/peer/transport.h"
+#include "nodecore/engine/node/node.h"
+#include "nodecore/io/peer/transport.h"
+#include "nodecore/protocol/words/discovery_words.h"
+#include "nodecore/server/discovery/registry.h"
+#include "nodecore/server/discovery/verdict.h"
 
 #include <QTimer>
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/discovery/discovery_options.h"
+#include "nodecore/server/discovery/discovery_options.h"
 
-#include "nodecore/discovery/listing.h"
-#include "nodecore/httpclient/node_request.h"
+#include "nodecore/io/httpclient/node_request.h"
+#include "nodecore/server/discovery/listing.h"
 
 #include <QRegularExpression>
 

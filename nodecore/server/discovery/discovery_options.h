@@ -3,7 +3,7 @@
 #pragma once
 
 #include "nodecore/base/result.h"
-#include "nodecore/httpclient/credentials.h"
+#include "nodecore/io/httpclient/credentials.h"
 
 #include <QStringList>
 #include <QUrl>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/discovery/listing.h"
+#include "nodecore/server/discovery/listing.h"
 
-#include "nodecore/members/member.h"
-#include "nodecore/stream/address.h"
+#include "nodecore/engine/membership/table/member.h"
+#include "nodecore/io/stream/address.h"
 
 #include <QJsonDocument>
 #include <QJsonObject>

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/discovery/registry.h"
+#include "nodecore/server/discovery/registry.h"
 
-#include "nodecore/discovery/registries/address_lists.h"
-#include "nodecore/discovery/registries/consul_registry.h"
-#include "nodecore/discovery/registries/etcd_registry.h"
-#include "nodecore/discovery/registries/zookeeper_registry.h"
+#include "nodecore/server/discovery/registries/address_lists.h"
+#include "nodecore/server/discovery/registries/consul_registry.h"
+#include "nodecore/server/discovery/registries/etcd_registry.h"
+#include "nodecore/server/discovery/registries/zookeeper_registry.h"
 
 namespace ringmaster {
 

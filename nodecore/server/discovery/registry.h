@@ -6,8 +6,8 @@
 // previous call has finished.
 #pragma once
 
-#include "nodecore/discovery/discovery_options.h"
-#include "nodecore/discovery/listing.h"
+#include "nodecore/server/discovery/discovery_options.h"
+#include "nodecore/server/discovery/listing.h"
 
 #include <functional>
 #include <memory>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/discovery/verdict.h"
+#include "nodecore/server/discovery/verdict.h"
 
 #include <algorithm>
 #include <set>

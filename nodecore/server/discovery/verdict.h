@@ -3,7 +3,7 @@
 // whether this node founds the cluster. Pure. README.md explains why the rule is safe.
 #pragma once
 
-#include "nodecore/discovery/listing.h"
+#include "nodecore/server/discovery/listing.h"
 
 namespace ringmaster {
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/host/node_doors.h"
+#include "nodecore/server/host/node_doors.h"
 
-#include "nodecore/stream/address.h"
+#include "nodecore/io/stream/address.h"
 
 namespace ringmaster {
 

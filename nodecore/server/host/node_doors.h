@@ -3,10 +3,10 @@
 // with NodeHostOptions::insecure. Single-threaded; needs an event loop.
 #pragma once
 
-#include "nodecore/api/words/security.h"
-#include "nodecore/host/node_host.h"
-#include "nodecore/peer/datagram_keys.h"
-#include "nodecore/tls/identity.h"
+#include "nodecore/io/peer/datagram_keys.h"
+#include "nodecore/io/tls/identity.h"
+#include "nodecore/protocol/words/security.h"
+#include "nodecore/server/host/node_host.h"
 
 #include <QTimer>
 

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/host/node_faults.h"
+#include "nodecore/server/host/node_faults.h"
 
-#include "nodecore/api/words/field.h"
-#include "nodecore/host/system_pause.h"
-#include "nodecore/http/json_writer.h"
-#include "nodecore/node/services.h"
+#include "nodecore/engine/node/services.h"
+#include "nodecore/protocol/json_writer.h"
+#include "nodecore/protocol/words/field.h"
+#include "nodecore/server/host/system_pause.h"
 
 namespace ringmaster {
 

@@ -6,9 +6,9 @@
 // transport().
 #pragma once
 
-#include "nodecore/api/fault_port.h"
-#include "nodecore/env/faulty_clock.h"
-#include "nodecore/env/faulty_datagrams.h"
+#include "nodecore/base/env/faulty_clock.h"
+#include "nodecore/base/env/faulty_datagrams.h"
+#include "nodecore/server/api/fault_port.h"
 
 #include <QTimer>
 

@@ -3,15 +3,15 @@
 // loop. A process may contain several hosts.
 #pragma once
 
-#include "nodecore/access/access_options.h"
-#include "nodecore/api/http_server.h"
-#include "nodecore/api/resp/commands.h"
-#include "nodecore/discovery/discovery_options.h"
-#include "nodecore/host/upgrade/restart_hook.h"
-#include "nodecore/kafka/kafka_options.h"
-#include "nodecore/node/node.h"
-#include "nodecore/peer/transport.h"
-#include "nodecore/tls/files.h"
+#include "nodecore/engine/node/node.h"
+#include "nodecore/io/peer/transport.h"
+#include "nodecore/io/tls/files.h"
+#include "nodecore/server/access/access_options.h"
+#include "nodecore/server/api/http_server.h"
+#include "nodecore/server/api/resp/commands.h"
+#include "nodecore/server/discovery/discovery_options.h"
+#include "nodecore/server/host/upgrade/restart_hook.h"
+#include "nodecore/server/kafka/kafka_options.h"
 
 #include <QObject>
 

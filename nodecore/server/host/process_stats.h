@@ -2,7 +2,7 @@
 // Measures what this process uses of its machine.
 #pragma once
 
-#include "nodecore/api/outside_stats.h"
+#include "nodecore/server/api/outside_stats.h"
 
 #include <QString>
 

@@ -2,7 +2,7 @@
 // The Clock of a real node: the operating system's monotonic and wall clocks.
 #pragma once
 
-#include "nodecore/env/clock.h"
+#include "nodecore/base/env/clock.h"
 
 namespace ringmaster {
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/host/system_random.h"
+#include "nodecore/server/host/system_random.h"
 
 #include <QRandomGenerator>
 

@@ -2,7 +2,7 @@
 // The Random of a real node: the operating system's generator.
 #pragma once
 
-#include "nodecore/env/random.h"
+#include "nodecore/base/env/random.h"
 
 namespace ringmaster {
 

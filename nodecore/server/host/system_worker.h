@@ -3,7 +3,7 @@
 // used.
 #pragma once
 
-#include "nodecore/env/worker.h"
+#include "nodecore/base/env/worker.h"
 
 #include <QObject>
 #include <QThread>

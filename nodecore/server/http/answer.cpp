@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/http/answer.h"
+#include "nodecore/server/http/answer.h"
 
-#include "nodecore/api/words/field.h"
-#include "nodecore/http/json_writer.h"
+#include "nodecore/protocol/json_writer.h"
+#include "nodecore/protocol/words/field.h"
 
 #include <charconv>
 

@@ -2,7 +2,7 @@
 // An HTTP answer, its head, and the conversion of errors to answers.
 #pragma once
 
-#include "nodecore/http/request.h"
+#include "nodecore/server/http/request.h"
 
 #include <QVarLengthArray>
 

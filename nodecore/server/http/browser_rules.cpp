@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/http/admission/browser_rules.h"
+#include "nodecore/server/http/browser_rules.h"
 
-#include "nodecore/http/fields.h"
+#include "nodecore/server/http/fields.h"
 
 #include <algorithm>
 

@@ -3,7 +3,7 @@
 // hosts.h has the checks of Host and Origin.
 #pragma once
 
-#include "nodecore/http/answer.h"
+#include "nodecore/server/http/answer.h"
 
 #include <QByteArrayList>
 

@@ -2,7 +2,7 @@
 // Decodes request bodies with the chunked transfer coding (RFC 9112, section 7.1). Strict and bounded.
 #pragma once
 
-#include "nodecore/http/request.h"
+#include "nodecore/server/http/request.h"
 
 namespace ringmaster {
 

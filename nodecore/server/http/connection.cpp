@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/http/connection.h"
+#include "nodecore/server/http/connection.h"
 
-#include "nodecore/http/admission/browser_rules.h"
-#include "nodecore/http/listener.h"
+#include "nodecore/server/http/browser_rules.h"
+#include "nodecore/server/http/listener.h"
 
 #include <cstring>
 

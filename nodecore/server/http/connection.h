@@ -14,15 +14,15 @@
 #pragma once
 
 #include "nodecore/base/types.h"
-#include "nodecore/http/admission/http_login.h"
-#include "nodecore/http/answer.h"
-#include "nodecore/http/chunks.h"
-#include "nodecore/http/guard.h"
-#include "nodecore/http/output.h"
-#include "nodecore/http/route_meter.h"
-#include "nodecore/request/correlation_id.h"
-#include "nodecore/stream/byte_stream.h"
-#include "nodecore/stream/memory_budget.h"
+#include "nodecore/engine/request/correlation_id.h"
+#include "nodecore/io/stream/byte_stream.h"
+#include "nodecore/io/stream/memory_budget.h"
+#include "nodecore/server/http/answer.h"
+#include "nodecore/server/http/chunks.h"
+#include "nodecore/server/http/guard.h"
+#include "nodecore/server/http/http_login.h"
+#include "nodecore/server/http/output.h"
+#include "nodecore/server/http/route_meter.h"
 
 #include <QTcpSocket>
 

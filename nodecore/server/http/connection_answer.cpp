@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // HttpConnection: writes answers and ends connections.
-#include "nodecore/http/connection.h"
-#include "nodecore/http/listener.h"
+#include "nodecore/server/http/connection.h"
+#include "nodecore/server/http/listener.h"
 
 namespace ringmaster {
 

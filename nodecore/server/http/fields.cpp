@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/http/fields.h"
+#include "nodecore/server/http/fields.h"
 
 #include <algorithm>
 #include <array>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/http/guard.h"
+#include "nodecore/server/http/guard.h"
 
-#include "nodecore/http/fields.h"
+#include "nodecore/server/http/fields.h"
 
 #include <algorithm>
 

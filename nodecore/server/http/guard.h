@@ -7,7 +7,7 @@
 // combined with a Transfer-Encoding. The connection of a refused request is closed.
 #pragma once
 
-#include "nodecore/http/request.h"
+#include "nodecore/server/http/request.h"
 
 namespace ringmaster {
 

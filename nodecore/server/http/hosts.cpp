@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/http/hosts.h"
+#include "nodecore/server/http/hosts.h"
 
-#include "nodecore/http/admission/browser_rules.h"
-#include "nodecore/http/fields.h"
+#include "nodecore/server/http/browser_rules.h"
+#include "nodecore/server/http/fields.h"
 
 #include <QHostAddress>
 

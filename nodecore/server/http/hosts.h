@@ -7,7 +7,7 @@
 // come from the host to which it is sent. Other programs send no Origin.
 #pragma once
 
-#include "nodecore/http/request.h"
+#include "nodecore/server/http/request.h"
 
 #include <QList>
 #include <QStringList>

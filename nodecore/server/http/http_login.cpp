@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/http/admission/http_login.h"
+#include "nodecore/server/http/http_login.h"
 
-#include "nodecore/access/access_control.h"
-#include "nodecore/access/secrets.h"
-#include "nodecore/http/fields.h"
+#include "nodecore/server/access/access_control.h"
+#include "nodecore/server/access/secrets.h"
+#include "nodecore/server/http/fields.h"
 
 namespace ringmaster {
 

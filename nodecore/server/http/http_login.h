@@ -6,8 +6,8 @@
 // count for such a request, because every client would get the rights of that certificate.
 #pragma once
 
-#include "nodecore/access/client_login.h"
-#include "nodecore/http/request.h"
+#include "nodecore/server/access/client_login.h"
+#include "nodecore/server/http/request.h"
 
 namespace ringmaster {
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/http/listener.h"
+#include "nodecore/server/http/listener.h"
 
-#include "nodecore/http/connection.h"
-#include "nodecore/stream/descriptors.h"
+#include "nodecore/io/stream/descriptors.h"
+#include "nodecore/server/http/connection.h"
 
 #include <algorithm>
 #include <fcntl.h>

@@ -6,13 +6,13 @@
 #pragma once
 
 #include "nodecore/base/types.h"
-#include "nodecore/http/answer.h"
-#include "nodecore/http/guard.h"
-#include "nodecore/http/hosts.h"
-#include "nodecore/http/web_socket.h"
-#include "nodecore/stream/memory_budget.h"
-#include "nodecore/stream/socket_stream.h"
-#include "nodecore/stream/turn_end.h"
+#include "nodecore/io/stream/memory_budget.h"
+#include "nodecore/io/stream/socket_stream.h"
+#include "nodecore/io/stream/turn_end.h"
+#include "nodecore/server/http/answer.h"
+#include "nodecore/server/http/guard.h"
+#include "nodecore/server/http/hosts.h"
+#include "nodecore/server/http/web_socket.h"
 
 #include <QTcpServer>
 #include <QTimer>

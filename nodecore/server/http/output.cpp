@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/http/output.h"
+#include "nodecore/server/http/output.h"
 
 #include <algorithm>
 

@@ -3,8 +3,8 @@
 // body.
 #pragma once
 
-#include "nodecore/http/answer.h"
-#include "nodecore/stream/byte_stream.h"
+#include "nodecore/io/stream/byte_stream.h"
+#include "nodecore/server/http/answer.h"
 
 namespace ringmaster {
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/http/query.h"
+#include "nodecore/server/http/query.h"
 
 #include <charconv>
 

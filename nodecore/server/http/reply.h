@@ -3,7 +3,7 @@
 // same request, so callbacks can store one.
 #pragma once
 
-#include "nodecore/http/connection.h"
+#include "nodecore/server/http/connection.h"
 
 #include <QPointer>
 

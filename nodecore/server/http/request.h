@@ -2,8 +2,8 @@
 // A request that the guard has checked, and the error with which a request is refused.
 #pragma once
 
-#include "nodecore/api/words/error_word.h"
 #include "nodecore/base/result.h"
+#include "nodecore/protocol/words/error_word.h"
 
 #include <QByteArray>
 #include <QByteArrayView>

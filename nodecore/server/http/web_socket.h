@@ -5,10 +5,10 @@
 // reading the answers costs the node one answer, not one per ping.
 #pragma once
 
-#include "nodecore/access/principal.h"
-#include "nodecore/http/web_socket_frames.h"
-#include "nodecore/stream/byte_stream.h"
-#include "nodecore/stream/memory_budget.h"
+#include "nodecore/io/stream/byte_stream.h"
+#include "nodecore/io/stream/memory_budget.h"
+#include "nodecore/server/access/principal.h"
+#include "nodecore/server/http/web_socket_frames.h"
 
 #include <QObject>
 #include <QTimer>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/kafka/client_thread.h"
+#include "nodecore/server/kafka/client_thread.h"
 
 #include <unistd.h>
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/kafka/delivery.h"
+#include "nodecore/server/kafka/delivery.h"
 
 namespace ringmaster {
 

@@ -6,7 +6,7 @@
 // withoutValues(), and left out if even that is refused.
 #pragma once
 
-#include "nodecore/kafka/kafka_client.h"
+#include "nodecore/server/kafka/kafka_client.h"
 
 #include <QByteArrayList>
 

@@ -6,8 +6,8 @@
 // function returns an error that says so.
 #pragma once
 
-#include "nodecore/kafka/kafka_options.h"
-#include "nodecore/kafka/topic_record.h"
+#include "nodecore/server/kafka/kafka_options.h"
+#include "nodecore/server/kafka/topic_record.h"
 
 #include <functional>
 #include <memory>

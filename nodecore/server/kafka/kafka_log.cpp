@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/kafka/kafka_log.h"
+#include "nodecore/server/kafka/kafka_log.h"
 
-#include "nodecore/kafka/topic_loader.h"
-#include "nodecore/kafka/topic_producer.h"
-#include "nodecore/node/inspection/inspector.h"
-#include "nodecore/node/node.h"
+#include "nodecore/engine/node/inspection/inspector.h"
+#include "nodecore/engine/node/node.h"
+#include "nodecore/server/kafka/topic_loader.h"
+#include "nodecore/server/kafka/topic_producer.h"
 
 namespace ringmaster {
 

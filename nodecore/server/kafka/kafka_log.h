@@ -3,8 +3,8 @@
 // Lives on the node's thread. See README.md.
 #pragma once
 
-#include "nodecore/kafka/kafka_options.h"
-#include "nodecore/kafka/kafka_stats.h"
+#include "nodecore/server/kafka/kafka_options.h"
+#include "nodecore/server/kafka/kafka_stats.h"
 
 #include <memory>
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/kafka/kafka_options.h"
+#include "nodecore/server/kafka/kafka_options.h"
 
-#include "nodecore/stream/address.h"
+#include "nodecore/io/stream/address.h"
 
 #include <QRegularExpression>
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // kafka_client.h for a build without librdkafka.
-#include "nodecore/kafka/kafka_client.h"
+#include "nodecore/server/kafka/kafka_client.h"
 
 namespace ringmaster {
 

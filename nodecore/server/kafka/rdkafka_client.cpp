@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // kafka_client.h with librdkafka. The properties are described in the library's CONFIGURATION.md.
-#include "nodecore/kafka/kafka_client.h"
+#include "nodecore/server/kafka/kafka_client.h"
 
 #include <QDeadlineTimer>
 

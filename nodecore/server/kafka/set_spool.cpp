@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/kafka/set_spool.h"
+#include "nodecore/server/kafka/set_spool.h"
 
-#include "nodecore/storage/store.h"
-#include "nodecore/version/checksum.h"
+#include "nodecore/engine/storage/store.h"
+#include "nodecore/engine/version/checksum.h"
 
 #include <QStorageInfo>
 

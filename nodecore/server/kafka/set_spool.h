@@ -5,7 +5,7 @@
 // each key. One thread at a time may use a spool.
 #pragma once
 
-#include "nodecore/kafka/topic_record.h"
+#include "nodecore/server/kafka/topic_record.h"
 
 #include <QHash>
 #include <QTemporaryFile>

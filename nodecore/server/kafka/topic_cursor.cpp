@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //   cursor = topic (text), position (token as bytes), has a scan (u8), [scan], checksum (u64)
 //   scan   = slot (u16), key (bytes, may be empty)
-#include "nodecore/kafka/topic_cursor.h"
+#include "nodecore/server/kafka/topic_cursor.h"
 
-#include "nodecore/feed/log_records.h"
+#include "nodecore/engine/storage/changelog/log_records.h"
 
 namespace ringmaster {
 

@@ -2,8 +2,8 @@
 // How far a node has come in writing to a topic. It is stored in SideTable::Meta. Pure.
 #pragma once
 
-#include "nodecore/feed/feed_position.h"
-#include "nodecore/storage/store.h"
+#include "nodecore/engine/storage/changelog/feed_position.h"
+#include "nodecore/engine/storage/store.h"
 
 namespace ringmaster {
 

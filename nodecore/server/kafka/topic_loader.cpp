@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/kafka/topic_loader.h"
+#include "nodecore/server/kafka/topic_loader.h"
 
-#include "nodecore/kafka/kafka_client.h"
+#include "nodecore/server/kafka/kafka_client.h"
 
 #include <atomic>
 #include <mutex>

@@ -5,13 +5,13 @@
 // Lives on the node's thread; a ClientThread reads the topic.
 #pragma once
 
-#include "nodecore/env/log.h"
-#include "nodecore/kafka/client_thread.h"
-#include "nodecore/kafka/kafka_options.h"
-#include "nodecore/kafka/kafka_stats.h"
-#include "nodecore/kafka/set_spool.h"
-#include "nodecore/node/services.h"
-#include "nodecore/repair/set_cache.h"
+#include "nodecore/base/env/log.h"
+#include "nodecore/engine/node/services.h"
+#include "nodecore/engine/repair/set_cache.h"
+#include "nodecore/server/kafka/client_thread.h"
+#include "nodecore/server/kafka/kafka_options.h"
+#include "nodecore/server/kafka/kafka_stats.h"
+#include "nodecore/server/kafka/set_spool.h"
 
 #include <QDeadlineTimer>
 #include <QTimer>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/kafka/topic_producer.h"
+#include "nodecore/server/kafka/topic_producer.h"
 
 namespace ringmaster {
 

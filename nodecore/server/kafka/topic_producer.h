@@ -9,12 +9,12 @@
 // Lives on the node's thread, which only reads bounded pages; a TopicSender does the rest.
 #pragma once
 
-#include "nodecore/env/clock.h"
-#include "nodecore/env/log.h"
-#include "nodecore/feed/change_feed.h"
-#include "nodecore/kafka/kafka_stats.h"
-#include "nodecore/kafka/topic_cursor.h"
-#include "nodecore/kafka/topic_sender.h"
+#include "nodecore/base/env/clock.h"
+#include "nodecore/base/env/log.h"
+#include "nodecore/engine/storage/changelog/change_feed.h"
+#include "nodecore/server/kafka/kafka_stats.h"
+#include "nodecore/server/kafka/topic_cursor.h"
+#include "nodecore/server/kafka/topic_sender.h"
 
 #include <QTimer>
 

@@ -5,10 +5,10 @@
 //   piece      = varint length, bytes of the encoded set
 //
 // Value 0 is the record's value; the values of the headers ringmaster-sibling follow.
-#include "nodecore/kafka/topic_record.h"
+#include "nodecore/server/kafka/topic_record.h"
 
 #include "nodecore/base/reserved_keys.h"
-#include "nodecore/version/expiry.h"
+#include "nodecore/engine/version/expiry.h"
 
 #include <algorithm>
 #include <limits>

@@ -2,7 +2,7 @@
 // The record that stands for one state of a key in the topic; README.md specifies the format. Pure.
 #pragma once
 
-#include "nodecore/version/sibling_set.h"
+#include "nodecore/engine/version/sibling_set.h"
 
 namespace ringmaster {
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/kafka/topic_sender.h"
+#include "nodecore/server/kafka/topic_sender.h"
 
 #include "nodecore/base/reserved_keys.h"
-#include "nodecore/kafka/delivery.h"
+#include "nodecore/server/kafka/delivery.h"
 
 #include <condition_variable>
 #include <mutex>

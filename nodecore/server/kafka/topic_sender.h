@@ -5,8 +5,8 @@
 // One thread owns the sender; no call waits for a broker. The sender's thread never calls the owner.
 #pragma once
 
-#include "nodecore/kafka/client_thread.h"
-#include "nodecore/kafka/kafka_client.h"
+#include "nodecore/server/kafka/client_thread.h"
+#include "nodecore/server/kafka/kafka_client.h"
 
 namespace ringmaster {
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/telemetry/destination.h"
+#include "nodecore/server/telemetry/destination.h"
 
 #include <QStringList>
 

@@ -2,7 +2,7 @@
 // Where an outbox sends its messages.
 #pragma once
 
-#include "nodecore/stream/address.h"
+#include "nodecore/io/stream/address.h"
 
 namespace ringmaster {
 

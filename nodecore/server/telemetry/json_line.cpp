@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/telemetry/json_line.h"
+#include "nodecore/server/telemetry/json_line.h"
 
 #include <QJsonDocument>
 #include <QJsonObject>

@@ -5,7 +5,7 @@
 // here: an entry's own fields go into the object "text" or "number", according to their type.
 #pragma once
 
-#include "nodecore/env/log.h"
+#include "nodecore/base/env/log.h"
 
 #include <QDateTime>
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/telemetry/metric_writer.h"
+#include "nodecore/server/telemetry/metric_writer.h"
 
 #include <QLocale>
 

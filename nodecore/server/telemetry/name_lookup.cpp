@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/telemetry/name_lookup.h"
+#include "nodecore/server/telemetry/name_lookup.h"
 
 #include <netdb.h>
 #include <system_error>

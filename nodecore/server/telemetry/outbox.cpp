@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/telemetry/outbox.h"
+#include "nodecore/server/telemetry/outbox.h"
 
-#include "nodecore/telemetry/outbox_channel.h"
-#include "nodecore/telemetry/outbox_queue.h"
+#include "nodecore/server/telemetry/outbox_channel.h"
+#include "nodecore/server/telemetry/outbox_queue.h"
 
 #include <QMutex>
 #include <QThread>

@@ -4,9 +4,9 @@
 // lost or repeated.
 #pragma once
 
-#include "nodecore/telemetry/destination.h"
-#include "nodecore/telemetry/name_lookup.h"
-#include "nodecore/telemetry/outbox_stats.h"
+#include "nodecore/server/telemetry/destination.h"
+#include "nodecore/server/telemetry/name_lookup.h"
+#include "nodecore/server/telemetry/outbox_stats.h"
 
 #include <QDeadlineTimer>
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/telemetry/outbox_channel.h"
+#include "nodecore/server/telemetry/outbox_channel.h"
 
-#include "nodecore/stream/socket.h"
+#include "nodecore/io/stream/socket.h"
 
 #include <QDeadlineTimer>
 #include <QNetworkProxy>

@@ -3,7 +3,7 @@
 // on the thread that opened it, which needs an event loop.
 #pragma once
 
-#include "nodecore/telemetry/destination.h"
+#include "nodecore/server/telemetry/destination.h"
 
 #include <QByteArrayList>
 

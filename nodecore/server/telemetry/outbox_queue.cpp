@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/telemetry/outbox_queue.h"
+#include "nodecore/server/telemetry/outbox_queue.h"
 
 namespace ringmaster {
 

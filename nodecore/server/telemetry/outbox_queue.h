@@ -5,7 +5,7 @@
 // again after a failure. If the queue is full, the oldest messages outside that batch are dropped.
 #pragma once
 
-#include "nodecore/telemetry/outbox_stats.h"
+#include "nodecore/server/telemetry/outbox_stats.h"
 
 #include <QByteArrayList>
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/telemetry/syslog_message.h"
+#include "nodecore/server/telemetry/syslog_message.h"
 
 #include <algorithm>
 

@@ -5,8 +5,8 @@
 //     cluster="shop" node="n1" peer="n2"] the link with n2 is down
 #pragma once
 
-#include "nodecore/env/log.h"
-#include "nodecore/telemetry/destination.h"
+#include "nodecore/base/env/log.h"
+#include "nodecore/server/telemetry/destination.h"
 
 #include <QDateTime>
 

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Measures WhatIf for 5 000 losses on a ring of 12 nodes with 64 tokens each. The losses are all 4 096
 // subsets of the nodes, and the first 904 again. The time includes preparing the WhatIf.
-#include "nodecore/ring/reach/what_if.h"
-#include "nodecore/ring/token_allocation.h"
-#include "tests/ring/rings.h"
+#include "nodecore/engine/ring/reach/what_if.h"
+#include "nodecore/engine/ring/token_allocation.h"
+#include "tests/unit/engine/ring/rings.h"
 
 #include <algorithm>
 #include <cstdio>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // store_bench [folder]: how fast SqliteStore writes, reads and opens, in a temporary folder inside the given
 // one (default: the current one; a tmpfs would flatter the figures). 100-byte values, 100 000 keys, fsync.
-#include "nodecore/ring/partitioner.h"
-#include "nodecore/sqlite/sqlite_store.h"
+#include "nodecore/engine/ring/partitioner.h"
+#include "nodecore/io/sqlite/sqlite_store.h"
 
 #include <QCoreApplication>
 #include <QElapsedTimer>

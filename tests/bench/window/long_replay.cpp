@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/bench/window/long_replay.h"
 
-#include "nodecore/recording/recording_writer.h"
+#include "nodecore/lab/recording/recording_writer.h"
 #include "tests/bench/window/measures.h"
 #include "ui/replay/replay_window.h"
 

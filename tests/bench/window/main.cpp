@@ -4,9 +4,9 @@
 #include "tests/bench/window/measures.h"
 #include "tests/ui/fake_source.h"
 #include "tests/ui/sample_cluster.h"
-#include "ui/ring/ring_widget.h"
 #include "ui/session/local_source.h"
 #include "ui/shell/main_window.h"
+#include "ui/widgets/ring/ring_widget.h"
 
 #include <QApplication>
 #include <QElapsedTimer>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // ringnode --discover with real processes: real etcd and ZooKeeper, a stub of Consul, and a real Consul where
 // `consul` is on PATH or RINGMASTER_CONSUL names it.
-#include "app/cli/node_options.h"
-#include "nodecore/discovery/registry.h"
+#include "app/ringnode/options/node_options.h"
+#include "nodecore/server/discovery/registry.h"
 #include "tests/cluster/asker.h"
 #include "tests/cluster/discovery/test_registries.h"
 #include "tests/cluster/ringnode_process.h"

@@ -3,7 +3,7 @@
 // hold is read without the code under test.
 #pragma once
 
-#include "nodecore/stream/reserved_port.h"
+#include "nodecore/io/stream/reserved_port.h"
 #include "tests/cluster/discovery/consul_stub.h"
 #include "tests/cluster/telemetry_receivers.h"
 #include "tests/support/http_raw_client.h"

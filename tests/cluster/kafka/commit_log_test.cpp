@@ -5,9 +5,9 @@
 #include "nodecore/client/node_client.h"
 #include "tests/cluster/ringctl_runner.h"
 #include "tests/cluster/ringnode_process.h"
-#include "tests/kafka/mock_broker_process.h"
 #include "tests/support/http_node_fixture.h"
 #include "tests/support/virtual_cluster.h"
+#include "tests/unit/server/kafka/mock_broker_process.h"
 
 #include <QtTest>
 

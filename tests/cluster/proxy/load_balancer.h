@@ -3,8 +3,8 @@
 // never as root. The destructor ends all its processes.
 #pragma once
 
-#include "nodecore/httpclient/node_pool.h"
-#include "nodecore/supervise/ports.h"
+#include "nodecore/admin/launch/local/ports.h"
+#include "nodecore/io/httpclient/node_pool.h"
 #include "tests/cluster/ringctl_runner.h"
 
 #include <QDeadlineTimer>

@@ -3,10 +3,10 @@
 // requests around each change of the members.
 #include "nodecore/client/client_json.h"
 #include "nodecore/client/event_stream.h"
-#include "tests/client/fake_node.h"
 #include "tests/cluster/closed_nodes.h"
 #include "tests/cluster/proxy/load_balancer.h"
 #include "tests/cluster/proxy/steady_clients.h"
+#include "tests/unit/client/fake_node.h"
 
 using namespace ringmaster;
 using namespace Qt::StringLiterals;

@@ -3,7 +3,7 @@
 // may. They never repeat a request, so every failure is seen.
 #pragma once
 
-#include "nodecore/httpclient/node_pool.h"
+#include "nodecore/io/httpclient/node_pool.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>

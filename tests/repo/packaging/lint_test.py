@@ -9,7 +9,7 @@ import tempfile
 import unittest
 from pathlib import Path
 
-SOURCE = Path(__file__).resolve().parents[2]
+SOURCE = Path(__file__).resolve().parents[3]
 sys.path.insert(0, str(SOURCE / "packaging/linters"))
 from new_files import git, new_files  # noqa: E402
 

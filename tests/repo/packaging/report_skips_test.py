@@ -7,7 +7,7 @@ import tempfile
 import unittest
 from pathlib import Path
 
-REPORT_SKIPS = Path(__file__).resolve().parents[1] / "support/report_skips"
+REPORT_SKIPS = Path(__file__).resolve().parents[2] / "support/report_skips"
 PASS = "PASS   : A::one()\n"
 SKIP = "SKIP   : A::two(a row) no tool\n"
 OTHER_SKIP = "SKIP   : A::two(other) no tool\n"

@@ -1,8 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "tests/tidy/house.h"
+#include "tests/repo/tidy/house.h"
 
 #include <QFile>
+#include <QMap>
 #include <QRegularExpression>
+
+#include <algorithm>
 
 namespace ringmaster::tidy {
 
@@ -36,6 +39,42 @@ QString pageOf(const QString& path)
     return pattern.match(path).captured(1);
 }
 
+// "engine" for nodecore/engine/ring/hash_ring.h; empty outside nodecore.
+QString groupOf(const QString& path)
+{
+    return path.startsWith(QLatin1String("nodecore/")) ? path.section(QLatin1Char('/'), 1, 1) : QString();
+}
+
+// As nodecore/CMakeLists.txt links them. The linker cannot see the use of a header alone.
+bool mayUse(const QString& group, const QString& other)
+{
+    using namespace Qt::StringLiterals;
+    static const QMultiMap<QString, QString> uses{
+        {u"engine"_s, u"base"_s},     {u"io"_s, u"engine"_s},       {u"protocol"_s, u"engine"_s},
+        {u"server"_s, u"io"_s},       {u"server"_s, u"protocol"_s}, {u"client"_s, u"io"_s},
+        {u"client"_s, u"protocol"_s}, {u"admin"_s, u"client"_s},    {u"lab"_s, u"admin"_s},
+    };
+    return group == other || std::ranges::any_of(uses.values(group),
+                                                 [&](const QString& below) { return mayUse(below, other); });
+}
+
+// Of the programs, only ringnode has the server.
+QString problemWithGroups(const QString& path, const QString& included)
+{
+    const QString from = groupOf(path);
+    const QString to = groupOf(included);
+    if (!from.isEmpty() && !to.isEmpty() && !mayUse(from, to)) {
+        return QStringLiteral("the group %1 may not include %2: see nodecore/README.md").arg(from, included);
+    }
+    const bool mayServe = !from.isEmpty() || path.startsWith(QLatin1String("app/ringnode/")) ||
+                          path.startsWith(QLatin1String("tests/"));
+    if (to == QLatin1String("server") && !mayServe) {
+        return QStringLiteral("only ringnode may include %1: put what clients share into nodecore/protocol")
+            .arg(included);
+    }
+    return {};
+}
+
 QString problemWith(const Room& from, const QString& path, const QString& included)
 {
     const auto to = roomOf(included);
@@ -45,14 +84,17 @@ QString problemWith(const Room& from, const QString& path, const QString& includ
     }
     if (!to) {
         return QStringLiteral("\"%1\" is not written from the top of the tree: write "
-                              "\"nodecore/<room>/<file>.h\"")
+                              "\"nodecore/<group>/<folder>/<file>.h\"")
             .arg(included);
+    }
+    if (QString problem = problemWithGroups(path, included); !problem.isEmpty()) {
+        return problem;
     }
     const QString page = pageOf(included);
     if (to->folder == from.folder && !page.isEmpty() && page != pageOf(path)) {
         return QStringLiteral(
                    "%1 is another page's: pages know nothing of each other; put what they share into a "
-                   "part, such as ui/nodes")
+                   "part, such as ui/widgets/nodes")
             .arg(included);
     }
     if (to->folder == from.folder || to->floor < from.floor) {
@@ -62,11 +104,12 @@ QString problemWith(const Room& from, const QString& path, const QString& includ
         return QStringLiteral("%1 (floor %2) includes %3 of floor %4: a room may include lower floors only")
             .arg(from.folder, QString::number(from.floor), included, QString::number(to->floor));
     }
-    if (agreed(from.folder, to->folder)) {
+    // Every module of io/ and server/ may call the operating system.
+    if (agreed(from.folder, to->folder) || to->folder == QLatin1String("nodecore/io/os")) {
         return {};
     }
     return QStringLiteral("%1 includes %2 of the same floor: put what they share on a lower floor, or agree "
-                          "on it, with a reason, in tests/tidy/house.cpp")
+                          "on it, with a reason, in tests/repo/tidy/house.cpp")
         .arg(from.folder, included);
 }
 
@@ -77,49 +120,53 @@ QString problemWith(const Room& from, const QString& path, const QString& includ
 const QList<Agreement>& agreements()
 {
     static const QList<Agreement> list{
-        {QStringLiteral("nodecore/ring"), QStringLiteral("nodecore/env"),
+        {QStringLiteral("nodecore/engine/ring"), QStringLiteral("nodecore/base/env"),
          QStringLiteral("tokens are chosen with a Random that is handed in")},
-        {QStringLiteral("nodecore/wire"), QStringLiteral("nodecore/storage"),
+        {QStringLiteral("nodecore/engine/wire"), QStringLiteral("nodecore/engine/storage"),
          QStringLiteral("messages carry what a Store holds")},
-        {QStringLiteral("nodecore/members"), QStringLiteral("nodecore/wire"),
+        {QStringLiteral("nodecore/engine/membership/table"), QStringLiteral("nodecore/engine/wire"),
          QStringLiteral("a member table is at most as large as a message can carry")},
-        {QStringLiteral("nodecore/membership"), QStringLiteral("nodecore/swim"),
+        {QStringLiteral("nodecore/engine/membership"), QStringLiteral("nodecore/engine/membership/swim"),
          QStringLiteral("a Membership has a failure detector")},
-        {QStringLiteral("nodecore/membership"), QStringLiteral("nodecore/ringchange"),
+        {QStringLiteral("nodecore/engine/membership"), QStringLiteral("nodecore/engine/membership/rules"),
          QStringLiteral("a Membership carries out what ringchange/ decides")},
-        {QStringLiteral("nodecore/tls"), QStringLiteral("nodecore/stream"),
+        {QStringLiteral("nodecore/io/sqlite"), QStringLiteral("nodecore/io/files"),
+         QStringLiteral("a store's folder has files besides the database")},
+        {QStringLiteral("nodecore/io/tls"), QStringLiteral("nodecore/io/files"),
+         QStringLiteral("an authority writes keys and certificates")},
+        {QStringLiteral("nodecore/io/tls"), QStringLiteral("nodecore/io/stream"),
          QStringLiteral("an encrypted connection is a stream over a stream")},
-        {QStringLiteral("nodecore/peer"), QStringLiteral("nodecore/stream"),
+        {QStringLiteral("nodecore/io/peer"), QStringLiteral("nodecore/io/stream"),
          QStringLiteral("links between members are streams")},
-        {QStringLiteral("nodecore/http"), QStringLiteral("nodecore/stream"),
+        {QStringLiteral("nodecore/server/http"), QStringLiteral("nodecore/io/stream"),
          QStringLiteral("clients' connections are streams")},
-        {QStringLiteral("nodecore/access"), QStringLiteral("nodecore/stream"),
+        {QStringLiteral("nodecore/server/access"), QStringLiteral("nodecore/io/stream"),
          QStringLiteral("a stream knows its client's certificate")},
-        {QStringLiteral("nodecore/http"), QStringLiteral("nodecore/access"),
+        {QStringLiteral("nodecore/server/http"), QStringLiteral("nodecore/server/access"),
          QStringLiteral("every request has a principal")},
-        {QStringLiteral("nodecore/telemetry"), QStringLiteral("nodecore/stream"),
+        {QStringLiteral("nodecore/server/telemetry"), QStringLiteral("nodecore/io/stream"),
          QStringLiteral("receivers of metrics and of the log have addresses")},
-        {QStringLiteral("nodecore/kafka"), QStringLiteral("nodecore/stream"),
+        {QStringLiteral("nodecore/server/kafka"), QStringLiteral("nodecore/io/stream"),
          QStringLiteral("brokers have addresses")},
-        {QStringLiteral("nodecore/httpclient"), QStringLiteral("nodecore/tls"),
+        {QStringLiteral("nodecore/io/httpclient"), QStringLiteral("nodecore/io/tls"),
          QStringLiteral("clients read the same files as nodes")},
-        {QStringLiteral("nodecore/check"), QStringLiteral("nodecore/records"),
+        {QStringLiteral("nodecore/lab/check"), QStringLiteral("nodecore/admin/bulk"),
          QStringLiteral("a check removes its keys with a KeyRemover")},
-        {QStringLiteral("nodecore/scenario"), QStringLiteral("nodecore/supervise"),
+        {QStringLiteral("nodecore/lab/scenario"), QStringLiteral("nodecore/admin/launch/local"),
          QStringLiteral("a script may run on a local cluster of its own")},
-        {QStringLiteral("ui/inspector"), QStringLiteral("ui/values"),
+        {QStringLiteral("ui/widgets/inspector"), QStringLiteral("ui/widgets/values"),
          QStringLiteral("the inspector shows the values of a key")},
-        {QStringLiteral("ui/inspector"), QStringLiteral("ui/confirm"),
+        {QStringLiteral("ui/widgets/inspector"), QStringLiteral("ui/widgets/confirm"),
          QStringLiteral("an undo in a production cluster is confirmed")},
-        {QStringLiteral("ui/inspector"), QStringLiteral("ui/causality"),
+        {QStringLiteral("ui/widgets/inspector"), QStringLiteral("ui/widgets/causality"),
          QStringLiteral("the inspector shows how the versions of a key came about")},
-        {QStringLiteral("ui/clusters"), QStringLiteral("ui/forms"),
+        {QStringLiteral("ui/flows/clusters"), QStringLiteral("ui/widgets/forms"),
          QStringLiteral("the forms of the start screen have the same fields and buttons")},
-        {QStringLiteral("ui/clusters"), QStringLiteral("ui/confirm"),
+        {QStringLiteral("ui/flows/clusters"), QStringLiteral("ui/widgets/confirm"),
          QStringLiteral("stopping a cluster on servers is confirmed")},
-        {QStringLiteral("ui/restart"), QStringLiteral("ui/confirm"),
+        {QStringLiteral("ui/flows/restart"), QStringLiteral("ui/widgets/confirm"),
          QStringLiteral("restarting a production cluster is confirmed")},
-        {QStringLiteral("ui/access"), QStringLiteral("ui/forms"),
+        {QStringLiteral("ui/flows/access"), QStringLiteral("ui/widgets/forms"),
          QStringLiteral("the form to sign in has the same fields and buttons")},
         {QStringLiteral("ui/replay"), QStringLiteral("ui/shell"),
          QStringLiteral("the window of a replay has the same theme button and sheet of keys")},
@@ -131,64 +178,65 @@ const QList<Room>& rooms()
 {
     static const QList<Room> list{
         {QStringLiteral("nodecore/base"), 0},
-        {QStringLiteral("nodecore/version"), 1},
-        {QStringLiteral("nodecore/env"), 1},
-        {QStringLiteral("nodecore/ring"), 1},
-        {QStringLiteral("nodecore/history"), 1},
-        {QStringLiteral("nodecore/staleness"), 1},
-        {QStringLiteral("nodecore/recording"), 1},
-        {QStringLiteral("nodecore/storage"), 2},
-        {QStringLiteral("nodecore/wire"), 2},
-        {QStringLiteral("nodecore/members"), 2},
-        {QStringLiteral("nodecore/swim"), 3},
-        {QStringLiteral("nodecore/ringchange"), 3},
-        {QStringLiteral("nodecore/membership"), 3},
-        {QStringLiteral("nodecore/request"), 3},
-        {QStringLiteral("nodecore/repair"), 3},
-        {QStringLiteral("nodecore/restore"), 3},
-        {QStringLiteral("nodecore/feed"), 3},
-        {QStringLiteral("nodecore/node"), 4},
-        {QStringLiteral("nodecore/api/words"), 4}, // before the room that it stands in
-        {QStringLiteral("nodecore/sqlite"), 5},
-        {QStringLiteral("nodecore/stream"), 5},
-        {QStringLiteral("nodecore/tls"), 5},
-        {QStringLiteral("nodecore/peer"), 5},
-        {QStringLiteral("nodecore/access"), 5},
-        {QStringLiteral("nodecore/http"), 5},
-        {QStringLiteral("nodecore/httpclient"), 5},
-        {QStringLiteral("nodecore/telemetry"), 5},
-        {QStringLiteral("nodecore/kafka"), 5},
-        {QStringLiteral("nodecore/api"), 6},
+        {QStringLiteral("nodecore/engine/version"), 1},
+        {QStringLiteral("nodecore/base/env"), 1},
+        {QStringLiteral("nodecore/engine/ring"), 1},
+        {QStringLiteral("nodecore/lab/check/history"), 1},
+        {QStringLiteral("nodecore/lab/staleness"), 1},
+        {QStringLiteral("nodecore/lab/recording"), 1},
+        {QStringLiteral("nodecore/engine/storage"), 2},
+        {QStringLiteral("nodecore/engine/wire"), 2},
+        {QStringLiteral("nodecore/engine/membership/table"), 2},
+        {QStringLiteral("nodecore/engine/membership/swim"), 3},
+        {QStringLiteral("nodecore/engine/membership/rules"), 3},
+        {QStringLiteral("nodecore/engine/membership"), 3},
+        {QStringLiteral("nodecore/engine/request"), 3},
+        {QStringLiteral("nodecore/engine/repair"), 3},
+        {QStringLiteral("nodecore/engine/storage/restore"), 3},
+        {QStringLiteral("nodecore/engine/storage/changelog"), 3},
+        {QStringLiteral("nodecore/engine/node"), 4},
+        {QStringLiteral("nodecore/protocol"), 4},
+        {QStringLiteral("nodecore/io/os"), 5},
+        {QStringLiteral("nodecore/io/files"), 5},
+        {QStringLiteral("nodecore/io/sqlite"), 5},
+        {QStringLiteral("nodecore/io/stream"), 5},
+        {QStringLiteral("nodecore/io/tls"), 5},
+        {QStringLiteral("nodecore/io/peer"), 5},
+        {QStringLiteral("nodecore/server/access"), 5},
+        {QStringLiteral("nodecore/server/http"), 5},
+        {QStringLiteral("nodecore/io/httpclient"), 5},
+        {QStringLiteral("nodecore/server/telemetry"), 5},
+        {QStringLiteral("nodecore/server/kafka"), 5},
+        {QStringLiteral("nodecore/server/api"), 6},
         {QStringLiteral("nodecore/client"), 6},
-        {QStringLiteral("nodecore/discovery"), 6},
-        {QStringLiteral("nodecore/load"), 6},
-        {QStringLiteral("nodecore/pki"), 6},
-        {QStringLiteral("nodecore/recorder"), 7},
-        {QStringLiteral("nodecore/records"), 7},
-        {QStringLiteral("nodecore/backup"), 7},
-        {QStringLiteral("nodecore/check"), 7},
-        {QStringLiteral("nodecore/host"), 7},
-        {QStringLiteral("nodecore/supervise"), 7},
-        {QStringLiteral("nodecore/remote"), 7},
-        {QStringLiteral("nodecore/rolling"), 7},
-        {QStringLiteral("nodecore/proxy"), 7},
-        {QStringLiteral("nodecore/scenario"), 7},
+        {QStringLiteral("nodecore/server/discovery"), 6},
+        {QStringLiteral("nodecore/lab/bench"), 6},
+        {QStringLiteral("nodecore/lab/recording/recorder"), 7},
+        {QStringLiteral("nodecore/admin/bulk"), 7},
+        {QStringLiteral("nodecore/admin/backup"), 7},
+        {QStringLiteral("nodecore/lab/check"), 7},
+        {QStringLiteral("nodecore/server/host"), 7},
+        {QStringLiteral("nodecore/admin/launch/local"), 7},
+        {QStringLiteral("nodecore/admin/launch/ssh"), 7},
+        {QStringLiteral("nodecore/admin/rolling"), 7},
+        {QStringLiteral("nodecore/admin/proxy"), 7},
+        {QStringLiteral("nodecore/lab/scenario"), 7},
         {QStringLiteral("ui/theme"), 8},
         {QStringLiteral("ui/session"), 9},
-        {QStringLiteral("ui/confirm"), 10},
-        {QStringLiteral("ui/changes"), 10},
-        {QStringLiteral("ui/values"), 10},
-        {QStringLiteral("ui/causality"), 10},
-        {QStringLiteral("ui/timeline"), 10},
-        {QStringLiteral("ui/nodes"), 10},
-        {QStringLiteral("ui/ring"), 10},
-        {QStringLiteral("ui/inspector"), 10},
-        {QStringLiteral("ui/forms"), 10},
-        {QStringLiteral("ui/access"), 10},
-        {QStringLiteral("ui/logs"), 10},
-        {QStringLiteral("ui/restart"), 10},
-        {QStringLiteral("ui/scenarios"), 10},
-        {QStringLiteral("ui/clusters"), 10},
+        {QStringLiteral("ui/widgets/confirm"), 10},
+        {QStringLiteral("ui/flows/changes"), 10},
+        {QStringLiteral("ui/widgets/values"), 10},
+        {QStringLiteral("ui/widgets/causality"), 10},
+        {QStringLiteral("ui/widgets/timeline"), 10},
+        {QStringLiteral("ui/widgets/nodes"), 10},
+        {QStringLiteral("ui/widgets/ring"), 10},
+        {QStringLiteral("ui/widgets/inspector"), 10},
+        {QStringLiteral("ui/widgets/forms"), 10},
+        {QStringLiteral("ui/flows/access"), 10},
+        {QStringLiteral("ui/flows/logs"), 10},
+        {QStringLiteral("ui/flows/restart"), 10},
+        {QStringLiteral("ui/flows/scenarios"), 10},
+        {QStringLiteral("ui/flows/clusters"), 10},
         {QStringLiteral("ui/pages"), 11},
         {QStringLiteral("ui/shell"), 12},
         {QStringLiteral("ui/replay"), 12},
@@ -198,19 +246,16 @@ const QList<Room>& rooms()
     return list;
 }
 
-bool isOfTheWindow(const Room& room)
-{
-    return room.folder.startsWith(QLatin1String("ui/"));
-}
-
 std::optional<Room> roomOf(const QString& path)
 {
+    std::optional<Room> innermost;
     for (const Room& room : rooms()) {
-        if (path.startsWith(room.folder + QLatin1Char('/'))) {
-            return room;
+        if (path.startsWith(room.folder + QLatin1Char('/')) &&
+            (!innermost || room.folder.size() > innermost->folder.size())) {
+            innermost = room;
         }
     }
-    return std::nullopt;
+    return innermost;
 }
 
 Findings checkFloors(const SourceFile& file)
@@ -220,7 +265,7 @@ Findings checkFloors(const SourceFile& file)
     }
     const auto from = roomOf(file.path);
     if (!from) {
-        return {{file.path, 0, QStringLiteral("no such room: give it a floor in tests/tidy/house.cpp")}};
+        return {{file.path, 0, QStringLiteral("no such room: give it a floor in tests/repo/tidy/house.cpp")}};
     }
     Findings findings;
     const QStringList lines = file.linesWithoutComments();
@@ -240,7 +285,7 @@ Findings checkFloors(const SourceFile& file)
 
 Findings checkHeadless(const SourceFile& file, const QString& qtHeaders)
 {
-    static const QRegularExpression headless(QStringLiteral("^(nodecore|app/(ringnode|ringctl|cli))/"));
+    static const QRegularExpression headless(QStringLiteral("^(nodecore|app/(ringnode|ringctl|common))/"));
     if (!file.isCpp() || !headless.match(file.path).hasMatch()) {
         return {};
     }
@@ -259,21 +304,6 @@ Findings checkHeadless(const SourceFile& file, const QString& qtHeaders)
                                  QStringLiteral("<%1> is of %2: this must run on a server without a display")
                                      .arg(included, folder)});
             }
-        }
-    }
-    return findings;
-}
-
-Findings checkPicture(const SourceFile& readme)
-{
-    Findings findings;
-    for (const Room& room : rooms()) {
-        if (isOfTheWindow(room) != readme.path.startsWith(QLatin1String("ui/"))) {
-            continue;
-        }
-        const QString folder = room.folder.section(QLatin1Char('/'), -1) + QLatin1Char('/');
-        if (!readme.text.contains(folder)) {
-            findings.append({readme.path, 0, QStringLiteral("does not say what %1 is").arg(room.folder)});
         }
     }
     return findings;

@@ -2,8 +2,8 @@
 // The rooms, their floors, and who may include whom: nodecore/README.md and ui/README.md as a table.
 #pragma once
 
-#include "tests/tidy/finding.h"
-#include "tests/tidy/source_file.h"
+#include "tests/repo/tidy/finding.h"
+#include "tests/repo/tidy/source_file.h"
 
 #include <QList>
 #include <QString>
@@ -13,7 +13,7 @@
 namespace ringmaster::tidy {
 
 struct Room {
-    QString folder; // nodecore/ring, ui/theme
+    QString folder; // nodecore/engine/ring, ui/theme
     int floor = 0;
 };
 
@@ -29,24 +29,17 @@ inline constexpr int lastPureFloor = 4;
 const QList<Room>& rooms();
 const QList<Agreement>& agreements();
 
-// The rooms of the window share ui/README.md; every other room has a README of its own.
-bool isOfTheWindow(const Room& room);
-
-// The room that a path lies in. Nothing for a path outside all of them: app/ringnode is in app, but
+// The innermost room that a path lies in. Nothing for a path outside all of them: app/ringnode is in app, but
 // nodecore/CMakeLists.txt is nowhere.
 std::optional<Room> roomOf(const QString& path);
 
-// Includes of a room on a higher floor, or of another room on the same floor that is not agreed; includes of
-// one page of the window by another; includes that are not written from the top of the tree; C++ in a room
-// that has no floor yet.
+// Includes of a group of nodecore that may not be used; of a room on a higher floor, or of another room on
+// the same floor that is not agreed; includes of one page of the window by another; includes that are not
+// written from the top of the tree; C++ in a room that has no floor yet.
 Findings checkFloors(const SourceFile& file);
 
 // A headless program must not need a display: neither Qt Gui, Widgets nor Charts may be included by
 // nodecore or by the programs without a window. qtHeaders is where Qt's headers are installed.
 Findings checkHeadless(const SourceFile& file, const QString& qtHeaders);
-
-// nodecore/README.md draws the house and ui/README.md the window's part of it: each must name all of its
-// rooms.
-Findings checkPicture(const SourceFile& readme);
 
 } // namespace ringmaster::tidy

@@ -1,12 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "tests/tidy/layout.h"
-
-#include "tests/tidy/house.h"
+#include "tests/repo/tidy/layout.h"
 
 #include <QMap>
 #include <QRegularExpression>
 
-#include <algorithm>
+#include <set>
 
 namespace ringmaster::tidy {
 
@@ -41,45 +39,39 @@ Findings checkTopLevel(const QStringList& entries)
     return findings;
 }
 
-Findings checkFolderSizes(const QStringList& paths)
+Findings checkReadmes(const QList<SourceFile>& files)
 {
-    static const QRegularExpression source(QStringLiteral(R"(^((nodecore|ui|app)/.*)/[^/]+\.(h|cpp)$)"));
-    QMap<QString, int> counts;
-    for (const QString& path : paths) {
-        if (const auto match = source.match(path); match.hasMatch()) {
-            ++counts[match.captured(1)];
+    static const QRegularExpression described(
+        QStringLiteral(R"(^(nodecore(/\w+)?|ui|app|tests|packaging)$)"));
+    QMap<QString, QString> texts;
+    QMap<QString, std::set<QString>> subfolders;
+    for (const SourceFile& file : files) {
+        texts.insert(file.path, file.text);
+        const QStringList parts = file.path.split(QLatin1Char('/'));
+        for (int depth = 1; depth < parts.size(); ++depth) {
+            const QString folder = parts.first(depth).join(QLatin1Char('/'));
+            if (!described.match(folder).hasMatch()) {
+                break;
+            }
+            auto& names = subfolders[folder];
+            if (depth + 1 < parts.size()) {
+                names.insert(parts[depth] + QLatin1Char('/'));
+            }
         }
     }
     Findings findings;
-    for (auto each = counts.cbegin(); each != counts.cend(); ++each) {
-        if (each.value() > mostSourcesInAFolder) {
-            findings.append({each.key(), 0,
-                             QStringLiteral("holds %1 sources, more than %2: it wants to be two rooms, or to "
-                                            "have rooms in it")
-                                 .arg(each.value())
-                                 .arg(mostSourcesInAFolder)});
-        }
-    }
-    return findings;
-}
-
-Findings checkReadmes(const QStringList& paths)
-{
-    QStringList folders{QStringLiteral("nodecore"), QStringLiteral("packaging"),
-                        QStringLiteral("tests/bench"), QStringLiteral("tests/tidy")};
-    for (const Room& room : rooms()) {
-        folders.append(isOfTheWindow(room) ? QStringLiteral("ui") : room.folder);
-    }
-    folders.removeDuplicates();
-    Findings findings;
-    for (const QString& folder : std::as_const(folders)) {
-        const QString inside = folder + QLatin1Char('/');
-        const bool inUse = std::any_of(paths.begin(), paths.end(),
-                                       [&](const QString& path) { return path.startsWith(inside); });
-        if (inUse && !paths.contains(inside + QLatin1String("README.md"))) {
+    for (auto each = subfolders.cbegin(); each != subfolders.cend(); ++each) {
+        const QString readme = each.key() + QLatin1String("/README.md");
+        if (!texts.contains(readme)) {
             findings.append(
-                {inside + QLatin1String("README.md"), 0,
+                {readme, 0,
                  QStringLiteral("is missing: a paragraph or two on what this folder is, and why")});
+            continue;
+        }
+        for (const QString& name : each.value()) {
+            if (!texts[readme].contains(name)) {
+                findings.append({readme, 0, QStringLiteral("does not say what %1 is").arg(name)});
+            }
         }
     }
     return findings;

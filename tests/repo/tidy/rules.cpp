@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "tests/tidy/rules.h"
+#include "tests/repo/tidy/rules.h"
 
-#include "tests/tidy/house.h"
+#include "tests/repo/tidy/house.h"
 
 #include <QRegularExpression>
 
@@ -110,7 +110,7 @@ Findings checkQtTraps(const SourceFile& file)
     }
     static const QList<Forbidden> traps{
         forbid(R"(\bQSaveFile\b)", "it replaces a file by a part of the new one where the disk is full; "
-                                   "sqlite/folder/durable_file.h does not"),
+                                   "io/files/durable_file.h does not"),
         forbid(R"(\bsetFocusProxy\b)", "Tab would skip controls; use forwardFocus() of ui/theme/focus.h"),
     };
     return matches(file, file.codeLines(), traps);
@@ -136,7 +136,7 @@ Findings checkHeading(const SourceFile& file)
 Findings checkWords(const SourceFile& file)
 {
     // The rules and their tests spell out what they forbid.
-    if (file.path.startsWith(QLatin1String("tests/tidy/"))) {
+    if (file.path.startsWith(QLatin1String("tests/repo/tidy/"))) {
         return {};
     }
     static const QList<Forbidden> words{

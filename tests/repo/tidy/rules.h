@@ -3,8 +3,8 @@
 // given to any rule.
 #pragma once
 
-#include "tests/tidy/finding.h"
-#include "tests/tidy/source_file.h"
+#include "tests/repo/tidy/finding.h"
+#include "tests/repo/tidy/source_file.h"
 
 namespace ringmaster::tidy {
 

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Each rule is shown something bad, which it must find at the right line, and something good that looks
 // like it, which it must leave alone. A rule that cannot fail keeps nothing.
-#include "tests/tidy/house.h"
-#include "tests/tidy/layout.h"
-#include "tests/tidy/rules.h"
+#include "tests/repo/tidy/house.h"
+#include "tests/repo/tidy/layout.h"
+#include "tests/repo/tidy/rules.h"
 
 #include <QLibraryInfo>
 #include <QTest>
@@ -57,9 +57,7 @@ private Q_SLOTS:
     void findsNamesThatAreNotSnakeCase();
     void findsStrangersAtTheTop();
     void findsMissingReadmes();
-    void findsCrowdedFolders();
     void agreementsCloseNoCircle();
-    void findsRoomsMissingFromThePicture();
     void findsAClassThatIsDefinedTwice();
     void keepsTheLinesOfWhatItBlanks();
 };
@@ -69,41 +67,63 @@ void RulesTest::findsIncludesOfOtherFloors_data()
     QTest::addColumn<SourceFile>("source");
     QTest::addColumn<QString>("lines");
 
-    QTest::newRow("up") << file("nodecore/ring/a.h", "\n#include \"nodecore/node/node.h\"\n") << "2";
+    QTest::newRow("up") << file("nodecore/engine/ring/a.h", "\n#include \"nodecore/engine/node/node.h\"\n")
+                        << "2";
     QTest::newRow("up, from the engine to the outside")
-        << file("nodecore/node/a.cpp", "#include \"nodecore/api/http_server.h\"\n") << "1";
+        << file("nodecore/engine/node/a.cpp", "#include \"nodecore/server/api/http_server.h\"\n") << "1";
     QTest::newRow("up, to the window")
-        << file("nodecore/http/a.cpp", "#include \"ui/theme/theme.h\"\n") << "1";
+        << file("nodecore/server/http/a.cpp", "#include \"ui/theme/theme.h\"\n") << "1";
     QTest::newRow("up, within the window")
-        << file("ui/session/a.h", "#include \"ui/ring/ring_picture.h\"\n") << "1";
+        << file("ui/session/a.h", "#include \"ui/widgets/ring/ring_picture.h\"\n") << "1";
     QTest::newRow("one part of the window by another")
-        << file("ui/forms/a.h", "#include \"ui/ring/ring_picture.h\"\n") << "1";
+        << file("ui/widgets/forms/a.h", "#include \"ui/widgets/ring/ring_picture.h\"\n") << "1";
     QTest::newRow("one page by another")
         << file("ui/pages/keys/a.h", "#include \"ui/pages/ring/ring_page.h\"\n") << "1";
     QTest::newRow("a page by what all pages are")
         << file("ui/pages/page.h", "#include \"ui/pages/ring/ring_page.h\"\n") << "1";
-    QTest::newRow("same floor") << file("nodecore/request/a.h",
-                                        "#include \"nodecore/membership/identity.h\"\n")
+    QTest::newRow("same floor") << file("nodecore/engine/request/a.h",
+                                        "#include \"nodecore/engine/membership/identity.h\"\n")
                                 << "1";
     QTest::newRow("an agreement goes one way")
-        << file("nodecore/storage/a.h", "#include \"nodecore/wire/message.h\"\n") << "1";
-    QTest::newRow("not from the top") << file("nodecore/ring/a.cpp", "#include \"hash_ring.h\"\n") << "1";
+        << file("nodecore/engine/storage/a.h", "#include \"nodecore/engine/wire/message.h\"\n") << "1";
+    QTest::newRow("not from the top")
+        << file("nodecore/engine/ring/a.cpp", "#include \"hash_ring.h\"\n") << "1";
+    QTest::newRow("the client uses the server")
+        << file("nodecore/client/a.h", "#include \"nodecore/server/http/answer.h\"\n") << "1";
+    QTest::newRow("the engine uses the lab")
+        << file("nodecore/engine/node/a.h", "#include \"nodecore/lab/staleness/samples.h\"\n") << "1";
+    QTest::newRow("ringctl uses the server")
+        << file("app/ringctl/a.h", "#include \"nodecore/server/http/answer.h\"\n") << "1";
+    QTest::newRow("ringnode uses the server")
+        << file("app/ringnode/a.h", "#include \"nodecore/server/http/answer.h\"\n") << "";
+    QTest::newRow("a folder within another one has its own floor")
+        << file("nodecore/engine/storage/a.h", "#include \"nodecore/engine/storage/restore/set_records.h\"\n")
+        << "1";
     QTest::newRow("no floor") << file("nodecore/attic/a.h", "") << "0";
     QTest::newRow("code at the top") << file("main.cpp", "") << "0";
 
-    QTest::newRow("down") << file("nodecore/node/a.h", "#include \"nodecore/ring/hash_ring.h\"\n") << "";
-    QTest::newRow("own room") << file("nodecore/ring/a.h", "#include \"nodecore/ring/hash_ring.h\"\n") << "";
+    QTest::newRow("down") << file("nodecore/engine/node/a.h",
+                                  "#include \"nodecore/engine/ring/hash_ring.h\"\n")
+                          << "";
+    QTest::newRow("own room") << file("nodecore/engine/ring/a.h",
+                                      "#include \"nodecore/engine/ring/hash_ring.h\"\n")
+                              << "";
     QTest::newRow("what all pages are")
         << file("ui/pages/ring/ring_page.h", "#include \"ui/pages/page.h\"\n") << "";
     QTest::newRow("a page's own folder")
         << file("ui/pages/ring/a.cpp", "#include \"ui/pages/ring/ring_page.h\"\n") << "";
-    QTest::newRow("agreed") << file("nodecore/wire/a.h", "#include \"nodecore/storage/store.h\"\n") << "";
-    QTest::newRow("a library") << file("nodecore/ring/a.h", "#include <QHash>\n") << "";
-    QTest::newRow("generated") << file("tests/ring/a_test.cpp", "#include \"a_test.moc\"\n") << "";
-    QTest::newRow("beside a test") << file("tests/http/a_test.cpp", "#include \"recorder.h\"\n") << "";
-    QTest::newRow("commented out") << file("nodecore/ring/a.h", "// #include \"nodecore/node/node.h\"\n")
+    QTest::newRow("agreed") << file("nodecore/engine/wire/a.h",
+                                    "#include \"nodecore/engine/storage/store.h\"\n")
+                            << "";
+    QTest::newRow("a library") << file("nodecore/engine/ring/a.h", "#include <QHash>\n") << "";
+    QTest::newRow("generated") << file("tests/unit/engine/ring/a_test.cpp", "#include \"a_test.moc\"\n")
+                               << "";
+    QTest::newRow("beside a test") << file("tests/unit/server/http/a_test.cpp", "#include \"recorder.h\"\n")
                                    << "";
-    QTest::newRow("no C++") << file("nodecore/README.md", "#include \"nodecore/node/node.h\"\n") << "";
+    QTest::newRow("commented out") << file("nodecore/engine/ring/a.h",
+                                           "// #include \"nodecore/engine/node/node.h\"\n")
+                                   << "";
+    QTest::newRow("no C++") << file("nodecore/README.md", "#include \"nodecore/engine/node/node.h\"\n") << "";
 }
 
 void RulesTest::findsIncludesOfOtherFloors()
@@ -155,14 +175,14 @@ void RulesTest::findsWhatReachesOutside()
 {
     QFETCH(QString, code);
     QFETCH(bool, found);
-    const SourceFile source{QStringLiteral("nodecore/request/a.cpp"), QStringLiteral("\n") + code};
+    const SourceFile source{QStringLiteral("nodecore/engine/request/a.cpp"), QStringLiteral("\n") + code};
     QCOMPARE(linesOf(checkPurity(source)), found ? QStringLiteral("2") : QString());
 }
 
 void RulesTest::leavesTheUpperFloorsTheOutside()
 {
-    for (const char* path :
-         {"nodecore/http/a.cpp", "nodecore/sqlite/a.cpp", "ui/a.cpp", "tests/http/a_test.cpp"}) {
+    for (const char* path : {"nodecore/server/http/a.cpp", "nodecore/io/sqlite/a.cpp", "ui/a.cpp",
+                             "tests/unit/server/http/a_test.cpp"}) {
         QVERIFY(checkPurity(file(path, "QThread* thread = new QThread;")).isEmpty());
     }
 }
@@ -172,13 +192,14 @@ void RulesTest::findsWindowHeadersInHeadlessCode_data()
     QTest::addColumn<SourceFile>("source");
     QTest::addColumn<QString>("lines");
 
-    QTest::newRow("Gui") << file("nodecore/http/a.h", "\n#include <QColor>\n") << "2";
+    QTest::newRow("Gui") << file("nodecore/server/http/a.h", "\n#include <QColor>\n") << "2";
     QTest::newRow("Widgets") << file("app/ringnode/main.cpp", "#include <QWidget>\n") << "1";
-    QTest::newRow("by its module") << file("app/cli/a.cpp", "#include <QtGui/QColor>\n") << "1";
+    QTest::newRow("by its module") << file("app/common/a.cpp", "#include <QtGui/QColor>\n") << "1";
     QTest::newRow("the window itself") << file("ui/a.h", "#include <QWidget>\n") << "";
     QTest::newRow("the window's program")
         << file("app/ringmaster/main.cpp", "#include <QApplication>\n") << "";
-    QTest::newRow("Core") << file("nodecore/http/a.h", "#include <QObject>\n#include <vector>\n") << "";
+    QTest::newRow("Core") << file("nodecore/server/http/a.h", "#include <QObject>\n#include <vector>\n")
+                          << "";
 }
 
 void RulesTest::findsWindowHeadersInHeadlessCode()
@@ -207,7 +228,7 @@ void RulesTest::findsFixedWaits()
 {
     QFETCH(QString, code);
     QFETCH(bool, found);
-    const SourceFile source{QStringLiteral("tests/http/a_test.cpp"), QStringLiteral("\n") + code};
+    const SourceFile source{QStringLiteral("tests/unit/server/http/a_test.cpp"), QStringLiteral("\n") + code};
     QCOMPARE(linesOf(checkWaits(source)), found ? QStringLiteral("2") : QString());
 }
 
@@ -288,7 +309,8 @@ void RulesTest::findsNamesThatAreNotSnakeCase()
     for (const char* bad : {"ui/HashRing.cpp", "ui/hash-ring.h", "nodecore/Ring/hash_ring.h"}) {
         QCOMPARE(checkName(file(bad, "")).size(), 1);
     }
-    for (const char* good : {"ui/hash_ring.cpp", "nodecore/ring/md5.h", "README.md", "nodecore/api/API.md"}) {
+    for (const char* good :
+         {"ui/hash_ring.cpp", "nodecore/engine/ring/md5.h", "README.md", "nodecore/server/api/API.md"}) {
         QVERIFY(checkName(file(good, "")).isEmpty());
     }
 }
@@ -302,26 +324,17 @@ void RulesTest::findsStrangersAtTheTop()
 
 void RulesTest::findsMissingReadmes()
 {
-    const QStringList paths{QStringLiteral("nodecore/README.md"), QStringLiteral("nodecore/ring/a.h")};
-    const Findings findings = checkReadmes(paths);
-    QCOMPARE(findings.size(), 1);
-    QCOMPARE(findings.first().path, QStringLiteral("nodecore/ring/README.md"));
-    QVERIFY(checkReadmes(paths + QStringList{QStringLiteral("nodecore/ring/README.md")}).isEmpty());
-    QVERIFY(checkReadmes({QStringLiteral("ui/README.md"), QStringLiteral("ui/ring/a.h")}).isEmpty());
-}
+    QList<SourceFile> files{file("nodecore/README.md", "engine/"),
+                            file("nodecore/engine/ring/reach/a.h", "")};
+    QCOMPARE(checkReadmes(files).size(), 1);
+    QCOMPARE(checkReadmes(files).first().path, QStringLiteral("nodecore/engine/README.md"));
 
-void RulesTest::findsCrowdedFolders()
-{
-    QStringList paths;
-    for (int i = 0; i < mostSourcesInAFolder; ++i) {
-        paths.append(QStringLiteral("nodecore/attic/a%1.h").arg(i));
-    }
-    paths.append({QStringLiteral("nodecore/attic/README.md"), QStringLiteral("nodecore/attic/box/a.h")});
-    QVERIFY(checkFolderSizes(paths).isEmpty());
-    paths.append(QStringLiteral("nodecore/attic/one_more.cpp"));
-    const Findings findings = checkFolderSizes(paths);
-    QCOMPARE(findings.size(), 1);
-    QCOMPARE(findings.first().path, QStringLiteral("nodecore/attic"));
+    files.append(file("nodecore/engine/README.md", "wire/"));
+    QCOMPARE(checkReadmes(files).size(), 1);
+    QCOMPARE(checkReadmes(files).first().message, QStringLiteral("does not say what ring/ is"));
+
+    files.last().text = QStringLiteral("ring/");
+    QVERIFY(checkReadmes(files).isEmpty());
 }
 
 void RulesTest::agreementsCloseNoCircle()
@@ -334,20 +347,6 @@ void RulesTest::agreementsCloseNoCircle()
         QVERIFY2(folders.contains(each.to), qPrintable(each.to));
         QVERIFY2(folders.indexOf(each.to) < folders.indexOf(each.from), qPrintable(each.from));
     }
-}
-
-void RulesTest::findsRoomsMissingFromThePicture()
-{
-    QString all;
-    for (const Room& room : rooms()) {
-        all += room.folder + QStringLiteral("/\n");
-    }
-    QVERIFY(checkPicture({QStringLiteral("nodecore/README.md"), all}).isEmpty());
-    all.remove(QStringLiteral("nodecore/repair/\n"));
-    QCOMPARE(checkPicture({QStringLiteral("nodecore/README.md"), all}).size(), 1);
-    QVERIFY(checkPicture({QStringLiteral("ui/README.md"), all}).isEmpty());
-    all.remove(QStringLiteral("ui/pages/\n"));
-    QCOMPARE(checkPicture({QStringLiteral("ui/README.md"), all}).size(), 1);
 }
 
 void RulesTest::findsAClassThatIsDefinedTwice()

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "tests/tidy/source_file.h"
+#include "tests/repo/tidy/source_file.h"
 
 #include <QDir>
 #include <QDirIterator>

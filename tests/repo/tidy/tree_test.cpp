@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The tree keeps its own rules. What each rule means, and what to do about a finding, is in README.md.
-#include "tests/tidy/house.h"
-#include "tests/tidy/layout.h"
-#include "tests/tidy/rules.h"
+// The tree keeps its own rules. What each rule means, and what to do about a finding, is in
+// resources/manual/internals/contributing.md.
+#include "tests/repo/tidy/house.h"
+#include "tests/repo/tidy/layout.h"
+#include "tests/repo/tidy/rules.h"
 
 #include <QDir>
 #include <QFileInfo>
@@ -72,10 +73,7 @@ private Q_SLOTS:
         QVERIFY2(none(checkClassNames(m_files)), "the findings are listed above");
     }
     void theTopLevelHoldsTheAgreedNames();
-    void everyRoomHasAReadme();
-    void noFolderIsCrowded();
-    void thePictureOfTheHouseNamesEveryRoom_data();
-    void thePictureOfTheHouseNamesEveryRoom();
+    void everyGroupHasAReadmeThatNamesItsFolders();
     void everySourceIsFormatted();
 
 private:
@@ -86,15 +84,6 @@ private:
             findings += rule(file);
         }
         QVERIFY2(none(findings), "the findings are listed above");
-    }
-
-    QStringList paths() const
-    {
-        QStringList paths;
-        for (const SourceFile& file : m_files) {
-            paths.append(file.path);
-        }
-        return paths;
     }
 
     QList<SourceFile> m_files;
@@ -142,7 +131,7 @@ void TreeTest::ringctlLoadsNoLibraryThatOnlyANodeUses()
 {
     const Run libraries = runProgram(QStringLiteral("ldd"), {QStringLiteral(RINGMASTER_BIN_DIR "/ringctl")});
     QVERIFY2(libraries.ok, qPrintable(libraries.output));
-    for (const char* library : {"librdkafka", "libzookeeper"}) {
+    for (const char* library : {"librdkafka", "libzookeeper", "libavro", "libQt6HttpServer"}) {
         QVERIFY2(!libraries.output.contains(QLatin1String(library)), library);
     }
 }
@@ -154,33 +143,9 @@ void TreeTest::theTopLevelHoldsTheAgreedNames()
     QVERIFY2(none(findings), "the findings are listed above");
 }
 
-void TreeTest::everyRoomHasAReadme()
+void TreeTest::everyGroupHasAReadmeThatNamesItsFolders()
 {
-    const Findings findings = checkReadmes(paths());
-    QVERIFY2(none(findings), "the findings are listed above");
-}
-
-void TreeTest::noFolderIsCrowded()
-{
-    const Findings findings = checkFolderSizes(paths());
-    QVERIFY2(none(findings), "the findings are listed above");
-}
-
-void TreeTest::thePictureOfTheHouseNamesEveryRoom_data()
-{
-    QTest::addColumn<QString>("path");
-    QTest::newRow("engine") << QStringLiteral("nodecore/README.md");
-    QTest::newRow("window") << QStringLiteral("ui/README.md");
-}
-
-void TreeTest::thePictureOfTheHouseNamesEveryRoom()
-{
-    QFETCH(QString, path);
-    const auto readme = std::find_if(m_files.begin(), m_files.end(),
-                                     [&](const SourceFile& file) { return file.path == path; });
-    QVERIFY(readme != m_files.end());
-    const Findings findings = checkPicture(*readme);
-    QVERIFY2(none(findings), "the findings are listed above");
+    QVERIFY2(none(checkReadmes(m_files)), "the findings are listed above");
 }
 
 // Another version lays code out differently, so only the agreed one is asked.

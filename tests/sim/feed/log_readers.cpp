@@ -2,8 +2,8 @@
 #include "tests/sim/feed/log_readers.h"
 
 #include "nodecore/base/reserved_keys.h"
-#include "nodecore/feed/change_log.h"
-#include "nodecore/node/inspection/inspector.h"
+#include "nodecore/engine/node/inspection/inspector.h"
+#include "nodecore/engine/storage/changelog/change_log.h"
 #include "tests/sim/feed/reader_checker.h"
 
 namespace ringmaster::sim {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/sim/recording/narrator.h"
 
-#include "nodecore/ring/partitioner.h"
+#include "nodecore/engine/ring/partitioner.h"
 #include "tests/sim/trace.h"
 
 #include <QRegularExpression>
@@ -12,7 +12,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-// The rules of nodecore/history/checkers.h, from 1 on.
+// The rules of nodecore/lab/check/history/checkers.h, from 1 on.
 constexpr std::array promises{
     "After healing, every acknowledged write is present, or superseded by a write that had seen it.",
     "No deleted or superseded value returns, and no value appears that was never written.",

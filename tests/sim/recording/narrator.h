@@ -6,8 +6,8 @@
 // 5e41ab08:2 becomes n3:2. The next actor of that node is n3′. So describe events in the order of the run.
 #pragma once
 
-#include "nodecore/recording/recording.h"
-#include "nodecore/wire/message.h"
+#include "nodecore/engine/wire/message.h"
+#include "nodecore/lab/recording/recording.h"
 #include "tests/sim/copies.h"
 
 namespace ringmaster::sim {

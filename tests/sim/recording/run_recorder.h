@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Records a run for the window (nodecore/recording). It only reads the cluster, and never reads a clock of a
-// node, so the run stays the same as without a recorder.
+// Records a run for the window (nodecore/lab/recording). It only reads the cluster, and never reads a clock
+// of a node, so the run stays the same as without a recorder.
 //
 // After each event of the queue, and before it records anything, it compares processes, ring and disks with
 // what it has recorded. So a commit appears before the acknowledgement that follows from it.

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/sim/recording/saved_seed.h"
 
-#include "nodecore/recording/recording_writer.h"
+#include "nodecore/lab/recording/recording_writer.h"
 #include "tests/sim/recording/run_recorder.h"
 
 #include <QFile>

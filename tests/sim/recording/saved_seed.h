@@ -2,7 +2,7 @@
 // Runs one seed and keeps its recording, which `ringmaster --replay` plays.
 #pragma once
 
-#include "nodecore/recording/recording.h"
+#include "nodecore/lab/recording/recording.h"
 #include "tests/sim/simulation.h"
 
 namespace ringmaster::sim {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/sim/recording/touched_keys.h"
 
-#include "nodecore/storage/hint_store.h"
+#include "nodecore/engine/storage/hint_store.h"
 
 namespace ringmaster::sim {
 

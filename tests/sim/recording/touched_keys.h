@@ -2,7 +2,7 @@
 // Tells which keys may have changed on one disk, so that a recorder need not read all keys after each event.
 #pragma once
 
-#include "nodecore/storage/store.h"
+#include "nodecore/engine/storage/store.h"
 
 #include <deque>
 #include <map>

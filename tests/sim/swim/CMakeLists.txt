@@ -1,4 +1,4 @@
-# swimsim: see ../README.md and nodecore/swim/README.md, where its tables stand.
+# swimsim measures the failure detector: see resources/manual/internals/simulator.md.
 add_executable(swimsim main.cpp balance.cpp balance.h measures.cpp measures.h)
 target_link_libraries(swimsim PRIVATE ringmaster_sim ringmaster_engine)
 

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/sim/swim/balance.h"
 
-#include "nodecore/members/member.h"
-#include "nodecore/ring/ring_plan.h"
-#include "nodecore/ring/token_allocation.h"
+#include "nodecore/engine/membership/table/member.h"
+#include "nodecore/engine/ring/ring_plan.h"
+#include "nodecore/engine/ring/token_allocation.h"
 #include "tests/support/virtual_time.h"
 
 #include <algorithm>

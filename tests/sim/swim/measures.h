@@ -2,7 +2,7 @@
 // The measurements of swimsim for clusters of one size. Each is determined by its seed.
 #pragma once
 
-#include "nodecore/swim/rules.h"
+#include "nodecore/engine/membership/swim/rules.h"
 
 #include <QtGlobal>
 

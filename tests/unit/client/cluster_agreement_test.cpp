@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/client/cluster_agreement.h"
-#include "tests/client/fake_node.h"
+#include "tests/unit/client/fake_node.h"
 
 #include <QTest>
 

@@ -2,7 +2,7 @@
 #include "nodecore/client/availability.h"
 #include "nodecore/client/cluster_view.h"
 #include "nodecore/client/snapshot_builder.h"
-#include "tests/client/fake_node.h"
+#include "tests/unit/client/fake_node.h"
 
 #include <QElapsedTimer>
 #include <QSignalSpy>

@@ -2,7 +2,7 @@
 // A watch accounts for the change logs of members that leave or are removed.
 #include "nodecore/client/snapshot_builder.h"
 #include "nodecore/client/watch/cluster_watch.h"
-#include "tests/client/fake_node.h"
+#include "tests/unit/client/fake_node.h"
 
 #include <QTest>
 

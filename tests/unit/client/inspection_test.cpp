@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What the client makes of a node's answers about its work: good ones, and those of nobody's node.
 #include "nodecore/client/client_json.h"
-#include "nodecore/client/undo/undo.h"
-#include "tests/client/fake_node.h"
+#include "nodecore/client/undo.h"
+#include "tests/unit/client/fake_node.h"
 
 #include <QJsonDocument>
 #include <QTest>

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/client/batch/key_batcher.h"
-#include "tests/client/fake_node.h"
+#include "tests/unit/client/fake_node.h"
 
 #include <QTest>
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/api/cursor.h"
-#include "nodecore/http/json_writer.h"
+#include "nodecore/protocol/json_writer.h"
+#include "nodecore/server/api/cursor.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/access/access_badge.h"
+#include "ui/flows/access/access_badge.h"
 
-#include "ui/access/security_notice.h"
+#include "ui/flows/access/security_notice.h"
 #include "ui/session/access/cluster_access.h"
 #include "ui/session/words.h"
 #include "ui/theme/style_sheet.h"

@@ -3,7 +3,7 @@
 // nodes and of certificates that expire soon. Shows nothing for a local cluster.
 #pragma once
 
-#include "ui/session/polls/member_poll.h"
+#include "ui/session/member_poll.h"
 
 #include <QWidget>
 

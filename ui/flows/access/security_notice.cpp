@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/access/security_notice.h"
+#include "ui/flows/access/security_notice.h"
 
 #include "ui/session/words.h"
 

@@ -2,7 +2,7 @@
 // What the top bar says about the safety of a cluster's nodes.
 #pragma once
 
-#include "nodecore/api/words/security.h"
+#include "nodecore/protocol/words/security.h"
 
 #include <QCoreApplication>
 #include <QDateTime>

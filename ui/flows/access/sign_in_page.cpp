@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/access/sign_in_page.h"
+#include "ui/flows/access/sign_in_page.h"
 
-#include "ui/forms/request_button.h"
 #include "ui/session/words.h"
 #include "ui/theme/style_sheet.h"
+#include "ui/widgets/forms/request_button.h"
 
 #include <QButtonGroup>
 #include <QFileDialog>

@@ -3,8 +3,8 @@
 // authority, and for a password, a token or a certificate.
 #pragma once
 
-#include "ui/forms/form_grid.h"
 #include "ui/session/access/cluster_access.h"
+#include "ui/widgets/forms/form_grid.h"
 
 #include <QWidget>
 

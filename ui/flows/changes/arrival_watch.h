@@ -6,7 +6,7 @@
 // objects of each flow, times the share of keys among all objects of the flow's giver.
 #pragma once
 
-#include "ui/changes/plan_forecast.h"
+#include "ui/flows/changes/plan_forecast.h"
 #include "ui/session/session.h"
 
 #include <QMap>

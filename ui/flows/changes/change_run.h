@@ -4,7 +4,7 @@
 #pragma once
 
 #include "nodecore/client/change_judge.h"
-#include "ui/changes/ring_order.h"
+#include "ui/flows/changes/ring_order.h"
 #include "ui/session/session.h"
 
 #include <QElapsedTimer>

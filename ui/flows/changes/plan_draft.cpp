@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/changes/plan_draft.h"
+#include "ui/flows/changes/plan_draft.h"
 
 #include <algorithm>
 #include <array>

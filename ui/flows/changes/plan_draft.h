@@ -2,7 +2,7 @@
 // The changes of the ring that a person has collected and not yet committed. A value.
 #pragma once
 
-#include "ui/changes/ring_order.h"
+#include "ui/flows/changes/ring_order.h"
 
 namespace ringmaster {
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/changes/plan_editor.h"
+#include "ui/flows/changes/plan_editor.h"
 
 #include <algorithm>
 #include <numeric>

@@ -3,8 +3,8 @@
 // ring, the reachable members or the number of keys have changed. Changes nothing in the cluster. GUI thread.
 #pragma once
 
-#include "ui/changes/plan_draft.h"
-#include "ui/changes/plan_forecast.h"
+#include "ui/flows/changes/plan_draft.h"
+#include "ui/flows/changes/plan_forecast.h"
 #include "ui/session/session.h"
 
 namespace ringmaster {

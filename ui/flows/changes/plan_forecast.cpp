@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/changes/plan_forecast.h"
+#include "ui/flows/changes/plan_forecast.h"
 
-#include "nodecore/ringchange/risk.h"
+#include "nodecore/engine/membership/rules/risk.h"
 
 #include <algorithm>
 #include <cmath>

@@ -6,8 +6,8 @@
 // those tokens, with the engine's own code, so that the picture follows an edit before the cluster answers.
 #pragma once
 
-#include "nodecore/ring/ring_plan.h"
-#include "ui/changes/ring_order.h"
+#include "nodecore/engine/ring/ring_plan.h"
+#include "ui/flows/changes/ring_order.h"
 #include "ui/session/cluster_facts.h"
 
 namespace ringmaster {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/changes/plan_run.h"
+#include "ui/flows/changes/plan_run.h"
 
 #include <algorithm>
 

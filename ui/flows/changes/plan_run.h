@@ -7,8 +7,8 @@
 // never begin.
 #pragma once
 
-#include "ui/changes/arrival_watch.h"
-#include "ui/changes/change_run.h"
+#include "ui/flows/changes/arrival_watch.h"
+#include "ui/flows/changes/change_run.h"
 
 #include <QSet>
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/changes/positions_field.h"
+#include "ui/flows/changes/positions_field.h"
 
 #include "ui/theme/focus.h"
 #include "ui/theme/style_sheet.h"

@@ -4,7 +4,7 @@
 #pragma once
 
 #include "nodecore/base/result.h"
-#include "nodecore/ring/partitioner.h"
+#include "nodecore/engine/ring/partitioner.h"
 
 #include <QTimer>
 #include <QWidget>

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/clusters/attach_form.h"
+#include "ui/flows/clusters/attach_form.h"
 
 #include "nodecore/client/access/access_calls.h"
 #include "nodecore/client/client_json.h"
-#include "ui/clusters/cluster_memory.h"
-#include "ui/clusters/node_url.h"
-#include "ui/forms/request_button.h"
+#include "ui/flows/clusters/cluster_memory.h"
+#include "ui/flows/clusters/node_url.h"
 #include "ui/theme/style_sheet.h"
+#include "ui/widgets/forms/request_button.h"
 
 #include <QHBoxLayout>
 #include <QLabel>

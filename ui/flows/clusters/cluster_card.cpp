@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/clusters/cluster_card.h"
+#include "ui/flows/clusters/cluster_card.h"
 
 #include "ui/session/words.h"
 #include "ui/theme/elided_label.h"

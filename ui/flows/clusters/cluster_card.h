@@ -2,7 +2,7 @@
 // One cluster on the start screen: its colour, its state in words, and what can be done with it now.
 #pragma once
 
-#include "ui/clusters/known_cluster.h"
+#include "ui/flows/clusters/known_cluster.h"
 #include "ui/theme/theme.h"
 
 #include <QFrame>

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/clusters/cluster_finder.h"
+#include "ui/flows/clusters/cluster_finder.h"
 
 #include "nodecore/client/access/access_calls.h"
 #include "nodecore/client/node_client.h"
 #include "nodecore/client/snapshot_builder.h"
-#include "ui/clusters/cluster_memory.h"
+#include "ui/flows/clusters/cluster_memory.h"
 
 #include <QPromise>
 #include <QThreadPool>

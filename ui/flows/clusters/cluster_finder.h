@@ -6,8 +6,8 @@
 // do not answer stays in the list. A closed cluster is asked with the login that its window has saved.
 #pragma once
 
-#include "ui/clusters/known_cluster.h"
-#include "ui/clusters/local_clusters.h"
+#include "ui/flows/clusters/known_cluster.h"
+#include "ui/flows/clusters/local_clusters.h"
 #include "ui/session/access/login_store.h"
 
 #include <QFutureWatcher>

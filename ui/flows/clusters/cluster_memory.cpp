@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/clusters/cluster_memory.h"
+#include "ui/flows/clusters/cluster_memory.h"
 
 #include <QDateTime>
 #include <QSettings>

@@ -5,7 +5,7 @@
 // A cluster is known by its place: the folder of a local one, the URL of the attached node of another one.
 #pragma once
 
-#include "nodecore/remote/remote_cluster.h"
+#include "nodecore/admin/launch/ssh/remote_cluster.h"
 #include "ui/session/cluster_mark.h"
 
 #include <QList>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/clusters/hue_choice.h"
+#include "ui/flows/clusters/hue_choice.h"
 
 #include "ui/theme/glyphs.h"
 

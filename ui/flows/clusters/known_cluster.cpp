@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/clusters/known_cluster.h"
+#include "ui/flows/clusters/known_cluster.h"
 
 #include "ui/session/words.h"
 

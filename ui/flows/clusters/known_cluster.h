@@ -2,8 +2,8 @@
 // A cluster on the start screen: what is known about it at one moment, and how that is said.
 #pragma once
 
+#include "nodecore/admin/launch/ssh/remote_cluster.h"
 #include "nodecore/client/availability.h"
-#include "nodecore/remote/remote_cluster.h"
 #include "ui/session/cluster_mark.h"
 #include "ui/theme/glyphs.h"
 

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/clusters/local_clusters.h"
+#include "ui/flows/clusters/local_clusters.h"
 
+#include "nodecore/admin/launch/local/cluster_file.h"
+#include "nodecore/admin/launch/local/known_clusters.h"
 #include "nodecore/client/snapshot_builder.h"
-#include "nodecore/supervise/cluster_file.h"
-#include "nodecore/supervise/known_clusters.h"
 
 #include <QDir>
 

@@ -16,8 +16,8 @@ struct LocalClusterFacts {
     friend bool operator==(const LocalClusterFacts&, const LocalClusterFacts&) = default;
 };
 
-// Reads the folders in nodecore/supervise/known_clusters.h and the list of processes. May wait for a slow
-// disk: call it on a thread of its own.
+// Reads the folders in nodecore/admin/launch/local/known_clusters.h and the list of processes. May wait for a
+// slow disk: call it on a thread of its own.
 QList<LocalClusterFacts> findLocalClusters();
 
 } // namespace ringmaster

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/clusters/mark_prompt.h"
+#include "ui/flows/clusters/mark_prompt.h"
 
-#include "ui/clusters/hue_choice.h"
+#include "ui/flows/clusters/hue_choice.h"
 #include "ui/theme/style_sheet.h"
 
 #include <QButtonGroup>

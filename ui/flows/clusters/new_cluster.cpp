@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/clusters/new_cluster.h"
+#include "ui/flows/clusters/new_cluster.h"
 
-#include "nodecore/members/member.h"
-#include "nodecore/supervise/cluster_folder.h"
-#include "nodecore/supervise/known_clusters.h"
+#include "nodecore/admin/launch/local/cluster_folder.h"
+#include "nodecore/admin/launch/local/known_clusters.h"
+#include "nodecore/engine/membership/table/member.h"
 #include "ui/session/free_ports.h"
 
 #include <QDir>

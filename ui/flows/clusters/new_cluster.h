@@ -2,9 +2,9 @@
 // The wishes for a new cluster on this machine, their defaults, and the check of what a person typed.
 #pragma once
 
-#include "nodecore/ring/replication.h"
-#include "nodecore/supervise/local_cluster.h"
-#include "ui/clusters/known_cluster.h"
+#include "nodecore/admin/launch/local/local_cluster.h"
+#include "nodecore/engine/ring/replication.h"
+#include "ui/flows/clusters/known_cluster.h"
 
 #include <QSet>
 

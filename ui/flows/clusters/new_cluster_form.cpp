@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/clusters/new_cluster_form.h"
+#include "ui/flows/clusters/new_cluster_form.h"
 
-#include "ui/forms/form_grid.h"
 #include "ui/theme/focus.h"
 #include "ui/theme/style_sheet.h"
+#include "ui/widgets/forms/form_grid.h"
 
 #include <QButtonGroup>
 #include <QFileDialog>

@@ -2,7 +2,7 @@
 // The form for a new cluster on this machine. Every field has a default, so that one click is enough.
 #pragma once
 
-#include "ui/clusters/new_cluster.h"
+#include "ui/flows/clusters/new_cluster.h"
 
 #include <QFrame>
 

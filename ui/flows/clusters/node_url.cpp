@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/clusters/node_url.h"
+#include "ui/flows/clusters/node_url.h"
 
-#include "nodecore/httpclient/node_request.h"
+#include "nodecore/io/httpclient/node_request.h"
 
 namespace ringmaster {
 

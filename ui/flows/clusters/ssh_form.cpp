@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/clusters/ssh_form.h"
+#include "ui/flows/clusters/ssh_form.h"
 
-#include "ui/clusters/cluster_memory.h"
-#include "ui/confirm/danger_prompt.h"
-#include "ui/forms/form_grid.h"
+#include "ui/flows/clusters/cluster_memory.h"
 #include "ui/session/access/login_store.h"
 #include "ui/session/words.h"
 #include "ui/theme/style_sheet.h"
+#include "ui/widgets/confirm/danger_prompt.h"
+#include "ui/widgets/forms/form_grid.h"
 
 #include <QGridLayout>
 #include <QHBoxLayout>

@@ -3,7 +3,7 @@
 // exactly what it would run, and runs that when asked.
 #pragma once
 
-#include "nodecore/remote/remote_cluster.h"
+#include "nodecore/admin/launch/ssh/remote_cluster.h"
 #include "ui/theme/theme.h"
 
 #include <QFrame>

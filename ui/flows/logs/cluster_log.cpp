@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/logs/cluster_log.h"
+#include "ui/flows/logs/cluster_log.h"
 
-#include "nodecore/env/log_line.h"
+#include "nodecore/base/env/log_line.h"
 
 #include <algorithm>
 

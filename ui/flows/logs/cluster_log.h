@@ -2,8 +2,8 @@
 // Follows the logs of several nodes as one list, ordered by time. Reads only the end of each file.
 #pragma once
 
-#include "nodecore/env/log.h"
-#include "ui/logs/log_tail.h"
+#include "nodecore/base/env/log.h"
+#include "ui/flows/logs/log_tail.h"
 
 #include <QList>
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/logs/log_delegate.h"
+#include "ui/flows/logs/log_delegate.h"
 
-#include "ui/logs/log_model.h"
+#include "ui/flows/logs/log_model.h"
 #include "ui/theme/glyphs.h"
 #include "ui/theme/row_painting.h"
 

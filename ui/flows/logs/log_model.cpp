@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/logs/log_model.h"
+#include "ui/flows/logs/log_model.h"
 
 #include <QDateTime>
 

@@ -2,7 +2,7 @@
 // The last lines of all logs by time, of which a filter selects the rows. Bounded: the oldest lines go first.
 #pragma once
 
-#include "ui/logs/cluster_log.h"
+#include "ui/flows/logs/cluster_log.h"
 
 #include <QAbstractListModel>
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/logs/log_tail.h"
+#include "ui/flows/logs/log_tail.h"
 
 #include "ui/session/words.h"
 

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/logs/remote_log.h"
+#include "ui/flows/logs/remote_log.h"
 
-#include "nodecore/api/words/field.h"
 #include "nodecore/client/access/access_calls.h"
 #include "nodecore/client/answer_reader.h"
+#include "nodecore/protocol/words/field.h"
 #include "ui/session/access/cluster_access.h"
 #include "ui/session/words.h"
 

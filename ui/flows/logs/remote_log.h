@@ -2,7 +2,7 @@
 // Follows the logs of members that run elsewhere, through GET /api/v1/log. GUI thread.
 #pragma once
 
-#include "ui/logs/cluster_log.h"
+#include "ui/flows/logs/cluster_log.h"
 #include "ui/session/cluster_source.h"
 
 #include <QHash>

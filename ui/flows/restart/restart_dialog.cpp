@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/restart/restart_dialog.h"
+#include "ui/flows/restart/restart_dialog.h"
 
-#include "ui/confirm/danger_prompt.h"
 #include "ui/session/access/cluster_access.h"
 #include "ui/theme/style_sheet.h"
+#include "ui/widgets/confirm/danger_prompt.h"
 
 #include <QBoxLayout>
 #include <QLabel>

@@ -3,7 +3,7 @@
 // cancels the run.
 #pragma once
 
-#include "nodecore/rolling/restart_run.h"
+#include "nodecore/admin/rolling/restart_run.h"
 #include "ui/session/session.h"
 #include "ui/theme/text_table.h"
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/scenarios/open_cluster.h"
+#include "ui/flows/scenarios/open_cluster.h"
 
 namespace ringmaster {
 

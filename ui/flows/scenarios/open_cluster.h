@@ -2,7 +2,7 @@
 // The cluster that the window shows, as a port for scripts.
 #pragma once
 
-#include "nodecore/scenario/cluster_port.h"
+#include "nodecore/lab/scenario/cluster_port.h"
 #include "ui/session/cluster_source.h"
 
 namespace ringmaster {

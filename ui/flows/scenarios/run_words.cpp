@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/scenarios/run_words.h"
+#include "ui/flows/scenarios/run_words.h"
 
 #include "ui/session/words.h"
 

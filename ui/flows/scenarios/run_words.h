@@ -2,7 +2,7 @@
 // Says how far the run of a script is.
 #pragma once
 
-#include "nodecore/scenario/runner.h"
+#include "nodecore/lab/scenario/runner.h"
 
 #include <QCoreApplication>
 
@@ -17,7 +17,7 @@ public:
 
 RunWords runWords(const scenario::Run& run);
 
-// The beginning of the keys that scripts write; see nodecore/scenario/README.md.
+// The beginning of the keys that scripts write; see nodecore/lab/scenario/README.md.
 inline constexpr char storyKeyPrefix[] = "ringmaster-story-";
 
 } // namespace ringmaster

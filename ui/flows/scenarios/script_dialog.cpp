@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/scenarios/script_dialog.h"
+#include "ui/flows/scenarios/script_dialog.h"
 
-#include "ui/scenarios/run_words.h"
+#include "ui/flows/scenarios/run_words.h"
 
 namespace ringmaster {
 

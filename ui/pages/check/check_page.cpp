@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/pages/check/check_page.h"
 
-#include "ui/confirm/danger_prompt.h"
-#include "ui/confirm/leftover_prompt.h"
-#include "ui/inspector/scroll_body.h"
 #include "ui/pages/check/staleness_card.h"
 #include "ui/pages/check/verdict_card.h"
 #include "ui/theme/focus.h"
 #include "ui/theme/style_sheet.h"
+#include "ui/widgets/confirm/danger_prompt.h"
+#include "ui/widgets/confirm/leftover_prompt.h"
+#include "ui/widgets/inspector/scroll_body.h"
 
 #include <QAction>
 #include <QHBoxLayout>

@@ -4,7 +4,7 @@
 // that some may be left.
 #pragma once
 
-#include "nodecore/check/live_checker.h"
+#include "nodecore/lab/check/live_checker.h"
 #include "ui/pages/check/staleness_watch.h"
 #include "ui/pages/page.h"
 

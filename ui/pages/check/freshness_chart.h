@@ -3,8 +3,8 @@
 // confidence intervals. It is also the dial for that time: click or drag, or press Left and Right.
 #pragma once
 
-#include "nodecore/staleness/forecast.h"
-#include "nodecore/staleness/measurement.h"
+#include "nodecore/lab/staleness/forecast.h"
+#include "nodecore/lab/staleness/measurement.h"
 #include "ui/theme/theme.h"
 
 #include <QWidget>

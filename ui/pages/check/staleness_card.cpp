@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/pages/check/staleness_card.h"
 
-#include "nodecore/check/continuity.h"
+#include "nodecore/lab/check/continuity.h"
 #include "ui/pages/check/freshness_chart.h"
 #include "ui/session/words.h"
 #include "ui/theme/style_sheet.h"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/pages/check/staleness_watch.h"
 
-#include "nodecore/check/continuity.h"
+#include "nodecore/lab/check/continuity.h"
 
 namespace ringmaster {
 

@@ -5,7 +5,7 @@
 // measurement, so that prediction and measurement describe the same conditions.
 #pragma once
 
-#include "nodecore/check/staleness_probe.h"
+#include "nodecore/lab/check/staleness_probe.h"
 #include "ui/session/session.h"
 
 #include <QTimer>

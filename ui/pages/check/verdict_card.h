@@ -2,7 +2,7 @@
 // Shows the state of a check: the verdict, a count for each promise, and the witness of a violation.
 #pragma once
 
-#include "nodecore/check/live_checker.h"
+#include "nodecore/lab/check/live_checker.h"
 #include "ui/session/node_hues.h"
 #include "ui/theme/glyphs.h"
 #include "ui/theme/theme.h"

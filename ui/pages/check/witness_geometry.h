@@ -5,7 +5,7 @@
 // apart. So the axis keeps the order, not the distances.
 #pragma once
 
-#include "nodecore/check/report.h"
+#include "nodecore/lab/check/report.h"
 
 namespace ringmaster {
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/pages/conflicts/conflict_scan.h"
 
-#include "nodecore/check/scratch_keys.h"
+#include "nodecore/lab/check/scratch_keys.h"
 
 namespace ringmaster {
 

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/pages/conflicts/conflicts_page.h"
 
-#include "ui/causality/causality_area.h"
-#include "ui/confirm/danger_prompt.h"
 #include "ui/pages/conflicts/conflict_list.h"
 #include "ui/pages/conflicts/merge_card.h"
 #include "ui/pages/conflicts/sibling_card.h"
@@ -10,6 +8,8 @@
 #include "ui/theme/elided_label.h"
 #include "ui/theme/focus.h"
 #include "ui/theme/style_sheet.h"
+#include "ui/widgets/causality/causality_area.h"
+#include "ui/widgets/confirm/danger_prompt.h"
 
 #include <QHBoxLayout>
 #include <QLabel>

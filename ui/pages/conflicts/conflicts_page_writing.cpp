@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // ConflictsPage: writes the merge.
-#include "nodecore/records/write_name.h"
+#include "nodecore/admin/bulk/write_name.h"
 #include "ui/pages/conflicts/conflicts_page.h"
 #include "ui/pages/conflicts/merge_card.h"
 

@@ -5,7 +5,7 @@
 #include "ui/pages/conflicts/json_merge.h"
 #include "ui/pages/conflicts/line_merge.h"
 #include "ui/session/words.h"
-#include "ui/values/value_text.h"
+#include "ui/widgets/values/value_text.h"
 
 #include <QCoreApplication>
 #include <QJsonDocument>

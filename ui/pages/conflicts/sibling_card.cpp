@@ -4,7 +4,7 @@
 #include "ui/pages/conflicts/common_parts.h"
 #include "ui/theme/glyphs.h"
 #include "ui/theme/style_sheet.h"
-#include "ui/values/value_text.h"
+#include "ui/widgets/values/value_text.h"
 
 #include <QHBoxLayout>
 #include <QLabel>

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // DashboardPage: the charts as a picture and as a table.
-#include "nodecore/sqlite/folder/durable_file.h"
+#include "nodecore/io/files/durable_file.h"
 #include "ui/pages/dashboard/charts/chart_stack.h"
 #include "ui/pages/dashboard/dashboard_page.h"
 #include "ui/pages/dashboard/figures/figure_table.h"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/pages/faults/fault_board.h"
 
-#include "nodecore/api/words/field.h"
+#include "nodecore/protocol/words/field.h"
 #include "ui/session/words.h"
 
 #include <QCoreApplication>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/pages/faults/fault_recorder.h"
 
-#include "nodecore/scenario/grammar.h"
-#include "nodecore/scenario/parser.h"
+#include "nodecore/lab/scenario/grammar.h"
+#include "nodecore/lab/scenario/parser.h"
 
 namespace ringmaster {
 

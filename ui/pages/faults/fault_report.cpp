@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/pages/faults/fault_report.h"
 
-#include "nodecore/api/words/field.h"
 #include "nodecore/client/answer_reader.h"
+#include "nodecore/protocol/words/field.h"
 
 namespace ringmaster {
 

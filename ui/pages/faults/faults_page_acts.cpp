@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What the Faults page does to nodes, and its question before a cluster is broken.
-#include "ui/confirm/danger_prompt.h"
 #include "ui/pages/faults/faults_page.h"
 #include "ui/theme/style_sheet.h"
+#include "ui/widgets/confirm/danger_prompt.h"
 
 #include <QMenu>
 #include <QPushButton>

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What the Faults page does before the window closes.
-#include "ui/confirm/leftover_prompt.h"
+#include "ui/flows/scenarios/run_words.h"
 #include "ui/pages/faults/faults_page.h"
 #include "ui/pages/faults/heal_prompt.h"
 #include "ui/pages/faults/scenario_box.h"
-#include "ui/scenarios/run_words.h"
+#include "ui/widgets/confirm/leftover_prompt.h"
 
 namespace ringmaster {
 

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/pages/faults/scenario_box.h"
 
-#include "nodecore/scenario/parser.h"
-#include "nodecore/scenario/stories.h"
-#include "nodecore/sqlite/folder/durable_file.h"
-#include "ui/scenarios/run_words.h"
-#include "ui/scenarios/script_dialog.h"
+#include "nodecore/io/files/durable_file.h"
+#include "nodecore/lab/scenario/parser.h"
+#include "nodecore/lab/scenario/stories.h"
+#include "ui/flows/scenarios/run_words.h"
+#include "ui/flows/scenarios/script_dialog.h"
 #include "ui/session/words.h"
 #include "ui/theme/style_sheet.h"
 

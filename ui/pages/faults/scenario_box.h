@@ -3,11 +3,11 @@
 // plays the built-in swizzle.
 #pragma once
 
-#include "nodecore/scenario/runner.h"
+#include "nodecore/lab/scenario/runner.h"
+#include "ui/flows/scenarios/open_cluster.h"
 #include "ui/pages/faults/fault_recorder.h"
 #include "ui/pages/faults/fault_watch.h"
 #include "ui/pages/page.h"
-#include "ui/scenarios/open_cluster.h"
 
 #include <QElapsedTimer>
 

@@ -2,8 +2,8 @@
 // Shows the first records of a file and asks how to import it. Opens itself, blocks nothing, deletes itself.
 #pragma once
 
-#include "nodecore/records/importer.h"
-#include "nodecore/records/reader.h"
+#include "nodecore/admin/bulk/importer.h"
+#include "nodecore/admin/bulk/reader.h"
 
 #include <QDialog>
 

@@ -3,10 +3,10 @@
 // failed and why.
 #pragma once
 
-#include "nodecore/records/import_feed.h"
-#include "nodecore/records/key_exporter.h"
-#include "nodecore/records/key_remover.h"
-#include "nodecore/sqlite/folder/durable_file.h"
+#include "nodecore/admin/bulk/import_feed.h"
+#include "nodecore/admin/bulk/key_exporter.h"
+#include "nodecore/admin/bulk/key_remover.h"
+#include "nodecore/io/files/durable_file.h"
 #include "ui/pages/keys/chosen_keys.h"
 
 #include <QFile>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/pages/keys/keys_page.h"
 
-#include "nodecore/ring/key_estimate.h"
+#include "nodecore/engine/ring/key_estimate.h"
 #include "ui/pages/keys/job_bar.h"
 #include "ui/pages/keys/key_delegate.h"
 #include "ui/pages/keys/key_table_model.h"

@@ -3,8 +3,8 @@
 // selected.
 #pragma once
 
-#include "nodecore/records/importer.h"
-#include "nodecore/records/reader.h"
+#include "nodecore/admin/bulk/importer.h"
+#include "nodecore/admin/bulk/reader.h"
 #include "ui/pages/keys/key_details.h"
 #include "ui/pages/keys/key_listing.h"
 #include "ui/pages/page.h"

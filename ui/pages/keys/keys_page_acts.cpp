@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // KeysPage: what can be done to the selected keys.
-#include "ui/confirm/danger_prompt.h"
 #include "ui/pages/keys/import_prompt.h"
 #include "ui/pages/keys/job_bar.h"
 #include "ui/pages/keys/key_table_model.h"
 #include "ui/pages/keys/keys_page.h"
 #include "ui/session/words.h"
+#include "ui/widgets/confirm/danger_prompt.h"
 
 #include <QClipboard>
 #include <QFileDialog>

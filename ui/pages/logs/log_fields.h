@@ -2,7 +2,7 @@
 // The fields above the log: search, level and node.
 #pragma once
 
-#include "ui/logs/log_model.h"
+#include "ui/flows/logs/log_model.h"
 
 #include <QSet>
 #include <QWidget>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/pages/logs/log_page.h"
 
-#include "ui/logs/log_delegate.h"
-#include "ui/logs/remote_log.h"
+#include "ui/flows/logs/log_delegate.h"
+#include "ui/flows/logs/remote_log.h"
 #include "ui/pages/logs/log_fields.h"
 #include "ui/session/words.h"
 #include "ui/theme/elided_label.h"

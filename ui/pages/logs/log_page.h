@@ -7,7 +7,7 @@
 // rests.
 #pragma once
 
-#include "ui/logs/log_model.h"
+#include "ui/flows/logs/log_model.h"
 #include "ui/pages/page.h"
 
 #include <QTimer>

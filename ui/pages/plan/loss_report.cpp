@@ -2,8 +2,8 @@
 #include "ui/pages/plan/loss_report.h"
 
 #include "ui/pages/plan/plan_words.h"
-#include "ui/ring/supposed_loss.h"
 #include "ui/session/words.h"
+#include "ui/widgets/ring/supposed_loss.h"
 
 namespace ringmaster {
 

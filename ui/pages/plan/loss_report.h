@@ -2,7 +2,7 @@
 // The answer to "what if these nodes were lost?" as figures and sentences. Pure.
 #pragma once
 
-#include "nodecore/ring/reach/what_if.h"
+#include "nodecore/engine/ring/reach/what_if.h"
 #include "ui/pages/plan/plan_table.h"
 
 namespace ringmaster {

@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/pages/plan/plan_page.h"
 
-#include "ui/changes/positions_field.h"
-#include "ui/confirm/danger_prompt.h"
+#include "ui/flows/changes/positions_field.h"
 #include "ui/pages/plan/plan_panel.h"
 #include "ui/pages/plan/plan_ring.h"
 #include "ui/pages/plan/plan_words.h"
 #include "ui/pages/plan/what_if_panel.h"
 #include "ui/session/words.h"
 #include "ui/theme/elided_label.h"
+#include "ui/widgets/confirm/danger_prompt.h"
 
 #include <QAction>
 #include <QPushButton>

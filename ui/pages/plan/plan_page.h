@@ -3,8 +3,8 @@
 // what happened with what was predicted. All of the window's actions that change the ring lead here.
 #pragma once
 
-#include "ui/changes/plan_editor.h"
-#include "ui/changes/plan_run.h"
+#include "ui/flows/changes/plan_editor.h"
+#include "ui/flows/changes/plan_run.h"
 #include "ui/pages/page.h"
 
 class QBoxLayout;

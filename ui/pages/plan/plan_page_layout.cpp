@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // PlanPage: its widgets and their places.
-#include "ui/changes/positions_field.h"
-#include "ui/inspector/scroll_body.h"
+#include "ui/flows/changes/positions_field.h"
 #include "ui/pages/plan/plan_page.h"
 #include "ui/pages/plan/plan_panel.h"
 #include "ui/pages/plan/plan_ring.h"
@@ -9,6 +8,7 @@
 #include "ui/theme/elided_label.h"
 #include "ui/theme/focus.h"
 #include "ui/theme/style_sheet.h"
+#include "ui/widgets/inspector/scroll_body.h"
 
 #include <QBoxLayout>
 #include <QLabel>

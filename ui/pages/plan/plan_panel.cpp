@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/pages/plan/plan_panel.h"
 
-#include "ui/inspector/scroll_body.h"
 #include "ui/theme/style_sheet.h"
+#include "ui/widgets/inspector/scroll_body.h"
 
 #include <QBoxLayout>
 #include <QLabel>

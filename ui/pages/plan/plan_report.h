@@ -2,8 +2,8 @@
 // All texts and figures of the page Plan, for a draft and for a plan that runs or has run. Values.
 #pragma once
 
-#include "ui/changes/plan_editor.h"
-#include "ui/changes/plan_run.h"
+#include "ui/flows/changes/plan_editor.h"
+#include "ui/flows/changes/plan_run.h"
 #include "ui/pages/page.h"
 #include "ui/pages/plan/load_bars.h"
 #include "ui/pages/plan/plan_scene.h"

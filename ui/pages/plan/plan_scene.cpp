@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/pages/plan/plan_scene.h"
 
-#include "nodecore/ring/common_ranges.h"
+#include "nodecore/engine/ring/common_ranges.h"
 
 #include <QLineF>
 

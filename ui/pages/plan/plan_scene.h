@@ -3,9 +3,9 @@
 // that move in between, and a disc to drag for each node. Values and arithmetic, without widgets and colours.
 #pragma once
 
-#include "ui/changes/plan_forecast.h"
-#include "ui/ring/ring_geometry.h"
-#include "ui/ring/ring_picture.h"
+#include "ui/flows/changes/plan_forecast.h"
+#include "ui/widgets/ring/ring_geometry.h"
+#include "ui/widgets/ring/ring_picture.h"
 
 namespace ringmaster {
 

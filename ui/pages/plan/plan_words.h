@@ -2,7 +2,7 @@
 // The parts that the reports of a draft and of a run have in common. Pure.
 #pragma once
 
-#include "ui/changes/plan_forecast.h"
+#include "ui/flows/changes/plan_forecast.h"
 #include "ui/pages/plan/load_bars.h"
 #include "ui/pages/plan/plan_table.h"
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/pages/plan/scene_painter.h"
 
-#include "ui/ring/ring_band.h"
+#include "ui/widgets/ring/ring_band.h"
 
 #include <QPainter>
 

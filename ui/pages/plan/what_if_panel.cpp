@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/pages/plan/what_if_panel.h"
 
-#include "ui/ring/loss_chooser.h"
-#include "ui/ring/supposed_loss.h"
 #include "ui/theme/focus.h"
 #include "ui/theme/style_sheet.h"
+#include "ui/widgets/ring/loss_chooser.h"
+#include "ui/widgets/ring/supposed_loss.h"
 
 #include <QLabel>
 #include <QPainter>

@@ -2,7 +2,7 @@
 // Asks which nodes to suppose lost, now or after the plan, and shows what clients could still do.
 #pragma once
 
-#include "ui/changes/plan_forecast.h"
+#include "ui/flows/changes/plan_forecast.h"
 #include "ui/pages/plan/loss_report.h"
 
 #include <QBoxLayout>

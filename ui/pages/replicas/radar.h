@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // For a deleted key: what has to happen before its tombstone is removed, and what could bring its value back.
-// Pure: made from the members' answers. The steps are those of nodecore/repair/reaping/README.md.
+// Pure: made from the members' answers. The steps are those of nodecore/engine/repair/reaping/README.md.
 #pragma once
 
 #include "nodecore/client/inspection/replica_views.h"

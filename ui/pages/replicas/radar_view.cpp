@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/pages/replicas/radar_view.h"
 
-#include "nodecore/check/scratch_keys.h"
 #include "nodecore/client/inspection/replica_calls.h"
-#include "ui/inspector/scroll_body.h"
-#include "ui/scenarios/run_words.h"
+#include "nodecore/lab/check/scratch_keys.h"
+#include "ui/flows/scenarios/run_words.h"
 #include "ui/session/words.h"
 #include "ui/theme/elided_label.h"
 #include "ui/theme/focus.h"
 #include "ui/theme/style_sheet.h"
 #include "ui/theme/text_table.h"
+#include "ui/widgets/inspector/scroll_body.h"
 
 #include <QBoxLayout>
 #include <QCheckBox>

@@ -4,7 +4,7 @@
 
 #include "ui/pages/page.h"
 #include "ui/pages/replicas/radar.h"
-#include "ui/session/polls/member_poll.h"
+#include "ui/session/member_poll.h"
 
 class QCheckBox;
 class QLabel;

@@ -2,7 +2,7 @@
 // The places of two hash trees side by side: a name, the root, and a row of 16 children for each level. Pure.
 #pragma once
 
-#include "nodecore/storage/hash_tree.h"
+#include "nodecore/engine/storage/hash_tree.h"
 
 #include <QRectF>
 

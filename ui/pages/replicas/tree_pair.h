@@ -6,7 +6,7 @@
 #pragma once
 
 #include "nodecore/client/inspection/replica_views.h"
-#include "nodecore/ring/hash_ring.h"
+#include "nodecore/engine/ring/hash_ring.h"
 
 namespace ringmaster {
 

@@ -2,12 +2,12 @@
 #include "ui/pages/requests/requests_page.h"
 
 #include "nodecore/client/timeline/shiviz_log.h"
-#include "nodecore/sqlite/folder/durable_file.h"
+#include "nodecore/io/files/durable_file.h"
 #include "ui/pages/requests/redecide_card.h"
 #include "ui/session/words.h"
 #include "ui/theme/focus.h"
 #include "ui/theme/style_sheet.h"
-#include "ui/timeline/timeline_view.h"
+#include "ui/widgets/timeline/timeline_view.h"
 
 #include <QAction>
 #include <QButtonGroup>

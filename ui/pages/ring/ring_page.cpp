@@ -2,13 +2,13 @@
 #include "ui/pages/ring/ring_page.h"
 
 #include "ui/pages/ring/zoom_buttons.h"
-#include "ui/ring/ring_widget.h"
-#include "ui/ring/supposed_loss.h"
-#include "ui/ring/walk_strip.h"
-#include "ui/ring/what_if_bar.h"
 #include "ui/session/words.h"
 #include "ui/theme/focus.h"
 #include "ui/theme/style_sheet.h"
+#include "ui/widgets/ring/ring_widget.h"
+#include "ui/widgets/ring/supposed_loss.h"
+#include "ui/widgets/ring/walk_strip.h"
+#include "ui/widgets/ring/what_if_bar.h"
 
 #include <QAction>
 #include <QGridLayout>

@@ -4,7 +4,7 @@
 #pragma once
 
 #include "ui/pages/page.h"
-#include "ui/ring/transfer_watch.h"
+#include "ui/widgets/ring/transfer_watch.h"
 
 #include <QTimer>
 

@@ -3,7 +3,7 @@
 // request.
 #pragma once
 
-#include "nodecore/scenario/sight.h"
+#include "nodecore/lab/scenario/sight.h"
 #include "ui/session/node_hues.h"
 #include "ui/theme/theme.h"
 

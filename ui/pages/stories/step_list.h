@@ -2,7 +2,7 @@
 // The steps of a story as a list: each with its sentence and, once it is due, its statements and checks.
 #pragma once
 
-#include "nodecore/scenario/runner.h"
+#include "nodecore/lab/scenario/runner.h"
 #include "ui/theme/theme.h"
 
 #include <QAbstractListModel>

@@ -1,16 +1,16 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/pages/stories/stories_page.h"
 
-#include "nodecore/scenario/parser.h"
-#include "nodecore/scenario/stories.h"
-#include "ui/confirm/leftover_prompt.h"
+#include "nodecore/lab/scenario/parser.h"
+#include "nodecore/lab/scenario/stories.h"
+#include "ui/flows/scenarios/run_words.h"
 #include "ui/pages/stories/sight_view.h"
 #include "ui/pages/stories/step_list.h"
 #include "ui/pages/stories/story_delegate.h"
-#include "ui/scenarios/run_words.h"
 #include "ui/theme/elided_label.h"
 #include "ui/theme/focus.h"
 #include "ui/theme/style_sheet.h"
+#include "ui/widgets/confirm/leftover_prompt.h"
 
 #include <QBoxLayout>
 #include <QCheckBox>

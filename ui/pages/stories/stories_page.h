@@ -5,10 +5,10 @@
 // It never runs on a cluster that is marked as production.
 #pragma once
 
-#include "nodecore/scenario/clusters.h"
-#include "nodecore/scenario/runner.h"
+#include "nodecore/lab/scenario/clusters.h"
+#include "nodecore/lab/scenario/runner.h"
+#include "ui/flows/scenarios/open_cluster.h"
 #include "ui/pages/page.h"
-#include "ui/scenarios/open_cluster.h"
 
 class QCheckBox;
 class QLabel;

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // StoriesPage: its widgets.
+#include "ui/flows/scenarios/script_dialog.h"
 #include "ui/pages/stories/sight_view.h"
 #include "ui/pages/stories/step_list.h"
 #include "ui/pages/stories/stories_page.h"
 #include "ui/pages/stories/story_delegate.h"
-#include "ui/scenarios/script_dialog.h"
 #include "ui/theme/elided_label.h"
 #include "ui/theme/style_sheet.h"
 

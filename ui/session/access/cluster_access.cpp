@@ -2,7 +2,7 @@
 #include "ui/session/access/cluster_access.h"
 
 #include "nodecore/client/access/access_calls.h"
-#include "nodecore/httpclient/keyring.h"
+#include "nodecore/io/httpclient/keyring.h"
 
 #include <QSysInfo>
 

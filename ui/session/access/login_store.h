@@ -5,7 +5,7 @@
 // 0600 where there is none. The user's settings hold the rest, which is no secret.
 #pragma once
 
-#include "nodecore/httpclient/credentials.h"
+#include "nodecore/io/httpclient/credentials.h"
 
 #include <QObject>
 

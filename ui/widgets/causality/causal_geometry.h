@@ -2,7 +2,7 @@
 // Where the vertices of a CausalGraph stand in an area, and the curves between them. Pure arithmetic.
 #pragma once
 
-#include "ui/causality/causal_graph.h"
+#include "ui/widgets/causality/causal_graph.h"
 
 #include <QPainterPath>
 #include <QPointF>

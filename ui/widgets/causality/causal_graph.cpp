@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/causality/causal_graph.h"
+#include "ui/widgets/causality/causal_graph.h"
 
 #include "ui/session/words.h"
 

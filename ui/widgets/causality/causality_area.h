@@ -3,7 +3,7 @@
 // the chosen one in sight.
 #pragma once
 
-#include "ui/causality/causality_view.h"
+#include "ui/widgets/causality/causality_view.h"
 
 #include <QScrollArea>
 #include <QScrollBar>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/causality/causality_view.h"
+#include "ui/widgets/causality/causality_view.h"
 
 #include "ui/session/words.h"
 

@@ -3,8 +3,8 @@
 // version.
 #pragma once
 
-#include "ui/causality/causal_geometry.h"
 #include "ui/theme/theme.h"
+#include "ui/widgets/causality/causal_geometry.h"
 
 #include <QWidget>
 

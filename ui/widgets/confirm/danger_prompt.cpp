@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/confirm/danger_prompt.h"
+#include "ui/widgets/confirm/danger_prompt.h"
 
 #include "ui/theme/style_sheet.h"
 

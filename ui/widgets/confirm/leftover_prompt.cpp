@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/confirm/leftover_prompt.h"
+#include "ui/widgets/confirm/leftover_prompt.h"
 
-#include "ui/confirm/danger_prompt.h"
+#include "ui/widgets/confirm/danger_prompt.h"
 
 namespace ringmaster {
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/forms/clock_parser.h"
+#include "ui/widgets/forms/clock_parser.h"
 
 #include <QCoreApplication>
 #include <QJsonArray>

@@ -9,7 +9,7 @@
 #pragma once
 
 #include "nodecore/base/result.h"
-#include "nodecore/version/version_vector.h"
+#include "nodecore/engine/version/version_vector.h"
 
 #include <QString>
 

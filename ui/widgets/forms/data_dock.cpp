@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/forms/data_dock.h"
+#include "ui/widgets/forms/data_dock.h"
 
 #include "ui/session/words.h"
 #include "ui/theme/elided_label.h"

@@ -3,8 +3,8 @@
 // and the last result.
 #pragma once
 
-#include "ui/forms/read_form.h"
-#include "ui/forms/write_form.h"
+#include "ui/widgets/forms/read_form.h"
+#include "ui/widgets/forms/write_form.h"
 
 class QPushButton;
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/forms/form_checks.h"
+#include "ui/widgets/forms/form_checks.h"
 
-#include "ui/forms/clock_parser.h"
+#include "ui/widgets/forms/clock_parser.h"
 
 #include <QCoreApplication>
 

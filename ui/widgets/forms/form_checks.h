@@ -4,7 +4,7 @@
 
 #include "nodecore/base/key.h"
 #include "nodecore/base/result.h"
-#include "ui/forms/seen_contexts.h"
+#include "ui/widgets/forms/seen_contexts.h"
 
 #include <QString>
 

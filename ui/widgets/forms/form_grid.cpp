@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/forms/form_grid.h"
+#include "ui/widgets/forms/form_grid.h"
 
 #include "ui/theme/style_sheet.h"
 

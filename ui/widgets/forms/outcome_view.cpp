@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/forms/outcome_view.h"
+#include "ui/widgets/forms/outcome_view.h"
 
-#include "ui/forms/quorum_text.h"
 #include "ui/session/words.h"
 #include "ui/theme/style_sheet.h"
+#include "ui/widgets/forms/quorum_text.h"
 
 #include <QLabel>
 #include <QVBoxLayout>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/forms/quorum_text.h"
+#include "ui/widgets/forms/quorum_text.h"
 
 #include "ui/session/words.h"
 

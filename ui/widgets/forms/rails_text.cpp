@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/forms/rails_text.h"
+#include "ui/widgets/forms/rails_text.h"
 
 #include "nodecore/base/utf8.h"
 #include "ui/session/words.h"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/forms/read_form.h"
+#include "ui/widgets/forms/read_form.h"
 
-#include "ui/forms/request_button.h"
+#include "ui/widgets/forms/request_button.h"
 
 namespace ringmaster {
 

@@ -2,8 +2,8 @@
 // The right panel of the original web GUI: key, read quorum, "Get data", and a row per sibling.
 #pragma once
 
-#include "ui/forms/request_form.h"
 #include "ui/theme/theme.h"
+#include "ui/widgets/forms/request_form.h"
 
 namespace ringmaster {
 

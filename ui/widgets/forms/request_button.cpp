@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/forms/request_button.h"
+#include "ui/widgets/forms/request_button.h"
 
 #include "ui/theme/style_sheet.h"
 

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/forms/request_form.h"
+#include "ui/widgets/forms/request_form.h"
 
-#include "ui/forms/form_checks.h"
-#include "ui/forms/outcome_view.h"
-#include "ui/forms/request_button.h"
-#include "ui/forms/sibling_list.h"
+#include "ui/widgets/forms/form_checks.h"
+#include "ui/widgets/forms/outcome_view.h"
+#include "ui/widgets/forms/request_button.h"
+#include "ui/widgets/forms/sibling_list.h"
 
 #include <QGridLayout>
 #include <QKeyEvent>

@@ -7,10 +7,10 @@
 // the last one.
 #pragma once
 
-#include "ui/forms/form_grid.h"
-#include "ui/forms/rails_text.h"
 #include "ui/session/cluster_facts.h"
 #include "ui/session/key_value_port.h"
+#include "ui/widgets/forms/form_grid.h"
+#include "ui/widgets/forms/rails_text.h"
 
 #include <QWidget>
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/forms/seen_contexts.h"
+#include "ui/widgets/forms/seen_contexts.h"
 
-#include "nodecore/client/expiry/client_ttl.h"
+#include "nodecore/client/client_ttl.h"
 
 namespace ringmaster {
 

@@ -4,7 +4,7 @@
 #pragma once
 
 #include "nodecore/client/node_client.h"
-#include "nodecore/version/version_vector.h"
+#include "nodecore/engine/version/version_vector.h"
 #include "ui/session/cluster_facts.h"
 
 #include <deque>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/forms/sibling_list.h"
+#include "ui/widgets/forms/sibling_list.h"
 
-#include "nodecore/client/expiry/client_ttl.h"
+#include "nodecore/client/client_ttl.h"
 #include "ui/session/words.h"
 #include "ui/theme/elided_label.h"
 #include "ui/theme/style_sheet.h"

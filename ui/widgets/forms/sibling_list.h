@@ -3,7 +3,7 @@
 // the rows are in the format of the original web GUI.
 #pragma once
 
-#include "ui/forms/rails_text.h"
+#include "ui/widgets/forms/rails_text.h"
 
 #include <QScrollArea>
 

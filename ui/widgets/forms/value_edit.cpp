@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/forms/value_edit.h"
+#include "ui/widgets/forms/value_edit.h"
 
-#include "nodecore/version/sibling_set.h"
+#include "nodecore/engine/version/sibling_set.h"
 #include "ui/session/words.h"
 
 #include <QFile>

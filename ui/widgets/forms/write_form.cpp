@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/forms/write_form.h"
+#include "ui/widgets/forms/write_form.h"
 
-#include "nodecore/client/expiry/client_ttl.h"
-#include "ui/forms/clock_parser.h"
-#include "ui/forms/form_checks.h"
-#include "ui/forms/outcome_view.h"
-#include "ui/forms/request_button.h"
-#include "ui/forms/value_edit.h"
+#include "nodecore/client/client_ttl.h"
 #include "ui/session/words.h"
+#include "ui/widgets/forms/clock_parser.h"
+#include "ui/widgets/forms/form_checks.h"
+#include "ui/widgets/forms/outcome_view.h"
+#include "ui/widgets/forms/request_button.h"
+#include "ui/widgets/forms/value_edit.h"
 
 #include <QFileDialog>
 #include <QLineEdit>

@@ -6,9 +6,9 @@
 // Copying it also fills in the rest of the row's TTL, so that an edit keeps the TTL.
 #pragma once
 
-#include "ui/forms/request_form.h"
-#include "ui/forms/seen_contexts.h"
 #include "ui/theme/theme.h"
+#include "ui/widgets/forms/request_form.h"
+#include "ui/widgets/forms/seen_contexts.h"
 
 namespace ringmaster {
 

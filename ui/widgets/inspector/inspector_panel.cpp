@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/inspector/inspector_panel.h"
+#include "ui/widgets/inspector/inspector_panel.h"
 
-#include "ui/inspector/ownership_bars.h"
-#include "ui/inspector/scroll_body.h"
-#include "ui/inspector/undo_prompt.h"
 #include "ui/session/words.h"
 #include "ui/theme/style_sheet.h"
+#include "ui/widgets/inspector/ownership_bars.h"
+#include "ui/widgets/inspector/scroll_body.h"
+#include "ui/widgets/inspector/undo_prompt.h"
 
 #include <QLabel>
 #include <QVBoxLayout>

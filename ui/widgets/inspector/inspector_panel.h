@@ -2,10 +2,10 @@
 // The right column. Shows the selected key, node or range, or else the share of the ring that each node owns.
 #pragma once
 
-#include "ui/inspector/key_pane.h"
-#include "ui/inspector/node_pane.h"
-#include "ui/inspector/range_pane.h"
 #include "ui/session/session.h"
+#include "ui/widgets/inspector/key_pane.h"
+#include "ui/widgets/inspector/node_pane.h"
+#include "ui/widgets/inspector/range_pane.h"
 
 #include <QStackedWidget>
 

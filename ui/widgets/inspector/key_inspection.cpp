@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/inspector/key_inspection.h"
+#include "ui/widgets/inspector/key_inspection.h"
 
 #include "nodecore/base/utf8.h"
 #include "ui/session/words.h"

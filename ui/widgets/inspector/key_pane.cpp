@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/inspector/key_pane.h"
+#include "ui/widgets/inspector/key_pane.h"
 
-#include "nodecore/client/expiry/client_ttl.h"
-#include "ui/inspector/placement_table.h"
-#include "ui/inspector/scroll_body.h"
+#include "nodecore/client/client_ttl.h"
 #include "ui/session/words.h"
 #include "ui/theme/elided_label.h"
 #include "ui/theme/style_sheet.h"
-#include "ui/values/value_view.h"
+#include "ui/widgets/inspector/placement_table.h"
+#include "ui/widgets/inspector/scroll_body.h"
+#include "ui/widgets/values/value_view.h"
 
 #include <QDateTime>
 #include <QHBoxLayout>

@@ -2,8 +2,8 @@
 // The inspector for a key: position, placement, and a card per version.
 #pragma once
 
-#include "ui/inspector/key_inspection.h"
 #include "ui/theme/theme.h"
+#include "ui/widgets/inspector/key_inspection.h"
 
 #include <QWidget>
 

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/inspector/node_pane.h"
+#include "ui/widgets/inspector/node_pane.h"
 
-#include "ui/inspector/scroll_body.h"
 #include "ui/session/remedy.h"
 #include "ui/session/words.h"
 #include "ui/theme/style_sheet.h"
+#include "ui/widgets/inspector/scroll_body.h"
 
 #include <QAction>
 #include <QGridLayout>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/inspector/ownership_bars.h"
+#include "ui/widgets/inspector/ownership_bars.h"
 
 #include "ui/session/words.h"
 #include "ui/theme/glyphs.h"

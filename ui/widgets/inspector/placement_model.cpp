@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/inspector/placement_model.h"
+#include "ui/widgets/inspector/placement_model.h"
 
 namespace ringmaster {
 

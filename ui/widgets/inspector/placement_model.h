@@ -2,7 +2,7 @@
 // The replicas of a key or a range as a table: node, role, versions and state.
 #pragma once
 
-#include "ui/inspector/key_inspection.h"
+#include "ui/widgets/inspector/key_inspection.h"
 
 #include <QAbstractTableModel>
 

@@ -3,8 +3,8 @@
 // its rows.
 #pragma once
 
-#include "ui/inspector/placement_model.h"
 #include "ui/theme/theme.h"
+#include "ui/widgets/inspector/placement_model.h"
 
 #include <QStyledItemDelegate>
 #include <QTableView>

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/inspector/range_pane.h"
+#include "ui/widgets/inspector/range_pane.h"
 
-#include "ui/inspector/placement_table.h"
-#include "ui/inspector/scroll_body.h"
 #include "ui/session/words.h"
 #include "ui/theme/style_sheet.h"
+#include "ui/widgets/inspector/placement_table.h"
+#include "ui/widgets/inspector/scroll_body.h"
 
 #include <QLabel>
 #include <QPushButton>

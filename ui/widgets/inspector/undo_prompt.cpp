@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/inspector/undo_prompt.h"
+#include "ui/widgets/inspector/undo_prompt.h"
 
+#include "nodecore/admin/bulk/write_name.h"
 #include "nodecore/base/utf8.h"
-#include "nodecore/client/expiry/client_ttl.h"
-#include "nodecore/records/write_name.h"
-#include "ui/confirm/danger_prompt.h"
+#include "nodecore/client/client_ttl.h"
 #include "ui/session/words.h"
 #include "ui/theme/elided_label.h"
 #include "ui/theme/style_sheet.h"
 #include "ui/theme/text_table.h"
+#include "ui/widgets/confirm/danger_prompt.h"
 
 #include <QBoxLayout>
 #include <QDateTime>

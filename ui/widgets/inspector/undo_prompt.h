@@ -4,7 +4,7 @@
 // nothing is written, and the prompt shows the new state.
 #pragma once
 
-#include "nodecore/client/undo/undo.h"
+#include "nodecore/client/undo.h"
 #include "ui/session/session.h"
 #include "ui/theme/theme.h"
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/nodes/node_delegate.h"
+#include "ui/widgets/nodes/node_delegate.h"
 
-#include "ui/nodes/node_list_model.h"
+#include "ui/widgets/nodes/node_list_model.h"
 
 #include <QPainter>
 

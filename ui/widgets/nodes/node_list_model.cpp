@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/nodes/node_list_model.h"
+#include "ui/widgets/nodes/node_list_model.h"
 
 #include "ui/theme/style_sheet.h"
 

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/nodes/node_panel.h"
+#include "ui/widgets/nodes/node_panel.h"
 
-#include "ui/nodes/node_delegate.h"
 #include "ui/session/remedy.h"
 #include "ui/session/words.h"
 #include "ui/theme/style_sheet.h"
+#include "ui/widgets/nodes/node_delegate.h"
 
 #include <QAction>
 #include <QGridLayout>

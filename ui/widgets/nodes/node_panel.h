@@ -4,8 +4,8 @@
 // nodes do not fit, each gets one line, and a link leads to those in trouble.
 #pragma once
 
-#include "ui/nodes/node_list_model.h"
 #include "ui/theme/theme.h"
+#include "ui/widgets/nodes/node_list_model.h"
 
 #include <QWidget>
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/ring/ring_band.h"
+#include "ui/widgets/ring/ring_band.h"
 
 #include <QPainter>
 

@@ -3,9 +3,9 @@
 // owners' colours, the density of keys, and the ranges that lack a quorum.
 #pragma once
 
-#include "ui/ring/ring_geometry.h"
-#include "ui/ring/ring_picture.h"
 #include "ui/theme/theme.h"
+#include "ui/widgets/ring/ring_geometry.h"
+#include "ui/widgets/ring/ring_picture.h"
 
 class QPainter;
 

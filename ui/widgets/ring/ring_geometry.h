@@ -5,7 +5,7 @@
 // in logical pixels.
 #pragma once
 
-#include "ui/ring/ring_viewport.h"
+#include "ui/widgets/ring/ring_viewport.h"
 
 #include <QList>
 #include <QPainterPath>

@@ -2,7 +2,7 @@
 // What is drawn over the ring: a selected key with its preference list, node or range, and data on its way.
 #pragma once
 
-#include "ui/ring/ring_picture.h"
+#include "ui/widgets/ring/ring_picture.h"
 
 #include <QString>
 

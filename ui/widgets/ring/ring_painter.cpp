@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/ring/ring_painter.h"
+#include "ui/widgets/ring/ring_painter.h"
 
-#include "ui/ring/ring_band.h"
-#include "ui/ring/ring_words.h"
 #include "ui/session/words.h"
+#include "ui/widgets/ring/ring_band.h"
+#include "ui/widgets/ring/ring_words.h"
 
 #include <QCoreApplication>
 #include <QPainter>

@@ -3,9 +3,9 @@
 // range and the text are painted over it each time.
 #pragma once
 
-#include "ui/ring/ring_geometry.h"
-#include "ui/ring/ring_marks.h"
 #include "ui/theme/theme.h"
+#include "ui/widgets/ring/ring_geometry.h"
+#include "ui/widgets/ring/ring_marks.h"
 
 #include <QPixmap>
 

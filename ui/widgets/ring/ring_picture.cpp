@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/ring/ring_picture.h"
+#include "ui/widgets/ring/ring_picture.h"
 
-#include "ui/ring/ring_words.h"
 #include "ui/session/words.h"
+#include "ui/widgets/ring/ring_words.h"
 
 #include <QCoreApplication>
 

@@ -3,8 +3,8 @@
 // ClusterFacts.
 #pragma once
 
-#include "ui/ring/ring_viewport.h"
 #include "ui/session/cluster_facts.h"
+#include "ui/widgets/ring/ring_viewport.h"
 
 #include <QList>
 #include <QString>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/ring/ring_viewport.h"
+#include "ui/widgets/ring/ring_viewport.h"
 
 #include <algorithm>
 #include <cmath>

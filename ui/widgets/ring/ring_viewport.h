@@ -6,7 +6,7 @@
 // the drawn circle, clockwise from twelve o'clock. Both run from 0 to 1, and are equal in the whole view.
 #pragma once
 
-#include "nodecore/ring/hash_ring.h"
+#include "nodecore/engine/ring/hash_ring.h"
 
 #include <QVarLengthArray>
 

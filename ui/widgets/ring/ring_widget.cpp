@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/ring/ring_widget.h"
+#include "ui/widgets/ring/ring_widget.h"
 
-#include "ui/ring/ring_words.h"
 #include "ui/theme/style_sheet.h"
+#include "ui/widgets/ring/ring_words.h"
 
 #include <QApplication>
 #include <QHelpEvent>

@@ -6,7 +6,7 @@
 // The wheel, + and - zoom; dragging, and Left and Right with Shift, move the zoomed ring; 0 shows all of it.
 #pragma once
 
-#include "ui/ring/ring_painter.h"
+#include "ui/widgets/ring/ring_painter.h"
 
 #include <QTimer>
 #include <QWidget>

@@ -4,7 +4,7 @@
 #pragma once
 
 #include "nodecore/client/availability.h"
-#include "ui/ring/ring_picture.h"
+#include "ui/widgets/ring/ring_picture.h"
 
 namespace ringmaster {
 

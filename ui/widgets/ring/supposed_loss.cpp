@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/ring/supposed_loss.h"
+#include "ui/widgets/ring/supposed_loss.h"
 
 #include "ui/session/words.h"
 

@@ -2,7 +2,7 @@
 // "What if these nodes were lost?" as facts and as text. Nothing happens to the cluster.
 #pragma once
 
-#include "ui/ring/ring_picture.h"
+#include "ui/widgets/ring/ring_picture.h"
 
 namespace ringmaster {
 

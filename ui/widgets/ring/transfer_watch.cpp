@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/ring/transfer_watch.h"
+#include "ui/widgets/ring/transfer_watch.h"
 
 #include "ui/session/session.h"
 

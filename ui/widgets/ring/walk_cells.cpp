@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/ring/walk_cells.h"
+#include "ui/widgets/ring/walk_cells.h"
 
 #include <QCoreApplication>
 #include <QSet>

@@ -3,7 +3,7 @@
 // where a key lives. Pure.
 #pragma once
 
-#include "ui/ring/ring_picture.h"
+#include "ui/widgets/ring/ring_picture.h"
 
 namespace ringmaster {
 

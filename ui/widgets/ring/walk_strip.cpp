@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/ring/walk_strip.h"
+#include "ui/widgets/ring/walk_strip.h"
 
 #include "ui/theme/style_sheet.h"
 

@@ -3,8 +3,8 @@
 // preference list. The wheel, Left and Right move along the ring; Ctrl with the wheel, + and - zoom.
 #pragma once
 
-#include "ui/ring/walk_cells.h"
 #include "ui/theme/theme.h"
+#include "ui/widgets/ring/walk_cells.h"
 
 #include <QWidget>
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/ring/what_if_bar.h"
+#include "ui/widgets/ring/what_if_bar.h"
 
 #include "ui/theme/focus.h"
 #include "ui/theme/glyphs.h"

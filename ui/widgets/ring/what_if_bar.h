@@ -2,7 +2,7 @@
 // Asks which nodes to suppose lost, and shows what that would mean.
 #pragma once
 
-#include "ui/ring/loss_chooser.h"
+#include "ui/widgets/ring/loss_chooser.h"
 
 #include <QWidget>
 

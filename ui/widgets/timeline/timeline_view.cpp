@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/timeline/timeline_view.h"
+#include "ui/widgets/timeline/timeline_view.h"
 
 #include "ui/session/words.h"
 #include "ui/theme/glyphs.h"

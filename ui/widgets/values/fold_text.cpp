@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/values/fold_text.h"
+#include "ui/widgets/values/fold_text.h"
 
 #include <QMouseEvent>
 #include <QPainter>

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/values/value_view.h"
+#include "ui/widgets/values/value_view.h"
 
-#include "nodecore/sqlite/folder/durable_file.h"
+#include "nodecore/io/files/durable_file.h"
 #include "ui/theme/style_sheet.h"
-#include "ui/values/fold_text.h"
+#include "ui/widgets/values/fold_text.h"
 
 #include <QBuffer>
 #include <QButtonGroup>

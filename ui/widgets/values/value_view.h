@@ -5,7 +5,7 @@
 #pragma once
 
 #include "ui/theme/theme.h"
-#include "ui/values/value_text.h"
+#include "ui/widgets/values/value_text.h"
 
 #include <QWidget>
 

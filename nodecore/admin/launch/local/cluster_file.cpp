@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/supervise/cluster_file.h"
+#include "nodecore/admin/launch/local/cluster_file.h"
 
-#include "nodecore/members/member.h"
-#include "nodecore/sqlite/folder/durable_file.h"
+#include "nodecore/engine/membership/table/member.h"
+#include "nodecore/io/files/durable_file.h"
 
 #include <QDir>
 #include <QFile>

@@ -9,7 +9,7 @@
 #pragma once
 
 #include "nodecore/base/result.h"
-#include "nodecore/ring/replication.h"
+#include "nodecore/engine/ring/replication.h"
 
 #include <QList>
 #include <QString>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/supervise/cluster_folder.h"
+#include "nodecore/admin/launch/local/cluster_folder.h"
 
 #include <QDir>
 #include <QStandardPaths>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/supervise/folder_access.h"
+#include "nodecore/admin/launch/local/folder_access.h"
 
 #include <QDir>
 #include <QFileInfo>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/supervise/health_probe.h"
+#include "nodecore/admin/launch/local/health_probe.h"
 
 namespace ringmaster {
 

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "nodecore/client/client_json.h"
-#include "nodecore/httpclient/node_pool.h"
+#include "nodecore/io/httpclient/node_pool.h"
 
 #include <QObject>
 #include <QTimer>

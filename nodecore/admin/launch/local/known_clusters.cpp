@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/supervise/known_clusters.h"
+#include "nodecore/admin/launch/local/known_clusters.h"
 
-#include "nodecore/sqlite/folder/durable_file.h"
-#include "nodecore/supervise/cluster_file.h"
-#include "nodecore/supervise/cluster_folder.h"
+#include "nodecore/admin/launch/local/cluster_file.h"
+#include "nodecore/admin/launch/local/cluster_folder.h"
+#include "nodecore/io/files/durable_file.h"
 
 #include <QDir>
 #include <QFile>

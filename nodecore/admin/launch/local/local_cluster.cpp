@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/supervise/local_cluster.h"
+#include "nodecore/admin/launch/local/local_cluster.h"
 
+#include "nodecore/admin/launch/local/cluster_file.h"
+#include "nodecore/admin/launch/local/folder_access.h"
+#include "nodecore/admin/launch/local/new_nodes.h"
+#include "nodecore/admin/launch/local/node_log.h"
 #include "nodecore/client/client_json.h"
 #include "nodecore/client/node_client.h"
 #include "nodecore/client/snapshot_builder.h"
-#include "nodecore/supervise/cluster_file.h"
-#include "nodecore/supervise/folder_access.h"
-#include "nodecore/supervise/new_nodes.h"
-#include "nodecore/supervise/node_log.h"
 
 #include <QCoreApplication>
 #include <QDir>

@@ -6,7 +6,7 @@
 // time. A node that cannot start does not keep the others from starting.
 #pragma once
 
-#include "nodecore/supervise/node_process.h"
+#include "nodecore/admin/launch/local/node_process.h"
 
 #include <QList>
 #include <QObject>

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // LocalCluster: the remedies for nodes that cannot start.
-#include "nodecore/sqlite/set_aside.h"
-#include "nodecore/supervise/cluster_folder.h"
-#include "nodecore/supervise/local_cluster.h"
-#include "nodecore/supervise/new_nodes.h"
+#include "nodecore/admin/launch/local/cluster_folder.h"
+#include "nodecore/admin/launch/local/local_cluster.h"
+#include "nodecore/admin/launch/local/new_nodes.h"
+#include "nodecore/io/sqlite/set_aside.h"
 
 #include <QDir>
 

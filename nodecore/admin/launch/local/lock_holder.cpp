@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/supervise/lock_holder.h"
+#include "nodecore/admin/launch/local/lock_holder.h"
 
 #include <QDir>
 #include <QFile>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/supervise/new_nodes.h"
+#include "nodecore/admin/launch/local/new_nodes.h"
 
-#include "nodecore/supervise/cluster_folder.h"
-#include "nodecore/supervise/ports.h"
+#include "nodecore/admin/launch/local/cluster_folder.h"
+#include "nodecore/admin/launch/local/ports.h"
 
 #include <QDir>
 

@@ -2,9 +2,9 @@
 // Chooses names and addresses for the nodes of a local cluster.
 #pragma once
 
-#include "nodecore/supervise/cluster_file.h"
-#include "nodecore/supervise/known_clusters.h"
-#include "nodecore/supervise/local_cluster.h"
+#include "nodecore/admin/launch/local/cluster_file.h"
+#include "nodecore/admin/launch/local/known_clusters.h"
+#include "nodecore/admin/launch/local/local_cluster.h"
 
 namespace ringmaster {
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/supervise/node_log.h"
+#include "nodecore/admin/launch/local/node_log.h"
 
-#include "nodecore/env/log_line.h"
+#include "nodecore/base/env/log_line.h"
 
 #include <QFile>
 #include <QFileInfo>

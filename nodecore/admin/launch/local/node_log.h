@@ -2,7 +2,7 @@
 // Rotates and reads the log file of a node.
 #pragma once
 
-#include "nodecore/supervise/node_exit_code.h"
+#include "nodecore/admin/launch/local/node_exit_code.h"
 
 #include <QString>
 #include <QStringList>

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/supervise/node_problems.h"
+#include "nodecore/admin/launch/local/node_problems.h"
 
-#include "nodecore/supervise/cluster_file.h"
-#include "nodecore/supervise/node_log.h"
-#include "nodecore/supervise/ports.h"
+#include "nodecore/admin/launch/local/cluster_file.h"
+#include "nodecore/admin/launch/local/node_log.h"
+#include "nodecore/admin/launch/local/ports.h"
 
 #include <QFileInfo>
 

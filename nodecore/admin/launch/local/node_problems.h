@@ -2,7 +2,7 @@
 // Explains to the user why a node does not run.
 #pragma once
 
-#include "nodecore/supervise/node_process.h"
+#include "nodecore/admin/launch/local/node_process.h"
 
 namespace ringmaster {
 

@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/supervise/node_process.h"
+#include "nodecore/admin/launch/local/node_process.h"
 
+#include "nodecore/admin/launch/local/cluster_folder.h"
+#include "nodecore/admin/launch/local/folder_access.h"
+#include "nodecore/admin/launch/local/health_probe.h"
+#include "nodecore/admin/launch/local/lock_holder.h"
+#include "nodecore/admin/launch/local/node_log.h"
+#include "nodecore/admin/launch/local/node_problems.h"
+#include "nodecore/admin/launch/local/process_watch.h"
 #include "nodecore/client/snapshot_builder.h"
-#include "nodecore/sqlite/folder/store_lock.h"
-#include "nodecore/supervise/cluster_folder.h"
-#include "nodecore/supervise/folder_access.h"
-#include "nodecore/supervise/health_probe.h"
-#include "nodecore/supervise/lock_holder.h"
-#include "nodecore/supervise/node_log.h"
-#include "nodecore/supervise/node_problems.h"
-#include "nodecore/supervise/process_watch.h"
+#include "nodecore/io/sqlite/folder/store_lock.h"
 
 #include <QCoreApplication>
 #include <QDir>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/supervise/ports.h"
+#include "nodecore/admin/launch/local/ports.h"
 
 #include <QRandomGenerator>
 #include <QTcpServer>

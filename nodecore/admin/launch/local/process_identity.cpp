@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/supervise/process_identity.h"
+#include "nodecore/admin/launch/local/process_identity.h"
 
-#include "nodecore/sqlite/folder/durable_file.h"
+#include "nodecore/io/files/durable_file.h"
 
 #include <QFile>
 #include <QFileInfo>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/remote/launch_authority.h"
+#include "nodecore/admin/launch/ssh/launch_authority.h"
 
 #include <QCryptographicHash>
 

@@ -4,9 +4,9 @@
 // copied.
 #pragma once
 
-#include "nodecore/httpclient/credentials.h"
-#include "nodecore/pki/pki_folder.h"
-#include "nodecore/remote/remote_node.h"
+#include "nodecore/admin/launch/ssh/remote_node.h"
+#include "nodecore/io/httpclient/credentials.h"
+#include "nodecore/io/tls/pki_folder.h"
 
 namespace ringmaster {
 

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/remote/remote_cluster.h"
+#include "nodecore/admin/launch/ssh/remote_cluster.h"
 
+#include "nodecore/admin/launch/ssh/shell_words.h"
+#include "nodecore/base/env/log_line.h"
 #include "nodecore/client/snapshot_builder.h"
-#include "nodecore/env/log_line.h"
-#include "nodecore/members/member.h"
-#include "nodecore/remote/shell_words.h"
+#include "nodecore/engine/membership/table/member.h"
 
 #include <QCryptographicHash>
 #include <QSet>

@@ -8,8 +8,8 @@
 // them.
 #pragma once
 
-#include "nodecore/remote/launch_authority.h"
-#include "nodecore/remote/ssh.h"
+#include "nodecore/admin/launch/ssh/launch_authority.h"
+#include "nodecore/admin/launch/ssh/ssh.h"
 
 #include <QObject>
 #include <QUrl>

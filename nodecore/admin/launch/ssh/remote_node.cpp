@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/remote/remote_node.h"
+#include "nodecore/admin/launch/ssh/remote_node.h"
 
-#include "nodecore/remote/shell_words.h"
-#include "nodecore/stream/address.h"
+#include "nodecore/admin/launch/ssh/shell_words.h"
+#include "nodecore/io/stream/address.h"
 
 namespace ringmaster {
 

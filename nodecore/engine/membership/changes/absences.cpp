@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/membership/changes/absences.h"
+#include "nodecore/engine/membership/changes/absences.h"
 
 #include "nodecore/base/mutant.h"
 

@@ -3,10 +3,10 @@
 // consider this node absent, it acknowledges nothing.
 #pragma once
 
-#include "nodecore/membership/exchange/cluster_picture.h"
-#include "nodecore/ringchange/absence_watch.h"
-#include "nodecore/ringchange/acknowledge_lease.h"
-#include "nodecore/ringchange/removal_majority.h"
+#include "nodecore/engine/membership/exchange/cluster_picture.h"
+#include "nodecore/engine/membership/rules/absence_watch.h"
+#include "nodecore/engine/membership/rules/acknowledge_lease.h"
+#include "nodecore/engine/membership/rules/removal_majority.h"
 
 namespace ringmaster {
 

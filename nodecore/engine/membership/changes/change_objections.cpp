@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/membership/changes/change_objections.h"
+#include "nodecore/engine/membership/changes/change_objections.h"
 
-#include "nodecore/members/member_stages.h"
+#include "nodecore/engine/membership/table/member_stages.h"
 
 #include <algorithm>
 

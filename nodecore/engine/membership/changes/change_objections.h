@@ -2,9 +2,9 @@
 // Reasons to refuse a change of the ring unless an operator accepts its consequences (Force).
 #pragma once
 
-#include "nodecore/membership/changes/absences.h"
-#include "nodecore/ringchange/force.h"
-#include "nodecore/ringchange/plan.h"
+#include "nodecore/engine/membership/changes/absences.h"
+#include "nodecore/engine/membership/rules/force.h"
+#include "nodecore/engine/membership/rules/plan.h"
 
 namespace ringmaster {
 

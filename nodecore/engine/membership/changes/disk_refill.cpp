@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/membership/changes/disk_refill.h"
+#include "nodecore/engine/membership/changes/disk_refill.h"
 
-#include "nodecore/ring/common_ranges.h"
+#include "nodecore/engine/ring/common_ranges.h"
 
 #include <algorithm>
 

@@ -8,9 +8,9 @@
 // one.
 #pragma once
 
-#include "nodecore/membership/exchange/cluster_picture.h"
-#include "nodecore/membership/records/member_records.h"
-#include "nodecore/ringchange/comparisons.h"
+#include "nodecore/engine/membership/exchange/cluster_picture.h"
+#include "nodecore/engine/membership/records/member_records.h"
+#include "nodecore/engine/membership/rules/comparisons.h"
 
 namespace ringmaster {
 

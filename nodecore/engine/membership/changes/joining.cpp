@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/membership/changes/joining.h"
+#include "nodecore/engine/membership/changes/joining.h"
 
-#include "nodecore/ring/token_allocation.h"
+#include "nodecore/engine/ring/token_allocation.h"
 
 #include <algorithm>
 

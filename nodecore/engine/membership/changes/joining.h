@@ -2,7 +2,7 @@
 // Chooses tokens for a new node, and resolves conflicts with other nodes that claim the same tokens.
 #pragma once
 
-#include "nodecore/membership/changes/replacement.h"
+#include "nodecore/engine/membership/changes/replacement.h"
 
 namespace ringmaster {
 

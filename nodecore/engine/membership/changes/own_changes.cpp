@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/membership/changes/own_changes.h"
+#include "nodecore/engine/membership/changes/own_changes.h"
 
 #include "nodecore/base/mutant.h"
-#include "nodecore/members/member_stages.h"
+#include "nodecore/engine/membership/table/member_stages.h"
 
 #include <algorithm>
 

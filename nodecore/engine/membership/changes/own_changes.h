@@ -2,7 +2,7 @@
 // This node's own changes of the ring: it joins, leaves, moves, and cancels such a change.
 #pragma once
 
-#include "nodecore/membership/changes/joining.h"
+#include "nodecore/engine/membership/changes/joining.h"
 
 #include <functional>
 

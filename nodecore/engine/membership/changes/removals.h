@@ -7,9 +7,9 @@
 // still those that were accepted; see ringchange/removal_limit.h.
 #pragma once
 
-#include "nodecore/membership/changes/change_objections.h"
-#include "nodecore/ringchange/removal_limit.h"
-#include "nodecore/ringchange/removal_vetoes.h"
+#include "nodecore/engine/membership/changes/change_objections.h"
+#include "nodecore/engine/membership/rules/removal_limit.h"
+#include "nodecore/engine/membership/rules/removal_vetoes.h"
 
 #include <functional>
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/membership/changes/replacement.h"
+#include "nodecore/engine/membership/changes/replacement.h"
 
 namespace ringmaster {
 

@@ -6,7 +6,7 @@
 // decides about the replacement, and it gives up if any member reaches the replaced one again before the end.
 #pragma once
 
-#include "nodecore/membership/changes/change_objections.h"
+#include "nodecore/engine/membership/changes/change_objections.h"
 
 namespace ringmaster {
 

@@ -2,7 +2,7 @@
 // Changes the cluster's N, R and W. Only the member that began a change ends or cancels it.
 #pragma once
 
-#include "nodecore/membership/changes/change_objections.h"
+#include "nodecore/engine/membership/changes/change_objections.h"
 
 namespace ringmaster {
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/membership/exchange/cluster_check.h"
+#include "nodecore/engine/membership/exchange/cluster_check.h"
 
 #include "nodecore/base/mutant.h"
-#include "nodecore/members/member_stages.h"
+#include "nodecore/engine/membership/table/member_stages.h"
 
 #include <algorithm>
 

@@ -10,8 +10,8 @@
 // name.
 #pragma once
 
-#include "nodecore/membership/records/member_records.h"
-#include "nodecore/wire/hello.h"
+#include "nodecore/engine/membership/records/member_records.h"
+#include "nodecore/engine/wire/hello.h"
 
 namespace ringmaster {
 

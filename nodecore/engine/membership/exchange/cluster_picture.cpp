@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/membership/exchange/cluster_picture.h"
+#include "nodecore/engine/membership/exchange/cluster_picture.h"
 
 #include <algorithm>
 

@@ -3,9 +3,9 @@
 // reachable, and the progress of a ring change. All parts of the membership read it; Membership updates it.
 #pragma once
 
-#include "nodecore/membership/reach/peer_watch.h"
-#include "nodecore/membership/records/member_records.h"
-#include "nodecore/ringchange/ring_change.h"
+#include "nodecore/engine/membership/reach/peer_watch.h"
+#include "nodecore/engine/membership/records/member_records.h"
+#include "nodecore/engine/membership/rules/ring_change.h"
 
 namespace ringmaster {
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/membership/exchange/introductions.h"
+#include "nodecore/engine/membership/exchange/introductions.h"
 
 #include <algorithm>
 

@@ -2,11 +2,11 @@
 // The handshake on a new link: what this node sends, which peers it accepts, and which peers accept it.
 #pragma once
 
-#include "nodecore/membership/exchange/cluster_check.h"
-#include "nodecore/membership/exchange/cluster_picture.h"
-#include "nodecore/membership/exchange/peer_refusals.h"
-#include "nodecore/membership/exchange/store_check.h"
-#include "nodecore/wire/hello.h"
+#include "nodecore/engine/membership/exchange/cluster_check.h"
+#include "nodecore/engine/membership/exchange/cluster_picture.h"
+#include "nodecore/engine/membership/exchange/peer_refusals.h"
+#include "nodecore/engine/membership/exchange/store_check.h"
+#include "nodecore/engine/wire/hello.h"
 
 namespace ringmaster {
 

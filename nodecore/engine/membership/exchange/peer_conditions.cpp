@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/membership/exchange/peer_conditions.h"
+#include "nodecore/engine/membership/exchange/peer_conditions.h"
 
 namespace ringmaster {
 

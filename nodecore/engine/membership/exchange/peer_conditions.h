@@ -6,10 +6,10 @@
 // the others still have the record of its previous life. A plain value.
 #pragma once
 
-#include "nodecore/env/clock.h"
-#include "nodecore/members/member_table.h"
-#include "nodecore/wire/hello.h"
-#include "nodecore/wire/store_condition.h"
+#include "nodecore/base/env/clock.h"
+#include "nodecore/engine/membership/table/member_table.h"
+#include "nodecore/engine/wire/hello.h"
+#include "nodecore/engine/wire/store_condition.h"
 
 #include <map>
 

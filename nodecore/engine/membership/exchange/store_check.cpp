@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/membership/exchange/store_check.h"
+#include "nodecore/engine/membership/exchange/store_check.h"
 
 #include "nodecore/base/mutant.h"
-#include "nodecore/members/member_stages.h"
-#include "nodecore/ring/common_ranges.h"
-#include "nodecore/ringchange/comparisons.h"
+#include "nodecore/engine/membership/rules/comparisons.h"
+#include "nodecore/engine/membership/table/member_stages.h"
+#include "nodecore/engine/ring/common_ranges.h"
 
 #include <algorithm>
 

@@ -9,10 +9,10 @@
 // An older store that has missed no round is not outdated. It only lacks writes, and is refilled in place.
 #pragma once
 
-#include "nodecore/membership/exchange/cluster_picture.h"
-#include "nodecore/membership/records/member_records.h"
-#include "nodecore/wire/hello.h"
-#include "nodecore/wire/message.h"
+#include "nodecore/engine/membership/exchange/cluster_picture.h"
+#include "nodecore/engine/membership/records/member_records.h"
+#include "nodecore/engine/wire/hello.h"
+#include "nodecore/engine/wire/message.h"
 
 namespace ringmaster {
 

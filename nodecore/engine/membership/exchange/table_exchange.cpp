@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/membership/exchange/table_exchange.h"
+#include "nodecore/engine/membership/exchange/table_exchange.h"
 
 #include "nodecore/base/md5.h"
-#include "nodecore/members/member_stages.h"
-#include "nodecore/ringchange/opposing_removals.h"
+#include "nodecore/engine/membership/rules/opposing_removals.h"
+#include "nodecore/engine/membership/table/member_stages.h"
 
 namespace ringmaster {
 

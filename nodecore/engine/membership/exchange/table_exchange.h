@@ -4,7 +4,7 @@
 // (PeerWatch), together with the node's vital figures.
 #pragma once
 
-#include "nodecore/membership/exchange/cluster_picture.h"
+#include "nodecore/engine/membership/exchange/cluster_picture.h"
 
 #include <functional>
 #include <set>

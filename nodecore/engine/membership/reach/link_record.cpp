@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/membership/reach/link_record.h"
+#include "nodecore/engine/membership/reach/link_record.h"
 
 namespace ringmaster {
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/membership/reach/peer_reach.h"
+#include "nodecore/engine/membership/reach/peer_reach.h"
 
 #include <utility>
 

@@ -5,11 +5,11 @@
 // link becomes unreachable within a second.
 #pragma once
 
-#include "nodecore/env/transport.h"
-#include "nodecore/membership/reach/link_record.h"
-#include "nodecore/membership/reach/peer_reach.h"
-#include "nodecore/swim/detector.h"
-#include "nodecore/wire/message.h"
+#include "nodecore/base/env/transport.h"
+#include "nodecore/engine/membership/reach/link_record.h"
+#include "nodecore/engine/membership/reach/peer_reach.h"
+#include "nodecore/engine/membership/swim/detector.h"
+#include "nodecore/engine/wire/message.h"
 
 #include <map>
 #include <set>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/membership/records/identity.h"
+#include "nodecore/engine/membership/records/identity.h"
 
 #include "nodecore/base/mutant.h"
 

@@ -3,13 +3,13 @@
 // dots.
 #pragma once
 
+#include "nodecore/base/env/random.h"
 #include "nodecore/base/result.h"
-#include "nodecore/env/random.h"
-#include "nodecore/members/member_table.h"
-#include "nodecore/membership/records/store_standing.h"
-#include "nodecore/ring/partitioner.h"
-#include "nodecore/storage/store.h"
-#include "nodecore/version/cluster_secrets.h"
+#include "nodecore/engine/membership/records/store_standing.h"
+#include "nodecore/engine/membership/table/member_table.h"
+#include "nodecore/engine/ring/partitioner.h"
+#include "nodecore/engine/storage/store.h"
+#include "nodecore/engine/version/cluster_secrets.h"
 
 namespace ringmaster {
 

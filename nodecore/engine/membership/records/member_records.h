@@ -6,8 +6,8 @@
 // another member. Changes that a full disk refuses are tried again.
 #pragma once
 
-#include "nodecore/membership/records/own_record.h"
-#include "nodecore/membership/records/stored_secrets.h"
+#include "nodecore/engine/membership/records/own_record.h"
+#include "nodecore/engine/membership/records/stored_secrets.h"
 
 #include <QStringList>
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // MemberRecords: the cluster's settings.
-#include "nodecore/membership/records/member_records.h"
+#include "nodecore/engine/membership/records/member_records.h"
 
 namespace ringmaster {
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // MemberRecords: what this node's record and its standing say about its own store.
-#include "nodecore/membership/records/member_records.h"
+#include "nodecore/engine/membership/records/member_records.h"
 
 #include <algorithm>
 

@@ -2,16 +2,16 @@
 // Options of a node's membership, and the ports that its parts use.
 #pragma once
 
-#include "nodecore/env/clock.h"
-#include "nodecore/env/datagrams.h"
-#include "nodecore/env/log.h"
-#include "nodecore/env/random.h"
-#include "nodecore/env/timers.h"
-#include "nodecore/env/transport.h"
-#include "nodecore/membership/records/identity.h"
-#include "nodecore/storage/reap_rounds.h"
-#include "nodecore/storage/store.h"
-#include "nodecore/swim/rules.h"
+#include "nodecore/base/env/clock.h"
+#include "nodecore/base/env/datagrams.h"
+#include "nodecore/base/env/log.h"
+#include "nodecore/base/env/random.h"
+#include "nodecore/base/env/timers.h"
+#include "nodecore/base/env/transport.h"
+#include "nodecore/engine/membership/records/identity.h"
+#include "nodecore/engine/membership/swim/rules.h"
+#include "nodecore/engine/storage/reap_rounds.h"
+#include "nodecore/engine/storage/store.h"
 
 #include <QList>
 #include <QString>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/membership/records/own_quorums.h"
+#include "nodecore/engine/membership/records/own_quorums.h"
 
 namespace ringmaster {
 

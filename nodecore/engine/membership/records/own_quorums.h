@@ -7,8 +7,8 @@
 // changes the settings and the cluster has the same value; from then on the node follows the cluster.
 #pragma once
 
-#include "nodecore/env/log.h"
-#include "nodecore/membership/records/identity.h"
+#include "nodecore/base/env/log.h"
+#include "nodecore/engine/membership/records/identity.h"
 
 namespace ringmaster {
 

@@ -3,7 +3,7 @@
 // plain value.
 #pragma once
 
-#include "nodecore/membership/records/membership_config.h"
+#include "nodecore/engine/membership/records/membership_config.h"
 
 namespace ringmaster {
 

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/membership/records/store_standing.h"
+#include "nodecore/engine/membership/records/store_standing.h"
 
 #include "nodecore/base/bytes.h"
-#include "nodecore/members/member.h"
-#include "nodecore/wire/fields.h"
+#include "nodecore/engine/membership/table/member.h"
+#include "nodecore/engine/wire/fields.h"
 
 namespace ringmaster {
 

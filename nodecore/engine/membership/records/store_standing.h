@@ -3,7 +3,7 @@
 #pragma once
 
 #include "nodecore/base/result.h"
-#include "nodecore/wire/store_condition.h"
+#include "nodecore/engine/wire/store_condition.h"
 
 #include <QByteArray>
 #include <QString>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/membership/records/stored_secrets.h"
+#include "nodecore/engine/membership/records/stored_secrets.h"
 
 #include "nodecore/base/bytes.h"
 

@@ -3,8 +3,8 @@
 // only once it is durable.
 #pragma once
 
-#include "nodecore/membership/records/membership_config.h"
-#include "nodecore/version/cluster_secrets.h"
+#include "nodecore/engine/membership/records/membership_config.h"
+#include "nodecore/engine/version/cluster_secrets.h"
 
 #include <functional>
 

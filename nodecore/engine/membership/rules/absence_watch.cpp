@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/ringchange/absence_watch.h"
+#include "nodecore/engine/membership/rules/absence_watch.h"
 
 #include <algorithm>
 

@@ -19,7 +19,7 @@
 #pragma once
 
 #include "nodecore/base/types.h"
-#include "nodecore/wire/message.h"
+#include "nodecore/engine/wire/message.h"
 
 #include <map>
 #include <optional>

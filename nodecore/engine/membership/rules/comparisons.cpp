@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/ringchange/comparisons.h"
+#include "nodecore/engine/membership/rules/comparisons.h"
 
 namespace ringmaster {
 

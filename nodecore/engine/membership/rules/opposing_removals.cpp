@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/ringchange/opposing_removals.h"
+#include "nodecore/engine/membership/rules/opposing_removals.h"
 
 #include <tuple>
 

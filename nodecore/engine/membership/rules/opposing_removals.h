@@ -15,7 +15,7 @@
 // side acknowledged is lost. Pure.
 #pragma once
 
-#include "nodecore/members/member_table.h"
+#include "nodecore/engine/membership/table/member_table.h"
 
 namespace ringmaster {
 

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/ringchange/plan.h"
+#include "nodecore/engine/membership/rules/plan.h"
 
-#include "nodecore/members/member_stages.h"
-#include "nodecore/ring/ring_view.h"
-#include "nodecore/ring/token_allocation.h"
-#include "nodecore/ring/token_rebalance.h"
+#include "nodecore/engine/membership/table/member_stages.h"
+#include "nodecore/engine/ring/ring_view.h"
+#include "nodecore/engine/ring/token_allocation.h"
+#include "nodecore/engine/ring/token_rebalance.h"
 
 #include <QStringList>
 

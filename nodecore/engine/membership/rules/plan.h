@@ -2,11 +2,11 @@
 // Computes the effects of a change of the ring before it is made. Pure.
 #pragma once
 
+#include "nodecore/base/env/random.h"
 #include "nodecore/base/result.h"
-#include "nodecore/env/random.h"
-#include "nodecore/members/member_table.h"
-#include "nodecore/ring/ring_plan.h"
-#include "nodecore/ringchange/risk.h"
+#include "nodecore/engine/membership/rules/risk.h"
+#include "nodecore/engine/membership/table/member_table.h"
+#include "nodecore/engine/ring/ring_plan.h"
 
 #include <functional>
 

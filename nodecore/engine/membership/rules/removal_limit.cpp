@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/ringchange/removal_limit.h"
+#include "nodecore/engine/membership/rules/removal_limit.h"
 
-#include "nodecore/members/member_stages.h"
-#include "nodecore/wire/message.h"
+#include "nodecore/engine/membership/table/member_stages.h"
+#include "nodecore/engine/wire/message.h"
 
 #include <algorithm>
 #include <tuple>

@@ -7,7 +7,7 @@
 // end together if one of their limits allows what they do together.
 #pragma once
 
-#include "nodecore/ringchange/risk.h"
+#include "nodecore/engine/membership/rules/risk.h"
 
 #include <optional>
 

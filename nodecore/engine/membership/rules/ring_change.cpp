@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/ringchange/ring_change.h"
+#include "nodecore/engine/membership/rules/ring_change.h"
 
 #include <algorithm>
 

@@ -11,8 +11,8 @@
 
 #include "nodecore/base/result.h"
 #include "nodecore/base/types.h"
-#include "nodecore/ring/ring_view.h"
-#include "nodecore/ringchange/comparisons.h"
+#include "nodecore/engine/membership/rules/comparisons.h"
+#include "nodecore/engine/ring/ring_view.h"
 
 #include <map>
 #include <optional>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/ringchange/risk.h"
+#include "nodecore/engine/membership/rules/risk.h"
 
-#include "nodecore/ring/common_ranges.h"
-#include "nodecore/ringchange/comparisons.h"
+#include "nodecore/engine/membership/rules/comparisons.h"
+#include "nodecore/engine/ring/common_ranges.h"
 
 #include <QStringList>
 

@@ -4,7 +4,7 @@
 // or fewer than N. Pure.
 #pragma once
 
-#include "nodecore/members/member_table.h"
+#include "nodecore/engine/membership/table/member_table.h"
 
 #include <functional>
 #include <set>

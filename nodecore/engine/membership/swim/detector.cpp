@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // SwimDetector: receives and sends messages.
-#include "nodecore/swim/detector.h"
+#include "nodecore/engine/membership/swim/detector.h"
 
 #include <iterator>
 

@@ -28,16 +28,16 @@
 // outlive it, and no timer may run after its destruction.
 #pragma once
 
-#include "nodecore/env/clock.h"
-#include "nodecore/env/datagrams.h"
-#include "nodecore/env/random.h"
-#include "nodecore/env/timers.h"
-#include "nodecore/swim/gossip.h"
-#include "nodecore/swim/health.h"
-#include "nodecore/swim/message.h"
-#include "nodecore/swim/probe_order.h"
-#include "nodecore/swim/rules.h"
-#include "nodecore/swim/suspicions.h"
+#include "nodecore/base/env/clock.h"
+#include "nodecore/base/env/datagrams.h"
+#include "nodecore/base/env/random.h"
+#include "nodecore/base/env/timers.h"
+#include "nodecore/engine/membership/swim/gossip.h"
+#include "nodecore/engine/membership/swim/health.h"
+#include "nodecore/engine/membership/swim/message.h"
+#include "nodecore/engine/membership/swim/probe_order.h"
+#include "nodecore/engine/membership/swim/rules.h"
+#include "nodecore/engine/membership/swim/suspicions.h"
 
 #include <QHash>
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // SwimDetector: rounds of probes, and the end of suspicions.
-#include "nodecore/swim/detector.h"
+#include "nodecore/engine/membership/swim/detector.h"
 
 #include <algorithm>
 #include <iterator>

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // SwimDetector: the state of each member, and which claims override it.
-#include "nodecore/swim/detector.h"
+#include "nodecore/engine/membership/swim/detector.h"
 
 namespace ringmaster {
 

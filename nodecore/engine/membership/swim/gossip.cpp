@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/swim/gossip.h"
+#include "nodecore/engine/membership/swim/gossip.h"
 
 namespace ringmaster {
 

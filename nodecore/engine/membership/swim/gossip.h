@@ -6,7 +6,7 @@
 // older one and starts again.
 #pragma once
 
-#include "nodecore/swim/message.h"
+#include "nodecore/engine/membership/swim/message.h"
 
 #include <map>
 #include <utility>

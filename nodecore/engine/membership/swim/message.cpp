@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/swim/message.h"
+#include "nodecore/engine/membership/swim/message.h"
 
 #include "nodecore/base/md5.h"
 

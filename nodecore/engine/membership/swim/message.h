@@ -7,8 +7,8 @@
 #pragma once
 
 #include "nodecore/base/bytes.h"
+#include "nodecore/base/env/datagrams.h"
 #include "nodecore/base/types.h"
-#include "nodecore/env/datagrams.h"
 
 #include <optional>
 #include <vector>

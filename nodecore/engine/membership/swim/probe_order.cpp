@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/swim/probe_order.h"
+#include "nodecore/engine/membership/swim/probe_order.h"
 
 #include <algorithm>
 #include <utility>

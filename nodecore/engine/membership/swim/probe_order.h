@@ -3,8 +3,8 @@
 // member is probed within two rounds, and the members do not all probe the same one at once.
 #pragma once
 
+#include "nodecore/base/env/random.h"
 #include "nodecore/base/types.h"
-#include "nodecore/env/random.h"
 
 #include <vector>
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/swim/rules.h"
+#include "nodecore/engine/membership/swim/rules.h"
 
 #include <algorithm>
 #include <cmath>

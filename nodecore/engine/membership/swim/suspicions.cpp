@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/swim/suspicions.h"
+#include "nodecore/engine/membership/swim/suspicions.h"
 
 #include <algorithm>
 #include <iterator>

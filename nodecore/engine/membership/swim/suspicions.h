@@ -4,7 +4,7 @@
 // time in.
 #pragma once
 
-#include "nodecore/swim/rules.h"
+#include "nodecore/engine/membership/swim/rules.h"
 
 #include <map>
 #include <optional>

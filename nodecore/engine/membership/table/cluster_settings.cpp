@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/members/cluster_settings.h"
+#include "nodecore/engine/membership/table/cluster_settings.h"
 
 #include "nodecore/base/md5.h"
 

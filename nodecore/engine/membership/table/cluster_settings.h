@@ -7,7 +7,7 @@
 #include "nodecore/base/bytes.h"
 #include "nodecore/base/result.h"
 #include "nodecore/base/types.h"
-#include "nodecore/ring/replication.h"
+#include "nodecore/engine/ring/replication.h"
 
 #include <optional>
 

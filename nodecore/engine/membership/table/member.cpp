@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/members/member.h"
+#include "nodecore/engine/membership/table/member.h"
 
 #include "nodecore/base/md5.h"
 

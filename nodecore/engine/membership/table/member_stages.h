@@ -2,7 +2,7 @@
 // Stages of a member on its way out of the ring, derived from its record.
 #pragma once
 
-#include "nodecore/members/member.h"
+#include "nodecore/engine/membership/table/member.h"
 
 namespace ringmaster {
 

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/members/member_table.h"
+#include "nodecore/engine/membership/table/member_table.h"
 
 #include "nodecore/base/md5.h"
-#include "nodecore/members/member_stages.h"
-#include "nodecore/wire/message.h"
+#include "nodecore/engine/membership/table/member_stages.h"
+#include "nodecore/engine/wire/message.h"
 
 #include <algorithm>
 #include <set>

@@ -10,9 +10,9 @@
 #pragma once
 
 #include "nodecore/base/result.h"
-#include "nodecore/members/cluster_settings.h"
-#include "nodecore/members/member.h"
-#include "nodecore/ring/ring_view.h"
+#include "nodecore/engine/membership/table/cluster_settings.h"
+#include "nodecore/engine/membership/table/member.h"
+#include "nodecore/engine/ring/ring_view.h"
 
 #include <map>
 #include <optional>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/node/inspection/hot_spots.h"
+#include "nodecore/engine/node/inspection/hot_spots.h"
 
 namespace ringmaster {
 

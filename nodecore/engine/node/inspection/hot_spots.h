@@ -4,7 +4,7 @@
 
 #include "nodecore/base/key.h"
 #include "nodecore/base/types.h"
-#include "nodecore/node/inspection/space_saving.h"
+#include "nodecore/engine/node/inspection/space_saving.h"
 
 namespace ringmaster {
 

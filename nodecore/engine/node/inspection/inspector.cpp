@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/node/inspection/inspector.h"
+#include "nodecore/engine/node/inspection/inspector.h"
 
 #include "nodecore/base/reserved_keys.h"
-#include "nodecore/repair/reaping/tombstone_reaper.h"
+#include "nodecore/engine/repair/reaping/tombstone_reaper.h"
 
 namespace ringmaster {
 

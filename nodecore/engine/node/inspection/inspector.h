@@ -5,14 +5,14 @@
 // A handle that is cheap to copy; it is valid as long as its node. On the node's thread.
 #pragma once
 
-#include "nodecore/node/inspection/hot_spots.h"
-#include "nodecore/repair/reaping/reap_progress.h"
-#include "nodecore/repair/reaping/reap_rules.h"
-#include "nodecore/restore/set_records.h"
-#include "nodecore/ring/hash_ring.h"
-#include "nodecore/storage/hash_tree.h"
-#include "nodecore/storage/store.h"
-#include "nodecore/version/sibling_set.h"
+#include "nodecore/engine/node/inspection/hot_spots.h"
+#include "nodecore/engine/repair/reaping/reap_progress.h"
+#include "nodecore/engine/repair/reaping/reap_rules.h"
+#include "nodecore/engine/ring/hash_ring.h"
+#include "nodecore/engine/storage/hash_tree.h"
+#include "nodecore/engine/storage/restore/set_records.h"
+#include "nodecore/engine/storage/store.h"
+#include "nodecore/engine/version/sibling_set.h"
 
 namespace ringmaster {
 

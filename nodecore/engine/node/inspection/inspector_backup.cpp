@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Inspector: what a backup reads of a node.
-#include "nodecore/node/inspection/inspector.h"
-#include "nodecore/ring/peer_directory.h"
-#include "nodecore/storage/replica.h"
+#include "nodecore/engine/node/inspection/inspector.h"
+#include "nodecore/engine/ring/peer_directory.h"
+#include "nodecore/engine/storage/replica.h"
 
 namespace ringmaster {
 

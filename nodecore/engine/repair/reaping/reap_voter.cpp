@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/repair/reaping/reap_voter.h"
+#include "nodecore/engine/repair/reaping/reap_voter.h"
 
 #include "nodecore/base/mutant.h"
-#include "nodecore/repair/shared_slots.h"
+#include "nodecore/engine/repair/shared_slots.h"
 
 #include <algorithm>
 #include <numeric>

@@ -9,12 +9,12 @@
 // Keeps at most maxVotesPerAsker first votes per asking node; the oldest are dropped first.
 #pragma once
 
-#include "nodecore/env/transport.h"
-#include "nodecore/ring/peer_directory.h"
-#include "nodecore/storage/hint_store.h"
-#include "nodecore/storage/replica.h"
-#include "nodecore/storage/store.h"
-#include "nodecore/wire/message.h"
+#include "nodecore/base/env/transport.h"
+#include "nodecore/engine/ring/peer_directory.h"
+#include "nodecore/engine/storage/hint_store.h"
+#include "nodecore/engine/storage/replica.h"
+#include "nodecore/engine/storage/store.h"
+#include "nodecore/engine/wire/message.h"
 
 #include <QHash>
 

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/repair/reaping/tombstone_reaper.h"
+#include "nodecore/engine/repair/reaping/tombstone_reaper.h"
 
 #include "nodecore/base/mutant.h"
-#include "nodecore/wire/hello.h"
-#include "nodecore/wire/numbered_rounds.h"
+#include "nodecore/engine/wire/hello.h"
+#include "nodecore/engine/wire/numbered_rounds.h"
 
 #include <algorithm>
 

@@ -6,12 +6,12 @@
 // README.md describes the protocol and why it is safe.
 #pragma once
 
-#include "nodecore/env/clock.h"
-#include "nodecore/env/timers.h"
-#include "nodecore/repair/reaping/reap_progress.h"
-#include "nodecore/repair/reaping/reap_rules.h"
-#include "nodecore/repair/reaping/reap_voter.h"
-#include "nodecore/storage/reap_rounds.h"
+#include "nodecore/base/env/clock.h"
+#include "nodecore/base/env/timers.h"
+#include "nodecore/engine/repair/reaping/reap_progress.h"
+#include "nodecore/engine/repair/reaping/reap_rules.h"
+#include "nodecore/engine/repair/reaping/reap_voter.h"
+#include "nodecore/engine/storage/reap_rounds.h"
 
 #include <map>
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/ring/reach/key_shares.h"
+#include "nodecore/engine/ring/reach/key_shares.h"
 
 #include "nodecore/base/types.h"
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/ring/reach/replica_ranges.h"
+#include "nodecore/engine/ring/reach/replica_ranges.h"
 
 #include <algorithm>
 #include <numeric>

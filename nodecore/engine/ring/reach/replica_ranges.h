@@ -10,8 +10,8 @@
 // A strict request (sloppy=false) needs R or W reachable primaries.
 #pragma once
 
-#include "nodecore/ring/hash_ring.h"
-#include "nodecore/ring/reach/member_reach.h"
+#include "nodecore/engine/ring/hash_ring.h"
+#include "nodecore/engine/ring/reach/member_reach.h"
 
 namespace ringmaster {
 

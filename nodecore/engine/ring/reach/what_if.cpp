@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/ring/reach/what_if.h"
+#include "nodecore/engine/ring/reach/what_if.h"
 
-#include "nodecore/ring/reach/key_shares.h"
+#include "nodecore/engine/ring/reach/key_shares.h"
 
 #include <algorithm>
 #include <map>

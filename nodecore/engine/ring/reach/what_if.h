@@ -3,8 +3,8 @@
 // same answer. Pure.
 #pragma once
 
-#include "nodecore/ring/availability.h"
-#include "nodecore/ring/replication.h"
+#include "nodecore/engine/ring/availability.h"
+#include "nodecore/engine/ring/replication.h"
 
 namespace ringmaster {
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/feed/change_feed.h"
+#include "nodecore/engine/storage/changelog/change_feed.h"
 
 namespace ringmaster {
 

@@ -9,7 +9,7 @@
 #pragma once
 
 #include "nodecore/base/key.h"
-#include "nodecore/feed/feed_position.h"
+#include "nodecore/engine/storage/changelog/feed_position.h"
 
 #include <functional>
 #include <memory>

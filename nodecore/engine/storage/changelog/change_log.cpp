@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // ChangeLog: adds entries to batches, and follows their commits.
-#include "nodecore/feed/change_log.h"
+#include "nodecore/engine/storage/changelog/change_log.h"
 
 #include "nodecore/base/reserved_keys.h"
-#include "nodecore/storage/replica.h"
+#include "nodecore/engine/storage/replica.h"
 
 #include <algorithm>
 

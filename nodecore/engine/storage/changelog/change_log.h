@@ -9,11 +9,11 @@
 // Not thread-safe. The wrapped store must not run callbacks after this object is destroyed.
 #pragma once
 
-#include "nodecore/env/random.h"
-#include "nodecore/feed/change_feed.h"
-#include "nodecore/feed/log_lineage.h"
-#include "nodecore/feed/log_records.h"
-#include "nodecore/storage/forwarding_store.h"
+#include "nodecore/base/env/random.h"
+#include "nodecore/engine/storage/changelog/change_feed.h"
+#include "nodecore/engine/storage/changelog/log_lineage.h"
+#include "nodecore/engine/storage/changelog/log_records.h"
+#include "nodecore/engine/storage/forwarding_store.h"
 
 #include <deque>
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // ChangeLog: answers readers.
 #include "nodecore/base/mutant.h"
-#include "nodecore/feed/change_log.h"
-#include "nodecore/version/sibling_set.h"
+#include "nodecore/engine/storage/changelog/change_log.h"
+#include "nodecore/engine/version/sibling_set.h"
 
 namespace ringmaster {
 

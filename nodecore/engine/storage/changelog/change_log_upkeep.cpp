@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // ChangeLog: keeps the log within its capacity, and deletes entries that belong to no log.
-#include "nodecore/feed/change_log.h"
+#include "nodecore/engine/storage/changelog/change_log.h"
 
 #include <algorithm>
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/feed/feed_position.h"
+#include "nodecore/engine/storage/changelog/feed_position.h"
 
 namespace ringmaster {
 

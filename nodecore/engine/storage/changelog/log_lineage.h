@@ -9,7 +9,7 @@
 // Changes are numbered from 0, and change n lies between the positions n and n + 1. A plain value.
 #pragma once
 
-#include "nodecore/feed/feed_position.h"
+#include "nodecore/engine/storage/changelog/feed_position.h"
 
 #include <optional>
 #include <vector>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/feed/log_records.h"
+#include "nodecore/engine/storage/changelog/log_records.h"
 
-#include "nodecore/version/checksum.h"
+#include "nodecore/engine/version/checksum.h"
 
 namespace ringmaster {
 

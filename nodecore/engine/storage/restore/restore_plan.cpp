@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/restore/restore_plan.h"
+#include "nodecore/engine/storage/restore/restore_plan.h"
 
-#include "nodecore/version/checksum.h"
-#include "nodecore/version/expiry.h"
+#include "nodecore/engine/version/checksum.h"
+#include "nodecore/engine/version/expiry.h"
 
 #include <algorithm>
 

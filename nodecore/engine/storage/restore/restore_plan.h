@@ -2,7 +2,7 @@
 // Decides what a restore writes to one key, one write at a time. Pure. README.md explains the rules.
 #pragma once
 
-#include "nodecore/version/edit.h"
+#include "nodecore/engine/version/edit.h"
 
 #include <map>
 #include <variant>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/restore/set_records.h"
+#include "nodecore/engine/storage/restore/set_records.h"
 
 #include <limits>
 

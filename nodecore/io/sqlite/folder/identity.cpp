@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/sqlite/folder/identity.h"
+#include "nodecore/io/sqlite/folder/identity.h"
 
 #include "nodecore/base/bytes.h"
-#include "nodecore/sqlite/folder/durable_file.h"
+#include "nodecore/io/files/durable_file.h"
 
 #include <QFile>
 #include <QRandomGenerator>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/sqlite/folder/store_lock.h"
+#include "nodecore/io/sqlite/folder/store_lock.h"
 
 #include <QFile>
 #include <QFileInfo>

@@ -6,7 +6,7 @@
 // are the objects' keys; only they have summaries.
 #pragma once
 
-#include "nodecore/storage/store.h"
+#include "nodecore/engine/storage/store.h"
 
 #include <string_view>
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/sqlite/tables/connection.h"
+#include "nodecore/io/sqlite/tables/connection.h"
 
 #include <QSqlError>
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/sqlite/tables/fold.h"
+#include "nodecore/io/sqlite/tables/fold.h"
 
-#include "nodecore/sqlite/tables/slot_group.h"
+#include "nodecore/io/sqlite/tables/slot_group.h"
 
 #include <algorithm>
 #include <numeric>

@@ -8,8 +8,8 @@
 // the newest versions.
 #pragma once
 
-#include "nodecore/sqlite/tables/fold_buffer.h"
-#include "nodecore/sqlite/tables/keyed_tables.h"
+#include "nodecore/io/sqlite/tables/fold_buffer.h"
+#include "nodecore/io/sqlite/tables/keyed_tables.h"
 
 #include <deque>
 

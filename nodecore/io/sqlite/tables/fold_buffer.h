@@ -2,8 +2,8 @@
 // The changes in the journal that the keyed table does not contain yet.
 #pragma once
 
-#include "nodecore/sqlite/tables/change.h"
-#include "nodecore/sqlite/tables/slot_group.h"
+#include "nodecore/io/sqlite/tables/change.h"
+#include "nodecore/io/sqlite/tables/slot_group.h"
 
 #include <vector>
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/sqlite/tables/free_pages.h"
+#include "nodecore/io/sqlite/tables/free_pages.h"
 
 #include <algorithm>
 

@@ -6,7 +6,7 @@
 // does not shrink, but its free pages are still reused.
 #pragma once
 
-#include "nodecore/sqlite/tables/keyed_tables.h"
+#include "nodecore/io/sqlite/tables/keyed_tables.h"
 
 #include <chrono>
 

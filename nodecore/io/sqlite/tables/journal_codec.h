@@ -13,7 +13,7 @@
 #pragma once
 
 #include "nodecore/base/bytes.h"
-#include "nodecore/sqlite/tables/change.h"
+#include "nodecore/io/sqlite/tables/change.h"
 
 namespace ringmaster {
 

@@ -5,8 +5,8 @@
 // except during a scan, so end the scan before any other read.
 #pragma once
 
-#include "nodecore/sqlite/tables/change.h"
-#include "nodecore/sqlite/tables/connection.h"
+#include "nodecore/io/sqlite/tables/change.h"
+#include "nodecore/io/sqlite/tables/connection.h"
 
 namespace ringmaster {
 

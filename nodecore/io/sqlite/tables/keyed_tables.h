@@ -2,8 +2,8 @@
 // Prepared statements for all changes that the writer makes.
 #pragma once
 
-#include "nodecore/sqlite/tables/change.h"
-#include "nodecore/sqlite/tables/connection.h"
+#include "nodecore/io/sqlite/tables/change.h"
+#include "nodecore/io/sqlite/tables/connection.h"
 
 namespace ringmaster {
 

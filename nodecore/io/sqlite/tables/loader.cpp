@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/sqlite/tables/loader.h"
+#include "nodecore/io/sqlite/tables/loader.h"
 
-#include "nodecore/sqlite/tables/journal_codec.h"
-#include "nodecore/sqlite/tables/slot_group.h"
+#include "nodecore/io/sqlite/tables/journal_codec.h"
+#include "nodecore/io/sqlite/tables/slot_group.h"
 
 #include <QSqlError>
 

@@ -2,8 +2,8 @@
 // The data that a store needs from its database before it can serve: the summaries and the journal.
 #pragma once
 
-#include "nodecore/sqlite/tables/change.h"
-#include "nodecore/sqlite/tables/connection.h"
+#include "nodecore/io/sqlite/tables/change.h"
+#include "nodecore/io/sqlite/tables/connection.h"
 
 namespace ringmaster {
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/sqlite/tables/schema.h"
+#include "nodecore/io/sqlite/tables/schema.h"
 
-#include "nodecore/sqlite/folder/durable_file.h"
+#include "nodecore/io/files/durable_file.h"
 
 #include <QFile>
 #include <QtEndian>

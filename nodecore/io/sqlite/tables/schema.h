@@ -11,7 +11,7 @@
 // summary of a slot is its value in slots plus the deltas of the journal rows with a larger seq.
 #pragma once
 
-#include "nodecore/sqlite/tables/connection.h"
+#include "nodecore/io/sqlite/tables/connection.h"
 
 namespace ringmaster {
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/sqlite/tables/slot_group.h"
+#include "nodecore/io/sqlite/tables/slot_group.h"
 
 #include "nodecore/base/bytes.h"
 

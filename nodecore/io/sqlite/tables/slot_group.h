@@ -5,7 +5,7 @@
 // A row's blob contains objects, live and hash of each slot, 8 bytes each, big-endian.
 #pragma once
 
-#include "nodecore/storage/store.h"
+#include "nodecore/engine/storage/store.h"
 
 #include <QByteArray>
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/sqlite/tables/volume_room.h"
+#include "nodecore/io/sqlite/tables/volume_room.h"
 
-#include "nodecore/sqlite/folder/blocks.h"
+#include "nodecore/io/files/blocks.h"
 
 #include <QFile>
 

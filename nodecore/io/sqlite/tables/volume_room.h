@@ -11,7 +11,7 @@
 // Used by the writer's thread.
 #pragma once
 
-#include "nodecore/sqlite/tables/free_pages.h"
+#include "nodecore/io/sqlite/tables/free_pages.h"
 
 namespace ringmaster {
 

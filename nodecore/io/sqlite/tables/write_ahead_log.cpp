@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/sqlite/tables/write_ahead_log.h"
+#include "nodecore/io/sqlite/tables/write_ahead_log.h"
 
 #include <algorithm>
 

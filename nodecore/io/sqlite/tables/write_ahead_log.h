@@ -6,8 +6,8 @@
 // Used by the writer's thread.
 #pragma once
 
-#include "nodecore/sqlite/tables/connection.h"
-#include "nodecore/sqlite/tables/volume_room.h"
+#include "nodecore/io/sqlite/tables/connection.h"
+#include "nodecore/io/sqlite/tables/volume_room.h"
 
 #include <optional>
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/history/causality.h"
+#include "nodecore/lab/check/history/causality.h"
 
 namespace ringmaster::history {
 

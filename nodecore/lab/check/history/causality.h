@@ -12,7 +12,7 @@
 // For a trimmed context, only its remaining entries and the siblings of the answer count as certainly seen.
 #pragma once
 
-#include "nodecore/history/history.h"
+#include "nodecore/lab/check/history/history.h"
 
 namespace ringmaster::history {
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/history/checkers.h"
+#include "nodecore/lab/check/history/checkers.h"
 
-#include "nodecore/history/conditions.h"
+#include "nodecore/lab/check/history/conditions.h"
 
 #include <algorithm>
 #include <set>

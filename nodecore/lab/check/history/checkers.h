@@ -21,7 +21,7 @@
 //  15. Only an outdated store is set aside, and a loss is reported only if W disks were harmed.
 #pragma once
 
-#include "nodecore/history/history.h"
+#include "nodecore/lab/check/history/history.h"
 
 #include <limits>
 

@@ -6,7 +6,7 @@
 // reflect concurrent writes of other coordinators.
 #pragma once
 
-#include "nodecore/history/visibility.h"
+#include "nodecore/lab/check/history/visibility.h"
 
 namespace ringmaster::history {
 

@@ -6,7 +6,7 @@
 #pragma once
 
 #include "nodecore/base/types.h"
-#include "nodecore/history/op_set.h"
+#include "nodecore/lab/check/history/op_set.h"
 
 #include <QByteArray>
 #include <QHash>

@@ -2,8 +2,8 @@
 // Decides which acknowledged writes an answer must reflect. Shared by the checkers.
 #pragma once
 
-#include "nodecore/history/causality.h"
-#include "nodecore/history/checkers.h"
+#include "nodecore/lab/check/history/causality.h"
+#include "nodecore/lab/check/history/checkers.h"
 
 namespace ringmaster::history {
 

@@ -6,7 +6,7 @@
 // bounds of all answers are intersected.
 #pragma once
 
-#include "nodecore/recording/recording.h"
+#include "nodecore/lab/recording/recording.h"
 
 namespace ringmaster {
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/recorder/cluster_recorder.h"
+#include "nodecore/lab/recording/recorder/cluster_recorder.h"
 
-#include "nodecore/recorder/trace_events.h"
-#include "nodecore/ring/partitioner.h"
+#include "nodecore/engine/ring/partitioner.h"
+#include "nodecore/lab/recording/recorder/trace_events.h"
 
 namespace ringmaster {
 

@@ -6,7 +6,7 @@
 #pragma once
 
 #include "nodecore/client/cluster_view.h"
-#include "nodecore/recorder/node_tap.h"
+#include "nodecore/lab/recording/recorder/node_tap.h"
 
 #include <QDateTime>
 

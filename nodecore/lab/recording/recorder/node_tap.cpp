@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/recorder/node_tap.h"
+#include "nodecore/lab/recording/recorder/node_tap.h"
 
-#include "nodecore/api/words/event_type.h"
-#include "nodecore/api/words/field.h"
-#include "nodecore/api/words/parameter.h"
 #include "nodecore/client/client_json.h"
 #include "nodecore/client/faults/fault_text.h"
 #include "nodecore/client/faults/injection.h"
 #include "nodecore/client/timeline/timeline.h"
+#include "nodecore/protocol/words/event_type.h"
+#include "nodecore/protocol/words/field.h"
+#include "nodecore/protocol/words/parameter.h"
 
 namespace ringmaster {
 

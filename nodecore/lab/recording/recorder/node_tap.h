@@ -7,7 +7,7 @@
 
 #include "nodecore/client/event_stream.h"
 #include "nodecore/client/node_client.h"
-#include "nodecore/recorder/clock_offset.h"
+#include "nodecore/lab/recording/recorder/clock_offset.h"
 
 #include <QTimer>
 

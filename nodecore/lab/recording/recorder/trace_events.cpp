@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/recorder/trace_events.h"
+#include "nodecore/lab/recording/recorder/trace_events.h"
 
 #include <QRegularExpression>
 

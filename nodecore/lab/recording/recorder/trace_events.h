@@ -6,7 +6,7 @@
 #pragma once
 
 #include "nodecore/client/timeline/timeline.h"
-#include "nodecore/recording/recording.h"
+#include "nodecore/lab/recording/recording.h"
 
 #include <QHash>
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/api/accounts/account_bodies.h"
+#include "nodecore/server/api/accounts/account_bodies.h"
 
-#include "nodecore/access/secrets.h"
-#include "nodecore/api/body_reader.h"
+#include "nodecore/server/access/secrets.h"
+#include "nodecore/server/api/body_reader.h"
 
 namespace ringmaster {
 

@@ -3,8 +3,8 @@
 // password.
 #pragma once
 
-#include "nodecore/access/rights.h"
 #include "nodecore/base/result.h"
+#include "nodecore/server/access/rights.h"
 
 #include <chrono>
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/api/accounts/account_routes.h"
+#include "nodecore/server/api/accounts/account_routes.h"
 
 #include <QJsonDocument>
 

@@ -2,8 +2,8 @@
 // The routes for users, grants and tokens (API.md, Access). `access` must outlive the routes and all replies.
 #pragma once
 
-#include "nodecore/access/access_control.h"
-#include "nodecore/http/routing/route.h"
+#include "nodecore/server/access/access_control.h"
+#include "nodecore/server/http/routing/route.h"
 
 namespace ringmaster {
 

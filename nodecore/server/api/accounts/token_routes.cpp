@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Routes for tokens. Users manage their own tokens, admins those of everybody.
-#include "nodecore/api/accounts/account_bodies.h"
-#include "nodecore/api/accounts/account_routes.h"
+#include "nodecore/server/api/accounts/account_bodies.h"
+#include "nodecore/server/api/accounts/account_routes.h"
 
 #include <QJsonArray>
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Routes for users and their grants.
-#include "nodecore/api/accounts/account_bodies.h"
-#include "nodecore/api/accounts/account_routes.h"
 #include "nodecore/base/json_document.h"
+#include "nodecore/server/api/accounts/account_bodies.h"
+#include "nodecore/server/api/accounts/account_routes.h"
 
 #include <QJsonArray>
 

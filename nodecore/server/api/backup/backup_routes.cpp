@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/api/backup/backup_routes.h"
+#include "nodecore/server/api/backup/backup_routes.h"
 
-#include "nodecore/api/cursor.h"
-#include "nodecore/api/secret_refusal.h"
-#include "nodecore/api/words/backup_words.h"
-#include "nodecore/node/inspection/inspector.h"
+#include "nodecore/engine/node/inspection/inspector.h"
+#include "nodecore/protocol/words/backup_words.h"
+#include "nodecore/server/api/cursor.h"
+#include "nodecore/server/api/secret_refusal.h"
 
 #include <QMessageAuthenticationCode>
 

@@ -2,7 +2,7 @@
 // The routes through which a backup reads a node, and a restore writes keys (API.md, "Backup and restore").
 #pragma once
 
-#include "nodecore/api/native/routes.h"
+#include "nodecore/server/api/native/routes.h"
 
 namespace ringmaster {
 

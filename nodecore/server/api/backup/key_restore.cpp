@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/api/backup/key_restore.h"
+#include "nodecore/server/api/backup/key_restore.h"
 
-#include "nodecore/node/request_bounds.h"
+#include "nodecore/engine/node/request_bounds.h"
 
 #include <QCryptographicHash>
 

@@ -2,8 +2,8 @@
 // Restores one key: reads all its replicas, and makes the writes that planRestore() asks for.
 #pragma once
 
-#include "nodecore/node/services.h"
-#include "nodecore/restore/restore_plan.h"
+#include "nodecore/engine/node/services.h"
+#include "nodecore/engine/storage/restore/restore_plan.h"
 
 namespace ringmaster {
 

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The route that restores keys.
-#include "nodecore/access/audit_log.h"
-#include "nodecore/api/backup/backup_routes.h"
-#include "nodecore/api/backup/key_restore.h"
-#include "nodecore/api/side_by_side.h"
-#include "nodecore/api/words/backup_words.h"
 #include "nodecore/base/reserved_keys.h"
-#include "nodecore/http/json_writer.h"
+#include "nodecore/protocol/json_writer.h"
+#include "nodecore/protocol/words/backup_words.h"
+#include "nodecore/server/access/audit_log.h"
+#include "nodecore/server/api/backup/backup_routes.h"
+#include "nodecore/server/api/backup/key_restore.h"
+#include "nodecore/server/api/side_by_side.h"
 
 #include <QTimer>
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/api/dialects/any_base64.h"
+#include "nodecore/server/api/dialects/any_base64.h"
 
 namespace ringmaster {
 

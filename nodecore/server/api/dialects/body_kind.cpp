@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/api/dialects/body_kind.h"
+#include "nodecore/server/api/dialects/body_kind.h"
 
-#include "nodecore/api/body_reader.h"
-#include "nodecore/http/fields.h"
+#include "nodecore/server/api/body_reader.h"
+#include "nodecore/server/http/fields.h"
 
 namespace ringmaster {
 

@@ -2,7 +2,7 @@
 // What kind of body a request has, by its Content-Type, and the body as JSON.
 #pragma once
 
-#include "nodecore/http/request.h"
+#include "nodecore/server/http/request.h"
 
 #include <QJsonObject>
 

@@ -3,10 +3,10 @@
 // returns its routes. A dialect translates requests and answers; it stores nothing and decides nothing.
 #pragma once
 
-#include "nodecore/access/client_keys.h"
-#include "nodecore/http/routing/route.h"
-#include "nodecore/node/services.h"
-#include "nodecore/tls/files.h"
+#include "nodecore/engine/node/services.h"
+#include "nodecore/io/tls/files.h"
+#include "nodecore/server/access/client_keys.h"
+#include "nodecore/server/http/routing/route.h"
 
 #include <memory>
 

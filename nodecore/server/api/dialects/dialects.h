@@ -2,10 +2,10 @@
 // The table of all dialects.
 #pragma once
 
-#include "nodecore/api/dialects/dialect.h"
+#include "nodecore/protocol/words/dialect_names.h"
+#include "nodecore/server/api/dialects/dialect.h"
 
 #include <QLatin1StringView>
-#include <QStringList>
 
 #include <span>
 
@@ -19,8 +19,5 @@ struct Dialect {
 // In the order in which they are added to a router: where two dialects serve the same request, the first one
 // answers. A dialect with several families of routes has several rows.
 std::span<const Dialect> allDialects();
-
-// Each name once.
-QStringList dialectNames();
 
 } // namespace ringmaster

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/api/dialects/form_fields.h"
+#include "nodecore/server/api/dialects/form_fields.h"
 
-#include "nodecore/http/fields.h"
+#include "nodecore/server/http/fields.h"
 
 namespace ringmaster {
 

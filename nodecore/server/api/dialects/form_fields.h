@@ -5,8 +5,8 @@
 // must declare the fields as parameters, or the router refuses them in the query.
 #pragma once
 
-#include "nodecore/http/query.h"
-#include "nodecore/http/request.h"
+#include "nodecore/server/http/query.h"
+#include "nodecore/server/http/request.h"
 
 namespace ringmaster {
 

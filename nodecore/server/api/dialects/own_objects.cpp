@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/api/dialects/own_objects.h"
+#include "nodecore/server/api/dialects/own_objects.h"
 
 #include "nodecore/base/utf8.h"
 

@@ -3,7 +3,7 @@
 // client that hangs up ends the walk. If the node cannot read its objects, the client is told why.
 #pragma once
 
-#include "nodecore/api/dialects/dialect.h"
+#include "nodecore/server/api/dialects/dialect.h"
 
 #include <functional>
 

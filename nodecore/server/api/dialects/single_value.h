@@ -2,7 +2,7 @@
 // For dialects whose clients know one value for each key, and no clocks.
 #pragma once
 
-#include "nodecore/api/dialects/dialect.h"
+#include "nodecore/server/api/dialects/dialect.h"
 
 namespace ringmaster {
 

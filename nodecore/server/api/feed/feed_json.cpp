@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/api/feed/feed_json.h"
+#include "nodecore/server/api/feed/feed_json.h"
 
-#include "nodecore/api/node_json.h"
-#include "nodecore/api/words/feed_words.h"
+#include "nodecore/protocol/words/feed_words.h"
+#include "nodecore/server/api/node_json.h"
 
 namespace ringmaster {
 

@@ -2,10 +2,10 @@
 // Writes the change feed as JSON; see API.md, Changes of keys.
 #pragma once
 
-#include "nodecore/feed/change_feed.h"
-#include "nodecore/http/json_writer.h"
-#include "nodecore/http/request.h"
-#include "nodecore/node/services.h"
+#include "nodecore/engine/node/services.h"
+#include "nodecore/engine/storage/changelog/change_feed.h"
+#include "nodecore/protocol/json_writer.h"
+#include "nodecore/server/http/request.h"
 
 namespace ringmaster {
 

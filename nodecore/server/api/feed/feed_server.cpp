@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/api/feed/feed_server.h"
+#include "nodecore/server/api/feed/feed_server.h"
 
-#include "nodecore/access/client_keys.h"
-#include "nodecore/api/words/feed_words.h"
-#include "nodecore/http/web_socket.h"
+#include "nodecore/protocol/words/feed_words.h"
+#include "nodecore/server/access/client_keys.h"
+#include "nodecore/server/http/web_socket.h"
 
 namespace ringmaster {
 

@@ -6,9 +6,9 @@
 // are checked again before each page. On the node's thread.
 #pragma once
 
-#include "nodecore/api/feed/feed_sink.h"
-#include "nodecore/api/outside_stats.h"
-#include "nodecore/http/routing/route.h"
+#include "nodecore/server/api/feed/feed_sink.h"
+#include "nodecore/server/api/outside_stats.h"
+#include "nodecore/server/http/routing/route.h"
 
 #include <QTimer>
 

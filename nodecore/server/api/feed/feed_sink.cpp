@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/api/feed/feed_sink.h"
+#include "nodecore/server/api/feed/feed_sink.h"
 
-#include "nodecore/api/event_broadcaster.h"
+#include "nodecore/server/api/event_broadcaster.h"
 
 #include <QDeadlineTimer>
 

@@ -3,8 +3,8 @@
 // event stream. A sink never queues: it takes a page only when the client has accepted the previous one.
 #pragma once
 
-#include "nodecore/api/feed/feed_json.h"
-#include "nodecore/http/reply.h"
+#include "nodecore/server/api/feed/feed_json.h"
+#include "nodecore/server/http/reply.h"
 
 namespace ringmaster {
 

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/api/native/batch_body.h"
+#include "nodecore/server/api/native/batch_body.h"
 
-#include "nodecore/api/body_reader.h"
-#include "nodecore/api/words/field.h"
-#include "nodecore/api/words/request_words.h"
+#include "nodecore/protocol/words/field.h"
+#include "nodecore/protocol/words/request_words.h"
+#include "nodecore/server/api/body_reader.h"
 
 #include <QSet>
 

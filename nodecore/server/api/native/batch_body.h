@@ -8,8 +8,8 @@
 #pragma once
 
 #include "nodecore/base/key.h"
-#include "nodecore/request/request_trace.h"
-#include "nodecore/version/expiry.h"
+#include "nodecore/engine/request/request_trace.h"
+#include "nodecore/engine/version/expiry.h"
 
 #include <QByteArray>
 

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The route for reads and writes of many keys at once.
-#include "nodecore/api/native/batch_body.h"
-#include "nodecore/api/native/key_calls.h"
-#include "nodecore/api/native/routes.h"
-#include "nodecore/api/secret_refusal.h"
-#include "nodecore/api/side_by_side.h"
-#include "nodecore/api/words/field.h"
-#include "nodecore/api/words/parameter.h"
+#include "nodecore/protocol/words/field.h"
+#include "nodecore/protocol/words/parameter.h"
+#include "nodecore/server/api/native/batch_body.h"
+#include "nodecore/server/api/native/key_calls.h"
+#include "nodecore/server/api/native/routes.h"
+#include "nodecore/server/api/secret_refusal.h"
+#include "nodecore/server/api/side_by_side.h"
 
 #include <QElapsedTimer>
 

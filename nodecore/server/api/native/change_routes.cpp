@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Routes for planning and making changes of the ring.
-#include "nodecore/api/change_body.h"
-#include "nodecore/api/change_json.h"
-#include "nodecore/api/native/routes.h"
-#include "nodecore/api/what_if_json.h"
-#include "nodecore/api/words/field.h"
-#include "nodecore/api/words/parameter.h"
+#include "nodecore/protocol/words/field.h"
+#include "nodecore/protocol/words/parameter.h"
+#include "nodecore/server/api/change_body.h"
+#include "nodecore/server/api/change_json.h"
+#include "nodecore/server/api/native/routes.h"
+#include "nodecore/server/api/what_if_json.h"
 
 namespace ringmaster {
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Routes that show the cluster as this node sees it.
-#include "nodecore/api/native/routes.h"
-#include "nodecore/api/node_json.h"
-#include "nodecore/api/words/field.h"
+#include "nodecore/protocol/words/field.h"
+#include "nodecore/server/api/native/routes.h"
+#include "nodecore/server/api/node_json.h"
 
 namespace ringmaster {
 

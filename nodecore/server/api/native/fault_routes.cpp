@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Routes for fault injection.
-#include "nodecore/api/fault_port.h"
-#include "nodecore/api/native/routes.h"
-#include "nodecore/api/words/access_words.h"
-#include "nodecore/http/json_writer.h"
+#include "nodecore/protocol/json_writer.h"
+#include "nodecore/protocol/words/access_words.h"
+#include "nodecore/server/api/fault_port.h"
+#include "nodecore/server/api/native/routes.h"
 
 namespace ringmaster {
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Routes for browsers and for the event stream.
-#include "nodecore/api/native/routes.h"
-#include "nodecore/http/fields.h"
+#include "nodecore/server/api/native/routes.h"
+#include "nodecore/server/http/fields.h"
 
 #include <QCryptographicHash>
 #include <QFile>

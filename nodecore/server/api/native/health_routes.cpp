@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Routes for this node's health and statistics.
-#include "nodecore/api/metrics.h"
-#include "nodecore/api/native/routes.h"
-#include "nodecore/api/node_json.h"
-#include "nodecore/api/words/field.h"
-#include "nodecore/api/words/member_words.h"
+#include "nodecore/protocol/words/field.h"
+#include "nodecore/protocol/words/member_words.h"
+#include "nodecore/server/api/metrics.h"
+#include "nodecore/server/api/native/routes.h"
+#include "nodecore/server/api/node_json.h"
 
 namespace ringmaster {
 

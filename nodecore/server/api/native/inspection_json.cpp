@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/api/native/inspection_json.h"
+#include "nodecore/server/api/native/inspection_json.h"
 
-#include "nodecore/api/cursor.h"
-#include "nodecore/api/node_json.h"
-#include "nodecore/api/words/inspection_words.h"
+#include "nodecore/protocol/words/inspection_words.h"
+#include "nodecore/server/api/cursor.h"
+#include "nodecore/server/api/node_json.h"
 
 namespace ringmaster {
 

@@ -3,9 +3,9 @@
 // object that the caller opens and closes.
 #pragma once
 
-#include "nodecore/http/json_writer.h"
-#include "nodecore/node/inspection/inspector.h"
-#include "nodecore/node/services.h"
+#include "nodecore/engine/node/inspection/inspector.h"
+#include "nodecore/engine/node/services.h"
+#include "nodecore/protocol/json_writer.h"
 
 namespace ringmaster {
 

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/api/native/key_calls.h"
+#include "nodecore/server/api/native/key_calls.h"
 
-#include "nodecore/api/node_json.h"
-#include "nodecore/api/words/field.h"
-#include "nodecore/api/words/parameter.h"
-#include "nodecore/version/context_token.h"
+#include "nodecore/engine/version/context_token.h"
+#include "nodecore/protocol/words/field.h"
+#include "nodecore/protocol/words/parameter.h"
+#include "nodecore/server/api/node_json.h"
 
 #include <algorithm>
 

@@ -3,10 +3,10 @@
 // and their answers.
 #pragma once
 
-#include "nodecore/access/client_keys.h"
-#include "nodecore/http/json_writer.h"
-#include "nodecore/http/routing/api_request.h"
-#include "nodecore/node/services.h"
+#include "nodecore/engine/node/services.h"
+#include "nodecore/protocol/json_writer.h"
+#include "nodecore/server/access/client_keys.h"
+#include "nodecore/server/http/routing/api_request.h"
 
 namespace ringmaster {
 

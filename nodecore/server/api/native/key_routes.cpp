@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Routes for keys and values.
-#include "nodecore/api/cursor.h"
-#include "nodecore/api/native/key_calls.h"
-#include "nodecore/api/native/routes.h"
-#include "nodecore/api/node_json.h"
-#include "nodecore/api/secret_refusal.h"
-#include "nodecore/api/words/field.h"
-#include "nodecore/api/words/parameter.h"
-#include "nodecore/api/words/request_words.h"
+#include "nodecore/protocol/words/field.h"
+#include "nodecore/protocol/words/parameter.h"
+#include "nodecore/protocol/words/request_words.h"
+#include "nodecore/server/api/cursor.h"
+#include "nodecore/server/api/native/key_calls.h"
+#include "nodecore/server/api/native/routes.h"
+#include "nodecore/server/api/node_json.h"
+#include "nodecore/server/api/secret_refusal.h"
 
 namespace ringmaster {
 

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The route for the last lines of this node's log.
-#include "nodecore/api/native/routes.h"
-#include "nodecore/api/node_json.h"
-#include "nodecore/api/recent_log.h"
-#include "nodecore/api/words/field.h"
-#include "nodecore/api/words/parameter.h"
+#include "nodecore/protocol/words/field.h"
+#include "nodecore/protocol/words/parameter.h"
+#include "nodecore/server/api/native/routes.h"
+#include "nodecore/server/api/node_json.h"
+#include "nodecore/server/api/recent_log.h"
 
 namespace ringmaster {
 

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Routes for repair.
-#include "nodecore/api/native/routes.h"
-#include "nodecore/api/node_json.h"
-#include "nodecore/api/words/field.h"
-#include "nodecore/api/words/parameter.h"
+#include "nodecore/protocol/words/field.h"
+#include "nodecore/protocol/words/parameter.h"
+#include "nodecore/server/api/native/routes.h"
+#include "nodecore/server/api/node_json.h"
 
 namespace ringmaster {
 

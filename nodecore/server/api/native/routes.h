@@ -5,10 +5,10 @@
 // Callbacks of the engine must copy what they need, because the request is gone by then.
 #pragma once
 
-#include "nodecore/api/outside_stats.h"
-#include "nodecore/http/hosts.h"
-#include "nodecore/http/routing/route.h"
-#include "nodecore/node/services.h"
+#include "nodecore/engine/node/services.h"
+#include "nodecore/server/api/outside_stats.h"
+#include "nodecore/server/http/hosts.h"
+#include "nodecore/server/http/routing/route.h"
 
 #include <functional>
 

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Routes for traces of recent requests.
-#include "nodecore/api/native/routes.h"
-#include "nodecore/api/node_json.h"
-#include "nodecore/api/words/field.h"
-#include "nodecore/api/words/parameter.h"
-#include "nodecore/api/words/request_words.h"
+#include "nodecore/protocol/words/field.h"
+#include "nodecore/protocol/words/parameter.h"
+#include "nodecore/protocol/words/request_words.h"
+#include "nodecore/server/api/native/routes.h"
+#include "nodecore/server/api/node_json.h"
 
 #include <charconv>
 

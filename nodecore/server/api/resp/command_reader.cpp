@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/api/resp/command_reader.h"
+#include "nodecore/server/api/resp/command_reader.h"
 
 #include <algorithm>
 #include <cctype>

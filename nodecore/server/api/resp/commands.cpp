@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/api/resp/commands.h"
+#include "nodecore/server/api/resp/commands.h"
 
 #include <algorithm>
 

@@ -2,9 +2,9 @@
 // The commands of the Redis port, as a table. README.md describes them for users.
 #pragma once
 
-#include "nodecore/access/client_keys.h"
-#include "nodecore/api/resp/reply_writer.h"
-#include "nodecore/node/services.h"
+#include "nodecore/engine/node/services.h"
+#include "nodecore/server/access/client_keys.h"
+#include "nodecore/server/api/resp/reply_writer.h"
 
 #include <functional>
 #include <span>

@@ -3,10 +3,10 @@
 // commands, and a command waits for earlier ones that write its keys, or that use a key that it writes.
 #pragma once
 
-#include "nodecore/api/resp/command_reader.h"
-#include "nodecore/api/resp/commands.h"
-#include "nodecore/api/resp/login.h"
-#include "nodecore/stream/client_connection.h"
+#include "nodecore/io/stream/client_connection.h"
+#include "nodecore/server/api/resp/command_reader.h"
+#include "nodecore/server/api/resp/commands.h"
+#include "nodecore/server/api/resp/login.h"
 
 #include <QHash>
 

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Commands that read and write keys.
-#include "nodecore/api/dialects/single_value.h"
-#include "nodecore/api/resp/commands.h"
-#include "nodecore/api/side_by_side.h"
-#include "nodecore/version/read_view.h"
+#include "nodecore/engine/version/read_view.h"
+#include "nodecore/server/api/dialects/single_value.h"
+#include "nodecore/server/api/resp/commands.h"
+#include "nodecore/server/api/side_by_side.h"
 
 #include <QDeadlineTimer>
 #include <QSet>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/api/resp/login.h"
+#include "nodecore/server/api/resp/login.h"
 
-#include "nodecore/access/secrets.h"
+#include "nodecore/server/access/secrets.h"
 
 namespace ringmaster {
 

@@ -3,8 +3,8 @@
 // leaves the client without any rights.
 #pragma once
 
-#include "nodecore/access/client_login.h"
-#include "nodecore/api/resp/commands.h"
+#include "nodecore/server/access/client_login.h"
+#include "nodecore/server/api/resp/commands.h"
 
 namespace ringmaster {
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/api/resp/reply_writer.h"
+#include "nodecore/server/api/resp/reply_writer.h"
 
 #include <charconv>
 

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Commands that Redis does not have: versions, contexts and places on the ring.
-#include "nodecore/api/resp/commands.h"
-#include "nodecore/api/secret_refusal.h"
-#include "nodecore/version/context_token.h"
-#include "nodecore/version/read_view.h"
+#include "nodecore/engine/version/context_token.h"
+#include "nodecore/engine/version/read_view.h"
+#include "nodecore/server/api/resp/commands.h"
+#include "nodecore/server/api/secret_refusal.h"
 
 namespace ringmaster {
 

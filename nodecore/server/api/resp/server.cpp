@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/api/resp/server.h"
+#include "nodecore/server/api/resp/server.h"
 
-#include "nodecore/api/resp/connection.h"
+#include "nodecore/server/api/resp/connection.h"
 
 namespace ringmaster {
 

@@ -2,8 +2,8 @@
 // Serves keys to clients of Redis, on a TCP port of its own. README.md lists the commands.
 #pragma once
 
-#include "nodecore/api/resp/commands.h"
-#include "nodecore/stream/client_port.h"
+#include "nodecore/io/stream/client_port.h"
+#include "nodecore/server/api/resp/commands.h"
 
 namespace ringmaster {
 

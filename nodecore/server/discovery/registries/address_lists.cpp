@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/discovery/registries/address_lists.h"
+#include "nodecore/server/discovery/registries/address_lists.h"
 
-#include "nodecore/stream/address.h"
+#include "nodecore/io/stream/address.h"
 
 #include <QTimer>
 

@@ -2,8 +2,8 @@
 // The registries that only list peer addresses: a fixed list, and the addresses of a DNS name.
 #pragma once
 
-#include "nodecore/discovery/registries/blocking_calls.h"
-#include "nodecore/discovery/registry.h"
+#include "nodecore/server/discovery/registries/blocking_calls.h"
+#include "nodecore/server/discovery/registry.h"
 
 namespace ringmaster {
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/discovery/registries/answers.h"
+#include "nodecore/server/discovery/registries/answers.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>

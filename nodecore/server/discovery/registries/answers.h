@@ -3,7 +3,7 @@
 // with too many entries is TooLarge; a single invalid entry only counts as unreadable.
 #pragma once
 
-#include "nodecore/discovery/listing.h"
+#include "nodecore/server/discovery/listing.h"
 
 namespace ringmaster {
 

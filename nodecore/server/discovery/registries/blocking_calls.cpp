@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/discovery/registries/blocking_calls.h"
+#include "nodecore/server/discovery/registries/blocking_calls.h"
 
 #include <condition_variable>
 #include <deque>

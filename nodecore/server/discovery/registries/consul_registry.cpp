@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/discovery/registries/consul_registry.h"
+#include "nodecore/server/discovery/registries/consul_registry.h"
 
-#include "nodecore/stream/address.h"
+#include "nodecore/io/stream/address.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>

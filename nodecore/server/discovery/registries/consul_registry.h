@@ -3,9 +3,9 @@
 // mark and the ring are in the key-value store. README.md lists the names.
 #pragma once
 
-#include "nodecore/discovery/registries/answers.h"
-#include "nodecore/discovery/registries/registry_http.h"
-#include "nodecore/discovery/registry.h"
+#include "nodecore/server/discovery/registries/answers.h"
+#include "nodecore/server/discovery/registries/registry_http.h"
+#include "nodecore/server/discovery/registry.h"
 
 namespace ringmaster {
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/discovery/registries/etcd_registry.h"
+#include "nodecore/server/discovery/registries/etcd_registry.h"
 
-#include "nodecore/discovery/registries/answers.h"
+#include "nodecore/server/discovery/registries/answers.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>

@@ -3,8 +3,8 @@
 // the founder mark. README.md lists the keys.
 #pragma once
 
-#include "nodecore/discovery/registries/registry_http.h"
-#include "nodecore/discovery/registry.h"
+#include "nodecore/server/discovery/registries/registry_http.h"
+#include "nodecore/server/discovery/registry.h"
 
 #include <QJsonObject>
 

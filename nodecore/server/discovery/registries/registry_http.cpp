@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/discovery/registries/registry_http.h"
+#include "nodecore/server/discovery/registries/registry_http.h"
 
-#include "nodecore/httpclient/node_request.h"
+#include "nodecore/io/httpclient/node_request.h"
 
 #include <QNetworkProxy>
 #include <QTimer>

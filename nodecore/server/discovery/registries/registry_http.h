@@ -5,7 +5,7 @@
 // QNetworkAccessManager may send a request twice; all requests to a registry tolerate that.
 #pragma once
 
-#include "nodecore/discovery/discovery_options.h"
+#include "nodecore/server/discovery/discovery_options.h"
 
 #include <QNetworkAccessManager>
 #include <QNetworkReply>

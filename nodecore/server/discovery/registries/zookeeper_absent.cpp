@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Replaces the folder zookeeper/ if CMake has not found the library.
-#include "nodecore/discovery/registries/zookeeper_registry.h"
+#include "nodecore/server/discovery/registries/zookeeper_registry.h"
 
 namespace ringmaster {
 

@@ -2,7 +2,7 @@
 // ZooKeeper, through its C library, which is optional. The node's znodes are ephemeral; README.md lists them.
 #pragma once
 
-#include "nodecore/discovery/registry.h"
+#include "nodecore/server/discovery/registry.h"
 
 namespace ringmaster {
 

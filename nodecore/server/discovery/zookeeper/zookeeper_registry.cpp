@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/discovery/registries/zookeeper_registry.h"
+#include "nodecore/server/discovery/registries/zookeeper_registry.h"
 
-#include "nodecore/discovery/registries/blocking_calls.h"
-#include "nodecore/discovery/zookeeper/zookeeper_session.h"
+#include "nodecore/server/discovery/registries/blocking_calls.h"
+#include "nodecore/server/discovery/zookeeper/zookeeper_session.h"
 
 #include <atomic>
 

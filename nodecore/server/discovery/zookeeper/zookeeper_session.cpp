@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/discovery/zookeeper/zookeeper_session.h"
+#include "nodecore/server/discovery/zookeeper/zookeeper_session.h"
 
-#include "nodecore/discovery/listing.h"
+#include "nodecore/server/discovery/listing.h"
 
 #define THREADED // declares the blocking functions
 #include <array>

@@ -3,7 +3,7 @@
 // its own (BlockingCalls).
 #pragma once
 
-#include "nodecore/discovery/discovery_options.h"
+#include "nodecore/server/discovery/discovery_options.h"
 
 #include <condition_variable>
 #include <functional>

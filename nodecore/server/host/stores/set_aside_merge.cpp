@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/host/stores/set_aside_merge.h"
+#include "nodecore/server/host/stores/set_aside_merge.h"
 
 #include "nodecore/base/reserved_keys.h"
-#include "nodecore/storage/hint_store.h"
+#include "nodecore/engine/storage/hint_store.h"
 
 #include <QTimer>
 

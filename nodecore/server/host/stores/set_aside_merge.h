@@ -8,9 +8,9 @@
 // Runs on the node's thread.
 #pragma once
 
-#include "nodecore/node/node.h"
-#include "nodecore/sqlite/set_aside.h"
-#include "nodecore/sqlite/sqlite_store.h"
+#include "nodecore/engine/node/node.h"
+#include "nodecore/io/sqlite/set_aside.h"
+#include "nodecore/io/sqlite/sqlite_store.h"
 
 #include <QObject>
 

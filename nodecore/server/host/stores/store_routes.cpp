@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/host/stores/store_routes.h"
+#include "nodecore/server/host/stores/store_routes.h"
 
-#include "nodecore/api/words/field.h"
-#include "nodecore/api/words/store_words.h"
-#include "nodecore/http/json_writer.h"
+#include "nodecore/protocol/json_writer.h"
+#include "nodecore/protocol/words/field.h"
+#include "nodecore/protocol/words/store_words.h"
 
 #include <algorithm>
 

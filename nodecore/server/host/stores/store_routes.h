@@ -3,8 +3,8 @@
 // (api/API.md, "A node's store").
 #pragma once
 
-#include "nodecore/host/stores/set_aside_merge.h"
-#include "nodecore/http/routing/route.h"
+#include "nodecore/server/host/stores/set_aside_merge.h"
+#include "nodecore/server/http/routing/route.h"
 
 namespace ringmaster {
 

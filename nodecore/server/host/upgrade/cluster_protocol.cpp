@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/host/upgrade/cluster_protocol.h"
+#include "nodecore/server/host/upgrade/cluster_protocol.h"
 
-#include "nodecore/members/member_stages.h"
+#include "nodecore/engine/membership/table/member_stages.h"
 
 namespace ringmaster {
 

@@ -5,9 +5,9 @@
 // Runs on the node's thread.
 #pragma once
 
-#include "nodecore/host/upgrade/version_in_use.h"
-#include "nodecore/node/services.h"
-#include "nodecore/peer/transport.h"
+#include "nodecore/engine/node/services.h"
+#include "nodecore/io/peer/transport.h"
+#include "nodecore/server/host/upgrade/version_in_use.h"
 
 #include <map>
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/host/upgrade/upgrade_routes.h"
+#include "nodecore/server/host/upgrade/upgrade_routes.h"
 
-#include "nodecore/api/words/upgrade_words.h"
-#include "nodecore/http/json_writer.h"
+#include "nodecore/protocol/json_writer.h"
+#include "nodecore/protocol/words/upgrade_words.h"
 
 namespace ringmaster {
 

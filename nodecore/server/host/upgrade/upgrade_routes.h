@@ -3,9 +3,9 @@
 // Upgrades).
 #pragma once
 
-#include "nodecore/host/upgrade/cluster_protocol.h"
-#include "nodecore/host/upgrade/restart_hook.h"
-#include "nodecore/http/routing/route.h"
+#include "nodecore/server/host/upgrade/cluster_protocol.h"
+#include "nodecore/server/host/upgrade/restart_hook.h"
+#include "nodecore/server/http/routing/route.h"
 
 namespace ringmaster {
 

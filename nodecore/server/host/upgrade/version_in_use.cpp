@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/host/upgrade/version_in_use.h"
+#include "nodecore/server/host/upgrade/version_in_use.h"
 
 #include <QStringList>
 

@@ -3,8 +3,8 @@
 // it (wire/README.md, The version in use). Plain values.
 #pragma once
 
-#include "nodecore/storage/store.h"
-#include "nodecore/wire/hello.h"
+#include "nodecore/engine/storage/store.h"
+#include "nodecore/engine/wire/hello.h"
 
 namespace ringmaster {
 

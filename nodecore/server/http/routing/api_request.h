@@ -2,11 +2,11 @@
 // A request as its handler gets it: everything that the route declares has been decoded and checked.
 #pragma once
 
-#include "nodecore/access/principal.h"
-#include "nodecore/http/request.h"
-#include "nodecore/http/routing/parameters.h"
-#include "nodecore/http/routing/path_pattern.h"
-#include "nodecore/request/client_request.h"
+#include "nodecore/engine/request/client_request.h"
+#include "nodecore/server/access/principal.h"
+#include "nodecore/server/http/request.h"
+#include "nodecore/server/http/routing/parameters.h"
+#include "nodecore/server/http/routing/path_pattern.h"
 
 namespace ringmaster {
 

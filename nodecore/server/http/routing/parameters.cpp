@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/http/routing/parameters.h"
+#include "nodecore/server/http/routing/parameters.h"
 
 namespace ringmaster {
 

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "nodecore/base/types.h"
-#include "nodecore/http/query.h"
+#include "nodecore/server/http/query.h"
 
 #include <QLatin1StringView>
 #include <QVarLengthArray>

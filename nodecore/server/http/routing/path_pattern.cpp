@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/http/routing/path_pattern.h"
+#include "nodecore/server/http/routing/path_pattern.h"
 
 namespace ringmaster {
 

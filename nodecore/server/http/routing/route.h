@@ -3,8 +3,8 @@
 // dialect.
 #pragma once
 
-#include "nodecore/http/reply.h"
-#include "nodecore/http/routing/api_request.h"
+#include "nodecore/server/http/reply.h"
+#include "nodecore/server/http/routing/api_request.h"
 
 #include <functional>
 #include <vector>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/http/routing/route_access.h"
+#include "nodecore/server/http/routing/route_access.h"
 
-#include "nodecore/access/audit_log.h"
+#include "nodecore/server/access/audit_log.h"
 
 namespace ringmaster {
 

@@ -2,7 +2,7 @@
 // What the router does for every route alike: it checks the client's permission, and writes the audit log.
 #pragma once
 
-#include "nodecore/http/routing/route.h"
+#include "nodecore/server/http/routing/route.h"
 
 namespace ringmaster {
 

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/http/routing/router.h"
+#include "nodecore/server/http/routing/router.h"
 
-#include "nodecore/access/client_keys.h"
 #include "nodecore/base/reserved_keys.h"
-#include "nodecore/http/fields.h"
-#include "nodecore/http/listener.h"
-#include "nodecore/http/routing/route_access.h"
+#include "nodecore/server/access/client_keys.h"
+#include "nodecore/server/http/fields.h"
+#include "nodecore/server/http/listener.h"
+#include "nodecore/server/http/routing/route_access.h"
 
 #include <algorithm>
 

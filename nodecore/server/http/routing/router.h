@@ -6,7 +6,7 @@
 // frequent ones first. A path that an existing pattern would match, too, is inserted before that pattern.
 #pragma once
 
-#include "nodecore/http/routing/route.h"
+#include "nodecore/server/http/routing/route.h"
 
 #include <array>
 #include <deque>

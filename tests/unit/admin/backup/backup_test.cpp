@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Backups and restores of single nodes in this process, over HTTP; and the order in which a segment is read.
-#include "nodecore/backup/pool_port.h"
-#include "nodecore/backup/restore_backup.h"
-#include "nodecore/backup/segment_reader.h"
-#include "nodecore/backup/take_backup.h"
+#include "nodecore/admin/backup/pool_port.h"
+#include "nodecore/admin/backup/restore_backup.h"
+#include "nodecore/admin/backup/segment_reader.h"
+#include "nodecore/admin/backup/take_backup.h"
 #include "tests/support/hosted_node.h"
 #include "tests/support/http_node_fixture.h"
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/records/doubled_records.h"
-#include "tests/client/fake_node.h"
+#include "nodecore/admin/bulk/doubled_records.h"
+#include "tests/unit/client/fake_node.h"
 
 #include <QTest>
 

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Imports into a real node, through a proxy that loses the answer to one write. The proxy also drops
 // idempotency ids, like a coordinator that has forgotten them.
-#include "nodecore/records/importer.h"
-#include "tests/client/fake_node.h"
+#include "nodecore/admin/bulk/importer.h"
 #include "tests/support/answer_fields.h"
 #include "tests/support/http_node_fixture.h"
+#include "tests/unit/client/fake_node.h"
 
 #include <QTest>
 

@@ -5,7 +5,7 @@
 // ring.
 #pragma once
 
-#include "tests/client/fake_node.h"
+#include "tests/unit/client/fake_node.h"
 
 #include <QCoreApplication>
 #include <QFile>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/supervise/cluster_file.h"
-#include "nodecore/supervise/known_clusters.h"
-#include "nodecore/supervise/local_cluster.h"
-#include "tests/supervise/fake_ringnode.h"
+#include "nodecore/admin/launch/local/cluster_file.h"
+#include "nodecore/admin/launch/local/known_clusters.h"
+#include "nodecore/admin/launch/local/local_cluster.h"
+#include "tests/unit/admin/launch/fake_ringnode.h"
 
 #include <QDir>
 #include <QProcess>

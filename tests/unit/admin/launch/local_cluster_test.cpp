@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/supervise/cluster_file.h"
-#include "nodecore/supervise/cluster_folder.h"
-#include "nodecore/supervise/local_cluster.h"
-#include "nodecore/supervise/node_log.h"
-#include "nodecore/supervise/ports.h"
-#include "tests/supervise/fake_ringnode.h"
+#include "nodecore/admin/launch/local/cluster_file.h"
+#include "nodecore/admin/launch/local/cluster_folder.h"
+#include "nodecore/admin/launch/local/local_cluster.h"
+#include "nodecore/admin/launch/local/node_log.h"
+#include "nodecore/admin/launch/local/ports.h"
+#include "tests/unit/admin/launch/fake_ringnode.h"
 
 #include <QDir>
 #include <QFile>

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/supervise/node_log.h"
-#include "nodecore/supervise/node_process.h"
-#include "nodecore/supervise/ports.h"
-#include "nodecore/supervise/process_identity.h"
-#include "tests/supervise/fake_ringnode.h"
+#include "nodecore/admin/launch/local/node_log.h"
+#include "nodecore/admin/launch/local/node_process.h"
+#include "nodecore/admin/launch/local/ports.h"
+#include "nodecore/admin/launch/local/process_identity.h"
+#include "tests/unit/admin/launch/fake_ringnode.h"
 
 #include <QDir>
 #include <QFile>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Why a node does not run, and the choice of other ports for it.
-#include "nodecore/supervise/new_nodes.h"
-#include "nodecore/supervise/node_problems.h"
-#include "nodecore/supervise/ports.h"
+#include "nodecore/admin/launch/local/new_nodes.h"
+#include "nodecore/admin/launch/local/node_problems.h"
+#include "nodecore/admin/launch/local/ports.h"
 
 #include <QFile>
 #include <QTcpServer>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The parts of "ringctl proxy" without a cluster: templates, the choice of members, the file and the command.
-#include "nodecore/proxy/backend_table.h"
-#include "nodecore/proxy/built_in_templates.h"
-#include "nodecore/proxy/config_installer.h"
+#include "nodecore/admin/proxy/backend_table.h"
+#include "nodecore/admin/proxy/built_in_templates.h"
+#include "nodecore/admin/proxy/config_installer.h"
 
 #include <QTemporaryDir>
 #include <QTest>

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The state machine of a rolling restart, with made-up surveys and time.
-#include "nodecore/rolling/rolling_restart.h"
+#include "nodecore/admin/rolling/rolling_restart.h"
 
 #include <QTest>
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/env/faulty_clock.h"
-#include "nodecore/env/faulty_transport.h"
+#include "nodecore/base/env/faulty_clock.h"
+#include "nodecore/base/env/faulty_transport.h"
 #include "tests/support/virtual_time.h"
 
 #include <QTest>

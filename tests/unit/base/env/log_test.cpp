@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/env/log_line.h"
+#include "nodecore/base/env/log_line.h"
 
 #include <QTest>
 

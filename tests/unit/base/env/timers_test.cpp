@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/env/timers.h"
+#include "nodecore/base/env/timers.h"
 
 #include <QTest>
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Two nodes that take the same tokens at the same moment, in virtual time.
-#include "tests/membership/changing_cluster.h"
+#include "tests/unit/engine/membership/changing_cluster.h"
 
 #include <QtTest>
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // N, R and W belong to the cluster: who may be started with which, and how they change without a moment in
 // which an acknowledged key reads as absent.
-#include "tests/membership/changing_cluster.h"
 #include "tests/support/no_log.h"
+#include "tests/unit/engine/membership/changing_cluster.h"
 
 #include <QtTest>
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/members/member_table.h"
-#include "nodecore/membership/records/identity.h"
-#include "nodecore/storage/memory_store.h"
+#include "nodecore/engine/membership/records/identity.h"
+#include "nodecore/engine/membership/table/member_table.h"
+#include "nodecore/engine/storage/memory_store.h"
 #include "tests/support/virtual_time.h"
 
 #include <QtTest>

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Nodes that had their own R and W before the cluster had settings.
-#include "tests/membership/changing_cluster.h"
+#include "tests/unit/engine/membership/changing_cluster.h"
 
 #include <QtTest>
 

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The plain values that removals are decided by: votes, lease, opposing tables.
-#include "nodecore/ringchange/absence_watch.h"
-#include "nodecore/ringchange/acknowledge_lease.h"
-#include "nodecore/ringchange/opposing_removals.h"
-#include "nodecore/ringchange/removal_majority.h"
+#include "nodecore/engine/membership/rules/absence_watch.h"
+#include "nodecore/engine/membership/rules/acknowledge_lease.h"
+#include "nodecore/engine/membership/rules/opposing_removals.h"
+#include "nodecore/engine/membership/rules/removal_majority.h"
 #include "tests/support/virtual_time.h"
 
 #include <QtTest>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Members that are gone, in virtual time: removed, back again, taken back, removed by the cluster's own rule.
-#include "nodecore/membership/records/identity.h"
-#include "tests/membership/changing_cluster.h"
+#include "nodecore/engine/membership/records/identity.h"
+#include "tests/unit/engine/membership/changing_cluster.h"
 
 #include <QtTest>
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/ringchange/removal_vetoes.h"
+#include "nodecore/engine/membership/rules/removal_vetoes.h"
 
 #include <QtTest>
 

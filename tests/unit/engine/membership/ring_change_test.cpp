@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Whole clusters whose ring changes while they serve, in virtual time.
-#include "nodecore/wire/message.h"
-#include "tests/membership/changing_cluster.h"
+#include "nodecore/engine/wire/message.h"
+#include "tests/unit/engine/membership/changing_cluster.h"
 
 #include <QtTest>
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/ringchange/plan.h"
-#include "tests/ring/rings.h"
+#include "nodecore/engine/membership/rules/plan.h"
+#include "tests/unit/engine/ring/rings.h"
 
 #include <QtTest>
 

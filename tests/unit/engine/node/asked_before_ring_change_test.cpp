@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Reads and listings that were asked before a change of the ring, and are answered after it. In virtual time.
-#include "tests/membership/changing_cluster.h"
+#include "tests/unit/engine/membership/changing_cluster.h"
 
 #include <QtTest>
 

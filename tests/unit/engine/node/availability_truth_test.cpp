@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What a node says about availability, and what it predicted before the loss, agree with what 400 reads and
 // writes get, for every subset of a cluster of five that is killed. In virtual time.
-#include "nodecore/ring/reach/what_if.h"
+#include "nodecore/engine/ring/reach/what_if.h"
 #include "tests/support/virtual_cluster.h"
 
 #include <QtTest>

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // A client that writes with the context of its last write replaces that write and nothing else. In virtual
 // time.
-#include "nodecore/version/read_view.h"
-#include "nodecore/wire/hello.h"
-#include "tests/node/key_writes.h"
+#include "nodecore/engine/version/read_view.h"
+#include "nodecore/engine/wire/hello.h"
+#include "tests/unit/engine/node/key_writes.h"
 
 #include <QtTest>
 

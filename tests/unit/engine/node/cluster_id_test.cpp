@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Two clusters of one name stay apart, and a founder that has lost its disk returns to its own.
-#include "tests/node/folder_cluster.h"
+#include "tests/unit/engine/node/folder_cluster.h"
 
 #include <QtTest>
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Writes with a precondition, in virtual time: what they promise, and what they do not.
-#include "nodecore/wire/hello.h"
-#include "tests/node/key_writes.h"
+#include "nodecore/engine/wire/hello.h"
+#include "tests/unit/engine/node/key_writes.h"
 
 #include <QtTest>
 

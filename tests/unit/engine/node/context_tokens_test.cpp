@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What a client may count on of a context, carried as a token from one node to another, in virtual time.
-#include "nodecore/version/context_token.h"
-#include "nodecore/version/read_view.h"
+#include "nodecore/engine/version/context_token.h"
+#include "nodecore/engine/version/read_view.h"
 #include "tests/support/virtual_cluster.h"
 
 #include <QtTest>

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What becomes of a node that returns with its latest data folder, with an older one, or with an empty one.
-#include "tests/node/folder_cluster.h"
+#include "tests/unit/engine/node/folder_cluster.h"
 
 #include <QtTest>
 

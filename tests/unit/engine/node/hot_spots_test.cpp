@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The Space-Saving sketch against exact counts, and the periods of HotSpotCounter.
-#include "nodecore/node/inspection/hot_spots.h"
-#include "nodecore/ring/partitioner.h"
+#include "nodecore/engine/node/inspection/hot_spots.h"
+#include "nodecore/engine/ring/partitioner.h"
 
 #include <QRandomGenerator>
 #include <QTest>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What many clients ask for at once is held by a node a bounded part at a time, and all of them are answered.
 // In virtual time.
-#include "nodecore/request/large_requests.h"
+#include "nodecore/engine/request/large_requests.h"
 #include "tests/support/virtual_cluster.h"
 
 #include <QtTest>

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // A few nodes together, in virtual time: what a client may count on.
-#include "nodecore/request/coordinator/coordinator.h"
+#include "nodecore/engine/request/coordinator.h"
 #include "tests/support/no_log.h"
 #include "tests/support/virtual_cluster.h"
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // A replica does nothing for requests that nobody waits for any more. In virtual time.
-#include "nodecore/wire/message.h"
+#include "nodecore/engine/wire/message.h"
 #include "tests/support/virtual_cluster.h"
 
 #include <QtTest>

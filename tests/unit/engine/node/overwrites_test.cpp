@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // An overwrite (a Redis SET) replaces the acknowledged ones before it, also if its coordinator has missed
 // them. In virtual time.
-#include "nodecore/request/coordinator/missed_writes.h"
-#include "tests/node/key_writes.h"
+#include "nodecore/engine/request/missed_writes.h"
+#include "tests/unit/engine/node/key_writes.h"
 
 #include <QtTest>
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/node/planned_moves.h"
+#include "nodecore/engine/node/planned_moves.h"
 #include "tests/support/virtual_time.h"
 
 #include <QTest>

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // A node that its cluster's members do not accept: it must not acknowledge anything.
-#include "nodecore/membership/exchange/peer_refusals.h"
+#include "nodecore/engine/membership/exchange/peer_refusals.h"
 #include "tests/support/virtual_cluster.h"
 
 #include <QtTest>

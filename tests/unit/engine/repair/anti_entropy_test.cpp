@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Anti-entropy between whole nodes, in virtual time.
-#include "nodecore/membership/reach/peer_reach.h"
-#include "nodecore/repair/slot_listing.h"
-#include "nodecore/storage/hash_tree.h"
-#include "nodecore/storage/replica.h"
+#include "nodecore/engine/membership/reach/peer_reach.h"
+#include "nodecore/engine/repair/slot_listing.h"
+#include "nodecore/engine/storage/hash_tree.h"
+#include "nodecore/engine/storage/replica.h"
 #include "tests/support/virtual_cluster.h"
 
 #include <QSet>

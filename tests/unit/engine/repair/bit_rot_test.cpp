@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // A flipped bit on a disk or in a message is never returned to a client, never spreads, and is repaired. In
 // virtual time.
-#include "nodecore/ring/partitioner.h"
+#include "nodecore/engine/ring/partitioner.h"
 #include "tests/support/virtual_cluster.h"
 
 #include <QtTest>

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Answers to peers are bounded in size, and everything arrives in several pieces.
-#include "nodecore/node/change_planner.h"
-#include "nodecore/repair/slot_listing.h"
-#include "nodecore/request/keys_operation.h"
-#include "nodecore/storage/memory_store.h"
+#include "nodecore/engine/node/change_planner.h"
+#include "nodecore/engine/repair/slot_listing.h"
+#include "nodecore/engine/request/keys_operation.h"
+#include "nodecore/engine/storage/memory_store.h"
 #include "tests/support/virtual_cluster.h"
 
 #include <QtTest>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Values with a TTL in a cluster in virtual time: what is shown, what is deleted, and what wrong clocks do.
-#include "nodecore/repair/expiry/expirer.h"
-#include "nodecore/restore/restore_plan.h"
-#include "nodecore/ring/partitioner.h"
+#include "nodecore/engine/repair/expirer.h"
+#include "nodecore/engine/ring/partitioner.h"
+#include "nodecore/engine/storage/restore/restore_plan.h"
 #include "tests/support/virtual_cluster.h"
 
 #include <QtTest>

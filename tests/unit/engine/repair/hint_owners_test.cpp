@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Hints whose owner is not the same any more when they could be delivered: none is lost, and none is kept for
 // ever. In virtual time.
-#include "tests/membership/changing_cluster.h"
+#include "tests/unit/engine/membership/changing_cluster.h"
 
 #include <QtTest>
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Writes with unreachable primaries, and the hinted handoff afterwards. In virtual time.
-#include "nodecore/storage/hint_store.h"
+#include "nodecore/engine/storage/hint_store.h"
 #include "tests/support/virtual_cluster.h"
 
 #include <QtTest>

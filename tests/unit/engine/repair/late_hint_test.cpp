@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // A damaged copy whose data is only in a hint, on a node that is down for long. In virtual time.
-#include "nodecore/ring/partitioner.h"
+#include "nodecore/engine/ring/partitioner.h"
 #include "tests/support/virtual_cluster.h"
 
 #include <QtTest>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // ReapVoter: the two votes of one member. The test delivers each message itself.
-#include "nodecore/repair/reaping/reap_voter.h"
-#include "nodecore/storage/memory_store.h"
+#include "nodecore/engine/repair/reaping/reap_voter.h"
+#include "nodecore/engine/storage/memory_store.h"
 #include "tests/support/virtual_time.h"
 
 #include <QtTest>

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // A new node with a SetCache, among whole nodes in virtual time.
-#include "nodecore/repair/set_cache.h"
+#include "nodecore/engine/repair/set_cache.h"
 #include "tests/support/virtual_cluster.h"
 
 #include <QtTest>

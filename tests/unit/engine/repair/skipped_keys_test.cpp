@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // A key that cannot be merged because its siblings would be too large. Other keys are repaired, the key is
 // logged, and clients can resolve or delete it.
-#include "nodecore/repair/skipped_keys.h"
+#include "nodecore/engine/repair/skipped_keys.h"
 #include "tests/support/virtual_cluster.h"
 
 #include <QtTest>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/ring/partitioner.h"
+#include "nodecore/engine/ring/partitioner.h"
 #include "tests/support/virtual_cluster.h"
 
 #include <QtTest>

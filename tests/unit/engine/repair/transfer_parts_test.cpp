@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // BandwidthLimit and TransferMeter.
-#include "nodecore/repair/bandwidth_limit.h"
-#include "nodecore/repair/transfer_meter.h"
+#include "nodecore/engine/repair/bandwidth_limit.h"
+#include "nodecore/engine/repair/transfer_meter.h"
 
 #include <QtTest>
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // When LargeRequests admits requests. In virtual time; a key's name is its size in bytes.
-#include "nodecore/request/large_requests.h"
+#include "nodecore/engine/request/large_requests.h"
 #include "tests/support/virtual_time.h"
 
 #include <QtTest>

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Detects overdue requests although the clocks of sender and receiver are not synchronised.
-#include "nodecore/request/lateness.h"
+#include "nodecore/engine/request/lateness.h"
 
 #include <QtTest>
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Checks QuorumTally by examples, and against a naive implementation.
-#include "nodecore/node/latency_histogram.h"
-#include "nodecore/request/quorum_tally.h"
+#include "nodecore/engine/node/latency_histogram.h"
+#include "nodecore/engine/request/quorum_tally.h"
 #include "tests/support/virtual_time.h"
 
 #include <QtTest>

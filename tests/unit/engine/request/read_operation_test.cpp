@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What a ReadOperation needs before it reports a key as absent. The test delivers each message itself.
-#include "nodecore/request/read_operation.h"
-#include "nodecore/storage/memory_store.h"
+#include "nodecore/engine/request/read_operation.h"
+#include "nodecore/engine/storage/memory_store.h"
 #include "tests/support/virtual_time.h"
 
 #include <QtTest>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Which answers a WriteOperation counts, and which nodes keep hints. The test delivers each message itself.
-#include "nodecore/request/write_operation.h"
-#include "nodecore/storage/memory_store.h"
+#include "nodecore/engine/request/write_operation.h"
+#include "nodecore/engine/storage/memory_store.h"
 #include "tests/support/virtual_time.h"
 
 #include <QtTest>

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/ring/hash_ring.h"
-#include "tests/ring/rings.h"
+#include "nodecore/engine/ring/hash_ring.h"
+#include "tests/unit/engine/ring/rings.h"
 
 #include <QTest>
 

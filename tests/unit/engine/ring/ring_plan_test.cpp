@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/ring/ring_plan.h"
-#include "tests/ring/rings.h"
+#include "nodecore/engine/ring/ring_plan.h"
+#include "tests/unit/engine/ring/rings.h"
 
 #include <QTest>
 

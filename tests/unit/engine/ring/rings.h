@@ -2,8 +2,8 @@
 // Rings for tests, and a source of chance that a seed replays.
 #pragma once
 
-#include "nodecore/env/random.h"
-#include "nodecore/ring/hash_ring.h"
+#include "nodecore/base/env/random.h"
+#include "nodecore/engine/ring/hash_ring.h"
 
 #include <random>
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/ring/ring_plan.h"
-#include "nodecore/ring/token_allocation.h"
-#include "tests/ring/rings.h"
+#include "nodecore/engine/ring/ring_plan.h"
+#include "nodecore/engine/ring/token_allocation.h"
+#include "tests/unit/engine/ring/rings.h"
 
 #include <QTest>
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/ring/ring_plan.h"
-#include "nodecore/ring/token_allocation.h"
-#include "nodecore/ring/token_rebalance.h"
-#include "tests/ring/rings.h"
+#include "nodecore/engine/ring/ring_plan.h"
+#include "nodecore/engine/ring/token_allocation.h"
+#include "nodecore/engine/ring/token_rebalance.h"
+#include "tests/unit/engine/ring/rings.h"
 
 #include <QTest>
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The effects of losing members, against a naive count over random rings. node_availability_truth_test
 // compares them with a cluster that really loses its nodes.
-#include "nodecore/ring/reach/what_if.h"
-#include "tests/ring/rings.h"
+#include "nodecore/engine/ring/reach/what_if.h"
+#include "tests/unit/engine/ring/rings.h"
 
 #include <QtTest>
 

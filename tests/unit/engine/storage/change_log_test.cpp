@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The change log over a store in memory that crashes, fills up and is restored, and over the store on disk.
 #include "nodecore/base/reserved_keys.h"
-#include "nodecore/feed/change_log.h"
-#include "nodecore/sqlite/sqlite_store.h"
-#include "nodecore/storage/memory_store.h"
-#include "nodecore/version/sibling_set.h"
+#include "nodecore/engine/storage/changelog/change_log.h"
+#include "nodecore/engine/storage/memory_store.h"
+#include "nodecore/engine/version/sibling_set.h"
+#include "nodecore/io/sqlite/sqlite_store.h"
 
 #include <QRandomGenerator>
 #include <QTemporaryDir>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/storage/faulty_store.h"
-#include "nodecore/storage/memory_store.h"
-#include "tests/storage/store_contract.h"
+#include "nodecore/engine/storage/faulty_store.h"
+#include "nodecore/engine/storage/memory_store.h"
 #include "tests/support/virtual_time.h"
+#include "tests/unit/engine/storage/store_contract.h"
 
 using namespace ringmaster;
 using namespace ringmaster::contract;

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Hints while the store refuses writes.
-#include "nodecore/storage/hint_store.h"
-#include "nodecore/storage/integrity_log.h"
-#include "nodecore/storage/memory_store.h"
+#include "nodecore/engine/storage/hint_store.h"
+#include "nodecore/engine/storage/integrity_log.h"
+#include "nodecore/engine/storage/memory_store.h"
 
 #include <QtTest>
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/storage/memory_store.h"
-#include "tests/storage/store_contract.h"
+#include "nodecore/engine/storage/memory_store.h"
+#include "tests/unit/engine/storage/store_contract.h"
 
 using namespace ringmaster;
 using namespace ringmaster::contract;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What a replica does when it hears of dots of its own that its store has forgotten.
-#include "nodecore/storage/memory_store.h"
-#include "nodecore/storage/replica.h"
+#include "nodecore/engine/storage/memory_store.h"
+#include "nodecore/engine/storage/replica.h"
 #include "tests/support/virtual_time.h"
 
 #include <QtTest>

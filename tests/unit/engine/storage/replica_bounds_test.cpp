@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // How much one key may hold: what is refused when it is written, and what never is.
-#include "nodecore/storage/memory_store.h"
-#include "nodecore/storage/replica.h"
+#include "nodecore/engine/storage/memory_store.h"
+#include "nodecore/engine/storage/replica.h"
 #include "tests/support/virtual_time.h"
 
 #include <QtTest>

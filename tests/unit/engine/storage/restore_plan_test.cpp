@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What a restore writes to one key, with sibling sets in place of a cluster.
-#include "nodecore/restore/restore_plan.h"
-#include "nodecore/version/expiry.h"
+#include "nodecore/engine/storage/restore/restore_plan.h"
+#include "nodecore/engine/version/expiry.h"
 
 #include <QRandomGenerator>
 #include <QTest>

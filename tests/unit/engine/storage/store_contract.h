@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The contract of Store (nodecore/storage/store.h) as tests that every store passes.
+// The contract of Store (nodecore/engine/storage/store.h) as tests that every store passes.
 //
 // A test program brings a StoreHarness and runs the cases by name:
 //   void MyTest::contract_data() { storeContractData(); }
 //   void MyTest::contract() { MyHarness harness; runStoreContract(harness); }
 #pragma once
 
-#include "nodecore/storage/store.h"
+#include "nodecore/engine/storage/store.h"
 
 #include <QTest>
 

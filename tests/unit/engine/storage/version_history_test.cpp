@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Superseded versions: which are kept, for how long, and with what.
-#include "nodecore/storage/memory_store.h"
-#include "nodecore/storage/replica.h"
-#include "nodecore/storage/version_history.h"
-#include "nodecore/version/seen.h"
+#include "nodecore/engine/storage/memory_store.h"
+#include "nodecore/engine/storage/replica.h"
+#include "nodecore/engine/storage/version_history.h"
+#include "nodecore/engine/version/seen.h"
 #include "tests/support/virtual_time.h"
 
 #include <QtTest>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/version/cluster_secrets.h"
+#include "nodecore/engine/version/cluster_secrets.h"
 
 #include <QTest>
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/base/bytes.h"
-#include "nodecore/http/guard.h"
-#include "nodecore/version/context_token.h"
-#include "nodecore/version/read_view.h"
+#include "nodecore/engine/version/context_token.h"
+#include "nodecore/engine/version/read_view.h"
+#include "nodecore/server/http/guard.h"
 
 #include <QCryptographicHash>
 #include <QTest>

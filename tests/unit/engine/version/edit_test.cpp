@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/version/edit.h"
-#include "tests/version/notation.h"
+#include "nodecore/engine/version/edit.h"
+#include "tests/unit/engine/version/notation.h"
 
 #include <QTest>
 

@@ -3,7 +3,7 @@
 // values, the newest first, and actor b with counter 1 and none. All times are 0.
 #pragma once
 
-#include "nodecore/version/sibling_set.h"
+#include "nodecore/engine/version/sibling_set.h"
 
 #include <QString>
 #include <QStringList>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/version/read_view.h"
+#include "nodecore/engine/version/read_view.h"
 
 #include <QRandomGenerator>
 #include <QTest>

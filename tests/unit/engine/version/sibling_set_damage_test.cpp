@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "tests/version/notation.h"
+#include "tests/unit/engine/version/notation.h"
 
 #include <QTest>
 

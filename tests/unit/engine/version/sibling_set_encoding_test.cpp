@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/version/checksum.h"
-#include "nodecore/version/metadata.h"
-#include "nodecore/version/sibling_set.h"
-#include "tests/version/notation.h"
+#include "nodecore/engine/version/checksum.h"
+#include "nodecore/engine/version/metadata.h"
+#include "nodecore/engine/version/sibling_set.h"
+#include "tests/unit/engine/version/notation.h"
 
 #include <QTest>
 

@@ -2,8 +2,8 @@
 // SiblingSet against a model that keeps every causal history in full: no counters, no compaction, only sets
 // of events. A write is an event with the set of events that its writer had seen. A replica knows events; a
 // sibling is a known event that no known event's writer had seen.
-#include "nodecore/version/sibling_set.h"
-#include "tests/version/notation.h"
+#include "nodecore/engine/version/sibling_set.h"
+#include "tests/unit/engine/version/notation.h"
 
 #include <QTest>
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/version/expiry.h"
-#include "nodecore/version/spare_actors.h"
-#include "tests/version/notation.h"
+#include "nodecore/engine/version/expiry.h"
+#include "nodecore/engine/version/spare_actors.h"
+#include "tests/unit/engine/version/notation.h"
 
 #include <QtTest>
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/version/version_vector.h"
+#include "nodecore/engine/version/version_vector.h"
 
 #include <QTest>
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/members/member.h"
-#include "nodecore/wire/message.h"
+#include "nodecore/engine/membership/table/member.h"
+#include "nodecore/engine/wire/message.h"
 #include "tests/support/virtual_time.h"
 
 #include <QtTest>

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/sqlite/folder/durable_file.h"
-#include "tests/sqlite/small_volume.h"
+#include "nodecore/io/files/durable_file.h"
+#include "tests/unit/io/sqlite/small_volume.h"
 
 #include <QDir>
 #include <QTest>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/httpclient/node_pool.h"
-#include "nodecore/httpclient/response_parser.h"
-#include "tests/client/fake_node.h"
+#include "nodecore/io/httpclient/node_pool.h"
+#include "nodecore/io/httpclient/response_parser.h"
+#include "tests/unit/client/fake_node.h"
 
 #include <QTest>
 

@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Links and datagrams of a closed cluster: strangers, replays, and valid certificates of other names.
-#include "nodecore/members/member.h"
-#include "nodecore/peer/datagram_keys.h"
-#include "nodecore/peer/datagrams.h"
-#include "nodecore/peer/strangers.h"
-#include "nodecore/swim/message.h"
-#include "nodecore/tls/door.h"
-#include "tests/peer/recorder.h"
+#include "nodecore/engine/membership/swim/message.h"
+#include "nodecore/engine/membership/table/member.h"
+#include "nodecore/io/peer/datagram_keys.h"
+#include "nodecore/io/peer/datagrams.h"
+#include "nodecore/io/peer/strangers.h"
+#include "nodecore/io/tls/door.h"
 #include "tests/support/hosted_node.h"
 #include "tests/support/test_pki.h"
+#include "tests/unit/io/peer/recorder.h"
 
 #include <QSslSocket>
 #include <QtEndian>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/peer/datagrams.h"
+#include "nodecore/io/peer/datagrams.h"
 
 #include <QTest>
 

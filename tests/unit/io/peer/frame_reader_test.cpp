@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/peer/frame_reader.h"
+#include "nodecore/io/peer/frame_reader.h"
 
 #include <QRandomGenerator>
 #include <QTest>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What strangers and broken peers do to a transport, over plain sockets.
-#include "tests/peer/heap.h"
-#include "tests/peer/recorder.h"
+#include "tests/unit/io/peer/heap.h"
+#include "tests/unit/io/peer/recorder.h"
 
 #include <QRandomGenerator>
 #include <QTcpSocket>

@@ -2,7 +2,7 @@
 // A PeerHandler for tests: one "node" with a transport, which writes down what happens to it.
 #pragma once
 
-#include "nodecore/peer/transport.h"
+#include "nodecore/io/peer/transport.h"
 
 #include <QHash>
 #include <QStringList>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "tests/peer/recorder.h"
+#include "tests/unit/io/peer/recorder.h"
 
 #include <QTcpServer>
 #include <QTest>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // This protocol's version beside others: a node made by hand that knows version 6 alone, as it was before
 // nodes offered a range of versions.
-#include "nodecore/wire/message.h"
-#include "tests/peer/recorder.h"
+#include "nodecore/engine/wire/message.h"
+#include "tests/unit/io/peer/recorder.h"
 
 #include <QTcpServer>
 #include <QTcpSocket>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What is found in the data folder and cannot be opened: a clear error, and the file stays as it is.
-#include "nodecore/sqlite/tables/schema.h"
-#include "tests/sqlite/sqlite_harness.h"
+#include "nodecore/io/sqlite/tables/schema.h"
 #include "tests/support/file_permissions_apply.h"
+#include "tests/unit/io/sqlite/sqlite_harness.h"
 
 #include <QFileInfo>
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // A byte of a value that changes in the database file while the node is stopped. SQLite does not notice.
-#include "nodecore/sqlite/tables/connection.h"
-#include "nodecore/storage/replica.h"
-#include "tests/sqlite/sqlite_harness.h"
+#include "nodecore/engine/storage/replica.h"
+#include "nodecore/io/sqlite/tables/connection.h"
+#include "tests/unit/io/sqlite/sqlite_harness.h"
 
 #include <QFile>
 

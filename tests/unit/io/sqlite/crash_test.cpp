@@ -5,7 +5,7 @@
 //   crash_test --write FOLDER FIRST   writes number after number, from FIRST on, and prints each when it is
 //                                     durable, until it is killed
 //   crash_test --hold FOLDER          opens the store, says so, and waits to be killed
-#include "tests/sqlite/sqlite_harness.h"
+#include "tests/unit/io/sqlite/sqlite_harness.h"
 
 #include <QProcess>
 #include <QRandomGenerator>

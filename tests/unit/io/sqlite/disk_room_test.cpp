@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What a store does where there is little room: it refuses values, not what empties it, and gives back what
 // was freed.
-#include "tests/sqlite/small_volume.h"
-#include "tests/sqlite/sqlite_harness.h"
+#include "tests/unit/io/sqlite/small_volume.h"
+#include "tests/unit/io/sqlite/sqlite_harness.h"
 
 #include <QFileInfo>
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // A full disk, which passes, and a failing one, which does not.
-#include "tests/sqlite/small_volume.h"
-#include "tests/sqlite/sqlite_harness.h"
+#include "tests/unit/io/sqlite/small_volume.h"
+#include "tests/unit/io/sqlite/sqlite_harness.h"
 
 #include <QFileInfo>
 

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // A fold that stops after any of its steps, as if the process had been killed there.
-#include "nodecore/sqlite/tables/fold.h"
-#include "nodecore/sqlite/tables/journal_codec.h"
-#include "nodecore/sqlite/tables/schema.h"
-#include "tests/sqlite/sqlite_harness.h"
+#include "nodecore/io/sqlite/tables/fold.h"
+#include "nodecore/io/sqlite/tables/journal_codec.h"
+#include "nodecore/io/sqlite/tables/schema.h"
+#include "tests/unit/io/sqlite/sqlite_harness.h"
 
 #include <map>
 

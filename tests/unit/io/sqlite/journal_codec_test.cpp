@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/sqlite/tables/journal_codec.h"
+#include "nodecore/io/sqlite/tables/journal_codec.h"
 
 #include <QRandomGenerator>
 #include <QTest>

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The filter never denies a name that was added, and seldom affirms one that was not.
-#include "nodecore/sqlite/name_filter.h"
+#include "nodecore/io/sqlite/name_filter.h"
 
 #include <QTest>
 

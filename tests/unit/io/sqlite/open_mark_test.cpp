@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // A store knows at its next opening whether the machine went down under it, and may have put its disk back.
-#include "tests/sqlite/sqlite_harness.h"
+#include "tests/unit/io/sqlite/sqlite_harness.h"
 
 using namespace ringmaster;
 using namespace ringmaster::contract;

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Random work on a SqliteStore, compared with maps that do the same in the plainest way.
-#include "tests/sqlite/sqlite_harness.h"
+#include "tests/unit/io/sqlite/sqlite_harness.h"
 
 #include <QRandomGenerator>
 

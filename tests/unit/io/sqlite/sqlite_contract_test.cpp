@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "tests/sqlite/sqlite_harness.h"
+#include "tests/unit/io/sqlite/sqlite_harness.h"
 
 using namespace ringmaster;
 

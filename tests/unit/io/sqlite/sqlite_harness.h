@@ -2,8 +2,8 @@
 // A SqliteStore in a temporary folder, for tests.
 #pragma once
 
-#include "nodecore/sqlite/sqlite_store.h"
-#include "tests/storage/store_contract.h"
+#include "nodecore/io/sqlite/sqlite_store.h"
+#include "tests/unit/engine/storage/store_contract.h"
 
 #include <QDir>
 #include <QTemporaryDir>

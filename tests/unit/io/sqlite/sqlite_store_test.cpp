@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What SqliteStore promises beyond the contract of Store.
-#include "tests/sqlite/sqlite_harness.h"
+#include "tests/unit/io/sqlite/sqlite_harness.h"
 
 #include <QFileInfo>
 

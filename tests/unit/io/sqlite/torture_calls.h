@@ -7,7 +7,7 @@
 // only the model is asked what they saved.
 #pragma once
 
-#include "tests/sqlite/torture_disk.h"
+#include "tests/unit/io/sqlite/torture_disk.h"
 
 #include <algorithm>
 #include <cerrno>

@@ -5,9 +5,9 @@
 // it commits, and is held there until the next group waits behind (torture_turnstile.h).
 #pragma once
 
-#include "tests/sqlite/torture_calls.h"
-#include "tests/sqlite/torture_script.h"
-#include "tests/sqlite/torture_turnstile.h"
+#include "tests/unit/io/sqlite/torture_calls.h"
+#include "tests/unit/io/sqlite/torture_script.h"
+#include "tests/unit/io/sqlite/torture_turnstile.h"
 
 #include <QAbstractEventDispatcher>
 #include <QDir>

@@ -2,8 +2,8 @@
 // What a tortured store is told to do, the same for every run of one seed; and what it must then hold.
 #pragma once
 
-#include "nodecore/sqlite/sqlite_store.h"
-#include "tests/storage/store_contract.h"
+#include "nodecore/io/sqlite/sqlite_store.h"
+#include "tests/unit/engine/storage/store_contract.h"
 
 #include <map>
 #include <random>

@@ -8,8 +8,8 @@
 //
 // A relaxed store (crashes only) may lose a suffix of what it acknowledged, but for what was synced on
 // demand; then it knows that the machine went down under it.
-#include "nodecore/sqlite/tables/connection.h"
-#include "tests/sqlite/torture_run.h"
+#include "nodecore/io/sqlite/tables/connection.h"
+#include "tests/unit/io/sqlite/torture_run.h"
 
 #include <QCoreApplication>
 #include <QElapsedTimer>

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/stream/address.h"
-#include "nodecore/stream/reserved_port.h"
+#include "nodecore/io/stream/address.h"
+#include "nodecore/io/stream/reserved_port.h"
 
 #include <QTcpServer>
 #include <QTest>

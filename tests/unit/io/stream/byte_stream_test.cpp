@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The plain stream, and the protocols over a stream that gives and takes one byte at a time.
-#include "nodecore/http/web_socket.h"
-#include "nodecore/stream/socket_stream.h"
-#include "tests/peer/recorder.h"
+#include "nodecore/io/stream/socket_stream.h"
+#include "nodecore/server/http/web_socket.h"
 #include "tests/support/http_raw_client.h"
 #include "tests/support/http_test_server.h"
 #include "tests/support/one_byte_stream.h"
+#include "tests/unit/io/peer/recorder.h"
 
 #include <QTest>
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // A process that may open few files: a node turns clients away before none is left, and says so once.
-#include "nodecore/stream/descriptors.h"
+#include "nodecore/io/stream/descriptors.h"
 #include "tests/support/hosted_node.h"
 #include "tests/support/http_node_fixture.h"
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // TlsStream between two ends of a socket pair, and the files that give it an identity.
-#include "nodecore/host/node_doors.h"
+#include "nodecore/server/host/node_doors.h"
 #include "tests/support/one_byte_stream.h"
 #include "tests/support/test_pki.h"
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/load/generator.h"
-#include "tests/client/fake_node.h"
+#include "nodecore/lab/bench/generator.h"
+#include "tests/unit/client/fake_node.h"
 
 #include <QElapsedTimer>
 #include <QSet>

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The checker and the staleness forecast, without a cluster.
-#include "nodecore/check/delta_debugging.h"
-#include "nodecore/check/recorded_answer.h"
-#include "nodecore/check/trace_sampler.h"
-#include "nodecore/staleness/measurement.h"
-#include "tests/check/model_store.h"
+#include "nodecore/lab/check/delta_debugging.h"
+#include "nodecore/lab/check/recorded_answer.h"
+#include "nodecore/lab/check/trace_sampler.h"
+#include "nodecore/lab/staleness/measurement.h"
+#include "tests/unit/lab/check/model_store.h"
 
 #include <QTest>
 

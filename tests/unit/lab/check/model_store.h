@@ -2,7 +2,7 @@
 // A store with one copy of each key that answers the checker's requests at once, correctly or with a flaw.
 #pragma once
 
-#include "nodecore/check/workload.h"
+#include "nodecore/lab/check/workload.h"
 
 namespace ringmaster::check {
 

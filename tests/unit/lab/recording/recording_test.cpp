@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The file of a recording, the state at any point of a run, and the events that a trace becomes.
-#include "nodecore/recorder/clock_offset.h"
-#include "nodecore/recorder/trace_events.h"
-#include "nodecore/recording/recording_reader.h"
-#include "nodecore/recording/recording_writer.h"
-#include "nodecore/recording/run.h"
+#include "nodecore/lab/recording/recorder/clock_offset.h"
+#include "nodecore/lab/recording/recorder/trace_events.h"
+#include "nodecore/lab/recording/recording_reader.h"
+#include "nodecore/lab/recording/recording_writer.h"
+#include "nodecore/lab/recording/run.h"
 
 #include <QRandomGenerator>
 #include <QTest>

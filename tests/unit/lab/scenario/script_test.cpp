@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The .ring format, the ledger of faults, and which clusters can play a script.
-#include "nodecore/scenario/clusters.h"
-#include "nodecore/scenario/fault_ledger.h"
-#include "nodecore/scenario/parser.h"
-#include "nodecore/scenario/stories.h"
-#include "nodecore/scenario/write_load.h"
+#include "nodecore/lab/scenario/clusters.h"
+#include "nodecore/lab/scenario/fault_ledger.h"
+#include "nodecore/lab/scenario/parser.h"
+#include "nodecore/lab/scenario/stories.h"
+#include "nodecore/lab/scenario/write_load.h"
 
 #include <QJsonDocument>
 #include <QRandomGenerator>

@@ -3,10 +3,10 @@
 // events.
 #pragma once
 
-#include "nodecore/api/dialects/bitacora/avro/call.h"
-#include "nodecore/api/dialects/bitacora/avro/datum.h"
-#include "nodecore/api/dialects/bitacora/avro/netty_frames.h"
-#include "tests/access/closed_cluster.h"
+#include "nodecore/server/api/dialects/bitacora/avro/call.h"
+#include "nodecore/server/api/dialects/bitacora/avro/datum.h"
+#include "nodecore/server/api/dialects/bitacora/avro/netty_frames.h"
+#include "tests/unit/server/access/closed_cluster.h"
 
 namespace ringmaster {
 

@@ -2,7 +2,7 @@
 // For matrix_test: a closed node with a user of each role, and the ways to come to it.
 #pragma once
 
-#include "tests/access/door_requests.h"
+#include "tests/unit/server/access/door_requests.h"
 
 #include <QRegularExpression>
 

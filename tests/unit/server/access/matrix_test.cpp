@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Who may do what on a closed node: every route of the real table, and the doors for Redis, Avro and events.
-#include "nodecore/access/directory_cache.h"
-#include "tests/access/matrix_fixture.h"
+#include "nodecore/server/access/directory_cache.h"
+#include "tests/unit/server/access/matrix_fixture.h"
 
 #include <set>
 

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The parts of access control, without sockets.
-#include "nodecore/access/access_control.h"
-#include "nodecore/access/audit_file.h"
-#include "nodecore/access/client_keys.h"
-#include "nodecore/access/client_login.h"
+#include "nodecore/server/access/access_control.h"
+#include "nodecore/server/access/audit_file.h"
+#include "nodecore/server/access/client_keys.h"
+#include "nodecore/server/access/client_login.h"
 #include "tests/support/http_node_fixture.h"
 
 #include <QTemporaryDir>

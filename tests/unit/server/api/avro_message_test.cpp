@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The bytes of Bitacora's Avro protocol: frames, handshake, calls and answers, also from a hostile client.
-#include "nodecore/api/dialects/bitacora/avro/call.h"
-#include "nodecore/api/dialects/bitacora/avro/datum.h"
-#include "nodecore/api/dialects/bitacora/avro/handshake.h"
-#include "nodecore/api/dialects/bitacora/avro/netty_frames.h"
-#include "tests/peer/heap.h"
+#include "nodecore/server/api/dialects/bitacora/avro/call.h"
+#include "nodecore/server/api/dialects/bitacora/avro/datum.h"
+#include "nodecore/server/api/dialects/bitacora/avro/handshake.h"
+#include "nodecore/server/api/dialects/bitacora/avro/netty_frames.h"
+#include "tests/unit/io/peer/heap.h"
 
 #include <QTest>
 

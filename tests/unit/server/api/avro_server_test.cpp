@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Bitacora's Avro port, as clients use it and misuse it.
-#include "nodecore/api/dialects/bitacora/avro/call.h"
-#include "nodecore/api/dialects/bitacora/avro/datum.h"
-#include "nodecore/api/dialects/bitacora/avro/netty_frames.h"
-#include "nodecore/api/dialects/bitacora/avro/server.h"
+#include "nodecore/server/api/dialects/bitacora/avro/call.h"
+#include "nodecore/server/api/dialects/bitacora/avro/datum.h"
+#include "nodecore/server/api/dialects/bitacora/avro/netty_frames.h"
+#include "nodecore/server/api/dialects/bitacora/avro/server.h"
 #include "tests/support/http_node_fixture.h"
 
 #include <QTcpSocket>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // POST /api/v1/batch: many reads and writes in one request, each with its own outcome.
-#include "nodecore/api/native/batch_body.h"
-#include "nodecore/api/native/routes.h"
-#include "nodecore/http/routing/router.h"
+#include "nodecore/server/api/native/batch_body.h"
+#include "nodecore/server/api/native/routes.h"
+#include "nodecore/server/http/routing/router.h"
 #include "tests/support/answer_fields.h"
 #include "tests/support/http_node_fixture.h"
 #include "tests/support/http_test_server.h"

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The HTTP API of Bitacora, as its clients use it.
-#include "tests/api/malformed_forms.h"
 #include "tests/support/answer_fields.h"
 #include "tests/support/http_node_fixture.h"
+#include "tests/unit/server/api/malformed_forms.h"
 
 #include <QTest>
 

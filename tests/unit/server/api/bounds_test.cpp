@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Every call of the API whose words go on to peers, with each word as long as it may be, and one longer: what
 // is let in can be told to every peer, so no link is ever lost by what a client asks.
-#include "nodecore/api/cursor.h"
-#include "nodecore/membership/records/identity.h"
+#include "nodecore/engine/membership/records/identity.h"
+#include "nodecore/server/api/cursor.h"
 #include "tests/support/hosted_node.h"
 #include "tests/support/http_node_fixture.h"
 

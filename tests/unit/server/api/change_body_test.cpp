@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/api/change_body.h"
+#include "nodecore/server/api/change_body.h"
 
 #include <QTest>
 

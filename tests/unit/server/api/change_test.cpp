@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Planning and making changes of the ring, over HTTP, on whole nodes in one process.
-#include "nodecore/host/node_host.h"
-#include "nodecore/storage/memory_store.h"
+#include "nodecore/engine/storage/memory_store.h"
+#include "nodecore/server/host/node_host.h"
 #include "tests/support/http_node_fixture.h"
 #include "tests/support/no_log.h"
 

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Dialects on a cluster of three nodes: what one node hands to a client, the others understand, also after a
 // restart; and what a client is told if too few nodes are left.
-#include "nodecore/api/dialects/dropwizard/routes.h"
-#include "nodecore/api/dialects/express/routes.h"
-#include "nodecore/http/routing/router.h"
+#include "nodecore/server/api/dialects/dropwizard/routes.h"
+#include "nodecore/server/api/dialects/express/routes.h"
+#include "nodecore/server/http/routing/router.h"
 #include "tests/support/answer_fields.h"
 #include "tests/support/http_node_fixture.h"
 #include "tests/support/http_test_server.h"

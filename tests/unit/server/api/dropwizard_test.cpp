@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The Dropwizard dialect as a client of the original uses it, over HTTP with a real node.
-#include "nodecore/api/dialects/dropwizard/routes.h"
-#include "nodecore/api/dialects/dropwizard/version.h"
-#include "nodecore/http/routing/router.h"
-#include "tests/api/silent_keys.h"
+#include "nodecore/server/api/dialects/dropwizard/routes.h"
+#include "nodecore/server/api/dialects/dropwizard/version.h"
+#include "nodecore/server/http/routing/router.h"
 #include "tests/support/answer_fields.h"
 #include "tests/support/http_node_fixture.h"
 #include "tests/support/http_test_server.h"
+#include "tests/unit/server/api/silent_keys.h"
 
 #include <QTest>
 

@@ -6,8 +6,8 @@
 //     POST /echo/{key}?say=V   stores V in place of what is there
 #pragma once
 
-#include "nodecore/http/routing/route.h"
-#include "nodecore/node/services.h"
+#include "nodecore/engine/node/services.h"
+#include "nodecore/server/http/routing/route.h"
 
 namespace ringmaster {
 

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // A dialect is added from outside: beside the native API of a real node, and over a service without any node.
-#include "nodecore/http/routing/router.h"
-#include "tests/api/echo_dialect.h"
+#include "nodecore/server/http/routing/router.h"
 #include "tests/support/answer_fields.h"
 #include "tests/support/http_node_fixture.h"
 #include "tests/support/http_test_server.h"
+#include "tests/unit/server/api/echo_dialect.h"
 
 #include <QTest>
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/api/fault_body.h"
+#include "nodecore/server/api/fault_body.h"
 
 #include <QTest>
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The change feed of a complete node, as a long poll, a stream and events; and the client's filter of writes.
-#include "nodecore/api/feed/feed_server.h"
 #include "nodecore/client/watch/write_filter.h"
-#include "tests/access/closed_cluster.h"
+#include "nodecore/server/api/feed/feed_server.h"
+#include "tests/unit/server/access/closed_cluster.h"
 
 #include <QJsonArray>
 #include <QWebSocket>

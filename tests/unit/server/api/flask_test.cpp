@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The HTTP API of the Flask store, as its clients use it: on one node, and on a ring of hand-placed nodes.
-#include "nodecore/api/dialects/flask/token_position.h"
-#include "tests/api/malformed_forms.h"
+#include "nodecore/server/api/dialects/flask/token_position.h"
 #include "tests/support/answer_fields.h"
 #include "tests/support/hosted_node.h"
 #include "tests/support/http_node_fixture.h"
+#include "tests/unit/server/api/malformed_forms.h"
 
 #include <QTest>
 

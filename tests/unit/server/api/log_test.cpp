@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // GET /api/v1/log, asked of one real node.
-#include "nodecore/api/recent_log.h"
+#include "nodecore/server/api/recent_log.h"
 #include "tests/support/answer_fields.h"
 #include "tests/support/http_node_fixture.h"
 

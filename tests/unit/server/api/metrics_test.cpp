@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The figures of a node: in /api/v1/stats and in /metrics the same ones, and the latter as Prometheus reads
 // it.
-#include "nodecore/api/metrics.h"
+#include "nodecore/server/api/metrics.h"
 #include "tests/support/hosted_node.h"
 #include "tests/support/http_node_fixture.h"
 

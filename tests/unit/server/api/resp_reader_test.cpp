@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/api/resp/command_reader.h"
-#include "nodecore/api/resp/commands.h"
-#include "nodecore/api/resp/glob.h"
-#include "nodecore/api/side_by_side.h"
+#include "nodecore/server/api/resp/command_reader.h"
+#include "nodecore/server/api/resp/commands.h"
+#include "nodecore/server/api/resp/glob.h"
+#include "nodecore/server/api/side_by_side.h"
 
 #include <QTest>
 

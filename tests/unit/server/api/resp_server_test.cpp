@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The Redis port of one node, as clients use it and misuse it.
-#include "nodecore/api/resp/server.h"
+#include "nodecore/server/api/resp/server.h"
 #include "tests/support/http_node_fixture.h"
 
 #include <QTcpSocket>

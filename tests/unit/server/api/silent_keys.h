@@ -2,7 +2,7 @@
 // The keys of a cluster of which no replica answers: every read and write fails with one error.
 #pragma once
 
-#include "nodecore/node/services.h"
+#include "nodecore/engine/node/services.h"
 
 namespace ringmaster {
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What waits for slow clients is bounded in total: real sockets, and a small budget.
-#include "nodecore/http/web_socket_frames.h"
+#include "nodecore/server/http/web_socket_frames.h"
 #include "tests/support/hosted_node.h"
 #include "tests/support/http_node_fixture.h"
 #include "tests/support/http_test_server.h"

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The pure parts of service discovery: the value of --discover, entries, answers, and the verdict.
-#include "nodecore/discovery/discovery_options.h"
-#include "nodecore/discovery/registries/answers.h"
-#include "nodecore/discovery/verdict.h"
+#include "nodecore/server/discovery/discovery_options.h"
+#include "nodecore/server/discovery/registries/answers.h"
+#include "nodecore/server/discovery/verdict.h"
 
 #include <QTest>
 

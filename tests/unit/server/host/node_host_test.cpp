@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Whole nodes, with sockets, in one process.
-#include "nodecore/host/upgrade/version_in_use.h"
+#include "nodecore/server/host/upgrade/version_in_use.h"
 #include "tests/support/hosted_node.h"
 #include "tests/support/no_log.h"
 

@@ -4,7 +4,7 @@
 // in one turn of its event loop: unlike the time on the wall, that does not grow where other programs want
 // the processor too. The ceiling is far above what the calls take, with sanitizers as well, and far below
 // what it is there to find.
-#include "nodecore/membership/records/identity.h"
+#include "nodecore/engine/membership/records/identity.h"
 #include "tests/support/hosted_node.h"
 #include "tests/support/http_node_fixture.h"
 

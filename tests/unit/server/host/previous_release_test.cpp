@@ -2,8 +2,8 @@
 // Before an upgrade is finalized, a node writes and sends nothing that the release with peer protocol 9
 // cannot read. The readers here are those of that release, and must not change.
 #include "nodecore/base/bytes.h"
-#include "nodecore/host/upgrade/version_in_use.h"
-#include "tests/node/folder_cluster.h"
+#include "nodecore/server/host/upgrade/version_in_use.h"
+#include "tests/unit/engine/node/folder_cluster.h"
 
 #include <QtTest>
 

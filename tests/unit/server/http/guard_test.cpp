@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/http/guard.h"
+#include "nodecore/server/http/guard.h"
 
 #include <QRandomGenerator>
 #include <QTest>

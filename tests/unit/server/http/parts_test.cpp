@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The small parts that stand around the guard: chunks, hosts, parameters.
-#include "nodecore/http/chunks.h"
-#include "nodecore/http/fields.h"
-#include "nodecore/http/hosts.h"
-#include "nodecore/http/query.h"
+#include "nodecore/server/http/chunks.h"
+#include "nodecore/server/http/fields.h"
+#include "nodecore/server/http/hosts.h"
+#include "nodecore/server/http/query.h"
 
 #include <QRandomGenerator>
 #include <QTest>

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The table of routes: what it decides for every path alike, before any handler.
-#include "nodecore/http/routing/router.h"
+#include "nodecore/server/http/routing/router.h"
 #include "tests/support/http_raw_client.h"
 #include "tests/support/http_test_server.h"
 

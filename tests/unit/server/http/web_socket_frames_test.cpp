@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/http/web_socket_frames.h"
+#include "nodecore/server/http/web_socket_frames.h"
 
 #include <QRandomGenerator>
 #include <QTest>

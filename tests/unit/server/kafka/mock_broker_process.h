@@ -2,7 +2,7 @@
 // Runs mock_broker.cpp with the topic "writes". The destructor ends the process.
 #pragma once
 
-#include "nodecore/kafka/kafka_client.h"
+#include "nodecore/server/kafka/kafka_client.h"
 
 #include <QProcess>
 

@@ -1,17 +1,17 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The room kafka: its values, and single nodes in this process with the mock broker in another one.
-#include "app/cli/node_options.h"
+#include "app/ringnode/options/node_options.h"
 #include "nodecore/base/reserved_keys.h"
-#include "nodecore/kafka/delivery.h"
-#include "nodecore/kafka/set_spool.h"
-#include "nodecore/kafka/topic_cursor.h"
-#include "nodecore/kafka/topic_producer.h"
-#include "nodecore/telemetry/metric_writer.h"
-#include "nodecore/version/metadata.h"
-#include "tests/kafka/mock_broker_process.h"
+#include "nodecore/engine/version/metadata.h"
+#include "nodecore/server/kafka/delivery.h"
+#include "nodecore/server/kafka/set_spool.h"
+#include "nodecore/server/kafka/topic_cursor.h"
+#include "nodecore/server/kafka/topic_producer.h"
+#include "nodecore/server/telemetry/metric_writer.h"
 #include "tests/support/hosted_node.h"
 #include "tests/support/http_node_fixture.h"
 #include "tests/support/virtual_cluster.h"
+#include "tests/unit/server/kafka/mock_broker_process.h"
 
 #include <QtTest>
 

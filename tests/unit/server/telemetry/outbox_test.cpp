@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The formats, the queue, and an outbox whose receiver is away, slow or unknown.
-#include "nodecore/stream/reserved_port.h"
-#include "nodecore/telemetry/metric_writer.h"
-#include "nodecore/telemetry/outbox.h"
-#include "nodecore/telemetry/outbox_queue.h"
-#include "nodecore/telemetry/syslog_message.h"
+#include "nodecore/io/stream/reserved_port.h"
+#include "nodecore/server/telemetry/metric_writer.h"
+#include "nodecore/server/telemetry/outbox.h"
+#include "nodecore/server/telemetry/outbox_queue.h"
+#include "nodecore/server/telemetry/syslog_message.h"
 
 #include <QNetworkDatagram>
 #include <QTcpServer>

@@ -6,7 +6,7 @@
 #pragma once
 
 #include "nodecore/client/node_inspection.h"
-#include "nodecore/node/latency_histogram.h"
+#include "nodecore/engine/node/latency_histogram.h"
 
 #include <array>
 #include <optional>

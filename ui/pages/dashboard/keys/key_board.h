@@ -8,7 +8,7 @@
 
 #include "ui/pages/dashboard/keys/key_rankings.h"
 #include "ui/pages/page.h"
-#include "ui/session/polls/member_poll.h"
+#include "ui/session/member_poll.h"
 
 class QGridLayout;
 class QLabel;

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/api/dialects/bitacora/routes.h"
+#include "nodecore/server/api/dialects/bitacora/routes.h"
 
-#include "nodecore/api/dialects/form_fields.h"
-#include "nodecore/api/dialects/single_value.h"
 #include "nodecore/base/utf8.h"
-#include "nodecore/http/json_writer.h"
+#include "nodecore/protocol/json_writer.h"
+#include "nodecore/server/api/dialects/form_fields.h"
+#include "nodecore/server/api/dialects/single_value.h"
 
 #include <QUuid>
 

@@ -10,7 +10,7 @@
 // Errors are {"message": "..."}.
 #pragma once
 
-#include "nodecore/api/dialects/dialect.h"
+#include "nodecore/server/api/dialects/dialect.h"
 
 namespace ringmaster {
 

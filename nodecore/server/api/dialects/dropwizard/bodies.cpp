@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/api/dialects/dropwizard/bodies.h"
+#include "nodecore/server/api/dialects/dropwizard/bodies.h"
 
-#include "nodecore/api/dialects/any_base64.h"
-#include "nodecore/api/dialects/body_kind.h"
+#include "nodecore/server/api/dialects/any_base64.h"
+#include "nodecore/server/api/dialects/body_kind.h"
 
 namespace ringmaster::dropwizard {
 

@@ -4,7 +4,7 @@
 #pragma once
 
 #include "nodecore/base/key.h"
-#include "nodecore/http/request.h"
+#include "nodecore/server/http/request.h"
 
 namespace ringmaster::dropwizard {
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/api/dialects/dropwizard/dump.h"
+#include "nodecore/server/api/dialects/dropwizard/dump.h"
 
 namespace ringmaster::dropwizard {
 

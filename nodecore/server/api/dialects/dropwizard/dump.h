@@ -5,7 +5,7 @@
 // little memory and does not keep clients waiting.
 #pragma once
 
-#include "nodecore/access/client_keys.h"
+#include "nodecore/server/access/client_keys.h"
 
 #include <functional>
 #include <map>

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What operators of the original looked at: connectivity, dumps and the names of the metrics.
-#include "nodecore/api/dialects/dropwizard/dump.h"
-#include "nodecore/api/dialects/dropwizard/route_groups.h"
-#include "nodecore/api/dialects/dropwizard/versioned_value.h"
-#include "nodecore/api/dialects/own_objects.h"
-#include "nodecore/api/metrics.h"
-#include "nodecore/api/secret_refusal.h"
-#include "nodecore/http/json_writer.h"
+#include "nodecore/protocol/json_writer.h"
+#include "nodecore/server/api/dialects/dropwizard/dump.h"
+#include "nodecore/server/api/dialects/dropwizard/route_groups.h"
+#include "nodecore/server/api/dialects/dropwizard/versioned_value.h"
+#include "nodecore/server/api/dialects/own_objects.h"
+#include "nodecore/server/api/metrics.h"
+#include "nodecore/server/api/secret_refusal.h"
 
 #include <QJsonDocument>
 #include <QJsonObject>

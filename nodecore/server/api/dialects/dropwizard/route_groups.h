@@ -2,7 +2,7 @@
 // The two groups of routes that make up the Dropwizard dialect.
 #pragma once
 
-#include "nodecore/api/dialects/dialect.h"
+#include "nodecore/server/api/dialects/dialect.h"
 
 #include <vector>
 

@@ -3,7 +3,7 @@
 // See README.md.
 #pragma once
 
-#include "nodecore/api/dialects/dialect.h"
+#include "nodecore/server/api/dialects/dialect.h"
 
 namespace ringmaster {
 

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Keys and values: /storage.
-#include "nodecore/api/dialects/dropwizard/bodies.h"
-#include "nodecore/api/dialects/dropwizard/route_groups.h"
-#include "nodecore/api/dialects/dropwizard/version.h"
-#include "nodecore/api/dialects/dropwizard/versioned_value.h"
-#include "nodecore/api/secret_refusal.h"
-#include "nodecore/http/json_writer.h"
-#include "nodecore/http/query.h"
+#include "nodecore/protocol/json_writer.h"
+#include "nodecore/server/api/dialects/dropwizard/bodies.h"
+#include "nodecore/server/api/dialects/dropwizard/route_groups.h"
+#include "nodecore/server/api/dialects/dropwizard/version.h"
+#include "nodecore/server/api/dialects/dropwizard/versioned_value.h"
+#include "nodecore/server/api/secret_refusal.h"
+#include "nodecore/server/http/query.h"
 
 #include <algorithm>
 

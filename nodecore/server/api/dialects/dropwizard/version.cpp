@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/api/dialects/dropwizard/version.h"
+#include "nodecore/server/api/dialects/dropwizard/version.h"
 
-#include "nodecore/api/dialects/any_base64.h"
 #include "nodecore/base/bytes.h"
+#include "nodecore/server/api/dialects/any_base64.h"
 
 #include <map>
 

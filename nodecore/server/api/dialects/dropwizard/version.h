@@ -10,7 +10,7 @@
 // No host has an address that begins with 240, so any other entry comes from the client.
 #pragma once
 
-#include "nodecore/version/context_token.h"
+#include "nodecore/engine/version/context_token.h"
 
 namespace ringmaster::dropwizard {
 

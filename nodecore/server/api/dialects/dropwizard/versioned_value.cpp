@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/api/dialects/dropwizard/versioned_value.h"
+#include "nodecore/server/api/dialects/dropwizard/versioned_value.h"
 
-#include "nodecore/api/dialects/dropwizard/version.h"
-#include "nodecore/version/read_view.h"
+#include "nodecore/engine/version/read_view.h"
+#include "nodecore/server/api/dialects/dropwizard/version.h"
 
 namespace ringmaster::dropwizard {
 

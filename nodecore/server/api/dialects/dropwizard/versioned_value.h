@@ -3,9 +3,9 @@
 // for each unresolved version. "version" (version.h) covers exactly these versions.
 #pragma once
 
-#include "nodecore/http/json_writer.h"
-#include "nodecore/version/context_token.h"
-#include "nodecore/version/sibling_set.h"
+#include "nodecore/engine/version/context_token.h"
+#include "nodecore/engine/version/sibling_set.h"
+#include "nodecore/protocol/json_writer.h"
 
 namespace ringmaster::dropwizard {
 

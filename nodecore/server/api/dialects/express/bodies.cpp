@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/api/dialects/express/bodies.h"
+#include "nodecore/server/api/dialects/express/bodies.h"
 
-#include "nodecore/api/dialects/body_kind.h"
-#include "nodecore/http/query.h"
-#include "nodecore/stream/address.h"
+#include "nodecore/io/stream/address.h"
+#include "nodecore/server/api/dialects/body_kind.h"
+#include "nodecore/server/http/query.h"
 
 namespace ringmaster::express {
 

@@ -3,7 +3,7 @@
 // missing or has the wrong type; unknown members are ignored, as the original did.
 #pragma once
 
-#include "nodecore/http/request.h"
+#include "nodecore/server/http/request.h"
 
 namespace ringmaster::express {
 

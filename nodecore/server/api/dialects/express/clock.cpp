@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/api/dialects/express/clock.h"
+#include "nodecore/server/api/dialects/express/clock.h"
 
-#include "nodecore/api/dialects/any_base64.h"
-#include "nodecore/version/context_token.h"
+#include "nodecore/engine/version/context_token.h"
+#include "nodecore/server/api/dialects/any_base64.h"
 
 #include <QJsonDocument>
 #include <QJsonObject>

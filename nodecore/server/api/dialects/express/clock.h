@@ -9,9 +9,9 @@
 #pragma once
 
 #include "nodecore/base/key.h"
-#include "nodecore/node/node_view.h"
-#include "nodecore/version/cluster_secrets.h"
-#include "nodecore/version/version_vector.h"
+#include "nodecore/engine/node/node_view.h"
+#include "nodecore/engine/version/cluster_secrets.h"
+#include "nodecore/engine/version/version_vector.h"
 
 #include <optional>
 

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What the nodes of the original, and its load balancer, asked each other. An "offset" here is a slot of the
 // ring, 0 to 65535: a token lies at its end.
-#include "nodecore/api/dialects/express/bodies.h"
-#include "nodecore/api/dialects/express/route_groups.h"
-#include "nodecore/http/json_writer.h"
+#include "nodecore/protocol/json_writer.h"
+#include "nodecore/server/api/dialects/express/bodies.h"
+#include "nodecore/server/api/dialects/express/route_groups.h"
 
 #include <QRegularExpression>
 

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Keys and values: /v1/{key}.
-#include "nodecore/api/dialects/express/bodies.h"
-#include "nodecore/api/dialects/express/clock.h"
-#include "nodecore/api/dialects/express/route_groups.h"
-#include "nodecore/api/secret_refusal.h"
-#include "nodecore/http/json_writer.h"
-#include "nodecore/version/read_view.h"
+#include "nodecore/engine/version/read_view.h"
+#include "nodecore/protocol/json_writer.h"
+#include "nodecore/server/api/dialects/express/bodies.h"
+#include "nodecore/server/api/dialects/express/clock.h"
+#include "nodecore/server/api/dialects/express/route_groups.h"
+#include "nodecore/server/api/secret_refusal.h"
 
 #include <algorithm>
 #include <limits>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/api/dialects/express/routes.h"
+#include "nodecore/server/api/dialects/express/routes.h"
 
-#include "nodecore/api/dialects/express/route_groups.h"
-#include "nodecore/http/json_writer.h"
+#include "nodecore/protocol/json_writer.h"
+#include "nodecore/server/api/dialects/express/route_groups.h"
 
 namespace ringmaster {
 

@@ -2,7 +2,7 @@
 // The API of the Express store: /v1/{key} with a clock, and what its nodes asked each other. See README.md.
 #pragma once
 
-#include "nodecore/api/dialects/dialect.h"
+#include "nodecore/server/api/dialects/dialect.h"
 
 namespace ringmaster {
 

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/api/dialects/flask/held_values.h"
+#include "nodecore/server/api/dialects/flask/held_values.h"
 
-#include "nodecore/api/dialects/own_objects.h"
-#include "nodecore/api/dialects/single_value.h"
-#include "nodecore/http/json_writer.h"
+#include "nodecore/protocol/json_writer.h"
+#include "nodecore/server/api/dialects/own_objects.h"
+#include "nodecore/server/api/dialects/single_value.h"
 
 namespace ringmaster {
 

@@ -2,7 +2,7 @@
 // What one node holds, all at once: GET /fetch_keys and GET /clear_cache.
 #pragma once
 
-#include "nodecore/api/dialects/dialect.h"
+#include "nodecore/server/api/dialects/dialect.h"
 
 namespace ringmaster {
 

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/api/dialects/flask/ring_changer.h"
+#include "nodecore/server/api/dialects/flask/ring_changer.h"
 
-#include "nodecore/api/dialects/flask/token_position.h"
-#include "nodecore/api/words/field.h"
-#include "nodecore/http/json_writer.h"
-#include "nodecore/httpclient/credentials.h"
+#include "nodecore/io/httpclient/credentials.h"
+#include "nodecore/protocol/json_writer.h"
+#include "nodecore/protocol/words/field.h"
+#include "nodecore/server/api/dialects/flask/token_position.h"
 
 #include <QJsonDocument>
 #include <QJsonObject>

@@ -8,9 +8,9 @@
 // record, never to one that a client has named.
 #pragma once
 
-#include "nodecore/api/dialects/dialect.h"
-#include "nodecore/api/dialects/flask/ring_request.h"
-#include "nodecore/httpclient/node_pool.h"
+#include "nodecore/io/httpclient/node_pool.h"
+#include "nodecore/server/api/dialects/dialect.h"
+#include "nodecore/server/api/dialects/flask/ring_request.h"
 
 #include <QElapsedTimer>
 #include <QTimer>

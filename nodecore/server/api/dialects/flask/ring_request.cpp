@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/api/dialects/flask/ring_request.h"
+#include "nodecore/server/api/dialects/flask/ring_request.h"
 
-#include "nodecore/api/body_reader.h"
-#include "nodecore/http/fields.h"
-#include "nodecore/http/query.h"
+#include "nodecore/server/api/body_reader.h"
+#include "nodecore/server/http/fields.h"
+#include "nodecore/server/http/query.h"
 
 #include <algorithm>
 #include <map>

@@ -3,8 +3,8 @@
 // HTTP addresses, tokens by their positions (--token-positions).
 #pragma once
 
-#include "nodecore/node/node_view.h"
-#include "nodecore/ring/partitioner.h"
+#include "nodecore/engine/node/node_view.h"
+#include "nodecore/engine/ring/partitioner.h"
 
 namespace ringmaster {
 

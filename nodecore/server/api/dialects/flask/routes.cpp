@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/api/dialects/flask/routes.h"
+#include "nodecore/server/api/dialects/flask/routes.h"
 
-#include "nodecore/api/dialects/flask/held_values.h"
-#include "nodecore/api/dialects/flask/ring_changer.h"
-#include "nodecore/api/dialects/flask/ring_request.h"
-#include "nodecore/api/dialects/flask/token_position.h"
-#include "nodecore/api/dialects/form_fields.h"
-#include "nodecore/api/dialects/single_value.h"
-#include "nodecore/http/json_writer.h"
+#include "nodecore/protocol/json_writer.h"
+#include "nodecore/server/api/dialects/flask/held_values.h"
+#include "nodecore/server/api/dialects/flask/ring_changer.h"
+#include "nodecore/server/api/dialects/flask/ring_request.h"
+#include "nodecore/server/api/dialects/flask/token_position.h"
+#include "nodecore/server/api/dialects/form_fields.h"
+#include "nodecore/server/api/dialects/single_value.h"
 
 #include <map>
 

@@ -12,7 +12,7 @@
 //     GET  /clear_cache                  empties the node that is asked, if it was started so
 #pragma once
 
-#include "nodecore/api/dialects/dialect.h"
+#include "nodecore/server/api/dialects/dialect.h"
 
 namespace ringmaster {
 

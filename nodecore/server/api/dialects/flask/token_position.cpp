@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/api/dialects/flask/token_position.h"
+#include "nodecore/server/api/dialects/flask/token_position.h"
 
 namespace ringmaster {
 

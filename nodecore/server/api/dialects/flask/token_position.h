@@ -2,7 +2,7 @@
 // The inverse of slotOfHandPlacedToken(): where a client of the Flask store sees a token.
 #pragma once
 
-#include "nodecore/ring/partitioner.h"
+#include "nodecore/engine/ring/partitioner.h"
 
 namespace ringmaster {
 

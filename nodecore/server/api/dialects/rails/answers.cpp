@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/api/dialects/rails/answers.h"
+#include "nodecore/server/api/dialects/rails/answers.h"
 
 #include "nodecore/base/utf8.h"
-#include "nodecore/version/read_view.h"
+#include "nodecore/engine/version/read_view.h"
 
 #include <QJsonDocument>
 

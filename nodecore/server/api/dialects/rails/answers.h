@@ -2,8 +2,8 @@
 // Writes the answers of the Rails dialect: {"response": ...}.
 #pragma once
 
-#include "nodecore/http/answer.h"
-#include "nodecore/version/sibling_set.h"
+#include "nodecore/engine/version/sibling_set.h"
+#include "nodecore/server/http/answer.h"
 
 #include <QJsonObject>
 

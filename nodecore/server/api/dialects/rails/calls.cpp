@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/api/dialects/rails/calls.h"
+#include "nodecore/server/api/dialects/rails/calls.h"
 
-#include "nodecore/api/dialects/rails/form_fields.h"
-#include "nodecore/http/fields.h"
+#include "nodecore/server/api/dialects/rails/form_fields.h"
+#include "nodecore/server/http/fields.h"
 
 #include <algorithm>
 #include <limits>

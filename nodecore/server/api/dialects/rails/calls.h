@@ -3,8 +3,8 @@
 #pragma once
 
 #include "nodecore/base/key.h"
-#include "nodecore/request/correlation_id.h"
-#include "nodecore/version/version_vector.h"
+#include "nodecore/engine/request/correlation_id.h"
+#include "nodecore/engine/version/version_vector.h"
 
 #include <optional>
 #include <vector>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/api/dialects/rails/form_fields.h"
+#include "nodecore/server/api/dialects/rails/form_fields.h"
 
-#include "nodecore/api/body_reader.h"
-#include "nodecore/http/query.h"
+#include "nodecore/server/api/body_reader.h"
+#include "nodecore/server/http/query.h"
 
 namespace ringmaster::rails {
 

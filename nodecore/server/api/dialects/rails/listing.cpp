@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/api/dialects/rails/listing.h"
+#include "nodecore/server/api/dialects/rails/listing.h"
 
-#include "nodecore/api/dialects/own_objects.h"
-#include "nodecore/api/dialects/rails/answers.h"
-#include "nodecore/http/fields.h"
+#include "nodecore/server/api/dialects/own_objects.h"
+#include "nodecore/server/api/dialects/rails/answers.h"
+#include "nodecore/server/http/fields.h"
 
 #include <QJsonDocument>
 

@@ -2,7 +2,7 @@
 // Lists the keys that this node is a replica of, with their siblings.
 #pragma once
 
-#include "nodecore/api/dialects/dialect.h"
+#include "nodecore/server/api/dialects/dialect.h"
 
 #include <QByteArray>
 

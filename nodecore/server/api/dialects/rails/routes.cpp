@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/api/dialects/rails/routes.h"
+#include "nodecore/server/api/dialects/rails/routes.h"
 
-#include "nodecore/api/dialects/rails/answers.h"
-#include "nodecore/api/dialects/rails/calls.h"
-#include "nodecore/api/dialects/rails/form_fields.h"
-#include "nodecore/api/dialects/rails/listing.h"
+#include "nodecore/server/api/dialects/rails/answers.h"
+#include "nodecore/server/api/dialects/rails/calls.h"
+#include "nodecore/server/api/dialects/rails/form_fields.h"
+#include "nodecore/server/api/dialects/rails/listing.h"
 
 namespace ringmaster::rails {
 

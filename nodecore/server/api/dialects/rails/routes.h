@@ -2,7 +2,7 @@
 // The HTTP API of the Rails store: /node/read_key, /node/write_key and the rest below /node/.
 #pragma once
 
-#include "nodecore/api/dialects/dialect.h"
+#include "nodecore/server/api/dialects/dialect.h"
 
 namespace ringmaster {
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/swim/message.h"
+#include "nodecore/engine/membership/swim/message.h"
 #include "tests/support/virtual_time.h"
 
 #include <QTest>

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/swim/gossip.h"
-#include "nodecore/swim/health.h"
-#include "nodecore/swim/probe_order.h"
-#include "nodecore/swim/rules.h"
-#include "nodecore/swim/suspicions.h"
+#include "nodecore/engine/membership/swim/gossip.h"
+#include "nodecore/engine/membership/swim/health.h"
+#include "nodecore/engine/membership/swim/probe_order.h"
+#include "nodecore/engine/membership/swim/rules.h"
+#include "nodecore/engine/membership/swim/suspicions.h"
 #include "tests/support/virtual_time.h"
 
 #include <QTest>

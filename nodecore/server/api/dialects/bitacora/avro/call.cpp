@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/api/dialects/bitacora/avro/call.h"
+#include "nodecore/server/api/dialects/bitacora/avro/call.h"
 
-#include "nodecore/api/dialects/bitacora/avro/datum.h"
+#include "nodecore/server/api/dialects/bitacora/avro/datum.h"
 
 namespace ringmaster {
 

@@ -2,8 +2,8 @@
 // Calls and their answers as bytes, without handshake and frame.
 #pragma once
 
-#include "nodecore/api/dialects/bitacora/avro/protocol.h"
 #include "nodecore/base/key.h"
+#include "nodecore/server/api/dialects/bitacora/avro/protocol.h"
 
 #include <optional>
 

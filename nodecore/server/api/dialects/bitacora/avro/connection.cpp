@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/api/dialects/bitacora/avro/connection.h"
+#include "nodecore/server/api/dialects/bitacora/avro/connection.h"
 
-#include "nodecore/api/dialects/bitacora/avro/datum.h"
-#include "nodecore/api/dialects/bitacora/avro/key_calls.h"
-#include "nodecore/api/dialects/bitacora/avro/server.h"
+#include "nodecore/server/api/dialects/bitacora/avro/datum.h"
+#include "nodecore/server/api/dialects/bitacora/avro/key_calls.h"
+#include "nodecore/server/api/dialects/bitacora/avro/server.h"
 
 #include <QPointer>
 

@@ -3,10 +3,10 @@
 // serial of its call and in the order in which they are ready.
 #pragma once
 
-#include "nodecore/access/client_login.h"
-#include "nodecore/api/dialects/bitacora/avro/handshake.h"
-#include "nodecore/api/dialects/bitacora/avro/netty_frames.h"
-#include "nodecore/stream/client_connection.h"
+#include "nodecore/io/stream/client_connection.h"
+#include "nodecore/server/access/client_login.h"
+#include "nodecore/server/api/dialects/bitacora/avro/handshake.h"
+#include "nodecore/server/api/dialects/bitacora/avro/netty_frames.h"
 
 namespace ringmaster {
 

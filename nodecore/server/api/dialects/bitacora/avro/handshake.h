@@ -5,7 +5,7 @@
 // and leaves the call undone; the client then sends the call again, with the text of its protocol.
 #pragma once
 
-#include "nodecore/api/dialects/bitacora/avro/protocol.h"
+#include "nodecore/server/api/dialects/bitacora/avro/protocol.h"
 
 #include <optional>
 

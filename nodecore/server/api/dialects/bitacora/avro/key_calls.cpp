@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/api/dialects/bitacora/avro/key_calls.h"
+#include "nodecore/server/api/dialects/bitacora/avro/key_calls.h"
 
-#include "nodecore/api/dialects/single_value.h"
+#include "nodecore/server/api/dialects/single_value.h"
 
 namespace ringmaster {
 

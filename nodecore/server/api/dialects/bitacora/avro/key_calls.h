@@ -2,8 +2,8 @@
 // Carries out calls with the services that the HTTP dialect of Bitacora uses.
 #pragma once
 
-#include "nodecore/access/client_keys.h"
-#include "nodecore/api/dialects/bitacora/avro/call.h"
+#include "nodecore/server/access/client_keys.h"
+#include "nodecore/server/api/dialects/bitacora/avro/call.h"
 
 #include <functional>
 

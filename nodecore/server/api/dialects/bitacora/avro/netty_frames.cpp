@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/api/dialects/bitacora/avro/netty_frames.h"
+#include "nodecore/server/api/dialects/bitacora/avro/netty_frames.h"
 
 #include "nodecore/base/bytes.h"
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/api/dialects/bitacora/avro/protocol.h"
+#include "nodecore/server/api/dialects/bitacora/avro/protocol.h"
 
 #include <QCryptographicHash>
 #include <QJsonArray>

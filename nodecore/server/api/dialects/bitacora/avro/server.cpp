@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/api/dialects/bitacora/avro/server.h"
+#include "nodecore/server/api/dialects/bitacora/avro/server.h"
 
-#include "nodecore/api/dialects/bitacora/avro/connection.h"
+#include "nodecore/server/api/dialects/bitacora/avro/connection.h"
 
 namespace ringmaster {
 

@@ -2,8 +2,8 @@
 // Serves Bitacora's Avro protocol on a TCP port of its own: getValue, setValue and delete.
 #pragma once
 
-#include "nodecore/access/client_keys.h"
-#include "nodecore/stream/client_port.h"
+#include "nodecore/io/stream/client_port.h"
+#include "nodecore/server/access/client_keys.h"
 
 namespace ringmaster {
 
