@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// ringnode: one node of a cluster, headless. See --help and app/README.md.
+// ringnode: one node of a cluster, headless. See --help and resources/manual/reference/options.md.
 #include "app/common/file_bytes.h"
 #include "app/common/node_option_specs.h"
 #include "app/common/program_arguments.h"

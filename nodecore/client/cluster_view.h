@@ -36,7 +36,7 @@ public:
 
 Q_SIGNALS:
     void changed(const ringmaster::ClusterSnapshot& snapshot);
-    // An unchanged event of the stream; see nodecore/server/api/API.md.
+    // An unchanged event of the stream; see resources/manual/clients/http-api.md.
     void eventReceived(const QJsonObject& event);
 
 private:

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The versions of one key, superseded ones included, and who had seen what when writing: the causality graph
-// of the key. Plain values; see /api/v1/history/{key} in nodecore/server/api/API.md.
+// of the key. Plain values; see /api/v1/history/{key} in resources/manual/clients/http-api.md.
 #pragma once
 
 #include <QByteArray>

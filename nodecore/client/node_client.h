@@ -193,8 +193,8 @@ public:
     // Starts to read and verify all data of the node, and returns the number of passes completed before.
     // stats() shows when it is complete.
     void scrub(QObject* context, ClientCallback<qint64> done);
-    // Returns the effects of changes of the ring, as described in API.md, without making them. To make a
-    // change, use post().
+    // Returns the effects of changes of the ring, as described in resources/manual/clients/http-api.md,
+    // without making them. To make a change, use post().
     void plan(const QJsonArray& changes, QObject* context, ClientCallback<ClientPlan> done);
     // Returns the running change of the ring, and this node's progress.
     void progress(QObject* context, ClientCallback<ClientProgress> done);

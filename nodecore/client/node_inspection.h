@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Data about a node's work: traces, statistics, hints, conflicts. Plain values; see
-// nodecore/server/api/API.md.
+// resources/manual/clients/http-api.md.
 #pragma once
 
 #include "nodecore/client/cluster_snapshot.h"
@@ -56,7 +56,7 @@ struct ClientHints {
     QList<Owed> owed; // sorted by name
 };
 
-// The link between two nodes; see peers.links in API.md.
+// The link between two nodes; see peers.links in resources/manual/clients/http-api.md.
 struct ClientLink {
     QString to;
     bool reachable = false;

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Plans and progress of changes of the ring. Plain values; see nodecore/server/api/API.md, Changes of the
-// ring.
+// Plans and progress of changes of the ring. Plain values; see resources/manual/clients/http-api.md.
 #pragma once
 
 #include "nodecore/base/types.h"

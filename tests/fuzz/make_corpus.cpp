@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Writes inputs for the fuzzers to begin with, made by the encoders of the tree: make_corpus FOLDER. Each
-// fuzzer gets a folder of its own there; README.md says how they become the corpus.
+// fuzzer gets a folder of its own there; resources/manual/internals/contributing.md says how they become the
+// corpus.
 #include "nodecore/admin/bulk/format.h"
 #include "nodecore/engine/membership/swim/message.h"
 #include "nodecore/engine/membership/table/member.h"

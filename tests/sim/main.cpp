@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// ringsim: runs a range of seeds, or a single seed with its log. See README.md.
+// ringsim: runs a range of seeds, or a single seed with its log. See resources/manual/internals/simulator.md.
 #include "tests/sim/recording/saved_seed.h"
 #include "tests/sim/seed_runner.h"
 

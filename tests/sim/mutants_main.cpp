@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // ringsim_mutants: breaks one rule of the engine at a time and runs seeds until a checker detects it. See
-// README.md.
+// resources/manual/internals/simulator.md.
 #include "tests/sim/mutants.h"
 #include "tests/sim/recording/saved_seed.h"
 #include "tests/sim/seed_runner.h"

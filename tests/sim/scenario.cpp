@@ -341,7 +341,8 @@ void drawRemovalsAtOnce(Scenario& scenario)
     scenario.sloppy = false;
 }
 
-// Chosen by the seed's last digit, so that the seeds in README.md keep their runs.
+// Chosen by the seed's last digit, so that the seeds in resources/manual/internals/simulator.md keep their
+// runs.
 void drawExpiry(Scenario& scenario)
 {
     const quint64 digit = scenario.seed % 10;

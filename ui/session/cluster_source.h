@@ -63,7 +63,7 @@ public:
 
 Q_SIGNALS:
     void changed(); // anything above has changed
-    // An unchanged event of the cluster's stream; see nodecore/server/api/API.md.
+    // An unchanged event of the cluster's stream; see resources/manual/clients/http-api.md.
     void eventReceived(const QJsonObject& event);
     // An action was not possible. message: the reason, for people.
     void refused(const QString& message);

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A folder with the backups of one cluster (layout: README.md). Every file is complete and synced before it
-// gets its name, and has mode 0600. Errors name the file. Blocks on the disk.
+// A folder with the backups of one cluster (layout: resources/manual/internals/formats.md). Every file is
+// complete and synced before it gets its name, and has mode 0600. Errors name the file. Blocks on the disk.
 #pragma once
 
 #include "nodecore/admin/backup/manifest.h"

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What one backup consists of, and where it came from (format: README.md). A plain value.
+// What one backup consists of, and where it came from (format: resources/manual/internals/formats.md). A
+// plain value.
 #pragma once
 
 #include "nodecore/admin/backup/slot_file.h"

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Sends the keys of a backup to a running cluster. ../restore/README.md says what becomes of each key.
+// Sends the keys of a backup to a running cluster. resources/manual/operating/backup.md says what becomes of
+// each key.
 #pragma once
 
 #include "nodecore/admin/backup/backup_folder.h"

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Reads one segment from all sources and merges their copies. README.md explains why no write is missed.
+// Reads one segment from all sources and merges their copies. admin/README.md explains why no write is
+// missed.
 #pragma once
 
 #include "nodecore/admin/backup/slot_file.h"

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The contents of a segment, and the data files that hold them (format: README.md). Pure.
+// The contents of a segment, and the data files that hold them (format:
+// resources/manual/internals/formats.md). Pure.
 #pragma once
 
 #include "nodecore/base/result.h"

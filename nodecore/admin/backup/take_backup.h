@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Makes a backup of a running cluster. README.md says what it contains.
+// Makes a backup of a running cluster. resources/manual/operating/backup.md says what it contains.
 #pragma once
 
 #include "nodecore/admin/backup/backup_folder.h"

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The template of a load balancer's configuration. README.md describes the language. A plain value.
+// The template of a load balancer's configuration. resources/manual/operating/integrations.md describes the
+// language. A plain value.
 //
 // A template inserts only plain words, so no name or address can add a directive to the configuration.
 #pragma once

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The state machine of a rolling restart; README.md lists its stages. Pure: the caller surveys the cluster,
-// sends the request to restart, and passes the time in.
+// The state machine of a rolling restart; admin/README.md lists its stages. Pure: the caller surveys the
+// cluster, sends the request to restart, and passes the time in.
 #pragma once
 
 #include "nodecore/admin/rolling/cluster_survey.h"

@@ -35,8 +35,8 @@ public:
     // Returns the terms for messages to this node; version 0 if there is no link.
     virtual LinkTerms termsWith(NodeId /*to*/) const { return {}; }
 
-    // Returns the protocol version that the whole cluster speaks (wire/README.md); nothing if that is the
-    // newest one because the transport knows no versions.
+    // Returns the protocol version that the whole cluster speaks (resources/manual/internals/formats.md);
+    // nothing if that is the newest one because the transport knows no versions.
     virtual std::optional<quint16> versionInUse() const { return std::nullopt; }
 
     // Returns the number of bytes that wait to be sent to this node; 0 if there is no link or no queue.

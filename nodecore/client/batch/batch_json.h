@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Converts batches to the API's JSON (nodecore/server/api/API.md), and its answers to values. Pure functions.
+// Converts batches to the API's JSON (resources/manual/clients/http-api.md), and its answers to values. Pure
+// functions.
 #pragma once
 
 #include "nodecore/client/client_json.h"

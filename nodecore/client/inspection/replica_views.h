@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What one node shows of its replica: hash trees, copies, tombstones, hot and large keys. Plain values; see
-// "Looking into a replica" in nodecore/server/api/API.md.
+// resources/manual/clients/http-api.md.
 #pragma once
 
 #include "nodecore/client/node_client.h"

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The answer to a long poll of a node's change feed (api/API.md, Changes of keys), as values. Pure.
+// The answer to a long poll of a node's change feed (resources/manual/clients/changes.md), as values. Pure.
 #pragma once
 
 #include "nodecore/client/client_json.h"

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Replaces this node's actor when the current one must not mint any more dots (see README.md). The next actor
-// is durable before it mints.
+// Replaces this node's actor when the current one must not mint any more dots (see version/README.md). The
+// next actor is durable before it mints.
 #pragma once
 
 #include "nodecore/base/env/clock.h"

@@ -50,7 +50,7 @@ public:
     static constexpr Duration planningTime = std::chrono::seconds(10);
     static constexpr Duration patience = std::chrono::seconds(3); // for the sources' counts
     static constexpr size_t mostAtOnce = 4;
-    // Measured between two idle local nodes; see repair/README.md.
+    // Measured between two idle local nodes; see resources/manual/reference/performance.md.
     static constexpr quint64 objectsASecond = 40'000;
 
     explicit ChangePlanner(Ports ports, NodeId self)

@@ -112,7 +112,7 @@ struct ReaperView {
     QString waitsFor;       // why the last check reaped nothing; empty if nothing prevents it
 };
 
-// The deletion of values whose TTL is over; see repair/expiry/README.md.
+// The deletion of values whose TTL is over; see repair/expiry.md.
 struct ExpiryView {
     quint64 deleted = 0; // values, by this node since it started
     QString waitsFor;    // why due values of this node cannot be deleted; empty if nothing prevents it

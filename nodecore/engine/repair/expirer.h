@@ -2,7 +2,7 @@
 // Deletes values whose TTL is over. The first primary of a key leads: it asks the other primaries, and writes
 // an ordinary delete of those values that are due on all of them.
 //
-// README.md describes the rules and what they guarantee. No timer runs while this node has no value that
+// expiry.md describes the rules and what they guarantee. No timer runs while this node has no value that
 // will be due.
 #pragma once
 

@@ -60,7 +60,7 @@ struct PutRequest {
     // holds. All overwrites of a key go to the same coordinator while it is reachable. If that node may have
     // missed writes, the key is read first (coordinator/missed_writes.h).
     bool replacesAll = false;
-    // Of a value: it expires after this time, at most maxTtl. See repair/expiry/README.md.
+    // Of a value: it expires after this time, at most maxTtl. See repair/expiry.md.
     Ttl ttl = noTtl;
     bool isExpiry = false; // a delete by the Expirer; its tombstone is shown to no client
     // With Precondition::Unchanged: the key has changed at this time. See ClientContext::expiry.

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Values with a time to live (TTL): how it is stored with a version, and which versions a delete can remove
-// when it is over. Pure functions. repair/expiry/README.md describes the whole.
+// when it is over. Pure functions. repair/expiry.md describes the whole.
 //
 // The TTL is a field of the version's metadata, so it goes wherever the version goes.
 #pragma once

@@ -24,7 +24,8 @@
 
 namespace ringmaster {
 
-// The newest and the oldest version that this program supports. README.md describes when to raise them.
+// The newest and the oldest version that this program supports. resources/manual/internals/formats.md
+// describes when to raise them.
 inline constexpr quint16 protocolVersion = 10;
 inline constexpr quint16 oldestProtocolVersion = 6;
 // Values get a TTL only in clusters that use this version or a later one.

@@ -375,7 +375,7 @@ struct Echo {
     friend bool operator==(const Echo&, const Echo&) = default;
 };
 
-// "Is the TTL of these values over by your count?" Sent to the keys' primaries; see repair/expiry/README.md.
+// "Is the TTL of these values over by your count?" Sent to the keys' primaries; see repair/expiry.md.
 // Needs firstVersionWithTtl.
 struct ExpiryCheckRequest {
     struct Item {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Decides how much a cluster still promises about a key, after its members or its ring have changed. Pure.
 //
-// The exceptions are those of "Guarantees" in nodecore/README.md. Killed nodes, cut links, full disks and
+// The exceptions are those of resources/manual/guarantees.md. Killed nodes, cut links, full disks and
 // wrong clocks are no exceptions.
 #pragma once
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // A run of a cluster as a list of events. The simulator and `ringctl record` make recordings; the window
-// plays them. Plain values. README.md describes the file.
+// plays them. Plain values. resources/manual/internals/formats.md describes the file.
 #pragma once
 
 #include "nodecore/base/types.h"

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Reads .ring scripts; README.md describes the format. The input is untrusted, and everything is bounded.
+// Reads .ring scripts; resources/manual/reference/scenario-language.md describes the format. The input is
+// untrusted, and everything is bounded.
 #pragma once
 
 #include "nodecore/base/result.h"

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A parsed .ring script: steps, each with a sentence, actions and checks. Plain values; README.md describes
-// the format.
+// A parsed .ring script: steps, each with a sentence, actions and checks. Plain values;
+// resources/manual/reference/scenario-language.md describes the format.
 #pragma once
 
 #include <QByteArrayList>

@@ -3,8 +3,8 @@
 // the latencies of both. Pure.
 //
 // Monte Carlo over measured times, after Bailis, Venkataraman, Franklin, Hellerstein, Stoica:
-// "Probabilistically Bounded Staleness for Practical Partial Quorums", 2012. README.md says where this model
-// differs from the paper's.
+// "Probabilistically Bounded Staleness for Practical Partial Quorums", 2012. lab/README.md says where this
+// model differs from the paper's.
 #pragma once
 
 #include "nodecore/lab/staleness/samples.h"

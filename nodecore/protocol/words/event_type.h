@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The types of events that a node sends to listeners (API.md, Events).
+// The types of events that a node sends to listeners (resources/manual/clients/http-api.md).
 #pragma once
 
 #include "nodecore/protocol/words/word.h"

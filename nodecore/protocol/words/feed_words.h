@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The words of the change feed (API.md, Changes of keys).
+// The words of the change feed (resources/manual/clients/changes.md).
 #pragma once
 
 #include "nodecore/protocol/words/access_words.h"

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The names of the fields in the API's JSON (API.md), used by api/ to write and by client/ to read them.
+// The names of the fields in the API's JSON (resources/manual/clients/http-api.md), used by api/ to write and
+// by client/ to read them.
 #pragma once
 
 #include <QLatin1StringView>

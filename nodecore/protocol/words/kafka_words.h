@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The fields and words of the section "kafka" in /api/v1/stats (API.md).
+// The fields and words of the section "kafka" in /api/v1/stats (resources/manual/clients/http-api.md).
 #pragma once
 
 #include "nodecore/protocol/words/field.h"

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The paths and fields of the routes about a node's own store (API.md, "A node's store").
+// The paths and fields of the routes about a node's own store (resources/manual/clients/http-api.md).
 #pragma once
 
 #include "nodecore/engine/wire/store_condition.h"

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The paths and fields of the API for upgrades and restarts (API.md, Upgrades).
+// The paths and fields of the API for upgrades and restarts (resources/manual/clients/http-api.md).
 #pragma once
 
 #include "nodecore/protocol/words/field.h"

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// How a node decides who may do what. README.md explains the trade-offs.
+// How a node decides who may do what. resources/manual/operating/security.md explains the trade-offs.
 #pragma once
 
 #include "nodecore/server/access/secrets.h"

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Records who did what, from where, as lines of JSON. README.md lists the events and their fields.
+// Records who did what, from where, as lines of JSON. resources/manual/operating/security.md lists the events
+// and their fields.
 //
 // Never pass a value, a password or a token. On the node's thread; no call blocks. If the file takes lines
 // too slowly, lines are dropped and counted, those about keys and refusals first.

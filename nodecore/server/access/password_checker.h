@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Checks passwords with Argon2id on a worker, one at a time, and limits guessing; README.md has the limits.
-// An unknown user takes the same steps as a known one.
+// Checks passwords with Argon2id on a worker, one at a time, and limits guessing;
+// resources/manual/operating/security.md has the limits. An unknown user takes the same steps as a known one.
 //
 // A verified password is remembered as its HMAC under a key that exists only in this process, and only while
 // the user's record keeps its hash. On the node's thread.

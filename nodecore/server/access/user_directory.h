@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // All users and tokens of a cluster as one plain value, which is stored under one reserved key. It contains
-// hashes, never a password or a token. README.md explains how siblings are merged.
+// hashes, never a password or a token. server/README.md explains how siblings are merged.
 #pragma once
 
 #include "nodecore/server/access/principal.h"

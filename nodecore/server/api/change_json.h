@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Writes planned and running changes of the ring as JSON; see API.md for the format.
+// Writes planned and running changes of the ring as JSON; see resources/manual/clients/http-api.md for the
+// format.
 #pragma once
 
 #include "nodecore/engine/node/services.h"

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Sends events to WebSocket clients (API.md, Events). Costs almost nothing if there are none.
+// Sends events to WebSocket clients (resources/manual/clients/http-api.md). Costs almost nothing if there are
+// none.
 //
 // A listener's queue consists of the bytes that its socket has not sent yet. If the queue exceeds its limit,
 // further events for this listener are dropped and counted. When it has caught up, it gets the number of

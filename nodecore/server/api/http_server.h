@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The HTTP and WebSocket server of a node, with the native API (API.md) and the dialects.
+// The HTTP and WebSocket server of a node, with the native API (resources/manual/clients/http-api.md) and the
+// dialects.
 //
 // Runs on the node's thread. The number of connections, the sizes of heads and bodies, and idle times are
 // limited; see http/connection.h.

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Writes the node's values as JSON; see API.md for the format.
+// Writes the node's values as JSON; see resources/manual/clients/http-api.md for the format.
 #pragma once
 
 #include "nodecore/engine/node/services.h"

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Writes the effects of a loss of members as fields of the open object; see "What if" in API.md.
+// Writes the effects of a loss of members as fields of the open object; see
+// resources/manual/clients/http-api.md.
 #pragma once
 
 #include "nodecore/engine/ring/reach/what_if.h"

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The one rule that judges a registry's listing: which addresses to dial, which entries to ignore, and
-// whether this node founds the cluster. Pure. README.md explains why the rule is safe.
+// whether this node founds the cluster. Pure. server/README.md explains why the rule is safe.
 #pragma once
 
 #include "nodecore/server/discovery/listing.h"

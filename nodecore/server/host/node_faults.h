@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Fault injection for one node: wraps its ports and keeps the current faults. Used only if fault injection is
-// enabled; see NodeHostOptions::faultInjection, and the faults in api/API.md.
+// enabled; see NodeHostOptions::faultInjection, and the faults in resources/manual/clients/http-api.md.
 //
 // Runs on the node's thread. The owner calls timePassed() at nextDue(), and reports broken links to
 // transport().

@@ -42,9 +42,9 @@ struct NodeHostOptions {
     RestartHook restart; // for POST /api/v1/restart; may be empty
     // The folder of the store, in which earlier stores may be set aside; empty if the store has none.
     QString dataFolder;
-    // Capacity of the change log (feed/README.md); 0: the log is off.
+    // Capacity of the change log (resources/manual/clients/changes.md); 0: the log is off.
     qint64 changeLogBytes = 0;
-    // The topic that gets every change (kafka/README.md). Needs the change log.
+    // The topic that gets every change (resources/manual/clients/changes.md). Needs the change log.
     std::optional<KafkaOptions> kafka;
     // Address for Bitacora's Avro protocol; empty: disabled.
     QString avroAddress;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Delivers messages to one destination, in order, on a thread of its own. The caller never waits for the
-// network. Messages wait in a bounded queue while the receiver is away or slow; README.md says what can be
-// lost or repeated.
+// network. Messages wait in a bounded queue while the receiver is away or slow; server/README.md says what
+// can be lost or repeated.
 #pragma once
 
 #include "nodecore/server/telemetry/destination.h"

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Prints what the change log costs a PUT; see ../README.md."""
+"""Prints what the change log costs a PUT; see resources/manual/reference/performance.md."""
 
 import json
 import pathlib

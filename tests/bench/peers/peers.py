@@ -2,7 +2,8 @@
 """Compares three nodes of ours with etcd, Redis, nginx and a bare Qt HttpServer, on one machine, in one run.
 
 Each server is loaded in turn, for several rounds, so that what else the machine does falls on all alike. Prints
-markdown: medians, ratios against the targets, and the machine. ../README.md says how to read it.
+markdown: medians, ratios against the targets, and the machine.
+resources/manual/reference/performance.md says how to read it.
 """
 
 import argparse

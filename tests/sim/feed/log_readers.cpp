@@ -60,7 +60,8 @@ ReaderChecker::Gap gapOf(FeedGap::Cause cause)
 
 } // namespace
 
-// Chosen by the seed's last digit, so that the seeds in README.md keep their runs.
+// Chosen by the seed's last digit, so that the seeds in resources/manual/internals/simulator.md keep their
+// runs.
 quint64 drawChangeLogBytes(quint64 seed)
 {
     if (seed % 10 != 6)

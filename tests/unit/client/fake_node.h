@@ -153,7 +153,7 @@ private:
     QList<std::pair<QPointer<QTcpSocket>, FakeRequest>> m_unanswered;
 };
 
-// Shapes of nodecore/server/api/API.md that several tests need.
+// Shapes of resources/manual/clients/http-api.md that several tests need.
 namespace fake {
 
 inline QJsonObject member(const QString& name, const QString& http, bool reachable)

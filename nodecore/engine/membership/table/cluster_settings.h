@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The cluster's N, R and W, and the values that they are being changed to. The first node creates them; every
-// member stores them and exchanges them with the member records (MemberTable). ringchange/README.md explains
+// member stores them and exchanges them with the member records (MemberTable). ../rules/README.md explains
 // why changing them loses no data.
 #pragma once
 

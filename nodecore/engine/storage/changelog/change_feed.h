@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The reader's side of a node's change log: the sibling sets that the node's store has committed, in the
-// order of their commits. README.md says what counts as a change.
+// order of their commits. resources/manual/clients/changes.md says what counts as a change.
 //
 // A reader keeps a position and reads what follows it. The feed knows nothing of its readers, so a slow
 // reader delays no write. A reader that has missed changes is always told so.

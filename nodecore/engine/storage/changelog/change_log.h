@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // A Store that wraps another one and keeps a log of the objects that are written through it. Each object's
 // entry is part of the object's batch, so the log and the objects cannot disagree after a crash. The same
-// batch removes the oldest entries if the log is full. See README.md.
+// batch removes the oldest entries if the log is full. See engine/README.md.
 //
 // A node always writes through a ChangeLog. With a capacity of 0 the log is off: it then deletes what an
 // earlier run has logged, so that no reader continues across the changes that were not logged.

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Decides what a restore writes to one key, one write at a time. Pure. README.md explains the rules.
+// Decides what a restore writes to one key, one write at a time. Pure. admin/README.md explains the rules.
 #pragma once
 
 #include "nodecore/engine/version/edit.h"

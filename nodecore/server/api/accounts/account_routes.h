@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The routes for users, grants and tokens (API.md, Access). `access` must outlive the routes and all replies.
+// The routes for users, grants and tokens (resources/manual/clients/http-api.md). `access` must outlive the
+// routes and all replies.
 #pragma once
 
 #include "nodecore/server/access/access_control.h"

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The routes through which a backup reads a node, and a restore writes keys (API.md, "Backup and restore").
+// The routes through which a backup reads a node, and a restore writes keys
+// (resources/manual/clients/http-api.md).
 #pragma once
 
 #include "nodecore/server/api/native/routes.h"

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Writes the change feed as JSON; see API.md, Changes of keys.
+// Writes the change feed as JSON; see resources/manual/clients/changes.md.
 #pragma once
 
 #include "nodecore/engine/node/services.h"

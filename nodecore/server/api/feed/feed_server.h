@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Serves the node's change log to clients (API.md, Changes of keys).
+// Serves the node's change log to clients (resources/manual/clients/changes.md).
 //
 // A client costs a position, not a queue: the server reads the log for it when the client can take a page.
 // The readers take turns, and one turn of the event loop reads a bounded part of the log. A client's rights

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The answers of the routes that look into a replica; see API.md. Each function writes the fields of an
-// object that the caller opens and closes.
+// The answers of the routes that look into a replica; see resources/manual/clients/http-api.md. Each function
+// writes the fields of an object that the caller opens and closes.
 #pragma once
 
 #include "nodecore/engine/node/inspection/inspector.h"

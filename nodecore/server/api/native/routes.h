@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The routes of the native API (API.md), grouped by subject. Each group uses only the services in its
-// signature; these must outlive the routes and all replies.
+// The routes of the native API (resources/manual/clients/http-api.md), grouped by subject. Each group uses
+// only the services in its signature; these must outlive the routes and all replies.
 //
 // Callbacks of the engine must copy what they need, because the request is gone by then.
 #pragma once

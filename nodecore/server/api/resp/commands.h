@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The commands of the Redis port, as a table. README.md describes them for users.
+// The commands of the Redis port, as a table. resources/manual/clients/redis.md describes them for users.
 #pragma once
 
 #include "nodecore/engine/node/services.h"

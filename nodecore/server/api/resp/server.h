@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Serves keys to clients of Redis, on a TCP port of its own. README.md lists the commands.
+// Serves keys to clients of Redis, on a TCP port of its own. resources/manual/clients/redis.md lists the
+// commands.
 #pragma once
 
 #include "nodecore/io/stream/client_port.h"

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Consul, through the HTTP API of one agent. The node is a service instance with a TTL check; the founder
-// mark and the ring are in the key-value store. README.md lists the names.
+// mark and the ring are in the key-value store. resources/manual/operating/integrations.md lists the names.
 #pragma once
 
 #include "nodecore/server/discovery/registries/answers.h"

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // etcd 3.4 and later, through its JSON gateway. The node's key is bound to a lease, and a transaction creates
-// the founder mark. README.md lists the keys.
+// the founder mark. resources/manual/operating/integrations.md lists the keys.
 #pragma once
 
 #include "nodecore/server/discovery/registries/registry_http.h"

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// ZooKeeper, through its C library, which is optional. The node's znodes are ephemeral; README.md lists them.
+// ZooKeeper, through its C library, which is optional. The node's znodes are ephemeral;
+// resources/manual/operating/integrations.md lists them.
 #pragma once
 
 #include "nodecore/server/discovery/registry.h"

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The routes about this node's own store: its condition, lost writes, and stores that were set aside
-// (api/API.md, "A node's store").
+// (resources/manual/clients/http-api.md).
 #pragma once
 
 #include "nodecore/server/host/stores/set_aside_merge.h"

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The routes for the members' versions, for finalizing an upgrade and for restarting this node (api/API.md,
-// Upgrades).
+// The routes for the members' versions, for finalizing an upgrade and for restarting this node
+// (resources/manual/clients/http-api.md).
 #pragma once
 
 #include "nodecore/server/host/upgrade/cluster_protocol.h"

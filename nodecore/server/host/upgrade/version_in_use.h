@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The version of the peer protocol that a cluster speaks, as one node records it, and the rules that change
-// it (wire/README.md, The version in use). Plain values.
+// it (resources/manual/internals/formats.md). Plain values.
 #pragma once
 
 #include "nodecore/engine/storage/store.h"

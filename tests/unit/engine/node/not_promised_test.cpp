@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Shows each limit of the guarantees in nodecore/README.md.
+// Shows each limit of the guarantees in resources/manual/guarantees.md.
 #include "tests/unit/engine/membership/changing_cluster.h"
 
 #include <QtTest>

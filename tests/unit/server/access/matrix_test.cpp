@@ -417,7 +417,7 @@ void MatrixTest::certificatesExpireOnKeptConnections()
     QFAIL("no certificate was accepted");
 }
 
-// The steps of app/README.md, while the thief keeps n3 running.
+// The steps of resources/manual/operating/security.md, while the thief keeps n3 running.
 void MatrixTest::aStolenServerIsShutOut()
 {
     TlsFiles stolen;

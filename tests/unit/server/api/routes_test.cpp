@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The native API as API.md has it, asked over HTTP of one real node.
+// The native API as resources/manual/clients/http-api.md has it, asked over HTTP of one real node.
 #include "tests/support/answer_fields.h"
 #include "tests/support/http_node_fixture.h"
 
