@@ -19,6 +19,11 @@ install_printed(ringctl bash-completion/completions/ringctl completion bash)
 install_printed(ringctl zsh/vendor-completions/_ringctl completion zsh)
 install_printed(ringctl fish/vendor_completions.d/ringctl.fish completion fish)
 install(DIRECTORY haproxy nginx DESTINATION "${share}/ringmaster" COMPONENT ringctl)
+# The manual comes with ringctl, which servers and desktops both have.
+install(CODE "
+    set(resources \"${CMAKE_SOURCE_DIR}/resources\")
+    set(destination \"\${CMAKE_INSTALL_PREFIX}/${share}/doc/ringctl\")
+    include(\"${CMAKE_CURRENT_SOURCE_DIR}/install_manual.cmake\")" COMPONENT ringctl)
 
 install(TARGETS ringnode COMPONENT ringnode-core)
 install_printed(ringnode-core man/man1/ringnode.1 manual ringnode)

@@ -1,0 +1,23 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# Usage: cmake -Dresources=FOLDER -Ddestination=FOLDER -P install_manual.cmake
+# Installs the manual with the pictures, examples and stories that it links to. The source is not installed, so links
+# into the source become plain text. DESTDIR applies as usual.
+
+foreach(folder images/screenshots examples stories)
+    if(EXISTS "${resources}/${folder}")
+        file(INSTALL "${resources}/${folder}/" DESTINATION "${destination}/${folder}" USE_SOURCE_PERMISSIONS
+            PATTERN "*.qrc" EXCLUDE PATTERN __pycache__ EXCLUDE)
+    endif()
+endforeach()
+file(INSTALL "${resources}/manual" DESTINATION "${destination}")
+
+file(GLOB_RECURSE pages RELATIVE "${resources}" "${resources}/manual/*.md")
+foreach(page IN LISTS pages)
+    # A link leaves resources/ if it climbs once for each part of the page's path.
+    string(REGEX REPLACE "[^/]+" "[.][.]" to_top "${page}")
+    set(into_source "\\(${to_top}/([^)#]*)[^)]*\\)")
+    file(READ "${resources}/${page}" text)
+    string(REGEX REPLACE "\\[(`[^]`]*`)\\]${into_source}" "\\1" text "${text}")
+    string(REGEX REPLACE "\\[([^][]*)\\]${into_source}" "\\1 (`\\2` in the source)" text "${text}")
+    file(WRITE "$ENV{DESTDIR}${destination}/${page}" "${text}")
+endforeach()

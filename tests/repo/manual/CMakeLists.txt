@@ -1,0 +1,2 @@
+ringmaster_python_test(manual_links_test links_test.py unit)
+ringmaster_python_test(manual_sessions_test sessions_test.py slow)
