@@ -44,7 +44,7 @@ struct NodeHostOptions {
     QString dataFolder;
     // Capacity of the change log (resources/manual/clients/changes.md); 0: the log is off.
     qint64 changeLogBytes = 0;
-    // The topic that gets every change (resources/manual/clients/changes.md). Needs the change log.
+    // The topic that gets every change (resources/manual/operating/integrations.md). Needs the change log.
     std::optional<KafkaOptions> kafka;
     // Address for Bitacora's Avro protocol; empty: disabled.
     QString avroAddress;

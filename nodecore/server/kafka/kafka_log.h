@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // A node's commit log in Kafka: connects a TopicProducer, and for a new node a TopicLoader, with the node.
-// Lives on the node's thread. See resources/manual/clients/changes.md.
+// Lives on the node's thread. See resources/manual/operating/integrations.md.
 #pragma once
 
 #include "nodecore/server/kafka/kafka_options.h"

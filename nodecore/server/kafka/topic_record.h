@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The record that stands for one state of a key in the topic; resources/manual/clients/changes.md specifies
-// the format. Pure.
+// The record that stands for one state of a key in the topic; resources/manual/operating/integrations.md
+// specifies the format. Pure.
 #pragma once
 
 #include "nodecore/engine/version/sibling_set.h"

@@ -37,7 +37,7 @@ bool placedOnLastNode(const QJsonObject& placement)
                        [](const QJsonValue& replica) { return replica[u"node"] == u"n4"_s; });
 }
 
-// A consumer of one key that follows the rule in resources/manual/clients/changes.md.
+// A consumer of one key that follows the rule in resources/manual/operating/integrations.md.
 class KeyConsumer {
 public:
     // Returns what is wrong with the record; empty if nothing is.
