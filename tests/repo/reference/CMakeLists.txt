@@ -1,0 +1,2 @@
+ringmaster_python_test(reference_pages_test pages_test.py unit)
+ringmaster_python_test(reference_merge_cart_test merge_cart_test.py slow)

@@ -1,0 +1,104 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The manual's example client, against a real cluster of three nodes."""
+
+import json
+import os
+import signal
+import subprocess
+import sys
+import tempfile
+import time
+import unittest
+from pathlib import Path
+
+ROOT = Path(__file__).resolve().parents[3]
+EXAMPLE = ROOT / "resources/examples/merge_cart.py"
+RINGCTL = Path(os.environ["RINGMASTER_BIN_DIR"]) / "ringctl"
+KEY = "cart/ann & bob?"
+
+
+class ListingTest(unittest.TestCase):
+    def test_the_manual_prints_the_example(self):
+        page = (ROOT / "resources/manual/clients/reading-and-merging.md").read_text()
+        listing = page.partition("```python\n")[2].partition("```")[0]
+        self.assertEqual(listing, EXAMPLE.read_text().split("\n", 2)[2])
+
+
+class ClusterTest(unittest.TestCase):
+    def setUp(self):
+        home = self.enterContext(tempfile.TemporaryDirectory())
+        self.environment = {name: value for name, value in os.environ.items()
+                            if not name.startswith(("RINGCTL_", "RINGNODE_", "XDG_"))} | {"HOME": home, "no_proxy": "*"}
+        folder = f"{home}/cluster"
+        self.addCleanup(self.execute, RINGCTL, "cluster", "stop", "--dir", folder)
+        self.nodes = json.loads(self.output(RINGCTL, "cluster", "start", "--dir", folder, "--nodes", "3",
+                                            "--base-port", "0", "--detach", "--json"))["nodes"]
+        self.urls = [node["url"] for node in self.nodes]
+
+    def execute(self, *words, **environment):
+        return subprocess.run(words, env=self.environment | environment, text=True, capture_output=True, timeout=120)
+
+    def output(self, *words, **environment):
+        done = self.execute(*words, **environment)
+        self.assertEqual(done.returncode, 0, f"{words}: {done.stderr}")
+        return done.stdout.strip()
+
+    def ringctl(self, *words, node=0):
+        return self.output(RINGCTL, *words, "--url", self.urls[node])
+
+    def cart(self, *words, node=0):
+        """Runs the example, which tries `node` first and then the nodes after it."""
+        return self.output(sys.executable, "-B", EXAMPLE, KEY, *words, RINGCTL_URL=",".join(self.urls[node:]))
+
+    def siblings(self, node=0):
+        return json.loads(self.ringctl("get", KEY, "--json", node=node))["siblings"]
+
+    def wait_until(self, what, condition):
+        deadline = time.monotonic() + 120
+        while not condition():
+            self.assertLess(time.monotonic(), deadline, f"waited in vain until {what}")
+            time.sleep(0.05)
+
+    def replicas_agree(self):
+        replicas = json.loads(self.ringctl("placement", KEY, "--json"))["preference_list"]
+        return all(replica.get("siblings") and replica["siblings"] == replicas[0].get("siblings") for replica in replicas)
+
+    def test_an_absent_key_is_an_empty_cart(self):
+        self.assertEqual(self.cart(), "")
+
+    def test_a_merge_keeps_both_changes_and_brings_no_removed_item_back(self):
+        self.cart("--add", "milk", "bread")
+        # Bob reads, Ann reads and writes, and then Bob writes with his old context, through another node.
+        read_by_bob = json.loads(self.ringctl("get", KEY, "--json", node=1))
+        self.assertEqual(self.cart("--remove", "milk", "--add", "eggs"), "bread, eggs")
+        of_bob = json.loads(read_by_bob["siblings"][0]["value"])
+        of_bob["added"]["of-bob"] = "tea"
+        self.ringctl("put", KEY, json.dumps(of_bob), "--context", read_by_bob["context"], node=1)
+        self.assertEqual(len(self.siblings(node=2)), 2)
+
+        self.assertEqual(self.cart(node=2), "bread, eggs, tea")
+        self.assertEqual(self.cart("--add", "jam", node=2), "bread, eggs, jam, tea")
+
+        self.wait_until("the replicas agree", self.replicas_agree)
+        self.assertEqual(len(self.siblings()), 1)
+        self.assertEqual(self.cart(), "bread, eggs, jam, tea")
+
+    def test_a_tombstone_beside_the_cart_is_skipped(self):
+        self.cart("--add", "milk")
+        self.ringctl("delete", KEY, "--context", "")
+        self.assertEqual(sorted(sibling.get("deleted", False) for sibling in self.siblings()), [False, True])
+        self.assertEqual(self.cart("--add", "tea"), "milk, tea")
+
+    def test_the_next_node_answers_when_the_first_is_dead(self):
+        self.cart("--add", "milk")
+        os.kill(self.nodes[0]["pid"], signal.SIGKILL)
+        self.assertEqual(self.cart("--add", "tea"), "milk, tea")
+
+    def test_a_refused_request_ends_with_the_nodes_error(self):
+        done = self.execute(sys.executable, "-B", EXAMPLE, "k" * 5000, RINGCTL_URL=self.urls[0])
+        self.assertEqual(done.returncode, 1)
+        self.assertIn('"error":"too_large"', done.stderr)
+
+
+if __name__ == "__main__":
+    unittest.main()
