@@ -1,4 +1,5 @@
-# An example for Prometheus: three nodes of a cluster with TLS and users. README.md says how to make the token.
+# An example for Prometheus: three nodes of a cluster with TLS and users.
+# resources/manual/operating/monitoring.md says how to make the token.
 # Relative paths start at this file. For nodes without TLS, leave out scheme, authorization and tls_config.
 global:
   scrape_interval: 15s

@@ -84,14 +84,15 @@ public:
     RingnodeProcess process;
 };
 
-// The names in the first column of the table of README.md that has this heading.
+// The names in the first column of the table in the manual's monitoring.md that has this heading.
 QSet<QString> documented(const QByteArray& heading)
 {
-    const QByteArray readme = contentOf(monitoringFile("README.md")) + '\n';
-    const qsizetype start = readme.indexOf("\n| " + heading + " |");
+    const QByteArray page =
+        contentOf(QStringLiteral(RINGMASTER_SOURCE_DIR "/resources/manual/operating/monitoring.md")) + '\n';
+    const qsizetype start = page.indexOf("\n| " + heading + " |");
     QSet<QString> names;
     for (const QString& cell :
-         allMatches(R"(^\|([^|]*)\|)", readme.mid(start, readme.indexOf("\n\n", start + 1) - start)))
+         allMatches(R"(^\|([^|]*)\|)", page.mid(start, page.indexOf("\n\n", start + 1) - start)))
         names += allMatches(R"(`(\w+)`)", cell.toUtf8());
     return names;
 }
@@ -283,8 +284,9 @@ private Q_SLOTS:
         QCOMPARE(documented("field"), QSet(fields.begin(), fields.end()));
         const QSet<QString> logged = fieldsLoggedIn("nodecore") + fieldsLoggedIn("app");
         const QString undocumented = missingFrom(documented("detail"), logged);
-        QVERIFY2(undocumented.isEmpty(),
-                 qPrintable(QStringLiteral("Add to packaging/monitoring/README.md: ") + undocumented));
+        QVERIFY2(
+            undocumented.isEmpty(),
+            qPrintable(QStringLiteral("Add to resources/manual/operating/monitoring.md: ") + undocumented));
         QCOMPARE(missingFrom(logged, documented("detail")), QString());
     }
 
