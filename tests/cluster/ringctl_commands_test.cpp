@@ -81,6 +81,8 @@ void RingctlCommandsTest::theExitCodeSaysWhatHappened_data()
     row("resolve there --take 1 --edit", 2);
     row("cluster status --dir /no/such/folder", 1);
     row("cluster stop --dir /no/such/folder", 1);
+    row("cluster kill n1 --dir /no/such/folder", 1);
+    row("cluster kill", 2);
     row("cluster start --nodes 0", 2);
     row("cluster list", 0);
     row("latency --url http://127.0.0.1:1", 5);

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// cluster start, stop, status: ringnode processes on this machine.
+// cluster start, stop, kill, status: ringnode processes on this machine.
 #include "app/common/value_reader.h"
 #include "app/ringctl/cluster/node_states.h"
 #include "app/ringctl/parts/command.h"
@@ -15,6 +15,7 @@
 #include <QDir>
 #include <QEventLoop>
 #include <QJsonArray>
+#include <QTimer>
 
 #include <algorithm>
 #include <cstdio>
@@ -26,6 +27,7 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr int peerPortsBelow = 1000; // a node's peer port is its HTTP port minus this
+constexpr std::chrono::seconds killTimeout{10};
 
 Result<QString> folderFrom(const Invocation& in)
 {
@@ -217,7 +219,7 @@ Result<std::unique_ptr<LocalCluster>> openForStart(const Invocation& in)
     return LocalCluster::open(*spec);
 }
 
-// For stop and status: fails if the folder holds no cluster, and does not create one.
+// For stop, kill and status: fails if the folder holds no cluster, and does not create one.
 Result<std::unique_ptr<LocalCluster>> openExisting(const Invocation& in)
 {
     const auto folder = folderFrom(in);
@@ -363,6 +365,67 @@ ExitCode stop(const Invocation& in)
     return ExitCode::Ok;
 }
 
+// Returns false if the process still runs after killTimeout.
+bool killAndWait(NodeProcess& node)
+{
+    QEventLoop loop;
+    QObject::connect(&node, &NodeProcess::stateChanged, &loop, [&] {
+        if (node.pid() == 0)
+            loop.quit();
+    });
+    QTimer::singleShot(killTimeout, &loop, &QEventLoop::quit);
+    // Queued behind the first check of the ProcessWatch. That check would take the end of the main thread for
+    // the end of the process, while other threads still hold the ports and the store's lock.
+    QMetaObject::invokeMethod(&node, &NodeProcess::kill, Qt::QueuedConnection);
+    loop.exec();
+    return node.pid() == 0;
+}
+
+QString noSuchNode(const LocalCluster& cluster, const QString& name)
+{
+    QStringList names;
+    for (const NodeProcess* node : cluster.nodes())
+        names << node->spec().name;
+    return u"The cluster in %1 has no node \"%2\". Its nodes are: %3."_s.arg(cluster.spec().folder, name,
+                                                                             names.join(u", "_s));
+}
+
+ExitCode killNode(const Invocation& in)
+{
+    auto cluster = openExisting(in);
+    if (!cluster)
+        return fail(cluster.error(), in.json);
+    const QString& name = in.arguments.first();
+    NodeProcess* node = (*cluster)->node(name);
+    if (node == nullptr)
+        return fail(ExitCode::Absent, u"absent"_s, noSuchNode(**cluster, name), in.json);
+    const QString& folder = (*cluster)->spec().folder;
+    if (!node->adoptRunning())
+        return fail(
+            Error{ErrorCode::Conflict, u"%1 is not running in %2. Nothing was killed."_s.arg(name, folder)},
+            in.json);
+    const qint64 pid = node->pid();
+    if (!killAndWait(*node))
+        return fail(
+            ExitCode::Failed, u"failed"_s,
+            u"%1 (pid %2) still runs after %3 s. It belongs to another user, or waits for a disk."_s.arg(
+                name, QString::number(pid), QString::number(killTimeout.count())),
+            in.json);
+    if (!in.json) {
+        print(u"killed %1 (pid %2). Its data is kept.\n"
+              "To start it again: ringctl cluster start --detach --dir \"%3\""_s.arg(
+                  name, QString::number(pid), folder));
+        return ExitCode::Ok;
+    }
+    QList<NodeProcess*> others = (*cluster)->nodes();
+    others.removeOne(node);
+    awaitNodeStates(others);
+    QJsonObject result = clusterJson(**cluster);
+    result.insert(u"killed"_s, QJsonObject{{u"name"_s, name}, {u"pid"_s, pid}});
+    printJson(result);
+    return ExitCode::Ok;
+}
+
 ExitCode clusterStatus(const Invocation& in)
 {
     auto cluster = openExisting(in);
@@ -447,6 +510,18 @@ QList<Command> clusterCommands()
          u"Nodes that do not stop within 10 s are killed. No acknowledged write is lost."_s,
          {dir},
          stop,
+         0,
+         false},
+        {u"cluster kill"_s,
+         u"NODE"_s,
+         1,
+         u"Kill one node of a cluster on this machine, as a crash would."_s,
+         u"Sends SIGKILL to the node's process and waits until it has ended. The node keeps its data, and "
+         u"stays "
+         "down until \"ringctl cluster start --detach\" starts it again. Exit code 6 if the node is not "
+         "running."_s,
+         {dir},
+         killNode,
          0,
          false},
         {u"cluster status"_s,

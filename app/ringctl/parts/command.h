@@ -49,7 +49,7 @@ QList<Command> listCommands();        // keys, import, export
 QList<Command> watchCommands();       // watch
 QList<Command> statusCommands();      // status, ring
 QList<Command> latencyCommands();     // latency
-QList<Command> clusterCommands();     // cluster start, stop, status
+QList<Command> clusterCommands();     // cluster start, stop, kill, status
 QList<Command> clusterListCommands(); // cluster list
 QList<Command> whatIfCommands();      // cluster whatif
 QList<Command> changeCommands();      // cluster plan, join, leave, remove, replace, move, cancel, progress
