@@ -14,13 +14,7 @@ find_package(Qt6Keychain REQUIRED)
 find_package(tl-expected REQUIRED)
 find_package(OpenSSL 3 REQUIRED)
 find_library(RINGMASTER_ARGON2 argon2 REQUIRED DOC "Argon2id, for passwords (Debian: libargon2-dev)")
-find_library(RINGMASTER_SYSTEMD systemd REQUIRED DOC "sd_notify and the journal (Debian: libsystemd-dev)")
 find_path(RINGMASTER_XXHASH xxhash.h REQUIRED DOC "XXH3, a header (Debian: libxxhash-dev)")
-find_path(RINGMASTER_AVRO_INCLUDE avro.h REQUIRED DOC "Avro's C library (Debian: libavro-dev)")
-find_library(RINGMASTER_AVRO avro REQUIRED DOC "Avro's C library (Debian: libavro-dev)")
-add_library(Avro::C UNKNOWN IMPORTED)
-set_target_properties(Avro::C PROPERTIES
-    IMPORTED_LOCATION "${RINGMASTER_AVRO}" INTERFACE_INCLUDE_DIRECTORIES "${RINGMASTER_AVRO_INCLUDE}")
 
 # ringmaster_find_optional(TARGET NAME HEADER LIBRARY PURPOSE): defines the imported TARGET if the library is installed.
 # -DRINGMASTER_<NAME>= leaves it out.
@@ -37,6 +31,8 @@ function(ringmaster_find_optional target name header library purpose)
 endfunction()
 ringmaster_find_optional(RdKafka::rdkafka RDKAFKA librdkafka/rdkafka.h rdkafka "ringnode --log kafka:")
 ringmaster_find_optional(ZooKeeper::mt ZOOKEEPER zookeeper/zookeeper.h zookeeper_mt "ringnode --discover zookeeper:")
+ringmaster_find_optional(Avro::C AVRO avro.h avro "ringnode --avro")
+ringmaster_find_optional(Systemd::journal SYSTEMD systemd/sd-journal.h systemd "levels and fields in the journal")
 
 # ringmaster_optional(TARGET LIBRARY WITH GLOB... WITHOUT GLOB...): of the target's sources, compiles those after WITH if
 # the optional library was found, and otherwise those after WITHOUT.

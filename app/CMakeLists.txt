@@ -21,7 +21,9 @@ ringmaster_parts(ringmaster_common FOLDERS common USES ringmaster_io ringmaster_
 # The subfolders of ringnode are a library, so that tests can link them.
 ringmaster_parts(ringnode_parts FOLDERS ringnode/log ringnode/options ringnode/systemd
     USES ringmaster_common ringmaster_server)
-target_link_libraries(ringnode_parts PRIVATE "${RINGMASTER_SYSTEMD}")
+ringmaster_optional(ringnode_parts Systemd::journal
+    WITH ringnode/systemd/journal_library.cpp
+    WITHOUT ringnode/systemd/journal_library_absent.cpp)
 file(GLOB sources CONFIGURE_DEPENDS "ringnode/*.cpp" "ringnode/*.h")
 ringmaster_program(ringnode SOURCES ${sources} USES ringnode_parts ringmaster_allocator)
 ringmaster_quick(ringnode SAME_AS ringmaster_io)

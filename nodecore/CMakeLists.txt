@@ -29,7 +29,7 @@ set_target_properties(ringmaster_base ringmaster_engine ringmaster_protocol PROP
 
 target_link_libraries(ringmaster_engine PRIVATE OpenSSL::Crypto)
 target_link_libraries(ringmaster_io PRIVATE OpenSSL::SSL)
-target_link_libraries(ringmaster_server PUBLIC Qt6::HttpServer PRIVATE "${RINGMASTER_ARGON2}" OpenSSL::Crypto Avro::C)
+target_link_libraries(ringmaster_server PUBLIC Qt6::HttpServer PRIVATE "${RINGMASTER_ARGON2}" OpenSSL::Crypto)
 
 # Optional libraries. One of two sets of sources is compiled: the one that calls the library, or the one that tells the
 # user that this program was built without it.
@@ -39,6 +39,9 @@ ringmaster_optional(ringmaster_server RdKafka::rdkafka
 ringmaster_optional(ringmaster_server ZooKeeper::mt
     WITH server/discovery/zookeeper/*.cpp
     WITHOUT server/discovery/registries/zookeeper_absent.cpp)
+ringmaster_optional(ringmaster_server Avro::C
+    WITH server/api/dialects/bitacora/avro/*.cpp
+    WITHOUT server/api/dialects/bitacora/avro_absent.cpp)
 
 # The web page that a node serves.
 qt_add_resources(web_page "${CMAKE_SOURCE_DIR}/resources/web/web.qrc")

@@ -68,6 +68,12 @@ if(RINGMASTER_SANITIZE MATCHES "address")
     list(APPEND test_environment "LSAN_OPTIONS=suppressions=${CMAKE_CURRENT_SOURCE_DIR}/support/lsan.supp")
 endif()
 
+# These tests speak Avro, or start a node with --avro.
+if(NOT TARGET Avro::C)
+    set(left_out_tests api_avro_message_test api_avro_server_test access_matrix_test cluster_avro_client_test
+        cluster_certificates_test cluster_closed_node_test cluster_discovery_registries_test)
+endif()
+
 function(ringmaster_tests folder label)
     file(GLOB found CONFIGURE_DEPENDS "${folder}/*_test.cpp")
     string(REGEX REPLACE "^unit/(.*/)?" "" prefix "${folder}")
@@ -75,6 +81,9 @@ function(ringmaster_tests folder label)
     foreach(source IN LISTS found)
         get_filename_component(stem "${source}" NAME_WE)
         set(name "${prefix}_${stem}")
+        if(name IN_LIST left_out_tests)
+            continue()
+        endif()
         ringmaster_test_program(${name} "${source}")
         target_link_libraries(${name} PRIVATE ringmaster_test_support ${ARGN})
         # The window's tests are compiled with more definitions than those headers were.

@@ -7,8 +7,10 @@
 #include "app/common/terminal.h"
 #include "app/common/text/help_text.h"
 #include "app/ringnode/node_program.h"
+#include "app/ringnode/systemd/journal_library.h"
 #include "app/ringnode/systemd/journal_sink.h"
 #include "app/ringnode/systemd/service_notifier.h"
+#include "nodecore/server/api/dialects/bitacora/avro/server.h"
 #include "nodecore/server/discovery/registry.h"
 #include "nodecore/server/host/node_doors.h"
 #include "nodecore/server/kafka/kafka_client.h"
@@ -101,7 +103,8 @@ int check(const cli::NodeOptions& options)
 // JSON stays on standard error: whoever asks for it has a program that reads it.
 void useJournalIfPresent(cli::EventLog& log, const cli::NodeOptions& options)
 {
-    if (options.logFormat != cli::EventLog::Format::Text || !cli::standardErrorIsJournal())
+    if (options.logFormat != cli::EventLog::Format::Text || !cli::hasJournalLibrary() ||
+        !cli::standardErrorIsJournal())
         return;
     log.addSink(std::make_shared<cli::JournalSink>(QStringLiteral("ringnode"), options.host.node.name));
     log.silenceStandardError();
@@ -129,6 +132,8 @@ Result<void> checkOptionalLibraries(const NodeHostOptions& options)
         if (const Result<void> builtIn = checkIsBuiltIn(options.discovery->source.kind); !builtIn)
             return failure(ErrorCode::Malformed, QStringLiteral("--discover: ") + builtIn.error().message);
     }
+    if (const Result<void> builtIn = checkAvroLibrary(); !builtIn && !options.avroAddress.isEmpty())
+        return builtIn;
     return options.kafka ? checkKafkaClient(*options.kafka) : Result<void>();
 }
 

@@ -21,12 +21,18 @@ namespace {
 // Receives the notifications of this process and of the processes that it starts.
 class NotifySocket {
 public:
-    NotifySocket()
+    enum class Name { Path, Abstract };
+
+    explicit NotifySocket(Name name = Name::Path)
     {
-        const QByteArray path = m_folder.filePath(u"notify"_s).toLocal8Bit();
+        const QByteArray path =
+            (name == Name::Abstract ? "@" : "") + m_folder.filePath(u"notify"_s).toLocal8Bit();
         sockaddr_un address{.sun_family = AF_UNIX, .sun_path = {}};
         qstrncpy(address.sun_path, path.constData(), sizeof address.sun_path);
-        if (::bind(m_socket, reinterpret_cast<sockaddr*>(&address), sizeof address) == 0)
+        if (name == Name::Abstract)
+            address.sun_path[0] = '\0';
+        const auto length = static_cast<socklen_t>(offsetof(sockaddr_un, sun_path) + path.size());
+        if (::bind(m_socket, reinterpret_cast<sockaddr*>(&address), length) == 0)
             qputenv("NOTIFY_SOCKET", path);
     }
     ~NotifySocket()
@@ -63,6 +69,7 @@ class SystemdNotifyTest : public QObject {
 private Q_SLOTS:
     void aNodeReportsItsLife();
     void aServiceThatCannotServeBecomesReadyAnyway();
+    void theSocketMayHaveAnAbstractName();
     void aBusyStepExtendsTheTimeOut();
     void anEntryHasItsLevelAndFields();
     void anInheritedVariableDoesNotRedirectTheLog();
@@ -98,6 +105,13 @@ void SystemdNotifyTest::aServiceThatCannotServeBecomesReadyAnyway()
         200ms);
     QVERIFY(systemd.waitFor("READY=1"));
     QCOMPARE(systemd.received("STATUS="), QByteArrayList{"STATUS=refused MAINPID=1"});
+}
+
+void SystemdNotifyTest::theSocketMayHaveAnAbstractName()
+{
+    NotifySocket systemd(NotifySocket::Name::Abstract);
+    cli::notifySystemd("READY=1");
+    QCOMPARE(systemd.received("READY="), QByteArrayList{"READY=1"});
 }
 
 void SystemdNotifyTest::aBusyStepExtendsTheTimeOut()

@@ -4,8 +4,12 @@ set(fuzzers peer_frame http_request context_token sibling_set client_json record
     fault_body swim_datagram change_body rails_call form_call json_call avro_call resp_command batch_body
     tls_door sealed_datagram proxy_template registry_answer topic_record closed_doors)
 
-add_executable(fuzz_make_corpus make_corpus.cpp)
-target_link_libraries(fuzz_make_corpus PRIVATE ringmaster_server ringmaster_admin)
+if(TARGET Avro::C)
+    add_executable(fuzz_make_corpus make_corpus.cpp)
+    target_link_libraries(fuzz_make_corpus PRIVATE ringmaster_server ringmaster_admin)
+else()
+    list(REMOVE_ITEM fuzzers avro_call closed_doors)
+endif()
 
 add_library(fuzz_replay OBJECT replay_main.cpp)
 target_link_libraries(fuzz_replay PRIVATE ringmaster_io)

@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/ringnode/systemd/journal_sink.h"
 
-#define SD_JOURNAL_SUPPRESS_LOCATION // every entry would name this file
+#include "app/ringnode/systemd/journal_library.h"
+
 #include <sys/stat.h>
-#include <systemd/sd-journal.h>
+#include <syslog.h>
 #include <unistd.h>
 
 namespace ringmaster::cli {
@@ -64,12 +65,7 @@ JournalSink::JournalSink(QString program, QString node)
 
 void JournalSink::write(const LogLine& line)
 {
-    QByteArrayList fields = journalFieldsOf(line.entry, m_program, m_node);
-    std::vector<iovec> parts;
-    for (QByteArray& field : fields)
-        parts.push_back({field.data(), static_cast<size_t>(field.size())});
-    // Errors are ignored: a broken journal must not stop a node.
-    ::sd_journal_sendv(parts.data(), static_cast<int>(parts.size()));
+    sendToJournal(journalFieldsOf(line.entry, m_program, m_node));
 }
 
 } // namespace ringmaster::cli

@@ -19,6 +19,7 @@ bool standardErrorIsJournal();
 QByteArrayList journalFieldsOf(const LogEntry& entry, const QString& program, const QString& node);
 
 // Replaces standard error, and like standard error it waits only if the journal has stopped reading.
+// REQUIRES: hasJournalLibrary().
 class JournalSink final : public LogSink {
 public:
     JournalSink(QString program, QString node);

@@ -5,7 +5,6 @@
 
 #include <condition_variable>
 #include <ctime>
-#include <systemd/sd-daemon.h>
 
 namespace ringmaster::cli {
 
@@ -38,7 +37,7 @@ void extendWhileBusy(std::stop_token stop, std::chrono::milliseconds interval)
     while (!stopped.wait_for(lock, stop, interval, [&stop] { return stop.stop_requested(); })) {
         const nanoseconds now = timeOfOtherThreads();
         if (now - std::exchange(before, now) >= leastProgress)
-            ::sd_notify(0, "EXTEND_TIMEOUT_USEC=60000000\nWATCHDOG=1");
+            notifySystemd("EXTEND_TIMEOUT_USEC=60000000\nWATCHDOG=1");
     }
 }
 
@@ -48,14 +47,14 @@ LongStep::LongStep(const QString& description, std::chrono::milliseconds interva
 {
     if (!isRunBySystemd())
         return;
-    ::sd_notify(0, ("STATUS=" + description.toUtf8()).constData());
+    notifySystemd("STATUS=" + description.toUtf8());
     m_thread = std::jthread(extendWhileBusy, interval);
 }
 
 LongStep::~LongStep()
 {
     if (m_thread.joinable())
-        ::sd_notify(0, "STATUS=");
+        notifySystemd("STATUS=");
 }
 
 } // namespace ringmaster::cli

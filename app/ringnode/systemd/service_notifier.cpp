@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/ringnode/systemd/service_notifier.h"
 
-#include <systemd/sd-daemon.h>
+#include "nodecore/io/os/sockets.h"
+
+#include <unistd.h>
 
 namespace ringmaster::cli {
 
@@ -15,8 +17,10 @@ constexpr milliseconds longestInterval{1000};
 // A quarter of the watchdog's time, so that one late turn of the event loop does no harm.
 milliseconds intervalWhenReady()
 {
-    uint64_t watchdogUs = 0;
-    if (::sd_watchdog_enabled(0, &watchdogUs) <= 0)
+    // See sd_watchdog_enabled(3).
+    const quint64 watchdogUs = qgetenv("WATCHDOG_USEC").toULongLong();
+    const QByteArray watched = qgetenv("WATCHDOG_PID");
+    if (watchdogUs == 0 || (!watched.isEmpty() && watched.toLongLong() != ::getpid()))
         return longestInterval;
     return std::clamp(milliseconds(watchdogUs / 4000), intervalUntilReady, longestInterval);
 }
@@ -26,6 +30,11 @@ milliseconds intervalWhenReady()
 bool isRunBySystemd()
 {
     return !qEnvironmentVariableIsEmpty("NOTIFY_SOCKET");
+}
+
+void notifySystemd(const QByteArray& assignments)
+{
+    sendLocalDatagram(qgetenv("NOTIFY_SOCKET"), assignments);
 }
 
 ServiceNotifier::ServiceNotifier(std::function<ServiceStatus()> status, milliseconds readyWithin)
@@ -40,7 +49,7 @@ ServiceNotifier::ServiceNotifier(std::function<ServiceStatus()> status, millisec
 void ServiceNotifier::reportStopping()
 {
     m_timer.stop();
-    ::sd_notify(0, "STOPPING=1");
+    notifySystemd("STOPPING=1");
 }
 
 void ServiceNotifier::report()
@@ -55,7 +64,7 @@ void ServiceNotifier::report()
         message += "\nREADY=1";
         m_timer.setInterval(intervalWhenReady());
     }
-    ::sd_notify(0, message.constData());
+    notifySystemd(message);
 }
 
 } // namespace ringmaster::cli

@@ -13,6 +13,9 @@
 namespace ringmaster::cli {
 
 bool isRunBySystemd();
+// Sends assignments such as "READY=1", one on each line. The protocol is one datagram, so this needs no
+// libsystemd. Any thread may call it. Ignores errors.
+void notifySystemd(const QByteArray& assignments);
 
 struct ServiceStatus {
     bool isServing = false;

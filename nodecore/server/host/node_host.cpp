@@ -73,7 +73,7 @@ public:
     std::unique_ptr<ClusterProtocol> protocol;
     std::unique_ptr<SetAsideMerge> merge;
     std::unique_ptr<HttpServer> http;
-    std::unique_ptr<AvroServer> avro;  // null: disabled
+    std::unique_ptr<ClientPort> avro;  // null: disabled
     std::unique_ptr<RespServer> redis; // null: disabled
 
     std::unique_ptr<Discovery> discovery; // null: disabled, or not started yet
@@ -275,7 +275,10 @@ Result<void> NodeHost::Impl::serveAvro()
     avroOptions.maxValueBytes = options.node.maxValueBytes;
     avroOptions.access = access.get();
     avroOptions.warn = [this](const QString& line) { log.write({Severity::Warning, "avro", line}); };
-    avro = std::make_unique<AvroServer>(*node, http->clientMemory(), std::move(avroOptions));
+    auto made = makeAvroServer(*node, http->clientMemory(), avroOptions);
+    if (!made)
+        return tl::make_unexpected(made.error());
+    avro = std::move(*made);
     return avro->serve(options.avroAddress);
 }
 

@@ -2,6 +2,7 @@
 // Closed nodes in the test's process, and clients that speak TLS to them.
 #pragma once
 
+#include "nodecore/server/api/dialects/bitacora/avro/server.h"
 #include "tests/support/hosted_node.h"
 #include "tests/support/http_raw_client.h"
 #include "tests/support/test_pki.h"
@@ -93,7 +94,9 @@ public:
                     options.tls = pki.node(name);
                     options.node.replicas = size;
                     options.node.tokens = 4;
-                    options.avroAddress = options.redisAddress = QStringLiteral("127.0.0.1:0");
+                    options.redisAddress = QStringLiteral("127.0.0.1:0");
+                    if (checkAvroLibrary())
+                        options.avroAddress = options.redisAddress;
                     options.access.passwordCost = {.memoryKib = 64, .passes = 1};
                     if (prepare)
                         prepare(options);

@@ -5,6 +5,17 @@
 
 namespace ringmaster {
 
+Result<void> checkAvroLibrary()
+{
+    return {};
+}
+
+Result<std::unique_ptr<ClientPort>> makeAvroServer(KeyService& keys, MemoryBudget& memory,
+                                                   const AvroServerOptions& options)
+{
+    return std::make_unique<AvroServer>(keys, memory, options);
+}
+
 AvroServer::AvroServer(KeyService& keys, MemoryBudget& memory, AvroServerOptions options)
     : ClientPort(QStringLiteral("Avro"), memory, options)
     , m_keys(keys)

@@ -15,6 +15,12 @@ struct AvroServerOptions : ClientPortOptions {
     AccessControl* access = nullptr;       // must outlive the server; null: every client may do everything
 };
 
+// Fails with Malformed if this program was built without Avro's library.
+[[nodiscard]] Result<void> checkAvroLibrary();
+// Returns an AvroServer, or fails like checkAvroLibrary(). The class itself exists only with the library.
+[[nodiscard]] Result<std::unique_ptr<ClientPort>> makeAvroServer(KeyService& keys, MemoryBudget& memory,
+                                                                 const AvroServerOptions& options);
+
 class AvroServer final : public ClientPort {
 public:
     // keys and memory must outlive the server.
