@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Tests "ringctl cluster kill" with real nodes.
-#include "nodecore/admin/launch/local/process_identity.h"
+#include "nodecore/admin/launch/local/pid_file.h"
 #include "tests/cluster/ringctl_runner.h"
 
 #include <QJsonArray>

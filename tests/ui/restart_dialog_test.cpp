@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The window's rolling restart, on a local cluster of real nodes.
-#include "nodecore/admin/launch/local/process_identity.h"
+#include "nodecore/admin/launch/local/pid_file.h"
 #include "tests/ui/screenshots.h"
 #include "ui/flows/restart/restart_dialog.h"
 #include "ui/session/local_source.h"

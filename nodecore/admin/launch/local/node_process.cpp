@@ -7,6 +7,7 @@
 #include "nodecore/admin/launch/local/lock_holder.h"
 #include "nodecore/admin/launch/local/node_log.h"
 #include "nodecore/admin/launch/local/node_problems.h"
+#include "nodecore/admin/launch/local/pid_file.h"
 #include "nodecore/admin/launch/local/process_watch.h"
 #include "nodecore/client/snapshot_builder.h"
 #include "nodecore/io/sqlite/folder/store_lock.h"

@@ -1,12 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/admin/launch/local/process_identity.h"
 
-#include "nodecore/io/files/durable_file.h"
-
 #include <QFile>
-#include <QFileInfo>
-
-#include <sys/stat.h>
 
 namespace ringmaster {
 
@@ -20,14 +15,6 @@ QByteArray contentsOf(const QString& path)
 {
     QFile file(path);
     return file.open(QIODevice::ReadOnly) ? file.read(maxIdentityBytes) : QByteArray();
-}
-
-// Identifies the folder by its inode, which differs in a copy.
-QString folderMark(const QString& file)
-{
-    struct stat folder = {};
-    const QByteArray path = QFile::encodeName(QFileInfo(file).absolutePath());
-    return ::stat(path.constData(), &folder) == 0 ? u"folder=%1"_s.arg(folder.st_ino) : QString();
 }
 
 QString thisBoot()
@@ -68,30 +55,6 @@ std::optional<ProcessIdentity> identityOf(qint64 pid)
 bool isRunning(const ProcessIdentity& process)
 {
     return identityOf(process.pid) == process;
-}
-
-std::optional<PidFile> PidFile::read(const QString& path)
-{
-    const QList<QByteArray> words = contentsOf(path).trimmed().split(' ');
-    if (words.size() < 4 || words.at(0) != "ringnode")
-        return std::nullopt;
-    PidFile file;
-    file.process.pid = words.at(1).toLongLong();
-    file.process.startTicks = words.at(2).toULongLong();
-    file.process.boot = QString::fromLatin1(words.at(3));
-    file.stopping = words.contains("stopping");
-    const auto mark = std::find_if(words.begin(), words.end(),
-                                   [](const QByteArray& word) { return word.startsWith("folder="); });
-    const bool isCopied = mark != words.end() && *mark != folderMark(path).toLatin1();
-    return file.process.pid > 0 && !isCopied ? std::optional(file) : std::nullopt;
-}
-
-Result<void> PidFile::write(const QString& path) const
-{
-    const QString line = u"ringnode %1 %2 %3 %4%5\n"_s.arg(process.pid)
-                             .arg(process.startTicks)
-                             .arg(process.boot, folderMark(path), stopping ? u" stopping"_s : QString());
-    return writeDurably(path, line.toLatin1());
 }
 
 } // namespace ringmaster

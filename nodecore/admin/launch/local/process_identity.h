@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Identifies a process beyond its pid, because the system reuses pids. PidFile stores the identity for the
-// next program that watches the node.
+// Identifies a process beyond its pid, because the system reuses pids.
 #pragma once
-
-#include "nodecore/base/result.h"
 
 #include <QString>
 
@@ -24,17 +21,5 @@ std::optional<ProcessIdentity> identityOf(qint64 pid);
 // Whether SIGSTOP has suspended the process.
 bool isSuspended(const ProcessIdentity& process);
 bool isRunning(const ProcessIdentity& process);
-
-// The file node.pid.
-struct PidFile {
-    ProcessIdentity process;
-    bool stopping = false; // a program has asked the process to stop, so its end is expected
-
-    // nullopt if the file is missing or invalid, or was copied together with its folder: then it names the
-    // process of the original folder.
-    static std::optional<PidFile> read(const QString& path);
-    // Replaces the file atomically.
-    [[nodiscard]] Result<void> write(const QString& path) const;
-};
 
 } // namespace ringmaster

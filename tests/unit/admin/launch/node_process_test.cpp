@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/admin/launch/local/node_log.h"
 #include "nodecore/admin/launch/local/node_process.h"
+#include "nodecore/admin/launch/local/pid_file.h"
 #include "nodecore/admin/launch/local/ports.h"
-#include "nodecore/admin/launch/local/process_identity.h"
 #include "tests/unit/admin/launch/fake_ringnode.h"
 
 #include <QDir>
