@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // SqliteStore: creates the memtable, the writer and the identity from an opened database.
-#include "nodecore/io/files/blocks.h"
+#include "nodecore/io/os/blocks.h"
 #include "nodecore/io/sqlite/sqlite_store.h"
 #include "nodecore/io/sqlite/tables/slot_group.h"
 

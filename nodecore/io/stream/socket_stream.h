@@ -2,8 +2,8 @@
 // An unencrypted ByteStream: a connected socket without a buffer of its own.
 #pragma once
 
+#include "nodecore/io/os/poller.h"
 #include "nodecore/io/stream/byte_stream.h"
-#include "nodecore/io/stream/poller.h"
 
 namespace ringmaster {
 

@@ -2,9 +2,9 @@
 #include "nodecore/server/host/node_faults.h"
 
 #include "nodecore/engine/node/services.h"
+#include "nodecore/io/os/system_pause.h"
 #include "nodecore/protocol/json_writer.h"
 #include "nodecore/protocol/words/field.h"
-#include "nodecore/server/host/system_pause.h"
 
 namespace ringmaster {
 

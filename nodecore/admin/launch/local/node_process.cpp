@@ -4,12 +4,12 @@
 #include "nodecore/admin/launch/local/cluster_folder.h"
 #include "nodecore/admin/launch/local/folder_access.h"
 #include "nodecore/admin/launch/local/health_probe.h"
-#include "nodecore/admin/launch/local/lock_holder.h"
 #include "nodecore/admin/launch/local/node_log.h"
 #include "nodecore/admin/launch/local/node_problems.h"
 #include "nodecore/admin/launch/local/pid_file.h"
-#include "nodecore/admin/launch/local/process_watch.h"
 #include "nodecore/client/snapshot_builder.h"
+#include "nodecore/io/os/lock_holder.h"
+#include "nodecore/io/os/process_watch.h"
 #include "nodecore/io/sqlite/folder/store_lock.h"
 
 #include <QCoreApplication>

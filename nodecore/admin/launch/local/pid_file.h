@@ -2,8 +2,8 @@
 // The file node.pid. It stores the identity of a node's process for the next program that watches the node.
 #pragma once
 
-#include "nodecore/admin/launch/local/process_identity.h"
 #include "nodecore/base/result.h"
+#include "nodecore/io/os/process_identity.h"
 
 namespace ringmaster {
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/io/sqlite/folder/reserve_file.h"
 
-#include "nodecore/io/files/blocks.h"
+#include "nodecore/io/os/blocks.h"
 
 #include <QFileInfo>
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/io/sqlite/tables/volume_room.h"
 
-#include "nodecore/io/files/blocks.h"
+#include "nodecore/io/os/blocks.h"
 
 #include <QFile>
 

@@ -3,7 +3,7 @@
 // because that could prevent a node from starting.
 #pragma once
 
-#include "nodecore/admin/launch/local/process_identity.h"
+#include "nodecore/io/os/process_identity.h"
 
 namespace ringmaster {
 

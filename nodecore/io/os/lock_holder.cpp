@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/admin/launch/local/lock_holder.h"
+#include "nodecore/io/os/lock_holder.h"
 
 #include <QDir>
 #include <QFile>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/io/stream/poller.h"
+#include "nodecore/io/os/poller.h"
 
 #include <QEvent>
 

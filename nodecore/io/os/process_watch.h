@@ -3,7 +3,7 @@
 // twice a second.
 #pragma once
 
-#include "nodecore/admin/launch/local/process_identity.h"
+#include "nodecore/io/os/process_identity.h"
 
 #include <QObject>
 #include <QSocketNotifier>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/admin/launch/local/process_identity.h"
+#include "nodecore/io/os/process_identity.h"
 
 #include <QFile>
 

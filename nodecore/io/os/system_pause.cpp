@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/server/host/system_pause.h"
+#include "nodecore/io/os/system_pause.h"
 
 #include <ctime>
 #include <poll.h>

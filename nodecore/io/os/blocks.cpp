@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/io/files/blocks.h"
+#include "nodecore/io/os/blocks.h"
 
 #include <QFile>
 
