@@ -10,6 +10,7 @@
 #include "app/ringnode/systemd/journal_library.h"
 #include "app/ringnode/systemd/journal_sink.h"
 #include "app/ringnode/systemd/service_notifier.h"
+#include "nodecore/io/os/this_process.h"
 #include "nodecore/server/api/dialects/bitacora/avro/server.h"
 #include "nodecore/server/discovery/registry.h"
 #include "nodecore/server/host/node_doors.h"
@@ -20,7 +21,6 @@
 
 #include <csignal>
 #include <cstdio>
-#include <malloc.h>
 #include <sys/resource.h>
 
 using namespace ringmaster;
@@ -46,8 +46,7 @@ void prepareProcess()
     // Blocks of 8 MiB and more go back to the system when they are freed. glibc would raise this threshold by
     // itself and keep the memory of a burst. A lower threshold would cost a quarter more processor time with
     // values of 1 MiB.
-    ::mallopt(M_MMAP_THRESHOLD, 8 * 1024 * 1024);
-    ::mallopt(M_TRIM_THRESHOLD, 64 * 1024 * 1024);
+    setAllocatorThresholds({.mappedBlockBytes = 8 * 1024 * 1024, .keptFreeBytes = 64 * 1024 * 1024});
     std::signal(SIGPIPE, SIG_IGN);
     // "systemctl reload" must not end a node that has nothing to reload.
     if (cli::isRunBySystemd())

@@ -2,6 +2,7 @@
 #include "app/ringnode/next_program.h"
 
 #include "nodecore/engine/wire/hello.h"
+#include "nodecore/io/os/this_process.h"
 
 #include <QDir>
 #include <QProcess>
@@ -9,7 +10,6 @@
 #include <QTimer>
 
 #include <cerrno>
-#include <sys/auxv.h>
 #include <unistd.h>
 
 namespace ringmaster {
@@ -21,13 +21,6 @@ namespace {
 constexpr std::chrono::seconds checkTimeout{5};
 constexpr qint64 maxCheckOutput = 1024;
 constexpr int lastProtocolWithoutCheck = 7;
-
-// /proc/self/exe would be the old file, and argv[0] need not be a path.
-QString pathOfThisProgram()
-{
-    const auto* path = reinterpret_cast<const char*>(::getauxval(AT_EXECFN));
-    return QDir::current().absoluteFilePath(QFile::decodeName(path));
-}
 
 // Returns why the ended process is no ringnode to continue with; empty if it is one.
 QString problemOfCheck(QProcess& process, quint16 protocolInUse)
@@ -52,7 +45,7 @@ QString problemOfCheck(QProcess& process, quint16 protocolInUse)
 } // namespace
 
 NextProgram::NextProgram(QStringList arguments)
-    : m_path(pathOfThisProgram())
+    : m_path(QDir::current().absoluteFilePath(startedProgramPath()))
     , m_arguments(std::move(arguments))
 {}
 
@@ -95,7 +88,7 @@ Error NextProgram::execute() const
         argv.push_back(word.data());
     argv.push_back(nullptr);
     // Otherwise a descriptor that a library has left open would leak with every restart.
-    ::close_range(STDERR_FILENO + 1, ~0U, CLOSE_RANGE_CLOEXEC);
+    closeDescriptorsOnExec();
     ::execv(argv.front(), argv.data());
     return {ErrorCode::Unavailable, u"cannot run %1: %2. The data is kept; start the node again"_s.arg(
                                         m_path, qt_error_string(errno))};

@@ -1,23 +1,21 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/ringnode/reload_signal.h"
 
+#include "nodecore/io/os/wakeups.h"
+
 #include <atomic>
-#include <cerrno>
 #include <csignal>
-#include <sys/eventfd.h>
 #include <unistd.h>
 
 namespace ringmaster {
 
 namespace {
 
-std::atomic<int> hangUpCounter{-1}; // an eventfd; a signal handler can only reach globals
+std::atomic<int> hangUpFlag{-1}; // a signal handler can only reach globals
 
 void onHangUp(int)
 {
-    const int error = errno;
-    ::eventfd_write(hangUpCounter.load(), 1);
-    errno = error;
+    raiseWakeupFlag(hangUpFlag.load());
 }
 
 } // namespace
@@ -25,14 +23,13 @@ void onHangUp(int)
 ReloadSignal::ReloadSignal(std::function<void()> reload)
 {
     std::signal(SIGHUP, SIG_IGN);
-    hangUpCounter = ::eventfd(0, EFD_CLOEXEC | EFD_NONBLOCK);
-    if (hangUpCounter < 0)
+    hangUpFlag = openWakeupFlag();
+    if (hangUpFlag < 0)
         return; // no free descriptors
-    m_notifier = std::make_unique<QSocketNotifier>(hangUpCounter.load(), QSocketNotifier::Read);
+    m_notifier = std::make_unique<QSocketNotifier>(hangUpFlag.load(), QSocketNotifier::Read);
     QObject::connect(m_notifier.get(), &QSocketNotifier::activated, m_notifier.get(),
                      [reload = std::move(reload)] {
-                         eventfd_t count = 0;
-                         if (::eventfd_read(hangUpCounter.load(), &count) == 0)
+                         if (takeWakeupFlag(hangUpFlag.load()))
                              reload();
                      });
     struct sigaction action {};
@@ -46,7 +43,7 @@ ReloadSignal::~ReloadSignal()
 {
     std::signal(SIGHUP, SIG_IGN);
     m_notifier.reset();
-    ::close(hangUpCounter.exchange(-1));
+    ::close(hangUpFlag.exchange(-1));
 }
 
 } // namespace ringmaster

@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/ringnode/stop_signals.h"
 
+#include "nodecore/io/os/wakeups.h"
+
 #include <QSocketNotifier>
 
 #include <atomic>
 #include <csignal>
-#include <fcntl.h>
 #include <unistd.h>
 
 namespace ringmaster {
@@ -29,8 +30,8 @@ void onSignal(int signal)
 StopSignals::StopSignals(QObject* parent)
     : QObject(parent)
 {
-    int ends[2];
-    if (::pipe2(ends, O_CLOEXEC | O_NONBLOCK) != 0)
+    std::array<int, 2> ends{};
+    if (!openWakeupPipe(ends))
         return; // no free descriptors: signals end the program without cleanup
     m_readEnd = ends[0];
     writeEnd = ends[1];

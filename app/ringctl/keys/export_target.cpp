@@ -2,43 +2,16 @@
 #include "app/ringctl/keys/export_target.h"
 
 #include "app/ringctl/parts/standard_output.h"
+#include "nodecore/io/os/process_table.h"
 
 #include <QCoreApplication>
 #include <QFileInfo>
-#include <QRegularExpression>
 
 #include <unistd.h>
 
 namespace ringmaster::ctl {
 
 using namespace Qt::StringLiterals;
-
-namespace {
-
-struct Descriptor {
-    qint64 process;
-    int number;
-};
-
-// Returns the open descriptor that path refers to, directly or through links: "/dev/stdout" links to
-// "/proc/self/fd/1". Does not follow the link of the descriptor itself, because that file may be deleted.
-std::optional<Descriptor> descriptorAt(QString path)
-{
-    static const QRegularExpression pattern(u"^/proc/(\\d+)(?:/task/\\d+)?/fd/(\\d+)$"_s);
-    constexpr int mostLinks = 40; // the limit of Linux
-    for (int i = 0; i < mostLinks; ++i) {
-        const QFileInfo file(path);
-        const auto found = pattern.match(QFileInfo(file.path()).canonicalFilePath() + u'/' + file.fileName());
-        if (found.hasMatch())
-            return Descriptor{found.captured(1).toLongLong(), found.captured(2).toInt()};
-        if (!file.isSymLink())
-            break;
-        path = file.symLinkTarget();
-    }
-    return std::nullopt;
-}
-
-} // namespace
 
 ExportTarget::ExportTarget(QString path)
     : m_path(std::move(path))

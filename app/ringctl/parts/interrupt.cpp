@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/ringctl/parts/interrupt.h"
 
+#include "nodecore/io/os/wakeups.h"
+
 #include <array>
 #include <csignal>
-#include <fcntl.h>
 #include <unistd.h>
 
 namespace ringmaster::ctl {
@@ -25,7 +26,7 @@ void handle(int number)
 
 Interrupt::Interrupt()
 {
-    if (::pipe2(pipeEnds.data(), O_CLOEXEC | O_NONBLOCK) != 0)
+    if (!openWakeupPipe(pipeEnds))
         return; // no free descriptors: a signal ends the program
     m_notifier = std::make_unique<QSocketNotifier>(pipeEnds[0], QSocketNotifier::Read);
     connect(m_notifier.get(), &QSocketNotifier::activated, this, [this] {

@@ -20,7 +20,6 @@ qint64 freeBytesAt(const QString& folder)
 
 bool allocateBlocks(int file, qint64 end)
 {
-#ifdef FALLOC_FL_KEEP_SIZE
     struct stat found;
     if (file < 0 || ::fstat(file, &found) != 0 || end <= found.st_size)
         return true;
@@ -29,9 +28,6 @@ bool allocateBlocks(int file, qint64 end)
         error = ::fallocate(file, FALLOC_FL_KEEP_SIZE, found.st_size, end - found.st_size) == 0 ? 0 : errno;
     } while (error == EINTR);
     return error != ENOSPC && error != EDQUOT;
-#else
-    return true;
-#endif
 }
 
 void allocateAvailableBlocks(int file, qint64 end)

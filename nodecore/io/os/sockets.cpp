@@ -4,11 +4,28 @@
 #include <algorithm>
 #include <cerrno>
 #include <cstddef>
+#include <linux/sockios.h>
+#include <netinet/in.h>
+#include <netinet/tcp.h>
+#include <sys/ioctl.h>
 #include <sys/socket.h>
 #include <sys/un.h>
 #include <unistd.h>
 
 namespace ringmaster {
+
+void limitUnacknowledgedTime(int socket, std::chrono::milliseconds limit)
+{
+    const auto milliseconds = static_cast<int>(limit.count());
+    ::setsockopt(socket, IPPROTO_TCP, TCP_USER_TIMEOUT, &milliseconds, sizeof(milliseconds));
+}
+
+qint64 unacknowledgedBytes(int socket)
+{
+    int bytes = 0;
+    ::ioctl(socket, SIOCOUTQ, &bytes);
+    return bytes;
+}
 
 bool sendLocalDatagram(const QByteArray& address, const QByteArray& message)
 {

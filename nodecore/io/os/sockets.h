@@ -4,7 +4,15 @@
 
 #include <QByteArray>
 
+#include <chrono>
+
 namespace ringmaster {
+
+// Makes the kernel end a TCP connection whose sent data stays unacknowledged for this long.
+void limitUnacknowledgedTime(int socket, std::chrono::milliseconds limit);
+
+// The bytes of a TCP connection that the kernel has not sent, or the peer has not acknowledged. 0 if unknown.
+qint64 unacknowledgedBytes(int socket);
 
 // Sends one datagram to a Unix socket, and waits while its queue is full. address: an absolute path, or '@'
 // and a name in the abstract namespace (unix(7)). Returns false if the address is neither, or nobody listens.

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/io/stream/socket.h"
 
+#include "nodecore/io/os/sockets.h"
+
 #include <QString>
 #include <QtEndian>
 
@@ -18,7 +20,7 @@ namespace ringmaster {
 namespace {
 
 // Only frees the socket: failure detection notices an unresponsive member much earlier.
-[[maybe_unused]] constexpr int unacknowledgedMs = 30'000;
+constexpr std::chrono::seconds unacknowledgedLimit{30};
 
 } // namespace
 
@@ -58,9 +60,7 @@ void prepareSocket(int descriptor)
     ::fcntl(descriptor, F_SETFL, ::fcntl(descriptor, F_GETFL) | O_NONBLOCK);
     ::fcntl(descriptor, F_SETFD, FD_CLOEXEC);
     ::setsockopt(descriptor, IPPROTO_TCP, TCP_NODELAY, &on, sizeof(on));
-#ifdef TCP_USER_TIMEOUT
-    ::setsockopt(descriptor, IPPROTO_TCP, TCP_USER_TIMEOUT, &unacknowledgedMs, sizeof(unacknowledgedMs));
-#endif
+    limitUnacknowledgedTime(descriptor, unacknowledgedLimit);
 }
 
 int beginConnect(const QHostAddress& address, quint16 port)

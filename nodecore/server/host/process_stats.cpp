@@ -1,26 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/server/host/process_stats.h"
 
-#include <QFile>
+#include "nodecore/io/os/this_process.h"
 
 #include <ctime>
 #include <filesystem>
-#include <unistd.h>
 
 namespace ringmaster {
-
-namespace {
-
-// See proc(5): the second number of statm is the resident size, in pages.
-qint64 residentBytes()
-{
-    QFile file(QStringLiteral("/proc/self/statm"));
-    if (!file.open(QIODevice::ReadOnly | QIODevice::Unbuffered))
-        return 0;
-    return file.read(256).split(' ').value(1).toLongLong() * sysconf(_SC_PAGESIZE);
-}
-
-} // namespace
 
 ProcessStats processStats(const QString& folder)
 {

@@ -1,15 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/server/kafka/client_thread.h"
 
-#include <unistd.h>
+#include "nodecore/io/os/this_process.h"
 
 namespace ringmaster {
 
 ClientThread::ClientThread(std::function<void(std::stop_token)> work)
 {
     std::packaged_task<void(std::stop_token)> task([work = std::move(work)](std::stop_token stop) {
-        // On Linux this changes only the calling thread. If it fails, the priority stays as it is.
-        [[maybe_unused]] const int niceness = ::nice(5);
+        lowerPriorityOfThisThread(5);
         work(std::move(stop));
     });
     m_ended = task.get_future();

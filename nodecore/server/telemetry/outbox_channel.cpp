@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/server/telemetry/outbox_channel.h"
 
+#include "nodecore/io/os/sockets.h"
 #include "nodecore/io/stream/socket.h"
 
 #include <QDeadlineTimer>
@@ -9,8 +10,6 @@
 #include <QSslSocket>
 
 #include <cerrno>
-#include <linux/sockios.h>
-#include <sys/ioctl.h>
 #include <sys/socket.h>
 #include <unistd.h>
 
@@ -56,8 +55,7 @@ public:
             return failure(ErrorCode::Unavailable, m_socket->errorString());
         if (m_socket->state() != QAbstractSocket::ConnectedState || (m_tls && !m_tls->isEncrypted()))
             return State{};
-        int inKernel = 0; // not sent or not acknowledged; see tcp(7)
-        ::ioctl(static_cast<int>(m_socket->socketDescriptor()), SIOCOUTQ, &inKernel);
+        const qint64 inKernel = unacknowledgedBytes(static_cast<int>(m_socket->socketDescriptor()));
         return State{true,
                      m_socket->bytesToWrite() + (m_tls ? m_tls->encryptedBytesToWrite() : 0) + inKernel};
     }

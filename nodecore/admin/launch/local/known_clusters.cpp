@@ -4,6 +4,7 @@
 #include "nodecore/admin/launch/local/cluster_file.h"
 #include "nodecore/admin/launch/local/cluster_folder.h"
 #include "nodecore/io/files/durable_file.h"
+#include "nodecore/io/os/process_table.h"
 
 #include <QDir>
 #include <QFile>
@@ -23,7 +24,6 @@ namespace {
 
 constexpr qsizetype maxRemembered = 50;
 constexpr qint64 maxListBytes = 1024 * 1024;
-constexpr qint64 maxCommandLineBytes = 64 * 1024;
 constexpr std::chrono::milliseconds lockTimeout{1000};
 
 // Empty if there is no home directory.
@@ -66,13 +66,10 @@ QString optionIn(const QStringList& arguments, const QString& name)
 // "http"), default. Configuration files are not read, so a node with one has no defaults here.
 class NodeSettings {
 public:
-    explicit NodeSettings(const QDir& process)
-    {
-        for (const QByteArray& argument :
-             contentOf(process.filePath(u"cmdline"_s), maxCommandLineBytes).split('\0'))
-            m_arguments.append(QFile::decodeName(argument));
-        m_environment = contentOf(process.filePath(u"environ"_s), maxCommandLineBytes).split('\0');
-    }
+    explicit NodeSettings(const ListedProcess& process)
+        : m_arguments(process.arguments)
+        , m_environment(process.environment)
+    {}
 
     QString value(const QString& name, const QString& defaultValue = {}) const
     {
@@ -111,18 +108,12 @@ std::optional<QString> RunningNode::clusterFolder() const
 QList<RunningNode> runningNodes()
 {
     QList<RunningNode> nodes;
-    for (const QString& entry : QDir(u"/proc"_s).entryList(QDir::Dirs | QDir::NoDotAndDotDot)) {
-        bool isProcess = false;
-        const qint64 pid = entry.toLongLong(&isProcess);
-        const QDir process(u"/proc/"_s + entry);
-        if (!isProcess || contentOf(process.filePath(u"comm"_s), 64) != "ringnode\n")
-            continue;
+    for (const ListedProcess& process : processesNamed("ringnode")) {
         const NodeSettings settings(process);
         QString data = settings.value(u"data"_s);
         if (!data.isEmpty())
-            data = QDir::cleanPath(
-                QDir(QFile::symLinkTarget(process.filePath(u"cwd"_s))).absoluteFilePath(data));
-        nodes.append({pid, settings.value(u"name"_s), settings.value(u"cluster"_s, u"ringmaster"_s),
+            data = QDir::cleanPath(QDir(process.workingFolder).absoluteFilePath(data));
+        nodes.append({process.pid, settings.value(u"name"_s), settings.value(u"cluster"_s, u"ringmaster"_s),
                       settings.value(u"http"_s, u"127.0.0.1:8101"_s), data,
                       settings.value(u"peer"_s, u"127.0.0.1:7101"_s)});
     }

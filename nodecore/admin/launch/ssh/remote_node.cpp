@@ -2,6 +2,7 @@
 #include "nodecore/admin/launch/ssh/remote_node.h"
 
 #include "nodecore/admin/launch/ssh/shell_words.h"
+#include "nodecore/io/os/shell_probes.h"
 #include "nodecore/io/stream/address.h"
 
 namespace ringmaster {
@@ -21,8 +22,9 @@ QString fileIn(const RemoteNode& node, const QString& name)
 QString findProcess(const RemoteNode& node)
 {
     return uR"sh(pid=$(cat %1 2>/dev/null)
-tr '\0' '\n' 2>/dev/null <"/proc/${pid:-none}/cmdline" | grep -Fxq -e %2 || pid=
-)sh"_s.arg(shellQuoted(fileIn(node, u"node.pid"_s)), shellQuoted(fileIn(node, u"data"_s)));
+%3 | grep -Fxq -e %2 || pid=
+)sh"_s.arg(shellQuoted(fileIn(node, u"node.pid"_s)), shellQuoted(fileIn(node, u"data"_s)),
+           shellArgumentsOfPid);
 }
 
 // A quoted here-document reaches cat as its input, and unchanged. No line of PEM is "PEM".
@@ -130,11 +132,12 @@ done
 parent=$folder
 until [ -e "$parent" ]; do parent=$(dirname "$parent"); done
 [ -d "$parent" ] && [ -w "$parent" ] || tell unwritable "$parent"
-listens() { cat /proc/net/tcp /proc/net/tcp6 2>/dev/null | grep -q ":$1 [0-9A-F]*:[0-9A-F]* 0A "; }
+listens() { %7; }
 listens %3 && tell port %4
 listens %5 && tell port %6
 )sh"_s.arg(shellQuoted(node.program), shellQuoted(node.folder), hexPort(node.httpPort),
-           QString::number(node.httpPort), hexPort(node.peerPort), QString::number(node.peerPort));
+           QString::number(node.httpPort), hexPort(node.peerPort), QString::number(node.peerPort),
+           shellListensOnPort);
     const QString follow = uR"sh([ -z "$pid" ] || tell pid "$pid"
 grep -Fq -e %1 "$folder/node.log" 2>/dev/null && tell served
 tail -n 5 "$folder/node.log" 2>/dev/null | while IFS= read -r line; do tell log "$line"; done

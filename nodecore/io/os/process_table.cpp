@@ -1,0 +1,60 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "nodecore/io/os/process_table.h"
+
+#include <QDir>
+#include <QFile>
+#include <QFileInfo>
+#include <QRegularExpression>
+
+namespace ringmaster {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+QByteArray processFile(const QDir& process, const QString& name)
+{
+    constexpr qint64 maxBytes = 64 * 1024;
+    QFile file(process.filePath(name));
+    return file.open(QIODevice::ReadOnly) ? file.read(maxBytes) : QByteArray();
+}
+
+} // namespace
+
+QList<ListedProcess> processesNamed(const QByteArray& name)
+{
+    QList<ListedProcess> found;
+    for (const QString& entry : QDir(u"/proc"_s).entryList(QDir::Dirs | QDir::NoDotAndDotDot)) {
+        bool isProcess = false;
+        const qint64 pid = entry.toLongLong(&isProcess);
+        const QDir process(u"/proc/"_s + entry);
+        if (!isProcess || processFile(process, u"comm"_s) != name + '\n')
+            continue;
+        QStringList arguments;
+        for (const QByteArray& argument : processFile(process, u"cmdline"_s).split('\0'))
+            arguments.append(QFile::decodeName(argument));
+        found.append({.pid = pid,
+                      .arguments = arguments,
+                      .environment = processFile(process, u"environ"_s).split('\0'),
+                      .workingFolder = QFile::symLinkTarget(process.filePath(u"cwd"_s))});
+    }
+    return found;
+}
+
+std::optional<ProcessDescriptor> descriptorAt(QString path)
+{
+    static const QRegularExpression pattern(u"^/proc/(\\d+)(?:/task/\\d+)?/fd/(\\d+)$"_s);
+    constexpr int mostLinks = 40; // the limit of Linux
+    for (int i = 0; i < mostLinks; ++i) {
+        const QFileInfo file(path);
+        const auto found = pattern.match(QFileInfo(file.path()).canonicalFilePath() + u'/' + file.fileName());
+        if (found.hasMatch())
+            return ProcessDescriptor{found.captured(1).toLongLong(), found.captured(2).toInt()};
+        if (!file.isSymLink())
+            break;
+        path = file.symLinkTarget();
+    }
+    return std::nullopt;
+}
+
+} // namespace ringmaster
