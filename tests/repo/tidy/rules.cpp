@@ -90,6 +90,41 @@ Findings checkPurity(const SourceFile& file)
     return matches(file, file.codeLines(), outside);
 }
 
+Findings checkLinuxCalls(const SourceFile& file)
+{
+    if (!file.isCpp() || file.path.startsWith(QLatin1String("tests/"))) {
+        return {};
+    }
+    if (file.path.startsWith(QLatin1String("nodecore/io/os/"))) {
+        static const QList<Forbidden> includes{
+            forbid(R"(#\s*include\s*"(?!nodecore/(base|io/os)/)[^"]*")", "io/os includes only base"),
+        };
+        return matches(file, file.linesWithoutComments(), includes);
+    }
+    const char* const instead = "only Linux has this; call a function of nodecore/io/os";
+    static const QList<Forbidden> code{
+        forbid(
+            R"((?<![\w.>])(?<!\w::)((epoll|eventfd|timerfd|pidfd|inotify|memfd|malloc)_\w+|eventfd|signalfd)"
+            R"(|prctl|syscall|statx|statfs|fallocate|renameat2|syncfs|sync_file_range|copy_file_range|sendfile)"
+            R"(|splice|accept4|pipe2|dup3|ppoll|close_range|(send|recv)mmsg|getrandom|getauxval|gettid|sysinfo)"
+            R"(|prlimit|mremap|mallopt|mallinfo2?|sched_[gs]etaffinity|sched_getcpu|pthread_\w+_np)\s*\()",
+            instead),
+        forbid(R"((?<![\w.>])(?<!\w::)(nice|setpriority)\s*\()",
+               "only Linux applies this to one thread; see nodecore/io/os/this_process.h"),
+        forbid(
+            R"(\b(O_(TMPFILE|DIRECT|PATH|NOATIME)|F_OFD_\w+|F_[GS]ETPIPE_SZ|MSG_MORE|POLLRDHUP|SIOC(IN|OUT)Q)"
+            R"(|TCP_(USER_TIMEOUT|CORK|QUICKACK|DEFER_ACCEPT|INFO|KEEPIDLE)|SO_(PEERCRED|BINDTODEVICE))"
+            R"(|CLOCK_(BOOTTIME|MONOTONIC_RAW|\w+_COARSE)|RUSAGE_THREAD|MAP_POPULATE|MADV_\w*HUGEPAGE)\b)",
+            instead),
+        forbid(
+            R"(<(linux/[\w/]+|malloc|sys/(epoll|eventfd|signalfd|timerfd|inotify|prctl|syscall|auxv|sendfile)"
+            R"(|sysinfo|vfs))\.h>)",
+            instead),
+    };
+    static const QList<Forbidden> paths{forbid(R"((?<![\w./])/(proc|sys)(/|"))", instead)};
+    return matches(file, file.codeLines(), code) + matches(file, file.linesWithoutComments(), paths);
+}
+
 Findings checkWaits(const SourceFile& file)
 {
     if (!file.isCpp()) {

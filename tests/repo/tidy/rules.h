@@ -13,6 +13,9 @@ inline constexpr int mostLinesInAFunction = 70;
 
 // Floors 0 to 4 reach nothing outside: no clock, chance, thread, socket, file, process or event loop.
 Findings checkPurity(const SourceFile& file);
+// Calls, constants, headers and paths that only Linux has stand in nodecore/io/os, which includes only
+// nodecore/base. Tests may use them anywhere.
+Findings checkLinuxCalls(const SourceFile& file);
 // Waiting a fixed time makes a test slow and wrong: it waits for a condition, with a deadline.
 Findings checkWaits(const SourceFile& file);
 // No QSaveFile and no focus proxy; the findings say why.

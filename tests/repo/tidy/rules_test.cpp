@@ -45,6 +45,9 @@ private Q_SLOTS:
     void leavesTheUpperFloorsTheOutside();
     void findsWindowHeadersInHeadlessCode_data();
     void findsWindowHeadersInHeadlessCode();
+    void findsLinuxCalls_data();
+    void findsLinuxCalls();
+    void findsWhatTheLinuxModuleIncludesBesidesBase();
     void findsFixedWaits_data();
     void findsFixedWaits();
     void findsFilesThatAFullDiskTakes();
@@ -207,6 +210,46 @@ void RulesTest::findsWindowHeadersInHeadlessCode()
     QFETCH(SourceFile, source);
     QFETCH(QString, lines);
     QCOMPARE(linesOf(checkHeadless(source, QLibraryInfo::path(QLibraryInfo::HeadersPath))), lines);
+}
+
+void RulesTest::findsLinuxCalls_data()
+{
+    QTest::addColumn<QString>("code");
+    QTest::addColumn<bool>("found");
+
+    for (const char* bad :
+         {"::epoll_wait(a, b, 1, 0);", "if (pipe2(ends, 0))", "return ::syscall(SYS_x);",
+          "pthread_setname_np(t, n);", "::nice(5);", "open(p, O_TMPFILE);", "#include <linux/fs.h>",
+          "#include <sys/eventfd.h>", "QFile f(u\"/proc/locks\"_s);", "QDir(u\"/proc\"_s)"}) {
+        QTest::newRow(bad) << QString::fromUtf8(bad) << true;
+    }
+    for (const char* good :
+         {"::pipe(ends);", "list.splice(at, other);", "List::splice(at)", "open(p, O_DIRECTORY);",
+          "// epoll_wait() on /proc/self", "say(\"fallocate(2) failed\");", "#include <sys/socket.h>",
+          "get(\"/process\");", "get(\"/api/sys/a\");"}) {
+        QTest::newRow(good) << QString::fromUtf8(good) << false;
+    }
+}
+
+void RulesTest::findsLinuxCalls()
+{
+    QFETCH(QString, code);
+    QFETCH(bool, found);
+    const auto linesIn = [&code](const char* path) {
+        return linesOf(checkLinuxCalls({QLatin1String(path), QStringLiteral("\n") + code}));
+    };
+    QCOMPARE(linesIn("nodecore/io/stream/a.cpp"), found ? QStringLiteral("2") : QString());
+    QCOMPARE(linesIn("app/ringnode/a.cpp"), found ? QStringLiteral("2") : QString());
+    QCOMPARE(linesIn("nodecore/io/os/a.cpp"), QString());
+    QCOMPARE(linesIn("tests/cluster/a_test.cpp"), QString());
+}
+
+void RulesTest::findsWhatTheLinuxModuleIncludesBesidesBase()
+{
+    const SourceFile source = file("nodecore/io/os/a.cpp", "#include \"nodecore/io/os/a.h\"\n"
+                                                           "#include \"nodecore/base/types.h\"\n"
+                                                           "#include \"nodecore/engine/ring/hash_ring.h\"\n");
+    QCOMPARE(linesOf(checkLinuxCalls(source)), QStringLiteral("3"));
 }
 
 void RulesTest::findsFixedWaits_data()

@@ -62,6 +62,7 @@ private Q_SLOTS:
     void headlessProgramsNeedNoDisplay_data();
     void headlessProgramsNeedNoDisplay();
     void ringctlLoadsNoLibraryThatOnlyANodeUses();
+    void callsThatOnlyLinuxHasStandInOneModule() { expectNone(checkLinuxCalls); }
     void nothingWaitsAFixedTime() { expectNone(checkWaits); }
     void knownTrapsOfQtAreAvoided() { expectNone(checkQtTraps); }
     void everySourceSaysItsLicence() { expectNone(checkHeading); }
