@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The functions of client_json.h for a node's work: statistics, traces, hints, conflicts.
+#include "nodecore/base/duration_histogram.h"
 #include "nodecore/client/answer_reader.h"
 #include "nodecore/client/client_json.h"
-#include "nodecore/engine/node/latency_histogram.h"
 #include "nodecore/protocol/words/field.h"
 
 namespace ringmaster {

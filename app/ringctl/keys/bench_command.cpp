@@ -24,15 +24,21 @@ QString ms(std::chrono::nanoseconds duration)
     return QString::number(static_cast<double>(duration.count()) / 1e6, 'f', 2);
 }
 
+// The end of a bucket may lie above the slowest request.
+Duration percentileOf(const LoadHistogram& histogram, double fraction)
+{
+    return std::min(histogram.percentile(fraction), histogram.max());
+}
+
 QStringList row(const QString& name, const LoadHistogram& histogram, double seconds)
 {
     return {name,
             QString::number(histogram.count()),
             QString::number(static_cast<double>(histogram.count()) / seconds, 'f', 0),
-            ms(histogram.percentile(0.5)),
-            ms(histogram.percentile(0.9)),
-            ms(histogram.percentile(0.99)),
-            ms(histogram.percentile(0.999)),
+            ms(percentileOf(histogram, 0.5)),
+            ms(percentileOf(histogram, 0.9)),
+            ms(percentileOf(histogram, 0.99)),
+            ms(percentileOf(histogram, 0.999)),
             ms(histogram.max())};
 }
 
@@ -41,10 +47,10 @@ QJsonObject histogramJson(const LoadHistogram& histogram, double seconds)
     const auto number = [](std::chrono::nanoseconds d) { return static_cast<double>(d.count()) / 1e6; };
     return {{u"requests"_s, static_cast<qint64>(histogram.count())},
             {u"per_second"_s, static_cast<double>(histogram.count()) / seconds},
-            {u"p50_ms"_s, number(histogram.percentile(0.5))},
-            {u"p90_ms"_s, number(histogram.percentile(0.9))},
-            {u"p99_ms"_s, number(histogram.percentile(0.99))},
-            {u"p99_9_ms"_s, number(histogram.percentile(0.999))},
+            {u"p50_ms"_s, number(percentileOf(histogram, 0.5))},
+            {u"p90_ms"_s, number(percentileOf(histogram, 0.9))},
+            {u"p99_ms"_s, number(percentileOf(histogram, 0.99))},
+            {u"p99_9_ms"_s, number(percentileOf(histogram, 0.999))},
             {u"max_ms"_s, number(histogram.max())}};
 }
 

@@ -2,10 +2,10 @@
 // Snapshots of a node for its users: plain values, no pointers into the node.
 #pragma once
 
+#include "nodecore/base/duration_histogram.h"
 #include "nodecore/base/key.h"
 #include "nodecore/engine/membership/swim/message.h"
 #include "nodecore/engine/membership/table/member.h"
-#include "nodecore/engine/node/latency_histogram.h"
 #include "nodecore/engine/repair/peer_differences.h"
 #include "nodecore/engine/repair/scrubber.h"
 #include "nodecore/engine/repair/transfer_meter.h"

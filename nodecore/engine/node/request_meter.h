@@ -2,7 +2,7 @@
 // Counts a node's client requests, and measures the latency of those that succeed.
 #pragma once
 
-#include "nodecore/engine/node/latency_histogram.h"
+#include "nodecore/base/duration_histogram.h"
 #include "nodecore/engine/node/node_view.h"
 #include "nodecore/engine/request/request_trace.h"
 

@@ -256,7 +256,7 @@ void LoadGenerator::Impl::record(Connection& connection)
         return;
     }
     const std::chrono::nanoseconds took(clock.nsecsElapsed() - connection.dueNs);
-    (connection.read ? result.reads : result.writes).record(took);
+    (connection.read ? result.reads : result.writes).add(took);
     result.absent += absent ? 1 : 0;
 }
 

@@ -12,7 +12,7 @@
 // exist, the connection continues with a new key.
 #pragma once
 
-#include "nodecore/lab/bench/histogram.h"
+#include "nodecore/base/duration_histogram.h"
 
 #include <QList>
 #include <QMap>
@@ -22,6 +22,9 @@
 #include <memory>
 
 namespace ringmaster {
+
+// 1 ns to three days, exact to 3.2 %.
+using LoadHistogram = DurationHistogram<std::chrono::nanoseconds, 48, 5>;
 
 struct LoadSpec {
     QList<QUrl> nodes; // connections are distributed evenly

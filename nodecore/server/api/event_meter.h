@@ -2,7 +2,7 @@
 // Counts the events of a node for its metrics. A plain value.
 #pragma once
 
-#include "nodecore/engine/node/latency_histogram.h"
+#include "nodecore/base/duration_histogram.h"
 #include "nodecore/engine/node/node_event.h"
 
 #include <map>

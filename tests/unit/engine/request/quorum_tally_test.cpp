@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Checks QuorumTally by examples, and against a naive implementation.
-#include "nodecore/engine/node/latency_histogram.h"
+#include "nodecore/base/duration_histogram.h"
 #include "nodecore/engine/request/quorum_tally.h"
 #include "tests/support/virtual_time.h"
 

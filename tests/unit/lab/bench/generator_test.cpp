@@ -73,7 +73,7 @@ void LoadTest::percentilesAreCloseAtEveryScale()
     for (int i = 0; i < 20000; ++i) {
         const qint64 ns = static_cast<qint64>(random() >> (20 + random() % 44)); // from nothing to hours
         all.push_back(ns);
-        histogram.record(nanoseconds(ns));
+        histogram.add(nanoseconds(ns));
     }
     std::sort(all.begin(), all.end());
     for (const double share : {0.001, 0.1, 0.5, 0.9, 0.99, 0.999, 1.0}) {
@@ -89,7 +89,6 @@ void LoadTest::anEmptyHistogramHasZeros()
 {
     const LoadHistogram histogram;
     QCOMPARE(histogram.percentile(0.5).count(), 0);
-    QCOMPARE(histogram.mean().count(), 0);
     QCOMPARE(histogram.max().count(), 0);
 }
 
@@ -97,9 +96,9 @@ void LoadTest::histogramsAddUp()
 {
     LoadHistogram a;
     LoadHistogram b;
-    a.record(nanoseconds(10));
-    b.record(nanoseconds(30));
-    b.record(nanoseconds(-5)); // a clock that went backwards
+    a.add(nanoseconds(10));
+    b.add(nanoseconds(30));
+    b.add(nanoseconds(-5)); // a clock that went backwards
     a.add(b);
     QCOMPARE(a.count(), 3ULL);
     QCOMPARE(a.max().count(), 30);

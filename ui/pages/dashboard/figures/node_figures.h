@@ -5,8 +5,8 @@
 // because percentiles cannot be added.
 #pragma once
 
+#include "nodecore/base/duration_histogram.h"
 #include "nodecore/client/node_inspection.h"
-#include "nodecore/engine/node/latency_histogram.h"
 
 #include <array>
 #include <optional>
