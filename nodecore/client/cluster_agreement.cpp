@@ -3,6 +3,7 @@
 
 #include "nodecore/client/client_json.h"
 #include "nodecore/client/members_query.h"
+#include "nodecore/protocol/route.h"
 
 #include <algorithm>
 #include <memory>
@@ -90,7 +91,7 @@ void askClusters(const QList<QUrl>& nodes, QObject* context, std::function<void(
     QObject::connect(patience, &QTimer::timeout, pool, finish);
     auto missing = std::make_shared<qsizetype>(nodes.size());
     for (qsizetype i = 0; i < nodes.size(); ++i) {
-        pool->send(nodes.at(i), {"GET", "/api/v1/members", {}, {}}, MembersQuery::giveUp,
+        pool->send(nodes.at(i), {"GET", route::members.data(), {}, {}}, MembersQuery::giveUp,
                    [=](const NodeResult& result) {
                        if (result && result->status == 200) {
                            if (const auto members = objectFrom(result->body).and_then(membersFrom))

@@ -4,6 +4,7 @@
 #include "nodecore/client/event_stream.h"
 #include "nodecore/client/members_query.h"
 #include "nodecore/client/snapshot_builder.h"
+#include "nodecore/protocol/route.h"
 #include "nodecore/protocol/words/event_type.h"
 #include "nodecore/protocol/words/field.h"
 
@@ -111,7 +112,7 @@ void ClusterView::Impl::askUnresponsiveAgain()
         if (askedAgain.contains(node))
             continue;
         askedAgain.insert(node);
-        pool.send(node, {"GET", "/api/v1/members", {}, {}}, MembersQuery::giveUp,
+        pool.send(node, {"GET", route::members.data(), {}, {}}, MembersQuery::giveUp,
                   [this, node](const NodeResult& result) {
                       askedAgain.remove(node);
                       if (!result || result->status != 200)
@@ -210,7 +211,7 @@ void ClusterView::Impl::exhausted(const QString& problem)
 
 void ClusterView::Impl::fetchRing()
 {
-    fetch("/api/v1/ring", [this](const QJsonObject& object) {
+    fetch(route::ring.data(), [this](const QJsonObject& object) {
         if (auto ring = ringFrom(object))
             picture.setRing(std::move(*ring));
     });
@@ -218,7 +219,7 @@ void ClusterView::Impl::fetchRing()
 
 void ClusterView::Impl::fetchStats()
 {
-    fetch("/api/v1/stats", [this](const QJsonObject& object) { takeStats(object); });
+    fetch(route::stats.data(), [this](const QJsonObject& object) { takeStats(object); });
 }
 
 // If a request fails, the next poll repeats it. The pool belongs to this object, so no callback runs after

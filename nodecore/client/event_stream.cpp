@@ -3,6 +3,7 @@
 
 #include "nodecore/io/httpclient/keyring.h"
 #include "nodecore/io/httpclient/node_request.h"
+#include "nodecore/protocol/route.h"
 
 #include <QJsonDocument>
 #include <QNetworkRequest>
@@ -61,7 +62,7 @@ void EventStream::follow(const QUrl& node)
     m_sinceAttempt.start();
     QUrl url = originOf(node);
     url.setScheme(usesTls(node) ? QStringLiteral("wss") : QStringLiteral("ws"));
-    url.setPath(QStringLiteral("/api/v1/events"));
+    url.setPath(route::events);
     QNetworkRequest request(url);
     if (!usesTls(node))
         return m_socket.open(request);

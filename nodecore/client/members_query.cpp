@@ -2,6 +2,7 @@
 #include "nodecore/client/members_query.h"
 
 #include "nodecore/client/client_json.h"
+#include "nodecore/protocol/route.h"
 
 #include <QPointer>
 
@@ -43,7 +44,7 @@ void MembersQuery::askNext()
     m_lastAsked = m_candidates.takeFirst();
     ++m_outstanding;
     m_patience.start();
-    m_pool.send(m_lastAsked, {"GET", "/api/v1/members", {}, {}}, giveUp,
+    m_pool.send(m_lastAsked, {"GET", route::members.data(), {}, {}}, giveUp,
                 [self = QPointer(this), node = m_lastAsked](const NodeResult& result) {
                     if (self)
                         self->take(node, result);

@@ -3,6 +3,7 @@
 
 #include "nodecore/client/batch/batch_json.h"
 #include "nodecore/io/httpclient/node_pool.h"
+#include "nodecore/protocol/route.h"
 #include "nodecore/protocol/words/field.h"
 #include "nodecore/protocol/words/parameter.h"
 
@@ -54,7 +55,7 @@ QByteArray queryOf(const ClientOptions& options, bool write)
 
 QByteArray keyTarget(const Key& key, const ClientOptions& options, bool write)
 {
-    return "/api/v1/kv/" + pathSegment(key.bytes()) + queryOf(options, write);
+    return route::filled(route::value, pathSegment(key.bytes())) + queryOf(options, write);
 }
 
 // POST is also the method of requests that only read.
@@ -370,7 +371,7 @@ void NodeClient::batch(const QList<ClientBatchEntry>& entries, const ClientOptio
 {
     using Results = QList<ClientResult<ClientValue>>;
     const bool write = !entries.isEmpty() && entries.first().op != RequestTrace::Kind::Get;
-    NodeRequest request{"POST", "/api/v1/batch" + queryOf(options, write), {}, batchBody(entries)};
+    NodeRequest request{"POST", route::batch.data() + queryOf(options, write), {}, batchBody(entries)};
     request.headers.emplaceBack("Content-Type", "application/json");
     m_impl->callFor<Results>(
         std::move(request), answerTimeout(options), context, std::move(done),
@@ -380,15 +381,15 @@ void NodeClient::batch(const QList<ClientBatchEntry>& entries, const ClientOptio
 
 void NodeClient::placement(const Key& key, QObject* context, ClientCallback<ClientPlacement> done)
 {
-    m_impl->callFor<ClientPlacement>({"GET", "/api/v1/placement/" + pathSegment(key.bytes()), {}, {}},
-                                     answerTimeout({}), context, std::move(done),
-                                     ParseAs<ClientPlacement>{placementFrom});
+    m_impl->callFor<ClientPlacement>(
+        {"GET", route::filled(route::placement, pathSegment(key.bytes())), {}, {}}, answerTimeout({}),
+        context, std::move(done), ParseAs<ClientPlacement>{placementFrom});
 }
 
 void NodeClient::keys(const QByteArray& prefix, const QString& cursor, int limit, QObject* context,
                       ClientCallback<ClientKeysPage> done)
 {
-    QByteArray target = "/api/v1/keys?limit=" + QByteArray::number(limit);
+    QByteArray target = QByteArray(route::keys.data()) + "?limit=" + QByteArray::number(limit);
     if (!prefix.isEmpty())
         target += "&prefix=" + prefix.toPercentEncoding();
     if (!cursor.isEmpty())

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // NodeClient: data of a single node.
 #include "nodecore/client/inspection/parsed_by.h"
+#include "nodecore/protocol/route.h"
 #include "nodecore/protocol/words/field.h"
 
 #include <QUrl>
@@ -11,29 +12,29 @@ using namespace Qt::StringLiterals;
 
 void NodeClient::traces(int limit, QObject* context, ClientCallback<QList<ClientTrace>> done)
 {
-    json(u"/api/v1/traces?limit=%1"_s.arg(limit), context, parsedBy(tracesFrom, std::move(done)));
+    json(route::traces + u"?limit=%1"_s.arg(limit), context, parsedBy(tracesFrom, std::move(done)));
 }
 
 void NodeClient::trace(const QString& id, QObject* context, ClientCallback<ClientTrace> done)
 {
     const QString segment = QString::fromLatin1(pathSegment(id.toUtf8()));
-    json(u"/api/v1/traces/"_s + segment, context, parsedBy(traceFrom, std::move(done)));
+    json(route::filled(route::trace, segment), context, parsedBy(traceFrom, std::move(done)));
 }
 
 void NodeClient::stats(QObject* context, ClientCallback<ClientStats> done)
 {
-    json(u"/api/v1/stats"_s, context, parsedBy(statsFrom, std::move(done)));
+    json(route::stats, context, parsedBy(statsFrom, std::move(done)));
 }
 
 void NodeClient::hints(QObject* context, ClientCallback<ClientHints> done)
 {
-    json(u"/api/v1/hints"_s, context, parsedBy(hintsFrom, std::move(done)));
+    json(route::hints, context, parsedBy(hintsFrom, std::move(done)));
 }
 
 void NodeClient::conflicts(const QString& cursor, int limit, QObject* context,
                            ClientCallback<ClientConflictsPage> done)
 {
-    QString path = u"/api/v1/conflicts?limit=%1"_s.arg(limit);
+    QString path = route::conflicts + u"?limit=%1"_s.arg(limit);
     if (!cursor.isEmpty())
         path += u"&cursor="_s + QString::fromLatin1(QUrl::toPercentEncoding(cursor));
     json(path, context, parsedBy(conflictsPageFrom, std::move(done)));
@@ -42,12 +43,12 @@ void NodeClient::conflicts(const QString& cursor, int limit, QObject* context,
 void NodeClient::history(const Key& key, QObject* context, ClientCallback<ClientKeyHistory> done)
 {
     const QString segment = QString::fromLatin1(pathSegment(key.bytes()));
-    json(u"/api/v1/history/"_s + segment, context, parsedBy(keyHistoryFrom, std::move(done)));
+    json(route::filled(route::history, segment), context, parsedBy(keyHistoryFrom, std::move(done)));
 }
 
 void NodeClient::density(int parts, QObject* context, ClientCallback<QList<qint64>> done)
 {
-    json(u"/api/v1/density?parts=%1"_s.arg(parts), context, parsedBy(densityFrom, std::move(done)));
+    json(route::density + u"?parts=%1"_s.arg(parts), context, parsedBy(densityFrom, std::move(done)));
 }
 
 namespace {
@@ -69,7 +70,7 @@ ClientCallback<T> harmless(const QString& message, ClientCallback<T> done)
 
 void NodeClient::repair(std::optional<Slot> slot, QObject* context, ClientCallback<int> done)
 {
-    const QString path = slot ? u"/api/v1/repair?slot=%1"_s.arg(slot->value) : u"/api/v1/repair"_s;
+    const QString path = slot ? route::repair + u"?slot=%1"_s.arg(slot->value) : QString(route::repair);
     const QString lost = u"The node did not answer. Start the comparison again; this does no harm."_s;
     post(path, {}, context, parsedBy<int>(repairBegunFrom, harmless(lost, std::move(done))));
 }
@@ -77,19 +78,19 @@ void NodeClient::repair(std::optional<Slot> slot, QObject* context, ClientCallba
 void NodeClient::scrub(QObject* context, ClientCallback<qint64> done)
 {
     const QString lost = u"The node did not answer. Start the scrub again; this does no harm."_s;
-    post(u"/api/v1/scrub"_s, {}, context, parsedBy<qint64>(scrubBegunFrom, harmless(lost, std::move(done))));
+    post(route::scrub, {}, context, parsedBy<qint64>(scrubBegunFrom, harmless(lost, std::move(done))));
 }
 
 void NodeClient::plan(const QJsonArray& changes, QObject* context, ClientCallback<ClientPlan> done)
 {
     const QString lost = u"The node did not answer. Nothing was changed. Plan the change again."_s;
-    post(u"/api/v1/cluster/plan"_s, {{field::changes, changes}}, context,
+    post(route::plan, {{field::changes, changes}}, context,
          parsedBy<ClientPlan>(planFrom, harmless(lost, std::move(done))));
 }
 
 void NodeClient::progress(QObject* context, ClientCallback<ClientProgress> done)
 {
-    json(u"/api/v1/cluster/progress"_s, context, parsedBy(progressFrom, std::move(done)));
+    json(route::progress, context, parsedBy(progressFrom, std::move(done)));
 }
 
 } // namespace ringmaster

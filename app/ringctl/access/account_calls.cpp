@@ -3,6 +3,7 @@
 
 #include "app/ringctl/parts/await.h"
 #include "app/ringctl/parts/output.h"
+#include "nodecore/protocol/route.h"
 
 namespace ringmaster::ctl {
 
@@ -18,7 +19,7 @@ ClientResult<QJsonObject> sendToUser(const Invocation& in, const QByteArray& met
                                      const QString& below)
 {
     const QString path =
-        u"/api/v1/users/"_s + QString::fromLatin1(pathSegment(in.arguments.first().toUtf8())) + below;
+        route::filled(route::user, QString::fromLatin1(pathSegment(in.arguments.first().toUtf8()))) + below;
     NodeClient client(in.nodes);
     return await<QJsonObject>(
         [&](QObject* context, auto done) { client.send(method, path, body, context, done); });
@@ -26,7 +27,7 @@ ClientResult<QJsonObject> sendToUser(const Invocation& in, const QByteArray& met
 
 ClientResult<ClientUser> namedUser(const Invocation& in)
 {
-    const auto users = parsedAnswer(getJson(in, u"/api/v1/users"_s), usersFrom);
+    const auto users = parsedAnswer(getJson(in, route::users), usersFrom);
     if (!users)
         return tl::make_unexpected(users.error());
     const auto user = std::ranges::find(*users, in.arguments.first(), &ClientUser::user);
@@ -44,7 +45,7 @@ std::optional<ExitCode> refuseRoleBelow(const Invocation& in, UserRole least)
 {
     if (!usesTls(in.nodes.first()))
         return std::nullopt;
-    const auto user = parsedAnswer(getJson(in, u"/api/v1/whoami"_s), identityFrom);
+    const auto user = parsedAnswer(getJson(in, route::whoAmI), identityFrom);
     // After an error the command goes on, and its first request reports the cause.
     if (!user || user->role.value().value_or(least) >= least)
         return std::nullopt;

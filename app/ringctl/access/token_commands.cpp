@@ -4,6 +4,7 @@
 #include "app/ringctl/access/account_calls.h"
 #include "app/ringctl/parts/await.h"
 #include "app/ringctl/parts/output.h"
+#include "nodecore/protocol/route.h"
 #include "nodecore/protocol/token_text.h"
 
 #include <QDateTime>
@@ -52,7 +53,7 @@ ExitCode createTokenCommand(const Invocation& in)
 
 ExitCode listTokensCommand(const Invocation& in)
 {
-    const auto answer = getJson(in, u"/api/v1/tokens"_s);
+    const auto answer = getJson(in, route::tokens);
     const auto tokens = parsedAnswer(answer, accessTokensFrom);
     if (!tokens)
         return fail(tokens.error(), in.json);

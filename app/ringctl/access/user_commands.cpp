@@ -5,6 +5,7 @@
 #include "app/ringctl/access/password_prompt.h"
 #include "app/ringctl/parts/output.h"
 #include "app/ringctl/ring/ring_change.h"
+#include "nodecore/protocol/route.h"
 
 namespace ringmaster::ctl {
 
@@ -86,7 +87,7 @@ ExitCode putUser(const Invocation& in, UserAct act)
 
 ExitCode listUsers(const Invocation& in)
 {
-    const auto answer = getJson(in, u"/api/v1/users"_s);
+    const auto answer = getJson(in, route::users);
     const auto users = parsedAnswer(answer, usersFrom);
     if (!users)
         return fail(users.error(), in.json);
@@ -140,7 +141,7 @@ QList<Command> userCommands()
          u"Show as which user, with which role, the cluster knows you."_s,
          {},
          {},
-         [](const Invocation& in) { return printUser(in, getJson(in, u"/api/v1/whoami"_s)); }},
+         [](const Invocation& in) { return printUser(in, getJson(in, route::whoAmI)); }},
         {u"user add"_s,
          u"NAME"_s,
          1,

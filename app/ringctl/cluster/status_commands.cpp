@@ -9,6 +9,7 @@
 #include "app/ringctl/ring/change_watch.h"
 #include "nodecore/client/client_json.h"
 #include "nodecore/client/snapshot_builder.h"
+#include "nodecore/protocol/route.h"
 
 namespace ringmaster::ctl {
 
@@ -32,10 +33,10 @@ auto fetch(NodeClient& client, const QString& path, Parse parse)
 
 ClientResult<ClusterSnapshot> fetchSnapshot(NodeClient& client)
 {
-    const auto members = fetch(client, u"/api/v1/members"_s, membersFrom);
+    const auto members = fetch(client, route::members, membersFrom);
     if (!members)
         return members;
-    auto ring = fetch(client, u"/api/v1/ring"_s, ringFrom);
+    auto ring = fetch(client, route::ring, ringFrom);
     if (!ring)
         return tl::make_unexpected(ring.error());
     SnapshotBuilder picture;
@@ -81,8 +82,8 @@ ExitCode ring(const Invocation& in)
 {
     NodeClient client(in.nodes);
     if (in.json) {
-        const auto answer = await<QJsonObject>(
-            [&](QObject* context, auto done) { client.json(u"/api/v1/ring"_s, context, done); });
+        const auto answer =
+            await<QJsonObject>([&](QObject* context, auto done) { client.json(route::ring, context, done); });
         if (!answer)
             return fail(answer.error(), true);
         printJson(*answer);

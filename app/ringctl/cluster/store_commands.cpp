@@ -5,6 +5,7 @@
 #include "app/ringctl/parts/await.h"
 #include "app/ringctl/parts/output.h"
 #include "app/ringctl/ring/ring_change.h"
+#include "nodecore/protocol/route.h"
 #include "nodecore/protocol/words/field.h"
 #include "nodecore/protocol/words/store_words.h"
 
@@ -18,8 +19,7 @@ namespace {
 
 ClientResult<QJsonObject> fetchStore(NodeClient& client)
 {
-    return await<QJsonObject>(
-        [&](QObject* context, auto done) { client.json(store_word::path, context, done); });
+    return await<QJsonObject>([&](QObject* context, auto done) { client.json(route::store, context, done); });
 }
 
 ClientResult<QJsonObject> postToStore(NodeClient& client, const QString& path)
@@ -32,7 +32,7 @@ ClientResult<QJsonObject> mergeFolder(NodeClient& client, const QString& folder)
 {
     constexpr std::chrono::milliseconds interval{100};
     const QString name = QString::fromLatin1(QUrl::toPercentEncoding(folder));
-    auto store = postToStore(client, u"%1?%2=%3"_s.arg(store_word::mergePath, store_word::folder, name));
+    auto store = postToStore(client, u"%1?%2=%3"_s.arg(route::mergeStore, store_word::folder, name));
     while (store && store->value(store_word::merge)[store_word::running].toBool()) {
         pauseFor(interval);
         store = fetchStore(client);
@@ -129,7 +129,7 @@ ExitCode acceptLoss(const Invocation& in)
         if (!nodes.contains(member.name))
             continue;
         NodeClient client(QList<QUrl>{member.url()});
-        if (const auto accepted = postToStore(client, store_word::acceptLossPath); !accepted)
+        if (const auto accepted = postToStore(client, route::acceptLoss); !accepted)
             return fail(accepted.error(), in.json);
     }
     if (in.json)

@@ -2,6 +2,7 @@
 #include "app/ringctl/cluster/store_report.h"
 
 #include "nodecore/engine/ring/reach/key_shares.h"
+#include "nodecore/protocol/route.h"
 #include "nodecore/protocol/words/store_words.h"
 
 #include <QJsonArray>
@@ -15,7 +16,7 @@ StoreReport StoreReport::of(const Members& members)
     Members asked = members;
     asked.removeIf([](const MemberSnapshot& member) { return hasLeftRing(member); });
     const auto askStore = [](NodeClient& client, QObject* context, ClientCallback<QJsonObject> done) {
-        client.json(store_word::path, context, std::move(done));
+        client.json(route::store, context, std::move(done));
     };
     const QList<MemberAnswer<QJsonObject>> answers = askMembers<QJsonObject>(asked, askStore);
     StoreReport report;

@@ -8,6 +8,7 @@
 #include "app/ringctl/parts/output.h"
 #include "app/ringctl/ring/ring_change.h"
 #include "nodecore/admin/rolling/restart_run.h"
+#include "nodecore/protocol/route.h"
 #include "nodecore/protocol/words/upgrade_words.h"
 
 #include <QDeadlineTimer>
@@ -146,7 +147,7 @@ ExitCode finalizeUpgrade(const Invocation& in)
     if (const auto declined = confirm(in))
         return *declined;
     const auto begun = await<QJsonObject>(
-        [&](QObject* context, auto done) { client.post(finalizePath, {}, context, done); });
+        [&](QObject* context, auto done) { client.post(route::finalize, {}, context, done); });
     return begun ? awaitFinalized(in, client) : fail(begun.error(), in.json);
 }
 

@@ -2,6 +2,7 @@
 #include "app/ringctl/cluster/version_report.h"
 
 #include "app/ringctl/parts/await.h"
+#include "nodecore/protocol/route.h"
 #include "nodecore/protocol/words/upgrade_words.h"
 
 namespace ringmaster::ctl {
@@ -22,7 +23,7 @@ const ClusterVersions::Member* knownProtocols(const std::optional<ClusterVersion
 ClientResult<ClusterVersions> versionsOf(NodeClient& client)
 {
     const auto answer =
-        await<QJsonObject>([&](QObject* context, auto done) { client.json(versionsPath, context, done); });
+        await<QJsonObject>([&](QObject* context, auto done) { client.json(route::versions, context, done); });
     if (!answer)
         return tl::make_unexpected(answer.error());
     return versionsFrom(*answer).map_error([](const QString& problem) { return badAnswer({}, problem); });

@@ -4,6 +4,7 @@
 #include "app/ringctl/parts/command.h"
 #include "app/ringctl/parts/output.h"
 #include "nodecore/engine/ring/replication.h"
+#include "nodecore/protocol/route.h"
 #include "nodecore/protocol/words/field.h"
 
 #include <QUrl>
@@ -65,7 +66,7 @@ void printForecast(const QJsonObject& answer)
 
 ExitCode whatIf(const Invocation& in)
 {
-    const QString path = u"/api/v1/cluster/whatif?lose="_s +
+    const QString path = route::whatIf + u"?lose="_s +
                          QString::fromLatin1(QUrl::toPercentEncoding(in.value(u"lose"_s).remove(u' '), ","));
     NodeClient client(in.nodes);
     const auto answer =

@@ -6,6 +6,7 @@
 #include "app/ringctl/parts/member_calls.h"
 #include "app/ringctl/parts/output.h"
 #include "nodecore/client/faults/fault_text.h"
+#include "nodecore/protocol/route.h"
 #include "nodecore/protocol/words/field.h"
 
 #include <QJsonArray>
@@ -15,8 +16,6 @@ namespace ringmaster::ctl {
 using namespace Qt::StringLiterals;
 
 namespace {
-
-const QString faultsPath = u"/api/v1/faults"_s;
 
 // Returns the HTTP address of a member. Fails with "absent" if there is none; the message lists the members.
 ClientResult<QUrl> urlOfMember(const Invocation& in, const QString& name)
@@ -51,7 +50,7 @@ ExitCode inject(const Invocation& in, const QJsonObject& body, const QString& sa
         return fail(url.error(), in.json);
     NodeClient client({*url});
     const auto answer = await<QJsonObject>(
-        [&](QObject* context, auto done) { client.post(faultsPath, body, context, done); });
+        [&](QObject* context, auto done) { client.post(route::faults, body, context, done); });
     if (!answer)
         return fail(answer.error(), in.json);
     if (in.json)
@@ -161,14 +160,14 @@ ExitCode callAll(const Invocation& in,
 ExitCode show(const Invocation& in)
 {
     return callAll(in, [](NodeClient& client, QObject* context, ClientCallback<QJsonObject> done) {
-        client.json(faultsPath, context, std::move(done));
+        client.json(route::faults, context, std::move(done));
     });
 }
 
 ExitCode clear(const Invocation& in)
 {
     return callAll(in, [](NodeClient& client, QObject* context, ClientCallback<QJsonObject> done) {
-        client.post(faultsPath, {{u"clear"_s, true}}, context, std::move(done));
+        client.post(route::faults, {{u"clear"_s, true}}, context, std::move(done));
     });
 }
 

@@ -7,6 +7,7 @@
 #include "app/ringctl/parts/removal_run.h"
 #include "nodecore/client/snapshot_builder.h"
 #include "nodecore/lab/bench/generator.h"
+#include "nodecore/protocol/route.h"
 
 #include <QJsonArray>
 #include <QRandomGenerator>
@@ -115,7 +116,7 @@ std::optional<double> processorMs(const Members& members)
 {
     double sum = 0;
     const auto start = [](NodeClient& client, QObject* context, const ClientCallback<QJsonObject>& done) {
-        client.json(u"/api/v1/stats"_s, context, done);
+        client.json(route::stats, context, done);
     };
     for (const auto& each : askMembers<QJsonObject>(members, start)) {
         const QJsonValue time = each.answer ? each.answer->value("processor_ms"_L1) : QJsonValue();

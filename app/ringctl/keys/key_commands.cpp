@@ -8,6 +8,7 @@
 #include "app/ringctl/parts/output.h"
 #include "nodecore/client/client_json.h"
 #include "nodecore/client/client_ttl.h"
+#include "nodecore/protocol/route.h"
 
 #include <unistd.h>
 
@@ -240,7 +241,7 @@ ExitCode placement(const Invocation& in)
         return fail(key.error(), in.json);
     NodeClient client(in.nodes);
     if (in.json) {
-        const QString path = u"/api/v1/placement/"_s + QString::fromLatin1(pathSegment(key->bytes()));
+        const QString path = route::filled(route::placement, QString::fromLatin1(pathSegment(key->bytes())));
         const auto answer =
             await<QJsonObject>([&](QObject* context, auto done) { client.json(path, context, done); });
         if (!answer)

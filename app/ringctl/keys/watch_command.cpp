@@ -5,6 +5,7 @@
 #include "app/ringctl/parts/member_calls.h"
 #include "app/ringctl/parts/output.h"
 #include "nodecore/client/inspection/parsed_by.h"
+#include "nodecore/protocol/route.h"
 #include "nodecore/protocol/words/feed_words.h"
 
 namespace ringmaster::ctl {
@@ -18,7 +19,7 @@ ClientResult<ClusterSnapshot> clusterToWatch(const Invocation& in)
 {
     NodeClient client(in.nodes);
     const auto cluster = await<ClusterSnapshot>([&](QObject* context, auto done) {
-        client.json(u"/api/v1/members"_s, context, parsedBy<ClusterSnapshot>(membersFrom, done));
+        client.json(route::members, context, parsedBy<ClusterSnapshot>(membersFrom, done));
     });
     if (cluster)
         return withSchemeOf(in.nodes.first(), *cluster);

@@ -3,6 +3,7 @@
 
 #include "app/ringctl/parts/await.h"
 #include "nodecore/client/client_json.h"
+#include "nodecore/protocol/route.h"
 
 namespace ringmaster::ctl {
 
@@ -11,8 +12,8 @@ using namespace Qt::StringLiterals;
 ClientResult<Members> membersOf(const Invocation& in)
 {
     NodeClient client(in.nodes);
-    const auto answer = await<QJsonObject>(
-        [&](QObject* context, auto done) { client.json(u"/api/v1/members"_s, context, done); });
+    const auto answer =
+        await<QJsonObject>([&](QObject* context, auto done) { client.json(route::members, context, done); });
     if (!answer)
         return tl::make_unexpected(answer.error());
     const auto snapshot = membersFrom(*answer);
@@ -49,7 +50,7 @@ ClientResult<Members> membersToAsk(const Invocation& in)
     leaving.removeIf([](const MemberSnapshot& member) { return !hasLeftRing(member); });
     for (const auto& [name, answer] : askMembers<QJsonObject>(
              leaving, [](NodeClient&client, QObject*context, ClientCallback<QJsonObject> done) {
-                 client.json(u"/health"_s, context, std::move(done));
+                 client.json(route::health, context, std::move(done));
              })) {
         if (!answer && answer.error().status == 0)
             members->removeIf([&gone = name](const MemberSnapshot& member) { return member.name == gone; });

@@ -8,6 +8,7 @@
 #include "nodecore/admin/launch/local/cluster_folder.h"
 #include "nodecore/client/client_json.h"
 #include "nodecore/engine/ring/replication.h"
+#include "nodecore/protocol/route.h"
 #include "nodecore/protocol/words/field.h"
 
 #include <algorithm>
@@ -51,8 +52,8 @@ Result<RequestedSettings> requestedSettings(const Invocation& in)
 std::optional<ClusterSnapshot> snapshotOf(const Invocation& in)
 {
     NodeClient client(in.nodes);
-    const auto answer = await<QJsonObject>(
-        [&](QObject* context, auto done) { client.json(u"/api/v1/members"_s, context, done); });
+    const auto answer =
+        await<QJsonObject>([&](QObject* context, auto done) { client.json(route::members, context, done); });
     const auto snapshot = answer ? membersFrom(*answer) : Parsed<ClusterSnapshot>();
     return answer && snapshot ? std::optional(*snapshot) : std::nullopt;
 }

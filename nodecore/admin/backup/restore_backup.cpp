@@ -3,6 +3,7 @@
 
 #include "nodecore/base/reserved_keys.h"
 #include "nodecore/client/client_json.h"
+#include "nodecore/protocol/route.h"
 #include "nodecore/protocol/words/backup_words.h"
 
 #include <QUuid>
@@ -30,7 +31,7 @@ public:
         , m_backup(backup)
         , m_wanted(wanted)
         , m_options(options)
-        , m_path("/api/v1/restore?mode=" + textOf(options.mode).toLatin1() +
+        , m_path(QByteArray(route::restore.data()) + "?mode=" + textOf(options.mode).toLatin1() +
                  (backup.manifest().isOfCluster(target.clusterIds) ? "" : "&foreign=true"))
     {}
 

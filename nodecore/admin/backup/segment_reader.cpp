@@ -3,6 +3,7 @@
 
 #include "nodecore/engine/storage/store.h"
 #include "nodecore/engine/version/sibling_set.h"
+#include "nodecore/protocol/route.h"
 #include "nodecore/protocol/words/backup_words.h"
 
 #include <set>
@@ -41,9 +42,9 @@ private:
     using Choices = std::vector<SlotChoice>; // for each source
     using MergedSlot = std::map<Key, SiblingSet>;
 
-    AddressedRequest requestTo(size_t source, const QByteArray& what, const QByteArray& more = {}) const
+    AddressedRequest requestTo(size_t source, QLatin1StringView path, const QByteArray& more = {}) const
     {
-        const QByteArray target = "/api/v1/backup/" + what + "?stamp=" + m_survey.stamp.toPercentEncoding() +
+        const QByteArray target = QByteArray(path.data()) + "?stamp=" + m_survey.stamp.toPercentEncoding() +
                                   "&segment=" + QByteArray::number(m_segment) + more;
         return {m_survey.sources[source].url, {"GET", target, {}, {}}};
     }
@@ -59,7 +60,7 @@ private:
     {
         std::vector<AddressedRequest> requests;
         for (size_t source = 0; source < m_survey.sources.size(); ++source)
-            requests.push_back(requestTo(source, "hashes"));
+            requests.push_back(requestTo(source, route::backupHashes));
         const std::vector<NodeResult> results = m_port.exchange(requests, pageTimeout);
         std::vector<SlotHashes> hashes(results.size());
         for (size_t source = 0; source < results.size(); ++source) {
@@ -105,7 +106,7 @@ private:
         while (!cursors.empty()) {
             std::vector<AddressedRequest> requests;
             for (const auto& [source, cursor] : cursors)
-                requests.push_back(requestTo(source, "sets",
+                requests.push_back(requestTo(source, route::backupSets,
                                              "&holding=" + textOf(holding).toLatin1() + "&choice=" +
                                                  QByteArray::fromStdString(choices[source].to_string()) +
                                                  "&cursor=" + cursor.toPercentEncoding()));

@@ -3,6 +3,7 @@
 
 #include "nodecore/client/answer_reader.h"
 #include "nodecore/client/snapshot_builder.h"
+#include "nodecore/protocol/route.h"
 #include "nodecore/protocol/words/backup_words.h"
 
 namespace ringmaster {
@@ -71,11 +72,11 @@ Result<SourceSurvey> askEntry(ClusterPort& port, const QUrl& entry)
     const auto ask = [&](const char* path) {
         return port.exchange({surveyRequest(entry, path)}, surveyTimeout)[0];
     };
-    const Result<SourceFacts> facts = sourceFactsFrom(ask("/api/v1/backup"), name);
+    const Result<SourceFacts> facts = sourceFactsFrom(ask(route::backup.data()), name);
     if (!facts)
         return tl::make_unexpected(facts.error());
-    const Result<QJsonObject> listed = answeredObject(ask("/api/v1/members"), name);
-    const Result<QJsonObject> ring = answeredObject(ask("/api/v1/ring"), name);
+    const Result<QJsonObject> listed = answeredObject(ask(route::members.data()), name);
+    const Result<QJsonObject> ring = answeredObject(ask(route::ring.data()), name);
     if (!listed || !ring)
         return tl::make_unexpected(listed ? ring.error() : listed.error());
     const Parsed<ClusterSnapshot> members = membersFrom(*listed);
@@ -111,7 +112,7 @@ Result<SourceSurvey> askSources(ClusterPort& port, SourceSurvey survey)
     const std::vector<SourceSurvey::Source> members = std::exchange(survey.sources, {});
     std::vector<AddressedRequest> requests;
     for (const SourceSurvey::Source& member : members)
-        requests.push_back(surveyRequest(member.url, "/api/v1/backup"));
+        requests.push_back(surveyRequest(member.url, route::backup.data()));
     const std::vector<NodeResult> results = port.exchange(requests, surveyTimeout);
     for (size_t i = 0; i < members.size(); ++i) {
         const QString& name = members[i].name;

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/admin/proxy/backend_watch.h"
 
+#include "nodecore/protocol/route.h"
+
 namespace ringmaster::proxy {
 
 namespace {
@@ -68,7 +70,7 @@ void BackendWatch::check(const QString& member, Check& check)
 {
     if (std::exchange(check.isUnderWay, true))
         return;
-    check.pool.send(check.url, {"GET", "/health", {}, {}}, checkTimeout,
+    check.pool.send(check.url, {"GET", route::health.data(), {}, {}}, checkTimeout,
                     [this, member, &check](const NodeResult& answer) {
                         check.isUnderWay = false;
                         m_table.noteCheck(member, answer);

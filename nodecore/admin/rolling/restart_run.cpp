@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/admin/rolling/restart_run.h"
 
+#include "nodecore/protocol/route.h"
 #include "nodecore/protocol/words/upgrade_words.h"
 
 #include <QTimer>
@@ -44,7 +45,7 @@ void RestartRun::survey()
 void RestartRun::askToRestart()
 {
     m_surveyor.clientOf(m_state.node())
-        .post(restartPath, {}, this, [this](const ClientResult<QJsonObject>& answer) {
+        .post(route::restart, {}, this, [this](const ClientResult<QJsonObject>& answer) {
             // If only the answer is lost, the next surveys show whether the node restarts.
             if (answer || answer.error().mayExist)
                 m_state.restartAccepted(RollingRestart::Time(m_clock.elapsed()));

@@ -4,6 +4,7 @@
 #include "nodecore/admin/rolling/cluster_versions.h"
 #include "nodecore/client/answer_reader.h"
 #include "nodecore/client/snapshot_builder.h"
+#include "nodecore/protocol/route.h"
 #include "nodecore/protocol/words/upgrade_words.h"
 
 namespace ringmaster {
@@ -94,7 +95,7 @@ void Surveyor::survey(std::function<void(const ClusterSurvey&)> done)
 void Surveyor::askMember(const std::shared_ptr<Round>& round, const QString& name)
 {
     round->survey.members[name].answers = true;
-    ask(round, name, versionsPath, [this, round, name](MemberSurvey& member, const SurveyAnswer& answer) {
+    ask(round, name, route::versions, [this, round, name](MemberSurvey& member, const SurveyAnswer& answer) {
         const bool isOlderProgram = !answer && answer.error().word == ErrorWord::Absent;
         if (!isOlderProgram)
             member.process = surveyed(member, answer, versionsFrom).value_or(ClusterVersions()).process;
@@ -112,39 +113,37 @@ void Surveyor::askMember(const std::shared_ptr<Round>& round, const QString& nam
 
 void Surveyor::askForState(const std::shared_ptr<Round>& round, const QString& name)
 {
-    ask(round, name, u"/health"_s, [](MemberSurvey& member, const SurveyAnswer& answer) {
+    ask(round, name, route::health, [](MemberSurvey& member, const SurveyAnswer& answer) {
         member.isWell = answer.has_value();
         if (!answer)
             member.problem = answer.error().message;
     });
-    ask(round, name, u"/api/v1/hints"_s, [](MemberSurvey& member, const SurveyAnswer& answer) {
+    ask(round, name, route::hints, [](MemberSurvey& member, const SurveyAnswer& answer) {
         const ClientHints hints = surveyed(member, answer, hintsFrom).value_or(ClientHints());
         for (const ClientHints::Owed& owed : hints.owed)
             member.hintsOwed.insert(owed.to, owed.hints);
     });
-    ask(round, name, u"/api/v1/members"_s,
-        [this, round, name](MemberSurvey& member, const SurveyAnswer& answer) {
-            const std::optional<ClusterSnapshot> seen = surveyed(member, answer, membersFrom);
-            if (!seen)
-                return;
-            round->takeMembers(name, *seen);
-            if (round->members || !seen->refusedByMembers.isEmpty())
-                return;
-            round->members = seen;
-            follow(withSchemeOf(clientOf(name).nodes().first(), *seen).members);
-            askForRing(round, name);
-        });
+    ask(round, name, route::members, [this, round, name](MemberSurvey& member, const SurveyAnswer& answer) {
+        const std::optional<ClusterSnapshot> seen = surveyed(member, answer, membersFrom);
+        if (!seen)
+            return;
+        round->takeMembers(name, *seen);
+        if (round->members || !seen->refusedByMembers.isEmpty())
+            return;
+        round->members = seen;
+        follow(withSchemeOf(clientOf(name).nodes().first(), *seen).members);
+        askForRing(round, name);
+    });
 }
 
 void Surveyor::askForRing(const std::shared_ptr<Round>& round, const QString& name)
 {
-    ask(round, name, u"/api/v1/ring"_s, [round](MemberSurvey& member, const SurveyAnswer& answer) {
+    ask(round, name, route::ring, [round](MemberSurvey& member, const SurveyAnswer& answer) {
         round->ring = surveyed(member, answer, ringFrom);
     });
-    ask(round, name, u"/api/v1/cluster/progress"_s,
-        [round](MemberSurvey& member, const SurveyAnswer& answer) {
-            round->progress = surveyed(member, answer, progressFrom);
-        });
+    ask(round, name, route::progress, [round](MemberSurvey& member, const SurveyAnswer& answer) {
+        round->progress = surveyed(member, answer, progressFrom);
+    });
 }
 
 void Surveyor::ask(const std::shared_ptr<Round>& round, const QString& name, const QString& path, Take take)

@@ -1,16 +1,17 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/client/access/access_calls.h"
 
+#include "nodecore/protocol/route.h"
+
 namespace ringmaster {
 
 using namespace Qt::StringLiterals;
 
 void askIdentity(NodeClient& client, QObject* context, ClientCallback<ClientUser> done)
 {
-    client.json(u"/api/v1/whoami"_s, context,
-                [done = std::move(done)](const ClientResult<QJsonObject>& answer) {
-                    done(parsedAnswer(answer, identityFrom));
-                });
+    client.json(route::whoAmI, context, [done = std::move(done)](const ClientResult<QJsonObject>& answer) {
+        done(parsedAnswer(answer, identityFrom));
+    });
 }
 
 void createToken(NodeClient& client, const TokenWish& wish, QObject* context,
@@ -21,7 +22,7 @@ void createToken(NodeClient& client, const TokenWish& wish, QObject* context,
         body.insert(field::user, wish.user);
     if (!wish.label.isEmpty())
         body.insert(field::label, wish.label);
-    client.post(u"/api/v1/tokens"_s, body, context,
+    client.post(route::tokens, body, context,
                 [done = std::move(done)](const ClientResult<QJsonObject>& answer) {
                     done(parsedAnswer(answer, newTokenFrom));
                 });
@@ -29,8 +30,8 @@ void createToken(NodeClient& client, const TokenWish& wish, QObject* context,
 
 void revokeToken(NodeClient& client, const QString& id, QObject* context, ClientCallback<QJsonObject> done)
 {
-    client.send("DELETE", u"/api/v1/tokens/"_s + QString::fromLatin1(pathSegment(id.toUtf8())), {}, context,
-                std::move(done));
+    client.send("DELETE", route::filled(route::token, QString::fromLatin1(pathSegment(id.toUtf8()))), {},
+                context, std::move(done));
 }
 
 bool needsSignIn(const ClientError& error)

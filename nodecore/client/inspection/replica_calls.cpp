@@ -3,6 +3,7 @@
 
 #include "nodecore/client/answer_reader.h"
 #include "nodecore/client/inspection/parsed_by.h"
+#include "nodecore/protocol/route.h"
 
 namespace ringmaster {
 
@@ -207,40 +208,40 @@ QString cursorQuery(const QString& cursor)
 void askTreePath(NodeClient& node, const ClientSharedRange& shared, Slot towards, QObject* context,
                  ClientCallback<ClientTreePath> done)
 {
-    node.json(u"/api/v1/tree?slot=%1&"_s.arg(towards.value) + sharedRangeQuery(shared), context,
+    node.json(route::tree + u"?slot=%1&"_s.arg(towards.value) + sharedRangeQuery(shared), context,
               parsedBy(treePathFrom, std::move(done)));
 }
 
 void askCopies(NodeClient& node, const ClientSharedRange& shared, const QString& cursor, QObject* context,
                ClientCallback<ClientCopiesPage> done)
 {
-    node.json(u"/api/v1/copies?"_s + sharedRangeQuery(shared) + u'&' + cursorQuery(cursor), context,
+    node.json(route::copies + u"?"_s + sharedRangeQuery(shared) + u'&' + cursorQuery(cursor), context,
               parsedBy(copiesPageFrom, std::move(done)));
 }
 
 void askTombstones(NodeClient& node, const QString& cursor, QObject* context,
                    ClientCallback<ClientCopiesPage> done)
 {
-    node.json(u"/api/v1/tombstones?"_s + cursorQuery(cursor), context,
+    node.json(route::tombstones + u"?"_s + cursorQuery(cursor), context,
               parsedBy(copiesPageFrom, std::move(done)));
 }
 
 void askLargest(NodeClient& node, const QString& cursor, QObject* context,
                 ClientCallback<ClientLargestPage> done)
 {
-    node.json(u"/api/v1/largest?"_s + cursorQuery(cursor), context,
+    node.json(route::largest + u"?"_s + cursorQuery(cursor), context,
               parsedBy(largestPageFrom, std::move(done)));
 }
 
 void askReapState(NodeClient& node, const Key& key, QObject* context, ClientCallback<ClientReapState> done)
 {
-    node.json(u"/api/v1/reaping/"_s + percentEncoded(key.bytes()), context,
+    node.json(route::filled(route::reaping, percentEncoded(key.bytes())), context,
               parsedBy(reapStateFrom, std::move(done)));
 }
 
 void askHotSpots(NodeClient& node, QObject* context, ClientCallback<ClientHotSpots> done)
 {
-    node.json(u"/api/v1/hot"_s, context, parsedBy(hotSpotsFrom, std::move(done)));
+    node.json(route::hot, context, parsedBy(hotSpotsFrom, std::move(done)));
 }
 
 } // namespace ringmaster

@@ -2,6 +2,7 @@
 #include "nodecore/client/watch/cluster_watch.h"
 
 #include "nodecore/client/snapshot_builder.h"
+#include "nodecore/protocol/route.h"
 #include "nodecore/protocol/words/feed_words.h"
 
 namespace ringmaster {
@@ -60,7 +61,7 @@ ClusterWatch::ClusterWatch(Options options)
 
 void ClusterWatch::askForMembers()
 {
-    m_client.json(QStringLiteral("/api/v1/members"), this, [this](const ClientResult<QJsonObject>& answer) {
+    m_client.json(route::members, this, [this](const ClientResult<QJsonObject>& answer) {
         m_memberTimer.start(memberInterval);
         const Parsed<ClusterSnapshot> listed = membersFrom(answer.value_or(QJsonObject()));
         if (!listed || listed->cluster != m_options.cluster)

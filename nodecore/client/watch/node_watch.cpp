@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/client/watch/node_watch.h"
 
+#include "nodecore/protocol/route.h"
 #include "nodecore/protocol/words/feed_words.h"
 
 namespace ringmaster {
@@ -52,7 +53,7 @@ void NodeWatch::poll()
     const QStringList query{pair(parameter::since, m_options.since.toUtf8()),
                             pair(parameter::prefix, m_options.prefix),
                             pair(parameter::waitMs, QByteArray::number(isFollowing ? longPollMs : 0))};
-    m_client.json(QStringLiteral("/api/v1/changes?") + query.join(u'&'), this,
+    m_client.json(route::changes + QStringLiteral("?") + query.join(u'&'), this,
                   [this](const ClientResult<QJsonObject>& answer) { take(answer); });
 }
 

@@ -4,6 +4,7 @@
 #include "nodecore/io/httpclient/keyring.h"
 #include "nodecore/io/httpclient/node_socket.h"
 #include "nodecore/io/httpclient/response_parser.h"
+#include "nodecore/protocol/route.h"
 
 #include <QElapsedTimer>
 #include <QTimer>
@@ -181,7 +182,7 @@ void LoadGenerator::Impl::send(Connection& connection, qint64 dueNs)
     connection.key = own.value_or(drawn);
     NodeRequest request;
     request.method = connection.read ? "GET" : "PUT";
-    request.target = "/api/v1/kv/" + nameOf(connection.key);
+    request.target = route::filled(route::value, nameOf(connection.key));
     if (!connection.read) {
         LoadKey& key = keys[static_cast<size_t>(connection.key)];
         key.written = true;

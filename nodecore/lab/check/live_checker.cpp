@@ -2,6 +2,7 @@
 #include "nodecore/lab/check/live_checker.h"
 
 #include "nodecore/client/client_json.h"
+#include "nodecore/protocol/route.h"
 
 #include <QRandomGenerator>
 
@@ -125,7 +126,7 @@ void LiveChecker::askForViews()
             stop();
     };
     for (const QString& member : std::as_const(m_ringMembers))
-        m_members.of(member).json(QStringLiteral("/api/v1/members"), this, done);
+        m_members.of(member).json(route::members, this, done);
 }
 
 void LiveChecker::cleanUp()

@@ -4,6 +4,7 @@
 #include "nodecore/client/cluster_ring.h"
 #include "nodecore/client/snapshot_builder.h"
 #include "nodecore/engine/ring/partitioner.h"
+#include "nodecore/protocol/route.h"
 
 #include <QPointer>
 #include <QRandomGenerator>
@@ -121,10 +122,10 @@ void Stage::readRing(const Done& done)
             m_cast.assign(walkRoles().at(i), m_members.at(i));
         return {!m_members.isEmpty(), u"The ring has no members."_s};
     };
-    m_anyNode.json(u"/api/v1/members"_s, this, [=, this](const ClientResult<QJsonObject>& members) {
+    m_anyNode.json(route::members, this, [=, this](const ClientResult<QJsonObject>& members) {
         if (!members)
             return done({false, members.error().message});
-        m_anyNode.json(u"/api/v1/ring"_s, this, [=](const ClientResult<QJsonObject>& ring) {
+        m_anyNode.json(route::ring, this, [=](const ClientResult<QJsonObject>& ring) {
             done(ring ? takeBoth(*members, *ring) : Verdict{false, ring.error().message});
         });
     });
@@ -134,7 +135,7 @@ void Stage::checkAbilities(const Done& done)
 {
     const auto injection = std::make_shared<Injection>(Injection::Enabled);
     const auto askForFaults = [this, injection](const QString& node, const Done& asked) {
-        client(node).json(u"/api/v1/faults"_s, this, [=](const ClientResult<QJsonObject>& answer) {
+        client(node).json(route::faults, this, [=](const ClientResult<QJsonObject>& answer) {
             if (isRefused(injectionIn(answer)))
                 *injection = injectionIn(answer);
             asked({});

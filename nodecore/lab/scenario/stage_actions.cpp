@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Stage: the statements that do something.
 #include "nodecore/lab/scenario/stage.h"
+#include "nodecore/protocol/route.h"
 
 #include <QRandomGenerator>
 
@@ -117,7 +118,7 @@ void Stage::injectAtRandom(Verb verb, const Done& done)
 void Stage::sendFaults(const Done& done)
 {
     const auto sendTo = [this](const QString& node, const Done& sent) {
-        client(node).post(u"/api/v1/faults"_s, m_faults.requestFor(node), this,
+        client(node).post(route::faults, m_faults.requestFor(node), this,
                           judged<QJsonObject>(node, sent, [this, node](const QJsonObject&) {
                               m_faults.confirm(node);
                               return Verdict();
@@ -131,7 +132,7 @@ void Stage::kill(const QString& node, const Done& done)
     m_faults.setProcess(node, NodeDamage::Process::Killed);
     m_port.act(ProcessAct::Kill, node);
     const Task hasEnded = [this, node](const Done& checked) {
-        client(node).json(u"/health"_s, this, [checked](const ClientResult<QJsonObject>& answer) {
+        client(node).json(route::health, this, [checked](const ClientResult<QJsonObject>& answer) {
             const bool isGone = !answer && answer.error().status == 0;
             checked({isGone, isGone ? QString() : u"the node still answers"_s});
         });
@@ -151,7 +152,7 @@ void Stage::bringBack(const QStringList& nodes, const Done& done)
         m_port.act(isPaused ? ProcessAct::Resume : ProcessAct::Restart, node);
     }
     const NodeTask serves = [this](const QString& node, const Done& checked) {
-        client(node).json(u"/health"_s, this,
+        client(node).json(route::health, this,
                           judged<QJsonObject>(node, checked, [](const QJsonObject&) { return Verdict(); }));
     };
     inOrder({patiently(std::bind_front(&Stage::sendFaults, this)),

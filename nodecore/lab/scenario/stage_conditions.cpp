@@ -2,6 +2,7 @@
 // Stage: the conditions of "wait" and "expect". Each function looks once.
 #include "nodecore/client/client_json.h"
 #include "nodecore/lab/scenario/stage.h"
+#include "nodecore/protocol/route.h"
 
 #include <algorithm>
 
@@ -163,7 +164,7 @@ void Stage::checkView(const QString& observer, const QStringList& members, bool 
         }
         return {};
     };
-    client(observer).json(u"/api/v1/members"_s, this, judged<QJsonObject>(observer, done, judge));
+    client(observer).json(route::members, this, judged<QJsonObject>(observer, done, judge));
 }
 
 void Stage::checkAllUp(const Done& done)

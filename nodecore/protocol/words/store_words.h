@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The paths and fields of the routes about a node's own store (resources/manual/clients/http-api.md).
+// The fields of the routes about a node's own store (resources/manual/clients/http-api.md).
 #pragma once
 
 #include "nodecore/engine/wire/store_condition.h"
@@ -7,10 +7,6 @@
 #include <QString>
 
 namespace ringmaster::store_word {
-
-inline constexpr QLatin1StringView path("/api/v1/store");
-inline constexpr QLatin1StringView acceptLossPath("/api/v1/store/accept-loss");
-inline constexpr QLatin1StringView mergePath("/api/v1/store/merge");
 
 inline constexpr QLatin1StringView clusterId("cluster_id");
 inline constexpr QLatin1StringView condition("condition");

@@ -1,14 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The paths and fields of the API for upgrades and restarts (resources/manual/clients/http-api.md).
+// The fields of the API for upgrades and restarts (resources/manual/clients/http-api.md).
 #pragma once
 
 #include "nodecore/protocol/words/field.h"
 
 namespace ringmaster {
-
-inline constexpr QLatin1StringView versionsPath("/api/v1/cluster/versions");
-inline constexpr QLatin1StringView finalizePath("/api/v1/cluster/finalize");
-inline constexpr QLatin1StringView restartPath("/api/v1/restart");
 
 namespace field {
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/flows/access/access_badge.h"
 
+#include "nodecore/protocol/route.h"
 #include "ui/flows/access/security_notice.h"
 #include "ui/session/access/cluster_access.h"
 #include "ui/session/words.h"
@@ -75,7 +76,7 @@ void AccessBadge::followMembers()
         return;
     m_poll.start(askSecurityEvery,
                  [](NodeClient& member, QObject* context, ClientCallback<QJsonObject> done) {
-                     member.json(u"/api/v1/stats"_s, context, std::move(done));
+                     member.json(route::stats, context, std::move(done));
                  });
 }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/flows/changes/arrival_watch.h"
 
+#include "nodecore/protocol/route.h"
 #include "nodecore/protocol/words/field.h"
 
 #include <algorithm>
@@ -98,7 +99,7 @@ void ArrivalWatch::askGiver(const QString& giver)
         }
         noteAnswer(giver, stats.has_value());
     };
-    m_session.source().clientOf(giver).json(QStringLiteral("/api/v1/stats"), m_asking.get(), take);
+    m_session.source().clientOf(giver).json(route::stats, m_asking.get(), take);
 }
 
 void ArrivalWatch::askReceiver(const QString& receiver)

@@ -3,6 +3,7 @@
 
 #include "nodecore/client/access/access_calls.h"
 #include "nodecore/client/client_json.h"
+#include "nodecore/protocol/route.h"
 #include "ui/flows/clusters/cluster_memory.h"
 #include "ui/flows/clusters/node_url.h"
 #include "ui/theme/style_sheet.h"
@@ -68,7 +69,7 @@ void AttachForm::attach()
 void AttachForm::ask(const QUrl& url)
 {
     m_client = std::make_unique<NodeClient>(QList<QUrl>{url});
-    m_client->json(QStringLiteral("/api/v1/members"), this,
+    m_client->json(route::members, this,
                    [this, url](const ClientResult<QJsonObject>& answer) { takeAnswer(url, answer); });
 }
 

@@ -4,6 +4,7 @@
 #include "nodecore/client/access/access_calls.h"
 #include "nodecore/client/node_client.h"
 #include "nodecore/client/snapshot_builder.h"
+#include "nodecore/protocol/route.h"
 #include "ui/flows/clusters/cluster_memory.h"
 
 #include <QPromise>
@@ -188,22 +189,21 @@ void ClusterFinder::takeRefusal(QString place)
 
 void ClusterFinder::askForMembers(const QString& place)
 {
-    m_asked.at(place)->json(
-        QStringLiteral("/api/v1/members"), this, [this, place](const ClientResult<QJsonObject>& answer) {
-            if (!answer && needsSignIn(answer.error()))
-                return takeRefusal(place);
-            const Parsed<ClusterSnapshot> members =
-                answer ? membersFrom(*answer) : tl::make_unexpected(answer.error().message);
-            if (members)
-                askForRing(place, *members);
-            else
-                takeAnswer(place, {}, members.error());
-        });
+    m_asked.at(place)->json(route::members, this, [this, place](const ClientResult<QJsonObject>& answer) {
+        if (!answer && needsSignIn(answer.error()))
+            return takeRefusal(place);
+        const Parsed<ClusterSnapshot> members =
+            answer ? membersFrom(*answer) : tl::make_unexpected(answer.error().message);
+        if (members)
+            askForRing(place, *members);
+        else
+            takeAnswer(place, {}, members.error());
+    });
 }
 
 void ClusterFinder::askForRing(const QString& place, const ClusterSnapshot& members)
 {
-    m_asked.at(place)->json(QStringLiteral("/api/v1/ring"), this,
+    m_asked.at(place)->json(route::ring, this,
                             [this, place, members](const ClientResult<QJsonObject>& answer) {
                                 SnapshotBuilder picture;
                                 picture.setMembers({}, members);

@@ -3,6 +3,7 @@
 
 #include "nodecore/client/access/access_calls.h"
 #include "nodecore/client/answer_reader.h"
+#include "nodecore/protocol/route.h"
 #include "nodecore/protocol/words/field.h"
 #include "ui/session/access/cluster_access.h"
 #include "ui/session/words.h"
@@ -78,7 +79,7 @@ void RemoteLog::askNext()
 {
     while (m_inFlight < mostLogCalls && !m_queue.isEmpty()) {
         const QString member = m_queue.takeFirst();
-        QString path = QStringLiteral("/api/v1/log");
+        QString path = route::log;
         if (const QString cursor = m_readers.value(member).cursor; !cursor.isEmpty())
             path += QStringLiteral("?cursor=") + QString::fromLatin1(QUrl::toPercentEncoding(cursor));
         ++m_inFlight;

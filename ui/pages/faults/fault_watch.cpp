@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/pages/faults/fault_watch.h"
 
+#include "nodecore/protocol/route.h"
 #include "ui/session/access/cluster_access.h"
 #include "ui/session/session.h"
 
@@ -17,11 +18,6 @@ constexpr std::chrono::milliseconds perFollowedMember{40};
 constexpr int idleSlowdown = 3;
 constexpr std::chrono::seconds longestRefresh{3};
 constexpr std::chrono::milliseconds gatherAnswersFor{120};
-
-QString faultsPath()
-{
-    return QStringLiteral("/api/v1/faults");
-}
 
 } // namespace
 
@@ -144,7 +140,7 @@ void FaultWatch::refresh(const std::function<void()>& done)
             if (--*awaited == 0)
                 end->start(0);
         };
-        m_session.source().clientOf(member).json(faultsPath(), end, take);
+        m_session.source().clientOf(member).json(route::faults, end, take);
     }
 }
 
@@ -163,7 +159,7 @@ void FaultWatch::ask(const QString& member)
         if (m_isOn)
             askLinks(member);
     };
-    m_session.source().clientOf(member).json(faultsPath(), this, take);
+    m_session.source().clientOf(member).json(route::faults, this, take);
 }
 
 void FaultWatch::askLinks(const QString& member)
@@ -234,7 +230,7 @@ void FaultWatch::send(const QList<FaultOrder>& orders)
             if (m_sending == 0 && m_isHealAllDue)
                 clearAll();
         };
-        m_session.source().clientOf(order.node).post(faultsPath(), order.body, this, done);
+        m_session.source().clientOf(order.node).post(route::faults, order.body, this, done);
     }
 }
 

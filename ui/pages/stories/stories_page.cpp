@@ -3,6 +3,7 @@
 
 #include "nodecore/lab/scenario/parser.h"
 #include "nodecore/lab/scenario/stories.h"
+#include "nodecore/protocol/route.h"
 #include "ui/flows/scenarios/run_words.h"
 #include "ui/pages/stories/sight_view.h"
 #include "ui/pages/stories/step_list.h"
@@ -66,7 +67,7 @@ void StoriesPage::showEvent(QShowEvent* event)
         m_injection = injectionIn(answer);
         showPlace();
     };
-    m_context.session.source().client().json(QStringLiteral("/api/v1/faults"), this, take);
+    m_context.session.source().client().json(route::faults, this, take);
 }
 
 void StoriesPage::showSubject(const QString& subject)

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/admin/launch/local/health_probe.h"
 
+#include "nodecore/protocol/route.h"
+
 namespace ringmaster {
 
 namespace {
@@ -42,12 +44,13 @@ void HealthProbe::ask()
     if (m_asking || !m_running)
         return;
     m_asking = true;
-    m_pool.send(m_url, {"GET", "/health", {}, {}}, answerTimeout, [this](const NodeResult& result) {
-        m_asking = false;
-        const ClientHealth health = result ? healthFrom(result->status, result->body) : ClientHealth{};
-        if (m_running)
-            update(health.node == m_name ? health : ClientHealth{});
-    });
+    m_pool.send(
+        m_url, {"GET", route::health.data(), {}, {}}, answerTimeout, [this](const NodeResult& result) {
+            m_asking = false;
+            const ClientHealth health = result ? healthFrom(result->status, result->body) : ClientHealth{};
+            if (m_running)
+                update(health.node == m_name ? health : ClientHealth{});
+        });
 }
 
 void HealthProbe::update(const ClientHealth& health)

@@ -8,6 +8,7 @@
 #include "nodecore/client/client_json.h"
 #include "nodecore/client/node_client.h"
 #include "nodecore/client/snapshot_builder.h"
+#include "nodecore/protocol/route.h"
 
 #include <QCoreApplication>
 #include <QDir>
@@ -249,7 +250,7 @@ void LocalCluster::Impl::learnMembers(const std::function<void()>& done)
     if (!client)
         client = std::make_unique<NodeClient>(q->urls());
     client->setNodes(q->urls());
-    client->json(u"/api/v1/members"_s, q, [this, done](const ClientResult<QJsonObject>& answer) {
+    client->json(route::members, q, [this, done](const ClientResult<QJsonObject>& answer) {
         const auto members = answer ? membersFrom(*answer) : Parsed<ClusterSnapshot>();
         if (answer && members)
             keepInFile(*members);

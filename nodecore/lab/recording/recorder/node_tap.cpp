@@ -5,6 +5,7 @@
 #include "nodecore/client/faults/fault_text.h"
 #include "nodecore/client/faults/injection.h"
 #include "nodecore/client/timeline/timeline.h"
+#include "nodecore/protocol/route.h"
 #include "nodecore/protocol/words/event_type.h"
 #include "nodecore/protocol/words/field.h"
 #include "nodecore/protocol/words/parameter.h"
@@ -67,9 +68,9 @@ void NodeTap::poll()
     if (std::exchange(m_isPolling, true))
         return;
     // The first question only reads the clock: no trace is that late.
-    const QString path = u"/api/v1/traces?limit=%1&%2=%3"_s.arg(TraceLog::maxTraces)
-                             .arg(parameter::sinceUs)
-                             .arg(m_since.value_or(latestNodeTime).count());
+    const QString path = route::traces + u"?limit=%1&%2=%3"_s.arg(TraceLog::maxTraces)
+                                             .arg(parameter::sinceUs)
+                                             .arg(m_since.value_or(latestNodeTime).count());
     m_client.json(path, this, [this, asked = now()](const ClientResult<QJsonObject>& answer) {
         m_isPolling = false;
         m_lastPolled = asked;
@@ -108,7 +109,7 @@ void NodeTap::takeAnswer(const ClientResult<QJsonObject>& answer, Time asked)
         note(u"its requests are not recorded: "_s + problem);
     m_stream.follow(m_url);
     if (m_mayHaveFaults)
-        m_client.json(u"/api/v1/faults"_s, this, std::bind_front(&NodeTap::takeFaults, this));
+        m_client.json(route::faults, this, std::bind_front(&NodeTap::takeFaults, this));
 }
 
 QString NodeTap::takeTraces(const QJsonObject& answer, Time asked)

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Routes for tokens. Users manage their own tokens, admins those of everybody.
+#include "nodecore/protocol/route.h"
 #include "nodecore/server/api/accounts/account_bodies.h"
 #include "nodecore/server/api/accounts/account_routes.h"
 
@@ -111,9 +112,9 @@ std::vector<Route> tokenRoutes(AccessControl& access)
 {
     AccessControl* const ports = &access;
     return {
-        {HttpMethod::Get, "/api/v1/tokens", Permission::Identified, handledBy(listTokens, ports)},
-        {HttpMethod::Post, "/api/v1/tokens", Permission::Identified, handledBy(createToken, ports)},
-        {HttpMethod::Delete, "/api/v1/tokens/{id}", Permission::Identified, handledBy(deleteToken, ports)},
+        {HttpMethod::Get, route::tokens.data(), Permission::Identified, handledBy(listTokens, ports)},
+        {HttpMethod::Post, route::tokens.data(), Permission::Identified, handledBy(createToken, ports)},
+        {HttpMethod::Delete, route::token.data(), Permission::Identified, handledBy(deleteToken, ports)},
     };
 }
 

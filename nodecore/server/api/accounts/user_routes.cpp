@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Routes for users and their grants.
 #include "nodecore/base/json_document.h"
+#include "nodecore/protocol/route.h"
 #include "nodecore/server/api/accounts/account_bodies.h"
 #include "nodecore/server/api/accounts/account_routes.h"
 
@@ -149,13 +150,13 @@ void deleteGrant(AccessControl* const& access, ApiRequest& request, const HttpRe
 std::vector<Route> userRoutes(AccessControl& access)
 {
     AccessControl* const ports = &access;
-    constexpr const char* user = "/api/v1/users/{name}";
-    constexpr const char* grant = "/api/v1/users/{name}/grants/{prefix}";
+    constexpr const char* user = route::user.data();
+    constexpr const char* grant = route::grant.data();
     return {
-        {HttpMethod::Get, "/api/v1/whoami", Permission::Identified, handledBy(showCaller, ports)},
+        {HttpMethod::Get, route::whoAmI.data(), Permission::Identified, handledBy(showCaller, ports)},
         audited(RouteAudit::Never,
-                {HttpMethod::Get, "/api/v1/users", Permission::Administer, handledBy(listUsers, ports)}),
-        {HttpMethod::Put, "/api/v1/users/{name}/grants", Permission::Administer, handledBy(putGrants, ports)},
+                {HttpMethod::Get, route::users.data(), Permission::Administer, handledBy(listUsers, ports)}),
+        {HttpMethod::Put, route::grants.data(), Permission::Administer, handledBy(putGrants, ports)},
         {HttpMethod::Put, grant, Permission::Administer, handledBy(putGrant, ports)},
         {HttpMethod::Delete, grant, Permission::Administer, handledBy(deleteGrant, ports)},
         {HttpMethod::Put, user, Permission::Administer, handledBy(putUser, ports)},

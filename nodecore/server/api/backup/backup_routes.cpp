@@ -2,6 +2,7 @@
 #include "nodecore/server/api/backup/backup_routes.h"
 
 #include "nodecore/engine/node/inspection/inspector.h"
+#include "nodecore/protocol/route.h"
 #include "nodecore/protocol/words/backup_words.h"
 #include "nodecore/server/api/cursor.h"
 #include "nodecore/server/api/secret_refusal.h"
@@ -145,15 +146,15 @@ Routes backupRoutes(const Inspector& inspector, const KeyService& keys, const No
     const ParameterRule segment = numberParameter(parameter::segment, 0, segmentCount - 1);
     // The audit log gets the request for the stamp, with which a backup begins, but not its thousand pages.
     return {
-        {HttpMethod::Get, "/api/v1/backup", Permission::Administer, handledBy(describeSource, ports)},
+        {HttpMethod::Get, route::backup.data(), Permission::Administer, handledBy(describeSource, ports)},
         audited(RouteAudit::Never, {HttpMethod::Get,
-                                    "/api/v1/backup/hashes",
+                                    route::backupHashes.data(),
                                     Permission::Administer,
                                     handledBy(listSlotHashes, ports),
                                     {stamp, segment}}),
         audited(RouteAudit::WithKeys,
                 {HttpMethod::Get,
-                 "/api/v1/backup/sets",
+                 route::backupSets.data(),
                  Permission::Administer,
                  handledBy(listSets, ports),
                  {stamp, segment, bytesParameter(parameter::holding), bytesParameter(parameter::choice),

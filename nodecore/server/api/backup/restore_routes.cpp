@@ -2,6 +2,7 @@
 // The route that restores keys.
 #include "nodecore/base/reserved_keys.h"
 #include "nodecore/protocol/json_writer.h"
+#include "nodecore/protocol/route.h"
 #include "nodecore/protocol/words/backup_words.h"
 #include "nodecore/server/access/audit_log.h"
 #include "nodecore/server/api/backup/backup_routes.h"
@@ -168,7 +169,7 @@ void restore(const RestoreRoutePorts& ports, ApiRequest& request, const HttpRepl
 Routes restoreRoutes(KeyService& keys, const NodeHealth& node)
 {
     return {{HttpMethod::Post,
-             "/api/v1/restore",
+             route::restore.data(),
              Permission::Administer,
              handledBy(restore, RestoreRoutePorts{{keys, node}, std::make_shared<Upload>()}),
              {bytesParameter(parameter::mode), flagParameter(parameter::foreign),

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/server/api/feed/feed_server.h"
 
+#include "nodecore/protocol/route.h"
 #include "nodecore/protocol/words/feed_words.h"
 #include "nodecore/server/access/client_keys.h"
 #include "nodecore/server/http/web_socket.h"
@@ -77,7 +78,7 @@ FeedServer::FeedServer(Ports ports)
 
 std::vector<Route> FeedServer::routes()
 {
-    return {{.path = "/api/v1/changes",
+    return {{.path = route::changes.data(),
              .permission = Permission::ReadKeys,
              .handler = [this](const ApiRequest& request, const HttpReply& reply) { answer(request, reply); },
              .parameters = feedParameters(

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The route for reads and writes of many keys at once.
+#include "nodecore/protocol/route.h"
 #include "nodecore/protocol/words/field.h"
 #include "nodecore/protocol/words/parameter.h"
 #include "nodecore/server/api/native/batch_body.h"
@@ -220,7 +221,7 @@ Routes batchRoutes(KeyService& keys, const TraceService& traces, const NodeNames
     parameters.push_back(deadlineParameter(parameter::timeoutMs, maxRequestTimeout));
     parameters.push_back(wordParameter(parameter::returned, QLatin1StringView("siblings")));
     // Each entry is judged by itself, so a reader may send a batch of reads.
-    return {{HttpMethod::Post, "/api/v1/batch", Permission::ReadKeys,
+    return {{HttpMethod::Post, route::batch.data(), Permission::ReadKeys,
              handledBy(runBatch, KeyPorts{keys, traces, names}), parameters}};
 }
 

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Routes for planning and making changes of the ring.
+#include "nodecore/protocol/route.h"
 #include "nodecore/protocol/words/field.h"
 #include "nodecore/protocol/words/parameter.h"
 #include "nodecore/server/api/change_body.h"
@@ -179,19 +180,19 @@ Routes changeRoutes(RingChangeService& changes, const ClusterSight& cluster)
                        {HttpMethod::Post, path, Permission::Administer, handledBy(handle, ports)});
     };
     return {
-        {HttpMethod::Get, "/api/v1/cluster/progress", Permission::Read, handledBy(showProgress, ports)},
+        {HttpMethod::Get, route::progress.data(), Permission::Read, handledBy(showProgress, ports)},
         {HttpMethod::Get,
-         "/api/v1/cluster/whatif",
+         route::whatIf.data(),
          Permission::Read,
          handledBy(showWhatIf, ports),
          {bytesParameter(parameter::lose)}},
-        {HttpMethod::Post, "/api/v1/cluster/plan", Permission::Read, handledBy(planChange, ports)},
-        act("/api/v1/cluster/join", joinRing),
-        act("/api/v1/cluster/leave", leaveRing),
-        act("/api/v1/cluster/move", moveOnRing),
-        act("/api/v1/cluster/cancel", cancelChange),
-        act("/api/v1/cluster/settings", changeSettings),
-        act("/api/v1/cluster/remove", removeMember),
+        {HttpMethod::Post, route::plan.data(), Permission::Read, handledBy(planChange, ports)},
+        act(route::join.data(), joinRing),
+        act(route::leave.data(), leaveRing),
+        act(route::move.data(), moveOnRing),
+        act(route::cancel.data(), cancelChange),
+        act(route::settings.data(), changeSettings),
+        act(route::remove.data(), removeMember),
     };
 }
 

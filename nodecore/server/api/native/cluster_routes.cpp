@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Routes that show the cluster as this node sees it.
+#include "nodecore/protocol/route.h"
 #include "nodecore/protocol/words/field.h"
 #include "nodecore/server/api/native/routes.h"
 #include "nodecore/server/api/node_json.h"
@@ -47,8 +48,8 @@ Routes clusterRoutes(const ClusterSight& cluster)
         return [&cluster, show](const ApiRequest&, const HttpReply& reply) { show(cluster, reply); };
     };
     return {
-        {HttpMethod::Get, "/api/v1/ring", Permission::Read, with(showRing)},
-        {HttpMethod::Get, "/api/v1/members", Permission::Read, with(showMembers)},
+        {HttpMethod::Get, route::ring.data(), Permission::Read, with(showRing)},
+        {HttpMethod::Get, route::members.data(), Permission::Read, with(showMembers)},
     };
 }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Routes for fault injection.
 #include "nodecore/protocol/json_writer.h"
+#include "nodecore/protocol/route.h"
 #include "nodecore/protocol/words/access_words.h"
 #include "nodecore/server/api/fault_port.h"
 #include "nodecore/server/api/native/routes.h"
@@ -54,7 +55,7 @@ void setFaults(const FaultPorts& ports, ApiRequest& request, const HttpReply& re
 Routes faultRoutes(FaultPort* faults, const ClusterSight& cluster)
 {
     const FaultPorts ports{faults, cluster};
-    constexpr const char* path = "/api/v1/faults";
+    constexpr const char* path = route::faults.data();
     return {
         audited(RouteAudit::Never,
                 {HttpMethod::Get, path, Permission::Administer, handledBy(showFaults, ports)}),

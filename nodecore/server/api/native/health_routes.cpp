@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Routes for this node's health and statistics.
+#include "nodecore/protocol/route.h"
 #include "nodecore/protocol/words/field.h"
 #include "nodecore/protocol/words/member_words.h"
 #include "nodecore/server/api/metrics.h"
@@ -152,13 +153,13 @@ Routes healthRoutes(NodeHealth& node, const OutsideSource& outside, HostPolicy::
 {
     const HealthPorts ports{.node = node, .outside = outside, .scheme = scheme, .isStopping = isStopping};
     return {
-        {HttpMethod::Get, "/api/v1/stats", Permission::Read, handledBy(showStats, ports)},
-        {.path = "/health",
+        {HttpMethod::Get, route::stats.data(), Permission::Read, handledBy(showStats, ports)},
+        {.path = route::health.data(),
          .permission = Permission::None,
          .handler = handledBy(showHealth, ports),
          .parameters = {flagParameter(filledParameter)},
          .speaksText = true},
-        {HttpMethod::Get, "/metrics", Permission::Read, handledBy(showMetrics, ports)},
+        {HttpMethod::Get, route::metrics.data(), Permission::Read, handledBy(showMetrics, ports)},
     };
 }
 

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Routes that look into this node's replica: hash trees, copies, tombstones, hot and large keys.
+#include "nodecore/protocol/route.h"
 #include "nodecore/protocol/words/inspection_words.h"
 #include "nodecore/server/api/cursor.h"
 #include "nodecore/server/api/native/inspection_json.h"
@@ -116,19 +117,23 @@ Routes inspectionRoutes(const Inspector& inspector, const ClusterSight& cluster)
     const ParameterRule cursor = bytesParameter(parameter::cursor);
     return {
         {HttpMethod::Get,
-         "/api/v1/tree",
+         route::tree.data(),
          Permission::Read,
          handledBy(showTree, ports),
          {peer, first, last, slot}},
         {HttpMethod::Get,
-         "/api/v1/copies",
+         route::copies.data(),
          Permission::Read,
          handledBy(listCopies, ports),
          {peer, first, last, cursor}},
-        {HttpMethod::Get, "/api/v1/tombstones", Permission::Read, handledBy(listTombstones, ports), {cursor}},
-        {HttpMethod::Get, "/api/v1/reaping/{key}", Permission::Read, handledBy(showReapState, ports)},
-        {HttpMethod::Get, "/api/v1/largest", Permission::Read, handledBy(listLargest, ports), {cursor}},
-        {HttpMethod::Get, "/api/v1/hot", Permission::Read, handledBy(showHotSpots, ports)},
+        {HttpMethod::Get,
+         route::tombstones.data(),
+         Permission::Read,
+         handledBy(listTombstones, ports),
+         {cursor}},
+        {HttpMethod::Get, route::reaping.data(), Permission::Read, handledBy(showReapState, ports)},
+        {HttpMethod::Get, route::largest.data(), Permission::Read, handledBy(listLargest, ports), {cursor}},
+        {HttpMethod::Get, route::hot.data(), Permission::Read, handledBy(showHotSpots, ports)},
     };
 }
 

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Routes for keys and values.
+#include "nodecore/protocol/route.h"
 #include "nodecore/protocol/words/field.h"
 #include "nodecore/protocol/words/parameter.h"
 #include "nodecore/protocol/words/request_words.h"
@@ -211,14 +212,14 @@ Routes keyRoutes(KeyService& keys, const TraceService& traces, const NodeNames& 
     ofWrite.push_back(wordParameter(parameter::returned, QLatin1StringView("siblings")));
     std::vector<ParameterRule> ofPut = ofWrite;
     ofPut.push_back(numberParameter(parameter::ttlS, 1, static_cast<int>(maxTtl.count())));
-    constexpr const char* value = "/api/v1/kv/{key}";
+    constexpr const char* value = route::value.data();
     return {
         {HttpMethod::Get, value, Permission::ReadKeys, handledBy(getValue, ports), ofRead},
         {HttpMethod::Put, value, Permission::WriteKeys, handledBy(putValue, ports), ofPut},
         {HttpMethod::Delete, value, Permission::WriteKeys, handledBy(deleteValue, ports), ofWrite},
-        {HttpMethod::Get, "/api/v1/placement/{key}", Permission::ReadKeys, handledBy(showPlacement, ports)},
+        {HttpMethod::Get, route::placement.data(), Permission::ReadKeys, handledBy(showPlacement, ports)},
         {HttpMethod::Get,
-         "/api/v1/keys",
+         route::keys.data(),
          Permission::ReadKeys,
          handledBy(listKeys, ports),
          {bytesParameter(parameter::prefix), bytesParameter(parameter::cursor),

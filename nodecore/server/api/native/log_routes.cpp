@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The route for the last lines of this node's log.
+#include "nodecore/protocol/route.h"
 #include "nodecore/protocol/words/field.h"
 #include "nodecore/protocol/words/parameter.h"
 #include "nodecore/server/api/native/routes.h"
@@ -70,7 +71,7 @@ Routes logRoutes(const RecentLog* log, const NodeNames& names)
 {
     // Not for readers: the log names files, addresses and keys.
     return {audited(RouteAudit::Never, {HttpMethod::Get,
-                                        "/api/v1/log",
+                                        route::log.data(),
                                         Permission::Operate,
                                         handledBy(showLog, LogPorts{log, names}),
                                         {bytesParameter(parameter::cursor)}})};

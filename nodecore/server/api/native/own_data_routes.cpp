@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What this node itself holds: keys in conflict, the versions of a key, and where on the ring the keys lie.
 #include "nodecore/engine/version/seen.h"
+#include "nodecore/protocol/route.h"
 #include "nodecore/protocol/words/field.h"
 #include "nodecore/protocol/words/parameter.h"
 #include "nodecore/server/api/cursor.h"
@@ -121,14 +122,14 @@ Routes ownDataRoutes(const OwnCopyService& copies, const ClusterSight& cluster)
     const OwnDataPorts ports{copies, cluster};
     return {
         {HttpMethod::Get,
-         "/api/v1/conflicts",
+         route::conflicts.data(),
          Permission::Read,
          handledBy(listConflicts, ports),
          {bytesParameter(parameter::cursor), numberParameter(parameter::limit, 1, maxConflicts)}},
         audited(RouteAudit::WithKeys,
-                {HttpMethod::Get, "/api/v1/history/{key}", Permission::Read, handledBy(showHistory, ports)}),
+                {HttpMethod::Get, route::history.data(), Permission::Read, handledBy(showHistory, ports)}),
         {HttpMethod::Get,
-         "/api/v1/density",
+         route::density.data(),
          Permission::Read,
          handledBy(showDensity, ports),
          {numberParameter(parameter::parts, 1, maxParts)}},

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Routes for repair.
+#include "nodecore/protocol/route.h"
 #include "nodecore/protocol/words/field.h"
 #include "nodecore/protocol/words/parameter.h"
 #include "nodecore/server/api/native/routes.h"
@@ -56,13 +57,13 @@ Routes repairRoutes(RepairService& repair, const NodeHealth& node)
 {
     const RepairPorts ports{repair, node};
     return {
-        {HttpMethod::Get, "/api/v1/hints", Permission::Read, handledBy(showHints, ports)},
+        {HttpMethod::Get, route::hints.data(), Permission::Read, handledBy(showHints, ports)},
         {HttpMethod::Post,
-         "/api/v1/repair",
+         route::repair.data(),
          Permission::Operate,
          handledBy(repairNow, ports),
          {numberParameter(parameter::slot, 0, lastSlot.value)}},
-        {HttpMethod::Post, "/api/v1/scrub", Permission::Operate, handledBy(scrubNow, ports)},
+        {HttpMethod::Post, route::scrub.data(), Permission::Operate, handledBy(scrubNow, ports)},
     };
 }
 

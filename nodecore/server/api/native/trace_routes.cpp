@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Routes for traces of recent requests.
+#include "nodecore/protocol/route.h"
 #include "nodecore/protocol/words/field.h"
 #include "nodecore/protocol/words/parameter.h"
 #include "nodecore/protocol/words/request_words.h"
@@ -160,9 +161,9 @@ Routes traceRoutes(const TraceService& traces, const NodeNames& names, const Clo
 {
     const TracePorts ports{traces, names, clock};
     return {
-        {HttpMethod::Get, "/api/v1/traces/{id}", Permission::Read, handledBy(showTrace, ports)},
+        {HttpMethod::Get, route::trace.data(), Permission::Read, handledBy(showTrace, ports)},
         {HttpMethod::Get,
-         "/api/v1/traces",
+         route::traces.data(),
          Permission::Read,
          handledBy(listTraces, ports),
          {numberParameter(parameter::limit, 1, static_cast<int>(TraceLog::maxTraces)),

@@ -2,6 +2,7 @@
 #include "nodecore/server/host/stores/store_routes.h"
 
 #include "nodecore/protocol/json_writer.h"
+#include "nodecore/protocol/route.h"
 #include "nodecore/protocol/words/field.h"
 #include "nodecore/protocol/words/store_words.h"
 
@@ -78,7 +79,7 @@ void mergeSetAside(const StoreRoutePorts& ports, ApiRequest& request, const Http
             Error{ErrorCode::Malformed,
                   QStringLiteral("%1 has no folder \"%2\" that is set aside and not merged yet. "
                                  "GET %3 lists them.")
-                      .arg(ports.node.config().name, name.left(64), store_word::path)});
+                      .arg(ports.node.config().name, name.left(64), route::store)});
     if (const Result<void> started = ports.merge.start(*found); !started)
         return reply.fail(started.error());
     showStore(ports, request, reply);
@@ -89,11 +90,11 @@ void mergeSetAside(const StoreRoutePorts& ports, ApiRequest& request, const Http
 RouteFamily storeRoutes(const StoreRoutePorts& ports)
 {
     return {.routes = {
-                {HttpMethod::Get, store_word::path.data(), Permission::Read, handledBy(showStore, ports)},
-                {HttpMethod::Post, store_word::acceptLossPath.data(), Permission::Administer,
+                {HttpMethod::Get, route::store.data(), Permission::Read, handledBy(showStore, ports)},
+                {HttpMethod::Post, route::acceptLoss.data(), Permission::Administer,
                  handledBy(acceptLoss, ports)},
                 {HttpMethod::Post,
-                 store_word::mergePath.data(),
+                 route::mergeStore.data(),
                  Permission::Administer,
                  handledBy(mergeSetAside, ports),
                  {bytesParameter(store_word::folder)}},

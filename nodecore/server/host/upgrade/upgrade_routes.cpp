@@ -2,6 +2,7 @@
 #include "nodecore/server/host/upgrade/upgrade_routes.h"
 
 #include "nodecore/protocol/json_writer.h"
+#include "nodecore/protocol/route.h"
 #include "nodecore/protocol/words/upgrade_words.h"
 
 namespace ringmaster {
@@ -76,12 +77,13 @@ void restartNode(const UpgradePorts& ports, ApiRequest&, const HttpReply& reply)
 
 RouteFamily upgradeRoutes(const UpgradePorts& ports)
 {
-    return {.routes = {
-                {HttpMethod::Get, versionsPath.data(), Permission::Read, handledBy(showVersions, ports)},
-                {HttpMethod::Post, finalizePath.data(), Permission::Administer,
-                 handledBy(finalizeCluster, ports)},
-                {HttpMethod::Post, restartPath.data(), Permission::Administer, handledBy(restartNode, ports)},
-            }};
+    return {
+        .routes = {
+            {HttpMethod::Get, route::versions.data(), Permission::Read, handledBy(showVersions, ports)},
+            {HttpMethod::Post, route::finalize.data(), Permission::Administer,
+             handledBy(finalizeCluster, ports)},
+            {HttpMethod::Post, route::restart.data(), Permission::Administer, handledBy(restartNode, ports)},
+        }};
 }
 
 } // namespace ringmaster

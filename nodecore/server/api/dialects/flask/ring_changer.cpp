@@ -3,6 +3,7 @@
 
 #include "nodecore/io/httpclient/credentials.h"
 #include "nodecore/protocol/json_writer.h"
+#include "nodecore/protocol/route.h"
 #include "nodecore/protocol/words/field.h"
 #include "nodecore/server/api/dialects/flask/token_position.h"
 
@@ -18,17 +19,17 @@ namespace {
 constexpr std::chrono::milliseconds betweenLooks{50};
 constexpr std::chrono::seconds acceptTimeout{10};
 
-QByteArray actOf(RingStep::Kind kind)
+QLatin1StringView pathOf(RingStep::Kind kind)
 {
     switch (kind) {
     case RingStep::Kind::Join:
-        return "join";
+        return route::join;
     case RingStep::Kind::Move:
-        return "move";
+        return route::move;
     case RingStep::Kind::Leave:
         break;
     }
-    return "leave";
+    return route::leave;
 }
 
 QByteArray bodyOf(const RingStep& step)
@@ -100,7 +101,7 @@ void RingChanger::beginStep()
     }
     m_sinceStep.start();
     m_pool.send(QUrl((m_tls ? QStringLiteral("https://") : QStringLiteral("http://")) + step.httpAddress),
-                {"POST", "/api/v1/cluster/" + actOf(step.kind), {}, bodyOf(step)}, acceptTimeout,
+                {"POST", pathOf(step.kind).data(), {}, bodyOf(step)}, acceptTimeout,
                 [this](const NodeResult& result) { answered(result); });
 }
 
