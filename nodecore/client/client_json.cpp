@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/client/client_json.h"
 
-#include "nodecore/client/answer_reader.h"
 #include "nodecore/engine/version/expiry.h"
+#include "nodecore/protocol/json_reader.h"
 #include "nodecore/protocol/words/field.h"
 
 #include <QJsonDocument>
@@ -19,56 +19,56 @@ constexpr qsizetype maxReplicas = 1024;
 constexpr qsizetype maxKeysInPage = 10000;
 
 // placed: the sibling is part of a placement, which contains no values.
-ClientSibling siblingFrom(AnswerReader& from, bool placed)
+ClientSibling siblingFrom(JsonReader& from, bool placed)
 {
     ClientSibling sibling;
-    sibling.deleted = from.boolean(field::deleted, false);
+    sibling.deleted = from.flagOr(field::deleted, false);
     sibling.dot = from.requiredText(field::dot, 64);
-    sibling.writtenMs = from.integer(field::writtenMs, 0);
-    sibling.ttl = std::chrono::seconds(std::clamp<qint64>(from.integer(field::ttlS, 0), 0, maxTtl.count()));
-    sibling.context = from.text(field::context, 64 * 1024, {}).toLatin1();
+    sibling.writtenMs = from.integerOr(field::writtenMs, 0);
+    sibling.ttl = std::chrono::seconds(std::clamp<qint64>(from.integerOr(field::ttlS, 0), 0, maxTtl.count()));
+    sibling.context = from.textOr(field::context, 64 * 1024, {}).toLatin1();
     if (auto value = bytesField(from.object(), field::value))
         sibling.value = std::move(*value);
     else if (from.has(field::value) || from.has(field::valueBase64))
-        from.fail(field::value);
+        from.reject(field::value);
     else if (!sibling.deleted && !placed)
-        from.fail(field::value);
-    sibling.bytes = placed ? from.integer(field::bytes, 0) : sibling.value.size();
+        from.reject(field::value);
+    sibling.bytes = placed ? from.integerOr(field::bytes, 0) : sibling.value.size();
 
     const QJsonObject clock = from.child(field::clock);
     if (clock.size() > maxActors)
-        from.fail(field::clock);
+        from.reject(field::clock);
     for (auto it = clock.begin(); it != clock.end() && !from.failed(); ++it)
         sibling.clock.append({it.key(), static_cast<quint64>(qMax<qint64>(0, it.value().toInteger()))});
     return sibling;
 }
 
-QList<ClientSibling> siblingsFrom(AnswerReader& from, bool placed = false)
+QList<ClientSibling> siblingsFrom(JsonReader& from, bool placed = false)
 {
     QList<ClientSibling> siblings;
     from.each(field::siblings, maxSiblings,
-              [&](AnswerReader& one) { siblings.append(siblingFrom(one, placed)); });
+              [&](JsonReader& one) { siblings.append(siblingFrom(one, placed)); });
     return siblings;
 }
 
-ClientQuorum readQuorum(AnswerReader& from)
+ClientQuorum readQuorum(JsonReader& from)
 {
     ClientQuorum quorum;
     from.require(field::n);
     from.require(field::needed);
-    quorum.n = from.smallInteger(field::n, 0);
-    quorum.needed = from.smallInteger(field::needed, 0);
+    quorum.n = from.smallIntegerOr(field::n, 0);
+    quorum.needed = from.smallIntegerOr(field::needed, 0);
     quorum.coordinator = from.requiredText(field::coordinator, 256);
-    quorum.trace = from.text(field::trace, 16, {});
-    from.each(field::answered, maxReplicas, [&](AnswerReader& one) {
+    quorum.trace = from.textOr(field::trace, 16, {});
+    from.each(field::answered, maxReplicas, [&](JsonReader& one) {
         quorum.answered.append({one.requiredText(field::node, 256),
                                 one.word<ReplicaRole>(field::role, ReplicaRole::Primary),
-                                one.number(field::ms, 0)});
+                                one.numberOr(field::ms, 0)});
     });
-    from.each(field::missing, maxReplicas, [&](AnswerReader& one) {
+    from.each(field::missing, maxReplicas, [&](JsonReader& one) {
         quorum.missing.append({one.requiredText(field::node, 256),
                                one.word<ReplicaRole>(field::role, ReplicaRole::Primary),
-                               one.text(field::reason, 1024, {})});
+                               one.textOr(field::reason, 1024, {})});
     });
     return quorum;
 }
@@ -95,27 +95,27 @@ Parsed<QJsonObject> objectFrom(const QByteArray& body)
 
 Parsed<ClientQuorum> quorumFrom(const QJsonObject& object)
 {
-    AnswerReader reader(object, field::quorum);
+    JsonReader reader(object, JsonSource::Answer, field::quorum);
     return finished(reader, readQuorum(reader));
 }
 
 namespace {
 
 // Reads the fields that all answers about a value have in common.
-ClientValue commonValueFrom(AnswerReader& reader)
+ClientValue commonValueFrom(JsonReader& reader)
 {
     ClientValue value;
     reader.require(field::context);
     value.siblings = siblingsFrom(reader);
-    value.siblingCount = reader.smallInteger(field::siblingCount, static_cast<int>(value.siblings.size()));
-    value.context = reader.text(field::context, 64 * 1024, {}).toLatin1();
-    value.siblingsLeft = reader.smallInteger(field::siblingsLeft, 0);
+    value.siblingCount = reader.smallIntegerOr(field::siblingCount, static_cast<int>(value.siblings.size()));
+    value.context = reader.textOr(field::context, 64 * 1024, {}).toLatin1();
+    value.siblingsLeft = reader.smallIntegerOr(field::siblingsLeft, 0);
     return value;
 }
 
 Parsed<ClientValue> valueFrom(const QJsonObject& object)
 {
-    AnswerReader reader(object, {});
+    JsonReader reader(object, JsonSource::Answer);
     ClientValue value = commonValueFrom(reader);
     reader.require(field::quorum);
     if (auto quorum = quorumFrom(reader.child(field::quorum)))
@@ -140,45 +140,45 @@ bool isAbout(const QJsonObject& object, const QByteArray& key)
 
 Parsed<ClientValue> readFrom(const QJsonObject& object)
 {
-    AnswerReader reader(object, {});
+    JsonReader reader(object, JsonSource::Answer);
     reader.require(field::siblings);
     if (reader.failed())
-        return tl::make_unexpected(reader.problem());
+        return tl::make_unexpected(*reader.problem());
     return valueFrom(object);
 }
 
 Parsed<ClientValue> writtenFrom(const QJsonObject& object)
 {
-    AnswerReader reader(object, {});
+    JsonReader reader(object, JsonSource::Answer);
     reader.require(field::siblingCount);
     if (reader.failed())
-        return tl::make_unexpected(reader.problem());
+        return tl::make_unexpected(*reader.problem());
     return valueFrom(object);
 }
 
 Parsed<ClientValue> batchedValueFrom(const QJsonObject& object)
 {
-    AnswerReader reader(object, {});
+    JsonReader reader(object, JsonSource::Answer);
     ClientValue value = commonValueFrom(reader);
     return finished(reader, std::move(value));
 }
 
 Parsed<ClientPlacement> placementFrom(const QJsonObject& object)
 {
-    AnswerReader reader(object, {});
+    JsonReader reader(object, JsonSource::Answer);
     ClientPlacement placement;
     if (const auto position = positionFrom(reader.requiredText(field::position, 32)))
         placement.position = *position;
     else
-        reader.fail(field::position);
+        reader.reject(field::position);
     placement.slot = slotOf(placement.position);
     reader.require(field::preferenceList);
-    reader.each(field::preferenceList, maxReplicas, [&](AnswerReader& one) {
+    reader.each(field::preferenceList, maxReplicas, [&](JsonReader& one) {
         ClientPlacement::Replica replica;
         replica.node = one.requiredText(field::node, 256);
         replica.role = one.word<ReplicaRole>(field::role, ReplicaRole::Primary);
-        replica.reachable = one.boolean(field::reachable, false);
-        replica.error = one.text(field::error, 4096, {});
+        replica.reachable = one.flagOr(field::reachable, false);
+        replica.error = one.textOr(field::error, 4096, {});
         if (one.has(field::siblings))
             replica.siblings = siblingsFrom(one, true);
         placement.replicas.append(std::move(replica));
@@ -188,18 +188,18 @@ Parsed<ClientPlacement> placementFrom(const QJsonObject& object)
 
 Parsed<ClientKeysPage> keysPageFrom(const QJsonObject& object)
 {
-    AnswerReader reader(object, {});
+    JsonReader reader(object, JsonSource::Answer);
     ClientKeysPage page;
     reader.require(field::keys);
     reader.require(field::nextCursor);
-    reader.each(field::keys, maxKeysInPage, [&](AnswerReader& one) {
+    reader.each(field::keys, maxKeysInPage, [&](JsonReader& one) {
         if (auto key = bytesField(one.object(), field::key))
             page.keys.append(std::move(*key));
         else
-            one.fail(field::key);
+            one.reject(field::key);
     });
-    page.nextCursor = reader.text(field::nextCursor, 64 * 1024, {});
-    page.nextSlot = reader.smallInteger(field::nextSlot, page.nextCursor.isEmpty() ? slotCount : 0);
+    page.nextCursor = reader.textOr(field::nextCursor, 64 * 1024, {});
+    page.nextSlot = reader.smallIntegerOr(field::nextSlot, page.nextCursor.isEmpty() ? slotCount : 0);
     return finished(reader, std::move(page));
 }
 
@@ -224,11 +224,11 @@ ClientError errorFrom(int status, const QJsonObject& object)
     error.word = ApiWord<ErrorWord>(u"http_%1"_s.arg(status));
     error.message = u"The node answered with HTTP status %1 and no explanation."_s.arg(status);
     error.body = object;
-    AnswerReader reader(object, {});
+    JsonReader reader(object, JsonSource::Answer);
     error.word = reader.word(field::error, error.word);
-    error.message = reader.text(field::message, 8192, error.message);
-    error.mayExist = reader.boolean(field::mayExist, false);
-    error.context = reader.text(field::context, 64 * 1024, {}).toLatin1();
+    error.message = reader.textOr(field::message, 8192, error.message);
+    error.mayExist = reader.flagOr(field::mayExist, false);
+    error.context = reader.textOr(field::context, 64 * 1024, {}).toLatin1();
     if (reader.has(field::quorum)) {
         if (auto quorum = quorumFrom(reader.child(field::quorum)))
             error.quorum = std::move(*quorum);

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/client/key_history.h"
 
-#include "nodecore/client/answer_reader.h"
 #include "nodecore/client/client_json.h"
 #include "nodecore/engine/version/expiry.h"
+#include "nodecore/protocol/json_reader.h"
 #include "nodecore/protocol/words/field.h"
 
 #include <algorithm>
@@ -15,29 +15,29 @@ namespace {
 constexpr qsizetype maxVersions = 10'000;
 constexpr qsizetype mostDensityParts = 65'536;
 
-ClientVersion versionFrom(AnswerReader& from)
+ClientVersion versionFrom(JsonReader& from)
 {
     ClientVersion version;
     version.dot = from.requiredText(field::dot, maxWordLength);
-    version.writtenMs = from.integer(field::writtenMs, 0);
-    if (const qint64 expiresMs = from.integer(field::expiresMs, 0);
+    version.writtenMs = from.integerOr(field::writtenMs, 0);
+    if (const qint64 expiresMs = from.integerOr(field::expiresMs, 0);
         version.writtenMs >= 0 && expiresMs > version.writtenMs)
         version.ttl = std::chrono::ceil<std::chrono::seconds>(
             std::min<Ttl>(Ttl(expiresMs - version.writtenMs), maxTtl));
-    version.deleted = from.boolean(field::deleted, false);
+    version.deleted = from.flagOr(field::deleted, false);
     if (std::optional<QByteArray> value = bytesField(from.object(), field::value))
         version.value = std::move(*value);
     else if (!version.deleted)
-        from.fail(field::value);
+        from.reject(field::value);
     if (from.has(field::seen)) {
         version.seen.emplace();
-        AnswerReader seen(from.child(field::seen), field::seen);
+        JsonReader seen(from.child(field::seen), JsonSource::Answer, field::seen);
         const QStringList actors = seen.object().keys();
         for (const QString& actor : actors)
             version.seen->insert(actor, static_cast<quint64>(seen.object().value(actor).toInteger()));
     }
     if (from.has(field::supersededMs))
-        version.supersededMs = from.integer(field::supersededMs, 0);
+        version.supersededMs = from.integerOr(field::supersededMs, 0);
     return version;
 }
 
@@ -74,28 +74,28 @@ QList<ClientVersion> mergedHistory(const QList<ClientKeyHistory>& answers)
 
 Parsed<ClientKeyHistory> keyHistoryFrom(const QJsonObject& object)
 {
-    AnswerReader from(object, {});
+    JsonReader from(object, JsonSource::Answer);
     ClientKeyHistory history;
     history.node = from.requiredText(field::node, maxNameLength);
-    history.keeps = from.smallInteger(field::keeps, 0);
+    history.keeps = from.smallIntegerOr(field::keeps, 0);
     from.require(field::siblings);
     from.require(field::superseded);
     for (const QLatin1StringView list : {field::siblings, field::superseded})
-        from.each(list, maxVersions, [&](AnswerReader& one) { history.versions.append(versionFrom(one)); });
+        from.each(list, maxVersions, [&](JsonReader& one) { history.versions.append(versionFrom(one)); });
     if (from.failed())
-        return tl::make_unexpected(from.problem());
+        return tl::make_unexpected(*from.problem());
     return history;
 }
 
 Parsed<QList<qint64>> densityFrom(const QJsonObject& object)
 {
-    AnswerReader from(object, {});
+    JsonReader from(object, JsonSource::Answer);
     from.require(field::keys);
     const QJsonArray counts = object.value(field::keys).toArray();
     if (counts.size() > mostDensityParts)
-        from.fail(field::keys);
+        from.reject(field::keys);
     if (from.failed())
-        return tl::make_unexpected(from.problem());
+        return tl::make_unexpected(*from.problem());
     QList<qint64> keys;
     for (const QJsonValue& count : counts)
         keys.append(count.toInteger());

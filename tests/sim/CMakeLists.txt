@@ -33,9 +33,10 @@ set(sim_sources
 # Without an engine: each program links the engine that it tests.
 add_library(ringmaster_sim STATIC ${sim_sources} ${virtual_sources})
 target_link_libraries(ringmaster_sim PUBLIC ringmaster_options ringmaster_allocator Qt6::Core tl::expected)
-# Only the archive of lab/, without the libraries below it: the checkers and the recordings call no engine.
-target_link_libraries(ringmaster_sim INTERFACE $<TARGET_FILE:ringmaster_lab>)
-add_dependencies(ringmaster_sim ringmaster_lab)
+# Only the archives of lab/ and protocol/, without the libraries below them: the checkers, the recordings and their JSON
+# reader call no engine.
+target_link_libraries(ringmaster_sim INTERFACE $<TARGET_FILE:ringmaster_lab> $<TARGET_FILE:ringmaster_protocol>)
+add_dependencies(ringmaster_sim ringmaster_lab ringmaster_protocol)
 target_compile_options(ringmaster_sim PRIVATE -fno-semantic-interposition) # see nodecore/CMakeLists.txt
 ringmaster_quick(ringmaster_sim SAME_AS ringmaster_base)
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/admin/backup/manifest.h"
 
-#include "nodecore/client/answer_reader.h"
+#include "nodecore/protocol/json_reader.h"
 
 #include <QCryptographicHash>
 #include <QJsonDocument>
@@ -37,38 +37,38 @@ QJsonObject segmentJson(const SavedSegment& segment)
     return json;
 }
 
-SavedSegment savedSegmentFrom(AnswerReader& from)
+SavedSegment savedSegmentFrom(JsonReader& from)
 {
     SavedSegment segment;
-    segment.counts = {from.integer("keys"_L1, 0), from.integer("siblings"_L1, 0),
-                      from.integer("reserved_keys"_L1, 0)};
-    from.each("files"_L1, maxFilesOfSegment, [&](AnswerReader& file) {
-        segment.files.append({file.requiredText("sha256"_L1, maxNameLength), file.integer("bytes"_L1, 0)});
+    segment.counts = {from.integerOr("keys"_L1, 0), from.integerOr("siblings"_L1, 0),
+                      from.integerOr("reserved_keys"_L1, 0)};
+    from.each("files"_L1, maxFilesOfSegment, [&](JsonReader& file) {
+        segment.files.append({file.requiredText("sha256"_L1, maxNameLength), file.integerOr("bytes"_L1, 0)});
         if (!isSha256(segment.files.last().sha256)) // it becomes a part of a path
-            file.fail(u"sha256"_s);
+            file.reject(u"sha256"_s);
     });
     return segment;
 }
 
 Result<Manifest> manifestFrom(const QJsonObject& json)
 {
-    AnswerReader from(json, {});
+    JsonReader from(json, JsonSource::Answer);
     const auto time = [&](QLatin1StringView name) {
         return QDateTime::fromString(from.requiredText(name, maxWordLength), Qt::ISODateWithMs);
     };
-    Manifest manifest{.number = from.smallInteger("number"_L1, 0),
+    Manifest manifest{.number = from.smallIntegerOr("number"_L1, 0),
                       .cluster = from.requiredText("cluster"_L1, maxNameLength),
                       .clusterIds = json.value("cluster_ids"_L1).toVariant().toStringList(),
-                      .replication = {from.smallInteger("replicas"_L1, 0),
-                                      from.smallInteger("read_quorum"_L1, 0),
-                                      from.smallInteger("write_quorum"_L1, 0)},
+                      .replication = {from.smallIntegerOr("replicas"_L1, 0),
+                                      from.smallIntegerOr("read_quorum"_L1, 0),
+                                      from.smallIntegerOr("write_quorum"_L1, 0)},
                       .ring = from.child("ring"_L1),
                       .missing = json.value("missing_members"_L1).toVariant().toStringList(),
                       .began = time("began"_L1),
                       .ended = time("ended"_L1),
                       .segments = {}};
     from.each("segments"_L1, segmentCount,
-              [&](AnswerReader& segment) { manifest.segments.push_back(savedSegmentFrom(segment)); });
+              [&](JsonReader& segment) { manifest.segments.push_back(savedSegmentFrom(segment)); });
     if (from.failed() || manifest.clusterIds.isEmpty() || manifest.segments.size() != size_t(segmentCount))
         return failure(ErrorCode::Damaged, u"it lacks fields of a manifest, or has invalid ones"_s);
     return manifest;

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/admin/backup/source_survey.h"
 
-#include "nodecore/client/answer_reader.h"
 #include "nodecore/client/snapshot_builder.h"
+#include "nodecore/protocol/json_reader.h"
 #include "nodecore/protocol/route.h"
 #include "nodecore/protocol/words/backup_words.h"
 
@@ -49,18 +49,18 @@ Result<SourceFacts> sourceFactsFrom(const NodeResult& result, const QString& nod
     const Result<QJsonObject> object = answeredObject(result, node);
     if (!object)
         return tl::make_unexpected(object.error());
-    AnswerReader from(*object, {});
+    JsonReader from(*object, JsonSource::Answer);
     SourceFacts facts{.node = from.requiredText(field::node, maxNameLength),
                       .clusterIds = object->value(field::clusterIds).toVariant().toStringList(),
                       .stamp = from.requiredText(field::stamp, maxWordLength).toLatin1(),
-                      .maxBodyBytes = from.integer(field::maxBodyBytes, 0),
-                      .noSourceBecause = from.text(field::noSourceBecause, maxSentence, {})};
+                      .maxBodyBytes = from.integerOr(field::maxBodyBytes, 0),
+                      .noSourceBecause = from.textOr(field::noSourceBecause, maxSentence, {})};
     if (facts.clusterIds.isEmpty())
-        from.fail(field::clusterIds);
+        from.reject(field::clusterIds);
     if (facts.maxBodyBytes < 1)
-        from.fail(field::maxBodyBytes);
+        from.reject(field::maxBodyBytes);
     if (from.failed())
-        return notUnderstood(node, from.problem());
+        return notUnderstood(node, *from.problem());
     return facts;
 }
 

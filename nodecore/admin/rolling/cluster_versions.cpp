@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/admin/rolling/cluster_versions.h"
 
-#include "nodecore/client/answer_reader.h"
+#include "nodecore/protocol/json_reader.h"
 #include "nodecore/protocol/words/upgrade_words.h"
 
 #include <algorithm>
@@ -33,18 +33,18 @@ Parsed<ClusterVersions> versionsFrom(const QJsonObject& object)
 {
     constexpr qsizetype mostMembers = 4096;
     constexpr qsizetype longestReason = mostMembers * maxWordLength;
-    AnswerReader reader(object, {});
+    JsonReader reader(object, JsonSource::Answer);
     ClusterVersions versions;
     versions.process = reader.requiredText(field::processId, maxWordLength);
     reader.require(field::protocolInUse);
-    versions.inUse = reader.smallInteger(field::protocolInUse, 0);
-    versions.cannotFinalize = reader.text(field::cannotFinalize, longestReason, {});
-    reader.each(field::members, mostMembers, [&versions](AnswerReader& member) {
+    versions.inUse = reader.smallIntegerOr(field::protocolInUse, 0);
+    versions.cannotFinalize = reader.textOr(field::cannotFinalize, longestReason, {});
+    reader.each(field::members, mostMembers, [&versions](JsonReader& member) {
         versions.members.append({.name = member.requiredText(field::name, maxNameLength),
-                                 .program = member.text(field::version, maxNameLength, {}),
-                                 .oldestProtocol = member.smallInteger(field::oldestProtocol, 0),
-                                 .newestProtocol = member.smallInteger(field::newestProtocol, 0),
-                                 .linkProtocol = member.smallInteger(field::linkProtocol, 0)});
+                                 .program = member.textOr(field::version, maxNameLength, {}),
+                                 .oldestProtocol = member.smallIntegerOr(field::oldestProtocol, 0),
+                                 .newestProtocol = member.smallIntegerOr(field::newestProtocol, 0),
+                                 .linkProtocol = member.smallIntegerOr(field::linkProtocol, 0)});
     });
     return finished(reader, std::move(versions));
 }

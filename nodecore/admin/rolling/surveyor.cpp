@@ -2,8 +2,8 @@
 #include "nodecore/admin/rolling/surveyor.h"
 
 #include "nodecore/admin/rolling/cluster_versions.h"
-#include "nodecore/client/answer_reader.h"
 #include "nodecore/client/snapshot_builder.h"
+#include "nodecore/protocol/json_reader.h"
 #include "nodecore/protocol/route.h"
 #include "nodecore/protocol/words/upgrade_words.h"
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/client/access/access_json.h"
 
-#include "nodecore/client/answer_reader.h"
+#include "nodecore/protocol/json_reader.h"
 
 namespace ringmaster {
 
@@ -10,37 +10,37 @@ namespace {
 constexpr qsizetype mostAccessRecords = 100'000;
 constexpr qsizetype maxTokenTextLength = 1024;
 
-ClientUser readIdentity(AnswerReader& from)
+ClientUser readIdentity(JsonReader& from)
 {
-    ClientUser identity{.user = from.text(field::user, maxNameLength, {}),
+    ClientUser identity{.user = from.textOr(field::user, maxNameLength, {}),
                         .role = from.requiredWord<UserRole>(field::role),
                         .grants = {},
-                        .hasPassword = from.boolean(field::hasPassword, false)};
-    from.each(field::grants, mostAccessRecords, [&](AnswerReader& grant) {
+                        .hasPassword = from.flagOr(field::hasPassword, false)};
+    from.each(field::grants, mostAccessRecords, [&](JsonReader& grant) {
         const std::optional<QByteArray> prefix = bytesField(grant.object(), field::prefix);
         if (!prefix)
-            grant.fail(field::prefix);
+            grant.reject(field::prefix);
         identity.grants.append({prefix.value_or(QByteArray()), grant.requiredWord<UserRole>(field::role)});
     });
     return identity;
 }
 
-ClientToken readAccessToken(AnswerReader& from)
+ClientToken readAccessToken(JsonReader& from)
 {
     return {.id = from.requiredText(field::id, maxWordLength),
             .user = from.requiredText(field::user, maxNameLength),
-            .label = from.text(field::label, maxTokenTextLength, {}),
-            .expires = from.integer(field::expires, 0),
+            .label = from.textOr(field::label, maxTokenTextLength, {}),
+            .expires = from.integerOr(field::expires, 0),
             .secret = {}};
 }
 
 template <class T>
-Parsed<QList<T>> accessRecordsIn(const QJsonObject& object, QLatin1StringView name, T (*read)(AnswerReader&))
+Parsed<QList<T>> accessRecordsIn(const QJsonObject& object, QLatin1StringView name, T (*read)(JsonReader&))
 {
-    AnswerReader from(object, {});
+    JsonReader from(object, JsonSource::Answer);
     QList<T> records;
     from.require(name);
-    from.each(name, mostAccessRecords, [&](AnswerReader& one) { records.append(read(one)); });
+    from.each(name, mostAccessRecords, [&](JsonReader& one) { records.append(read(one)); });
     return finished(from, records);
 }
 
@@ -48,7 +48,7 @@ Parsed<QList<T>> accessRecordsIn(const QJsonObject& object, QLatin1StringView na
 
 Parsed<ClientUser> identityFrom(const QJsonObject& object)
 {
-    AnswerReader from(object, {});
+    JsonReader from(object, JsonSource::Answer);
     const ClientUser identity = readIdentity(from);
     return finished(from, identity);
 }
@@ -60,7 +60,7 @@ Parsed<QList<ClientUser>> usersFrom(const QJsonObject& object)
 
 Parsed<ClientToken> newTokenFrom(const QJsonObject& object)
 {
-    AnswerReader from(object, {});
+    JsonReader from(object, JsonSource::Answer);
     ClientToken token = readAccessToken(from);
     token.secret = from.requiredText(field::token, maxTokenTextLength);
     return finished(from, token);
@@ -73,9 +73,10 @@ Parsed<QList<ClientToken>> accessTokensFrom(const QJsonObject& object)
 
 Parsed<NodeSecurity> securityInStats(const QJsonObject& stats)
 {
-    AnswerReader from(stats.value(NodeSecurity::objectName).toObject(), NodeSecurity::objectName);
-    const NodeSecurity security{.tls = from.boolean(NodeSecurity::tlsField, false),
-                                .insecure = from.boolean(NodeSecurity::insecureField, false),
+    JsonReader from(stats.value(NodeSecurity::objectName).toObject(), JsonSource::Answer,
+                    NodeSecurity::objectName);
+    const NodeSecurity security{.tls = from.flagOr(NodeSecurity::tlsField, false),
+                                .insecure = from.flagOr(NodeSecurity::insecureField, false),
                                 .certificateExpires =
                                     qMax(0, from.object().value(NodeSecurity::expiresField).toInteger())};
     return finished(from, security);

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/client/inspection/replica_calls.h"
 
-#include "nodecore/client/answer_reader.h"
 #include "nodecore/client/inspection/parsed_by.h"
+#include "nodecore/protocol/json_reader.h"
 #include "nodecore/protocol/route.h"
 
 namespace ringmaster {
@@ -17,90 +17,90 @@ constexpr qsizetype mostCursor = 8192;
 
 // Reads a required object within an answer.
 template <class Read>
-void readChild(AnswerReader& from, QLatin1StringView name, Read read)
+void readChild(JsonReader& from, QLatin1StringView name, Read read)
 {
     from.require(name);
-    AnswerReader child(from.child(name), name);
+    JsonReader child(from.child(name), JsonSource::Answer, name);
     read(child);
     if (child.failed())
-        from.fail(name);
+        from.reject(name);
 }
 
-QByteArray listedKeyFrom(AnswerReader& from)
+QByteArray listedKeyFrom(JsonReader& from)
 {
     const std::optional<QByteArray> key = bytesField(from.object(), field::key);
     if (!key || !Key::fromBytes(*key))
-        from.fail(field::key);
+        from.reject(field::key);
     return key.value_or(QByteArray());
 }
 
-Slot listedSlotFrom(AnswerReader& from)
+Slot listedSlotFrom(JsonReader& from)
 {
-    const int number = from.smallInteger(field::slot, -1);
+    const int number = from.smallIntegerOr(field::slot, -1);
     if (number < 0 || number >= slotCount)
-        from.fail(field::slot);
+        from.reject(field::slot);
     return Slot{static_cast<quint16>(number)};
 }
 
-quint64 countFrom(AnswerReader& from, QLatin1StringView name)
+quint64 countFrom(JsonReader& from, QLatin1StringView name)
 {
-    return static_cast<quint64>(std::max(0, from.smallInteger(name, 0)));
+    return static_cast<quint64>(std::max(0, from.smallIntegerOr(name, 0)));
 }
 
-QStringList nodeNamesFrom(AnswerReader& from, QLatin1StringView name)
+QStringList nodeNamesFrom(JsonReader& from, QLatin1StringView name)
 {
     const QJsonArray array = from.object().value(name).toArray();
     QStringList names;
     for (const QJsonValue& each : array) {
         if (!each.isString() || each.toString().size() > maxNameLength || names.size() == mostEntries)
-            from.fail(name);
+            from.reject(name);
         else
             names.append(each.toString());
     }
     return names;
 }
 
-ClientNextPage nextPageFrom(AnswerReader& from)
+ClientNextPage nextPageFrom(JsonReader& from)
 {
     from.require(field::nextCursor);
-    return {from.text(field::nextCursor, mostCursor, {}), from.smallInteger(field::nextSlot, 0)};
+    return {from.textOr(field::nextCursor, mostCursor, {}), from.smallIntegerOr(field::nextSlot, 0)};
 }
 
-ClientTreePath::Branch branchFrom(AnswerReader& from)
+ClientTreePath::Branch branchFrom(JsonReader& from)
 {
-    return {from.requiredText(field::hash, maxWordLength), from.integer(field::objects, 0)};
+    return {from.requiredText(field::hash, maxWordLength), from.integerOr(field::objects, 0)};
 }
 
 Parsed<ClientTreePath> treePathFrom(const QJsonObject& object)
 {
-    AnswerReader from(object, {});
+    JsonReader from(object, JsonSource::Answer);
     ClientTreePath path;
     path.root = branchFrom(from);
-    path.reachesPeer = from.boolean(field::reachable, false);
+    path.reachesPeer = from.flagOr(field::reachable, false);
     size_t levels = 0;
-    from.each(field::levels, HashTree::leafLevel, [&](AnswerReader& level) {
+    from.each(field::levels, HashTree::leafLevel, [&](JsonReader& level) {
         size_t children = 0;
         level.each(field::children, HashTree::fanOut,
-                   [&](AnswerReader& child) { path.children.at(levels).at(children++) = branchFrom(child); });
+                   [&](JsonReader& child) { path.children.at(levels).at(children++) = branchFrom(child); });
         if (children != HashTree::fanOut)
-            level.fail(field::children);
+            level.reject(field::children);
         ++levels;
     });
     if (levels != HashTree::leafLevel)
-        from.fail(field::levels);
+        from.reject(field::levels);
     return finished(from, std::move(path));
 }
 
-ClientCopy heldVersionsFrom(AnswerReader& from)
+ClientCopy heldVersionsFrom(JsonReader& from)
 {
     ClientCopy copy;
-    copy.error = from.text(field::error, mostSentence, {});
-    from.each(field::siblings, mostEntries, [&](AnswerReader& one) {
+    copy.error = from.textOr(field::error, mostSentence, {});
+    from.each(field::siblings, mostEntries, [&](JsonReader& one) {
         ClientSibling& sibling = copy.siblings.emplaceBack();
         sibling.dot = one.requiredText(field::dot, maxWordLength);
-        sibling.deleted = one.boolean(field::deleted, false);
-        sibling.bytes = one.integer(field::bytes, 0);
-        sibling.writtenMs = one.integer(field::writtenMs, 0);
+        sibling.deleted = one.flagOr(field::deleted, false);
+        sibling.bytes = one.integerOr(field::bytes, 0);
+        sibling.writtenMs = one.integerOr(field::writtenMs, 0);
     });
     const QJsonObject clock = from.child(field::clock);
     for (auto entry = clock.begin(); entry != clock.end(); ++entry)
@@ -108,7 +108,7 @@ ClientCopy heldVersionsFrom(AnswerReader& from)
     return copy;
 }
 
-ClientCopy heldCopyFrom(AnswerReader& from)
+ClientCopy heldCopyFrom(JsonReader& from)
 {
     ClientCopy copy = heldVersionsFrom(from);
     copy.key = listedKeyFrom(from);
@@ -119,21 +119,22 @@ ClientCopy heldCopyFrom(AnswerReader& from)
 
 Parsed<ClientCopiesPage> copiesPageFrom(const QJsonObject& object)
 {
-    AnswerReader from(object, {});
+    JsonReader from(object, JsonSource::Answer);
     ClientCopiesPage page{{}, nextPageFrom(from)};
     from.require(field::copies);
-    from.each(field::copies, mostEntries, [&](AnswerReader& one) { page.copies.append(heldCopyFrom(one)); });
+    from.each(field::copies, mostEntries, [&](JsonReader& one) { page.copies.append(heldCopyFrom(one)); });
     return finished(from, std::move(page));
 }
 
 Parsed<ClientLargestPage> largestPageFrom(const QJsonObject& object)
 {
-    AnswerReader from(object, {});
+    JsonReader from(object, JsonSource::Answer);
     const auto sizesFrom = [&](QLatin1StringView name) {
         QList<ClientKeySize> sizes;
         from.require(name);
-        from.each(name, mostEntries, [&](AnswerReader& one) {
-            sizes.append({listedKeyFrom(one), one.integer(field::bytes, 0), one.integer(field::siblings, 0)});
+        from.each(name, mostEntries, [&](JsonReader& one) {
+            sizes.append(
+                {listedKeyFrom(one), one.integerOr(field::bytes, 0), one.integerOr(field::siblings, 0)});
         });
         return sizes;
     };
@@ -142,13 +143,13 @@ Parsed<ClientLargestPage> largestPageFrom(const QJsonObject& object)
 }
 
 template <class Item>
-FrequentItems<Item> frequentFrom(AnswerReader& from, QLatin1StringView name, Item (*itemFrom)(AnswerReader&))
+FrequentItems<Item> frequentFrom(JsonReader& from, QLatin1StringView name, Item (*itemFrom)(JsonReader&))
 {
     FrequentItems<Item> items;
     items.total = countFrom(from, field::requests);
-    readChild(from, name, [&](AnswerReader& list) {
+    readChild(from, name, [&](JsonReader& list) {
         items.othersAtMost = countFrom(list, field::othersAtMost);
-        list.each(field::entries, mostEntries, [&](AnswerReader& one) {
+        list.each(field::entries, mostEntries, [&](JsonReader& one) {
             const quint64 most = countFrom(one, field::atMost);
             items.entries.push_back(
                 {itemFrom(one), most, most - std::min(most, countFrom(one, field::atLeast))});
@@ -159,28 +160,28 @@ FrequentItems<Item> frequentFrom(AnswerReader& from, QLatin1StringView name, Ite
 
 Parsed<ClientHotSpots> hotSpotsFrom(const QJsonObject& object)
 {
-    AnswerReader from(object, {});
-    ClientHotSpots spots{from.integer(field::ms, 0), frequentFrom(from, field::keys, listedKeyFrom),
+    JsonReader from(object, JsonSource::Answer);
+    ClientHotSpots spots{from.integerOr(field::ms, 0), frequentFrom(from, field::keys, listedKeyFrom),
                          frequentFrom(from, field::slots, listedSlotFrom)};
     return finished(from, std::move(spots));
 }
 
 Parsed<ClientReapState> reapStateFrom(const QJsonObject& object)
 {
-    AnswerReader from(object, {});
+    JsonReader from(object, JsonSource::Answer);
     ClientReapState state;
-    readChild(from, field::copy, [&](AnswerReader& copy) { state.copy = heldCopyFrom(copy); });
-    readChild(from, field::hinted, [&](AnswerReader& hints) { state.hinted = heldVersionsFrom(hints); });
+    readChild(from, field::copy, [&](JsonReader& copy) { state.copy = heldCopyFrom(copy); });
+    readChild(from, field::hinted, [&](JsonReader& hints) { state.hinted = heldVersionsFrom(hints); });
     state.voters = nodeNamesFrom(from, field::voters);
-    state.view = from.text(field::view, maxWordLength, {});
-    state.wouldVote = from.boolean(field::wouldVote, false);
-    state.cannotVote = from.text(field::cannotVote, mostSentence, {});
+    state.view = from.textOr(field::view, maxWordLength, {});
+    state.wouldVote = from.flagOr(field::wouldVote, false);
+    state.cannotVote = from.textOr(field::cannotVote, mostSentence, {});
     if (from.has(field::progress)) {
-        readChild(from, field::progress, [&](AnswerReader& progress) {
+        readChild(from, field::progress, [&](JsonReader& progress) {
             state.progress = {.stage = progress.requiredWord<ReapStage>(field::stage),
-                              .timeLeftMs = progress.integer(field::timeLeftMs, 0),
-                              .afterMs = progress.integer(field::afterMs, 0),
-                              .quietMs = progress.integer(field::quietMs, 0),
+                              .timeLeftMs = progress.integerOr(field::timeLeftMs, 0),
+                              .afterMs = progress.integerOr(field::afterMs, 0),
+                              .quietMs = progress.integerOr(field::quietMs, 0),
                               .notVoted = nodeNamesFrom(progress, field::notVoted)};
         });
     }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/client/watch/feed_answer.h"
 
-#include "nodecore/client/answer_reader.h"
+#include "nodecore/protocol/json_reader.h"
 #include "nodecore/protocol/words/feed_words.h"
 
 namespace ringmaster {
@@ -10,7 +10,7 @@ namespace {
 
 constexpr qsizetype maxChangesInPage = 10000;
 
-ClientFeedPage positionFrom(AnswerReader& from)
+ClientFeedPage positionFrom(JsonReader& from)
 {
     ClientFeedPage page;
     page.node = from.requiredText(field::node, maxNameLength);
@@ -32,24 +32,24 @@ QStringList expiriesIn(const QJsonObject& change)
 
 Parsed<ClientFeedPage> feedPageFrom(const QJsonObject& object)
 {
-    AnswerReader reader(object, {});
+    JsonReader reader(object, JsonSource::Answer);
     ClientFeedPage page = positionFrom(reader);
-    page.hasMore = reader.boolean(field::more, false);
+    page.hasMore = reader.flagOr(field::more, false);
     reader.require(field::changes);
-    reader.each(field::changes, maxChangesInPage, [&page](AnswerReader& one) {
+    reader.each(field::changes, maxChangesInPage, [&page](JsonReader& one) {
         std::optional<QByteArray> key = bytesField(one.object(), field::key);
         Parsed<ClientValue> value = batchedValueFrom(one.object());
         if (key && value && !value->siblings.isEmpty())
             page.changes.append({std::move(*key), std::move(value->siblings), expiriesIn(one.object())});
         else
-            one.fail(key ? field::siblings : field::key);
+            one.reject(key ? field::siblings : field::key);
     });
     return finished(reader, std::move(page));
 }
 
 Parsed<ClientFeedPage> feedGapFrom(const QJsonObject& object)
 {
-    AnswerReader reader(object, {});
+    JsonReader reader(object, JsonSource::Answer);
     ClientFeedPage page = positionFrom(reader);
     return finished(reader, std::move(page));
 }

@@ -1,12 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Reads the fields of one JSON object strictly, and remembers the first problem. Private to this room.
+// The reading `Io` of line_fields.h: stores what a JsonReader reads into the fields of a value. Private to
+// this room.
 #pragma once
 
 #include "nodecore/lab/recording/line_fields.h"
-
-#include <QJsonArray>
-#include <QJsonObject>
-#include <QVarLengthArray>
+#include "nodecore/protocol/json_reader.h"
 
 #include <span>
 
@@ -14,51 +12,62 @@ namespace ringmaster::recording {
 
 class FieldReader {
 public:
-    explicit FieldReader(QJsonObject object)
-        : m_object(std::move(object))
+    explicit FieldReader(JsonReader& json)
+        : m_json(json)
     {}
 
-    // Returns the first problem, or names a field that nobody has read. Empty if the object is sound.
-    QString problem() const;
-
-    void time(const char* name, Time& value);
-    void number(const char* name, int& value, Range range);
-    void number(const char* name, std::optional<int>& value, Range range);
-    void flag(const char* name, bool& value);
-    void text(const char* name, QString& value, qsizetype most);
-    void texts(const char* name, QStringList& values, qsizetype mostEach);
-    void numbers(const char* name, QList<int>& values, Range range, qsizetype most);
-
+    void time(const char* name, Time& value)
+    {
+        value = Time(m_json.asInteger(Name(name), m_json.take(Name(name)), 0, maxTime.count()).value_or(0));
+    }
+    void number(const char* name, int& value, Range range)
+    {
+        value = inRange(name, m_json.take(Name(name)), range);
+    }
+    void number(const char* name, std::optional<int>& value, Range range)
+    {
+        if (m_json.has(Name(name)))
+            number(name, value.emplace(), range);
+    }
+    void flag(const char* name, bool& value) { value = m_json.flagOr(Name(name), false); }
+    void text(const char* name, QString& value, qsizetype most)
+    {
+        value = m_json.text(Name(name), most).value_or(value);
+    }
+    void texts(const char* name, QStringList& values, qsizetype mostEach)
+    {
+        for (const QJsonValue each : m_json.array(Name(name), maxListLength).value_or(QJsonArray()))
+            values.append(m_json.asText(Name(name), each, mostEach).value_or(QString()));
+    }
+    void numbers(const char* name, QList<int>& values, Range range, qsizetype most)
+    {
+        for (const QJsonValue each : m_json.array(Name(name), most).value_or(QJsonArray()))
+            values.append(inRange(name, each, range));
+    }
     template <class Enum>
     void word(const char* name, Enum& value, std::span<const char* const> words)
     {
-        value = static_cast<Enum>(indexOfWord(name, words));
+        value = static_cast<Enum>(m_json.requiredChoice(Name(name), words));
     }
-
     template <class T, class Fields>
     void objects(const char* name, QList<T>& values, qsizetype most, const Fields& fields)
     {
-        for (const QJsonValue& each : list(name, most)) {
-            FieldReader inner(each.toObject());
+        m_json.each(Name(name), most, [&](JsonReader& one) {
+            FieldReader inner(one);
             fields(inner, values.emplaceBack());
-            if (!each.isObject())
-                refuse(name, QStringLiteral("a list of objects"));
-            else if (m_problem.isEmpty())
-                m_problem = inner.problem();
-        }
+        });
     }
 
 private:
-    QJsonValue take(const char* name);
-    QJsonArray list(const char* name, qsizetype most);
-    size_t indexOfWord(const char* name, std::span<const char* const> words);
-    qint64 asNumber(const char* name, const QJsonValue& value, qint64 least, qint64 most);
-    QString asText(const char* name, const QJsonValue& value, qsizetype most);
-    void refuse(const char* name, const QString& expected);
+    using Name = JsonReader::Name;
 
-    const QJsonObject m_object;
-    QVarLengthArray<QLatin1StringView, 16> m_taken; // the fields that exist and were read
-    QString m_problem;
+    int inRange(const char* name, const QJsonValue& value, Range range)
+    {
+        return static_cast<int>(
+            m_json.asInteger(Name(name), value, range.least, range.most).value_or(range.least));
+    }
+
+    JsonReader& m_json;
 };
 
 } // namespace ringmaster::recording

@@ -79,7 +79,8 @@ Result<void> RecordingReader::readHeader(QJsonObject object)
 {
     if (object.take("format"_L1) != QLatin1StringView(formatName))
         return noRecording();
-    FieldReader fields(object);
+    JsonReader json(object, JsonSource::File);
+    FieldReader fields(json);
     int version = 0;
     fields.number("version", version, {1, maxId});
     if (version > formatVersion)
@@ -88,8 +89,8 @@ Result<void> RecordingReader::readHeader(QJsonObject object)
             u"the recording has version %1, and this program reads only version %2"_s.arg(version).arg(
                 formatVersion));
     headerFields(fields, m_recording);
-    if (const QString problem = fields.problem(); !problem.isEmpty())
-        return refusal(ErrorCode::Malformed, problem);
+    if (const auto problem = json.problem())
+        return refusal(ErrorCode::Malformed, *problem);
     return {};
 }
 
@@ -97,12 +98,13 @@ Result<void> RecordingReader::readEvent(const QJsonObject& object)
 {
     if (m_recording.events.size() == maxEvents)
         return refusal(ErrorCode::TooLarge, u"a recording has at most %1 events"_s.arg(maxEvents));
-    FieldReader fields(object);
+    JsonReader json(object, JsonSource::File);
+    FieldReader fields(json);
     size_t kind = 0;
     fields.word("kind", kind, kindWords);
     Event event{.detail = emptyDetail(kind, std::make_index_sequence<kindWords.size()>())};
     eventFields(fields, event);
-    QString problem = fields.problem();
+    QString problem = json.problem().value_or(QString());
     if (problem.isEmpty())
         problem = inconsistencyOf(event);
     if (!problem.isEmpty())
@@ -118,11 +120,12 @@ Result<void> RecordingReader::readEvent(const QJsonObject& object)
 Result<void> RecordingReader::readEnd(QJsonObject object)
 {
     object.remove("kind"_L1);
-    FieldReader fields(object);
+    JsonReader json(object, JsonSource::File);
+    FieldReader fields(json);
     int events = 0;
     fields.number("events", events, {0, maxEvents});
-    if (const QString problem = fields.problem(); !problem.isEmpty())
-        return refusal(ErrorCode::Malformed, problem);
+    if (const auto problem = json.problem())
+        return refusal(ErrorCode::Malformed, *problem);
     if (static_cast<size_t>(events) != m_recording.events.size())
         return refusal(ErrorCode::Malformed, u"it counts %1 events, but the file has %2"_s.arg(events).arg(
                                                  m_recording.events.size()));

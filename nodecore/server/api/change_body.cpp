@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/server/api/change_body.h"
 
+#include "nodecore/protocol/json_reader.h"
 #include "nodecore/protocol/words/field.h"
 #include "nodecore/protocol/words/member_words.h"
-#include "nodecore/server/api/body_reader.h"
 
 #include <algorithm>
+#include <cmath>
 
 namespace ringmaster {
 
@@ -43,7 +44,7 @@ std::optional<Slot> slotAt(const QJsonValue& value, std::optional<Partitioner> b
 }
 
 // byHand: the array contains positions instead of slots.
-std::vector<Slot> slotsOf(BodyReader& reader, const QString& name, std::optional<Partitioner> byHand)
+std::vector<Slot> slotsOf(JsonReader& reader, QLatin1StringView name, std::optional<Partitioner> byHand)
 {
     std::vector<Slot> tokens;
     const auto array = reader.array(name);
@@ -68,7 +69,7 @@ std::vector<Slot> slotsOf(BodyReader& reader, const QString& name, std::optional
     return tokens;
 }
 
-std::vector<Slot> tokensOf(BodyReader& reader, Partitioner partitioner)
+std::vector<Slot> tokensOf(JsonReader& reader, Partitioner partitioner)
 {
     std::vector<Slot> byHand = slotsOf(reader, field::positions, partitioner);
     std::vector<Slot> tokens = slotsOf(reader, field::slots, std::nullopt);
@@ -77,7 +78,7 @@ std::vector<Slot> tokensOf(BodyReader& reader, Partitioner partitioner)
     return byHand.empty() ? tokens : byHand;
 }
 
-QString nameIn(BodyReader& reader, const QString& field, bool isNeeded)
+QString nameIn(JsonReader& reader, QLatin1StringView field, bool isNeeded)
 {
     const QString name = reader.text(field).value_or(QString());
     if (isNeeded ? !isValidNodeName(name) : !name.isEmpty() && !isValidNodeName(name))
@@ -85,13 +86,13 @@ QString nameIn(BodyReader& reader, const QString& field, bool isNeeded)
     return name;
 }
 
-Force forceIn(BodyReader& reader)
+Force forceIn(JsonReader& reader)
 {
     const Force accepted = reader.flag(field::accept).value_or(false) ? Force::Consequences : Force::No;
     return reader.flag(field::force).value_or(false) ? Force::Yes : accepted;
 }
 
-std::optional<int> wholeIn(BodyReader& reader, const QString& field, int most)
+std::optional<int> wholeIn(JsonReader& reader, QLatin1StringView field, int most)
 {
     const std::optional<double> number = reader.number(field, 1, most);
     if (number && std::trunc(*number) != *number)
@@ -99,7 +100,7 @@ std::optional<int> wholeIn(BodyReader& reader, const QString& field, int most)
     return number ? std::optional(static_cast<int>(*number)) : std::nullopt;
 }
 
-ReplicationWish replicationIn(BodyReader& reader)
+ReplicationWish replicationIn(JsonReader& reader)
 {
     const ReplicationWish wish{wholeIn(reader, field::replicas, Replication::maxReplicas),
                                wholeIn(reader, field::readQuorum, Replication::maxReplicas),
@@ -121,9 +122,9 @@ Problem readWish(const QJsonValue& value, Partitioner partitioner, ChangeWish& t
 {
     if (!value.isObject())
         return u"each of \"changes\" has to be an object with a \"kind\" and a \"node\""_s;
-    BodyReader reader(value.toObject(), u" in \"changes\""_s);
+    JsonReader reader(value.toObject(), JsonSource::Request, u"in \"changes\""_s);
     const QStringList kinds = changeKinds();
-    const auto kind = reader.text(field::kind, kinds);
+    const auto kind = reader.oneOf(field::kind, kinds);
     if (!kind)
         reader.fail(u"each of \"changes\" needs a \"kind\": %1"_s.arg(kinds.join(u", "_s)));
     to.kind = valueOf<ChangeWish::Kind>(kind.value_or(QString())).value_or(to.kind);
@@ -156,7 +157,7 @@ Result<std::vector<ChangeWish>> parsePlanBody(const QByteArray& json, Partitione
     const auto object = objectOf(json);
     if (!object)
         return tl::make_unexpected(object.error());
-    BodyReader reader(*object, {});
+    JsonReader reader(*object, JsonSource::Request);
     const auto changes = reader.array(field::changes);
     if (!changes || changes->isEmpty() || changes->size() > ChangeBody::maxChanges)
         reader.fail(u"\"changes\" has to be an array of 1 to %1 changes"_s.arg(ChangeBody::maxChanges));
@@ -179,7 +180,7 @@ Result<std::vector<Slot>> parseTokensBody(const QByteArray& json, Partitioner pa
     const auto object = objectOf(json);
     if (!object)
         return tl::make_unexpected(object.error());
-    BodyReader reader(*object, {});
+    JsonReader reader(*object, JsonSource::Request);
     std::vector<Slot> tokens = tokensOf(reader, partitioner);
     if (const Problem problem = reader.problem())
         return invalidChange(*problem);
@@ -193,7 +194,7 @@ Result<JoinBody> parseJoinBody(const QByteArray& json, Partitioner partitioner)
     const auto object = objectOf(json);
     if (!object)
         return tl::make_unexpected(object.error());
-    BodyReader reader(*object, {});
+    JsonReader reader(*object, JsonSource::Request);
     JoinBody body{tokensOf(reader, partitioner), forceIn(reader)};
     if (const Problem problem = reader.problem())
         return invalidChange(*problem);
@@ -205,7 +206,7 @@ Result<RemoveBody> parseRemoveBody(const QByteArray& json)
     const auto object = objectOf(json);
     if (!object)
         return tl::make_unexpected(object.error());
-    BodyReader reader(*object, {});
+    JsonReader reader(*object, JsonSource::Request);
     const RemoveBody body{nameIn(reader, field::node, true), forceIn(reader),
                           reader.flag(field::lost).value_or(false)};
     if (body.isLost && body.force == Force::Yes)
@@ -221,7 +222,7 @@ Result<SettingsBody> parseSettingsBody(const QByteArray& json)
     const auto object = objectOf(json);
     if (!object)
         return tl::make_unexpected(object.error());
-    BodyReader reader(*object, {});
+    JsonReader reader(*object, JsonSource::Request);
     const SettingsBody body{replicationIn(reader), forceIn(reader)};
     if (const Problem problem = reader.problem())
         return invalidChange(*problem);
@@ -233,7 +234,7 @@ Result<QString> parseMemberBody(const QByteArray& json)
     const auto object = objectOf(json);
     if (!object)
         return tl::make_unexpected(object.error());
-    BodyReader reader(*object, {});
+    JsonReader reader(*object, JsonSource::Request);
     const QString name = nameIn(reader, field::node, true);
     if (const Problem problem = reader.problem())
         return invalidChange(*problem);
@@ -247,7 +248,7 @@ Result<Force> parseForceBody(const QByteArray& json)
     const auto object = objectOf(json);
     if (!object)
         return tl::make_unexpected(object.error());
-    BodyReader reader(*object, {});
+    JsonReader reader(*object, JsonSource::Request);
     const Force force = forceIn(reader);
     if (const Problem problem = reader.problem())
         return invalidChange(*problem);
@@ -271,7 +272,7 @@ Result<void> parseNoBody(const QByteArray& json)
     const auto object = objectOf(json);
     if (!object)
         return tl::make_unexpected(object.error());
-    if (const Problem problem = BodyReader(*object, {}).problem())
+    if (const Problem problem = JsonReader(*object, JsonSource::Request).problem())
         return invalidChange(*problem);
     return {};
 }

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/server/api/fault_body.h"
 
+#include "nodecore/protocol/json_reader.h"
 #include "nodecore/protocol/words/field.h"
-#include "nodecore/server/api/body_reader.h"
 
 #include <QSet>
 
@@ -16,9 +16,9 @@ namespace {
 // Nothing if there was no error.
 using Problem = std::optional<QString>;
 
-void readCut(BodyReader& reader, const QString& name, std::optional<bool>& out, std::optional<bool>& in)
+void readCut(JsonReader& reader, QLatin1StringView name, std::optional<bool>& out, std::optional<bool>& in)
 {
-    const auto cut = reader.text(name, {u"out"_s, u"in"_s, u"both"_s, u"none"_s});
+    const auto cut = reader.oneOf(name, {u"out"_s, u"in"_s, u"both"_s, u"none"_s});
     if (!cut)
         return;
     out = *cut == "out"_L1 || *cut == "both"_L1;
@@ -29,7 +29,7 @@ Problem readLink(const QJsonValue& value, FaultBody::Link& to)
 {
     if (!value.isObject())
         return u"each of \"links\" has to be an object with a \"peer\""_s;
-    BodyReader reader(value.toObject(), u" in \"links\""_s);
+    JsonReader reader(value.toObject(), JsonSource::Request, u"in \"links\""_s);
     const auto peer = reader.text(field::peer);
     if (!peer || peer->isEmpty())
         reader.fail(u"each of \"links\" needs a \"peer\": a member's name or id"_s);
@@ -60,7 +60,7 @@ Problem readLinks(const QJsonArray& array, FaultBody& to)
 
 Problem readDisk(const QJsonObject& object, FaultBody& to)
 {
-    BodyReader reader(object, u" in \"disk\""_s);
+    JsonReader reader(object, JsonSource::Request, u"in \"disk\""_s);
     to.diskSlow = reader.time(field::slowMs, milliseconds(0), FaultBody::maxDelay);
     to.diskFull = reader.flag(field::full);
     return reader.problem();
@@ -70,7 +70,7 @@ Problem readBody(const QJsonObject& object, FaultBody& to)
 {
     if (object.isEmpty())
         return u"it contains no fault"_s;
-    BodyReader reader(object, {});
+    JsonReader reader(object, JsonSource::Request);
     to.clear = reader.flag(field::clear).value_or(false);
     to.pause = reader.time(field::pauseMs, milliseconds(1), FaultBody::maxPause);
     to.clockJump = reader.time(field::clockJumpMs, -FaultBody::maxClockJump, FaultBody::maxClockJump);

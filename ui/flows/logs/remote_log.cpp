@@ -2,7 +2,7 @@
 #include "ui/flows/logs/remote_log.h"
 
 #include "nodecore/client/access/access_calls.h"
-#include "nodecore/client/answer_reader.h"
+#include "nodecore/protocol/json_reader.h"
 #include "nodecore/protocol/route.h"
 #include "nodecore/protocol/words/field.h"
 #include "ui/session/access/cluster_access.h"
@@ -32,20 +32,20 @@ Severity severityNamed(const QString& level)
 
 tl::expected<RemoteLogPage, QString> remoteLogPageFrom(const QJsonObject& answer, const QString& node)
 {
-    AnswerReader from(answer, {});
+    JsonReader from(answer, JsonSource::Answer);
     RemoteLogPage page;
     page.nextCursor = from.requiredText(field::nextCursor, maxWordLength);
     qint64 lastMs = 0; // keeps the order if the node's clock has jumped back
-    from.each(field::entries, mostLogEntries, [&](AnswerReader& entry) {
-        lastMs = std::max(lastMs, entry.integer(field::atMs, 0));
+    from.each(field::entries, mostLogEntries, [&](JsonReader& entry) {
+        lastMs = std::max(lastMs, entry.integerOr(field::atMs, 0));
         page.records.append(
             {.atMs = lastMs,
-             .severity = severityNamed(entry.text(field::level, maxWordLength, {})),
+             .severity = severityNamed(entry.textOr(field::level, maxWordLength, {})),
              .node = node,
              .text =
-                 visibleText(entry.text(field::message, longestLogMessage, {})).left(longestShownMessage)});
+                 visibleText(entry.textOr(field::message, longestLogMessage, {})).left(longestShownMessage)});
     });
-    if (const qint64 dropped = from.integer(field::dropped, 0); dropped > 0 && !page.records.isEmpty()) {
+    if (const qint64 dropped = from.integerOr(field::dropped, 0); dropped > 0 && !page.records.isEmpty()) {
         const QString lines = counted(dropped, RemoteLog::tr("earlier line"), RemoteLog::tr("earlier lines"));
         page.records.prepend(
             {.atMs = page.records.first().atMs,

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/pages/faults/fault_report.h"
 
-#include "nodecore/client/answer_reader.h"
+#include "nodecore/protocol/json_reader.h"
 #include "nodecore/protocol/words/field.h"
 
 namespace ringmaster {
@@ -14,24 +14,24 @@ constexpr qsizetype maxFaultyLinks = 4096;
 
 tl::expected<FaultReport, QString> faultReportFrom(const QJsonObject& answer)
 {
-    AnswerReader reader(answer, {});
+    JsonReader reader(answer, JsonSource::Answer);
     FaultReport report;
-    reader.each(field::links, maxFaultyLinks, [&](AnswerReader& one) {
+    reader.each(field::links, maxFaultyLinks, [&](JsonReader& one) {
         FaultReport::Link link;
         const QString peer = one.requiredText(field::peer, maxNameLength);
-        const QString cut = one.text(field::cut, maxWordLength, {});
+        const QString cut = one.textOr(field::cut, maxWordLength, {});
         link.cutOut = cut == QLatin1String("out") || cut == QLatin1String("both");
         link.cutIn = cut == QLatin1String("in") || cut == QLatin1String("both");
-        link.delayMs = one.smallInteger(field::delayMs, 0);
-        link.loss = one.number(field::loss, 0);
+        link.delayMs = one.smallIntegerOr(field::delayMs, 0);
+        link.loss = one.numberOr(field::loss, 0);
         report.links.insert(peer, link);
     });
-    AnswerReader disk(reader.child(field::disk), field::disk);
-    report.diskSlowMs = disk.smallInteger(field::slowMs, 0);
-    report.diskFull = disk.boolean(field::full, false);
-    report.clockJumpMs = reader.integer(field::clockJumpMs, 0);
+    JsonReader disk(reader.child(field::disk), JsonSource::Answer, field::disk);
+    report.diskSlowMs = disk.smallIntegerOr(field::slowMs, 0);
+    report.diskFull = disk.flagOr(field::full, false);
+    report.clockJumpMs = reader.integerOr(field::clockJumpMs, 0);
     if (reader.failed() || disk.failed())
-        return tl::make_unexpected(reader.failed() ? reader.problem() : disk.problem());
+        return tl::make_unexpected(reader.failed() ? *reader.problem() : *disk.problem());
     return report;
 }
 

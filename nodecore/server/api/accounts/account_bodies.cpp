@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/server/api/accounts/account_bodies.h"
 
+#include "nodecore/protocol/json_reader.h"
 #include "nodecore/server/access/secrets.h"
-#include "nodecore/server/api/body_reader.h"
 
 namespace ringmaster {
 
 namespace {
 
 template <class Body>
-Result<Body> parseAccountBody(const QByteArray& json, Body (*read)(BodyReader&))
+Result<Body> parseAccountBody(const QByteArray& json, Body (*read)(JsonReader&))
 {
     const auto refused = [](const QString& why) {
         return failure(ErrorCode::Malformed,
@@ -18,25 +18,25 @@ Result<Body> parseAccountBody(const QByteArray& json, Body (*read)(BodyReader&))
     const auto object = bodyObject(json);
     if (!object)
         return refused(object.error());
-    BodyReader reader(*object, {});
+    JsonReader reader(*object, JsonSource::Request);
     Body body = read(reader);
     if (const std::optional<QString> problem = reader.problem())
         return refused(*problem);
     return body;
 }
 
-std::optional<UserRole> roleIn(BodyReader& from, UserRole least, UserRole most)
+std::optional<UserRole> roleIn(JsonReader& from, UserRole least, UserRole most)
 {
     QStringList words;
     for (const auto& [role, word] : wordsOf<UserRole>) {
         if (role >= least && role <= most)
             words += word;
     }
-    const std::optional<QString> word = from.text(field::role, words);
+    const std::optional<QString> word = from.oneOf(field::role, words);
     return word ? valueOf<UserRole>(*word) : std::nullopt;
 }
 
-UserBody userIn(BodyReader& from)
+UserBody userIn(JsonReader& from)
 {
     UserBody body{roleIn(from, UserRole::None, UserRole::Admin), std::nullopt, from.flag(field::exists)};
     if (const std::optional<QString> password = from.text(field::password))
@@ -48,18 +48,15 @@ UserBody userIn(BodyReader& from)
     return body;
 }
 
-std::vector<PrefixGrant> grantsIn(BodyReader& from)
+std::vector<PrefixGrant> grantsIn(JsonReader& from)
 {
     const std::optional<QJsonArray> given = from.array(field::grants);
     if (!given)
         from.fail(QStringLiteral("\"grants\" is missing"));
     std::vector<PrefixGrant> grants;
     for (const QJsonValue each : given.value_or(QJsonArray())) {
-        QJsonObject object = each.toObject();
-        const std::optional<QByteArray> prefix = bytesField(object, field::prefix);
-        if (object.take(field::prefix).isUndefined())
-            object.remove(QStringLiteral("prefix_base64"));
-        BodyReader grant(object, QStringLiteral(" in a grant"));
+        JsonReader grant(each.toObject(), JsonSource::Request, QStringLiteral("in a grant"));
+        const std::optional<QByteArray> prefix = grant.bytes(field::prefix);
         const std::optional<UserRole> role = roleIn(grant, UserRole::Reader, UserRole::Writer);
         const std::optional<QString> problem = grant.problem();
         if (problem || !prefix || !role) {
@@ -71,7 +68,7 @@ std::vector<PrefixGrant> grantsIn(BodyReader& from)
     return grants;
 }
 
-UserRole grantedRoleIn(BodyReader& from)
+UserRole grantedRoleIn(JsonReader& from)
 {
     const std::optional<UserRole> role = roleIn(from, UserRole::Reader, UserRole::Writer);
     if (!role)
@@ -79,7 +76,7 @@ UserRole grantedRoleIn(BodyReader& from)
     return role.value_or(UserRole::None);
 }
 
-TokenBody tokenIn(BodyReader& from)
+TokenBody tokenIn(JsonReader& from)
 {
     const auto life = from.number(field::ttlS, 1, static_cast<double>(TokenBody::longestLife.count()));
     if (!life)

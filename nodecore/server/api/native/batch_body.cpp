@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/server/api/native/batch_body.h"
 
+#include "nodecore/protocol/json_reader.h"
 #include "nodecore/protocol/words/field.h"
 #include "nodecore/protocol/words/request_words.h"
-#include "nodecore/server/api/body_reader.h"
 
 #include <QSet>
 
@@ -13,95 +13,45 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-// Reads the fields of one entry. Unlike BodyReader it does not change the object, which would copy all
-// values.
-class EntryReader {
-public:
-    explicit EntryReader(const QJsonObject& object)
-        : m_object(object)
-    {}
+QByteArray requiredBytes(JsonReader& reader, QLatin1StringView name)
+{
+    std::optional<QByteArray> value = reader.bytes(name);
+    if (!value)
+        reader.fail(u"it needs either \"%1\", a text, or \"%1_base64\""_s.arg(name));
+    return std::move(value).value_or(QByteArray());
+}
 
-    std::optional<QString> text(QLatin1StringView name)
-    {
-        if (m_read == m_object.size())
-            return std::nullopt; // most entries have few fields
-        const QJsonValue value = m_object.value(name);
-        if (value.isUndefined())
-            return std::nullopt;
-        ++m_read;
-        if (!value.isString())
-            fail(u"\"%1\" has to be a text"_s.arg(name));
-        return value.toString();
-    }
-    std::optional<QByteArray> utf8(QLatin1StringView name)
-    {
-        const std::optional<QString> value = text(name);
-        return value ? std::optional(value->toUtf8()) : std::nullopt;
-    }
-    Ttl ttl()
-    {
-        const QJsonValue value =
-            m_read == m_object.size() ? QJsonValue(QJsonValue::Undefined) : m_object.value(field::ttlS);
-        if (value.isUndefined())
-            return noTtl;
-        ++m_read;
-        const std::chrono::seconds given(value.toInteger());
-        if (given.count() >= 1 && given <= maxTtl)
-            return given;
-        fail(u"\"%1\" has to be a whole number from 1 to %2"_s.arg(field::ttlS).arg(maxTtl.count()));
-        return noTtl;
-    }
-    // Reads the field with this name or, for any bytes, with the suffix "_base64".
-    QByteArray bytes(const QString& name)
-    {
-        ++m_read;
-        std::optional<QByteArray> value = bytesField(m_object, name);
-        if (!value)
-            fail(u"it needs either \"%1\", a text, or \"%1_base64\""_s.arg(name));
-        return value ? std::move(*value) : QByteArray();
-    }
-    void fail(const QString& problem)
-    {
-        if (m_problem.isEmpty())
-            m_problem = problem;
-    }
-    // Returns the first problem; empty: there is none. A field that was not read is a problem.
-    QString problem()
-    {
-        if (m_problem.isEmpty() && m_read != m_object.size())
-            fail(u"it has a field that is unknown, or that its \"op\" does not take"_s);
-        return m_problem;
-    }
-
-private:
-    const QJsonObject& m_object;
-    qsizetype m_read = 0; // fields
-    QString m_problem;
-};
+std::optional<QByteArray> utf8In(JsonReader& reader, QLatin1StringView name)
+{
+    const std::optional<QString> value = reader.text(name);
+    return value ? std::optional(value->toUtf8()) : std::nullopt;
+}
 
 Result<BatchEntry> entryFrom(const QJsonObject& object)
 {
-    static const QString keyName = field::key;
-    static const QString valueName = field::value;
-    EntryReader reader(object);
+    JsonReader reader(object, JsonSource::Request);
     BatchEntry entry;
     const auto op = valueOf<RequestTrace::Kind>(reader.text(field::op).value_or(QString()));
     if (!op)
         return failure(ErrorCode::Malformed, u"\"op\" has to be get, put or delete"_s);
     entry.op = *op;
-    Result<Key> key = Key::fromBytes(reader.bytes(keyName));
+    Result<Key> key = Key::fromBytes(requiredBytes(reader, field::key));
     if (entry.op == RequestTrace::Kind::Put) {
-        entry.value = reader.bytes(valueName);
-        entry.ttl = reader.ttl();
+        entry.value = requiredBytes(reader, field::value);
+        if (const auto seconds = reader.integer(field::ttlS, 1, maxTtl.count()))
+            entry.ttl = std::chrono::seconds(*seconds);
     }
     if (entry.op != RequestTrace::Kind::Get) {
-        entry.context = reader.utf8(field::context);
-        entry.ifMatch = reader.utf8(field::ifMatch);
-        entry.ifNoneMatch = reader.utf8(field::ifNoneMatch);
-        entry.idempotencyKey = reader.utf8(field::idempotencyKey);
+        entry.context = utf8In(reader, field::context);
+        entry.ifMatch = utf8In(reader, field::ifMatch);
+        entry.ifNoneMatch = utf8In(reader, field::ifNoneMatch);
+        entry.idempotencyKey = utf8In(reader, field::idempotencyKey);
     }
-    if (const QString problem = reader.problem(); !problem.isEmpty())
-        return failure(ErrorCode::Malformed, problem);
+    if (const auto problem = reader.problem())
+        return failure(ErrorCode::Malformed,
+                       reader.failed()
+                           ? *problem
+                           : u"it has a field that is unknown, or that its \"op\" does not take"_s);
     if (!key)
         return tl::make_unexpected(key.error());
     entry.key = std::move(*key);

@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/server/api/dialects/flask/ring_request.h"
 
-#include "nodecore/server/api/body_reader.h"
+#include "nodecore/protocol/json_reader.h"
 #include "nodecore/server/http/fields.h"
 #include "nodecore/server/http/query.h"
 
 #include <algorithm>
+#include <cmath>
 #include <map>
 #include <set>
 
@@ -51,8 +52,8 @@ Result<NamedTokens> namedTokensIn(const QByteArray& json, Partitioner partitione
     const auto object = bodyObject(json);
     if (!object)
         return ringNotUnderstood(QStringLiteral("\"data\" is no JSON object: %1.").arg(object.error()));
-    BodyReader reader(*object, {});
-    const QJsonArray nodes = reader.array(QStringLiteral("nodes")).value_or(QJsonArray());
+    JsonReader reader(*object, JsonSource::Request);
+    const QJsonArray nodes = reader.array(QLatin1StringView("nodes")).value_or(QJsonArray());
     if (nodes.isEmpty() || nodes.size() > mostNodesInRing)
         reader.fail(QStringLiteral("\"nodes\" has to list 1 to %1 nodes").arg(mostNodesInRing));
     if (const auto problem = reader.problem())
@@ -60,9 +61,9 @@ Result<NamedTokens> namedTokensIn(const QByteArray& json, Partitioner partitione
     NamedTokens named;
     std::set<Slot> taken;
     for (const QJsonValue& value : nodes) {
-        BodyReader node(value.toObject(), QStringLiteral(" in \"nodes\""));
-        const auto address = node.text(QStringLiteral("ip"));
-        const auto position = node.number(QStringLiteral("key"), 0, lastSlot.value);
+        JsonReader node(value.toObject(), JsonSource::Request, QStringLiteral("in \"nodes\""));
+        const auto address = node.text(QLatin1StringView("ip"));
+        const auto position = node.number(QLatin1StringView("key"), 0, lastSlot.value);
         if (!address || !position || std::trunc(*position) != *position)
             node.fail(QStringLiteral("Each of \"nodes\" needs an \"ip\" and a whole number as its \"key\""));
         if (const auto problem = node.problem())

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/server/api/dialects/rails/form_fields.h"
 
-#include "nodecore/server/api/body_reader.h"
+#include "nodecore/protocol/json_reader.h"
 #include "nodecore/server/http/query.h"
 
 namespace ringmaster::rails {
