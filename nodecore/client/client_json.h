@@ -69,4 +69,13 @@ ClientError errorFrom(int status, const QJsonObject& object);
 // "." and "..", which proxies would otherwise treat as folders.
 QByteArray pathSegment(const QByteArray& bytes);
 
+// Converts an answer; one that parse refuses becomes the error "bad_answer".
+template <class T>
+ClientResult<T> parsedAnswer(const ClientResult<QJsonObject>& answer, Parsed<T> (*parse)(const QJsonObject&))
+{
+    return answer.and_then([parse](const QJsonObject& object) {
+        return parse(object).map_error([](const QString& problem) { return badAnswer({}, problem); });
+    });
+}
+
 } // namespace ringmaster

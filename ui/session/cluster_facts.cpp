@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/session/cluster_facts.h"
 
+#include "nodecore/client/member_calls.h"
 #include "nodecore/engine/ring/partitioner.h"
 
 #include <algorithm>
@@ -51,12 +52,7 @@ const NodeRow* ClusterFacts::node(const QString& name) const
 
 const MemberSnapshot* ClusterFacts::member(const QString& name) const
 {
-    // A node that was removed and has joined again is listed twice.
-    for (const MemberSnapshot& each : snapshot.members) {
-        if (each.name == name && each.state != MemberState::Removed)
-            return &each;
-    }
-    return named(snapshot.members, name);
+    return findMember(snapshot.members, name);
 }
 
 ClusterFacts clusterFacts(const ClusterSnapshot& snapshot, const QList<ProcessFacts>& processes,

@@ -5,18 +5,8 @@ namespace ringmaster {
 
 NodeClient& ClusterSource::clientOf(const QString& member)
 {
-    QUrl url;
-    for (const MemberSnapshot& each : snapshot().members) {
-        if (each.name == member && (url.isEmpty() || each.state != MemberState::Removed))
-            url = each.url();
-    }
-    std::unique_ptr<NodeClient>& client = m_clients[member];
-    const QList<QUrl> nodes = url.isValid() ? QList<QUrl>{url} : QList<QUrl>();
-    if (!client)
-        client = std::make_unique<NodeClient>(nodes);
-    else if (client->nodes() != nodes)
-        client->setNodes(nodes);
-    return *client;
+    const MemberSnapshot* found = findMember(snapshot().members, member);
+    return m_clients.setAddress(member, found != nullptr ? found->url() : QUrl());
 }
 
 void ClusterSource::setPaused(const QString& name, bool)

@@ -3,12 +3,11 @@
 // thread; calls do not block.
 #pragma once
 
+#include "nodecore/client/member_calls.h"
 #include "ui/session/key_value_port.h"
 #include "ui/session/process_facts.h"
 
 #include <QObject>
-
-#include <map>
 
 namespace ringmaster {
 
@@ -42,6 +41,16 @@ public:
     // For data of a single member, such as its traces and hints. Valid as long as the source. If there is no
     // such member, all its calls fail.
     virtual NodeClient& clientOf(const QString& member);
+    // askEachMember() for the members that are reachable. Calls ask(client, context, callback) for each.
+    template <class T, class Ask>
+    void askReachable(const MemberList& members, QObject* context, Ask ask,
+                      std::function<void(const MemberAnswers<T>&)> done)
+    {
+        const auto askOne = [&](const MemberSnapshot& member, QObject* call, ClientCallback<T> answered) {
+            ask(clientOf(member.name), call, std::move(answered));
+        };
+        askEachMember<T>(reachableMembers(members), context, askOne, std::move(done));
+    }
     // Who the window is for a closed cluster; null for an open one. Valid as long as the source.
     virtual ClusterAccess* access() { return nullptr; }
 
@@ -69,7 +78,7 @@ Q_SIGNALS:
     void refused(const QString& message);
 
 private:
-    std::map<QString, std::unique_ptr<NodeClient>> m_clients; // by member
+    MemberClients m_clients;
 };
 
 } // namespace ringmaster

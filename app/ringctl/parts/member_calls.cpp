@@ -1,25 +1,21 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/ringctl/parts/member_calls.h"
 
-#include "app/ringctl/parts/await.h"
-#include "nodecore/client/client_json.h"
 #include "nodecore/protocol/route.h"
 
 namespace ringmaster::ctl {
 
 using namespace Qt::StringLiterals;
 
-ClientResult<Members> membersOf(const Invocation& in)
+ClientResult<ClusterSnapshot> snapshotOf(const Invocation& in)
 {
     NodeClient client(in.nodes);
-    const auto answer =
-        await<QJsonObject>([&](QObject* context, auto done) { client.json(route::members, context, done); });
-    if (!answer)
-        return tl::make_unexpected(answer.error());
-    const auto snapshot = membersFrom(*answer);
-    if (snapshot)
-        return withSchemeOf(in.nodes.first(), *snapshot).members;
-    return tl::make_unexpected(badAnswer({}, snapshot.error()));
+    return await<ClusterSnapshot>([&](QObject* context, auto done) { askForMembers(client, context, done); });
+}
+
+ClientResult<Members> membersOf(const Invocation& in)
+{
+    return snapshotOf(in).map([](const ClusterSnapshot& snapshot) { return snapshot.members; });
 }
 
 QList<QUrl> nodesForManyKeys(const Invocation& in)
@@ -56,14 +52,6 @@ ClientResult<Members> membersToAsk(const Invocation& in)
             members->removeIf([&gone = name](const MemberSnapshot& member) { return member.name == gone; });
     }
     return members;
-}
-
-ClientError noAnswerError(const MemberSnapshot& member)
-{
-    ClientError error;
-    error.word = ErrorWord::NoAnswer;
-    error.message = u"%1 (%2) does not answer."_s.arg(member.name, member.httpAddress);
-    return error;
 }
 
 QString noAnswerText(const ClientError& error)

@@ -1,22 +1,21 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Sends a request to all members of the cluster in parallel.
+// Blocking calls to the members of the cluster.
 #pragma once
 
+#include "app/ringctl/parts/await.h"
 #include "app/ringctl/parts/command.h"
+#include "nodecore/client/member_calls.h"
 #include "nodecore/client/snapshot_builder.h"
 
-#include <QEventLoop>
-#include <QTimer>
-
 #include <algorithm>
-#include <chrono>
-#include <memory>
+#include <deque>
 
 namespace ringmaster::ctl {
 
-using Members = QList<MemberSnapshot>; // sorted by name
+using Members = MemberList;
 
-// The member list of the first node that answers.
+// The settings and members, as the first node that answers knows them.
+ClientResult<ClusterSnapshot> snapshotOf(const Invocation& in);
 ClientResult<Members> membersOf(const Invocation& in);
 
 // True if the member left or was removed, and cannot be reached: commands do not ask it.
@@ -29,61 +28,19 @@ ClientResult<Members> membersToAsk(const Invocation& in);
 // otherwise all reachable members.
 QList<QUrl> nodesForManyKeys(const Invocation& in);
 
-template <class T>
-struct MemberAnswer {
-    QString member;
-    ClientResult<T> answer;
-};
-
-// How long to wait for unreachable members after all reachable ones have answered.
-inline constexpr std::chrono::milliseconds waitForUnreachable{1000};
-
-// The error that replaces the answer of a member that did not answer in time.
-ClientError noAnswerError(const MemberSnapshot& member);
 // Text to follow a member's name: "does not answer", or the member's error message.
 QString noAnswerText(const ClientError& error);
 
-// Calls start(client, context, callback) for each member. Returns one answer per member, in the same order,
-// when all have answered or failed.
+// askEachMember() that waits for the answers. Calls start(client, context, callback) for each member.
 template <class T, class Start>
-QList<MemberAnswer<T>> askMembers(const Members& members, Start start)
+MemberAnswers<T> askMembers(const Members& members, Start start)
 {
-    QEventLoop loop;
-    QObject context;
-    std::vector<std::unique_ptr<NodeClient>> clients;
-    std::vector<std::optional<ClientResult<T>>> answers(static_cast<size_t>(members.size()));
-    const auto isAwaited = [&](bool reachableOnly) {
-        for (size_t i = 0; i < answers.size(); ++i) {
-            if (!answers[i] && (members.at(static_cast<qsizetype>(i)).reachable || !reachableOnly))
-                return true;
-        }
-        return false;
+    std::deque<NodeClient> clients;
+    const auto ask = [&](const MemberSnapshot& member, QObject* context, ClientCallback<T> done) {
+        start(clients.emplace_back(QList<QUrl>{member.url()}), context, std::move(done));
     };
-    const auto endSoon = [&] {
-        if (!isAwaited(false))
-            loop.quit();
-        else if (!isAwaited(true))
-            QTimer::singleShot(waitForUnreachable, &loop, &QEventLoop::quit);
-    };
-    for (const MemberSnapshot& member : members) {
-        const size_t i = clients.size();
-        clients.push_back(std::make_unique<NodeClient>(QList<QUrl>{member.url()}));
-        start(*clients.back(), &context, [&, i](ClientResult<T> answer) {
-            answers[i] = std::move(answer);
-            endSoon();
-        });
-    }
-    endSoon();
-    if (isAwaited(false))
-        loop.exec();
-    QList<MemberAnswer<T>> all;
-    for (size_t i = 0; i < answers.size(); ++i) {
-        const MemberSnapshot& member = members.at(static_cast<qsizetype>(i));
-        if (!answers[i])
-            answers[i] = tl::make_unexpected(noAnswerError(member));
-        all.append({member.name, std::move(*answers[i])});
-    }
-    return all;
+    return *await<MemberAnswers<T>>(
+        [&](QObject* context, auto done) { askEachMember<T>(members, context, ask, done); });
 }
 
 // The same for commands that poll. entries: one per member, with the fields `node` (its name) and `problem`.

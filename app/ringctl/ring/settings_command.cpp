@@ -1,14 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/ringctl/ring/settings_command.h"
 
-#include "app/ringctl/parts/await.h"
 #include "app/ringctl/parts/output.h"
 #include "app/ringctl/ring/ring_change.h"
 #include "nodecore/admin/launch/local/cluster_file.h"
 #include "nodecore/admin/launch/local/cluster_folder.h"
-#include "nodecore/client/client_json.h"
 #include "nodecore/engine/ring/replication.h"
-#include "nodecore/protocol/route.h"
 #include "nodecore/protocol/words/field.h"
 
 #include <algorithm>
@@ -47,15 +44,6 @@ Result<RequestedSettings> requestedSettings(const Invocation& in)
         return failure(ErrorCode::Malformed,
                        u"Give at least one of --replicas N, --read-quorum R and --write-quorum W."_s);
     return asked;
-}
-
-std::optional<ClusterSnapshot> snapshotOf(const Invocation& in)
-{
-    NodeClient client(in.nodes);
-    const auto answer =
-        await<QJsonObject>([&](QObject* context, auto done) { client.json(route::members, context, done); });
-    const auto snapshot = answer ? membersFrom(*answer) : Parsed<ClusterSnapshot>();
-    return answer && snapshot ? std::optional(*snapshot) : std::nullopt;
 }
 
 Replication replicationOf(const ClusterSnapshot& snapshot)

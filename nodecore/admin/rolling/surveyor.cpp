@@ -78,9 +78,10 @@ Surveyor::Surveyor(const QList<MemberSnapshot>& members)
 
 void Surveyor::follow(const QList<MemberSnapshot>& members)
 {
+    const QStringList known = m_clients.names();
     for (const MemberSnapshot& member : members) {
-        if (!hasLeftRing(member) && !m_clients.contains(member.name))
-            m_clients[member.name] = std::make_unique<NodeClient>(QList<QUrl>{member.url()});
+        if (!hasLeftRing(member) && !known.contains(member.name))
+            m_clients.setAddress(member.name, member.url());
     }
 }
 
@@ -88,7 +89,7 @@ void Surveyor::survey(std::function<void(const ClusterSurvey&)> done)
 {
     const auto round = std::make_shared<Round>();
     round->done = std::move(done);
-    for (const auto& [name, client] : m_clients)
+    for (const QString& name : m_clients.names())
         askMember(round, name);
 }
 

@@ -3,9 +3,7 @@
 #pragma once
 
 #include "nodecore/admin/rolling/cluster_survey.h"
-#include "nodecore/client/node_client.h"
-
-#include <map>
+#include "nodecore/client/member_calls.h"
 
 namespace ringmaster {
 
@@ -18,7 +16,7 @@ public:
     // destroyed first. REQUIRES: a member that has not left the ring.
     void survey(std::function<void(const ClusterSurvey&)> done);
     // REQUIRES: a survey has listed the member.
-    NodeClient& clientOf(const QString& member) { return *m_clients.at(member); }
+    NodeClient& clientOf(const QString& member) { return m_clients.of(member); }
 
 private:
     struct Round;
@@ -30,7 +28,7 @@ private:
     void askForRing(const std::shared_ptr<Round>& round, const QString& name);
     void ask(const std::shared_ptr<Round>& round, const QString& name, const QString& path, Take take);
 
-    std::map<QString, std::unique_ptr<NodeClient>> m_clients; // by member
+    MemberClients m_clients;
 };
 
 } // namespace ringmaster

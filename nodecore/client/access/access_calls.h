@@ -24,13 +24,4 @@ bool needsSignIn(const ClientError& error);
 // Returns true if the node does not know the client, or does not allow the request (401 or 403).
 bool lacksRights(const ClientError& error);
 
-// Converts an answer; one that parse refuses becomes the error "bad_answer".
-template <class T>
-ClientResult<T> parsedAnswer(const ClientResult<QJsonObject>& answer, Parsed<T> (*parse)(const QJsonObject&))
-{
-    return answer.and_then([parse](const QJsonObject& object) {
-        return parse(object).map_error([](const QString& problem) { return badAnswer({}, problem); });
-    });
-}
-
 } // namespace ringmaster

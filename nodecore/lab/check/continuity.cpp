@@ -23,6 +23,16 @@ bool hasLostStore(const MemberSnapshot& before, const ClusterSnapshot& cluster)
 
 } // namespace
 
+QList<QUrl> reachableUrls(const ClusterSnapshot& cluster)
+{
+    QList<QUrl> urls;
+    for (const MemberSnapshot& member : cluster.members) {
+        if (member.reachable && member.tokens > 0 && !hasLeftRing(member))
+            urls.append(member.url());
+    }
+    return urls;
+}
+
 QStringList ringMembers(const ClusterSnapshot& cluster)
 {
     QStringList names;

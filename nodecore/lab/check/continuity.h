@@ -22,6 +22,8 @@ enum class Continuity {
 int replicasIn(const ClusterSnapshot& cluster);
 // Returns the names of the members that have tokens.
 QStringList ringMembers(const ClusterSnapshot& cluster);
+// Returns the addresses of the ring's reachable members.
+QList<QUrl> reachableUrls(const ClusterSnapshot& cluster);
 
 // Needs only the members of the snapshots, not their tokens. Pass one snapshot twice to find changes that are
 // under way.

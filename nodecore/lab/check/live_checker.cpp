@@ -20,7 +20,7 @@ constexpr std::chrono::seconds avoidSilentMember{2};
 LiveChecker::LiveChecker(const ClusterSnapshot& cluster, double rate, QObject* parent)
     : QObject(parent)
     , m_workload(m_scratch.prefix(), cluster, QRandomGenerator::global()->generate64())
-    , m_members(cluster)
+    , m_members(cluster.members)
     , m_interval(std::chrono::duration_cast<Duration>(std::chrono::duration<double>(1 / rate)))
 {
     follow(cluster);
@@ -32,7 +32,7 @@ LiveChecker::LiveChecker(const ClusterSnapshot& cluster, double rate, QObject* p
 void LiveChecker::follow(const ClusterSnapshot& cluster)
 {
     m_workload.follow(cluster);
-    m_members.follow(m_workload.cluster());
+    m_members.follow(m_workload.cluster().members);
     m_ringMembers = ringMembers(m_workload.cluster());
     m_scratch.setNodes(reachableUrls(m_workload.cluster()));
 }

@@ -5,7 +5,7 @@
 // Destroying it before finished() leaves keys below prefix() in the cluster.
 #pragma once
 
-#include "nodecore/lab/check/member_clients.h"
+#include "nodecore/client/member_calls.h"
 #include "nodecore/lab/check/scratch_keys.h"
 #include "nodecore/lab/check/workload.h"
 

@@ -31,7 +31,7 @@ StalenessProbe::StalenessProbe(const ClusterSnapshot& cluster, const ProbeSpec& 
     : QObject(parent)
     , m_cluster(cluster)
     , m_spec(spec)
-    , m_members(cluster)
+    , m_members(cluster.members)
 {
     m_scratch.setNodes(reachableUrls(cluster));
     beginTrials();

@@ -87,7 +87,7 @@ QList<ClientTrace> tracesToSample(QList<ClientTrace> listed, int most)
 
 TraceSampler::TraceSampler(ClusterSnapshot cluster, std::function<void(staleness::Samples)> done)
     : m_cluster(std::move(cluster))
-    , m_members(m_cluster)
+    , m_members(m_cluster.members)
     , m_done(std::move(done))
 {
     const QStringList names = ringMembers(m_cluster);

@@ -3,7 +3,7 @@
 // thread.
 #pragma once
 
-#include "nodecore/lab/check/member_clients.h"
+#include "nodecore/client/member_calls.h"
 #include "nodecore/lab/staleness/forecast.h"
 
 namespace ringmaster::check {

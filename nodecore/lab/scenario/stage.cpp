@@ -152,7 +152,7 @@ void Stage::addMember(const MemberSnapshot& member)
     if (m_members.contains(member.name))
         return;
     m_members.append(member.name);
-    m_clients[member.name] = std::make_unique<NodeClient>(QList<QUrl>{member.url()});
+    m_clients.setAddress(member.name, member.url());
 }
 
 QStringList Stage::runningNodes() const

@@ -5,13 +5,12 @@
 // Each callback runs once, now or later, unless the stage is destroyed first. Lives on one thread.
 #pragma once
 
+#include "nodecore/client/member_calls.h"
 #include "nodecore/lab/scenario/cluster_port.h"
 #include "nodecore/lab/scenario/sight.h"
 #include "nodecore/lab/scenario/write_load.h"
 
 #include <QDeadlineTimer>
-
-#include <map>
 
 namespace ringmaster::scenario {
 
@@ -70,7 +69,7 @@ private:
     void readRing(const Done& done);
     void checkAbilities(const Done& done);
     void addMember(const MemberSnapshot& member);
-    NodeClient& client(const QString& node) { return *m_clients.at(node); }
+    NodeClient& client(const QString& node) { return m_clients.of(node); }
     QStringList runningNodes() const;
     ClientOptions fromAllReplicas() const;
     void readAll(const QList<Key>& keys, const std::function<void(const Answers&)>& done);
@@ -110,7 +109,7 @@ private:
     NodeClient m_anyNode{{}};
     ClusterSnapshot m_cluster; // when the run began
     QStringList m_members;     // in the order of the key's walk around the ring
-    std::map<QString, std::unique_ptr<NodeClient>> m_clients;
+    MemberClients m_clients;
     Cast m_cast;
     FaultLedger m_faults;
     WriteLoad m_load;

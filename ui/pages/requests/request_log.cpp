@@ -71,27 +71,17 @@ void RequestLog::setLive(bool isLive)
 void RequestLog::ask()
 {
     m_call = std::make_unique<QObject>();
-    m_awaited = 1; // until all are asked
-    for (const MemberSnapshot& member : m_session.facts().snapshot.members) {
-        if (!member.reachable)
-            continue;
-        ++m_awaited;
-        m_session.source()
-            .clientOf(member.name)
-            .traces(tracesAsked, m_call.get(), [this](const ClientResult<QList<ClientTrace>>& traces) {
-                if (traces)
-                    addRequests(m_rows, *traces);
-                answered();
-            });
-    }
-    answered();
+    m_session.source().askReachable<QList<ClientTrace>>(
+        m_session.facts().snapshot.members, m_call.get(),
+        [](NodeClient& member, QObject* context, auto done) { member.traces(tracesAsked, context, done); },
+        std::bind_front(&RequestLog::take, this));
 }
 
-void RequestLog::answered()
+void RequestLog::take(const MemberAnswers<QList<ClientTrace>>& answers)
 {
-    if (--m_awaited > 0)
-        return;
-    m_call.release()->deleteLater(); // one of its callbacks may be running
+    m_call.reset();
+    for (const QList<ClientTrace>& traces : successesOf(answers))
+        addRequests(m_rows, traces);
     const auto members = m_session.facts().snapshot.members.size();
     m_next.start(std::max<std::chrono::milliseconds>(roundEvery, perMember * members));
     Q_EMIT changed();

@@ -42,13 +42,12 @@ Q_SIGNALS:
 
 private:
     void ask();
-    void answered();
+    void take(const MemberAnswers<QList<ClientTrace>>& answers);
 
     Session& m_session;
     QList<RequestRow> m_rows;
     QTimer m_next;
     std::unique_ptr<QObject> m_call; // of the present round; deleted: its answers are ignored
-    int m_awaited = 0;
 };
 
 } // namespace ringmaster

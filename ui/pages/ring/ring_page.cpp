@@ -161,29 +161,19 @@ void RingPage::hideEvent(QHideEvent* event)
 // Each key counts once for each replica, which changes no share.
 void RingPage::askDensity()
 {
-    struct Counts {
-        QList<qint64> keys = QList<qint64>(densityParts);
-        int awaited = 1; // until all are asked
+    const auto sum = [this](const MemberAnswers<QList<qint64>>& answers) {
+        QList<qint64> all(densityParts);
+        for (const QList<qint64>& keys : successesOf(answers)) {
+            for (qsizetype part = 0; part < qMin(keys.size(), all.size()); ++part)
+                all[part] += keys.at(part);
+        }
+        takeDensity(all);
     };
     m_asking = std::make_unique<QObject>();
-    auto counts = std::make_shared<Counts>();
-    const auto count = [this, counts] {
-        if (--counts->awaited == 0)
-            takeDensity(counts->keys);
-    };
-    for (const MemberSnapshot& member : m_session.facts().snapshot.members) {
-        if (!member.reachable)
-            continue;
-        ++counts->awaited;
-        m_session.source()
-            .clientOf(member.name)
-            .density(densityParts, m_asking.get(), [counts, count](const ClientResult<QList<qint64>>& keys) {
-                for (qsizetype part = 0; keys && part < qMin(keys->size(), counts->keys.size()); ++part)
-                    counts->keys[part] += keys->at(part);
-                count();
-            });
-    }
-    count();
+    m_session.source().askReachable<QList<qint64>>(
+        m_session.facts().snapshot.members, m_asking.get(),
+        [](NodeClient& member, QObject* context, auto done) { member.density(densityParts, context, done); },
+        sum);
 }
 
 void RingPage::takeDensity(const QList<qint64>& keys)

@@ -165,32 +165,32 @@ void UndoPrompt::read()
 void UndoPrompt::askHistories(const ClientValue& present)
 {
     const ClusterFacts& facts = m_session.facts();
-    QStringList asked;
+    MemberList asked;
     m_silent.clear();
     for (const int index : primariesOf(facts, m_key)) {
         const MemberSnapshot& member = facts.snapshot.members.at(index);
-        (member.reachable ? asked : m_silent).append(member.name);
+        if (member.reachable)
+            asked.append(member);
+        else
+            m_silent.append(member.name);
     }
     if (asked.isEmpty())
         return m_state->setText(tr("No replica of this key can be reached, so its history is not known."));
-    const auto heard = std::make_shared<QList<ClientKeyHistory>>();
-    const auto missing = std::make_shared<qsizetype>(asked.size());
-    for (const QString& name : std::as_const(asked)) {
-        const auto take = [this, name, present, heard,
-                           missing](const ClientResult<ClientKeyHistory>& history) {
-            if (history)
-                heard->append(*history);
-            else
-                m_silent.append(name);
-            if (--*missing > 0)
-                return;
-            if (heard->isEmpty())
-                return m_state->setText(tr("No replica of this key answers, so its history is not known."));
-            m_past = keyPastOf(present, *heard);
-            showPast();
-        };
-        m_session.source().clientOf(name).history(m_key, this, take);
-    }
+    const auto take = [this, present](const MemberAnswers<ClientKeyHistory>& answers) {
+        for (const auto& [member, history] : answers) {
+            if (!history)
+                m_silent.append(member);
+        }
+        const QList<ClientKeyHistory> heard = successesOf(answers);
+        if (heard.isEmpty())
+            return m_state->setText(tr("No replica of this key answers, so its history is not known."));
+        m_past = keyPastOf(present, heard);
+        showPast();
+    };
+    m_session.source().askReachable<ClientKeyHistory>(
+        asked, this,
+        [this](NodeClient& member, QObject* context, auto done) { member.history(m_key, context, done); },
+        take);
 }
 
 void UndoPrompt::showPast()

@@ -72,31 +72,13 @@ bool TransferWatch::isWorthAsking() const
 
 void TransferWatch::ask()
 {
-    struct Answers {
-        QList<ClientProgress> told;
-        int awaited = 1; // until all are asked
-    };
     m_asking = std::make_unique<QObject>();
-    auto answers = std::make_shared<Answers>();
-    const auto count = [this, answers] {
-        if (--answers->awaited > 0)
-            return;
-        m_asking.release()->deleteLater(); // it may be the context of the call that runs now
-        take(flowsFrom(answers->told));
-    };
-    for (const MemberSnapshot& member : m_session.facts().snapshot.members) {
-        if (!member.reachable)
-            continue;
-        ++answers->awaited;
-        m_session.source()
-            .clientOf(member.name)
-            .progress(m_asking.get(), [answers, count](const ClientResult<ClientProgress>& progress) {
-                if (progress)
-                    answers->told.append(*progress);
-                count();
-            });
-    }
-    count();
+    m_session.source().askReachable<ClientProgress>(m_session.facts().snapshot.members, m_asking.get(),
+                                                    std::mem_fn(&NodeClient::progress),
+                                                    [this](const MemberAnswers<ClientProgress>& answers) {
+                                                        m_asking.reset();
+                                                        take(flowsFrom(successesOf(answers)));
+                                                    });
 }
 
 void TransferWatch::take(const RingFlows& flows)
