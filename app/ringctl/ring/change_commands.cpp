@@ -9,6 +9,7 @@
 #include "app/ringctl/ring/settings_command.h"
 #include "nodecore/admin/launch/local/cluster_file.h"
 #include "nodecore/admin/launch/local/local_cluster.h"
+#include "nodecore/protocol/route.h"
 #include "nodecore/protocol/words/field.h"
 
 #include <QElapsedTimer>
@@ -92,15 +93,10 @@ ExitCode joinNewLocalNode(const Invocation& given)
     if (!local)
         return fail(local.error(), given.json);
     const QString name = local->cluster->nextName();
-    const auto joiner = wishWithPlace(given, ChangeWish::Kind::Join, name);
+    const auto joiner = placedChange(given, ChangeWish::Kind::Join, name);
     if (!joiner)
         return fail(joiner.error(), given.json);
-    return carryOut(local->in, {.wishes = {*joiner},
-                                .action = ChangeWish::Kind::Join,
-                                .node = name,
-                                .endState = MemberState::Ready,
-                                .sendsPlannedTokens = true,
-                                .prepare = [&] { return startStandby(*local, name, {}); }});
+    return carryOut(local->in, *joiner, [&] { return startStandby(*local, name, {}); });
 }
 
 Error unknownJoiner(const Invocation& in, const QString& name)
@@ -124,7 +120,7 @@ ExitCode join(const Invocation& in)
     if (in.isSet(u"dir"_s))
         return joinNewLocalNode(in);
     const QString name = in.arguments.first();
-    const auto wanted = wishWithPlace(in, ChangeWish::Kind::Join, name);
+    const auto wanted = placedChange(in, ChangeWish::Kind::Join, name);
     if (!wanted)
         return fail(wanted.error(), in.json);
     const auto member = memberNamed(in, name);
@@ -132,23 +128,13 @@ ExitCode join(const Invocation& in)
         return fail(member.error(), in.json);
     if (!member)
         return fail(unknownJoiner(in, name), in.json);
-    return carryOut(in, {.wishes = {*wanted},
-                         .action = ChangeWish::Kind::Join,
-                         .node = name,
-                         .endState = MemberState::Ready,
-                         .sendsPlannedTokens = true,
-                         .prepare = {}});
+    return carryOut(in, *wanted);
 }
 
 ExitCode leave(const Invocation& in)
 {
     const QString name = in.arguments.first();
-    return carryOut(in, {.wishes = {wish(ChangeWish::Kind::Leave, name)},
-                         .action = ChangeWish::Kind::Leave,
-                         .node = name,
-                         .endState = MemberState::Left,
-                         .acceptsForce = true,
-                         .prepare = {}});
+    return carryOut(in, {ChangeWish::Kind::Leave, name});
 }
 
 // For remove and replace: refuses if the member is reachable, because it can leave without loss.
@@ -168,7 +154,7 @@ ExitCode writeOff(const Invocation& in, const QString& name)
 {
     NodeClient client(in.nodes);
     const auto told = await<QJsonObject>([&](QObject* context, auto done) {
-        client.post(u"/api/v1/cluster/remove"_s, {{field::node, name}, {field::lost, true}}, context, done);
+        client.post(route::remove, {{field::node, name}, {field::lost, true}}, context, done);
     });
     if (!told)
         return fail(told.error(), in.json);
@@ -188,29 +174,18 @@ ExitCode remove(const Invocation& in)
         return writeOff(in, name);
     if (const auto refused = refuseIfReachable(in, name))
         return *refused;
-    return carryOut(in, {.wishes = {wish(ChangeWish::Kind::Remove, name)},
-                         .action = ChangeWish::Kind::Remove,
-                         .node = name,
-                         .endState = MemberState::Removed,
-                         .isSentToAnyNode = true,
-                         .acceptsForce = true,
-                         .prepare = {}});
+    return carryOut(in, {ChangeWish::Kind::Remove, name});
 }
 
 ExitCode move(const Invocation& in)
 {
     const QString name = in.arguments.first();
-    const auto wanted = wishWithPlace(in, ChangeWish::Kind::Move, name);
+    const auto wanted = placedChange(in, ChangeWish::Kind::Move, name);
     if (!wanted)
         return fail(wanted.error(), in.json);
     if (!in.isSet(u"at"_s))
         return fail(ExitCode::Usage, u"usage"_s, u"Give the new positions with --at POS,..."_s, in.json);
-    return carryOut(in, {.wishes = {*wanted},
-                         .action = ChangeWish::Kind::Move,
-                         .node = name,
-                         .endState = MemberState::Ready,
-                         .sendsPlannedTokens = true,
-                         .prepare = {}});
+    return carryOut(in, *wanted);
 }
 
 // Checks that the standby node was started with --replace for the dead member.
@@ -230,13 +205,6 @@ Result<void> checkReplacement(const Invocation& in, const QString& replacement, 
                    u"%1 was not started to replace %2. Start it with: %3"_s.arg(replacement, gone, how));
 }
 
-QJsonObject replaceWish(const QString& gone, const QString& replacement)
-{
-    QJsonObject object = wish(ChangeWish::Kind::Replace, replacement);
-    object.insert(field::replaces, gone);
-    return object;
-}
-
 ExitCode replace(const Invocation& in)
 {
     const QString gone = in.arguments.first();
@@ -246,17 +214,12 @@ ExitCode replace(const Invocation& in)
             u"Give the replacement: --with NODE for a STANDBY node, or --dir DIR to start a new node of a "
             "local cluster."_s,
             in.json);
-    RingChange change{.wishes = {},
-                      .action = ChangeWish::Kind::Join,
-                      .node = in.value(u"with"_s),
-                      .endState = MemberState::Ready,
-                      .prepare = {}};
+    ChangeRequest change{.kind = ChangeWish::Kind::Replace, .node = in.value(u"with"_s), .replaces = gone};
     if (in.isSet(u"with"_s)) {
         if (const auto refused = refuseIfReachable(in, gone))
             return *refused;
         if (const auto fits = checkReplacement(in, change.node, gone); !fits)
             return fail(fits.error(), in.json);
-        change.wishes = {replaceWish(gone, change.node)};
         return carryOut(in, change);
     }
     auto local = openLocalCluster(in);
@@ -265,9 +228,9 @@ ExitCode replace(const Invocation& in)
     if (const auto refused = refuseIfReachable(local->in, gone))
         return *refused;
     change.node = local->cluster->nextName();
-    change.wishes = {replaceWish(gone, change.node)};
-    change.prepare = [&] { return startStandby(*local, change.node, {u"--replace"_s, gone}); };
-    return carryOut(local->in, change);
+    return carryOut(local->in, change, [&] {
+        return startStandby(*local, change.node, {u"--replace"_s, gone});
+    });
 }
 
 ExitCode progress(const Invocation& in)
@@ -294,29 +257,14 @@ std::optional<ClientProgress::Changing> changingOf(const QList<ClientProgress>& 
     return std::nullopt;
 }
 
-ClientResult<QJsonObject> cancelAt(const Invocation& in, const QString& name)
+ClientResult<QJsonObject> undoChange(const Invocation& in, const ClientProgress::Changing& changing)
 {
-    const auto member = memberNamed(in, name);
-    if (!member)
-        return tl::make_unexpected(member.error());
-    return postTo(*member, u"cancel"_s, {});
-}
-
-// Only a member that takes part in the removal can cancel it: asks one READY member after another.
-ClientResult<QJsonObject> cancelRemoval(const Invocation& in, const QString& name)
-{
-    const auto members = membersOf(in);
-    if (!members)
-        return tl::make_unexpected(members.error());
-    ClientResult<QJsonObject> answer = noSuchMember(name);
-    for (const MemberSnapshot& member : *members) {
-        if (!member.reachable || member.state != MemberState::Ready)
-            continue;
-        answer = postTo(member, u"cancel"_s, {{field::node, name}});
-        if (answer)
-            break;
-    }
-    return answer;
+    return membersOf(in).and_then([&](const Members& members) {
+        NodeClient cluster(in.nodes);
+        ChangeDriver driver({changing.kind.value().value_or(ChangeWish::Kind::Join), changing.node}, cluster,
+                            members);
+        return await<QJsonObject>([&](QObject*, auto done) { driver.askToUndo(done); });
+    });
 }
 
 ExitCode cancel(const Invocation& in)
@@ -331,8 +279,7 @@ ExitCode cancel(const Invocation& in)
             ExitCode::Conflict, u"conflict"_s,
             u"There is nothing to cancel: %1 is not changing."_s.arg(name.isEmpty() ? u"the ring"_s : name),
             in.json);
-    const auto told = changing->kind == ChangeWish::Kind::Remove ? cancelRemoval(in, changing->node)
-                                                                 : cancelAt(in, changing->node);
+    const auto told = undoChange(in, *changing);
     if (!told)
         return fail(told.error(), in.json);
     if (in.json)

@@ -37,44 +37,37 @@ Result<QJsonObject> replaceWish(const QString& text)
     if (at <= 0 || at == text.size() - 1)
         return failure(ErrorCode::Malformed,
                        u"--replace needs OLD=NEW, such as n2=n5, not \"%1\"."_s.arg(text));
-    QJsonObject object = wish(ChangeWish::Kind::Replace, text.mid(at + 1));
-    object.insert(field::replaces, text.left(at));
-    return object;
+    return wishOf({.kind = ChangeWish::Kind::Replace, .node = text.mid(at + 1), .replaces = text.left(at)});
 }
 
 } // namespace
 
-QJsonObject wish(ChangeWish::Kind kind, const QString& node)
+Result<ChangeRequest> placedChange(const Invocation& in, ChangeWish::Kind kind, const QString& node)
 {
-    return {{field::kind, textOf(kind)}, {field::node, node}};
-}
-
-Result<QJsonObject> wishWithPlace(const Invocation& in, ChangeWish::Kind kind, const QString& node)
-{
-    QJsonObject object = wish(kind, node);
+    ChangeRequest change{kind, node};
     if (in.isSet(u"at"_s)) {
         const auto positions = positionsFrom(in.value(u"at"_s));
         if (!positions)
             return tl::make_unexpected(positions.error());
-        object.insert(field::positions, *positions);
+        change.place.insert(field::positions, *positions);
     }
     if (kind == ChangeWish::Kind::Move)
-        return object;
+        return change;
     if (in.isSet(u"tokens"_s)) {
         const auto tokens = in.intValue(u"tokens"_s, 1, maxTokens);
         if (!tokens)
             return tl::make_unexpected(tokens.error());
-        object.insert(field::tokens, *tokens);
+        change.place.insert(field::tokens, *tokens);
     }
     if (in.isSet(u"zone"_s))
-        object.insert(field::zone, in.value(u"zone"_s));
+        change.place.insert(field::zone, in.value(u"zone"_s));
     if (in.isSet(u"capacity"_s)) {
         const auto capacity = in.realValue(u"capacity"_s, Member::leastCapacity, Member::mostCapacity);
         if (!capacity)
             return tl::make_unexpected(capacity.error());
-        object.insert(field::capacity, *capacity);
+        change.place.insert(field::capacity, *capacity);
     }
-    return object;
+    return change;
 }
 
 Result<QJsonArray> wishesFrom(const Invocation& in)
@@ -88,15 +81,15 @@ Result<QJsonArray> wishesFrom(const Invocation& in)
     for (const auto& [kind, names] :
          {std::pair{ChangeWish::Kind::Join, joins}, std::pair{ChangeWish::Kind::Move, moves}}) {
         for (const QString& name : names) {
-            const auto one = wishWithPlace(in, kind, name);
+            const auto one = placedChange(in, kind, name);
             if (!one)
                 return tl::make_unexpected(one.error());
-            wishes.append(*one);
+            wishes.append(wishOf(*one));
         }
     }
     for (const ChangeWish::Kind kind : {ChangeWish::Kind::Leave, ChangeWish::Kind::Remove}) {
         for (const QString& name : in.options->values(textOf(kind)))
-            wishes.append(wish(kind, name));
+            wishes.append(wishOf({kind, name}));
     }
     for (const QString& text : in.options->values(u"replace"_s)) {
         const auto one = replaceWish(text);
@@ -105,7 +98,7 @@ Result<QJsonArray> wishesFrom(const Invocation& in)
         wishes.append(*one);
     }
     if (in.isSet(u"rebalance"_s)) // applies after the other changes
-        wishes.append(QJsonObject{{field::kind, textOf(ChangeWish::Kind::Rebalance)}});
+        wishes.append(wishOf({ChangeWish::Kind::Rebalance}));
     if (wishes.isEmpty())
         return failure(
             ErrorCode::Malformed,

@@ -4,17 +4,14 @@
 #pragma once
 
 #include "app/ringctl/parts/command.h"
-#include "nodecore/protocol/words/member_words.h"
-
-#include <QJsonArray>
-#include <QJsonObject>
+#include "nodecore/admin/changes/change_request.h"
 
 namespace ringmaster::ctl {
 
-QJsonObject wish(ChangeWish::Kind kind, const QString& node);
-// Adds the values of --at, --tokens, --zone and --capacity. Fails with Malformed if one is invalid.
-[[nodiscard]] Result<QJsonObject> wishWithPlace(const Invocation& in, ChangeWish::Kind kind,
-                                                const QString& node);
+// A join or a move with the values of --at, --tokens, --zone and --capacity. Fails with Malformed if one is
+// invalid.
+[[nodiscard]] Result<ChangeRequest> placedChange(const Invocation& in, ChangeWish::Kind kind,
+                                                 const QString& node);
 // All changes in the options of "cluster plan".
 [[nodiscard]] Result<QJsonArray> wishesFrom(const Invocation& in);
 

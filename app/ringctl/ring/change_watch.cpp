@@ -7,123 +7,107 @@
 #include "app/ringctl/parts/progress.h"
 #include "app/ringctl/ring/change_report.h"
 
-#include <QElapsedTimer>
-
-#include <algorithm>
-
 namespace ringmaster::ctl {
 
 using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr std::chrono::milliseconds pollInterval{200};
 // How long a member may be unreachable before the user is told that the change waits for it.
-constexpr qint64 reportUnreachableAfterMs = 5'000;
+constexpr double reportUnreachableAfterSeconds = 5;
 
-struct ChangeStatus {
-    ApiWord<MemberState> state; // of the member; empty if it is unknown
-    bool isUnderWay = false;
-    bool isRingReached = false;
-    qint64 incoming = 0;
-    std::optional<double> timeLeftMs; // of the slowest transfer
-    QStringList waitsFor;             // unreachable members of the ring, which cannot receive data
+class ChangePrinter {
+public:
+    ChangePrinter(const QString& node, qint64 objects)
+        : m_node(node)
+        , m_progress(node, objects)
+    {}
+
+    void showState(const ChangeStatus& status)
+    {
+        if (std::exchange(m_state, status.state) != status.state)
+            say(u"%1 is %2"_s.arg(m_node, status.state.text()));
+    }
+
+    void showTransfer(const ChangeStatus& status)
+    {
+        if (!status.unreachable.isEmpty() && m_progress.seconds() > reportUnreachableAfterSeconds &&
+            !std::exchange(m_hasToldToWait, true))
+            say(u"%1 cannot be reached: the change waits if %1 must receive data"_s.arg(
+                status.unreachable.join(u", "_s)));
+        m_progress.show(status.incomingObjects, status.incomingObjects,
+                        status.timeLeftMs ? timeText(*status.timeLeftMs) + u" left"_s : QString());
+    }
+
+private:
+    void say(const QString& line)
+    {
+        m_progress.clear();
+        note(line);
+    }
+
+    QString m_node;
+    Progress m_progress;
+    ApiWord<MemberState> m_state;
+    bool m_hasToldToWait = false;
 };
 
-QList<ClientProgress> progressOf(Members members)
+Force forceOf(const Invocation& in)
 {
-    members.removeIf([](const MemberSnapshot& member) { return !member.reachable; });
-    QList<ClientProgress> all;
-    for (const auto& [name, answer] : askMembers<ClientProgress>(
-             members, [](NodeClient&client, QObject*context, ClientCallback<ClientProgress> done) {
-                 client.progress(context, std::move(done));
-             })) {
-        if (answer)
-            all.append(*answer);
-    }
-    return all;
+    if (in.isSet(u"force"_s))
+        return Force::Yes;
+    return in.isSet(u"accept"_s) ? Force::Consequences : Force::No;
 }
 
-std::optional<ChangeStatus> pollStatus(const Invocation& in, const WatchedChange& change)
+// REQUIRES: the driver has just emitted begun().
+ChangeEnd watchChange(ChangeDriver& driver, ChangePrinter printer)
 {
-    const auto members = membersOf(in);
-    if (!members)
-        return std::nullopt;
-    ChangeStatus seen;
-    const QList<ClientProgress> nodes = progressOf(*members);
-    for (const ClientProgress& node : nodes) {
-        seen.isUnderWay = seen.isUnderWay || node.of(change.node) != nullptr;
-        seen.incoming += node.incomingObjects;
-        for (const ClientTransfer& transfer : node.transfers) {
-            if (transfer.timeLeftMs)
-                seen.timeLeftMs = std::max(seen.timeLeftMs.value_or(0), *transfer.timeLeftMs);
-        }
-    }
-    // Read the states after the progress: if the change has ended, they show its result.
-    const auto after = membersOf(in);
-    if (!after)
-        return std::nullopt;
-    for (const MemberSnapshot& member : *after) {
-        if (member.name == change.node)
-            seen.state = member.state;
-        if (member.tokens > 0 && !member.reachable && member.name != change.node)
-            seen.waitsFor.append(member.name);
-    }
-    seen.isRingReached = std::all_of(nodes.begin(), nodes.end(), [&](const ClientProgress& node) {
-        return change.digest.isEmpty() || node.digest == change.digest;
+    const Interrupt interrupt;
+    return *await<ChangeEnd>([&](QObject* context, auto done) {
+        QObject::connect(&interrupt, &Interrupt::interrupted, context,
+                         [done] { done(ChangeEnd::Interrupted); });
+        QObject::connect(&driver, &ChangeDriver::progressed, context, [&] {
+            if (driver.wasUnderWay())
+                printer.showState(driver.status());
+            if (driver.status().isUnderWay)
+                printer.showTransfer(driver.status());
+        });
+        QObject::connect(&driver, &ChangeDriver::ended, context, [&, done](ChangeEnd end) {
+            if (end != ChangeEnd::NotReported)
+                printer.showState(driver.status());
+            done(end);
+        });
     });
-    seen.isRingReached = seen.isRingReached && (!change.isComplete || change.isComplete());
-    return seen;
 }
 
 } // namespace
 
 ClientResult<QList<ClientProgress>> progressOfAll(const Invocation& in)
 {
+    return membersOf(in).map([](const Members& members) {
+        return successesOf(
+            askMembers<ClientProgress>(reachableMembers(members), std::mem_fn(&NodeClient::progress)));
+    });
+}
+
+ClientResult<ChangeEnd> runChange(const Invocation& in, const ChangeRequest& change, const ClientPlan& plan)
+{
     const auto members = membersOf(in);
     if (!members)
         return tl::make_unexpected(members.error());
-    return progressOf(*members);
-}
-
-ChangeEnd watchChange(const Invocation& in, const WatchedChange& change)
-{
-    Interrupt interrupt;
-    bool isInterrupted = false;
-    QObject::connect(&interrupt, &Interrupt::interrupted, &interrupt, [&] { isInterrupted = true; });
-    Progress progress(change.node, change.objects);
-    ChangeJudge judge(change.endState);
-    ApiWord<MemberState> lastState;
-    bool wasToldToWait = false;
-    QElapsedTimer sinceBegun;
-    sinceBegun.start();
-    while (!isInterrupted) {
-        if (const auto seen = pollStatus(in, change)) {
-            const bool isThere = seen->state == change.endState && seen->isRingReached;
-            if (seen->state != lastState && (seen->isUnderWay || judge.wasUnderWay() || isThere)) {
-                progress.clear();
-                note(u"%1 is %2"_s.arg(change.node, seen->state.text()));
-                lastState = seen->state;
-            }
-            const auto end =
-                judge.judge({seen->state, seen->isUnderWay, seen->isRingReached}, sinceBegun.elapsed());
-            if (end)
-                return *end;
-            if (seen->isUnderWay) {
-                if (!wasToldToWait && !seen->waitsFor.isEmpty() &&
-                    sinceBegun.elapsed() > reportUnreachableAfterMs) {
-                    progress.clear();
-                    note(u"%1 cannot be reached: the change waits if %1 must receive data"_s.arg(
-                        seen->waitsFor.join(u", "_s)));
-                    wasToldToWait = true;
-                }
-                progress.show(seen->incoming, seen->incoming,
-                              seen->timeLeftMs ? timeText(*seen->timeLeftMs) + u" left"_s : QString());
-            }
-        }
-        pauseFor(pollInterval);
-    }
-    return ChangeEnd::Interrupted;
+    NodeClient cluster(in.nodes);
+    ChangeDriver driver(change, cluster, *members);
+    auto end = await<ChangeEnd>([&](QObject* context, auto done) {
+        QObject::connect(&driver, &ChangeDriver::refused, context,
+                         [done](const ClientError& error) { done(tl::make_unexpected(error)); });
+        QObject::connect(&driver, &ChangeDriver::begun, context, [done] { done(ChangeEnd::Interrupted); });
+        driver.begin(plan, forceOf(in));
+    });
+    if (end && !in.isSet(u"no-wait"_s))
+        end = watchChange(driver, {change.node, plan.objects()});
+    if (driver.lostAnswer() && !driver.wasUnderWay() && end != ChangeEnd::Done)
+        return tl::make_unexpected(*driver.lostAnswer());
+    return end;
 }
 
 } // namespace ringmaster::ctl

@@ -1,24 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Follows one change of the ring until it ends, and prints the member's states and the progress of its data.
-// Interrupting this function does not interrupt the change.
+// Runs a ChangeDriver, and prints the member's states and the progress of its data.
 #pragma once
 
 #include "app/ringctl/parts/member_calls.h"
-#include "nodecore/client/change_judge.h"
-
-#include <functional>
+#include "nodecore/admin/changes/change_driver.h"
 
 namespace ringmaster::ctl {
 
-struct WatchedChange {
-    QString node;
-    MemberState endState = MemberState::Ready;
-    QString digest; // digest of the new ring, if the member's state does not show the end; otherwise empty
-    qint64 objects = 0;                    // estimated number of keys to move
-    std::function<bool()> isComplete = {}; // see RingChange
-};
-
-ChangeEnd watchChange(const Invocation& in, const WatchedChange& change);
+// Begins the change, with --force or --accept if given, and waits for its end. Returns Interrupted after
+// Ctrl-C, and with --no-wait as soon as the change has begun; the change then continues.
+ClientResult<ChangeEnd> runChange(const Invocation& in, const ChangeRequest& change, const ClientPlan& plan);
 
 // The progress reports of all reachable members.
 ClientResult<QList<ClientProgress>> progressOfAll(const Invocation& in);

@@ -4,7 +4,6 @@
 #include "app/ringctl/parts/output.h"
 #include "app/ringctl/ring/change_report.h"
 #include "app/ringctl/ring/ring_change.h"
-#include "nodecore/protocol/words/field.h"
 
 #include <QElapsedTimer>
 
@@ -42,21 +41,6 @@ QList<ClientPlan::Node> movingIn(const ClientPlan& plan)
     return moving;
 }
 
-RingChange moveOf(const ClientPlan::Node& node)
-{
-    QJsonArray tokens;
-    for (const Slot slot : node.tokens)
-        tokens.append(slot.value);
-    const QJsonObject wish{
-        {field::kind, textOf(ChangeWish::Kind::Move)}, {field::node, node.name}, {field::slots, tokens}};
-    return {.wishes = {wish},
-            .action = ChangeWish::Kind::Move,
-            .node = node.name,
-            .endState = MemberState::Ready,
-            .sendsPlannedTokens = true,
-            .prepare = {}};
-}
-
 // Plans each move again by itself: the digest of its new ring shows when the move is complete.
 void moveOneAfterAnother(const Invocation& in, Rebalance& rebalance)
 {
@@ -64,16 +48,16 @@ void moveOneAfterAnother(const Invocation& in, Rebalance& rebalance)
         note(u"%1 moves (%2 of %3)"_s.arg(node.name)
                  .arg(rebalance.moved.size() + 1)
                  .arg(rebalance.moving.size()));
-        const RingChange change = moveOf(node);
-        const auto plan = planOf(in, change.wishes);
-        const auto begun =
-            plan ? begin(in, change, *plan) : ClientResult<QJsonObject>(tl::make_unexpected(plan.error()));
-        if (!begun) {
-            rebalance.problem = begun.error();
+        const ChangeRequest change{.kind = ChangeWish::Kind::Move, .node = node.name, .tokens = node.tokens};
+        const auto end = planOf(in, {wishOf(change)}).and_then([&](const ClientPlan& plan) {
+            return runChange(in, change, plan);
+        });
+        if (!end) {
+            rebalance.problem = end.error();
             return;
         }
-        if (const ChangeEnd end = watch(in, change, *plan); end != ChangeEnd::Done) {
-            rebalance.stoppedBy = end;
+        if (*end != ChangeEnd::Done) {
+            rebalance.stoppedBy = *end;
             return;
         }
         rebalance.moved.append(node.name);
@@ -124,7 +108,7 @@ ExitCode report(const Invocation& in, const Rebalance& rebalance, const ClientPl
 
 ExitCode rebalance(const Invocation& in)
 {
-    const auto plan = planOf(in, {QJsonObject{{field::kind, textOf(ChangeWish::Kind::Rebalance)}}});
+    const auto plan = planOf(in, {wishOf({ChangeWish::Kind::Rebalance})});
     if (!plan)
         return fail(plan.error(), in.json);
     Rebalance rebalance{movingIn(*plan), {}, {}, {}};

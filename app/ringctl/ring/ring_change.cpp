@@ -4,7 +4,6 @@
 #include "app/ringctl/parts/await.h"
 #include "app/ringctl/parts/output.h"
 #include "app/ringctl/ring/change_report.h"
-#include "nodecore/protocol/words/field.h"
 
 #include <QElapsedTimer>
 
@@ -37,75 +36,6 @@ std::optional<ExitCode> confirm(const Invocation& in)
     return ExitCode::Failed;
 }
 
-namespace {
-
-constexpr int triesAgain = 6;
-constexpr std::chrono::milliseconds tryAgainAfter{500};
-
-QJsonObject bodyOf(const Invocation& in, const RingChange& change, const ClientPlan& plan)
-{
-    QJsonObject body = change.body;
-    if (in.isSet(u"force"_s))
-        body.insert(field::force, true);
-    if (in.isSet(u"accept"_s))
-        body.insert(field::accept, true);
-    if (change.isSentToAnyNode)
-        body.insert(field::node, change.node);
-    const ClientPlan::Node* planned = plan.node(change.node);
-    if (!change.sendsPlannedTokens || planned == nullptr || planned->tokens.isEmpty())
-        return body;
-    QJsonArray tokens;
-    for (const Slot slot : planned->tokens)
-        tokens.append(slot.value);
-    body.insert(field::slots, tokens);
-    return body;
-}
-
-ClientResult<QJsonObject> askFor(const Invocation& in, const RingChange& change, const QJsonObject& body)
-{
-    if (change.isSentToAnyNode) {
-        NodeClient client(in.nodes);
-        return await<QJsonObject>([&](QObject* context, auto done) {
-            client.post(u"/api/v1/cluster/"_s + textOf(change.action), body, context, done);
-        });
-    }
-    const auto member = memberNamed(in, change.node);
-    if (!member)
-        return tl::make_unexpected(member.error());
-    return postTo(*member, textOf(change.action), body);
-}
-
-bool isConflict(const ClientResult<QJsonObject>& answer)
-{
-    return !answer && answer.error().status == 409;
-}
-
-} // namespace
-
-ClientResult<QJsonObject> begin(const Invocation& in, const RingChange& change, const ClientPlan& plan)
-{
-    const QJsonObject body = bodyOf(in, change, plan);
-    auto answer = askFor(in, change, body);
-    // Members detect a failure at different times, so a request about a dead member may be refused at first.
-    const bool isOfOneThatIsGone =
-        change.isSentToAnyNode ||
-        valueOf<ChangeWish::Kind>(change.wishes.first().toObject().value(field::kind).toString()) ==
-            ChangeWish::Kind::Replace;
-    for (int i = 0; i < triesAgain && isOfOneThatIsGone && isConflict(answer); ++i) {
-        pauseFor(tryAgainAfter);
-        answer = askFor(in, change, body);
-    }
-    return answer;
-}
-
-ChangeEnd watch(const Invocation& in, const RingChange& change, const ClientPlan& plan)
-{
-    const bool endsAsItBegan =
-        change.action == ChangeWish::Kind::Move || change.action == ChangeWish::Kind::Settings; // READY
-    return watchChange(in, {change.node, change.endState, endsAsItBegan ? plan.digestAfter : QString(),
-                            plan.objects(), change.isComplete});
-}
-
 ClientResult<ClientPlan> planOf(const Invocation& in, const QJsonArray& wishes)
 {
     NodeClient client(in.nodes);
@@ -117,10 +47,8 @@ ClientResult<MemberSnapshot> memberNamed(const Invocation& in, const QString& na
     const auto members = membersOf(in);
     if (!members)
         return tl::make_unexpected(members.error());
-    for (const MemberSnapshot& member : *members) {
-        if (member.name == name)
-            return member;
-    }
+    if (const MemberSnapshot* member = findMember(*members, name))
+        return *member;
     return noSuchMember(name);
 }
 
@@ -133,13 +61,7 @@ tl::unexpected<ClientError> noSuchMember(const QString& name)
     return tl::make_unexpected(error);
 }
 
-ClientResult<QJsonObject> postTo(const MemberSnapshot& member, const QString& action, const QJsonObject& body)
-{
-    NodeClient client({member.url()});
-    return await<QJsonObject>([&](QObject* context, auto done) {
-        client.post(u"/api/v1/cluster/"_s + action, body, context, done);
-    });
-}
+namespace {
 
 ExitCode reportEnd(const Invocation& in, ChangeEnd end, const QString& node, QJsonObject report)
 {
@@ -174,33 +96,39 @@ ExitCode reportEnd(const Invocation& in, ChangeEnd end, const QString& node, QJs
         "%1."_s.arg(node));
 }
 
-ExitCode carryOut(const Invocation& in, const RingChange& change)
+} // namespace
+
+ExitCode carryOut(const Invocation& in, const ChangeRequest& change,
+                  const std::function<Result<void>()>& prepare)
 {
-    const auto plan = planOf(in, change.wishes);
+    using enum ChangeWish::Kind;
+    const auto plan = planOf(in, {wishOf(change)});
     if (!plan)
         return fail(plan.error(), in.json);
     if (!in.json)
         print(planText(*plan));
     const bool isAccepted = in.isSet(u"force"_s) || in.isSet(u"accept"_s);
-    const bool needsMajority = change.action == ChangeWish::Kind::Remove;
-    if (change.acceptsForce && !plan->consequence.isEmpty() && !isAccepted)
+    const bool needsMajority = change.kind == Remove;
+    const bool takesForce = change.kind == Leave || change.kind == Remove || change.kind == Settings;
+    if (takesForce && !plan->consequence.isEmpty() && !isAccepted)
         return fail(ExitCode::Conflict, u"conflict"_s,
                     u"Refused: %1. Nothing was changed. Add a node first, or accept this with %2."_s.arg(
                         plan->consequence, needsMajority ? u"--accept"_s : u"--force"_s),
                     in.json);
     if (const auto declined = confirm(in))
         return *declined;
-    if (change.prepare) {
-        if (const auto ready = change.prepare(); !ready)
+    if (prepare) {
+        if (const auto ready = prepare(); !ready)
             return fail(ready.error(), in.json);
     }
     QElapsedTimer clock;
     clock.start();
-    const auto begun = begin(in, change, *plan);
-    if (!begun)
-        return fail(begun.error(), in.json);
-    QJsonObject report{
-        {u"node"_s, change.node}, {u"act"_s, textOf(change.action)}, {u"plan"_s, planJson(*plan)}};
+    const auto end = runChange(in, change, *plan);
+    if (!end)
+        return fail(end.error(), in.json);
+    QJsonObject report{{u"node"_s, change.node},
+                       {u"act"_s, textOf(change.kind == Replace ? Join : change.kind)},
+                       {u"plan"_s, planJson(*plan)}};
     if (in.isSet(u"no-wait"_s)) {
         report.insert(u"outcome"_s, u"begun"_s);
         if (in.json)
@@ -209,9 +137,8 @@ ExitCode carryOut(const Invocation& in, const RingChange& change)
             print(u"The change has started. Follow it with \"ringctl cluster progress\"."_s);
         return ExitCode::Ok;
     }
-    const ChangeEnd end = watch(in, change, *plan);
     report.insert(u"seconds"_s, static_cast<double>(clock.elapsed()) / 1000);
-    return reportEnd(in, end, change.node, report);
+    return reportEnd(in, *end, change.node, report);
 }
 
 QCommandLineOption forceOption(const QString& what)

@@ -6,7 +6,6 @@
 #include "nodecore/admin/launch/local/cluster_file.h"
 #include "nodecore/admin/launch/local/cluster_folder.h"
 #include "nodecore/engine/ring/replication.h"
-#include "nodecore/protocol/words/field.h"
 
 #include <algorithm>
 
@@ -16,31 +15,20 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-struct RequestedSettings {
-    ReplicationWish wish;
-    QJsonObject body; // the same values as a request body
-};
-
-Result<RequestedSettings> requestedSettings(const Invocation& in)
+Result<ReplicationWish> requestedSettings(const Invocation& in)
 {
-    RequestedSettings asked;
-    struct Number {
-        QString option;
-        QString field;
-        std::optional<int>& to;
-    };
-    for (const Number& number : {Number{u"replicas"_s, field::replicas, asked.wish.replicas},
-                                 Number{u"read-quorum"_s, field::readQuorum, asked.wish.readQuorum},
-                                 Number{u"write-quorum"_s, field::writeQuorum, asked.wish.writeQuorum}}) {
-        if (!in.isSet(number.option))
+    ReplicationWish asked;
+    for (const auto& [option, number] : {std::pair{u"replicas"_s, &asked.replicas},
+                                         {u"read-quorum"_s, &asked.readQuorum},
+                                         {u"write-quorum"_s, &asked.writeQuorum}}) {
+        if (!in.isSet(option))
             continue;
-        const auto value = in.intValue(number.option, 1, Replication::maxReplicas);
+        const auto value = in.intValue(option, 1, Replication::maxReplicas);
         if (!value)
             return tl::make_unexpected(value.error());
-        number.to = *value;
-        asked.body.insert(number.field, *value);
+        *number = *value;
     }
-    if (asked.wish.isEmpty())
+    if (asked.isEmpty())
         return failure(ErrorCode::Malformed,
                        u"Give at least one of --replicas N, --read-quorum R and --write-quorum W."_s);
     return asked;
@@ -86,20 +74,8 @@ ExitCode set(const Invocation& in)
     if (ready == members->end())
         return fail(ExitCode::Conflict, u"conflict"_s,
                     u"The settings cannot be changed: no member is READY."_s, in.json);
-    QJsonObject wish = asked->body;
-    wish.insert(field::kind, textOf(ChangeWish::Kind::Settings));
-    const ExitCode code = carryOut(in, {.wishes = {wish},
-                                        .action = ChangeWish::Kind::Settings,
-                                        .node = ready->name,
-                                        .endState = MemberState::Ready,
-                                        .acceptsForce = true,
-                                        .body = asked->body,
-                                        .isComplete =
-                                            [&] {
-                                                const auto snapshot = snapshotOf(in);
-                                                return snapshot && asked->wish.fits(replicationOf(*snapshot));
-                                            },
-                                        .prepare = {}});
+    const ExitCode code =
+        carryOut(in, {.kind = ChangeWish::Kind::Settings, .node = ready->name, .replication = *asked});
     updateClusterFile(in);
     return code;
 }

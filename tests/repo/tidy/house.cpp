@@ -214,6 +214,7 @@ const QList<Room>& rooms()
         {QStringLiteral("nodecore/lab/recording/recorder"), 7},
         {QStringLiteral("nodecore/admin/bulk"), 7},
         {QStringLiteral("nodecore/admin/backup"), 7},
+        {QStringLiteral("nodecore/admin/changes"), 7},
         {QStringLiteral("nodecore/lab/check"), 7},
         {QStringLiteral("nodecore/server/host"), 7},
         {QStringLiteral("nodecore/admin/launch/local"), 7},

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Carries out one change of the ring: plans it, starts its node where it does not run, begins the change, and
-// follows it to its end. GUI thread; nothing blocks. Deleting the run does not end the change.
+// One step of a plan in the window: plans the change, starts its node where it does not run, and hands the
+// change to a ChangeDriver. GUI thread; nothing blocks. Deleting the run does not end the change.
 #pragma once
 
-#include "nodecore/client/change_judge.h"
+#include "nodecore/admin/changes/change_driver.h"
 #include "ui/flows/changes/ring_order.h"
 #include "ui/session/session.h"
 
@@ -31,17 +31,15 @@ public:
     void plan(); // may be repeated until begin(); only the latest answer counts
     // isAccepted: a person accepts the consequences in the plan. A removal needs a majority all the same.
     void begin(bool isAccepted);
-    // A change that has not begun never begins. Of one that is under way, the cluster is asked for the
-    // previous state until it agrees or the change is complete.
-    void cancel();
+    void cancel(); // see ChangeDriver::cancel()
 
     const RingOrder& order() const { return m_order; }
     Phase phase() const { return m_phase; }
     const ClientPlan& planned() const { return m_plan; }
     const QString& problem() const { return m_problem; }
-    bool wasUnderWay() const { return m_judge.wasUnderWay(); } // a node has reported the change
+    bool wasUnderWay() const { return m_driver && m_driver->wasUnderWay(); } // a node has reported the change
     ChangeEnd end() const { return m_end; }
-    std::optional<double> leftMs() const { return m_leftMs; }
+    std::optional<double> leftMs() const { return m_driver ? m_driver->status().timeLeftMs : std::nullopt; }
 
 Q_SIGNALS:
     void changed();
@@ -51,12 +49,8 @@ private:
     void fail(const QString& problem);
     [[nodiscard]] bool startNode();
     void lookForNode();
-    void checkJoiner();
-    void post();
-    void askToUndo();
-    void look();
-    void judge();
-    const MemberSnapshot* member() const;
+    void drive();
+    void finish(ChangeEnd end);
 
     RingOrder m_order;
     Session& m_session;
@@ -66,14 +60,9 @@ private:
     QString m_problem;
     bool m_isAccepted = false;
     bool m_isCancelled = false;
-    bool m_isUndoing = false; // the cluster was asked to undo the change, and has not refused
     ChangeEnd m_end = ChangeEnd::NotReported;
-    ChangeJudge m_judge;
-    QElapsedTimer m_since; // the node was started, or the change began
-    QTimer m_next;         // look again
-    QList<ClientProgress> m_seen;
-    int m_awaited = 0; // answers of the present look
-    std::optional<double> m_leftMs;
+    QElapsedTimer m_sinceStarted;
+    std::unique_ptr<ChangeDriver> m_driver; // once the node runs
 };
 
 } // namespace ringmaster

@@ -1,11 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/flows/changes/ring_order.h"
 
-#include "nodecore/protocol/words/field.h"
 #include "ui/session/words.h"
 
 #include <QCoreApplication>
-#include <QJsonArray>
 
 #include <algorithm>
 
@@ -20,34 +18,9 @@ QString orderText(const char* text)
 
 } // namespace
 
-QJsonObject wishOf(const RingOrder& order)
+ChangeRequest requestOf(const RingOrder& order)
 {
-    QJsonObject wish{{field::kind, textOf(order.kind)}, {field::node, order.node}};
-    if (order.kind == ChangeWish::Kind::Replace)
-        wish.insert(field::replaces, order.replaces);
-    QJsonArray tokens;
-    for (const Slot token : order.tokens)
-        tokens.append(token.value);
-    if (!tokens.isEmpty())
-        wish.insert(field::slots, tokens);
-    return wish;
-}
-
-QString actOf(const RingOrder& order)
-{
-    return textOf(order.kind == ChangeWish::Kind::Replace ? ChangeWish::Kind::Join : order.kind);
-}
-
-MemberState endStateOf(const RingOrder& order)
-{
-    switch (order.kind) {
-    case ChangeWish::Kind::Leave:
-        return MemberState::Left;
-    case ChangeWish::Kind::Remove:
-        return MemberState::Removed;
-    default:
-        return MemberState::Ready;
-    }
+    return {.kind = order.kind, .node = order.node, .replaces = order.replaces, .tokens = order.tokens};
 }
 
 QString departingMemberOf(const RingOrder& order)

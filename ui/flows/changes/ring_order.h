@@ -2,10 +2,9 @@
 // A change of the ring that a person asks for, and its words. Values and pure functions.
 #pragma once
 
+#include "nodecore/admin/changes/change_request.h"
 #include "nodecore/client/cluster_snapshot.h"
 #include "nodecore/client/ring_change.h"
-
-#include <QJsonObject>
 
 namespace ringmaster {
 
@@ -19,11 +18,7 @@ struct RingOrder {
     friend bool operator==(const RingOrder&, const RingOrder&) = default;
 };
 
-QJsonObject wishOf(const RingOrder& order); // for POST /api/v1/cluster/plan
-// The last part of the path that begins the change.
-QString actOf(const RingOrder& order);
-// Of the node, once the change is complete.
-MemberState endStateOf(const RingOrder& order);
+ChangeRequest requestOf(const RingOrder& order);
 // Returns the member that loses all its tokens; empty for a join or a move.
 QString departingMemberOf(const RingOrder& order);
 // Returns why the members cannot agree on a removal or a replacement; empty if they can, and for other

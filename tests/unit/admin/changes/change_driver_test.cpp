@@ -1,0 +1,175 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The driver of ring changes against fake nodes: n1 and n2 are members, n3 is dead, and n4 is on standby.
+#include "nodecore/admin/changes/change_driver.h"
+#include "nodecore/client/client_json.h"
+#include "tests/unit/client/fake_node.h"
+
+#include <QTest>
+
+using namespace ringmaster;
+using namespace Qt::StringLiterals;
+using Kind = ChangeWish::Kind;
+
+namespace {
+
+FakeAnswer conflict()
+{
+    return FakeAnswer::json(409, {{u"error"_s, u"conflict"_s}, {u"message"_s, u"No majority agrees."_s}});
+}
+
+FakeAnswer accepted()
+{
+    return FakeAnswer::json(200, {});
+}
+
+// A change is complete as soon as a node has accepted it.
+struct FakeCluster {
+    QList<FakeAnswer> answers; // to the next POSTs; after them, all are refused
+    QStringList posts = {};    // "n4 /api/v1/cluster/join"
+    QString joinerReplaces = {};
+    bool isChanged = false;
+    FakeNode n1{std::bind_front(&FakeCluster::answer, this, u"n1"_s)};
+    FakeNode n2{std::bind_front(&FakeCluster::answer, this, u"n2"_s)};
+    FakeNode n4{std::bind_front(&FakeCluster::answer, this, u"n4"_s)};
+    NodeClient client{{n1.url()}};
+
+    QString stateOf(const QString& name) const
+    {
+        if (name == u"n3")
+            return isChanged ? u"REMOVED"_s : u"READY"_s;
+        return name == u"n4" && !isChanged ? u"STANDBY"_s : u"READY"_s;
+    }
+
+    QJsonObject members() const
+    {
+        QJsonArray list;
+        for (const auto& [name, address] : {std::pair{u"n1"_s, n1.address()},
+                                            {u"n2"_s, n2.address()},
+                                            {u"n3"_s, QString()},
+                                            {u"n4"_s, n4.address()}}) {
+            QJsonObject member = fake::member(name, address, name != u"n3");
+            member.insert(u"state"_s, stateOf(name));
+            list.append(member);
+        }
+        return fake::members(u"n1"_s, list);
+    }
+
+    FakeAnswer answer(const QString& name, const FakeRequest& request)
+    {
+        if (request.path == "/api/v1/members")
+            return FakeAnswer::json(200, members());
+        if (request.path == "/api/v1/cluster/progress")
+            return FakeAnswer::json(200, {{u"node"_s, name},
+                                          {u"state"_s, stateOf(name)},
+                                          {u"replaces"_s, joinerReplaces},
+                                          {u"changing"_s, false},
+                                          {u"digest"_s, u"0123456789abcdef"_s},
+                                          {u"members"_s, QJsonArray()}});
+        posts.append(name + u' ' + QString::fromLatin1(request.path));
+        const FakeAnswer next = answers.isEmpty() ? conflict() : answers.takeFirst();
+        isChanged = next.status != 409;
+        return next;
+    }
+};
+
+struct DriverRun {
+    DriverRun(FakeCluster& cluster, const ChangeRequest& change)
+        : driver(change, cluster.client, membersFrom(cluster.members()).value().members)
+    {
+        QObject::connect(&driver, &ChangeDriver::ended, &driver, [this](ChangeEnd how) { end = how; });
+        QObject::connect(&driver, &ChangeDriver::refused, &driver,
+                         [this](const ClientError& error) { refusal = error.message; });
+    }
+
+    ChangeDriver driver;
+    std::optional<ChangeEnd> end;
+    QString refusal;
+};
+
+const ChangeRequest replacement{.kind = Kind::Replace, .node = u"n4"_s, .replaces = u"n3"_s};
+constexpr int timeoutMs = 30'000;
+
+} // namespace
+
+class ChangeDriverTest : public QObject {
+    Q_OBJECT
+
+private Q_SLOTS:
+    void aReplacementIsRetriedUntilTheMembersAgree()
+    {
+        FakeCluster cluster{{conflict(), conflict(), accepted()}};
+        DriverRun run(cluster, replacement);
+        run.driver.begin({}, Force::No);
+        QTRY_VERIFY2_WITH_TIMEOUT(run.end == ChangeEnd::Done, qPrintable(run.refusal), timeoutMs);
+        QCOMPARE(cluster.posts, QStringList(3, u"n4 /api/v1/cluster/join"_s));
+    }
+
+    void aRemovalIsRetriedUntilTheMembersAgree()
+    {
+        FakeCluster cluster{{conflict(), accepted()}};
+        DriverRun run(cluster, {Kind::Remove, u"n3"_s});
+        run.driver.begin({}, Force::No);
+        QTRY_VERIFY2_WITH_TIMEOUT(run.end == ChangeEnd::Done, qPrintable(run.refusal), timeoutMs);
+        QCOMPARE(cluster.posts, QStringList(2, u"n1 /api/v1/cluster/remove"_s));
+    }
+
+    void theRetriesEndWithTheNodesRefusal()
+    {
+        FakeCluster cluster{{}};
+        DriverRun run(cluster, replacement);
+        run.driver.begin({}, Force::No);
+        QTRY_COMPARE_WITH_TIMEOUT(run.refusal, u"No majority agrees."_s, timeoutMs);
+    }
+
+    void aJoinIsNotRetried()
+    {
+        FakeCluster cluster{{conflict(), accepted()}};
+        DriverRun run(cluster, {Kind::Join, u"n4"_s});
+        run.driver.begin({}, Force::No);
+        QTRY_COMPARE_WITH_TIMEOUT(run.refusal, u"No majority agrees."_s, timeoutMs);
+        QCOMPARE(cluster.posts.size(), 1);
+    }
+
+    void aNodeThatWasStartedToReplaceCannotJoin()
+    {
+        FakeCluster cluster{.answers = {accepted()}, .joinerReplaces = u"n3"_s};
+        DriverRun run(cluster, {Kind::Join, u"n4"_s});
+        run.driver.begin({}, Force::No);
+        QTRY_VERIFY_WITH_TIMEOUT(run.refusal.startsWith(u"n4 was started to replace n3"), timeoutMs);
+        QCOMPARE(cluster.posts, QStringList());
+    }
+
+    void aChangeWhoseAnswerIsLostIsFollowedAndNotRepeated()
+    {
+        FakeCluster cluster{{FakeAnswer::hangUp()}};
+        DriverRun run(cluster, replacement);
+        run.driver.begin({}, Force::No);
+        QTRY_VERIFY2_WITH_TIMEOUT(run.end == ChangeEnd::Done, qPrintable(run.refusal), timeoutMs);
+        QVERIFY(run.driver.lostAnswer());
+        QCOMPARE(cluster.posts.size(), 1);
+    }
+
+    void aCancelledChangeIsNotRetried()
+    {
+        FakeCluster cluster{{conflict(), accepted()}};
+        DriverRun run(cluster, replacement);
+        run.driver.begin({}, Force::No);
+        run.driver.cancel();
+        QTRY_VERIFY_WITH_TIMEOUT(run.end == ChangeEnd::Cancelled, timeoutMs);
+        QCOMPARE(cluster.posts.size(), 1);
+    }
+
+    void aRemovalIsUndoneByTheFirstMemberThatCan()
+    {
+        FakeCluster cluster{{conflict(), accepted()}};
+        DriverRun run(cluster, {Kind::Remove, u"n3"_s});
+        bool isUndone = false;
+        run.driver.askToUndo([&](const ClientResult<QJsonObject>& answer) { isUndone = answer.has_value(); });
+        QTRY_VERIFY_WITH_TIMEOUT(isUndone, timeoutMs);
+        QCOMPARE(cluster.posts,
+                 (QStringList{u"n1 /api/v1/cluster/cancel"_s, u"n2 /api/v1/cluster/cancel"_s}));
+    }
+};
+
+QTEST_GUILESS_MAIN(ChangeDriverTest)
+#include "change_driver_test.moc"
