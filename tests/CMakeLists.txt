@@ -51,8 +51,8 @@ add_dependencies(unit_tests ringnode)
 # Those of the folders that read bytes from outside, and own sockets, threads and files: every CI run builds these with
 # sanitizers, since all unit tests would take as long again as everything else.
 add_custom_target(door_tests)
-set(door_folders version wire sqlite files os stream peer httpclient tls protocol http access api host discovery kafka
-    client bulk bench)
+set(door_folders version wire sqlite files os stream peer httpclient tls protocol http web access api host discovery
+    kafka client bulk bench)
 # The tests of code with threads, for the thread sanitizer: whole folders, and single tests of other folders.
 add_custom_target(thread_tests)
 add_dependencies(thread_tests ringnode ringctl ringmaster ringsim ringsim_mutants) # some of the tests start these

@@ -133,6 +133,8 @@ bool HttpResponseParser::parseHeader(const QByteArray& line)
             return false;
         }
         m_chunked = true;
+    } else if (name == "content-type") {
+        m_contentType = value;
     } else if (name == "connection") {
         m_keepAlive = m_keepAlive && value.toLower() != "close";
     }

@@ -34,6 +34,7 @@ public:
     // Valid once finished().
     int status() const { return m_status; }
     bool keepAlive() const { return m_keepAlive; }
+    const QByteArray& contentType() const { return m_contentType; }
     QByteArray takeBody() { return std::move(m_body); }
 
 private:
@@ -57,6 +58,7 @@ private:
     QString m_problem;
     QByteArray m_buffer;
     QByteArray m_body;
+    QByteArray m_contentType;
     int m_status = 0;
     bool m_keepAlive = true;
     bool m_chunked = false;

@@ -12,32 +12,13 @@
 #include "nodecore/server/api/native/routes.h"
 #include "nodecore/server/http/listener.h"
 #include "nodecore/server/http/routing/router.h"
+#include "nodecore/server/web/web_gui.h"
 
-#include <QAbstractHttpServer>
 #include <QRandomGenerator>
 
 namespace ringmaster {
 
 namespace {
-
-// All sockets that Qt passes on come from our HttpListener, so they are HttpConnections.
-class QtServer final : public QAbstractHttpServer {
-public:
-    explicit QtServer(std::function<void(HttpConnection&)> handle)
-        : m_handle(std::move(handle))
-    {}
-
-protected:
-    bool handleRequest(const QHttpServerRequest&, QTcpSocket* socket) override
-    {
-        m_handle(*static_cast<HttpConnection*>(socket));
-        return true;
-    }
-    void missingHandler(const QHttpServerRequest&, QTcpSocket*) override {}
-
-private:
-    std::function<void(HttpConnection&)> m_handle;
-};
 
 void append(Routes& to, Routes group)
 {
@@ -51,7 +32,7 @@ HostPolicy::Scheme schemeOf(const HttpServerOptions& options)
 
 // Sorted by frequency of use.
 RouteFamily nativeApi(Node& node, const OutsideSource& outside, const HttpServerOptions& options,
-                      const bool& isStopping, FeedServer& feed)
+                      const bool& isStopping, FeedServer& feed, WebGui& gui)
 {
     Routes routes = keyRoutes(node, node, node);
     append(routes, batchRoutes(node, node, node));
@@ -71,7 +52,7 @@ RouteFamily nativeApi(Node& node, const OutsideSource& outside, const HttpServer
         append(routes, userRoutes(*options.access));
         append(routes, tokenRoutes(*options.access));
     }
-    append(routes, frontRoutes(node, schemeOf(options)));
+    append(routes, frontRoutes(gui, node, schemeOf(options)));
     return {.routes = std::move(routes)};
 }
 
@@ -94,7 +75,6 @@ public:
     void announceStop() { m_isStopping = true; }
 
 private:
-    void handle(HttpConnection& connection);
     void takeWebSocket(WebSocketHandshake handshake);
     HttpListenerOptions listenerOptions();
     std::optional<HttpRefusal> judgeWebSocket(const HttpRequest& request);
@@ -105,7 +85,8 @@ private:
     EventMeter m_eventMeter;
     FeedServer m_feed;
     Router m_router;
-    QtServer m_server; // owns the listener, which owns the connections
+    QtRouter m_qtRouter; // owns the listener, which owns the connections
+    WebGui m_gui{m_qtRouter};
     HttpListener* m_listener = nullptr;
     // Last member, because its WebSockets must be destroyed before the budget that they use.
     EventBroadcaster m_events;
@@ -116,11 +97,10 @@ HttpServer::Impl::Impl(Node& node, HttpServerOptions given, HttpServer& owner)
     , m_options(std::move(given))
     , m_feed({.feed = m_options.feed, .keys = node, .node = node, .warn = m_options.warn})
     , m_router(QRandomGenerator::global()->generate64())
-    , m_server([this](HttpConnection& connection) { handle(connection); })
     , m_events(node, [this] { return outside(); })
 {
     m_router.add(nativeApi(
-        node, [this] { return outside(); }, m_options, m_isStopping, m_feed));
+        node, [this] { return outside(); }, m_options, m_isStopping, m_feed, m_gui));
     const DialectPorts ports{.keys = node,
                              .copies = node,
                              .changes = node,
@@ -131,12 +111,6 @@ HttpServer::Impl::Impl(Node& node, HttpServerOptions given, HttpServer& owner)
         if (m_options.dialects.contains(dialect.name))
             m_router.add(dialect.routes(ports), Router::Taken::KeepsFirst);
     }
-}
-
-void HttpServer::Impl::handle(HttpConnection& connection)
-{
-    m_router.handle(connection.request(), HttpReply(connection));
-    Q_EMIT m_owner.nodeTouched();
 }
 
 OutsideStats HttpServer::Impl::outside() const
@@ -212,6 +186,10 @@ HttpListenerOptions HttpServer::Impl::listenerOptions()
     options.access = m_options.access;
     for (const QString& origin : m_options.allowedOrigins)
         options.allowedOrigins += origin.toUtf8();
+    options.handle = [this](HttpRequest& request, const HttpReply& reply) {
+        m_router.handle(request, reply);
+        Q_EMIT m_owner.nodeTouched();
+    };
     options.judgeHead = [this](const HttpRequest& request) { return m_router.judgeHead(request); };
     options.judgeWebSocket = [this](const HttpRequest& request) { return judgeWebSocket(request); };
     options.takeWebSocket = [this](WebSocketHandshake handshake) { takeWebSocket(std::move(handshake)); };
@@ -236,8 +214,7 @@ Result<void> HttpServer::Impl::listen(const QString& text)
                            "choose another one.")
                 .arg(text, listener->errorString()));
     }
-    m_listener = listener.release();
-    m_server.bind(m_listener);
+    m_listener = &m_qtRouter.bind(std::move(listener));
     return {};
 }
 

@@ -10,12 +10,13 @@ namespace ringmaster {
 
 class JsonWriter;
 
+// The views must be valid until the answer is passed to HttpReply; usually they are string literals.
 struct HttpAnswer {
     int status = 200;
-    QByteArrayView contentType = "application/json"; // a string literal; empty if there is no body
+    QByteArrayView contentType = "application/json"; // empty if there is no body
     QByteArray body = {};
     QByteArray allow = {}; // value of the Allow field; empty: none
-    // A string literal with additional lines of the head, each with its "\r\n".
+    // Additional lines of the head, each with its "\r\n".
     QByteArrayView moreFields = {};
     // The body is only the first part, and the answer ends with the connection; see HttpReply::beginStream.
     bool isOpenEnded = false;

@@ -3,15 +3,11 @@
 
 #include "nodecore/server/http/browser_rules.h"
 #include "nodecore/server/http/listener.h"
-
-#include <cstring>
+#include "nodecore/server/http/reply.h"
 
 namespace ringmaster {
 
 namespace {
-
-// Qt HttpServer gets this instead of the real request.
-constexpr QByteArrayView shownRequest = "GET / HTTP/1.1\r\n\r\n";
 
 constexpr qsizetype readAhead = 4096;
 constexpr qsizetype bodyRead = 256 * 1024;
@@ -20,50 +16,20 @@ constexpr qsizetype keptBuffer = 8192; // larger buffers are freed between reque
 } // namespace
 
 HttpConnection::HttpConnection(HttpListener& listener, std::unique_ptr<ByteStream> stream)
-    : QTcpSocket(&listener)
+    : QObject(&listener)
     , Holder(listener.budget())
     , m_listener(listener)
     , m_stream(std::move(stream))
     , m_guard(listener.options().limits)
     , m_login(listener.options().access, m_stream->remoteAddress(), [this] { drop(); })
-    , m_given(shownRequest.size())
     , m_deadline(HttpListener::now() + listener.options().idleTimeout)
 {
     m_stream->setUser(*this);
-    setPeerAddress(m_stream->remoteAddress());
-    QIODevice::open(QIODevice::ReadWrite);
-    setSocketState(ConnectedState);
 }
 
 HttpConnection::~HttpConnection()
 {
     m_listener.forget(this);
-    setSocketState(UnconnectedState);
-}
-
-// ---- Qt HttpServer's side -------------------------------------------------------------------------------
-
-qint64 HttpConnection::readData(char* to, qint64 maxBytes)
-{
-    const qint64 here = std::min<qint64>(maxBytes, shownRequest.size() - m_given);
-    std::memcpy(to, shownRequest.data() + m_given, static_cast<size_t>(here));
-    m_given += static_cast<qsizetype>(here);
-    return here;
-}
-
-qint64 HttpConnection::bytesAvailable() const
-{
-    return QIODevice::bytesAvailable() + shownRequest.size() - m_given;
-}
-
-void HttpConnection::disconnectFromHost()
-{
-    drop();
-}
-
-void HttpConnection::close()
-{
-    drop();
 }
 
 // ---- receiving ------------------------------------------------------------------------------------------
@@ -357,8 +323,7 @@ void HttpConnection::dispatch()
     request().body = std::exchange(m_body, {});
     setHandled(request().body.size());
     m_state = State::Handling;
-    m_given = 0;
-    Q_EMIT readyRead(); // Qt reads the constant request and calls the handler, which may answer at once
+    m_listener.options().handle(request(), HttpReply(*this)); // may answer at once
 }
 
 void HttpConnection::setHandled(qsizetype bytes)

@@ -1,16 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A client's connection: reads and checks each request completely, passes it to Qt HttpServer, and writes the
-// answer.
-//
-// For Qt HttpServer this is an ordinary QTcpSocket. But the connection owns a ByteStream, parses the request
-// itself, and gives Qt a short constant request instead; the handler gets the real one from request(). So
-// only one parser reads the client's bytes, and Qt does not buffer or copy bodies. After a valid WebSocket
-// handshake the connection ends, and a WebSocket continues with its stream.
+// A client's connection: reads and checks each request completely, passes it to the listener's handler, and
+// writes the answer. After a valid WebSocket handshake the connection ends, and a WebSocket continues with
+// its stream.
 //
 // A connection handles one request at a time and parses the next one after the answer has been written, so
 // pipelined requests are answered in order. It holds at most a head, a body and an answer, and a budget
-// limits the memory of all connections together. The HttpListener keeps the list of connections; Qt
-// HttpServer deletes them when they are disconnected.
+// limits the memory of all connections together. The HttpListener keeps the list of connections; a
+// connection deletes itself after it is closed.
 #pragma once
 
 #include "nodecore/base/types.h"
@@ -24,7 +20,7 @@
 #include "nodecore/server/http/output.h"
 #include "nodecore/server/http/route_meter.h"
 
-#include <QTcpSocket>
+#include <QObject>
 
 namespace ringmaster {
 
@@ -40,7 +36,7 @@ struct ReplyStyle {
     std::function<void(int status)> answered = {}; // may be empty
 };
 
-class HttpConnection : public QTcpSocket, private MemoryBudget::Holder, private ByteStream::User {
+class HttpConnection : public QObject, private MemoryBudget::Holder, private ByteStream::User {
 public:
     HttpConnection(HttpListener& listener, std::unique_ptr<ByteStream> stream);
     ~HttpConnection() override;
@@ -71,14 +67,6 @@ public:
     void checkDeadline(MonoTime now);
     // True from the end of a request's head until its answer is sent.
     bool hasRequestInProgress() const;
-
-    // Functions for Qt HttpServer.
-    qint64 bytesAvailable() const override;
-    void disconnectFromHost() override;
-    void close() override;
-
-protected:
-    qint64 readData(char* to, qint64 maxBytes) override;
 
 private:
     enum class State {
@@ -148,7 +136,6 @@ private:
     QByteArray m_head;           // of the request whose body is being read
     QByteArray m_body;           // of that request
     HttpOutput m_output;         // the answer that is being written
-    qsizetype m_given = 0;       // bytes of the constant request that Qt has read
     qint64 m_moved = 0;          // bytes received and sent
     qsizetype m_bodyHandled = 0; // size of the body that the handler is using
     MonoTime m_deadline;

@@ -204,8 +204,7 @@ void HttpConnection::drop()
         m_stream->close();
     setHandled(0);
     hold(0);
-    setSocketState(UnconnectedState);
-    Q_EMIT disconnected(); // Qt HttpServer then deletes this object
+    deleteLater();
 }
 
 } // namespace ringmaster

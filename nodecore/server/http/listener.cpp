@@ -71,7 +71,6 @@ void HttpListener::incomingConnection(qintptr wideDescriptor)
     m_connections.push_back(new HttpConnection(*this, std::move(stream)));
     if (!m_sweeper.isActive())
         m_sweeper.start();
-    addPendingConnection(m_connections.back());
 }
 
 bool HttpListener::hasRoomFor(int descriptor)
@@ -142,7 +141,7 @@ void HttpListener::sweep()
         m_sweeper.stop();
     }
     const MonoTime time = now();
-    // Qt HttpServer deletes connections later, so the list does not change here.
+    // Closed connections are deleted later, so the list does not change here.
     for (HttpConnection* connection : m_connections)
         connection->checkDeadline(time);
 }

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Accepts connections for Qt HttpServer, up to a limit, and closes those that exceed a time-out.
+// Accepts HTTP connections, up to a limit, and closes those that exceed a time-out.
 //
 // One timer checks the deadlines of all connections, several times within the shortest time-out. A timer per
 // connection would have to be restarted twice for every request.
@@ -24,6 +24,7 @@ namespace ringmaster {
 
 class AccessControl;
 class HttpConnection;
+class HttpReply;
 
 struct HttpListenerOptions {
     HttpLimits limits = {};
@@ -37,6 +38,8 @@ struct HttpListenerOptions {
     AccessControl* access = nullptr;
     // Origins of web pages that may use this server besides its own, such as "https://app.example.org".
     QByteArrayList allowedOrigins = {};
+    // Gets each request that the guard has passed, with its whole body.
+    std::function<void(HttpRequest&, const HttpReply&)> handle = {};
     // Returns why the body of this request is not worth receiving, nothing if it is. May be empty.
     std::function<std::optional<HttpRefusal>(const HttpRequest&)> judgeHead = {};
     // Returns why this request must not open a WebSocket, nothing if it may.
@@ -63,6 +66,9 @@ public:
     void drain();
     bool isDraining() const { return m_isDraining; }
     bool hasRequestsInProgress() const;
+
+    // Passes a socket to the QHttpServer that is bound to this listener; see QtRouter.
+    using QTcpServer::addPendingConnection;
 
     static MonoTime now();
     // Calls the connection's flush() at the end of this turn of the event loop.

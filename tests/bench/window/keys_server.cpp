@@ -2,6 +2,7 @@
 #include "tests/bench/window/keys_server.h"
 
 #include <QHttpServerResponse>
+#include <QTcpServer>
 #include <QUrlQuery>
 
 namespace ringmaster::bench {
@@ -20,7 +21,10 @@ KeysServer::KeysServer(int keys)
                 (end == keys ? QByteArray("null") : '"' + QByteArray::number(end) + '"') + '}';
         return QHttpServerResponse("application/json", page);
     });
-    m_url = QUrl(QStringLiteral("http://127.0.0.1:%1").arg(m_server.listen(QHostAddress::LocalHost)));
+    auto* listener = new QTcpServer(&m_server);
+    listener->listen(QHostAddress::LocalHost);
+    m_server.bind(listener);
+    m_url = QUrl(QStringLiteral("http://127.0.0.1:%1").arg(listener->serverPort()));
 }
 
 } // namespace ringmaster::bench

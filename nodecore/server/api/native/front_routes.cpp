@@ -2,16 +2,7 @@
 // Routes for browsers and for the event stream.
 #include "nodecore/server/api/native/routes.h"
 #include "nodecore/server/http/fields.h"
-
-#include <QCryptographicHash>
-#include <QFile>
-
-// The linker includes a resource of a static library only if something refers to it. The macro does not work
-// inside a namespace.
-static void linkWebPage()
-{
-    Q_INIT_RESOURCE(web);
-}
+#include "nodecore/server/web/web_gui.h"
 
 namespace ringmaster {
 
@@ -25,42 +16,13 @@ HttpRefusal badHandshake()
                        "Upgrade, Upgrade: websocket, Sec-WebSocket-Version and Sec-WebSocket-Key.")};
 }
 
-// Returns the source expression of a Content-Security-Policy that permits this element of the page alone.
-QByteArray sourceOfElement(const QByteArray& page, const QByteArray& tag)
-{
-    const qsizetype begin = page.indexOf('<' + tag + '>') + tag.size() + 2;
-    const QByteArray content = page.mid(begin, page.indexOf("</" + tag + '>') - begin);
-    return "'sha256-" + QCryptographicHash::hash(content, QCryptographicHash::Sha256).toBase64() + '\'';
-}
-
-// The page is one file with its own style and script, and uses only this node.
-HttpAnswer webPage()
-{
-    static const QByteArray page = [] {
-        linkWebPage();
-        QFile file(QStringLiteral(":/ringmaster/web/index.html"));
-        return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
-    }();
-    static const QByteArray fields = "Vary: Accept\r\n"
-                                     "Cache-Control: no-cache\r\n"
-                                     "X-Content-Type-Options: nosniff\r\n"
-                                     "Referrer-Policy: same-origin\r\n"
-                                     "Cross-Origin-Opener-Policy: same-origin\r\n"
-                                     "Content-Security-Policy: default-src 'none'; script-src " +
-                                     sourceOfElement(page, "script") + "; style-src " +
-                                     sourceOfElement(page, "style") +
-                                     "; img-src data:; connect-src 'self'; base-uri 'none'; form-action "
-                                     "'none'; frame-ancestors 'none'\r\n";
-    return {.contentType = "text/html; charset=utf-8", .body = page, .moreFields = fields};
-}
-
 // Returns the web page, which says nothing about the node, to browsers, and some lines of text to all other
 // clients.
-void answerFrontPage(const NodeNames& names, HostPolicy::Scheme scheme, const ApiRequest& request,
-                     const HttpReply& reply)
+void answerFrontPage(WebGui& gui, const NodeNames& names, HostPolicy::Scheme scheme,
+                     const ApiRequest& request, const HttpReply& reply)
 {
     if (namesMediaType(request.http.field("Accept").value_or(QByteArrayView()), "text/html"))
-        return reply.send(webPage());
+        return gui.answer(request.http, reply);
     if (const auto refusal = request.principal->refusalOf(Permission::Identified))
         return reply.fail({refusal->word, refusal->message});
     const NodeConfig& config = names.config();
@@ -94,7 +56,7 @@ std::optional<HttpRefusal> judgeEventHandshake(const HttpRequest& request)
     return isWhole ? std::nullopt : std::optional(badHandshake());
 }
 
-Routes frontRoutes(const NodeNames& names, HostPolicy::Scheme scheme)
+Routes frontRoutes(WebGui& gui, const NodeNames& names, HostPolicy::Scheme scheme)
 {
     return {
         {.path = "/api/v1/events",
@@ -103,9 +65,14 @@ Routes frontRoutes(const NodeNames& names, HostPolicy::Scheme scheme)
          .takesWebSocket = true},
         {.path = "/",
          .permission = Permission::None,
-         .handler = [&names,
+         .handler = [&gui, &names,
                      scheme](const ApiRequest& request,
-                             const HttpReply& reply) { answerFrontPage(names, scheme, request, reply); },
+                             const HttpReply& reply) { answerFrontPage(gui, names, scheme, request, reply); },
+         .speaksToStrangers = true},
+        {.path = "/web/{file}",
+         .permission = Permission::None,
+         .handler = [&gui](const ApiRequest& request,
+                           const HttpReply& reply) { gui.answer(request.http, reply); },
          .speaksToStrangers = true},
     };
 }

@@ -17,6 +17,7 @@ namespace ringmaster {
 class FaultPort;
 class Inspector;
 class RecentLog;
+class WebGui;
 
 using Routes = std::vector<Route>;
 using OutsideSource = std::function<OutsideStats()>;
@@ -35,8 +36,8 @@ Routes inspectionRoutes(const Inspector& inspector, const ClusterSight& cluster)
 Routes changeRoutes(RingChangeService& changes, const ClusterSight& cluster);
 Routes faultRoutes(FaultPort* faults, const ClusterSight& cluster); // null: fault injection is disabled
 Routes logRoutes(const RecentLog* log, const NodeNames& names);     // null: the node keeps no lines
-Routes frontRoutes(const NodeNames& names,
-                   HostPolicy::Scheme scheme); // "/", and the path of the event stream
+// "/", the files of the web page, and the path of the event stream.
+Routes frontRoutes(WebGui& gui, const NodeNames& names, HostPolicy::Scheme scheme);
 
 // Returns the URL of this node for hints to people, such as "https://db1:8101".
 QString urlOfNode(const NodeConfig& config, HostPolicy::Scheme scheme);

@@ -46,7 +46,8 @@ void MatrixTest::onlyTheseRoutesNeedLessThanARole()
         std::sort(found[permission].begin(), found[permission].end());
         return found[permission].join(", ");
     };
-    QCOMPARE(listed(Permission::None), "GET /, GET /health, GET /node/health, GET /ping, GET /v1/check");
+    QCOMPARE(listed(Permission::None),
+             "GET /, GET /health, GET /node/health, GET /ping, GET /v1/check, GET /web/{file}");
     QCOMPARE(listed(Permission::Identified),
              "DELETE /api/v1/tokens/{id}, GET /api/v1/tokens, GET /api/v1/whoami, POST /api/v1/tokens");
     QCOMPARE(listed(Permission::ReadKeys),

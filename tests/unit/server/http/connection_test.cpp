@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The guarded connection under Qt HttpServer, over real sockets.
+// The guarded connection, over real sockets.
 #include "tests/support/http_raw_client.h"
 #include "tests/support/http_test_server.h"
 
