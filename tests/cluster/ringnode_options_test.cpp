@@ -3,6 +3,7 @@
 #include "app/common/text/help_text.h"
 #include "app/ringnode/options/node_options.h"
 #include "app/ringnode/options/restart_arguments.h"
+#include "nodecore/base/utc.h"
 
 #include <QTest>
 
@@ -349,7 +350,7 @@ private Q_SLOTS:
     void aLogLineIsOneLine()
     {
         const EventLog log(EventLog::Format::Text, Severity::Info, QStringLiteral("n1"));
-        const QDateTime at(QDate(2026, 1, 1), QTime(12, 0, 0, 123), Qt::UTC);
+        const QDateTime at(QDate(2026, 1, 1), QTime(12, 0, 0, 123), utcZone);
         QCOMPARE(log.formatted({{.event = "listening",
                                  .fields = {{"http", QStringLiteral("127.0.0.1:8101")},
                                             {"why", QStringLiteral("a \"b\"\n")}}},
@@ -361,7 +362,7 @@ private Q_SLOTS:
     void aLogLineMayBeJson()
     {
         const EventLog log(EventLog::Format::Json, Severity::Info, QStringLiteral("n1"));
-        const QDateTime at(QDate(2026, 1, 1), QTime(12, 0), Qt::UTC);
+        const QDateTime at(QDate(2026, 1, 1), QTime(12, 0), utcZone);
         QCOMPARE(
             log.formatted({{.severity = Severity::Warning,
                             .event = "link-down",

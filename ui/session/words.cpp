@@ -94,7 +94,7 @@ QString visibleText(const QString& text)
         else if (c == QLatin1Char('\t'))
             visible += QStringLiteral("\\t");
         else if (needsEscape(c))
-            visible += QStringLiteral("\\u%1").arg(c.unicode(), 4, 16, QLatin1Char('0'));
+            visible += QStringLiteral("\\u%1").arg(int{c.unicode()}, 4, 16, QLatin1Char('0'));
         else
             visible += c;
     }

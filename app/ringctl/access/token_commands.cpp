@@ -4,6 +4,7 @@
 #include "app/ringctl/access/account_calls.h"
 #include "app/ringctl/parts/await.h"
 #include "app/ringctl/parts/output.h"
+#include "nodecore/base/utc.h"
 #include "nodecore/protocol/route.h"
 #include "nodecore/protocol/token_text.h"
 
@@ -19,7 +20,7 @@ constexpr std::chrono::days longestTokenLifetime{3650}; // the cluster may allow
 
 QString expiryOfToken(const ClientToken& token)
 {
-    return QDateTime::fromSecsSinceEpoch(token.expires, Qt::UTC).toString(Qt::ISODate);
+    return QDateTime::fromSecsSinceEpoch(token.expires, utcZone).toString(Qt::ISODate);
 }
 
 ExitCode createTokenCommand(const Invocation& in)

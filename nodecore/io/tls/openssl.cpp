@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/io/tls/openssl.h"
 
+#include "nodecore/base/utc.h"
+
 #include <QHostAddress>
 #include <QtEndian>
 
@@ -42,7 +44,7 @@ QString textOf(const ASN1_STRING& string)
 QDateTime timeOf(const ASN1_TIME* time)
 {
     std::tm parts{};
-    return ASN1_TIME_to_tm(time, &parts) == 1 ? QDateTime::fromSecsSinceEpoch(::timegm(&parts), Qt::UTC)
+    return ASN1_TIME_to_tm(time, &parts) == 1 ? QDateTime::fromSecsSinceEpoch(::timegm(&parts), utcZone)
                                               : QDateTime();
 }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/server/access/audit_log.h"
 
+#include "nodecore/base/utc.h"
 #include "nodecore/server/access/audit_file.h"
 
 #include <QDateTime>
@@ -69,7 +70,7 @@ void AuditLog::recordRefusal(const Principal& who, const AuditEvent& event)
 void AuditLog::record(const Principal& who, const AuditEvent& event, qsizetype mostWaiting)
 {
     QJsonObject line = event.details;
-    const QDateTime now = QDateTime::fromMSecsSinceEpoch(m_clock.wallNow().msSinceEpoch, Qt::UTC);
+    const QDateTime now = QDateTime::fromMSecsSinceEpoch(m_clock.wallNow().msSinceEpoch, utcZone);
     line.insert("at"_L1, now.toString(Qt::ISODateWithMs));
     line.insert("node"_L1, m_options.node);
     line.insert("event"_L1, QLatin1StringView(event.event));

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/flows/logs/log_model.h"
 
+#include "nodecore/base/utc.h"
+
 #include <QDateTime>
 
 #include <algorithm>
@@ -124,7 +126,7 @@ QString LogModel::lineAt(int row) const
 {
     const LogRecord& record = m_shown.at(row);
     return QStringLiteral("%1 %2 %3 %4")
-        .arg(QDateTime::fromMSecsSinceEpoch(record.atMs, Qt::UTC).toString(Qt::ISODateWithMs),
+        .arg(QDateTime::fromMSecsSinceEpoch(record.atMs, utcZone).toString(Qt::ISODateWithMs),
              QLatin1String(nameOf(record.severity)), record.node, record.text);
 }
 

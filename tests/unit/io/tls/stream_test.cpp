@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // TlsStream between two ends of a socket pair, and the files that give it an identity.
+#include "nodecore/base/utc.h"
 #include "nodecore/server/host/node_doors.h"
 #include "tests/support/one_byte_stream.h"
 #include "tests/support/test_pki.h"
@@ -294,7 +295,7 @@ private Q_SLOTS:
 
     void theLogWarnsFourteenDaysBeforeTheExpiry()
     {
-        const QDateTime now = QDateTime::fromSecsSinceEpoch(1'800'000'000, Qt::UTC);
+        const QDateTime now = QDateTime::fromSecsSinceEpoch(1'800'000'000, utcZone);
         const auto eventsIn = [&now](int days) {
             QByteArray events;
             for (const LogEntry& entry : securityWarnings(

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/pages/dashboard/charts/chart_scale.h"
 
+#include "nodecore/base/utc.h"
+
 #include <QDateTime>
 
 #include <algorithm>
@@ -53,7 +55,7 @@ QList<AxisMark> timeMarks(TimeSpan span, int most, qint64 utcOffsetMs)
     QList<AxisMark> marks;
     const qint64 first = (span.fromMs + utcOffsetMs + step - 1) / step * step - utcOffsetMs;
     for (qint64 at = first; at <= span.toMs && marks.size() < most; at += step) {
-        const QDateTime local = QDateTime::fromMSecsSinceEpoch(at + utcOffsetMs, Qt::UTC);
+        const QDateTime local = QDateTime::fromMSecsSinceEpoch(at + utcOffsetMs, utcZone);
         marks.append({static_cast<double>(at), local.toString(format)});
     }
     return marks;

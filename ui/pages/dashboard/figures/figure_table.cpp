@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/pages/dashboard/figures/figure_table.h"
 
+#include "nodecore/base/utc.h"
+
 #include <QDateTime>
 
 #include <algorithm>
@@ -27,7 +29,7 @@ QByteArray quotedIfNeeded(const QString& name)
 
 QByteArray lineOf(const FigurePoint& point, const QString& name)
 {
-    const QDateTime end = QDateTime::fromMSecsSinceEpoch(point.span.toMs, Qt::UTC);
+    const QDateTime end = QDateTime::fromMSecsSinceEpoch(point.span.toMs, utcZone);
     QByteArrayList fields{end.toString(Qt::ISODateWithMs).toUtf8(), quotedIfNeeded(name),
                           number(static_cast<double>(point.span.length()) / 1000)};
     for (const double value :
