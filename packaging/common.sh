@@ -21,14 +21,24 @@ packages_of() {
     done
 }
 
-# missing_packages GROUP...: prints the packages of the groups that are not installed.
+# missing_packages GROUP...: prints the packages of the groups that are neither installed nor provided by an installed one.
 missing_packages() {
-    local -a wanted
-    mapfile -t wanted < <(packages_of "$@")
-    # dpkg-query fails if it does not know a name, but still prints the others.
-    comm -23 <(printf '%s\n' "${wanted[@]}" | sort -u) \
-        <(dpkg-query -W -f '${db:Status-Status} ${Package}\n' "${wanted[@]}" 2>/dev/null |
-            awk '$1 == "installed" { print $2 }' | sort -u)
+    comm -23 <(packages_of "$@" | sort -u) \
+        <(dpkg-query -W -f '${db:Status-Status} ${Package} ${Provides}\n' | sed -n 's/^installed //p' |
+            sed 's/([^)]*)//g' | tr -s ', ' '\n' | sort -u)
+}
+
+# need_tools: on a system without apt, names the missing build tools. CMake then names the missing libraries.
+need_tools() {
+    local -a missing=()
+    command -v "${CXX:-c++}" >/dev/null || missing+=("a C++20 compiler (c++)")
+    command -v cmake >/dev/null || missing+=("CMake 3.23 or later (cmake)")
+    command -v ninja >/dev/null || missing+=("Ninja (ninja)")
+    if [ ${#missing[@]} != 0 ]; then
+        fail "This system has no apt, so nothing was installed. Install these, then run this script again:" \
+            "${missing[@]/#/    }" \
+            "packaging/debian-packages.txt lists every tool and library with its purpose."
+    fi
 }
 
 can_be_root() { [ "$(id -u)" = 0 ] || command -v sudo >/dev/null; }
@@ -64,8 +74,8 @@ install_without_services() (
 
 # need_packages GROUP...: installs the missing packages of the groups.
 need_packages() {
-    if ! command -v dpkg-query >/dev/null; then
-        say "This is not a Debian system: install the equivalents of packaging/debian-packages.txt yourself. Continuing."
+    if ! command -v apt-get >/dev/null || ! command -v dpkg-query >/dev/null; then
+        need_tools
         return
     fi
     local -a missing
@@ -85,7 +95,7 @@ need_packages() {
         fail "apt-get update failed; see its message above. Nothing was installed."
     install_without_services "${missing[@]}" ||
         fail "apt-get could not install: ${missing[*]}" \
-            "See its message above. The packages are part of Debian 12 (bookworm)."
+            "See its message above. The packages are part of Debian 12 and 13."
 }
 
 # offer_consul: Debian has no Consul. Where micromamba is installed, this fetches conda-forge's into build/, and names it
@@ -106,13 +116,20 @@ offer_consul() {
 }
 
 # configure PRESET: configures build/PRESET if it is new or CMakePresets.json has changed.
+# Warnings are errors, except with for_user=yes: a newer compiler's warning must not keep a user from the program. A user's
+# script takes a developer's folder as it is, because a change of this setting compiles everything again.
 configure() {
-    local preset="$1" build="$ringmaster_source/build/$1"
-    if [ -f "$build/build.ninja" ] && [ "$build/.configured" -nt "$ringmaster_source/CMakePresets.json" ]; then
+    local preset="$1" build="$ringmaster_source/build/$1" errors=ON
+    if [ "${for_user:-}" = yes ] && ! grep -qs '^RINGMASTER_WERROR:BOOL=ON' "$build/CMakeCache.txt"; then
+        errors=OFF
+    fi
+    if [ -f "$build/build.ninja" ] && [ "$build/.configured" -nt "$ringmaster_source/CMakePresets.json" ] &&
+        grep -q "^RINGMASTER_WERROR:BOOL=$errors" "$build/CMakeCache.txt"; then
         return
     fi
     say "Configuring build/$preset"
-    (cd "$ringmaster_source" && cmake --preset "$preset" >&2)
+    (cd "$ringmaster_source" && cmake --preset "$preset" "-DRINGMASTER_WERROR=$errors" >&2) ||
+        fail "build/$preset could not be configured; see CMake's message above."
     touch "$build/.configured"
 }
 

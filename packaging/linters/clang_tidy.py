@@ -5,12 +5,15 @@ import json
 import os
 import re
 import shlex
+import shutil
 import subprocess
 import tempfile
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass
 from pathlib import Path
 
+# The checks are chosen for version 14, which Debian 13 does not have.
+PROGRAM = "clang-tidy-14" if shutil.which("clang-tidy-14") else "clang-tidy"
 INCLUDE = re.compile(r'^#include "([^"]+)"', re.MULTILINE)
 DIAGNOSTIC = re.compile(r"^(?:(\S+?):\d+:\d+: )?(?:warning|error|fatal error): ", re.MULTILINE)
 
@@ -77,7 +80,7 @@ def check_unit(root: Path, unit: Unit, files: set[Path]) -> list[str]:
         if len(unit.files) > 1 or main.suffix == ".h":
             main = Path(folder, "unit.cpp")
             main.write_text("".join(f'#include "{file}"\n' for file in unit.files))
-        done = subprocess.run(["clang-tidy-14", "--quiet", f"--config-file={root / '.clang-tidy'}", str(main), "--",
+        done = subprocess.run([PROGRAM, "--quiet", f"--config-file={root / '.clang-tidy'}", str(main), "--",
                                f"-I{folder}", *unit.flags, "-w", "-ferror-limit=0"], capture_output=True, text=True)
     if done.returncode < 0 or (done.returncode != 0 and not DIAGNOSTIC.search(done.stdout)):
         return [f"clang-tidy failed on {unit.files[0]}:\n{done.stderr}"]
