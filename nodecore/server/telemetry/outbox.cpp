@@ -4,10 +4,12 @@
 #include "nodecore/server/telemetry/outbox_channel.h"
 #include "nodecore/server/telemetry/outbox_queue.h"
 
-#include <QMutex>
+#include <QDeadlineTimer>
 #include <QThread>
 #include <QTimer>
-#include <QWaitCondition>
+
+#include <condition_variable>
+#include <mutex>
 
 namespace ringmaster {
 
@@ -39,10 +41,10 @@ private:
     const OutboxOptions m_options;
     QThread m_thread;
 
-    mutable QMutex m_mutex; // guards the next two members
+    mutable std::mutex m_mutex; // guards the next two members
     OutboxQueue m_queue;
     bool m_isIdle = true; // step() is not scheduled
-    QWaitCondition m_attemptEnded;
+    std::condition_variable m_attemptEnded;
 
     // Used only on m_thread.
     QTimer m_timer; // calls step()
@@ -81,7 +83,7 @@ Outbox::Impl::~Impl()
 
 void Outbox::Impl::post(QByteArray message)
 {
-    QMutexLocker lock(&m_mutex);
+    std::unique_lock lock(m_mutex);
     m_queue.push(std::move(message));
     const bool wasIdle = std::exchange(m_isIdle, false);
     lock.unlock();
@@ -92,7 +94,7 @@ void Outbox::Impl::post(QByteArray message)
 
 OutboxStats Outbox::Impl::stats() const
 {
-    const QMutexLocker lock(&m_mutex);
+    const std::lock_guard lock(m_mutex);
     return m_queue.stats();
 }
 
@@ -101,16 +103,16 @@ bool Outbox::Impl::flush(QDeadlineTimer deadline)
     const quint64 failures = stats().failures;
     QMetaObject::invokeMethod(
         &m_timer, [this] { m_timer.start(0); }, Qt::QueuedConnection);
-    const QMutexLocker lock(&m_mutex);
+    std::unique_lock lock(m_mutex);
     while (m_queue.stats().queued > 0 && m_queue.stats().failures == failures && !deadline.hasExpired())
-        m_attemptEnded.wait(&m_mutex, deadline);
+        m_attemptEnded.wait_until(lock, deadline.deadline<std::chrono::steady_clock>());
     return m_queue.stats().queued == 0;
 }
 
 void Outbox::Impl::step()
 {
     {
-        const QMutexLocker lock(&m_mutex);
+        const std::lock_guard lock(m_mutex);
         m_isIdle = m_queue.stats().queued == 0;
         if (m_isIdle)
             return;
@@ -159,14 +161,14 @@ void Outbox::Impl::confirmBatch()
     m_phase = Phase::Delivered;
     m_untried.clear();
     m_retryDelay = m_options.firstRetryDelay;
-    const QMutexLocker lock(&m_mutex);
+    const std::lock_guard lock(m_mutex);
     m_queue.confirm();
-    m_attemptEnded.wakeAll();
+    m_attemptEnded.notify_all();
 }
 
 void Outbox::Impl::sendBatch()
 {
-    QMutexLocker lock(&m_mutex);
+    std::unique_lock lock(m_mutex);
     const QByteArrayList batch = m_queue.batch(m_channel->maxBatchBytes());
     lock.unlock();
     if (batch.isEmpty())
@@ -188,9 +190,9 @@ void Outbox::Impl::attemptFailed(const QString& why)
 {
     m_timer.start(m_retryDelay);
     m_retryDelay = std::min(2 * m_retryDelay, m_options.maxRetryDelay);
-    const QMutexLocker lock(&m_mutex);
+    const std::lock_guard lock(m_mutex);
     m_queue.fail(why);
-    m_attemptEnded.wakeAll();
+    m_attemptEnded.notify_all();
 }
 
 Outbox::Outbox(Destination destination, OutboxOptions options)

@@ -14,6 +14,7 @@
 
 #include <atomic>
 #include <ctime>
+#include <future>
 
 using namespace ringmaster;
 
@@ -100,7 +101,16 @@ public:
 private:
     void runThere(const std::function<void()>& what)
     {
-        QMetaObject::invokeMethod(this, what, Qt::BlockingQueuedConnection);
+        // Not Qt::BlockingQueuedConnection, whose wait the thread sanitizer does not see.
+        std::promise<void> done;
+        QMetaObject::invokeMethod(
+            this,
+            [&] {
+                what();
+                done.set_value();
+            },
+            Qt::QueuedConnection);
+        done.get_future().wait();
     }
 
     QThread m_thread;
