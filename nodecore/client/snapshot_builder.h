@@ -23,6 +23,8 @@ public:
 
     // answeredBy: the node that sent the members. It counts as reachable.
     void setMembers(const QUrl& answeredBy, const ClusterSnapshot& members);
+    // Refuses {} as the URL, whose scheme decides whether the members are asked over TLS.
+    void setMembers(std::nullptr_t, const ClusterSnapshot&) = delete;
     void setRing(ClientRing ring) { m_ring = std::move(ring); }
     void setStats(const ClientStats& stats) { m_stats = stats; }
     void noteUnresponsive(const QUrl& node, Time now) { m_unresponsiveSince.insert(node, now); }

@@ -119,6 +119,7 @@ void RingctlClosedTest::commandsWorkOverTls_data()
     QTest::newRow("export -") << QByteArray("greeting");
     QTest::newRow("status") << QByteArray("n2");
     // These ask each member at the address that the cluster has named.
+    QTest::newRow("status --json") << QByteArray("\"store\": {");
     QTest::newRow("latency") << QByteArray("n2");
     QTest::newRow("repair") << QByteArray("n2");
     QTest::newRow("hints") << QByteArray();

@@ -40,7 +40,7 @@ ClientResult<ClusterSnapshot> fetchSnapshot(NodeClient& client)
     if (!ring)
         return tl::make_unexpected(ring.error());
     SnapshotBuilder picture;
-    picture.setMembers({}, *members);
+    picture.setMembers(client.nodes().first(), *members);
     picture.setRing(std::move(*ring));
     return picture.snapshot({});
 }

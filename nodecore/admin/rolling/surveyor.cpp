@@ -36,6 +36,7 @@ struct Surveyor::Round {
     int outstanding = 0;
     QStringList standby;
     // The view of the first member that answers.
+    QUrl answeredBy;
     std::optional<ClusterSnapshot> members;
     std::optional<ClientRing> ring;
     std::optional<ClientProgress> progress;
@@ -62,7 +63,7 @@ void Surveyor::Round::complete()
         survey.isRingChanging =
             progress->changing || !progress->members.isEmpty() || ring->digest != members->ringDigest;
         SnapshotBuilder builder;
-        builder.setMembers({}, *members);
+        builder.setMembers(answeredBy, *members);
         builder.setRing(*ring);
         survey.snapshot = builder.snapshot({});
     } else {
@@ -132,7 +133,8 @@ void Surveyor::askForState(const std::shared_ptr<Round>& round, const QString& n
         if (round->members || !seen->refusedByMembers.isEmpty())
             return;
         round->members = seen;
-        follow(withSchemeOf(clientOf(name).nodes().first(), *seen).members);
+        round->answeredBy = clientOf(name).nodes().first();
+        follow(withSchemeOf(round->answeredBy, *seen).members);
         askForRing(round, name);
     });
 }

@@ -203,10 +203,11 @@ void ClusterFinder::askForMembers(const QString& place)
 
 void ClusterFinder::askForRing(const QString& place, const ClusterSnapshot& members)
 {
+    const QUrl node = m_asked.at(place)->nodes().first();
     m_asked.at(place)->json(route::ring, this,
-                            [this, place, members](const ClientResult<QJsonObject>& answer) {
+                            [this, place, node, members](const ClientResult<QJsonObject>& answer) {
                                 SnapshotBuilder picture;
-                                picture.setMembers({}, members);
+                                picture.setMembers(node, members);
                                 if (auto ring = answer ? ringFrom(*answer) : Parsed<ClientRing>())
                                     picture.setRing(std::move(*ring));
                                 takeAnswer(place, picture.snapshot(SnapshotBuilder::Time{0}), {});
