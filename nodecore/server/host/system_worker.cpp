@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/server/host/system_worker.h"
 
-#include <sys/resource.h>
+#include "nodecore/io/os/this_process.h"
 
 namespace ringmaster {
 
@@ -14,9 +14,8 @@ constexpr int niceness = 10; // on a single processor, clients and peers have pr
 SystemWorker::SystemWorker()
 {
     m_there.moveToThread(&m_thread);
-    // On Linux this applies to the calling thread, not to the process.
     connect(
-        &m_thread, &QThread::started, &m_there, [] { ::setpriority(PRIO_PROCESS, 0, niceness); },
+        &m_thread, &QThread::started, &m_there, [] { lowerPriorityOfThisThread(niceness); },
         Qt::QueuedConnection);
 }
 

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Routes for browsers and for the event stream.
+#include "nodecore/protocol/route.h"
 #include "nodecore/server/api/native/routes.h"
 #include "nodecore/server/http/fields.h"
 #include "nodecore/server/web/web_gui.h"
@@ -59,7 +60,7 @@ std::optional<HttpRefusal> judgeEventHandshake(const HttpRequest& request)
 Routes frontRoutes(WebGui& gui, const NodeNames& names, HostPolicy::Scheme scheme)
 {
     return {
-        {.path = "/api/v1/events",
+        {.path = route::events.data(),
          .permission = Permission::Read,
          .handler = [](const ApiRequest&, const HttpReply& reply) { reply.fail(badHandshake()); },
          .takesWebSocket = true},

@@ -114,7 +114,7 @@ private Q_SLOTS:
         row("a file outside", "GET", "/web/../stories/split.ring", {}, 404);
         row("another method", "DELETE", "/web/page.js", {}, 405);
         row("a parameter", "GET", "/web/page.js?a=1", {}, 400);
-        row("a foreign page", "GET", "/web/page.js", "Origin: http://other.example\r\n", 403);
+        row("a foreign page", "POST", "/web/page.js", "Origin: http://other.example\r\n", 403);
         row("too many fields", "GET", "/web/page.js", QByteArray("A: b\r\n").repeated(101), 431);
         row("two lengths", "GET", "/web/page.js", "Content-Length: 1\r\nContent-Length: 2\r\n", 400);
     }
