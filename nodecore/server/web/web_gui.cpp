@@ -37,8 +37,9 @@ void serve(QHttpServer& server, const char* path, const QByteArray& type, const 
 WebGui::WebGui(QtRouter& router)
     : m_router(router)
 {
-    // The policy permits this one script by its hash. 'self' would also permit every value that a client has
-    // stored.
+    // The policy permits this one script by its hash; 'self' would also permit values that clients have
+    // stored. The script is part of the page, because a load balancer may pass a second request to a node of
+    // another version.
     const QByteArray script = webFile("page.js");
     const QByteArray hash =
         "sha256-" + QCryptographicHash::hash(script, QCryptographicHash::Sha256).toBase64();
@@ -54,8 +55,7 @@ WebGui::WebGui(QtRouter& router)
         "frame-ancestors 'none'\r\n";
 
     QHttpServer& server = router.server();
-    serve(server, "/", "text/html; charset=utf-8", webFile("index.html").replace("{hash of page.js}", hash));
-    serve(server, "/web/page.js", "text/javascript; charset=utf-8", script);
+    serve(server, "/", "text/html; charset=utf-8", webFile("index.html").replace("{page.js}", script));
     serve(server, "/web/page.css", "text/css; charset=utf-8", webFile("page.css"));
     serve(server, "/web/icon.svg", "image/svg+xml", webFile("icon.svg"));
 }

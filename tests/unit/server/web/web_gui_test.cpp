@@ -84,8 +84,7 @@ private Q_SLOTS:
         const RawAnswer page = client.last;
 
         const std::map<QByteArray, QByteArray> types{{"web/icon.svg", "image/svg+xml"},
-                                                     {"web/page.css", "text/css; charset=utf-8"},
-                                                     {"web/page.js", "text/javascript; charset=utf-8"}};
+                                                     {"web/page.css", "text/css; charset=utf-8"}};
         QCOMPARE(page.body.count("=\"web/"), static_cast<qsizetype>(types.size()));
         for (const auto& [file, type] : types) {
             QVERIFY2(page.body.contains(file), file);
@@ -94,9 +93,11 @@ private Q_SLOTS:
             QVERIFY2(client.last.has("Content-Type: " + type), client.last.head);
             QVERIFY(client.last.has("X-Content-Type-Options: nosniff"));
         }
+        const qsizetype begin = page.body.indexOf("<script>") + QByteArrayView("<script>").size();
+        const QByteArray script = page.body.sliced(begin, page.body.indexOf("</script>") - begin);
+        QVERIFY(script.startsWith("'use strict';"));
         const QByteArray hash =
-            "sha256-" + QCryptographicHash::hash(client.last.body, QCryptographicHash::Sha256).toBase64();
-        QVERIFY(page.body.contains("integrity=\"" + hash + '"'));
+            "sha256-" + QCryptographicHash::hash(script, QCryptographicHash::Sha256).toBase64();
         QVERIFY(page.head.contains(("script-src '" + hash + "';").toLower()));
     }
 
@@ -112,11 +113,11 @@ private Q_SLOTS:
         };
         row("an unknown file", "GET", "/web/other.js", {}, 404);
         row("a file outside", "GET", "/web/../stories/split.ring", {}, 404);
-        row("another method", "DELETE", "/web/page.js", {}, 405);
-        row("a parameter", "GET", "/web/page.js?a=1", {}, 400);
-        row("a foreign page", "POST", "/web/page.js", "Origin: http://other.example\r\n", 403);
-        row("too many fields", "GET", "/web/page.js", QByteArray("A: b\r\n").repeated(101), 431);
-        row("two lengths", "GET", "/web/page.js", "Content-Length: 1\r\nContent-Length: 2\r\n", 400);
+        row("another method", "DELETE", "/web/page.css", {}, 405);
+        row("a parameter", "GET", "/web/page.css?a=1", {}, 400);
+        row("a foreign page", "POST", "/web/page.css", "Origin: http://other.example\r\n", 403);
+        row("too many fields", "GET", "/web/page.css", QByteArray("A: b\r\n").repeated(101), 431);
+        row("two lengths", "GET", "/web/page.css", "Content-Length: 1\r\nContent-Length: 2\r\n", 400);
     }
 
     void refusesAsEveryRouteDoes()
