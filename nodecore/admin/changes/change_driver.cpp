@@ -113,17 +113,25 @@ void ChangeDriver::poll()
                             ClientCallback<ClientProgress> done) {
         m_clients.of(member.name).progress(context, std::move(done));
     };
-    const auto askStates = [this](const MemberAnswers<ClientProgress>& answers) {
-        askForMembers(m_cluster, this,
-                      [this, nodes = successesOf(answers)](const ClientResult<ClusterSnapshot>& cluster) {
-                          if (cluster)
-                              return take(nodes, *cluster);
-                          if (!wasUnderWay() && m_sinceBegun.elapsed() > ChangeJudge::notReportedAfterMs)
-                              return Q_EMIT ended(ChangeEnd::NotReported);
-                          QTimer::singleShot(changePollInterval, this, &ChangeDriver::poll);
-                      });
+    const auto goOn = [this](const MemberAnswers<ClientProgress>& answers) {
+        askForStates(m_cluster, successesOf(answers));
     };
-    askEachMember<ClientProgress>(reachableMembers(m_members), this, ask, askStates);
+    askEachMember<ClientProgress>(reachableMembers(m_members), this, ask, goOn);
+}
+
+// If the node that the user has named fails, a member that has just answered takes its place.
+void ChangeDriver::askForStates(NodeClient& client, const QList<ClientProgress>& nodes)
+{
+    const bool hasSubstitute = &client == &m_cluster && !nodes.isEmpty();
+    askForMembers(client, this, [this, nodes, hasSubstitute](const ClientResult<ClusterSnapshot>& cluster) {
+        if (cluster)
+            return take(nodes, *cluster);
+        if (hasSubstitute)
+            return askForStates(m_clients.of(nodes.last().node), nodes);
+        if (!wasUnderWay() && m_sinceBegun.elapsed() > ChangeJudge::notReportedAfterMs)
+            return Q_EMIT ended(ChangeEnd::NotReported);
+        QTimer::singleShot(changePollInterval, this, &ChangeDriver::poll);
+    });
 }
 
 void ChangeDriver::take(const QList<ClientProgress>& nodes, const ClusterSnapshot& cluster)

@@ -52,6 +52,7 @@ private:
     void checkJoiner();
     void post(int retriesLeft);
     void poll();
+    void askForStates(NodeClient& client, const QList<ClientProgress>& nodes);
     void take(const QList<ClientProgress>& nodes, const ClusterSnapshot& cluster);
     bool isRingReached(const QList<ClientProgress>& nodes, const ClusterSnapshot& cluster) const;
     void undoOnce();

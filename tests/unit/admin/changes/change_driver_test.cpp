@@ -27,6 +27,7 @@ struct FakeCluster {
     QList<FakeAnswer> answers; // to the next POSTs; after them, all are refused
     QStringList posts = {};    // "n4 /api/v1/cluster/join"
     QString joinerReplaces = {};
+    bool n1FailsAfterThePost = false;
     bool isChanged = false;
     FakeNode n1{std::bind_front(&FakeCluster::answer, this, u"n1"_s)};
     FakeNode n2{std::bind_front(&FakeCluster::answer, this, u"n2"_s)};
@@ -56,6 +57,8 @@ struct FakeCluster {
 
     FakeAnswer answer(const QString& name, const FakeRequest& request)
     {
+        if (n1FailsAfterThePost && isChanged && name == u"n1")
+            return FakeAnswer::json(503, {{u"error"_s, u"unavailable"_s}, {u"message"_s, u"Stopping."_s}});
         if (request.path == "/api/v1/members")
             return FakeAnswer::json(200, members());
         if (request.path == "/api/v1/cluster/progress")
@@ -111,6 +114,15 @@ private Q_SLOTS:
         run.driver.begin({}, Force::No);
         QTRY_VERIFY2_WITH_TIMEOUT(run.end == ChangeEnd::Done, qPrintable(run.refusal), timeoutMs);
         QCOMPARE(cluster.posts, QStringList(2, u"n1 /api/v1/cluster/remove"_s));
+    }
+
+    void anotherMemberIsAskedWhenTheNamedNodeFails()
+    {
+        FakeCluster cluster{.answers = {accepted()}, .n1FailsAfterThePost = true};
+        DriverRun run(cluster, {Kind::Remove, u"n3"_s});
+        run.driver.begin({}, Force::No);
+        QTRY_VERIFY_WITH_TIMEOUT(run.end.has_value(), timeoutMs);
+        QCOMPARE(run.end, ChangeEnd::Done);
     }
 
     void theRetriesEndWithTheNodesRefusal()
