@@ -115,12 +115,14 @@ offer_consul() {
     export RINGMASTER_CONSUL="$prefix/bin/consul"
 }
 
+warnings_are_errors() { grep -qs '^RINGMASTER_WERROR:BOOL=ON' "$ringmaster_source/build/$1/CMakeCache.txt"; }
+
 # configure PRESET: configures build/PRESET if it is new or CMakePresets.json has changed.
 # Warnings are errors, except with for_user=yes: a newer compiler's warning must not keep a user from the program. A user's
-# script takes a developer's folder as it is, because a change of this setting compiles everything again.
+# script first tries a developer's folder as it is, because a change of this setting compiles everything again.
 configure() {
     local preset="$1" build="$ringmaster_source/build/$1" errors=ON
-    if [ "${for_user:-}" = yes ] && ! grep -qs '^RINGMASTER_WERROR:BOOL=ON' "$build/CMakeCache.txt"; then
+    if [ "${for_user:-}" = yes ] && ! warnings_are_errors "$preset"; then
         errors=OFF
     fi
     if [ -f "$build/build.ninja" ] && [ "$build/.configured" -nt "$ringmaster_source/CMakePresets.json" ] &&
@@ -138,6 +140,14 @@ build() {
     local preset="$1"
     shift
     configure "$preset"
-    ninja -C "$ringmaster_source/build/$preset" "${@:-all}" >&2 ||
-        fail "The build in build/$preset failed; see the compiler's message above."
+    if ninja -C "$ringmaster_source/build/$preset" "${@:-all}" >&2; then
+        return
+    fi
+    if [ "${for_user:-}" = yes ] && warnings_are_errors "$preset"; then
+        say "Trying again, with warnings that are not errors"
+        cmake -DRINGMASTER_WERROR=OFF "$ringmaster_source/build/$preset" >&2
+        build "$preset" "$@"
+        return
+    fi
+    fail "The build in build/$preset failed; see the compiler's message above."
 }
