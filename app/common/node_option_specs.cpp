@@ -89,8 +89,9 @@ const QList<OptionSpec>& membershipSpecs()
          QStringLiteral("the node's failure zone; replicas of a key go to distinct zones first. It cannot "
                         "change while the node has tokens")},
         {QStringLiteral("capacity"), QStringLiteral("C"),
-         QStringLiteral("the node's share of the load, fixed when it joins: 2 takes twice the load of 1 "
-                        "(default 1; 0.01 to 100)")},
+         QStringLiteral(
+             "the node's share of the load, from its join or the next rebalance: 2 takes twice the load of 1 "
+             "(default 1; 0.01 to 100)")},
     };
     return specs;
 }

@@ -44,7 +44,8 @@ void addOptions(QCommandLineParser& parser)
 {
     parser.setApplicationDescription(QStringLiteral(
         "A window for a Dynamo-style cluster. It starts a cluster on this machine, or shows a running one. "
-        "Without --dir, --nodes and --attach it offers the known clusters, if there are any."));
+        "Without --dir, --nodes and --attach it offers the known clusters, if there are any. "
+        "Exit codes: 2 for an invalid command line, 3 without a display."));
     parser.addOptions({
         {QStringLiteral("nodes"), QStringLiteral("The number of nodes of a new local cluster (default 3)."),
          QStringLiteral("count"), QStringLiteral("3")},
