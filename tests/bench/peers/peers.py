@@ -58,6 +58,7 @@ MEASURES = [
     Measure("etcd-serial", "etcd range, serializable", "etcd",
             over_http(lambda etcd: etcd.range(True), "random")),
     Measure("get1", "ringnode GET, R=1, held locally", "ring", over_http(lambda ring: ring.get(1), "random")),
+    Measure("web", "ringnode, a file through Qt HttpServer", "ring", over_http(lambda ring: ring.web_file(), "random")),
     Measure("hello", "Qt HttpServer, constant", "hello", over_http(lambda hello: hello.get(), "random")),
     Measure("nginx", "nginx, constant", "nginx", over_http(lambda nginx: nginx.get(), "random")),
     Measure("tls-put", "TLS and a token: PUT, W=2, fsync", "closed", over_http(lambda ring: ring.put(), "fresh")),

@@ -181,6 +181,9 @@ class Ring:
     def get(self, quorum):
         return http_request("GET", f"/api/v1/kv/{{key}}?r={quorum}", self.http[0], fields=self.fields)
 
+    def web_file(self):
+        return http_request("GET", "/web/icon.svg", self.http[0], fields="X-Key: {key}\r\n")
+
 
 class ClosedRing(Ring):
     """The same with TLS on every port. The load shows the bearer token of a writer in each request."""
