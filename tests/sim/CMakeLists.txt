@@ -83,13 +83,10 @@ add_dependencies(ui_check_on_nodes_test ringnode_mutant)
 
 # ringsim_mutants with the store on disk in one node of each run, for mutants of that store.
 get_target_property(io_sources ringmaster_io SOURCES)
-list(FILTER io_sources INCLUDE REGEX "/io/sqlite/")
+list(FILTER io_sources INCLUDE REGEX "/io/(sqlite/|files/|os/blocks)")
 add_executable(ringsim_sqlite_mutants mutants_main.cpp sqlite_disks.cpp sqlite_disk.cpp sqlite_disk.h
     ${io_sources})
-# The archive of io/ supplies only the files and calls of Linux that the store uses.
-target_link_libraries(ringsim_sqlite_mutants PRIVATE ringmaster_sim $<TARGET_FILE:ringmaster_io> ringmaster_engine_mutants
-    Qt6::Sql)
-add_dependencies(ringsim_sqlite_mutants ringmaster_io)
+target_link_libraries(ringsim_sqlite_mutants PRIVATE ringmaster_sim ringmaster_engine_mutants Qt6::Sql)
 ringmaster_quick(ringsim_sqlite_mutants ${ringmaster_core_headers})
 add_test(NAME sim_sqlite_mutants COMMAND ringsim_sqlite_mutants --mutant disk --jobs 2)
 set_tests_properties(sim_sqlite_mutants PROPERTIES LABELS sim TIMEOUT 1800 PROCESSORS 2)
