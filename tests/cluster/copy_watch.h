@@ -35,6 +35,16 @@ inline bool slowDisks(const ChaosCluster& cluster, const QList<int>& nodes, int 
     });
 }
 
+// Adds a node that joins only after its commits have been slowed down. Returns its index, or -1 on failure.
+inline int addSlowJoiner(ChaosCluster& cluster, int ms)
+{
+    if (!cluster.local().addNode({QStringLiteral("--standby")}))
+        return -1;
+    const int joiner = cluster.size() - 1;
+    const auto join = [&] { return cluster.post(joiner, QStringLiteral("/api/v1/cluster/join")); };
+    return slowDisks(cluster, {joiner}, ms) && QTest::qWaitFor(join, 30'000) ? joiner : -1;
+}
+
 // Waits until the first data has arrived. Returns true if the transfer is not complete yet.
 inline bool waitForPartialCopy(const ChaosCluster& cluster, const QList<int>& nodes, int keys)
 {

@@ -210,8 +210,8 @@ void NetworkCutTest::aJoinBegunBeforeTheCut()
     constexpr int keys = 10'000;
     CutCluster cluster(nodes);
     QCOMPARE(cluster.begin(keys), QString());
-    const int joiner = cluster.addNode();
-    QVERIFY(slowDisks(cluster, {joiner}, 100));
+    const int joiner = addSlowJoiner(cluster, 100);
+    QVERIFY(joiner >= 0);
     QVERIFY(waitForPartialCopy(cluster, {joiner}, keys));
     QVERIFY(cluster.cut(withJoiner, without));
     QVERIFY(slowDisks(cluster, {joiner}, 0));

@@ -166,8 +166,8 @@ void RingChangeUnderLoadTest::aJoinerThatIsKilledInTheMiddleGoesOn()
     constexpr int keys = 20'000;
     BusyCluster cluster(3, keys);
     QCOMPARE(cluster.begin(8), QString());
-    const int joiner = cluster.addNode();
-    QVERIFY(slowDisks(cluster, {joiner}, slowMs));
+    const int joiner = addSlowJoiner(cluster, slowMs);
+    QVERIFY(joiner >= 0);
     QVERIFY(cluster.waitForPartialCopy({joiner}));
     QVERIFY(cluster.killNode(joiner));
     const qsizetype held = cluster.objectsHeldBy(joiner);
@@ -184,9 +184,9 @@ void RingChangeUnderLoadTest::aSenderThatIsKilledInTheMiddleComesBack()
 {
     BusyCluster cluster(3, 20'000);
     QCOMPARE(cluster.begin(8), QString());
-    const int joiner = cluster.addNode();
+    const int joiner = addSlowJoiner(cluster, slowMs);
+    QVERIFY(joiner >= 0);
     constexpr int sender = 1;
-    QVERIFY(slowDisks(cluster, {joiner}, slowMs));
     QVERIFY(cluster.waitForPartialCopy({joiner}));
     QVERIFY(cluster.killNode(sender));
     QCOMPARE(cluster.state(u"n4"_s), u"PENDING"_s);
