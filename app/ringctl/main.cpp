@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/common/program_arguments.h"
 #include "app/common/standard_streams.h"
+#include "app/common/utf8_locale.h"
 #include "app/ringctl/command_line.h"
 #include "app/ringctl/parts/output.h"
 #include "app/ringctl/parts/standard_output.h"
@@ -8,11 +9,9 @@
 #include <QCoreApplication>
 
 #include <algorithm>
-#include <clocale>
 #include <csignal>
 #include <cstdio>
 #include <cstring>
-#include <langinfo.h>
 
 namespace {
 
@@ -36,10 +35,7 @@ ringmaster::ctl::ExitCode run(int argc, char** argv)
 int main(int argc, char** argv)
 {
     ringmaster::cli::occupyStandardStreams();
-    // Qt would print a warning and switch to this locale itself if the current one is not UTF-8.
-    std::setlocale(LC_ALL, "");
-    if (std::strcmp(nl_langinfo(CODESET), "UTF-8") != 0)
-        qputenv("LC_ALL", "C.UTF-8");
+    ringmaster::cli::useUtf8Locale();
     // A closed connection is an error of that connection; SIGPIPE would end the program.
     std::signal(SIGPIPE, SIG_IGN);
 

@@ -6,6 +6,7 @@
 #include "app/common/standard_streams.h"
 #include "app/common/terminal.h"
 #include "app/common/text/help_text.h"
+#include "app/common/utf8_locale.h"
 #include "app/ringnode/node_program.h"
 #include "app/ringnode/systemd/journal_library.h"
 #include "app/ringnode/systemd/journal_sink.h"
@@ -141,6 +142,7 @@ Result<void> checkOptionalLibraries(const NodeHostOptions& options)
 int main(int argc, char* argv[])
 {
     cli::occupyStandardStreams();
+    cli::useUtf8Locale();
     prepareProcess();
     QCoreApplication application(argc, argv);
     const auto arguments = cli::programArguments(argc, argv);
