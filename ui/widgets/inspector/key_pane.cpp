@@ -92,6 +92,7 @@ KeyPane::KeyPane(const Theme& theme, QWidget* parent)
     m_title->setObjectName(QStringLiteral("inspectedKey"));
     m_problem->setWordWrap(true);
     m_note->setWordWrap(true);
+    m_position->setWordWrap(true);
     m_position->setTextInteractionFlags(Qt::TextSelectableByMouse);
     auto* head = new QHBoxLayout;
     head->addWidget(m_title, 1);
