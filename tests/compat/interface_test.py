@@ -8,10 +8,16 @@ from pathlib import Path
 from stored_format import RELEASES
 from tours import RUNS, take
 
+# Wrong results of a release that later builds correct.
+CORRECTED = {
+    # status asked the members of a cluster with TLS in plain HTTP, and so had no answer from members that were up.
+    "status: .members[].security null",
+}
+
 
 def main(tour):
     promised = {fact: path.parents[1].name for path in sorted(RELEASES.glob(f"*/interface/{tour}.txt"))
-                for fact in path.read_text().splitlines()}
+                for fact in path.read_text().splitlines() if fact not in CORRECTED}
     if not promised:
         sys.exit(f"FAIL: no release has interface/{tour}.txt")
     seen = set()
