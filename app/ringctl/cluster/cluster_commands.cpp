@@ -459,6 +459,38 @@ QString defaultFolderText()
     return folder.startsWith(home) ? u"~/"_s + folder.mid(home.size()) : folder;
 }
 
+QList<QCommandLineOption> startOptions(const QCommandLineOption& dir)
+{
+    return {
+        dir,
+        {u"nodes"_s, u"Number of nodes (default 3)."_s, u"N"_s, u"3"_s},
+        {u"base-port"_s,
+         u"The HTTP ports are P+1, P+2, ...; each peer port is 1000 lower (default 8100; 0 picks "
+         "free ports)."_s,
+         u"P"_s, u"8100"_s},
+        {u"replicas"_s, u"N: nodes that hold each key (default 3)."_s, u"N"_s},
+        {u"read-quorum"_s, u"R: replicas that must answer a read (default: a majority of N)."_s, u"R"_s},
+        {u"write-quorum"_s, u"W: replicas that must store a write (default: a majority of N)."_s, u"W"_s},
+        {u"history"_s,
+         u"Superseded versions of each key that the nodes keep, for \"ringctl history\" (default 0)."_s,
+         u"VERSIONS"_s},
+        {u"change-log"_s,
+         u"Size of each node's log of the latest changes, such as 64M, for \"ringctl watch\" (default: no "
+         "log)."_s,
+         u"SIZE"_s},
+        {u"transfer-limit"_s,
+         u"Limit for data that repair copies to and from each node, in MiB per second (default 0: no "
+         "limit)."_s,
+         u"MIB"_s},
+        {u"zones"_s,
+         u"Zones of the nodes, in turn, such as A,B,C. The replicas of a key are in different zones."_s,
+         u"ZONES"_s},
+        {u"partitioner"_s, u"Maps keys to positions on the ring (default md5)."_s, u"md5|md5-mod-10000"_s},
+        {u"avro"_s, u"Serve the Avro protocol of Bitacora on the ports P+1, P+2, ..."_s, u"P"_s},
+        {u"program"_s, u"The ringnode program (default: the one next to ringctl, or in PATH)."_s, u"FILE"_s},
+        {u"detach"_s, u"Return when the nodes serve, and keep them running."_s}};
+}
+
 } // namespace
 
 QList<Command> clusterCommands()
@@ -474,33 +506,7 @@ QList<Command> clusterCommands()
          "i serves HTTP on port P+i. If the folder already holds a cluster, that cluster starts with its "
          "data and settings. If some nodes cannot start, ringctl names them, the others keep running, and "
          "the exit code is 1."_s,
-         {dir,
-          {u"nodes"_s, u"Number of nodes (default 3)."_s, u"N"_s, u"3"_s},
-          {u"base-port"_s,
-           u"HTTP ports are P+1, P+2, ...; peer ports 1000 lower (default 8100; 0: free ports)."_s, u"P"_s,
-           u"8100"_s},
-          {u"replicas"_s, u"N: nodes that hold each key (default 3)."_s, u"N"_s},
-          {u"read-quorum"_s, u"R: replicas that must answer a read (default: a majority of N)."_s, u"R"_s},
-          {u"write-quorum"_s, u"W: replicas that must store a write (default: a majority of N)."_s, u"W"_s},
-          {u"history"_s,
-           u"Superseded versions of each key that the nodes keep, for \"ringctl history\" (default 0)."_s,
-           u"VERSIONS"_s},
-          {u"change-log"_s,
-           u"Size of each node's log of the latest changes, such as 64M, for \"ringctl watch\" (default: no "
-           "log)."_s,
-           u"SIZE"_s},
-          {u"transfer-limit"_s,
-           u"Limit for data that repair copies to and from each node, in MiB per second (default 0: no "
-           "limit)."_s,
-           u"MIB"_s},
-          {u"zones"_s,
-           u"Zones of the nodes, in turn, such as A,B,C. The replicas of a key are in different zones."_s,
-           u"ZONES"_s},
-          {u"partitioner"_s, u"Maps keys to positions on the ring (default md5)."_s, u"md5|md5-mod-10000"_s},
-          {u"avro"_s, u"Serve the Avro protocol of Bitacora on the ports P+1, P+2, ..."_s, u"P"_s},
-          {u"program"_s, u"The ringnode program (default: the one next to ringctl, or in PATH)."_s,
-           u"FILE"_s},
-          {u"detach"_s, u"Return when the nodes serve, and keep them running."_s}},
+         startOptions(dir),
          start,
          0,
          false},
