@@ -1,4 +1,4 @@
-# What the releases have stored and promised: see README.md.
+# What the releases have stored and promised: see resources/manual/internals/contributing.md.
 ringmaster_python_test(compat_stored_data_test stored_data_test.py "slow;compat")
 foreach(tour help http dialects redis node ringctl)
     ringmaster_python_test(compat_interface_${tour}_test interface_test.py "slow;compat" ${tour})
