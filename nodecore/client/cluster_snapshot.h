@@ -7,7 +7,9 @@
 #include "nodecore/protocol/words/member_words.h"
 
 #include <QList>
+#include <QMap>
 #include <QString>
+#include <QStringList>
 #include <QUrl>
 
 #include <optional>
@@ -40,6 +42,12 @@ struct MemberSnapshot {
     double requestsPerSecond = 0;
     QString version;
     bool usesTls = false; // like the node that was asked
+
+    // What the member says of itself. Only a survey of all members fills these in.
+    bool hasAnswered = false;
+    QStringList cannotReach = {};     // running members to which it has no working link; sorted
+    QMap<QString, qint64> hints = {}; // the writes that it keeps for others, by their owner
+    QList<ActorId> formerActors = {}; // the oldest first
 
     // Returns where clients reach the member; invalid if its address is not host:port.
     QUrl url() const;

@@ -222,7 +222,7 @@ void ClosedClusterTest::aReaderIsRefusedOnlyWhatItAsksFor()
     QCOMPARE(labelsWith(refusal).first().count(refusal), 1); // once, and not for each node
     keepScreenshot(*m_window, u"closed-reader-logs"_s);
 
-    m_window->openPage(u"ring"_s);
+    m_window->openPage(u"live"_s);
     part<QLineEdit>("writeKey")->setText(u"greeting"_s);
     QTest::keyClicks(part<QWidget>("writeValue"), u"bye"_s);
     part<QPushButton>("writeData")->click();

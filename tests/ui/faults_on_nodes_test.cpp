@@ -246,7 +246,7 @@ void FaultsOnNodesTest::aClockIsTurnedAndRecorded()
 
 void FaultsOnNodesTest::aFaultOfAnotherProgramGetsABadge()
 {
-    m_window->openPage(u"ring"_s);
+    m_window->openPage(u"live"_s);
     QVERIFY(fillDiskBehindTheWindow(u"n3"_s));
     QTRY_COMPARE_WITH_TIMEOUT(m_window->findChild<FaultsPage*>()->badge().text, u"1 on"_s, patienceMs);
     m_window->openPage(u"faults"_s);
@@ -315,7 +315,7 @@ void FaultsOnNodesTest::aClusterWithoutInjectionSaysHowToHaveIt()
 // The last test, because it closes the window.
 void FaultsOnNodesTest::theWindowAsksBeforeItLeavesAFault()
 {
-    m_window->openPage(u"ring"_s);
+    m_window->openPage(u"live"_s);
     QVERIFY(fillDiskBehindTheWindow(u"n2"_s));
     m_window->close();
     press("leaveRunning");

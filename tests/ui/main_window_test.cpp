@@ -284,7 +284,7 @@ void MainWindowTest::theButtonsAskForWhatTheySay()
     QTest::mouseClick(button("addNode"), Qt::LeftButton);
     QVERIFY(button("planProceed")->isVisible());
     QVERIFY(m_window->findChild<PlanPage*>()->editor().draft().orderOf(QStringLiteral("n4")));
-    m_window->openPage(QStringLiteral("ring"));
+    m_window->openPage(QStringLiteral("live"));
     m_source->nowProcesses[1].state = NodeProcess::State::Died;
     m_source->tell();
     QVERIFY(!button("killNodeButton")->isEnabled());

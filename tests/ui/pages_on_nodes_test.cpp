@@ -295,7 +295,7 @@ void PagesOnNodesTest::everyPageOpensAndClosesAgainAndAgain()
             QCoreApplication::processEvents();
         }
     }
-    openPage("ring");
+    openPage("live");
     QVERIFY(!part<QTableView>("keyTable")->isVisible());
 }
 

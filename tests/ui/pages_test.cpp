@@ -126,7 +126,7 @@ void PagesTest::aPageMayTakeTheInspectorsPlace()
     QVERIFY(inspector->isVisible());
     m_window->openPage(QStringLiteral("hello"));
     QVERIFY(!inspector->isVisible());
-    m_window->openPage(QStringLiteral("ring"));
+    m_window->openPage(QStringLiteral("live"));
     QVERIFY(inspector->isVisible());
 }
 
@@ -141,11 +141,11 @@ void PagesTest::eachPageKeepsItsFormsOpenOrClosed()
     QTRY_COMPARE(dock->height(), DataDock::closedHeight);
     QTest::mouseClick(toggle, Qt::LeftButton);
     QVERIFY(dock->writeForm()->isVisible());
-    m_window->openPage(QStringLiteral("ring"));
+    m_window->openPage(QStringLiteral("live"));
     QTest::mouseClick(toggle, Qt::LeftButton);
     m_window->openPage(QStringLiteral("hello"));
     QVERIFY(dock->writeForm()->isVisible());
-    m_window->openPage(QStringLiteral("ring"));
+    m_window->openPage(QStringLiteral("live"));
     QVERIFY(!dock->writeForm()->isVisible());
 }
 

@@ -244,7 +244,7 @@ void TextsTest::everyPromptSpeaksTheLanguageOfTheUser()
 
 void TextsTest::theFormsSpeakTheLanguageOfTheUser()
 {
-    m_window->openPage(QStringLiteral("ring"));
+    m_window->openPage(QStringLiteral("live"));
     auto* dock = m_window->findChild<DataDock*>();
     if (!dock->isOpen())
         Q_EMIT dock->openAsked(true);

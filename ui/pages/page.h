@@ -35,6 +35,9 @@ public:
     // for example a node or a trace; never empty.
     virtual void showSubject(const QString& subject) { Q_UNUSED(subject); }
 
+    // The page's buttons for the row of tabs, where the window shows them at the right; may be null.
+    virtual QWidget* tools() { return nullptr; }
+
     // Called before the window closes while its cluster keeps running; the pages are asked in the order of
     // their list. Returns false to keep it open: the page then cleans up or asks the user what to do, and
     // calls proceed later, unless the user cancels. The window then asks the next page.
@@ -62,6 +65,9 @@ private:
     PageBadge m_badge;
 };
 
+// What a page can ask the window to do to a node. The window asks the user first where that is needed.
+enum class NodeCommand { Kill, Start, Resume };
+
 // All members outlive the page. When a page is created, it reads the present facts and selection; later it
 // follows the session's signals.
 struct PageContext {
@@ -75,6 +81,9 @@ struct PageContext {
     std::function<void(const Key& key)> writeKey;
     // Shows a sentence in the status line for a few seconds.
     std::function<void(const QString& message)> say;
+    std::function<void(NodeCommand command, const QString& node)> commandNode;
+    // Selects the node, and opens the menu of all its acts at this point of the screen.
+    std::function<void(const QString& node, QPoint at)> showNodeMenu;
 };
 
 enum class PageWidth {

@@ -33,7 +33,7 @@ bool haveSameReach(const ClusterSnapshot& a, const ClusterSnapshot& b)
 {
     const auto reachOf = [](const MemberSnapshot& member) {
         return std::tuple(member.name, hasLeftRing(member), member.isAwaited, member.reachable,
-                          member.takesWrites);
+                          member.takesWrites, member.cannotReach);
     };
     return a.connected == b.connected && a.problem == b.problem && a.readQuorum == b.readQuorum &&
            a.writeQuorum == b.writeQuorum &&
@@ -65,6 +65,7 @@ ClusterFacts clusterFacts(const ClusterSnapshot& snapshot, const QList<ProcessFa
     const bool isSameReach =
         isSameRing && !before.availability.headline.isEmpty() && haveSameReach(before.snapshot, snapshot);
     facts.availability = isSameReach ? before.availability : availabilityOf(snapshot, facts.ring);
+    facts.sides = isSameReach ? before.sides : sidesOf(snapshot, facts.ring);
     facts.hues = hues;
     facts.nodes = nodeRows(snapshot, processes, hues, agedMs);
     return facts;

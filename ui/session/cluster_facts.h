@@ -4,6 +4,7 @@
 
 #include "nodecore/base/key.h"
 #include "nodecore/client/availability.h"
+#include "nodecore/client/sides.h"
 #include "ui/session/node_row.h"
 
 namespace ringmaster {
@@ -12,6 +13,7 @@ struct ClusterFacts {
     ClusterSnapshot snapshot; // the nodes' reports, corrected by the state of their processes
     ClusterRing ring;         // made from the snapshot
     Availability availability;
+    QList<ClusterSide> sides; // several if the network is split
     NodeHues hues;
     QList<NodeRow> nodes;
     bool managesProcesses = false;

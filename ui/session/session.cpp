@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/session/session.h"
 
+#include "ui/session/faults/fault_watch.h"
+
 namespace ringmaster {
 
 Session::Session(ClusterSource& source, QObject* parent)
@@ -8,6 +10,7 @@ Session::Session(ClusterSource& source, QObject* parent)
     , m_source(source)
     , m_probe(source.port())
     , m_hints(source)
+    , m_port(source)
 {
     connect(&m_source, &ClusterSource::changed, this, &Session::takeFacts);
     connect(&m_probe, &KeyProbe::changed, this, &Session::selectionChanged);
@@ -19,7 +22,10 @@ Session::Session(ClusterSource& source, QObject* parent)
     });
     m_second.start();
     takeFacts();
+    m_faults = std::make_unique<FaultWatch>(*this, nullptr);
 }
+
+Session::~Session() = default;
 
 QString Session::selectedNode() const
 {
@@ -46,13 +52,21 @@ void Session::setMark(const ClusterMark& mark)
 
 void Session::select(const Selection& selection)
 {
-    m_selection = selection;
+    const bool isNothing = std::holds_alternative<std::monostate>(selection);
+    const bool returnsToKey = isNothing && selectedKey() && !std::holds_alternative<Key>(m_selection);
+    m_selection = returnsToKey ? Selection(*selectedKey()) : selection;
     const Key* key = std::get_if<Key>(&m_selection);
-    if (!key)
+    if (isNothing && !returnsToKey)
         m_probe.clear();
-    else if (m_probe.key() != *key)
+    else if (key && m_probe.key() != *key)
         return m_probe.inspect(*key); // selectionChanged() follows
     Q_EMIT selectionChanged();
+}
+
+void Session::clearSelection()
+{
+    m_probe.clear();
+    select({});
 }
 
 void Session::selectRead(const Key& key, const ClientValue& value)

@@ -9,20 +9,30 @@
 #include "ui/session/hint_counts.h"
 #include "ui/session/key_probe.h"
 #include "ui/session/selection.h"
+#include "ui/session/user_port.h"
 
 #include <QTimer>
 
 namespace ringmaster {
+
+class FaultWatch;
 
 class Session : public QObject {
     Q_OBJECT
 public:
     // source: must outlive the session. Reads the source's present state, but does not start it.
     explicit Session(ClusterSource& source, QObject* parent = nullptr);
+    ~Session() override;
 
     ClusterSource& source() const { return m_source; }
     const ClusterFacts& facts() const { return m_facts; }
     const Selection& selection() const { return m_selection; }
+    // The key stays selected while a node or a range is looked at.
+    const std::optional<Key>& selectedKey() const { return m_probe.key(); }
+    // For the reads and writes that a person makes.
+    UserPort& port() { return m_port; }
+    // What is broken on purpose; also breaks and heals.
+    FaultWatch& faults() const { return *m_faults; }
     // The name is that of the cluster until the user has marked the cluster.
     ClusterMark mark() const;
     void setMark(const ClusterMark& mark);
@@ -31,8 +41,9 @@ public:
     // Returns the selected node, or the owner of the selected range; empty if there is neither.
     QString selectedNode() const;
 
-    // Selecting another key also reads it.
+    // Selecting another key also reads it. Selecting nothing goes back from a node or a range to the key.
     void select(const Selection& selection);
+    void clearSelection(); // also of the key
     // Selects a key whose value a request has just returned, so that it is not read again.
     void selectRead(const Key& key, const ClientValue& value);
 
@@ -53,6 +64,8 @@ private:
     ClusterMark m_mark;
     KeyProbe m_probe;
     HintCounts m_hints;
+    UserPort m_port;
+    std::unique_ptr<FaultWatch> m_faults;
     QTimer m_second;
 };
 

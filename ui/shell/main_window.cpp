@@ -146,6 +146,16 @@ void MainWindow::addPages(const QList<PageSpec>& pages)
         .openPage = [this](const QString& id, const QString& subject) { enterPage(id, subject); },
         .writeKey = [this](const Key& key) { writeKey(key); },
         .say = [this](const QString& message) { m_status->say(message); },
+        .commandNode =
+            [this](NodeCommand command, const QString& node) {
+                if (command == NodeCommand::Kill)
+                    Q_EMIT m_nodes->killAsked(node);
+                else if (command == NodeCommand::Start)
+                    Q_EMIT m_nodes->restartAsked(node);
+                else
+                    Q_EMIT m_nodes->pauseAsked(node, false);
+            },
+        .showNodeMenu = [this](const QString& node, QPoint) { m_session.select(SelectedNode{node}); },
     };
     for (const PageSpec& spec : pages) {
         Page* page = spec.make(context, m_pages);
@@ -362,7 +372,7 @@ void MainWindow::findKey(const QString& text)
     const Result<Key> key = checkKey(text);
     if (!key)
         return m_status->refuse(key.error().message);
-    openPage(QStringLiteral("ring"));
+    openPage(QStringLiteral("live"));
     m_dock->setKey(text);
     m_session.select(*key);
 }

@@ -54,7 +54,7 @@ bool MainWindow::showSignIn()
     if (m_whole->currentWidget() != m_signIn) {
         m_whole->setCurrentWidget(m_signIn);
         m_signIn->begin();
-        m_session.select(Selection()); // the next user may not be allowed to read the selected key
+        m_session.clearSelection(); // the next user may not be allowed to read the selected key
     }
     return true;
 }

@@ -91,6 +91,12 @@ void Theme::setMode(ThemeMode mode)
     updateColours();
 }
 
+void Theme::setMotionReduced(bool isReduced)
+{
+    if (std::exchange(m_isMotionReduced, isReduced) != isReduced)
+        Q_EMIT changed();
+}
+
 void Theme::toggle()
 {
     setMode(m_dark ? ThemeMode::Light : ThemeMode::Dark);

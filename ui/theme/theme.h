@@ -41,6 +41,10 @@ public:
     // Switches between light and dark. Afterwards the theme no longer follows the system.
     void toggle();
 
+    // If set, pictures show numbered arrows instead of movement.
+    bool isMotionReduced() const { return m_isMotionReduced; }
+    void setMotionReduced(bool isReduced);
+
     const Palette& palette() const { return m_dark ? darkPalette() : lightPalette(); }
     QFont font(FontRole role) const;
 
@@ -58,6 +62,7 @@ private:
 
     ThemeMode m_mode;
     bool m_dark = false;
+    bool m_isMotionReduced = false;
     QString m_family;
     QString m_monoFamily;
 };

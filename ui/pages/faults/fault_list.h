@@ -2,7 +2,7 @@
 // Everything that is broken now, as a list. A click on "Heal", Return or Delete heals a fault.
 #pragma once
 
-#include "ui/pages/faults/fault_board.h"
+#include "ui/session/faults/fault_board.h"
 #include "ui/theme/theme.h"
 
 #include <QAbstractListModel>

@@ -3,7 +3,7 @@
 // passes the time in.
 #pragma once
 
-#include "ui/pages/faults/fault_board.h"
+#include "ui/session/faults/fault_board.h"
 
 #include <QCoreApplication>
 

@@ -43,7 +43,7 @@ PageSpec faultsPage()
 FaultsPage::FaultsPage(const PageContext& context, QWidget* parent)
     : Page(parent)
     , m_context(context)
-    , m_watch(context.session, nullptr)
+    , m_watch(context.session.faults())
     , m_links(new LinkMatrix(this))
     , m_faults(new FaultList(this))
 {

@@ -3,8 +3,8 @@
 // it. The window asks before it closes while something is broken.
 #pragma once
 
-#include "ui/pages/faults/fault_watch.h"
 #include "ui/pages/page.h"
+#include "ui/session/faults/fault_watch.h"
 
 class QLabel;
 class QListView;
@@ -73,7 +73,7 @@ private:
     void closeIfHealed();
 
     const PageContext m_context;
-    FaultWatch m_watch;
+    FaultWatch& m_watch;
     LinkMatrix* m_links;
     FaultList* m_faults;
     QStackedWidget* m_whole = nullptr; // why there is nothing to break, or everything else

@@ -2,7 +2,7 @@
 // Shows what happens on the selected link, and changes it: cut one way or both, delay, loss.
 #pragma once
 
-#include "ui/pages/faults/fault_board.h"
+#include "ui/session/faults/fault_board.h"
 
 #include <QFrame>
 

@@ -2,7 +2,7 @@
 // The links between the members as a table: a row for each sender, a column for each receiver.
 #pragma once
 
-#include "ui/pages/faults/fault_watch.h"
+#include "ui/session/faults/fault_watch.h"
 #include "ui/session/node_hues.h"
 
 #include <QAbstractTableModel>

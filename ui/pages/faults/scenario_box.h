@@ -6,8 +6,8 @@
 #include "nodecore/lab/scenario/runner.h"
 #include "ui/flows/scenarios/open_cluster.h"
 #include "ui/pages/faults/fault_recorder.h"
-#include "ui/pages/faults/fault_watch.h"
 #include "ui/pages/page.h"
+#include "ui/session/faults/fault_watch.h"
 
 #include <QElapsedTimer>
 

@@ -39,8 +39,8 @@ QString flowWords(const RingFlows& moving)
 PageSpec ringPage()
 {
     return {
-        .id = QStringLiteral("ring"),
-        .name = RingPage::tr("Ring"),
+        .id = QStringLiteral("live"),
+        .name = RingPage::tr("Live"),
         .shortcut = QKeySequence(RingPage::tr("Ctrl+1")),
         .forms = FormsAtFirst::Open,
         .make = [](const PageContext& context, QWidget* parent) { return new RingPage(context, parent); },

@@ -3,7 +3,7 @@
 // FaultWatch fills it and sends the requests.
 #pragma once
 
-#include "ui/pages/faults/fault_report.h"
+#include "ui/session/faults/fault_report.h"
 
 #include <QMap>
 #include <QStringList>
@@ -75,6 +75,9 @@ public:
                             const LinkTrouble& back) const;
     QList<FaultOrder> toHeal(const Fault& fault) const;
     QList<FaultOrder> toHealAll() const;
+    // Each running member cuts its links across the border, so the split outlasts the restart of a node.
+    QList<FaultOrder> toSplit(const QStringList& side, const QStringList& members, const QStringList& running) const;
+    QList<FaultOrder> toHealCuts() const;
 
     friend bool operator==(const FaultBoard&, const FaultBoard&) = default;
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/pages/faults/fault_watch.h"
+#include "ui/session/faults/fault_watch.h"
 
 #include "nodecore/protocol/route.h"
 #include "ui/session/access/cluster_access.h"
@@ -232,6 +232,19 @@ void FaultWatch::send(const QList<FaultOrder>& orders)
         };
         m_session.source().clientOf(order.node).post(route::faults, order.body, this, done);
     }
+}
+
+void FaultWatch::split(const QStringList& side)
+{
+    QStringList running = m_members;
+    running.removeIf([this](const QString& member) { return !m_session.facts().member(member)->reachable; });
+    send(m_board.toSplit(side, m_members, running));
+}
+
+// Another program may have cut a link since the members were last asked.
+void FaultWatch::healCuts()
+{
+    refresh([this] { send(m_board.toHealCuts()); });
 }
 
 void FaultWatch::heal(const Fault& fault)

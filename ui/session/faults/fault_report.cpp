@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/pages/faults/fault_report.h"
+#include "ui/session/faults/fault_report.h"
 
 #include "nodecore/protocol/json_reader.h"
 #include "nodecore/protocol/words/field.h"

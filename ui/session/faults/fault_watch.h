@@ -7,7 +7,7 @@
 #pragma once
 
 #include "nodecore/client/faults/injection.h"
-#include "ui/pages/faults/fault_board.h"
+#include "ui/session/faults/fault_board.h"
 
 #include <QObject>
 #include <QTimer>
@@ -41,6 +41,10 @@ public:
     void send(const QList<FaultOrder>& orders);
     // Returns whether requests are under way, so that the board may soon change.
     bool isSending() const { return m_sending > 0; }
+    // Cuts all links between these members and the others, in both directions.
+    void split(const QStringList& side);
+    // Heals all cut links, and leaves other faults.
+    void healCuts();
     void heal(const Fault& fault);
     // Resumes paused nodes at once. The rest waits for the requests under way, because what they break is not
     // known yet.

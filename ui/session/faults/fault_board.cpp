@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/pages/faults/fault_board.h"
+#include "ui/session/faults/fault_board.h"
 
 #include "nodecore/protocol/words/field.h"
 #include "ui/session/words.h"
@@ -41,13 +41,15 @@ QLatin1StringView cutWord(bool isOut, bool isIn)
     return QLatin1StringView(isIn ? "in" : "none");
 }
 
-FaultOrder linkOrder(const QString& node, const QString& peer, const FaultReport::Link& link)
+FaultOrder linkOrder(const QString& node, const QMap<QString, FaultReport::Link>& links)
 {
-    const QJsonObject body{{field::peer, peer},
-                           {field::cut, cutWord(link.cutOut, link.cutIn)},
-                           {field::delayMs, link.delayMs},
-                           {field::loss, link.loss}};
-    return {node, {{field::links, QJsonArray{body}}}};
+    QJsonArray list;
+    for (auto link = links.begin(); link != links.end(); ++link)
+        list.append(QJsonObject{{field::peer, link.key()},
+                                {field::cut, cutWord(link->cutOut, link->cutIn)},
+                                {field::delayMs, link->delayMs},
+                                {field::loss, link->loss}});
+    return {node, {{field::links, list}}};
 }
 
 // Heals a direction at both ends. A cut that exists stays at its end; a new one is made by the sender.
@@ -147,9 +149,9 @@ QList<FaultOrder> FaultBoard::toSet(const QString& from, const QString& to, cons
     far.loss = back.loss;
     QList<FaultOrder> orders;
     if (near != halfOf(from, to))
-        orders.append(linkOrder(from, to, near));
+        orders.append(linkOrder(from, {{to, near}}));
     if (far != halfOf(to, from))
-        orders.append(linkOrder(to, from, far));
+        orders.append(linkOrder(to, {{from, far}}));
     return orders;
 }
 
@@ -177,6 +179,37 @@ QList<FaultOrder> FaultBoard::toHealAll() const
     for (auto each = m_reports.begin(); each != m_reports.end(); ++each) {
         if (*each != FaultReport())
             orders.append({each.key(), {{field::clear, true}}});
+    }
+    return orders;
+}
+
+QList<FaultOrder> FaultBoard::toSplit(const QStringList& side, const QStringList& members, const QStringList& running) const
+{
+    QList<FaultOrder> orders;
+    for (const QString& node : running) {
+        QMap<QString, FaultReport::Link> links;
+        for (const QString& peer : members) {
+            if (side.contains(peer) == side.contains(node))
+                continue;
+            FaultReport::Link& link = links[peer] = halfOf(node, peer);
+            link.cutOut = link.cutIn = true;
+        }
+        if (!links.isEmpty())
+            orders.append(linkOrder(node, links));
+    }
+    return orders;
+}
+
+QList<FaultOrder> FaultBoard::toHealCuts() const
+{
+    QList<FaultOrder> orders;
+    for (auto each = m_reports.begin(); each != m_reports.end(); ++each) {
+        QMap<QString, FaultReport::Link> links = each->links;
+        links.removeIf([](const auto& link) { return !link->cutOut && !link->cutIn; });
+        for (FaultReport::Link& link : links)
+            link.cutOut = link.cutIn = false;
+        if (!links.isEmpty())
+            orders.append(linkOrder(each.key(), links));
     }
     return orders;
 }

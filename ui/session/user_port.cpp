@@ -1,0 +1,45 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/session/user_port.h"
+
+#include "ui/session/cluster_source.h"
+
+namespace ringmaster {
+
+void UserPort::setThrough(const QString& node)
+{
+    if (std::exchange(m_through, node) != node)
+        Q_EMIT throughChanged();
+}
+
+PendingCall UserPort::write(const WriteOrder& order, ClientCallback<ClientValue> done)
+{
+    return chosen().write(order, reportingTrace(std::move(done)));
+}
+
+PendingCall UserPort::read(const Key& key, std::optional<int> quorum, ClientCallback<ClientValue> done)
+{
+    return chosen().read(key, quorum, reportingTrace(std::move(done)));
+}
+
+PendingCall UserPort::placement(const Key& key, ClientCallback<ClientPlacement> done)
+{
+    return chosen().placement(key, std::move(done));
+}
+
+KeyValuePort& UserPort::chosen()
+{
+    return m_through.isEmpty() ? m_source.port() : m_throughPort.emplace(m_source.clientOf(m_through));
+}
+
+ClientCallback<ClientValue> UserPort::reportingTrace(ClientCallback<ClientValue> done)
+{
+    return [this, done = std::move(done)](ClientResult<ClientValue> result) {
+        const QString id =
+            result ? result->quorum.trace : result.error().quorum.value_or(ClientQuorum()).trace;
+        if (!id.isEmpty())
+            Q_EMIT traced(id);
+        done(std::move(result));
+    };
+}
+
+} // namespace ringmaster
