@@ -4,13 +4,13 @@
 #include "nodecore/client/member_calls.h"
 #include "nodecore/engine/ring/partitioner.h"
 
+#include <QCoreApplication>
+
 #include <algorithm>
 #include <tuple>
 
 namespace ringmaster {
 namespace {
-
-constexpr int shownActorDigits = 6;
 
 template <class T>
 const T* named(const QList<T>& list, const QString& name)
@@ -67,6 +67,8 @@ ClusterFacts clusterFacts(const ClusterSnapshot& snapshot, const QList<ProcessFa
     facts.availability = isSameReach ? before.availability : availabilityOf(snapshot, facts.ring);
     facts.sides = isSameReach ? before.sides : sidesOf(snapshot, facts.ring);
     facts.hues = hues;
+    facts.actors = before.actors;
+    facts.actors.learn(snapshot.members);
     facts.nodes = nodeRows(snapshot, processes, hues, agedMs);
     return facts;
 }
@@ -89,28 +91,23 @@ QStringList replicaActors(const ClusterFacts& facts, const Key& key)
     return actors;
 }
 
-QString actorWords(const ClusterFacts& facts, const QString& actor, quint64 counter)
-{
-    QString name = actor.left(shownActorDigits);
-    for (const MemberSnapshot& member : facts.snapshot.members) {
-        if (member.actor.toString() == actor)
-            name = member.name;
-    }
-    return name + QLatin1Char(':') + QString::number(counter);
-}
-
 QString clockWords(const ClusterFacts& facts, const QList<QPair<QString, quint64>>& clock)
 {
-    QStringList entries;
-    for (const auto& [actor, count] : clock)
-        entries.append(actorWords(facts, actor, count));
-    return entries.join(QLatin1Char(' '));
+    return facts.actors.clockText(clock);
 }
 
 QString dotWords(const ClusterFacts& facts, const QString& dot)
 {
-    const qsizetype colon = dot.indexOf(QLatin1Char(':'));
-    return actorWords(facts, dot.left(colon), dot.mid(colon + 1).toULongLong());
+    return facts.actors.dotText(dot);
+}
+
+QString actorLegend()
+{
+    return QCoreApplication::translate(
+        "ClusterFacts",
+        "n2:3 is a version that n2 has written, with its counter.\n"
+        "n2', n2'' and n2'3 are n2 too: a node counts anew, for example after it has handed over data.\n"
+        "n2*abc is n2 too, for a write that keeps an earlier version from n2 beside it.");
 }
 
 } // namespace ringmaster

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "nodecore/base/key.h"
+#include "nodecore/client/actor_names.h"
 #include "nodecore/client/availability.h"
 #include "nodecore/client/sides.h"
 #include "ui/session/node_row.h"
@@ -15,6 +16,7 @@ struct ClusterFacts {
     Availability availability;
     QList<ClusterSide> sides; // several if the network is split
     NodeHues hues;
+    ActorNames actors; // includes those of the earlier facts
     QList<NodeRow> nodes;
     bool managesProcesses = false;
 
@@ -37,12 +39,11 @@ QList<int> primariesOf(const ClusterFacts& facts, const Key& key);
 // Returns the actors of these members as 16 hexadecimal digits.
 QStringList replicaActors(const ClusterFacts& facts, const Key& key);
 
-// Formats a dot or an entry of a clock: "n1:4" if the actor belongs to a member's present store, otherwise
-// the first digits of the actor instead of the name.
-QString actorWords(const ClusterFacts& facts, const QString& actor, quint64 counter);
-// A whole clock: "n1:4 n2:2".
+// Formats a clock: "n1:4 n2':2".
 QString clockWords(const ClusterFacts& facts, const QList<QPair<QString, quint64>>& clock);
 // The same for a dot in the API's format, "<actor>:<counter>".
 QString dotWords(const ClusterFacts& facts, const QString& dot);
+// Explains the marks in the names of actors, for tool tips.
+QString actorLegend();
 
 } // namespace ringmaster

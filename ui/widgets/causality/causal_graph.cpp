@@ -51,14 +51,10 @@ QList<ClientVersion> chosenFrom(const QList<ClientVersion>& versions)
     return chosen;
 }
 
-const MemberSnapshot* writerOf(const ClusterFacts& facts, const QString& dot)
+// Empty if no member is known to have had the dot's actor.
+QString writerOf(const ClusterFacts& facts, const QString& dot)
 {
-    const QString actor = dot.section(QLatin1Char(':'), 0, 0);
-    for (const MemberSnapshot& member : facts.snapshot.members) {
-        if (member.actor.toString() == actor)
-            return &member;
-    }
-    return nullptr;
+    return facts.actors.nameOf(dot.section(QLatin1Char(':'), 0, 0)).node;
 }
 
 CausalVertex vertexOf(const ClientVersion& version, const ClusterFacts& facts)
@@ -66,22 +62,19 @@ CausalVertex vertexOf(const ClientVersion& version, const ClusterFacts& facts)
     CausalVertex vertex;
     vertex.dot = version.dot;
     vertex.name = dotWords(facts, version.dot);
-    if (const MemberSnapshot* writer = writerOf(facts, version.dot)) {
-        vertex.node = writer->name;
-        vertex.hue = facts.hues.hueOf(writer->name);
-    }
+    vertex.node = writerOf(facts, version.dot);
+    if (!vertex.node.isEmpty())
+        vertex.hue = facts.hues.hueOf(vertex.node);
     vertex.writtenMs = version.writtenMs;
     vertex.deleted = version.deleted;
     vertex.isPresent = !version.supersededMs;
     return vertex;
 }
 
-// A node gets a new id when it joins again, and when it hands over a part of the ring.
 QString through(const ClientVersion& version, const ClusterFacts& facts)
 {
-    const MemberSnapshot* writer = writerOf(facts, version.dot);
-    return writer != nullptr ? graphText("through %1").arg(writer->name)
-                             : graphText("through a node that has a new id since");
+    const QString writer = writerOf(facts, version.dot);
+    return writer.isEmpty() ? graphText("through an unknown node") : graphText("through %1").arg(writer);
 }
 
 QString whyTwo(const ClientVersion& first, const ClientVersion& second, const ClientVersion* ancestor,
