@@ -225,7 +225,7 @@ void WindowActsTest::aFailedRequestLeadsToItsKey()
 void WindowActsTest::aFailureToSaveAValueIsSaid()
 {
     selectKeyWithSiblings();
-    press("saveValue");
+    part<QAction>("saveValue")->trigger();
     chooseFile(m_folder.filePath(QStringLiteral("missing/value")));
     QStringList texts;
     for (const QLabel* label : m_window->findChildren<QLabel*>())

@@ -1,101 +1,295 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/session/key_probe.h"
 
-#include <QSet>
+#include "nodecore/client/inspection/replica_calls.h"
+#include "ui/session/cluster_facts.h"
+#include "ui/session/cluster_source.h"
+
+#include <algorithm>
+#include <map>
 
 namespace ringmaster {
 namespace {
 
-// Returns no dots for a deleted key, because a read of a deleted key returns no tombstones.
-QSet<QString> readableDots(const QList<ClientSibling>& siblings)
+constexpr qsizetype mostOwnTraces = 32;
+constexpr qsizetype mostHintKeepers = 8;
+
+QString dotsText(const QList<ClientSibling>& siblings)
 {
-    QSet<QString> dots;
-    bool hasValue = false;
-    for (const ClientSibling& sibling : siblings) {
-        dots.insert(sibling.dot);
-        hasValue |= !sibling.deleted;
-    }
-    return hasValue ? dots : QSet<QString>();
+    QStringList dots;
+    for (const ClientSibling& sibling : siblings)
+        dots.append(sibling.dot);
+    return dots.join(u' ');
 }
 
-bool holdsOtherVersions(const ClientPlacement& placement, const ClientValue& value)
+// The dots of each replica that has answered.
+QMap<QString, QString> dotsByNode(const ClientPlacement& placement)
 {
-    QList<ClientSibling> held;
-    for (const ClientPlacement::Replica& replica : placement.replicas)
-        held += replica.siblings.value_or(QList<ClientSibling>());
-    return readableDots(held) != readableDots(value.siblings);
+    QMap<QString, QString> dots;
+    for (const ClientPlacement::Replica& replica : placement.replicas) {
+        if (replica.siblings)
+            dots.insert(replica.node, dotsText(*replica.siblings));
+    }
+    return dots;
+}
+
+// A read asks no more replicas than its quorum, so it must ask all if they differ.
+std::optional<int> quorumToSeeAll(const ClientPlacement& placement, bool isSplit)
+{
+    const QMap<QString, QString> dots = dotsByNode(placement);
+    const bool differ = std::ranges::any_of(dots, [&](const QString& one) { return one != dots.first(); });
+    const qsizetype n = std::ranges::count_if(
+        placement.replicas, [](const auto& replica) { return replica.role == ReplicaRole::Primary; });
+    if (differ)
+        return static_cast<int>(std::clamp<qsizetype>(n, 1, dots.size()));
+    return isSplit ? std::optional(1) : std::nullopt;
 }
 
 } // namespace
 
-KeyProbe::KeyProbe(KeyValuePort& port, QObject* parent)
+struct KeyProbe::Side {
+    bool isAskingCopies() const { return placing || !askingHints.empty(); }
+
+    QStringList members;
+    std::optional<NodeClientPort> port; // to one member; nothing unless the network is split
+    std::optional<ClientPlacement> primaries;
+    QMap<QString, QList<ClientSibling>> hints; // by the fallback that keeps them
+    SideAnswers answers;
+    std::optional<QMap<QString, QString>> dotsAtRead; // of the copies that have caused the last read
+    QString placingProblem;
+    QString readingProblem;
+    PendingCall placing;
+    std::map<QString, PendingCall> askingHints;
+    PendingCall reading;
+};
+
+KeyProbe::KeyProbe(ClusterSource& source, const ClusterFacts& facts, QObject* parent)
     : QObject(parent)
-    , m_port(port)
+    , m_source(source)
+    , m_facts(facts)
 {}
+
+KeyProbe::~KeyProbe() = default;
 
 void KeyProbe::inspect(const Key& key, std::optional<ClientValue> value)
 {
     if (m_key != key) {
         clear();
         m_key = key;
+        makeSides();
     }
-    m_problem.clear();
-    if (value) {
-        m_reading.reset();
-        m_value = std::move(value);
-    } else {
-        askValue();
+    for (const auto& side : m_sides) {
+        side->placingProblem.clear();
+        if (value && (!side->port || side->members.contains(value->quorum.coordinator))) {
+            side->reading.reset();
+            side->readingProblem.clear();
+            side->dotsAtRead.reset();
+            side->answers.value = value;
+        } else if (!value) {
+            side->readingProblem.clear();
+            side->dotsAtRead.reset();
+            askValue(*side, side->port ? std::optional(1) : std::nullopt);
+        }
+        askCopies(*side);
     }
-    askPlacement();
-    Q_EMIT changed();
+    combine();
 }
 
 void KeyProbe::refresh()
 {
-    // A running request will return the current state.
-    if (!m_key || m_reading || m_placing)
+    for (const auto& side : m_sides) {
+        // A running request will return the current state.
+        if (!side->reading && !side->isAskingCopies())
+            askCopies(*side);
+    }
+}
+
+void KeyProbe::followSides()
+{
+    if (!m_key)
         return;
-    askPlacement();
+    const QList<ClusterSide>& sides = m_facts.sides;
+    if (sides.size() <= 1 && m_sides.size() == 1) {
+        Side& side = *m_sides.front();
+        const QStringList members = sides.value(0).members;
+        if (std::exchange(side.members, members) != members) {
+            side.dotsAtRead.reset();
+            side.askingHints.clear(); // a fallback that has stopped would delay the next round
+        }
+        return;
+    }
+    if (std::ranges::equal(sides, m_sides, {}, &ClusterSide::members, &Side::members))
+        return;
+    makeSides();
+    refresh();
+    combine();
 }
 
 void KeyProbe::clear()
 {
-    m_reading.reset();
-    m_placing.reset();
+    m_sides.clear();
     m_key.reset();
     m_value.reset();
     m_placement.reset();
+    m_versions.clear();
     m_problem.clear();
 }
 
-void KeyProbe::askPlacement()
+QMap<QString, QString> KeyProbe::versionLetters() const
 {
-    m_placing = m_port.placement(*m_key, [this](const ClientResult<ClientPlacement>& result) {
-        finish(m_placing);
+    return m_placement ? lettersByNode(*m_placement, m_versions) : QMap<QString, QString>();
+}
+
+bool KeyProbe::isSettled() const
+{
+    if (m_sides.size() != 1)
+        return false;
+    const Side& side = *m_sides.front();
+    const auto& [placement, value] = side.answers;
+    if (!placement || !value || side.reading)
+        return false;
+    const auto isMissing = [&](const ClientPlacement::Replica& replica) {
+        return !replica.siblings && side.members.contains(replica.node);
+    };
+    return std::ranges::none_of(placement->replicas, isMissing) && !holdsNews(*placement, *value);
+}
+
+void KeyProbe::makeSides()
+{
+    m_sides.clear();
+    for (qsizetype index = 0; index < std::max<qsizetype>(1, m_facts.sides.size()); ++index) {
+        Side& side = *m_sides.emplace_back(std::make_unique<Side>());
+        side.members = m_facts.sides.value(index).members;
+        if (m_facts.sides.size() > 1)
+            side.port.emplace(m_source.clientOf(side.members.first()));
+    }
+}
+
+// Returns the fallbacks that stand in for a primary, and those that still keep hints for one.
+QStringList KeyProbe::hintKeepers(const Side& side) const
+{
+    const QList<MemberSnapshot>& members = m_facts.snapshot.members;
+    QStringList primaries;
+    qsizetype away = 0;
+    for (const int member : primariesOf(m_facts, *m_key)) {
+        primaries.append(members.at(member).name);
+        away += side.members.contains(primaries.last()) ? 0 : 1;
+    }
+    QStringList keepers;
+    for (const int index : m_facts.ring.walk(slotOf(positionIn(m_facts, *m_key)))) {
+        const MemberSnapshot& member = members.at(index);
+        if (primaries.contains(member.name) || !side.members.contains(member.name))
+            continue;
+        const auto isOwed = [&](const QString& primary) { return member.hints.value(primary) > 0; };
+        if (away-- > 0 || side.hints.contains(member.name) || std::ranges::any_of(primaries, isOwed))
+            keepers.append(member.name);
+        if (keepers.size() == mostHintKeepers)
+            break;
+    }
+    return keepers;
+}
+
+void KeyProbe::askCopies(Side& side)
+{
+    KeyValuePort& port = side.port ? *side.port : m_source.port();
+    side.placing = port.placement(*m_key, [this, &side](const ClientResult<ClientPlacement>& result) {
+        finish(side.placing);
+        side.placingProblem = result ? QString() : result.error().message;
         if (result)
-            m_placement = *result;
-        else
-            m_problem = result.error().message;
-        // Unlike a placement, a read counts as a client's request and fills the page Requests.
-        if (result && !m_reading &&
-            (!m_value || !m_problem.isEmpty() || holdsOtherVersions(*result, *m_value)))
-            askValue();
-        Q_EMIT changed();
+            side.primaries = *result;
+        takeCopies(side);
+    });
+    const QStringList keepers = hintKeepers(side);
+    side.hints.removeIf([&](const auto& hint) { return !keepers.contains(hint.key()); });
+    side.askingHints.clear();
+    for (const QString& node : keepers)
+        askHint(side, node);
+}
+
+void KeyProbe::askHint(Side& side, const QString& node)
+{
+    const PendingCall& call = side.askingHints[node] = std::make_unique<QObject>();
+    askReapState(m_source.clientOf(node), *m_key, call.get(),
+                 [this, &side, node](const ClientResult<ClientReapState>& result) {
+                     finish(side.askingHints.extract(node).mapped());
+                     side.hints.remove(node);
+                     if (result && !result->hinted.siblings.isEmpty())
+                         side.hints.insert(node, result->hinted.siblings);
+                     takeCopies(side);
+                 });
+}
+
+void KeyProbe::takeCopies(Side& side)
+{
+    if (side.isAskingCopies())
+        return;
+    auto& [placement, value] = side.answers;
+    placement = side.primaries;
+    if (placement && side.placingProblem.isEmpty()) {
+        for (auto hint = side.hints.cbegin(); hint != side.hints.cend(); ++hint)
+            placement->replicas.append({hint.key(), ReplicaRole::Fallback, true, hint.value(), {}});
+        const QMap<QString, QString> dots = dotsByNode(*placement);
+        const bool isDue = !value || !side.readingProblem.isEmpty() || holdsNews(*placement, *value);
+        if (side.port && dots.isEmpty()) {
+            value.reset(); // the side has no copy
+        } else if (isDue && !side.reading && side.dotsAtRead != dots) {
+            side.dotsAtRead = dots;
+            askValue(side, quorumToSeeAll(*placement, side.port.has_value()));
+        }
+    }
+    combine();
+}
+
+void KeyProbe::askValue(Side& side, std::optional<int> quorum)
+{
+    KeyValuePort& port = side.port ? *side.port : m_source.port();
+    side.reading = port.read(*m_key, quorum, [this, &side](const ClientResult<ClientValue>& result) {
+        finish(side.reading);
+        takeValue(side, result);
     });
 }
 
-void KeyProbe::askValue()
+void KeyProbe::takeValue(Side& side, const ClientResult<ClientValue>& result)
 {
-    m_reading = m_port.read(*m_key, std::nullopt, [this](const ClientResult<ClientValue>& result) {
-        finish(m_reading);
-        if (result) {
-            m_value = *result;
-            m_problem.clear();
-        } else {
-            m_problem = result.error().message;
-        }
-        Q_EMIT changed();
-    });
+    const QString trace = (result ? result->quorum : result.error().quorum.value_or(ClientQuorum())).trace;
+    if (!trace.isEmpty())
+        m_ownTraces.append(trace);
+    if (m_ownTraces.size() > mostOwnTraces)
+        m_ownTraces.removeFirst();
+    side.readingProblem.clear();
+    if (result) {
+        side.answers.value = *result;
+    } else if (result.error().word != ErrorWord::QuorumNotMet) {
+        side.readingProblem = result.error().message;
+        side.dotsAtRead.reset(); // this failure may pass while the copies stay as they are
+    } else if (side.port) {
+        side.answers.value = ClientValue(); // a side without a primary cannot prove that the key is absent
+    } else {
+        side.readingProblem = result.error().message;
+    }
+    combine();
+}
+
+// Until all sides have answered for the first time, the earlier answers stay.
+void KeyProbe::combine()
+{
+    QList<SideAnswers> all;
+    bool hasPlacements = true;
+    bool hasValues = true;
+    m_problem.clear();
+    for (const auto& side : m_sides) {
+        all.append(side->answers);
+        hasPlacements &= side->answers.placement || !side->isAskingCopies();
+        hasValues &= side->answers.value || !(side->reading || (side->isAskingCopies() && !side->primaries));
+        if (m_problem.isEmpty())
+            m_problem = side->placingProblem.isEmpty() ? side->readingProblem : side->placingProblem;
+    }
+    if (auto placement = combinedPlacement(all); placement && hasPlacements)
+        m_placement = std::move(placement);
+    if (auto value = combinedValue(all); value && hasValues)
+        m_value = std::move(value);
+    m_versions = differingVersions(all);
+    Q_EMIT changed();
 }
 
 } // namespace ringmaster

@@ -8,7 +8,7 @@ namespace ringmaster {
 Session::Session(ClusterSource& source, QObject* parent)
     : QObject(parent)
     , m_source(source)
-    , m_probe(source.port())
+    , m_probe(source, m_facts)
     , m_hints(source)
     , m_port(source)
 {
@@ -89,6 +89,7 @@ void Session::takeFacts()
     m_facts.managesProcesses = m_source.managesProcesses();
     for (NodeRow& row : m_facts.nodes)
         row.hints = m_hints.owedTo(row.name);
+    m_probe.followSides();
     Q_EMIT factsChanged();
 }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/inspector/inspector_panel.h"
 
+#include "ui/session/faults/fault_watch.h"
 #include "ui/session/words.h"
 #include "ui/theme/style_sheet.h"
 #include "ui/widgets/inspector/ownership_bars.h"
@@ -8,9 +9,16 @@
 #include "ui/widgets/inspector/undo_prompt.h"
 
 #include <QLabel>
+#include <QPushButton>
 #include <QVBoxLayout>
 
 namespace ringmaster {
+namespace {
+
+constexpr std::chrono::seconds longestHeal{30};
+constexpr int backLinkWidth = 200;
+
+} // namespace
 
 InspectorPanel::InspectorPanel(Session& session, const Theme& theme, QWidget* parent)
     : QStackedWidget(parent)
@@ -21,23 +29,22 @@ InspectorPanel::InspectorPanel(Session& session, const Theme& theme, QWidget* pa
     , m_key(new KeyPane(theme, this))
     , m_node(new NodePane(this))
     , m_range(new RangePane(theme, this))
+    , m_back(new QPushButton(this))
+    , m_aside(makeAside())
 {
     setProperty("ground", QStringLiteral("panel"));
     setAttribute(Qt::WA_StyledBackground);
     setAccessibleName(tr("Inspector"));
     setMinimumWidth(308);
-    for (QWidget* pane : {m_empty, static_cast<QWidget*>(m_key), static_cast<QWidget*>(m_node),
-                          static_cast<QWidget*>(m_range)})
+    for (QWidget* pane : {m_empty, static_cast<QWidget*>(m_key), m_aside})
         addWidget(pane);
     const auto selectNode = [this](const QString& name) { m_session.select(SelectedNode{name}); };
     connect(m_key, &KeyPane::nodeAsked, this, selectNode);
     connect(m_range, &RangePane::nodeAsked, this, selectNode);
     connect(m_ownership, &OwnershipBars::nodeAsked, this, selectNode);
     connect(m_key, &KeyPane::said, this, &InspectorPanel::said);
-    connect(m_key, &KeyPane::conflictAsked, this, [this] {
-        if (const Key* key = std::get_if<Key>(&m_session.selection()))
-            Q_EMIT conflictAsked(isUtf8(key->bytes()) ? QString::fromUtf8(key->bytes()) : QString());
-    });
+    connect(m_key, &KeyPane::conflictAsked, this, &InspectorPanel::askConflict);
+    connect(m_key, &KeyPane::healAsked, this, &InspectorPanel::healThenMerge);
     connect(m_key, &KeyPane::historyAsked, this, &InspectorPanel::openHistory);
     connect(m_key, &KeyPane::radarAsked, this, [this] {
         if (const Key* key = std::get_if<Key>(&m_session.selection()))
@@ -51,7 +58,42 @@ InspectorPanel::InspectorPanel(Session& session, const Theme& theme, QWidget* pa
     connect(m_node, &NodePane::logAsked, this, &InspectorPanel::logAsked);
     connect(&m_session, &Session::factsChanged, this, &InspectorPanel::showSelection);
     connect(&m_session, &Session::selectionChanged, this, &InspectorPanel::showSelection);
+    connect(&m_session, &Session::selectionChanged, this, &InspectorPanel::mergeIfHealed,
+            Qt::QueuedConnection);
+    m_healing.setSingleShot(true);
+    connect(&m_healing, &QTimer::timeout, this, [this] {
+        if (std::exchange(m_toMerge, std::nullopt))
+            Q_EMIT said(tr("The key's copies have not come together yet, so it cannot be merged."));
+    });
     showSelection();
+}
+
+void InspectorPanel::askConflict()
+{
+    if (const std::optional<Key>& key = m_session.selectedKey())
+        Q_EMIT conflictAsked(isUtf8(key->bytes()) ? QString::fromUtf8(key->bytes()) : QString());
+}
+
+void InspectorPanel::healThenMerge()
+{
+    m_toMerge = m_session.selectedKey();
+    m_healing.start(longestHeal);
+    m_session.faults().healCuts();
+    Q_EMIT said(tr("Healing the split. The merge opens when the sides are one."));
+}
+
+void InspectorPanel::mergeIfHealed()
+{
+    const KeyProbe& answers = m_session.keyAnswers();
+    if (m_toMerge != answers.key())
+        m_toMerge.reset();
+    if (!m_toMerge || !answers.isSettled())
+        return;
+    m_toMerge.reset();
+    if (answers.value()->siblings.size() > 1)
+        askConflict();
+    else
+        Q_EMIT said(tr("The split is healed, and the key has nothing to merge."));
 }
 
 void InspectorPanel::openHistory()
@@ -73,34 +115,61 @@ void InspectorPanel::showSelection()
     QWidget* shown = m_empty;
     if (const Key* key = std::get_if<Key>(&selection)) {
         const KeyProbe& answers = m_session.keyAnswers();
-        KeyInspection inspection = inspectKey(*key, facts, answers.placement(), answers.value());
+        KeyInspection inspection =
+            inspectKey(*key, facts, answers.placement(), answers.value(), answers.sideVersions());
+        inspection.canHeal = inspection.differs && !m_session.faults().board().toHealCuts().isEmpty();
         inspection.problem = answers.problem();
         m_key->show(inspection);
         shown = m_key;
     } else if (const auto* node = std::get_if<SelectedNode>(&selection)) {
         m_node->show(node->name, facts);
-        shown = m_node;
+        shown = m_aside;
     } else if (const auto* range = std::get_if<SelectedRange>(&selection)) {
         m_range->show(range->last, facts);
-        shown = m_range;
+        shown = m_aside;
     } else {
         m_ownership->setShares(ownedShares(facts));
     }
+    m_node->setVisible(std::holds_alternative<SelectedNode>(selection));
+    m_range->setVisible(std::holds_alternative<SelectedRange>(selection));
+    m_back->setVisible(m_session.selectedKey().has_value());
+    if (const std::optional<Key>& key = m_session.selectedKey(); key && shown == m_aside) {
+        QString name = fontMetrics().elidedText(visibleBytes(key->bytes()), Qt::ElideMiddle, backLinkWidth);
+        m_back->setText(tr("‹ Back to %1").arg(name.replace(u'&', QStringLiteral("&&"))));
+    }
     setCurrentWidget(shown);
+}
+
+QWidget* InspectorPanel::makeAside()
+{
+    m_back->setObjectName(QStringLiteral("backToKey"));
+    m_back->setProperty("kind", QStringLiteral("link"));
+    connect(m_back, &QPushButton::clicked, this, [this] { m_session.select({}); });
+    auto* aside = new QWidget(this);
+    auto* link = new QHBoxLayout;
+    link->setContentsMargins(14, 0, 14, 0);
+    link->addWidget(m_back, 0, Qt::AlignLeft);
+    auto* layout = new QVBoxLayout(aside);
+    layout->setContentsMargins(0, 0, 0, 0);
+    layout->setSpacing(0);
+    layout->addLayout(link);
+    layout->addWidget(m_node, 1);
+    layout->addWidget(m_range, 1);
+    return aside;
 }
 
 QWidget* InspectorPanel::makeEmptyPane()
 {
     auto* pane = new QWidget(this);
     auto* layout = new QVBoxLayout(pane);
-    layout->setContentsMargins(24, 14, 24, 12);
+    layout->setContentsMargins(20, 12, 20, 12);
     layout->setSpacing(8);
     layout->addWidget(makeLabel(tr("Who owns the ring"), QStringLiteral("title"), pane));
     layout->addWidget(m_ownership);
-    auto* hint =
-        makeLabel(tr("Write or read a key below, or find one with Ctrl+K, to see where it lives and which "
-                     "versions each node holds.\n\nClick on the ring for a range, or on a node at the left."),
-                  QStringLiteral("secondary"), pane);
+    auto* hint = makeLabel(
+        tr("Write or read a key, or find one with Ctrl+K, to see where it lives and which "
+           "versions each node holds.\n\nClick on the ring for a range, or on a node inside the ring."),
+        QStringLiteral("secondary"), pane);
     hint->setWordWrap(true);
     hint->setMinimumWidth(1); // a long word must not widen the bars
     layout->addWidget(hint);

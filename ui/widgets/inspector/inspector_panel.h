@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The right column. Shows the selected key, node or range, or else the share of the ring that each node owns.
+// Shows the selected key, node or range, or else the share of the ring that each node owns.
 #pragma once
 
 #include "ui/session/session.h"
@@ -8,6 +8,8 @@
 #include "ui/widgets/inspector/range_pane.h"
 
 #include <QStackedWidget>
+
+class QPushButton;
 
 namespace ringmaster {
 
@@ -32,7 +34,11 @@ Q_SIGNALS:
 
 private:
     QWidget* makeEmptyPane();
+    QWidget* makeAside();
     void showSelection();
+    void askConflict();
+    void healThenMerge();
+    void mergeIfHealed();
 
     Session& m_session;
     const Theme& m_theme;
@@ -41,6 +47,10 @@ private:
     KeyPane* m_key;
     NodePane* m_node;
     RangePane* m_range;
+    QPushButton* m_back;          // to the selected key
+    QWidget* m_aside;             // a node or a range, below that link
+    std::optional<Key> m_toMerge; // once the split has healed
+    QTimer m_healing;
 };
 
 } // namespace ringmaster

@@ -65,6 +65,24 @@ PlacementRow rowFor(const ClusterFacts& facts, const QString& node)
     return row;
 }
 
+// A node reports its hints by owner, not by key.
+QString hintOwner(const ClusterFacts& facts, const ClientPlacement& placement, const QString& fallback)
+{
+    const MemberSnapshot* keeper = facts.member(fallback);
+    QStringList owed;
+    QStringList silent;
+    for (const ClientPlacement::Replica& replica : placement.replicas) {
+        if (replica.role != ReplicaRole::Primary)
+            continue;
+        if (keeper != nullptr && keeper->hints.value(replica.node) > 0)
+            owed.append(replica.node);
+        if (!replica.siblings)
+            silent.append(replica.node);
+    }
+    const QStringList& owners = owed.isEmpty() ? silent : owed;
+    return owners.size() == 1 ? owners.first() : QString();
+}
+
 QList<PlacementRow> answeredRows(const ClusterFacts& facts, const ClientPlacement& placement,
                                  const std::optional<ClientValue>& value)
 {
@@ -78,8 +96,12 @@ QList<PlacementRow> answeredRows(const ClusterFacts& facts, const ClientPlacemen
         PlacementRow row = rowFor(facts, replica.node);
         row.role = replica.role.text();
         row.standing = standingOf(replica, wanted);
+        if (!primary) {
+            row.standing = Standing::Hinted;
+            row.hintFor = hintOwner(facts, placement, replica.node);
+        }
         if (row.down)
-            row.standing = Standing::Unreachable;
+            row.standing = Standing::Down;
         row.down = row.down || row.standing == Standing::Unreachable;
         row.note = replica.error;
         for (const ClientSibling& sibling : replica.siblings.value_or(QList<ClientSibling>()))
@@ -93,6 +115,7 @@ VersionCard cardOf(const ClientSibling& sibling, const ClusterFacts& facts)
 {
     VersionCard card;
     card.name = dotWords(facts, sibling.dot);
+    card.writer = facts.actors.nameOf(sibling.dot.section(u':', 0, 0)).node;
     card.bytes = sibling.value.size();
     card.bytesOfValue = sibling.value;
     card.writtenMs = sibling.writtenMs;
@@ -114,7 +137,7 @@ VersionCard cardOf(const ClientSibling& sibling, const ClusterFacts& facts)
 
 KeyInspection inspectKey(const Key& key, const ClusterFacts& facts,
                          const std::optional<ClientPlacement>& placement,
-                         const std::optional<ClientValue>& value)
+                         const std::optional<ClientValue>& value, const QList<LetteredVersion>& ofSides)
 {
     KeyInspection inspection;
     inspection.key = visibleBytes(key.bytes());
@@ -122,7 +145,16 @@ KeyInspection inspectKey(const Key& key, const ClusterFacts& facts,
     inspection.slot = slotOf(inspection.position);
     inspection.rows =
         placement ? answeredRows(facts, *placement, value) : expectedRows(facts, primariesOf(facts, key));
-    if (value) {
+    if (placement && value && !ofSides.isEmpty()) {
+        inspection.differs = true;
+        inspection.siblingsAfterHeal = value->siblings.size();
+        const QMap<QString, QString> letters = lettersByNode(*placement, ofSides);
+        for (PlacementRow& row : inspection.rows)
+            row.letters = letters.value(row.node);
+        inspection.versions.emplace();
+        for (const LetteredVersion& version : ofSides)
+            inspection.versions->emplace_back(cardOf(version.sibling, facts)).letter = version.letter;
+    } else if (value) {
         QList<VersionCard> cards;
         for (const ClientSibling& sibling : value->siblings)
             cards.append(cardOf(sibling, facts));
@@ -137,7 +169,7 @@ QList<PlacementRow> expectedRows(const ClusterFacts& facts, const QList<int>& wa
     for (const int member : walk) {
         PlacementRow row = rowFor(facts, facts.snapshot.members.at(member).name);
         row.role = rows.size() < facts.ring.hashRing().replicas() ? u"primary"_s : u"fallback"_s;
-        row.standing = row.down ? Standing::Unreachable : Standing::Unasked;
+        row.standing = row.down ? Standing::Down : Standing::Unasked;
         rows.append(row);
     }
     return rows;
@@ -145,7 +177,16 @@ QList<PlacementRow> expectedRows(const ClusterFacts& facts, const QList<int>& wa
 
 QString standingWords(const PlacementRow& row)
 {
+    const QString hint = row.hintFor.isEmpty() ? keyText("hint") : keyText("hint for %1").arg(row.hintFor);
+    if (!row.letters.isEmpty() && !row.down) {
+        const QString version = keyText("version %1").arg(row.letters);
+        return row.standing == Standing::Hinted ? hint + u" · "_s + version : version;
+    }
     switch (row.standing) {
+    case Standing::Hinted:
+        return hint;
+    case Standing::Down:
+        return keyText("down");
     case Standing::Unasked:
         return {};
     case Standing::Current:

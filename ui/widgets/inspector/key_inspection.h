@@ -5,6 +5,7 @@
 
 #include "nodecore/client/node_client.h"
 #include "ui/session/cluster_facts.h"
+#include "ui/session/key_copies.h"
 
 #include <QList>
 #include <QStringList>
@@ -19,7 +20,9 @@ enum class Standing {
     Stale,       // lacks a version, or holds a superseded one
     Empty,       // holds nothing, although the key has a value
     Unwritten,   // holds nothing, because the key was never written
+    Hinted,      // a fallback that keeps a hint
     Unreachable, // did not answer
+    Down,        // does not run
 };
 
 struct PlacementRow {
@@ -29,12 +32,16 @@ struct PlacementRow {
     QString role;         // "primary" or "fallback"
     QStringList versions; // for example "n1:4"; newest first
     Standing standing = Standing::Unasked;
-    QString note; // why it did not answer
+    QString note;    // why it did not answer
+    QString hintFor; // the primary for which it keeps the hint; empty if that may be one of several
+    QString letters; // "A" or "A+B" if the key differs between the sides
     friend bool operator==(const PlacementRow&, const PlacementRow&) = default;
 };
 
 struct VersionCard {
     QString name;            // for example "n1:4"
+    QString letter;          // "A" if the key differs between the sides
+    QString writer;          // the node; empty if it is unknown
     QString value;           // safe to display, and shortened if it is very long
     QByteArray bytesOfValue; // the whole value
     QString clock;           // for example "n1:4 n2:1"
@@ -52,20 +59,24 @@ struct KeyInspection {
     Slot slot;
     QList<PlacementRow> rows;
     std::optional<QList<VersionCard>> versions; // nothing: not read yet
+    bool differs = false;                       // between the sides; the versions are those of all sides
+    qsizetype siblingsAfterHeal = 0;            // if it differs
+    bool canHeal = false;                       // the split was made on purpose
     QString problem;                            // why some data is missing
     friend bool operator==(const KeyInspection&, const KeyInspection&) = default;
 };
 
 // placement and value: nothing until the cluster has answered. The rows are then derived from the ring.
+// ofSides: see KeyProbe::sideVersions().
 KeyInspection inspectKey(const Key& key, const ClusterFacts& facts,
                          const std::optional<ClientPlacement>& placement,
-                         const std::optional<ClientValue>& value);
+                         const std::optional<ClientValue>& value, const QList<LetteredVersion>& ofSides = {});
 
 // Returns the replicas according to the ring. walk: members as returned by ClusterRing::walk() or
 // primaries().
 QList<PlacementRow> expectedRows(const ClusterFacts& facts, const QList<int>& walk);
 
-// For example "current", "stale" or "unreachable".
+// For example "current", "down", "hint for n3" or "version A".
 QString standingWords(const PlacementRow& row);
 
 } // namespace ringmaster

@@ -19,7 +19,8 @@ namespace {
 
 constexpr int mostCards = 50;
 constexpr int mostWholeValues = 4;
-constexpr int valueHeight = 190;
+// Siblings share the room, and indented JSON would show only its first bracket.
+constexpr qint64 mostUnindented = 200;
 
 // For example 0x2320 a71c 09f4 118e.
 QString positionWords(Position position)
@@ -44,8 +45,12 @@ QString siblingWords(const KeyInspection& inspection)
         return {};
     if (inspection.versions->isEmpty())
         return KeyPane::tr("absent");
+    if (inspection.differs)
+        return KeyPane::tr("differs between the sides");
     const qsizetype count = inspection.versions->size();
-    return count == 1 ? KeyPane::tr("1 version")
+    return count == 1 ? KeyPane::tr("1 version · %1")
+                            .arg(counted(inspection.versions->first().bytes, KeyPane::tr("byte"),
+                                         KeyPane::tr("bytes")))
                       : counted(count, KeyPane::tr("sibling"), KeyPane::tr("siblings"));
 }
 
@@ -65,46 +70,66 @@ QString cardFacts(const VersionCard& card)
     return facts.join(QStringLiteral(" · "));
 }
 
+// For example "A · written through n2 at 18:32:05".
+QString cardCaption(const VersionCard& card)
+{
+    QStringList words{card.deleted ? KeyPane::tr("deleted") : KeyPane::tr("written")};
+    if (!card.writer.isEmpty())
+        words.append(KeyPane::tr("through %1").arg(card.writer));
+    if (card.writtenMs > 0) {
+        const QDateTime written = QDateTime::fromMSecsSinceEpoch(card.writtenMs);
+        words.append(written.date() == QDate::currentDate()
+                         ? KeyPane::tr("at %1").arg(written.toString(QStringLiteral("HH:mm:ss")))
+                         : KeyPane::tr("on %1").arg(written.toString(QStringLiteral("yyyy-MM-dd"))));
+    }
+    QStringList parts{card.letter.isEmpty() ? card.name : card.letter};
+    if (card.ttl.count() > 0)
+        parts.append(KeyPane::tr("expires in %1").arg(ttlText(card.ttl)));
+    if (words.size() > 1 || card.deleted)
+        parts.append(words.join(u' '));
+    return parts.join(QStringLiteral(" · "));
+}
+
+QString noteOn(const KeyInspection& inspection)
+{
+    if (!inspection.versions)
+        return inspection.problem.isEmpty() ? KeyPane::tr("Reading…") : QString();
+    if (isDeleted(inspection))
+        return KeyPane::tr("This key is deleted. Its replicas keep a tombstone for a while.");
+    return inspection.versions->isEmpty() ? KeyPane::tr("Nothing is stored under this key.") : QString();
+}
+
 } // namespace
 
 KeyPane::KeyPane(const Theme& theme, QWidget* parent)
     : QWidget(parent)
     , m_theme(theme)
-    , m_title(new ElidedLabel(QStringLiteral("title"), this))
+    , m_title(new ElidedLabel(QStringLiteral("headline"), this))
     , m_siblings(makeLabel({}, QStringLiteral("secondary"), this))
-    , m_position(makeLabel({}, QStringLiteral("secondary"), this))
+    , m_position(new ElidedLabel(QStringLiteral("secondary"), this))
     , m_problem(makeLabel({}, QStringLiteral("bad"), this))
     , m_table(new PlacementTable(theme, this))
     , m_note(makeLabel({}, QStringLiteral("secondary"), this))
-    , m_conflict(new QPushButton(tr("Open the conflict"), this))
+    , m_conflict(new QPushButton(tr("Merge…"), this))
+    , m_heal(new QPushButton(tr("Heal, then merge…"), this))
     , m_history(new QPushButton(tr("History and undo…"), this))
     , m_radar(new QPushButton(tr("When does the tombstone go?"), this))
 {
-    m_history->setObjectName(QStringLiteral("openHistory"));
-    m_history->setProperty("kind", QStringLiteral("link"));
-    connect(m_history, &QPushButton::clicked, this, &KeyPane::historyAsked);
-    m_radar->setObjectName(QStringLiteral("openRadar"));
-    m_radar->setProperty("kind", QStringLiteral("link"));
-    connect(m_radar, &QPushButton::clicked, this, &KeyPane::radarAsked);
-    m_conflict->setObjectName(QStringLiteral("openConflict"));
-    m_conflict->setProperty("kind", QStringLiteral("link"));
-    connect(m_conflict, &QPushButton::clicked, this, &KeyPane::conflictAsked);
     m_title->setObjectName(QStringLiteral("inspectedKey"));
+    m_siblings->setObjectName(QStringLiteral("inspectedState"));
     m_problem->setWordWrap(true);
     m_note->setWordWrap(true);
-    m_position->setWordWrap(true);
+    m_position->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
     m_position->setTextInteractionFlags(Qt::TextSelectableByMouse);
     auto* head = new QHBoxLayout;
     head->addWidget(m_title, 1);
     head->addWidget(m_siblings);
     auto* layout = new QVBoxLayout(this);
-    layout->setContentsMargins(24, 14, 24, 12);
+    layout->setContentsMargins(20, 12, 20, 8);
     layout->setSpacing(4);
     layout->addLayout(head);
-    layout->addWidget(m_position);
-    layout->addWidget(m_problem);
-    layout->addSpacing(16);
     layout->addWidget(new ScrollBody(buildBody(), this), 1);
+    layout->addLayout(buildActs());
     connect(m_table, &PlacementTable::nodeAsked, this, &KeyPane::nodeAsked);
 }
 
@@ -114,22 +139,39 @@ QWidget* KeyPane::buildBody()
     auto* layout = new QVBoxLayout(body);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(4);
-    layout->addWidget(makeLabel(tr("PLACEMENT"), QStringLiteral("section"), body));
+    auto* copies = new QHBoxLayout;
+    copies->addWidget(makeLabel(tr("COPIES"), QStringLiteral("section"), body));
+    copies->addWidget(m_position, 1);
+    layout->addLayout(copies);
     layout->addWidget(m_table);
-    layout->addSpacing(16);
-    auto* versions = new QHBoxLayout;
-    versions->addWidget(makeLabel(tr("VERSIONS"), QStringLiteral("section"), body), 1);
-    versions->addWidget(m_conflict);
-    layout->addLayout(versions);
+    layout->addWidget(m_problem);
     layout->addWidget(m_note);
-    layout->addSpacing(4);
-    m_cards = new QVBoxLayout;
-    m_cards->setSpacing(8);
-    layout->addLayout(m_cards);
-    layout->addWidget(m_history, 0, Qt::AlignLeft);
     layout->addWidget(m_radar, 0, Qt::AlignLeft);
-    layout->addStretch(1);
+    m_cards = new QVBoxLayout;
+    m_cards->setSpacing(0);
+    layout->addLayout(m_cards, 1);
+    layout->addStretch();
     return body;
+}
+
+QLayout* KeyPane::buildActs()
+{
+    const auto offer = [this](QPushButton* button, const char* name, const char* kind, auto asked) {
+        button->setObjectName(QString::fromLatin1(name));
+        button->setProperty("kind", QString::fromLatin1(kind));
+        connect(button, &QPushButton::clicked, this, asked);
+    };
+    offer(m_conflict, "openConflict", "primary", &KeyPane::conflictAsked);
+    offer(m_heal, "healThenMerge", "primary", &KeyPane::healAsked);
+    offer(m_history, "openHistory", "link", &KeyPane::historyAsked);
+    offer(m_radar, "openRadar", "link", &KeyPane::radarAsked);
+    auto* acts = new QHBoxLayout;
+    acts->addStrut(32); // the values keep their size when a button appears
+    acts->addWidget(m_conflict);
+    acts->addWidget(m_heal);
+    acts->addStretch(1);
+    acts->addWidget(m_history);
+    return acts;
 }
 
 void KeyPane::show(const KeyInspection& inspection)
@@ -138,22 +180,21 @@ void KeyPane::show(const KeyInspection& inspection)
         return;
     m_title->setWhole(inspection.key);
     m_siblings->setText(siblingWords(inspection));
-    const bool conflict = inspection.versions && inspection.versions->size() > 1;
+    const bool conflict = !inspection.differs && inspection.versions && inspection.versions->size() > 1;
     m_conflict->setVisible(conflict);
-    setLook(m_siblings, "role", conflict ? QStringLiteral("warning") : QStringLiteral("secondary"));
-    m_position->setText(
-        tr("position %1 · slot %2").arg(positionWords(inspection.position), grouped(inspection.slot.value)));
+    m_heal->setVisible(inspection.canHeal && inspection.siblingsAfterHeal > 1);
+    setLook(m_siblings, "role",
+            conflict || inspection.differs ? QStringLiteral("warning") : QStringLiteral("secondary"));
+    m_position->setWhole(
+        tr("slot %1 · %2").arg(grouped(inspection.slot.value), positionWords(inspection.position)),
+        Qt::ElideRight);
     m_problem->setText(inspection.problem);
     m_problem->setVisible(!inspection.problem.isEmpty());
     m_table->setRows(inspection.rows);
     if (!m_shown || m_shown->versions != inspection.versions)
         showVersions(inspection.versions.value_or(QList<VersionCard>()));
-    const bool hasTombstone = isDeleted(inspection);
-    m_radar->setVisible(hasTombstone);
-    m_note->setText(!inspection.versions ? tr("Reading…")
-                    : hasTombstone ? tr("This key is deleted. Its replicas keep a tombstone for a while.")
-                    : inspection.versions->isEmpty() ? tr("Nothing is stored under this key. Write it below.")
-                                                     : QString());
+    m_radar->setVisible(isDeleted(inspection));
+    m_note->setText(noteOn(inspection));
     m_note->setVisible(!m_note->text().isEmpty());
     m_shown = inspection;
 }
@@ -164,49 +205,52 @@ void KeyPane::showVersions(const QList<VersionCard>& cards)
         delete item->widget();
         delete item;
     }
-    for (const VersionCard& card : cards.mid(0, mostCards))
-        addCard(card);
+    QWidget* before = m_radar;
+    for (const VersionCard& card : cards.mid(0, mostCards)) {
+        QWidget* shown = makeCard(card);
+        auto* view = qobject_cast<ValueView*>(shown);
+        m_cards->addWidget(shown, view != nullptr ? 1 : 0);
+        if (view == nullptr)
+            continue;
+        if (cards.size() > 1 && view->shownAs() == ValueKind::Json && card.bytes <= mostUnindented)
+            view->showAs(ValueKind::Text);
+        before = view->takeTabAfter(before);
+    }
     if (cards.size() > mostCards)
         m_cards->addWidget(
             makeLabel(tr("and %1 more").arg(cards.size() - mostCards), QStringLiteral("secondary")));
 }
 
 // Many siblings are shown by their beginnings only.
-QWidget* KeyPane::makeValue(const VersionCard& card, QWidget* frame)
+QWidget* KeyPane::makeCard(const VersionCard& card)
 {
-    const bool isShort = card.deleted || m_cards->count() >= mostWholeValues;
-    if (!isShort) {
-        auto* view = new ValueView(m_theme, frame);
+    const QString details = cardFacts(card) + QStringLiteral("\n\n") + actorLegend();
+    if (!card.deleted && m_cards->count() < mostWholeValues) {
+        auto* view = new ValueView(m_theme);
         view->setValue(card.bytesOfValue);
-        view->setFixedHeight(valueHeight);
+        view->setCaption(cardCaption(card));
+        view->setToolTip(details);
         connect(view, &ValueView::said, this, &KeyPane::said);
         return view;
     }
-    auto* value = makeLabel(card.deleted ? tr("deleted") : card.value,
-                            card.deleted ? QStringLiteral("secondary") : QStringLiteral("mono"), frame);
+    auto* brief = new QWidget;
+    brief->setToolTip(details);
+    auto* layout = new QVBoxLayout(brief);
+    layout->setContentsMargins(0, 8, 0, 0);
+    layout->setSpacing(4);
+    auto* caption = new ElidedLabel(QStringLiteral("secondary"), brief);
+    caption->setWhole(cardCaption(card), Qt::ElideRight);
+    layout->addWidget(caption);
+    if (card.deleted)
+        return brief;
+    auto* value = makeLabel(card.value, QStringLiteral("mono"), brief);
     value->setWordWrap(true);
     value->setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::TextSelectableByKeyboard);
     // A word without a break would otherwise widen the whole inspector.
     value->setMinimumWidth(1);
     value->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
-    return value;
-}
-
-void KeyPane::addCard(const VersionCard& card)
-{
-    auto* frame = new QFrame;
-    frame->setProperty("card", QStringLiteral("true"));
-    auto* layout = new QVBoxLayout(frame);
-    layout->setContentsMargins(8, 8, 8, 8);
-    layout->setSpacing(4);
-    auto* name = makeLabel(card.name, QStringLiteral("strong"), frame);
-    QWidget* value = makeValue(card, frame);
-    auto* facts = makeLabel(cardFacts(card), QStringLiteral("secondary"), frame);
-    facts->setWordWrap(true);
-    layout->addWidget(name);
     layout->addWidget(value);
-    layout->addWidget(facts);
-    m_cards->addWidget(frame);
+    return brief;
 }
 
 } // namespace ringmaster

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The inspector for a key: position, placement, and a card per version.
+// The inspector for a key: its copies, and the value of each version. It needs 400 by 360 pixels for two
+// versions, and scrolls if there are more.
 #pragma once
 
 #include "ui/theme/theme.h"
@@ -26,25 +27,27 @@ public:
 Q_SIGNALS:
     void nodeAsked(const QString& name);
     void conflictAsked();
+    void healAsked(); // and then the conflict
     void historyAsked();
     void radarAsked();
     void said(const QString& message); // the outcome of copying or saving a value
 
 private:
     QWidget* buildBody();
+    QLayout* buildActs();
     void showVersions(const QList<VersionCard>& cards);
-    void addCard(const VersionCard& card);
-    QWidget* makeValue(const VersionCard& card, QWidget* frame);
+    QWidget* makeCard(const VersionCard& card);
 
     const Theme& m_theme;
     std::optional<KeyInspection> m_shown;
     ElidedLabel* m_title;
     QLabel* m_siblings;
-    QLabel* m_position;
+    ElidedLabel* m_position;
     QLabel* m_problem;
     PlacementTable* m_table;
     QLabel* m_note; // shown instead of versions
     QPushButton* m_conflict;
+    QPushButton* m_heal;
     QPushButton* m_history;
     QPushButton* m_radar;
     QVBoxLayout* m_cards;

@@ -34,6 +34,8 @@ QVariant PlacementModel::data(const QModelIndex& index, int role) const
     const PlacementRow& row = m_rows.at(index.row());
     if (role == RowRole)
         return QVariant::fromValue(row);
+    if (role == Qt::ToolTipRole && index.column() == Versions && !row.versions.isEmpty())
+        return actorLegend();
     if (role != Qt::DisplayRole)
         return {};
     switch (index.column()) {

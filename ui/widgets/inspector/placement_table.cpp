@@ -9,16 +9,20 @@
 namespace ringmaster {
 namespace {
 
-constexpr int placementHeight = 34;
+constexpr int placementHeight = 28;
 constexpr int placementSign = 13;
 
 QColor wordColour(const Palette& palette, const PlacementRow& row)
 {
+    if (!row.letters.isEmpty() && !row.down)
+        return palette.text;
     switch (row.standing) {
     case Standing::Unreachable:
+    case Standing::Down:
         return palette.badText;
     case Standing::Stale:
     case Standing::Empty:
+    case Standing::Hinted:
         return palette.warningText;
     default:
         return palette.secondary;
@@ -90,6 +94,7 @@ PlacementTable::PlacementTable(const Theme& theme, QWidget* parent)
     setAccessibleName(tr("Placement"));
     horizontalHeader()->hide();
     verticalHeader()->hide();
+    verticalHeader()->setMinimumSectionSize(placementHeight);
     verticalHeader()->setDefaultSectionSize(placementHeight);
     horizontalHeader()->setSectionResizeMode(QHeaderView::ResizeToContents);
     // Where there is little room, the versions are cut, not the state.

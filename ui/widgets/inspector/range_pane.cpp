@@ -19,11 +19,11 @@ RangePane::RangePane(const Theme& theme, QWidget* parent)
     , m_table(new PlacementTable(theme, this))
 {
     auto* layout = new QVBoxLayout(this);
-    layout->setContentsMargins(24, 14, 24, 12);
+    layout->setContentsMargins(20, 12, 20, 12);
     layout->setSpacing(4);
     layout->addWidget(m_title);
     layout->addWidget(m_slots);
-    layout->addSpacing(16);
+    layout->addSpacing(8);
     auto* body = new QWidget(this);
     auto* lines = new QVBoxLayout(body);
     lines->setContentsMargins(0, 0, 0, 0);

@@ -2,17 +2,19 @@
 #include "ui/widgets/values/value_view.h"
 
 #include "nodecore/io/files/durable_file.h"
+#include "ui/theme/elided_label.h"
 #include "ui/theme/style_sheet.h"
 #include "ui/widgets/values/fold_text.h"
 
+#include <QActionGroup>
 #include <QBuffer>
-#include <QButtonGroup>
 #include <QClipboard>
 #include <QFileDialog>
 #include <QGuiApplication>
 #include <QHBoxLayout>
 #include <QImageReader>
 #include <QLabel>
+#include <QMenu>
 #include <QMimeData>
 #include <QPushButton>
 #include <QStackedWidget>
@@ -23,78 +25,94 @@ namespace ringmaster {
 namespace {
 
 constexpr int mostImageSide = 8192;
-constexpr int imageHeight = 240;
+constexpr int imageHeight = 160;
+constexpr int oneLineHeight = 32;
 
 } // namespace
 
 ValueView::ValueView(const Theme& theme, QWidget* parent)
     : QWidget(parent)
-    , m_kinds(new QButtonGroup(this))
+    , m_kinds(new QActionGroup(this))
     , m_forms(new QStackedWidget(this))
     , m_text(new FoldText(theme, this))
     , m_image(makeLabel({}, QStringLiteral("secondary"), this))
-    , m_about(makeLabel({}, QStringLiteral("secondary"), this))
+    , m_caption(new ElidedLabel(QStringLiteral("secondary"), this))
+    , m_menu(new QPushButton(this))
 {
     build();
+    buildMenu();
 }
 
 void ValueView::build()
 {
     m_text->setObjectName(QStringLiteral("valueText"));
     m_text->setAccessibleName(tr("Value"));
+    m_text->setProperty("value", QStringLiteral("true"));
     m_image->setAlignment(Qt::AlignCenter);
     m_image->setWordWrap(true);
     m_forms->addWidget(m_text);
     m_forms->addWidget(m_image);
 
-    auto* kinds = new QHBoxLayout;
-    kinds->setSpacing(4);
+    m_forms->setMinimumHeight(oneLineHeight);
+    m_forms->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
+
+    auto* head = new QHBoxLayout;
+    head->addWidget(m_caption, 1);
+    head->addWidget(m_menu);
+    auto* layout = new QVBoxLayout(this);
+    layout->setContentsMargins(0, 0, 0, 0);
+    layout->setSpacing(0);
+    layout->addLayout(head);
+    layout->addWidget(m_forms, 1);
+}
+
+void ValueView::buildMenu()
+{
+    auto* menu = new QMenu(this);
     const QStringList names{tr("Text"), tr("JSON"), tr("Hex"), tr("Image")};
     for (int kind = 0; kind < names.size(); ++kind) {
-        auto* button = new QPushButton(names.at(kind), this);
-        button->setCheckable(true);
-        button->setProperty("kind", QStringLiteral("choice"));
-        m_kinds->addButton(button, kind);
-        kinds->addWidget(button);
+        QAction* action = menu->addAction(names.at(kind), this, [this, kind] { showAs(ValueKind(kind)); });
+        action->setCheckable(true);
+        m_kinds->addAction(action);
     }
-    kinds->addStretch(1);
-    connect(m_kinds, &QButtonGroup::idClicked, this, [this](int kind) { showAs(ValueKind(kind)); });
-
-    auto* acts = new QHBoxLayout;
-    acts->addWidget(m_about, 1);
-    const auto addAct = [&](const QString& text, const char* name, auto act) {
-        auto* button = new QPushButton(text, this);
-        button->setObjectName(QString::fromLatin1(name));
-        button->setProperty("kind", QStringLiteral("link"));
-        connect(button, &QPushButton::clicked, this, act);
-        acts->addWidget(button);
-    };
-    addAct(tr("Copy"), "copyValue", [this] {
+    menu->addSeparator();
+    const auto copy = [this] {
         auto* copied = new QMimeData;
         copied->setData(QStringLiteral("application/octet-stream"), m_value);
         copied->setText(QString::fromUtf8(m_value));
         QGuiApplication::clipboard()->setMimeData(copied);
         Q_EMIT said(tr("Copied the whole value."));
-    });
-    addAct(tr("Save as…"), "saveValue", [this] { save(); });
+    };
+    menu->addAction(tr("Copy"), this, copy)->setObjectName(QStringLiteral("copyValue"));
+    menu->addAction(tr("Save as…"), this, [this] { save(); })->setObjectName(QStringLiteral("saveValue"));
+    m_menu->setProperty("kind", QStringLiteral("link"));
+    m_menu->setAccessibleName(tr("Show, copy or save the value"));
+    // Not setMenu(): its event loop would still run when a newer value deletes the view.
+    connect(m_menu, &QPushButton::clicked, menu,
+            [this, menu] { menu->popup(m_menu->mapToGlobal(m_menu->rect().bottomLeft())); });
+}
 
-    auto* layout = new QVBoxLayout(this);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(6);
-    layout->addLayout(kinds);
-    layout->addWidget(m_forms, 1);
-    layout->addLayout(acts);
+void ValueView::setCaption(const QString& caption)
+{
+    m_caption->setWhole(caption, Qt::ElideRight);
+}
+
+QWidget* ValueView::takeTabAfter(QWidget* widget)
+{
+    setTabOrder(widget, m_menu);
+    setTabOrder(m_menu, m_text);
+    return m_text;
 }
 
 void ValueView::setValue(const QByteArray& value)
 {
-    if (value == m_value && m_kinds->checkedButton())
+    if (value == m_value && m_kinds->checkedAction())
         return;
-    const bool follows = m_kind == m_detected || !m_kinds->checkedButton();
+    const bool follows = m_kind == m_detected || !m_kinds->checkedAction();
     m_value = value;
     m_detected = detectKind(value);
-    m_kinds->button(int(ValueKind::Json))->setEnabled(m_detected == ValueKind::Json);
-    m_kinds->button(int(ValueKind::Image))->setEnabled(m_detected == ValueKind::Image);
+    m_kinds->actions().at(int(ValueKind::Json))->setEnabled(m_detected == ValueKind::Json);
+    m_kinds->actions().at(int(ValueKind::Image))->setEnabled(m_detected == ValueKind::Image);
     const bool canStay = m_kind == ValueKind::Text || m_kind == ValueKind::Hex;
     showAs(follows || !canStay ? m_detected : m_kind);
 }
@@ -102,14 +120,15 @@ void ValueView::setValue(const QByteArray& value)
 void ValueView::showAs(ValueKind kind)
 {
     m_kind = kind;
-    m_kinds->button(int(kind))->setChecked(true);
+    m_kinds->actions().at(int(kind))->setChecked(true);
     show();
 }
 
 void ValueView::show()
 {
     m_forms->setCurrentWidget(m_kind == ValueKind::Image ? static_cast<QWidget*>(m_image) : m_text);
-    QString about = kindWords(m_value, m_detected);
+    m_forms->setMinimumHeight(m_kind == ValueKind::Image ? imageHeight : oneLineHeight);
+    QString form = m_kinds->actions().at(int(m_kind))->text();
     if (m_kind == ValueKind::Image) {
         showImage();
     } else {
@@ -120,9 +139,10 @@ void ValueView::show()
                                                           : QPlainTextEdit::NoWrap);
         m_text->setText(shown.text, m_kind == ValueKind::Json);
         if (shown.isCut)
-            about += tr(" · only the beginning is shown");
+            form = tr("%1, the beginning").arg(form);
     }
-    m_about->setText(about);
+    m_menu->setText(form + QStringLiteral(" ▾"));
+    m_menu->setToolTip(kindWords(m_value, m_detected));
 }
 
 void ValueView::showImage()

@@ -9,13 +9,14 @@
 
 #include <QWidget>
 
-class QButtonGroup;
+class QActionGroup;
 class QLabel;
 class QPushButton;
 class QStackedWidget;
 
 namespace ringmaster {
 
+class ElidedLabel;
 class FoldText;
 
 class ValueView : public QWidget {
@@ -29,6 +30,10 @@ public:
     const QByteArray& value() const { return m_value; }
     ValueKind shownAs() const { return m_kind; }
     void showAs(ValueKind kind);
+    // One line above the value, beside the menu.
+    void setCaption(const QString& caption);
+    // Puts the view's controls after this widget in the order of Tab, and returns the last of them.
+    QWidget* takeTabAfter(QWidget* widget);
 
     // Replaces the file; returns why it could not be written, or nothing.
     static QString saveTo(const QString& path, const QByteArray& value);
@@ -38,6 +43,7 @@ Q_SIGNALS:
 
 private:
     void build();
+    void buildMenu();
     void show();
     void showImage();
     void save();
@@ -45,11 +51,12 @@ private:
     QByteArray m_value;
     ValueKind m_detected = ValueKind::Text;
     ValueKind m_kind = ValueKind::Text;
-    QButtonGroup* m_kinds;
+    QActionGroup* m_kinds;
     QStackedWidget* m_forms;
     FoldText* m_text;
     QLabel* m_image;
-    QLabel* m_about;
+    ElidedLabel* m_caption;
+    QPushButton* m_menu;
 };
 
 } // namespace ringmaster

@@ -1,0 +1,160 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/session/key_copies.h"
+
+#include <QSet>
+
+#include <algorithm>
+
+namespace ringmaster {
+namespace {
+
+// Returns no dots for a deleted key, because a read of a deleted key returns no tombstones.
+QSet<QString> readableDots(const QList<ClientSibling>& siblings)
+{
+    QSet<QString> dots;
+    bool hasValue = false;
+    for (const ClientSibling& sibling : siblings) {
+        dots.insert(sibling.dot);
+        hasValue |= !sibling.deleted;
+    }
+    return hasValue ? dots : QSet<QString>();
+}
+
+bool hasDot(const QList<ClientSibling>& siblings, const QString& dot)
+{
+    return std::ranges::find(siblings, dot, &ClientSibling::dot) != siblings.end();
+}
+
+bool hasReplaced(const ClientValue& value, const QString& dot)
+{
+    const QString actor = dot.section(u':', 0, 0);
+    const quint64 counter = dot.section(u':', 1).toULongLong();
+    const auto covers = [&](const auto& entry) { return entry.first == actor && entry.second >= counter; };
+    return !hasDot(value.siblings, dot) && std::ranges::any_of(value.siblings, [&](const ClientSibling& one) {
+        return std::ranges::any_of(one.clock, covers);
+    });
+}
+
+bool hasCopy(const SideAnswers& side)
+{
+    return side.placement && side.value &&
+           std::ranges::any_of(side.placement->replicas,
+                               [](const auto& replica) { return replica.siblings.has_value(); });
+}
+
+// A read does not return the tombstones of a deleted key, but the placement does.
+QList<ClientSibling> versionsOn(const SideAnswers& side)
+{
+    if (!side.value->siblings.isEmpty())
+        return side.value->siblings;
+    QList<ClientSibling> tombstones = heldSiblings(*side.placement);
+    tombstones.removeIf([](const ClientSibling& sibling) { return !sibling.deleted; });
+    return tombstones;
+}
+
+// A to Z, then A2 and so on.
+QString letterAt(qsizetype index)
+{
+    const QString letter(QLatin1Char(static_cast<char>('A' + index % 26)));
+    return index < 26 ? letter : letter + QString::number(index / 26 + 1);
+}
+
+} // namespace
+
+QList<ClientSibling> heldSiblings(const ClientPlacement& placement)
+{
+    QList<ClientSibling> held;
+    for (const ClientPlacement::Replica& replica : placement.replicas)
+        held += replica.siblings.value_or(QList<ClientSibling>());
+    return held;
+}
+
+bool holdsNews(const ClientPlacement& placement, const ClientValue& value)
+{
+    QList<ClientSibling> held = heldSiblings(placement);
+    held.removeIf([&](const ClientSibling& sibling) { return hasReplaced(value, sibling.dot); });
+    return readableDots(held) != readableDots(value.siblings);
+}
+
+std::optional<ClientPlacement> combinedPlacement(const QList<SideAnswers>& sides)
+{
+    std::optional<ClientPlacement> all;
+    for (const SideAnswers& side : sides) {
+        if (!side.placement)
+            continue;
+        if (!all) {
+            all = side.placement;
+            continue;
+        }
+        for (const ClientPlacement::Replica& replica : side.placement->replicas) {
+            const auto same = std::ranges::find(all->replicas, replica.node, &ClientPlacement::Replica::node);
+            if (same == all->replicas.end())
+                all->replicas.append(replica);
+            else if (!same->siblings && replica.reachable)
+                *same = replica;
+        }
+    }
+    return all;
+}
+
+std::optional<ClientValue> combinedValue(const QList<SideAnswers>& sides)
+{
+    if (sides.size() == 1)
+        return sides.first().value;
+    const auto isReplaced = [&](const ClientSibling& sibling) {
+        return std::ranges::any_of(sides, [&](const SideAnswers& side) {
+            return side.value && hasReplaced(*side.value, sibling.dot);
+        });
+    };
+    std::optional<ClientValue> all;
+    for (const SideAnswers& side : sides) {
+        if (!side.value)
+            continue;
+        if (!all)
+            all = ClientValue();
+        for (const ClientSibling& sibling : side.value->siblings) {
+            if (!hasDot(all->siblings, sibling.dot) && !isReplaced(sibling))
+                all->siblings.append(sibling);
+        }
+        all->siblingCount = static_cast<int>(all->siblings.size());
+    }
+    return all;
+}
+
+QList<LetteredVersion> differingVersions(const QList<SideAnswers>& sides)
+{
+    QList<LetteredVersion> versions;
+    QSet<QString> lettered;
+    std::optional<QSet<QString>> previous;
+    bool differs = false;
+    for (const SideAnswers& side : sides) {
+        if (!hasCopy(side))
+            continue;
+        const QSet<QString> dots = readableDots(side.value->siblings);
+        differs |= previous && *previous != dots;
+        previous = dots;
+        for (const ClientSibling& sibling : versionsOn(side)) {
+            if (!lettered.contains(sibling.dot))
+                versions.append({letterAt(versions.size()), sibling});
+            lettered.insert(sibling.dot);
+        }
+    }
+    return differs ? versions : QList<LetteredVersion>();
+}
+
+QMap<QString, QString> lettersByNode(const ClientPlacement& placement, const QList<LetteredVersion>& versions)
+{
+    QMap<QString, QString> byNode;
+    for (const ClientPlacement::Replica& replica : placement.replicas) {
+        QStringList letters;
+        for (const LetteredVersion& version : versions) {
+            if (replica.siblings && hasDot(*replica.siblings, version.sibling.dot))
+                letters.append(version.letter);
+        }
+        if (!letters.isEmpty())
+            byNode.insert(replica.node, letters.join(u'+'));
+    }
+    return byNode;
+}
+
+} // namespace ringmaster
