@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/client/availability.h"
 
+#include "nodecore/client/sides.h"
+
 #include <algorithm>
 
 namespace ringmaster {
@@ -47,6 +49,8 @@ std::vector<MemberReach> reachOf(const ClusterSnapshot& snapshot)
 
 Availability availabilityOf(const ClusterSnapshot& snapshot, const ClusterRing& ring)
 {
+    if (snapshot.connected && !cutLinksOf(snapshot).isEmpty())
+        return availabilityWithCuts(snapshot, ring);
     const std::vector<MemberReach> reach = reachOf(snapshot);
     if (snapshot.connected)
         return withChangeOfRing(
@@ -66,7 +70,8 @@ LossForecast forecastWithout(const QList<int>& lost, const ClusterSnapshot& snap
     for (const int member : lost)
         nodes.push_back(NodeId{static_cast<quint64>(member)});
     const Replication replication{snapshot.replicas, snapshot.readQuorum, snapshot.writeQuorum};
-    return WhatIf(ring.hashRing(), reachOf(snapshot), replication).without(nodes);
+    return WhatIf(ring.hashRing(), reachOf(seenFrom(snapshot.answeredBy, snapshot)), replication)
+        .without(nodes);
 }
 
 } // namespace ringmaster

@@ -36,12 +36,14 @@ public:
     // True if the ring has changed since setRing().
     bool ringIsStale() const { return m_ring.digest != m_members.ringDigest || m_ring.tokens.isEmpty(); }
     ClusterSnapshot snapshot(Time now) const;
-    // Returns the URLs of all members, reachable ones first. If a member listens on all addresses of its
-    // machine (0.0.0.0), its URL has the host of the node that answered.
+    const ClusterSnapshot& members() const { return m_members; } // as set, without ring and statistics
+    // Returns the URLs of all members, reachable ones first.
     QList<QUrl> nodeUrls(Time now) const;
+    // If a member listens on all addresses of its machine (0.0.0.0), its URL has the host of the node that
+    // answered.
+    QUrl urlOf(const MemberSnapshot& member) const;
 
 private:
-    QUrl urlOf(const MemberSnapshot& member) const;
     bool isUnresponsive(const QUrl& node, Time now) const;
     bool isReachable(const MemberSnapshot& member, Time now) const;
 
