@@ -11,6 +11,7 @@
 #include "nodecore/protocol/route.h"
 
 #include <QCoreApplication>
+#include <QDateTime>
 #include <QDir>
 #include <QSet>
 #include <QStandardPaths>
@@ -57,6 +58,8 @@ public:
     void startAll();
     void stopAll();
     Result<NodeProcess*> addNode(const QStringList& arguments);
+    void rereadFile();
+    void followOthers();
     int nextNumber() const;
     bool anyRunning() const;
     bool isRemoved(const NodeProcess& node) const;
@@ -88,6 +91,7 @@ private:
     qsizetype fewestWaiting = 0;                // nodes that were neither ready nor failed, in this start
     QMap<const NodeProcess*, QString> failures; // in this start
     bool stopping = false;
+    QDateTime fileTime;    // of cluster.json, when followOthers() last read it
     QSet<QString> removed; // names, as the cluster last said
 };
 
@@ -114,6 +118,7 @@ void LocalCluster::Impl::startAll()
     stopping = false;
     if (starting)
         return;
+    rereadFile();
     for (NodeProcess* node : std::as_const(nodes))
         node->adoptRunning();
     startedCount = 0;
@@ -262,6 +267,7 @@ void LocalCluster::Impl::learnMembers(const std::function<void()>& done)
 // tries again.
 void LocalCluster::Impl::keepInFile(const ClusterSnapshot& members)
 {
+    rereadFile();
     ClusterFile next = file;
     if (members.replicas > 0)
         next.updateReplication({members.replicas, members.readQuorum, members.writeQuorum});
@@ -310,6 +316,7 @@ void LocalCluster::Impl::nodeChanged(NodeProcess* node)
 
 void LocalCluster::Impl::stopAll()
 {
+    rereadFile();
     stopping = true;
     starting = false;
     startTimer.stop();
@@ -340,8 +347,45 @@ int LocalCluster::Impl::nextNumber() const
     return number;
 }
 
+// Nodes are only ever appended to the file. Any other file is not this cluster's, and is ignored.
+void LocalCluster::Impl::rereadFile()
+{
+    const std::optional<ClusterFile> stored = ClusterFile::read(spec.folder).value_or(std::nullopt);
+    const auto isSameNode = [](const auto& a, const auto& b) { return a.name == b.name; };
+    if (!stored || *stored == file || stored->nodes.size() < file.nodes.size() ||
+        !std::equal(file.nodes.cbegin(), file.nodes.cend(), stored->nodes.cbegin(), isSameNode))
+        return;
+    file = *stored;
+    spec.nodes = static_cast<int>(file.nodes.size());
+    spec.extraArguments = file.arguments;
+    for (qsizetype i = 0; i < nodes.size(); ++i) {
+        NodeProcessSpec present = processSpecOf(file, i, spec.folder);
+        const NodeProcessSpec& known = nodes.at(i)->spec();
+        present.extraArguments = known.extraArguments;
+        const bool hasMoved =
+            present.httpAddress != known.httpAddress || present.peerAddress != known.peerAddress;
+        if (hasMoved && nodes.at(i)->pid() == 0)
+            nodes.at(i)->setSpec(std::move(present));
+    }
+    while (nodes.size() < file.nodes.size())
+        Q_EMIT q->nodeAdded(addNextProcess());
+}
+
+void LocalCluster::Impl::followOthers()
+{
+    const QDateTime time = QFileInfo(ClusterFile::pathIn(spec.folder)).lastModified();
+    if (std::exchange(fileTime, time) != time)
+        rereadFile();
+    // A process that is adopted while all nodes stop would never be asked to stop.
+    if (stopping)
+        return;
+    for (NodeProcess* node : QList(nodes))
+        node->followOthers();
+}
+
 Result<NodeProcess*> LocalCluster::Impl::addNode(const QStringList& arguments)
 {
+    rereadFile();
     auto added = additionalNode(file, nextNumber());
     if (!added)
         return tl::make_unexpected(added.error());
@@ -449,6 +493,11 @@ void LocalCluster::stopAll()
 Result<NodeProcess*> LocalCluster::addNode(const QStringList& arguments)
 {
     return m_impl->addNode(arguments);
+}
+
+void LocalCluster::followOthers()
+{
+    m_impl->followOthers();
 }
 
 QString LocalCluster::nextName() const

@@ -61,6 +61,9 @@ public:
     // ports. arguments: additional ones that are not saved in cluster.json.
     [[nodiscard]] Result<NodeProcess*> addNode(const QStringList& arguments = {});
     QString nextName() const;
+    // Takes note of what other programs have done: nodes that they have added to cluster.json or moved to
+    // other ports, and NodeProcess::followOthers(). Cheap enough to call a few times a second.
+    void followOthers();
     bool anyRunning() const;
 
     // The remedies for a NodeObstacle. Each starts the nodes that it helps, and none deletes anything.

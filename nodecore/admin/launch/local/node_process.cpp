@@ -13,6 +13,7 @@
 #include "nodecore/io/sqlite/folder/store_lock.h"
 
 #include <QCoreApplication>
+#include <QDeadlineTimer>
 #include <QDir>
 #include <QFileInfo>
 #include <QProcess>
@@ -29,6 +30,7 @@ namespace {
 constexpr std::chrono::seconds stopTimeout{10};
 constexpr std::chrono::milliseconds logCheckInterval{500};
 constexpr std::chrono::milliseconds lockRetryInterval{100};
+constexpr std::chrono::milliseconds signalDelay{500};
 
 } // namespace
 
@@ -38,6 +40,7 @@ public:
 
     bool adoptRunning();
     void reportUnwatchedEnd();
+    void followOthers();
     void start(const QStringList& onceArguments = {});
     void terminate();
     void kill();
@@ -72,6 +75,7 @@ private:
 
     QTimer stopTimer;
     QTimer logTimer;
+    QDeadlineTimer ownSignalSettles;
     qint64 logSize = 0;
     Requested requested = Requested::Nothing;
     bool hasServed = false;
@@ -154,6 +158,22 @@ void NodeProcess::Impl::reportUnwatchedEnd()
             u"%1 ended while no program was watching it. Its data is kept: start it again."_s.arg(spec.name) +
                 logEnding(logFile()),
             obstacleOf(spec, logFile()));
+}
+
+void NodeProcess::Impl::followOthers()
+{
+    if (!watch) {
+        const auto pidFile = PidFile::read(file(u"node.pid"_s));
+        if (pidFile && isRunning(pidFile->process))
+            adoptRunning();
+        return;
+    }
+    // A signal takes effect a moment after it was sent.
+    if (state == State::Stopping || !ownSignalSettles.hasExpired())
+        return;
+    const bool isSuspendedNow = ringmaster::isSuspended(watch->process());
+    if (std::exchange(suspended, isSuspendedNow) != isSuspendedNow)
+        Q_EMIT q->stateChanged(state);
 }
 
 void NodeProcess::Impl::watchProcess(const ProcessIdentity& process)
@@ -292,6 +312,7 @@ void NodeProcess::Impl::setSuspended(bool suspend)
     if (!watch || state == State::Stopping || !watch->signal(suspend ? SIGSTOP : SIGCONT))
         return;
     suspended = suspend;
+    ownSignalSettles.setRemainingTime(signalDelay);
     Q_EMIT q->stateChanged(state);
 }
 
@@ -367,6 +388,11 @@ bool NodeProcess::adoptRunning()
         return true;
     m_impl->reportUnwatchedEnd();
     return false;
+}
+
+void NodeProcess::followOthers()
+{
+    m_impl->followOthers();
 }
 
 void NodeProcess::markAsNew()

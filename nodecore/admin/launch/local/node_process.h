@@ -69,6 +69,9 @@ public:
     // Adopts the process that runs for this folder, and returns true if there is one. If it has ended without
     // a request, the state becomes Died.
     bool adoptRunning();
+    // Takes note of what other programs have done: adopts a process that they have started, and notices that
+    // they have suspended or resumed it. Reads only node.pid and the process's state.
+    void followOthers();
     // The next process is told that this node has never run (ringnode --first-start).
     void markAsNew();
     // Does nothing if the process runs. onceArguments: additional ones for this start only.
