@@ -33,7 +33,8 @@ bool haveSameReach(const ClusterSnapshot& a, const ClusterSnapshot& b)
 {
     const auto reachOf = [](const MemberSnapshot& member) {
         return std::tuple(member.name, hasLeftRing(member), member.isAwaited, member.reachable,
-                          member.takesWrites, member.cannotReach);
+                          member.takesWrites, member.takesHints, member.isEmptied, member.state.text(),
+                          member.hasAnswered, member.cannotReach);
     };
     return a.connected == b.connected && a.problem == b.problem && a.readQuorum == b.readQuorum &&
            a.writeQuorum == b.writeQuorum &&

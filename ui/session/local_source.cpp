@@ -9,6 +9,11 @@
 #include <algorithm>
 
 namespace ringmaster {
+namespace {
+
+constexpr std::chrono::milliseconds followOthersEvery{400};
+
+} // namespace
 
 LocalSource::LocalSource(LocalClusterSpec spec, QObject* parent)
     : ClusterSource(parent)
@@ -82,6 +87,8 @@ bool LocalSource::open()
         if (m_phase == Phase::Stopping)
             setPhase(Phase::Stopped);
     });
+    connect(&m_followOthers, &QTimer::timeout, m_cluster.get(), &LocalCluster::followOthers);
+    m_followOthers.start(followOthersEvery);
     follow();
     return true;
 }
@@ -89,32 +96,43 @@ bool LocalSource::open()
 void LocalSource::watch(NodeProcess* node)
 {
     m_sinceState[node->spec().name].start();
-    connect(node, &NodeProcess::stateChanged, this, [this, name = node->spec().name] {
-        m_sinceState[name].start();
-        // This program knows it before the other nodes notice.
-        m_snapshot = withProcesses(m_view ? m_view->snapshot() : m_snapshot, processes());
-        if (m_view)
-            m_view->refresh();
-        Q_EMIT changed();
-    });
-    if (m_view)
-        m_view->addSeeds(m_cluster->urls());
+    connect(node, &NodeProcess::stateChanged, this, [this, node] { takeProcess(*node); });
+    if (m_survey)
+        m_survey->addSeeds(m_cluster->urls());
+    Q_EMIT changed();
+}
+
+// This program knows it before the other nodes notice.
+void LocalSource::takeProcess(const NodeProcess& node)
+{
+    const QString name = node.spec().name;
+    m_sinceState[name].start();
+    if (m_survey) {
+        if (!isRunning(node.state()) || node.isSuspended())
+            m_survey->forget(name);
+        else
+            m_survey->refresh(name);
+        m_snapshot = withProcesses(m_survey->snapshot(), processes());
+    }
+    // Another program has started the node.
+    if (node.state() == NodeProcess::State::Serving &&
+        (m_phase == Phase::Failed || m_phase == Phase::Stopped))
+        return setPhase(Phase::Running);
     Q_EMIT changed();
 }
 
 void LocalSource::follow()
 {
-    m_view = std::make_unique<ClusterView>(m_cluster->urls());
+    m_survey = std::make_unique<LiveSurvey>(m_cluster->urls());
     m_client.setNodes(m_cluster->urls());
-    connect(m_view.get(), &ClusterView::changed, this, [this](const ClusterSnapshot& snapshot) {
+    connect(m_survey.get(), &LiveSurvey::changed, this, [this](const ClusterSnapshot& snapshot) {
         m_sinceSnapshot.start();
         m_snapshot = withProcesses(snapshot, processes());
-        const QList<QUrl> urls = m_view->nodeUrls();
-        m_client.setNodes(urls.isEmpty() ? m_cluster->urls() : urls);
+        m_client.setNodes(m_survey->nodeUrls());
         Q_EMIT changed();
     });
-    connect(m_view.get(), &ClusterView::eventReceived, this, &ClusterSource::eventReceived);
-    m_view->start();
+    connect(m_survey.get(), &LiveSurvey::eventReceived, this, &ClusterSource::eventReceived);
+    m_survey->start();
 }
 
 void LocalSource::stopNode(const QString& name)

@@ -3,11 +3,12 @@
 #pragma once
 
 #include "nodecore/admin/launch/local/local_cluster.h"
-#include "nodecore/client/cluster_view.h"
+#include "nodecore/client/survey/live_survey.h"
 #include "ui/session/cluster_source.h"
 
 #include <QElapsedTimer>
 #include <QHash>
+#include <QTimer>
 
 namespace ringmaster {
 
@@ -43,6 +44,7 @@ public:
 private:
     bool open();
     void watch(NodeProcess* node);
+    void takeProcess(const NodeProcess& node);
     void follow();
     void setPhase(Phase phase, const QString& problem = {});
     NodeProcess* nodeNamed(const QString& name) const;
@@ -51,7 +53,8 @@ private:
     Phase m_phase = Phase::Starting;
     QString m_problem;
     std::unique_ptr<LocalCluster> m_cluster;
-    std::unique_ptr<ClusterView> m_view;
+    std::unique_ptr<LiveSurvey> m_survey;
+    QTimer m_followOthers;
     NodeClient m_client;
     NodeClientPort m_port;
     ClusterSnapshot m_snapshot;

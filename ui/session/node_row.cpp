@@ -1,9 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/session/node_row.h"
 
+#include "nodecore/client/member_calls.h"
+#include "nodecore/client/sides.h"
 #include "ui/session/words.h"
 
 #include <QCoreApplication>
+#include <QHash>
 
 #include <algorithm>
 #include <tuple>
@@ -40,8 +43,25 @@ std::tuple<QString, qulonglong, QString> orderOf(const QString& name)
     return {name.left(stem), name.mid(stem).toULongLong(), name};
 }
 
+QStringList cutOffMembers(const ClusterSnapshot& snapshot)
+{
+    QList<QStringList> sides = groupsOf(snapshot);
+    if (sides.size() == 1 || (sides.size() > 1 && sides.at(0).size() > sides.at(1).size()))
+        sides.removeFirst();
+    QStringList members;
+    for (const QStringList& side : std::as_const(sides))
+        members += side;
+    return members;
+}
+
 void addMembers(QList<NodeRow>& rows, const ClusterSnapshot& snapshot, qint64 agedMs)
 {
+    const QStringList cutOff = cutOffMembers(snapshot);
+    QHash<QString, qint64> owed;
+    for (const MemberSnapshot& member : snapshot.members) {
+        for (auto kept = member.hints.cbegin(); kept != member.hints.cend(); ++kept)
+            owed[kept.key()] += kept.value();
+    }
     for (const MemberSnapshot& member : snapshot.members) {
         const bool isGone =
             member.state == MemberState::Removed || (member.state == MemberState::Left && !member.reachable);
@@ -58,7 +78,9 @@ void addMembers(QList<NodeRow>& rows, const ClusterSnapshot& snapshot, qint64 ag
             row.problem = rowText("takes no writes: its disk is full, or its store has failed");
         row.inRing = true;
         row.isFormer = member.state == MemberState::Left;
-        row.observer = snapshot.answeredBy;
+        row.observer = member.hasAnswered ? QString() : snapshot.answeredBy;
+        row.hints = owed.value(member.name);
+        row.isCutOff = cutOff.contains(member.name);
         rows.append(row);
     }
 }
@@ -149,6 +171,10 @@ QList<NodeRow> nodeRows(const ClusterSnapshot& snapshot, const QList<ProcessFact
             rows.append(rowOutsideCluster(process.name, snapshot));
             row = rows.end() - 1;
         }
+        // Another program has started the node, and its process is not the one that has ended.
+        const MemberSnapshot* member = findMember(snapshot.members, process.name);
+        if (row->inRing && member != nullptr && member->hasAnswered && !isRunning(process.state))
+            continue;
         addProcess(*row, process);
     }
     std::sort(rows.begin(), rows.end(),
@@ -171,7 +197,7 @@ QString stateWords(const NodeRow& row)
 {
     switch (row.state) {
     case NodeState::Up:
-        return rowText("Up");
+        return row.isCutOff ? rowText("Up, cut off") : rowText("Up");
     case NodeState::Joining:
         return rowText("Joining");
     case NodeState::Leaving:
@@ -299,12 +325,13 @@ bool canPause(const NodeRow& row)
 
 bool canLeave(const NodeRow& row)
 {
-    return row.inRing && row.state == NodeState::Up;
+    return row.inRing && row.state == NodeState::Up && !row.isCutOff;
 }
 
 bool canBeReplaced(const NodeRow& row)
 {
-    return row.inRing && (row.state == NodeState::Down || row.state == NodeState::Stopped);
+    return row.inRing && !runsUnreached(row) &&
+           (row.state == NodeState::Down || row.state == NodeState::Stopped);
 }
 
 } // namespace ringmaster

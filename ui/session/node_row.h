@@ -39,6 +39,7 @@ struct NodeRow {
     QString observer = {}; // the member whose view `state` is; empty: this program sees the process itself
     NodeObstacle obstacle = NodeObstacle::None;
     bool isFormer = false; // has left the ring or was removed
+    bool isCutOff = false; // runs on a side of a split that is not larger than all others
     friend bool operator==(const NodeRow&, const NodeRow&) = default;
 };
 

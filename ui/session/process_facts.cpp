@@ -12,16 +12,21 @@ bool isRunning(NodeProcess::State state)
 
 ClusterSnapshot withProcesses(ClusterSnapshot snapshot, const QList<ProcessFacts>& processes)
 {
+    QStringList silent;
     for (MemberSnapshot& member : snapshot.members) {
         const auto process = std::find_if(processes.begin(), processes.end(),
                                           [&](const ProcessFacts& p) { return p.name == member.name; });
-        if (process == processes.end() || (isRunning(process->state) && !process->isPaused))
+        if (process == processes.end() || member.hasAnswered ||
+            (isRunning(process->state) && !process->isPaused))
             continue;
         member.reachable = false;
         member.isAwaited = false;
         member.unreachableMs = std::max(member.unreachableMs, process->sinceMs);
         member.requestsPerSecond = 0;
+        silent.append(member.name);
     }
+    for (MemberSnapshot& member : snapshot.members)
+        member.cannotReach.removeIf([&](const QString& other) { return silent.contains(other); });
     return snapshot;
 }
 

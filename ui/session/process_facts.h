@@ -25,7 +25,7 @@ struct ProcessFacts {
 bool isRunning(NodeProcess::State state);
 
 // Marks members whose process has ended or is paused as unreachable before the other nodes notice. Members
-// without a local process remain unchanged.
+// without a local process, and members that answer, remain unchanged.
 ClusterSnapshot withProcesses(ClusterSnapshot snapshot, const QList<ProcessFacts>& processes);
 
 } // namespace ringmaster

@@ -32,7 +32,7 @@ Remedy remedyFor(const NodeRow& row)
 
 bool canBeRefilled(const ClusterFacts& facts, const QString& name)
 {
-    const QList<MemberSnapshot>& members = facts.snapshot.members;
+    const QList<MemberSnapshot> members = seenFrom(facts.snapshot.answeredBy, facts.snapshot).members;
     const auto isTheMember = [&](int index) { return members.at(index).name == name; };
     const auto isSource = [&](int index) {
         return !isTheMember(index) && members.at(index).reachable && !members.at(index).isBeingFilled;

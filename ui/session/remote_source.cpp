@@ -8,24 +8,22 @@ namespace ringmaster {
 RemoteSource::RemoteSource(QUrl seed, QObject* parent)
     : ClusterSource(parent)
     , m_seed(std::move(seed))
-    , m_view({m_seed})
+    , m_survey({m_seed})
     , m_client({m_seed})
     , m_port(m_client)
 {
-    connect(&m_view, &ClusterView::eventReceived, this, &ClusterSource::eventReceived);
-    connect(&m_view, &ClusterView::changed, this, [this](const ClusterSnapshot& snapshot) {
+    connect(&m_survey, &LiveSurvey::eventReceived, this, &ClusterSource::eventReceived);
+    connect(&m_survey, &LiveSurvey::changed, this, [this](const ClusterSnapshot& snapshot) {
         m_sinceSnapshot.start();
         m_snapshot = snapshot;
         m_everConnected = m_everConnected || snapshot.connected;
-        const QList<QUrl> urls = m_view.nodeUrls();
-        if (m_access)
-            m_access->setNodes(urls);
-        m_client.setNodes(urls.isEmpty() ? QList<QUrl>{m_seed} : urls);
+        m_client.setNodes(m_survey.nodeUrls());
         Q_EMIT changed();
     });
     if (usesTls(m_seed)) {
         m_access = std::make_unique<ClusterAccess>(m_seed);
         connect(m_access.get(), &ClusterAccess::changed, this, &RemoteSource::followAccess);
+        connect(&m_survey, &LiveSurvey::addressesChanged, m_access.get(), &ClusterAccess::setNodes);
     }
 }
 
@@ -35,9 +33,9 @@ void RemoteSource::followAccess()
 {
     const bool wasSignedIn = std::exchange(m_isSignedIn, m_access->state() == ClusterAccess::State::SignedIn);
     if (m_isSignedIn && !wasSignedIn)
-        m_view.start();
+        m_survey.start();
     else if (m_access->state() == ClusterAccess::State::Asking)
-        m_view.stop(tr("You are not signed in."));
+        m_survey.stop(tr("You are not signed in."));
     Q_EMIT changed();
 }
 
@@ -56,7 +54,7 @@ void RemoteSource::start()
     if (m_access)
         m_access->start();
     else
-        m_view.start();
+        m_survey.start();
 }
 
 void RemoteSource::stopNode(const QString&)

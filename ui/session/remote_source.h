@@ -3,7 +3,7 @@
 // it follows the cluster only while the user is signed in.
 #pragma once
 
-#include "nodecore/client/cluster_view.h"
+#include "nodecore/client/survey/live_survey.h"
 #include "ui/session/cluster_source.h"
 
 #include <QElapsedTimer>
@@ -41,7 +41,7 @@ private:
 
     QUrl m_seed;
     std::unique_ptr<ClusterAccess> m_access;
-    ClusterView m_view;
+    LiveSurvey m_survey;
     NodeClient m_client;
     NodeClientPort m_port;
     ClusterSnapshot m_snapshot;

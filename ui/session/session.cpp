@@ -9,7 +9,6 @@ Session::Session(ClusterSource& source, QObject* parent)
     : QObject(parent)
     , m_source(source)
     , m_probe(source, m_facts)
-    , m_hints(source)
     , m_port(source)
 {
     connect(&m_source, &ClusterSource::changed, this, &Session::takeFacts);
@@ -87,8 +86,6 @@ void Session::takeFacts()
     m_hues.assignHues(names);
     m_facts = clusterFacts(snapshot, processes, m_hues, m_source.snapshotAgeMs(), m_facts);
     m_facts.managesProcesses = m_source.managesProcesses();
-    for (NodeRow& row : m_facts.nodes)
-        row.hints = m_hints.owedTo(row.name);
     m_probe.followSides();
     Q_EMIT factsChanged();
 }

@@ -6,7 +6,6 @@
 #include "ui/session/cluster_facts.h"
 #include "ui/session/cluster_mark.h"
 #include "ui/session/cluster_source.h"
-#include "ui/session/hint_counts.h"
 #include "ui/session/key_probe.h"
 #include "ui/session/selection.h"
 #include "ui/session/user_port.h"
@@ -63,7 +62,6 @@ private:
     Selection m_selection;
     ClusterMark m_mark;
     KeyProbe m_probe;
-    HintCounts m_hints;
     UserPort m_port;
     std::unique_ptr<FaultWatch> m_faults;
     QTimer m_second;

@@ -97,6 +97,8 @@ void PlanEditor::toggle(const QString& node)
         put({ChangeWish::Kind::Leave, node});
     else if (row != nullptr && canBeReplaced(*row))
         put({ChangeWish::Kind::Remove, node});
+    else if (row != nullptr && row->isCutOff)
+        Q_EMIT refused(tr("%1 runs, but is cut off. Heal the network first.").arg(node));
     else
         Q_EMIT refused(tr("%1 can be taken off the ring only while it is up or down.").arg(node));
 }

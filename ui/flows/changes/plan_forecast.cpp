@@ -158,7 +158,8 @@ PlanForecast forecastOf(const ClusterFacts& facts, const QList<RingOrder>& order
     forecast.orders = orders;
     forecast.plan = plan;
     forecast.now = facts;
-    ClusterSnapshot snapshot = facts.snapshot;
+    // In a split, the members of the other sides cannot take part.
+    ClusterSnapshot snapshot = seenFrom(facts.snapshot.answeredBy, facts.snapshot);
     NodeHues hues = facts.hues;
     ClusterRing ring = facts.ring;
     qint64 slotsCopied = 0;

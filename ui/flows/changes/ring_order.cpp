@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/flows/changes/ring_order.h"
 
+#include "nodecore/client/member_calls.h"
+#include "nodecore/client/sides.h"
 #include "ui/session/words.h"
 
 #include <QCoreApplication>
@@ -34,11 +36,15 @@ QString whyNoMajority(const RingOrder& order, const ClusterSnapshot& snapshot)
     if (order.kind != ChangeWish::Kind::Remove && order.kind != ChangeWish::Kind::Replace)
         return {};
     const QString absent = departingMemberOf(order);
+    if (const MemberSnapshot* member = findMember(snapshot.members, absent);
+        member != nullptr && member->hasAnswered && !hasLeftRing(*member))
+        return orderText("%1 runs, so it is not gone. If it is cut off, heal the network.").arg(absent);
     const auto isOnRing = [](const MemberSnapshot& member) {
         return member.tokens > 0 && !hasLeftRing(member);
     };
     const auto onRing = std::ranges::count_if(snapshot.members, isOnRing);
-    const auto voters = std::ranges::count_if(snapshot.members, [&](const MemberSnapshot& member) {
+    const MemberList reached = seenFrom(snapshot.answeredBy, snapshot).members;
+    const auto voters = std::ranges::count_if(reached, [&](const MemberSnapshot& member) {
         return isOnRing(member) && member.reachable && member.name != absent;
     });
     if (voters > onRing / 2)

@@ -21,8 +21,8 @@ struct RingOrder {
 ChangeRequest requestOf(const RingOrder& order);
 // Returns the member that loses all its tokens; empty for a join or a move.
 QString departingMemberOf(const RingOrder& order);
-// Returns why the members cannot agree on a removal or a replacement; empty if they can, and for other
-// orders.
+// Returns why the members cannot agree on a removal or a replacement, as when the member runs; empty if
+// they can, and for other orders.
 QString whyNoMajority(const RingOrder& order, const ClusterSnapshot& snapshot);
 
 QString titleOf(const RingOrder& order);      // "Take n3 out of the ring"

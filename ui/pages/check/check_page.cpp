@@ -30,7 +30,8 @@ QString leftKeysWords()
 
 bool areAllReachable(const ClusterSnapshot& cluster)
 {
-    return check::reachableUrls(cluster).size() >= check::ringMembers(cluster).size();
+    return check::reachableUrls(cluster).size() >= check::ringMembers(cluster).size() &&
+           cutLinksOf(cluster).isEmpty();
 }
 
 } // namespace

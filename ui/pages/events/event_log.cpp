@@ -60,6 +60,7 @@ bool EventLog::takeFacts(const ClusterFacts& facts, qint64 nowMs)
                  eventText("%1 is no longer a member.").arg(before.name),
                  {}});
     }
+    compareNetwork(facts, nowMs);
     // The tokens arrive after the ring's digest. Alone, they also change when a member without tokens
     // appears.
     const QString ring = facts.snapshot.ringDigest;
@@ -79,6 +80,37 @@ bool EventLog::takeFacts(const ClusterFacts& facts, qint64 nowMs)
     }
     m_hasLooked = true;
     return m_events.size() != sizeBefore || m_events.value(0) != last;
+}
+
+// The links of a split heal one after the other, so only the heal of the last one is an event.
+void EventLog::compareNetwork(const ClusterFacts& facts, qint64 nowMs)
+{
+    QList<QStringList> sides;
+    for (const ClusterSide& side : facts.sides)
+        sides.append(side.members);
+    const QList<CutLink> cuts = cutLinksOf(facts.snapshot);
+    const QList<QStringList> sidesBefore = std::exchange(m_sides, sides);
+    const QList<CutLink> cutsBefore = std::exchange(m_cuts, cuts);
+    const auto isNew = [&](const CutLink& cut) {
+        return !std::binary_search(cutsBefore.begin(), cutsBefore.end(), cut);
+    };
+    const auto hasHealed = [&](const CutLink& cut) {
+        const MemberSnapshot* one = facts.member(cut.first);
+        const MemberSnapshot* other = facts.member(cut.second);
+        return one != nullptr && other != nullptr && one->reachable && other->reachable;
+    };
+    if (sides.size() > 1 ? sides.size() != sidesBefore.size() : std::ranges::any_of(cuts, isNew))
+        add({nowMs,
+             Kind::Node,
+             sides.size() > 1 ? Health::Bad : Health::Warning,
+             facts.availability.sentence,
+             {}});
+    else if (cuts.isEmpty() && std::ranges::any_of(cutsBefore, hasHealed))
+        add({nowMs,
+             Kind::Node,
+             Health::Good,
+             eventText("The network has healed: all running nodes reach each other."),
+             {}});
 }
 
 void EventLog::compare(const NodeRow& before, const NodeRow& now, qint64 nowMs)

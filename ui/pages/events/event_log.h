@@ -37,11 +37,14 @@ public:
 private:
     void add(ClusterEvent event);
     void compare(const NodeRow& before, const NodeRow& now, qint64 nowMs);
+    void compareNetwork(const ClusterFacts& facts, qint64 nowMs);
 
     QList<ClusterEvent> m_events;
     QList<NodeRow> m_nodes;        // as last seen
     QString m_ring;                // its digest
     QList<TokenSnapshot> m_tokens; // of that ring
+    QList<QStringList> m_sides;    // their members
+    QList<CutLink> m_cuts;
     bool m_hasLooked = false;
 };
 
