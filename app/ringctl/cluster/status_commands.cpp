@@ -57,7 +57,8 @@ ClientResult<StatusReport> fetchReport(const Invocation& in, NodeClient& client)
                         .progress = progressOfAll(in).value_or(QList<ClientProgress>()),
                         .security = SecurityReport::of(stats),
                         .integrations = {stats},
-                        .stores = StoreReport::of(snapshot->members)};
+                        .stores = StoreReport::of(snapshot->members),
+                        .network = NetworkReport::of(*snapshot, stats)};
     if (const auto versions = versionsOf(client))
         report.versions = *versions;
     return report;

@@ -17,7 +17,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-QString stateText(const MemberSnapshot& member)
+QString stateText(const MemberSnapshot& member, const NetworkReport& network)
 {
     // Whether such a member can be reached does not matter.
     if (hasLeftRing(member))
@@ -26,10 +26,11 @@ QString stateText(const MemberSnapshot& member)
         return member.state.text() + (!member.takesWrites    ? u", takes no writes"_s
                                       : member.isBeingFilled ? u", refilling"_s
                                                              : QString());
-    if (member.isAwaited)
+    const bool isCutOff = !network.sentence.isEmpty() && network.isRunning(member.name);
+    if (member.isAwaited && !isCutOff)
         return u"no contact yet"_s;
-    return u"unreachable for %1 s"_s.arg(
-        QString::number(static_cast<double>(member.unreachableMs) / 1000, 'f', 0));
+    return (isCutOff ? u"runs, unreachable for %1 s"_s : u"unreachable for %1 s"_s)
+        .arg(QString::number(static_cast<double>(member.unreachableMs) / 1000, 'f', 0));
 }
 
 // "zone east, capacity 2"; empty for the defaults.
@@ -50,10 +51,11 @@ QString keysText(const MemberSnapshot& member)
     return isKnown ? QString::number(member.keys) : u"?"_s;
 }
 
-QStringList rowOf(const MemberSnapshot& member, const std::optional<ClusterVersions>& versions)
+QStringList rowOf(const MemberSnapshot& member, const std::optional<ClusterVersions>& versions,
+                  const NetworkReport& network)
 {
     return {member.name,
-            stateText(member),
+            stateText(member, network),
             member.httpAddress,
             keysText(member),
             QString::number(100.0 * member.primarySlots / slotCount, 'f', 1) + u" %"_s,
@@ -78,7 +80,7 @@ QString StatusReport::text(bool showDeparted) const
         if (hasLeftRing(member) && !showDeparted)
             ++hidden;
         else
-            rows.append(rowOf(member, versions));
+            rows.append(rowOf(member, versions, network));
     }
     const QString protocol = versions ? u", peer protocol %1"_s.arg(versions->inUse) : QString();
     QStringList parts{u"cluster %1, N=%2 R=%3 W=%4%5, as %6 sees it"_s.arg(snapshot.cluster)
@@ -96,7 +98,7 @@ QString StatusReport::text(bool showDeparted) const
         parts.append(u"No member accepts %1, so %1 serves no requests: use another node. %2"_s.arg(
             snapshot.answeredBy, snapshot.refusedByMembers));
     else
-        parts.append(availability.sentence);
+        parts.append(network.sentence.isEmpty() ? availability.sentence : network.sentence);
     parts += stores.lines();
     parts += security.lines(QDateTime::currentSecsSinceEpoch());
     parts += integrations.lines();
@@ -128,6 +130,7 @@ QJsonObject StatusReport::json() const
         addProtocols(entry, versions, member.name);
         integrations.addTo(entry, member.name);
         stores.addTo(entry, member.name);
+        network.addTo(entry, member.name);
         members.append(entry);
     }
     QJsonObject object{{u"cluster"_s, snapshot.cluster},
@@ -140,7 +143,10 @@ QJsonObject StatusReport::json() const
                        {u"unreadable_slots"_s, availability.unreadableSlots},
                        {u"unwritable_slots"_s, availability.unwritableSlots},
                        {u"stood_in_slots"_s, availability.stoodInSlots},
-                       {u"summary"_s, availability.sentence}};
+                       {u"summary"_s, availability.sentence},
+                       {u"sides"_s, network.sidesJson()}};
+    if (!network.sentence.isEmpty())
+        object.insert(u"network"_s, network.sentence);
     if (const QString id = stores.clusterId(); !id.isEmpty())
         object.insert(store_word::clusterId, id);
     if (versions)
@@ -153,7 +159,7 @@ QJsonObject StatusReport::json() const
 QString StatusReport::fingerprint() const
 {
     QStringList parts{snapshot.cluster, snapshot.refusedByMembers, availability.sentence,
-                      integrations.fingerprint()};
+                      integrations.fingerprint(), network.fingerprint()};
     parts += stores.lines();
     parts += security.lines(QDateTime::currentSecsSinceEpoch());
     for (const MemberSnapshot& member : snapshot.members)

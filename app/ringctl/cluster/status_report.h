@@ -3,6 +3,7 @@
 #pragma once
 
 #include "app/ringctl/cluster/integration_report.h"
+#include "app/ringctl/cluster/network_report.h"
 #include "app/ringctl/cluster/security_report.h"
 #include "app/ringctl/cluster/store_report.h"
 #include "nodecore/admin/rolling/cluster_versions.h"
@@ -21,6 +22,7 @@ struct StatusReport {
     SecurityReport security = {};
     IntegrationReport integrations = {};
     StoreReport stores = {};
+    NetworkReport network = {};
     std::optional<ClusterVersions> versions = {}; // nothing from an older node
 
     // True if every key can be read and written, also through the node that answered.
