@@ -55,6 +55,8 @@ Parsed<qint64> scrubBegunFrom(const QJsonObject& object);
 Parsed<int> repairBegunFrom(const QJsonObject& object);
 Parsed<ClientPlan> planFrom(const QJsonObject& object);
 Parsed<ClientProgress> progressFrom(const QJsonObject& object);
+// The event "transfers": only the node and its transfers.
+Parsed<ClientProgress> transfersFrom(const QJsonObject& object);
 ClientHealth healthFrom(int status, const QByteArray& body);
 
 // Returns the error "bad_answer": the answer is not from a node, or this program does not understand it.

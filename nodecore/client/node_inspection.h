@@ -41,6 +41,7 @@ struct ClientTrace {
     QString error;
     int stepCount = 0;
     QList<ClientTraceStep> steps; // empty in a listing
+    friend bool operator==(const ClientTrace&, const ClientTrace&) = default;
 };
 
 // The hints that a node keeps for others.

@@ -145,6 +145,18 @@ Parsed<ClientPlan> planFrom(const QJsonObject& object)
     return plan;
 }
 
+Parsed<ClientProgress> transfersFrom(const QJsonObject& object)
+{
+    JsonReader reader(object, JsonSource::Answer);
+    ClientProgress progress;
+    progress.node = reader.requiredText(field::node, maxNameLength);
+    reader.each(field::transfers, maxNodes,
+                [&](JsonReader& one) { progress.transfers.append(transferFrom(one)); });
+    if (const auto& problem = reader.problem())
+        return tl::make_unexpected(*problem);
+    return progress;
+}
+
 Parsed<ClientProgress> progressFrom(const QJsonObject& object)
 {
     JsonReader reader(object, JsonSource::Answer);

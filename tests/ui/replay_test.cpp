@@ -6,7 +6,7 @@
 #include "tests/ui/fake_source.h"
 #include "tests/ui/screenshots.h"
 #include "ui/replay/lane_painter.h"
-#include "ui/replay/replay_ring.h"
+#include "ui/replay/replay_picture.h"
 #include "ui/replay/replay_window.h"
 #include "ui/replay/run_scrubber.h"
 #include "ui/shell/clusters_window.h"
@@ -132,7 +132,7 @@ void ReplayTest::theSeedOfAMutantIsSteppedToItsObjection()
     for (const QRegularExpressionMatch& each : dot.globalMatch(answer.text))
         isMissingWhereMinted |= !stateRow(each.captured(1)).contains(each.captured());
     QVERIFY2(isMissingWhereMinted, qPrintable(answer.text));
-    QVERIFY(!m_window->findChild<ReplayRing*>()->primaries().isEmpty());
+    QVERIFY(!m_window->findChild<ReplayPicture*>()->primaries().isEmpty());
 
     press(Qt::Key_Home);
     press(Qt::Key_J);
@@ -245,7 +245,7 @@ void ReplayTest::aRecordingOfRealNodesWithAKillOpensWithoutThem()
     QVERIFY2(placeOf(u"n[12]: key-1: keeps a hint for n3"_s, write) > 0, qPrintable(sentences.join(u'\n')));
     QVERIFY(placeOf(u"n1 → client: op 2, put key-1: answered .*"_s) > 0);
     QCOMPARE(stateRow(u"n3"_s), u"n3 Does not answer"_s);
-    QCOMPARE(m_window->findChild<ReplayRing*>()->picture().headline, u"2/3 up"_s);
+    QCOMPARE(m_window->findChild<ReplayPicture*>()->picture().headline, u"2/3 up"_s);
     keepScreenshot(*m_window, u"replay-kill"_s);
 }
 

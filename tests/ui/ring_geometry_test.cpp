@@ -150,17 +150,11 @@ void RingGeometryTest::theWordsHaveRoomOnEveryPage()
     QFETCH(QRectF, area);
     const RingLayout layout = RingLayout::fitting(area);
     QVERIFY(area.contains(layout.words));
-    QVERIFY(layout.words.width() >= 104 && layout.words.height() >= 140);
-    QVERIFY(!layout.words.intersects(layout.title));
-    if (layout.areWordsBeside)
-        QVERIFY(isClearOfCircle(layout.words, layout.ring, layout.ring.outer));
-    else
-        QVERIFY(layout.ring.hole().contains(layout.words));
-    for (int quarter = 0; quarter < 4; ++quarter) {
-        const QRectF number = scaleBox(layout.ring, quarter, QSizeF(38, 14));
-        QVERIFY(area.contains(number));
-        QVERIFY(!number.intersects(layout.words) && !number.intersects(layout.title));
-    }
+    QVERIFY(area.contains(layout.client));
+    QVERIFY(layout.words.width() >= 130 && layout.words.height() >= 40);
+    QVERIFY(isClearOfCircle(layout.words, layout.ring, layout.ring.outer - 1));
+    QVERIFY(isClearOfCircle(layout.client, layout.ring, layout.ring.outer));
+    QVERIFY(!layout.words.intersects(layout.client));
 }
 
 void RingGeometryTest::aKeysLabelCoversNothing()
@@ -169,17 +163,12 @@ void RingGeometryTest::aKeysLabelCoversNothing()
     const RingLayout layout = RingLayout::fitting(area);
     for (int step = 0; step < 256; ++step) {
         for (const double width : {68.0, 180.0}) {
-            const KeyLabel label = placeKeyLabel(layout, step / 256.0, QSizeF(width, 34), area);
+            const KeyLabel label = placeKeyLabel(layout, step / 256.0, QSizeF(width, 18));
             const QByteArray at = QByteArray::number(step) + " of 256, " + QByteArray::number(width);
             QVERIFY2(area.contains(label.text) && label.text.width() >= 68, at);
-            QVERIFY2(isClearOfCircle(label.text, layout.ring, layout.ring.outer), at);
-            QVERIFY2(!label.text.contains(label.lineTo) && !label.text.intersects(layout.title), at);
-            QVERIFY2(!layout.areWordsBeside || !label.text.intersects(layout.words), at);
+            QVERIFY2(!label.text.contains(label.lineTo) && !label.text.intersects(layout.client), at);
         }
     }
-    const KeyLabel lowest = placeKeyLabel(layout, 0.499, QSizeF(68, 34), area);
-    QVERIFY(lowest.covers(scaleBox(layout.ring, 2, QSizeF(38, 14))));
-    QVERIFY(!lowest.covers(scaleBox(layout.ring, 0, QSizeF(38, 14))));
 }
 
 void RingGeometryTest::sectorsOfAllRangesCoverTheRingOnce()

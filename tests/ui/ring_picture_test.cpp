@@ -124,8 +124,8 @@ void RingPictureTest::aTransferToldByBothEndsIsOneFlow()
     sender.node = QStringLiteral("n1");
     sender.transfers = {transfer("n4", 0, 210, 40), transfer("n5", 0, 7, 0)}; // n5 did not answer
     const RingFlows moving = flowsFrom({sender, receiver});
-    QCOMPARE(moving.flows, QList<RingFlow>({{QStringLiteral("n1"), QStringLiteral("n4")},
-                                            {QStringLiteral("n1"), QStringLiteral("n5")}}));
+    QCOMPARE(moving.flows, QList<RingFlow>({{QStringLiteral("n1"), QStringLiteral("n4"), 200, 50},
+                                            {QStringLiteral("n1"), QStringLiteral("n5"), 7, 0}}));
     QCOMPARE(moving.keys, 207);
     QCOMPARE(moving.keysLeft, 50);
     QCOMPARE(moving.leftMs, std::optional<double>(900));

@@ -2,10 +2,9 @@
 // The Stories page by keyboard alone, and the scenarios of the Faults page, on real ringnode processes.
 #include "tests/cluster/ringctl_runner.h"
 #include "tests/ui/screenshots.h"
-#include "ui/pages/stories/sight_geometry.h"
-#include "ui/pages/stories/sight_view.h"
 #include "ui/session/local_source.h"
 #include "ui/shell/main_window.h"
+#include "ui/widgets/scene/scene_view.h"
 
 #include <QApplication>
 #include <QFileDialog>
@@ -31,7 +30,6 @@ private Q_SLOTS:
     void initTestCase();
     void cleanupTestCase();
 
-    void thePictureFitsItsRoom();
     void aStoryIsSteppedAndPlayed();
     void aStoryIsRepeatedUntilItIsStopped();
     void aFileIsOpenedAndItsFalseCheckIsShown();
@@ -146,8 +144,12 @@ bool StoriesPageTest::statusBecomes(const QString& beginning, const char* label)
 QByteArray StoriesPageTest::held() const
 {
     QByteArrayList values;
-    for (const scenario::NodeSight& node : m_window->findChild<SightView*>()->sight().nodes)
-        values.append(node.versions.value(0).value);
+    const auto* view = part<SceneView>("storyPicture");
+    const RingPicture& ring = view->picture();
+    for (const int member :
+         view->marks().key ? ring.ring.primaries(slotOf(view->marks().key->position)) : QList<int>())
+        values.append(
+            view->scene().node(ring.members.at(member).name)->caption.text.sliced(1).chopped(1).toUtf8());
     return values.join(',');
 }
 
@@ -166,22 +168,6 @@ void StoriesPageTest::shoot(const QString& name)
     keepScreenshot(*m_window, name + u"-1440"_s);
 }
 
-void StoriesPageTest::thePictureFitsItsRoom()
-{
-    const QRectF room(0, 0, 480, SightGeometry::leastHeight);
-    for (int nodes = 1; nodes <= scenario::Sight::mostNodes; ++nodes) {
-        const SightGeometry places(room.size(), nodes);
-        for (int node = 0; node < nodes; ++node) {
-            QVERIFY(room.contains(places.card(node)));
-            QVERIFY(room.contains(places.caption(node, 300)));
-            for (int left = 0; left < node; ++left) {
-                QVERIFY(!places.card(left).intersects(places.card(node)));
-                QVERIFY(room.contains(places.arc(left, node).boundingRect()));
-            }
-        }
-    }
-}
-
 void StoriesPageTest::aStoryIsSteppedAndPlayed()
 {
     key(Qt::Key_F1);
@@ -194,6 +180,8 @@ void StoriesPageTest::aStoryIsSteppedAndPlayed()
     QTRY_COMPARE_WITH_TIMEOUT(held(), QByteArray("new,new,old"), patienceMs);
     QVERIFY(ask({u"fault"_s, u"show"_s}).contains("are lost"));
     shoot(u"stories-stale"_s);
+    QCOMPARE(part<QListView>("storySteps")->currentIndex().row(), 2); // the step that the picture shows
+    QVERIFY(!part<SceneView>("storyPicture")->player().history().marks().empty()); // its requests are played
     QVERIFY(tabTo("storySteps"));
     key(Qt::Key_Home);
     QCOMPARE(held(), QByteArray("old,old,old")); // at the end of the first step

@@ -100,7 +100,7 @@ QStringList ZonesTest::primariesOnRing() const
 {
     QStringList names;
     const auto* ring = m_window->findChild<RingWidget*>();
-    for (const int member : ring->marks().key->replicas)
+    for (const int member : ring->picture().ring.primaries(slotOf(ring->marks().key->position)))
         names.append(ring->picture().members.at(member).name);
     return names;
 }

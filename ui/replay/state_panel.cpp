@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/replay/state_panel.h"
 
-#include "ui/replay/replay_ring.h"
+#include "ui/replay/replay_picture.h"
 #include "ui/replay/state_rows.h"
 #include "ui/theme/row_painting.h"
 #include "ui/theme/style_sheet.h"
@@ -16,7 +16,7 @@ namespace ringmaster {
 
 namespace {
 
-constexpr int statePanelWidth = 332;
+constexpr int statePanelWidth = 420;
 constexpr int stateMargin = 16;
 constexpr int stateIndent = 20;
 constexpr int stateTextWidth = statePanelWidth - 2 * stateMargin - stateIndent;
@@ -97,7 +97,7 @@ private:
 StatePanel::StatePanel(const Playback& playback, const Theme& theme, QWidget* parent)
     : QWidget(parent)
     , m_playback(playback)
-    , m_ring(new ReplayRing(playback, theme, this))
+    , m_ring(new ReplayPicture(playback, theme, this))
     , m_rows(new QStandardItemModel(this))
 {
     setProperty("ground", QStringLiteral("panel"));
@@ -114,8 +114,8 @@ StatePanel::StatePanel(const Playback& playback, const Theme& theme, QWidget* pa
     auto* layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 4, 0, 0);
     layout->setSpacing(0);
-    layout->addWidget(m_ring, 2);
-    layout->addWidget(list, 3);
+    layout->addWidget(m_ring, 3);
+    layout->addWidget(list, 2);
     connect(&playback, &Playback::moved, this,
             &StatePanel::follow); // after the ring, which has the primaries
     connect(&playback, &Playback::moved, list, &QListView::doItemsLayout);

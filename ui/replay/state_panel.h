@@ -11,7 +11,7 @@ class QStandardItemModel;
 
 namespace ringmaster {
 
-class ReplayRing;
+class ReplayPicture;
 
 class StatePanel : public QWidget {
     Q_OBJECT
@@ -23,7 +23,7 @@ private:
     void follow();
 
     const Playback& m_playback;
-    ReplayRing* m_ring;
+    ReplayPicture* m_ring;
     QStandardItemModel* m_rows;
 };
 

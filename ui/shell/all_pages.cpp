@@ -7,11 +7,11 @@
 #include "ui/pages/events/events_page.h"
 #include "ui/pages/faults/faults_page.h"
 #include "ui/pages/keys/keys_page.h"
+#include "ui/pages/live/live_page.h"
 #include "ui/pages/logs/log_page.h"
 #include "ui/pages/plan/plan_page.h"
 #include "ui/pages/replicas/replicas_page.h"
 #include "ui/pages/requests/requests_page.h"
-#include "ui/pages/ring/ring_page.h"
 #include "ui/pages/stories/stories_page.h"
 
 namespace ringmaster {
@@ -19,7 +19,7 @@ namespace ringmaster {
 QList<PageSpec> allPages()
 {
     return {
-        ringPage(),   keysPage(), conflictsPage(), requestsPage(), eventsPage(), dashboardPage(),
+        livePage(),   keysPage(), conflictsPage(), requestsPage(), eventsPage(), dashboardPage(),
         faultsPage(), planPage(), logPage(),       replicasPage(), checkPage(),  storiesPage(),
     };
 }

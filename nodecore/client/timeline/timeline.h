@@ -15,6 +15,7 @@ namespace ringmaster {
 struct Timeline {
     ClientTrace request; // from the node that received the request, with the steps of both traces by time
     QString coordinator;
+    friend bool operator==(const Timeline&, const Timeline&) = default;
 };
 
 // copies: the traces of one id; at least one.

@@ -4,6 +4,8 @@
 // Each node is asked for its own disk. Nothing is read through a quorum, so looking repairs nothing.
 #pragma once
 
+#include "nodecore/client/cluster_snapshot.h"
+#include "nodecore/client/timeline/timeline.h"
 #include "nodecore/lab/scenario/fault_ledger.h"
 
 namespace ringmaster::scenario {
@@ -28,13 +30,16 @@ struct NodeSight {
 };
 
 struct Sight {
-    static constexpr qsizetype mostNodes = 6;
+    static constexpr qsizetype mostNodes = 12;
+    static constexpr qsizetype mostRequests = 16;
 
     // The key's replicas first, then its fallbacks. For a script without requests, in the order of names.
     QList<NodeSight> nodes;
-    bool showsKey = false; // the script makes requests; otherwise NodeSight::keys is of interest
-    QString via;           // the node that took the latest request; may be empty
-    QString caption;       // that request and its answer, or the counts of the load
+    bool showsKey = false;    // the script makes requests; otherwise NodeSight::keys is of interest
+    ClusterSnapshot cluster;  // its members and ring; not who is up
+    QList<Timeline> requests; // the run's latest ones whose trace could be had; the oldest first
+    QString via;              // the node that took the latest request; may be empty
+    QString caption;          // that request and its answer, or the counts of the load
     friend bool operator==(const Sight&, const Sight&) = default;
 };
 

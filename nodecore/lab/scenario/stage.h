@@ -102,6 +102,9 @@ private:
     // stage_sight.cpp
     Sight emptySight() const;
     void lookAt(NodeSight& node, const Done& done);
+    void lookAtRing(const Done& done);
+    void rememberRequest(const Answer& answer);
+    void lookAtTraces(const QString& node, const Done& done);
 
     ClusterPort& m_port;
     const Script m_script;
@@ -120,6 +123,13 @@ private:
     Verb m_answerVerb = Verb::Get;        // of that request
     QString m_via;                        // the node that took it
     QString m_caption;
+    struct Traced {
+        QString id;
+        QStringList nodes;                      // that keep its trace
+        QMap<QString, ClientTrace> copies = {}; // by node; they outlast its end
+    };
+    QList<Traced> m_traced;       // the latest requests
+    ClusterSnapshot m_clusterNow; // after a join
     std::optional<VersionSight> m_latestWrite;
     Done m_preparing; // waits for the port
     bool m_isInterrupted = false;

@@ -67,6 +67,7 @@ void Stage::request(const Statement& statement, const Done& done)
         send(statement, *value, [=, this](const Answer& answer) {
             m_answer = answer;
             m_answerVerb = statement.verb;
+            rememberRequest(answer);
             attempted({answer || mayFail || answer.error().mayExist || answer.error().status / 100 == 4});
         });
     };

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Stage: looks at what the nodes hold.
+#include "nodecore/client/client_json.h"
+#include "nodecore/client/snapshot_builder.h"
 #include "nodecore/lab/scenario/stage.h"
+#include "nodecore/protocol/route.h"
 
 #include <algorithm>
 
@@ -28,7 +31,12 @@ QList<VersionSight> sightsOf(const ClientKeyHistory& copy, const std::optional<V
 
 Sight Stage::emptySight() const
 {
-    Sight sight{{}, m_script.has(Subject::Request), m_via, m_caption};
+    Sight sight{.nodes = {},
+                .showsKey = m_script.has(Subject::Request),
+                .cluster = {},
+                .requests = {},
+                .via = m_via,
+                .caption = m_caption};
     if (m_caption.isEmpty() && !m_load.written().isEmpty())
         sight.caption =
             u"load: %1 writes acknowledged, %2 failed"_s.arg(m_load.acknowledged()).arg(m_load.failed());
@@ -49,9 +57,68 @@ void Stage::look(const std::function<void(const Sight&)>& done)
     for (const NodeSight& node : std::as_const(sight->nodes))
         names.append(node.name);
     const auto lookAtNode = [=, this](const QString& name, const Done& looked) {
-        lookAt(sight->nodes[names.indexOf(name)], looked);
+        lookAt(sight->nodes[names.indexOf(name)], [=, this](const Verdict&) { lookAtTraces(name, looked); });
     };
-    forEach(names, lookAtNode, [=](const Verdict&) { done(*sight); });
+    const Done finish = [=, this](const Verdict&) {
+        sight->cluster = m_clusterNow.members.isEmpty() ? m_cluster : m_clusterNow;
+        for (const Traced& request : std::as_const(m_traced)) {
+            if (!request.copies.isEmpty())
+                sight->requests.append(timelineOf(request.copies.values()));
+        }
+        done(*sight);
+    };
+    forEach(names, lookAtNode, [=, this](const Verdict&) { lookAtRing(finish); });
+}
+
+// Only a join changes the ring during a run.
+void Stage::lookAtRing(const Done& done)
+{
+    const QString node = runningNodes().value(0);
+    if (node.isEmpty() || m_members.size() == ringMembers(m_cluster).size())
+        return done({});
+    askForMembers(client(node), this, [=, this](const ClientResult<ClusterSnapshot>& members) {
+        client(node).json(route::ring, this, [=, this](const ClientResult<QJsonObject>& answer) {
+            if (const auto ring = parsedAnswer(answer, ringFrom); ring && members) {
+                SnapshotBuilder builder;
+                builder.setMembers(client(node).nodes().first(), *members);
+                builder.setRing(*ring);
+                m_clusterNow = builder.snapshot({});
+            }
+            done({});
+        });
+    });
+}
+
+void Stage::rememberRequest(const Answer& answer)
+{
+    const ClientQuorum quorum = answer ? answer->quorum : answer.error().quorum.value_or(ClientQuorum());
+    if (!quorum.trace.isEmpty())
+        m_traced.append({quorum.trace, {m_via, quorum.coordinator}});
+    if (m_traced.size() > Sight::mostRequests)
+        m_traced.removeFirst();
+}
+
+// A trace is read again while more steps may follow.
+void Stage::lookAtTraces(const QString& node, const Done& done)
+{
+    QStringList ids;
+    for (const Traced& request : std::as_const(m_traced)) {
+        if (!request.nodes.contains(node) || !m_faults.isRunning(node))
+            continue;
+        const Timeline known =
+            request.copies.contains(node) ? timelineOf(request.copies.values()) : Timeline();
+        if (known.request.id.isEmpty() || !isComplete(known) || !openHints(known.request.steps).isEmpty())
+            ids.append(request.id);
+    }
+    const auto read = [=, this](const QString& id, const Done& hasRead) {
+        client(node).trace(id, this, [=, this](const ClientResult<ClientTrace>& trace) {
+            if (const auto request = std::ranges::find(m_traced, id, &Traced::id);
+                trace && request != m_traced.end())
+                request->copies.insert(node, *trace);
+            hasRead({});
+        });
+    };
+    forEach(ids, read, done);
 }
 
 // node: must stay valid until done is called.

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/bench/window/keys_server.h"
+#include "tests/bench/window/live_cluster.h"
 #include "tests/bench/window/long_replay.h"
 #include "tests/bench/window/measures.h"
 #include "tests/ui/fake_source.h"
@@ -208,14 +209,16 @@ int main(int argc, char* argv[])
     const QApplication application(argc, argv);
     const QStringList wanted = QCoreApplication::arguments().mid(1);
     const QList<std::pair<QString, void (*)()>> all{
-        {QStringLiteral("start"), measureStart},  {QStringLiteral("nodes"), measureRealNodes},
-        {QStringLiteral("ring"), measureRing},    {QStringLiteral("zoom"), measureZoom},
-        {QStringLiteral("keys"), measureKeys},    {QStringLiteral("events"), measureEvents},
-        {QStringLiteral("replay"), measureReplay}};
+        {QStringLiteral("start"), measureStart},   {QStringLiteral("nodes"), measureRealNodes},
+        {QStringLiteral("ring"), measureRing},     {QStringLiteral("zoom"), measureZoom},
+        {QStringLiteral("keys"), measureKeys},     {QStringLiteral("events"), measureEvents},
+        {QStringLiteral("replay"), measureReplay}, {QStringLiteral("live"), measureLive}};
     std::puts("| what | measured | wanted |\n|---|--:|--:|");
     for (const auto& [name, measure] : all) {
         if (wanted.isEmpty() || wanted.contains(name))
             measure();
     }
+    if (wanted.contains(QStringLiteral("memory"))) // takes an hour
+        measureMemory();
     return 0;
 }

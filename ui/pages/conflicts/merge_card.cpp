@@ -52,6 +52,8 @@ void MergeCard::build()
     m_text->setTabChangesFocus(true);
     m_write->setObjectName(QStringLiteral("writeMerge"));
     m_write->setProperty("kind", QStringLiteral("primary"));
+    m_write->setShortcut(QKeySequence(tr("Ctrl+Return")));
+    m_write->setToolTip(m_write->shortcut().toString(QKeySequence::NativeText));
     m_note->setWordWrap(true);
     m_note->setObjectName(QStringLiteral("mergeNote"));
     m_expiry->setObjectName(QStringLiteral("mergeExpiry"));

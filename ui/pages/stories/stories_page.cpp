@@ -1,17 +1,20 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/pages/stories/stories_page.h"
 
+#include "nodecore/engine/ring/partitioner.h"
 #include "nodecore/lab/scenario/parser.h"
 #include "nodecore/lab/scenario/stories.h"
 #include "nodecore/protocol/route.h"
 #include "ui/flows/scenarios/run_words.h"
-#include "ui/pages/stories/sight_view.h"
 #include "ui/pages/stories/step_list.h"
 #include "ui/pages/stories/story_delegate.h"
+#include "ui/pages/stories/story_scene.h"
+#include "ui/session/words.h"
 #include "ui/theme/elided_label.h"
 #include "ui/theme/focus.h"
 #include "ui/theme/style_sheet.h"
 #include "ui/widgets/confirm/leftover_prompt.h"
+#include "ui/widgets/scene/scene_view.h"
 
 #include <QBoxLayout>
 #include <QCheckBox>
@@ -254,26 +257,49 @@ void StoriesPage::showPlace()
     m_placeNote->setText(why.isEmpty() ? note : why + u' ' + note);
 }
 
-// The list follows the story; between two steps the user may select an earlier one.
+// The list marks the step that the picture shows; between two steps the user may select an earlier one.
 void StoriesPage::showSteps()
 {
     const Run& run = shownRun();
     m_steps->setRows(stepRows(run));
-    const int due = int(run.steps.size()) - (run.phase == Run::Phase::BeforeStep ? 0 : 1);
+    const int due = int(run.steps.size()) - 1;
     if (std::exchange(m_dueStep, due) == due)
         return;
     m_stepView->setCurrentIndex(m_steps->index(due));
     if (due < 0)
         return m_stepView->scrollToTop();
-    m_stepView->scrollTo(m_steps->index(std::max(0, due - 1)));
+    m_stepView->scrollTo(m_steps->index(std::min(m_steps->rowCount() - 1, due + 1)));
     m_stepView->scrollTo(m_steps->index(due));
 }
 
+// Choosing an earlier step plays its requests again.
 void StoriesPage::showSight()
 {
     const Run& run = shownRun();
-    const std::optional<scenario::Sight> earlier = run.steps.value(m_stepView->currentIndex().row()).sight;
-    m_sight->setSight(earlier.value_or(run.sight), m_runsOnOwn ? NodeHues() : m_context.session.facts().hues);
+    const int step = m_stepView->currentIndex().row();
+    const int latest = int(run.steps.size()) - 1;
+    const bool isLatest = step < 0 || step >= latest;
+    const scenario::Sight sight = isLatest ? run.sight : run.steps.at(step).sight.value_or(run.sight);
+    const int shown = isLatest ? latest : step;
+    ScenePlayer& player = m_picture->player();
+    if (const int before = std::exchange(m_picturedStep, shown); shown != before && shown != before + 1) {
+        player.restart();
+        m_pictured = run.steps.value(shown - 1).sight.value_or(scenario::Sight());
+    }
+    ClusterScene scene = sceneOf(sight, m_runsOnOwn ? NodeHues() : m_context.session.facts().hues);
+    if (scene.nodes.isEmpty())
+        scene.ring.lines = {
+            {tr("While the story runs, you see here what each node holds, and every request.")}};
+    player.show(scene);
+    for (const ScenePlay& play : playsBetween(std::exchange(m_pictured, sight), sight))
+        player.play(play);
+    RingMarks marks;
+    if (const Result<Key> key = Key::fromBytes(run.key); key && sight.showsKey)
+        marks.key = MarkedKey{
+            tr("the key"),
+            positionOf(partitionerNamed(sight.cluster.partitioner).value_or(Partitioner::Md5), *key)};
+    m_picture->setMarks(marks);
+    m_caption->setWhole(visibleText(sight.caption), Qt::ElideRight);
 }
 
 } // namespace ringmaster

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The Stories page: plays a built-in story or a .ring file step by step, and shows what the nodes hold.
+// The Stories page: plays a built-in story or a .ring file step by step, on the picture of the cluster.
 //
 // A story runs on the open cluster, or on a temporary one that the page starts and that ends with the window.
 // It never runs on a cluster that is marked as production.
@@ -20,7 +20,7 @@ class QRadioButton;
 namespace ringmaster {
 
 class ElidedLabel;
-class SightView;
+class SceneView;
 class StepList;
 
 PageSpec storiesPage();
@@ -76,6 +76,8 @@ private:
     Injection m_injection = Injection::Unknown;
     int m_dueStep = -1; // the step that the list has followed last
     int m_round = 0;    // counts repeated runs from 1
+    scenario::Sight m_pictured;
+    int m_picturedStep = -1;
     QString m_fileProblem;
     std::function<void()> m_closeWhenClean;
 
@@ -87,7 +89,8 @@ private:
     QLabel* m_placeNote = nullptr;
     ElidedLabel* m_title = nullptr;
     QLabel* m_about = nullptr;
-    SightView* m_sight = nullptr;
+    SceneView* m_picture = nullptr;
+    ElidedLabel* m_caption = nullptr;
     QPushButton* m_step = nullptr;
     QPushButton* m_play = nullptr;
     QPushButton* m_stop = nullptr;

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // StoriesPage: its widgets.
 #include "ui/flows/scenarios/script_dialog.h"
-#include "ui/pages/stories/sight_view.h"
 #include "ui/pages/stories/step_list.h"
 #include "ui/pages/stories/stories_page.h"
 #include "ui/pages/stories/story_delegate.h"
 #include "ui/theme/elided_label.h"
 #include "ui/theme/style_sheet.h"
+#include "ui/widgets/scene/scene_view.h"
 
 #include <QAction>
 #include <QBoxLayout>
@@ -22,6 +22,7 @@ namespace ringmaster {
 namespace {
 
 constexpr int choiceWidth = 204;
+constexpr int leastStepsWidth = 220;
 
 QLabel* makeParagraph(const QString& name, QWidget* parent)
 {
@@ -67,7 +68,6 @@ QWidget* StoriesPage::buildChoice()
     auto* layout = new QVBoxLayout(part);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(4);
-    layout->addWidget(makeLabel(tr("Stories"), QStringLiteral("title"), part));
     layout->addWidget(m_stories, 1);
     layout->addSpacing(4);
     layout->addWidget(m_openFile);
@@ -85,7 +85,11 @@ QLayout* StoriesPage::buildStory()
     m_title = new ElidedLabel(QStringLiteral("headline"), this);
     m_title->setObjectName(QStringLiteral("storyTitle"));
     m_about = makeParagraph(QStringLiteral("storyAbout"), this);
-    m_sight = new SightView(m_context.theme, this);
+    m_picture = new SceneView(m_context.theme, this);
+    m_picture->setObjectName(QStringLiteral("storyPicture"));
+    m_picture->setFocusPolicy(Qt::NoFocus);
+    m_caption = new ElidedLabel(QStringLiteral("mono"), this);
+    m_caption->setAlignment(Qt::AlignCenter);
     QLayout* controls = buildControls();
     m_status = makeParagraph(QStringLiteral("storyStatus"), this);
     m_stepView = new QListView(this);
@@ -99,20 +103,21 @@ QLayout* StoriesPage::buildStory()
     m_stepView->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     connect(m_stepView->selectionModel(), &QItemSelectionModel::currentChanged, this,
             &StoriesPage::showSight);
-    auto* rule = new QFrame(this);
-    rule->setProperty("rule", QStringLiteral("across"));
+    m_stepView->setMinimumWidth(leastStepsWidth);
+
+    auto* stage = new QVBoxLayout;
+    stage->addWidget(m_picture, 1);
+    stage->addWidget(m_caption);
+    auto* columns = new QHBoxLayout;
+    columns->addLayout(stage, 2);
+    columns->addWidget(m_stepView, 1);
     auto* layout = new QVBoxLayout;
     layout->setSpacing(4);
-    layout->addSpacing(3);
     layout->addWidget(m_title);
     layout->addWidget(m_about);
-    layout->addWidget(m_sight, 2);
-    layout->addSpacing(4);
+    layout->addLayout(columns, 1);
     layout->addLayout(controls);
-    layout->addSpacing(2);
     layout->addWidget(m_status);
-    layout->addWidget(rule);
-    layout->addWidget(m_stepView, 3);
     return layout;
 }
 

@@ -17,20 +17,23 @@ constexpr double leastForName = 14;    // pixels along the outer edge
 struct BandPiece {
     TurnSpan places;
     const RingLook* owner = nullptr;
+    bool isPale = false;
 };
 
-// On a quiet ring only the spans of dead nodes are returned.
-QList<BandPiece> colouredPieces(const RingViewport& view, const RingPicture& picture, const QList<int>& shown)
+// On a quiet ring only the strong spans and those of dead nodes are returned.
+QList<BandPiece> colouredPieces(const RingViewport& view, const RingPicture& picture, const QList<int>& shown,
+                                const QList<int>& strong)
 {
     const bool isQuiet = picture.isQuiet(view);
     QList<BandPiece> pieces;
     for (const int index : shown) {
         const RingSpan& span = picture.spans.at(index);
         const RingLook& owner = picture.members.at(span.member);
-        if (isQuiet && !owner.down)
+        const bool isStrong = strong.contains(index);
+        if (isQuiet && !owner.down && !isStrong)
             continue;
         for (const TurnSpan places : view.placesOf(turnsOf(span.range)))
-            pieces.append({places, &owner});
+            pieces.append({places, &owner, !strong.isEmpty() && !isStrong});
     }
     return pieces;
 }
@@ -38,7 +41,7 @@ QList<BandPiece> colouredPieces(const RingViewport& view, const RingPicture& pic
 void hatch(QPainter& painter, const RingGeometry& ring, TurnSpan span, const QColor& hue)
 {
     const int lines = std::max(1, static_cast<int>(ring.outerLength(span) / hatchPitch));
-    painter.setPen(QPen(hue, 1.5));
+    painter.setPen(QPen(hue, 1.1));
     for (int line = 0; line < lines; ++line) {
         const double place = span.from + span.length * (line + 0.5) / lines;
         painter.drawLine(ring.at(place, ring.inner + 1), ring.at(place, ring.outer - 1));
@@ -86,17 +89,17 @@ void drawDenied(QPainter& painter, const RingGeometry& ring, const RingPicture& 
 void drawPiece(QPainter& painter, const RingGeometry& ring, const BandPiece& piece, const Palette& palette)
 {
     const QColor hue = palette.node(piece.owner->hue);
-    painter.fillPath(ring.sector(piece.places),
-                     piece.owner->down ? mixed(hue, palette.background, 0.24) : hue);
+    const double strength = piece.owner->down ? 0.12 : piece.isPale ? 0.5 : 1;
+    painter.fillPath(ring.sector(piece.places), mixed(hue, palette.background, strength));
     if (piece.owner->down)
-        hatch(painter, ring, piece.places, hue);
+        hatch(painter, ring, piece.places, mixed(hue, palette.background, 0.7));
 }
 
 void drawBorders(QPainter& painter, const RingGeometry& ring, const QList<BandPiece>& pieces,
                  const Palette& palette)
 {
-    painter.setPen(QPen(palette.background, 1));
-    for (const auto& [places, owner] : pieces) {
+    for (const auto& [places, owner, isPale] : pieces) {
+        painter.setPen(QPen(palette.background, std::clamp(ring.outerLength(places) / 8, 1.0, 3.0)));
         if (ring.outerLength(places) >= leastForHairline && places.length < 1)
             painter.drawLine(ring.at(places.from, ring.inner - 1), ring.at(places.from, ring.outer + 1));
     }
@@ -111,7 +114,7 @@ void drawOwnerNames(QPainter& painter, const RingGeometry& ring, const QList<Ban
     painter.setFont(font);
     painter.setPen(theme.palette().secondary);
     const double radius = ring.inner - ownerNameInset;
-    for (const auto& [places, owner] : pieces) {
+    for (const auto& [places, owner, isPale] : pieces) {
         const double room = ring.outerLength(places) * radius / ring.outer;
         if (room < leastForName || room < painter.fontMetrics().horizontalAdvance(owner->name) + 4)
             continue;
@@ -128,7 +131,8 @@ void drawOwnerNames(QPainter& painter, const RingGeometry& ring, const QList<Ban
 
 } // namespace
 
-void drawRingBand(QPainter& painter, const RingGeometry& ring, const RingPicture& picture, const Theme& theme)
+void drawRingBand(QPainter& painter, const RingGeometry& ring, const RingPicture& picture, const Theme& theme,
+                  const QList<int>& strong)
 {
     const Palette& palette = theme.palette();
     const QList<int> shown = picture.spansIn(ring.view);
@@ -139,7 +143,7 @@ void drawRingBand(QPainter& painter, const RingGeometry& ring, const RingPicture
     if (isQuiet || picture.isEmpty())
         painter.fillPath(ring.sector(ring.view.arc()),
                          isQuiet ? mixed(palette.faint, palette.background, 0.35) : palette.hairline);
-    const QList<BandPiece> pieces = colouredPieces(ring.view, picture, shown);
+    const QList<BandPiece> pieces = colouredPieces(ring.view, picture, shown, strong);
     for (const BandPiece& piece : pieces)
         drawPiece(painter, ring, piece, palette);
     if (isQuiet)

@@ -11,7 +11,8 @@ class QPainter;
 
 namespace ringmaster {
 
-void drawRingBand(QPainter& painter, const RingGeometry& ring, const RingPicture& picture,
-                  const Theme& theme);
+// strong: the spans that keep their full colour while all others are pale; empty: none is pale.
+void drawRingBand(QPainter& painter, const RingGeometry& ring, const RingPicture& picture, const Theme& theme,
+                  const QList<int>& strong = {});
 
 } // namespace ringmaster

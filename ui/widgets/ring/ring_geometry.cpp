@@ -10,16 +10,14 @@ namespace {
 
 constexpr double labelMargin = 44; // above and below the ring, for the key's dot and its two lines of text
 constexpr double sideMargin = 58;  // left and right of the ring, for the numbers of the scale
-constexpr double dotDistance = 22; // between a key's dot and the ring
+constexpr double dotDistance = 16; // between a key's dot and the ring
 constexpr double dotRadius = 5;
-constexpr double leastLabel = 70; // width of "slot 49 152"
-constexpr QSizeF titleSize{176, 72};
-constexpr double titleInset = 56;           // minimum distance from the top for a ring below the title
-constexpr double leastForTitleBeside = 660; // width of the page from which the title fits beside the circle
-constexpr double leastHole = 150;           // fits the longest headline and a line below
-constexpr double wordsLeft = 24;            // the same as for the title
-constexpr double leastWords = 104;
+constexpr double aroundRing = 26; // of a RingLayout, for the key's dot and name
+constexpr double wordsLeft = 20;
+constexpr double leastWords = 130;
 constexpr double mostWords = 220;
+constexpr double wordsAbove = 48; // their height, if they are not beside the ring
+constexpr QSizeF clientSize{68, 32};
 constexpr double gap = 8;
 constexpr double leastOuter = 60;
 constexpr double band = 0.10; // width of the ring relative to its outer radius
@@ -103,20 +101,31 @@ QRectF RingGeometry::hole() const
 
 RingLayout RingLayout::fitting(const QRectF& area)
 {
+    constexpr double besideAt = 0.84; // of the radius: the words end where the circle reaches so far left
     RingLayout layout;
-    layout.title = QRectF(area.topLeft(), titleSize);
-    const double inset = area.width() < leastForTitleBeside ? titleInset : 0;
-    layout.ring = RingGeometry::fitting(area.adjusted(0, inset, 0, 0));
-    layout.words = layout.ring.hole();
-    if (layout.words.width() >= leastHole)
-        return layout;
-    layout.areWordsBeside = true;
-    layout.ring = RingGeometry::fitting(area.adjusted(wordsLeft + leastWords + gap, 0, 0, 0));
-    const double ringWidth = 2 * (layout.ring.outer + sideMargin);
-    const double width = std::min(mostWords, area.width() - wordsLeft - gap - ringWidth);
-    layout.words = QRectF(QPointF(area.left() + wordsLeft, layout.title.bottom() + gap),
-                          QPointF(area.left() + wordsLeft + width, area.bottom() - gap));
-    layout.ring.centre.setX((layout.words.right() + gap + area.right()) / 2);
+    layout.area = area;
+    RingGeometry& ring = layout.ring;
+    ring.centre = area.center();
+    ring.outer = std::min(area.width(), area.height()) / 2 - aroundRing;
+    const double width = area.width() / 2 - besideAt * ring.outer - wordsLeft - gap;
+    layout.areWordsBeside = width >= leastWords;
+    layout.client.setSize(clientSize);
+    if (layout.areWordsBeside) {
+        const double below = width > mostWords + (1 - besideAt) * ring.outer ? 0.2 : 0.54;
+        layout.words = {area.left() + wordsLeft, area.top() + gap, std::min(width, mostWords),
+                        area.height() / 2 - below * ring.outer - gap};
+        layout.client.moveCenter(
+            {std::max(area.left() + gap + clientSize.width() / 2, ring.centre.x() - ring.outer - 92),
+             ring.centre.y() + 0.2 * ring.outer});
+    } else {
+        layout.words = {area.left() + wordsLeft, area.top() + gap, area.width() - 2 * wordsLeft,
+                        wordsAbove - gap};
+        ring.centre.ry() += wordsAbove / 2;
+        ring.outer =
+            std::max(leastOuter, std::min(area.width(), area.height() - wordsAbove) / 2 - aroundRing);
+        layout.client.moveBottomLeft(area.bottomLeft() + QPointF(gap / 2, -gap / 2));
+    }
+    ring.inner = ring.outer - std::clamp(ring.outer * 0.07, 10.0, 24.0);
     return layout;
 }
 
@@ -147,21 +156,6 @@ QList<double> spread(QList<double> turns, double leastGap)
     return turns;
 }
 
-QPainterPath linkBetween(const RingGeometry& geometry, double fromTurn, double toTurn, double radius)
-{
-    double apart = wrapped(toTurn - fromTurn);
-    double middle = fromTurn + apart / 2;
-    if (apart > 0.5) {
-        apart = 1 - apart;
-        middle = toTurn + apart / 2;
-    }
-    const double dip = std::clamp(apart * fullCircle * radius * 0.9, 34.0, radius * 0.55);
-    const QPointF control = geometry.at(middle, radius - dip);
-    QPainterPath path(geometry.at(fromTurn, radius));
-    path.quadTo(control, geometry.at(toTurn, radius));
-    return path;
-}
-
 bool KeyLabel::covers(const QRectF& box) const
 {
     const QRectF line = QRectF(lineFrom, lineTo).normalized();
@@ -169,50 +163,22 @@ bool KeyLabel::covers(const QRectF& box) const
            line.adjusted(-dotRadius, -dotRadius, dotRadius, dotRadius).intersects(box);
 }
 
-namespace {
-
-// Returns a box in the lower right corner, as wide as the ring and its dots permit.
-QRectF cornerLabel(const RingGeometry& ring, QSizeF wished, const QRectF& area)
+KeyLabel placeKeyLabel(const RingLayout& layout, double place, QSizeF wished)
 {
-    const double top = area.bottom() - wished.height();
-    const double reach = ring.outer + dotDistance + dotRadius;
-    const double below = top - ring.centre.y();
-    const double covered = below < reach ? std::sqrt(reach * reach - below * below) : 0;
-    const double left = std::max(area.right() - wished.width(), ring.centre.x() + covered);
-    return {QPointF(left, top), area.bottomRight()};
-}
-
-} // namespace
-
-KeyLabel placeKeyLabel(const RingLayout& layout, double turn, QSizeF wished, const QRectF& area)
-{
+    constexpr double toText = dotRadius + 5;
+    const QRectF room = layout.area.adjusted(2, 0, -2, 0);
     KeyLabel label;
-    label.lineFrom = layout.ring.at(turn, layout.ring.outer + 2);
-    label.lineTo = layout.ring.at(turn, layout.ring.outer + dotDistance);
-    label.leftward = wrapped(turn) > 0.5;
-    const double top = std::clamp(label.lineTo.y() - wished.height() / 2, area.top(),
-                                  std::max(area.top(), area.bottom() - wished.height()));
-    const double toText = dotRadius + 5;
-    QRectF room(QPointF(label.lineTo.x() + toText, top), QPointF(area.right(), top + wished.height()));
-    if (label.leftward) {
-        room.setLeft(area.left());
-        room.setRight(label.lineTo.x() - toText);
-        for (const QRectF& taken : {layout.title, layout.areWordsBeside ? layout.words : QRectF()}) {
-            if (taken.top() < room.bottom() && taken.bottom() > room.top())
-                room.setLeft(std::max(room.left(), taken.right() + gap));
-        }
-    }
-    if (room.width() < std::min(leastLabel, wished.width())) {
-        label.leftward = true;
-        label.text = cornerLabel(layout.ring, wished, area);
-        return label;
-    }
-    label.text = room;
-    const double width = std::min(room.width(), wished.width());
-    if (label.leftward)
-        label.text.setLeft(room.right() - width);
-    else
-        label.text.setWidth(width);
+    label.lineFrom = layout.ring.at(place, layout.ring.outer + 1);
+    label.lineTo = layout.ring.at(place, layout.ring.outer + dotDistance);
+    label.leftward = wrapped(place) > 0.5;
+    label.text.setSize({std::min(wished.width(), room.width() / 2), wished.height()});
+    label.text.moveCenter(label.lineTo +
+                          QPointF((label.leftward ? -1 : 1) * (toText + label.text.width() / 2), 0));
+    if (label.text.left() < room.left() || label.text.right() > room.right()) // then it stands above the dot
+        label.text.moveBottom(label.lineTo.y() - toText);
+    label.text.moveLeft(std::clamp(label.text.left(), room.left(), room.right() - label.text.width()));
+    if (label.text.intersects(layout.client))
+        label.text.moveBottom(layout.client.top() - 2);
     return label;
 }
 

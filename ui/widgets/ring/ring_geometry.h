@@ -42,16 +42,15 @@ struct RingGeometry {
     friend bool operator==(const RingGeometry&, const RingGeometry&) = default;
 };
 
-// The places of the ring and of the text about the cluster. The text is in the hole of the ring, or beside
-// the ring if the hole is too small.
+// The places of the ring and of what stands around it.
 struct RingLayout {
     RingGeometry ring;
-    QRectF title; // top left; covered by the page's title
-    QRectF words;
+    QRectF area;
+    QRectF words;  // the text about the cluster: in the top left corner, or above the ring
+    QRectF client; // where requests come from
     bool areWordsBeside = false;
 
-    // Below this size there is no space for the text.
-    static constexpr QSizeF leastArea{420, 240};
+    static constexpr QSizeF leastArea{320, 260};
     static RingLayout fitting(const QRectF& area);
 };
 
@@ -63,9 +62,6 @@ QRectF scaleBox(const RingGeometry& geometry, int quarter, QSizeF size);
 // first one does not move.
 QList<double> spread(QList<double> turns, double gap);
 
-// Returns a curve, bent inwards, between two points on a circle.
-QPainterPath linkBetween(const RingGeometry& geometry, double fromTurn, double toTurn, double radius);
-
 struct KeyLabel {
     QPointF lineFrom, lineTo; // from the edge of the ring to the dot
     QRectF text;              // may be narrower than requested
@@ -75,8 +71,8 @@ struct KeyLabel {
     bool covers(const QRectF& box) const;
 };
 
-// Returns the place of a key's name: beside its dot or, if there is no space, in the lower right corner. The
-// result lies inside the area and does not cover the ring, the title or the text. wished: size of the name.
-KeyLabel placeKeyLabel(const RingLayout& layout, double turn, QSizeF wished, const QRectF& area);
+// Returns the place of a key's name beside its dot: inside the area, and clear of the client. wished: size of
+// the name.
+KeyLabel placeKeyLabel(const RingLayout& layout, double place, QSizeF wished);
 
 } // namespace ringmaster

@@ -6,6 +6,7 @@
 #include "ui/theme/theme.h"
 #include "ui/widgets/ring/ring_geometry.h"
 #include "ui/widgets/ring/ring_marks.h"
+#include "ui/widgets/ring/ring_picture.h"
 
 #include <QPixmap>
 
@@ -21,14 +22,15 @@ public:
     {}
 
     // Paints the area from the origin. pixelRatio: of the painter's device.
-    void paint(QPainter& painter, const RingLayout& layout, QSizeF area, double pixelRatio,
-               const RingPicture& picture, const RingMarks& marks);
+    void paint(QPainter& painter, const RingLayout& layout, double pixelRatio, const RingPicture& picture,
+               const RingMarks& marks);
 
 private:
     struct CacheKey {
         QList<RingLook> members;
         QList<RingSpan> spans;
         QList<double> density;
+        QList<int> strong;
         QSizeF area;
         RingGeometry ring;
         double pixelRatio = 0;

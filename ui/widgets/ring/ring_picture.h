@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The content of the ring's picture: spans by owner, and the text in the middle. A value made from
+// The content of the ring's picture: spans by owner, and the text beside it. A value made from
 // ClusterFacts.
 #pragma once
 
@@ -25,7 +25,7 @@ struct RingLook {
     friend bool operator==(const RingLook&, const RingLook&) = default;
 };
 
-// A line of text in the middle of the ring.
+// A line of text beside the ring.
 struct RingLine {
     QString text;
     Health tone = Health::Unknown;

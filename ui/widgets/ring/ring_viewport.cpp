@@ -51,12 +51,19 @@ SlotRange RingViewport::slots() const
 
 std::optional<double> RingViewport::placeOf(double turn) const
 {
+    if (!m_lens.isEmpty())
+        return throughLens(turn, &LensPart::turns, &LensPart::places);
     const double share = wrapped(turn - m_shown.from) / m_shown.length;
     return share <= 1 ? std::optional(arc().from + share * arc().length) : std::nullopt;
 }
 
 QVarLengthArray<TurnSpan, 2> RingViewport::placesOf(TurnSpan turns) const
 {
+    if (!m_lens.isEmpty() && turns.length < 1) {
+        const double from = throughLens(turns.from, &LensPart::turns, &LensPart::places);
+        const double to = throughLens(turns.from + turns.length, &LensPart::turns, &LensPart::places);
+        return {TurnSpan{from, wrapped(to - from)}};
+    }
     if (isWhole())
         return {turns};
     QVarLengthArray<TurnSpan, 2> parts;
@@ -73,10 +80,37 @@ QVarLengthArray<TurnSpan, 2> RingViewport::placesOf(TurnSpan turns) const
 
 std::optional<double> RingViewport::turnAt(double place) const
 {
+    if (!m_lens.isEmpty())
+        return throughLens(place, &LensPart::places, &LensPart::turns);
     const double share = (place - arc().from) / arc().length;
     if (share < 0 || share > 1)
         return std::nullopt;
     return wrapped(m_shown.from + share * m_shown.length);
+}
+
+RingViewport RingViewport::withLens(double from, const QList<LensPart>& parts) const
+{
+    LensPart rest{1, 1};
+    for (const LensPart& part : parts)
+        rest = {rest.turns - part.turns, rest.places - part.places};
+    RingViewport next = *this;
+    next.m_lensFrom = from;
+    next.m_lens = parts;
+    next.m_lens.append(rest);
+    return next;
+}
+
+double RingViewport::throughLens(double at, double LensPart::*given, double LensPart::*wanted) const
+{
+    double ahead = wrapped(at - m_lensFrom);
+    double result = m_lensFrom;
+    for (const LensPart& part : m_lens) {
+        if (ahead < part.*given)
+            return wrapped(result + ahead / (part.*given) * (part.*wanted));
+        ahead -= part.*given;
+        result += part.*wanted;
+    }
+    return wrapped(result);
 }
 
 RingViewport RingViewport::zoomed(double factor, double place) const

@@ -8,6 +8,7 @@
 
 #include "nodecore/engine/ring/hash_ring.h"
 
+#include <QList>
 #include <QVarLengthArray>
 
 #include <optional>
@@ -53,10 +54,24 @@ public:
     // Returns this view if it shows the turn, otherwise a view with the turn in its middle.
     RingViewport showing(double turn) const;
 
+    // A stretch of the ring, and how much of the circle shows it.
+    struct LensPart {
+        double turns = 0;
+        double places = 0;
+        friend bool operator==(const LensPart&, const LensPart&) = default;
+    };
+    // Returns a whole view that widens the stretches which follow the turn `from`; the rest of the ring
+    // shrinks evenly. REQUIRES: isWhole(), and both sums of the parts are below 1.
+    RingViewport withLens(double from, const QList<LensPart>& parts) const;
+
     friend bool operator==(const RingViewport&, const RingViewport&) = default;
 
 private:
+    double throughLens(double at, double LensPart::*given, double LensPart::*wanted) const;
+
     TurnSpan m_shown{0, 1};
+    double m_lensFrom = 0;
+    QList<LensPart> m_lens; // covers the whole ring, or is empty
 };
 
 } // namespace ringmaster

@@ -2,7 +2,9 @@
 #include "ui/widgets/ring/ring_widget.h"
 
 #include "ui/theme/style_sheet.h"
+#include "ui/widgets/ring/key_stops.h"
 #include "ui/widgets/ring/ring_words.h"
+#include "ui/widgets/ring/walk_cells.h"
 
 #include <QApplication>
 #include <QHelpEvent>
@@ -16,8 +18,8 @@ namespace ringmaster {
 
 namespace {
 
-constexpr std::chrono::milliseconds flowStep{80};
-constexpr double flowPixels = 1.5; // a step
+constexpr double pixelsPerStop = 34; // under the lens
+constexpr int mostExplainedRanges = 16;
 constexpr double zoomPerKey = 2;
 constexpr double zoomPerNotch = 1.25;
 constexpr double placesPerKey = 0.125;
@@ -33,12 +35,7 @@ RingWidget::RingWidget(const Theme& theme, QWidget* parent)
     setMouseTracking(true);
     setFocusPolicy(Qt::StrongFocus);
     setAccessibleName(tr("Ring"));
-    connect(&theme, &Theme::changed, this, qOverload<>(&QWidget::update));
-    m_flowing.setInterval(flowStep);
-    connect(&m_flowing, &QTimer::timeout, this, [this] {
-        m_marks.flowed += flowPixels;
-        update();
-    });
+    connect(&theme, &Theme::changed, this, &RingWidget::redraw);
 }
 
 void RingWidget::setPicture(const RingPicture& picture)
@@ -49,23 +46,21 @@ void RingWidget::setPicture(const RingPicture& picture)
     if (m_marks.hovered >= m_picture.spans.size())
         m_marks.hovered = -1;
     describe();
-    update();
+    redraw();
 }
 
 void RingWidget::setMarks(const RingMarks& marks)
 {
     RingMarks wanted = marks;
     wanted.hovered = m_marks.hovered;
-    wanted.flowed = m_marks.flowed;
     if (m_marks == wanted)
         return;
     const std::optional<double> before = selectedTurn();
     m_marks = wanted;
     if (const std::optional<double> turn = selectedTurn(); turn && turn != before)
         setView(m_view.showing(*turn));
-    letFlow();
     describe();
-    update();
+    redraw();
 }
 
 void RingWidget::setView(const RingViewport& view)
@@ -75,7 +70,7 @@ void RingWidget::setView(const RingViewport& view)
     m_view = view;
     hover(-1);
     describe();
-    update();
+    redraw();
     Q_EMIT viewChanged();
 }
 
@@ -98,10 +93,10 @@ void RingWidget::zoomBy(double factor)
 
 std::optional<double> RingWidget::selectedTurn() const
 {
-    if (m_marks.key)
-        return turnOf(m_marks.key->position);
     if (m_marks.span >= 0 && m_marks.span < m_picture.spans.size())
         return turnsOf(m_picture.spans.at(m_marks.span).range).middle();
+    if (m_marks.key)
+        return turnOf(m_marks.key->position);
     return std::nullopt;
 }
 
@@ -109,6 +104,9 @@ RingLayout RingWidget::layoutNow() const
 {
     RingLayout layout = RingLayout::fitting(rect());
     layout.ring.view = m_view;
+    if (m_marks.key && m_view.isWhole())
+        layout.ring.view = lensFor(m_picture, slotOf(m_marks.key->position),
+                                   pixelsPerStop / layout.ring.outerLength({0, 1}));
     return layout;
 }
 
@@ -118,17 +116,27 @@ bool RingWidget::event(QEvent* event)
         return QWidget::event(event);
     const auto* help = static_cast<QHelpEvent*>(event);
     const int span = spanAt(help->pos());
-    if (span < 0)
-        QToolTip::hideText();
-    else
-        QToolTip::showText(help->globalPos(), plainToolTip(spanWords(m_picture, span)), this);
+    QString words = span < 0 ? QString() : spanWords(m_picture, span);
+    if (m_marks.key) {
+        for (const WalkCell& cell :
+             walkCells(m_picture, slotOf(m_marks.key->position), mostExplainedRanges)) {
+            if (cell.span == span)
+                words += tr("\nFor %1: %2").arg(m_marks.key->label, cellWords(m_picture, cell));
+        }
+    }
+    QToolTip::showText(help->globalPos(), words.isEmpty() ? words : plainToolTip(words), this);
     return true;
 }
 
 void RingWidget::paintEvent(QPaintEvent*)
 {
     QPainter painter(this);
-    m_painter.paint(painter, layoutNow(), size(), devicePixelRatioF(), m_picture, m_marks);
+    paintRing(painter);
+}
+
+void RingWidget::paintRing(QPainter& painter)
+{
+    m_painter.paint(painter, layoutNow(), devicePixelRatioF(), m_picture, m_marks);
     if (hasFocus() && m_showFocus) {
         const RingGeometry shown = geometryNow();
         painter.setPen(QPen(m_theme.palette().accent, 2));
@@ -191,26 +199,6 @@ void RingWidget::leaveEvent(QEvent*)
     hover(-1);
 }
 
-void RingWidget::showEvent(QShowEvent* event)
-{
-    letFlow();
-    QWidget::showEvent(event);
-}
-
-void RingWidget::hideEvent(QHideEvent* event)
-{
-    m_flowing.stop();
-    QWidget::hideEvent(event);
-}
-
-void RingWidget::letFlow()
-{
-    if (m_marks.flows.isEmpty() || !isVisible())
-        m_flowing.stop();
-    else if (!m_flowing.isActive())
-        m_flowing.start();
-}
-
 void RingWidget::keyPressEvent(QKeyEvent* event)
 {
     m_showFocus = true;
@@ -244,13 +232,13 @@ void RingWidget::focusInEvent(QFocusEvent* event)
     const Qt::FocusReason reason = event->reason();
     if (reason != Qt::ActiveWindowFocusReason && reason != Qt::PopupFocusReason)
         m_showFocus = reason == Qt::TabFocusReason || reason == Qt::BacktabFocusReason;
-    update();
+    redraw();
     QWidget::focusInEvent(event);
 }
 
 void RingWidget::focusOutEvent(QFocusEvent* event)
 {
-    update();
+    redraw();
     QWidget::focusOutEvent(event);
 }
 
@@ -266,16 +254,25 @@ void RingWidget::hover(int span)
         return;
     m_marks.hovered = span;
     setCursor(span < 0 ? Qt::ArrowCursor : Qt::PointingHandCursor);
-    update();
+    redraw();
+}
+
+QStringList RingWidget::nodeNames() const
+{
+    QStringList names;
+    for (const RingLook& member : m_picture.members)
+        names.append(member.name);
+    return names;
 }
 
 void RingWidget::stepNode(int by)
 {
-    const int count = static_cast<int>(m_picture.members.size());
-    if (count == 0)
+    const QStringList names = nodeNames();
+    if (names.isEmpty())
         return;
-    const int from = m_marks.member < 0 && by < 0 ? 0 : m_marks.member;
-    Q_EMIT nodeAsked(m_picture.members.at((from + by + count) % count).name);
+    const qsizetype selected = names.indexOf(m_marks.node);
+    const qsizetype from = selected < 0 && by < 0 ? 0 : selected;
+    Q_EMIT nodeAsked(names.at((from + by + names.size()) % names.size()));
 }
 
 void RingWidget::stepRange(int by)
@@ -291,7 +288,7 @@ void RingWidget::stepRange(int by)
     Q_EMIT rangeAsked(m_picture.spans.at((from + by + count) % count).range.last);
 }
 
-void RingWidget::describe()
+QString RingWidget::description() const
 {
     QStringList words{m_picture.headline};
     for (const RingLine& line : m_picture.lines)
@@ -302,7 +299,7 @@ void RingWidget::describe()
         words.append(tr("Selected key: %1").arg(m_marks.key->label));
     if (!m_view.isWhole())
         words.append(tr("Zoomed in on %1").arg(shownSlotsWords(m_view)));
-    setAccessibleDescription(words.join(QStringLiteral(". ")));
+    return words.join(QStringLiteral(". "));
 }
 
 } // namespace ringmaster

@@ -8,7 +8,6 @@
 
 #include "ui/widgets/ring/ring_painter.h"
 
-#include <QTimer>
 #include <QWidget>
 
 namespace ringmaster {
@@ -21,7 +20,7 @@ public:
 
     void setPicture(const RingPicture& picture);
     const RingPicture& picture() const { return m_picture; }
-    // Ignores marks.hovered and marks.flowed, which the widget sets itself.
+    // Ignores marks.hovered, which the widget sets itself.
     void setMarks(const RingMarks& marks);
     const RingMarks& marks() const { return m_marks; }
 
@@ -44,6 +43,17 @@ Q_SIGNALS:
     void viewChanged();
 
 protected:
+    void paintRing(QPainter& painter);
+    // Called whenever paintRing() would paint something else.
+    virtual void redraw() { update(); }
+    // The nodes that Left and Right go through.
+    virtual QStringList nodeNames() const;
+    // What the picture shows, for screen readers. Call describe() when that has changed.
+    virtual QString description() const;
+    void describe() { setAccessibleDescription(description()); }
+    // Makes the release of the pressed button no click.
+    void letGo() { m_grip.reset(); }
+
     bool event(QEvent* event) override;
     void paintEvent(QPaintEvent* event) override;
     void mouseMoveEvent(QMouseEvent* event) override;
@@ -51,8 +61,6 @@ protected:
     void mouseReleaseEvent(QMouseEvent* event) override;
     void wheelEvent(QWheelEvent* event) override;
     void leaveEvent(QEvent* event) override;
-    void showEvent(QShowEvent* event) override;
-    void hideEvent(QHideEvent* event) override;
     void keyPressEvent(QKeyEvent* event) override;
     void focusInEvent(QFocusEvent* event) override;
     void focusOutEvent(QFocusEvent* event) override;
@@ -69,10 +77,8 @@ private:
     void zoomBy(double factor);
     void drag(QPointF to);
     void hover(int span);
-    void letFlow();
     void stepNode(int by);
     void stepRange(int by);
-    void describe();
 
     const Theme& m_theme;
     bool m_showFocus = false; // the focus came from the keyboard, not from a click
@@ -81,7 +87,6 @@ private:
     RingMarks m_marks;
     RingViewport m_view;
     std::optional<Grip> m_grip;
-    QTimer m_flowing; // runs while there are flows
 };
 
 } // namespace ringmaster

@@ -1,15 +1,19 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The lines below the headline in the middle of the ring: nodes that are down, and nodes that accept no
+// The lines below the headline beside the ring: nodes that are down, and nodes that accept no
 // writes.
 #pragma once
 
 #include "nodecore/client/availability.h"
+#include "ui/theme/palette.h"
 #include "ui/widgets/ring/ring_picture.h"
 
 namespace ringmaster {
 
 // Sorted by urgency.
 QList<RingLine> availabilityLines(const Availability& availability, const ClusterSnapshot& snapshot);
+
+// The colour for a text with this tone.
+QColor toneColour(Health tone, const Palette& palette);
 
 Health healthOf(const Availability& availability);
 

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/ring/transfer_watch.h"
 
+#include "nodecore/client/client_json.h"
+#include "nodecore/protocol/words/event_type.h"
+#include "nodecore/protocol/words/field.h"
 #include "ui/session/session.h"
 
 #include <algorithm>
@@ -32,7 +35,8 @@ RingFlows flowsFrom(const QList<ClientProgress>& told)
     }
     RingFlows all;
     for (const auto& [ends, one] : flows) {
-        all.flows.append({ends.second, ends.first});
+        all.flows.append(
+            {.from = ends.second, .to = ends.first, .keys = one.moved.keys, .keysLeft = one.left});
         all.keys += one.moved.keys;
         all.keysLeft += one.left;
         if (one.leftMs)
@@ -43,50 +47,32 @@ RingFlows flowsFrom(const QList<ClientProgress>& told)
 
 TransferWatch::TransferWatch(Session& session, QObject* parent)
     : QObject(parent)
-    , m_session(session)
 {
-    connect(&session, &Session::factsChanged, this, [this] {
-        if (m_on && !m_asking && isWorthAsking())
-            ask();
-    });
+    connect(&session.source(), &ClusterSource::eventReceived, this, &TransferWatch::take);
+    connect(&session, &Session::factsChanged, this, &TransferWatch::update);
 }
 
-void TransferWatch::setOn(bool on)
+void TransferWatch::take(const QJsonObject& event)
 {
-    m_on = on;
-    if (on)
+    constexpr std::chrono::milliseconds reportLasts{2500}; // a node that copies reports every second
+    if (valueOf<EventType>(event.value(field::type).toString()) != EventType::Transfers)
         return;
-    m_asking.reset();
-    take({});
+    if (const Parsed<ClientProgress> progress = transfersFrom(event)) {
+        m_reports.insert(progress->node, {*progress, QDeadlineTimer(reportLasts)});
+        update();
+    }
 }
 
-bool TransferWatch::isWorthAsking() const
+void TransferWatch::update()
 {
-    const QList<MemberSnapshot>& members = m_session.facts().snapshot.members;
-    return !m_flows.flows.isEmpty() ||
-           std::any_of(members.begin(), members.end(), [](const MemberSnapshot& member) {
-               return member.isBeingFilled || member.state == MemberState::New ||
-                      member.state == MemberState::Pending || member.state == MemberState::Leaving;
-           });
-}
-
-void TransferWatch::ask()
-{
-    m_asking = std::make_unique<QObject>();
-    m_session.source().askReachable<ClientProgress>(m_session.facts().snapshot.members, m_asking.get(),
-                                                    std::mem_fn(&NodeClient::progress),
-                                                    [this](const MemberAnswers<ClientProgress>& answers) {
-                                                        m_asking.reset();
-                                                        take(flowsFrom(successesOf(answers)));
-                                                    });
-}
-
-void TransferWatch::take(const RingFlows& flows)
-{
-    if (flows == m_flows)
-        return;
-    m_flows = flows;
-    Q_EMIT changed();
+    m_reports.removeIf([](const auto& report) { return report->isValid.hasExpired(); });
+    QList<ClientProgress> told;
+    for (const Report& report : std::as_const(m_reports))
+        told.append(report.progress);
+    if (const RingFlows flows = flowsFrom(told); flows != m_flows) {
+        m_flows = flows;
+        Q_EMIT changed();
+    }
 }
 
 } // namespace ringmaster

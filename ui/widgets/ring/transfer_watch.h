@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The data that nodes are copying to each other. Asks every member once a second, but only while the ring
-// changes or data is moving.
+// The data that nodes are copying to each other, by the events of all members.
 #pragma once
 
 #include "nodecore/client/ring_change.h"
 
+#include <QDeadlineTimer>
+#include <QMap>
 #include <QObject>
 
 #include <memory>
@@ -17,6 +18,8 @@ class Session;
 struct RingFlow {
     QString from;
     QString to;
+    qint64 keys = 0;     // already copied
+    qint64 keysLeft = 0; // estimated
     friend bool operator==(const RingFlow&, const RingFlow&) = default;
 };
 
@@ -37,22 +40,21 @@ public:
     // session: must outlive the watch.
     TransferWatch(Session& session, QObject* parent);
 
-    // While it is off, it asks nothing and has no flows.
-    void setOn(bool on);
     const RingFlows& flows() const { return m_flows; }
 
 Q_SIGNALS:
     void changed();
 
 private:
-    bool isWorthAsking() const;
-    void ask();
-    void take(const RingFlows& flows);
+    struct Report {
+        ClientProgress progress;
+        QDeadlineTimer isValid;
+    };
+    void take(const QJsonObject& event);
+    void update();
 
-    Session& m_session;
-    bool m_on = false;
+    QMap<QString, Report> m_reports; // by node
     RingFlows m_flows;
-    std::unique_ptr<QObject> m_asking; // deleted: its answers are ignored
 };
 
 } // namespace ringmaster

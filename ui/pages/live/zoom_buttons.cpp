@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/pages/ring/zoom_buttons.h"
+#include "ui/pages/live/zoom_buttons.h"
 
 #include "ui/theme/style_sheet.h"
 #include "ui/widgets/ring/ring_widget.h"

@@ -1,0 +1,343 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The live picture on real nodes: what it draws has happened, and failover and a conflict take few acts.
+#include "tests/ui/screenshots.h"
+#include "ui/session/faults/fault_watch.h"
+#include "ui/session/local_source.h"
+#include "ui/shell/main_window.h"
+#include "ui/widgets/scene/scene_view.h"
+
+#include <QApplication>
+#include <QDialog>
+#include <QLabel>
+#include <QPushButton>
+#include <QTemporaryDir>
+#include <QTest>
+
+using namespace ringmaster;
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr int patienceMs = 60'000;
+#define SOON(condition) QTRY_VERIFY_WITH_TIMEOUT(condition, patienceMs)
+
+// Returns whether one of the nodes' traces has the step that the flight claims.
+bool hasHappened(const Flight& flight, const QList<ClientTrace>& copies)
+{
+    const Timeline timeline = timelineOf(copies);
+    const QString& taker = timeline.request.node;
+    const auto has = [&](TraceEvent event, const QString& node) {
+        return std::ranges::any_of(copies, [&](const ClientTrace& copy) {
+            return std::ranges::any_of(copy.steps, [&](const ClientTraceStep& step) {
+                return step.event == event && step.node == node;
+            });
+        });
+    };
+    const bool leavesCoordinator = flight.from == timeline.coordinator;
+    const bool goesBack =
+        (flight.from == taker && flight.to.isEmpty()) || (leavesCoordinator && flight.to == taker);
+    switch (flight.kind) {
+    case Flight::Kind::Request:
+    case Flight::Kind::StandIn:
+        return (flight.from.isEmpty() && flight.to == taker) ||
+               (flight.from == taker && has(TraceEvent::Forwarded, flight.to)) ||
+               (leavesCoordinator && has(TraceEvent::Asked, flight.to));
+    case Flight::Kind::Reply:
+        return flight.to == timeline.coordinator && has(TraceEvent::Answered, flight.from);
+    case Flight::Kind::Missing:
+        return leavesCoordinator && has(TraceEvent::Missing, flight.to);
+    case Flight::Kind::Repair:
+        return leavesCoordinator && has(TraceEvent::Repaired, flight.to);
+    case Flight::Kind::Success:
+        return goesBack && timeline.request.outcome == RequestTrace::Outcome::Ok;
+    case Flight::Kind::Failure:
+        return goesBack && timeline.request.outcome == RequestTrace::Outcome::Failed;
+    case Flight::Kind::Hint:
+        break;
+    }
+    return false;
+}
+
+} // namespace
+
+class LiveOnNodesTest : public QObject {
+    Q_OBJECT
+private Q_SLOTS:
+    void initTestCase();
+    void init() { SOON(isCalm()); }
+    void cleanupTestCase();
+
+    void theTourShowsFailoverAndLeavesNothing();
+    void failoverWithTheMouse();
+    void failoverWithTheKeyboard();
+    void aConflictWithTheMouse();
+    void aConflictWithTheKeyboard();
+    void everyDrawnMessageIsAStepOfATrace();
+    void trafficRemovesItsKeys();
+    void productionIsOfferedNothing();
+
+private:
+    QPushButton* button(const QString& name) const;
+    void click(const QString& name);
+    void press(Qt::Key key, Qt::KeyboardModifiers modifiers = {})
+    {
+        QTest::keyClick(m_window->windowHandle(), key, modifiers);
+    }
+    Session& session() const { return m_window->session(); }
+    const ClusterScene& scene() const { return m_view->scene(); }
+    QPoint at(const QString& node) const { return m_view->places().centres.value(node).toPoint(); }
+    bool offers(const QString& text) const
+    {
+        return button(u"liveOffer"_s) && button(u"liveOffer"_s)->text().startsWith(text);
+    }
+    qint64 hintsFor(const QString& owner) const;
+    bool hintsFlyTo(const QString& owner) const;
+    bool isCalm() const;
+    qsizetype versions() const
+    {
+        return session().keyAnswers().value().value_or(ClientValue()).siblings.size();
+    }
+    int keysWith(const QByteArray& prefix);
+
+    QTemporaryDir m_folder;
+    Theme m_theme{ThemeMode::Light};
+    std::unique_ptr<LocalSource> m_source;
+    std::unique_ptr<MainWindow> m_window;
+    SceneView* m_view = nullptr;
+};
+
+void LiveOnNodesTest::initTestCase()
+{
+    LocalClusterSpec spec;
+    spec.folder = m_folder.filePath(u"cluster"_s);
+    spec.nodes = 5;
+    spec.basePort = spec.peerBasePort = 0;
+    spec.extraArguments = {u"--tokens"_s, u"8"_s};
+    spec.program = QStringLiteral(RINGMASTER_BIN_DIR "/ringnode");
+    m_source = std::make_unique<LocalSource>(spec);
+    m_window = std::make_unique<MainWindow>(*m_source, m_theme);
+    m_window->resize(1366, 768);
+    m_window->show();
+    m_window->activateWindow();
+    QVERIFY(QTest::qWaitForWindowActive(m_window.get()));
+    m_view = m_window->findChild<SceneView*>(u"livePicture"_s);
+}
+
+void LiveOnNodesTest::cleanupTestCase()
+{
+    m_source->stopAll();
+    SOON(m_source->phase() == ClusterSource::Phase::Stopped);
+}
+
+// Returns null unless a person could press it.
+QPushButton* LiveOnNodesTest::button(const QString& name) const
+{
+    for (QPushButton* each : m_window->findChildren<QPushButton*>(name)) {
+        if (each->isVisible() && each->isEnabled())
+            return each;
+    }
+    return nullptr;
+}
+
+void LiveOnNodesTest::click(const QString& name)
+{
+    QTRY_VERIFY2_WITH_TIMEOUT(button(name), qPrintable(name), patienceMs);
+    QTest::mouseClick(button(name), Qt::LeftButton);
+}
+
+qint64 LiveOnNodesTest::hintsFor(const QString& owner) const
+{
+    qint64 hints = 0;
+    for (const ShownNode& node : scene().nodes)
+        hints += node.hints.value(owner);
+    return hints;
+}
+
+bool LiveOnNodesTest::hintsFlyTo(const QString& owner) const
+{
+    return std::ranges::any_of(m_view->player().playing(), [&](const Playing& each) {
+        return each.play->flights.last().kind == Flight::Kind::Hint && each.play->flights.last().to == owner;
+    });
+}
+
+bool LiveOnNodesTest::isCalm() const
+{
+    return m_source->phase() == ClusterSource::Phase::Running && scene().nodes.size() == 5 &&
+           scene().sides.isEmpty() && scene().canCut &&
+           std::ranges::all_of(scene().nodes, [](const ShownNode& node) {
+               return node.state == NodeState::Up && node.hints.isEmpty();
+           });
+}
+
+// Returns -1 if the keys cannot be listed.
+int LiveOnNodesTest::keysWith(const QByteArray& prefix)
+{
+    int count = 0;
+    for (std::optional<QString> cursor = QString(); cursor;) {
+        std::optional<ClientResult<ClientKeysPage>> page;
+        QObject call;
+        m_source->client().keys(prefix, *cursor, 1000, &call, [&](auto answer) { page = answer; });
+        if (!QTest::qWaitFor([&] { return page.has_value(); }, patienceMs) || !*page)
+            return -1;
+        count += static_cast<int>((*page)->keys.size());
+        cursor = (*page)->nextCursor.isEmpty() ? std::nullopt : std::optional((*page)->nextCursor);
+    }
+    return count;
+}
+
+void LiveOnNodesTest::theTourShowsFailoverAndLeavesNothing()
+{
+    SOON(button(u"addSamplesButton"_s) && button(u"toggleTrafficButton"_s));
+    keepScreenshot(*m_window, u"live-first-minute"_s);
+    click(u"showFailoverButton"_s);
+    const auto dead = [&] { return std::ranges::find(scene().nodes, NodeState::Down, &ShownNode::state); };
+    SOON(dead() != scene().nodes.end());
+    const QString name = dead()->name;
+    SOON(hintsFor(name) > 10);
+    keepScreenshot(*m_window, u"live-tour"_s);
+    SOON(hintsFlyTo(name));
+    SOON(m_window->findChild<QLabel*>(u"liveSentence"_s)
+             ->text()
+             .startsWith(u"No acknowledged write was lost"_s));
+    QCOMPARE(keysWith({}), 0);
+}
+
+void LiveOnNodesTest::failoverWithTheMouse()
+{
+    QTest::mouseClick(m_view, Qt::LeftButton, {}, at(u"n3"_s));
+    click(u"killInPicture"_s);
+    SOON(offers(u"Write a sample key of n3"_s));
+    click(u"liveOffer"_s);
+    SOON(hintsFor(u"n3"_s) == 1);
+    keepScreenshot(*m_window, u"live-failover"_s);
+    click(u"startInPicture"_s);
+    SOON(hintsFlyTo(u"n3"_s));
+    QTest::mouseClick(m_view, Qt::LeftButton, {}, at(u"n1"_s));
+    QVERIFY2(m_view->marks().key && m_view->marks().node == u"n1"_s, "selecting a node keeps the key");
+}
+
+void LiveOnNodesTest::failoverWithTheKeyboard()
+{
+    session().clearSelection();
+    m_view->setFocus();
+    press(Qt::Key_Right);
+    press(Qt::Key_K, Qt::ControlModifier | Qt::ShiftModifier);
+    SOON(offers(u"Write a sample key of n1"_s));
+    press(Qt::Key_Period, Qt::ControlModifier);
+    SOON(hintsFor(u"n1"_s) == 1);
+    press(Qt::Key_Right);
+    press(Qt::Key_R, Qt::ControlModifier | Qt::ShiftModifier);
+    SOON(hintsFlyTo(u"n1"_s));
+}
+
+void LiveOnNodesTest::aConflictWithTheMouse()
+{
+    const QPoint to = (at(u"n2"_s) + at(u"n3"_s)) / 2;
+    QTest::mousePress(m_view, Qt::LeftButton, {}, (at(u"n1"_s) + at(u"n5"_s)) / 2);
+    QTest::mouseMove(m_view, to);
+    QTest::mouseRelease(m_view, Qt::LeftButton, {}, to);
+    SOON(scene().sides.size() == 2 && scene().sides.last().members == QStringList({u"n1"_s, u"n2"_s}));
+    SOON(offers(u"Write a sample key on both sides"_s));
+    click(u"liveOffer"_s);
+    SOON(session().keyAnswers().differsBetweenSides() && versions() == 2);
+    keepScreenshot(*m_window, u"live-split"_s);
+    click(u"healInPicture"_s);
+    SOON(offers(u"Merge"_s));
+    click(u"liveOffer"_s);
+    click(u"writeMerge"_s);
+    SOON(versions() == 1);
+}
+
+void LiveOnNodesTest::aConflictWithTheKeyboard()
+{
+    press(Qt::Key_X, Qt::ControlModifier | Qt::ShiftModifier);
+    SOON(QApplication::activeModalWidget() != nullptr);
+    QTest::keyClick(QApplication::activeModalWidget(), Qt::Key_Return);
+    m_window->activateWindow();
+    QVERIFY(QTest::qWaitForWindowActive(m_window.get()));
+    SOON(scene().sides.size() == 2 && offers(u"Write a sample key on both sides"_s));
+    press(Qt::Key_Period, Qt::ControlModifier);
+    SOON(offers(u"Heal"_s));
+    press(Qt::Key_Period, Qt::ControlModifier);
+    SOON(offers(u"Merge"_s));
+    press(Qt::Key_Period, Qt::ControlModifier);
+    SOON(button(u"writeMerge"_s));
+    press(Qt::Key_Return, Qt::ControlModifier);
+    SOON(versions() == 1);
+    press(Qt::Key_1, Qt::ControlModifier);
+}
+
+void LiveOnNodesTest::everyDrawnMessageIsAStepOfATrace()
+{
+    m_window->openPage(u"live"_s);
+    QMap<QString, ScenePlay> drawn;
+    QSet<Flight::Kind> kinds;
+    const QObject watching;
+    connect(&m_view->player(), &ScenePlayer::moved, &watching, [&, since = m_view->player().nowMs()] {
+        for (const Playing& each : m_view->player().playing()) {
+            if (each.play->trace.isEmpty() || m_view->player().shownMs() - each.ms < since + 1)
+                continue;
+            drawn.insert(each.play->trace, *each.play);
+            for (const Flight& flight : each.play->flights)
+                kinds.insert(flight.kind);
+        }
+    });
+    SOON(m_view->player().history().busyUntilMs() < m_view->player().nowMs());
+    m_source->killNode(u"n4"_s);
+    SOON(!scene().node(u"n4"_s)->isRunning());
+    m_window->findChild<QAction*>(u"toggleTraffic"_s)->trigger();
+    const ClusterFacts& facts = session().facts();
+    WriteOrder order{.key = *Key::fromBytes("k"), .value = "v", .context = {}, .quorum = {}};
+    for (int i = 0; !primariesOf(facts, order.key).contains(3); ++i)
+        order.key = *Key::fromBytes("k" + QByteArray::number(i));
+    const PendingCall write = session().port().write(order, [](const auto&) {});
+    SOON(drawn.size() >= 100 && std::ranges::any_of(drawn, &ScenePlay::isUsers));
+    session().faults().split({u"n1"_s});
+    SOON(kinds.contains(Flight::Kind::Failure));
+    const QMap<QString, ScenePlay> plays = drawn;
+    for (const Flight::Kind kind :
+         {Flight::Kind::StandIn, Flight::Kind::Reply, Flight::Kind::Missing, Flight::Kind::Success})
+        QVERIFY(kinds.contains(kind));
+    QMap<QString, QList<ClientTrace>> traces;
+    for (const QString& id : plays.keys())
+        m_source->askReachable<ClientTrace>(
+            facts.snapshot.members, m_view,
+            [id](NodeClient& member, QObject* call, auto done) { member.trace(id, call, done); },
+            [&traces, id](const auto& answers) { traces.insert(id, successesOf(answers)); });
+    SOON(traces.size() == plays.size());
+    for (const ScenePlay& play : plays) {
+        QVERIFY2(!traces.value(play.trace).isEmpty(), qPrintable(play.trace));
+        for (const Flight& flight : play.flights)
+            QVERIFY2(hasHappened(flight, traces.value(play.trace)),
+                     qPrintable(u"%1: kind %2, %3 > %4"_s.arg(play.trace)
+                                    .arg(static_cast<int>(flight.kind))
+                                    .arg(flight.from, flight.to)));
+    }
+    m_window->findChild<QAction*>(u"toggleTraffic"_s)->trigger();
+    session().faults().healCuts();
+    m_source->restartNode(u"n4"_s);
+}
+
+void LiveOnNodesTest::trafficRemovesItsKeys()
+{
+    auto* toggle = m_window->findChild<QAction*>(u"toggleTraffic"_s);
+    const int before = keysWith("ringmaster-traffic-");
+    toggle->trigger();
+    SOON(keysWith("ringmaster-traffic-") > before + 10);
+    toggle->trigger();
+    SOON(keysWith("ringmaster-traffic-") <= before);
+}
+
+void LiveOnNodesTest::productionIsOfferedNothing()
+{
+    session().setMark({.name = u"shop"_s, .hue = 0, .production = true});
+    m_source->killNode(u"n2"_s);
+    SOON(scene().node(u"n2"_s)->canStart);
+    for (const QString& name : {u"traffic"_s, u"liveOffer"_s, u"addSamplesButton"_s, u"showFailoverButton"_s})
+        QVERIFY2(!button(name), qPrintable(name));
+    m_window->findChild<QAction*>(u"toggleTraffic"_s)->trigger();
+    QVERIFY(m_window->findChild<QDialog*>(u"dangerPrompt"_s));
+}
+
+QTEST_MAIN(LiveOnNodesTest)
+#include "live_on_nodes_test.moc"

@@ -1,0 +1,315 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The picture of a cluster on made-up facts and traces: its places, its plays, its time, and its gestures.
+#include "tests/ui/sample_cluster.h"
+#include "tests/ui/screenshots.h"
+#include "ui/pages/live/scene_news.h"
+#include "ui/widgets/ring/key_stops.h"
+#include "ui/widgets/scene/scene_view.h"
+
+#include <QSignalSpy>
+#include <QTest>
+
+using namespace ringmaster;
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr QRectF laptop(0, 0, 880, 560);
+
+// The first `cutOff` nodes are split from the others.
+ClusterSnapshot clusterOf(int nodes, int zones = 0, int cutOff = 0)
+{
+    ClusterSnapshot snapshot = sample::snapshot(nodes, nodes > 5 ? 64 : 8);
+    for (int i = 0; i < nodes; ++i) {
+        MemberSnapshot& member = snapshot.members[i];
+        member.zone = zones > 0 ? u"zone-%1"_s.arg(i % zones) : QString();
+        for (int other = 0; other < nodes; ++other) {
+            if ((i < cutOff) != (other < cutOff))
+                member.cannotReach.append(snapshot.members.at(other).name);
+        }
+    }
+    return snapshot;
+}
+
+ClientTraceStep step(double ms, TraceEvent event, const QString& node = {}, const QString& owner = {})
+{
+    return {.ms = ms,
+            .event = event,
+            .node = node,
+            .role = owner.isEmpty() ? ReplicaRole::Primary : ReplicaRole::Fallback,
+            .owner = owner,
+            .dots = {},
+            .detail = {}};
+}
+
+// Through n1 to n5, with n3 down.
+Timeline failoverWrite()
+{
+    ClientTrace trace;
+    trace.id = u"1"_s;
+    trace.node = u"n1"_s;
+    trace.op = RequestTrace::Kind::Put;
+    trace.key = "cart:4711";
+    trace.outcome = RequestTrace::Outcome::Ok;
+    trace.ms = 3.1;
+    trace.needed = 2;
+    trace.steps = {step(0.1, TraceEvent::Forwarded, u"n5"_s),
+                   step(0.2, TraceEvent::Missing, u"n3"_s),
+                   step(1.2, TraceEvent::Minted, u"n5"_s),
+                   step(1.3, TraceEvent::Asked, u"n2"_s),
+                   step(1.3, TraceEvent::Asked, u"n4"_s, u"n3"_s),
+                   step(2.9, TraceEvent::Answered, u"n2"_s),
+                   step(2.9, TraceEvent::QuorumMet),
+                   step(900, TraceEvent::Answered, u"n4"_s, u"n3"_s),
+                   step(900, TraceEvent::HintKept, u"n4"_s, u"n3"_s)};
+    return {trace, u"n5"_s};
+}
+
+QStringList waysOf(const ScenePlay& play)
+{
+    QStringList ways;
+    for (const Flight& flight : play.flights)
+        ways.append(flight.from + (flight.kind == Flight::Kind::Missing ? u'x' : u'>') + flight.to);
+    return ways;
+}
+
+ClusterScene headed(const QString& headline)
+{
+    ClusterScene scene;
+    scene.ring.headline = headline;
+    scene.nodes = {{.name = u"n1"_s}};
+    return scene;
+}
+
+struct ShownScene {
+    explicit ShownScene(const ClusterSnapshot& snapshot)
+    {
+        theme.applyTo(&view);
+        view.resize(laptop.size().toSize());
+        ClusterScene scene = sceneOf(sample::facts(snapshot));
+        scene.canCut = true;
+        view.player().show(scene);
+        view.show();
+    }
+    QPoint at(const QString& node) const { return view.places().centres.value(node).toPoint(); }
+
+    Theme theme{ThemeMode::Light};
+    SceneView view{theme};
+};
+
+} // namespace
+
+class SceneTest : public QObject {
+    Q_OBJECT
+private Q_SLOTS:
+    void nodesStandApartInsideTheRing_data()
+    {
+        QTest::addColumn<int>("nodes");
+        QTest::addColumn<int>("zones");
+        QTest::addColumn<int>("cutOff");
+        for (const auto& [nodes, zones, cutOff] : QList<std::array<int, 3>>{{1, 0, 0},
+                                                                            {2, 0, 1},
+                                                                            {3, 0, 0},
+                                                                            {3, 0, 1},
+                                                                            {5, 0, 1},
+                                                                            {5, 0, 2},
+                                                                            {6, 3, 0},
+                                                                            {12, 0, 0},
+                                                                            {12, 3, 0},
+                                                                            {12, 0, 1},
+                                                                            {12, 3, 5},
+                                                                            {24, 0, 0},
+                                                                            {60, 0, 0},
+                                                                            {60, 3, 0},
+                                                                            {60, 0, 20}})
+            QTest::addRow("%d-nodes-%d-zones-%d-cut", nodes, zones, cutOff) << nodes << zones << cutOff;
+    }
+
+    void nodesStandApartInsideTheRing()
+    {
+        QFETCH(int, nodes);
+        QFETCH(int, zones);
+        QFETCH(int, cutOff);
+        ClusterSnapshot snapshot = clusterOf(nodes, zones, cutOff);
+        snapshot.members.first().hints.insert(snapshot.members.last().name, nodes > 1 ? 12 : 0);
+        snapshot.members.last().reachable = nodes < 5;
+        ShownScene shown(snapshot);
+        shown.view.setMarks({.key = MarkedKey{u"cart:4711"_s, Position{0x6000'0000'0000'0000}}, .node = {}});
+        keepScreenshot(shown.view, u"scene-"_s + QLatin1String(QTest::currentDataTag()));
+        const SceneGeometry& places = shown.view.places();
+        const QList<QPointF> centres = places.centres.values();
+        QCOMPARE(centres.size(), nodes);
+        QVERIFY2(places.radius >= 11, "a name needs so much room");
+        QCOMPARE(places.tears.size(), cutOff > 0 ? 1 : 0);
+        for (qsizetype i = 0; i < centres.size(); ++i) {
+            QVERIFY(QLineF(centres.at(i), places.layout.ring.centre).length() + places.radius <
+                    places.layout.ring.inner);
+            for (qsizetype other = 0; other < i; ++other)
+                QVERIFY(QLineF(centres.at(i), centres.at(other)).length() > 2 * places.radius);
+        }
+        if (cutOff == 0)
+            return;
+        QStringList parted = nodesCutOff(shown.view.scene(), places, places.tears.first());
+        parted.sort();
+        QVERIFY(std::ranges::count(shown.view.scene().sides, parted, &SceneSide::members) == 1);
+    }
+
+    void eachSideSaysWhatItCanDo()
+    {
+        const ClusterScene scene = sceneOf(sample::facts(clusterOf(5, 0, 1)));
+        QCOMPARE(scene.ring.headline, u"The network is split"_s);
+        QCOMPARE(scene.ring.lines.first().text, u"Only one side takes writes."_s);
+        QCOMPARE(scene.sides.at(0).statement.first().text, u"Writes: every key"_s);
+        QCOMPARE(scene.sides.at(1).members, QStringList{u"n1"_s});
+        QCOMPARE(scene.sides.at(1).statement.first().text, u"Writes: no key"_s);
+    }
+
+    void theLensMakesThePreferenceListReadable()
+    {
+        constexpr double least = 0.02;
+        ClusterSnapshot snapshot = clusterOf(60, 3);
+        for (int slot = 0; slot < slotCount; slot += 997) {
+            const Slot key{static_cast<quint16>(slot)};
+            ClusterSnapshot damaged = snapshot;
+            damaged.members[ClusterRing(snapshot).primaries(key).first()].reachable = false;
+            const RingPicture picture = ringPicture(sample::facts(damaged));
+            const RingViewport lens = lensFor(picture, key, least);
+            const QList<KeyStop> stops = keyStops(picture, key);
+            QCOMPARE(stops.size(), 4);
+            QCOMPARE(std::ranges::count(stops, 0, &KeyStop::place), 1);
+            for (const KeyStop& stop : stops) {
+                const TurnSpan places = lens.placesOf(turnsOf(picture.spans.at(stop.span).range)).first();
+                QVERIFY(places.length > least * 0.999);
+                QCOMPARE(picture.spanAt(slotAtTurn(lens.turnAt(places.middle()).value_or(0))), stop.span);
+            }
+        }
+    }
+
+    void aPlayKeepsTheOrderOfItsTrace()
+    {
+        const ScenePlay play = playOf(failoverWrite(), ScenePlay::Weight::Whole);
+        QCOMPARE(waysOf(play).join(u' '), u">n1 n1>n5 n5xn3 n5>n2 n5>n4 n2>n5 n5>n1 n4>n5 n1>"_s);
+        QCOMPARE(play.answersMs.size(), 2);
+        QVERIFY(play.lastFlightMs() > 1500 && play.lastFlightMs() < 3000);
+        QCOMPARE(
+            play.sentence.text,
+            u"n5 and n2 have stored the write of cart:4711, so it is acknowledged after 3.1 ms. n4 keeps a hint until n3 is back."_s);
+    }
+
+    void aFailedQuorumIsSaidAtTheCoordinator()
+    {
+        Timeline failed = failoverWrite();
+        failed.request.outcome = RequestTrace::Outcome::Failed;
+        failed.request.error = u"Too few."_s;
+        failed.request.steps = failed.request.steps.mid(0, 4)
+                               << step(3, TraceEvent::Missing, u"n2"_s) << step(3, TraceEvent::Failed);
+        const ScenePlay play = playOf(failed, ScenePlay::Weight::Whole);
+        QCOMPARE(waysOf(play).join(u' '), u">n1 n1>n5 n5xn3 n5xn2 n5>n1 n1>"_s);
+        QCOMPARE(play.flights.last().kind, Flight::Kind::Failure);
+        QCOMPARE(play.notes.last().words, (RingLine{u"✕ 1 of 2 needed, 3.1 ms"_s, Health::Bad}));
+        QCOMPARE(play.sentence, (RingLine{u"The write of cart:4711 failed: Too few."_s, Health::Bad}));
+    }
+
+    void timeCanBePausedAndTurnedBack()
+    {
+        qint64 now = 0;
+        ScenePlayer player([&] { return now; });
+        player.show(headed(u"first"_s));
+        now = 1000;
+        player.setPaused(true);
+        now = 5000;
+        player.show(headed(u"second"_s));
+        QCOMPARE(player.scene().ring.headline, u"first"_s);
+        player.goLive();
+        QCOMPARE(player.scene().ring.headline, u"second"_s);
+        player.goTo(4000);
+        QCOMPARE(player.scene().ring.headline, u"first"_s);
+        now = 6000;
+        player.advance();
+        QCOMPARE(player.scene().ring.headline, u"second"_s);
+        QVERIFY(!player.isLive());
+    }
+
+    void aSlowedPictureCatchesUp()
+    {
+        qint64 now = 0;
+        ScenePlayer player([&] { return now; });
+        player.setWatched(true);
+        player.setSpeed(0.25);
+        player.play(playOf(failoverWrite(), ScenePlay::Weight::Whole));
+        for (; now < 4000; player.advance())
+            now += 20;
+        QCOMPARE(player.shownMs(), 1000);
+        for (; now < 15'000; player.advance())
+            now += 20;
+        QCOMPARE(player.shownMs(), now);
+    }
+
+    void theHistoryIsBounded()
+    {
+        SceneHistory history;
+        constexpr qint64 hourMs = 3'600'000;
+        for (qint64 ms = 0; ms <= hourMs; ms += 1000) {
+            history.add(headed(QString::number(ms)), ms);
+            history.add(SceneMark{QString::number(ms), {}, ms});
+        }
+        QCOMPARE(history.sceneAt(0).ring.headline, QString::number(hourMs - SceneHistory::keptMs));
+        QCOMPARE(history.marks().front().atMs, hourMs - SceneHistory::keptMs);
+    }
+
+    void newsNameWhatHasChanged()
+    {
+        const auto labels = [](const ClusterSnapshot& before, const ClusterSnapshot& now) {
+            QStringList all;
+            for (const SceneMark& mark :
+                 newsBetween(sceneOf(sample::facts(before)), sceneOf(sample::facts(now))))
+                all.append(mark.label);
+            return all.join(u',');
+        };
+        ClusterSnapshot dead = clusterOf(5);
+        dead.members.first().reachable = false;
+        QCOMPARE(labels(clusterOf(5), dead), u"n1 down"_s);
+        QCOMPARE(labels(dead, clusterOf(5)), u"n1 up"_s);
+        QCOMPARE(labels(clusterOf(5), clusterOf(5, 0, 1)), u"split"_s);
+        QCOMPARE(labels(clusterOf(5, 0, 1), clusterOf(5)), u"healed"_s);
+        QCOMPARE(labels(clusterOf(5, 0, 1), dead), u"n1 down"_s);
+    }
+
+    void aDrawnLineAsksForACut()
+    {
+        ShownScene shown(clusterOf(5));
+        const QSignalSpy cuts(&shown.view, &SceneView::cutAsked);
+        const QSignalSpy cleared(&shown.view, &SceneView::clearAsked);
+        const auto drag = [&](QPoint from, QPoint to) {
+            QTest::mousePress(&shown.view, Qt::LeftButton, {}, from);
+            QTest::mouseMove(&shown.view, to);
+            QTest::mouseRelease(&shown.view, Qt::LeftButton, {}, to);
+        };
+        drag({10, 4}, {800, 4});
+        QVERIFY(cuts.isEmpty());
+        drag((shown.at(u"n1"_s) + shown.at(u"n5"_s)) / 2, (shown.at(u"n2"_s) + shown.at(u"n3"_s)) / 2);
+        QCOMPARE(cuts.value(0).value(0).toStringList(), QStringList({u"n1"_s, u"n2"_s}));
+        QVERIFY(cleared.isEmpty());
+    }
+
+    void reducedMotionStandsStill()
+    {
+        ShownScene shown(clusterOf(5));
+        ScenePlayer& player = shown.view.player();
+        const auto pictureAfter = [&](qint64 began, int ms) {
+            [&] { QTRY_VERIFY(player.nowMs() >= began + ms); }();
+            player.goTo(began + ms);
+            return shown.view.grab().toImage();
+        };
+        player.play(playOf(failoverWrite(), ScenePlay::Weight::Whole));
+        player.setPaused(true);
+        const qint64 began = player.history().marks().back().atMs;
+        QVERIFY(pictureAfter(began, 100) != pictureAfter(began, 200));
+        shown.theme.setMotionReduced(true);
+        QCOMPARE(pictureAfter(began, 100), pictureAfter(began, 200));
+        keepScreenshot(shown.view, u"scene-reduced-motion"_s);
+    }
+};
+
+QTEST_MAIN(SceneTest)
+#include "scene_test.moc"

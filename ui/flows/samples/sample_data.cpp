@@ -1,0 +1,118 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/flows/samples/sample_data.h"
+
+#include "ui/session/words.h"
+
+namespace ringmaster {
+namespace {
+
+Key cartKey(int number)
+{
+    return *Key::fromBytes("sample:cart:" + QByteArray::number(number));
+}
+
+QByteArray cartValue(int milk, const QByteArray& more = {})
+{
+    return R"({"bread": 2, "milk": )" + QByteArray::number(milk) +
+           (more.isEmpty() ? "" : R"(, ")" + more + R"(": 1)") + '}';
+}
+
+} // namespace
+
+void SampleData::add()
+{
+    if (isBusy())
+        return;
+    m_adding = carts;
+    m_added = 0;
+    m_problem.clear();
+    ClientOptions options;
+    options.ifAbsent = true;
+    const auto take = [this](const ClientResult<ClientValue>& result) {
+        m_added += result ? 1 : 0;
+        if (!result && result.error().word != ErrorWord::PreconditionFailed && m_problem.isEmpty())
+            m_problem = result.error().message;
+        if (--m_adding > 0)
+            return;
+        const QString added = tr("Added %1 under sample:cart:.").arg(counted(m_added, tr("key"), tr("keys")));
+        Q_EMIT said(m_problem.isEmpty() ? added : tr("%1 The others failed: %2").arg(added, m_problem));
+        m_session.select(cartKey(1));
+        Q_EMIT changed();
+    };
+    for (int number = 1; number <= carts; ++number)
+        m_session.source().client().put(cartKey(number), cartValue(1 + number % 4), {}, options, this, take);
+    Q_EMIT changed();
+}
+
+// Returns a cart that has all these nodes among its primaries, if there is one.
+Key SampleData::cartOf(const QStringList& nodes) const
+{
+    const ClusterFacts& facts = m_session.facts();
+    for (int number = 1; number <= carts; ++number) {
+        const auto found = std::ranges::count_if(primariesOf(facts, cartKey(number)), [&](int member) {
+            return nodes.contains(facts.snapshot.members.at(member).name);
+        });
+        if (found == nodes.size())
+            return cartKey(number);
+    }
+    return cartKey(1);
+}
+
+void SampleData::writeKeyOf(const QString& node)
+{
+    const Key key = cartOf({node});
+    if (const MemberSnapshot* through = m_session.facts().member(m_session.port().through());
+        through && !through->reachable)
+        m_session.port().setThrough({});
+    readThen(key, [this, key](const QByteArray& context) {
+        write({.key = key, .value = cartValue(++m_changes), .context = context, .quorum = {}}, [] {});
+    });
+}
+
+void SampleData::writeOnBothSides()
+{
+    const QList<ClusterSide> sides = m_session.facts().sides;
+    if (sides.size() < 2)
+        return;
+    const Key key = cartOf({sides.at(0).members.first(), sides.at(1).members.first()});
+    const auto writeThrough = [this, key](const ClusterSide& side, const QByteArray& item,
+                                          const QByteArray& context, const std::function<void()>& then) {
+        const int quorum =
+            std::min(m_session.facts().snapshot.writeQuorum, static_cast<int>(side.members.size()));
+        m_session.port().setThrough(side.members.first());
+        write({.key = key, .value = cartValue(1, item), .context = context, .quorum = quorum}, then);
+    };
+    readThen(key, [=, this](const QByteArray& context) {
+        writeThrough(sides.at(0), "tea", context, [=, this] {
+            writeThrough(sides.at(1), "jam", context, [this] { m_session.port().setThrough({}); });
+        });
+    });
+}
+
+// If the key cannot be read, the write has no context, and at worst makes a sibling.
+void SampleData::readThen(const Key& key, const Then& then)
+{
+    if (isBusy())
+        return;
+    m_call = m_session.source().port().read(key, 1, [this, then](const ClientResult<ClientValue>& result) {
+        finish(m_call);
+        then(result ? result->context : QByteArray());
+    });
+    Q_EMIT changed();
+}
+
+void SampleData::write(const WriteOrder& order, const std::function<void()>& then)
+{
+    m_call =
+        m_session.port().write(order, [this, key = order.key, then](const ClientResult<ClientValue>& result) {
+            finish(m_call);
+            if (result)
+                m_session.selectRead(key, *result);
+            else
+                Q_EMIT said(result.error().message);
+            then();
+            Q_EMIT changed();
+        });
+}
+
+} // namespace ringmaster

@@ -1,0 +1,109 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/flows/samples/traffic.h"
+
+#include "ui/session/words.h"
+
+#include <QRandomGenerator>
+
+namespace ringmaster {
+namespace {
+
+constexpr int mostTrafficInFlight = 128;
+constexpr int trafficTimeoutMs = 2000;
+constexpr int readEvery = 3; // the others are writes
+
+} // namespace
+
+Traffic::Traffic(Session& session)
+    : m_session(session)
+    , m_prefix("ringmaster-traffic-" + QByteArray::number(QRandomGenerator::global()->generate(), 16) + ':')
+{
+    connect(&m_beat, &QTimer::timeout, this, &Traffic::beat);
+}
+
+void Traffic::setRate(int perSecond)
+{
+    if (std::exchange(m_rate, perSecond) == perSecond)
+        return;
+    m_due = 1;
+    m_sinceBeat.start();
+    if (perSecond > 0)
+        m_beat.start(std::clamp(1000 / perSecond, 10, 100));
+    else
+        m_beat.stop();
+    removeKeys();
+    Q_EMIT changed();
+}
+
+// Requests that find no room are left out, so a cluster that recovers gets no burst.
+void Traffic::beat()
+{
+    m_due += static_cast<double>(m_sinceBeat.restart()) * m_rate / 1000;
+    QStringList nodes;
+    for (const NodeRow& row : m_session.facts().nodes) {
+        if (row.state == NodeState::Up)
+            nodes.append(row.name);
+    }
+    for (; m_due >= 1; --m_due) {
+        if (!nodes.isEmpty() && m_inFlight < mostTrafficInFlight && !m_remover)
+            send(nodes.at(QRandomGenerator::global()->bounded(nodes.size())));
+    }
+}
+
+void Traffic::send(const QString& node)
+{
+    const qint64 turn = ++m_turns;
+    const auto index = static_cast<size_t>(turn % keyCount);
+    Cell& cell = m_cells.at(index);
+    if (std::exchange(cell.isInFlight, true))
+        return;
+    ++m_inFlight;
+    const bool reads = cell.isWritten && turn % readEvery == 0;
+    const auto take = [this, &cell](const ClientResult<ClientValue>& result) {
+        cell.isInFlight = false;
+        if (result)
+            cell.context = result->context;
+        --m_inFlight;
+        removeKeys();
+    };
+    const Key key = *Key::fromBytes(m_prefix + QByteArray::number(static_cast<qint64>(index)));
+    ClientOptions options;
+    options.timeoutMs = trafficTimeoutMs;
+    if (reads)
+        return m_session.source().clientOf(node).get(key, options, this, take);
+    options.ttl = valuesLast;
+    cell.isWritten = true;
+    m_session.source().clientOf(node).put(key, QByteArray::number(turn), cell.context, options, this, take);
+}
+
+// Does nothing until the traffic has ended and its last request is answered.
+void Traffic::removeKeys()
+{
+    if (!isIdle())
+        return;
+    m_remover = std::make_unique<KeyRemover>(m_session.source().client().nodes());
+    m_notRemoved = 0;
+    connect(m_remover.get(), &KeyRemover::keyFailed, this, [this] { ++m_notRemoved; });
+    connect(m_remover.get(), &KeyRemover::keyFailed, this, &Traffic::endRemoval, Qt::QueuedConnection);
+    connect(m_remover.get(), &KeyRemover::keyRemoved, this, &Traffic::endRemoval, Qt::QueuedConnection);
+    for (size_t index = 0; index < m_cells.size(); ++index) {
+        if (std::exchange(m_cells.at(index), {}).isWritten)
+            m_remover->add({m_prefix + QByteArray::number(static_cast<qint64>(index))});
+    }
+    endRemoval();
+}
+
+void Traffic::endRemoval()
+{
+    if (!m_remover || !m_remover->isIdle())
+        return;
+    m_remover.reset();
+    Q_EMIT said(m_notRemoved == 0
+                    ? tr("The traffic has ended, and its keys are removed.")
+                    : tr("The traffic has ended. %1 could not be removed, and will expire within %2 minutes.")
+                          .arg(counted(m_notRemoved, tr("key"), tr("keys")))
+                          .arg(valuesLast.count()));
+    Q_EMIT changed();
+}
+
+} // namespace ringmaster

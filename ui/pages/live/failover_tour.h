@@ -1,0 +1,41 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// "Show me failover": plays a short script on the open cluster, and narrates it. The live picture shows what
+// happens, like anything else. GUI thread.
+#pragma once
+
+#include "nodecore/lab/scenario/runner.h"
+#include "ui/flows/scenarios/open_cluster.h"
+#include "ui/session/session.h"
+
+namespace ringmaster {
+
+class FailoverTour : public QObject {
+    Q_OBJECT
+public:
+    // session: must outlive the tour.
+    explicit FailoverTour(Session& session);
+
+    // Empty if the tour can start.
+    QString whyNot() const;
+    void start();
+    // Starts the killed node again and removes the keys; ended() follows.
+    void stop() { m_runner.stop(); }
+    bool isRunning() const { return m_runner.run().isActive(); }
+    // The sentence of the present step; empty unless the tour runs.
+    QString narration() const;
+
+Q_SIGNALS:
+    void changed();
+    // sentence: how it went. leftovers: what could not be cleaned up; usually empty.
+    void ended(const QString& sentence, const QString& leftovers);
+
+private:
+    void follow();
+
+    Session& m_session;
+    OpenCluster m_cluster;
+    scenario::Runner m_runner;
+    bool m_showsKey = false;
+};
+
+} // namespace ringmaster

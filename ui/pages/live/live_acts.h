@@ -1,0 +1,76 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// What a person can try from the live page: split and heal, sample data, traffic, and the tour. Each is an
+// action that is enabled while it is possible. GUI thread.
+#pragma once
+
+#include "ui/flows/samples/sample_data.h"
+#include "ui/flows/samples/traffic.h"
+#include "ui/pages/live/failover_tour.h"
+#include "ui/pages/page.h"
+
+class QAction;
+class QMenu;
+
+namespace ringmaster {
+
+class LiveActs : public QObject {
+    Q_OBJECT
+public:
+    // Adds the actions to the page. context: must outlive this object.
+    LiveActs(const PageContext& context, Page& page);
+
+    QAction* splitAction() const { return m_split; }
+    QAction* sampleAction() const { return m_addSamples; }
+    QAction* trafficAction() const { return m_toggleTraffic; }
+    QAction* tourAction() const { return m_showTour; }
+    // The rates of the traffic.
+    QMenu* makeTrafficMenu(QWidget* parent);
+    int trafficRate() const { return m_traffic.rate(); }
+
+    // The thing to try next in the present state of the cluster; empty if there is none.
+    QString offer() const { return m_offer->isEnabled() ? m_offer->text() : QString(); }
+    void takeOffer() { m_offer->trigger(); }
+    QString narration() const { return m_tour.narration(); }
+    // The cluster has no keys, is whole, and is not marked as production.
+    bool isFirstMinute() const;
+
+    void cut(const QStringList& side);
+    // See Page::mayClose().
+    bool mayClose(const std::function<void()>& proceed);
+
+Q_SIGNALS:
+    void changed();
+    void tourEnded(const QString& sentence);
+
+private:
+    struct Offer {
+        QString text;
+        std::function<void()> take;
+    };
+
+    QAction* addAct(const QString& name, const QString& text, const QString& keys,
+                    const std::function<void()>& run);
+    QStringList runningNodes() const;
+    Offer nextOffer();
+    void follow();
+    void setTraffic(int perSecond);
+    // Runs `act` at once, or after a question if the cluster is marked as production.
+    void confirm(const QString& what, const QString& consequence, const std::function<void()>& act);
+
+    const PageContext& m_context;
+    Session& m_session;
+    Page& m_page;
+    SampleData m_samples;
+    Traffic m_traffic;
+    FailoverTour m_tour;
+    QString m_leftovers; // of the tour
+    std::function<void()> m_closeWhenClean;
+    QAction* m_split;
+    QAction* m_heal;
+    QAction* m_addSamples;
+    QAction* m_toggleTraffic;
+    QAction* m_showTour;
+    QAction* m_offer;
+};
+
+} // namespace ringmaster

@@ -1,0 +1,162 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/pages/live/live_feed.h"
+
+#include "nodecore/protocol/words/event_type.h"
+#include "nodecore/protocol/words/field.h"
+#include "ui/pages/live/scene_news.h"
+#include "ui/session/faults/fault_watch.h"
+#include "ui/session/words.h"
+#include "ui/widgets/ring/supposed_loss.h"
+
+namespace ringmaster {
+namespace {
+
+constexpr std::chrono::seconds sameHomecoming{4};
+constexpr qsizetype mostStreams = 120;
+
+ClusterScene sceneWithout(const QStringList& lost, const ClusterFacts& facts)
+{
+    ClusterScene scene = sceneOf(facts);
+    scene.ring = pictureWithout(lost, facts);
+    for (ShownNode& node : scene.nodes) {
+        node.canKill = node.canStart = false;
+        if (lost.contains(node.name)) {
+            node.state = NodeState::Down;
+            node.caption = {LiveFeed::tr("supposed lost"), Health::Warning};
+        }
+    }
+    return scene;
+}
+
+} // namespace
+
+LiveFeed::LiveFeed(Session& session, ScenePlayer& player)
+    : m_session(session)
+    , m_player(player)
+    , m_requests(session)
+    , m_transfers(session, nullptr)
+{
+    connect(&session, &Session::factsChanged, this, &LiveFeed::showFacts);
+    connect(&session, &Session::selectionChanged, this, &LiveFeed::showFacts);
+    connect(&session, &Session::selectionChanged, this, &LiveFeed::tellOfKey);
+    connect(&session.faults(), &FaultWatch::changed, this, &LiveFeed::showFacts);
+    connect(&session.source(), &ClusterSource::eventReceived, this, &LiveFeed::takeEvent);
+    connect(&m_transfers, &TransferWatch::changed, this, &LiveFeed::showFacts);
+    connect(&m_requests, &RequestFollower::played, this, [this](const ScenePlay& play) {
+        m_player.play(play);
+        if (play.isUsers && !m_keyNews.isEmpty() && m_session.keyAnswers().differsBetweenSides())
+            m_player.markAfterPlays({}, {m_keyNews, Health::Warning});
+    });
+    showFacts();
+}
+
+void LiveFeed::suppose(const QStringList& lost)
+{
+    m_supposedLost = lost;
+    showFacts();
+}
+
+void LiveFeed::setDensity(const QList<double>& density)
+{
+    m_density = density;
+    showFacts();
+}
+
+void LiveFeed::showFacts()
+{
+    ClusterScene scene = sceneOf(m_session.facts());
+    scene.canCut = m_session.faults().anyMemberHas(Injection::Enabled);
+    scene.ring.density = m_density;
+    addStreams(scene);
+    addVersions(scene);
+    if (m_session.source().phase() == ClusterSource::Phase::Running) {
+        for (const SceneMark& mark : newsBetween(std::exchange(m_latest, scene), scene))
+            m_player.mark(mark.label, mark.sentence);
+    }
+    m_player.show(m_supposedLost.isEmpty() ? scene : sceneWithout(m_supposedLost, m_session.facts()));
+}
+
+void LiveFeed::addStreams(ClusterScene& scene) const
+{
+    const RingFlows& moving = m_transfers.flows();
+    if (moving.flows.isEmpty())
+        return;
+    for (const RingFlow& flow : moving.flows.mid(0, mostStreams))
+        scene.streams.append(
+            {{flow.from, flow.to},
+             static_cast<double>(flow.keys) / static_cast<double>(flow.keys + flow.keysLeft)});
+    const bool changesRing = std::ranges::any_of(scene.nodes, [](const ShownNode& node) {
+        return node.state == NodeState::Joining || node.state == NodeState::Leaving;
+    });
+    QString words = (changesRing ? tr("Ranges move: %1 copied.") : tr("Anti-entropy: %1 copied."))
+                        .arg(counted(moving.keys, tr("key"), tr("keys")));
+    if (const auto leftMs = static_cast<qint64>(moving.leftMs.value_or(0)); leftMs >= 1000)
+        words += tr(" About %1 left.").arg(durationWords(leftMs));
+    scene.ring.lines.insert(std::min<qsizetype>(1, scene.ring.lines.size()), {words});
+}
+
+void LiveFeed::addVersions(ClusterScene& scene) const
+{
+    const QMap<QString, QString> letters = m_session.keyAnswers().versionLetters();
+    for (ShownNode& node : scene.nodes) {
+        if (letters.contains(node.name) && node.isRunning())
+            node.caption = {tr("has version %1").arg(letters.value(node.name))};
+    }
+}
+
+void LiveFeed::tellOfKey()
+{
+    const KeyProbe& answers = m_session.keyAnswers();
+    const QString key = answers.key() ? visibleBytes(answers.key()->bytes()) : QString();
+    const qsizetype versions = answers.value() ? answers.value()->siblings.size() : 0;
+    QString news;
+    if (answers.differsBetweenSides())
+        news =
+            versions > 1
+                ? tr("%1 was written on both sides, and neither writer saw the other. After Heal it will "
+                     "have versions to merge.")
+                      .arg(key)
+                : tr("Only one side has the latest write of %1. Reads on the other side are stale.").arg(key);
+    else if (versions > 1)
+        news = tr("%1 has %2 versions, whose writers did not see each other. All are kept until somebody "
+                  "merges them.")
+                   .arg(key)
+                   .arg(versions);
+    if (std::exchange(m_keyNews, news) != news && !news.isEmpty())
+        m_player.markAfterPlays({}, {news, Health::Warning});
+}
+
+void LiveFeed::takeEvent(const QJsonObject& event)
+{
+    if (valueOf<EventType>(event.value(field::type).toString()) != EventType::Hints)
+        return;
+    const QString keeper = event.value(field::node).toString();
+    const QString owner = event.value(field::owner).toString();
+    const qint64 hints = event.value(field::returned).toInteger();
+    if (hints <= 0 || m_latest.node(keeper) == nullptr || m_latest.node(owner) == nullptr)
+        return;
+    Homecoming& home = m_homecomings[owner];
+    if (home.isRecent.hasExpired())
+        home = {};
+    home.isRecent.setRemainingTime(sameHomecoming);
+    home.hints += hints;
+    if (!home.keepers.contains(keeper))
+        home.keepers.append(keeper);
+    home.keepers.sort();
+    // Hints go home in many batches. While one flock is in the air, it stands for the next ones too.
+    const bool isInTheAir =
+        std::ranges::any_of(m_player.history().playingAt(m_player.nowMs()), [&](const Playing& each) {
+            const Flight& last = each.play->flights.last();
+            return last.kind == Flight::Kind::Hint && last.from == keeper && last.to == owner &&
+                   each.ms < last.beginsMs;
+        });
+    if (!isInTheAir)
+        m_player.play(hintsPlay(keeper, owner, hints));
+    if (m_keyNews.isEmpty())
+        m_player.mark(tr("hints"), {tr("%1 came home to %2, from %3.")
+                                        .arg(counted(home.hints, tr("hint"), tr("hints")), owner,
+                                             groupWords(home.keepers)),
+                                    Health::Good});
+}
+
+} // namespace ringmaster

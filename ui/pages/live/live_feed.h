@@ -1,0 +1,48 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Feeds a picture from the session: its facts become scenes, and the traces and events of all members become
+// plays and marks. GUI thread.
+#pragma once
+
+#include "ui/pages/live/request_follower.h"
+#include "ui/widgets/ring/transfer_watch.h"
+#include "ui/widgets/scene/scene_player.h"
+
+namespace ringmaster {
+
+class LiveFeed : public QObject {
+    Q_OBJECT
+public:
+    // session and player: must outlive the feed.
+    LiveFeed(Session& session, ScenePlayer& player);
+
+    void setWatched(bool isWatched) { m_requests.setWatched(isWatched); }
+    // Shows the cluster as it would be without these nodes; none: as it is.
+    void suppose(const QStringList& lost);
+    // See RingPicture::density.
+    void setDensity(const QList<double>& density);
+
+private:
+    struct Homecoming {
+        qint64 hints = 0;
+        QStringList keepers;
+        QDeadlineTimer isRecent;
+    };
+
+    void showFacts();
+    void addStreams(ClusterScene& scene) const;
+    void addVersions(ClusterScene& scene) const;
+    void tellOfKey();
+    void takeEvent(const QJsonObject& event);
+
+    Session& m_session;
+    ScenePlayer& m_player;
+    RequestFollower m_requests;
+    TransferWatch m_transfers;
+    QStringList m_supposedLost;
+    QList<double> m_density;
+    ClusterScene m_latest;                   // as it is, not as it is supposed to be
+    QString m_keyNews;                       // the last sentence about the selected key
+    QMap<QString, Homecoming> m_homecomings; // by the owner of the hints
+};
+
+} // namespace ringmaster

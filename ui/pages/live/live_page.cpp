@@ -1,0 +1,239 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/pages/live/live_page.h"
+
+#include "ui/pages/live/scene_buttons.h"
+#include "ui/pages/live/time_bar.h"
+#include "ui/pages/live/zoom_buttons.h"
+#include "ui/session/words.h"
+#include "ui/theme/focus.h"
+#include "ui/widgets/ring/supposed_loss.h"
+#include "ui/widgets/ring/what_if_bar.h"
+
+#include <QAction>
+#include <QBoxLayout>
+#include <QPushButton>
+
+namespace ringmaster {
+namespace {
+
+// text: empty for the action's own.
+QPushButton* addButtonFor(QAction* action, const QString& text, QWidget* parent)
+{
+    auto* button = new QPushButton(parent);
+    button->setObjectName(action->objectName() + QStringLiteral("Button"));
+    const auto follow = [button, action, text] {
+        button->setText(text.isEmpty() ? action->text() : text);
+        button->setToolTip(action->toolTip());
+        button->setEnabled(action->isEnabled());
+    };
+    follow();
+    QObject::connect(action, &QAction::changed, button, follow);
+    QObject::connect(button, &QPushButton::clicked, action, &QAction::trigger);
+    parent->layout()->addWidget(button);
+    return button;
+}
+
+} // namespace
+
+PageSpec livePage()
+{
+    return {
+        .id = QStringLiteral("live"),
+        .name = LivePage::tr("Live"),
+        .shortcut = QKeySequence(LivePage::tr("Ctrl+1")),
+        .make = [](const PageContext& context, QWidget* parent) { return new LivePage(context, parent); },
+    };
+}
+
+LivePage::LivePage(const PageContext& context, QWidget* parent)
+    : Page(parent)
+    , m_context(context)
+    , m_session(context.session)
+    , m_view(new SceneView(context.theme, this))
+    , m_time(new TimeBar(m_view->player(), context.theme, this))
+    , m_whatIfBar(new WhatIfBar(context.theme, this))
+    , m_whatIf(new QAction(tr("What if nodes were lost?"), this))
+    , m_tools(new QWidget(this))
+    , m_firstMinute(new QWidget(m_view))
+    , m_zoom(new ZoomButtons(*m_view, m_view))
+    , m_feed(context.session, m_view->player())
+    , m_acts(m_context, *this)
+    , m_density(context.session)
+{
+    m_view->setObjectName(QStringLiteral("livePicture"));
+    auto* below = new QVBoxLayout;
+    below->setContentsMargins(16, 0, 16, 8);
+    below->addWidget(m_time);
+    below->addWidget(m_whatIfBar);
+    auto* layout = new QVBoxLayout(this);
+    layout->setContentsMargins(0, 0, 0, 0);
+    layout->setSpacing(0);
+    layout->addWidget(m_view, 1);
+    layout->addLayout(below);
+    forwardFocus(this, m_view);
+    addActions(m_time->actions() + m_zoom->actions());
+    buildFirstMinute();
+    buildWhatIf();
+    buildTools();
+    connectPicture();
+    connect(&m_acts, &LiveActs::changed, this, &LivePage::showActs);
+    connect(&m_acts, &LiveActs::tourEnded, this,
+            [this](const QString& sentence) { m_view->player().mark({}, {sentence}); });
+    connect(m_time, &TimeBar::offerTaken, &m_acts, &LiveActs::takeOffer);
+    showActs();
+}
+
+// The picture's buttons and signals use the members, which ~QWidget would outlive.
+LivePage::~LivePage()
+{
+    m_view->disconnect(this);
+    delete m_time;
+    delete m_view;
+}
+
+void LivePage::connectPicture()
+{
+    new SceneButtons(*m_view, m_context);
+    connect(m_view, &SceneView::nodeAsked, this,
+            [this](const QString& name) { m_session.select(SelectedNode{name}); });
+    connect(m_view, &SceneView::rangeAsked, this,
+            [this](Slot last) { m_session.select(SelectedRange{last}); });
+    connect(m_view, &SceneView::clearAsked, this, [this] { m_session.select({}); });
+    connect(m_view, &SceneView::nodeMenuAsked, this, m_context.showNodeMenu);
+    connect(m_view, &SceneView::cutAsked, &m_acts, &LiveActs::cut);
+    connect(m_view, &SceneView::arranged, this, &LivePage::placeOverlays);
+    connect(m_view, &SceneView::viewChanged, this, [this] { m_density.setOn(!m_view->view().isWhole()); });
+    connect(&m_density, &KeyDensity::counted, &m_feed, &LiveFeed::setDensity);
+    connect(&m_session, &Session::selectionChanged, this, &LivePage::showSelection);
+    connect(&m_session, &Session::factsChanged, this, &LivePage::showSelection);
+}
+
+void LivePage::buildTools()
+{
+    auto* row = new QHBoxLayout(m_tools);
+    row->setContentsMargins(0, 0, 0, 0);
+    row->setSpacing(8);
+    m_traffic = new QPushButton(m_tools);
+    m_traffic->setObjectName(QStringLiteral("traffic"));
+    m_traffic->setMenu(m_acts.makeTrafficMenu(m_traffic));
+    row->addWidget(m_traffic);
+    addButtonFor(m_acts.splitAction(), tr("Split…"), m_tools);
+    addButtonFor(m_whatIf, tr("What if…"), m_tools)->setObjectName(QStringLiteral("whatIf"));
+    m_add = new QPushButton(tr("Add node"), m_tools);
+    m_add->setObjectName(QStringLiteral("addNode"));
+    m_add->setToolTip(tr("Plans another node for the cluster (Ctrl+N)"));
+    connect(m_add, &QPushButton::clicked, this,
+            [this] { m_context.openPage(QStringLiteral("plan"), QStringLiteral("join")); });
+    row->addWidget(m_add);
+}
+
+void LivePage::buildFirstMinute()
+{
+    auto* column = new QVBoxLayout(m_firstMinute);
+    column->setContentsMargins(0, 0, 0, 0);
+    column->setSpacing(8);
+    addButtonFor(m_acts.tourAction(), {}, m_firstMinute)->setProperty("kind", QStringLiteral("primary"));
+    addButtonFor(m_acts.sampleAction(), {}, m_firstMinute);
+    addButtonFor(m_acts.trafficAction(), {}, m_firstMinute);
+    m_firstMinute->setCursor(Qt::ArrowCursor);
+}
+
+void LivePage::buildWhatIf()
+{
+    m_whatIfBar->hide();
+    m_whatIf->setCheckable(true);
+    m_whatIf->setShortcut(QKeySequence(tr("Ctrl+I")));
+    m_whatIf->setToolTip(tr("Shows what could still be read and written if nodes were lost (Ctrl+I)"));
+    addAction(m_whatIf);
+    connect(m_whatIf, &QAction::toggled, this, [this](bool isOpen) {
+        m_time->setHidden(isOpen);
+        m_whatIfBar->setVisible(isOpen);
+        m_view->player().goLive();
+        showWhatIf();
+        if (!isOpen)
+            return m_view->setFocus();
+        const QString selected = m_session.selectedNode();
+        m_whatIfBar->chooser().suppose(selected.isEmpty() ? QStringList() : QStringList{selected});
+        m_whatIfBar->setFocus();
+    });
+    connect(m_whatIfBar, &WhatIfBar::closeAsked, this, [this] { m_whatIf->setChecked(false); });
+    connect(&m_whatIfBar->chooser(), &LossChooser::lostChanged, this, &LivePage::showWhatIf);
+    connect(&m_session, &Session::factsChanged, this, [this] {
+        if (m_whatIf->isChecked())
+            showWhatIf();
+    });
+}
+
+void LivePage::showWhatIf()
+{
+    if (!m_whatIf->isChecked())
+        return m_feed.suppose({});
+    m_whatIfBar->chooser().setNodes(m_session.facts());
+    m_whatIfBar->setDetails(lossDetails(m_whatIfBar->chooser().lost(), m_session.facts()));
+    m_feed.suppose(m_whatIfBar->chooser().lost());
+}
+
+void LivePage::showSubject(const QString& subject)
+{
+    if (subject == u":failover")
+        m_acts.tourAction()->trigger();
+}
+
+void LivePage::showEvent(QShowEvent* event)
+{
+    Page::showEvent(event);
+    m_feed.setWatched(true);
+    m_density.setOn(!m_view->view().isWhole());
+}
+
+void LivePage::hideEvent(QHideEvent* event)
+{
+    Page::hideEvent(event);
+    m_feed.setWatched(false);
+    m_density.setOn(false);
+}
+
+void LivePage::showSelection()
+{
+    RingMarks marks;
+    if (const std::optional<Key>& key = m_session.selectedKey())
+        marks.key = MarkedKey{visibleBytes(key->bytes()), positionIn(m_session.facts(), *key)};
+    if (const auto* node = std::get_if<SelectedNode>(&m_session.selection()))
+        marks.node = node->name;
+    else if (const auto* range = std::get_if<SelectedRange>(&m_session.selection()))
+        marks.span = m_view->picture().spanAt(range->last);
+    m_view->setMarks(marks);
+}
+
+void LivePage::showActs()
+{
+    const int rate = m_acts.trafficRate();
+    m_traffic->setText(rate > 0 ? tr("Traffic: %1/s").arg(grouped(rate)) : tr("Traffic: off"));
+    m_traffic->setHidden(m_session.mark().production && rate == 0);
+    m_add->setHidden(!m_session.facts().managesProcesses);
+    m_time->setOffer(m_acts.offer());
+    m_time->setNarration(m_acts.narration());
+    m_time->setInvitation(
+        m_session.facts().managesProcesses && !m_session.mark().production
+            ? tr("Write a key and watch it travel. Point at a node to kill it, or drag a line across the "
+                 "ring to split the network.")
+            : tr("Read or write a key, and watch it travel. Other clients' requests are the faint dots."));
+    placeOverlays();
+}
+
+void LivePage::placeOverlays()
+{
+    const RingLayout& layout = m_view->places().layout;
+    m_firstMinute->setVisible(m_acts.isFirstMinute() && !m_whatIf->isChecked());
+    QRect box({}, m_firstMinute->sizeHint());
+    const bool fitsInTheMiddle = m_view->scene().nodes.size() > 2 && layout.ring.inner >= 200;
+    if (fitsInTheMiddle)
+        box.moveCenter(layout.ring.centre.toPoint());
+    else
+        box.moveBottomRight(m_view->rect().bottomRight() - QPoint(16, 8));
+    m_firstMinute->setGeometry(box);
+    m_zoom->setVisible(!m_view->view().isWhole());
+    m_zoom->setGeometry({QPoint(m_view->width() - m_zoom->sizeHint().width() - 16, 8), m_zoom->sizeHint()});
+}
+
+} // namespace ringmaster

@@ -1,0 +1,62 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The Live page: the picture of the cluster with its buttons, and the time below it. "What if" shows the same
+// picture as it would be without some nodes.
+#pragma once
+
+#include "ui/pages/live/key_density.h"
+#include "ui/pages/live/live_acts.h"
+#include "ui/pages/live/live_feed.h"
+#include "ui/pages/page.h"
+
+class QPushButton;
+
+namespace ringmaster {
+
+class SceneView;
+class TimeBar;
+class WhatIfBar;
+
+PageSpec livePage();
+
+class LivePage : public Page {
+    Q_OBJECT
+public:
+    LivePage(const PageContext& context, QWidget* parent);
+    ~LivePage() override;
+
+    QWidget* tools() override { return m_tools; }
+    // The subject ":failover" starts the tour.
+    void showSubject(const QString& subject) override;
+    bool mayClose(const std::function<void()>& proceed) override { return m_acts.mayClose(proceed); }
+
+protected:
+    void showEvent(QShowEvent* event) override;
+    void hideEvent(QHideEvent* event) override;
+
+private:
+    void connectPicture();
+    void buildTools();
+    void buildFirstMinute();
+    void buildWhatIf();
+    void showWhatIf();
+    void showSelection();
+    void showActs();
+    void placeOverlays();
+
+    const PageContext m_context;
+    Session& m_session;
+    SceneView* m_view;
+    TimeBar* m_time;
+    WhatIfBar* m_whatIfBar;
+    QAction* m_whatIf; // checked while the bar is open
+    QWidget* m_tools;
+    QWidget* m_firstMinute;
+    QWidget* m_zoom;
+    QPushButton* m_traffic = nullptr;
+    QPushButton* m_add = nullptr;
+    LiveFeed m_feed;
+    LiveActs m_acts;
+    KeyDensity m_density;
+};
+
+} // namespace ringmaster

@@ -1,0 +1,103 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/pages/live/scene_news.h"
+
+#include <QCoreApplication>
+
+namespace ringmaster {
+namespace {
+
+struct NewsText {
+    Q_DECLARE_TR_FUNCTIONS(SceneNews)
+};
+
+std::optional<SceneMark> newsOfNode(const ShownNode* before, const ShownNode& now)
+{
+    const auto mark = [&](const QString& label, const QString& sentence, Health tone) {
+        return SceneMark{label.arg(now.name), {sentence.arg(now.name), tone}};
+    };
+    switch (now.state) {
+    case NodeState::Down:
+    case NodeState::Stopped:
+        return mark(
+            NewsText::tr("%1 down"),
+            NewsText::tr(
+                "%1 is down. Its ranges go pale, and other nodes keep the writes that it misses as hints."),
+            Health::Bad);
+    case NodeState::Paused:
+        return mark(
+            NewsText::tr("%1 paused"),
+            NewsText::tr(
+                "%1 is paused. It keeps its connections and answers nothing, like a machine that hangs."),
+            Health::Warning);
+    case NodeState::Joining:
+        return mark(NewsText::tr("%1 joins"),
+                    NewsText::tr("%1 joins the ring. It copies its ranges from the nodes that have them."),
+                    Health::Unknown);
+    case NodeState::Leaving:
+        return mark(NewsText::tr("%1 leaves"),
+                    NewsText::tr("%1 leaves the ring. It hands its ranges over first."), Health::Unknown);
+    case NodeState::Up:
+        return mark(NewsText::tr("%1 up"),
+                    before != nullptr && before->state == NodeState::Joining
+                        ? NewsText::tr("%1 has its ranges, and serves them.")
+                        : NewsText::tr("%1 is up, and gets the writes that it has missed."),
+                    Health::Good);
+    default:
+        return std::nullopt;
+    }
+}
+
+QList<QStringList> membersBySide(const ClusterScene& scene)
+{
+    QList<QStringList> sides;
+    for (const SceneSide& side : scene.sides)
+        sides.append(side.members);
+    return sides;
+}
+
+std::optional<SceneMark> newsOfNetwork(const ClusterScene& before, const ClusterScene& now)
+{
+    const QList<QStringList> sides = membersBySide(now);
+    if (sides.size() == before.sides.size())
+        return std::nullopt;
+    if (sides.size() > 2)
+        return SceneMark{
+            NewsText::tr("split"),
+            {NewsText::tr("The network is split into %1 sides.").arg(sides.size()), Health::Bad}};
+    if (sides.size() == 2)
+        return SceneMark{
+            NewsText::tr("split"),
+            {NewsText::tr("The network is split: %1 cannot reach %2. Each side takes the other for dead.")
+                 .arg(groupWords(sides.last()), groupWords(sides.first())),
+             Health::Bad}};
+    // A split also ends when all nodes of a side stop.
+    const bool allRun = std::ranges::all_of(before.sides.last().members, [&](const QString& name) {
+        return now.node(name) != nullptr && now.node(name)->isRunning();
+    });
+    if (!allRun)
+        return std::nullopt;
+    return SceneMark{NewsText::tr("healed"),
+                     {NewsText::tr("The network is whole again. The sides exchange what they have missed."),
+                      Health::Good}};
+}
+
+} // namespace
+
+QList<SceneMark> newsBetween(const ClusterScene& before, const ClusterScene& now)
+{
+    QList<SceneMark> news;
+    if (before.ring.isEmpty()) // the cluster has only begun to be seen
+        return news;
+    for (const ShownNode& node : now.nodes) {
+        const ShownNode* earlier = before.node(node.name);
+        if (earlier != nullptr && earlier->state == node.state)
+            continue;
+        if (const std::optional<SceneMark> mark = newsOfNode(earlier, node))
+            news.append(*mark);
+    }
+    if (const std::optional<SceneMark> mark = newsOfNetwork(before, now))
+        news.append(*mark);
+    return news;
+}
+
+} // namespace ringmaster

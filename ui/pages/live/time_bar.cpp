@@ -1,0 +1,153 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/pages/live/time_bar.h"
+
+#include "ui/pages/live/time_slider.h"
+#include "ui/session/words.h"
+#include "ui/theme/style_sheet.h"
+
+#include <QActionGroup>
+#include <QBoxLayout>
+#include <QLabel>
+#include <QMenu>
+#include <QPainter>
+#include <QPushButton>
+
+namespace ringmaster {
+namespace {
+
+constexpr int sentenceHeight = 36;      // two lines
+constexpr qint64 currentForMs = 10'000; // then a sentence says how old it is
+constexpr qint64 shownForMs = 120'000;
+
+} // namespace
+
+TimeBar::TimeBar(ScenePlayer& player, const Theme& theme, QWidget* parent)
+    : QFrame(parent)
+    , m_player(player)
+    , m_theme(theme)
+    , m_sentence(makeLabel({}, QStringLiteral("body"), this))
+    , m_offer(new QPushButton(this))
+    , m_pause(new QPushButton(this))
+    , m_live(new QPushButton(tr("Go live"), this))
+{
+    setProperty("card", QStringLiteral("panel"));
+    m_sentence->setObjectName(QStringLiteral("liveSentence"));
+    m_sentence->setWordWrap(true);
+    m_sentence->setFixedHeight(sentenceHeight);
+    m_sentence->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
+    m_offer->setObjectName(QStringLiteral("liveOffer"));
+    m_offer->hide();
+    m_pause->setObjectName(QStringLiteral("pausePicture"));
+    m_pause->setProperty("kind", QStringLiteral("bar"));
+    m_live->setObjectName(QStringLiteral("goLive"));
+    m_live->setProperty("kind", QStringLiteral("link"));
+
+    auto* words = new QHBoxLayout;
+    words->setContentsMargins(8, 0, 0, 0);
+    words->addWidget(m_sentence, 1);
+    words->addWidget(m_offer);
+    auto* controls = new QHBoxLayout;
+    controls->addWidget(m_pause, 0, Qt::AlignTop);
+    controls->addWidget(makeSpeed(), 0, Qt::AlignTop);
+    controls->addWidget(new TimeSlider(player, theme, this), 1);
+    controls->addWidget(m_live, 0, Qt::AlignTop);
+    auto* layout = new QVBoxLayout(this);
+    layout->setContentsMargins(8, 4, 8, 0);
+    layout->setSpacing(0);
+    for (QHBoxLayout* row : {words, controls}) {
+        row->setSpacing(8);
+        layout->addLayout(row);
+    }
+
+    QAction* pause = addAction(tr("Pause the picture, or go on"), QKeySequence(tr("Ctrl+P")), this,
+                               [this] { m_player.setPaused(!m_player.isPaused()); });
+    QAction* live =
+        addAction(tr("Go live"), QKeySequence(tr("Ctrl+Shift+L")), &m_player, &ScenePlayer::goLive);
+    connect(m_pause, &QPushButton::clicked, pause, &QAction::trigger);
+    connect(m_live, &QPushButton::clicked, live, &QAction::trigger);
+    connect(m_offer, &QPushButton::clicked, this, &TimeBar::offerTaken);
+    connect(&player, &ScenePlayer::moved, this, &TimeBar::follow);
+    connect(&theme, &Theme::changed, this, &TimeBar::showPause);
+    showPause();
+    follow();
+}
+
+QPushButton* TimeBar::makeSpeed()
+{
+    auto* button = new QPushButton(this);
+    button->setObjectName(QStringLiteral("pictureSpeed"));
+    button->setProperty("kind", QStringLiteral("small"));
+    button->setToolTip(tr("A request of a few milliseconds is stretched so that you can follow it"));
+    button->setMenu(new QMenu(button));
+    auto* group = new QActionGroup(button);
+    int widest = 0;
+    for (const auto& [name, speed] :
+         {std::pair(tr("Slowed"), 1.0), std::pair(tr("Slower"), 0.4), std::pair(tr("Slowest"), 0.15)}) {
+        QAction* choice = button->menu()->addAction(name, this, [this, button, text = name, factor = speed] {
+            button->setText(text);
+            m_player.setSpeed(factor);
+        });
+        choice->setCheckable(true);
+        group->addAction(choice);
+        widest = std::max(widest, fontMetrics().horizontalAdvance(name));
+    }
+    button->setMinimumWidth(widest + 44);
+    group->actions().first()->trigger();
+    return button;
+}
+
+void TimeBar::setInvitation(const QString& sentence)
+{
+    m_invitation = sentence;
+    follow();
+}
+
+void TimeBar::setNarration(const QString& sentence)
+{
+    m_narration = sentence;
+    follow();
+}
+
+void TimeBar::setOffer(const QString& text)
+{
+    m_offer->setText(text);
+    m_offer->setVisible(!text.isEmpty());
+}
+
+void TimeBar::follow()
+{
+    const SceneMark* mark = m_player.history().markAt(m_player.shownMs());
+    const qint64 ageMs = mark ? m_player.shownMs() - mark->atMs : shownForMs;
+    const bool isNarrated = !m_narration.isEmpty() && m_player.isLive();
+    const bool isCurrent = isNarrated || ageMs < currentForMs;
+    QString text = m_invitation;
+    if (isNarrated)
+        text = m_narration;
+    else if (isCurrent)
+        text = mark->sentence.text;
+    else if (ageMs < shownForMs)
+        text = tr("%1 ago: %2").arg(durationWords(ageMs / currentForMs * currentForMs), mark->sentence.text);
+    if (const qint64 behindMs = m_player.nowMs() - m_player.shownMs(); !m_player.isLive())
+        text = tr("%1 behind · %2").arg(durationWords(std::max<qint64>(behindMs, 1000)), text);
+    m_sentence->setText(text);
+    setLook(m_sentence, "role", isCurrent ? QStringLiteral("body") : QStringLiteral("secondary"));
+    m_live->setEnabled(!m_player.isLive());
+    if (std::exchange(m_showsPaused, m_player.isPaused()) != m_showsPaused)
+        showPause();
+}
+
+void TimeBar::showPause()
+{
+    m_pause->setIcon(drawnIcon(16, devicePixelRatioF(), [this](QPainter& painter, const QRectF&) {
+        painter.setPen(Qt::NoPen);
+        painter.setBrush(m_theme.palette().text);
+        if (m_showsPaused)
+            return painter.drawPolygon(QPolygonF{{3, 1.5}, {14, 8}, {3, 14.5}});
+        painter.drawRoundedRect(QRectF(3, 2, 3.5, 12), 1, 1);
+        painter.drawRoundedRect(QRectF(9.5, 2, 3.5, 12), 1, 1);
+    }));
+    m_pause->setAccessibleName(m_showsPaused ? tr("Go on") : tr("Pause the picture"));
+    m_pause->setToolTip(tr("%1 (Ctrl+P). The cluster keeps running.").arg(m_pause->accessibleName()));
+}
+
+} // namespace ringmaster

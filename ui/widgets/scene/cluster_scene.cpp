@@ -1,0 +1,184 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/widgets/scene/cluster_scene.h"
+
+#include "nodecore/engine/ring/reach/key_shares.h"
+#include "ui/session/words.h"
+#include "ui/widgets/ring/ring_words.h"
+#include "ui/widgets/ring/supposed_loss.h"
+
+#include <QCoreApplication>
+
+#include <numeric>
+
+namespace ringmaster {
+namespace {
+
+struct SceneText {
+    Q_DECLARE_TR_FUNCTIONS(ClusterScene)
+};
+
+RingLine captionOf(const NodeRow& row)
+{
+    if (row.state != NodeState::Up)
+        return {stateWords(row), healthOf(row.state)};
+    if (!row.problem.isEmpty())
+        return {problemWords(row), Health::Warning};
+    return {counted(row.keys, SceneText::tr("key"), SceneText::tr("keys"))};
+}
+
+ShownNode sceneNodeOf(const NodeRow& row, const ClusterFacts& facts)
+{
+    ShownNode node{.name = row.name,
+                   .hue = row.hue,
+                   .state = row.state,
+                   .caption = captionOf(row),
+                   .canKill = facts.managesProcesses && canStop(row) && row.state != NodeState::Paused,
+                   .canStart = facts.managesProcesses && (canStart(row) || row.state == NodeState::Paused)};
+    if (const MemberSnapshot* member = facts.member(row.name)) {
+        node.zone = visibleText(member->zone);
+        node.hints = member->hints;
+        node.hints.removeIf([](const auto& owed) { return owed.value() <= 0; });
+    }
+    return node;
+}
+
+RingLine shareLine(const QString& what, int slotsLost)
+{
+    if (slotsLost == 0)
+        return {what.arg(SceneText::tr("every key"))};
+    if (slotsLost == slotCount)
+        return {what.arg(SceneText::tr("no key")), Health::Bad};
+    return {what.arg(SceneText::tr("%1 of the keys").arg(shareLeft(slotsLost))), Health::Warning};
+}
+
+SceneSide sceneSideOf(const ClusterSide& side)
+{
+    const Availability& can = side.availability;
+    if (can.level == Availability::Level::Unknown)
+        return {side.members, {{can.headline}}};
+    SceneSide shown{side.members,
+                    {shareLine(SceneText::tr("Writes: %1"), can.unwritableSlots),
+                     shareLine(SceneText::tr("Reads: %1"), can.unreadableSlots)}};
+    if (can.unreadableSlots < slotCount)
+        shown.statement.append({SceneText::tr("Reads may be stale")});
+    return shown;
+}
+
+QList<SceneLink> cutLinksOf(const ClusterFacts& facts)
+{
+    QList<SceneLink> links;
+    for (const ClusterSide& side : facts.sides) {
+        for (const QString& name : side.members) {
+            for (const QString& peer : facts.member(name)->cannotReach) {
+                if (side.members.contains(peer) && !links.contains(SceneLink{peer, name}))
+                    links.append({name, peer});
+            }
+        }
+    }
+    return links;
+}
+
+QString writingSidesWords(const QList<ClusterSide>& sides)
+{
+    const auto writing = std::ranges::count_if(sides, [](const ClusterSide& side) {
+        return side.availability.level != Availability::Level::Unknown &&
+               side.availability.unwritableSlots < slotCount;
+    });
+    if (writing <= 1)
+        return writing == 0 ? SceneText::tr("No side takes writes.")
+                            : SceneText::tr("Only one side takes writes.");
+    return sides.size() == 2 ? SceneText::tr("Both sides take writes.")
+                             : SceneText::tr("%1 sides take writes.").arg(writing);
+}
+
+// The headline says what has happened, and the lines say what follows for clients.
+void describe(ClusterScene& scene, const ClusterFacts& facts)
+{
+    if (!facts.snapshot.connected)
+        return;
+    QStringList away;
+    for (const MemberSnapshot& member : facts.snapshot.members) {
+        if (!member.reachable && !member.isAwaited && !hasLeftRing(member))
+            away.append(member.name);
+    }
+    const QString awayWords =
+        (away.size() == 1 ? SceneText::tr("%1 is down") : SceneText::tr("%1 are down")).arg(groupWords(away));
+    RingPicture& ring = scene.ring;
+    if (!scene.sides.isEmpty()) {
+        ring.headline = SceneText::tr("The network is split");
+        ring.lines = {{writingSidesWords(facts.sides), Health::Warning}};
+        if (!away.isEmpty())
+            ring.lines.append({awayWords + u'.', Health::Bad});
+        return;
+    }
+    const Health health = healthOf(facts.availability);
+    const QString before =
+        std::exchange(ring.lines.first(),
+                      {ring.headline + u'.', health == Health::Bad ? health : Health::Unknown})
+            .text;
+    ring.headline = away.isEmpty() ? before : awayWords;
+    for (qsizetype i = 1; i < ring.lines.size(); ++i)
+        ring.lines[i].text += u'.';
+    if (const QList<SceneLink>& cut = scene.cutLinks; !cut.isEmpty())
+        ring.lines.insert(
+            1,
+            {cut.size() == 1
+                 ? SceneText::tr("%1 and %2 cannot reach each other.").arg(cut.first().from, cut.first().to)
+                 : SceneText::tr("%1 links are cut.").arg(cut.size()),
+             Health::Warning});
+}
+
+} // namespace
+
+bool ShownNode::isRunning() const
+{
+    return state == NodeState::Up || state == NodeState::Joining || state == NodeState::Leaving ||
+           state == NodeState::Standby || state == NodeState::Left;
+}
+
+const ShownNode* ClusterScene::node(const QString& name) const
+{
+    const auto found = std::ranges::find(nodes, name, &ShownNode::name);
+    return found == nodes.end() ? nullptr : &*found;
+}
+
+ClusterScene sceneOf(const ClusterFacts& facts)
+{
+    ClusterScene scene;
+    scene.ring = ringPicture(facts);
+    for (const NodeRow& row : facts.nodes) {
+        if (!row.isFormer)
+            scene.nodes.append(sceneNodeOf(row, facts));
+    }
+    if (facts.sides.size() > 1)
+        std::ranges::transform(facts.sides, std::back_inserter(scene.sides), sceneSideOf);
+    scene.cutLinks = cutLinksOf(facts);
+    describe(scene, facts);
+    return scene;
+}
+
+QString keptHintsWords(const ShownNode& node)
+{
+    if (node.hints.isEmpty())
+        return {};
+    const QString hints = counted(std::accumulate(node.hints.begin(), node.hints.end(), qint64{0}),
+                                  SceneText::tr("hint"), SceneText::tr("hints"));
+    return node.hints.size() == 1 ? SceneText::tr("%1 for %2").arg(hints, node.hints.firstKey()) : hints;
+}
+
+QString nodeWords(const ShownNode& node)
+{
+    QStringList parts{node.caption.text,
+                      node.zone.isEmpty() ? QString() : SceneText::tr("zone %1").arg(node.zone)};
+    for (auto owed = node.hints.begin(); owed != node.hints.end(); ++owed)
+        parts.append(keptHintsWords({.name = node.name, .hints = {{owed.key(), owed.value()}}}));
+    parts.removeAll(QString());
+    return SceneText::tr("%1: %2").arg(node.name, parts.join(QStringLiteral(", ")));
+}
+
+QString groupWords(const QStringList& names)
+{
+    return fewNames(names, SceneText::tr("and"), SceneText::tr("%1 nodes"));
+}
+
+} // namespace ringmaster

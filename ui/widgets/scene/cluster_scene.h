@@ -1,0 +1,68 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// What the picture of a cluster shows at one moment, apart from movement. Plain values. The live cluster, a
+// story and a recording all make these.
+#pragma once
+
+#include "ui/session/cluster_facts.h"
+#include "ui/widgets/ring/ring_picture.h"
+
+#include <QMap>
+
+namespace ringmaster {
+
+struct ShownNode {
+    QString name;
+    int hue = 0;
+    NodeState state = NodeState::Up;
+    QString zone = {};
+    RingLine caption = {};            // below the node: its keys, or what is the matter with it
+    QMap<QString, qint64> hints = {}; // that it keeps, by their owner
+    bool canKill = false;
+    bool canStart = false; // or resume
+
+    bool isRunning() const;
+    friend bool operator==(const ShownNode&, const ShownNode&) = default;
+};
+
+struct SceneSide {
+    QStringList members;
+    QList<RingLine> statement; // what clients of this side can do
+    friend bool operator==(const SceneSide&, const SceneSide&) = default;
+};
+
+struct SceneLink {
+    QString from;
+    QString to;
+    friend bool operator==(const SceneLink&, const SceneLink&) = default;
+};
+
+// Data that one node copies to another.
+struct SceneStream {
+    SceneLink link;
+    double progress = 0; // 0 to 1
+    friend bool operator==(const SceneStream&, const SceneStream&) = default;
+};
+
+struct ClusterScene {
+    RingPicture ring;
+    QList<ShownNode> nodes;
+    QList<SceneSide> sides;    // empty unless the network is split; the largest first
+    QList<SceneLink> cutLinks; // inside a side
+    QList<SceneStream> streams;
+    bool canCut = false; // and heal
+
+    const ShownNode* node(const QString& name) const; // null if there is none
+    friend bool operator==(const ClusterScene&, const ClusterScene&) = default;
+};
+
+// Leaves streams and canCut to the caller.
+ClusterScene sceneOf(const ClusterFacts& facts);
+
+// "12 hints for n3", or "15 hints" if they have several owners; empty if there are none.
+QString keptHintsWords(const ShownNode& node);
+// All that the picture says of the node, for tool tips and screen readers.
+QString nodeWords(const ShownNode& node);
+// "n1, n2 and n3", or "12 nodes".
+QString groupWords(const QStringList& names);
+
+} // namespace ringmaster

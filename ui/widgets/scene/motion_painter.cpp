@@ -1,0 +1,264 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/widgets/scene/motion_painter.h"
+
+#include "ui/widgets/scene/scene_painter.h"
+#include "ui/widgets/scene/scene_signs.h"
+
+#include <QCoreApplication>
+#include <QPainter>
+
+#include <algorithm>
+#include <cmath>
+#include <numbers>
+
+namespace ringmaster {
+namespace {
+
+constexpr double fadeMs = 300;
+constexpr double missingEndsAt = 0.68; // of the way
+constexpr qsizetype mostLabelledStreams = 6;
+
+QPointF acrossOf(const QLineF& line)
+{
+    return QPointF(-line.dy(), line.dx()) / std::max(line.length(), 1.0);
+}
+
+double shareOf(const Flight& flight, int ms)
+{
+    const double share = std::clamp(
+        static_cast<double>(ms - flight.beginsMs) / std::max(1, flight.endsMs - flight.beginsMs), 0.0, 1.0);
+    return (share + share * share * (3 - 2 * share)) / 2; // eases a little at both ends
+}
+
+class MotionPainter {
+public:
+    MotionPainter(QPainter& painter, const SceneMoment& moment, const Theme& theme)
+        : m_painter(painter)
+        , m_moment(moment)
+        , m_geometry(moment.geometry)
+        , m_theme(theme)
+        , m_palette(theme.palette())
+    {}
+
+    void stream(const SceneStream& stream)
+    {
+        const std::optional<QLineF> way = m_geometry.way(stream.link.from, stream.link.to);
+        if (!way)
+            return;
+        const QLineF line = way->translated(acrossOf(*way) * 4);
+        const QColor hue = hueOf(stream.link.to);
+        m_painter.setPen(QPen(mixed(hue, m_palette.background, 0.22), 7, Qt::SolidLine, Qt::RoundCap));
+        m_painter.drawLine(line);
+        QPen dots(hue, 3.5, Qt::CustomDashLine, Qt::RoundCap);
+        dots.setDashPattern({0.1, 2.9});
+        dots.setDashOffset(m_theme.isMotionReduced() ? 0 : -static_cast<double>(m_moment.ms % 300) / 100);
+        m_painter.setPen(dots);
+        m_painter.drawLine(line);
+        arrowHead(line, hue);
+        if (m_moment.scene.streams.size() <= mostLabelledStreams)
+            drawPill(m_painter, line.pointAt(0.42),
+                     {QCoreApplication::translate("MotionPainter", "%1 %")
+                          .arg(static_cast<int>(100 * stream.progress))},
+                     m_geometry.layout.area, m_theme);
+    }
+
+    void faint(const Playing& playing)
+    {
+        m_painter.setPen(Qt::NoPen);
+        for (const Flight& flight : playing.play->flights) {
+            if (playing.ms < flight.beginsMs || playing.ms >= flight.endsMs ||
+                flight.kind == Flight::Kind::Missing)
+                continue;
+            if (const std::optional<QLineF> way = wayOf(flight)) {
+                QColor colour = colourOf(flight);
+                colour.setAlphaF(flight.kind == Flight::Kind::Failure ? 0.9F : 0.5F);
+                m_painter.setBrush(colour);
+                m_painter.drawEllipse(way->pointAt(shareOf(flight, playing.ms)), 3, 3);
+            }
+        }
+    }
+
+    void clear(const Playing& playing)
+    {
+        const ScenePlay& play = *playing.play;
+        const bool isStill = m_theme.isMotionReduced();
+        const int ms = isStill ? play.lengthMs() : playing.ms;
+        if (play.weight == ScenePlay::Weight::Whole && !isStill && !play.stays)
+            m_painter.setOpacity(std::min(1.0, (play.lengthMs() - ms) / fadeMs));
+        for (qsizetype i = 0; i < play.flights.size(); ++i) {
+            const Flight& flight = play.flights.at(i);
+            const std::optional<QLineF> way = wayOf(flight);
+            if (!way || ms < flight.beginsMs)
+                continue;
+            if (flight.kind == Flight::Kind::Hint)
+                hint(flight, *way, ms);
+            else
+                message(flight, *way, shareOf(flight, ms));
+            if (isStill && flight.kind != Flight::Kind::Hint)
+                number(*way, static_cast<int>(i) + 1, colourOf(flight));
+        }
+        if (play.isUsers)
+            paintClient(m_painter, m_geometry.layout.client,
+                        QCoreApplication::translate("MotionPainter", "You"), m_palette.text, m_theme);
+        quorum(play, ms);
+        notes(play, ms);
+        m_painter.setOpacity(1);
+    }
+
+private:
+    QColor hueOf(const QString& name) const
+    {
+        const ShownNode* node = m_moment.scene.node(name);
+        return node ? m_palette.node(node->hue) : m_palette.secondary;
+    }
+
+    QColor colourOf(const Flight& flight) const
+    {
+        switch (flight.kind) {
+        case Flight::Kind::Reply:
+            return hueOf(flight.from);
+        case Flight::Kind::Success:
+        case Flight::Kind::Repair:
+            return m_palette.good;
+        case Flight::Kind::Failure:
+        case Flight::Kind::Missing:
+            return m_palette.bad;
+        default:
+            return hueOf(flight.to);
+        }
+    }
+
+    // Messages keep to their right, so both directions can be seen.
+    std::optional<QLineF> wayOf(const Flight& flight) const
+    {
+        std::optional<QLineF> way = m_geometry.way(flight.from, flight.to);
+        if (!way)
+            return way;
+        way->translate(acrossOf(*way) * (flight.kind == Flight::Kind::Repair ? 10 : 3.5));
+        if (flight.kind == Flight::Kind::Missing)
+            way->setP2(way->pointAt(missingEndsAt));
+        return way;
+    }
+
+    void arrowHead(const QLineF& line, const QColor& colour)
+    {
+        const QPointF across = acrossOf(line) * 3.6;
+        const QPointF base = line.pointAt(1 - 8 / std::max(line.length(), 8.0));
+        m_painter.setPen(Qt::NoPen);
+        m_painter.setBrush(colour);
+        m_painter.drawPolygon(QPolygonF{line.p2(), base + across, base - across});
+    }
+
+    void message(const Flight& flight, const QLineF& way, double share)
+    {
+        const QColor colour = colourOf(flight);
+        const bool isMissing = flight.kind == Flight::Kind::Missing;
+        const bool isDashed = isMissing || flight.kind == Flight::Kind::StandIn;
+        const QPointF head = way.pointAt(share);
+        m_painter.setPen(QPen(mixed(colour, m_palette.background, share < 1 ? 0.9 : 0.7), 1.8,
+                              isDashed ? Qt::DashLine : Qt::SolidLine));
+        m_painter.drawLine(way.p1(), head);
+        if (isMissing) {
+            if (share >= 1)
+                drawCross(m_painter, head, 5, colour);
+        } else if (share >= 1) {
+            arrowHead(way, colour);
+        } else {
+            QColor glow = colour;
+            glow.setAlphaF(0.25F);
+            m_painter.setPen(Qt::NoPen);
+            m_painter.setBrush(glow);
+            m_painter.drawEllipse(head, 10, 10);
+            m_painter.setBrush(colour);
+            m_painter.drawEllipse(head, 5.5, 5.5);
+        }
+    }
+
+    void hint(const Flight& flight, const QLineF& way, int ms)
+    {
+        if (m_theme.isMotionReduced()) {
+            message(flight, way, 1);
+            return drawEnvelope(m_painter, way.center(), 22, colourOf(flight), m_palette);
+        }
+        if (ms >= flight.endsMs)
+            return;
+        const double share = shareOf(flight, ms);
+        const double arc = std::sin(share * std::numbers::pi);
+        drawEnvelope(m_painter, way.pointAt(share) + acrossOf(way) * 18 * arc, 15 + 9 * arc, colourOf(flight),
+                     m_palette);
+    }
+
+    void number(const QLineF& way, int value, const QColor& colour)
+    {
+        const QPointF at = way.pointAt(0.36) + acrossOf(way) * 6;
+        m_painter.setPen(QPen(colour, 1.5));
+        m_painter.setBrush(m_palette.panel);
+        m_painter.drawEllipse(at, 9, 9);
+        m_painter.setFont(m_theme.font(FontRole::Secondary));
+        m_painter.setPen(m_palette.text);
+        m_painter.drawText(QRectF(at - QPointF(9, 9), QSizeF(18, 18)), Qt::AlignCenter,
+                           QString::number(value));
+    }
+
+    // An arc above the coordinator, with one part for each answer that is needed.
+    void quorum(const ScenePlay& play, int ms)
+    {
+        constexpr double sweep = 230;
+        constexpr double gap = 12;
+        if (play.needed <= 0 || !m_geometry.centres.contains(play.coordinator))
+            return;
+        const double radius = m_geometry.radius + 7;
+        const QRectF box(m_geometry.centres.value(play.coordinator) - QPointF(radius, radius),
+                         QSizeF(2 * radius, 2 * radius));
+        const bool hasFailed = play.failsMs >= 0 && ms >= play.failsMs;
+        const double each = sweep / play.needed;
+        for (int part = 0; part < play.needed; ++part) {
+            const bool isFilled = part < play.answersMs.size() && ms >= play.answersMs.at(part);
+            const QColor colour = isFilled    ? m_palette.good
+                                  : hasFailed ? m_palette.bad
+                                              : mixed(m_palette.faint, m_palette.background, 0.45);
+            m_painter.setPen(
+                QPen(colour, 4, !isFilled && hasFailed ? Qt::DotLine : Qt::SolidLine, Qt::FlatCap));
+            m_painter.drawArc(box, static_cast<int>(16 * (90 + sweep / 2 - part * each - gap / 2)),
+                              static_cast<int>(-16 * (each - gap)));
+        }
+    }
+
+    void notes(const ScenePlay& play, int ms)
+    {
+        QMap<QString, RingLine> latest;
+        for (const PlayNote& note : play.notes) {
+            if (note.atMs <= ms && m_geometry.centres.contains(note.node))
+                latest.insert(note.node, note.words);
+        }
+        for (auto note = latest.begin(); note != latest.end(); ++note) {
+            const double above = m_geometry.radius + (note.key() == play.coordinator ? 24 : 17);
+            drawPill(m_painter, m_geometry.centres.value(note.key()) - QPointF(0, above), *note,
+                     m_geometry.layout.area, m_theme);
+        }
+    }
+
+    QPainter& m_painter;
+    const SceneMoment& m_moment;
+    const SceneGeometry& m_geometry;
+    const Theme& m_theme;
+    const Palette& m_palette;
+};
+
+} // namespace
+
+void paintMotion(QPainter& painter, const SceneMoment& moment, const Theme& theme)
+{
+    painter.setRenderHint(QPainter::Antialiasing);
+    MotionPainter motion(painter, moment, theme);
+    for (const SceneStream& stream : moment.scene.streams)
+        motion.stream(stream);
+    for (const Playing& playing : moment.playing) {
+        if (playing.play->weight != ScenePlay::Weight::Faint)
+            motion.clear(playing);
+        else if (!theme.isMotionReduced())
+            motion.faint(playing);
+    }
+}
+
+} // namespace ringmaster

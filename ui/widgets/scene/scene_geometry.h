@@ -1,0 +1,47 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Where the nodes of a scene stand inside the ring. Without widgets and colours; lengths are logical pixels.
+//
+// The nodes stand on a circle, or alternate between up to three circles if they are many. The nodes of a zone
+// or of a side stand together, with a gap to the next group.
+#pragma once
+
+#include "ui/widgets/ring/ring_geometry.h"
+#include "ui/widgets/scene/cluster_scene.h"
+
+#include <QHash>
+#include <QLineF>
+
+namespace ringmaster {
+
+struct SceneGeometry {
+    struct Group {
+        QString zone;        // empty for a side
+        QStringList members; // clockwise
+        double place = 0;    // of its middle; see RingViewport
+        friend bool operator==(const Group&, const Group&) = default;
+    };
+
+    RingLayout layout;
+    QHash<QString, QPointF> centres; // by node
+    double radius = 0;               // of a node
+    bool hasCaptions = false;        // there is room for words below each node
+    QList<Group> groups;             // the sides in their order, or else the zones; empty if there is one
+    QList<QLineF> tears;             // between the sides
+
+    static SceneGeometry of(const ClusterScene& scene, const RingLayout& layout);
+    // Returns the geometry on its way to this one. share: 0 to 1.
+    SceneGeometry comingFrom(const SceneGeometry& before, double share) const;
+
+    QString nodeAt(QPointF point) const; // empty: none
+    // Returns the way of a message from edge to edge; nothing if a node is not in the scene. An empty name is
+    // the client.
+    std::optional<QLineF> way(const QString& from, const QString& to) const;
+    // The box for the statement of each side; a null box if there is no room.
+    QList<QRectF> statementBoxes() const;
+};
+
+// Returns the running nodes on the smaller side of the line, extended in both directions; none if the line
+// has all of them on one side.
+QStringList nodesCutOff(const ClusterScene& scene, const SceneGeometry& geometry, const QLineF& cut);
+
+} // namespace ringmaster

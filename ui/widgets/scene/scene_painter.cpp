@@ -1,0 +1,293 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/widgets/scene/scene_painter.h"
+
+#include "ui/widgets/ring/ring_words.h"
+#include "ui/widgets/scene/scene_signs.h"
+
+#include <QCoreApplication>
+#include <QPainter>
+#include <QPainterPath>
+
+#include <cmath>
+
+namespace ringmaster {
+namespace {
+
+constexpr double captionLine = 15;
+constexpr double mostCaptionWidth = 136;
+constexpr double toothLength = 16; // of a tear
+
+class StillPainter {
+public:
+    StillPainter(QPainter& painter, const ClusterScene& scene, const SceneGeometry& geometry,
+                 const Theme& theme)
+        : m_painter(painter)
+        , m_scene(scene)
+        , m_geometry(geometry)
+        , m_theme(theme)
+        , m_palette(theme.palette())
+    {}
+
+    void groups()
+    {
+        const bool isSplit = !m_geometry.tears.isEmpty();
+        const QList<QRectF> boxes = m_geometry.statementBoxes();
+        for (qsizetype i = 0; i < m_geometry.groups.size(); ++i) {
+            const SceneGeometry::Group& group = m_geometry.groups.at(i);
+            if (!isSplit) {
+                zone(group);
+                continue;
+            }
+            const SceneSide& side = m_scene.sides.at(i);
+            const QColor colour = hueOf(side.members.first());
+            QStringList running = group.members;
+            running.removeIf([&](const QString& node) { return !side.members.contains(node); });
+            ground(running, colour, true);
+            if (!boxes.at(i).isNull())
+                statement(side, boxes.at(i), colour);
+        }
+    }
+
+    void tear(const QLineF& line)
+    {
+        const int teeth = std::max(2, static_cast<int>(line.length() / toothLength));
+        const QLineF across = line.normalVector().unitVector();
+        QPolygonF points;
+        for (int tooth = 0; tooth <= teeth; ++tooth)
+            points.append(line.pointAt(static_cast<double>(tooth) / teeth) +
+                          QPointF(across.dx(), across.dy()) * (tooth % 2 == 0 ? 4 : -4));
+        for (const auto& [colour, width] :
+             {std::pair(m_palette.background, 9.0), std::pair(m_palette.bad, 2.0)}) {
+            m_painter.setPen(QPen(colour, width, Qt::SolidLine, Qt::RoundCap, Qt::RoundJoin));
+            m_painter.drawPolyline(points);
+        }
+    }
+
+    void cutLink(const SceneLink& link)
+    {
+        const std::optional<QLineF> way = m_geometry.way(link.from, link.to);
+        if (!way)
+            return;
+        m_painter.setPen(QPen(m_palette.bad, 1.2, Qt::DashLine));
+        m_painter.drawLine(*way);
+        drawCross(m_painter, way->center(), 5, m_palette.bad);
+    }
+
+    void node(const ShownNode& node, bool isSelected)
+    {
+        const QPointF centre = m_geometry.centres.value(node.name);
+        const double radius = m_geometry.radius;
+        const QColor hue = m_palette.node(node.hue);
+        if (isSelected) {
+            m_painter.setPen(QPen(m_palette.accent, 1.5));
+            m_painter.setBrush(m_palette.selection);
+            m_painter.drawEllipse(centre, radius + 5, radius + 5);
+        }
+        const Qt::PenStyle edge = node.state == NodeState::Up ? Qt::SolidLine
+                                  : node.isRunning()          ? Qt::DashLine
+                                                              : Qt::DotLine;
+        m_painter.setPen(QPen(hue, radius > 18 ? 2.5 : 1.8, edge));
+        m_painter.setBrush(node.isRunning() ? m_palette.panel : m_palette.background);
+        m_painter.drawEllipse(centre, radius, radius);
+        if (node.isRunning()) {
+            m_painter.setPen(Qt::NoPen);
+            m_painter.setBrush(mixed(hue, m_palette.panel, 0.18));
+            m_painter.drawEllipse(centre, radius * 0.8, radius * 0.8);
+        }
+        name(node, centre);
+        badge(node, centre + QPointF(0.74, -0.74) * radius);
+    }
+
+    // Where nodes are many, only the selected one has words, and a pile is one envelope.
+    void details(const ShownNode& node, bool isSelected)
+    {
+        const QPointF centre = m_geometry.centres.value(node.name);
+        pile(node, centre);
+        if (!m_geometry.hasCaptions && !isSelected)
+            return;
+        QPointF at = centre + QPointF(0, m_geometry.radius + 7 + captionLine / 2);
+        for (const RingLine& line : {node.caption, RingLine{keptHintsWords(node), Health::Warning}}) {
+            if (line.text.isEmpty())
+                continue;
+            if (m_geometry.hasCaptions)
+                caption(line, at);
+            else
+                drawPill(m_painter, at + QPointF(0, 4), line, m_geometry.layout.area, m_theme);
+            at.ry() += m_geometry.hasCaptions ? captionLine : 24;
+        }
+    }
+
+private:
+    QColor hueOf(const QString& name) const
+    {
+        const ShownNode* node = m_scene.node(name);
+        return node ? m_palette.node(node->hue) : m_palette.faint;
+    }
+
+    QFont sized(FontRole role, double pixels) const
+    {
+        QFont font = m_theme.font(role);
+        font.setPixelSize(static_cast<int>(pixels));
+        return font;
+    }
+
+    // A patch below these nodes, which stays inside the ring.
+    void ground(const QStringList& members, const QColor& colour, bool isFilled)
+    {
+        QPolygonF centres;
+        for (const QString& member : members)
+            centres.append(m_geometry.centres.value(member));
+        const QColor tint = mixed(colour, m_palette.background, 0.1);
+        const double width = 2 * m_geometry.radius + (m_geometry.hasCaptions ? 52 : 16);
+        m_painter.setPen(QPen(tint, width, Qt::SolidLine, Qt::RoundCap, Qt::RoundJoin));
+        m_painter.setBrush(tint);
+        if (centres.size() == 1)
+            m_painter.drawPoint(centres.first());
+        else if (isFilled)
+            m_painter.drawPolygon(centres, Qt::WindingFill);
+        else
+            m_painter.drawPolyline(centres);
+    }
+
+    void zone(const SceneGeometry::Group& group)
+    {
+        ground(group.members, m_palette.secondary, false);
+        const RingGeometry& ring = m_geometry.layout.ring;
+        double orbit = ring.inner;
+        for (const QString& member : group.members)
+            orbit = std::min(orbit, QLineF(ring.centre, m_geometry.centres.value(member)).length());
+        m_painter.setFont(m_theme.font(FontRole::Section));
+        m_painter.setPen(m_palette.secondary);
+        centred(group.zone,
+                ring.at(group.place, orbit - m_geometry.radius - (m_geometry.hasCaptions ? 52 : 32)), 72);
+    }
+
+    void statement(const SceneSide& side, QRectF box, const QColor& colour)
+    {
+        const bool isRight = box.center().x() > m_geometry.layout.ring.centre.x();
+        const double height = 19 + 17 * static_cast<double>(side.statement.size());
+        m_painter.fillRect(QRectF(isRight ? box.right() - 3 : box.left(), box.top(), 3, height), colour);
+        box.adjust(11, 0, -11, 0);
+        const auto line = [&](const QString& text, FontRole role, const QColor& ink) {
+            m_painter.setFont(m_theme.font(role));
+            m_painter.setPen(ink);
+            m_painter.drawText(box, (isRight ? Qt::AlignRight : Qt::AlignLeft) | Qt::TextSingleLine,
+                               QFontMetricsF(m_painter.font()).elidedText(text, Qt::ElideRight, box.width()));
+            box.translate(0, role == FontRole::Strong ? 19 : 17);
+        };
+        line(groupWords(side.members), FontRole::Strong, m_palette.text);
+        for (const RingLine& each : side.statement)
+            line(each.text, FontRole::Secondary, toneColour(each.tone, m_palette));
+    }
+
+    void centred(const QString& text, QPointF centre, double width)
+    {
+        m_painter.drawText(QRectF(centre.x() - width / 2, centre.y() - 20, width, 40),
+                           Qt::AlignCenter | Qt::TextSingleLine,
+                           QFontMetricsF(m_painter.font()).elidedText(text, Qt::ElideMiddle, width));
+    }
+
+    void name(const ShownNode& node, QPointF centre)
+    {
+        constexpr double leastPixels = 8;
+        const double room = 2 * m_geometry.radius - 4;
+        const double wished = std::min(m_geometry.radius * 0.55 + 2, 18.0);
+        const double width = QFontMetricsF(sized(FontRole::Strong, wished)).horizontalAdvance(node.name);
+        if (m_geometry.radius < leastPixels)
+            return;
+        m_painter.setFont(
+            sized(FontRole::Strong, std::max(leastPixels, std::min(wished, wished * (room - 2) / width))));
+        m_painter.setPen(node.isRunning() ? m_palette.text : m_palette.secondary);
+        centred(node.name, centre, room + 2);
+    }
+
+    void badge(const ShownNode& node, QPointF centre)
+    {
+        const bool isPaused = node.state == NodeState::Paused;
+        if (!isPaused && node.state != NodeState::Down && node.state != NodeState::Stopped)
+            return;
+        const double radius = std::clamp(m_geometry.radius * 0.32, 6.0, 9.0);
+        const double reach = radius * 0.36;
+        m_painter.setPen(QPen(m_palette.background, 2));
+        m_painter.setBrush(node.state == NodeState::Down ? m_palette.bad
+                           : isPaused                    ? m_palette.warning
+                                                         : m_palette.secondary);
+        m_painter.drawEllipse(centre, radius + 1, radius + 1);
+        if (node.state == NodeState::Down)
+            return drawCross(m_painter, centre, reach, m_palette.panel);
+        const QRectF square(centre - QPointF(reach, reach), QSizeF(2 * reach, 2 * reach));
+        m_painter.fillRect(isPaused ? square.adjusted(0, -1, -1.3 * reach, 1) : square, m_palette.panel);
+        if (isPaused)
+            m_painter.fillRect(square.adjusted(1.3 * reach, -1, 0, 1), m_palette.panel);
+    }
+
+    // The pile grows with the logarithm of the number: 1, 3, 9, 27, 81 hints.
+    void pile(const ShownNode& node, QPointF centre)
+    {
+        constexpr int mostEnvelopes = 6;
+        QList<QColor> envelopes;
+        for (auto owed = node.hints.begin(); owed != node.hints.end(); ++owed)
+            envelopes.append(QList<QColor>(
+                1 + static_cast<int>(std::log(static_cast<double>(owed.value()) + 0.5) / std::log(3)),
+                hueOf(owed.key())));
+        const double radius = m_geometry.radius;
+        if (!m_geometry.hasCaptions && !envelopes.isEmpty())
+            return drawEnvelope(m_painter, centre + QPointF(0.7, 0.75) * radius, 12, envelopes.first(),
+                                m_palette);
+        const double inwards = centre.x() > m_geometry.layout.ring.centre.x() + 1 ? -1 : 1;
+        QPointF at = centre + QPointF(inwards * (radius + 22), radius * 0.4);
+        for (const QColor& colour : envelopes.mid(0, mostEnvelopes)) {
+            drawEnvelope(m_painter, at, 24, colour, m_palette);
+            at += QPointF(inwards * 1.2, -4.5);
+        }
+    }
+
+    void caption(const RingLine& line, QPointF at)
+    {
+        m_painter.setFont(sized(line.tone == Health::Unknown ? FontRole::Secondary : FontRole::Strong, 11));
+        m_painter.setPen(toneColour(line.tone, m_palette));
+        centred(line.text, at, mostCaptionWidth);
+    }
+
+    QPainter& m_painter;
+    const ClusterScene& m_scene;
+    const SceneGeometry& m_geometry;
+    const Theme& m_theme;
+    const Palette& m_palette;
+};
+
+} // namespace
+
+void paintScene(QPainter& painter, const ClusterScene& scene, const SceneGeometry& geometry,
+                const QString& selected, const Theme& theme)
+{
+    if (scene.nodes.isEmpty())
+        return;
+    painter.setRenderHint(QPainter::Antialiasing);
+    StillPainter still(painter, scene, geometry, theme);
+    still.groups();
+    for (const QLineF& tear : geometry.tears)
+        still.tear(tear);
+    for (const SceneLink& link : scene.cutLinks)
+        still.cutLink(link);
+    paintClient(painter, geometry.layout.client, QCoreApplication::translate("ScenePainter", "Clients"),
+                theme.palette().faint, theme);
+    for (const ShownNode& node : scene.nodes)
+        still.node(node, node.name == selected);
+    for (const ShownNode& node : scene.nodes)
+        still.details(node, node.name == selected);
+}
+
+void paintClient(QPainter& painter, const QRectF& box, const QString& name, const QColor& frame,
+                 const Theme& theme)
+{
+    painter.setPen(QPen(frame, 1.4));
+    painter.setBrush(theme.palette().panel);
+    painter.drawRoundedRect(box, 6, 6);
+    painter.setFont(theme.font(FontRole::Strong));
+    painter.setPen(theme.palette().text);
+    painter.drawText(box, Qt::AlignCenter,
+                     QFontMetricsF(painter.font()).elidedText(name, Qt::ElideRight, box.width() - 6));
+}
+
+} // namespace ringmaster

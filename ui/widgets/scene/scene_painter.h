@@ -1,0 +1,21 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Paints what stands still in a scene, over its ring: zones or sides, tears, cut links, the client, and the
+// nodes with their hints.
+#pragma once
+
+#include "ui/theme/theme.h"
+#include "ui/widgets/scene/scene_geometry.h"
+
+class QPainter;
+
+namespace ringmaster {
+
+// selected: the name of a node; may be empty.
+void paintScene(QPainter& painter, const ClusterScene& scene, const SceneGeometry& geometry,
+                const QString& selected, const Theme& theme);
+
+// Paints the box from which requests come, with this name.
+void paintClient(QPainter& painter, const QRectF& box, const QString& name, const QColor& frame,
+                 const Theme& theme);
+
+} // namespace ringmaster
