@@ -10,6 +10,7 @@
 #include <QLabel>
 #include <QPlainTextEdit>
 #include <QPushButton>
+#include <QShortcut>
 #include <QVBoxLayout>
 
 namespace ringmaster {
@@ -52,8 +53,8 @@ void MergeCard::build()
     m_text->setTabChangesFocus(true);
     m_write->setObjectName(QStringLiteral("writeMerge"));
     m_write->setProperty("kind", QStringLiteral("primary"));
-    m_write->setShortcut(QKeySequence(tr("Ctrl+Return")));
-    m_write->setToolTip(m_write->shortcut().toString(QKeySequence::NativeText));
+    const auto* write = new QShortcut(QKeySequence(tr("Ctrl+Return")), m_write, m_write, &QPushButton::click);
+    m_write->setToolTip(write->key().toString(QKeySequence::NativeText));
     m_note->setWordWrap(true);
     m_note->setObjectName(QStringLiteral("mergeNote"));
     m_expiry->setObjectName(QStringLiteral("mergeExpiry"));
