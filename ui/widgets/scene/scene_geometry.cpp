@@ -13,7 +13,6 @@ constexpr double captionsHeight = 38;
 constexpr double leastForCaptions = 78; // between the centres of neighbours
 constexpr double leastInRow = 40;
 constexpr int mostRows = 3;
-constexpr double sideGap = 0.24; // places between the nodes on both sides of a tear
 constexpr QSizeF statementSize{176, 76};
 
 using Groups = QList<SceneGeometry::Group>;
@@ -70,6 +69,8 @@ Spacing spacingOf(qsizetype nodes, qsizetype groups, bool isSplit)
     const auto gaps = static_cast<double>(groups);
     if (groups == 1 || groups == nodes)
         return {1 / all, 1 / all};
+    const double sideGap =
+        std::clamp(1.3 / all, 0.1, 0.24); // places between the nodes on both sides of a tear
     const double gap = isSplit ? std::max(std::min(sideGap, 0.5 / gaps), 1.5 / (all + gaps / 2))
                                : std::max(1.4 / (all + 0.4 * gaps), std::min(0.06, 0.3 / gaps));
     return {(1 - gaps * gap) / (all - gaps), gap};

@@ -225,6 +225,7 @@ private:
     void pile(const ShownNode& node, QPointF centre)
     {
         constexpr int mostEnvelopes = 6;
+        constexpr qsizetype mostWithLargePiles = 8; // nodes
         QList<QColor> envelopes;
         for (auto owed = node.hints.begin(); owed != node.hints.end(); ++owed)
             envelopes.append(QList<QColor>(
@@ -235,10 +236,11 @@ private:
             return drawEnvelope(m_painter, centre + QPointF(0.7, 0.75) * radius, 12, envelopes.first(),
                                 m_palette);
         const double inwards = centre.x() > m_geometry.layout.ring.centre.x() + 1 ? -1 : 1;
-        QPointF at = centre + QPointF(inwards * (radius + 22), radius * 0.4);
+        const double width = radius * (m_geometry.centres.size() > mostWithLargePiles ? 0.6 : 0.82);
+        QPointF at = centre + QPointF(inwards * (radius + 6 + width / 2), radius * 0.4);
         for (const QColor& colour : envelopes.mid(0, mostEnvelopes)) {
-            drawEnvelope(m_painter, at, 24, colour, m_palette);
-            at += QPointF(inwards * 1.2, -4.5);
+            drawEnvelope(m_painter, at, width, colour, m_palette);
+            at += QPointF(inwards * 1.2, -width / 5);
         }
     }
 
