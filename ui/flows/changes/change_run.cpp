@@ -43,7 +43,7 @@ void ChangeRun::plan()
         m_plan = *plan;
         enter(Phase::Planned);
     };
-    m_session.source().client().plan({wishOf(requestOf(m_order))}, m_planning.get(), take);
+    m_session.source().client().plan({wishIn(m_session.facts().snapshot, m_order)}, m_planning.get(), take);
 }
 
 void ChangeRun::begin(bool isAccepted)

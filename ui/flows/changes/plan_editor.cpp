@@ -198,7 +198,7 @@ void PlanEditor::ask()
         return;
     QJsonArray wishes;
     for (const RingOrder& order : m_draft.orders())
-        wishes.append(wishOf(requestOf(order)));
+        wishes.append(wishIn(m_session.facts().snapshot, order));
     m_isAsking = true;
     m_keysWhenAsked = keysOfAll(m_session.facts().snapshot);
     m_session.source().client().plan(wishes, this,

@@ -3,6 +3,7 @@
 
 #include "nodecore/client/member_calls.h"
 #include "nodecore/client/sides.h"
+#include "nodecore/protocol/words/field.h"
 #include "ui/session/words.h"
 
 #include <QCoreApplication>
@@ -12,6 +13,8 @@
 namespace ringmaster {
 
 namespace {
+
+constexpr int leastEvenTokens = 8; // fewer were placed by hand, and cannot take an even share
 
 QString orderText(const char* text)
 {
@@ -23,6 +26,19 @@ QString orderText(const char* text)
 ChangeRequest requestOf(const RingOrder& order)
 {
     return {.kind = order.kind, .node = order.node, .replaces = order.replaces, .tokens = order.tokens};
+}
+
+QJsonObject wishIn(const ClusterSnapshot& cluster, const RingOrder& order)
+{
+    constexpr int usualTokens = 64;
+    ChangeRequest request = requestOf(order);
+    int most = 0;
+    for (const MemberSnapshot& member : cluster.members)
+        most = std::max(most, member.tokens);
+    if (order.kind == ChangeWish::Kind::Join && order.tokens.isEmpty() && most >= leastEvenTokens &&
+        most < usualTokens)
+        request.place.insert(field::tokens, most);
+    return wishOf(request);
 }
 
 QString departingMemberOf(const RingOrder& order)

@@ -19,6 +19,8 @@ struct RingOrder {
 };
 
 ChangeRequest requestOf(const RingOrder& order);
+// Returns the order as an element of a plan. In a cluster with few tokens, a joining node gets as few.
+QJsonObject wishIn(const ClusterSnapshot& cluster, const RingOrder& order);
 // Returns the member that loses all its tokens; empty for a join or a move.
 QString departingMemberOf(const RingOrder& order);
 // Returns why the members cannot agree on a removal or a replacement, as when the member runs; empty if

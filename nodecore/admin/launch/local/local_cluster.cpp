@@ -106,6 +106,10 @@ void LocalCluster::Impl::attach(LocalCluster* self)
 NodeProcess* LocalCluster::Impl::addNextProcess(const QStringList& arguments)
 {
     NodeProcessSpec process = processSpecOf(file, nodes.size(), spec.folder);
+    // A node that replaces a member takes that member's tokens, and refuses a number of them.
+    const qsizetype tokens = process.extraArguments.indexOf(u"--tokens");
+    if (arguments.contains(u"--replace") && tokens >= 0 && tokens + 1 < process.extraArguments.size())
+        process.extraArguments.remove(tokens, 2);
     process.extraArguments += arguments;
     auto* made = new NodeProcess(process, program, q);
     nodes.append(made);
