@@ -13,6 +13,7 @@ namespace ringmaster {
 namespace {
 
 constexpr int mostNodes = 32;
+constexpr int nodesOfFirstCluster = 5; // enough for fallbacks, and for a quorum on both sides of a split
 
 tl::unexpected<Error> wrong(const QString& message)
 {
@@ -47,8 +48,15 @@ void addOptions(QCommandLineParser& parser)
         "Without --dir, --nodes and --attach it offers the known clusters, if there are any. "
         "Exit codes: 2 for an invalid command line, 3 without a display."));
     parser.addOptions({
-        {QStringLiteral("nodes"), QStringLiteral("The number of nodes of a new local cluster (default 3)."),
+        {QStringLiteral("nodes"),
+         QStringLiteral("The number of nodes of a new local cluster (default 3; 5 for the first cluster, "
+                        "which the window makes unasked)."),
          QStringLiteral("count"), QStringLiteral("3")},
+        {QStringLiteral("base-port"),
+         QStringLiteral(
+             "The HTTP ports of a new local cluster are P+1, P+2, ...; each peer port is 1000 lower "
+             "(default 8100). With 0, or if one of these is in use, free ports are picked."),
+         QStringLiteral("P"), QString::number(usualBasePort)},
         {QStringLiteral("dir"), QStringLiteral("The folder of the local cluster."), QStringLiteral("folder"),
          defaultFolder()},
         {QStringLiteral("attach"),
@@ -62,9 +70,10 @@ void addOptions(QCommandLineParser& parser)
          QStringLiteral("Plays the seed with this rule of the engine broken; see ringsim_mutants --list."),
          QStringLiteral("name")},
         {QStringLiteral("screenshot"),
-         QStringLiteral("Writes a picture of a page (ring, keys, conflicts, requests, events, dashboard, "
-                        "faults, plan, logs, replicas, check, stories) to the PNG file that is given as an "
-                        "argument, and ends. Needs no display."),
+         QStringLiteral(
+             "Writes a picture of a page (live or ring, plan, faults, keys, conflicts, requests, events, "
+             "logs, dashboard, replicas, check, nodes, stories, manual) to the PNG file that is given "
+             "as an argument, and ends. Needs no display."),
          QStringLiteral("page")},
         {QStringLiteral("select"),
          QStringLiteral("What the picture shows: a key, the id of a request, STORY:STEPS, a plan such as "
@@ -77,8 +86,10 @@ void addOptions(QCommandLineParser& parser)
              "Watch the cluster for so long before the picture, so that charts and events have content."),
          QStringLiteral("seconds"), QStringLiteral("0")},
         {QStringLiteral("theme"),
-         QStringLiteral("light, dark or system (default). For a picture also both: NAME.png becomes "
-                        "NAME-light.png and NAME-dark.png."),
+         QStringLiteral(
+             "light, dark or system. The default is the last choice in the window, and system for a "
+             "picture. For a picture also both: NAME.png becomes "
+             "NAME-light.png and NAME-dark.png."),
          QStringLiteral("name"), QStringLiteral("system")},
     });
     parser.addHelpOption();
@@ -90,7 +101,7 @@ Result<std::optional<Screenshot>> screenshotFrom(const QCommandLineParser& parse
     if (!parser.isSet(QStringLiteral("screenshot")))
         return std::nullopt;
     if (parser.positionalArguments().size() != 1)
-        return wrong(QStringLiteral("--screenshot needs one file: ringmaster --screenshot ring ring.png"));
+        return wrong(QStringLiteral("--screenshot needs one file: ringmaster --screenshot live live.png"));
     const QStringList sides = parser.value(QStringLiteral("size")).split(QLatin1Char('x'));
     const QSize size(sides.value(0).toInt(), sides.value(1).toInt());
     if (sides.size() != 2 || size.width() < 200 || size.height() < 200 || size.width() > 8000 ||
@@ -123,7 +134,7 @@ Result<std::optional<ReplaySubject>> replayFrom(const QCommandLineParser& parser
             "The picture of a replay is made with --screenshot replay FILE --replay SEED|FILE."));
     if (!isSet)
         return std::nullopt;
-    for (const char* other : {"attach", "dir", "nodes"}) {
+    for (const char* other : {"attach", "dir", "nodes", "base-port"}) {
         if (parser.isSet(QLatin1String(other)))
             return wrong(QStringLiteral("--replay needs no cluster. It cannot be combined with --%1.")
                              .arg(QLatin1String(other)));
@@ -133,6 +144,34 @@ Result<std::optional<ReplaySubject>> replayFrom(const QCommandLineParser& parser
     if (!QFileInfo::exists(given))
         return wrong(QStringLiteral("--replay: \"%1\" is neither a seed nor an existing file.").arg(given));
     return ReplaySubject(given);
+}
+
+Result<Arguments> withCluster(Arguments parsed, const QCommandLineParser& parser)
+{
+    const auto isSet = [&](const char* option) { return parser.isSet(QLatin1String(option)); };
+    bool isNumber = false;
+    parsed.basePort = parser.value(QStringLiteral("base-port")).toInt(&isNumber);
+    if (!isNumber || parsed.basePort < 0 || parsed.basePort > highestBasePort)
+        return wrong(QStringLiteral("--base-port needs a number from 0 to %1.").arg(highestBasePort));
+    const QString folder = parser.value(QStringLiteral("dir"));
+    if (folder.isEmpty() && !isSet("attach"))
+        return wrong(
+            isSet("dir")
+                ? QStringLiteral("--dir needs a folder.")
+                : QStringLiteral(
+                      "The default folder is unknown, because $HOME is not set. Name a folder with --dir."));
+    parsed.folder = QDir(folder).absolutePath();
+    Result<std::optional<QUrl>> attach = attachUrl(parser);
+    if (!attach)
+        return tl::make_unexpected(attach.error());
+    parsed.attach = *attach;
+    if (parsed.attach && (isSet("dir") || isSet("nodes") || isSet("base-port")))
+        return wrong(QStringLiteral("--attach shows a running cluster. It cannot be combined with --dir, "
+                                    "--nodes or --base-port, which are for a local cluster."));
+    parsed.namesCluster = parsed.attach || parsed.screenshot || isSet("dir") || isSet("nodes");
+    if (!parsed.namesCluster)
+        parsed.nodes = nodesOfFirstCluster;
+    return parsed;
 }
 
 } // namespace
@@ -169,31 +208,15 @@ Result<Arguments> parseArguments(const QStringList& arguments)
     const std::optional<ThemeMode> theme = isBoth ? ThemeMode::Light : themeModeNamed(themeName);
     if (!theme)
         return wrong(QStringLiteral("--theme must be light, dark or system."));
-    parsed.theme = *theme;
+    if (parser.isSet(QStringLiteral("theme")) || parsed.screenshot)
+        parsed.theme = theme;
     const Result<std::optional<ReplaySubject>> replay = replayFrom(parser);
     if (!replay)
         return tl::make_unexpected(replay.error());
     parsed.replay = *replay;
     if (parsed.replay)
         return parsed;
-    const QString folder = parser.value(QStringLiteral("dir"));
-    if (folder.isEmpty() && !parser.isSet(QStringLiteral("attach")))
-        return wrong(
-            parser.isSet(QStringLiteral("dir"))
-                ? QStringLiteral("--dir needs a folder.")
-                : QStringLiteral(
-                      "The default folder is unknown, because $HOME is not set. Name a folder with --dir."));
-    parsed.folder = QDir(folder).absolutePath();
-    Result<std::optional<QUrl>> attach = attachUrl(parser);
-    if (!attach)
-        return tl::make_unexpected(attach.error());
-    parsed.attach = *attach;
-    if (parsed.attach && (parser.isSet(QStringLiteral("dir")) || parser.isSet(QStringLiteral("nodes"))))
-        return wrong(QStringLiteral("--attach shows a running cluster. It cannot be combined with --dir or "
-                                    "--nodes, which are for a local cluster."));
-    parsed.namesCluster = parsed.attach || parsed.screenshot || parser.isSet(QStringLiteral("dir")) ||
-                          parser.isSet(QStringLiteral("nodes"));
-    return parsed;
+    return withCluster(parsed, parser);
 }
 
 } // namespace ringmaster

@@ -2,6 +2,7 @@
 // The command line of ringmaster.
 #pragma once
 
+#include "nodecore/admin/launch/local/base_ports.h"
 #include "nodecore/base/result.h"
 #include "ui/replay/run_loader.h"
 #include "ui/theme/theme.h"
@@ -17,7 +18,7 @@ namespace ringmaster {
 
 // A picture of one page, made without a display.
 struct Screenshot {
-    QString page;   // its id: ring, keys, conflicts, ...
+    QString page;   // its id: live, keys, conflicts, ...
     QString file;   // .png
     QString select; // a key; on the page of requests, a trace id
     QSize size{1440, 900};
@@ -27,11 +28,12 @@ struct Screenshot {
 
 struct Arguments {
     int nodes = 3;
-    QString folder;                      // of the local cluster
-    std::optional<QUrl> attach;          // show this cluster instead of a local one
-    bool namesCluster = false;           // otherwise the user chooses one on the start screen
-    std::optional<ReplaySubject> replay; // play this instead of showing a cluster
-    ThemeMode theme = ThemeMode::System;
+    int basePort = usualBasePort;         // of a new local cluster; 0: any free ports
+    QString folder;                       // of the local cluster
+    std::optional<QUrl> attach;           // show this cluster instead of a local one
+    bool namesCluster = false;            // otherwise the user chooses one on the start screen
+    std::optional<ReplaySubject> replay;  // play this instead of showing a cluster
+    std::optional<ThemeMode> theme;       // nothing: the one that is remembered
     std::optional<Screenshot> screenshot; // write this picture and exit
     QString answer;                       // the text for --help or --version: print it and exit
 };

@@ -55,7 +55,7 @@ int main(int argc, char* argv[])
     check.reset();
     // Use the same widget style on all systems. The theme defines the colours.
     QApplication::setStyle(QStyleFactory::create(QStringLiteral("Fusion")));
-    Theme theme(arguments->theme);
+    Theme theme(arguments->theme.value_or(ThemeMode::System));
     Windows windows(*arguments, theme);
     if (arguments->replay) {
         ReplayWindow& replay = windows.openReplay(arguments->replay);

@@ -3,11 +3,13 @@
 
 #include "nodecore/admin/launch/local/known_clusters.h"
 #include "ui/flows/clusters/cluster_memory.h"
+#include "ui/flows/clusters/new_cluster.h"
 #include "ui/replay/replay_window.h"
 #include "ui/session/local_source.h"
 #include "ui/session/remote_source.h"
 #include "ui/shell/clusters_window.h"
 #include "ui/shell/main_window.h"
+#include "ui/theme/theme_memory.h"
 
 #include <QCoreApplication>
 #include <QProcess>
@@ -25,8 +27,9 @@ std::unique_ptr<ClusterSource> makeSource(const Arguments& arguments)
     LocalClusterSpec spec;
     spec.folder = arguments.folder;
     spec.nodes = arguments.nodes;
-    // For the causality graphs of the window. A cluster that exists keeps its own settings.
-    spec.extraArguments = {QStringLiteral("--history"), QStringLiteral("16")};
+    spec.basePort = arguments.basePort;
+    spec.peerBasePort = peerBasePortFor(arguments.basePort);
+    spec.extraArguments = nodeArgumentsForWindow(); // a cluster that exists keeps its own settings
     return std::make_unique<LocalSource>(spec);
 }
 
@@ -41,7 +44,10 @@ QSettings layoutSettings()
 Windows::Windows(const Arguments& arguments, Theme& theme)
     : m_arguments(arguments)
     , m_theme(theme)
-{}
+{
+    if (!arguments.screenshot)
+        rememberTheme(theme, layoutSettings().fileName(), arguments.theme);
+}
 
 Windows::~Windows()
 {
@@ -117,11 +123,8 @@ ReplayWindow& Windows::openReplay(const std::optional<ReplaySubject>& subject)
 
 void Windows::openElsewhere(const QStringList& arguments)
 {
-    const QString theme = m_theme.mode() == ThemeMode::System  ? QStringLiteral("system")
-                          : m_theme.mode() == ThemeMode::Light ? QStringLiteral("light")
-                                                               : QStringLiteral("dark");
     if (!QProcess::startDetached(QCoreApplication::applicationFilePath(),
-                                 arguments + QStringList{QStringLiteral("--theme"), theme}))
+                                 arguments + QStringList{QStringLiteral("--theme"), nameOf(m_theme.mode())}))
         std::fprintf(stderr, "ringmaster: another window could not be started.\n");
 }
 

@@ -20,6 +20,7 @@ class ReplayWindow;
 class Windows : public QObject {
     Q_OBJECT
 public:
+    // Gives the theme the user's last choices, and remembers new ones. A screenshot does neither.
     Windows(const Arguments& arguments, Theme& theme);
     ~Windows() override;
 

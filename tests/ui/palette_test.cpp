@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/theme/glyphs.h"
 #include "ui/theme/palette.h"
+#include "ui/theme/theme_memory.h"
 
 #include <QImage>
 #include <QPainter>
+#include <QTemporaryDir>
 #include <QTest>
 
 using namespace ringmaster;
@@ -21,6 +23,7 @@ private Q_SLOTS:
     void twelveColoursStayApartAndVisible_data();
     void twelveColoursStayApartAndVisible();
     void everyHueHasASignOfItsOwn();
+    void choicesAreRememberedAndAGivenModeIsNot();
 };
 
 namespace {
@@ -133,5 +136,25 @@ void PaletteTest::everyHueHasASignOfItsOwn()
     }
 }
 
-QTEST_GUILESS_MAIN(PaletteTest)
+void PaletteTest::choicesAreRememberedAndAGivenModeIsNot()
+{
+    const QTemporaryDir folder;
+    const QString file = folder.filePath(QStringLiteral("window.ini"));
+    Theme first;
+    rememberTheme(first, file, std::nullopt);
+    QCOMPARE(first.mode(), ThemeMode::System);
+    first.setMode(ThemeMode::Light); // the system's colours may be the same
+
+    Theme second;
+    rememberTheme(second, file, ThemeMode::Dark);
+    QCOMPARE(second.mode(), ThemeMode::Dark);
+    second.setMotionReduced(true);
+
+    Theme third;
+    rememberTheme(third, file, std::nullopt);
+    QCOMPARE(third.mode(), ThemeMode::Light);
+    QVERIFY(third.isMotionReduced());
+}
+
+QTEST_MAIN(PaletteTest)
 #include "palette_test.moc"

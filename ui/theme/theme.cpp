@@ -87,8 +87,11 @@ Theme::Theme(ThemeMode mode, QObject* parent)
 
 void Theme::setMode(ThemeMode mode)
 {
-    m_mode = mode;
+    const bool wasDark = m_dark;
+    const bool isOther = std::exchange(m_mode, mode) != mode;
     updateColours();
+    if (isOther && m_dark == wasDark)
+        Q_EMIT changed();
 }
 
 void Theme::setMotionReduced(bool isReduced)

@@ -5,6 +5,7 @@
 #include "app/ringctl/parts/command.h"
 #include "app/ringctl/parts/interrupt.h"
 #include "app/ringctl/parts/output.h"
+#include "nodecore/admin/launch/local/base_ports.h"
 #include "nodecore/admin/launch/local/cluster_file.h"
 #include "nodecore/admin/launch/local/cluster_folder.h"
 #include "nodecore/admin/launch/local/known_clusters.h"
@@ -26,7 +27,6 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr int peerPortsBelow = 1000; // a node's peer port is its HTTP port minus this
 constexpr std::chrono::seconds killTimeout{10};
 
 Result<QString> folderFrom(const Invocation& in)
@@ -155,7 +155,7 @@ Result<QStringList> nodeArguments(const Invocation& in)
 Result<LocalClusterSpec> specFrom(const Invocation& in)
 {
     const auto nodes = in.intValue(u"nodes"_s, 1, ClusterFile::maxNodes);
-    const auto basePort = in.intValue(u"base-port"_s, 0, 65000);
+    const auto basePort = in.intValue(u"base-port"_s, 0, highestBasePort);
     if (!nodes || !basePort)
         return tl::make_unexpected(nodes ? basePort.error() : nodes.error());
     const auto avroBasePort = in.isSet(u"avro"_s) ? in.intValue(u"avro"_s, 1, 65000) : Result<int>(0);
@@ -171,7 +171,7 @@ Result<LocalClusterSpec> specFrom(const Invocation& in)
     spec.folder = *folder;
     spec.nodes = *nodes;
     spec.basePort = *basePort;
-    spec.peerBasePort = *basePort > peerPortsBelow ? *basePort - peerPortsBelow : 0;
+    spec.peerBasePort = peerBasePortFor(*basePort);
     spec.avroBasePort = *avroBasePort;
     spec.zones = in.value(u"zones"_s).split(u',', Qt::SkipEmptyParts);
     for (const QString& zone : std::as_const(spec.zones)) {

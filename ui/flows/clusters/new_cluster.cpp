@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/flows/clusters/new_cluster.h"
 
+#include "nodecore/admin/launch/local/base_ports.h"
 #include "nodecore/admin/launch/local/cluster_folder.h"
 #include "nodecore/admin/launch/local/known_clusters.h"
 #include "nodecore/engine/membership/table/member.h"
@@ -14,11 +15,8 @@
 namespace ringmaster {
 namespace {
 
-constexpr int firstBase = 8100;
 constexpr int lastBase = 9000;
-constexpr int peersBelow = 1000; // peers are served this far below the clients
 constexpr int lowestBase = 2100; // so that peers' ports need no privilege either
-constexpr int highestBase = 65000;
 
 bool isUsed(const QList<KnownCluster>& known, const QString& name)
 {
@@ -41,11 +39,11 @@ Result<void> check(const NewCluster& wanted)
     if (r.smallerQuorum() < 1 || r.largerQuorum() > r.replicas)
         return failure(ErrorCode::Malformed,
                        NewCluster::tr("R and W can be 1 to %1, which is N.").arg(r.replicas));
-    if (wanted.basePort != 0 && (wanted.basePort < lowestBase || wanted.basePort > highestBase))
+    if (wanted.basePort != 0 && (wanted.basePort < lowestBase || wanted.basePort > highestBasePort))
         return failure(ErrorCode::Malformed,
                        NewCluster::tr("The base port can be %1 to %2, or empty for any free ports.")
                            .arg(lowestBase)
-                           .arg(highestBase));
+                           .arg(highestBasePort));
     if (!QDir::isAbsolutePath(wanted.folder))
         return failure(ErrorCode::Malformed,
                        NewCluster::tr("The folder needs a whole path, such as /srv/ring."));
@@ -76,13 +74,20 @@ int freeBasePort(const QList<KnownCluster>& known, int nodes)
             taken.insert(url.port());
     }
     const int step = (nodes / 20 + 1) * 20;
-    for (int base = firstBase; base < lastBase; base += step) {
+    for (int base = usualBasePort; base < lastBase; base += step) {
         const bool isTaken = std::any_of(taken.begin(), taken.end(),
                                          [&](int port) { return port > base && port <= base + nodes; });
-        if (!isTaken && portsAreFree({base, base - peersBelow}, nodes))
+        if (!isTaken && portsAreFree({base, peerBasePortFor(base)}, nodes))
             return base;
     }
     return 0;
+}
+
+// The history is for the causality graphs. With few tokens, single ranges can be seen on the ring.
+QStringList nodeArgumentsForWindow()
+{
+    return {QStringLiteral("--history"), QStringLiteral("16"), QStringLiteral("--tokens"),
+            QStringLiteral("8")};
 }
 
 Result<void> createCluster(const NewCluster& wanted)
@@ -95,13 +100,12 @@ Result<void> createCluster(const NewCluster& wanted)
     spec.cluster = wanted.name;
     spec.nodes = wanted.nodes;
     spec.basePort = wanted.basePort;
-    spec.peerBasePort = wanted.basePort == 0 ? 0 : wanted.basePort - peersBelow;
-    // The history is for the causality graphs of the window.
+    spec.peerBasePort = peerBasePortFor(wanted.basePort);
     spec.extraArguments = {QStringLiteral("--replicas"),     QString::number(r.replicas),
                            QStringLiteral("--read-quorum"),  QString::number(r.readQuorum),
                            QStringLiteral("--write-quorum"), QString::number(r.writeQuorum),
-                           QStringLiteral("--partitioner"),  wanted.partitioner,
-                           QStringLiteral("--history"),      QStringLiteral("16")};
+                           QStringLiteral("--partitioner"),  wanted.partitioner};
+    spec.extraArguments += nodeArgumentsForWindow();
     const bool holdsCluster = QFileInfo::exists(QDir(wanted.folder).filePath(QStringLiteral("cluster.json")));
     if (holdsCluster)
         return failure(

@@ -29,6 +29,9 @@ QString folderFor(const QString& name);
 // if there is none.
 int freeBasePort(const QList<KnownCluster>& known, int nodes);
 
+// The options of ringnode with which the window makes every new cluster.
+QStringList nodeArgumentsForWindow();
+
 // Creates the folder and its cluster.json, and remembers the folder. Starts nothing. Fails without changes,
 // with a reason for people.
 [[nodiscard]] Result<void> createCluster(const NewCluster& wanted);
