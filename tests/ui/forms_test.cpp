@@ -2,7 +2,7 @@
 #include "tests/ui/fake_port.h"
 #include "tests/ui/sample_cluster.h"
 #include "ui/theme/elided_label.h"
-#include "ui/widgets/forms/data_dock.h"
+#include "ui/widgets/forms/forms_panel.h"
 #include "ui/widgets/forms/outcome_view.h"
 #include "ui/widgets/forms/request_button.h"
 #include "ui/widgets/forms/sibling_list.h"
@@ -10,6 +10,7 @@
 
 #include <QLabel>
 #include <QLineEdit>
+#include <QMenu>
 #include <QSignalSpy>
 #include <QTest>
 
@@ -38,7 +39,13 @@ private Q_SLOTS:
     void aClockOfNoAnswerIsSaidAtTheFieldAndNothingIsSent();
     void aQuorumAboveNIsSaidAtTheField();
     void aFailureIsSaidInWords();
-    void aLongFailureGetsTheWidthOfTheForm();
+    void noControlMovesWhenAMessageAppears();
+    void aResultTurnsGreyWhenANodeFails();
+    void aSmallSideGetsAQuorumThatWorksUntilTheHeal();
+    void aTypedQuorumSurvivesASplit();
+    void theNodesOfASplitAreOfferedByTheirSide();
+    void nothingIsSentThroughANodeThatIsDown();
+    void aSelectedKeyReplacesNothingThatWasTyped();
     void aTtlIsSentOrRefusedAtTheField();
     void aClockBringsTheRestOfItsRowsTtl();
     void aRequestUnderWayCanBeCancelled();
@@ -51,7 +58,7 @@ private:
     template <class T>
     T* find(const char* name) const
     {
-        return m_dock->findChild<T*>(QString::fromLatin1(name));
+        return m_forms->findChild<T*>(QString::fromLatin1(name));
     }
     void type(const char* field, const QString& text) { find<QLineEdit>(field)->setText(text); }
     void click(const char* button) { QTest::mouseClick(find<RequestButton>(button), Qt::LeftButton); }
@@ -68,7 +75,7 @@ private:
 
     std::unique_ptr<FakePort> m_port;
     std::unique_ptr<Theme> m_theme;
-    std::unique_ptr<DataDock> m_dock;
+    std::unique_ptr<FormsPanel> m_forms;
 };
 
 namespace {
@@ -94,6 +101,22 @@ ClientSibling sibling(const QByteArray& value, int actor, quint64 counter)
     return s;
 }
 
+// n1 is cut off from n2 and n3.
+ClusterFacts splitFacts()
+{
+    ClusterSnapshot snapshot = sample::snapshot();
+    snapshot.members[0].cannotReach = {QStringLiteral("n2"), QStringLiteral("n3")};
+    snapshot.members[1].cannotReach = snapshot.members[2].cannotReach = {QStringLiteral("n1")};
+    return sample::facts(snapshot);
+}
+
+ClusterFacts factsWithoutN3()
+{
+    ClusterSnapshot snapshot = sample::snapshot();
+    snapshot.members[2].reachable = false;
+    return sample::facts(snapshot);
+}
+
 const QString row1 = QStringLiteral(R"("a000000000000001=4;a000000000000002=0;a000000000000003=0;")");
 const QString json1 = QStringLiteral(
     R"({"a000000000000001":"4","a000000000000002":"0","a000000000000003":"0","value":"milk"})");
@@ -104,16 +127,17 @@ void FormsTest::init()
 {
     m_port = std::make_unique<FakePort>();
     m_theme = std::make_unique<Theme>(ThemeMode::Light);
-    m_dock = std::make_unique<DataDock>(*m_port, *m_theme);
-    m_dock->setFacts(sample::facts(sample::snapshot()));
-    m_dock->resize(1200, 280);
-    m_dock->show();
-    QVERIFY(QTest::qWaitForWindowExposed(m_dock.get()));
+    m_forms = std::make_unique<FormsPanel>(*m_port, *m_theme, new QWidget);
+    m_theme->applyTo(m_forms.get());
+    m_forms->setFacts(sample::facts(sample::snapshot()));
+    m_forms->resize(400, 694);
+    m_forms->show();
+    QVERIFY(QTest::qWaitForWindowExposed(m_forms.get()));
 }
 
 void FormsTest::cleanup()
 {
-    m_dock.reset();
+    m_forms.reset();
 }
 
 void FormsTest::aWriteSendsWhatStandsInTheFields()
@@ -136,7 +160,7 @@ void FormsTest::aWriteSendsWhatStandsInTheFields()
 
 void FormsTest::aWriteShowsItsQuorumAndARowForEachSibling()
 {
-    QSignalSpy shown(m_dock.get(), &DataDock::keyShown);
+    QSignalSpy shown(m_forms.get(), &FormsPanel::keyShown);
     type("writeKey", QStringLiteral("cart:4711"));
     click("writeData");
     m_port->writes.first().answer(valueWith({sibling("milk", 1, 4)}));
@@ -199,10 +223,10 @@ void FormsTest::aClockGoesWhenTheKeyFieldNamesAnotherKey()
         find<QLineEdit>("writeKey")->selectAll();
         QTest::keyClicks(find<QLineEdit>("writeKey"), QStringLiteral("P1"));
     } else {
-        m_dock->setKey(QStringLiteral("P1"));
+        m_forms->setKey(QStringLiteral("P1"));
     }
     QCOMPARE(find<QLineEdit>("vectorClock")->text(), QString());
-    QVERIFY(m_dock->writeForm()->findChild<OutcomeView*>()->headline().contains(QStringLiteral("P5")));
+    QVERIFY(m_forms->writeForm()->findChild<OutcomeView*>()->headline().contains(QStringLiteral("P5")));
     click("writeData");
     QCOMPARE(m_port->orders.last().key.bytes(), QByteArray("P1"));
     QCOMPARE(m_port->orders.last().context, QByteArray());
@@ -214,7 +238,7 @@ void FormsTest::theNoteOnAClockThatWasTakenOutGoesWhenThereIsAClockAgain()
     QTest::mouseClick(link("readSiblings", "useAllClocks"), Qt::LeftButton);
     type("writeKey", QStringLiteral("P1"));
     QTest::mouseClick(link("readSiblings", "useAllClocks"), Qt::LeftButton);
-    QCOMPARE(m_dock->writeForm()->findChild<OutcomeView*>()->headline(), QString());
+    QCOMPARE(m_forms->writeForm()->findChild<OutcomeView*>()->headline(), QString());
 }
 
 void FormsTest::whatWasShownOfAKeyGoesWithTheKey()
@@ -224,12 +248,12 @@ void FormsTest::whatWasShownOfAKeyGoesWithTheKey()
     click("writeData");
     QCOMPARE(find<QLineEdit>("readKey")->text(), QStringLiteral("B"));
     QCOMPARE(find<SiblingList>("readSiblings")->texts(), QStringList());
-    QCOMPARE(m_dock->readForm()->findChild<OutcomeView*>()->headline(), QString());
+    QCOMPARE(m_forms->readForm()->findChild<OutcomeView*>()->headline(), QString());
     m_port->writes.last().answer(valueWith({sibling("", 1, 1)}));
     QVERIFY(!find<SiblingList>("writeSiblings")->texts().isEmpty());
-    m_dock->setKey(QStringLiteral("C"));
+    m_forms->setKey(QStringLiteral("C"));
     QCOMPARE(find<SiblingList>("writeSiblings")->texts(), QStringList());
-    QCOMPARE(m_dock->writeForm()->findChild<OutcomeView*>()->headline(), QString());
+    QCOMPARE(m_forms->writeForm()->findChild<OutcomeView*>()->headline(), QString());
 }
 
 void FormsTest::theLinkOfARowTakesTheClockForTheRowsOwnKey()
@@ -250,14 +274,14 @@ void FormsTest::anAnswerThatComesAfterTheKeyWasReplacedSaysItsKey()
     type("readKey", QStringLiteral("B"));
     m_port->reads.last().answer(valueWith({sibling("milk", 1, 4)}));
     QCOMPARE(find<QLineEdit>("readKey")->text(), QStringLiteral("B"));
-    QVERIFY(m_dock->readForm()->findChild<OutcomeView*>()->headline().startsWith(QStringLiteral("A · ")));
+    QVERIFY(m_forms->readForm()->findChild<OutcomeView*>()->headline().startsWith(QStringLiteral("A · ")));
     type("writeKey", QStringLiteral("C"));
     click("writeData");
     type("writeKey", QStringLiteral("D"));
     ClientError error;
     error.message = QStringLiteral("1 of 2 nodes answered.");
     m_port->writes.last().answer(tl::make_unexpected(error));
-    QCOMPARE(m_dock->writeForm()->findChild<OutcomeView*>()->headline(),
+    QCOMPARE(m_forms->writeForm()->findChild<OutcomeView*>()->headline(),
              QStringLiteral("C · 1 of 2 nodes answered."));
 }
 
@@ -275,14 +299,14 @@ void FormsTest::aRefusedInputTakesTheResultOfTheLastRequestAway()
     type("readQuorum", QStringLiteral("9"));
     click("getData");
     QVERIFY(!errorAt("readQuorum").isEmpty());
-    QCOMPARE(m_dock->readForm()->findChild<OutcomeView*>()->headline(), QString());
+    QCOMPARE(m_forms->readForm()->findChild<OutcomeView*>()->headline(), QString());
     type("writeKey", QStringLiteral("A"));
     click("writeData");
     m_port->writes.last().answer(valueWith({sibling("", 1, 1)}));
     type("writeQuorum", QStringLiteral("9"));
     click("writeData");
     QVERIFY(!errorAt("writeQuorum").isEmpty());
-    QCOMPARE(m_dock->writeForm()->findChild<OutcomeView*>()->headline(), QString());
+    QCOMPARE(m_forms->writeForm()->findChild<OutcomeView*>()->headline(), QString());
 }
 
 void FormsTest::anEmptyKeyIsSaidAtTheField()
@@ -333,27 +357,121 @@ void FormsTest::aFailureIsSaidInWords()
     error.quorum = valueWith({}).quorum;
     error.quorum->missing = {{QStringLiteral("n3"), ReplicaRole::Primary, QStringLiteral("unreachable")}};
     m_port->writes.first().answer(tl::make_unexpected(error));
-    const auto* outcome = m_dock->writeForm()->findChild<OutcomeView*>();
+    const auto* outcome = m_forms->writeForm()->findChild<OutcomeView*>();
     QCOMPARE(outcome->headline(), QStringLiteral("k · 1 of 2 nodes answered."));
     QVERIFY(outcome->details().contains(QStringLiteral("n3 unreachable")));
     QVERIFY(!find<RequestButton>("writeData")->isBusy());
 }
 
-void FormsTest::aLongFailureGetsTheWidthOfTheForm()
+void FormsTest::noControlMovesWhenAMessageAppears()
 {
+    const auto places = [this] {
+        QCoreApplication::processEvents();
+        QList<QRect> all{m_forms->writeForm()->geometry()};
+        for (const char* name : {"writeKey", "writeValue", "writeQuorum", "writeTtl", "vectorClock",
+                                 "writeData", "valueFromFile"})
+            all.append(find<QWidget>(name)->geometry());
+        return all;
+    };
+    const QList<QRect> before = places();
+    type("writeQuorum", QStringLiteral("9"));
+    click("writeData");
+    QVERIFY(find<QLabel>("writeKeyError")->isVisible());
+    QCOMPARE(places(), before);
+
     type("writeKey", QStringLiteral("k"));
+    type("writeQuorum", {});
+    find<ValueEdit>("writeValue")->setPlainText(QStringLiteral("line\n").repeated(9));
     click("writeData");
     ClientError error;
-    error.message = QStringLiteral("Nothing was written. ").repeated(20);
+    error.message = QStringLiteral("Nothing was written. ").repeated(40);
     m_port->writes.last().answer(tl::make_unexpected(error));
-    const auto* outcome = m_dock->writeForm()->findChild<OutcomeView*>();
-    QTRY_VERIFY(outcome->width() > m_dock->writeForm()->width() * 9 / 10);
+    QCOMPARE(places(), before);
+    const auto* outcome = m_forms->writeForm()->findChild<OutcomeView*>();
     QTRY_VERIFY(outcome->height() >= outcome->heightForWidth(outcome->width()));
 
     click("writeData");
+    m_port->writes.last().answer(valueWith(QList<ClientSibling>(20, sibling("milk", 1, 4))));
+    m_forms->setFacts(splitFacts(), QStringLiteral("n1"));
+    QCOMPARE(places(), before);
+}
+
+void FormsTest::aResultTurnsGreyWhenANodeFails()
+{
+    readTwoSiblings(QStringLiteral("k"));
+    const auto* time = m_forms->readForm()->findChild<QLabel*>(QStringLiteral("outcomeTime"));
+    const auto* headline = m_forms->readForm()->findChild<QLabel*>(QStringLiteral("outcome"));
+    m_forms->setFacts(sample::facts(sample::snapshot()));
+    QVERIFY(QTime::fromString(time->text()).isValid());
+    m_forms->setFacts(factsWithoutN3());
+    QVERIFY(time->text().startsWith(QStringLiteral("earlier")));
+    QCOMPARE(headline->property("role").toString(), QStringLiteral("secondary"));
+    readTwoSiblings(QStringLiteral("k"));
+    QVERIFY(QTime::fromString(time->text()).isValid());
+    m_forms->setFacts(splitFacts());
+    QVERIFY(time->text().startsWith(QStringLiteral("earlier")));
+}
+
+void FormsTest::aSmallSideGetsAQuorumThatWorksUntilTheHeal()
+{
+    m_forms->setFacts(splitFacts(), QStringLiteral("n2"));
+    QCOMPARE(find<QLineEdit>("writeQuorum")->text(), QString());
+    m_forms->setFacts(splitFacts(), QStringLiteral("n1"));
+    QVERIFY(find<QLabel>("writeAdvice")->text().contains(QStringLiteral("too small")));
+    type("writeKey", QStringLiteral("k"));
+    click("writeData");
+    QCOMPARE(m_port->orders.last().quorum, std::optional<int>(1));
+    m_forms->setFacts(sample::facts(sample::snapshot()), QStringLiteral("n1"));
+    QCOMPARE(find<QLineEdit>("writeQuorum")->text(), QString());
+    QCOMPARE(find<QLineEdit>("readQuorum")->text(), QString());
+    QVERIFY(find<QLabel>("writeAdvice")->isHidden());
+}
+
+void FormsTest::aTypedQuorumSurvivesASplit()
+{
+    type("writeQuorum", QStringLiteral("3"));
+    m_forms->setFacts(splitFacts(), QStringLiteral("n1"));
+    m_forms->setFacts(sample::facts(sample::snapshot()), QStringLiteral("n1"));
+    QCOMPARE(find<QLineEdit>("writeQuorum")->text(), QStringLiteral("3"));
+}
+
+void FormsTest::theNodesOfASplitAreOfferedByTheirSide()
+{
+    QSignalSpy asked(m_forms.get(), &FormsPanel::throughAsked);
+    m_forms->setFacts(splitFacts());
+    find<QPushButton>("throughNode")->click();
+    QStringList entries;
+    for (QAction* entry : find<QMenu>("throughMenu")->actions()) {
+        entries.append(entry->text());
+        if (entry->text() == u"n1")
+            entry->trigger();
+    }
+    QCOMPARE(entries.join(QLatin1Char('|')),
+             QStringLiteral("Any node||Side of 2 nodes|n2|n3||Side of 1 node|n1|"));
+    QCOMPARE(asked.takeFirst().first().toString(), QStringLiteral("n1"));
+}
+
+void FormsTest::nothingIsSentThroughANodeThatIsDown()
+{
+    m_forms->setFacts(factsWithoutN3(), QStringLiteral("n3"));
+    type("writeKey", QStringLiteral("k"));
+    click("writeData");
+    QVERIFY(m_port->orders.isEmpty());
+    QVERIFY(find<QLabel>("outcome")->text().contains(QStringLiteral("n3 does not answer")));
+}
+
+void FormsTest::aSelectedKeyReplacesNothingThatWasTyped()
+{
+    QTest::keyClicks(find<QLineEdit>("writeKey"), QStringLiteral("mine"));
+    m_forms->offerKey(QStringLiteral("A"));
+    QCOMPARE(find<QLineEdit>("writeKey")->text(), QStringLiteral("mine"));
+    QCOMPARE(find<QLineEdit>("readKey")->text(), QStringLiteral("A"));
+    QTest::keyClicks(find<ValueEdit>("writeValue"), QStringLiteral("milk"));
+    click("writeData");
     m_port->writes.last().answer(valueWith({sibling("milk", 1, 4)}));
-    QTRY_VERIFY(outcome->isVisible() && outcome->width() < m_dock->writeForm()->width() / 2);
-    QVERIFY(find<SiblingList>("writeSiblings")->isVisible());
+    m_forms->offerKey(QStringLiteral("B"));
+    QCOMPARE(find<QLineEdit>("writeKey")->text(), QStringLiteral("B"));
+    QCOMPARE(find<ValueEdit>("writeValue")->bytes(), QByteArray());
 }
 
 void FormsTest::aTtlIsSentOrRefusedAtTheField()
@@ -391,7 +509,8 @@ void FormsTest::aRequestUnderWayCanBeCancelled()
     QVERIFY(!m_port->writes.first().call);
     QVERIFY(!find<RequestButton>("writeData")->isBusy());
     QCOMPARE(find<RequestButton>("writeData")->text(), QStringLiteral("Write data"));
-    QVERIFY(m_dock->writeForm()->findChild<OutcomeView*>()->headline().contains(QStringLiteral("may still")));
+    QVERIFY(
+        m_forms->writeForm()->findChild<OutcomeView*>()->headline().contains(QStringLiteral("may still")));
 }
 
 void FormsTest::aWriteThatIsAskedForAgainAfterAFailureIsTheSameWrite()
@@ -441,8 +560,8 @@ void FormsTest::fieldsComeInTheOrderOfTheOriginal()
         QTest::keyClick(QApplication::focusWidget(), Qt::Key_Tab);
     }
     QCOMPARE(order, QStringList({QStringLiteral("writeKey"), QStringLiteral("writeValue"),
-                                 QStringLiteral("writeQuorum"), QStringLiteral("vectorClock"),
-                                 QStringLiteral("writeTtl"), QStringLiteral("writeData")}));
+                                 QStringLiteral("writeQuorum"), QStringLiteral("writeTtl"),
+                                 QStringLiteral("vectorClock"), QStringLiteral("writeData")}));
 }
 
 QTEST_MAIN(FormsTest)

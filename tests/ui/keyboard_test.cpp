@@ -2,6 +2,7 @@
 // The whole window on real ringnode processes, used by keyboard alone: each key goes to the widget that has
 // the focus, and no test moves the focus or a selection by other means.
 #include "ui/pages/page.h"
+#include "ui/session/faults/fault_watch.h"
 #include "ui/session/local_source.h"
 #include "ui/shell/main_window.h"
 #include "ui/widgets/timeline/timeline_view.h"
@@ -42,10 +43,12 @@ private Q_SLOTS:
     void theFormWritesAKeyTwice();
     void theRingSelectsNodes();
     void keysFindsAndInspectsAKey();
+    void thePaletteFindsAKeyByItsBeginning();
     void requestsShowsTheTimelineOfAWrite();
     void conflictsWritesAMerge();
     void theDashboardShowsOneNode();
     void faultsCutsAndHealsALink();
+    void thePaletteIsolatesANode();
     void logsShowsOnlyWhatWasFound();
     void eventsLeadsToANode();
     void tabReachesEveryControlOfAPage_data();
@@ -83,7 +86,7 @@ void KeyboardTest::initTestCase()
     m_window = std::make_unique<MainWindow>(*m_source, m_theme);
     m_window->show();
     QVERIFY(QTest::qWaitForWindowActive(m_window.get()));
-    QTRY_VERIFY_WITH_TIMEOUT(part("ringPageButton")->isVisible(), patienceMs);
+    QTRY_VERIFY_WITH_TIMEOUT(part("livePageButton")->isVisible(), patienceMs);
 }
 
 void KeyboardTest::cleanupTestCase()
@@ -151,6 +154,18 @@ void KeyboardTest::keysFindsAndInspectsAKey()
     QCOMPARE(label("inspectedKey"), u"cart"_s);
 }
 
+void KeyboardTest::thePaletteFindsAKeyByItsBeginning()
+{
+    m_window->session().clearSelection();
+    press("Ctrl+K");
+    type(u"car"_s);
+    const auto* list = part<QListWidget>("paletteList");
+    QTRY_COMPARE_WITH_TIMEOUT(list->item(list->count() - 1)->text(), u"cart"_s, patienceMs);
+    press("Up");
+    press("Return");
+    QCOMPARE(m_window->session().selection(), Selection(*Key::fromBytes("cart")));
+}
+
 void KeyboardTest::requestsShowsTheTimelineOfAWrite()
 {
     press("Ctrl+4");
@@ -197,6 +212,18 @@ void KeyboardTest::faultsCutsAndHealsALink()
     QTRY_COMPARE_WITH_TIMEOUT(rows("brokenList"), 0, patienceMs);
 }
 
+void KeyboardTest::thePaletteIsolatesANode()
+{
+    QTRY_COMPARE_WITH_TIMEOUT(m_window->session().facts().sides.value(0).members.size(), 3, patienceMs);
+    press("Ctrl+K");
+    type(u"isolate n3"_s);
+    press("Return");
+    QTRY_VERIFY_WITH_TIMEOUT(rows("brokenList") >= 2, patienceMs);
+    QTRY_VERIFY_WITH_TIMEOUT(!m_window->session().faults().isSending(), patienceMs);
+    press("Ctrl+H");
+    QTRY_COMPARE_WITH_TIMEOUT(rows("brokenList"), 0, patienceMs);
+}
+
 void KeyboardTest::logsShowsOnlyWhatWasFound()
 {
     press("Ctrl+9");
@@ -212,7 +239,6 @@ void KeyboardTest::eventsLeadsToANode()
 {
     press("Ctrl+K");
     type(u"Node n3"_s);
-    press("Down"); // from the key of that name to the node
     press("Return");
     QTRY_COMPARE(m_window->session().selectedNode(), u"n3"_s);
     press("Ctrl+Shift+R");

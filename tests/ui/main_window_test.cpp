@@ -9,9 +9,8 @@
 #include "ui/shell/main_window.h"
 #include "ui/shell/start_page.h"
 #include "ui/shell/status_line.h"
-#include "ui/widgets/forms/data_dock.h"
 #include "ui/widgets/inspector/inspector_panel.h"
-#include "ui/widgets/nodes/node_panel.h"
+#include "ui/widgets/nodes/node_marks.h"
 #include "ui/widgets/ring/ring_widget.h"
 
 #include <QAction>
@@ -45,7 +44,7 @@ private Q_SLOTS:
     void startingSaysWhichNode();
     void aFailedStartSaysWhyAndOffersToTryAgain();
     void closingAsksOnceWhetherTheNodesStay();
-    void anAttachedClusterHasNoButtons();
+    void anAttachedClusterHasNoButtonsForProcesses();
     void aHostileKeyIsShownAsText();
     void paintingTheRingIsQuick();
 
@@ -212,7 +211,7 @@ void MainWindowTest::arrowKeysGoFromNodeToNode()
     QTest::keyClick(ring(), Qt::Key_Left);
     QTest::keyClick(ring(), Qt::Key_Left);
     QCOMPARE(text("inspectedNode"), QStringLiteral("n3"));
-    QCOMPARE(m_window->findChild<NodePanel*>()->selected(), QStringLiteral("n3"));
+    QCOMPARE(m_window->findChild<NodeMarks*>()->currentIndex().data().toString(), QStringLiteral("n3"));
     keepScreenshot(*m_window, QStringLiteral("fake-node-light"));
     QTest::keyClick(ring(), Qt::Key_Down);
     QCOMPARE(ring()->marks().span, 0);
@@ -231,7 +230,7 @@ void MainWindowTest::aNodeThatIsDownIsSaidEverywhere()
     QVERIFY(ring()->picture().members.at(2).down);
     QCOMPARE(ring()->picture().lines.first().text, QStringLiteral("n3 is down; n1 and n2 answer for it"));
     QVERIFY(text("statusWords").contains(QStringLiteral("2 of 3 nodes up")));
-    const QModelIndex row = m_window->findChild<NodePanel*>()->model().indexOf(QStringLiteral("n3"));
+    const QModelIndex row = m_window->findChild<NodeListModel*>()->indexOf(QStringLiteral("n3"));
     QVERIFY(row.data(Qt::AccessibleTextRole).toString().contains(QStringLiteral("Down 12 s")));
     m_window->findChild<QLineEdit*>(QStringLiteral("readKey"))->setText(QStringLiteral("cart:4711"));
     QTest::mouseClick(m_window->findChild<QPushButton*>(QStringLiteral("getData")), Qt::LeftButton);
@@ -281,7 +280,7 @@ void MainWindowTest::theButtonsAskForWhatTheySay()
     pause->trigger();
     QCOMPARE(m_source->asked.mid(4), QStringList({QStringLiteral("pause n2"), QStringLiteral("resume n2")}));
     m_source->nowProcesses[1].isPaused = false;
-    QTest::mouseClick(button("addNode"), Qt::LeftButton);
+    QTest::mouseClick(button("addNodeButton"), Qt::LeftButton);
     QVERIFY(button("planProceed")->isVisible());
     QVERIFY(m_window->findChild<PlanPage*>()->editor().draft().orderOf(QStringLiteral("n4")));
     m_window->openPage(QStringLiteral("live"));
@@ -360,13 +359,15 @@ void MainWindowTest::closingAsksOnceWhetherTheNodesStay()
     QVERIFY(!m_window->isVisible());
 }
 
-void MainWindowTest::anAttachedClusterHasNoButtons()
+void MainWindowTest::anAttachedClusterHasNoButtonsForProcesses()
 {
     m_source->manages = false;
     m_source->nowProcesses.clear();
     open();
+    m_window->openPage(QStringLiteral("nodes"), QStringLiteral("n2"));
+    QVERIFY(m_window->findChild<QPushButton*>(QStringLiteral("leaveRingButton"))->isVisible());
     QVERIFY(!m_window->findChild<QPushButton*>(QStringLiteral("killNodeButton"))->isVisible());
-    QVERIFY(!m_window->findChild<QPushButton*>(QStringLiteral("addNode"))->isVisible());
+    QVERIFY(!m_window->findChild<QPushButton*>(QStringLiteral("addNodeButton"))->isVisible());
     keepScreenshot(*m_window, QStringLiteral("fake-attached-light"));
     m_window->close();
     QVERIFY(!m_window->isVisible());

@@ -6,12 +6,10 @@
 #include "tests/ui/sample_cluster.h"
 #include "tests/ui/screenshots.h"
 #include "ui/shell/main_window.h"
-#include "ui/widgets/forms/data_dock.h"
 #include "ui/widgets/inspector/inspector_panel.h"
 
-#include <QAbstractItemView>
-#include <QCompleter>
 #include <QLineEdit>
+#include <QMenuBar>
 #include <QPushButton>
 #include <QTest>
 
@@ -22,12 +20,18 @@ class PagesTest : public QObject {
 private Q_SLOTS:
     void init();
     void cleanup();
-    void aPageIsListedWithIconAndShortcut();
+    void aPageHasATabAShortcutAndTools();
     void aPageFollowsFactsAndSelection();
     void aCommandIsChosenByKeyboard();
     void aPageIsAskedToShowASubject();
     void aPageMayTakeTheInspectorsPlace();
-    void eachPageKeepsItsFormsOpenOrClosed();
+    void aSectionRemembersItsTab();
+    void ringIsAnotherNameOfLive();
+    void theFormsAreReachedFromAWholePage();
+    void anActionOfTheClusterMenuWorksOnEveryPage();
+    void thePaletteListsCommandsBeforeOneTypes();
+    void onlyAWholeCommandComesBeforeTheTypedKey();
+    void noTwoActionsShareAShortcut();
     void aPageHearsEventsAndSpeaksInTheStatusLine();
     void pagesShareNoIdAndNoShortcut();
 
@@ -64,20 +68,22 @@ void PagesTest::open()
     m_window->activateWindow();
 }
 
-void PagesTest::aPageIsListedWithIconAndShortcut()
+void PagesTest::aPageHasATabAShortcutAndTools()
 {
     open();
     QVERIFY(button("hello")->isVisible());
     QCOMPARE(button("hello")->text(), QStringLiteral("Hello"));
-    QVERIFY(!button("hello")->icon().isNull());
+    const auto* tool = m_window->findChild<QWidget*>(QStringLiteral("helloTool"));
+    QVERIFY(!tool->isVisible());
     QVERIFY(!label("helloWords")->isVisible());
     QTest::keyClick(m_window.get(), Qt::Key_J, Qt::ControlModifier);
     QTRY_VERIFY(label("helloWords")->isVisible());
     QVERIFY(button("hello")->isChecked());
+    QVERIFY(tool->isVisible());
     keepScreenshot(*m_window, QStringLiteral("hello-light"));
     m_theme->toggle();
     keepScreenshot(*m_window, QStringLiteral("hello-dark"));
-    QTest::mouseClick(button("ring"), Qt::LeftButton);
+    QTest::mouseClick(button("live"), Qt::LeftButton);
     QVERIFY(!label("helloWords")->isVisible());
 }
 
@@ -98,11 +104,9 @@ void PagesTest::aCommandIsChosenByKeyboard()
     auto* field = m_window->findChild<QLineEdit*>(QStringLiteral("findKey"));
     field->setFocus();
     QTest::keyClicks(field, QStringLiteral("Hello"));
-    QAbstractItemView* list = field->completer()->popup();
-    QTRY_VERIFY(list->isVisible());
-    QTest::keyClick(list, Qt::Key_Down); // the key "Hello"
-    QTest::keyClick(list, Qt::Key_Down); // the page
-    QTest::keyClick(list, Qt::Key_Return);
+    QVERIFY(m_window->findChild<CommandPalette*>()->isVisible());
+    QTest::keyClick(field, Qt::Key_Down); // from the key "Hello" to the page
+    QTest::keyClick(field, Qt::Key_Return);
     QTRY_VERIFY(label("helloWords")->isVisible());
     QCOMPARE(m_window->session().selection(), Selection()); // the text in the field is no key to look for
 }
@@ -113,7 +117,8 @@ void PagesTest::aPageIsAskedToShowASubject()
     m_window->openPage(QStringLiteral("hello"), QStringLiteral("world"));
     QVERIFY(label("helloWords")->isVisible());
     QCOMPARE(label("helloWords")->text(), QStringLiteral("Hello, world"));
-    QCOMPARE(button("hello")->findChild<QLabel*>()->text(), QStringLiteral("▲ 5"));
+    QCOMPARE(m_window->findChild<QWidget*>(QStringLiteral("clusterSectionButton"))->accessibleName(),
+             QStringLiteral("Cluster, 5"));
     QCOMPARE(button("hello")->accessibleName(), QStringLiteral("Hello, 5"));
     m_window->openPage(QStringLiteral("no such page"));
     QVERIFY(label("helloWords")->isVisible());
@@ -130,23 +135,96 @@ void PagesTest::aPageMayTakeTheInspectorsPlace()
     QVERIFY(inspector->isVisible());
 }
 
-void PagesTest::eachPageKeepsItsFormsOpenOrClosed()
+void PagesTest::aSectionRemembersItsTab()
 {
     open();
-    const auto* dock = m_window->findChild<DataDock*>();
-    auto* toggle = m_window->findChild<QPushButton*>(QStringLiteral("dockToggle"));
-    QVERIFY(dock->writeForm()->isVisible());
-    m_window->openPage(QStringLiteral("hello"));
-    QVERIFY(!dock->writeForm()->isVisible());
-    QTRY_COMPARE(dock->height(), DataDock::closedHeight);
-    QTest::mouseClick(toggle, Qt::LeftButton);
-    QVERIFY(dock->writeForm()->isVisible());
-    m_window->openPage(QStringLiteral("live"));
-    QTest::mouseClick(toggle, Qt::LeftButton);
-    m_window->openPage(QStringLiteral("hello"));
-    QVERIFY(dock->writeForm()->isVisible());
-    m_window->openPage(QStringLiteral("live"));
-    QVERIFY(!dock->writeForm()->isVisible());
+    const auto openSection = [this](const char* name) {
+        QTest::mouseClick(m_window->findChild<QPushButton*>(QLatin1String(name)), Qt::LeftButton);
+    };
+    QTest::mouseClick(button("faults"), Qt::LeftButton);
+    openSection("activitySectionButton");
+    QVERIFY(button("requests")->isChecked() && button("logs")->isVisible());
+    QVERIFY(!button("faults")->isVisible());
+    openSection("clusterSectionButton");
+    QVERIFY(button("faults")->isChecked() && button("faults")->isVisible());
+}
+
+void PagesTest::ringIsAnotherNameOfLive()
+{
+    open();
+    m_window->openPage(QStringLiteral("keys"));
+    QVERIFY(m_window->hasPage(QStringLiteral("ring")));
+    m_window->openPage(QStringLiteral("ring"));
+    QVERIFY(button("live")->isChecked());
+}
+
+void PagesTest::theFormsAreReachedFromAWholePage()
+{
+    open();
+    for (const auto& [key, field] : {std::pair{Qt::Key_R, "readKey"}, std::pair{Qt::Key_S, "writeKey"}}) {
+        m_window->openPage(QStringLiteral("hello"));
+        QTest::keyClick(m_window.get(), key, Qt::ControlModifier);
+        QVERIFY(button("live")->isChecked());
+        QCOMPARE(m_window->focusWidget()->objectName(), QLatin1String(field));
+        QVERIFY(m_window->focusWidget()->isVisible());
+    }
+}
+
+void PagesTest::anActionOfTheClusterMenuWorksOnEveryPage()
+{
+    open();
+    const QList<QAction*> entries = m_window->findChild<QMenu*>(QStringLiteral("clusterMenu"))->actions();
+    QVERIFY(
+        std::ranges::any_of(entries, [](const QAction* entry) { return entry->text() == u"Wave to all"; }));
+    QTest::keyClick(m_window.get(), Qt::Key_J, Qt::ControlModifier | Qt::ShiftModifier);
+    QCOMPARE(label("statusWords")->text(), QStringLiteral("waved"));
+}
+
+void PagesTest::thePaletteListsCommandsBeforeOneTypes()
+{
+    open();
+    QTest::keyClick(m_window.get(), Qt::Key_K, Qt::ControlModifier);
+    const auto* list = m_window->findChild<CommandPalette*>();
+    QVERIFY(list->isVisible());
+    QCOMPARE(list->currentItem()->text(), QStringLiteral("Write a key"));
+    QCOMPARE(list->findItems(QStringLiteral("Wave to all"), Qt::MatchExactly).size(), 1);
+    m_theme->toggle();
+    keepScreenshot(*m_window, QStringLiteral("palette-dark"));
+    QTest::keyClick(m_window->focusWidget(), Qt::Key_Escape);
+    QVERIFY(!list->isVisible());
+}
+
+void PagesTest::onlyAWholeCommandComesBeforeTheTypedKey()
+{
+    m_source->nowProcesses = {
+        {QStringLiteral("n2"), NodeProcess::State::Serving, 0, QString(), QString(), QString()}};
+    open();
+    m_source->asked.clear();
+    for (const char* typed : {"kill", "kill n2"}) {
+        QTest::keyClick(m_window.get(), Qt::Key_K, Qt::ControlModifier);
+        QTest::keyClicks(m_window->focusWidget(), QLatin1String(typed));
+        QTest::keyClick(m_window->focusWidget(), Qt::Key_Return);
+    }
+    QCOMPARE(m_source->fakePort.readKeys.value(0), QByteArray("kill"));
+    QCOMPARE(m_source->asked, QStringList{QStringLiteral("kill n2")});
+}
+
+// Qt would trigger neither of them.
+void PagesTest::noTwoActionsShareAShortcut()
+{
+    open();
+    QList<QAction*> everywhere;
+    for (const QMenu* menu : m_window->findChild<QMenuBar*>()->findChildren<QMenu*>())
+        everywhere += menu->actions();
+    for (const Page* page : m_window->findChildren<Page*>()) {
+        QHash<QKeySequence, const QAction*> taken;
+        for (const QAction* action : everywhere + page->actions()) {
+            for (const QKeySequence& keys : action->shortcuts()) {
+                QVERIFY2(taken.value(keys, action) == action, qPrintable(keys.toString()));
+                taken.insert(keys, action);
+            }
+        }
+    }
 }
 
 void PagesTest::aPageHearsEventsAndSpeaksInTheStatusLine()

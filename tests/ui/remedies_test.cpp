@@ -6,7 +6,6 @@
 #include "ui/session/local_source.h"
 #include "ui/shell/main_window.h"
 #include "ui/widgets/confirm/danger_prompt.h"
-#include "ui/widgets/nodes/node_panel.h"
 
 #include <QAction>
 #include <QLabel>
@@ -112,7 +111,7 @@ bool RemediesTest::becomes(const QString& name, NodeState state)
 bool RemediesTest::clickRemedy(const QString& name, const QString& text)
 {
     m_window->session().select(SelectedNode{name});
-    auto* button = m_window->findChild<NodePanel*>()->findChild<QPushButton*>(u"remedyButton"_s);
+    auto* button = part<QPushButton>("remedyButton");
     if (!QTest::qWaitFor([&] { return button->isVisible() && button->text() == text; }, patienceMs))
         return false;
     keepScreenshot(*m_window, u"remedy-%1-%2"_s.arg(name, text.section(u' ', 0, 0)));

@@ -2,9 +2,9 @@
 // A cluster of real ringnode processes whose ring is changed in the window alone: a node joins, another
 // leaves, and a dead one is replaced, each after its plan. No key is lost.
 #include "tests/ui/plan_driver.h"
+#include "ui/flows/clusters/new_cluster.h"
 #include "ui/session/local_source.h"
 #include "ui/shell/main_window.h"
-#include "ui/widgets/nodes/node_panel.h"
 
 #include <QAction>
 #include <QLabel>
@@ -55,6 +55,7 @@ void RingChangesTest::initTestCase()
     spec.basePort = 0;
     spec.peerBasePort = 0;
     spec.program = QStringLiteral(RINGMASTER_BIN_DIR "/ringnode");
+    spec.extraArguments = nodeArgumentsForWindow();
     m_theme = std::make_unique<Theme>(ThemeMode::Light);
     m_source = std::make_unique<LocalSource>(spec);
     m_window = std::make_unique<MainWindow>(*m_source, *m_theme);
@@ -94,9 +95,10 @@ bool RingChangesTest::ask(const QString& node, const char* action)
 
 void RingChangesTest::aNodeJoins()
 {
-    QTest::mouseClick(m_window->findChild<QPushButton*>(QStringLiteral("addNode")), Qt::LeftButton);
+    QTest::mouseClick(m_window->findChild<QPushButton*>(QStringLiteral("addNodeButton")), Qt::LeftButton);
     QVERIFY(commitPlan(*m_window, patienceMs));
     QTRY_VERIFY_WITH_TIMEOUT(member(QStringLiteral("n5")).tokens > 0, patienceMs);
+    QCOMPARE(member(QStringLiteral("n5")).tokens, member(QStringLiteral("n1")).tokens);
 }
 
 void RingChangesTest::aNodeMoves()

@@ -5,12 +5,12 @@
 #include "tests/ui/pseudo_locale.h"
 #include "tests/ui/sample_cluster.h"
 #include "tests/ui/screenshots.h"
+#include "ui/shell/help_sheets.h"
 #include "ui/shell/leave_prompt.h"
 #include "ui/shell/main_window.h"
-#include "ui/shell/shortcut_sheet.h"
 #include "ui/theme/elided_label.h"
 #include "ui/widgets/confirm/danger_prompt.h"
-#include "ui/widgets/forms/data_dock.h"
+#include "ui/widgets/forms/forms_panel.h"
 #include "ui/widgets/inspector/inspector_panel.h"
 
 #include <QAbstractButton>
@@ -221,6 +221,7 @@ void TextsTest::everyPromptSpeaksTheLanguageOfTheUser_data()
         m_window->findChild<InspectorPanel*>()->openHistory();
     });
     QTest::newRow("keys") << Open([this] { showShortcuts({}, m_window.get()); });
+    QTest::newRow("about") << Open([this] { showAbout(m_window.get()); });
     QTest::newRow("close") << Open(
         [this] { (new LeavePrompt({QStringLiteral("n1")}, m_window.get()))->open(); });
     QTest::newRow("danger") << Open([this] {
@@ -245,11 +246,8 @@ void TextsTest::everyPromptSpeaksTheLanguageOfTheUser()
 void TextsTest::theFormsSpeakTheLanguageOfTheUser()
 {
     m_window->openPage(QStringLiteral("live"));
-    auto* dock = m_window->findChild<DataDock*>();
-    if (!dock->isOpen())
-        Q_EMIT dock->openAsked(true);
     QTest::mouseClick(m_window->findChild<QPushButton*>(QStringLiteral("writeData")), Qt::LeftButton);
-    const QString problems = lastingProblemsIn(*dock);
+    const QString problems = lastingProblemsIn(*m_window->findChild<FormsPanel*>());
     keepScreenshot(*m_window, QStringLiteral("pseudo-forms"));
     QVERIFY2(problems.isEmpty(), qPrintable(problems));
 }

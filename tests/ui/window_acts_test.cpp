@@ -5,7 +5,6 @@
 #include "ui/pages/keys/keys_page.h"
 #include "ui/pages/plan/plan_page.h"
 #include "ui/shell/main_window.h"
-#include "ui/shell/page_list.h"
 #include "ui/widgets/confirm/danger_prompt.h"
 #include "ui/widgets/inspector/ownership_bars.h"
 #include "ui/widgets/ring/walk_strip.h"
@@ -15,6 +14,7 @@
 #include <QLabel>
 #include <QLineEdit>
 #include <QListView>
+#include <QMenu>
 #include <QPlainTextEdit>
 #include <QPushButton>
 #include <QScreen>
@@ -46,7 +46,8 @@ private Q_SLOTS:
     void aFileIsWrittenByteForByte();
     void aMissingFileIsSaidAtTheField();
     void theStripZooms();
-    void aBadgeFromBeforeTheFirstLayoutIsShown();
+    void startAllStartsTheNodesThatDoNotRun();
+    void aMarkOpensTheMenuOfItsNode();
     void theLayoutIsRestoredOnAScreen();
 
 private:
@@ -171,6 +172,7 @@ void WindowActsTest::twelveNodesFitTheList()
     m_window->resize(1440, 900);
     m_source->nowSnapshot = sample::snapshot(12);
     m_source->tell();
+    m_window->openPage(QStringLiteral("nodes"));
     const auto* list = part<QListView>("nodeList");
     QTRY_VERIFY(list->viewport()->rect().contains(list->visualRect(list->model()->index(11, 0))));
     QVERIFY(!part<QWidget>("nodesInTrouble")->isVisible());
@@ -269,21 +271,34 @@ void WindowActsTest::theStripZooms()
     QCOMPARE(strip->visibleCells(), cells);
 }
 
-void WindowActsTest::aBadgeFromBeforeTheFirstLayoutIsShown()
+void WindowActsTest::startAllStartsTheNodesThatDoNotRun()
 {
-    MainWindow window(*m_source, m_theme);
-    window.findChild<PageList*>()->setBadge(QStringLiteral("events"),
-                                            {QStringLiteral("12"), Health::Warning});
-    window.show();
-    QVERIFY(
-        window.findChild<QWidget*>(QStringLiteral("eventsPageButton"))->findChild<QLabel*>()->isVisible());
+    auto* startAll = part<QAction>("startAllNodes");
+    QVERIFY(!startAll->isEnabled());
+    m_source->nowProcesses[0].state = NodeProcess::State::Stopped;
+    m_source->nowProcesses[2].state = NodeProcess::State::Died;
+    m_source->nowSnapshot = withProcesses(m_source->nowSnapshot, m_source->nowProcesses);
+    m_source->tell();
+    startAll->trigger();
+    QCOMPARE(m_source->asked, QStringList({QStringLiteral("restart n1"), QStringLiteral("restart n3")}));
+}
+
+void WindowActsTest::aMarkOpensTheMenuOfItsNode()
+{
+    const auto* marks = part<QListView>("nodeMarks");
+    QTest::mouseClick(marks->viewport(), Qt::LeftButton, {},
+                      marks->visualRect(marks->model()->index(1, 0)).center());
+    auto* menu = part<QMenu>("nodeMenu");
+    QVERIFY(menu && menu->isVisible());
+    QVERIFY(!part<QAction>("isolateNode")->isVisible()); // no member is known to inject faults
+    QTest::mouseClick(menu, Qt::LeftButton, {}, menu->actionGeometry(part<QAction>("killNode")).center());
+    QCOMPARE(m_source->asked, QStringList{QStringLiteral("kill n2")});
 }
 
 void WindowActsTest::theLayoutIsRestoredOnAScreen()
 {
     QSettings settings(m_folder.filePath(QStringLiteral("window.ini")), QSettings::IniFormat);
     m_window->openPage(QStringLiteral("requests"));
-    press("dockToggle");
     part<QTableView>("requestTable")->setColumnWidth(2, 222);
     m_window->setGeometry(9000, 9000, 920, 640);
     m_window->saveLayout(settings);
@@ -293,7 +308,6 @@ void WindowActsTest::theLayoutIsRestoredOnAScreen()
     m_window->show();
     QVERIFY(part<QTableView>("requestTable")->isVisible());
     QCOMPARE(part<QTableView>("requestTable")->columnWidth(2), 222);
-    QVERIFY(part<QWidget>("writeKey")->isVisible());
     QCOMPARE(m_window->height(), 640);
     QVERIFY(m_window->screen()->geometry().contains(m_window->geometry().center()));
 }

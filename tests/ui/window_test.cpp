@@ -6,7 +6,7 @@
 #include "ui/session/remote_source.h"
 #include "ui/shell/main_window.h"
 #include "ui/widgets/forms/sibling_list.h"
-#include "ui/widgets/nodes/node_panel.h"
+#include "ui/widgets/nodes/node_list_model.h"
 #include "ui/widgets/ring/ring_widget.h"
 
 #include <QAction>
@@ -58,6 +58,7 @@ private Q_SLOTS:
     void theKilledNodeStartsAgain();
     void aPausedNodeIsOwedHintsUntilItGoesOn();
     void anUnknownOptionEndsWithTwo();
+    void aWrongBasePortEndsWithTwo();
 
 private:
     template <class T>
@@ -116,6 +117,7 @@ void WindowTest::type(const char* field, const QString& text)
 
 void WindowTest::write(const QString& key, const QString& value)
 {
+    press("writeTab");
     type("writeKey", key);
     type("writeValue", value);
     press("writeData");
@@ -123,6 +125,7 @@ void WindowTest::write(const QString& key, const QString& value)
 
 QStringList WindowTest::read(const QString& key)
 {
+    press("readTab");
     type("readKey", key);
     press("getData");
     if (!QTest::qWaitFor([&] { return !jsonShown("readSiblings").isEmpty(); }, patienceMs))
@@ -137,8 +140,8 @@ QStringList WindowTest::jsonShown(const char* list) const
 
 QString WindowTest::nodeWords(const char* name) const
 {
-    const auto* panel = m_window->findChild<NodePanel*>();
-    return panel->model().indexOf(QString::fromLatin1(name)).data(Qt::AccessibleTextRole).toString();
+    const auto* nodes = m_window->findChild<NodeListModel*>();
+    return nodes->indexOf(QString::fromLatin1(name)).data(Qt::AccessibleTextRole).toString();
 }
 
 void WindowTest::shoot(const QString& name)
@@ -301,6 +304,18 @@ void WindowTest::anUnknownOptionEndsWithTwo()
     QVERIFY(program.waitForFinished(patienceMs));
     QCOMPARE(program.exitCode(), 2);
     QVERIFY(program.readAllStandardError().contains("frobnicate"));
+}
+
+void WindowTest::aWrongBasePortEndsWithTwo()
+{
+    for (const char* port : {"-1", "65001", "many"}) {
+        QProcess program;
+        program.start(QStringLiteral(RINGMASTER_BIN_DIR "/ringmaster"),
+                      {QStringLiteral("--base-port"), QLatin1String(port)});
+        QVERIFY(program.waitForFinished(patienceMs));
+        QCOMPARE(program.exitCode(), 2);
+        QVERIFY(program.readAllStandardError().contains("0 to 65000"));
+    }
 }
 
 QTEST_MAIN(WindowTest)

@@ -16,14 +16,15 @@
 
 namespace ringmaster {
 
-// The text beside a page's name in the list of pages, for example a number or a warning.
+// The text on a page's tab and on its section; usually a number, because there is room for little more.
 struct PageBadge {
     QString text;                 // empty: no badge
-    Health health = Health::Good; // Warning and Bad also show their sign
+    Health health = Health::Good; // Warning and Bad stand out
     friend bool operator==(const PageBadge&, const PageBadge&) = default;
 };
 
-// Each QAction that a page adds to itself also appears in the window's command palette.
+// Each QAction that a page adds to itself also appears in the window's command palette. An action that the
+// constructor adds with the property "clusterMenu" is also in the menu Cluster, and works on every page.
 class Page : public QWidget {
     Q_OBJECT
 public:
@@ -65,8 +66,9 @@ private:
     PageBadge m_badge;
 };
 
-// What a page can ask the window to do to a node. The window asks the user first where that is needed.
-enum class NodeCommand { Kill, Start, Resume };
+// What a page can ask the window to do to a node. The window asks the user first where that is needed. The
+// last two take no node.
+enum class NodeCommand { Kill, Start, Resume, StartAll, RestartAll };
 
 // All members outlive the page. When a page is created, it reads the present facts and selection; later it
 // follows the session's signals.
@@ -87,21 +89,19 @@ struct PageContext {
 };
 
 enum class PageWidth {
-    BesideInspector, // the inspector on the right shows the selection
-    Whole,           // the page also uses the inspector's column
+    BesideInspector, // the column on the right has the forms, and shows the selection
+    Whole,           // the page also uses that column
 };
 
-enum class FormsAtFirst { Closed, Open };
+enum class PageSection { Cluster, Data, Activity, Health, Admin, Learn };
 
 struct PageSpec {
     QString id;   // used to open the page; never displayed
-    QString name; // displayed in the list of pages
-    DrawSign icon = nullptr;
+    QString name; // displayed on its tab
     QKeySequence shortcut;
     PageWidth width = PageWidth::BesideInspector;
-    // Whether the Write and Read forms below the page are open until the user opens or closes them.
-    FormsAtFirst forms = FormsAtFirst::Closed;
     std::function<Page*(const PageContext& context, QWidget* parent)> make;
+    PageSection section = PageSection::Cluster; // set by the list of all pages
 };
 
 } // namespace ringmaster

@@ -3,7 +3,7 @@
 
 #include "ui/replay/replay_view.h"
 #include "ui/session/words.h"
-#include "ui/shell/shortcut_sheet.h"
+#include "ui/shell/help_sheets.h"
 #include "ui/shell/theme_button.h"
 #include "ui/theme/elided_label.h"
 #include "ui/theme/style_sheet.h"

@@ -9,6 +9,8 @@
 #include "ui/pages/keys/keys_page.h"
 #include "ui/pages/live/live_page.h"
 #include "ui/pages/logs/log_page.h"
+#include "ui/pages/manual/manual_page.h"
+#include "ui/pages/nodes/nodes_page.h"
 #include "ui/pages/plan/plan_page.h"
 #include "ui/pages/replicas/replicas_page.h"
 #include "ui/pages/requests/requests_page.h"
@@ -18,10 +20,18 @@ namespace ringmaster {
 
 QList<PageSpec> allPages()
 {
-    return {
-        livePage(),   keysPage(), conflictsPage(), requestsPage(), eventsPage(), dashboardPage(),
-        faultsPage(), planPage(), logPage(),       replicasPage(), checkPage(),  storiesPage(),
+    QList<PageSpec> all;
+    const auto add = [&all](PageSection section, const QList<PageSpec>& pages) {
+        for (const PageSpec& page : pages)
+            all.emplace_back(page).section = section;
     };
+    add(PageSection::Cluster, {livePage(), planPage(), faultsPage()});
+    add(PageSection::Data, {keysPage(), conflictsPage()});
+    add(PageSection::Activity, {requestsPage(), eventsPage(), logPage()});
+    add(PageSection::Health, {dashboardPage(), replicasPage(), checkPage()});
+    add(PageSection::Admin, {nodesPage()});
+    add(PageSection::Learn, {storiesPage(), manualPage()});
+    return all;
 }
 
 } // namespace ringmaster

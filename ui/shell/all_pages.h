@@ -5,7 +5,7 @@
 
 namespace ringmaster {
 
-// Returns the pages of the window in the order of its list. The first page is shown initially.
+// Returns the pages of the window in the order of its sections and tabs. The first page is shown initially.
 QList<PageSpec> allPages();
 
 } // namespace ringmaster

@@ -26,7 +26,7 @@ ClusterChip::ClusterChip(const Theme& theme, QWidget* parent)
     setObjectName(QStringLiteral("clusterChip"));
     setFixedHeight(chipHeight);
     auto* layout = new QHBoxLayout(this);
-    layout->setContentsMargins(14, 0, 12, 0);
+    layout->setContentsMargins(14, 0, 8, 0);
     layout->setSpacing(8);
     for (QLabel* label : {m_name, m_production, m_numbers}) {
         label->setAttribute(Qt::WA_TransparentForMouseEvents);
@@ -43,13 +43,14 @@ void ClusterChip::setFacts(const ClusterFacts& facts, const ClusterMark& mark, c
     QString numbers =
         counted(std::ranges::count(facts.nodes, false, &NodeRow::isFormer), tr("node"), tr("nodes"));
     if (s.replicas > 0)
-        numbers += QStringLiteral(" · N %1 R %2 W %3").arg(s.replicas).arg(s.readQuorum).arg(s.writeQuorum);
-    m_numbers->setText(numbers);
+        numbers += tr(" · %1 of each key").arg(counted(s.replicas, tr("copy"), tr("copies")));
+    m_numbers->setText(numbers + QStringLiteral("  ▾"));
     setAccessibleName(tr("Cluster %1, %2. Show all clusters").arg(m_name->text(), numbers));
-    setToolTip(plainToolTip(
-        tr("%1\nN: nodes that hold each key. R: answers that a read waits for. W: the same for a write.\n"
-           "Click to see your other clusters.")
-            .arg(place)));
+    setToolTip(
+        plainToolTip(tr("%1\nN %2: nodes that hold each key. R %3: answers that a read waits for. W %4: the "
+                        "same for a write.\n"
+                        "Click to see your other clusters.")
+                         .arg(place, grouped(s.replicas), grouped(s.readQuorum), grouped(s.writeQuorum))));
     updateGeometry();
     update();
 }

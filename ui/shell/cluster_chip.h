@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The button at the top left: which cluster the window shows, in its colour. A click leads to the other
+// The button at the top right: which cluster the window shows, in its colour. A click leads to the other
 // clusters.
 #pragma once
 

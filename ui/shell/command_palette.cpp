@@ -1,14 +1,61 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/shell/command_palette.h"
 
-#include <QAbstractItemView>
-#include <QCompleter>
+#include "ui/session/cluster_source.h"
+#include "ui/session/words.h"
+#include "ui/theme/row_painting.h"
+
+#include <QKeyEvent>
 #include <QLineEdit>
-#include <QStandardItemModel>
+#include <QPainter>
+#include <QStyledItemDelegate>
 
 #include <algorithm>
 
 namespace ringmaster {
+namespace {
+
+constexpr int paletteRow = 28;
+constexpr int palettePadding = 5; // with the border
+constexpr int mostPaletteRows = 14;
+constexpr int typingPauseMs = 150;
+constexpr int mostKeyRequests = 4; // a request may end before it has found a key
+
+class PaletteDelegate final : public QStyledItemDelegate {
+public:
+    PaletteDelegate(const Theme& theme, QObject* parent)
+        : QStyledItemDelegate(parent)
+        , m_theme(theme)
+    {}
+
+    QSize sizeHint(const QStyleOptionViewItem&, const QModelIndex&) const override { return {0, paletteRow}; }
+    void paint(QPainter* painter, const QStyleOptionViewItem& option, const QModelIndex& index) const override
+    {
+        const Palette& colours = m_theme.palette();
+        const bool isChosen = option.state.testFlag(QStyle::State_Selected);
+        painter->save();
+        painter->setRenderHint(QPainter::Antialiasing);
+        painter->setPen(Qt::NoPen);
+        painter->setBrush(isChosen ? colours.selection : colours.background);
+        if (isChosen || option.state.testFlag(QStyle::State_MouseOver))
+            painter->drawRoundedRect(option.rect, 4, 4);
+        QRect box = option.rect.adjusted(8, 0, -8, 0);
+        const QString about = index.data(Qt::AccessibleDescriptionRole).toString();
+        painter->setFont(m_theme.font(FontRole::Secondary));
+        painter->setPen(colours.secondary);
+        paintCut(*painter, box, Qt::AlignRight, about);
+        box.setWidth(box.width() - painter->fontMetrics().horizontalAdvance(about) - 12);
+        painter->setFont(m_theme.font(isChosen ? FontRole::Strong : FontRole::Body));
+        painter->setPen(colours.text);
+        paintCut(*painter, box, Qt::AlignLeft, index.data().toString());
+        painter->restore();
+    }
+
+private:
+    const Theme& m_theme;
+};
+
+} // namespace
 
 QList<PaletteEntry> matchingEntries(const QList<PaletteEntry>& entries, const QString& typed)
 {
@@ -26,46 +73,155 @@ QList<PaletteEntry> matchingEntries(const QList<PaletteEntry>& entries, const QS
     return found;
 }
 
-CommandPalette::CommandPalette(QLineEdit* field, std::function<QList<PaletteEntry>(const QString&)> entries,
-                               QObject* parent)
-    : QObject(parent)
-    , m_entries(std::move(entries))
+CommandPalette::CommandPalette(QLineEdit* field, std::function<QList<PaletteEntry>()> commands,
+                               ClusterSource& source, const Theme& theme)
+    : QListWidget(field->window())
     , m_field(field)
-    , m_model(new QStandardItemModel(this))
-    , m_completer(new QCompleter(m_model, this))
+    , m_commands(std::move(commands))
+    , m_source(source)
 {
-    m_completer->setCompletionMode(QCompleter::UnfilteredPopupCompletion);
-    m_completer->setMaxVisibleItems(mostShown);
-    m_completer->popup()->setObjectName(QStringLiteral("paletteList"));
-    field->setCompleter(m_completer);
+    setObjectName(QStringLiteral("paletteList"));
+    setAccessibleName(tr("Commands and keys"));
+    setProperty("list", QStringLiteral("floating"));
+    setItemDelegate(new PaletteDelegate(theme, this));
+    setFocusPolicy(Qt::NoFocus);
+    setMouseTracking(true);
+    setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    setAttribute(Qt::WA_NoMousePropagation);
+    hide();
+    m_pause.setSingleShot(true);
+    m_pause.setInterval(typingPauseMs);
+    field->installEventFilter(this);
+    field->window()->installEventFilter(this);
     connect(field, &QLineEdit::textEdited, this, &CommandPalette::offer);
-    connect(m_completer, qOverload<const QModelIndex&>(&QCompleter::activated), this,
-            [this](const QModelIndex& index) {
-                if (!index.isValid())
-                    return;
-                const std::function<void()> run = m_shown.value(index.row()).run;
-                // The completer puts its text into the field after this.
-                QMetaObject::invokeMethod(
-                    this,
-                    [this, run] {
-                        m_field->clear();
-                        if (run)
-                            run();
-                    },
-                    Qt::QueuedConnection);
-            });
+    connect(this, &QListWidget::clicked, this, [this](const QModelIndex& index) { take(index.row()); });
+    connect(&m_pause, &QTimer::timeout, this, [this] { askForKeys({}, mostKeyRequests); });
 }
 
-void CommandPalette::offer(const QString& typed)
+void CommandPalette::open()
 {
-    m_shown = m_entries(typed).mid(0, mostShown);
-    m_model->clear();
-    for (const PaletteEntry& entry : std::as_const(m_shown)) {
-        auto* item = new QStandardItem(entry.about.isEmpty() ? entry.text
-                                                             : tr("%1   %2").arg(entry.text, entry.about));
-        item->setEditable(false);
-        m_model->appendRow(item);
+    if (!m_field->isEnabled())
+        return;
+    m_field->setFocus(Qt::ShortcutFocusReason);
+    m_field->selectAll();
+    offer();
+}
+
+// Return takes the first entry. That is the typed key, so that a key such as "kill" harms no node, unless the
+// text is a whole command of several words.
+void CommandPalette::offer()
+{
+    const QString typed = m_field->text();
+    QList<PaletteEntry> entries = matchingEntries(m_commands(), typed).mid(0, mostCommands);
+    m_asked = std::make_unique<QObject>();
+    m_keysFound = 0;
+    m_pause.stop();
+    if (const Result<Key> key = Key::fromBytes(typed.toUtf8())) {
+        const bool isCommand = typed.contains(QLatin1Char(' ')) && !entries.isEmpty() &&
+                               entries.first().text.compare(typed, Qt::CaseInsensitive) == 0;
+        entries.insert(isCommand ? 1 : 0, entryFor(*key, tr("look up this key")));
+        entries.append({tr("Keys that begin with %1").arg(visibleText(typed)), {}, [this, typed] {
+                            Q_EMIT prefixAsked(typed);
+                        }});
+        m_pause.start();
     }
+    clear();
+    m_shown.clear();
+    for (const PaletteEntry& entry : std::as_const(entries))
+        append(entry);
+    setCurrentRow(0);
+    place();
+    setVisible(count() > 0);
+    raise();
+}
+
+void CommandPalette::append(const PaletteEntry& entry)
+{
+    m_shown.append(entry);
+    auto* item = new QListWidgetItem(entry.text, this);
+    item->setData(Qt::AccessibleDescriptionRole, entry.about);
+}
+
+PaletteEntry CommandPalette::entryFor(const Key& key, const QString& about)
+{
+    return {visibleBytes(key.bytes()), about, [this, key] { Q_EMIT keyAsked(key); }};
+}
+
+// The keys go to the end, so that no entry moves while the user chooses.
+void CommandPalette::askForKeys(const QString& cursor, int requestsLeft)
+{
+    const QByteArray prefix = m_field->text().toUtf8();
+    const auto show = [this, prefix, requestsLeft](const ClientResult<ClientKeysPage>& page) {
+        if (!page)
+            return; // the page Keys says why
+        for (const QByteArray& bytes : page->keys.mid(0, mostKeys - m_keysFound)) {
+            ++m_keysFound;
+            if (const Result<Key> key = Key::fromBytes(bytes); key && bytes != prefix)
+                append(entryFor(*key, tr("key")));
+        }
+        place();
+        if (m_keysFound < mostKeys && requestsLeft > 1 && !page->nextCursor.isEmpty())
+            askForKeys(page->nextCursor, requestsLeft - 1);
+    };
+    m_source.client().keys(prefix, cursor, mostKeys - m_keysFound, m_asked.get(), show);
+}
+
+void CommandPalette::place()
+{
+    const QWidget* window = parentWidget();
+    const QPoint below = m_field->mapTo(window, QPoint(m_field->width() / 2, m_field->height() + 4));
+    const int rows = std::min({count(), mostPaletteRows, (window->height() - below.y()) / paletteRow - 1});
+    const int wide = std::max(m_field->width(), 440);
+    setGeometry(below.x() - wide / 2, below.y(), wide, rows * paletteRow + 2 * palettePadding);
+}
+
+void CommandPalette::hideEvent(QHideEvent* event)
+{
+    QListWidget::hideEvent(event);
+    m_pause.stop();
+    m_asked.reset();
+}
+
+bool CommandPalette::eventFilter(QObject* watched, QEvent* event)
+{
+    const QEvent::Type type = event->type();
+    if (watched == parent() && (type == QEvent::Resize || type == QEvent::MouseButtonPress))
+        hide();
+    if (watched != m_field)
+        return QListWidget::eventFilter(watched, event);
+    if (type == QEvent::FocusOut)
+        hide();
+    else if (type == QEvent::MouseButtonPress && isHidden() && m_field->isEnabled())
+        offer();
+    return type == QEvent::KeyPress && takeKey(static_cast<QKeyEvent*>(event)->key());
+}
+
+bool CommandPalette::takeKey(int key)
+{
+    if (key == Qt::Key_Escape) {
+        hide();
+        m_field->clear();
+        Q_EMIT left();
+    } else if (key == Qt::Key_Down && isHidden()) {
+        offer();
+    } else if (!isHidden() && (key == Qt::Key_Down || key == Qt::Key_Up)) {
+        setCurrentRow((currentRow() + (key == Qt::Key_Down ? 1 : count() - 1)) % count());
+    } else if (!isHidden() && (key == Qt::Key_Return || key == Qt::Key_Enter)) {
+        take(currentRow());
+    } else {
+        return false;
+    }
+    return true;
+}
+
+void CommandPalette::take(int row)
+{
+    const std::function<void()> run = m_shown.value(row).run;
+    hide();
+    m_field->clear();
+    Q_EMIT left();
+    if (run)
+        run();
 }
 
 } // namespace ringmaster

@@ -11,16 +11,17 @@
 
 #include <functional>
 
+class QMenu;
 class QSettings;
 class QSplitter;
 class QStackedWidget;
 
 namespace ringmaster {
 
-class DataDock;
+class FormsPanel;
 class InspectorPanel;
-class NodePanel;
-class PageList;
+class NodeActs;
+class PageDeck;
 class SignInPage;
 class StartPage;
 class StatusLine;
@@ -35,12 +36,12 @@ public:
     ~MainWindow() override;
 
     Session& session() { return m_session; }
-    bool hasPage(const QString& id) const { return m_places.contains(id); }
+    bool hasPage(const QString& id) const;
     // Does nothing if the window has no such page. subject: see Page::showSubject(); may be empty.
     void openPage(const QString& id, const QString& subject = {});
 
-    // The layout is the window's size and position, its page, the open forms, and the widths of the inspector
-    // and of columns. Restoring keeps the window on the present screens and ignores missing or damaged
+    // The layout is the window's size and position, its page, and the widths of the right column and of
+    // the tables' columns. Restoring keeps the window on the present screens and ignores missing or damaged
     // entries.
     void saveLayout(QSettings& settings) const;
     void restoreLayout(const QSettings& settings);
@@ -55,37 +56,38 @@ Q_SIGNALS:
 protected:
     void changeEvent(QEvent* event) override;
     void closeEvent(QCloseEvent* event) override;
+    void resizeEvent(QResizeEvent* event) override;
 
 private:
     void build();
-    QWidget* buildLeft();
-    QWidget* buildMiddle();
+    QWidget* buildBody();
     void addPages(const QList<PageSpec>& pages);
     void addAccess();
     bool showSignIn(); // returns false if the user need not sign in
     void connectParts();
-    void connectNodes();
-    void connectProcesses();
-    void addShortcuts();
+    void connectForms();
+    void addPalette();
     // Like openPage(), and moves the keyboard focus to the page, so that its keys work at once.
     void enterPage(const QString& id, const QString& subject = {});
-    void act(const QString& text, const QString& keys, const std::function<void()>& run);
-    QList<QAction*> allActions() const; // that can be used now, by key or name
-    QList<PaletteEntry> entriesFor(const QString& typed);
+
+    void addMenus();
+    void fillViewMenu(QMenu& menu);
+    void fillClusterMenu(QMenu& menu);
+    void fillNodeMenu(QMenu& menu);
+    QAction* act(QMenu& menu, const QString& text, const QString& keys, const std::function<void()>& run);
+    QList<QAction*> commands() const; // of the window and of the current page
+    QList<PaletteEntry> paletteEntries();
     void showKeys();
 
-    void showForms(bool open);
+    void showForms(); // opens the first page if the current one has no right column
     void writeKey(const Key& key);
+    void showKey(const Key& key);
+    void showSelection();
+    void setUsable(bool isUsable);
     void showFacts();
     void showPhase();
     void showStartPage();
     void findKey(const QString& text);
-    // Adds a change to the draft of the page Plan, and opens that page. change: see PlanPage::showSubject().
-    void planChange(const QString& change);
-    void addNode();
-    void applyRemedy(const QString& name);
-    // Calls run at once, or for a production cluster after the user has typed its name. what: "Kill n2".
-    void interruptNodes(const QString& what, const std::function<void()>& run);
     void readMark();
     void showName();
     void changeMark();
@@ -101,24 +103,20 @@ private:
     bool m_mayClose = false;
 
     TopBar* m_top = nullptr;
-    PageList* m_pageList = nullptr;
-    NodePanel* m_nodes = nullptr;
-    QStackedWidget* m_whole = nullptr; // the start page, or everything else
+    CommandPalette* m_palette = nullptr;
+    NodeActs* m_acts = nullptr;
+    QAction* m_find = nullptr;
+    QList<QAction*> m_pageActions;     // enabled while the pages are shown
+    QStackedWidget* m_whole = nullptr; // the start page, or m_body
     StartPage* m_start = nullptr;
     SignInPage* m_signIn = nullptr; // only for a closed cluster
-    QStackedWidget* m_pages = nullptr;
-    struct Place {
-        Page* page = nullptr;
-        PageWidth width = PageWidth::BesideInspector;
-        bool formsOpen = false; // the user's last choice on this page
-    };
-    QHash<QString, Place> m_places; // by the page's id
-    QString m_page;                 // id of the current page
-    QSplitter* m_across = nullptr;  // pages at the left, inspector at the right
-    QSplitter* m_down = nullptr;    // pages above, forms below
-    QList<int> m_heights;           // sizes of m_down while the forms are open
+    QWidget* m_body = nullptr;
+    PageDeck* m_deck = nullptr;
+    QSplitter* m_across = nullptr; // pages at the left, forms and inspector at the right
+    int m_columnWidth = 0;         // as the user has dragged it; 0: by the window's width
     InspectorPanel* m_inspector = nullptr;
-    DataDock* m_dock = nullptr;
+    FormsPanel* m_forms = nullptr;
+    Selection m_selection; // that the parts were last told of
     StatusLine* m_status = nullptr;
 };
 

@@ -2,9 +2,10 @@
 // MainWindow: the questions before it closes.
 #include "ui/shell/leave_prompt.h"
 #include "ui/shell/main_window.h"
+#include "ui/shell/node_acts.h"
+#include "ui/shell/page_deck.h"
 
 #include <QCloseEvent>
-#include <QStackedWidget>
 
 namespace ringmaster {
 
@@ -24,15 +25,15 @@ using PageQuestion = bool (Page::*)(const std::function<void()>& proceed);
 
 // Asks each page once, from the index `first` on. Returns true if all agree at once. Otherwise calls `agreed`
 // when the last page has agreed, or never.
-bool askPages(const QStackedWidget* pages, PageQuestion question, const std::function<void()>& agreed,
+bool askPages(const PageDeck* pages, PageQuestion question, const std::function<void()>& agreed,
               int first = 0)
 {
-    for (int index = first; index < pages->count(); ++index) {
+    for (int index = first; index < pages->entries().size(); ++index) {
         const auto askTheRest = [=] {
             if (askPages(pages, question, agreed, index + 1))
                 agreed();
         };
-        if (!std::invoke(question, static_cast<Page*>(pages->widget(index)), askTheRest))
+        if (!std::invoke(question, pages->entries().at(index).page, askTheRest))
             return false;
     }
     return true;
@@ -46,27 +47,27 @@ void MainWindow::closeEvent(QCloseEvent* event)
     if (m_mayClose || m_source.phase() == ClusterSource::Phase::Stopped)
         return event->accept();
     if (running.isEmpty() || !m_source.managesProcesses())
-        return event->setAccepted(askPages(m_pages, &Page::mayClose, [this] { closeNow(); }));
+        return event->setAccepted(askPages(m_deck, &Page::mayClose, [this] { closeNow(); }));
     event->ignore();
     if (m_source.phase() == ClusterSource::Phase::Stopping || findChild<LeavePrompt*>())
         return;
     auto* prompt = new LeavePrompt(running, this);
     connect(prompt, &LeavePrompt::stayAsked, this, &MainWindow::leaveNodes);
     connect(prompt, &LeavePrompt::stopAsked, this,
-            [this] { interruptNodes(tr("Stop all nodes"), [this] { stopNodes(); }); });
+            [this] { m_acts->interrupt(tr("Stop all nodes"), [this] { stopNodes(); }); });
     prompt->open();
 }
 
 void MainWindow::leaveNodes()
 {
-    if (askPages(m_pages, &Page::mayClose, [this] { closeNow(); }))
+    if (askPages(m_deck, &Page::mayClose, [this] { closeNow(); }))
         closeNow();
 }
 
 // The window closes when the nodes have stopped.
 void MainWindow::stopNodes()
 {
-    if (askPages(m_pages, &Page::mayStopNodes, [this] { m_source.stopAll(); }))
+    if (askPages(m_deck, &Page::mayStopNodes, [this] { m_source.stopAll(); }))
         m_source.stopAll();
 }
 

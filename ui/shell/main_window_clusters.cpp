@@ -50,7 +50,7 @@ bool MainWindow::showSignIn()
 {
     if (m_signIn == nullptr || m_source.access()->state() != ClusterAccess::State::Asking)
         return false;
-    m_top->setUsable(false);
+    setUsable(false);
     if (m_whole->currentWidget() != m_signIn) {
         m_whole->setCurrentWidget(m_signIn);
         m_signIn->begin();

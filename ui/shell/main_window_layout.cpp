@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // MainWindow: the layout that is kept from one start to the next.
 #include "ui/shell/main_window.h"
+#include "ui/shell/page_deck.h"
 
 #include <QHeaderView>
 #include <QSettings>
-#include <QSplitter>
 #include <QTableView>
 
 namespace ringmaster {
@@ -34,20 +34,13 @@ QList<AdjustableColumn> adjustableColumns(const QWidget& window)
     return columns;
 }
 
-QString formsSetting(const QString& page)
-{
-    return QStringLiteral("formsOpen/") + page;
-}
-
 } // namespace
 
 void MainWindow::saveLayout(QSettings& settings) const
 {
     settings.setValue(QStringLiteral("geometry"), saveGeometry());
-    settings.setValue(QStringLiteral("inspector"), m_across->saveState());
-    settings.setValue(QStringLiteral("page"), m_page);
-    for (auto place = m_places.cbegin(); place != m_places.cend(); ++place)
-        settings.setValue(formsSetting(place.key()), place->formsOpen);
+    settings.setValue(QStringLiteral("rightColumn"), m_columnWidth);
+    settings.setValue(QStringLiteral("page"), m_deck->current().spec.id);
     for (const AdjustableColumn& column : adjustableColumns(*this)) {
         if (!column.header->isSectionHidden(column.section))
             settings.setValue(column.setting, column.header->sectionSize(column.section));
@@ -56,16 +49,13 @@ void MainWindow::saveLayout(QSettings& settings) const
 
 void MainWindow::restoreLayout(const QSettings& settings)
 {
+    m_columnWidth = settings.value(QStringLiteral("rightColumn")).toInt();
     restoreGeometry(settings.value(QStringLiteral("geometry")).toByteArray());
-    m_across->restoreState(settings.value(QStringLiteral("inspector")).toByteArray());
-    for (auto place = m_places.begin(); place != m_places.end(); ++place)
-        place->formsOpen = settings.value(formsSetting(place.key()), place->formsOpen).toBool();
     for (const AdjustableColumn& column : adjustableColumns(*this)) {
         if (const int saved = settings.value(column.setting).toInt(); saved > 0)
             column.header->resizeSection(column.section, qMin(saved, width() / 2));
     }
-    const QString page = settings.value(QStringLiteral("page")).toString();
-    openPage(hasPage(page) ? page : m_page);
+    openPage(settings.value(QStringLiteral("page")).toString());
 }
 
 } // namespace ringmaster

@@ -4,6 +4,7 @@
 #include "ui/session/words.h"
 #include "ui/theme/elided_label.h"
 #include "ui/theme/style_sheet.h"
+#include "ui/widgets/nodes/node_marks.h"
 #include "ui/widgets/ring/ring_words.h"
 
 #include <QHBoxLayout>
@@ -14,7 +15,7 @@
 namespace ringmaster {
 namespace {
 
-constexpr int statusHeight = 28;
+constexpr int statusHeight = 32;
 constexpr int healthSize = 9;
 constexpr int messageMs = 8000;
 
@@ -23,18 +24,20 @@ constexpr int messageMs = 8000;
 StatusLine::StatusLine(const Theme& theme, QWidget* parent)
     : QWidget(parent)
     , m_theme(theme)
-    , m_words(new ElidedLabel(QStringLiteral("secondary"), this))
+    , m_words(new ElidedLabel(QStringLiteral("body"), this))
     , m_figures(makeLabel({}, QStringLiteral("secondary"), this))
+    , m_marks(new NodeMarks(theme, this))
 {
     setProperty("ground", QStringLiteral("panel"));
     setAttribute(Qt::WA_StyledBackground);
     setFixedHeight(statusHeight);
     m_words->setObjectName(QStringLiteral("statusWords"));
     auto* layout = new QHBoxLayout(this);
-    layout->setContentsMargins(34, 0, 16, 0);
-    layout->setSpacing(24);
+    layout->setContentsMargins(34, 0, 12, 0);
+    layout->setSpacing(16);
     layout->addWidget(m_words, 1);
     layout->addWidget(m_figures);
+    layout->addWidget(m_marks);
     m_messageTime.setSingleShot(true);
     m_messageTime.setInterval(messageMs);
     connect(&m_messageTime, &QTimer::timeout, this, [this] {
@@ -55,6 +58,7 @@ void StatusLine::setFacts(const ClusterFacts& facts)
         m_sentence += tr(" %1 is not running: %2").arg(failed->name, problemWords(*failed));
         m_health = m_health == Health::Good ? Health::Warning : m_health;
     }
+    m_nodes = facts.nodes;
     m_figures->setText(figureWords(facts.snapshot));
     showWords();
 }
@@ -90,10 +94,20 @@ void StatusLine::paintEvent(QPaintEvent* event)
                m_theme.palette());
 }
 
+void StatusLine::resizeEvent(QResizeEvent* event)
+{
+    QWidget::resizeEvent(event);
+    showWords();
+}
+
 void StatusLine::showWords()
 {
     m_words->setWhole(m_message.isEmpty() ? m_sentence : m_message, Qt::ElideRight);
-    setLook(m_words, "role", m_message.isEmpty() ? QStringLiteral("secondary") : m_messageRole);
+    setLook(m_words, "role", m_message.isEmpty() ? QStringLiteral("body") : m_messageRole);
+    m_marks->setRows(m_nodes, width() * 45 / 100);
+    constexpr int gaps = 80;
+    m_figures->setVisible(
+        m_words->sizeHint().width() + m_figures->sizeHint().width() + m_marks->width() + gaps <= width());
     update();
 }
 

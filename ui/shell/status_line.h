@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The line at the bottom: whether every key can be read and written, and the rate and latency of requests.
-// say() temporarily replaces it by a message.
+// The line at the bottom: whether every key can be read and written, the rate and latency of requests if
+// there is room, and the nodes as marks. say() temporarily replaces the sentence by a message.
 #pragma once
 
 #include "ui/session/cluster_facts.h"
@@ -14,6 +14,7 @@ class QLabel;
 namespace ringmaster {
 
 class ElidedLabel;
+class NodeMarks;
 
 class StatusLine : public QWidget {
     Q_OBJECT
@@ -27,9 +28,11 @@ public:
     void refuse(const QString& message); // something could not be done
     QString sentence() const;
     Health health() const { return m_health; }
+    NodeMarks* marks() const { return m_marks; }
 
 protected:
     void paintEvent(QPaintEvent* event) override;
+    void resizeEvent(QResizeEvent* event) override;
 
 private:
     void showMessage(const QString& message, const QString& role);
@@ -43,6 +46,8 @@ private:
     QTimer m_messageTime;
     ElidedLabel* m_words;
     QLabel* m_figures;
+    NodeMarks* m_marks;
+    QList<NodeRow> m_nodes;
 };
 
 // For example "810 requests/s · p99 read 1.2 ms, write 2.8 ms"; empty if nothing is known.

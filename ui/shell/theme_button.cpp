@@ -20,28 +20,28 @@ ThemeButton::ThemeButton(Theme& theme, QWidget* parent)
     setProperty("kind", QStringLiteral("bar"));
     setObjectName(QStringLiteral("themeToggle"));
     setIconSize({signBox, signBox});
-    addChoices();
+    addActions(themeChoices(theme, this));
+    setContextMenuPolicy(Qt::ActionsContextMenu);
     connect(this, &QPushButton::clicked, &m_theme, &Theme::toggle);
     connect(&m_theme, &Theme::changed, this, &ThemeButton::showTheme);
     showTheme();
 }
 
-void ThemeButton::addChoices()
+QList<QAction*> themeChoices(Theme& theme, QObject* parent)
 {
-    auto* group = new QActionGroup(this);
+    auto* group = new QActionGroup(parent);
     const auto add = [&](const QString& text, ThemeMode mode) {
         auto* action = new QAction(text, group);
         action->setCheckable(true);
-        action->setChecked(m_theme.mode() == mode);
-        connect(action, &QAction::triggered, this, [this, mode] { m_theme.setMode(mode); });
-        connect(&m_theme, &Theme::changed, action,
-                [this, action, mode] { action->setChecked(m_theme.mode() == mode); });
-        addAction(action);
+        action->setChecked(theme.mode() == mode);
+        QObject::connect(action, &QAction::triggered, &theme, [&theme, mode] { theme.setMode(mode); });
+        QObject::connect(&theme, &Theme::changed, action,
+                         [&theme, action, mode] { action->setChecked(theme.mode() == mode); });
     };
-    add(tr("As the system"), ThemeMode::System);
-    add(tr("Light"), ThemeMode::Light);
-    add(tr("Dark"), ThemeMode::Dark);
-    setContextMenuPolicy(Qt::ActionsContextMenu);
+    add(ThemeButton::tr("Colours &as the system"), ThemeMode::System);
+    add(ThemeButton::tr("&Light"), ThemeMode::Light);
+    add(ThemeButton::tr("&Dark"), ThemeMode::Dark);
+    return group->actions();
 }
 
 void ThemeButton::showTheme()

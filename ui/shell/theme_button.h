@@ -8,6 +8,9 @@
 
 namespace ringmaster {
 
+// Returns the actions "As the system", "Light" and "Dark". theme: must outlive their parent.
+QList<QAction*> themeChoices(Theme& theme, QObject* parent);
+
 class ThemeButton : public QPushButton {
     Q_OBJECT
 public:
@@ -15,7 +18,6 @@ public:
     explicit ThemeButton(Theme& theme, QWidget* parent = nullptr);
 
 private:
-    void addChoices();
     void showTheme();
 
     Theme& m_theme;

@@ -2,83 +2,75 @@
 #include "ui/shell/top_bar.h"
 
 #include "ui/shell/cluster_chip.h"
-#include "ui/shell/theme_button.h"
+#include "ui/theme/style_sheet.h"
 
-#include <QAbstractItemView>
-#include <QCompleter>
 #include <QHBoxLayout>
+#include <QLabel>
 #include <QLineEdit>
-#include <QPushButton>
+#include <QMenuBar>
 
 namespace ringmaster {
 namespace {
 
-constexpr int barHeight = 52;
+constexpr int barHeight = 40;
+constexpr int narrowBar = 1100;
 
 } // namespace
 
-TopBar::TopBar(Theme& theme, QWidget* parent)
+TopBar::TopBar(const Theme& theme, QWidget* parent)
     : QWidget(parent)
-    , m_chip(new ClusterChip(theme, this))
+    , m_menus(new QMenuBar(this))
     , m_find(new QLineEdit(this))
-    , m_add(new QPushButton(tr("Add node"), this))
+    , m_chip(new ClusterChip(theme, this))
+    , m_right(new QHBoxLayout)
 {
     setProperty("ground", QStringLiteral("panel"));
     setAttribute(Qt::WA_StyledBackground);
     setFixedHeight(barHeight);
-    m_find->setPlaceholderText(tr("Find a key, a node or a command      Ctrl K"));
+    m_menus->setNativeMenuBar(false);
+    m_menus->setSizePolicy(QSizePolicy::Minimum, QSizePolicy::Fixed);
+    buildFindField();
+    m_right->addStretch(1);
+    m_right->addWidget(m_chip);
+    auto* layout = new QHBoxLayout(this);
+    layout->setContentsMargins(8, 0, 8, 0);
+    layout->setSpacing(8);
+    layout->addWidget(m_menus, 1, Qt::AlignVCenter);
+    layout->addWidget(m_find, 1);
+    layout->addLayout(m_right, 1);
+    connect(m_chip, &QPushButton::clicked, this, &TopBar::clustersAsked);
+}
+
+void TopBar::buildFindField()
+{
+    m_find->setPlaceholderText(tr("Find a key, a node or a command"));
     m_find->setProperty("find", QStringLiteral("true"));
     m_find->setObjectName(QStringLiteral("findKey"));
-    m_find->setAccessibleName(tr("Find a key, a node or a command"));
-    m_find->setClearButtonEnabled(true);
-    m_find->setMinimumWidth(180);
-    m_find->setMaximumWidth(500);
-    m_add->setProperty("kind", QStringLiteral("bar"));
-    m_add->setObjectName(QStringLiteral("addNode"));
-    m_add->setToolTip(tr("Plans another node for the cluster (Ctrl+N)"));
-    auto* layout = new QHBoxLayout(this);
-    layout->setContentsMargins(16, 0, 12, 0);
-    layout->setSpacing(8);
-    layout->addWidget(m_chip);
-    layout->addStretch(1);
-    layout->addWidget(m_find, 3);
-    layout->addStretch(1);
-    layout->addWidget(m_add);
-    layout->addWidget(new ThemeButton(theme, this));
-    connect(m_find, &QLineEdit::returnPressed, this, [this] {
-        // The palette takes the chosen entry, and its text stands in the field.
-        const QCompleter* palette = m_find->completer();
-        const bool isChosen =
-            palette && palette->popup()->isVisible() && palette->popup()->currentIndex().isValid();
-        if (!isChosen)
-            Q_EMIT keyAsked(m_find->text());
-    });
-    connect(m_add, &QPushButton::clicked, this, &TopBar::addAsked);
-    connect(m_chip, &QPushButton::clicked, this, &TopBar::clustersAsked);
+    m_find->setAccessibleName(m_find->placeholderText());
+    m_find->setMinimumWidth(160);
+    auto* keys = makeLabel(tr("Ctrl K"), QStringLiteral("secondary"), m_find);
+    keys->setAttribute(Qt::WA_TransparentForMouseEvents);
+    auto* inside = new QHBoxLayout(m_find);
+    inside->setContentsMargins(0, 0, 10, 0);
+    inside->addWidget(keys, 0, Qt::AlignRight | Qt::AlignVCenter);
+    connect(m_find, &QLineEdit::textChanged, keys,
+            [keys](const QString& text) { keys->setVisible(text.isEmpty()); });
 }
 
 void TopBar::setFacts(const ClusterFacts& facts, const ClusterMark& mark, const QString& place)
 {
     m_chip->setFacts(facts, mark, place);
-    m_add->setVisible(facts.managesProcesses);
 }
 
 void TopBar::addBadge(QWidget* badge)
 {
-    auto* row = static_cast<QHBoxLayout*>(layout());
-    row->insertWidget(row->count() - 1, badge);
+    m_right->insertWidget(1, badge);
 }
 
-void TopBar::focusFind()
+void TopBar::resizeEvent(QResizeEvent* event)
 {
-    m_find->setFocus(Qt::ShortcutFocusReason);
-    m_find->selectAll();
-}
-
-void TopBar::setUsable(bool usable)
-{
-    m_find->setEnabled(usable);
-    m_add->setEnabled(usable);
+    QWidget::resizeEvent(event);
+    m_find->setPlaceholderText(width() < narrowBar ? tr("Find") : m_find->accessibleName());
 }
 
 } // namespace ringmaster

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The bar at the top: the cluster's name, the search field, and buttons to add a node and to change the
-// theme.
+// The bar at the top: the menus, the find field and the cluster's name.
 #pragma once
 
 #include "ui/session/cluster_facts.h"
@@ -9,8 +8,9 @@
 
 #include <QWidget>
 
+class QHBoxLayout;
 class QLineEdit;
-class QPushButton;
+class QMenuBar;
 
 namespace ringmaster {
 
@@ -20,26 +20,28 @@ class TopBar : public QWidget {
     Q_OBJECT
 public:
     // theme: must outlive the bar.
-    explicit TopBar(Theme& theme, QWidget* parent = nullptr);
+    explicit TopBar(const Theme& theme, QWidget* parent = nullptr);
 
     // place: the folder or address of the cluster.
     void setFacts(const ClusterFacts& facts, const ClusterMark& mark, const QString& place);
-    // Shows the widget at the right, before the theme button.
+    // Shows the widget at the right, before the cluster's name.
     void addBadge(QWidget* badge);
-    void focusFind();
+    QMenuBar* menus() const { return m_menus; }
     QLineEdit* findField() const { return m_find; }
-    // usable: whether the cluster can already be searched and extended.
-    void setUsable(bool usable);
 
 Q_SIGNALS:
-    void keyAsked(const QString& text);
-    void addAsked();
     void clustersAsked();
 
+protected:
+    void resizeEvent(QResizeEvent* event) override;
+
 private:
-    ClusterChip* m_chip;
+    void buildFindField();
+
+    QMenuBar* m_menus;
     QLineEdit* m_find;
-    QPushButton* m_add;
+    ClusterChip* m_chip;
+    QHBoxLayout* m_right;
 };
 
 } // namespace ringmaster

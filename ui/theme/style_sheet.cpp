@@ -58,6 +58,8 @@ QPushButton[kind="small"]:focus { min-height: 20px; padding: 0 5px; }
 QPushButton[kind="danger"] { min-height: 22px; padding: 0 6px; font-size: 12px; color: $badText; }
 QPushButton[kind="danger"]:focus { min-height: 20px; padding: 0 5px; }
 QPushButton[kind="small"]:disabled, QPushButton[kind="danger"]:disabled { color: $secondary; }
+QPushButton[kind="act"] { min-width: 48px; min-height: 24px; padding: 0 8px; font-size: 12px; }
+QPushButton[kind="act"]:focus { min-height: 22px; padding: 0 7px; }
 QPushButton[kind="choice"] { min-height: 22px; padding: 0 10px; font-size: 12px; }
 QPushButton[kind="choice"]:focus { min-height: 20px; padding: 0 9px; }
 QPushButton[kind="choice"]:checked { background: $selection; border-color: $accent; font-weight: 600; }
@@ -65,19 +67,17 @@ QPushButton[kind="link"] { border: 2px solid transparent; background: transparen
                            padding: 0 4px; min-height: 20px; font-size: 12px; font-weight: 500; }
 QPushButton[kind="link"]:hover { text-decoration: underline; }
 QPushButton[kind="link"]:focus { border-color: $accent; padding: 0 4px; min-height: 20px; }
-QPushButton[kind="chip"] { background: $background; padding: 0; min-height: 28px; }
+QPushButton[kind="bare"] { border: 1px solid transparent; border-radius: 2px; background: transparent; padding: 0;
+                           color: $accentText; min-height: 16px; font-size: 11px; }
+QPushButton[kind="bare"]:hover { text-decoration: underline; }
+QPushButton[kind="bare"]:focus { border: 1px solid $accent; padding: 0; min-height: 16px; }
+QPushButton[kind="chip"] { background: transparent; border-color: transparent; padding: 0; min-height: 28px; }
 QPushButton[kind="chip"]:hover { background: $selection; }
-QPushButton[kind="chip"]:focus { padding: 0; min-height: 26px; }
+QPushButton[kind="chip"]:focus { border-color: $accent; padding: 0; min-height: 26px; }
 QPushButton[kind="bar"] { border: 2px solid transparent; background: transparent; padding: 0 8px; min-height: 24px; }
 QPushButton[kind="bar"]:hover { background: $selection; }
 QPushButton[kind="bar"]:focus { border-color: $accent; padding: 0 8px; }
 QPushButton[kind="bar"]:disabled { color: $secondary; }
-QPushButton[kind="nav"] { text-align: left; border: 2px solid transparent; border-left: 3px solid transparent;
-                          border-radius: 4px; padding: 0 10px; min-height: 24px; background: transparent; }
-QPushButton[kind="nav"][rows="low"] { min-height: 18px; max-height: 18px; }
-QPushButton[kind="nav"]:hover { background: $background; }
-QPushButton[kind="nav"]:checked { background: $selection; border-left-color: $accent; font-weight: 600; }
-QPushButton[kind="nav"]:focus { border: 2px solid $accent; border-left: 3px solid $accent; padding: 0 10px; }
 )";
 
 const char* const fieldsAndLists = R"(
@@ -110,10 +110,25 @@ QHeaderView::section { background: transparent; color: $secondary; font-size: 12
 QTableCornerButton::section { background: transparent; border: none; }
 QScrollArea { border: none; background: transparent; }
 QScrollArea > QWidget > QWidget { background: transparent; }
+QListView[list="floating"] { background: $panel; border: 1px solid $faint; border-radius: 6px; padding: 4px; }
+QListView[list="plain"]::item { color: $text; padding: 2px 4px; border: 2px solid transparent; border-radius: 4px; }
+QListView[list="plain"]::item:hover { background: $panel; }
+QListView[list="plain"]::item:selected { background: $selection; color: $accentText; }
+QListView[list="plain"]::item:focus { border-color: $accent; }
+QTextBrowser { background: $panel; color: $text; border: 1px solid $hairline; border-radius: 6px;
+               selection-background-color: $accent; selection-color: $onAccent; }
+QTextBrowser:focus { border-color: $accent; }
+QMenuBar { background: transparent; color: $text; border: none; }
+QMenuBar::item { background: transparent; padding: 5px 9px; border-radius: 4px; }
+QMenuBar::item:selected, QMenuBar::item:pressed { background: $selection; }
+QMenuBar::item:disabled { color: $secondary; }
 QMenu { background: $panel; color: $text; border: 1px solid $hairline; padding: 4px; }
 QMenu::item { padding: 5px 24px 5px 12px; border-radius: 4px; }
 QMenu::item:selected { background: $selection; color: $text; }
 QMenu::item:disabled { color: $secondary; }
+QMenu::indicator { width: 12px; height: 12px; left: 6px; border: 1px solid $faint; border-radius: 3px; }
+QMenu::indicator:exclusive { border-radius: 7px; }
+QMenu::indicator:checked { background: $accent; border-color: $accent; image: url($check); }
 QMenu::separator { height: 1px; background: $hairline; margin: 4px 8px; }
 QAbstractScrollArea::corner { border: none; background: transparent; }
 QScrollBar:vertical { width: 10px; background: transparent; margin: 0; }

@@ -2,7 +2,7 @@
 // The look of all standard widgets, made from the palette.
 //
 // A widget selects its look with a dynamic property, never with a style sheet of its own:
-//   QPushButton "kind": primary, good, plain, link, nav, danger, ...        QLabel "role": see makeLabel()
+//   QPushButton "kind": primary, good, plain, link, act, danger, ...        QLabel "role": see makeLabel()
 //   QWidget "ground": panel, background                               QFrame "rule": across, down
 //   QFrame "card": true (on a panel), panel (on the background), production
 #pragma once

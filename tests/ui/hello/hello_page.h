@@ -5,9 +5,10 @@
 #include "ui/pages/page.h"
 #include "ui/theme/style_sheet.h"
 
+#include <QAction>
 #include <QJsonObject>
 #include <QLabel>
-#include <QPainter>
+#include <QPushButton>
 #include <QVBoxLayout>
 
 namespace ringmaster {
@@ -18,11 +19,18 @@ public:
         : Page(parent)
         , m_context(context)
         , m_words(makeLabel({}, QStringLiteral("title"), this))
+        , m_tool(new QPushButton(QStringLiteral("Tool"), this))
     {
         m_words->setObjectName(QStringLiteral("helloWords"));
         auto* layout = new QVBoxLayout(this);
         layout->setContentsMargins(24, 14, 24, 0);
         layout->addWidget(m_words, 0, Qt::AlignTop);
+        auto* wave = new QAction(QStringLiteral("Wave to all"), this);
+        wave->setShortcut(QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_J));
+        wave->setProperty("clusterMenu", true);
+        connect(wave, &QAction::triggered, this, [this] { m_context.say(QStringLiteral("waved")); });
+        addAction(wave);
+        m_tool->setObjectName(QStringLiteral("helloTool"));
         const Session& session = m_context.session;
         connect(&session, &Session::factsChanged, this, [this] { greet(); });
         connect(&session, &Session::selectionChanged, this, [this] { greet(); });
@@ -39,6 +47,8 @@ public:
         greet();
     }
 
+    QWidget* tools() override { return m_tool; }
+
 private:
     void greet()
     {
@@ -50,6 +60,7 @@ private:
     PageContext m_context;
     QString m_subject;
     QLabel* m_words;
+    QPushButton* m_tool;
 };
 
 inline PageSpec helloPage()
@@ -57,11 +68,6 @@ inline PageSpec helloPage()
     return {
         .id = QStringLiteral("hello"),
         .name = QStringLiteral("Hello"),
-        .icon =
-            [](QPainter& painter, const QRectF& box, const QColor& colour) {
-                painter.setPen(QPen(colour, 1.5));
-                painter.drawEllipse(box.adjusted(2, 2, -2, -2));
-            },
         .shortcut = QKeySequence(Qt::CTRL | Qt::Key_J),
         .width = PageWidth::Whole,
         .make = [](const PageContext& context, QWidget* parent) { return new HelloPage(context, parent); },

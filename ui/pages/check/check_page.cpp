@@ -75,9 +75,6 @@ void CheckPage::build()
     m_toggle = new QPushButton(this);
     m_toggle->setObjectName(QStringLiteral("toggleCheck"));
     m_toggle->setToolTip(tr("Starts or stops the check (Ctrl+Shift+G)"));
-    auto* head = new QHBoxLayout;
-    head->addWidget(makeLabel(tr("Check"), QStringLiteral("title"), this), 1);
-    head->addWidget(m_toggle);
     auto* cards = new QWidget(this);
     m_verdict = new VerdictCard(m_context.theme, cards);
     m_dial = new StalenessCard(m_context.theme, m_context.session, m_staleness, cards);
@@ -89,11 +86,14 @@ void CheckPage::build()
     auto* body = new ScrollBody(cards, this);
     body->setAccessibleName(tr("Results of the check"));
     auto* layout = new QVBoxLayout(this);
-    layout->setContentsMargins(24, 14, 24, 12);
-    layout->setSpacing(8);
-    layout->addLayout(head);
+    layout->setContentsMargins(24, 8, 16, 12);
     layout->addWidget(body, 1);
-    forwardFocus(this, m_toggle);
+    forwardFocus(this, body);
+}
+
+QWidget* CheckPage::tools()
+{
+    return m_toggle;
 }
 
 void CheckPage::addAct(const QString& text, const QString& keys, void (CheckPage::*act)())

@@ -24,6 +24,7 @@ public:
 
     // subject: a number of seconds. Checks for so long, and measures the staleness afterwards.
     void showSubject(const QString& subject) override;
+    QWidget* tools() override;
     bool mayClose(const std::function<void()>& proceed) override;
     // Stops the check and the measurement, and calls done when both have ended: at once if neither runs.
     // leftovers: which keys may be left and how to remove them, for people; empty if all were removed.

@@ -93,10 +93,7 @@ QWidget* ConflictsPage::buildList()
     auto* layout = new QVBoxLayout(left);
     layout->setContentsMargins(12, 14, 12, 12);
     layout->setSpacing(4);
-    auto* title = makeLabel(tr("Conflicts"), QStringLiteral("title"), left);
-    title->setIndent(8);
     m_subtitle->setIndent(8);
-    layout->addWidget(title);
     layout->addWidget(m_subtitle);
     layout->addSpacing(8);
     layout->addWidget(m_list, 1);

@@ -278,7 +278,7 @@ void DashboardPage::showHint()
     if (answers.empty())
         m_hint->setText(tr("The figures appear here as soon as a node answers."));
     else if (!hasServed)
-        m_hint->setText(tr("No client has asked for anything yet. Write a key below (%1), or run "
+        m_hint->setText(tr("No client has asked for anything yet. Write a key (%1), or run "
                            "\"ringctl bench\": requests, latencies and errors appear within a second.")
                             .arg(QKeySequence(QStringLiteral("Ctrl+S")).toString(QKeySequence::NativeText)));
 }

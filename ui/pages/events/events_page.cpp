@@ -156,7 +156,6 @@ void EventsPage::build()
     auto* layout = new QVBoxLayout(this);
     layout->setContentsMargins(24, 14, 24, 8);
     layout->setSpacing(8);
-    layout->addWidget(makeLabel(tr("Events"), QStringLiteral("title"), this));
     layout->addWidget(m_subtitle);
     layout->addLayout(fields);
     layout->addWidget(m_list, 1);

@@ -73,7 +73,6 @@ void FaultsPage::build()
     auto* lines = new QVBoxLayout(nothing);
     lines->setContentsMargins(0, 0, 0, 0);
     lines->setSpacing(8);
-    lines->addWidget(makeLabel(tr("Faults"), QStringLiteral("title"), nothing));
     lines->addWidget(m_why);
     lines->addStretch(1);
     auto* both = new QWidget(this);
@@ -116,7 +115,6 @@ QWidget* FaultsPage::buildLinks()
     auto* layout = new QVBoxLayout(part);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(8);
-    layout->addWidget(makeLabel(tr("Faults"), QStringLiteral("title"), part));
     layout->addWidget(makeLabel(tr("Round trips in milliseconds. Rows send, columns receive."),
                                 QStringLiteral("secondary"), part));
     layout->addWidget(m_matrix, 1);

@@ -130,7 +130,6 @@ QWidget* KeysPage::buildHead()
     auto* layout = new QVBoxLayout(head);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(4);
-    layout->addWidget(makeLabel(tr("Keys"), QStringLiteral("title"), head));
     layout->addLayout(words);
     layout->addSpacing(4);
     layout->addLayout(fields);
@@ -365,7 +364,7 @@ void KeysPage::showListing()
     m_stop->setVisible(isStopped || isLong);
     const bool isEmpty = state == State::Ended && m_listing.keys().size() == 0;
     m_foot->setText(isEmpty && isFiltered   ? tr("No key begins with this.")
-                    : isEmpty               ? tr("There are no keys yet. Write one below, or import a file.")
+                    : isEmpty               ? tr("There are no keys yet. Write one, or import a file.")
                     : state == State::Ended ? tr("In the order of the ring.")
                                             : tr("In the order of the ring. More rows load as you scroll."));
     m_all->setVisible(!isEmpty);

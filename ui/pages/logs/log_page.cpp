@@ -97,7 +97,6 @@ QLayout* LogPage::buildTitle()
     connect(m_toEnd, &QPushButton::clicked, m_list, &QListView::scrollToBottom);
     auto* title = new QHBoxLayout;
     title->setSpacing(12);
-    title->addWidget(makeLabel(tr("Logs"), QStringLiteral("title"), this));
     title->addWidget(m_subtitle, 1);
     title->addWidget(m_toEnd);
     return title;

@@ -36,8 +36,6 @@ ReplicasPage::ReplicasPage(const PageContext& context, QWidget* parent)
 {
     auto* head = new QHBoxLayout;
     head->setSpacing(6);
-    head->addWidget(makeLabel(tr("Replicas"), QStringLiteral("title"), this));
-    head->addSpacing(12);
     head->addWidget(addView(m_trees, tr("Hash trees"), tr("T")));
     head->addWidget(addView(m_radar, tr("Deleted keys"), tr("D")));
     head->addStretch(1);

@@ -117,13 +117,9 @@ QWidget* RequestsPage::buildHead()
     fields->addWidget(m_pause);
     for (int at = 1; at < fields->count(); ++at)
         setTabOrder(fields->itemAt(at - 1)->widget(), fields->itemAt(at)->widget());
-    auto* title = new QHBoxLayout;
-    title->setSpacing(12);
-    title->addWidget(makeLabel(tr("Requests"), QStringLiteral("title"), head));
-    title->addWidget(m_subtitle, 1);
     auto* layout = new QVBoxLayout(head);
     layout->setContentsMargins(0, 0, 0, 0);
-    layout->addLayout(title);
+    layout->addWidget(m_subtitle);
     layout->addLayout(fields);
     return head;
 }

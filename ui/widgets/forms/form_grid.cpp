@@ -29,7 +29,7 @@ QLineEdit* FormGrid::addLine(const QString& label, const QString& name, bool dat
     return edit;
 }
 
-void FormGrid::addField(const QString& label, const QString& name, QWidget* field)
+QLabel* FormGrid::labelField(const QString& label, const QString& name, QWidget* field)
 {
     auto* words = makeLabel(label, QStringLiteral("secondary"), m_parent);
     words->setBuddy(field);
@@ -39,20 +39,44 @@ void FormGrid::addField(const QString& label, const QString& name, QWidget* fiel
     error->setWordWrap(true);
     error->setObjectName(name + QStringLiteral("Error"));
     error->hide();
-    m_layout->addWidget(words, m_row, 0, Qt::AlignVCenter);
-    m_layout->addWidget(field, m_row, 1);
-    m_layout->addWidget(error, m_row + 1, 1, 1, -1);
+    if (m_errorLayout != nullptr)
+        m_errorLayout->addWidget(error);
     m_errors.insert(field, error);
-    m_row += 2;
+    return words;
 }
 
-void FormGrid::addHeading(const QString& text, QWidget* beside)
+void FormGrid::addField(const QString& label, const QString& name, QWidget* field)
 {
-    auto* heading = makeLabel(text, QStringLiteral("secondary"), m_parent);
-    heading->setMinimumHeight(20);
-    m_layout->addWidget(heading, m_row, 0, Qt::AlignBottom);
-    m_layout->addWidget(beside, m_row, 1, Qt::AlignRight);
-    ++m_row;
+    m_layout->addWidget(labelField(label, name, field), m_row, 0, Qt::AlignVCenter);
+    m_layout->addWidget(field, m_row++, 1);
+    if (m_errorLayout == nullptr)
+        m_layout->addWidget(m_errors.value(field), m_row++, 1, 1, -1);
+}
+
+QLineEdit* FormGrid::addLineBeside(const QString& label, const QString& name)
+{
+    auto* edit = new QLineEdit(m_parent);
+    QWidget* first = m_layout->itemAtPosition(m_row - 1, 1)->widget();
+    m_layout->removeWidget(first);
+    auto* both = new QHBoxLayout;
+    both->setSpacing(8);
+    both->addWidget(first, 1);
+    both->addWidget(labelField(label, name, edit));
+    both->addWidget(edit, 1);
+    m_layout->addLayout(both, m_row - 1, 1);
+    return edit;
+}
+
+void FormGrid::addBelowLabel(QWidget* control)
+{
+    QWidget* label = m_layout->itemAtPosition(m_row - 1, 0)->widget();
+    m_layout->removeWidget(label);
+    auto* both = new QVBoxLayout;
+    both->setContentsMargins(0, 6, 0, 0);
+    both->setSpacing(0);
+    both->addWidget(label);
+    both->addWidget(control, 0, Qt::AlignLeft);
+    m_layout->addLayout(both, m_row - 1, 0, Qt::AlignTop);
 }
 
 void FormGrid::setError(QWidget* field, const QString& message)

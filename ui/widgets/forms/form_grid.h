@@ -5,6 +5,7 @@
 #include <QHash>
 #include <QString>
 
+class QBoxLayout;
 class QGridLayout;
 class QLabel;
 class QLineEdit;
@@ -17,11 +18,16 @@ public:
     // Uses columns 0 and 1 of the layout, whose widget is `parent`.
     FormGrid(QGridLayout* layout, QWidget* parent);
 
+    // Collects the errors of all later fields at the end of this layout, so that no field moves.
+    void showErrorsIn(QBoxLayout* layout) { m_errorLayout = layout; }
+
     // Adds a field of one line. data: use a fixed-pitch font.
     QLineEdit* addLine(const QString& label, const QString& name, bool data);
     void addField(const QString& label, const QString& name, QWidget* field);
-    // beside: stands at the right end of the heading's line.
-    void addHeading(const QString& text, QWidget* beside);
+    // Adds a field of one line to the right of the last one. REQUIRES: showErrorsIn().
+    QLineEdit* addLineBeside(const QString& label, const QString& name);
+    // Adds a small control below the label of the last field, which must be high enough.
+    void addBelowLabel(QWidget* control);
     int rows() const { return m_row; }
 
     // An empty message removes the error.
@@ -31,9 +37,12 @@ public:
     void clearErrors();
 
 private:
+    QLabel* labelField(const QString& label, const QString& name, QWidget* field); // also makes its error
+
     QGridLayout* m_layout;
     QWidget* m_parent;
     QHash<const QWidget*, QLabel*> m_errors;
+    QBoxLayout* m_errorLayout = nullptr;
     int m_row = 0;
 };
 

@@ -13,17 +13,26 @@ namespace ringmaster {
 OutcomeView::OutcomeView(QWidget* parent)
     : QWidget(parent)
     , m_headline(makeLabel({}, QStringLiteral("good"), this))
+    , m_time(makeLabel({}, QStringLiteral("secondary"), this))
     , m_details(makeLabel({}, QStringLiteral("secondary"), this))
 {
     auto* layout = new QVBoxLayout(this);
-    layout->setContentsMargins(0, 4, 0, 0);
+    layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(2);
     layout->setAlignment(Qt::AlignTop);
     for (QLabel* label : {m_headline, m_details}) {
         label->setWordWrap(true);
         label->setTextInteractionFlags(Qt::TextSelectableByMouse);
-        layout->addWidget(label);
+        label->setMinimumWidth(1); // a long word must not widen the form
     }
+    auto* first = new QHBoxLayout;
+    first->setSpacing(8);
+    first->addWidget(m_headline, 1);
+    first->addWidget(m_time, 0, Qt::AlignTop);
+    layout->addLayout(first);
+    layout->addWidget(m_details);
+    m_time->setObjectName(QStringLiteral("outcomeTime"));
+    clear();
     m_headline->setObjectName(QStringLiteral("outcome"));
 }
 
@@ -63,6 +72,15 @@ void OutcomeView::clear()
     say(QStringLiteral("secondary"), {}, {});
 }
 
+void OutcomeView::markEarlier()
+{
+    if (m_at.isNull())
+        return;
+    setLook(m_headline, "role", QStringLiteral("secondary"));
+    m_time->setText(tr("earlier, %1").arg(m_at.toString()));
+    m_time->setToolTip(tr("Since then, a node or a link has failed or come back."));
+}
+
 QString OutcomeView::headline() const
 {
     return m_headline->text();
@@ -77,6 +95,11 @@ void OutcomeView::say(const QString& role, const QString& headline, const QStrin
 {
     setLook(m_headline, "role", role);
     m_headline->setText(headline);
+    m_at = role == u"secondary" ? QTime() : QTime::currentTime();
+    m_time->setText(m_at.toString());
+    m_time->setToolTip({});
+    m_details->setVisible(!details.isEmpty());
+    setVisible(!headline.isEmpty());
     // Keep a number and its unit on the same line.
     m_details->setText(details.join(QLatin1Char('\n'))
                            .replace(QStringLiteral(" ms"), QChar(QChar::Nbsp) + QStringLiteral("ms")));

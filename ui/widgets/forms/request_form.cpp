@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/forms/request_form.h"
 
+#include "ui/session/words.h"
+#include "ui/theme/style_sheet.h"
 #include "ui/widgets/forms/form_checks.h"
 #include "ui/widgets/forms/outcome_view.h"
 #include "ui/widgets/forms/request_button.h"
@@ -8,20 +10,47 @@
 
 #include <QGridLayout>
 #include <QKeyEvent>
+#include <QLabel>
 #include <QLineEdit>
+#include <QScrollArea>
+#include <QScrollBar>
+
+#include <algorithm>
 
 namespace ringmaster {
+namespace {
+
+bool reachAlike(const MemberSnapshot& a, const MemberSnapshot& b)
+{
+    return a.name == b.name && a.reachable == b.reachable && a.cannotReach == b.cannotReach;
+}
+
+} // namespace
 
 RequestForm::RequestForm(Kind kind, QWidget* parent)
     : QWidget(parent)
     , m_kind(std::move(kind))
     , m_grid(std::make_unique<FormGrid>(new QGridLayout(this), this))
-    , m_key(addLine(tr("Key"), m_kind.name + QStringLiteral("Key"), true))
+    , m_messages(new QScrollArea(this))
+    , m_advice(makeLabel({}, QStringLiteral("warning"), this))
     , m_outcome(new OutcomeView(this))
     , m_siblings(new SiblingList(m_kind.separator, this))
 {
     m_siblings->setObjectName(m_kind.name + QStringLiteral("Siblings"));
-    m_siblings->setMinimumHeight(1); // the rows take no room before the first request
+    m_advice->setObjectName(m_kind.name + QStringLiteral("Advice"));
+    m_advice->setWordWrap(true);
+    m_advice->hide();
+    auto* content = new QWidget(m_messages);
+    auto* lines = new QVBoxLayout(content);
+    lines->setContentsMargins(0, 0, 0, 0);
+    lines->setSpacing(4);
+    m_messages->setWidget(content);
+    m_messages->setWidgetResizable(true);
+    m_messages->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    m_messages->setFocusPolicy(Qt::NoFocus);
+    m_messages->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
+    m_grid->showErrorsIn(lines);
+    m_key = addLine(tr("Key"), m_kind.name + QStringLiteral("Key"), true);
     connect(m_key, &QLineEdit::textChanged, this, &RequestForm::forgetOtherKey);
     connect(m_siblings, &SiblingList::clockTaken, this,
             [this](const SiblingClock& clock) { Q_EMIT clockTaken(m_shownKey, clock); });
@@ -31,7 +60,16 @@ RequestForm::~RequestForm() = default;
 
 QLineEdit* RequestForm::addLine(const QString& label, const QString& name, bool isData)
 {
-    QLineEdit* edit = m_grid->addLine(label, name, isData);
+    return sendingOnReturn(m_grid->addLine(label, name, isData));
+}
+
+QLineEdit* RequestForm::addLineBeside(const QString& label, const QString& name)
+{
+    return sendingOnReturn(m_grid->addLineBeside(label, name));
+}
+
+QLineEdit* RequestForm::sendingOnReturn(QLineEdit* edit)
+{
     connect(edit, &QLineEdit::returnPressed, this, &RequestForm::submit);
     connect(edit, &QLineEdit::textEdited, this, [this, edit] { m_grid->setError(edit, {}); });
     return edit;
@@ -47,39 +85,77 @@ void RequestForm::addButton(RequestButton* button, const QString& siblings)
     m_button = button;
     m_siblings->setAccessibleName(siblings);
     auto* layout = static_cast<QGridLayout*>(this->layout());
-    layout->setColumnMinimumWidth(2, 104);
-    layout->setColumnStretch(1, 5);
-    layout->setColumnStretch(2, 3);
-    layout->addWidget(m_button, 0, 2, Qt::AlignLeft | Qt::AlignTop);
-    placeOutcome(false);
-    layout->addWidget(m_siblings, m_grid->rows(), 0, 1, 3);
-    // If the result is higher than the fields, the additional space goes below the last field, not between
-    // them.
-    layout->setRowStretch(m_grid->rows() - 1, 1);
-    layout->setRowStretch(m_grid->rows(), 1000);
+    layout->setContentsMargins(20, 4, 20, 2);
+    layout->setHorizontalSpacing(8);
+    layout->setVerticalSpacing(6);
+    layout->addWidget(m_button, m_grid->rows(), 1, Qt::AlignLeft);
+    layout->addWidget(m_messages, m_grid->rows() + 1, 0, 1, 2);
+    layout->setRowStretch(m_grid->rows() + 1, 1);
+    auto* lines = static_cast<QVBoxLayout*>(m_messages->widget()->layout());
+    lines->addWidget(m_advice);
+    lines->addWidget(m_outcome);
+    lines->addWidget(m_siblings);
+    lines->addStretch(1);
     connect(m_button, &RequestButton::asked, this, &RequestForm::submit);
     connect(m_button, &RequestButton::cancelAsked, this, &RequestForm::cancel);
 }
 
-// The column beside the fields is too narrow for the reason of a failure, so that takes the place of the
-// rows.
-void RequestForm::placeOutcome(bool isFailure)
+void RequestForm::setFacts(const ClusterFacts& facts, const QString& through)
 {
-    auto* layout = static_cast<QGridLayout*>(this->layout());
-    layout->removeWidget(m_outcome);
-    m_siblings->setVisible(!isFailure);
-    if (isFailure)
-        layout->addWidget(m_outcome, m_grid->rows(), 0, 1, 3);
-    else
-        layout->addWidget(m_outcome, 1, 2, m_grid->rows() - 1, 1, Qt::AlignTop);
+    const ClusterSnapshot& s = facts.snapshot;
+    if (!std::ranges::equal(s.members, m_facts.snapshot.members, reachAlike))
+        m_outcome->markEarlier();
+    m_facts = facts;
+    m_through = through;
+    m_quorum->setPlaceholderText(s.replicas > 0 ? tr("%1 of %2").arg(s.*m_kind.quorum).arg(s.replicas)
+                                                : QString());
+    adviseOnSide();
 }
 
-void RequestForm::setFacts(const ClusterFacts& facts)
+void RequestForm::adviseOnSide()
 {
-    m_facts = facts;
-    const ClusterSnapshot& s = facts.snapshot;
-    m_quorum->setPlaceholderText(
-        s.replicas > 0 ? tr("default: %1 of %2").arg(s.*m_kind.quorum).arg(s.replicas) : QString());
+    const int usual = m_facts.snapshot.*m_kind.quorum;
+    const bool isSplit = m_facts.sides.size() > 1;
+    QString advice = isSplit && m_through.isEmpty()
+                         ? tr("The network is split. Choose a side with “through”.")
+                         : QString();
+    QString lowered;
+    for (const ClusterSide& side : std::as_const(m_facts.sides)) {
+        if (!isSplit || !side.members.contains(m_through) || side.members.size() >= usual)
+            continue;
+        lowered = QString::number(side.members.size());
+        advice = tr("The side of %1 is too small for a quorum of %2. Use %3.")
+                     .arg(m_through)
+                     .arg(usual)
+                     .arg(lowered);
+    }
+    if (lowered != m_lowered && (m_quorum->text().isEmpty() || m_quorum->text() == m_lowered))
+        m_quorum->setText(lowered);
+    m_lowered = lowered;
+    m_advice->setText(advice);
+    m_advice->setVisible(!advice.isEmpty());
+}
+
+QString RequestForm::problemOfNode() const
+{
+    if (m_through.isEmpty())
+        return {};
+    const NodeRow* row = m_facts.node(m_through);
+    const MemberSnapshot* member = m_facts.member(m_through);
+    if (row == nullptr || member == nullptr)
+        return tr("Nothing was sent, because %1 is not a member. Choose another node with “through”.")
+            .arg(m_through);
+    if (row->state != NodeState::Down && row->state != NodeState::Stopped && row->state != NodeState::Paused)
+        return {};
+    return tr("Nothing was sent, because %1 does not answer (%2). Choose another node with “through”.")
+        .arg(m_through, stateWords(*row));
+}
+
+void RequestForm::offerKey(const QString& key)
+{
+    const bool isTyped = m_key->isModified() && !m_key->text().isEmpty() && m_key->text() != m_sentKey;
+    if (key != m_key->text() && !isTyped && !holdsInput())
+        setKey(key);
 }
 
 void RequestForm::setKey(const QString& key)
@@ -115,7 +191,7 @@ void RequestForm::submit()
 {
     if (m_call)
         return;
-    m_siblings->setMinimumHeight(0); // 0 stands for the list's own minimum
+    m_messages->verticalScrollBar()->setValue(0);
     m_grid->clearErrors();
     const Result<Key> key = checkKey(m_key->text());
     const Result<std::optional<int>> quorum = checkQuorum(m_quorum->text(), m_facts.snapshot.replicas);
@@ -127,14 +203,16 @@ void RequestForm::submit()
         (key ? m_quorum : m_key)->setFocus();
     const Send send = key && quorum ? prepare(*key, *quorum) : Send();
     m_outcome->clear(); // the result of the previous request
-    placeOutcome(false);
-    if (!send) {
-        Q_EMIT problemShown(focusWidget());
+    if (!send)
         return;
-    }
     m_siblings->clear();
+    m_shownKey = m_sentKey = m_key->text();
+    if (const QString problem = problemOfNode(); !problem.isEmpty()) {
+        ClientError error;
+        error.message = problem;
+        return m_outcome->showFailed(error, m_shownKey);
+    }
     m_button->setBusy(true);
-    m_shownKey = m_key->text();
     Q_EMIT asked(m_shownKey);
     m_call =
         send([this, asked = *key](const ClientResult<ClientValue>& result) { showAnswer(asked, result); });
@@ -151,12 +229,8 @@ void RequestForm::showAnswer(const Key& key, const ClientResult<ClientValue>& re
 {
     finish(m_call);
     m_button->setBusy(false);
-    if (!result) {
-        placeOutcome(true);
-        m_outcome->showFailed(result.error(), m_shownKey);
-        Q_EMIT problemShown(m_outcome);
-        return;
-    }
+    if (!result)
+        return m_outcome->showFailed(result.error(), m_shownKey);
     m_outcome->showDone(m_kind.letter, *result, m_shownKey);
     m_siblings->setRows(railsRows(result->siblings, replicaActors(m_facts, key), m_facts));
     take(key, *result);

@@ -2,6 +2,7 @@
 // The common parts of the Write and Read forms: the fields for key and quorum, the button that sends or
 // cancels the request, the result, and a row per sibling.
 //
+// All messages, the result and the rows share an area below the button that scrolls, so no control moves.
 // The result and the rows belong to one key, which the result names, and disappear when the key field
 // changes. A derived class adds its fields from top to bottom in its constructor, and calls addButton() after
 // the last one.
@@ -14,7 +15,9 @@
 
 #include <QWidget>
 
+class QLabel;
 class QLineEdit;
+class QScrollArea;
 
 namespace ringmaster {
 
@@ -27,8 +30,12 @@ class RequestForm : public QWidget {
 public:
     ~RequestForm() override;
 
-    void setFacts(const ClusterFacts& facts);
+    // through: the node that takes the requests; empty for any node. While its side of a split is too small
+    // for the default quorum, an empty quorum field gets the size of the side.
+    void setFacts(const ClusterFacts& facts, const QString& through);
     void setKey(const QString& key);
+    // Takes over the key, unless the form holds something that the user has typed and not sent.
+    void offerKey(const QString& key);
     void focusKey();
 
 Q_SIGNALS:
@@ -36,8 +43,6 @@ Q_SIGNALS:
     void answered(const ringmaster::Key& key, const ringmaster::ClientValue& value);
     // The user wants to write with the clock of this row.
     void clockTaken(const QString& key, const ringmaster::SiblingClock& clock);
-    // This widget, a field or the result, now shows why the request was refused.
-    void problemShown(QWidget* where);
 
 protected:
     struct Kind {
@@ -56,8 +61,9 @@ protected:
     OutcomeView& outcome() { return *m_outcome; }
     // The Return key in this field sends the request.
     QLineEdit* addLine(const QString& label, const QString& name, bool isData);
+    QLineEdit* addLineBeside(const QString& label, const QString& name);
     void addQuorum(const QString& label);
-    // Adds the button, with the result beside the fields and the rows below. siblings: description of the
+    // Adds the button, and the area for messages below it. siblings: description of the
     // rows for screen readers.
     void addButton(RequestButton* button, const QString& siblings);
 
@@ -71,6 +77,8 @@ protected:
     // Returns the function that sends the request. Returns nothing, and displays the error, if one of the
     // form's own fields is invalid.
     virtual Send prepare(const Key& key, std::optional<int> quorum) = 0;
+    // Returns whether the form's own fields hold something that was not sent.
+    virtual bool holdsInput() const { return false; }
     // The request was answered. answered() follows.
     virtual void take(const Key&, const ClientValue&) {}
 
@@ -79,15 +87,22 @@ protected:
 private:
     void cancel();
     void forgetOtherKey();
-    void placeOutcome(bool isFailure);
+    QLineEdit* sendingOnReturn(QLineEdit* edit);
+    void adviseOnSide();
+    QString problemOfNode() const; // empty if the chosen node can be asked
     void showAnswer(const Key& key, const ClientResult<ClientValue>& result);
 
     Kind m_kind;
     ClusterFacts m_facts;
+    QString m_through;
+    QString m_lowered; // the quorum that fits the side of m_through; empty if the default fits
     PendingCall m_call;
     QString m_shownKey;
+    QString m_sentKey; // of the last request
     std::unique_ptr<FormGrid> m_grid;
-    QLineEdit* m_key;
+    QScrollArea* m_messages;
+    QLabel* m_advice;
+    QLineEdit* m_key = nullptr;
     QLineEdit* m_quorum = nullptr;
     RequestButton* m_button = nullptr;
     OutcomeView* m_outcome;

@@ -26,19 +26,13 @@ QString rowText(const RailsRow& row, const QString& separator)
 } // namespace
 
 SiblingList::SiblingList(const QString& separator, QWidget* parent)
-    : QScrollArea(parent)
+    : QWidget(parent)
     , m_separator(separator)
 {
-    setWidgetResizable(true);
-    setFrameShape(QFrame::NoFrame);
-    setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    setFocusPolicy(Qt::NoFocus);
-    auto* content = new QWidget(this);
-    m_layout = new QVBoxLayout(content);
+    m_layout = new QVBoxLayout(this);
     m_layout->setContentsMargins(0, 0, 0, 0);
-    m_layout->setSpacing(4);
+    m_layout->setSpacing(2);
     m_layout->setAlignment(Qt::AlignTop);
-    setWidget(content);
 }
 
 void SiblingList::setRows(const QList<RailsRow>& rows)
@@ -63,10 +57,13 @@ void SiblingList::build()
         }
         delete item;
     }
+    // The link that merges several siblings stands first, where it needs no scrolling.
+    if (m_rows.size() > 1)
+        addLinks();
     for (const RailsRow& row : m_rows.mid(0, maxShown))
         addRow(row);
-    if (!m_rows.isEmpty())
-        addFooter();
+    if (m_rows.size() == 1)
+        addLinks();
 }
 
 QStringList SiblingList::texts() const
@@ -79,10 +76,10 @@ QStringList SiblingList::texts() const
 
 void SiblingList::addRow(const RailsRow& row)
 {
-    auto* frame = new QFrame(widget());
+    auto* frame = new QFrame(this);
     frame->setProperty("card", QStringLiteral("true"));
     frame->setObjectName(QStringLiteral("siblingRow"));
-    frame->setFixedHeight(30);
+    frame->setFixedHeight(28);
     auto* layout = new QHBoxLayout(frame);
     layout->setContentsMargins(10, 0, 6, 0);
     layout->setSpacing(0);
@@ -96,9 +93,8 @@ void SiblingList::addRow(const RailsRow& row)
         // one.
         const auto replaced = std::ranges::count_if(
             m_rows, [&row](const RailsRow& each) { return covers(row.clock, each.clock); });
-        auto* use = new QPushButton(replaced > 1 ? tr("use this clock (replaces %1 siblings)").arg(replaced)
-                                                 : tr("use this clock"),
-                                    frame);
+        auto* use = new QPushButton(
+            replaced > 1 ? tr("use this clock (replaces %1)").arg(replaced) : tr("use this clock"), frame);
         use->setProperty("kind", QStringLiteral("link"));
         use->setObjectName(QStringLiteral("useClock"));
         use->setCursor(Qt::PointingHandCursor);
@@ -155,20 +151,22 @@ void SiblingList::addOriginal(QWidget* frame, const RailsRow& row) const
     layout->addWidget(json, 5);
 }
 
-void SiblingList::addFooter()
+void SiblingList::addLinks()
 {
-    auto* footer = new QWidget(widget());
-    auto* layout = new QHBoxLayout(footer);
-    layout->setContentsMargins(10, 0, 6, 0);
+    auto* links = new QWidget(this);
+    auto* layout = new QHBoxLayout(links);
+    layout->setContentsMargins(0, 0, 0, 0);
     if (m_rows.size() > 1) {
         QString words = counted(m_rows.size(), tr("sibling"), tr("siblings"));
         if (m_rows.size() > maxShown)
             words += tr(", of which %1 are shown").arg(maxShown);
-        layout->addWidget(makeLabel(words, QStringLiteral("secondary"), footer));
+        auto* count = new ElidedLabel(QStringLiteral("secondary"), links);
+        count->setWhole(words, Qt::ElideRight);
+        layout->addWidget(count);
     }
     layout->addStretch(1);
     const auto addLink = [&](const QString& text, const QString& name) {
-        auto* link = new QPushButton(text, footer);
+        auto* link = new QPushButton(text, links);
         link->setProperty("kind", QStringLiteral("link"));
         link->setObjectName(name);
         layout->addWidget(link);
@@ -184,7 +182,7 @@ void SiblingList::addFooter()
         all->setToolTip(plainToolTip(tr("The next write replaces every sibling.")));
         connect(all, &QPushButton::clicked, this, [this] { Q_EMIT clockTaken(mergedClock(m_rows)); });
     }
-    m_layout->addWidget(footer);
+    m_layout->addWidget(links);
 }
 
 } // namespace ringmaster

@@ -5,13 +5,13 @@
 
 #include "ui/widgets/forms/rails_text.h"
 
-#include <QScrollArea>
+#include <QWidget>
 
 class QVBoxLayout;
 
 namespace ringmaster {
 
-class SiblingList : public QScrollArea {
+class SiblingList : public QWidget {
     Q_OBJECT
 public:
     // separator: the text between the NAME and the object, ":" for a write and "===>" for a read.
@@ -33,7 +33,7 @@ private:
     void addRow(const RailsRow& row);
     void addWords(QWidget* frame, const RailsRow& row) const;
     void addOriginal(QWidget* frame, const RailsRow& row) const;
-    void addFooter();
+    void addLinks();
     void setOriginal(bool isOriginal);
 
     QString m_separator;

@@ -9,14 +9,10 @@
 #include <QKeyEvent>
 #include <QTextDocument>
 
-#include <algorithm>
-
 namespace ringmaster {
 namespace {
 
-constexpr int oneLine = 28;
-constexpr int lineStep = 15;
-constexpr int mostLines = 3;
+constexpr int twoLines = 48;
 
 } // namespace
 
@@ -24,19 +20,16 @@ ValueEdit::ValueEdit(QWidget* parent)
     : QPlainTextEdit(parent)
 {
     setTabChangesFocus(true);
-    setLineWrapMode(QPlainTextEdit::NoWrap);
     setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    setVerticalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     setProperty("value", QStringLiteral("true"));
     document()->setDocumentMargin(2);
-    connect(this, &QPlainTextEdit::blockCountChanged, this, &ValueEdit::fitHeight);
     connect(this, &QPlainTextEdit::textChanged, this, [this] {
         if (!m_file || !document()->isEmpty())
             return;
         m_file.reset();
         setReadOnly(false);
     });
-    fitHeight();
+    setFixedHeight(twoLines);
 }
 
 Result<void> ValueEdit::loadFile(const QString& path)
@@ -74,11 +67,6 @@ void ValueEdit::keyPressEvent(QKeyEvent* event)
         return;
     }
     QPlainTextEdit::keyPressEvent(event);
-}
-
-void ValueEdit::fitHeight()
-{
-    setFixedHeight(oneLine + lineStep * (std::clamp(blockCount(), 1, mostLines) - 1));
 }
 
 } // namespace ringmaster

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A field for a value, which looks like one line but accepts several. Return submits the form, Shift+Return
+// A field for a value, which shows two lines and scrolls. Return submits the form, Shift+Return
 // starts a new line.
 #pragma once
 
@@ -29,8 +29,6 @@ protected:
     void keyPressEvent(QKeyEvent* event) override;
 
 private:
-    void fitHeight();
-
     std::optional<QByteArray> m_file;
 };
 

@@ -29,17 +29,18 @@ WriteForm::WriteForm(KeyValuePort& port, const Theme& theme, QWidget* parent)
 {
     grid().addField(tr("Value"), QStringLiteral("writeValue"), m_value);
     QWidget* fileLink = makeFileLink();
-    grid().addHeading(tr("Optional:"), fileLink);
+    grid().addBelowLabel(fileLink);
     addQuorum(tr("Write quorum"));
+    m_ttl = addLineBeside(tr("Expires"), QStringLiteral("writeTtl"));
     m_clock = addLine(tr("Vector clock"), QStringLiteral("vectorClock"), true);
     m_clock->setMaxLength(maxClockText);
     m_clock->setPlaceholderText(tr("from a read, or none"));
-    m_ttl = addLine(tr("Expires after"), QStringLiteral("writeTtl"), false);
     m_ttl->setPlaceholderText(tr("never"));
     m_ttl->setToolTip(tr("A time such as 90s, 10m, 2h or 7d"));
     auto* button = new RequestButton(tr("Write data"), QStringLiteral("good"), theme, this);
     button->setObjectName(QStringLiteral("writeData"));
     addButton(button, tr("Siblings after the write"));
+    setTabOrder(keyField(), m_value);
     setTabOrder(button, fileLink);
     connect(m_value, &ValueEdit::submitted, this, &WriteForm::submit);
     connect(keyField(), &QLineEdit::textChanged, this, &WriteForm::dropClockOfOtherKey);
@@ -53,7 +54,7 @@ QWidget* WriteForm::makeFileLink()
 {
     auto* link = new QPushButton(this);
     link->setObjectName(QStringLiteral("valueFromFile"));
-    link->setProperty("kind", QStringLiteral("link"));
+    link->setProperty("kind", QStringLiteral("bare"));
     const auto follow = [this, link] {
         link->setText(m_value->hasFile() ? tr("type a value") : tr("from a file…"));
     };
@@ -81,10 +82,10 @@ void WriteForm::askForFile()
     dialog->open();
 }
 
-void WriteForm::followKey(const QString& key)
+bool WriteForm::holdsInput() const
 {
-    if (m_clock->text().isEmpty() && m_value->bytes().isEmpty())
-        setKey(key);
+    const QByteArray value = m_value->bytes();
+    return !m_clock->text().isEmpty() || (!value.isEmpty() && (!m_written || m_written->value != value));
 }
 
 void WriteForm::dropClockOfOtherKey()

@@ -20,9 +20,6 @@ public:
     // port and theme: must outlive the form.
     WriteForm(KeyValuePort& port, const Theme& theme, QWidget* parent = nullptr);
 
-    // Another form has sent a request for this key. Takes over the key, unless the user has already entered a
-    // value or a clock for the present key.
-    void followKey(const QString& key);
     // Fills in a clock and the key that it belongs to.
     void useClock(const QString& key, const SiblingClock& clock);
     // An answer was displayed, so its clocks can be used for writes.
@@ -38,6 +35,7 @@ private:
     void dropWrittenValue();
     void clockChanged(const QString& clock);
     Send prepare(const Key& key, std::optional<int> quorum) override;
+    bool holdsInput() const override;
     void take(const Key& key, const ClientValue& value) override;
     void setIdempotencyId(WriteOrder& order);
 

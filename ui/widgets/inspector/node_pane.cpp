@@ -3,6 +3,8 @@
 
 #include "ui/session/remedy.h"
 #include "ui/session/words.h"
+#include "ui/theme/elided_label.h"
+#include "ui/theme/flow_layout.h"
 #include "ui/theme/style_sheet.h"
 #include "ui/widgets/inspector/scroll_body.h"
 
@@ -40,14 +42,14 @@ QString shareWords(int slots)
 NodePane::NodePane(QWidget* parent)
     : QWidget(parent)
     , m_title(makeLabel({}, QStringLiteral("title"), this))
-    , m_state(makeLabel({}, QStringLiteral("good"), this))
+    , m_state(new ElidedLabel(QStringLiteral("good"), this))
     , m_problem(makeLabel({}, QStringLiteral("bad"), this))
     , m_advice(makeLabel({}, QStringLiteral("body"), this))
     , m_remedy(new QVBoxLayout)
     , m_ending(makeLabel({}, QStringLiteral("mono"), this))
     , m_facts(new QGridLayout)
     , m_log(new QPushButton(tr("Show its log"), this))
-    , m_buttons(new QVBoxLayout)
+    , m_buttons(new FlowLayout(4))
 {
     m_problem->setObjectName(QStringLiteral("nodeProblem"));
     m_advice->setObjectName(QStringLiteral("nodeAdvice"));
@@ -59,24 +61,26 @@ NodePane::NodePane(QWidget* parent)
         label->setTextInteractionFlags(Qt::TextSelectableByMouse);
     }
     m_facts->setHorizontalSpacing(16);
-    m_facts->setVerticalSpacing(6);
+    m_facts->setVerticalSpacing(3);
     m_facts->setColumnStretch(1, 1);
     auto* body = new QWidget(this);
     auto* layout = new QVBoxLayout(body);
-    layout->setContentsMargins(24, 14, 24, 12);
+    layout->setContentsMargins(20, 12, 20, 8);
     layout->setSpacing(4);
-    layout->addWidget(m_title);
-    layout->addWidget(m_state);
+    auto* head = new QHBoxLayout;
+    head->setSpacing(8);
+    head->addWidget(m_title);
+    head->addWidget(m_state, 1);
+    head->addWidget(m_log);
+    layout->addLayout(head);
+    layout->addLayout(m_buttons);
     layout->addWidget(m_problem);
     layout->addWidget(m_advice);
     layout->addLayout(m_remedy);
     layout->addWidget(m_ending);
-    layout->addSpacing(12);
+    layout->addSpacing(4);
     layout->addLayout(m_facts);
-    layout->addSpacing(12);
-    m_log->setProperty("kind", QStringLiteral("small"));
-    m_buttons->addWidget(m_log, 0, Qt::AlignLeft);
-    layout->addLayout(m_buttons);
+    m_log->setProperty("kind", QStringLiteral("link"));
     layout->addStretch(1);
     auto* whole = new QVBoxLayout(this);
     whole->setContentsMargins(0, 0, 0, 0);
@@ -87,7 +91,7 @@ NodePane::NodePane(QWidget* parent)
 void NodePane::offerActions(const QList<QAction*>& actions)
 {
     for (QAction* action : actions)
-        m_buttons->addWidget(makeButton(action, QStringLiteral("small")), 0, Qt::AlignLeft);
+        m_buttons->addWidget(makeButton(action, QStringLiteral("act")));
 }
 
 void NodePane::offerRemedy(QAction* action)
@@ -102,7 +106,9 @@ QPushButton* NodePane::makeButton(QAction* action, const QString& kind)
     button->setProperty("kind", kind);
     const auto follow = [button, action] {
         button->setText(action->text());
-        button->setVisible(action->isEnabled());
+        button->setToolTip(action->toolTip());
+        button->setEnabled(action->isEnabled());
+        button->setVisible(action->isVisible());
     };
     follow();
     connect(action, &QAction::changed, button, follow);
@@ -116,10 +122,10 @@ void NodePane::show(const QString& name, const ClusterFacts& facts)
     m_title->setText(name);
     const NodeRow* row = facts.node(name);
     if (!row) {
-        m_state->setText(tr("no longer a member"));
+        m_state->setWhole(tr("no longer a member"));
         return;
     }
-    m_state->setText(viewWords(*row));
+    m_state->setWhole(viewWords(*row));
     setLook(m_state, "role", roleOf(row->state));
     const auto showIn = [](QLabel* label, const QString& text) {
         label->setText(text);

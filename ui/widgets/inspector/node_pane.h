@@ -13,12 +13,15 @@ class QVBoxLayout;
 
 namespace ringmaster {
 
+class ElidedLabel;
+class FlowLayout;
+
 class NodePane : public QWidget {
     Q_OBJECT
 public:
     explicit NodePane(QWidget* parent = nullptr);
     void show(const QString& name, const ClusterFacts& facts);
-    // Adds a button for each action, visible while the action is enabled.
+    // Adds a button for each action, which is visible and enabled like the action.
     void offerActions(const QList<QAction*>& actions);
     // The same for the action that helps a node in trouble. Its button stands below the explanation.
     void offerRemedy(QAction* action);
@@ -32,14 +35,14 @@ private:
 
     QString m_name;
     QLabel* m_title;
-    QLabel* m_state;
+    ElidedLabel* m_state;
     QLabel* m_problem;
     QLabel* m_advice;
     QVBoxLayout* m_remedy;
     QLabel* m_ending; // the last lines of its log, where it has crashed
     QGridLayout* m_facts;
     QPushButton* m_log;
-    QVBoxLayout* m_buttons;
+    FlowLayout* m_buttons;
 };
 
 } // namespace ringmaster

@@ -3,17 +3,17 @@
 
 #include "ui/widgets/nodes/node_list_model.h"
 
+#include <QListView>
 #include <QPainter>
 
 namespace ringmaster {
 namespace {
 
-constexpr int lineHeight = 16;
-constexpr int signSize = 14;
-constexpr int textLeft = 30;
+constexpr int nodeCardLine = 18;
+constexpr int nodeCardSign = 14;
 constexpr int nodeLineFlags = Qt::AlignLeft | Qt::AlignTop | Qt::TextSingleLine;
 
-QColor stateColour(const Palette& palette, NodeState state)
+QColor nodeStateColour(const Palette& palette, NodeState state)
 {
     switch (healthOf(state)) {
     case Health::Good:
@@ -30,20 +30,15 @@ QColor stateColour(const Palette& palette, NodeState state)
 
 } // namespace
 
-NodeDelegate::NodeDelegate(const Theme& theme, QObject* parent)
-    : QStyledItemDelegate(parent)
+NodeDelegate::NodeDelegate(const Theme& theme, QListView* view)
+    : QStyledItemDelegate(view)
     , m_theme(theme)
+    , m_view(view)
 {}
-
-void NodeDelegate::setCompact(bool isCompact)
-{
-    if (std::exchange(m_isCompact, isCompact) != isCompact)
-        Q_EMIT sizeHintChanged({});
-}
 
 QSize NodeDelegate::sizeHint(const QStyleOptionViewItem&, const QModelIndex&) const
 {
-    return {120, m_isCompact ? compactHeight : fullHeight};
+    return m_view->gridSize().expandedTo({leastCellWidth, cellHeight});
 }
 
 void NodeDelegate::paint(QPainter* painter, const QStyleOptionViewItem& option,
@@ -53,24 +48,17 @@ void NodeDelegate::paint(QPainter* painter, const QStyleOptionViewItem& option,
     const Palette& palette = m_theme.palette();
     painter->save();
     painter->setRenderHint(QPainter::Antialiasing);
-    const QRectF box = QRectF(option.rect).adjusted(1, 1, -1, -1);
-    const bool selected = option.state.testFlag(QStyle::State_Selected);
-    if (selected || option.state.testFlag(QStyle::State_MouseOver)) {
-        painter->setPen(Qt::NoPen);
-        painter->setBrush(selected ? palette.selection : palette.background);
-        painter->drawRoundedRect(box, 6, 6);
-    }
-    if (option.state.testFlag(QStyle::State_HasFocus)) {
-        painter->setPen(QPen(palette.accent, 2));
-        painter->setBrush(Qt::NoBrush);
-        painter->drawRoundedRect(box, 6, 6);
-    }
-    const QRect text = option.rect.adjusted(textLeft, m_isCompact ? 5 : 6, -4, -4);
-    const QRectF sign(option.rect.left() + 8, text.top() + 1, signSize, signSize);
+    const bool isSelected = option.state.testFlag(QStyle::State_Selected);
+    const bool hasFocus = option.state.testFlag(QStyle::State_HasFocus);
+    const QColor edge = option.state.testFlag(QStyle::State_MouseOver) ? palette.faint : palette.hairline;
+    painter->setPen(QPen(isSelected || hasFocus ? palette.accent : edge, hasFocus ? 2 : 1));
+    painter->setBrush(isSelected ? palette.selection : palette.panel);
+    painter->drawRoundedRect(QRectF(option.rect).adjusted(4.5, 4.5, -4.5, -4.5), 6, 6);
+    const QRect text = option.rect.adjusted(38, 16, -12, -4);
+    const QRectF sign(option.rect.left() + 16, text.top() + 1, nodeCardSign, nodeCardSign);
     drawNodeSign(*painter, sign, palette, row.hue, signOf(row.state), palette.panel);
     paintText(*painter, text, row);
-    if (!m_isCompact)
-        paintDetails(*painter, text, row);
+    paintDetails(*painter, text, row);
     painter->restore();
 }
 
@@ -84,22 +72,16 @@ void NodeDelegate::paintText(QPainter& painter, const QRect& box, const NodeRow&
     painter.drawText(box, nodeLineFlags, name);
 
     painter.setFont(m_theme.font(FontRole::Secondary));
-    // A compact row has no line for the problem of a node that is up.
-    const bool warns = m_isCompact && row.state == NodeState::Up && !row.problem.isEmpty();
-    painter.setPen(warns ? palette.warningText : stateColour(palette, row.state));
+    painter.setPen(nodeStateColour(palette, row.state));
     const QRect state = box.adjusted(nameWidth + 8, 0, 0, 0);
     painter.drawText(state, nodeLineFlags,
-                     painter.fontMetrics().elidedText(warns ? problemWords(row) : stateWords(row),
-                                                      Qt::ElideRight, state.width()));
+                     painter.fontMetrics().elidedText(stateWords(row), Qt::ElideRight, state.width()));
 }
 
 void NodeDelegate::paintDetails(QPainter& painter, const QRect& box, const NodeRow& row) const
 {
     const Palette& palette = m_theme.palette();
-    const auto line = [&](int number) { return box.translated(0, number * lineHeight + 2); };
-    QFont small = m_theme.font(FontRole::Secondary);
-    small.setPixelSize(11);
-    painter.setFont(small);
+    const auto line = [&](int number) { return box.translated(0, number * nodeCardLine + 2); };
     painter.setPen(palette.secondary);
     const auto elided = [&](const QString& text) {
         return painter.fontMetrics().elidedText(text, Qt::ElideRight, box.width());

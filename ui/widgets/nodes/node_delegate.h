@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Paints a node in the list on the left: sign, name and state; address; load. A compact row has only the
-// first line.
+// Paints a node as a card: sign, name and state; address; load, hints or problem.
 #pragma once
 
 #include "ui/theme/theme.h"
 
 #include <QStyledItemDelegate>
+
+class QListView;
 
 namespace ringmaster {
 
@@ -14,13 +15,11 @@ struct NodeRow;
 class NodeDelegate : public QStyledItemDelegate {
     Q_OBJECT
 public:
-    // theme: must outlive the delegate.
-    explicit NodeDelegate(const Theme& theme, QObject* parent = nullptr);
+    // A card fills a cell of the view's grid, or a row. theme: must outlive the delegate.
+    NodeDelegate(const Theme& theme, QListView* view);
 
-    static constexpr int fullHeight = 60;
-    static constexpr int compactHeight = 26;
-    bool isCompact() const { return m_isCompact; }
-    void setCompact(bool isCompact);
+    static constexpr int cellHeight = 88;
+    static constexpr int leastCellWidth = 204;
 
     QSize sizeHint(const QStyleOptionViewItem& option, const QModelIndex& index) const override;
     void paint(QPainter* painter, const QStyleOptionViewItem& option,
@@ -31,7 +30,7 @@ private:
     void paintDetails(QPainter& painter, const QRect& box, const NodeRow& row) const;
 
     const Theme& m_theme;
-    bool m_isCompact = false;
+    const QListView* m_view;
 };
 
 } // namespace ringmaster

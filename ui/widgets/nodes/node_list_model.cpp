@@ -10,7 +10,7 @@ namespace {
 
 QString toolTipOf(const NodeRow& row)
 {
-    QString text = viewWords(row);
+    QString text = row.name + QLatin1Char('\n') + viewWords(row);
     for (const QString& more : {row.address, loadWords(row), row.problem, hintWords(row)}) {
         if (!more.isEmpty())
             text += QLatin1Char('\n') + more;
@@ -19,6 +19,11 @@ QString toolTipOf(const NodeRow& row)
 }
 
 } // namespace
+
+bool isInTrouble(const NodeRow& row)
+{
+    return !row.isFormer && (row.state != NodeState::Up || !row.problem.isEmpty());
+}
 
 void NodeListModel::setRows(const QList<NodeRow>& rows)
 {

@@ -9,6 +9,9 @@
 
 namespace ringmaster {
 
+// Returns whether a present member is not up, or has a problem.
+bool isInTrouble(const NodeRow& row);
+
 class NodeListModel : public QAbstractListModel {
     Q_OBJECT
 public:

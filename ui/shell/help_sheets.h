@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// All keys of the window on one sheet.
+// The sheets of the menu Help. Each opens itself, blocks nothing, and deletes itself.
 #pragma once
 
 #include <QMap>
@@ -9,7 +9,8 @@ class QWidget;
 
 namespace ringmaster {
 
-// keys: by what they do. Opens itself, blocks nothing, and deletes itself.
+// keys: by what they do.
 void showShortcuts(const QMap<QString, QString>& keys, QWidget* parent);
+void showAbout(QWidget* parent);
 
 } // namespace ringmaster

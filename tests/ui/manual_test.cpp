@@ -1,0 +1,94 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The manual inside the window.
+#include "tests/ui/fake_source.h"
+#include "tests/ui/sample_cluster.h"
+#include "tests/ui/screenshots.h"
+#include "ui/pages/manual/manual_text.h"
+#include "ui/shell/main_window.h"
+
+#include <QLabel>
+#include <QPushButton>
+#include <QTest>
+#include <QTextBlock>
+#include <QTextBrowser>
+
+using namespace ringmaster;
+using namespace Qt::StringLiterals;
+
+class ManualTest : public QObject {
+    Q_OBJECT
+private Q_SLOTS:
+    void aLinkIsResolvedFromItsChapter_data();
+    void aLinkIsResolvedFromItsChapter();
+    void everyLinkToAChapterFindsItsHeading();
+    void aLinkIsFollowedAndBackReturns();
+
+private:
+    Theme m_theme{ThemeMode::Light};
+};
+
+void ManualTest::aLinkIsResolvedFromItsChapter_data()
+{
+    QTest::addColumn<QString>("link");
+    QTest::addColumn<QString>("target");
+    QTest::newRow("beside") << u"deploy.md"_s << u"operating/deploy.md"_s;
+    QTest::newRow("above") << u"../start.md#install"_s << u"start.md#install"_s;
+    QTest::newRow("within") << u"#restore"_s << u"operating/backup.md#restore"_s;
+    QTest::newRow("outside") << u"../../../README.md"_s << QString();
+    QTest::newRow("folder") << u"../clients"_s << QString();
+    QTest::newRow("absolute") << u"/start.md"_s << QString();
+    QTest::newRow("web") << u"https://example.org/deploy.md"_s << QString();
+}
+
+void ManualTest::aLinkIsResolvedFromItsChapter()
+{
+    QFETCH(QString, link);
+    QTEST(manualTarget(u"operating/backup.md"_s, link), "target");
+}
+
+void ManualTest::everyLinkToAChapterFindsItsHeading()
+{
+    QSet<QString> places;
+    QStringList targets;
+    for (const QString& chapter : manualChapters()) {
+        QVERIFY2(!manualTitle(chapter).isEmpty(), qPrintable(chapter));
+        QTextDocument document;
+        setManualChapter(document, chapter, m_theme);
+        places.insert(chapter);
+        for (QTextBlock block = document.begin(); block.isValid(); block = block.next()) {
+            for (const QTextLayout::FormatRange& range : block.textFormats()) {
+                QVERIFY2(!range.format.isImageFormat(), qPrintable(chapter));
+                places.insert(chapter + u'#' + range.format.anchorNames().value(0));
+                if (!range.format.anchorHref().isEmpty())
+                    targets.append(manualTarget(chapter, range.format.anchorHref()));
+            }
+        }
+    }
+    targets.removeAll(QString());
+    QVERIFY(targets.size() > manualChapters().size());
+    targets.removeIf([&](const QString& target) { return places.contains(target); });
+    QCOMPARE(targets.join(u' '), QString());
+}
+
+void ManualTest::aLinkIsFollowedAndBackReturns()
+{
+    FakeSource source;
+    source.nowSnapshot = sample::snapshot();
+    MainWindow window(source, m_theme);
+    window.resize(1366, 768);
+    window.show();
+    window.openPage(u"manual"_s);
+    auto* text = window.findChild<QTextBrowser*>(u"manualText"_s);
+    const QString contents = text->toPlainText();
+    Q_EMIT text->anchorClicked(QUrl(u"https://example.org/"_s));
+    QCOMPARE(text->toPlainText(), contents);
+    QVERIFY(window.findChild<QLabel*>(u"statusWords"_s)->text().contains(u"out of the manual"));
+    Q_EMIT text->anchorClicked(QUrl(u"clients/http-api.md#users-and-tokens"_s));
+    QTRY_COMPARE(text->cursorForPosition({40, 12}).block().text(), u"Users and tokens"_s);
+    keepScreenshot(window, u"manual-light"_s);
+    window.findChild<QPushButton*>(u"manualBack"_s)->click();
+    QCOMPARE(text->toPlainText(), contents);
+}
+
+QTEST_MAIN(ManualTest)
+#include "manual_test.moc"

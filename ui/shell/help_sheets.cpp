@@ -1,0 +1,75 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/shell/help_sheets.h"
+
+#include "ui/theme/style_sheet.h"
+
+#include <QDialog>
+#include <QGridLayout>
+#include <QIcon>
+#include <QLabel>
+#include <QPushButton>
+#include <QScrollArea>
+
+namespace ringmaster {
+namespace {
+
+void openSheet(const char* name, const QString& title, QWidget* content, QWidget* parent)
+{
+    auto* sheet = new QDialog(parent);
+    sheet->setAttribute(Qt::WA_DeleteOnClose);
+    sheet->setObjectName(QLatin1String(name));
+    sheet->setWindowTitle(title);
+    auto* scroll = new QScrollArea(sheet);
+    scroll->setWidgetResizable(true);
+    scroll->setWidget(content);
+    auto* close = new QPushButton(QDialog::tr("Close"), sheet);
+    QObject::connect(close, &QPushButton::clicked, sheet, &QDialog::accept);
+    auto* layout = new QVBoxLayout(sheet);
+    layout->setContentsMargins(24, 20, 24, 16);
+    layout->addWidget(scroll, 1);
+    layout->addWidget(close, 0, Qt::AlignRight);
+    sheet->ensurePolished();
+    sheet->resize((content->sizeHint() + QSize(64, 84)).boundedTo(parent->size()));
+    sheet->open();
+}
+
+} // namespace
+
+void showShortcuts(const QMap<QString, QString>& keys, QWidget* parent)
+{
+    auto* content = new QWidget;
+    auto* grid = new QGridLayout(content);
+    grid->setContentsMargins(0, 0, 0, 0);
+    grid->setHorizontalSpacing(20);
+    const int rows = static_cast<int>(keys.size() + 1) / 2;
+    int at = 0;
+    for (auto each = keys.cbegin(); each != keys.cend(); ++each, ++at) {
+        const int column = at / rows * 2;
+        grid->addWidget(makeLabel(each.value(), QStringLiteral("mono"), content), at % rows, column);
+        grid->addWidget(makeLabel(each.key(), QStringLiteral("body"), content), at % rows, column + 1);
+    }
+    openSheet("shortcutSheet", QDialog::tr("Keyboard shortcuts"), content, parent);
+}
+
+void showAbout(QWidget* parent)
+{
+    auto* content = new QWidget;
+    auto* icon = makeLabel({}, QStringLiteral("body"), content);
+    icon->setPixmap(parent->windowIcon().pixmap(64, 64));
+    auto* grid = new QGridLayout(content);
+    grid->setContentsMargins(0, 0, 0, 0);
+    grid->setHorizontalSpacing(20);
+    grid->addWidget(icon, 0, 0, 4, 1, Qt::AlignTop);
+    int row = 0;
+    const auto line = [&](const QString& text, const char* role) {
+        grid->addWidget(makeLabel(text, QLatin1String(role), content), row++, 1);
+    };
+    line(QDialog::tr("Ringmaster %1").arg(QStringLiteral(RINGMASTER_VERSION)), "title");
+    line(QDialog::tr("A Dynamo-style key-value store whose work you can watch."), "body");
+    line(QDialog::tr("Free software under the GNU GPL, version 3 or later. It comes with no warranty."),
+         "secondary");
+    line(QDialog::tr("Uses Qt %1.").arg(QLatin1String(qVersion())), "secondary");
+    openSheet("aboutSheet", QDialog::tr("About Ringmaster"), content, parent);
+}
+
+} // namespace ringmaster

@@ -1,0 +1,143 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/widgets/forms/forms_panel.h"
+
+#include "ui/theme/tab_button.h"
+#include "ui/widgets/forms/through_button.h"
+
+#include <QBoxLayout>
+#include <QFrame>
+
+#include <algorithm>
+
+namespace ringmaster {
+namespace {
+
+constexpr int leastFormHeight = 288;
+constexpr int mostFormHeight = 380;
+constexpr int leastDetailsHeight = 250;
+constexpr int wantedDetailsHeight = 361; // with the rule
+
+} // namespace
+
+FormsPanel::FormsPanel(KeyValuePort& port, const Theme& theme, QWidget* details, QWidget* parent)
+    : QWidget(parent)
+    , m_write(new WriteForm(port, theme, this))
+    , m_read(new ReadForm(port, theme, this))
+    , m_through(new ThroughButton(theme, this))
+    , m_rule(new QFrame(this))
+    , m_details(details)
+{
+    setProperty("ground", QStringLiteral("panel"));
+    setAttribute(Qt::WA_StyledBackground);
+    setMinimumSize(352, TabButton::rowHeight + leastFormHeight);
+    m_rule->setProperty("rule", QStringLiteral("across"));
+    m_details->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
+    auto* layout = new QVBoxLayout(this);
+    layout->setContentsMargins(0, 0, 0, 0);
+    layout->setSpacing(0);
+    layout->addWidget(makeBar(theme));
+    layout->addWidget(m_write);
+    layout->addWidget(m_read);
+    layout->addWidget(m_rule);
+    layout->addWidget(m_details, 1);
+    connectForms();
+    arrange();
+}
+
+QWidget* FormsPanel::makeBar(const Theme& theme)
+{
+    auto* bar = new QWidget(this);
+    bar->setFixedHeight(TabButton::rowHeight);
+    auto* layout = new QHBoxLayout(bar);
+    layout->setContentsMargins(12, 4, 12, 0);
+    layout->setSpacing(0);
+    const auto add = [&](Tab tab, const QString& text, const char* name, const QString& keys) {
+        auto* button = new TabButton(text, theme, bar);
+        button->setObjectName(QLatin1String(name));
+        button->setToolTip(keys);
+        connect(button, &QPushButton::clicked, this, [this, tab] { showTab(tab); });
+        layout->addWidget(button);
+        m_tabs.append(button);
+    };
+    add(Tab::Write, tr("Write"), "writeTab", tr("Ctrl+S"));
+    add(Tab::Read, tr("Read"), "readTab", tr("Ctrl+R"));
+    add(Tab::Details, tr("Details"), "detailsTab", {});
+    layout->addStretch(1);
+    layout->addWidget(m_through);
+    return bar;
+}
+
+void FormsPanel::connectForms()
+{
+    connect(m_through, &ThroughButton::nodeAsked, this, &FormsPanel::throughAsked);
+    connect(m_write, &WriteForm::answered, this, &FormsPanel::keyShown);
+    connect(m_read, &ReadForm::answered, this, &FormsPanel::keyShown);
+    connect(m_read, &ReadForm::answered, m_write, &WriteForm::remember);
+    // Each form takes over the other one's key when a request is sent. When the answer arrives, the user may
+    // already have typed something else.
+    connect(m_write, &WriteForm::asked, m_read, &ReadForm::setKey);
+    connect(m_read, &ReadForm::asked, m_write, &WriteForm::offerKey);
+    connect(m_read, &ReadForm::clockTaken, this, [this](const QString& key, const SiblingClock& clock) {
+        showTab(Tab::Write);
+        m_write->useClock(key, clock);
+    });
+}
+
+void FormsPanel::setFacts(const ClusterFacts& facts, const QString& through)
+{
+    m_write->setFacts(facts, through);
+    m_read->setFacts(facts, through);
+    m_through->setChoice(through, facts);
+}
+
+void FormsPanel::setKey(const QString& key)
+{
+    m_write->setKey(key);
+    m_read->setKey(key);
+}
+
+void FormsPanel::offerKey(const QString& key)
+{
+    m_write->offerKey(key);
+    m_read->offerKey(key);
+}
+
+void FormsPanel::showTab(Tab tab)
+{
+    if (tab != Tab::Details || isLow())
+        m_tab = tab;
+    arrange();
+}
+
+void FormsPanel::resizeEvent(QResizeEvent* event)
+{
+    QWidget::resizeEvent(event);
+    arrange();
+}
+
+bool FormsPanel::isLow() const
+{
+    return height() < TabButton::rowHeight + leastFormHeight + leastDetailsHeight;
+}
+
+// The height of the forms depends on that of the panel alone, so that nothing below them moves.
+void FormsPanel::arrange()
+{
+    if (m_tab == Tab::Details && !isLow())
+        m_tab = Tab::Write;
+    const int room = std::max(0, height() - TabButton::rowHeight);
+    const int spare = (room - leastFormHeight - wantedDetailsHeight) / 3;
+    const int formHeight =
+        isLow() ? room : std::clamp(leastFormHeight + spare, leastFormHeight, mostFormHeight);
+    for (qsizetype at = 0; at < m_tabs.size(); ++at)
+        m_tabs.at(at)->setChecked(static_cast<Tab>(at) == m_tab);
+    m_tabs.last()->setVisible(isLow());
+    m_write->setFixedHeight(formHeight);
+    m_read->setFixedHeight(formHeight);
+    m_write->setVisible(m_tab == Tab::Write);
+    m_read->setVisible(m_tab == Tab::Read);
+    m_rule->setVisible(!isLow());
+    m_details->setVisible(!isLow() || m_tab == Tab::Details);
+}
+
+} // namespace ringmaster

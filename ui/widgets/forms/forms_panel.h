@@ -1,0 +1,57 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The Write and Read forms as two tabs, with the choice of the node that takes their requests, above another
+// widget such as the inspector. If the panel is too low for both, that widget becomes a third tab.
+#pragma once
+
+#include "ui/widgets/forms/read_form.h"
+#include "ui/widgets/forms/write_form.h"
+
+class QFrame;
+
+namespace ringmaster {
+
+class TabButton;
+class ThroughButton;
+
+class FormsPanel : public QWidget {
+    Q_OBJECT
+public:
+    enum class Tab { Write, Read, Details };
+
+    // port and theme: must outlive the panel. Takes ownership of `details`.
+    FormsPanel(KeyValuePort& port, const Theme& theme, QWidget* details, QWidget* parent = nullptr);
+
+    WriteForm* writeForm() const { return m_write; }
+    ReadForm* readForm() const { return m_read; }
+    // through: the node that takes the requests of the port; empty for any node.
+    void setFacts(const ClusterFacts& facts, const QString& through = {});
+    void setKey(const QString& key);
+    // Gives the key to each form that holds nothing that the user has typed and not sent.
+    void offerKey(const QString& key);
+    // Details does nothing while they stand below the forms.
+    void showTab(Tab tab);
+
+Q_SIGNALS:
+    // A request has returned the content of a key.
+    void keyShown(const ringmaster::Key& key, const ringmaster::ClientValue& value);
+    void throughAsked(const QString& node);
+
+protected:
+    void resizeEvent(QResizeEvent* event) override;
+
+private:
+    QWidget* makeBar(const Theme& theme);
+    void connectForms();
+    bool isLow() const;
+    void arrange();
+
+    WriteForm* m_write;
+    ReadForm* m_read;
+    ThroughButton* m_through;
+    QFrame* m_rule;
+    QWidget* m_details;
+    QList<TabButton*> m_tabs; // by Tab
+    Tab m_tab = Tab::Write;
+};
+
+} // namespace ringmaster

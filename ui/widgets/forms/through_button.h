@@ -1,0 +1,37 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Shows the node through which the forms send their requests, and offers the others in a menu. In a split the
+// menu groups the nodes by their side.
+#pragma once
+
+#include "ui/session/cluster_facts.h"
+#include "ui/theme/theme.h"
+
+#include <QPushButton>
+
+class QMenu;
+
+namespace ringmaster {
+
+class ThroughButton : public QPushButton {
+    Q_OBJECT
+public:
+    // theme: must outlive the button.
+    ThroughButton(const Theme& theme, QWidget* parent);
+
+    // node: empty for any node.
+    void setChoice(const QString& node, const ClusterFacts& facts);
+
+Q_SIGNALS:
+    void nodeAsked(const QString& node);
+
+private:
+    void showChoices();
+    void addChoice(QMenu& menu, const QString& node, const QString& text);
+
+    const Theme& m_theme;
+    QString m_node;
+    QList<NodeRow> m_rows;
+    QList<ClusterSide> m_sides;
+};
+
+} // namespace ringmaster
