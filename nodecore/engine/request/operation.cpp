@@ -79,7 +79,7 @@ QString describeMissing(MissingReason reason, const QString& detail)
     case MissingReason::Refused:
         return QStringLiteral("refused: %1").arg(detail);
     case MissingReason::NotAsked:
-        return QStringLiteral("was not asked");
+        return QStringLiteral("was not asked, because too few replicas were left for the quorum");
     }
     return {};
 }

@@ -155,6 +155,8 @@ void NodeClusterTest::aWriteWithTwoOfThreeDownSaysWhoIsMissingAndWritesNothing()
              (QStringList{QStringLiteral("n2"), QStringLiteral("n3")}));
     QVERIFY(!put.error().mayExist);
     QVERIFY(put.error().error.message.contains(QStringLiteral("Nothing was written")));
+    QVERIFY(put.error().error.message.contains(
+        QStringLiteral("n1 was not asked, because too few replicas were left for the quorum.")));
     RequestOptions one;
     one.quorum = 1;
     QVERIFY(!cluster.get(0, "k", one)->siblings.hasValue());
