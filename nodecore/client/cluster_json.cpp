@@ -2,6 +2,7 @@
 // The functions of client_json.h for the cluster: members, ring, health.
 #include "nodecore/client/client_json.h"
 #include "nodecore/protocol/json_reader.h"
+#include "nodecore/protocol/words/actor_words.h"
 #include "nodecore/protocol/words/field.h"
 #include "nodecore/protocol/words/store_words.h"
 
@@ -29,12 +30,28 @@ quint64 hexId(JsonReader& from, QLatin1StringView name)
     return id;
 }
 
+// A forgotten actor keeps its place as ActorId{}, because the place in the list is part of an actor's name.
+QList<ActorId> formerActorsFrom(JsonReader& from)
+{
+    constexpr qint64 mostActors = 10'000;
+    QList<ActorId> actors(std::clamp<qint64>(from.integerOr(actor_word::forgottenActors, 0), 0, mostActors));
+    const QJsonArray listed = from.array(actor_word::formerActors, mostActors).value_or(QJsonArray());
+    for (const auto& actor : listed) {
+        bool valid = false;
+        actors.append(ActorId{actor.toString().toULongLong(&valid, 16)});
+        if (!valid)
+            from.reject(actor_word::formerActors);
+    }
+    return actors;
+}
+
 MemberSnapshot memberFrom(JsonReader& from)
 {
     MemberSnapshot member;
     member.name = from.requiredText(field::name, maxNameLength);
     member.id = NodeId{hexId(from, field::id)};
     member.actor = ActorId{hexId(from, field::actor)};
+    member.formerActors = formerActorsFrom(from);
     member.state = from.word<MemberState>(field::state);
     member.httpAddress = from.textOr(field::http, 512, {});
     member.peerAddress = from.textOr(field::peer, 512, {});

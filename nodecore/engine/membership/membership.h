@@ -63,6 +63,7 @@ public:
     {
         m_records.changeActor(actor, std::move(done), std::move(refused));
     }
+    const ActorHistory& actors() const { return m_records.actors(); }
 
     // ---- changes of the ring ----
     // Each change is durable before another member learns of it. Errors: Conflict, with the reason, if the

@@ -40,6 +40,9 @@ struct MemberView {
     bool takesHints = true;  // as last reported by the member: it is below its limit for hints
     bool isAwaited = false;  // see Node::awaited()
     std::optional<StoreCondition> condition = {}; // nothing while it is unreachable, or has not said it
+    // Known only of this node itself; see ActorHistory.
+    std::vector<ActorId> formerActors = {};
+    quint64 forgottenActors = 0;
 };
 
 struct MembersView {

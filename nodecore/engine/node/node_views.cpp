@@ -76,6 +76,13 @@ MembersView Node::members() const
                                 membership.ring().replicaSlots(id), vitals.keys, vitals.requestsPerSecond,
                                 vitals.takesWrites, vitals.takesHints});
         view.members.back().condition = membership.conditionOf(id);
+        if (id == membership.self()) {
+            MemberView& own = view.members.back();
+            own.formerActors = membership.actors().former();
+            own.forgottenActors = membership.actors().forgotten();
+            // The record is stored a moment after the actor has begun to mint.
+            own.member.actor = membership.actors().present();
+        }
     }
     for (const NodeId node : awaited()) {
         for (MemberView& member : view.members)

@@ -2,6 +2,7 @@
 #include "nodecore/server/api/node_json.h"
 
 #include "nodecore/engine/version/context_token.h"
+#include "nodecore/protocol/words/actor_words.h"
 #include "nodecore/protocol/words/feed_words.h"
 #include "nodecore/protocol/words/request_words.h"
 #include "nodecore/protocol/words/store_words.h"
@@ -15,6 +16,19 @@ QString reasonOf(const QuorumReport::Missing& missing)
     return missing.reason == MissingReason::Refused ? missing.detail : textOf(missing.reason);
 }
 
+void writeFormerActors(JsonWriter& json, const MemberView& view)
+{
+    if (view.formerActors.empty())
+        return;
+    json.name(actor_word::formerActors);
+    json.beginArray();
+    for (const ActorId actor : view.formerActors)
+        json.hex(actor.value);
+    json.endArray();
+    if (view.forgottenActors > 0)
+        json.countField(actor_word::forgottenActors, view.forgottenActors);
+}
+
 void writeMember(JsonWriter& json, const MemberView& view)
 {
     const Member& member = view.member;
@@ -24,6 +38,7 @@ void writeMember(JsonWriter& json, const MemberView& view)
     json.hex(member.id.value);
     json.name(field::actor);
     json.hex(member.actor.value);
+    writeFormerActors(json, view);
     json.textField(field::state, nameOf(member.state));
     json.textField(field::http, member.httpAddress);
     json.textField(field::peer, member.peerAddress);

@@ -15,6 +15,7 @@ MemberRecords::MemberRecords(const MembershipConfig& config, MembershipPorts por
     , m_table(found.members)
     , m_self(config, m_table.find(nodeIdFor(config.identity.name, config.identity.generation)), actor,
              ports.random.next())
+    , m_actors(ActorHistory::recall(ports.store, found.actor, actor))
     , m_standing(found.standing)
     , m_storedSettings(m_table.settings())
 {
@@ -38,6 +39,8 @@ void MemberRecords::start(StoredSecrets& secrets, std::function<void()> done)
     }
     WriteBatch batch;
     rememberIdentity(batch, m_config.identity, self().actor);
+    if (m_actors.hasFormer())
+        m_actors.remember(batch);
     rememberMembers(batch, tableAsWritten());
     rememberSecrets(batch, secrets.written());
     rememberStanding(batch, m_standing);
@@ -114,6 +117,8 @@ void MemberRecords::storeOwn(const std::vector<Member>& others)
     WriteBatch batch;
     rememberMembers(batch, tableAsWritten());
     rememberStanding(batch, m_standing);
+    if (m_actors.hasFormer())
+        m_actors.remember(batch);
     m_ports.store.write(std::move(batch), [this, record = self(), others](const Result<void>& stored) {
         // A refused write is tried again. Until then the published record is not the one that this node
         // wants.
@@ -143,6 +148,7 @@ void MemberRecords::changeActor(ActorId actor, std::function<void()> done,
 {
     WriteBatch batch;
     rememberIdentity(batch, m_config.identity, actor);
+    m_actors.remember(batch);
     m_ports.store.write(std::move(batch), [this, actor, done = std::move(done),
                                            refused = std::move(refused)](const Result<void>& stored) {
         if (!stored) {
@@ -155,6 +161,7 @@ void MemberRecords::changeActor(ActorId actor, std::function<void()> done,
             return;
         }
         m_self.now.actor = actor;
+        m_actors.add(actor);
         done();
         storeOwn({});
     });

@@ -6,6 +6,7 @@
 // another member. Changes that a full disk refuses are tried again.
 #pragma once
 
+#include "nodecore/engine/membership/records/actor_history.h"
 #include "nodecore/engine/membership/records/own_record.h"
 #include "nodecore/engine/membership/records/stored_secrets.h"
 
@@ -59,6 +60,7 @@ public:
     // Stores another actor for this node, then announces it. Calls refused instead of done if the store
     // refuses it.
     void changeActor(ActorId actor, std::function<void()> done, std::function<void(const Error&)> refused);
+    const ActorHistory& actors() const { return m_actors; }
 
     // ---- this node's own store ----
 
@@ -111,6 +113,7 @@ private:
     Events m_events;
     MemberTable m_table;
     OwnRecord m_self;
+    ActorHistory m_actors;
     StoreStanding m_standing;
     bool m_isStarted = false;
     bool m_isStoringOwn = false;
