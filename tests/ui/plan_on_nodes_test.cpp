@@ -259,6 +259,8 @@ void PlanOnNodesTest::aDraftIsEditedAndThrownAway()
     QCOMPARE(forecast.orders.size(), 1);
     // The window's picture and the cluster's plan agree.
     QCOMPARE(forecast.slotsMoved(), forecast.plan.node(u"n6"_s)->after.replicaSlots);
+    const QString share = QString::number(100.0 * double(forecast.slotsMoved()) / 3 / slotCount, 'f', 1);
+    QVERIFY(draftReport(page().editor()).totals.startsWith(share + u" % of the data"_s));
     shoot(u"draft"_s);
     QVERIFY(tabTo(u"planDismiss"_s));
     press(Qt::Key_Space);

@@ -156,10 +156,11 @@ QString transfersText(const QList<ClientProgress>& nodes)
     for (const ClientProgress& node : nodes) {
         for (const ClientTransfer& transfer : node.transfers) {
             if (transfer.taken.keys > 0)
-                rows.append({transfer.peer, node.node, QString::number(transfer.taken.keys),
-                             bytesText(transfer.taken.bytes), QString::number(transfer.keysLeft),
-                             QString::number(transfer.keysPerSecond),
-                             transfer.timeLeftMs ? timeText(*transfer.timeLeftMs) : u"-"_s});
+                rows.append(
+                    {transfer.peer, node.node, QString::number(transfer.taken.keys),
+                     bytesText(transfer.taken.bytes), QString::number(transfer.keysLeft),
+                     QString::number(transfer.keysPerSecond),
+                     transfer.timeLeftMs && transfer.keysLeft > 0 ? timeText(*transfer.timeLeftMs) : u"-"_s});
         }
     }
     if (rows.isEmpty())

@@ -18,6 +18,8 @@ constexpr std::chrono::milliseconds changePollInterval{200};
 // first.
 constexpr int retriesForVotes = 10;
 constexpr std::chrono::milliseconds waitForVotes{300};
+// A transfer that has ended, or is about to, says nothing about those that have not begun.
+constexpr double leastTellingMs = 1000;
 
 ChangeStatus statusOf(const QString& name, const QList<ClientProgress>& nodes, const MemberList& members)
 {
@@ -33,8 +35,10 @@ ChangeStatus statusOf(const QString& name, const QList<ClientProgress>& nodes, c
             status.state = node.state;
         status.isUnderWay |= node.of(name) != nullptr;
         status.incomingObjects += node.incomingObjects;
-        for (const ClientTransfer& transfer : node.transfers)
-            status.timeLeftMs = std::max(status.timeLeftMs, transfer.timeLeftMs);
+        for (const ClientTransfer& transfer : node.transfers) {
+            if (transfer.timeLeftMs >= leastTellingMs)
+                status.timeLeftMs = std::max(status.timeLeftMs, transfer.timeLeftMs);
+        }
     }
     return status;
 }

@@ -63,9 +63,7 @@ PlanFigures draftFlows(const PlanForecast& forecast)
 {
     const ClientPlan& plan = forecast.plan;
     PlanFigures figures;
-    qint64 slots = 0;
     for (const ClientPlan::Flow& flow : sortedFlows(plan)) {
-        slots += flow.slotCount;
         figures.rows.append({nodeCell(forecast, flow.from),
                              nodeCell(forecast, flow.to),
                              {grouped(flow.slotCount)},
@@ -76,9 +74,9 @@ PlanFigures draftFlows(const PlanForecast& forecast)
                         planText("Size")};
     figures.textColumns = 2;
     figures.hasTotal = plan.flows.size() > 1;
-    if (figures.hasTotal)
+    if (figures.hasTotal) // a slot can be in several rows, once for each copy, so the slots have no total
         figures.rows.append(
-            {{planText("All")}, {}, {grouped(slots)}, {grouped(plan.objects())}, {sizeWords(plan.bytes())}});
+            {{planText("All")}, {}, {}, {grouped(plan.objects())}, {sizeWords(plan.bytes())}});
     return figures;
 }
 
@@ -134,6 +132,13 @@ QString estimateWords(const PlanForecast& forecast)
     return words + planText(" The members also need a moment to agree on each step.");
 }
 
+// The data is N copies of each slot.
+QString movedWords(const PlanForecast& forecast)
+{
+    const int copies = std::max(1, forecast.now.snapshot.replicas);
+    return planText("%1 of the data").arg(ringShareWords(double(forecast.slotsMoved()) / copies));
+}
+
 CentreWords draftCentre(const PlanForecast& forecast)
 {
     CentreWords centre;
@@ -143,10 +148,8 @@ CentreWords draftCentre(const PlanForecast& forecast)
         centre.above = planText("%1 would own").arg(first.node);
         centre.headline = planText("%1 of the ring").arg(ringShareWords(joiner->after.primarySlots));
     } else {
-        const int copies = std::max(1, forecast.now.snapshot.replicas);
         centre.above = planText("The plan moves");
-        centre.headline =
-            planText("%1 of the data").arg(ringShareWords(double(forecast.slotsMoved()) / copies));
+        centre.headline = movedWords(forecast);
     }
     const ClientPlan& plan = forecast.plan;
     centre.tone = plan.risk.isEmpty() && plan.consequence.isEmpty() ? Health::Good : toneOf(plan);
@@ -160,8 +163,8 @@ CentreWords draftCentre(const PlanForecast& forecast)
 PlanReport emptyReport(const PlanForecast& forecast)
 {
     PlanReport report;
-    report.title = planText("Plan");
-    report.subtitle = planText("Try out changes of the ring. Nothing moves until you commit.");
+    report.title = planText("Try out changes of the ring");
+    report.subtitle = planText("Nothing moves until you commit.");
     report.centre.headline = planText("No change yet");
     report.centre.below = planText("Drag a node in or off");
     report.loads = draftLoads(forecast);
@@ -181,9 +184,8 @@ void addForecast(PlanReport& report, const PlanForecast& forecast)
 {
     const ClientPlan& plan = forecast.plan;
     report.centre = draftCentre(forecast);
-    report.totals =
-        planText("%1 slots · %2 · %3")
-            .arg(grouped(forecast.slotsMoved()), objectsWords(plan.objects()), sizeWords(plan.bytes()));
+    report.totals = planText("%1 · %2 · %3")
+                        .arg(movedWords(forecast), objectsWords(plan.objects()), sizeWords(plan.bytes()));
     report.flows = draftFlows(forecast);
     report.risks = draftRisks(forecast);
     report.estimate = estimateWords(forecast);

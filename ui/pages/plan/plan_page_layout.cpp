@@ -49,7 +49,7 @@ void PlanPage::build()
 QWidget* PlanPage::buildMiddle()
 {
     auto* middle = new QWidget(this);
-    m_title = new ElidedLabel(QStringLiteral("title"), middle);
+    m_title = new ElidedLabel(QStringLiteral("headline"), middle);
     m_subtitle = makeLabel({}, QStringLiteral("secondary"), middle);
     m_subtitle->setWordWrap(true);
     m_tools = buildTools(middle);

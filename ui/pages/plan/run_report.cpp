@@ -128,7 +128,8 @@ void addRunning(PlanReport& report, const PlanRun& run, const ClusterSnapshot& s
     report.centre.above = planText("Step %1 of %2").arg(step).arg(steps);
     report.centre.headline = planText("%1 % arrived").arg(static_cast<int>(100 * *report.progress));
     if (const std::optional<double> leftMs = run.change().leftMs())
-        report.centre.below = planText("about %1 left").arg(latencyWords(*leftMs));
+        report.centre.below = (steps > 1 ? planText("this step: about %1 left") : planText("about %1 left"))
+                                  .arg(durationWords(std::llround(*leftMs)));
     if (const QStringList awaited = stillAwaited(run, snapshot); !awaited.isEmpty())
         report.verdicts = {{planText("This step cannot end while %1 cannot be reached.")
                                 .arg(listed(awaited, planText("and"))),

@@ -28,6 +28,7 @@ struct FakeCluster {
     QStringList posts = {};    // "n4 /api/v1/cluster/join"
     QString joinerReplaces = {};
     bool n1FailsAfterThePost = false;
+    QJsonArray transfers = {};
     bool isChanged = false;
     FakeNode n1{std::bind_front(&FakeCluster::answer, this, u"n1"_s)};
     FakeNode n2{std::bind_front(&FakeCluster::answer, this, u"n2"_s)};
@@ -67,6 +68,7 @@ struct FakeCluster {
                                           {u"replaces"_s, joinerReplaces},
                                           {u"changing"_s, false},
                                           {u"digest"_s, u"0123456789abcdef"_s},
+                                          {u"transfers"_s, transfers},
                                           {u"members"_s, QJsonArray()}});
         posts.append(name + u' ' + QString::fromLatin1(request.path));
         const FakeAnswer next = answers.isEmpty() ? conflict() : answers.takeFirst();
@@ -105,6 +107,22 @@ private Q_SLOTS:
         run.driver.begin({}, Force::No);
         QTRY_VERIFY2_WITH_TIMEOUT(run.end == ChangeEnd::Done, qPrintable(run.refusal), timeoutMs);
         QCOMPARE(cluster.posts, QStringList(3, u"n4 /api/v1/cluster/join"_s));
+    }
+
+    void aTransferThatIsEndingGivesNoTimeLeft()
+    {
+        const QJsonObject moved{{u"keys"_s, 5}, {u"bytes"_s, 50}};
+        for (const auto& [reported, told] : {std::pair{0, std::optional<double>()}, {4000, 4000}}) {
+            const QJsonObject transfer{{u"peer"_s, u"n2"_s},
+                                       {u"taken"_s, moved},
+                                       {u"given"_s, moved},
+                                       {u"time_left_ms"_s, reported}};
+            FakeCluster cluster{.answers = {accepted()}, .transfers = {transfer}};
+            DriverRun run(cluster, replacement);
+            run.driver.begin({}, Force::No);
+            QTRY_VERIFY_WITH_TIMEOUT(run.end.has_value(), timeoutMs);
+            QCOMPARE(run.driver.status().timeLeftMs, told);
+        }
     }
 
     void aRemovalIsRetriedUntilTheMembersAgree()
