@@ -122,6 +122,7 @@ class RingChangeCommandsTest : public QObject {
 private Q_SLOTS:
     void threeBecomeFiveAndThreeAgain();
     void aJoinMovesWhatItsPlanForetold();
+    void clocksKeepTheirNamesAfterAJoin();
     void nothingIsDoneUnasked();
     void aDeadMemberIsRemovedAndCannotComeBack();
     void aNewNodeTakesTheTokensOfADeadOne();
@@ -175,6 +176,44 @@ void RingChangeCommandsTest::aJoinMovesWhatItsPlanForetold()
     QCOMPARE(cluster.json(0, u"/api/v1/ring"_s).value("digest"_L1), plan.value("digest_after"_L1));
     QCOMPARE(cluster.keysOf(u"n4"_s), objects);
     QTRY_COMPARE_WITH_TIMEOUT(cluster.copies(), qint64{replicas * keyCount}, deadlineMs);
+}
+
+// A node that hands over a range takes a new actor.
+void RingChangeCommandsTest::clocksKeepTheirNamesAfterAJoin()
+{
+    GrowingCluster cluster(3);
+    QVERIFY(cluster.start());
+    QVERIFY(cluster.fill());
+    NodeClient client({cluster.url(0)});
+    ClientOptions options;
+    options.quorum = 3;
+    options.returnSiblings = false; // so a spare actor mints the second write
+    int written = 0;
+    for (int write = 1; write <= 2; ++write) {
+        client.put(*Key::fromBytes("cart"), "milk", {}, options, &client,
+                   [&](const ClientResult<ClientValue>& answer) { written += answer ? 1 : 0; });
+        QTRY_COMPARE_WITH_TIMEOUT(written, write, deadlineMs);
+    }
+    static const QRegularExpression dot(u"\\bn1[^ :]*:[0-9]+"_s);
+    const auto names = [&](const QString& command) {
+        QStringList found;
+        for (const auto& match : dot.globalMatch(QString::fromUtf8(cluster.ctl({command, u"cart"_s}).output)))
+            found.append(match.captured());
+        found.removeDuplicates();
+        found.sort();
+        return found;
+    };
+    const QStringList before = names(u"get"_s);
+    QVERIFY2(before.size() == 2 && before.first().startsWith(u"n1*"_s), qPrintable(before.join(u' ')));
+    QCOMPARE(before.last(), u"n1:1"_s);
+
+    const auto n1 = [&] { return cluster.json(0, u"/api/v1/members"_s).value("members"_L1)[0].toObject(); };
+    const QJsonValue first = n1().value("actor"_L1);
+    QCOMPARE(cluster.cluster({u"join"_s, u"--dir"_s, cluster.folder(), u"--yes"_s}).exitCode, 0);
+    QTRY_VERIFY_WITH_TIMEOUT(n1().value("actor"_L1) != first, deadlineMs);
+    QCOMPARE(n1().value("former_actors"_L1)[0], first);
+    for (const QString& command : {u"get"_s, u"placement"_s, u"history"_s})
+        QCOMPARE(names(command), before);
 }
 
 void RingChangeCommandsTest::nothingIsDoneUnasked()

@@ -45,19 +45,25 @@ QJsonObject historyJson(const Key& key, const History& history)
     return answer;
 }
 
-void printHistory(const History& history)
+void printHistory(const Invocation& in, const History& history)
 {
+    QStringList dots;
+    for (const ClientVersion& version : history.versions)
+        dots.append(version.dot);
+    const ActorNames names = actorNamesFor(in, dots);
     QList<QStringList> rows;
     for (const ClientVersion& version : history.versions) {
-        const QStringList parents = parentDots(version, history.versions);
-        rows.append({timeText(version.writtenMs), version.dot,
+        QStringList parents = parentDots(version, history.versions);
+        for (QString& parent : parents)
+            parent = names.dotText(parent);
+        rows.append({timeText(version.writtenMs), version.dot, names.dotText(version.dot),
                      !version.seen       ? u"not known"_s
                      : parents.isEmpty() ? u"nothing"_s
                                          : parents.join(u' '),
                      version.supersededMs ? timeText(*version.supersededMs) : u"present"_s,
                      version.deleted ? u"(deleted)"_s : preview(version.value, shownBytes)});
     }
-    print(table({u"WRITTEN"_s, u"DOT"_s, u"AFTER READING"_s, u"SUPERSEDED"_s, u"VALUE"_s}, rows));
+    print(table({u"WRITTEN"_s, u"DOT"_s, u"NAME"_s, u"AFTER READING"_s, u"SUPERSEDED"_s, u"VALUE"_s}, rows));
 }
 
 ExitCode history(const Invocation& in)
@@ -72,7 +78,7 @@ ExitCode history(const Invocation& in)
     if (in.json)
         printJson(historyJson(*key, found));
     else if (!found.versions.isEmpty())
-        printHistory(found);
+        printHistory(in, found);
     if (found.versions.isEmpty() && found.silent.isEmpty() && !in.json)
         print(u"No node holds a version of this key."_s);
     if (found.keeps == 0 && !in.json)

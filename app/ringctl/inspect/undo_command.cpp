@@ -57,13 +57,13 @@ Result<ClientVersion> valueToRestore(const Invocation& in, const KeyPast& past)
                    u"The history keeps no earlier value with the dot %1."_s.arg(shown(dot.toUtf8())));
 }
 
-void printUndo(const Key& key, const KeyPast& past, const ClientVersion& earlier)
+void printUndo(const Invocation& in, const Key& key, const KeyPast& past, const ClientVersion& earlier)
 {
     if (past.present.siblings.isEmpty())
         print(u"This undoes the delete of %1."_s.arg(shown(key.bytes())));
     else
         print(u"This replaces the present value of %1:\n%2"_s.arg(shown(key.bytes()),
-                                                                  siblingsText(past.present.siblings)));
+                                                                  siblingsText(in, past.present.siblings)));
     print(u"\nIt writes the value of %1 again (%2, %3):\n%4"_s.arg(timeText(earlier.writtenMs), earlier.dot,
                                                                    counted(earlier.value.size(), u"byte"_s),
                                                                    preview(earlier.value, undoPreviewBytes)));
@@ -136,7 +136,7 @@ ExitCode undo(const Invocation& in)
                     u"Nothing was written. "_s + earlier.error().message, in.json);
     }
     if (!in.json)
-        printUndo(call->key, past, *earlier);
+        printUndo(in, call->key, past, *earlier);
     if (in.isSet(u"dry-run"_s)) {
         if (in.json)
             printJson(undoJson(call->key, past, *earlier));

@@ -5,6 +5,7 @@
 #include "app/ringctl/parts/await.h"
 #include "app/ringctl/parts/command.h"
 #include "app/ringctl/parts/key_call.h"
+#include "app/ringctl/parts/member_calls.h"
 #include "app/ringctl/parts/output.h"
 #include "nodecore/client/client_json.h"
 #include "nodecore/client/client_ttl.h"
@@ -57,7 +58,7 @@ ExitCode printValue(const Invocation& in, const ClientValue& value)
                 "merge them with \"ringctl resolve\"."_s.arg(all),
                 in.json);
         print(u"The key has %1 siblings from concurrent writes:"_s.arg(all));
-        print(siblingsText(value.siblings));
+        print(siblingsText(in, value.siblings));
         if (value.siblingsLeft > 0)
             print(siblingsLeftText(value.siblingsLeft));
         print(u"Merge them with \"ringctl resolve KEY\", or with: ringctl put KEY VALUE --context %1"_s.arg(
@@ -222,7 +223,7 @@ ExitCode remove(const Invocation& in)
     return removed ? reportWrite(in, call->key, *removed, what) : failWithTrace(in, removed.error());
 }
 
-QString heldText(const ClientPlacement::Replica& replica)
+QString heldText(const ClientPlacement::Replica& replica, const ActorNames& names)
 {
     if (!replica.siblings)
         return replica.error.isEmpty() ? u"unknown"_s : u"unknown: "_s + replica.error;
@@ -230,7 +231,7 @@ QString heldText(const ClientPlacement::Replica& replica)
         return u"nothing"_s;
     QStringList dots;
     for (const ClientSibling& sibling : *replica.siblings)
-        dots.append(sibling.deleted ? sibling.dot + u" (deleted)"_s : sibling.dot);
+        dots.append(names.dotText(sibling.dot) + (sibling.deleted ? u" (deleted)"_s : QString()));
     return dots.join(u", "_s);
 }
 
@@ -256,10 +257,16 @@ ExitCode placement(const Invocation& in)
     print(u"%1: position 0x%2, slot %3 of %4"_s.arg(shown(key->bytes()), placed->position.toString())
               .arg(placed->slot.value)
               .arg(slotCount));
+    QStringList dots;
+    for (const ClientPlacement::Replica& replica : placed->replicas) {
+        for (const ClientSibling& sibling : replica.siblings.value_or(QList<ClientSibling>()))
+            dots.append(sibling.dot);
+    }
+    const ActorNames names = actorNamesFor(in, dots);
     QList<QStringList> rows;
     for (const ClientPlacement::Replica& replica : placed->replicas)
         rows.append({replica.node, replica.role.text(), replica.reachable ? u"up"_s : u"unreachable"_s,
-                     heldText(replica)});
+                     heldText(replica, names)});
     print(table({u"NODE"_s, u"ROLE"_s, u"STATE"_s, u"HOLDS"_s}, rows));
     return ExitCode::Ok;
 }

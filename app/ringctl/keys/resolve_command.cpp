@@ -198,7 +198,7 @@ ExitCode resolve(const Invocation& in)
                                seen->siblings.size() + seen->siblingsLeft)
                          : u"%1 has only one value. Nothing was written."_s.arg(name));
     if (!in.json && isConflict)
-        print(siblingsText(seen->siblings));
+        print(siblingsText(in, seen->siblings));
     if (!in.json && seen->siblingsLeft > 0)
         print(siblingsLeftText(seen->siblingsLeft));
     if (in.json && (!isConflict || options.isEmpty()))

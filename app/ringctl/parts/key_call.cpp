@@ -3,6 +3,7 @@
 
 #include "app/common/file_bytes.h"
 #include "app/ringctl/parts/await.h"
+#include "app/ringctl/parts/member_calls.h"
 #include "app/ringctl/parts/output.h"
 #include "nodecore/client/client_ttl.h"
 
@@ -108,17 +109,21 @@ QString timeText(qint64 ms)
     return QDateTime::fromMSecsSinceEpoch(ms).toString(u"yyyy-MM-dd HH:mm:ss"_s);
 }
 
-QString siblingsText(const QList<ClientSibling>& siblings)
+QString siblingsText(const Invocation& in, const QList<ClientSibling>& siblings)
 {
+    QStringList actors;
+    for (const ClientSibling& sibling : siblings) {
+        for (const auto& entry : sibling.clock)
+            actors.append(entry.first);
+    }
+    const ActorNames names = actorNamesFor(in, actors);
     const bool hasTtls =
         std::ranges::any_of(siblings, [](const ClientSibling& each) { return each.ttl.count() > 0; });
     QList<QStringList> rows;
     for (const ClientSibling& sibling : siblings) {
-        QStringList clock;
-        for (const auto& [actor, counter] : sibling.clock)
-            clock.append(u"%1:%2"_s.arg(actor.left(4)).arg(counter));
         rows.append({QString::number(rows.size() + 1), sibling.dot, timeText(sibling.writtenMs),
-                     clock.join(u' '), sibling.deleted ? u"-"_s : QString::number(sibling.value.size()),
+                     names.clockText(sibling.clock),
+                     sibling.deleted ? u"-"_s : QString::number(sibling.value.size()),
                      sibling.deleted ? u"(deleted)"_s : preview(sibling.value, maxInTable)});
         if (hasTtls)
             rows.last().insert(5, sibling.ttl.count() > 0 ? ttlText(sibling.ttl) : u"-"_s);

@@ -32,7 +32,7 @@ ClientResult<ClientValue> read(NodeClient& client, const KeyCall& call);
 
 QString timeText(qint64 msSinceEpoch);
 // A table of the siblings, numbered from 1.
-QString siblingsText(const QList<ClientSibling>& siblings);
+QString siblingsText(const Invocation& in, const QList<ClientSibling>& siblings);
 // The warning for a key whose siblings did not all fit into one answer.
 QString siblingsLeftText(int left);
 

@@ -18,6 +18,29 @@ ClientResult<Members> membersOf(const Invocation& in)
     return snapshotOf(in).map([](const ClusterSnapshot& snapshot) { return snapshot.members; });
 }
 
+ActorNames actorNamesFor(const Invocation& in, const QStringList& dots)
+{
+    ActorNames names;
+    if (dots.isEmpty())
+        return names;
+    Members members = membersOf(in).value_or(Members());
+    names.learn(members);
+    QSet<QString> writers;
+    for (const QString& dot : dots)
+        writers.insert(names.nameOf(dot.section(u':', 0, 0)).node);
+    members.removeIf([&](const MemberSnapshot& member) {
+        return !member.reachable || !(writers.contains(member.name) || writers.contains(QString()));
+    });
+    const auto ask = [](NodeClient& client, QObject* context, ClientCallback<ClusterSnapshot> done) {
+        askForMembers(client, context, std::move(done));
+    };
+    for (const auto& [name, answer] : askMembers<ClusterSnapshot>(members, ask)) {
+        if (const MemberSnapshot* own = answer ? findMember(answer->members, name) : nullptr)
+            names.learn({*own});
+    }
+    return names;
+}
+
 QList<QUrl> nodesForManyKeys(const Invocation& in)
 {
     if (in.nodesGiven)

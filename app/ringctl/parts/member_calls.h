@@ -4,6 +4,7 @@
 
 #include "app/ringctl/parts/await.h"
 #include "app/ringctl/parts/command.h"
+#include "nodecore/client/actor_names.h"
 #include "nodecore/client/member_calls.h"
 #include "nodecore/client/snapshot_builder.h"
 
@@ -23,6 +24,10 @@ bool isGoneForGood(const MemberSnapshot& member);
 // The members whose own data a report needs: all except those that are gone for good. Members that left or
 // were removed are asked for /health first, because their failure may not be detected yet.
 ClientResult<Members> membersToAsk(const Invocation& in);
+
+// Names the actors of these dots. Asks their nodes, or all reachable members if an actor is unknown. An actor
+// that no answer explains keeps its digits.
+ActorNames actorNamesFor(const Invocation& in, const QStringList& dots);
 
 // The nodes over which a command for many keys spreads its requests: those of --url or RINGCTL_URL if given,
 // otherwise all reachable members.
