@@ -10,6 +10,8 @@
 #include <QAbstractItemModelTester>
 #include <QChart>
 #include <QLineSeries>
+#include <QScrollArea>
+#include <QScrollBar>
 #include <QSignalSpy>
 #include <QTest>
 
@@ -82,6 +84,10 @@ private Q_SLOTS:
     void eachNodeHasALine();
     void draggingOverAChartChoosesATime();
     void anHourIsDrawnWithFewPoints();
+    void curvesHaveTheHuesOfTheirNodes();
+    void ofManyNodesTheBusiestGetACurve();
+    void theTimeAxisStaysBelowChartsThatScroll();
+    void errorsAreNoneOnlyIfTheTimeShownHasNone();
     void wordsAreOnlyAboutTheVisibleTime();
 };
 
@@ -312,6 +318,72 @@ void DashboardTest::wordsAreOnlyAboutTheVisibleTime()
     QCOMPARE(visible.size(), 10);
     QCOMPARE(visible.first().reads, 11.0);
     QCOMPARE(visible.last().reads, 20.0);
+}
+
+void DashboardTest::curvesHaveTheHuesOfTheirNodes()
+{
+    FigureHistory history;
+    history.add(frame(1, {{n1, figures(5)}, {n2, figures(7)}, {n3, figures(9)}}));
+    const Theme theme(ThemeMode::Light);
+    ChartStack charts(theme, nullptr);
+    const auto colours = [&] {
+        QList<QColor> found;
+        for (const QAbstractSeries* series : charts.findChild<ChartCanvas*>()->chart()->series())
+            found.append(qobject_cast<const QLineSeries*>(series)->pen().color());
+        return found;
+    };
+    const TimeSpan minute{start, start + 60'000};
+    ChartContent all{figurePoints(history, {}, minute), minute, {}, false};
+    for (const QString& node : {n1, n2, n3})
+        all.nodes.append({node, static_cast<int>(all.nodes.size()), figurePoints(history, node, minute)});
+    charts.showContent(all);
+    const Palette& palette = theme.palette();
+    QCOMPARE(colours(), (QList{palette.node(0), palette.node(1), palette.node(2)}));
+    charts.showContent({figurePoints(history, n3, minute), minute, {}, true, 2});
+    QCOMPARE(colours(), (QList{palette.node(2), palette.node(2)}));
+}
+
+void DashboardTest::ofManyNodesTheBusiestGetACurve()
+{
+    QStringList nodes;
+    std::map<QString, NodeFigures> second;
+    for (int number = 1; number <= 60; ++number) {
+        nodes.append(QStringLiteral("n%1").arg(number));
+        second.emplace(nodes.last(), figures(number));
+    }
+    FigureHistory history;
+    history.add(frame(1, second));
+    QCOMPARE(busiestNodes(history, nodes, {start, start + 60'000}), nodes.mid(60 - mostNodeCurves));
+}
+
+void DashboardTest::theTimeAxisStaysBelowChartsThatScroll()
+{
+    const Theme theme(ThemeMode::Light);
+    ChartStack charts(theme, nullptr);
+    charts.resize(850, 300);
+    charts.show();
+    const auto* scroll = charts.findChild<QScrollArea*>();
+    const auto* ruler = charts.findChild<TimeRuler*>();
+    QTRY_VERIFY(scroll->verticalScrollBar()->isVisible());
+    QVERIFY(charts.rect().contains(ruler->geometry()));
+    QTRY_COMPARE(ruler->width(), charts.findChild<ChartRow*>()->width());
+    QCOMPARE(ruler->x(), scroll->x());
+    QTest::keyClick(&charts, Qt::Key_PageDown);
+    QVERIFY(scroll->verticalScrollBar()->value() > 0);
+    QVERIFY(charts.picture().height() > charts.height());
+}
+
+void DashboardTest::errorsAreNoneOnlyIfTheTimeShownHasNone()
+{
+    const QList<ChartSpec> specs = chartSpecs();
+    const auto errors = std::ranges::find(specs, QStringLiteral("errors"), &ChartSpec::id);
+    const FigurePoint calm;
+    FigurePoint failed;
+    failed.failures.at(size_t(FailureKind::Quorum)) = 1;
+    QCOMPARE(errors->words(calm, {calm}, false).value, QStringLiteral("none"));
+    const ChartWords words = errors->words(calm, {failed, calm}, false);
+    QCOMPARE(words.value, QStringLiteral("0/s"));
+    QCOMPARE(words.notes.join(u' '), QStringLiteral("in the time shown: 1 quorum not met"));
 }
 
 QTEST_MAIN(DashboardTest)

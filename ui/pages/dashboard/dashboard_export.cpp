@@ -29,8 +29,10 @@ QPixmap DashboardPage::picture() const
 {
     constexpr int margin = 16;
     constexpr int lineHeight = 28;
-    const int width = m_charts->width() + 2 * margin;
-    const int height = m_card->height() + lineHeight + m_charts->height() + 2 * margin;
+    const QPixmap charts = m_charts->picture();
+    const QSize size = charts.deviceIndependentSize().toSize();
+    const int width = size.width() + 2 * margin;
+    const int height = m_card->height() + lineHeight + size.height() + 2 * margin;
     QPixmap picture(QSize(width, height) * devicePixelRatioF());
     picture.setDevicePixelRatio(devicePixelRatioF());
     picture.fill(m_context.theme.palette().background);
@@ -42,7 +44,7 @@ QPixmap DashboardPage::picture() const
     painter.drawText(QRect(margin, margin + m_card->height(), width - 2 * margin, lineHeight),
                      Qt::AlignLeft | Qt::AlignVCenter,
                      tr("%1 · %2 · until %3").arg(m_context.session.mark().name, m_subtitle->whole(), date));
-    painter.drawPixmap(margin, margin + m_card->height() + lineHeight, m_charts->grab());
+    painter.drawPixmap(margin, margin + m_card->height() + lineHeight, charts);
     return picture;
 }
 

@@ -48,7 +48,7 @@ DashboardPage::DashboardPage(const PageContext& context, QWidget* parent)
     : Page(parent)
     , m_context(context)
     , m_sampler(context.session)
-    , m_span{0, 5 * minuteMs}
+    , m_span{0, minuteMs}
 {
     build();
     addActions();
@@ -70,11 +70,6 @@ void DashboardPage::build()
     m_charts = new ChartStack(m_context.theme, this);
     m_charts->setObjectName(QStringLiteral("charts"));
     connect(m_charts, &ChartStack::chosen, this, &DashboardPage::showSpan);
-    m_scroll = new QScrollArea(this);
-    m_scroll->setWidget(m_charts);
-    m_scroll->setWidgetResizable(true);
-    m_scroll->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    m_scroll->setFocusPolicy(Qt::NoFocus);
     m_column = new NodesColumn(m_context.theme, this);
     m_side = new QScrollArea(this);
     m_side->setWidget(m_column);
@@ -89,11 +84,11 @@ void DashboardPage::build()
     m_keys->hide();
     auto* below = new QHBoxLayout;
     below->setSpacing(0);
-    below->addWidget(m_scroll, 1);
+    below->addWidget(m_charts, 1);
     below->addWidget(m_keys, 1);
     below->addWidget(m_side);
     auto* layout = new QVBoxLayout(this);
-    layout->setContentsMargins(24, 14, 24, 4);
+    layout->setContentsMargins(24, 12, 24, 4);
     layout->setSpacing(8);
     layout->addWidget(m_card);
     layout->addWidget(buildHead());
@@ -140,12 +135,13 @@ QWidget* DashboardPage::buildHead()
 void DashboardPage::addLengths(QLayout* to)
 {
     m_lengths = new QButtonGroup(this);
-    const QList<std::pair<int, QString>> lengths{{5, tr("5 min")}, {15, tr("15 min")}, {60, tr("1 hour")}};
+    const QList<std::pair<int, QString>> lengths{
+        {1, tr("1 min")}, {5, tr("5 min")}, {15, tr("15 min")}, {60, tr("1 hour")}};
     for (const auto& [minutes, name] : lengths) {
         auto* button = new QPushButton(name, this);
         button->setObjectName(QStringLiteral("last%1").arg(minutes));
         button->setCheckable(true);
-        button->setChecked(minutes == 5);
+        button->setChecked(minutes == 1);
         button->setProperty("kind", QStringLiteral("choice"));
         m_lengths->addButton(button, minutes);
         m_chartButtons.append(button);
@@ -212,7 +208,7 @@ void DashboardPage::showSubject(const QString& subject)
 
 void DashboardPage::showKeys(bool areShown)
 {
-    m_scroll->setVisible(!areShown);
+    m_charts->setVisible(!areShown);
     m_keys->setVisible(areShown);
     for (QWidget* button : std::as_const(m_chartButtons))
         button->setVisible(!areShown);
@@ -242,9 +238,13 @@ void DashboardPage::showFigures()
 {
     m_card->showState(m_now, m_convergence, QDateTime::currentMSecsSinceEpoch());
     const FigureHistory& history = m_sampler.history();
-    const ChartContent content{figurePoints(history, m_node, m_span), m_span,
-                               absencesIn(history, m_node.isEmpty() ? m_nodes : QStringList(m_node), m_span),
-                               !m_node.isEmpty()};
+    ChartContent content{figurePoints(history, m_node, m_span), m_span,
+                         absencesIn(history, m_node.isEmpty() ? m_nodes : QStringList(m_node), m_span),
+                         !m_node.isEmpty()};
+    const NodeHues& hues = m_context.session.facts().hues;
+    content.hue = hues.hueOf(m_node);
+    for (const QString& node : content.isOneNode ? QStringList() : busiestNodes(history, m_nodes, m_span))
+        content.nodes.append({node, hues.hueOf(node), figurePoints(history, node, m_span)});
     m_charts->showContent(content);
     if (m_column->isVisible())
         m_column->showNodes(m_context.session.facts(), m_sampler);
@@ -257,6 +257,8 @@ void DashboardPage::showSubtitle(const QList<Absence>& absences)
     QStringList parts{m_node.isEmpty() ? tr("All nodes together") : tr("Only %1").arg(m_node)};
     if (m_isPaused)
         parts.append(tr("paused"));
+    if (m_node.isEmpty() && m_nodes.size() > mostNodeCurves && m_keys->isHidden())
+        parts.append(tr("requests: the %1 busiest").arg(mostNodeCurves));
     QStringList away;
     for (const Absence& absence : absences)
         away.append(absence.node);

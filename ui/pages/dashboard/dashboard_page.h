@@ -79,7 +79,6 @@ private:
     KeyBoard* m_keys = nullptr;     // takes the place of the charts
     QPushButton* m_pause = nullptr;
     QButtonGroup* m_lengths = nullptr;
-    QScrollArea* m_scroll = nullptr;
     ChartStack* m_charts = nullptr;
     NodesColumn* m_column = nullptr;
     QScrollArea* m_side = nullptr; // around it

@@ -16,8 +16,8 @@ namespace ringmaster {
 
 namespace {
 
-constexpr int marginAbove = 12; // more than half a label
-constexpr int marginBelow = 12;
+constexpr int marginAbove = 9; // more than half a label
+constexpr int marginBelow = 9;
 constexpr double curveWidth = 1.4;
 constexpr int leastDragPixels = 6;
 constexpr qsizetype mostPieces = 60;
@@ -30,7 +30,6 @@ ChartCanvas::ChartCanvas(ChartSpec spec, const Theme& theme, QWidget* parent)
     , m_theme(theme)
     , m_time(new QValueAxis(this))
     , m_values(new QCategoryAxis(this))
-    , m_pieces(m_spec.curves.size())
 {
     setFrameShape(QFrame::NoFrame);
     setRenderHint(QPainter::Antialiasing);
@@ -58,42 +57,69 @@ void ChartCanvas::showColours()
     m_values->setLabelsFont(m_theme.font(FontRole::Secondary));
     m_values->setLabelsBrush(palette.secondary);
     m_values->setGridLinePen(QPen(palette.hairline, 1));
-    for (qsizetype curve = 0; curve < m_pieces.size(); ++curve) {
-        const bool isDashed = m_spec.curves.at(curve).isDashed;
-        const QColor colour = m_spec.isBad && m_hasValues ? palette.bad
-                              : isDashed                  ? palette.secondary
-                                                          : palette.text;
+    for (qsizetype curve = 0; curve < m_lines.size(); ++curve) {
         for (QLineSeries* piece : m_pieces.at(curve))
-            piece->setPen(QPen(colour, curveWidth, isDashed ? Qt::DashLine : Qt::SolidLine));
+            piece->setPen(penOf(m_lines.at(curve)));
     }
+}
+
+QPen ChartCanvas::penOf(const Line& line) const
+{
+    const Palette& palette = m_theme.palette();
+    const bool isDashed = line.curve.isDashed;
+    const QColor colour = m_spec.isBad && m_hasValues ? palette.bad
+                          : line.hue                  ? palette.node(*line.hue)
+                          : isDashed                  ? palette.secondary
+                                                      : palette.text;
+    return {colour, curveWidth, isDashed ? Qt::DashLine : Qt::SolidLine};
+}
+
+QList<ChartCanvas::Line> ChartCanvas::linesOf(const ChartContent& content) const
+{
+    QList<Line> lines;
+    if (m_spec.ofEachNode != nullptr && !content.nodes.isEmpty()) {
+        for (const NodeCurve& node : content.nodes)
+            lines.append({{m_spec.ofEachNode}, node.points, node.hue});
+        return lines;
+    }
+    for (const ChartCurve& curve : m_spec.curves)
+        lines.append({curve, content.points, content.isOneNode ? std::optional(content.hue) : std::nullopt});
+    return lines;
 }
 
 void ChartCanvas::showContent(const ChartContent& content)
 {
     m_span = content.span;
     m_absences = content.absences;
+    m_lines = linesOf(content);
+    while (m_pieces.size() > m_lines.size()) {
+        for (QLineSeries* piece : m_pieces.takeLast()) {
+            chart()->removeSeries(piece);
+            delete piece;
+        }
+    }
+    m_pieces.resize(m_lines.size());
     m_time->setRange(static_cast<double>(m_span.fromMs), static_cast<double>(m_span.toMs));
-    showScale(content.points);
-    for (qsizetype curve = 0; curve < m_spec.curves.size(); ++curve)
-        showCurve(curve, content.points);
+    showScale();
+    for (qsizetype curve = 0; curve < m_lines.size(); ++curve)
+        showCurve(curve);
     viewport()->update();
 }
 
-void ChartCanvas::showScale(const QList<FigurePoint>& points)
+void ChartCanvas::showScale()
 {
     double least = std::numeric_limits<double>::infinity();
     double most = 0;
-    for (const FigurePoint& point : points) {
-        for (const ChartCurve& curve : m_spec.curves) {
-            const double value = point.*curve.value;
+    for (const Line& line : std::as_const(m_lines)) {
+        for (const FigurePoint& point : line.points) {
+            const double value = point.*line.curve.value;
             if (std::isnan(value))
                 continue;
             least = std::min(least, value);
             most = std::max(most, value);
         }
     }
-    if (const bool had = std::exchange(m_hasValues, most > 0); had != m_hasValues)
-        showColours();
+    m_hasValues = most > 0;
     const ValueScale scale = m_spec.isLogarithmic ? logarithmicScale(std::min(least, std::max(most, 1.0)),
                                                                      std::max(most, 1.0), m_spec.axisWords)
                                                   : linearScale(most, m_spec.axisWords);
@@ -118,21 +144,21 @@ QLineSeries* ChartCanvas::piece(qsizetype curve, qsizetype number)
         line->attachAxis(m_time);
         line->attachAxis(m_values);
         pieces.append(line);
-        showColours();
     }
+    pieces.at(number)->setPen(penOf(m_lines.at(curve)));
     return pieces.at(number);
 }
 
 // Each piece begins at the left end of its first point's time, so that also a single point is visible.
 // Moments without a request have no latency; the line crosses short ones, because each piece is a series of
 // its own.
-void ChartCanvas::showCurve(qsizetype curve, const QList<FigurePoint>& points)
+void ChartCanvas::showCurve(qsizetype curve)
 {
-    const auto valueOf = m_spec.curves.at(curve).value;
+    const auto valueOf = m_lines.at(curve).curve.value;
     const qint64 longestBridgeMs = m_span.length() / 40;
     QList<QList<QPointF>> pieces;
     qint64 lastMs = 0;
-    for (const FigurePoint& point : points) {
+    for (const FigurePoint& point : m_lines.at(curve).points) {
         const double value = point.*valueOf;
         if (std::isnan(value))
             continue;

@@ -46,9 +46,17 @@ protected:
     void wheelEvent(QWheelEvent* event) override;
 
 private:
+    struct Line {
+        ChartCurve curve;
+        QList<FigurePoint> points;
+        std::optional<int> hue; // if it belongs to one node
+    };
+
+    QList<Line> linesOf(const ChartContent& content) const;
+    QPen penOf(const Line& line) const;
     void showColours();
-    void showScale(const QList<FigurePoint>& points);
-    void showCurve(qsizetype curve, const QList<FigurePoint>& points);
+    void showScale();
+    void showCurve(qsizetype curve);
     QLineSeries* piece(qsizetype curve, qsizetype number);
     qint64 timeAt(double x) const;
     double xOf(qint64 ms) const;
@@ -58,8 +66,9 @@ private:
     QValueAxis* m_time;
     QCategoryAxis* m_values;
     ValueScale m_scale;
-    bool m_hasValues = false;            // above 0
-    QList<QList<QLineSeries*>> m_pieces; // of each curve, between its gaps
+    bool m_hasValues = false; // above 0
+    QList<Line> m_lines;
+    QList<QList<QLineSeries*>> m_pieces; // of each line, between its gaps
     TimeSpan m_span;
     QList<Absence> m_absences; // grey bands behind the curves
     std::optional<qint64> m_marker;

@@ -12,7 +12,7 @@ namespace ringmaster {
 
 namespace {
 
-constexpr int leastHeight = 74;
+constexpr int leastHeight = 58;
 
 } // namespace
 
@@ -29,9 +29,13 @@ ChartRow::ChartRow(const ChartSpec& spec, const Theme& theme, QWidget* parent)
     words->setFixedWidth(wordsWidth);
     auto* lines = new QVBoxLayout(words);
     lines->setContentsMargins(0, 2, 8, 2);
-    lines->setSpacing(1);
-    lines->addWidget(makeLabel(spec.title, QStringLiteral("secondary"), words));
-    lines->addWidget(m_value);
+    lines->setSpacing(0);
+    auto* title = new ElidedLabel(QStringLiteral("strong"), words);
+    title->setWhole(spec.title, Qt::ElideRight);
+    auto* head = new QHBoxLayout;
+    head->addWidget(title, 1);
+    head->addWidget(m_value);
+    lines->addLayout(head);
     for (int i = 0; i < 2; ++i) {
         m_notes.append(new ElidedLabel(QStringLiteral("secondary"), words));
         lines->addWidget(m_notes.last());

@@ -13,7 +13,7 @@ class ElidedLabel;
 class ChartRow : public QWidget {
     Q_OBJECT
 public:
-    static constexpr int wordsWidth = 176;
+    static constexpr int wordsWidth = 196;
 
     // theme must outlive the row.
     ChartRow(const ChartSpec& spec, const Theme& theme, QWidget* parent);

@@ -40,8 +40,12 @@ QString latencyMark(double ms)
     return chartText("%1 ms").arg(ms, 0, 'g', 3);
 }
 
-ChartWords describeRequests(const FigurePoint& now, const QList<FigurePoint>&, bool)
+ChartWords describeRequests(const FigurePoint& now, const QList<FigurePoint>&, bool isOneNode)
 {
+    if (!isOneNode)
+        return {perSecondWords(now.reads + now.writes),
+                {chartText("reads %1, writes %2").arg(rateWords(now.reads), rateWords(now.writes)),
+                 chartText("━ one curve for each node")}};
     return {perSecondWords(now.reads + now.writes),
             {chartText("━ reads %1/s").arg(rateWords(now.reads)),
              chartText("╌ writes %1/s").arg(rateWords(now.writes))}};
@@ -68,11 +72,10 @@ ChartWords describeFailures(const FigurePoint& now, const QList<FigurePoint>& al
             notes.append(chartText("%1 %2").arg(grouped(static_cast<qint64>(failures.at(kind))),
                                                 failureWords(FailureKind(kind))));
     }
-    if (notes.size() > 2)
-        notes = {notes.first(), notes.mid(1).join(QStringLiteral(", "))};
     if (notes.isEmpty())
-        notes.append(chartText("none in this time"));
-    return {now.failed > 0 ? perSecondWords(now.failed) : chartText("none"), notes};
+        return {chartText("none"), {chartText("in the time shown")}};
+    // The rate is that of one moment, and may be 0.
+    return {perSecondWords(now.failed), {chartText("in the time shown:"), notes.join(QStringLiteral(", "))}};
 }
 
 ChartWords describeHints(const FigurePoint& now, const QList<FigurePoint>&, bool isOneNode)
@@ -157,6 +160,7 @@ QList<ChartSpec> chartSpecs()
         {.id = QStringLiteral("requests"),
          .title = chartText("Requests"),
          .curves = {{&P::writes, true}, {&P::reads}},
+         .ofEachNode = &P::requests,
          .axisWords = rateMark,
          .words = describeRequests},
         {.id = QStringLiteral("readLatency"),

@@ -27,6 +27,7 @@ struct ChartSpec {
     bool isLogarithmic = false;
     bool isBad = false; // values above 0 are drawn in the colour of failures
     QList<ChartCurve> curves;
+    double FigurePoint::*ofEachNode = nullptr; // replaces the curves while all nodes are shown
     QString (*axisWords)(double value) = nullptr;
     // now: the point to describe. all: every visible point. isOneNode: the points are those of one node.
     std::function<ChartWords(const FigurePoint& now, const QList<FigurePoint>& all, bool isOneNode)> words;

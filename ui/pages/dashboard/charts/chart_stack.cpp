@@ -4,6 +4,8 @@
 #include <QDateTime>
 #include <QKeyEvent>
 #include <QPainter>
+#include <QScrollArea>
+#include <QScrollBar>
 #include <QVBoxLayout>
 
 #include <algorithm>
@@ -13,23 +15,55 @@ namespace ringmaster {
 ChartStack::ChartStack(const Theme& theme, QWidget* parent)
     : QWidget(parent)
     , m_theme(theme)
+    , m_scroll(new QScrollArea(this))
     , m_ruler(
           new TimeRuler(theme, ChartRow::wordsWidth + ChartCanvas::axisLeft, ChartCanvas::axisRight, this))
 {
     setFocusPolicy(Qt::StrongFocus);
     setAccessibleName(tr("Charts"));
-    auto* layout = new QVBoxLayout(this);
-    layout->setContentsMargins(4, 4, 4, 2);
+    auto* charts = new QWidget(this);
+    auto* layout = new QVBoxLayout(charts);
+    layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(0); // the grey bands are continuous
     for (const ChartSpec& spec : chartSpecs()) {
-        auto* row = new ChartRow(spec, theme, this);
+        auto* row = new ChartRow(spec, theme, charts);
         m_rows.append(row);
         layout->addWidget(row, 1);
         connect(row->canvas(), &ChartCanvas::pointed, this, [this](qint64 ms) { setMarker(ms); });
         connect(row->canvas(), &ChartCanvas::left, this, [this] { setMarker(std::nullopt); });
         connect(row->canvas(), &ChartCanvas::chosen, this, &ChartStack::chosen);
     }
-    layout->addWidget(m_ruler);
+    m_scroll->setWidget(charts);
+    m_scroll->setWidgetResizable(true);
+    m_scroll->setFrameShape(QFrame::NoFrame);
+    m_scroll->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    m_scroll->setFocusPolicy(Qt::NoFocus);
+    charts->installEventFilter(this);
+    auto* whole = new QVBoxLayout(this);
+    whole->setContentsMargins(4, 4, 4, 2);
+    whole->setSpacing(0);
+    whole->addWidget(m_scroll, 1);
+    whole->addWidget(m_ruler);
+}
+
+// The axis is as wide as the charts, which a scroll bar makes narrower.
+bool ChartStack::eventFilter(QObject* watched, QEvent* event)
+{
+    if (event->type() == QEvent::Resize)
+        m_ruler->setMaximumWidth(m_scroll->widget()->width());
+    return QWidget::eventFilter(watched, event);
+}
+
+QPixmap ChartStack::picture() const
+{
+    QWidget* charts = m_scroll->widget();
+    QPixmap picture(QSize(charts->width(), charts->height() + m_ruler->height()) * devicePixelRatioF());
+    picture.setDevicePixelRatio(devicePixelRatioF());
+    picture.fill(m_theme.palette().background);
+    QPainter painter(&picture);
+    charts->render(&painter, {}, {}, DrawChildren);
+    m_ruler->render(&painter, {0, charts->height()}, {}, DrawChildren);
+    return picture;
 }
 
 void ChartStack::showContent(const ChartContent& content)
@@ -103,6 +137,10 @@ void ChartStack::keyPressEvent(QKeyEvent* event)
         step(steps);
     else if (event->key() == Qt::Key_Escape && m_marker)
         setMarker(std::nullopt);
+    else if (event->key() == Qt::Key_Up || event->key() == Qt::Key_PageUp)
+        m_scroll->verticalScrollBar()->triggerAction(QAbstractSlider::SliderPageStepSub);
+    else if (event->key() == Qt::Key_Down || event->key() == Qt::Key_PageDown)
+        m_scroll->verticalScrollBar()->triggerAction(QAbstractSlider::SliderPageStepAdd);
     else
         QWidget::keyPressEvent(event);
 }

@@ -30,7 +30,7 @@ struct FigureFrame {
 class FigureHistory {
 public:
     static constexpr qint64 keptMs = 3600 * 1000;
-    static constexpr qint64 fineMs = 330 * 1000; // a little more than the shortest view of the page
+    static constexpr qint64 fineMs = 330 * 1000; // a little more than the page's view of 5 minutes
     static constexpr qint64 coarseFrameMs = 10 * 1000;
     // Reached only if nodes come and go every second, because only frames of the same nodes are joined.
     static constexpr size_t mostFrames = 2000;

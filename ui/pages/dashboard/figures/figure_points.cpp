@@ -57,6 +57,7 @@ std::optional<FigurePoint> pointOf(const FigureFrame& frame, const QString& node
     if (!isKnown)
         return std::nullopt;
     point.span = {frame.fromMs, frame.toMs};
+    point.requests = point.reads + point.writes;
     point.readP50 = latencyMs(reads, 0.5);
     point.readP99 = latencyMs(reads, 0.99);
     point.writeP50 = latencyMs(writes, 0.5);
@@ -110,6 +111,24 @@ QList<Absence> absencesIn(const FigureHistory& history, const QStringList& nodes
             add(history.frames().back().toMs);
     }
     return absences;
+}
+
+QStringList busiestNodes(const FigureHistory& history, QStringList nodes, TimeSpan span)
+{
+    if (nodes.size() <= mostNodeCurves)
+        return nodes;
+    std::map<QString, qint64> requests;
+    for (const FigureFrame& frame : history.frames()) {
+        if (frame.toMs <= span.fromMs || frame.fromMs >= span.toMs)
+            continue;
+        for (const auto& [name, figures] : frame.nodes)
+            requests[name] += figures.reads + figures.writes;
+    }
+    QStringList busiest = nodes;
+    std::ranges::stable_sort(busiest, std::greater(), [&](const QString& node) { return requests[node]; });
+    busiest.resize(mostNodeCurves);
+    nodes.removeIf([&](const QString& node) { return !busiest.contains(node); });
+    return nodes;
 }
 
 QList<FigurePoint> ChartContent::visiblePoints() const

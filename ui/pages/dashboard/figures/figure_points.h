@@ -14,7 +14,8 @@ struct FigurePoint {
     bool followsGap = false; // nothing is known about the time since the previous point
     double reads = 0;        // a second
     double writes = 0;
-    double readP50 = 0; // ms
+    double requests = 0; // both together
+    double readP50 = 0;  // ms
     double readP99 = 0;
     double writeP50 = 0;
     double writeP99 = 0;
@@ -48,12 +49,26 @@ struct Absence {
 // do times without frames, which nobody has observed.
 QList<Absence> absencesIn(const FigureHistory& history, const QStringList& nodes, TimeSpan span);
 
+struct NodeCurve {
+    QString node;
+    int hue = 0;
+    QList<FigurePoint> points;
+};
+
+// More curves in one chart could not be told apart.
+inline constexpr qsizetype mostNodeCurves = 8;
+
+// Returns those of the nodes that have had the most requests within the span, in their given order.
+QStringList busiestNodes(const FigureHistory& history, QStringList nodes, TimeSpan span);
+
 // Everything that the charts show.
 struct ChartContent {
     QList<FigurePoint> points;
     TimeSpan span;
     QList<Absence> absences;
     bool isOneNode = false;
+    int hue = 0;                 // of that one node
+    QList<NodeCurve> nodes = {}; // otherwise; at most mostNodeCurves
 
     // Without those beside the span, which only lead the curves to its ends.
     QList<FigurePoint> visiblePoints() const;
