@@ -20,7 +20,7 @@ bool leadToSamePlan(const ClusterFacts& a, const ClusterFacts& b)
 {
     return a.ring == b.ring && a.snapshot.readQuorum == b.snapshot.readQuorum &&
            a.snapshot.writeQuorum == b.snapshot.writeQuorum && a.snapshot.connected == b.snapshot.connected &&
-           reachOf(a.snapshot) == reachOf(b.snapshot);
+           reachOf(a.snapshot) == reachOf(b.snapshot) && cutLinksOf(a.snapshot) == cutLinksOf(b.snapshot);
 }
 
 RingOrder newJoiner()

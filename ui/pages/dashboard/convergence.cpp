@@ -39,7 +39,7 @@ public:
     Judge(const ClusterFacts& facts, const std::map<QString, StatsAnswer>& answers,
           const SlotDifferences& differences)
         : m_isConnected(facts.snapshot.connected)
-        , m_members(facts.snapshot.members)
+        , m_members(seenFrom(facts.snapshot.answeredBy, facts.snapshot).members)
         , m_answers(answers)
         , m_differences(differences)
     {}
@@ -194,7 +194,7 @@ private:
     }
 
     const bool m_isConnected;
-    const QList<MemberSnapshot>& m_members;
+    const QList<MemberSnapshot> m_members; // in a split, only the largest side is reachable
     const std::map<QString, StatsAnswer>& m_answers;
     const SlotDifferences& m_differences;
     Convergence m_found;

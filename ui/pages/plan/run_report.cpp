@@ -109,7 +109,7 @@ QList<PlanSentence> doneVerdicts(const PlanRun& run)
 QStringList stillAwaited(const PlanRun& run, const ClusterSnapshot& snapshot)
 {
     QStringList awaited = run.awaitedMembers();
-    for (const MemberSnapshot& member : snapshot.members) {
+    for (const MemberSnapshot& member : seenFrom(snapshot.answeredBy, snapshot).members) {
         if (member.reachable)
             awaited.removeAll(member.name);
     }

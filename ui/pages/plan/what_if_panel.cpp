@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/pages/plan/what_if_panel.h"
 
+#include "nodecore/client/member_calls.h"
 #include "ui/theme/focus.h"
 #include "ui/theme/style_sheet.h"
 #include "ui/widgets/ring/loss_chooser.h"
@@ -17,8 +18,9 @@ namespace {
 // Changes only the snapshot. Nodes that the plan adds stay reachable.
 ClusterFacts withReachOf(const ClusterFacts& now, ClusterFacts after)
 {
+    const ClusterSnapshot seen = seenFrom(now.snapshot.answeredBy, now.snapshot);
     for (MemberSnapshot& member : after.snapshot.members) {
-        const MemberSnapshot* present = now.member(member.name);
+        const MemberSnapshot* present = findMember(seen.members, member.name);
         if (present == nullptr || present->tokens == 0)
             continue;
         member.reachable = present->reachable;

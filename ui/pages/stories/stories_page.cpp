@@ -145,6 +145,8 @@ QString StoriesPage::whyNotHere() const
         if (!member.reachable)
             return tr("It needs all nodes, and %1 does not answer.").arg(member.name);
     }
+    if (!cutLinksOf(cluster).isEmpty())
+        return tr("It needs all links between the nodes, and some are cut.");
     return scenario::whyNotPlayable(m_chosen.script, cluster, m_open.control(), m_injection);
 }
 
