@@ -126,6 +126,8 @@ endforeach()
 set_tests_properties(sqlite_torture_test PROPERTIES TIMEOUT 900
     ENVIRONMENT "${test_environment};QTEST_FUNCTION_TIMEOUT=880000")
 ringmaster_tests(ui slow ringmaster_ui)
+# One function waits for 200 kills, restarts and cuts.
+set_property(TEST ui_truth_on_nodes_test APPEND PROPERTY ENVIRONMENT QTEST_FUNCTION_TIMEOUT=880000)
 ringmaster_tests(cluster slow ringnode_parts)
 ringmaster_tests(cluster/dialects slow ringnode_parts)
 ringmaster_tests(cluster/proxy slow)
@@ -148,7 +150,8 @@ endforeach()
 set_tests_properties(cluster_chaos_test cluster_kill_cycles_test cluster_ring_change_under_load_test
     PROPERTIES PROCESSORS 3)
 # The longest tests start first, so that none of them runs alone at the end.
-set_tests_properties(sqlite_torture_test cluster_network_cut_test cluster_udp_cut_test PROPERTIES COST 100)
+set_tests_properties(sqlite_torture_test cluster_network_cut_test cluster_udp_cut_test ui_truth_on_nodes_test
+    PROPERTIES COST 100)
 
 foreach(part repo bench sim fuzz compat)
     add_subdirectory(${part})

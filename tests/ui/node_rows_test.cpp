@@ -25,6 +25,8 @@ private Q_SLOTS:
     void whatANodeSaysOfItselfIsShown();
     void aRowSaysWhoseViewItIsAndWhatIsOwed();
     void aNodeThatIsCutOffCanStillBeStopped();
+    void aSmallSideIsUpAndIsNotOfferedForRemoval();
+    void aNodeThatAnswersIsUpAlthoughItsOldProcessHasEnded();
     void aNodeKeepsItsHueWhenOthersComeAndGo();
     void oneNodeMoreThanThereAreHuesSharesOne();
 };
@@ -215,6 +217,32 @@ void NodeRowsTest::aNodeThatIsCutOffCanStillBeStopped()
     QCOMPARE(viewWords(row), QStringLiteral("Unreachable, as n1 sees it"));
     QVERIFY(canStop(row));
     QVERIFY(!canStart(row));
+    QVERIFY(!canBeReplaced(row));
+}
+
+void NodeRowsTest::aSmallSideIsUpAndIsNotOfferedForRemoval()
+{
+    ClusterSnapshot s = sample::snapshot();
+    for (MemberSnapshot& member : s.members) {
+        member.hasAnswered = true;
+        if (member.name == QLatin1String("n1"))
+            continue;
+        member.cannotReach = QStringList{QStringLiteral("n1")};
+        member.hints = {{QStringLiteral("n1"), 2}};
+    }
+    const QList<NodeRow> rows = nodeRows(s, {}, huesOf(names));
+    QCOMPARE(stateWords(rows.at(0)), QStringLiteral("Up, cut off"));
+    QCOMPARE(rows.at(0).hints, 2 * (s.members.size() - 1));
+    QVERIFY(!canBeReplaced(rows.at(0)) && !canLeave(rows.at(0)));
+    QCOMPARE(stateWords(rows.at(1)), QStringLiteral("Up"));
+}
+
+void NodeRowsTest::aNodeThatAnswersIsUpAlthoughItsOldProcessHasEnded()
+{
+    ClusterSnapshot s = sample::snapshot();
+    s.members[1].hasAnswered = true;
+    const QList<ProcessFacts> ended{process(2, NodeProcess::State::Died)};
+    QCOMPARE(nodeRows(withProcesses(s, ended), ended, huesOf(names)).at(1).state, NodeState::Up);
 }
 
 void NodeRowsTest::aRowSaysWhoseViewItIsAndWhatIsOwed()

@@ -67,6 +67,7 @@ class PageModelsTest : public QObject {
     Q_OBJECT
 private Q_SLOTS:
     void aRingEventHasTheNewTokens();
+    void aSplitAndItsHealAreOneEventEach();
     void failedRequestsDoNotPushOutTheirCause();
     void packedKeysAreThoseThatWerePacked();
     void chosenKeysComeInTheOrderOfTheRows();
@@ -248,6 +249,22 @@ void PageModelsTest::aRingEventHasTheNewTokens()
     QVERIFY2(log.events().first().words.contains(QStringLiteral("4 tokens")),
              qPrintable(log.events().first().words));
     QVERIFY(!log.takeFacts(facts, 3));
+}
+
+void PageModelsTest::aSplitAndItsHealAreOneEventEach()
+{
+    ClusterSnapshot snapshot = sample::snapshot(3, 1);
+    for (MemberSnapshot& member : snapshot.members)
+        member.hasAnswered = true;
+    EventLog log;
+    const QString n2 = QStringLiteral("n2");
+    for (const QStringList& cut : QList<QStringList>{{}, {n2, QStringLiteral("n3")}, {n2}, {}}) {
+        snapshot.members[0].cannotReach = cut;
+        log.takeFacts(sample::facts(snapshot), 0);
+    }
+    QCOMPARE(log.events().size(), 2);
+    QVERIFY(log.events().last().words.contains(QStringLiteral("split: n1 cannot reach n2 and n3.")));
+    QVERIFY(log.events().first().words.contains(QStringLiteral("has healed")));
 }
 
 void PageModelsTest::failedRequestsDoNotPushOutTheirCause()
