@@ -277,7 +277,8 @@ void WindowTest::theKilledNodeStartsAgain()
     m_window->session().select(SelectedNode{QStringLiteral("n3")});
     QCOMPARE(part<QPushButton>("restartNodeButton")->text(), QStringLiteral("Start"));
     press("restartNodeButton");
-    QTRY_VERIFY_WITH_TIMEOUT(nodeWords("n3").contains(QStringLiteral("Up")), patienceMs);
+    for (const char* node : {"n2", "n3"}) // n2 has just been restarted, too
+        QTRY_VERIFY_WITH_TIMEOUT(nodeWords(node).contains(QStringLiteral("Up")), patienceMs);
     QTRY_VERIFY_WITH_TIMEOUT(
         part<QLabel>("statusWords")->text().startsWith(QStringLiteral("3 of 3 nodes up.")), patienceMs);
 }

@@ -61,6 +61,8 @@ ClusterFacts clusterFacts(const ClusterSnapshot& snapshot, const QList<ProcessFa
 {
     ClusterFacts facts;
     facts.snapshot = snapshot;
+    for (MemberSnapshot& member : facts.snapshot.members)
+        member.unreachableMs += member.reachable ? 0 : agedMs;
     const bool isSameRing = haveSameRing(before.snapshot, snapshot);
     facts.ring = isSameRing ? before.ring : ClusterRing(snapshot);
     const bool isSameReach =

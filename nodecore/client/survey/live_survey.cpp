@@ -353,9 +353,14 @@ QList<QUrl> LiveSurvey::Impl::nodeUrls() const
         if (!url.isValid() || (groups.size() > 1 && !groups.first().contains(member.name)))
             continue;
         const bool serves = member.reachable && !hasLeftRing(member);
-        (!serves ? others : member.hasAnswered ? answering : running).append(url);
+        // A node that has just started refuses requests while it awaits other members.
+        const bool isReady =
+            answers(member.name) &&
+            std::ranges::none_of(followerOf(member.name)->report().view.members, &MemberSnapshot::isAwaited);
+        (!serves ? others : isReady ? answering : running).append(url);
     }
-    const QList<QUrl> all = answering + running + others;
+    // A client stays with the node that answered it last, and a write would wait for a frozen one.
+    const QList<QUrl> all = answering.isEmpty() ? running + others : answering;
     return all.isEmpty() ? seeds : all;
 }
 

@@ -33,7 +33,8 @@ public:
     void stop(const QString& reason);
 
     const ClusterSnapshot& snapshot() const;
-    // The URLs for a NodeClient, with running members first. In a split, only those of the largest side.
+    // The URLs for a NodeClient, of the members that answer if there are any. In a split, only those of the
+    // largest side.
     QList<QUrl> nodeUrls() const;
     // Asks this member now, because its process has changed.
     void refresh(const QString& member);
