@@ -72,6 +72,7 @@ private:
     QStringList read(const QString& key);
     QStringList jsonShown(const char* list) const;
     QString nodeWords(const char* name) const;
+    bool misses(const char* observer, const char* member);
     void shoot(const QString& name);
 
     std::unique_ptr<QTemporaryDir> m_folder;
@@ -142,6 +143,19 @@ QString WindowTest::nodeWords(const char* name) const
 {
     const auto* nodes = m_window->findChild<NodeListModel*>();
     return nodes->indexOf(QString::fromLatin1(name)).data(Qt::AccessibleTextRole).toString();
+}
+
+bool WindowTest::misses(const char* observer, const char* member)
+{
+    QObject context;
+    std::optional<ClusterSnapshot> view;
+    askForMembers(
+        m_source->clientOf(QString::fromLatin1(observer)), &context,
+        [&](const ClientResult<ClusterSnapshot>& answer) { view = answer.value_or(ClusterSnapshot()); });
+    if (!QTest::qWaitFor([&] { return view.has_value(); }, patienceMs))
+        return false;
+    const MemberSnapshot* found = findMember(view->members, QString::fromLatin1(member));
+    return found != nullptr && !found->reachable;
 }
 
 void WindowTest::shoot(const QString& name)
@@ -288,6 +302,8 @@ void WindowTest::aPausedNodeIsOwedHintsUntilItGoesOn()
     auto* pause = part<QAction>("pauseNode");
     pause->trigger();
     QTRY_VERIFY_WITH_TIMEOUT(nodeWords("n3").contains(QStringLiteral("Paused")), patienceMs);
+    // Until the other nodes notice the pause, they may forward the write to n3.
+    QTRY_VERIFY_WITH_TIMEOUT(misses("n1", "n3") && misses("n2", "n3"), patienceMs);
     write(QStringLiteral("cart:4712"), QStringLiteral("tea"));
     QTRY_VERIFY_WITH_TIMEOUT(nodeWords("n3").endsWith(QStringLiteral("1 hint for n3")), patienceMs);
     shoot(QStringLiteral("paused"));
