@@ -45,7 +45,7 @@ void addOptions(QCommandLineParser& parser)
 {
     parser.setApplicationDescription(QStringLiteral(
         "A window for a Dynamo-style cluster. It starts a cluster on this machine, or shows a running one. "
-        "Without --dir, --nodes and --attach it offers the known clusters, if there are any. "
+        "Without --dir, --nodes, --base-port and --attach it offers the known clusters, if there are any. "
         "Exit codes: 2 for an invalid command line, 3 without a display."));
     parser.addOptions({
         {QStringLiteral("nodes"),
@@ -171,6 +171,7 @@ Result<Arguments> withCluster(Arguments parsed, const QCommandLineParser& parser
     parsed.namesCluster = parsed.attach || parsed.screenshot || isSet("dir") || isSet("nodes");
     if (!parsed.namesCluster)
         parsed.nodes = nodesOfFirstCluster;
+    parsed.namesCluster = parsed.namesCluster || isSet("base-port");
     return parsed;
 }
 

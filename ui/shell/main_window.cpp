@@ -123,9 +123,8 @@ QWidget* MainWindow::buildBody()
 void MainWindow::resizeEvent(QResizeEvent* event)
 {
     QMainWindow::resizeEvent(event);
-    const int wanted =
-        m_columnWidth > 0 ? m_columnWidth : std::clamp(width() * 293 / 1000, m_forms->minimumWidth(), 480);
-    const int column = std::min(wanted, width() / 2);
+    const int wanted = m_columnWidth > 0 ? m_columnWidth : std::min(width() * 293 / 1000, 480);
+    const int column = std::max(std::min(wanted, width() / 2), m_forms->minimumSizeHint().width());
     m_across->setSizes({std::max(1, m_across->width() - column - 1), column});
 }
 

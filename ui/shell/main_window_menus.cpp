@@ -136,7 +136,7 @@ QList<QAction*> MainWindow::commands() const
 {
     QList<QAction*> all;
     for (QAction* action : m_body->actions() + m_deck->current().page->actions() + actions()) {
-        if (action != nullptr && !action->isSeparator() && !all.contains(action))
+        if (action != nullptr && !action->text().isEmpty() && !all.contains(action))
             all.append(action);
     }
     return all;

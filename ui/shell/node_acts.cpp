@@ -192,7 +192,10 @@ void NodeActs::showMenu(const QString& node, QPoint at)
     menu->addAction(row ? tr("%1 · %2").arg(node, stateWords(*row)) : node)->setEnabled(false);
     menu->addSeparator();
     fillMenu(*menu);
-    menu->popup(at);
+    // Qt would push the menu up over the pointer, where a second click would take one of its acts.
+    const int height = menu->sizeHint().height();
+    const bool fitsBelow = m_window->mapFromGlobal(at).y() + height <= m_window->height();
+    menu->popup(fitsBelow ? at : at - QPoint(0, height));
 }
 
 QList<PaletteEntry> NodeActs::paletteEntries() const

@@ -122,7 +122,7 @@ QMenuBar { background: transparent; color: $text; border: none; }
 QMenuBar::item { background: transparent; padding: 5px 9px; border-radius: 4px; }
 QMenuBar::item:selected, QMenuBar::item:pressed { background: $selection; }
 QMenuBar::item:disabled { color: $secondary; }
-QMenu { background: $panel; color: $text; border: 1px solid $hairline; padding: 4px; }
+QMenu { background: $panel; color: $text; border: 1px solid $scroll; padding: 4px; }
 QMenu::item { padding: 5px 24px 5px 12px; border-radius: 4px; }
 QMenu::item:selected { background: $selection; color: $text; }
 QMenu::item:disabled { color: $secondary; }

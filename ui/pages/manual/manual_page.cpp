@@ -45,6 +45,9 @@ ManualPage::ManualPage(const PageContext& context, QWidget* parent)
     m_text->setObjectName(QStringLiteral("manualText"));
     m_text->setAccessibleName(tr("Manual"));
     m_text->setOpenLinks(false);
+    // Otherwise Tab would visit every link before it leaves the text.
+    m_text->setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::LinksAccessibleByMouse);
+    m_text->setFocusPolicy(Qt::StrongFocus);
     m_text->document()->setDocumentMargin(24);
     m_back->setObjectName(QStringLiteral("manualBack"));
     m_back->setShortcut(QKeySequence::Back);

@@ -12,6 +12,7 @@
 namespace ringmaster {
 namespace {
 
+constexpr int leastFormWidth = 352;
 constexpr int leastFormHeight = 288;
 constexpr int mostFormHeight = 380;
 constexpr int leastDetailsHeight = 250;
@@ -29,7 +30,6 @@ FormsPanel::FormsPanel(KeyValuePort& port, const Theme& theme, QWidget* details,
 {
     setProperty("ground", QStringLiteral("panel"));
     setAttribute(Qt::WA_StyledBackground);
-    setMinimumSize(352, TabButton::rowHeight + leastFormHeight);
     m_rule->setProperty("rule", QStringLiteral("across"));
     m_details->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
     auto* layout = new QVBoxLayout(this);
@@ -107,6 +107,12 @@ void FormsPanel::showTab(Tab tab)
     if (tab != Tab::Details || isLow())
         m_tab = tab;
     arrange();
+}
+
+QSize FormsPanel::minimumSizeHint() const
+{
+    return {std::max(leastFormWidth, m_write->minimumSizeHint().width()),
+            TabButton::rowHeight + leastFormHeight};
 }
 
 void FormsPanel::resizeEvent(QResizeEvent* event)

@@ -30,6 +30,7 @@ public:
     void offerKey(const QString& key);
     // Details does nothing while they stand below the forms.
     void showTab(Tab tab);
+    QSize minimumSizeHint() const override;
 
 Q_SIGNALS:
     // A request has returned the content of a key.

@@ -20,6 +20,8 @@
 namespace ringmaster {
 namespace {
 
+constexpr int fieldPadding = 24;
+
 bool reachAlike(const MemberSnapshot& a, const MemberSnapshot& b)
 {
     return a.name == b.name && a.reachable == b.reachable && a.cannotReach == b.cannotReach;
@@ -63,9 +65,10 @@ QLineEdit* RequestForm::addLine(const QString& label, const QString& name, bool 
     return sendingOnReturn(m_grid->addLine(label, name, isData));
 }
 
-QLineEdit* RequestForm::addLineBeside(const QString& label, const QString& name)
+QLineEdit* RequestForm::addLineBesideQuorum(const QString& label, const QString& name)
 {
-    return sendingOnReturn(m_grid->addLineBeside(label, name));
+    m_paired = {m_quorum, m_grid->addLineBeside(label, name)};
+    return sendingOnReturn(m_paired.last());
 }
 
 QLineEdit* RequestForm::sendingOnReturn(QLineEdit* edit)
@@ -109,6 +112,9 @@ void RequestForm::setFacts(const ClusterFacts& facts, const QString& through)
     m_through = through;
     m_quorum->setPlaceholderText(s.replicas > 0 ? tr("%1 of %2").arg(s.*m_kind.quorum).arg(s.replicas)
                                                 : QString());
+    for (QLineEdit* field : std::as_const(m_paired))
+        field->setMinimumWidth(field->fontMetrics().horizontalAdvance(field->placeholderText()) +
+                               fieldPadding);
     adviseOnSide();
 }
 

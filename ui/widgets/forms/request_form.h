@@ -61,7 +61,7 @@ protected:
     OutcomeView& outcome() { return *m_outcome; }
     // The Return key in this field sends the request.
     QLineEdit* addLine(const QString& label, const QString& name, bool isData);
-    QLineEdit* addLineBeside(const QString& label, const QString& name);
+    QLineEdit* addLineBesideQuorum(const QString& label, const QString& name);
     void addQuorum(const QString& label);
     // Adds the button, and the area for messages below it. siblings: description of the
     // rows for screen readers.
@@ -104,6 +104,7 @@ private:
     QLabel* m_advice;
     QLineEdit* m_key = nullptr;
     QLineEdit* m_quorum = nullptr;
+    QList<QLineEdit*> m_paired; // share a line, so each needs the room for its placeholder
     RequestButton* m_button = nullptr;
     OutcomeView* m_outcome;
     SiblingList* m_siblings;

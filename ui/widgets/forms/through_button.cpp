@@ -15,6 +15,7 @@ ThroughButton::ThroughButton(const Theme& theme, QWidget* parent)
 {
     setObjectName(QStringLiteral("throughNode"));
     setProperty("kind", QStringLiteral("link"));
+    setFocusPolicy(Qt::TabFocus); // a click leaves the focus in the form
     setToolTip(tr("The node that takes your reads and writes. In a split, it decides which side you reach."));
     connect(this, &QPushButton::clicked, this, &ThroughButton::showChoices);
     setChoice({}, {});

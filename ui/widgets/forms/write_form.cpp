@@ -31,7 +31,7 @@ WriteForm::WriteForm(KeyValuePort& port, const Theme& theme, QWidget* parent)
     QWidget* fileLink = makeFileLink();
     grid().addBelowLabel(fileLink);
     addQuorum(tr("Write quorum"));
-    m_ttl = addLineBeside(tr("Expires"), QStringLiteral("writeTtl"));
+    m_ttl = addLineBesideQuorum(tr("Expires"), QStringLiteral("writeTtl"));
     m_clock = addLine(tr("Vector clock"), QStringLiteral("vectorClock"), true);
     m_clock->setMaxLength(maxClockText);
     m_clock->setPlaceholderText(tr("from a read, or none"));
