@@ -110,7 +110,7 @@ bool RemediesTest::becomes(const QString& name, NodeState state)
 
 bool RemediesTest::clickRemedy(const QString& name, const QString& text)
 {
-    m_window->session().select(SelectedNode{name});
+    m_window->openPage(u"nodes"_s, name);
     auto* button = part<QPushButton>("remedyButton");
     if (!QTest::qWaitFor([&] { return button->isVisible() && button->text() == text; }, patienceMs))
         return false;
