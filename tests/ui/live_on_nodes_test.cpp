@@ -257,8 +257,8 @@ void LiveOnNodesTest::aConflictWithTheKeyboard()
     QVERIFY(QTest::qWaitForWindowActive(m_window.get()));
     SOON(scene().sides.size() == 2 && offers(u"Write a sample key on both sides"_s));
     press(Qt::Key_Period, Qt::ControlModifier);
-    SOON(offers(u"Heal"_s));
-    press(Qt::Key_Period, Qt::ControlModifier);
+    SOON(session().keyAnswers().differsBetweenSides() && versions() == 2);
+    press(Qt::Key_E, Qt::ControlModifier | Qt::ShiftModifier);
     SOON(offers(u"Merge"_s));
     press(Qt::Key_Period, Qt::ControlModifier);
     SOON(button(u"writeMerge"_s));

@@ -160,10 +160,10 @@ LiveActs::Offer LiveActs::nextOffer()
         return {tr("Merge…"), [this, name = QString::fromUtf8(key.key()->bytes())] {
                     m_context.openPage(QStringLiteral("conflicts"), name);
                 }};
-    if (hasVersions && m_heal->isEnabled())
-        return {tr("Heal"), [this] { m_heal->trigger(); }};
     if (m_session.mark().production ||
         !facts.managesProcesses) // sample keys stay, so only a local cluster gets them unasked
+        return {};
+    if (facts.sides.size() > 1 && hasVersions) // Heal stands on the tear
         return {};
     if (facts.sides.size() > 1)
         return {tr("Write a sample key on both sides"), [this] { m_samples.writeOnBothSides(); }};

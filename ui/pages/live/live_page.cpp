@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/pages/live/live_page.h"
 
+#include "ui/flows/scenarios/run_words.h"
 #include "ui/pages/live/scene_buttons.h"
 #include "ui/pages/live/time_bar.h"
 #include "ui/pages/live/zoom_buttons.h"
@@ -136,6 +137,8 @@ void LivePage::buildFirstMinute()
     addButtonFor(m_acts.sampleAction(), {}, m_firstMinute);
     addButtonFor(m_acts.trafficAction(), {}, m_firstMinute);
     m_firstMinute->setCursor(Qt::ArrowCursor);
+    for (QPushButton* button : m_firstMinute->findChildren<QPushButton*>())
+        button->setFocusPolicy(Qt::TabFocus);
 }
 
 void LivePage::buildWhatIf()
@@ -197,7 +200,9 @@ void LivePage::showSelection()
 {
     RingMarks marks;
     if (const std::optional<Key>& key = m_session.selectedKey())
-        marks.key = MarkedKey{visibleBytes(key->bytes()), positionIn(m_session.facts(), *key)};
+        marks.key =
+            MarkedKey{key->bytes().startsWith(storyKeyPrefix) ? tr("the key") : visibleBytes(key->bytes()),
+                      positionIn(m_session.facts(), *key)};
     if (const auto* node = std::get_if<SelectedNode>(&m_session.selection()))
         marks.node = node->name;
     else if (const auto* range = std::get_if<SelectedRange>(&m_session.selection()))
@@ -224,7 +229,10 @@ void LivePage::showActs()
 void LivePage::placeOverlays()
 {
     const RingLayout& layout = m_view->places().layout;
-    m_firstMinute->setVisible(m_acts.isFirstMinute() && !m_whatIf->isChecked());
+    const bool isOffered = m_acts.isFirstMinute() && !m_whatIf->isChecked();
+    if (!isOffered && m_firstMinute->isAncestorOf(focusWidget()))
+        m_view->setFocus();
+    m_firstMinute->setVisible(isOffered);
     QRect box({}, m_firstMinute->sizeHint());
     const bool fitsInTheMiddle = m_view->scene().nodes.size() > 2 && layout.ring.inner >= 200;
     if (fitsInTheMiddle)

@@ -41,6 +41,11 @@ TimeBar::TimeBar(ScenePlayer& player, const Theme& theme, QWidget* parent)
     m_pause->setProperty("kind", QStringLiteral("bar"));
     m_live->setObjectName(QStringLiteral("goLive"));
     m_live->setProperty("kind", QStringLiteral("link"));
+    QSizePolicy keepsPlace = m_live->sizePolicy();
+    keepsPlace.setRetainSizeWhenHidden(true);
+    m_live->setSizePolicy(keepsPlace);
+    for (QPushButton* vanishing : {m_offer, m_live}) // after a click, the keys still go to the picture
+        vanishing->setFocusPolicy(Qt::TabFocus);
 
     auto* words = new QHBoxLayout;
     words->setContentsMargins(8, 0, 0, 0);
@@ -131,7 +136,7 @@ void TimeBar::follow()
         text = tr("%1 behind · %2").arg(durationWords(std::max<qint64>(behindMs, 1000)), text);
     m_sentence->setText(text);
     setLook(m_sentence, "role", isCurrent ? QStringLiteral("body") : QStringLiteral("secondary"));
-    m_live->setEnabled(!m_player.isLive());
+    m_live->setVisible(!m_player.isLive());
     if (std::exchange(m_showsPaused, m_player.isPaused()) != m_showsPaused)
         showPause();
 }

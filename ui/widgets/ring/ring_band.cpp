@@ -89,7 +89,7 @@ void drawDenied(QPainter& painter, const RingGeometry& ring, const RingPicture& 
 void drawPiece(QPainter& painter, const RingGeometry& ring, const BandPiece& piece, const Palette& palette)
 {
     const QColor hue = palette.node(piece.owner->hue);
-    const double strength = piece.owner->down ? 0.12 : piece.isPale ? 0.5 : 1;
+    const double strength = piece.owner->down ? 0.12 : piece.isPale ? 0.5 : 0.9;
     painter.fillPath(ring.sector(piece.places), mixed(hue, palette.background, strength));
     if (piece.owner->down)
         hatch(painter, ring, piece.places, mixed(hue, palette.background, 0.7));

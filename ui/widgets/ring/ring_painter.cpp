@@ -181,7 +181,8 @@ void drawKeyLabel(QPainter& painter, const KeyLabel& label, const MarkedKey& key
 } // namespace
 
 void RingPainter::paint(QPainter& painter, const RingLayout& layout, double pixelRatio,
-                        const RingPicture& picture, const RingMarks& marks)
+                        const RingPicture& picture, const RingMarks& marks,
+                        const std::function<void()>& paintInside)
 {
     const RingGeometry& ring = layout.ring;
     const QList<KeyStop> stops =
@@ -207,6 +208,8 @@ void RingPainter::paint(QPainter& painter, const RingLayout& layout, double pixe
     painter.drawPixmap(QPointF(), m_ring);
     painter.setRenderHint(QPainter::Antialiasing);
     drawPicked(painter, ring, picture, marks, m_theme.palette());
+    if (paintInside)
+        paintInside();
     drawWords(painter, layout, picture, m_theme);
     const std::optional<KeyLabel> label =
         stops.isEmpty() ? std::nullopt : labelOf(*marks.key, layout, m_theme);

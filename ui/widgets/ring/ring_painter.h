@@ -21,9 +21,10 @@ public:
         : m_theme(theme)
     {}
 
-    // Paints the area from the origin. pixelRatio: of the painter's device.
+    // Paints the area from the origin. pixelRatio: of the painter's device. paintInside: called after the
+    // ring, and before the key is painted over both.
     void paint(QPainter& painter, const RingLayout& layout, double pixelRatio, const RingPicture& picture,
-               const RingMarks& marks);
+               const RingMarks& marks, const std::function<void()>& paintInside = {});
 
 private:
     struct CacheKey {

@@ -134,9 +134,9 @@ void RingWidget::paintEvent(QPaintEvent*)
     paintRing(painter);
 }
 
-void RingWidget::paintRing(QPainter& painter)
+void RingWidget::paintRing(QPainter& painter, const std::function<void()>& paintInside)
 {
-    m_painter.paint(painter, layoutNow(), devicePixelRatioF(), m_picture, m_marks);
+    m_painter.paint(painter, layoutNow(), devicePixelRatioF(), m_picture, m_marks, paintInside);
     if (hasFocus() && m_showFocus) {
         const RingGeometry shown = geometryNow();
         painter.setPen(QPen(m_theme.palette().accent, 2));
@@ -192,6 +192,12 @@ void RingWidget::mouseReleaseEvent(QMouseEvent* event)
         Q_EMIT clearAsked();
     else
         Q_EMIT rangeAsked(m_picture.spans.at(span).range.last);
+}
+
+void RingWidget::letGo()
+{
+    m_grip.reset();
+    hover(-1);
 }
 
 void RingWidget::leaveEvent(QEvent*)

@@ -43,7 +43,7 @@ Q_SIGNALS:
     void viewChanged();
 
 protected:
-    void paintRing(QPainter& painter);
+    void paintRing(QPainter& painter, const std::function<void()>& paintInside = {});
     // Called whenever paintRing() would paint something else.
     virtual void redraw() { update(); }
     // The nodes that Left and Right go through.
@@ -52,7 +52,7 @@ protected:
     virtual QString description() const;
     void describe() { setAccessibleDescription(description()); }
     // Makes the release of the pressed button no click.
-    void letGo() { m_grip.reset(); }
+    void letGo();
 
     bool event(QEvent* event) override;
     void paintEvent(QPaintEvent* event) override;

@@ -111,21 +111,19 @@ void describe(ClusterScene& scene, const ClusterFacts& facts)
             ring.lines.append({awayWords + u'.', Health::Bad});
         return;
     }
-    const Health health = healthOf(facts.availability);
-    const QString before =
-        std::exchange(ring.lines.first(),
-                      {ring.headline + u'.', health == Health::Bad ? health : Health::Unknown})
-            .text;
-    ring.headline = away.isEmpty() ? before : awayWords;
-    for (qsizetype i = 1; i < ring.lines.size(); ++i)
-        ring.lines[i].text += u'.';
+    const Availability& can = facts.sides.isEmpty() ? facts.availability : facts.sides.first().availability;
+    ring.lines = availabilityLines(can, facts.snapshot); // the first says who is up
+    const RingLine follows{can.headline, healthOf(can) == Health::Bad ? Health::Bad : Health::Unknown};
+    const QString allUp = std::exchange(ring.lines.first(), follows).text;
+    ring.headline = away.isEmpty() ? allUp : awayWords;
     if (const QList<SceneLink>& cut = scene.cutLinks; !cut.isEmpty())
-        ring.lines.insert(
-            1,
+        ring.lines.prepend(
             {cut.size() == 1
-                 ? SceneText::tr("%1 and %2 cannot reach each other.").arg(cut.first().from, cut.first().to)
-                 : SceneText::tr("%1 links are cut.").arg(cut.size()),
+                 ? SceneText::tr("%1 and %2 cannot reach each other").arg(cut.first().from, cut.first().to)
+                 : SceneText::tr("%1 links are cut").arg(cut.size()),
              Health::Warning});
+    for (RingLine& line : ring.lines)
+        line.text += u'.';
 }
 
 } // namespace

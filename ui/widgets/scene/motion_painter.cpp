@@ -18,11 +18,6 @@ constexpr double fadeMs = 300;
 constexpr double missingEndsAt = 0.68; // of the way
 constexpr qsizetype mostLabelledStreams = 6;
 
-QPointF acrossOf(const QLineF& line)
-{
-    return QPointF(-line.dy(), line.dx()) / std::max(line.length(), 1.0);
-}
-
 double shareOf(const Flight& flight, int ms)
 {
     const double share = std::clamp(
@@ -42,21 +37,20 @@ public:
 
     void stream(const SceneStream& stream)
     {
-        const std::optional<QLineF> way = m_geometry.way(stream.link.from, stream.link.to);
+        const std::optional<SceneWay> way = m_geometry.way(stream.link.from, stream.link.to);
         if (!way)
             return;
-        const QLineF line = way->translated(acrossOf(*way) * 4);
+        const SceneWay beside{way->line.translated(way->across() * 4), way->bend};
         const QColor hue = hueOf(stream.link.to);
-        m_painter.setPen(QPen(mixed(hue, m_palette.background, 0.22), 7, Qt::SolidLine, Qt::RoundCap));
-        m_painter.drawLine(line);
+        m_painter.strokePath(beside.until(1),
+                             QPen(mixed(hue, m_palette.background, 0.22), 7, Qt::SolidLine, Qt::RoundCap));
         QPen dots(hue, 3.5, Qt::CustomDashLine, Qt::RoundCap);
         dots.setDashPattern({0.1, 2.9});
         dots.setDashOffset(m_theme.isMotionReduced() ? 0 : -static_cast<double>(m_moment.ms % 300) / 100);
-        m_painter.setPen(dots);
-        m_painter.drawLine(line);
-        arrowHead(line, hue);
+        m_painter.strokePath(beside.until(1), dots);
+        arrowHead(beside, hue);
         if (m_moment.scene.streams.size() <= mostLabelledStreams)
-            drawPill(m_painter, line.pointAt(0.42),
+            drawPill(m_painter, beside.at(0.42),
                      {QCoreApplication::translate("MotionPainter", "%1 %")
                           .arg(static_cast<int>(100 * stream.progress))},
                      m_geometry.layout.area, m_theme);
@@ -69,11 +63,11 @@ public:
             if (playing.ms < flight.beginsMs || playing.ms >= flight.endsMs ||
                 flight.kind == Flight::Kind::Missing)
                 continue;
-            if (const std::optional<QLineF> way = wayOf(flight)) {
+            if (const std::optional<SceneWay> way = wayOf(flight)) {
                 QColor colour = colourOf(flight);
                 colour.setAlphaF(flight.kind == Flight::Kind::Failure ? 0.9F : 0.5F);
                 m_painter.setBrush(colour);
-                m_painter.drawEllipse(way->pointAt(shareOf(flight, playing.ms)), 3, 3);
+                m_painter.drawEllipse(way->at(shareOf(flight, playing.ms)), 3, 3);
             }
         }
     }
@@ -87,7 +81,7 @@ public:
             m_painter.setOpacity(std::min(1.0, (play.lengthMs() - ms) / fadeMs));
         for (qsizetype i = 0; i < play.flights.size(); ++i) {
             const Flight& flight = play.flights.at(i);
-            const std::optional<QLineF> way = wayOf(flight);
+            const std::optional<SceneWay> way = wayOf(flight);
             if (!way || ms < flight.beginsMs)
                 continue;
             if (flight.kind == Flight::Kind::Hint)
@@ -129,35 +123,34 @@ private:
     }
 
     // Messages keep to their right, so both directions can be seen.
-    std::optional<QLineF> wayOf(const Flight& flight) const
+    std::optional<SceneWay> wayOf(const Flight& flight) const
     {
-        std::optional<QLineF> way = m_geometry.way(flight.from, flight.to);
+        std::optional<SceneWay> way = m_geometry.way(flight.from, flight.to);
         if (!way)
             return way;
-        way->translate(acrossOf(*way) * (flight.kind == Flight::Kind::Repair ? 10 : 3.5));
-        if (flight.kind == Flight::Kind::Missing)
-            way->setP2(way->pointAt(missingEndsAt));
+        way->line.translate(way->across() * (flight.kind == Flight::Kind::Repair ? 10 : 3.5));
         return way;
     }
 
-    void arrowHead(const QLineF& line, const QColor& colour)
+    void arrowHead(const SceneWay& way, const QColor& colour)
     {
-        const QPointF across = acrossOf(line) * 3.6;
-        const QPointF base = line.pointAt(1 - 8 / std::max(line.length(), 8.0));
+        const QPointF base = way.at(1 - 8 / std::max(way.line.length(), 8.0));
+        const QPointF across = SceneWay{{base, way.line.p2()}}.across() * 3.6;
         m_painter.setPen(Qt::NoPen);
         m_painter.setBrush(colour);
-        m_painter.drawPolygon(QPolygonF{line.p2(), base + across, base - across});
+        m_painter.drawPolygon(QPolygonF{way.line.p2(), base + across, base - across});
     }
 
-    void message(const Flight& flight, const QLineF& way, double share)
+    void message(const Flight& flight, const SceneWay& way, double share)
     {
         const QColor colour = colourOf(flight);
         const bool isMissing = flight.kind == Flight::Kind::Missing;
         const bool isDashed = isMissing || flight.kind == Flight::Kind::StandIn;
-        const QPointF head = way.pointAt(share);
-        m_painter.setPen(QPen(mixed(colour, m_palette.background, share < 1 ? 0.9 : 0.7), 1.8,
-                              isDashed ? Qt::DashLine : Qt::SolidLine));
-        m_painter.drawLine(way.p1(), head);
+        const double reached = isMissing ? share * missingEndsAt : share;
+        const QPointF head = way.at(reached);
+        m_painter.strokePath(way.until(reached),
+                             QPen(mixed(colour, m_palette.background, share < 1 ? 0.9 : 0.7), 1.8,
+                                  isDashed ? Qt::DashLine : Qt::SolidLine));
         if (isMissing) {
             if (share >= 1)
                 drawCross(m_painter, head, 5, colour);
@@ -174,23 +167,23 @@ private:
         }
     }
 
-    void hint(const Flight& flight, const QLineF& way, int ms)
+    void hint(const Flight& flight, const SceneWay& way, int ms)
     {
         if (m_theme.isMotionReduced()) {
             message(flight, way, 1);
-            return drawEnvelope(m_painter, way.center(), 22, colourOf(flight), m_palette);
+            return drawEnvelope(m_painter, way.at(0.5), 22, colourOf(flight), m_palette);
         }
         if (ms >= flight.endsMs)
             return;
         const double share = shareOf(flight, ms);
         const double arc = std::sin(share * std::numbers::pi);
-        drawEnvelope(m_painter, way.pointAt(share) + acrossOf(way) * 18 * arc, 15 + 9 * arc, colourOf(flight),
+        drawEnvelope(m_painter, way.at(share) + way.across() * 18 * arc, 15 + 9 * arc, colourOf(flight),
                      m_palette);
     }
 
-    void number(const QLineF& way, int value, const QColor& colour)
+    void number(const SceneWay& way, int value, const QColor& colour)
     {
-        const QPointF at = way.pointAt(0.36) + acrossOf(way) * 6;
+        const QPointF at = way.at(0.36) + way.across() * 6;
         m_painter.setPen(QPen(colour, 1.5));
         m_painter.setBrush(m_palette.panel);
         m_painter.drawEllipse(at, 9, 9);

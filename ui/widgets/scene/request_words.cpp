@@ -45,6 +45,8 @@ Parts partsIn(const Timeline& timeline)
     for (QStringList* names :
          {&parts.counted, &parts.missing, &parts.repaired, &parts.keepers, &parts.owners})
         names->removeDuplicates();
+    for (QStringList* names : {&parts.missing, &parts.repaired, &parts.keepers, &parts.owners})
+        names->sort();
     return parts;
 }
 

@@ -13,6 +13,7 @@ constexpr double captionsHeight = 38;
 constexpr double leastForCaptions = 78; // between the centres of neighbours
 constexpr double leastInRow = 40;
 constexpr int mostRows = 3;
+constexpr qsizetype mostToPass = 16; // among more nodes, messages go straight
 constexpr QSizeF statementSize{176, 76};
 
 using Groups = QList<SceneGeometry::Group>;
@@ -130,7 +131,46 @@ QList<QLineF> tearsOf(const SceneGeometry& geometry, const Spacing& spacing)
     return {{ring.centre + along * middle - across, ring.centre + along * middle + across}};
 }
 
+// Returns the smallest bend that keeps clear of all nodes; 0 if there is none.
+double bendPastNodes(const SceneGeometry& geometry, const QLineF& line)
+{
+    const QPointF across = SceneWay{line}.across();
+    const QPointF along = line.p2() - line.p1();
+    for (const double steps : {0, 1, -1, 2, -2, 3, -3, 4, -4}) {
+        const double bend = steps * geometry.radius * 0.8;
+        const bool isClear =
+            std::all_of(geometry.centres.begin(), geometry.centres.end(), [&](QPointF centre) {
+                const double share =
+                    QPointF::dotProduct(centre - line.p1(), along) / QPointF::dotProduct(along, along);
+                const double beside =
+                    QPointF::dotProduct(centre - line.p1(), across) - 4 * share * (1 - share) * bend;
+                return share < 0.05 || share > 0.95 || std::abs(beside) > geometry.radius + 10;
+            });
+        if (isClear)
+            return bend;
+    }
+    return 0;
+}
+
 } // namespace
+
+QPointF SceneWay::across() const
+{
+    return QPointF(-line.dy(), line.dx()) / std::max(line.length(), 1.0);
+}
+
+QPointF SceneWay::at(double share) const
+{
+    return line.pointAt(share) + across() * 4 * share * (1 - share) * bend;
+}
+
+QPainterPath SceneWay::until(double share) const
+{
+    const QPointF control = line.center() + across() * 2 * bend;
+    QPainterPath path(line.p1());
+    path.quadTo(QLineF(line.p1(), control).pointAt(share), at(share));
+    return path;
+}
 
 SceneGeometry SceneGeometry::of(const ClusterScene& scene, const RingLayout& layout)
 {
@@ -189,15 +229,22 @@ QString SceneGeometry::nodeAt(QPointF point) const
     return {};
 }
 
-std::optional<QLineF> SceneGeometry::way(const QString& from, const QString& to) const
+std::optional<SceneWay> SceneGeometry::way(const QString& from, const QString& to) const
 {
     const auto isKnown = [this](const QString& name) { return name.isEmpty() || centres.contains(name); };
     if (from == to || !isKnown(from) || !isKnown(to))
         return std::nullopt;
+    if (to < from) { // both directions pass a node on the same side
+        const SceneWay back = way(to, from).value_or(SceneWay());
+        return SceneWay{{back.line.p2(), back.line.p1()}, -back.bend};
+    }
     const QPointF client(layout.client.right(), layout.client.center().y());
     const QLineF line(centres.value(from, client), centres.value(to, client));
+    const SceneWay whole{line, centres.size() <= mostToPass ? bendPastNodes(*this, line) : 0};
     const double edge = std::min(0.5, (radius + 4) / std::max(line.length(), 1.0));
-    return QLineF(line.pointAt(from.isEmpty() ? 0 : edge), line.pointAt(to.isEmpty() ? 1 : 1 - edge));
+    const double begins = from.isEmpty() ? 0 : edge;
+    const double left = 1 - edge - begins;
+    return SceneWay{{whole.at(begins), whole.at(1 - edge)}, whole.bend * left * left};
 }
 
 // The top left corner has the headline. Each side takes the nearest of the others, the smallest side first.

@@ -13,6 +13,17 @@
 
 namespace ringmaster {
 
+// The way of a message: a line, or a parabola that passes the nodes between its ends.
+struct SceneWay {
+    QLineF line;
+    double bend = 0; // distance of its middle from the line, to the right
+
+    QPointF across() const; // of length 1, to the right
+    // share: 0 to 1, for both functions.
+    QPointF at(double share) const;
+    QPainterPath until(double share) const;
+};
+
 struct SceneGeometry {
     struct Group {
         QString zone;        // empty for a side
@@ -35,7 +46,7 @@ struct SceneGeometry {
     QString nodeAt(QPointF point) const; // empty: none
     // Returns the way of a message from edge to edge; nothing if a node is not in the scene. An empty name is
     // the client.
-    std::optional<QLineF> way(const QString& from, const QString& to) const;
+    std::optional<SceneWay> way(const QString& from, const QString& to) const;
     // The box for the statement of each side; a null box if there is no room.
     QList<QRectF> statementBoxes() const;
 };

@@ -79,8 +79,15 @@ QList<Playing> SceneHistory::playingAt(qint64 ms) const
             playing.append({&entry.value, static_cast<int>(ms - entry.atMs)});
     };
     std::for_each(after(m_plays, ms - longestPlayMs), after(m_plays, ms), addIfRunning);
-    if (const auto later = after(m_wholePlays, ms); later != m_wholePlays.begin())
-        addIfRunning(*(later - 1));
+    const auto later = after(m_wholePlays, ms);
+    if (later == m_wholePlays.begin())
+        return playing;
+    // A play that has ended does not linger over a cluster that has changed since.
+    const Timed<ScenePlay>& whole = *(later - 1);
+    const SceneMark* mark = markAt(ms);
+    const bool isOutdated = mark != nullptr && mark->atMs > whole.atMs && !mark->label.isEmpty();
+    if (!isOutdated || ms - whole.atMs <= whole.value.lastFlightMs())
+        addIfRunning(whole);
     return playing;
 }
 

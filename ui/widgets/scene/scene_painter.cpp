@@ -65,12 +65,11 @@ public:
 
     void cutLink(const SceneLink& link)
     {
-        const std::optional<QLineF> way = m_geometry.way(link.from, link.to);
+        const std::optional<SceneWay> way = m_geometry.way(link.from, link.to);
         if (!way)
             return;
-        m_painter.setPen(QPen(m_palette.bad, 1.2, Qt::DashLine));
-        m_painter.drawLine(*way);
-        drawCross(m_painter, way->center(), 5, m_palette.bad);
+        m_painter.strokePath(way->until(1), QPen(m_palette.bad, 1.2, Qt::DashLine));
+        drawCross(m_painter, way->at(0.5), 5, m_palette.bad);
     }
 
     void node(const ShownNode& node, bool isSelected)

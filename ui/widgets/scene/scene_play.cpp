@@ -126,7 +126,7 @@ private:
     QString answerWords(const ClientTraceStep& step) const
     {
         if (m_request.op != RequestTrace::Kind::Get)
-            return m_isConcluded ? PlayText::tr("✓ stored, after the answer") : PlayText::tr("✓ stored");
+            return m_isConcluded ? PlayText::tr("✓ stored later") : PlayText::tr("✓ stored");
         return step.dots.isEmpty()
                    ? PlayText::tr("has nothing")
                    : counted(step.dots.size(), PlayText::tr("version"), PlayText::tr("versions"));
@@ -214,7 +214,7 @@ ScenePlay playOf(const Timeline& timeline, ScenePlay::Weight weight)
 
 ScenePlay hintsPlay(const QString& keeper, const QString& owner, qint64 hints)
 {
-    constexpr qint64 mostEnvelopes = 8;
+    constexpr qint64 mostEnvelopes = 12;
     constexpr int apartMs = 130;
     constexpr int flightMs = 1100;
     ScenePlay play;

@@ -115,8 +115,7 @@ void SceneView::paintStill()
     }
     m_still.setDevicePixelRatio(devicePixelRatioF());
     QPainter painter(&m_still);
-    paintRing(painter);
-    paintScene(painter, m_scene, placesNow(), marks().node, m_theme);
+    paintRing(painter, [&] { paintScene(painter, m_scene, placesNow(), marks().node, m_theme); });
     m_isStillCurrent = true;
 }
 
