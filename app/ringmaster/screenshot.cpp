@@ -2,9 +2,11 @@
 #include "app/ringmaster/screenshot.h"
 
 #include "ui/pages/check/check_page.h"
+#include "ui/pages/live/live_page.h"
 #include "ui/replay/replay_window.h"
 #include "ui/session/access/cluster_access.h"
 #include "ui/shell/main_window.h"
+#include "ui/widgets/scene/scene_view.h"
 
 #include <QApplication>
 #include <QElapsedTimer>
@@ -39,7 +41,7 @@ QString signInFirst(const ClusterAccess& access)
 // On other pages the subject is a request, a plan or a story.
 bool selectsKey(const QString& page)
 {
-    return page == u"ring" || page == u"keys" || page == u"conflicts" || page == u"events";
+    return page == u"live" || page == u"ring" || page == u"keys" || page == u"conflicts" || page == u"events";
 }
 
 int saveAs(QWidget& window, const QString& file)
@@ -60,14 +62,55 @@ int save(QWidget& window, Theme& theme, const Screenshot& wanted)
     return saveAs(window, QString(wanted.file).insert(dot, u"-dark"));
 }
 
-// --select may have started a check or a measurement, which must remove its keys first.
+// --select may have started the tour, a check or a measurement, which must clean up first.
 void exitAfterCheck(const MainWindow& window, int code)
 {
-    window.findChild<CheckPage*>()->endRuns([code](const QString& leftovers) {
+    const auto endChecks = [&window, code] {
+        window.findChild<CheckPage*>()->endRuns([code](const QString& leftovers) {
+            if (!leftovers.isEmpty())
+                qWarning("%s", qPrintable(leftovers));
+            QApplication::exit(code);
+        });
+    };
+    window.findChild<LivePage*>()->endActs([endChecks](const QString& leftovers) {
         if (!leftovers.isEmpty())
             qWarning("%s", qPrintable(leftovers));
-        QApplication::exit(code);
+        endChecks();
     });
+}
+
+// A picture in which a request has just come to its end says more than one at rest.
+bool showsWholeRequest(const MainWindow& window)
+{
+    constexpr int beforeFadingMs = 400;
+    const QList<SceneView*> views = window.findChildren<SceneView*>();
+    const auto view = std::ranges::find_if(views, &QWidget::isVisible);
+    return view != views.end() && std::ranges::any_of((*view)->player().playing(), [](const Playing& each) {
+               return each.play->weight == ScenePlay::Weight::Whole && each.ms > each.play->lastFlightMs() &&
+                      each.ms < each.play->lengthMs() - beforeFadingMs;
+           });
+}
+
+// Ends the program after the last frame, when the page has cleaned up.
+void film(MainWindow& window, const Screenshot& wanted)
+{
+    constexpr int framesASecond = 15;
+    constexpr int quickQuality = 85; // of a PNG: little compression
+    auto* timer = new QTimer(&window);
+    timer->setTimerType(Qt::PreciseTimer);
+    QObject::connect(timer, &QTimer::timeout, &window, [&window, wanted, timer, frame = 0]() mutable {
+        const qsizetype dot = wanted.file.size() - QFileInfo(wanted.file).suffix().size() - 1;
+        const QString file =
+            QString(wanted.file).insert(dot, QStringLiteral("-%1").arg(++frame, 3, 10, QLatin1Char('0')));
+        const int code = window.grab().save(file, nullptr, quickQuality)
+                             ? 0
+                             : failed(QStringLiteral("%1 cannot be written.").arg(file));
+        if (code == 0 && frame < wanted.frames)
+            return;
+        timer->stop();
+        exitAfterCheck(window, code);
+    });
+    timer->start(1000 / framesASecond);
 }
 
 void goToWhatMatters(Playback& playback, const QString& key)
@@ -99,8 +142,9 @@ int takeScreenshot(MainWindow& window, ClusterSource& source, Theme& theme, cons
         const ClusterAccess* access = source.access();
         if (!isOpen && access != nullptr && access->state() == ClusterAccess::State::Asking)
             return QApplication::exit(failed(signInFirst(*access)));
+        const bool isStarting = source.phase() == ClusterSource::Phase::Starting && !isOpen;
         const bool isReady =
-            source.snapshot().connected && !window.session().facts().ring.hashRing().isEmpty();
+            !isStarting && source.snapshot().connected && !window.session().facts().ring.hashRing().isEmpty();
         if (!isReady) {
             if (since.elapsed() > deadlineMs)
                 QApplication::exit(
@@ -110,14 +154,18 @@ int takeScreenshot(MainWindow& window, ClusterSource& source, Theme& theme, cons
         if (!std::exchange(isOpen, true)) {
             window.openPage(wanted.page, wanted.select);
             const Result<Key> key = Key::fromBytes(wanted.select.toUtf8());
-            if (key && selectsKey(wanted.page))
+            if (key && selectsKey(wanted.page) && wanted.select != u":failover")
                 window.session().select(*key);
+            if (wanted.frames > 0) {
+                timer.stop();
+                film(window, wanted);
+            }
             return;
         }
         if (std::chrono::milliseconds(since.elapsed()) < wanted.delay)
             return;
         const QImage now = window.grab().toImage();
-        if (now != last && ++looks < mostLooks) {
+        if (now != last && !showsWholeRequest(window) && ++looks < mostLooks) {
             last = now;
             return;
         }

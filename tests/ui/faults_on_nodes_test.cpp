@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// "What if" on the Ring page, and the Faults page, on a cluster of real ringnode processes, by mouse and
+// "What if" on the Live page, and the Faults page, on a cluster of real ringnode processes, by mouse and
 // keyboard.
 #include "tests/cluster/ringnode_process.h"
 #include "tests/ui/screenshots.h"

@@ -1,13 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/pages/live/live_acts.h"
 
-#include "ui/flows/scenarios/run_words.h"
 #include "ui/pages/live/split_dialog.h"
 #include "ui/session/faults/fault_watch.h"
 #include "ui/session/words.h"
 #include "ui/theme/style_sheet.h"
 #include "ui/widgets/confirm/danger_prompt.h"
-#include "ui/widgets/confirm/leftover_prompt.h"
 #include "ui/widgets/scene/cluster_scene.h"
 
 #include <QMenu>
@@ -198,27 +196,17 @@ void LiveActs::follow()
     m_offer->setText(offer.text);
     m_offer->setEnabled(offer.take != nullptr);
     Q_EMIT changed();
-    if (!m_closeWhenClean || !m_traffic.isIdle() || m_tour.isRunning())
-        return;
-    // The tour tells of its leftovers after it has stopped running.
-    QTimer::singleShot(0, this, [this, proceed = std::exchange(m_closeWhenClean, nullptr)] {
-        if (m_leftovers.isEmpty())
-            return proceed();
-        askAboutLeftovers(m_leftovers + u'\n' + keyRemovalWords(QLatin1String(storyKeyPrefix)), &m_page,
-                          proceed);
-    });
+    if (m_ended && isIdle()) // the tour tells of its leftovers after it has stopped running
+        QTimer::singleShot(0, this, [this, done = std::exchange(m_ended, nullptr)] { done(m_leftovers); });
 }
 
-bool LiveActs::mayClose(const std::function<void()>& proceed)
+void LiveActs::end(const Ended& done)
 {
-    if (m_traffic.isIdle() && !m_tour.isRunning())
-        return true;
-    m_context.say(tr("The window closes when it has removed its own keys."));
     m_leftovers.clear();
-    m_closeWhenClean = proceed;
+    m_ended = done;
     m_tour.stop();
     m_traffic.setRate(0);
-    return false;
+    follow();
 }
 
 } // namespace ringmaster

@@ -35,8 +35,11 @@ public:
     bool isFirstMinute() const;
 
     void cut(const QStringList& side);
-    // See Page::mayClose().
-    bool mayClose(const std::function<void()>& proceed);
+    bool isIdle() const { return m_traffic.isIdle() && !m_tour.isRunning(); }
+    // Ends the traffic and the tour, and calls done from the event loop with what the tour could not clean
+    // up.
+    using Ended = std::function<void(const QString& leftovers)>;
+    void end(const Ended& done);
 
 Q_SIGNALS:
     void changed();
@@ -64,7 +67,7 @@ private:
     Traffic m_traffic;
     FailoverTour m_tour;
     QString m_leftovers; // of the tour
-    std::function<void()> m_closeWhenClean;
+    Ended m_ended;
     QAction* m_split;
     QAction* m_heal;
     QAction* m_addSamples;

@@ -7,6 +7,7 @@
 #include "ui/pages/live/zoom_buttons.h"
 #include "ui/session/words.h"
 #include "ui/theme/focus.h"
+#include "ui/widgets/confirm/leftover_prompt.h"
 #include "ui/widgets/ring/supposed_loss.h"
 #include "ui/widgets/ring/what_if_bar.h"
 
@@ -180,6 +181,19 @@ void LivePage::showSubject(const QString& subject)
 {
     if (subject == u":failover")
         m_acts.tourAction()->trigger();
+}
+
+bool LivePage::mayClose(const std::function<void()>& proceed)
+{
+    if (m_acts.isIdle())
+        return true;
+    m_context.say(tr("The window closes when it has removed its own keys."));
+    m_acts.end([this, proceed](const QString& leftovers) {
+        if (leftovers.isEmpty())
+            return proceed();
+        askAboutLeftovers(leftovers + u'\n' + keyRemovalWords(QLatin1String(storyKeyPrefix)), this, proceed);
+    });
+    return false;
 }
 
 void LivePage::showEvent(QShowEvent* event)

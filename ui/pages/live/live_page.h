@@ -27,7 +27,9 @@ public:
     QWidget* tools() override { return m_tools; }
     // The subject ":failover" starts the tour.
     void showSubject(const QString& subject) override;
-    bool mayClose(const std::function<void()>& proceed) override { return m_acts.mayClose(proceed); }
+    bool mayClose(const std::function<void()>& proceed) override;
+    // See LiveActs::end().
+    void endActs(const LiveActs::Ended& done) { m_acts.end(done); }
 
 protected:
     void showEvent(QShowEvent* event) override;
