@@ -67,14 +67,14 @@ private Q_SLOTS:
     void init() { SOON(isCalm()); }
     void cleanupTestCase();
 
+    void productionIsOfferedNothing();
+    void trafficRemovesItsKeys();
     void theTourShowsFailoverAndLeavesNothing();
     void failoverWithTheMouse();
     void failoverWithTheKeyboard();
     void aConflictWithTheMouse();
     void aConflictWithTheKeyboard();
     void everyDrawnMessageIsAStepOfATrace();
-    void trafficRemovesItsKeys();
-    void productionIsOfferedNothing();
 
 private:
     QPushButton* button(const QString& name) const;
@@ -104,6 +104,8 @@ private:
     std::unique_ptr<LocalSource> m_source;
     std::unique_ptr<MainWindow> m_window;
     SceneView* m_view = nullptr;
+    QSet<QString> m_hintsReturned; // "n1>n3", by the nodes' events
+    QSet<QString> m_hintsDrawn;
 };
 
 void LiveOnNodesTest::initTestCase()
@@ -121,10 +123,21 @@ void LiveOnNodesTest::initTestCase()
     m_window->activateWindow();
     QVERIFY(QTest::qWaitForWindowActive(m_window.get()));
     m_view = m_window->findChild<SceneView*>(u"livePicture"_s);
+    connect(m_source.get(), &ClusterSource::eventReceived, this, [this](const QJsonObject& event) {
+        if (event[u"type"] == u"hints"_s)
+            m_hintsReturned.insert(event[u"node"].toString() + u'>' + event[u"owner"].toString());
+    });
+    connect(&m_view->player(), &ScenePlayer::moved, this, [this] {
+        for (const Playing& each : m_view->player().playing()) {
+            if (each.play->trace.isEmpty())
+                m_hintsDrawn.insert(each.play->flights.first().from + u'>' + each.play->flights.first().to);
+        }
+    });
 }
 
 void LiveOnNodesTest::cleanupTestCase()
 {
+    m_view->player().disconnect(this);
     m_source->stopAll();
     SOON(m_source->phase() == ClusterSource::Phase::Stopped);
 }
@@ -287,10 +300,12 @@ void LiveOnNodesTest::everyDrawnMessageIsAStepOfATrace()
     SOON(!scene().node(u"n4"_s)->isRunning());
     m_window->findChild<QAction*>(u"toggleTraffic"_s)->trigger();
     const ClusterFacts& facts = session().facts();
-    WriteOrder order{.key = *Key::fromBytes("k"), .value = "v", .context = {}, .quorum = {}};
-    for (int i = 0; !primariesOf(facts, order.key).contains(3); ++i)
-        order.key = *Key::fromBytes("k" + QByteArray::number(i));
-    const PendingCall write = session().port().write(order, [](const auto&) {});
+    Key key = *Key::fromBytes("k");
+    for (int i = 0; !primariesOf(facts, key).contains(3); ++i)
+        key = *Key::fromBytes("k" + QByteArray::number(i));
+    press(Qt::Key_S, Qt::ControlModifier);
+    m_window->findChild<QLineEdit*>(u"writeKey"_s)->setText(QString::fromLatin1(key.bytes()));
+    click(u"writeData"_s);
     SOON(drawn.size() >= 100 && std::ranges::any_of(drawn, &ScenePlay::isUsers));
     session().faults().split({u"n1"_s});
     SOON(kinds.contains(Flight::Kind::Failure));
@@ -313,31 +328,37 @@ void LiveOnNodesTest::everyDrawnMessageIsAStepOfATrace()
                                     .arg(static_cast<int>(flight.kind))
                                     .arg(flight.from, flight.to)));
     }
+    QVERIFY(!m_hintsDrawn.isEmpty() && m_hintsReturned.contains(m_hintsDrawn));
     m_window->findChild<QAction*>(u"toggleTraffic"_s)->trigger();
-    session().faults().healCuts();
-    m_source->restartNode(u"n4"_s);
 }
 
 void LiveOnNodesTest::trafficRemovesItsKeys()
 {
     auto* toggle = m_window->findChild<QAction*>(u"toggleTraffic"_s);
-    const int before = keysWith("ringmaster-traffic-");
     toggle->trigger();
-    SOON(keysWith("ringmaster-traffic-") > before + 10);
+    SOON(keysWith("ringmaster-traffic-") > 10);
     toggle->trigger();
-    SOON(keysWith("ringmaster-traffic-") <= before);
+    SOON(keysWith("ringmaster-traffic-") == 0);
 }
 
 void LiveOnNodesTest::productionIsOfferedNothing()
 {
+    SOON(button(u"traffic"_s) && button(u"addSamplesButton"_s) && button(u"showFailoverButton"_s));
     session().setMark({.name = u"shop"_s, .hue = 0, .production = true});
+    for (const QString& name : {u"traffic"_s, u"addSamplesButton"_s, u"showFailoverButton"_s})
+        QVERIFY2(!button(name), qPrintable(name));
     m_source->killNode(u"n2"_s);
     SOON(scene().node(u"n2"_s)->canStart);
-    for (const QString& name : {u"traffic"_s, u"liveOffer"_s, u"addSamplesButton"_s, u"showFailoverButton"_s})
-        QVERIFY2(!button(name), qPrintable(name));
+    QVERIFY(!button(u"liveOffer"_s));
     m_window->findChild<QAction*>(u"toggleTraffic"_s)->trigger();
-    QVERIFY(m_window->findChild<QDialog*>(u"dangerPrompt"_s));
+    delete m_window->findChild<QDialog*>(u"dangerPrompt"_s);
+    QCOMPARE(m_window->findChild<QAction*>(u"toggleTraffic"_s)->text(), u"Start traffic"_s);
+    session().setMark({});
+    m_source->restartNode(u"n2"_s);
+    m_window->activateWindow();
 }
 
 QTEST_MAIN(LiveOnNodesTest)
 #include "live_on_nodes_test.moc"
+
+#include <QLineEdit>

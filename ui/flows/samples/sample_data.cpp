@@ -44,8 +44,7 @@ void SampleData::add()
     Q_EMIT changed();
 }
 
-// Returns a cart that has all these nodes among its primaries, if there is one.
-Key SampleData::cartOf(const QStringList& nodes) const
+std::optional<Key> SampleData::cartOf(const QStringList& nodes) const
 {
     const ClusterFacts& facts = m_session.facts();
     for (int number = 1; number <= carts; ++number) {
@@ -55,12 +54,17 @@ Key SampleData::cartOf(const QStringList& nodes) const
         if (found == nodes.size())
             return cartKey(number);
     }
-    return cartKey(1);
+    return std::nullopt;
+}
+
+int SampleData::quorumFor(const ClusterSide& side, const ClusterFacts& facts)
+{
+    return std::min(facts.snapshot.writeQuorum, static_cast<int>(side.members.size()));
 }
 
 void SampleData::writeKeyOf(const QString& node)
 {
-    const Key key = cartOf({node});
+    const Key key = cartOf({node}).value_or(cartKey(1));
     if (const MemberSnapshot* through = m_session.facts().member(m_session.port().through());
         through && !through->reachable)
         m_session.port().setThrough({});
@@ -74,17 +78,18 @@ void SampleData::writeOnBothSides()
     const QList<ClusterSide> sides = m_session.facts().sides;
     if (sides.size() < 2)
         return;
-    const Key key = cartOf({sides.at(0).members.first(), sides.at(1).members.first()});
+    const Key key = cartOf({sides.at(0).members.first(), sides.at(1).members.first()}).value_or(cartKey(1));
     const auto writeThrough = [this, key](const ClusterSide& side, const QByteArray& item,
                                           const QByteArray& context, const std::function<void()>& then) {
-        const int quorum =
-            std::min(m_session.facts().snapshot.writeQuorum, static_cast<int>(side.members.size()));
+        const int quorum = quorumFor(side, m_session.facts());
         m_session.port().setThrough(side.members.first());
         write({.key = key, .value = cartValue(1, item), .context = context, .quorum = quorum}, then);
     };
+    const QString chosen = m_session.port().through();
     readThen(key, [=, this](const QByteArray& context) {
         writeThrough(sides.at(0), "tea", context, [=, this] {
-            writeThrough(sides.at(1), "jam", context, [this] { m_session.port().setThrough({}); });
+            writeThrough(sides.at(1), "jam", context,
+                         [this, chosen] { m_session.port().setThrough(chosen); });
         });
     });
 }

@@ -26,13 +26,17 @@ public:
     // Changes one cart in two ways: through a node of the largest side, and through one of the next.
     void writeOnBothSides();
 
+    // Returns a cart that has all these nodes among its primaries, if there is one.
+    std::optional<Key> cartOf(const QStringList& nodes) const;
+    // The cluster's W, or as many as a smaller side has.
+    static int quorumFor(const ClusterSide& side, const ClusterFacts& facts);
+
 Q_SIGNALS:
     void said(const QString& message);
     void changed(); // isBusy()
 
 private:
     using Then = std::function<void(const QByteArray& context)>;
-    Key cartOf(const QStringList& nodes) const;
     void readThen(const Key& key, const Then& then);
     void write(const WriteOrder& order, const std::function<void()>& then);
 

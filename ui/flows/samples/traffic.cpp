@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/flows/samples/traffic.h"
 
-#include "ui/session/words.h"
-
 #include <QRandomGenerator>
 
 namespace ringmaster {
@@ -26,6 +24,8 @@ void Traffic::setRate(int perSecond)
     if (std::exchange(m_rate, perSecond) == perSecond)
         return;
     m_due = 1;
+    if (perSecond > 0)
+        m_refusal.clear();
     m_sinceBeat.start();
     if (perSecond > 0)
         m_beat.start(std::clamp(1000 / perSecond, 10, 100));
@@ -59,11 +59,17 @@ void Traffic::send(const QString& node)
         return;
     ++m_inFlight;
     const bool reads = cell.isWritten && turn % readEvery == 0;
-    const auto take = [this, &cell](const ClientResult<ClientValue>& result) {
+    const auto take = [this, &cell, reads](const ClientResult<ClientValue>& result) {
         cell.isInFlight = false;
         if (result)
             cell.context = result->context;
+        cell.isWritten = cell.isWritten || (!reads && (result || result.error().mayExist));
         --m_inFlight;
+        const int status = result ? 0 : result.error().status;
+        if (status == 401 || status == 403) {
+            m_refusal = result.error().message;
+            setRate(0);
+        }
         removeKeys();
     };
     const Key key = *Key::fromBytes(m_prefix + QByteArray::number(static_cast<qint64>(index)));
@@ -72,7 +78,6 @@ void Traffic::send(const QString& node)
     if (reads)
         return m_session.source().clientOf(node).get(key, options, this, take);
     options.ttl = valuesLast;
-    cell.isWritten = true;
     m_session.source().clientOf(node).put(key, QByteArray::number(turn), cell.context, options, this, take);
 }
 
@@ -98,11 +103,13 @@ void Traffic::endRemoval()
     if (!m_remover || !m_remover->isIdle())
         return;
     m_remover.reset();
-    Q_EMIT said(m_notRemoved == 0
-                    ? tr("The traffic has ended, and its keys are removed.")
-                    : tr("The traffic has ended. %1 could not be removed, and will expire within %2 minutes.")
-                          .arg(counted(m_notRemoved, tr("key"), tr("keys")))
-                          .arg(valuesLast.count()));
+    if (!m_refusal.isEmpty())
+        Q_EMIT said(tr("The traffic has ended: %1").arg(m_refusal));
+    else if (m_notRemoved > 0 || m_session.facts().sides.size() != 1) // another side may have other versions
+        Q_EMIT said(tr("The traffic has ended. Keys that could not be removed expire within %1 minutes.")
+                        .arg(valuesLast.count()));
+    else
+        Q_EMIT said(tr("The traffic has ended, and its keys are removed."));
     Q_EMIT changed();
 }
 

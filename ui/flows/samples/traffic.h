@@ -55,6 +55,7 @@ private:
     QTimer m_beat;
     std::unique_ptr<KeyRemover> m_remover;
     int m_notRemoved = 0;
+    QString m_refusal; // why the user may not send these requests
 };
 
 } // namespace ringmaster

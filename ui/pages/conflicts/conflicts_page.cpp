@@ -118,7 +118,7 @@ QWidget* ConflictsPage::buildConflict()
     ring->setProperty("kind", QStringLiteral("small"));
     connect(ring, &QPushButton::clicked, this, [this] {
         m_context.session.select(*m_key);
-        m_context.openPage(QStringLiteral("ring"), {});
+        m_context.openPage(QStringLiteral("live"), {});
     });
     auto* head = new QHBoxLayout;
     head->setSpacing(16);

@@ -14,8 +14,9 @@ constexpr qsizetype leastTourNodes = 3;
 scenario::Script tourScript()
 {
     const QList<std::pair<QString, const char*>> steps{
-        {FailoverTour::tr("A client writes a key. {B} sends it to the key's replicas, and answers when two "
-                          "have stored it."),
+        {FailoverTour::tr(
+             "A client writes a key. {B} sends it to the key's replicas, and answers when enough "
+             "have stored it."),
          "put \"red\" via B\nsleep 1s"},
         {FailoverTour::tr("{A} is killed without warning. Its ranges go pale."),
          "kill A\nwait B sees A down\nwait C sees A down"},
@@ -61,6 +62,8 @@ QString FailoverTour::whyNot() const
         return tr("These nodes run elsewhere, so this window cannot kill one.");
     if (facts.snapshot.replicas < leastTourNodes || facts.availability.membersTotal < leastTourNodes)
         return tr("It needs three nodes, and three copies of each key.");
+    if (facts.snapshot.writeQuorum >= facts.availability.membersTotal)
+        return tr("With W=%1, writes need every node.").arg(facts.snapshot.writeQuorum);
     if (facts.availability.membersUp < facts.availability.membersTotal || facts.sides.size() != 1)
         return tr("It needs all nodes up, and a whole network.");
     return {};

@@ -115,7 +115,8 @@ void LiveActs::cut(const QStringList& side)
                "write is lost."),
             [this, side] {
                 m_session.faults().split(side);
-                m_context.say(tr("The links are cut. The picture shows it as soon as the nodes notice."));
+                m_context.say(
+                    tr("Cutting the links. The picture shows the split as soon as the nodes notice it."));
             });
 }
 
@@ -163,11 +164,15 @@ LiveActs::Offer LiveActs::nextOffer()
         return {};
     if (facts.sides.size() > 1 && hasVersions) // Heal stands on the tear
         return {};
-    if (facts.sides.size() > 1)
-        return {tr("Write a sample key on both sides"), [this] { m_samples.writeOnBothSides(); }};
+    if (facts.sides.size() > 1) {
+        const int quorum = SampleData::quorumFor(facts.sides.at(1), facts);
+        const QString text = tr("Write a sample key on both sides");
+        return {quorum < facts.snapshot.writeQuorum ? tr("%1, with W=%2").arg(text).arg(quorum) : text,
+                [this] { m_samples.writeOnBothSides(); }};
+    }
     const auto away =
         std::ranges::find_if(facts.nodes, [](const NodeRow& row) { return row.inRing && canStart(row); });
-    if (away != facts.nodes.end() && facts.snapshot.connected)
+    if (away != facts.nodes.end() && facts.snapshot.connected && m_samples.cartOf({away->name}))
         return {tr("Write a sample key of %1").arg(away->name),
                 [this, name = away->name] { m_samples.writeKeyOf(name); }};
     return {};
@@ -177,12 +182,12 @@ void LiveActs::follow()
 {
     const FaultWatch& faults = m_session.faults();
     const bool isConnected = m_session.facts().snapshot.connected;
-    const bool mayCut = faults.anyMemberHas(Injection::Enabled);
+    const bool mayCut = faults.canSplit();
     m_split->setEnabled(mayCut && runningNodes().size() > 1);
-    m_split->setToolTip(
-        plainToolTip(mayCut ? tr("Cuts the network between some nodes and the others. You can also drag a "
-                                 "line across the picture.")
-                            : tr("Needs an admin, and nodes that run with --enable-fault-injection.")));
+    m_split->setToolTip(plainToolTip(
+        mayCut ? tr("Cuts the network between some nodes and the others. You can also drag a "
+                    "line across the picture.")
+               : tr("Needs an admin, and at most 64 nodes that all run with --enable-fault-injection.")));
     m_heal->setEnabled(
         std::ranges::any_of(faults.board().faults(), [](const Fault& fault) { return fault.link.isCut; }));
     m_addSamples->setEnabled(isConnected && !m_samples.isBusy());

@@ -37,12 +37,16 @@ LiveFeed::LiveFeed(Session& session, ScenePlayer& player)
     , m_transfers(session, nullptr)
 {
     connect(&session, &Session::factsChanged, this, &LiveFeed::showFacts);
-    connect(&session, &Session::selectionChanged, this, &LiveFeed::showFacts);
     connect(&session, &Session::selectionChanged, this, &LiveFeed::tellOfKey);
     connect(&session.faults(), &FaultWatch::changed, this, &LiveFeed::showFacts);
     connect(&session.source(), &ClusterSource::eventReceived, this, &LiveFeed::takeEvent);
     connect(&m_transfers, &TransferWatch::changed, this, &LiveFeed::showFacts);
     connect(&m_requests, &RequestFollower::played, this, [this](const ScenePlay& play) {
+        // Only the user's requests wait for their turn: a late play may be drawn over a changed cluster.
+        const bool mustWait =
+            play.weight == ScenePlay::Weight::Whole && m_player.history().busyUntilMs() > m_player.nowMs();
+        if (mustWait && !play.isUsers)
+            return;
         m_player.play(play);
         if (play.isUsers && !m_keyNews.isEmpty() && m_session.keyAnswers().differsBetweenSides())
             m_player.markAfterPlays({}, {m_keyNews, Health::Warning});
@@ -53,7 +57,7 @@ LiveFeed::LiveFeed(Session& session, ScenePlayer& player)
 void LiveFeed::suppose(const QStringList& lost)
 {
     m_supposedLost = lost;
-    showFacts();
+    m_player.suppose(lost.isEmpty() ? std::nullopt : std::optional(sceneWithout(lost, m_session.facts())));
 }
 
 void LiveFeed::setDensity(const QList<double>& density)
@@ -65,15 +69,20 @@ void LiveFeed::setDensity(const QList<double>& density)
 void LiveFeed::showFacts()
 {
     ClusterScene scene = sceneOf(m_session.facts());
-    scene.canCut = m_session.faults().anyMemberHas(Injection::Enabled);
+    scene.canCut = m_session.faults().canSplit();
     scene.ring.density = m_density;
+    if (m_session.facts().snapshot.members.size() > FaultWatch::mostMembers)
+        scene.ring.lines.append({tr("Hints, links and requests are those of a few nodes.")});
     addStreams(scene);
+    m_letters = m_session.keyAnswers().versionLetters();
     addVersions(scene);
     if (m_session.source().phase() == ClusterSource::Phase::Running) {
         for (const SceneMark& mark : newsBetween(std::exchange(m_latest, scene), scene))
             m_player.mark(mark.label, mark.sentence);
     }
-    m_player.show(m_supposedLost.isEmpty() ? scene : sceneWithout(m_supposedLost, m_session.facts()));
+    m_player.show(scene);
+    if (!m_supposedLost.isEmpty())
+        m_player.suppose(sceneWithout(m_supposedLost, m_session.facts()));
 }
 
 void LiveFeed::addStreams(ClusterScene& scene) const
@@ -97,16 +106,17 @@ void LiveFeed::addStreams(ClusterScene& scene) const
 
 void LiveFeed::addVersions(ClusterScene& scene) const
 {
-    const QMap<QString, QString> letters = m_session.keyAnswers().versionLetters();
     for (ShownNode& node : scene.nodes) {
-        if (letters.contains(node.name) && node.isRunning())
-            node.caption = {tr("has version %1").arg(letters.value(node.name))};
+        if (m_letters.contains(node.name) && node.isRunning())
+            node.caption = {tr("has version %1").arg(m_letters.value(node.name))};
     }
 }
 
 void LiveFeed::tellOfKey()
 {
     const KeyProbe& answers = m_session.keyAnswers();
+    if (answers.versionLetters() != m_letters)
+        showFacts();
     const QString key = answers.key() ? visibleBytes(answers.key()->bytes()) : QString();
     const qsizetype versions = answers.value() ? answers.value()->siblings.size() : 0;
     QString news;
@@ -146,9 +156,10 @@ void LiveFeed::takeEvent(const QJsonObject& event)
     // Hints go home in many batches. While one flock is in the air, it stands for the next ones too.
     const bool isInTheAir =
         std::ranges::any_of(m_player.history().playingAt(m_player.nowMs()), [&](const Playing& each) {
+            if (each.play->weight != ScenePlay::Weight::Aside)
+                return false;
             const Flight& last = each.play->flights.last();
-            return last.kind == Flight::Kind::Hint && last.from == keeper && last.to == owner &&
-                   each.ms < last.beginsMs;
+            return last.from == keeper && last.to == owner && each.ms < last.beginsMs;
         });
     if (!isInTheAir)
         m_player.play(hintsPlay(keeper, owner, hints));

@@ -42,6 +42,7 @@ private:
     QList<double> m_density;
     ClusterScene m_latest;                   // as it is, not as it is supposed to be
     QString m_keyNews;                       // the last sentence about the selected key
+    QMap<QString, QString> m_letters;        // see KeyProbe::versionLetters()
     QMap<QString, Homecoming> m_homecomings; // by the owner of the hints
 };
 

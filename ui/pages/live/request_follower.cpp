@@ -32,8 +32,13 @@ RequestFollower::RequestFollower(Session& session)
     connect(&session.source(), &ClusterSource::eventReceived, this, &RequestFollower::takeEvent);
     connect(&session.port(), &UserPort::traced, this, [this](const QString& id) {
         rememberId(m_users, id);
+        QStringList nodes{m_session.port().through()};
+        for (const MemberSnapshot& member : m_session.facts().snapshot.members) {
+            if (member.hasAnswered && m_session.port().through().isEmpty()) // any of them may have taken it
+                nodes.append(member.name);
+        }
         if (!isKnown(id))
-            follow(id, 0);
+            follow(id, nodes, 0);
     });
 }
 
@@ -50,10 +55,16 @@ void RequestFollower::takeEvent(const QJsonObject& event)
     if (id.isEmpty() || isKnown(id) || m_session.keyAnswers().isOwnTrace(id))
         return;
     const std::optional<Key>& key = m_session.selectedKey();
-    if (key && m_nextOfKey.hasExpired() && isAbout(event, key->bytes()))
-        follow(id, 0);
-    else if (m_nextSample.hasExpired() && m_sampling < mostSampling)
-        sample(id, event.value(field::node).toString());
+    const QString node = event.value(field::node).toString();
+    const bool isRead =
+        valueOf<RequestTrace::Kind>(event.value(field::op).toString()) == RequestTrace::Kind::Get;
+    QDeadlineTimer& nextOfKey = isRead ? m_nextReadOfKey : m_nextWriteOfKey;
+    if (key && nextOfKey.hasExpired() && isAbout(event, key->bytes())) {
+        nextOfKey.setRemainingTime(betweenPlaysOfKey);
+        follow(id, {node}, 0);
+    } else if (m_nextSample.hasExpired() && m_sampling < mostSampling) {
+        sample(id, node);
+    }
 }
 
 // The node that took the request has all steps up to the answer, also those of the coordinator.
@@ -68,30 +79,34 @@ void RequestFollower::sample(const QString& id, const QString& node)
     });
 }
 
-void RequestFollower::follow(const QString& id, int attempt)
+void RequestFollower::follow(const QString& id, const QStringList& nodes, int attempt)
 {
     if (attempt == 0)
         rememberId(m_followed, id);
-    QTimer::singleShot(forLateReplies * (1 << attempt), this, [this, id, attempt] {
+    QTimer::singleShot(forLateReplies * (1 << attempt), this, [this, id, nodes, attempt] {
         if (m_session.keyAnswers().isOwnTrace(id)) // its event came before its answer
             return;
-        m_nextOfKey.setRemainingTime(betweenPlaysOfKey);
+        MemberList members = m_session.facts().snapshot.members;
+        members.removeIf([&](const MemberSnapshot& member) { return !nodes.contains(member.name); });
         m_session.source().askReachable<ClientTrace>(
-            m_session.facts().snapshot.members, this,
+            members, this,
             [id](NodeClient& member, QObject* context, auto done) { member.trace(id, context, done); },
-            [this, id, attempt](const MemberAnswers<ClientTrace>& answers) {
-                take(id, successesOf(answers), attempt);
+            [this, attempt](const MemberAnswers<ClientTrace>& answers) {
+                take(successesOf(answers), attempt);
             });
     });
 }
 
-void RequestFollower::take(const QString& id, const QList<ClientTrace>& copies, int attempt)
+// Only the coordinator's own trace has the steps after the answer.
+void RequestFollower::take(const QList<ClientTrace>& copies, int attempt)
 {
     if (copies.isEmpty())
         return;
     const Timeline timeline = timelineOf(copies);
-    if (!isComplete(timeline) && attempt + 1 < mostAttempts)
-        return follow(id, attempt + 1);
+    const QString& id = timeline.request.id;
+    const bool hasCoordinator = std::ranges::count(copies, timeline.coordinator, &ClientTrace::node) > 0;
+    if ((!hasCoordinator || !isComplete(timeline)) && attempt + 1 < mostAttempts)
+        return follow(id, {timeline.request.node, timeline.coordinator}, attempt + 1);
     ScenePlay play = playOf(timeline, ScenePlay::Weight::Whole);
     play.isUsers = std::ranges::count(m_users, id) > 0;
     Q_EMIT played(play);

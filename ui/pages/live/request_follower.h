@@ -27,8 +27,8 @@ Q_SIGNALS:
 private:
     void takeEvent(const QJsonObject& event);
     void sample(const QString& id, const QString& node);
-    void follow(const QString& id, int attempt);
-    void take(const QString& id, const QList<ClientTrace>& copies, int attempt);
+    void follow(const QString& id, const QStringList& nodes, int attempt);
+    void take(const QList<ClientTrace>& copies, int attempt);
     bool isKnown(const QString& id) const;
 
     Session& m_session;
@@ -36,7 +36,8 @@ private:
     std::deque<QString> m_users;    // ids of the user's latest requests
     std::deque<QString> m_followed; // ids of the latest whole plays
     QDeadlineTimer m_nextSample;
-    QDeadlineTimer m_nextOfKey;
+    QDeadlineTimer m_nextReadOfKey;
+    QDeadlineTimer m_nextWriteOfKey;
     int m_sampling = 0; // calls under way
 };
 

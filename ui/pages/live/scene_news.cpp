@@ -10,7 +10,7 @@ struct NewsText {
     Q_DECLARE_TR_FUNCTIONS(SceneNews)
 };
 
-std::optional<SceneMark> newsOfNode(const ShownNode* before, const ShownNode& now)
+std::optional<SceneMark> newsOfNode(const ShownNode* before, const ShownNode& now, bool othersRun)
 {
     const auto mark = [&](const QString& label, const QString& sentence, Health tone) {
         return SceneMark{label.arg(now.name), {sentence.arg(now.name), tone}};
@@ -18,6 +18,9 @@ std::optional<SceneMark> newsOfNode(const ShownNode* before, const ShownNode& no
     switch (now.state) {
     case NodeState::Down:
     case NodeState::Stopped:
+        if (!othersRun)
+            return mark(NewsText::tr("%1 down"), NewsText::tr("%1 is down, and no other node runs."),
+                        Health::Bad);
         return mark(
             NewsText::tr("%1 down"),
             NewsText::tr(
@@ -71,8 +74,10 @@ std::optional<SceneMark> newsOfNetwork(const ClusterScene& before, const Cluster
                  .arg(groupWords(sides.last()), groupWords(sides.first())),
              Health::Bad}};
     // A split also ends when all nodes of a side stop.
-    const bool allRun = std::ranges::all_of(before.sides.last().members, [&](const QString& name) {
-        return now.node(name) != nullptr && now.node(name)->isRunning();
+    const bool allRun = std::ranges::all_of(before.sides, [&](const SceneSide& side) {
+        return std::ranges::any_of(side.members, [&](const QString& name) {
+            return now.node(name) != nullptr && now.node(name)->isRunning();
+        });
     });
     if (!allRun)
         return std::nullopt;
@@ -88,11 +93,14 @@ QList<SceneMark> newsBetween(const ClusterScene& before, const ClusterScene& now
     QList<SceneMark> news;
     if (before.ring.isEmpty()) // the cluster has only begun to be seen
         return news;
-    for (const ShownNode& node : now.nodes) {
-        const ShownNode* earlier = before.node(node.name);
+    const bool othersRun = std::ranges::any_of(now.nodes, &ShownNode::isRunning);
+    for (qsizetype at = 0; at < now.nodes.size(); ++at) {
+        const ShownNode& node = now.nodes.at(at);
+        const bool hasStayed = at < before.nodes.size() && before.nodes.at(at).name == node.name;
+        const ShownNode* earlier = hasStayed ? &before.nodes.at(at) : before.node(node.name);
         if (earlier != nullptr && earlier->state == node.state)
             continue;
-        if (const std::optional<SceneMark> mark = newsOfNode(earlier, node))
+        if (const std::optional<SceneMark> mark = newsOfNode(earlier, node, othersRun))
             news.append(*mark);
     }
     if (const std::optional<SceneMark> mark = newsOfNetwork(before, now))

@@ -81,7 +81,7 @@ TreesView::TreesView(const PageContext& context, QWidget* parent)
     connect(m_keys, &TextTable::opened, this, [this](const QByteArray& bytes) {
         if (const Result<Key> key = Key::fromBytes(bytes)) {
             m_context.session.select(*key);
-            m_context.openPage(QStringLiteral("ring"), {});
+            m_context.openPage(QStringLiteral("live"), {});
         }
     });
 }

@@ -234,6 +234,13 @@ void FaultWatch::send(const QList<FaultOrder>& orders)
     }
 }
 
+bool FaultWatch::canSplit() const
+{
+    const auto members = std::ranges::count_if(m_session.facts().snapshot.members, std::not_fn(hasLeftRing));
+    return members <= mostMembers && anyMemberHas(Injection::Enabled) && !anyMemberHas(Injection::Disabled) &&
+           !anyMemberHas(Injection::Forbidden);
+}
+
 void FaultWatch::split(const QStringList& side)
 {
     QStringList running = m_members;

@@ -41,6 +41,8 @@ public:
     void send(const QList<FaultOrder>& orders);
     // Returns whether requests are under way, so that the board may soon change.
     bool isSending() const { return m_sending > 0; }
+    // True if all members are followed, and take faults from this user.
+    bool canSplit() const;
     // Cuts all links between these members and the others, in both directions.
     void split(const QStringList& side);
     // Heals all cut links, and leaves other faults.

@@ -26,7 +26,9 @@ RingLine captionOf(const NodeRow& row)
     return {counted(row.keys, SceneText::tr("key"), SceneText::tr("keys"))};
 }
 
-ShownNode sceneNodeOf(const NodeRow& row, const ClusterFacts& facts)
+using MembersByName = QHash<QString, const MemberSnapshot*>;
+
+ShownNode sceneNodeOf(const NodeRow& row, const MemberSnapshot* member, const ClusterFacts& facts)
 {
     ShownNode node{.name = row.name,
                    .hue = row.hue,
@@ -34,7 +36,7 @@ ShownNode sceneNodeOf(const NodeRow& row, const ClusterFacts& facts)
                    .caption = captionOf(row),
                    .canKill = facts.managesProcesses && canStop(row) && row.state != NodeState::Paused,
                    .canStart = facts.managesProcesses && (canStart(row) || row.state == NodeState::Paused)};
-    if (const MemberSnapshot* member = facts.member(row.name)) {
+    if (member != nullptr) {
         node.zone = visibleText(member->zone);
         node.hints = member->hints;
         node.hints.removeIf([](const auto& owed) { return owed.value() <= 0; });
@@ -64,12 +66,12 @@ SceneSide sceneSideOf(const ClusterSide& side)
     return shown;
 }
 
-QList<SceneLink> cutLinksOf(const ClusterFacts& facts)
+QList<SceneLink> cutLinksOf(const ClusterFacts& facts, const MembersByName& members)
 {
     QList<SceneLink> links;
     for (const ClusterSide& side : facts.sides) {
         for (const QString& name : side.members) {
-            for (const QString& peer : facts.member(name)->cannotReach) {
+            for (const QString& peer : members.value(name)->cannotReach) {
                 if (side.members.contains(peer) && !links.contains(SceneLink{peer, name}))
                     links.append({name, peer});
             }
@@ -101,8 +103,12 @@ void describe(ClusterScene& scene, const ClusterFacts& facts)
         if (!member.reachable && !member.isAwaited && !hasLeftRing(member))
             away.append(member.name);
     }
+    const ShownNode* only = away.size() == 1 ? scene.node(away.first()) : nullptr;
     const QString awayWords =
-        (away.size() == 1 ? SceneText::tr("%1 is down") : SceneText::tr("%1 are down")).arg(groupWords(away));
+        (away.size() != 1                                      ? SceneText::tr("%1 are down")
+         : only != nullptr && only->state == NodeState::Paused ? SceneText::tr("%1 is paused")
+                                                               : SceneText::tr("%1 is down"))
+            .arg(groupWords(away));
     RingPicture& ring = scene.ring;
     if (!scene.sides.isEmpty()) {
         ring.headline = SceneText::tr("The network is split");
@@ -144,13 +150,16 @@ ClusterScene sceneOf(const ClusterFacts& facts)
 {
     ClusterScene scene;
     scene.ring = ringPicture(facts);
+    MembersByName members;
+    for (const MemberSnapshot& member : facts.snapshot.members)
+        members.insert(member.name, &member);
     for (const NodeRow& row : facts.nodes) {
         if (!row.isFormer)
-            scene.nodes.append(sceneNodeOf(row, facts));
+            scene.nodes.append(sceneNodeOf(row, members.value(row.name), facts));
     }
     if (facts.sides.size() > 1)
         std::ranges::transform(facts.sides, std::back_inserter(scene.sides), sceneSideOf);
-    scene.cutLinks = cutLinksOf(facts);
+    scene.cutLinks = cutLinksOf(facts, members);
     describe(scene, facts);
     return scene;
 }

@@ -13,7 +13,8 @@ constexpr double captionsHeight = 38;
 constexpr double leastForCaptions = 78; // between the centres of neighbours
 constexpr double leastInRow = 40;
 constexpr int mostRows = 3;
-constexpr qsizetype mostToPass = 16; // among more nodes, messages go straight
+constexpr qsizetype mostToPass = 16;   // among more nodes, messages go straight
+constexpr double leastStatement = 100; // width
 constexpr QSizeF statementSize{176, 76};
 
 using Groups = QList<SceneGeometry::Group>;
@@ -251,13 +252,15 @@ std::optional<SceneWay> SceneGeometry::way(const QString& from, const QString& t
 QList<QRectF> SceneGeometry::statementBoxes() const
 {
     QList<QRectF> boxes(groups.size());
-    if (!layout.areWordsBeside)
+    const QRectF area = layout.area.adjusted(12, 8, -12, -4);
+    const QSizeF size(std::min(statementSize.width(), area.width() / 2 - 0.7 * layout.ring.outer),
+                      statementSize.height());
+    if (size.width() < leastStatement)
         return boxes;
-    const QRectF area = layout.area.adjusted(20, 8, -20, -4);
-    const QSizeF size(std::min(statementSize.width(), layout.words.width()), statementSize.height());
     const QPointF far = area.bottomRight() - QPointF(size.width(), size.height());
-    QList<QRectF> corners{
-        {QPointF(far.x(), area.top()), size}, {far, size}, {QPointF(area.left(), far.y()), size}};
+    QList<QRectF> corners{{QPointF(far.x(), area.top()), size}, {far, size}};
+    if (const QRectF left(QPointF(area.left() + 8, far.y()), size); !left.intersects(layout.client))
+        corners.append(left);
     for (qsizetype side = std::min(groups.size(), corners.size()) - 1; side >= 0; --side) {
         const QPointF at = layout.ring.at(groups.at(side).place, layout.ring.outer);
         const auto nearest = std::ranges::min_element(

@@ -189,11 +189,11 @@ private:
     void name(const ShownNode& node, QPointF centre)
     {
         constexpr double leastPixels = 8;
+        if (m_geometry.radius < leastPixels)
+            return;
         const double room = 2 * m_geometry.radius - 4;
         const double wished = std::min(m_geometry.radius * 0.55 + 2, 18.0);
         const double width = QFontMetricsF(sized(FontRole::Strong, wished)).horizontalAdvance(node.name);
-        if (m_geometry.radius < leastPixels)
-            return;
         m_painter.setFont(
             sized(FontRole::Strong, std::max(leastPixels, std::min(wished, wished * (room - 2) / width))));
         m_painter.setPen(node.isRunning() ? m_palette.text : m_palette.secondary);

@@ -31,9 +31,16 @@ void ScenePlayer::show(ClusterScene scene)
     advance();
 }
 
+void ScenePlayer::suppose(std::optional<ClusterScene> scene)
+{
+    m_supposed = std::move(scene);
+    advance();
+}
+
 void ScenePlayer::play(ScenePlay play)
 {
-    const bool joinsFrames = play.weight == ScenePlay::Weight::Faint && m_frame.isActive();
+    const bool joinsFrames =
+        play.weight == ScenePlay::Weight::Faint && m_frame.isActive() && m_frame.interval() <= calmFrameMs;
     if (!joinsFrames)
         advance(); // otherwise the idle time before it would count as slowed
     m_history.add(std::move(play), nowMs());
@@ -132,7 +139,7 @@ void ScenePlayer::planFrame()
     const bool waits = !m_isLive || m_history.nextPlayAfter(m_shownMs).has_value();
     if (!m_isWatched || (!moves && !waits))
         return m_frame.stop();
-    const int interval = m_isPaused ? restingFrameMs : isFlying() ? smoothFrameMs : calmFrameMs;
+    const int interval = m_isPaused || !moves ? restingFrameMs : isFlying() ? smoothFrameMs : calmFrameMs;
     if (!m_frame.isActive() || m_frame.interval() != interval)
         m_frame.start(interval);
 }

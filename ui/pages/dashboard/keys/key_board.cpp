@@ -75,7 +75,7 @@ KeyBoard::KeyBoard(const PageContext& context, QWidget* parent)
     connect(again, &QPushButton::clicked, this, &KeyBoard::searchAgain);
     for (TextTable* table : {m_hotKeys, m_largest})
         connect(table, &TextTable::opened, this,
-                [this](const QByteArray& key) { openKey(key, QStringLiteral("ring")); });
+                [this](const QByteArray& key) { openKey(key, QStringLiteral("live")); });
     connect(m_mostSiblings, &TextTable::opened, this,
             [this](const QByteArray& key) { openKey(key, QStringLiteral("conflicts")); });
     connect(m_hotSlots, &TextTable::opened, this, [this](const QByteArray& slot) {
@@ -83,7 +83,7 @@ KeyBoard::KeyBoard(const PageContext& context, QWidget* parent)
         if (ring.isEmpty())
             return;
         m_context.session.select(SelectedRange{ring.rangeOf(Slot{slot.toUShort()}).last});
-        m_context.openPage(QStringLiteral("ring"), {});
+        m_context.openPage(QStringLiteral("live"), {});
     });
 }
 
