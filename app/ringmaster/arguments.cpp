@@ -85,6 +85,10 @@ void addOptions(QCommandLineParser& parser)
          QStringLiteral(
              "Watch the cluster for so long before the picture, so that charts and events have content."),
          QStringLiteral("seconds"), QStringLiteral("0")},
+        {QStringLiteral("frames"),
+         QStringLiteral("Writes so many pictures of a page for a film, 15 a second: NAME-001.png and so on. "
+                        "With --select :failover the page live plays its tour."),
+         QStringLiteral("count"), QStringLiteral("0")},
         {QStringLiteral("theme"),
          QStringLiteral(
              "light, dark or system. The default is the last choice in the window, and system for a "
@@ -111,11 +115,19 @@ Result<std::optional<Screenshot>> screenshotFrom(const QCommandLineParser& parse
     const std::chrono::seconds delay{parser.value(QStringLiteral("delay")).toInt(&isNumber)};
     if (!isNumber || delay.count() < 0 || delay > std::chrono::hours(1))
         return wrong(QStringLiteral("--delay takes a number of seconds from 0 to 3600."));
+    const int frames = parser.value(QStringLiteral("frames")).toInt(&isNumber);
+    if (!isNumber || frames < 0 || frames > 999)
+        return wrong(QStringLiteral("--frames takes a number up to 999."));
+    if (frames > 0 &&
+        (parser.isSet(QStringLiteral("replay")) || parser.value(QStringLiteral("theme")) == u"both"))
+        return wrong(QStringLiteral(
+            "--frames films a cluster in one theme. It cannot be combined with --replay or --theme both."));
     return Screenshot{.page = parser.value(QStringLiteral("screenshot")),
                       .file = parser.positionalArguments().first(),
                       .select = parser.value(QStringLiteral("select")),
                       .size = size,
-                      .delay = delay};
+                      .delay = delay,
+                      .frames = frames};
 }
 
 // A number is a seed; a file with such a name is given as ./NAME.

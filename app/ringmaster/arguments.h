@@ -23,7 +23,8 @@ struct Screenshot {
     QString select; // a key; on the page of requests, a trace id
     QSize size{1440, 900};
     std::chrono::seconds delay{0}; // the page watches the cluster for at least so long
-    bool inBothThemes = false;     // writes two files, with -light and -dark added to the name
+    int frames = 0; // of a film, 15 a second, each with its number added to the name; 0: one picture
+    bool inBothThemes = false; // writes two files, with -light and -dark added to the name
 };
 
 struct Arguments {
