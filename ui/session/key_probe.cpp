@@ -5,6 +5,8 @@
 #include "ui/session/cluster_facts.h"
 #include "ui/session/cluster_source.h"
 
+#include <QPointer>
+
 #include <algorithm>
 #include <map>
 
@@ -243,19 +245,28 @@ void KeyProbe::takeCopies(Side& side)
 void KeyProbe::askValue(Side& side, std::optional<int> quorum)
 {
     KeyValuePort& port = side.port ? *side.port : m_source.port();
-    side.reading = port.read(*m_key, quorum, [this, &side](const ClientResult<ClientValue>& result) {
-        finish(side.reading);
+    // The read goes on when the side no longer waits for it, because only its answer names its trace.
+    side.reading = std::make_unique<QObject>();
+    auto* owner = new QObject(this);
+    const auto take = [this, &side, owner,
+                       isAwaited = QPointer(side.reading.get())](const ClientResult<ClientValue>& result) {
+        owner->deleteLater();
+        const QString trace =
+            (result ? result->quorum : result.error().quorum.value_or(ClientQuorum())).trace;
+        if (!trace.isEmpty())
+            m_ownTraces.append(trace);
+        if (m_ownTraces.size() > mostOwnTraces)
+            m_ownTraces.removeFirst();
+        if (!isAwaited)
+            return;
+        side.reading.reset();
         takeValue(side, result);
-    });
+    };
+    port.read(*m_key, quorum, take).release()->setParent(owner);
 }
 
 void KeyProbe::takeValue(Side& side, const ClientResult<ClientValue>& result)
 {
-    const QString trace = (result ? result->quorum : result.error().quorum.value_or(ClientQuorum())).trace;
-    if (!trace.isEmpty())
-        m_ownTraces.append(trace);
-    if (m_ownTraces.size() > mostOwnTraces)
-        m_ownTraces.removeFirst();
     side.readingProblem.clear();
     if (result) {
         side.answers.value = *result;

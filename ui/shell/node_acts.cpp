@@ -262,8 +262,10 @@ void NodeActs::command(NodeCommand command, const QString& node)
     switch (command) {
     case NodeCommand::Kill:
         return interrupt(tr("Kill %1").arg(node), [&source, node] { source.killNode(node); });
-    case NodeCommand::Start:
-        return restart(node);
+    case NodeCommand::Start: // a second click must not restart the node
+        if (stoppedNodes().contains(node))
+            source.restartNode(node);
+        return;
     case NodeCommand::Resume:
         return source.setPaused(node, false);
     case NodeCommand::StartAll:

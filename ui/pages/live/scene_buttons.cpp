@@ -47,12 +47,8 @@ SceneButtons::SceneButtons(SceneView& view, const PageContext& context)
         m_context.showNodeMenu(QString(m_chosen), m_menu->mapToGlobal(m_menu->rect().bottomLeft()));
     });
     connect(m_heal, &QPushButton::clicked, &context.session.faults(), &FaultWatch::healCuts);
-    connect(m_startAll, &QPushButton::clicked, this, [this] {
-        const QList<ShownNode> nodes = m_view.scene().nodes; // the scene changes with each start
-        for (const ShownNode& node : nodes)
-            m_context.commandNode(node.state == NodeState::Paused ? NodeCommand::Resume : NodeCommand::Start,
-                                  node.name);
-    });
+    connect(m_startAll, &QPushButton::clicked, this,
+            [this] { m_context.commandNode(NodeCommand::StartAll, {}); });
     connect(&view, &SceneView::arranged, this, &SceneButtons::arrange);
     connect(&context.session.faults(), &FaultWatch::changed, this, &SceneButtons::arrangeHeal);
     connect(&view.player(), &ScenePlayer::moved, this, [this] {
