@@ -178,9 +178,9 @@ const QList<Agreement>& agreements()
     return list;
 }
 
-const QList<Room>& rooms()
+static QList<Room> roomsOfCore()
 {
-    static const QList<Room> list{
+    return {
         {QStringLiteral("nodecore/base"), 0},
         {QStringLiteral("nodecore/engine/version"), 1},
         {QStringLiteral("nodecore/base/env"), 1},
@@ -227,30 +227,36 @@ const QList<Room>& rooms()
         {QStringLiteral("nodecore/admin/rolling"), 7},
         {QStringLiteral("nodecore/admin/proxy"), 7},
         {QStringLiteral("nodecore/lab/scenario"), 7},
-        {QStringLiteral("ui/theme"), 8},
-        {QStringLiteral("ui/session"), 9},
-        {QStringLiteral("ui/widgets/confirm"), 10},
-        {QStringLiteral("ui/flows/changes"), 10},
-        {QStringLiteral("ui/widgets/values"), 10},
-        {QStringLiteral("ui/widgets/causality"), 10},
-        {QStringLiteral("ui/widgets/timeline"), 10},
-        {QStringLiteral("ui/widgets/nodes"), 10},
-        {QStringLiteral("ui/widgets/ring"), 10},
-        {QStringLiteral("ui/widgets/inspector"), 10},
-        {QStringLiteral("ui/widgets/forms"), 10},
-        {QStringLiteral("ui/flows/access"), 10},
-        {QStringLiteral("ui/flows/logs"), 10},
-        {QStringLiteral("ui/flows/restart"), 10},
-        {QStringLiteral("ui/flows/scenarios"), 10},
-        {QStringLiteral("ui/flows/clusters"), 10},
-        {QStringLiteral("ui/widgets/scene"), 10},
-        {QStringLiteral("ui/flows/samples"), 10},
-        {QStringLiteral("ui/pages"), 11},
-        {QStringLiteral("ui/shell"), 12},
-        {QStringLiteral("ui/replay"), 12},
-        {QStringLiteral("app"), 13},
-        {QStringLiteral("tests"), 14},
     };
+}
+
+const QList<Room>& rooms()
+{
+    static const QList<Room> list = roomsOfCore() + QList<Room>{
+                                                        {QStringLiteral("ui/theme"), 8},
+                                                        {QStringLiteral("ui/session"), 9},
+                                                        {QStringLiteral("ui/widgets/confirm"), 10},
+                                                        {QStringLiteral("ui/flows/changes"), 10},
+                                                        {QStringLiteral("ui/widgets/values"), 10},
+                                                        {QStringLiteral("ui/widgets/causality"), 10},
+                                                        {QStringLiteral("ui/widgets/timeline"), 10},
+                                                        {QStringLiteral("ui/widgets/nodes"), 10},
+                                                        {QStringLiteral("ui/widgets/ring"), 10},
+                                                        {QStringLiteral("ui/widgets/inspector"), 10},
+                                                        {QStringLiteral("ui/widgets/forms"), 10},
+                                                        {QStringLiteral("ui/flows/access"), 10},
+                                                        {QStringLiteral("ui/flows/logs"), 10},
+                                                        {QStringLiteral("ui/flows/restart"), 10},
+                                                        {QStringLiteral("ui/flows/scenarios"), 10},
+                                                        {QStringLiteral("ui/flows/clusters"), 10},
+                                                        {QStringLiteral("ui/widgets/scene"), 10},
+                                                        {QStringLiteral("ui/flows/samples"), 10},
+                                                        {QStringLiteral("ui/pages"), 11},
+                                                        {QStringLiteral("ui/shell"), 12},
+                                                        {QStringLiteral("ui/replay"), 12},
+                                                        {QStringLiteral("app"), 13},
+                                                        {QStringLiteral("tests"), 14},
+                                                    };
     return list;
 }
 

@@ -183,7 +183,8 @@ QList<FaultOrder> FaultBoard::toHealAll() const
     return orders;
 }
 
-QList<FaultOrder> FaultBoard::toSplit(const QStringList& side, const QStringList& members, const QStringList& running) const
+QList<FaultOrder> FaultBoard::toSplit(const QStringList& side, const QStringList& members,
+                                      const QStringList& running) const
 {
     QList<FaultOrder> orders;
     for (const QString& node : running) {

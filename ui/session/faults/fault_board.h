@@ -76,7 +76,8 @@ public:
     QList<FaultOrder> toHeal(const Fault& fault) const;
     QList<FaultOrder> toHealAll() const;
     // Each running member cuts its links across the border, so the split outlasts the restart of a node.
-    QList<FaultOrder> toSplit(const QStringList& side, const QStringList& members, const QStringList& running) const;
+    QList<FaultOrder> toSplit(const QStringList& side, const QStringList& members,
+                              const QStringList& running) const;
     QList<FaultOrder> toHealCuts() const;
 
     friend bool operator==(const FaultBoard&, const FaultBoard&) = default;
