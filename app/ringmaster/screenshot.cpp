@@ -179,6 +179,7 @@ int takeScreenshot(MainWindow& window, ClusterSource& source, Theme& theme, cons
 int takeScreenshot(ReplayWindow& window, Theme& theme, const Screenshot& wanted)
 {
     window.resize(wanted.size);
+    theme.setMotionReduced(true); // the picture has no time for a message to travel
     const auto shoot = [&] {
         if (!wanted.select.isEmpty() && !window.playback()->run().hasKey(wanted.select))
             return failed(QStringLiteral("the run has no key \"%1\".").arg(wanted.select));

@@ -136,7 +136,7 @@ bool FaultsOnNodesTest::fillDiskBehindTheWindow(const QString& node)
 
 void FaultsOnNodesTest::aLossIsSupposedOnTheRing()
 {
-    auto* ring = m_window->findChild<RingWidget*>();
+    auto* ring = m_window->findChild<RingWidget*>(QStringLiteral("livePicture"));
     const auto denied = [&] {
         const QList<RingSpan>& spans = ring->picture().spans;
         return std::count_if(spans.begin(), spans.end(), [](const RingSpan& span) { return span.isDenied; });
@@ -167,7 +167,7 @@ void FaultsOnNodesTest::aLossIsSupposedOnTheRing()
     shoot(u"whatif-denied"_s);
     QVERIFY(m_window->session().facts().availability.isWhole()); // nothing has happened
     QTest::keyClick(nodes, Qt::Key_Escape);
-    QCOMPARE(ring->picture().headline, u"Every key can be read and written"_s);
+    QCOMPARE(ring->picture().headline, u"All 4 nodes are up"_s);
     QVERIFY(!nodes->isVisible());
 }
 

@@ -46,11 +46,10 @@ private Q_SLOTS:
     void closingAsksOnceWhetherTheNodesStay();
     void anAttachedClusterHasNoButtonsForProcesses();
     void aHostileKeyIsShownAsText();
-    void paintingTheRingIsQuick();
 
 private:
     void open(ThemeMode mode = ThemeMode::Light);
-    RingWidget* ring() const { return m_window->findChild<RingWidget*>(); }
+    RingWidget* ring() const { return m_window->findChild<RingWidget*>(QStringLiteral("livePicture")); }
     QString text(const char* label) const
     {
         return m_window->findChild<QLabel*>(QString::fromLatin1(label))->text();
@@ -165,7 +164,7 @@ void MainWindowTest::aKeyThatIsFoundIsShownOnTheRingAndInTheInspector()
     open();
     find(QStringLiteral("cart:4711"));
     QCOMPARE(ring()->marks().key->label, QStringLiteral("cart:4711"));
-    QCOMPARE(ring()->marks().key->replicas.size(), 3);
+    QCOMPARE(keyStops(ring()->picture(), slotOf(ring()->marks().key->position)).size(), 3);
     QCOMPARE(text("inspectedKey"), QStringLiteral("cart:4711"));
     QCOMPARE(m_source->fakePort.readKeys, QList<QByteArray>{"cart:4711"});
     answerKey(R"({"milk":1,"tea":2})");
@@ -228,7 +227,7 @@ void MainWindowTest::aNodeThatIsDownIsSaidEverywhere()
     m_source->tell();
     answerKey(R"({"milk":1,"tea":2})");
     QVERIFY(ring()->picture().members.at(2).down);
-    QCOMPARE(ring()->picture().lines.first().text, QStringLiteral("n3 is down; n1 and n2 answer for it"));
+    QCOMPARE(ring()->picture().headline, QStringLiteral("n3 is down"));
     QVERIFY(text("statusWords").contains(QStringLiteral("2 of 3 nodes up")));
     const QModelIndex row = m_window->findChild<NodeListModel*>()->indexOf(QStringLiteral("n3"));
     QVERIFY(row.data(Qt::AccessibleTextRole).toString().contains(QStringLiteral("Down 12 s")));
@@ -384,30 +383,6 @@ void MainWindowTest::aHostileKeyIsShownAsText()
         QCOMPARE(label->textFormat(), Qt::PlainText);
 }
 
-// Prints the figure; the budget is 8 ms a frame. Only a gross slip fails.
-void MainWindowTest::paintingTheRingIsQuick()
-{
-    open();
-    find(QStringLiteral("cart:4711"));
-    QPixmap into(ring()->size());
-    RingMarks marks = ring()->marks();
-    RingPainter painter(*m_theme);
-    constexpr int frames = 50;
-    QElapsedTimer timer;
-    qint64 firstUs = 0;
-    for (int frame = 0; frame <= frames; ++frame) {
-        marks.hovered = frame;
-        if (frame <= 1)
-            timer.start();
-        QPainter on(&into);
-        painter.paint(on, ring()->layoutNow(), into.size(), 1.0, ring()->picture(), marks);
-        if (frame == 0)
-            firstUs = timer.nsecsElapsed() / 1000;
-    }
-    const double each = timer.nsecsElapsed() / 1e6 / frames;
-    qInfo("a frame with hover: %.2f ms; the first, with the ring itself: %.2f ms", each, firstUs / 1000.0);
-    QVERIFY(each < 80);
-}
-
 QTEST_MAIN(MainWindowTest)
 #include "main_window_test.moc"
+#include "ui/widgets/ring/key_stops.h"

@@ -151,7 +151,7 @@ void RingGeometryTest::theWordsHaveRoomOnEveryPage()
     const RingLayout layout = RingLayout::fitting(area);
     QVERIFY(area.contains(layout.words));
     QVERIFY(area.contains(layout.client));
-    QVERIFY(layout.words.width() >= 130 && layout.words.height() >= 40);
+    QVERIFY(layout.words.width() >= 112 && layout.words.height() >= 40);
     QVERIFY(isClearOfCircle(layout.words, layout.ring, layout.ring.outer - 1));
     QVERIFY(isClearOfCircle(layout.client, layout.ring, layout.ring.outer));
     QVERIFY(!layout.words.intersects(layout.client));

@@ -240,9 +240,34 @@ private Q_SLOTS:
         for (; now < 4000; player.advance())
             now += 20;
         QCOMPARE(player.shownMs(), 1000);
+        QVERIFY(!player.isLive());
         for (; now < 15'000; player.advance())
             now += 20;
         QCOMPARE(player.shownMs(), now);
+    }
+
+    void theUsersRequestWaitsOnlyForTheUsers()
+    {
+        ScenePlay play = playOf(failoverWrite(), ScenePlay::Weight::Whole);
+        SceneHistory history;
+        history.add(play, 0);
+        play.isUsers = true;
+        history.add(play, 10);
+        history.add(play, 20);
+        QCOMPARE(history.marks().at(1).atMs, 10);
+        QVERIFY(history.marks().at(2).atMs > play.lastFlightMs());
+    }
+
+    void aMessagePassesTheNodesBetweenItsEnds()
+    {
+        const ClusterScene scene = sceneOf(sample::facts(clusterOf(5)));
+        const SceneGeometry places = SceneGeometry::of(scene, RingLayout::fitting(laptop));
+        for (const ShownNode& node : scene.nodes) {
+            const SceneWay way = places.way({}, node.name).value_or(SceneWay());
+            QVERIFY(way.line.length() > 0);
+            for (int step = 0; step <= 100; ++step)
+                QCOMPARE(places.nodeAt(way.at(step / 100.0)), QString());
+        }
     }
 
     void theHistoryIsBounded()

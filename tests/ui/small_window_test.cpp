@@ -103,7 +103,7 @@ void SmallWindowTest::theHeadlineHasRoom_data()
 void SmallWindowTest::theHeadlineHasRoom()
 {
     QFETCH(QString, headline);
-    const QRectF room = m_window->findChild<RingWidget*>()->layoutNow().words;
+    const QRectF room = m_window->findChild<RingWidget*>(QStringLiteral("livePicture"))->layoutNow().words;
     const QRectF needed =
         QFontMetricsF(m_theme->font(FontRole::Headline)).boundingRect(room, Qt::TextWordWrap, headline);
     QVERIFY(needed.height() <= room.height());

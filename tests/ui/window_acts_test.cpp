@@ -7,7 +7,6 @@
 #include "ui/shell/main_window.h"
 #include "ui/widgets/confirm/danger_prompt.h"
 #include "ui/widgets/inspector/ownership_bars.h"
-#include "ui/widgets/ring/walk_strip.h"
 
 #include <QAction>
 #include <QFileDialog>
@@ -45,7 +44,6 @@ private Q_SLOTS:
     void aFailureToSaveAValueIsSaid();
     void aFileIsWrittenByteForByte();
     void aMissingFileIsSaidAtTheField();
-    void theStripZooms();
     void startAllStartsTheNodesThatDoNotRun();
     void aMarkOpensTheMenuOfItsNode();
     void theLayoutIsRestoredOnAScreen();
@@ -259,16 +257,6 @@ void WindowActsTest::aMissingFileIsSaidAtTheField()
     press("valueFromFile");
     chooseFile(m_folder.filePath(QStringLiteral("missing")));
     QCOMPARE(part<QLabel>("writeValueError")->text(), QStringLiteral("missing is not a file."));
-}
-
-void WindowActsTest::theStripZooms()
-{
-    auto* strip = m_window->findChild<WalkStrip*>();
-    const int cells = strip->visibleCells();
-    QTest::keyClick(strip, Qt::Key_Minus);
-    QVERIFY(strip->visibleCells() > cells);
-    QTest::keyClick(strip, Qt::Key_Plus);
-    QCOMPARE(strip->visibleCells(), cells);
 }
 
 void WindowActsTest::startAllStartsTheNodesThatDoNotRun()

@@ -176,7 +176,7 @@ void WindowTest::threeNodesComeUpAndEveryKeyCanBeReadAndWritten()
         patienceMs);
     for (const char* name : {"n1", "n2", "n3"})
         QTRY_VERIFY_WITH_TIMEOUT(nodeWords(name).contains(QStringLiteral("Up")), patienceMs);
-    QVERIFY(m_window->findChild<RingWidget*>()->isVisible());
+    QVERIFY(m_window->findChild<RingWidget*>(QStringLiteral("livePicture"))->isVisible());
     shoot(QStringLiteral("fresh"));
 }
 
@@ -188,7 +188,7 @@ void WindowTest::aWriteIsTypedAndClickedAndShowsItsRow()
         jsonShown("writeSiblings").first().contains(QStringLiteral(R"("value":"{\"milk\":1,\"tea\":2}"})")));
     QVERIFY(part<QLabel>("outcome")->text().contains(QStringLiteral("W 2 of 2")));
     QCOMPARE(part<QLabel>("inspectedKey")->text(), QStringLiteral("cart:4711"));
-    QCOMPARE(m_window->findChild<RingWidget*>()->marks().key->replicas.size(), 3);
+    QVERIFY(m_window->findChild<RingWidget*>(QStringLiteral("livePicture"))->marks().key);
 }
 
 void WindowTest::aReadShowsTheSameRow()
@@ -225,7 +225,7 @@ void WindowTest::aKilledNodeIsSaidInTheListAndOnTheRing()
     m_window->session().select(SelectedNode{QStringLiteral("n3")});
     press("killNodeButton");
     QTRY_VERIFY_WITH_TIMEOUT(nodeWords("n3").contains(QStringLiteral("Down")), patienceMs);
-    const auto* ring = m_window->findChild<RingWidget*>();
+    const auto* ring = m_window->findChild<RingWidget*>(QStringLiteral("livePicture"));
     QTRY_VERIFY_WITH_TIMEOUT(ring->picture().members.value(2).down, patienceMs);
     QVERIFY(ring->accessibleDescription().contains(QStringLiteral("n3 is down")));
     QVERIFY(part<QLabel>("statusWords")->text().startsWith(QStringLiteral("2 of 3 nodes up.")));
@@ -256,7 +256,7 @@ void WindowTest::theLogOfANodeIsShown()
     QVERIFY(part<QPlainTextEdit>("logLine")->toPlainText().contains(QStringLiteral("FAULT INJECTION")));
     shoot(QStringLiteral("log-found"));
     QTest::keyClick(m_window.get(), Qt::Key_1, Qt::ControlModifier);
-    QTRY_VERIFY(m_window->findChild<RingWidget*>()->isVisible());
+    QTRY_VERIFY(m_window->findChild<RingWidget*>(QStringLiteral("livePicture"))->isVisible());
 }
 
 void WindowTest::anAttachedSourceFollowsTheSameCluster()

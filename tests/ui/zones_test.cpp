@@ -99,7 +99,7 @@ QStringList ZonesTest::primariesInInspector() const
 QStringList ZonesTest::primariesOnRing() const
 {
     QStringList names;
-    const auto* ring = m_window->findChild<RingWidget*>();
+    const auto* ring = m_window->findChild<RingWidget*>(QStringLiteral("livePicture"));
     for (const int member : ring->picture().ring.primaries(slotOf(ring->marks().key->position)))
         names.append(ring->picture().members.at(member).name);
     return names;

@@ -52,6 +52,8 @@ QString latencyWords(double ms)
 {
     if (ms >= 1000)
         return unitText("%1 s").arg(ms / 1000, 0, 'f', 1);
+    if (ms > 0 && ms < 0.05)
+        return unitText("%1 ms").arg(std::max(ms, 0.01), 0, 'f', 2);
     return unitText("%1 ms").arg(ms, 0, 'f', ms < 100 ? 1 : 0);
 }
 

@@ -7,6 +7,7 @@
 #include "ui/shell/main_window.h"
 #include "ui/widgets/scene/scene_view.h"
 
+#include <QEvent>
 #include <QJsonDocument>
 #include <QProcess>
 #include <QTemporaryDir>

@@ -53,7 +53,7 @@ void measureRing()
     FakeSource source;
     source.nowSnapshot = sample::snapshot(1000, 64);
     const Opened opened(source);
-    auto* ring = opened.window.findChild<RingWidget*>();
+    auto* ring = opened.window.findChild<RingWidget*>(QStringLiteral("livePicture"));
     const RingGeometry shape = ring->geometryNow();
     QList<double> frames;
     for (int step = 0; step < framesWatched; ++step) {
@@ -82,7 +82,7 @@ void measureZoom()
     source.nowSnapshot = sample::snapshot(1000, 64);
     Opened opened(source);
     opened.window.session().select(SelectedNode{QStringLiteral("n7")});
-    auto* ring = opened.window.findChild<RingWidget*>();
+    auto* ring = opened.window.findChild<RingWidget*>(QStringLiteral("livePicture"));
     const RingGeometry shape = ring->geometryNow();
     const auto send = [ring](QEvent::Type type, QPointF at) {
         QMouseEvent event(type, at, ring->mapToGlobal(at), Qt::LeftButton, Qt::LeftButton, {});

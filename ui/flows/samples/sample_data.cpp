@@ -34,7 +34,8 @@ void SampleData::add()
             m_problem = result.error().message;
         if (--m_adding > 0)
             return;
-        const QString added = tr("Added %1 under sample:cart:.").arg(counted(m_added, tr("key"), tr("keys")));
+        const QString added =
+            tr("Added %1 that begin with “sample:cart:”.").arg(counted(m_added, tr("key"), tr("keys")));
         Q_EMIT said(m_problem.isEmpty() ? added : tr("%1 The others failed: %2").arg(added, m_problem));
         m_session.select(cartKey(1));
         Q_EMIT changed();

@@ -50,6 +50,7 @@ void MergeCard::build()
     m_text->setObjectName(QStringLiteral("mergeText"));
     m_text->setAccessibleName(tr("The merge"));
     m_text->setMinimumHeight(textHeight);
+    m_text->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Ignored);
     m_text->setTabChangesFocus(true);
     m_write->setObjectName(QStringLiteral("writeMerge"));
     m_write->setProperty("kind", QStringLiteral("primary"));
@@ -66,10 +67,10 @@ void MergeCard::build()
     head->addLayout(m_buttons);
     head->addStretch(1);
     head->addWidget(m_validity);
+    head->addWidget(m_write); // above the text, so that a low window shows it
     auto* foot = new QHBoxLayout;
     foot->addWidget(m_foot, 1);
     foot->addWidget(m_expiry);
-    foot->addWidget(m_write);
     auto* layout = new QVBoxLayout(this);
     layout->setContentsMargins(12, 10, 12, 10);
     layout->setSpacing(8);

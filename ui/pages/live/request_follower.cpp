@@ -32,6 +32,7 @@ RequestFollower::RequestFollower(Session& session)
     connect(&session.source(), &ClusterSource::eventReceived, this, &RequestFollower::takeEvent);
     connect(&session.port(), &UserPort::traced, this, [this](const QString& id) {
         rememberId(m_users, id);
+        m_userHasActed.setRemainingTime(betweenPlaysOfKey);
         QStringList nodes{m_session.port().through()};
         for (const MemberSnapshot& member : m_session.facts().snapshot.members) {
             if (member.hasAnswered && m_session.port().through().isEmpty()) // any of them may have taken it
@@ -109,7 +110,8 @@ void RequestFollower::take(const QList<ClientTrace>& copies, int attempt)
         return follow(id, {timeline.request.node, timeline.coordinator}, attempt + 1);
     ScenePlay play = playOf(timeline, ScenePlay::Weight::Whole);
     play.isUsers = std::ranges::count(m_users, id) > 0;
-    Q_EMIT played(play);
+    if (play.isUsers || m_userHasActed.hasExpired())
+        Q_EMIT played(play);
 }
 
 } // namespace ringmaster

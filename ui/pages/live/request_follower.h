@@ -36,6 +36,7 @@ private:
     std::deque<QString> m_users;    // ids of the user's latest requests
     std::deque<QString> m_followed; // ids of the latest whole plays
     QDeadlineTimer m_nextSample;
+    QDeadlineTimer m_userHasActed; // until then, other requests for the key are not drawn whole
     QDeadlineTimer m_nextReadOfKey;
     QDeadlineTimer m_nextWriteOfKey;
     int m_sampling = 0; // calls under way

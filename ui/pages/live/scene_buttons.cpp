@@ -9,6 +9,7 @@ namespace ringmaster {
 namespace {
 
 constexpr qsizetype mostStartButtons = 4;
+constexpr qsizetype mostWithStarts = 12; // nodes; among more, a button would cover a neighbour
 
 void showAt(QPushButton* button, bool isShown, QPoint topLeft)
 {
@@ -90,7 +91,7 @@ void SceneButtons::arrangeStarts()
     m_startable.clear();
     for (const ShownNode& node : nodes) {
         const bool isChosen = node.name == m_view.hoveredNode() || node.name == m_view.marks().node;
-        if (node.canStart && isLive && (isChosen || (m_view.places().hasCaptions && !noneRuns)))
+        if (node.canStart && isLive && (isChosen || (nodes.size() <= mostWithStarts && !noneRuns)))
             m_startable.insert(isChosen && m_startable.size() >= mostStartButtons ? 0 : m_startable.size(),
                                node.name);
     }

@@ -14,8 +14,10 @@ constexpr double dotDistance = 16; // between a key's dot and the ring
 constexpr double dotRadius = 5;
 constexpr double aroundRing = 26; // of a RingLayout, for the key's dot and name
 constexpr double wordsLeft = 20;
-constexpr double leastWords = 130;
+constexpr double leastWords = 112;
 constexpr double mostWords = 220;
+constexpr double usualWords = 72; // their height
+constexpr double leastLabel = 68;
 constexpr double wordsAbove = 48; // their height, if they are not beside the ring
 constexpr QSizeF clientSize{68, 32};
 constexpr double gap = 8;
@@ -177,6 +179,11 @@ KeyLabel placeKeyLabel(const RingLayout& layout, double place, QSizeF wished)
     if (label.text.left() < room.left() || label.text.right() > room.right()) // then it stands above the dot
         label.text.moveBottom(label.lineTo.y() - toText);
     label.text.moveLeft(std::clamp(label.text.left(), room.left(), room.right() - label.text.width()));
+    const QRectF written(layout.words.topLeft(),
+                         QSizeF(layout.words.width(), std::min(layout.words.height(), usualWords)));
+    if (layout.areWordsBeside && label.text.intersects(written) &&
+        label.text.right() - written.right() >= leastLabel)
+        label.text.setLeft(written.right());
     if (label.text.intersects(layout.client))
         label.text.moveBottom(layout.client.top() - 2);
     return label;

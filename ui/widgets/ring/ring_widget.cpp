@@ -179,6 +179,8 @@ void RingWidget::mousePressEvent(QMouseEvent* event)
 {
     if (event->button() == Qt::LeftButton)
         m_grip = Grip{event->position()};
+    if (std::exchange(m_showFocus, false))
+        redraw();
 }
 
 void RingWidget::mouseReleaseEvent(QMouseEvent* event)
@@ -207,7 +209,7 @@ void RingWidget::leaveEvent(QEvent*)
 
 void RingWidget::keyPressEvent(QKeyEvent* event)
 {
-    m_showFocus = true;
+    m_showFocus = m_showFocus || (event->key() >= Qt::Key_Left && event->key() <= Qt::Key_Down);
     const bool pans = event->modifiers().testFlag(Qt::ShiftModifier);
     switch (event->key()) {
     case Qt::Key_Left:

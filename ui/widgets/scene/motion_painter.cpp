@@ -91,6 +91,8 @@ public:
             if (isStill && flight.kind != Flight::Kind::Hint)
                 number(*way, static_cast<int>(i) + 1, colourOf(flight));
         }
+        if (play.weight == ScenePlay::Weight::Whole)
+            paintCaptions(m_painter, m_moment.scene, m_geometry, m_theme);
         if (play.isUsers)
             paintClient(m_painter, m_geometry.layout.client,
                         QCoreApplication::translate("MotionPainter", "You"), m_palette.text, m_theme);

@@ -29,7 +29,8 @@ public:
     static constexpr size_t mostOfEach = 4000;
 
     void add(ClusterScene scene, qint64 nowMs);
-    // A whole play waits until the one before it has been seen, and gets a mark.
+    // A whole play waits until the one before it has been seen, and gets a mark. The user's waits only for
+    // the user's.
     void add(ScenePlay play, qint64 nowMs);
     // Replaces a mark of the last seconds that has the same label.
     void add(const SceneMark& mark);

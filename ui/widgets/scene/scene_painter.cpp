@@ -102,17 +102,33 @@ public:
     {
         const QPointF centre = m_geometry.centres.value(node.name);
         pile(node, centre);
-        if (!m_geometry.hasCaptions && !isSelected)
-            return;
-        QPointF at = centre + QPointF(0, m_geometry.radius + 7 + captionLine / 2);
-        for (const RingLine& line : {node.caption, RingLine{keptHintsWords(node), Health::Warning}}) {
-            if (line.text.isEmpty())
-                continue;
-            if (m_geometry.hasCaptions)
-                caption(line, at);
-            else
-                drawPill(m_painter, at + QPointF(0, 4), line, m_geometry.layout.area, m_theme);
-            at.ry() += m_geometry.hasCaptions ? captionLine : 24;
+        if (m_geometry.hasCaptions)
+            return captions(node);
+        QPointF at = centre + QPointF(0, m_geometry.radius + 18);
+        for (const RingLine& line : isSelected ? linesOf(node) : QList<RingLine>()) {
+            drawPill(m_painter, at, line, m_geometry.layout.area, m_theme);
+            at.ry() += 24;
+        }
+    }
+
+    void captions(const ShownNode& node)
+    {
+        QPointF at =
+            m_geometry.centres.value(node.name) + QPointF(0, m_geometry.radius + 7 + captionLine / 2);
+        for (const RingLine& line : linesOf(node)) {
+            m_painter.setFont(
+                sized(line.tone == Health::Unknown ? FontRole::Secondary : FontRole::Strong, 11));
+            QRectF box(
+                0, 0,
+                std::min<double>(mostCaptionWidth, m_painter.fontMetrics().horizontalAdvance(line.text)) + 8,
+                captionLine);
+            box.moveCenter(at);
+            m_painter.setPen(Qt::NoPen);
+            m_painter.setBrush(m_palette.background);
+            m_painter.drawRoundedRect(box, 5, 5);
+            m_painter.setPen(toneColour(line.tone, m_palette));
+            centred(line.text, at, mostCaptionWidth);
+            at.ry() += captionLine;
         }
     }
 
@@ -243,11 +259,11 @@ private:
         }
     }
 
-    void caption(const RingLine& line, QPointF at)
+    static QList<RingLine> linesOf(const ShownNode& node)
     {
-        m_painter.setFont(sized(line.tone == Health::Unknown ? FontRole::Secondary : FontRole::Strong, 11));
-        m_painter.setPen(toneColour(line.tone, m_palette));
-        centred(line.text, at, mostCaptionWidth);
+        QList<RingLine> lines{node.caption, {keptHintsWords(node), Health::Warning}};
+        lines.removeIf([](const RingLine& line) { return line.text.isEmpty(); });
+        return lines;
     }
 
     QPainter& m_painter;
@@ -277,6 +293,14 @@ void paintScene(QPainter& painter, const ClusterScene& scene, const SceneGeometr
         still.node(node, node.name == selected);
     for (const ShownNode& node : scene.nodes)
         still.details(node, node.name == selected);
+}
+
+void paintCaptions(QPainter& painter, const ClusterScene& scene, const SceneGeometry& geometry,
+                   const Theme& theme)
+{
+    StillPainter still(painter, scene, geometry, theme);
+    for (const ShownNode& node : geometry.hasCaptions ? scene.nodes : QList<ShownNode>())
+        still.captions(node);
 }
 
 void paintClient(QPainter& painter, const QRectF& box, const QString& name, const QColor& frame,

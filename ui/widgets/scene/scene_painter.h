@@ -14,6 +14,10 @@ namespace ringmaster {
 void paintScene(QPainter& painter, const ClusterScene& scene, const SceneGeometry& geometry,
                 const QString& selected, const Theme& theme);
 
+// Paints the words below the nodes once more, over whatever crosses them.
+void paintCaptions(QPainter& painter, const ClusterScene& scene, const SceneGeometry& geometry,
+                   const Theme& theme);
+
 // Paints the box from which requests come, with this name.
 void paintClient(QPainter& painter, const QRectF& box, const QString& name, const QColor& frame,
                  const Theme& theme);
