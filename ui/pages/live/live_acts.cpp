@@ -71,7 +71,7 @@ LiveActs::LiveActs(const PageContext& context, Page& page)
 QAction* LiveActs::addAct(const QString& name, const QString& text, const QString& keys,
                           const std::function<void()>& run)
 {
-    auto* action = new QAction(text, this);
+    auto* action = new QAction(text, &m_page);
     action->setObjectName(name);
     action->setShortcut(QKeySequence(keys));
     action->setProperty("clusterMenu", true);
