@@ -5,8 +5,13 @@ namespace ringmaster {
 
 NodeClient& ClusterSource::clientOf(const QString& member)
 {
+    return m_clients.setAddress(member, addressOf(member));
+}
+
+QUrl ClusterSource::addressOf(const QString& member) const
+{
     const MemberSnapshot* found = findMember(snapshot().members, member);
-    return m_clients.setAddress(member, found != nullptr ? found->url() : QUrl());
+    return found != nullptr ? found->url() : QUrl();
 }
 
 void ClusterSource::setPaused(const QString& name, bool)

@@ -77,6 +77,10 @@ Q_SIGNALS:
     // An action was not possible. message: the reason, for people.
     void refused(const QString& message);
 
+protected:
+    // Where clientOf() sends its requests; invalid if there is no such member.
+    virtual QUrl addressOf(const QString& member) const;
+
 private:
     MemberClients m_clients;
 };

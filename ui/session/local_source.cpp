@@ -135,6 +135,11 @@ void LocalSource::follow()
     m_survey->start();
 }
 
+QUrl LocalSource::addressOf(const QString& member) const
+{
+    return m_survey ? m_survey->urlOf(member) : QUrl();
+}
+
 void LocalSource::stopNode(const QString& name)
 {
     if (NodeProcess* node = nodeNamed(name))

@@ -42,6 +42,7 @@ public:
     void stopAll() override;
 
 private:
+    QUrl addressOf(const QString& member) const override;
     bool open();
     void watch(NodeProcess* node);
     void takeProcess(const NodeProcess& node);

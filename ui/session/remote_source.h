@@ -36,6 +36,7 @@ public:
     void stopAll() override;
 
 private:
+    QUrl addressOf(const QString& member) const override { return m_survey.urlOf(member); }
     void refuse();
     void followAccess();
 

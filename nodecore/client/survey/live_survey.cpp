@@ -56,6 +56,7 @@ public:
     void search();
     void update();
     QList<QUrl> nodeUrls() const;
+    QUrl urlOf(const MemberSnapshot& member) const;
     MemberFollower* followerOf(const QString& member) const;
     bool isOn() const { return turns.isActive(); }
 
@@ -342,6 +343,14 @@ void LiveSurvey::Impl::publish(ClusterSnapshot next)
     Q_EMIT q->changed(snapshot);
 }
 
+QUrl LiveSurvey::Impl::urlOf(const MemberSnapshot& member) const
+{
+    const MemberFollower* follower = followerOf(member.name);
+    if (follower != nullptr && follower->report().isAnswering)
+        return follower->url();
+    return follower != nullptr && follower->hasFoundStranger() ? QUrl() : builder.urlOf(member);
+}
+
 QList<QUrl> LiveSurvey::Impl::nodeUrls() const
 {
     const QList<QStringList> groups = groupsOf(snapshot);
@@ -349,7 +358,7 @@ QList<QUrl> LiveSurvey::Impl::nodeUrls() const
     QList<QUrl> running;
     QList<QUrl> others;
     for (const MemberSnapshot& member : snapshot.members) {
-        const QUrl url = answers(member.name) ? followerOf(member.name)->url() : builder.urlOf(member);
+        const QUrl url = urlOf(member);
         if (!url.isValid() || (groups.size() > 1 && !groups.first().contains(member.name)))
             continue;
         const bool serves = member.reachable && !hasLeftRing(member);
@@ -397,6 +406,12 @@ const ClusterSnapshot& LiveSurvey::snapshot() const
 QList<QUrl> LiveSurvey::nodeUrls() const
 {
     return m_impl->nodeUrls();
+}
+
+QUrl LiveSurvey::urlOf(const QString& member) const
+{
+    const MemberSnapshot* found = findMember(snapshot().members, member);
+    return found != nullptr ? m_impl->urlOf(*found) : QUrl();
 }
 
 void LiveSurvey::refresh(const QString& member)

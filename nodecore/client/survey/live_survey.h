@@ -36,6 +36,10 @@ public:
     // The URLs for a NodeClient, of the members that answer if there are any. In a split, only those of the
     // largest side.
     QList<QUrl> nodeUrls() const;
+    // Where this program reaches the member. Invalid if there is no such member, or if another node answers
+    // there.
+    QUrl urlOf(const QString& member) const;
+
     // Asks this member now, because its process has changed.
     void refresh(const QString& member);
     // Drops what the member has said, because its process has ended or is frozen. Updates the snapshot.

@@ -80,6 +80,7 @@ void MemberFollower::takeMembers(const NodeResult& result, bool isOvertaken)
                           : Parsed<ClusterSnapshot>(tl::make_unexpected(QString()));
     const bool isValid = view && m_isMember(*view);
     m_isRefused = result && !isValid;
+    m_hasFoundStranger = view && !isValid;
     if (!isValid) {
         m_hasTried = true;
         return forget();

@@ -27,6 +27,8 @@ public:
     const MemberReport& report() const { return m_report; }
     const QUrl& url() const { return m_url; }
     void setUrl(const QUrl& url);
+    // True if the last answer at url() came from another node than the member.
+    bool hasFoundStranger() const { return m_hasFoundStranger; }
     // True after the first poll has ended.
     bool hasTried() const { return m_hasTried; }
 
@@ -62,6 +64,7 @@ private:
     bool m_isPolling = false;
     bool m_isPollDue = false; // as soon as the running one has ended
     bool m_hasTried = false;
+    bool m_hasFoundStranger = false;
     bool m_isRefused = false; // the last answer was an error, or that of another node
 };
 

@@ -218,6 +218,12 @@ private Q_SLOTS:
         ClusterSnapshot view = scene.report(2).view;
         QVERIFY(isViewOfMember(view, u"n2"_s, scene.report(1).view));
         QVERIFY(!isViewOfMember(view, u"n3"_s, scene.report(1).view));
+        ClusterSnapshot twin = view; // another cluster with the same names
+        for (MemberSnapshot& member : twin.members)
+            member.actor.value += 100;
+        QVERIFY(!isViewOfMember(twin, u"n2"_s, scene.report(1).view));
+        twin.members[1].formerActors.append(view.members.at(1).actor);
+        QVERIFY(isViewOfMember(twin, u"n2"_s, scene.report(1).view));
         for (MemberSnapshot& member : view.members)
             member.id.value += 100;
         QVERIFY(!isViewOfMember(view, u"n2"_s, scene.report(1).view));
