@@ -181,7 +181,7 @@ Result<Arguments> withCluster(Arguments parsed, const QCommandLineParser& parser
         return wrong(QStringLiteral("--attach shows a running cluster. It cannot be combined with --dir, "
                                     "--nodes or --base-port, which are for a local cluster."));
     parsed.namesCluster = parsed.attach || parsed.screenshot || isSet("dir") || isSet("nodes");
-    if (!parsed.namesCluster)
+    if (!parsed.namesCluster && !isSet("base-port"))
         parsed.nodes = nodesOfFirstCluster;
     parsed.namesCluster = parsed.namesCluster || isSet("base-port");
     return parsed;

@@ -46,6 +46,8 @@ private Q_SLOTS:
 
     void theExitCodeAndReachableAreThoseOfTheAskedNode()
     {
+        QVERIFY(m_cluster.inject(0, cutsTo({u"n2"_s, u"n3"_s})));
+        QTRY_VERIFY_WITH_TIMEOUT(says(0, "split"), patienceMs);
         QTRY_COMPARE_WITH_TIMEOUT(m_cluster.ctl({u"status"_s}, 0).exitCode, 4, patienceMs);
         QTRY_COMPARE_WITH_TIMEOUT(m_cluster.ctl({u"status"_s}, 1).exitCode, 0, patienceMs);
         const QJsonObject report =
@@ -60,6 +62,8 @@ private Q_SLOTS:
 
     void aHealedClusterHasOneSide()
     {
+        QVERIFY(m_cluster.inject(0, cutsTo({u"n2"_s, u"n3"_s})));
+        QTRY_VERIFY_WITH_TIMEOUT(says(0, "split"), patienceMs);
         QVERIFY(m_cluster.inject(0, cutsTo({})));
         QTRY_VERIFY_WITH_TIMEOUT(says(0, "3 of 3 nodes up."), patienceMs);
     }

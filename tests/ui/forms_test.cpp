@@ -425,6 +425,9 @@ void FormsTest::aSmallSideGetsAQuorumThatWorksUntilTheHeal()
     QCOMPARE(find<QLineEdit>("writeQuorum")->text(), QString());
     QCOMPARE(find<QLineEdit>("readQuorum")->text(), QString());
     QVERIFY(find<QLabel>("writeAdvice")->isHidden());
+    m_forms->setFacts(splitFacts(), QStringLiteral("n1")); // the user has not chosen this side
+    QCOMPARE(find<QLineEdit>("writeQuorum")->text(), QString());
+    QVERIFY(find<QLabel>("writeAdvice")->text().endsWith(QStringLiteral("Only 1 can work.")));
 }
 
 void FormsTest::aTypedQuorumSurvivesASplit()

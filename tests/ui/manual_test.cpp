@@ -48,6 +48,11 @@ void ManualTest::aLinkIsResolvedFromItsChapter()
 
 void ManualTest::everyLinkToAChapterFindsItsHeading()
 {
+    const QDir folder(QStringLiteral(RINGMASTER_SOURCE_DIR "/resources/manual"));
+    for (QDirIterator file(folder.path(), {u"*.md"_s}, QDir::Files, QDirIterator::Subdirectories);
+         file.hasNext();)
+        QVERIFY2(manualChapters().contains(folder.relativeFilePath(file.next())),
+                 qPrintable(file.filePath()));
     QSet<QString> places;
     QStringList targets;
     for (const QString& chapter : manualChapters()) {
@@ -92,3 +97,5 @@ void ManualTest::aLinkIsFollowedAndBackReturns()
 
 QTEST_MAIN(ManualTest)
 #include "manual_test.moc"
+
+#include <QDirIterator>

@@ -273,10 +273,12 @@ void KeyProbe::takeValue(Side& side, const ClientResult<ClientValue>& result)
     } else if (result.error().word != ErrorWord::QuorumNotMet) {
         side.readingProblem = result.error().message;
         side.dotsAtRead.reset(); // this failure may pass while the copies stay as they are
-    } else if (side.port) {
+    } else if (side.port && heldSiblings(side.answers.placement.value_or(ClientPlacement())).isEmpty()) {
         side.answers.value = ClientValue(); // a side without a primary cannot prove that the key is absent
     } else {
         side.readingProblem = result.error().message;
+        if (side.port) // the side has a copy, so the next read may succeed
+            side.dotsAtRead.reset();
     }
     combine();
 }

@@ -206,10 +206,15 @@ QList<PaletteEntry> NodeActs::paletteEntries() const
         if (act.group == Group::Process && !facts.managesProcesses)
             continue;
         for (const NodeRow& row : facts.nodes) {
+            // The node's state may change while the palette is open, and with it what the act would do.
+            const auto runAsNamed = [this, &act, node = row.name, named = act.words(row)] {
+                if (const NodeRow* now = m_session.facts().node(node);
+                    now && act.isPossible(*now) && act.words(*now) == named)
+                    act.run(node);
+            };
             if (act.isPossible(row))
                 entries.append({act.words(row).second.arg(row.name),
-                                row.name == m_session.selectedNode() ? act.keys : QString(),
-                                [run = act.run, node = row.name] { run(node); }});
+                                row.name == m_session.selectedNode() ? act.keys : QString(), runAsNamed});
         }
     }
     return entries;
@@ -242,8 +247,7 @@ bool NodeActs::canIsolate(const NodeRow& row) const
     const auto hasCompany = [&](const ClusterSide& side) {
         return side.members.size() > 1 && side.members.contains(row.name);
     };
-    return m_session.faults().injection(row.name) == Injection::Enabled &&
-           std::ranges::any_of(facts.sides, hasCompany);
+    return m_session.faults().canSplit() && std::ranges::any_of(facts.sides, hasCompany);
 }
 
 QStringList NodeActs::stoppedNodes() const

@@ -20,6 +20,7 @@ ClientResult<Members> membersOf(const Invocation& in)
 
 ActorNames actorNamesFor(const Invocation& in, const QStringList& dots)
 {
+    constexpr qsizetype mostAsked = 64;
     ActorNames names;
     if (dots.isEmpty())
         return names;
@@ -34,6 +35,10 @@ ActorNames actorNamesFor(const Invocation& in, const QStringList& dots)
     const auto ask = [](NodeClient& client, QObject* context, ClientCallback<ClusterSnapshot> done) {
         askForMembers(client, context, std::move(done));
     };
+    // Names are not worth a wait: members that count as unreachable get only a second.
+    members = members.mid(0, mostAsked);
+    for (MemberSnapshot& member : members)
+        member.reachable = false;
     for (const auto& [name, answer] : askMembers<ClusterSnapshot>(members, ask)) {
         if (const MemberSnapshot* own = answer ? findMember(answer->members, name) : nullptr)
             names.learn({*own});

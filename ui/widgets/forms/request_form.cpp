@@ -109,16 +109,16 @@ void RequestForm::setFacts(const ClusterFacts& facts, const QString& through)
     if (!std::ranges::equal(s.members, m_facts.snapshot.members, reachAlike))
         m_outcome->markEarlier();
     m_facts = facts;
-    m_through = through;
+    const bool isChoice = std::exchange(m_through, through) != through;
     m_quorum->setPlaceholderText(s.replicas > 0 ? tr("%1 of %2").arg(s.*m_kind.quorum).arg(s.replicas)
                                                 : QString());
     for (QLineEdit* field : std::as_const(m_paired))
         field->setMinimumWidth(field->fontMetrics().horizontalAdvance(field->placeholderText()) +
                                fieldPadding);
-    adviseOnSide();
+    adviseOnSide(isChoice);
 }
 
-void RequestForm::adviseOnSide()
+void RequestForm::adviseOnSide(bool isChoice)
 {
     const int usual = m_facts.snapshot.*m_kind.quorum;
     const bool isSplit = m_facts.sides.size() > 1;
@@ -130,14 +130,18 @@ void RequestForm::adviseOnSide()
         if (!isSplit || !side.members.contains(m_through) || side.members.size() >= usual)
             continue;
         lowered = QString::number(side.members.size());
-        advice = tr("The side of %1 is too small for a quorum of %2. Use %3.")
-                     .arg(m_through)
-                     .arg(usual)
-                     .arg(lowered);
+        advice = tr("The side of %1 is too small for a quorum of %2.").arg(m_through).arg(usual);
     }
-    if (lowered != m_lowered && (m_quorum->text().isEmpty() || m_quorum->text() == m_lowered))
+    // A weaker quorum is filled in only when the user chooses such a side, never because a split arrives.
+    const bool isUntouched =
+        m_quorum->text().isEmpty() || (m_quorum->text() == m_lowered && !m_quorum->isModified());
+    if (isUntouched && (isChoice || lowered.isEmpty())) {
         m_quorum->setText(lowered);
-    m_lowered = lowered;
+        m_lowered = lowered;
+    }
+    if (!lowered.isEmpty())
+        advice += (m_quorum->text() == lowered ? tr(" This form asks for %1.") : tr(" Only %1 can work."))
+                      .arg(lowered);
     m_advice->setText(advice);
     m_advice->setVisible(!advice.isEmpty());
 }

@@ -88,8 +88,8 @@ private:
     void cancel();
     void forgetOtherKey();
     QLineEdit* sendingOnReturn(QLineEdit* edit);
-    void adviseOnSide();
-    QString problemOfNode() const; // empty if the chosen node can be asked
+    void adviseOnSide(bool isChoice); // isChoice: the user has just chosen the node
+    QString problemOfNode() const;    // empty if the chosen node can be asked
     void showAnswer(const Key& key, const ClientResult<ClientValue>& result);
 
     Kind m_kind;

@@ -77,6 +77,7 @@ void InspectorPanel::askConflict()
 void InspectorPanel::healThenMerge()
 {
     m_toMerge = m_session.selectedKey();
+    m_toJoin = m_session.facts().availability.membersUp;
     m_healing.start(longestHeal);
     m_session.faults().healCuts();
     Q_EMIT said(tr("Healing the split. The merge opens when the sides are one."));
@@ -87,7 +88,8 @@ void InspectorPanel::mergeIfHealed()
     const KeyProbe& answers = m_session.keyAnswers();
     if (m_toMerge != answers.key())
         m_toMerge.reset();
-    if (!m_toMerge || !answers.isSettled())
+    // A split also ends when a side stops, and then its versions are still to come.
+    if (!m_toMerge || !answers.isSettled() || m_session.facts().availability.membersUp < m_toJoin)
         return;
     m_toMerge.reset();
     if (answers.value()->siblings.size() > 1)

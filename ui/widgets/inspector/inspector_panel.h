@@ -50,6 +50,7 @@ private:
     QPushButton* m_back;          // to the selected key
     QWidget* m_aside;             // a node or a range, below that link
     std::optional<Key> m_toMerge; // once the split has healed
+    int m_toJoin = 0;             // the members that ran on all sides
     QTimer m_healing;
 };
 
