@@ -74,6 +74,7 @@ private Q_SLOTS:
     void failoverWithTheKeyboard();
     void aConflictWithTheMouse();
     void aConflictWithTheKeyboard();
+    void aConflictOfOnesOwnKey();
     void everyDrawnMessageIsAStepOfATrace();
 
 private:
@@ -225,6 +226,7 @@ void LiveOnNodesTest::failoverWithTheMouse()
     keepScreenshot(*m_window, u"live-failover"_s);
     click(u"startInPicture"_s);
     SOON(hintsFlyTo(u"n3"_s));
+    SOON(m_window->findChild<QLabel*>(u"liveSentence"_s)->text().contains(u"1 hint came home to n3"_s));
     QTest::mouseClick(m_view, Qt::LeftButton, {}, at(u"n1"_s));
     QVERIFY2(m_view->marks().key && m_view->marks().node == u"n1"_s, "selecting a node keeps the key");
 }
@@ -238,8 +240,8 @@ void LiveOnNodesTest::failoverWithTheKeyboard()
     SOON(offers(u"Write a sample key of n1"_s));
     press(Qt::Key_Period, Qt::ControlModifier);
     SOON(hintsFor(u"n1"_s) == 1);
-    press(Qt::Key_Right);
-    press(Qt::Key_R, Qt::ControlModifier | Qt::ShiftModifier);
+    SOON(offers(u"Start n1"_s));
+    press(Qt::Key_Period, Qt::ControlModifier);
     SOON(hintsFlyTo(u"n1"_s));
 }
 
@@ -278,6 +280,34 @@ void LiveOnNodesTest::aConflictWithTheKeyboard()
     press(Qt::Key_Return, Qt::ControlModifier);
     SOON(versions() == 1);
     press(Qt::Key_1, Qt::ControlModifier);
+}
+
+void LiveOnNodesTest::aConflictOfOnesOwnKey()
+{
+    const auto says = [&](const QString& words) {
+        return m_window->findChild<QLabel*>(u"liveSentence"_s)->text().contains(words);
+    };
+    const auto writeValue = [&](const QString& value) {
+        press(Qt::Key_Tab);
+        press(Qt::Key_A, Qt::ControlModifier);
+        QTest::keyClicks(QApplication::focusWidget(), value);
+        press(Qt::Key_Return);
+    };
+    session().faults().split({u"n1"_s, u"n2"_s});
+    SOON(scene().sides.size() == 2);
+    press(Qt::Key_S, Qt::ControlModifier);
+    QTest::keyClicks(QApplication::focusWidget(), u"mine"_s);
+    writeValue(u"left"_s);
+    SOON(offers(u"Write it through n1"_s));
+    press(Qt::Key_S, Qt::ControlModifier);
+    writeValue(u"again"_s);
+    SOON(versions() == 2 && says(u"Only one side has"_s));
+    press(Qt::Key_Period, Qt::ControlModifier);
+    writeValue(u"right"_s);
+    SOON(says(u"written on both sides"_s));
+    QCOMPARE(session().keyAnswers().sideVersions().first().sibling.value, "left");
+    session().port().setThrough({});
+    press(Qt::Key_E, Qt::ControlModifier | Qt::ShiftModifier);
 }
 
 void LiveOnNodesTest::everyDrawnMessageIsAStepOfATrace()

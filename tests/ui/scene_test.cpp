@@ -158,10 +158,10 @@ private Q_SLOTS:
     {
         const ClusterScene scene = sceneOf(sample::facts(clusterOf(5, 0, 1)));
         QCOMPARE(scene.ring.headline, u"The network is split"_s);
-        QCOMPARE(scene.ring.lines.first().text, u"Only one side takes writes."_s);
+        QCOMPARE(scene.ring.lines.first().text, u"Only one side has a write quorum."_s);
         QCOMPARE(scene.sides.at(0).statement.first().text, u"Writes: every key"_s);
         QCOMPARE(scene.sides.at(1).members, QStringList{u"n1"_s});
-        QCOMPARE(scene.sides.at(1).statement.first().text, u"Writes: no key"_s);
+        QCOMPARE(scene.sides.at(1).statement.first().text, u"Writes: no key at W=2"_s);
     }
 
     void theLensMakesThePreferenceListReadable()
@@ -207,7 +207,11 @@ private Q_SLOTS:
         QCOMPARE(waysOf(play).join(u' '), u">n1 n1>n5 n5xn3 n5xn2 n5>n1 n1>"_s);
         QCOMPARE(play.flights.last().kind, Flight::Kind::Failure);
         QCOMPARE(play.notes.last().words, (RingLine{u"✕ 1 of 2 needed, 3.1 ms"_s, Health::Bad}));
-        QCOMPARE(play.sentence, (RingLine{u"The write of cart:4711 failed: Too few."_s, Health::Bad}));
+        QCOMPARE(
+            play.sentence,
+            (RingLine{
+                u"The write of cart:4711 failed: it needs 2 nodes, and n2 and n3 did not answer. The copy on n5 stays, and may spread."_s,
+                Health::Bad}));
     }
 
     void timeCanBePausedAndTurnedBack()

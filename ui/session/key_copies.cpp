@@ -135,10 +135,16 @@ QList<LetteredVersion> differingVersions(const QList<SideAnswers>& sides)
         previous = dots;
         for (const ClientSibling& sibling : versionsOn(side)) {
             if (!lettered.contains(sibling.dot))
-                versions.append({letterAt(versions.size()), sibling});
+                versions.append({{}, sibling});
             lettered.insert(sibling.dot);
         }
     }
+    const QList<ClientSibling> surviving = combinedValue(sides).value_or(ClientValue()).siblings;
+    std::ranges::stable_sort(versions, {}, [&](const LetteredVersion& version) {
+        return std::pair(!hasDot(surviving, version.sibling.dot), version.sibling.writtenMs);
+    });
+    for (qsizetype index = 0; index < versions.size(); ++index)
+        versions[index].letter = letterAt(index);
     return differs ? versions : QList<LetteredVersion>();
 }
 

@@ -28,8 +28,8 @@ struct LetteredVersion {
     QString letter;
     ClientSibling sibling;
 };
-// Returns the versions of all sides, in the order of the sides. Returns none if the sides that have a replica
-// or a hint agree.
+// Returns the versions of all sides: those that outlast a heal first, and with the letters that they will
+// have as siblings of a conflict. Returns none if the sides that have a replica or a hint agree.
 QList<LetteredVersion> differingVersions(const QList<SideAnswers>& sides);
 // Returns "A" or "A+B" for each node that holds some of these versions.
 QMap<QString, QString> lettersByNode(const ClientPlacement& placement,

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/shell/main_window.h"
 
+#include "ui/flows/scenarios/run_words.h"
 #include "ui/session/words.h"
 #include "ui/shell/node_acts.h"
 #include "ui/shell/page_deck.h"
@@ -203,7 +204,7 @@ void MainWindow::showSelection()
     if (std::exchange(m_selection, m_session.selection()) == m_session.selection())
         return;
     const Key* key = std::get_if<Key>(&m_selection);
-    if (key != nullptr && isUtf8(key->bytes()))
+    if (key != nullptr && isUtf8(key->bytes()) && !key->bytes().startsWith(storyKeyPrefix))
         m_forms->offerKey(QString::fromUtf8(key->bytes()));
     if (!std::holds_alternative<std::monostate>(m_selection))
         m_forms->showTab(FormsPanel::Tab::Details);

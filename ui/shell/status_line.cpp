@@ -48,8 +48,15 @@ StatusLine::StatusLine(const Theme& theme, QWidget* parent)
 
 void StatusLine::setFacts(const ClusterFacts& facts)
 {
+    const Health before = std::exchange(m_health, healthOf(facts.availability));
     m_sentence = facts.availability.sentence;
-    m_health = healthOf(facts.availability);
+    qint64 hints = 0;
+    for (const NodeRow& row : facts.nodes)
+        hints += row.hints;
+    if (hints > 0)
+        m_sentence += hints == 1 ? tr(" 1 hint waits.") : tr(" %1 hints wait.").arg(grouped(hints));
+    if (m_health == Health::Good && facts.availability.membersUp < facts.availability.membersTotal)
+        m_health = Health::Warning;
     // A node that was started here but never joined is not in the snapshot.
     const auto failed = std::find_if(facts.nodes.begin(), facts.nodes.end(), [](const NodeRow& row) {
         return row.state == NodeState::Down && !row.inRing && !row.problem.isEmpty();
@@ -58,6 +65,9 @@ void StatusLine::setFacts(const ClusterFacts& facts)
         m_sentence += tr(" %1 is not running: %2").arg(failed->name, problemWords(*failed));
         m_health = m_health == Health::Good ? Health::Warning : m_health;
     }
+    if (m_health != before &&
+        m_messageRole != u"bad") // a remark about the state before must not hide the new one
+        m_message.clear();
     m_nodes = facts.nodes;
     m_figures->setText(figureWords(facts.snapshot));
     showWords();
@@ -124,7 +134,7 @@ QString figureWords(const ClusterSnapshot& snapshot)
     if (snapshot.putLatency.p99Ms > 0)
         latencies.append(StatusLine::tr("write %1").arg(latencyWords(snapshot.putLatency.p99Ms)));
     QString words = StatusLine::tr("%1 requests/s").arg(rateWords(perSecond));
-    if (!latencies.isEmpty())
+    if (!latencies.isEmpty() && snapshot.requestsPerSecond > 0) // an idle node repeats its last figures
         words += StatusLine::tr(" · p99 %1").arg(latencies.join(QStringLiteral(", ")));
     return words;
 }

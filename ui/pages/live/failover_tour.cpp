@@ -45,11 +45,10 @@ FailoverTour::FailoverTour(Session& session)
     connect(&m_runner, &scenario::Runner::finished, this, [this] {
         const scenario::Run& run = m_runner.run();
         const bool hasPassed = run.outcome == scenario::Run::Outcome::Passed;
-        Q_EMIT ended(
-            hasPassed
-                ? tr("No acknowledged write was lost. Try it yourself: point at a node, and press Kill.")
-                : runWords(run).text,
-            run.leftovers);
+        Q_EMIT ended(hasPassed ? tr("No acknowledged write was lost, and the tour has removed its keys. Try "
+                                    "it yourself: point at a node, and press Kill.")
+                               : runWords(run).text,
+                     run.leftovers);
     });
 }
 

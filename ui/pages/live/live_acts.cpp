@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/pages/live/live_acts.h"
 
+#include "ui/pages/live/key_in_split.h"
 #include "ui/pages/live/split_dialog.h"
 #include "ui/session/faults/fault_watch.h"
 #include "ui/session/words.h"
@@ -8,6 +9,7 @@
 #include "ui/widgets/confirm/danger_prompt.h"
 #include "ui/widgets/scene/cluster_scene.h"
 
+#include <QActionGroup>
 #include <QMenu>
 
 namespace ringmaster {
@@ -87,11 +89,13 @@ QAction* LiveActs::addAct(const QString& name, const QString& text, const QStrin
 QMenu* LiveActs::makeTrafficMenu(QWidget* parent)
 {
     auto* menu = new QMenu(parent);
+    auto* rates = new QActionGroup(menu);
     for (const int rate : {0, 2, usualTraffic, 200, 1000}) {
         QAction* choice = menu->addAction(rate == 0 ? tr("Off, and remove its keys")
                                                     : tr("%1 requests a second").arg(grouped(rate)),
                                           this, [this, rate] { setTraffic(rate); });
         choice->setCheckable(true);
+        rates->addAction(choice);
         connect(menu, &QMenu::aboutToShow, choice,
                 [this, choice, rate] { choice->setChecked(m_traffic.rate() == rate); });
     }
@@ -148,6 +152,18 @@ bool LiveActs::isFirstMinute() const
            });
 }
 
+LiveActs::Offer LiveActs::offerOtherSide(int side)
+{
+    const std::optional<Key>& key = m_session.selectedKey();
+    if (!key || !isUtf8(key->bytes()))
+        return {};
+    const QString node = m_session.facts().sides.at(side == 0 ? 1 : 0).members.first();
+    return {tr("Write it through %1").arg(node), [this, node, chosen = *key] {
+                m_session.port().setThrough(node);
+                m_context.writeKey(chosen);
+            }};
+}
+
 LiveActs::Offer LiveActs::nextOffer()
 {
     if (m_tour.isRunning())
@@ -162,8 +178,9 @@ LiveActs::Offer LiveActs::nextOffer()
     if (m_session.mark().production ||
         !facts.managesProcesses) // sample keys stay, so only a local cluster gets them unasked
         return {};
-    if (facts.sides.size() > 1 && hasVersions) // Heal stands on the tear
-        return {};
+    if (const QList<int> writers = sidesWithNews(m_session); !writers.isEmpty())
+        return writers.size() == 1 ? offerOtherSide(writers.first())
+                                   : Offer(); // then Heal stands on the tear
     if (facts.sides.size() > 1) {
         const int quorum = SampleData::quorumFor(facts.sides.at(1), facts);
         const QString text = tr("Write a sample key on both sides");
@@ -172,6 +189,9 @@ LiveActs::Offer LiveActs::nextOffer()
     }
     const auto away =
         std::ranges::find_if(facts.nodes, [](const NodeRow& row) { return row.inRing && canStart(row); });
+    if (away != facts.nodes.end() && away->hints > 0)
+        return {tr("Start %1").arg(away->name),
+                [this, name = away->name] { m_context.commandNode(NodeCommand::Start, name); }};
     if (away != facts.nodes.end() && facts.snapshot.connected && m_samples.cartOf({away->name}))
         return {tr("Write a sample key of %1").arg(away->name),
                 [this, name = away->name] { m_samples.writeKeyOf(name); }};

@@ -55,6 +55,7 @@ private:
                     const std::function<void()>& run);
     QStringList runningNodes() const;
     Offer nextOffer();
+    Offer offerOtherSide(int side);
     void follow();
     void setTraffic(int perSecond);
     // Runs `act` at once, or after a question if the cluster is marked as production.

@@ -3,6 +3,7 @@
 
 #include "nodecore/protocol/words/event_type.h"
 #include "nodecore/protocol/words/field.h"
+#include "ui/pages/live/key_in_split.h"
 #include "ui/pages/live/scene_news.h"
 #include "ui/session/faults/fault_watch.h"
 #include "ui/session/words.h"
@@ -12,7 +13,9 @@ namespace ringmaster {
 namespace {
 
 constexpr std::chrono::seconds sameHomecoming{4};
+constexpr std::chrono::seconds afterRingChange{3};
 constexpr qsizetype mostStreams = 120;
+constexpr qsizetype mostHomecomingsTold = 3;
 
 ClusterScene sceneWithout(const QStringList& lost, const ClusterFacts& facts)
 {
@@ -77,28 +80,36 @@ void LiveFeed::showFacts()
     m_letters = m_session.keyAnswers().versionLetters();
     addVersions(scene);
     if (m_session.source().phase() == ClusterSource::Phase::Running) {
-        for (const SceneMark& mark : newsBetween(std::exchange(m_latest, scene), scene))
+        for (const SceneMark& mark : newsBetween(std::exchange(m_latest, scene), scene)) {
             m_player.mark(mark.label, mark.sentence);
+            if (mark.sentence.tone == Health::Good)
+                tellOfHints();
+        }
     }
     m_player.show(scene);
     if (!m_supposedLost.isEmpty())
         m_player.suppose(sceneWithout(m_supposedLost, m_session.facts()));
 }
 
-void LiveFeed::addStreams(ClusterScene& scene) const
+void LiveFeed::addStreams(ClusterScene& scene)
 {
     const RingFlows& moving = m_transfers.flows();
+    const bool changesRing = std::ranges::any_of(scene.nodes, [](const ShownNode& node) {
+        return node.state == NodeState::Joining || node.state == NodeState::Leaving;
+    });
+    // The nodes report a transfer for a while after the ring has changed.
+    if (changesRing || (m_ringIsChanging.remainingTime() > 0 && !moving.flows.isEmpty()))
+        m_ringIsChanging.setRemainingTime(afterRingChange);
     if (moving.flows.isEmpty())
         return;
     for (const RingFlow& flow : moving.flows.mid(0, mostStreams))
         scene.streams.append(
             {{flow.from, flow.to},
              static_cast<double>(flow.keys) / static_cast<double>(flow.keys + flow.keysLeft)});
-    const bool changesRing = std::ranges::any_of(scene.nodes, [](const ShownNode& node) {
-        return node.state == NodeState::Joining || node.state == NodeState::Leaving;
-    });
-    QString words = (changesRing ? tr("Ranges move: %1 copied.") : tr("Anti-entropy: %1 copied."))
-                        .arg(counted(moving.keys, tr("key"), tr("keys")));
+    // A key may come from several replicas, so there are more copies than keys.
+    QString words =
+        (m_ringIsChanging.hasExpired() ? tr("Anti-entropy: %1 sent.") : tr("Ranges move: %1 sent."))
+            .arg(counted(moving.keys, tr("copy"), tr("copies")));
     if (const auto leftMs = static_cast<qint64>(moving.leftMs.value_or(0)); leftMs >= 1000)
         words += tr(" About %1 left.").arg(durationWords(leftMs));
     scene.ring.lines.insert(std::min<qsizetype>(1, scene.ring.lines.size()), {words});
@@ -121,19 +132,24 @@ void LiveFeed::tellOfKey()
     const qsizetype versions = answers.value() ? answers.value()->siblings.size() : 0;
     QString news;
     if (answers.differsBetweenSides())
-        news =
-            versions > 1
-                ? tr("%1 was written on both sides, and neither writer saw the other. After Heal it will "
-                     "have versions to merge.")
-                      .arg(key)
-                : tr("Only one side has the latest write of %1. Reads on the other side are stale.").arg(key);
+        news = sidesWithNews(m_session).size() > 1
+                   ? tr("%1 was written on both sides, and neither writer saw the other. After Heal it will "
+                        "have versions to merge.")
+                         .arg(key)
+                   : tr("Only one side has the latest write of %1. Write it on the other side too, and you "
+                        "get a conflict.")
+                         .arg(key);
     else if (versions > 1)
         news = tr("%1 has %2 versions, whose writers did not see each other. All are kept until somebody "
                   "merges them.")
                    .arg(key)
                    .arg(versions);
+    const bool isMerged =
+        std::exchange(m_conflictKey, versions > 1 ? key : QString()) == key && versions == 1;
     if (std::exchange(m_keyNews, news) != news && !news.isEmpty())
         m_player.markAfterPlays({}, {news, Health::Warning});
+    else if (isMerged && news.isEmpty())
+        m_player.markAfterPlays(tr("merged"), {tr("%1 has one version again.").arg(key), Health::Good});
 }
 
 void LiveFeed::takeEvent(const QJsonObject& event)
@@ -163,11 +179,21 @@ void LiveFeed::takeEvent(const QJsonObject& event)
         });
     if (!isInTheAir)
         m_player.play(hintsPlay(keeper, owner, hints));
-    if (m_keyNews.isEmpty())
-        m_player.mark(tr("hints"), {tr("%1 came home to %2, from %3.")
-                                        .arg(counted(home.hints, tr("hint"), tr("hints")), owner,
-                                             groupWords(home.keepers)),
-                                    Health::Good});
+    tellOfHints();
+}
+
+// Hints usually arrive a moment before their owner is known to be up, and their sentence says more.
+void LiveFeed::tellOfHints()
+{
+    QStringList sentences;
+    for (auto home = m_homecomings.begin(); home != m_homecomings.end(); ++home) {
+        if (!home->isRecent.hasExpired())
+            sentences.append(tr("%1 came home to %2, from %3.")
+                                 .arg(counted(home->hints, tr("hint"), tr("hints")), home.key(),
+                                      groupWords(home->keepers)));
+    }
+    if (!sentences.isEmpty() && m_keyNews.isEmpty())
+        m_player.mark(tr("hints"), {sentences.mid(0, mostHomecomingsTold).join(u' '), Health::Good});
 }
 
 } // namespace ringmaster

@@ -29,9 +29,10 @@ private:
     };
 
     void showFacts();
-    void addStreams(ClusterScene& scene) const;
+    void addStreams(ClusterScene& scene);
     void addVersions(ClusterScene& scene) const;
     void tellOfKey();
+    void tellOfHints();
     void takeEvent(const QJsonObject& event);
 
     Session& m_session;
@@ -40,9 +41,11 @@ private:
     TransferWatch m_transfers;
     QStringList m_supposedLost;
     QList<double> m_density;
-    ClusterScene m_latest;                   // as it is, not as it is supposed to be
-    QString m_keyNews;                       // the last sentence about the selected key
-    QMap<QString, QString> m_letters;        // see KeyProbe::versionLetters()
+    ClusterScene m_latest;            // as it is, not as it is supposed to be
+    QString m_keyNews;                // the last sentence about the selected key
+    QMap<QString, QString> m_letters; // see KeyProbe::versionLetters()
+    QString m_conflictKey;            // the selected key, while it has several versions
+    QDeadlineTimer m_ringIsChanging;
     QMap<QString, Homecoming> m_homecomings; // by the owner of the hints
 };
 

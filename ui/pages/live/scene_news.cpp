@@ -43,7 +43,7 @@ std::optional<SceneMark> newsOfNode(const ShownNode* before, const ShownNode& no
         return mark(NewsText::tr("%1 up"),
                     before != nullptr && before->state == NodeState::Joining
                         ? NewsText::tr("%1 has its ranges, and serves them.")
-                        : NewsText::tr("%1 is up, and gets the writes that it has missed."),
+                        : NewsText::tr("%1 is up."),
                     Health::Good);
     default:
         return std::nullopt;

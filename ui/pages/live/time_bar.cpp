@@ -15,7 +15,7 @@
 namespace ringmaster {
 namespace {
 
-constexpr int sentenceHeight = 36;      // two lines
+constexpr int sentenceHeight = 34;      // two lines
 constexpr qint64 currentForMs = 10'000; // then a sentence says how old it is
 constexpr qint64 shownForMs = 120'000;
 
@@ -58,7 +58,7 @@ TimeBar::TimeBar(ScenePlayer& player, const Theme& theme, QWidget* parent)
     controls->addWidget(m_live, 0, Qt::AlignTop);
     auto* layout = new QVBoxLayout(this);
     layout->setContentsMargins(8, 4, 8, 0);
-    layout->setSpacing(0);
+    layout->setSpacing(2);
     for (QHBoxLayout* row : {words, controls}) {
         row->setSpacing(8);
         layout->addLayout(row);
@@ -81,7 +81,6 @@ QPushButton* TimeBar::makeSpeed()
 {
     auto* button = new QPushButton(this);
     button->setObjectName(QStringLiteral("pictureSpeed"));
-    button->setProperty("kind", QStringLiteral("small"));
     button->setToolTip(tr("A request of a few milliseconds is stretched so that you can follow it"));
     button->setMenu(new QMenu(button));
     auto* group = new QActionGroup(button);
@@ -134,7 +133,12 @@ void TimeBar::follow()
         text = tr("%1 ago: %2").arg(durationWords(ageMs / currentForMs * currentForMs), mark->sentence.text);
     if (const qint64 behindMs = m_player.nowMs() - m_player.shownMs(); !m_player.isLive())
         text = tr("%1 behind · %2").arg(durationWords(std::max<qint64>(behindMs, 1000)), text);
-    m_sentence->setText(text);
+    if (text != m_sentence->text()) {
+        m_sentence->setText(text);
+        m_sentence->setToolTip(plainToolTip(text));
+        const bool fits = m_sentence->heightForWidth(m_sentence->width()) <= sentenceHeight;
+        m_sentence->setAlignment(Qt::AlignLeft | (fits ? Qt::AlignVCenter : Qt::AlignTop));
+    }
     setLook(m_sentence, "role", isCurrent ? QStringLiteral("body") : QStringLiteral("secondary"));
     m_live->setVisible(!m_player.isLive());
     if (std::exchange(m_showsPaused, m_player.isPaused()) != m_showsPaused)

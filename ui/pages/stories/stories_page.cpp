@@ -301,7 +301,9 @@ void StoriesPage::showSight()
             tr("the key"),
             positionOf(partitionerNamed(sight.cluster.partitioner).value_or(Partitioner::Md5), *key)};
     m_picture->setMarks(marks);
-    m_caption->setWhole(visibleText(sight.caption), Qt::ElideRight);
+    const bool isOfEarlierStep =
+        sight.caption == run.steps.value(shown - 1).sight.value_or(scenario::Sight()).caption;
+    m_caption->setWhole(isOfEarlierStep ? QString() : visibleText(sight.caption), Qt::ElideRight);
 }
 
 } // namespace ringmaster

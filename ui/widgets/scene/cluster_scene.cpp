@@ -44,23 +44,26 @@ ShownNode sceneNodeOf(const NodeRow& row, const MemberSnapshot* member, const Cl
     return node;
 }
 
-RingLine shareLine(const QString& what, int slotsLost)
+// quorum: the default one, such as "W=2"; a request may ask for less.
+RingLine shareLine(const QString& what, int slotsLost, const QString& quorum)
 {
     if (slotsLost == 0)
         return {what.arg(SceneText::tr("every key"))};
     if (slotsLost == slotCount)
-        return {what.arg(SceneText::tr("no key")), Health::Bad};
+        return {what.arg(SceneText::tr("no key at %1").arg(quorum)), Health::Bad};
     return {what.arg(SceneText::tr("%1 of the keys").arg(shareLeft(slotsLost))), Health::Warning};
 }
 
-SceneSide sceneSideOf(const ClusterSide& side)
+SceneSide sceneSideOf(const ClusterSide& side, const ClusterSnapshot& cluster)
 {
     const Availability& can = side.availability;
     if (can.level == Availability::Level::Unknown)
         return {side.members, {{can.headline}}};
     SceneSide shown{side.members,
-                    {shareLine(SceneText::tr("Writes: %1"), can.unwritableSlots),
-                     shareLine(SceneText::tr("Reads: %1"), can.unreadableSlots)}};
+                    {shareLine(SceneText::tr("Writes: %1"), can.unwritableSlots,
+                               QStringLiteral("W=%1").arg(cluster.writeQuorum)),
+                     shareLine(SceneText::tr("Reads: %1"), can.unreadableSlots,
+                               QStringLiteral("R=%1").arg(cluster.readQuorum))}};
     if (can.unreadableSlots < slotCount)
         shown.statement.append({SceneText::tr("Reads may be stale")});
     return shown;
@@ -87,8 +90,8 @@ QString writingSidesWords(const QList<ClusterSide>& sides)
                side.availability.unwritableSlots < slotCount;
     });
     if (writing <= 1)
-        return writing == 0 ? SceneText::tr("No side takes writes.")
-                            : SceneText::tr("Only one side takes writes.");
+        return writing == 0 ? SceneText::tr("No side has a write quorum.")
+                            : SceneText::tr("Only one side has a write quorum.");
     return sides.size() == 2 ? SceneText::tr("Both sides take writes.")
                              : SceneText::tr("%1 sides take writes.").arg(writing);
 }
@@ -96,8 +99,11 @@ QString writingSidesWords(const QList<ClusterSide>& sides)
 // The headline says what has happened, and the lines say what follows for clients.
 void describe(ClusterScene& scene, const ClusterFacts& facts)
 {
-    if (!facts.snapshot.connected)
+    if (!facts.snapshot.connected) { // the status line has the reasons
+        scene.ring.lines = {
+            {SceneText::tr("This window can read and write no key until one does."), Health::Bad}};
         return;
+    }
     QStringList away;
     for (const MemberSnapshot& member : facts.snapshot.members) {
         if (!member.reachable && !member.isAwaited && !hasLeftRing(member))
@@ -157,8 +163,8 @@ ClusterScene sceneOf(const ClusterFacts& facts)
         if (!row.isFormer)
             scene.nodes.append(sceneNodeOf(row, members.value(row.name), facts));
     }
-    if (facts.sides.size() > 1)
-        std::ranges::transform(facts.sides, std::back_inserter(scene.sides), sceneSideOf);
+    for (const ClusterSide& side : facts.sides.size() > 1 ? facts.sides : QList<ClusterSide>())
+        scene.sides.append(sceneSideOf(side, facts.snapshot));
     scene.cutLinks = cutLinksOf(facts, members);
     describe(scene, facts);
     return scene;

@@ -60,6 +60,16 @@ QString outcomeWords(const ClientTrace& request, const Parts& parts)
     QString key = visibleBytes(request.key);
     if (key.size() > mostKeyInSentence)
         key = key.left(mostKeyInSentence) + QChar(0x2026);
+    const bool lacksQuorum = parts.counted.size() < request.needed && !parts.missing.isEmpty();
+    if (request.outcome != RequestTrace::Outcome::Ok && lacksQuorum)
+        return RequestText::tr("The %1 of %2 failed: it needs %3, and %4 did not answer.")
+                   .arg(requestNoun(request), key,
+                        counted(request.needed, RequestText::tr("node"), RequestText::tr("nodes")),
+                        groupWords(parts.missing)) +
+               (request.op == RequestTrace::Kind::Get || parts.counted.isEmpty()
+                    ? QString()
+                    : RequestText::tr(" The copy on %1 stays, and may spread.")
+                          .arg(groupWords(parts.counted)));
     if (request.outcome != RequestTrace::Outcome::Ok)
         return RequestText::tr("The %1 of %2 failed: %3")
             .arg(requestNoun(request), key, visibleText(request.error));
