@@ -12,6 +12,7 @@ namespace ringmaster {
 namespace {
 
 constexpr std::chrono::milliseconds followOthersEvery{400};
+constexpr std::chrono::milliseconds followOthersWhileAllServe{2000};
 
 } // namespace
 
@@ -87,7 +88,13 @@ bool LocalSource::open()
         if (m_phase == Phase::Stopping)
             setPhase(Phase::Stopped);
     });
-    connect(&m_followOthers, &QTimer::timeout, m_cluster.get(), &LocalCluster::followOthers);
+    connect(&m_followOthers, &QTimer::timeout, this, [this] {
+        m_cluster->followOthers();
+        const bool allServe = std::ranges::all_of(m_cluster->nodes(), [](const NodeProcess* node) {
+            return node->state() == NodeProcess::State::Serving && !node->isSuspended();
+        });
+        m_followOthers.setInterval(allServe ? followOthersWhileAllServe : followOthersEvery);
+    });
     m_followOthers.start(followOthersEvery);
     follow();
     return true;

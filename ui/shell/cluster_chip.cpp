@@ -37,7 +37,9 @@ ClusterChip::ClusterChip(const Theme& theme, QWidget* parent)
 void ClusterChip::setFacts(const ClusterFacts& facts, const ClusterMark& mark, const QString& place)
 {
     const ClusterSnapshot& s = facts.snapshot;
-    m_hue = mark.hue;
+    const QSize sizeBefore = sizeHint();
+    if (std::exchange(m_hue, mark.hue) != m_hue)
+        update();
     m_name->setText(mark.name.isEmpty() ? tr("no cluster yet") : visibleText(mark.name));
     m_production->setVisible(mark.production);
     QString numbers =
@@ -51,8 +53,8 @@ void ClusterChip::setFacts(const ClusterFacts& facts, const ClusterMark& mark, c
                         "same for a write.\n"
                         "Click to see your other clusters.")
                          .arg(place, grouped(s.replicas), grouped(s.readQuorum), grouped(s.writeQuorum))));
-    updateGeometry();
-    update();
+    if (sizeHint() != sizeBefore)
+        updateGeometry();
 }
 
 QSize ClusterChip::sizeHint() const

@@ -68,6 +68,8 @@ void StatusLine::setFacts(const ClusterFacts& facts)
     if (m_health != before &&
         m_messageRole != u"bad") // a remark about the state before must not hide the new one
         m_message.clear();
+    if (m_health != before)
+        update();
     m_nodes = facts.nodes;
     m_figures->setText(figureWords(facts.snapshot));
     showWords();
@@ -118,7 +120,6 @@ void StatusLine::showWords()
     constexpr int gaps = 80;
     m_figures->setVisible(
         m_words->sizeHint().width() + m_figures->sizeHint().width() + m_marks->width() + gaps <= width());
-    update();
 }
 
 QString figureWords(const ClusterSnapshot& snapshot)

@@ -22,6 +22,8 @@ ElidedLabel::ElidedLabel(const QString& role, QWidget* parent)
 
 void ElidedLabel::setWhole(const QString& text, Qt::TextElideMode mode)
 {
+    if (text == m_whole && mode == m_mode)
+        return;
     m_whole = text;
     m_mode = mode;
     setAccessibleName(text.left(mostMeasured));

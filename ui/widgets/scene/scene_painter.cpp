@@ -14,6 +14,7 @@ namespace ringmaster {
 namespace {
 
 constexpr double captionLine = 15;
+constexpr double leastForName = 8; // radius of a node
 constexpr double mostCaptionWidth = 136;
 constexpr double toothLength = 16; // of a tear
 
@@ -82,6 +83,14 @@ public:
             m_painter.setBrush(m_palette.selection);
             m_painter.drawEllipse(centre, radius + 5, radius + 5);
         }
+        if (radius < leastForName) { // hundreds of nodes: a plain dot is much quicker
+            m_painter.setPen(Qt::NoPen);
+            m_painter.setBrush(node.isRunning() ? hue : m_palette.background);
+            m_painter.setRenderHint(QPainter::Antialiasing, false);
+            m_painter.drawEllipse(centre, radius, radius);
+            m_painter.setRenderHint(QPainter::Antialiasing);
+            return badge(node, centre);
+        }
         const Qt::PenStyle edge = node.state == NodeState::Up ? Qt::SolidLine
                                   : node.isRunning()          ? Qt::DashLine
                                                               : Qt::DotLine;
@@ -100,6 +109,8 @@ public:
     // Where nodes are many, only the selected one has words, and a pile is one envelope.
     void details(const ShownNode& node, bool isSelected)
     {
+        if (!m_geometry.hasCaptions && !isSelected && node.hints.isEmpty())
+            return;
         const QPointF centre = m_geometry.centres.value(node.name);
         pile(node, centre);
         if (m_geometry.hasCaptions)
@@ -205,8 +216,6 @@ private:
     void name(const ShownNode& node, QPointF centre)
     {
         constexpr double leastPixels = 8;
-        if (m_geometry.radius < leastPixels)
-            return;
         const double room = 2 * m_geometry.radius - 4;
         const double wished = std::min(m_geometry.radius * 0.55 + 2, 18.0);
         const double width = QFontMetricsF(sized(FontRole::Strong, wished)).horizontalAdvance(node.name);

@@ -14,8 +14,9 @@ namespace ringmaster {
 namespace {
 
 constexpr int easingMs = 280;
-constexpr double shortestCut = 70; // pixels; a shorter drag was a click
-constexpr double hoverMargin = 46; // around a hovered node, so that the pointer can reach its buttons
+constexpr qsizetype mostDescribed = 16; // nodes; of more, a screen reader hears only the selected one
+constexpr double shortestCut = 70;      // pixels; a shorter drag was a click
+constexpr double hoverMargin = 46;      // around a hovered node, so that the pointer can reach its buttons
 
 bool haveSameStates(const ClusterScene& a, const ClusterScene& b)
 {
@@ -95,8 +96,10 @@ QString SceneView::description() const
         for (const RingLine& line : side.statement)
             words.append(tr("%1. %2").arg(groupWords(side.members), line.text));
     }
-    for (const ShownNode& node : m_scene.nodes)
-        words.append(nodeWords(node));
+    for (const ShownNode& node : m_scene.nodes) {
+        if (m_scene.nodes.size() <= mostDescribed || node.name == marks().node)
+            words.append(nodeWords(node));
+    }
     return words.join(QStringLiteral(". "));
 }
 

@@ -8,7 +8,7 @@ namespace ringmaster {
 namespace {
 
 constexpr std::chrono::milliseconds intervalWhileStarting{50};
-constexpr std::chrono::milliseconds intervalWhileServing{1000};
+constexpr std::chrono::milliseconds intervalWhileServing{2000};
 constexpr std::chrono::milliseconds answerTimeout{1000};
 constexpr int missesBeforeDown = 2; // tolerate one late answer
 
@@ -29,6 +29,7 @@ void HealthProbe::start()
     m_serving = false;
     m_health = {};
     m_misses = 0;
+    m_timer.setTimerType(Qt::CoarseTimer);
     m_timer.start(0);
 }
 
@@ -63,7 +64,9 @@ void HealthProbe::update(const ClientHealth& health)
         now != m_serving || latest.state != m_health.state || latest.trouble != m_health.trouble;
     m_serving = now;
     m_health = latest;
-    m_timer.start(m_serving ? intervalWhileServing : intervalWhileStarting);
+    // The probes of all serving nodes share one wake-up of the program.
+    m_timer.setTimerType(health.serving ? Qt::VeryCoarseTimer : Qt::CoarseTimer);
+    m_timer.start(health.serving ? intervalWhileServing : m_serving ? answerTimeout : intervalWhileStarting);
     if (isNews)
         Q_EMIT changed();
 }
