@@ -157,7 +157,9 @@ void DataLossTest::aChosenDeleteRemovesOnlyTheSiblingsShown()
                         .session = session,
                         .openPage = {},
                         .writeKey = {},
-                        .say = [&](const QString& message) { said = message; }},
+                        .say = [&](const QString& message) { said = message; },
+                        .commandNode = {},
+                        .showNodeMenu = {}},
                        nullptr);
     theme.applyTo(&page);
     page.resize(920, 720);

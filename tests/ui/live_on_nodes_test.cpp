@@ -9,6 +9,7 @@
 #include <QApplication>
 #include <QDialog>
 #include <QLabel>
+#include <QLineEdit>
 #include <QPushButton>
 #include <QTemporaryDir>
 #include <QTest>
@@ -390,5 +391,3 @@ void LiveOnNodesTest::productionIsOfferedNothing()
 
 QTEST_MAIN(LiveOnNodesTest)
 #include "live_on_nodes_test.moc"
-
-#include <QLineEdit>

@@ -11,6 +11,7 @@
 #include "ui/shell/status_line.h"
 #include "ui/widgets/inspector/inspector_panel.h"
 #include "ui/widgets/nodes/node_marks.h"
+#include "ui/widgets/ring/key_stops.h"
 #include "ui/widgets/ring/ring_widget.h"
 
 #include <QAction>
@@ -385,4 +386,3 @@ void MainWindowTest::aHostileKeyIsShownAsText()
 
 QTEST_MAIN(MainWindowTest)
 #include "main_window_test.moc"
-#include "ui/widgets/ring/key_stops.h"

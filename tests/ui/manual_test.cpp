@@ -6,6 +6,7 @@
 #include "ui/pages/manual/manual_text.h"
 #include "ui/shell/main_window.h"
 
+#include <QDirIterator>
 #include <QLabel>
 #include <QPushButton>
 #include <QTest>
@@ -97,5 +98,3 @@ void ManualTest::aLinkIsFollowedAndBackReturns()
 
 QTEST_MAIN(ManualTest)
 #include "manual_test.moc"
-
-#include <QDirIterator>

@@ -103,7 +103,11 @@ bool LocalSource::open()
 void LocalSource::watch(NodeProcess* node)
 {
     m_sinceState[node->spec().name].start();
-    connect(node, &NodeProcess::stateChanged, this, [this, node] { takeProcess(*node); });
+    connect(node, &NodeProcess::stateChanged, this, [this, node] {
+        if (m_followOthers.intervalAsDuration() > followOthersEvery)
+            m_followOthers.start(followOthersEvery);
+        takeProcess(*node);
+    });
     if (m_survey)
         m_survey->addSeeds(m_cluster->urls());
     Q_EMIT changed();
