@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The inspector for a key on a cluster of real ringnode processes: a split and its merge, and a hint.
 #include "tests/ui/screenshots.h"
+#include "ui/pages/live/key_in_split.h"
 #include "ui/session/faults/fault_watch.h"
 #include "ui/session/local_source.h"
 #include "ui/widgets/inspector/inspector_panel.h"
@@ -151,6 +152,7 @@ void KeyOnNodesTest::aKeyWrittenOnBothSidesLeadsToItsMerge()
     m_session->select(key);
     m_session->faults().split(walk.mid(first, 2));
     QTRY_COMPARE_WITH_TIMEOUT(m_session->facts().sides.size(), 2, patienceMs);
+    QTRY_VERIFY_WITH_TIMEOUT(allKnowOfSplit(m_session->facts()), patienceMs);
     QVERIFY(write(walk.at(0), key, R"({"milk": 1, "tea": 2})"));
     QVERIFY(write(walk.at(first), key, R"({"milk": 3, "jam": 1})"));
     QTRY_COMPARE_WITH_TIMEOUT(answers.versionLetters().value(walk.at(first)), u"B"_s, patienceMs);

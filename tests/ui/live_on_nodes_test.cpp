@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The live picture on real nodes: what it draws has happened, and failover and a conflict take few acts.
 #include "tests/ui/screenshots.h"
+#include "ui/pages/live/key_in_split.h"
 #include "ui/session/faults/fault_watch.h"
 #include "ui/session/local_source.h"
 #include "ui/shell/main_window.h"
@@ -295,7 +296,7 @@ void LiveOnNodesTest::aConflictOfOnesOwnKey()
         press(Qt::Key_Return);
     };
     session().faults().split({u"n1"_s, u"n2"_s});
-    SOON(scene().sides.size() == 2);
+    SOON(scene().sides.size() == 2 && allKnowOfSplit(session().facts()));
     press(Qt::Key_S, Qt::ControlModifier);
     QTest::keyClicks(QApplication::focusWidget(), u"mine"_s);
     writeValue(u"left"_s);

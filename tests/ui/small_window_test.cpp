@@ -95,8 +95,7 @@ void SmallWindowTest::cleanup()
 void SmallWindowTest::theHeadlineHasRoom_data()
 {
     QTest::addColumn<QString>("headline");
-    for (const char* headline :
-         {"Every key can be read and written", "No key can be written, and some cannot be read"})
+    for (const char* headline : {"The network is split", "n1, n2, n3 and n4 are down"})
         QTest::newRow(headline) << QString::fromLatin1(headline);
 }
 

@@ -147,9 +147,10 @@ QByteArray StoriesPageTest::held() const
     const auto* view = part<SceneView>("storyPicture");
     const RingPicture& ring = view->picture();
     for (const int member :
-         view->marks().key ? ring.ring.primaries(slotOf(view->marks().key->position)) : QList<int>())
-        values.append(
-            view->scene().node(ring.members.at(member).name)->caption.text.sliced(1).chopped(1).toUtf8());
+         view->marks().key ? ring.ring.walk(slotOf(view->marks().key->position)) : QList<int>()) {
+        const QString caption = view->scene().node(ring.members.at(member).name)->caption.text;
+        values.append(caption.section(u'“', 1, 1).section(u'”', 0, 0).toUtf8());
+    }
     return values.join(',');
 }
 

@@ -3,6 +3,16 @@
 
 namespace ringmaster {
 
+bool allKnowOfSplit(const ClusterFacts& facts)
+{
+    return std::ranges::all_of(facts.sides, [&](const ClusterSide& side) {
+        return std::ranges::all_of(side.members, [&](const QString& name) {
+            return facts.member(name)->cannotReach.size() + side.members.size() >=
+                   facts.availability.membersUp;
+        });
+    });
+}
+
 QList<int> sidesWithNews(const Session& session)
 {
     const KeyProbe& key = session.keyAnswers();

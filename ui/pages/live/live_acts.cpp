@@ -182,6 +182,8 @@ LiveActs::Offer LiveActs::nextOffer()
         return writers.size() == 1 ? offerOtherSide(writers.first())
                                    : Offer(); // then Heal stands on the tear
     if (facts.sides.size() > 1) {
+        if (!allKnowOfSplit(facts))
+            return {};
         const int quorum = SampleData::quorumFor(facts.sides.at(1), facts);
         const QString text = tr("Write a sample key on both sides");
         return {quorum < facts.snapshot.writeQuorum ? tr("%1, with W=%2").arg(text).arg(quorum) : text,

@@ -39,6 +39,13 @@ bool isDeleted(const KeyInspection& inspection)
                        [](const PlacementRow& row) { return !row.versions.isEmpty(); });
 }
 
+// During a split, one side may hold a tombstone while another holds the value.
+bool hasTombstone(const KeyInspection& inspection)
+{
+    return isDeleted(inspection) ||
+           (inspection.versions && std::ranges::any_of(*inspection.versions, &VersionCard::deleted));
+}
+
 QString siblingWords(const KeyInspection& inspection)
 {
     if (!inspection.versions)
@@ -193,7 +200,7 @@ void KeyPane::show(const KeyInspection& inspection)
     m_table->setRows(inspection.rows);
     if (!m_shown || m_shown->versions != inspection.versions)
         showVersions(inspection.versions.value_or(QList<VersionCard>()));
-    m_radar->setVisible(isDeleted(inspection));
+    m_radar->setVisible(hasTombstone(inspection));
     m_note->setText(noteOn(inspection));
     m_note->setVisible(!m_note->text().isEmpty());
     m_shown = inspection;

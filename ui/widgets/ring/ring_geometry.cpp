@@ -173,7 +173,9 @@ KeyLabel placeKeyLabel(const RingLayout& layout, double place, QSizeF wished)
     label.lineFrom = layout.ring.at(place, layout.ring.outer + 1);
     label.lineTo = layout.ring.at(place, layout.ring.outer + dotDistance);
     label.leftward = wrapped(place) > 0.5;
-    label.text.setSize({std::min(wished.width(), room.width() / 2), wished.height()});
+    const double beside =
+        (label.leftward ? label.lineTo.x() - room.left() : room.right() - label.lineTo.x()) - toText;
+    label.text.setSize({std::min(wished.width(), std::max(beside - 1, leastLabel)), wished.height()});
     label.text.moveCenter(label.lineTo +
                           QPointF((label.leftward ? -1 : 1) * (toText + label.text.width() / 2), 0));
     if (label.text.left() < room.left() || label.text.right() > room.right()) // then it stands above the dot

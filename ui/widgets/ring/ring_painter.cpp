@@ -53,7 +53,7 @@ void drawWords(QPainter& painter, const RingLayout& layout, const RingPicture& p
         const double height = painter.boundingRect(room, Qt::TextWordWrap, text).height();
         if (height <= room.height() || role == FontRole::Headline) {
             painter.setPen(colour);
-            painter.drawText(room, Qt::TextWordWrap, text);
+            painter.drawText(room, Qt::TextWordWrap | Qt::TextDontClip, text);
         }
         room.setTop(room.top() + height + 3);
     };
