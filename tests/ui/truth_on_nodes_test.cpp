@@ -356,7 +356,7 @@ bool TruthOnNodesTest::knowsTheTruth(const QString& name)
     QStringList reached;
     int ready = 0;
     const QJsonArray members = ask(name, u"members"_s).value("members"_L1).toArray();
-    for (const QJsonValue& member : members) {
+    for (const auto& member : members) {
         ready += member["state"_L1] == "READY"_L1 ? 1 : 0;
         const QString other = member["name"_L1].toString();
         const bool isOnlyHeard = m_ledger.isCut(name, other) && m_ledger.stillHears.contains({name, other});

@@ -23,7 +23,7 @@ scenario::Script tourScript()
         {FailoverTour::tr("Writes go on. Another node keeps the copy for {A} as a hint."),
          "put \"green\" via B\nsleep 1500ms"},
         {FailoverTour::tr("More clients write, and the hints for {A} pile up."),
-         "load start\nwait 100 more writes succeed"},
+         "load start\nwait 45 more writes succeed"},
         {FailoverTour::tr("{A} starts again, and its hints fly home."),
          "load stop\nrestart A\nwait no hints are left\nwait A holds \"green\"\nsleep 2500ms\nexpect no "
          "write is lost"},
