@@ -133,8 +133,8 @@ QWidget* ConflictsPage::buildConflict()
     layout->addWidget(m_why);
     layout->addWidget(m_graphArea);
     layout->addLayout(m_cards);
-    layout->addWidget(m_merge);
-    layout->addStretch(1);
+    layout->addWidget(m_merge, 1);
+    layout->addStretch(); // for a key that has nothing to merge
     auto* scroll = new QScrollArea(this);
     scroll->setWidget(body);
     scroll->setWidgetResizable(true);

@@ -20,7 +20,7 @@ namespace {
 constexpr int noChoice = -1; // as QButtonGroup::checkedId()
 constexpr int unionChoice = 0;
 constexpr int mostChoices = 8; // of siblings with a value
-constexpr int textHeight = 150;
+constexpr int textHeight = 100;
 
 } // namespace
 
@@ -76,7 +76,7 @@ void MergeCard::build()
     layout->setSpacing(8);
     layout->addLayout(head);
     layout->addWidget(m_note);
-    layout->addWidget(m_text);
+    layout->addWidget(m_text, 1);
     layout->addLayout(foot);
 }
 
