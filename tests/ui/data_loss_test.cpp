@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Merges, deletions, exports and imports destroy only what they announce. Runs on one ringnode process.
 #include "tests/ui/screenshots.h"
+#include "ui/flows/bulk/job_bar.h"
 #include "ui/pages/conflicts/conflicts_page.h"
-#include "ui/pages/keys/job_bar.h"
 #include "ui/session/local_source.h"
 
 #include <QButtonGroup>
@@ -179,7 +179,7 @@ void DataLossTest::aChosenDeleteRemovesOnlyTheSiblingsShown()
     QCOMPARE(said == u"The key is deleted.", writtenMeanwhile.isEmpty());
 }
 
-// The prompt of KeysPage::askDelete() warns of this.
+// The prompt of BulkActs::askDelete() warns of this.
 void DataLossTest::aDeletionRemovesValuesWrittenAfterTheSelection()
 {
     DeleteJob job(client().nodes(), allOf({"cart"}));

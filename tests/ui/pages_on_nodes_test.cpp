@@ -2,6 +2,7 @@
 // The pages Keys, Conflicts, Requests, Events and Dashboard on a cluster of real ringnode processes, used by
 // mouse and keyboard.
 #include "tests/ui/screenshots.h"
+#include "ui/flows/bulk/bulk_acts.h"
 #include "ui/pages/conflicts/conflicts_page.h"
 #include "ui/pages/dashboard/dashboard_page.h"
 #include "ui/pages/keys/keys_page.h"
@@ -173,7 +174,7 @@ void PagesOnNodesTest::selectedKeysAreExportedDeletedAndImported()
     QTRY_COMPARE(part<QLabel>("keysChosen")->text(), QStringLiteral("10 selected"));
     shoot(QStringLiteral("keys-selected"));
     const QString file = m_folder->filePath(QStringLiteral("users.csv"));
-    m_window->findChild<KeysPage*>()->exportTo(file);
+    m_window->findChild<BulkActs*>()->exportTo(KeyChoice::withPrefix("user:"), file);
     QTRY_COMPARE_WITH_TIMEOUT(part<QLabel>("jobWords")->text(), QStringLiteral("Exported 10 keys"),
                               patienceMs);
     QFile exported(file);
@@ -188,7 +189,7 @@ void PagesOnNodesTest::selectedKeysAreExportedDeletedAndImported()
     QTRY_COMPARE_WITH_TIMEOUT(rows("keyTable"), 0, patienceMs);
     QVERIFY(get("user:3", 3)->siblings.isEmpty());
 
-    m_window->findChild<KeysPage*>()->importFrom(file, OnConflict::Replace);
+    m_window->findChild<BulkActs*>()->importFrom(file, OnConflict::Replace);
     QTRY_COMPARE_WITH_TIMEOUT(rows("keyTable"), 10, patienceMs);
     QCOMPARE(get("user:3", 3)->siblings.first().value, QByteArray("name"));
     part<QLineEdit>("keyPrefix")->clear();

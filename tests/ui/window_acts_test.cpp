@@ -2,6 +2,7 @@
 // What the window offers for a selection, what it asks first, and what it remembers; on a made-up cluster.
 #include "tests/ui/fake_source.h"
 #include "tests/ui/sample_cluster.h"
+#include "ui/flows/bulk/bulk_acts.h"
 #include "ui/pages/keys/keys_page.h"
 #include "ui/pages/plan/plan_page.h"
 #include "ui/shell/main_window.h"
@@ -145,7 +146,7 @@ void WindowActsTest::closingStopsAProductionClusterOnlyByName()
 void WindowActsTest::anImportAsksBeforeItReplacesProductionValues()
 {
     markAsProduction();
-    m_window->findChild<KeysPage*>()->importFrom(m_folder.filePath(QStringLiteral("keys.csv")),
+    m_window->findChild<BulkActs*>()->importFrom(m_folder.filePath(QStringLiteral("keys.csv")),
                                                  OnConflict::Replace);
     QVERIFY(m_window->findChild<DangerPrompt*>());
     QVERIFY(part<QLabel>("jobWords")->text().isEmpty());

@@ -172,6 +172,8 @@ const QList<Agreement>& agreements()
          QStringLiteral("restarting a production cluster is confirmed")},
         {QStringLiteral("ui/flows/access"), QStringLiteral("ui/widgets/forms"),
          QStringLiteral("the form to sign in has the same fields and buttons")},
+        {QStringLiteral("ui/flows/bulk"), QStringLiteral("ui/widgets/confirm"),
+         QStringLiteral("deleting many keys is confirmed")},
         {QStringLiteral("ui/replay"), QStringLiteral("ui/shell"),
          QStringLiteral("the window of a replay has the same theme button and sheet of keys")},
     };
@@ -251,6 +253,7 @@ const QList<Room>& rooms()
                                                         {QStringLiteral("ui/flows/clusters"), 10},
                                                         {QStringLiteral("ui/widgets/scene"), 10},
                                                         {QStringLiteral("ui/flows/samples"), 10},
+                                                        {QStringLiteral("ui/flows/bulk"), 10},
                                                         {QStringLiteral("ui/pages"), 11},
                                                         {QStringLiteral("ui/shell"), 12},
                                                         {QStringLiteral("ui/replay"), 12},

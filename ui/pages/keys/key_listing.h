@@ -6,7 +6,7 @@
 #pragma once
 
 #include "nodecore/client/node_client.h"
-#include "ui/pages/keys/packed_keys.h"
+#include "ui/flows/bulk/packed_keys.h"
 
 #include <QObject>
 

@@ -2,7 +2,7 @@
 #include "ui/pages/keys/keys_page.h"
 
 #include "nodecore/engine/ring/key_estimate.h"
-#include "ui/pages/keys/job_bar.h"
+#include "ui/flows/bulk/bulk_acts.h"
 #include "ui/pages/keys/key_delegate.h"
 #include "ui/pages/keys/key_table_model.h"
 #include "ui/session/words.h"
@@ -80,7 +80,7 @@ KeysPage::KeysPage(const PageContext& context, QWidget* parent)
 void KeysPage::build()
 {
     buildTable();
-    m_job = new JobBar(this);
+    m_bulk = new BulkActs(m_context.session, m_context.say, this);
     m_foot = makeLabel({}, QStringLiteral("secondary"), this);
     m_foot->setObjectName(QStringLiteral("keysFoot"));
     m_all = new QPushButton(tr("Select all"), this);
@@ -94,7 +94,7 @@ void KeysPage::build()
     layout->setSpacing(8);
     layout->addWidget(buildHead());
     layout->addWidget(buildActs());
-    layout->addWidget(m_job);
+    layout->addWidget(m_bulk->bar());
     layout->addWidget(m_table, 1);
     layout->addLayout(foot);
     forwardFocus(this, m_prefix);
@@ -165,10 +165,12 @@ QWidget* KeysPage::buildActs()
         layout->addWidget(button);
         m_table->addAction(action);
     };
-    add(tr("Export…"), "exportKeys",
-        addAct(tr("Export the selected keys…"), tr("Ctrl+E"), [this] { askExport(); }));
-    add(tr("Delete…"), "deleteKeys",
-        addAct(tr("Delete the selected keys…"), QKeySequence::Delete, [this] { askDelete(); }));
+    add(tr("Export…"), "exportKeys", addAct(tr("Export the selected keys…"), tr("Ctrl+E"), [this] {
+            m_bulk->askExport(KeyChoice::named(chosen()));
+        }));
+    add(tr("Delete…"), "deleteKeys", addAct(tr("Delete the selected keys…"), QKeySequence::Delete, [this] {
+            m_bulk->askDelete(KeyChoice::named(chosen()));
+        }));
     add(tr("Repair"), "repairKeys", addAct(tr("Repair the selected keys"), {}, [this] { repairChosen(); }));
     add(tr("Copy"), "copyKeys",
         addAct(tr("Copy the selected keys"), QKeySequence::Copy, [this] { copyChosen(); }));
@@ -217,7 +219,7 @@ void KeysPage::connectParts()
             m_listing.more();
     });
     connect(m_import, &QPushButton::clicked,
-            addAct(tr("Import keys from a file…"), {}, [this] { askImport(); }), &QAction::trigger);
+            addAct(tr("Import keys from a file…"), {}, [this] { m_bulk->askImport(); }), &QAction::trigger);
     connect(m_all, &QPushButton::clicked, this, &KeysPage::selectAll);
     connect(&m_listing, &KeyListing::stateChanged, this, &KeysPage::showListing);
     connect(&m_listing, &KeyListing::arrived, this, [this] {
@@ -243,9 +245,7 @@ void KeysPage::connectParts()
                 if (const Result<Key> key = Key::fromBytes(m_model->keyAt(current.row())))
                     m_context.session.select(*key);
             });
-    connect(m_job, &JobBar::ended, this, [this] {
-        if (!m_job->hasChangedKeys())
-            return;
+    connect(m_bulk, &BulkActs::keysChanged, this, [this] {
         m_table->clearSelection(); // the rows will be others
         list();
         m_listAgain.start();
@@ -259,8 +259,8 @@ void KeysPage::followCluster()
     m_model->setFacts(m_context.session.facts());
     showBadge();
     const bool isOutdated = m_clusterKeys != m_clusterKeysAtListing && m_clusterKeys <= mostKeysFollowed;
-    const bool isInUse = m_table->verticalScrollBar()->value() > 0 || chosenCount() > 0 || m_job->isBusy() ||
-                         m_listing.state() == KeyListing::State::Reading;
+    const bool isInUse = m_table->verticalScrollBar()->value() > 0 || chosenCount() > 0 ||
+                         m_bulk->bar()->isBusy() || m_listing.state() == KeyListing::State::Reading;
     if (isVisible() && (!m_hasListed || (isOutdated && !isInUse)))
         list();
 }
@@ -415,16 +415,6 @@ void KeysPage::finishSelectAll()
     m_selectsAll = false;
     m_table->selectAll();
     m_table->setFocus();
-}
-
-QList<QUrl> KeysPage::reachableNodes() const
-{
-    QList<QUrl> nodes;
-    for (const MemberSnapshot& member : m_context.session.facts().snapshot.members) {
-        if (member.reachable && !hasLeftRing(member))
-            nodes.append(member.url());
-    }
-    return nodes.isEmpty() ? m_context.session.source().client().nodes() : nodes;
 }
 
 } // namespace ringmaster

@@ -3,8 +3,6 @@
 // selected.
 #pragma once
 
-#include "nodecore/admin/bulk/importer.h"
-#include "nodecore/admin/bulk/reader.h"
 #include "ui/pages/keys/key_details.h"
 #include "ui/pages/keys/key_listing.h"
 #include "ui/pages/page.h"
@@ -19,8 +17,8 @@ class QTableView;
 
 namespace ringmaster {
 
+class BulkActs;
 class ChosenKeys;
-class JobBar;
 class KeyTableModel;
 
 PageSpec keysPage();
@@ -32,10 +30,6 @@ public:
 
     // subject: a prefix.
     void showSubject(const QString& subject) override;
-
-    // What the file dialogs call.
-    void exportTo(const QString& path);
-    void importFrom(const QString& path, OnConflict onConflict, const RecordColumns& columns = {});
 
 protected:
     void showEvent(QShowEvent* event) override;
@@ -62,13 +56,8 @@ private:
 
     ChosenKeys chosen() const;
     int chosenCount() const;
-    void askDelete();
-    void askExport();
-    void askImport();
-    void runImport(const QString& path, OnConflict onConflict, const RecordColumns& columns);
     void repairChosen();
     void copyChosen();
-    QList<QUrl> reachableNodes() const;
 
     const PageContext m_context;
     KeyListing m_listing;
@@ -89,7 +78,7 @@ private:
     QPushButton* m_stop = nullptr;
     QWidget* m_acts = nullptr;
     QLabel* m_chosen = nullptr;
-    JobBar* m_job = nullptr;
+    BulkActs* m_bulk = nullptr;
     QTableView* m_table = nullptr;
     QLabel* m_foot = nullptr;
     QPushButton* m_all = nullptr;

@@ -2,7 +2,7 @@
 // One line for the job that runs: what it does, how far it is, and how it ended. Hidden while there is none.
 #pragma once
 
-#include "ui/pages/keys/key_job.h"
+#include "ui/flows/bulk/key_job.h"
 
 #include <QWidget>
 

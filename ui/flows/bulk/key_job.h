@@ -7,7 +7,7 @@
 #include "nodecore/admin/bulk/key_exporter.h"
 #include "nodecore/admin/bulk/key_remover.h"
 #include "nodecore/io/files/durable_file.h"
-#include "ui/pages/keys/chosen_keys.h"
+#include "ui/flows/bulk/chosen_keys.h"
 
 #include <QFile>
 

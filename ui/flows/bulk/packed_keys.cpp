@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/pages/keys/packed_keys.h"
+#include "ui/flows/bulk/packed_keys.h"
 
 namespace ringmaster {
 

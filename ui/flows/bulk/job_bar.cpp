@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/pages/keys/job_bar.h"
+#include "ui/flows/bulk/job_bar.h"
 
 #include "ui/session/words.h"
 #include "ui/theme/style_sheet.h"

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/pages/keys/key_job.h"
+#include "ui/flows/bulk/key_job.h"
 
 #include "ui/session/words.h"
 

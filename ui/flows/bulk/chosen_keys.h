@@ -2,7 +2,7 @@
 // The keys that a person has selected: rows of a PackedKeys, taken one after another.
 #pragma once
 
-#include "ui/pages/keys/packed_keys.h"
+#include "ui/flows/bulk/packed_keys.h"
 
 namespace ringmaster {
 
@@ -14,6 +14,14 @@ public:
     };
 
     ChosenKeys() = default;
+    // Chooses all of the keys.
+    explicit ChosenKeys(PackedKeys keys)
+        : m_keys(std::move(keys))
+        , m_count(m_keys.size())
+    {
+        if (m_count > 0)
+            m_rows.append({0, m_count - 1});
+    }
     // rows: ascending, not overlapping, within keys.
     ChosenKeys(PackedKeys keys, QList<Rows> rows)
         : m_keys(std::move(keys))

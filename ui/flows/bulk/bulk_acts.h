@@ -1,0 +1,51 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Deleting, exporting and importing many keys: the questions, the jobs, and the bar that shows them. One job
+// runs at a time. No function blocks; an act that cannot begin says why in the status line.
+#pragma once
+
+#include "nodecore/admin/bulk/importer.h"
+#include "nodecore/admin/bulk/reader.h"
+#include "ui/flows/bulk/job_bar.h"
+#include "ui/flows/bulk/key_choice.h"
+
+#include <functional>
+
+namespace ringmaster {
+
+class Session;
+
+class BulkActs : public QObject {
+    Q_OBJECT
+public:
+    // say: shows a sentence in the status line. page: owns this object, the bar and the dialogs.
+    BulkActs(Session& session, std::function<void(const QString&)> say, QWidget* page);
+
+    // For the page's layout. Hidden until the first job.
+    JobBar* bar() const { return m_bar; }
+
+    void askDelete(const KeyChoice& choice);
+    void askExport(const KeyChoice& choice);
+    // path: empty to choose a file first.
+    void askImport(const QString& path = {});
+
+    // What the dialogs call.
+    void exportTo(const KeyChoice& choice, const QString& path);
+    void importFrom(const QString& path, OnConflict onConflict, const RecordColumns& columns = {});
+
+Q_SIGNALS:
+    // A job that wrote or deleted keys has ended. A slow replica may list a deleted key for a moment longer.
+    void keysChanged();
+
+private:
+    bool mayBegin();
+    void withKeys(const KeyChoice& choice, const std::function<void(const ChosenKeys&)>& act);
+    void runImport(const QString& path, OnConflict onConflict, const RecordColumns& columns);
+    QList<QUrl> reachableNodes() const;
+
+    Session& m_session;
+    std::function<void(const QString&)> m_say;
+    QWidget* m_page;
+    JobBar* m_bar;
+};
+
+} // namespace ringmaster
