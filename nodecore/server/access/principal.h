@@ -3,9 +3,9 @@
 #pragma once
 
 #include "nodecore/base/types.h"
+#include "nodecore/protocol/rights.h"
 #include "nodecore/protocol/token_text.h"
 #include "nodecore/protocol/words/error_word.h"
-#include "nodecore/server/access/rights.h"
 
 #include <functional>
 #include <memory>

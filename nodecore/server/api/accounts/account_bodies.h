@@ -4,7 +4,7 @@
 #pragma once
 
 #include "nodecore/base/result.h"
-#include "nodecore/server/access/rights.h"
+#include "nodecore/protocol/rights.h"
 
 #include <chrono>
 

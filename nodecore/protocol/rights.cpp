@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/server/access/rights.h"
+#include "nodecore/protocol/rights.h"
 
 #include <algorithm>
 #include <map>
