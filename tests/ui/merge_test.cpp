@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Putting siblings together: lines, JSON and words, with and without what all writers had read.
-#include "ui/pages/conflicts/common_parts.h"
-#include "ui/pages/conflicts/json_merge.h"
-#include "ui/pages/conflicts/line_merge.h"
+#include "nodecore/client/merge/common_parts.h"
+#include "nodecore/client/merge/json_merge.h"
+#include "nodecore/client/merge/line_merge.h"
 #include "ui/pages/conflicts/merge_card.h"
 #include "ui/pages/conflicts/merge_draft.h"
 #include "ui/pages/conflicts/sibling_card.h"

@@ -2,8 +2,8 @@
 #include "ui/pages/conflicts/merge_draft.h"
 
 #include "nodecore/base/utf8.h"
-#include "ui/pages/conflicts/json_merge.h"
-#include "ui/pages/conflicts/line_merge.h"
+#include "nodecore/client/merge/json_merge.h"
+#include "nodecore/client/merge/line_merge.h"
 #include "ui/session/words.h"
 #include "ui/widgets/values/value_text.h"
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/pages/conflicts/sibling_card.h"
 
-#include "ui/pages/conflicts/common_parts.h"
+#include "nodecore/client/merge/common_parts.h"
 #include "ui/theme/glyphs.h"
 #include "ui/theme/style_sheet.h"
 #include "ui/widgets/values/value_text.h"

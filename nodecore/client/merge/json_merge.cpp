@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/pages/conflicts/json_merge.h"
+#include "nodecore/client/merge/json_merge.h"
 
 #include <QCoreApplication>
 #include <QHash>

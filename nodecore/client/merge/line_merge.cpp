@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/pages/conflicts/line_merge.h"
+#include "nodecore/client/merge/line_merge.h"
 
-#include "ui/pages/conflicts/common_parts.h"
+#include "nodecore/client/merge/common_parts.h"
 
 #include <QMap>
 

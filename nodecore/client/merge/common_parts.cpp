@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/pages/conflicts/common_parts.h"
+#include "nodecore/client/merge/common_parts.h"
 
 #include <vector>
 
