@@ -1,0 +1,29 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// What the user who is signed in may do. Each function returns the reason against an act as a sentence, or
+// nothing if the act is allowed. An open cluster allows everything. The nodes decide by the same rules.
+#pragma once
+
+#include "nodecore/protocol/words/access_words.h"
+
+#include <QByteArray>
+#include <QString>
+
+class QAction;
+class QWidget;
+
+namespace ringmaster {
+
+class ClusterSource;
+
+QString whyNot(ClusterSource& source, UserRole needed);
+// keyOrPrefix: allowed if the user may write every key that begins with it.
+QString whyNotWrite(ClusterSource& source, const QByteArray& keyOrPrefix);
+// Allowed if the user may write at least the keys of one grant.
+QString whyNotWriteAny(ClusterSource& source);
+
+// A reason disables the control and replaces its tool tip. Without one, the control has its own tool tip, and
+// is enabled if `isPossible`.
+void setAllowed(QWidget* control, const QString& reason, bool isPossible = true);
+void setAllowed(QAction* control, const QString& reason, bool isPossible = true);
+
+} // namespace ringmaster
