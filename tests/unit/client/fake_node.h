@@ -4,6 +4,7 @@
 #pragma once
 
 #include "nodecore/base/utf8.h"
+#include "nodecore/io/stream/reserved_port.h"
 
 #include <QHash>
 #include <QJsonArray>
@@ -51,7 +52,7 @@ public:
     explicit FakeNode(Handler handler)
         : m_handler(std::move(handler))
     {
-        listen(0);
+        listen(m_reserved.port());
     }
 
     bool listen(quint16 port)
@@ -146,6 +147,8 @@ private:
     }
 
     Handler m_handler;
+    ReservedPort m_reserved =
+        ReservedPort::on(QHostAddress::LocalHost).value(); // also while the node is dead
     std::unique_ptr<QTcpServer> m_server;
     quint16 m_port = 0;
     int m_connections = 0;

@@ -298,19 +298,22 @@ private Q_SLOTS:
     {
         const auto n1 = closedNode(u"n1"_s);
         const auto n2 = closedNode(u"n2"_s, {n1->host->peerAddress()});
-        auto n3 = closedNode(u"n3"_s, {n1->host->peerAddress()});
+        const QString address = addressForRestart();
+        const auto startN3 = [&] {
+            return std::make_unique<HostedNode>(u"n3"_s, QStringList{n1->host->peerAddress()},
+                                                [&](NodeHostOptions& options, MemoryStore&) {
+                                                    options.tls = m_pki.node(u"n3"_s);
+                                                    options.node.peerAddress = address;
+                                                });
+        };
+        auto n3 = startN3();
         const auto allSeeN3 = [&](SwimState state) {
             return stateOf(*n1, u"n3"_s) == state && stateOf(*n2, u"n3"_s) == state;
         };
         QTRY_VERIFY_WITH_TIMEOUT(allSeeN3(SwimState::Alive), patienceMs);
-        const QString address = n3->host->peerAddress();
         n3.reset();
         QTRY_VERIFY_WITH_TIMEOUT(allSeeN3(SwimState::Down), patienceMs);
-        const HostedNode again(u"n3"_s, {n1->host->peerAddress()},
-                               [&](NodeHostOptions& options, MemoryStore&) {
-                                   options.tls = m_pki.node(u"n3"_s);
-                                   options.node.peerAddress = address;
-                               });
+        n3 = startN3();
         QTRY_VERIFY_WITH_TIMEOUT(allSeeN3(SwimState::Alive), patienceMs);
         QCOMPARE(n1->logged(u"stranger"_s) + n2->logged(u"stranger"_s), 0);
     }

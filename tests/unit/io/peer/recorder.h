@@ -2,6 +2,7 @@
 // A PeerHandler for tests: one "node" with a transport, which writes down what happens to it.
 #pragma once
 
+#include "nodecore/admin/launch/local/ports.h"
 #include "nodecore/io/peer/transport.h"
 
 #include <QHash>
@@ -10,6 +11,12 @@
 #include <functional>
 
 namespace ringmaster {
+
+// For a peer that stops and returns. Any process's next connection could take a port that the system chose.
+inline QString addressForRestart()
+{
+    return QStringLiteral("127.0.0.1:%1").arg(freePorts(1).value(0));
+}
 
 class PeerRecorder final : public PeerHandler {
 public:

@@ -243,8 +243,8 @@ private Q_SLOTS:
         PeerRecorder a(1);
         a.start();
         auto b = std::make_unique<PeerRecorder>(2, 1);
-        b->start();
-        const QString address = b->address();
+        const QString address = addressForRestart();
+        b->start(address);
         a.transport.setPeers({address});
         QTRY_VERIFY(a.isLinkedWith(*b));
         b.reset();
