@@ -1,0 +1,109 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "nodecore/client/key_edit.h"
+
+#include "nodecore/client/client_ttl.h"
+
+#include <QUuid>
+
+#include <algorithm>
+#include <memory>
+
+namespace ringmaster {
+namespace {
+
+// Each step's callback keeps the object alive.
+class EditSaver : public std::enable_shared_from_this<EditSaver> {
+public:
+    EditSaver(NodeClient& client, KeyEdit edit, QObject* context, ClientCallback<KeyEditOutcome> done)
+        : m_client(client)
+        , m_edit(std::move(edit))
+        , m_context(context)
+        , m_done(std::move(done))
+    {}
+
+    void begin() { m_client.get(m_edit.key, {}, m_context, then(&EditSaver::takePresent)); }
+
+private:
+    using Kind = KeyEditOutcome::Kind;
+    using Step = void (EditSaver::*)(const ClientValue&);
+
+    // refused: called if the condition of a write does not hold.
+    ClientCallback<ClientValue> then(Step step, void (EditSaver::*refused)() = nullptr)
+    {
+        return [self = shared_from_this(), step, refused](const ClientResult<ClientValue>& result) {
+            if (result)
+                std::invoke(step, *self, *result);
+            else if (refused != nullptr && result.error().word == ErrorWord::PreconditionFailed)
+                std::invoke(refused, *self);
+            else
+                self->m_done(tl::unexpected(result.error()));
+        };
+    }
+
+    static ClientOptions ifStill(const ClientValue& read)
+    {
+        ClientOptions options;
+        options.ifAbsent = read.siblings.isEmpty();
+        options.ifUnchanged = !options.ifAbsent;
+        options.idempotencyId = QUuid::createUuid().toByteArray(QUuid::Id128);
+        return options;
+    }
+
+    void put(const Key& key, const ClientValue& read, ClientCallback<ClientValue> done)
+    {
+        ClientOptions options = ifStill(read);
+        options.ttl = m_edit.ttl.value_or(ttlOfMerge(m_present.siblings));
+        m_client.put(key, m_edit.value, read.context, options, m_context, std::move(done));
+    }
+
+    void takePresent(const ClientValue& present)
+    {
+        if (!haveSameVersions(present, m_edit.opened))
+            return reportChange(present);
+        m_present = present;
+        if (m_edit.newName)
+            m_client.get(*m_edit.newName, {}, m_context, then(&EditSaver::takeNewName));
+        else
+            put(m_edit.key, present, then(&EditSaver::reportSaved, &EditSaver::readChange));
+    }
+
+    void takeNewName(const ClientValue& present)
+    {
+        if (!present.siblings.isEmpty())
+            return reportNameTaken();
+        put(*m_edit.newName, present, then(&EditSaver::removeOldName, &EditSaver::reportNameTaken));
+    }
+
+    void removeOldName(const ClientValue& written)
+    {
+        m_client.remove(m_edit.key, m_present.context, ifStill(m_present), m_context,
+                        [done = m_done, written](const ClientResult<ClientValue>& removed) {
+                            done(KeyEditOutcome{removed ? Kind::Saved : Kind::OldKeyLeft, written});
+                        });
+    }
+
+    void readChange() { m_client.get(m_edit.key, {}, m_context, then(&EditSaver::reportChange)); }
+    void reportChange(const ClientValue& present) { m_done(KeyEditOutcome{Kind::Changed, present}); }
+    void reportSaved(const ClientValue& written) { m_done(KeyEditOutcome{Kind::Saved, written}); }
+    void reportNameTaken() { m_done(KeyEditOutcome{Kind::NameTaken, {}}); }
+
+    NodeClient& m_client;
+    KeyEdit m_edit;
+    QObject* m_context;
+    ClientCallback<KeyEditOutcome> m_done;
+    ClientValue m_present;
+};
+
+} // namespace
+
+bool haveSameVersions(const ClientValue& a, const ClientValue& b)
+{
+    return std::ranges::is_permutation(a.siblings, b.siblings, {}, &ClientSibling::dot, &ClientSibling::dot);
+}
+
+void saveKeyEdit(NodeClient& client, KeyEdit edit, QObject* context, ClientCallback<KeyEditOutcome> done)
+{
+    std::make_shared<EditSaver>(client, std::move(edit), context, std::move(done))->begin();
+}
+
+} // namespace ringmaster
