@@ -6,8 +6,12 @@
 // selects its own key again and asks.
 #pragma once
 
-#include "nodecore/base/key.h"
+#include "ui/session/key_value_port.h"
+#include "ui/widgets/editor/edit_controls.h"
+#include "ui/widgets/editor/key_draft.h"
 
+#include <QElapsedTimer>
+#include <QPointer>
 #include <QWidget>
 
 #include <functional>
@@ -16,6 +20,7 @@ namespace ringmaster {
 
 class Session;
 class Theme;
+class UnsavedPrompt;
 
 class KeyEditor : public QWidget {
     Q_OBJECT
@@ -40,6 +45,44 @@ Q_SIGNALS:
     void ringAsked(const ringmaster::Key& key);   // on the page Live
     void formsAsked(const ringmaster::Key& key);  // the Write form
     void said(const QString& message);            // for the status line
+
+protected:
+    bool event(QEvent* event) override;
+    void showEvent(QShowEvent* event) override;
+
+private:
+    void connectControls();
+    void noteAnswer();
+    void followSelection();
+    void open(const std::optional<Key>& key, const std::optional<ClientValue>& value);
+    void beginNaming(KeyDraft::Purpose purpose, const QString& name);
+    void duplicate();
+    void discard();
+    void takeFields();
+    void showState();
+    void showActs();
+    void showAnnouncement();
+    void save(const std::function<void()>& then = {});
+    void takeOutcome(const KeyEdit& edit, const KeyEditOutcome& outcome);
+    void offerMerge(const ClientValue& present);
+    bool isUnsaved();
+    QString whyNotSave() const;
+    QString command() const;
+    std::chrono::seconds timeLeft() const; // of the selected key; 0: it does not expire
+
+    Session& m_session;
+    const Theme& m_theme;
+    EditControls m_controls;
+    KeyDraft m_draft;
+    QString m_problem; // of the last save, until the next change
+    qint64 m_chosen = 0;
+    bool m_wantsFocus = false;
+    PendingCall m_saving;
+    std::function<void()> m_afterSave; // if it succeeds
+    QPointer<UnsavedPrompt> m_question;
+    // The session's latest answer tells the time left when it was read, and is not read again while it holds.
+    ClientValue m_answer;
+    QElapsedTimer m_sinceAnswer;
 };
 
 } // namespace ringmaster

@@ -139,6 +139,12 @@ QByteArray indented(const QByteArray& json)
     return Indenter(json).run(std::numeric_limits<qsizetype>::max());
 }
 
+std::optional<QByteArray> indentedWithin(const QByteArray& json, qsizetype mostBytes)
+{
+    const QByteArray lines = Indenter(json).run(mostBytes);
+    return lines.size() <= mostBytes ? std::optional(lines) : std::nullopt;
+}
+
 ShownText indentedJson(const QByteArray& json)
 {
     return shownOf(Indenter(json).run(mostValueShown));

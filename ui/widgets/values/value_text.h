@@ -6,6 +6,8 @@
 #include <QByteArray>
 #include <QString>
 
+#include <optional>
+
 namespace ringmaster {
 
 enum class ValueKind { Text, Json, Hex, Image };
@@ -28,6 +30,8 @@ ShownText plainText(const QByteArray& value);
 // The same tokens in the same order, one member a line, indented by two blanks: numbers keep their digits and
 // members their order, which a parser would not promise. REQUIRES: valid JSON.
 QByteArray indented(const QByteArray& json);
+// The same; nothing if the result would have more than mostBytes.
+std::optional<QByteArray> indentedWithin(const QByteArray& json, qsizetype mostBytes);
 // As plainText().
 ShownText indentedJson(const QByteArray& json);
 

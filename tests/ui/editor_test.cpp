@@ -1,0 +1,273 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The key editor on a real node, and its conversion of values to text and back.
+#include "tests/support/hosted_node.h"
+#include "tests/ui/screenshots.h"
+#include "ui/session/remote_source.h"
+#include "ui/session/session.h"
+#include "ui/theme/theme.h"
+#include "ui/widgets/editor/changed_prompt.h"
+#include "ui/widgets/editor/editable_text.h"
+#include "ui/widgets/editor/key_editor.h"
+#include "ui/widgets/editor/unsaved_prompt.h"
+#include "ui/widgets/values/diff_view.h"
+
+#include <QLabel>
+#include <QLineEdit>
+#include <QRandomGenerator>
+#include <QSignalSpy>
+
+using namespace ringmaster;
+using namespace Qt::StringLiterals;
+using namespace std::chrono_literals;
+
+namespace {
+
+constexpr int patienceMs = 60'000;
+
+Key keyOf(const QByteArray& name)
+{
+    return Key::fromBytes(name).value();
+}
+
+} // namespace
+
+class EditorTest : public QObject {
+    Q_OBJECT
+
+    std::unique_ptr<HostedNode> m_node;
+    std::unique_ptr<RemoteSource> m_source;
+    std::unique_ptr<Session> m_session;
+    Theme m_theme{ThemeMode::Light};
+    std::unique_ptr<KeyEditor> m_editor;
+
+    template <class T>
+    T* part(const char* name = nullptr) const
+    {
+        return m_editor->findChild<T*>(QString::fromLatin1(name));
+    }
+    QPlainTextEdit* text() const { return part<QPlainTextEdit>("editorValue"); }
+    QString announcement() const { return part<QLabel>("editorAnnouncement")->text(); }
+
+    ClientValue await(const std::function<void(ClientCallback<ClientValue>)>& call)
+    {
+        std::optional<ClientResult<ClientValue>> answer;
+        call([&](const ClientResult<ClientValue>& result) { answer = result; });
+        if (!QTest::qWaitFor([&] { return answer.has_value(); }, patienceMs) || !*answer)
+            qFatal("The node did not answer.");
+        return **answer;
+    }
+    ClientValue read(const QByteArray& name)
+    {
+        return await([&](auto done) { m_source->client().get(keyOf(name), {}, this, done); });
+    }
+    QByteArrayList valuesOf(const QByteArray& name)
+    {
+        QByteArrayList values;
+        for (const ClientSibling& sibling : read(name).siblings)
+            values += sibling.value;
+        return values;
+    }
+    void write(const QByteArray& name, const QByteArray& value, std::chrono::seconds ttl = {})
+    {
+        ClientOptions options;
+        options.ttl = ttl;
+        const QByteArray context = read(name).context;
+        await([&](auto done) { m_source->client().put(keyOf(name), value, context, options, this, done); });
+    }
+    bool open(const QByteArray& name)
+    {
+        m_session->select(keyOf(name));
+        m_editor->edit();
+        return QTest::qWaitFor([&] { return announcement().startsWith(u"Save"); }, patienceMs);
+    }
+    void retype(const QString& old, const QString& typed)
+    {
+        text()->moveCursor(QTextCursor::Start);
+        QVERIFY(text()->find(old));
+        QTest::keyClicks(text(), typed);
+    }
+    void pressSave() { QTest::keyClick(text(), Qt::Key_S, Qt::ControlModifier); }
+    bool saves(const std::function<void()>& act)
+    {
+        QSignalSpy written(m_editor.get(), &KeyEditor::keyWritten);
+        act();
+        return written.wait(patienceMs);
+    }
+
+private Q_SLOTS:
+    void initTestCase()
+    {
+        m_node =
+            std::make_unique<HostedNode>(u"n1"_s, QStringList(), [](NodeHostOptions& options, MemoryStore&) {
+                options.node.replicas = 1;
+            });
+        m_source = std::make_unique<RemoteSource>(QUrl(u"http://"_s + m_node->host->httpAddress()));
+        m_session = std::make_unique<Session>(*m_source);
+        m_source->start();
+        QTRY_VERIFY_WITH_TIMEOUT(m_session->facts().availability.isWhole(), patienceMs);
+    }
+    void init()
+    {
+        m_session->clearSelection();
+        m_editor = std::make_unique<KeyEditor>(*m_session, m_theme);
+        m_theme.applyTo(m_editor.get());
+        m_editor->resize(400, 690);
+        m_editor->show();
+    }
+    void cleanup() { m_editor.reset(); }
+    void cleanupTestCase()
+    {
+        m_session.reset();
+        m_source.reset();
+        m_node.reset();
+    }
+
+    void anyValueComesBackUnchangedThroughEachForm()
+    {
+        const QByteArrayList pieces{"a",
+                                    " ",
+                                    "\n",
+                                    "\r\n",
+                                    "\r",
+                                    "\t",
+                                    "\xc2\xa0",
+                                    "é",
+                                    "↩",
+                                    "\xe2\x80\xa9",
+                                    "\xef\xbb\xbf",
+                                    "\xff",
+                                    "😀",
+                                    "{\"a\": 1.50}",
+                                    "[1,\"a, b\"]",
+                                    QByteArray(1, '\0'),
+                                    QByteArray(1999, 'x')};
+        QRandomGenerator random(30);
+        QPlainTextEdit document;
+        for (int round = 0; round < 500; ++round) {
+            QByteArray value;
+            for (int count = random.bounded(5); count > 0; --count)
+                value += pieces.at(random.bounded(pieces.size()));
+            QVERIFY(EditableText::of(value));
+            for (const EditForm form : {EditForm::Text, EditForm::Json, EditForm::Hex}) {
+                if (const auto editable = EditableText::of(value, form)) {
+                    document.setPlainText(editable->text());
+                    QString shown = document.document()->toRawText();
+                    QCOMPARE(editable->valueOf(shown.replace(QChar::ParagraphSeparator, u'\n')).value(),
+                             value);
+                }
+            }
+        }
+    }
+
+    void changingAFieldKeepsTheStyleAndTheExpiry_data()
+    {
+        QTest::addColumn<QByteArray>("value");
+        QTest::newRow("compact") << QByteArray(R"({"seats":4,"price":1.50,"a":[]})");
+        QTest::newRow("spaced") << QByteArray("{\"seats\": 4, \"b\": \"x,\\\"y:\"}");
+        QTest::newRow("by hand") << QByteArray("{\r\n\t\"seats\" : 4\r\n}\r\n");
+        QTest::newRow("one long line") << "seats 4" + QByteArray(1024 * 1024 - 16, 'x');
+    }
+    void changingAFieldKeepsTheStyleAndTheExpiry()
+    {
+        QFETCH(QByteArray, value);
+        write("user:1", value, 1h);
+        QVERIFY(open("user:1"));
+        retype(u"4"_s, u"12"_s);
+        QVERIFY(saves([&] { pressSave(); }));
+        QCOMPARE(valuesOf("user:1"), {value.replace("4", "12")});
+        const std::chrono::seconds ttl = read("user:1").siblings.first().ttl;
+        QVERIFY(ttl > 50min && ttl <= 1h);
+    }
+
+    void anExpiryKeepsTheValue()
+    {
+        write("binary", "\xff\xfe\r");
+        QVERIFY(open("binary"));
+        auto* expiry = part<QLineEdit>("editorExpiry");
+        for (const auto& [typed, expires] : {std::pair{u"1h"_s, true}, {u"never"_s, false}}) {
+            QTest::keyClicks(expiry, typed);
+            QVERIFY(announcement().contains(u"The value stays."));
+            QVERIFY(saves([&] { QTest::keyClick(expiry, Qt::Key_Return); }));
+            QCOMPARE(valuesOf("binary"), {"\xff\xfe\r"});
+            QCOMPARE(read("binary").siblings.first().ttl > 0s, expires);
+        }
+    }
+
+    void invalidJsonIsNotSaved()
+    {
+        write("json", R"({"a":1})");
+        QVERIFY(open("json"));
+        retype(u"1"_s, u"one"_s);
+        QVERIFY2(announcement().contains(u"line 2"), qPrintable(announcement()));
+        QVERIFY(!part<QPushButton>("editorSave")->isEnabled());
+        pressSave();
+        QCOMPARE(valuesOf("json"), {R"({"a":1})"});
+    }
+
+    void aChangeMeanwhileIsMergedNotReplaced()
+    {
+        write("cart", R"({"tea":1,"milk":2})");
+        QVERIFY(open("cart"));
+        retype(u"1"_s, u"5"_s);
+        write("cart", R"({"tea":1,"milk":3})");
+        pressSave();
+        QTRY_VERIFY_WITH_TIMEOUT(part<ChangedPrompt>(), patienceMs);
+        QCOMPARE(valuesOf("cart"), {R"({"tea":1,"milk":3})"});
+        keepScreenshot(*part<ChangedPrompt>(), u"editor-changed"_s);
+        part<QPushButton>("takeMerge")->click();
+        keepScreenshot(*m_editor, u"editor"_s);
+        QVERIFY(saves([&] { pressSave(); }));
+        QCOMPARE(valuesOf("cart"), {R"({"tea":5,"milk":3})"});
+    }
+
+    void anotherSelectionAsksAboutUnsavedText()
+    {
+        write("first", "old");
+        write("second", "other");
+        QVERIFY(open("first"));
+        retype(u"old"_s, u"new"_s);
+        m_session->select(keyOf("second"));
+        QCOMPARE(m_session->selectedKey(), keyOf("first"));
+        QVERIFY(saves([&] { part<UnsavedPrompt>()->findChild<QPushButton*>(u"save"_s)->click(); }));
+        QTRY_COMPARE_WITH_TIMEOUT(text()->toPlainText(), u"other"_s, patienceMs);
+        QCOMPARE(valuesOf("first"), {"new"});
+        QCOMPARE(valuesOf("second"), {"other"});
+    }
+
+    void renameAndDuplicateReplaceNoOtherKey()
+    {
+        write("from", "mine", 1h);
+        write("taken", "theirs");
+        QVERIFY(open("from"));
+        auto* name = part<QLineEdit>("editorName");
+        for (const auto& [act, target] :
+             {std::pair{"editorRename", "moved"}, {"editorDuplicate", "copied"}}) {
+            part<QPushButton>(act)->click();
+            name->setText(u"taken"_s);
+            pressSave();
+            QTRY_VERIFY_WITH_TIMEOUT(announcement().contains(u"exists"), patienceMs);
+            name->setText(QString::fromLatin1(target));
+            QVERIFY(saves([&] { pressSave(); }));
+            QCOMPARE(m_session->selectedKey(), keyOf(target));
+            QCOMPARE(valuesOf(target), {"mine"});
+            QVERIFY(read(target).siblings.first().ttl > 50min);
+        }
+        QCOMPARE(valuesOf("taken"), {"theirs"});
+        QCOMPARE(valuesOf("from"), {});
+        QCOMPARE(valuesOf("moved"), {"mine"});
+        m_editor->createKey("from");
+        QTest::keyClicks(text(), u"again"_s);
+        QVERIFY(saves([&] { pressSave(); }));
+        QCOMPARE(valuesOf("from"), {"again"});
+    }
+
+    void aDifferenceHasTheChangedLines()
+    {
+        QCOMPARE(differenceOf(R"({"a":1,"b":2})", R"({"a":1,"b":3})").join(u'|'),
+                 uR"(  {|    "a": 1,|-   "b": 2|+   "b": 3|  })"_s);
+        QCOMPARE(differenceOf(std::nullopt, "x"), {u"+ x"_s});
+    }
+};
+
+QTEST_MAIN(EditorTest)
+#include "editor_test.moc"

@@ -1,0 +1,114 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/widgets/editor/edit_controls.h"
+
+#include "ui/theme/elided_label.h"
+#include "ui/theme/flow_layout.h"
+#include "ui/theme/focus.h"
+#include "ui/theme/style_sheet.h"
+#include "ui/widgets/editor/key_editor.h"
+#include "ui/widgets/editor/value_editor.h"
+#include "ui/widgets/inspector/placement_table.h"
+
+#include <QBoxLayout>
+#include <QLineEdit>
+
+namespace ringmaster {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+QPushButton* editButton(const QString& text, const QString& name, const QString& kind, QWidget* parent)
+{
+    auto* button = new QPushButton(text, parent);
+    button->setObjectName(name);
+    button->setProperty("kind", kind);
+    return button;
+}
+
+QHBoxLayout* editRow(std::initializer_list<QWidget*> widgets, QWidget* stretched)
+{
+    auto* row = new QHBoxLayout;
+    for (QWidget* widget : widgets) {
+        if (widget == nullptr)
+            row->addStretch(1);
+        else
+            row->addWidget(widget, widget == stretched ? 1 : 0);
+    }
+    return row;
+}
+
+} // namespace
+
+EditControls::EditControls(const Theme& theme, CommandLink::Script command, QWidget* editor)
+    : nothing(makeLabel({}, u"secondary"_s, editor))
+    , body(new QWidget(editor))
+    , title(new ElidedLabel(u"headline"_s, body))
+    , name(new QLineEdit(body))
+    , ring(editButton(KeyEditor::tr("Show on the ring"), u"editorRing"_s, u"link"_s, body))
+    , value(new ValueEditor(theme, body))
+    , expiry(new QLineEdit(body))
+    , save(editButton(KeyEditor::tr("Save"), u"editorSave"_s, u"primary"_s, body))
+    , discard(editButton(KeyEditor::tr("Discard"), u"editorDiscard"_s, {}, body))
+    , merge(editButton(KeyEditor::tr("Merge…"), u"editorMerge"_s, u"primary"_s, body))
+    , remove(editButton(KeyEditor::tr("Delete…"), u"editorDelete"_s, u"danger"_s, body))
+    , announcement(makeLabel({}, u"secondary"_s, body))
+    , stored(new QWidget(body))
+    , copies(new PlacementTable(theme, stored))
+    , rename(editButton(KeyEditor::tr("Rename"), u"editorRename"_s, u"link"_s, stored))
+    , duplicate(editButton(KeyEditor::tr("Duplicate"), u"editorDuplicate"_s, u"link"_s, stored))
+    , history(editButton(KeyEditor::tr("History…"), u"editorHistory"_s, u"link"_s, stored))
+    , forms(editButton(KeyEditor::tr("Write form"), u"editorForms"_s, u"link"_s, stored))
+{
+    nothing->setObjectName(u"editorNothing"_s);
+    nothing->setWordWrap(true);
+    nothing->setAlignment(Qt::AlignCenter);
+    title->setObjectName(u"editorKey"_s);
+    title->setMinimumHeight(28);
+    name->setObjectName(u"editorName"_s);
+    name->setProperty("data", u"true"_s);
+    name->setAccessibleName(KeyEditor::tr("Name of the key"));
+    name->setPlaceholderText(name->accessibleName());
+    expiry->setObjectName(u"editorExpiry"_s);
+    expiry->setAccessibleName(KeyEditor::tr("Expires"));
+    expiry->setToolTip(KeyEditor::tr("A time such as 90s, 10m, 2h or 7d, or “never”. Return saves."));
+    save->setToolTip(QKeySequence(QKeySequence::Save).toString(QKeySequence::NativeText));
+    announcement->setObjectName(u"editorAnnouncement"_s);
+    announcement->setWordWrap(true);
+    announcement->setAlignment(Qt::AlignTop);
+    announcement->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
+    announcement->setFixedHeight(48); // no control moves when the sentence changes
+    layOut(command);
+    auto* layout = new QVBoxLayout(editor);
+    layout->setContentsMargins(20, 10, 20, 8);
+    layout->addWidget(nothing, 1);
+    layout->addWidget(body, 1);
+    orderTabsAsLaidOut(editor);
+}
+
+void EditControls::layOut(const CommandLink::Script& command)
+{
+    auto* links = new FlowLayout(4);
+    for (QPushButton* link : {rename, duplicate, history, forms})
+        links->addWidget(link);
+    auto* below = new QVBoxLayout(stored);
+    below->setContentsMargins(0, 0, 0, 0);
+    below->setSpacing(4);
+    below->addWidget(makeLabel(KeyEditor::tr("COPIES"), u"section"_s, stored));
+    below->addWidget(copies);
+    below->addLayout(links);
+
+    auto* layout = new QVBoxLayout(body);
+    layout->setContentsMargins(0, 0, 0, 0);
+    layout->setSpacing(8);
+    layout->addLayout(editRow({title, name, ring}, title));
+    layout->addWidget(value, 1);
+    layout->addLayout(editRow(
+        {makeLabel(KeyEditor::tr("Expires"), u"secondary"_s, body), expiry, new CommandLink(command, body)},
+        expiry));
+    layout->addLayout(editRow({save, merge, discard, nullptr, remove}, nullptr));
+    layout->addWidget(announcement);
+    layout->addWidget(stored);
+}
+
+} // namespace ringmaster

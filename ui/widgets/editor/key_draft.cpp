@@ -1,0 +1,85 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/widgets/editor/key_draft.h"
+
+#include "nodecore/client/client_ttl.h"
+#include "ui/session/cluster_facts.h"
+#include "ui/session/words.h"
+#include "ui/widgets/forms/form_checks.h"
+
+namespace ringmaster {
+namespace {
+
+using Expiry = std::optional<std::chrono::seconds>;
+
+Result<Expiry> checkExpiry(const QString& typed)
+{
+    const QString text = typed.trimmed();
+    if (text.isEmpty())
+        return Expiry();
+    if (text.compare(KeyDraft::tr("never"), Qt::CaseInsensitive) == 0)
+        return Expiry(0);
+    return parseTtl(text).map([](std::chrono::seconds ttl) { return Expiry(ttl); });
+}
+
+} // namespace
+
+QByteArray KeyDraft::openedValue() const
+{
+    if (!exists())
+        return {};
+    const auto rank = [](const ClientSibling& each) { return std::pair(!each.deleted, each.writtenMs); };
+    return std::ranges::max_element(opened->siblings, {}, rank)->value;
+}
+
+bool KeyDraft::isUnsaved() const
+{
+    const bool isRenamed = purpose == Purpose::Rename && name.toUtf8() != key->bytes();
+    return opened && (value != openedValue() || !expiry.trimmed().isEmpty() || isRenamed || isMerging);
+}
+
+Result<KeyEdit> KeyDraft::edit() const
+{
+    const Result<Key> target = purpose == Purpose::Edit ? *key : checkKey(name);
+    const Result<Expiry> ttl = checkExpiry(expiry);
+    if (!target)
+        return tl::unexpected(target.error());
+    if (!value)
+        return tl::unexpected(value.error());
+    if (!ttl)
+        return tl::unexpected(ttl.error());
+    KeyEdit edit{.key = key.value_or(*target), .opened = *opened, .value = *value, .ttl = *ttl};
+    if (edit.key != *target)
+        edit.newName = *target;
+    return edit;
+}
+
+QString KeyDraft::announcement(const ClusterFacts& facts) const
+{
+    if (isConflict())
+        return tr("This key has %1 siblings, and the latest is shown. Merge them to edit it.")
+            .arg(opened->siblings.size());
+    const Result<KeyEdit> planned = edit();
+    if (!planned)
+        return planned.error().message;
+    QStringList dots;
+    for (const ClientSibling& sibling : opened->siblings)
+        dots += dotWords(facts, sibling.dot);
+    const QString versions = listed(dots, tr("and"));
+    QStringList sentences;
+    if (planned->newName)
+        sentences += tr("Save writes the new name, unless it has a value, and deletes %1.").arg(versions);
+    else if (!exists())
+        sentences += tr("Save creates the key, unless it has a value.");
+    else if (dots.size() > 1)
+        sentences += tr("Save replaces the siblings %1.").arg(versions);
+    else
+        sentences += tr("Save replaces the version that you opened, %1.").arg(versions);
+    if (exists() && planned->value == openedValue() && isUnsaved())
+        sentences += tr("The value stays.");
+    if (planned->ttl)
+        sentences += planned->ttl->count() > 0 ? tr("It expires in %1.").arg(ttlText(*planned->ttl))
+                                               : tr("It never expires.");
+    return sentences.join(u' ');
+}
+
+} // namespace ringmaster

@@ -1,0 +1,38 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// What the editor would write, and the sentence that announces it. A plain value.
+#pragma once
+
+#include "nodecore/client/key_edit.h"
+
+#include <QCoreApplication>
+
+namespace ringmaster {
+
+struct ClusterFacts;
+
+struct KeyDraft {
+    Q_DECLARE_TR_FUNCTIONS(KeyDraft)
+public:
+    enum class Purpose { Edit, Create, Rename };
+
+    Purpose purpose = Purpose::Edit;
+    std::optional<Key> key = {};            // nothing for Create, and while no key is selected
+    std::optional<ClientValue> opened = {}; // nothing until the key is read
+    Result<QByteArray> value = {};
+    QString name = {};      // as typed, for Create and Rename
+    QString expiry = {};    // as typed; empty: it stays
+    bool isMerging = false; // the user has seen the opened siblings, and replaces them
+
+    // The value of the only version, or of the latest sibling.
+    QByteArray openedValue() const;
+    // The key has siblings, which the editor leaves to the page Conflicts.
+    bool isConflict() const { return opened && opened->siblings.size() > 1 && !isMerging; }
+    bool exists() const { return opened && !opened->siblings.isEmpty(); }
+    bool isUnsaved() const;
+    // Returns the error of the first field that is not valid. REQUIRES: opened.
+    [[nodiscard]] Result<KeyEdit> edit() const;
+    // Says what Save does. REQUIRES: opened.
+    QString announcement(const ClusterFacts& facts) const;
+};
+
+} // namespace ringmaster

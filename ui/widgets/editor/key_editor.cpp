@@ -1,0 +1,404 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/widgets/editor/key_editor.h"
+
+#include "nodecore/base/utf8.h"
+#include "nodecore/client/client_ttl.h"
+#include "ui/session/access/permissions.h"
+#include "ui/session/session.h"
+#include "ui/session/words.h"
+#include "ui/theme/elided_label.h"
+#include "ui/theme/style_sheet.h"
+#include "ui/widgets/editor/changed_prompt.h"
+#include "ui/widgets/editor/edit_command.h"
+#include "ui/widgets/editor/unsaved_prompt.h"
+#include "ui/widgets/editor/value_editor.h"
+#include "ui/widgets/inspector/placement_table.h"
+#include "ui/widgets/inspector/undo_prompt.h"
+
+#include <QKeyEvent>
+#include <QLineEdit>
+
+namespace ringmaster {
+
+using namespace Qt::StringLiterals;
+
+KeyEditor::KeyEditor(Session& session, const Theme& theme, QWidget* parent)
+    : QWidget(parent)
+    , m_session(session)
+    , m_theme(theme)
+    , m_controls(
+          theme, [this] { return command(); }, this)
+{
+    setObjectName(u"keyEditor"_s);
+    setAccessibleName(tr("Editor"));
+    setProperty("ground", u"panel"_s);
+    setAttribute(Qt::WA_StyledBackground);
+    connectControls();
+    connect(&session, &Session::selectionChanged, this, &KeyEditor::noteAnswer);
+    connect(&session, &Session::selectionChanged, this, &KeyEditor::followSelection);
+    connect(&session, &Session::factsChanged, this, &KeyEditor::showState);
+    noteAnswer();
+}
+
+void KeyEditor::connectControls()
+{
+    const auto onClick = [this](QPushButton* button, const std::function<void()>& act) {
+        connect(button, &QPushButton::clicked, this, act);
+    };
+    onClick(m_controls.save, [this] { save(); });
+    onClick(m_controls.discard, [this] { discard(); });
+    onClick(m_controls.merge, [this] { Q_EMIT mergeAsked(*m_draft.key); });
+    onClick(m_controls.remove, [this] { Q_EMIT deleteAsked(*m_draft.key); });
+    onClick(m_controls.ring, [this] { Q_EMIT ringAsked(*m_draft.key); });
+    onClick(m_controls.forms, [this] { Q_EMIT formsAsked(*m_draft.key); });
+    onClick(m_controls.duplicate, [this] { duplicate(); });
+    onClick(m_controls.rename,
+            [this] { beginNaming(KeyDraft::Purpose::Rename, textFromUtf8(m_draft.key->bytes())); });
+    onClick(m_controls.history, [this] {
+        auto* prompt = new UndoPrompt(*m_draft.key, m_session, m_theme, window());
+        connect(prompt, &UndoPrompt::said, this, &KeyEditor::said);
+        connect(prompt, &UndoPrompt::said, this, [this, key = *m_draft.key] { Q_EMIT keyWritten(key); });
+        prompt->open();
+    });
+    const auto takeChange = [this] {
+        m_problem.clear();
+        takeFields();
+        showState();
+    };
+    connect(m_controls.value, &ValueEditor::edited, this, takeChange);
+    connect(m_controls.value, &ValueEditor::said, this, &KeyEditor::said);
+    connect(m_controls.name, &QLineEdit::textChanged, this, takeChange);
+    connect(m_controls.expiry, &QLineEdit::textChanged, this, takeChange);
+    connect(m_controls.expiry, &QLineEdit::returnPressed, this, [this] { save(); });
+    connect(m_controls.name, &QLineEdit::returnPressed, this, [this] {
+        if (m_draft.purpose == KeyDraft::Purpose::Create && !isUnsaved())
+            m_controls.value->setFocus();
+        else
+            save();
+    });
+}
+
+// Outside the editor, the window uses the keys of Save for the Write form.
+bool KeyEditor::event(QEvent* event)
+{
+    const bool isKey = event->type() == QEvent::ShortcutOverride || event->type() == QEvent::KeyPress;
+    if (!isKey || !static_cast<QKeyEvent*>(event)->matches(QKeySequence::Save))
+        return QWidget::event(event);
+    if (event->type() == QEvent::KeyPress)
+        save();
+    event->accept();
+    return true;
+}
+
+void KeyEditor::showEvent(QShowEvent* event)
+{
+    QWidget::showEvent(event);
+    if (isUnsaved() && m_draft.key)
+        m_session.select(*m_draft.key);
+    else if (isUnsaved())
+        m_session.clearSelection();
+    followSelection();
+}
+
+void KeyEditor::noteAnswer()
+{
+    const ClientValue answer = m_session.keyAnswers().value().value_or(ClientValue());
+    if (!haveSameVersions(answer, m_answer) || ttlOfMerge(answer.siblings) != ttlOfMerge(m_answer.siblings))
+        m_sinceAnswer.start();
+    m_answer = answer;
+}
+
+std::chrono::seconds KeyEditor::timeLeft() const
+{
+    const std::chrono::seconds atAnswer = ttlOfMerge(m_answer.siblings);
+    if (atAnswer.count() == 0 || !m_draft.key)
+        return {};
+    return std::max(atAnswer - std::chrono::seconds(m_sinceAnswer.elapsed() / 1000), std::chrono::seconds(1));
+}
+
+void KeyEditor::followSelection()
+{
+    if (!isVisible() || m_saving)
+        return;
+    const std::optional<Key> selected = m_session.selectedKey();
+    const std::optional<ClientValue>& answer = m_session.keyAnswers().value();
+    if (selected != m_draft.key && !isUnsaved()) {
+        open(selected, answer);
+    } else if (selected != m_draft.key) {
+        const auto select = [this](const std::optional<Key>& key) {
+            key ? m_session.select(*key) : m_session.clearSelection();
+        };
+        select(m_draft.key);
+        mayLeave([select, selected] { select(selected); });
+    } else if (selected && answer && (!m_draft.opened || !haveSameVersions(*answer, *m_draft.opened))) {
+        if (!isUnsaved())
+            open(selected, answer);
+    }
+    showState();
+}
+
+void KeyEditor::open(const std::optional<Key>& key, const std::optional<ClientValue>& value)
+{
+    m_wantsFocus = m_wantsFocus && key == m_draft.key;
+    m_draft = {.key = key, .opened = key ? value : std::nullopt};
+    m_problem.clear();
+    m_controls.value->setValue(m_draft.openedValue());
+    m_controls.expiry->clear();
+    takeFields();
+    showState();
+}
+
+void KeyEditor::edit()
+{
+    m_wantsFocus = m_draft.key.has_value();
+    showState();
+}
+
+void KeyEditor::createKey(const QByteArray& prefix)
+{
+    if (!mayLeave([this, prefix] { createKey(prefix); }))
+        return;
+    m_session.clearSelection();
+    open(std::nullopt, std::nullopt);
+    m_draft.opened = ClientValue();
+    beginNaming(KeyDraft::Purpose::Create, isUtf8(prefix) ? textFromUtf8(prefix) : QString());
+}
+
+void KeyEditor::duplicate()
+{
+    if (!mayLeave([this] { duplicate(); }))
+        return;
+    const QByteArray value = m_draft.openedValue();
+    const std::chrono::seconds ttl = timeLeft();
+    createKey(m_draft.key->bytes() + "-copy");
+    m_controls.value->setValue(value);
+    m_controls.expiry->setText(ttl.count() > 0 ? ttlText(ttl) : QString());
+    takeFields();
+    showState();
+}
+
+void KeyEditor::beginNaming(KeyDraft::Purpose purpose, const QString& name)
+{
+    m_draft.purpose = purpose;
+    m_controls.name->setText(name);
+    takeFields();
+    showState();
+    m_controls.name->setFocus();
+}
+
+void KeyEditor::discard()
+{
+    open(m_draft.key, m_session.keyAnswers().value());
+}
+
+void KeyEditor::setChosenCount(qint64 count)
+{
+    m_chosen = count;
+    showState();
+}
+
+void KeyEditor::takeFields()
+{
+    m_draft.value = m_controls.value->value();
+    m_draft.name = m_controls.name->text();
+    m_draft.expiry = m_controls.expiry->text();
+}
+
+bool KeyEditor::isUnsaved()
+{
+    takeFields();
+    return m_draft.isUnsaved();
+}
+
+bool KeyEditor::mayLeave(const std::function<void()>& proceed)
+{
+    if (!isUnsaved())
+        return true;
+    if (m_saving) {
+        m_afterSave = proceed;
+    } else if (!m_question || !m_question->isVisible()) {
+        const QString name = m_draft.key ? visibleBytes(m_draft.key->bytes()) : visibleText(m_draft.name);
+        m_question = new UnsavedPrompt(name, m_draft.edit() && whyNotSave().isEmpty(), window());
+        connect(m_question, &UnsavedPrompt::saveAsked, this, [this, proceed] { save(proceed); });
+        connect(m_question, &UnsavedPrompt::discardAsked, this, [this, proceed] {
+            discard();
+            proceed();
+        });
+        m_question->open();
+    }
+    return false;
+}
+
+QString KeyEditor::whyNotSave() const
+{
+    ClusterSource& source = m_session.source();
+    const QString reason = m_draft.key ? whyNotWrite(source, m_draft.key->bytes()) : QString();
+    if (!reason.isEmpty() || m_draft.purpose == KeyDraft::Purpose::Edit)
+        return reason;
+    return whyNotWrite(source, m_draft.name.toUtf8());
+}
+
+void KeyEditor::showState()
+{
+    if (!isVisible())
+        return;
+    const bool isNaming = m_draft.purpose != KeyDraft::Purpose::Edit;
+    const bool isUnsaved = m_draft.isUnsaved();
+    const bool hasBody = isNaming || isUnsaved || (m_draft.key && m_chosen <= 1);
+    m_controls.nothing->setText(m_chosen > 1 ? tr("%1 keys are selected.").arg(grouped(m_chosen))
+                                             : tr("Select a key to see its value.\n"
+                                                  "A double click or Return edits it."));
+    m_controls.nothing->setVisible(!hasBody);
+    m_controls.body->setVisible(hasBody);
+    m_controls.title->setWhole(m_draft.key ? visibleBytes(m_draft.key->bytes()) : QString());
+    m_controls.title->setVisible(!isNaming);
+    m_controls.name->setVisible(isNaming);
+    m_controls.ring->setVisible(!isNaming);
+    m_controls.stored->setVisible(m_draft.key.has_value());
+    m_controls.value->setRemark(isUnsaved ? tr("edited") : QString());
+    const std::chrono::seconds left = timeLeft();
+    m_controls.expiry->setPlaceholderText(left.count() > 0 ? tr("in %1 (kept)").arg(ttlText(left))
+                                                           : KeyDraft::tr("never"));
+    if (m_draft.key) {
+        const KeyProbe& answers = m_session.keyAnswers();
+        m_controls.copies->setRows(inspectKey(*m_draft.key, m_session.facts(), answers.placement(),
+                                              answers.value(), answers.sideVersions())
+                                       .rows);
+    }
+    showActs();
+    showAnnouncement();
+    if (m_draft.opened && std::exchange(m_wantsFocus, false))
+        (m_draft.isConflict() ? m_controls.merge : static_cast<QWidget*>(m_controls.value))->setFocus();
+}
+
+void KeyEditor::showActs()
+{
+    const QString reason = whyNotSave();
+    const QString keyReason = m_draft.key ? whyNotWrite(m_session.source(), m_draft.key->bytes()) : QString();
+    const bool isNaming = m_draft.purpose != KeyDraft::Purpose::Edit;
+    const bool isEditable = m_draft.opened && !m_draft.isConflict() && !m_saving;
+    m_controls.value->setReadOnly(!isEditable || !keyReason.isEmpty());
+    m_controls.expiry->setReadOnly(!isEditable || !keyReason.isEmpty());
+    m_controls.name->setReadOnly(!isEditable);
+    m_controls.save->setVisible(!m_draft.isConflict());
+    m_controls.merge->setVisible(m_draft.isConflict());
+    setAllowed(m_controls.save, reason, isEditable && (isNaming || m_draft.isUnsaved()) && m_draft.edit());
+    m_controls.discard->setEnabled(!m_saving && (isNaming || m_draft.isUnsaved()));
+    setAllowed(m_controls.merge, keyReason);
+    setAllowed(m_controls.remove, keyReason, m_draft.exists() && !m_saving);
+    setAllowed(m_controls.rename, keyReason, m_draft.exists() && isEditable && isUtf8(m_draft.key->bytes()));
+    setAllowed(m_controls.duplicate, whyNotWriteAny(m_session.source()), m_draft.exists() && isEditable);
+}
+
+void KeyEditor::showAnnouncement()
+{
+    const auto announce = [this](const QString& text, const QString& role) {
+        m_controls.announcement->setText(text);
+        m_controls.announcement->setToolTip(plainToolTip(text));
+        setLook(m_controls.announcement, "role", role);
+    };
+    const KeyProbe& answers = m_session.keyAnswers();
+    if (!m_problem.isEmpty())
+        announce(m_problem, u"bad"_s);
+    else if (!m_draft.opened && !answers.problem().isEmpty())
+        announce(answers.problem(), u"bad"_s);
+    else if (!m_draft.opened || m_saving)
+        announce(m_saving ? tr("Saving…") : tr("Reading…"), u"secondary"_s);
+    else if (const QString reason = whyNotSave(); !reason.isEmpty())
+        announce(reason, u"secondary"_s);
+    else if (m_draft.key && answers.value() && !haveSameVersions(*answers.value(), *m_draft.opened))
+        announce(tr("The key has changed since you opened it. Save writes nothing, and offers a merge."),
+                 u"warning"_s);
+    else
+        announce(m_draft.announcement(m_session.facts()), m_draft.isConflict() ? u"warning"_s
+                                                          : m_draft.isUnsaved() && !m_draft.edit()
+                                                              ? u"bad"_s
+                                                              : u"secondary"_s);
+}
+
+void KeyEditor::save(const std::function<void()>& then)
+{
+    const bool isWanted = isUnsaved() || m_draft.purpose == KeyDraft::Purpose::Create;
+    if (!isWanted || m_saving || !whyNotSave().isEmpty())
+        return;
+    const Result<KeyEdit> edit = m_draft.edit();
+    if (!edit)
+        return showState();
+    m_problem.clear();
+    m_afterSave = then;
+    m_saving = std::make_unique<QObject>();
+    saveKeyEdit(m_session.source().client(), *edit, m_saving.get(),
+                [this, edit = *edit](const ClientResult<KeyEditOutcome>& outcome) {
+                    finish(m_saving);
+                    if (outcome)
+                        takeOutcome(edit, *outcome);
+                    else
+                        m_problem =
+                            (outcome.error().mayExist ? tr("Perhaps not saved: %1") : tr("Not saved: %1"))
+                                .arg(outcome.error().message);
+                    const std::function<void()> proceed = std::exchange(m_afterSave, {});
+                    if (!m_problem.isEmpty())
+                        Q_EMIT said(m_problem);
+                    followSelection();
+                    if (proceed && !isUnsaved())
+                        proceed();
+                });
+    showState();
+}
+
+void KeyEditor::takeOutcome(const KeyEdit& edit, const KeyEditOutcome& outcome)
+{
+    using Kind = KeyEditOutcome::Kind;
+    if (outcome.kind == Kind::NameTaken || (outcome.kind == Kind::Changed && !m_draft.key)) {
+        m_problem = tr("Not saved: a key with this name exists.");
+        return;
+    }
+    if (outcome.kind == Kind::Changed)
+        return offerMerge(outcome.value);
+    const Key written = edit.newName.value_or(edit.key);
+    const bool isStillSelected = m_session.selectedKey() == m_draft.key;
+    open(written, outcome.value);
+    if (isStillSelected)
+        m_session.selectRead(written, outcome.value);
+    const QString name = visibleBytes(written.bytes());
+    if (outcome.kind == Kind::OldKeyLeft)
+        Q_EMIT said(tr("Saved %1, but the old key could not be deleted, or has changed.").arg(name));
+    else if (outcome.value.siblings.size() > 1)
+        Q_EMIT said(tr("Saved %1, but another write has made a conflict.").arg(name));
+    else
+        Q_EMIT said(tr("Saved %1.").arg(name));
+    if (edit.newName)
+        Q_EMIT keyWritten(edit.key);
+    Q_EMIT keyWritten(written);
+}
+
+void KeyEditor::offerMerge(const ClientValue& present)
+{
+    m_session.selectRead(*m_draft.key, present);
+    auto* prompt = new ChangedPrompt({.key = visibleBytes(m_draft.key->bytes()),
+                                      .ancestor = m_draft.openedValue(),
+                                      .theirs = present.siblings,
+                                      .yours = *m_draft.value},
+                                     m_theme, window());
+    connect(prompt, &ChangedPrompt::theirsChosen, this, &KeyEditor::discard);
+    connect(prompt, &ChangedPrompt::chosen, this, [this, present](const QByteArray& value) {
+        m_draft.opened = present;
+        m_draft.isMerging = present.siblings.size() != 1;
+        if (!m_draft.exists())
+            m_draft.purpose = KeyDraft::Purpose::Edit; // there is no key left to rename
+        m_controls.value->setValue(value);
+        takeFields();
+        edit();
+    });
+    prompt->open();
+}
+
+QString KeyEditor::command() const
+{
+    if (!m_draft.opened || m_draft.isConflict())
+        return {};
+    const Result<KeyEdit> edit = m_draft.edit();
+    return edit ? commandOf(*edit, timeLeft(), m_session.source()) : QString();
+}
+
+} // namespace ringmaster

@@ -1,0 +1,203 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/widgets/editor/value_editor.h"
+
+#include "ui/session/words.h"
+#include "ui/theme/focus.h"
+#include "ui/theme/style_sheet.h"
+#include "ui/widgets/editor/json_highlighter.h"
+#include "ui/widgets/values/value_file.h"
+#include "ui/widgets/values/value_view.h"
+
+#include <QActionGroup>
+#include <QBoxLayout>
+#include <QFileDialog>
+#include <QLabel>
+#include <QMenu>
+#include <QPlainTextEdit>
+#include <QPushButton>
+
+namespace ringmaster {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+// Longer text is not coloured, and is checked only when the typing pauses.
+constexpr qsizetype longestLiveText = 128 * 1024;
+constexpr std::chrono::milliseconds pauseInTyping{400};
+
+} // namespace
+
+ValueEditor::ValueEditor(const Theme& theme, QWidget* parent)
+    : QWidget(parent)
+    , m_text(new QPlainTextEdit(this))
+    , m_highlighter(new JsonHighlighter(theme, this))
+    , m_remark(makeLabel({}, u"warning"_s, this))
+    , m_menu(new QPushButton(this))
+    , m_forms(new QActionGroup(this))
+{
+    m_text->setObjectName(u"editorValue"_s);
+    m_text->setAccessibleName(tr("Value"));
+    m_text->setTabChangesFocus(true);
+    m_text->setMinimumHeight(64);
+    m_text->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Ignored);
+    buildMenu();
+    auto* head = new QHBoxLayout;
+    head->addWidget(makeLabel(tr("VALUE"), u"section"_s, this));
+    head->addSpacing(4);
+    head->addWidget(m_remark, 1);
+    head->addWidget(m_menu);
+    auto* layout = new QVBoxLayout(this);
+    layout->setContentsMargins(0, 0, 0, 0);
+    layout->setSpacing(2);
+    layout->addLayout(head);
+    layout->addWidget(m_text, 1);
+    forwardFocus(this, m_text);
+    m_typingPause.setSingleShot(true);
+    m_typingPause.setInterval(pauseInTyping);
+    connect(&m_typingPause, &QTimer::timeout, this, &ValueEditor::edited);
+    connect(this, &ValueEditor::edited, this, &ValueEditor::showForm);
+    connect(m_text, &QPlainTextEdit::textChanged, this, &ValueEditor::takeTyping);
+    setValue({});
+}
+
+void ValueEditor::buildMenu()
+{
+    auto* menu = new QMenu(this);
+    for (const auto& [form, name] : {std::pair{EditForm::Text, tr("Edit as text")},
+                                     {EditForm::Json, tr("Edit as JSON")},
+                                     {EditForm::Hex, tr("Edit as hex")}}) {
+        QAction* action = menu->addAction(name, this, [this, form = form] { switchTo(form); });
+        action->setCheckable(true);
+        m_forms->addAction(action);
+    }
+    menu->addSeparator();
+    m_loadFile = menu->addAction(tr("Take the value from a file…"), this, [this] { askForFile(false); });
+    menu->addAction(tr("Copy the value to a file…"), this, [this] { askForFile(true); });
+    m_menu->setObjectName(u"editorForm"_s);
+    m_menu->setProperty("kind", u"link"_s);
+    m_menu->setAccessibleName(tr("Form of the value"));
+    connect(m_menu, &QPushButton::clicked, menu,
+            [this, menu] { menu->popup(m_menu->mapToGlobal(m_menu->rect().bottomLeft())); });
+}
+
+void ValueEditor::setValue(const QByteArray& value)
+{
+    // The cursor stays where it is after a save.
+    if (!m_editable || value.isEmpty() || this->value() != value)
+        load(value, EditableText::of(value));
+}
+
+void ValueEditor::load(const QByteArray& value, std::optional<EditableText> editable)
+{
+    m_isLoading = true;
+    m_editable = std::move(editable);
+    const QString text = m_editable ? m_editable->text() : QString();
+    m_highlighter->setDocument(nullptr);
+    m_text->setPlainText(text);
+    if (m_editable && m_editable->form() == EditForm::Json && text.size() <= longestLiveText)
+        m_highlighter->setDocument(m_text->document());
+    m_text->setPlaceholderText(m_editable ? QString()
+                                          : tr("Too large to be edited here. The menu above copies the value "
+                                               "to a file, and takes it from one."));
+    m_value = value;
+    m_isValueOutdated = false;
+    m_isLoading = false;
+    m_typingPause.stop();
+    setReadOnly(m_isReadOnly);
+    showForm();
+}
+
+const Result<QByteArray>& ValueEditor::value() const
+{
+    if (std::exchange(m_isValueOutdated, false))
+        m_value = m_editable->valueOf(typedText());
+    return m_value;
+}
+
+// toPlainText() would turn no-break spaces into blanks.
+QString ValueEditor::typedText() const
+{
+    return m_text->document()
+        ->toRawText()
+        .replace(QChar::ParagraphSeparator, u'\n')
+        .replace(QChar::LineSeparator, u'\n');
+}
+
+void ValueEditor::setReadOnly(bool isReadOnly)
+{
+    m_isReadOnly = isReadOnly;
+    m_loadFile->setEnabled(!isReadOnly);
+    if (const bool isLocked = isReadOnly || !m_editable; isLocked != m_text->isReadOnly())
+        m_text->setReadOnly(isLocked);
+}
+
+void ValueEditor::setRemark(const QString& remark)
+{
+    m_remark->setText(remark);
+}
+
+void ValueEditor::takeTyping()
+{
+    if (m_isLoading || !m_editable)
+        return;
+    m_isValueOutdated = true;
+    if (m_text->document()->characterCount() > longestLiveText)
+        m_typingPause.start();
+    else
+        Q_EMIT edited();
+}
+
+void ValueEditor::switchTo(EditForm form)
+{
+    // Invalid JSON is still text.
+    const bool leavesJson = !value() && m_editable->form() == EditForm::Json && form == EditForm::Text;
+    const Result<QByteArray> bytes = leavesJson ? m_editable->valueAsText(typedText()) : value();
+    const std::optional<EditableText> editable = bytes ? EditableText::of(*bytes, form) : std::nullopt;
+    if (editable)
+        load(*bytes, editable);
+    else
+        Q_EMIT said(bytes ? tr("This value cannot be edited in that form.") : bytes.error().message);
+    Q_EMIT edited();
+}
+
+void ValueEditor::showForm()
+{
+    const QStringList names{tr("text"), value() ? tr("✓ valid JSON") : tr("✗ invalid JSON"), tr("hex")};
+    const auto form = static_cast<int>(m_editable ? m_editable->form() : EditForm::Hex);
+    QStringList words{m_editable ? names.at(form) : tr("file")};
+    if (value())
+        words.prepend(sizeWords(value()->size()));
+    m_menu->setText(words.join(u" · "_s) + u" ▾"_s);
+    m_forms->setEnabled(m_editable.has_value());
+    m_forms->actions().at(form)->setChecked(true);
+}
+
+void ValueEditor::askForFile(bool isSaving)
+{
+    if (isSaving && !value())
+        return Q_EMIT said(value().error().message);
+    auto* dialog = new QFileDialog(this, isSaving ? tr("Copy the value to") : tr("Take the value from"));
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    dialog->setAcceptMode(isSaving ? QFileDialog::AcceptSave : QFileDialog::AcceptOpen);
+    dialog->setFileMode(isSaving ? QFileDialog::AnyFile : QFileDialog::ExistingFile);
+    const QByteArray bytes = value().value_or(QByteArray());
+    connect(dialog, &QFileDialog::fileSelected, this, [this, isSaving, bytes](const QString& path) {
+        if (!isSaving)
+            return loadFile(path);
+        const QString problem = ValueView::saveTo(path, bytes);
+        Q_EMIT said(problem.isEmpty() ? tr("Copied to %1.").arg(visibleText(path)) : problem);
+    });
+    dialog->open();
+}
+
+void ValueEditor::loadFile(const QString& path)
+{
+    const Result<QByteArray> content = readValueFile(path);
+    if (!content)
+        return Q_EMIT said(content.error().message);
+    setValue(*content);
+    Q_EMIT edited();
+}
+
+} // namespace ringmaster
