@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/shell/all_pages.h"
 
+#include "ui/pages/changes/changes_page.h"
 #include "ui/pages/check/check_page.h"
 #include "ui/pages/conflicts/conflicts_page.h"
 #include "ui/pages/dashboard/dashboard_page.h"
@@ -26,7 +27,7 @@ QList<PageSpec> allPages()
             all.emplace_back(page).section = section;
     };
     add(PageSection::Cluster, {livePage(), planPage(), faultsPage()});
-    add(PageSection::Data, {keysPage(), conflictsPage()});
+    add(PageSection::Data, {keysPage(), conflictsPage(), changesPage()});
     add(PageSection::Activity, {requestsPage(), eventsPage(), logPage()});
     add(PageSection::Health, {dashboardPage(), replicasPage(), checkPage()});
     add(PageSection::Admin, {nodesPage()});

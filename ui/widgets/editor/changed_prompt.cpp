@@ -85,12 +85,11 @@ ChangedPrompt::ChangedPrompt(const Versions& versions, const Theme& theme, QWidg
     const auto addView = [&](const QString& heading, int row, int column, int columns) {
         auto* view = new DiffView(theme, this);
         view->setAccessibleName(heading);
-        view->setValues(versions.ancestor, versions.ancestor);
         grid->addWidget(makeLabel(heading, u"strong"_s, this), row, column, 1, columns);
         grid->addWidget(view, row + 1, column, 1, columns);
         return view;
     };
-    addView(tr("The ancestor, as you opened it"), 1, 0, 1);
+    addView(tr("The ancestor, as you opened it"), 1, 0, 1)->setValue(versions.ancestor);
     QStringList theirs;
     for (const ClientSibling& sibling : versions.theirs) {
         if (versions.theirs.size() > 1)

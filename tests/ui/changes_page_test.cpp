@@ -1,0 +1,99 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The page Changes on a real node, with and without a change log.
+#include "tests/support/hosted_node.h"
+#include "tests/ui/screenshots.h"
+#include "ui/pages/changes/changes_page.h"
+#include "ui/session/remote_source.h"
+#include "ui/theme/text_table.h"
+#include "ui/widgets/values/diff_view.h"
+
+#include <QLabel>
+#include <QLineEdit>
+#include <QPushButton>
+
+using namespace ringmaster;
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr int patienceMs = 60'000;
+
+struct ShownPage {
+    explicit ShownPage(qint64 logBytes)
+        : node(u"n1"_s, {}, [logBytes](NodeHostOptions& options, MemoryStore&) {
+            options.node.replicas = 1;
+            options.changeLogBytes = logBytes;
+        })
+    {
+        theme.applyTo(&page);
+        page.resize(1280, 650);
+        page.show();
+        source.start();
+    }
+    QString state() const { return page.findChild<QLabel*>(u"changesState"_s)->text(); }
+    bool replace(const QByteArray& name, const QByteArray& value)
+    {
+        const Key key = Key::fromBytes(name).value();
+        std::optional<bool> isWritten;
+        source.client().get(key, {}, &page, [&](const ClientResult<ClientValue>& read) {
+            source.client().put(key, value, read.value_or(ClientValue()).context, {}, &page,
+                                [&](const auto& written) { isWritten = written.has_value(); });
+        });
+        return QTest::qWaitFor([&] { return isWritten.has_value(); }, patienceMs) && *isWritten;
+    }
+
+    HostedNode node;
+    RemoteSource source{QUrl(u"http://"_s + node.host->httpAddress())};
+    Session session{source};
+    Theme theme{ThemeMode::Light};
+    ChangesPage page{{theme, session, {}, {}, {}, {}, {}}, nullptr};
+};
+
+} // namespace
+
+class ChangesPageTest : public QObject {
+    Q_OBJECT
+private Q_SLOTS:
+    void writesOfThePrefixComeWithTheirDifferenceAlsoAfterAPause()
+    {
+        ShownPage shown(1 << 20);
+        shown.page.findChild<QLineEdit*>()->setText(u"cart:"_s);
+        QTRY_VERIFY_WITH_TIMEOUT(shown.state().startsWith(u"Following"), patienceMs);
+        auto* table = shown.page.findChild<TextTable*>();
+        QVERIFY(shown.replace("cart:1", "tea"));
+        QTRY_COMPARE_WITH_TIMEOUT(table->rows().size(), 1, patienceMs);
+        auto* pause = shown.page.findChild<QPushButton*>(u"pauseChanges"_s);
+        pause->click();
+        QVERIFY(shown.replace("user:1", "ada") && shown.replace("cart:1", "milk"));
+        pause->click();
+        QTRY_COMPARE_WITH_TIMEOUT(table->rows().first().cells.last().text, u"milk"_s, patienceMs);
+        QCOMPARE(table->rows().size(), 2);
+        table->setCurrentIndex(table->model()->index(0, 0));
+        QCOMPARE(shown.page.findChild<DiffView*>()->toPlainText(), u"- tea\n+ milk"_s);
+        keepScreenshot(shown.page, u"changes"_s);
+    }
+
+    void withoutALogThePageSaysSo()
+    {
+        const ShownPage shown(0);
+        QTRY_VERIFY2_WITH_TIMEOUT(shown.state().contains(u"--change-log"), qPrintable(shown.state()),
+                                  patienceMs);
+    }
+
+    void theListIsBounded()
+    {
+        RecentChanges changes;
+        WatchedWrite write;
+        for (int number = 0; number < 600; ++number) {
+            write.key = QByteArray::number(number);
+            changes.add(write);
+            changes.add(write);
+        }
+        QCOMPARE(changes.addedCount(), 600);
+        QCOMPARE(changes.latestFirst().size(), RecentChanges::mostChanges);
+        QCOMPARE(changes.latestFirst().back().key, "100");
+    }
+};
+
+QTEST_MAIN(ChangesPageTest)
+#include "changes_page_test.moc"

@@ -1,0 +1,104 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/pages/changes/change_pane.h"
+
+#include "nodecore/client/undo.h"
+#include "ui/session/words.h"
+#include "ui/theme/elided_label.h"
+#include "ui/theme/style_sheet.h"
+#include "ui/widgets/values/diff_view.h"
+
+#include <QBoxLayout>
+#include <QPushButton>
+
+namespace ringmaster {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+template <class Version>
+std::optional<QByteArray> valueUnlessDeleted(const Version& version)
+{
+    return version.deleted ? std::nullopt : std::optional(version.value);
+}
+
+} // namespace
+
+ChangePane::ChangePane(const PageContext& context, QWidget* parent)
+    : QWidget(parent)
+    , m_context(context)
+    , m_title(new ElidedLabel(u"headline"_s, this))
+    , m_open(new QPushButton(tr("Open the key"), this))
+    , m_caption(makeLabel(tr("Select a change to see its difference."), u"secondary"_s, this))
+    , m_difference(new DiffView(context.theme, this))
+{
+    m_open->setProperty("kind", u"link"_s);
+    m_open->setEnabled(false);
+    m_caption->setObjectName(u"changeCaption"_s);
+    m_caption->setWordWrap(true);
+    auto* head = new QHBoxLayout;
+    head->addWidget(m_title, 1);
+    head->addWidget(m_open);
+    auto* layout = new QVBoxLayout(this);
+    layout->setContentsMargins(0, 0, 0, 0);
+    layout->addLayout(head);
+    layout->addWidget(m_difference, 1);
+    layout->addWidget(m_caption);
+    connect(m_open, &QPushButton::clicked, this, [this] {
+        if (const Result<Key> key = Key::fromBytes(m_write.key)) {
+            m_context.openPage(u"keys"_s, {});
+            m_context.session.select(*key);
+        }
+    });
+}
+
+void ChangePane::showWrite(const WatchedWrite& write, const WatchedWrite* earlier)
+{
+    m_write = write;
+    m_title->setWhole(visibleBytes(write.key));
+    m_open->setEnabled(true);
+    if (earlier != nullptr)
+        compareWith(valueUnlessDeleted(earlier->version),
+                    tr("Compared with the key's change before it here."));
+    else
+        compareWith(std::nullopt, tr("What this change has replaced is not known."));
+    m_asking = std::make_unique<QObject>();
+    const Result<Key> key = Key::fromBytes(write.key);
+    if (!key)
+        return;
+    const ClusterFacts& facts = m_context.session.facts();
+    const auto histories = std::make_shared<QList<ClientKeyHistory>>();
+    for (const int member : primariesOf(facts, *key)) {
+        NodeClient& client = m_context.session.source().clientOf(facts.snapshot.members.at(member).name);
+        client.history(*key, m_asking.get(), [this, histories](const ClientResult<ClientKeyHistory>& answer) {
+            if (answer)
+                takeHistories(*histories << *answer);
+        });
+    }
+}
+
+void ChangePane::takeHistories(const QList<ClientKeyHistory>& histories)
+{
+    const QList<ClientVersion> versions = mergedHistory(histories);
+    const auto own = std::ranges::find(versions, m_write.version.dot, &ClientVersion::dot);
+    if (own == versions.end() || !own->seen)
+        return;
+    const QList<ClientVersion> parents = parentsOf(*own, versions);
+    if (own->seen->isEmpty()) {
+        compareWith(std::nullopt, tr("This write has replaced nothing."));
+    } else if (!parents.isEmpty()) {
+        const QString dot = dotWords(m_context.session.facts(), parents.first().dot);
+        compareWith(valueUnlessDeleted(parents.first()),
+                    parents.size() == 1
+                        ? tr("Compared with %1, which its writer had read.").arg(dot)
+                        : tr("Compared with %1, one of the siblings that it replaced.").arg(dot));
+    }
+}
+
+void ChangePane::compareWith(const std::optional<QByteArray>& before, const QString& caption)
+{
+    m_difference->setValues(before, valueUnlessDeleted(m_write.version));
+    m_caption->setText(caption);
+}
+
+} // namespace ringmaster

@@ -1,0 +1,227 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/pages/changes/changes_page.h"
+
+#include "ui/pages/changes/change_pane.h"
+#include "ui/session/words.h"
+#include "ui/theme/focus.h"
+#include "ui/theme/style_sheet.h"
+#include "ui/theme/text_table.h"
+#include "ui/widgets/command/command_link.h"
+
+#include <QBoxLayout>
+#include <QDateTime>
+#include <QLabel>
+#include <QLineEdit>
+
+namespace ringmaster {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr std::chrono::milliseconds gatherChangesFor{200};
+constexpr std::chrono::seconds retryWatchAfter{2};
+constexpr qsizetype previewedBytes = 120;
+
+TextRow changeRow(const WatchedWrite& write)
+{
+    const ClientSibling& version = write.version;
+    const QString value = !version.deleted ? visibleBytes(version.value.left(previewedBytes))
+                          : write.isExpiry ? ChangesPage::tr("expired")
+                                           : ChangesPage::tr("deleted");
+    return {
+        RecentChanges::idOf(write),
+        {{QDateTime::fromMSecsSinceEpoch(version.writtenMs).toString(u"HH:mm:ss.zzz"_s), FontRole::Secondary},
+         {visibleBytes(write.key.left(previewedBytes)), FontRole::Mono},
+         {value, version.deleted ? FontRole::Secondary : FontRole::Mono}}};
+}
+
+} // namespace
+
+PageSpec changesPage()
+{
+    return {
+        .id = u"changes"_s,
+        .name = ChangesPage::tr("Changes"),
+        .shortcut = QKeySequence(ChangesPage::tr("Ctrl+Shift+C")),
+        .width = PageWidth::Whole,
+        .make = [](const PageContext& context, QWidget* parent) { return new ChangesPage(context, parent); },
+    };
+}
+
+ChangesPage::ChangesPage(const PageContext& context, QWidget* parent)
+    : Page(parent)
+    , m_context(context)
+    , m_prefix(new QLineEdit(this))
+    , m_pause(new QPushButton(tr("Pause"), this))
+    , m_state(makeLabel({}, u"secondary"_s, this))
+    , m_table(new TextTable(context.theme, {{tr("Written"), 110}, {tr("Key")}, {tr("Value")}}, this))
+    , m_pane(new ChangePane(context, this))
+{
+    build();
+    m_soon.setSingleShot(true);
+    m_soon.setInterval(gatherChangesFor);
+    m_retry.setSingleShot(true);
+    m_retry.setInterval(retryWatchAfter);
+    connect(&m_soon, &QTimer::timeout, this, &ChangesPage::showChanges);
+    connect(&m_retry, &QTimer::timeout, this, &ChangesPage::follow);
+    connect(&context.session, &Session::factsChanged, this, &ChangesPage::follow);
+    connect(m_prefix, &QLineEdit::textChanged, this, &ChangesPage::restart);
+    connect(m_pause, &QPushButton::toggled, this, [this](bool isPaused) {
+        m_pause->setText(isPaused ? tr("Go on") : tr("Pause"));
+        isPaused ? stop() : follow();
+        showChanges();
+    });
+    connect(m_table, &TextTable::chosen, this, [this](const QByteArray& id) {
+        if (const WatchedWrite* write = m_changes.find(id))
+            m_pane->showWrite(*write, m_changes.earlierChangeOfKey(*write));
+    });
+}
+
+void ChangesPage::build()
+{
+    m_prefix->setObjectName(u"changesPrefix"_s);
+    m_prefix->setProperty("data", u"true"_s);
+    m_prefix->setPlaceholderText(tr("Keys that begin with…"));
+    m_prefix->setAccessibleName(tr("Prefix"));
+    m_pause->setObjectName(u"pauseChanges"_s);
+    m_pause->setCheckable(true);
+    m_state->setObjectName(u"changesState"_s);
+    m_state->setWordWrap(true);
+    m_table->setAccessibleName(tr("Changes"));
+    const auto arguments = [this] {
+        const QString prefix = m_prefix->text();
+        return prefix.isEmpty() ? QStringList{u"watch"_s} : QStringList{u"watch"_s, u"--prefix="_s + prefix};
+    };
+    auto* head = new QHBoxLayout;
+    head->addWidget(m_prefix, 1);
+    head->addWidget(m_pause);
+    head->addWidget(new CommandLink(m_context.session.source(), arguments, this));
+    auto* list = new QVBoxLayout;
+    list->addLayout(head);
+    list->addWidget(m_table, 1);
+    list->addWidget(m_state);
+    auto* layout = new QHBoxLayout(this);
+    layout->setContentsMargins(24, 14, 24, 8);
+    layout->setSpacing(8);
+    layout->addLayout(list, 2);
+    layout->addSpacing(12);
+    layout->addWidget(m_pane, 1);
+    orderTabsAsLaidOut(this);
+    forwardFocus(this, m_prefix);
+}
+
+void ChangesPage::showEvent(QShowEvent* event)
+{
+    Page::showEvent(event);
+    follow();
+    showChanges();
+}
+
+void ChangesPage::hideEvent(QHideEvent* event)
+{
+    Page::hideEvent(event);
+    stop();
+}
+
+void ChangesPage::follow()
+{
+    const ClusterSnapshot& cluster = m_context.session.facts().snapshot;
+    const QList<QUrl> nodes = m_context.session.source().client().nodes();
+    if (m_watch || !isVisible() || m_pause->isChecked() || m_retry.isActive() || nodes.isEmpty())
+        return;
+    m_silent.clear();
+    m_watch = std::make_unique<ClusterWatch>(ClusterWatch::Options{.nodes = nodes,
+                                                                   .members = cluster.members,
+                                                                   .cluster = cluster.cluster,
+                                                                   .prefix = m_prefix->text().toUtf8(),
+                                                                   .position = m_position});
+    const auto on = [this](auto signal, auto take) {
+        connect(m_watch.get(), signal, this, take);
+        connect(m_watch.get(), signal, this, [this] {
+            if (!m_soon.isActive())
+                m_soon.start();
+        });
+    };
+    on(&ClusterWatch::started, [this](int answering) {
+        m_hasStarted = answering > 0;
+        if (m_hasStarted)
+            m_refusal.clear();
+    });
+    on(&ClusterWatch::writesCame, [this](const QString&, const QList<WatchedWrite>& writes) {
+        for (const WatchedWrite& write : writes)
+            m_changes.add(write);
+    });
+    on(&ClusterWatch::gapFound, [this](const QString& node) { m_gap = node; });
+    on(&ClusterWatch::nodeFailed, [this](const QString& node) { m_silent.insert(node); });
+    on(&ClusterWatch::nodeReturned, [this](const QString& node) {
+        m_silent.remove(node);
+        m_hasStarted = true;
+        m_refusal.clear();
+    });
+    on(&ClusterWatch::refused, [this](const ClientError& error) { takeRefusal(error); });
+}
+
+void ChangesPage::stop()
+{
+    if (!m_watch)
+        return;
+    m_position = m_watch->position();
+    m_watch->disconnect(this);
+    m_watch->setParent(this);
+    m_watch.release()->deleteLater(); // one of its signals may be running
+}
+
+void ChangesPage::restart()
+{
+    stop();
+    const RecentChanges before = std::exchange(m_changes, {});
+    for (auto write = before.latestFirst().rbegin(); write != before.latestFirst().rend(); ++write) {
+        if (write->key.startsWith(m_prefix->text().toUtf8()))
+            m_changes.add(*write);
+    }
+    follow();
+    showChanges();
+}
+
+void ChangesPage::takeRefusal(const ClientError& error)
+{
+    m_refusal = error.message;
+    stop();
+    m_retry.start();
+    showChanges();
+}
+
+QString ChangesPage::stateWords() const
+{
+    if (!m_refusal.isEmpty())
+        return m_refusal;
+    const auto shown = static_cast<qint64>(m_changes.latestFirst().size());
+    const QString count = counted(m_changes.addedCount(), tr("change"), tr("changes"));
+    QStringList words{m_pause->isChecked() ? tr("Paused")
+                      : m_hasStarted       ? tr("Following")
+                                           : tr("Connecting"),
+                      shown < m_changes.addedCount() ? tr("the latest %1 of %2").arg(shown).arg(count)
+                                                     : count};
+    QStringList silent = m_silent.values();
+    silent.sort();
+    if (!silent.isEmpty())
+        words += tr("no changes come from %1").arg(listed(silent, tr("and")));
+    if (!m_gap.isEmpty())
+        words += tr("changes of %1 were missed").arg(m_gap);
+    return words.join(u" · "_s);
+}
+
+void ChangesPage::showChanges()
+{
+    QList<TextRow> rows;
+    for (const WatchedWrite& write : m_changes.latestFirst())
+        rows += changeRow(write);
+    m_table->setEmptyText(m_refusal.isEmpty() ? tr("Writes and deletes appear here as they happen.")
+                                              : m_refusal);
+    m_table->setRows(rows);
+    m_state->setText(stateWords());
+    setLook(m_state, "role", m_refusal.isEmpty() ? u"secondary"_s : u"warning"_s);
+}
+
+} // namespace ringmaster
