@@ -1,69 +1,18 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // conflicts: lists the keys with siblings.
 #include "app/ringctl/parts/command.h"
-#include "app/ringctl/parts/member_calls.h"
+#include "app/ringctl/parts/conflict_lookup.h"
 #include "app/ringctl/parts/output.h"
 #include "app/ringctl/parts/progress.h"
 #include "nodecore/client/client_json.h"
 
 #include <QJsonArray>
-#include <QMap>
 
 namespace ringmaster::ctl {
 
 using namespace Qt::StringLiterals;
 
 namespace {
-
-constexpr int maxPerPage = 1000;
-
-struct FoundConflict {
-    int siblings = 0; // the largest number on any node
-    QStringList nodes;
-};
-
-struct Conflicts {
-    QMap<QByteArray, FoundConflict> byKey;
-    QMap<QString, QString> silent; // nodes without an answer, and the reason
-};
-
-using ConflictList = QList<ClientConflict>;
-
-// Reads all pages of one node, one after another.
-void readConflicts(NodeClient& client, const QString& cursor, const ConflictList& before, QObject* context,
-                   const std::function<void(ClientResult<ConflictList>)>& done)
-{
-    client.conflicts(cursor, maxPerPage, context,
-                     [&client, before, context, done](const ClientResult<ClientConflictsPage>& page) {
-                         if (!page)
-                             return done(tl::make_unexpected(page.error()));
-                         const ConflictList all = before + page->conflicts;
-                         if (page->nextCursor.isEmpty())
-                             return done(all);
-                         readConflicts(client, page->nextCursor, all, context, done);
-                     });
-}
-
-Conflicts conflictsOfAll(const Members& members)
-{
-    const auto answers =
-        askMembers<ConflictList>(members, [](NodeClient& client, QObject* context, const auto& done) {
-            readConflicts(client, {}, {}, context, done);
-        });
-    Conflicts found;
-    for (const MemberAnswer<ConflictList>& each : answers) {
-        if (!each.answer) {
-            found.silent.insert(each.member, noAnswerText(each.answer.error()));
-            continue;
-        }
-        for (const ClientConflict& conflict : *each.answer) {
-            FoundConflict& one = found.byKey[conflict.key];
-            one.siblings = qMax(one.siblings, conflict.siblings);
-            one.nodes.append(each.member);
-        }
-    }
-    return found;
-}
 
 QJsonObject conflictsJson(const Conflicts& found)
 {

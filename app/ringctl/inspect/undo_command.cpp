@@ -2,6 +2,7 @@
 #include "app/ringctl/inspect/undo_command.h"
 
 #include "app/ringctl/inspect/history_lookup.h"
+#include "app/ringctl/keys/undo_receipt.h"
 #include "app/ringctl/parts/await.h"
 #include "app/ringctl/parts/key_call.h"
 #include "app/ringctl/parts/output.h"
@@ -112,7 +113,7 @@ ExitCode carryOutUndo(const Invocation& in, NodeClient& client, const KeyCall& c
     return ExitCode::Ok;
 }
 
-ExitCode undo(const Invocation& in)
+ExitCode undoKey(const Invocation& in)
 {
     const auto call = keyCallFrom(in);
     if (!call)
@@ -147,26 +148,36 @@ ExitCode undo(const Invocation& in)
     return carryOutUndo(in, client, *call, past, *earlier);
 }
 
+ExitCode undo(const Invocation& in)
+{
+    if (in.isSet(u"receipt"_s) == !in.arguments.isEmpty())
+        return fail(ExitCode::Usage, u"usage"_s,
+                    u"\"ringctl undo\" needs KEY or --receipt F, and not both."_s, in.json);
+    return in.isSet(u"receipt"_s) ? undoReceipt(in) : undoKey(in);
+}
+
 } // namespace
 
 Command undoCommand()
 {
     return {
         u"undo"_s,
-        u"KEY"_s,
-        1,
+        u"[KEY]"_s,
+        0,
         u"Bring back the value that a delete or an overwrite has replaced."_s,
         u"Shows what would be undone, asks for confirmation, and writes the earlier value as a new version. "
         "It replaces only what it has shown. The value comes from the history, so the nodes must run with "
         "--history. Exit code 3 if the history does not keep the value; 6 if several values could come "
-        "back, or if the key has changed meanwhile."_s,
-        {{u"to"_s, u"Bring back the value with this dot; see \"ringctl history\"."_s, u"DOT"_s},
+        "back, or if the key has changed meanwhile.\nWith --receipt, it brings back what \"ringctl delete --prefix\" has deleted, with siblings and the rest of each TTL. A key that was written since is left alone. Exit code 6 if a key stays away; 1 if another run may bring it back."_s,
+        {{u"receipt"_s, u"Undo the deletes in this file, instead of one KEY."_s, u"F"_s},
+         {u"to"_s, u"Bring back the value with this dot; see \"ringctl history\"."_s, u"DOT"_s},
          {u"dry-run"_s, u"Only show what would be undone."_s},
          {{u"y"_s, u"yes"_s}, u"Do not ask for confirmation."_s},
          quorumOption(u"W"_s),
          timeoutOption(),
          keyBase64Option()},
-        undo};
+        undo,
+        1};
 }
 
 } // namespace ringmaster::ctl

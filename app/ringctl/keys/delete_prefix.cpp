@@ -9,6 +9,7 @@
 #include "app/ringctl/ring/ring_change.h"
 #include "nodecore/client/client_json.h"
 
+#include <QFile>
 #include <QJsonArray>
 
 namespace ringmaster::ctl {
@@ -24,6 +25,7 @@ struct Outcome {
     qint64 deleted = 0;
     QList<RemovalRun::Left> left;            // keys that could not be deleted
     std::optional<ClientError> listingError; // set if the keys could not be listed to the end
+    QString receiptProblem;                  // empty if the receipt is complete, or none was wanted
     bool isInterrupted = false;
 };
 
@@ -45,11 +47,19 @@ ClientResult<qint64> countKeys(const Invocation& in, const QByteArray& prefix)
 
 // Works page by page, so the keys need not fit into memory. Deleting keys does not invalidate the listing's
 // cursor.
-void deleteAll(const Invocation& in, const QByteArray& prefix, Outcome& outcome)
+void deleteAll(const Invocation& in, const QByteArray& prefix, QFile& receipt, Outcome& outcome)
 {
     RemovalRun remover(in.nodes, u"deleting"_s, outcome.counted);
     Interrupt interrupt;
     QObject::connect(&interrupt, &Interrupt::interrupted, &remover, &RemovalRun::stop);
+    QObject::connect(&remover.remover(), &KeyRemover::valuesRemoved, &remover,
+                     [&](const RemovedKey& removed) {
+                         const QByteArray line = receiptLine(removed);
+                         if (receipt.isOpen() && receipt.write(line) != line.size()) {
+                             outcome.receiptProblem = receipt.errorString();
+                             remover.stop();
+                         }
+                     });
     NodeClient client(in.nodes);
     KeyPages pages(client, prefix);
     // If no key of a page could be deleted, the next page would fail too.
@@ -92,6 +102,8 @@ void printOutcome(const Outcome& outcome)
         note(u"... and %1 more"_s.arg(outcome.left.size() - maxListed));
     if (outcome.listingError)
         note(u"The remaining keys could not be listed: %1"_s.arg(outcome.listingError->message));
+    if (!outcome.receiptProblem.isEmpty())
+        note(u"The receipt lacks some of the deleted keys: %1"_s.arg(outcome.receiptProblem));
     if (codeOf(outcome) != ExitCode::Ok)
         note(u"Run the command again to delete the remaining keys."_s);
 }
@@ -115,6 +127,8 @@ ExitCode report(const Invocation& in, const QByteArray& prefix, const Outcome& o
     setBytesField(object, u"prefix"_s, prefix);
     if (outcome.listingError)
         object.insert(u"error"_s, outcome.listingError->message);
+    if (!outcome.receiptProblem.isEmpty())
+        object.insert(u"receipt_error"_s, outcome.receiptProblem);
     printJson(object);
     return codeOf(outcome);
 }
@@ -148,7 +162,12 @@ ExitCode deletePrefix(const Invocation& in)
         return in.json ? report(in, *prefix, outcome) : ExitCode::Ok;
     if (const auto declined = confirm(in))
         return *declined;
-    deleteAll(in, *prefix, outcome);
+    QFile receipt(in.value(u"receipt"_s));
+    if (in.isSet(u"receipt"_s) && !receipt.open(QIODevice::Append | QIODevice::Unbuffered))
+        return fail(ExitCode::Failed, u"failed"_s,
+                    u"The receipt cannot be written: %1. Nothing was deleted."_s.arg(receipt.errorString()),
+                    in.json);
+    deleteAll(in, *prefix, receipt, outcome);
     return report(in, *prefix, outcome);
 }
 

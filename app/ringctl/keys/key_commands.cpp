@@ -208,6 +208,9 @@ ExitCode remove(const Invocation& in)
                     in.json);
     if (in.isSet(u"prefix"_s))
         return deletePrefix(in);
+    if (in.isSet(u"receipt"_s))
+        return fail(ExitCode::Usage, u"usage"_s, u"--receipt needs --prefix. Nothing was deleted."_s,
+                    in.json);
     const auto call = keyCallFrom(in);
     if (!call)
         return fail(call.error(), in.json);
@@ -316,6 +319,8 @@ QList<Command> keyCommands()
          "the command again to delete the remaining keys."_s,
          {{u"prefix"_s, u"Delete all keys that begin with P, instead of one KEY."_s, u"P"_s},
           {{u"y"_s, u"yes"_s}, u"With --prefix: do not ask for confirmation."_s},
+          {u"receipt"_s, u"With --prefix: append what is deleted to this file, for \"ringctl undo\"."_s,
+           u"F"_s},
           quorumOption(u"W"_s),
           contextOption(),
           {u"read-context"_s, u"Read the context first (the default)."_s},

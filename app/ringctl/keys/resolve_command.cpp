@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // resolve: shows the siblings of a key and replaces them by one value.
+#include "app/ringctl/keys/resolve_by_rule.h"
 #include "app/ringctl/keys/sibling_editor.h"
 #include "app/ringctl/parts/await.h"
 #include "app/ringctl/parts/command.h"
 #include "app/ringctl/parts/key_call.h"
 #include "app/ringctl/parts/output.h"
+#include "nodecore/admin/bulk/merge_rule.h"
 #include "nodecore/client/client_json.h"
 #include "nodecore/client/client_ttl.h"
 
@@ -12,6 +14,7 @@
 
 #include <cstdio>
 #include <iostream>
+#include <limits>
 #include <string>
 #include <unistd.h>
 
@@ -44,7 +47,8 @@ Result<Decision> take(const QString& which, const QList<ClientSibling>& siblings
         if (which != QString::number(i + 1) && which != sibling.dot)
             continue;
         const QString what = u"took sibling %1 (%2)"_s.arg(i + 1).arg(sibling.dot);
-        return sibling.deleted ? Decision{std::nullopt, what} : Decision{sibling.value, what, sibling.ttl};
+        const Resolution taken = resolutionTaking(sibling);
+        return Decision{taken.value, what, taken.ttl};
     }
     return noSuchSibling(which, siblings.size());
 }
@@ -176,7 +180,7 @@ ExitCode askOnTerminal(const Invocation& in, NodeClient& client, const KeyCall& 
     return *decision ? carryOut(in, client, call, seen, **decision) : fail(decision->error(), in.json);
 }
 
-ExitCode resolve(const Invocation& in)
+ExitCode resolveKey(const Invocation& in)
 {
     const auto call = keyCallFrom(in);
     if (!call)
@@ -211,18 +215,34 @@ ExitCode resolve(const Invocation& in)
     return decision ? carryOut(in, client, *call, *seen, *decision) : fail(decision.error(), in.json);
 }
 
+ExitCode resolve(const Invocation& in)
+{
+    if (in.isSet(u"rule"_s))
+        return resolveByRule(in);
+    for (const QString& option : {u"all"_s, u"prefix"_s, u"dry-run"_s}) {
+        if (in.isSet(option))
+            return fail(ExitCode::Usage, u"usage"_s, u"--%1 needs --rule."_s.arg(option), in.json);
+    }
+    if (in.arguments.size() != 1)
+        return fail(ExitCode::Usage, u"usage"_s,
+                    u"\"ringctl resolve\" needs KEY, and takes several only with --rule."_s, in.json);
+    return resolveKey(in);
+}
+
 } // namespace
 
 QList<Command> resolveCommands()
 {
     return {
         {u"resolve"_s,
-         u"KEY"_s,
-         1,
+         u"[KEY...]"_s,
+         0,
          u"Show the siblings of a key and replace them by one value."_s,
          u"Replaces exactly the siblings that it shows; a concurrent write becomes a sibling again. Without "
          "an option it asks on the terminal. The column SEEN is the version vector of a sibling. Exit code 6 "
-         "if the key keeps its siblings.\nA sibling that is taken keeps the rest of its TTL. A merged value gets the longest TTL of the siblings, and none if one of them has none."_s,
+         "if the key keeps its siblings.\nA sibling that is taken keeps the rest of its TTL. A merged value "
+         "gets the longest TTL of the siblings, and none if one of them has none."
+         "\nWith --rule, it shows what the rule makes of many keys, asks for confirmation, and leaves alone each key that has changed meanwhile. union unites JSON objects or arrays, unless the siblings disagree on a member. newest trusts the nodes' clocks. node:NAME keeps the newest sibling that this node wrote."_s,
          {{u"take"_s,
            u"Keep the sibling with this number or dot. Use the dot in scripts: numbers can change."_s,
            u"N|DOT"_s},
@@ -230,10 +250,16 @@ QList<Command> resolveCommands()
           {u"file"_s, u"Write the content of a file, or with - the standard input."_s, u"F"_s},
           {u"edit"_s, u"Merge the siblings in $VISUAL or $EDITOR."_s},
           {u"delete"_s, u"Delete the key."_s},
+          {u"rule"_s, u"Resolve by a rule: union, newest or node:NAME."_s, u"RULE"_s},
+          {u"prefix"_s, u"With --rule: the keys with siblings that begin with P."_s, u"P"_s},
+          {u"all"_s, u"With --rule: all keys with siblings."_s},
+          {u"dry-run"_s, u"With --rule: only show what would be written."_s},
+          {{u"y"_s, u"yes"_s}, u"With --rule: do not ask for confirmation."_s},
           quorumOption(u"W"_s),
           timeoutOption(),
           keyBase64Option()},
-         resolve}};
+         resolve,
+         std::numeric_limits<int>::max()}};
 }
 
 } // namespace ringmaster::ctl

@@ -13,6 +13,25 @@ ClientResult<ClusterSnapshot> snapshotOf(const Invocation& in)
     return await<ClusterSnapshot>([&](QObject* context, auto done) { askForMembers(client, context, done); });
 }
 
+ClientResult<ClusterSnapshot> snapshotWithRingOf(const Invocation& in)
+{
+    const auto members = snapshotOf(in);
+    if (!members)
+        return members;
+    NodeClient client(in.nodes);
+    const auto answer =
+        await<QJsonObject>([&](QObject* context, auto done) { client.json(route::ring, context, done); });
+    if (!answer)
+        return tl::make_unexpected(answer.error());
+    auto ring = ringFrom(*answer);
+    if (!ring)
+        return tl::make_unexpected(badAnswer({}, ring.error()));
+    SnapshotBuilder picture;
+    picture.setMembers(client.nodes().first(), *members);
+    picture.setRing(std::move(*ring));
+    return picture.snapshot({});
+}
+
 ClientResult<Members> membersOf(const Invocation& in)
 {
     return snapshotOf(in).map([](const ClusterSnapshot& snapshot) { return snapshot.members; });

@@ -27,6 +27,7 @@ public:
     // more.
     void stop() { m_isStopped = true; }
     bool isStopped() const { return m_isStopped; }
+    const KeyRemover& remover() const { return m_remover; }
     qint64 removed() const { return m_remover.removed(); }
 
 private:

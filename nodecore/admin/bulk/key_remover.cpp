@@ -2,7 +2,9 @@
 #include "nodecore/admin/bulk/key_remover.h"
 
 #include "nodecore/admin/bulk/write_name.h"
+#include "nodecore/admin/bulk/write_options.h"
 
+#include <QDateTime>
 #include <QTimer>
 
 namespace ringmaster {
@@ -11,18 +13,11 @@ namespace {
 
 constexpr std::chrono::milliseconds pauseBetweenDeletes{1000};
 
-ClientOptions withoutSiblings()
-{
-    ClientOptions options;
-    options.returnSiblings = false;
-    return options;
-}
-
 } // namespace
 
 KeyRemover::KeyRemover(const QList<QUrl>& nodes, QObject* parent)
     : QObject(parent)
-    , m_keys(nodes, {}, withoutSiblings())
+    , m_keys(nodes, {}, optionsWithoutSiblings())
 {}
 
 void KeyRemover::add(const KeyToRemove& key)
@@ -43,6 +38,12 @@ void KeyRemover::attempt(const JobPtr& job)
         if (found->siblings.isEmpty())
             return finishRemoved(job); // already deleted by another client
         job->todo.context = found->context;
+        const qint64 nowMs = QDateTime::currentMSecsSinceEpoch();
+        for (const ClientSibling& sibling : found->siblings) {
+            if (!sibling.deleted)
+                job->values.append(
+                    {sibling.dot, sibling.ttl.count() == 0 ? 0 : nowMs + sibling.ttl.count() * 1000});
+        }
         job->hasMore = found->siblingsLeft > 0;
         remove(job);
     });
@@ -62,9 +63,16 @@ void KeyRemover::remove(const JobPtr& job)
                   });
 }
 
-void KeyRemover::finishRemoved(const JobPtr& job)
+void KeyRemover::end(const JobPtr& job)
 {
     --m_pending;
+    if (!job->values.isEmpty())
+        Q_EMIT valuesRemoved({job->todo.key, job->values});
+}
+
+void KeyRemover::finishRemoved(const JobPtr& job)
+{
+    end(job);
     ++m_removed;
     Q_EMIT keyRemoved(job->todo.key);
 }
@@ -77,7 +85,7 @@ void KeyRemover::retryOrFail(const JobPtr& job, const ClientError& error)
         QTimer::singleShot(pauseBetweenDeletes, this, [this, job] { attempt(job); });
         return;
     }
-    --m_pending;
+    end(job);
     Q_EMIT keyFailed(job->todo.key, error);
 }
 

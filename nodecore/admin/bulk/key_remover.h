@@ -2,6 +2,7 @@
 // Deletes many keys in parallel. Each delete carries the context of a read, so later writes survive.
 #pragma once
 
+#include "nodecore/admin/bulk/removed_key.h"
 #include "nodecore/client/batch/key_batcher.h"
 
 #include <QObject>
@@ -33,6 +34,9 @@ public:
     qint64 removed() const { return m_removed; }
 
 Q_SIGNALS:
+    // What a KeyReviver needs. Precedes the other two signals if the remover has read values of the key; a
+    // delete that failed may have removed them too.
+    void valuesRemoved(const ringmaster::RemovedKey& removed);
     void keyRemoved(const QByteArray& key);
     // The key may still exist.
     void keyFailed(const QByteArray& key, const ringmaster::ClientError& error);
@@ -40,7 +44,8 @@ Q_SIGNALS:
 private:
     struct Job {
         KeyToRemove todo;
-        QByteArray name; // idempotency id of the retries; empty before the first one
+        QByteArray name;            // idempotency id of the retries; empty before the first one
+        QList<RemovedValue> values; // that its reads have returned
         int tries = 0;
         bool hasMore = false; // the read did not show all siblings, so its context does not cover them
     };
@@ -49,6 +54,7 @@ private:
     void attempt(const JobPtr& job);
     void remove(const JobPtr& job);
     void retryOrFail(const JobPtr& job, const ClientError& error);
+    void end(const JobPtr& job);
     void finishRemoved(const JobPtr& job);
 
     KeyBatcher m_keys;

@@ -38,20 +38,25 @@ RecordReader::RecordReader(RecordFormat format, RecordColumns columns)
     , m_columns(std::move(columns))
 {}
 
-std::optional<Result<Record>> RecordReader::next()
+std::optional<Result<QList<QByteArray>>> RecordReader::nextRow()
 {
     if (!m_begun && !skipByteOrderMark())
-        return m_unreadable ? std::optional<Result<Record>>(
+        return m_unreadable ? std::optional<Result<Fields>>(
                                   tl::make_unexpected(unreadable(u"the file is UTF-16; save it as UTF-8"_s)))
                             : std::nullopt;
     while (!m_unreadable) {
-        const auto fields = takeFields();
-        if (!fields)
-            return std::nullopt;
+        auto fields = takeFields();
+        if (!fields || !*fields || !(*fields)->isEmpty())
+            return fields;
+    }
+    return std::nullopt;
+}
+
+std::optional<Result<Record>> RecordReader::next()
+{
+    while (const auto fields = nextRow()) {
         if (!*fields)
             return tl::make_unexpected(fields->error());
-        if ((*fields)->isEmpty())
-            continue;
         if (m_format != RecordFormat::JsonLines && !m_place) {
             if (const auto placed = place(**fields); !placed)
                 return tl::make_unexpected(unreadable(placed.error().message));

@@ -30,6 +30,8 @@ public:
     // Returns nothing if more bytes are needed, or at the end. An error concerns one line; the next call
     // continues after it.
     std::optional<Result<Record>> next();
+    // Like next(), but returns all cells of a row of csv or tsv, and knows no header.
+    std::optional<Result<QList<QByteArray>>> nextRow();
     // The first line of the last record that next() returned.
     qint64 line() const { return m_recordLine; }
     // True if the last error concerns the whole file (its encoding or header), so that no record follows.

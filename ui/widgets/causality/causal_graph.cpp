@@ -136,21 +136,6 @@ CausalGraph causalGraph(const QList<ClientVersion>& versions, const ClusterFacts
     return graph;
 }
 
-const ClientVersion* commonAncestor(const QList<ClientVersion>& versions)
-{
-    const QList<const ClientVersion*> present = presentOf(versions);
-    const ClientVersion* latest = nullptr;
-    for (const ClientVersion& version : versions) {
-        const bool isCommon = version.supersededMs &&
-                              std::all_of(present.begin(), present.end(), [&](const ClientVersion* sibling) {
-                                  return hadSeen(*sibling, version);
-                              });
-        if (isCommon && (latest == nullptr || hadSeen(version, *latest)))
-            latest = &version;
-    }
-    return latest;
-}
-
 QString whySiblings(const QList<ClientVersion>& versions, const ClusterFacts& facts)
 {
     const QList<const ClientVersion*> present = presentOf(versions);

@@ -4,6 +4,7 @@
 #pragma once
 
 #include "nodecore/client/key_history.h"
+#include "nodecore/client/merge/common_ancestor.h"
 #include "ui/session/cluster_facts.h"
 
 #include <QList>
@@ -36,9 +37,6 @@ struct CausalGraph {
 
 // versions: as mergedHistory() returns them. All siblings, up to mostVertices, and the latest of the others.
 CausalGraph causalGraph(const QList<ClientVersion>& versions, const ClusterFacts& facts);
-
-// The latest version that the writers of all siblings had read; null: none is known.
-const ClientVersion* commonAncestor(const QList<ClientVersion>& versions);
 
 // Why there are several siblings, in a sentence or two: "Two clients read n1:3. One wrote through n1, ..."
 QString whySiblings(const QList<ClientVersion>& versions, const ClusterFacts& facts);

@@ -1,0 +1,57 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "nodecore/admin/bulk/history_finder.h"
+
+#include <algorithm>
+
+namespace ringmaster {
+
+HistoryFinder::HistoryFinder(const ClusterSnapshot& cluster, QObject* parent)
+    : QObject(parent)
+    , m_members(cluster.members)
+    , m_partitioner(partitionerNamed(cluster.partitioner).value_or(Partitioner::Md5))
+    , m_ring(cluster)
+    , m_clients(cluster.members)
+{}
+
+void HistoryFinder::find(const Key& key, const QStringList& dots, ClientCallback<ClientKeyHistory> done)
+{
+    const auto search = std::make_shared<Search>(Search{.key = key, .dots = dots, .done = std::move(done)});
+    const Slot slot = slotOf(positionOf(m_partitioner, key));
+    const QList<int> primaries = m_ring.primaries(slot);
+    for (const int index : m_ring.walk(slot).mid(0, mostAsked)) {
+        const MemberSnapshot& member = m_members.at(index);
+        if (member.reachable)
+            search->members.append(member.name);
+        else if (primaries.contains(index))
+            search->error = noAnswerError(member);
+    }
+    QMetaObject::invokeMethod(
+        this, [this, search] { askNext(search); }, Qt::QueuedConnection);
+}
+
+void HistoryFinder::askNext(const std::shared_ptr<Search>& search)
+{
+    if (search->members.isEmpty() && search->error)
+        return search->done(tl::make_unexpected(*search->error));
+    if (search->members.isEmpty())
+        return search->done(search->best);
+    const auto take = [this, search](const ClientResult<ClientKeyHistory>& history) {
+        if (!history) {
+            search->error = history.error();
+            return askNext(search);
+        }
+        const qsizetype found = std::ranges::count_if(history->versions, [&](const ClientVersion& version) {
+            return search->dots.contains(version.dot);
+        });
+        if (found >= search->dots.size())
+            return search->done(history);
+        if (found > search->dotsInBest) {
+            search->best = *history;
+            search->dotsInBest = found;
+        }
+        askNext(search);
+    };
+    m_clients.of(search->members.takeFirst()).history(search->key, this, take);
+}
+
+} // namespace ringmaster

@@ -1,0 +1,42 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Finds a member whose history of a key has certain versions. Asks one member after another, the key's
+// primaries first, so most keys need one request. Asynchronous, on one thread.
+#pragma once
+
+#include "nodecore/client/cluster_ring.h"
+#include "nodecore/client/member_calls.h"
+#include "nodecore/engine/ring/partitioner.h"
+
+namespace ringmaster {
+
+class HistoryFinder : public QObject {
+public:
+    // A history stays on its node when the ring changes, so some members after the primaries are asked too.
+    static constexpr qsizetype mostAsked = 12;
+
+    explicit HistoryFinder(const ClusterSnapshot& cluster, QObject* parent = nullptr);
+
+    // Calls done with the first history that has all of the dots, or else with the one that has the most.
+    // Fails instead if a member that might have them all does not answer. Never calls done before it returns,
+    // or after this object is destroyed.
+    void find(const Key& key, const QStringList& dots, ClientCallback<ClientKeyHistory> done);
+
+private:
+    struct Search {
+        Key key;
+        QStringList dots;
+        ClientCallback<ClientKeyHistory> done;
+        QStringList members = {}; // still to be asked
+        ClientKeyHistory best = {};
+        qsizetype dotsInBest = 0;
+        std::optional<ClientError> error = {};
+    };
+    void askNext(const std::shared_ptr<Search>& search);
+
+    MemberList m_members;
+    Partitioner m_partitioner;
+    ClusterRing m_ring;
+    MemberClients m_clients;
+};
+
+} // namespace ringmaster

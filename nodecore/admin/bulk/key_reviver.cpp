@@ -1,0 +1,185 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "nodecore/admin/bulk/key_reviver.h"
+
+#include "nodecore/admin/bulk/write_name.h"
+#include "nodecore/admin/bulk/write_options.h"
+#include "nodecore/engine/version/expiry.h"
+
+#include <QDateTime>
+
+#include <algorithm>
+
+namespace ringmaster {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr std::chrono::milliseconds pauseBetweenRevivals{500};
+
+QStringList dotsOf(const RemovedKey& removed)
+{
+    QStringList dots;
+    for (const RemovedValue& value : removed.values)
+        dots.append(value.dot);
+    return dots;
+}
+
+// A node lists its versions in the order in which it has superseded them, the latest first. A value that the
+// delete superseded together with the removed ones had expired before.
+bool hasLaterValue(const ClientKeyHistory& history, const QStringList& dots)
+{
+    const auto removed = std::ranges::find_if(
+        history.versions, [&](const ClientVersion& version) { return dots.contains(version.dot); });
+    return removed != history.versions.end() &&
+           std::any_of(history.versions.begin(), removed, [&](const ClientVersion& version) {
+               return !version.deleted && version.supersededMs != removed->supersededMs;
+           });
+}
+
+QString reasonFor(Revival outcome, qsizetype written, qsizetype removed)
+{
+    switch (outcome) {
+    case Revival::WrittenSince:
+        return u"written since the delete, and left alone"_s;
+    case Revival::Expired:
+        return u"would have expired by now"_s;
+    case Revival::NotKept:
+        return written == 0
+                   ? u"no node's history keeps the value"_s
+                   : u"only %1 of %2 siblings are back; no node's history keeps all"_s.arg(written).arg(
+                         removed);
+    case Revival::Back:
+    case Revival::Failed:
+        break;
+    }
+    return {};
+}
+
+} // namespace
+
+RevivalPlan planRevival(const RemovedKey& removed, const ClientKeyHistory& history, qint64 nowMs)
+{
+    if (hasLaterValue(history, dotsOf(removed)))
+        return {Revival::WrittenSince};
+    RevivalPlan plan;
+    for (const RemovedValue& value : removed.values) {
+        const Ttl left(value.expiresMs == 0 ? 0 : value.expiresMs - nowMs);
+        if (value.expiresMs != 0 && left <= noTtl)
+            continue;
+        const auto kept = std::ranges::find(history.versions, value.dot, &ClientVersion::dot);
+        if (kept == history.versions.end() || kept->deleted)
+            plan.outcome = Revival::NotKept;
+        else // a read lists the latest sibling first
+            plan.values.prepend(
+                {kept->value, std::min(std::chrono::ceil<std::chrono::seconds>(left), maxTtl)});
+    }
+    if (plan.values.isEmpty() && plan.outcome == Revival::Back)
+        plan.outcome = Revival::Expired;
+    return plan;
+}
+
+KeyReviver::KeyReviver(const ClusterSnapshot& cluster, const QList<QUrl>& nodes, QObject* parent)
+    : QObject(parent)
+    , m_keys(nodes, {}, optionsWithoutSiblings())
+    , m_histories(cluster)
+{}
+
+void KeyReviver::add(const RemovedKey& removed)
+{
+    ++m_pending;
+    if (const auto running = m_inFlight.find(removed.key); running != m_inFlight.end())
+        return running->append(removed);
+    m_inFlight.insert(removed.key, {});
+    begin(removed);
+}
+
+void KeyReviver::begin(const RemovedKey& removed)
+{
+    read(std::make_shared<Job>(
+        Job{.removed = removed, .key = *Key::fromBytes(removed.key), .name = newWriteName()}));
+}
+
+void KeyReviver::read(const JobPtr& job)
+{
+    m_keys.get(job->key, [this, job](const ClientResult<ClientValue>& present) {
+        if (!present)
+            return retryOrFail(job, present.error());
+        if (!present->siblings.isEmpty())
+            return takePresent(job, *present);
+        job->context = present->context;
+        m_histories.find(
+            job->key, dotsOf(job->removed), [this, job](const ClientResult<ClientKeyHistory>& history) {
+                if (!history)
+                    return retryOrFail(job, history.error());
+                job->plan = planRevival(job->removed, *history, QDateTime::currentMSecsSinceEpoch());
+                writeNext(job);
+            });
+    });
+}
+
+void KeyReviver::takePresent(const JobPtr& job, const ClientValue& present)
+{
+    const QStringList dots = dotsOf(job->removed);
+    const auto wasNotRemoved = [&](const ClientSibling& sibling) { return dots.contains(sibling.dot); };
+    if (std::ranges::all_of(present.siblings, wasNotRemoved))
+        return finish(job, Revival::Back);
+    const bool isOwnWrite = job->mayBeStored && !job->plan.values.isEmpty() && present.siblings.size() == 1 &&
+                            present.siblings.first().value == job->plan.values.first().value;
+    if (!isOwnWrite)
+        return finish(job, Revival::WrittenSince);
+    job->next = 1;
+    writeNext(job);
+}
+
+// All values carry the context of the same read, so they do not replace each other.
+void KeyReviver::writeNext(const JobPtr& job)
+{
+    if (job->next == job->plan.values.size())
+        return finish(job, job->plan.outcome);
+    const auto done = [this, job](const ClientResult<ClientValue>& written) {
+        if (!written) {
+            job->mayBeStored |= written.error().mayExist;
+            return retryOrFail(job, written.error());
+        }
+        ++job->next;
+        writeNext(job);
+    };
+    const RevivedValue& next = job->plan.values.at(job->next);
+    if (job->next == 0)
+        m_keys.putIfUnchanged(job->key, next.value, job->context, {}, done, next.ttl);
+    else
+        m_keys.put(job->key, next.value, job->context, job->name + QByteArray::number(job->next), done,
+                   next.ttl);
+}
+
+void KeyReviver::retryOrFail(const JobPtr& job, const ClientError& error)
+{
+    if (++job->tries >= maxTries) {
+        return finish(job, Revival::Failed,
+                      job->next == 0 ? error.message
+                                     : u"only %1 of %2 siblings are back: %3"_s.arg(job->next)
+                                           .arg(job->plan.values.size())
+                                           .arg(error.message));
+    }
+    QTimer::singleShot(pauseBetweenRevivals, this, [this, job] {
+        if (job->next == 0)
+            read(job);
+        else
+            writeNext(job);
+    });
+}
+
+void KeyReviver::finish(const JobPtr& job, Revival outcome, const QString& error)
+{
+    --m_pending;
+    if (QList<RemovedKey>& waiting = m_inFlight[job->removed.key]; !waiting.isEmpty())
+        begin(waiting.takeFirst());
+    else
+        m_inFlight.remove(job->removed.key);
+    Q_EMIT keyDone(job->removed, outcome,
+                   outcome == Revival::Failed ? error
+                                              : reasonFor(outcome, job->next, job->removed.values.size()));
+}
+
+} // namespace ringmaster

@@ -1,0 +1,81 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Undoes the deletes of many keys in parallel: takes the removed values from the nodes' histories, and writes
+// them as new versions. Siblings return as siblings, and a value expires when it would have expired.
+//
+// A key that somebody has written since the delete is left alone, also if that value is gone again. A write
+// that races with the undo stays as a sibling. So an undo can be repeated.
+#pragma once
+
+#include "nodecore/admin/bulk/history_finder.h"
+#include "nodecore/admin/bulk/removed_key.h"
+#include "nodecore/client/batch/key_batcher.h"
+
+#include <QHash>
+
+namespace ringmaster {
+
+enum class Revival : quint8 {
+    Back,         // the key has the removed values
+    WrittenSince, // left alone
+    Expired,      // the TTL of all its values is over
+    NotKept,      // no history has the values; those of its siblings that one has are back
+    Failed,       // another undo may succeed
+};
+
+struct RevivedValue {
+    QByteArray value;
+    std::chrono::seconds ttl{0};
+};
+struct RevivalPlan {
+    Revival outcome = Revival::Back; // once the values are written
+    QList<RevivedValue> values = {};
+};
+// Decides what to write to a key that has no value. history: of one node.
+RevivalPlan planRevival(const RemovedKey& removed, const ClientKeyHistory& history, qint64 nowMs);
+
+class KeyReviver : public QObject {
+    Q_OBJECT
+public:
+    static constexpr int maxInFlight = 500;
+    static constexpr int maxTries = 3;
+
+    // cluster: with its tokens. nodes: take the reads and writes.
+    KeyReviver(const ClusterSnapshot& cluster, const QList<QUrl>& nodes, QObject* parent = nullptr);
+
+    // While hasRoom() is false, further keys queue in memory: stop adding.
+    bool hasRoom() const { return m_pending < maxInFlight; }
+    bool isIdle() const { return m_pending == 0; }
+    // REQUIRES: a valid key.
+    void add(const RemovedKey& removed);
+
+Q_SIGNALS:
+    // Once for each add(). why: for people; empty for Revival::Back.
+    void keyDone(const ringmaster::RemovedKey& removed, ringmaster::Revival outcome, const QString& why);
+
+private:
+    struct Job {
+        RemovedKey removed;
+        Key key;
+        QByteArray name;         // idempotency id; each value appends its number
+        QByteArray context = {}; // of the read that found no value
+        RevivalPlan plan = {};
+        qsizetype next = 0; // index of the next value to write
+        int tries = 0;
+        bool mayBeStored = false; // a write of the first value failed, but may have been stored
+    };
+    using JobPtr = std::shared_ptr<Job>;
+
+    void begin(const RemovedKey& removed);
+    void read(const JobPtr& job);
+    void takePresent(const JobPtr& job, const ClientValue& present);
+    void writeNext(const JobPtr& job);
+    void retryOrFail(const JobPtr& job, const ClientError& error);
+    void finish(const JobPtr& job, Revival outcome, const QString& error = {});
+
+    KeyBatcher m_keys;
+    HistoryFinder m_histories;
+    QHash<QByteArray, QList<RemovedKey>> m_inFlight; // by key: deletes that wait for the running one
+    int m_pending = 0;
+};
+
+} // namespace ringmaster

@@ -1,0 +1,126 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "nodecore/admin/bulk/merge_rule.h"
+
+#include "nodecore/client/client_ttl.h"
+#include "nodecore/client/merge/json_merge.h"
+
+#include <QJsonDocument>
+
+#include <algorithm>
+
+namespace ringmaster {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr qsizetype mostUnitedBytes = 256 * 1024; // of all siblings; bounds the time that one key takes
+constexpr qsizetype mostClashesNamed = 3;
+
+tl::unexpected<Error> undecided(const QString& why)
+{
+    return failure(ErrorCode::Conflict, why);
+}
+
+QString actorOf(const ClientSibling& sibling)
+{
+    return sibling.dot.section(u':', 0, 0);
+}
+
+bool isJsonContainer(const QByteArray& value)
+{
+    return !value.startsWith('\xef') && !QJsonDocument::fromJson(value).isNull(); // no byte order mark
+}
+
+// Of two dots of one actor, the counters show which is later, whatever the clock said.
+bool isNewer(const ClientSibling& a, const ClientSibling& b)
+{
+    if (actorOf(a) != actorOf(b))
+        return a.writtenMs > b.writtenMs;
+    return a.dot.section(u':', 1).toULongLong() > b.dot.section(u':', 1).toULongLong();
+}
+
+Result<Resolution> newestOf(const QList<ClientSibling>& siblings)
+{
+    for (const ClientSibling& candidate : siblings) {
+        const auto givesWay = [&](const ClientSibling& other) {
+            const bool isSame = other.deleted == candidate.deleted && other.value == candidate.value;
+            return isNewer(candidate, other) || (isSame && !isNewer(other, candidate));
+        };
+        if (std::ranges::all_of(siblings, givesWay))
+            return resolutionTaking(candidate);
+    }
+    return undecided(u"the clocks do not show which sibling is the newest"_s);
+}
+
+Result<Resolution> jsonUnionOf(QList<ClientSibling> siblings, std::optional<QByteArray> ancestor)
+{
+    qsizetype bytes = ancestor.value_or(QByteArray()).size();
+    for (const ClientSibling& sibling : std::as_const(siblings))
+        bytes += sibling.value.size();
+    if (std::ranges::any_of(siblings, &ClientSibling::deleted))
+        return undecided(u"one sibling is a delete"_s);
+    if (bytes > mostUnitedBytes)
+        return undecided(u"the siblings are larger than %1 KiB together"_s.arg(mostUnitedBytes / 1024));
+    if (!std::ranges::all_of(siblings, isJsonContainer, &ClientSibling::value))
+        return undecided(u"not every sibling is a JSON object or array"_s);
+    if (ancestor && !isJsonContainer(*ancestor))
+        ancestor.reset();
+    std::ranges::stable_sort(siblings, {}, &ClientSibling::writtenMs);
+    QByteArray united = siblings.first().value;
+    QStringList clashes;
+    for (const ClientSibling& sibling : siblings.mid(1)) {
+        if (sibling.value == united)
+            continue; // equal siblings keep their formatting
+        const JsonMerge merge = mergeJson(ancestor, united, sibling.value);
+        united = merge.json;
+        clashes += merge.clashes;
+    }
+    clashes.removeDuplicates();
+    if (!clashes.isEmpty())
+        return undecided(
+            u"the siblings disagree on %1"_s.arg(clashes.mid(0, mostClashesNamed).join(u", "_s)));
+    return Resolution{united, ttlOfMerge(siblings)};
+}
+
+} // namespace
+
+QString mergeRuleName(const MergeRule& rule)
+{
+    return rule.kind == MergeRule::Kind::Union    ? u"union"_s
+           : rule.kind == MergeRule::Kind::Newest ? u"newest"_s
+                                                  : u"node:"_s + rule.node;
+}
+
+std::optional<MergeRule> mergeRuleNamed(const QString& name)
+{
+    if (name == "union"_L1)
+        return MergeRule{MergeRule::Kind::Union};
+    if (name == "newest"_L1)
+        return MergeRule{MergeRule::Kind::Newest};
+    const QString node = name.section(u':', 1);
+    if (name.startsWith("node:"_L1) && !node.isEmpty())
+        return MergeRule{MergeRule::Kind::Node, node};
+    return std::nullopt;
+}
+
+Resolution resolutionTaking(const ClientSibling& sibling)
+{
+    return sibling.deleted ? Resolution{} : Resolution{sibling.value, sibling.ttl};
+}
+
+Result<Resolution> applyMergeRule(const MergeRule& rule, const QList<ClientSibling>& siblings,
+                                  const std::optional<QByteArray>& ancestor, const ActorNames& actors)
+{
+    if (rule.kind == MergeRule::Kind::Union)
+        return jsonUnionOf(siblings, ancestor);
+    QList<ClientSibling> candidates = siblings;
+    if (rule.kind == MergeRule::Kind::Node)
+        candidates.removeIf(
+            [&](const ClientSibling& each) { return actors.nameOf(actorOf(each)).node != rule.node; });
+    if (candidates.isEmpty())
+        return undecided(u"no sibling was written by %1"_s.arg(rule.node));
+    return newestOf(candidates);
+}
+
+} // namespace ringmaster

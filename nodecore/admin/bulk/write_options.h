@@ -1,0 +1,17 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The options of the writes of an act on many keys.
+#pragma once
+
+#include "nodecore/client/node_client.h"
+
+namespace ringmaster {
+
+// The answer to a write does not carry the key's values.
+inline ClientOptions optionsWithoutSiblings()
+{
+    ClientOptions options;
+    options.returnSiblings = false;
+    return options;
+}
+
+} // namespace ringmaster
