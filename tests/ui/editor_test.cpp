@@ -204,6 +204,28 @@ private Q_SLOTS:
         QCOMPARE(valuesOf("json"), {R"({"a":1})"});
     }
 
+    void jsonThatOnlyQtReadsIsInvalid()
+    {
+        const EditableText json = EditableText::of("[]").value();
+        QVERIFY(json.valueOf(u"[\"C:\\\\dir\\n\"]"_s));
+        QVERIFY(!json.valueOf(u"[\"C:\\dir\"]"_s));
+        QVERIFY(!json.valueOf(u"[\"a\nb\"]"_s));
+    }
+
+    void typingAtTheEndOfAPieceAddsNoLineEnd()
+    {
+        const QByteArray piece(EditableText::longestLine - 1, 'x');
+        write("long", piece + "abc");
+        QVERIFY(open("long"));
+        for (const Qt::Key key : {Qt::Key_Backspace, Qt::Key_1, Qt::Key_Delete}) {
+            text()->moveCursor(QTextCursor::Start);
+            text()->moveCursor(QTextCursor::EndOfBlock);
+            QTest::keyClick(text(), key);
+        }
+        QVERIFY(saves([&] { pressSave(); }));
+        QCOMPARE(valuesOf("long"), {piece + "1c"});
+    }
+
     void aChangeMeanwhileIsMergedNotReplaced()
     {
         write("cart", R"({"tea":1,"milk":2})");

@@ -175,9 +175,12 @@ void ChangesPage::stop()
 void ChangesPage::restart()
 {
     stop();
+    const QByteArray prefix = m_prefix->text().toUtf8();
+    // The list lacks the keys that a wider prefix adds, so it begins anew.
+    const bool isNarrower = prefix.startsWith(std::exchange(m_listedPrefix, prefix));
     const RecentChanges before = std::exchange(m_changes, {});
     for (auto write = before.latestFirst().rbegin(); write != before.latestFirst().rend(); ++write) {
-        if (write->key.startsWith(m_prefix->text().toUtf8()))
+        if (isNarrower && write->key.startsWith(prefix))
             m_changes.add(*write);
     }
     follow();

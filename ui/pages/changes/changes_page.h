@@ -40,6 +40,7 @@ private:
     std::unique_ptr<ClusterWatch> m_watch;
     WatchPosition m_position; // where the last watch has ended
     RecentChanges m_changes;
+    QByteArray m_listedPrefix;
     bool m_hasStarted = false;
     QString m_refusal;
     QString m_gap;

@@ -80,7 +80,8 @@ ChangedPrompt::ChangedPrompt(const Versions& versions, const Theme& theme, QWidg
     auto* grid = new QGridLayout(this);
     grid->setContentsMargins(24, 20, 24, 20);
     auto* title = new ElidedLabel(u"headline"_s, this);
-    title->setWhole(tr("%1 has changed since you opened it. Nothing was saved.").arg(versions.key));
+    title->setWhole(
+        tr("%1 has changed since you opened it. This save has written nothing.").arg(versions.key));
     grid->addWidget(title, 0, 0, 1, 3);
     const auto addView = [&](const QString& heading, int row, int column, int columns) {
         auto* view = new DiffView(theme, this);

@@ -36,6 +36,26 @@ QByteArray spacedJson(const QByteArray& compact)
     return spaced;
 }
 
+// Qt's parser accepts control characters and unknown escapes in strings, which other parsers refuse.
+bool isStrictJson(const QByteArray& json, QJsonParseError& error)
+{
+    if (QJsonDocument::fromJson(json, &error).isNull())
+        return false;
+    bool isInString = false;
+    for (error.offset = 0; error.offset < json.size(); ++error.offset) {
+        const char c = json.at(error.offset);
+        if (isInString && static_cast<uchar>(c) < 0x20)
+            error.error = QJsonParseError::UnterminatedString;
+        else if (c == '\\' &&
+                 !QLatin1StringView("\"\\/bfnrtu").contains(QLatin1Char(json.at(++error.offset))))
+            error.error = QJsonParseError::IllegalEscapeSequence;
+        if (error.error != QJsonParseError::NoError)
+            return false;
+        isInString = isInString != (c == '"');
+    }
+    return true;
+}
+
 // A text document turns these into line ends, or shows nothing that could be edited.
 bool isLostInDocument(QChar c)
 {
@@ -99,7 +119,8 @@ std::optional<EditableText> EditableText::of(const QByteArray& value, EditForm f
         editable.m_text = hexLines(value);
         return editable;
     }
-    if (!isUtf8(value) || (form == EditForm::Json && detectKind(value) != ValueKind::Json))
+    QJsonParseError error;
+    if (!isUtf8(value) || (form == EditForm::Json && !isStrictJson(value, error)))
         return std::nullopt;
     QByteArray shown = value;
     if (form == EditForm::Json && !value.contains('\n')) {
@@ -135,10 +156,13 @@ Result<QByteArray> EditableText::valueOf(const QString& edited) const
 {
     if (m_form == EditForm::Hex)
         return bytesOfHex(edited);
+    if (m_isInPieces && edited.count(continuationMark) != edited.count(continuationMark + u"\n"_s))
+        return failure(ErrorCode::Malformed,
+                       EditWords::tr("A line must end after its %1.").arg(continuationMark));
     QByteArray value = valueAsText(edited);
     if (m_form == EditForm::Json) {
         QJsonParseError error;
-        if (QJsonDocument::fromJson(value, &error).isNull()) {
+        if (!isStrictJson(value, error)) {
             return failure(ErrorCode::Malformed,
                            EditWords::tr("No valid JSON near line %1: %2. To save it so, edit it as text.")
                                .arg(value.left(error.offset).count('\n') + 1)

@@ -27,6 +27,7 @@ public:
     static std::optional<EditableText> of(const QByteArray& value);
 
     EditForm form() const { return m_form; }
+    bool isInPieces() const { return m_isInPieces; }
     const QString& text() const { return m_text; }
     // Returns Malformed, with the line, if the text is no valid JSON or hex in these forms.
     [[nodiscard]] Result<QByteArray> valueOf(const QString& edited) const;

@@ -140,6 +140,7 @@ void KeyEditor::followSelection()
 void KeyEditor::open(const std::optional<Key>& key, const std::optional<ClientValue>& value)
 {
     m_wantsFocus = m_wantsFocus && key == m_draft.key;
+    m_mayBeSaved = false;
     m_draft = {.key = key, .opened = key ? value : std::nullopt};
     m_problem.clear();
     m_controls.value->setValue(m_draft.openedValue());
@@ -330,6 +331,7 @@ void KeyEditor::save(const std::function<void()>& then)
     saveKeyEdit(m_session.source().client(), *edit, m_saving.get(),
                 [this, edit = *edit](const ClientResult<KeyEditOutcome>& outcome) {
                     finish(m_saving);
+                    m_mayBeSaved = m_mayBeSaved || (!outcome && outcome.error().mayExist);
                     if (outcome)
                         takeOutcome(edit, *outcome);
                     else
@@ -350,10 +352,14 @@ void KeyEditor::takeOutcome(const KeyEdit& edit, const KeyEditOutcome& outcome)
 {
     using Kind = KeyEditOutcome::Kind;
     if (outcome.kind == Kind::NameTaken || (outcome.kind == Kind::Changed && !m_draft.key)) {
-        m_problem = tr("Not saved: a key with this name exists.");
+        m_problem = m_mayBeSaved ? tr("A key with this name exists. The earlier save may have written it.")
+                                 : tr("Not saved: a key with this name exists.");
         return;
     }
-    if (outcome.kind == Kind::Changed)
+    const QList<ClientSibling>& found = outcome.value.siblings;
+    const bool isEarlierSave =
+        m_mayBeSaved && !edit.newName && !edit.ttl && found.size() == 1 && found.first().value == edit.value;
+    if (outcome.kind == Kind::Changed && !isEarlierSave)
         return offerMerge(outcome.value);
     const Key written = edit.newName.value_or(edit.key);
     const bool isStillSelected = m_session.selectedKey() == m_draft.key;

@@ -77,6 +77,7 @@ private:
     QString m_problem; // of the last save, until the next change
     qint64 m_chosen = 0;
     bool m_wantsFocus = false;
+    bool m_mayBeSaved = false; // a save of this draft got no answer
     PendingCall m_saving;
     std::function<void()> m_afterSave; // if it succeeds
     QPointer<UnsavedPrompt> m_question;

@@ -11,6 +11,7 @@
 #include <QActionGroup>
 #include <QBoxLayout>
 #include <QFileDialog>
+#include <QKeyEvent>
 #include <QLabel>
 #include <QMenu>
 #include <QPlainTextEdit>
@@ -41,6 +42,7 @@ ValueEditor::ValueEditor(const Theme& theme, QWidget* parent)
     m_text->setTabChangesFocus(true);
     m_text->setMinimumHeight(64);
     m_text->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Ignored);
+    m_text->installEventFilter(this);
     buildMenu();
     auto* head = new QHBoxLayout;
     head->addWidget(makeLabel(tr("VALUE"), u"section"_s, this));
@@ -79,6 +81,27 @@ void ValueEditor::buildMenu()
     m_menu->setAccessibleName(tr("Form of the value"));
     connect(m_menu, &QPushButton::clicked, menu,
             [this, menu] { menu->popup(m_menu->mapToGlobal(m_menu->rect().bottomLeft())); });
+}
+
+// Typing and deleting step over the mark and the line end between two pieces of a line.
+bool ValueEditor::eventFilter(QObject* watched, QEvent* event)
+{
+    if (event->type() != QEvent::KeyPress || !m_editable || !m_editable->isInPieces())
+        return QWidget::eventFilter(watched, event);
+    const auto* press = static_cast<QKeyEvent*>(event);
+    QTextCursor cursor = m_text->textCursor();
+    const bool isDelete = press->key() == Qt::Key_Delete;
+    const bool isBackspace = press->key() == Qt::Key_Backspace;
+    if (cursor.hasSelection() || (press->text().isEmpty() && !isDelete && !isBackspace))
+        return false;
+    for (int mark = cursor.position() - (isBackspace ? 2 : 1); mark <= cursor.position(); ++mark) {
+        if (m_text->document()->characterAt(mark) == EditableText::continuationMark) {
+            cursor.setPosition(isDelete ? mark + 2 : mark);
+            m_text->setTextCursor(cursor);
+            break;
+        }
+    }
+    return false;
 }
 
 void ValueEditor::setValue(const QByteArray& value)

@@ -36,6 +36,9 @@ Q_SIGNALS:
     void edited();
     void said(const QString& message);
 
+protected:
+    bool eventFilter(QObject* watched, QEvent* event) override;
+
 private:
     void buildMenu();
     void load(const QByteArray& value, std::optional<EditableText> editable);
