@@ -69,6 +69,8 @@ MainWindow& Windows::openCluster()
     m_cluster = std::make_unique<MainWindow>(*m_source, m_theme);
     connect(m_cluster.get(), &MainWindow::clustersAsked, this, &Windows::openStartScreen);
     connect(m_cluster.get(), &MainWindow::recordingAsked, this, [this] { openReplay(); });
+    connect(m_cluster.get(), &MainWindow::recordingDropped, this,
+            [this](const QString& path) { openReplay(ReplaySubject(path)); });
     if (!m_arguments.screenshot)
         m_cluster->restoreLayout(layoutSettings());
     m_cluster->show();

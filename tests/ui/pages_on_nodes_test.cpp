@@ -182,6 +182,7 @@ void PagesOnNodesTest::selectedKeysAreExportedDeletedAndImported()
     QCOMPARE(exported.readAll().count('\n'), 10);
 
     press("deleteKeys");
+    QTRY_VERIFY_WITH_TIMEOUT(m_window->findChild<DangerPrompt*>(), patienceMs);
     auto* prompt = m_window->findChild<DangerPrompt*>();
     QVERIFY(prompt);
     shoot(QStringLiteral("keys-delete"));

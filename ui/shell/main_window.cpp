@@ -52,6 +52,7 @@ MainWindow::MainWindow(ClusterSource& source, Theme& theme, const QList<PageSpec
     m_inspector->offerNodeRemedy(m_acts->remedyAction());
     addPages(pages);
     addAccess();
+    takeDrops();
     orderTabsAsLaidOut(centralWidget());
     connectParts();
     connectForms();

@@ -52,6 +52,7 @@ Q_SIGNALS:
     void clustersAsked(const QString& address);
     // The user wants to replay a recording.
     void recordingAsked();
+    void recordingDropped(const QString& path);
 
 protected:
     void changeEvent(QEvent* event) override;
@@ -63,6 +64,7 @@ private:
     QWidget* buildBody();
     void addPages(const QList<PageSpec>& pages);
     void addAccess();
+    void takeDrops();
     bool showSignIn(); // returns false if the user need not sign in
     void connectParts();
     void connectForms();

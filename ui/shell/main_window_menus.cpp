@@ -1,9 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // MainWindow: the menus, and the commands of the palette.
+#include "ui/flows/bulk/bulk_acts.h"
+#include "ui/flows/bulk/file_drops.h"
 #include "ui/shell/help_sheets.h"
 #include "ui/shell/main_window.h"
 #include "ui/shell/node_acts.h"
 #include "ui/shell/page_deck.h"
+#include "ui/shell/status_line.h"
 #include "ui/shell/theme_button.h"
 #include "ui/shell/top_bar.h"
 #include "ui/widgets/forms/forms_panel.h"
@@ -11,6 +14,7 @@
 
 #include <QAction>
 #include <QMenuBar>
+#include <QStackedWidget>
 
 namespace ringmaster {
 namespace {
@@ -28,6 +32,20 @@ QString keysOf(const QAction& action)
 } // namespace
 
 // The actions of m_body work only while the pages are shown.
+void MainWindow::takeDrops()
+{
+    auto* drops = new FileDrops(this);
+    connect(drops, &FileDrops::recordingDropped, this, &MainWindow::recordingDropped);
+    connect(drops, &FileDrops::refused, this, [this](const QString& why) { m_status->refuse(why); });
+    connect(drops, &FileDrops::recordsDropped, this, [this](const QString& path) {
+        auto* bulk = findChild<BulkActs*>();
+        if (bulk == nullptr || m_whole->currentWidget() != m_body)
+            return m_status->refuse(tr("Nothing was imported: the cluster is not open."));
+        openPage(QStringLiteral("keys"));
+        bulk->askImport(path);
+    });
+}
+
 void MainWindow::addMenus()
 {
     QMenuBar& bar = *m_top->menus();

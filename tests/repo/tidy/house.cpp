@@ -174,6 +174,8 @@ const QList<Agreement>& agreements()
          QStringLiteral("the form to sign in has the same fields and buttons")},
         {QStringLiteral("ui/flows/bulk"), QStringLiteral("ui/widgets/confirm"),
          QStringLiteral("deleting many keys is confirmed")},
+        {QStringLiteral("ui/flows/bulk"), QStringLiteral("ui/widgets/command"),
+         QStringLiteral("an act on many keys shows its command")},
         {QStringLiteral("ui/replay"), QStringLiteral("ui/shell"),
          QStringLiteral("the window of a replay has the same theme button and sheet of keys")},
     };

@@ -3,22 +3,68 @@
 
 #include "ui/flows/bulk/import_prompt.h"
 #include "ui/flows/bulk/list_job.h"
+#include "ui/flows/bulk/undo_job.h"
+#include "ui/session/access/permissions.h"
 #include "ui/session/session.h"
 #include "ui/session/words.h"
+#include "ui/widgets/command/command_link.h"
 #include "ui/widgets/confirm/danger_prompt.h"
 
+#include <QAction>
 #include <QFileDialog>
+#include <QPlainTextEdit>
+#include <QVBoxLayout>
 
 namespace ringmaster {
 
 namespace {
+
+constexpr int keysNamedInQuestion = 1000;
 
 QString recordFileFilter()
 {
     return BulkActs::tr("Keys and values (*.jsonl *.csv *.tsv);;All files (*)");
 }
 
+QString whyNotDelete(ClusterSource& source, const KeyChoice& choice)
+{
+    QString refusal = whyNotWrite(source, choice.keys ? QByteArray() : choice.prefix);
+    if (!choice.keys || refusal.isEmpty())
+        return refusal;
+    refusal.clear();
+    for (ChosenKeys keys = *choice.keys; !keys.atEnd() && refusal.isEmpty();)
+        refusal = whyNotWrite(source, keys.next());
+    return refusal;
+}
+
+QWidget* makeDeleteDetails(const ChosenKeys& keys, const QString& script)
+{
+    auto* details = new QWidget;
+    auto* layout = new QVBoxLayout(details);
+    layout->setContentsMargins(0, 0, 0, 0);
+    auto* names = new QPlainTextEdit(keyLines(keys, keysNamedInQuestion), details);
+    names->setObjectName(QStringLiteral("keysToDelete"));
+    names->setAccessibleName(BulkActs::tr("The keys"));
+    names->setReadOnly(true);
+    names->setTabChangesFocus(true);
+    names->setFixedHeight((qMin(keys.count(), 6) + 1) * names->fontMetrics().lineSpacing() + 8);
+    layout->addWidget(names);
+    if (!script.isEmpty())
+        layout->addWidget(new CommandLink([script] { return script; }, details));
+    return details;
+}
+
 } // namespace
+
+QList<QUrl> reachableNodes(Session& session)
+{
+    QList<QUrl> nodes;
+    for (const MemberSnapshot& member : session.facts().snapshot.members) {
+        if (member.reachable && !hasLeftRing(member))
+            nodes.append(member.url());
+    }
+    return nodes.isEmpty() ? session.source().client().nodes() : nodes;
+}
 
 BulkActs::BulkActs(Session& session, std::function<void(const QString&)> say, QWidget* page)
     : QObject(page)
@@ -27,46 +73,88 @@ BulkActs::BulkActs(Session& session, std::function<void(const QString&)> say, QW
     , m_page(page)
     , m_bar(new JobBar(page))
 {
+    auto* undoAction = new QAction(tr("Undo the last delete of keys"), this);
+    page->addAction(undoAction);
+    connect(undoAction, &QAction::triggered, this, &BulkActs::undo);
+    connect(m_bar, &JobBar::undoAsked, this, &BulkActs::undo);
     connect(m_bar, &JobBar::ended, this, [this] {
         if (m_bar->hasChangedKeys())
             Q_EMIT keysChanged();
     });
 }
 
-bool BulkActs::mayBegin()
+bool BulkActs::mayBegin(const QString& refusal)
 {
     if (m_bar->isBusy())
         m_say(tr("Wait for the end of the present import, export or deletion, or cancel it."));
-    return !m_bar->isBusy();
+    else if (!refusal.isEmpty())
+        m_say(refusal);
+    return !m_bar->isBusy() && refusal.isEmpty();
 }
 
 void BulkActs::withKeys(const KeyChoice& choice, const std::function<void(const ChosenKeys&)>& act)
 {
     if (choice.keys)
         return act(*choice.keys);
-    auto* job = new ListJob(reachableNodes(), choice.prefix);
+    auto* job = new ListJob(reachableNodes(m_session), choice.prefix);
     connect(job, &ListJob::listed, this, act);
     m_bar->run(job, {tr("Counting"), tr("Counted")});
 }
 
 void BulkActs::askDelete(const KeyChoice& choice)
 {
-    if (!mayBegin())
+    if (!mayBegin(whyNotDelete(m_session.source(), choice)))
         return;
-    withKeys(choice, [this](const ChosenKeys& chosen) {
-        if (chosen.count() == 0)
-            return;
-        const QString keys = counted(chosen.count(), tr("key"), tr("keys"));
-        const Danger danger{
-            tr("Delete %1?").arg(keys),
-            tr("They are deleted on all replicas. Only nodes that keep a history have the last "
-               "values for some days. A value that somebody writes before the deletion reaches "
-               "its key is deleted too."),
-            tr("Delete %1").arg(keys)};
-        DangerPrompt::ask(danger, m_session.mark(), m_page, [this, chosen] {
-            m_bar->run(new DeleteJob(reachableNodes(), chosen), {tr("Deleting"), tr("Deleted"), true});
-        });
+    withKeys(choice, [this, choice](const ChosenKeys& keys) {
+        const Result<Key> first = Key::fromBytes(keys.atEnd() ? QByteArray() : ChosenKeys(keys).next());
+        if (!first)
+            return m_say(tr("There is no key to delete."));
+        const auto ask = [&](const MemberSnapshot& member, QObject* context,
+                             ClientCallback<ClientKeyHistory> done) {
+            m_session.source().clientOf(member.name).history(*first, context, std::move(done));
+        };
+        m_asking = std::make_unique<QObject>();
+        askEachMember<ClientKeyHistory>(reachableMembers(m_session.facts().snapshot.members), m_asking.get(),
+                                        ask, [this, choice, keys](const HistoryAnswers& histories) {
+                                            confirmDelete(choice, keys, histories);
+                                        });
     });
+}
+
+void BulkActs::confirmDelete(const KeyChoice& choice, const ChosenKeys& keys, const HistoryAnswers& histories)
+{
+    const bool hasUndo = mayBeUndone(histories);
+    const QString script = deleteScript(m_session.source(), choice, hasUndo);
+    Danger danger = deleteQuestion(choice, keys, histories);
+    danger.details = makeDeleteDetails(keys, script);
+    DangerPrompt::ask(danger, m_session.mark(), m_page, [this, keys, hasUndo, script] {
+        if (!mayBegin())
+            return;
+        auto* job = new DeleteJob(reachableNodes(m_session), keys);
+        connect(job, &KeyJob::finished, this,
+                [this, job, hasUndo] { keepReceipt(hasUndo ? job->receipt() : QByteArray()); });
+        m_bar->run(
+            job, {.running = tr("Deleting"), .done = tr("Deleted"), .changesKeys = true, .command = script});
+    });
+}
+
+void BulkActs::keepReceipt(const QByteArray& receipt)
+{
+    m_receipt = receipt;
+    m_bar->offerUndo(receipt.count('\n'));
+}
+
+void BulkActs::undo()
+{
+    if (!mayBegin(m_receipt.isEmpty() ? tr("There is no delete to undo.")
+                                      : whyNotWriteAny(m_session.source())))
+        return;
+    auto* job = new UndoJob(m_session.facts().snapshot, reachableNodes(m_session), m_receipt);
+    connect(job, &KeyJob::finished, this, [this, job] { keepReceipt(job->rest()); });
+    m_bar->run(job, {.running = tr("Undoing"),
+                     .done = tr("Brought back"),
+                     .changesKeys = true,
+                     .notDone = tr("not brought back")});
 }
 
 void BulkActs::askExport(const KeyChoice& choice)
@@ -84,20 +172,32 @@ void BulkActs::askExport(const KeyChoice& choice)
 
 void BulkActs::exportTo(const KeyChoice& choice, const QString& path)
 {
-    withKeys(choice, [this, path](const ChosenKeys& keys) {
-        m_bar->run(new ExportJob(m_session.source().client(), keys, path), {tr("Exporting"), tr("Exported")});
+    if (!mayBegin())
+        return;
+    QStringList words{QStringLiteral("export"), path, QStringLiteral("--keep-going")};
+    if (!choice.prefix.isEmpty())
+        words.append(QStringLiteral("--prefix=") + QString::fromUtf8(choice.prefix));
+    const bool hasCommand = !choice.keys && isUtf8(choice.prefix);
+    const JobVerb verb{.running = tr("Exporting"),
+                       .done = tr("Exported"),
+                       .command = hasCommand ? ringctlLine(m_session.source(), words) : QString()};
+    withKeys(choice, [this, path, verb](const ChosenKeys& keys) {
+        m_bar->run(new ExportJob(m_session.source().client(), keys, path), verb);
     });
 }
 
 void BulkActs::askImport(const QString& path)
 {
-    if (!mayBegin())
+    if (!mayBegin(whyNotWriteAny(m_session.source())))
         return;
+    if (!path.isEmpty() && !QFileInfo(path).isFile())
+        return m_say(tr("Nothing was imported: %1 is not a file.").arg(visibleText(path)));
     if (!path.isEmpty()) {
-        return ImportPrompt::ask(path, m_page,
-                                 [this, path](OnConflict onConflict, const RecordColumns& columns) {
-                                     importFrom(path, onConflict, columns);
-                                 });
+        auto* prompt = new ImportPrompt(m_session.source(), path, m_page->window());
+        connect(prompt, &QDialog::accepted, this, [this, prompt, path] {
+            importFrom(path, prompt->onConflict(), prompt->columns(), prompt->format());
+        });
+        return prompt->open();
     }
     auto* dialog = new QFileDialog(m_page->window(), tr("Import keys"), {}, recordFileFilter());
     dialog->setAttribute(Qt::WA_DeleteOnClose);
@@ -106,32 +206,22 @@ void BulkActs::askImport(const QString& path)
     dialog->open();
 }
 
-void BulkActs::importFrom(const QString& path, OnConflict onConflict, const RecordColumns& columns)
+void BulkActs::importFrom(const QString& path, OnConflict onConflict, const RecordColumns& columns,
+                          std::optional<RecordFormat> format)
 {
-    const ClusterMark mark = m_session.mark();
-    if (!mark.production || onConflict != OnConflict::Replace)
-        return runImport(path, onConflict, columns);
-    DangerPrompt::ask({tr("Import and replace?"), tr("Each key in the file loses its present value."),
+    const auto run = [=, this] {
+        ImportOptions options;
+        options.onConflict = onConflict;
+        if (mayBegin())
+            m_bar->run(new ImportJob(reachableNodes(m_session), options, path, columns, format),
+                       {tr("Importing"), tr("Imported"), true});
+    };
+    if (!m_session.mark().production || onConflict != OnConflict::Replace)
+        return run();
+    DangerPrompt::ask({tr("Import and replace?"),
+                       tr("Each key in %1 loses its present value.").arg(visibleText(path)),
                        tr("Import and replace")},
-                      mark, m_page, [this, path, columns] { runImport(path, OnConflict::Replace, columns); });
-}
-
-void BulkActs::runImport(const QString& path, OnConflict onConflict, const RecordColumns& columns)
-{
-    ImportOptions options;
-    options.onConflict = onConflict;
-    m_bar->run(new ImportJob(reachableNodes(), options, path, columns),
-               {tr("Importing"), tr("Imported"), true});
-}
-
-QList<QUrl> BulkActs::reachableNodes() const
-{
-    QList<QUrl> nodes;
-    for (const MemberSnapshot& member : m_session.facts().snapshot.members) {
-        if (member.reachable && !hasLeftRing(member))
-            nodes.append(member.url());
-    }
-    return nodes.isEmpty() ? m_session.source().client().nodes() : nodes;
+                      m_session.mark(), m_page, run);
 }
 
 } // namespace ringmaster

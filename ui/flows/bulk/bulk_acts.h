@@ -5,6 +5,7 @@
 
 #include "nodecore/admin/bulk/importer.h"
 #include "nodecore/admin/bulk/reader.h"
+#include "ui/flows/bulk/delete_question.h"
 #include "ui/flows/bulk/job_bar.h"
 #include "ui/flows/bulk/key_choice.h"
 
@@ -13,6 +14,9 @@
 namespace ringmaster {
 
 class Session;
+
+// Returns the members over which an act on many keys spreads its requests.
+QList<QUrl> reachableNodes(Session& session);
 
 class BulkActs : public QObject {
     Q_OBJECT
@@ -30,22 +34,26 @@ public:
 
     // What the dialogs call.
     void exportTo(const KeyChoice& choice, const QString& path);
-    void importFrom(const QString& path, OnConflict onConflict, const RecordColumns& columns = {});
+    void importFrom(const QString& path, OnConflict onConflict, const RecordColumns& columns = {},
+                    std::optional<RecordFormat> format = {});
 
 Q_SIGNALS:
     // A job that wrote or deleted keys has ended. A slow replica may list a deleted key for a moment longer.
     void keysChanged();
 
 private:
-    bool mayBegin();
+    bool mayBegin(const QString& refusal = {});
+    void confirmDelete(const KeyChoice& choice, const ChosenKeys& keys, const HistoryAnswers& histories);
+    void undo();
+    void keepReceipt(const QByteArray& receipt);
     void withKeys(const KeyChoice& choice, const std::function<void(const ChosenKeys&)>& act);
-    void runImport(const QString& path, OnConflict onConflict, const RecordColumns& columns);
-    QList<QUrl> reachableNodes() const;
 
     Session& m_session;
     std::function<void(const QString&)> m_say;
     QWidget* m_page;
     JobBar* m_bar;
+    QByteArray m_receipt;              // of the last delete, as far as it can still be undone
+    std::unique_ptr<QObject> m_asking; // deleted: the members' answers about their histories are ignored
 };
 
 } // namespace ringmaster

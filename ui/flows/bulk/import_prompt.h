@@ -1,36 +1,55 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Shows the first records of a file and asks how to import it. Opens itself, blocks nothing, deletes itself.
+// Shows what a file would import, and lets the user change its format, header and columns. Blocks nothing,
+// and deletes itself when it closes.
 #pragma once
 
 #include "nodecore/admin/bulk/importer.h"
-#include "nodecore/admin/bulk/reader.h"
+#include "nodecore/admin/bulk/layout_guess.h"
+#include "ui/flows/bulk/import_scan.h"
 
 #include <QDialog>
 
-#include <functional>
+class QCheckBox;
+class QComboBox;
+class QFormLayout;
+class QLabel;
+class QTreeWidget;
 
 namespace ringmaster {
 
-struct ImportPreview {
-    QList<Record> records;   // the first few
-    QString problem;         // of the first record that cannot be read; empty: there is none
-    bool isReadable = false; // the file has a known format, and can be imported
-    bool hasColumns = false; // CSV or TSV
-};
-ImportPreview previewOf(const QString& path);
+class ClusterSource;
 
 class ImportPrompt : public QDialog {
     Q_OBJECT
 public:
-    static void ask(const QString& path, QWidget* parent,
-                    std::function<void(OnConflict, RecordColumns)> import);
+    // source: must outlive the prompt. REQUIRES: path is a regular file.
+    ImportPrompt(ClusterSource& source, const QString& path, QWidget* parent);
+
+    RecordFormat format() const;
+    RecordColumns columns() const { return m_layout.columns(); }
+    OnConflict onConflict() const;
 
 private:
-    ImportPrompt(const QString& path, const ImportPreview& preview, QWidget* parent);
-    QWidget* makeTable(const ImportPreview& preview);
+    QFormLayout* buildChoices();
+    void guess();
+    void showColumns();
+    void scan();
+    void showPreview();
+    QStringList arguments() const;
 
-    OnConflict m_onConflict = OnConflict::Replace;
-    RecordColumns m_columns;
+    QString m_path;
+    QByteArray m_beginning; // of the file
+    ColumnLayout m_layout;
+    std::unique_ptr<ImportScan> m_scan;
+    QComboBox* m_format;
+    QCheckBox* m_header;
+    QComboBox* m_key;
+    QComboBox* m_value;
+    QComboBox* m_onConflict;
+    QTreeWidget* m_records;
+    QLabel* m_count;
+    QLabel* m_problem;
+    QPushButton* m_import;
 };
 
 } // namespace ringmaster

@@ -3,6 +3,7 @@
 
 #include "ui/session/words.h"
 #include "ui/theme/style_sheet.h"
+#include "ui/widgets/command/command_link.h"
 
 #include <QDialog>
 #include <QHBoxLayout>
@@ -22,7 +23,8 @@ QString outcomeWords(const JobVerb& verb, const JobReport& report)
     if (report.skipped > 0)
         words += tr(", %1 skipped").arg(grouped(report.skipped));
     if (report.failed > 0)
-        words += tr(", %1 failed").arg(grouped(report.failed));
+        words +=
+            tr(", %1 %2").arg(grouped(report.failed), verb.notDone.isEmpty() ? tr("failed") : verb.notDone);
     if (!report.problem.isEmpty())
         words += tr(". It ended early: %1").arg(report.problem);
     else if (report.isCancelled)
@@ -36,8 +38,10 @@ JobBar::JobBar(QWidget* parent)
     : QWidget(parent)
     , m_words(makeLabel({}, QStringLiteral("body"), this))
     , m_progress(new QProgressBar(this))
+    , m_command(new CommandLink([this] { return m_verb.command; }, this))
+    , m_undo(new QPushButton(tr("Undo"), this))
     , m_cancel(new QPushButton(tr("Cancel"), this))
-    , m_why(new QPushButton(tr("What failed…"), this))
+    , m_why(new QPushButton(tr("Which keys…"), this))
     , m_close(new QPushButton(tr("Close"), this))
 {
     m_words->setObjectName(QStringLiteral("jobWords"));
@@ -45,12 +49,14 @@ JobBar::JobBar(QWidget* parent)
     m_progress->setRange(0, 1000);
     m_progress->setTextVisible(false);
     m_progress->setMaximumWidth(160);
-    for (QPushButton* button : {m_cancel, m_why, m_close})
+    for (QPushButton* button : {m_undo, m_cancel, m_why, m_close})
         button->setProperty("kind", QStringLiteral("small"));
     auto* layout = new QHBoxLayout(this);
     layout->setContentsMargins(0, 4, 0, 4);
     layout->addWidget(m_words, 1);
     layout->addWidget(m_progress);
+    layout->addWidget(m_command);
+    layout->addWidget(m_undo);
     layout->addWidget(m_why);
     layout->addWidget(m_cancel);
     layout->addWidget(m_close);
@@ -58,6 +64,8 @@ JobBar::JobBar(QWidget* parent)
         if (m_job)
             m_job->cancel();
     });
+    m_undo->setObjectName(QStringLiteral("undoDelete"));
+    connect(m_undo, &QPushButton::clicked, this, &JobBar::undoAsked);
     connect(m_why, &QPushButton::clicked, this, &JobBar::showFailures);
     connect(m_close, &QPushButton::clicked, this, &QWidget::hide);
     hide();
@@ -73,10 +81,21 @@ void JobBar::run(KeyJob* job, const JobVerb& verb)
     m_progress->show();
     m_cancel->show();
     m_why->hide();
+    m_undo->hide();
+    m_command->setVisible(!verb.command.isEmpty());
     m_close->hide();
     show();
     showProgress();
     job->begin();
+}
+
+void JobBar::offerUndo(qint64 keys)
+{
+    m_undoable = keys;
+    m_undo->setText(tr("Undo the delete of %1").arg(counted(keys, tr("key"), tr("keys"))));
+    m_undo->setShortcut(QKeySequence::Undo); // setText() clears it
+    m_undo->setToolTip(m_undo->shortcut().toString(QKeySequence::NativeText));
+    m_undo->setVisible(keys > 0 && !isBusy());
 }
 
 void JobBar::showProgress()
@@ -101,6 +120,7 @@ void JobBar::showOutcome()
     m_cancel->hide();
     m_why->setVisible(!m_failures.isEmpty());
     m_close->show();
+    offerUndo(m_undoable);
     Q_EMIT ended();
 }
 
@@ -108,7 +128,7 @@ void JobBar::showFailures()
 {
     auto* dialog = new QDialog(window());
     dialog->setAttribute(Qt::WA_DeleteOnClose);
-    dialog->setWindowTitle(tr("What failed"));
+    dialog->setWindowTitle(tr("Which keys, and why"));
     dialog->resize(640, 360);
     auto* text = new QPlainTextEdit(m_failures.join(QLatin1Char('\n')), dialog);
     text->setReadOnly(true);

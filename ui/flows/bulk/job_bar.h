@@ -16,6 +16,8 @@ struct JobVerb {
     QString running; // "Deleting"
     QString done;    // "Deleted"
     bool changesKeys = false;
+    QString notDone = {}; // in the place of "failed"
+    QString command = {}; // does the same in a terminal; may be empty
 };
 
 // "Deleted 12 keys", "Deleted 9 of them; 3 failed", "Cancelled: ...".
@@ -30,9 +32,12 @@ public:
     bool hasChangedKeys() const { return m_verb.changesKeys; } // the last job
     // Takes ownership of the job and begins it. REQUIRES: !isBusy().
     void run(KeyJob* job, const JobVerb& verb);
+    // Shows an Undo button whenever no job runs. keys: 0 takes it away.
+    void offerUndo(qint64 keys);
 
 Q_SIGNALS:
     void ended();
+    void undoAsked();
 
 private:
     void showProgress();
@@ -41,9 +46,12 @@ private:
 
     KeyJob* m_job = nullptr;
     JobVerb m_verb;
+    qint64 m_undoable = 0;
     QStringList m_failures;
     QLabel* m_words;
     QProgressBar* m_progress;
+    QPushButton* m_command;
+    QPushButton* m_undo;
     QPushButton* m_cancel;
     QPushButton* m_why;
     QPushButton* m_close;

@@ -34,6 +34,8 @@ DeleteJob::DeleteJob(const QList<QUrl>& nodes, ChosenKeys keys, QObject* parent)
     , m_remover(nodes)
     , m_keys(std::move(keys))
 {
+    connect(&m_remover, &KeyRemover::valuesRemoved, this,
+            [this](const RemovedKey& removed) { m_receipt += receiptLine(removed); });
     connect(&m_remover, &KeyRemover::keyRemoved, this, &DeleteJob::addMore);
     connect(&m_remover, &KeyRemover::keyFailed, this,
             [this](const QByteArray& key, const ClientError& error) {
@@ -116,10 +118,10 @@ void ExportJob::cancel()
 }
 
 ImportJob::ImportJob(const QList<QUrl>& nodes, const ImportOptions& options, const QString& path,
-                     const RecordColumns& columns, QObject* parent)
+                     const RecordColumns& columns, std::optional<RecordFormat> format, QObject* parent)
     : KeyJob(parent)
     , m_file(path)
-    , m_feed(nodes, options, recordFormatOfFile(path), columns)
+    , m_feed(nodes, options, format ? format : recordFormatOfFile(path), columns)
 {
     // Queued: reading goes on after the feed has taken the last piece, and the window stays quick.
     connect(&m_feed, &ImportFeed::progressed, this, &ImportJob::readMore, Qt::QueuedConnection);

@@ -55,11 +55,14 @@ public:
     DeleteJob(const QList<QUrl>& nodes, ChosenKeys keys, QObject* parent = nullptr);
     void begin() override { addMore(); }
     void cancel() override;
+    // What it has removed: see removed_key.h.
+    const QByteArray& receipt() const { return m_receipt; }
 
 private:
     void addMore();
 
     KeyRemover m_remover;
+    QByteArray m_receipt;
     ChosenKeys m_keys;
 };
 
@@ -86,7 +89,8 @@ class ImportJob : public KeyJob {
     Q_OBJECT
 public:
     ImportJob(const QList<QUrl>& nodes, const ImportOptions& options, const QString& path,
-              const RecordColumns& columns = {}, QObject* parent = nullptr);
+              const RecordColumns& columns = {}, std::optional<RecordFormat> format = {},
+              QObject* parent = nullptr);
     void begin() override;
     void cancel() override;
 

@@ -9,8 +9,10 @@
 #include "ui/theme/focus.h"
 #include "ui/theme/style_sheet.h"
 #include "ui/widgets/causality/causality_area.h"
+#include "ui/widgets/command/command_link.h"
 #include "ui/widgets/confirm/danger_prompt.h"
 
+#include <QAction>
 #include <QHBoxLayout>
 #include <QLabel>
 #include <QListView>
@@ -90,6 +92,10 @@ QWidget* ConflictsPage::buildList()
     m_list->setAccessibleName(tr("Keys with siblings"));
     m_list->setModel(m_model);
     m_list->setItemDelegate(new ConflictDelegate(m_context.theme, m_list));
+    m_list->setSelectionMode(QAbstractItemView::ExtendedSelection);
+    m_byRule = new QPushButton(left);
+    m_byRule->setObjectName(QStringLiteral("resolveByRule"));
+    m_byRule->setToolTip(tr("Preview one rule on the selected keys, or on all"));
     auto* layout = new QVBoxLayout(left);
     layout->setContentsMargins(12, 14, 12, 12);
     layout->setSpacing(4);
@@ -97,6 +103,7 @@ QWidget* ConflictsPage::buildList()
     layout->addWidget(m_subtitle);
     layout->addSpacing(8);
     layout->addWidget(m_list, 1);
+    layout->addWidget(m_byRule);
     return left;
 }
 
@@ -125,6 +132,8 @@ QWidget* ConflictsPage::buildConflict()
     head->addWidget(m_title);
     head->addWidget(m_state);
     head->addStretch(1);
+    head->addWidget(new CommandLink(
+        m_context.session.source(), [this] { return mergeArguments(); }, body));
     head->addWidget(ring);
     auto* layout = new QVBoxLayout(body);
     layout->setContentsMargins(24, 14, 24, 16);
@@ -155,6 +164,12 @@ void ConflictsPage::connectParts()
                 if (key && m_key != *key)
                     askToOpen(*key);
             });
+    auto* byRule = new QAction(tr("Resolve many conflicts by one rule…"), this);
+    addAction(byRule);
+    connect(byRule, &QAction::triggered, m_byRule, &QPushButton::click);
+    connect(m_byRule, &QPushButton::clicked, this, &ConflictsPage::askForRule);
+    connect(m_list->selectionModel(), &QItemSelectionModel::selectionChanged, this, &ConflictsPage::showActs);
+    connect(&m_context.session, &Session::factsChanged, this, &ConflictsPage::showActs);
     connect(m_merge, &MergeCard::writeAsked, this, &ConflictsPage::write);
     connect(m_graph, &CausalityView::versionAsked, m_graph, &CausalityView::choose);
 }
@@ -188,8 +203,9 @@ void ConflictsPage::listConflicts()
 {
     m_isListing = true;
     m_model->setConflicts(m_scan.conflicts());
-    m_list->setCurrentIndex(m_key ? m_model->index(m_model->rowOf(m_key->bytes())) : QModelIndex());
+    showCurrentRow();
     m_isListing = false;
+    showActs();
 }
 
 void ConflictsPage::showConflicts()
@@ -235,7 +251,8 @@ void ConflictsPage::open(const Key& key)
     m_writing.reset();
     m_merge->setBusy(false);
     m_title->setWhole(visibleBytes(key.bytes()));
-    m_list->setCurrentIndex(m_model->index(m_model->rowOf(key.bytes())));
+    showCurrentRow();
+    showActs();
     m_state->setText(tr("reading…"));
     readAgain();
 }

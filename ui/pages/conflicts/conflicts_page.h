@@ -52,6 +52,11 @@ private:
     void showConflict();
     void clearCards();
     void showCards(const ClientVersion* ancestor);
+    void showCurrentRow();
+    void showActs();
+    QList<Key> keysForRule() const; // the selected ones if there are several, otherwise all
+    void askForRule();
+    QStringList mergeArguments() const;
     void write();
     void deleteKey(const WriteOrder& order);
     void wrote(const ClientResult<ClientValue>& answer);
@@ -72,6 +77,7 @@ private:
 
     QLabel* m_subtitle = nullptr;
     QListView* m_list = nullptr;
+    QPushButton* m_byRule = nullptr;
     QStackedWidget* m_right = nullptr; // nothing chosen, or the conflict
     QLabel* m_empty = nullptr;
     ElidedLabel* m_title = nullptr;

@@ -1,10 +1,65 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// ConflictsPage: writes the merge.
+// ConflictsPage: writes the merge, and opens the dialog for many keys.
 #include "nodecore/admin/bulk/write_name.h"
+#include "ui/pages/conflicts/conflict_list.h"
 #include "ui/pages/conflicts/conflicts_page.h"
 #include "ui/pages/conflicts/merge_card.h"
+#include "ui/pages/conflicts/rule_dialog.h"
+#include "ui/session/access/permissions.h"
+#include "ui/session/words.h"
+#include "ui/widgets/command/command_link.h"
+
+#include <QListView>
 
 namespace ringmaster {
+
+// A selection of several rows stays.
+void ConflictsPage::showCurrentRow()
+{
+    QItemSelectionModel* selection = m_list->selectionModel();
+    const QModelIndex row = m_key ? m_model->index(m_model->rowOf(m_key->bytes())) : QModelIndex();
+    if (row != selection->currentIndex())
+        selection->setCurrentIndex(row, selection->selectedRows().size() > 1
+                                            ? QItemSelectionModel::NoUpdate
+                                            : QItemSelectionModel::ClearAndSelect);
+}
+
+void ConflictsPage::showActs()
+{
+    ClusterSource& source = m_context.session.source();
+    const qsizetype selected = m_list->selectionModel()->selectedRows().size();
+    m_byRule->setText(selected > 1     ? tr("Resolve %1 keys…").arg(grouped(selected))
+                      : m_scan.isCut() ? tr("Resolve these…")
+                                       : tr("Resolve all…"));
+    setAllowed(m_byRule, whyNotWriteAny(source), m_model->rowCount() > 0);
+    if (m_key)
+        m_merge->setRefusal(whyNotWrite(source, m_key->bytes()));
+}
+
+QList<Key> ConflictsPage::keysForRule() const
+{
+    const QItemSelectionModel* selection = m_list->selectionModel();
+    const bool takesAll = selection->selectedRows().size() < 2;
+    QList<Key> keys;
+    for (int row = 0; row < m_model->rowCount(); ++row) {
+        const Result<Key> key = Key::fromBytes(m_model->rows().at(row).key);
+        if (key && (takesAll || selection->isSelected(m_model->index(row))))
+            keys.append(*key);
+    }
+    return keys;
+}
+
+void ConflictsPage::askForRule()
+{
+    auto* dialog = new RuleDialog(m_context.session, keysForRule(), this);
+    connect(dialog, &QDialog::finished, &m_scan, &ConflictScan::scanNow);
+    dialog->open();
+}
+
+QStringList ConflictsPage::mergeArguments() const
+{
+    return m_key ? QStringList{QStringLiteral("resolve")} + keyArguments(m_key->bytes()) : QStringList();
+}
 
 void ConflictsPage::write()
 {

@@ -2,6 +2,7 @@
 #include "ui/pages/conflicts/merge_card.h"
 
 #include "nodecore/client/client_ttl.h"
+#include "ui/session/access/permissions.h"
 #include "ui/theme/style_sheet.h"
 
 #include <QButtonGroup>
@@ -233,10 +234,16 @@ void MergeCard::showDraft()
     showWriteButton();
 }
 
+void MergeCard::setRefusal(const QString& refusal)
+{
+    if (std::exchange(m_refusal, refusal) != refusal)
+        showWriteButton();
+}
+
 void MergeCard::showWriteButton()
 {
     showExpiry();
-    m_write->setEnabled(!m_isBusy && choice() != noChoice);
+    setAllowed(m_write, m_refusal, !m_isBusy && choice() != noChoice);
     m_write->setText(m_isBusy ? tr("Writing…") : deletesKey() ? tr("Delete the key") : tr("Write the merge"));
 }
 

@@ -27,7 +27,8 @@ public:
     void setSiblings(const QList<ClientSibling>& siblings, const QStringList& names,
                      const std::optional<QByteArray>& ancestor);
     void setBusy(bool isBusy);
-    void setFoot(const QString& words); // what the write will replace, or why it failed
+    void setRefusal(const QString& refusal); // why the user may not write the key; empty: no reason
+    void setFoot(const QString& words);      // what the write will replace, or why it failed
     bool isEdited() const { return m_isEdited; }
     // Whether the user chose a tombstone: the button then deletes the key.
     bool deletesKey() const;
@@ -57,6 +58,7 @@ private:
     std::optional<QByteArray> m_ancestor;
     MergeDraft m_draft;
     QByteArray m_whole; // the value of the chosen sibling
+    QString m_refusal;
     bool m_isEdited = false;
     bool m_isBusy = false;
     QPlainTextEdit* m_text;

@@ -40,6 +40,8 @@ DangerPrompt::DangerPrompt(const Danger& danger, const ClusterMark& cluster, QWi
     layout->setSpacing(8);
     layout->addWidget(makeLabel(danger.question, QStringLiteral("strong"), this));
     layout->addWidget(consequence);
+    if (danger.details != nullptr)
+        layout->addWidget(danger.details);
     if (cluster.production) {
         auto* name = new QLineEdit(this);
         name->setObjectName(QStringLiteral("clusterName"));

@@ -14,9 +14,10 @@ class QPushButton;
 namespace ringmaster {
 
 struct Danger {
-    QString question;    // for example "Delete 3 keys?"
-    QString consequence; // what will be lost and what will remain; several sentences
-    QString act;         // text of the button: "Delete 3 keys"
+    QString question;           // for example "Delete 3 keys?"
+    QString consequence;        // what will be lost and what will remain; several sentences
+    QString act;                // text of the button: "Delete 3 keys"
+    QWidget* details = nullptr; // shown below the consequence; the prompt takes ownership
 };
 
 class DangerPrompt : public QDialog {

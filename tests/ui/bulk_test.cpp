@@ -1,0 +1,265 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Acts on many keys, in the window and in ringctl, on one cluster of real ringnode processes.
+#include "nodecore/admin/bulk/key_reviver.h"
+#include "tests/ui/screenshots.h"
+#include "ui/flows/bulk/bulk_acts.h"
+#include "ui/flows/bulk/import_prompt.h"
+#include "ui/pages/conflicts/rule_dialog.h"
+#include "ui/session/local_source.h"
+#include "ui/session/words.h"
+#include "ui/shell/main_window.h"
+
+#include <QComboBox>
+#include <QDropEvent>
+#include <QLabel>
+#include <QListView>
+#include <QMimeData>
+#include <QProcess>
+#include <QPushButton>
+#include <QSignalSpy>
+#include <QTemporaryDir>
+#include <QTest>
+#include <QTreeWidget>
+#include <QWindow>
+
+using namespace ringmaster;
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr int patienceMs = 60000;
+
+} // namespace
+
+class BulkTest : public QObject {
+    Q_OBJECT
+private Q_SLOTS:
+    void initTestCase();
+    void cleanupTestCase();
+
+    void aHeaderAndItsColumnsAreGuessed();
+    void theQuestionPromisesAnUndoOnlyWithAHistory();
+    void anExpiredOrLostValueIsNotBroughtBack();
+    void aDroppedFileIsPreviewedAndImported();
+    void anUndoBringsBackExactlyWhatWasDeleted();
+    void aRuleWritesOnlyWhatItsPreviewShowed();
+    void ringctlUndoesADeleteAndResolvesByARule();
+
+private:
+    template <class T>
+    T* part(const char* name) const
+    {
+        return m_window->findChild<T*>(QString::fromLatin1(name));
+    }
+    QString label(const char* name) const
+    {
+        return part<QLabel>(name) ? part<QLabel>(name)->text() : QString();
+    }
+    ClientValue read(const QByteArray& key);
+    QByteArrayList valuesOf(const QByteArray& key);
+    int ringctl(const QStringList& arguments); // returns the exit code
+    void drop(const QStringList& paths);
+
+    QTemporaryDir m_folder;
+    Theme m_theme{ThemeMode::Light};
+    std::unique_ptr<LocalSource> m_source;
+    std::unique_ptr<MainWindow> m_window;
+};
+
+void BulkTest::initTestCase()
+{
+    LocalClusterSpec spec;
+    spec.folder = m_folder.filePath(u"cluster"_s);
+    spec.cluster = u"demo"_s;
+    spec.nodes = 3;
+    spec.basePort = 0;
+    spec.peerBasePort = 0;
+    spec.program = QStringLiteral(RINGMASTER_BIN_DIR "/ringnode");
+    spec.extraArguments = {u"--history"_s, u"16"_s};
+    m_source = std::make_unique<LocalSource>(spec);
+    m_window = std::make_unique<MainWindow>(*m_source, m_theme);
+    m_window->resize(1366, 768);
+    m_window->show();
+    QTRY_COMPARE_WITH_TIMEOUT(m_source->phase(), ClusterSource::Phase::Running, patienceMs);
+    QTRY_COMPARE_WITH_TIMEOUT(reachableNodes(m_window->session()).size(), 3, patienceMs);
+}
+
+void BulkTest::cleanupTestCase()
+{
+    m_source->stopAll();
+    QTRY_COMPARE_WITH_TIMEOUT(m_source->phase(), ClusterSource::Phase::Stopped, patienceMs);
+    m_window.reset();
+    m_source.reset();
+}
+
+ClientValue BulkTest::read(const QByteArray& key)
+{
+    std::optional<ClientValue> value;
+    QObject call;
+    m_source->client().get(*Key::fromBytes(key), {}, &call, [&](const ClientResult<ClientValue>& answer) {
+        if (answer)
+            value = *answer;
+    });
+    if (!QTest::qWaitFor([&] { return value.has_value(); }, patienceMs))
+        QTest::qFail("The key cannot be read.", __FILE__, __LINE__);
+    return value.value_or(ClientValue());
+}
+
+QByteArrayList BulkTest::valuesOf(const QByteArray& key)
+{
+    QByteArrayList values = recordOf(key, read(key)).values;
+    std::ranges::sort(values);
+    return values;
+}
+
+int BulkTest::ringctl(const QStringList& arguments)
+{
+    QProcess process;
+    process.setProcessChannelMode(QProcess::ForwardedErrorChannel);
+    process.setWorkingDirectory(m_folder.path());
+    process.start(QStringLiteral(RINGMASTER_BIN_DIR "/ringctl"),
+                  arguments + QStringList{u"--url"_s, m_source->client().nodes().first().toString()});
+    return process.waitForFinished(patienceMs) ? process.exitCode() : -1;
+}
+
+void BulkTest::drop(const QStringList& paths)
+{
+    QMimeData data;
+    data.setUrls(QUrl::fromStringList(paths, QUrl::TolerantMode));
+    QDropEvent event({600, 20}, Qt::CopyAction | Qt::MoveAction, &data, Qt::LeftButton, Qt::ShiftModifier);
+    QCoreApplication::sendEvent(m_window->windowHandle(), &event);
+    QCOMPARE(event.dropAction(), Qt::CopyAction);
+    QCoreApplication::sendPostedEvents();
+}
+
+void BulkTest::aHeaderAndItsColumnsAreGuessed()
+{
+    const auto guessed = [](const QByteArray& file) {
+        const RecordColumns columns = guessLayout(RecordFormat::Csv, file, true).columns();
+        return (columns.header ? u"header "_s : QString()) + columns.key + u'/' + columns.value;
+    };
+    QCOMPARE(guessed("k1,value\nk2,other\n"), u"/"_s);
+    QCOMPARE(guessed("Key,Value\na,b\n"), u"header /"_s);
+    QCOMPARE(guessed("value,x,id\na,b,c\n"), u"header id/value"_s);
+    QCOMPARE(guessed("city,people\nOslo,7\nRome,28\n"), u"header /"_s);
+    QCOMPARE(guessed("a,1,x\nb,2,y\n"), u"1/2"_s);
+}
+
+void BulkTest::theQuestionPromisesAnUndoOnlyWithAHistory()
+{
+    const KeyChoice one = KeyChoice::named(QList<QByteArray>{"cart"});
+    const HistoryAnswers without{{u"n1"_s, ClientKeyHistory{u"n1"_s, 0, {}}}};
+    const HistoryAnswers with{{u"n2"_s, ClientKeyHistory{u"n2"_s, 16, {}}}};
+    const ChosenKeys keys = one.keys.value_or(ChosenKeys());
+    QCOMPARE(deleteQuestion(one, keys, without).question, u"Delete cart?"_s);
+    QVERIFY(deleteQuestion(one, keys, without).consequence.startsWith(u"This cannot be undone"));
+    QVERIFY(deleteQuestion(one, keys, with).consequence.startsWith(u"You can undo"));
+    QVERIFY(deleteQuestion(one, keys, with + without).consequence.contains(u"No history is kept on n1"));
+}
+
+void BulkTest::anExpiredOrLostValueIsNotBroughtBack()
+{
+    const ClientKeyHistory history{u"n1"_s, 16, {{u"a:1"_s, "v", false, 0, {}, 5}}};
+    QCOMPARE(planRevival({"k", {{u"a:1"_s, 9000}}}, history, 2000).values.value(0).ttl.count(), 7);
+    QVERIFY(planRevival({"k", {{u"a:1"_s, 9000}}}, history, 9000).outcome == Revival::Expired);
+    QVERIFY(planRevival({"k", {{u"a:2"_s, 0}}}, history, 0).outcome == Revival::NotKept);
+}
+
+void BulkTest::aDroppedFileIsPreviewedAndImported()
+{
+    QFile file(m_folder.filePath(u"users.csv"_s));
+    QVERIFY(file.open(QIODevice::WriteOnly));
+    file.write("city,id,plan\nbroken\n");
+    for (int i = 0; i < 1100; ++i)
+        file.write("Oslo,user:" + QByteArray::number(i) + ",team\n");
+    file.close();
+    const QString url = QUrl::fromLocalFile(file.fileName()).toString();
+    drop({url, url});
+    drop({QUrl::fromLocalFile(m_folder.path()).toString()});
+    QVERIFY(!m_window->findChild<ImportPrompt*>());
+    drop({url});
+    QTRY_COMPARE(label("importCount"),
+                 grouped(1100) + u" records · 1 line cannot be read · 1 column left out"_s);
+    part<QComboBox>("importValueColumn")->setCurrentIndex(2);
+    QTRY_VERIFY(part<QPushButton>("importNow")->isEnabled());
+    QCOMPARE(part<QTreeWidget>("importRecords")->topLevelItem(0)->text(1), u"team"_s);
+    keepScreenshot(*m_window->findChild<ImportPrompt*>(), u"bulk-import"_s);
+    part<QPushButton>("importNow")->click();
+    QTRY_COMPARE_WITH_TIMEOUT(label("jobWords"), u"Imported %1 keys, 1 failed"_s.arg(grouped(1100)),
+                              patienceMs);
+    QCOMPARE(valuesOf("user:1099"), QByteArrayList{"team"});
+}
+
+void BulkTest::anUndoBringsBackExactlyWhatWasDeleted()
+{
+    QCOMPARE(ringctl({u"put"_s, u"user:1"_s, u"sibling"_s}), 0);
+    QCOMPARE(ringctl({u"put"_s, u"user:2"_s, u"brief"_s, u"--replace"_s, u"--ttl=1h"_s}), 0);
+    m_window->findChild<BulkActs*>()->askDelete(KeyChoice::withPrefix("user:", 7));
+    QTRY_VERIFY_WITH_TIMEOUT(m_window->findChild<DangerPrompt*>(), patienceMs);
+    auto* prompt = m_window->findChild<DangerPrompt*>();
+    QCOMPARE(prompt->windowTitle(), u"Delete the %1 keys with the prefix “user:”?"_s.arg(grouped(1100)));
+    keepScreenshot(*prompt, u"bulk-delete"_s);
+    prompt->accept();
+    QTRY_VERIFY_WITH_TIMEOUT(part<QPushButton>("undoDelete")->isVisible(), patienceMs);
+    keepScreenshot(*m_window, u"bulk-deleted"_s);
+    QVERIFY(valuesOf("user:0").isEmpty());
+    QCOMPARE(ringctl({u"put"_s, u"user:3"_s, u"later"_s, u"--replace"_s}), 0);
+    QCOMPARE(ringctl({u"put"_s, u"user:4"_s, u"later"_s, u"--quorum=3"_s}), 0);
+    QCOMPARE(ringctl({u"delete"_s, u"user:4"_s, u"--quorum=3"_s}), 0);
+    part<QPushButton>("undoDelete")->click();
+    QTRY_COMPARE_WITH_TIMEOUT(label("jobWords"),
+                              u"Brought back %1 keys, 2 not brought back"_s.arg(grouped(1098)), patienceMs);
+    QCOMPARE(valuesOf("user:1"), (QByteArrayList{"sibling", "team"}));
+    const auto ttl = read("user:2").siblings.value(0).ttl.count();
+    QVERIFY(ttl > 3400 && ttl <= 3602);
+    QCOMPARE(valuesOf("user:3"), QByteArrayList{"later"});
+    QVERIFY(valuesOf("user:4").isEmpty());
+    QVERIFY(!part<QPushButton>("undoDelete")->isVisible());
+}
+
+void BulkTest::aRuleWritesOnlyWhatItsPreviewShowed()
+{
+    QCOMPARE(ringctl({u"put"_s, u"cart:a"_s, uR"(["old"])"_s}), 0);
+    const QString context = u"--context="_s + QString::fromLatin1(read("cart:a").context);
+    for (const QString& value : {uR"(["tea"])"_s, uR"(["old","jam"])"_s}) {
+        QCOMPARE(ringctl({u"put"_s, u"cart:a"_s, value, context, u"--quorum=3"_s}), 0);
+        QCOMPARE(ringctl({u"put"_s, u"cart:b"_s, value}), 0);
+    }
+    m_window->openPage(u"conflicts"_s);
+    QTRY_VERIFY_WITH_TIMEOUT(label("conflictsSubtitle").startsWith(u"3 keys"), patienceMs);
+    part<QListView>("conflictList")->selectAll();
+    QCOMPARE(part<QPushButton>("resolveByRule")->text(), u"Resolve 3 keys…"_s);
+    keepScreenshot(*m_window, u"bulk-conflicts"_s);
+    part<QPushButton>("resolveByRule")->click();
+    QTRY_COMPARE_WITH_TIMEOUT(label("ruleSummary"),
+                              u"2 keys to resolve · 1 key that the rule cannot decide"_s, patienceMs);
+    QCOMPARE(ringctl({u"put"_s, u"cart:b"_s, u"later"_s}), 0);
+    part<QPushButton>("applyRule")->click();
+    QTRY_VERIFY_WITH_TIMEOUT(label("ruleSummary").startsWith(u"1 key resolved · 1 key changed"), patienceMs);
+    keepScreenshot(*m_window->findChild<RuleDialog*>(), u"bulk-rule"_s);
+    QCOMPARE(valuesOf("cart:a"), QByteArrayList{R"(["tea","jam"])"});
+    QCOMPARE(valuesOf("cart:b").size(), 3);
+    m_window->findChild<RuleDialog*>()->reject();
+}
+
+void BulkTest::ringctlUndoesADeleteAndResolvesByARule()
+{
+    QCOMPARE(ringctl({u"delete"_s, u"--prefix=cart:"_s, u"--receipt=r.jsonl"_s, u"-y"_s}), 0);
+    QVERIFY(valuesOf("cart:b").isEmpty());
+    QCOMPARE(ringctl({u"undo"_s, u"--receipt=users.csv"_s, u"-y"_s}), 2);
+    QCOMPARE(ringctl({u"undo"_s, u"--receipt=r.jsonl"_s, u"-y"_s}), 0);
+    QCOMPARE(valuesOf("cart:b").size(), 3);
+    QCOMPARE(ringctl({u"resolve"_s, u"--rule=union"_s, u"--all"_s, u"-y"_s}), 6);
+    QCOMPARE(ringctl({u"put"_s, u"cart:b"_s, u"last"_s}), 0);
+    QCOMPARE(ringctl({u"resolve"_s, u"--rule=newest"_s, u"--prefix=cart:"_s, u"-y"_s}), 0);
+    QCOMPARE(valuesOf("cart:b"), QByteArrayList{"last"});
+    const QString writer = m_window->session()
+                               .facts()
+                               .actors.nameOf(read("user:1").siblings.value(0).dot.section(u':', 0, 0))
+                               .node;
+    QCOMPARE(ringctl({u"resolve"_s, u"--rule=node:"_s + writer, u"user:1"_s, u"-y"_s}), 0);
+    QCOMPARE(valuesOf("user:1").size(), 1);
+}
+
+QTEST_MAIN(BulkTest)
+#include "bulk_test.moc"

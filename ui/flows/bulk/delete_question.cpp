@@ -1,0 +1,115 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/flows/bulk/delete_question.h"
+
+#include "nodecore/engine/storage/version_history.h"
+#include "ui/session/words.h"
+#include "ui/widgets/command/command_link.h"
+
+#include <QCoreApplication>
+
+#include <algorithm>
+
+namespace ringmaster {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr qsizetype keyBytesInQuestion = 48;
+constexpr int mostDeleteCommands = 200;
+
+struct DeleteWords {
+    Q_DECLARE_TR_FUNCTIONS(DeleteQuestion)
+};
+
+QString keyInQuestion(const QByteArray& key)
+{
+    const QString text = visibleBytes(key);
+    return text.size() > keyBytesInQuestion ? text.left(keyBytesInQuestion) + u'…' : text;
+}
+
+QString undoPromise(const HistoryAnswers& histories)
+{
+    QStringList without;
+    int keeps = HistoryLimits::mostVersions;
+    for (const auto& [member, answer] : histories) {
+        if (answer && answer->keeps == 0)
+            without.append(member);
+        else if (answer)
+            keeps = qMin(keeps, answer->keeps);
+    }
+    if (!mayBeUndone(histories)) {
+        return without.isEmpty()
+                   ? DeleteWords::tr("This cannot be undone here: no node said that it keeps a history.")
+                   : DeleteWords::tr("This cannot be undone: the nodes keep no history.");
+    }
+    const HistoryLimits limits;
+    const QString promise =
+        DeleteWords::tr(
+            "You can undo this until your next delete of keys, while this window is open. The nodes "
+            "keep up to %1 earlier values of a key, %2 MiB in all, for %3 days.")
+            .arg(keeps)
+            .arg(limits.bytes / 1024 / 1024)
+            .arg(limits.age / std::chrono::days(1));
+    if (without.isEmpty())
+        return promise;
+    return DeleteWords::tr("%1 No history is kept on %2: a key that has no other replica stays deleted.")
+        .arg(promise, listed(without, DeleteWords::tr("and")));
+}
+
+} // namespace
+
+bool mayBeUndone(const HistoryAnswers& histories)
+{
+    return std::ranges::any_of(histories,
+                               [](const auto& each) { return each.answer && each.answer->keeps > 0; });
+}
+
+Danger deleteQuestion(const KeyChoice& choice, const ChosenKeys& keys, const HistoryAnswers& histories)
+{
+    const QString count = counted(keys.count(), DeleteWords::tr("key"), DeleteWords::tr("keys"));
+    const QString question =
+        keys.count() == 1 ? DeleteWords::tr("Delete %1?").arg(keyInQuestion(ChosenKeys(keys).next()))
+        : choice.keys     ? DeleteWords::tr("Delete these %1?").arg(count)
+        : choice.prefix.isEmpty()
+            ? DeleteWords::tr("Delete all %1 of the cluster?").arg(count)
+            : DeleteWords::tr("Delete the %1 with the prefix “%2”?").arg(count, keyInQuestion(choice.prefix));
+    return {.question = question,
+            .consequence =
+                DeleteWords::tr(
+                    "%1\nA value that somebody writes before the delete reaches its key is deleted too.")
+                    .arg(undoPromise(histories)),
+            .act = DeleteWords::tr("Delete %1").arg(count)};
+}
+
+QString keyLines(ChosenKeys keys, int most)
+{
+    QStringList lines;
+    while (!keys.atEnd() && lines.size() < most)
+        lines.append(visibleBytes(keys.next()));
+    if (!keys.atEnd())
+        lines.append(DeleteWords::tr("… and %1 more").arg(grouped(keys.count() - most)));
+    return lines.join(u'\n');
+}
+
+QString deleteScript(ClusterSource& source, const KeyChoice& choice, bool hasUndo)
+{
+    QStringList lines;
+    if (choice.keys) {
+        for (ChosenKeys keys = *choice.keys; !keys.atEnd() && keys.count() <= mostDeleteCommands;)
+            lines.append(ringctlLine(source, QStringList{u"delete"_s} + keyArguments(keys.next())));
+        return lines.join(u'\n');
+    }
+    if (choice.prefix.isEmpty())
+        return {};
+    QStringList prefix = keyArguments(choice.prefix);
+    prefix.removeOne(u"--"_s);
+    prefix.last().prepend(u"--prefix="_s);
+    const QStringList receipt = hasUndo ? QStringList{u"--receipt"_s, u"deleted.jsonl"_s} : QStringList();
+    lines.append(ringctlLine(source, QStringList{u"delete"_s} + prefix + receipt));
+    if (hasUndo)
+        lines.append(u"# "_s + ringctlLine(source, QStringList{u"undo"_s} + receipt));
+    return lines.join(u'\n');
+}
+
+} // namespace ringmaster
