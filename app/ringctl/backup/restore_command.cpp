@@ -2,14 +2,14 @@
 // ringctl restore.
 #include "app/ringctl/access/account_calls.h"
 #include "app/ringctl/backup/backup_parts.h"
+#include "app/ringctl/backup/preview_report.h"
 #include "app/ringctl/parts/key_call.h"
-#include "app/ringctl/parts/key_pages.h"
 #include "app/ringctl/parts/member_calls.h"
 #include "app/ringctl/parts/output.h"
-#include "app/ringctl/parts/removal_run.h"
+#include "app/ringctl/parts/progress.h"
 #include "app/ringctl/ring/ring_change.h"
+#include "nodecore/admin/backup/whole_restore.h"
 #include "nodecore/base/json_document.h"
-#include "nodecore/base/reserved_keys.h"
 #include "nodecore/protocol/words/backup_words.h"
 
 namespace ringmaster::ctl {
@@ -25,7 +25,9 @@ Result<RestoreOptions> restoreOptionsFrom(const Invocation& in)
         return failure(ErrorCode::Malformed, u"--replace includes --undelete. Give only one of them."_s);
     if (in.isSet(u"prune"_s) && !replaces)
         return failure(ErrorCode::Malformed, u"--prune needs --replace."_s);
-    RestoreOptions options{.prefix = in.value(u"prefix"_s).toUtf8()};
+    RestoreOptions options{.prefix = in.value(u"prefix"_s).toUtf8(),
+                           .prunes = in.isSet(u"prune"_s),
+                           .includesUsers = in.isSet(u"users"_s)};
     // An unset "$PREFIX" must not take everything back.
     if (in.isSet(u"prefix"_s) && options.prefix.isEmpty())
         return failure(ErrorCode::Malformed, u"--prefix is empty. Leave it out to restore all keys."_s);
@@ -62,70 +64,27 @@ QStringList consequencesOf(const Invocation& in, const RestoreOptions& options, 
     return sentences;
 }
 
-// Returns the sorted hashes of the keys with a value. Of two keys with one hash, none is pruned.
-Result<std::vector<size_t>> savedKeyHashes(const VerifiedBackup& backup)
-{
-    std::vector<size_t> hashes;
-    for (const SavedSegment& segment : backup.manifest().segments) {
-        const Result<SegmentContents> contents = backup.folder().load(segment);
-        if (!contents)
-            return tl::make_unexpected(contents.error());
-        for (const auto& [slot, held] : *contents) {
-            for (const SetRecord& record : held.records) {
-                if (hasValue(record))
-                    hashes.push_back(qHash(record.key.bytes()));
-            }
-        }
-    }
-    std::ranges::sort(hashes);
-    return hashes;
-}
-
-// Deletes the keys that the backup does not have, and counts them. Never deletes a reserved key.
-Result<void> pruneKeys(const Invocation& in, const VerifiedBackup& backup, const QByteArray& prefix,
-                       qint64& pruned)
-{
-    const Result<std::vector<size_t>> saved = savedKeyHashes(backup);
-    if (!saved)
-        return tl::make_unexpected(saved.error());
-    RemovalRun remover(in.nodes, u"pruning"_s, 0);
-    Interrupt interrupt;
-    QObject::connect(&interrupt, &Interrupt::interrupted, &remover, &RemovalRun::stop);
-    NodeClient client(in.nodes);
-    for (KeyPages pages(client, prefix); !pages.atEnd();) {
-        const auto page = pages.next(KeyPages::maxPerPage);
-        if (!page)
-            return failure(ErrorCode::Unavailable, page.error().message);
-        std::vector<KeyToRemove> keys;
-        for (const QByteArray& key : *page) {
-            if (!isReservedKey(key) && !std::ranges::binary_search(*saved, qHash(key)))
-                keys.push_back({key});
-        }
-        const QList<RemovalRun::Left> left = remover.remove(std::move(keys));
-        pruned = remover.removed();
-        if (remover.isStopped())
-            return failure(ErrorCode::Unavailable, u"Interrupted."_s);
-        if (!left.isEmpty())
-            return failure(ErrorCode::Unavailable,
-                           u"%1: %2"_s.arg(shown(left.first().key), left.first().why.message));
-    }
-    return {};
-}
-
-// What has become of the users.
-struct UsersOutcome {
+struct UsersWords {
     QLatin1StringView word; // for JSON
     QLatin1StringView text;
 };
 
-struct RestoreSummary {
-    RestoreReport report;
-    qint64 pruned = 0;
-    UsersOutcome users;
-    double seconds = 0;
-};
+UsersWords usersWordsOf(UsersOutcome outcome, const RestoreOptions& options)
+{
+    switch (outcome) {
+    case UsersOutcome::NotInBackup:
+        return {"none"_L1, options.includesUsers ? "not in the backup; those of the cluster stay"_L1 : ""_L1};
+    case UsersOutcome::LeftOut:
+        return {"left_out"_L1, "NOT restored; --users restores them"_L1};
+    case UsersOutcome::Failed:
+        return {"failed"_L1, "NOT restored"_L1};
+    case UsersOutcome::Restored:
+        break;
+    }
+    return {"restored"_L1, "as in the backup"_L1};
+}
 
-void printRestoreJson(const Manifest& manifest, const RestoreSummary& summary)
+void printRestoreJson(const Manifest& manifest, const RestoreSummary& summary, const UsersWords& users)
 {
     const RestoreReport& report = summary.report;
     QJsonArray refused;
@@ -136,7 +95,7 @@ void printRestoreJson(const Manifest& manifest, const RestoreSummary& summary)
     }
     QJsonObject json{
         {u"backup"_s, manifest.summary()}, {u"complete"_s, !report.stoppedBy && report.refused == 0},
-        {u"pruned"_s, summary.pruned},     {u"users"_s, summary.users.word},
+        {u"pruned"_s, summary.pruned},     {u"users"_s, users.word},
         {u"refused"_s, report.refused},    {u"first_refused"_s, refused}};
     for (const Word<RestoreOutcome>& outcome : wordsOf<RestoreOutcome>)
         json.insert(outcome.word, report.count(outcome.value));
@@ -145,7 +104,7 @@ void printRestoreJson(const Manifest& manifest, const RestoreSummary& summary)
     printJson(json);
 }
 
-void printRestoreText(const RestoreSummary& summary)
+void printRestoreText(const RestoreSummary& summary, const UsersWords& users, double seconds)
 {
     const RestoreReport& report = summary.report;
     const auto line = [](qint64 count, const QString& noun, const QString& text) {
@@ -153,15 +112,15 @@ void printRestoreText(const RestoreSummary& summary)
             print(u"  %1: %2"_s.arg(counted(count, noun), text));
     };
     print(u"Restored %1 in %2 s."_s.arg(counted(report.count(RestoreOutcome::Written), u"key"_s),
-                                        QString::number(summary.seconds, 'f', 1)));
+                                        QString::number(seconds, 'f', 1)));
     line(report.count(RestoreOutcome::Unchanged), u"key"_s, u"already as in the backup"_s);
     line(report.count(RestoreOutcome::Newer), u"key"_s,
          u"changed since, and kept; --replace goes back, unless the saved value has expired"_s);
     line(report.count(RestoreOutcome::Deleted), u"key"_s,
          u"deleted since or lost, and NOT restored; --undelete restores them"_s);
     line(summary.pruned, u"key"_s, u"not in the backup, and deleted"_s);
-    if (!summary.users.text.isEmpty())
-        print(u"  users and tokens: "_s + summary.users.text);
+    if (!users.text.isEmpty())
+        print(u"  users and tokens: "_s + users.text);
     line(report.refused, u"key"_s,
          u"damaged in this cluster or beyond its limits, and NOT restored completely"_s);
     for (const auto& [key, why] : report.firstRefused)
@@ -172,47 +131,26 @@ void printRestoreText(const RestoreSummary& summary)
                 .arg(report.stoppedBy->message));
 }
 
-// Adds a failure to the report of the keys.
-UsersOutcome restoreUsersIfAsked(const Invocation& in, const VerifiedBackup& backup,
-                                 const SourceSurvey& target, RestoreReport& report)
+ExitCode restoreAndReport(const Invocation& in, const VerifiedBackup& backup, const SourceSurvey& target,
+                          RestoreOptions options)
 {
-    const bool isAsked = in.isSet(u"users"_s);
-    if (backup.manifest().counts().reserved == 0)
-        return {"none"_L1, isAsked ? "not in the backup; those of the cluster stay"_L1 : ""_L1};
-    if (!isAsked)
-        return {"left_out"_L1, "NOT restored; --users restores them"_L1};
-    if (!report.stoppedBy) {
-        InterruptiblePort port;
-        const RestoreReport users = restoreUsers(port, target, backup);
-        report.stoppedBy = users.stoppedBy;
-        if (users.refused > 0)
-            report.stoppedBy =
-                Error{ErrorCode::Conflict, u"The users: "_s + users.firstRefused.first().second};
-    }
-    if (report.stoppedBy)
-        return {"failed"_L1, "NOT restored"_L1};
-    return {"restored"_L1, "as in the backup"_L1};
-}
-
-RestoreSummary restoreKeys(const Invocation& in, const VerifiedBackup& backup, const SourceSurvey& target,
-                           RestoreOptions options)
-{
-    RestoreSummary summary;
     Progress progress(u"restoring"_s, segmentCount);
+    Progress pruning(u"pruning"_s, 0);
     options.progress = [&](int segments, qint64 keys) { progress.show(keys, segments); };
-    {
-        InterruptiblePort port; // pruneKeys() has an Interrupt of its own
-        summary.report = restoreBackup(port, target, backup, options);
-    }
+    options.pruneProgress = [&](qint64 pruned) { pruning.show(pruned, pruned); };
+    InterruptiblePort port;
+    const RestoreSummary summary = restoreWhole(port, target, backup, options);
     progress.clear();
-    if (in.isSet(u"prune"_s) && !summary.report.stoppedBy) {
-        if (const Result<void> pruned = pruneKeys(in, backup, options.prefix, summary.pruned); !pruned)
-            summary.report.stoppedBy = pruned.error();
-    }
-    // Last, because the credentials of this command may be among those that go.
-    summary.users = restoreUsersIfAsked(in, backup, target, summary.report);
-    summary.seconds = progress.seconds();
-    return summary;
+    pruning.clear();
+    const UsersWords users = usersWordsOf(summary.users, options);
+    if (in.json)
+        printRestoreJson(backup.manifest(), summary, users);
+    else
+        printRestoreText(summary, users, progress.seconds());
+    if (summary.report.stoppedBy)
+        return summary.report.stoppedBy->code == ErrorCode::QuorumNotMet ? ExitCode::Quorum
+                                                                         : ExitCode::Failed;
+    return summary.report.refused > 0 ? ExitCode::Failed : ExitCode::Ok;
 }
 
 ExitCode restoreFromFolder(const Invocation& in)
@@ -233,22 +171,18 @@ ExitCode restoreFromFolder(const Invocation& in)
         return failBackup(target.error(), in.json);
     const QStringList consequences =
         consequencesOf(in, *options, !backup->manifest().isOfCluster(target->clusterIds));
+    const bool isDryRun = in.isSet(u"dry-run"_s);
     if (!in.json) {
-        const QString into = u"Restoring into the cluster %1 (%2)."_s.arg(
-            shown(target->members.cluster.toUtf8()), target->sources.front().url.authority());
+        const QString into = u"%1 the cluster %2 (%3)."_s.arg(
+            isDryRun ? u"Comparing with"_s : u"Restoring into"_s, shown(target->members.cluster.toUtf8()),
+            target->sources.front().url.authority());
         print((QStringList{backupText(backup->manifest()), into} + consequences).join(u'\n'));
     }
+    if (isDryRun)
+        return reportPreview(in, *backup, *target, *options);
     if (const auto declined = consequences.isEmpty() ? std::nullopt : confirm(in))
         return *declined;
-    const RestoreSummary summary = restoreKeys(in, *backup, *target, *options);
-    if (in.json)
-        printRestoreJson(backup->manifest(), summary);
-    else
-        printRestoreText(summary);
-    if (summary.report.stoppedBy)
-        return summary.report.stoppedBy->code == ErrorCode::QuorumNotMet ? ExitCode::Quorum
-                                                                         : ExitCode::Failed;
-    return summary.report.refused > 0 ? ExitCode::Failed : ExitCode::Ok;
+    return restoreAndReport(in, *backup, *target, *options);
 }
 
 } // namespace
@@ -273,6 +207,7 @@ Command restoreCommand()
                     {u"prune"_s, u"With --replace: delete the keys that the backup does not have."_s},
                     {u"prefix"_s, u"Only keys that begin with this text."_s, u"TEXT"_s},
                     {u"users"_s, u"Also replace the users, grants and tokens by those of the backup."_s},
+                    {u"dry-run"_s, u"Write nothing; count and name the keys that would change or stay."_s},
                     {u"yes"_s, u"Do not ask for confirmation."_s}},
         .run = restoreFromFolder};
 }

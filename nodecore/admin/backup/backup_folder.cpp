@@ -201,12 +201,14 @@ Result<SegmentContents> BackupFolder::load(const SavedSegment& segment) const
     return contents;
 }
 
-Result<void> BackupFolder::verify(const Manifest& manifest,
-                                  const std::function<void(int, qint64)>& progress) const
+Result<void> BackupFolder::verify(const Manifest& manifest, const std::function<void(int, qint64)>& progress,
+                                  const std::function<bool()>& isInterrupted) const
 {
     int done = 0;
     qint64 keys = 0;
     for (const SavedSegment& segment : manifest.segments) {
+        if (isInterrupted && isInterrupted())
+            return failure(ErrorCode::Unavailable, u"Interrupted."_s);
         if (const Result<SegmentContents> loaded = load(segment); !loaded)
             return tl::make_unexpected(loaded.error());
         keys += segment.counts.keys;

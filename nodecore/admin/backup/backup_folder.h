@@ -31,10 +31,11 @@ public:
     // Reads the segment's files and verifies their sizes, checksums, sets and counts. Returns Damaged with
     // the place.
     [[nodiscard]] Result<SegmentContents> load(const SavedSegment& segment) const;
-    // Loads every segment, and calls progress after each with the totals so far.
-    [[nodiscard]] Result<void>
-    verify(const Manifest& manifest,
-           const std::function<void(int segments, qint64 keys)>& progress = {}) const;
+    // Loads every segment, and calls progress after each with the totals so far. Returns Unavailable as soon
+    // as isInterrupted returns true.
+    [[nodiscard]] Result<void> verify(const Manifest& manifest,
+                                      const std::function<void(int segments, qint64 keys)>& progress = {},
+                                      const std::function<bool()>& isInterrupted = {}) const;
 
     // The following need Access::Write.
     [[nodiscard]] Result<DataFile> store(const QByteArray& slotFile);

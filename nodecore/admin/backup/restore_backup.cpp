@@ -201,7 +201,8 @@ private:
 } // namespace
 
 Result<VerifiedBackup> VerifiedBackup::open(const QString& path, std::optional<int> number,
-                                            const std::function<void(int, qint64)>& progress)
+                                            const std::function<void(int, qint64)>& progress,
+                                            const std::function<bool()>& isInterrupted)
 {
     const Result<BackupFolder> folder = BackupFolder::open(path, BackupFolder::Access::Read);
     if (!folder)
@@ -209,7 +210,9 @@ Result<VerifiedBackup> VerifiedBackup::open(const QString& path, std::optional<i
     const Result<Manifest> manifest = folder->manifest(number);
     if (!manifest)
         return tl::make_unexpected(manifest.error());
-    return folder->verify(*manifest, progress).map([&] { return VerifiedBackup(*folder, *manifest); });
+    return folder->verify(*manifest, progress, isInterrupted).map([&] {
+        return VerifiedBackup(*folder, *manifest);
+    });
 }
 
 RestoreReport restoreBackup(ClusterPort& port, const SourceSurvey& target, const VerifiedBackup& backup,

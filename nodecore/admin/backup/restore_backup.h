@@ -14,6 +14,10 @@ struct RestoreOptions {
     QByteArray prefix = {};                                        // only the keys that begin with it
     std::chrono::milliseconds patience = std::chrono::seconds(30); // while no key can be restored
     std::function<void(int segments, qint64 keys)> progress = {};  // after each segment
+    // Only restoreWhole() carries out the following.
+    bool prunes = false; // delete the keys that the backup does not have; for RestoreMode::Replace
+    bool includesUsers = false;
+    std::function<void(qint64 pruned)> pruneProgress = {};
 };
 
 struct RestoreReport {
@@ -35,7 +39,8 @@ public:
     // number, errors: see BackupFolder::manifest() and verify().
     [[nodiscard]] static Result<VerifiedBackup>
     open(const QString& folder, std::optional<int> number,
-         const std::function<void(int segments, qint64 keys)>& progress = {});
+         const std::function<void(int segments, qint64 keys)>& progress = {},
+         const std::function<bool()>& isInterrupted = {});
     const BackupFolder& folder() const { return m_folder; }
     const Manifest& manifest() const { return m_manifest; }
 

@@ -1,0 +1,171 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "nodecore/admin/backup/restore_preview.h"
+
+#include "nodecore/admin/backup/segment_reader.h"
+#include "nodecore/base/reserved_keys.h"
+
+namespace ringmaster {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+struct ComparedKey {
+    std::optional<SiblingSet> saved; // nothing if the backup has no value
+    SiblingSet live;
+};
+using ComparedKeys = std::map<Key, ComparedKey>;
+
+// Returns nothing for a key that has no value on either side.
+std::optional<RestoreEffect> effectOn(const ComparedKey& key, RestoreRules rules)
+{
+    if (!key.saved)
+        return key.live.hasValue() ? std::optional(RestoreEffect::LeftNew) : std::nullopt;
+    if (!key.saved->hasValue())
+        return RestoreEffect::LeftExpired;
+    const auto step = planRestore(*key.saved, key.live, rules);
+    if (const Edit* edit = std::get_if<Edit>(&step)) {
+        if (!key.live.hasValue())
+            return RestoreEffect::Added;
+        return edit->precondition == Precondition::Unchanged ? RestoreEffect::Replaced
+                                                             : RestoreEffect::AddedBeside;
+    }
+    const RestoreOutcome outcome = std::get<RestoreOutcome>(step);
+    if (outcome == RestoreOutcome::Unchanged)
+        return RestoreEffect::Unchanged;
+    return outcome == RestoreOutcome::Deleted ? RestoreEffect::LeftDeleted : RestoreEffect::LeftChanged;
+}
+
+// Calls take(key, set) for the keys of clients that begin with the prefix.
+template <class Take>
+Result<void> forEachSet(const SegmentContents& contents, const QByteArray& prefix, Take take)
+{
+    for (const auto& [slot, held] : contents) {
+        for (const SetRecord& record : held.records) {
+            if (isReservedKey(record.key.bytes()) || !record.key.bytes().startsWith(prefix))
+                continue;
+            Result<SiblingSet> set = SiblingSet::decode(record.key, record.set);
+            if (!set)
+                return tl::make_unexpected(set.error());
+            take(record.key, std::move(*set));
+        }
+    }
+    return {};
+}
+
+class PreviewRun {
+public:
+    PreviewRun(ClusterPort& port, const SourceSurvey& target, const VerifiedBackup& backup,
+               const RestoreOptions& options, WallTime now)
+        : m_port(port)
+        , m_target(target)
+        , m_backup(backup)
+        , m_options(options)
+        , m_now(now)
+    {}
+
+    Result<RestorePreview> run()
+    {
+        m_preview.isForeign = !m_backup.manifest().isOfCluster(m_target.clusterIds);
+        m_preview.missing = m_target.missing.keys();
+        if (hasOtherPartitioner())
+            return failure(ErrorCode::Conflict,
+                           u"The backup's cluster had another partitioner, so its keys cannot be compared "
+                           "with these. ringctl restore needs no preview."_s);
+        for (int segment = 0; segment < segmentCount; ++segment) {
+            if (m_port.isInterrupted())
+                return failure(ErrorCode::Unavailable, u"Interrupted."_s);
+            if (const Result<void> compared = compare(segment); !compared)
+                return tl::make_unexpected(compared.error());
+            if (m_options.progress)
+                m_options.progress(segment + 1, m_compared);
+        }
+        return m_preview;
+    }
+
+private:
+    Result<void> compare(int segment)
+    {
+        const Result<SegmentContents> saved =
+            m_backup.folder().load(m_backup.manifest().segments[size_t(segment)]);
+        if (!saved)
+            return tl::make_unexpected(saved.error());
+        const Result<SegmentCopy> live = readSegment(m_port, m_target, segment, *saved);
+        if (!live)
+            return tl::make_unexpected(live.error());
+        ComparedKeys keys;
+        const auto takeSaved = [&](const Key& key, SiblingSet set) {
+            if (set.hasValue())
+                keys[key].saved.emplace(std::move(set)).hideExpired(m_now);
+        };
+        const auto takeLive = [&](const Key& key, SiblingSet set) {
+            set.hideExpired(m_now);
+            keys[key].live = std::move(set);
+        };
+        return forEachSet(*saved, m_options.prefix, takeSaved)
+            .and_then([&] { return forEachSet(live->contents, m_options.prefix, takeLive); })
+            .map([&] { count(keys); });
+    }
+
+    // Keys would lie in other segments here than in the backup.
+    bool hasOtherPartitioner() const
+    {
+        for (const SavedSegment& segment : m_backup.manifest().segments) {
+            for (const auto& [slot, held] : m_backup.folder().load(segment).value_or(SegmentContents())) {
+                if (!held.records.empty())
+                    return slotOf(m_target.partitioner, held.records.front().key) != slot;
+            }
+        }
+        return false;
+    }
+
+    void count(const ComparedKeys& keys)
+    {
+        for (const auto& [key, sets] : keys) {
+            for (const RestoreMode mode : {RestoreMode::Merge, RestoreMode::Undelete, RestoreMode::Replace}) {
+                if (const auto effect = effectOn(sets, {.mode = mode, .isForeign = m_preview.isForeign}))
+                    m_preview.byMode[mode][*effect].add(key.bytes());
+            }
+        }
+        m_compared += std::ssize(keys);
+    }
+
+    ClusterPort& m_port;
+    const SourceSurvey& m_target;
+    const VerifiedBackup& m_backup;
+    const RestoreOptions& m_options;
+    const WallTime m_now;
+    RestorePreview m_preview;
+    qint64 m_compared = 0;
+};
+
+} // namespace
+
+void KeySample::add(const QByteArray& key)
+{
+    ++count;
+    if (first.size() == mostListed && first.last() < key)
+        return;
+    first.insert(std::ranges::lower_bound(first, key) - first.begin(), key);
+    if (first.size() > mostListed)
+        first.removeLast();
+}
+
+RestoreEffects RestorePreview::effectsOf(const RestoreOptions& options) const
+{
+    RestoreEffects effects = byMode.contains(options.mode) ? byMode.at(options.mode) : RestoreEffects();
+    if (options.prunes && effects.contains(RestoreEffect::LeftNew)) {
+        effects[RestoreEffect::Pruned] = effects.at(RestoreEffect::LeftNew);
+        effects.erase(RestoreEffect::LeftNew);
+    }
+    return effects;
+}
+
+Result<RestorePreview> previewRestore(ClusterPort& port, const SourceSurvey& target,
+                                      const VerifiedBackup& backup, const RestoreOptions& options,
+                                      WallTime now)
+{
+    return PreviewRun(port, target, backup, options, now).run();
+}
+
+} // namespace ringmaster
