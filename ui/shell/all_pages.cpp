@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/shell/all_pages.h"
 
+#include "ui/pages/backups/backups_page.h"
 #include "ui/pages/changes/changes_page.h"
 #include "ui/pages/check/check_page.h"
 #include "ui/pages/conflicts/conflicts_page.h"
@@ -30,7 +31,7 @@ QList<PageSpec> allPages()
     add(PageSection::Data, {keysPage(), conflictsPage(), changesPage()});
     add(PageSection::Activity, {requestsPage(), eventsPage(), logPage()});
     add(PageSection::Health, {dashboardPage(), replicasPage(), checkPage()});
-    add(PageSection::Admin, {nodesPage()});
+    add(PageSection::Admin, {backupsPage(), nodesPage()});
     add(PageSection::Learn, {storiesPage(), manualPage()});
     return all;
 }

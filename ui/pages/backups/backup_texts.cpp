@@ -1,0 +1,222 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/pages/backups/backup_texts.h"
+
+#include "ui/session/words.h"
+
+namespace ringmaster {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr qsizetype mostKeysInQuestion = 3;
+
+Health healthOfEffect(RestoreEffect effect)
+{
+    if (effect == RestoreEffect::Added)
+        return Health::Good;
+    if (effect == RestoreEffect::Pruned)
+        return Health::Bad;
+    return changesKey(effect) || effect == RestoreEffect::LeftDeleted ? Health::Warning : Health::Unknown;
+}
+
+} // namespace
+
+QString BackupTexts::keys(qint64 count)
+{
+    return counted(count, tr("key"), tr("keys"));
+}
+
+QString BackupTexts::time(const QDateTime& time)
+{
+    return time.toLocalTime().toString(u"yyyy-MM-dd HH:mm:ss"_s);
+}
+
+QString BackupTexts::progress(const BackupProgress& progress)
+{
+    switch (progress.stage) {
+    case BackupStage::Copying:
+        return tr("Backing up: %1 so far").arg(keys(progress.keys));
+    case BackupStage::Verifying:
+        return tr("Verifying the backup: %1 so far").arg(keys(progress.keys));
+    case BackupStage::Comparing:
+        return tr("Comparing the backup with the cluster: %1 so far").arg(keys(progress.keys));
+    case BackupStage::Restoring:
+        return tr("Restoring: %1 checked so far").arg(keys(progress.keys));
+    case BackupStage::Pruning:
+        break;
+    }
+    return tr("Deleting what the backup does not have: %1 so far").arg(keys(progress.keys));
+}
+
+TextRow BackupTexts::row(const ListedBackup& backup)
+{
+    const QByteArray id = QByteArray::number(backup.number);
+    const TextCell number{QString::number(backup.number), FontRole::Strong};
+    if (!backup.problem.isEmpty())
+        return {id, {number, {tr("Cannot be read"), FontRole::Body, Health::Bad}, {}, {}}};
+    const auto health = backup.missing.isEmpty() ? std::nullopt : std::optional(Health::Warning);
+    return {id,
+            {number,
+             {time(backup.began), FontRole::Body, health},
+             {grouped(backup.counts.keys)},
+             {sizeWords(backup.bytes), FontRole::Secondary}}};
+}
+
+BackupOutcome BackupTexts::details(const ListedBackup& backup)
+{
+    if (!backup.problem.isEmpty())
+        return {visibleText(backup.problem), Health::Bad};
+    const QString words =
+        (backup.counts.reserved > 0 ? tr("Backup %1 has %2 and the users of the cluster %3.")
+                                    : tr("Backup %1 has %2 of the cluster %3."))
+            .arg(QString::number(backup.number), keys(backup.counts.keys), visibleText(backup.cluster));
+    if (backup.missing.isEmpty())
+        return {words, Health::Unknown};
+    return {tr("%1 It was made without %2.").arg(words, visibleText(listed(backup.missing, tr("and")))),
+            Health::Warning};
+}
+
+BackupOutcome BackupTexts::made(const BackupReport& report)
+{
+    const QString words = tr("Made backup %1 with %2. It needed %3 of new data.")
+                              .arg(QString::number(report.manifest.number),
+                                   keys(report.manifest.counts().keys), sizeWords(report.writtenBytes));
+    return {visibleText((QStringList{words} + report.warnings).join(u' ')),
+            report.warnings.isEmpty() ? Health::Good : Health::Warning};
+}
+
+QString BackupTexts::forecast(const RestoreEffects& effects)
+{
+    const std::map<RestoreEffect, QString> acts{{RestoreEffect::Added, tr("brings back %1")},
+                                                {RestoreEffect::AddedBeside, tr("adds values to %1")},
+                                                {RestoreEffect::Replaced, tr("replaces %1")},
+                                                {RestoreEffect::Pruned, tr("deletes %1")},
+                                                {RestoreEffect::LeftDeleted, tr("leaves %1 deleted")}};
+    QStringList parts;
+    for (const auto& [effect, sample] : effects) {
+        if (acts.contains(effect))
+            parts.append(acts.at(effect).arg(keys(sample.count)));
+    }
+    return parts.isEmpty() ? tr("changes no key") : parts.join(u", "_s);
+}
+
+qint64 BackupTexts::changedKeys(const RestoreEffects& effects)
+{
+    qint64 count = 0;
+    for (const auto& [effect, sample] : effects)
+        count += changesKey(effect) ? sample.count : 0;
+    return count;
+}
+
+QString BackupTexts::meaning(RestoreEffect effect)
+{
+    switch (effect) {
+    case RestoreEffect::Added:
+        return tr("Brought back: absent in the cluster");
+    case RestoreEffect::AddedBeside:
+        return tr("Saved values added beside the present ones: a conflict");
+    case RestoreEffect::Replaced:
+        return tr("Replaced: the later values are lost");
+    case RestoreEffect::Pruned:
+        return tr("Deleted: not in the backup");
+    case RestoreEffect::LeftDeleted:
+        return tr("Left deleted: choose \"Bring back deleted keys\" to get them");
+    case RestoreEffect::LeftChanged:
+        return tr("Left: overwritten since the backup");
+    case RestoreEffect::LeftNew:
+        return tr("Left: not in the backup");
+    case RestoreEffect::LeftExpired:
+        return tr("Left: the saved value has expired");
+    case RestoreEffect::Unchanged:
+        break;
+    }
+    return tr("Left: already as in the backup");
+}
+
+QList<TextRow> BackupTexts::rows(const RestoreEffects& effects)
+{
+    QList<TextRow> all;
+    for (const auto& [effect, sample] : effects) {
+        const FontRole font = changesKey(effect) ? FontRole::Strong : FontRole::Body;
+        all.append({QByteArray::number(int(effect)),
+                    {{grouped(sample.count), font}, {meaning(effect), font, healthOfEffect(effect)}}});
+    }
+    return all;
+}
+
+Danger BackupTexts::question(const ListedBackup& backup, const RestoreOptions& options,
+                             const RestorePreview& preview)
+{
+    const RestoreEffects effects = preview.effectsOf(options);
+    QStringList parts{tr("The backup was made at %1.").arg(time(backup.began))};
+    if (preview.isForeign)
+        parts.append(tr("It is a backup of another cluster."));
+    if (!options.prefix.isEmpty())
+        parts.append(tr("Only keys that begin with %1 are concerned.").arg(visibleBytes(options.prefix)));
+    for (const auto& [effect, sample] : effects) {
+        if (!changesKey(effect) && effect != RestoreEffect::LeftDeleted)
+            continue;
+        QStringList names;
+        for (const QByteArray& key : sample.first.mid(0, mostKeysInQuestion))
+            names.append(visibleBytes(key.left(60)));
+        if (sample.count > names.size())
+            names.append(tr("%1 more").arg(grouped(sample.count - names.size())));
+        parts.append(tr("The restore %1: %2.").arg(forecast({{effect, sample}}), listed(names, tr("and"))));
+    }
+    if (options.includesUsers)
+        parts.append(tr("Users, grants and tokens become those of the backup: later ones are removed, and "
+                        "revoked ones become valid again. You may have to sign in again."));
+    parts.append(tr("The numbers are those of the preview. Your choice also applies to keys that have been "
+                    "written or deleted since."));
+    const qint64 changed = changedKeys(effects);
+    return {.question = tr("Restore backup %1?").arg(backup.number),
+            .consequence = parts.join(u"\n\n"_s),
+            .act = changed > 0 ? tr("Change %1").arg(keys(changed)) : tr("Restore the users")};
+}
+
+BackupOutcome BackupTexts::restored(const RestoreSummary& summary, bool isCancelled)
+{
+    const RestoreReport& report = summary.report;
+    QStringList parts{tr("Restored %1.").arg(keys(report.count(RestoreOutcome::Written)))};
+    const auto add = [&parts](qint64 count, const QString& sentence) {
+        if (count > 0)
+            parts.append(sentence.arg(keys(count)));
+    };
+    add(summary.pruned, tr("Deleted %1 that the backup does not have."));
+    add(report.count(RestoreOutcome::Deleted), tr("Left %1 deleted."));
+    add(report.count(RestoreOutcome::Newer), tr("Kept the later values of %1."));
+    if (summary.users == UsersOutcome::Restored)
+        parts.append(tr("The users are those of the backup."));
+    if (summary.users == UsersOutcome::Failed)
+        parts.append(tr("The users were not restored."));
+    add(report.refused, tr("The cluster refused %1."));
+    for (const auto& [key, why] : report.firstRefused)
+        parts.append(visibleBytes(key) + u": "_s + why);
+    if (report.stoppedBy) {
+        parts.prepend(isCancelled ? tr("Cancelled.") : report.stoppedBy->message);
+        parts.append(tr("The restore is incomplete. Restore again to finish it; nothing is written twice."));
+    }
+    const bool hasFailed = report.refused > 0 || (report.stoppedBy && !isCancelled);
+    const bool isPartial = report.stoppedBy || report.count(RestoreOutcome::Deleted) > 0;
+    const Health unlessFailed = isPartial ? Health::Warning : Health::Good;
+    return {visibleText(parts.join(u' ')), hasFailed ? Health::Bad : unlessFailed};
+}
+
+QStringList BackupTexts::restoreArguments(const BackupChoice& choice, const RestoreOptions& options)
+{
+    QStringList arguments{u"restore"_s, choice.folder};
+    if (choice.number > 0)
+        arguments << u"--number"_s << QString::number(choice.number);
+    if (options.mode != RestoreMode::Merge)
+        arguments << (options.mode == RestoreMode::Replace ? u"--replace"_s : u"--undelete"_s);
+    if (options.prunes)
+        arguments << u"--prune"_s;
+    if (!options.prefix.isEmpty())
+        arguments << u"--prefix"_s << QString::fromUtf8(options.prefix);
+    if (options.includesUsers)
+        arguments << u"--users"_s;
+    return arguments;
+}
+
+} // namespace ringmaster
