@@ -130,9 +130,9 @@ void TextsTest::initTestCase()
     QVERIFY(QTest::qWaitForWindowExposed(m_window.get()));
     // What nodecore says is in English.
     const Availability& availability = m_window->session().facts().availability;
-    m_data = {availability.sentence,  availability.headline,       m_source.place(),
-              QStringLiteral("demo"), QStringLiteral("cart:4711"), QStringLiteral("Ringmaster"),
-              QStringLiteral("READY")};
+    m_data = {availability.sentence,   availability.headline,       m_source.place(),
+              QStringLiteral("demo"),  QStringLiteral("cart:4711"), QStringLiteral("Ringmaster"),
+              QStringLiteral("READY"), QStringLiteral("ringctl")};
     const auto keepMessage = [this](const ClientResult<QJsonObject>& answer) {
         if (!answer)
             m_data.prepend(answer.error().message); // a longer one may contain a shorter one
