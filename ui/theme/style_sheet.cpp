@@ -95,6 +95,8 @@ QPlainTextEdit[value="true"]:focus { padding: 3px 6px 0px 6px; }
 QCheckBox { spacing: 8px; font-size: 12px; color: $text; padding: 2px 4px; border: 2px solid transparent;
             border-radius: 4px; }
 QCheckBox:focus { border-color: $accent; }
+QCheckBox:disabled { color: $secondary; }
+QCheckBox::indicator:disabled:unchecked { background: $background; }
 QCheckBox::indicator { width: 14px; height: 14px; border: 1px solid $faint; border-radius: 3px; background: $field; }
 QCheckBox::indicator:checked { background: $accent; border-color: $accent; image: url($check); }
 QRadioButton { spacing: 8px; color: $text; padding: 2px 4px; border: 2px solid transparent; border-radius: 4px; }
