@@ -15,16 +15,6 @@ ClientResult<QJsonObject> getJson(const Invocation& in, const QString& path)
     return await<QJsonObject>([&](QObject* context, auto done) { client.json(path, context, done); });
 }
 
-ClientResult<QJsonObject> sendToUser(const Invocation& in, const QByteArray& method, const QJsonObject& body,
-                                     const QString& below)
-{
-    const QString path =
-        route::filled(route::user, QString::fromLatin1(pathSegment(in.arguments.first().toUtf8()))) + below;
-    NodeClient client(in.nodes);
-    return await<QJsonObject>(
-        [&](QObject* context, auto done) { client.send(method, path, body, context, done); });
-}
-
 ClientResult<ClientUser> namedUser(const Invocation& in)
 {
     const auto users = parsedAnswer(getJson(in, route::users), usersFrom);

@@ -2,15 +2,24 @@
 // What the commands for users, grants and tokens share.
 #pragma once
 
+#include "app/ringctl/parts/await.h"
 #include "app/ringctl/parts/command.h"
 #include "nodecore/client/access/access_calls.h"
+#include "nodecore/client/access/user_calls.h"
 
 namespace ringmaster::ctl {
 
 ClientResult<QJsonObject> getJson(const Invocation& in, const QString& path);
-// method: "PUT" or "DELETE". below: the path below the user, or empty.
-ClientResult<QJsonObject> sendToUser(const Invocation& in, const QByteArray& method, const QJsonObject& body,
-                                     const QString& below = {});
+// Makes a call of user_calls.h, and waits for the answer.
+template <class Request>
+ClientResult<QJsonObject> awaitUserCall(const Invocation& in,
+                                        void (*call)(NodeClient&, const Request&, QObject*,
+                                                     ClientCallback<QJsonObject>),
+                                        const Request& request)
+{
+    NodeClient client(in.nodes);
+    return await<QJsonObject>([&](QObject* context, auto done) { call(client, request, context, done); });
+}
 // The user that the first argument names. Fails with "absent" if there is none.
 ClientResult<ClientUser> namedUser(const Invocation& in);
 

@@ -9,17 +9,17 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-// The cluster changes the one grant, so that commands which run at the same time lose none.
-ExitCode sendToGrant(const Invocation& in, const QByteArray& method, const QJsonObject& body)
+ExitCode sendGrant(const Invocation& in, std::optional<UserRole> role)
 {
-    const QString prefix = QString::fromLatin1(pathSegment(in.arguments.at(1).toUtf8()));
-    return printUser(in, sendToUser(in, method, body, u"/grants/"_s + prefix));
+    const GrantRequest request{
+        .user = in.arguments.first(), .prefix = in.arguments.at(1).toUtf8(), .role = role};
+    return printUser(in, awaitUserCall(in, storeGrant, request));
 }
 
 ExitCode addGrant(const Invocation& in)
 {
     const Result<UserRole> role = roleOption(in, UserRole::Reader, UserRole::Writer);
-    return role ? sendToGrant(in, "PUT", {{field::role, textOf(*role)}}) : fail(role.error(), in.json);
+    return role ? sendGrant(in, *role) : fail(role.error(), in.json);
 }
 
 } // namespace
@@ -41,7 +41,7 @@ QList<Command> grantCommands()
          u"Take a grant away."_s,
          u"Exit code 3 if the user has no grant for exactly this prefix."_s,
          {},
-         [](const Invocation& in) { return sendToGrant(in, "DELETE", {}); }}};
+         [](const Invocation& in) { return sendGrant(in, std::nullopt); }}};
 }
 
 } // namespace ringmaster::ctl

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// whoami, user add, list, set, remove.
+// whoami, user add, list, set, password, remove.
 #include "app/common/file_bytes.h"
 #include "app/ringctl/access/account_calls.h"
 #include "app/ringctl/access/password_prompt.h"
@@ -26,9 +26,8 @@ Result<QString> passwordInFile(const QString& path)
     });
 }
 
-Result<QString> passwordTypedTwice(const QString& user)
+Result<QString> passwordTypedTwice(const QString& user, const QString& otherwise)
 {
-    const QString otherwise = u"Use --password-file FILE, or --no-password."_s;
     const Result<QString> first = askPassword(u"New password of %1: "_s.arg(user), otherwise);
     const Result<QString> second = first ? askPassword(u"Again: "_s, otherwise) : first;
     if (second && *first != *second)
@@ -41,16 +40,15 @@ Result<QString> newPassword(const Invocation& in)
 {
     if (in.isSet(u"no-password"_s))
         return QString();
-    const Result<QString> password = in.isSet(u"password-file"_s)
-                                         ? passwordInFile(in.value(u"password-file"_s))
-                                         : passwordTypedTwice(in.arguments.first());
+    const Result<QString> password =
+        in.isSet(u"password-file"_s)
+            ? passwordInFile(in.value(u"password-file"_s))
+            : passwordTypedTwice(in.arguments.first(), u"Use --password-file FILE, or --no-password."_s);
     if (password && password->isEmpty())
         return failure(ErrorCode::Malformed,
                        u"The password is empty. For a user without one, use --no-password."_s);
     return password;
 }
-
-enum class UserAct { Add, Set };
 
 ExitCode putUser(const Invocation& in, UserAct act)
 {
@@ -61,12 +59,12 @@ ExitCode putUser(const Invocation& in, UserAct act)
                     in.json);
     if (act == UserAct::Set && passwordOptions == 0 && !in.isSet(u"role"_s))
         return fail(ExitCode::Usage, u"usage"_s, u"Give --role, or an option for the password."_s, in.json);
-    QJsonObject body{{field::exists, act == UserAct::Set}};
+    UserRequest request{.act = act, .name = in.arguments.first()};
     if (act == UserAct::Add || in.isSet(u"role"_s)) {
         const Result<UserRole> role = roleOption(in, UserRole::None, UserRole::Admin);
         if (!role)
             return fail(role.error(), in.json);
-        body.insert(field::role, textOf(*role));
+        request.role = *role;
     }
     // The cluster checks this again with the change. Checking it first saves typing a password for nothing.
     const auto existing = namedUser(in);
@@ -80,9 +78,28 @@ ExitCode putUser(const Invocation& in, UserAct act)
         const Result<QString> password = newPassword(in);
         if (!password)
             return fail(password.error(), in.json);
-        body.insert(field::password, *password);
+        request.password = *password;
     }
-    return printUser(in, sendToUser(in, "PUT", body));
+    return printUser(in, awaitUserCall(in, storeUser, request));
+}
+
+ExitCode changePasswordCommand(const Invocation& in)
+{
+    const auto self = parsedAnswer(getJson(in, route::whoAmI), identityFrom);
+    if (!self)
+        return fail(self.error(), in.json);
+    Result<QString> present = qEnvironmentVariable("RINGCTL_PASSWORD");
+    if (present->isEmpty())
+        present = askPassword(u"Present password of %1: "_s.arg(self->user), u"Set RINGCTL_PASSWORD."_s);
+    if (!present)
+        return fail(present.error(), in.json);
+    const Result<QString> password = in.isSet(u"password-file"_s)
+                                         ? passwordInFile(in.value(u"password-file"_s))
+                                         : passwordTypedTwice(self->user, u"Use --password-file FILE."_s);
+    if (!password)
+        return fail(password.error(), in.json);
+    return printUser(in, awaitUserCall(in, changeOwnPassword,
+                                       PasswordRequest{.present = *present, .password = *password}));
 }
 
 ExitCode listUsers(const Invocation& in)
@@ -104,7 +121,7 @@ ExitCode listUsers(const Invocation& in)
     return ExitCode::Ok;
 }
 
-ExitCode removeUser(const Invocation& in)
+ExitCode removeUserCommand(const Invocation& in)
 {
     const auto user = namedUser(in);
     if (!user)
@@ -114,7 +131,7 @@ ExitCode removeUser(const Invocation& in)
                                                                                        user->role.text()));
     if (const std::optional<ExitCode> declined = confirm(in))
         return *declined;
-    const auto answer = sendToUser(in, "DELETE", {});
+    const auto answer = awaitUserCall(in, removeUser, user->user);
     if (!answer)
         return fail(answer.error(), in.json);
     if (in.json)
@@ -162,6 +179,13 @@ QList<Command> userCommands()
          u"Exit code 3 if there is no such user."_s,
          {role, {u"ask-password"_s, u"Ask for a new password."_s}, file, none},
          [](const Invocation& in) { return putUser(in, UserAct::Set); }},
+        {u"user password"_s,
+         {},
+         0,
+         u"Change your own password."_s,
+         u"Any user may do this. Takes the present password from $RINGCTL_PASSWORD or asks for it, then asks for the new one. Your tokens stay valid. Exit code 8 if the present password is wrong."_s,
+         {file},
+         changePasswordCommand},
         {u"user remove"_s,
          u"NAME"_s,
          1,
@@ -169,7 +193,7 @@ QList<Command> userCommands()
          u"Within seconds every node refuses the user's password, tokens and certificates, also on open "
          "connections. Exit code 3 if there is no such user."_s,
          {{{u"y"_s, u"yes"_s}, u"Do not ask for confirmation."_s}},
-         removeUser}};
+         removeUserCommand}};
 }
 
 } // namespace ringmaster::ctl

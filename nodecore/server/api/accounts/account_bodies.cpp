@@ -2,6 +2,7 @@
 #include "nodecore/server/api/accounts/account_bodies.h"
 
 #include "nodecore/protocol/json_reader.h"
+#include "nodecore/protocol/words/password_words.h"
 #include "nodecore/server/access/secrets.h"
 
 namespace ringmaster {
@@ -36,15 +37,30 @@ std::optional<UserRole> roleIn(JsonReader& from, UserRole least, UserRole most)
     return word ? valueOf<UserRole>(*word) : std::nullopt;
 }
 
+void checkPasswordLength(JsonReader& from, const QByteArray& password)
+{
+    if (password.size() < leastPasswordBytes || password.size() > mostPasswordBytes)
+        from.fail(
+            QStringLiteral("a password has %1 to %2 bytes").arg(leastPasswordBytes).arg(mostPasswordBytes));
+}
+
 UserBody userIn(JsonReader& from)
 {
     UserBody body{roleIn(from, UserRole::None, UserRole::Admin), std::nullopt, from.flag(field::exists)};
     if (const std::optional<QString> password = from.text(field::password))
         body.password = password->toUtf8();
-    const qsizetype bytes = body.password ? body.password->size() : 0;
-    if (bytes > mostPasswordBytes || (bytes > 0 && bytes < leastPasswordBytes))
-        from.fail(
-            QStringLiteral("a password has %1 to %2 bytes").arg(leastPasswordBytes).arg(mostPasswordBytes));
+    if (body.password && !body.password->isEmpty())
+        checkPasswordLength(from, *body.password);
+    return body;
+}
+
+PasswordBody passwordsIn(JsonReader& from)
+{
+    PasswordBody body{from.text(field::presentPassword).value_or(QString()).toUtf8(),
+                      from.text(field::password).value_or(QString()).toUtf8()};
+    if (body.present.isEmpty() || body.present.size() > mostPasswordBytes)
+        from.fail(QStringLiteral("the present password is missing or too long"));
+    checkPasswordLength(from, body.password);
     return body;
 }
 
@@ -90,6 +106,11 @@ TokenBody tokenIn(JsonReader& from)
 Result<UserBody> parseUserBody(const QByteArray& json)
 {
     return parseAccountBody(json, userIn);
+}
+
+Result<PasswordBody> parsePasswordBody(const QByteArray& json)
+{
+    return parseAccountBody(json, passwordsIn);
 }
 
 Result<std::vector<PrefixGrant>> parseGrantsBody(const QByteArray& json)

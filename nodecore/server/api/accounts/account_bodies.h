@@ -18,6 +18,13 @@ struct UserBody {
 };
 [[nodiscard]] Result<UserBody> parseUserBody(const QByteArray& json);
 
+// {"present_password": "...", "password": "..."}; neither is empty
+struct PasswordBody {
+    QByteArray present;
+    QByteArray password;
+};
+[[nodiscard]] Result<PasswordBody> parsePasswordBody(const QByteArray& json);
+
 // {"grants": [{"prefix": "cart/", "role": "writer"}]}
 [[nodiscard]] Result<std::vector<PrefixGrant>> parseGrantsBody(const QByteArray& json);
 

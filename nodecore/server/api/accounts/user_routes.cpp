@@ -74,6 +74,11 @@ void storeUser(const AccountChange& change, const QString& name, const UserEdit&
     change.store(userAfter(name, set), details);
 }
 
+Error noMemoryToHash()
+{
+    return {ErrorCode::Unavailable, QStringLiteral("This node lacks the memory to hash the password.")};
+}
+
 void putUser(AccessControl* const& access, ApiRequest& request, const HttpReply& reply)
 {
     const Result<UserBody> body = parseUserBody(request.http.body);
@@ -86,10 +91,59 @@ void putUser(AccessControl* const& access, ApiRequest& request, const HttpReply&
     access->passwords().hash(*body->password, [change, name, role = body->role, exists = body->exists,
                                                reply](const QByteArray& hash) {
         if (hash.isEmpty())
-            return reply.fail(Error{ErrorCode::Unavailable,
-                                    QStringLiteral("This node lacks the memory to hash the password.")});
+            return reply.fail(noMemoryToHash());
         storeUser(change, name, {role, hash, exists});
     });
+}
+
+// verified: the hash that the present password has matched.
+void storeOwnPassword(const AccountChange& change, const Principal& client, const QByteArray& verified,
+                      const QByteArray& hash)
+{
+    const auto set = [name = client.name, id = client.user, verified,
+                      hash](UserDirectory& directory) -> Result<void> {
+        // An admin may have replaced the password or the user since the check. A repeated write finds its own
+        // hash.
+        const UserRecord* record = directory.user(name);
+        if (!record || record->id != id || (record->passwordHash != verified && record->passwordHash != hash))
+            return failure(ErrorCode::Conflict,
+                           QStringLiteral("Somebody else has just changed the password. It stays as it is."));
+        return directory.setUser(name, {.passwordHash = hash, .exists = true});
+    };
+    change.store(userAfter(client.name, set), {{field::name, client.name}});
+}
+
+// A token or a certificate alone is not enough: whoever has stolen one must not gain a password.
+void putOwnPassword(AccessControl* const& access, ApiRequest& request, const HttpReply& reply)
+{
+    const Result<PasswordBody> body = parsePasswordBody(request.http.body);
+    if (!body)
+        return reply.fail(body.error());
+    const PrincipalPtr client = request.principal;
+    if (client->user == UserId{})
+        return reply.fail(Error{
+            ErrorCode::Conflict,
+            QStringLiteral("Only a user has a password; root, nodes and anonymous clients have none.")});
+    const AccountChange change(*access, request, reply, "password-changed");
+    const AuditEvent refusal{"password-change-refused", request.correlation};
+    const auto checked = [access, client, change, refusal, reply,
+                          password = body->password](const PasswordChecker::Verdict& verdict) {
+        if (!verdict && client->audit)
+            client->audit->recordRefusal(*client, refusal);
+        // Not 401, because the client's own sign-in is still valid.
+        if (!verdict && verdict.error().word == ErrorWord::Unauthenticated)
+            return reply.fail(HttpRefusal{
+                ErrorWord::Forbidden, QStringLiteral("The present password is wrong. Nothing was changed.")});
+        if (!verdict)
+            return reply.fail(HttpRefusal{verdict.error().word, verdict.error().message});
+        access->passwords().hash(password, [client, change, reply,
+                                            verified = *verdict](const QByteArray& hash) {
+            hash.isEmpty() ? reply.fail(noMemoryToHash()) : storeOwnPassword(change, *client, verified, hash);
+        });
+    };
+    if (const auto verdict =
+            access->passwords().check(client->name, body->present, client->origin.address, checked))
+        checked(*verdict);
 }
 
 void deleteUser(AccessControl* const& access, ApiRequest& request, const HttpReply& reply)
@@ -154,6 +208,7 @@ std::vector<Route> userRoutes(AccessControl& access)
     constexpr const char* grant = route::grant.data();
     return {
         {HttpMethod::Get, route::whoAmI.data(), Permission::Identified, handledBy(showCaller, ports)},
+        {HttpMethod::Put, route::whoAmI.data(), Permission::Identified, handledBy(putOwnPassword, ports)},
         audited(RouteAudit::Never,
                 {HttpMethod::Get, route::users.data(), Permission::Administer, handledBy(listUsers, ports)}),
         {HttpMethod::Put, route::grants.data(), Permission::Administer, handledBy(putGrants, ports)},

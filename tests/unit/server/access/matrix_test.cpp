@@ -49,7 +49,8 @@ void MatrixTest::onlyTheseRoutesNeedLessThanARole()
     QCOMPARE(listed(Permission::None),
              "GET /, GET /health, GET /node/health, GET /ping, GET /v1/check, GET /web/{file}");
     QCOMPARE(listed(Permission::Identified),
-             "DELETE /api/v1/tokens/{id}, GET /api/v1/tokens, GET /api/v1/whoami, POST /api/v1/tokens");
+             "DELETE /api/v1/tokens/{id}, GET /api/v1/tokens, GET /api/v1/whoami, POST /api/v1/tokens, "
+             "PUT /api/v1/whoami");
     QCOMPARE(listed(Permission::ReadKeys),
              "GET /api/v1/changes, "
              "GET /api/v1/keys, GET /api/v1/kv/{key}, GET /api/v1/placement/{key}, GET /node/read_key, "
