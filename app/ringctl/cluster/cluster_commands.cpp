@@ -1,19 +1,17 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // cluster start, stop, kill, status: ringnode processes on this machine.
-#include "app/common/value_reader.h"
+#include "app/ringctl/cluster/local_options.h"
 #include "app/ringctl/cluster/node_states.h"
 #include "app/ringctl/parts/command.h"
 #include "app/ringctl/parts/interrupt.h"
 #include "app/ringctl/parts/output.h"
 #include "nodecore/admin/launch/local/base_ports.h"
 #include "nodecore/admin/launch/local/cluster_file.h"
-#include "nodecore/admin/launch/local/cluster_folder.h"
 #include "nodecore/admin/launch/local/known_clusters.h"
 #include "nodecore/admin/launch/local/local_cluster.h"
 #include "nodecore/engine/membership/table/member.h"
 #include "nodecore/engine/storage/version_history.h"
 
-#include <QDir>
 #include <QEventLoop>
 #include <QJsonArray>
 #include <QTimer>
@@ -28,18 +26,6 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr std::chrono::seconds killTimeout{10};
-
-Result<QString> folderFrom(const Invocation& in)
-{
-    const QString folder = in.isSet(u"dir"_s) ? in.value(u"dir"_s) : defaultClusterFolder();
-    if (!folder.isEmpty())
-        return folder;
-    return failure(
-        ErrorCode::Malformed,
-        in.isSet(u"dir"_s)
-            ? u"--dir needs the name of a folder."_s
-            : u"$HOME is not set, so there is no default folder for the cluster. Choose one with --dir."_s);
-}
 
 QString stateName(NodeProcess::State state)
 {
@@ -139,13 +125,11 @@ Result<QStringList> nodeArguments(const Invocation& in)
                            u"--%1 is %2, but each key has only %3 replicas. Nothing was created."_s.arg(
                                quorum, in.value(quorum), QString::number(replicas)));
     }
-    if (const QString name = u"change-log"_s; in.isSet(name)) {
-        const cli::OptionValues given{{name, {in.value(name), u"--"_s + name}}};
-        cli::ValueReader reader(given);
-        reader.size(name, 0);
-        if (reader.error())
-            return tl::make_unexpected(*reader.error());
-        arguments << u"--"_s + name << in.value(name);
+    if (in.isSet(u"change-log"_s)) {
+        const Result<QString> size = changeLogSizeFrom(in);
+        if (!size)
+            return tl::make_unexpected(size.error());
+        arguments << u"--change-log"_s << *size;
     }
     if (in.isSet(u"partitioner"_s))
         arguments << u"--partitioner"_s << in.value(u"partitioner"_s);
@@ -217,23 +201,6 @@ Result<std::unique_ptr<LocalCluster>> openForStart(const Invocation& in)
             return tl::make_unexpected(fits.error());
     }
     return LocalCluster::open(*spec);
-}
-
-// For stop, kill and status: fails if the folder holds no cluster, and does not create one.
-Result<std::unique_ptr<LocalCluster>> openExisting(const Invocation& in)
-{
-    const auto folder = folderFrom(in);
-    if (!folder)
-        return tl::make_unexpected(folder.error());
-    LocalClusterSpec spec;
-    spec.folder = *folder;
-    const auto there = ClusterFile::read(spec.folder);
-    if (!there)
-        return tl::make_unexpected(there.error());
-    if (!*there)
-        return failure(ErrorCode::Absent,
-                       u"There is no cluster in %1. Choose its folder with --dir."_s.arg(spec.folder));
-    return LocalCluster::open(spec);
 }
 
 void stopAndWait(LocalCluster& cluster)
@@ -449,16 +416,6 @@ ExitCode clusterStatus(const Invocation& in)
     return allServe ? ExitCode::Ok : ExitCode::Failed;
 }
 
-// With ~ for the home folder, so that the manual page is the same for every user.
-QString defaultFolderText()
-{
-    const QString folder = defaultClusterFolder();
-    const QString home = QDir::homePath() + u'/';
-    if (folder.isEmpty())
-        return u"none, because $HOME is not set"_s;
-    return folder.startsWith(home) ? u"~/"_s + folder.mid(home.size()) : folder;
-}
-
 QList<QCommandLineOption> startOptions(const QCommandLineOption& dir)
 {
     return {
@@ -495,8 +452,7 @@ QList<QCommandLineOption> startOptions(const QCommandLineOption& dir)
 
 QList<Command> clusterCommands()
 {
-    const QCommandLineOption dir(u"dir"_s, u"The cluster's folder (default: %1)."_s.arg(defaultFolderText()),
-                                 u"DIR"_s);
+    const QCommandLineOption dir = folderOption();
     return {
         {u"cluster start"_s,
          {},

@@ -1,14 +1,16 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// cluster restart, cluster finalize.
+// cluster restart, cluster configure, cluster finalize.
 #include "app/ringctl/access/account_calls.h"
+#include "app/ringctl/cluster/local_options.h"
 #include "app/ringctl/cluster/version_report.h"
 #include "app/ringctl/parts/await.h"
 #include "app/ringctl/parts/interrupt.h"
 #include "app/ringctl/parts/member_calls.h"
 #include "app/ringctl/parts/output.h"
 #include "app/ringctl/ring/ring_change.h"
+#include "nodecore/admin/launch/local/node_services.h"
+#include "nodecore/admin/rolling/finalize.h"
 #include "nodecore/admin/rolling/restart_run.h"
-#include "nodecore/protocol/route.h"
 #include "nodecore/protocol/words/upgrade_words.h"
 
 #include <QDeadlineTimer>
@@ -21,7 +23,7 @@ namespace {
 
 constexpr int longestRestartSeconds = 24 * 3600;
 constexpr std::chrono::seconds finalizeTimeout{30};
-constexpr std::chrono::milliseconds finalizePollInterval{100};
+constexpr std::chrono::milliseconds upgradePollInterval{100};
 
 Result<RollingRestart::Time> restartTimeout(const Invocation& in)
 {
@@ -97,6 +99,94 @@ ExitCode restartNodes(const Invocation& in)
     return reportRestart(in, run.state());
 }
 
+Result<ServicesRequest> servicesRequestFrom(const Invocation& in)
+{
+    ServicesRequest request;
+    if (in.isSet(u"redis"_s)) {
+        const QString word = in.value(u"redis"_s);
+        if (word != u"on" && word != u"off")
+            return failure(ErrorCode::Malformed, u"--redis is on or off. Nothing was changed."_s);
+        request.hasRedis = word == u"on";
+    }
+    if (in.isSet(u"change-log"_s)) {
+        const Result<QString> size = changeLogSizeFrom(in);
+        if (!size)
+            return tl::make_unexpected(size.error());
+        request.changeLog = *size;
+    }
+    return request;
+}
+
+ExitCode reportServices(const Invocation& in, const QString& folder)
+{
+    QJsonArray nodes;
+    QList<QStringList> rows;
+    for (const NodeServicesState& state : servicesOfCluster(folder)) {
+        const auto& [redis, changeLog] = state.wanted;
+        nodes.append(QJsonObject{{u"name"_s, state.node}, {u"redis"_s, redis}, {u"change_log"_s, changeLog}});
+        rows.append({state.node, changeLog.isEmpty() ? u"off"_s : changeLog,
+                     redis.isEmpty() ? u"off"_s : redisCliLine(redis)});
+    }
+    if (in.json)
+        printJson({{u"dir"_s, folder}, {u"nodes"_s, nodes}});
+    else
+        print(table({u"NODE"_s, u"CHANGE LOG"_s, u"REDIS"_s}, rows));
+    return ExitCode::Ok;
+}
+
+ExitCode restartForServices(Invocation in, LocalCluster& cluster, const QStringList& nodes)
+{
+    in.nodes = cluster.urls();
+    const auto members = membersOf(in);
+    if (!members)
+        return fail(members.error(), in.json);
+    QStringList due = membersToRestart(*members);
+    due.removeIf([&nodes](const QString& member) { return !nodes.contains(member); });
+    RestartRun run(*members, RollingRestart(due));
+    run.setReplacer([&cluster](const QString& name) {
+        NodeProcess* node = cluster.node(name);
+        if (node == nullptr || !node->adoptRunning())
+            return false;
+        node->restart();
+        return true;
+    });
+    followRestart(in, run);
+    // After Ctrl-C a node may still be stopping, and only this program would start it again.
+    for (const NodeProcess* node = cluster.node(run.state().node());
+         node && node->state() == NodeProcess::State::Stopping;)
+        pauseFor(upgradePollInterval);
+    if (run.state().stage() == RollingRestart::Stage::Done)
+        return reportServices(in, cluster.spec().folder);
+    return fail(ExitCode::Failed, u"failed"_s,
+                run.state().status() +
+                    u" The settings are kept. A node takes them at its next start, as after "
+                    "\"ringctl cluster stop\" and \"ringctl cluster start\"."_s,
+                in.json);
+}
+
+ExitCode configureServices(const Invocation& in)
+{
+    const Result<ServicesRequest> request = servicesRequestFrom(in);
+    if (!request)
+        return fail(request.error(), in.json);
+    const auto cluster = openExisting(in);
+    if (!cluster)
+        return fail(cluster.error(), in.json);
+    const QString folder = (*cluster)->spec().folder;
+    const bool changes = request->hasRedis || request->changeLog;
+    if (!changes && nodesToRestart(servicesOfCluster(folder)).isEmpty())
+        return reportServices(in, folder);
+    if (!in.json)
+        print(u"The running nodes in %1 restart one at a time if their settings change.%2"_s.arg(
+            folder, request->changeLog == u"0"_s ? u" Their change logs are deleted."_s : QString()));
+    if (const auto declined = confirm(in))
+        return *declined;
+    if (const Result<void> stored = changeServices(folder, *request); !stored)
+        return fail(stored.error(), in.json);
+    const QStringList due = nodesToRestart(servicesOfCluster(folder));
+    return due.isEmpty() ? reportServices(in, folder) : restartForServices(in, **cluster, due);
+}
+
 ExitCode reportFinalized(const Invocation& in, const ClusterVersions& versions, const QString& message)
 {
     if (in.json)
@@ -110,7 +200,7 @@ ExitCode reportFinalized(const Invocation& in, const ClusterVersions& versions, 
 ExitCode awaitFinalized(const Invocation& in, NodeClient& client)
 {
     for (const QDeadlineTimer deadline(finalizeTimeout); !deadline.hasExpired();
-         pauseFor(finalizePollInterval)) {
+         pauseFor(upgradePollInterval)) {
         if (const auto versions = versionsOf(client); versions && versions->isFinalized())
             return reportFinalized(in, *versions,
                                    u"All members now use peer protocol %1."_s.arg(versions->inUse));
@@ -134,7 +224,7 @@ ExitCode finalizeUpgrade(const Invocation& in)
         versions ? versions->cannotFinalize : u"Upgrade ringnode on the node that was asked first."_s;
     if (!obstacle.isEmpty())
         return fail(ExitCode::Conflict, u"conflict"_s, u"Nothing was changed. "_s + obstacle, in.json);
-    if (versions->inUse == versions->newestProtocol())
+    if (!isUpgrading(*versions))
         return reportFinalized(
             in, *versions,
             u"The cluster already uses peer protocol %1, the newest one of its members."_s.arg(
@@ -146,8 +236,8 @@ ExitCode finalizeUpgrade(const Invocation& in)
                 .arg(versions->inUse));
     if (const auto declined = confirm(in))
         return *declined;
-    const auto begun = await<QJsonObject>(
-        [&](QObject* context, auto done) { client.post(route::finalize, {}, context, done); });
+    const auto begun =
+        await<QJsonObject>([&](QObject* context, auto done) { askToFinalize(client, context, done); });
     return begun ? awaitFinalized(in, client) : fail(begun.error(), in.json);
 }
 
@@ -174,6 +264,19 @@ QList<Command> upgradeCommands()
                      yes},
          .run = restartNodes,
          .optionalCount = 1},
+        {u"cluster configure"_s,
+         {},
+         0,
+         u"Turn the Redis port or the change log of a cluster on this machine on or off."_s,
+         u"Keeps the settings in the cluster's folder, and restarts the running nodes one at a time, like \"ringctl cluster restart --rolling\". Each node gets a free Redis port. Without --redis and --change-log it shows the settings, and restarts only nodes that still run with earlier ones.\nExit code 1 if the restart stops at a node; the other nodes then take the settings at their next start."_s,
+         {folderOption(),
+          {u"redis"_s, u"Whether the nodes serve clients of Redis."_s, u"on|off"_s},
+          {u"change-log"_s,
+           u"Size of each node's log of the latest changes, such as 64M; 0 deletes the log."_s, u"SIZE"_s},
+          yes},
+         configureServices,
+         0,
+         false},
         {.name = u"cluster finalize"_s,
          .arguments = {},
          .summary = u"End an upgrade: use the newest peer protocol, and refuse older nodes."_s,

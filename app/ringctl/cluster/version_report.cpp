@@ -2,7 +2,7 @@
 #include "app/ringctl/cluster/version_report.h"
 
 #include "app/ringctl/parts/await.h"
-#include "nodecore/protocol/route.h"
+#include "nodecore/admin/rolling/finalize.h"
 #include "nodecore/protocol/words/upgrade_words.h"
 
 namespace ringmaster::ctl {
@@ -22,11 +22,7 @@ const ClusterVersions::Member* knownProtocols(const std::optional<ClusterVersion
 
 ClientResult<ClusterVersions> versionsOf(NodeClient& client)
 {
-    const auto answer =
-        await<QJsonObject>([&](QObject* context, auto done) { client.json(route::versions, context, done); });
-    if (!answer)
-        return tl::make_unexpected(answer.error());
-    return versionsFrom(*answer).map_error([](const QString& problem) { return badAnswer({}, problem); });
+    return await<ClusterVersions>([&](QObject* context, auto done) { askVersions(client, context, done); });
 }
 
 QString protocolsText(const std::optional<ClusterVersions>& versions, const QString& member)
@@ -41,7 +37,7 @@ QString protocolsText(const std::optional<ClusterVersions>& versions, const QStr
 
 QString upgradeText(const ClusterVersions& versions)
 {
-    if (versions.inUse == versions.newestProtocol())
+    if (!isUpgrading(versions))
         return {};
     return u"An upgrade is under way: the cluster uses peer protocol %1 until \"ringctl cluster finalize\". %2"_s
         .arg(versions.inUse)

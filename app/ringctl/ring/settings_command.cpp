@@ -3,6 +3,7 @@
 
 #include "app/ringctl/parts/output.h"
 #include "app/ringctl/ring/ring_change.h"
+#include "nodecore/admin/changes/settings_request.h"
 #include "nodecore/admin/launch/local/cluster_file.h"
 #include "nodecore/admin/launch/local/cluster_folder.h"
 #include "nodecore/engine/ring/replication.h"
@@ -68,14 +69,11 @@ ExitCode set(const Invocation& in)
     const auto members = membersOf(in);
     if (!members)
         return fail(members.error(), in.json);
-    const auto ready = std::find_if(members->begin(), members->end(), [](const MemberSnapshot& member) {
-        return member.reachable && member.state == MemberState::Ready;
-    });
-    if (ready == members->end())
+    const ChangeRequest request = settingsRequest(*asked, *members);
+    if (request.node.isEmpty())
         return fail(ExitCode::Conflict, u"conflict"_s,
                     u"The settings cannot be changed: no member is READY."_s, in.json);
-    const ExitCode code =
-        carryOut(in, {.kind = ChangeWish::Kind::Settings, .node = ready->name, .replication = *asked});
+    const ExitCode code = carryOut(in, request);
     updateClusterFile(in);
     return code;
 }

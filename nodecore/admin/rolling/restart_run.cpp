@@ -44,6 +44,10 @@ void RestartRun::survey()
 
 void RestartRun::askToRestart()
 {
+    if (m_replace && m_replace(m_state.node())) {
+        m_state.restartAccepted(RollingRestart::Time(m_clock.elapsed()));
+        return proceed();
+    }
     m_surveyor.clientOf(m_state.node())
         .post(route::restart, {}, this, [this](const ClientResult<QJsonObject>& answer) {
             // If only the answer is lost, the next surveys show whether the node restarts.

@@ -15,6 +15,10 @@ public:
     // members: all members of the cluster. plan: not begun yet; its nodes must be among the members.
     RestartRun(const QList<MemberSnapshot>& members, RollingRestart plan, QObject* parent = nullptr);
 
+    // A node that restarts itself keeps its command line. `replace` is asked first for each node: it returns
+    // true if it stops the node's process and starts another one.
+    void setReplacer(std::function<bool(const QString& node)> replace) { m_replace = std::move(replace); }
+
     void start();
     void cancel();
     const RollingRestart& state() const { return m_state; }
@@ -30,6 +34,7 @@ private:
 
     RollingRestart m_state;
     Surveyor m_surveyor;
+    std::function<bool(const QString&)> m_replace; // may be empty
     QElapsedTimer m_clock;
     QString m_reported; // the status at the last signal
 };

@@ -54,10 +54,11 @@ std::optional<ClusterFile> parse(const QJsonObject& object)
     for (const QJsonValue& value : nodes) {
         const QJsonObject node = value.toObject();
         file.nodes.append({node.value("name"_L1).toString(), node.value("http"_L1).toString(),
-                           node.value("peer"_L1).toString(), node.value("removed"_L1).toBool()});
+                           node.value("peer"_L1).toString(), node.value("removed"_L1).toBool(),
+                           node.value("redis"_L1).toString()});
         const ClusterFile::Node& last = file.nodes.last();
         if (!isSafeName(last.name) || names.contains(last.name) || !isAddress(last.http) ||
-            !isAddress(last.peer))
+            !isAddress(last.peer) || (!last.redis.isEmpty() && !isAddress(last.redis)))
             return std::nullopt;
         names.insert(last.name);
     }
@@ -116,6 +117,18 @@ QString ClusterFile::zone(qsizetype index) const
     return zones.isEmpty() ? QString() : zones.at(index % zones.size());
 }
 
+QList<int> ClusterFile::ports() const
+{
+    QList<int> all;
+    for (const Node& node : nodes) {
+        for (const QString& address : {node.http, node.peer, node.redis}) {
+            if (!address.isEmpty())
+                all << address.section(u':', -1).toInt();
+        }
+    }
+    return all;
+}
+
 QString ClusterFile::pathIn(const QString& folder)
 {
     return QDir(folder).filePath(u"cluster.json"_s);
@@ -157,6 +170,8 @@ Result<void> ClusterFile::write(const QString& folder) const
         QJsonObject entry{{u"name"_s, node.name}, {u"http"_s, node.http}, {u"peer"_s, node.peer}};
         if (node.isDone)
             entry.insert(u"removed"_s, true);
+        if (!node.redis.isEmpty())
+            entry.insert(u"redis"_s, node.redis);
         list.append(entry);
     }
     QJsonObject object{{u"format"_s, format},

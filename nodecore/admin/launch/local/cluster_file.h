@@ -5,7 +5,9 @@
 //      "arguments": ["--replicas", "3"],
 //      "nodes": [{"name": "n1", "http": "127.0.0.1:8101", "peer": "127.0.0.1:7101"}, ...]}
 //
-// A node that was removed from the ring, and whose data nobody waits for, has "removed": true.
+// A node that was removed from the ring, and whose data nobody waits for, has "removed": true. A node with a
+// Redis port has "redis": "127.0.0.1:16379"; an older program ignores this field, and drops it when it writes
+// the file.
 #pragma once
 
 #include "nodecore/base/result.h"
@@ -28,6 +30,7 @@ struct ClusterFile {
         QString http;
         QString peer;
         bool isDone = false; // it was removed, and nobody waits for its data: it is not started again
+        QString redis = {};  // the address of its Redis port; empty: none
         friend bool operator==(const Node&, const Node&) = default;
     };
 
@@ -45,6 +48,9 @@ struct ClusterFile {
     // Of the node that has this place in nodes. Empty if there is none.
     QString avroAddress(qsizetype index) const;
     QString zone(qsizetype index) const;
+
+    // The HTTP, peer and Redis ports of all nodes.
+    QList<int> ports() const;
 
     // Makes the arguments match the cluster's current N, R and W. Returns true if that changed them.
     bool updateReplication(const Replication& replication);

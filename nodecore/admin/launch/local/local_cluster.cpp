@@ -5,6 +5,7 @@
 #include "nodecore/admin/launch/local/folder_access.h"
 #include "nodecore/admin/launch/local/new_nodes.h"
 #include "nodecore/admin/launch/local/node_log.h"
+#include "nodecore/admin/launch/local/node_services.h"
 #include "nodecore/client/client_json.h"
 #include "nodecore/client/node_client.h"
 #include "nodecore/client/snapshot_builder.h"
@@ -73,6 +74,7 @@ public:
 private:
     NodeProcess* addNextProcess(const QStringList& arguments = {});
     void nodeChanged(NodeProcess* node);
+    void updateSpec(qsizetype index);
     void startNextNodes(bool all);
     void updateStart(bool isTimeOver);
     void finishStart();
@@ -301,9 +303,28 @@ void LocalCluster::Impl::keepInFile(const ClusterSnapshot& members)
     spec.extraArguments = file.arguments;
 }
 
+// Lets the next start of a node that does not run use the addresses and services in the file.
+void LocalCluster::Impl::updateSpec(qsizetype index)
+{
+    NodeProcess* node = nodes.at(index);
+    if (node->pid() != 0)
+        return;
+    NodeProcessSpec next = node->spec();
+    const NodeProcessSpec present = processSpecOf(file, index, spec.folder);
+    if (present.httpAddress != next.httpAddress || present.peerAddress != next.peerAddress)
+        next = present;
+    next.extraArguments = withServices(node->spec().extraArguments, servicesIn(present.extraArguments));
+    node->setSpec(std::move(next));
+}
+
 void LocalCluster::Impl::nodeChanged(NodeProcess* node)
 {
+    if (node->pid() == 0) { // a restart may follow at once
+        rereadFile();
+        updateSpec(nodes.indexOf(node));
+    }
     if (node->state() == NodeProcess::State::Serving && !file.hasServed) {
+        rereadFile();
         ClusterFile next = file;
         next.hasServed = true;
         if (next.write(spec.folder))
@@ -362,15 +383,8 @@ void LocalCluster::Impl::rereadFile()
     file = *stored;
     spec.nodes = static_cast<int>(file.nodes.size());
     spec.extraArguments = file.arguments;
-    for (qsizetype i = 0; i < nodes.size(); ++i) {
-        NodeProcessSpec present = processSpecOf(file, i, spec.folder);
-        const NodeProcessSpec& known = nodes.at(i)->spec();
-        present.extraArguments = known.extraArguments;
-        const bool hasMoved =
-            present.httpAddress != known.httpAddress || present.peerAddress != known.peerAddress;
-        if (hasMoved && nodes.at(i)->pid() == 0)
-            nodes.at(i)->setSpec(std::move(present));
-    }
+    for (qsizetype i = 0; i < nodes.size(); ++i)
+        updateSpec(i);
     while (nodes.size() < file.nodes.size())
         Q_EMIT q->nodeAdded(addNextProcess());
 }
@@ -395,7 +409,10 @@ Result<NodeProcess*> LocalCluster::Impl::addNode(const QStringList& arguments)
         return tl::make_unexpected(added.error());
     ClusterFile next = file;
     next.nodes.append(*added);
-    if (auto written = q->replaceFile(next); !written)
+    const Result<ClusterFile> complete = file.nodes.first().redis.isEmpty() ? next : withRedisPorts(next);
+    if (!complete)
+        return tl::make_unexpected(complete.error());
+    if (auto written = q->replaceFile(*complete); !written)
         return tl::make_unexpected(written.error());
     spec.nodes = static_cast<int>(file.nodes.size());
     NodeProcess* node = addNextProcess(arguments);

@@ -3,6 +3,7 @@
 #include "nodecore/admin/launch/local/cluster_folder.h"
 #include "nodecore/admin/launch/local/local_cluster.h"
 #include "nodecore/admin/launch/local/new_nodes.h"
+#include "nodecore/admin/launch/local/node_services.h"
 #include "nodecore/io/sqlite/set_aside.h"
 
 #include <QDir>
@@ -76,7 +77,8 @@ void LocalCluster::startWithPresentSpec(NodeProcess& node, const QStringList& on
     if (node.pid() != 0)
         return;
     NodeProcessSpec present = processSpecOf(file(), nodes().indexOf(&node), spec().folder);
-    present.extraArguments = node.spec().extraArguments; // may have --standby or --replace
+    // The node's own arguments may have --standby or --replace.
+    present.extraArguments = withServices(node.spec().extraArguments, servicesIn(present.extraArguments));
     node.setSpec(std::move(present));
     node.start(onceArguments);
 }

@@ -35,14 +35,6 @@ Result<ClusterFile::Node> nodeByNumber(const LocalClusterSpec& spec, int number)
     return ClusterFile::Node{name, loopback(spec.basePort + number), loopback(spec.peerBasePort + number)};
 }
 
-QList<int> portsIn(const ClusterFile& file)
-{
-    QList<int> ports;
-    for (const ClusterFile::Node& node : file.nodes)
-        ports << portOf(node.http) << portOf(node.peer);
-    return ports;
-}
-
 bool wouldMix(const RunningNode& other, const ClusterFile& file, const QString& folder)
 {
     const std::optional<QString> home = other.clusterFolder();
@@ -90,7 +82,7 @@ Result<ClusterFile> newClusterFile(const LocalClusterSpec& spec)
 
 Result<ClusterFile::Node> additionalNode(const ClusterFile& file, int number)
 {
-    QList<int> taken = portsIn(file);
+    QList<int> taken = file.ports();
     const bool anyPorts = file.basePort == 0 || file.peerBasePort == 0;
     const QList<int> chosen = anyPorts ? freePorts(2) : QList<int>();
     const int http = freePortFrom(anyPorts ? chosen.value(0, lastPort) : file.basePort + number, taken);
@@ -112,10 +104,10 @@ Result<ClusterFile> withFreePorts(ClusterFile file, const QStringList& names, co
                 "their data. Nothing was changed. Stop the program that holds the ports."_s.arg(
                     file.cluster, other.clusterFolder().value_or(other.dataFolder)));
     }
-    QList<int> taken = portsIn(file);
+    QList<int> taken = file.ports();
     for (ClusterFile::Node& node : file.nodes) {
-        for (QString* address : {&node.http, &node.peer}) {
-            if (!names.contains(node.name) || canListen(*address))
+        for (QString* address : {&node.http, &node.peer, &node.redis}) {
+            if (!names.contains(node.name) || address->isEmpty() || canListen(*address))
                 continue;
             const int port = freePortFrom(freePorts(1).value(0, lastPort), taken);
             if (port == 0)
@@ -149,6 +141,8 @@ NodeProcessSpec processSpecOf(const ClusterFile& file, qsizetype index, const QS
         file.arguments;
     if (const QString avro = file.avroAddress(index); !avro.isEmpty())
         process.extraArguments += {u"--avro"_s, avro};
+    if (!node.redis.isEmpty())
+        process.extraArguments += {u"--redis"_s, node.redis};
     if (const QString zone = file.zone(index); !zone.isEmpty())
         process.extraArguments += {u"--zone"_s, zone};
     return process;

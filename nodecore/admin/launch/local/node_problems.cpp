@@ -3,6 +3,7 @@
 
 #include "nodecore/admin/launch/local/cluster_file.h"
 #include "nodecore/admin/launch/local/node_log.h"
+#include "nodecore/admin/launch/local/node_services.h"
 #include "nodecore/admin/launch/local/ports.h"
 
 #include <QFileInfo>
@@ -19,8 +20,9 @@ constexpr int logLinesShown = 5;
 
 QString portProblem(const NodeProcessSpec& spec)
 {
-    for (const QString& address : {spec.httpAddress, spec.peerAddress}) {
-        if (!canListen(address))
+    for (const QString& address :
+         {spec.httpAddress, spec.peerAddress, servicesIn(spec.extraArguments).redisAddress}) {
+        if (!address.isEmpty() && !canListen(address))
             return u"Port %1 is in use by another program, so %2 cannot start. Stop that program and start "
                    "%2 again, or give %2 another port in %3."_s.arg(
                        address.section(u':', -1), spec.name,
