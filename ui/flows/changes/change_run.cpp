@@ -102,7 +102,10 @@ void ChangeRun::lookForNode()
 
 void ChangeRun::drive()
 {
-    m_driver = std::make_unique<ChangeDriver>(requestOf(m_order), m_session.source().client(),
+    const ChangeRequest request = requestOf(m_order, m_session.facts().snapshot);
+    if (request.node.isEmpty())
+        return fail(tr("The settings cannot be changed, because no member is up and ready."));
+    m_driver = std::make_unique<ChangeDriver>(request, m_session.source().client(),
                                               m_session.facts().snapshot.members);
     ChangeDriver* driver = m_driver.get();
     connect(driver, &ChangeDriver::refused, this, [this](const ClientError& error) { fail(error.message); });

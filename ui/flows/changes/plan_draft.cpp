@@ -11,7 +11,7 @@ namespace {
 qsizetype rankOf(const RingOrder& order)
 {
     using enum ChangeWish::Kind;
-    constexpr std::array sequence{Replace, Remove, Join, Move, Leave};
+    constexpr std::array sequence{Replace, Remove, Join, Settings, Move, Leave};
     return std::ranges::find(sequence, order.kind) - sequence.begin();
 }
 
@@ -32,8 +32,9 @@ const RingOrder* PlanDraft::orderOf(const QString& node) const
 bool PlanDraft::put(const RingOrder& order)
 {
     const QString member = order.kind == ChangeWish::Kind::Replace ? order.replaces : order.node;
-    const auto earlier =
-        std::ranges::find_if(m_orders, [&](const RingOrder& each) { return isAbout(each, member); });
+    const auto earlier = std::ranges::find_if(m_orders, [&](const RingOrder& each) {
+        return order.kind == ChangeWish::Kind::Settings ? each.kind == order.kind : isAbout(each, member);
+    });
     if (earlier != m_orders.end())
         *earlier = order;
     else if (m_orders.size() < mostOrders)
@@ -46,7 +47,9 @@ bool PlanDraft::put(const RingOrder& order)
 
 void PlanDraft::drop(const QString& node)
 {
-    m_orders.removeIf([node](const RingOrder& each) { return isAbout(each, node); });
+    m_orders.removeIf([node](const RingOrder& each) {
+        return node.isEmpty() ? each.kind == ChangeWish::Kind::Settings : isAbout(each, node);
+    });
 }
 
 QString PlanDraft::standbyWithoutOrder(const ClusterSnapshot& snapshot) const

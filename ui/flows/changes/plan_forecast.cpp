@@ -40,6 +40,12 @@ void giveTokens(ClusterSnapshot& snapshot, const QString& name, const QList<Slot
 
 void applyOrder(ClusterSnapshot& snapshot, const RingOrder& order)
 {
+    if (order.kind == ChangeWish::Kind::Settings) {
+        snapshot.replicas = order.replication.replicas;
+        snapshot.readQuorum = order.replication.readQuorum;
+        snapshot.writeQuorum = order.replication.writeQuorum;
+        return;
+    }
     if (order.kind != ChangeWish::Kind::Replace)
         return giveTokens(snapshot, order.node, order.tokens);
     giveTokens(snapshot, order.node, tokensOf(snapshot, order.replaces));
@@ -48,7 +54,7 @@ void applyOrder(ClusterSnapshot& snapshot, const RingOrder& order)
 
 // snapshot: has the members of both rings.
 StepRisk riskOfStep(const RingOrder& order, const HashRing& before, const HashRing& after,
-                    const ClusterSnapshot& snapshot)
+                    const Replication& rulesBefore, const ClusterSnapshot& snapshot)
 {
     const auto member = [&](NodeId node) -> const MemberSnapshot& {
         return snapshot.members.at(static_cast<qsizetype>(node.value));
@@ -62,7 +68,7 @@ StepRisk riskOfStep(const RingOrder& order, const HashRing& before, const HashRi
             removed.insert(node);
     }
     const Replication rules{snapshot.replicas, snapshot.readQuorum, snapshot.writeQuorum};
-    const ChangeRisk risk = riskOf(before, after, MemberTable(), removed, {rules, rules}, isReachable);
+    const ChangeRisk risk = riskOf(before, after, MemberTable(), removed, {rulesBefore, rules}, isReachable);
     QStringList waitsFor;
     for (const NodeId node : risk.waitsFor)
         waitsFor.append(member(node).name);
@@ -167,11 +173,14 @@ PlanForecast forecastOf(const ClusterFacts& facts, const QList<RingOrder>& order
         const ClientPlan::Node* planned = plan.node(order.node);
         if (order.kind == ChangeWish::Kind::Join && order.tokens.isEmpty() && planned != nullptr)
             order.tokens = planned->tokens;
+        const Replication rulesBefore{snapshot.replicas, snapshot.readQuorum, snapshot.writeQuorum};
         applyOrder(snapshot, order);
-        hues.assignHues({order.node});
+        if (!order.node.isEmpty())
+            hues.assignHues({order.node});
         const ClusterRing previous = std::exchange(ring, ClusterRing(snapshot));
         slotsCopied += planRing(previous.hashRing(), ring.hashRing()).slotsMoved();
-        forecast.stepRisks.append(riskOfStep(order, previous.hashRing(), ring.hashRing(), snapshot));
+        forecast.stepRisks.append(
+            riskOfStep(order, previous.hashRing(), ring.hashRing(), rulesBefore, snapshot));
     }
     forecast.after = clusterFacts(snapshot, {}, hues, 0, facts);
     const RingPlan whole = planRing(facts.ring.hashRing(), ring.hashRing(), [&](NodeId node) {

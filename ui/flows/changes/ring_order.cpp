@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/flows/changes/ring_order.h"
 
+#include "nodecore/admin/changes/settings_request.h"
 #include "nodecore/client/member_calls.h"
 #include "nodecore/client/sides.h"
 #include "nodecore/protocol/words/field.h"
@@ -23,15 +24,32 @@ QString orderText(const char* text)
 
 } // namespace
 
-ChangeRequest requestOf(const RingOrder& order)
+ChangeRequest requestOf(const RingOrder& order, const ClusterSnapshot& cluster)
 {
+    if (order.kind == ChangeWish::Kind::Settings) {
+        const auto [replicas, readQuorum, writeQuorum] = order.replication;
+        return settingsRequest({replicas, readQuorum, writeQuorum}, cluster.members);
+    }
     return {.kind = order.kind, .node = order.node, .replaces = order.replaces, .tokens = order.tokens};
+}
+
+Result<RingOrder> settingsOrderOf(const QString& numbers)
+{
+    const QStringList parts = numbers.split(u'/');
+    const Replication wanted{parts.value(0).toInt(), parts.value(1).toInt(), parts.value(2).toInt()};
+    if (parts.size() != 3 || wanted.replicas < 1 || wanted.replicas > Replication::maxReplicas)
+        return failure(ErrorCode::Malformed,
+                       orderText("N is a number from 1 to %1.").arg(Replication::maxReplicas));
+    if (wanted.smallerQuorum() < 1 || wanted.largerQuorum() > wanted.replicas)
+        return failure(ErrorCode::Malformed,
+                       orderText("R and W are numbers from 1 to %1, which is N.").arg(wanted.replicas));
+    return RingOrder{.kind = ChangeWish::Kind::Settings, .node = {}, .replication = wanted};
 }
 
 QJsonObject wishIn(const ClusterSnapshot& cluster, const RingOrder& order)
 {
     constexpr int usualTokens = 64;
-    ChangeRequest request = requestOf(order);
+    ChangeRequest request = requestOf(order, cluster);
     int most = 0;
     for (const MemberSnapshot& member : cluster.members)
         most = std::max(most, member.tokens);
@@ -85,6 +103,8 @@ QString titleOf(const RingOrder& order)
         return orderText("Replace %1 by %2").arg(order.replaces, order.node);
     case ChangeWish::Kind::Move:
         return orderText("Move %1 on the ring").arg(order.node);
+    case ChangeWish::Kind::Settings:
+        return orderText("Set %1").arg(describe(order.replication));
     default:
         return orderText("Add %1 to the ring").arg(order.node);
     }
@@ -101,6 +121,8 @@ QString shortTitleOf(const RingOrder& order)
         return orderText("replace %1").arg(order.replaces);
     case ChangeWish::Kind::Move:
         return orderText("move %1").arg(order.node);
+    case ChangeWish::Kind::Settings:
+        return orderText("set %1").arg(describe(order.replication));
     default:
         return orderText("add %1").arg(order.node);
     }

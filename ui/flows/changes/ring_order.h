@@ -9,16 +9,20 @@
 namespace ringmaster {
 
 struct RingOrder {
-    ChangeWish::Kind kind = ChangeWish::Kind::Join; // not Rebalance or Settings
-    QString node;                                   // that changes
+    ChangeWish::Kind kind = ChangeWish::Kind::Join; // not Rebalance
+    QString node;                                   // that changes; empty for Settings
     QString replaces{};                             // Replace: the member whose tokens it takes over
     bool startsNode = false;                        // Join, Replace: the node does not run yet
     // Join, Move: the node's tokens afterwards, ascending. Empty: a joiner chooses its own.
     QList<Slot> tokens{};
+    Replication replication{}; // Settings: N, R and W afterwards
     friend bool operator==(const RingOrder&, const RingOrder&) = default;
 };
 
-ChangeRequest requestOf(const RingOrder& order);
+// cluster: provides the member that is asked to change the settings.
+ChangeRequest requestOf(const RingOrder& order, const ClusterSnapshot& cluster);
+// Reads "3/2/2" as N, R and W. Fails with Malformed if they do not fit together.
+[[nodiscard]] Result<RingOrder> settingsOrderOf(const QString& numbers);
 // Returns the order as an element of a plan. In a cluster with few tokens, a joining node gets as few.
 QJsonObject wishIn(const ClusterSnapshot& cluster, const RingOrder& order);
 // Returns the member that loses all its tokens; empty for a join or a move.

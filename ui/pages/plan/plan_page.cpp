@@ -131,7 +131,11 @@ void PlanPage::addChange(const QString& kind, const QString& node)
     const std::optional<Kind> wished = valueOf<Kind>(kind);
     if (wished == Kind::Join && node.isEmpty())
         return m_editor.addNode();
-    if (!wished || wished == Kind::Rebalance || wished == Kind::Settings)
+    if (wished == Kind::Settings) {
+        const Result<RingOrder> order = settingsOrderOf(node);
+        return order ? m_editor.put(*order) : m_context.say(order.error().message);
+    }
+    if (!wished || wished == Kind::Rebalance)
         return m_context.say(tr("\"%1\" is no change that this page can plan.").arg(visibleText(kind)));
     if (m_context.session.facts().node(node) == nullptr)
         return m_context.say(tr("There is no node \"%1\".").arg(visibleText(node)));

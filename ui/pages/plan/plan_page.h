@@ -30,7 +30,8 @@ public:
 
     // subject: one or more of these, separated by commas. "join" adds a new node to the draft; "join NODE",
     // "leave NODE", "remove NODE" and "replace NODE" add that change; "move NODE" opens the positions of the
-    // node's tokens; "lose NODE" asks what would happen without the node.
+    // node's tokens; "lose NODE" asks what would happen without the node. "settings 3/2/2" adds a change of
+    // N, R and W.
     void showSubject(const QString& subject) override;
     bool mayClose(const std::function<void()>& closeAgain) override;
 
