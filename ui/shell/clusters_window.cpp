@@ -4,10 +4,11 @@
 #include "nodecore/admin/launch/local/local_cluster.h"
 #include "ui/flows/clusters/attach_form.h"
 #include "ui/flows/clusters/cluster_memory.h"
+#include "ui/flows/clusters/forget_login.h"
 #include "ui/flows/clusters/mark_prompt.h"
 #include "ui/flows/clusters/new_cluster_form.h"
 #include "ui/flows/clusters/ssh_form.h"
-#include "ui/session/access/login_store.h"
+#include "ui/session/words.h"
 #include "ui/shell/theme_button.h"
 #include "ui/theme/style_sheet.h"
 #include "ui/theme/window_size.h"
@@ -120,6 +121,11 @@ QWidget* ClustersWindow::makeClusters()
     m_words = makeLabel({}, QStringLiteral("secondary"), left);
     m_words->setObjectName(QStringLiteral("clustersWords"));
     m_words->setWordWrap(true);
+    m_forgotten = makeLabel({}, QStringLiteral("body"), left);
+    m_forgotten->setObjectName(QStringLiteral("forgottenWords"));
+    m_forgotten->setWordWrap(true);
+    m_forgotten->setTextInteractionFlags(Qt::TextSelectableByMouse);
+    m_forgotten->hide();
     m_grid = new QGridLayout;
     m_grid->setSpacing(16);
     auto* column = new QVBoxLayout(left);
@@ -129,6 +135,8 @@ QWidget* ClustersWindow::makeClusters()
     column->addWidget(m_words);
     column->addSpacing(8);
     column->addLayout(m_grid);
+    column->addSpacing(8);
+    column->addWidget(m_forgotten);
     column->addStretch(1);
     return left;
 }
@@ -237,7 +245,10 @@ void ClustersWindow::carryOut(ClusterAct act, const KnownCluster& cluster)
         return editAddress(cluster.place);
     case ClusterAct::Forget:
         cluster_memory::forget(cluster.place);
-        login_store::forget(cluster.place);
+        forgetLogin(cluster.place, cluster.urls, this, [this](const QString& message) {
+            m_forgotten->setText(visibleText(message));
+            m_forgotten->show();
+        });
         return m_finder.refresh();
     }
 }

@@ -63,6 +63,7 @@ private:
     bool m_hasFocused = false;               // what a person most likely wants
     QScrollArea* m_scroll = nullptr;
     QLabel* m_words = nullptr;
+    QLabel* m_forgotten = nullptr; // what has become of the token of a forgotten cluster
     QGridLayout* m_grid = nullptr;
     NewClusterForm* m_new = nullptr;
     AttachForm* m_attach = nullptr;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/flows/clusters/cluster_card.h"
 
+#include "nodecore/client/node_client.h"
 #include "ui/session/words.h"
 #include "ui/theme/elided_label.h"
 #include "ui/theme/focus.h"
@@ -96,7 +97,8 @@ void ClusterCard::setCluster(const KnownCluster& cluster)
     m_open->setVisible(!isUnreachable && state != State::Unusable);
     m_servers->setVisible(cluster.launch.has_value());
     m_change->setVisible(isUnreachable && !cluster.launch);
-    m_forget->setVisible(isUnreachable || state == State::Closed);
+    m_forget->setVisible(isUnreachable || state == State::Closed ||
+                         (!cluster.launch && usesTls(QUrl(cluster.place))));
     m_stop->setVisible(cluster.isLocal && (state == State::Running || state == State::Starting));
     setLook(this, "card", cluster.mark.production ? QStringLiteral("production") : QStringLiteral("panel"));
     setAccessibleName(tr("Cluster %1").arg(cluster.mark.name));
