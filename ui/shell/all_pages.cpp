@@ -16,7 +16,9 @@
 #include "ui/pages/plan/plan_page.h"
 #include "ui/pages/replicas/replicas_page.h"
 #include "ui/pages/requests/requests_page.h"
+#include "ui/pages/settings/settings_page.h"
 #include "ui/pages/stories/stories_page.h"
+#include "ui/pages/users/users_page.h"
 
 namespace ringmaster {
 
@@ -31,7 +33,7 @@ QList<PageSpec> allPages()
     add(PageSection::Data, {keysPage(), conflictsPage(), changesPage()});
     add(PageSection::Activity, {requestsPage(), eventsPage(), logPage()});
     add(PageSection::Health, {dashboardPage(), replicasPage(), checkPage()});
-    add(PageSection::Admin, {backupsPage(), nodesPage()});
+    add(PageSection::Admin, {backupsPage(), usersPage(), settingsPage(), nodesPage()});
     add(PageSection::Learn, {storiesPage(), manualPage()});
     return all;
 }

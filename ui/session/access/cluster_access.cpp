@@ -225,6 +225,14 @@ void ClusterAccess::signOut()
     ask({});
 }
 
+void ClusterAccess::switchUser(const QString& user, const QString& password)
+{
+    m_login.user = user;
+    signOut();
+    if (!password.isEmpty())
+        signIn({.files = m_login.files, .user = user, .password = password});
+}
+
 QString storageWords(const Login& login)
 {
     switch (login.storage) {

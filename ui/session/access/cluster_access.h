@@ -47,6 +47,8 @@ public:
     void cancelSignIn();
     // Forgets the token or certificate, and revokes a token that the window has created.
     void signOut();
+    // Signs out, and signs in as this user. Without a password, the user is asked for it.
+    void switchUser(const QString& user, const QString& password);
 
     State state() const { return m_state; }
     bool isSigningIn() const { return m_attempt != nullptr; }

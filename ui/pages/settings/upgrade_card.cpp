@@ -1,0 +1,84 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/pages/settings/upgrade_card.h"
+
+#include "nodecore/admin/rolling/finalize.h"
+#include "ui/session/access/permissions.h"
+#include "ui/session/words.h"
+#include "ui/widgets/command/command_link.h"
+#include "ui/widgets/confirm/danger_prompt.h"
+
+#include <QBoxLayout>
+#include <QLabel>
+
+namespace ringmaster {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr int mostVersionRows = 5;
+
+} // namespace
+
+UpgradeCard::UpgradeCard(const PageContext& context, QWidget* parent)
+    : TitledCard(tr("Versions"), parent)
+    , m_context(context)
+    , m_table(new TextTable(context.theme, {{tr("Nodes")}, {tr("Program")}, {tr("Peer protocols")}}, this))
+    , m_finalize(makeButton(tr("Finalize the upgrade…"), "finalizeUpgrade"))
+{
+    m_table->setObjectName(u"versionTable"_s);
+    m_table->setAccessibleName(tr("Versions of the nodes"));
+    m_table->fitHeight(mostVersionRows);
+    body()->addWidget(m_table);
+    m_words = addText({}, u"secondary"_s);
+    m_words->setObjectName(u"upgradeWords"_s);
+    m_finalize->setEnabled(false);
+    addControls({m_finalize});
+    addToHead(new CommandLink(context.session.source(), [] {
+        return QStringList{u"cluster"_s, u"finalize"_s};
+    }));
+    connect(m_finalize, &QPushButton::clicked, this, &UpgradeCard::askAndFinalize);
+}
+
+void UpgradeCard::refresh()
+{
+    if (std::exchange(m_isAsking, true))
+        return;
+    askVersions(m_context.session.source().client(), this,
+                [this](const ClientResult<ClusterVersions>& versions) {
+                    m_isAsking = false;
+                    showVersions(versions);
+                });
+}
+
+void UpgradeCard::showVersions(const ClientResult<ClusterVersions>& versions)
+{
+    m_versions = versions.value_or(ClusterVersions());
+    m_table->setRows(versionRows(m_versions));
+    m_table->fitHeight(mostVersionRows);
+    m_words->setText(versions ? upgradeWords(*versions)
+                     : versions.error().word == ErrorWord::Absent
+                         ? tr("The node that was asked is too old to report the versions. Upgrade it first.")
+                         : visibleText(versions.error().message));
+    setAllowed(m_finalize, whyNot(m_context.session.source(), UserRole::Admin),
+               isUpgrading(m_versions) && m_versions.cannotFinalize.isEmpty());
+}
+
+void UpgradeCard::askAndFinalize()
+{
+    const Danger danger{tr("Finalize the upgrade of %1?").arg(m_context.session.mark().name),
+                        tr("The cluster will use peer protocol %1 instead of %2. This cannot be undone: "
+                           "afterwards no node can go back to the older ringnode.")
+                            .arg(m_versions.newestProtocol())
+                            .arg(m_versions.inUse),
+                        tr("Finalize")};
+    DangerPrompt::ask(danger, m_context.session.mark(), this, [this] {
+        askToFinalize(
+            m_context.session.source().client(), this, [this](const ClientResult<QJsonObject>& answer) {
+                m_context.say(answer ? tr("The upgrade is final.") : visibleText(answer.error().message));
+                refresh();
+            });
+    });
+}
+
+} // namespace ringmaster
