@@ -47,7 +47,7 @@ PageSpec usersPage()
     return {
         .id = u"users"_s,
         .name = UsersPage::tr("Users"),
-        .shortcut = QKeySequence(UsersPage::tr("Ctrl+U")),
+        .shortcut = QKeySequence(UsersPage::tr("Ctrl+Shift+A")),
         .width = PageWidth::Whole,
         .make = [](const PageContext& context, QWidget* parent) -> Page* {
             if (context.session.source().access() == nullptr)
