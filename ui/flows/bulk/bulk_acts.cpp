@@ -131,8 +131,10 @@ void BulkActs::confirmDelete(const KeyChoice& choice, const ChosenKeys& keys, co
         if (!mayBegin())
             return;
         auto* job = new DeleteJob(reachableNodes(m_session), keys);
-        connect(job, &KeyJob::finished, this,
-                [this, job, hasUndo] { keepReceipt(hasUndo ? job->receipt() : QByteArray()); });
+        connect(job, &KeyJob::finished, this, [this, job, hasUndo] {
+            if (!job->receipt().isEmpty())
+                keepReceipt(hasUndo ? job->receipt() : QByteArray());
+        });
         m_bar->run(
             job, {.running = tr("Deleting"), .done = tr("Deleted"), .changesKeys = true, .command = script});
     });

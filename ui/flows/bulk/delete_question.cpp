@@ -31,12 +31,15 @@ QString keyInQuestion(const QByteArray& key)
 QString undoPromise(const HistoryAnswers& histories)
 {
     QStringList without;
+    QStringList silent;
     int keeps = HistoryLimits::mostVersions;
     for (const auto& [member, answer] : histories) {
         if (answer && answer->keeps == 0)
             without.append(member);
         else if (answer)
             keeps = qMin(keeps, answer->keeps);
+        else
+            silent.append(member);
     }
     if (!mayBeUndone(histories)) {
         return without.isEmpty()
@@ -44,13 +47,16 @@ QString undoPromise(const HistoryAnswers& histories)
                    : DeleteWords::tr("This cannot be undone: the nodes keep no history.");
     }
     const HistoryLimits limits;
-    const QString promise =
+    QString promise =
         DeleteWords::tr(
             "You can undo this until your next delete of keys, while this window is open. The nodes "
             "keep up to %1 earlier values of a key, %2 MiB in all, for %3 days.")
             .arg(keeps)
             .arg(limits.bytes / 1024 / 1024)
             .arg(limits.age / std::chrono::days(1));
+    if (!silent.isEmpty())
+        promise = DeleteWords::tr("%1 That is not known for %2.")
+                      .arg(promise, listed(silent, DeleteWords::tr("and")));
     if (without.isEmpty())
         return promise;
     return DeleteWords::tr("%1 No history is kept on %2: a key that has no other replica stays deleted.")

@@ -93,8 +93,6 @@ void JobBar::offerUndo(qint64 keys)
 {
     m_undoable = keys;
     m_undo->setText(tr("Undo the delete of %1").arg(counted(keys, tr("key"), tr("keys"))));
-    m_undo->setShortcut(QKeySequence::Undo); // setText() clears it
-    m_undo->setToolTip(m_undo->shortcut().toString(QKeySequence::NativeText));
     m_undo->setVisible(keys > 0 && !isBusy());
 }
 
