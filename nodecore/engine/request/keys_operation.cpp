@@ -2,6 +2,7 @@
 #include "nodecore/engine/request/keys_operation.h"
 
 #include "nodecore/engine/storage/listed_up_to.h"
+#include "nodecore/engine/storage/prefix_scan.h"
 
 #include <algorithm>
 
@@ -9,7 +10,8 @@ namespace ringmaster {
 
 namespace {
 
-constexpr int maxObjectsLookedAt = 4096;
+constexpr int maxObjectsLookedAt = 1024; // a full page, and a few tombstones
+constexpr quint64 maxNamesCompared = 8192;
 constexpr qsizetype maxBytesLookedAt = 4 * 1024 * 1024;
 constexpr size_t maxHintsLookedAt = 1000;
 constexpr qsizetype maxKeyBytesInReply = 256 * 1024; // the last key may exceed it
@@ -56,11 +58,41 @@ bool showsValue(const ObjectRecord& record, WallTime now)
     return !set || set->hasValue();
 }
 
+// Returns the last slot up to which the store has at most maxNamesCompared objects; nothing if the first slot
+// alone has more.
+std::optional<Slot> endOfBoundedRange(const Store& store, Slot first, Slot last)
+{
+    quint64 objects = 0;
+    for (int slot = first.value; slot <= last.value; ++slot) {
+        objects += store.slotSummary(Slot{static_cast<quint16>(slot)}).objects;
+        if (objects > maxNamesCompared)
+            return slot == first.value ? std::nullopt : std::optional(Slot{static_cast<quint16>(slot - 1)});
+    }
+    return last;
+}
+
+// Returns a page that includes the objects with the request's prefix, and may include others.
+Result<ObjectPage> scanForListing(Store& store, const wire::KeysRequest& request)
+{
+    const ObjectCursor from{request.slot, request.after};
+    const std::optional<Slot> end =
+        request.prefix.isEmpty() ? std::nullopt : endOfBoundedRange(store, request.slot, request.last);
+    if (!end)
+        return store.scan(from, request.last, maxObjectsLookedAt, maxBytesLookedAt);
+    Result<ObjectPage> page = scanWithPrefix(store, {.from = from,
+                                                     .last = *end,
+                                                     .prefix = request.prefix,
+                                                     .maxRecords = maxObjectsLookedAt,
+                                                     .maxBytes = maxBytesLookedAt});
+    if (page && !page->next && *end != request.last)
+        page->next = ObjectCursor{Slot{static_cast<quint16>(end->value + 1)}, std::nullopt};
+    return page;
+}
+
 wire::KeysReply listObjects(Store& store, const wire::KeysRequest& request, WallTime now)
 {
     wire::KeysReply reply;
-    const Result<ObjectPage> page =
-        store.scan({request.slot, request.after}, request.last, maxObjectsLookedAt, maxBytesLookedAt);
+    const Result<ObjectPage> page = scanForListing(store, request);
     if (!page) {
         reply.error = page.error();
         return reply;

@@ -2,11 +2,11 @@
 // The base of stores that wrap another store: forwards every call that the subclass does not override.
 #pragma once
 
-#include "nodecore/engine/storage/store.h"
+#include "nodecore/engine/storage/prefix_scan.h"
 
 namespace ringmaster {
 
-class ForwardingStore : public Store {
+class ForwardingStore : public Store, public PrefixScanner {
 public:
     // under must outlive this object.
     explicit ForwardingStore(Store& under)
@@ -34,6 +34,10 @@ public:
                                               qsizetype maxBytes) override
     {
         return m_under.scanDisk(from, last, maxRecords, maxBytes);
+    }
+    [[nodiscard]] Result<ObjectPage> scanPrefix(const PrefixScan& wanted) override
+    {
+        return scanWithPrefix(m_under, wanted);
     }
     SlotSummary slotSummary(Slot slot) const override { return m_under.slotSummary(slot); }
     int nextUsedSlot(int from) const override { return m_under.nextUsedSlot(from); }

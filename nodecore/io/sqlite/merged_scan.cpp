@@ -14,14 +14,22 @@ int compare(const Row& row, const Memtable::Entry& entry)
 
 } // namespace
 
-Result<void> MergedScan::begin(Area area, const QByteArray* after, Area last)
+Result<void> MergedScan::begin(Area area, const QByteArray* after, Area last, const QByteArray& prefix)
 {
+    m_prefix = prefix;
     m_last = last;
-    if (Result<void> begun = m_reader.beginScan(area, after, last); !begun)
+    if (Result<void> begun = m_reader.beginScan(area, after, last, prefix); !begun)
         return begun;
     m_begun = true;
-    m_entry = m_memtable.next(area, after ? std::optional<QByteArrayView>(*after) : std::nullopt, last);
+    findEntry(area, after ? std::optional<QByteArrayView>(*after) : std::nullopt);
     return readRow();
+}
+
+void MergedScan::findEntry(Area area, std::optional<QByteArrayView> after)
+{
+    m_entry = m_memtable.next(area, after, m_last);
+    while (m_entry != nullptr && !m_entry->name().startsWith(m_prefix))
+        m_entry = m_memtable.next(m_entry->area(), m_entry->name(), m_last);
 }
 
 Result<void> MergedScan::readRow()
@@ -49,7 +57,7 @@ Result<std::optional<Row>> MergedScan::next()
             const Memtable::Entry& entry = *m_entry;
             if (!isCached && valueOf(entry).present)
                 found = Row{entry.area(), entry.name().toByteArray(), valueOf(entry)};
-            m_entry = m_memtable.next(entry.area(), entry.name(), m_last);
+            findEntry(entry.area(), entry.name());
         }
         if (found)
             return found;

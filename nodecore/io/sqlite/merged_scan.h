@@ -31,12 +31,14 @@ public:
     MergedScan& operator=(const MergedScan&) = delete;
 
     // See KeyedReader::beginScan. Call this once, before next().
-    [[nodiscard]] Result<void> begin(Area area, const QByteArray* after, Area last);
+    [[nodiscard]] Result<void> begin(Area area, const QByteArray* after, Area last,
+                                     const QByteArray& prefix = {});
     // Returns nothing at the end.
     [[nodiscard]] Result<std::optional<Row>> next();
 
 private:
     Result<void> readRow();
+    void findEntry(Area area, std::optional<QByteArrayView> after);
     const Value& valueOf(const Memtable::Entry& entry) const
     {
         return m_version == Version::Latest ? entry.latest() : entry.durable();
@@ -46,6 +48,7 @@ private:
     const Memtable& m_memtable;
     const Version m_version;
     Area m_last = 0;
+    QByteArray m_prefix;
     bool m_begun = false;
     std::optional<Row> m_row;                 // next row of the table
     const Memtable::Entry* m_entry = nullptr; // next entry in memory

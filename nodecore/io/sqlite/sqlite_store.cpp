@@ -315,14 +315,14 @@ void SqliteStore::refuse(const std::vector<PendingBatch>& batches, const Error& 
     }
 }
 
-Result<ObjectPage> SqliteStore::pageOf(MergedScan::Version version, const ObjectCursor& from, Slot last,
-                                       int maxRecords, qsizetype maxBytes)
+Result<ObjectPage> SqliteStore::pageOf(MergedScan::Version version, const PrefixScan& wanted)
 {
+    const auto& [from, last, prefix, maxRecords, maxBytes] = wanted;
     ObjectPage page;
     qsizetype bytes = 0;
     const QByteArray* const after = from.after ? &from.after->bytes() : nullptr;
     MergedScan scan(*m_reader, m_memtable, version);
-    Result<void> begun = scan.begin(areaOf(from.slot), after, areaOf(last));
+    Result<void> begun = scan.begin(areaOf(from.slot), after, areaOf(last), prefix);
     while (begun) {
         Result<std::optional<Row>> row = scan.next();
         if (!row)

@@ -14,6 +14,7 @@
 // holdsAllAcknowledged() reports that the machine went down, whatever durability is requested then.
 #pragma once
 
+#include "nodecore/engine/storage/prefix_scan.h"
 #include "nodecore/io/sqlite/folder/identity.h"
 #include "nodecore/io/sqlite/folder/open_mark.h"
 #include "nodecore/io/sqlite/merged_scan.h"
@@ -28,7 +29,7 @@
 
 namespace ringmaster {
 
-class SqliteStore final : public Store {
+class SqliteStore final : public Store, public PrefixScanner {
 public:
     // Opens the store in the folder, or creates one. Errors, after which nothing has changed: Unavailable if
     // the folder cannot be used, Conflict if another store uses it, Damaged if the file is damaged or no
@@ -57,12 +58,16 @@ public:
     [[nodiscard]] Result<ObjectPage> scan(const ObjectCursor& from, Slot last, int maxRecords,
                                           qsizetype maxBytes) override
     {
-        return pageOf(MergedScan::Version::Durable, from, last, maxRecords, maxBytes);
+        return pageOf(MergedScan::Version::Durable, {from, last, {}, maxRecords, maxBytes});
     }
     [[nodiscard]] Result<ObjectPage> scanDisk(const ObjectCursor& from, Slot last, int maxRecords,
                                               qsizetype maxBytes) override
     {
-        return pageOf(MergedScan::Version::OnDisk, from, last, maxRecords, maxBytes);
+        return pageOf(MergedScan::Version::OnDisk, {from, last, {}, maxRecords, maxBytes});
+    }
+    [[nodiscard]] Result<ObjectPage> scanPrefix(const PrefixScan& wanted) override
+    {
+        return pageOf(MergedScan::Version::Durable, wanted);
     }
     SlotSummary slotSummary(Slot slot) const override { return m_slots[slot.value]; }
     int nextUsedSlot(int from) const override;
@@ -97,8 +102,7 @@ private:
     void fillFilter();
     // False if the keyed table certainly has no such record.
     bool mayBeStored(Area area, const QByteArray& name);
-    Result<ObjectPage> pageOf(MergedScan::Version version, const ObjectCursor& from, Slot last,
-                              int maxRecords, qsizetype maxBytes);
+    Result<ObjectPage> pageOf(MergedScan::Version version, const PrefixScan& wanted);
     Result<void> admit(PendingBatch& pending);
     Result<void> recountFor(PendingChange& change);
     void endRecounts(const PendingBatch& batch);

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/io/sqlite/tables/keyed_reader.h"
 
+#include "nodecore/base/key.h"
+
 #include <QSqlError>
 
 namespace ringmaster {
@@ -29,6 +31,9 @@ Result<std::unique_ptr<KeyedReader>> KeyedReader::on(std::unique_ptr<Connection>
         {&made->m_scanAfter,
          QStringLiteral("SELECT area, name, live, bytes FROM records WHERE (area, name) > (?, ?) "
                         "AND area <= ? ORDER BY area, name")},
+        {&made->m_scanPrefix,
+         QStringLiteral("SELECT area, name, live, bytes FROM records WHERE (area, name) > (?, ?) "
+                        "AND area <= ? AND +name BETWEEN ? AND ? ORDER BY area, name")},
     };
     for (const auto& [query, sql] : statements) {
         Result<QSqlQuery> prepared = made->m_connection->prepare(sql);
@@ -71,14 +76,20 @@ Result<std::vector<KeyedReader::Name>> KeyedReader::namesAfter(const Name& after
     return names;
 }
 
-Result<void> KeyedReader::beginScan(Area area, const QByteArray* after, Area last)
+Result<void> KeyedReader::beginScan(Area area, const QByteArray* after, Area last, const QByteArray& prefix)
 {
     int at = 0;
     m_scan = after != nullptr ? &m_scanAfter : &m_scanFrom;
+    if (!prefix.isEmpty())
+        m_scan = &m_scanPrefix;
     m_scan->bindValue(at++, area);
-    if (after != nullptr)
-        m_scan->bindValue(at++, blob(*after));
-    m_scan->bindValue(at, last);
+    if (m_scan != &m_scanFrom)
+        m_scan->bindValue(at++, blob(after != nullptr ? *after : QByteArray())); // no key is empty
+    m_scan->bindValue(at++, last);
+    if (m_scan == &m_scanPrefix) {
+        m_scan->bindValue(at++, blob(prefix));
+        m_scan->bindValue(at, blob(prefix.leftJustified(Key::maxBytes, '\xFF')));
+    }
     if (m_scan->exec())
         return {};
     const QSqlError error = m_scan->lastError();

@@ -25,8 +25,9 @@ public:
     [[nodiscard]] Result<std::vector<Name>> namesAfter(const Name& after, int most);
 
     // Starts a scan of the rows after (area, after), or from the beginning of the area, to the end of area
-    // `last`.
-    [[nodiscard]] Result<void> beginScan(Area area, const QByteArray* after, Area last);
+    // `last`. prefix: skips the rows whose names do not begin with it; only for areas of keys.
+    [[nodiscard]] Result<void> beginScan(Area area, const QByteArray* after, Area last,
+                                         const QByteArray& prefix = {});
     [[nodiscard]] Result<std::optional<Row>> nextRow();
     void endScan();
 
@@ -43,6 +44,7 @@ private:
     QSqlQuery m_names;
     QSqlQuery m_scanFrom;
     QSqlQuery m_scanAfter;
+    QSqlQuery m_scanPrefix;
     QSqlQuery* m_scan = nullptr;
     quint64 m_reads = 0;
 };
