@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // A client's stream of bytes at the Redis port. The first byte of the input says how the stream is cut up.
 // The words of the first command are matched with each other as patterns.
+#include "nodecore/protocol/glob.h"
 #include "nodecore/server/api/resp/command_reader.h"
-#include "nodecore/server/api/resp/glob.h"
 #include "tests/fuzz/fuzz.h"
 
 using namespace ringmaster;

@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Routes for keys and values.
+#include "nodecore/engine/version/expiry.h"
 #include "nodecore/protocol/route.h"
 #include "nodecore/protocol/words/field.h"
+#include "nodecore/protocol/words/listing_words.h"
 #include "nodecore/protocol/words/parameter.h"
 #include "nodecore/protocol/words/request_words.h"
 #include "nodecore/server/api/cursor.h"
@@ -128,19 +130,39 @@ QByteArray keysBody(const PageOfKeys& page)
     return json.take();
 }
 
+// Makes a page that reaches beyond the slot `last` the last page.
+PageOfKeys endedAt(PageOfKeys page, Slot last, Partitioner partitioner)
+{
+    if (last == lastSlot || (page.next && page.next->slot <= last))
+        return page;
+    const auto isWithin = [&](const Key& key) { return slotOf(partitioner, key) <= last; };
+    page.keys.erase(std::ranges::partition_point(page.keys, isWithin), page.keys.end());
+    page.next.reset();
+    return page;
+}
+
 void listKeys(const KeyPorts& ports, ApiRequest& request, const HttpReply& reply)
 {
-    const Result<ObjectCursor> cursor = decodeCursor(request.parameters.bytes(parameter::cursor));
+    Result<ObjectCursor> cursor = decodeCursor(request.parameters.bytes(parameter::cursor));
     if (!cursor)
         return reply.fail(cursor.error());
+    const Slot first{static_cast<quint16>(request.parameters.number(parameter::first).value_or(0))};
+    const Slot last{
+        static_cast<quint16>(request.parameters.number(parameter::last).value_or(lastSlot.value))};
+    if (cursor->slot < first)
+        cursor = ObjectCursor{first, std::nullopt};
+    if (cursor->slot > last)
+        return reply.fail(Error{ErrorCode::Malformed,
+                                QStringLiteral("The parameter \"last\" must not lie before \"first\" or "
+                                               "before the cursor.")});
     const int limit = request.parameters.number(parameter::limit).value_or(defaultKeysPage);
     ports.keys.keys(
         {ports.names.config().partitioner, *cursor, request.parameters.bytes(parameter::prefix), limit},
-        [reply, ports](const RequestResult<PageOfKeys>& page) {
+        [reply, ports, last](const RequestResult<PageOfKeys>& page) {
             if (!reply.isAwaited())
                 return;
             if (page)
-                return reply.send({.body = keysBody(*page)});
+                return reply.send({.body = keysBody(endedAt(*page, last, ports.names.config().partitioner))});
             JsonWriter json;
             const int status = beginFailure(json, page.error(), nullptr, {}, ports);
             json.endObject();
@@ -176,7 +198,42 @@ void writeReplica(JsonWriter& json, const PlacementReplica& replica, const NodeN
     json.endObject();
 }
 
-QByteArray placementBody(const Key& key, const PlacementView& view, const NodeNames& names)
+// Returns at most `most` bytes. Does not end within a character of UTF-8, so that text remains text.
+QByteArray beginningOf(const QByteArray& value, qsizetype most)
+{
+    const auto isContinuation = [&value](qsizetype at) { return (value.at(at) & 0xC0) == 0x80; };
+    qsizetype end = std::min(most, value.size());
+    while (end < value.size() && end > std::max<qsizetype>(most - 3, 0) && isContinuation(end))
+        --end;
+    return value.first(end);
+}
+
+// Describes what a read of all replicas that have answered would return.
+void writeSummary(JsonWriter& json, const PlacementView& view, int previewBytes)
+{
+    SiblingSet merged;
+    for (const PlacementReplica& replica : view.preferenceList)
+        merged.merge(replica.set);
+    merged.hideExpired(view.at);
+    std::vector<Sibling> values = merged.siblings();
+    std::erase_if(values, [](const Sibling& sibling) { return sibling.tombstone; });
+    qint64 bytes = 0;
+    for (const Sibling& value : values)
+        bytes += value.value.size();
+    json.name(field::summary);
+    json.beginObject();
+    json.countField(field::siblings, values.empty() ? 0 : merged.siblingCount());
+    json.integerField(field::bytes, bytes);
+    if (!values.empty()) {
+        json.bytesField(field::preview, beginningOf(values.front().value, previewBytes));
+        if (const Ttl left = timeLeft(values.front(), view.at); left != noTtl)
+            json.integerField(field::ttlS, std::chrono::ceil<std::chrono::seconds>(left).count());
+    }
+    json.endObject();
+}
+
+QByteArray placementBody(const Key& key, const PlacementView& view, const NodeNames& names,
+                         std::optional<int> previewBytes)
 {
     JsonWriter json(1024);
     json.beginObject();
@@ -188,18 +245,22 @@ QByteArray placementBody(const Key& key, const PlacementView& view, const NodeNa
     for (const PlacementReplica& replica : view.preferenceList)
         writeReplica(json, replica, names);
     json.endArray();
+    if (previewBytes)
+        writeSummary(json, view, *previewBytes);
     json.endObject();
     return json.take();
 }
 
 void showPlacement(const KeyPorts& ports, ApiRequest& request, const HttpReply& reply)
 {
-    ports.keys.placement(request.key, [reply, ports, key = request.key](const Result<PlacementView>& view) {
-        if (!view)
-            reply.fail(view.error());
-        else if (reply.isAwaited())
-            reply.send({.body = placementBody(key, *view, ports.names)});
-    });
+    const std::optional<int> preview = request.parameters.number(parameter::preview);
+    ports.keys.placement(request.key,
+                         [reply, ports, key = request.key, preview](const Result<PlacementView>& view) {
+                             if (!view)
+                                 reply.fail(view.error());
+                             else if (reply.isAwaited())
+                                 reply.send({.body = placementBody(key, *view, ports.names, preview)});
+                         });
 }
 
 } // namespace
@@ -217,13 +278,19 @@ Routes keyRoutes(KeyService& keys, const TraceService& traces, const NodeNames& 
         {HttpMethod::Get, value, Permission::ReadKeys, handledBy(getValue, ports), ofRead},
         {HttpMethod::Put, value, Permission::WriteKeys, handledBy(putValue, ports), ofPut},
         {HttpMethod::Delete, value, Permission::WriteKeys, handledBy(deleteValue, ports), ofWrite},
-        {HttpMethod::Get, route::placement.data(), Permission::ReadKeys, handledBy(showPlacement, ports)},
+        {HttpMethod::Get,
+         route::placement.data(),
+         Permission::ReadKeys,
+         handledBy(showPlacement, ports),
+         {numberParameter(parameter::preview, 1, maxPreviewBytes)}},
         {HttpMethod::Get,
          route::keys.data(),
          Permission::ReadKeys,
          handledBy(listKeys, ports),
          {bytesParameter(parameter::prefix), bytesParameter(parameter::cursor),
-          numberParameter(parameter::limit, 1, maxKeysPage)}},
+          numberParameter(parameter::limit, 1, maxKeysPage),
+          numberParameter(parameter::first, 0, lastSlot.value),
+          numberParameter(parameter::last, 0, lastSlot.value)}},
     };
 }
 

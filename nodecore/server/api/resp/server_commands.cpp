@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Commands about the connection, the node and all keys.
 #include "nodecore/engine/ring/key_estimate.h"
+#include "nodecore/protocol/glob.h"
 #include "nodecore/server/api/resp/commands.h"
-#include "nodecore/server/api/resp/glob.h"
 
 #include <algorithm>
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "nodecore/protocol/glob.h"
 #include "nodecore/server/api/resp/command_reader.h"
 #include "nodecore/server/api/resp/commands.h"
-#include "nodecore/server/api/resp/glob.h"
 #include "nodecore/server/api/side_by_side.h"
 
 #include <QTest>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/server/api/resp/glob.h"
+#include "nodecore/protocol/glob.h"
 
 #include <QByteArray>
 
