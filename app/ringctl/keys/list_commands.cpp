@@ -8,6 +8,8 @@
 #include "app/ringctl/parts/output.h"
 #include "app/ringctl/parts/standard_output.h"
 #include "nodecore/client/client_json.h"
+#include "nodecore/client/listing/key_search.h"
+#include "nodecore/client/listing/sorted_keys.h"
 
 #include <QJsonDocument>
 
@@ -19,7 +21,37 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-// Prints page by page: the keys of a cluster need not fit into memory.
+void printListedKey(const QByteArray& key, const Invocation& in)
+{
+    if (!in.json)
+        return print(shown(key));
+    QJsonObject object;
+    setBytesField(object, u"key"_s, key);
+    printRaw(QJsonDocument(object).toJson(QJsonDocument::Compact) + '\n');
+}
+
+ExitCode sortedKeys(const Invocation& in, qint64 most)
+{
+    KeySearch search({.prefix = in.value(u"prefix"_s).toUtf8(),
+                      .pattern = in.value(u"match"_s).toUtf8(),
+                      .text = in.value(u"contains"_s).toUtf8()});
+    SortedKeys sorted;
+    QObject::connect(&search, &KeySearch::found, &search, [&sorted](const QList<QByteArray>& found) {
+        for (const QByteArray& key : found)
+            sorted.insert(key);
+    });
+    QEventLoop loop;
+    QObject::connect(&search, &KeySearch::ended, &loop, &QEventLoop::quit);
+    search.run(in.nodes);
+    loop.exec();
+    if (search.state() == KeySearch::State::Failed)
+        return fail(search.error(), in.json);
+    for (int i = 0; i < qMin<qint64>(sorted.size(), most) && !outputFailed(); ++i)
+        printListedKey(sorted.at(i), in);
+    return ExitCode::Ok;
+}
+
+// In ring order, prints page by page: the keys of a cluster need not fit into memory.
 ExitCode keys(const Invocation& in)
 {
     qint64 left = std::numeric_limits<qint64>::max();
@@ -29,20 +61,16 @@ ExitCode keys(const Invocation& in)
             return fail(limit.error(), in.json);
         left = *limit;
     }
+    if (in.isSet(u"sort"_s) || in.isSet(u"match"_s) || in.isSet(u"contains"_s))
+        return sortedKeys(in, left);
     NodeClient client(in.nodes);
     KeyPages pages(client, in.value(u"prefix"_s).toUtf8());
     while (left > 0 && !pages.atEnd() && !outputFailed()) {
         const auto page = pages.next(static_cast<int>(qMin<qint64>(left, KeyPages::maxPerPage)));
         if (!page)
             return fail(page.error(), in.json);
-        for (const QByteArray& key : *page) {
-            QJsonObject object;
-            setBytesField(object, u"key"_s, key);
-            if (in.json)
-                printRaw(QJsonDocument(object).toJson(QJsonDocument::Compact) + '\n');
-            else
-                print(shown(key));
-        }
+        for (const QByteArray& key : *page)
+            printListedKey(key, in);
         left -= page->size();
     }
     return ExitCode::Ok;
@@ -61,9 +89,13 @@ QList<Command> listCommands()
         {u"keys"_s,
          {},
          0,
-         u"List the keys in ring order."_s,
-         u"With --json, prints one object per line."_s,
-         {prefix, {u"limit"_s, u"At most N keys."_s, u"N"_s}},
+         u"List the keys, in ring order or sorted."_s,
+         u"With --json, prints one object per line. --match and --contains imply --sort."_s,
+         {prefix,
+          {u"match"_s, u"Only keys that match PATTERN as a whole, with *, ? and [a-z]."_s, u"PATTERN"_s},
+          {u"contains"_s, u"Only keys with a value that contains TEXT; reads each key."_s, u"TEXT"_s},
+          {u"sort"_s, u"Sort by key; prints nothing until all keys are found."_s},
+          {u"limit"_s, u"At most N keys."_s, u"N"_s}},
          keys},
         {u"import"_s,
          u"FILE"_s,

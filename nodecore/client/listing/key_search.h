@@ -1,0 +1,89 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Finds the keys of a cluster by prefix, by pattern, or by text in their values.
+//
+// Keys lie in hash order, so every search goes round the whole ring. It lists several parts of the ring at
+// once, each through another node; keys therefore arrive in no useful order. What GET /keys promises holds
+// for the search: a key that exists throughout is found. It may be found twice if a node of an earlier
+// release makes the search begin anew in one part. The nodes compare the prefix. This
+// class matches the pattern, and reads each remaining key if the query has a text.
+#pragma once
+
+#include "nodecore/client/node_client.h"
+
+#include <memory>
+#include <vector>
+
+namespace ringmaster {
+
+class Glob;
+class KeyBatcher;
+
+// A key must meet all three; an empty field asks for nothing.
+struct KeyQuery {
+    QByteArray prefix = {};
+    QByteArray pattern = {}; // for the whole key; see Glob
+    QByteArray text = {};    // bytes that one of the key's values contains
+
+    bool isOnlyPrefix() const { return pattern.isEmpty() && text.isEmpty(); }
+    friend bool operator==(const KeyQuery&, const KeyQuery&) = default;
+};
+
+class KeySearch : public QObject {
+    Q_OBJECT
+public:
+    enum class State {
+        Paused, // also before the first run()
+        Running,
+        Complete,
+        Failed, // see error()
+    };
+
+    explicit KeySearch(KeyQuery query, QObject* parent = nullptr);
+    ~KeySearch() override;
+
+    // Begins, or goes on after pause() or a failure. Emits nothing before it returns.
+    void run(const QList<QUrl>& nodes);
+    // Drops the requests under way. Emits nothing, and may be called from a slot of found().
+    void pause();
+
+    const KeyQuery& query() const { return m_query; }
+    State state() const { return m_state; }
+    const ClientError& error() const { return m_error; }
+    double share() const; // of the ring that has been searched, 0 to 1
+
+Q_SIGNALS:
+    // One more page has been searched; keys may be empty. A slot must not delete the search or call run().
+    void found(const QList<QByteArray>& keys);
+    // The state has become Complete or Failed. The same holds for its slots.
+    void ended();
+
+private:
+    // A part of the ring, which is listed page by page.
+    struct Part {
+        int first = 0;
+        int end = 0;  // the slot after the last
+        int next = 0; // the slot in which the next page begins
+        QString cursor = {};
+        NodeClient* client = nullptr; // a child of m_calls
+    };
+
+    void divideRing(int parts);
+    void ask(Part& part);
+    void continueWithoutParts();
+    void take(Part& part, ClientKeysPage page);
+    void keepThoseWithText(Part& part, const ClientKeysPage& page);
+    void advance(Part& part, const ClientKeysPage& page);
+    void end(State state, const ClientError& error = {});
+
+    KeyQuery m_query;
+    QByteArray m_prefix;          // that the nodes compare
+    std::unique_ptr<Glob> m_glob; // null without a pattern
+    std::vector<Part> m_parts;
+    QList<QUrl> m_nodes;
+    QObject* m_calls = nullptr;     // a child; owns all requests. Null unless the state is Running
+    KeyBatcher* m_reader = nullptr; // a child of m_calls; null without a text
+    State m_state = State::Paused;
+    ClientError m_error;
+};
+
+} // namespace ringmaster

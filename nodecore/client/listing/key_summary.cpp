@@ -1,0 +1,88 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "nodecore/client/listing/key_summary.h"
+
+#include "nodecore/client/inspection/parsed_by.h"
+#include "nodecore/engine/version/expiry.h"
+#include "nodecore/protocol/json_reader.h"
+#include "nodecore/protocol/route.h"
+#include "nodecore/protocol/words/listing_words.h"
+
+#include <algorithm>
+
+namespace ringmaster {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+Parsed<KeySummary> keySummaryFrom(const QJsonObject& object)
+{
+    return placementFrom(object).and_then([&object](const ClientPlacement& placement) {
+        JsonReader from(object.value(field::summary).toObject(), JsonSource::Answer, field::summary);
+        from.require(field::siblings);
+        const qint64 ttl = from.integer(field::ttlS, 0, maxTtl.count()).value_or(0);
+        KeySummary summary{.placement = placement,
+                           .siblings = from.smallIntegerOr(field::siblings, 0),
+                           .bytes = from.integerOr(field::bytes, 0),
+                           .preview = from.bytes(field::preview).value_or(QByteArray()).left(maxPreviewBytes),
+                           .ttl = std::chrono::seconds(ttl)};
+        return finished(from, std::move(summary));
+    });
+}
+
+KeySummary summaryOfRead(const ClientPlacement& placement, const ClientValue& value)
+{
+    KeySummary summary{.placement = placement};
+    for (const ClientSibling& sibling : value.siblings) {
+        if (sibling.deleted)
+            continue;
+        if (summary.siblings == 0) {
+            summary.siblings = static_cast<int>(value.siblings.size()) + value.siblingsLeft;
+            summary.preview = sibling.value.left(KeySummary::previewBytes);
+            summary.ttl = sibling.ttl;
+        }
+        summary.bytes += sibling.value.size();
+    }
+    return summary;
+}
+
+void askSummaryByReading(NodeClient& client, const Key& key, QObject* context,
+                         const ClientCallback<KeySummary>& done)
+{
+    client.placement(
+        key, context, [&client, key, context, done](const ClientResult<ClientPlacement>& placed) {
+            if (!placed)
+                return done(tl::make_unexpected(placed.error()));
+            client.get(key, {}, context, [placement = *placed, done](const ClientResult<ClientValue>& read) {
+                done(read.map([&](const ClientValue& value) { return summaryOfRead(placement, value); }));
+            });
+        });
+}
+
+} // namespace
+
+bool KeySummary::isAbsent() const
+{
+    using Replica = ClientPlacement::Replica;
+    const auto hasAnswered = [](const Replica& replica) { return replica.siblings.has_value(); };
+    const auto hasCopy = [](const Replica& replica) {
+        return replica.siblings && !replica.siblings->isEmpty();
+    };
+    return siblings == 0 && (std::ranges::all_of(placement.replicas, hasAnswered) ||
+                             std::ranges::any_of(placement.replicas, hasCopy));
+}
+
+void askKeySummary(NodeClient& client, const Key& key, QObject* context, ClientCallback<KeySummary> done)
+{
+    const QString path = route::filled(route::placement, QString::fromLatin1(pathSegment(key.bytes()))) +
+                         u"?preview=%1"_s.arg(KeySummary::previewBytes);
+    const auto answered = [&client, key, context, done = std::move(done)](ClientResult<KeySummary> summary) {
+        if (!summary && summary.error().word == ErrorWord::Malformed)
+            askSummaryByReading(client, key, context, done);
+        else
+            done(std::move(summary));
+    };
+    client.json(path, context, parsedBy<KeySummary>(keySummaryFrom, answered));
+}
+
+} // namespace ringmaster
