@@ -59,7 +59,7 @@ add_dependencies(thread_tests ringnode ringctl ringmaster ringsim ringsim_mutant
 set(thread_folders sqlite host access telemetry discovery kafka cluster_discovery cluster_kafka)
 set(thread_programs api_bounds_test api_change_test api_metrics_test api_slow_clients_test backup_backup_test
     storage_change_log_test peer_closed_test cluster_monitoring_test cluster_systemd_notify_test
-    ui_clusters_window_test ui_replay_test)
+    ui_backups_on_nodes_test ui_clusters_window_test ui_replay_test)
 
 set(test_environment "QT_QPA_PLATFORM=offscreen;QT_LOGGING_RULES=qt.qpa.*=false")
 # The window must neither read nor change the settings of the person who runs the tests.

@@ -71,9 +71,9 @@ void addOptions(QCommandLineParser& parser)
          QStringLiteral("name")},
         {QStringLiteral("screenshot"),
          QStringLiteral(
-             "Writes a picture of a page (live or ring, plan, faults, keys, conflicts, requests, events, "
-             "logs, dashboard, replicas, check, nodes, stories, manual) to the PNG file that is given "
-             "as an argument, and ends. Needs no display."),
+             "Writes a picture of a page (live or ring, plan, faults, keys, conflicts, changes, requests, "
+             "events, logs, dashboard, replicas, check, backups, users, settings, nodes, stories, manual) to "
+             "the PNG file that is given as an argument, and ends. Needs no display."),
          QStringLiteral("page")},
         {QStringLiteral("select"),
          QStringLiteral("What the picture shows: a key, the id of a request, STORY:STEPS, a plan such as "
