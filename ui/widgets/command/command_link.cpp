@@ -20,12 +20,12 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-QStringList connectionOptions(ClusterSource& source)
+QStringList connectionOptions(ClusterSource& source, const QStringList& given)
 {
     QStringList options;
     const MemberList up = reachableMembers(source.snapshot().members);
     const QUrl node = up.isEmpty() ? source.client().nodes().value(0) : up.first().url();
-    if (!node.isEmpty())
+    if (!node.isEmpty() && !given.contains(u"--url"_s))
         options << u"--url"_s << node.toString();
     if (const ClusterAccess* access = source.access()) {
         const Login& login = access->login();
@@ -47,7 +47,7 @@ QString ringctlLine(ClusterSource& source, const QStringList& arguments)
     const qsizetype end = arguments.indexOf(u"--"_s);
     QStringList words = end < 0 ? arguments : arguments.first(end);
     if (!words.contains(u"--dir"_s))
-        words += connectionOptions(source);
+        words += connectionOptions(source, words);
     if (end >= 0)
         words += arguments.sliced(end);
     return shellCommand(QStringList{u"ringctl"_s} + words);
