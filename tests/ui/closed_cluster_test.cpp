@@ -119,7 +119,7 @@ QStringList ClosedClusterTest::labelsWith(const QString& words) const
 {
     QStringList texts;
     for (const QLabel* label : m_window->findChildren<QLabel*>()) {
-        if (label->isVisible() && label->text().contains(words))
+        if (label->isVisible() && label->objectName() != u"writeEffect" && label->text().contains(words))
             texts.append(label->text());
     }
     return texts;
@@ -225,8 +225,9 @@ void ClosedClusterTest::aReaderIsRefusedOnlyWhatItAsksFor()
     m_window->openPage(u"live"_s);
     part<QLineEdit>("writeKey")->setText(u"greeting"_s);
     QTest::keyClicks(part<QWidget>("writeValue"), u"bye"_s);
-    part<QPushButton>("writeData")->click();
-    QTRY_COMPARE_WITH_TIMEOUT(labelsWith(refusal).size(), 1, patienceMs);
+    QVERIFY(!part<QPushButton>("writeData")->isEnabled());
+    QVERIFY(part<QPushButton>("writeData")->toolTip().contains(refusal));
+    QVERIFY(part<QLabel>("writeEffect")->text().contains(u"has the role reader"_s));
     keepScreenshot(*m_window, u"closed-reader-write"_s);
     QVERIFY(!isAsking());
 }

@@ -28,7 +28,12 @@ private Q_SLOTS:
     void useThisClockFillsTheVectorClockAndTheKey();
     void aClockGoesWhenTheKeyFieldNamesAnotherKey_data();
     void aClockGoesWhenTheKeyFieldNamesAnotherKey();
-    void theNoteOnAClockThatWasTakenOutGoesWhenThereIsAClockAgain();
+    void unsentInputReturnsWithItsKey();
+    void settingATtlKeepsTheValue_data();
+    void settingATtlKeepsTheValue();
+    void theFormSaysWhatAWriteWillDo();
+    void aConflictIsAWarningAndEndsOnlyByChoice();
+    void aClockDoesNotCrossASplit();
     void whatWasShownOfAKeyGoesWithTheKey();
     void theLinkOfARowTakesTheClockForTheRowsOwnKey();
     void anAnswerThatComesAfterTheKeyWasReplacedSaysItsKey();
@@ -64,10 +69,13 @@ private:
     void click(const char* button) { QTest::mouseClick(find<RequestButton>(button), Qt::LeftButton); }
     QPushButton* link(const char* list, const char* name) const
     {
+        QCoreApplication::sendPostedEvents(nullptr, QEvent::DeferredDelete); // the rows of earlier answers
         return find<SiblingList>(list)->findChild<QPushButton*>(QString::fromLatin1(name));
     }
     // Reads key, whose answer has two siblings.
     void readTwoSiblings(const QString& key);
+    void readOne(const QString& key, const ClientSibling& sibling);
+    QString effect() const { return find<ElidedLabel>("writeEffect")->whole(); }
     QString errorAt(const char* field) const
     {
         return find<QLabel>((QByteArray(field) + "Error").constData())->text();
@@ -146,6 +154,7 @@ void FormsTest::aWriteSendsWhatStandsInTheFields()
     click("getData");
     m_port->reads.first().answer(valueWith({sibling("milk", 1, 4)}));
     QCOMPARE(find<QLineEdit>("writeKey")->text(), QStringLiteral("cart:4711")); // it follows the read
+    find<ValueEdit>("writeValue")->selectAll();
     QTest::keyClicks(find<ValueEdit>("writeValue"), QStringLiteral("{\"milk\":1}"));
     QTest::keyClicks(find<QLineEdit>("writeQuorum"), QStringLiteral("3"));
     type("vectorClock", row1 + QStringLiteral(": ") + json1);
@@ -198,6 +207,13 @@ void FormsTest::useThisClockFillsTheVectorClockAndTheKey()
     QCOMPARE(find<QLineEdit>("writeKey")->text(), QStringLiteral("cart:4711"));
 }
 
+void FormsTest::readOne(const QString& key, const ClientSibling& sibling)
+{
+    type("readKey", key);
+    click("getData");
+    m_port->reads.last().answer(valueWith({sibling}));
+}
+
 void FormsTest::readTwoSiblings(const QString& key)
 {
     type("readKey", key);
@@ -226,19 +242,105 @@ void FormsTest::aClockGoesWhenTheKeyFieldNamesAnotherKey()
         m_forms->setKey(QStringLiteral("P1"));
     }
     QCOMPARE(find<QLineEdit>("vectorClock")->text(), QString());
-    QVERIFY(m_forms->writeForm()->findChild<OutcomeView*>()->headline().contains(QStringLiteral("P5")));
+    QCOMPARE(find<ValueEdit>("writeValue")->bytes(), QByteArray());
     click("writeData");
     QCOMPARE(m_port->orders.last().key.bytes(), QByteArray("P1"));
     QCOMPARE(m_port->orders.last().context, QByteArray());
 }
 
-void FormsTest::theNoteOnAClockThatWasTakenOutGoesWhenThereIsAClockAgain()
+void FormsTest::unsentInputReturnsWithItsKey()
 {
-    readTwoSiblings(QStringLiteral("P5"));
-    QTest::mouseClick(link("readSiblings", "useAllClocks"), Qt::LeftButton);
-    type("writeKey", QStringLiteral("P1"));
-    QTest::mouseClick(link("readSiblings", "useAllClocks"), Qt::LeftButton);
-    QCOMPARE(m_forms->writeForm()->findChild<OutcomeView*>()->headline(), QString());
+    readOne(QStringLiteral("P5"), sibling("milk", 1, 4));
+    find<ValueEdit>("writeValue")->setPlainText(QStringLiteral("meant for P5"));
+    type("writeTtl", QStringLiteral("1h"));
+    readOne(QStringLiteral("P1"), sibling("tea", 2, 1));
+    link("readSiblings", "useClock")->click();
+    QCOMPARE(find<ValueEdit>("writeValue")->bytes(), QByteArray("tea"));
+    QCOMPARE(find<QLineEdit>("writeTtl")->text(), QString());
+    QVERIFY(m_forms->writeForm()->findChild<OutcomeView*>()->headline().contains(QStringLiteral("P5")));
+    type("writeKey", QStringLiteral("P5"));
+    QCOMPARE(find<ValueEdit>("writeValue")->bytes(), QByteArray("meant for P5"));
+    QCOMPARE(find<QLineEdit>("writeTtl")->text(), QStringLiteral("1h"));
+    QCOMPARE(find<QLineEdit>("vectorClock")->text(), QStringLiteral("n1:4"));
+}
+
+void FormsTest::settingATtlKeepsTheValue_data()
+{
+    QTest::addColumn<QByteArray>("value");
+    QTest::newRow("text") << QByteArray("one\ntwo ");
+    QTest::newRow("carriage returns") << QByteArray("one\r\ntwo");
+    QTest::newRow("a byte order mark") << QByteArray("\xef\xbb\xbfone");
+    QTest::newRow("no text") << QByteArray("\xff\0\x01", 3);
+    QTest::newRow("large") << QByteArray(1 << 20, 'x');
+}
+
+void FormsTest::settingATtlKeepsTheValue()
+{
+    QFETCH(QByteArray, value);
+    readOne(QStringLiteral("k"), sibling(value, 1, 4));
+    QTest::keyClicks(find<QLineEdit>("writeTtl"), QStringLiteral("1h"));
+    QCOMPARE(effect(), QStringLiteral("Keeps the value. Expires in 1h."));
+    QTest::keyClick(find<QLineEdit>("writeTtl"), Qt::Key_Return);
+    QCOMPARE(m_port->orders.last().value, value);
+    QCOMPARE(m_port->orders.last().context, QByteArray("context of the answer"));
+    QCOMPARE(m_port->orders.last().ttl.count(), 3600);
+}
+
+void FormsTest::theFormSaysWhatAWriteWillDo()
+{
+    type("writeKey", QStringLiteral("k"));
+    QCOMPARE(effect(), QStringLiteral("Creates the key, or makes a conflict if it exists."));
+    type("readKey", QStringLiteral("k"));
+    click("getData");
+    m_port->reads.last().answer(valueWith({}));
+    QCOMPARE(effect(), QStringLiteral("Creates the key."));
+    ClientSibling expiring = sibling("milk", 1, 4);
+    expiring.ttl = std::chrono::hours(1);
+    readOne(QStringLiteral("k"), expiring);
+    find<ValueEdit>("writeValue")->clear();
+    QCOMPARE(effect(), QStringLiteral("Replaces “milk” by an empty value. Keeps the expiry."));
+    find<ValueEdit>("writeValue")->setPlainText(QStringLiteral("tea"));
+    type("writeTtl", {});
+    QCOMPARE(effect(), QStringLiteral("Replaces “milk”. Removes the expiry."));
+    type("vectorClock", {});
+    QCOMPARE(effect(), QStringLiteral("Makes a conflict with “milk”."));
+    find<QPushButton>("useKeysClock")->click();
+    QCOMPARE(effect(), QStringLiteral("Replaces “milk”. Removes the expiry."));
+}
+
+void FormsTest::aConflictIsAWarningAndEndsOnlyByChoice()
+{
+    readOne(QStringLiteral("k"), sibling("milk", 1, 4));
+    find<ValueEdit>("writeValue")->setPlainText(QStringLiteral("tea"));
+    find<QPushButton>("writeAsSecondClient")->click();
+    QCOMPARE(m_port->orders.last().context, QByteArray());
+    ClientSibling newer = sibling("tea", 2, 1);
+    newer.writtenMs = 1;
+    m_port->writes.last().answer(valueWith({sibling("milk", 1, 4), newer}));
+    QCOMPARE(find<QLabel>("outcome")->text(), QStringLiteral("k · Conflict: 2 siblings"));
+    QCOMPARE(find<QLabel>("outcome")->property("role").toString(), QStringLiteral("warning"));
+    QVERIFY(find<SiblingList>("writeSiblings")->texts().first().contains(QStringLiteral("tea")));
+    click("writeData");
+    QCOMPARE(m_port->orders.size(), 1);
+    find<QPushButton>("useKeysClock")->click();
+    QCOMPARE(effect(), QStringLiteral("Replaces 2 siblings."));
+    click("writeData");
+    QCOMPARE(m_port->orders.last().context, QByteArray("context of the answer"));
+}
+
+void FormsTest::aClockDoesNotCrossASplit()
+{
+    readOne(QStringLiteral("k"), sibling("milk", 1, 4));
+    m_forms->setFacts(splitFacts(), QStringLiteral("n2"));
+    QCOMPARE(find<QLineEdit>("vectorClock")->text(), QStringLiteral("n1:4")); // both sides have this version
+    click("writeData");
+    ClientValue written = valueWith({sibling("tea", 2, 1)});
+    written.quorum.coordinator = QStringLiteral("n2");
+    m_port->writes.last().answer(written);
+    m_forms->setFacts(splitFacts(), QStringLiteral("n3"));
+    QCOMPARE(find<QLineEdit>("vectorClock")->text(), QStringLiteral("n2:1"));
+    m_forms->setFacts(splitFacts(), QStringLiteral("n1"));
+    QCOMPARE(find<QLineEdit>("vectorClock")->text(), QString());
 }
 
 void FormsTest::whatWasShownOfAKeyGoesWithTheKey()
@@ -300,7 +402,7 @@ void FormsTest::aRefusedInputTakesTheResultOfTheLastRequestAway()
     click("getData");
     QVERIFY(!errorAt("readQuorum").isEmpty());
     QCOMPARE(m_forms->readForm()->findChild<OutcomeView*>()->headline(), QString());
-    type("writeKey", QStringLiteral("A"));
+    find<ValueEdit>("writeValue")->setPlainText(QStringLiteral("merged"));
     click("writeData");
     m_port->writes.last().answer(valueWith({sibling("", 1, 1)}));
     type("writeQuorum", QStringLiteral("9"));

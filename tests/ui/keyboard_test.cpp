@@ -125,8 +125,8 @@ void KeyboardTest::theFormWritesAKeyTwice()
         QVERIFY(tabTo(part("writeValue")));
         press(QKeySequence::SelectAll);
         type(value);
-        QVERIFY(tabTo(part("writeData")));
-        press("Space"); // without a clock, so the second write is concurrent with the first
+        QVERIFY(tabTo(part(siblings == 0 ? "writeData" : "writeAsSecondClient")));
+        press("Space");
         ++siblings;
         QTRY_COMPARE_WITH_TIMEOUT(shown("siblingRow"), siblings, patienceMs);
     }

@@ -304,7 +304,9 @@ void LiveOnNodesTest::aConflictOfOnesOwnKey()
     writeValue(u"left"_s);
     SOON(offers(u"Write it through n1"_s));
     press(Qt::Key_S, Qt::ControlModifier);
-    writeValue(u"again"_s);
+    press(Qt::Key_Tab);
+    QTest::keyClicks(QApplication::focusWidget(), u"again"_s);
+    click(u"writeAsSecondClient"_s);
     SOON(versions() == 2 && says(u"Only one side has"_s));
     press(Qt::Key_Period, Qt::ControlModifier);
     writeValue(u"right"_s);

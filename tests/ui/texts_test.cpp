@@ -32,8 +32,8 @@ QString withoutData(QString text, const QStringList& data)
 {
     for (const QString& part : data)
         text.remove(part);
-    static const QRegularExpression names(
-        QStringLiteral("\\bn[0-9]+\\b|[0-9a-f]{6,}|127\\.0\\.0\\.1|\\b(Ctrl|Shift|Alt|Del)\\b|F[0-9]"));
+    static const QRegularExpression names(QStringLiteral(
+        "\\bn[0-9]+\\b|[0-9a-f]{6,}|127\\.0\\.0\\.1|\\b(Ctrl|Shift|Alt|Del|ringctl)\\b|F[0-9]"));
     return text.remove(names);
 }
 

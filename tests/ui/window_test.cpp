@@ -202,7 +202,11 @@ void WindowTest::aReadShowsTheSameRow()
 
 void WindowTest::aSecondWriteWithoutAClockMakesASibling()
 {
-    write(QStringLiteral("cart:4711"), QStringLiteral("{\"milk\":1,\"jam\":1}"));
+    QVERIFY(!part<QLineEdit>("vectorClock")->text().isEmpty());
+    press("writeTab");
+    type("writeValue", QStringLiteral("{\"milk\":1,\"jam\":1}"));
+    part<QLineEdit>("vectorClock")->clear();
+    press("writeData");
     QTRY_COMPARE_WITH_TIMEOUT(jsonShown("writeSiblings").size(), 2, patienceMs);
     QCOMPARE(read(QStringLiteral("cart:4711")).size(), 2);
     shoot(QStringLiteral("key"));
@@ -217,7 +221,7 @@ void WindowTest::aWriteWithAllClocksLeavesOneValue()
     type("writeValue", QStringLiteral("{\"milk\":1,\"tea\":2,\"jam\":1}"));
     press("writeData");
     QTRY_COMPARE_WITH_TIMEOUT(jsonShown("writeSiblings").size(), 1, patienceMs);
-    QVERIFY(part<QLineEdit>("vectorClock")->text().isEmpty());
+    QCOMPARE(part<QLabel>("writeEffect")->text(), QStringLiteral("Keeps the value."));
 }
 
 void WindowTest::aKilledNodeIsSaidInTheListAndOnTheRing()

@@ -178,6 +178,7 @@ void MainWindow::connectParts()
 void MainWindow::connectForms()
 {
     UserPort& port = m_session.port();
+    m_forms->follow(m_session);
     connect(m_forms, &FormsPanel::throughAsked, &port, &UserPort::setThrough);
     connect(&port, &UserPort::throughChanged, this,
             [this] { m_forms->setFacts(m_session.facts(), m_session.port().through()); });

@@ -79,6 +79,11 @@ void FormGrid::addBelowLabel(QWidget* control)
     m_layout->addLayout(both, m_row - 1, 0, Qt::AlignTop);
 }
 
+void FormGrid::addAcross(QWidget* widget)
+{
+    m_layout->addWidget(widget, m_row++, 0, 1, 2);
+}
+
 void FormGrid::setError(QWidget* field, const QString& message)
 {
     QLabel* label = m_errors.value(field);

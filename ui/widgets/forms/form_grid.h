@@ -28,6 +28,8 @@ public:
     QLineEdit* addLineBeside(const QString& label, const QString& name);
     // Adds a small control below the label of the last field, which must be high enough.
     void addBelowLabel(QWidget* control);
+    // Adds a row that takes both columns.
+    void addAcross(QWidget* widget);
     int rows() const { return m_row; }
 
     // An empty message removes the error.

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/forms/forms_panel.h"
 
+#include "ui/session/session.h"
 #include "ui/theme/tab_button.h"
 #include "ui/widgets/forms/through_button.h"
 
@@ -71,15 +72,30 @@ void FormsPanel::connectForms()
 {
     connect(m_through, &ThroughButton::nodeAsked, this, &FormsPanel::throughAsked);
     connect(m_write, &WriteForm::answered, this, &FormsPanel::keyShown);
+    connect(m_read, &ReadForm::answered, m_write, &WriteForm::takeRead);
     connect(m_read, &ReadForm::answered, this, &FormsPanel::keyShown);
-    connect(m_read, &ReadForm::answered, m_write, &WriteForm::remember);
     // Each form takes over the other one's key when a request is sent. When the answer arrives, the user may
     // already have typed something else.
     connect(m_write, &WriteForm::asked, m_read, &ReadForm::setKey);
     connect(m_read, &ReadForm::asked, m_write, &WriteForm::offerKey);
-    connect(m_read, &ReadForm::clockTaken, this, [this](const QString& key, const SiblingClock& clock) {
+    connect(m_read, &ReadForm::clockTaken, this, [this](const KeyAnswer& answer, const SiblingClock& clock) {
         showTab(Tab::Write);
-        m_write->useClock(key, clock);
+        m_write->useClock(answer, clock);
+    });
+}
+
+void FormsPanel::follow(Session& session)
+{
+    m_write->setSource(session.source());
+    m_read->setSource(session.source());
+    connect(&session, &Session::selectionChanged, this, [this, &session] {
+        const KeyProbe& answers = session.keyAnswers();
+        // What the sides of a split hold together has no context.
+        if (answers.key() && answers.value() && !answers.value()->context.isEmpty() &&
+            session.facts().sides.size() <= 1)
+            m_write->offerValue(*answers.key(), *answers.value());
+        else
+            m_write->withdrawOffer();
     });
 }
 

@@ -10,6 +10,7 @@ class QFrame;
 
 namespace ringmaster {
 
+class Session;
 class TabButton;
 class ThroughButton;
 
@@ -25,6 +26,8 @@ public:
     ReadForm* readForm() const { return m_read; }
     // through: the node that takes the requests of the port; empty for any node.
     void setFacts(const ClusterFacts& facts, const QString& through = {});
+    // Tells the forms the user's rights and what the selected key holds. session: must outlive the panel.
+    void follow(Session& session);
     void setKey(const QString& key);
     // Gives the key to each form that holds nothing that the user has typed and not sent.
     void offerKey(const QString& key);

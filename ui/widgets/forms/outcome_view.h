@@ -16,7 +16,7 @@ class OutcomeView : public QWidget {
 public:
     explicit OutcomeView(QWidget* parent = nullptr);
 
-    // letter: W or R. key: what the result is about; displayed before it.
+    // letter: W or R. key: what the result is about; displayed before it. Siblings make it a warning.
     void showDone(QChar letter, const ClientValue& value, const QString& key);
     void showFailed(const ClientError& error, const QString& key);
     void showNote(const QString& text); // neutral

@@ -58,6 +58,20 @@ RailsRow rowOf(const ClientSibling& sibling, const QStringList& replicas, const 
             .isDeleted = sibling.deleted};
 }
 
+template <class Row>
+SiblingClock mergedClockOf(const QList<Row>& rows)
+{
+    QMap<QString, quint64> counts;
+    for (const Row& row : rows) {
+        for (const auto& [actor, count] : row.clock)
+            counts[actor] = std::max(counts.value(actor), count);
+    }
+    SiblingClock merged;
+    for (auto it = counts.cbegin(); it != counts.cend(); ++it)
+        merged.append({it.key(), it.value()});
+    return merged;
+}
+
 } // namespace
 
 bool covers(const SiblingClock& clock, const SiblingClock& other)
@@ -91,15 +105,12 @@ QList<RailsRow> railsRows(const QList<ClientSibling>& siblings, const QStringLis
 
 SiblingClock mergedClock(const QList<RailsRow>& rows)
 {
-    QMap<QString, quint64> counts;
-    for (const RailsRow& row : rows) {
-        for (const auto& [actor, count] : row.clock)
-            counts[actor] = std::max(counts.value(actor), count);
-    }
-    SiblingClock merged;
-    for (auto it = counts.cbegin(); it != counts.cend(); ++it)
-        merged.append({it.key(), it.value()});
-    return merged;
+    return mergedClockOf(rows);
+}
+
+SiblingClock mergedClock(const QList<ClientSibling>& siblings)
+{
+    return mergedClockOf(siblings);
 }
 
 } // namespace ringmaster

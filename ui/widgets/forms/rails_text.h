@@ -37,7 +37,8 @@ bool covers(const SiblingClock& clock, const SiblingClock& other);
 
 QString railsName(const SiblingClock& clock);
 
-// Returns the smallest clock that covers all rows.
+// Returns the smallest clock that covers all rows, or all siblings.
 SiblingClock mergedClock(const QList<RailsRow>& rows);
+SiblingClock mergedClock(const QList<ClientSibling>& siblings);
 
 } // namespace ringmaster

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/forms/read_form.h"
 
+#include "ui/widgets/command/command_link.h"
 #include "ui/widgets/forms/request_button.h"
 
 namespace ringmaster {
@@ -25,6 +26,11 @@ RequestForm::Send ReadForm::prepare(const Key& key, std::optional<int> quorum)
     return [this, key, quorum](ClientCallback<ClientValue> done) {
         return m_port.read(key, quorum, std::move(done));
     };
+}
+
+QString ReadForm::command(const Key& key, const QStringList& options) const
+{
+    return ringctlLine(*source(), QStringList{QStringLiteral("get")} + options + keyArguments(key.bytes()));
 }
 
 } // namespace ringmaster

@@ -15,6 +15,7 @@ public:
 
 private:
     Send prepare(const Key& key, std::optional<int> quorum) override;
+    QString command(const Key& key, const QStringList& options) const override;
 
     KeyValuePort& m_port;
 };

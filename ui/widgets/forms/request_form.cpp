@@ -1,12 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/forms/request_form.h"
 
+#include "ui/session/cluster_source.h"
 #include "ui/session/words.h"
 #include "ui/theme/style_sheet.h"
+#include "ui/widgets/command/command_link.h"
 #include "ui/widgets/forms/form_checks.h"
 #include "ui/widgets/forms/outcome_view.h"
 #include "ui/widgets/forms/request_button.h"
 #include "ui/widgets/forms/sibling_list.h"
+#include "ui/widgets/forms/write_effect.h"
 
 #include <QGridLayout>
 #include <QKeyEvent>
@@ -54,8 +57,10 @@ RequestForm::RequestForm(Kind kind, QWidget* parent)
     m_grid->showErrorsIn(lines);
     m_key = addLine(tr("Key"), m_kind.name + QStringLiteral("Key"), true);
     connect(m_key, &QLineEdit::textChanged, this, &RequestForm::forgetOtherKey);
-    connect(m_siblings, &SiblingList::clockTaken, this,
-            [this](const SiblingClock& clock) { Q_EMIT clockTaken(m_shownKey, clock); });
+    connect(m_siblings, &SiblingList::clockTaken, this, [this](const SiblingClock& clock) {
+        if (const std::optional<KeyAnswer> shown = m_shown)
+            Q_EMIT clockTaken(*shown, clock);
+    });
 }
 
 RequestForm::~RequestForm() = default;
@@ -83,15 +88,29 @@ void RequestForm::addQuorum(const QString& label)
     m_quorum = addLine(label, m_kind.name + QStringLiteral("Quorum"), false);
 }
 
-void RequestForm::addButton(RequestButton* button, const QString& siblings)
+void RequestForm::addButton(RequestButton* button, const QString& siblings, const QList<QWidget*>& links)
 {
     m_button = button;
     m_siblings->setAccessibleName(siblings);
     auto* layout = static_cast<QGridLayout*>(this->layout());
     layout->setContentsMargins(20, 4, 20, 2);
     layout->setHorizontalSpacing(8);
-    layout->setVerticalSpacing(6);
-    layout->addWidget(m_button, m_grid->rows(), 1, Qt::AlignLeft);
+    layout->setVerticalSpacing(4);
+    m_command = new CommandLink([this] { return commandLine(); }, this);
+    m_command->setObjectName(m_kind.name + QStringLiteral("Command"));
+    m_command->hide();
+    auto* acts = new QGridLayout;
+    acts->setSpacing(8);
+    acts->addWidget(m_button, 0, 0);
+    for (QWidget* link : links) {
+        QSizePolicy policy = link->sizePolicy();
+        policy.setRetainSizeWhenHidden(true);
+        link->setSizePolicy(policy);
+        acts->addWidget(link, 0, 1, Qt::AlignLeft);
+    }
+    acts->setColumnStretch(1, 1);
+    acts->addWidget(m_command, 0, 2);
+    layout->addLayout(acts, m_grid->rows(), 0, 1, 2);
     layout->addWidget(m_messages, m_grid->rows() + 1, 0, 1, 2);
     layout->setRowStretch(m_grid->rows() + 1, 1);
     auto* lines = static_cast<QVBoxLayout*>(m_messages->widget()->layout());
@@ -116,6 +135,34 @@ void RequestForm::setFacts(const ClusterFacts& facts, const QString& through)
         field->setMinimumWidth(field->fontMetrics().horizontalAdvance(field->placeholderText()) +
                                fieldPadding);
     adviseOnSide(isChoice);
+    followFacts(isChoice);
+}
+
+void RequestForm::setSource(ClusterSource& source)
+{
+    m_source = &source;
+    m_command->show();
+    followFacts(false);
+}
+
+QString RequestForm::commandLine() const
+{
+    const Result<Key> key = checkKey(m_key->text());
+    const Result<std::optional<int>> quorum = checkQuorum(m_quorum->text(), m_facts.snapshot.replicas);
+    if (m_source == nullptr || !key || !quorum)
+        return {};
+    QStringList options;
+    if (const QList<QUrl> urls = m_through.isEmpty() ? QList<QUrl>() : m_source->clientOf(m_through).nodes();
+        !urls.isEmpty())
+        options << QStringLiteral("--url") << urls.first().toString();
+    if (*quorum)
+        options << QStringLiteral("--quorum") << QString::number(**quorum);
+    return command(*key, options);
+}
+
+bool RequestForm::holdsKey(const Key& key) const
+{
+    return m_key->text().toUtf8() == key.bytes();
 }
 
 void RequestForm::adviseOnSide(bool isChoice)
@@ -170,6 +217,8 @@ void RequestForm::offerKey(const QString& key)
 
 void RequestForm::setKey(const QString& key)
 {
+    if (key != m_key->text())
+        aboutToSetKey();
     m_key->setText(key);
     m_grid->setError(m_key, {});
 }
@@ -199,7 +248,7 @@ void RequestForm::keyPressEvent(QKeyEvent* event)
 
 void RequestForm::submit()
 {
-    if (m_call)
+    if (m_call || !m_button->isEnabled())
         return;
     m_messages->verticalScrollBar()->setValue(0);
     m_grid->clearErrors();
@@ -242,8 +291,8 @@ void RequestForm::showAnswer(const Key& key, const ClientResult<ClientValue>& re
     if (!result)
         return m_outcome->showFailed(result.error(), m_shownKey);
     m_outcome->showDone(m_kind.letter, *result, m_shownKey);
-    m_siblings->setRows(railsRows(result->siblings, replicaActors(m_facts, key), m_facts));
-    take(key, *result);
+    m_siblings->setRows(railsRows(newestFirst(result->siblings), replicaActors(m_facts, key), m_facts));
+    take(m_shown.emplace(KeyAnswer{key, *result}));
     Q_EMIT answered(key, *result);
 }
 

@@ -11,6 +11,7 @@
 #include "ui/session/cluster_facts.h"
 #include "ui/session/key_value_port.h"
 #include "ui/widgets/forms/form_grid.h"
+#include "ui/widgets/forms/key_answer.h"
 #include "ui/widgets/forms/rails_text.h"
 
 #include <QWidget>
@@ -21,6 +22,7 @@ class QScrollArea;
 
 namespace ringmaster {
 
+class ClusterSource;
 class OutcomeView;
 class RequestButton;
 class SiblingList;
@@ -33,6 +35,8 @@ public:
     // through: the node that takes the requests; empty for any node. While its side of a split is too small
     // for the default quorum, an empty quorum field gets the size of the side.
     void setFacts(const ClusterFacts& facts, const QString& through);
+    // Lets the form show its ringctl command and the user's rights. source: must outlive the form.
+    void setSource(ClusterSource& source);
     void setKey(const QString& key);
     // Takes over the key, unless the form holds something that the user has typed and not sent.
     void offerKey(const QString& key);
@@ -42,7 +46,7 @@ Q_SIGNALS:
     void asked(const QString& key); // A request was sent.
     void answered(const ringmaster::Key& key, const ringmaster::ClientValue& value);
     // The user wants to write with the clock of this row.
-    void clockTaken(const QString& key, const ringmaster::SiblingClock& clock);
+    void clockTaken(const ringmaster::KeyAnswer& answer, const ringmaster::SiblingClock& clock);
 
 protected:
     struct Kind {
@@ -64,10 +68,13 @@ protected:
     QLineEdit* addLineBesideQuorum(const QString& label, const QString& name);
     void addQuorum(const QString& label);
     // Adds the button, and the area for messages below it. siblings: description of the
-    // rows for screen readers.
-    void addButton(RequestButton* button, const QString& siblings);
+    // rows for screen readers. links: share one place beside the button, so only one may be visible.
+    void addButton(RequestButton* button, const QString& siblings, const QList<QWidget*>& links = {});
 
     QLineEdit* keyField() const { return m_key; }
+    bool holdsKey(const Key& key) const;
+    ClusterSource* source() const { return m_source; } // may be null
+    const QString& through() const { return m_through; }
     const ClusterFacts& facts() const { return m_facts; }
     // The key of the displayed or expected result; empty: none.
     const QString& shownKey() const { return m_shownKey; }
@@ -77,15 +84,23 @@ protected:
     // Returns the function that sends the request. Returns nothing, and displays the error, if one of the
     // form's own fields is invalid.
     virtual Send prepare(const Key& key, std::optional<int> quorum) = 0;
+    // Returns the ringctl command of the request; nothing if a field is invalid. options: those of the common
+    // fields. REQUIRES: source().
+    virtual QString command(const Key& key, const QStringList& options) const = 0;
     // Returns whether the form's own fields hold something that was not sent.
     virtual bool holdsInput() const { return false; }
     // The request was answered. answered() follows.
-    virtual void take(const Key&, const ClientValue&) {}
+    virtual void take(const KeyAnswer&) {}
+    // The window, not the user's typing, is about to change the key.
+    virtual void aboutToSetKey() {}
+    // isChoice: the user has just chosen another node.
+    virtual void followFacts(bool /*isChoice*/) {}
 
     void keyPressEvent(QKeyEvent* event) override;
 
 private:
     void cancel();
+    QString commandLine() const;
     void forgetOtherKey();
     QLineEdit* sendingOnReturn(QLineEdit* edit);
     void adviseOnSide(bool isChoice); // isChoice: the user has just chosen the node
@@ -93,12 +108,14 @@ private:
     void showAnswer(const Key& key, const ClientResult<ClientValue>& result);
 
     Kind m_kind;
+    ClusterSource* m_source = nullptr;
     ClusterFacts m_facts;
     QString m_through;
     QString m_lowered; // the quorum that fits the side of m_through; empty if the default fits
     PendingCall m_call;
     QString m_shownKey;
-    QString m_sentKey; // of the last request
+    std::optional<KeyAnswer> m_shown; // the answer in the rows
+    QString m_sentKey;                // of the last request
     std::unique_ptr<FormGrid> m_grid;
     QScrollArea* m_messages;
     QLabel* m_advice;
@@ -106,6 +123,7 @@ private:
     QLineEdit* m_quorum = nullptr;
     QList<QLineEdit*> m_paired; // share a line, so each needs the room for its placeholder
     RequestButton* m_button = nullptr;
+    QWidget* m_command = nullptr;
     OutcomeView* m_outcome;
     SiblingList* m_siblings;
 };

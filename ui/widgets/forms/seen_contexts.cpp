@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/forms/seen_contexts.h"
 
-#include "nodecore/client/client_ttl.h"
-
 namespace ringmaster {
 
 namespace {
@@ -15,12 +13,12 @@ VersionVector clockOf(const QList<QPair<QString, quint64>>& entries)
     return clock;
 }
 
-QString shownClock(const VersionVector& clock, const ClusterFacts& facts)
+SiblingClock entriesOf(const VersionVector& clock)
 {
-    QList<QPair<QString, quint64>> entries;
+    SiblingClock entries;
     for (const VersionVector::Entry& entry : clock.entries())
         entries.append({entry.actor.toString(), entry.counter});
-    return clockWords(facts, entries);
+    return entries;
 }
 
 } // namespace
@@ -33,12 +31,12 @@ void SeenContexts::remember(const Key& key, const ClientValue& answer)
         const VersionVector clock = clockOf(sibling.clock);
         all.merge(clock);
         if (!sibling.context.isEmpty())
-            seen.contexts.push_back({clock, sibling.context, sibling.ttl});
+            seen.contexts.push_back({clock, sibling.context});
     }
     // First, because the whole answer's context is preferable for a single sibling, or for several with the
     // same clock.
     if (!answer.siblings.isEmpty())
-        seen.contexts.insert(seen.contexts.begin(), {all, answer.context, ttlOfMerge(answer.siblings)});
+        seen.contexts.insert(seen.contexts.begin(), {all, answer.context});
     m_answers.push_front(std::move(seen));
     if (m_answers.size() > maxAnswers)
         m_answers.pop_back();
@@ -63,10 +61,15 @@ std::optional<QByteArray> SeenContexts::find(const Key& key, const VersionVector
     return found ? std::optional(found->token) : std::nullopt;
 }
 
-std::chrono::seconds SeenContexts::ttlOf(const Key& key, const QList<QPair<QString, quint64>>& clock) const
+std::optional<SiblingClock> SeenContexts::clockOfToken(const Key& key, const QByteArray& token) const
 {
-    const Named* found = entryFor(key, clockOf(clock));
-    return found ? found->ttl : std::chrono::seconds(0);
+    for (const Answer& answer : m_answers) {
+        for (const Named& each : answer.contexts) {
+            if (answer.key == key && each.token == token)
+                return entriesOf(each.clock);
+        }
+    }
+    return std::nullopt;
 }
 
 std::optional<QByteArray> SeenContexts::find(const Key& key, const QString& words,
@@ -77,7 +80,7 @@ std::optional<QByteArray> SeenContexts::find(const Key& key, const QString& word
         if (answer.key != key)
             continue;
         for (const Named& named : answer.contexts) {
-            if (shownClock(named.clock, facts) != words)
+            if (clockWords(facts, entriesOf(named.clock)) != words)
                 continue;
             if (found && found->clock != named.clock)
                 return std::nullopt;

@@ -5,7 +5,7 @@
 
 #include "nodecore/client/node_client.h"
 #include "nodecore/engine/version/version_vector.h"
-#include "ui/session/cluster_facts.h"
+#include "ui/widgets/forms/rails_text.h"
 
 #include <deque>
 #include <optional>
@@ -23,14 +23,13 @@ public:
     // The same for a clock in the words of the window, "n1:4 n2:2". Returns nothing if several clocks of the
     // key have these words.
     std::optional<QByteArray> find(const Key& key, const QString& words, const ClusterFacts& facts) const;
-    // Returns the TTL that the versions of such a clock had left (see ttlOfMerge); 0 if no answer had it.
-    std::chrono::seconds ttlOf(const Key& key, const QList<QPair<QString, quint64>>& clock) const;
+    // Returns the clock that belongs to a token; nothing if no answer had the token.
+    std::optional<SiblingClock> clockOfToken(const Key& key, const QByteArray& token) const;
 
 private:
     struct Named {
         VersionVector clock; // without times
         QByteArray token;
-        std::chrono::seconds ttl{0};
     };
     struct Answer {
         Key key;

@@ -13,6 +13,7 @@ namespace ringmaster {
 namespace {
 
 constexpr int twoLines = 48;
+constexpr qsizetype mostEditedBytes = 16 * 1024; // laying out more would stall the window
 
 } // namespace
 
@@ -24,9 +25,9 @@ ValueEdit::ValueEdit(QWidget* parent)
     setProperty("value", QStringLiteral("true"));
     document()->setDocumentMargin(2);
     connect(this, &QPlainTextEdit::textChanged, this, [this] {
-        if (!m_file || !document()->isEmpty())
+        if (!holdsBytes() || !document()->isEmpty())
             return;
-        m_file.reset();
+        m_held = {};
         setReadOnly(false);
     });
     setFixedHeight(twoLines);
@@ -44,16 +45,46 @@ Result<void> ValueEdit::loadFile(const QString& path)
     const QByteArray content = file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
     if (file.error() != QFile::NoError)
         return failure(ErrorCode::Malformed, tr("%1 cannot be read: %2.").arg(name, file.errorString()));
-    m_file = content;
-    setReadOnly(true);
-    setPlainText(tr("File %1, %2").arg(name, sizeWords(content.size())));
+    setContent({content, tr("File %1, %2").arg(name, sizeWords(content.size())), info.absoluteFilePath()});
     return {};
+}
+
+void ValueEdit::setBytes(const QByteArray& value)
+{
+    if (value == bytes())
+        return;
+    const bool wasSelected = hasFocus() && (textCursor().hasSelection() || document()->isEmpty());
+    const bool isText = value.size() <= mostEditedBytes && isUtf8(value) && !value.contains('\0');
+    if (isText)
+        setContent({value, {}, {}});
+    if (!isText || bytes() != value) // the document changes some characters, such as a carriage return
+        setContent({value, tr("The stored value, %1").arg(sizeWords(value.size())), {}});
+    if (wasSelected)
+        selectAll();
+}
+
+void ValueEdit::setContent(const Content& content)
+{
+    {
+        const QSignalBlocker whileIncomplete(this);
+        m_held = content.label.isEmpty() ? Content() : content;
+        setReadOnly(holdsBytes());
+        setPlainText(holdsBytes() ? content.label : QString::fromUtf8(content.bytes));
+    }
+    Q_EMIT textChanged();
+}
+
+void ValueEdit::focusInEvent(QFocusEvent* event)
+{
+    QPlainTextEdit::focusInEvent(event);
+    if (event->reason() == Qt::TabFocusReason || event->reason() == Qt::BacktabFocusReason)
+        selectAll(); // like a field of one line
 }
 
 QByteArray ValueEdit::bytes() const
 {
-    if (m_file)
-        return *m_file;
+    if (holdsBytes())
+        return m_held.bytes;
     QString text = document()->toRawText();
     text.replace(QChar::ParagraphSeparator, QLatin1Char('\n'));
     return text.toUtf8();

@@ -7,29 +7,38 @@
 
 #include <QPlainTextEdit>
 
-#include <optional>
-
 namespace ringmaster {
 
 class ValueEdit : public QPlainTextEdit {
     Q_OBJECT
 public:
+    struct Content {
+        QByteArray bytes;
+        QString label; // shown instead of bytes that cannot be edited here; empty for a text
+        QString path;  // of the file that the bytes come from
+    };
+
     explicit ValueEdit(QWidget* parent = nullptr);
-    // Returns the file's bytes, or exactly what was typed; toPlainText() would replace no-break spaces by
-    // spaces.
+    // Returns the bytes that it holds, or exactly what was typed; toPlainText() would replace no-break spaces
+    // by spaces.
     QByteArray bytes() const;
     // Takes the file's bytes as the value. The field shows the file's name and is read-only until clear().
     [[nodiscard]] Result<void> loadFile(const QString& path);
-    bool hasFile() const { return m_file.has_value(); }
+    // Shows a short text as it is. Holds any other value like a file, so that none of its bytes changes.
+    void setBytes(const QByteArray& value);
+    bool holdsBytes() const { return !m_held.label.isEmpty(); }
+    Content content() const { return holdsBytes() ? m_held : Content{bytes(), {}, {}}; }
+    void setContent(const Content& content);
 
 Q_SIGNALS:
     void submitted();
 
 protected:
+    void focusInEvent(QFocusEvent* event) override;
     void keyPressEvent(QKeyEvent* event) override;
 
 private:
-    std::optional<QByteArray> m_file;
+    Content m_held;
 };
 
 } // namespace ringmaster

@@ -2,17 +2,24 @@
 // The left panel of the original web GUI: key, value, optional write quorum, vector clock and TTL, "Write
 // data", and a row for each sibling that the key has after the write.
 //
-// A clock that was copied from a row belongs to that row's key, and is removed when the key field changes.
-// Copying it also fills in the rest of the row's TTL, so that an edit keeps the TTL.
+// After a read or a write, the fields hold the key's value, TTL and clock, so the next write replaces that
+// version and changes only what the user has changed. A sentence above the button says what the write will
+// do. From then on the fields belong to that key: another key gets empty fields, and unsent input returns
+// with its own key.
 #pragma once
 
 #include "ui/theme/theme.h"
 #include "ui/widgets/forms/request_form.h"
 #include "ui/widgets/forms/seen_contexts.h"
+#include "ui/widgets/forms/write_fields.h"
+
+#include <QTimer>
+
+class QPushButton;
 
 namespace ringmaster {
 
-class ValueEdit;
+class ElidedLabel;
 
 class WriteForm : public RequestForm {
     Q_OBJECT
@@ -20,33 +27,56 @@ public:
     // port and theme: must outlive the form.
     WriteForm(KeyValuePort& port, const Theme& theme, QWidget* parent = nullptr);
 
-    // Fills in a clock and the key that it belongs to.
-    void useClock(const QString& key, const SiblingClock& clock);
-    // An answer was displayed, so its clocks can be used for writes.
-    void remember(const ringmaster::Key& key, const ringmaster::ClientValue& value)
-    {
-        m_seen.remember(key, value);
-    }
+    // Takes the answer's key, and one of its clocks.
+    void useClock(const KeyAnswer& answer, const SiblingClock& clock);
+    // The Read form has displayed this answer. If it is about this form's key, the form takes its clock.
+    void takeRead(const Key& key, const ClientValue& value);
+    // The window has learned what the selected key holds. If that is this form's key, the form takes the
+    // clock unless it holds input.
+    void offerValue(const Key& key, const ClientValue& value);
+    void withdrawOffer() { m_selected.reset(); }
 
 private:
     QWidget* makeFileLink();
+    QPushButton* makeLink(const QString& text, const char* name, const QString& toolTip);
+    void connectFields();
     void askForFile();
-    void dropClockOfOtherKey();
-    void dropWrittenValue();
-    void clockChanged(const QString& clock);
-    Send prepare(const Key& key, std::optional<int> quorum) override;
-    bool holdsInput() const override;
-    void take(const Key& key, const ClientValue& value) override;
+    void changeKey();
+    void carry(const KeyAnswer& answer, const SiblingClock& clock);
+    void carryAll(const KeyAnswer& answer);
+    void lookUp();
+    void announce();
+    bool needsChoice() const;
+    Result<QByteArray> contextFor(const Key& key) const;
     void setIdempotencyId(WriteOrder& order);
+
+    Send prepare(const Key& key, std::optional<int> quorum) override;
+    QString command(const Key& key, const QStringList& options) const override;
+    bool holdsInput() const override { return m_fields->holdsUnsent(); }
+    void take(const KeyAnswer& answer) override;
+    void aboutToSetKey() override;
+    void followFacts(bool isChoice) override;
 
     KeyValuePort& m_port;
     SeenContexts m_seen;
-    QString m_clockOf; // key of the row from which the clock was copied; empty: it was typed
+    std::optional<WriteFields> m_fields;
+    QString m_owner;                        // the key that the fields belong to; empty: none yet
+    std::optional<KeyAnswer> m_known;       // the latest answer about the key in the field
+    std::optional<KeyAnswer> m_selected;    // the latest offer
+    bool m_isUnchosen = false;              // the clock covers several values, and the user has not chosen it
+    bool m_isSecondClient = false;          // while such a write is prepared
     std::optional<WriteOrder> m_unanswered; // the last write, until it is known to be carried out
-    std::optional<WriteOrder> m_written;    // the last one that was answered
+    QString m_sentTtl;                      // the text of the field at that write
+    bool m_keptExpiry = false;              // by that write
+    QTimer m_typingPause;
+    PendingCall m_lookUp;
     ValueEdit* m_value;
     QLineEdit* m_clock;
     QLineEdit* m_ttl;
+    ElidedLabel* m_effect;
+    RequestButton* m_write;
+    QPushButton* m_asSecondClient;
+    QPushButton* m_useKeysClock;
 };
 
 } // namespace ringmaster

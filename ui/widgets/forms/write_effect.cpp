@@ -1,0 +1,104 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/widgets/forms/write_effect.h"
+
+#include "nodecore/client/client_ttl.h"
+#include "ui/session/words.h"
+
+#include <QCoreApplication>
+
+#include <algorithm>
+
+namespace ringmaster {
+namespace {
+
+using namespace std::chrono_literals;
+
+constexpr qsizetype mostQuoted = 18; // characters; the sentence has one line
+constexpr auto ttlRounding = 2s;     // two answers about one version may differ by this
+
+struct EffectWords {
+    Q_DECLARE_TR_FUNCTIONS(WriteEffect)
+};
+
+QString versionsWords(const QList<ClientSibling>& siblings)
+{
+    if (siblings.size() > 1)
+        return EffectWords::tr("%1 siblings").arg(siblings.size());
+    const QString text = visibleBytes(siblings.first().value.left(4 * mostQuoted + 4));
+    return EffectWords::tr("“%1”").arg(text.size() > mostQuoted ? text.left(mostQuoted) + QChar(0x2026)
+                                                                : text);
+}
+
+QString expiryWords(std::chrono::seconds ttl, const QList<ClientSibling>& replaced)
+{
+    const bool isKept = std::ranges::all_of(replaced, [ttl](const ClientSibling& each) {
+        return (each.ttl == 0s) == (ttl == 0s) && std::chrono::abs(each.ttl - ttl) <= ttlRounding;
+    });
+    if (ttl == 0s)
+        return isKept ? QString() : EffectWords::tr("Removes the expiry.");
+    return isKept && !replaced.isEmpty() ? EffectWords::tr("Keeps the expiry.")
+                                         : EffectWords::tr("Expires in %1.").arg(ttlText(ttl));
+}
+
+WriteEffect effectOnValues(const PlannedWrite& write, const QList<ClientSibling>& replaced)
+{
+    if (!write.clock || (!write.current && !write.clock->isEmpty()))
+        return {EffectWords::tr("Replaces the versions that this clock covers."), true};
+    if (!write.current)
+        return {EffectWords::tr("Creates the key, or makes a conflict if it exists.")};
+    const qsizetype kept = write.current->size() - replaced.size();
+    if (write.current->isEmpty())
+        return {write.isSplit ? EffectWords::tr("Creates the key on this side.")
+                              : EffectWords::tr("Creates the key.")};
+    if (replaced.isEmpty())
+        return {EffectWords::tr("Makes a conflict with %1.").arg(versionsWords(*write.current)), true};
+    const QString old = versionsWords(replaced);
+    if (kept > 0)
+        return {EffectWords::tr("Replaces %1, and leaves %2.").arg(old, QString::number(kept)), true};
+    if (replaced.size() == 1 && replaced.first().value == write.value)
+        return {EffectWords::tr("Keeps the value.")};
+    if (write.value.isEmpty())
+        return {EffectWords::tr("Replaces %1 by an empty value.").arg(old), true};
+    return {EffectWords::tr("Replaces %1.").arg(old), replaced.size() > 1};
+}
+
+} // namespace
+
+QList<ClientSibling> liveSiblings(const QList<ClientSibling>& siblings, std::chrono::seconds age)
+{
+    QList<ClientSibling> live;
+    for (const ClientSibling& sibling : siblings) {
+        if (sibling.deleted || (sibling.ttl > 0s && sibling.ttl <= age))
+            continue;
+        live.append(sibling);
+        live.last().ttl = std::max(0s, sibling.ttl - age);
+    }
+    return live;
+}
+
+QList<ClientSibling> coveredSiblings(const QList<ClientSibling>& siblings, const SiblingClock& clock)
+{
+    QList<ClientSibling> covered = siblings;
+    covered.removeIf([&clock](const ClientSibling& each) {
+        return !covers(clock, {{each.dot.section(u':', 0, 0), each.dot.section(u':', 1).toULongLong()}});
+    });
+    return covered;
+}
+
+QList<ClientSibling> newestFirst(QList<ClientSibling> siblings)
+{
+    std::ranges::stable_sort(siblings, std::greater(), &ClientSibling::writtenMs);
+    return siblings;
+}
+
+WriteEffect effectOf(const PlannedWrite& write)
+{
+    const QList<ClientSibling> replaced =
+        coveredSiblings(write.current.value_or(QList<ClientSibling>()), write.clock.value_or(SiblingClock()));
+    WriteEffect effect = effectOnValues(write, replaced);
+    if (const QString expiry = expiryWords(write.ttl, replaced); !expiry.isEmpty())
+        effect.sentence += u' ' + expiry;
+    return effect;
+}
+
+} // namespace ringmaster

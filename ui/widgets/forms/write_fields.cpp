@@ -1,0 +1,147 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/widgets/forms/write_fields.h"
+
+#include "nodecore/client/client_ttl.h"
+#include "ui/widgets/forms/write_effect.h"
+
+#include <QLineEdit>
+
+#include <algorithm>
+
+namespace ringmaster {
+
+WriteFields::WriteFields(ValueEdit* value, QLineEdit* ttl, QLineEdit* clock)
+    : m_value(value)
+    , m_ttl(ttl)
+    , m_clock(clock)
+{}
+
+void WriteFields::fill(const KeyAnswer& answer, const SiblingClock& clock, const ClusterFacts& facts)
+{
+    const QList<ClientSibling>& all = answer.value.siblings;
+    const QList<ClientSibling> covered = coveredSiblings(all, clock);
+    const QList<ClientSibling> values = newestFirst(liveSiblings(covered, {}));
+    const QByteArray value = values.isEmpty() ? QByteArray() : values.first().value;
+    const bool keepsValue = hasTypedValue() && !m_value->bytes().isEmpty();
+    const bool keepsTtl = hasTypedTtl();
+
+    const auto row = std::ranges::find(all, clock, &ClientSibling::clock);
+    const bool isPart = covered.size() < all.size() && row != all.end();
+    m_filled.carried = {.words = clockWords(facts, clock),
+                        .clock = clock,
+                        .context = isPart ? row->context : answer.value.context,
+                        .side = facts.sides.size() > 1 ? answer.value.quorum.coordinator : QString()};
+    m_clock->setText(m_filled.carried.words);
+    m_clock->setCursorPosition(0);
+    if (!keepsValue) {
+        m_filled.value = value;
+        m_value->setBytes(value);
+    }
+    if (!keepsTtl) {
+        m_filled.ttl = ttlOfMerge(values);
+        m_filled.ttlSince = answer.received;
+        showTtlLeft();
+    }
+}
+
+void WriteFields::markSent(const QString& key, const QByteArray& value, const QString& ttl, bool isShown)
+{
+    m_drafts.removeIf(
+        [&](const Draft& each) { return each.key == key && each.value.bytes == value && each.ttl == ttl; });
+    if (!isShown)
+        return;
+    m_filled.value = value;
+    if (m_ttl->text() == ttl) {
+        m_filled.ttlText = ttl;
+        m_ttl->setModified(false);
+    }
+}
+
+bool WriteFields::setAside(const QString& key)
+{
+    const bool isKept = holdsUnsent();
+    if (isKept)
+        m_drafts.prepend({.key = key,
+                          .value = m_value->content(),
+                          .ttl = m_ttl->text(),
+                          .clock = m_clock->text(),
+                          .filled = m_filled});
+    m_filled = {};
+    m_value->setContent({});
+    m_ttl->setText({});
+    m_clock->setText({});
+    return isKept;
+}
+
+bool WriteFields::restore(const QString& key)
+{
+    const auto found = std::ranges::find(m_drafts, key, &Draft::key);
+    if (found == m_drafts.end() || holdsInput())
+        return false;
+    const Draft draft = m_drafts.takeAt(found - m_drafts.begin());
+    m_filled = draft.filled;
+    m_value->setContent(draft.value);
+    m_ttl->setText(draft.ttl);
+    m_clock->setText(draft.clock);
+    return true;
+}
+
+void WriteFields::dropClock()
+{
+    m_filled.carried = {};
+    m_clock->setText({});
+}
+
+void WriteFields::countDown()
+{
+    if (!hasTypedTtl() && !m_ttl->hasFocus())
+        showTtlLeft();
+}
+
+const WriteFields::Carried* WriteFields::carried() const
+{
+    return m_clock->text().simplified() == m_filled.carried.words ? &m_filled.carried : nullptr;
+}
+
+bool WriteFields::holdsUnsent() const
+{
+    return (hasTypedValue() && !m_value->bytes().isEmpty()) || hasTypedTtl();
+}
+
+bool WriteFields::holdsInput() const
+{
+    return hasTypedValue() || hasTypedTtl() || carried() == nullptr;
+}
+
+Result<std::chrono::seconds> WriteFields::ttl() const
+{
+    if (!hasTypedTtl())
+        return ttlLeft();
+    const QString text = m_ttl->text().trimmed();
+    if (text.isEmpty() || text == m_ttl->placeholderText())
+        return std::chrono::seconds(0);
+    return parseTtl(text);
+}
+
+bool WriteFields::hasTypedTtl() const
+{
+    return m_ttl->text() != m_filled.ttlText || (m_ttl->isModified() && !m_ttl->text().isEmpty());
+}
+
+// A value that has expired meanwhile gets its whole TTL again, so that it does not become permanent.
+std::chrono::seconds WriteFields::ttlLeft() const
+{
+    const auto age =
+        std::chrono::floor<std::chrono::seconds>(std::chrono::steady_clock::now() - m_filled.ttlSince);
+    return age < m_filled.ttl ? m_filled.ttl - age : m_filled.ttl;
+}
+
+void WriteFields::showTtlLeft()
+{
+    m_filled.ttlText = ttlText(ttlLeft());
+    if (m_ttl->text() != m_filled.ttlText)
+        m_ttl->setText(m_filled.ttlText);
+    m_ttl->setModified(false);
+}
+
+} // namespace ringmaster
