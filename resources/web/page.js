@@ -23,6 +23,7 @@ function signOut() {
     form.reset();
     show(form, []);
   }
+  drafts.length = 0;
   askToSignIn();
 }
 
@@ -153,9 +154,22 @@ async function look() {
 
 // ---- reading and writing --------------------------------------------------------------------------------
 
+const made = (tag, className, textContent = '') => Object.assign(document.createElement(tag), { className, textContent });
+
 function show(form, lines, isFailure = false) {
-  form.querySelector('ul').replaceChildren(...lines.map(text =>
-    Object.assign(document.createElement('li'), { textContent: text, className: isFailure ? 'failed' : '' })));
+  form.querySelector('ul').replaceChildren(...lines.map(text => made('li', isFailure ? 'failed' : 'note', text)));
+}
+
+// Each sibling's value, and below it the row of the original page.
+function showSiblings(form, siblings, separator) {
+  const rows = Object.entries(siblings).map(([name, sibling]) => {
+    const item = made('li', '');
+    item.append(made('div', 'value', sibling.value),
+                made('div', 'row', JSON.stringify(name) + separator + JSON.stringify(sibling)));
+    return item;
+  });
+  const warning = rows.length > 1 ? [made('li', 'warning', `Conflict: the key has ${rows.length} siblings.`)] : [];
+  form.querySelector('ul').replaceChildren(...warning, ...rows);
 }
 
 // What a row of a result shows: "NAME": {…}, with or without braces around it, or with the arrow of the read rows.
@@ -167,9 +181,10 @@ function parseClock(text) {
   return clock;
 }
 
-async function send(form, path, options, rowText) {
-  const button = form.querySelector('button');
-  button.disabled = true;
+// Returns the siblings of the answer, or nothing after a failure.
+async function send(form, path, options, separator) {
+  const buttons = form.querySelectorAll('button');
+  buttons.forEach(button => { button.disabled = true; });
   try {
     const answer = await ask(path, options);
     const body = await answer.json().catch(() => ({}));
@@ -180,39 +195,155 @@ async function send(form, path, options, rowText) {
     const response = body.response;
     if (response === null || typeof response !== 'object')
       return show(form, [response || body.message || `The node answered ${answer.status}.`], true);
-    show(form, Object.entries(response).map(([name, sibling]) => rowText(JSON.stringify(name), JSON.stringify(sibling))));
+    showSiblings(form, response, separator);
+    return response;
   } catch {
     show(form, ['The node does not answer. Whether it has written anything is not known.'], true);
   } finally {
-    button.disabled = false;
+    buttons.forEach(button => { button.disabled = false; });
   }
 }
 
-element('write').addEventListener('submit', event => {
-  event.preventDefault();
-  const form = event.target;
-  const request = { key: form.key.value, value: form.value.value };
-  if (form.write_quorum.value.trim())
-    request.write_quorum = form.write_quorum.value.trim();
-  if (form.vector_clock.value.trim()) {
-    try {
-      request.vector_clock = parseClock(form.vector_clock.value);
-    } catch {
-      return show(form, ['The vector clock is not one. Paste a row of a result: "NAME": {…}'], true);
-    }
+// ---- the write form belongs to one key ------------------------------------------------------------------
+
+const write = element('write');
+// The last answer about the form's key, and what it has put into the fields; null while there is none.
+let held = null;
+// Values that were typed and not sent. Each returns with its key.
+const drafts = [];
+
+const countsOf = sibling => Object.entries(sibling).filter(([actor]) => actor !== 'value');
+const wasWritten = sibling => countsOf(sibling).some(([, count]) => count !== '0');
+const hasTypedValue = () => write.value.value !== '' && write.value.value !== held?.shown;
+// An unchanged value with the clock of several siblings would drop all of them but one.
+const needsChoice = () => held?.siblings.length > 1 && write.vector_clock.value === held.clock && !hasTypedValue();
+
+// Gives the form the clock of an answer, and its value unless another one was typed.
+function carry(key, siblings) {
+  const keepsValue = hasTypedValue();
+  const written = Object.entries(siblings).filter(([, sibling]) => wasWritten(sibling));
+  const clock = written.map(([name, sibling]) =>
+    `${JSON.stringify(name)}:${JSON.stringify(Object.fromEntries(countsOf(sibling)))}`).join(',\n');
+  held = { key, clock, siblings: written.map(([, sibling]) => sibling) };
+  write.vector_clock.value = clock;
+  if (!keepsValue) {
+    write.value.value = held.value = written.length === 1 ? held.siblings[0].value : '';
+    held.shown = write.value.value; // the field changes the ends of lines
   }
-  send(form, 'node/write_key',
-       { method: 'POST', headers: { 'Content-Type': 'application/json' }, body: JSON.stringify(request) },
-       (name, sibling) => `${name}:${sibling}`);
+  announce();
+}
+
+// previous: the key that the fields belong to; nothing while the user is still naming it.
+function changeKey(previous) {
+  if (previous) {
+    const isKept = hasTypedValue();
+    if (isKept)
+      drafts.unshift({ key: previous, held, value: write.value.value, clock: write.vector_clock.value });
+    write.value.value = write.vector_clock.value = '';
+    show(write, isKept ? [`What you typed for ${previous} was not sent. It returns with that key.`] : []);
+  }
+  held = null;
+  const index = drafts.findIndex(draft => draft.key === write.key.value);
+  if (index >= 0 && !hasTypedValue()) {
+    const [draft] = drafts.splice(index, 1);
+    held = draft.held;
+    write.value.value = draft.value;
+    write.vector_clock.value = draft.clock;
+    show(write, []);
+  }
+}
+
+function versionsWords(siblings) {
+  if (siblings.length > 1)
+    return `${siblings.length} siblings`;
+  const value = siblings[0].value;
+  return value ? `“${value.length > 18 ? `${value.slice(0, 18)}…` : value}”` : 'an empty or deleted value';
+}
+
+// Returns what the write will do, and whether that deserves a warning.
+function effect() {
+  const text = write.vector_clock.value.trim();
+  let clock;
+  try {
+    clock = Object.values(text ? parseClock(text) : {});
+  } catch {
+    return ['Writes nothing with this clock.'];
+  }
+  if (!held)
+    return text ? ['Replaces the versions that this clock covers.', true] : ['Creates the key, or makes a conflict if it exists.'];
+  if (!held.siblings.length)
+    return ['Creates the key.'];
+  if (needsChoice())
+    return ['A conflict: type the value that replaces the siblings.', true];
+  const replaced = held.siblings.filter(sibling => countsOf(sibling).every(([actor, count]) =>
+    clock.some(row => Number(row[actor] ?? 0) >= Number(count))));
+  if (!replaced.length)
+    return [`Makes a conflict with ${versionsWords(held.siblings)}.`, true];
+  const left = held.siblings.length - replaced.length;
+  const by = write.value.value ? 'a value that never expires' : 'an empty value';
+  return [`Replaces ${versionsWords(replaced)} by ${by}${left ? `, and leaves ${left}` : ''}.`,
+          held.siblings.length > 1 || !write.value.value];
+}
+
+function announce() {
+  const [sentence, isRisky] = write.key.value ? effect() : [''];
+  Object.assign(element('effect'), { textContent: sentence, title: sentence, className: isRisky ? 'warning' : 'secondary' });
+  element('second-client').hidden = !write.vector_clock.value.trim();
+}
+
+write.key.addEventListener('input', () => changeKey(held?.key));
+write.addEventListener('input', announce);
+write.addEventListener('reset', () => {
+  held = null;
+  element('effect').textContent = '';
+  element('second-client').hidden = true;
+});
+write.value.addEventListener('keydown', event => {
+  if (event.key !== 'Enter' || event.shiftKey || event.isComposing)
+    return;
+  event.preventDefault();
+  write.querySelector('button').click();
 });
 
-element('read').addEventListener('submit', event => {
+write.addEventListener('submit', async event => {
+  event.preventDefault();
+  const typed = write.value.value;
+  const request = { key: write.key.value, value: typed === held?.shown ? held.value : typed };
+  if (write.write_quorum.value.trim())
+    request.write_quorum = write.write_quorum.value.trim();
+  if (write.vector_clock.value.trim() && event.submitter !== element('second-client')) {
+    if (needsChoice())
+      return write.value.focus();
+    try {
+      request.vector_clock = parseClock(write.vector_clock.value);
+    } catch {
+      return show(write, ['The vector clock is not one. Paste a row of a result: "NAME": {…}'], true);
+    }
+  }
+  const siblings = await send(write, 'node/write_key',
+    { method: 'POST', headers: { 'Content-Type': 'application/json' }, body: JSON.stringify(request) }, ':');
+  if (!siblings || write.key.value !== request.key)
+    return;
+  held = { shown: typed }; // the value is stored, so it is no unsent input
+  carry(request.key, siblings);
+});
+
+element('read').addEventListener('submit', async event => {
   event.preventDefault();
   const form = event.target;
-  const query = new URLSearchParams({ key: form.key.value });
+  const key = form.key.value;
+  const query = new URLSearchParams({ key });
   if (form.read_quorum.value.trim())
     query.set('read_quorum', form.read_quorum.value.trim());
-  send(form, `node/read_key?${query}`, {}, (name, sibling) => `${name}  ===>  ${sibling}`);
+  const siblings = await send(form, `node/read_key?${query}`, {}, '  ===>  ');
+  if (!siblings || (write.key.value !== key && hasTypedValue()))
+    return;
+  if (write.key.value !== key) {
+    const previous = write.key.value;
+    write.key.value = key;
+    changeKey(previous);
+  }
+  carry(key, siblings);
 });
 
 look();

@@ -16,6 +16,7 @@ private Q_SLOTS:
     void initTestCase();
     void showsTheMembers();
     void resolvesOneOfTwoSiblings();
+    void theWriteFormCarriesTheClockOfOneKey();
     void saysWhatIsWrong();
     void cleanup();
 
@@ -68,7 +69,8 @@ QStringList WebPageTest::submit(const QString& form, const QMap<QString, QString
     (void)QTest::qWaitFor(
         [&] {
             const QJsonValue shown = m_browser->evaluate(
-                QStringLiteral("[...document.querySelectorAll('#%1 li')].map(row => row.textContent)")
+                QStringLiteral(
+                    "[...document.querySelectorAll('#%1 :is(.row, .failed)')].map(row => row.textContent)")
                     .arg(form));
             rows = shown.toVariant().toStringList();
             return !rows.isEmpty();
@@ -110,6 +112,42 @@ void WebPageTest::resolvesOneOfTwoSiblings()
     QCOMPARE(left.size(), 2);
     QCOMPARE(left.filter(QStringLiteral("\"oat milk\"")).size(), 1);
     QCOMPARE(left.filter(QStringLiteral("\"eggs\"")).size(), 1);
+}
+
+void WebPageTest::theWriteFormCarriesTheClockOfOneKey()
+{
+    const auto text = [this](const char* expression) {
+        return m_browser->evaluate(QLatin1String(expression)).toString();
+    };
+    const auto type = [this](const char* field, const char* typed) {
+        m_browser->evaluate(QStringLiteral("write.%1.value = '%2';"
+                                           "write.%1.dispatchEvent(new Event('input', {bubbles: true}))")
+                                .arg(QLatin1String(field), QLatin1String(typed)));
+    };
+    const char* const values = "[...write.querySelectorAll('li > .value:first-child')].map(each => "
+                               "each.textContent).sort().join()";
+    const char* const effect = "element('effect').textContent";
+    submit(QStringLiteral("write"), {{QStringLiteral("key"), QStringLiteral("list")},
+                                     {QStringLiteral("value"), QStringLiteral("milk")}});
+    type("value", "tea");
+    QCOMPARE(text(effect), QStringLiteral("Replaces “milk” by a value that never expires."));
+    text("write.querySelector('button').click()");
+    QTRY_COMPARE_WITH_TIMEOUT(text(values), QStringLiteral("tea"), Browser::deadlineMs);
+
+    type("value", "jam");
+    type("key", "other");
+    QCOMPARE(text("write.value.value + write.vector_clock.value"), QString());
+    type("key", "list");
+    QCOMPARE(text("write.value.value"), QStringLiteral("jam"));
+    text("element('second-client').click()");
+    QTRY_COMPARE_WITH_TIMEOUT(text(values), QStringLiteral("jam,tea"), Browser::deadlineMs);
+    QCOMPARE(text("write.querySelector('li').textContent"),
+             QStringLiteral("Conflict: the key has 2 siblings."));
+
+    type("value", "jam, tea");
+    QVERIFY(text(effect).startsWith(QStringLiteral("Replaces 2 siblings")));
+    text("write.querySelector('button').click()");
+    QTRY_COMPARE_WITH_TIMEOUT(text(values), QStringLiteral("jam, tea"), Browser::deadlineMs);
 }
 
 void WebPageTest::saysWhatIsWrong()
