@@ -30,6 +30,7 @@ void WriteFields::fill(const KeyAnswer& answer, const SiblingClock& clock, const
     m_filled.carried = {.words = clockWords(facts, clock),
                         .clock = clock,
                         .context = isPart ? row->context : answer.value.context,
+                        .answer = answer,
                         .side = facts.sides.size() > 1 ? answer.value.quorum.coordinator : QString()};
     m_clock->setText(m_filled.carried.words);
     m_clock->setCursorPosition(0);

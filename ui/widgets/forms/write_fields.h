@@ -7,6 +7,8 @@
 #include "ui/widgets/forms/rails_text.h"
 #include "ui/widgets/forms/value_edit.h"
 
+#include <optional>
+
 class QLineEdit;
 
 namespace ringmaster {
@@ -18,6 +20,7 @@ public:
         QString words; // as the field shows it
         SiblingClock clock;
         QByteArray context;
+        std::optional<KeyAnswer> answer; // that the clock is from
         QString side; // the node that has answered during a split; empty if the network was whole
     };
 

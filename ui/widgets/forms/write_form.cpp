@@ -151,6 +151,11 @@ void WriteForm::changeKey()
     }
     if (m_fields->restore(key)) {
         m_owner = key;
+        if (const WriteFields::Carried* carried = m_fields->carried(); carried && carried->answer) {
+            m_known = carried->answer;
+            const QList<ClientSibling> covered = coveredSiblings(m_known->value.siblings, carried->clock);
+            m_isUnchosen = liveSiblings(covered, {}).size() > 1;
+        }
         outcome().showNote(tr("This is what you typed for %1 and did not send.").arg(visibleText(key)));
     }
     if (const std::optional<KeyAnswer> selected = m_selected; selected && holdsKey(selected->key)) {
