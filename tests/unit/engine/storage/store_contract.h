@@ -6,7 +6,7 @@
 //   void MyTest::contract() { MyHarness harness; runStoreContract(harness); }
 #pragma once
 
-#include "nodecore/engine/storage/store.h"
+#include "nodecore/engine/storage/prefix_scan.h"
 
 #include <QTest>
 
@@ -285,6 +285,31 @@ inline void aScanGoesBySlotThenByUnsignedBytes(StoreHarness& harness)
     }
 }
 
+// Some records are on the disk, and some changes are only in memory.
+inline void aPrefixScanSkipsOtherKeys(StoreHarness& harness)
+{
+    for (const char* key : {"a", "b", "b1", "b2", "b\xFF\xFF", "c"})
+        QVERIFY(harness.writeAndSettle(put(9, key, "old")));
+    harness.reopen();
+    WriteBatch batch;
+    batch.removeObject(Slot{9}, keyOf("b2"));
+    batch.putObject(Slot{10}, keyOf("ab"), "new", true);
+    batch.putObject(Slot{10}, keyOf("b0"), "new", true);
+    batch.putObject(Slot{11}, keyOf("b3"), "new", true);
+    QVERIFY(harness.writeAndSettle(std::move(batch)));
+    QByteArrayList found;
+    for (std::optional<ObjectCursor> from = ObjectCursor{}; from;) {
+        const Result<ObjectPage> page = scanWithPrefix(
+            harness.store(),
+            {.from = *from, .last = Slot{10}, .prefix = "b", .maxRecords = 2, .maxBytes = 1000});
+        QVERIFY(page);
+        for (const ObjectRecord& record : page->records)
+            found.append(record.key.bytes());
+        from = page->next;
+    }
+    QCOMPARE(found, (QByteArrayList{"b", "b1", "b\xFF\xFF", "b0"}));
+}
+
 inline void aScanGoesOnAfterItsCursorAndSaysWhenItIsDone(StoreHarness& harness)
 {
     for (const char* key : {"a", "b", "c"})
@@ -424,6 +449,7 @@ inline constexpr Case cases[] = {
     {"the same key in two slots", theSameKeyInTwoSlotsIsTwoObjects},
     {"any bytes", keysAndValuesMayHoldAnyBytes},
     {"the order of a scan", aScanGoesBySlotThenByUnsignedBytes},
+    {"a scan by prefix", aPrefixScanSkipsOtherKeys},
     {"the pages of a scan", aScanGoesOnAfterItsCursorAndSaysWhenItIsDone},
     {"side tables are ordered maps", sideTablesAreOrderedMapsOfTheirOwn},
     {"a further side table", aFurtherSideTableIsOneLikeTheOthers},
