@@ -146,12 +146,12 @@ void KeyboardTest::keysFindsAndInspectsAKey()
 {
     press("Ctrl+2");
     type(u"cab"_s);
-    QTRY_COMPARE_WITH_TIMEOUT(label("keysFoot"), u"No key begins with this."_s, patienceMs);
+    QTRY_COMPARE_WITH_TIMEOUT(label("keysEmpty"), u"No key begins with this."_s, patienceMs);
     press("Backspace");
     QTRY_COMPARE_WITH_TIMEOUT(rows("keyTable"), 1, patienceMs);
     QVERIFY(tabTo(part("keyTable")));
-    QTRY_COMPARE_WITH_TIMEOUT(shown("inspectedKey"), 1, patienceMs);
-    QCOMPARE(label("inspectedKey"), u"cart"_s);
+    QCOMPARE(m_window->session().selectedKey(), *Key::fromBytes("cart"));
+    QCOMPARE(part<QAbstractItemView>("keyTable")->currentIndex().data().toString(), u"cart"_s);
 }
 
 void KeyboardTest::thePaletteFindsAKeyByItsBeginning()

@@ -113,17 +113,15 @@ void PageModelsTest::aReplicaThatDiffersIsNamed()
     const QString one = QStringLiteral("a:1");
     const QString two = QStringLiteral("b:1");
     placement.replicas = {replica("n1", {one, two}), replica("n2", {two, one}), replica("n3", {one})};
-    KeyDetail detail = detailOf(placement);
-    QCOMPARE(detail.siblings, 2);
-    QCOMPARE(detail.bytes, 20);
-    QCOMPARE(detail.agreeing, 2);
+    const KeyDetail detail = detailOf({placement});
+    QCOMPARE(detail.differing, QStringList{QStringLiteral("n3")});
     QCOMPARE(detail.exception, QStringLiteral("n3 differs"));
     placement.replicas[2] = replica("n3", {});
-    QCOMPARE(detailOf(placement).exception, QStringLiteral("n3 does not have it"));
+    QCOMPARE(detailOf({placement}).exception, QStringLiteral("n3 does not have it"));
     placement.replicas[2].siblings.reset();
-    QCOMPARE(detailOf(placement).exception, QStringLiteral("n3 is silent"));
+    QCOMPARE(detailOf({placement}).exception, QStringLiteral("n3 is silent"));
     placement.replicas = {replica("n1", {one}), replica("n2", {})};
-    QCOMPARE(detailOf(placement).siblings, 1);
+    QCOMPARE(detailOf({placement}).differing, QStringList{QStringLiteral("n2")});
 }
 
 void PageModelsTest::conflictsComeAndGo()

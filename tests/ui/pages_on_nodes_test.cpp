@@ -159,10 +159,10 @@ void PagesOnNodesTest::keysAreFoundByTheirBeginning()
     QTRY_COMPARE_WITH_TIMEOUT(rows("keyTable"), 50, patienceMs);
     // What only the replicas know arrives for the rows on the screen.
     const QAbstractItemModel* model = part<QTableView>("keyTable")->model();
-    QTRY_COMPARE_WITH_TIMEOUT(model->index(0, model->columnCount() - 1).data().toString(),
-                              QStringLiteral("3 of 3"), patienceMs);
+    QTRY_COMPARE_WITH_TIMEOUT(model->index(0, 1).data().toString(), QStringLiteral(R"({"milk":0})"),
+                              patienceMs);
     part<QTableView>("keyTable")->selectRow(3);
-    QTRY_VERIFY(part<QLabel>("inspectedKey")->isVisible());
+    QCOMPARE(m_window->session().selectedKey(), *Key::fromBytes("cart:4703"));
     shoot(QStringLiteral("keys"));
 }
 
@@ -199,7 +199,7 @@ void PagesOnNodesTest::selectedKeysAreExportedDeletedAndImported()
 void PagesOnNodesTest::aNewKeyAppearsByItself()
 {
     QTest::keyClicks(part<QLineEdit>("keyPrefix"), QStringLiteral("new:"));
-    QTRY_COMPARE_WITH_TIMEOUT(label("keysFoot"), QStringLiteral("No key begins with this."), patienceMs);
+    QTRY_COMPARE_WITH_TIMEOUT(label("keysEmpty"), QStringLiteral("No key begins with this."), patienceMs);
     // More keys than were deleted before, so that the cluster's count differs from every earlier one.
     for (int i = 0; i < 12; ++i)
         QVERIFY(put("new:" + QByteArray::number(i), "v"));

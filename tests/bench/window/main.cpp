@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "tests/bench/window/keys_server.h"
 #include "tests/bench/window/live_cluster.h"
 #include "tests/bench/window/long_replay.h"
+#include "tests/bench/window/many_keys.h"
 #include "tests/bench/window/measures.h"
 #include "tests/ui/fake_source.h"
 #include "tests/ui/sample_cluster.h"
@@ -13,9 +13,6 @@
 #include <QElapsedTimer>
 #include <QListView>
 #include <QMouseEvent>
-#include <QPushButton>
-#include <QScrollBar>
-#include <QTableView>
 #include <QTemporaryDir>
 
 #include <cstdio>
@@ -107,35 +104,6 @@ void measureZoom()
     }
     print("1 000 nodes, zooming and panning: a frame, median", percentile(frames, 50), "ms", "16 ms");
     print("1 000 nodes, zooming and panning: a frame, p99", percentile(frames, 99), "ms", "33 ms");
-}
-
-void measureKeys()
-{
-    constexpr int keys = 1'000'000;
-    const KeysServer server(keys);
-    FakeSource source;
-    source.nowSnapshot = sample::snapshot();
-    source.nobody.setNodes({server.url()});
-    const double before = residentMegabytes();
-    Opened opened(source);
-    auto* table = opened.window.findChild<QTableView*>(QStringLiteral("keyTable"));
-    QElapsedTimer time;
-    time.start();
-    opened.window.openPage(QStringLiteral("keys"));
-    until([&] { return table->model()->rowCount() > 0; });
-    print("a million keys: first rows", static_cast<double>(time.elapsed()), "ms", "200 ms");
-    opened.window.findChild<QPushButton*>(QStringLiteral("selectAllKeys"))->click();
-    print("a million keys: all listed", until([&] { return table->model()->rowCount() == keys; }), "ms", "");
-    table->clearSelection();
-    QScrollBar* bar = table->verticalScrollBar();
-    QList<double> frames;
-    for (int step = 0; step < 1000; ++step)
-        frames.append(frame(
-            [&] { bar->setValue(step % 2 ? bar->value() + 90 : bar->maximum() / framesWatched * step); }));
-    print("a million keys, scrolling: a frame, median", percentile(frames, 50), "ms", "");
-    print("a million keys, scrolling: the longest frame", percentile(frames, 100), "ms", "32 ms");
-    print("a million keys: memory of the window", residentMegabytes(), "MB", "300 MB");
-    print("a million keys: of that before the listing", before, "MB", "");
 }
 
 void measureEvents()

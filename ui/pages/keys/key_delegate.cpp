@@ -12,12 +12,13 @@ namespace ringmaster {
 namespace {
 
 constexpr int keyCellMargin = 8;
-constexpr double ownerSignSize = 10;
-constexpr int ownerGap = 5;
+constexpr int ownerSignSize = 12;
+constexpr int ownerSignStep = 16;
 
-QRectF signBox(const QRect& box, double left)
+QRectF signBox(const QRect& box, int place)
 {
-    return {left, box.center().y() - ownerSignSize / 2 + 0.5, ownerSignSize, ownerSignSize};
+    return QRect(box.left() + place * ownerSignStep, box.center().y() - ownerSignSize / 2 + 1, ownerSignSize,
+                 ownerSignSize);
 }
 
 } // namespace
@@ -28,18 +29,29 @@ KeyDelegate::KeyDelegate(const KeyTableModel& model, const Theme& theme, QObject
     , m_theme(theme)
 {}
 
-QColor KeyDelegate::colourOf(int row, int column) const
+QFont KeyDelegate::dataFont() const
 {
-    const Palette& palette = m_theme.palette();
-    const KeyDetail* detail = m_model.detailAt(row);
-    if (column == KeyTableModel::KeyColumn)
-        return palette.text;
-    const bool hasSiblings = detail != nullptr && detail->siblings > 1;
-    const bool differs = detail != nullptr && !detail->exception.isEmpty();
-    if ((column == KeyTableModel::SiblingsColumn && hasSiblings) ||
-        (column == KeyTableModel::ReplicasColumn && differs))
-        return palette.warningText;
-    return palette.secondary;
+    QFont font = m_theme.font(FontRole::Mono);
+    font.setPixelSize(12);
+    return font;
+}
+
+int KeyDelegate::widthOfCopies(int replicas)
+{
+    return 2 * keyCellMargin + replicas * ownerSignStep + ownerSignSize;
+}
+
+int KeyDelegate::widthOfKey(const QString& key) const
+{
+    return 3 * keyCellMargin + QFontMetrics(dataFont()).horizontalAdvance(key);
+}
+
+QRect KeyDelegate::mergeOfferIn(const QRect& cell, const QModelIndex& index) const
+{
+    if (index.column() != KeyTableModel::ValueColumn || !m_model.isConflictAt(index.row()))
+        return {};
+    const int words = QFontMetrics(m_theme.font(FontRole::Strong)).horizontalAdvance(index.data().toString());
+    return cell & QRect(cell.left() + keyCellMargin, cell.top(), ownerSignStep + words, cell.height());
 }
 
 void KeyDelegate::paint(QPainter* painter, const QStyleOptionViewItem& option, const QModelIndex& index) const
@@ -48,20 +60,27 @@ void KeyDelegate::paint(QPainter* painter, const QStyleOptionViewItem& option, c
     painter->save();
     painter->setRenderHint(QPainter::Antialiasing);
     paintRowGround(*painter, option, palette);
-
     QRect box = option.rect.adjusted(keyCellMargin, 0, -keyCellMargin, 0);
-    painter->setFont(
-        m_theme.font(index.column() == KeyTableModel::KeyColumn ? FontRole::Mono : FontRole::Secondary));
-    if (index.column() == KeyTableModel::OwnersColumn) {
-        paintOwners(*painter, box, index.row());
+    const int column = index.column();
+    const KeyDetail* detail = m_model.detailAt(index.row());
+    const int siblings = detail != nullptr && column == KeyTableModel::ValueColumn ? detail->siblings : 0;
+    const bool isData = column == KeyTableModel::KeyColumn || siblings == 1;
+    painter->setFont(isData ? dataFont()
+                            : m_theme.font(siblings > 1 ? FontRole::Strong : FontRole::Secondary));
+    if (siblings > 1) {
+        drawHealth(*painter, signBox(box, 0), Health::Warning, palette);
+        box.setLeft(box.left() + ownerSignStep);
+    }
+    painter->setPen(column == KeyTableModel::KeyColumn ? palette.text
+                    : siblings > 1                     ? palette.warningText
+                                                       : palette.secondary);
+    if (column == KeyTableModel::CopiesColumn) {
+        paintCopies(*painter, box, index.row());
+    } else if (column == KeyTableModel::KeyColumn) { // neighbours differ at their ends
+        painter->drawText(
+            box, Qt::AlignVCenter | Qt::TextSingleLine,
+            painter->fontMetrics().elidedText(index.data().toString(), Qt::ElideMiddle, box.width()));
     } else {
-        const KeyDetail* detail = m_model.detailAt(index.row());
-        if (index.column() == KeyTableModel::ReplicasColumn && detail != nullptr && detail->replicas > 0) {
-            drawHealth(*painter, signBox(box, box.left()),
-                       detail->exception.isEmpty() ? Health::Good : Health::Warning, palette);
-            box.setLeft(box.left() + int(ownerSignSize) + ownerGap);
-        }
-        painter->setPen(colourOf(index.row(), index.column()));
         paintCut(*painter, box, Qt::Alignment(index.data(Qt::TextAlignmentRole).toInt()),
                  index.data().toString());
     }
@@ -69,26 +88,21 @@ void KeyDelegate::paint(QPainter* painter, const QStyleOptionViewItem& option, c
     painter->restore();
 }
 
-void KeyDelegate::paintOwners(QPainter& painter, const QRect& box, int row) const
+void KeyDelegate::paintCopies(QPainter& painter, const QRect& box, int row) const
 {
     const Palette& palette = m_theme.palette();
-    double left = box.left();
-    const QList<KeyOwner> owners = m_model.ownersAt(row);
-    for (const KeyOwner& owner : owners) {
-        const double width = ownerSignSize + ownerGap + painter.fontMetrics().horizontalAdvance(owner.name);
-        if (left + width > box.right() + 1) {
-            painter.setPen(palette.secondary);
-            painter.drawText(QRectF(left, box.top(), box.right() - left, box.height()),
-                             Qt::AlignVCenter | Qt::TextSingleLine, QStringLiteral("…"));
-            return;
-        }
-        drawNodeSign(painter, signBox(box, left), palette, owner.hue,
-                     owner.down ? NodeSign::Crossed : NodeSign::Solid, palette.background);
-        painter.setPen(palette.text);
-        painter.drawText(QRectF(left + ownerSignSize + ownerGap, box.top(), width, box.height()),
-                         Qt::AlignVCenter | Qt::TextSingleLine, owner.name);
-        left += width + 2 * ownerGap;
+    const KeyDetail* detail = m_model.detailAt(row);
+    const QStringList differing = detail != nullptr ? detail->differing : QStringList();
+
+    int place = 0;
+    for (const KeyOwner& owner : m_model.ownersAt(row)) {
+        const NodeSign sign = owner.down                       ? NodeSign::Crossed
+                              : differing.contains(owner.name) ? NodeSign::Hollow
+                                                               : NodeSign::Solid;
+        drawNodeSign(painter, signBox(box, place++), palette, owner.hue, sign, palette.panel);
     }
+    if (!differing.isEmpty())
+        drawHealth(painter, signBox(box, place), Health::Warning, palette);
 }
 
 } // namespace ringmaster

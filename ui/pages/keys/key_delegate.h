@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Paints a row of the key table: owners with the marks of their nodes, and a sign where replicas differ.
+// Paints a row of the key table: a mark for each node that holds a copy, and signs for a conflict and for
+// copies that differ.
 #pragma once
 
 #include "ui/theme/theme.h"
@@ -18,9 +19,15 @@ public:
     void paint(QPainter* painter, const QStyleOptionViewItem& option,
                const QModelIndex& index) const override;
 
+    // Returns the part of the cell that offers a merge; empty if the cell offers none.
+    QRect mergeOfferIn(const QRect& cell, const QModelIndex& index) const;
+    // Return the widths of columns with this content.
+    static int widthOfCopies(int replicas);
+    int widthOfKey(const QString& key) const;
+
 private:
-    void paintOwners(QPainter& painter, const QRect& box, int row) const;
-    QColor colourOf(int row, int column) const;
+    QFont dataFont() const;
+    void paintCopies(QPainter& painter, const QRect& box, int row) const;
 
     const KeyTableModel& m_model;
     const Theme& m_theme;

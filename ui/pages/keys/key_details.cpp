@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/pages/keys/key_details.h"
 
-#include <algorithm>
+#include "ui/session/words.h"
 
 namespace ringmaster {
 
@@ -24,47 +24,58 @@ QString exceptionOf(const ClientPlacement::Replica& replica)
                                        : KeyDetails::tr("%1 differs").arg(replica.node);
 }
 
-} // namespace
-
-KeyDetail detailOf(const ClientPlacement& placement)
+QStringList dotsOfMost(const ClientPlacement& placement)
 {
-    KeyDetail detail;
-    detail.replicas = static_cast<int>(placement.replicas.size());
     QMap<QStringList, int> groups;
     for (const ClientPlacement::Replica& replica : placement.replicas) {
         if (replica.siblings)
             ++groups[dotsOf(replica)];
     }
-    QStringList state;
+    QStringList dots;
+    int most = 0;
     for (auto group = groups.cbegin(); group != groups.cend(); ++group) {
         // Between equal groups the one that holds something counts.
-        if (group.value() > detail.agreeing || (group.value() == detail.agreeing && state.isEmpty())) {
-            state = group.key();
-            detail.agreeing = group.value();
+        if (group.value() > most || (group.value() == most && dots.isEmpty())) {
+            dots = group.key();
+            most = group.value();
         }
     }
+    return dots;
+}
+
+QString previewLine(const KeySummary& summary)
+{
+    const QString line =
+        visibleBytes(isUtf8(summary.preview) ? summary.preview.simplified() : summary.preview);
+    return summary.preview.size() < summary.bytes ? line + u'…' : line;
+}
+
+} // namespace
+
+KeyDetail detailOf(const KeySummary& summary)
+{
+    KeyDetail detail{.siblings = summary.siblings,
+                     .isAbsent = summary.isAbsent(),
+                     .bytes = summary.bytes,
+                     .preview = previewLine(summary)};
+    if (summary.ttl.count() > 0)
+        detail.expiry.setRemainingTime(summary.ttl);
+    const QStringList usual = dotsOfMost(summary.placement);
     QStringList exceptions;
-    bool isCounted = false;
-    for (const ClientPlacement::Replica& replica : placement.replicas) {
-        if (!replica.siblings || dotsOf(replica) != state) {
-            exceptions.append(exceptionOf(replica));
+    for (const ClientPlacement::Replica& replica : summary.placement.replicas) {
+        if (replica.siblings && dotsOf(replica) == usual)
             continue;
-        }
-        for (const ClientSibling& sibling : *replica.siblings) {
-            if (isCounted || sibling.deleted)
-                continue;
-            ++detail.siblings;
-            detail.bytes += sibling.bytes;
-        }
-        isCounted = true;
+        exceptions.append(exceptionOf(replica));
+        if (replica.siblings)
+            detail.differing.append(replica.node);
     }
     detail.exception = exceptions.join(QStringLiteral(", "));
     return detail;
 }
 
-KeyDetails::KeyDetails(KeyValuePort& port, QObject* parent)
+KeyDetails::KeyDetails(NodeClient& client, QObject* parent)
     : QObject(parent)
-    , m_port(port)
+    , m_client(client)
     , m_known(mostKept)
 {}
 
@@ -80,24 +91,27 @@ void KeyDetails::refresh()
     askNext();
 }
 
+void KeyDetails::check(const Key& key)
+{
+    const QByteArray& bytes = key.bytes();
+    const PendingCall& call = m_calls[bytes] = std::make_unique<QObject>();
+    askKeySummary(m_client, key, call.get(), [this, bytes](const ClientResult<KeySummary>& summary) {
+        finish(m_calls.extract(bytes).mapped());
+        m_fresh.insert(bytes); // a key without an answer stays unknown until refresh()
+        m_known.insert(bytes, new KeyDetail(summary ? detailOf(*summary) : KeyDetail()));
+        Q_EMIT arrived(bytes);
+        askNext();
+    });
+}
+
 void KeyDetails::askNext()
 {
     for (const QByteArray& bytes : std::as_const(m_wanted)) {
         if (m_calls.size() >= mostAtOnce)
             return;
         const Result<Key> key = Key::fromBytes(bytes);
-        if (!key || m_fresh.contains(bytes) || m_calls.contains(bytes))
-            continue;
-        m_calls[bytes] =
-            m_port.placement(*key, [this, bytes](const ClientResult<ClientPlacement>& placement) {
-                const auto call = m_calls.extract(bytes);
-                call.mapped().release()->deleteLater(); // its callback is running
-                // A placement that cannot be had stays unknown until refresh().
-                m_fresh.insert(bytes);
-                m_known.insert(bytes, new KeyDetail(placement ? detailOf(*placement) : KeyDetail()));
-                Q_EMIT arrived(bytes);
-                askNext();
-            });
+        if (key && !m_fresh.contains(bytes) && !m_calls.contains(bytes))
+            check(*key);
     }
 }
 

@@ -1,28 +1,29 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What the replicas of a key hold, for the rows that are on the screen: how many siblings, how large, and
-// whether the replicas agree. Asks for a few keys at a time and remembers the latest answers.
+// What the replicas know of the keys that are on the screen. Asks for a few keys at a time and remembers the
+// latest answers. GUI thread.
 #pragma once
 
+#include "nodecore/client/listing/key_summary.h"
 #include "ui/session/key_value_port.h"
 
 #include <QCache>
-#include <QHash>
-#include <QObject>
+#include <QDeadlineTimer>
 #include <QSet>
 
 namespace ringmaster {
 
 struct KeyDetail {
-    int siblings = 0; // living versions on most replicas; 0: deleted
-    qint64 bytes = 0; // of these together
-    int agreeing = 0; // replicas that hold the same versions
-    int replicas = 0;
-    QString exception; // of the replicas that differ: "n4 differs", "n4 does not have it"
-    friend bool operator==(const KeyDetail&, const KeyDetail&) = default;
+    int siblings = 0; // 0: no value is known
+    bool isAbsent = false;
+    qint64 bytes = 0;
+    QString preview = {}; // one line
+    QDeadlineTimer expiry{QDeadlineTimer::Forever};
+    QStringList differing = {}; // nodes that have answered with another copy than most
+    QString exception = {};     // "n4 differs", "n4 does not have it", "n4 is silent"
 };
 
-// Replicas that hold the same dots agree; the largest such group is taken for the key's state.
-KeyDetail detailOf(const ClientPlacement& placement);
+// Replicas that hold the same dots agree; those outside the largest such group differ.
+KeyDetail detailOf(const KeySummary& summary);
 
 class KeyDetails : public QObject {
     Q_OBJECT
@@ -30,23 +31,25 @@ public:
     static constexpr int mostKept = 2000;
     static constexpr int mostAtOnce = 8;
 
-    // port must outlive this object.
-    explicit KeyDetails(KeyValuePort& port, QObject* parent = nullptr);
+    // client must outlive this object.
+    explicit KeyDetails(NodeClient& client, QObject* parent = nullptr);
 
     // Asks for those of these keys that are not known, in this order, and for no others any more.
     void want(const QList<QByteArray>& keys);
     // Asks again for what is wanted. The old answers stay until the new ones arrive.
     void refresh();
+    // Asks for this key at once, wanted or not.
+    void check(const Key& key);
     // Null: not known. Valid until the next call of any function.
     const KeyDetail* of(const QByteArray& key) const { return m_known.object(key); }
 
 Q_SIGNALS:
-    void arrived(const QByteArray& key);
+    void arrived(const QByteArray& key); // of() has its answer
 
 private:
     void askNext();
 
-    KeyValuePort& m_port;
+    NodeClient& m_client;
     QCache<QByteArray, KeyDetail> m_known;
     QSet<QByteArray> m_fresh; // keys that were answered since the last refresh()
     QList<QByteArray> m_wanted;

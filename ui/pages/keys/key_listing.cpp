@@ -3,85 +3,107 @@
 
 namespace ringmaster {
 
-namespace {
-
-constexpr int keysAPage = 500;
-
-} // namespace
-
-KeyListing::KeyListing(NodeClient& client, QObject* parent)
-    : QObject(parent)
-    , m_client(client)
-{}
-
-void KeyListing::begin(const QByteArray& prefix)
+KeyListing::KeyListing(KeyQuery query, SortedKeys known, SortedKeys::Stamp stamp)
+    : m_query(std::move(query))
+    , m_keys(std::move(known))
 {
-    m_call.reset();
-    Q_EMIT begun();
-    m_prefix = prefix;
-    m_keys.clear();
-    m_cursor.clear();
-    m_nextSlot = 0;
-    m_state = State::Paused;
-    more();
+    if (isFull())
+        m_keys = {};
+    repeat(stamp, Cause::User);
 }
 
-void KeyListing::more()
+void KeyListing::repeat(SortedKeys::Stamp stamp, Cause cause)
 {
-    if (m_state != State::Paused && m_state != State::Failed)
-        return;
-    m_wanted = m_keys.size() + keysAPage;
-    enter(State::Reading);
-    ask();
-}
-
-void KeyListing::pause()
-{
-    if (m_state != State::Reading)
-        return;
-    m_call.reset();
-    enter(State::Paused);
-}
-
-double KeyListing::share() const
-{
-    return m_state == State::Ended ? 1 : static_cast<double>(m_nextSlot) / slotCount;
-}
-
-void KeyListing::ask()
-{
-    m_call = std::make_unique<QObject>();
-    m_client.keys(m_prefix, m_cursor, keysAPage, m_call.get(),
-                  [this](const ClientResult<ClientKeysPage>& page) { take(page); });
-}
-
-void KeyListing::take(const ClientResult<ClientKeysPage>& page)
-{
-    m_call.release()->deleteLater(); // its callback is running
-    if (!page) {
-        m_problem = page.error().message;
-        return enter(State::Failed);
+    if (m_state == State::Full) { // without an end, the search would never drop a deleted key
+        m_keys = {};
+        Q_EMIT keysChanged();
     }
-    const int first = m_keys.size();
-    if (!m_keys.append(page->keys))
-        return enter(State::Full);
-    m_cursor = page->nextCursor;
-    m_nextSlot = page->nextSlot;
-    const State next = m_cursor.isEmpty()         ? State::Ended
-                       : m_keys.size() < m_wanted ? State::Reading
-                                                  : State::Paused;
-    m_state = next;
-    if (!page->keys.isEmpty())
-        Q_EMIT arrived(first, static_cast<int>(page->keys.size()));
-    Q_EMIT stateChanged();
-    if (m_state == State::Reading && !m_call)
-        ask();
+    m_search = std::make_unique<KeySearch>(m_query);
+    connect(m_search.get(), &KeySearch::found, this, &KeyListing::take);
+    connect(m_search.get(), &KeySearch::ended, this, &KeyListing::conclude);
+    m_stamp = stamp;
+    m_state = State::Waiting;
+    m_cause = cause;
+    m_isOutdated = false;
+    m_took = {};
+    m_sincePage.start();
 }
 
-void KeyListing::enter(State state)
+void KeyListing::run(const QList<QUrl>& nodes)
 {
-    m_state = state;
-    Q_EMIT stateChanged();
+    if (m_state != State::Waiting)
+        return;
+    m_state = State::Reading;
+    m_sincePage.start();
+    m_search->run(nodes);
+}
+
+void KeyListing::suspend()
+{
+    m_search->pause();
+    if (m_state == State::Reading)
+        m_state = State::Waiting;
+}
+
+void KeyListing::stop()
+{
+    suspend();
+    if (m_state == State::Waiting)
+        m_state = State::Stopped;
+}
+
+void KeyListing::resume()
+{
+    if (m_state == State::Stopped || m_state == State::Failed)
+        m_state = State::Waiting;
+}
+
+void KeyListing::add(const QList<QByteArray>& keys, SortedKeys::Stamp stamp)
+{
+    const int before = m_keys.size();
+    for (const QByteArray& key : keys) {
+        if (!isFull())
+            m_keys.insert(key, stamp);
+    }
+    if (m_keys.size() != before)
+        Q_EMIT keysChanged();
+}
+
+void KeyListing::remove(const QByteArray& key)
+{
+    if (m_keys.remove(key))
+        Q_EMIT keysChanged();
+}
+
+void KeyListing::removeOlder(const QByteArray& prefix, SortedKeys::Stamp stamp)
+{
+    if (!isFull() && m_keys.removeOlder(prefix, stamp) > 0) // add() renews no stamp in a full listing
+        Q_EMIT keysChanged();
+}
+
+void KeyListing::take(const QList<QByteArray>& keys)
+{
+    m_took += std::chrono::milliseconds(m_sincePage.restart());
+    add(keys, m_stamp);
+    Q_EMIT found(keys);
+    if (!isFull())
+        return;
+    m_search->pause();
+    m_state = State::Full;
+    m_hasAll = false;
+    Q_EMIT ended();
+}
+
+void KeyListing::conclude()
+{
+    if (m_state == State::Full)
+        return;
+    m_state = m_search->state() == KeySearch::State::Complete ? State::Complete : State::Failed;
+    if (m_state == State::Complete) {
+        m_hasAll = true;
+        removeOlder({}, m_stamp);
+    }
+    Q_EMIT ended();
 }
 
 } // namespace ringmaster

@@ -1,65 +1,83 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Lists the cluster's keys with a prefix, page by page, as rows are wanted. GUI thread.
-//
-// The cluster lists keys in ring order and looks at a bounded number of keys for each page, so with a rare
-// prefix many pages are empty: the listing then goes on by itself until it has rows to show.
+// The keys that a query has found so far, sorted. The search can be repeated: the keys stay meanwhile, and
+// those that it has not found again are dropped at its end. GUI thread.
 #pragma once
 
-#include "nodecore/client/node_client.h"
-#include "ui/flows/bulk/packed_keys.h"
+#include "nodecore/client/listing/key_search.h"
+#include "nodecore/client/listing/sorted_keys.h"
 
-#include <QObject>
-
-#include <memory>
+#include <QElapsedTimer>
 
 namespace ringmaster {
 
 class KeyListing : public QObject {
     Q_OBJECT
 public:
+    static constexpr int mostKeys = 2'000'000;
+    static constexpr qint64 mostBytes = 48 * 1024 * 1024; // of the keys
+
     enum class State {
+        Waiting, // for run()
         Reading,
-        Paused, // there is more
-        Ended,  // all keys are here
+        Stopped, // by the user
+        Complete,
         Full,   // there are more keys than are kept in memory
-        Failed, // see problem(); more() tries again
+        Failed, // see problem()
+    };
+    enum class Cause {
+        User,
+        Change, // of the cluster; such a search shows no progress
     };
 
-    // client must outlive the listing.
-    explicit KeyListing(NodeClient& client, QObject* parent = nullptr);
+    // known: keys that are shown until the first search has ended. The state is Waiting.
+    KeyListing(KeyQuery query, SortedKeys known, SortedKeys::Stamp stamp);
 
-    // Forgets all keys and begins anew.
-    void begin(const QByteArray& prefix);
-    // Reads another page. Does nothing while one is being read, and at the end.
-    void more();
-    // Stops reading; more() goes on.
-    void pause();
+    // Prepares another search. stamp: larger than every stamp before.
+    void repeat(SortedKeys::Stamp stamp, Cause cause);
+    void run(const QList<QUrl>& nodes); // if Waiting
+    void suspend();                     // from Reading to Waiting
+    void stop();                        // from Reading or Waiting to Stopped
+    void resume();                      // from Stopped or Failed to Waiting
 
+    // Take knowledge from elsewhere. add() ignores keys for which there is no room.
+    void add(const QList<QByteArray>& keys, SortedKeys::Stamp stamp);
+    void remove(const QByteArray& key);
+    void removeOlder(const QByteArray& prefix, SortedKeys::Stamp stamp);
+    void markOutdated() { m_isOutdated = true; }
+
+    const KeyQuery& query() const { return m_query; }
+    const SortedKeys& keys() const { return m_keys; }
+    SortedKeys::Stamp stamp() const { return m_stamp; }
     State state() const { return m_state; }
-    const PackedKeys& keys() const { return m_keys; }
-    const QByteArray& prefix() const { return m_prefix; }
-    const QString& problem() const { return m_problem; }
-    double share() const; // of the ring that was looked through, 0 to 1
+    Cause cause() const { return m_cause; }
+    bool hasAll() const { return m_hasAll; }         // a search has been complete
+    bool isOutdated() const { return m_isOutdated; } // keys may have changed since the search began
+    double share() const { return m_search->share(); }
+    const QString& problem() const { return m_search->error().message; }
+    // The time for which the search has run, and the time since its last page.
+    std::chrono::milliseconds took() const { return m_took; }
+    std::chrono::milliseconds idleFor() const { return std::chrono::milliseconds(m_sincePage.elapsed()); }
 
 Q_SIGNALS:
-    void begun();                       // keys() is about to be emptied
-    void arrived(int first, int count); // rows of keys()
-    void stateChanged();
+    void found(const QList<QByteArray>& keys); // one page; may be empty
+    void keysChanged();
+    void ended(); // the state is Complete, Full or Failed
 
 private:
-    void ask();
-    void take(const ClientResult<ClientKeysPage>& page);
-    void enter(State state);
+    bool isFull() const { return m_keys.size() >= mostKeys || m_keys.bytes() >= mostBytes; }
+    void take(const QList<QByteArray>& keys);
+    void conclude();
 
-    NodeClient& m_client;
-    QByteArray m_prefix;
-    PackedKeys m_keys;
-    QString m_cursor;
-    int m_nextSlot = 0;
-    int m_wanted = 0; // rows after which the listing pauses
-    State m_state = State::Ended;
-    QString m_problem;
-    std::unique_ptr<QObject> m_call; // deleted: its answer is ignored
+    KeyQuery m_query;
+    SortedKeys m_keys;
+    std::unique_ptr<KeySearch> m_search;
+    SortedKeys::Stamp m_stamp = 0;
+    State m_state = State::Waiting;
+    Cause m_cause = Cause::User;
+    bool m_hasAll = false;
+    bool m_isOutdated = false;
+    std::chrono::milliseconds m_took{0};
+    QElapsedTimer m_sincePage;
 };
 
 } // namespace ringmaster

@@ -2,37 +2,76 @@
 #include "ui/pages/keys/key_table_model.h"
 
 #include "ui/session/words.h"
+#include "ui/theme/style_sheet.h"
 
 namespace ringmaster {
 
-KeyTableModel::KeyTableModel(const KeyListing& listing, const KeyDetails& details, QObject* parent)
+namespace {
+
+constexpr qsizetype mostKeyLettersShown = 512;
+
+QVariant alignmentOfKeyColumn(int column)
+{
+    return QVariant((column == KeyTableModel::SizeColumn ? Qt::AlignRight : Qt::AlignLeft) |
+                    Qt::AlignVCenter);
+}
+
+} // namespace
+
+KeyTableModel::KeyTableModel(const KeyDetails& details, QObject* parent)
     : QAbstractTableModel(parent)
-    , m_listing(listing)
     , m_details(details)
 {
-    connect(&m_listing, &KeyListing::begun, this, [this] {
-        beginResetModel();
-        m_rows = 0;
-        endResetModel();
-    });
-    connect(&m_listing, &KeyListing::arrived, this, [this](int first, int count) {
-        beginInsertRows({}, first, first + count - 1);
-        m_rows = first + count;
-        endInsertRows();
-    });
-    connect(&m_details, &KeyDetails::arrived, this, [this] {
-        // Which row the key is in is not known; only rows on the screen are painted again.
-        if (m_rows > 0)
-            Q_EMIT dataChanged(index(0, SiblingsColumn), index(m_rows - 1, ReplicasColumn));
+    connect(&m_details, &KeyDetails::arrived, this, [this](const QByteArray& key) {
+        if (const std::optional<int> row = m_keys.positionOf(key))
+            Q_EMIT dataChanged(index(*row, ValueColumn), index(*row, CopiesColumn));
     });
 }
 
 void KeyTableModel::setFacts(const ClusterFacts& facts)
 {
-    const bool isOther = !(facts.ring == m_facts.ring) || facts.snapshot.members != m_facts.snapshot.members;
+    const auto looksAlike = [](const MemberSnapshot& a, const MemberSnapshot& b) {
+        return a.name == b.name && a.reachable == b.reachable;
+    };
+    const bool isSame = facts.ring == m_facts.ring &&
+                        std::ranges::equal(facts.snapshot.members, m_facts.snapshot.members, looksAlike);
     m_facts = facts;
-    if (isOther && m_rows > 0)
-        Q_EMIT dataChanged(index(0, SlotColumn), index(m_rows - 1, OwnersColumn));
+    if (!isSame && m_rows > 0)
+        Q_EMIT dataChanged(index(0, CopiesColumn), index(m_rows - 1, CopiesColumn));
+}
+
+// Thousands of keys arrive at scattered places, and a signal for each would cost the view a pass over all its
+// rows. So rows are added and removed at the end, and one change of the layout moves the keys.
+void KeyTableModel::updateKeys(const SortedKeys& keys)
+{
+    if (keys.size() > m_rows) {
+        beginInsertRows({}, m_rows, keys.size() - 1);
+        m_rows = keys.size();
+        endInsertRows();
+    }
+    Q_EMIT layoutAboutToBeChanged({}, VerticalSortHint);
+    const QModelIndexList before = persistentIndexList();
+    QModelIndexList after;
+    for (const QModelIndex& old : before) {
+        const std::optional<int> row = keys.positionOf(keyAt(old.row()));
+        after.append(row ? index(*row, old.column()) : QModelIndex());
+    }
+    m_keys = keys;
+    changePersistentIndexList(before, after);
+    Q_EMIT layoutChanged({}, VerticalSortHint);
+    if (keys.size() < m_rows) {
+        beginRemoveRows({}, keys.size(), m_rows - 1);
+        m_rows = keys.size();
+        endRemoveRows();
+    }
+}
+
+void KeyTableModel::resetKeys(const SortedKeys& keys)
+{
+    beginResetModel();
+    m_keys = keys;
+    m_rows = keys.size();
+    endResetModel();
 }
 
 QList<KeyOwner> KeyTableModel::ownersAt(int row) const
@@ -48,6 +87,12 @@ QList<KeyOwner> KeyTableModel::ownersAt(int row) const
     return owners;
 }
 
+bool KeyTableModel::isConflictAt(int row) const
+{
+    const KeyDetail* detail = detailAt(row);
+    return detail != nullptr && detail->siblings > 1;
+}
+
 int KeyTableModel::rowCount(const QModelIndex& parent) const
 {
     return parent.isValid() ? 0 : m_rows;
@@ -58,32 +103,37 @@ int KeyTableModel::columnCount(const QModelIndex& parent) const
     return parent.isValid() ? 0 : ColumnCount;
 }
 
+QString KeyTableModel::copiesAt(int row) const
+{
+    QStringList names;
+    for (const KeyOwner& owner : ownersAt(row))
+        names.append(owner.down ? tr("%1 (down)").arg(owner.name) : owner.name);
+    const QString owners = names.join(QStringLiteral(", "));
+    const KeyDetail* detail = detailAt(row);
+    return detail == nullptr || detail->exception.isEmpty() ? owners
+                                                            : tr("%1 · %2").arg(owners, detail->exception);
+}
+
 QString KeyTableModel::textAt(int row, int column) const
 {
-    const QByteArray bytes = keyAt(row);
-    if (column == KeyColumn)
-        return visibleBytes(bytes);
-    if (column == SlotColumn) {
-        const Result<Key> key = Key::fromBytes(bytes);
-        return key ? grouped(slotOf(positionIn(m_facts, *key)).value) : QString();
+    if (column == KeyColumn) {
+        const QString key = visibleBytes(keyAt(row));
+        return key.size() > mostKeyLettersShown ? key.left(mostKeyLettersShown) + u'…' : key;
     }
-    if (column == OwnersColumn) {
-        QStringList names;
-        for (const KeyOwner& owner : ownersAt(row))
-            names.append(owner.down ? tr("%1 (down)").arg(owner.name) : owner.name);
-        return names.join(QLatin1Char(' '));
-    }
-    const KeyDetail* detail = m_details.of(bytes);
-    if (detail == nullptr || detail->replicas == 0)
+    if (column == CopiesColumn)
+        return copiesAt(row);
+    const KeyDetail* detail = detailAt(row);
+    if (detail == nullptr)
         return {};
-    if (column == SiblingsColumn)
-        return detail->siblings > 1    ? QString::number(detail->siblings)
-               : detail->siblings == 1 ? QStringLiteral("–")
-                                       : tr("deleted");
+    if (detail->siblings == 0)
+        return column != ValueColumn ? QString() : detail->isAbsent ? tr("deleted") : tr("no answer");
     if (column == SizeColumn)
         return sizeWords(detail->bytes);
-    const QString agreeing = tr("%1 of %2").arg(detail->agreeing).arg(detail->replicas);
-    return detail->exception.isEmpty() ? agreeing : tr("%1 · %2").arg(agreeing, detail->exception);
+    if (column == ValueColumn)
+        return detail->siblings > 1 ? tr("%1 versions · Merge…").arg(detail->siblings) : detail->preview;
+    if (detail->expiry.isForever())
+        return {};
+    return tr("in %1").arg(durationWords(std::max<qint64>(detail->expiry.remainingTime(), 1000)));
 }
 
 QVariant KeyTableModel::data(const QModelIndex& index, int role) const
@@ -94,10 +144,12 @@ QVariant KeyTableModel::data(const QModelIndex& index, int role) const
     case Qt::DisplayRole:
     case Qt::AccessibleTextRole:
         return textAt(index.row(), index.column());
+    case Qt::ToolTipRole:
+        if (index.column() == KeyColumn || index.column() == CopiesColumn)
+            return plainToolTip(textAt(index.row(), index.column()));
+        return {};
     case Qt::TextAlignmentRole:
-        if (index.column() == SlotColumn || index.column() == SiblingsColumn || index.column() == SizeColumn)
-            return QVariant(Qt::AlignRight | Qt::AlignVCenter);
-        return QVariant(Qt::AlignLeft | Qt::AlignVCenter);
+        return alignmentOfKeyColumn(index.column());
     default:
         return {};
     }
@@ -108,14 +160,10 @@ QVariant KeyTableModel::headerData(int section, Qt::Orientation orientation, int
     if (orientation != Qt::Horizontal || section < 0 || section >= ColumnCount)
         return {};
     if (role == Qt::TextAlignmentRole)
-        return QVariant(section == SlotColumn || section == SiblingsColumn || section == SizeColumn
-                            ? Qt::AlignRight | Qt::AlignVCenter
-                            : Qt::AlignLeft | Qt::AlignVCenter);
+        return alignmentOfKeyColumn(section);
     if (role != Qt::DisplayRole)
         return {};
-    const QStringList names{tr("Key"),      tr("Slot"), tr("Owners"),
-                            tr("Siblings"), tr("Size"), tr("Replicas agree")};
-    return names.at(section);
+    return QStringList{tr("Key"), tr("Value"), tr("Expires"), tr("Size"), tr("Copies")}.at(section);
 }
 
 } // namespace ringmaster

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The keys of a KeyListing as a table. Slot and owners come from the ring; what only the replicas know comes
-// from KeyDetails, for rows on the screen, and is blank until then.
+// Sorted keys as a table. The owners come from the ring; what only the replicas know comes from KeyDetails,
+// for rows on the screen, and is blank until then.
 #pragma once
 
+#include "nodecore/client/listing/sorted_keys.h"
 #include "ui/pages/keys/key_details.h"
-#include "ui/pages/keys/key_listing.h"
 #include "ui/session/cluster_facts.h"
 
 #include <QAbstractTableModel>
@@ -20,24 +20,25 @@ struct KeyOwner {
 class KeyTableModel : public QAbstractTableModel {
     Q_OBJECT
 public:
-    enum Column {
-        KeyColumn,
-        SlotColumn,
-        OwnersColumn,
-        SiblingsColumn,
-        SizeColumn,
-        ReplicasColumn,
-        ColumnCount
-    };
+    enum Column { KeyColumn, ValueColumn, ExpiresColumn, SizeColumn, CopiesColumn, ColumnCount };
 
-    // Both must outlive the model.
-    KeyTableModel(const KeyListing& listing, const KeyDetails& details, QObject* parent = nullptr);
+    // details must outlive the model.
+    explicit KeyTableModel(const KeyDetails& details, QObject* parent = nullptr);
 
     void setFacts(const ClusterFacts& facts);
+    // Persistent indexes, and with them a view's selection, stay with their keys.
+    void updateKeys(const SortedKeys& keys);
+    void resetKeys(const SortedKeys& keys);
 
-    QByteArray keyAt(int row) const { return m_listing.keys().at(row); }
+    const SortedKeys& keys() const { return m_keys; }
+    // Empty if there is no such row.
+    QByteArray keyAt(int row) const
+    {
+        return row >= 0 && row < m_keys.size() ? m_keys.at(row) : QByteArray();
+    }
     QList<KeyOwner> ownersAt(int row) const;
     const KeyDetail* detailAt(int row) const { return m_details.of(keyAt(row)); }
+    bool isConflictAt(int row) const;
 
     int rowCount(const QModelIndex& parent = {}) const override;
     int columnCount(const QModelIndex& parent = {}) const override;
@@ -46,11 +47,12 @@ public:
 
 private:
     QString textAt(int row, int column) const;
+    QString copiesAt(int row) const;
 
-    const KeyListing& m_listing;
     const KeyDetails& m_details;
     ClusterFacts m_facts;
-    int m_rows = 0;
+    SortedKeys m_keys;
+    int m_rows = 0; // differs from the number of keys only during updateKeys()
 };
 
 } // namespace ringmaster

@@ -2,46 +2,51 @@
 #include "ui/pages/keys/keys_page.h"
 
 #include "nodecore/engine/ring/key_estimate.h"
+#include "nodecore/protocol/words/field.h"
 #include "ui/flows/bulk/bulk_acts.h"
-#include "ui/pages/keys/key_delegate.h"
-#include "ui/pages/keys/key_table_model.h"
+#include "ui/pages/keys/key_acts.h"
+#include "ui/pages/keys/key_table.h"
+#include "ui/pages/keys/listing_foot.h"
+#include "ui/pages/keys/prefix_tree.h"
+#include "ui/pages/keys/search_bar.h"
+#include "ui/session/access/permissions.h"
 #include "ui/session/words.h"
 #include "ui/theme/focus.h"
-#include "ui/theme/style_sheet.h"
+#include "ui/widgets/command/command_link.h"
+#include "ui/widgets/editor/key_editor.h"
 
 #include <QAction>
-#include <QHBoxLayout>
-#include <QHeaderView>
-#include <QLabel>
+#include <QBoxLayout>
 #include <QLineEdit>
-#include <QPushButton>
-#include <QScrollBar>
-#include <QTableView>
-#include <QVBoxLayout>
-
-#include <cmath>
+#include <QSplitter>
 
 namespace ringmaster {
 
 namespace {
 
-constexpr int keyRowHeight = 27;
-constexpr int rowsAhead = 200; // that are listed before a person comes to them
-constexpr std::chrono::milliseconds typingPause{120};
-constexpr std::chrono::milliseconds scrollingPause{60};
+constexpr std::chrono::milliseconds rowsChangeEvery{200};
+constexpr std::chrono::milliseconds treeChangesEvery{330};
+constexpr std::chrono::milliseconds statusChangesEvery{100};
+constexpr std::chrono::milliseconds scrollingPause{40};
 constexpr std::chrono::seconds refreshEvery{5};
-// A deleted key is listed until its last replica knows of the delete.
-constexpr std::chrono::seconds slowReplicasNeed{1};
-// A cluster with more keys is listed again only on demand.
-constexpr int mostKeysFollowed = 2000;
-// Below these widths of the table a column is left out; the inspector shows the same.
-constexpr int widthWithSlot = 660;
-constexpr int widthWithOwners = 560;
-constexpr int widthWithSize = 420;
+constexpr int pageWidthWithTree = 1000;
+constexpr int keyTreeWidth = 188;
+constexpr int keyEditorWidth = 400;
 
-QString percentWords(double share)
+QWidget* cardAround(QWidget* view, int margin)
 {
-    return KeysPage::tr("%1 %").arg(std::lround(share * 100));
+    auto* card = new QFrame;
+    card->setProperty("card", QStringLiteral("panel"));
+    auto* layout = new QVBoxLayout(card);
+    layout->setContentsMargins(margin, 4, margin, 4);
+    layout->addWidget(view);
+    return card;
+}
+
+void startUnlessActive(QTimer& timer)
+{
+    if (!timer.isActive())
+        timer.start();
 }
 
 } // namespace
@@ -52,6 +57,7 @@ PageSpec keysPage()
         .id = QStringLiteral("keys"),
         .name = KeysPage::tr("Keys"),
         .shortcut = QKeySequence(KeysPage::tr("Ctrl+2")),
+        .width = PageWidth::Whole,
         .make = [](const PageContext& context, QWidget* parent) { return new KeysPage(context, parent); },
     };
 }
@@ -59,81 +65,106 @@ PageSpec keysPage()
 KeysPage::KeysPage(const PageContext& context, QWidget* parent)
     : Page(parent)
     , m_context(context)
-    , m_listing(context.session.source().client())
-    , m_details(context.session.source().port())
-    , m_model(new KeyTableModel(m_listing, m_details, this))
+    , m_catalog(context.session.source().client())
+    , m_details(context.session.source().client())
+    , m_model(new KeyTableModel(m_details, this))
+    , m_bulk(new BulkActs(context.session, context.say, this))
+    , m_search(new SearchBar(this))
+    , m_tree(new PrefixTree(m_catalog, context.theme, this))
+    , m_table(new KeyTable(*m_model, context.theme, this))
+    , m_foot(new ListingFoot(
+          new CommandLink(context.session.source(), [this] { return listingArguments(m_search->query()); }),
+          this))
+    , m_editor(new KeyEditor(context.session, context.theme, this))
+    , m_acts(new KeyActs({m_context, m_catalog, *m_table, *m_tree, *m_bulk}, this))
 {
     build();
-    m_typing.setSingleShot(true);
-    m_typing.setInterval(typingPause);
-    m_settled.setSingleShot(true);
-    m_settled.setInterval(scrollingPause);
+    buildTools();
+    for (const auto& [timer, interval] : {std::pair{&m_rowsDue, rowsChangeEvery},
+                                          {&m_treeDue, treeChangesEvery},
+                                          {&m_statusDue, statusChangesEvery},
+                                          {&m_settled, scrollingPause}}) {
+        timer->setSingleShot(true);
+        timer->setInterval(interval);
+    }
     m_refresh.setInterval(refreshEvery);
-    m_listAgain.setSingleShot(true);
-    m_listAgain.setInterval(slowReplicasNeed);
-    connectParts();
-    m_model->setFacts(context.session.facts());
-    showBadge();
-    showSelection();
+    connectListing();
+    connectControls();
+    connectEditor();
+    followCluster();
+    followSelection();
+    showStatus();
+}
+
+// The children use the members, and may emit signals while they are destroyed.
+KeysPage::~KeysPage()
+{
+    for (QObject* child : findChildren<QObject*>())
+        child->disconnect(this);
+    delete m_splitter;
 }
 
 void KeysPage::build()
 {
-    buildTable();
-    m_bulk = new BulkActs(m_context.session, m_context.say, this);
-    m_foot = makeLabel({}, QStringLiteral("secondary"), this);
-    m_foot->setObjectName(QStringLiteral("keysFoot"));
-    m_all = new QPushButton(tr("Select all"), this);
-    m_all->setObjectName(QStringLiteral("selectAllKeys"));
-    m_all->setProperty("kind", QStringLiteral("link"));
-    auto* foot = new QHBoxLayout;
-    foot->addWidget(m_foot, 1);
-    foot->addWidget(m_all);
+    m_treeCard = cardAround(m_tree, 4);
+    m_treeCard->setFixedWidth(keyTreeWidth);
+    auto* rows = new QVBoxLayout;
+    rows->setSpacing(0);
+    rows->addWidget(m_search);
+    rows->addSpacing(8);
+    rows->addWidget(cardAround(m_table, 0), 1);
+    auto* columns = new QHBoxLayout;
+    columns->setSpacing(12);
+    columns->addWidget(m_treeCard);
+    columns->addLayout(rows, 1);
+    auto* list = new QWidget;
+    auto* listLayout = new QVBoxLayout(list);
+    listLayout->setContentsMargins(16, 8, 16, 4);
+    listLayout->setSpacing(4);
+    listLayout->addLayout(columns, 1);
+    listLayout->addWidget(m_bulk->bar());
+    listLayout->addWidget(m_foot);
+    m_splitter = new QSplitter(this);
+    m_splitter->setChildrenCollapsible(false);
+    m_splitter->setHandleWidth(1);
+    m_splitter->addWidget(list);
+    m_splitter->addWidget(m_editor);
+    m_splitter->setStretchFactor(0, 1);
+    m_splitter->setSizes({keyEditorWidth, keyEditorWidth});
     auto* layout = new QVBoxLayout(this);
-    layout->setContentsMargins(24, 14, 24, 8);
-    layout->setSpacing(8);
-    layout->addWidget(buildHead());
-    layout->addWidget(buildActs());
-    layout->addWidget(m_bulk->bar());
-    layout->addWidget(m_table, 1);
-    layout->addLayout(foot);
-    forwardFocus(this, m_prefix);
+    layout->setContentsMargins(0, 0, 0, 0);
+    layout->addWidget(m_splitter);
+    forwardFocus(this, m_search->field());
 }
 
-QWidget* KeysPage::buildHead()
+void KeysPage::buildTools()
 {
-    auto* head = new QWidget(this);
-    m_subtitle = makeLabel({}, QStringLiteral("secondary"), head);
-    m_subtitle->setObjectName(QStringLiteral("keysSubtitle"));
-    m_stop = new QPushButton(tr("Stop"), head);
-    m_stop->setProperty("kind", QStringLiteral("link"));
-    m_prefix = new QLineEdit(head);
-    m_prefix->setObjectName(QStringLiteral("keyPrefix"));
-    m_prefix->setProperty("data", QStringLiteral("true"));
-    m_prefix->setPlaceholderText(tr("Keys that begin with…"));
-    m_prefix->setAccessibleName(tr("Prefix"));
-    m_prefix->setClearButtonEnabled(true);
-    m_import = new QPushButton(tr("Import…"), head);
-    m_import->setObjectName(QStringLiteral("importKeys"));
-    auto* words = new QHBoxLayout;
-    words->addWidget(m_subtitle);
-    words->addWidget(m_stop);
-    words->addStretch(1);
-    auto* fields = new QHBoxLayout;
-    fields->setSpacing(6);
-    fields->addWidget(m_prefix, 1);
-    auto* refresh = new QPushButton(tr("Refresh"), head);
-    connect(refresh, &QPushButton::clicked, addAct(tr("List the keys again"), tr("F5"), [this] { list(); }),
-            &QAction::trigger);
-    fields->addWidget(m_import);
-    fields->addWidget(refresh);
-    auto* layout = new QVBoxLayout(head);
+    m_tools = new QWidget(this);
+    auto* layout = new QHBoxLayout(m_tools);
     layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(4);
-    layout->addLayout(words);
-    layout->addSpacing(4);
-    layout->addLayout(fields);
-    return head;
+    layout->setSpacing(8);
+    const auto add = [&](const QString& text, const char* name, QAction* action) {
+        auto* button = new QPushButton(text, m_tools);
+        button->setObjectName(QString::fromLatin1(name));
+        button->setToolTip(
+            tr("%1 (%2)").arg(action->text(), action->shortcut().toString(QKeySequence::NativeText)));
+        connect(button, &QPushButton::clicked, action, &QAction::trigger);
+        layout->addWidget(button);
+        return std::pair{button, action};
+    };
+    const auto createKey = [this] { m_editor->createKey(m_catalog.shown().query().prefix); };
+    m_writingTools = {
+        add(tr("New key"), "newKey", addAct(tr("Create a key"), tr("Ctrl+Shift+N"), createKey)),
+        add(tr("Import…"), "importKeys",
+            addAct(tr("Import keys from a file…"), tr("Ctrl+I"), [this] { m_bulk->askImport(); }))};
+    add(tr("Export…"), "exportKeys",
+        addAct(tr("Export the listed keys…"), tr("Ctrl+E"), [this] { m_acts->exportListed(); }));
+    addAct(tr("List the keys again"), tr("F5"), [this] { refresh(); });
+    addAct(tr("Search the keys"), QKeySequence::Find, [this] {
+        m_search->field()->setFocus();
+        m_search->field()->selectAll();
+    });
+    addActions(m_search->modeActions());
 }
 
 QAction* KeysPage::addAct(const QString& text, const QKeySequence& keys, const std::function<void()>& act)
@@ -143,132 +174,113 @@ QAction* KeysPage::addAct(const QString& text, const QKeySequence& keys, const s
     action->setShortcutContext(Qt::WidgetWithChildrenShortcut);
     connect(action, &QAction::triggered, this, act);
     addAction(action);
+    m_tools->addAction(action); // the tools are not among the page's children
     return action;
 }
 
-QWidget* KeysPage::buildActs()
+void KeysPage::connectListing()
 {
-    m_acts = new QFrame(this);
-    m_acts->setProperty("card", QStringLiteral("true"));
-    m_chosen = makeLabel({}, QStringLiteral("strong"), m_acts);
-    m_chosen->setObjectName(QStringLiteral("keysChosen"));
-    auto* layout = new QHBoxLayout(m_acts);
-    layout->setContentsMargins(12, 4, 4, 4);
-    layout->setSpacing(6);
-    layout->addWidget(m_chosen, 1);
-    const auto add = [&](const QString& text, const char* name, QAction* action) {
-        auto* button = new QPushButton(text, m_acts);
-        button->setObjectName(QString::fromLatin1(name));
-        button->setProperty("kind", QStringLiteral("small"));
-        button->setToolTip(action->shortcut().toString(QKeySequence::NativeText));
-        connect(button, &QPushButton::clicked, action, &QAction::trigger);
-        layout->addWidget(button);
-        m_table->addAction(action);
-    };
-    add(tr("Export…"), "exportKeys", addAct(tr("Export the selected keys…"), tr("Ctrl+E"), [this] {
-            m_bulk->askExport(KeyChoice::named(chosen()));
-        }));
-    add(tr("Delete…"), "deleteKeys", addAct(tr("Delete the selected keys…"), QKeySequence::Delete, [this] {
-            m_bulk->askDelete(KeyChoice::named(chosen()));
-        }));
-    add(tr("Repair"), "repairKeys", addAct(tr("Repair the selected keys"), {}, [this] { repairChosen(); }));
-    add(tr("Copy"), "copyKeys",
-        addAct(tr("Copy the selected keys"), QKeySequence::Copy, [this] { copyChosen(); }));
-    add(tr("Clear"), "clearChosenKeys",
-        addAct(tr("Clear the selection of keys"), tr("Esc"), [this] { m_table->clearSelection(); }));
-    return m_acts;
-}
-
-void KeysPage::buildTable()
-{
-    m_table = new QTableView(this);
-    m_table->setObjectName(QStringLiteral("keyTable"));
-    m_table->setAccessibleName(tr("Keys"));
-    m_table->setModel(m_model);
-    m_table->setItemDelegate(new KeyDelegate(*m_model, m_context.theme, m_table));
-    m_table->setSelectionBehavior(QAbstractItemView::SelectRows);
-    m_table->setSelectionMode(QAbstractItemView::ExtendedSelection);
-    m_table->setContextMenuPolicy(Qt::ActionsContextMenu);
-    m_table->setShowGrid(false);
-    m_table->setTabKeyNavigation(false);
-    m_table->setWordWrap(false);
-    m_table->setVerticalScrollMode(QAbstractItemView::ScrollPerPixel);
-    m_table->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    m_table->verticalHeader()->hide();
-    m_table->verticalHeader()->setSectionResizeMode(QHeaderView::Fixed);
-    m_table->verticalHeader()->setDefaultSectionSize(keyRowHeight);
-    QHeaderView* header = m_table->horizontalHeader();
-    header->setHighlightSections(false);
-    header->setSectionResizeMode(QHeaderView::Interactive);
-    header->setSectionResizeMode(KeyTableModel::KeyColumn, QHeaderView::Stretch);
-    const QList<int> widths{200, 70, 150, 76, 76, 170};
-    for (int column = 0; column < widths.size(); ++column)
-        m_table->setColumnWidth(column, widths.at(column));
-}
-
-void KeysPage::connectParts()
-{
-    connect(m_prefix, &QLineEdit::textChanged, &m_typing, qOverload<>(&QTimer::start));
-    connect(m_prefix, &QLineEdit::returnPressed, this, &KeysPage::list);
-    connect(&m_typing, &QTimer::timeout, this, &KeysPage::list);
-    connect(m_stop, &QPushButton::clicked, this, [this] {
-        m_selectsAll = false;
-        if (m_listing.state() == KeyListing::State::Reading)
-            m_listing.pause();
-        else
-            m_listing.more();
+    connect(&m_catalog, &KeyCatalog::shownKeysChanged, this, [this] {
+        m_areRowsOutdated = true;
+        if (!m_rowsDue.isActive())
+            showRows();
     });
-    connect(m_import, &QPushButton::clicked,
-            addAct(tr("Import keys from a file…"), {}, [this] { m_bulk->askImport(); }), &QAction::trigger);
-    connect(m_all, &QPushButton::clicked, this, &KeysPage::selectAll);
-    connect(&m_listing, &KeyListing::stateChanged, this, &KeysPage::showListing);
-    connect(&m_listing, &KeyListing::arrived, this, [this] {
-        if (!m_settled.isActive()) // a long listing must not postpone the details
-            m_settled.start();
+    connect(&m_catalog, &KeyCatalog::allKeysChanged, this, [this] { startUnlessActive(m_treeDue); });
+    connect(&m_catalog, &KeyCatalog::stateChanged, this, [this] {
+        if (m_catalog.shown().state() != KeyListing::State::Reading)
+            showRows();
+        startUnlessActive(m_statusDue);
     });
-    connect(m_table->verticalScrollBar(), &QScrollBar::valueChanged, this, [this] {
-        readOn();
-        m_settled.start();
+    connect(&m_rowsDue, &QTimer::timeout, this, &KeysPage::showRows);
+    connect(&m_statusDue, &QTimer::timeout, this, &KeysPage::showStatus);
+    connect(&m_treeDue, &QTimer::timeout, this, [this] {
+        m_tree->follow();
+        m_acts->enableActions();
     });
-    connect(&m_settled, &QTimer::timeout, this, &KeysPage::askDetails);
-    connect(&m_listAgain, &QTimer::timeout, this, [this] {
-        if (m_table->verticalScrollBar()->value() == 0 && chosenCount() == 0)
-            list();
-    });
+    connect(&m_settled, &QTimer::timeout, this,
+            [this] { m_details.want(isVisible() ? m_table->keysOnScreen() : QList<QByteArray>()); });
     connect(&m_refresh, &QTimer::timeout, &m_details, &KeyDetails::refresh);
-    connect(m_table->selectionModel(), &QItemSelectionModel::selectionChanged, this,
-            &KeysPage::showSelection);
-    connect(m_table->selectionModel(), &QItemSelectionModel::currentRowChanged, this,
-            [this](const QModelIndex& current) {
-                if (!current.isValid())
-                    return;
-                if (const Result<Key> key = Key::fromBytes(m_model->keyAt(current.row())))
-                    m_context.session.select(*key);
-            });
+    connect(&m_details, &KeyDetails::arrived, this, &KeysPage::followDetail);
     connect(m_bulk, &BulkActs::keysChanged, this, [this] {
-        m_table->clearSelection(); // the rows will be others
-        list();
-        m_listAgain.start();
+        m_table->chooseOnlyCurrent();
+        refresh();
+        m_catalog.noteChange(); // a slow replica may still list deleted keys
     });
     connect(&m_context.session, &Session::factsChanged, this, &KeysPage::followCluster);
-    connect(m_model, &QAbstractItemModel::modelReset, this, &KeysPage::showSelection);
+    connect(&m_context.session, &Session::selectionChanged, this, &KeysPage::followSelection);
+    connect(&m_context.session.source(), &ClusterSource::eventReceived, this, &KeysPage::followEvent);
 }
 
-void KeysPage::followCluster()
+void KeysPage::connectControls()
 {
-    m_model->setFacts(m_context.session.facts());
-    showBadge();
-    const bool isOutdated = m_clusterKeys != m_clusterKeysAtListing && m_clusterKeys <= mostKeysFollowed;
-    const bool isInUse = m_table->verticalScrollBar()->value() > 0 || chosenCount() > 0 ||
-                         m_bulk->bar()->isBusy() || m_listing.state() == KeyListing::State::Reading;
-    if (isVisible() && (!m_hasListed || (isOutdated && !isInUse)))
-        list();
+    connect(m_search, &SearchBar::queryChanged, this, &KeysPage::takeQuery);
+    connect(m_search, &SearchBar::rowsAsked, this, [this] {
+        m_table->setFocus();
+        if (!m_table->currentIndex().isValid())
+            m_table->selectRow(0);
+    });
+    connect(m_tree, &PrefixTree::prefixChosen, this,
+            [this](const QByteArray& prefix) { m_search->setPrefix(prefix); });
+    connect(m_table, &KeyTable::keyChosen, this, &KeysPage::choose);
+    connect(m_table, &KeyTable::chosenChanged, this, &KeysPage::showChosen);
+    connect(m_table, &KeyTable::screenChanged, this, [this] { startUnlessActive(m_settled); });
+    connect(m_table, &KeyTable::mergeAsked, m_acts, &KeyActs::merge);
+    connect(m_table, &KeyTable::textTyped, this, [this](const QString& text) {
+        m_search->field()->setFocus();
+        m_search->field()->end(false);
+        m_search->field()->insert(text);
+    });
+    connect(m_foot, &ListingFoot::deleteAsked, m_acts, &KeyActs::deleteChosen);
+    connect(m_foot, &ListingFoot::selectAllAsked, this, [this] {
+        m_table->setFocus();
+        m_table->selectAll();
+    });
+    connect(m_foot, &ListingFoot::offerTaken, this, [this](ListingStatus::Offer offer) {
+        if (offer == ListingStatus::Offer::Stop)
+            m_catalog.stop();
+        else if (offer == ListingStatus::Offer::GoOn)
+            m_catalog.resume();
+        else
+            refresh();
+        showStatus();
+    });
+}
+
+void KeysPage::connectEditor()
+{
+    connect(m_table, &KeyTable::editAsked, this, [this] {
+        m_table->chooseOnlyCurrent();
+        const std::optional<Key>& selected = m_context.session.selectedKey();
+        if (selected && selected->bytes() == m_table->currentKey())
+            m_editor->edit();
+    });
+    connect(m_editor, &KeyEditor::keyWritten, this, [this](const Key& key) {
+        m_written.insert(key.bytes());
+        m_details.check(key);
+    });
+    connect(m_editor, &KeyEditor::deleteAsked, this,
+            [this](const Key& key) { m_bulk->askDelete(KeyChoice::named(QList{key.bytes()})); });
+    connect(m_editor, &KeyEditor::mergeAsked, this, [this](const Key& key) { m_acts->merge(key.bytes()); });
+    connect(m_editor, &KeyEditor::ringAsked, this, [this](const Key& key) {
+        m_context.session.select(key);
+        m_context.openPage(QStringLiteral("live"), {});
+    });
+    connect(m_editor, &KeyEditor::formsAsked, this, m_context.writeKey);
+    connect(m_editor, &KeyEditor::said, this, m_context.say);
 }
 
 void KeysPage::showSubject(const QString& subject)
 {
-    m_prefix->setText(subject);
-    list();
+    if (m_search->mode() != SearchBar::Mode::Prefix) {
+        m_search->field()->clear();
+        m_search->setMode(SearchBar::Mode::Prefix);
+    }
+    m_search->setPrefix(subject.toUtf8());
+}
+
+bool KeysPage::mayClose(const std::function<void()>& proceed)
+{
+    return m_editor->mayLeave(proceed);
 }
 
 void KeysPage::showEvent(QShowEvent* event)
@@ -276,10 +288,8 @@ void KeysPage::showEvent(QShowEvent* event)
     Page::showEvent(event);
     m_refresh.start();
     m_settled.start();
-    if (!m_hasListed)
-        list();
-    else
-        readOn();
+    m_details.refresh();
+    followCluster();
 }
 
 void KeysPage::hideEvent(QHideEvent* event)
@@ -287,91 +297,136 @@ void KeysPage::hideEvent(QHideEvent* event)
     Page::hideEvent(event);
     m_refresh.stop();
     m_details.want({});
-    if (!m_selectsAll)
-        m_listing.pause();
+    m_catalog.setActive(false);
 }
 
 void KeysPage::resizeEvent(QResizeEvent* event)
 {
     Page::resizeEvent(event);
-    m_table->setColumnHidden(KeyTableModel::SlotColumn, m_table->width() < widthWithSlot);
-    m_table->setColumnHidden(KeyTableModel::OwnersColumn, m_table->width() < widthWithOwners);
-    m_table->setColumnHidden(KeyTableModel::SizeColumn, m_table->width() < widthWithSize);
-    m_settled.start();
+    m_treeCard->setVisible(width() >= pageWidthWithTree);
 }
 
-void KeysPage::list()
+void KeysPage::takeQuery()
 {
-    m_typing.stop();
-    m_hasListed = m_context.session.facts().snapshot.connected;
-    if (!m_hasListed)
-        return; // factsChanged() calls again
-    m_selectsAll = false;
-    m_clusterKeysAtListing = m_clusterKeys;
-    m_details.refresh();
-    m_listing.begin(m_prefix->text().toUtf8());
-}
-
-void KeysPage::readOn()
-{
-    const int last = m_table->rowAt(m_table->viewport()->height() - 1);
-    if (last < 0 || last + rowsAhead > m_model->rowCount())
-        m_listing.more();
-}
-
-void KeysPage::askDetails()
-{
-    if (!isVisible())
+    const KeyQuery query = m_search->query();
+    if (query == m_catalog.shown().query())
         return;
-    const int first = m_table->rowAt(0);
-    const int last = m_table->rowAt(m_table->viewport()->height() - 1);
-    QList<QByteArray> keys;
-    for (int row = qMax(first, 0); row <= (last < 0 ? m_model->rowCount() - 1 : last); ++row)
-        keys.append(m_model->keyAt(row));
-    m_details.want(keys);
+    m_areRowsOutdated = false;
+    m_rowsDue.stop();
+    m_catalog.setQuery(query);
+    m_table->resetKeys(m_catalog.shown().keys());
+    m_tree->followQuery();
+    showStatus();
+    showChosen();
 }
 
-void KeysPage::showListing()
+void KeysPage::refresh()
 {
-    using State = KeyListing::State;
-    const State state = m_listing.state();
-    const QString keys = counted(m_listing.keys().size(), tr("key"), tr("keys"));
-    const QString prefix = visibleBytes(m_listing.prefix().left(40));
-    const bool isFiltered = !prefix.isEmpty();
-    switch (state) {
-    case State::Reading:
-        m_subtitle->setText(
-            tr("%1 so far · %2 of the ring searched").arg(keys, percentWords(m_listing.share())));
-        break;
-    case State::Ended:
-        m_subtitle->setText(isFiltered ? tr("%1 with the prefix %2").arg(keys, prefix) : keys);
-        break;
-    case State::Failed:
-        m_subtitle->setText(tr("%1 so far. %2").arg(keys, m_listing.problem()));
-        break;
-    case State::Full:
-        m_subtitle->setText(tr("The first %1. Type a prefix to see others.").arg(keys));
-        break;
-    case State::Paused:
-        m_subtitle->setText(isFiltered ? tr("The first %1 with the prefix %2").arg(keys, prefix)
-                                       : tr("The first %1").arg(keys));
-        break;
+    m_details.refresh();
+    m_catalog.refresh();
+}
+
+void KeysPage::followCluster()
+{
+    const ClusterFacts& facts = m_context.session.facts();
+    m_model->setFacts(facts);
+    m_table->setReplicas(facts.snapshot.replicas);
+    qint64 copies = 0;
+    QStringList reachable;
+    for (const MemberSnapshot& member : facts.snapshot.members) {
+        copies += member.keys;
+        if (member.reachable && facts.snapshot.connected)
+            reachable.append(member.name);
     }
-    const bool isStopped =
-        state == State::Failed || (state == State::Paused && m_table->verticalScrollBar()->maximum() == 0);
-    const bool isLong = state == State::Reading && (m_selectsAll || m_listing.keys().size() == 0);
-    m_stop->setText(isStopped ? tr("Go on") : tr("Stop"));
-    m_stop->setVisible(isStopped || isLong);
-    const bool isEmpty = state == State::Ended && m_listing.keys().size() == 0;
-    m_foot->setText(isEmpty && isFiltered   ? tr("No key begins with this.")
-                    : isEmpty               ? tr("There are no keys yet. Write one, or import a file.")
-                    : state == State::Ended ? tr("In the order of the ring.")
-                                            : tr("In the order of the ring. More rows load as you scroll."));
-    m_all->setVisible(!isEmpty);
-    if (m_selectsAll && state == State::Paused)
-        m_listing.more();
-    else if (m_selectsAll && state != State::Reading)
-        finishSelectAll();
+    if (std::exchange(m_copies, copies) != copies && m_catalog.all().share() > 0)
+        m_catalog.noteChange();
+    if (std::exchange(m_reachable, reachable) != reachable &&
+        m_catalog.shown().state() == KeyListing::State::Failed)
+        m_catalog.resume();
+    m_catalog.setActive(isVisible() && facts.snapshot.connected);
+    const QString whyNotCreate = whyNotWriteAny(m_context.session.source());
+    for (const auto& [button, action] : std::as_const(m_writingTools)) {
+        setAllowed(button, whyNotCreate);
+        setAllowed(action, whyNotCreate);
+    }
+    showBadge();
+    showChosen();
+}
+
+// The members' counts miss a new key and a deleted key that come together.
+void KeysPage::followEvent(const QJsonObject& event)
+{
+    const QString op = event.value(field::op).toString();
+    if (event.value(QLatin1StringView("type")).toString() != u"request" || (op != u"put" && op != u"delete"))
+        return;
+    const bool isListed =
+        m_catalog.all().keys().positionOf(event.value(field::key).toString().toUtf8()).has_value();
+    if (isListed == (op == u"delete") && m_catalog.all().share() > 0)
+        m_catalog.noteChange();
+}
+
+void KeysPage::followDetail(const QByteArray& key)
+{
+    const KeyDetail detail = *m_details.of(key);
+    const bool isWritten = m_written.remove(key);
+    if (detail.isAbsent)
+        m_catalog.noteAbsent(key);
+    else if (isWritten && detail.siblings > 0)
+        m_catalog.notePresent(key);
+    if (key == m_table->currentKey())
+        m_acts->enableActions();
+}
+
+void KeysPage::followSelection()
+{
+    const std::optional<Key>& key = m_context.session.selectedKey();
+    m_table->setCurrentKey(key ? key->bytes() : QByteArray());
+}
+
+void KeysPage::choose(const QByteArray& bytes)
+{
+    const Result<Key> key = Key::fromBytes(bytes);
+    if (!key)
+        return;
+    const auto select = [this, key = *key] {
+        m_context.session.select(key);
+        followSelection();
+    };
+    if (m_editor->mayLeave(select))
+        select();
+    else // the view has not finished its own change of the selection yet
+        QMetaObject::invokeMethod(this, &KeysPage::followSelection, Qt::QueuedConnection);
+}
+
+void KeysPage::showRows()
+{
+    if (!m_areRowsOutdated || m_table->holdsRows())
+        return;
+    m_areRowsOutdated = false;
+    m_rowsDue.start();
+    m_table->updateKeys(m_catalog.shown().keys());
+    showStatus();
+}
+
+void KeysPage::showStatus()
+{
+    ListingStatus status = statusOf(m_catalog);
+    if (m_areRowsOutdated && m_table->holdsRows())
+        status.note = tr("The rows wait for the end of this selection.");
+    m_search->setCount(status.count);
+    m_table->setTextWhenEmpty(status.whenEmpty);
+    m_foot->setStatus(status);
+}
+
+void KeysPage::showChosen()
+{
+    m_editor->setChosenCount(m_table->chosenCount());
+    m_foot->setChosen(m_table->chosenCount(), m_acts->whyNotDelete());
+    m_acts->enableActions();
+    if (m_areRowsOutdated) {
+        startUnlessActive(m_rowsDue);
+        startUnlessActive(m_statusDue);
+    }
 }
 
 void KeysPage::showBadge()
@@ -384,37 +439,9 @@ void KeysPage::showBadge()
         estimate.add(static_cast<quint64>(member.keys), member.replicaSlots);
         isCounted |= member.replicaSlots == slotCount;
     }
-    m_clusterKeys = static_cast<qint64>(estimate.keys());
-    const QString number = isCounted ? grouped(m_clusterKeys) : u'≈' + grouped(m_clusterKeys);
-    setBadge({m_clusterKeys > 0 ? number : QString()});
-}
-
-int KeysPage::chosenCount() const
-{
-    int count = 0;
-    for (const QItemSelectionRange& range : m_table->selectionModel()->selection())
-        count += range.height();
-    return count;
-}
-
-void KeysPage::showSelection()
-{
-    const int count = chosenCount();
-    m_acts->setVisible(count > 1);
-    m_chosen->setText(tr("%1 selected").arg(grouped(count)));
-}
-
-void KeysPage::selectAll()
-{
-    m_selectsAll = true;
-    showListing();
-}
-
-void KeysPage::finishSelectAll()
-{
-    m_selectsAll = false;
-    m_table->selectAll();
-    m_table->setFocus();
+    const auto keys = static_cast<qint64>(estimate.keys());
+    const QString number = isCounted ? grouped(keys) : u'≈' + grouped(keys);
+    setBadge({keys > 0 ? number : QString()});
 }
 
 } // namespace ringmaster

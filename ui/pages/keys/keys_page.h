@@ -1,25 +1,28 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The Keys page: all keys of the cluster with a prefix, what is known of each, and acts on those that are
-// selected.
+// The Keys page: a tree of prefixes, a sorted table of the keys that a search finds, and the editor. The
+// table's current row, the session's selected key and the editor's key are one selection.
 #pragma once
 
+#include "ui/pages/keys/key_catalog.h"
 #include "ui/pages/keys/key_details.h"
-#include "ui/pages/keys/key_listing.h"
 #include "ui/pages/page.h"
 
 #include <QTimer>
 
 class QAction;
-class QLabel;
-class QLineEdit;
 class QPushButton;
-class QTableView;
+class QSplitter;
 
 namespace ringmaster {
 
 class BulkActs;
-class ChosenKeys;
+class KeyActs;
+class KeyEditor;
+class KeyTable;
 class KeyTableModel;
+class ListingFoot;
+class PrefixTree;
+class SearchBar;
 
 PageSpec keysPage();
 
@@ -27,9 +30,12 @@ class KeysPage : public Page {
     Q_OBJECT
 public:
     KeysPage(const PageContext& context, QWidget* parent);
+    ~KeysPage() override;
 
     // subject: a prefix.
     void showSubject(const QString& subject) override;
+    QWidget* tools() override { return m_tools; }
+    bool mayClose(const std::function<void()>& proceed) override;
 
 protected:
     void showEvent(QShowEvent* event) override;
@@ -38,50 +44,49 @@ protected:
 
 private:
     void build();
-    QWidget* buildHead();
-    QWidget* buildActs();
-    void buildTable();
+    void buildTools();
     QAction* addAct(const QString& text, const QKeySequence& keys, const std::function<void()>& act);
-    void connectParts();
+    void connectListing();
+    void connectControls();
+    void connectEditor();
 
-    void list();
+    void takeQuery();
+    void refresh();
     void followCluster();
-    void readOn();     // where the end of the rows is near
-    void askDetails(); // of the rows on the screen
-    void showListing();
-    void showSelection();
+    void followEvent(const QJsonObject& event);
+    void followDetail(const QByteArray& key);
+    void followSelection();
+    void choose(const QByteArray& bytes);
+    void showRows();
+    void showStatus();
+    void showChosen();
     void showBadge();
-    void selectAll();
-    void finishSelectAll();
-
-    ChosenKeys chosen() const;
-    int chosenCount() const;
-    void repairChosen();
-    void copyChosen();
 
     const PageContext m_context;
-    KeyListing m_listing;
+    KeyCatalog m_catalog;
     KeyDetails m_details;
-    KeyTableModel* m_model;
-    QTimer m_typing;          // from the last letter of the prefix to the listing
-    QTimer m_settled;         // from the last scrolling to the questions about rows
-    QTimer m_refresh;         // while the page is shown
-    QTimer m_listAgain;       // after a job that changed keys
-    qint64 m_clusterKeys = 0; // estimated
-    qint64 m_clusterKeysAtListing = 0;
-    bool m_hasListed = false;
-    bool m_selectsAll = false; // once all keys are listed
+    QTimer m_rowsDue;   // bounds how often the table changes during a search
+    QTimer m_treeDue;   // the same for the tree
+    QTimer m_statusDue; // the same for the words
+    QTimer m_settled;   // from scrolling to the questions about rows
+    QTimer m_refresh;   // of the rows on the screen
+    bool m_areRowsOutdated = false;
+    QSet<QByteArray> m_written; // by the editor; their rows follow when their details arrive
+    qint64 m_copies = -1;       // the sum of the members' counts of keys; -1 before the first facts
+    QStringList m_reachable;
 
-    QLabel* m_subtitle = nullptr;
-    QLineEdit* m_prefix = nullptr;
-    QPushButton* m_import = nullptr;
-    QPushButton* m_stop = nullptr;
-    QWidget* m_acts = nullptr;
-    QLabel* m_chosen = nullptr;
-    BulkActs* m_bulk = nullptr;
-    QTableView* m_table = nullptr;
-    QLabel* m_foot = nullptr;
-    QPushButton* m_all = nullptr;
+    KeyTableModel* m_model;
+    BulkActs* m_bulk;
+    SearchBar* m_search;
+    PrefixTree* m_tree;
+    KeyTable* m_table;
+    ListingFoot* m_foot;
+    KeyEditor* m_editor;
+    KeyActs* m_acts;
+    QWidget* m_treeCard = nullptr;
+    QSplitter* m_splitter = nullptr;
+    QWidget* m_tools = nullptr;
+    QList<std::pair<QPushButton*, QAction*>> m_writingTools;
 };
 
 } // namespace ringmaster

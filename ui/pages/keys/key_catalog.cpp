@@ -1,0 +1,159 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/pages/keys/key_catalog.h"
+
+#include "nodecore/protocol/glob.h"
+
+namespace ringmaster {
+
+namespace {
+
+// Also lets a slow replica learn of a delete.
+constexpr std::chrono::seconds pauseAfterChange{1};
+constexpr std::chrono::seconds longestRepeatedSearch{2};
+constexpr int restPerSearchTime = 9;
+
+} // namespace
+
+KeyCatalog::KeyCatalog(const NodeClient& client, QObject* parent)
+    : QObject(parent)
+    , m_client(client)
+    , m_all({}, {}, m_stamp)
+{
+    m_afterChange.setSingleShot(true);
+    m_afterChange.setInterval(pauseAfterChange);
+    connect(&m_afterChange, &QTimer::timeout, this, &KeyCatalog::repeatOutdated);
+    connect(&m_all, &KeyListing::keysChanged, this, [this] {
+        if (!m_matches)
+            Q_EMIT shownKeysChanged();
+        Q_EMIT allKeysChanged();
+    });
+    connect(&m_all, &KeyListing::found, this, &KeyCatalog::stateChanged);
+    connect(&m_all, &KeyListing::ended, this, [this] {
+        Q_EMIT allKeysChanged();
+        schedule();
+    });
+}
+
+QList<KeyListing*> KeyCatalog::listings()
+{
+    return m_matches ? QList{m_matches.get(), &m_all} : QList{&m_all};
+}
+
+void KeyCatalog::setActive(bool isActive)
+{
+    if (std::exchange(m_isActive, isActive) != isActive)
+        schedule();
+}
+
+void KeyCatalog::setQuery(const KeyQuery& query)
+{
+    m_matches.reset();
+    if (query != KeyQuery()) {
+        SortedKeys known = query.isOnlyPrefix() ? m_all.keys().withPrefix(query.prefix) : SortedKeys();
+        m_matches = std::make_unique<KeyListing>(query, std::move(known), ++m_stamp);
+        connectMatches();
+    }
+    Q_EMIT allKeysChanged();
+    schedule();
+}
+
+void KeyCatalog::connectMatches()
+{
+    connect(m_matches.get(), &KeyListing::keysChanged, this, &KeyCatalog::shownKeysChanged);
+    connect(m_matches.get(), &KeyListing::found, this, [this](const QList<QByteArray>& keys) {
+        m_all.add(keys, m_matches->stamp());
+        Q_EMIT stateChanged();
+    });
+    connect(m_matches.get(), &KeyListing::ended, this, [this] {
+        if (m_matches->state() == KeyListing::State::Complete && m_matches->query().isOnlyPrefix())
+            m_all.removeOlder(m_matches->query().prefix, m_matches->stamp());
+        Q_EMIT allKeysChanged();
+        schedule();
+    });
+}
+
+void KeyCatalog::refresh()
+{
+    for (KeyListing* listing : listings())
+        listing->repeat(++m_stamp, KeyListing::Cause::User);
+    schedule();
+}
+
+void KeyCatalog::stop()
+{
+    for (KeyListing* listing : listings())
+        listing->stop();
+    schedule();
+}
+
+void KeyCatalog::resume()
+{
+    for (KeyListing* listing : listings())
+        listing->resume();
+    schedule();
+}
+
+void KeyCatalog::noteChange()
+{
+    for (KeyListing* listing : listings())
+        listing->markOutdated();
+    schedule();
+}
+
+void KeyCatalog::notePresent(const QByteArray& key)
+{
+    m_all.add({key}, m_stamp);
+    const KeyQuery& query = shown().query();
+    if (m_matches && query.text.isEmpty() && key.startsWith(query.prefix) &&
+        (query.pattern.isEmpty() || Glob(query.pattern).matches(key)))
+        m_matches->add({key}, m_stamp);
+}
+
+void KeyCatalog::noteAbsent(const QByteArray& key)
+{
+    for (KeyListing* listing : listings())
+        listing->remove(key);
+}
+
+bool KeyCatalog::hasAllWith(const QByteArray& prefix) const
+{
+    const KeyQuery& query = shown().query();
+    const bool hasRoom = m_all.state() != KeyListing::State::Full;
+    return m_all.hasAll() ||
+           (hasRoom && shown().hasAll() && query.isOnlyPrefix() && prefix.startsWith(query.prefix));
+}
+
+bool KeyCatalog::needsRefresh(const KeyListing& listing)
+{
+    return listing.isOutdated() &&
+           (listing.took() > longestRepeatedSearch || !listing.query().text.isEmpty());
+}
+
+void KeyCatalog::schedule()
+{
+    bool mayRun = m_isActive;
+    for (KeyListing* listing : listings()) {
+        if (mayRun)
+            listing->run(m_client.nodes());
+        else
+            listing->suspend();
+        mayRun = mayRun && listing->state() != KeyListing::State::Reading;
+        const bool isDue = listing->state() == KeyListing::State::Complete && listing->isOutdated() &&
+                           !needsRefresh(*listing);
+        if (m_isActive && isDue && !m_afterChange.isActive())
+            m_afterChange.start();
+    }
+    Q_EMIT stateChanged();
+}
+
+void KeyCatalog::repeatOutdated()
+{
+    for (KeyListing* listing : listings()) {
+        if (listing->state() == KeyListing::State::Complete && listing->isOutdated() &&
+            !needsRefresh(*listing) && listing->idleFor() >= restPerSearchTime * listing->took())
+            listing->repeat(++m_stamp, KeyListing::Cause::Change);
+    }
+    schedule();
+}
+
+} // namespace ringmaster

@@ -1,0 +1,59 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// What the Keys page knows of the cluster's keys: a listing of all keys for the tree, and a listing of the
+// user's query for the table. The query goes first. GUI thread.
+//
+// After a change in the cluster, a search that was quick is repeated, for at most a tenth of the time. A slow
+// search, and a search in values, is repeated only by refresh().
+#pragma once
+
+#include "ui/pages/keys/key_listing.h"
+
+#include <QTimer>
+
+namespace ringmaster {
+
+class KeyCatalog : public QObject {
+    Q_OBJECT
+public:
+    // client: names the nodes to ask; must outlive the catalog. The catalog is inactive at first.
+    explicit KeyCatalog(const NodeClient& client, QObject* parent = nullptr);
+
+    // An inactive catalog sends no request; its searches go on when it is active again.
+    void setActive(bool isActive);
+    // Afterwards shown() has the keys that are known to match, until its search has found the others.
+    void setQuery(const KeyQuery& query);
+    void refresh();
+    void stop();
+    void resume(); // after stop() or a failure
+
+    void noteChange(); // some keys may have been created or deleted
+    void notePresent(const QByteArray& key);
+    void noteAbsent(const QByteArray& key);
+
+    const KeyListing& all() const { return m_all; }
+    const KeyListing& shown() const { return m_matches ? *m_matches : m_all; }
+    // True if all() has every key with this prefix.
+    bool hasAllWith(const QByteArray& prefix) const;
+    // True if the listing is outdated, and will stay so until refresh().
+    static bool needsRefresh(const KeyListing& listing);
+
+Q_SIGNALS:
+    void shownKeysChanged();
+    void allKeysChanged(); // also if hasAllWith() has changed
+    void stateChanged();   // of a listing, or its progress
+
+private:
+    QList<KeyListing*> listings();
+    void connectMatches();
+    void schedule();
+    void repeatOutdated();
+
+    const NodeClient& m_client;
+    SortedKeys::Stamp m_stamp = 0; // the latest
+    KeyListing m_all;
+    std::unique_ptr<KeyListing> m_matches; // null while the query is empty
+    QTimer m_afterChange;
+    bool m_isActive = false;
+};
+
+} // namespace ringmaster

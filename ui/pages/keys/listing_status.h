@@ -1,0 +1,33 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// What the Keys page says about its listings. Pure functions.
+#pragma once
+
+#include <QCoreApplication>
+#include <QStringList>
+
+#include <optional>
+
+namespace ringmaster {
+
+class KeyCatalog;
+struct KeyQuery;
+
+struct ListingStatus {
+    Q_DECLARE_TR_FUNCTIONS(ListingStatus)
+public:
+    enum class Offer { Refresh, Stop, GoOn };
+
+    QString count;                    // "912 keys", "912 keys so far"
+    QString note = {};                // what is partial, and why; may be empty
+    QString whenEmpty = {};           // for a table without rows
+    std::optional<double> share = {}; // of the ring, while a search shows its progress
+    Offer offer = Offer::Refresh;
+    bool isProblem = false;
+};
+
+ListingStatus statusOf(const KeyCatalog& catalog);
+
+// The arguments with which ringctl lists the same keys.
+QStringList listingArguments(const KeyQuery& query);
+
+} // namespace ringmaster
