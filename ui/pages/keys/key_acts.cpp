@@ -68,7 +68,7 @@ QString KeyActs::whyNotDelete() const
     const bool isOne = m_parts.table.chosenCount() == 1;
     if (isOne)
         return whyNotWrite(source, m_parts.table.currentKey());
-    return whyNotWrite(source, m_parts.catalog.shown().query().prefix);
+    return whyNotWriteAny(source); // the question checks each key
 }
 
 void KeyActs::enableActions()
