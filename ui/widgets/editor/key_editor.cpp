@@ -326,6 +326,11 @@ void KeyEditor::save(const std::function<void()>& then)
     if (!edit)
         return showState();
     m_problem.clear();
+    // The announcement says that nothing is written. The node would accept the write if the key has been
+    // deleted again since the last answer.
+    const std::optional<ClientValue> latest = m_session.keyAnswers().value();
+    if (m_draft.key && !m_draft.exists() && !m_mayBeSaved && latest && !latest->siblings.isEmpty())
+        return offerMerge(*latest);
     m_afterSave = then;
     m_saving = std::make_unique<QObject>();
     saveKeyEdit(m_session.source().client(), *edit, m_saving.get(),
