@@ -227,7 +227,7 @@ void ClosedClusterTest::aReaderIsRefusedOnlyWhatItAsksFor()
     QTest::keyClicks(part<QWidget>("writeValue"), u"bye"_s);
     QVERIFY(!part<QPushButton>("writeData")->isEnabled());
     QVERIFY(part<QPushButton>("writeData")->toolTip().contains(refusal));
-    QVERIFY(part<QLabel>("writeEffect")->text().contains(u"has the role reader"_s));
+    QVERIFY(part<QLabel>("writeEffect")->accessibleName().contains(u"has the role reader"_s));
     keepScreenshot(*m_window, u"closed-reader-write"_s);
     QVERIFY(!isAsking());
 }

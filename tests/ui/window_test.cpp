@@ -234,7 +234,9 @@ void WindowTest::aKilledNodeIsSaidInTheListAndOnTheRing()
     QVERIFY(ring->accessibleDescription().contains(QStringLiteral("n3 is down")));
     QVERIFY(part<QLabel>("statusWords")->text().startsWith(QStringLiteral("2 of 3 nodes up.")));
     QVERIFY(!read(QStringLiteral("cart:4711")).isEmpty());
-    write(QStringLiteral("cart:4711"), QStringLiteral("{\"milk\":1,\"jam\":1}"));
+    press("writeTab");
+    type("writeValue", QStringLiteral("{\"milk\":1,\"jam\":1}"));
+    press("writeAsSecondClient");
     QTRY_COMPARE_WITH_TIMEOUT(jsonShown("writeSiblings").size(), 2, patienceMs);
     QCOMPARE(read(QStringLiteral("cart:4711")).size(), 2);
     QTRY_VERIFY_WITH_TIMEOUT(nodeWords("n3").contains(QStringLiteral("Down 2 s")), patienceMs);
