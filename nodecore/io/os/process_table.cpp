@@ -21,6 +21,15 @@ QByteArray processFile(const QDir& process, const QString& name)
 
 } // namespace
 
+QStringList argumentsOfProcess(qint64 pid)
+{
+    const QByteArray line = processFile(QDir(u"/proc/%1"_s.arg(pid)), u"cmdline"_s);
+    QStringList arguments;
+    for (const QByteArray& argument : line.isEmpty() ? QByteArrayList() : line.split('\0'))
+        arguments.append(QFile::decodeName(argument));
+    return arguments;
+}
+
 QList<ListedProcess> processesNamed(const QByteArray& name)
 {
     QList<ListedProcess> found;
@@ -30,11 +39,8 @@ QList<ListedProcess> processesNamed(const QByteArray& name)
         const QDir process(u"/proc/"_s + entry);
         if (!isProcess || processFile(process, u"comm"_s) != name + '\n')
             continue;
-        QStringList arguments;
-        for (const QByteArray& argument : processFile(process, u"cmdline"_s).split('\0'))
-            arguments.append(QFile::decodeName(argument));
         found.append({.pid = pid,
-                      .arguments = arguments,
+                      .arguments = argumentsOfProcess(pid),
                       .environment = processFile(process, u"environ"_s).split('\0'),
                       .workingFolder = QFile::symLinkTarget(process.filePath(u"cwd"_s))});
     }

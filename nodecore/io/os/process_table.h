@@ -17,6 +17,9 @@ struct ListedProcess {
     QString workingFolder;
 };
 
+// As ListedProcess::arguments.
+QStringList argumentsOfProcess(qint64 pid);
+
 // The processes whose program file has this name, of at most 15 bytes. In no particular order.
 QList<ListedProcess> processesNamed(const QByteArray& name);
 

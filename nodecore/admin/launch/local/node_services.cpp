@@ -3,9 +3,9 @@
 
 #include "nodecore/admin/launch/local/pid_file.h"
 #include "nodecore/admin/launch/local/ports.h"
+#include "nodecore/io/os/process_table.h"
 
 #include <QDir>
-#include <QFile>
 
 namespace ringmaster {
 
@@ -15,7 +15,6 @@ namespace {
 
 constexpr QLatin1StringView redisOption("--redis");
 constexpr QLatin1StringView changeLogOption("--change-log");
-constexpr qint64 maxCommandLineBytes = 64 * 1024;
 
 QString valueAfter(const QStringList& arguments, QLatin1StringView option)
 {
@@ -42,11 +41,8 @@ std::optional<NodeServices> servicesOfProcessIn(const QDir& nodeFolder)
     const auto pidFile = PidFile::read(nodeFolder.filePath(u"node.pid"_s));
     if (!pidFile || !isRunning(pidFile->process))
         return std::nullopt;
-    QFile file(u"/proc/%1/cmdline"_s.arg(pidFile->process.pid));
-    const QByteArray line = file.open(QIODevice::ReadOnly) ? file.read(maxCommandLineBytes) : QByteArray();
-    if (line.isEmpty())
-        return std::nullopt;
-    return servicesIn(QString::fromUtf8(line).split(QChar::Null));
+    const QStringList arguments = argumentsOfProcess(pidFile->process.pid);
+    return arguments.isEmpty() ? std::nullopt : std::optional(servicesIn(arguments));
 }
 
 } // namespace
