@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Patterns for keys: * for any bytes, ? for one, [a-c] and [^a-c] for one of a class, \ before a literal byte.
+// Patterns for keys: * for any bytes, ? for one, [a-c] and [^a-c] for one of a class, \ before a literal
+// byte.
 #pragma once
 
 #include <QByteArrayView>

@@ -106,13 +106,13 @@ Announced AnnouncedChangesTest::actAtRandom()
 
 QString AnnouncedChangesTest::problemAfter(const Announced& announced)
 {
-    QMap<QString, KeyChange> changes;
+    QMap<QString, ModelChange> changes;
     for (const QString& key : KeyModel::keys())
         changes.insert(key, m_model->look(key));
     const bool isRenamed = !announced.oldName.isEmpty() && announced.oldName != announced.key &&
                            !changes.value(announced.key).isEmpty();
     if (isRenamed) {
-        const KeyChange old = changes.take(announced.oldName);
+        const ModelChange old = changes.take(announced.oldName);
         if (old.versions > 0)
             return announced.oldName + u" still has a value."_s;
         changes[announced.key].removed += old.removed;

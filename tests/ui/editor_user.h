@@ -155,7 +155,7 @@ private:
         const bool isUntouched = !m_unsaved.value && !m_isMerged;
         press();
         KeyModel::waitFor([this] { return sentence() != u"Saving…"; });
-        return {QStringLiteral("saves"), written, said, [=, this](const KeyChange& change) {
+        return {QStringLiteral("saves"), written, said, [=, this](const ModelChange& change) {
                     if (change.isEmpty())
                         return QString();
                     m_unsaved = {};
@@ -171,7 +171,7 @@ private:
                 }};
     }
 
-    QString problemOfRemoved(const QString& said, const KeyChange& change, bool isUntouched) const
+    QString problemOfRemoved(const QString& said, const ModelChange& change, bool isUntouched) const
     {
         static const QRegularExpression between(QStringLiteral("[ ,.]"));
         for (const ClientSibling& old : change.removed) {

@@ -1,22 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "tests/ui/fake_port.h"
-#include "tests/ui/sample_cluster.h"
-#include "ui/theme/elided_label.h"
-#include "ui/widgets/forms/forms_panel.h"
-#include "ui/widgets/forms/outcome_view.h"
-#include "ui/widgets/forms/request_button.h"
-#include "ui/widgets/forms/sibling_list.h"
-#include "ui/widgets/forms/value_edit.h"
-
-#include <QLabel>
-#include <QLineEdit>
-#include <QMenu>
-#include <QSignalSpy>
-#include <QTest>
+#include "tests/ui/forms_fixture.h"
 
 using namespace ringmaster;
 
-class FormsTest : public QObject {
+class FormsTest : public QObject, private FormsFixture {
     Q_OBJECT
 private Q_SLOTS:
     void init();
@@ -58,78 +45,7 @@ private Q_SLOTS:
     void aSecondClickDoesNotSendTwice();
     void aValueKeepsItsLinesAndBlanks();
     void fieldsComeInTheOrderOfTheOriginal();
-
-private:
-    template <class T>
-    T* find(const char* name) const
-    {
-        return m_forms->findChild<T*>(QString::fromLatin1(name));
-    }
-    void type(const char* field, const QString& text) { find<QLineEdit>(field)->setText(text); }
-    void click(const char* button) { QTest::mouseClick(find<RequestButton>(button), Qt::LeftButton); }
-    QPushButton* link(const char* list, const char* name) const
-    {
-        QCoreApplication::sendPostedEvents(nullptr, QEvent::DeferredDelete); // the rows of earlier answers
-        return find<SiblingList>(list)->findChild<QPushButton*>(QString::fromLatin1(name));
-    }
-    // Reads key, whose answer has two siblings.
-    void readTwoSiblings(const QString& key);
-    void readOne(const QString& key, const ClientSibling& sibling);
-    QString effect() const { return find<ElidedLabel>("writeEffect")->whole(); }
-    QString errorAt(const char* field) const
-    {
-        return find<QLabel>((QByteArray(field) + "Error").constData())->text();
-    }
-
-    std::unique_ptr<FakePort> m_port;
-    std::unique_ptr<Theme> m_theme;
-    std::unique_ptr<FormsPanel> m_forms;
 };
-
-namespace {
-
-ClientValue valueWith(const QList<ClientSibling>& siblings)
-{
-    ClientValue value;
-    value.siblings = siblings;
-    value.context = "context of the answer";
-    value.tookMs = 2.8;
-    value.quorum.needed = 2;
-    value.quorum.answered = {{QStringLiteral("n1"), ReplicaRole::Primary, 1.1},
-                             {QStringLiteral("n2"), ReplicaRole::Primary, 2.8}};
-    return value;
-}
-
-ClientSibling sibling(const QByteArray& value, int actor, quint64 counter)
-{
-    ClientSibling s;
-    s.value = value;
-    s.clock = {{sample::actor(actor), counter}};
-    s.dot = sample::actor(actor) + QLatin1Char(':') + QString::number(counter);
-    return s;
-}
-
-// n1 is cut off from n2 and n3.
-ClusterFacts splitFacts()
-{
-    ClusterSnapshot snapshot = sample::snapshot();
-    snapshot.members[0].cannotReach = {QStringLiteral("n2"), QStringLiteral("n3")};
-    snapshot.members[1].cannotReach = snapshot.members[2].cannotReach = {QStringLiteral("n1")};
-    return sample::facts(snapshot);
-}
-
-ClusterFacts factsWithoutN3()
-{
-    ClusterSnapshot snapshot = sample::snapshot();
-    snapshot.members[2].reachable = false;
-    return sample::facts(snapshot);
-}
-
-const QString row1 = QStringLiteral(R"("a000000000000001=4;a000000000000002=0;a000000000000003=0;")");
-const QString json1 = QStringLiteral(
-    R"({"a000000000000001":"4","a000000000000002":"0","a000000000000003":"0","value":"milk"})");
-
-} // namespace
 
 void FormsTest::init()
 {
@@ -205,20 +121,6 @@ void FormsTest::useThisClockFillsTheVectorClockAndTheKey()
     click("writeData");
     QCOMPARE(m_port->orders.last().context, QByteArray("context of the answer"));
     QCOMPARE(find<QLineEdit>("writeKey")->text(), QStringLiteral("cart:4711"));
-}
-
-void FormsTest::readOne(const QString& key, const ClientSibling& sibling)
-{
-    type("readKey", key);
-    click("getData");
-    m_port->reads.last().answer(valueWith({sibling}));
-}
-
-void FormsTest::readTwoSiblings(const QString& key)
-{
-    type("readKey", key);
-    click("getData");
-    m_port->reads.last().answer(valueWith({sibling("milk", 1, 4), sibling("tea", 2, 1)}));
 }
 
 void FormsTest::aClockGoesWhenTheKeyFieldNamesAnotherKey_data()

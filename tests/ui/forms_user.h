@@ -140,7 +140,7 @@ private:
         part<QPushButton>("writeAsSecondClient")->click();
         awaitAnswer("writeData");
         m_unsent.remove(written);
-        return {QStringLiteral("writes as a second client"), written, {}, [](const KeyChange& change) {
+        return {QStringLiteral("writes as a second client"), written, {}, [](const ModelChange& change) {
                     return change.removed.isEmpty() && change.added.size() == 1
                                ? QString()
                                : QStringLiteral("A second client must add one value and replace none.");
@@ -159,7 +159,7 @@ private:
         const bool isWarned = part<QLabel>("outcome")->property("role").toString() == u"warning";
         const std::optional<QString> typed =
             m_unsent.contains(written) ? std::optional(m_unsent.take(written)) : std::nullopt;
-        return {QStringLiteral("writes"), written, sentence, [=, this](const KeyChange& change) {
+        return {QStringLiteral("writes"), written, sentence, [=, this](const ModelChange& change) {
                     m_freshKey = written;
                     if (change.added.size() != 1 || (typed && change.added.first().value != typed->toUtf8()))
                         return QStringLiteral("The value in the form was not stored.");
@@ -170,7 +170,7 @@ private:
                 }};
     }
 
-    static QString problemOfValues(const QString& sentence, const KeyChange& change)
+    static QString problemOfValues(const QString& sentence, const ModelChange& change)
     {
         static const QRegularExpression replaces(
             QStringLiteral("^Replaces (?:“([a-z0-9]*).*”|([0-9]+) siblings)"));
@@ -190,7 +190,7 @@ private:
         return {};
     }
 
-    static QString problemOfTtl(const QString& sentence, const KeyChange& change)
+    static QString problemOfTtl(const QString& sentence, const ModelChange& change)
     {
         const std::chrono::seconds ttl = change.added.first().ttl;
         const QString given = sentence.section(QStringLiteral("Expires in "), 1).section(u'.', 0, 0);

@@ -15,7 +15,7 @@
 namespace ringmaster {
 
 // The difference between two looks at one key.
-struct KeyChange {
+struct ModelChange {
     QList<ClientSibling> removed;
     QList<ClientSibling> added;
     qsizetype versions = 0; // afterwards
@@ -28,7 +28,7 @@ struct Announced {
     QString key = {};      // empty: nothing may change
     QString sentence = {}; // as it stood on the screen
     // Returns what is wrong with the change of the key; empty if the screen has announced it.
-    std::function<QString(const KeyChange&)> check = {};
+    std::function<QString(const ModelChange&)> check = {};
     QString oldName = {}; // loses its value if, and only if, the key gets one
 };
 
@@ -107,7 +107,7 @@ public:
     }
 
     // Returns what has happened to the key's values since the last look.
-    KeyChange look(const QString& key)
+    ModelChange look(const QString& key)
     {
         QList<ClientSibling> now = read(key).siblings;
         now.removeIf([](const ClientSibling& each) { return each.deleted; });

@@ -219,6 +219,8 @@ void PagesTest::noTwoActionsShareAShortcut()
     for (const Page* page : m_window->findChildren<Page*>()) {
         QHash<QKeySequence, const QAction*> taken;
         for (const QAction* action : everywhere + page->actions()) {
+            if (action->shortcutContext() == Qt::WidgetShortcut) // only while its own view has the focus
+                continue;
             for (const QKeySequence& keys : action->shortcuts()) {
                 QVERIFY2(taken.value(keys, action) == action, qPrintable(keys.toString()));
                 taken.insert(keys, action);

@@ -75,6 +75,7 @@ void StoriesPageTest::initTestCase()
     m_window->show();
     QVERIFY(QTest::qWaitForWindowActive(m_window.get()));
     QTRY_COMPARE_WITH_TIMEOUT(m_source->phase(), ClusterSource::Phase::Running, patienceMs);
+    QTRY_COMPARE_WITH_TIMEOUT(m_window->session().facts().availability.membersUp, spec.nodes, patienceMs);
     QTRY_VERIFY_WITH_TIMEOUT(m_window->session().facts().availability.isWhole(), patienceMs);
 }
 

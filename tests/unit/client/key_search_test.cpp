@@ -55,9 +55,8 @@ class KeySearchTest : public QObject {
 private Q_SLOTS:
     void initTestCase()
     {
-        m_node = std::make_unique<HostedNode>(u"n1"_s, QStringList(), [](NodeHostOptions& options, auto&) {
-            options.node.replicas = 1;
-        });
+        m_node = std::make_unique<HostedNode>(
+            u"n1"_s, QStringList(), [](NodeHostOptions& options, auto&) { options.node.replicas = 1; });
         m_url = QUrl(u"http://127.0.0.1:%1"_s.arg(m_node->httpPort()));
         QTRY_VERIFY_WITH_TIMEOUT(m_node->node().isServing(), 20'000);
         for (int i = 0; i < fillerKeys; ++i)

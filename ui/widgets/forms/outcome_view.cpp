@@ -56,7 +56,8 @@ void OutcomeView::showDone(QChar letter, const ClientValue& value, const QString
     const qsizetype siblings = std::max<qsizetype>(value.siblingCount, value.siblings.size());
     if (siblings > 1) {
         QStringList details = text.details; // with no further line, which would push the rows out of sight
-        details.prepend(details.isEmpty() ? text.headline : tr("%1: %2").arg(text.headline, details.takeFirst()));
+        details.prepend(details.isEmpty() ? text.headline
+                                          : tr("%1: %2").arg(text.headline, details.takeFirst()));
         return say(QStringLiteral("warning"), ofKey(key, tr("Conflict: %1 siblings").arg(siblings)), details);
     }
     say(QStringLiteral("good"), ofKey(key, text.headline), text.details);
