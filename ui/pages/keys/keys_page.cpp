@@ -154,7 +154,7 @@ void KeysPage::buildTools()
     };
     const auto createKey = [this] { m_editor->createKey(m_catalog.shown().query().prefix); };
     m_writingTools = {
-        add(tr("New key"), "newKey", addAct(tr("Create a key"), tr("Ctrl+Shift+N"), createKey)),
+        add(tr("New key"), "newKey", addAct(tr("Create a key"), tr("Ctrl+Alt+N"), createKey)),
         add(tr("Import…"), "importKeys",
             addAct(tr("Import keys from a file…"), tr("Ctrl+I"), [this] { m_bulk->askImport(); }))};
     add(tr("Export…"), "exportKeys",
