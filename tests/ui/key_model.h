@@ -9,6 +9,7 @@
 
 #include <QMap>
 #include <QTest>
+#include <QTimer>
 
 #include <random>
 
