@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/forms/value_edit.h"
 
-#include "nodecore/engine/version/sibling_set.h"
 #include "ui/session/words.h"
+#include "ui/widgets/values/value_file.h"
 
-#include <QFile>
 #include <QFileInfo>
 #include <QKeyEvent>
 #include <QTextDocument>
@@ -35,17 +34,12 @@ ValueEdit::ValueEdit(QWidget* parent)
 
 Result<void> ValueEdit::loadFile(const QString& path)
 {
+    const Result<QByteArray> content = readValueFile(path);
+    if (!content)
+        return tl::unexpected(content.error());
     const QFileInfo info(path);
-    const QString name = visibleText(info.fileName());
-    if (!info.isFile()) // reading a pipe would block the window
-        return failure(ErrorCode::Malformed, tr("%1 is not a file.").arg(name));
-    if (info.size() > SiblingSet::maxValueBytes)
-        return failure(ErrorCode::Malformed, tr("%1 is too large for a value.").arg(name));
-    QFile file(path);
-    const QByteArray content = file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
-    if (file.error() != QFile::NoError)
-        return failure(ErrorCode::Malformed, tr("%1 cannot be read: %2.").arg(name, file.errorString()));
-    setContent({content, tr("File %1, %2").arg(name, sizeWords(content.size())), info.absoluteFilePath()});
+    const QString caption = tr("File %1, %2").arg(visibleText(info.fileName()), sizeWords(content->size()));
+    setContent({*content, caption, info.absoluteFilePath()});
     return {};
 }
 
