@@ -164,6 +164,8 @@ const QList<Agreement>& agreements()
          QStringLiteral("an undo in a production cluster is confirmed")},
         {QStringLiteral("ui/widgets/inspector"), QStringLiteral("ui/widgets/causality"),
          QStringLiteral("the inspector shows how the versions of a key came about")},
+        {QStringLiteral("ui/widgets/forms"), QStringLiteral("ui/widgets/values"),
+         QStringLiteral("the Write form takes a value from a file")},
         {QStringLiteral("ui/widgets/scene"), QStringLiteral("ui/widgets/ring"),
          QStringLiteral("the nodes of a scene stand inside the ring")},
         {QStringLiteral("ui/flows/clusters"), QStringLiteral("ui/widgets/forms"),
