@@ -117,47 +117,11 @@ QString problemWith(const Room& from, const QString& path, const QString& includ
 
 // Neighbours on one floor, of which the first may include the second. The second stands before the first in
 // rooms(), so no agreements close a circle.
-const QList<Agreement>& agreements()
+namespace {
+
+QList<Agreement> agreementsOfTheWindow()
 {
-    static const QList<Agreement> list{
-        {QStringLiteral("nodecore/engine/ring"), QStringLiteral("nodecore/base/env"),
-         QStringLiteral("tokens are chosen with a Random that is handed in")},
-        {QStringLiteral("nodecore/engine/wire"), QStringLiteral("nodecore/engine/storage"),
-         QStringLiteral("messages carry what a Store holds")},
-        {QStringLiteral("nodecore/engine/membership/table"), QStringLiteral("nodecore/engine/wire"),
-         QStringLiteral("a member table is at most as large as a message can carry")},
-        {QStringLiteral("nodecore/engine/membership"), QStringLiteral("nodecore/engine/membership/swim"),
-         QStringLiteral("a Membership has a failure detector")},
-        {QStringLiteral("nodecore/engine/membership"), QStringLiteral("nodecore/engine/membership/rules"),
-         QStringLiteral("a Membership carries out what ringchange/ decides")},
-        {QStringLiteral("nodecore/io/sqlite"), QStringLiteral("nodecore/io/files"),
-         QStringLiteral("a store's folder has files besides the database")},
-        {QStringLiteral("nodecore/io/tls"), QStringLiteral("nodecore/io/files"),
-         QStringLiteral("an authority writes keys and certificates")},
-        {QStringLiteral("nodecore/io/tls"), QStringLiteral("nodecore/io/stream"),
-         QStringLiteral("an encrypted connection is a stream over a stream")},
-        {QStringLiteral("nodecore/io/peer"), QStringLiteral("nodecore/io/stream"),
-         QStringLiteral("links between members are streams")},
-        {QStringLiteral("nodecore/server/http"), QStringLiteral("nodecore/io/stream"),
-         QStringLiteral("clients' connections are streams")},
-        {QStringLiteral("nodecore/server/access"), QStringLiteral("nodecore/io/stream"),
-         QStringLiteral("a stream knows its client's certificate")},
-        {QStringLiteral("nodecore/server/http"), QStringLiteral("nodecore/server/access"),
-         QStringLiteral("every request has a principal")},
-        {QStringLiteral("nodecore/server/telemetry"), QStringLiteral("nodecore/io/stream"),
-         QStringLiteral("receivers of metrics and of the log have addresses")},
-        {QStringLiteral("nodecore/server/kafka"), QStringLiteral("nodecore/io/stream"),
-         QStringLiteral("brokers have addresses")},
-        {QStringLiteral("nodecore/io/httpclient"), QStringLiteral("nodecore/io/tls"),
-         QStringLiteral("clients read the same files as nodes")},
-        {QStringLiteral("nodecore/server/api"), QStringLiteral("nodecore/server/web"),
-         QStringLiteral("the routes of the web page check the client, then call Qt HttpServer")},
-        {QStringLiteral("nodecore/admin/backup"), QStringLiteral("nodecore/admin/bulk"),
-         QStringLiteral("a restore prunes with a KeyRemover")},
-        {QStringLiteral("nodecore/lab/check"), QStringLiteral("nodecore/admin/bulk"),
-         QStringLiteral("a check removes its keys with a KeyRemover")},
-        {QStringLiteral("nodecore/lab/scenario"), QStringLiteral("nodecore/admin/launch/local"),
-         QStringLiteral("a script may run on a local cluster of its own")},
+    return {
         {QStringLiteral("ui/widgets/inspector"), QStringLiteral("ui/widgets/values"),
          QStringLiteral("the inspector shows the values of a key")},
         {QStringLiteral("ui/widgets/inspector"), QStringLiteral("ui/widgets/confirm"),
@@ -189,6 +153,54 @@ const QList<Agreement>& agreements()
         {QStringLiteral("ui/replay"), QStringLiteral("ui/shell"),
          QStringLiteral("the window of a replay has the same theme button and sheet of keys")},
     };
+}
+
+} // namespace
+
+const QList<Agreement>& agreements()
+{
+    static const QList<Agreement> list =
+        QList<Agreement>{
+            {QStringLiteral("nodecore/engine/ring"), QStringLiteral("nodecore/base/env"),
+             QStringLiteral("tokens are chosen with a Random that is handed in")},
+            {QStringLiteral("nodecore/engine/wire"), QStringLiteral("nodecore/engine/storage"),
+             QStringLiteral("messages carry what a Store holds")},
+            {QStringLiteral("nodecore/engine/membership/table"), QStringLiteral("nodecore/engine/wire"),
+             QStringLiteral("a member table is at most as large as a message can carry")},
+            {QStringLiteral("nodecore/engine/membership"), QStringLiteral("nodecore/engine/membership/swim"),
+             QStringLiteral("a Membership has a failure detector")},
+            {QStringLiteral("nodecore/engine/membership"), QStringLiteral("nodecore/engine/membership/rules"),
+             QStringLiteral("a Membership carries out what ringchange/ decides")},
+            {QStringLiteral("nodecore/io/sqlite"), QStringLiteral("nodecore/io/files"),
+             QStringLiteral("a store's folder has files besides the database")},
+            {QStringLiteral("nodecore/io/tls"), QStringLiteral("nodecore/io/files"),
+             QStringLiteral("an authority writes keys and certificates")},
+            {QStringLiteral("nodecore/io/tls"), QStringLiteral("nodecore/io/stream"),
+             QStringLiteral("an encrypted connection is a stream over a stream")},
+            {QStringLiteral("nodecore/io/peer"), QStringLiteral("nodecore/io/stream"),
+             QStringLiteral("links between members are streams")},
+            {QStringLiteral("nodecore/server/http"), QStringLiteral("nodecore/io/stream"),
+             QStringLiteral("clients' connections are streams")},
+            {QStringLiteral("nodecore/server/access"), QStringLiteral("nodecore/io/stream"),
+             QStringLiteral("a stream knows its client's certificate")},
+            {QStringLiteral("nodecore/server/http"), QStringLiteral("nodecore/server/access"),
+             QStringLiteral("every request has a principal")},
+            {QStringLiteral("nodecore/server/telemetry"), QStringLiteral("nodecore/io/stream"),
+             QStringLiteral("receivers of metrics and of the log have addresses")},
+            {QStringLiteral("nodecore/server/kafka"), QStringLiteral("nodecore/io/stream"),
+             QStringLiteral("brokers have addresses")},
+            {QStringLiteral("nodecore/io/httpclient"), QStringLiteral("nodecore/io/tls"),
+             QStringLiteral("clients read the same files as nodes")},
+            {QStringLiteral("nodecore/server/api"), QStringLiteral("nodecore/server/web"),
+             QStringLiteral("the routes of the web page check the client, then call Qt HttpServer")},
+            {QStringLiteral("nodecore/admin/backup"), QStringLiteral("nodecore/admin/bulk"),
+             QStringLiteral("a restore prunes with a KeyRemover")},
+            {QStringLiteral("nodecore/lab/check"), QStringLiteral("nodecore/admin/bulk"),
+             QStringLiteral("a check removes its keys with a KeyRemover")},
+            {QStringLiteral("nodecore/lab/scenario"), QStringLiteral("nodecore/admin/launch/local"),
+             QStringLiteral("a script may run on a local cluster of its own")},
+        } +
+        agreementsOfTheWindow();
     return list;
 }
 
