@@ -2,7 +2,6 @@
 #include "nodecore/engine/request/keys_operation.h"
 
 #include "nodecore/engine/storage/listed_up_to.h"
-#include "nodecore/engine/storage/prefix_scan.h"
 
 #include <algorithm>
 
@@ -79,11 +78,11 @@ Result<ObjectPage> scanForListing(Store& store, const wire::KeysRequest& request
         request.prefix.isEmpty() ? std::nullopt : endOfBoundedRange(store, request.slot, request.last);
     if (!end)
         return store.scan(from, request.last, maxObjectsLookedAt, maxBytesLookedAt);
-    Result<ObjectPage> page = scanWithPrefix(store, {.from = from,
-                                                     .last = *end,
-                                                     .prefix = request.prefix,
-                                                     .maxRecords = maxObjectsLookedAt,
-                                                     .maxBytes = maxBytesLookedAt});
+    Result<ObjectPage> page = store.scanPrefix({.from = from,
+                                                .last = *end,
+                                                .prefix = request.prefix,
+                                                .maxRecords = maxObjectsLookedAt,
+                                                .maxBytes = maxBytesLookedAt});
     if (page && !page->next && *end != request.last)
         page->next = ObjectCursor{Slot{static_cast<quint16>(end->value + 1)}, std::nullopt};
     return page;

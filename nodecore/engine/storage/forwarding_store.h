@@ -2,11 +2,11 @@
 // The base of stores that wrap another store: forwards every call that the subclass does not override.
 #pragma once
 
-#include "nodecore/engine/storage/prefix_scan.h"
+#include "nodecore/engine/storage/store.h"
 
 namespace ringmaster {
 
-class ForwardingStore : public Store, public PrefixScanner {
+class ForwardingStore : public Store {
 public:
     // under must outlive this object.
     explicit ForwardingStore(Store& under)
@@ -37,7 +37,7 @@ public:
     }
     [[nodiscard]] Result<ObjectPage> scanPrefix(const PrefixScan& wanted) override
     {
-        return scanWithPrefix(m_under, wanted);
+        return m_under.scanPrefix(wanted);
     }
     SlotSummary slotSummary(Slot slot) const override { return m_under.slotSummary(slot); }
     int nextUsedSlot(int from) const override { return m_under.nextUsedSlot(from); }

@@ -109,6 +109,16 @@ struct ObjectPage {
     std::optional<ObjectCursor> next; // nothing: the range is complete
 };
 
+struct PrefixScan {
+    ObjectCursor from;
+    Slot last;
+    QByteArray prefix;
+    // As in Store::scan(). A store need not count the objects that it skips, so the caller bounds the work
+    // by the choice of `last`.
+    int maxRecords = 0;
+    qsizetype maxBytes = 0;
+};
+
 struct SideEntry {
     QByteArray name;
     QByteArray bytes;
@@ -152,6 +162,10 @@ public:
     {
         return scan(from, last, maxRecords, maxBytes);
     }
+
+    // Like scan(), but returns only the objects whose keys begin with the prefix. A page may be empty without
+    // being the last. Override this if the store can compare a key before it copies the record.
+    [[nodiscard]] virtual Result<ObjectPage> scanPrefix(const PrefixScan& wanted);
 
     // Covers the durable objects.
     virtual SlotSummary slotSummary(Slot slot) const = 0;

@@ -14,7 +14,7 @@
 // holdsAllAcknowledged() reports that the machine went down, whatever durability is requested then.
 #pragma once
 
-#include "nodecore/engine/storage/prefix_scan.h"
+#include "nodecore/engine/storage/store.h"
 #include "nodecore/io/sqlite/folder/identity.h"
 #include "nodecore/io/sqlite/folder/open_mark.h"
 #include "nodecore/io/sqlite/merged_scan.h"
@@ -29,7 +29,7 @@
 
 namespace ringmaster {
 
-class SqliteStore final : public Store, public PrefixScanner {
+class SqliteStore final : public Store {
 public:
     // Opens the store in the folder, or creates one. Errors, after which nothing has changed: Unavailable if
     // the folder cannot be used, Conflict if another store uses it, Damaged if the file is damaged or no

@@ -6,7 +6,7 @@
 //   void MyTest::contract() { MyHarness harness; runStoreContract(harness); }
 #pragma once
 
-#include "nodecore/engine/storage/prefix_scan.h"
+#include "nodecore/engine/storage/store.h"
 
 #include <QTest>
 
@@ -299,8 +299,7 @@ inline void aPrefixScanSkipsOtherKeys(StoreHarness& harness)
     QVERIFY(harness.writeAndSettle(std::move(batch)));
     QByteArrayList found;
     for (std::optional<ObjectCursor> from = ObjectCursor{}; from;) {
-        const Result<ObjectPage> page = scanWithPrefix(
-            harness.store(),
+        const Result<ObjectPage> page = harness.store().scanPrefix(
             {.from = *from, .last = Slot{10}, .prefix = "b", .maxRecords = 2, .maxBytes = 1000});
         QVERIFY(page);
         for (const ObjectRecord& record : page->records)

@@ -1,0 +1,17 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "nodecore/engine/storage/store.h"
+
+namespace ringmaster {
+
+Result<ObjectPage> Store::scanPrefix(const PrefixScan& wanted)
+{
+    Result<ObjectPage> page = scan(wanted.from, wanted.last, wanted.maxRecords, wanted.maxBytes);
+    if (page) {
+        std::erase_if(page->records, [&wanted](const ObjectRecord& record) {
+            return !record.key.bytes().startsWith(wanted.prefix);
+        });
+    }
+    return page;
+}
+
+} // namespace ringmaster
