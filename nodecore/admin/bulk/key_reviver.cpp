@@ -37,6 +37,14 @@ bool hasLaterValue(const ClientKeyHistory& history, const QStringList& dots)
            });
 }
 
+ClientOptions readOfAllPrimaries(const ClusterSnapshot& cluster)
+{
+    ClientOptions options;
+    options.quorum = static_cast<int>(ClusterRing(cluster).primaries(Slot{}).size());
+    options.sloppy = false;
+    return options;
+}
+
 QString reasonFor(Revival outcome, qsizetype written, qsizetype removed)
 {
     switch (outcome) {
@@ -82,6 +90,7 @@ RevivalPlan planRevival(const RemovedKey& removed, const ClientKeyHistory& histo
 KeyReviver::KeyReviver(const ClusterSnapshot& cluster, const QList<QUrl>& nodes, QObject* parent)
     : QObject(parent)
     , m_keys(nodes, {}, optionsWithoutSiblings())
+    , m_allPrimaries(nodes, readOfAllPrimaries(cluster), {})
     , m_histories(cluster)
 {}
 
@@ -102,7 +111,8 @@ void KeyReviver::begin(const RemovedKey& removed)
 
 void KeyReviver::read(const JobPtr& job)
 {
-    m_keys.get(job->key, [this, job](const ClientResult<ClientValue>& present) {
+    KeyBatcher& reader = job->asksAllPrimaries ? m_allPrimaries : m_keys;
+    reader.get(job->key, [this, job](const ClientResult<ClientValue>& present) {
         if (!present)
             return retryOrFail(job, present.error());
         if (!present->siblings.isEmpty())
@@ -122,8 +132,10 @@ void KeyReviver::takePresent(const JobPtr& job, const ClientValue& present)
 {
     const QStringList dots = dotsOf(job->removed);
     const auto wasNotRemoved = [&](const ClientSibling& sibling) { return dots.contains(sibling.dot); };
+    // Either the delete has failed, or this read has missed its tombstone, which would remove the values
+    // later.
     if (std::ranges::all_of(present.siblings, wasNotRemoved))
-        return finish(job, Revival::Back);
+        return std::exchange(job->asksAllPrimaries, true) ? finish(job, Revival::Back) : read(job);
     const bool isOwnWrite = job->mayBeStored && !job->plan.values.isEmpty() && present.siblings.size() == 1 &&
                             present.siblings.first().value == job->plan.values.first().value;
     if (!isOwnWrite)

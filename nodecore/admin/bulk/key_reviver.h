@@ -61,7 +61,8 @@ private:
         RevivalPlan plan = {};
         qsizetype next = 0; // index of the next value to write
         int tries = 0;
-        bool mayBeStored = false; // a write of the first value failed, but may have been stored
+        bool mayBeStored = false;      // a write of the first value failed, but may have been stored
+        bool asksAllPrimaries = false; // a quorum still showed removed values
     };
     using JobPtr = std::shared_ptr<Job>;
 
@@ -73,6 +74,7 @@ private:
     void finish(const JobPtr& job, Revival outcome, const QString& error = {});
 
     KeyBatcher m_keys;
+    KeyBatcher m_allPrimaries; // only reads
     HistoryFinder m_histories;
     QHash<QByteArray, QList<RemovedKey>> m_inFlight; // by key: deletes that wait for the running one
     int m_pending = 0;
