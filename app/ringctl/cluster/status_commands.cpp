@@ -5,10 +5,10 @@
 #include "app/ringctl/cluster/version_report.h"
 #include "app/ringctl/parts/await.h"
 #include "app/ringctl/parts/command.h"
+#include "app/ringctl/parts/member_calls.h"
 #include "app/ringctl/parts/output.h"
 #include "app/ringctl/ring/change_watch.h"
 #include "nodecore/client/client_json.h"
-#include "nodecore/client/snapshot_builder.h"
 #include "nodecore/protocol/route.h"
 
 namespace ringmaster::ctl {
@@ -17,37 +17,9 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-template <class Parse>
-auto fetch(NodeClient& client, const QString& path, Parse parse)
-{
-    using Value = typename decltype(parse(QJsonObject()))::value_type;
-    const auto answer =
-        await<QJsonObject>([&](QObject* context, auto done) { client.json(path, context, done); });
-    if (!answer)
-        return ClientResult<Value>(tl::make_unexpected(answer.error()));
-    auto parsed = parse(*answer);
-    if (!parsed)
-        return ClientResult<Value>(tl::make_unexpected(badAnswer({}, parsed.error())));
-    return ClientResult<Value>(std::move(*parsed));
-}
-
-ClientResult<ClusterSnapshot> fetchSnapshot(NodeClient& client)
-{
-    const auto members = fetch(client, route::members, membersFrom);
-    if (!members)
-        return members;
-    auto ring = fetch(client, route::ring, ringFrom);
-    if (!ring)
-        return tl::make_unexpected(ring.error());
-    SnapshotBuilder picture;
-    picture.setMembers(client.nodes().first(), *members);
-    picture.setRing(std::move(*ring));
-    return picture.snapshot({});
-}
-
 ClientResult<StatusReport> fetchReport(const Invocation& in, NodeClient& client)
 {
-    const auto snapshot = fetchSnapshot(client);
+    const auto snapshot = snapshotWithRingOf(client);
     if (!snapshot)
         return tl::make_unexpected(snapshot.error());
     const StatsByNode stats = statsOf(snapshot->members);
@@ -90,7 +62,7 @@ ExitCode ring(const Invocation& in)
         printJson(*answer);
         return ExitCode::Ok;
     }
-    const auto snapshot = fetchSnapshot(client);
+    const auto snapshot = snapshotWithRingOf(client);
     if (!snapshot)
         return fail(snapshot.error(), false);
     print(u"partitioner %1, %2, digest %3"_s.arg(

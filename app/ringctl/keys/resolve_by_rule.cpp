@@ -81,7 +81,9 @@ QString outcomeText(const KeyResolution& one)
         return u"(not read)"_s;
     case Resolved::Decided:
     case Resolved::Written:
-        return one.resolution.value ? preview(*one.resolution.value, resolutionPreviewBytes) : u"(deleted)"_s;
+        return (one.resolution.value ? preview(*one.resolution.value, resolutionPreviewBytes)
+                                     : u"(deleted)"_s) +
+               (one.why.isEmpty() ? QString() : u" (%1)"_s.arg(one.why));
     case Resolved::NoConflict:
         return u"(no conflict)"_s;
     case Resolved::Changed:
@@ -150,7 +152,8 @@ ExitCode resolveByRule(const Invocation& in)
     if (const QString misuse = misuseOfRule(in); !misuse.isEmpty())
         return fail(ExitCode::Usage, u"usage"_s, misuse, in.json);
     const MergeRule rule = mergeRuleNamed(in.value(u"rule"_s)).value_or(MergeRule());
-    const auto cluster = snapshotWithRingOf(in);
+    NodeClient client(in.nodes);
+    const auto cluster = snapshotWithRingOf(client);
     if (!cluster)
         return fail(cluster.error(), in.json);
     const bool isByNode = rule.kind == MergeRule::Kind::Node;

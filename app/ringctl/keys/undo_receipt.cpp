@@ -124,7 +124,8 @@ ExitCode undoReceipt(const Invocation& in)
         print(u"The receipt names %1."_s.arg(counted(*count, u"deleted key"_s)));
     if (*count == 0 || in.isSet(u"dry-run"_s))
         return in.json ? reportUndone(in, undone) : ExitCode::Ok;
-    const auto cluster = snapshotWithRingOf(in);
+    NodeClient client(in.nodes);
+    const auto cluster = snapshotWithRingOf(client);
     if (!cluster)
         return fail(cluster.error(), in.json);
     if (const auto declined = confirm(in))

@@ -13,12 +13,12 @@ ClientResult<ClusterSnapshot> snapshotOf(const Invocation& in)
     return await<ClusterSnapshot>([&](QObject* context, auto done) { askForMembers(client, context, done); });
 }
 
-ClientResult<ClusterSnapshot> snapshotWithRingOf(const Invocation& in)
+ClientResult<ClusterSnapshot> snapshotWithRingOf(NodeClient& client)
 {
-    const auto members = snapshotOf(in);
+    const auto members =
+        await<ClusterSnapshot>([&](QObject* context, auto done) { askForMembers(client, context, done); });
     if (!members)
         return members;
-    NodeClient client(in.nodes);
     const auto answer =
         await<QJsonObject>([&](QObject* context, auto done) { client.json(route::ring, context, done); });
     if (!answer)

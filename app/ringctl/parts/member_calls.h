@@ -18,7 +18,7 @@ using Members = MemberList;
 // The settings and members, as the first node that answers knows them.
 ClientResult<ClusterSnapshot> snapshotOf(const Invocation& in);
 // The same with the tokens of the ring.
-ClientResult<ClusterSnapshot> snapshotWithRingOf(const Invocation& in);
+ClientResult<ClusterSnapshot> snapshotWithRingOf(NodeClient& client);
 ClientResult<Members> membersOf(const Invocation& in);
 
 // True if the member left or was removed, and cannot be reached: commands do not ask it.
