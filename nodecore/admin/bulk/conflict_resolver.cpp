@@ -132,7 +132,9 @@ void ConflictResolver::decide(qsizetype index, const ClientValue& present,
                       u"the values of one preview are limited; resolve the others first"_s);
     m_decidedBytes += resolution->value.value_or(QByteArray()).size();
     m_keys[index].resolution = *resolution;
-    finish(index, State::Decided);
+    const bool isGuess = m_rule.kind == MergeRule::Kind::Union && !ancestor;
+    finish(index, State::Decided,
+           isGuess ? u"no ancestor is known, so what one sibling has removed stays"_s : QString());
 }
 
 void ConflictResolver::write(qsizetype index)

@@ -16,7 +16,7 @@ struct KeyResolution {
 
     enum class State : quint8 {
         Unread,
-        Decided,    // apply() writes the resolution
+        Decided,    // apply() writes the resolution; `why` may hold a caveat
         Undecided,  // see `why`
         NoConflict, // the key has at most one value
         Written,

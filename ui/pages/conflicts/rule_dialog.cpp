@@ -52,7 +52,8 @@ QString ruleResultWords(const KeyResolution& one)
     case RuleState::Unread:
         return {};
     case RuleState::Decided:
-        return resolutionWords(one.resolution);
+        return one.why.isEmpty() ? resolutionWords(one.resolution)
+                                 : RuleDialog::tr("%1 (%2)").arg(resolutionWords(one.resolution), one.why);
     case RuleState::Written:
         return RuleDialog::tr("✓ %1").arg(resolutionWords(one.resolution));
     case RuleState::Undecided:
@@ -70,8 +71,8 @@ QString ruleResultWords(const KeyResolution& one)
 QString aboutRule(const MergeRule& rule)
 {
     if (rule.kind == MergeRule::Kind::Union)
-        return RuleDialog::tr(
-            "Keeps the changes of all siblings. A key whose siblings disagree on a field stays as it is.");
+        return RuleDialog::tr("Keeps the changes of all siblings; removals only if the history has their "
+                              "ancestor. A key whose siblings disagree on a field stays as it is.");
     if (rule.kind == MergeRule::Kind::Newest)
         return RuleDialog::tr(
             "The other siblings are dropped. The nodes' clocks decide, and a clock may be wrong.");
