@@ -14,6 +14,13 @@ struct KeyEdit {
     std::optional<std::chrono::seconds> ttl = {}; // nothing: the expiry stays; 0: never
     // A rename: writes the value under this name, which must have no value, and then deletes the key.
     std::optional<Key> newName = {};
+    // An attempt with the same writes got no answer. What that attempt has written then counts as saved.
+    bool isRetry = false;
+
+    bool hasSameWritesAs(const KeyEdit& other) const
+    {
+        return key == other.key && value == other.value && ttl == other.ttl && newName == other.newName;
+    }
 };
 
 struct KeyEditOutcome {

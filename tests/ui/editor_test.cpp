@@ -9,6 +9,7 @@
 #include "ui/widgets/editor/editable_text.h"
 #include "ui/widgets/editor/key_editor.h"
 #include "ui/widgets/editor/unsaved_prompt.h"
+#include "ui/widgets/editor/value_editor.h"
 #include "ui/widgets/values/diff_view.h"
 
 #include <QLabel>
@@ -179,6 +180,25 @@ private Q_SLOTS:
         QVERIFY(ttl > 50min && ttl <= 1h);
     }
 
+    void aValueThatIsStillLoadingIsWhole()
+    {
+        const QByteArray value = QByteArray("a line\n").repeated(50'000);
+        ValueEditor editor(m_theme);
+        auto* field = editor.findChild<QPlainTextEdit*>();
+        editor.setValue(value);
+        field->insertPlainText(u"pasted "_s);
+        QCOMPARE(editor.value().value(), "pasted " + value);
+        QTRY_COMPARE_WITH_TIMEOUT(field->toPlainText().toUtf8(), "pasted " + value, patienceMs);
+
+        editor.setValue(value);
+        QTest::keyClick(field, Qt::Key_A, Qt::ControlModifier);
+        QTest::keyClicks(field, u"x"_s);
+        QCOMPARE(editor.value().value(), "x");
+        for (int step = 0; step < 3; ++step)
+            field->undo();
+        QCOMPARE(editor.value().value(), value);
+    }
+
     void anExpiryKeepsTheValue()
     {
         write("binary", "\xff\xfe\r");
@@ -281,6 +301,37 @@ private Q_SLOTS:
         QTest::keyClicks(text(), u"again"_s);
         QVERIFY(saves([&] { pressSave(); }));
         QCOMPARE(valuesOf("from"), {"again"});
+    }
+
+    void aRetryFinishesWhatItsFirstAttemptHasWritten()
+    {
+        using Kind = KeyEditOutcome::Kind;
+        const auto outcomeOf = [this](const KeyEdit& edit) {
+            std::optional<Kind> kind;
+            await([&](auto done) {
+                saveKeyEdit(m_source->client(), edit, this, [&kind, done](const auto& outcome) {
+                    kind = outcome.value().kind;
+                    done(outcome->value);
+                });
+            });
+            return kind;
+        };
+        write("before", "mine");
+        KeyEdit rename{
+            .key = keyOf("before"), .opened = read("before"), .value = "mine", .newName = keyOf("after")};
+        write("after", "mine");
+        QVERIFY(outcomeOf(rename) == Kind::NameTaken);
+        rename.isRetry = true;
+        QVERIFY(outcomeOf(rename) == Kind::Saved);
+        QCOMPARE(valuesOf("before"), {});
+        QCOMPARE(valuesOf("after"), {"mine"});
+
+        const KeyEdit expire{
+            .key = keyOf("after"), .opened = read("after"), .value = "mine", .ttl = 1h, .isRetry = true};
+        write("after", "mine");
+        QVERIFY(outcomeOf(expire) == Kind::Changed);
+        write("after", "mine", 1h);
+        QVERIFY(outcomeOf(expire) == Kind::Saved);
     }
 
     void aDifferenceHasTheChangedLines()

@@ -4,7 +4,6 @@
 #include "nodecore/base/utf8.h"
 
 #include <QCoreApplication>
-#include <QStringDecoder>
 
 #include <cmath>
 
@@ -116,9 +115,7 @@ QString visibleLines(const QString& text)
 
 bool isUtf8(const QByteArray& bytes)
 {
-    QStringDecoder decoder(QStringDecoder::Utf8, QStringDecoder::Flag::Stateless);
-    const QString text = decoder(bytes);
-    return !decoder.hasError() || text.isNull();
+    return bytes.isValidUtf8();
 }
 
 QString visibleBytes(const QByteArray& bytes)

@@ -140,7 +140,7 @@ void KeyEditor::followSelection()
 void KeyEditor::open(const std::optional<Key>& key, const std::optional<ClientValue>& value)
 {
     m_wantsFocus = m_wantsFocus && key == m_draft.key;
-    m_mayBeSaved = false;
+    m_unanswered.reset();
     m_draft = {.key = key, .opened = key ? value : std::nullopt};
     m_problem.clear();
     m_controls.value->setValue(m_draft.openedValue());
@@ -322,21 +322,23 @@ void KeyEditor::save(const std::function<void()>& then)
     const bool isWanted = isUnsaved() || m_draft.purpose == KeyDraft::Purpose::Create;
     if (!isWanted || m_saving || !whyNotSave().isEmpty())
         return;
-    const Result<KeyEdit> edit = m_draft.edit();
+    Result<KeyEdit> edit = m_draft.edit();
     if (!edit)
         return showState();
+    edit->isRetry = m_unanswered && m_unanswered->hasSameWritesAs(*edit);
     m_problem.clear();
     // The announcement says that nothing is written. The node would accept the write if the key has been
     // deleted again since the last answer.
     const std::optional<ClientValue> latest = m_session.keyAnswers().value();
-    if (m_draft.key && !m_draft.exists() && !m_mayBeSaved && latest && !latest->siblings.isEmpty())
+    if (m_draft.key && !m_draft.exists() && !edit->isRetry && latest && !latest->siblings.isEmpty())
         return offerMerge(*latest);
     m_afterSave = then;
     m_saving = std::make_unique<QObject>();
     saveKeyEdit(m_session.source().client(), *edit, m_saving.get(),
                 [this, edit = *edit](const ClientResult<KeyEditOutcome>& outcome) {
                     finish(m_saving);
-                    m_mayBeSaved = m_mayBeSaved || (!outcome && outcome.error().mayExist);
+                    if (!outcome && outcome.error().mayExist)
+                        m_unanswered = edit;
                     if (outcome)
                         takeOutcome(edit, *outcome);
                     else
@@ -357,14 +359,11 @@ void KeyEditor::takeOutcome(const KeyEdit& edit, const KeyEditOutcome& outcome)
 {
     using Kind = KeyEditOutcome::Kind;
     if (outcome.kind == Kind::NameTaken || (outcome.kind == Kind::Changed && !m_draft.key)) {
-        m_problem = m_mayBeSaved ? tr("A key with this name exists. The earlier save may have written it.")
+        m_problem = m_unanswered ? tr("A key with this name exists. The earlier save may have written it.")
                                  : tr("Not saved: a key with this name exists.");
         return;
     }
-    const QList<ClientSibling>& found = outcome.value.siblings;
-    const bool isEarlierSave =
-        m_mayBeSaved && !edit.newName && !edit.ttl && found.size() == 1 && found.first().value == edit.value;
-    if (outcome.kind == Kind::Changed && !isEarlierSave)
+    if (outcome.kind == Kind::Changed)
         return offerMerge(outcome.value);
     const Key written = edit.newName.value_or(edit.key);
     const bool isStillSelected = m_session.selectedKey() == m_draft.key;

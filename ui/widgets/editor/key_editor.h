@@ -77,7 +77,7 @@ private:
     QString m_problem; // of the last save, until the next change
     qint64 m_chosen = 0;
     bool m_wantsFocus = false;
-    bool m_mayBeSaved = false; // a save of this draft got no answer
+    std::optional<KeyEdit> m_unanswered; // the last save of this draft that may have been carried out
     PendingCall m_saving;
     std::function<void()> m_afterSave; // if it succeeds
     QPointer<UnsavedPrompt> m_question;

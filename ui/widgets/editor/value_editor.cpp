@@ -16,6 +16,7 @@
 #include <QMenu>
 #include <QPlainTextEdit>
 #include <QPushButton>
+#include <QScopedValueRollback>
 
 namespace ringmaster {
 
@@ -25,6 +26,8 @@ namespace {
 
 // Longer text is not coloured, and is checked only when the typing pauses.
 constexpr qsizetype longestLiveText = 128 * 1024;
+// A document takes about 3 µs for each line, so a long text is loaded over several frames.
+constexpr qsizetype loadedAtOnce = 32 * 1024;
 constexpr std::chrono::milliseconds pauseInTyping{400};
 
 } // namespace
@@ -55,6 +58,7 @@ ValueEditor::ValueEditor(const Theme& theme, QWidget* parent)
     layout->addLayout(head);
     layout->addWidget(m_text, 1);
     forwardFocus(this, m_text);
+    connect(&m_nextLoad, &QTimer::timeout, this, [this] { loadMore(loadedAtOnce); });
     m_typingPause.setSingleShot(true);
     m_typingPause.setInterval(pauseInTyping);
     connect(&m_typingPause, &QTimer::timeout, this, &ValueEditor::edited);
@@ -86,6 +90,8 @@ void ValueEditor::buildMenu()
 // Typing and deleting step over the mark and the line end between two pieces of a line.
 bool ValueEditor::eventFilter(QObject* watched, QEvent* event)
 {
+    if (event->type() == QEvent::KeyPress && !m_unloaded.isEmpty())
+        loadMore(m_unloaded.size()); // the key may mean the whole text
     if (event->type() != QEvent::KeyPress || !m_editable || !m_editable->isInPieces())
         return QWidget::eventFilter(watched, event);
     const auto* press = static_cast<QKeyEvent*>(event);
@@ -115,9 +121,12 @@ void ValueEditor::load(const QByteArray& value, std::optional<EditableText> edit
 {
     m_isLoading = true;
     m_editable = std::move(editable);
-    const QString text = m_editable ? m_editable->text() : QString();
+    const QStringView text = m_editable ? m_editable->text() : QStringView();
     m_highlighter->setDocument(nullptr);
-    m_text->setPlainText(text);
+    m_text->clear();
+    m_unloaded = text;
+    loadMore(loadedAtOnce);
+    m_text->moveCursor(QTextCursor::Start);
     if (m_editable && m_editable->form() == EditForm::Json && text.size() <= longestLiveText)
         m_highlighter->setDocument(m_text->document());
     m_text->setPlaceholderText(m_editable ? QString()
@@ -129,6 +138,20 @@ void ValueEditor::load(const QByteArray& value, std::optional<EditableText> edit
     m_typingPause.stop();
     setReadOnly(m_isReadOnly);
     showForm();
+}
+
+void ValueEditor::loadMore(qsizetype characters)
+{
+    const QScopedValueRollback loading(m_isLoading, true);
+    const qsizetype lineEnd = m_unloaded.indexOf(u'\n', characters);
+    const QStringView lines = lineEnd < 0 ? m_unloaded : m_unloaded.first(lineEnd);
+    m_unloaded = m_unloaded.sliced(lines.size());
+    QTextCursor end(m_text->document());
+    end.movePosition(QTextCursor::End);
+    m_text->setUndoRedoEnabled(false); // Undo must not take the value away
+    end.insertText(lines.toString());
+    m_text->setUndoRedoEnabled(true);
+    m_unloaded.isEmpty() ? m_nextLoad.stop() : m_nextLoad.start();
 }
 
 const Result<QByteArray>& ValueEditor::value() const
@@ -144,7 +167,8 @@ QString ValueEditor::typedText() const
     return m_text->document()
         ->toRawText()
         .replace(QChar::ParagraphSeparator, u'\n')
-        .replace(QChar::LineSeparator, u'\n');
+        .replace(QChar::LineSeparator, u'\n')
+        .append(m_unloaded);
 }
 
 void ValueEditor::setReadOnly(bool isReadOnly)

@@ -42,6 +42,7 @@ protected:
 private:
     void buildMenu();
     void load(const QByteArray& value, std::optional<EditableText> editable);
+    void loadMore(qsizetype characters);
     void takeTyping();
     void switchTo(EditForm form);
     void showForm();
@@ -53,6 +54,8 @@ private:
     mutable bool m_isValueOutdated = false;
     bool m_isLoading = false;
     bool m_isReadOnly = false;
+    QStringView m_unloaded; // the end of m_editable's text, which the document does not have yet
+    QTimer m_nextLoad;
     QTimer m_typingPause;
     QPlainTextEdit* m_text;
     JsonHighlighter* m_highlighter;

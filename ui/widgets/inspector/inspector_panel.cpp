@@ -110,8 +110,17 @@ void InspectorPanel::openHistory()
     prompt->open();
 }
 
+void InspectorPanel::showEvent(QShowEvent* event)
+{
+    QStackedWidget::showEvent(event);
+    showSelection();
+}
+
 void InspectorPanel::showSelection()
 {
+    // Laying out a large value takes several frames.
+    if (!isVisible() && std::holds_alternative<Key>(m_session.selection()))
+        return;
     const ClusterFacts& facts = m_session.facts();
     const Selection& selection = m_session.selection();
     QWidget* shown = m_empty;

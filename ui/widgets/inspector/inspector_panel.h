@@ -32,6 +32,9 @@ Q_SIGNALS:
     void replicasAsked(const QString& subject); // for the page Replicas
     void said(const QString& message);
 
+protected:
+    void showEvent(QShowEvent* event) override;
+
 private:
     QWidget* makeEmptyPane();
     QWidget* makeAside();
