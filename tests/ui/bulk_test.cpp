@@ -14,6 +14,7 @@
 #include <QLabel>
 #include <QListView>
 #include <QMimeData>
+#include <QPlainTextEdit>
 #include <QProcess>
 #include <QPushButton>
 #include <QSignalSpy>
@@ -42,6 +43,7 @@ private Q_SLOTS:
     void anExpiredOrLostValueIsNotBroughtBack();
     void aDroppedFileIsPreviewedAndImported();
     void anUndoBringsBackExactlyWhatWasDeleted();
+    void closingStopsADeleteAfterAQuestion();
     void aRuleWritesOnlyWhatItsPreviewShowed();
     void ringctlUndoesADeleteAndResolvesByARule();
 
@@ -155,6 +157,8 @@ void BulkTest::theQuestionPromisesAnUndoOnlyWithAHistory()
     QVERIFY(deleteQuestion(one, keys, without).consequence.startsWith(u"This cannot be undone"));
     QVERIFY(deleteQuestion(one, keys, with).consequence.startsWith(u"You can undo"));
     QVERIFY(deleteQuestion(one, keys, with + without).consequence.contains(u"No history is kept on n1"));
+    const HistoryAnswers silent{{u"n3"_s, tl::make_unexpected(ClientError())}};
+    QVERIFY(deleteQuestion(one, keys, with + silent).consequence.contains(u"not known for n3"));
 }
 
 void BulkTest::anExpiredOrLostValueIsNotBroughtBack()
@@ -194,15 +198,22 @@ void BulkTest::anUndoBringsBackExactlyWhatWasDeleted()
 {
     QCOMPARE(ringctl({u"put"_s, u"user:1"_s, u"sibling"_s}), 0);
     QCOMPARE(ringctl({u"put"_s, u"user:2"_s, u"brief"_s, u"--replace"_s, u"--ttl=1h"_s}), 0);
-    m_window->findChild<BulkActs*>()->askDelete(KeyChoice::withPrefix("user:", 7));
+    m_window->findChild<BulkActs*>()->askDelete(KeyChoice::withPrefix("user:"));
     QTRY_VERIFY_WITH_TIMEOUT(m_window->findChild<DangerPrompt*>(), patienceMs);
     auto* prompt = m_window->findChild<DangerPrompt*>();
     QCOMPARE(prompt->windowTitle(), u"Delete the %1 keys with the prefix “user:”?"_s.arg(grouped(1100)));
     keepScreenshot(*prompt, u"bulk-delete"_s);
+    QVERIFY(part<QPlainTextEdit>("keysToDelete")->toPlainText().startsWith(u"user:0\nuser:1\nuser:10\n"));
     prompt->accept();
     QTRY_VERIFY_WITH_TIMEOUT(part<QPushButton>("undoDelete")->isVisible(), patienceMs);
     keepScreenshot(*m_window, u"bulk-deleted"_s);
     QVERIFY(valuesOf("user:0").isEmpty());
+    // A delete that finds nothing keeps the undo of the one before.
+    QTRY_VERIFY(!m_window->findChild<DangerPrompt*>());
+    m_window->findChild<BulkActs*>()->askDelete(KeyChoice::named(QList<QByteArray>{"user:0"}));
+    QTRY_VERIFY_WITH_TIMEOUT(m_window->findChild<DangerPrompt*>(), patienceMs);
+    m_window->findChild<DangerPrompt*>()->accept();
+    QTRY_VERIFY_WITH_TIMEOUT(part<QPushButton>("undoDelete")->isVisible(), patienceMs);
     QCOMPARE(ringctl({u"put"_s, u"user:3"_s, u"later"_s, u"--replace"_s}), 0);
     QCOMPARE(ringctl({u"put"_s, u"user:4"_s, u"later"_s, u"--quorum=3"_s}), 0);
     QCOMPARE(ringctl({u"delete"_s, u"user:4"_s, u"--quorum=3"_s}), 0);
@@ -215,6 +226,23 @@ void BulkTest::anUndoBringsBackExactlyWhatWasDeleted()
     QCOMPARE(valuesOf("user:3"), QByteArrayList{"later"});
     QVERIFY(valuesOf("user:4").isEmpty());
     QVERIFY(!part<QPushButton>("undoDelete")->isVisible());
+}
+
+void BulkTest::closingStopsADeleteAfterAQuestion()
+{
+    auto* acts = m_window->findChild<BulkActs*>();
+    QList<QByteArray> keys{"user:0"}; // comes last, after more keys than are deleted at once
+    for (int i = 0; i < 2 * KeyRemover::maxInFlight; ++i)
+        keys.append("absent:" + QByteArray::number(i));
+    acts->askDelete(KeyChoice::named(keys));
+    QTRY_VERIFY_WITH_TIMEOUT(m_window->findChild<DangerPrompt*>(), patienceMs);
+    m_window->findChild<DangerPrompt*>()->accept();
+    bool mayClose = false;
+    QVERIFY(!acts->mayClose([&mayClose] { mayClose = true; }));
+    m_window->findChildren<DangerPrompt*>().constLast()->accept();
+    QTRY_VERIFY_WITH_TIMEOUT(mayClose, patienceMs);
+    QVERIFY(label("jobWords").endsWith(u"then cancelled"));
+    QCOMPARE(valuesOf("user:0"), QByteArrayList{"team"});
 }
 
 void BulkTest::aRuleWritesOnlyWhatItsPreviewShowed()

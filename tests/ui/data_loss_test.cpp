@@ -26,8 +26,10 @@ const QByteArray truncatedRecords = "whole\tvalue\ncut\tval";
 
 ChosenKeys allOf(const QByteArrayList& keys)
 {
-    PackedKeys packed;
-    return packed.append(keys) ? ChosenKeys(packed, {{0, packed.size() - 1}}) : ChosenKeys();
+    SortedKeys sorted;
+    for (const QByteArray& key : keys)
+        sorted.insert(key);
+    return ChosenKeys(sorted);
 }
 
 bool runToEnd(KeyJob& job)

@@ -69,7 +69,6 @@ private Q_SLOTS:
     void aRingEventHasTheNewTokens();
     void aSplitAndItsHealAreOneEventEach();
     void failedRequestsDoNotPushOutTheirCause();
-    void packedKeysAreThoseThatWerePacked();
     void chosenKeysComeInTheOrderOfTheRows();
     void aReplicaThatDiffersIsNamed();
     void conflictsComeAndGo();
@@ -81,24 +80,11 @@ private Q_SLOTS:
     void siblingsStandApart();
 };
 
-void PageModelsTest::packedKeysAreThoseThatWerePacked()
-{
-    PackedKeys keys;
-    QVERIFY(keys.append({"a", "", QByteArray("b\0c", 3)}));
-    QVERIFY(keys.append({"long key"}));
-    QCOMPARE(keys.size(), 4);
-    QCOMPARE(keys.at(0), QByteArray("a"));
-    QCOMPARE(keys.at(1), QByteArray());
-    QCOMPARE(keys.at(2), QByteArray("b\0c", 3));
-    QCOMPARE(keys.at(3), QByteArray("long key"));
-    QVERIFY(!keys.append({QByteArray(PackedKeys::mostBytes, 'x')}));
-    QCOMPARE(keys.size(), 4);
-}
-
 void PageModelsTest::chosenKeysComeInTheOrderOfTheRows()
 {
-    PackedKeys all;
-    QVERIFY(all.append({"a", "b", "c", "d", "e"}));
+    SortedKeys all;
+    for (const char* key : {"e", "b", "c", "d", "a"})
+        all.insert(key);
     ChosenKeys chosen(all, {{0, 1}, {4, 4}});
     QCOMPARE(chosen.count(), 3);
     QByteArray taken;

@@ -78,7 +78,7 @@ BulkActs::BulkActs(Session& session, std::function<void(const QString&)> say, QW
     connect(undoAction, &QAction::triggered, this, &BulkActs::undo);
     connect(m_bar, &JobBar::undoAsked, this, &BulkActs::undo);
     connect(m_bar, &JobBar::ended, this, [this] {
-        if (m_bar->hasChangedKeys())
+        if (m_bar->verb().changesKeys)
             Q_EMIT keysChanged();
     });
 }
@@ -90,6 +90,25 @@ bool BulkActs::mayBegin(const QString& refusal)
     else if (!refusal.isEmpty())
         m_say(refusal);
     return !m_bar->isBusy() && refusal.isEmpty();
+}
+
+bool BulkActs::mayClose(const std::function<void()>& proceed)
+{
+    if (!m_bar->isBusy())
+        return true;
+    const Danger stopping{
+        .question = tr("%1 has not ended. Stop it and close?").arg(m_bar->verb().running),
+        .consequence = m_bar->verb().changesKeys
+                           ? tr("The keys that it has changed stay changed, and the others stay as they are.")
+                           : tr("No key and no file is changed."),
+        .act = tr("Stop and close")};
+    DangerPrompt::ask(stopping, {}, m_page, [this, proceed] {
+        if (!m_bar->isBusy())
+            return proceed();
+        connect(m_bar, &JobBar::ended, this, proceed, Qt::SingleShotConnection);
+        m_bar->cancel();
+    });
+    return false;
 }
 
 void BulkActs::withKeys(const KeyChoice& choice, const std::function<void(const ChosenKeys&)>& act)
@@ -156,7 +175,8 @@ void BulkActs::undo()
     m_bar->run(job, {.running = tr("Undoing"),
                      .done = tr("Brought back"),
                      .changesKeys = true,
-                     .notDone = tr("not brought back")});
+                     .notDone = tr("not brought back"),
+                     .command = undoCommand(m_session.source())});
 }
 
 void BulkActs::askExport(const KeyChoice& choice)

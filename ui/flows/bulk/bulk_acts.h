@@ -32,6 +32,9 @@ public:
     // path: empty to choose a file first.
     void askImport(const QString& path = {});
 
+    // Returns true if no job runs. Otherwise asks, cancels the job, and calls proceed when it has ended.
+    bool mayClose(const std::function<void()>& proceed);
+
     // What the dialogs call.
     void exportTo(const KeyChoice& choice, const QString& path);
     void importFrom(const QString& path, OnConflict onConflict, const RecordColumns& columns = {},

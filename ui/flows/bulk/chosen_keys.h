@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The keys that a person has selected: rows of a PackedKeys, taken one after another.
+// The keys that a person has selected: rows of a SortedKeys, taken one after another.
 #pragma once
 
-#include "ui/flows/bulk/packed_keys.h"
+#include "nodecore/client/listing/sorted_keys.h"
 
 namespace ringmaster {
 
@@ -15,7 +15,7 @@ public:
 
     ChosenKeys() = default;
     // Chooses all of the keys.
-    explicit ChosenKeys(PackedKeys keys)
+    explicit ChosenKeys(SortedKeys keys)
         : m_keys(std::move(keys))
         , m_count(m_keys.size())
     {
@@ -23,7 +23,7 @@ public:
             m_rows.append({0, m_count - 1});
     }
     // rows: ascending, not overlapping, within keys.
-    ChosenKeys(PackedKeys keys, QList<Rows> rows)
+    ChosenKeys(SortedKeys keys, QList<Rows> rows)
         : m_keys(std::move(keys))
         , m_rows(std::move(rows))
     {
@@ -44,7 +44,7 @@ public:
     }
 
 private:
-    PackedKeys m_keys;
+    SortedKeys m_keys;
     QList<Rows> m_rows;
     int m_count = 0;
 };

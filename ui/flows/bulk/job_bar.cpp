@@ -60,10 +60,7 @@ JobBar::JobBar(QWidget* parent)
     layout->addWidget(m_why);
     layout->addWidget(m_cancel);
     layout->addWidget(m_close);
-    connect(m_cancel, &QPushButton::clicked, this, [this] {
-        if (m_job)
-            m_job->cancel();
-    });
+    connect(m_cancel, &QPushButton::clicked, this, &JobBar::cancel);
     m_undo->setObjectName(QStringLiteral("undoDelete"));
     connect(m_undo, &QPushButton::clicked, this, &JobBar::undoAsked);
     connect(m_why, &QPushButton::clicked, this, &JobBar::showFailures);
@@ -87,6 +84,12 @@ void JobBar::run(KeyJob* job, const JobVerb& verb)
     show();
     showProgress();
     job->begin();
+}
+
+void JobBar::cancel()
+{
+    if (m_job)
+        m_job->cancel();
 }
 
 void JobBar::offerUndo(qint64 keys)

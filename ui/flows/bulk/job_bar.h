@@ -29,9 +29,10 @@ public:
     explicit JobBar(QWidget* parent = nullptr);
 
     bool isBusy() const { return m_job != nullptr; }
-    bool hasChangedKeys() const { return m_verb.changesKeys; } // the last job
+    const JobVerb& verb() const { return m_verb; } // of the running or the last job
     // Takes ownership of the job and begins it. REQUIRES: !isBusy().
     void run(KeyJob* job, const JobVerb& verb);
+    void cancel(); // the running job, if any
     // Shows an Undo button whenever no job runs. keys: 0 takes it away.
     void offerUndo(qint64 keys);
 

@@ -10,19 +10,16 @@ namespace ringmaster {
 
 struct KeyChoice {
     QByteArray prefix = {};              // empty: all keys of the cluster
-    std::optional<qint64> count = {};    // of the keys with the prefix, if known; a deletion counts again
-    std::optional<ChosenKeys> keys = {}; // if set, prefix and count are ignored
+    std::optional<ChosenKeys> keys = {}; // if set, the prefix is ignored
 
-    static KeyChoice withPrefix(const QByteArray& prefix, std::optional<qint64> count = {})
-    {
-        return {.prefix = prefix, .count = count};
-    }
+    static KeyChoice withPrefix(const QByteArray& prefix) { return {.prefix = prefix}; }
     static KeyChoice named(ChosenKeys keys) { return {.keys = std::move(keys)}; }
-    // Chooses no key if the keys take more than PackedKeys::mostBytes.
     static KeyChoice named(const QList<QByteArray>& keys)
     {
-        PackedKeys packed;
-        return named(packed.append(keys) ? ChosenKeys(std::move(packed)) : ChosenKeys());
+        SortedKeys sorted;
+        for (const QByteArray& key : keys)
+            sorted.insert(key);
+        return named(ChosenKeys(std::move(sorted)));
     }
 };
 

@@ -5,45 +5,49 @@ namespace ringmaster {
 
 namespace {
 
-constexpr int keysListedAtOnce = 1000;
+constexpr qint64 mostListedBytes = 128 * 1024 * 1024; // of the names
 
 } // namespace
 
-ListJob::ListJob(const QList<QUrl>& nodes, QByteArray prefix, QObject* parent)
+ListJob::ListJob(QList<QUrl> nodes, QByteArray prefix, QObject* parent)
     : KeyJob(parent)
-    , m_client(nodes)
-    , m_prefix(std::move(prefix))
-{}
+    , m_nodes(std::move(nodes))
+    , m_search({.prefix = std::move(prefix)})
+{
+    connect(&m_search, &KeySearch::found, this, &ListJob::take);
+    connect(&m_search, &KeySearch::ended, this, &ListJob::conclude);
+}
 
 void ListJob::cancel()
 {
+    m_search.pause();
     m_report.isCancelled = true;
     end();
 }
 
-void ListJob::ask(const QString& cursor)
+void ListJob::take(const QList<QByteArray>& keys)
 {
-    m_client.keys(m_prefix, cursor, keysListedAtOnce, this,
-                  [this](const ClientResult<ClientKeysPage>& page) { take(page); });
+    for (const QByteArray& key : keys)
+        m_keys.insert(key);
+    m_report.done = m_keys.size();
+    m_report.share = m_search.share();
+    Q_EMIT progressed();
+    if (m_keys.bytes() > mostListedBytes) {
+        m_search.pause();
+        m_report.problem =
+            tr("These are too many keys for the window. Choose a longer prefix, or use ringctl.");
+        end();
+    }
 }
 
-void ListJob::take(const ClientResult<ClientKeysPage>& page)
+void ListJob::conclude()
 {
-    if (m_report.isCancelled)
-        return;
-    if (!page || !m_keys.append(page->keys)) {
-        m_report.problem = page ? tr("These are too many keys for the window. Choose a longer prefix, or use "
-                                     "ringctl.")
-                                : page.error().message;
-        return end();
-    }
-    m_report.done = m_keys.size();
-    m_report.share = static_cast<double>(page->nextSlot) / slotCount;
-    Q_EMIT progressed();
-    if (!page->nextCursor.isEmpty())
-        return ask(page->nextCursor);
+    const bool hasFailed = m_search.state() == KeySearch::State::Failed;
+    if (hasFailed)
+        m_report.problem = m_search.error().message;
     end();
-    Q_EMIT listed(ChosenKeys(std::move(m_keys)));
+    if (!hasFailed && m_report.problem.isEmpty())
+        Q_EMIT listed(ChosenKeys(std::move(m_keys)));
 }
 
 } // namespace ringmaster

@@ -2,6 +2,7 @@
 // Lists all keys with a prefix, so that a question can state their number and an act gets exactly these keys.
 #pragma once
 
+#include "nodecore/client/listing/key_search.h"
 #include "ui/flows/bulk/key_job.h"
 
 namespace ringmaster {
@@ -9,8 +10,8 @@ namespace ringmaster {
 class ListJob : public KeyJob {
     Q_OBJECT
 public:
-    ListJob(const QList<QUrl>& nodes, QByteArray prefix, QObject* parent = nullptr);
-    void begin() override { ask({}); }
+    ListJob(QList<QUrl> nodes, QByteArray prefix, QObject* parent = nullptr);
+    void begin() override { m_search.run(m_nodes); }
     void cancel() override;
 
 Q_SIGNALS:
@@ -18,12 +19,12 @@ Q_SIGNALS:
     void listed(const ringmaster::ChosenKeys& keys);
 
 private:
-    void ask(const QString& cursor);
-    void take(const ClientResult<ClientKeysPage>& page);
+    void take(const QList<QByteArray>& keys);
+    void conclude();
 
-    NodeClient m_client;
-    QByteArray m_prefix;
-    PackedKeys m_keys;
+    QList<QUrl> m_nodes;
+    KeySearch m_search;
+    SortedKeys m_keys;
 };
 
 } // namespace ringmaster

@@ -40,12 +40,12 @@ KeyActs::KeyActs(Parts parts, QWidget* page)
         addAct(table, tr("Delete the selected keys…"), QKeySequence::Delete, [this] { deleteChosen(); });
     m_exportPrefix = addAct(parts.tree, tr("Export the keys with this prefix…"), {}, [this] {
         if (const std::optional<QByteArray> prefix = m_parts.tree.selectedPrefix())
-            m_parts.bulk.askExport(choiceOfPrefix(*prefix));
+            m_parts.bulk.askExport(KeyChoice::withPrefix(*prefix));
     });
     m_deletePrefix =
         addAct(parts.tree, tr("Delete the keys with this prefix…"), QKeySequence::Delete, [this] {
             if (const std::optional<QByteArray> prefix = m_parts.tree.selectedPrefix())
-                m_parts.bulk.askDelete(choiceOfPrefix(*prefix));
+                m_parts.bulk.askDelete(KeyChoice::withPrefix(*prefix));
         });
 }
 
@@ -78,19 +78,13 @@ void KeyActs::enableActions()
     const int count = table.chosenCount();
     for (QAction* action : std::as_const(m_needKey))
         action->setEnabled(count > 0);
-    m_merge->setEnabled(count == 1 && table.keyModel().isConflictAt(table.currentIndex().row()));
+    setAllowed(m_merge, whyNotWrite(source, table.currentKey()),
+               count == 1 && table.keyModel().isConflictAt(table.currentIndex().row()));
     setAllowed(m_repair, whyNot(source, UserRole::Operator), count > 0);
     setAllowed(m_delete, whyNotDelete(), count > 0);
     const std::optional<QByteArray> prefix = m_parts.tree.selectedPrefix();
     m_exportPrefix->setEnabled(prefix.has_value());
     setAllowed(m_deletePrefix, whyNotWrite(source, prefix.value_or(QByteArray())), prefix.has_value());
-}
-
-KeyChoice KeyActs::choiceOfPrefix(const QByteArray& prefix) const
-{
-    if (!m_parts.catalog.hasAllWith(prefix))
-        return KeyChoice::withPrefix(prefix);
-    return KeyChoice::withPrefix(prefix, m_parts.catalog.all().keys().rangeOf(prefix).size());
 }
 
 KeyChoice KeyActs::choiceInTable() const
@@ -99,7 +93,7 @@ KeyChoice KeyActs::choiceInTable() const
     const int count = m_parts.table.chosenCount();
     if (count > mostNamedOfPrefix && count == shown.keys().size() &&
         count == m_parts.table.keyModel().rowCount() && shown.hasAll() && shown.query().isOnlyPrefix())
-        return KeyChoice::withPrefix(shown.query().prefix, count);
+        return KeyChoice::withPrefix(shown.query().prefix);
     return KeyChoice::named(m_parts.table.chosen());
 }
 
@@ -115,16 +109,13 @@ void KeyActs::exportListed()
     if (m_parts.table.chosenCount() > 1)
         return m_parts.bulk.askExport(choiceInTable());
     if (shown.query().isOnlyPrefix())
-        return m_parts.bulk.askExport(choiceOfPrefix(shown.query().prefix));
+        return m_parts.bulk.askExport(KeyChoice::withPrefix(shown.query().prefix));
     if (!shown.hasAll())
         return m_parts.context.say(
             tr("The search is not complete. Let it end, or select the keys to export."));
     if (shown.keys().size() == 0)
         return m_parts.context.say(tr("The search has found no key to export."));
-    QList<QByteArray> keys;
-    for (int i = 0; i < shown.keys().size(); ++i)
-        keys.append(shown.keys().at(i));
-    m_parts.bulk.askExport(KeyChoice::named(keys));
+    m_parts.bulk.askExport(KeyChoice::named(ChosenKeys(shown.keys())));
 }
 
 void KeyActs::merge(const QByteArray& key)

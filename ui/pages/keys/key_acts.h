@@ -41,7 +41,6 @@ private:
     QAction* addAct(QWidget& view, const QString& text, const QKeySequence& keys,
                     const std::function<void()>& act);
     KeyChoice choiceInTable() const;
-    KeyChoice choiceOfPrefix(const QByteArray& prefix) const;
     void copyChosen();
     void repairChosen();
 

@@ -2,6 +2,7 @@
 #include "ui/pages/keys/key_catalog.h"
 
 #include "nodecore/protocol/glob.h"
+#include "nodecore/protocol/words/field.h"
 
 namespace ringmaster {
 
@@ -91,6 +92,32 @@ void KeyCatalog::resume()
     for (KeyListing* listing : listings())
         listing->resume();
     schedule();
+}
+
+void KeyCatalog::followCluster(const ClusterSnapshot& cluster)
+{
+    qint64 copies = 0;
+    QStringList reachable;
+    for (const MemberSnapshot& member : cluster.members) {
+        copies += member.keys;
+        if (member.reachable && cluster.connected)
+            reachable.append(member.name);
+    }
+    if (std::exchange(m_copies, copies) != copies && all().share() > 0)
+        noteChange();
+    if (std::exchange(m_reachable, reachable) != reachable && shown().state() == KeyListing::State::Failed)
+        resume();
+}
+
+// The members' counts miss a new key and a deleted key that come together.
+void KeyCatalog::followEvent(const QJsonObject& event)
+{
+    const QString op = event.value(field::op).toString();
+    if (event.value(QLatin1StringView("type")).toString() != u"request" || (op != u"put" && op != u"delete"))
+        return;
+    const bool isListed = all().keys().positionOf(event.value(field::key).toString().toUtf8()).has_value();
+    if (isListed == (op == u"delete") && all().share() > 0)
+        noteChange();
 }
 
 void KeyCatalog::noteChange()

@@ -6,6 +6,7 @@
 // search, and a search in values, is repeated only by refresh().
 #pragma once
 
+#include "nodecore/client/cluster_snapshot.h"
 #include "ui/pages/keys/key_listing.h"
 
 #include <QTimer>
@@ -26,6 +27,9 @@ public:
     void stop();
     void resume(); // after stop() or a failure
 
+    // These two notice created and deleted keys. A failed search goes on when other members answer.
+    void followCluster(const ClusterSnapshot& cluster);
+    void followEvent(const QJsonObject& event);
     void noteChange(); // some keys may have been created or deleted
     void notePresent(const QByteArray& key);
     void noteAbsent(const QByteArray& key);
@@ -54,6 +58,8 @@ private:
     std::unique_ptr<KeyListing> m_matches; // null while the query is empty
     QTimer m_afterChange;
     bool m_isActive = false;
+    qint64 m_copies = -1; // the sum of the members' counts of keys; -1 before the first facts
+    QStringList m_reachable;
 };
 
 } // namespace ringmaster

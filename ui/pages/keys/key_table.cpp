@@ -44,6 +44,8 @@ KeyTable::KeyTable(KeyTableModel& model, const Theme& theme, QWidget* parent)
     verticalHeader()->hide();
     verticalHeader()->setSectionResizeMode(QHeaderView::Fixed);
     verticalHeader()->setDefaultSectionSize(keyRowHeight);
+    // To paint a section, a header asks of every selected row whether it can be selected.
+    horizontalHeader()->setSelectionModel(new QItemSelectionModel(&model, this));
     horizontalHeader()->setHighlightSections(false);
     horizontalHeader()->setSectionsClickable(false);
     horizontalHeader()->setSectionResizeMode(KeyTableModel::ValueColumn, QHeaderView::Stretch);
@@ -156,14 +158,14 @@ ChosenKeys KeyTable::chosen(int most) const
     QItemSelection ranges =
         selectedRows() > 1 ? selectionModel()->selection() : QItemSelection(currentIndex(), currentIndex());
     std::ranges::sort(ranges, {}, &QItemSelectionRange::top);
-    PackedKeys keys;
+    QList<ChosenKeys::Rows> rows;
     for (const QItemSelectionRange& range : std::as_const(ranges)) {
-        for (int row = range.top(); range.isValid() && row <= range.bottom() && keys.size() < most; ++row) {
-            if (!keys.append({m_model.keyAt(row)}))
-                return {};
+        if (const int count = range.isValid() ? std::min(range.height(), most) : 0; count > 0) {
+            rows.append({range.top(), range.top() + count - 1});
+            most -= count;
         }
     }
-    return ChosenKeys(std::move(keys));
+    return {m_model.keys(), rows};
 }
 
 QList<QByteArray> KeyTable::keysOnScreen() const

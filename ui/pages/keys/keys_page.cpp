@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/pages/keys/keys_page.h"
 
-#include "nodecore/engine/ring/key_estimate.h"
-#include "nodecore/protocol/words/field.h"
 #include "ui/flows/bulk/bulk_acts.h"
 #include "ui/pages/keys/key_acts.h"
 #include "ui/pages/keys/key_table.h"
@@ -208,7 +206,7 @@ void KeysPage::connectListing()
     });
     connect(&m_context.session, &Session::factsChanged, this, &KeysPage::followCluster);
     connect(&m_context.session, &Session::selectionChanged, this, &KeysPage::followSelection);
-    connect(&m_context.session.source(), &ClusterSource::eventReceived, this, &KeysPage::followEvent);
+    connect(&m_context.session.source(), &ClusterSource::eventReceived, &m_catalog, &KeyCatalog::followEvent);
 }
 
 void KeysPage::connectControls()
@@ -280,7 +278,11 @@ void KeysPage::showSubject(const QString& subject)
 
 bool KeysPage::mayClose(const std::function<void()>& proceed)
 {
-    return m_editor->mayLeave(proceed);
+    const auto askAboutJob = [this, proceed] {
+        if (m_bulk->mayClose(proceed))
+            proceed();
+    };
+    return m_editor->mayLeave(askAboutJob) && m_bulk->mayClose(proceed);
 }
 
 void KeysPage::showEvent(QShowEvent* event)
@@ -331,38 +333,15 @@ void KeysPage::followCluster()
     const ClusterFacts& facts = m_context.session.facts();
     m_model->setFacts(facts);
     m_table->setReplicas(facts.snapshot.replicas);
-    qint64 copies = 0;
-    QStringList reachable;
-    for (const MemberSnapshot& member : facts.snapshot.members) {
-        copies += member.keys;
-        if (member.reachable && facts.snapshot.connected)
-            reachable.append(member.name);
-    }
-    if (std::exchange(m_copies, copies) != copies && m_catalog.all().share() > 0)
-        m_catalog.noteChange();
-    if (std::exchange(m_reachable, reachable) != reachable &&
-        m_catalog.shown().state() == KeyListing::State::Failed)
-        m_catalog.resume();
+    m_catalog.followCluster(facts.snapshot);
     m_catalog.setActive(isVisible() && facts.snapshot.connected);
     const QString whyNotCreate = whyNotWriteAny(m_context.session.source());
     for (const auto& [button, action] : std::as_const(m_writingTools)) {
         setAllowed(button, whyNotCreate);
         setAllowed(action, whyNotCreate);
     }
-    showBadge();
+    setBadge({estimatedKeyCount(facts.snapshot)});
     showChosen();
-}
-
-// The members' counts miss a new key and a deleted key that come together.
-void KeysPage::followEvent(const QJsonObject& event)
-{
-    const QString op = event.value(field::op).toString();
-    if (event.value(QLatin1StringView("type")).toString() != u"request" || (op != u"put" && op != u"delete"))
-        return;
-    const bool isListed =
-        m_catalog.all().keys().positionOf(event.value(field::key).toString().toUtf8()).has_value();
-    if (isListed == (op == u"delete") && m_catalog.all().share() > 0)
-        m_catalog.noteChange();
 }
 
 void KeysPage::followDetail(const QByteArray& key)
@@ -427,21 +406,6 @@ void KeysPage::showChosen()
         startUnlessActive(m_rowsDue);
         startUnlessActive(m_statusDue);
     }
-}
-
-void KeysPage::showBadge()
-{
-    KeyEstimate estimate;
-    bool isCounted = false; // by a member that holds all keys
-    for (const MemberSnapshot& member : m_context.session.facts().snapshot.members) {
-        if (!member.reachable || member.isBeingFilled)
-            continue;
-        estimate.add(static_cast<quint64>(member.keys), member.replicaSlots);
-        isCounted |= member.replicaSlots == slotCount;
-    }
-    const auto keys = static_cast<qint64>(estimate.keys());
-    const QString number = isCounted ? grouped(keys) : u'≈' + grouped(keys);
-    setBadge({keys > 0 ? number : QString()});
 }
 
 } // namespace ringmaster

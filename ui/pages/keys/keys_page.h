@@ -53,14 +53,12 @@ private:
     void takeQuery();
     void refresh();
     void followCluster();
-    void followEvent(const QJsonObject& event);
     void followDetail(const QByteArray& key);
     void followSelection();
     void choose(const QByteArray& bytes);
     void showRows();
     void showStatus();
     void showChosen();
-    void showBadge();
 
     const PageContext m_context;
     KeyCatalog m_catalog;
@@ -72,8 +70,6 @@ private:
     QTimer m_refresh;   // of the rows on the screen
     bool m_areRowsOutdated = false;
     QSet<QByteArray> m_written; // by the editor; their rows follow when their details arrive
-    qint64 m_copies = -1;       // the sum of the members' counts of keys; -1 before the first facts
-    QStringList m_reachable;
 
     KeyTableModel* m_model;
     BulkActs* m_bulk;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/pages/keys/listing_status.h"
 
+#include "nodecore/engine/ring/key_estimate.h"
 #include "ui/pages/keys/key_catalog.h"
 #include "ui/session/words.h"
 
@@ -100,6 +101,21 @@ QStringList listingArguments(const KeyQuery& query)
             arguments.append(option + QString::fromUtf8(bytes));
     }
     return arguments;
+}
+
+QString estimatedKeyCount(const ClusterSnapshot& cluster)
+{
+    KeyEstimate estimate;
+    bool isCounted = false; // by a member that holds all keys
+    for (const MemberSnapshot& member : cluster.members) {
+        if (!member.reachable || member.isBeingFilled)
+            continue;
+        estimate.add(static_cast<quint64>(member.keys), member.replicaSlots);
+        isCounted |= member.replicaSlots == slotCount;
+    }
+    const auto keys = static_cast<qint64>(estimate.keys());
+    const QString number = isCounted ? grouped(keys) : u'≈' + grouped(keys);
+    return keys > 0 ? number : QString();
 }
 
 } // namespace ringmaster

@@ -10,6 +10,7 @@
 namespace ringmaster {
 
 class KeyCatalog;
+struct ClusterSnapshot;
 struct KeyQuery;
 
 struct ListingStatus {
@@ -26,6 +27,8 @@ public:
 };
 
 ListingStatus statusOf(const KeyCatalog& catalog);
+// "5 004" or "≈5 000", from the members' own counts; empty without keys.
+QString estimatedKeyCount(const ClusterSnapshot& cluster);
 
 // The arguments with which ringctl lists the same keys.
 QStringList listingArguments(const KeyQuery& query);
