@@ -45,6 +45,7 @@ private Q_SLOTS:
     void startingSaysWhichNode();
     void aFailedStartSaysWhyAndOffersToTryAgain();
     void closingAsksOnceWhetherTheNodesStay();
+    void closingAsksAboutUnsentInput();
     void anAttachedClusterHasNoButtonsForProcesses();
     void aHostileKeyIsShownAsText();
 
@@ -356,6 +357,20 @@ void MainWindowTest::closingAsksOnceWhetherTheNodesStay()
     m_source->nowPhase = ClusterSource::Phase::Stopped;
     m_source->nowProcesses.clear();
     m_source->tell();
+    QVERIFY(!m_window->isVisible());
+}
+
+void MainWindowTest::closingAsksAboutUnsentInput()
+{
+    m_source->manages = false;
+    open();
+    QTest::keyClicks(m_window->findChild<QWidget*>(QStringLiteral("writeValue")), QStringLiteral("milk"));
+    m_window->close();
+    QVERIFY(m_window->isVisible());
+    auto* prompt = m_window->findChild<QDialog*>(QStringLiteral("dangerPrompt"));
+    QVERIFY(prompt);
+    QCOMPARE(prompt->windowTitle(), QStringLiteral("Close without writing?"));
+    prompt->accept();
     QVERIFY(!m_window->isVisible());
 }
 

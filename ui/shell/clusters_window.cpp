@@ -8,6 +8,7 @@
 #include "ui/flows/clusters/mark_prompt.h"
 #include "ui/flows/clusters/new_cluster_form.h"
 #include "ui/flows/clusters/ssh_form.h"
+#include "ui/session/access/login_store.h"
 #include "ui/session/words.h"
 #include "ui/shell/theme_button.h"
 #include "ui/theme/style_sheet.h"
@@ -244,13 +245,30 @@ void ClustersWindow::carryOut(ClusterAct act, const KnownCluster& cluster)
     case ClusterAct::ChangeAddress:
         return editAddress(cluster.place);
     case ClusterAct::Forget:
+        return forget(cluster);
+    }
+}
+
+void ClustersWindow::forget(const KnownCluster& cluster)
+{
+    const auto forgetNow = [this, cluster] {
         cluster_memory::forget(cluster.place);
         forgetLogin(cluster.place, cluster.urls, this, [this](const QString& message) {
             m_forgotten->setText(visibleText(message));
             m_forgotten->show();
         });
-        return m_finder.refresh();
-    }
+        m_finder.refresh();
+    };
+    const Login login = login_store::find(cluster.place);
+    if (login.storage == TokenStorage::None)
+        return forgetNow();
+    const Danger danger{tr("Forget %1 and your sign-in?").arg(visibleText(cluster.place)),
+                        login.tokenId.isEmpty()
+                            ? tr("The token that you have pasted is erased here. It stays valid, because "
+                                 "other programs may use it.")
+                            : tr("The window's token is revoked. The cluster keeps running."),
+                        tr("Forget")};
+    DangerPrompt::ask(danger, {}, this, forgetNow);
 }
 
 void ClustersWindow::mark(const KnownCluster& cluster)

@@ -53,6 +53,7 @@ private:
     void showClusters();
     void arrange();
     void carryOut(ClusterAct act, const KnownCluster& cluster);
+    void forget(const KnownCluster& cluster);
     void mark(const KnownCluster& cluster);
     void stop(const KnownCluster& cluster);
     void stopNow(const QString& folder);

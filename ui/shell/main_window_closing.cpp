@@ -1,9 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // MainWindow: the questions before it closes.
+#include "ui/session/words.h"
 #include "ui/shell/leave_prompt.h"
 #include "ui/shell/main_window.h"
 #include "ui/shell/node_acts.h"
 #include "ui/shell/page_deck.h"
+#include "ui/widgets/confirm/danger_prompt.h"
+#include "ui/widgets/forms/forms_panel.h"
 
 #include <QCloseEvent>
 
@@ -39,6 +42,36 @@ bool askPages(const PageDeck* pages, PageQuestion question, const std::function<
     return true;
 }
 
+Danger unsentInputQuestion(const QStringList& keys)
+{
+    constexpr int mostNamed = 5;
+    constexpr int mostLetters = 60;
+    QStringList names;
+    for (const QString& key : keys.mid(0, mostNamed))
+        names.append(key.isEmpty() ? MainWindow::tr("a key without a name")
+                                   : visibleText(key.left(mostLetters)));
+    if (keys.size() > mostNamed)
+        names.append(MainWindow::tr("%1 more").arg(keys.size() - mostNamed));
+    return {.question = MainWindow::tr("Close without writing?"),
+            .consequence = MainWindow::tr("What you typed into the Write form for %1 was not sent.")
+                               .arg(listed(names, MainWindow::tr("and"))),
+            .act = MainWindow::tr("Discard and close")};
+}
+
+// Like askPages(), but begins with the Write form, because a page may end its work when it is asked.
+bool askFormAndPages(const FormsPanel* forms, const PageDeck* pages, PageQuestion question,
+                     const std::function<void()>& agreed)
+{
+    const QStringList unsent = forms->writeForm()->unsentKeys();
+    if (unsent.isEmpty())
+        return askPages(pages, question, agreed);
+    DangerPrompt::ask(unsentInputQuestion(unsent), {}, forms->window(), [=] {
+        if (askPages(pages, question, agreed))
+            agreed();
+    });
+    return false;
+}
+
 } // namespace
 
 void MainWindow::closeEvent(QCloseEvent* event)
@@ -47,7 +80,7 @@ void MainWindow::closeEvent(QCloseEvent* event)
     if (m_mayClose || m_source.phase() == ClusterSource::Phase::Stopped)
         return event->accept();
     if (running.isEmpty() || !m_source.managesProcesses())
-        return event->setAccepted(askPages(m_deck, &Page::mayClose, [this] { closeNow(); }));
+        return event->setAccepted(askFormAndPages(m_forms, m_deck, &Page::mayClose, [this] { closeNow(); }));
     event->ignore();
     if (m_source.phase() == ClusterSource::Phase::Stopping || findChild<LeavePrompt*>())
         return;
@@ -60,14 +93,14 @@ void MainWindow::closeEvent(QCloseEvent* event)
 
 void MainWindow::leaveNodes()
 {
-    if (askPages(m_deck, &Page::mayClose, [this] { closeNow(); }))
+    if (askFormAndPages(m_forms, m_deck, &Page::mayClose, [this] { closeNow(); }))
         closeNow();
 }
 
 // The window closes when the nodes have stopped.
 void MainWindow::stopNodes()
 {
-    if (askPages(m_deck, &Page::mayStopNodes, [this] { m_source.stopAll(); }))
+    if (askFormAndPages(m_forms, m_deck, &Page::mayStopNodes, [this] { m_source.stopAll(); }))
         m_source.stopAll();
 }
 

@@ -109,6 +109,13 @@ bool WriteFields::holdsUnsent() const
     return (hasTypedValue() && !m_value->bytes().isEmpty()) || hasTypedTtl();
 }
 
+QStringList WriteFields::keysSetAside() const
+{
+    QStringList keys;
+    std::ranges::transform(m_drafts, std::back_inserter(keys), &Draft::key);
+    return keys;
+}
+
 bool WriteFields::holdsInput() const
 {
     return hasTypedValue() || hasTypedTtl() || carried() == nullptr;

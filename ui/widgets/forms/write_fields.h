@@ -46,6 +46,8 @@ public:
     bool keepsExpiry() const { return !hasTypedTtl(); }
     // A value or a TTL was typed, and would be lost with the fields.
     bool holdsUnsent() const;
+    // Returns the keys for which setAside() has kept input, the latest first.
+    QStringList keysSetAside() const;
     // A field differs from what fill() has put there.
     bool holdsInput() const;
     // 0: the value does not expire. A TTL that came with the clock keeps the time of the expiry.

@@ -13,6 +13,7 @@
 #include "ui/widgets/forms/seen_contexts.h"
 #include "ui/widgets/forms/write_fields.h"
 
+#include <QLineEdit>
 #include <QTimer>
 
 class QPushButton;
@@ -35,6 +36,11 @@ public:
     // clock unless it holds input.
     void offerValue(const Key& key, const ClientValue& value);
     void withdrawOffer() { m_selected.reset(); }
+    // Returns the keys for which the user has typed input and not sent it. A key without a name is empty.
+    QStringList unsentKeys() const
+    {
+        return (holdsInput() ? QStringList{keyField()->text()} : QStringList()) + m_fields->keysSetAside();
+    }
 
 private:
     QWidget* makeFileLink();
