@@ -71,6 +71,7 @@ QPushButton[kind="bare"] { border: 1px solid transparent; border-radius: 2px; ba
                            color: $accentText; min-height: 16px; font-size: 11px; }
 QPushButton[kind="bare"]:hover { text-decoration: underline; }
 QPushButton[kind="bare"]:focus { border: 1px solid $accent; padding: 0; min-height: 16px; }
+QPushButton[kind="link"]:disabled, QPushButton[kind="bare"]:disabled { color: $faint; }
 QPushButton[kind="chip"] { background: transparent; border-color: transparent; padding: 0; min-height: 28px; }
 QPushButton[kind="chip"]:hover { background: $selection; }
 QPushButton[kind="chip"]:focus { border-color: $accent; padding: 0; min-height: 26px; }
@@ -87,6 +88,13 @@ QLineEdit:focus { border: 2px solid $accent; padding: 0 8px; min-height: 24px; }
 QLineEdit[wrong="true"] { border-color: $bad; }
 QLineEdit[data="true"] { font-family: "$mono"; font-size: 12px; }
 QLineEdit[find="true"] { background: $background; }
+QComboBox { min-height: 26px; padding: 0 9px; border: 1px solid $hairline; border-radius: 6px; background: $field;
+            color: $text; selection-background-color: $selection; selection-color: $text; combobox-popup: 0; }
+QComboBox:focus { border: 2px solid $accent; padding: 0 8px; min-height: 24px; }
+QComboBox:disabled { color: $secondary; background: $background; }
+QComboBox::drop-down { subcontrol-origin: border; width: 26px; border: none; }
+QComboBox::down-arrow { image: url(:/ringmaster/chevron.png); }
+QComboBox QAbstractItemView { background: $panel; color: $text; border: 1px solid $scroll; padding: 4px; }
 QPlainTextEdit { border: 1px solid $hairline; border-radius: 6px; background: $field; color: $text; font-family: "$mono";
                  font-size: 12px; padding: 6px; selection-background-color: $accent; selection-color: $onAccent; }
 QPlainTextEdit:focus { border: 2px solid $accent; padding: 5px; }
