@@ -5,6 +5,8 @@ const element = id => document.getElementById(id);
 
 // Only in this page's memory: no cookie, no storage, no URL. So no other page can use it.
 let authorization = '';
+// The answer of whoami for these credentials; null while it is not known.
+let identity = null;
 
 async function ask(path, options = {}) {
   const sent = authorization;
@@ -18,6 +20,7 @@ async function ask(path, options = {}) {
 
 function signOut() {
   authorization = '';
+  identity = null;
   element('account').hidden = true;
   for (const form of document.forms) {
     form.reset();
@@ -133,8 +136,11 @@ async function look() {
     const answer = await ask('api/v1/members');
     const body = await answer.json();
     const ring = answer.ok && await (await ask('api/v1/ring')).json();
+    const caller = answer.status !== 401 && await (await ask('api/v1/whoami')).json();
     if (askedAs !== authorization)
       return; // the user has signed in or out meanwhile
+    identity = caller.role ? caller : null;
+    announce();
     if (answer.ok)
       showCluster(body, ring);
     else if (answer.status === 401)
@@ -185,6 +191,7 @@ function parseClock(text) {
 async function send(form, path, options, separator) {
   const buttons = form.querySelectorAll('button');
   buttons.forEach(button => { button.disabled = true; });
+  form.setAttribute('aria-busy', 'true');
   try {
     const answer = await ask(path, options);
     const body = await answer.json().catch(() => ({}));
@@ -201,6 +208,8 @@ async function send(form, path, options, separator) {
     show(form, ['The node does not answer. Whether it has written anything is not known.'], true);
   } finally {
     buttons.forEach(button => { button.disabled = false; });
+    form.removeAttribute('aria-busy');
+    announce();
   }
 }
 
@@ -285,14 +294,32 @@ function effect() {
           held.siblings.length > 1 || !write.value.value];
 }
 
+// The node decides; this only keeps the form from offering a write that the node will refuse.
+function whyNotWrite(key) {
+  const writes = ({ role }) => role !== 'none' && role !== 'reader';
+  const covers = grant => !key || key.startsWith(grant.prefix ?? '');
+  if (!identity || writes(identity) || identity.grants?.some(grant => writes(grant) && covers(grant)))
+    return '';
+  return `${identity.user || 'An anonymous user'} may not write this. It needs the role writer, or a grant.`;
+}
+
 function announce() {
-  const [sentence, isRisky] = write.key.value ? effect() : [''];
+  const refusal = whyNotWrite(write.key.value);
+  const [sentence, isRisky] = write.key.value && !refusal ? effect() : [refusal];
+  for (const button of write.querySelectorAll('button'))
+    button.disabled = refusal !== '' || write.hasAttribute('aria-busy');
+  if (refusal && !authorization)
+    element('sign-in').hidden = false;
   Object.assign(element('effect'), { textContent: sentence, title: sentence, className: isRisky ? 'warning' : 'secondary' });
   element('second-client').hidden = !write.vector_clock.value.trim();
 }
 
 write.key.addEventListener('input', () => changeKey(held?.key));
 write.addEventListener('input', announce);
+window.addEventListener('beforeunload', event => {
+  if (hasTypedValue() || drafts.length)
+    event.preventDefault();
+});
 write.addEventListener('reset', () => {
   held = null;
   element('effect').textContent = '';

@@ -97,6 +97,13 @@ void ClosedNodeTest::theWebPageAsksToSignIn()
     QVERIFY(shows(u"serves only its users"_s));
     submit(u"sign-in"_s, u"user: '', secret: '%1'"_s.arg(QString::fromLatin1(m_token)));
     QVERIFY(shows(u"ann, writer"_s));
+
+    const QByteArray reader = R"({"role":"reader","password":"CANARY password"})";
+    QCOMPARE(caller({}, m_root).call("PUT /api/v1/users/rea", reader).status, 200);
+    browser.evaluate(u"document.getElementById('sign-out').click()"_s);
+    submit(u"sign-in"_s, u"user: 'rea', secret: 'CANARY password'"_s);
+    QVERIFY(shows(u"rea may not write this"_s));
+    QVERIFY(browser.evaluate(u"write.querySelector('button').disabled"_s).toBool());
 }
 
 void ClosedNodeTest::strangersDisplaceOnlyStrangersOfTheirAddress()
