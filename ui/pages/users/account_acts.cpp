@@ -76,10 +76,11 @@ ClientCallback<QJsonObject> AccountActs::report(AccountPrompt* prompt, const QSt
         m_watch.refresh();
         if (!answer)
             return form ? form->fail(answer.error().message) : Q_EMIT failed(answer.error().message);
-        if (form)
+        const bool isAwaited = form && form->isVisible(); // otherwise the user has cancelled
+        if (isAwaited)
             form->accept();
         m_context.say(success);
-        if (then)
+        if (then && isAwaited)
             then();
     };
 }
@@ -119,6 +120,17 @@ void AccountActs::addUser()
     prompt->addAct(tr("Add and sign in as this user"), "addAndSignIn", [add] { add(true); });
     prompt->openWith(new CommandLink(
         source(), [wanted] { return wanted().name.isEmpty() ? QStringList() : userArguments(wanted()); }));
+}
+
+void AccountActs::askToSignInAs(const QString& user)
+{
+    const Danger danger{
+        .question = tr("Sign out, to sign in as %1?").arg(visibleText(user)),
+        .consequence =
+            tr("You need a password, token or certificate of this user. The window forgets your present "
+               "sign-in, also a token that you have pasted. A running import, backup or restore fails."),
+        .act = tr("Sign out")};
+    DangerPrompt::ask(danger, {}, m_page, [this, user] { source().access()->switchUser(user, {}); });
 }
 
 void AccountActs::changeUser(const ClientUser& user)

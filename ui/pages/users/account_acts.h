@@ -27,6 +27,7 @@ public:
     // user: is offered as the owner.
     void addToken(const QString& user);
     void askToRevoke(const ClientToken& token);
+    void askToSignInAs(const QString& user);
     void changePassword();
 
 Q_SIGNALS:

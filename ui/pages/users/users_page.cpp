@@ -84,8 +84,10 @@ UsersPage::UsersPage(const PageContext& context, QWidget* parent)
     connect(m_addUserAction, &QAction::triggered, &m_acts, &AccountActs::addUser);
     addAction(m_addUserAction);
     connect(&m_watch, &AccountWatch::changed, this, &UsersPage::showAccounts);
-    connect(&m_acts, &AccountActs::userAdded, this,
-            [this](const QString& name) { m_users->choose(name.toUtf8()); });
+    connect(&m_acts, &AccountActs::userAdded, this, [this](const QString& name) {
+        m_users->choose(name.toUtf8());
+        showControls(); // the list may not have the user yet
+    });
     connect(&m_acts, &AccountActs::failed, this,
             [this](const QString& problem) { m_context.say(visibleText(problem)); });
     showAccounts();
@@ -116,8 +118,7 @@ QWidget* UsersPage::makeUsers()
     connect(m_addUser, &QPushButton::clicked, &m_acts, &AccountActs::addUser);
     connect(m_changeUser, &QPushButton::clicked, this, [this] { m_acts.changeUser(*chosenUser()); });
     connect(m_removeUser, &QPushButton::clicked, this, [this] { m_acts.askToRemove(*chosenUser()); });
-    connect(m_signInAs, &QPushButton::clicked, this,
-            [this] { m_context.session.source().access()->switchUser(QString(chosenUser()->user), {}); });
+    connect(m_signInAs, &QPushButton::clicked, this, [this] { m_acts.askToSignInAs(chosenUser()->user); });
     connect(m_users, &TextTable::chosen, this, &UsersPage::showAccounts);
     connect(m_users, &TextTable::opened, m_changeUser, &QPushButton::click);
     clickOnDelete(m_users, m_removeUser);
