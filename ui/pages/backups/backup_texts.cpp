@@ -151,7 +151,8 @@ Danger BackupTexts::question(const ListedBackup& backup, const RestoreOptions& o
     const RestoreEffects effects = preview.effectsOf(options);
     QStringList parts{tr("The backup was made at %1.").arg(time(backup.began))};
     if (preview.isForeign)
-        parts.append(tr("It is a backup of another cluster."));
+        parts.append(
+            tr("It is a backup of another cluster, so keys that were deleted here get its values too."));
     if (!options.prefix.isEmpty())
         parts.append(tr("Only keys that begin with %1 are concerned.").arg(visibleBytes(options.prefix)));
     for (const auto& [effect, sample] : effects) {
@@ -167,8 +168,12 @@ Danger BackupTexts::question(const ListedBackup& backup, const RestoreOptions& o
     if (options.includesUsers)
         parts.append(tr("Users, grants and tokens become those of the backup: later ones are removed, and "
                         "revoked ones become valid again. You may have to sign in again."));
-    parts.append(tr("The numbers are those of the preview. Your choice also applies to keys that have been "
-                    "written or deleted since."));
+    const QString since =
+        options.prunes ? tr("A value written since is replaced too, and a key created since is deleted.")
+        : options.mode == RestoreMode::Replace
+            ? tr("A value written since to a key of the backup is replaced too.")
+            : tr("Your choice also applies to keys that have been written or deleted since.");
+    parts.append(tr("The numbers are those of the preview. %1").arg(since));
     const qint64 changed = changedKeys(effects);
     return {.question = tr("Restore backup %1?").arg(backup.number),
             .consequence = parts.join(u"\n\n"_s),

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/pages/backups/backups_page.h"
 
-#include "nodecore/admin/launch/ssh/shell_words.h"
+#include "ui/pages/backups/backup_list.h"
 #include "ui/pages/backups/folder_memory.h"
 #include "ui/pages/backups/restore_card.h"
 #include "ui/session/access/permissions.h"
@@ -23,20 +23,6 @@
 namespace ringmaster {
 
 using namespace Qt::StringLiterals;
-
-namespace {
-
-void showBackupOutcome(QLabel* label, const BackupOutcome& outcome)
-{
-    static const std::map<Health, QString> roles{{Health::Good, u"good"_s},
-                                                 {Health::Warning, u"warning"_s},
-                                                 {Health::Bad, u"bad"_s},
-                                                 {Health::Unknown, u"secondary"_s}};
-    setLook(label, "role", roles.at(outcome.health));
-    label->setText(outcome.words);
-}
-
-} // namespace
 
 PageSpec backupsPage()
 {
@@ -60,7 +46,8 @@ BackupsPage::BackupsPage(const PageContext& context, QWidget* parent)
     layout->addLayout(buildStatusRow());
     auto* columns = new QHBoxLayout;
     columns->setSpacing(12);
-    columns->addWidget(buildList(), 1);
+    m_list = new BackupList(context.theme, this);
+    columns->addWidget(m_list, 1);
     auto* scroll = new QScrollArea(this);
     m_card = new RestoreCard(context, scroll);
     auto* holder = new QWidget(scroll); // the style sheet makes the widget of a scroll area transparent
@@ -71,11 +58,13 @@ BackupsPage::BackupsPage(const PageContext& context, QWidget* parent)
     scroll->setFocusPolicy(Qt::NoFocus);
     columns->addWidget(scroll, 2);
     layout->addLayout(columns, 1);
-    forwardFocus(this, m_list);
+    forwardFocus(this, m_list->table());
 
     connect(m_card->previewButton(), &QPushButton::clicked, this, &BackupsPage::preview);
     connect(m_card->restoreButton(), &QPushButton::clicked, this, &BackupsPage::askToRestore);
-    connect(m_list, &TextTable::opened, m_card->previewButton(), &QPushButton::click);
+    connect(m_list->verifyButton(), &QPushButton::clicked, this, &BackupsPage::verify);
+    connect(m_list, &BackupList::choiceChanged, this, &BackupsPage::showChosen);
+    connect(m_list, &BackupList::opened, m_card->previewButton(), &QPushButton::click);
     connect(&m_worker, &BackupWorker::progressed, this, &BackupsPage::showProgress);
     connect(&context.session, &Session::factsChanged, this, &BackupsPage::showAllowed);
     addActionFor(m_backUp, tr("Back up the cluster now"));
@@ -134,42 +123,6 @@ QLayout* BackupsPage::buildStatusRow()
     return row;
 }
 
-QWidget* BackupsPage::buildList()
-{
-    auto* card = new QFrame(this);
-    card->setProperty("card", u"panel"_s);
-    card->setMinimumWidth(340);
-    m_list = new TextTable(
-        m_context.theme,
-        {{tr("No."), 44}, {tr("Made")}, {tr("Keys"), 84, Qt::AlignRight}, {tr("Size"), 72, Qt::AlignRight}},
-        card);
-    m_list->setObjectName(u"backupList"_s);
-    m_list->setAccessibleName(tr("Backups"));
-    m_details = makeLabel({}, u"secondary"_s, card);
-    m_details->setWordWrap(true);
-    m_verify = new QPushButton(tr("Verify"), card);
-    m_verify->setObjectName(u"verifyBackup"_s);
-    connect(m_list, &TextTable::chosen, this, &BackupsPage::showChosen);
-    connect(m_verify, &QPushButton::clicked, this, &BackupsPage::verify);
-    auto* acts = new QHBoxLayout;
-    acts->addWidget(m_verify);
-    const auto command = [this] { // needs no cluster, so it gets no address
-        QStringList words{u"ringctl"_s, u"backup"_s, u"verify"_s, m_folder};
-        if (const int number = chosen().number; number > 0)
-            words << u"--number"_s << QString::number(number);
-        return shellCommand(words);
-    };
-    acts->addWidget(new CommandLink(command, card));
-    acts->addStretch();
-    auto* layout = new QVBoxLayout(card);
-    layout->setContentsMargins(12, 8, 12, 12);
-    layout->setSpacing(8);
-    layout->addWidget(m_list, 1);
-    layout->addWidget(m_details);
-    layout->addLayout(acts);
-    return card;
-}
-
 void BackupsPage::addActionFor(QPushButton* button, const QString& text)
 {
     auto* action = new QAction(text, this);
@@ -222,51 +175,24 @@ void BackupsPage::takeTypedFolder()
     setBackupFolder(source.place(), typed);
     m_folder = typed.isEmpty() ? backupFolderOf(source.place(), source.snapshot().cluster) : typed;
     m_folderField->setText(m_folder);
-    m_listing = {};
-    m_list->setRows({});
-    m_list->choose({});
     showStatus({});
-    showChosen();
+    m_list->setListing(m_folder, {});
     list();
 }
 
 void BackupsPage::list()
 {
     const auto take = [this, folder = m_folder](const Result<BackupListing>& listing) {
-        if (folder != m_folder)
-            return;
-        m_listing = listing.value_or(BackupListing());
-        QList<TextRow> rows;
-        std::ranges::transform(m_listing.backups, std::back_inserter(rows), &BackupTexts::row);
-        m_list->setRows(rows);
-        if (chosen().number == 0)
-            m_list->choose(rows.value(0).id);
-        m_list->setEmptyText(listing ? tr("This folder has no backup yet. A backup copies all keys and users "
-                                          "while the cluster runs; later ones copy only what has changed.")
-                                     : visibleText(listing.error().message));
-        showChosen();
+        if (folder == m_folder)
+            m_list->setListing(folder, listing);
     };
     m_worker.run<BackupListing>(
         [folder = m_folder](const ReportProgress&) { return backup_jobs::list(folder); }, take);
 }
 
-ListedBackup BackupsPage::chosen() const
-{
-    const auto found =
-        std::ranges::find(m_listing.backups, m_list->chosenId().toInt(), &ListedBackup::number);
-    return found == m_listing.backups.end() ? ListedBackup() : *found;
-}
-
 void BackupsPage::showChosen()
 {
-    const ListedBackup backup = chosen();
-    BackupOutcome details =
-        backup.number > 0 ? BackupTexts::details(backup) : BackupOutcome{{}, Health::Unknown};
-    if (m_listing.hasUnfinished)
-        details.words =
-            tr("%1 An interrupted backup waits; the next one continues it.").arg(details.words).trimmed();
-    showBackupOutcome(m_details, details);
-    m_card->setBackup(m_folder, backup);
+    m_card->setBackup(m_folder, m_list->chosen());
     showAllowed();
 }
 
@@ -277,7 +203,7 @@ void BackupsPage::showAllowed()
     setAllowed(m_backUp, reason, isIdle);
     for (QAction* action : actions())
         setAllowed(action, reason, isIdle);
-    m_verify->setEnabled(isIdle && chosen().number > 0);
+    m_list->verifyButton()->setEnabled(isIdle && m_list->chosen().number > 0);
     m_browse->setEnabled(isIdle);
     m_folderField->setReadOnly(!isIdle);
     m_card->setState(reason, !isIdle);
@@ -299,7 +225,7 @@ void BackupsPage::backUp()
         std::bind_front(backup_jobs::make, m_folder, m_context.session.source().client().nodes()),
         [this](const Result<BackupReport>& report) {
             if (report)
-                m_list->choose(QByteArray::number(report->manifest.number));
+                m_list->choose(report->manifest.number);
             list();
             end(report
                     ? BackupTexts::made(*report)
@@ -311,26 +237,28 @@ void BackupsPage::backUp()
 
 void BackupsPage::verify()
 {
-    const BackupChoice choice{m_folder, chosen().number};
+    const BackupChoice choice{m_folder, m_list->chosen().number};
     begin(Act::Verify, tr("Verifying the backup…"));
     m_worker.run<void>(std::bind_front(backup_jobs::verify, choice), [this,
                                                                       choice](const Result<void>& done) {
         const QString sound = tr("Backup %1 is complete, and all checksums are correct.").arg(choice.number);
         end(done ? BackupOutcome{sound} : outcomeOf(done.error(), tr("The verification was cancelled.")),
-            m_verify);
+            m_list->verifyButton());
     });
 }
 
 void BackupsPage::preview()
 {
-    const BackupChoice choice{m_folder, chosen().number};
+    const BackupChoice choice{m_folder, m_list->chosen().number};
     m_card->setPreview({});
     begin(Act::Preview, tr("Verifying the backup…"));
     const auto take = [this, choice](const Result<RestorePreview>& found) {
         if (!found)
             return end(outcomeOf(found.error(), tr("The preview was cancelled.")), m_card->previewButton());
-        if (chosen().number != choice.number || !isVisible())
-            return end({}, m_card->previewButton());
+        if (m_list->chosen().number != choice.number || !isVisible())
+            return end(
+                {tr("The preview was dropped, because you left its page or its backup."), Health::Unknown},
+                m_card->previewButton());
         m_card->setPreview(*found);
         end({tr("Backup %1 is sound. Compared with the cluster at %2; nothing was written.")
                  .arg(QString::number(choice.number), QTime::currentTime().toString(u"HH:mm:ss"_s)),
@@ -349,9 +277,10 @@ void BackupsPage::askToRestore()
     if (!found)
         return;
     const RestoreOptions options = m_card->options();
-    DangerPrompt::ask(
-        BackupTexts::question(chosen(), options, *found), m_context.session.mark(), this,
-        [this, options, choice = BackupChoice{m_folder, chosen().number}] { restore(choice, options); });
+    DangerPrompt::ask(BackupTexts::question(m_list->chosen(), options, *found), m_context.session.mark(),
+                      this, [this, options, choice = BackupChoice{m_folder, m_list->chosen().number}] {
+                          restore(choice, options);
+                      });
 }
 
 void BackupsPage::restore(const BackupChoice& choice, const RestoreOptions& options)

@@ -14,6 +14,7 @@ class QPushButton;
 
 namespace ringmaster {
 
+class BackupList;
 class RestoreCard;
 
 PageSpec backupsPage();
@@ -34,13 +35,11 @@ private:
 
     QLayout* buildFolderRow();
     QLayout* buildStatusRow();
-    QWidget* buildList();
     void addActionFor(QPushButton* button, const QString& text);
 
     void browse();
     void takeTypedFolder();
     void list();
-    ListedBackup chosen() const;
     void showChosen();
     void showAllowed();
     void showStatus(const BackupOutcome& outcome);
@@ -59,7 +58,6 @@ private:
 
     PageContext m_context;
     QString m_folder;
-    BackupListing m_listing;
     Act m_act = Act::None;
     bool m_isCancelled = false;
     std::function<void()> m_closeWindow; // waits for the end of the act
@@ -70,9 +68,7 @@ private:
     QLabel* m_status = nullptr;
     QProgressBar* m_progress = nullptr;
     QPushButton* m_cancel = nullptr;
-    TextTable* m_list = nullptr;
-    QLabel* m_details = nullptr;
-    QPushButton* m_verify = nullptr;
+    BackupList* m_list = nullptr;
     RestoreCard* m_card = nullptr;
     BackupWorker m_worker;
 };

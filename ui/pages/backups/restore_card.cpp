@@ -67,7 +67,7 @@ QLayout* RestoreCard::buildModes()
     add(RestoreMode::Undelete, u"restoreUndelete"_s, tr("Bring back deleted keys"),
         tr("Keys that were deleted or lost get their saved values. Values written since the backup stay."));
     add(RestoreMode::Merge, u"restoreMerge"_s, tr("Fill a new cluster"),
-        tr("Adds only values that this cluster has never had. Deleted keys stay deleted."));
+        tr("Adds only values that this cluster has never had. A value that it has deleted stays deleted."));
     add(RestoreMode::Replace, u"restoreReplace"_s, tr("Go back to the backup"),
         tr("Every key of the backup gets its saved values. Values written since are replaced."));
     m_modes->button(int(RestoreMode::Undelete))->setChecked(true);
@@ -213,6 +213,8 @@ void RestoreCard::showActs()
     QString whyNotRestore = m_whyNot;
     if (whyNotRestore.isEmpty() && !m_preview)
         whyNotRestore = tr("Preview the restore first.");
+    else if (whyNotRestore.isEmpty() && !m_preview->missing.isEmpty())
+        whyNotRestore = tr("A restore would stop halfway. Preview again when all nodes answer.");
     else if (whyNotRestore.isEmpty() && !chosen.includesUsers &&
              BackupTexts::changedKeys(m_preview->effectsOf(chosen)) == 0)
         whyNotRestore = tr("This choice would change nothing.");
