@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/pages/changes/changes_page.h"
 
+#include "nodecore/protocol/words/feed_words.h"
 #include "ui/pages/changes/change_pane.h"
 #include "ui/session/words.h"
 #include "ui/theme/focus.h"
@@ -33,7 +34,8 @@ TextRow changeRow(const WatchedWrite& write)
         RecentChanges::idOf(write),
         {{QDateTime::fromMSecsSinceEpoch(version.writtenMs).toString(u"HH:mm:ss.zzz"_s), FontRole::Secondary},
          {visibleBytes(write.key.left(previewedBytes)), FontRole::Mono},
-         {value, version.deleted ? FontRole::Secondary : FontRole::Mono}}};
+         {write.isSuperseded ? ChangesPage::tr("(already replaced) %1").arg(value) : value,
+          version.deleted ? FontRole::Secondary : FontRole::Mono}}};
 }
 
 } // namespace
@@ -54,6 +56,7 @@ ChangesPage::ChangesPage(const PageContext& context, QWidget* parent)
     , m_context(context)
     , m_prefix(new QLineEdit(this))
     , m_pause(new QPushButton(tr("Pause"), this))
+    , m_settings(new QPushButton(tr("Open Settings"), this))
     , m_state(makeLabel({}, u"secondary"_s, this))
     , m_table(new TextTable(context.theme, {{tr("Written"), 110}, {tr("Key")}, {tr("Value")}}, this))
     , m_pane(new ChangePane(context, this))
@@ -67,6 +70,7 @@ ChangesPage::ChangesPage(const PageContext& context, QWidget* parent)
     connect(&m_retry, &QTimer::timeout, this, &ChangesPage::follow);
     connect(&context.session, &Session::factsChanged, this, &ChangesPage::follow);
     connect(m_prefix, &QLineEdit::textChanged, this, &ChangesPage::restart);
+    connect(m_settings, &QPushButton::clicked, this, [this] { m_context.openPage(u"settings"_s, {}); });
     connect(m_pause, &QPushButton::toggled, this, [this](bool isPaused) {
         m_pause->setText(isPaused ? tr("Go on") : tr("Pause"));
         isPaused ? stop() : follow();
@@ -95,6 +99,7 @@ void ChangesPage::build()
     };
     auto* head = new QHBoxLayout;
     head->addWidget(m_prefix, 1);
+    head->addWidget(m_settings);
     head->addWidget(m_pause);
     head->addWidget(new CommandLink(m_context.session.source(), arguments, this));
     auto* list = new QVBoxLayout;
@@ -167,6 +172,11 @@ void ChangesPage::stop()
     if (!m_watch)
         return;
     m_position = m_watch->position();
+    // The next watch would read the whole log of a member that has not answered yet.
+    for (const MemberSnapshot& member : m_context.session.facts().snapshot.members) {
+        if (!m_position.tokens.isEmpty() && !hasLeftRing(member) && !m_position.tokens.contains(member.name))
+            m_position.tokens.insert(member.name, sinceNow);
+    }
     m_watch->disconnect(this);
     m_watch->setParent(this);
     m_watch.release()->deleteLater(); // one of its signals may be running
@@ -178,6 +188,8 @@ void ChangesPage::restart()
     const QByteArray prefix = m_prefix->text().toUtf8();
     // The list lacks the keys that a wider prefix adds, so it begins anew.
     const bool isNarrower = prefix.startsWith(std::exchange(m_listedPrefix, prefix));
+    if (!isNarrower)
+        m_gap.clear();
     const RecentChanges before = std::exchange(m_changes, {});
     for (auto write = before.latestFirst().rbegin(); write != before.latestFirst().rend(); ++write) {
         if (isNarrower && write->key.startsWith(prefix))
@@ -189,7 +201,9 @@ void ChangesPage::restart()
 
 void ChangesPage::takeRefusal(const ClientError& error)
 {
-    m_refusal = error.message;
+    // A local cluster has no users, so its nodes forbid a watch only if they keep no log.
+    const bool isLogOff = error.word == ErrorWord::Forbidden && m_context.session.source().managesProcesses();
+    m_refusal = isLogOff ? tr("The change log is off. Turn it on in Admin, Settings.") : error.message;
     stop();
     m_retry.start();
     showChanges();
@@ -223,6 +237,7 @@ void ChangesPage::showChanges()
     m_table->setEmptyText(m_refusal.isEmpty() ? tr("Writes and deletes appear here as they happen.")
                                               : m_refusal);
     m_table->setRows(rows);
+    m_settings->setVisible(!m_refusal.isEmpty() && m_context.session.source().managesProcesses());
     m_state->setText(stateWords());
     setLook(m_state, "role", m_refusal.isEmpty() ? u"secondary"_s : u"warning"_s);
 }

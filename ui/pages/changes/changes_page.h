@@ -49,6 +49,7 @@ private:
     QTimer m_retry;         // after a refusal
     QLineEdit* m_prefix;
     QPushButton* m_pause;
+    QPushButton* m_settings;
     QLabel* m_state;
     TextTable* m_table;
     ChangePane* m_pane;

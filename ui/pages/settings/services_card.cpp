@@ -23,8 +23,10 @@ ServicesCard::ServicesCard(const PageContext& context, QWidget* parent)
     addChangeLog();
     m_pending = addText({}, u"warning"_s);
     m_pending->setObjectName(u"servicesPending"_s);
-    m_restart = makeButton(tr("Restart the nodes…"), "applyServices");
-    addControls({m_restart});
+    m_restart = makeButton(tr("Restart one at a time…"), "applyServices");
+    m_restartAtOnce = makeButton(tr("Restart at once…"), "applyServicesAtOnce");
+    addControls({m_restart, m_restartAtOnce});
+    connect(m_restartAtOnce, &QPushButton::clicked, this, &ServicesCard::offerRestartAtOnce);
     connect(m_restart, &QPushButton::clicked, this, &ServicesCard::offerRestart);
     refresh();
 }
@@ -90,21 +92,24 @@ void ServicesCard::refresh()
     m_ports->fitHeight(mostPortRows);
     m_ports->setVisible(!ports.isEmpty());
     m_copy->setVisible(!ports.isEmpty());
+    const QStringList due = nodesToRestart(nodes);
+    const QString on = due.isEmpty() ? tr("On") : tr("On after the restart");
     const bool hasRedis = !m_wanted.redisAddress.isEmpty();
     m_redisWords->setText(
-        hasRedis ? tr("On. Clients of Redis reach all keys through any node.")
+        hasRedis ? tr("%1. Clients of Redis reach all keys through any node.").arg(on)
                  : tr("Off. With it, redis-cli and other clients of Redis can read and write keys."));
     m_redis->setText(hasRedis ? tr("Turn Redis off…") : tr("Turn Redis on…"));
     const bool hasLog = !m_wanted.changeLog.isEmpty();
-    m_logWords->setText(hasLog ? tr("On, with up to %1 on each node.").arg(visibleText(m_wanted.changeLog))
-                               : tr("Off. The page Changes and \"ringctl watch\" need it."));
+    m_logWords->setText(hasLog
+                            ? tr("%1, with up to %2 on each node.").arg(on, visibleText(m_wanted.changeLog))
+                            : tr("Off. The page Changes and \"ringctl watch\" need it."));
     m_log->setText(hasLog ? tr("Turn the log off…") : tr("Turn the log on…"));
-    const QStringList due = nodesToRestart(nodes);
     m_pending->setText(
         tr("Still running with the earlier settings: %1. A node takes the new ones at its next start.")
             .arg(listed(due, tr("and"))));
     m_pending->setVisible(!due.isEmpty());
     m_restart->setVisible(!due.isEmpty());
+    m_restartAtOnce->setVisible(!due.isEmpty());
 }
 
 void ServicesCard::toggleRedis()
@@ -134,13 +139,29 @@ void ServicesCard::apply(const ServicesRequest& request)
     if (const Result<void> stored = changeServices(m_context.session.source().place(), request); !stored)
         return m_context.say(stored.error().message);
     refresh();
+    const ClusterSnapshot& cluster = m_context.session.facts().snapshot;
+    const bool canSpareNode = std::min<qsizetype>(cluster.replicas, cluster.members.size()) >
+                              std::max(cluster.readQuorum, cluster.writeQuorum);
     if (!m_restart->isHidden())
-        offerRestart();
+        canSpareNode ? offerRestart() : offerRestartAtOnce();
 }
 
 void ServicesCard::offerRestart()
 {
     RestartDialog::showFor(m_context.session, m_context.theme, window());
+}
+
+void ServicesCard::offerRestartAtOnce()
+{
+    ClusterSource& source = m_context.session.source();
+    const QStringList due = nodesToRestart(servicesOfCluster(source.place()));
+    const Danger danger{tr("Restart %1 now?").arg(listed(due, tr("and"))),
+                        tr("Reads and writes fail until the restart has ended. No key is lost."),
+                        tr("Restart")};
+    DangerPrompt::ask(danger, m_context.session.mark(), this, [&source, due] {
+        for (const QString& node : due)
+            source.restartNode(node);
+    });
 }
 
 } // namespace ringmaster

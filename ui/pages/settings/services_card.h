@@ -30,6 +30,7 @@ private:
     void toggleChangeLog();
     void apply(const ServicesRequest& request);
     void offerRestart();
+    void offerRestartAtOnce(); // also works if the cluster cannot spare a node
 
     PageContext m_context;
     NodeServices m_wanted; // of the first node
@@ -41,6 +42,7 @@ private:
     QPushButton* m_log = nullptr;
     QLabel* m_pending = nullptr;
     QPushButton* m_restart = nullptr;
+    QPushButton* m_restartAtOnce = nullptr;
 };
 
 } // namespace ringmaster
