@@ -177,10 +177,11 @@ int main(int argc, char* argv[])
     const QApplication application(argc, argv);
     const QStringList wanted = QCoreApplication::arguments().mid(1);
     const QList<std::pair<QString, void (*)()>> all{
-        {QStringLiteral("start"), measureStart},   {QStringLiteral("nodes"), measureRealNodes},
-        {QStringLiteral("ring"), measureRing},     {QStringLiteral("zoom"), measureZoom},
-        {QStringLiteral("keys"), measureKeys},     {QStringLiteral("events"), measureEvents},
-        {QStringLiteral("replay"), measureReplay}, {QStringLiteral("live"), measureLive}};
+        {QStringLiteral("start"), measureStart},       {QStringLiteral("nodes"), measureRealNodes},
+        {QStringLiteral("ring"), measureRing},         {QStringLiteral("zoom"), measureZoom},
+        {QStringLiteral("keys"), measureKeys},         {QStringLiteral("events"), measureEvents},
+        {QStringLiteral("replay"), measureReplay},     {QStringLiteral("live"), measureLive},
+        {QStringLiteral("editor"), measureLargeValues}};
     std::puts("| what | measured | wanted |\n|---|--:|--:|");
     for (const auto& [name, measure] : all) {
         if (wanted.isEmpty() || wanted.contains(name))

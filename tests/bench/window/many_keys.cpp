@@ -7,9 +7,12 @@
 #include "ui/shell/main_window.h"
 
 #include <QAbstractEventDispatcher>
+#include <QCoreApplication>
 #include <QElapsedTimer>
+#include <QKeyEvent>
 #include <QLabel>
 #include <QLineEdit>
+#include <QPlainTextEdit>
 #include <QProcess>
 #include <QScrollBar>
 #include <QTableView>
@@ -89,13 +92,55 @@ void measureListing(MainWindow& window)
     print("a million keys: most memory of the window", turns.mostMegabytes, "MB", "300 MB");
 }
 
-} // namespace
-
-void measureKeys()
+void press(QWidget* widget, Qt::Key key, const QString& text, Qt::KeyboardModifiers modifiers = {})
 {
-    const QTemporaryDir temporary;
+    QKeyEvent event(QEvent::KeyPress, key, modifiers, text);
+    QCoreApplication::sendEvent(widget, &event);
+}
+
+// REQUIRES: the editor shows a 4 of the value, after which further digits keep the value valid.
+void measureEditing(MainWindow& window, const QByteArray& form, const QByteArray& value)
+{
+    const Key key = Key::fromBytes("large:" + form).value();
+    NodeClient& client = window.session().source().client();
+    auto* text = window.findChild<QPlainTextEdit*>(u"editorValue"_s);
+    const auto measure = [&form](const char* what, const std::function<void()>& act) {
+        const TurnWatch turns;
+        act();
+        shareWhile(1); // the work that waits for a pause
+        const QByteArray title = "1 MiB of " + form + ", " + what + ": the longest frame";
+        print(title.constData(), turns.longestMs, "ms", "");
+    };
+    window.session().clearSelection();
+    bool isDone = false;
+    client.put(key, value, {}, {}, &window, [&isDone](const auto&) { isDone = true; });
+    until([&isDone] { return isDone; });
+    measure("opening", [&] {
+        window.session().select(key);
+        until([text] { return !text->document()->isEmpty(); });
+    });
+    text->find(u"4"_s);
+    text->moveCursor(QTextCursor::Right);
+    measure("typing", [text] {
+        for (int i = 0; i < 20; ++i)
+            frame([text] { press(text, Qt::Key_1, u"1"_s); });
+    });
+    measure("scrolling", [bar = text->verticalScrollBar()] {
+        for (int percent = 0; percent < 100; ++percent)
+            frame([&] { bar->setValue(bar->maximum() / 100 * percent); });
+    });
+    const auto stored = [&window] { return window.session().keyAnswers().value().value_or(ClientValue()); };
+    measure("saving", [&] {
+        press(text, Qt::Key_S, {}, Qt::ControlModifier);
+        until([&] { return stored().siblings.value(0).value.size() > value.size(); });
+    });
+}
+
+// Opens a window on three nodes in this folder, and stops them afterwards.
+void withWindow(const QString& folder, const std::function<void(MainWindow&)>& measure)
+{
     LocalClusterSpec spec;
-    spec.folder = qEnvironmentVariable("RINGMASTER_BENCH_CLUSTER", temporary.filePath(u"cluster"_s));
+    spec.folder = folder;
     spec.basePort = spec.peerBasePort = 0;
     spec.program = QStringLiteral(RINGMASTER_BIN_DIR "/ringnode");
     LocalSource source(spec);
@@ -105,12 +150,38 @@ void measureKeys()
     window.show();
     until([&] { return source.phase() == ClusterSource::Phase::Running && source.snapshot().connected; });
     shareWhile(3); // the members report their counts
-    if (source.snapshot().members.first().keys < allKeys)
-        importKeys(source.client().nodes().first());
-    shareWhile(10); // the nodes' work after a start or an import
-    measureListing(window);
+    measure(window);
     source.stopAll();
     until([&] { return source.phase() == ClusterSource::Phase::Stopped; });
+}
+
+} // namespace
+
+void measureKeys()
+{
+    const QTemporaryDir temporary;
+    const QString folder = qEnvironmentVariable("RINGMASTER_BENCH_CLUSTER", temporary.filePath(u"cluster"_s));
+    withWindow(folder, [](MainWindow& window) {
+        ClusterSource& source = window.session().source();
+        if (source.snapshot().members.first().keys < allKeys)
+            importKeys(source.client().nodes().first());
+        shareWhile(10); // the nodes' work after a start or an import
+        measureListing(window);
+    });
+}
+
+void measureLargeValues()
+{
+    const QTemporaryDir temporary;
+    withWindow(temporary.filePath(u"cluster"_s), [](MainWindow& window) {
+        constexpr int bytes = 1024 * 1024 - 100; // leaves room for the typing
+        const auto filledWith = [](const QByteArray& piece) { return piece.repeated(bytes / piece.size()); };
+        window.openPage(u"keys"_s);
+        measureEditing(window, "JSON",
+                       '[' + filledWith(R"({"plan":"team","seats":4,"city":"Oslo"},)") + "0]");
+        measureEditing(window, "text", filledWith("4 words on one line "));
+        measureEditing(window, "hex", filledWith("\x04\xff"));
+    });
 }
 
 } // namespace ringmaster::bench

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The Keys page on three real nodes with a million keys.
+// The Keys page on three real nodes with a million keys, and with values of 1 MiB.
 #pragma once
 
 namespace ringmaster::bench {
@@ -7,5 +7,6 @@ namespace ringmaster::bench {
 // Imports the keys first, which takes minutes. If RINGMASTER_BENCH_CLUSTER names a folder, the cluster is
 // kept there, and a later run uses its keys.
 void measureKeys();
+void measureLargeValues();
 
 } // namespace ringmaster::bench

@@ -77,8 +77,11 @@ double until(const std::function<bool()>& condition)
     constexpr qint64 patienceMs = 60'000;
     QElapsedTimer time;
     time.start();
+    // processEvents() with a time limit never sleeps, and would take a core from the nodes.
+    QTimer wakeUp;
+    wakeUp.start(5);
     while (!condition()) {
-        QCoreApplication::processEvents(QEventLoop::WaitForMoreEvents, 5);
+        QCoreApplication::processEvents(QEventLoop::WaitForMoreEvents);
         if (time.elapsed() > patienceMs) {
             std::fputs("window_bench: gave up after 60 s.\n", stderr);
             std::exit(1);
