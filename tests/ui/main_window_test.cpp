@@ -46,6 +46,7 @@ private Q_SLOTS:
     void aFailedStartSaysWhyAndOffersToTryAgain();
     void closingAsksOnceWhetherTheNodesStay();
     void closingAsksAboutUnsentInput();
+    void aLaterDialogHasTheColoursOfTheTheme();
     void anAttachedClusterHasNoButtonsForProcesses();
     void aHostileKeyIsShownAsText();
 
@@ -372,6 +373,19 @@ void MainWindowTest::closingAsksAboutUnsentInput()
     QCOMPARE(prompt->windowTitle(), QStringLiteral("Close without writing?"));
     prompt->accept();
     QVERIFY(!m_window->isVisible());
+}
+
+void MainWindowTest::aLaterDialogHasTheColoursOfTheTheme()
+{
+    const Theme dark(ThemeMode::Dark);
+    QWidget window;
+    dark.applyTo(&window);
+    QDialog dialog(&window);
+    const QLineEdit field(&dialog);
+    const QListView list(&dialog);
+    dialog.show();
+    QCOMPARE(field.palette().color(QPalette::Text), dark.palette().text);
+    QCOMPARE(list.palette().color(QPalette::Text), dark.palette().text);
 }
 
 void MainWindowTest::anAttachedClusterHasNoButtonsForProcesses()

@@ -152,7 +152,6 @@ void ReplayWindow::showRun(const SharedRun& run)
     m_playback = std::make_unique<Playback>(run);
     m_view = std::make_unique<ReplayView>(*m_playback, m_theme);
     m_pages->setCurrentIndex(m_pages->addWidget(m_view.get()));
-    m_theme.applyTo(this); // for the new line edit
     m_view->setFocus();
     Q_EMIT opened();
 }

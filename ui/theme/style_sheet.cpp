@@ -44,7 +44,7 @@ QPushButton { min-height: 26px; padding: 0 12px; border: 1px solid $hairline; bo
 QPushButton::menu-indicator { subcontrol-position: right center; right: 2px; }
 QPushButton:hover { background: $selection; }
 QPushButton:focus { border: 2px solid $accent; padding: 0 11px; min-height: 24px; }
-QPushButton:disabled { color: $secondary; background: $background; }
+QPushButton:disabled { color: $faint; background: $background; }
 QPushButton[kind="primary"] { background: $accent; color: $onAccent; border-color: $accent; font-weight: 600; }
 QPushButton[kind="primary"]:hover { background: $accentHover; }
 QPushButton[kind="primary"]:focus { border: 2px solid $text; }
@@ -52,12 +52,12 @@ QPushButton[kind="good"] { background: $goodFill; color: $onGood; border-color: 
 QPushButton[kind="good"]:hover { background: $goodHover; }
 QPushButton[kind="good"]:focus { border: 2px solid $text; }
 QPushButton[kind="primary"]:disabled, QPushButton[kind="good"]:disabled {
-    color: $secondary; background: $background; border-color: $hairline; }
+    color: $faint; background: $background; border-color: $hairline; }
 QPushButton[kind="small"] { min-height: 22px; padding: 0 6px; font-size: 12px; }
 QPushButton[kind="small"]:focus { min-height: 20px; padding: 0 5px; }
 QPushButton[kind="danger"] { min-height: 22px; padding: 0 6px; font-size: 12px; color: $badText; }
 QPushButton[kind="danger"]:focus { min-height: 20px; padding: 0 5px; }
-QPushButton[kind="small"]:disabled, QPushButton[kind="danger"]:disabled { color: $secondary; }
+QPushButton[kind="small"]:disabled, QPushButton[kind="danger"]:disabled { color: $faint; }
 QPushButton[kind="act"] { min-width: 48px; min-height: 24px; padding: 0 8px; font-size: 12px; }
 QPushButton[kind="act"]:focus { min-height: 22px; padding: 0 7px; }
 QPushButton[kind="choice"] { min-height: 22px; padding: 0 10px; font-size: 12px; }
@@ -113,7 +113,9 @@ QRadioButton::indicator { width: 12px; height: 12px; border: 1px solid $faint; b
 QRadioButton::indicator:checked { width: 6px; height: 6px; border: 4px solid $accent; }
 QProgressBar { max-height: 6px; border: none; border-radius: 3px; background: $hairline; }
 QProgressBar::chunk { border-radius: 3px; background: $accent; }
-QAbstractItemView { border: none; background: transparent; }
+QAbstractItemView { border: none; background: transparent; color: $text; }
+QDialog QTreeWidget::item { padding: 3px 5px; }
+QDialog QTreeWidget::item:selected { background: $selection; color: $text; }
 QHeaderView { background: transparent; border: none; }
 QHeaderView::section { background: transparent; color: $secondary; font-size: 12px; border: none;
                        border-bottom: 1px solid $hairline; padding: 5px 8px; }

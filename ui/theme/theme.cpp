@@ -8,6 +8,7 @@
 #include <QFontDatabase>
 #include <QGuiApplication>
 #include <QLineEdit>
+#include <QMenu>
 #include <QPalette>
 #include <QWidget>
 
@@ -139,8 +140,22 @@ QFont Theme::font(FontRole role) const
     return font;
 }
 
+namespace {
+
+constexpr const char* themeProperty = "theme";
+
+const Theme* themeOf(const QObject* object)
+{
+    while (object != nullptr && !object->property(themeProperty).isValid())
+        object = object->parent();
+    return object != nullptr ? object->property(themeProperty).value<const Theme*>() : nullptr;
+}
+
+} // namespace
+
 void Theme::applyTo(QWidget* window) const
 {
+    window->setProperty(themeProperty, QVariant::fromValue(this));
     window->setFont(font(FontRole::Body));
     window->setPalette(widgetPalette(palette()));
     window->setStyleSheet(styleSheet(palette(), m_family, m_monoFamily));
@@ -155,6 +170,13 @@ bool Theme::eventFilter(QObject* watched, QEvent* event)
     if (event->type() == QEvent::ApplicationPaletteChange && watched == QCoreApplication::instance() &&
         m_mode == ThemeMode::System)
         updateColours();
+    // Dialogs and menus are made after applyTo().
+    if (event->type() == QEvent::Show) {
+        if (auto* edit = qobject_cast<QLineEdit*>(watched); edit != nullptr && themeOf(edit) == this)
+            edit->setPalette(widgetPalette(palette()));
+        else if (auto* menu = qobject_cast<QMenu*>(watched))
+            menu->setToolTipsVisible(true); // they say why an entry is disabled
+    }
     return QObject::eventFilter(watched, event);
 }
 
