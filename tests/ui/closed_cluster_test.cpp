@@ -239,6 +239,15 @@ void ClosedClusterTest::aReaderIsToldWhatOnlyAdminsMayDo()
     m_window->openPage(u"faults"_s);
     QTRY_COMPARE_WITH_TIMEOUT(labelsWith(u"Only an admin may see"_s).size(), 1, patienceMs);
 
+    for (const char* name :
+         {"addSamples", "toggleTraffic", "toggleCheck", "newKey", "importKeys", "backUp"}) {
+        const auto* control = m_window->findChild<QObject*>(QLatin1String(name));
+        QVERIFY2(!control->property("enabled").toBool(), name);
+        QVERIFY2(control->property("toolTip").toString().contains(u"has the role reader"), name);
+    }
+    m_window->openPage(u"plan"_s);
+    QTRY_COMPARE_WITH_TIMEOUT(labelsWith(u"but not commit it"_s).size(), 1, patienceMs);
+
     part<QAction>("restartAllNodes")->trigger();
     QVERIFY(shown("restartStatus").startsWith(u"Only an admin"_s));
     QVERIFY(!part<QPushButton>("startRestart")->isEnabled());

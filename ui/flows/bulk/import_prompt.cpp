@@ -2,6 +2,7 @@
 #include "ui/flows/bulk/import_prompt.h"
 
 #include "nodecore/client/client_ttl.h"
+#include "ui/session/access/permissions.h"
 #include "ui/session/words.h"
 #include "ui/theme/style_sheet.h"
 #include "ui/widgets/command/command_link.h"
@@ -34,6 +35,7 @@ QString beginningOf(const QByteArray& bytes, qsizetype most)
 
 ImportPrompt::ImportPrompt(ClusterSource& source, const QString& path, QWidget* parent)
     : QDialog(parent)
+    , m_source(source)
     , m_path(path)
     , m_format(new QComboBox(this))
     , m_header(new QCheckBox(tr("The first line names the columns"), this))
@@ -183,7 +185,13 @@ void ImportPrompt::showPreview()
         words.append(
             tr("%1 left out").arg(counted(m_layout.firstRow.size() - 2, tr("column"), tr("columns"))));
     m_count->setText(words.join(u" · "_s));
-    m_problem->setText(visibleText(preview.problem.left(300)));
+    const auto forbidden = std::ranges::find_if(preview.records, [this](const Record& record) {
+        return !whyNotWrite(m_source, record.key).isEmpty();
+    });
+    m_problem->setText(forbidden == preview.records.end() ? visibleText(preview.problem.left(300))
+                                                          : tr("Keys such as %1 will fail. %2")
+                                                                .arg(beginningOf(forbidden->key, 80),
+                                                                     whyNotWrite(m_source, forbidden->key)));
     m_import->setEnabled(preview.count > 0);
 }
 

@@ -37,6 +37,7 @@ private:
     void showPreview();
     QStringList arguments() const;
 
+    ClusterSource& m_source;
     QString m_path;
     QByteArray m_beginning; // of the file
     ColumnLayout m_layout;

@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/pages/check/check_page.h"
 
+#include "nodecore/lab/check/scratch_keys.h"
 #include "ui/pages/check/staleness_card.h"
 #include "ui/pages/check/verdict_card.h"
+#include "ui/session/access/permissions.h"
 #include "ui/theme/focus.h"
 #include "ui/theme/style_sheet.h"
 #include "ui/widgets/confirm/danger_prompt.h"
@@ -65,7 +67,7 @@ CheckPage::CheckPage(const PageContext& context, QWidget* parent)
     connect(&context.session, &Session::factsChanged, this, [this] {
         if (isChecking())
             m_checker->follow(m_context.session.facts().snapshot);
-        m_toggle->setEnabled(isChecking() || canStart());
+        setAllowed(m_toggle, isChecking() ? QString() : whyNotCheck(), isChecking() || canStart());
     });
     showNow();
 }
@@ -138,7 +140,12 @@ bool CheckPage::isChecking() const
 bool CheckPage::canStart() const
 {
     const ClusterSnapshot& cluster = m_context.session.facts().snapshot;
-    return !isChecking() && cluster.connected && check::replicasIn(cluster) > 0;
+    return !isChecking() && cluster.connected && check::replicasIn(cluster) > 0 && whyNotCheck().isEmpty();
+}
+
+QString CheckPage::whyNotCheck() const
+{
+    return whyNotWrite(m_context.session.source(), check::commonPrefix);
 }
 
 void CheckPage::toggleCheck()
@@ -173,6 +180,8 @@ void CheckPage::toggleMeasuring()
 {
     if (m_staleness.isMeasuring())
         return m_staleness.stopMeasuring();
+    if (!whyNotCheck().isEmpty())
+        return m_context.say(whyNotCheck());
     writeAfterAsking(tr("Measure how fresh reads are?"), [this] { m_staleness.measure(m_dial->chosen()); });
 }
 
@@ -193,7 +202,7 @@ void CheckPage::showNow()
 {
     m_verdict->showRun(m_checker.get(), m_context.session.facts().hues);
     m_toggle->setText(isChecking() ? tr("Stop") : tr("Start the check"));
-    m_toggle->setEnabled(isChecking() || canStart());
+    setAllowed(m_toggle, isChecking() ? QString() : whyNotCheck(), isChecking() || canStart());
     setLook(m_toggle, "kind", isChecking() ? QString() : QStringLiteral("primary"));
     if (m_checker && m_checker->witness())
         setBadge({tr("violated"), Health::Bad});

@@ -38,6 +38,7 @@ private:
     void build();
     void addAct(const QString& text, const QString& keys, void (CheckPage::*act)());
     bool isChecking() const;
+    QString whyNotCheck() const; // empty if the user may write the keys of a check
     bool canStart() const;
     void toggleCheck();
     void startCheck();

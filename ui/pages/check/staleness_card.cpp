@@ -2,7 +2,9 @@
 #include "ui/pages/check/staleness_card.h"
 
 #include "nodecore/lab/check/continuity.h"
+#include "nodecore/lab/check/scratch_keys.h"
 #include "ui/pages/check/freshness_chart.h"
+#include "ui/session/access/permissions.h"
 #include "ui/session/words.h"
 #include "ui/theme/style_sheet.h"
 
@@ -60,6 +62,7 @@ StalenessCard::StalenessCard(const Theme& theme, const Session& session, Stalene
     connect(m_chart, &FreshnessChart::waitChanged, this, &StalenessCard::showFigures);
     connect(&watch, &StalenessWatch::samplesChanged, this, &StalenessCard::predict);
     connect(&watch, &StalenessWatch::measuredChanged, this, &StalenessCard::showFigures);
+    followRights(session.source(), this, [this] { showFigures(); });
     connect(&session, &Session::factsChanged, this, &StalenessCard::followCluster);
     followCluster();
 }
@@ -189,7 +192,9 @@ void StalenessCard::showFigures()
     m_chart->setData(m_forecast, measured);
     m_chart->setAccessibleDescription(m_question->text() + u' ' + m_predicted->text());
     m_measure->setText(m_watch.isMeasuring() ? tr("Stop measuring") : tr("Measure"));
-    m_measure->setEnabled(m_watch.isMeasuring() || m_isModelValid);
+    setAllowed(m_measure,
+               m_watch.isMeasuring() ? QString() : whyNotWrite(m_session.source(), check::commonPrefix),
+               m_watch.isMeasuring() || m_isModelValid);
     m_forget->setVisible(m_watch.hasMeasurements() && !m_watch.isMeasuring());
     QString basis = basisWords();
     if (here != measured.end())

@@ -6,6 +6,7 @@
 #include "nodecore/lab/scenario/stories.h"
 #include "ui/flows/scenarios/run_words.h"
 #include "ui/flows/scenarios/script_dialog.h"
+#include "ui/session/access/permissions.h"
 #include "ui/session/words.h"
 #include "ui/theme/style_sheet.h"
 
@@ -46,6 +47,7 @@ ScenarioBox::ScenarioBox(const PageContext& context, const FaultWatch& watch, As
     layout->addWidget(m_swizzle);
     connect(&m_runner, &scenario::Runner::changed, this, &ScenarioBox::showNow);
     connect(&m_runner, &scenario::Runner::finished, this, &ScenarioBox::finished);
+    followRights(context.session.source(), this, [this] { showNow(); });
     connect(&watch, &FaultWatch::changed, this, &ScenarioBox::record);
     connect(&context.session, &Session::factsChanged, this, &ScenarioBox::record);
     m_clock.start();
@@ -137,7 +139,9 @@ void ScenarioBox::showNow()
     m_record->setText(m_recorder ? tr("Save…") : tr("Record"));
     m_discard->setVisible(m_recorder.has_value());
     m_play->setVisible(!m_recorder);
-    m_play->setEnabled(!isPlaying());
+    ClusterSource& source = m_context.session.source();
+    setAllowed(m_play, whyNotWrite(source, storyKeyPrefix), !isPlaying());
+    setAllowed(m_swizzle, isPlaying() ? QString() : whyNot(source, UserRole::Admin));
     m_swizzle->setText(isPlaying() ? tr("Stop and heal") : tr("Swizzle"));
     RunWords words = runWords(m_runner.run());
     if (!words.text.isEmpty())

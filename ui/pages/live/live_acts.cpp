@@ -3,6 +3,7 @@
 
 #include "ui/pages/live/key_in_split.h"
 #include "ui/pages/live/split_dialog.h"
+#include "ui/session/access/permissions.h"
 #include "ui/session/faults/fault_watch.h"
 #include "ui/session/words.h"
 #include "ui/theme/style_sheet.h"
@@ -96,8 +97,10 @@ QMenu* LiveActs::makeTrafficMenu(QWidget* parent)
                                           this, [this, rate] { setTraffic(rate); });
         choice->setCheckable(true);
         rates->addAction(choice);
-        connect(menu, &QMenu::aboutToShow, choice,
-                [this, choice, rate] { choice->setChecked(m_traffic.rate() == rate); });
+        connect(menu, &QMenu::aboutToShow, choice, [this, choice, rate] {
+            choice->setChecked(m_traffic.rate() == rate);
+            setAllowed(choice, rate == 0 ? QString() : whyNotWrite(m_session.source(), m_traffic.prefix()));
+        });
     }
     return menu;
 }
@@ -212,7 +215,10 @@ void LiveActs::follow()
                : tr("Needs an admin, and at most 64 nodes that all run with --enable-fault-injection.")));
     m_heal->setEnabled(
         std::ranges::any_of(faults.board().faults(), [](const Fault& fault) { return fault.link.isCut; }));
-    m_addSamples->setEnabled(isConnected && !m_samples.isBusy());
+    setAllowed(m_toggleTraffic,
+               m_traffic.rate() > 0 ? QString() : whyNotWrite(m_session.source(), m_traffic.prefix()));
+    setAllowed(m_addSamples, whyNotWrite(m_session.source(), "sample:cart:"),
+               isConnected && !m_samples.isBusy());
     m_toggleTraffic->setText(m_traffic.rate() > 0 ? tr("Stop the traffic") : tr("Start traffic"));
     m_showTour->setEnabled(!m_tour.isRunning() && m_tour.whyNot().isEmpty());
     m_showTour->setToolTip(

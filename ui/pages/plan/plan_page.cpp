@@ -6,6 +6,7 @@
 #include "ui/pages/plan/plan_ring.h"
 #include "ui/pages/plan/plan_words.h"
 #include "ui/pages/plan/what_if_panel.h"
+#include "ui/session/access/permissions.h"
 #include "ui/session/words.h"
 #include "ui/theme/elided_label.h"
 #include "ui/widgets/confirm/danger_prompt.h"
@@ -44,6 +45,7 @@ void PlanPage::connectParts()
 {
     Session& session = m_context.session;
     connect(&m_editor, &PlanEditor::changed, this, &PlanPage::showNow);
+    followRights(session.source(), this, [this] { showNow(); });
     connect(&m_editor, &PlanEditor::refused, this, [this](const QString& why) { m_context.say(why); });
     connect(&session, &Session::selectionChanged, this, [this] {
         if (const QString node = m_context.session.selectedNode(); !node.isEmpty())
@@ -185,7 +187,11 @@ void PlanPage::closeQuestion()
 void PlanPage::showNow()
 {
     const ClusterFacts& facts = m_context.session.facts();
-    const PlanReport report = m_run ? runReport(*m_run, facts.snapshot) : draftReport(m_editor);
+    PlanReport report = m_run ? runReport(*m_run, facts.snapshot) : draftReport(m_editor);
+    if (!m_run && !whyNot(m_context.session.source(), UserRole::Admin).isEmpty()) {
+        report.canProceed = false;
+        report.note = tr("You can draft a plan, but not commit it: that takes an admin.");
+    }
     const PlanForecast& forecast = m_run ? m_run->forecast() : m_editor.forecast();
     setBadge(report.badge);
     m_title->setWhole(report.title, Qt::ElideRight);

@@ -3,6 +3,7 @@
 
 #include "ui/pages/replicas/replica_words.h"
 #include "ui/pages/replicas/tree_canvas.h"
+#include "ui/session/access/permissions.h"
 #include "ui/session/words.h"
 #include "ui/theme/elided_label.h"
 #include "ui/theme/focus.h"
@@ -217,7 +218,8 @@ void TreesView::showTrees()
     }
     m_allSlots->setVisible(m_watch.range().has_value());
     m_next->setEnabled(differs);
-    m_repair->setEnabled(trees && trees->differsOnPath(m_watch.cursorLevel()));
+    setAllowed(m_repair, whyNot(m_context.session.source(), UserRole::Operator),
+               trees && trees->differsOnPath(m_watch.cursorLevel()));
     showKeys();
 }
 

@@ -9,6 +9,7 @@
 #include "ui/pages/stories/step_list.h"
 #include "ui/pages/stories/story_delegate.h"
 #include "ui/pages/stories/story_scene.h"
+#include "ui/session/access/permissions.h"
 #include "ui/session/words.h"
 #include "ui/theme/elided_label.h"
 #include "ui/theme/focus.h"
@@ -147,7 +148,9 @@ QString StoriesPage::whyNotHere() const
     }
     if (!cutLinksOf(cluster).isEmpty())
         return tr("It needs all links between the nodes, and some are cut.");
-    return scenario::whyNotPlayable(m_chosen.script, cluster, m_open.control(), m_injection);
+    const QString why = scenario::whyNotPlayable(m_chosen.script, cluster, m_open.control(), m_injection);
+    const bool mayWrite = whyNotWrite(m_context.session.source(), storyKeyPrefix).isEmpty();
+    return why.isEmpty() && !mayWrite ? tr("Your role may not write the story's keys.") : why;
 }
 
 scenario::ClusterPort& StoriesPage::port()

@@ -91,4 +91,10 @@ void setAllowed(QAction* control, const QString& reason, bool isPossible)
     showReason(control, reason, isPossible);
 }
 
+void followRights(ClusterSource& source, QObject* context, const std::function<void()>& follow)
+{
+    if (const ClusterAccess* access = source.access())
+        QObject::connect(access, &ClusterAccess::changed, context, follow);
+}
+
 } // namespace ringmaster

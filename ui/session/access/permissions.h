@@ -8,7 +8,10 @@
 #include <QByteArray>
 #include <QString>
 
+#include <functional>
+
 class QAction;
+class QObject;
 class QWidget;
 
 namespace ringmaster {
@@ -25,5 +28,8 @@ QString whyNotWriteAny(ClusterSource& source);
 // is enabled if `isPossible`.
 void setAllowed(QWidget* control, const QString& reason, bool isPossible = true);
 void setAllowed(QAction* control, const QString& reason, bool isPossible = true);
+
+// Calls `follow` whenever the reasons above may have changed, until context is destroyed.
+void followRights(ClusterSource& source, QObject* context, const std::function<void()>& follow);
 
 } // namespace ringmaster

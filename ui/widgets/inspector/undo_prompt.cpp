@@ -4,6 +4,7 @@
 #include "nodecore/admin/bulk/write_name.h"
 #include "nodecore/base/utf8.h"
 #include "nodecore/client/client_ttl.h"
+#include "ui/session/access/permissions.h"
 #include "ui/session/words.h"
 #include "ui/theme/elided_label.h"
 #include "ui/theme/style_sheet.h"
@@ -237,7 +238,8 @@ void UndoPrompt::showChoice()
     m_write->setText(earlier && earlier->ttl.count() > 0
                          ? tr("Write the earlier value, for %1").arg(ttlText(earlier->ttl))
                          : tr("Write the earlier value"));
-    m_write->setEnabled(earlier && m_past->present.siblingsLeft == 0);
+    setAllowed(m_write, whyNotWrite(m_session.source(), m_key.bytes()),
+               earlier && m_past->present.siblingsLeft == 0);
 }
 
 void UndoPrompt::confirm()
