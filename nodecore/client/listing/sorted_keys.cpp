@@ -8,7 +8,8 @@ namespace ringmaster {
 
 namespace {
 
-constexpr qsizetype mostKeysInChunk = 512;
+// The first insertion after a copy of the set copies its chunk, and a page of keys touches a thousand chunks.
+constexpr qsizetype mostKeysInChunk = 192;
 
 // Compares unsigned bytes.
 bool isLessKey(QByteArrayView a, QByteArrayView b)

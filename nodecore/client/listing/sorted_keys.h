@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // A set of keys in the order of their unsigned bytes, in which a key is also found by its position.
 //
-// The keys are packed into chunks of a few hundred, so an insertion moves few bytes, and a key takes 12 bytes
+// The keys are packed into small chunks, so an insertion moves few bytes, and a key takes 12 bytes
 // more than its own. Copies share their chunks until one of them changes a chunk. One thread at a time.
 //
 // Each key has a stamp, by which a listing that is repeated finds the keys that it has not seen again.
