@@ -298,7 +298,9 @@ private Q_SLOTS:
         QCOMPARE(valuesOf("from"), {});
         QCOMPARE(valuesOf("moved"), {"mine"});
         m_editor->createKey("from");
-        QTest::keyClicks(text(), u"again"_s);
+        QVERIFY(QTest::qWaitForWindowActive(m_editor.get()));
+        QTest::keyClick(name, Qt::Key_Tab);
+        QTest::keyClicks(m_editor->focusWidget(), u"again"_s);
         QVERIFY(saves([&] { pressSave(); }));
         QCOMPARE(valuesOf("from"), {"again"});
     }

@@ -133,8 +133,7 @@ void ConflictResolver::decide(qsizetype index, const ClientValue& present,
     m_decidedBytes += resolution->value.value_or(QByteArray()).size();
     m_keys[index].resolution = *resolution;
     const bool isGuess = m_rule.kind == MergeRule::Kind::Union && !ancestor;
-    finish(index, State::Decided,
-           isGuess ? u"no ancestor is known, so what one sibling has removed stays"_s : QString());
+    finish(index, State::Decided, isGuess ? u"no ancestor known: removes nothing"_s : QString());
 }
 
 void ConflictResolver::write(qsizetype index)

@@ -10,7 +10,6 @@
 #include "ui/widgets/command/command_link.h"
 #include "ui/widgets/confirm/danger_prompt.h"
 
-#include <QAction>
 #include <QFileDialog>
 #include <QPlainTextEdit>
 #include <QVBoxLayout>
@@ -73,9 +72,6 @@ BulkActs::BulkActs(Session& session, std::function<void(const QString&)> say, QW
     , m_page(page)
     , m_bar(new JobBar(page))
 {
-    auto* undoAction = new QAction(tr("Undo the last delete of keys"), this);
-    page->addAction(undoAction);
-    connect(undoAction, &QAction::triggered, this, &BulkActs::undo);
     connect(m_bar, &JobBar::undoAsked, this, &BulkActs::undo);
     connect(m_bar, &JobBar::ended, this, [this] {
         if (m_bar->verb().changesKeys)

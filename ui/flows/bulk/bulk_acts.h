@@ -28,6 +28,7 @@ public:
     JobBar* bar() const { return m_bar; }
 
     void askDelete(const KeyChoice& choice);
+    void undo(); // the last delete
     void askExport(const KeyChoice& choice);
     // path: empty to choose a file first.
     void askImport(const QString& path = {});
@@ -47,7 +48,6 @@ Q_SIGNALS:
 private:
     bool mayBegin(const QString& refusal = {});
     void confirmDelete(const KeyChoice& choice, const ChosenKeys& keys, const HistoryAnswers& histories);
-    void undo();
     void keepReceipt(const QByteArray& receipt);
     void withKeys(const KeyChoice& choice, const std::function<void(const ChosenKeys&)>& act);
 

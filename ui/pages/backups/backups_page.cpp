@@ -149,8 +149,11 @@ void BackupsPage::showEvent(QShowEvent* event)
 void BackupsPage::hideEvent(QHideEvent* event)
 {
     Page::hideEvent(event);
-    if (!event->spontaneous())
-        m_card->setPreview({});
+    if (event->spontaneous() || !m_card->preview())
+        return;
+    m_card->setPreview({});
+    if (m_act == Act::None)
+        showStatus({tr("Preview again: the keys may have changed."), Health::Unknown});
 }
 
 void BackupsPage::browse()

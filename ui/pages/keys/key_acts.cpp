@@ -38,6 +38,8 @@ KeyActs::KeyActs(Parts parts, QWidget* page)
     m_repair = addAct(table, tr("Repair the selected keys"), {}, [this] { repairChosen(); });
     m_delete =
         addAct(table, tr("Delete the selected keys…"), QKeySequence::Delete, [this] { deleteChosen(); });
+    m_undo = addAct(table, tr("Undo the last delete of keys"), QKeySequence::Undo,
+                    [this] { m_parts.bulk.undo(); });
     m_exportPrefix = addAct(parts.tree, tr("Export the keys with this prefix…"), {}, [this] {
         if (const std::optional<QByteArray> prefix = m_parts.tree.selectedPrefix())
             m_parts.bulk.askExport(KeyChoice::withPrefix(*prefix));
@@ -47,6 +49,7 @@ KeyActs::KeyActs(Parts parts, QWidget* page)
             if (const std::optional<QByteArray> prefix = m_parts.tree.selectedPrefix())
                 m_parts.bulk.askDelete(KeyChoice::withPrefix(*prefix));
         });
+    parts.tree.addAction(m_undo);
 }
 
 // The shortcut works only in the view, so that Delete in the editor deletes no key.
@@ -81,6 +84,7 @@ void KeyActs::enableActions()
     setAllowed(m_merge, whyNotWrite(source, table.currentKey()),
                count == 1 && table.keyModel().isConflictAt(table.currentIndex().row()));
     setAllowed(m_repair, whyNot(source, UserRole::Operator), count > 0);
+    setAllowed(m_undo, whyNotWriteAny(source));
     setAllowed(m_delete, whyNotDelete(), count > 0);
     const std::optional<QByteArray> prefix = m_parts.tree.selectedPrefix();
     m_exportPrefix->setEnabled(prefix.has_value());

@@ -50,6 +50,7 @@ private:
     QAction* m_merge = nullptr;
     QAction* m_repair = nullptr;
     QAction* m_delete = nullptr;
+    QAction* m_undo = nullptr;
     QAction* m_exportPrefix = nullptr;
     QAction* m_deletePrefix = nullptr;
 };

@@ -16,6 +16,7 @@
 #include <QAction>
 #include <QBoxLayout>
 #include <QLineEdit>
+#include <QShortcut>
 #include <QSplitter>
 
 namespace ringmaster {
@@ -264,6 +265,8 @@ void KeysPage::connectEditor()
         m_context.openPage(QStringLiteral("live"), {});
     });
     connect(m_editor, &KeyEditor::formsAsked, this, m_context.writeKey);
+    new QShortcut(
+        Qt::Key_Escape, m_editor, this, [this] { m_table->setFocus(); }, Qt::WidgetWithChildrenShortcut);
     connect(m_editor, &KeyEditor::said, this, m_context.say);
 }
 

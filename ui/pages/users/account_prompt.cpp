@@ -75,6 +75,7 @@ QButtonGroup* AccountPrompt::addChoice(const QString& label, const char* name, c
         choice->setCheckable(true);
         choice->setAutoDefault(false);
         choice->setChecked(row->count() == chosen);
+        choice->setFocusPolicy(choice->isChecked() ? Qt::StrongFocus : Qt::ClickFocus); // Tab enters there
         group->addButton(choice, row->count());
         row->addWidget(choice);
     }

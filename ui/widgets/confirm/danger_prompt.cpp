@@ -63,6 +63,8 @@ DangerPrompt::DangerPrompt(const Danger& danger, const ClusterMark& cluster, QWi
     buttons->addWidget(m_agree);
     layout->addSpacing(12);
     layout->addLayout(buttons);
+    if (danger.details != nullptr && !cluster.production)
+        setTabOrder(cancel, m_agree);
     connect(cancel, &QPushButton::clicked, this, &QDialog::reject);
     connect(m_agree, &QPushButton::clicked, this, &QDialog::accept);
 }

@@ -82,4 +82,15 @@ QString KeyDraft::announcement(const ClusterFacts& facts) const
     return sentences.join(u' ');
 }
 
+QString savedWords(const KeyEdit& edit, const KeyEditOutcome& outcome)
+{
+    const QString name = visibleBytes(edit.newName.value_or(edit.key).bytes());
+    if (outcome.kind == KeyEditOutcome::Kind::OldKeyLeft)
+        return KeyDraft::tr("Saved %1, but the old key could not be deleted, or has changed.").arg(name);
+    if (outcome.value.siblings.size() > 1)
+        return KeyDraft::tr("Saved %1, but another write has made a conflict.").arg(name);
+    return edit.newName ? KeyDraft::tr("Renamed %1 to %2.").arg(visibleBytes(edit.key.bytes()), name)
+                        : KeyDraft::tr("Saved %1.").arg(name);
+}
+
 } // namespace ringmaster

@@ -35,4 +35,7 @@ public:
     QString announcement(const ClusterFacts& facts) const;
 };
 
+// Says what a save has done. REQUIRES: it has written the value.
+QString savedWords(const KeyEdit& edit, const KeyEditOutcome& outcome);
+
 } // namespace ringmaster

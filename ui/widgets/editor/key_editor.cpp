@@ -90,6 +90,15 @@ bool KeyEditor::event(QEvent* event)
     return true;
 }
 
+// Tab goes from the name straight to the value. Text that is typed on the menu between them would be lost.
+bool KeyEditor::focusNextPrevChild(bool isNext)
+{
+    if (!isNext || !m_controls.name->hasFocus())
+        return QWidget::focusNextPrevChild(isNext);
+    m_controls.value->setFocus(Qt::TabFocusReason);
+    return true;
+}
+
 void KeyEditor::showEvent(QShowEvent* event)
 {
     QWidget::showEvent(event);
@@ -256,7 +265,10 @@ void KeyEditor::showState()
     m_controls.name->setVisible(isNaming);
     m_controls.ring->setVisible(!isNaming);
     m_controls.stored->setVisible(m_draft.key.has_value());
-    m_controls.value->setRemark(isUnsaved ? tr("edited") : QString());
+    const bool isAbsent = m_draft.key && m_draft.opened && !m_draft.exists();
+    m_controls.value->setRemark(isUnsaved  ? tr("edited")
+                                : isAbsent ? tr("the key does not exist")
+                                           : QString());
     const std::chrono::seconds left = timeLeft();
     m_controls.expiry->setPlaceholderText(left.count() > 0 ? tr("in %1 (kept)").arg(ttlText(left))
                                                            : KeyDraft::tr("never"));
@@ -370,13 +382,7 @@ void KeyEditor::takeOutcome(const KeyEdit& edit, const KeyEditOutcome& outcome)
     open(written, outcome.value);
     if (isStillSelected)
         m_session.selectRead(written, outcome.value);
-    const QString name = visibleBytes(written.bytes());
-    if (outcome.kind == Kind::OldKeyLeft)
-        Q_EMIT said(tr("Saved %1, but the old key could not be deleted, or has changed.").arg(name));
-    else if (outcome.value.siblings.size() > 1)
-        Q_EMIT said(tr("Saved %1, but another write has made a conflict.").arg(name));
-    else
-        Q_EMIT said(tr("Saved %1.").arg(name));
+    Q_EMIT said(savedWords(edit, outcome));
     if (edit.newName)
         Q_EMIT keyWritten(edit.key);
     Q_EMIT keyWritten(written);

@@ -48,6 +48,7 @@ Q_SIGNALS:
 
 protected:
     bool event(QEvent* event) override;
+    bool focusNextPrevChild(bool isNext) override;
     void showEvent(QShowEvent* event) override;
 
 private:
