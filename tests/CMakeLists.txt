@@ -53,6 +53,9 @@ add_dependencies(unit_tests ringnode)
 add_custom_target(door_tests)
 set(door_folders version wire sqlite files os stream peer httpclient tls protocol http web access api host discovery
     kafka client bulk bench)
+# The tests of the window, and the programs that they start.
+add_custom_target(window_tests)
+add_dependencies(window_tests ringnode ringctl ringmaster ringsim ringsim_mutants)
 # The tests of code with threads, for the thread sanitizer: whole folders, and single tests of other folders.
 add_custom_target(thread_tests)
 add_dependencies(thread_tests ringnode ringctl ringmaster ringsim ringsim_mutants) # some of the tests start these
@@ -107,6 +110,9 @@ function(ringmaster_tests folder label)
             endif()
         else()
             set_tests_properties(${name} PROPERTIES TIMEOUT 900)
+        endif()
+        if(folder STREQUAL "ui")
+            add_dependencies(window_tests ${name})
         endif()
         if(prefix IN_LIST thread_folders OR name IN_LIST thread_programs)
             add_dependencies(thread_tests ${name})
