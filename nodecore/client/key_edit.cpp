@@ -56,20 +56,17 @@ private:
         m_client.put(key, m_edit.value, read.context, options, m_context, std::move(done));
     }
 
+    // Such a value may be on one replica only, so it is written again.
     bool isEarlierAttempt(const ClientValue& present) const
     {
-        if (!m_edit.isRetry || present.siblings.size() != 1 || present.siblings.first().value != m_edit.value)
-            return false;
-        const std::chrono::seconds left = present.siblings.first().ttl;
-        const std::chrono::seconds wanted = m_edit.ttl.value_or(ttlOfMerge(m_edit.opened.siblings));
-        return left <= wanted && (left.count() == 0) == (wanted.count() == 0);
+        return m_edit.isRetry && present.siblings.size() == 1 &&
+               present.siblings.first().value == m_edit.value;
     }
 
     void takePresent(const ClientValue& present)
     {
-        if (!haveSameVersions(present, m_edit.opened))
-            return !m_edit.newName && isEarlierAttempt(present) ? reportSaved(present)
-                                                                : reportChange(present);
+        if (!haveSameVersions(present, m_edit.opened) && (m_edit.newName || !isEarlierAttempt(present)))
+            return reportChange(present);
         m_present = present;
         if (m_edit.newName)
             m_client.get(*m_edit.newName, {}, m_context, then(&EditSaver::takeNewName));
@@ -79,9 +76,7 @@ private:
 
     void takeNewName(const ClientValue& present)
     {
-        if (isEarlierAttempt(present))
-            return removeOldName(present);
-        if (!present.siblings.isEmpty())
+        if (!present.siblings.isEmpty() && !isEarlierAttempt(present))
             return reportNameTaken();
         put(*m_edit.newName, present, then(&EditSaver::removeOldName, &EditSaver::reportNameTaken));
     }

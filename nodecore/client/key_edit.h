@@ -14,7 +14,7 @@ struct KeyEdit {
     std::optional<std::chrono::seconds> ttl = {}; // nothing: the expiry stays; 0: never
     // A rename: writes the value under this name, which must have no value, and then deletes the key.
     std::optional<Key> newName = {};
-    // An attempt with the same writes got no answer. What that attempt has written then counts as saved.
+    // An attempt with the same writes got no answer. The value of that attempt is then no obstacle.
     bool isRetry = false;
 
     bool hasSameWritesAs(const KeyEdit& other) const

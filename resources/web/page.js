@@ -61,6 +61,8 @@ element('sign-in').addEventListener('submit', async event => {
     if (!answer.ok)
       return show(form, [body.message], true);
     authorization = tried;
+    identity = body;
+    announce();
     form.reset();
     show(form, []);
     form.hidden = true;
@@ -316,6 +318,8 @@ function announce() {
 
 write.key.addEventListener('input', () => changeKey(held?.key));
 write.addEventListener('input', announce);
+// A user who may not see the cluster is not polled for, and may have got a grant meanwhile.
+write.key.addEventListener('change', () => whyNotWrite(write.key.value) && look());
 window.addEventListener('beforeunload', event => {
   if (hasTypedValue() || drafts.length)
     event.preventDefault();

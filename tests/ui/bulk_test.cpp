@@ -238,7 +238,7 @@ void BulkTest::closingStopsADeleteAfterAQuestion()
     QTRY_VERIFY_WITH_TIMEOUT(m_window->findChild<DangerPrompt*>(), patienceMs);
     m_window->findChild<DangerPrompt*>()->accept();
     bool mayClose = false;
-    QVERIFY(!acts->mayClose([&mayClose] { mayClose = true; }));
+    QVERIFY(!qobject_cast<Page*>(acts->parent())->mayClose([&mayClose] { mayClose = true; }));
     m_window->findChildren<DangerPrompt*>().constLast()->accept();
     QTRY_VERIFY_WITH_TIMEOUT(mayClose, patienceMs);
     QVERIFY(label("jobWords").endsWith(u"then cancelled"));

@@ -330,10 +330,11 @@ private Q_SLOTS:
 
         const KeyEdit expire{
             .key = keyOf("after"), .opened = read("after"), .value = "mine", .ttl = 1h, .isRetry = true};
-        write("after", "mine");
+        write("after", "theirs");
         QVERIFY(outcomeOf(expire) == Kind::Changed);
-        write("after", "mine", 1h);
+        write("after", "mine", 10min);
         QVERIFY(outcomeOf(expire) == Kind::Saved);
+        QVERIFY(read("after").siblings.first().ttl > 50min);
     }
 
     void aDifferenceHasTheChangedLines()

@@ -132,8 +132,8 @@ void ConflictResolver::decide(qsizetype index, const ClientValue& present,
                       u"the values of one preview are limited; resolve the others first"_s);
     m_decidedBytes += resolution->value.value_or(QByteArray()).size();
     m_keys[index].resolution = *resolution;
-    const bool isGuess = m_rule.kind == MergeRule::Kind::Union && !ancestor;
-    finish(index, State::Decided, isGuess ? u"no ancestor known: removes nothing"_s : QString());
+    finish(index, State::Decided,
+           resolution->lacksAncestor ? u"no ancestor known: removes nothing"_s : QString());
 }
 
 void ConflictResolver::write(qsizetype index)

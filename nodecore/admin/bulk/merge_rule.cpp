@@ -80,7 +80,7 @@ Result<Resolution> jsonUnionOf(QList<ClientSibling> siblings, std::optional<QByt
     if (!clashes.isEmpty())
         return undecided(
             u"the siblings disagree on %1"_s.arg(clashes.mid(0, mostClashesNamed).join(u", "_s)));
-    return Resolution{united, ttlOfMerge(siblings)};
+    return Resolution{.value = united, .ttl = ttlOfMerge(siblings), .lacksAncestor = !ancestor};
 }
 
 } // namespace

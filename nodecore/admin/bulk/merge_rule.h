@@ -24,6 +24,7 @@ std::optional<MergeRule> mergeRuleNamed(const QString& name);
 struct Resolution {
     std::optional<QByteArray> value = {}; // nothing: the key is deleted
     std::chrono::seconds ttl{0};
+    bool lacksAncestor = false; // of a union, which then removes nothing
 };
 
 // Keeps the sibling with the rest of its TTL. Keeping a tombstone deletes the key.

@@ -92,12 +92,13 @@ bool BulkActs::mayClose(const std::function<void()>& proceed)
 {
     if (!m_bar->isBusy())
         return true;
-    const Danger stopping{
-        .question = tr("%1 has not ended. Stop it and close?").arg(m_bar->verb().running),
-        .consequence = m_bar->verb().changesKeys
-                           ? tr("The keys that it has changed stay changed, and the others stay as they are.")
-                           : tr("No key and no file is changed."),
-        .act = tr("Stop and close")};
+    const Danger stopping{.question = tr("%1 has not ended. Stop it and close?").arg(m_bar->verb().running),
+                          .consequence =
+                              m_bar->verb().changesKeys
+                                  ? tr("The keys that it has changed stay changed, and the others stay as "
+                                       "they are. After closing, no delete can be undone here.")
+                                  : tr("No key is changed, and an unfinished export writes no file."),
+                          .act = tr("Stop and close")};
     DangerPrompt::ask(stopping, {}, m_page, [this, proceed] {
         if (!m_bar->isBusy())
             return proceed();
@@ -171,8 +172,7 @@ void BulkActs::undo()
     m_bar->run(job, {.running = tr("Undoing"),
                      .done = tr("Brought back"),
                      .changesKeys = true,
-                     .notDone = tr("not brought back"),
-                     .command = undoCommand(m_session.source())});
+                     .notDone = tr("not brought back")});
 }
 
 void BulkActs::askExport(const KeyChoice& choice)

@@ -17,7 +17,6 @@ namespace {
 
 constexpr qsizetype keyBytesInQuestion = 48;
 constexpr int mostDeleteCommands = 200;
-constexpr auto receiptFileName = "deleted.jsonl"_L1;
 
 struct DeleteWords {
     Q_DECLARE_TR_FUNCTIONS(DeleteQuestion)
@@ -112,18 +111,11 @@ QString deleteScript(ClusterSource& source, const KeyChoice& choice, bool hasUnd
     QStringList prefix = keyArguments(choice.prefix);
     prefix.removeOne(u"--"_s);
     prefix.last().prepend(u"--prefix="_s);
-    QStringList receipt;
-    if (hasUndo)
-        receipt << u"--receipt"_s << receiptFileName;
+    const QStringList receipt = hasUndo ? QStringList{u"--receipt"_s, u"deleted.jsonl"_s} : QStringList();
     lines.append(ringctlLine(source, QStringList{u"delete"_s} + prefix + receipt));
     if (hasUndo)
-        lines.append(u"# "_s + undoCommand(source));
+        lines.append(u"# "_s + ringctlLine(source, QStringList{u"undo"_s} + receipt));
     return lines.join(u'\n');
-}
-
-QString undoCommand(ClusterSource& source)
-{
-    return ringctlLine(source, {u"undo"_s, u"--receipt"_s, receiptFileName});
 }
 
 } // namespace ringmaster

@@ -21,7 +21,5 @@ Danger deleteQuestion(const KeyChoice& choice, const ChosenKeys& keys, const His
 QString keyLines(ChosenKeys keys, int most);
 // Empty if ringctl has no such command: for all keys, or for very many named ones.
 QString deleteScript(ClusterSource& source, const KeyChoice& choice, bool hasUndo);
-// Returns the command that undoes a deleteScript() of a prefix.
-QString undoCommand(ClusterSource& source);
 
 } // namespace ringmaster

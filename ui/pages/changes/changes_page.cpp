@@ -174,8 +174,11 @@ void ChangesPage::stop()
     m_position = m_watch->position();
     // The next watch would read the whole log of a member that has not answered yet.
     for (const MemberSnapshot& member : m_context.session.facts().snapshot.members) {
-        if (!m_position.tokens.isEmpty() && !hasLeftRing(member) && !m_position.tokens.contains(member.name))
+        if (!m_position.tokens.isEmpty() && !hasLeftRing(member) &&
+            !m_position.tokens.contains(member.name)) {
             m_position.tokens.insert(member.name, sinceNow);
+            m_gap = member.name;
+        }
     }
     m_watch->disconnect(this);
     m_watch->setParent(this);

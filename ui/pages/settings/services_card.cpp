@@ -140,8 +140,9 @@ void ServicesCard::apply(const ServicesRequest& request)
         return m_context.say(stored.error().message);
     refresh();
     const ClusterSnapshot& cluster = m_context.session.facts().snapshot;
-    const bool canSpareNode = std::min<qsizetype>(cluster.replicas, cluster.members.size()) >
-                              std::max(cluster.readQuorum, cluster.writeQuorum);
+    const bool canSpareNode =
+        std::min(cluster.replicas, m_context.session.facts().availability.membersTotal) >
+        std::max(cluster.readQuorum, cluster.writeQuorum);
     if (!m_restart->isHidden())
         canSpareNode ? offerRestart() : offerRestartAtOnce();
 }
