@@ -89,6 +89,8 @@ void FaultsOnNodesTest::initTestCase()
     QVERIFY(QTest::qWaitForWindowExposed(m_window.get()));
     QTRY_COMPARE_WITH_TIMEOUT(m_source->phase(), ClusterSource::Phase::Running, patienceMs);
     QTRY_COMPARE_WITH_TIMEOUT(m_window->session().facts().availability.membersUp, spec.nodes, patienceMs);
+    QTRY_COMPARE_WITH_TIMEOUT(std::ssize(m_window->session().facts().ring.hashRing().nodes()), spec.nodes,
+                              patienceMs);
     QTRY_VERIFY_WITH_TIMEOUT(m_window->session().facts().availability.isWhole(), patienceMs);
 }
 
@@ -145,7 +147,7 @@ void FaultsOnNodesTest::aLossIsSupposedOnTheRing()
     QTest::keyClick(m_window.get(), Qt::Key_I, Qt::ControlModifier);
     auto* nodes = part<QListView>("supposedLost");
     QTRY_VERIFY(nodes->isVisible());
-    QCOMPARE(nodes->model()->rowCount(), 4);
+    QTRY_COMPARE_WITH_TIMEOUT(nodes->model()->rowCount(), 4, patienceMs);
     QVERIFY(part<QLabel>("lossDetails")->text().contains(u"The smallest loss that stops requests"_s));
     const QModelIndex first = nodes->model()->index(0, 0);
     for (const auto& [button, state] :

@@ -73,6 +73,7 @@ void KeyOnNodesTest::initTestCase()
     m_source->start();
     QTRY_COMPARE_WITH_TIMEOUT(m_source->phase(), ClusterSource::Phase::Running, patienceMs);
     QTRY_COMPARE_WITH_TIMEOUT(m_session->facts().availability.membersUp, spec.nodes, patienceMs);
+    QTRY_COMPARE_WITH_TIMEOUT(std::ssize(m_session->facts().ring.hashRing().nodes()), spec.nodes, patienceMs);
     QTRY_VERIFY_WITH_TIMEOUT(m_session->facts().availability.isWhole(), patienceMs);
 }
 

@@ -76,6 +76,8 @@ void StoriesPageTest::initTestCase()
     QVERIFY(QTest::qWaitForWindowActive(m_window.get()));
     QTRY_COMPARE_WITH_TIMEOUT(m_source->phase(), ClusterSource::Phase::Running, patienceMs);
     QTRY_COMPARE_WITH_TIMEOUT(m_window->session().facts().availability.membersUp, spec.nodes, patienceMs);
+    QTRY_COMPARE_WITH_TIMEOUT(std::ssize(m_window->session().facts().ring.hashRing().nodes()), spec.nodes,
+                              patienceMs);
     QTRY_VERIFY_WITH_TIMEOUT(m_window->session().facts().availability.isWhole(), patienceMs);
 }
 
