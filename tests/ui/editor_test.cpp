@@ -342,6 +342,8 @@ private Q_SLOTS:
         QCOMPARE(differenceOf(R"({"a":1,"b":2})", R"({"a":1,"b":3})").join(u'|'),
                  uR"(  {|    "a": 1,|-   "b": 2|+   "b": 3|  })"_s);
         QCOMPARE(differenceOf(std::nullopt, "x"), {u"+ x"_s});
+        const QByteArray rest = QByteArray("1,2,3,").repeated(50'000) + "4]";
+        QCOMPARE(differenceOf("[" + rest, "[0," + rest).mid(0, 3).join(u'|'), u"  [|+   0,|    1,"_s);
     }
 };
 

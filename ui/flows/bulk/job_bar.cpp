@@ -16,15 +16,23 @@
 
 namespace ringmaster {
 
+namespace {
+
+QString failureWords(const JobVerb& verb, const JobReport& report)
+{
+    const QString word = verb.notDone.isEmpty() ? JobBar::tr("failed") : verb.notDone;
+    return report.failed > 0 ? JobBar::tr(", %1 %2").arg(grouped(report.failed), word) : QString();
+}
+
+} // namespace
+
 QString outcomeWords(const JobVerb& verb, const JobReport& report)
 {
     const auto tr = [](const char* text) { return JobBar::tr(text); };
     QString words = tr("%1 %2").arg(verb.done, counted(report.done, tr("key"), tr("keys")));
     if (report.skipped > 0)
         words += tr(", %1 skipped").arg(grouped(report.skipped));
-    if (report.failed > 0)
-        words +=
-            tr(", %1 %2").arg(grouped(report.failed), verb.notDone.isEmpty() ? tr("failed") : verb.notDone);
+    words += failureWords(verb, report);
     if (!report.problem.isEmpty())
         words += tr(". It ended early: %1").arg(report.problem);
     else if (report.isCancelled)
@@ -105,7 +113,9 @@ void JobBar::showProgress()
         return;
     const JobReport& report = m_job->report();
     m_progress->setValue(static_cast<int>(std::lround(report.share * 1000)));
-    m_words->setText(tr("%1 · %2 so far").arg(m_verb.running, counted(report.done, tr("key"), tr("keys"))));
+    const QString words =
+        tr("%1 · %2 so far").arg(m_verb.running, counted(report.done, tr("key"), tr("keys")));
+    m_words->setText(words + failureWords(m_verb, report));
 }
 
 void JobBar::showOutcome()

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/pages/changes/changes_page.h"
 
-#include "nodecore/protocol/words/feed_words.h"
 #include "ui/pages/changes/change_pane.h"
 #include "ui/session/words.h"
 #include "ui/theme/focus.h"
@@ -172,14 +171,6 @@ void ChangesPage::stop()
     if (!m_watch)
         return;
     m_position = m_watch->position();
-    // The next watch would read the whole log of a member that has not answered yet.
-    for (const MemberSnapshot& member : m_context.session.facts().snapshot.members) {
-        if (!m_position.tokens.isEmpty() && !hasLeftRing(member) &&
-            !m_position.tokens.contains(member.name)) {
-            m_position.tokens.insert(member.name, sinceNow);
-            m_gap = member.name;
-        }
-    }
     m_watch->disconnect(this);
     m_watch->setParent(this);
     m_watch.release()->deleteLater(); // one of its signals may be running

@@ -93,16 +93,22 @@ void ServicesCard::refresh()
     m_ports->setVisible(!ports.isEmpty());
     m_copy->setVisible(!ports.isEmpty());
     const QStringList due = nodesToRestart(nodes);
-    const QString on = due.isEmpty() ? tr("On") : tr("On after the restart");
+    const auto on = [&nodes](QString NodeServices::*service) {
+        const auto isDue = [service](const NodeServicesState& state) {
+            return state.running && (*state.running).*service != state.wanted.*service;
+        };
+        return std::ranges::any_of(nodes, isDue) ? tr("On after the restart") : tr("On");
+    };
     const bool hasRedis = !m_wanted.redisAddress.isEmpty();
     m_redisWords->setText(
-        hasRedis ? tr("%1. Clients of Redis reach all keys through any node.").arg(on)
-                 : tr("Off. With it, redis-cli and other clients of Redis can read and write keys."));
+        hasRedis
+            ? tr("%1. Clients of Redis reach all keys through any node.").arg(on(&NodeServices::redisAddress))
+            : tr("Off. With it, redis-cli and other clients of Redis can read and write keys."));
     m_redis->setText(hasRedis ? tr("Turn Redis off…") : tr("Turn Redis on…"));
     const bool hasLog = !m_wanted.changeLog.isEmpty();
-    m_logWords->setText(hasLog
-                            ? tr("%1, with up to %2 on each node.").arg(on, visibleText(m_wanted.changeLog))
-                            : tr("Off. The page Changes and \"ringctl watch\" need it."));
+    m_logWords->setText(hasLog ? tr("%1, with up to %2 on each node.")
+                                     .arg(on(&NodeServices::changeLog), visibleText(m_wanted.changeLog))
+                               : tr("Off. The page Changes and \"ringctl watch\" need it."));
     m_log->setText(hasLog ? tr("Turn the log off…") : tr("Turn the log on…"));
     m_pending->setText(
         tr("Still running with the earlier settings: %1. A node takes the new ones at its next start.")

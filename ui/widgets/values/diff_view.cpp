@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/values/diff_view.h"
 
+#include "nodecore/base/utf8.h"
 #include "nodecore/client/merge/common_parts.h"
 #include "ui/session/words.h"
 #include "ui/theme/theme.h"
@@ -17,11 +18,17 @@ namespace {
 constexpr int linesAroundChange = 3;
 constexpr qsizetype mostDiffLines = 2000;
 constexpr qsizetype longestDiffLine = 2000;
+constexpr qsizetype mostComparedBytes = 4 * 1024 * 1024;
 
 ShownText comparableText(const std::optional<QByteArray>& value, ValueKind kind)
 {
     if (!value)
         return {};
+    // Cut texts differ at their ends as well, and a change behind the cut would not show.
+    const std::optional<QByteArray> whole =
+        kind == ValueKind::Json ? indentedWithin(*value, mostComparedBytes) : value;
+    if ((kind == ValueKind::Json || kind == ValueKind::Text) && whole && whole->size() <= mostComparedBytes)
+        return {visibleLines(textFromUtf8(*whole)), false};
     return kind == ValueKind::Json   ? indentedJson(*value)
            : kind == ValueKind::Text ? plainText(*value)
                                      : hexDump(*value);
@@ -93,6 +100,8 @@ QStringList differenceOf(const std::optional<QByteArray>& before, const std::opt
         if (part.a > next.a || part.b > next.b) {
             addEqualLines(std::exchange(equal, {}), lines.isEmpty() ? 0 : linesAroundChange,
                           linesAroundChange, lines);
+            if (std::min(part.a - next.a, part.b - next.b) > mostDiffLines)
+                lines += u"  "_s + DiffView::tr("… too many lines to match; some below may be unchanged");
             addLines(u"- "_s, a.mid(next.a, part.a - next.a), lines);
             addLines(u"+ "_s, b.mid(next.b, part.b - next.b), lines);
         }
