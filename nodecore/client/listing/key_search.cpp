@@ -16,6 +16,7 @@ namespace {
 
 // Enough to keep three nodes busy. The answers of all parts may have to be parsed between two frames.
 constexpr int partsAtOnce = 4;
+constexpr int partsOfAllKeys = 2; // every page is full, so this thread is the limit
 constexpr int namesPerPage = 1000;
 constexpr int valuesPerPage = 250;
 
@@ -36,7 +37,7 @@ KeySearch::KeySearch(KeyQuery query, QObject* parent)
         m_glob = std::make_unique<Glob>(m_query.pattern);
     if (const QByteArray literal = literalPrefixOf(m_query.pattern); literal.startsWith(m_prefix))
         m_prefix = literal;
-    divideRing(partsAtOnce);
+    divideRing(m_query == KeyQuery() ? partsOfAllKeys : partsAtOnce);
 }
 
 KeySearch::~KeySearch() = default;
