@@ -80,7 +80,13 @@ Result<LoadSpec> specFrom(const Invocation& in)
         *target = *value;
     }
     spec.seed = static_cast<quint64>(seed);
-    return spec;
+    if (!in.isSet(u"mix"_s))
+        return spec;
+    if (in.isSet(u"read-ratio"_s))
+        return failure(ErrorCode::Malformed, u"--mix sets the share of reads, so leave out --read-ratio."_s);
+    if (const std::optional<LoadSpec> mix = withYcsbMix(spec, in.value(u"mix"_s)))
+        return *mix;
+    return failure(ErrorCode::Malformed, u"--mix must be A, B, C or F."_s);
 }
 
 // A random prefix, so that a run never touches the user's keys or those of another run.
@@ -198,12 +204,37 @@ ExitCode report(const Invocation& in, const LoadSpec& spec, const BenchOutcome& 
     return code;
 }
 
+void runLoad(LoadGenerator& generator, const Interrupt& interrupt)
+{
+    QEventLoop loop;
+    QObject::connect(&generator, &LoadGenerator::finished, &loop, &QEventLoop::quit);
+    QObject::connect(&interrupt, &Interrupt::interrupted, &generator, &LoadGenerator::stop);
+    generator.start();
+    loop.exec();
+}
+
+ExitCode endAfterFill(const Invocation& in, const LoadSpec& spec, const LoadGenerator& fill)
+{
+    const LoadResult result = fill.result();
+    QString message = u"Nothing was measured: %1 of %2 were written beforehand (%3)."_s.arg(
+        QString::number(result.writes.count()), counted(spec.keys, u"key"_s),
+        result.errors.isEmpty() ? u"interrupted"_s : result.errors.firstKey());
+    if (in.isSet(u"keep"_s))
+        message += u" They begin with %1."_s.arg(QString::fromLatin1(spec.keyPrefix));
+    else if (const BenchCleanup cleanup = removeKeys(spec.nodes, fill.writtenKeys()); cleanup.left > 0)
+        message += u' ' + leftText(spec, cleanup);
+    fail(Error{ErrorCode::Unavailable, message}, in.json);
+    return exitCodeOfBench(result, false);
+}
+
 ExitCode bench(const Invocation& in)
 {
     auto spec = specFrom(in);
     if (!spec)
         return fail(spec.error(), in.json);
-    if (const auto refused = refuseRoleBelow(in, spec->readRatio < 1 ? UserRole::Writer : UserRole::Reader))
+    const bool fillsFirst = in.isSet(u"mix"_s) || in.isSet(u"fill"_s);
+    if (const auto refused =
+            refuseRoleBelow(in, fillsFirst || spec->readRatio < 1 ? UserRole::Writer : UserRole::Reader))
         return *refused;
     auto members = membersOf(in);
     if (!members)
@@ -213,12 +244,17 @@ ExitCode bench(const Invocation& in)
     spec->keyPrefix = ownPrefix();
     LoadGenerator generator(*spec);
     Interrupt interrupt; // stops the load; the keys are still removed
-    QEventLoop loop;
-    QObject::connect(&generator, &LoadGenerator::finished, &loop, &QEventLoop::quit);
-    QObject::connect(&interrupt, &Interrupt::interrupted, &generator, &LoadGenerator::stop);
+    bool isInterrupted = false;
+    QObject::connect(&interrupt, &Interrupt::interrupted, &generator, [&] { isInterrupted = true; });
+    const auto fill = fillsFirst ? std::make_unique<LoadGenerator>(fillOf(*spec)) : nullptr;
+    if (fill)
+        runLoad(*fill, interrupt);
     const std::optional<double> processorBefore = processorMs(*members);
-    generator.start();
-    loop.exec();
+    if (fill && (isInterrupted || fill->result().errorCount() > 0))
+        return endAfterFill(in, *spec, *fill);
+    if (fill)
+        generator.takeKeysOf(*fill);
+    runLoad(generator, interrupt);
     BenchOutcome outcome{generator.result(), std::nullopt, std::nullopt};
     const quint64 requests = outcome.load.reads.count() + outcome.load.writes.count();
     const std::optional<double> processorNow = processorMs(*members);
@@ -249,6 +285,10 @@ QList<Command> benchCommands()
            "to wait for a connection. Default: as many as possible."_s,
            u"R"_s},
           {u"read-ratio"_s, u"Share of reads, 0 to 1 (default 0.5)."_s, u"X"_s, u"0.5"_s},
+          {u"mix"_s,
+           u"A workload of YCSB, on keys with a Zipf distribution: A reads 50 %, B 95 %, C 100 %. F is like A, but each write includes a read. No two writes to a key overlap, so writes are less skewed than reads. Implies --fill."_s,
+           u"A|B|C|F"_s},
+          {u"fill"_s, u"Write each key once before the measurement."_s},
           {u"keys"_s, u"Number of different keys (default 10000)."_s, u"N"_s, u"10000"_s},
           {u"value-size"_s, u"Size of a value in bytes (default 100)."_s, u"B"_s, u"100"_s},
           {u"keep"_s, u"Do not remove the keys at the end."_s},

@@ -12,7 +12,6 @@
 #include <algorithm>
 #include <numeric>
 #include <optional>
-#include <random>
 #include <utility>
 #include <vector>
 
@@ -54,6 +53,7 @@ public:
         HttpResponseParser parser{maxAnswerBytes};
         bool waiting = false; // for an answer
         bool read = false;
+        bool writesNext = false; // the key that it is reading
         int number = 0;
         int key = 0;
         qint64 dueNs = 0;
@@ -63,6 +63,11 @@ public:
     Impl(LoadGenerator* self, LoadSpec load);
     void start();
     void stop();
+    void takeKeysOf(Impl& earlier)
+    {
+        keys.swap(earlier.keys);
+        abandoned.swap(earlier.abandoned);
+    }
     std::vector<WrittenKey> writtenKeys() const;
 
     LoadGenerator* q;
@@ -81,7 +86,8 @@ private:
     void failed(Connection& connection, const QString& why);
     void checkTime();
     void finishWhenAnswered();
-    std::optional<int> ownKey(const Connection& connection, int drawn) const;
+    void transmit(Connection& connection);
+    void releaseKey(Connection& connection);
     QByteArray nameOf(int key) const;
     void giveAnotherName(int key);
 
@@ -95,7 +101,7 @@ private:
     std::vector<QByteArray> abandoned; // names
     qint64 stoppedNs = 0;
     QByteArray value;
-    std::mt19937_64 random;
+    Workload workload;
     QTimer timer;
     QTimer dueTimer; // only with a rate
     quint64 begun = 0;
@@ -107,7 +113,7 @@ LoadGenerator::Impl::Impl(LoadGenerator* self, LoadSpec load)
     , spec(std::move(load))
     , keys(static_cast<size_t>(spec.keys))
     , value(spec.valueSize, 'x')
-    , random(spec.seed)
+    , workload(spec)
 {
     QObject::connect(&timer, &QTimer::timeout, q, [this] { checkTime(); });
     dueTimer.setTimerType(Qt::PreciseTimer);
@@ -142,6 +148,7 @@ void LoadGenerator::Impl::open(Connection& connection)
         const std::optional<NodeFailure> refusal = socket->tlsFailure();
         failed(connection, refusal ? refusal->detail : socket->errorString());
     });
+    connection.sentNs = clock.nsecsElapsed();
     socket->open();
 }
 
@@ -173,13 +180,18 @@ void LoadGenerator::Impl::sendDue()
 
 void LoadGenerator::Impl::send(Connection& connection, qint64 dueNs)
 {
-    // The distributions of the standard library differ between implementations, so compute the values
-    // directly.
-    const bool wantsRead = static_cast<double>(random() >> 11) * 0x1.0p-53 < spec.readRatio;
-    const int drawn = static_cast<int>(random() % static_cast<quint64>(spec.keys));
-    const std::optional<int> own = wantsRead ? std::nullopt : ownKey(connection, drawn);
-    connection.read = !own;
-    connection.key = own.value_or(drawn);
+    const std::optional<Workload::Request> next = workload.next(connection.number);
+    if (!next)
+        return;
+    connection.key = next->key;
+    connection.writesNext = next->isWrite && spec.readsBeforeWrite;
+    connection.read = !next->isWrite || connection.writesNext;
+    connection.dueNs = dueNs;
+    transmit(connection);
+}
+
+void LoadGenerator::Impl::transmit(Connection& connection)
+{
     NodeRequest request;
     request.method = connection.read ? "GET" : "PUT";
     request.target = route::filled(route::value, nameOf(connection.key));
@@ -192,18 +204,14 @@ void LoadGenerator::Impl::send(Connection& connection, qint64 dueNs)
     }
     connection.parser.reset();
     connection.waiting = true;
-    connection.dueNs = dueNs;
     connection.sentNs = clock.nsecsElapsed();
     connection.socket->write(connection.socket->serialised(request));
 }
 
-// Returns the key nearest to `drawn` that only this connection writes; nothing if it has none.
-std::optional<int> LoadGenerator::Impl::ownKey(const Connection& connection, int drawn) const
+void LoadGenerator::Impl::releaseKey(Connection& connection)
 {
-    const int own = drawn - drawn % spec.connections + connection.number;
-    if (own < spec.keys)
-        return own;
-    return own >= spec.connections ? std::optional(own - spec.connections) : std::nullopt;
+    if (connection.waiting && (!connection.read || connection.writesNext))
+        workload.endWrite(connection.key);
 }
 
 QByteArray LoadGenerator::Impl::nameOf(int key) const
@@ -229,6 +237,13 @@ void LoadGenerator::Impl::answered(Connection& connection)
     if (connection.parser.failed()) {
         failed(connection, connection.parser.problem());
     } else if (connection.parser.finished() && connection.waiting) {
+        const int status = connection.parser.status();
+        if (connection.writesNext && running && connection.parser.keepAlive() &&
+            (status == 200 || status == 404)) {
+            result.absent += status == 404 ? 1 : 0;
+            connection.read = connection.writesNext = false;
+            return transmit(connection);
+        }
         record(connection);
         if (connection.parser.keepAlive())
             sendNext(connection);
@@ -239,6 +254,7 @@ void LoadGenerator::Impl::answered(Connection& connection)
 
 void LoadGenerator::Impl::record(Connection& connection)
 {
+    releaseKey(connection);
     connection.waiting = false;
     const int status = connection.parser.status();
     const bool absent = connection.read && status == 404;
@@ -263,6 +279,7 @@ void LoadGenerator::Impl::record(Connection& connection)
 
 void LoadGenerator::Impl::failed(Connection& connection, const QString& why)
 {
+    releaseKey(connection);
     if (std::exchange(connection.waiting, false) && !connection.read)
         giveAnotherName(connection.key);
     if (!running)
@@ -276,7 +293,9 @@ void LoadGenerator::Impl::failed(Connection& connection, const QString& why)
 void LoadGenerator::Impl::checkTime()
 {
     const qint64 now = clock.nsecsElapsed();
-    if (!running || static_cast<double>(now) >= spec.seconds * 1e9) {
+    const bool isFillOver =
+        spec.order == KeyOrder::Fill && (result.writes.count() == keys.size() || !result.errors.isEmpty());
+    if (!running || isFillOver || static_cast<double>(now) >= spec.seconds * 1e9) {
         stop();
         finishWhenAnswered();
         return;
@@ -284,7 +303,8 @@ void LoadGenerator::Impl::checkTime()
     for (const auto& connection : connections) {
         if (connection->socket->isClosed())
             open(*connection);
-        else if (connection->waiting && now - connection->sentNs > answerTimeoutNs)
+        else if ((connection->waiting || !connection->socket->isReady()) &&
+                 now - connection->sentNs > answerTimeoutNs)
             failed(*connection, QStringLiteral("no answer"));
     }
 }
@@ -342,6 +362,11 @@ LoadGenerator::LoadGenerator(LoadSpec spec, QObject* parent)
 {}
 
 LoadGenerator::~LoadGenerator() = default;
+
+void LoadGenerator::takeKeysOf(LoadGenerator& earlier)
+{
+    m_impl->takeKeysOf(*earlier.m_impl);
+}
 
 void LoadGenerator::start()
 {

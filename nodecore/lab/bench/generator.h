@@ -8,11 +8,12 @@
 // free.
 //
 // Writes never create siblings, so values keep their size and no conflicts remain. Each key is written by
-// only one connection, and each write has the context of the previous one. After a failed write, which may
-// exist, the connection continues with a new key.
+// only one connection at a time, and each write has the context of the previous one. After a failed write,
+// which may exist, the connection continues with a new key.
 #pragma once
 
 #include "nodecore/base/duration_histogram.h"
+#include "nodecore/lab/bench/workload.h"
 
 #include <QList>
 #include <QMap>
@@ -25,18 +26,6 @@ namespace ringmaster {
 
 // 1 ns to three days, exact to 3.2 %.
 using LoadHistogram = DurationHistogram<std::chrono::nanoseconds, 48, 5>;
-
-struct LoadSpec {
-    QList<QUrl> nodes; // connections are distributed evenly
-    double seconds = 10;
-    int connections = 64;
-    double rate = 0;        // requests per second, of all connections together; 0: as many as possible
-    double readRatio = 0.5; // fraction of reads, 0 to 1
-    int keys = 10000;       // if there are fewer keys than connections, some connections only read
-    int valueSize = 100;
-    quint64 seed = 1;                        // equal seeds select equal keys and operations
-    QByteArray keyPrefix = "ringctl-bench-"; // must be unused
-};
 
 struct LoadResult {
     double seconds = 0;
@@ -59,6 +48,9 @@ public:
         QByteArray context; // replaces the written value; empty if it is unknown
     };
 
+    // Goes on with the keys of a finished load that had the same prefix and number of keys. Call before
+    // start().
+    void takeKeysOf(LoadGenerator& earlier);
     void start(); // call this once
     // Stops sending requests. finished() follows when no request is running.
     void stop();
