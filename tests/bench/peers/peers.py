@@ -18,14 +18,18 @@ import time
 import typing
 
 import big
+import etcd_grpc
 import load
 import machine
+import mixes
 import resp
 import servers
 
 SOURCE = pathlib.Path(__file__).resolve().parents[3]
 KEYS = 100_000
 FILLED = "filled"
+BEFORE = "-before"  # ends the names of the servers and measures of --before
+OURS = ("ring", "ring1", "ring6", "closed", "mixed")
 
 
 @dataclasses.dataclass
@@ -51,8 +55,10 @@ def pipelined(command):
 
 MEASURES = [
     Measure("put", "ringnode PUT, W=2, fsync", "ring", over_http(lambda ring: ring.put(), "fresh")),
+    Measure("grpc-put", "etcd put, gRPC, one key", "etcd", etcd_grpc.put),
     Measure("etcd-put", "etcd put", "etcd", over_http(lambda etcd: etcd.put(), "fresh")),
     Measure("get2", "ringnode GET, R=2", "ring", over_http(lambda ring: ring.get(2), "random")),
+    Measure("grpc-range", "etcd range, linearizable, gRPC, one key", "etcd", etcd_grpc.linearizable_range),
     Measure("etcd-range", "etcd range, linearizable", "etcd",
             over_http(lambda etcd: etcd.range(False), "random")),
     Measure("etcd-serial", "etcd range, serializable", "etcd",
@@ -71,11 +77,23 @@ MEASURES = [
     Measure("resp-get", "ringnode GET, R=1, held locally, 16 at a time", "ring1", pipelined("get")),
     Measure("redis-set", "Redis SET, in memory alone, 16 at a time", "redis", pipelined("set")),
     Measure("redis-get", "Redis GET, 16 at a time", "redis", pipelined("get")),
+    *(Measure(name, title, "mixed", mixes.through_ringctl(options)) for name, title, options in mixes.MIXES),
 ]
 
+
+def chosen_measures(options):
+    """With --before, each measure of our nodes is followed by the same on the earlier program."""
+    for each in MEASURES:
+        if each.name in options.only:
+            yield each
+            if options.before and each.server in OURS:
+                yield Measure(each.name + BEFORE, each.title + ", before", each.server + BEFORE, each.run)
+
+
 # (ours, theirs, at least that many times as much)
-RATIOS = [("put", "etcd-put", 5.0), ("get2", "etcd-range", 10.0), ("get1", "hello", 1.0),
-          ("resp-get", "redis-get", 0.35), ("tls-put", "put", 0.7), ("tls-get", "get2", 0.7)]
+RATIOS = [("put", "grpc-put", 3.0), ("get2", "grpc-range", 4.5), ("get1", "hello", 1.0),
+          ("resp-get", "redis-get", 0.6), ("resp-set", "redis-wait", 0.6),
+          ("tls-put", "put", 0.7), ("tls-get", "get2", 0.7)]
 
 # name, title, unit, limit; the first ones have to be at least that, the others at most
 AT_LEAST = {"import", "resp-set"}
@@ -102,20 +120,29 @@ def parse_arguments():
                         help=f"some of: {' '.join(names)}")
     parser.add_argument("--bin", type=pathlib.Path, default=SOURCE / "build/release/bin",
                         help="where ringnode, ringctl and http_hello are")
+    parser.add_argument("--before", type=pathlib.Path, metavar="FOLDER",
+                        help="also loads the ringnode in this folder, such as that of a release, in the same rounds")
     parser.add_argument("--folder", type=pathlib.Path, default=SOURCE / "build",
                         help="the data of all servers goes into a new folder in it; it should be on a disk")
     return parser.parse_args()
 
 
+def our_makers(options, programs, folder):
+    return {"ring": lambda: servers.Ring(programs, folder),
+            "ring1": lambda: servers.Ring(programs, folder, "ring1", ["--read-quorum", "1"]),
+            "ring6": lambda: servers.Ring(programs, folder, "ring6", size=6),
+            "closed": lambda: servers.ClosedRing(programs, folder),
+            "mixed": lambda: mixes.MixedRing(programs, folder, options.bin)}
+
+
 def start_servers(options, folder, stack):
     """Those that the measures need, by name. The stack stops them."""
-    wanted = {each.server for each in MEASURES if each.name in options.only}
+    wanted = {each.server for each in chosen_measures(options)}
     if {"idle", "start"} & set(options.only):
         wanted.add("ring")
-    makers = {"ring": lambda: servers.Ring(options.bin, folder),
-              "ring1": lambda: servers.Ring(options.bin, folder, "ring1", ["--read-quorum", "1"]),
-              "ring6": lambda: servers.Ring(options.bin, folder, "ring6", size=6),
-              "closed": lambda: servers.ClosedRing(options.bin, folder),
+    earlier = our_makers(options, options.before, folder / "before")
+    makers = {**our_makers(options, options.bin, folder),
+              **{name + BEFORE: make for name, make in earlier.items()},
               "etcd": lambda: servers.Etcd(folder),
               "hello": lambda: servers.Hello(options.bin, folder), "nginx": lambda: servers.Nginx(folder),
               "redis": lambda: resp.Redis(folder),
@@ -167,19 +194,20 @@ def measure_million(options, folder):
 
 def fill(running, only):
     """Gives the reads something to find."""
-    for name, reads in (("ring", {"get1", "get2"}), ("ring6", {"get6"}), ("closed", {"tls-get"}),
-                        ("etcd", {"etcd-range", "etcd-serial"})):
-        if name in running and reads & set(only):
+    over_wrk = {"ring": {"get1", "get2"}, "ring6": {"get6"}, "closed": {"tls-get"},
+                "etcd": {"etcd-range", "etcd-serial", "grpc-range"}}
+    over_resp = {"ring1": "resp-get", "redis": "redis-get"}
+    for name, server in running.items():
+        kind = name.removesuffix(BEFORE)
+        if over_wrk.get(kind, set()) & set(only):
             say(f"filling {name} with {KEYS} keys")
-            server = running[name]
             sample = load.fill(server.url(), server.put(), FILLED, KEYS)
             if sample.errors:
                 say(f"  {sample.errors} errors: some keys will be missing")
-    for name, reads in (("ring1", "resp-get"), ("redis", "redis-get")):
-        if name in running and reads in only:
+        if over_resp.get(kind) in only:
             say(f"filling {name} with {KEYS} keys")
-            resp.benchmark(running[name].resp_port(), "set", KEYS, 3 * KEYS)  # random ones: 95 % of them
-    if "etcd" in running and {"etcd-range", "etcd-serial"} & set(only):
+            resp.benchmark(server.resp_port(), "set", KEYS, 3 * KEYS)  # random ones: 95 % of them
+    if over_wrk["etcd"] & set(only):
         # A missing key is no error there, so it is counted.
         count = running["etcd"].count(FILLED + "000")
         if count < KEYS:
@@ -198,7 +226,7 @@ def wait_until_idle(server, most_seconds=10):
 
 def measure_loads(options, running):
     """A Series by the name of a measure."""
-    chosen = [each for each in MEASURES if each.name in options.only]
+    chosen = list(chosen_measures(options))
     results = {each.name: load.Series() for each in chosen}
     for server in running.values():
         wait_until_idle(server)
@@ -210,19 +238,19 @@ def measure_loads(options, running):
             sample = each.run(server, number, options.seconds)
             requests = sample.per_second * (time.monotonic() - began)
             wait_until_idle(server)
-            sample.cpu_us = (server.cpu_ticks() - ticks) * 10_000 / max(1, requests)
+            sample.cpu_us = sample.cpu_us or (server.cpu_ticks() - ticks) * 10_000 / max(1, requests)
             results[each.name].append(sample)
             errors = f", {sample.errors} errors" if sample.errors else ""
             say(f"round {number + 1}: {each.title}: {sample.per_second:,.0f}/s{errors}")
     return results
 
 
-def print_loads(results):
+def print_loads(options, results):
     """Medians over the rounds."""
     if results:
         print("| load | requests/s | p50 ms | p99 ms | processor µs each | lowest to highest | errors |")
         print("|---|--:|--:|--:|--:|--:|--:|")
-    for each in MEASURES:
+    for each in chosen_measures(options):
         series = results.get(each.name)
         if series:
             rates = [sample.per_second for sample in series]
@@ -235,10 +263,10 @@ def print_loads(results):
 def ratio_rows(results):
     """A figure with errors is none."""
     titles = {each.name: each.title for each in MEASURES}
-    for ours, theirs, wanted in RATIOS:
+    for ours, theirs, wanted in RATIOS + [(name, name + BEFORE, 0.9) for name in titles]:
         if not (results.get(ours) and results.get(theirs)):
             continue
-        name = f"{titles[ours]} ÷ {titles[theirs]}"
+        name = f"{titles[ours]} ÷ {titles.get(theirs, 'before')}"
         if results[ours].counts() and results[theirs].counts():
             ratio = results[ours].median() / results[theirs].median()
             yield name, f"≥ {wanted} ×", f"{ratio:.2f} ×", "met" if ratio >= wanted else "**not met**"
@@ -298,7 +326,7 @@ def main():
             server.stop()
         if {"million", "tail"} & set(options.only):
             node_figures |= measure_million(options, folder)
-        print_loads(results)
+        print_loads(options, results)
         print_targets(results, node_figures)
         print_machine(folder)
 

@@ -1,0 +1,37 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Loads of "ringctl bench". Each round writes keys of its own first and removes them; neither is measured."""
+
+from collections.abc import Callable
+from pathlib import Path
+
+import big
+import load
+import servers
+
+# name, title, options
+MIXES = [
+    *((f"ycsb-{letter.lower()}", f"YCSB {letter}", f"--mix {letter}") for letter in "ABCF"),
+    ("overwrite", "overwrites of 100 B", "--read-ratio 0"),
+    ("overwrite-4k", "overwrites of 4 KB", "--read-ratio 0 --value-size 4000 --keys 2000"),
+    ("overwrite-100k", "overwrites of 100 KB", "--read-ratio 0 --value-size 100000 --keys 200"),
+    # 200 MB on each node, three times its cache.
+    ("miss", "reads of 4 KB, most of which miss the cache", "--read-ratio 1 --value-size 4000 --keys 50000"),
+    *((f"clients{count}", f"overwrites, {count} at a time", f"--read-ratio 0 --connections {count} --keys 256")
+      for count in (1, 4, 16)),
+]
+
+
+class MixedRing(servers.Ring):
+    """load_bin: has the ringctl that makes the load, which is the same for all programs that are compared."""
+
+    def __init__(self, programs: Path, folder: Path, load_bin: Path) -> None:
+        super().__init__(programs, folder, "mixed")
+        self.load_bin = load_bin
+
+
+def through_ringctl(options: str) -> Callable[[MixedRing, int, int], load.Sample]:
+    def run(ring: MixedRing, _round: int, seconds: int) -> load.Sample:
+        said = big.ringctl(ring.load_bin, ring, "bench", "--fill", "--seconds", str(seconds), *options.split())
+        return load.Sample(said["all"]["per_second"], said["all"]["p50_ms"], said["all"]["p99_ms"],
+                           sum(said["errors"].values()) + said["absent"], said["processor_us_per_request"])
+    return run
