@@ -99,7 +99,8 @@ void ClosedNodeTest::theWebPageAsksToSignIn()
     QVERIFY(shows(u"ann, writer"_s));
 
     const QByteArray reader = R"({"role":"reader","password":"CANARY password"})";
-    QCOMPARE(caller({}, m_root).call("PUT /api/v1/users/rea", reader).status, 200);
+    QCOMPARE(caller("X-Correlation-Id: setup-2\r\n", m_root).call("PUT /api/v1/users/rea", reader).status,
+             200);
     browser.evaluate(u"document.getElementById('sign-out').click()"_s);
     submit(u"sign-in"_s, u"user: 'rea', secret: 'CANARY password'"_s);
     QVERIFY(shows(u"rea may not write this"_s));
@@ -189,13 +190,13 @@ void ClosedNodeTest::theLogsSayWhoDidWhatButNoSecret()
     QVERIFY(file.open(QIODevice::ReadOnly));
     m_audit = file.readAll();
 
-    QCOMPARE(auditedAs(u"user-set"_s, u"user"_s), u"root"_s);
-    QCOMPARE(auditedAs(u"user-set"_s, u"correlation"_s), u"setup-1"_s);
-    QCOMPARE(auditedAs(u"user-set"_s, u"from"_s), u"127.0.0.1"_s);
+    QCOMPARE(auditedAs(u"user-set"_s, u"user"_s), u"root root"_s);
+    QCOMPARE(auditedAs(u"user-set"_s, u"correlation"_s), u"setup-1 setup-2"_s);
+    QCOMPARE(auditedAs(u"user-set"_s, u"from"_s), u"127.0.0.1 127.0.0.1"_s);
     QCOMPARE(auditedAs(u"token-created"_s, u"name"_s), u"ann"_s);
     QCOMPARE(auditedAs(u"user-deleted"_s, u"name"_s), u"ann"_s);
     QCOMPARE(auditedAs(u"request"_s, u"body"_s), uR"({"clear":true})"_s);
-    QCOMPARE(auditedAs(u"answer"_s, u"status"_s), u"200 200 400 200 200"_s);
+    QCOMPARE(auditedAs(u"answer"_s, u"status"_s), u"200 200 200 400 200 200"_s);
     QCOMPARE(auditedAs(u"refused"_s, u"path"_s), u"/api/v1/scrub"_s);
     QVERIFY(auditedAs(u"request"_s, u"path"_s).contains(u"/fetch_keys"_s));
     QVERIFY(auditedAs(u"login-failed"_s, u"door"_s).endsWith(u"http http redis"_s));
