@@ -194,6 +194,13 @@ void RingChangeCommandsTest::clocksKeepTheirNamesAfterAJoin()
                    [&](const ClientResult<ClientValue>& answer) { written += answer ? 1 : 0; });
         QTRY_COMPARE_WITH_TIMEOUT(written, write, deadlineMs);
     }
+    // n1 gets a new actor only if it drops a key that it has minted, and an import may leave no such key.
+    constexpr int ownKeys = 100;
+    for (int i = 0; i < ownKeys; ++i) {
+        client.put(*Key::fromBytes("own-" + QByteArray::number(i)), "v", {}, options, &client,
+                   [&](const ClientResult<ClientValue>& answer) { written += answer ? 1 : 0; });
+    }
+    QTRY_COMPARE_WITH_TIMEOUT(written, 2 + ownKeys, deadlineMs);
     static const QRegularExpression dot(u"\\bn1[^ :]*:[0-9]+"_s);
     const auto names = [&](const QString& command) {
         QStringList found;
