@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/engine/version/hmac.h"
 
+#include "nodecore/engine/version/openssl_lifetime.h"
+
 #include <array>
 #include <openssl/core_names.h>
 #include <openssl/evp.h>

@@ -2,6 +2,7 @@
 #include "nodecore/io/tls/openssl.h"
 
 #include "nodecore/base/utc.h"
+#include "nodecore/engine/version/openssl_lifetime.h"
 
 #include <QHostAddress>
 #include <QtEndian>

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/server/access/secrets.h"
 
+#include "nodecore/engine/version/openssl_lifetime.h"
+
 #include <QCryptographicHash>
 #include <QtEndian>
 
