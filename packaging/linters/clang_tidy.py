@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Runs clang-tidy on chosen files, with the compile commands of a GCC build that is configured but need not be built."""
 
+import hashlib
 import json
 import os
 import re
@@ -14,6 +15,8 @@ from pathlib import Path
 
 # The checks are chosen for version 14, which Debian 13 does not have.
 PROGRAM = "clang-tidy-14" if shutil.which("clang-tidy-14") else "clang-tidy"
+# An empty file for each unit that has passed, named by fingerprint().
+PASSED = Path(os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache") / "ringmaster/clang-tidy"
 INCLUDE = re.compile(r'^#include "([^"]+)"', re.MULTILINE)
 DIAGNOSTIC = re.compile(r"^(?:(\S+?):\d+:\d+: )?(?:warning|error|fatal error): ", re.MULTILINE)
 
@@ -87,9 +90,41 @@ def check_unit(root: Path, unit: Unit, files: set[Path]) -> list[str]:
     return findings_in(done.stdout, files)
 
 
+def files_read_by(root: Path, unit: Unit) -> set[Path]:
+    """Returns the unit's files and the project's headers that they include, directly or not."""
+    found: set[Path] = set()
+    waiting = list(unit.files)
+    while waiting:
+        file = waiting.pop()
+        if file not in found and file.is_file():
+            found.add(file)
+            waiting += [folder / name for name in includes_of(file) for folder in (root, file.parent)]
+    return found
+
+
+def fingerprint(root: Path, unit: Unit, files: set[Path]) -> str:
+    """Covers what decides the unit's findings, and is the same in every clone. An upgrade changes the system's times."""
+    system = [shutil.which(PROGRAM) or PROGRAM, *(flag for flag in unit.flags if flag.startswith("/usr/include/"))]
+    sources = [Path(__file__), root / ".clang-tidy", *sorted(files_read_by(root, unit))]
+    facts = [unit, [os.path.getmtime(path) for path in system],
+             [(file, file in files, hashlib.sha256(file.read_bytes()).hexdigest()) for file in sources]]
+    return hashlib.sha256(repr(facts).replace(str(root), "").encode()).hexdigest()
+
+
+def check_unless_passed(root: Path, unit: Unit, files: set[Path]) -> list[str]:
+    mark = PASSED / fingerprint(root, unit, files)
+    if mark.exists():
+        return []
+    findings = check_unit(root, unit, files)
+    if not findings and mark.name == fingerprint(root, unit, files):  # nobody has edited a file meanwhile
+        PASSED.mkdir(parents=True, exist_ok=True)
+        mark.touch()
+    return findings
+
+
 def check(root: Path, build: Path, paths: list[Path]) -> list[str]:
     """Returns each finding in the files once. Findings in the headers that they include do not count."""
     files = set(paths)
     with ThreadPoolExecutor(len(os.sched_getaffinity(0))) as pool:
-        results = pool.map(lambda unit: check_unit(root, unit, files), plan(root, build, files))
+        results = pool.map(lambda unit: check_unless_passed(root, unit, files), plan(root, build, files))
     return list(dict.fromkeys(finding for result in results for finding in result))
