@@ -22,6 +22,8 @@ constexpr std::chrono::seconds refusalPatience{10};
 constexpr std::chrono::seconds logInterval{10};
 // How long systemd waits for the node to serve before the node counts as started anyway.
 constexpr std::chrono::seconds readyWithin{5};
+// Every release that speaks this peer protocol reads store schema 2.
+constexpr quint16 firstVersionWithSegments = 10;
 
 } // namespace
 
@@ -157,6 +159,10 @@ void NodeProgram::watch()
 {
     connect(m_host.get(), &NodeHost::serving, this, [this] {
         m_log.write({Severity::Info, "serving", {}, {{"http", m_host->httpAddress()}}});
+    });
+    connect(m_host.get(), &NodeHost::protocolSettled, this, [this](quint16 version) {
+        if (version >= firstVersionWithSegments)
+            m_store->allowSegments();
     });
     connect(m_host.get(), &NodeHost::removed, this, &NodeProgram::onRemoved);
     connect(m_host.get(), &NodeHost::storeRejected, this, &NodeProgram::followStoreVerdict,

@@ -50,6 +50,9 @@ enum class Mutant {
     BelieveWipedFounder,
     IgnoreClusterId,
     MergeOlderStore,
+    SkipDamagedBlocks,
+    DropMarkersEarly,
+    AckBatchBeforeCommit,
 };
 
 #ifdef RINGMASTER_MUTANTS

@@ -18,9 +18,7 @@ Result<void> MergedScan::begin(Area area, const QByteArray* after, Area last, co
 {
     m_prefix = prefix;
     m_last = last;
-    if (Result<void> begun = m_reader.beginScan(area, after, last, prefix); !begun)
-        return begun;
-    m_begun = true;
+    m_disk.begin(area, after, last, prefix);
     findEntry(area, after ? std::optional<QByteArrayView>(*after) : std::nullopt);
     return readRow();
 }
@@ -34,7 +32,7 @@ void MergedScan::findEntry(Area area, std::optional<QByteArrayView> after)
 
 Result<void> MergedScan::readRow()
 {
-    Result<std::optional<Row>> row = m_reader.nextRow();
+    Result<std::optional<Row>> row = m_disk.next();
     if (!row)
         return tl::make_unexpected(row.error());
     m_row = std::move(*row);
@@ -63,6 +61,70 @@ Result<std::optional<Row>> MergedScan::next()
             return found;
     }
     return std::optional<Row>();
+}
+
+Result<ObjectPage> MergedScan::page(const PrefixScan& wanted)
+{
+    const auto& [from, last, prefix, maxRecords, maxBytes] = wanted;
+    ObjectPage page;
+    qsizetype bytes = 0;
+    const QByteArray* const after = from.after ? &from.after->bytes() : nullptr;
+    Result<void> begun = begin(areaOf(from.slot), after, areaOf(last), prefix);
+    while (begun) {
+        Result<std::optional<Row>> row = next();
+        if (!row)
+            return tl::make_unexpected(row.error());
+        if (!*row)
+            return page;
+        const bool full = static_cast<int>(page.records.size()) >= maxRecords || bytes >= maxBytes;
+        if (!page.records.empty() && full) {
+            page.next = ObjectCursor{page.records.back().slot, page.records.back().key};
+            return page;
+        }
+        Row& found = **row;
+        bytes += found.name.size() + found.value.bytes.size();
+        Result<Key> key = Key::fromBytes(std::move(found.name));
+        if (!key)
+            return failure(ErrorCode::Damaged,
+                           QStringLiteral("The database holds an impossible key in slot %1. Nothing "
+                                          "was changed. Restore the data folder from a backup.")
+                               .arg(found.area));
+        page.records.push_back({Slot{static_cast<quint16>(found.area)}, std::move(*key),
+                                std::move(found.value.bytes), found.value.live});
+    }
+    return tl::make_unexpected(begun.error());
+}
+
+Result<std::vector<SideEntry>> MergedScan::sideEntries(SideTable table, const QByteArray& after, int max)
+{
+    std::vector<SideEntry> entries;
+    const QByteArray start = after.isNull() ? QByteArray("") : after;
+    if (Result<void> begun = begin(areaOf(table), &start, areaOf(table)); !begun)
+        return tl::make_unexpected(begun.error());
+    while (static_cast<int>(entries.size()) < max) {
+        Result<std::optional<Row>> row = next();
+        if (!row)
+            return tl::make_unexpected(row.error());
+        if (!*row)
+            break;
+        entries.push_back({std::move((*row)->name), std::move((*row)->value.bytes)});
+    }
+    return entries;
+}
+
+Result<SlotSummary> MergedScan::summaryWithout(Area slot, const QByteArray& key)
+{
+    if (Result<void> begun = begin(slot, nullptr, slot); !begun)
+        return tl::make_unexpected(begun.error());
+    for (SlotSummary summary;;) {
+        const Result<std::optional<Row>> row = next();
+        if (!row)
+            return tl::make_unexpected(row.error());
+        if (!*row)
+            return summary;
+        if ((*row)->name != key)
+            add(summary, summaryDelta((*row)->name, {}, (*row)->value));
+    }
 }
 
 } // namespace ringmaster

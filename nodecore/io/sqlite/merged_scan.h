@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Scans records in order of (area, name), from the keyed table and the memory.
+// Scans records in order of (area, name), from the disk and the memory.
 //
-// This is correct even during a fold. An entry stays in memory until the keyed table is known to contain it,
-// and if there is an entry, the scan skips the table's row, whatever version the fold has written there.
-// Nothing else may use the memtable or the reader during a scan.
+// This is correct even during a fold. An entry stays in memory until it is known to be folded, and if there
+// is an entry, the scan skips the record on the disk, whatever version the fold has written there. Nothing
+// else may use the memtable or the reader during a scan.
 //
-// OnDisk is like Durable, but returns the table's row if memory only caches it.
+// OnDisk is like Durable, but returns the record on the disk if memory only caches it.
 #pragma once
 
+#include "nodecore/io/sqlite/disk_scan.h"
 #include "nodecore/io/sqlite/memtable.h"
-#include "nodecore/io/sqlite/tables/keyed_reader.h"
 
 namespace ringmaster {
 
@@ -17,26 +17,24 @@ class MergedScan {
 public:
     enum class Version { Durable, Latest, OnDisk };
 
-    MergedScan(KeyedReader& reader, const Memtable& memtable, Version version)
-        : m_reader(reader)
+    MergedScan(const DiskView& disk, const Memtable& memtable, Version version)
+        : m_disk(disk)
         , m_memtable(memtable)
         , m_version(version)
     {}
-    ~MergedScan()
-    {
-        if (m_begun)
-            m_reader.endScan();
-    }
-    MergedScan(const MergedScan&) = delete;
-    MergedScan& operator=(const MergedScan&) = delete;
 
+    // Call only one of these, once. See Store::scanPrefix() and Store::sideScan().
+    [[nodiscard]] Result<ObjectPage> page(const PrefixScan& wanted);
+    [[nodiscard]] Result<std::vector<SideEntry>> sideEntries(SideTable table, const QByteArray& after,
+                                                             int max);
+    [[nodiscard]] Result<SlotSummary> summaryWithout(Area slot, const QByteArray& key);
+
+private:
     // See KeyedReader::beginScan. Call this once, before next().
     [[nodiscard]] Result<void> begin(Area area, const QByteArray* after, Area last,
                                      const QByteArray& prefix = {});
     // Returns nothing at the end.
     [[nodiscard]] Result<std::optional<Row>> next();
-
-private:
     Result<void> readRow();
     void findEntry(Area area, std::optional<QByteArrayView> after);
     const Value& valueOf(const Memtable::Entry& entry) const
@@ -44,13 +42,12 @@ private:
         return m_version == Version::Latest ? entry.latest() : entry.durable();
     }
 
-    KeyedReader& m_reader;
+    DiskScan m_disk;
     const Memtable& m_memtable;
     const Version m_version;
     Area m_last = 0;
     QByteArray m_prefix;
-    bool m_begun = false;
-    std::optional<Row> m_row;                 // next row of the table
+    std::optional<Row> m_row;                 // next record on the disk
     const Memtable::Entry* m_entry = nullptr; // next entry in memory
 };
 

@@ -34,26 +34,23 @@ Result<Memtable::Entry*> SqliteStore::entryOf(Area area, const QByteArray& name)
 {
     if (Memtable::Entry* const entry = m_memtable.find(area, name))
         return entry;
-    if (!mayBeStored(area, name))
-        return &m_memtable.addClean(area, name, {});
     Result<Value> value = m_reader->read(area, name);
     if (!value)
         return tl::make_unexpected(value.error());
-    m_counters.vainReads += value->present ? 0 : 1;
     return &m_memtable.addClean(area, name, std::move(*value));
 }
 
-bool SqliteStore::mayBeStored(Area area, const QByteArray& name)
+void SqliteStore::allowSegments()
 {
-    if (m_names.mayContain(area, name))
-        return true;
-    ++m_counters.savedReads;
-    return false;
+    if (!m_writer || manifest()->boundary)
+        return;
+    m_writer->allowSegments();
+    submit({}); // wakes the writer
 }
 
 void SqliteStore::restartFilter()
 {
-    m_names.restart(m_slots);
+    m_reader->restartFilter(m_slots);
     fillFilter();
 }
 
@@ -62,7 +59,7 @@ void SqliteStore::fillFilter()
     if (!m_reader)
         return; // closed
     const auto began = std::chrono::steady_clock::now();
-    if (!m_names.fillSome(m_memtable, *m_reader))
+    if (!m_reader->fillFilter(m_memtable))
         return;
     if (!m_hasThread)
         return fillFilter();
@@ -180,7 +177,7 @@ Result<void> SqliteStore::admit(PendingBatch& pending)
     for (PendingChange& change : pending.changes) {
         change.previous = change.entry->latest();
         if (change.change.next.present)
-            m_names.add(change.change.area, change.change.name);
+            m_reader->noteWritten(change.change.area, change.change.name);
         m_memtable.stage(*change.entry, change.change.next);
     }
     return {};
@@ -193,24 +190,14 @@ Result<void> SqliteStore::recountFor(PendingChange& change)
     const Area area = change.change.area;
     if (!change.replacesDamaged || change.entry->isPending() || m_recounted.contains(area))
         return {};
-    quint64 hash = m_slots[area].hash;
-    quint64 live = m_slots[area].live;
-    MergedScan scan(*m_reader, m_memtable, MergedScan::Version::Durable);
-    if (Result<void> begun = scan.begin(area, nullptr, area); !begun)
-        return begun;
-    for (;;) {
-        Result<std::optional<Row>> row = scan.next();
-        if (!row)
-            return tl::make_unexpected(row.error());
-        if (!*row)
-            break;
-        const Result<Key> key = Key::fromBytes((*row)->name);
-        if (key && (*row)->name != change.change.name) {
-            hash -= recordHash(*key, (*row)->value.bytes);
-            live -= (*row)->value.live ? 1 : 0;
-        }
-    }
-    change.summedUp = SummedUp{hash, static_cast<int>(live)};
+    const Result<SlotSummary> others = m_reader->view([&](const DiskView& disk) {
+        return MergedScan(disk, m_memtable, MergedScan::Version::Durable)
+            .summaryWithout(area, change.change.name);
+    });
+    if (!others)
+        return tl::make_unexpected(others.error());
+    change.summedUp =
+        SummedUp{m_slots[area].hash - others->hash, static_cast<int>(m_slots[area].live - others->live)};
     m_recounted.insert(area);
     return {};
 }
@@ -236,7 +223,7 @@ void SqliteStore::deliver()
     for (WriterEvent& event : m_mailbox.takeEvents())
         handle(event);
     settle();
-    if (m_names.isOutdated(m_totals.objects))
+    if (m_reader && m_reader->isFilterOutdated(m_totals.objects))
         restartFilter();
 }
 
@@ -317,35 +304,8 @@ void SqliteStore::refuse(const std::vector<PendingBatch>& batches, const Error& 
 
 Result<ObjectPage> SqliteStore::pageOf(MergedScan::Version version, const PrefixScan& wanted)
 {
-    const auto& [from, last, prefix, maxRecords, maxBytes] = wanted;
-    ObjectPage page;
-    qsizetype bytes = 0;
-    const QByteArray* const after = from.after ? &from.after->bytes() : nullptr;
-    MergedScan scan(*m_reader, m_memtable, version);
-    Result<void> begun = scan.begin(areaOf(from.slot), after, areaOf(last), prefix);
-    while (begun) {
-        Result<std::optional<Row>> row = scan.next();
-        if (!row)
-            return tl::make_unexpected(row.error());
-        if (!*row)
-            return page;
-        const bool full = static_cast<int>(page.records.size()) >= maxRecords || bytes >= maxBytes;
-        if (!page.records.empty() && full) {
-            page.next = ObjectCursor{page.records.back().slot, page.records.back().key};
-            return page;
-        }
-        Row& found = **row;
-        bytes += found.name.size() + found.value.bytes.size();
-        Result<Key> key = Key::fromBytes(std::move(found.name));
-        if (!key)
-            return failure(ErrorCode::Damaged,
-                           QStringLiteral("The database holds an impossible key in slot %1. Nothing "
-                                          "was changed. Restore the data folder from a backup.")
-                               .arg(found.area));
-        page.records.push_back({Slot{static_cast<quint16>(found.area)}, std::move(*key),
-                                std::move(found.value.bytes), found.value.live});
-    }
-    return tl::make_unexpected(begun.error());
+    return m_reader->view(
+        [&](const DiskView& disk) { return MergedScan(disk, m_memtable, version).page(wanted); });
 }
 
 Result<std::vector<SideEntry>> SqliteStore::sideScan(SideTable table, const QByteArray& after, int max)
@@ -361,27 +321,17 @@ Result<std::vector<SideEntry>> SqliteStore::durableSide(SideTable table)
 Result<std::vector<SideEntry>> SqliteStore::sideEntries(SideTable table, const QByteArray& after, int max,
                                                         MergedScan::Version version)
 {
-    std::vector<SideEntry> entries;
-    const QByteArray start = after.isNull() ? QByteArray("") : after;
-    MergedScan scan(*m_reader, m_memtable, version);
-    if (Result<void> begun = scan.begin(areaOf(table), &start, areaOf(table)); !begun)
-        return tl::make_unexpected(begun.error());
-    while (static_cast<int>(entries.size()) < max) {
-        Result<std::optional<Row>> row = scan.next();
-        if (!row)
-            return tl::make_unexpected(row.error());
-        if (!*row)
-            break;
-        entries.push_back({std::move((*row)->name), std::move((*row)->value.bytes)});
-    }
-    return entries;
+    return m_reader->view([&](const DiskView& disk) {
+        return MergedScan(disk, m_memtable, version).sideEntries(table, after, max);
+    });
 }
 
 StoreCounters SqliteStore::counters() const
 {
-    StoreCounters counters = m_counters;
-    counters.diskReads = m_reader ? m_reader->reads() : 0;
-    counters.filterBytes = m_names.bytes();
+    StoreCounters counters = m_reader ? m_reader->counters() : StoreCounters();
+    counters.batches = m_counters.batches;
+    counters.commits = m_counters.commits;
+    counters.folds = m_counters.folds;
     return counters;
 }
 

@@ -3,8 +3,8 @@
 //
 // A batch is in the memtable at once. The writer thread takes all accumulated batches, appends them to the
 // journal as one row, commits and syncs, and returns the result. Callbacks run from the owner's event loop,
-// never inside write(). In the background the writer moves the journal into the keyed table. Reads use the
-// memtable, or a read-only connection to the keyed table. See README.md.
+// never inside write(). In the background the writer moves the journal into sorted segments. Reads use the
+// memtable, or a read-only connection. See README.md.
 //
 // The owner's thread creates the store, calls it, runs its event loop, and destroys it. Callbacks may call
 // everything except close() and the destructor.
@@ -15,12 +15,11 @@
 #pragma once
 
 #include "nodecore/engine/storage/store.h"
+#include "nodecore/io/sqlite/disk_reader.h"
 #include "nodecore/io/sqlite/folder/identity.h"
 #include "nodecore/io/sqlite/folder/open_mark.h"
 #include "nodecore/io/sqlite/merged_scan.h"
 #include "nodecore/io/sqlite/opening.h"
-#include "nodecore/io/sqlite/store_counters.h"
-#include "nodecore/io/sqlite/stored_names.h"
 #include "nodecore/io/sqlite/writer.h"
 
 #include <QObject>
@@ -42,6 +41,12 @@ public:
     // Commits pending batches, runs their callbacks, folds the journal and closes the store. Afterwards only
     // the destructor may be called.
     void close();
+
+    // Lets the store move its objects into segments, in the background. Afterwards no release that knows only
+    // schema 1 can open it.
+    void allowSegments();
+    // What is in segments now.
+    std::shared_ptr<const segments::Manifest> manifest() const { return m_reader->manifest()->current(); }
 
     // For a store without a thread. workNow() commits the next group of batches, folds, and checks whether a
     // full disk has space again. deliverNow() runs the callbacks.
@@ -95,13 +100,11 @@ private:
     // Adds the stamp to a batch, which makes it durable.
     void addStamp(PendingBatch& pending);
 
-    // Returns the memtable's entry, which is read from the keyed table if necessary.
+    // Returns the memtable's entry, which is read from the disk if necessary.
     Result<Memtable::Entry*> entryOf(Area area, const QByteArray& name);
-    // Fills m_names anew, in steps that leave most of the time to clients.
+    // Fills the filter of the keyed table anew, in steps that leave most of the time to clients.
     void restartFilter();
     void fillFilter();
-    // False if the keyed table certainly has no such record.
-    bool mayBeStored(Area area, const QByteArray& name);
     Result<ObjectPage> pageOf(MergedScan::Version version, const PrefixScan& wanted);
     Result<void> admit(PendingBatch& pending);
     Result<void> recountFor(PendingChange& change);
@@ -139,8 +142,7 @@ private:
     size_t m_undelivered = 0;
     const bool m_hasThread;
     std::unique_ptr<VolumeRoom> m_room; // outlives all connections
-    std::unique_ptr<KeyedReader> m_reader;
-    StoredNames m_names;
+    std::unique_ptr<DiskReader> m_reader;
     Mailbox m_mailbox;
     std::unique_ptr<Writer> m_writer;
     QObject m_postbox; // lives on the owner's thread; last member, so that no call reaches destroyed ones

@@ -25,7 +25,7 @@ Result<std::unique_ptr<SqliteStore>> SqliteStore::open(const SqliteStoreOptions&
     std::unique_ptr<SqliteStore> store(new SqliteStore(options));
     store->m_lock = std::move(opened->lock);
     store->m_reserve = std::move(opened->reserve);
-    Result<std::unique_ptr<KeyedReader>> reader = KeyedReader::on(std::move(opened->connection));
+    Result<std::unique_ptr<DiskReader>> reader = DiskReader::on(std::move(opened->connection));
     if (!reader)
         return tl::make_unexpected(reader.error());
     store->m_reader = std::move(*reader);
@@ -43,6 +43,7 @@ Result<std::unique_ptr<SqliteStore>> SqliteStore::open(const SqliteStoreOptions&
 Writer::Start SqliteStore::initialise(LoadedStore loaded)
 {
     Writer::Start start;
+    start.manifest = m_reader->manifest();
     start.nextSeq = loaded.nextSeq;
     m_stoppedCleanly = loaded.journal.empty(); // closing a store folds its journal
     m_slots = loaded.slots;
@@ -76,6 +77,8 @@ Result<void> SqliteStore::startWriter(const SqliteStoreOptions& options, Writer:
     settings.maxPages = options.maxPages;
     settings.foldBytes = options.foldBytes;
     settings.foldStep = options.foldStep;
+    settings.stepBytes = options.stepBytes;
+    settings.idleBeforeUpkeep = options.idleBeforeUpkeep;
     settings.checkpointBytes = options.checkpointBytes;
     settings.reserveBytes = options.reserveBytes;
     settings.recoveryInterval = options.recoveryInterval;
@@ -86,6 +89,8 @@ Result<void> SqliteStore::startWriter(const SqliteStoreOptions& options, Writer:
         freeBytes = [folder = paths.directory] { return freeBytesAt(folder); };
     m_room = std::make_unique<VolumeRoom>(paths.database, std::move(freeBytes), options.reserveBytes / 4);
     m_writer = std::make_unique<Writer>(std::move(settings), std::move(start), m_mailbox, *m_room);
+    if (options.allowsSegments)
+        m_writer->allowSegments();
     Result<void> started = m_writer->start();
     if (!started)
         m_writer.reset();

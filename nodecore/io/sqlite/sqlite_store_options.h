@@ -18,16 +18,21 @@ enum class Durability {
 struct SqliteStoreOptions {
     QString directory; // created if it does not exist
     Durability durability = Durability::Fsync;
+    // As if SqliteStore::allowSegments() were called at once.
+    bool allowsSegments = false;
     // Maximum size of the cache of clean records. It grows only with use, and gives up to half of its room to
     // records that are not folded yet.
     qsizetype cacheBytes = qsizetype{64} << 20;
-    // The journal is folded into the keyed table when it reaches this size; in a large database, up to three
+    // The journal is folded when it reaches this size; in a large database, up to three
     // times this size. A larger value means fewer writes in total, but more memory, and a slower start after
     // a crash.
     qsizetype foldBytes = qsizetype{8} << 20;
-    // At most this many records are folded in one transaction; fewer if they would add more than a quarter of
-    // checkpointBytes to the log. A commit may have to wait for such a transaction.
+    // A transaction of a fold, a merge or the migration handles about this many bytes, and a fold changes at
+    // most foldStep rows of the keyed table in it. A commit may have to wait for such a transaction.
+    qint64 stepBytes = qint64{256} << 10;
     size_t foldStep = 512;
+    // Merges and the migration keep pace with the writes. They hurry if nothing was written for this long.
+    std::chrono::milliseconds idleBeforeUpkeep{20};
     // The log (WAL) is copied to the database file after about this many bytes were written to it. A commit
     // may have to wait for that, too: up to 12 ms for each MiB.
     qint64 checkpointBytes = qint64{2} << 20;

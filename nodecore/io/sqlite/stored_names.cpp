@@ -19,14 +19,14 @@ bool isNameBefore(const KeyedReader::Name& a, const KeyedReader::Name& b)
 
 } // namespace
 
-void StoredNames::restart(const std::vector<SlotSummary>& slots)
+void StoredNames::restart(std::span<const SlotSummary> slots)
 {
     size_t names = spareNames;
     for (const SlotSummary& slot : slots)
         names += std::min<quint64>(slot.objects, 1024); // a damaged count must not exhaust the memory
     m_filter = NameFilter(names);
     m_state = State::ReadingMemtable;
-    m_readUpTo = {};
+    m_readUpTo = {slots.empty() ? firstSideArea - 1 : 0, {}};
 }
 
 bool StoredNames::isOutdated(quint64 objects) const

@@ -14,12 +14,15 @@
 #include "nodecore/io/sqlite/name_filter.h"
 #include "nodecore/io/sqlite/tables/keyed_reader.h"
 
+#include <span>
+
 namespace ringmaster {
 
 class StoredNames {
 public:
-    // Begins with an empty filter of the right size for these slots. Call fillSome() next.
-    void restart(const std::vector<SlotSummary>& slots);
+    // Begins with an empty filter of the right size for these slots; without slots, only for the other areas.
+    // Call fillSome() next.
+    void restart(std::span<const SlotSummary> slots);
     // Reads a thousand names. Returns true if it has to be called again.
     [[nodiscard]] bool fillSome(const Memtable& memtable, KeyedReader& table);
     // True if restart() is due. objects: how many the store has now.

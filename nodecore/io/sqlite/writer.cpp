@@ -18,8 +18,8 @@ constexpr milliseconds idleBeforeStep{5};
 // Otherwise it processes this many bytes of the journal for each new one. More than 1, or it would fall
 // behind.
 constexpr double foldPace = 1.15;
-// One transaction of a fold adds about this part of a checkpoint to the log.
-constexpr qint64 stepsPerCheckpoint = 4;
+// Pause between two steps of a merge at rest, which leaves time to reads.
+constexpr milliseconds betweenUpkeep{1};
 // Pause between two steps that release free pages, so that they use less than half of the disk's time.
 constexpr milliseconds betweenGivingBack{10};
 // Written and removed to check whether there is space.
@@ -31,6 +31,7 @@ Writer::Writer(Settings settings, Start start, Mailbox& mailbox, VolumeRoom& roo
     : m_settings(std::move(settings))
     , m_mailbox(mailbox)
     , m_room(room)
+    , m_manifest(std::move(start.manifest))
     , m_slots(std::move(start.slots))
     , m_buffer(std::move(start.journal))
     , m_nextSeq(start.nextSeq)
@@ -81,6 +82,8 @@ Result<void> Writer::open()
     if (!connection)
         return tl::make_unexpected(connection.error());
     m_connection = std::move(*connection);
+    m_lastGroup = m_settings.now();
+    reviewUpkeep();
     chooseFoldSize();
     (void)m_room.hold(bytesToHold(0), *m_freePages); // before others take it
     return {};
@@ -100,6 +103,8 @@ bool Writer::workOn(Mailbox::Taken taken)
 
 void Writer::closeConnection()
 {
+    m_upkeep.reset();
+    m_editor.reset();
     m_log.reset();
     m_freePages.reset();
     m_tables.reset();
@@ -133,12 +138,17 @@ Result<std::unique_ptr<Connection>> Writer::openConnection()
     Result<std::unique_ptr<KeyedTables>> tables = KeyedTables::on(**opened);
     if (!tables)
         return tl::make_unexpected(tables.error());
-    m_tables = std::move(*tables);
-    Result<std::unique_ptr<FreePages>> freePages = FreePages::of(**opened, *m_tables, m_settings.foldBytes);
+    Result<std::unique_ptr<FreePages>> freePages = FreePages::of(**opened, **tables, m_settings.foldBytes);
     if (!freePages)
         return tl::make_unexpected(freePages.error());
+    Result<std::unique_ptr<segments::Editor>> editor = segments::Editor::on(**opened, **tables, *m_manifest);
+    if (!editor)
+        return tl::make_unexpected(editor.error());
+    m_tables = std::move(*tables);
     m_freePages = std::move(*freePages);
+    m_editor = std::move(*editor);
     m_log.emplace(**opened, m_room, m_settings.checkpointBytes, m_settings.reserveBytes);
+    m_upkeep.emplace(**opened, *m_editor, *m_log, m_settings.stepBytes);
     return opened;
 }
 
@@ -149,9 +159,12 @@ std::optional<milliseconds> Writer::patience() const
     const bool isPaused = m_settings.now() < m_noFoldBefore;
     if (m_fold && !isPaused)
         return m_wasIdle ? milliseconds(0) : idleBeforeStep;
+    const bool hasUpkeep = m_upkeep->hasWork();
+    if (hasUpkeep && m_settings.now() >= m_noUpkeepBefore)
+        return m_wasIdle || m_state == State::Full ? betweenUpkeep : m_settings.idleBeforeUpkeep;
     if (m_freePages->hasExcess() && !isPaused)
         return betweenGivingBack;
-    if (m_fold || m_state == State::Full)
+    if (m_fold || hasUpkeep || m_state == State::Full)
         return m_settings.recoveryInterval;
     const bool isWorthIt = m_buffer.bytes >= idleFoldBytes || m_bytesToFree >= idleFoldBytes;
     return isWorthIt ? std::optional(idleBeforeFold) : std::nullopt;
@@ -159,6 +172,7 @@ std::optional<milliseconds> Writer::patience() const
 
 void Writer::commit(std::vector<PendingBatch> batches)
 {
+    m_lastGroup = m_settings.now();
     JournalEncoder row;
     bool isSynced = m_settings.syncEachCommit;
     bool storesValue = false;
@@ -169,6 +183,7 @@ void Writer::commit(std::vector<PendingBatch> batches)
             Change& change = pending.change;
             if (isSlot(change.area))
                 change.delta = summaryDelta(change.name, pending.previous, change.next, pending.summedUp);
+            change.replacedWeight = static_cast<qint32>(weightOf(change.name, pending.previous));
             row.add(change);
         }
     }
@@ -204,10 +219,11 @@ Result<void> Writer::checkRoom(bool storesValue, qsizetype rowBytes)
         m_state = State::Full;
         m_mailbox.post({WriterEvent::Kind::Full, {}, 0, almostFull()});
     }
-    const bool hasRoom =
-        m_state == State::Ok ||
-        (storesValue ? hasRoomForValues(m_settings.reserveBytes * 3 / 4 + rowBytes, rowBytes)
-                     : m_room.hold(2 * rowBytes, *m_freePages)); // once for the journal, once for the fold
+    // Once for the journal, once for the fold, and some for the merge that frees the space.
+    const qint64 toDelete = 2 * rowBytes + m_settings.reserveBytes / 32;
+    const bool hasRoom = m_state == State::Ok ||
+                         (storesValue ? hasRoomForValues(m_settings.reserveBytes * 3 / 4 + rowBytes, rowBytes)
+                                      : m_room.hold(toDelete, *m_freePages));
     return hasRoom ? Result<void>() : tl::make_unexpected(almostFull());
 }
 
@@ -235,6 +251,7 @@ Result<void> Writer::appendToJournal(const QByteArray& row, bool isSynced)
 void Writer::remember(const std::vector<PendingBatch>& batches, qsizetype rowBytes)
 {
     const qsizetype bytesBefore = m_buffer.bytes;
+    const qint64 toFreeBefore = m_bytesToFree;
     m_buffer.addRow(m_nextSeq, rowBytes);
     if (m_fold)
         m_rowsDue += foldPace * m_fold->rowsFor(m_buffer.bytes - bytesBefore);
@@ -245,20 +262,24 @@ void Writer::remember(const std::vector<PendingBatch>& batches, qsizetype rowByt
                 std::max<qint64>(0, pending.previous.bytes.size() - pending.change.next.bytes.size());
         }
     }
+    m_upkeep->addLoad(rowBytes + m_bytesToFree - toFreeBefore);
     const qint64 logged = rowBytes + 2 * m_freePages->pageBytes();
     m_log->count({logged, logged});
 }
 
 void Writer::workBetween(bool idle)
 {
+    // A wait that was cut short for a merge does not show that the clients have gone.
+    const bool isResting = idle && (!m_upkeep->hasWork() || m_settings.now() - m_lastGroup >= idleBeforeFold);
+    keepUp();
     // On a full disk, fold at once, because this frees the space of deleted values.
     const bool isFull = m_state == State::Full;
     if (m_state != State::Failed && m_settings.now() >= m_noFoldBefore) {
-        if (!m_fold && !m_buffer.isEmpty() && (idle || isFull || m_buffer.bytes >= m_foldAtBytes))
+        if (!m_fold && !m_buffer.isEmpty() && (isResting || isFull || m_buffer.bytes >= m_foldAtBytes))
             beginFold();
         if (m_fold)
             foldWhatIsDue(idle || isFull);
-        else if (idle && m_freePages->hasExcess())
+        else if (isResting && m_freePages->hasExcess())
             giveBackPages();
     }
     if (m_state != State::Failed && m_log->isLong())
@@ -277,11 +298,12 @@ void Writer::beginFold()
 }
 
 // In a large table nearly every record of a fold is on a page of its own. A longer journal lets more records
-// share a page.
+// share a page. In segments it saves merges, which is worth less memory.
 void Writer::chooseFoldSize()
 {
+    const int most = m_editor->manifest().coversAllObjects() ? 2 : 3;
     m_foldAtBytes = std::clamp<qsizetype>(m_freePages->databaseBytes() / 8, m_settings.foldBytes,
-                                          3 * m_settings.foldBytes);
+                                          most * m_settings.foldBytes);
 }
 
 void Writer::foldWhatIsDue(bool isUnpaced)
@@ -299,15 +321,17 @@ void Writer::foldWhatIsDue(bool isUnpaced)
 Result<void> Writer::stepFold()
 {
     const qint64 pageBytes = m_freePages->pageBytes();
-    Fold::Work limit{m_settings.foldStep, m_settings.checkpointBytes / stepsPerCheckpoint};
+    Fold::Work limit{m_settings.foldStep, m_settings.stepBytes};
     // In the worst case each row is on a page of its own.
     if (m_state == State::Full || m_log->isSpaceTight())
         limit.rows = std::min(limit.rows, static_cast<size_t>(limit.logBytes / pageBytes));
     const Result<Fold::Work> done = m_log->setSync(WriteAheadLog::Sync::AtCheckpoints).and_then([&] {
-        return m_fold->step(*m_tables, limit);
+        return m_fold->step(*m_editor, limit);
     });
     const Fold::Work counted = done.value_or(limit);
-    m_log->count({.likely = counted.logBytes, .atMost = static_cast<qint64>(counted.rows) * pageBytes});
+    const qint64 inRows = static_cast<qint64>(counted.rows - counted.rowsInSegments) * pageBytes;
+    const qint64 inSegments = counted.rowsInSegments > 0 ? 2 * counted.logBytes + 8 * pageBytes : 0;
+    m_log->count({.likely = counted.logBytes, .atMost = inRows + inSegments});
     m_rowsDue -= static_cast<double>(counted.rows);
     return done.map([](Fold::Work) {});
 }
@@ -323,7 +347,41 @@ void Writer::foldOnce()
     } else if (m_fold->isDone()) {
         m_mailbox.post({WriterEvent::Kind::Folded, {}, m_fold->lastSeq(), {}});
         m_fold.reset();
+        reviewUpkeep();
         m_freePages->recount(m_state == State::Full);
+    }
+}
+
+void Writer::reviewUpkeep()
+{
+    m_upkeep->review(m_state == State::Full ? segments::Space::Scarce : segments::Space::Ample);
+}
+
+void Writer::keepUp()
+{
+    if (m_allowsSegments)
+        m_upkeep->allowMigration();
+    const bool isFull = m_state == State::Full;
+    if (isFull)
+        reviewUpkeep();
+    const auto now = m_settings.now();
+    if (!m_upkeep->hasWork() || now < m_noUpkeepBefore)
+        return;
+    bool isUnpaced = isFull || now - m_lastGroup >= m_settings.idleBeforeUpkeep;
+    while (m_state != State::Failed && (std::exchange(isUnpaced, false) || m_upkeep->isDue())) {
+        if (const Result<void> done = m_upkeep->step(); !done) {
+            const ErrorCode why = done.error().code;
+            if (why != ErrorCode::ReadOnly && why != ErrorCode::Unavailable)
+                return fail(done.error());
+            // A reader of another program has held up the commits, so that is tried less often.
+            m_noUpkeepBefore =
+                m_settings.now() + m_settings.recoveryInterval * (why == ErrorCode::ReadOnly ? 1 : 60);
+            return;
+        }
+        if (m_log->isLong())
+            checkpoint();
+        if (!m_upkeep->hasWork())
+            m_freePages->recount(isFull);
     }
 }
 

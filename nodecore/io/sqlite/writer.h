@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Owns the only writing connection, on a thread of its own. Commits groups of batches as journal rows, and
-// folds the journal into the keyed table in between; groups have priority. While groups keep coming, a fold
+// folds the journal and merges segments in between; groups have priority. While groups keep coming, a fold
 // advances only a little faster than the journal grows, so that its cost is spread evenly over all commits.
 //
 // The store is full if less space than a reserve is free, or if the database file cannot reserve the space
@@ -14,9 +14,10 @@
 #pragma once
 
 #include "nodecore/io/sqlite/mailbox.h"
-#include "nodecore/io/sqlite/tables/fold.h"
-#include "nodecore/io/sqlite/tables/write_ahead_log.h"
+#include "nodecore/io/sqlite/upkeep/fold.h"
+#include "nodecore/io/sqlite/upkeep/upkeep.h"
 
+#include <atomic>
 #include <future>
 #include <thread>
 
@@ -31,14 +32,17 @@ public:
         int maxPages = 0;           // maximum size of the file; 0: no limit
         qsizetype foldBytes = 0;    // see SqliteStoreOptions
         size_t foldStep = 0;        // see SqliteStoreOptions
+        qint64 stepBytes = 0;       // see SqliteStoreOptions
         qint64 checkpointBytes = 0; // the log (WAL) is copied to the database file when it reaches this size
         qint64 reserveBytes = 0;    // no values are stored if less than this is free
+        std::chrono::milliseconds idleBeforeUpkeep{0};
         std::chrono::milliseconds recoveryInterval{1000};
         std::function<std::chrono::steady_clock::time_point()> now; // called on the writer's thread
     };
     // The state of the database when it was opened.
     struct Start {
         std::vector<SlotSummary> slots; // from the slots table
+        std::shared_ptr<segments::SharedManifest> manifest;
         FoldBuffer journal;
         quint64 nextSeq = 1;
     };
@@ -50,6 +54,8 @@ public:
 
     // Starts the thread. Returns when the database is open for writing, or the error if that failed.
     [[nodiscard]] Result<void> start();
+    // Takes effect with the next group.
+    void allowSegments() { m_allowsSegments = true; }
     // For a writer without a thread: commits the next group, if there is one, and does some background work.
     void step() { workOn(m_mailbox.take(std::chrono::milliseconds(0))); }
     // Waits until everything is committed, reported and folded. The connection remains open until the writer
@@ -78,6 +84,8 @@ private:
     void foldWhatIsDue(bool isUnpaced);
     Result<void> stepFold();
     void foldOnce();
+    void reviewUpkeep();
+    void keepUp();
     void giveBackPages();
     void checkpoint();
     void fail(const Error& error, std::vector<PendingBatch> batches = {});
@@ -93,6 +101,8 @@ private:
     const Settings m_settings;
     Mailbox& m_mailbox;
     VolumeRoom& m_room;
+    const std::shared_ptr<segments::SharedManifest> m_manifest;
+    std::atomic<bool> m_allowsSegments = false;
     std::promise<Result<void>> m_opened;
     std::promise<void> m_done;
     std::promise<void> m_mayClose;
@@ -103,6 +113,10 @@ private:
     std::unique_ptr<KeyedTables> m_tables;
     std::unique_ptr<FreePages> m_freePages;
     std::optional<WriteAheadLog> m_log;
+    std::unique_ptr<segments::Editor> m_editor;
+    std::optional<segments::Upkeep> m_upkeep;
+    std::chrono::steady_clock::time_point m_lastGroup;
+    std::chrono::steady_clock::time_point m_noUpkeepBefore; // after a step that found the disk full
     std::vector<SlotSummary> m_slots;
     FoldBuffer m_buffer; // journal rows that are not part of a fold yet
     std::optional<Fold> m_fold;

@@ -259,7 +259,12 @@ Result<void> NodeHost::Impl::serveUpgrades()
     const Result<VersionInUse> inUse = recallVersionInUse(store, options.peers.speaks);
     if (!inUse)
         return tl::make_unexpected(inUse.error());
-    const ClusterProtocolPorts used{.cluster = *node, .transport = transport, .store = store, .log = log};
+    const ClusterProtocolPorts used{
+        .cluster = *node,
+        .transport = transport,
+        .store = store,
+        .log = log,
+        .settled = [this](quint16 version) { Q_EMIT host->protocolSettled(version); }};
     protocol = std::make_unique<ClusterProtocol>(used, options.peers.speaks, *inUse);
     http->add(upgradeRoutes({.protocol = *protocol,
                              .names = *node,

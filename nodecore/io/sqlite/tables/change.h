@@ -68,6 +68,16 @@ struct Value {
     friend bool operator==(const Value&, const Value&) = default;
 };
 
+// About how many bytes a record takes on the disk.
+constexpr qsizetype weightOf(QByteArrayView name, qsizetype valueBytes)
+{
+    return 7 + name.size() + valueBytes;
+}
+inline qsizetype weightOf(QByteArrayView name, const Value& value)
+{
+    return value.present ? weightOf(name, value.bytes.size()) : 0;
+}
+
 // A record returned by a scan.
 struct Row {
     Area area = 0;
@@ -87,7 +97,8 @@ struct Change {
     Area area = 0;
     QByteArray name;
     Value next;
-    SummaryDelta delta; // zero if the area is no slot
+    SummaryDelta delta;                        // zero if the area is no slot
+    std::optional<qint32> replacedWeight = {}; // of the previous version; the journal does not keep it
     friend bool operator==(const Change&, const Change&) = default;
 };
 

@@ -46,7 +46,6 @@ Result<std::unique_ptr<KeyedReader>> KeyedReader::on(std::unique_ptr<Connection>
 
 Result<Value> KeyedReader::read(Area area, const QByteArray& name)
 {
-    ++m_reads;
     m_read.bindValue(0, area);
     m_read.bindValue(1, blob(name));
     Value value;

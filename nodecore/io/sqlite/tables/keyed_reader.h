@@ -31,8 +31,6 @@ public:
     [[nodiscard]] Result<std::optional<Row>> nextRow();
     void endScan();
 
-    quint64 reads() const { return m_reads; } // number of single reads so far
-
 private:
     explicit KeyedReader(std::unique_ptr<Connection> connection)
         : m_connection(std::move(connection))
@@ -46,7 +44,6 @@ private:
     QSqlQuery m_scanAfter;
     QSqlQuery m_scanPrefix;
     QSqlQuery* m_scan = nullptr;
-    quint64 m_reads = 0;
 };
 
 } // namespace ringmaster

@@ -9,6 +9,8 @@
 //
 // The state of the store is the content of records plus all journal rows, applied in order of seq. The
 // summary of a slot is its value in slots plus the deltas of the journal rows with a larger seq.
+//
+// Schema 2 keeps objects in segments instead of records; see segments/manifest.h.
 #pragma once
 
 #include "nodecore/io/sqlite/tables/connection.h"
@@ -16,7 +18,9 @@
 namespace ringmaster {
 
 inline constexpr quint32 ourApplicationId = 0x524e474d; // "RNGM"
-inline constexpr quint32 ourSchemaVersion = 1;
+// A new database has schema 1, which every release reads. upkeep/migration.h raises it.
+inline constexpr quint32 firstSchemaVersion = 1;
+inline constexpr quint32 ourSchemaVersion = 2;
 
 // Creates a database, completely or not at all, even if the machine stops meanwhile. maxPages: maximum size
 // in pages, 0 for none.

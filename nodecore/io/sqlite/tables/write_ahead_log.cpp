@@ -40,9 +40,10 @@ bool WriteAheadLog::isLong() const
 Result<bool> WriteAheadLog::checkpoint(Checkpoint kind)
 {
     m_length = {};
-    const Result<QVariant> busy = m_connection.value(kind == Checkpoint::TruncatesLogFile
-                                                         ? QStringLiteral("PRAGMA wal_checkpoint(TRUNCATE)")
-                                                         : QStringLiteral("PRAGMA wal_checkpoint(PASSIVE)"));
+    const QLatin1String mode(kind == Checkpoint::KeepsLogFile      ? "PASSIVE"
+                             : kind == Checkpoint::WaitsForReaders ? "FULL"
+                                                                   : "TRUNCATE");
+    const Result<QVariant> busy = m_connection.value(QStringLiteral("PRAGMA wal_checkpoint(%1)").arg(mode));
     return busy.map([](const QVariant& isBusy) { return isBusy.toInt() == 0; });
 }
 

@@ -21,7 +21,7 @@ public:
         qint64 atMost = 0;
     };
     enum class Sync { EachCommit, AtCheckpoints };
-    enum class Checkpoint { KeepsLogFile, TruncatesLogFile };
+    enum class Checkpoint { KeepsLogFile, WaitsForReaders, TruncatesLogFile };
 
     // checkpointBytes, reserveBytes: see SqliteStoreOptions. Both references must outlive this object.
     WriteAheadLog(Connection& connection, VolumeRoom& room, qint64 checkpointBytes, qint64 reserveBytes)

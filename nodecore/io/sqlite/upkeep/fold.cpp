@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/io/sqlite/tables/fold.h"
+#include "nodecore/io/sqlite/upkeep/fold.h"
 
 #include "nodecore/io/sqlite/tables/slot_group.h"
 
@@ -69,13 +69,16 @@ void Fold::sortNextBucket()
     const auto isSameRecord = [](const Change& a, const Change& b) {
         return a.area == b.area && a.name == b.name;
     };
+    // On the disk, the newest change replaces what the oldest one has replaced.
+    for (size_t i = 1; i < changes.size(); ++i) {
+        if (isSameRecord(changes[i - 1], changes[i]))
+            changes[i].replacedWeight = changes[i - 1].replacedWeight;
+    }
     changes.erase(changes.begin(), std::unique(changes.rbegin(), changes.rend(), isSameRecord).base());
     // Few records change a page each. Many records together change all pages of the bucket once.
     const qint64 shareOfPages = std::min(m_file.pageBytes, storedBytes / std::ssize(changes));
-    for (Change& newest : changes) {
-        const qint64 logBytes = shareOfPages + newest.name.size() + newest.next.bytes.size();
-        m_sorted.push_back({std::move(newest), logBytes});
-    }
+    for (Change& newest : changes)
+        m_sorted.push_back({std::move(newest), shareOfPages});
 }
 
 qsizetype Fold::bytesLeft() const
@@ -91,24 +94,22 @@ double Fold::rowsFor(qsizetype journalBytes) const
            static_cast<double>(m_buffer.bytes);
 }
 
-Result<Fold::Work> Fold::step(KeyedTables& tables, Work limit)
+Result<Fold::Work> Fold::step(segments::Editor& editor, Work limit)
 {
     Step step{limit, m_progress};
-    const Result<void> stored = tables.begin()
-                                    .and_then([&] { return putRecords(tables, step); })
-                                    .and_then([&] { return putSlots(tables, step); })
-                                    .and_then([&] { return removeRows(tables, step); })
-                                    .and_then([&] { return tables.commit(); });
-    if (!stored) {
-        tables.rollBack();
+    const Result<void> stored = editor.transact([&] {
+        return putRecords(editor, step)
+            .and_then([&] { return putSlots(editor.keyed(), step); })
+            .and_then([&] { return removeRows(editor.keyed(), step); });
+    });
+    if (!stored)
         return tl::make_unexpected(stored.error());
-    }
     m_sorted.erase(m_sorted.begin(), m_sorted.begin() + static_cast<ptrdiff_t>(step.reached.record));
     m_progress = {.record = 0, .group = step.reached.group, .row = step.reached.row};
     return step.done;
 }
 
-Result<void> Fold::putRecords(KeyedTables& tables, Step& step)
+Result<void> Fold::putRecords(segments::Editor& editor, Step& step)
 {
     for (size_t& next = step.reached.record; step.hasRoom(); ++next) {
         if (next == m_sorted.size()) {
@@ -116,11 +117,17 @@ Result<void> Fold::putRecords(KeyedTables& tables, Step& step)
                 break;
             sortNextBucket();
         }
-        const auto& [change, logBytes] = m_sorted[next];
-        if (Result<void> done = tables.put(change.area, change.name, change.next); !done)
+        const auto& [change, shareOfPages] = m_sorted[next];
+        const bool isInSegment = editor.manifest().covers({change.area, change.name});
+        if (Result<void> done =
+                isInSegment ? editor.put(change) : editor.keyed().put(change.area, change.name, change.next);
+            !done)
             return done;
-        step.done.rows += static_cast<size_t>(1 + change.next.bytes.size() / bytesPerRow);
-        step.done.logBytes += logBytes;
+        const auto rows = static_cast<size_t>(1 + change.next.bytes.size() / bytesPerRow);
+        step.done.rows += rows;
+        step.done.rowsInSegments += isInSegment ? rows : 0;
+        step.done.logBytes +=
+            weightOf(change.name, change.next.bytes.size()) + (isInSegment ? 0 : shareOfPages);
     }
     return {};
 }

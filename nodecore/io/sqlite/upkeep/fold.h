@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Moves the journal into the keyed table, in short steps, so that commits can run in between.
+// Moves the journal into segments and the keyed table, in short steps, so that commits can run in between.
 //
 // A step is a transaction. First the newest version of each record is written, in key order. Then the slots
 // get their new summaries, with the number of the last journal row that they include. Finally the journal
@@ -8,8 +8,8 @@
 // the newest versions.
 #pragma once
 
-#include "nodecore/io/sqlite/tables/fold_buffer.h"
-#include "nodecore/io/sqlite/tables/keyed_tables.h"
+#include "nodecore/io/sqlite/segments/editor.h"
+#include "nodecore/io/sqlite/upkeep/fold_buffer.h"
 
 #include <deque>
 
@@ -24,7 +24,8 @@ public:
     // An amount of work. A row is a record, a group of slots, or 4 KiB of a value or of the journal.
     struct Work {
         size_t rows = 0;
-        qint64 logBytes = 0; // an estimate of what the work adds to the write-ahead log
+        qint64 logBytes = 0;       // an estimate of what the work adds to the write-ahead log
+        size_t rowsInSegments = 0; // of `rows`. They share their pages, so only logBytes limits them
     };
 
     // buffer: not empty. slots: the summaries as the slots table contains them; the fold changes them
@@ -35,7 +36,7 @@ public:
 
     // Works until one of the two limits is reached, and returns the work done: at least one row, and up to
     // one record beyond the limits. After an error nothing of this step is stored, and it may be repeated.
-    [[nodiscard]] Result<Work> step(KeyedTables& tables, Work limit);
+    [[nodiscard]] Result<Work> step(segments::Editor& editor, Work limit);
     bool isDone() const { return m_progress.row == m_buffer.rows.size(); }
 
     quint64 lastSeq() const { return m_buffer.lastSeq(); }
@@ -57,16 +58,17 @@ private:
         Work done = {};
         bool hasRoom() const
         {
-            return done.rows == 0 || (done.rows < limit.rows && done.logBytes < limit.logBytes);
+            return done.rows == 0 ||
+                   (done.rows - done.rowsInSegments < limit.rows && done.logBytes < limit.logBytes);
         }
     };
     struct Record {
         Change change;
-        qint64 logBytes = 0;
+        qint64 shareOfPages = 0; // that it changes in the keyed table
     };
     void sortNextBucket();
     qint64 storedBytesOf(size_t bucket) const;
-    Result<void> putRecords(KeyedTables& tables, Step& step);
+    Result<void> putRecords(segments::Editor& editor, Step& step);
     Result<void> putSlots(KeyedTables& tables, Step& step) const;
     Result<void> removeRows(KeyedTables& tables, Step& step) const;
 

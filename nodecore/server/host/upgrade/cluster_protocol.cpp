@@ -23,7 +23,9 @@ ProtocolOffer ClusterProtocol::offer() const
 void ClusterProtocol::start()
 {
     m_ports.transport.setOffer(offer());
-    if (!m_latest.isSettled)
+    if (m_latest.isSettled)
+        m_ports.settled(m_latest.version);
+    else
         record(m_latest, [](const Result<void>&) {});
 }
 
@@ -67,6 +69,8 @@ void ClusterProtocol::record(VersionInUse next, Store::WriteDone done)
                                "protocol-in-use",
                                QStringLiteral("the cluster uses peer protocol {version}"),
                                {{"version", next.version}}});
+            if (next.isSettled)
+                m_ports.settled(next.version);
         }
         done(written);
     });

@@ -19,6 +19,8 @@ struct ClusterProtocolPorts {
     PeerTransport& transport;
     Store& store;
     Log& log;
+    // Gets the version in use when it is settled and durable, and at the start if it already was.
+    std::function<void(quint16)> settled;
 };
 
 class ClusterProtocol {

@@ -42,16 +42,26 @@ void fill(SqliteHarness& harness)
     harness.close();
 }
 
-// Overwrites a leaf of the keyed table that holds some objects of fill(), and not the last.
+// Overwrites the names of some objects of fill(): a leaf of rows, or a part of a block.
 void damageALeaf(const QString& path)
 {
     constexpr char indexLeaf = 0x0a; // https://www.sqlite.org/fileformat.html#b_tree_pages
     const QByteArray content = contentOf(path);
+    const QByteArray entry = "\x03key\x03\xC8\x01";
+    if (const qint64 at = content.lastIndexOf(entry + '\x64' + entry); at >= 0)
+        return overwrite(path, at, QByteArray(30, '\xff'));
     for (qint64 at = pageBytes; at < content.size(); at += pageBytes) {
         if (content.at(at) == indexLeaf && content.mid(at, pageBytes).contains(QByteArray(200, 'v')))
             return overwrite(path, at, QByteArray(pageBytes, '\xff'));
     }
     QFAIL("no leaf found");
+}
+
+void bothLayouts()
+{
+    QTest::addColumn<bool>("inSegments");
+    QTest::newRow("rows") << false;
+    QTest::newRow("segments") << true;
 }
 
 using Harm = void (*)(const QString& path);
@@ -85,7 +95,7 @@ private Q_SLOTS:
             executeOn(path, {QStringLiteral("CREATE TABLE songs(title TEXT)")});
         });
         row("newer", ErrorCode::Newer,
-            [](const QString& path) { executeOn(path, {QStringLiteral("PRAGMA user_version=2")}); });
+            [](const QString& path) { executeOn(path, {QStringLiteral("PRAGMA user_version=3")}); });
         row("schema version 0", ErrorCode::Damaged,
             [](const QString& path) { executeOn(path, {QStringLiteral("PRAGMA user_version=0")}); });
         row("all pages but the first overwritten", ErrorCode::Damaged, [](const QString& path) {
@@ -142,9 +152,12 @@ private Q_SLOTS:
         QVERIFY(!QFileInfo::exists(harness.databasePath()));
     }
 
+    void damageInALargeDatabaseShowsWhereItIsRead_data() { bothLayouts(); }
     void damageInALargeDatabaseShowsWhereItIsRead()
     {
+        QFETCH(bool, inSegments);
         SqliteHarness harness;
+        harness.options().allowsSegments = inSegments;
         harness.options().checkUpToBytes = 0;
         fill(harness);
         damageALeaf(harness.databasePath());
@@ -161,9 +174,12 @@ private Q_SLOTS:
         QVERIFY(damaged > 0 && damaged < 300);
     }
 
+    void aWriteOverADamagedRecordIsRefusedInItsTurn_data() { bothLayouts(); }
     void aWriteOverADamagedRecordIsRefusedInItsTurn()
     {
+        QFETCH(bool, inSegments);
         SqliteHarness harness;
+        harness.options().allowsSegments = inSegments;
         harness.options().checkUpToBytes = 0;
         fill(harness);
         damageALeaf(harness.databasePath());

@@ -35,6 +35,9 @@ private Q_SLOTS:
     void init()
     {
         m_harness = std::make_unique<SqliteHarness>();
+        // In segments the label has a checksum.
+        m_harness->options().allowsSegments =
+            QByteArrayView(QTest::currentTestFunction()) != "aRecordThatIsCalledATombstoneIsCalledLiveAgain";
         start();
         for (int i = 0; i < keys; ++i) {
             SiblingSet set;
@@ -113,6 +116,7 @@ private Q_SLOTS:
         SqliteHarness harness;
         harness.options().hasThread = false; // so the filter is filled at once
         harness.options().checkUpToBytes = 0;
+        harness.options().allowsSegments = false;
         const QByteArray value(100, 'v');
         for (int i = 1; i <= 1500; ++i)
             harness.write(contract::put(1, "name" + QByteArray::number(10'000 + i), value));
@@ -124,6 +128,16 @@ private Q_SLOTS:
         QCOMPARE(file.write(whole.replace("name11000", "oame11000")), file.size());
         file.close();
         QCOMPARE(contract::durable(harness.store(), 1, "name11400"), std::optional(value));
+        // The migration stops before the damage.
+        harness.options().allowsSegments = true;
+        harness.options().stepBytes = 11'600; // a hundred rows
+        harness.options().idleBeforeUpkeep = {};
+        harness.reopen();
+        for (int step = 0; step < 30; ++step)
+            harness.store().workNow();
+        QCOMPARE(harness.store().manifest()->boundary->place().name.toByteArray(), "name10900");
+        for (const char* name : {"name10001", "name10901", "name11400"})
+            QCOMPARE(contract::durable(harness.store(), 1, name), std::optional(value));
     }
 
     // Beside the record stands whether it has a value.

@@ -225,6 +225,42 @@ private Q_SLOTS:
         harness.close();
     }
 
+    void aFullVolumeOfSmallRowsMigratesAndCanBeEmptied()
+    {
+        const std::optional<SmallVolume> volume = SmallVolume::mount(96 * mebibyte);
+        if (!volume)
+            QSKIP("a small volume cannot be mounted here");
+        SqliteHarness harness;
+        harness.options().directory = volume->path() + QStringLiteral("/data");
+        harness.options().allowsSegments = false;
+        harness.options().recoveryInterval = std::chrono::milliseconds(10);
+        // 24 MB in one stripe, which is more than all reserves together.
+        const auto writeAll = [&harness](const QByteArray& bytes, bool live) {
+            for (quint16 slot = 0; slot < 100; ++slot) {
+                WriteBatch batch;
+                for (int i = 0; i < 300; ++i)
+                    batch.putObject(Slot{static_cast<quint16>(i)}, keyOf(keyNamed(slot)), bytes, live);
+                QVERIFY2(write(harness, std::move(batch)), QByteArray::number(slot));
+            }
+        };
+        harness.options().foldBytes = mebibyte;
+        writeAll(QByteArray(800, 'v'), true);
+        harness.close();
+        QFile others(volume->path() + QStringLiteral("/others"));
+        QVERIFY(others.open(QIODevice::WriteOnly | QIODevice::Unbuffered));
+        while (others.write(QByteArray(4096, 'x')) > 0) {
+        }
+        harness.store().allowSegments();
+        QVERIFY(harness.waitFor([&] { return harness.store().manifest()->coversAllObjects(); }));
+        QVERIFY(summariesMatch(harness.store()));
+        while (others.write(QByteArray(4096, 'x')) > 0) {
+        }
+        writeAll("a tombstone", false);
+        QVERIFY(harness.waitFor([&] { return QFileInfo(harness.databasePath()).size() < 6 * mebibyte; }));
+        QVERIFY(summariesMatch(harness.store()));
+        harness.close();
+    }
+
     void theFileShrinksWhenItsObjectsAreGone()
     {
         SqliteHarness harness;

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // A fold that stops after any of its steps, as if the process had been killed there.
-#include "nodecore/io/sqlite/tables/fold.h"
 #include "nodecore/io/sqlite/tables/journal_codec.h"
 #include "nodecore/io/sqlite/tables/schema.h"
+#include "nodecore/io/sqlite/upkeep/fold.h"
 #include "tests/unit/io/sqlite/sqlite_harness.h"
 
 #include <map>
@@ -42,6 +42,8 @@ bool foldPartly(const QString& path, int steps, size_t most)
 {
     auto connection = Connection::open(path, Connection::Access::ReadWrite);
     auto tables = KeyedTables::on(**connection);
+    segments::SharedManifest manifest(segments::Manifest{});
+    const auto editor = segments::Editor::on(**connection, **tables, manifest);
     FoldBuffer buffer;
     quint64 seq = 0;
     for (const std::vector<Change>& row : journalRows()) {
@@ -58,7 +60,7 @@ bool foldPartly(const QString& path, int steps, size_t most)
     std::vector<SlotSummary> slotSums(slotCount);
     Fold fold(std::move(buffer), slotSums, {.pageBytes = 4096, .databaseBytes = 0});
     for (; steps > 0; --steps) {
-        const Result<Fold::Work> done = fold.step(**tables, {.rows = most, .logBytes = 1 << 20});
+        const Result<Fold::Work> done = fold.step(**editor, {.rows = most, .logBytes = 1 << 20});
         if (!done)
             qFatal("%s", qPrintable(done.error().message));
         if (fold.isDone())
@@ -121,6 +123,8 @@ private Q_SLOTS:
         QVERIFY(createDatabase(path, 0));
         const auto connection = Connection::open(path, Connection::Access::ReadWrite);
         const auto tables = KeyedTables::on(**connection);
+        segments::SharedManifest manifest(segments::Manifest{});
+        const auto editor = segments::Editor::on(**connection, **tables, manifest);
         FoldBuffer buffer;
         buffer.addRow(1, 1000);
         for (int i = 0; i < 3 * keys; ++i)
@@ -129,7 +133,7 @@ private Q_SLOTS:
         std::vector<SlotSummary> slotSums(slotCount);
         slotSums[0].objects = 4095;
         Fold fold(std::move(buffer), slotSums, {.pageBytes = 4096, .databaseBytes = 100 * 4096});
-        QCOMPARE(fold.step(**tables, {.rows = 512, .logBytes = 4 * 4096})->rows, size_t(rows));
+        QCOMPARE(fold.step(**editor, {.rows = 512, .logBytes = 4 * 4096})->rows, size_t(rows));
     }
 
 private:

@@ -78,11 +78,12 @@ public:
 
 private:
     quint32 below(quint32 bound) { return m_random() % bound; }
-    Slot randomSlot() { return Slot{static_cast<quint16>(below(20) * 3000)}; }
+    Slot randomSlot() { return Slot{static_cast<quint16>(below(4) * 21000 + below(5))}; }
     QByteArray randomKey() { return QByteArray(static_cast<int>(1 + below(3)), static_cast<char>(below(4))); }
     QByteArray randomBytes()
     {
-        return QByteArray(static_cast<int>(below(20) == 0 ? below(30000) : below(50)), 'x');
+        return QByteArray(static_cast<int>(below(20) == 0 ? below(30000) : below(50)),
+                          static_cast<char>(below(256)));
     }
 
     WriteBatch randomBatch()
@@ -149,25 +150,34 @@ private Q_SLOTS:
     {
         QTest::addColumn<qsizetype>("foldBytes");
         QTest::addColumn<qsizetype>("cacheBytes");
-        QTest::newRow("always folding, no cache") << qsizetype{0} << qsizetype{0};
-        QTest::newRow("often folding, small cache") << qsizetype{20000} << qsizetype{10000};
-        QTest::newRow("rarely folding") << qsizetype{1 << 30} << qsizetype{1 << 30};
+        QTest::addColumn<int>("segmentsFrom");
+        QTest::newRow("always folding, no cache") << qsizetype{0} << qsizetype{0} << 0;
+        QTest::newRow("migrating halfway") << qsizetype{0} << qsizetype{0} << 700;
+        QTest::newRow("often folding, small cache") << qsizetype{20000} << qsizetype{10000} << 300;
+        QTest::newRow("rarely folding") << qsizetype{1 << 30} << qsizetype{1 << 30} << 0;
     }
 
     void itDoesWhatPlainMapsDo()
     {
         QFETCH(qsizetype, foldBytes);
         QFETCH(qsizetype, cacheBytes);
+        QFETCH(int, segmentsFrom);
         const quint32 seed = QRandomGenerator::global()->generate();
         qInfo("seed %u", seed);
         SqliteHarness harness;
         harness.options().foldBytes = foldBytes;
         harness.options().cacheBytes = cacheBytes;
         harness.options().durability = Durability::Relaxed; // it is not the disk that is tested here
+        harness.options().allowsSegments = false;
+        harness.options().stepBytes = 500;
         Work work(harness, seed);
-        for (int i = 0; i < 1500 && !QTest::currentTestFailed(); ++i)
+        for (int i = 0; i < 1500 && !QTest::currentTestFailed(); ++i) {
+            if (i == segmentsFrom)
+                harness.store().allowSegments();
             work.step();
+        }
         work.finish();
+        QTRY_VERIFY(harness.store().manifest()->coversAllObjects());
     }
 };
 

@@ -22,11 +22,21 @@ private Q_SLOTS:
         runStoreContract(harness);
     }
 
-    // Everything is read from the keyed table, as soon as it is there.
+    // Everything is read from the disk, as soon as it is there.
     void contractWithoutCacheAndWithAFoldAfterEachCommit_data() { storeContractData(); }
     void contractWithoutCacheAndWithAFoldAfterEachCommit()
     {
         SqliteHarness harness;
+        harness.options().foldBytes = 0;
+        harness.options().cacheBytes = 0;
+        runStoreContract(harness);
+    }
+
+    void contractOnTheRowsOfSchema1_data() { storeContractData(); }
+    void contractOnTheRowsOfSchema1()
+    {
+        SqliteHarness harness;
+        harness.options().allowsSegments = false;
         harness.options().foldBytes = 0;
         harness.options().cacheBytes = 0;
         runStoreContract(harness);

@@ -12,7 +12,11 @@ namespace ringmaster {
 
 class SqliteHarness : public StoreHarness {
 public:
-    SqliteHarness() { m_options.directory = m_folder.filePath(QStringLiteral("data")); }
+    SqliteHarness()
+    {
+        m_options.directory = m_folder.filePath(QStringLiteral("data"));
+        m_options.allowsSegments = true;
+    }
 
     SqliteStoreOptions& options() { return m_options; }
     const QString& directory() const { return m_options.directory; }

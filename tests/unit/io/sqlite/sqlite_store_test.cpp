@@ -78,6 +78,7 @@ private Q_SLOTS:
         harness.options().hasThread = false;
         harness.options().durability = Durability::Relaxed;
         harness.options().cacheBytes = 0;
+        harness.options().allowsSegments = false;
         harness.options().foldBytes = 200'000;
         const quint64 bytesAtFirst = harness.store().counters().filterBytes;
         for (int round = 0; round < rounds; ++round) {
@@ -133,6 +134,7 @@ private Q_SLOTS:
         harness.options().hasThread = false;
         harness.options().foldBytes = 100'000; // some 100 of these writes
         harness.options().foldStep = 8;
+        harness.options().stepBytes = 8000;
         std::vector<int> foldedAt;
         for (int i = 0; i < 520; ++i) {
             harness.write(put(i * 100, "k", QByteArray(900, 'v')));

@@ -25,6 +25,8 @@ struct Told {
     std::atomic<int> synced; // batches: so many, as a relaxed store said
     std::atomic<bool> ended; // the image is complete
     bool struck;             // the fault came
+    bool sawMigration;       // half done
+    bool sawMerge;           // half done
     char calls[8000];        // that were made, a letter each
     char problem[500];       // a promise that was broken; else empty
 };
@@ -89,12 +91,23 @@ private:
         const int held = m_told.submitted;
         const int asked = m_turnstile->asked();
         writeGroup(group);
+        if (++m_groups >= groupsOnRows)
+            m_store->allowSegments();
+        noteLayout();
         if (struck())
             return endure();
         m_released = held;
         m_turnstile->giveTicket();
         waitUntil([&] { return (m_turnstile->asked() > asked && m_told.acknowledged >= held) || struck(); });
         return !struck() || endure();
+    }
+
+    void noteLayout()
+    {
+        const auto manifest = m_store->manifest();
+        m_told.sawMigration |= manifest->boundary && !manifest->coversAllObjects();
+        for (const auto& stripe : manifest->stripes)
+            m_told.sawMerge |= segments::isMerging(*stripe);
     }
 
     void writeGroup(const Script::Group& group)
@@ -305,6 +318,7 @@ private:
     }
 
     static constexpr int syncedEvery = 9;
+    static constexpr int groupsOnRows = 5;
 
     const Script& m_script;
     const Durability m_durability;
@@ -321,6 +335,7 @@ private:
     bool m_wasSound = false;                  // when the store was opened, and it was not closing yet
     int m_released = 0;                       // the writer may have had the first so many in hand
     int m_outstanding = 0;
+    int m_groups = 0;
 
     std::mutex m_mutex; // of the rest
     bool m_listening = false;

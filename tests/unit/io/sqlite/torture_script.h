@@ -75,7 +75,7 @@ private:
         WriteBatch batch;
         for (quint64 changes = 1 + below(8); changes > 0; --changes) {
             const quint64 key = below(300);
-            const Slot slot{static_cast<quint16>(key % 40 * 1600)};
+            const Slot slot{static_cast<quint16>(key % 2 * 40000 + key % 20)};
             if (below(5) == 0)
                 batch.removeObject(slot, *Key::fromBytes(QByteArray::number(key)));
             else
@@ -108,8 +108,10 @@ inline SqliteStoreOptions tortureOptions(const QString& directory)
 {
     SqliteStoreOptions options;
     options.directory = directory;
-    options.foldBytes = 12000;
-    options.foldStep = 4;
+    options.foldBytes = 4000;
+    options.foldStep = 16;
+    options.stepBytes = 3000;
+    options.idleBeforeUpkeep = std::chrono::hours(1); // only commits make it work, so every run is the same
     options.cacheBytes = 4000;
     options.checkpointBytes = 1 << 20;
     options.reserveBytes = 1 << 20; // thousands of openings take it

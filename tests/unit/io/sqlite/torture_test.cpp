@@ -75,6 +75,7 @@ public:
         return problem.isEmpty();
     }
     int runs() const { return m_runs; }
+    bool sawUpkeep() const { return m_told.sawMigration && m_told.sawMerge; }
     bool struck() const { return m_told.struck; }
 
     static const char* nameOf(Fault::Kind kind)
@@ -198,10 +199,16 @@ public:
 private Q_SLOTS:
     void initTestCase()
     {
-        qInfo("seed %llu", static_cast<unsigned long long>(seed));
-        m_torture = std::make_unique<Torture>(seed);
-        m_calls = m_torture->calls();
-        QVERIFY(!m_calls.empty());
+        // Not every script leaves both the migration and a merge half done between two commits.
+        for (int tries = 0;; ++seed) {
+            QVERIFY(++tries < 100);
+            qInfo("seed %llu", static_cast<unsigned long long>(seed));
+            m_torture = std::make_unique<Torture>(seed);
+            m_calls = m_torture->calls();
+            QVERIFY(!m_calls.empty());
+            if (m_torture->sawUpkeep())
+                break;
+        }
         // The faults lie below SQLite and below us, or nothing is tested here.
         for (const char call : {'w', 't', 's', 'd', 'c', 'r', 'u', 'm'})
             QVERIFY2(m_calls.find(call) != std::string::npos, std::string(1, call).c_str());

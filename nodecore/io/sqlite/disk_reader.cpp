@@ -1,0 +1,76 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "nodecore/io/sqlite/disk_reader.h"
+
+#include "nodecore/io/sqlite/segments/lookup.h"
+
+namespace ringmaster {
+
+Result<std::unique_ptr<DiskReader>> DiskReader::on(std::unique_ptr<Connection> connection)
+{
+    Connection& shared = *connection;
+    Result<std::unique_ptr<KeyedReader>> rows = KeyedReader::on(std::move(connection));
+    if (!rows)
+        return tl::make_unexpected(rows.error());
+    std::unique_ptr<DiskReader> made(new DiskReader(std::move(*rows), shared));
+    Result<segments::Manifest> manifest = segments::loadManifest(made->m_blobs);
+    if (!manifest)
+        return tl::make_unexpected(manifest.error());
+    made->m_manifest = std::make_shared<segments::SharedManifest>(std::move(*manifest));
+    return made;
+}
+
+Result<Value> DiskReader::read(Area area, const QByteArray& name)
+{
+    return m_manifest->read([&](const segments::Manifest& manifest) { return readIn(manifest, area, name); });
+}
+
+Result<Value> DiskReader::readIn(const segments::Manifest& manifest, Area area, const QByteArray& name)
+{
+    const segments::Place place{area, name};
+    const segments::Stripe* const stripe =
+        manifest.covers(place) ? manifest.stripes[segments::stripeOf(area)].get() : nullptr;
+    if (stripe ? !segments::mayHold(*stripe, place) : !m_names.mayContain(area, name)) {
+        ++m_counters.savedReads;
+        return Value();
+    }
+    ++m_counters.diskReads;
+    Result<Value> value = stripe ? segments::find(m_blobs, *stripe, place) : m_rows->read(area, name);
+    if (!value)
+        return failure(ErrorCode::Damaged, value.error().message);
+    m_counters.vainReads += value->present ? 0 : 1;
+    return value;
+}
+
+void DiskReader::noteWritten(Area area, QByteArrayView name)
+{
+    if (m_filtersObjects || !isSlot(area))
+        m_names.add(area, name);
+}
+
+bool DiskReader::isFilterOutdated(quint64 objects) const
+{
+    if (!m_filtersObjects)
+        return m_names.isOutdated(0);
+    return m_names.isOutdated(objects) || m_manifest->current()->coversAllObjects();
+}
+
+void DiskReader::restartFilter(const std::vector<SlotSummary>& slots)
+{
+    m_filtersObjects = !m_manifest->current()->coversAllObjects();
+    m_names.restart(m_filtersObjects ? slots : std::span<const SlotSummary>());
+}
+
+StoreCounters DiskReader::counters() const
+{
+    StoreCounters counters = m_counters;
+    counters.filterBytes = m_names.bytes();
+    for (const auto manifest = m_manifest->current(); const auto& stripe : manifest->stripes) {
+        for (const segments::Run& run : stripe->runs) {
+            for (const segments::Segment& segment : run.segments)
+                counters.filterBytes += static_cast<quint64>(segment.filter().size());
+        }
+    }
+    return counters;
+}
+
+} // namespace ringmaster

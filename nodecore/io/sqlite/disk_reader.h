@@ -1,0 +1,54 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Reads what has been folded, from segments or from the keyed table, with a read-only connection. Filters in
+// memory answer for most records that do not exist. Used by the owner's thread.
+#pragma once
+
+#include "nodecore/io/sqlite/disk_scan.h"
+#include "nodecore/io/sqlite/segments/shared_manifest.h"
+#include "nodecore/io/sqlite/store_counters.h"
+#include "nodecore/io/sqlite/stored_names.h"
+
+namespace ringmaster {
+
+class DiskReader {
+public:
+    // Loads the manifest. Returns Damaged if it cannot be read.
+    [[nodiscard]] static Result<std::unique_ptr<DiskReader>> on(std::unique_ptr<Connection> connection);
+
+    // Returns a Value with present = false if there is no record, and Damaged if it cannot be read.
+    [[nodiscard]] Result<Value> read(Area area, const QByteArray& name);
+    // Returns the Result of attempt(DiskView), which may be called twice.
+    template <class Attempt>
+    auto view(Attempt attempt)
+    {
+        return m_manifest->read([&](const segments::Manifest& manifest) {
+            return attempt(DiskView{*m_rows, m_blobs, manifest});
+        });
+    }
+
+    // The filter of the keyed table; see StoredNames.
+    void noteWritten(Area area, QByteArrayView name);
+    bool isFilterOutdated(quint64 objects) const;
+    void restartFilter(const std::vector<SlotSummary>& slots);
+    [[nodiscard]] bool fillFilter(const Memtable& memtable) { return m_names.fillSome(memtable, *m_rows); }
+
+    const std::shared_ptr<segments::SharedManifest>& manifest() const { return m_manifest; }
+    // Only those of reads and filters.
+    StoreCounters counters() const;
+
+private:
+    DiskReader(std::unique_ptr<KeyedReader> rows, Connection& connection)
+        : m_rows(std::move(rows))
+        , m_blobs(connection)
+    {}
+    Result<Value> readIn(const segments::Manifest& manifest, Area area, const QByteArray& name);
+
+    std::unique_ptr<KeyedReader> m_rows; // owns the connection
+    segments::BlobTables m_blobs;
+    std::shared_ptr<segments::SharedManifest> m_manifest;
+    StoredNames m_names;
+    bool m_filtersObjects = true; // the keyed table had some when m_names was restarted
+    StoreCounters m_counters;
+};
+
+} // namespace ringmaster

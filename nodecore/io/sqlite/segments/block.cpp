@@ -1,0 +1,83 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "nodecore/io/sqlite/segments/block.h"
+
+#include "nodecore/io/sqlite/segments/seal.h"
+
+namespace ringmaster::segments {
+
+namespace {
+
+constexpr quint8 presentFlag = 1;
+constexpr quint8 liveFlag = 2;
+constexpr quint8 largeFlag = 4;
+
+} // namespace
+
+Entry Entry::of(Place place, const Value& value)
+{
+    return {.place = place,
+            .present = value.present,
+            .live = value.live,
+            .size = value.bytes.size(),
+            .bytes = value.bytes};
+}
+
+bool BlockBuilder::hasRoomFor(const Entry& entry) const
+{
+    constexpr qsizetype mostForNumbers = 22;
+    const qsizetype needed = mostForNumbers + entry.place.name.size() + entry.bytes.size();
+    return sealBytes + m_directory.size() + m_values.size() + needed <= maxBytes;
+}
+
+void BlockBuilder::add(const Entry& entry)
+{
+    writePlace(m_directory, entry.place);
+    m_directory.u8((entry.present ? presentFlag : 0) | (entry.live ? liveFlag : 0) |
+                   (entry.largeRow != 0 ? largeFlag : 0));
+    m_directory.varint(static_cast<quint64>(entry.size));
+    if (entry.largeRow != 0)
+        m_directory.varint(entry.largeRow);
+    m_values.raw(entry.bytes);
+}
+
+QByteArray BlockBuilder::take(RowId id)
+{
+    ByteWriter block(maxBytes);
+    block.bytes(sealed(m_directory.result(), id));
+    block.raw(m_values.result());
+    *this = {};
+    return block.take();
+}
+
+std::optional<BlockReader> BlockReader::open(RowId id, QByteArray block)
+{
+    ByteReader from(block);
+    std::optional<QByteArray> directory = unsealed(from.view(BlockBuilder::maxBytes), id);
+    if (!directory)
+        return std::nullopt;
+    BlockReader reader;
+    reader.m_block = std::move(block);
+    reader.m_directory = std::move(*directory);
+    reader.m_entries = ByteReader(reader.m_directory);
+    reader.m_values = QByteArrayView(reader.m_block).last(from.remaining());
+    return reader;
+}
+
+bool BlockReader::read(Entry& entry)
+{
+    entry.place = readPlace(m_entries);
+    const quint8 flags = m_entries.u8();
+    const quint64 size = m_entries.varint();
+    entry.present = (flags & presentFlag) != 0;
+    entry.live = (flags & liveFlag) != 0;
+    entry.largeRow = (flags & largeFlag) != 0 ? m_entries.varint() : 0;
+    const qsizetype most = entry.largeRow != 0 ? maxBatchBytes : m_values.size();
+    if (m_entries.failed() || size > static_cast<quint64>(most))
+        return false;
+    entry.size = static_cast<qsizetype>(size);
+    entry.bytes = m_values.first(entry.largeRow != 0 ? 0 : entry.size);
+    m_values = m_values.sliced(entry.bytes.size());
+    return true;
+}
+
+} // namespace ringmaster::segments

@@ -1,0 +1,66 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// A block: some records in order, which are stored and read together.
+//
+//   block = directory:bytes (sealed), value...
+//   entry = area:var, name:bytes, flags:u8 (1 present, 2 live, 4 large), size:var, row:var (if large)
+//
+// The seal covers only the directory of entries. Values have checksums of their own, so a damaged value costs
+// one key, which the engine repairs.
+#pragma once
+
+#include "nodecore/io/sqlite/segments/place.h"
+
+namespace ringmaster::segments {
+
+using RowId = quint64;
+
+// A larger value has a row of its own, so that merges do not copy it.
+inline constexpr qsizetype maxInlineBytes = 1000;
+
+// One version of a record. It refers to bytes that somebody else owns.
+struct Entry {
+    Place place;
+    bool present = false; // false: a removal marker, which hides older versions
+    bool live = false;
+    qsizetype size = 0;        // of the value
+    QByteArrayView bytes = {}; // empty if the value has a row of its own
+    RowId largeRow = 0;        // 0: it has none
+
+    static Entry of(Place place, const Value& value);
+    qsizetype weight() const { return weightOf(place.name, size); }
+};
+
+class BlockBuilder {
+public:
+    // SQLite keeps 489 bytes of a long row in its B-tree, and the rest on pages of 4 092 bytes. Deleting the
+    // row frees such pages without writing them. A block fills two of them.
+    static constexpr qsizetype maxBytes = 489 + 2 * 4092 - 8;
+
+    bool isEmpty() const { return m_directory.size() == 0; }
+    bool hasRoomFor(const Entry& entry) const;
+    void add(const Entry& entry);
+    // Returns the block, and begins the next one.
+    QByteArray take(RowId id);
+
+private:
+    ByteWriter m_directory{maxBytes};
+    ByteWriter m_values{maxBytes};
+};
+
+class BlockReader {
+public:
+    // Returns nothing if the block is damaged.
+    static std::optional<BlockReader> open(RowId id, QByteArray block);
+
+    bool atEnd() const { return m_entries.remaining() == 0; }
+    // Reads the next entry, which is valid as long as the reader. Returns false if the block is damaged.
+    [[nodiscard]] bool read(Entry& entry);
+
+private:
+    QByteArray m_block;
+    QByteArray m_directory;
+    ByteReader m_entries{{}}; // the rest of the directory
+    QByteArrayView m_values;  // of these entries
+};
+
+} // namespace ringmaster::segments

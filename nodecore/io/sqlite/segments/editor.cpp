@@ -1,0 +1,128 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "nodecore/io/sqlite/segments/editor.h"
+
+#include "nodecore/io/sqlite/segments/lookup.h"
+
+namespace ringmaster::segments {
+
+Result<std::unique_ptr<Editor>> Editor::on(Connection& connection, KeyedTables& keyed, SharedManifest& shared)
+{
+    std::unique_ptr<Editor> made(new Editor(connection, keyed, shared));
+    const Result<RowId> block = made->m_tables.blocks.lastId();
+    const Result<RowId> large = made->m_tables.largeValues.lastId();
+    if (!block || !large)
+        return tl::make_unexpected(block ? large.error() : block.error());
+    made->m_lastBlockId = *block;
+    made->m_lastLargeId = *large;
+    return made;
+}
+
+Result<void> Editor::transact(const std::function<Result<void>()>& edit)
+{
+    Result<void> done =
+        m_keyed.begin().and_then(edit).and_then([this] { return endSegment(); }).and_then([this] {
+            return commit();
+        });
+    if (!done) {
+        m_keyed.rollBack();
+        m_draft = *m_shared.current();
+    }
+    m_edited = {};
+    m_isChanged = false;
+    m_open.reset();
+    return done;
+}
+
+Result<void> Editor::commit()
+{
+    if (!m_isChanged)
+        return m_keyed.commit();
+    return storeManifest(m_tables, *m_shared.current(), m_draft).and_then([this] {
+        return m_shared.publish(m_draft, [this] { return m_keyed.commit(); });
+    });
+}
+
+Stripe& Editor::editStripe(size_t stripe)
+{
+    if (m_edited[stripe] == nullptr) {
+        auto copy = std::make_shared<Stripe>(*m_draft.stripes[stripe]);
+        m_edited[stripe] = copy.get();
+        m_draft.stripes[stripe] = std::move(copy);
+        m_isChanged = true;
+    }
+    return *m_edited[stripe];
+}
+
+void Editor::setBoundary(Place boundary)
+{
+    m_draft.boundary.emplace(boundary);
+    m_isChanged = true;
+}
+
+// The weight only decides when to merge, so damage must not stop the fold.
+Result<qsizetype> Editor::weightReplacedBy(const Change& change)
+{
+    if (change.replacedWeight)
+        return *change.replacedWeight;
+    const Result<Value> old =
+        find(m_tables, *m_draft.stripes[stripeOf(change.area)], {change.area, change.name});
+    if (!old && old.error().code != ErrorCode::Damaged)
+        return tl::make_unexpected(old.error());
+    return old ? weightOf(change.name, *old) : 0;
+}
+
+Result<void> Editor::put(const Change& change)
+{
+    const size_t stripe = stripeOf(change.area);
+    Entry entry = Entry::of({change.area, change.name}, change.next);
+    if (!entry.present && !mayHold(*m_draft.stripes[stripe], entry.place))
+        return {};
+    const Result<qsizetype> replaced = weightReplacedBy(change);
+    if (!replaced)
+        return tl::make_unexpected(replaced.error());
+    editStripe(stripe).deadBytes += *replaced + (entry.present ? 0 : entry.weight());
+    if (entry.size > maxInlineBytes) {
+        entry.bytes = {};
+        entry.largeRow = ++m_lastLargeId;
+        if (Result<void> stored = m_tables.largeValues.insert(entry.largeRow, change.next.bytes); !stored)
+            return stored;
+    }
+    if (!m_open || stripeOf(m_open->first.place().area) != stripe) {
+        if (Result<void> ended = endSegment(); !ended)
+            return ended;
+        m_open = OpenSegment{Bound(entry.place), beginSegment()};
+    }
+    m_open->builder.add(entry);
+    return {};
+}
+
+// A segment continues the newest run if it can. So the steps of one fold make one run, and records that
+// arrive in order, as in a transfer or the migration, need no merge.
+Result<void> Editor::endSegment()
+{
+    if (!m_open)
+        return {};
+    return store(m_open->builder).map([this](Segment segment) {
+        const Place first = m_open->first.place();
+        std::vector<Run>& runs = editStripe(stripeOf(first.area)).runs;
+        if (runs.empty() || runs.back().role != Run::Role::Resting || !runs.back().from(first).empty())
+            runs.emplace_back();
+        runs.back().segments.push_back(std::move(segment));
+        m_open.reset();
+    });
+}
+
+Result<Segment> Editor::store(SegmentBuilder& builder)
+{
+    const RowId id = m_lastBlockId + 1;
+    const std::vector<QByteArray> rows = builder.finish();
+    for (const QByteArray& row : rows) {
+        if (Result<void> stored = m_tables.blocks.insert(++m_lastBlockId, row); !stored)
+            return tl::make_unexpected(stored.error());
+    }
+    if (std::optional<Segment> segment = Segment::decode(id, rows.front()))
+        return std::move(*segment);
+    return m_tables.blocks.damaged(id);
+}
+
+} // namespace ringmaster::segments

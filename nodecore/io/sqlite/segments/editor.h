@@ -1,0 +1,66 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Changes segments and the manifest in transactions. Used by the writer's thread.
+#pragma once
+
+#include "nodecore/io/sqlite/segments/shared_manifest.h"
+#include "nodecore/io/sqlite/tables/keyed_tables.h"
+
+#include <functional>
+
+namespace ringmaster::segments {
+
+class Editor {
+public:
+    // All references must outlive the editor.
+    [[nodiscard]] static Result<std::unique_ptr<Editor>> on(Connection& connection, KeyedTables& keyed,
+                                                            SharedManifest& shared);
+
+    // Runs edit() in a transaction, and publishes the manifest that results. After an error nothing has
+    // changed.
+    [[nodiscard]] Result<void> transact(const std::function<Result<void>()>& edit);
+
+    // Includes the changes of the running transaction.
+    const Manifest& manifest() const { return m_draft; }
+    BlobTables& tables() { return m_tables; }
+    KeyedTables& keyed() { return m_keyed; }
+
+    // The remaining functions may be called only from edit().
+    Stripe& editStripe(size_t stripe);
+    void setBoundary(Place boundary);
+    // Stores the newest version of a record that the manifest covers. Changes must come in ascending order.
+    [[nodiscard]] Result<void> put(const Change& change);
+
+    // For merges. Only one segment may be under construction at a time.
+    SegmentBuilder beginSegment() const { return SegmentBuilder(m_lastBlockId + 1); }
+    [[nodiscard]] Result<Segment> store(SegmentBuilder& builder);
+
+private:
+    Editor(Connection& connection, KeyedTables& keyed, SharedManifest& shared)
+        : m_tables(connection)
+        , m_keyed(keyed)
+        , m_shared(shared)
+        , m_draft(*shared.current())
+    {}
+    Result<qsizetype> weightReplacedBy(const Change& change);
+    Result<void> endSegment();
+    Result<void> commit();
+
+    // The records that put() has collected, all of one stripe.
+    struct OpenSegment {
+        Bound first;
+        SegmentBuilder builder;
+    };
+
+    BlobTables m_tables;
+    KeyedTables& m_keyed;
+    SharedManifest& m_shared;
+    RowId m_lastBlockId = 0;
+    RowId m_lastLargeId = 0;
+    Manifest m_draft;
+    // Of the running transaction:
+    std::array<Stripe*, stripeCount> m_edited{}; // those of m_draft that no reader knows yet
+    bool m_isChanged = false;
+    std::optional<OpenSegment> m_open;
+};
+
+} // namespace ringmaster::segments

@@ -1,0 +1,58 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "nodecore/io/sqlite/segments/lookup.h"
+
+#include "nodecore/base/mutant.h"
+#include "nodecore/io/sqlite/segments/key_filter.h"
+
+#include <QVarLengthArray>
+
+namespace ringmaster::segments {
+
+namespace {
+
+// Returns the segments whose filters have the record, newest first. The filters of a large store are not in
+// the processor's cache, so all are requested before the first is tested.
+QVarLengthArray<const Segment*, 32> candidatesFor(const Stripe& stripe, Place place)
+{
+    const quint64 hash = filterHashOf(place);
+    QVarLengthArray<const Segment*, 32> found;
+    if (isMutant(Mutant::FilterForgetsKeys) && hash % 8 == 0)
+        return found;
+    for (auto run = stripe.runs.rbegin(); run != stripe.runs.rend(); ++run) {
+        const std::span<const Segment> rest = run->from(place);
+        if (rest.empty() || place <= run->after.place())
+            continue;
+        prefetch(rest.front().filter(), hash);
+        found.append(&rest.front());
+    }
+    found.removeIf([hash](const Segment* segment) { return !mayContain(segment->filter(), hash); });
+    return found;
+}
+
+} // namespace
+
+bool mayHold(const Stripe& stripe, Place place)
+{
+    return !candidatesFor(stripe, place).isEmpty();
+}
+
+Result<Value> find(BlobTables& tables, const Stripe& stripe, Place place)
+{
+    for (const Segment* const segment : candidatesFor(stripe, place)) {
+        const RowId id = segment->blockOf(place);
+        if (id == segment->id())
+            continue;
+        Result<BlockReader> block = tables.readBlock(id);
+        if (!block)
+            return tl::make_unexpected(block.error());
+        for (Entry entry; !block->atEnd() && entry.place < place;) {
+            if (!block->read(entry))
+                return tables.blocks.damaged(id);
+            if (entry.place == place)
+                return tables.valueOf(entry);
+        }
+    }
+    return Value();
+}
+
+} // namespace ringmaster::segments

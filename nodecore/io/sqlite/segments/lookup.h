@@ -1,0 +1,16 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Finds single records in segments.
+#pragma once
+
+#include "nodecore/io/sqlite/segments/manifest.h"
+
+namespace ringmaster::segments {
+
+// False if no run has a version of the record. Reads only memory.
+bool mayHold(const Stripe& stripe, Place place);
+
+// Returns the newest version. Returns Damaged if a block that may have it cannot be read, and never an older
+// version instead.
+[[nodiscard]] Result<Value> find(BlobTables& tables, const Stripe& stripe, Place place);
+
+} // namespace ringmaster::segments

@@ -1,0 +1,127 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "nodecore/io/sqlite/segments/manifest.h"
+
+#include "nodecore/io/sqlite/segments/seal.h"
+
+#include <algorithm>
+#include <numeric>
+
+namespace ringmaster::segments {
+
+namespace {
+
+constexpr RowId firstStripeRow = 1;
+constexpr RowId boundaryRow = firstStripeRow + stripeCount;
+
+template <class Part>
+qint64 bytesOfAll(const std::vector<Part>& parts)
+{
+    return std::accumulate(parts.begin(), parts.end(), qint64{0},
+                           [](qint64 sum, const Part& part) { return sum + part.bytes(); });
+}
+
+QByteArray encodeStripe(const Stripe& stripe)
+{
+    ByteWriter to;
+    to.varint(static_cast<quint64>(stripe.deadBytes));
+    to.varint(stripe.runs.size());
+    for (const Run& run : stripe.runs) {
+        writePlace(to, run.after.place());
+        to.varint(run.segments.size());
+        for (const Segment& segment : run.segments)
+            to.varint(segment.id());
+    }
+    return to.take();
+}
+
+// Calls decode(reader), which must read the row to its end.
+template <class Decode>
+Result<void> decodeRow(BlobTable& table, RowId id, Decode decode)
+{
+    return table.read(id).and_then([&](const QByteArray& row) -> Result<void> {
+        const QByteArray content = unsealed(row, id).value_or(QByteArray());
+        ByteReader from(content);
+        if (Result<void> decoded = decode(from); !decoded || from.finished())
+            return decoded;
+        return table.damaged(id);
+    });
+}
+
+Result<void> loadStripe(ByteReader& from, BlobTable& blocks, Stripe& stripe)
+{
+    stripe.deadBytes = static_cast<qint64>(from.varint());
+    for (quint64 runs = from.count(1, ~quint64{0}); runs > 0; --runs) {
+        Run run{.after = Bound(readPlace(from))};
+        for (quint64 left = from.count(1, ~quint64{0}); left > 0; --left) {
+            const RowId id = from.varint();
+            const Result<QByteArray> index = blocks.read(id);
+            if (!index)
+                return tl::make_unexpected(index.error());
+            std::optional<Segment> segment = Segment::decode(id, *index);
+            if (!segment)
+                return blocks.damaged(id);
+            run.segments.push_back(std::move(*segment));
+        }
+        if (!run.segments.empty())
+            stripe.runs.push_back(std::move(run));
+    }
+    return {};
+}
+
+} // namespace
+
+qint64 Run::bytes() const
+{
+    return bytesOfAll(segments);
+}
+
+std::span<const Segment> Run::from(Place place) const
+{
+    return {std::partition_point(segments.begin(), segments.end(),
+                                 [place](const Segment& each) { return each.last() < place; }),
+            segments.end()};
+}
+
+qint64 Stripe::bytes() const
+{
+    return bytesOfAll(runs);
+}
+
+Result<Manifest> loadManifest(BlobTables& tables)
+{
+    Manifest manifest;
+    if (tables.manifest.lastId() == RowId{0} && tables.blocks.lastId() == RowId{0})
+        return manifest;
+    Result<void> loaded = decodeRow(tables.manifest, boundaryRow, [&](ByteReader& from) {
+        manifest.boundary.emplace(readPlace(from));
+        return Result<void>();
+    });
+    for (size_t i = 0; loaded && i < stripeCount; ++i) {
+        auto stripe = std::make_shared<Stripe>();
+        loaded = decodeRow(tables.manifest, firstStripeRow + i,
+                           [&](ByteReader& from) { return loadStripe(from, tables.blocks, *stripe); });
+        manifest.stripes[i] = std::move(stripe);
+    }
+    return loaded.map([&] { return std::move(manifest); });
+}
+
+// Empty stripes have rows too, so that a missing row is known to be damage.
+Result<void> storeManifest(BlobTables& tables, const Manifest& stored, const Manifest& next)
+{
+    const auto put = [&](RowId id, const QByteArray& content) {
+        return tables.manifest.replace(id, sealed(content, id));
+    };
+    for (size_t i = 0; i < stripeCount; ++i) {
+        if (stored.boundary && stored.stripes[i] == next.stripes[i])
+            continue;
+        if (Result<void> done = put(firstStripeRow + i, encodeStripe(*next.stripes[i])); !done)
+            return done;
+    }
+    if (stored.boundary && stored.boundary->place() == next.boundary->place())
+        return {};
+    ByteWriter boundary;
+    writePlace(boundary, next.boundary->place());
+    return put(boundaryRow, boundary.take());
+}
+
+} // namespace ringmaster::segments

@@ -1,0 +1,87 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "nodecore/io/sqlite/upkeep/upkeep.h"
+
+#include <algorithm>
+
+namespace ringmaster::segments {
+
+namespace {
+
+// Bytes that a merge reads for each byte of the load, times its urgency. Steady overwrites need 3.
+constexpr double mergePace = 4;
+constexpr double mostUrgency = 4;
+// What any transaction writes: the manifest, inner pages, and the list of free pages.
+constexpr qint64 bytesPerTransaction = 32 * 1024;
+
+} // namespace
+
+bool Upkeep::isMigrating() const
+{
+    const Manifest& manifest = m_editor.manifest();
+    return (m_mayMigrate || manifest.boundary) && !manifest.coversAllObjects() && !m_hasDamagedRows;
+}
+
+void Upkeep::review(Space space)
+{
+    m_space = space;
+    if (!m_merge || !isMerging(*m_editor.manifest().stripes[m_merge->stripe]))
+        m_merge = chooseMerge(m_editor.manifest(), space);
+    if (!hasWork())
+        m_bytesDue = 0;
+}
+
+void Upkeep::addLoad(qint64 bytes)
+{
+    if (!hasWork())
+        return;
+    const double pace = m_merge ? mergePace * std::min(m_merge->urgency, mostUrgency) : 1;
+    // Work that was done at rest excuses none now, and a large delete must not hold up the next commit.
+    m_bytesDue = std::max(m_bytesDue, -m_stepBytes) + static_cast<qint64>(pace * static_cast<double>(bytes));
+    m_bytesDue = std::min(m_bytesDue, 64 * m_stepBytes);
+}
+
+// A step needs no sync: if a power failure undoes the step, its inputs are there again.
+Result<void> Upkeep::step()
+{
+    return m_log.setSync(WriteAheadLog::Sync::AtCheckpoints)
+        .and_then([this] { return m_merge ? merge() : migrate(); })
+        .map([this] { review(m_space); });
+}
+
+Result<void> Upkeep::transact(const std::function<Result<StepCost>()>& work)
+{
+    StepCost cost{.readBytes = m_stepBytes, .writtenBytes = m_stepBytes}; // if the work fails
+    Result<void> done = m_editor.transact([&] { return work().map([&](StepCost found) { cost = found; }); });
+    const qint64 logged = cost.writtenBytes + bytesPerTransaction;
+    m_log.count({.likely = logged, .atMost = 2 * logged});
+    m_bytesDue -= cost.readBytes;
+    return done;
+}
+
+Result<void> Upkeep::merge()
+{
+    Result<void> done = transact([this] { return stepMerge(m_editor, *m_merge, m_stepBytes); });
+    if (done || done.error().code != ErrorCode::Damaged)
+        return done;
+    return transact([this] {
+        abandonMerge(m_editor.editStripe(m_merge->stripe), *m_merge);
+        return StepCost();
+    });
+}
+
+Result<void> Upkeep::migrate()
+{
+    if (!m_editor.manifest().boundary) {
+        const Result<bool> isRaised = raiseSchema(m_connection, m_editor, m_log);
+        if (!isRaised)
+            return tl::make_unexpected(isRaised.error());
+        if (!*isRaised)
+            return failure(ErrorCode::Unavailable,
+                           QStringLiteral("Another program is reading the database."));
+    }
+    const Result<void> done = transact([this] { return stepMigration(m_connection, m_editor, m_stepBytes); });
+    m_hasDamagedRows = !done && done.error().code == ErrorCode::Damaged;
+    return m_hasDamagedRows ? Result<void>() : done;
+}
+
+} // namespace ringmaster::segments

@@ -1,0 +1,52 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The writer's background work on segments: one merge at a time, and the migration while no merge is due.
+//
+// Under load the work keeps pace with the writes, so that its cost is spread evenly over all commits. Damage
+// ends only the merge or the migration that meets it. Used by the writer's thread.
+#pragma once
+
+#include "nodecore/io/sqlite/upkeep/migration.h"
+
+namespace ringmaster::segments {
+
+class Upkeep {
+public:
+    // stepBytes: about how much one transaction reads. All references must outlive this object.
+    Upkeep(Connection& connection, Editor& editor, WriteAheadLog& log, qint64 stepBytes)
+        : m_connection(connection)
+        , m_editor(editor)
+        , m_log(log)
+        , m_stepBytes(stepBytes)
+    {}
+
+    // Lets the migration begin. One that has begun goes on without this.
+    void allowMigration() { m_mayMigrate = true; }
+    // Looks for a merge that is due. Call this when runs were added or the space has changed.
+    void review(Space space);
+    // Clients have written or deleted this much.
+    void addLoad(qint64 bytes);
+
+    bool hasWork() const { return m_merge || isMigrating(); }
+    // True if the work has fallen behind the load.
+    bool isDue() const { return hasWork() && m_bytesDue >= 0; }
+    // Runs one transaction; hasWork() must be true. After an error nothing has changed.
+    [[nodiscard]] Result<void> step();
+
+private:
+    bool isMigrating() const;
+    Result<void> merge();
+    Result<void> migrate();
+    Result<void> transact(const std::function<Result<StepCost>()>& work);
+
+    Connection& m_connection;
+    Editor& m_editor;
+    WriteAheadLog& m_log;
+    const qint64 m_stepBytes;
+    std::optional<MergePlan> m_merge;
+    Space m_space = Space::Ample;
+    qint64 m_bytesDue = 0; // to read; negative: the work is ahead
+    bool m_mayMigrate = false;
+    bool m_hasDamagedRows = false;
+};
+
+} // namespace ringmaster::segments
