@@ -84,12 +84,21 @@ add_dependencies(ui_check_on_nodes_test ringnode_mutant)
 # ringsim_mutants with the store on disk in one node of each run, for mutants of that store.
 get_target_property(io_sources ringmaster_io SOURCES)
 list(FILTER io_sources INCLUDE REGEX "/io/(sqlite/|files/|os/blocks)")
-add_executable(ringsim_sqlite_mutants mutants_main.cpp sqlite_disks.cpp sqlite_disk.cpp sqlite_disk.h
-    ${io_sources})
-target_link_libraries(ringsim_sqlite_mutants PRIVATE ringmaster_sim ringmaster_engine_mutants Qt6::Sql)
-ringmaster_quick(ringsim_sqlite_mutants ${ringmaster_core_headers})
+add_library(ringmaster_sqlite_mutants STATIC ${io_sources})
+target_link_libraries(ringmaster_sqlite_mutants PUBLIC ringmaster_sim ringmaster_engine_mutants Qt6::Sql)
+ringmaster_quick(ringmaster_sqlite_mutants ${ringmaster_core_headers})
+add_executable(ringsim_sqlite_mutants mutants_main.cpp sqlite_disks.cpp sqlite_disk.cpp sqlite_disk.h)
+target_link_libraries(ringsim_sqlite_mutants PRIVATE ringmaster_sqlite_mutants)
+ringmaster_quick(ringsim_sqlite_mutants SAME_AS ringmaster_sqlite_mutants)
 add_test(NAME sim_sqlite_mutants COMMAND ringsim_sqlite_mutants --mutant disk --jobs 2)
 set_tests_properties(sim_sqlite_mutants PROPERTIES LABELS sim TIMEOUT 1800 PROCESSORS 2)
+
+# The simulator's stores are too small for the mutants of segments, so the tests of segments have to catch these.
+add_executable(sim_segment_mutants_test segment_mutants_test.cpp)
+target_link_libraries(sim_segment_mutants_test PRIVATE ringmaster_sqlite_mutants ringmaster_sim ringmaster_engine_mutants Qt6::Test)
+set_target_properties(sim_segment_mutants_test PROPERTIES RUNTIME_OUTPUT_DIRECTORY "${CMAKE_BINARY_DIR}/tests")
+add_test(NAME sim_segment_mutants_test COMMAND sim_segment_mutants_test)
+set_tests_properties(sim_segment_mutants_test PROPERTIES LABELS sim TIMEOUT 300)
 
 foreach(path answers checkers conditions feed/reader_checker simulation store_checker)
     get_filename_component(name ${path} NAME)

@@ -21,7 +21,8 @@ Result<std::unique_ptr<DiskReader>> DiskReader::on(std::unique_ptr<Connection> c
 
 Result<Value> DiskReader::read(Area area, const QByteArray& name)
 {
-    return m_manifest->read([&](const segments::Manifest& manifest) { return readIn(manifest, area, name); });
+    return m_manifest->read(area,
+                            [&](const segments::Manifest& manifest) { return readIn(manifest, area, name); });
 }
 
 Result<Value> DiskReader::readIn(const segments::Manifest& manifest, Area area, const QByteArray& name)

@@ -19,10 +19,14 @@ public:
     [[nodiscard]] Result<Value> read(Area area, const QByteArray& name);
     // Returns the Result of attempt(DiskView), which may be called twice.
     template <class Attempt>
-    auto view(Attempt attempt)
+    auto view(const std::vector<SlotSummary>& slots, Attempt attempt)
     {
-        return m_manifest->read([&](const segments::Manifest& manifest) {
-            return attempt(DiskView{*m_rows, m_blobs, manifest});
+        return m_manifest->read(slotCount - 1, [&](const segments::Manifest& manifest) {
+            return attempt(DiskView{.rows = *m_rows,
+                                    .blobs = m_blobs,
+                                    .manifest = manifest,
+                                    .cache = &m_scanned,
+                                    .slots = slots});
         });
     }
 
@@ -46,6 +50,7 @@ private:
     std::unique_ptr<KeyedReader> m_rows; // owns the connection
     segments::BlobTables m_blobs;
     std::shared_ptr<segments::SharedManifest> m_manifest;
+    segments::BlockCache m_scanned;
     StoredNames m_names;
     bool m_filtersObjects = true; // the keyed table had some when m_names was restarted
     StoreCounters m_counters;

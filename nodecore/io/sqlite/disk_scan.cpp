@@ -3,6 +3,13 @@
 
 namespace ringmaster {
 
+namespace {
+
+// Summaries have no checksum, so a scan relies on them only when it has passed this many removal markers.
+constexpr int markersBeforeLeaps = 4096;
+
+} // namespace
+
 DiskScan::~DiskScan()
 {
     if (m_isInRows)
@@ -42,7 +49,7 @@ Result<std::optional<Row>> DiskScan::nextInSegments()
         if (!m_cursor) {
             const segments::Place after{m_first, m_after ? QByteArrayView(*m_after) : QByteArrayView()};
             m_cursor.emplace(m_disk.blobs, m_disk.manifest.stripes[m_stripe]->runs,
-                             segments::Range{after, m_last, m_prefix});
+                             segments::Range{after, m_last, m_prefix, m_disk.cache});
         }
         const Result<bool> hasMore = m_cursor->advance();
         if (!hasMore)
@@ -54,9 +61,22 @@ Result<std::optional<Row>> DiskScan::nextInSegments()
             return m_disk.blobs.valueOf(entry).map([&entry](Value value) {
                 return std::optional(Row{entry.place.area, entry.place.name.toByteArray(), std::move(value)});
             });
+        } else if (++m_markers > markersBeforeLeaps && m_disk.slots[entry.place.area].objects == 0) {
+            leapOverEmptySlots(entry.place.area);
         }
     }
     return std::optional<Row>();
+}
+
+// A dropped range consists of markers until it is merged, and may be as large as the store.
+void DiskScan::leapOverEmptySlots(Area from)
+{
+    while (isSlot(from) && m_disk.slots[from].objects == 0)
+        ++from;
+    m_cursor.reset();
+    m_first = from;
+    m_after.reset();
+    m_stripe = segments::stripeOf(from);
 }
 
 } // namespace ringmaster

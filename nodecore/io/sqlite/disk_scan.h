@@ -13,6 +13,8 @@ struct DiskView {
     KeyedReader& rows;
     segments::BlobTables& blobs;
     const segments::Manifest& manifest;
+    segments::BlockCache* cache;           // may be null
+    const std::vector<SlotSummary>& slots; // of the durable objects
 };
 
 class DiskScan {
@@ -30,6 +32,7 @@ public:
 
 private:
     Result<std::optional<Row>> nextInSegments();
+    void leapOverEmptySlots(Area from);
 
     const DiskView m_disk;
     Area m_first = 0;
@@ -38,6 +41,7 @@ private:
     QByteArray m_prefix;
     size_t m_stripe = 0;
     std::optional<segments::MergingCursor> m_cursor; // in that stripe
+    int m_markers = 0;                               // passed so far
     bool m_isInRows = false;
 };
 

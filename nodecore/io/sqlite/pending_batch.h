@@ -7,7 +7,7 @@
 namespace ringmaster {
 
 struct PendingChange {
-    Change change;          // the writer computes its delta
+    Change change;          // the writer computes its delta, and takes its name
     Value previous;         // the value that the change replaces
     Memtable::Entry* entry; // belongs to the owner; the writer must not use it
     bool replacesDamaged = false;

@@ -190,7 +190,7 @@ Result<void> SqliteStore::recountFor(PendingChange& change)
     const Area area = change.change.area;
     if (!change.replacesDamaged || change.entry->isPending() || m_recounted.contains(area))
         return {};
-    const Result<SlotSummary> others = m_reader->view([&](const DiskView& disk) {
+    const Result<SlotSummary> others = m_reader->view(m_slots, [&](const DiskView& disk) {
         return MergedScan(disk, m_memtable, MergedScan::Version::Durable)
             .summaryWithout(area, change.change.name);
     });
@@ -304,8 +304,11 @@ void SqliteStore::refuse(const std::vector<PendingBatch>& batches, const Error& 
 
 Result<ObjectPage> SqliteStore::pageOf(MergedScan::Version version, const PrefixScan& wanted)
 {
-    return m_reader->view(
-        [&](const DiskView& disk) { return MergedScan(disk, m_memtable, version).page(wanted); });
+    return m_reader->view(m_slots, [&](DiskView disk) {
+        if (version == MergedScan::Version::OnDisk)
+            disk.cache = nullptr;
+        return MergedScan(disk, m_memtable, version).page(wanted);
+    });
 }
 
 Result<std::vector<SideEntry>> SqliteStore::sideScan(SideTable table, const QByteArray& after, int max)
@@ -321,7 +324,7 @@ Result<std::vector<SideEntry>> SqliteStore::durableSide(SideTable table)
 Result<std::vector<SideEntry>> SqliteStore::sideEntries(SideTable table, const QByteArray& after, int max,
                                                         MergedScan::Version version)
 {
-    return m_reader->view([&](const DiskView& disk) {
+    return m_reader->view(m_slots, [&](const DiskView& disk) {
         return MergedScan(disk, m_memtable, version).sideEntries(table, after, max);
     });
 }

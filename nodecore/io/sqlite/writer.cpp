@@ -248,16 +248,21 @@ Result<void> Writer::appendToJournal(const QByteArray& row, bool isSynced)
     return set ? m_tables->appendJournal(m_nextSeq, row) : set;
 }
 
-void Writer::remember(const std::vector<PendingBatch>& batches, qsizetype rowBytes)
+void Writer::remember(std::vector<PendingBatch>& batches, qsizetype rowBytes)
 {
     const qsizetype bytesBefore = m_buffer.bytes;
     const qint64 toFreeBefore = m_bytesToFree;
     m_buffer.addRow(m_nextSeq, rowBytes);
     if (m_fold)
         m_rowsDue += foldPace * m_fold->rowsFor(m_buffer.bytes - bytesBefore);
-    for (const PendingBatch& batch : batches) {
-        for (const PendingChange& pending : batch.changes) {
-            m_buffer.addChange(pending.change);
+    for (PendingBatch& batch : batches) {
+        for (PendingChange& pending : batch.changes) {
+            Change& change = pending.change;
+            m_buffer.addChange({.area = change.area,
+                                .name = std::move(change.name),
+                                .next = change.next,
+                                .delta = change.delta,
+                                .replacedWeight = change.replacedWeight});
             m_bytesToFree +=
                 std::max<qint64>(0, pending.previous.bytes.size() - pending.change.next.bytes.size());
         }
@@ -272,10 +277,12 @@ void Writer::workBetween(bool idle)
     // A wait that was cut short for a merge does not show that the clients have gone.
     const bool isResting = idle && (!m_upkeep->hasWork() || m_settings.now() - m_lastGroup >= idleBeforeFold);
     keepUp();
-    // On a full disk, fold at once, because this frees the space of deleted values.
+    // On a full disk, fold early, because this frees the space of deleted values.
     const bool isFull = m_state == State::Full;
+    const bool isDue = m_buffer.bytes >= m_foldAtBytes ||
+                       (isFull && m_buffer.bytes + m_bytesToFree >= m_settings.reserveBytes / 64);
     if (m_state != State::Failed && m_settings.now() >= m_noFoldBefore) {
-        if (!m_fold && !m_buffer.isEmpty() && (isResting || isFull || m_buffer.bytes >= m_foldAtBytes))
+        if (!m_fold && !m_buffer.isEmpty() && (isResting || isDue))
             beginFold();
         if (m_fold)
             foldWhatIsDue(idle || isFull);
@@ -367,9 +374,11 @@ void Writer::keepUp()
     const auto now = m_settings.now();
     if (!m_upkeep->hasWork() || now < m_noUpkeepBefore)
         return;
-    bool isUnpaced = isFull || now - m_lastGroup >= m_settings.idleBeforeUpkeep;
-    while (m_state != State::Failed && (std::exchange(isUnpaced, false) || m_upkeep->isDue())) {
-        if (const Result<void> done = m_upkeep->step(); !done) {
+    const bool isUnpaced = isFull || now - m_lastGroup >= m_settings.idleBeforeUpkeep;
+    for (int steps = 0; m_state != State::Failed && ((isUnpaced && steps == 0) || m_upkeep->isDue(steps));
+         ++steps) {
+        const bool hasRoom = !m_upkeep->mayGrow() || m_room.hold(4 * m_settings.stepBytes, *m_freePages);
+        if (const Result<void> done = hasRoom ? m_upkeep->step() : tl::make_unexpected(almostFull()); !done) {
             const ErrorCode why = done.error().code;
             if (why != ErrorCode::ReadOnly && why != ErrorCode::Unavailable)
                 return fail(done.error());
@@ -444,6 +453,7 @@ void Writer::tryToRecover()
     if (!done)
         return fail(done.error());
     m_state = State::Ok;
+    reviewUpkeep();
     m_freePages->recount(false);
     m_mailbox.post({WriterEvent::Kind::Recovered, {}, 0, {}});
 }

@@ -77,7 +77,7 @@ private:
     std::optional<std::chrono::milliseconds> patience() const;
     void commit(std::vector<PendingBatch> batches);
     Result<void> appendToJournal(const QByteArray& row, bool isSynced);
-    void remember(const std::vector<PendingBatch>& batches, qsizetype rowBytes);
+    void remember(std::vector<PendingBatch>& batches, qsizetype rowBytes);
     void workBetween(bool idle);
     void beginFold();
     void chooseFoldSize();

@@ -3,6 +3,8 @@
 
 #include "nodecore/io/sqlite/segments/seal.h"
 
+#include <array>
+
 namespace ringmaster::segments {
 
 namespace {
@@ -24,7 +26,7 @@ Entry Entry::of(Place place, const Value& value)
 
 bool BlockBuilder::hasRoomFor(const Entry& entry) const
 {
-    constexpr qsizetype mostForNumbers = 22;
+    constexpr qsizetype mostForNumbers = 24;
     const qsizetype needed = mostForNumbers + entry.place.name.size() + entry.bytes.size();
     return sealBytes + m_directory.size() + m_values.size() + needed <= maxBytes;
 }
@@ -43,7 +45,10 @@ void BlockBuilder::add(const Entry& entry)
 QByteArray BlockBuilder::take(RowId id)
 {
     ByteWriter block(maxBytes);
-    block.bytes(sealed(m_directory.result(), id));
+    const QByteArray directory = sealed(m_directory.result(), id);
+    block.u16(static_cast<quint16>(directory.size()));
+    block.u16(static_cast<quint16>(directory.size()));
+    block.raw(directory);
     block.raw(m_values.result());
     *this = {};
     return block.take();
@@ -52,14 +57,20 @@ QByteArray BlockBuilder::take(RowId id)
 std::optional<BlockReader> BlockReader::open(RowId id, QByteArray block)
 {
     ByteReader from(block);
-    std::optional<QByteArray> directory = unsealed(from.view(BlockBuilder::maxBytes), id);
+    const std::array<qsizetype, 2> lengths{from.u16(), from.u16()};
+    const QByteArrayView rest = QByteArrayView(block).last(from.remaining());
+    std::optional<QByteArray> directory;
+    for (const qsizetype length : lengths) {
+        if (!directory && length <= rest.size())
+            directory = unsealed(rest.first(length), id);
+    }
     if (!directory)
         return std::nullopt;
     BlockReader reader;
     reader.m_block = std::move(block);
     reader.m_directory = std::move(*directory);
     reader.m_entries = ByteReader(reader.m_directory);
-    reader.m_values = QByteArrayView(reader.m_block).last(from.remaining());
+    reader.m_values = rest.sliced(sealBytes + reader.m_directory.size());
     return reader;
 }
 

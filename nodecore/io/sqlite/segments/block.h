@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // A block: some records in order, which are stored and read together.
 //
-//   block = directory:bytes (sealed), value...
+//   block = length:u16, the same length:u16, directory (sealed), value...
 //   entry = area:var, name:bytes, flags:u8 (1 present, 2 live, 4 large), size:var, row:var (if large)
 //
 // The seal covers only the directory of entries. Values have checksums of their own, so a damaged value costs

@@ -5,9 +5,19 @@
 
 namespace ringmaster::segments {
 
+Result<BlockReader> BlockCache::read(BlobTables& tables, RowId id)
+{
+    if (const BlockReader* const known = m_blocks.object(id))
+        return *known;
+    Result<BlockReader> block = tables.readBlock(id);
+    if (block)
+        m_blocks.insert(id, new BlockReader(*block));
+    return block;
+}
+
 RunCursor::RunCursor(BlobTables& tables, const Run& run, const Range& range)
     : m_tables(tables)
-    , m_range{std::max(range.after, run.after.place()), range.last, range.prefix}
+    , m_range{std::max(range.after, run.after.place()), range.last, range.prefix, range.cache}
     , m_segments(run.from(m_range.after))
 {}
 
@@ -40,7 +50,8 @@ Result<void> RunCursor::advance()
         m_atEnd = !chooseNextBlock();
         if (m_atEnd)
             return {};
-        Result<BlockReader> block = m_tables.readBlock(m_blockId);
+        Result<BlockReader> block =
+            m_range.cache ? m_range.cache->read(m_tables, m_blockId) : m_tables.readBlock(m_blockId);
         if (!block)
             return tl::make_unexpected(block.error());
         m_block = std::move(*block);

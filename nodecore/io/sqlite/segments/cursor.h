@@ -4,12 +4,24 @@
 
 #include "nodecore/io/sqlite/segments/manifest.h"
 
+#include <QCache>
+
 namespace ringmaster::segments {
+
+// Recently scanned blocks. A block spans many slots, and scans often go slot by slot.
+class BlockCache {
+public:
+    [[nodiscard]] Result<BlockReader> read(BlobTables& tables, RowId id);
+
+private:
+    QCache<RowId, BlockReader> m_blocks{64};
+};
 
 struct Range {
     Place after = {};
     Area last = slotCount - 1;
-    QByteArrayView prefix = {}; // only names that begin with it
+    QByteArrayView prefix = {};  // only names that begin with it
+    BlockCache* cache = nullptr; // none: every block comes from the disk
 };
 
 // Reads no block outside the range, so damage there does not matter.

@@ -19,6 +19,7 @@ Result<std::unique_ptr<Editor>> Editor::on(Connection& connection, KeyedTables& 
 
 Result<void> Editor::transact(const std::function<Result<void>()>& edit)
 {
+    const bool hadMetDamage = m_hasMetDamage;
     Result<void> done =
         m_keyed.begin().and_then(edit).and_then([this] { return endSegment(); }).and_then([this] {
             return commit();
@@ -30,7 +31,8 @@ Result<void> Editor::transact(const std::function<Result<void>()>& edit)
     m_edited = {};
     m_isChanged = false;
     m_open.reset();
-    return done;
+    // SQLite writes nothing more in a transaction that has read a damaged page.
+    return m_hasMetDamage && !hadMetDamage ? transact(edit) : done;
 }
 
 Result<void> Editor::commit()
@@ -59,16 +61,16 @@ void Editor::setBoundary(Place boundary)
     m_isChanged = true;
 }
 
-// The weight only decides when to merge, so damage must not stop the fold.
-Result<qsizetype> Editor::weightReplacedBy(const Change& change)
+// A change from the journal of an earlier process may have been folded already. Writing it again would be
+// correct, but nobody has reserved the space.
+Result<Value> Editor::storedBefore(const Change& change)
 {
-    if (change.replacedWeight)
-        return *change.replacedWeight;
-    const Result<Value> old =
+    if (change.replacedWeight || m_hasMetDamage)
+        return Value();
+    Result<Value> stored =
         find(m_tables, *m_draft.stripes[stripeOf(change.area)], {change.area, change.name});
-    if (!old && old.error().code != ErrorCode::Damaged)
-        return tl::make_unexpected(old.error());
-    return old ? weightOf(change.name, *old) : 0;
+    m_hasMetDamage = !stored && stored.error().code == ErrorCode::Damaged;
+    return stored;
 }
 
 Result<void> Editor::put(const Change& change)
@@ -77,15 +79,16 @@ Result<void> Editor::put(const Change& change)
     Entry entry = Entry::of({change.area, change.name}, change.next);
     if (!entry.present && !mayHold(*m_draft.stripes[stripe], entry.place))
         return {};
-    const Result<qsizetype> replaced = weightReplacedBy(change);
-    if (!replaced)
-        return tl::make_unexpected(replaced.error());
-    editStripe(stripe).deadBytes += *replaced + (entry.present ? 0 : entry.weight());
+    const Result<Value> stored = storedBefore(change);
+    if (!stored || (stored->present && *stored == change.next))
+        return stored.map([](const Value&) {});
+    editStripe(stripe).deadBytes +=
+        change.replacedWeight.value_or(weightOf(change.name, *stored)) + (entry.present ? 0 : entry.weight());
     if (entry.size > maxInlineBytes) {
         entry.bytes = {};
         entry.largeRow = ++m_lastLargeId;
-        if (Result<void> stored = m_tables.largeValues.insert(entry.largeRow, change.next.bytes); !stored)
-            return stored;
+        if (Result<void> done = m_tables.largeValues.insert(entry.largeRow, change.next.bytes); !done)
+            return done;
     }
     if (!m_open || stripeOf(m_open->first.place().area) != stripe) {
         if (Result<void> ended = endSegment(); !ended)

@@ -17,6 +17,7 @@ public:
 
     // Runs edit() in a transaction, and publishes the manifest that results. After an error nothing has
     // changed.
+    // edit() may be called twice.
     [[nodiscard]] Result<void> transact(const std::function<Result<void>()>& edit);
 
     // Includes the changes of the running transaction.
@@ -41,7 +42,7 @@ private:
         , m_shared(shared)
         , m_draft(*shared.current())
     {}
-    Result<qsizetype> weightReplacedBy(const Change& change);
+    Result<Value> storedBefore(const Change& change);
     Result<void> endSegment();
     Result<void> commit();
 
@@ -56,6 +57,7 @@ private:
     SharedManifest& m_shared;
     RowId m_lastBlockId = 0;
     RowId m_lastLargeId = 0;
+    bool m_hasMetDamage = false; // in storedBefore(), which then looks nothing up any more
     Manifest m_draft;
     // Of the running transaction:
     std::array<Stripe*, stripeCount> m_edited{}; // those of m_draft that no reader knows yet

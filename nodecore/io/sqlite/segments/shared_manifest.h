@@ -3,8 +3,8 @@
 //
 // A merge may delete a block that a reader is about to read. Ids are not used twice while the store is open,
 // so such a read fails; it cannot return other records. It is then repeated while the writer is kept from
-// committing. A row that the migration has deleted would look absent instead, so until the migration is
-// complete, every read keeps the writer from committing a manifest.
+// committing a manifest. A row that the migration has deleted would look absent instead, so objects in rows
+// are always read that way.
 #pragma once
 
 #include "nodecore/io/sqlite/segments/manifest.h"
@@ -25,11 +25,12 @@ public:
         return m_current;
     }
 
-    // Returns the Result of attempt(manifest), which may be called twice.
+    // Returns the Result of attempt(manifest), which may be called twice. last: the last area that it reads.
     template <class Attempt>
-    auto read(Attempt attempt) const
+    auto read(Area last, Attempt attempt) const
     {
-        if (const auto manifest = current(); manifest->coversAllObjects()) {
+        if (const auto manifest = current();
+            !isSlot(last) || (manifest->boundary && last < manifest->boundary->place().area)) {
             if (auto result = attempt(*manifest))
                 return result;
         }

@@ -98,6 +98,7 @@ Result<Fold::Work> Fold::step(segments::Editor& editor, Work limit)
 {
     Step step{limit, m_progress};
     const Result<void> stored = editor.transact([&] {
+        step = {limit, m_progress};
         return putRecords(editor, step)
             .and_then([&] { return putSlots(editor.keyed(), step); })
             .and_then([&] { return removeRows(editor.keyed(), step); });

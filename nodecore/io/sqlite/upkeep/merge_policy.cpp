@@ -65,16 +65,19 @@ MergePlan planFor(size_t number, const Stripe& stripe, Space space)
     }
     const size_t first = stripe.runs.size() - sizes.size();
     const bool isScarce = space == Space::Scarce;
-    if (first == 0 && !sizes.empty() && stripe.deadBytes >= (isScarce ? 1 : leastDeadBytes)) {
-        const double share = static_cast<double>(stripe.deadBytes) / static_cast<double>(stripe.bytes());
-        if (isScarce || share >= deadShare)
-            return {.stripe = number,
-                    .firstRun = 0,
-                    .runs = sizes.size(),
-                    .urgency = share / deadShare + (isScarce ? 1 : 0)};
-    }
-    const MergePlan plan = planByGrowth(number, first, sizes);
-    return plan.runs == 0 && sizes.size() >= tooManyRuns ? planByCount(number, first, sizes) : plan;
+    // Above damage, the dead bytes may be out of reach.
+    const bool canFree = first == 0 ? !sizes.empty() : isScarce && sizes.size() > 1;
+    const double dead =
+        canFree ? static_cast<double>(stripe.deadBytes) / static_cast<double>(stripe.bytes()) : 0;
+    const MergePlan whole{
+        .stripe = number, .firstRun = first, .runs = sizes.size(), .urgency = dead / deadShare};
+    if (whole.urgency >= 1 && stripe.deadBytes >= leastDeadBytes)
+        return whole;
+    if (const MergePlan plan = planByGrowth(number, first, sizes); plan.runs > 0)
+        return plan;
+    if (sizes.size() >= tooManyRuns)
+        return planByCount(number, first, sizes);
+    return isScarce ? whole : MergePlan();
 }
 
 } // namespace

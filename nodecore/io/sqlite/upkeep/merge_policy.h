@@ -15,7 +15,7 @@ struct MergePlan {
     size_t stripe = 0;
     size_t firstRun = 0;
     size_t runs = 0;
-    double urgency = 0; // 1: it has just become due
+    double urgency = 0; // 1: it has just become due; less only if space is scarce
 };
 
 enum class Space {

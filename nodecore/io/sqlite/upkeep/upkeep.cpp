@@ -10,6 +10,9 @@ namespace {
 // Bytes that a merge reads for each byte of the load, times its urgency. Steady overwrites need 3.
 constexpr double mergePace = 4;
 constexpr double mostUrgency = 4;
+// A commit waits for more than the usual steps only if the work is this far behind.
+constexpr int usualSteps = 2;
+constexpr qint64 stepsOnCredit = 32;
 // What any transaction writes: the manifest, inner pages, and the list of free pages.
 constexpr qint64 bytesPerTransaction = 32 * 1024;
 
@@ -34,10 +37,15 @@ void Upkeep::addLoad(qint64 bytes)
 {
     if (!hasWork())
         return;
-    const double pace = m_merge ? mergePace * std::min(m_merge->urgency, mostUrgency) : 1;
+    const double pace = m_merge ? mergePace * std::clamp(m_merge->urgency, 1.0, mostUrgency) : 1;
     // Work that was done at rest excuses none now, and a large delete must not hold up the next commit.
     m_bytesDue = std::max(m_bytesDue, -m_stepBytes) + static_cast<qint64>(pace * static_cast<double>(bytes));
-    m_bytesDue = std::min(m_bytesDue, 64 * m_stepBytes);
+    m_bytesDue = std::min(m_bytesDue, 2 * stepsOnCredit * m_stepBytes);
+}
+
+bool Upkeep::isDue(int stepsSinceCommit) const
+{
+    return hasWork() && m_bytesDue >= (stepsSinceCommit < usualSteps ? 0 : stepsOnCredit * m_stepBytes);
 }
 
 // A step needs no sync: if a power failure undoes the step, its inputs are there again.

@@ -28,7 +28,9 @@ public:
 
     bool hasWork() const { return m_merge || isMigrating(); }
     // True if the work has fallen behind the load.
-    bool isDue() const { return hasWork() && m_bytesDue >= 0; }
+    bool isDue(int stepsSinceCommit) const;
+    // True if the next step is one of the migration, which may need more space than it frees.
+    bool mayGrow() const { return !m_merge; }
     // Runs one transaction; hasWork() must be true. After an error nothing has changed.
     [[nodiscard]] Result<void> step();
 

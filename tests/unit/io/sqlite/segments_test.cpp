@@ -2,9 +2,8 @@
 // Segments, their merges and the migration, step by step on a store without a thread.
 #include "nodecore/io/sqlite/segments/key_filter.h"
 #include "nodecore/io/sqlite/segments/seal.h"
-#include "tests/unit/io/sqlite/sqlite_harness.h"
-
-#include <QFile>
+#include "nodecore/io/sqlite/tables/journal_codec.h"
+#include "tests/unit/io/sqlite/stepped_store.h"
 
 #include <map>
 #include <random>
@@ -14,83 +13,6 @@ using namespace ringmaster::contract;
 using namespace Qt::StringLiterals;
 
 namespace {
-
-// Folds after each commit and caches nothing, so that reads come from the disk.
-class SteppedStore : public SqliteHarness {
-public:
-    SteppedStore()
-    {
-        options().hasThread = false;
-        options().durability = Durability::Relaxed;
-        options().foldBytes = 0;
-        options().cacheBytes = 0;
-        options().stepBytes = 20'000;
-        options().now = [this] { return m_now; };
-    }
-
-    // Commits the batch and folds it.
-    void fold(WriteBatch batch)
-    {
-        const quint64 folds = store().counters().folds;
-        store().write(std::move(batch), [](const Result<void>& done) { QVERIFY(done); });
-        for (int steps = 0; store().counters().folds == folds || store().pending() > 0; ++steps) {
-            QVERIFY(steps < 1000);
-            store().workNow();
-            store().deliverNow();
-        }
-    }
-    void rest(int steps = 200)
-    {
-        for (; steps > 0; --steps) {
-            m_now += std::chrono::seconds(1);
-            store().workNow();
-            store().deliverNow();
-        }
-    }
-    segments::Stripe stripe() { return *store().manifest()->stripes.front(); }
-
-    // Closes the store, and returns the statement's first value.
-    QVariant sql(const QString& statement)
-    {
-        close();
-        return Connection::open(databasePath(), Connection::Access::ReadWrite)
-            .value()
-            ->value(statement)
-            .value();
-    }
-    void replaceInFile(const QByteArray& from, const QByteArray& to)
-    {
-        close();
-        QFile file(databasePath());
-        QVERIFY(file.open(QIODevice::ReadWrite));
-        QByteArray whole = file.readAll();
-        QVERIFY(whole.contains(from) && file.seek(0));
-        QCOMPARE(file.write(whole.replace(from, to)), file.size());
-    }
-
-private:
-    std::chrono::steady_clock::time_point m_now;
-};
-
-// Keys in slots 0 to 49, which are of one stripe.
-WriteBatch many(const QByteArray& prefix, int count, const QByteArray& value)
-{
-    WriteBatch batch;
-    for (int i = 0; i < count; ++i)
-        batch.putObject(Slot{static_cast<quint16>(i % 50)}, keyOf(prefix + QByteArray::number(i)), value,
-                        true);
-    return batch;
-}
-
-// Writes slot 100's key "k" twice, and damages the block of the newer version beyond correction.
-void damageNewerVersion(SteppedStore& disk)
-{
-    disk.fold(put(100, "k", "old"));
-    WriteBatch batch = put(100, "k", "new");
-    batch.putObject(Slot{100}, keyOf("a long name in the directory"), "v", true);
-    disk.fold(std::move(batch));
-    disk.replaceInFile("a long name in the directory", "A LONG NAME IN THE DIRECTORY");
-}
 
 using Model = std::map<std::pair<int, QByteArray>, QByteArray>;
 
@@ -159,14 +81,7 @@ private Q_SLOTS:
         QVERIFY(std::count_if(hashes.begin() + 1000, hashes.end(), isKnown) < 400);
     }
 
-    void aDamagedBlockLetsNoOlderVersionThrough()
-    {
-        SteppedStore disk;
-        damageNewerVersion(disk);
-        const auto read = disk.store().durableObject(Slot{100}, keyOf("k"));
-        QVERIFY(!read && read.error().code == ErrorCode::Damaged);
-        QVERIFY(!scanAll(disk.store()));
-    }
+    void aDamagedBlockLetsNoOlderVersionThrough() { QVERIFY(aDamagedBlockFailsItsReads()); }
 
     void mergesGoOnAboveADamagedBlock()
     {
@@ -208,17 +123,35 @@ private Q_SLOTS:
         QVERIFY(!opened && opened.error().code == ErrorCode::Damaged);
     }
 
-    void aRemovalOutlivesMergesThatLeaveOutTheRemovedValue()
+    void aRemovedValueDoesNotReturn() { QVERIFY(aRemovalOutlivesAMerge()); }
+
+    // A full disk has no room for them.
+    void aFoldThatIsRepeatedAfterAKillWritesNoRecordTwice()
     {
         SteppedStore disk;
-        disk.fold(many("old", 2000, QByteArray(100, 'v')));
-        disk.fold(removal(7, "old7"));
-        for (int i = 0; i < 10; ++i)
-            disk.fold(many(QByteArray::number(i) + '-', 50, "v"));
+        const QByteArray value(5000, 'v');
+        disk.fold(put(1, "k", value));
+        JournalEncoder row;
+        row.add({.area = 1, .name = "k", .next = {true, true, value}, .delta = {}});
+        disk.sql(u"INSERT INTO journal VALUES(1, x'%1')"_s.arg(QLatin1String(row.take().toHex())));
         disk.rest();
-        QVERIFY(disk.stripe().runs.size() < 8);
-        disk.reopen();
-        QCOMPARE(durable(disk.store(), 7, "old7"), Bytes());
+        QCOMPARE(disk.sql(u"SELECT count(*) FROM journal"_s).toInt(), 0);
+        QCOMPARE(disk.sql(u"SELECT max(id) FROM large_values"_s).toInt(), 1);
+    }
+
+    void aScanLeapsOverSlotsThatHaveOnlyRemovals()
+    {
+        SteppedStore disk;
+        WriteBatch batch = many("k", 10'000, "v");
+        WriteBatch removals;
+        for (const WriteBatch::ObjectChange& change : batch.objects) {
+            if (change.slot.value % 49 != 0 && change.key.bytes() != "k40")
+                removals.removeObject(change.slot, change.key);
+        }
+        disk.fold(std::move(batch));
+        disk.fold(std::move(removals));
+        QVERIFY(disk.stripe().deadBytes > 100'000);
+        QCOMPARE(scanAll(disk.store()).value().size(), size_t{401});
     }
 
     void overwrittenValuesGiveTheirSpaceBack()
