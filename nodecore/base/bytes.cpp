@@ -4,6 +4,8 @@
 #include <QStringDecoder>
 #include <QtEndian>
 
+#include <bit>
+
 namespace ringmaster {
 
 namespace {
@@ -31,11 +33,10 @@ void ByteWriter::u64(quint64 value)
 
 void ByteWriter::varint(quint64 value)
 {
-    while (value >= 0x80) {
-        u8(static_cast<quint8>(value | 0x80));
-        value >>= 7;
-    }
-    u8(static_cast<quint8>(value));
+    char* next = extend((std::bit_width(value | 1) + 6) / 7);
+    for (; value >= 0x80; value >>= 7)
+        *next++ = static_cast<char>(value | 0x80);
+    *next = static_cast<char>(value);
 }
 
 void ByteWriter::bytes(QByteArrayView value)
@@ -100,16 +101,19 @@ quint64 ByteReader::u64()
 quint64 ByteReader::varint()
 {
     quint64 value = 0;
-    for (int shift = 0; shift < 64; shift += 7) {
-        const quint8 byte = u8();
+    const char* next = m_rest.begin();
+    for (int shift = 0; shift < 64 && !m_failed && next != m_rest.end(); shift += 7) {
+        const auto byte = static_cast<quint8>(*next++);
         const quint64 bits = byte & 0x7f;
         const bool overflows = shift == 63 && bits > 1;
         const bool padded = shift > 0 && byte == 0;
-        if (m_failed || overflows || padded)
+        if (overflows || padded)
             break;
         value |= bits << shift;
-        if ((byte & 0x80) == 0)
+        if ((byte & 0x80) == 0) {
+            m_rest = QByteArrayView(next, m_rest.end());
             return value;
+        }
     }
     m_failed = true;
     return 0;

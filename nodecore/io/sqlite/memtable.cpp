@@ -10,38 +10,32 @@ Memtable::Memtable(qsizetype cacheBytes)
 
 Memtable::Entry* Memtable::find(Area area, const QByteArray& name)
 {
-    Entries& entries = m_areas[area];
-    const auto found = entries.find(QByteArrayView(name));
-    if (found == entries.end())
-        return nullptr;
-    found->second.m_used = true;
-    return &found->second;
+    Entry* const entry = m_areas[area].find(name);
+    if (entry != nullptr)
+        entry->m_used = true;
+    return entry;
 }
 
 const Memtable::Entry* Memtable::next(Area area, std::optional<QByteArrayView> after, Area last) const
 {
     for (; area <= last; ++area, after.reset()) {
-        const Entries& entries = m_areas[area];
-        const auto found = after ? entries.upper_bound(*after) : entries.begin();
-        if (found != entries.end())
-            return &found->second;
+        if (const Entry* const entry = m_areas[area].next(after))
+            return entry;
     }
     return nullptr;
 }
 
-Memtable::Entry& Memtable::entryAt(Area area, const QByteArray& name)
+Memtable::Entry& Memtable::add(Area area, const QByteArray& name)
 {
-    const auto [at, isNew] = m_areas[area].try_emplace(Name(name.begin(), name.end()));
-    if (isNew) {
-        at->second.m_name = &at->first;
-        at->second.m_area = area;
-    }
-    return at->second;
+    auto entry = std::make_unique<Entry>();
+    entry->m_name.append(name.constData(), name.size());
+    entry->m_area = area;
+    return m_areas[area].add(std::move(entry));
 }
 
 Memtable::Entry& Memtable::addClean(Area area, const QByteArray& name, Value value)
 {
-    Entry& entry = entryAt(area, name);
+    Entry& entry = add(area, name);
     entry.m_durable = std::move(value);
     moveTo(Entry::List::Clean, entry);
     return entry;
@@ -76,7 +70,8 @@ void Memtable::rollBack(Entry& entry)
 
 void Memtable::replay(Area area, const QByteArray& name, const Value& value, quint64 seq)
 {
-    commit(entryAt(area, name), value, seq);
+    Entry* const known = m_areas[area].find(name);
+    commit(known != nullptr ? *known : add(area, name), value, seq);
 }
 
 bool Memtable::settle(int most)
@@ -100,8 +95,7 @@ void Memtable::trim()
             continue;
         }
         moveTo(Entry::List::None, entry);
-        Entries& entries = m_areas[entry.m_area];
-        entries.erase(entries.find(entry.name()));
+        m_areas[entry.m_area].erase(entry);
     }
 }
 
@@ -126,9 +120,9 @@ void Memtable::moveTo(Entry::List list, Entry& entry)
 
 qsizetype Memtable::costOf(const Entry& entry)
 {
-    // The map's node, and the overhead of malloc and QByteArray.
-    constexpr qsizetype overhead = sizeof(Entry) + sizeof(Name) + 80;
-    const qsizetype name = entry.m_name->size() > shortNameBytes ? entry.m_name->capacity() : 0;
+    // The overhead of the index, malloc and QByteArray.
+    constexpr qsizetype overhead = sizeof(Entry) + 80;
+    const qsizetype name = entry.m_name.size() > shortNameBytes ? entry.m_name.capacity() : 0;
     return overhead + name + entry.m_durable.bytes.capacity();
 }
 

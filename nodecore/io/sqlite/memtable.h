@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The records in memory: everything that the keyed table does not contain yet, and a cache of the rest.
+// The records in memory: everything that is not folded yet, and a cache of the rest.
 //
-// If there is an entry for a record, the keyed table is not read. An entry is
+// If there is an entry for a record, the disk is not read. An entry is
 //   pending   while a version newer than the durable one waits for its commit;
 //   unfolded  while its durable version is (or may be) only in the journal;
-//   clean     once the keyed table contains the same version. Only clean entries are evicted: the oldest
+//   clean     once that version is folded. Only clean entries are evicted: the oldest
 //             first, with a second chance for used ones (CLOCK; Corbató, "A Paging Experiment with the
 //             Multics System", 1968).
 // An entry may also say that there is no such record.
@@ -12,16 +12,14 @@
 // Not thread-safe. Entries keep their address until trim() evicts them.
 #pragma once
 
-#include "nodecore/io/sqlite/tables/change.h"
+#include "nodecore/io/sqlite/name_index.h"
 
 #include <QVarLengthArray>
-
-#include <map>
 
 namespace ringmaster {
 
 class Memtable {
-    // A look-up mostly waits for memory. So short names are stored in the nodes of the map.
+    // A look-up mostly waits for memory. So short names are stored in their entries.
     static constexpr qsizetype shortNameBytes = 32;
     using Name = QVarLengthArray<char, shortNameBytes>;
 
@@ -29,7 +27,7 @@ public:
     class Entry {
     public:
         Area area() const { return m_area; }
-        QByteArrayView name() const { return *m_name; }
+        QByteArrayView name() const { return m_name; }
         const Value& durable() const { return m_durable; }
         const Value& latest() const { return m_pending > 0 ? m_latest : m_durable; }
         bool isPending() const { return m_pending > 0; }
@@ -41,9 +39,9 @@ public:
 
         Entry* m_before = nullptr; // in its list
         Entry* m_after = nullptr;
+        Name m_name;
         Value m_durable;
-        Value m_latest; // valid if the entry is pending
-        const Name* m_name = nullptr;
+        Value m_latest;           // valid if the entry is pending
         quint64 m_durableSeq = 0; // journal row that contains the durable version
         Area m_area = 0;
         quint32 m_pending = 0; // number of versions that wait for their commit
@@ -59,7 +57,7 @@ public:
     // `last`; nullptr if there is none.
     const Entry* next(Area area, std::optional<QByteArrayView> after, Area last) const;
 
-    // Adds a record as the keyed table has it. There must be no entry for it yet.
+    // Adds a record as the disk has it. There must be no entry for it yet.
     Entry& addClean(Area area, const QByteArray& name, Value value);
     // Makes `next` the latest version. It then waits for commit() or rollBack().
     void stage(Entry& entry, const Value& next);
@@ -70,7 +68,7 @@ public:
     // Adds a durable version from the journal, when the store is opened.
     void replay(Area area, const QByteArray& name, const Value& value, quint64 seq);
 
-    // The keyed table contains the journal up to row seq, so these entries become clean. Each call of
+    // The journal is folded up to row seq, so these entries become clean. Each call of
     // settle() handles at most `most` of them, and returns true if some are left.
     void markFolded(quint64 seq) { m_foldedSeq = seq; }
     bool settle(int most);
@@ -80,13 +78,12 @@ public:
     qsizetype cleanBytes() const { return m_cleanBytes; }
 
 private:
-    using Entries = std::map<Name, Entry, ByBytes>;
     struct EntryList {
         Entry* first = nullptr;
         Entry* last = nullptr;
     };
 
-    Entry& entryAt(Area area, const QByteArray& name);
+    Entry& add(Area area, const QByteArray& name);
     EntryList& listOf(Entry::List list) { return list == Entry::List::Clean ? m_clean : m_unfolded; }
     qsizetype& bytesOf(Entry::List list)
     {
@@ -95,9 +92,9 @@ private:
     void moveTo(Entry::List list, Entry& entry);
     static qsizetype costOf(const Entry& entry);
 
-    std::vector<Entries> m_areas; // by area
-    EntryList m_unfolded;         // ascending by m_durableSeq
-    EntryList m_clean;            // in the order of the clock's hand
+    std::vector<NameIndex<Entry>> m_areas; // by area
+    EntryList m_unfolded;                  // ascending by m_durableSeq
+    EntryList m_clean;                     // in the order of the clock's hand
     quint64 m_foldedSeq = 0;
     qsizetype m_cleanBytes = 0;
     qsizetype m_unfoldedBytes = 0;

@@ -1,0 +1,89 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Owns the memtable's entries of one area, and finds them by name.
+//
+// A look-up mostly waits for memory. A slot seldom has more than a few entries, so the first six share one
+// cache line, with a byte of each name's hash. Further entries go into a tree.
+#pragma once
+
+#include "nodecore/engine/version/checksum.h"
+#include "nodecore/io/sqlite/tables/change.h"
+
+#include <array>
+#include <map>
+#include <memory>
+
+namespace ringmaster {
+
+// Entry::name() must not change.
+template <class Entry>
+class alignas(64) NameIndex {
+public:
+    Entry* find(QByteArrayView name) const
+    {
+        const quint8 tag = tagOf(name);
+        for (size_t i = 0; i < m_count; ++i) {
+            if (m_tags[i] == tag && m_first[i]->name() == name)
+                return m_first[i].get();
+        }
+        if (!m_further)
+            return nullptr;
+        const auto found = m_further->find(name);
+        return found == m_further->end() ? nullptr : found->second.get();
+    }
+
+    // Returns the entry with the least name after that one, or with the least of all; nullptr if there is
+    // none.
+    const Entry* next(std::optional<QByteArrayView> after) const
+    {
+        const Entry* least = nullptr;
+        if (m_further) {
+            const auto found = after ? m_further->upper_bound(*after) : m_further->begin();
+            least = found == m_further->end() ? nullptr : found->second.get();
+        }
+        for (size_t i = 0; i < m_count; ++i) {
+            const QByteArrayView name = m_first[i]->name();
+            if ((!after || ByBytes()(*after, name)) && (!least || ByBytes()(name, least->name())))
+                least = m_first[i].get();
+        }
+        return least;
+    }
+
+    // No other entry may have the name.
+    Entry& add(std::unique_ptr<Entry> entry)
+    {
+        const QByteArrayView name = entry->name();
+        if (m_count < m_first.size()) {
+            m_tags[m_count] = tagOf(name);
+            return *(m_first[m_count++] = std::move(entry));
+        }
+        if (!m_further)
+            m_further = std::make_unique<Tree>();
+        return *m_further->emplace(name, std::move(entry)).first->second;
+    }
+
+    // Destroys the entry.
+    void erase(const Entry& entry)
+    {
+        for (size_t i = 0; i < m_count; ++i) {
+            if (m_first[i].get() != &entry)
+                continue;
+            m_tags[i] = m_tags[--m_count];
+            m_first[i].swap(m_first[m_count]);
+            return m_first[m_count].reset();
+        }
+        m_further->erase(m_further->find(entry.name()));
+        if (m_further->empty())
+            m_further.reset();
+    }
+
+private:
+    using Tree = std::map<QByteArrayView, std::unique_ptr<Entry>, ByBytes>;
+    static quint8 tagOf(QByteArrayView name) { return static_cast<quint8>(checksumOf(name)); }
+
+    std::array<std::unique_ptr<Entry>, 6> m_first;
+    std::array<quint8, 6> m_tags{};
+    quint8 m_count = 0;
+    std::unique_ptr<Tree> m_further;
+};
+
+} // namespace ringmaster
