@@ -128,6 +128,8 @@ private:
     Duration timeToNextRequest();
     void sendNextRequest();
     void requestTree();
+    bool hasBeenEqual(Slot slot, quint64 theirHash) const;
+    void lookAgainIfBusy();
     void requestSlots();
     bool holdsNothingAfter(const ObjectCursor& place) const;
     void requestSync();

@@ -91,7 +91,9 @@ void AntiEntropyAnswers::answerTree(NodeId from, const wire::TreeRequest& reques
                                    [&](quint16 index) { return index < HashTree::widthOf(request.level); });
     if (isReady && sound && request.ringDigest == ringDigestText(m_ports.peers.rings())) {
         reply.sameRing = true;
-        const HashTree tree = slotsSharedWith(from, m_ports.store, m_ports.peers).tree;
+        const HashTree tree = request.level + 1 == HashTree::leafLevel
+                                  ? sharedTreeBelow(request.indices, from, m_ports.store, m_ports.peers)
+                                  : slotsSharedWith(from, m_ports.store, m_ports.peers).tree;
         for (const quint16 index : request.indices) {
             for (int child = 0; child < HashTree::fanOut; ++child)
                 reply.hashes.push_back(tree.at(request.level + 1, index * HashTree::fanOut + child));

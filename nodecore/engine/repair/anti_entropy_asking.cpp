@@ -64,6 +64,28 @@ void AntiEntropy::requestTree()
                 Exchange{});
 }
 
+// If a slot was equal at any time during the round, each node has what the other had at its beginning.
+bool AntiEntropy::hasBeenEqual(Slot slot, quint64 theirHash) const
+{
+    const bool wasEqual = m_round->looks > 0 && !std::ranges::binary_search(m_round->suspects, slot.value);
+    return wasEqual || (theirHash != 0 && theirHash == m_ports.store.slotSummary(slot).hash);
+}
+
+// While clients write, most slots differ only by writes in flight. Another look at the hashes costs much less
+// than listing the keys of these slots.
+void AntiEntropy::lookAgainIfBusy()
+{
+    constexpr int mostLooks = 4;
+    Round& round = *m_round;
+    if (++round.looks >= mostLooks || m_ports.pacing.isQuiet() || m_ports.peers.rings().isChanging())
+        return;
+    round.suspects = std::exchange(round.unequal, {});
+    for (const quint16 slot : round.suspects) {
+        if (round.nodesToAsk.empty() || round.nodesToAsk.back() != slot / HashTree::fanOut)
+            round.nodesToAsk.push_back(slot / HashTree::fanOut);
+    }
+}
+
 void AntiEntropy::handle(NodeId from, const wire::TreeReply& reply)
 {
     if (!takeExchange(from, reply.to))
@@ -72,12 +94,16 @@ void AntiEntropy::handle(NodeId from, const wire::TreeReply& reply)
     if (!round.isDescending() || !reply.sameRing ||
         reply.hashes.size() != round.askedNodes.size() * HashTree::fanOut)
         return endRound(false);
+    const bool isAtSlots = round.level + 1 == HashTree::leafLevel;
     for (size_t i = 0; i < reply.hashes.size(); ++i) {
         const int index =
             round.askedNodes[i / HashTree::fanOut] * HashTree::fanOut + int(i % HashTree::fanOut);
-        if (round.shared.tree.at(round.level + 1, index) != reply.hashes[i])
+        if (round.shared.tree.at(round.level + 1, index) != reply.hashes[i] &&
+            !(isAtSlots && hasBeenEqual(Slot{static_cast<quint16>(index)}, reply.hashes[i])))
             round.unequal.push_back(static_cast<quint16>(index));
     }
+    if (round.nodesToAsk.empty() && isAtSlots)
+        lookAgainIfBusy();
     if (round.nodesToAsk.empty()) {
         ++round.level;
         round.nodesToAsk.assign(round.unequal.begin(), round.unequal.end());

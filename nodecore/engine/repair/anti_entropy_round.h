@@ -46,6 +46,8 @@ struct AntiEntropy::Round {
     std::vector<quint16> askedNodes = {}; // tree nodes of this level whose children were requested
     std::deque<quint16> nodesToAsk = {0}; // tree nodes of this level still to request
     std::vector<quint16> unequal = {};    // tree nodes of the next level that differ
+    std::vector<quint16> suspects = {};   // slots that differed at the last look, ascending
+    int looks = 0;                        // at the hashes of slots
     std::deque<ObjectCursor> slots = {};  // to compare key by key, each from this key on
     std::deque<Key> keys = {};            // to exchange; the sets are read when they are sent
     size_t keysPerRequest = SIZE_MAX;     // lowered if the peer's sets are large
