@@ -182,6 +182,13 @@ std::vector<MutantCase> mutantsOfMembership()
     };
 }
 
+std::vector<MutantCase> mutantsOfBatches()
+{
+    return {{Mutant::AckBatchBeforeCommit, "AckBatchBeforeCommit",
+             "a replica answers a batch after its commit is durable", true,
+             [](const Scenario& scenario) { return scenario.tracesPerSecond.has_value(); }}};
+}
+
 } // namespace
 
 const std::vector<MutantCase>& mutantCases()
@@ -189,6 +196,7 @@ const std::vector<MutantCase>& mutantCases()
     static const std::vector<MutantCase> cases = [] {
         std::vector<MutantCase> all = mutantsOfData();
         std::ranges::copy(mutantsOfMembership(), std::back_inserter(all));
+        std::ranges::copy(mutantsOfBatches(), std::back_inserter(all));
         return all;
     }();
     return cases;

@@ -371,6 +371,15 @@ void drawExpiry(Scenario& scenario)
                      [](const Fault& a, const Fault& b) { return a.begins < b.begins; });
 }
 
+// Uses its own random sequence, so that the rest of the scenario is unaffected.
+void drawBatches(Scenario& scenario)
+{
+    if (scenario.seed % 3 != 2)
+        return;
+    SeededRandom random(scenario.seed ^ 0x62617463686573ULL);
+    scenario.tracesPerSecond = random.chance(0.6) ? 0 : from(random, 1, 3);
+}
+
 } // namespace
 
 bool Scenario::has(FaultKind kind) const
@@ -430,6 +439,7 @@ Scenario drawScenario(quint64 seed)
     drawConditions(scenario);
     drawReplacements(scenario);
     drawExpiry(scenario);
+    drawBatches(scenario);
     drawRemovalsAtOnce(scenario);
     scenario.changeLogBytes = drawChangeLogBytes(seed);
     scenario.operatorPlan = drawOperatorPlan(seed);

@@ -74,6 +74,8 @@ QString describeBounds(const Scenario& scenario)
         parts << QStringLiteral("n%1's clock %2 h off").arg(node + 1).arg(scenario.clockErrors[node] / 1h);
     if (scenario.changeLogBytes > 0)
         parts << QStringLiteral("change logs of %1 bytes").arg(scenario.changeLogBytes);
+    if (scenario.tracesPerSecond)
+        parts << QStringLiteral("batches beyond %1 requests a second").arg(*scenario.tracesPerSecond);
     if (scenario.zones > 0)
         parts << QStringLiteral("%1 zones").arg(scenario.zones);
     if (scenario.rotInFlight > 0)

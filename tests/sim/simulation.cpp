@@ -45,6 +45,7 @@ VirtualClusterConfig clusterFor(const Scenario& scenario)
     config.node.scrubWithin = scrubWithin;
     config.node.removedMayReturn = scenario.removedMayReturn;
     config.node.autoRemoveAfter = scenario.autoRemoveAfter;
+    config.node.tracesPerSecond = scenario.tracesPerSecond.value_or(config.node.tracesPerSecond);
     config.clocksDiffer = true;
     if (diskMaker())
         config.makeDisk = [seed = scenario.seed](int node) { return diskMaker()(seed, node); };

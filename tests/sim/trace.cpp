@@ -114,6 +114,10 @@ struct Details {
     {
         return QStringLiteral("#%1 %2%3").arg(m.to.id.toString()).arg(itemsOf(m.items), textOf(m.error));
     }
+    QString operator()(const wire::WriteBatchRequest& m) const
+    {
+        return QStringLiteral("#%1 %2").arg(m.id.toString()).arg(itemsOf(m.items));
+    }
     QString operator()(const wire::HandoffRequest& m) const
     {
         return QStringLiteral("#%1 %2").arg(m.id.toString()).arg(itemsOf(m.items));

@@ -7,6 +7,7 @@ PendingCall NodeClientPort::write(const WriteOrder& order, ClientCallback<Client
 {
     auto call = std::make_unique<QObject>();
     ClientOptions options;
+    options.trace = true; // also on a busy node
     options.quorum = order.quorum;
     options.idempotencyId = order.idempotencyId;
     options.ttl = order.ttl;
@@ -18,6 +19,7 @@ PendingCall NodeClientPort::read(const Key& key, std::optional<int> quorum, Clie
 {
     auto call = std::make_unique<QObject>();
     ClientOptions options;
+    options.trace = true; // also on a busy node
     options.quorum = quorum;
     m_client.get(key, options, call.get(), std::move(done));
     return call;

@@ -51,7 +51,8 @@ QList<Command> traceCommands()
          1,
          u"Show the steps of a request."_s,
          u"\"put\", \"get\" and \"delete\" print the ID with --trace, and with --trace --json as \"id\" in "
-         "\"trace\". Each node keeps the traces of its last 1000 requests in memory. Exit code 3 if no node "
+         "\"trace\". Each node keeps its last 1000 traces in memory. Under load, not every request gets one. "
+         "Exit code 3 if no node "
          "has the trace."_s,
          {{u"format"_s,
            u"text (default), svg: a drawing, or shiviz: a log for https://bestchai.bitbucket.io/shiviz"_s,

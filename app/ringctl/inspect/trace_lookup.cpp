@@ -19,8 +19,8 @@ ClientError traceNotFound(const QString& id, const QStringList& silent)
     error.status = 404;
     error.word = ErrorWord::Absent;
     error.message =
-        u"No node has the trace %1. Each node keeps the traces of its last 1000 requests in memory."_s.arg(
-            id);
+        u"No node has the trace %1. Each node keeps its last 1000 traces in memory. Under load, only a request with --trace is sure to get one."_s
+            .arg(id);
     if (!silent.isEmpty())
         error.message += u" No answer from %1."_s.arg(silent.join(u", "_s));
     return error;

@@ -25,7 +25,8 @@ bool carriesSets(const wire::Message& message)
 // and ReadReplies go to clients.)
 bool bringsOutdatedSets(const Member& own, const Member* sender, const wire::Message& message)
 {
-    if (!carriesSets(message))
+    // A digest vouches for a set of the sender.
+    if (!carriesSets(message) && !std::holds_alternative<wire::ReadBatchReply>(message))
         return false;
     if (sender && sender->state == MemberState::Left)
         return true;
@@ -45,9 +46,9 @@ bool isAcceptedFrom(const Member& removed, const wire::Message& message)
     return std::visit(
         [&](const auto& m) {
             using M = std::decay_t<decltype(m)>;
-            const bool isOfGivingBack =
-                isAnyOf<M, wire::RingState, wire::Probe, wire::ReadRequest, wire::TreeRequest,
-                        wire::SlotsRequest, wire::SyncRequest, wire::HandoffRequest, wire::HandoffReply>;
+            const bool isOfGivingBack = isAnyOf<M, wire::RingState, wire::Probe, wire::ReadRequest,
+                                                wire::ReadBatchRequest, wire::TreeRequest, wire::SlotsRequest,
+                                                wire::SyncRequest, wire::HandoffRequest, wire::HandoffReply>;
             return std::is_same_v<M, wire::Members> || (removed.mayGiveBack && isOfGivingBack);
         },
         message);

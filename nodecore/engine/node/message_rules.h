@@ -15,15 +15,17 @@ constexpr bool isAnyOf = (std::is_same_v<M, Ms> || ...);
 // Messages that carry sibling sets into this node's store or reads. Each new kind of message belongs in one
 // of the two lists. A ForwardReply carries sets too, but they go only to a client.
 template <class M>
-constexpr bool bringsSets = isAnyOf<M, wire::WriteRequest, wire::SlotsReply, wire::SyncRequest,
-                                    wire::SyncReply, wire::HandoffRequest, wire::ReadReply>;
+constexpr bool bringsSets =
+    isAnyOf<M, wire::WriteRequest, wire::SlotsReply, wire::SyncRequest, wire::SyncReply, wire::HandoffRequest,
+            wire::ReadReply, wire::WriteBatchRequest>;
 template <class M>
 constexpr bool bringsNone =
     isAnyOf<M, wire::ReadRequest, wire::WriteReply, wire::ForwardRequest, wire::ForwardReply,
             wire::KeysRequest, wire::KeysReply, wire::Probe, wire::Members, wire::TreeRequest,
             wire::TreeReply, wire::SlotsRequest, wire::HandoffReply, wire::HintsReturned,
             wire::ReapCheckRequest, wire::ReapCheckReply, wire::ReapRequest, wire::Echo, wire::CountsRequest,
-            wire::CountsReply, wire::RingState, wire::ExpiryCheckRequest, wire::ExpiryCheckReply>;
+            wire::CountsReply, wire::RingState, wire::ExpiryCheckRequest, wire::ExpiryCheckReply,
+            wire::ReadBatchRequest, wire::ReadBatchReply, wire::WriteBatchReply>;
 
 // Returns true if the message carries sets that must not be used, because they may have been deleted and
 // reaped since or because this node has left the ring. sender is null if its record is unknown.

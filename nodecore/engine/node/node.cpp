@@ -69,22 +69,23 @@ Node::Impl::metered(RequestTrace::Kind kind, Request& request,
                         : std::move(result));
         };
     }
-    request.trace = m_traces.begin(kind, request.key, m_ports.clock, request.options.correlation);
-    return
-        [this, kind, key = request.key, trace = request.trace, began = m_ports.clock.now(),
-         correlation = request.options.correlation, done = std::move(done)](RequestResult<Response> result) {
-            if (result)
-                result = acknowledged(std::move(result), kind != RequestTrace::Kind::Get);
-            const MonoTime now = m_ports.clock.now();
-            m_meter.count(kind, now - began, result ? std::nullopt : std::optional(result.error().error.code),
-                          now);
-            m_hotSpots.count(key, m_replica.slot(key), now);
-            m_traces.end(trace, now, result ? QString() : result.error().error.message);
-            QuorumReport& quorum = result ? result->quorum : result.error().quorum;
-            quorum.trace = trace;
-            publish(RequestFinished{kind, key, result.has_value(), now - began, quorum, correlation});
-            done(std::move(result));
-        };
+    TraceBudget::Request begun = m_traceBudget.begin(kind, request.key, request.options);
+    request.trace = begun.trace;
+    return [this, begun = std::move(begun), slot = m_replica.slot(request.key),
+            done = std::move(done)](RequestResult<Response> result) {
+        if (result)
+            result = acknowledged(std::move(result), begun.kind != RequestTrace::Kind::Get);
+        const MonoTime now = m_ports.clock.now();
+        const Duration took = now - begun.began;
+        m_meter.count(begun.kind, took, result ? std::nullopt : std::optional(result.error().error.code),
+                      now);
+        m_hotSpots.count(begun.key, slot, now);
+        QuorumReport& quorum = result ? result->quorum : result.error().quorum;
+        quorum.trace = begun.trace;
+        m_traceBudget.end(begun, quorum, result ? QString() : result.error().error.message, now);
+        publish(RequestFinished{begun.kind, begun.key, result.has_value(), took, quorum, begun.correlation});
+        done(std::move(result));
+    };
 }
 
 // Checks the lease again, because it may have expired during the request.
@@ -399,6 +400,11 @@ std::optional<Error> Node::whyNotToAcknowledge() const
 std::vector<TransferView> Node::transfers() const
 {
     return m_impl->m_antiEntropy.transfers();
+}
+
+void Node::followTraces() const
+{
+    m_impl->m_traceBudget.suspend();
 }
 
 std::vector<RequestTrace> Node::traces(size_t most) const

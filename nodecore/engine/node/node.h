@@ -121,6 +121,7 @@ public:
 
     // TraceService
     std::vector<RequestTrace> traces(size_t most) const override;
+    void followTraces() const override;
     std::optional<RequestTrace> trace(TraceId id) const override;
 
     // ClusterSight

@@ -72,7 +72,7 @@ Node::Impl::Impl(NodeConfig config, NodePorts ports, Remembered remembered, Acto
     , m_meter(ports.clock.now())
     , m_ids(randomForIds(ports))
     , m_began(ports.clock.now())
-    , m_traces(ports.random.next())
+    , m_traces(ports.random.next() / 2) // far below firstUntracedId
     , m_hints(ports.store, m_config.hintLimits)
     , m_history(ports.store, ports.clock, m_timers, m_config.history)
     , m_replica(ports.store, m_hints, ports.clock, m_config.partitioner)
@@ -390,10 +390,12 @@ bool Node::Impl::dispatch(NodeId from, wire::Message message)
             sound = m_membership.handle(from, m);
         else if constexpr (isAnyOf<M, wire::Probe, wire::RingState>)
             m_membership.handle(from, m);
-        else if constexpr (isAnyOf<M, wire::ReadRequest, wire::WriteRequest, wire::KeysRequest>)
+        else if constexpr (isAnyOf<M, wire::ReadRequest, wire::WriteRequest, wire::KeysRequest,
+                                   wire::ReadBatchRequest, wire::WriteBatchRequest>)
             m_service.handle(from, m);
         else if constexpr (isAnyOf<M, wire::ReadReply, wire::WriteReply, wire::KeysReply,
-                                   wire::ForwardRequest, wire::ForwardReply, wire::HintsReturned>)
+                                   wire::ForwardRequest, wire::ForwardReply, wire::HintsReturned,
+                                   wire::ReadBatchReply, wire::WriteBatchReply>)
             m_coordinator.handle(from, std::forward<decltype(m)>(m));
         else if constexpr (isAnyOf<M, wire::HandoffRequest, wire::HandoffReply>)
             m_handoff.handle(from, m);

@@ -109,6 +109,7 @@ public:
     MonoTime m_began;
     HotSpotCounter m_hotSpots{m_began};
     TraceLog m_traces;
+    TraceBudget m_traceBudget{m_traces, m_ports.clock, m_config.tracesPerSecond, m_ids.process()};
     HintStore m_hints;
     VersionHistory m_history;
     Replica m_replica;

@@ -61,6 +61,8 @@ public:
     // Returns the last requests that this node received or coordinated, the latest first.
     virtual std::vector<RequestTrace> traces(size_t most) const = 0;
     virtual std::optional<RequestTrace> trace(TraceId id) const = 0;
+    // Somebody records the requests, so all are traced for the next few seconds, however many there are.
+    virtual void followTraces() const {}
 
 protected:
     ~TraceService() = default;

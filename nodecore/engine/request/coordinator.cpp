@@ -15,6 +15,17 @@ Coordinator::Coordinator(OperationPorts ports, Timers& timers, Store& store, wir
     , m_ids(ids)
     , m_largeReads(largeReads)
     , m_largeWrites(largeWrites)
+    , m_batchedReads({m_ports, timers, ids}, hedgeDelay,
+                     [this](GetRequest request, OperationTime time, GetCallback done) {
+                         beginRead(std::move(request), time, std::move(done), {});
+                     })
+    , m_batchedWrites({m_ports, timers, ids},
+                      {.add =
+                           [this](wire::RequestId id, WriteOperation operation) {
+                               const MonoTime deadline = operation.time().deadline;
+                               track(m_writes, id, std::move(operation), deadline);
+                           },
+                       .feed = [this](wire::RequestId id, const auto& event) { feed(m_writes, id, event); }})
 {}
 
 std::optional<RequestFailure> Coordinator::validate(const RequestOptions& options,
@@ -56,29 +67,32 @@ void Coordinator::get(GetRequest request, GetCallback done)
     request.options = withOwnQuorum(std::move(request.options), m_ports.peers, &Replication::readQuorum);
     const MonoTime deadline = timeLimitsOf(request.options).deadline;
     const Key key = request.key;
-    m_largeReads.admit(key, 0, deadline,
-                       [this, request = std::move(request), deadline,
-                        done = std::move(done)](std::optional<LargeRequests::Permit> permit) mutable {
-                           if (permit)
-                               return beginRead(std::move(request), deadline, std::move(done),
-                                                std::move(*permit));
-                           const Error why = tooManyLargeRequests(QStringLiteral("Nothing was read."));
-                           done(tl::make_unexpected(RequestFailure{why, {}, false}));
-                       });
+    auto begin = [this, request = std::move(request), deadline,
+                  done = std::move(done)](std::optional<LargeRequests::Permit> permit) mutable {
+        if (!permit) {
+            const Error why = tooManyLargeRequests(QStringLiteral("Nothing was read."));
+            return done(tl::make_unexpected(RequestFailure{why, {}, false}));
+        }
+        const OperationTime time{m_ports.clock.now(), deadline}; // began: now, not when the read was queued
+        const bool mayBatch =
+            !permit->isLarge() && isUntraced(request.trace) && !validate(request.options, "r");
+        if (!mayBatch || !m_batchedReads.tryBegin(request, time, done))
+            beginRead(std::move(request), time, std::move(done), std::move(*permit));
+    };
+    m_largeReads.admit(key, 0, deadline, std::move(begin));
 }
 
-void Coordinator::beginRead(GetRequest request, MonoTime deadline, GetCallback done,
+void Coordinator::beginRead(GetRequest request, OperationTime time, GetCallback done,
                             LargeRequests::Permit permit)
 {
     if (std::optional<RequestFailure> refused = validate(request.options, "r"))
         return done(tl::make_unexpected(std::move(*refused)));
     const wire::RequestId id = m_ids.next();
-    const OperationTime time{m_ports.clock.now(), deadline}; // began: now, not when the read was queued
     ReadOperation operation(id, m_ports, std::move(request), time, id.number(), std::move(done));
     operation.start();
     if (operation.finished())
         return; // answered from this node's own copy, or failed
-    track(m_reads, id, std::move(operation), deadline, std::move(permit)).hedge =
+    track(m_reads, id, std::move(operation), time.deadline, std::move(permit)).hedge =
         m_timers.startAt(time.began + hedgeDelay,
                          [this, id] { feed(m_reads, id, [](ReadOperation& running) { running.hedge(); }); });
 }
@@ -87,7 +101,8 @@ void Coordinator::beginAnew(Running<ReadOperation> outdated)
 {
     const MonoTime deadline = outdated.operation.time().deadline;
     ReadOperation::Unanswered read = outdated.operation.abandon();
-    beginRead(std::move(read.request), deadline, std::move(read.done), std::move(outdated.permit));
+    beginRead(std::move(read.request), {m_ports.clock.now(), deadline}, std::move(read.done),
+              std::move(outdated.permit));
 }
 
 void Coordinator::put(PutRequest request, PutCallback done)
@@ -208,6 +223,10 @@ Edit editOf(const PutRequest& request)
 void Coordinator::beginWrite(PutRequest request, OperationTime time, PutCallback done,
                              std::optional<Replica::Minted> earlier, LargeRequests::Permit permit)
 {
+    if (!earlier && !permit.isLarge() && isUntraced(request.trace)) {
+        if (const auto ticket = m_batchedWrites.tryBegin(request, time, done))
+            return mintForBatch(*ticket);
+    }
     const wire::RequestId id = m_ids.next();
     WriteOperation operation(id, m_ports, std::move(request), time, std::move(done));
     if (!operation.start())
@@ -218,6 +237,7 @@ void Coordinator::beginWrite(PutRequest request, OperationTime time, PutCallback
     const RememberedWrites::Name name{write.idempotencyId, write.key};
     const auto minted = [this, id, name](const Result<Replica::Minted>& result) {
         m_remembered.mintFinished(name, result, m_ports.clock.now());
+        m_batchedWrites.flush();
         feed(m_writes, id, [&result](WriteOperation& running) { running.minted(result); });
     };
     const HintOrigin origin{m_ports.peers.self(), write.trace.value};
@@ -227,6 +247,16 @@ void Coordinator::beginWrite(PutRequest request, OperationTime time, PutCallback
         m_ports.replica.mintAsHint(*owner, write.key, editOf(write), origin, minted);
     else
         m_ports.replica.mint(write.key, editOf(write), minted);
+}
+
+void Coordinator::mintForBatch(BatchedWrites::Ticket ticket)
+{
+    const PutRequest& request = BatchedWrites::requestOf(ticket);
+    m_ports.replica.mint(request.key, editOf(request), [this, ticket](Result<Replica::Minted> result) {
+        if (const PutRequest& write = BatchedWrites::requestOf(ticket); !write.idempotencyId.isEmpty())
+            m_remembered.mintFinished({write.idempotencyId, write.key}, result, m_ports.clock.now());
+        m_batchedWrites.minted(ticket, std::move(result));
+    });
 }
 
 void Coordinator::handle(NodeId from, const wire::ReadReply& reply)
@@ -256,6 +286,8 @@ void Coordinator::handle(NodeId from, const wire::HintsReturned& returned)
 std::vector<bool> Coordinator::areInFlight(const std::vector<Key>& keys) const
 {
     QSet<Key> busy;
+    m_batchedReads.addKeysTo(busy);
+    m_batchedWrites.addKeysTo(busy);
     for (const auto& [id, running] : m_reads)
         busy.insert(running.operation.key());
     for (const auto& [id, running] : m_writes)
@@ -279,6 +311,8 @@ std::optional<Key> Coordinator::keyOfRead(wire::RequestId id) const
 void Coordinator::linkLost(NodeId node)
 {
     m_missed.becameUnreachable(node);
+    m_batchedReads.beginAllAnew();
+    m_batchedWrites.linkLost(node);
     const auto tell = [node](auto& running) { running.linkLost(node); };
     feedAll(m_reads, tell);
     feedAll(m_writes, tell);
@@ -292,6 +326,7 @@ void Coordinator::ringChanged()
 {
     m_missed.suspectOwnCopies(m_ports.clock.now());
     m_timers.startAt(m_ports.clock.now(), [this] {
+        m_batchedReads.beginAllAnew();
         feedAll(m_reads, [](auto&) {}); // feed() begins them anew
         feedAll(m_listings, [](auto&) {});
     });

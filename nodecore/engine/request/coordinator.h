@@ -9,16 +9,21 @@
 // A write with an idempotency id always goes to the first reachable primary, so that a retry through another
 // node reaches the coordinator that remembers the first attempt.
 //
+// Small requests that are not traced go in batches while all is well; see batches/usual_case.h.
+//
 // Single-threaded. Each callback is called exactly once, possibly before the call returns.
 #pragma once
 
 #include "nodecore/base/env/timers.h"
+#include "nodecore/engine/request/batches/batched_reads.h"
+#include "nodecore/engine/request/batches/batched_writes.h"
 #include "nodecore/engine/request/keys_operation.h"
 #include "nodecore/engine/request/large_requests.h"
 #include "nodecore/engine/request/missed_writes.h"
 #include "nodecore/engine/request/placement_operation.h"
 #include "nodecore/engine/request/read_operation.h"
 #include "nodecore/engine/request/remembered_writes.h"
+#include "nodecore/engine/request/trace_budget.h"
 #include "nodecore/engine/request/write_operation.h"
 
 #include <unordered_map>
@@ -47,6 +52,8 @@ public:
 
     void handle(NodeId from, const wire::ReadReply& reply);
     void handle(NodeId from, const wire::WriteReply& reply);
+    void handle(NodeId from, const wire::ReadBatchReply& reply) { m_batchedReads.handle(from, reply); }
+    void handle(NodeId from, const wire::WriteBatchReply& reply) { m_batchedWrites.handle(from, reply); }
     void handle(NodeId from, const wire::KeysReply& reply);
     void handle(NodeId from, wire::ForwardRequest request);
     void handle(NodeId from, const wire::ForwardReply& reply);
@@ -111,7 +118,7 @@ private:
     [[nodiscard]] std::optional<RequestFailure> validate(const RequestOptions& options,
                                                          const char* quorumName) const;
     OperationTime timeLimitsOf(const RequestOptions& options) const;
-    void beginRead(GetRequest request, MonoTime deadline, GetCallback done, LargeRequests::Permit permit);
+    void beginRead(GetRequest request, OperationTime time, GetCallback done, LargeRequests::Permit permit);
     void beginPlacement(const std::vector<NodeId>& nodes, PlacementOperation::AskedAs askedAs, const Key& key,
                         Position position, PlacementCallback done);
     void beginListing(KeysOperation::Page page, OperationTime time, KeysCallback done);
@@ -139,6 +146,7 @@ private:
     // again.
     void beginWrite(PutRequest request, OperationTime time, PutCallback done,
                     std::optional<Replica::Minted> earlier, LargeRequests::Permit permit);
+    void mintForBatch(BatchedWrites::Ticket ticket);
     bool isSkippedAsFull(NodeId node, const PutRequest& request) const;
     void forward(PutRequest request, OperationTime time, PutCallback done, LargeRequests::Permit permit);
     void forwardDeadlineReached(wire::RequestId id);
@@ -151,6 +159,8 @@ private:
     wire::RequestIds& m_ids;
     LargeRequests& m_largeReads; // separate from writes: a slow disk must not delay reads
     LargeRequests& m_largeWrites;
+    BatchedReads m_batchedReads;
+    BatchedWrites m_batchedWrites;
     quint64 m_readRepairs = 0;
     Table<ReadOperation> m_reads;
     Table<WriteOperation> m_writes;

@@ -128,9 +128,11 @@ void Coordinator::failForwardedTo(NodeId node)
 
 void Coordinator::handle(NodeId from, wire::ForwardRequest request)
 {
-    m_ports.traces.beginAs(request.trace,
-                           request.content ? RequestTrace::Kind::Put : RequestTrace::Kind::Delete,
-                           request.key, m_ports.clock);
+    if (!isUntraced(request.trace)) {
+        m_ports.traces.beginAs(request.trace,
+                               request.content ? RequestTrace::Kind::Put : RequestTrace::Kind::Delete,
+                               request.key, m_ports.clock);
+    }
     const auto answer = [this, from, to = wire::replyTo(request), trace = request.trace,
                          wantsSteps = request.wantsSteps](RequestResult<PutResponse> result) {
         if (const std::optional<Error> why = m_ports.peers.whyNotToAcknowledge(); why && result)
@@ -142,7 +144,7 @@ void Coordinator::handle(NodeId from, wire::ForwardRequest request)
             reply.steps = traced->steps;
         m_ports.traces.end(trace, m_ports.clock.now(), result ? QString() : result.error().error.message);
         // If the link is gone, the forwarding node has noticed that too and has answered its client.
-        (void)m_ports.transport.send(from, wire::encode(reply));
+        (void)m_ports.transport.send(from, wire::encode(wire::Message(std::move(reply))));
     };
     PutRequest put = putRequestOf(std::move(request));
     const OperationTime time = timeLimitsOf(put.options);

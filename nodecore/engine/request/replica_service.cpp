@@ -2,6 +2,7 @@
 #include "nodecore/engine/request/replica_service.h"
 
 #include "nodecore/engine/request/keys_operation.h"
+#include "nodecore/engine/version/checksum.h"
 #include "nodecore/engine/wire/hello.h"
 
 namespace ringmaster {
@@ -108,15 +109,8 @@ void ReplicaService::handle(NodeId from, const wire::WriteRequest& request)
             return;
         reply(from, wire::WriteReply{to, merged ? std::nullopt : std::optional(merged.error())});
     };
-    if (!request.hintFor) {
-        if (const auto refused = whyNotReplica(request.key))
-            answer(tl::make_unexpected(*refused));
-        else if (hasLaterWritesOf(from, request))
-            refuseAsOvertaken(from, request, answer);
-        else
-            m_ports.replica.merge(request.key, request.set, answer);
-        return;
-    }
+    if (!request.hintFor)
+        return mergeAsPrimary(from, request, answer);
     if (const auto refused = whyNoHintsKept())
         return answer(tl::make_unexpected(*refused));
     if (hasLaterWritesOf(from, request))
@@ -129,6 +123,67 @@ void ReplicaService::handle(NodeId from, const wire::WriteRequest& request)
     }
     m_ports.replica.integrity().foundDamagedMessage(request.key, QStringLiteral("as a hint"));
     answer(tl::make_unexpected(sound.error()));
+}
+
+void ReplicaService::mergeAsPrimary(NodeId from, const wire::WriteRequest& request, Store::WriteDone answer)
+{
+    if (const auto refused = whyNotReplica(request.key))
+        answer(tl::make_unexpected(*refused));
+    else if (hasLaterWritesOf(from, request))
+        refuseAsOvertaken(from, request, answer);
+    else
+        m_ports.replica.merge(request.key, request.set, std::move(answer));
+}
+
+void ReplicaService::handle(NodeId from, const wire::ReadBatchRequest& request)
+{
+    wire::ReadBatchReply compared{wire::replyTo(request), std::vector<quint8>(request.items.size())};
+    qsizetype bytes = 0; // the sender's copies are small, but this node's need not be
+    for (size_t i = 0; i < request.items.size() && bytes < Replica::mostBytesMerged; ++i) {
+        const auto& [key, digest] = request.items[i];
+        if (whyNotReplica(key))
+            continue;
+        const Result<QByteArray> held = m_ports.replica.readWithHints(key);
+        bytes += held ? held->size() : 0;
+        compared.same[i] = held && checksumOf(*held) == digest ? 1 : 0;
+    }
+    reply(from, std::move(compared));
+}
+
+// Neighbouring items share a batch of the store. An item that cannot join one is merged like a WriteRequest.
+void ReplicaService::handle(NodeId from, const wire::WriteBatchRequest& request)
+{
+    struct Outcome {
+        wire::WriteBatchReply message;
+        size_t awaited = 0;
+    };
+    const size_t count = request.items.size();
+    const auto outcome = std::make_shared<Outcome>(
+        Outcome{{wire::replyTo(request), std::vector<std::optional<Error>>(count)}, count});
+    const auto answerFor = [this, from, outcome](size_t first, size_t items) {
+        return [this, from, outcome, first, items](const Result<void>& merged) {
+            if (!merged)
+                std::fill_n(&outcome->message.errors[first], items, merged.error());
+            if ((outcome->awaited -= items) == 0)
+                reply(from, std::move(outcome->message));
+        };
+    };
+    const ActorId minter = m_ports.peers.actorOf(from);
+    for (size_t next = 0; next < count;) {
+        const size_t first = next;
+        Replica::FreshWrites writes(m_ports.replica, minter, count - first);
+        while (next < count && !whyNotReplica(request.items[next].key) &&
+               writes.add(request.items[next].key, request.items[next].set))
+            ++next;
+        if (next > first) {
+            writes.commit(answerFor(first, next - first));
+        } else {
+            const auto& [key, set] = request.items[next++];
+            mergeAsPrimary(
+                from, {.id = request.id, .budget = request.budget, .key = key, .set = set, .hintFor = {}},
+                answerFor(first, 1));
+        }
+    }
 }
 
 // True if this node knows writes minted by the coordinator that the coordinator's own new set does not
@@ -182,6 +237,12 @@ void ReplicaService::refuseOverdue(NodeId from, const wire::WriteRequest& reques
 {
     if (!request.id.isNone())
         reply(from, wire::WriteReply{wire::replyTo(request), overdue()});
+}
+
+void ReplicaService::refuseOverdue(NodeId from, const wire::WriteBatchRequest& request)
+{
+    reply(from, wire::WriteBatchReply{wire::replyTo(request),
+                                      std::vector<std::optional<Error>>(request.items.size(), overdue())});
 }
 
 void ReplicaService::refuseOverdue(NodeId from, const wire::KeysRequest& request)

@@ -34,11 +34,14 @@ public:
     void handle(NodeId from, const wire::ReadRequest& request);
     void handle(NodeId from, const wire::WriteRequest& request);
     void handle(NodeId from, const wire::KeysRequest& request);
+    void handle(NodeId from, const wire::ReadBatchRequest& request);
+    void handle(NodeId from, const wire::WriteBatchRequest& request);
 
     // Answers a request whose budget has run out with an error, and does nothing else. A sender
     // that still waits need not wait for its own deadline then.
     void refuseOverdue(NodeId from, const wire::ReadRequest& request);
     void refuseOverdue(NodeId from, const wire::WriteRequest& request);
+    void refuseOverdue(NodeId from, const wire::WriteBatchRequest& request);
     void refuseOverdue(NodeId from, const wire::KeysRequest& request);
     void refuseOverdue(NodeId from, const wire::ForwardRequest& request);
 
@@ -46,6 +49,7 @@ private:
     void admitRead(MonoTime deadline, NodeId from, const wire::ReadRequest& request);
     void waitForRoom(MonoTime deadline, NodeId from, const wire::ReadRequest& request);
     void answer(NodeId from, const wire::ReadRequest& request);
+    void mergeAsPrimary(NodeId from, const wire::WriteRequest& request, Store::WriteDone answer);
     bool hasLaterWritesOf(NodeId from, const wire::WriteRequest& request) const;
     void refuseAsOvertaken(NodeId from, const wire::WriteRequest& request,
                            const std::function<void(const Result<void>&)>& answer);

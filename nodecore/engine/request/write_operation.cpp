@@ -5,6 +5,14 @@
 
 namespace ringmaster {
 
+PutResponse takeResponse(Replica::Minted& minted, QuorumReport report)
+{
+    PutResponse response{minted.dot, std::move(minted.set), std::move(report)};
+    // At the time of the write, so that the answer shows the write itself, however short its TTL.
+    response.siblings.hideExpired(minted.written);
+    return response;
+}
+
 WriteOperation::WriteOperation(wire::RequestId id, const OperationPorts& ports, PutRequest request,
                                OperationTime time, PutCallback done)
     : m_id(id)
@@ -53,6 +61,30 @@ bool WriteOperation::start()
     }
     m_tally.markAsked(self);
     return true;
+}
+
+void WriteOperation::resume(const Progress& progress)
+{
+    m_ringDigest = progress.ringDigest;
+    m_replicas.assign(progress.peers.begin(), progress.peers.end());
+    m_replicas.push_back(m_ports.peers.self());
+    m_n = static_cast<int>(m_replicas.size());
+    m_minted = progress.minted;
+    for (const NodeId node : m_replicas)
+        m_tally.addCandidate(node, ReplicaRole::Primary);
+    m_tally.markAsked(m_ports.peers.self());
+    for (const NodeId node : progress.asked)
+        m_tally.markAsked(node);
+    for (const QuorumReport::Answer& answer : progress.answers)
+        m_tally.markAnswered(answer.node, answer.after);
+    if (m_minted) {
+        sendToReplicas();
+        keepOwnHints();
+    }
+    if (m_ports.clock.now() >= m_time.deadline)
+        deadlineReached();
+    else if (m_minted)
+        conclude();
 }
 
 std::optional<NodeId> WriteOperation::hintOwner() const
@@ -255,13 +287,9 @@ void WriteOperation::conclude()
     switch (m_tally.verdict()) {
     case QuorumTally::Verdict::Pending:
         return;
-    case QuorumTally::Verdict::Met: {
-        PutResponse response{m_minted->dot, m_minted->set, completedReport(m_tally, n(), m_ports.peers)};
-        // At the time of the write, so that the answer shows the write itself, however short its TTL.
-        response.siblings.hideExpired(m_minted->written);
-        std::exchange(m_done, nullptr)(std::move(response));
-        return;
-    }
+    case QuorumTally::Verdict::Met:
+        return std::exchange(m_done,
+                             nullptr)(takeResponse(*m_minted, completedReport(m_tally, n(), m_ports.peers)));
     case QuorumTally::Verdict::Impossible:
         // MayBeWritten: since start(), the write has been minted or is being minted.
         return fail(quorumNotMet(m_tally, n(), m_ports.peers, RequestEffect::MayBeWritten));

@@ -15,8 +15,12 @@
 #include "nodecore/engine/storage/hint_store.h"
 
 #include <map>
+#include <span>
 
 namespace ringmaster {
+
+// Returns the answer to a write that has met its quorum. Takes the set out of `minted`.
+PutResponse takeResponse(Replica::Minted& minted, QuorumReport report);
 
 class WriteOperation {
 public:
@@ -26,6 +30,16 @@ public:
     // Returns true if the quorum can be met; the caller then mints the version and calls minted(). Returns
     // false if not; the client has been answered and nothing was written.
     [[nodiscard]] bool start();
+    // How far a write has come that began without fallbacks, on this node as a primary of a stable ring.
+    struct Progress {
+        quint64 ringDigest = 0;
+        std::span<const NodeId> peers; // the other primaries
+        std::optional<Replica::Minted> minted;
+        std::span<const NodeId> asked;
+        std::vector<QuorumReport::Answer> answers; // including this node's
+    };
+    // Continues such a write, instead of start(). The callback may be null if the client has been answered.
+    void resume(const Progress& progress);
     const PutRequest& request() const { return m_request; }
     // The primary for which this node keeps the minted version as a hint; nullopt if this node is a primary.
     std::optional<NodeId> hintOwner() const;

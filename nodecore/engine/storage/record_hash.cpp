@@ -20,7 +20,8 @@ void addLength(QCryptographicHash& hash, qsizetype length)
 // The lengths distinguish, for example, (key "ab", bytes "c") from (key "a", bytes "bc").
 quint64 recordHash(const Key& key, QByteArrayView bytes)
 {
-    QCryptographicHash hash(QCryptographicHash::Md5);
+    thread_local QCryptographicHash hash(QCryptographicHash::Md5);
+    hash.reset();
     addLength(hash, key.bytes().size());
     hash.addData(key.bytes());
     addLength(hash, bytes.size());

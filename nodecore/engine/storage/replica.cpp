@@ -162,6 +162,8 @@ Result<Replica::Minted> Replica::mintOnto(const Key& key, Held& held, Edit edit)
     minted.set = held.set;
     minted.set.markComplete();
     minted.encoded = minted.set.encoded();
+    if (!held.set.isIncomplete())
+        held.encoded = minted.encoded;
     return minted;
 }
 
@@ -344,7 +346,7 @@ qsizetype sizeOf(const SiblingSet& set)
 Result<qsizetype> Replica::addMerge(WriteBatch& batch, const Key& key, const QByteArray& encoded)
 {
     const Slot at = slot(key);
-    const Result<SiblingSet> incoming = SiblingSet::decode(key, encoded);
+    Result<SiblingSet> incoming = SiblingSet::decode(key, encoded);
     if (!incoming) {
         m_integrity.foundDamagedMessage(key, QStringLiteral("to be merged"));
         return tl::make_unexpected(incoming.error());
@@ -352,30 +354,38 @@ Result<qsizetype> Replica::addMerge(WriteBatch& batch, const Key& key, const QBy
     Result<Held> held = latest(at, key);
     if (!held)
         return tl::make_unexpected(held.error());
-    const std::vector<Sibling> versionsBefore = m_history ? held->set.siblings() : std::vector<Sibling>();
-    const size_t before = held->set.siblingCount();
-    bool changed = held->hasOtherBytes;
+    return addMerge(batch, at, key, {encoded, std::move(*incoming)}, *held);
+}
+
+Result<qsizetype> Replica::addMerge(WriteBatch& batch, Slot at, const Key& key, const DecodedSet& incoming,
+                                    Held& held)
+{
+    const std::vector<Sibling> versionsBefore = m_history ? held.set.siblings() : std::vector<Sibling>();
+    const size_t before = held.set.siblingCount();
+    bool changed = held.hasOtherBytes;
     const ActorId actor = m_actor;
-    if (!isMutant(Mutant::KeepRolledBackActor) && (m_isSpent || hasForgotten(key, held->set, *incoming))) {
+    if (!isMutant(Mutant::KeepRolledBackActor) && (m_isSpent || hasForgotten(key, held.set, incoming.set))) {
         actorIsSpent();
         // This store may have minted some dots twice. Its own versions of them must not win over those that
         // other nodes hold.
-        const bool isOlder = held->set.contradicts(*incoming, actor) ||
-                             held->set.counterOf(actor) < incoming->counterOf(actor);
+        const bool isOlder = held.set.contradicts(incoming.set, actor) ||
+                             held.set.counterOf(actor) < incoming.set.counterOf(actor);
         if (isOlder)
-            held->set.adoptEntry(actor, *incoming);
+            held.set.adoptEntry(actor, incoming.set);
         changed |= isOlder;
     }
     std::vector<Dot> contradictions;
-    const bool isNews = held->set.merge(*incoming, &contradictions) || changed;
+    const bool isNews = held.set.merge(incoming.set, &contradictions) || changed;
     m_integrity.foundContradictions(key, contradictions);
     if (isMutant(Mutant::MergeForgetsOwn))
-        held->set = *incoming;
+        held.set = incoming.set;
     else if (!isNews)
-        return encoded.size() + sizeOf(held->set);
+        return incoming.bytes.size() + sizeOf(held.set);
     const auto healed = static_cast<ptrdiff_t>(m_healed.size());
     const auto sideChanges = std::ssize(batch.side);
-    put(batch, at, key, *held);
+    if (held.set == incoming.set && SiblingSet::hasChecksums(incoming.bytes))
+        held.encoded = incoming.bytes;
+    put(batch, at, key, held);
     const qsizetype bytes = batch.objects.back().bytes->size();
     if (bytes > m_maxSetBytes && isNews) {
         batch.objects.pop_back();
@@ -387,8 +397,8 @@ Result<qsizetype> Replica::addMerge(WriteBatch& batch, const Key& key, const QBy
                 .arg(bytes)
                 .arg(m_maxSetBytes));
     }
-    watch(key, before, held->set.siblingCount());
-    return bytes + (m_history ? m_history->keep(batch, key, versionsBefore, held->set) : 0);
+    watch(key, before, held.set.siblingCount());
+    return bytes + (m_history ? m_history->keep(batch, key, versionsBefore, held.set) : 0);
 }
 
 void Replica::watch(const Key& key, size_t before, size_t after)

@@ -136,6 +136,13 @@ public:
     // Returns the own set merged with the hints for the key: the answer for readers. Returns Unavailable if
     // there is no value but this proves nothing.
     [[nodiscard]] Result<QByteArray> readWithHints(const Key& key);
+    struct DecodedSet {
+        QByteArray bytes;
+        SiblingSet set;
+    };
+    // Returns what readWithHints() would, also decoded. Returns nothing in any special case: an error, a
+    // hint, a TTL, the old format.
+    std::optional<DecodedSet> usualCopy(const Key& key);
     // mayLack: returns true if this node, as a replica of the slot, may lack writes that it has acknowledged,
     // because its disk was lost.
     void setMayLack(std::function<bool(Slot)> mayLack) { m_mayLack = std::move(mayLack); }
@@ -200,6 +207,25 @@ public:
     // the merged set would exceed maxSetBytes.
     void merge(const Key& key, const QByteArray& encoded, std::function<void(Result<void>)> done);
 
+    // Merges sets that one node has just minted, in one batch of the store. Nothing else may write to the
+    // replica between the first add() and commit().
+    class FreshWrites {
+    public:
+        // expected: number of sets.
+        FreshWrites(Replica& replica, ActorId minter, size_t expected);
+        // Returns false, and changes nothing, if the batch is full or has the key, or in any special case.
+        // Use another batch then, or holdsLostDotsOf() and merge().
+        [[nodiscard]] bool add(const Key& key, const QByteArray& encoded);
+        // Calls done when the durable sets include all that were added.
+        void commit(Store::WriteDone done);
+
+    private:
+        Replica& m_replica;
+        const ActorId m_minter;
+        WriteBatch m_batch;
+        qsizetype m_bytes = 0;
+    };
+
 private:
     // The latest set of a key, on which the next one is based.
     struct Held {
@@ -209,6 +235,7 @@ private:
         bool isDamaged = false; // on the disk; see WriteBatch::ObjectChange::replacesDamaged
         bool wasUnsound = false;
         bool mayBeIndexed = false; // the ExpiryIndex may have entries for the key
+        QByteArray encoded = {};   // of the set, if it is at hand
     };
     [[nodiscard]] Result<Held> latest(Slot at, const Key& key);
     [[nodiscard]] Result<Held> latestWithHints(Slot at, const Key& key);
@@ -225,6 +252,9 @@ private:
     [[nodiscard]] Result<void> checkBounds(Slot at, const Key& key, const Minted& minted);
     // Returns the size of the resulting set in bytes.
     [[nodiscard]] Result<qsizetype> addMerge(WriteBatch& batch, const Key& key, const QByteArray& encoded);
+    [[nodiscard]] Result<qsizetype> addMerge(WriteBatch& batch, Slot at, const Key& key,
+                                             const DecodedSet& incoming, Held& held);
+    static bool hasLostDotsOf(ActorId minter, const SiblingSet& known, const SiblingSet& fresh);
     // Returns a callback that reports the repaired records once the batch is durable.
     std::function<void(Result<void>)> noting(std::vector<Key> healed, std::function<void(Result<void>)> done);
 

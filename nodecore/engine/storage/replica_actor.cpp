@@ -25,19 +25,21 @@ bool Replica::hasForgotten(const Key& key, const SiblingSet& held, const Sibling
     return kept && kept->counterOf(m_actor) < counter;
 }
 
-bool Replica::holdsLostDotsOf(ActorId minter, const Key& key, const SiblingSet& fresh)
+bool Replica::hasLostDotsOf(ActorId minter, const SiblingSet& known, const SiblingSet& fresh)
 {
     const quint64 minted = fresh.counterOf(minter);
-    if (minted == 0)
+    return minted > 0 && (known.counterOf(minter) > minted || known.contradicts(fresh, minter));
+}
+
+bool Replica::holdsLostDotsOf(ActorId minter, const Key& key, const SiblingSet& fresh)
+{
+    if (fresh.counterOf(minter) == 0)
         return false;
-    const auto isMore = [&](const SiblingSet& known) {
-        return known.counterOf(minter) > minted || known.contradicts(fresh, minter);
-    };
     const Result<Held> held = latest(slot(key), key);
-    if (held && isMore(held->set))
+    if (held && hasLostDotsOf(minter, held->set, fresh))
         return true;
     const Result<SiblingSet> kept = m_hints.holds(key) ? m_hints.latestFor(key) : Result<SiblingSet>();
-    return kept && isMore(*kept);
+    return kept && hasLostDotsOf(minter, *kept, fresh);
 }
 
 bool Replica::lacksOwnDotsOf(const Key& key, const SiblingSet& set)
@@ -77,10 +79,10 @@ void Replica::mintStored(UnderWayList::iterator mint, const Result<void>& stored
         m_heldBack.insert(mint->key);
         return;
     }
-    const UnderWay over = std::move(*mint);
+    UnderWay over = std::move(*mint);
     m_underWay.erase(mint);
     if (stored)
-        over.done(over.minted);
+        over.done(std::move(over.minted));
     else
         over.done(tl::make_unexpected(stored.error()));
 }

@@ -66,6 +66,20 @@ Result<QByteArray> Replica::readWithHints(const Key& key)
     return tl::make_unexpected(*why);
 }
 
+std::optional<Replica::DecodedSet> Replica::usualCopy(const Key& key)
+{
+    if (m_heldBack.contains(key) || !m_hints.isEmpty())
+        return std::nullopt;
+    const Slot at = slot(key);
+    Result<std::optional<QByteArray>> held = m_store.durableObject(at, key);
+    if (!held || (*held && !SiblingSet::hasChecksums(**held)))
+        return std::nullopt;
+    Result<SiblingSet> set = *held ? SiblingSet::decode(key, **held) : SiblingSet();
+    if (!set || set->hasExpiry() || (!set->hasValue() && whyAbsenceIsUnproven(at)))
+        return std::nullopt;
+    return DecodedSet{std::move(*held).value_or(QByteArray()), std::move(*set)};
+}
+
 Result<QByteArray> Replica::ownWithHints(const Key& key)
 {
     Result<QByteArray> own = read(key);
@@ -163,7 +177,7 @@ bool Replica::canMint(const Key& key)
 
 void Replica::put(WriteBatch& batch, Slot at, const Key& key, const Held& held)
 {
-    batch.putObject(at, key, held.set.encoded(), held.set.hasValue());
+    batch.putObject(at, key, held.encoded.isEmpty() ? held.set.encoded() : held.encoded, held.set.hasValue());
     batch.objects.back().replacesDamaged = held.isDamaged;
     // A damaged TTL might be too short, so a damaged set keeps the due times that it had.
     if ((held.mayBeIndexed || held.set.hasExpiry()) && !held.set.hasDamagedVersion())

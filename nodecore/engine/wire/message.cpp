@@ -29,7 +29,11 @@ qsizetype sizeHint(const Message& message)
         return 64 + write->key.bytes().size() + write->set.size();
     if (const auto* read = std::get_if<ReadReply>(&message))
         return 64 + read->set.size();
-    return 64;
+    if (const auto* batch = std::get_if<WriteBatchRequest>(&message); batch && !batch->items.empty())
+        return 64 + std::ssize(batch->items) * (64 + batch->items.front().set.size());
+    return std::holds_alternative<ForwardRequest>(message) || std::holds_alternative<ForwardReply>(message)
+               ? 400
+               : 64;
 }
 
 } // namespace

@@ -47,6 +47,7 @@ inline constexpr quint64 maxReplacedDots = 1024;
 inline constexpr quint64 maxReapItems = 1024;
 inline constexpr quint64 maxExpiryItems = 1024;
 inline constexpr quint64 maxCountedRanges = 65'536;
+inline constexpr quint64 maxBatchItems = 256;
 inline constexpr quint64 maxHintsReturned = 4096;
 
 // The time that the sender still waits, in milliseconds, rounded up, counted from sentAtMs. That is a value
@@ -393,11 +394,42 @@ struct ExpiryCheckReply {
     friend bool operator==(const ExpiryCheckReply&, const ExpiryCheckReply&) = default;
 };
 
-using Message = std::variant<ReadRequest, ReadReply, WriteRequest, WriteReply, ForwardRequest, ForwardReply,
-                             KeysRequest, KeysReply, Probe, Members, TreeRequest, TreeReply, SlotsRequest,
-                             SlotsReply, SyncRequest, SyncReply, HandoffRequest, HandoffReply, HintsReturned,
-                             ReapCheckRequest, ReapCheckReply, ReapRequest, Echo, CountsRequest, CountsReply,
-                             RingState, ExpiryCheckRequest, ExpiryCheckReply>;
+// "Do you hold exactly this for these keys?" Needs ProtocolOffer::understandsBatches.
+struct ReadBatchRequest {
+    struct Item {
+        Key key;
+        quint64 digest = 0; // checksumOf() the encoded set; of no bytes if there is none
+        friend bool operator==(const Item&, const Item&) = default;
+    };
+    RequestId id;
+    std::vector<Item> items;
+    friend bool operator==(const ReadBatchRequest&, const ReadBatchRequest&) = default;
+};
+struct ReadBatchReply {
+    ReplyTo to;
+    std::vector<quint8> same; // per item: 1 if a ReadRequest would have got that set
+    friend bool operator==(const ReadBatchReply&, const ReadBatchReply&) = default;
+};
+
+// Stands for a WriteRequest to a primary for each item, in order. Needs ProtocolOffer::understandsBatches.
+struct WriteBatchRequest {
+    RequestId id;
+    Budget budget; // the largest of the writes
+    std::vector<SyncRequest::Item> items;
+    friend bool operator==(const WriteBatchRequest&, const WriteBatchRequest&) = default;
+};
+struct WriteBatchReply {
+    ReplyTo to;
+    std::vector<std::optional<Error>> errors; // per item; see WriteReply
+    friend bool operator==(const WriteBatchReply&, const WriteBatchReply&) = default;
+};
+
+using Message =
+    std::variant<ReadRequest, ReadReply, WriteRequest, WriteReply, ForwardRequest, ForwardReply, KeysRequest,
+                 KeysReply, Probe, Members, TreeRequest, TreeReply, SlotsRequest, SlotsReply, SyncRequest,
+                 SyncReply, HandoffRequest, HandoffReply, HintsReturned, ReapCheckRequest, ReapCheckReply,
+                 ReapRequest, Echo, CountsRequest, CountsReply, RingState, ExpiryCheckRequest,
+                 ExpiryCheckReply, ReadBatchRequest, ReadBatchReply, WriteBatchRequest, WriteBatchReply>;
 
 // Hashes of the subjects of requests: their keys, slots or ranges. Equal on both sides of a link.
 quint64 subjectOf(const Key& key); // for a request about one key
@@ -412,6 +444,8 @@ quint64 subjectOf(const HandoffRequest& request);
 quint64 subjectOf(const ReapCheckRequest& request);
 quint64 subjectOf(const CountsRequest& request);
 quint64 subjectOf(const ExpiryCheckRequest& request);
+quint64 subjectOf(const ReadBatchRequest& request);
+quint64 subjectOf(const WriteBatchRequest& request);
 
 // Returns the fields with which a reply names this request.
 template <class Request>

@@ -27,6 +27,14 @@ void write(ByteWriter& to, const KeysRequest& m);
 KeysRequest read(ByteReader& from, std::in_place_type_t<KeysRequest>);
 void write(ByteWriter& to, const KeysReply& m);
 KeysReply read(ByteReader& from, std::in_place_type_t<KeysReply>);
+void write(ByteWriter& to, const ReadBatchRequest& m);
+ReadBatchRequest read(ByteReader& from, std::in_place_type_t<ReadBatchRequest>);
+void write(ByteWriter& to, const ReadBatchReply& m);
+ReadBatchReply read(ByteReader& from, std::in_place_type_t<ReadBatchReply>);
+void write(ByteWriter& to, const WriteBatchRequest& m);
+WriteBatchRequest read(ByteReader& from, std::in_place_type_t<WriteBatchRequest>);
+void write(ByteWriter& to, const WriteBatchReply& m);
+WriteBatchReply read(ByteReader& from, std::in_place_type_t<WriteBatchReply>);
 
 // repair_messages.cpp
 void write(ByteWriter& to, const TreeRequest& m);

@@ -316,4 +316,61 @@ KeysReply read(ByteReader& from, std::in_place_type_t<KeysReply>)
             readOptionalKey(from)};
 }
 
+void write(ByteWriter& to, const ReadBatchRequest& m)
+{
+    writeRequestId(to, m.id);
+    writeList(to, m.items, [&to](const ReadBatchRequest::Item& item) {
+        writeKey(to, item.key);
+        to.u64(item.digest);
+    });
+}
+
+ReadBatchRequest read(ByteReader& from, std::in_place_type_t<ReadBatchRequest>)
+{
+    const auto item = [](ByteReader& reader) {
+        return ReadBatchRequest::Item{readKey(reader), reader.u64()};
+    };
+    return {readRequestId(from), readList<ReadBatchRequest::Item>(from, 10, maxBatchItems, item)};
+}
+
+void write(ByteWriter& to, const ReadBatchReply& m)
+{
+    writeReplyTo(to, m.to);
+    writeList(to, m.same, [&to](quint8 same) { to.u8(same); });
+}
+
+ReadBatchReply read(ByteReader& from, std::in_place_type_t<ReadBatchReply>)
+{
+    return {readReplyTo(from), readList<quint8>(from, 1, maxBatchItems, readFlag)};
+}
+
+void write(ByteWriter& to, const WriteBatchRequest& m)
+{
+    writeRequestId(to, m.id);
+    write(to, m.budget);
+    writeList(to, m.items, [&to](const SyncRequest::Item& item) {
+        writeKey(to, item.key);
+        to.bytes(item.set);
+    });
+}
+
+WriteBatchRequest read(ByteReader& from, std::in_place_type_t<WriteBatchRequest>)
+{
+    const auto item = [](ByteReader& reader) {
+        return SyncRequest::Item{readKey(reader), reader.bytes(maxSetBytes)};
+    };
+    return {readRequestId(from), readBudget(from), readList<SyncRequest::Item>(from, 3, maxBatchItems, item)};
+}
+
+void write(ByteWriter& to, const WriteBatchReply& m)
+{
+    writeReplyTo(to, m.to);
+    writeList(to, m.errors, [&to](const std::optional<Error>& error) { writeError(to, error); });
+}
+
+WriteBatchReply read(ByteReader& from, std::in_place_type_t<WriteBatchReply>)
+{
+    return {readReplyTo(from), readList<std::optional<Error>>(from, 1, maxBatchItems, readError)};
+}
+
 } // namespace ringmaster::wire

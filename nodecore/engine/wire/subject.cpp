@@ -121,4 +121,14 @@ quint64 subjectOf(const ExpiryCheckRequest& request)
     return subjectOfKeys(request.items);
 }
 
+quint64 subjectOf(const ReadBatchRequest& request)
+{
+    return subjectOfKeys(request.items);
+}
+
+quint64 subjectOf(const WriteBatchRequest& request)
+{
+    return subjectOfKeys(request.items);
+}
+
 } // namespace ringmaster::wire

@@ -90,6 +90,12 @@ void Memtable::trim()
     const qsizetype limit = std::max(m_cacheBytes - m_unfoldedBytes, m_cacheBytes / 2);
     while (m_cleanBytes > limit && m_clean.first != nullptr) {
         Entry& entry = *m_clean.first;
+        if (const Entry* const next = entry.m_after) { // what the next eviction touches
+            __builtin_prefetch(&m_areas[next->m_area]);
+            __builtin_prefetch(next->m_durable.bytes.constData());
+            for (size_t at = 0; next->m_after != nullptr && at < sizeof(Entry); at += 56)
+                __builtin_prefetch(reinterpret_cast<const char*>(next->m_after) + at);
+        }
         if (std::exchange(entry.m_used, false)) {
             moveTo(Entry::List::Clean, entry);
             continue;

@@ -275,6 +275,10 @@ void SqliteStore::finishCommitted(std::vector<PendingBatch>& batches, quint64 se
         endRecounts(batch);
         --m_undelivered;
         for (const PendingChange& pending : batch.changes) {
+            __builtin_prefetch(pending.entry);
+            __builtin_prefetch(&m_slots[pending.change.area % slotCount]);
+        }
+        for (const PendingChange& pending : batch.changes) {
             const Change& change = pending.change;
             m_memtable.commit(*pending.entry, change.next, seq);
             if (isSlot(change.area)) {

@@ -3,6 +3,7 @@
 
 #include "nodecore/client/cluster_ring.h"
 #include "nodecore/client/timeline/timeline.h"
+#include "nodecore/engine/request/trace_budget.h"
 #include "nodecore/lab/check/continuity.h"
 
 #include <QElapsedTimer>
@@ -29,7 +30,9 @@ bool isUsable(const ClientTrace& trace)
     const auto isUnusual = [](const ClientTraceStep& step) {
         return step.event == TraceEvent::Forwarded || step.event == TraceEvent::Missing;
     };
-    return trace.outcome == RequestTrace::Outcome::Ok && std::ranges::none_of(trace.steps, isUnusual) &&
+    // A trace that was made afterwards has no times of sending, and only slow requests get one.
+    return !isUntraced(TraceId{trace.id.toULongLong(nullptr, 16)}) &&
+           trace.outcome == RequestTrace::Outcome::Ok && std::ranges::none_of(trace.steps, isUnusual) &&
            unansweredNodes(trace.steps).isEmpty();
 }
 

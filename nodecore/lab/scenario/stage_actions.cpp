@@ -85,6 +85,7 @@ void Stage::request(const Statement& statement, const Done& done)
 void Stage::send(const Statement& statement, const QByteArray& value, const ClientCallback<ClientValue>& done)
 {
     ClientOptions options;
+    options.trace = true; // also on a busy node
     options.quorum = statement.request.quorum;
     options.sloppy = !statement.request.isStrict;
     options.timeoutMs = requestTimeoutMs;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/server/api/event_broadcaster.h"
 
+#include "nodecore/engine/request/trace_budget.h"
 #include "nodecore/protocol/words/field.h"
 #include "nodecore/server/api/change_json.h"
 #include "nodecore/server/api/node_json.h"
@@ -104,7 +105,8 @@ void EventBroadcaster::keep(const RingChanged&)
 void EventBroadcaster::keep(const RequestFinished& request)
 {
     ++m_requestsNotTold;
-    if (m_requestsThisSecond >= requestEventsASecond)
+    // Listeners look up the traces of the requests that they are told.
+    if (m_requestsThisSecond >= requestEventsASecond || (request.ok && isUntraced(request.quorum.trace)))
         return;
     ++m_requestsThisSecond;
     m_requests.push_back({request, std::exchange(m_requestsNotTold, 0)});

@@ -62,6 +62,8 @@ public:
     SystemRandom random;
     // In order of their dependencies, so that they are destroyed in the opposite order.
     std::unique_ptr<NodeDoors> doors;
+    // Before the transport, whose own TurnEnd then sends the batches that the timers have queued.
+    TurnEnd dueTimers{[this] { runDueTimers(); }};
     PeerTransport transport;
     PeerDatagrams datagrams;
     SystemWorker worker;
@@ -91,6 +93,7 @@ private:
     QString announced(const HostPort& listening) const;
     NodePorts ports();
     std::optional<MonoTime> nextDue() const;
+    void runDueTimers();
     void turnEnded();
     void watchStore();
     void armTimer();
@@ -366,6 +369,12 @@ std::optional<MonoTime> NodeHost::Impl::nextDue() const
     const auto due = node->nextDue();
     const auto faultsDue = faults ? faults->nextDue() : std::nullopt;
     return due && faultsDue ? std::min(*due, *faultsDue) : due ? due : faultsDue;
+}
+
+void NodeHost::Impl::runDueTimers()
+{
+    if (m_turnEnd) // the node has started
+        node->timePassed();
 }
 
 void NodeHost::Impl::turnEnded()

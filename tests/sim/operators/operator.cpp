@@ -18,6 +18,8 @@ std::unique_ptr<VirtualCluster> clusterOf(const OperatorPlan& plan, quint64 seed
     config.node.tokens = 4;
     config.node.reap = {.after = 200ms, .quiet = 200ms};
     config.node.foundsAfter = 2500ms;
+    if (seed % 3 == 2)
+        config.node.tracesPerSecond = 0; // requests go in batches
     config.clocksDiffer = true;
     auto cluster = std::make_unique<VirtualCluster>(std::move(config));
     if (!plan.isFinalized)

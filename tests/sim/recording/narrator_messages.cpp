@@ -40,6 +40,30 @@ public:
         return reply(m, u"ack"_s, u"acknowledges the write"_s);
     }
 
+    Event operator()(const wire::ReadBatchRequest& m) const
+    {
+        const QStringList keys = keysOf(m.items);
+        return request(m.id, keys, u"read"_s, u"compare the copies of "_s + keys.join(u", "_s));
+    }
+    Event operator()(const wire::ReadBatchReply& m) const
+    {
+        return {.keys = m_narrator.m_keysAsked[m.to.id],
+                .label = u"reply"_s,
+                .text =
+                    u"holds the same for %1 of %2"_s.arg(std::ranges::count(m.same, 1)).arg(m.same.size())};
+    }
+    Event operator()(const wire::WriteBatchRequest& m) const
+    {
+        return request(m.id, keysOf(m.items), u"write"_s, u"write "_s + textOf(m.items));
+    }
+    Event operator()(const wire::WriteBatchReply& m) const
+    {
+        const auto stored = std::count(m.errors.begin(), m.errors.end(), std::nullopt);
+        return {.keys = m_narrator.m_keysAsked[m.to.id],
+                .label = stored > 0 ? u"ack"_s : u"refused"_s,
+                .text = u"acknowledges %1 of %2 writes"_s.arg(stored).arg(m.errors.size())};
+    }
+
     Event operator()(const wire::ForwardRequest& m) const
     {
         const QString write = m.content ? u"put %1 = %2"_s.arg(nameOf(m.key), valueText(*m.content))

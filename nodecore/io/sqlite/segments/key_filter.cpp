@@ -9,7 +9,7 @@ namespace ringmaster::segments {
 
 namespace {
 
-constexpr qsizetype bitsPerKey = 14;
+constexpr qsizetype bitsPerKey = 20;
 constexpr int lanes = 8; // of a bucket; a key sets one bit in each
 constexpr qsizetype laneBytes = 4;
 constexpr qsizetype bucketBytes = lanes * laneBytes;

@@ -62,8 +62,11 @@ void Fold::sortNextBucket()
     const qint64 storedBytes = storedBytesOf(m_nextBucket);
     if (isSlot(changes.front().area)) {
         m_groups.push_back(m_nextBucket);
-        for (const Change& change : changes)
+        for (const Change& change : changes) {
+            prefetch(change.name);
+            prefetch(change.next.bytes);
             add(m_slots[change.area], change.delta);
+        }
     }
     std::stable_sort(changes.begin(), changes.end(), isInKeyOrder);
     const auto isSameRecord = [](const Change& a, const Change& b) {

@@ -38,7 +38,9 @@ struct FoldBuffer {
     {
         if (!isNew)
             change.delta = {};
-        buckets[change.area / slotsPerGroup].push_back(std::move(change));
+        std::vector<Change>& bucket = buckets[change.area / slotsPerGroup];
+        bucket.reserve(32); // saves the first five moves
+        bucket.push_back(std::move(change));
         ++changes;
     }
 };

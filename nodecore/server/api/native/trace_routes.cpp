@@ -121,6 +121,8 @@ void listTraces(const TracePorts& ports, ApiRequest& request, const HttpReply& r
             Error{ErrorCode::Malformed,
                   QStringLiteral(
                       "since_us must be a whole number from 0 on, such as now_us of an earlier answer.")});
+    if (follows)
+        ports.traces.followTraces();
     JsonWriter json(4096);
     json.beginObject();
     if (ports.clock)
@@ -145,11 +147,12 @@ void showTrace(const TracePorts& ports, ApiRequest& request, const HttpReply& re
                                                        "answer contains it as \"trace\" in \"quorum\".")});
     const std::optional<RequestTrace> found = ports.traces.trace(*wanted);
     if (!found)
-        return reply.fail(
-            Error{ErrorCode::Absent, QStringLiteral("%1 has no trace %2. It keeps only the last %3 requests "
-                                                    "that it received or coordinated since its start.")
-                                         .arg(ports.names.config().name, wanted->toString())
-                                         .arg(TraceLog::maxTraces)});
+        return reply.fail(Error{ErrorCode::Absent,
+                                QStringLiteral("%1 has no trace %2. It keeps only the last %3 requests "
+                                               "that it received or coordinated since its start, and under "
+                                               "load only some of them, unless they ask with trace=true.")
+                                    .arg(ports.names.config().name, wanted->toString())
+                                    .arg(TraceLog::maxTraces)});
     JsonWriter json(2048);
     writeTrace(json, *found, ports.names, true);
     reply.send({.body = json.take()});

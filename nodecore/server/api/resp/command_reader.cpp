@@ -65,12 +65,16 @@ bool RespCommandReader::takeWord(QByteArrayView& bytes)
             fail(QStringLiteral("Protocol error: invalid bulk length"));
             return false;
         }
+        m_command.words.reserve(3); // SET key value
         m_command.words.emplace_back();
     }
     const qsizetype here = std::min(bytes.size(), *m_wordLeft);
     const qsizetype kept = std::clamp<qsizetype>(m_maxBytes - m_held, 0, here);
     m_command.isWhole = m_command.isWhole && kept == here;
-    m_command.words.back() += bytes.first(kept);
+    if (QByteArray& word = m_command.words.back(); word.isEmpty() && kept > 0)
+        word = bytes.first(kept).toByteArray();
+    else
+        word += bytes.first(kept);
     m_held += kept;
     bytes = bytes.sliced(here);
     *m_wordLeft -= here;
@@ -118,7 +122,7 @@ std::optional<qsizetype> RespCommandReader::takeLength(QByteArrayView& bytes, ch
         return std::nullopt;
     bool isNumber = false;
     const qsizetype length =
-        end < 3 || bytes[end - 1] != '\r' ? 0 : bytes.sliced(1, end - 2).toByteArray().toLongLong(&isNumber);
+        end < 3 || bytes[end - 1] != '\r' ? 0 : bytes.sliced(1, end - 2).toLongLong(&isNumber);
     if (!isNumber) {
         fail(sign == '*' ? QStringLiteral("Protocol error: invalid multibulk length")
                          : QStringLiteral("Protocol error: invalid bulk length"));

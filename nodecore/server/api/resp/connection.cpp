@@ -158,11 +158,6 @@ void RespConnection::begin(Command command)
         return answerAtOnce({QByteArrayLiteral("BUSY"),
                              QStringLiteral("This node holds as much for its clients as it may. Nothing was "
                                             "done. Try again, or ask another node.")});
-    for (const QByteArray& key : command.keys) {
-        KeyUse& use = m_keysInUse[key];
-        use.readers += command.spec->isWrite ? 0 : 1;
-        use.isWritten = use.isWritten || command.spec->isWrite;
-    }
     const quint64 number = m_firstReply + m_replies.size();
     m_replies.emplace_back();
     const auto running = std::make_shared<Command>(std::move(command));
@@ -180,15 +175,30 @@ void RespConnection::begin(Command command)
         };
     }
     running->spec->handle(std::move(call));
+    // A local read has finished by now, and never needs its keys.
+    if (!running->isFinished)
+        hold(*running);
     if (m_session.hasQuit)
         closeWhenSent();
 }
 
-void RespConnection::finish(const Command& command, quint64 number, QByteArray reply)
+void RespConnection::finish(Command& command, quint64 number, QByteArray reply)
 {
-    release(command);
+    command.isFinished = true;
+    if (command.holdsKeys)
+        release(command);
     endCall(command.bytes);
     answer(number, std::move(reply));
+}
+
+void RespConnection::hold(Command& command)
+{
+    command.holdsKeys = true;
+    for (const QByteArray& key : command.keys) {
+        KeyUse& use = m_keysInUse[key];
+        use.readers += command.spec->isWrite ? 0 : 1;
+        use.isWritten = use.isWritten || command.spec->isWrite;
+    }
 }
 
 void RespConnection::release(const Command& command)

@@ -29,6 +29,8 @@ private:
         std::vector<QByteArray> keys;
         qsizetype bytes = 0; // of memory that it holds
         PrincipalPtr client;
+        bool isFinished = false;
+        bool holdsKeys = false;
     };
     struct KeyUse {
         int readers = 0;
@@ -44,7 +46,8 @@ private:
     std::optional<RespError> refusalOfTransaction(const QByteArray& name);
     bool mayBegin(const Command& command) const;
     void begin(Command command);
-    void finish(const Command& command, quint64 number, QByteArray reply);
+    void finish(Command& command, quint64 number, QByteArray reply);
+    void hold(Command& command);
     void release(const Command& command);
     void answerAtOnce(const RespError& error);
     void answer(quint64 number, QByteArray reply);

@@ -50,7 +50,9 @@ using Value = std::optional<QByteArray>;
 // Returns the value that a client without contexts sees.
 RespResult<Value> valueIn(const SiblingSet& siblings, RespSiblings policy)
 {
-    const std::vector<Sibling> all = siblings.siblings();
+    std::vector<Sibling> all = siblings.siblings();
+    if (all.size() == 1 && !all.front().tombstone)
+        return std::move(all.front().value);
     const auto values =
         std::count_if(all.begin(), all.end(), [](const Sibling& each) { return !each.tombstone; });
     if (values > 1 && policy == RespSiblings::Refuse)
@@ -60,16 +62,18 @@ RespResult<Value> valueIn(const SiblingSet& siblings, RespSiblings policy)
     return latest ? Value(latest->value) : std::nullopt;
 }
 
-void readValue(const RespPorts& ports, const QByteArray& name, RespSiblings policy,
-               std::function<void(RespResult<Value>)> done)
+// done: takes a RespResult<Value>.
+template <class Done>
+void readValue(const RespPorts& ports, const QByteArray& name, RespSiblings policy, Done done)
 {
     const Result<Key> key = Key::fromBytes(name);
     if (!key)
         return done(tl::make_unexpected(respErrorOf(key.error())));
-    ports.keys.get({*key, {}}, [policy, done = std::move(done)](const RequestResult<GetResponse>& result) {
-        done(result ? valueIn(result->siblings, policy)
-                    : tl::make_unexpected(respErrorOf(result.error().error)));
-    });
+    ports.keys.get({*key, {}},
+                   [policy, done = std::move(done)](const RequestResult<GetResponse>& result) mutable {
+                       done(result ? valueIn(result->siblings, policy)
+                                   : tl::make_unexpected(respErrorOf(result.error().error)));
+                   });
 }
 
 using Written = std::function<void(RequestResult<PutResponse>)>;

@@ -28,6 +28,8 @@ void RespWriter::number(qint64 number)
 
 void RespWriter::string(QByteArrayView bytes)
 {
+    if (m_out.isEmpty())
+        m_out.reserve(bytes.size() + 16);
     counted('$', bytes.size());
     m_out += bytes;
     m_out += "\r\n";

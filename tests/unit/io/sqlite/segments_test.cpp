@@ -78,7 +78,7 @@ private Q_SLOTS:
         const QByteArray filter = segments::filterOf(std::span(hashes).first(1000));
         const auto isKnown = [&filter](quint64 hash) { return segments::mayContain(filter, hash); };
         QVERIFY(std::all_of(hashes.begin(), hashes.begin() + 1000, isKnown));
-        QVERIFY(std::count_if(hashes.begin() + 1000, hashes.end(), isKnown) < 400);
+        QVERIFY(std::count_if(hashes.begin() + 1000, hashes.end(), isKnown) < 100);
     }
 
     void aDamagedBlockLetsNoOlderVersionThrough() { QVERIFY(aDamagedBlockFailsItsReads()); }

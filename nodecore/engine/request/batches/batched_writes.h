@@ -1,0 +1,93 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Writes of values in the usual case, with W of 2 or more. The writes that one commit makes durable here
+// share a message to each peer, a reply and a deadline.
+//
+// This class handles no failure. After a refusal, a lost link, a change of the ring or at a deadline, each
+// write is handed over to a WriteOperation, in the state which that operation would have reached by itself.
+// The operation then gets the remaining events, so nothing is minted or sent twice.
+//
+// Single-threaded.
+#pragma once
+
+#include "nodecore/engine/request/batches/usual_case.h"
+#include "nodecore/engine/request/write_operation.h"
+
+#include <QSet>
+
+#include <list>
+#include <map>
+
+namespace ringmaster {
+
+class BatchedWrites {
+    struct Write;
+
+public:
+    // The coordinator's running WriteOperations.
+    struct Operations {
+        std::function<void(wire::RequestId, WriteOperation)> add;
+        // Passes an event to the operation, unless it has finished.
+        std::function<void(wire::RequestId, const std::function<void(WriteOperation&)>&)> feed;
+    };
+    using Ticket = std::list<Write>::iterator;
+
+    BatchedWrites(const BatchPorts& ports, Operations operations)
+        : m_ports(ports)
+        , m_operations(std::move(operations))
+    {}
+
+    // Takes over the request and the callback. The caller then mints the version and calls minted(). Or
+    // returns nothing, and leaves both as they are.
+    [[nodiscard]] std::optional<Ticket> tryBegin(PutRequest& request, OperationTime time, PutCallback& done);
+    static const PutRequest& requestOf(Ticket ticket) { return ticket->request; }
+    void minted(Ticket ticket, Result<Replica::Minted> minted);
+    // Sends the batches that wait for the end of the turn. A replica refuses a write that a later one of the
+    // same key has overtaken, so call this before any other write is sent.
+    void flush();
+
+    void handle(NodeId from, const wire::WriteBatchReply& reply);
+    // Call this before the WriteOperations are told.
+    void linkLost(NodeId node);
+    void addKeysTo(QSet<Key>& keys) const;
+
+private:
+    struct Write {
+        PutRequest request;
+        OperationTime time;
+        PutCallback done; // null once called or handed over
+        UsualCase usual;
+        std::optional<Replica::Minted> minted = {};
+        QuorumReport report = {};       // until the client is answered
+        wire::RequestId operation = {}; // to which it was handed over
+    };
+    struct Batch {
+        std::list<Write> writes; // at least one
+        QVarLengthArray<NodeId, 4> asked;
+        QVarLengthArray<NodeId, 4> answered;
+        quint64 subject = 0;
+        MonoTime lastDeadline;
+        TimerId timer;
+
+        const BatchRoute& route() const { return writes.front().usual.route; }
+        bool isHandedOver() const { return !writes.front().operation.isNone(); }
+    };
+
+    void watchMinting(MonoTime deadline);
+    void expireMinting();
+    void handOverMinting(Ticket ticket);
+    void send(Batch unsent);
+    void acknowledge(Batch& batch, NodeId from);
+    void handOver(Write& write, const Batch& batch);
+    void handOver(wire::RequestId id);
+
+    BatchPorts m_ports;
+    const Operations m_operations;
+    std::list<Write> m_minting;
+    std::optional<MonoTime> m_mintingDue; // none of them has an earlier deadline
+    TimerId m_mintingTimer;
+    std::list<Write> m_mintingSingly; // handed over; their tickets are still out
+    std::vector<Batch> m_unsent;
+    std::map<wire::RequestId, Batch> m_sent;
+};
+
+} // namespace ringmaster

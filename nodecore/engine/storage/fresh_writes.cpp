@@ -1,0 +1,44 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Replica::FreshWrites
+#include "nodecore/base/mutant.h"
+#include "nodecore/engine/storage/replica.h"
+
+#include <algorithm>
+
+namespace ringmaster {
+
+Replica::FreshWrites::FreshWrites(Replica& replica, ActorId minter, size_t expected)
+    : m_replica(replica)
+    , m_minter(minter)
+{
+    m_batch.objects.reserve(expected);
+}
+
+bool Replica::FreshWrites::add(const Key& key, const QByteArray& encoded)
+{
+    const Slot at = m_replica.slot(key);
+    const auto isOfKey = [&](const WriteBatch::ObjectChange& change) {
+        return change.slot == at && change.key == key;
+    };
+    if (m_bytes >= mostBytesMerged || m_replica.m_isSpent || m_replica.m_hints.holds(key) ||
+        std::ranges::any_of(m_batch.objects, isOfKey))
+        return false;
+    Result<SiblingSet> fresh = SiblingSet::decode(key, encoded);
+    Result<Held> held = m_replica.latest(at, key);
+    if (!fresh || !held || held->wasUnsound || hasLostDotsOf(m_minter, held->set, *fresh) ||
+        m_replica.hasForgotten(key, held->set, *fresh))
+        return false;
+    const Result<qsizetype> added = m_replica.addMerge(m_batch, at, key, {encoded, std::move(*fresh)}, *held);
+    m_bytes += added.value_or(0);
+    return added.has_value();
+}
+
+// Even an empty batch goes to the store, because the sets that the keys already have may not be durable yet.
+void Replica::FreshWrites::commit(Store::WriteDone done)
+{
+    if (isMutant(Mutant::AckBatchBeforeCommit))
+        std::exchange(done, nullptr)({});
+    m_replica.m_store.write(std::move(m_batch), std::move(done));
+}
+
+} // namespace ringmaster
