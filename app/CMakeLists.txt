@@ -29,7 +29,7 @@ ringmaster_program(ringnode SOURCES ${sources} USES ringnode_parts ringmaster_al
 ringmaster_quick(ringnode SAME_AS ringmaster_io)
 
 file(GLOB_RECURSE sources CONFIGURE_DEPENDS "ringctl/*.cpp" "ringctl/*.h")
-ringmaster_program(ringctl SOURCES ${sources} USES ringmaster_common ringmaster_lab)
+ringmaster_program(ringctl SOURCES ${sources} USES ringmaster_common ringmaster_lab ringmaster_allocator)
 ringmaster_quick(ringctl SAME_AS ringmaster_io)
 
 file(GLOB sources CONFIGURE_DEPENDS "ringmaster/*.cpp" "ringmaster/*.h")

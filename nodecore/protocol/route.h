@@ -12,6 +12,8 @@ namespace ringmaster::route {
 inline constexpr QLatin1StringView value("/api/v1/kv/{key}");
 inline constexpr QLatin1StringView keys("/api/v1/keys");
 inline constexpr QLatin1StringView batch("/api/v1/batch");
+inline constexpr QLatin1StringView bulkContexts("/api/v1/bulk/contexts");
+inline constexpr QLatin1StringView bulkValues("/api/v1/bulk/values");
 inline constexpr QLatin1StringView placement("/api/v1/placement/{key}");
 inline constexpr QLatin1StringView changes("/api/v1/changes");
 

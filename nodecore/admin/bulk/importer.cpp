@@ -61,6 +61,15 @@ ClientError changedMeanwhile()
     return error;
 }
 
+ClientError notConfirmed()
+{
+    ClientError error;
+    error.word = ErrorWord::NoAnswer;
+    error.mayExist = true;
+    error.message = u"The node did not confirm the write, which may still have been carried out."_s;
+    return error;
+}
+
 // The error of the last attempt knows nothing of the earlier ones, and may say that nothing was written.
 ClientError afterEarlierWrites(ClientError error)
 {
@@ -92,6 +101,8 @@ Importer::Importer(const QList<QUrl>& nodes, ImportOptions options, QObject* par
     , m_name(newWriteName())
     , m_keys(nodes, readingOf(options.request), writingOf(options.request))
     , m_doubled(nodes, writingOf(options.request), qMin(options.retryFor, mostPatience))
+    , m_bulk(nodes, {options.onConflict, readingOf(options.request), writingOf(options.request)},
+             [this](const BulkLoader::Chunk& chunk) { bulkEnded(chunk); })
 {}
 
 void Importer::add(const Record& record)
@@ -108,11 +119,39 @@ void Importer::add(const Record& record)
 void Importer::begin(const Record& record)
 {
     m_inFlight.insert(record.key, m_inFlight.value(record.key));
+    if (m_written + m_skipped < m_options.bulkAfter || !m_bulk.tryAdd(record))
+        attempt(jobFor(record));
+}
+
+Importer::JobPtr Importer::jobFor(const Record& record)
+{
     auto job = std::make_shared<Job>();
     job->record = record;
     job->name = m_name + '-' + QByteArray::number(m_begun++);
     job->clock.start();
-    attempt(job);
+    return job;
+}
+
+void Importer::bulkEnded(const BulkLoader::Chunk& chunk)
+{
+    using End = BulkLoader::Attempt::End;
+    for (const auto& [record, end, context] : chunk) {
+        if (end == End::Written || end == End::Skipped) {
+            ++(end == End::Written ? m_written : m_skipped);
+            release(record);
+            continue;
+        }
+        const JobPtr job = jobFor(record);
+        job->context = context;
+        if (end == End::MayBeStored) {
+            ++job->tries;
+            job->isUnnamed = true;
+            writeEnded(job, tl::make_unexpected(notConfirmed()));
+        } else {
+            attempt(job);
+        }
+    }
+    Q_EMIT recordDone();
 }
 
 void Importer::attempt(const JobPtr& job)
@@ -178,6 +217,8 @@ void Importer::lookForNext(const JobPtr& job)
     m_keys.get(*Key::fromBytes(job->record.key), [this, job](const ClientResult<ClientValue>& found) {
         if (!found)
             retryOrFail(job, found.error());
+        else if (job->isUnnamed)
+            completeUnnamed(job, *found);
         else if (showsValue(*found, job->nextValue()))
             wrote(job);
         else if (job->next > 0 && showsOnlyValuesOf(*found, job->record))
@@ -185,6 +226,17 @@ void Importer::lookForNext(const JobPtr& job)
         else
             retryOrFail(job, changedMeanwhile());
     });
+}
+
+// A read may show a value that has missed its quorum, and without an id no retry completes that write. So a
+// new write replaces it.
+void Importer::completeUnnamed(const JobPtr& job, const ClientValue& found)
+{
+    if (!showsOnlyValuesOf(found, job->record) || job->clock.hasExpired(m_options.retryFor.count()))
+        return retryOrFail(job, changedMeanwhile());
+    job->context = found.context;
+    job->name = m_name + '-' + QByteArray::number(m_begun++);
+    rewriteFirst(job);
 }
 
 void Importer::writeEnded(const JobPtr& job, const ClientResult<ClientValue>& written)
@@ -228,15 +280,20 @@ void Importer::retryOrFail(const JobPtr& job, const ClientError& error)
 
 void Importer::finish(const JobPtr& job)
 {
+    release(job->record);
+    Q_EMIT recordDone();
+}
+
+void Importer::release(const Record& record)
+{
     --m_pending;
-    m_pendingBytes -= bytesOf(job->record);
-    QList<Record> waiting = m_inFlight.take(job->record.key);
+    m_pendingBytes -= bytesOf(record);
+    QList<Record> waiting = m_inFlight.take(record.key);
     if (!waiting.isEmpty()) {
         const Record next = waiting.takeFirst();
         m_inFlight.insert(next.key, waiting);
         begin(next);
     }
-    Q_EMIT recordDone();
 }
 
 } // namespace ringmaster

@@ -9,6 +9,7 @@
 // makes it one.
 #pragma once
 
+#include "nodecore/admin/bulk/bulk_loader.h"
 #include "nodecore/admin/bulk/doubled_records.h"
 #include "nodecore/client/batch/key_batcher.h"
 
@@ -20,16 +21,13 @@
 
 namespace ringmaster {
 
-enum class OnConflict {
-    Replace, // read the key and replace its value
-    Sibling, // write without reading: existing values become siblings
-    Skip,    // do not change existing keys
-};
-
 struct ImportOptions {
     OnConflict onConflict = OnConflict::Replace;
     ClientOptions request;
     std::chrono::milliseconds retryFor{30000}; // per record, from its first try
+    // After this many records were written or skipped, first attempts go through the BulkLoader. They have no
+    // idempotency ids, so a failure takes longer to clear up.
+    qint64 bulkAfter = 2000;
 };
 
 class Importer : public QObject {
@@ -67,6 +65,7 @@ private:
         qsizetype next = 0;                // index of the next value to write
         bool mayBeStored = false;          // a write of the next value failed, but may have been stored
         bool mayBeDoubled = false;         // the same for any of the values
+        bool isUnnamed = false;            // that write was the BulkLoader's
 
         // The record lists its latest value first, so the values are written in reverse order.
         const QByteArray& nextValue() const { return record.values.at(record.values.size() - 1 - next); }
@@ -76,21 +75,26 @@ private:
     using JobPtr = std::shared_ptr<Job>;
 
     void begin(const Record& record);
+    JobPtr jobFor(const Record& record);
+    void bulkEnded(const BulkLoader::Chunk& chunk);
     void attempt(const JobPtr& job);
     void readThenWrite(const JobPtr& job);
     void writeNext(const JobPtr& job);
     void rewriteFirst(const JobPtr& job);
     void lookForNext(const JobPtr& job);
+    void completeUnnamed(const JobPtr& job, const ClientValue& found);
     void writeEnded(const JobPtr& job, const ClientResult<ClientValue>& written);
     void wrote(const JobPtr& job);
     void retryOrFail(const JobPtr& job, const ClientError& error);
     void finish(const JobPtr& job);
+    void release(const Record& record);
 
     ImportOptions m_options;
     QByteArray m_name; // of this import; begins each idempotency id
     qint64 m_begun = 0;
     KeyBatcher m_keys;
     DoubledRecords m_doubled;
+    BulkLoader m_bulk;
     int m_pending = 0;
     qint64 m_pendingBytes = 0;                   // of the values
     QHash<QByteArray, QList<Record>> m_inFlight; // by key: records that wait for the running one

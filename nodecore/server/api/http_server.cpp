@@ -36,6 +36,7 @@ RouteFamily nativeApi(Node& node, const OutsideSource& outside, const HttpServer
 {
     Routes routes = keyRoutes(node, node, node);
     append(routes, batchRoutes(node, node, node));
+    append(routes, bulkRoutes(node));
     append(routes, feed.routes());
     append(routes, clusterRoutes(node));
     append(routes, healthRoutes(node, outside, schemeOf(options), isStopping));

@@ -24,6 +24,7 @@ using OutsideSource = std::function<OutsideStats()>;
 
 Routes keyRoutes(KeyService& keys, const TraceService& traces, const NodeNames& names);
 Routes batchRoutes(KeyService& keys, const TraceService& traces, const NodeNames& names);
+Routes bulkRoutes(KeyService& keys);
 Routes clusterRoutes(const ClusterSight& cluster);
 // /health, /metrics and the statistics. While isStopping is true, /health fails; the flag must outlive the
 // routes.

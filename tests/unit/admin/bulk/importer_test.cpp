@@ -77,6 +77,107 @@ private Q_SLOTS:
         QCOMPARE(m_client->last.status, 404);
     }
 
+    void aBulkWriteWithoutAnAnswerIsStoredOnceAndErasesNoLaterWrite_data()
+    {
+        QTest::addColumn<bool>("arrives");
+        QTest::addColumn<QByteArray>("meanwhile");
+        QTest::addColumn<QByteArray>("left");
+        QTest::newRow("stored") << true << QByteArray("GET") << QByteArray("a");
+        QTest::newRow("not stored") << false << QByteArray("GET") << QByteArray("a");
+        QTest::newRow("replaced") << true << QByteArray("PUT") << QByteArray("later");
+        QTest::newRow("deleted") << true << QByteArray("DELETE") << QByteArray();
+    }
+    void aBulkWriteWithoutAnAnswerIsStoredOnceAndErasesNoLaterWrite()
+    {
+        QFETCH(const bool, arrives);
+        QFETCH(const QByteArray, meanwhile);
+        QFETCH(const QByteArray, left);
+        m_client->ask("PUT", path, "old");
+        const auto other = [&] {
+            m_client->ask(meanwhile, path, meanwhile == "PUT" ? left : QByteArray(),
+                          contextOf(m_client->get(path)));
+        };
+        QCOMPARE(importRecord({"a"}, {0, arrives, other}), left == "a" ? 1 : 0);
+        QCOMPARE(valuesOf(m_client->get(path)), left.isEmpty() ? std::set<QString>() : words(left));
+    }
+
+    void bulkWritesFollowTheRuleForConflicts_data()
+    {
+        QTest::addColumn<int>("rule");
+        QTest::addColumn<bool>("knowsBulk");
+        QTest::addColumn<QByteArray>("left");
+        QTest::newRow("replace") << int(OnConflict::Replace) << true << QByteArray("b");
+        QTest::newRow("sibling") << int(OnConflict::Sibling) << true << QByteArray("a b old");
+        QTest::newRow("skip") << int(OnConflict::Skip) << true << QByteArray("old");
+        QTest::newRow("an older node") << int(OnConflict::Sibling) << false << QByteArray("a b old");
+    }
+    void bulkWritesFollowTheRuleForConflicts()
+    {
+        QFETCH(const int, rule);
+        QFETCH(const bool, knowsBulk);
+        QFETCH(const QByteArray, left);
+        m_client->ask("PUT", path, "old");
+        FakeNode proxy([&](const FakeRequest& request) {
+            return request.path.contains("/bulk/") == knowsBulk
+                       ? forward(request)
+                       : FakeAnswer{FakeAnswer::Kind::Answer, 404, "{}"};
+        });
+        Importer importer({proxy.url()}, {.onConflict = OnConflict(rule), .request = {}, .bulkAfter = 0});
+        importer.add({"k", {"a"}, 0});
+        importer.add({"k", {"b"}, 0});
+        importer.add({"brief", {"v"}, 0, {std::chrono::hours(1)}});
+        QTRY_VERIFY_WITH_TIMEOUT(importer.isIdle(), 30000);
+        QCOMPARE(importer.written() + importer.skipped(), 3);
+        QCOMPARE(valuesOf(m_client->get(path)), words(left));
+        m_client->get("/api/v1/kv/brief");
+        QVERIFY(m_client->last.body.contains("ttl_s"));
+    }
+
+    void aBulkRequestThatIsCutShortOrTooLongWritesNothing()
+    {
+        const BulkEntry entry{*Key::fromBytes("k"), "v"};
+        const QByteArray body = encodeBulkRequest({{entry, entry}});
+        for (qsizetype length = 0; length < body.size(); ++length) {
+            m_client->ask("POST", "/api/v1/bulk/values", body.first(length));
+            QCOMPARE(m_client->last.status, 400);
+        }
+        m_client->ask("POST", "/api/v1/bulk/values",
+                      encodeBulkRequest({std::vector(maxBulkEntries + 1, entry)}));
+        QCOMPARE(m_client->last.status, 413);
+        m_client->get(path);
+        QCOMPARE(m_client->last.status, 404);
+    }
+
+    void aBulkWriteThatArrivesAfterItsTimeWritesNothing()
+    {
+        BulkRequest request{{{*Key::fromBytes("k"), "v"}}};
+        m_client->ask("POST", "/api/v1/bulk/contexts", encodeBulkRequest(request));
+        request.stamp = decodeBulkAnswer(m_client->last.body).value().stamp;
+        const QDeadlineTimer timeout(20, Qt::PreciseTimer);
+        QTRY_VERIFY(timeout.hasExpired());
+        m_client->ask("POST", "/api/v1/bulk/values?timeout_ms=20", encodeBulkRequest(request));
+        QVERIFY(decodeBulkAnswer(m_client->last.body).value().results.at(0).outcome ==
+                BulkResult::Outcome::Failed);
+        m_client->get(path);
+        QCOMPARE(m_client->last.status, 404);
+    }
+
+    // The read after the lost answer shows the value, but no later write is acknowledged.
+    void aBulkWriteCountsOnlyOnceAWriteIsAcknowledged()
+    {
+        FakeNode proxy([&](const FakeRequest& request) {
+            const FakeAnswer answer = forward(request);
+            if (request.method == "PUT" && answer.status == 200)
+                return FakeAnswer{FakeAnswer::Kind::Answer, 507,
+                                  R"({"error":"read_only","message":"Full."})"};
+            return request.path.endsWith("/values") ? FakeAnswer::hangUp() : answer;
+        });
+        Importer importer({proxy.url()}, {.request = {}, .bulkAfter = 0});
+        importer.add({"k", {"v"}, 0});
+        QTRY_VERIFY_WITH_TIMEOUT(importer.isIdle(), 30000);
+        QCOMPARE(importer.failed(), 1);
+    }
+
     void aFailedRecordSaysThatAnEarlierAttemptMayBeStored()
     {
         int writes = 0;
@@ -127,7 +228,8 @@ private:
     {
         int writes = 0;
         FakeNode proxy([&](const FakeRequest& request) {
-            if (request.method != "PUT" || writes++ != lost.ofWrite)
+            if ((request.method != "PUT" && request.path != "/api/v1/bulk/values") ||
+                writes++ != lost.ofWrite)
                 return forward(request);
             if (lost.arrives)
                 forward(request);
@@ -135,7 +237,7 @@ private:
                 lost.meanwhile();
             return FakeAnswer::hangUp();
         });
-        Importer importer({proxy.url()}, {});
+        Importer importer({proxy.url()}, {.request = {}, .bulkAfter = 0});
         importer.add({"k", values, 0});
         return QTest::qWaitFor([&importer] { return importer.isIdle(); }, 30000) ? importer.written() : -1;
     }

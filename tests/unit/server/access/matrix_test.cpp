@@ -55,9 +55,10 @@ void MatrixTest::onlyTheseRoutesNeedLessThanARole()
              "GET /api/v1/changes, "
              "GET /api/v1/keys, GET /api/v1/kv/{key}, GET /api/v1/placement/{key}, GET /node/read_key, "
              "GET /route, GET /rpc, GET /storage/, GET /storage/{base64}, GET /v1/{key}, POST /api/v1/batch, "
-             "POST /storage, POST /storage/");
+             "POST /api/v1/bulk/contexts, POST /storage, POST /storage/");
     QCOMPARE(listed(Permission::WriteKeys),
-             "DELETE /api/v1/kv/{key}, DELETE /rpc, DELETE /v1/{key}, POST /node/write_key, POST /route, "
+             "DELETE /api/v1/kv/{key}, DELETE /rpc, DELETE /v1/{key}, POST /api/v1/bulk/values, "
+             "POST /node/write_key, POST /route, "
              "POST /rpc, POST /v1/{key}, PUT /api/v1/kv/{key}, PUT /storage, PUT /storage/, PUT /v1/{key}");
     QCOMPARE(listed(Permission::Read), "POST /api/v1/cluster/plan, POST /v1/ring/add"); // they change nothing
     const QByteArrayList ofAdmins = found[Permission::Administer];
