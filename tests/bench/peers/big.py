@@ -8,6 +8,7 @@ import subprocess
 import time
 
 import servers
+import sync_probe
 
 KEYS = 1_000_000
 
@@ -49,6 +50,10 @@ def measure_tail(bin_folder, ring, seconds):
     common = ["--read-ratio", "0", "--keys", "10000000", "--keep"]
     # Long enough that the nodes have to fold their journals: a rate without that cannot be kept up.
     most = ringctl(bin_folder, ring, "bench", "--seconds", "40", *common)["writes"]["per_second"]
+    servers.wait_until_idle(ring, most_seconds=60)
+    probe = sync_probe.SyncProbe(ring.folder)
+    probe.start()
     steady = ringctl(bin_folder, ring, "bench", "--seconds", str(seconds), "--rate", str(int(most / 2)), "--seed",
                      "2", *common)
-    return {"tail": steady["writes"]["p99_9_ms"], "tail-rate": most / 2}
+    tail = steady["writes"]["p99_9_ms"]
+    return {"tail": tail, "tail-ratio": tail / probe.end(), "tail-rate": most / 2}

@@ -19,6 +19,9 @@ import typing
 
 import big
 import etcd_grpc
+import garage
+import growth
+import growth_chart
 import load
 import machine
 import mixes
@@ -57,6 +60,8 @@ MEASURES = [
     Measure("put", "ringnode PUT, W=2, fsync", "ring", over_http(lambda ring: ring.put(), "fresh")),
     Measure("grpc-put", "etcd put, gRPC, one key", "etcd", etcd_grpc.put),
     Measure("etcd-put", "etcd put", "etcd", over_http(lambda etcd: etcd.put(), "fresh")),
+    Measure("relaxed-put", "ringnode PUT, W=2, no sync", "relaxed", over_http(lambda ring: ring.put(), "fresh")),
+    Measure("garage-put", "Garage K2V insert, no sync", "garage", over_http(lambda nodes: nodes.put(), "fresh")),
     Measure("get2", "ringnode GET, R=2", "ring", over_http(lambda ring: ring.get(2), "random")),
     Measure("grpc-range", "etcd range, linearizable, gRPC, one key", "etcd", etcd_grpc.linearizable_range),
     Measure("etcd-range", "etcd range, linearizable", "etcd",
@@ -84,7 +89,7 @@ MEASURES = [
 def chosen_measures(options):
     """With --before, each measure of our nodes is followed by the same on the earlier program."""
     for each in MEASURES:
-        if each.name in options.only:
+        if each.name in options.only and (options.garage or each.server != "garage"):
             yield each
             if options.before and each.server in OURS:
                 yield Measure(each.name + BEFORE, each.title + ", before", each.server + BEFORE, each.run)
@@ -93,7 +98,7 @@ def chosen_measures(options):
 # (ours, theirs, at least that many times as much)
 RATIOS = [("put", "grpc-put", 3.0), ("get2", "grpc-range", 4.5), ("get1", "hello", 1.0),
           ("resp-get", "redis-get", 0.6), ("resp-set", "redis-wait", 0.6),
-          ("tls-put", "put", 0.7), ("tls-get", "get2", 0.7)]
+          ("relaxed-put", "garage-put", 1.0), ("tls-put", "put", 0.7), ("tls-get", "get2", 0.7)]
 
 # name, title, unit, limit; the first ones have to be at least that, the others at most
 AT_LEAST = {"import", "resp-set"}
@@ -104,6 +109,8 @@ NODE_TARGETS = [
     ("memory-full", "a node with a million keys: resident", "MB", 250.0),
     ("start-full", "a node with a million keys: start to serving, after a kill", "ms", 1500.0),
     ("tail", "p99.9 of PUT at half the highest rate ({tail-rate:,.0f}/s), open loop", "ms", 15.0),
+    ("tail-ratio", "the same ÷ that of a plain fdatasync beside it", "×", 2.0),
+    ("space", "the file after ten overwrites ({space-bytes:.0f} bytes a key) ÷ before them", "×", 2.0),
     ("memory", "a node idle: resident", "MB", 40.0),
     ("cpu", "a node idle: of a core", "%", 0.5),
     ("start", "start to serving, median", "ms", 300.0),
@@ -111,7 +118,7 @@ NODE_TARGETS = [
 
 
 def parse_arguments():
-    names = [each.name for each in MEASURES] + ["idle", "start", "million", "tail"]
+    names = [each.name for each in MEASURES] + ["idle", "start", "million", "tail", "growth", "space"]
     parser = argparse.ArgumentParser(description=__doc__.splitlines()[0])
     parser.add_argument("--rounds", type=int, default=5, help="how often each is measured (default 5)")
     parser.add_argument("--seconds", type=int, default=5, help="how long each time (default 5)")
@@ -122,6 +129,10 @@ def parse_arguments():
                         help="where ringnode, ringctl and http_hello are")
     parser.add_argument("--before", type=pathlib.Path, metavar="FOLDER",
                         help="also loads the ringnode in this folder, such as that of a release, in the same rounds")
+    parser.add_argument("--garage", type=pathlib.Path, metavar="PROGRAM", help="also loads this Garage, built with K2V")
+    parser.add_argument("--sizes", type=int, nargs="+", default=[300_000, 1_000_000, 3_000_000, 10_000_000],
+                        metavar="KEYS", help="of the measure growth, ascending; --before gets the first two")
+    parser.add_argument("--chart", type=pathlib.Path, metavar="FILE", help="draws the measure growth as SVG")
     parser.add_argument("--folder", type=pathlib.Path, default=SOURCE / "build",
                         help="the data of all servers goes into a new folder in it; it should be on a disk")
     return parser.parse_args()
@@ -131,6 +142,7 @@ def our_makers(options, programs, folder):
     return {"ring": lambda: servers.Ring(programs, folder),
             "ring1": lambda: servers.Ring(programs, folder, "ring1", ["--read-quorum", "1"]),
             "ring6": lambda: servers.Ring(programs, folder, "ring6", size=6),
+            "relaxed": lambda: servers.Ring(programs, folder, "relaxed", ["--durability", "relaxed"]),
             "closed": lambda: servers.ClosedRing(programs, folder),
             "mixed": lambda: mixes.MixedRing(programs, folder, options.bin)}
 
@@ -143,7 +155,7 @@ def start_servers(options, folder, stack):
     earlier = our_makers(options, options.before, folder / "before")
     makers = {**our_makers(options, options.bin, folder),
               **{name + BEFORE: make for name, make in earlier.items()},
-              "etcd": lambda: servers.Etcd(folder),
+              "etcd": lambda: servers.Etcd(folder), "garage": lambda: garage.Garage(options.garage, folder),
               "hello": lambda: servers.Hello(options.bin, folder), "nginx": lambda: servers.Nginx(folder),
               "redis": lambda: resp.Redis(folder),
               "redis-durable": lambda: resp.Redis(folder, is_durable=True)}
@@ -192,6 +204,19 @@ def measure_million(options, folder):
     return figures
 
 
+def report_growth(options, folder):
+    builds = [("this build", options.bin, folder, options.sizes)]
+    if options.before:
+        builds.append(("the earlier build", options.before, folder / "before", options.sizes[:2]))
+    series = {}
+    for title, programs, place, sizes in builds:
+        say(f"importing {sizes[-1]:,} keys into {title}")
+        series[title], start_ms = growth.measure_growth(programs, place, sizes)
+        growth.print_growth(title, series[title], start_ms)
+    if options.chart:
+        options.chart.write_text(growth_chart.chart(series))
+
+
 def fill(running, only):
     """Gives the reads something to find."""
     over_wrk = {"ring": {"get1", "get2"}, "ring6": {"get6"}, "closed": {"tls-get"},
@@ -214,22 +239,12 @@ def fill(running, only):
             raise servers.ServerFailed(f"only {count} of {KEYS} keys are in etcd")
 
 
-def wait_until_idle(server, most_seconds=10):
-    """Work that a server has put off belongs to its own load, and must not slow down the next one."""
-    end = time.monotonic() + most_seconds
-    while time.monotonic() < end:
-        ticks = server.cpu_ticks()
-        time.sleep(0.7)  # longer than an idle node waits before it folds its journal
-        if server.cpu_ticks() - ticks <= 4:
-            return
-
-
 def measure_loads(options, running):
     """A Series by the name of a measure."""
     chosen = list(chosen_measures(options))
     results = {each.name: load.Series() for each in chosen}
     for server in running.values():
-        wait_until_idle(server)
+        servers.wait_until_idle(server)
     for number in range(options.rounds):
         for each in chosen:
             server = running[each.server]
@@ -237,7 +252,7 @@ def measure_loads(options, running):
             began = time.monotonic()
             sample = each.run(server, number, options.seconds)
             requests = sample.per_second * (time.monotonic() - began)
-            wait_until_idle(server)
+            servers.wait_until_idle(server)
             sample.cpu_us = sample.cpu_us or (server.cpu_ticks() - ticks) * 10_000 / max(1, requests)
             results[each.name].append(sample)
             errors = f", {sample.errors} errors" if sample.errors else ""
@@ -326,6 +341,11 @@ def main():
             server.stop()
         if {"million", "tail"} & set(options.only):
             node_figures |= measure_million(options, folder)
+        if "space" in options.only:
+            say("overwriting keys ten times")
+            node_figures |= growth.measure_space(options.bin, folder)
+        if "growth" in options.only:
+            report_growth(options, folder)
         print_loads(options, results)
         print_targets(results, node_figures)
         print_machine(folder)

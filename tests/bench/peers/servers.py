@@ -54,6 +54,16 @@ def ticks_of(pid):
     return int(fields[11]) + int(fields[12])
 
 
+def wait_until_idle(server, most_seconds=10):
+    """Work that a server has put off belongs to its own load, and must not slow down the next one."""
+    end = time.monotonic() + most_seconds
+    while time.monotonic() < end:
+        ticks = server.cpu_ticks()
+        time.sleep(0.7)  # longer than an idle node waits before it folds its journal
+        if server.cpu_ticks() - ticks <= 4:
+            return
+
+
 class Process:
     """One program, its log in a file. It does not outlive this script, even if that is killed."""
 
@@ -153,6 +163,9 @@ class Ring:
 
     def cpu_ticks(self):
         return sum(node.cpu_ticks() for node in self.nodes)
+
+    def processes(self):
+        return self.nodes
 
     def restart_last(self):
         self.nodes[2].stop()
