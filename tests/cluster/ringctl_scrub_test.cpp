@@ -42,7 +42,28 @@ class RingctlScrubTest : public QObject {
     Q_OBJECT
 private Q_SLOTS:
     void damageOnADiskIsFoundRepairedAndNeverRead();
+    void aBlockThatCannotBeReadIsReported();
 };
+
+void RingctlScrubTest::aBlockThatCannotBeReadIsReported()
+{
+    ChaosCluster cluster(3);
+    QVERIFY(cluster.start());
+    const QByteArray key = "a-key-whose-name-is-long";
+    QCOMPARE(cluster.ctl({u"put"_s, QString::fromLatin1(key), u"v"_s, u"--quorum"_s, u"3"_s}).exitCode, 0);
+    QVERIFY(cluster.stop());
+    QFile file(cluster.dataOf(1) + u"/ringmaster.db"_s);
+    QVERIFY(file.open(QIODevice::ReadWrite));
+    // The flags follow the name in its block, and not in the segment's index.
+    const QByteArray damaged = file.readAll().replace(key + '\x03', key.toUpper() + '\x03');
+    QVERIFY(file.seek(0) && file.write(damaged) == damaged.size());
+    file.close();
+    QVERIFY(cluster.start());
+    const RingctlResult scrubbed = cluster.ctl({u"scrub"_s});
+    QCOMPARE(scrubbed.exitCode, 1);
+    QVERIFY2(scrubbed.output.contains("of n2 cannot be read"), scrubbed.output.constData());
+    QCOMPARE(cluster.ctl({u"get"_s, QString::fromLatin1(key)}, 1).exitCode, 0);
+}
 
 void RingctlScrubTest::damageOnADiskIsFoundRepairedAndNeverRead()
 {

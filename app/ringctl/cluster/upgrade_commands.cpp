@@ -224,6 +224,9 @@ ExitCode finalizeUpgrade(const Invocation& in)
         versions ? versions->cannotFinalize : u"Upgrade ringnode on the node that was asked first."_s;
     if (!obstacle.isEmpty())
         return fail(ExitCode::Conflict, u"conflict"_s, u"Nothing was changed. "_s + obstacle, in.json);
+    // A node that has never had a peer still lets older programs join, and keeps its store readable for them.
+    if (!isUpgrading(*versions) && versions->members.size() == 1)
+        (void)await<QJsonObject>([&](QObject* context, auto done) { askToFinalize(client, context, done); });
     if (!isUpgrading(*versions))
         return reportFinalized(
             in, *versions,

@@ -5,6 +5,7 @@
 #include "app/ringctl/parts/command.h"
 #include "app/ringctl/parts/member_calls.h"
 #include "app/ringctl/parts/output.h"
+#include "nodecore/protocol/route.h"
 
 #include <QElapsedTimer>
 #include <QJsonArray>
@@ -25,6 +26,7 @@ struct NodeScrub {
     qint64 passesBefore = 0;
     ClientIntegrity before;
     ClientIntegrity after;
+    qint64 unreadable = 0; // slots of this pass
 
     // True after a complete pass; damage may still be waiting for repair.
     bool isOver() const { return !problem.isEmpty() || after.scrubPasses > passesBefore; }
@@ -44,6 +46,7 @@ public:
         look();
         for (NodeScrub& node : m_nodes)
             node.before = node.after;
+        countUnreadable();
         askRemaining<qint64>(
             m_asked, m_nodes,
             [](NodeClient& client, QObject* context, ClientCallback<qint64> done) {
@@ -73,6 +76,20 @@ public:
         }
     }
 
+    // The nodes count since their start, so the second call leaves the difference.
+    void countUnreadable()
+    {
+        askRemaining<QJsonObject>(
+            m_asked, m_nodes,
+            [](NodeClient& client, QObject* context, ClientCallback<QJsonObject> done) {
+                client.json(route::stats, context, std::move(done));
+            },
+            [](NodeScrub& node, const QJsonObject& stats) {
+                node.unreadable =
+                    stats["integrity"_L1]["scrub"_L1]["unreadable"_L1].toInteger() - node.unreadable;
+            });
+    }
+
     const QList<NodeScrub>& nodes() const { return m_nodes; }
 
 private:
@@ -93,6 +110,7 @@ private:
 struct ScrubSum {
     qint64 found = 0;
     qint64 left = 0;
+    QStringList unreadable;    // nodes
     qint64 contradictions = 0; // since the nodes started
     bool isWhole = true;       // every member took part
 };
@@ -103,6 +121,8 @@ ScrubSum sumOf(const QList<NodeScrub>& nodes)
     for (const NodeScrub& node : nodes) {
         sum.isWhole = sum.isWhole && node.problem.isEmpty();
         sum.found += node.found() + node.hints();
+        if (node.unreadable > 0)
+            sum.unreadable.append(node.node);
         sum.left += node.after.damagedNow;
         sum.contradictions += node.after.contradictions;
     }
@@ -122,6 +142,7 @@ QJsonObject scrubJson(const QList<NodeScrub>& nodes, const ScrubSum& sum, bool i
             object.insert(u"repaired_records"_s, node.repaired());
             object.insert(u"damaged_now"_s, node.after.damagedNow);
             object.insert(u"damaged_hints"_s, node.hints());
+            object.insert(u"unreadable"_s, node.unreadable);
             object.insert(u"contradictions"_s, node.after.contradictions);
         }
         list.append(object);
@@ -141,7 +162,7 @@ void printScrub(const QList<NodeScrub>& nodes, const ScrubSum& sum)
             rows.append({node.node, u"-"_s, u"-"_s, u"-"_s, u"-"_s, node.problem});
     }
     print(table({u"NODE"_s, u"READ"_s, u"DAMAGED"_s, u"REPAIRED"_s, u"LEFT"_s, {}}, rows, {1, 2, 3, 4}));
-    if (sum.found == 0 && sum.left == 0)
+    if (sum.found == 0 && sum.left == 0 && sum.unreadable.isEmpty())
         print(u"All checksums are correct."_s);
     if (sum.found > 0)
         print(
@@ -150,6 +171,10 @@ void printScrub(const QList<NodeScrub>& nodes, const ScrubSum& sum)
     if (sum.left > 0)
         print(u"The remaining damage will be repaired when the other replicas can be reached; /api/v1/stats "
               "names the keys."_s);
+    if (!sum.unreadable.isEmpty())
+        print(
+            u"Parts of the store of %1 cannot be read, and are not repaired in place. Stop one such node at a time, move its data folder away, and let the other members refill it."_s
+                .arg(sum.unreadable.join(u", "_s)));
     if (sum.contradictions > 0)
         print(u"%1 had two different contents under one dot since the nodes started: see the nodes' logs."_s
                   .arg(counted(sum.contradictions, u"version"_s)));
@@ -171,6 +196,7 @@ ExitCode scrub(const Invocation& in)
     clock.start();
     ScrubRun run(*members);
     const bool isOver = run.wait(clock, qint64{1000} * *seconds);
+    run.countUnreadable();
     const ScrubSum sum = sumOf(run.nodes());
     if (in.json)
         printJson(scrubJson(run.nodes(), sum, isOver));
@@ -179,7 +205,8 @@ ExitCode scrub(const Invocation& in)
     if (!isOver && !in.json)
         note(u"The nodes are still scrubbing after %1 and continue in the background."_s.arg(
             counted(*seconds, u"second"_s)));
-    return isOver && sum.isWhole && sum.left == 0 ? ExitCode::Ok : ExitCode::Failed;
+    return isOver && sum.isWhole && sum.left == 0 && sum.unreadable.isEmpty() ? ExitCode::Ok
+                                                                              : ExitCode::Failed;
 }
 
 } // namespace
