@@ -4,7 +4,8 @@
 //
 // Any node coordinates a read. A write is coordinated by a replica, because the coordinator mints the dot (by
 // a fallback if no replica is reachable); other nodes forward it. A write is forwarded once, with its
-// deadline, and never resent, because a resent write could be applied twice.
+// deadline, and never resent, because a resent write could be applied twice. Only a write that was
+// refused unwritten during a change of the ring begins anew, in the new ring.
 //
 // A write with an idempotency id always goes to the first reachable primary, so that a retry through another
 // node reaches the coordinator that remembers the first attempt.
@@ -81,9 +82,11 @@ private:
         quint64 subject = 0;
         Key key;
         TraceId trace;
-        MonoTime began;
+        OperationTime time;
         TimerId deadline{};
         PutCallback done;
+        quint64 ringDigest = 0;
+        std::unique_ptr<PutRequest> request; // kept if it is small and the ring is changing
     };
     template <class Operation>
     struct Running {
@@ -150,6 +153,7 @@ private:
     bool isSkippedAsFull(NodeId node, const PutRequest& request) const;
     void forward(PutRequest request, OperationTime time, PutCallback done, LargeRequests::Permit permit);
     void forwardDeadlineReached(wire::RequestId id);
+    void beginAnewInNextRing(wire::RequestId id, RequestResult<PutResponse> refusal);
     void endForwarded(wire::RequestId id, RequestResult<PutResponse> result);
     void failForwardedTo(NodeId node);
 

@@ -87,8 +87,17 @@ void Coordinator::forward(PutRequest request, OperationTime time, PutCallback do
             continue;
         m_ports.note(request.trace, {TraceEvent::Forwarded, *next});
         const TimerId timer = m_timers.startAt(time.deadline, [this, id] { forwardDeadlineReached(id); });
-        m_forwarded.emplace(id, Forwarded{*next, wire::subjectOf(forward), request.key, request.trace,
-                                          time.began, timer, std::move(done)});
+        const bool isKept = rings.isChanging() && !permit.isLarge();
+        m_forwarded.emplace(id,
+                            Forwarded{.to = *next,
+                                      .subject = wire::subjectOf(forward),
+                                      .key = request.key,
+                                      .trace = request.trace,
+                                      .time = time,
+                                      .deadline = timer,
+                                      .done = std::move(done),
+                                      .ringDigest = rings.digest(),
+                                      .request = isKept ? std::make_unique<PutRequest>(request) : nullptr});
         return;
     }
     done(tl::make_unexpected(quorumNotMet(tally, static_cast<int>(primaries.size()), m_ports.peers,
@@ -100,6 +109,23 @@ void Coordinator::forwardDeadlineReached(wire::RequestId id)
     const QString name = m_ports.peers.nameOf(m_forwarded.at(id).to);
     endForwarded(id, tl::make_unexpected(forwardUnanswered(name, ErrorCode::DeadlinePassed,
                                                            QStringLiteral("did not answer in time"))));
+}
+
+// The other node may have left the ring while the write was on its way. The news of that comes at about the
+// same time.
+void Coordinator::beginAnewInNextRing(wire::RequestId id, RequestResult<PutResponse> refusal)
+{
+    static constexpr Duration waitForNews = std::chrono::milliseconds(20);
+    const auto write = std::make_shared<Forwarded>(std::move(m_forwarded.extract(id).mapped()));
+    m_timers.cancel(write->deadline);
+    m_timers.startAt(std::min(m_ports.clock.now() + waitForNews, write->time.deadline),
+                     [this, write, refusal] {
+                         const Duration left = write->time.deadline - m_ports.clock.now();
+                         if (m_ports.peers.rings().digest() == write->ringDigest || left < waitForNews)
+                             return write->done(refusal);
+                         write->request->options.timeout = left;
+                         put(std::move(*write->request), std::move(write->done));
+                     });
 }
 
 void Coordinator::endForwarded(wire::RequestId id, RequestResult<PutResponse> result)
@@ -178,7 +204,9 @@ void Coordinator::handle(NodeId from, const wire::ForwardReply& reply)
     const Forwarded& forwarded = found->second;
     if (from != forwarded.to || !isAbout(reply.to, forwarded.subject))
         return m_ids.droppedAsMismatched();
-    m_ports.traces.append(forwarded.trace, forwarded.began, reply.steps);
+    m_ports.traces.append(forwarded.trace, forwarded.time.began, reply.steps);
+    if (forwarded.request && reply.error && reply.error->code == ErrorCode::Unavailable && !reply.mayExist)
+        return beginAnewInNextRing(reply.to.id, putResultOf(forwarded.key, reply));
     endForwarded(reply.to.id, putResultOf(forwarded.key, reply));
 }
 
