@@ -119,6 +119,25 @@ inline HashRing ringOf(const ChaosCluster& cluster, int i)
     return ring.digest() == told[QStringLiteral("digest")].toString() ? ring : HashRing();
 }
 
+// Names a tombstone that the node has not dropped yet, although its slot has moved away.
+inline QString unownedTombstone(const ChaosCluster& cluster, const HashRing& ring, int i)
+{
+    QString query;
+    for (;;) {
+        const QJsonObject page = cluster.json(i, QStringLiteral("/api/v1/tombstones") + query);
+        for (const QJsonValue& copy : page[QStringLiteral("copies")].toArray()) {
+            if (!ring.isPrimary(nodeIdFor(cluster.name(i), 0),
+                                Slot{static_cast<quint16>(copy[QStringLiteral("slot")].toInt())}))
+                return QStringLiteral("%1 still holds the tombstone of %2")
+                    .arg(cluster.name(i), copy[QStringLiteral("key")].toString());
+        }
+        const QString cursor = page[QStringLiteral("next_cursor")].toString();
+        if (cursor.isEmpty())
+            return {};
+        query = QStringLiteral("?cursor=") + cursor;
+    }
+}
+
 // Compares the number of keys that each node should hold with the number that it reports.
 inline QString wrongCounts(const ChaosCluster& cluster, const HashRing& ring, const QList<QByteArray>& keys)
 {
@@ -136,6 +155,8 @@ inline QString wrongCounts(const ChaosCluster& cluster, const HashRing& ring, co
                 .arg(cluster.name(i))
                 .arg(held)
                 .arg(expected);
+        if (const QString left = unownedTombstone(cluster, ring, i); !left.isEmpty())
+            return left;
     }
     return {};
 }
@@ -161,6 +182,8 @@ inline std::vector<ObjectRecord> objectsOnDisk(const QString& folder)
         std::move(page->records.begin(), page->records.end(), std::back_inserter(objects));
         cursor = std::move(page->next);
     }
+    if (objects.size() != (*store)->totals().objects)
+        QTest::qFail("the store has other objects than its summaries count", __FILE__, __LINE__);
     return objects;
 }
 

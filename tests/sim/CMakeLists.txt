@@ -94,9 +94,8 @@ add_test(NAME sim_sqlite_mutants COMMAND ringsim_sqlite_mutants --mutant disk --
 set_tests_properties(sim_sqlite_mutants PROPERTIES LABELS sim TIMEOUT 1800 PROCESSORS 2)
 
 # The simulator's stores are too small for the mutants of segments, so the tests of segments have to catch these.
-add_executable(sim_segment_mutants_test segment_mutants_test.cpp)
+ringmaster_test_program(sim_segment_mutants_test segment_mutants_test.cpp)
 target_link_libraries(sim_segment_mutants_test PRIVATE ringmaster_sqlite_mutants ringmaster_sim ringmaster_engine_mutants Qt6::Test)
-set_target_properties(sim_segment_mutants_test PROPERTIES RUNTIME_OUTPUT_DIRECTORY "${CMAKE_BINARY_DIR}/tests")
 add_test(NAME sim_segment_mutants_test COMMAND sim_segment_mutants_test)
 set_tests_properties(sim_segment_mutants_test PROPERTIES LABELS sim TIMEOUT 300)
 
