@@ -34,7 +34,8 @@ private:
     ImportFeed m_feed;
     Progress m_progress{u"importing"_s, 0};
     qint64 m_badLines = 0;
-    QString m_problem; // why the import stopped
+    qint64 m_mayExist = 0; // of these
+    QString m_problem;     // why the import stopped
     QString m_advice;
     ExitCode m_problemCode = ExitCode::Failed;
     QEventLoop m_loop;
@@ -71,6 +72,7 @@ void ImportRun::connectFeed(const ImportOptions& options)
             [this](qint64 line, const QByteArray& key, const ClientError& error) {
                 if (!key.isEmpty())
                     m_problemCode = exitCodeFor(error);
+                m_mayExist += error.mayExist ? 1 : 0;
                 badLine(line, key.isEmpty() ? error.message : u"%1: %2"_s.arg(shown(key), error.message));
             });
     connect(&m_feed, &ImportFeed::unreadable, this, &ImportRun::stopAt);
@@ -134,6 +136,7 @@ ExitCode ImportRun::report()
         printJson({{u"imported"_s, m_feed.importer().written()},
                    {u"skipped"_s, m_feed.importer().skipped()},
                    {u"failed"_s, m_badLines},
+                   {u"may_exist"_s, m_mayExist},
                    {u"seconds"_s, m_progress.seconds()},
                    {u"message"_s, m_problem}});
         return bad ? m_problemCode : ExitCode::Ok;
@@ -157,6 +160,8 @@ ExitCode ImportRun::report()
         line += u", skipped %1 existing"_s.arg(m_feed.importer().skipped());
     if (m_badLines > 0)
         line += u", %1 failed"_s.arg(counted(m_badLines, u"line"_s));
+    if (m_mayExist > 0)
+        line += u", of which %1 may have been written"_s.arg(m_mayExist);
     print(line);
     return bad ? m_problemCode : ExitCode::Ok;
 }
