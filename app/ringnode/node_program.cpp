@@ -25,6 +25,21 @@ constexpr std::chrono::seconds readyWithin{5};
 // Every release that speaks this peer protocol reads store schema 2.
 constexpr quint16 firstVersionWithSegments = 10;
 
+// Logs how far the store has come, and its end. Returns true while it is migrating.
+bool logMigration(const SqliteStore& store, bool wasMigrating, Log& log)
+{
+    const auto manifest = store.manifest();
+    const bool isMigrating = manifest->boundary && !manifest->coversAllObjects();
+    if (isMigrating || wasMigrating) {
+        log.write(
+            {Severity::Info,
+             isMigrating ? "store-migrating" : "store-migrated",
+             QStringLiteral("the store has moved {percent} % of the slots into segments"),
+             {{"percent", 100 * manifest->boundary.value_or(segments::Bound()).place().area / slotCount}}});
+    }
+    return isMigrating;
+}
+
 } // namespace
 
 NodeProgram::NodeProgram(cli::NodeOptions options, QStringList arguments, cli::EventLog log,
@@ -79,6 +94,9 @@ NodeExitCode NodeProgram::runUntilStopped()
         return *failed;
     QTimer logTimer;
     connect(&logTimer, &QTimer::timeout, this, [this] { m_log.writeDueRepeats(); });
+    connect(&logTimer, &QTimer::timeout, this, [this, isMigrating = false]() mutable {
+        isMigrating = m_store && logMigration(*m_store, isMigrating, m_log);
+    });
     logTimer.start(logInterval);
     cli::ServiceNotifier service([this] { return serviceStatusOf(m_host.get()); }, readyWithin);
     connect(&signals_, &StopSignals::stopAsked, this, [&service] { service.reportStopping(); });
