@@ -361,7 +361,12 @@ void Writer::foldOnce()
 
 void Writer::reviewUpkeep()
 {
-    m_upkeep->review(m_state == State::Full ? segments::Space::Scarce : segments::Space::Ample);
+    // Without slack, each fold of overwrites would rewrite all of a small store.
+    constexpr qint64 foldsOfSlack = 4;
+    const bool isBusy = m_settings.now() - m_lastGroup < idleBeforeFold;
+    m_upkeep->review(
+        {.isScarce = m_state == State::Full,
+         .slackBytes = isBusy ? foldsOfSlack * m_settings.foldBytes / qint64{segments::stripeCount} : 0});
 }
 
 void Writer::keepUp()

@@ -64,14 +64,14 @@ MergePlan planFor(size_t number, const Stripe& stripe, Space space)
             sizes.clear();
     }
     const size_t first = stripe.runs.size() - sizes.size();
-    const bool isScarce = space == Space::Scarce;
+    const bool isScarce = space.isScarce;
+    const qint64 deadBytes = stripe.deadBytes - (isScarce ? 0 : space.slackBytes);
     // Above damage, the dead bytes may be out of reach.
     const bool canFree = first == 0 ? !sizes.empty() : isScarce && sizes.size() > 1;
-    const double dead =
-        canFree ? static_cast<double>(stripe.deadBytes) / static_cast<double>(stripe.bytes()) : 0;
+    const double dead = canFree ? static_cast<double>(deadBytes) / static_cast<double>(stripe.bytes()) : 0;
     const MergePlan whole{
         .stripe = number, .firstRun = first, .runs = sizes.size(), .urgency = dead / deadShare};
-    if (whole.urgency >= 1 && stripe.deadBytes >= leastDeadBytes)
+    if (whole.urgency >= 1 && deadBytes >= leastDeadBytes)
         return whole;
     if (const MergePlan plan = planByGrowth(number, first, sizes); plan.runs > 0)
         return plan;

@@ -18,9 +18,9 @@ struct MergePlan {
     double urgency = 0; // 1: it has just become due; less only if space is scarce
 };
 
-enum class Space {
-    Ample,
-    Scarce, // any dead byte is worth a merge
+struct Space {
+    bool isScarce = false; // any dead byte is worth a merge
+    qint64 slackBytes = 0; // otherwise so many dead bytes of each stripe do not count
 };
 
 // Returns the most urgent merge; nothing if none is due. No merge may be in progress.

@@ -45,7 +45,7 @@ private:
     WriteAheadLog& m_log;
     const qint64 m_stepBytes;
     std::optional<MergePlan> m_merge;
-    Space m_space = Space::Ample;
+    Space m_space;
     qint64 m_bytesDue = 0; // to read; negative: the work is ahead
     bool m_mayMigrate = false;
     bool m_hasDamagedRows = false;
