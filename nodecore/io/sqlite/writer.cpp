@@ -219,11 +219,14 @@ Result<void> Writer::checkRoom(bool storesValue, qsizetype rowBytes)
         m_state = State::Full;
         m_mailbox.post({WriterEvent::Kind::Full, {}, 0, almostFull()});
     }
-    // Once for the journal, once for the fold, and some for the merge that frees the space.
-    const qint64 toDelete = 2 * rowBytes + m_settings.reserveBytes / 32;
-    const bool hasRoom = m_state == State::Ok ||
-                         (storesValue ? hasRoomForValues(m_settings.reserveBytes * 3 / 4 + rowBytes, rowBytes)
-                                      : m_room.hold(toDelete, *m_freePages));
+    if (m_state == State::Ok)
+        return {};
+    // A delete needs room in the journal, in the fold, and for the merge that frees the space. That merge
+    // needs no more than its stripe has.
+    const qint64 toMerge =
+        std::min(m_settings.reserveBytes / 32, m_freePages->databaseBytes() / qint64{segments::stripeCount});
+    const bool hasRoom = storesValue ? hasRoomForValues(m_settings.reserveBytes * 3 / 4 + rowBytes, rowBytes)
+                                     : m_room.hold(2 * rowBytes + toMerge, *m_freePages);
     return hasRoom ? Result<void>() : tl::make_unexpected(almostFull());
 }
 
