@@ -3,7 +3,7 @@
 # Installs the manual with the pictures, examples and stories that it links to. The source is not installed, so links
 # into the source become plain text. DESTDIR applies as usual.
 
-foreach(folder images/screenshots examples stories)
+foreach(folder images/charts images/screenshots examples stories)
     if(EXISTS "${resources}/${folder}")
         file(INSTALL "${resources}/${folder}/" DESTINATION "${destination}/${folder}" USE_SOURCE_PERMISSIONS
             PATTERN "*.qrc" EXCLUDE PATTERN __pycache__ EXCLUDE)
