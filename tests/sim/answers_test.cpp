@@ -104,6 +104,8 @@ void AnswersTest::aLostDiskMayHaveTakenOneCopyOfAWriteUnderWay()
         HistoryBuilder story = acknowledged({1, 1}, {value(1, 1, "a")}, copies);
         QCOMPARE(rulesBroken(story, afterLossAt(1)), copies < 1 ? QList<int>{7} : QList<int>());
         QCOMPARE(rulesBroken(story, afterLossAt(story.steps() + 1)), QList<int>{7});
+        const Promises setAsideLater{.loss = StoreLoss{0, story.steps() + 1, {1}}};
+        QCOMPARE(rulesBroken(story, setAsideLater), copies < 1 ? QList<int>{7} : QList<int>());
     }
 }
 

@@ -179,7 +179,12 @@ Simulation::Simulation(const Scenario& scenario, Trace& trace)
 
 void Simulation::storeLost(int node)
 {
-    m_promises.loss = StoreLoss{node, m_history.steps()};
+    StoreLoss loss{node, m_history.steps()};
+    if (m_promises.loss && m_promises.loss->node == node) {
+        loss.earlierSteps = m_promises.loss->earlierSteps;
+        loss.earlierSteps.push_back(m_promises.loss->step);
+    }
+    m_promises.loss = std::move(loss);
     m_storeChecker.ignoreDisk(node);
     m_logReaders.storeLost(node);
 }

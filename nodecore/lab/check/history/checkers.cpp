@@ -182,8 +182,12 @@ void HistoryChecker::checkShowsWrite(const Operation& write)
 // Rule 7. A lost disk may have held one of the copies.
 void HistoryChecker::checkCopies(const Operation& write)
 {
-    const bool lostMeanwhile = m_promises.loss && m_promises.loss->step >= write.began.step &&
-                               m_promises.loss->step <= write.ended.step;
+    const auto isMeanwhile = [&write](int step) {
+        return step >= write.began.step && step <= write.ended.step;
+    };
+    const std::optional<StoreLoss>& loss = m_promises.loss;
+    const bool lostMeanwhile =
+        loss && (isMeanwhile(loss->step) || std::ranges::any_of(loss->earlierSteps, isMeanwhile));
     const int needed = write.quorum - (lostMeanwhile ? 1 : 0);
     if (m_promises.copiesCount && write.copies && *write.copies < needed)
         object(7, write,

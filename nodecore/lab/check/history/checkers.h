@@ -36,7 +36,8 @@ struct Violation {
 // A node's disk was lost or restored to an older state.
 struct StoreLoss {
     int node = 0;
-    int step = 0; // step of the history at that time
+    int step = 0;                       // step of the history at that time
+    std::vector<int> earlierSteps = {}; // a restored disk is lost again when the node sets it aside
 };
 
 // The time in which a removed member may hold writes that the key's owners lack, in steps of the history.
