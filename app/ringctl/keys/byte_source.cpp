@@ -48,7 +48,6 @@ void ByteSource::read()
     if (n < 0 && (errno == EINTR || errno == EAGAIN))
         return;
     if (n > 0) {
-        m_taken += n;
         piece.truncate(n);
         Q_EMIT bytes(piece);
         return;

@@ -20,7 +20,6 @@ public:
     bool open();
     QString problem() const { return m_problem; }
     qint64 size() const { return m_size; } // 0 if unknown
-    qint64 taken() const { return m_taken; }
     // Turns reading on and off. Initially off.
     void setWanted(bool wanted);
 
@@ -35,7 +34,6 @@ private:
     QFile m_file;
     QString m_problem;
     qint64 m_size = 0;
-    qint64 m_taken = 0;
     std::unique_ptr<QSocketNotifier> m_notifier;
 };
 

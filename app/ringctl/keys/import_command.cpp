@@ -37,6 +37,7 @@ private:
     qint64 m_mayExist = 0; // of these
     QString m_problem;     // why the import stopped
     QString m_advice;
+    bool m_hasGaps = false; // records before that problem may be missing
     ExitCode m_problemCode = ExitCode::Failed;
     QEventLoop m_loop;
 };
@@ -52,7 +53,7 @@ ImportRun::ImportRun(const Invocation& in, std::optional<RecordFormat> format, R
         if (m_source.problem().isEmpty())
             m_feed.end();
         else
-            m_feed.stop(); // end() would write the truncated last record
+            m_feed.stopAt(); // end() would write the truncated last record
     });
     connectFeed(options);
 }
@@ -61,7 +62,7 @@ void ImportRun::connectFeed(const ImportOptions& options)
 {
     connect(&m_feed, &ImportFeed::progressed, this, [this] {
         m_source.setWanted(m_feed.wantsBytes());
-        m_progress.show(m_feed.importer().written(), m_source.taken());
+        m_progress.show(m_feed.importer().written(), m_feed.bytesDone());
     });
     connect(&m_feed, &ImportFeed::retrying, this, [this, options](const ClientError& error) {
         m_progress.clear();
@@ -85,6 +86,7 @@ ExitCode ImportRun::run()
         return fail(ExitCode::Failed, u"failed"_s,
                     u"Cannot read %1: %2."_s.arg(m_in.arguments.at(0), m_source.problem()), m_in.json);
     m_progress = Progress(u"importing"_s, m_source.size());
+    m_feed.setFileSize(m_source.size());
     m_source.setWanted(true);
     m_loop.exec();
     return report();
@@ -100,6 +102,11 @@ void ImportRun::badLine(qint64 line, const QString& problem)
     } else if (m_problem.isEmpty()) {
         m_problem = message;
         m_advice = u" With --keep-going the import skips bad lines."_s;
+        m_hasGaps = !m_source.problem().isEmpty(); // the report names that problem instead
+        m_feed.stopAt(line);
+    } else if (!std::exchange(m_hasGaps, true)) {
+        if (m_feed.hasSorted())
+            m_advice = u" Mend the cause, and import the whole file again. The next failure: "_s + message;
         m_feed.stop();
     }
 }
@@ -117,6 +124,10 @@ void ImportRun::stopAt(ImportFeed::Unreadable why, const QString& problem)
             u"The format is jsonl, which has no columns: --header, --key-column and --value-column need "
             "csv or tsv."_s;
         break;
+    case ImportFeed::Unreadable::TemporaryFile:
+        m_problemCode = ExitCode::Failed;
+        m_hasGaps = true;
+        [[fallthrough]];
     case ImportFeed::Unreadable::BadFile:
         m_problem = problem;
         break;
@@ -137,14 +148,16 @@ ExitCode ImportRun::report()
                    {u"skipped"_s, m_feed.importer().skipped()},
                    {u"failed"_s, m_badLines},
                    {u"may_exist"_s, m_mayExist},
+                   {u"has_gaps"_s, m_hasGaps},
                    {u"seconds"_s, m_progress.seconds()},
                    {u"message"_s, m_problem}});
         return bad ? m_problemCode : ExitCode::Ok;
     }
     // Records are written in parallel, so the first failure need not be the earliest line.
     const QString earlier =
-        m_badLines > 1 && !m_in.isSet(u"keep-going"_s)
-            ? u"other lines failed too, perhaps earlier ones: do not resume at this line"_s
+        m_hasGaps ? u"other lines failed too, perhaps earlier ones: do not resume at this line"_s
+        : m_feed.hasSorted() && m_feed.importer().failed() > 0
+            ? u"earlier records are written, and so are some later ones"_s
             : u"earlier records are written"_s;
     if (!m_problem.isEmpty())
         note(u"ringctl: %1\n  The import stopped; %2.%3"_s.arg(m_problem, earlier, m_advice));

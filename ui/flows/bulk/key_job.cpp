@@ -123,8 +123,14 @@ ImportJob::ImportJob(const QList<QUrl>& nodes, const ImportOptions& options, con
     , m_file(path)
     , m_feed(nodes, options, format ? format : recordFormatOfFile(path), columns)
 {
-    // Queued: reading goes on after the feed has taken the last piece, and the window stays quick.
-    connect(&m_feed, &ImportFeed::progressed, this, &ImportJob::readMore, Qt::QueuedConnection);
+    m_feed.setFileSize(m_file.size());
+    // One piece is read in each turn of the event loop, so the window stays quick.
+    m_nextTurn.setSingleShot(true);
+    m_nextTurn.callOnTimeout(this, &ImportJob::readMore);
+    connect(&m_feed, &ImportFeed::progressed, this, [this] {
+        if (!m_nextTurn.isActive())
+            m_nextTurn.start(0);
+    });
     connect(&m_feed, &ImportFeed::finished, this, [this] {
         count();
         end();
@@ -160,7 +166,7 @@ void ImportJob::count()
 void ImportJob::readMore()
 {
     count();
-    m_report.share = shareOf(m_file.pos(), m_file.size());
+    m_report.share = shareOf(m_feed.bytesDone(), m_file.size());
     Q_EMIT progressed();
     if (!m_feed.wantsBytes())
         return;
@@ -170,7 +176,7 @@ void ImportJob::readMore()
     if (m_file.error() == QFileDevice::NoError)
         return m_feed.end();
     m_report.problem = m_file.errorString();
-    m_feed.stop(); // end() would write the truncated last record
+    m_feed.stopAt(); // end() would write the truncated last record
 }
 
 void ImportJob::cancel()

@@ -100,6 +100,7 @@ private:
 
     QFile m_file;
     ImportFeed m_feed;
+    QTimer m_nextTurn;
 };
 
 } // namespace ringmaster

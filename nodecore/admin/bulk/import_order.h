@@ -1,0 +1,41 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Decides in which order an import writes its records. The first ones pass as they come, so that a refusal
+// shows at once. If they are small, the others are sorted (slot_sorter.h), in as few rounds as the temporary
+// file allows.
+//
+//   while there are records: take() what is ready, add() when nothing is; then end(), and take() the rest
+#pragma once
+
+#include "nodecore/admin/bulk/slot_sorter.h"
+
+namespace ringmaster {
+
+class ImportOrder {
+public:
+    static constexpr qint64 firstRecords = 2000;
+
+    // Without this call, before the first record, all records pass as they come.
+    void allowSorting(SlotSorter::Options options) { m_sorting = std::move(options); }
+
+    void add(Record record);
+    void end() { m_isTaking = true; }
+
+    bool hasReady() const { return m_passing || (m_sorter && m_isTaking); }
+    [[nodiscard]] Result<Record> take();
+    // Records that were added and not taken yet.
+    qint64 waiting() const { return m_sorter ? m_sorter->size() : qint64{m_passing.has_value()}; }
+    qint64 added() const { return m_added; }
+    bool isAboutToSort() const { return m_sorting && m_added == firstRecords && !m_passing; }
+    bool hasSorted() const { return m_hasSorted; }
+
+private:
+    std::optional<SlotSorter::Options> m_sorting;
+    std::optional<Record> m_passing;
+    std::optional<SlotSorter> m_sorter; // never empty
+    qint64 m_added = 0;
+    qint64 m_firstBytes = 0;
+    bool m_isTaking = false;
+    bool m_hasSorted = false;
+};
+
+} // namespace ringmaster

@@ -1,0 +1,129 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// A large import is sorted by slot, and loses no record and no promise by that.
+#include "nodecore/admin/bulk/import_feed.h"
+#include "tests/support/http_node_fixture.h"
+
+#include <QRandomGenerator>
+#include <QSignalSpy>
+#include <QTemporaryDir>
+
+using namespace ringmaster;
+
+namespace {
+
+QList<Record> drawRecords(int keys, int valueBytes)
+{
+    QRandomGenerator random(31);
+    QList<Record> records;
+    for (int line = 1; line <= 12'000; ++line) {
+        Record& record =
+            records.emplace_back(Record{"\xff" + QByteArray::number(random.bounded(keys)), {}, line});
+        for (int left = 1 + line % 2; left > 0; --left)
+            record.append(QByteArray(random.bounded(valueBytes), char(line)), std::chrono::seconds(line % 3));
+    }
+    return records;
+}
+
+QList<Record> ordered(const QList<Record>& records, const SlotSorter::Options& options)
+{
+    ImportOrder order;
+    order.allowSorting(options);
+    QList<Record> taken;
+    for (const Record& record : records) {
+        order.add(record);
+        if (record.line == records.size())
+            order.end();
+        while (order.hasReady())
+            taken.append(order.take().value());
+    }
+    return taken;
+}
+
+QList<Record> byKey(QList<Record> records)
+{
+    std::stable_sort(records.begin(), records.end(),
+                     [](const Record& a, const Record& b) { return a.key < b.key; });
+    return records;
+}
+
+bool isInStoreOrder(const Record& a, const Record& b)
+{
+    const Key first = *Key::fromBytes(a.key);
+    const Key second = *Key::fromBytes(b.key);
+    return std::pair(slotOf(Partitioner::Md5, first).value, first) <
+           std::pair(slotOf(Partitioner::Md5, second).value, second);
+}
+
+} // namespace
+
+class ImportOrderTest : public QObject {
+    Q_OBJECT
+
+private Q_SLOTS:
+    void recordsComeInTheOrderOfAStore()
+    {
+        const QList<Record> taken =
+            ordered(drawRecords(8000, 100), {.folder = m_folder.path(), .pieceBytes = 200});
+        QVERIFY(std::is_sorted(taken.begin() + ImportOrder::firstRecords, taken.end(), isInStoreOrder));
+        QVERIFY(QDir(m_folder.path()).isEmpty());
+    }
+
+    void everyRecordComesOnceAndThoseOfAKeyInTheirOrder()
+    {
+        const QList<Record> records = drawRecords(8000, 100);
+        for (const SlotSorter::Options& options : std::vector<SlotSorter::Options>{
+                 {.folder = m_folder.path()},
+                 {.folder = m_folder.path(), .lanes = 7, .pieceBytes = 200},
+                 {.folder = m_folder.path(), .mostBytes = 200'000, .pieceBytes = 200},
+                 {.folder = m_folder.filePath(QStringLiteral("missing")), .pieceBytes = 900}}) {
+            const QList<Record> taken = ordered(records, options);
+            QVERIFY(taken != records);
+            QVERIFY(byKey(taken) == byKey(records));
+        }
+    }
+
+    void largeRecordsAndFrequentKeysPassAsTheyCome()
+    {
+        for (const QList<Record>& records : {drawRecords(8000, 3000), drawRecords(50, 100)})
+            QVERIFY(ordered(records, {.folder = m_folder.path()}).last(8000) == records.last(8000));
+    }
+
+    void theRecordsBeforeAFailedLineAreWritten_data()
+    {
+        QTest::addColumn<QByteArray>("bad");
+        QTest::newRow("no record") << QByteArray("no tab\n");
+        QTest::newRow("refused by the node") << QByteArray("\xff"
+                                                           "ringmaster/x\tv\n");
+    }
+    void theRecordsBeforeAFailedLineAreWritten()
+    {
+        QFETCH(const QByteArray, bad);
+        constexpr int badLine = 11'000;
+        HttpNodeFixture fixture;
+        QVERIFY(fixture.waitUntilServing());
+        QByteArray file;
+        for (int line = 1; line <= 12'000; ++line)
+            file += line == badLine ? bad : QByteArray::number(line) + "\tv\n";
+        ImportFeed feed({QUrl(QStringLiteral("http://127.0.0.1:%1").arg(fixture.port()))}, {},
+                        RecordFormat::Tsv);
+        connect(&feed, &ImportFeed::recordFailed, &feed, &ImportFeed::stopAt);
+        const QSignalSpy failed(&feed, &ImportFeed::recordFailed);
+        QSignalSpy finished(&feed, &ImportFeed::finished);
+        feed.setFileSize(qint64{1} << 30);
+        feed.take(file);
+        QVERIFY(!feed.hasSorted() && !feed.wantsBytes());
+        QTRY_VERIFY_WITH_TIMEOUT(feed.hasSorted(), 120'000);
+        QVERIFY(feed.bytesDone() < file.size() / 2 || !failed.isEmpty());
+        feed.end();
+        QVERIFY(finished.wait(120'000));
+        QCOMPARE(failed.size(), 1);
+        for (int line = 1; line < badLine; ++line)
+            QVERIFY(fixture.node().ownCopy(*Key::fromBytes(QByteArray::number(line)))->hasValue());
+    }
+
+private:
+    QTemporaryDir m_folder;
+};
+
+QTEST_GUILESS_MAIN(ImportOrderTest)
+#include "import_order_test.moc"
