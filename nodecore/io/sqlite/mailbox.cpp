@@ -7,18 +7,39 @@ namespace {
 
 // Limits the size of a group, because its commit is one blob in memory and one row on disk.
 constexpr qsizetype maxGroupBytes = qsizetype{4} << 20;
+// From this size on, the bytes cost more than the commit.
+constexpr qsizetype worthwhileGroupBytes = qsizetype{64} << 10;
 
 } // namespace
 
 bool Mailbox::enqueue(PendingBatch batch)
 {
+    const auto objects = std::ranges::count_if(
+        batch.changes, [](const PendingChange& each) { return isSlot(each.change.area); });
     const std::scoped_lock lock(m_mutex);
-    const bool isFirst = m_queue.empty();
-    if (isFirst || m_queue.back().bytes + batch.bytes > maxGroupBytes)
-        m_queue.emplace_back();
+    const bool hadGroup = hasAwaitedGroup();
+    if (m_queue.empty() || m_queue.back().bytes + batch.bytes > maxGroupBytes)
+        m_queue.emplace_back().batches.reserve(CommitPacer::enoughObjects);
     m_queue.back().bytes += batch.bytes;
+    m_queue.back().objects += static_cast<int>(objects);
     m_queue.back().batches.push_back(std::move(batch));
-    return isFirst;
+    return !hadGroup && hasAwaitedGroup();
+}
+
+bool Mailbox::hasAwaitedGroup() const
+{
+    return !m_queue.empty() && (m_queue.size() > 1 || m_queue.front().objects >= m_awaitedObjects ||
+                                m_queue.front().bytes >= worthwhileGroupBytes);
+}
+
+void Mailbox::await(CommitPacer::Goal goal)
+{
+    if (goal.objects == 0 || goal.until <= CommitPacer::Time::clock::now())
+        return;
+    std::unique_lock lock(m_mutex);
+    m_awaitedObjects = goal.objects;
+    m_changed.wait_until(lock, goal.until, [this] { return m_stopping || hasAwaitedGroup(); });
+    m_awaitedObjects = 0;
 }
 
 std::vector<WriterEvent> Mailbox::takeEvents()
@@ -61,6 +82,7 @@ Mailbox::Taken Mailbox::take(std::optional<std::chrono::milliseconds> atMost)
         return taken;
     }
     taken.batches = std::move(m_queue.front().batches);
+    taken.objects = m_queue.front().objects;
     m_queue.pop_front();
     return taken;
 }

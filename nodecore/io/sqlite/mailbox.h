@@ -8,6 +8,7 @@
 // Every function may be called from any thread.
 #pragma once
 
+#include "nodecore/io/sqlite/commit_pacer.h"
 #include "nodecore/io/sqlite/pending_batch.h"
 
 #include <chrono>
@@ -21,7 +22,7 @@ struct WriterEvent {
     enum class Kind {
         Committed, // the batches are durable in journal row seq
         Failed,    // the batches were not committed because of `error`; the writer is stalled
-        Folded,    // the keyed table contains the journal up to row seq
+        Folded,    // the journal is folded up to row seq
         Full,      // the disk has little space left, see `error`; nothing was refused
         Recovered, // the disk has space again
     };
@@ -50,8 +51,11 @@ public:
     // For the writer.
     struct Taken {
         std::vector<PendingBatch> batches; // empty if the time ran out or the writer must stop
+        int objects = 0;                   // that the batches change
         bool stopping = false;             // true if nothing is left to take
     };
+    // Lets the next group grow.
+    void await(CommitPacer::Goal goal);
     // Waits for batches; without atMost, as long as necessary.
     Taken take(std::optional<std::chrono::milliseconds> atMost);
     void post(WriterEvent event);
@@ -60,7 +64,10 @@ private:
     struct Group {
         std::vector<PendingBatch> batches;
         qsizetype bytes = 0;
+        int objects = 0;
     };
+
+    bool hasAwaitedGroup() const;
 
     const std::function<void()> m_wake;
     std::mutex m_mutex;
@@ -68,7 +75,8 @@ private:
     // Guarded by m_mutex:
     std::deque<Group> m_queue;
     std::vector<WriterEvent> m_events;
-    bool m_awake = false; // m_wake was called for m_events
+    bool m_awake = false;     // m_wake was called for m_events
+    int m_awaitedObjects = 0; // while await() runs
     bool m_stalled = false;
     bool m_stopping = false;
 };

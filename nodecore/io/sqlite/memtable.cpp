@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/io/sqlite/memtable.h"
 
+#include "nodecore/io/sqlite/tables/prefetch.h"
+
 namespace ringmaster {
 
 Memtable::Memtable(qsizetype cacheBytes)
@@ -14,6 +16,22 @@ Memtable::Entry* Memtable::find(Area area, const QByteArray& name)
     if (entry != nullptr)
         entry->m_used = true;
     return entry;
+}
+
+// Each pass uses what the pass before it has requested.
+void Memtable::prefetch(std::span<const Prefetcher::Object> objects) const
+{
+    for (const Prefetcher::Object& object : objects)
+        prefetchLine(&m_areas[areaOf(object.slot)]);
+    QVarLengthArray<const Entry*, 256> entries;
+    for (const auto& [slot, key] : objects) {
+        if (const Entry* const entry = m_areas[areaOf(slot)].guess(key)) {
+            prefetchObject(entry);
+            entries.append(entry);
+        }
+    }
+    for (const Entry* const entry : entries)
+        ringmaster::prefetch(entry->m_durable.bytes);
 }
 
 const Memtable::Entry* Memtable::next(Area area, std::optional<QByteArrayView> after, Area last) const
@@ -49,10 +67,19 @@ void Memtable::stage(Entry& entry, const Value& next)
         moveTo(Entry::List::None, entry);
 }
 
-void Memtable::commit(Entry& entry, const Value& next, quint64 seq)
+void Memtable::Entry::prefetchForCommit() const
+{
+    prefetchLine(m_before);
+    prefetchLine(m_after);
+    prefetchCount(m_durable.bytes);
+    prefetchCount(m_latest.bytes);
+}
+
+void Memtable::commit(Entry& entry, Value next, quint64 seq, quint64 hash)
 {
     moveTo(Entry::List::None, entry); // while it still has the size that its list has counted
-    entry.m_durable = next;
+    entry.m_durable = std::move(next);
+    entry.m_hash = hash;
     entry.m_durableSeq = seq;
     entry.m_used = false; // a flood of writes must not displace the entries that are read
     if (entry.m_pending > 0 && --entry.m_pending == 0)
@@ -91,12 +118,12 @@ void Memtable::trim()
     while (m_cleanBytes > limit && m_clean.first != nullptr) {
         Entry& entry = *m_clean.first;
         if (const Entry* const next = entry.m_after) { // what the next eviction touches
-            __builtin_prefetch(&m_areas[next->m_area]);
-            __builtin_prefetch(next->m_durable.bytes.constData());
-            for (size_t at = 0; next->m_after != nullptr && at < sizeof(Entry); at += 56)
-                __builtin_prefetch(reinterpret_cast<const char*>(next->m_after) + at);
+            prefetchLine(&m_areas[next->m_area]);
+            prefetchCount(next->m_durable.bytes);
+            prefetchObject(next->m_after);
         }
-        if (std::exchange(entry.m_used, false)) {
+        if (entry.m_used) {
+            entry.m_used = false;
             moveTo(Entry::List::Clean, entry);
             continue;
         }

@@ -12,6 +12,7 @@
 // Not thread-safe. Entries keep their address until trim() evicts them.
 #pragma once
 
+#include "nodecore/engine/storage/prefetcher.h"
 #include "nodecore/io/sqlite/name_index.h"
 
 #include <QVarLengthArray>
@@ -30,6 +31,13 @@ public:
         QByteArrayView name() const { return m_name; }
         const Value& durable() const { return m_durable; }
         const Value& latest() const { return m_pending > 0 ? m_latest : m_durable; }
+        // The recordHash() of latest(), if it is known.
+        std::optional<quint64> latestHash() const
+        {
+            return m_pending == 0 && m_hash != 0 ? std::optional(m_hash) : std::nullopt;
+        }
+        // Starts to load what commit() touches beside the entry itself.
+        void prefetchForCommit() const;
         bool isPending() const { return m_pending > 0; }
         bool isClean() const { return m_list == List::Clean; }
 
@@ -43,16 +51,18 @@ public:
         Value m_durable;
         Value m_latest;           // valid if the entry is pending
         quint64 m_durableSeq = 0; // journal row that contains the durable version
-        Area m_area = 0;
-        quint32 m_pending = 0; // number of versions that wait for their commit
-        List m_list = List::None;
-        bool m_used = false; // since the clock's hand last passed
+        quint64 m_hash = 0;       // of the durable version; 0: unknown
+        quint32 m_pending = 0;    // number of versions that wait for their commit
+        Area m_area : 24 = 0;     // bit fields keep an entry within a size class of 160 bytes
+        List m_list : 2 = List::None;
+        bool m_used : 1 = false; // since the clock's hand last passed
     };
 
     // cacheBytes: approximate limit for the size of clean entries. Unfolded entries take up to half of it.
     explicit Memtable(qsizetype cacheBytes);
 
     Entry* find(Area area, const QByteArray& name);
+    void prefetch(std::span<const Prefetcher::Object> objects) const;
     // Returns the first entry after (area, after), or from the beginning of the area, up to the end of area
     // `last`; nullptr if there is none.
     const Entry* next(Area area, std::optional<QByteArrayView> after, Area last) const;
@@ -62,7 +72,8 @@ public:
     // Makes `next` the latest version. It then waits for commit() or rollBack().
     void stage(Entry& entry, const Value& next);
     // The oldest waiting version, `next`, is durable in journal row seq. seq never decreases.
-    void commit(Entry& entry, const Value& next, quint64 seq);
+    // hash: its recordHash(), or 0.
+    void commit(Entry& entry, Value next, quint64 seq, quint64 hash = 0);
     // Drops all waiting versions, which will never be durable.
     void rollBack(Entry& entry);
     // Adds a durable version from the journal, when the store is opened.

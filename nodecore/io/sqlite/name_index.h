@@ -8,6 +8,7 @@
 #include "nodecore/engine/version/checksum.h"
 #include "nodecore/io/sqlite/tables/change.h"
 
+#include <algorithm>
 #include <array>
 #include <map>
 #include <memory>
@@ -25,10 +26,17 @@ public:
             if (m_tags[i] == tag && m_first[i]->name() == name)
                 return m_first[i].get();
         }
-        if (!m_further)
+        if ((m_furtherTags & bitOf(tag)) == 0)
             return nullptr;
         const auto found = m_further->find(name);
         return found == m_further->end() ? nullptr : found->second.get();
+    }
+
+    // Returns the entry that probably has the name, without touching any entry; nullptr if there is no guess.
+    const Entry* guess(QByteArrayView name) const
+    {
+        const auto found = std::find(m_tags.begin(), m_tags.begin() + m_count, tagOf(name)) - m_tags.begin();
+        return found < m_count ? m_first[static_cast<size_t>(found)].get() : nullptr;
     }
 
     // Returns the entry with the least name after that one, or with the least of all; nullptr if there is
@@ -58,7 +66,9 @@ public:
         }
         if (!m_further)
             m_further = std::make_unique<Tree>();
-        return *m_further->emplace(name, std::move(entry)).first->second;
+        m_furtherTags |= bitOf(tagOf(name));
+        // The hint is right for the records of an import or a transfer, which come in order.
+        return *m_further->emplace_hint(m_further->end(), name, std::move(entry))->second;
     }
 
     // Destroys the entry.
@@ -72,17 +82,21 @@ public:
             return m_first[m_count].reset();
         }
         m_further->erase(m_further->find(entry.name()));
-        if (m_further->empty())
+        if (m_further->empty()) {
             m_further.reset();
+            m_furtherTags = 0;
+        }
     }
 
 private:
     using Tree = std::map<QByteArrayView, std::unique_ptr<Entry>, ByBytes>;
     static quint8 tagOf(QByteArrayView name) { return static_cast<quint8>(checksumOf(name)); }
+    static quint8 bitOf(quint8 tag) { return static_cast<quint8>(1U << tag % 8); }
 
     std::array<std::unique_ptr<Entry>, 6> m_first;
     std::array<quint8, 6> m_tags{};
     quint8 m_count = 0;
+    quint8 m_furtherTags = 0; // has the bit of each name in the tree
     std::unique_ptr<Tree> m_further;
 };
 

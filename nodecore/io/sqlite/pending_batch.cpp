@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/io/sqlite/pending_batch.h"
 
+#include "nodecore/io/sqlite/tables/journal_codec.h"
+#include "nodecore/io/sqlite/tables/prefetch.h"
+
 #include <algorithm>
 
 namespace ringmaster {
@@ -28,6 +31,52 @@ PendingBatch pendingBatch(WriteBatch batch, Store::WriteDone done)
         pending.changes.push_back(
             pendingChange(areaOf(change.table), std::move(change.name), std::move(change.bytes), false));
     return pending;
+}
+
+namespace {
+
+void sumUp(PendingChange& pending)
+{
+    Change& change = pending.change;
+    const Value& before = pending.previous;
+    change.replacedWeight = static_cast<qint32>(weightOf(change.name, before));
+    if (!isSlot(change.area))
+        return;
+    SummedUp old{0, int{before.live}};
+    if (before.present && pending.summedUp)
+        old = *pending.summedUp;
+    else if (before.present)
+        old.hash = pending.previousHash ? *pending.previousHash : summaryDelta(change.name, {}, before).hash;
+    change.delta = summaryDelta(change.name, before, change.next, old);
+    pending.hash = change.delta.hash + old.hash;
+}
+
+} // namespace
+
+GroupRow journalRowOf(std::vector<PendingBatch>& group)
+{
+    constexpr qsizetype framingBytes = 20; // of a change
+    GroupRow row;
+    qsizetype bytes = 1;
+    for (const PendingBatch& batch : group) {
+        row.storesValue |= batch.storesValue && !batch.refusal;
+        row.needsSync |= batch.isSynced && !batch.refusal;
+        bytes += batch.bytes + framingBytes * std::ssize(batch.changes);
+        for (const PendingChange& pending : batch.changes) {
+            prefetch(pending.change.name);
+            prefetch(pending.change.next.bytes);
+        }
+    }
+    JournalEncoder encoder(bytes);
+    for (PendingBatch& batch : group) {
+        for (PendingChange& pending : batch.changes) {
+            sumUp(pending);
+            encoder.add(pending.change);
+        }
+    }
+    if (!encoder.isEmpty())
+        row.bytes = encoder.take();
+    return row;
 }
 
 bool putsActor(const PendingBatch& batch)

@@ -11,7 +11,9 @@ struct PendingChange {
     Value previous;         // the value that the change replaces
     Memtable::Entry* entry; // belongs to the owner; the writer must not use it
     bool replacesDamaged = false;
-    std::optional<SummedUp> summedUp = {}; // if the previous value is damaged
+    std::optional<SummedUp> summedUp = {};    // if the previous value is damaged
+    std::optional<quint64> previousHash = {}; // its recordHash(), if the memtable knows it
+    quint64 hash = 0;                         // that of the new value; 0 if there is none
 };
 
 struct PendingBatch {
@@ -26,6 +28,14 @@ struct PendingBatch {
 
 PendingChange pendingChange(Area area, QByteArray name, std::optional<QByteArray> bytes, bool live);
 PendingBatch pendingBatch(WriteBatch batch, Store::WriteDone done);
+
+struct GroupRow {
+    QByteArray bytes; // empty if the group changes nothing
+    bool storesValue = false;
+    bool needsSync = false;
+};
+// Also computes each change's hash, delta and replaced weight. MD5 is slow, so the writer's thread does this.
+GroupRow journalRowOf(std::vector<PendingBatch>& group);
 
 // Returns true if the batch stores an actor; see Store::isContinuation.
 bool putsActor(const PendingBatch& batch);

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/io/sqlite/sqlite_store.h"
 
+#include "nodecore/io/sqlite/tables/prefetch.h"
+
 #include <QSysInfo>
 #include <QTimer>
 
@@ -12,6 +14,20 @@ namespace {
 
 // Entries that become clean in one turn of the event loop, so that the end of a fold delays nobody.
 constexpr int settleAtOnce = 2000;
+
+void prefetchForCommit(const std::vector<PendingBatch>& batches, const std::vector<SlotSummary>& slots)
+{
+    for (const PendingBatch& batch : batches) {
+        for (const PendingChange& pending : batch.changes) {
+            prefetchObject(pending.entry);
+            prefetchObject(&slots[pending.change.area % slotCount]);
+        }
+    }
+    for (const PendingBatch& batch : batches) {
+        for (const PendingChange& pending : batch.changes)
+            pending.entry->prefetchForCommit();
+    }
+}
 
 } // namespace
 
@@ -176,6 +192,7 @@ Result<void> SqliteStore::admit(PendingBatch& pending)
     }
     for (PendingChange& change : pending.changes) {
         change.previous = change.entry->latest();
+        change.previousHash = change.entry->latestHash();
         if (change.change.next.present)
             m_reader->noteWritten(change.change.area, change.change.name);
         m_memtable.stage(*change.entry, change.change.next);
@@ -271,16 +288,13 @@ void SqliteStore::handle(WriterEvent& event)
 void SqliteStore::finishCommitted(std::vector<PendingBatch>& batches, quint64 seq)
 {
     m_counters.commits += seq > 0 ? 1 : 0;
+    prefetchForCommit(batches, m_slots);
     for (PendingBatch& batch : batches) {
         endRecounts(batch);
         --m_undelivered;
-        for (const PendingChange& pending : batch.changes) {
-            __builtin_prefetch(pending.entry);
-            __builtin_prefetch(&m_slots[pending.change.area % slotCount]);
-        }
-        for (const PendingChange& pending : batch.changes) {
-            const Change& change = pending.change;
-            m_memtable.commit(*pending.entry, change.next, seq);
+        for (PendingChange& pending : batch.changes) {
+            Change& change = pending.change;
+            m_memtable.commit(*pending.entry, std::move(change.next), seq, pending.hash);
             if (isSlot(change.area)) {
                 add(m_slots[change.area], change.delta);
                 add(m_totals, change.delta);

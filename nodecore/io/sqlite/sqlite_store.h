@@ -28,7 +28,7 @@
 
 namespace ringmaster {
 
-class SqliteStore final : public Store {
+class SqliteStore final : public Store, public Prefetcher {
 public:
     // Opens the store in the folder, or creates one. Errors, after which nothing has changed: Unavailable if
     // the folder cannot be used, Conflict if another store uses it, Damaged if the file is damaged or no
@@ -89,6 +89,8 @@ public:
     bool wasStoppedCleanly() const override { return m_stoppedCleanly; }
 
     StoreCounters counters() const;
+
+    void prefetch(std::span<const Object> objects) const override { m_memtable.prefetch(objects); }
 
 private:
     explicit SqliteStore(const SqliteStoreOptions& options);

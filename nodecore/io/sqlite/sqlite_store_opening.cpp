@@ -4,6 +4,8 @@
 #include "nodecore/io/sqlite/sqlite_store.h"
 #include "nodecore/io/sqlite/tables/slot_group.h"
 
+#include <QDeadlineTimer>
+
 namespace ringmaster {
 
 namespace {
@@ -68,6 +70,24 @@ Writer::Start SqliteStore::initialise(LoadedStore loaded)
     return start;
 }
 
+namespace {
+
+// Each commit asks. While the volume has more room than anybody could fill in the meantime, a recent answer
+// will do.
+std::function<qint64()> freeBytesWatcher(const QString& folder)
+{
+    return [folder, known = qint64{0}, validity = QDeadlineTimer(0)]() mutable {
+        constexpr qint64 plenty = qint64{1} << 30;
+        if (known < plenty || validity.hasExpired()) {
+            known = freeBytesAt(folder);
+            validity.setRemainingTime(std::chrono::milliseconds(20));
+        }
+        return known;
+    };
+}
+
+} // namespace
+
 Result<void> SqliteStore::startWriter(const SqliteStoreOptions& options, Writer::Start start)
 {
     const StorePaths paths(options.directory);
@@ -86,8 +106,9 @@ Result<void> SqliteStore::startWriter(const SqliteStoreOptions& options, Writer:
     settings.now = options.now ? options.now : [] { return std::chrono::steady_clock::now(); };
     std::function<qint64()> freeBytes = options.freeBytes;
     if (!freeBytes)
-        freeBytes = [folder = paths.directory] { return freeBytesAt(folder); };
+        freeBytes = freeBytesWatcher(paths.directory);
     m_room = std::make_unique<VolumeRoom>(paths.database, std::move(freeBytes), options.reserveBytes / 4);
+    m_room->setLender([this](qint64 bytes) { m_reserve->lend(bytes); });
     m_writer = std::make_unique<Writer>(std::move(settings), std::move(start), m_mailbox, *m_room);
     if (options.allowsSegments)
         m_writer->allowSegments();

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/io/sqlite/writer.h"
 
-#include "nodecore/io/sqlite/tables/journal_codec.h"
-
 namespace ringmaster {
 
 namespace {
@@ -59,7 +57,11 @@ void Writer::run()
     m_opened.set_value(opened);
     if (!opened)
         return;
-    while (workOn(m_mailbox.take(patience()))) {
+    for (CommitPacer pacer;; m_mailbox.await(pacer.goal())) {
+        Mailbox::Taken taken = m_mailbox.take(patience());
+        pacer.commitBegins(taken.objects, CommitPacer::Time::clock::now());
+        if (!workOn(std::move(taken)))
+            break;
     }
     finish();
     m_done.set_value();
@@ -173,26 +175,12 @@ std::optional<milliseconds> Writer::patience() const
 void Writer::commit(std::vector<PendingBatch> batches)
 {
     m_lastGroup = m_settings.now();
-    JournalEncoder row;
-    bool isSynced = m_settings.syncEachCommit;
-    bool storesValue = false;
-    for (PendingBatch& batch : batches) {
-        storesValue |= batch.storesValue && !batch.refusal;
-        isSynced |= batch.isSynced && !batch.refusal;
-        for (PendingChange& pending : batch.changes) {
-            Change& change = pending.change;
-            if (isSlot(change.area))
-                change.delta = summaryDelta(change.name, pending.previous, change.next, pending.summedUp);
-            change.replacedWeight = static_cast<qint32>(weightOf(change.name, pending.previous));
-            row.add(change);
-        }
-    }
+    const auto [bytes, storesValue, needsSync] = journalRowOf(batches);
     quint64 seq = 0;
-    if (!row.isEmpty()) {
-        const QByteArray bytes = row.take();
+    if (!bytes.isEmpty()) {
         if (Result<void> room = checkRoom(storesValue, bytes.size()); !room)
             return fail(room.error(), std::move(batches));
-        if (Result<void> done = appendToJournal(bytes, isSynced); !done)
+        if (Result<void> done = appendToJournal(bytes, needsSync || m_settings.syncEachCommit); !done)
             return fail(done.error(), std::move(batches));
         seq = m_nextSeq;
         remember(batches, bytes.size());
@@ -226,7 +214,7 @@ Result<void> Writer::checkRoom(bool storesValue, qsizetype rowBytes)
     const qint64 toMerge =
         std::min(m_settings.reserveBytes / 32, m_freePages->databaseBytes() / qint64{segments::stripeCount});
     const bool hasRoom = storesValue ? hasRoomForValues(m_settings.reserveBytes * 3 / 4 + rowBytes, rowBytes)
-                                     : m_room.hold(2 * rowBytes + toMerge, *m_freePages);
+                                     : m_room.holdForDelete(2 * rowBytes + toMerge, *m_freePages);
     return hasRoom ? Result<void>() : tl::make_unexpected(almostFull());
 }
 
@@ -258,6 +246,10 @@ void Writer::remember(std::vector<PendingBatch>& batches, qsizetype rowBytes)
     m_buffer.addRow(m_nextSeq, rowBytes);
     if (m_fold)
         m_rowsDue += foldPace * m_fold->rowsFor(m_buffer.bytes - bytesBefore);
+    for (const PendingBatch& batch : batches) {
+        for (const PendingChange& pending : batch.changes)
+            m_buffer.prefetchFor(pending.change);
+    }
     for (PendingBatch& batch : batches) {
         for (PendingChange& pending : batch.changes) {
             Change& change = pending.change;

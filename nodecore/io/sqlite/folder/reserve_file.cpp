@@ -24,6 +24,12 @@ qint64 allocatedBytes(int file)
     return ::fstat(file, &found) == 0 ? qint64{found.st_blocks} * 512 : 0;
 }
 
+void shrinkReserve(int file, qint64 kept)
+{
+    if (::ftruncate(file, 0) == 0) // also frees the blocks beyond the end
+        (void)allocateBlocks(file, kept);
+}
+
 } // namespace
 
 ReserveFile::ReserveFile(QString path, qint64 bytes)
@@ -42,9 +48,17 @@ void ReserveFile::freeBlocks() const
     const int file = openReserve(m_path);
     if (file < 0)
         return;
-    const qint64 kept = allocatedBytes(file) / 8;
-    if (::ftruncate(file, 0) == 0) // also frees the blocks beyond the end
-        (void)allocateBlocks(file, kept);
+    shrinkReserve(file, allocatedBytes(file) / 8);
+    ::close(file);
+}
+
+void ReserveFile::lend(qint64 bytes) const
+{
+    const int file = openReserve(m_path);
+    if (file < 0)
+        return;
+    if (const qint64 kept = allocatedBytes(file) - bytes; kept >= m_bytes / 32)
+        shrinkReserve(file, kept);
     ::close(file);
 }
 

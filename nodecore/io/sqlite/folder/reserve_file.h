@@ -28,6 +28,10 @@ public:
     ReserveFile(const ReserveFile&) = delete;
     ReserveFile& operator=(const ReserveFile&) = delete;
 
+    // Frees this much for a delete that has no other space, unless too little would be left for an opening.
+    // May be called on any one thread.
+    void lend(qint64 bytes) const;
+
 private:
     void freeBlocks() const;
     void allocateBlocksAgain() const;

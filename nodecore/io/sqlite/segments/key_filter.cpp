@@ -2,6 +2,7 @@
 #include "nodecore/io/sqlite/segments/key_filter.h"
 
 #include "nodecore/engine/version/checksum.h"
+#include "nodecore/io/sqlite/tables/prefetch.h"
 
 #include <QtEndian>
 
@@ -9,7 +10,7 @@ namespace ringmaster::segments {
 
 namespace {
 
-constexpr qsizetype bitsPerKey = 20;
+constexpr qsizetype bitsPerKey = 24;
 constexpr int lanes = 8; // of a bucket; a key sets one bit in each
 constexpr qsizetype laneBytes = 4;
 constexpr qsizetype bucketBytes = lanes * laneBytes;
@@ -59,9 +60,7 @@ bool mayContain(QByteArrayView filter, quint64 hash)
 
 void prefetch(QByteArrayView filter, quint64 hash)
 {
-    const char* const bucket = filter.data() + bucketOf(filter, hash);
-    __builtin_prefetch(bucket);
-    __builtin_prefetch(bucket + bucketBytes - 1);
+    prefetchBytes(filter.data() + bucketOf(filter, hash), bucketBytes);
 }
 
 } // namespace ringmaster::segments

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The stored Bloom filter of a segment. A key sets 8 bits within 32 bytes, so a look-up reads one or two
-// cache lines (Apple, "Split block Bloom filters", 2021). It takes 20 bits a key.
+// cache lines (Apple, "Split block Bloom filters", 2021). It takes 24 bits a key.
 #pragma once
 
 #include "nodecore/io/sqlite/segments/place.h"

@@ -77,6 +77,13 @@ qint64 Run::bytes() const
 
 std::span<const Segment> Run::from(Place place) const
 {
+    // Hashing spreads the records evenly, so a guess mostly saves the cache misses of a search.
+    constexpr size_t slotsInStripe = slotCount / stripeCount;
+    const size_t guess = place.area % slotsInStripe * segments.size() / slotsInStripe;
+    for (size_t i = guess > 0 ? guess - 1 : 0; i < std::min(guess + 2, segments.size()); ++i) {
+        if (place <= segments[i].last() && (i == 0 || segments[i - 1].last() < place))
+            return std::span(segments).subspan(i);
+    }
     return {std::partition_point(segments.begin(), segments.end(),
                                  [place](const Segment& each) { return each.last() < place; }),
             segments.end()};

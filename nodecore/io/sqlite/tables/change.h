@@ -58,14 +58,6 @@ struct ByBytes {
     }
 };
 
-// Starts to load the reference count and the first bytes. Records lie all over the heap, so a loop over many
-// of them would mostly wait for memory.
-inline void prefetch(const QByteArray& bytes)
-{
-    for (qsizetype at = 0; at < std::min<qsizetype>(bytes.size(), 256); at += 48)
-        __builtin_prefetch(bytes.constData() + at);
-}
-
 // A record's content, or its absence.
 struct Value {
     bool present = false;

@@ -40,8 +40,8 @@ Change decodeChange(ByteReader& from)
 
 } // namespace
 
-JournalEncoder::JournalEncoder()
-    : m_row(4096)
+JournalEncoder::JournalEncoder(qsizetype sizeHint)
+    : m_row(sizeHint)
 {
     m_row.u8(rowFormat);
 }

@@ -19,7 +19,7 @@ namespace ringmaster {
 
 class JournalEncoder {
 public:
-    JournalEncoder();
+    explicit JournalEncoder(qsizetype sizeHint = 4096);
 
     void add(const Change& change);
     bool isEmpty() const { return m_changes == 0; }

@@ -66,6 +66,14 @@ bool VolumeRoom::hold(qint64 bytes, FreePages& pages)
     return m_heldBytes >= bytes;
 }
 
+bool VolumeRoom::holdForDelete(qint64 bytes, FreePages& pages)
+{
+    constexpr qint64 pagesOfSlack = 16; // which the log may have added to the database
+    if (!hold(bytes, pages) && m_lend)
+        m_lend(bytes + pagesOfSlack * pages.pageBytes());
+    return hold(bytes, pages);
+}
+
 bool VolumeRoom::isLogWorthCutting() const
 {
     struct stat log;

@@ -34,6 +34,11 @@ public:
 
     // Reserves space for the database to grow by this much. Returns false if there is not enough.
     bool hold(qint64 bytes, FreePages& pages);
+    // Like hold(), with the lender as the last resort. Others may have taken the blocks that a checkpoint
+    // frees for a moment.
+    bool holdForDelete(qint64 bytes, FreePages& pages);
+    // lend: frees that many bytes on the volume, if it can.
+    void setLender(std::function<void(qint64)> lend) { m_lend = std::move(lend); }
     // A transaction has used up to this much of the reserved space.
     void use(qint64 bytes) { m_heldBytes -= bytes; }
     // Returns true if the log is longer than its reserve, so that truncating it frees space. A shorter log is
@@ -45,6 +50,7 @@ public:
 
 private:
     const std::function<qint64()> m_askFreeBytes;
+    std::function<void(qint64)> m_lend;
     const int m_database;
     const int m_log;
     const qint64 m_logBytes;

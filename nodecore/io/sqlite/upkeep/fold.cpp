@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/io/sqlite/upkeep/fold.h"
 
+#include "nodecore/io/sqlite/tables/prefetch.h"
 #include "nodecore/io/sqlite/tables/slot_group.h"
 
 #include <algorithm>
@@ -14,9 +15,20 @@ namespace {
 // Large values and journal rows take longer: this many bytes count as another row.
 constexpr qsizetype bytesPerRow = 4096;
 
-bool isInKeyOrder(const Change& a, const Change& b)
+// Returns the newest change of each record, in key order. changes: oldest first.
+std::vector<Change*> newestInKeyOrder(std::vector<Change>& changes)
 {
-    return a.area != b.area ? a.area < b.area : ByBytes()(a.name, b.name);
+    std::vector<Change*> sorted(changes.size());
+    std::iota(sorted.begin(), sorted.end(), changes.data());
+    const auto placeOf = [](const Change* change) { return segments::Place{change->area, change->name}; };
+    std::ranges::stable_sort(sorted, {}, placeOf);
+    for (size_t i = 1; i < sorted.size(); ++i) {
+        // On the disk, the newest change replaces what the oldest one has replaced.
+        if (placeOf(sorted[i - 1]) == placeOf(sorted[i]))
+            sorted[i]->replacedWeight = std::exchange(sorted[i - 1], nullptr)->replacedWeight;
+    }
+    std::erase(sorted, nullptr);
+    return sorted;
 }
 
 size_t usedBuckets(const FoldBuffer& buffer)
@@ -68,20 +80,11 @@ void Fold::sortNextBucket()
             add(m_slots[change.area], change.delta);
         }
     }
-    std::stable_sort(changes.begin(), changes.end(), isInKeyOrder);
-    const auto isSameRecord = [](const Change& a, const Change& b) {
-        return a.area == b.area && a.name == b.name;
-    };
-    // On the disk, the newest change replaces what the oldest one has replaced.
-    for (size_t i = 1; i < changes.size(); ++i) {
-        if (isSameRecord(changes[i - 1], changes[i]))
-            changes[i].replacedWeight = changes[i - 1].replacedWeight;
-    }
-    changes.erase(changes.begin(), std::unique(changes.rbegin(), changes.rend(), isSameRecord).base());
+    const std::vector<Change*> newest = newestInKeyOrder(changes);
     // Few records change a page each. Many records together change all pages of the bucket once.
-    const qint64 shareOfPages = std::min(m_file.pageBytes, storedBytes / std::ssize(changes));
-    for (Change& newest : changes)
-        m_sorted.push_back({std::move(newest), shareOfPages});
+    const qint64 shareOfPages = std::min(m_file.pageBytes, storedBytes / std::ssize(newest));
+    for (Change* const change : newest)
+        m_sorted.push_back({std::move(*change), shareOfPages});
 }
 
 qsizetype Fold::bytesLeft() const

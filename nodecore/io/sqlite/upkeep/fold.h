@@ -40,7 +40,7 @@ public:
     bool isDone() const { return m_progress.row == m_buffer.rows.size(); }
 
     quint64 lastSeq() const { return m_buffer.lastSeq(); }
-    // Approximate size of the records that are not in the keyed table yet.
+    // Approximate size of the records that are not folded yet.
     qsizetype bytesLeft() const;
     // How many rows step() has to process to fold about this many bytes of the journal.
     double rowsFor(qsizetype journalBytes) const;

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The changes in the journal that the keyed table does not contain yet.
+// The changes in the journal that are not folded yet.
 #pragma once
 
 #include "nodecore/io/sqlite/tables/change.h"
+#include "nodecore/io/sqlite/tables/prefetch.h"
 #include "nodecore/io/sqlite/tables/slot_group.h"
 
 #include <vector>
@@ -33,13 +34,20 @@ struct FoldBuffer {
         rows.push_back({seq, size + overhead});
         bytes += size + overhead;
     }
+    void prefetchFor(const Change& change) const
+    {
+        prefetchCount(change.next.bytes);
+        if (const std::vector<Change>& bucket = buckets[change.area / slotsPerGroup];
+            bucket.size() < bucket.capacity())
+            prefetchObject(bucket.data() + bucket.size());
+    }
     // Adds a change of the row. isNew: the slots table does not include its delta yet.
     void addChange(Change change, bool isNew = true)
     {
         if (!isNew)
             change.delta = {};
         std::vector<Change>& bucket = buckets[change.area / slotsPerGroup];
-        bucket.reserve(32); // saves the first five moves
+        bucket.reserve(64); // what a fold of small records mostly needs
         bucket.push_back(std::move(change));
         ++changes;
     }

@@ -1,0 +1,37 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Decides how long the writer lets a group grow.
+//
+// A commit costs as much processor time as dozens of its records. Clients that have shared a commit get their
+// answers together, and tend to write again together. So after a group of several objects the writer waits
+// until about as many have come, but only for a moment. A client that writes one key at a time never waits.
+#pragma once
+
+#include <algorithm>
+#include <chrono>
+
+namespace ringmaster {
+
+class CommitPacer {
+public:
+    using Time = std::chrono::steady_clock::time_point;
+    // Wait until a group has this many objects, or until that time.
+    struct Goal {
+        int objects = 0;
+        Time until = {};
+    };
+
+    static constexpr int enoughObjects = 24; // to wait for more would leave other nodes idle
+    // The next commit is due at most this long, for each expected object, after the last one began.
+    static constexpr std::chrono::microseconds waitPerObject{170};
+
+    void commitBegins(int objects, Time now);
+    Goal goal() const { return m_goal; }
+
+private:
+    Goal m_goal;
+    int m_unpaced = 0; // commits that follow without a wait, because a wait was in vain
+    int m_backOff = 0; // that number after the last such wait; it fades with each useful one
+    double m_peak = 0; // of the recent groups; it fades with each commit
+};
+
+} // namespace ringmaster

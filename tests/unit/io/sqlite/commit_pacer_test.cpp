@@ -1,0 +1,81 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// When the writer lets a group grow, and what ends its wait.
+#include "nodecore/io/sqlite/mailbox.h"
+
+#include <QTest>
+
+#include <future>
+
+using namespace ringmaster;
+using namespace std::chrono_literals;
+
+class CommitPacerTest : public QObject {
+    Q_OBJECT
+
+private Q_SLOTS:
+    void theGoalFollowsTheClients()
+    {
+        CommitPacer pacer;
+        const CommitPacer::Time now(1h);
+        pacer.commitBegins(1000, now);
+        QCOMPARE(pacer.goal().objects, CommitPacer::enoughObjects);
+        QVERIFY(pacer.goal().until > now && pacer.goal().until < now + 5ms);
+        pacer.commitBegins(1, now);
+        QCOMPARE(pacer.goal().objects, 0);
+        for (int i = 0; i < 50; ++i)
+            pacer.commitBegins(8, now);
+        QCOMPARE(pacer.goal().objects, 8);
+    }
+
+    void aLoneClientWithBatchesOfChangingSizeSeldomWaits()
+    {
+        CommitPacer pacer;
+        CommitPacer::Time now;
+        int waits = 0;
+        for (int i = 0; i < 1000; ++i) {
+            const int objects = i % 2 == 0 ? 100 : 2;
+            if (objects < pacer.goal().objects) {
+                ++waits;
+                now = pacer.goal().until;
+            }
+            pacer.commitBegins(objects, now);
+        }
+        QVERIFY(waits < 15);
+    }
+
+    void aWaitEnds_data()
+    {
+        QTest::addColumn<int>("objects");
+        QTest::addColumn<int>("bytes");
+        QTest::newRow("with the last expected object") << 3 << 1;
+        QTest::newRow("with a large object") << 1 << 100'000;
+        QTest::newRow("with a stop") << 0 << 0;
+    }
+    void aWaitEnds()
+    {
+        QFETCH(const int, objects);
+        QFETCH(const int, bytes);
+        for (int round = 0; round < 100; ++round) {
+            Mailbox mailbox([] {});
+            auto taken = std::async(std::launch::async, [&mailbox] {
+                mailbox.await({3, CommitPacer::Time::clock::now() + 1h});
+                return mailbox.take(0ms).objects;
+            });
+            for (int i = 0; i < objects; ++i) {
+                PendingBatch batch;
+                batch.bytes = bytes;
+                batch.changes = {pendingChange(7, "k", "v", true),
+                                 pendingChange(ownArea, "side", "v", false)};
+                std::this_thread::yield();
+                if (mailbox.enqueue(std::move(batch)))
+                    mailbox.wakeWriter();
+            }
+            if (objects == 0)
+                mailbox.stop();
+            QCOMPARE(taken.get(), objects);
+        }
+    }
+};
+
+QTEST_GUILESS_MAIN(CommitPacerTest)
+#include "commit_pacer_test.moc"
