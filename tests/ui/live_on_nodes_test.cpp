@@ -299,8 +299,12 @@ void LiveOnNodesTest::aConflictOfOnesOwnKey()
     };
     session().faults().split({u"n1"_s, u"n2"_s});
     SOON(scene().sides.size() == 2 && allKnowOfSplit(session().facts()));
+    // Sides are compared only if both have a primary, and the ring is random.
+    QByteArray key = "mine";
+    while (!primariesOf(session().facts(), *Key::fromBytes(key)).contains(0))
+        key += 'e';
     press(Qt::Key_S, Qt::ControlModifier);
-    QTest::keyClicks(QApplication::focusWidget(), u"mine"_s);
+    QTest::keyClicks(QApplication::focusWidget(), QString::fromLatin1(key));
     writeValue(u"left"_s);
     SOON(offers(u"Write it through n1"_s));
     press(Qt::Key_S, Qt::ControlModifier);
