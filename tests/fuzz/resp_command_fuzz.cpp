@@ -3,6 +3,7 @@
 // The words of the first command are matched with each other as patterns.
 #include "nodecore/protocol/glob.h"
 #include "nodecore/server/api/resp/command_reader.h"
+#include "nodecore/server/api/resp/leading_gets.h"
 #include "tests/fuzz/fuzz.h"
 
 using namespace ringmaster;
@@ -34,12 +35,26 @@ private:
     QByteArray m_in;
 };
 
+void checkLeadingGets(QByteArrayView stream)
+{
+    const LeadingGets gets = leadingGetsIn(stream);
+    RespCommandReader reader(2 * Key::maxBytes);
+    QByteArrayView rest = stream;
+    for (size_t i = 0; i < gets.keys.size(); ++i) {
+        const std::optional<RespCommand> command = reader.next(rest);
+        require(command && command->words.size() == 2 && command->words[0].toUpper() == "GET" &&
+                    command->words[1] == gets.keys[i].bytes() && stream.size() - rest.size() == gets.ends[i],
+                "the short way reads what the reader reads");
+    }
+}
+
 } // namespace
 
 int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size)
 {
     QByteArrayView stream = fuzz::viewOf(data, size);
     const quint8 pattern = fuzz::takeChoice(stream);
+    checkLeadingGets(stream);
     Receiver whole;
     whole.receive(stream);
     Receiver cut;

@@ -2,6 +2,7 @@
 // Encoded sibling sets, as they come from a peer or from the disk. The first two bytes of the input say how
 // it is cut into three: the sets are read, merged in several orders, and written to.
 #include "nodecore/engine/version/sibling_set.h"
+#include "nodecore/engine/version/sole_value.h"
 #include "tests/fuzz/fuzz.h"
 
 using namespace ringmaster;
@@ -84,6 +85,8 @@ int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size)
         const QByteArrayView part = bytes.first(length);
         bytes = bytes.sliced(length);
         (void)SiblingSet::dotsIn(part, 16);
+        require(!soleValueIn(fuzz::anyKey(), part) || SiblingSet::decode(fuzz::anyKey(), part),
+                "a sole value is sound");
         if (Result<SiblingSet> set = SiblingSet::decode(fuzz::anyKey(), part)) {
             checkAlone(*set, part);
             checkWrite(*set);

@@ -224,6 +224,24 @@ void Workload::trace(OpId id)
         m_trace.line(m_cluster.queue(), QStringLiteral("CLIENT ") + describe(m_history.at(id)));
 }
 
+namespace {
+
+// The Redis port tries the short way first.
+void getByEitherWay(Node& node, GetRequest request, bool triesShortWay, GetCallback done)
+{
+    const auto local =
+        triesShortWay ? node.getLocally({&request.key, 1}, request.options) : std::vector<LocalValue>();
+    if (local.empty())
+        return node.get(std::move(request), std::move(done));
+    GetResponse response;
+    response.quorum.answered.push_back({node.id()});
+    if (!local.front().set.isEmpty())
+        response.siblings = SiblingSet::decodeForRepair(request.key, local.front().set).value();
+    done(std::move(response));
+}
+
+} // namespace
+
 void Workload::read(Client& client, int node, const QByteArray& key, Next next)
 {
     const RequestOptions options = drawOptions(1);
@@ -233,18 +251,19 @@ void Workload::read(Client& client, int node, const QByteArray& key, Next next)
     operation.key = key;
     const OpId id = began(std::move(operation));
     m_underWay[id] = &client;
-    m_cluster.node(node).get({keyOf(key), options}, [this, id, node, key, &client, next = std::move(next)](
-                                                        const RequestResult<GetResponse>& got) {
-        Operation answer = got ? answerOf(got->siblings) : failureOf(got.error());
-        if (got)
-            answer.holders = holdersOf(got->quorum);
-        if (!ended(id, std::move(answer)))
-            return;
-        if (!got)
-            return later(client);
-        client.sessions[key] = sessionAfter(id, node, key, got->siblings);
-        next(client.sessions[key]);
-    });
+    getByEitherWay(
+        m_cluster.node(node), {keyOf(key), options}, id % 2 == 0,
+        [this, id, node, key, &client, next = std::move(next)](const RequestResult<GetResponse>& got) {
+            Operation answer = got ? answerOf(got->siblings) : failureOf(got.error());
+            if (got)
+                answer.holders = holdersOf(got->quorum);
+            if (!ended(id, std::move(answer)))
+                return;
+            if (!got)
+                return later(client);
+            client.sessions[key] = sessionAfter(id, node, key, got->siblings);
+            next(client.sessions[key]);
+        });
     m_cluster.touched(node);
 }
 

@@ -65,16 +65,15 @@ Node::Impl::metered(RequestTrace::Kind kind, Request& request,
     // The cluster's own records are no client's request: they get no trace, no event and no statistics.
     if (isReservedKey(request.key.bytes())) {
         return [this, kind, done = std::move(done)](RequestResult<Response> result) {
-            done(result ? acknowledged(std::move(result), kind != RequestTrace::Kind::Get)
-                        : std::move(result));
+            checkLease(result, kind);
+            done(std::move(result));
         };
     }
     TraceBudget::Request begun = m_traceBudget.begin(kind, request.key, request.options);
     request.trace = begun.trace;
     return [this, begun = std::move(begun), slot = m_replica.slot(request.key),
-            done = std::move(done)](RequestResult<Response> result) {
-        if (result)
-            result = acknowledged(std::move(result), begun.kind != RequestTrace::Kind::Get);
+            done = std::move(done)](RequestResult<Response>&& result) {
+        checkLease(result, begun.kind);
         const MonoTime now = m_ports.clock.now();
         const Duration took = now - begun.began;
         m_meter.count(begun.kind, took, result ? std::nullopt : std::optional(result.error().error.code),
@@ -83,18 +82,21 @@ Node::Impl::metered(RequestTrace::Kind kind, Request& request,
         QuorumReport& quorum = result ? result->quorum : result.error().quorum;
         quorum.trace = begun.trace;
         m_traceBudget.end(begun, quorum, result ? QString() : result.error().error.message, now);
-        publish(RequestFinished{begun.kind, begun.key, result.has_value(), took, quorum, begun.correlation});
+        // The event borrows the report, which saves two allocations for each request.
+        NodeEvent event = RequestFinished{begun.kind, begun.key,         result.has_value(),
+                                          took,       std::move(quorum), begun.correlation};
+        publish(event);
+        quorum = std::move(std::get<RequestFinished>(event).quorum);
         done(std::move(result));
     };
 }
 
 // Checks the lease again, because it may have expired during the request.
 template <class Response>
-RequestResult<Response> Node::Impl::acknowledged(RequestResult<Response> result, bool isWrite) const
+void Node::Impl::checkLease(RequestResult<Response>& result, RequestTrace::Kind kind) const
 {
-    if (const std::optional<Error> why = whyNotToAcknowledge())
-        return tl::make_unexpected(RequestFailure{*why, result->quorum, isWrite});
-    return result;
+    if (const std::optional<Error> why = result ? whyNotToAcknowledge() : std::nullopt)
+        result = tl::make_unexpected(RequestFailure{*why, result->quorum, kind != RequestTrace::Kind::Get});
 }
 
 template <class Response>

@@ -35,7 +35,8 @@ struct NodePorts {
     NodeObserver& observer;
     Datagrams& datagrams;
     Log& log;
-    Worker* worker = nullptr; // null: long computations run on the node's thread
+    Worker* worker = nullptr;               // null: long computations run on the node's thread
+    const Prefetcher* prefetcher = nullptr; // of the store, if it has one
 };
 
 // Input 1, client requests, is the five services. Inputs 2 and 3 are declared below.
@@ -105,6 +106,7 @@ public:
 
     // KeyService
     void get(GetRequest request, GetCallback done) override;
+    std::vector<LocalValue> getLocally(std::span<const Key> keys, const RequestOptions& options) override;
     void put(PutRequest request, PutCallback done) override;
     void placement(const Key& key, PlacementCallback done) override;
     void keys(const ObjectCursor& from, const QByteArray& prefix, int limit, KeysCallback done) override;

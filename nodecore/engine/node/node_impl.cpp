@@ -136,6 +136,7 @@ Node::Impl::Impl(NodeConfig config, NodePorts ports, Remembered remembered, Acto
     watchIntegrity();
     if (m_history.isOn())
         m_replica.keepHistoryIn(m_history);
+    m_replica.setPrefetcher(ports.prefetcher);
     m_replica.useSpareActors(m_ids.process());
     m_replica.setActor(actor);
     m_replica.setMayLack([this](Slot slot) { return m_membership.mayLack(slot); });
@@ -366,7 +367,7 @@ bool Node::Impl::refusedAsOverdue(NodeId from, const Request& request)
     return true;
 }
 
-bool Node::Impl::dispatch(NodeId from, wire::Message message)
+bool Node::Impl::dispatch(NodeId from, wire::Message&& message)
 {
     m_membership.heard(from);
     const Member* sender = m_membership.table().find(from);

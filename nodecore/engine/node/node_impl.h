@@ -78,7 +78,7 @@ public:
     SlotSummary totalsOfClients() const;
     IntegrityView integrityView() const;
     std::vector<LinkView> linksView() const;
-    bool dispatch(NodeId from, wire::Message message);
+    bool dispatch(NodeId from, wire::Message&& message);
     // Returns the size of this node's copy of the key in bytes, 0 if the node is no replica of it.
     qsizetype sizeOf(const Key& key) const;
     // Returns true if enough ring members are reachable for the default quorums, or all members of a smaller
@@ -97,7 +97,7 @@ public:
     bool refusedAsUnleased(const std::function<void(RequestResult<Response>)>& done) const;
     // Replaces the result by an error if this node must not acknowledge any more.
     template <class Response>
-    RequestResult<Response> acknowledged(RequestResult<Response> result, bool isWrite) const;
+    void checkLease(RequestResult<Response>& result, RequestTrace::Kind kind) const;
 
     NodeConfig m_config;
     NodePorts m_ports;

@@ -15,12 +15,23 @@
 #include "nodecore/engine/ring/ring_view.h"
 #include "nodecore/engine/version/context_token.h"
 
+#include <span>
+
 namespace ringmaster {
+
+struct LocalValue {
+    QByteArray set;       // encoded and verified; empty if the key is absent
+    QByteArrayView value; // points into `set`
+};
 
 // Reads and writes keys. Each call runs its callback exactly once, by the deadline.
 class KeyService {
 public:
     virtual void get(GetRequest request, GetCallback done) = 0;
+    // The short way for reads that this node's own copies answer. Returns the values of the first keys. It
+    // ends before a key that needs another node or a trace, or that holds anything but one small value
+    // without a TTL; use get() for that key.
+    virtual std::vector<LocalValue> getLocally(std::span<const Key>, const RequestOptions&) { return {}; }
     virtual void put(PutRequest request, PutCallback done) = 0; // also deletes
     virtual void placement(const Key& key, PlacementCallback done) = 0;
     virtual void keys(const ObjectCursor& from, const QByteArray& prefix, int limit, KeysCallback done) = 0;

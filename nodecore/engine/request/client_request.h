@@ -66,6 +66,7 @@ struct PutRequest {
     // With Precondition::Unchanged: the key has changed at this time. See ClientContext::expiry.
     std::optional<WallTime> contextExpiry = {};
     bool wantsOwnContext = false; // the answer will not show the siblings; see Edit
+    bool wantsSiblings = true;    // otherwise PutResponse::siblings may be empty
 };
 
 struct PutResponse {

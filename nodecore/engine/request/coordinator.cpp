@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "nodecore/engine/request/forwarding.h"
 #include "nodecore/engine/request/running_operations.h"
 
 #include <QSet>
@@ -65,7 +66,11 @@ OperationTime Coordinator::timeLimitsOf(const RequestOptions& options) const
 void Coordinator::get(GetRequest request, GetCallback done)
 {
     request.options = withOwnQuorum(std::move(request.options), m_ports.peers, &Replication::readQuorum);
-    const MonoTime deadline = timeLimitsOf(request.options).deadline;
+    const OperationTime limits = timeLimitsOf(request.options);
+    if (isUntraced(request.trace) && m_largeReads.isSmall(request.key, 0, limits.began) &&
+        !validate(request.options, "r") && m_batchedReads.tryBegin(request, limits, done))
+        return;
+    const MonoTime deadline = limits.deadline;
     const Key key = request.key;
     auto begin = [this, request = std::move(request), deadline,
                   done = std::move(done)](std::optional<LargeRequests::Permit> permit) mutable {
@@ -74,10 +79,7 @@ void Coordinator::get(GetRequest request, GetCallback done)
             return done(tl::make_unexpected(RequestFailure{why, {}, false}));
         }
         const OperationTime time{m_ports.clock.now(), deadline}; // began: now, not when the read was queued
-        const bool mayBatch =
-            !permit->isLarge() && isUntraced(request.trace) && !validate(request.options, "r");
-        if (!mayBatch || !m_batchedReads.tryBegin(request, time, done))
-            beginRead(std::move(request), time, std::move(done), std::move(*permit));
+        beginRead(std::move(request), time, std::move(done), std::move(*permit));
     };
     m_largeReads.admit(key, 0, deadline, std::move(begin));
 }
@@ -105,20 +107,29 @@ void Coordinator::beginAnew(Running<ReadOperation> outdated)
               std::move(outdated.permit));
 }
 
-void Coordinator::put(PutRequest request, PutCallback done)
+void Coordinator::put(PutRequest&& request, PutCallback done)
 {
     request.options = withOwnQuorum(std::move(request.options), m_ports.peers, &Replication::writeQuorum);
     const OperationTime time = timeLimitsOf(request.options);
+    if (tryForwardOverwrite(request, time, done))
+        return;
+    if (isSmall(request, time))
+        return coordinateOrForward(std::move(request), time, std::move(done), {});
     admitWrite(std::move(request), time, std::move(done),
                [this, time](PutRequest admitted, PutCallback answer, LargeRequests::Permit permit) {
                    coordinateOrForward(std::move(admitted), time, std::move(answer), std::move(permit));
                });
 }
 
-void Coordinator::admitWrite(PutRequest request, OperationTime time, PutCallback done, BeginWrite begin)
+bool Coordinator::isSmall(const PutRequest& request, OperationTime time)
+{
+    return m_largeWrites.isSmall(request.key, bodyBytesOf(request), time.began);
+}
+
+void Coordinator::admitWrite(PutRequest&& request, OperationTime time, PutCallback done, BeginWrite begin)
 {
     const Key key = request.key;
-    const qsizetype bodyBytes = request.content ? request.content->size() : 0;
+    const qsizetype bodyBytes = bodyBytesOf(request);
     m_largeWrites.admit(
         key, bodyBytes, time.deadline,
         [request = std::move(request), done = std::move(done),
@@ -134,7 +145,7 @@ void Coordinator::admitWrite(PutRequest request, OperationTime time, PutCallback
         });
 }
 
-void Coordinator::coordinateOrForward(PutRequest request, OperationTime time, PutCallback done,
+void Coordinator::coordinateOrForward(PutRequest&& request, OperationTime time, PutCallback done,
                                       LargeRequests::Permit permit)
 {
     if (std::optional<RequestFailure> refused = validate(request.options, "w"))
@@ -148,9 +159,7 @@ void Coordinator::coordinateOrForward(PutRequest request, OperationTime time, Pu
     }
     const bool isReplica =
         m_ports.peers.ring().isPrimary(m_ports.peers.self(), m_ports.replica.slot(request.key));
-    const bool isForFirstPrimary =
-        !request.idempotencyId.isEmpty() || request.precondition != Precondition::None || request.replacesAll;
-    if (isReplica && !isForFirstPrimary && !isSkippedAsFull(m_ports.peers.self(), request) &&
+    if (isReplica && !isForFirstPrimary(request) && !isSkippedAsFull(m_ports.peers.self(), request) &&
         m_ports.replica.canMint(request.key))
         coordinate(std::move(request), time, std::move(done), std::move(permit));
     else
@@ -180,7 +189,7 @@ RequestFailure idempotencyIdReused()
 
 } // namespace
 
-void Coordinator::coordinate(PutRequest request, OperationTime time, PutCallback done,
+void Coordinator::coordinate(PutRequest&& request, OperationTime time, PutCallback done,
                              LargeRequests::Permit permit)
 {
     if (request.idempotencyId.isEmpty())
@@ -220,7 +229,7 @@ Edit editOf(const PutRequest& request)
 
 } // namespace
 
-void Coordinator::beginWrite(PutRequest request, OperationTime time, PutCallback done,
+void Coordinator::beginWrite(PutRequest&& request, OperationTime time, PutCallback done,
                              std::optional<Replica::Minted> earlier, LargeRequests::Permit permit)
 {
     if (!earlier && !permit.isLarge() && isUntraced(request.trace)) {

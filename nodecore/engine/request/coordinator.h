@@ -44,7 +44,7 @@ public:
                 LargeRequests& largeReads, LargeRequests& largeWrites);
 
     void get(GetRequest request, GetCallback done);
-    void put(PutRequest request, PutCallback done);
+    void put(PutRequest&& request, PutCallback done);
     void placement(const Key& key, Position position, PlacementCallback done);
     // What these nodes have of the key, be it as a replica, as a hint or left over from an earlier ring. The
     // view's preferenceList has one entry for each of them.
@@ -83,10 +83,10 @@ private:
         Key key;
         TraceId trace;
         OperationTime time;
-        TimerId deadline{};
         PutCallback done;
+        bool wantsSiblings = true;
         quint64 ringDigest = 0;
-        std::unique_ptr<PutRequest> request; // kept if it is small and the ring is changing
+        std::unique_ptr<PutRequest> request = {}; // kept if it is small and the ring is changing
     };
     template <class Operation>
     struct Running {
@@ -128,16 +128,21 @@ private:
     // Begins an outdated operation anew, in the rings as they are now and with the same deadline.
     void beginAnew(Running<ReadOperation> outdated);
     void beginAnew(Running<KeysOperation> outdated);
+    static qsizetype bodyBytesOf(const PutRequest& request)
+    {
+        return request.content ? request.content->size() : 0;
+    }
+    bool isSmall(const PutRequest& request, OperationTime time);
     // Calls begin when the write's memory is available. That may take a while, so begin has to check
     // everything that can have changed since: ring, membership, quorum.
     using BeginWrite = std::function<void(PutRequest, PutCallback, LargeRequests::Permit)>;
-    void admitWrite(PutRequest request, OperationTime time, PutCallback done, BeginWrite begin);
-    void coordinateOrForward(PutRequest request, OperationTime time, PutCallback done,
+    void admitWrite(PutRequest&& request, OperationTime time, PutCallback done, BeginWrite begin);
+    void coordinateOrForward(PutRequest&& request, OperationTime time, PutCallback done,
                              LargeRequests::Permit permit);
     std::optional<RequestFailure> validateForwarded(const PutRequest& request) const;
     // Coordinates the write here. A retry gets the first attempt's result, or completes the first attempt.
-    void coordinate(PutRequest request, OperationTime time, PutCallback done, LargeRequests::Permit permit);
-    void checkAndWrite(PutRequest request, OperationTime time, PutCallback done,
+    void coordinate(PutRequest&& request, OperationTime time, PutCallback done, LargeRequests::Permit permit);
+    void checkAndWrite(PutRequest&& request, OperationTime time, PutCallback done,
                        LargeRequests::Permit permit);
     const std::vector<NodeId>& primariesOf(const Key& key) const;
     bool mustReadBeforeMinting(const PutRequest& request);
@@ -147,12 +152,19 @@ private:
                              LargeRequests::Permit permit, BeginWrite begin);
     // earlier: the version that a previous attempt minted without reaching its quorum; nothing is minted
     // again.
-    void beginWrite(PutRequest request, OperationTime time, PutCallback done,
+    void beginWrite(PutRequest&& request, OperationTime time, PutCallback done,
                     std::optional<Replica::Minted> earlier, LargeRequests::Permit permit);
     void mintForBatch(BatchedWrites::Ticket ticket);
     bool isSkippedAsFull(NodeId node, const PutRequest& request) const;
-    void forward(PutRequest request, OperationTime time, PutCallback done, LargeRequests::Permit permit);
-    void forwardDeadlineReached(wire::RequestId id);
+    void forward(PutRequest&& request, OperationTime time, PutCallback done, LargeRequests::Permit permit);
+    std::optional<NodeId> usualCoordinatorOf(const PutRequest& request) const;
+    // Both take over the request and the callback; or return false, and leave them as they are.
+    bool tryForwardOverwrite(PutRequest& request, OperationTime time, PutCallback& done);
+    bool tryForwardTo(NodeId node, PutRequest& request, OperationTime time, PutCallback& done);
+    void forwardToFirstAble(PutRequest&& request, OperationTime time, PutCallback done,
+                            LargeRequests::Permit permit);
+    void awaitForwarded(wire::RequestId id, Forwarded write);
+    void expireForwarded();
     void beginAnewInNextRing(wire::RequestId id, RequestResult<PutResponse> refusal);
     void endForwarded(wire::RequestId id, RequestResult<PutResponse> result);
     void failForwardedTo(NodeId node);
@@ -173,6 +185,7 @@ private:
     Table<KeysOperation> m_listings;
     Table<PlacementOperation> m_placements;
     std::unordered_map<wire::RequestId, Forwarded> m_forwarded;
+    SharedDeadline m_forwardedDeadline{m_timers, [this] { expireForwarded(); }};
 };
 
 } // namespace ringmaster

@@ -57,7 +57,7 @@ RequestFailure notRead(RequestFailure failure)
 
 } // namespace
 
-void Coordinator::checkAndWrite(PutRequest request, OperationTime time, PutCallback done,
+void Coordinator::checkAndWrite(PutRequest&& request, OperationTime time, PutCallback done,
                                 LargeRequests::Permit permit)
 {
     if (mustReadBeforeMinting(request)) {
@@ -70,6 +70,8 @@ void Coordinator::checkAndWrite(PutRequest request, OperationTime time, PutCallb
     if (request.precondition == Precondition::None)
         return beginWrite(std::move(request), time, std::move(done), std::nullopt, std::move(permit));
     GetRequest read{request.key, {.sloppy = request.options.sloppy}};
+    if (isUntraced(request.trace))
+        read.trace = request.trace; // so it may go in a batch
     read.options.timeout = time.deadline - m_ports.clock.now();
     const auto held = std::make_shared<LargeRequests::Permit>(std::move(permit));
     get(std::move(read), [this, request = std::move(request), time, done = std::move(done),
@@ -93,7 +95,7 @@ void Coordinator::checkAndWrite(PutRequest request, OperationTime time, PutCallb
             if (m_ports.clock.now() + retryDelay >= time.deadline)
                 return done(tl::make_unexpected(notDecided()));
             m_timers.startAt(m_ports.clock.now() + retryDelay, [this, request, time, done, held] {
-                checkAndWrite(request, time, done, std::move(*held));
+                checkAndWrite(PutRequest(request), time, done, std::move(*held));
             });
         };
         beginWrite(std::move(write), time, written, std::nullopt, {});

@@ -36,6 +36,13 @@ bool isUnderstood(const wire::ForwardRequest& request, LinkTerms terms)
            (!request.contextExpiry || terms.version >= firstVersionWithExactContexts);
 }
 
+// Leaves out of the message what an older peer can do without. Returns false if that is not enough.
+bool adaptTo(LinkTerms terms, const PutRequest& request, wire::ForwardRequest& message)
+{
+    message.wantsOwnContext = request.wantsOwnContext && terms.version >= firstVersionWithExactContexts;
+    return isUnderstood(message, terms);
+}
+
 // Returns the nodes of the walk, those that can keep a hint first.
 std::vector<NodeId> fallbacksInOrder(std::vector<NodeId> walk, const PeerDirectory& peers)
 {
@@ -45,10 +52,68 @@ std::vector<NodeId> fallbacksInOrder(std::vector<NodeId> walk, const PeerDirecto
 
 } // namespace
 
+// Where any primary will do, each node prefers the others in an order of its own. So its writes meet at few
+// coordinators and share their commits, and no coordinator is preferred by all.
+std::optional<NodeId> Coordinator::usualCoordinatorOf(const PutRequest& request) const
+{
+    if (!isUntraced(request.trace) || m_ports.peers.rings().isChanging())
+        return std::nullopt;
+    const NodeId self = m_ports.peers.self();
+    const std::vector<NodeId>& primaries = primariesOf(request.key);
+    if (primaries.empty())
+        return std::nullopt;
+    const NodeId chosen =
+        isForFirstPrimary(request)
+            ? primaries.front()
+            : std::ranges::min(primaries, {}, [self](NodeId node) { return node.value - self.value; });
+    const bool isAble =
+        chosen == self ? m_ports.replica.canMint(request.key) : m_ports.peers.isReachable(chosen);
+    return isAble && m_ports.peers.takesValues(chosen) ? std::optional(chosen) : std::nullopt;
+}
+
+void Coordinator::forward(PutRequest&& request, OperationTime time, PutCallback done,
+                          LargeRequests::Permit permit)
+{
+    const std::optional<NodeId> usual = usualCoordinatorOf(request);
+    if (usual == m_ports.peers.self())
+        return coordinate(std::move(request), time, std::move(done), std::move(permit));
+    if (!usual || !tryForwardTo(*usual, request, time, done))
+        forwardToFirstAble(std::move(request), time, std::move(done), std::move(permit));
+}
+
+// The answer to an overwrite holds little more than its value, so the size of the own copy does not matter.
+bool Coordinator::tryForwardOverwrite(PutRequest& request, OperationTime time, PutCallback& done)
+{
+    if (!request.replacesAll || request.precondition != Precondition::None ||
+        bodyBytesOf(request) >= LargeRequests::Limits().smallBelow || validate(request.options, "w") ||
+        primariesOf(request.key).front() == m_ports.peers.self() || mustReadBeforeForwarding(request))
+        return false;
+    const std::optional<NodeId> usual = usualCoordinatorOf(request);
+    return usual && tryForwardTo(*usual, request, time, done);
+}
+
+bool Coordinator::tryForwardTo(NodeId node, PutRequest& request, OperationTime time, PutCallback& done)
+{
+    const wire::RequestId id = m_ids.next();
+    wire::ForwardRequest message = forwardRequestOf(request, id, time.budget(m_ports.clock));
+    const quint64 subject = wire::subjectOf(message);
+    if (!adaptTo(m_ports.transport.termsWith(node), request, message) ||
+        m_ports.transport.send(node, wire::encode(wire::Message(std::move(message)))) != SendResult::Queued)
+        return false;
+    awaitForwarded(id, {.to = node,
+                        .subject = subject,
+                        .key = std::move(request.key),
+                        .trace = request.trace,
+                        .time = time,
+                        .done = std::move(done),
+                        .wantsSiblings = request.wantsSiblings});
+    return true;
+}
+
 // Forwards the write to the first primary that can take it, or to the first healthy fallback. If that node is
 // this one, coordinates the write here.
-void Coordinator::forward(PutRequest request, OperationTime time, PutCallback done,
-                          LargeRequests::Permit permit)
+void Coordinator::forwardToFirstAble(PutRequest&& request, OperationTime time, PutCallback done,
+                                     LargeRequests::Permit permit)
 {
     const wire::RequestId id = m_ids.next();
     const HashRing& ring = m_ports.peers.ring();
@@ -76,9 +141,7 @@ void Coordinator::forward(PutRequest request, OperationTime time, PutCallback do
             m_missed.passedOver(primaries.front(), m_ports.clock.now());
         if (*next == m_ports.peers.self())
             return coordinate(std::move(request), time, std::move(done), std::move(permit));
-        const LinkTerms terms = m_ports.transport.termsWith(*next);
-        forward.wantsOwnContext = request.wantsOwnContext && terms.version >= firstVersionWithExactContexts;
-        if (!isUnderstood(forward, terms)) {
+        if (!adaptTo(m_ports.transport.termsWith(*next), request, forward)) {
             tally.markMissing(*next, MissingReason::Refused,
                               QStringLiteral("its version is too old for this kind of write"));
             continue;
@@ -86,29 +149,43 @@ void Coordinator::forward(PutRequest request, OperationTime time, PutCallback do
         if (!sendOrMarkMissing(tally, m_ports.transport, *next, wire::encode(forward)))
             continue;
         m_ports.note(request.trace, {TraceEvent::Forwarded, *next});
-        const TimerId timer = m_timers.startAt(time.deadline, [this, id] { forwardDeadlineReached(id); });
         const bool isKept = rings.isChanging() && !permit.isLarge();
-        m_forwarded.emplace(id,
-                            Forwarded{.to = *next,
-                                      .subject = wire::subjectOf(forward),
-                                      .key = request.key,
-                                      .trace = request.trace,
-                                      .time = time,
-                                      .deadline = timer,
-                                      .done = std::move(done),
-                                      .ringDigest = rings.digest(),
-                                      .request = isKept ? std::make_unique<PutRequest>(request) : nullptr});
+        awaitForwarded(id, {.to = *next,
+                            .subject = wire::subjectOf(forward),
+                            .key = request.key,
+                            .trace = request.trace,
+                            .time = time,
+                            .done = std::move(done),
+                            .ringDigest = rings.digest(),
+                            .request = isKept ? std::make_unique<PutRequest>(request) : nullptr});
         return;
     }
     done(tl::make_unexpected(quorumNotMet(tally, static_cast<int>(primaries.size()), m_ports.peers,
                                           RequestEffect::NothingWritten)));
 }
 
-void Coordinator::forwardDeadlineReached(wire::RequestId id)
+void Coordinator::awaitForwarded(wire::RequestId id, Forwarded write)
 {
-    const QString name = m_ports.peers.nameOf(m_forwarded.at(id).to);
-    endForwarded(id, tl::make_unexpected(forwardUnanswered(name, ErrorCode::DeadlinePassed,
-                                                           QStringLiteral("did not answer in time"))));
+    m_forwardedDeadline.watch(write.time.deadline);
+    m_forwarded.emplace(id, std::move(write));
+}
+
+void Coordinator::expireForwarded()
+{
+    const MonoTime now = m_ports.clock.now();
+    std::vector<wire::RequestId> overdue;
+    for (const auto& [id, forwarded] : m_forwarded) {
+        if (forwarded.time.deadline <= now)
+            overdue.push_back(id);
+        else
+            m_forwardedDeadline.watch(forwarded.time.deadline);
+    }
+    std::ranges::sort(overdue); // the same order in every run
+    for (const wire::RequestId id : overdue) {
+        const QString name = m_ports.peers.nameOf(m_forwarded.at(id).to);
+        endForwarded(id, tl::make_unexpected(forwardUnanswered(name, ErrorCode::DeadlinePassed,
+                                                               QStringLiteral("did not answer in time"))));
+    }
 }
 
 // The other node may have left the ring while the write was on its way. The news of that comes at about the
@@ -117,7 +194,6 @@ void Coordinator::beginAnewInNextRing(wire::RequestId id, RequestResult<PutRespo
 {
     static constexpr Duration waitForNews = std::chrono::milliseconds(20);
     const auto write = std::make_shared<Forwarded>(std::move(m_forwarded.extract(id).mapped()));
-    m_timers.cancel(write->deadline);
     m_timers.startAt(std::min(m_ports.clock.now() + waitForNews, write->time.deadline),
                      [this, write, refusal] {
                          const Duration left = write->time.deadline - m_ports.clock.now();
@@ -132,7 +208,6 @@ void Coordinator::endForwarded(wire::RequestId id, RequestResult<PutResponse> re
 {
     const auto found = m_forwarded.find(id);
     const PutCallback done = std::move(found->second.done);
-    m_timers.cancel(found->second.deadline);
     m_forwarded.erase(found);
     done(std::move(result));
 }
@@ -160,26 +235,30 @@ void Coordinator::handle(NodeId from, wire::ForwardRequest request)
                                request.key, m_ports.clock);
     }
     const auto answer = [this, from, to = wire::replyTo(request), trace = request.trace,
-                         wantsSteps = request.wantsSteps](RequestResult<PutResponse> result) {
+                         wantsSteps = request.wantsSteps](RequestResult<PutResponse>&& result) {
         if (const std::optional<Error> why = m_ports.peers.whyNotToAcknowledge(); why && result)
             result = tl::make_unexpected(RequestFailure{*why, result->quorum, true});
         wire::ForwardReply reply = forwardReply(to, result);
         if (reply.shownAt && m_ports.transport.termsWith(from).version < firstVersionWithTtl)
             reply.shownAt.reset();
-        if (const RequestTrace* traced = m_ports.traces.find(trace); traced && wantsSteps)
+        if (const RequestTrace* traced = wantsSteps ? m_ports.traces.find(trace) : nullptr)
             reply.steps = traced->steps;
-        m_ports.traces.end(trace, m_ports.clock.now(), result ? QString() : result.error().error.message);
+        if (!isUntraced(trace))
+            m_ports.traces.end(trace, m_ports.clock.now(), result ? QString() : result.error().error.message);
         // If the link is gone, the forwarding node has noticed that too and has answered its client.
         (void)m_ports.transport.send(from, wire::encode(wire::Message(std::move(reply))));
     };
     PutRequest put = putRequestOf(std::move(request));
     const OperationTime time = timeLimitsOf(put.options);
-    admitWrite(std::move(put), time, answer,
-               [this, time](PutRequest admitted, PutCallback done, LargeRequests::Permit permit) {
-                   if (std::optional<RequestFailure> refused = validateForwarded(admitted))
-                       return done(tl::make_unexpected(std::move(*refused)));
-                   coordinate(std::move(admitted), time, std::move(done), std::move(permit));
-               });
+    const auto begin = [this, time](PutRequest&& admitted, PutCallback done, LargeRequests::Permit permit) {
+        if (std::optional<RequestFailure> refused = validateForwarded(admitted))
+            return done(tl::make_unexpected(std::move(*refused)));
+        coordinate(std::move(admitted), time, std::move(done), std::move(permit));
+    };
+    if (isSmall(put, time))
+        begin(std::move(put), answer, {});
+    else
+        admitWrite(std::move(put), time, answer, begin);
 }
 
 std::optional<RequestFailure> Coordinator::validateForwarded(const PutRequest& request) const
@@ -204,10 +283,12 @@ void Coordinator::handle(NodeId from, const wire::ForwardReply& reply)
     const Forwarded& forwarded = found->second;
     if (from != forwarded.to || !isAbout(reply.to, forwarded.subject))
         return m_ids.droppedAsMismatched();
-    m_ports.traces.append(forwarded.trace, forwarded.time.began, reply.steps);
+    if (!reply.steps.empty())
+        m_ports.traces.append(forwarded.trace, forwarded.time.began, reply.steps);
     if (forwarded.request && reply.error && reply.error->code == ErrorCode::Unavailable && !reply.mayExist)
         return beginAnewInNextRing(reply.to.id, putResultOf(forwarded.key, reply));
-    endForwarded(reply.to.id, putResultOf(forwarded.key, reply));
+    endForwarded(reply.to.id, reply.error || forwarded.wantsSiblings ? putResultOf(forwarded.key, reply)
+                                                                     : responseWithoutSiblings(reply));
 }
 
 } // namespace ringmaster

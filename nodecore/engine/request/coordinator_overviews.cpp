@@ -4,10 +4,36 @@
 
 namespace ringmaster {
 
+namespace {
+
+// With this many in flight, as in a restore, further placements go in batches.
+constexpr size_t manyPlacements = 4;
+
+PlacementView placementOfEqualCopies(Position position, const std::vector<NodeId>& primaries,
+                                     const SiblingSet& set)
+{
+    PlacementView view{.position = position, .slot = slotOf(position), .preferenceList = {}, .at = {}};
+    for (const NodeId node : primaries)
+        view.preferenceList.push_back(
+            {.node = node, .reachable = true, .siblings = set.siblings(), .set = set, .error = {}});
+    return view;
+}
+
+} // namespace
+
 void Coordinator::placement(const Key& key, Position position, PlacementCallback done)
 {
-    beginPlacement(m_ports.peers.ring().preferenceList(slotOf(position)),
-                   PlacementOperation::AskedAs::Primaries, key, position, std::move(done));
+    GetCallback compared = [this, key, position,
+                            done = std::move(done)](const RequestResult<GetResponse>& equal) mutable {
+        const std::vector<NodeId>& primaries = m_ports.peers.ring().preferenceList(slotOf(position));
+        if (equal)
+            done(placementOfEqualCopies(position, primaries, equal->siblings));
+        else
+            beginPlacement(primaries, PlacementOperation::AskedAs::Primaries, key, position, std::move(done));
+    };
+    if (m_placements.size() < manyPlacements || !m_largeReads.isSmall(key, 0, m_ports.clock.now()) ||
+        !m_batchedReads.tryCompareAll(key, compared))
+        compared(tl::make_unexpected(RequestFailure()));
 }
 
 void Coordinator::heldBy(const std::vector<NodeId>& nodes, const Key& key, Position position,

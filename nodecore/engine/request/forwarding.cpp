@@ -15,6 +15,7 @@ Duration microseconds(quint64 us)
 std::vector<wire::ReplicaOutcome> outcomesOf(const QuorumReport& report)
 {
     std::vector<wire::ReplicaOutcome> outcomes;
+    outcomes.reserve(report.answered.size() + report.missing.size());
     for (const QuorumReport::Answer& answer : report.answered) {
         const auto us = std::chrono::duration_cast<std::chrono::microseconds>(answer.after).count();
         outcomes.push_back({answer.node,
@@ -33,6 +34,7 @@ std::vector<wire::ReplicaOutcome> outcomesOf(const QuorumReport& report)
 QuorumReport reportOf(const wire::ForwardReply& reply)
 {
     QuorumReport report;
+    report.answered.reserve(reply.replicas.size());
     report.n = reply.n;
     report.needed = reply.needed;
     report.coordinator = reply.coordinator;
@@ -133,6 +135,11 @@ RequestResult<PutResponse> putResultOf(const Key& key, const wire::ForwardReply&
     if (!set)
         return tl::make_unexpected(RequestFailure{set.error(), reportOf(reply), true});
     return PutResponse{reply.dot, std::move(*set), reportOf(reply)};
+}
+
+PutResponse responseWithoutSiblings(const wire::ForwardReply& success)
+{
+    return {success.dot, {}, reportOf(success)};
 }
 
 RequestFailure forwardUnanswered(const QString& coordinator, ErrorCode code, const QString& whatHappened)

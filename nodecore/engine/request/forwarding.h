@@ -7,10 +7,18 @@
 
 namespace ringmaster {
 
+// True if all such writes of a key have to meet at one coordinator.
+inline bool isForFirstPrimary(const PutRequest& request)
+{
+    return !request.idempotencyId.isEmpty() || request.precondition != Precondition::None ||
+           request.replacesAll;
+}
+
 wire::ForwardRequest forwardRequestOf(const PutRequest& request, wire::RequestId id, wire::Budget budget);
 PutRequest putRequestOf(wire::ForwardRequest message);
 wire::ForwardReply forwardReply(const wire::ReplyTo& to, const RequestResult<PutResponse>& result);
 RequestResult<PutResponse> putResultOf(const Key& key, const wire::ForwardReply& reply);
+PutResponse responseWithoutSiblings(const wire::ForwardReply& success);
 
 // The coordinator did not answer the forwarded write. The write may exist.
 RequestFailure forwardUnanswered(const QString& coordinator, ErrorCode code, const QString& whatHappened);

@@ -80,7 +80,7 @@ public:
     template <class Callback>
     void admit(const Key& key, qsizetype bodyBytes, MonoTime deadline, Callback begin)
     {
-        if (m_turnTime >= m_limits.maxTurnTime)
+        if (!hasTurnTime())
             return enqueue({key, bodyBytes, std::nullopt, deadline, std::move(begin)});
         const MonoTime before = m_clock.now();
         const qsizetype bytes = m_sizeOf(key) + bodyBytes; // sizeOf may read a large value from disk
@@ -92,6 +92,20 @@ public:
             enqueue({key, bodyBytes, bytes, deadline, std::move(begin)});
         addTurnTime(m_clock.now() - before);
     }
+
+    // True if admit() would begin the request at once, with a permit that reserves nothing.
+    [[nodiscard]] bool isSmall(const Key& key, qsizetype bodyBytes, MonoTime now)
+    {
+        if (!hasTurnTime() || bodyBytes >= m_limits.smallBelow)
+            return false;
+        if (m_sizeOf(key) + bodyBytes < m_limits.smallBelow)
+            return true;
+        addTurnTime(m_clock.now() - now);
+        return false;
+    }
+    // For callers that look a key up themselves: ask before, and report the time if the key was large.
+    bool hasTurnTime() const { return m_turnTime < m_limits.maxTurnTime; }
+    void addTurnTime(Duration time);
 
     // Call when the request turns out to hold this many bytes. False: over the limit, the caller must end it.
     [[nodiscard]] bool grow(Permit& permit, qsizetype bytes);
@@ -114,7 +128,6 @@ private:
     void enqueue(Waiting request);
     void nextTurn();
     void beginWaiting(MonoTime now);
-    void addTurnTime(Duration time);
     void wakeAt(MonoTime due);
 
     const Clock& m_clock;

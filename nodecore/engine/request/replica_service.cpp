@@ -169,11 +169,12 @@ void ReplicaService::handle(NodeId from, const wire::WriteBatchRequest& request)
         };
     };
     const ActorId minter = m_ports.peers.actorOf(from);
+    const auto objects = m_ports.replica.prefetch(request.items, &wire::SyncRequest::Item::key);
     for (size_t next = 0; next < count;) {
         const size_t first = next;
         Replica::FreshWrites writes(m_ports.replica, minter, count - first);
-        while (next < count && !whyNotReplica(request.items[next].key) &&
-               writes.add(request.items[next].key, request.items[next].set))
+        while (next < count && m_ports.peers.rings().holds(m_ports.peers.self(), objects[next].slot) &&
+               writes.add(objects[next].slot, request.items[next].key, request.items[next].set))
             ++next;
         if (next > first) {
             writes.commit(answerFor(first, next - first));

@@ -26,23 +26,39 @@ private:
 
 } // namespace
 
-bool TraceBudget::takeTurn(MonoTime now)
+bool TraceBudget::wouldTrace(const RequestOptions& options, MonoTime now) const
 {
-    if (now < m_suspendedUntil)
-        return true;
-    if (m_perSecond <= 0 || m_spentUntil - now >= burst)
-        return false;
-    m_spentUntil = std::max(m_spentUntil, now) + Duration(std::chrono::seconds(1)) / m_perSecond;
-    return true;
+    return options.wantsTrace || now < m_suspendedUntil ||
+           (m_interval > Duration::zero() && (m_spentUntil - now < burst || now >= m_nextSample));
+}
+
+// The debt beyond the burst bridges the pauses of a load that comes in waves.
+void TraceBudget::spend(MonoTime now)
+{
+    m_spentUntil =
+        std::min(std::max(m_spentUntil, now) + m_interval, now + burst + sampleDivisor * m_interval);
+}
+
+TraceId TraceBudget::skip(MonoTime now)
+{
+    spend(now);
+    return {++m_lastId};
 }
 
 TraceBudget::Request TraceBudget::begin(RequestTrace::Kind kind, const Key& key,
                                         const RequestOptions& options)
 {
     const MonoTime now = m_clock.now();
-    const TraceId trace = options.wantsTrace || takeTurn(now)
-                              ? m_log.begin(kind, key, m_clock, options.correlation)
-                              : TraceId{++m_lastId};
+    TraceId trace;
+    if (wouldTrace(options, now)) {
+        if (!options.wantsTrace) {
+            spend(now);
+            m_nextSample = now + sampleDivisor * m_interval;
+        }
+        trace = m_log.begin(kind, key, m_clock, options.correlation);
+    } else {
+        trace = skip(now);
+    }
     return {.kind = kind, .key = key, .correlation = options.correlation, .began = now, .trace = trace};
 }
 

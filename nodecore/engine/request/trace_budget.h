@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Decides which requests are traced step by step: all up to a rate, and those whose clients ask for it. The
-// others may go in batches. If such a request fails or is slow, it gets a trace afterwards, from its
-// QuorumReport.
+// Decides which requests are traced step by step: all up to a rate, a sample above that rate, and those whose
+// clients ask for it. The others may go in batches. If such a request fails or is slow, it gets a trace
+// afterwards, from its QuorumReport.
 //
 // Not thread-safe.
 #pragma once
@@ -22,7 +22,9 @@ class TraceBudget {
 public:
     static constexpr Duration slowFrom = std::chrono::milliseconds(250);
     // After a pause, the traces of this much time may begin at once.
-    static constexpr Duration burst = std::chrono::seconds(4);
+    static constexpr Duration burst = std::chrono::seconds(1);
+    // Above the rate, only this part of the rate is traced, because each traced write ends a batch.
+    static constexpr int sampleDivisor = 10;
 
     struct Request {
         RequestTrace::Kind kind;
@@ -36,7 +38,7 @@ public:
     TraceBudget(TraceLog& log, const Clock& clock, int perSecond, quint64 idBase)
         : m_log(log)
         , m_clock(clock)
-        , m_perSecond(perSecond)
+        , m_interval(perSecond > 0 ? Duration(std::chrono::seconds(1)) / perSecond : Duration::zero())
         , m_lastId(firstUntracedId | idBase >> 17)
     {}
 
@@ -45,19 +47,24 @@ public:
     // error: empty on success.
     void end(const Request& request, const QuorumReport& report, const QString& error, MonoTime now);
 
+    bool wouldTrace(const RequestOptions& options, MonoTime now) const;
+    // Counts a request that gets no trace, and returns its id.
+    TraceId skip(MonoTime now);
+
     // Traces all requests for a few seconds.
-    void suspend() { m_suspendedUntil = m_clock.now() + burst; }
+    void suspend() { m_suspendedUntil = m_clock.now() + std::chrono::seconds(4); }
 
 private:
-    bool takeTurn(MonoTime now);
+    void spend(MonoTime now);
     void traceAfterwards(const Request& request, const QuorumReport& report, MonoTime now);
 
     TraceLog& m_log;
     const Clock& m_clock;
-    const int m_perSecond;
+    const Duration m_interval; // between two requests at the rate; zero: none is traced
     quint64 m_lastId;
     MonoTime m_suspendedUntil;
-    MonoTime m_spentUntil; // the traces so far have used up the rate until then
+    MonoTime m_spentUntil; // the requests so far have used up the rate until then
+    MonoTime m_nextSample;
 };
 
 } // namespace ringmaster

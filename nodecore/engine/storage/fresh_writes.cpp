@@ -2,6 +2,7 @@
 // Replica::FreshWrites
 #include "nodecore/base/mutant.h"
 #include "nodecore/engine/storage/replica.h"
+#include "nodecore/engine/version/sole_value.h"
 
 #include <algorithm>
 
@@ -14,15 +15,38 @@ Replica::FreshWrites::FreshWrites(Replica& replica, ActorId minter, size_t expec
     m_batch.objects.reserve(expected);
 }
 
-bool Replica::FreshWrites::add(const Key& key, const QByteArray& encoded)
+// True if a merge would store exactly these bytes, and do nothing else.
+bool Replica::FreshWrites::replacesOwnCopy(Slot at, const Key& key, const QByteArray& encoded)
 {
-    const Slot at = m_replica.slot(key);
+    if (m_replica.m_history != nullptr || encoded.size() > m_replica.m_maxSetBytes)
+        return false;
+    const std::optional<SoleValue> fresh = soleValueIn(key, encoded);
+    if (!fresh || fresh->knowsOtherActors || fresh->dot.actor == m_replica.m_actor)
+        return false;
+    const Result<std::optional<QByteArray>> held = m_replica.m_store.latestObject(at, key);
+    if (!held || !*held)
+        return held.has_value();
+    const std::optional<SoleValue> earlier = soleValueIn(key, **held);
+    if (!earlier || !supersedes(*fresh, *earlier))
+        return false;
+    m_bytes += earlier->value.size(); // reading it has taken time, too
+    return true;
+}
+
+bool Replica::FreshWrites::add(Slot at, const Key& key, const QByteArray& encoded)
+{
     const auto isOfKey = [&](const WriteBatch::ObjectChange& change) {
         return change.slot == at && change.key == key;
     };
     if (m_bytes >= mostBytesMerged || m_replica.m_isSpent || m_replica.m_hints.holds(key) ||
         std::ranges::any_of(m_batch.objects, isOfKey))
         return false;
+    if (replacesOwnCopy(at, key, encoded)) {
+        m_batch.putObject(at, key, encoded, true);
+        m_replica.watch(key, 0, 1);
+        m_bytes += encoded.size();
+        return true;
+    }
     Result<SiblingSet> fresh = SiblingSet::decode(key, encoded);
     Result<Held> held = m_replica.latest(at, key);
     if (!fresh || !held || held->wasUnsound || hasLostDotsOf(m_minter, held->set, *fresh) ||

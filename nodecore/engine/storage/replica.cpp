@@ -25,6 +25,13 @@ QByteArray counterFloorName()
     return QByteArrayLiteral("counter floor");
 }
 
+// Other nodes and clients receive an incomplete set like any other.
+SiblingSet asComplete(SiblingSet set)
+{
+    set.markComplete();
+    return set;
+}
+
 bool coversDamage(const VersionVector& context, const SiblingSet& set)
 {
     if (!set.hasDamagedVersion())
@@ -158,12 +165,10 @@ Result<Replica::Minted> Replica::mintOnto(const Key& key, Held& held, Edit edit)
     minted.dot = apply(std::move(edit), held.set, key, minter.actor, minted.written, minter.counterFloor);
     if (held.set.hasDamagedVersion())
         return damaged();
-    // Other nodes receive it like any other set.
-    minted.set = held.set;
-    minted.set.markComplete();
-    minted.encoded = minted.set.encoded();
-    if (!held.set.isIncomplete())
-        held.encoded = minted.encoded;
+    if (held.set.isIncomplete())
+        minted.encoded = asComplete(held.set).encoded();
+    else
+        minted.encoded = held.encoded = held.set.encoded();
     return minted;
 }
 
@@ -179,10 +184,10 @@ qsizetype valueBytes(const SiblingSet& set)
 
 } // namespace
 
-Result<void> Replica::checkBounds(Slot at, const Key& key, const Minted& minted)
+Result<void> Replica::checkBounds(Slot at, const Key& key, const SiblingSet& set, qsizetype encodedBytes)
 {
-    const size_t siblings = minted.set.siblingCount();
-    const bool isWithin = siblings <= maxSiblingsWritten && minted.encoded.size() <= maxSiblingBytesWritten;
+    const size_t siblings = set.siblingCount();
+    const bool isWithin = siblings <= maxSiblingsWritten && encodedBytes <= maxSiblingBytesWritten;
     if (siblings <= 1 || isWithin)
         return {};
     const Result<Held> held = latestWithHints(at, key);
@@ -190,7 +195,7 @@ Result<void> Replica::checkBounds(Slot at, const Key& key, const Minted& minted)
         return tl::make_unexpected(held.error());
     const qsizetype bytes = valueBytes(held->set);
     if (siblings <= std::max(maxSiblingsWritten, held->set.siblingCount()) &&
-        valueBytes(minted.set) <= std::max(maxSiblingBytesWritten, bytes))
+        valueBytes(set) <= std::max(maxSiblingBytesWritten, bytes))
         return {}; // within the limits, or not larger than before
     return failure(
         ErrorCode::Conflict,
@@ -242,22 +247,19 @@ void Replica::mint(const Key& key, Edit edit, std::function<void(Result<Minted>)
         return done(tl::make_unexpected(known.error()));
     const std::vector<Sibling> versionsBefore = m_history ? held->set.siblings() : std::vector<Sibling>();
     const size_t siblingsBefore = held->set.siblingCount();
-    SiblingSet before;
-    if (edit.wantsOwnContext && edit.context.counterOf(m_actor) < held->set.counterOf(m_actor))
-        before = held->set; // a spare actor may mint
-    else
-        before.adoptEntry(m_actor, held->set);
+    QByteArray before = m_hints.holds(key) ? held->set.encoded() : std::move(held->stored);
     Result<Minted> minted = mintOnto(key, *held, edit);
     if (!minted)
         return done(std::move(minted));
-    if (const Result<void> fits = checkBounds(at, key, *minted); !fits)
+    if (const Result<void> fits = checkBounds(at, key, held->set, minted->encoded.size()); !fits)
         return done(tl::make_unexpected(fits.error()));
-    watch(key, siblingsBefore, minted->set.siblingCount());
+    watch(key, siblingsBefore, held->set.siblingCount());
     WriteBatch batch;
     m_healed.clear();
     put(batch, at, key, *held);
     if (m_history)
         m_history->keep(batch, key, versionsBefore, held->set);
+    minted->set = asComplete(std::move(held->set));
     if (isMutant(Mutant::AckBeforeCommit)) {
         m_store.write(std::move(batch), nullptr);
         return done(std::move(minted));
@@ -289,8 +291,9 @@ void Replica::mintAsHint(NodeId owner, const Key& key, Edit edit, HintOrigin ori
     Result<Minted> minted = mintOnto(key, *held, std::move(edit));
     if (!minted)
         return done(std::move(minted));
-    if (const Result<void> fits = checkBounds(at, key, *minted); !fits)
+    if (const Result<void> fits = checkBounds(at, key, held->set, minted->encoded.size()); !fits)
         return done(tl::make_unexpected(fits.error()));
+    minted->set = asComplete(std::move(held->set));
     const QByteArray encoded = minted->encoded;
     const auto stored = [this, minted = std::move(*minted),
                          done = std::move(done)](const Result<void>& kept) {

@@ -16,6 +16,7 @@
 #include "nodecore/engine/storage/expiry_index.h"
 #include "nodecore/engine/storage/hint_store.h"
 #include "nodecore/engine/storage/integrity_log.h"
+#include "nodecore/engine/storage/prefetcher.h"
 #include "nodecore/engine/storage/store.h"
 #include "nodecore/engine/version/edit.h"
 #include "nodecore/engine/version/spare_actors.h"
@@ -101,6 +102,22 @@ public:
     }
 
     Slot slot(const Key& key) const { return slotOf(m_partitioner, key); }
+    // Returns the keys of the items with their slots, and tells the store that they will be read next.
+    template <class Items, class KeyOf = std::identity>
+    std::vector<Prefetcher::Object> prefetch(const Items& items, KeyOf keyOf = {}) const
+    {
+        std::vector<Prefetcher::Object> objects;
+        objects.reserve(items.size());
+        for (const auto& item : items) {
+            const Key& key = std::invoke(keyOf, item);
+            objects.push_back({slot(key), key.bytes()});
+        }
+        if (m_prefetcher)
+            m_prefetcher->prefetch(objects);
+        return objects;
+    }
+    // prefetcher: null, or that of the store.
+    void setPrefetcher(const Prefetcher* prefetcher) { m_prefetcher = prefetcher; }
 
     WallTime wallNow() const { return m_clock.wallNow(); }
 
@@ -143,6 +160,9 @@ public:
     // Returns what readWithHints() would, also decoded. Returns nothing in any special case: an error, a
     // hint, a TTL, the old format.
     std::optional<DecodedSet> usualCopy(const Key& key);
+    // The bytes from which usualCopy() starts, which the caller must verify; empty if the key is proven
+    // absent.
+    std::optional<QByteArray> unverifiedCopy(Slot at, const Key& key);
     // mayLack: returns true if this node, as a replica of the slot, may lack writes that it has acknowledged,
     // because its disk was lost.
     void setMayLack(std::function<bool(Slot)> mayLack) { m_mayLack = std::move(mayLack); }
@@ -215,11 +235,13 @@ public:
         FreshWrites(Replica& replica, ActorId minter, size_t expected);
         // Returns false, and changes nothing, if the batch is full or has the key, or in any special case.
         // Use another batch then, or holdsLostDotsOf() and merge().
-        [[nodiscard]] bool add(const Key& key, const QByteArray& encoded);
+        [[nodiscard]] bool add(Slot at, const Key& key, const QByteArray& encoded);
         // Calls done when the durable sets include all that were added.
         void commit(Store::WriteDone done);
 
     private:
+        bool replacesOwnCopy(Slot at, const Key& key, const QByteArray& encoded);
+
         Replica& m_replica;
         const ActorId m_minter;
         WriteBatch m_batch;
@@ -236,6 +258,7 @@ private:
         bool wasUnsound = false;
         bool mayBeIndexed = false; // the ExpiryIndex may have entries for the key
         QByteArray encoded = {};   // of the set, if it is at hand
+        QByteArray stored = {};    // from which latest() has decoded the set
     };
     [[nodiscard]] Result<Held> latest(Slot at, const Key& key);
     [[nodiscard]] Result<Held> latestWithHints(Slot at, const Key& key);
@@ -245,11 +268,13 @@ private:
     void foundUnsound(Slot at, const Key& key, Soundness how);
     void correctLabel(Slot at, const Key& key);
     void put(WriteBatch& batch, Slot at, const Key& key, const Held& held);
+    // Leaves the result's set empty; it is held.set, without the mark of an incomplete set.
     Result<Minted> mintOnto(const Key& key, Held& held, Edit edit);
     // Returns Malformed if the context contains a dot of this actor that nobody has ever seen.
     [[nodiscard]] Result<void> checkContext(const Held& held, const VersionVector& context);
     // Returns Conflict if the write exceeds the limits for siblings and makes the set larger.
-    [[nodiscard]] Result<void> checkBounds(Slot at, const Key& key, const Minted& minted);
+    [[nodiscard]] Result<void> checkBounds(Slot at, const Key& key, const SiblingSet& set,
+                                           qsizetype encodedBytes);
     // Returns the size of the resulting set in bytes.
     [[nodiscard]] Result<qsizetype> addMerge(WriteBatch& batch, const Key& key, const QByteArray& encoded);
     [[nodiscard]] Result<qsizetype> addMerge(WriteBatch& batch, Slot at, const Key& key,
@@ -262,7 +287,7 @@ private:
     struct UnderWay {
         Key key;
         Edit edit;
-        SiblingSet before; // the key's set before the mint, with at least the entry of the dot's actor
+        QByteArray before; // the key's encoded set before the mint; empty if it had none
         Minted minted;
         std::function<void(Result<Minted>)> done;
         bool isStored = false;
@@ -280,6 +305,7 @@ private:
     void watch(const Key& key, size_t before, size_t after);
 
     Partitioner m_partitioner;
+    const Prefetcher* m_prefetcher = nullptr;
     ActorId m_actor;
     std::optional<quint64> m_process;
     std::optional<SpareActors> m_spares; // of m_actor

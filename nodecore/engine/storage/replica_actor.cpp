@@ -79,8 +79,9 @@ void Replica::mintStored(UnderWayList::iterator mint, const Result<void>& stored
         m_heldBack.insert(mint->key);
         return;
     }
-    UnderWay over = std::move(*mint);
-    m_underWay.erase(mint);
+    UnderWayList ended;
+    ended.splice(ended.end(), m_underWay, mint);
+    UnderWay& over = *mint;
     if (stored)
         over.done(std::move(over.minted));
     else
@@ -130,7 +131,8 @@ void Replica::undoMints(const UnderWayList& mints)
             if (mint->key != first.key || held->set.counterOf(dot.actor) != dot.counter ||
                 held->set.contradicts(mint->minted.set, dot.actor))
                 continue;
-            held->set.adoptEntry(dot.actor, mint->before);
+            held->set.adoptEntry(dot.actor,
+                                 SiblingSet::decodeForRepair(mint->key, mint->before).value_or(SiblingSet()));
             isUndone = true;
         }
         if (!isUndone)

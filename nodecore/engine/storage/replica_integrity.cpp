@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Replica: reads with checksums, and handles damaged copies.
 #include "nodecore/engine/storage/replica.h"
+#include "nodecore/engine/version/sole_value.h"
 
 namespace ringmaster {
 
@@ -66,18 +67,28 @@ Result<QByteArray> Replica::readWithHints(const Key& key)
     return tl::make_unexpected(*why);
 }
 
-std::optional<Replica::DecodedSet> Replica::usualCopy(const Key& key)
+std::optional<QByteArray> Replica::unverifiedCopy(Slot at, const Key& key)
 {
     if (m_heldBack.contains(key) || !m_hints.isEmpty())
         return std::nullopt;
-    const Slot at = slot(key);
     Result<std::optional<QByteArray>> held = m_store.durableObject(at, key);
-    if (!held || (*held && !SiblingSet::hasChecksums(**held)))
+    if (!held || (*held ? !SiblingSet::hasChecksums(**held) : whyAbsenceIsUnproven(at).has_value()))
         return std::nullopt;
-    Result<SiblingSet> set = *held ? SiblingSet::decode(key, **held) : SiblingSet();
+    return std::move(*held).value_or(QByteArray());
+}
+
+std::optional<Replica::DecodedSet> Replica::usualCopy(const Key& key)
+{
+    const Slot at = slot(key);
+    std::optional<QByteArray> held = unverifiedCopy(at, key);
+    if (!held)
+        return std::nullopt;
+    if (held->isEmpty())
+        return DecodedSet();
+    Result<SiblingSet> set = SiblingSet::decode(key, *held);
     if (!set || set->hasExpiry() || (!set->hasValue() && whyAbsenceIsUnproven(at)))
         return std::nullopt;
-    return DecodedSet{std::move(*held).value_or(QByteArray()), std::move(*set)};
+    return DecodedSet{std::move(*held), std::move(*set)};
 }
 
 Result<QByteArray> Replica::ownWithHints(const Key& key)
@@ -103,7 +114,7 @@ Result<QByteArray> Replica::ownWithHints(const Key& key)
 
 Result<Replica::Held> Replica::latest(Slot at, const Key& key)
 {
-    const Result<std::optional<QByteArray>> bytes = m_store.latestObject(at, key);
+    Result<std::optional<QByteArray>> bytes = m_store.latestObject(at, key);
     if (!bytes)
         return tl::make_unexpected(bytes.error());
     Held held;
@@ -117,6 +128,7 @@ Result<Replica::Held> Replica::latest(Slot at, const Key& key)
     held.wasUnsound = !held.set.isSound();
     held.mayBeIndexed = held.wasUnsound || held.set.hasExpiry();
     held.hasOtherBytes = held.isDamaged || !SiblingSet::hasChecksums(**bytes);
+    held.stored = std::move(**bytes);
     if (held.wasUnsound)
         foundUnsound(at, key, held.isDamaged ? Soundness::DamagedVersion : Soundness::Incomplete);
     return held;
@@ -164,7 +176,7 @@ bool Replica::canMint(const Key& key)
     const Result<std::optional<QByteArray>> bytes = m_store.latestObject(at, key);
     if (!bytes || m_hints.hasDamaged())
         return false;
-    if (!*bytes)
+    if (!*bytes || soleValueIn(key, **bytes))
         return true;
     const Soundness soundness = SiblingSet::verify(key, **bytes);
     if (soundness <= Soundness::Incomplete)

@@ -186,11 +186,18 @@ SiblingSet::Entry& SiblingSet::entryOf(ActorId actor)
 // Merges an empty set that has seen the whole context.
 void SiblingSet::discard(const VersionVector& context)
 {
-    const VersionVector own = this->context();
+    const auto isKnown = [this](const VersionVector::Entry& entry) {
+        return entry.counter > 0 && entry.counter <= counterOf(entry.actor);
+    };
+    if (std::ranges::all_of(context.entries(), isKnown)) {
+        for (const VersionVector::Entry& entry : context.entries())
+            join(entryOf(entry.actor), {entry.actor, entry.counter, entry.minted, {}}, nullptr);
+        return;
+    }
     SiblingSet seen;
     seen.m_entries.reserve(context.entries().size());
     for (const VersionVector::Entry& entry : context.entries()) {
-        const quint64 most = std::max(maxContextCounter, own.counterOf(entry.actor));
+        const quint64 most = std::max(maxContextCounter, counterOf(entry.actor));
         seen.m_entries.push_back(Entry{entry.actor, std::min(entry.counter, most), entry.minted, {}});
     }
     merge(seen);

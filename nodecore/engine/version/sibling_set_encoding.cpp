@@ -25,6 +25,7 @@
 #include "nodecore/engine/version/expiry.h"
 #include "nodecore/engine/version/metadata.h"
 #include "nodecore/engine/version/sibling_set_codec.h"
+#include "nodecore/engine/version/sole_value.h"
 
 #include <QtEndian>
 
@@ -136,14 +137,20 @@ quint8 walkHead(ByteReader& from, OnEntry onEntry, OnValue onValue)
 struct Parts {
     QByteArrayView head; // without the marker
     QByteArrayView body;
+    size_t entries = 0;
+    quint8 flags = 0;
 };
-std::optional<Parts> partsOf(QByteArrayView bytes)
+// onValue sees the head before it is verified.
+template <class OnValue>
+std::optional<Parts> partsOf(QByteArrayView bytes, OnValue onValue)
 {
     ByteReader from(bytes.sliced(marker.size()));
     quint64 bodyBytes = 0;
-    walkHead(
-        from, [](const codec::EntryHead&) {},
-        [&bodyBytes](const ValueHead& value) {
+    size_t entries = 0;
+    const quint8 flags = walkHead(
+        from, [&entries](const codec::EntryHead&) { ++entries; },
+        [&](const ValueHead& value) {
+            onValue(value);
             bodyBytes += static_cast<quint64>(value.metadataBytes + value.valueBytes);
         });
     const qsizetype headBytes = bytes.size() - from.remaining();
@@ -151,7 +158,15 @@ std::optional<Parts> partsOf(QByteArrayView bytes)
     if (from.failed() || static_cast<quint64>(from.remaining()) != bodyBytes ||
         check != checksumOf(bytes.first(headBytes)))
         return std::nullopt;
-    return Parts{bytes.first(headBytes).sliced(marker.size()), bytes.last(from.remaining())};
+    return Parts{.head = bytes.first(headBytes).sliced(marker.size()),
+                 .body = bytes.last(from.remaining()),
+                 .entries = entries,
+                 .flags = flags};
+}
+
+std::optional<Parts> partsOf(QByteArrayView bytes)
+{
+    return partsOf(bytes, [](const ValueHead&) {});
 }
 
 // Reads the values from the body one after another.
@@ -255,6 +270,7 @@ std::optional<SiblingSet> SiblingSet::Codec::read(const Key& key, QByteArrayView
     if (!parts)
         return std::nullopt;
     SiblingSet set;
+    set.m_entries.reserve(parts->entries);
     Body body(key, parts->body);
     ByteReader from(parts->head);
     const quint8 flags = walkHead(
@@ -334,6 +350,25 @@ Soundness SiblingSet::verify(const Key& key, QByteArrayView bytes)
     if (!isSound)
         return Soundness::DamagedVersion;
     return flags == FlagIncomplete ? Soundness::Incomplete : Soundness::Sound;
+}
+
+std::optional<SoleValue> soleValueIn(const Key& key, QByteArrayView encoded)
+{
+    if (!SiblingSet::hasChecksums(encoded))
+        return std::nullopt;
+    ValueHead last;
+    size_t versions = 0;
+    const std::optional<Parts> parts = partsOf(encoded, [&](const ValueHead& value) {
+        last = value;
+        ++versions;
+    });
+    if (!parts || parts->flags != 0 || versions != 1 || last.tombstone)
+        return std::nullopt;
+    Body body(key, parts->body);
+    body.take(last);
+    if (!body.isSound || !isMetadata(body.metadata) || isAboutExpiry(body.metadata))
+        return std::nullopt;
+    return SoleValue{last.dot, body.bytes, parts->entries > 1};
 }
 
 std::vector<Dot> SiblingSet::dotsIn(QByteArrayView bytes, size_t most)

@@ -14,10 +14,10 @@ std::optional<Message> decodeAlternative(size_t index, ByteReader& from)
     if constexpr (Index < std::variant_size_v<Message>) {
         if (index != Index)
             return decodeAlternative<Index + 1>(index, from);
-        Message message = read(from, std::in_place_type<std::variant_alternative_t<Index, Message>>);
+        auto message = read(from, std::in_place_type<std::variant_alternative_t<Index, Message>>);
         if (!from.finished())
             return std::nullopt;
-        return message;
+        return std::optional<Message>(std::in_place, std::move(message));
     } else {
         return std::nullopt;
     }

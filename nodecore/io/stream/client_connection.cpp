@@ -59,7 +59,10 @@ void ClientConnection::streamReadable()
 void ClientConnection::process(QByteArrayView received)
 {
     QByteArrayView rest = received;
+    bool hasTaken = false;
     while (m_isOpen && !isFull() && takeRequest(rest))
+        hasTaken = true;
+    if (hasTaken)
         progressed();
     if (!m_isOpen)
         return;

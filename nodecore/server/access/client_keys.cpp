@@ -99,6 +99,17 @@ void ClientKeys::get(GetRequest request, GetCallback done) const
     m_service->get(std::move(request), std::move(done));
 }
 
+// Refusals and audits are left to get().
+std::vector<LocalValue> ClientKeys::getLocally(std::span<const Key> keys) const
+{
+    const auto refused = std::ranges::find_if(keys, [this](const Key& key) {
+        return isReservedKey(key.bytes()) || m_client->rights.roleFor(key.bytes()) < UserRole::Reader;
+    });
+    if (isAudited() || refused == keys.begin())
+        return {};
+    return m_service->getLocally({keys.begin(), refused}, {});
+}
+
 void ClientKeys::put(PutRequest request, PutCallback done) const
 {
     if (isAudited()) {

@@ -32,6 +32,7 @@ public:
 
     // As in KeyService.
     void get(GetRequest request, GetCallback done) const;
+    std::vector<LocalValue> getLocally(std::span<const Key> keys) const;
     void put(PutRequest request, PutCallback done) const;
     void placement(const Key& key, std::function<void(const Result<PlacementView>&)> done) const;
     // The client must be allowed to read all keys with the prefix.

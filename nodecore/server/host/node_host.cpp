@@ -338,10 +338,15 @@ void NodeHost::Impl::receiveDatagram(const QString& from, QByteArrayView datagra
 
 NodePorts NodeHost::Impl::ports()
 {
-    if (faults)
-        return {faults->clock(), random, faults->transport(), *changeLog, *this, faults->datagrams(), log,
-                &worker};
-    return {clock, random, transport, *changeLog, *this, datagrams, log, &worker};
+    return {.clock = faults ? faults->clock() : static_cast<Clock&>(clock),
+            .random = random,
+            .transport = faults ? faults->transport() : static_cast<Transport&>(transport),
+            .store = *changeLog,
+            .observer = *this,
+            .datagrams = faults ? faults->datagrams() : static_cast<Datagrams&>(datagrams),
+            .log = log,
+            .worker = &worker,
+            .prefetcher = dynamic_cast<const Prefetcher*>(&store)};
 }
 
 void NodeHost::Impl::linkUp(const Hello& peer)

@@ -33,7 +33,8 @@ std::optional<Error> Absences::whyNotToAcknowledge() const
         return Error{ErrorCode::Unavailable,
                      QStringLiteral("%1 was removed from the cluster. Ask another member.").arg(self.name)};
     const std::vector<NodeId>& nodes = m_picture.ring().nodes();
-    if (m_lease.isHeld(self.id, nodes, m_clock.now()) || isMutant(Mutant::AcknowledgeUnleased))
+    if (!m_lease.isNeeded() || m_lease.isHeld(self.id, nodes, m_clock.now()) ||
+        isMutant(Mutant::AcknowledgeUnleased))
         return std::nullopt;
     return Error{
         ErrorCode::Unavailable,

@@ -16,11 +16,25 @@ constexpr Duration pauseAfterSilence = std::chrono::seconds(5);
 
 bool BatchedReads::tryBegin(GetRequest& request, OperationTime time, GetCallback& done)
 {
-    if (request.asksAll || time.deadline - time.began < 4 * m_hedgeDelay || time.began < m_pausedUntil)
+    return !request.asksAll && time.deadline - time.began >= 4 * m_hedgeDelay &&
+           join(request, time, done, Purpose::Read);
+}
+
+bool BatchedReads::tryCompareAll(const Key& key, GetCallback& done)
+{
+    const auto primaries = m_ports.node.peers.ring().preferenceList(m_ports.node.replica.slot(key)).size();
+    GetRequest request{key, {.quorum = static_cast<int>(primaries)}};
+    const MonoTime now = m_ports.node.clock.now();
+    return join(request, {now, now + m_hedgeDelay}, done, Purpose::Compare);
+}
+
+bool BatchedReads::join(GetRequest& request, OperationTime time, GetCallback& done, Purpose purpose)
+{
+    if (time.began < m_pausedUntil)
         return false;
     const std::optional<UsualCase> usual =
         usualCaseOf(m_ports.node, request.key, request.options, &Replication::readQuorum);
-    if (!usual || usual->needed > 2)
+    if (!usual)
         return false;
     std::optional<Replica::DecodedSet> own = m_ports.node.replica.usualCopy(request.key);
     if (!own)
@@ -31,7 +45,7 @@ bool BatchedReads::tryBegin(GetRequest& request, OperationTime time, GetCallback
         done(std::move(response));
         return true;
     }
-    Batch& batch = openBatch(usual->route, time.began);
+    Batch& batch = openBatch(*usual, purpose, time.began);
     const MonoTime halfway = time.began + (time.deadline - time.began) / 2;
     batch.givesUpAt = batch.reads.empty() ? halfway : std::min(halfway, batch.givesUpAt);
     batch.message.items.push_back({request.key, checksumOf(own->bytes)});
@@ -43,14 +57,17 @@ bool BatchedReads::tryBegin(GetRequest& request, OperationTime time, GetCallback
 }
 
 // The batches that are not sent yet are the newest ones.
-BatchedReads::Batch& BatchedReads::openBatch(const BatchRoute& route, MonoTime now)
+BatchedReads::Batch& BatchedReads::openBatch(const UsualCase& usual, Purpose purpose, MonoTime now)
 {
     for (auto each = m_batches.rbegin(); each != m_batches.rend() && each->second.asked == 0; ++each) {
-        if (each->second.route == route && each->second.reads.size() < wire::maxBatchItems)
-            return each->second;
+        Batch& open = each->second;
+        if (open.route == usual.route && open.purpose == purpose && open.peersNeeded == usual.needed - 1 &&
+            open.reads.size() < wire::maxBatchItems)
+            return open;
     }
     const wire::RequestId id = m_ports.ids.next();
-    Batch& batch = m_batches[id] = {.route = route, .message = {id, {}}};
+    Batch& batch = m_batches[id] = {
+        .route = usual.route, .purpose = purpose, .peersNeeded = usual.needed - 1, .message = {id, {}}};
     batch.timer = m_ports.timers.startAt(now, [this, id] { send(id); });
     return batch;
 }
@@ -60,7 +77,7 @@ void BatchedReads::send(wire::RequestId id)
     Batch& batch = m_batches.at(id);
     auto& peers = batch.route.peers;
     std::rotate(peers.begin(), peers.begin() + m_rotation++ % peers.size(), peers.end()); // they take turns
-    if (!ask(batch, 1))
+    if (!ask(batch, batch.peersNeeded))
         return beginAnew(take(id));
     batch.timer =
         m_ports.timers.startAt(batch.reads.front().time.began + m_hedgeDelay, [this, id] { hedge(id); });
@@ -69,7 +86,8 @@ void BatchedReads::send(wire::RequestId id)
 void BatchedReads::hedge(wire::RequestId id)
 {
     Batch& batch = m_batches.at(id);
-    if (m_ports.node.clock.now() >= batch.givesUpAt || !ask(batch, batch.route.peers.size()))
+    if (batch.asked == batch.route.peers.size() || m_ports.node.clock.now() >= batch.givesUpAt ||
+        !ask(batch, batch.route.peers.size()))
         return beginAnew(take(id));
     batch.timer = m_ports.timers.startAt(batch.givesUpAt, [this, id] {
         m_pausedUntil = m_ports.node.clock.now() + pauseAfterSilence;
@@ -92,23 +110,26 @@ void BatchedReads::handle(NodeId from, const wire::ReadBatchReply& reply)
     const auto found = m_batches.find(reply.to.id);
     if (found == m_batches.end())
         return m_ports.ids.droppedAsUnknown(reply.to.id);
-    const Batch& waiting = found->second;
+    Batch& waiting = found->second;
     const qsizetype peer = waiting.route.peers.indexOf(from);
-    if (peer < 0 || peer >= waiting.asked || !isAbout(reply.to, wire::subjectOf(waiting.message)) ||
-        reply.same.size() != waiting.reads.size())
+    if (peer < 0 || peer >= waiting.asked || waiting.answered.contains(from) ||
+        !isAbout(reply.to, wire::subjectOf(waiting.message)) || reply.same.size() != waiting.reads.size())
         return m_ports.ids.droppedAsMismatched();
-    Batch batch = take(reply.to.id);
-    if (batch.route.ringDigest != m_ports.node.peers.rings().digest())
-        return beginAnew(std::move(batch));
+    if (waiting.route.ringDigest != m_ports.node.peers.rings().digest())
+        return beginAnew(take(reply.to.id));
     const MonoTime now = m_ports.node.clock.now();
-    for (size_t i = 0; i < batch.reads.size(); ++i) {
-        Read& read = batch.reads[i];
-        if (reply.same[i] == 0) {
-            m_beginAnew(std::move(read.request), read.time, std::move(read.done));
-        } else {
+    for (auto isSame = reply.same.begin(); Read & read : waiting.reads) {
+        if (*isSame++ != 0)
             read.response.quorum.answered.push_back({from, ReplicaRole::Primary, now - read.time.began});
+    }
+    waiting.answered.append(from);
+    if (waiting.answered.size() < waiting.peersNeeded)
+        return;
+    for (Batch batch = take(reply.to.id); Read & read : batch.reads) {
+        if (std::ssize(read.response.quorum.answered) > batch.peersNeeded)
             read.done(std::move(read.response));
-        }
+        else
+            beginAnew(read, batch.purpose);
     }
 }
 
@@ -122,6 +143,14 @@ BatchedReads::Batch BatchedReads::take(wire::RequestId id)
 void BatchedReads::beginAnew(Batch batch)
 {
     for (Read& read : batch.reads)
+        beginAnew(read, batch.purpose);
+}
+
+void BatchedReads::beginAnew(Read& read, Purpose purpose)
+{
+    if (purpose == Purpose::Compare)
+        read.done(tl::make_unexpected(RequestFailure()));
+    else
         m_beginAnew(std::move(read.request), read.time, std::move(read.done));
 }
 

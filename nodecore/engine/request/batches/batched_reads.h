@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Reads in the usual case, with R of 1 or 2, of a key whose own copy is sound and has no TTL.
+// Reads in the usual case, of a key whose own copy is sound and has no TTL.
 //
-// With R=1 the own copy is the answer. With R=2, the reads of one turn share a message with the digests of
-// the own copies, and a peer says which of them it holds too. The other primaries are asked if that peer is
+// With R=1 the own copy is the answer. Otherwise the reads of one turn share a message with the digests of
+// the own copies, and R - 1 peers say which of them they hold too. The other primaries are asked if a peer is
 // slow. A read that is not confirmed begins anew as a ReadOperation.
 //
 // Single-threaded.
@@ -28,33 +28,42 @@ public:
 
     // Takes over the request and the callback; or returns false, and leaves both as they are.
     [[nodiscard]] bool tryBegin(GetRequest& request, OperationTime time, GetCallback& done);
+    // Like a read of all primaries, but instead of beginning anew it fails, after the hedge delay at the
+    // latest.
+    [[nodiscard]] bool tryCompareAll(const Key& key, GetCallback& done);
     void handle(NodeId from, const wire::ReadBatchReply& reply);
     // Call this when a link is lost or the ring has changed.
     void beginAllAnew();
     void addKeysTo(QSet<Key>& keys) const;
 
 private:
+    enum class Purpose { Read, Compare };
     struct Read {
         GetRequest request;
         OperationTime time;
         GetCallback done;
-        GetResponse response; // if a peer confirms it
+        GetResponse response; // if the peers confirm it
     };
     struct Batch {
         BatchRoute route;
+        Purpose purpose = Purpose::Read;
+        qsizetype peersNeeded = 0;
         wire::ReadBatchRequest message;
         std::vector<Read> reads = {};
-        qsizetype asked = 0;     // the first peers of the route
+        qsizetype asked = 0; // the first peers of the route
+        QVarLengthArray<NodeId, 4> answered = {};
         MonoTime givesUpAt = {}; // each read then has half of its time left
         TimerId timer = {};
     };
 
-    Batch& openBatch(const BatchRoute& route, MonoTime now);
+    bool join(GetRequest& request, OperationTime time, GetCallback& done, Purpose purpose);
+    Batch& openBatch(const UsualCase& usual, Purpose purpose, MonoTime now);
     void send(wire::RequestId id);
     void hedge(wire::RequestId id);
     bool ask(Batch& batch, qsizetype peers);
     Batch take(wire::RequestId id);
     void beginAnew(Batch batch);
+    void beginAnew(Read& read, Purpose purpose);
 
     BatchPorts m_ports;
     const Duration m_hedgeDelay;

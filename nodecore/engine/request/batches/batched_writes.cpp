@@ -17,28 +17,18 @@ std::optional<BatchedWrites::Ticket> BatchedWrites::tryBegin(PutRequest& request
         usualCaseOf(m_ports.node, request.key, request.options, &Replication::writeQuorum);
     if (!usual || usual->needed < 2)
         return std::nullopt;
-    watchMinting(time.deadline);
+    m_mintingDeadline.watch(time.deadline);
     return m_minting.insert(
         m_minting.end(),
         {.request = std::move(request), .time = time, .done = std::move(done), .usual = std::move(*usual)});
 }
 
-void BatchedWrites::watchMinting(MonoTime deadline)
-{
-    if (m_mintingDue && *m_mintingDue <= deadline)
-        return;
-    m_mintingDue = deadline;
-    m_ports.timers.cancel(m_mintingTimer);
-    m_mintingTimer = m_ports.timers.startAt(deadline, [this] { expireMinting(); });
-}
-
 void BatchedWrites::expireMinting()
 {
-    m_mintingDue.reset();
     const MonoTime now = m_ports.node.clock.now();
     for (auto next = m_minting.begin(); next != m_minting.end();) {
         if (const auto write = next++; write->time.deadline > now)
-            watchMinting(write->time.deadline);
+            m_mintingDeadline.watch(write->time.deadline);
         else
             handOverMinting(write);
     }

@@ -9,6 +9,7 @@
 // Single-threaded.
 #pragma once
 
+#include "nodecore/engine/request/batches/shared_deadline.h"
 #include "nodecore/engine/request/batches/usual_case.h"
 #include "nodecore/engine/request/write_operation.h"
 
@@ -72,7 +73,6 @@ private:
         bool isHandedOver() const { return !writes.front().operation.isNone(); }
     };
 
-    void watchMinting(MonoTime deadline);
     void expireMinting();
     void handOverMinting(Ticket ticket);
     void send(Batch unsent);
@@ -83,8 +83,7 @@ private:
     BatchPorts m_ports;
     const Operations m_operations;
     std::list<Write> m_minting;
-    std::optional<MonoTime> m_mintingDue; // none of them has an earlier deadline
-    TimerId m_mintingTimer;
+    SharedDeadline m_mintingDeadline{m_ports.timers, [this] { expireMinting(); }};
     std::list<Write> m_mintingSingly; // handed over; their tickets are still out
     std::vector<Batch> m_unsent;
     std::map<wire::RequestId, Batch> m_sent;

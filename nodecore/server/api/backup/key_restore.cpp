@@ -72,6 +72,8 @@ private:
                         .arg(m_ports.node.nameOf(replica.node), replica.error));
             live.merge(replica.set);
         }
+        for (const Sibling& version : live.siblings())
+            m_ports.foundValue(version.value.size());
         live.hideExpired(now);
         m_saved.hideExpired(now);
         auto step = planRestore(m_saved, live, m_rules, m_copies);

@@ -10,6 +10,8 @@ namespace ringmaster {
 struct RestorePorts {
     KeyService& keys;
     const NodeHealth& node;
+    std::function<void(qsizetype bytes)> foundValue = [](qsizetype) {
+    }; // is told the size of each value that a key has now
 };
 
 // Calls done once, on the node's thread. After Written and Unchanged, W primaries hold the key's versions.

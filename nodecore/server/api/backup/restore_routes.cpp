@@ -15,7 +15,10 @@ namespace ringmaster {
 
 namespace {
 
-constexpr size_t keysRestoredAtOnce = 32; // of one request
+// Of one request. Each key holds its present values in memory, and the first keys show how large these are.
+constexpr size_t keysRestoredAtOnce = 32;
+constexpr size_t smallKeysRestoredAtOnce = 256; // they share the engine's batches
+constexpr qsizetype smallRestoredBytes = 16 * 1024;
 
 // Joins a body that arrives in parts, because the siblings of one key may exceed the server's limit for a
 // body. A node keeps one such body, and drops it if the next part does not come.
@@ -116,10 +119,12 @@ void auditRestoredUsers(const Principal& client, const CorrelationId& correlatio
     client.audit->recordChange(client, {"users-restored", correlation, details});
 }
 
-void restoreAll(const RestorePorts& ports, std::vector<RestoredKey> given, RestoreRules rules,
+void restoreAll(RestorePorts ports, std::vector<RestoredKey> given, RestoreRules rules,
                 const ApiRequest& request, const HttpReply& reply)
 {
     const auto keys = std::make_shared<std::vector<RestoredKey>>(std::move(given));
+    const auto largest = std::make_shared<qsizetype>(0);
+    ports.foundValue = [largest](qsizetype bytes) { *largest = std::max(*largest, bytes); };
     const auto keep = [keys, client = request.principal,
                        correlation = request.correlation](size_t i, Result<RestoreOutcome> result) {
         if ((*keys)[i].key.bytes() == usersKeyBytes)
@@ -135,8 +140,14 @@ void restoreAll(const RestorePorts& ports, std::vector<RestoredKey> given, Resto
                        finished();
                    });
     };
-    runSideBySide(keys->size(), keysRestoredAtOnce, restoreOne,
-                  [keys, reply] { sendOutcomes(reply, *keys); });
+    const size_t first = std::min(keys->size(), keysRestoredAtOnce);
+    runSideBySide(first, keysRestoredAtOnce, restoreOne, [=] {
+        runSideBySide(
+            keys->size() - first,
+            *largest < smallRestoredBytes ? smallKeysRestoredAtOnce : keysRestoredAtOnce,
+            [=](size_t i, std::function<void()> finished) { restoreOne(first + i, std::move(finished)); },
+            [=] { sendOutcomes(reply, *keys); });
+    });
 }
 
 void restore(const RestoreRoutePorts& ports, ApiRequest& request, const HttpReply& reply)

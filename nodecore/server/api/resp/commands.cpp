@@ -2,6 +2,7 @@
 #include "nodecore/server/api/resp/commands.h"
 
 #include <algorithm>
+#include <array>
 
 namespace ringmaster {
 
@@ -20,11 +21,17 @@ std::span<const RespCommandSpec> respCommands()
 
 const RespCommandSpec* respCommand(QByteArrayView name)
 {
-    const QByteArray wanted = name.toByteArray().toLower();
+    std::array<char, 32> lower{};
+    if (name.size() > std::ssize(lower))
+        return nullptr;
+    std::ranges::transform(name, lower.begin(), [](char c) {
+        return c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
+    });
+    const QByteArrayView wanted(lower.data(), name.size());
     const std::span<const RespCommandSpec> all = respCommands();
-    const auto found = std::lower_bound(
-        all.begin(), all.end(), wanted,
-        [](const RespCommandSpec& spec, const QByteArray& each) { return spec.name < each; });
+    const auto found =
+        std::lower_bound(all.begin(), all.end(), wanted,
+                         [](const RespCommandSpec& spec, QByteArrayView each) { return spec.name < each; });
     return found != all.end() && found->name == wanted ? &*found : nullptr;
 }
 

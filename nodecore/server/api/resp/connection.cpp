@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/server/api/resp/connection.h"
 
+#include "nodecore/server/api/resp/leading_gets.h"
 #include "nodecore/server/api/resp/server.h"
 
 #include <QPointer>
@@ -63,6 +64,8 @@ bool RespConnection::takeRequest(QByteArrayView& from)
         handle(*std::exchange(m_unidentified, std::nullopt));
         return true;
     }
+    if (answerLocalGets(from))
+        return true;
     std::optional<RespCommand> command = m_reader.next(from);
     if (!m_reader.problem().isEmpty()) {
         answerAtOnce({.message = m_reader.problem()});
@@ -86,9 +89,38 @@ bool RespConnection::takeRequest(QByteArrayView& from)
     return true;
 }
 
+// The short way. With no command in progress, no key is held and no reply has to wait.
+bool RespConnection::answerLocalGets(QByteArrayView& from)
+{
+    if (m_declinedGets > 0) {
+        --m_declinedGets;
+        return false;
+    }
+    if (!m_replies.empty() || m_reader.isInCommand() || m_isInTransaction)
+        return false;
+    const LeadingGets gets =
+        leadingGetsIn(from.first(std::min(from.size(), m_server.options().maxCommandBytes)));
+    if (gets.keys.empty())
+        return false;
+    const auto client = m_login.admit(Permission::ReadKeys);
+    const auto values =
+        client ? m_server.ports().keys.forClient(*client).getLocally(gets.keys) : std::vector<LocalValue>();
+    if (values.empty()) {
+        m_declinedGets = gets.keys.size() - 1;
+        return false;
+    }
+    m_declinedGets = gets.keys.size() - values.size();
+    from = from.sliced(gets.ends[values.size() - 1]);
+    RespWriter replies(m_session.version);
+    for (const LocalValue& each : values)
+        each.set.isEmpty() ? replies.null() : replies.string(each.value);
+    send(replies.take());
+    return true;
+}
+
 void RespConnection::handle(RespCommand received)
 {
-    const QByteArray name = received.words.front();
+    const QByteArray& name = received.words.front();
     // A web page can make a browser send requests to this port; their bodies could hold commands.
     if (name.compare("POST", Qt::CaseInsensitive) == 0 || name.compare("Host:", Qt::CaseInsensitive) == 0)
         return refuse(QStringLiteral("it sent an HTTP request"));

@@ -42,6 +42,7 @@ private:
     bool isBusy() const override;
     qint64 heldBytes() const override;
 
+    bool answerLocalGets(QByteArrayView& from);
     void handle(RespCommand received);
     std::optional<RespError> refusalOfTransaction(const QByteArray& name);
     bool mayBegin(const Command& command) const;
@@ -63,6 +64,7 @@ private:
     std::deque<std::optional<QByteArray>> m_replies;
     quint64 m_firstReply = 0;
     qsizetype m_replyBytes = 0;
+    size_t m_declinedGets = 0;      // the next commands, which the short way has not taken
     bool m_isInTransaction = false; // between MULTI and its end
 };
 

@@ -55,11 +55,11 @@ void RespWriter::map(qsizetype pairs)
 
 void RespWriter::counted(char sign, qint64 number)
 {
-    char digits[24];
-    const std::to_chars_result end = std::to_chars(std::begin(digits), std::end(digits), number);
-    m_out += sign;
-    m_out.append(digits, end.ptr - digits);
-    m_out += "\r\n";
+    char line[24] = {sign};
+    char* end = std::to_chars(line + 1, std::end(line) - 2, number).ptr;
+    *end++ = '\r';
+    *end++ = '\n';
+    m_out.append(line, end - line);
 }
 
 } // namespace ringmaster

@@ -184,6 +184,96 @@ private Q_SLOTS:
         QCOMPARE(cluster.sent<wire::SlotsRequest>(), 0);
     }
 
+    void aReadOfAllReplicasNeedsEachOfThem()
+    {
+        BusyCluster cluster;
+        QVERIFY(cluster.put(0, "k", "v", {}, {.quorum = 3}));
+        QCOMPARE(cluster.get(0, "k", {.quorum = 3})->quorum.answered.size(), size_t{3});
+        QCOMPARE(cluster.sent<wire::ReadRequest>(), 0);
+        cluster.pause(2);
+        QVERIFY(!cluster.get(0, "k", {.quorum = 3, .timeout = 300ms}));
+        const qsizetype batches = cluster.sent<wire::ReadBatchRequest>();
+        QVERIFY(cluster.get(0, "k")); // one slow peer does not end the batches
+        QVERIFY(cluster.sent<wire::ReadBatchRequest>() > batches);
+    }
+
+    void manyPlacementsShareTheirMessagesAndShowEachDifference()
+    {
+        BusyCluster cluster;
+        cluster.network().cut(cluster.address(0), cluster.address(2));
+        QVERIFY(cluster.put(0, nameOf(50), "v", {}, {.sloppy = false}));
+        cluster.runFor(5ms);
+        cluster.network().healAll();
+        QVERIFY(cluster.put(0, nameOf(51), "v", {}, {.quorum = 3}));
+        QList<int> copies(keys, -1);
+        for (int i = 0; i < keys; ++i) {
+            cluster.node(1).placement(keyOf(nameOf(i)), [&copies, i](const PlacementView& view) {
+                copies[i] = int(std::ranges::count_if(
+                    view.preferenceList, [](const auto& each) { return !each.siblings.value().empty(); }));
+            });
+        }
+        cluster.touched(1);
+        cluster.runFor(10ms);
+        QCOMPARE(copies.mid(49, 3), (QList<int>{0, 2, 3}));
+        QCOMPARE(copies.count(0), keys - 2);
+        QCOMPARE(cluster.sent<wire::ReadRequest>(), 2 * 5);
+    }
+
+    void eachForwardedWriteKeepsItsOwnDeadline()
+    {
+        BusyCluster cluster;
+        cluster.setCommitDelay(1, 1s);
+        cluster.setCommitDelay(2, 1s);
+        for (int i = 0; i < keys; ++i)
+            cluster.beginPut({keyOf(nameOf(i)), "v", {}, {.timeout = i < 60 ? 200ms : 100ms}, "id"});
+        cluster.runFor(99ms);
+        QVERIFY(cluster.written.empty() && cluster.sent<wire::ForwardRequest>() > keys / 2);
+        cluster.runFor(2ms);
+        QCOMPARE(cluster.written.size(), size_t{40});
+        cluster.runFor(100ms);
+        QCOMPARE(cluster.written.size(), size_t{keys});
+    }
+
+    void theShortWayEndsBeforeAKeyThatNeedsMore()
+    {
+        BusyCluster cluster;
+        QVERIFY(cluster.put(0, "plain", "v") && cluster.put(0, "two", "a") && cluster.put(0, "two", "b"));
+        QVERIFY(cluster.put(0, "large", QByteArray(20'000, 'x')));
+        cluster.beginPut({.key = keyOf("ttl"), .content = "v", .context = {}, .options = {}, .ttl = 1h});
+        cluster.beginPut({keyOf("deleted"), std::nullopt, {}, {}});
+        cluster.runFor(10ms);
+        cluster.beginPut({keyOf("not durable"), "v", {}, {}});
+        Node& node = cluster.node(0);
+        for (const char* special : {"two", "large", "ttl", "deleted"}) {
+            const std::vector asked{keyOf("plain"), keyOf("not durable"), keyOf(special), keyOf("plain")};
+            const std::vector<LocalValue> values = node.getLocally(asked, {.quorum = 1});
+            QCOMPARE(values.size(), size_t{2});
+            QVERIFY(values[0].value == "v" && values[1].set.isEmpty());
+            QVERIFY(node.getLocally(asked, {}).empty()); // R is 2
+            QVERIFY(node.getLocally(asked, {.quorum = 1, .primaryQuorum = 2}).empty());
+        }
+        QCOMPARE(node.stats().gets, quint64{8});
+    }
+
+    void aboveTheRateOnlyASampleIsTraced()
+    {
+        VirtualCluster cluster{VirtualClusterConfig()};
+        QVERIFY(cluster.startAll());
+        const auto tracedInASecond = [&cluster](int requests) {
+            int traced = 0;
+            for (int i = 0; i < requests; ++i) {
+                traced += cluster.node(0).trace(cluster.get(0, "k", {.quorum = 1})->quorum.trace) ? 1 : 0;
+                cluster.runFor(Duration(1s) / requests);
+            }
+            return traced;
+        };
+        QCOMPARE(tracedInASecond(500), 500);
+        QVERIFY(tracedInASecond(5000) > 500);
+        QCOMPARE(tracedInASecond(5000), 50);
+        cluster.runFor(50ms);
+        QCOMPARE(tracedInASecond(400), 400);
+    }
+
     void aSilentPeerDelaysAReadOnlyUntilTheHedge()
     {
         BusyCluster cluster;

@@ -63,6 +63,10 @@ public:
     {
         m_real.put(std::move(request), std::move(done));
     }
+    std::vector<LocalValue> getLocally(std::span<const Key> keys, const RequestOptions&) override
+    {
+        return std::vector<LocalValue>(keys.size());
+    }
     void placement(const Key&, PlacementCallback) override {}
     void keys(const ObjectCursor&, const QByteArray&, int, KeysCallback) override {}
     const ClusterSecrets& secrets() const override { return m_real.secrets(); }
@@ -147,6 +151,23 @@ std::vector<PresentedCredentials> guesses(int count)
 class AccessPartsTest : public QObject {
     Q_OBJECT
 private Q_SLOTS:
+    void theShortWayEndsBeforeAKeyThatIsNotGranted()
+    {
+        HttpNodeFixture node;
+        WatchedKeys service(node.node());
+        const std::vector asked{*Key::fromBytes("ann:1"), *Key::fromBytes("bob:1"),
+                                *Key::fromBytes("\xFF"
+                                                "ringmaster/users")};
+        const auto answered = [&](const AccessRights& rights) {
+            return ClientKeys(service)
+                .forClient(std::make_shared<Principal>(Principal{.rights = rights}))
+                .getLocally(asked)
+                .size();
+        };
+        QCOMPARE(answered({UserRole::None}), size_t{0});
+        QCOMPARE(answered({UserRole::None, {{"ann:", UserRole::Reader}}}), size_t{1});
+        QCOMPARE(answered({UserRole::Admin}), size_t{2});
+    }
     void deletionsAndRevocationsWinAMerge();
     void concurrentEditsKeepWhatBothAllow();
     void aLaterEditWinsOverItsAncestor();

@@ -23,6 +23,12 @@ public:
     {
         after(m_reads++ % 2 * 2, [this, request, done] { m_keys.get(request, done); });
     }
+    std::vector<LocalValue> getLocally(std::span<const Key> keys, const RequestOptions& options) override
+    {
+        std::vector<LocalValue> values = m_keys.getLocally(keys, options);
+        shortReads += values.size();
+        return values;
+    }
     void put(PutRequest request, PutCallback done) override
     {
         after(1, [this, request, done] {
@@ -40,6 +46,7 @@ public:
     int mostReplicas() const override { return m_keys.mostReplicas(); }
 
     std::function<void()> beforePut;
+    size_t shortReads = 0;
 
 private:
     void after(int turns, const std::function<void()>& call)
@@ -126,6 +133,7 @@ void makeConflict(RespClient& client, const QByteArray& key)
 class RespServerTest : public QObject {
     Q_OBJECT
 private Q_SLOTS:
+    void theShortWayChangesNoReply();
     void commandsAnswerAsInRedis_data();
     void commandsAnswerAsInRedis();
     void aValueKeepsItsTtlAndExpires();
@@ -144,6 +152,28 @@ private Q_SLOTS:
     void aCommandStopsWithItsConnection();
     void bytesAreTheSameInBothApis();
 };
+
+void RespServerTest::theShortWayChangesNoReply()
+{
+    RespNode node;
+    RespClient client(node);
+    makeConflict(client, "two");
+    client.ask(setCommand("empty", ""));
+    client.ask(setCommand("k", "a"));
+    const auto get = [](const QByteArray& key) { return "*2\r\n" + bulk("GET") + bulk(key); };
+    // The last value looks like a command.
+    const QByteArray pipeline = get("k") + get("absent") + get("empty") + get("two") + setCommand("k", "b") +
+                                get("k") + setCommand("k", "a") + "MULTI\r\n" + get("k") + "DISCARD\r\n" +
+                                setCommand("other", get("k")) + "PING\r\n";
+    const QByteArray replies = client.ask(pipeline, "PONG\r\n");
+    QVERIFY(replies.startsWith(bulk("a") + "$-1\r\n" + bulk("") + "-CONFLICT") &&
+            replies.contains(bulk("b")));
+    QCOMPARE(node.keys().shortReads, size_t{0});
+    for (const QDeadlineTimer deadline(30'000); node.keys().shortReads < 30;) {
+        QVERIFY(!deadline.hasExpired());
+        QCOMPARE(client.ask(pipeline, "PONG\r\n"), replies);
+    }
+}
 
 void RespServerTest::commandsAnswerAsInRedis_data()
 {

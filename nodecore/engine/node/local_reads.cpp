@@ -1,0 +1,63 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Node::getLocally(). It answers what Node::get() would, and checks once what does not depend on the key.
+#include "nodecore/base/reserved_keys.h"
+#include "nodecore/engine/node/node_impl.h"
+#include "nodecore/engine/version/sole_value.h"
+
+namespace ringmaster {
+
+namespace {
+
+bool isOwnCopyEnough(const PeerDirectory& peers, const RequestOptions& given)
+{
+    const RequestOptions options = withOwnQuorum(given, peers, &Replication::readQuorum);
+    const int primaries = options.primaryQuorum.value_or(0);
+    return !peers.rings().isChanging() && (primaries == 0 || primaries == 1) &&
+           options.quorum.value_or(peers.rings().replication().readQuorum) == 1;
+}
+
+} // namespace
+
+std::vector<LocalValue> Node::getLocally(std::span<const Key> keys, const RequestOptions& options)
+{
+    Impl& impl = *m_impl;
+    const MonoTime began = impl.m_ports.clock.now();
+    if (!isOwnCopyEnough(impl, options) || impl.m_traceBudget.wouldTrace(options, began) ||
+        !impl.m_largeReads.hasTurnTime() || refusalOfClients())
+        return {};
+    const std::vector<Prefetcher::Object> objects = impl.m_replica.prefetch(keys);
+    const auto isReachable = [&impl](NodeId node) { return impl.isReachable(node); };
+    const bool reachesAll =
+        ring().nodes().size() <= keys.size() && std::ranges::all_of(ring().nodes(), isReachable);
+    std::vector<LocalValue> values;
+    values.reserve(keys.size());
+    for (const auto& [slot, name] : objects) {
+        if (isReservedKey(name) || !ring().isPrimary(id(), slot) ||
+            !(reachesAll || std::ranges::all_of(ring().preferenceList(slot), isReachable)))
+            break;
+        const Key& key = keys[values.size()];
+        std::optional<QByteArray> held = impl.m_replica.unverifiedCopy(slot, key);
+        if (held && held->size() >= LargeRequests::Limits().smallBelow) {
+            impl.m_largeReads.addTurnTime(impl.m_ports.clock.now() - began);
+            break;
+        }
+        const std::optional<SoleValue> sole = held ? soleValueIn(key, *held) : std::nullopt;
+        if (!held || (!sole && !held->isEmpty()))
+            break;
+        values.push_back({std::move(*held), sole ? sole->value : QByteArrayView()});
+    }
+    const MonoTime now = impl.m_ports.clock.now();
+    if (values.empty() || whyNotToAcknowledge())
+        return {};
+    for (size_t i = 0; i < values.size(); ++i) {
+        impl.m_meter.count(RequestTrace::Kind::Get, now - began, std::nullopt, now);
+        impl.m_hotSpots.count(keys[i], objects[i].slot, now);
+        QuorumReport report;
+        report.trace = impl.m_traceBudget.skip(now);
+        impl.publish(
+            RequestFinished{.key = keys[i], .ok = true, .took = now - began, .quorum = std::move(report)});
+    }
+    return values;
+}
+
+} // namespace ringmaster

@@ -1,0 +1,29 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Reads the usual sibling set straight from its bytes: one version, which is a value without a TTL.
+#pragma once
+
+#include "nodecore/base/key.h"
+#include "nodecore/engine/version/version_vector.h"
+
+#include <optional>
+
+namespace ringmaster {
+
+struct SoleValue {
+    Dot dot;
+    QByteArrayView value; // points into the encoded set
+    bool knowsOtherActors = false;
+};
+
+// Verifies the bytes as SiblingSet::decode() does, and allocates nothing. Returns nothing for a set that is
+// not sound, and for any other kind of set.
+std::optional<SoleValue> soleValueIn(const Key& key, QByteArrayView encoded);
+
+// True if merging the two sets certainly gives the later one.
+inline bool supersedes(const SoleValue& later, const SoleValue& earlier)
+{
+    return !earlier.knowsOtherActors && later.dot.actor == earlier.dot.actor &&
+           later.dot.counter > earlier.dot.counter;
+}
+
+} // namespace ringmaster
