@@ -3,7 +3,7 @@
 //
 // A commit costs as much processor time as dozens of its records. Clients that have shared a commit get their
 // answers together, and tend to write again together. So after a group of several objects the writer waits
-// until about as many have come, but only for a moment. A client that writes one key at a time never waits.
+// until most of them have come, but only for a moment. A client that writes one key at a time never waits.
 #pragma once
 
 #include <algorithm>

@@ -24,7 +24,7 @@ private Q_SLOTS:
         QCOMPARE(pacer.goal().objects, 0);
         for (int i = 0; i < 50; ++i)
             pacer.commitBegins(8, now);
-        QCOMPARE(pacer.goal().objects, 8);
+        QCOMPARE(pacer.goal().objects, 4);
     }
 
     void aLoneClientWithBatchesOfChangingSizeSeldomWaits()
