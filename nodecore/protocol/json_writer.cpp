@@ -68,9 +68,13 @@ void JsonWriter::open(char bracket)
 void JsonWriter::name(QByteArrayView plain)
 {
     separate();
-    append('"');
-    append(plain);
-    append("\":");
+    if (plain.size() + 3 > m_buffer.size() - m_size)
+        grow(plain.size() + 3);
+    char* at = m_buffer.data() + std::exchange(m_size, m_size + plain.size() + 3);
+    *at++ = '"';
+    at = std::copy(plain.begin(), plain.end(), at);
+    *at++ = '"';
+    *at = ':';
 }
 
 void JsonWriter::quote(QByteArrayView validUtf8)

@@ -67,7 +67,10 @@ ByteStream::Moved SocketStream::write(std::span<const QByteArrayView> parts)
     msghdr message{};
     message.msg_iov = vectors;
     message.msg_iovlen = count;
-    const ssize_t written = ::sendmsg(m_descriptor, &message, MSG_NOSIGNAL);
+    // send() saves the kernel two copies of the arguments.
+    const ssize_t written = count == 1
+                                ? ::send(m_descriptor, vectors[0].iov_base, vectors[0].iov_len, MSG_NOSIGNAL)
+                                : ::sendmsg(m_descriptor, &message, MSG_NOSIGNAL);
     const Moved moved = written < 0 ? failed() : Moved{written, State::Open};
     watch({.reading = m_interest.reading, .writing = moved.state == State::Open && moved.bytes < whole});
     return moved;
