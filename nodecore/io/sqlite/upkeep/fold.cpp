@@ -151,7 +151,8 @@ Result<void> Fold::putSlots(KeyedTables& tables, Step& step) const
     return {};
 }
 
-// The time to delete rows depends on the number of their pages. Freed pages are not written to the log.
+// The time to delete rows depends on the number of their pages. The log gets each leaf that held a row, even
+// if the leaf is freed, but no overflow page.
 Result<void> Fold::removeRows(KeyedTables& tables, Step& step) const
 {
     if (!step.hasRoom())
@@ -161,6 +162,7 @@ Result<void> Fold::removeRows(KeyedTables& tables, Step& step) const
     size_t& next = step.reached.row;
     for (; next < m_buffer.rows.size() && step.hasRoom(); ++next) {
         bytes += m_buffer.rows[next].bytes;
+        step.done.logBytes += std::min(m_file.pageBytes, m_buffer.rows[next].bytes);
         step.done.rows = rowsBefore + static_cast<size_t>(1 + bytes / bytesPerRow);
     }
     return tables.removeJournalTo(m_buffer.rows[next - 1].seq);

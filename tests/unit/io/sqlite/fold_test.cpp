@@ -136,6 +136,30 @@ private Q_SLOTS:
         QCOMPARE(fold.step(**editor, {.rows = 512, .logBytes = 4 * 4096})->rows, size_t(rows));
     }
 
+    void deletingSmallJournalRowsCountsForTheLog()
+    {
+        const QTemporaryDir folder;
+        const QString path = folder.filePath(QStringLiteral("db"));
+        QVERIFY(createDatabase(path, 0));
+        const auto connection = Connection::open(path, Connection::Access::ReadWrite);
+        const auto tables = KeyedTables::on(**connection);
+        segments::SharedManifest manifest(segments::Manifest{});
+        const auto editor = segments::Editor::on(**connection, **tables, manifest);
+        FoldBuffer buffer;
+        QVERIFY((*tables)->begin());
+        for (quint64 seq = 1; seq <= 2000; ++seq) {
+            buffer.addRow(seq, 1000);
+            QVERIFY((*tables)->appendJournal(seq, QByteArray(1000, 'j')));
+        }
+        QVERIFY((*tables)->commit());
+        QVERIFY((*connection)->value(QStringLiteral("PRAGMA wal_checkpoint(TRUNCATE)")));
+        std::vector<SlotSummary> slotSums(slotCount);
+        Fold fold(std::move(buffer), slotSums, {.pageBytes = 4096, .databaseBytes = 500 * 4096});
+        constexpr qint64 limit = 256 * 1024;
+        QVERIFY(fold.step(**editor, {.rows = 512, .logBytes = limit})->logBytes >= limit);
+        QVERIFY(QFile(path + QStringLiteral("-wal")).size() < 2 * limit);
+    }
+
 private:
     static void verifyContent(Store& store)
     {
