@@ -18,6 +18,10 @@ constexpr std::chrono::milliseconds firstPause{50};
 constexpr int mostDoublings = 5; // 1.6 s
 // For a node that has failed during a write: how long the import waits for its return.
 constexpr std::chrono::milliseconds mostPatience{10000};
+// With R + W <= N, a read may miss the write before it, which would then stay as a sibling. But another
+// client may also have replaced that write, so the read is repeated only for about half a second.
+constexpr std::chrono::milliseconds pauseAfterStaleRead{2};
+constexpr int mostStaleReads = 8;
 
 // True if the same request may succeed a moment later. 503 and 504 also come from proxies.
 bool isTransient(const ClientError& error)
@@ -138,7 +142,7 @@ void Importer::bulkEnded(const BulkLoader::Chunk& chunk)
     for (const auto& [record, end, context] : chunk) {
         if (end == End::Written || end == End::Skipped) {
             ++(end == End::Written ? m_written : m_skipped);
-            release(record);
+            release(record, end == End::Written);
             continue;
         }
         const JobPtr job = jobFor(record);
@@ -174,6 +178,9 @@ void Importer::readThenWrite(const JobPtr& job)
     m_keys.get(*Key::fromBytes(job->record.key), [this, job](const ClientResult<ClientValue>& found) {
         if (!found) {
             retryOrFail(job, found.error());
+        } else if (job->follows && !showsValue(*found, *job->follows) && job->staleReads < mostStaleReads) {
+            QTimer::singleShot(pauseAfterStaleRead * (1 << job->staleReads++), this,
+                               [this, job] { readThenWrite(job); });
         } else if (m_options.onConflict == OnConflict::Skip && !found->siblings.isEmpty()) {
             ++m_skipped;
             finish(job);
@@ -255,6 +262,7 @@ void Importer::wrote(const JobPtr& job)
     if (job->next < job->record.values.size())
         return writeNext(job);
     ++m_written;
+    job->isWritten = true;
     if (job->mayBeDoubled)
         m_doubled.merge(job->record, [this, job] { finish(job); });
     else
@@ -280,11 +288,11 @@ void Importer::retryOrFail(const JobPtr& job, const ClientError& error)
 
 void Importer::finish(const JobPtr& job)
 {
-    release(job->record);
+    release(job->record, job->isWritten);
     Q_EMIT recordDone();
 }
 
-void Importer::release(const Record& record)
+void Importer::release(const Record& record, bool isWritten)
 {
     --m_pending;
     m_pendingBytes -= bytesOf(record);
@@ -292,7 +300,11 @@ void Importer::release(const Record& record)
     if (!waiting.isEmpty()) {
         const Record next = waiting.takeFirst();
         m_inFlight.insert(next.key, waiting);
-        begin(next);
+        if (!isWritten || m_options.onConflict == OnConflict::Sibling)
+            return begin(next);
+        const JobPtr job = jobFor(next);
+        job->follows = record.values.first();
+        attempt(job);
     }
 }
 

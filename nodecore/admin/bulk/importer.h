@@ -66,6 +66,9 @@ private:
         bool mayBeStored = false;          // a write of the next value failed, but may have been stored
         bool mayBeDoubled = false;         // the same for any of the values
         bool isUnnamed = false;            // that write was the BulkLoader's
+        std::optional<QByteArray> follows; // the value that this import has just written to the key
+        int staleReads = 0;                // that did not show it
+        bool isWritten = false;
 
         // The record lists its latest value first, so the values are written in reverse order.
         const QByteArray& nextValue() const { return record.values.at(record.values.size() - 1 - next); }
@@ -87,7 +90,7 @@ private:
     void wrote(const JobPtr& job);
     void retryOrFail(const JobPtr& job, const ClientError& error);
     void finish(const JobPtr& job);
-    void release(const Record& record);
+    void release(const Record& record, bool isWritten);
 
     ImportOptions m_options;
     QByteArray m_name; // of this import; begins each idempotency id

@@ -8,6 +8,7 @@
 #include <QDir>
 
 #include <algorithm>
+#include <sys/resource.h>
 
 namespace ringmaster {
 
@@ -55,6 +56,10 @@ SlotSorter::SlotSorter(Options options)
     , m_buckets(sorterBuckets)
 {
     m_options.mostBytes = std::min(m_options.mostBytes, freeBytesAt(m_options.folder) / 4);
+    // A write beyond `ulimit -f` would end the process.
+    if (rlimit limit{};
+        ::getrlimit(RLIMIT_FSIZE, &limit) == 0 && std::cmp_less(limit.rlim_cur, m_options.mostBytes))
+        m_options.mostBytes = static_cast<qint64>(limit.rlim_cur);
     for (size_t i = 0; i < m_options.lanes; ++i)
         m_lanes.push_back({i * sorterBuckets / m_options.lanes, (i + 1) * sorterBuckets / m_options.lanes});
 }

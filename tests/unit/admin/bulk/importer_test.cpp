@@ -117,8 +117,10 @@ private Q_SLOTS:
         QFETCH(const bool, knowsBulk);
         QFETCH(const QByteArray, left);
         m_client->ask("PUT", path, "old");
+        int bulkRequests = 0; // the second record of a key goes singly
         FakeNode proxy([&](const FakeRequest& request) {
-            return request.path.contains("/bulk/") == knowsBulk
+            bulkRequests += request.path.contains("/bulk/") ? 1 : 0;
+            return request.path.contains("/bulk/") == knowsBulk || (request.path == path && bulkRequests > 0)
                        ? forward(request)
                        : FakeAnswer{FakeAnswer::Kind::Answer, 404, "{}"};
         });
@@ -131,6 +133,23 @@ private Q_SLOTS:
         QCOMPARE(valuesOf(m_client->get(path)), words(left));
         m_client->get("/api/v1/kv/brief");
         QVERIFY(m_client->last.body.contains("ttl_s"));
+    }
+
+    void aRepeatedKeyWaitsUntilReadsShowItsEarlierRecord()
+    {
+        std::optional<FakeAnswer> stale;
+        int reads = 0;
+        FakeNode proxy([&](const FakeRequest& request) {
+            if (request.method != "GET" || ++reads > 3)
+                return forward(request);
+            return stale ? *stale : stale.emplace(forward(request));
+        });
+        Importer importer({proxy.url()}, {});
+        importer.add({"k", {"a"}, 0});
+        importer.add({"k", {"b"}, 0});
+        QTRY_VERIFY_WITH_TIMEOUT(importer.isIdle(), 30000);
+        QCOMPARE(reads, 4);
+        QCOMPARE(valuesOf(m_client->get(path)), words("b"));
     }
 
     void aBulkRequestThatIsCutShortOrTooLongWritesNothing()
