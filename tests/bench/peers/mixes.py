@@ -11,13 +11,14 @@ import servers
 # name, title, options
 MIXES = [
     *((f"ycsb-{letter.lower()}", f"YCSB {letter}", f"--mix {letter}") for letter in "ABCF"),
+    # These come before the large values, after which a virtual disk may sync slowly for some seconds.
+    *((f"clients{count}", f"overwrites, {count} at a time", f"--read-ratio 0 --connections {count} --keys 256")
+      for count in (1, 4, 16)),
     ("overwrite", "overwrites of 100 B", "--read-ratio 0"),
     ("overwrite-4k", "overwrites of 4 KB", "--read-ratio 0 --value-size 4000 --keys 2000"),
     ("overwrite-100k", "overwrites of 100 KB", "--read-ratio 0 --value-size 100000 --keys 200"),
     # 200 MB on each node, three times its cache.
     ("miss", "reads of 4 KB, most of which miss the cache", "--read-ratio 1 --value-size 4000 --keys 50000"),
-    *((f"clients{count}", f"overwrites, {count} at a time", f"--read-ratio 0 --connections {count} --keys 256")
-      for count in (1, 4, 16)),
 ]
 
 
