@@ -35,12 +35,32 @@ ParameterRule deadlineParameter(QLatin1StringView name, Duration most)
     return rule;
 }
 
+ParameterRule otherParameters()
+{
+    return {.name = {}, .kind = ParameterRule::Kind::Others};
+}
+
+namespace {
+
+QByteArray namedParametersIn(QByteArrayView query, std::span<const ParameterRule> rules)
+{
+    QByteArrayList items = query.toByteArray().split('&');
+    items.removeIf([rules](const QByteArray& item) {
+        const QByteArray name = item.first(std::ranges::find(item, '=') - item.begin());
+        return std::ranges::count(rules, QLatin1StringView(name), &ParameterRule::name) == 0;
+    });
+    return items.join('&');
+}
+
+} // namespace
+
 Result<Parameters> Parameters::judge(QByteArrayView query, std::span<const ParameterRule> rules)
 {
     Parameters parameters;
     if (query.isEmpty())
         return parameters;
-    QueryReader reader(query);
+    const bool ignoresOthers = !rules.empty() && rules.back().kind == ParameterRule::Kind::Others;
+    QueryReader reader(ignoresOthers ? QByteArrayView(namedParametersIn(query, rules)) : query);
     for (const ParameterRule& rule : rules)
         parameters.take(reader, rule);
     if (const Result<void> read = reader.finish(); !read)
@@ -51,6 +71,8 @@ Result<Parameters> Parameters::judge(QByteArrayView query, std::span<const Param
 void Parameters::take(QueryReader& query, const ParameterRule& rule)
 {
     switch (rule.kind) {
+    case ParameterRule::Kind::Others:
+        return;
     case ParameterRule::Kind::Number:
         if (const auto number = query.integer(rule.name, rule.least, rule.most()))
             m_given.push_back({rule.name, *number});

@@ -15,7 +15,7 @@ namespace ringmaster {
 
 // A parameter that a route accepts. Created by the functions below.
 struct ParameterRule {
-    enum class Kind : quint8 { Number, Flag, Bytes, Word, Deadline };
+    enum class Kind : quint8 { Number, Flag, Bytes, Word, Deadline, Others };
     QLatin1StringView name; // a string literal
     Kind kind = Kind::Bytes;
     int least = 0;
@@ -30,6 +30,8 @@ ParameterRule bytesParameter(QLatin1StringView name);
 ParameterRule wordParameter(QLatin1StringView name, QLatin1StringView onlyWord);
 // Milliseconds from 1 to `most`, after which the client no longer wants an answer; see ApiRequest::timeout.
 ParameterRule deadlineParameter(QLatin1StringView name, Duration most);
+// As the last rule: parameters that no rule names are ignored instead of refused.
+ParameterRule otherParameters();
 
 class Parameters {
 public:

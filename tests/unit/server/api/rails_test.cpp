@@ -350,7 +350,6 @@ void RailsTest::badInputIsRefused_data()
     read("read: quorum 0", "?key=k&read_quorum=0");
     read("read: quorum -1", "?key=k&read_quorum=-1");
     read("read: quorum abc", "?key=k&read_quorum=abc");
-    read("read: an unknown parameter", "?key=k&quorum=1");
     const auto write = [](const char* name, const QByteArray& type, const char* body) {
         QTest::newRow(name) << QByteArray("POST") << QByteArray("/node/write_key") << type << QByteArray(body)
                             << 400;
@@ -379,16 +378,12 @@ void RailsTest::badInputIsRefused_data()
     write("write: brackets that do not match", formType, "key=k&value=v&vector_clock[a=1");
     write("write: brackets too deep", formType, "key=k&value=v&vector_clock[a][b][c][d]=1");
     write("write: a field twice", formType, "key=k&value=v&value=w");
-    write("write: an unknown field", formType, "key=k&value=v&vector_clok[a][b]=1");
     write("write: bytes that are no text", formType, "key=k&value=%ff");
     QTest::newRow("a body above the limit") << QByteArray("POST") << QByteArray("/node/write_key") << formType
                                             << "key=k&value=" + QByteArray(1024 * 1024, 'v') << 413;
     QTest::newRow("a key above the limit")
         << QByteArray("GET") << "/node/read_key?key=" + QByteArray(4097, 'k') << QByteArray() << QByteArray()
         << 413;
-    QTest::newRow("a listing with an unknown field")
-        << QByteArray("GET") << QByteArray("/node/get_data_for_range?form=1") << QByteArray() << QByteArray()
-        << 400;
     QTest::newRow("a wrong method") << QByteArray("PUT") << QByteArray("/node/write_key") << jsonType
                                     << QByteArray("{}") << 405;
     QTest::newRow("no such path") << QByteArray("GET") << QByteArray("/node/nothing") << QByteArray()

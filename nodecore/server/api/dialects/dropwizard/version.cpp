@@ -2,6 +2,7 @@
 #include "nodecore/server/api/dialects/dropwizard/version.h"
 
 #include "nodecore/base/bytes.h"
+#include "nodecore/engine/version/checksum.h"
 #include "nodecore/server/api/dialects/any_base64.h"
 
 #include <map>
@@ -15,6 +16,30 @@ constexpr qsizetype entryBytes = 16;
 constexpr qsizetype partBytes = 12;
 constexpr auto tokenBase64 = QByteArray::Base64UrlEncoding | QByteArray::OmitTrailingEquals;
 
+constexpr quint8 summaryMark = 255;
+constexpr qsizetype comparablePartBytes = 11;
+constexpr qsizetype mostEntries = 10;
+// The upper half of the actors that stand for clients' entries. Stored in histories, so it must never change.
+constexpr quint64 clientActorMark = 0x64726f70;
+
+using ClientEntries = std::map<quint32, quint32>; // numbers by address
+
+quint64 checksumOfEntries(const ClientEntries& entries)
+{
+    ByteWriter all;
+    for (const auto& [address, number] : entries) {
+        all.u32(address);
+        all.u32(number);
+    }
+    return entries.empty() ? 0 : checksumOf(all.result());
+}
+
+// A node's random actor may begin with the mark too, but it has a time.
+bool isOfClient(const VersionVector::Entry& entry)
+{
+    return entry.actor.value >> 32 == clientActorMark && entry.minted == WallTime{};
+}
+
 tl::unexpected<Error> notAVersion()
 {
     return failure(ErrorCode::Malformed,
@@ -23,6 +48,46 @@ tl::unexpected<Error> notAVersion()
 }
 
 } // namespace
+
+QByteArray versionOf(const VersionVector& context, const SiblingSet& siblings, const Key& key,
+                     const TokenIssuer& tokens)
+{
+    VersionVector ofNodes;
+    for (const VersionVector::Entry& entry : context.entries()) {
+        if (!isOfClient(entry))
+            ofNodes.raise(entry.actor, entry.counter, entry.minted);
+    }
+    const QByteArray text = tokens.tokenOf(ofNodes, siblings, key);
+    const QByteArray token = QByteArray::fromBase64(text, tokenBase64);
+    const qsizetype parts = (token.size() + comparablePartBytes - 1) / comparablePartBytes;
+    const qsizetype room = mostEntries - 1 - parts;
+    // A member that cannot read a token's expiry knows only the dense form.
+    if (token.isEmpty() || room < 1 || !tokens.namesExpiry)
+        return encodeVersion(text);
+    ClientEntries clients;
+    quint64 writes = 0;
+    for (const VersionVector::Entry& entry : siblings.context().entries()) {
+        if (!isOfClient(entry))
+            writes += entry.counter;
+        else if (std::ssize(clients) < room)
+            clients.emplace(static_cast<quint32>(entry.actor.value), static_cast<quint32>(entry.counter));
+    }
+    ByteWriter to;
+    for (qsizetype index = 0; index < parts; ++index) {
+        to.u8(static_cast<quint8>(partMark + 1 + index));
+        to.raw(
+            token.mid(index * comparablePartBytes, comparablePartBytes).leftJustified(entryBytes - 1, '\0'));
+    }
+    to.u32(quint32{summaryMark} << 24);
+    to.u64(checksumOfEntries(clients) << 8 | static_cast<quint8>(token.size()));
+    to.u32(static_cast<quint32>(std::min<quint64>(writes, std::numeric_limits<qint32>::max())));
+    for (const auto& [address, number] : clients) {
+        to.u32(address);
+        to.u64(quint64{1} << 63); // the earliest time: a client with eleven entries drops one of these
+        to.u32(number);
+    }
+    return to.take().toBase64();
+}
 
 QByteArray encodeVersion(const QByteArray& contextToken)
 {
@@ -43,13 +108,19 @@ Result<Version> decodeVersion(QByteArrayView text, const Key& key, const Cluster
     const std::optional<QByteArray> entries = fromAnyBase64(text);
     if (!entries || entries->size() % entryBytes != 0)
         return notAVersion();
-    bool isRaised = false;
+    ClientEntries clients;
+    quint64 summary = 0;
     std::map<quint16, QByteArrayView> parts;
     for (qsizetype offset = 0; offset < entries->size(); offset += entryBytes) {
         const QByteArrayView entry = QByteArrayView(*entries).sliced(offset, entryBytes);
         ByteReader from(entry);
-        if (from.u8() != partMark) {
-            isRaised = true;
+        if (const quint8 mark = from.u8(); mark != partMark) {
+            if (mark == summaryMark)
+                summary = ByteReader(entry.sliced(4)).u64();
+            else if (mark > partMark)
+                parts.emplace(mark, entry.sliced(1, comparablePartBytes));
+            else if (std::ssize(clients) < mostEntries)
+                clients.emplace(ByteReader(entry).u32(), ByteReader(entry.last(4)).u32());
             continue;
         }
         const qsizetype length = from.u8();
@@ -60,9 +131,16 @@ Result<Version> decodeVersion(QByteArrayView text, const Key& key, const Cluster
     QByteArray token;
     for (const auto& [index, part] : parts)
         token.append(part);
+    if (summary != 0)
+        token.truncate(static_cast<quint8>(summary));
     Result<ClientContext> context = decodeClientContext(token.toBase64(tokenBase64), key, secrets);
     if (!context)
         return tl::make_unexpected(context.error());
+    const bool isRaised = checksumOfEntries(clients) << 8 != summary >> 8 << 8;
+    for (const auto& [address, number] : clients) {
+        if (isRaised && number > 0)
+            context->seen.raise(ActorId{clientActorMark << 32 | address}, number);
+    }
     return Version{std::move(context->seen), isRaised, context->expiry};
 }
 

@@ -9,9 +9,12 @@ namespace ringmaster::dropwizard {
 void writeVersionedValue(JsonWriter& json, const Key& key, const SiblingSet& siblings,
                          const TokenIssuer& tokens)
 {
-    const ReadView view = readView(siblings, {.contextEntries = maxActorsInVersion});
+    ReadView view = readView(siblings, {.contextEntries = maxActorsInVersion});
+    // The original lists values in the order of their writes.
+    std::ranges::reverse(view.siblings);
+    std::ranges::stable_sort(view.siblings, {}, &Sibling::written);
     json.beginObject();
-    json.textField("version", encodeVersion(tokens.tokenOf(view.context, siblings, key)));
+    json.textField("version", versionOf(view.context, siblings, key, tokens));
     json.name("values");
     json.beginArray();
     for (const Sibling& sibling : view.siblings) {

@@ -124,10 +124,11 @@ Result<void> takeOfWrite(const Field& field, WriteCall& call, bool& hasValue)
 
 Result<std::vector<Field>> fieldsOfBody(QByteArrayView contentType, const QByteArray& body)
 {
+    static const QByteArrayList known{"key", "value", "vector_clock", "write_quorum", "correlation_id"};
     if (namesMediaType(contentType, "application/json") || body.trimmed().startsWith('{'))
-        return fieldsOfJson(body);
+        return fieldsOfJson(body, known);
     if (contentType.isEmpty() || namesMediaType(contentType, "application/x-www-form-urlencoded"))
-        return fieldsOfForm(body);
+        return fieldsOfForm(body, known);
     return malformed(QStringLiteral("Send the fields as application/json or as "
                                     "application/x-www-form-urlencoded, not as %1.")
                          .arg(shown(contentType.toByteArray())));
@@ -151,7 +152,7 @@ Result<void> judgeRepeated(const std::vector<Field>& fields)
 
 Result<ReadCall> readCallIn(QByteArrayView query)
 {
-    const Result<std::vector<Field>> fields = fieldsOfForm(query);
+    const Result<std::vector<Field>> fields = fieldsOfForm(query, {"key", "read_quorum", "correlation_id"});
     if (!fields)
         return tl::make_unexpected(fields.error());
     ReadCall call;

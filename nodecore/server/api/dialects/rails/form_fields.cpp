@@ -50,6 +50,12 @@ QByteArrayList pathIn(const QByteArray& name)
     return {};
 }
 
+QByteArray firstNameOf(QByteArrayView item)
+{
+    const QByteArray name = formDecoded({item.begin(), std::ranges::find(item, '=')}).value_or(QByteArray());
+    return name.first(std::ranges::find(name, '[') - name.begin());
+}
+
 Result<Field> fieldIn(QByteArrayView item)
 {
     const qsizetype equals = item.indexOf('=');
@@ -102,14 +108,14 @@ Result<void> addFields(std::vector<Field>& to, const QJsonObject& object, const 
 
 } // namespace
 
-Result<std::vector<Field>> fieldsOfForm(QByteArrayView form)
+Result<std::vector<Field>> fieldsOfForm(QByteArrayView form, const QByteArrayList& wanted)
 {
     std::vector<Field> fields;
     while (!form.isEmpty()) {
         const qsizetype end = form.indexOf('&');
         const QByteArrayView item = end < 0 ? form : form.first(end);
         form = end < 0 ? QByteArrayView() : form.sliced(end + 1);
-        if (item.isEmpty())
+        if (item.isEmpty() || (!wanted.isEmpty() && !wanted.contains(firstNameOf(item))))
             continue;
         if (fields.size() == maxFields)
             return tooMany();
@@ -121,14 +127,17 @@ Result<std::vector<Field>> fieldsOfForm(QByteArrayView form)
     return fields;
 }
 
-Result<std::vector<Field>> fieldsOfJson(const QByteArray& json)
+Result<std::vector<Field>> fieldsOfJson(const QByteArray& json, const QByteArrayList& wanted)
 {
     const auto object = bodyObject(json);
     if (!object)
         return failure(ErrorCode::Malformed,
                        QStringLiteral("This is not the JSON that is expected here: %1.").arg(object.error()));
     std::vector<Field> fields;
-    if (const Result<void> added = addFields(fields, *object, {}); !added)
+    QJsonObject chosen = wanted.isEmpty() ? *object : QJsonObject();
+    for (const QByteArray& name : wanted)
+        chosen.insert(QLatin1StringView(name), object->value(QLatin1StringView(name)));
+    if (const Result<void> added = addFields(fields, chosen, {}); !added)
         return tl::make_unexpected(added.error());
     return fields;
 }

@@ -21,11 +21,13 @@ struct Field {
     QByteArray text;     // UTF-8
 };
 
-// Both fail with Malformed, or with TooLarge for more than maxFields.
+// Both fail with Malformed, or with TooLarge for more than maxFields. wanted: the first names of the fields
+// to read; others are ignored, whatever they hold. Empty: all.
 //
 // A query or a body of the type application/x-www-form-urlencoded.
-[[nodiscard]] Result<std::vector<Field>> fieldsOfForm(QByteArrayView form);
+[[nodiscard]] Result<std::vector<Field>> fieldsOfForm(QByteArrayView form, const QByteArrayList& wanted = {});
 // A JSON object of texts, whole numbers and further objects. Leaves out what is null.
-[[nodiscard]] Result<std::vector<Field>> fieldsOfJson(const QByteArray& json);
+[[nodiscard]] Result<std::vector<Field>> fieldsOfJson(const QByteArray& json,
+                                                      const QByteArrayList& wanted = {});
 
 } // namespace ringmaster::rails

@@ -100,7 +100,7 @@ RouteFamily railsDialect(const DialectPorts& ports)
         for (const char* name : names)
             rules.push_back(bytesParameter(QLatin1StringView(name)));
         rules.push_back(bytesParameter(QLatin1StringView("correlation_id")));
-        rules.push_back(bytesParameter(QLatin1StringView("_"))); // jQuery's, to get past caches
+        rules.push_back(otherParameters());
         return rules;
     };
     return {
