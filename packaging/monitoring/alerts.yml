@@ -155,3 +155,19 @@ groups:
         annotations:
           summary: '{{ $labels.instance }} drops lines for {{ $labels.outbox }}.'
           description: 'The receiver has been away for too long, or is too slow.'
+
+      - alert: RingmasterKafkaDown
+        expr: ringmaster_kafka_up == 0
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: '{{ $labels.instance }} cannot write to its Kafka topic.'
+          description: 'Changes wait in the change log until it is full. "ringctl status" gives the reason.'
+
+      - alert: RingmasterDiscoveryDown
+        expr: ringmaster_discovery_up == 0
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: '{{ $labels.instance }} cannot use its registry.'
+          description: 'Members serve as before, but new nodes cannot find them. "ringctl status" gives the reason.'

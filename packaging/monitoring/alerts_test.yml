@@ -56,6 +56,10 @@ tests:
         values: 0+100x60 6000x60
       - series: 'ringmaster_certificate_expiry_timestamp_seconds{cluster="c", instance="n1"}'
         values: 1215000x120
+      - series: 'ringmaster_kafka_up{cluster="c", instance="n1"}'
+        values: 1x60 0x60
+      - series: 'ringmaster_discovery_up{cluster="c", instance="n1"}'
+        values: 1x60 0x60
       - series: 'ringmaster_outbox_up{cluster="c", instance="n1", outbox="syslog"}'
         values: 1x60 0x60
       - series: 'ringmaster_outbox_dropped_total{cluster="c", instance="n1", outbox="syslog"}'
@@ -96,6 +100,8 @@ tests:
           - {labels: '{alertname="RingmasterCertificateExpires"}', value: 1}
           - {labels: '{alertname="RingmasterOutboxDown"}', value: 1}
           - {labels: '{alertname="RingmasterOutboxDrops"}', value: 1}
+          - {labels: '{alertname="RingmasterKafkaDown"}', value: 1}
+          - {labels: '{alertname="RingmasterDiscoveryDown"}', value: 1}
 
     alert_rule_test:
       - alertname: RingmasterMemberUnreachable

@@ -1,9 +1,9 @@
-# An example for Filebeat 8, for a node that runs as: ringnode --log-format json ... 2>>/var/log/ringmaster/n1.json
+# An example for Filebeat 8. The services log to the journal; set "log-format = json" in /etc/ringmaster/ringnode.conf.
 # Written after Filebeat's documentation; it has not been tried against a real Filebeat.
 filebeat.inputs:
-  - type: filestream
+  - type: journald
     id: ringmaster
-    paths: [/var/log/ringmaster/*.json]
+    syslog_identifiers: [ringnode]
     parsers:
       # The fields stay below "ringmaster": at the top, "event" is an object in the Elastic Common Schema.
       - ndjson:

@@ -4,8 +4,11 @@
 #include "app/common/file_bytes.h"
 #include "app/ringctl/access/credential_options.h"
 #include "nodecore/admin/proxy/built_in_templates.h"
+#include "nodecore/io/files/durable_file.h"
 #include "nodecore/io/stream/address.h"
+#include "nodecore/io/tls/certificate.h"
 #include "nodecore/io/tls/proxy_certificate.h"
+#include "nodecore/io/tls/trust_anchor.h"
 
 #include <QFileInfo>
 
@@ -48,6 +51,18 @@ Result<QString> pathForProxy(const QString& option, const QString& path)
     return file.absoluteFilePath();
 }
 
+// Returns the file that the load balancer is to trust. An intermediate authority needs a marked copy.
+Result<QString> anchorFileFor(const Invocation& in, const QString& authority)
+{
+    const QByteArray marked =
+        authority.isEmpty() ? QByteArray()
+                            : markedPemOf(trustAnchorsIn(readPemFile(authority).value_or(QByteArray())));
+    if (marked.isEmpty())
+        return authority;
+    const QString copy = (in.isSet(u"output"_s) ? in.value(u"output"_s) : authority) + u".trusted.pem"_s;
+    return writeDurably(copy, marked).and_then([&] { return pathForProxy(u"--output"_s, copy); });
+}
+
 // Like a node, the load balancer is not open to the network unless the user says so.
 Result<QString> listenAddressOf(const Invocation& in, bool isProtected)
 {
@@ -83,11 +98,14 @@ Result<proxy::TemplateValues> templateValuesOf(const Invocation& in)
         if (const Result<void> fit = checkProxyCertificate(*certificate, *authority); !fit)
             return badProxyOption(u"--listen-cert: "_s + fit.error().message);
     }
+    const Result<QString> anchors = anchorFileFor(in, *authority);
+    if (!anchors)
+        return tl::make_unexpected(anchors.error());
     return listenAddressOf(in, isClosed && !certificate->isEmpty()).map([&](const QString& listen) {
         return proxy::TemplateValues{.cluster = {},
                                      .listen = listen,
                                      .listenCert = *certificate,
-                                     .authority = *authority,
+                                     .authority = *anchors,
                                      .members = {}};
     });
 }

@@ -3,6 +3,7 @@
 
 #include "nodecore/io/tls/certificate.h"
 #include "nodecore/io/tls/openssl.h"
+#include "nodecore/io/tls/trust_anchor.h"
 
 #include <QFile>
 #include <QSslKey>
@@ -71,8 +72,8 @@ Result<void> trustAuthority(QSslConfiguration& tls, const QString& path)
         return tl::make_unexpected(authorities.error());
     if (std::ranges::all_of(*authorities, isPastExpiry))
         return expiredFile(path, authorities->first());
-    tls.setCaCertificates(*authorities);
-    return {};
+    return readPemFile(path).map(
+        [&tls](const QByteArray& pem) { tls.setCaCertificates(trustAnchorsIn(pem)); });
 }
 
 QString keyFileOf(const CredentialFiles& files)

@@ -123,6 +123,10 @@ DiscoveryVerdict stepByAddresses(const QStringList& addresses, const DiscoveryVi
         if (peer.isNew && peer.name < view.self.name)
             return waitFor(u"%1 to found the cluster"_s.arg(peer.name));
     }
+    if (addresses.size() == 1 && view.peers.empty() && view.expected > 1)
+        return waitFor(
+            u"a member, or for %1 new nodes (--discover-expect); it knows 1. A StatefulSet needs podManagementPolicy: Parallel"_s
+                .arg(view.expected));
     return stepWithNewNodes(std::ranges::count_if(view.peers, &DiscoveryView::Peer::isReachable) + 1, view,
                             Step::Found);
 }

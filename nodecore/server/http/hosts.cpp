@@ -68,6 +68,16 @@ bool isDottedQuad(QByteArrayView host)
     return parts == 4 && value >= 0;
 }
 
+// As in a certificate, the * of "*.example.org" stands for exactly one label (RFC 9525, 6.3).
+bool coversHost(QByteArrayView name, QByteArrayView host)
+{
+    if (host.endsWith('.') && !name.endsWith('.'))
+        host.chop(1);
+    const qsizetype dot = host.indexOf('.');
+    return name.startsWith("*.") && dot > 0 ? equalsIgnoringCase(name.sliced(1), host.sliced(dot))
+                                            : equalsIgnoringCase(name, host);
+}
+
 HttpRefusal forbidden(const QString& message)
 {
     return {ErrorWord::Forbidden, message};
@@ -95,9 +105,8 @@ bool HostPolicy::isOurs(QByteArrayView text) const
         return address.protocol() == QAbstractSocket::IPv6Protocol;
     }
     return isDottedQuad(authority->host) ||
-           std::any_of(m_names.begin(), m_names.end(), [&authority](const QByteArray& name) {
-               return equalsIgnoringCase(name, authority->host);
-           });
+           std::any_of(m_names.begin(), m_names.end(),
+                       [&authority](const QByteArray& name) { return coversHost(name, authority->host); });
 }
 
 std::optional<HttpRefusal> HostPolicy::judge(const HttpRequest& request,

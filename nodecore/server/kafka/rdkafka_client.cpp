@@ -33,12 +33,22 @@ struct ClientEvents {
     size_t unreported = 0;
 };
 
+QString adviceOn(QByteArrayView reason)
+{
+    constexpr int firstWithRightNonce = 0x02060100;
+    if (!reason.contains("SCRAM") || rd_kafka_version() >= firstWithRightNonce)
+        return {};
+    return QStringLiteral(". Even with the right password, librdkafka before 2.6.1 cannot sign in to Kafka 4 "
+                          "with SCRAM, and this is %1")
+        .arg(QLatin1StringView(rd_kafka_version_str()));
+}
+
 void onClientError(rd_kafka_t*, int error, const char* reason, void* opaque)
 {
     // "All brokers are down" follows the error that says why.
     const ClientEvents& events = *static_cast<ClientEvents*>(opaque);
     if (events.onProblem && error != RD_KAFKA_RESP_ERR__ALL_BROKERS_DOWN)
-        events.onProblem(QString::fromUtf8(reason).left(300));
+        events.onProblem(QString::fromUtf8(reason).left(300) + adviceOn(reason));
 }
 
 void onDeliveryReport(rd_kafka_t*, const rd_kafka_message_t* message, void* opaque)
@@ -63,19 +73,30 @@ Error clientError(rd_kafka_resp_err_t error)
 // The user's properties come last. parseKafkaProperties() refuses those that must not change.
 std::vector<KafkaProperty> propertiesFor(rd_kafka_type_t type, const KafkaOptions& options)
 {
-    static const std::vector<KafkaProperty> ofProducer{{"enable.idempotence", "true"},
-                                                       {"acks", "all"},
-                                                       {"message.timeout.ms", "0"},
-                                                       {"partitioner", "murmur2"}};
-    static const std::vector<KafkaProperty> ofConsumer{
-        {"enable.partition.eof", "true"}, {"auto.offset.reset", "earliest"},
-        {"auto.commit.enable", "false"},  {"queued.max.messages.kbytes", "32768"},
-        {"fetch.max.bytes", "8388608"},   {"fetch.wait.max.ms", "100"}};
+    // The library names a broker's refusal or a missing topic only when it gives up. TopicSender then tries
+    // again.
+    static const std::vector<KafkaProperty> ofProducer{
+        {"message.send.max.retries", "10"}, {"topic.metadata.propagation.max.ms", "2000"},
+        {"enable.idempotence", "true"},     {"acks", "all"},
+        {"message.timeout.ms", "0"},        {"partitioner", "murmur2"}};
+    static const std::vector<KafkaProperty> ofConsumer{{"enable.partition.eof", "true"},
+                                                       {"auto.offset.reset", "earliest"},
+                                                       {"auto.commit.enable", "false"},
+                                                       {"queued.max.messages.kbytes", "32768"},
+                                                       {"fetch.wait.max.ms", "100"}};
     std::vector<KafkaProperty> all{{"client.id", "ringmaster"},
                                    {"bootstrap.servers", options.brokers.toUtf8()},
                                    {"socket.keepalive.enable", "true"},
                                    {"socket.nagle.disable", "true"},
                                    {"reconnect.backoff.max.ms", "2000"}};
+    // The library refuses a consumer whose fetches are smaller than a message.
+    qint64 fetchBytes = 8 * 1024 * 1024;
+    for (const auto& [name, value] : options.properties) {
+        if (name == "message.max.bytes")
+            fetchBytes = std::max(fetchBytes, value.toLongLong());
+    }
+    if (type == RD_KAFKA_CONSUMER)
+        all.push_back({"fetch.max.bytes", QByteArray::number(fetchBytes)});
     for (const auto* more : {type == RD_KAFKA_PRODUCER ? &ofProducer : &ofConsumer, &options.properties})
         all.insert(all.end(), more->begin(), more->end());
     return all;
@@ -316,7 +337,12 @@ Result<void> checkKafkaClient(const KafkaOptions& options)
 {
     ClientEvents events;
     const KafkaOptions withoutBrokers{.brokers = {}, .topic = {}, .properties = options.properties};
-    return openHandle(RD_KAFKA_PRODUCER, withoutBrokers, events).map([](Handle) {});
+    const auto check = [&](rd_kafka_type_t type) {
+        return openHandle(type, withoutBrokers, events).map([](Handle) {});
+    };
+    return check(RD_KAFKA_PRODUCER).and_then([&] {
+        return options.loadWithin.count() > 0 ? check(RD_KAFKA_CONSUMER) : Result<void>();
+    });
 }
 
 Result<std::unique_ptr<TopicWriter>> TopicWriter::open(const KafkaOptions& options, OnProblem onProblem)

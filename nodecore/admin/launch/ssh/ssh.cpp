@@ -43,8 +43,18 @@ Result<void> checkServer(const QString& server)
 
 QStringList sshArguments(const Ssh& ssh, const QString& server)
 {
-    return ssh.options + QStringList{u"-T"_s, u"-o"_s, u"BatchMode=yes"_s, u"-o"_s, u"ConnectTimeout=10"_s,
-                                     u"--"_s, server,  u"/bin/sh"_s};
+    // The user's settings for a login may name a command of their own, or forward ports that are taken.
+    return ssh.options + QStringList{u"-oRemoteCommand=none"_s,
+                                     u"-oClearAllForwardings=yes"_s,
+                                     u"-oPermitLocalCommand=no"_s,
+                                     u"-T"_s,
+                                     u"-o"_s,
+                                     u"BatchMode=yes"_s,
+                                     u"-o"_s,
+                                     u"ConnectTimeout=10"_s,
+                                     u"--"_s,
+                                     server,
+                                     u"/bin/sh"_s};
 }
 
 namespace {

@@ -19,7 +19,8 @@ Result<Listing> resolveAll(const HostPort& name)
     addrinfo* first = nullptr;
     if (const int code = ::getaddrinfo(name.host.toLatin1().constData(), nullptr, &hints, &first); code != 0)
         return failure(ErrorCode::Unavailable,
-                       QStringLiteral("%1: %2").arg(name.host, QString::fromLocal8Bit(::gai_strerror(code))));
+                       QStringLiteral("%1: %2 (in Kubernetes, the service needs publishNotReadyAddresses)")
+                           .arg(name.host, QString::fromLocal8Bit(::gai_strerror(code))));
     QStringList version4;
     QStringList version6;
     for (const addrinfo* each = first; each != nullptr; each = each->ai_next)

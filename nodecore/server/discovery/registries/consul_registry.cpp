@@ -95,6 +95,14 @@ void ConsulRegistry::list()
 {
     readAndWatch(u"/v1/health/service/%1?passing=false"_s.arg(m_service), [this](const QByteArray& body) {
         auto listing = consul::parseHealth(body);
+        // Consul does not refuse a token that may not read nodes: it leaves their services out. A new service
+        // is also missing until the agent has told the servers, so one empty list proves nothing.
+        constexpr int mostEmptyLists = 4;
+        m_emptyLists = body.trimmed() == "[]" ? m_emptyLists + 1 : 0;
+        if (m_emptyLists > mostEmptyLists)
+            return finish(failure(
+                ErrorCode::Unavailable,
+                u"it does not list the service that this node has registered. The ACL token needs node:read"_s));
         if (listing)
             listing->founderMark = m_keys.founderMark;
         finish(listing);

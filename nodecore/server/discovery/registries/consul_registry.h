@@ -42,6 +42,7 @@ private:
     std::function<void()> m_changed;
     std::optional<RegistryEntry> m_stored; // what Consul holds, as far as this node knows
     consul::Keys m_keys;
+    int m_emptyLists = 0; // in a row
     RegistryHttp m_http;
 };
 

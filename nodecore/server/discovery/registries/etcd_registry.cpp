@@ -24,6 +24,21 @@ RegistryRequest etcdRequest(const char* path, const QJsonObject& body)
     return {"POST", u"/v3/"_s + QLatin1StringView(path), QJsonDocument(body).toJson(QJsonDocument::Compact)};
 }
 
+// Adds what to do, where etcd's own words do not say it.
+Error etcdRefusal(const RegistryAnswer& answer)
+{
+    Error error = answer.refusal();
+    if (answer.body.contains("CommonName"))
+        error.message +=
+            u". etcd's JSON gateway needs a --discover-cert without a common name, and a password in --discover-secret"_s;
+    else if (answer.status == 404 && !answer.body.startsWith('{'))
+        error.message +=
+            u". This needs etcd 3.4 or later with its JSON gateway: set enable-grpc-gateway to true"_s;
+    else if (answer.body.contains("user name is empty"))
+        error.message += u". Give USER:PASSWORD in the file of --discover-secret"_s;
+    return error;
+}
+
 } // namespace
 
 EtcdRegistry::EtcdRegistry(const DiscoveryOptions& options, const RegistryEntry& self)
@@ -37,6 +52,7 @@ void EtcdRegistry::renew(const Registration& registration, Listed done)
 {
     m_wanted = registration;
     m_done = std::move(done);
+    m_maySignInAgain = m_isSignedIn;
     signIn();
 }
 
@@ -146,10 +162,27 @@ void EtcdRegistry::call(const char* path, const QJsonObject& request,
 {
     m_http.send(etcdRequest(path, request),
                 [this, next = std::move(next)](const Result<RegistryAnswer>& answer) {
-                    if (!answer || answer->status != 200)
-                        return finish(tl::make_unexpected(answer ? answer->refusal() : answer.error()));
+                    if (!answer)
+                        return finish(tl::make_unexpected(answer.error()));
+                    if (answer->status != 200)
+                        return takeRefusal(*answer);
                     next(answer->body);
                 });
+}
+
+void EtcdRegistry::takeRefusal(const RegistryAnswer& answer)
+{
+    // Clients get their password before an operator enables authentication.
+    if (!m_isSignedIn && answer.body.contains("authentication is not enabled")) {
+        m_isSignedIn = true;
+        return keepLease();
+    }
+    // A token expires, and is outdated by every change of etcd's users.
+    if (std::exchange(m_maySignInAgain, false)) {
+        m_isSignedIn = false;
+        return signIn();
+    }
+    finish(tl::make_unexpected(etcdRefusal(answer)));
 }
 
 // '0' is the character after '/'.

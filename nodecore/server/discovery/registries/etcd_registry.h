@@ -28,8 +28,9 @@ private:
     void list();
     void finish(const Result<Listing>& listing);
 
-    // Calls `next` with the body of an answer with status 200; otherwise calls finish().
+    // Calls `next` with the body of an answer with status 200; otherwise signs in again or calls finish().
     void call(const char* path, const QJsonObject& request, std::function<void(const QByteArray&)> next);
+    void takeRefusal(const RegistryAnswer& answer);
     QJsonObject folderRange() const;
 
     DiscoveryOptions m_options;
@@ -38,6 +39,7 @@ private:
     Listed m_done;
     std::function<void()> m_changed;
     bool m_isSignedIn = false;
+    bool m_maySignInAgain = false;         // once in a renewal that began with an earlier token
     QString m_lease;                       // empty: none
     std::optional<RegistryEntry> m_stored; // what etcd holds under this lease, as far as this node knows
     RegistryHttp m_http;

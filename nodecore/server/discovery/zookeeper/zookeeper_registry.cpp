@@ -54,7 +54,10 @@ private:
         if (address.isEmpty())
             return {};
         const QByteArray name = address.toUtf8();
-        return isServing ? m_session->keepEphemeral(folder + name, name) : m_session->remove(folder + name);
+        const Result<void> done =
+            isServing ? m_session->keepEphemeral(folder + name, name) : m_session->remove(folder + name);
+        // A folder of another user lists another cluster, whose clients must not come here.
+        return !done && done.error().code == ErrorCode::Foreign ? Result<void>() : done;
     }
 
     Result<Listing> list()

@@ -18,8 +18,12 @@ constexpr std::chrono::seconds longestConnect{3};
 
 tl::unexpected<Error> znodeFailure(const QByteArray& path, int code)
 {
-    return failure(ErrorCode::Unavailable,
-                   u"%1: %2"_s.arg(QString::fromUtf8(path.left(200)), QLatin1StringView(zerror(code))));
+    return failure(
+        code == ZNOAUTH ? ErrorCode::Foreign : ErrorCode::Unavailable,
+        u"%1: %2"_s.arg(QString::fromUtf8(path.left(200)), QLatin1StringView(zerror(code))) +
+            (code == ZNOAUTH
+                 ? u". Its parent belongs to another user: allow this one with setAcl, or give the cluster a chroot"_s
+                 : QString()));
 }
 
 // tolerated: an error code that counts as success.
@@ -102,9 +106,12 @@ int ZooKeeperSession::get(const QByteArray& path, Znode& to)
 }
 
 // With a password, only its user may change the znode. Everybody may read it, as Bitacora's clients must.
+// Other clusters have other users, and must be able to add their folders to the one that all share.
 int ZooKeeperSession::create(const QByteArray& path, const QByteArray& data, int mode)
 {
-    std::array<ACL, 2> rights{{{ZOO_PERM_ALL, ZOO_AUTH_IDS}, {ZOO_PERM_READ, ZOO_ANYONE_ID_UNSAFE}}};
+    const bool isShared = path == "/ringmaster";
+    std::array<ACL, 2> rights{{{ZOO_PERM_ALL, ZOO_AUTH_IDS},
+                               {ZOO_PERM_READ | (isShared ? ZOO_PERM_CREATE : 0), ZOO_ANYONE_ID_UNSAFE}}};
     const ACL_vector guarded{static_cast<int32_t>(rights.size()), rights.data()};
     const auto attempt = [&] {
         return zoo_create(m_handle, path.constData(), data.constData(), static_cast<int>(data.size()),
