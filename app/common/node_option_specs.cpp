@@ -23,6 +23,9 @@ const QList<OptionSpec>& clusterSpecs()
         {QStringLiteral("advertise"), QStringLiteral("HOST"),
          QStringLiteral(
              "host that the node announces to others, if it differs from the host in --http and --peer")},
+        {u"advertise-http"_s, u"HOST:PORT"_s,
+         u"address that the node announces to clients, if its port is mapped, as in a container"_s},
+        {u"advertise-peer"_s, u"HOST:PORT"_s, u"the same for other nodes; map both TCP and UDP"_s},
         {QStringLiteral("join"), QStringLiteral("HOST:PORT,..."),
          QStringLiteral("peer addresses of members of the cluster; without this option and --discover the "
                         "node founds a new cluster")},
@@ -306,7 +309,7 @@ ProgramText nodeText()
         {{QStringLiteral("check")},
          {},
          QStringLiteral(
-             "only check the options and the TLS files, and show the version and the peer protocols")});
+             "only check the options, files and addresses, and show the version and the peer protocols")});
     text.options.append({{QStringLiteral("help")}, {}, QStringLiteral("show this")});
     text.options.append({{QStringLiteral("version")}, {}, QStringLiteral("show the version")});
     text.exitCodes = {

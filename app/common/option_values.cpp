@@ -2,6 +2,7 @@
 #include "app/common/option_values.h"
 
 #include "app/common/nearest_word.h"
+#include "app/common/written_path.h"
 
 #include <QRegularExpression>
 
@@ -34,8 +35,15 @@ bool isSwitch(const QString& name, const QList<OptionSpec>& known)
 
 QString withoutComment(const QString& line)
 {
-    static const QRegularExpression comment(QStringLiteral("(^|\\s)#.*$"));
-    return QString(line).remove(comment).trimmed();
+    static const QRegularExpression comment(QStringLiteral("(^|\\s)#"));
+    static const QRegularExpression quoted(QStringLiteral(R"(^[^#=]*=\s*("[^"]*"|'[^']*'))"));
+    return line.left(line.indexOf(comment, quoted.match(line).capturedLength())).trimmed();
+}
+
+QString meantValue(const QString& name, const QString& text, const QList<OptionSpec>& known)
+{
+    const auto spec = std::ranges::find(known, name, &OptionSpec::name);
+    return namesPath(spec->argument) ? meantPath(text) : withoutQuotes(text);
 }
 
 QString variableName(const QString& prefix, const QString& option)
@@ -69,7 +77,7 @@ Result<OptionValues> optionsFromArguments(const QStringList& arguments, const QL
         const QString text = isAlone  ? QStringLiteral("true")
                              : isNext ? arguments[++i]
                                       : argument.mid(equals + 1);
-        values.insert(name, {text, where});
+        values.insert(name, {meantValue(name, text, known), where});
     }
     return values;
 }
@@ -96,7 +104,7 @@ Result<OptionValues> optionsFromFile(const QString& content, const QString& file
                                          .arg(name.left(longestShown), suggestion(name, names)));
         if (values.contains(name))
             return malformed(place + QStringLiteral("%1 is given twice.").arg(name));
-        values.insert(name, {line.mid(equals + 1).trimmed(), place + name});
+        values.insert(name, {meantValue(name, line.mid(equals + 1).trimmed(), known), place + name});
     }
     return values;
 }
@@ -110,7 +118,7 @@ OptionValues optionsFromEnvironment(const QMap<QString, QString>& environment, c
         variables.append(variableName(prefix, spec.name));
         const auto found = environment.constFind(variables.last());
         if (found != environment.constEnd())
-            values.insert(spec.name, {found.value(), variables.last()});
+            values.insert(spec.name, {meantValue(spec.name, found.value(), known), variables.last()});
     }
     for (auto it = environment.begin(); it != environment.end(); ++it) {
         if (it.key().startsWith(prefix + QLatin1Char('_')) && !variables.contains(it.key()))

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/ringmaster/arguments.h"
 
+#include "app/common/written_path.h"
 #include "nodecore/admin/launch/local/cluster_folder.h"
 #include "ui/flows/clusters/node_url.h"
 
@@ -133,7 +134,7 @@ Result<std::optional<Screenshot>> screenshotFrom(const QCommandLineParser& parse
 // A number is a seed; a file with such a name is given as ./NAME.
 Result<std::optional<ReplaySubject>> replayFrom(const QCommandLineParser& parser)
 {
-    const QString given = parser.value(QStringLiteral("replay"));
+    const QString given = cli::meantPath(parser.value(QStringLiteral("replay")));
     const QString mutant = parser.value(QStringLiteral("mutant"));
     bool isSeed = false;
     const quint64 seed = given.toULongLong(&isSeed);
@@ -165,7 +166,7 @@ Result<Arguments> withCluster(Arguments parsed, const QCommandLineParser& parser
     parsed.basePort = parser.value(QStringLiteral("base-port")).toInt(&isNumber);
     if (!isNumber || parsed.basePort < 0 || parsed.basePort > highestBasePort)
         return wrong(QStringLiteral("--base-port needs a number from 0 to %1.").arg(highestBasePort));
-    const QString folder = parser.value(QStringLiteral("dir"));
+    const QString folder = cli::meantPath(parser.value(QStringLiteral("dir")));
     if (folder.isEmpty() && !isSet("attach"))
         return wrong(
             isSet("dir")
@@ -195,6 +196,11 @@ Result<Arguments> parseArguments(const QStringList& arguments)
     addOptions(parser);
     if (!parser.parse(arguments))
         return wrong(parser.errorText());
+    const QStringList given = parser.optionNames();
+    for (const QString& name : given) {
+        if (given.count(name) > 1)
+            return wrong(QStringLiteral("--%1 is given twice.").arg(name));
+    }
     Arguments parsed;
     if (parser.isSet(QStringLiteral("help"))) {
         parsed.answer = parser.helpText();

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // ringnode: one node of a cluster, headless. See --help and resources/manual/reference/options.md.
-#include "app/common/file_bytes.h"
 #include "app/common/node_option_specs.h"
 #include "app/common/program_arguments.h"
 #include "app/common/standard_streams.h"
@@ -8,17 +7,13 @@
 #include "app/common/text/help_text.h"
 #include "app/common/utf8_locale.h"
 #include "app/ringnode/node_program.h"
+#include "app/ringnode/start_check.h"
 #include "app/ringnode/systemd/journal_library.h"
 #include "app/ringnode/systemd/journal_sink.h"
 #include "app/ringnode/systemd/service_notifier.h"
 #include "nodecore/io/os/this_process.h"
-#include "nodecore/server/api/dialects/bitacora/avro/server.h"
-#include "nodecore/server/discovery/registry.h"
-#include "nodecore/server/host/node_doors.h"
-#include "nodecore/server/kafka/kafka_client.h"
 
 #include <QCoreApplication>
-#include <QProcessEnvironment>
 
 #include <csignal>
 #include <cstdio>
@@ -27,8 +22,6 @@
 using namespace ringmaster;
 
 namespace {
-
-constexpr qint64 maxConfigBytes = 1024 * 1024;
 
 // Receives Qt's own messages.
 Log* programLog = nullptr;
@@ -59,25 +52,6 @@ void prepareProcess()
     }
 }
 
-Result<QString> readConfigFile(const QString& path)
-{
-    const auto bytes = cli::bytesOfFile(path, maxConfigBytes);
-    if (!bytes)
-        return tl::make_unexpected(bytes.error());
-    if (!bytes->isValidUtf8())
-        return failure(ErrorCode::Malformed, QStringLiteral("%1 is not UTF-8.").arg(path));
-    return QString::fromUtf8(*bytes); // without a byte order mark
-}
-
-QMap<QString, QString> environment()
-{
-    QMap<QString, QString> variables;
-    const QProcessEnvironment system = QProcessEnvironment::systemEnvironment();
-    for (const QString& name : system.keys())
-        variables.insert(name, system.value(name));
-    return variables;
-}
-
 int print(const QString& text)
 {
     return static_cast<int>(cli::printAnswer(text) ? NodeExitCode::Ok : NodeExitCode::Other);
@@ -95,8 +69,10 @@ int usageError(const Error& error)
 int check(const cli::NodeOptions& options)
 {
     cli::EventLog log(options.logFormat, Severity::Error, options.host.node.name);
-    if (const auto doors = NodeDoors::open(options.host, log); !doors)
-        return usageError(doors.error());
+    // The ports of a running node are taken by that node, which checks new ones before it restarts.
+    const Ports ports = isFolderInUse(options.store.directory) ? Ports::MayBeTaken : Ports::MustBeFree;
+    if (const auto obstacle = findStartObstacle(options, ports, log))
+        return usageError(obstacle->error);
     return print(NextProgram::checkAnswer(options.host.peers.speaks.newest));
 }
 
@@ -125,18 +101,6 @@ int run(const cli::NodeCommand& command, const QStringList& arguments)
     return static_cast<int>(code);
 }
 
-// Not a part of parseNodeCommand(), which ringctl and the window link without these libraries.
-Result<void> checkOptionalLibraries(const NodeHostOptions& options)
-{
-    if (options.discovery) {
-        if (const Result<void> builtIn = checkIsBuiltIn(options.discovery->source.kind); !builtIn)
-            return failure(ErrorCode::Malformed, QStringLiteral("--discover: ") + builtIn.error().message);
-    }
-    if (const Result<void> builtIn = checkAvroLibrary(); !builtIn && !options.avroAddress.isEmpty())
-        return builtIn;
-    return options.kafka ? checkKafkaClient(*options.kafka) : Result<void>();
-}
-
 } // namespace
 
 int main(int argc, char* argv[])
@@ -148,11 +112,9 @@ int main(int argc, char* argv[])
     const auto arguments = cli::programArguments(argc, argv);
     if (!arguments)
         return usageError(arguments.error());
-    const auto command = cli::parseNodeCommand(*arguments, environment(), readConfigFile);
+    const auto command = readNodeCommand(*arguments);
     if (!command)
         return usageError(command.error());
-    if (const Result<void> usable = checkOptionalLibraries(command->options.host); !usable)
-        return usageError(usable.error());
     switch (command->action) {
     case cli::NodeCommand::Action::ShowHelp:
         return print(cli::helpOf(cli::nodeText(), cli::helpColumns()) + QLatin1Char('\n'));

@@ -3,13 +3,15 @@
 
 #include "app/ringnode/reload_signal.h"
 #include "app/ringnode/service_status.h"
+#include "app/ringnode/start_check.h"
 #include "app/ringnode/stop_signals.h"
 #include "app/ringnode/systemd/long_step.h"
-#include "nodecore/server/host/node_doors.h"
+#include "nodecore/io/files/file_system.h"
 #include "nodecore/server/host/process_stats.h"
 
 #include <QCoreApplication>
 #include <QRegularExpression>
+#include <QStorageInfo>
 
 namespace ringmaster {
 
@@ -38,6 +40,17 @@ bool logMigration(const SqliteStore& store, bool wasMigrating, Log& log)
              {{"percent", 100 * manifest->boundary.value_or(segments::Bound()).place().area / slotCount}}});
     }
     return isMigrating;
+}
+
+void warnOfNetworkFileSystem(const QString& folder, Log& log)
+{
+    const QByteArray type = QStorageInfo(folder).fileSystemType();
+    if (isNetworkFileSystem(type))
+        log.write({Severity::Warning,
+                   "network-file-system",
+                   QStringLiteral("the data folder is on {type}, where SQLite cannot rely on locks and "
+                                  "syncs: data may be lost or damaged. Use a local disk or a block device"),
+                   {{"type", QString::fromLatin1(type)}}});
 }
 
 } // namespace
@@ -80,11 +93,12 @@ NodeExitCode NodeProgram::runUntilStopped()
         if (m_host)
             m_host->reloadTls();
     });
-    // The host checks this again. A mistake here should not leave a data folder behind.
-    if (const auto doors = NodeDoors::open(m_options.host, m_log); !doors)
-        return refuse(NodeExitCode::Usage, doors.error());
+    // A mistake in the options should not leave a data folder behind.
+    if (const auto obstacle = findStartObstacle(m_options, Ports::MayBeTaken, m_log))
+        return refuse(obstacle->code, obstacle->error);
     if (const auto failed = openStore())
         return *failed;
+    warnOfNetworkFileSystem(m_options.store.directory, m_log);
     StopSignals signals_;
     connect(&signals_, &StopSignals::stopAsked, this, [this] {
         m_log.write({Severity::Info, "stopping"});

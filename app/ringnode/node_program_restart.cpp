@@ -2,6 +2,7 @@
 // NodeProgram: draining before a stop, and restarts.
 #include "app/ringnode/node_program.h"
 #include "app/ringnode/options/restart_arguments.h"
+#include "app/ringnode/start_check.h"
 
 #include <QDeadlineTimer>
 
@@ -25,11 +26,23 @@ void NodeProgram::restartIfPossible(quint16 protocolInUse, const std::function<v
             failure(ErrorCode::Conflict,
                     QStringLiteral("The node is handing over its data in order to join again. Restart "
                                    "it when it has joined.")));
-    const NextProgram next(cli::restartArguments(m_arguments, m_options,
-                                                 {.http = m_host->httpAddress(),
-                                                  .peer = m_host->peerAddress(),
-                                                  .avro = m_host->avroAddress(),
-                                                  .redis = m_host->redisAddress()}));
+    const QStringList arguments = cli::restartArguments(m_arguments, m_options,
+                                                        {.http = m_host->httpAddress(),
+                                                         .peer = m_host->peerAddress(),
+                                                         .avro = m_host->avroAddress(),
+                                                         .redis = m_host->redisAddress()});
+    // Options that this program cannot read may be those of a later one, which checks them below.
+    if (const auto command = readNodeCommand(arguments)) {
+        const auto fits =
+            checkSuccession(command->options, *m_host, m_options.store.directory, *m_store, m_log);
+        if (!fits) {
+            const QString why = QStringLiteral("The node keeps running, because it could not start again: ") +
+                                fits.error().message;
+            m_log.write({Severity::Warning, "restart-refused", why});
+            return answer(failure(ErrorCode::Conflict, why));
+        }
+    }
+    const NextProgram next(arguments);
     m_isCheckingProgram = true;
     // The host is the context, because `answer` uses it.
     next.check(protocolInUse, m_host.get(), [this, next, answer](const Result<void>& checked) {

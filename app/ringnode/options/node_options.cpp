@@ -70,8 +70,6 @@ void readAddresses(ValueReader& from, NodeOptions& to)
     to.host.redisSiblings = static_cast<RespSiblings>(
         from.choice(QStringLiteral("redis-siblings"), {QStringLiteral("refuse"), QStringLiteral("newest")},
                     static_cast<int>(RespSiblings::Refuse)));
-    to.host.advertisedHost =
-        from.checked(QStringLiteral("advertise"), {}, isHost, QStringLiteral("a host name or address."));
     for (const QString& text : from.list(QStringLiteral("join"))) {
         const auto member = HostPort::parse(text);
         if (!member || member->port == 0)
@@ -82,10 +80,26 @@ void readAddresses(ValueReader& from, NodeOptions& to)
             node.join.append(member->toString());
     }
     to.drainDelay = from.duration(QStringLiteral("drain-delay"), {}, {}, std::chrono::minutes(1));
-    to.host.http.allowedHosts = from.list(QStringLiteral("allow-host"));
-    for (const QString& host : to.host.http.allowedHosts) {
-        if (!isHost(host))
-            from.fail(QStringLiteral("allow-host"), QStringLiteral("\"%1\" is not a host name.").arg(host));
+}
+
+// The names and ports under which others reach the node.
+void readPublicAddresses(ValueReader& from, NodeOptions& to)
+{
+    to.host.advertisedHost = from.checked(
+        QStringLiteral("advertise"), {}, isHost,
+        QStringLiteral(
+            "a host name or address. For a mapped port use --advertise-http and --advertise-peer."));
+    const auto hasPort = [](const QString& text) {
+        return HostPort::parse(text).value_or(HostPort{}).port != 0;
+    };
+    const QString example = QStringLiteral("an address such as db1.example.org:18101.");
+    to.host.advertisedHttp = from.checked(QStringLiteral("advertise-http"), {}, hasPort, example);
+    to.host.advertisedPeer = from.checked(QStringLiteral("advertise-peer"), {}, hasPort, example);
+    for (const QString& text : from.list(QStringLiteral("allow-host"))) {
+        const QString host = HostPort::parse(text).value_or(HostPort{text, 0}).host; // allowed with any port
+        if (!isHost(host.startsWith(u"*.") ? host.sliced(2) : host))
+            from.fail(QStringLiteral("allow-host"), QStringLiteral("\"%1\" is not a host name.").arg(text));
+        to.host.http.allowedHosts.append(host);
     }
 }
 
@@ -287,6 +301,33 @@ void readLogging(ValueReader& from, NodeOptions& to)
     to.logLevel = static_cast<Severity>(from.choice(QStringLiteral("log-level"), levels, 1));
 }
 
+// Compose files and units set a variable to nothing if its source is unset, so an empty one counts as unset.
+OptionValues readEnvironment(const QMap<QString, QString>& environment, QStringList& warnings)
+{
+    QStringList unknown;
+    OptionValues values =
+        optionsFromEnvironment(environment, QStringLiteral("RINGNODE"), nodeOptionSpecs(), &unknown);
+    for (const QString& variable : unknown)
+        warnings.append(
+            QStringLiteral("the variable %1 is set, but ringnode has no such option").arg(variable));
+    for (const QString& name : values.keys()) {
+        if (values[name].text.trimmed().isEmpty())
+            warnings.append(QStringLiteral("the variable %1 is empty, and counts as not set")
+                                .arg(values.take(name).where));
+    }
+    return values;
+}
+
+// --join "$SEEDS" with an unset variable must not silently cancel the file's line.
+void refuseEmptyOverrides(ValueReader& from, const OptionValues& overridden)
+{
+    for (const auto& [name, value] : overridden.asKeyValueRange()) {
+        if (from.list(name).isEmpty() && from.where(name) != value.where && !value.text.isEmpty())
+            from.fail(name,
+                      QStringLiteral("is empty, and would cancel %1. Remove one of them.").arg(value.where));
+    }
+}
+
 // Only the command line and the environment may name the file.
 Result<OptionValues> readConfigFile(const OptionValues& given, const ReadFile& readFile)
 {
@@ -330,12 +371,7 @@ Result<NodeCommand> parseNodeCommand(const QStringList& arguments, const QMap<QS
     const auto fromArguments = optionsFromArguments(arguments, nodeOptionSpecs());
     if (!fromArguments)
         return tl::make_unexpected(fromArguments.error());
-    QStringList unknown;
-    const OptionValues fromEnvironment =
-        optionsFromEnvironment(environment, QStringLiteral("RINGNODE"), nodeOptionSpecs(), &unknown);
-    for (const QString& variable : unknown)
-        command.warnings.append(
-            QStringLiteral("the variable %1 is set, but ringnode has no such option").arg(variable));
+    const OptionValues fromEnvironment = readEnvironment(environment, command.warnings);
     const OptionValues given = mergedOptions({*fromArguments, fromEnvironment});
     const auto fromFile = readConfigFile(given, readFile);
     if (!fromFile)
@@ -343,8 +379,10 @@ Result<NodeCommand> parseNodeCommand(const QStringList& arguments, const QMap<QS
 
     const OptionValues values = mergedOptions({given, *fromFile});
     ValueReader reader(values);
+    refuseEmptyOverrides(reader, mergedOptions({fromEnvironment, *fromFile}));
     readIdentity(reader, command.options);
     readAddresses(reader, command.options);
+    readPublicAddresses(reader, command.options);
     readTls(reader, command.options);
     readDialects(reader, command.options);
     readPlacement(reader, command.options);
@@ -360,6 +398,8 @@ Result<NodeCommand> parseNodeCommand(const QStringList& arguments, const QMap<QS
     readProtocol(reader, command.options);
     readLogging(reader, command.options);
     readAccessOptions(reader, command.options);
+    if (const QString audit = QStringLiteral("audit-log"); reader.has(audit) && reader.text(audit).isEmpty())
+        command.warnings.append(reader.where(audit) + QStringLiteral(" is empty, so nothing is audited"));
     command.options.telemetry = readTelemetry(reader, readFile);
     if (reader.error())
         return tl::make_unexpected(*reader.error());

@@ -5,57 +5,12 @@
 #include "nodecore/engine/node/data_folder.h"
 #include "nodecore/engine/node/node_impl.h"
 #include "nodecore/engine/node/request_bounds.h"
+#include "nodecore/engine/node/start_state.h"
 #include "nodecore/engine/wire/hello.h"
 
 #include <algorithm>
 
 namespace ringmaster {
-
-namespace {
-
-Result<void> checkConfig(const NodeConfig& config)
-{
-    const auto bad = [](const QString& message) { return failure(ErrorCode::Malformed, message); };
-    if (!isValidNodeName(config.name))
-        return bad(QStringLiteral("\"%1\" is not a valid node name. Use 1 to 64 of the characters a-z, A-Z, "
-                                  "0-9, '.', '_' and '-'.")
-                       .arg(config.name));
-    if (!isValidNodeName(config.cluster)) {
-        return bad(QStringLiteral("\"%1\" is not a valid cluster name. Use 1 to 64 of the characters a-z, "
-                                  "A-Z, 0-9, '.', '_' and '-'.")
-                       .arg(config.cluster));
-    }
-    for (const QString& address : {config.peerAddress, config.httpAddress}) {
-        if (address.toUtf8().size() > Member::maxAddressBytes)
-            return bad(QStringLiteral("The address %1... has more than %2 bytes. Use a shorter host name.")
-                           .arg(address.left(64))
-                           .arg(Member::maxAddressBytes));
-    }
-    const bool tooMany = config.tokenSlots.size() > Member::maxTokens;
-    if (tooMany ||
-        (config.tokenSlots.empty() && (config.tokens < 1 || config.tokens > int(Member::maxTokens))))
-        return bad(QStringLiteral("A node has 1 to %1 tokens.").arg(Member::maxTokens));
-    if (config.autoRemoveAfter != Duration{0} && config.autoRemoveAfter < AbsenceWatch::leastRemoveAfter)
-        return bad(QStringLiteral("Members can be removed automatically after %1 s at the earliest.")
-                       .arg(AbsenceWatch::leastRemoveAfter / std::chrono::seconds(1)));
-    return {};
-}
-
-// If the folder has no settings, the first node founds the cluster with these. A joining node learns N from
-// the cluster.
-Result<void> checkReplication(const ClusterSettings& known, const NodeConfig& config, const OwnQuorums& own)
-{
-    const auto why = whyNotFitting(known, own.clusterOptions(), config.name);
-    if (why && !config.keepsSettings)
-        return failure(ErrorCode::Conflict, *why);
-    const auto founded = changed({}, wishOf(config));
-    const bool isWhole = config.join.isEmpty() || config.replicas;
-    if (!known.isKnown() && isWhole && !founded)
-        return tl::make_unexpected(founded.error());
-    return {};
-}
-
-} // namespace
 
 template <class Request, class Response>
 std::function<void(RequestResult<Response>)>
@@ -110,28 +65,13 @@ bool Node::Impl::refusedAsUnleased(const std::function<void(RequestResult<Respon
 
 Result<std::unique_ptr<Node>> Node::create(NodeConfig config, NodePorts ports)
 {
-    const Result<void> sound = checkConfig(config);
-    if (!sound)
-        return tl::make_unexpected(sound.error());
-    Result<Remembered> remembered = recall(ports.store);
-    if (!remembered)
-        return tl::make_unexpected(remembered.error());
-    const quint32 generation = remembered->identity ? remembered->identity->generation : 0;
-    const Result<void> ours =
-        checkIdentity(remembered->identity, {config.cluster, config.name, config.partitioner, generation});
-    if (!ours)
-        return tl::make_unexpected(ours.error());
-    const Result<OwnQuorums> quorums =
-        OwnQuorums::recall(*remembered, wishOf(config), ports.store, ports.log);
-    if (!quorums)
-        return tl::make_unexpected(quorums.error());
-    if (const auto fits = checkReplication(remembered->members.settings(), config, *quorums); !fits)
-        return tl::make_unexpected(fits.error());
-    if (const auto usable = applyClaim(*remembered, config); !usable)
-        return tl::make_unexpected(usable.error());
-    const ActorId actor = chooseActor(*remembered, ports.store, ports.random);
-    auto impl = std::make_unique<Impl>(std::move(config), ports, std::move(*remembered), actor, generation);
-    impl->m_ownQuorums.emplace(*quorums);
+    Result<StartState> state = validateStart(config, ports.store, ports.log);
+    if (!state)
+        return tl::make_unexpected(state.error());
+    const ActorId actor = chooseActor(state->remembered, ports.store, ports.random);
+    auto impl = std::make_unique<Impl>(std::move(config), ports, std::move(state->remembered), actor,
+                                       state->generation);
+    impl->m_ownQuorums.emplace(state->quorums);
     const Result<void> hints = impl->m_hints.load();
     const Result<void> reaped = impl->m_replica.load();
     if (!hints || !reaped)

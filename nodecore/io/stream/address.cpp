@@ -13,6 +13,8 @@ constexpr qsizetype maxHostLength = 253; // of a DNS name
 
 bool isPlausibleHost(const QString& host)
 {
+    if (host.contains(u':') && QHostAddress(host).isNull())
+        return false;
     const auto fits = [](QChar c) {
         return (c.unicode() < 128 && c.isLetterOrNumber()) || QStringLiteral("._-:%").contains(c);
     };

@@ -207,8 +207,8 @@ Result<void> NodeHost::Impl::open()
     if (const auto opened = openChangeLog(); !opened)
         return opened;
     NodeConfig config = options.node;
-    config.httpAddress = announced(*httpAddress);
-    config.peerAddress = announced(*peerAddress);
+    config.httpAddress = options.advertisedHttp.isEmpty() ? announced(*httpAddress) : options.advertisedHttp;
+    config.peerAddress = options.advertisedPeer.isEmpty() ? announced(*peerAddress) : options.advertisedPeer;
     config.awaitsFounding = options.discovery.has_value();
     // Members can only know a port that was given. They dial it again at least this often.
     if (HostPort::parse(options.node.peerAddress).value_or(HostPort{}).port != 0)

@@ -30,6 +30,9 @@ struct NodeHostOptions {
     // The host announced to clients and peers. If it is empty, the host of the listening address is used, or
     // the machine's name for a wildcard (0.0.0.0).
     QString advertisedHost;
+    // Whole addresses to announce instead, for mapped ports; each may be empty.
+    QString advertisedHttp;
+    QString advertisedPeer;
     PeerTransportOptions peers;
     HttpServerOptions http;
     // Turns on TLS on every port. Without TLS the node listens only on loopback addresses, unless `insecure`

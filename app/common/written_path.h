@@ -1,0 +1,20 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Paths as people write them where no shell reads them: in a configuration file, in a variable of a compose
+// file, or after "--option=".
+#pragma once
+
+#include <QString>
+
+namespace ringmaster::cli {
+
+// True for the words by which a help text names a path, such as "FILE" and "[DIR]".
+bool namesPath(const QString& argument);
+
+// Removes one pair of quotes around the whole text.
+QString withoutQuotes(const QString& text);
+
+// Removes quotes, and replaces "~", "~USER" and "$HOME" at the beginning. A path that exists as it is written
+// stays, because it may hold data.
+QString meantPath(const QString& written);
+
+} // namespace ringmaster::cli

@@ -1,0 +1,78 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "nodecore/engine/node/start_state.h"
+
+#include "nodecore/engine/node/data_folder.h"
+#include "nodecore/engine/node/node_impl.h"
+
+namespace ringmaster {
+
+namespace {
+
+Result<void> checkConfig(const NodeConfig& config)
+{
+    const auto bad = [](const QString& message) { return failure(ErrorCode::Malformed, message); };
+    if (!isValidNodeName(config.name))
+        return bad(QStringLiteral("\"%1\" is not a valid node name. Use 1 to 64 of the characters a-z, A-Z, "
+                                  "0-9, '.', '_' and '-'.")
+                       .arg(config.name));
+    if (!isValidNodeName(config.cluster)) {
+        return bad(QStringLiteral("\"%1\" is not a valid cluster name. Use 1 to 64 of the characters a-z, "
+                                  "A-Z, 0-9, '.', '_' and '-'.")
+                       .arg(config.cluster));
+    }
+    for (const QString& address : {config.peerAddress, config.httpAddress}) {
+        if (address.toUtf8().size() > Member::maxAddressBytes)
+            return bad(QStringLiteral("The address %1... has more than %2 bytes. Use a shorter host name.")
+                           .arg(address.left(64))
+                           .arg(Member::maxAddressBytes));
+    }
+    const bool tooMany = config.tokenSlots.size() > Member::maxTokens;
+    if (tooMany ||
+        (config.tokenSlots.empty() && (config.tokens < 1 || config.tokens > int(Member::maxTokens))))
+        return bad(QStringLiteral("A node has 1 to %1 tokens.").arg(Member::maxTokens));
+    if (config.autoRemoveAfter != Duration{0} && config.autoRemoveAfter < AbsenceWatch::leastRemoveAfter)
+        return bad(QStringLiteral("Members can be removed automatically after %1 s at the earliest.")
+                       .arg(AbsenceWatch::leastRemoveAfter / std::chrono::seconds(1)));
+    return {};
+}
+
+// If the folder has no settings, the first node founds the cluster with these. A joining node learns N from
+// the cluster.
+Result<void> checkReplication(const ClusterSettings& known, const NodeConfig& config, const OwnQuorums& own)
+{
+    const auto why = whyNotFitting(known, own.clusterOptions(), config.name);
+    if (why && !config.keepsSettings)
+        return failure(ErrorCode::Conflict, *why);
+    const auto founded = changed({}, wishOf(config));
+    const bool isWhole = config.join.isEmpty() || config.replicas;
+    if (!known.isKnown() && isWhole && !founded)
+        return tl::make_unexpected(founded.error());
+    return {};
+}
+
+} // namespace
+
+Result<StartState> validateStart(NodeConfig& config, Store& store, Log& log)
+{
+    const Result<void> sound = checkConfig(config);
+    if (!sound)
+        return tl::make_unexpected(sound.error());
+    Result<Remembered> remembered = recall(store);
+    if (!remembered)
+        return tl::make_unexpected(remembered.error());
+    const quint32 generation = remembered->identity.value_or(Identity()).generation;
+    const Result<void> ours =
+        checkIdentity(remembered->identity, {config.cluster, config.name, config.partitioner, generation});
+    if (!ours)
+        return tl::make_unexpected(ours.error());
+    const Result<OwnQuorums> quorums = OwnQuorums::recall(*remembered, wishOf(config), store, log);
+    if (!quorums)
+        return tl::make_unexpected(quorums.error());
+    if (const auto fits = checkReplication(remembered->members.settings(), config, *quorums); !fits)
+        return tl::make_unexpected(fits.error());
+    if (const auto usable = applyClaim(*remembered, config); !usable)
+        return tl::make_unexpected(usable.error());
+    return StartState{std::move(*remembered), *quorums, generation};
+}
+
+} // namespace ringmaster

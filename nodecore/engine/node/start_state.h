@@ -1,0 +1,21 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Decides whether a node can start with a configuration on a store.
+#pragma once
+
+#include "nodecore/engine/membership/records/identity.h"
+#include "nodecore/engine/membership/records/own_quorums.h"
+#include "nodecore/engine/node/node.h"
+
+namespace ringmaster {
+
+struct StartState {
+    Remembered remembered;
+    OwnQuorums quorums;
+    quint32 generation = 0;
+};
+
+// Writes nothing, so a running node can ask before it restarts. Completes the configuration with what the
+// store remembers.
+[[nodiscard]] Result<StartState> validateStart(NodeConfig& config, Store& store, Log& log);
+
+} // namespace ringmaster
