@@ -4,6 +4,7 @@
 #include "app/common/nearest_word.h"
 #include "app/common/terminal.h"
 #include "app/common/text/help_text.h"
+#include "app/common/written_path.h"
 #include "app/ringctl/access/credential_options.h"
 #include "app/ringctl/all_commands.h"
 #include "app/ringctl/one_cluster.h"
@@ -105,6 +106,55 @@ bool isCommonOptionWithValue(const QString& word)
     });
 }
 
+Invocation invocationOf(const Command& command, const QCommandLineParser& parser)
+{
+    Invocation invocation;
+    const QStringList names = command.arguments.split(u' ');
+    for (const QString& argument : parser.positionalArguments()) {
+        const bool isPath = cli::namesPath(names.value(invocation.arguments.size()));
+        invocation.arguments.append(isPath ? cli::meantPath(argument) : argument);
+    }
+    invocation.json = parser.isSet(u"json"_s);
+    invocation.options = &parser;
+    for (const QCommandLineOption& option : optionsOf(command)) {
+        if (!parser.isSet(option))
+            continue;
+        invocation.setOptions += option.names();
+        if (cli::namesPath(option.valueName()))
+            invocation.pathOptions += option.names();
+    }
+    return invocation;
+}
+
+// The error for an option of which only the last value would count; empty if there is none.
+QString repeatedOption(const Command& command, const QCommandLineParser& parser)
+{
+    for (const QCommandLineOption& option : optionsOf(command)) {
+        QStringList values = option.valueName().isEmpty() ? QStringList() : parser.values(option);
+        values.removeDuplicates();
+        if (values.size() > 1 && !command.repeatable.contains(option.names().last()))
+            return u"--%1 is given twice, and takes only one value."_s.arg(option.names().last());
+    }
+    return {};
+}
+
+// "backup ls" must not make a backup in ./ls. Returns the error; empty if the argument is no such word.
+QString mistakenSubcommand(const Command& command, const QStringList& arguments)
+{
+    static const QStringList verbs =
+        u"ls show info status check create make new run start now restore delete remove rm prune help"_s
+            .split(u' ');
+    QStringList subcommands;
+    for (const Command& each : groupOf(allCommands(), command.name))
+        subcommands.append(each.name.section(u' ', -1));
+    const QString word = arguments.value(0);
+    if (subcommands.isEmpty() || word.contains(u'/') || QFile::exists(word) ||
+        !(verbs.contains(word, Qt::CaseInsensitive) || cli::nearestWord(word.toLower(), subcommands)))
+        return {};
+    return u"There is no command \"%1 %2\"; there are %3. For a new folder of that name, write ./%2."_s.arg(
+        command.name, word, subcommands.join(u", "_s));
+}
+
 ExitCode run(const Command& command, const QStringList& arguments)
 {
     QCommandLineParser parser;
@@ -120,14 +170,13 @@ ExitCode run(const Command& command, const QStringList& arguments)
         print(cli::helpOf(text, *text.find(command.name.split(u' ')), cli::helpColumns()));
         return ExitCode::Ok;
     }
-    Invocation invocation;
-    invocation.arguments = parser.positionalArguments();
-    invocation.json = parser.isSet(u"json"_s);
-    invocation.options = &parser;
-    for (const QCommandLineOption& option : optionsOf(command)) {
-        if (parser.isSet(option))
-            invocation.setOptions += option.names();
-    }
+    Invocation invocation = invocationOf(command, parser);
+    if (const QString repeated = repeatedOption(command, parser); !repeated.isEmpty())
+        return usage(repeated + seeHelp, json);
+    if (const QString mistaken = mistakenSubcommand(command, invocation.arguments); !mistaken.isEmpty())
+        return usage(mistaken, json);
+    if (invocation.isSet(u"prefix"_s))
+        warnOfWildcard(invocation.value(u"prefix"_s));
     if (const QString wrong = wrongArguments(command, invocation.arguments.size()); !wrong.isEmpty())
         return usage(wrong + seeHelp, json);
     const auto nodes = nodesToAsk(invocation);

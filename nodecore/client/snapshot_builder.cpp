@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/client/snapshot_builder.h"
 
+#include "nodecore/client/published_ports.h"
+
 #include <algorithm>
 
 namespace ringmaster {
@@ -16,7 +18,7 @@ QUrl urlOfAddress(const QString& address)
 
 QUrl MemberSnapshot::url() const
 {
-    QUrl url = urlOfAddress(httpAddress);
+    QUrl url = urlOfAddress(published::addressOf(*this));
     if (usesTls && url.isValid())
         url.setScheme(u"https"_s);
     return url;

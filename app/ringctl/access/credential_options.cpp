@@ -1,8 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/ringctl/access/credential_options.h"
 
+#include "app/common/written_path.h"
 #include "app/ringctl/access/password_prompt.h"
 #include "nodecore/io/httpclient/keyring.h"
+
+#include <QCoreApplication>
+#include <QDateTime>
+#include <QFileInfo>
+#include <QTimer>
 
 namespace ringmaster::ctl {
 
@@ -12,7 +18,24 @@ namespace {
 
 QString optionOrVariable(const Invocation& in, const QString& option, const char* variable)
 {
-    return in.isSet(option) ? in.value(option) : qEnvironmentVariable(variable);
+    return in.isSet(option) ? in.value(option) : cli::meantPath(qEnvironmentVariable(variable));
+}
+
+// A command such as watch outlives its certificate. While the files do not fit together, as in the middle of
+// a renewal, the previous credentials stay.
+void reloadWhenChanged(const CredentialFiles& files, const QByteArray& authorization)
+{
+    const auto changeTimes = [files] {
+        return std::pair(QFileInfo(files.authority).metadataChangeTime(),
+                         QFileInfo(files.certificate).metadataChangeTime());
+    };
+    auto* timer = new QTimer(QCoreApplication::instance());
+    timer->callOnTimeout([=, loaded = changeTimes()]() mutable {
+        if (const auto times = changeTimes();
+            times != loaded && Credentials::load(files, authorization).map(keyring::setDefault))
+            loaded = times;
+    });
+    timer->start(std::chrono::seconds(1));
 }
 
 Result<QByteArray> passwordAuthorization(const QString& user, PasswordPrompt prompt)
@@ -32,13 +55,17 @@ Result<SharedCredentials> credentialsOf(const Invocation& in, PasswordPrompt pro
     CredentialFiles files;
     files.authority = authorityFile(in);
     const auto withFiles = [&files](const QByteArray& authorization) {
+        reloadWhenChanged(files, authorization);
         return Credentials::load(files, authorization);
     };
     if (in.isSet(u"user"_s)) {
         if (in.isSet(u"cert"_s))
             return failure(ErrorCode::Malformed, u"Give either --user or --cert."_s);
         // Report a wrong --ca or name before the user has typed a password for nothing.
-        if (const auto checked = basicAuthorization(in.value(u"user"_s), {}).and_then(withFiles); !checked)
+        if (const auto checked = basicAuthorization(in.value(u"user"_s), {}).and_then([&](const QByteArray&) {
+                return Credentials::load(files);
+            });
+            !checked)
             return checked;
         return passwordAuthorization(in.value(u"user"_s), prompt).and_then(withFiles);
     }

@@ -69,6 +69,17 @@ ExitCode report(const Invocation& in, const Entries& entries, const QString& adv
     return ExitCode::Ok;
 }
 
+// No certificate outlives its authority, whatever --days says.
+void warnIfCutShort(const PkiFolder& folder, const PkiFolder::Entry& entry)
+{
+    const auto authority = certificatesInFile(folder.certificateFile(u"ca"_s));
+    if (authority && entry.certificate.expires >= authority->first().expires)
+        note(
+            u"ringctl: warning: %1 ends with its authority, on %2, and no renewal can extend it. Replace the "
+            "authority before then; the manual's page Security has the steps."_s.arg(
+                entry.file, certificateTimeText(authority->first().expires)));
+}
+
 ExitCode initAuthority(const Invocation& in)
 {
     const PkiFolder folder(in.arguments[0]);
@@ -99,6 +110,7 @@ ExitCode issueOne(const Invocation& in)
     });
     if (!issued)
         return fail(issued.error(), in.json);
+    warnIfCutShort(folder, *issued);
     const QString use = isNode ? u"ringnode --name %1 --tls-cert %2 --tls-key %3 --tls-ca %4 ..."_s
                                : u"%1 connects with: ringctl --cert %2 --key %3 --ca %4 --url https://..."_s;
     return report(in, {*issued},
@@ -128,6 +140,7 @@ ExitCode renewSome(const Invocation& in)
                 u" Already renewed: %1."_s.arg(names.first(renewed.size()).join(u", "_s));
         if (!entry)
             return fail(entry.error(), in.json);
+        warnIfCutShort(folder, *entry);
         renewed.append(*entry);
     }
     return report(
@@ -208,7 +221,8 @@ QList<Command> pkiCommands()
                      hosts,
                      days},
          .run = issueOne,
-         .asksNodes = false},
+         .asksNodes = false,
+         .repeatable = {u"host"_s}},
         {.name = u"pki renew"_s,
          .arguments = u"DIR [NAME]"_s,
          .argumentCount = 1,
@@ -219,7 +233,8 @@ QList<Command> pkiCommands()
          .options = {hosts, days},
          .run = renewSome,
          .optionalCount = 1,
-         .asksNodes = false},
+         .asksNodes = false,
+         .repeatable = {u"host"_s}},
         {.name = u"pki revoke"_s,
          .arguments = u"DIR NAME"_s,
          .argumentCount = 2,

@@ -50,6 +50,34 @@ Result<QString> newPassword(const Invocation& in)
     return password;
 }
 
+ExitCode changePasswordCommand(const Invocation& in)
+{
+    const auto self = parsedAnswer(getJson(in, route::whoAmI), identityFrom);
+    if (!self)
+        return fail(self.error(), in.json);
+    Result<QString> present = qEnvironmentVariable("RINGCTL_PASSWORD");
+    if (present->isEmpty())
+        present = askPassword(u"Present password of %1: "_s.arg(self->user), u"Set RINGCTL_PASSWORD."_s);
+    if (!present)
+        return fail(present.error(), in.json);
+    const Result<QString> password = in.isSet(u"password-file"_s)
+                                         ? passwordInFile(in.value(u"password-file"_s))
+                                         : passwordTypedTwice(self->user, u"Use --password-file FILE."_s);
+    if (!password)
+        return fail(password.error(), in.json);
+    return printUser(in, awaitUserCall(in, changeOwnPassword,
+                                       PasswordRequest{.present = *present, .password = *password}));
+}
+
+// "user set" needs an admin, but anybody may change their own password.
+bool setsOnlyOwnPassword(const Invocation& in)
+{
+    if (in.isSet(u"role"_s) || in.isSet(u"no-password"_s))
+        return false;
+    const auto self = parsedAnswer(getJson(in, route::whoAmI), identityFrom);
+    return self && self->user == in.arguments.first() && self->role != UserRole::Admin;
+}
+
 ExitCode putUser(const Invocation& in, UserAct act)
 {
     const int passwordOptions =
@@ -59,6 +87,8 @@ ExitCode putUser(const Invocation& in, UserAct act)
                     in.json);
     if (act == UserAct::Set && passwordOptions == 0 && !in.isSet(u"role"_s))
         return fail(ExitCode::Usage, u"usage"_s, u"Give --role, or an option for the password."_s, in.json);
+    if (act == UserAct::Set && setsOnlyOwnPassword(in))
+        return changePasswordCommand(in);
     UserRequest request{.act = act, .name = in.arguments.first()};
     if (act == UserAct::Add || in.isSet(u"role"_s)) {
         const Result<UserRole> role = roleOption(in, UserRole::None, UserRole::Admin);
@@ -81,25 +111,6 @@ ExitCode putUser(const Invocation& in, UserAct act)
         request.password = *password;
     }
     return printUser(in, awaitUserCall(in, storeUser, request));
-}
-
-ExitCode changePasswordCommand(const Invocation& in)
-{
-    const auto self = parsedAnswer(getJson(in, route::whoAmI), identityFrom);
-    if (!self)
-        return fail(self.error(), in.json);
-    Result<QString> present = qEnvironmentVariable("RINGCTL_PASSWORD");
-    if (present->isEmpty())
-        present = askPassword(u"Present password of %1: "_s.arg(self->user), u"Set RINGCTL_PASSWORD."_s);
-    if (!present)
-        return fail(present.error(), in.json);
-    const Result<QString> password = in.isSet(u"password-file"_s)
-                                         ? passwordInFile(in.value(u"password-file"_s))
-                                         : passwordTypedTwice(self->user, u"Use --password-file FILE."_s);
-    if (!password)
-        return fail(password.error(), in.json);
-    return printUser(in, awaitUserCall(in, changeOwnPassword,
-                                       PasswordRequest{.present = *present, .password = *password}));
 }
 
 ExitCode listUsers(const Invocation& in)
@@ -164,7 +175,7 @@ QList<Command> userCommands()
          1,
          u"Create a user."_s,
          u"A reader reads all keys and the state of the cluster. A writer also writes keys. An operator also "
-         "starts repairs and reads logs. An admin also changes the ring, the users and the faults. A user "
+         "repairs, backs up and reads logs. An admin also changes the ring, the users and the faults. A user "
          "with the "
          "role none may do only what \"ringctl grant add\" allows.\nAsks for the password, unless an option "
          "says "

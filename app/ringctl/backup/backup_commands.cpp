@@ -45,7 +45,7 @@ ExitCode backUp(const Invocation& in)
             return fail(keep.error(), in.json);
         options.keep = *keep;
     }
-    if (const auto refused = refuseRoleBelow(in, UserRole::Admin))
+    if (const auto refused = refuseRoleBelow(in, UserRole::Operator))
         return *refused;
     if (const auto members = membersOf(in); !members)
         return fail(members.error(), in.json);

@@ -99,6 +99,7 @@ void printRestoreJson(const Manifest& manifest, const RestoreSummary& summary, c
         {u"refused"_s, report.refused},    {u"first_refused"_s, refused}};
     for (const Word<RestoreOutcome>& outcome : wordsOf<RestoreOutcome>)
         json.insert(outcome.word, report.count(outcome.value));
+    json.insert("expired"_L1, report.expired);
     if (report.stoppedBy)
         json.insert("message"_L1, report.stoppedBy->message);
     printJson(json);
@@ -118,6 +119,7 @@ void printRestoreText(const RestoreSummary& summary, const UsersWords& users, do
          u"changed since, and kept; --replace goes back, unless the saved value has expired"_s);
     line(report.count(RestoreOutcome::Deleted), u"key"_s,
          u"deleted since or lost, and NOT restored; --undelete restores them"_s);
+    line(report.expired, u"key"_s, u"expired since the backup, and NOT restored"_s);
     line(summary.pruned, u"key"_s, u"not in the backup, and deleted"_s);
     if (!users.text.isEmpty())
         print(u"  users and tokens: "_s + users.text);
@@ -147,6 +149,8 @@ ExitCode restoreAndReport(const Invocation& in, const VerifiedBackup& backup, co
         printRestoreJson(backup.manifest(), summary, users);
     else
         printRestoreText(summary, users, progress.seconds());
+    if (summary.report.hasFoundNoKey() && !options.prefix.isEmpty())
+        note(u"ringctl: warning: No key of the backup begins with %1."_s.arg(shown(options.prefix)));
     if (summary.report.stoppedBy)
         return summary.report.stoppedBy->code == ErrorCode::QuorumNotMet ? ExitCode::Quorum
                                                                          : ExitCode::Failed;

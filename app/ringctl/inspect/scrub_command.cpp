@@ -162,7 +162,8 @@ void printScrub(const QList<NodeScrub>& nodes, const ScrubSum& sum)
             rows.append({node.node, u"-"_s, u"-"_s, u"-"_s, u"-"_s, node.problem});
     }
     print(table({u"NODE"_s, u"READ"_s, u"DAMAGED"_s, u"REPAIRED"_s, u"LEFT"_s, {}}, rows, {1, 2, 3, 4}));
-    if (sum.found == 0 && sum.left == 0 && sum.unreadable.isEmpty())
+    if (sum.isWhole && std::ranges::all_of(nodes, &NodeScrub::isOver) && sum.found == 0 && sum.left == 0 &&
+        sum.unreadable.isEmpty())
         print(u"All checksums are correct."_s);
     if (sum.found > 0)
         print(

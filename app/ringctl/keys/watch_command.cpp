@@ -17,13 +17,8 @@ namespace {
 // Returns a snapshot without members if the user may not list them, but may still have a grant for the keys.
 ClientResult<ClusterSnapshot> clusterToWatch(const Invocation& in)
 {
-    NodeClient client(in.nodes);
-    const auto cluster = await<ClusterSnapshot>([&](QObject* context, auto done) {
-        client.json(route::members, context, parsedBy<ClusterSnapshot>(membersFrom, done));
-    });
-    if (cluster)
-        return withSchemeOf(in.nodes.first(), *cluster);
-    if (cluster.error().word != ErrorWord::Forbidden || in.isSet(u"node"_s))
+    const auto cluster = snapshotOf(in);
+    if (cluster || cluster.error().word != ErrorWord::Forbidden || in.isSet(u"node"_s))
         return cluster;
     note(u"You may not list the members, so only the nodes in --url are watched. Name all nodes there to see "
          "all writes."_s);

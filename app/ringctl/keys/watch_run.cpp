@@ -67,7 +67,7 @@ ExitCode WatchRun::run()
         QObject::connect(sender, signal, &m_loop, handler);
     };
     on(&interrupt, &Interrupt::interrupted, [this] { stop(ExitCode::Ok); });
-    on(&saveTimer, &QTimer::timeout, [this] { saveState(); });
+    on(&saveTimer, &QTimer::timeout, [this] { hasReaderGone() ? stop(ExitCode::Failed) : saveState(); });
     on(&m_watch, &ClusterWatch::started, [this](int answering) { reportStart(answering); });
     on(&m_watch, &ClusterWatch::writesCame,
        [this](const QString& node, const QList<WatchedWrite>& writes) { printWrites(node, writes); });
@@ -133,7 +133,7 @@ void WatchRun::endLine()
 
 void WatchRun::saveState()
 {
-    if (m_stateFile.isEmpty() || m_saved.position == m_watch.position() || outputFailed())
+    if (m_stateFile.isEmpty() || m_saved.position == m_watch.position() || outputFailed() || hasReaderGone())
         return;
     // If the output is a file, a power failure must not keep the tokens and lose the lines. A pipe or a
     // terminal cannot be synced.

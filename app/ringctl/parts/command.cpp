@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/ringctl/parts/command.h"
 
+#include "app/common/written_path.h"
+
 namespace ringmaster::ctl {
 
 using namespace Qt::StringLiterals;
@@ -18,6 +20,11 @@ Result<T> inRange(const QString& name, const QString& text, T value, bool number
 }
 
 } // namespace
+
+QString Invocation::value(const QString& name) const
+{
+    return pathOptions.contains(name) ? cli::meantPath(options->value(name)) : options->value(name);
+}
 
 Result<int> Invocation::intValue(const QString& name, int least, int most) const
 {

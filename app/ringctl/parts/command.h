@@ -22,11 +22,12 @@ struct Invocation {
     bool nodesGiven = false; // by --url or RINGCTL_URL
     bool json = false;
     const QCommandLineParser* options = nullptr;
-    QStringList setOptions; // with all their aliases
+    QStringList setOptions;  // with all their aliases
+    QStringList pathOptions; // those of them that name a file or a folder
 
     // Also false if the command has no such option.
     bool isSet(const QString& name) const { return setOptions.contains(name); }
-    QString value(const QString& name) const { return options->value(name); }
+    QString value(const QString& name) const;
     // Fail with Malformed, naming the option, if the value is not a number or out of range.
     [[nodiscard]] Result<int> intValue(const QString& name, int least, int most) const;
     [[nodiscard]] Result<double> realValue(const QString& name, double least, double most) const;
@@ -40,8 +41,9 @@ struct Command {
     QString help;          // details; may be empty
     QList<QCommandLineOption> options;
     std::function<ExitCode(const Invocation&)> run;
-    int optionalCount = 0; // optional arguments after the required ones
-    bool asksNodes = true; // sends requests to the nodes of --url
+    int optionalCount = 0;       // optional arguments after the required ones
+    bool asksNodes = true;       // sends requests to the nodes of --url
+    QStringList repeatable = {}; // the options that may have several values
 };
 
 QList<Command> keyCommands();         // get, put, delete, placement

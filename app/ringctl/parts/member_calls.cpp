@@ -1,22 +1,43 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/ringctl/parts/member_calls.h"
 
+#include "nodecore/client/published_ports.h"
 #include "nodecore/protocol/route.h"
 
 namespace ringmaster::ctl {
 
 using namespace Qt::StringLiterals;
 
+namespace {
+
+// Also finds out, once, whether an address that no member announces is a published port.
+ClientResult<ClusterSnapshot> membersSeenBy(NodeClient& client)
+{
+    static QSet<QUrl> probed;
+    const auto cluster =
+        await<ClusterSnapshot>([&](QObject* context, auto done) { askForMembers(client, context, done); });
+    for (const QUrl& given : client.nodes()) {
+        if (!cluster || probed.contains(given) ||
+            std::ranges::count(cluster->members, given, &MemberSnapshot::url) > 0)
+            continue;
+        probed.insert(given);
+        (void)await<bool>(
+            [&](QObject* context, auto done) { published::learn(given, context, [done] { done(true); }); });
+    }
+    return cluster;
+}
+
+} // namespace
+
 ClientResult<ClusterSnapshot> snapshotOf(const Invocation& in)
 {
     NodeClient client(in.nodes);
-    return await<ClusterSnapshot>([&](QObject* context, auto done) { askForMembers(client, context, done); });
+    return membersSeenBy(client);
 }
 
 ClientResult<ClusterSnapshot> snapshotWithRingOf(NodeClient& client)
 {
-    const auto members =
-        await<ClusterSnapshot>([&](QObject* context, auto done) { askForMembers(client, context, done); });
+    const auto members = membersSeenBy(client);
     if (!members)
         return members;
     const auto answer =

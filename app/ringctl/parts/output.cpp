@@ -139,6 +139,14 @@ QString table(const QStringList& head, const QList<QStringList>& rows, const QLi
     return lines.join(u'\n');
 }
 
+void warnOfWildcard(const QString& prefix)
+{
+    if (prefix.contains(u'*'))
+        note(
+            u"ringctl: warning: A prefix has no wildcards: \"%1\" matches only keys that contain the * itself."_s
+                .arg(prefix));
+}
+
 QString counted(qint64 count, const QString& noun)
 {
     return u"%1 %2%3"_s.arg(count).arg(noun, count == 1 ? QString() : u"s"_s);

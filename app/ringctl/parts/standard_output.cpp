@@ -4,6 +4,7 @@
 #include <cerrno>
 #include <cstdio>
 #include <cstring>
+#include <poll.h>
 
 namespace ringmaster::ctl {
 
@@ -40,6 +41,12 @@ bool flushOutput()
 bool outputFailed()
 {
     return firstError != 0;
+}
+
+bool hasReaderGone()
+{
+    pollfd output{.fd = fileno(stdout), .events = 0, .revents = 0};
+    return ::poll(&output, 1, 0) > 0 && (output.revents & (POLLERR | POLLHUP)) != 0;
 }
 
 QString outputProblem()

@@ -15,6 +15,8 @@ void writeOutput(const QByteArray& bytes);
 // Returns false if this or an earlier write failed.
 bool flushOutput();
 bool outputFailed();
+// True if the output is a pipe whose reader has gone. Writes nothing.
+bool hasReaderGone();
 // The first error, such as "No space left on device"; empty if there is none. The caller reports the error:
 // finishOutput() does not print it again.
 QString outputProblem();

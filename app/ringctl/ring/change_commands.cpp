@@ -307,23 +307,26 @@ const QString forceHelp =
 QList<Command> planningCommands()
 {
     return {
-        {u"cluster plan"_s,
-         {},
-         0,
-         u"Show the effect of changes to the ring without making them."_s,
-         u"Shows the load before and after, the data that moves between nodes, and the estimated time. Exit "
-         "code 4 if a quorum is at risk or the change would wait for an unreachable member. Options can be "
-         "repeated."_s,
-         QList<QCommandLineOption>{
-             {u"join"_s, u"NODE joins; it need not run yet."_s, u"NODE"_s},
-             {u"leave"_s, u"The running member NODE leaves."_s, u"NODE"_s},
-             {u"remove"_s, u"The dead member NODE is removed."_s, u"NODE"_s},
-             {u"move"_s, u"NODE moves to the positions in --at."_s, u"NODE"_s},
-             {u"replace"_s, u"The new node NEW takes over the tokens of the dead member OLD."_s,
-              u"OLD=NEW"_s},
-             {u"rebalance"_s, u"After the other changes, members move until the load is even."_s}} +
+        {.name = u"cluster plan"_s,
+         .arguments = {},
+         .summary = u"Show the effect of changes to the ring without making them."_s,
+         .help = u"Shows the load before and after, the data that moves between nodes, and the estimated "
+                 u"time. Exit "
+                 "code 4 if a quorum is at risk or the change would wait for an unreachable member. Options "
+                 "can be "
+                 "repeated."_s,
+         .options =
+             QList<QCommandLineOption>{
+                 {u"join"_s, u"NODE joins; it need not run yet."_s, u"NODE"_s},
+                 {u"leave"_s, u"The running member NODE leaves."_s, u"NODE"_s},
+                 {u"remove"_s, u"The dead member NODE is removed."_s, u"NODE"_s},
+                 {u"move"_s, u"NODE moves to the positions in --at."_s, u"NODE"_s},
+                 {u"replace"_s, u"The new node NEW takes over the tokens of the dead member OLD."_s,
+                  u"OLD=NEW"_s},
+                 {u"rebalance"_s, u"After the other changes, members move until the load is even."_s}} +
              placeOptions(),
-         plan},
+         .run = plan,
+         .repeatable = {u"join"_s, u"leave"_s, u"remove"_s, u"move"_s, u"replace"_s}},
         {u"cluster progress"_s, {}, 0, u"Show the progress of changes to the ring."_s, {}, {}, progress},
         {u"cluster cancel"_s,
          u"[NODE]"_s,

@@ -267,9 +267,17 @@ Result<int> BackupFolder::prune(std::optional<int> keep)
     qsizetype outdated = keep ? kept.size() : 0;
     for (int sound = 0; outdated > 0 && sound < *keep;)
         sound += readManifest(manifestName(kept[--outdated])) ? 1 : 0;
-    int removed = 0;
-    for (; removed < outdated; ++removed) {
-        if (const QString name = manifestName(kept.takeFirst()); !m_folder.remove(name))
+    QList<int> doomed = kept.first(outdated);
+    // Backups of a cluster that was emptied by mistake must not push out the last one with keys.
+    const auto lastWithKeys = std::find_if(kept.rbegin(), kept.rend(), [this](int number) {
+        const Result<Manifest> manifest = readManifest(manifestName(number));
+        return manifest && manifest->counts().keys > 0;
+    });
+    if (lastWithKeys != kept.rend())
+        doomed.removeOne(*lastWithKeys);
+    for (const int number : doomed) {
+        kept.removeOne(number);
+        if (const QString name = manifestName(number); !m_folder.remove(name))
             return failure(ErrorCode::Unavailable,
                            u"\"%1\" cannot be removed."_s.arg(m_folder.filePath(name)));
     }
@@ -291,7 +299,7 @@ Result<int> BackupFolder::prune(std::optional<int> keep)
         if ((isSha256(name) && !needed.contains(name)) || name.startsWith(scratchPrefix))
             data.remove(name); // if this fails, the next backup tries again
     }
-    return removed;
+    return static_cast<int>(doomed.size());
 }
 
 } // namespace ringmaster

@@ -22,6 +22,14 @@ constexpr qsizetype framingBytes = 16; // more than the lengths and the count ta
 
 enum class RestoredKeys : quint8 { OfClients, Reserved };
 
+bool hasOnlyExpiredValues(const SetRecord& record)
+{
+    Result<SiblingSet> saved = SiblingSet::decode(record.key, record.set);
+    if (saved)
+        saved->hideExpired(WallTime{QDateTime::currentMSecsSinceEpoch()});
+    return saved && !saved->hasValue();
+}
+
 class RestoreRun {
 public:
     RestoreRun(ClusterPort& port, const SourceSurvey& target, const VerifiedBackup& backup,
@@ -171,7 +179,9 @@ private:
         const std::optional<ErrorWord> error = valueOf<ErrorWord>(result.value(field::error).toString());
         const QString message = result.value(field::message).toString();
         if (const auto outcome = valueOf<RestoreOutcome>(result.value(field::outcome).toString())) {
-            ++m_report.keys[*outcome];
+            // A node calls a key unchanged if neither it nor the backup has a live value.
+            const bool isExpired = outcome == RestoreOutcome::Unchanged && hasOnlyExpiredValues(record);
+            ++(isExpired ? m_report.expired : m_report.keys[*outcome]);
         } else if (error == ErrorWord::TooLarge || error == ErrorWord::Conflict ||
                    error == ErrorWord::Damaged) {
             if (++m_report.refused <= RestoreReport::mostListed)

@@ -23,6 +23,7 @@ struct RestoreOptions {
 struct RestoreReport {
     static constexpr qsizetype mostListed = 10;
     std::map<RestoreOutcome, qint64> keys;
+    qint64 expired = 0; // keys that stay absent, because all their saved values have expired
     // Keys that exceed a limit of the cluster, or have a damaged copy there; the first ones are listed with
     // the reason.
     qint64 refused = 0;
@@ -30,6 +31,7 @@ struct RestoreReport {
     // Why the restore has stopped before the end. It can be repeated: nothing is written twice.
     std::optional<Error> stoppedBy;
 
+    bool hasFoundNoKey() const { return keys.empty() && expired + refused == 0 && !stoppedBy; }
     qint64 count(RestoreOutcome outcome) const { return keys.contains(outcome) ? keys.at(outcome) : 0; }
 };
 

@@ -97,7 +97,7 @@ Result<SourceSurvey> askEntry(ClusterPort& port, const QUrl& entry)
         const bool isChanging = member.state == MemberState::Pending || member.state == MemberState::Leaving;
         if (hasLeftRing(member) || (member.tokens == 0 && !isChanging))
             continue;
-        QUrl url = member.name == facts->node ? entry : urlOfAddress(member.httpAddress);
+        QUrl url = member.name == facts->node ? entry : member.url();
         url.setScheme(entry.scheme());
         if (url.host() == "0.0.0.0"_L1 || url.host() == "::"_L1)
             url.setHost(entry.host());

@@ -3,6 +3,7 @@
 
 #include "nodecore/client/member_calls.h"
 #include "nodecore/client/members_query.h"
+#include "nodecore/client/published_ports.h"
 #include "nodecore/client/sides.h"
 #include "nodecore/client/snapshot_builder.h"
 #include "nodecore/client/survey/member_follower.h"
@@ -168,8 +169,14 @@ void LiveSurvey::Impl::search()
             candidates.append(seed);
     }
     query = std::make_unique<MembersQuery>(pool, candidates, nullptr);
-    QObject::connect(query.get(), &MembersQuery::answered, q,
-                     [this](const QUrl& node, const ClusterSnapshot& view) { takeFound(node, view); });
+    QObject::connect(
+        query.get(), &MembersQuery::answered, q, [this](const QUrl& node, const ClusterSnapshot& view) {
+            for (const QUrl& seed : std::as_const(seeds)) {
+                if (std::ranges::count(withSchemeOf(node, view).members, seed, &MemberSnapshot::url) == 0)
+                    published::learn(seed, q, [] {});
+            }
+            takeFound(node, view);
+        });
     QObject::connect(query.get(), &MembersQuery::exhausted, q, [this](const QString& problem) {
         endSearch();
         if (anyAnswers())

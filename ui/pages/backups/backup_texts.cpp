@@ -190,6 +190,7 @@ BackupOutcome BackupTexts::restored(const RestoreSummary& summary, bool isCancel
     };
     add(summary.pruned, tr("Deleted %1 that the backup does not have."));
     add(report.count(RestoreOutcome::Deleted), tr("Left %1 deleted."));
+    add(report.expired, tr("Left out %1 whose values have expired."));
     add(report.count(RestoreOutcome::Newer), tr("Kept the later values of %1."));
     if (summary.users == UsersOutcome::Restored)
         parts.append(tr("The users are those of the backup."));

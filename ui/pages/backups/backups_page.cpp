@@ -203,14 +203,15 @@ void BackupsPage::showAllowed()
 {
     const QString reason = whyNot(m_context.session.source(), UserRole::Admin);
     const bool isIdle = m_act == Act::None;
-    setAllowed(m_backUp, reason, isIdle);
+    const QString noBackup = whyNot(m_context.session.source(), UserRole::Operator);
+    setAllowed(m_backUp, noBackup, isIdle);
     for (QAction* action : actions())
-        setAllowed(action, reason, isIdle);
+        setAllowed(action, noBackup, isIdle);
     m_list->verifyButton()->setEnabled(isIdle && m_list->chosen().number > 0);
     m_browse->setEnabled(isIdle);
     m_folderField->setReadOnly(!isIdle);
     m_card->setState(reason, !isIdle);
-    const QString notice = tr("Only an admin can make or restore a backup. Verifying one needs no role.");
+    const QString notice = tr("A backup needs an operator, and a restore an admin. Verifying needs no role.");
     if (m_status->text().isEmpty() || m_status->text() == notice)
         showStatus({reason.isEmpty() ? QString() : notice, Health::Unknown});
 }

@@ -187,6 +187,8 @@ void AccountActs::addGrant(const QString& user)
                             .role = roles->checkedId() == 0 ? UserRole::Reader : UserRole::Writer};
     };
     prompt->addAct(tr("Grant"), "storeAccount", [=, this] {
+        if (prefix->text().endsWith(u'*'))
+            return prompt->fail(tr("A prefix has no wildcards: leave the * out."), prefix);
         if (prefix->text().isEmpty())
             return prompt->fail(tr("A grant needs a prefix. For all keys, change the user's role."), prefix);
         storeGrant(source().client(), wanted(), this,

@@ -64,11 +64,11 @@ QString roleMeaning(UserRole role)
     case UserRole::Writer:
         return Accounts::tr("Reads, writes and deletes all keys.");
     case UserRole::Operator:
-        return Accounts::tr("Writes all keys, starts repairs and reads the logs.");
+        return Accounts::tr("Writes all keys, starts repairs, makes backups and reads the logs.");
     case UserRole::Admin:
         break;
     }
-    return Accounts::tr("May do everything: also change the ring and the users, back up and restore.");
+    return Accounts::tr("May do everything: also change the ring and the users, and restore.");
 }
 
 QList<TextRow> userRows(const Accounts& accounts)

@@ -146,16 +146,16 @@ Routes backupRoutes(const Inspector& inspector, const KeyService& keys, const No
     const ParameterRule segment = numberParameter(parameter::segment, 0, segmentCount - 1);
     // The audit log gets the request for the stamp, with which a backup begins, but not its thousand pages.
     return {
-        {HttpMethod::Get, route::backup.data(), Permission::Administer, handledBy(describeSource, ports)},
+        {HttpMethod::Get, route::backup.data(), Permission::Operate, handledBy(describeSource, ports)},
         audited(RouteAudit::Never, {HttpMethod::Get,
                                     route::backupHashes.data(),
-                                    Permission::Administer,
+                                    Permission::Operate,
                                     handledBy(listSlotHashes, ports),
                                     {stamp, segment}}),
         audited(RouteAudit::WithKeys,
                 {HttpMethod::Get,
                  route::backupSets.data(),
-                 Permission::Administer,
+                 Permission::Operate,
                  handledBy(listSets, ports),
                  {stamp, segment, bytesParameter(parameter::holding), bytesParameter(parameter::choice),
                   bytesParameter(parameter::cursor)}}),

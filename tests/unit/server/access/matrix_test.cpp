@@ -61,9 +61,10 @@ void MatrixTest::onlyTheseRoutesNeedLessThanARole()
              "POST /node/write_key, POST /route, "
              "POST /rpc, POST /v1/{key}, PUT /api/v1/kv/{key}, PUT /storage, PUT /storage/, PUT /v1/{key}");
     QCOMPARE(listed(Permission::Read), "POST /api/v1/cluster/plan, POST /v1/ring/add"); // they change nothing
+    for (const char* route : {"GET /api/v1/backup", "GET /api/v1/backup/hashes", "GET /api/v1/backup/sets"})
+        QVERIFY2(found[Permission::Operate].contains(route), route);
     const QByteArrayList ofAdmins = found[Permission::Administer];
-    for (const char* route : {"GET /api/v1/faults", "POST /api/v1/faults", "GET /api/v1/backup",
-                              "GET /api/v1/backup/hashes", "GET /api/v1/backup/sets", "POST /api/v1/restore",
+    for (const char* route : {"GET /api/v1/faults", "POST /api/v1/faults", "POST /api/v1/restore",
                               "POST /api/v1/restart", "POST /api/v1/cluster/finalize"})
         QVERIFY2(ofAdmins.contains(route), route);
 }
