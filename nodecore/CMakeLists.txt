@@ -30,6 +30,7 @@ set_target_properties(ringmaster_base ringmaster_engine ringmaster_protocol PROP
 target_link_libraries(ringmaster_engine PRIVATE OpenSSL::Crypto)
 target_link_libraries(ringmaster_io PRIVATE OpenSSL::SSL)
 target_link_libraries(ringmaster_server PUBLIC Qt6::HttpServer PRIVATE "${RINGMASTER_ARGON2}" OpenSSL::Crypto)
+target_link_libraries(ringmaster_admin PRIVATE ZLIB::ZLIB "${RINGMASTER_LIBZIP}")
 
 # Optional libraries. One of two sets of sources is compiled: the one that calls the library, or the one that tells the
 # user that this program was built without it.

@@ -177,6 +177,8 @@ ExitCode run(const Command& command, const QStringList& arguments)
         return usage(mistaken, json);
     if (invocation.isSet(u"prefix"_s))
         warnOfWildcard(invocation.value(u"prefix"_s));
+    if (command.arguments == u"FILE" && invocation.arguments == QStringList{QString()})
+        return usage(u"The name of the file is empty."_s, json);
     if (const QString wrong = wrongArguments(command, invocation.arguments.size()); !wrong.isEmpty())
         return usage(wrong + seeHelp, json);
     const auto nodes = nodesToAsk(invocation);

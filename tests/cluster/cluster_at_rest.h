@@ -82,7 +82,7 @@ inline ChaosHistory::Found exported(const ChaosCluster& cluster, int askedNode)
     if (result.exitCode != 0)
         qWarning("ringctl export: %s", result.errors.constData());
     ChaosHistory::Found found;
-    RecordReader reader(RecordFormat::JsonLines);
+    RecordReader reader({.format = RecordFormat::JsonLines});
     reader.feed(result.output);
     reader.end();
     while (const auto record = reader.next()) {

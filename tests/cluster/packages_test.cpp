@@ -73,7 +73,7 @@ using Versions = QMap<QByteArray, QByteArray>;
 Versions versionsIn(const QByteArray& tsv)
 {
     Versions versions;
-    RecordReader reader(RecordFormat::Tsv);
+    RecordReader reader({.format = RecordFormat::Tsv});
     reader.feed(tsv);
     reader.end();
     while (auto record = reader.next()) {
@@ -181,7 +181,7 @@ void PackagesTest::anImportDuringWhichANodeDiesStoresEachValueOnce()
     Cluster cluster;
     QVERIFY(cluster.start());
     const QList<QUrl> nodes{cluster.url(0), cluster.url(1), cluster.url(2)};
-    ImportFeed feed(nodes, {}, RecordFormat::Tsv);
+    ImportFeed feed(nodes, {}, {.format = RecordFormat::Tsv});
     QSignalSpy finished(&feed, &ImportFeed::finished);
     QSignalSpy failed(&feed, &ImportFeed::recordFailed);
     QByteArray lines;

@@ -339,7 +339,7 @@ void RingctlStreamsTest::columnsAreImportedAsTheyAreChosen()
     }
     const RingctlResult lines = store.run(choice, "{\"key\":\"a\",\"value\":\"1\"}\n");
     QCOMPARE(lines.exitCode, 2);
-    QVERIFY2(lines.errors.contains("The format is jsonl, which has no columns"), lines.errors.constData());
+    QVERIFY2(lines.errors.contains("The format is JSON, which has no header"), lines.errors.constData());
     QCOMPARE(store.values.size(), 2);
 }
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // A file of keys and values, as it is imported. The first byte of the input names the format, the second
 // says how the file is cut up.
-#include "nodecore/admin/bulk/reader.h"
+#include "nodecore/admin/bulk/files/record_writer.h"
 #include "tests/fuzz/fuzz.h"
 
 using namespace ringmaster;
@@ -17,8 +17,8 @@ struct Outcome {
 
 class Import {
 public:
-    explicit Import(RecordFormat format)
-        : m_reader(format)
+    explicit Import(RecordFormat format, bool rowAsJson = false)
+        : m_reader({.fileName = u'.' + nameOf(format), .rowAsJson = rowAsJson})
     {}
     void feed(QByteArrayView piece)
     {
@@ -30,7 +30,7 @@ public:
         m_reader.end();
         takeAll();
         require(!m_reader.next(), "after the end there is nothing");
-        return std::move(m_outcomes);
+        return m_reader.findings().refusal ? std::vector<Outcome>() : std::move(m_outcomes);
     }
 
 private:
@@ -39,24 +39,35 @@ private:
         while (const std::optional<Result<Record>> next = m_reader.next()) {
             const bool good = next->has_value();
             m_outcomes.push_back({good ? std::optional(**next) : std::nullopt, m_reader.line()});
+            if (good)
+                m_outcomes.back().record->ttls.clear(); // they depend on the time
         }
     }
     RecordReader m_reader;
     std::vector<Outcome> m_outcomes;
 };
 
-// Written out again it is read as the same.
-void checkRoundTrip(RecordFormat format, const Record& record)
+// Written out again they are read as the same.
+void checkRoundTrip(RecordFormat format, const std::vector<Outcome>& outcomes)
 {
-    const Result<QByteArray> written = formatRecord(format, record);
-    if (!written)
-        return;
     Import import(format);
-    import.feed(*written);
+    RecordWriter writer({format}, [&](const QByteArray& bytes) {
+        import.feed(bytes);
+        return Result<void>();
+    });
+    std::vector<Record> written;
+    for (const Outcome& outcome : outcomes) {
+        if (outcome.record && writer.write(*outcome.record))
+            written.push_back(*outcome.record);
+    }
+    require(writer.finish().has_value(), "the export ends");
     const std::vector<Outcome> again = import.finish();
-    require(again.size() == 1 && again[0].record && again[0].record->key == record.key &&
-                again[0].record->values == record.values,
-            "a record comes back from its format");
+    require(std::equal(again.begin(), again.end(), written.begin(), written.end(),
+                       [](const Outcome& read, const Record& record) {
+                           return read.record && read.record->key == record.key &&
+                                  read.record->values == record.values;
+                       }),
+            "records come back from their format");
 }
 
 } // namespace
@@ -64,23 +75,21 @@ void checkRoundTrip(RecordFormat format, const Record& record)
 int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size)
 {
     QByteArrayView bytes = fuzz::viewOf(data, size);
-    const auto format = static_cast<RecordFormat>(fuzz::takeChoice(bytes) % 3);
+    const quint8 choice = fuzz::takeChoice(bytes);
+    const auto format = static_cast<RecordFormat>(choice % 6);
+    const bool rowAsJson = choice >= 192;
     const quint8 pattern = fuzz::takeChoice(bytes);
     (void)recordFormatOfLine(bytes.toByteArray());
-    Import whole(format);
+    Import whole(format, rowAsJson);
     whole.feed(bytes);
     const std::vector<Outcome> outcomes = whole.finish();
-    Import cut(format);
+    Import cut(format, rowAsJson);
     fuzz::inPieces(bytes, pattern, [&](QByteArrayView piece) {
         cut.feed(piece);
         return true;
     });
     require(cut.finish() == outcomes, "records do not depend on how a file is cut up");
-    for (const Outcome& outcome : outcomes) {
-        if (!outcome.record)
-            continue;
-        for (const RecordFormat other : {RecordFormat::JsonLines, RecordFormat::Csv, RecordFormat::Tsv})
-            checkRoundTrip(other, *outcome.record);
-    }
+    for (const RecordFormat other : {RecordFormat::JsonLines, RecordFormat::Csv, RecordFormat::Tsv})
+        checkRoundTrip(other, outcomes);
     return 0;
 }

@@ -38,7 +38,6 @@ private Q_SLOTS:
     void initTestCase();
     void cleanupTestCase();
 
-    void aHeaderAndItsColumnsAreGuessed();
     void theQuestionPromisesAnUndoOnlyWithAHistory();
     void anExpiredOrLostValueIsNotBroughtBack();
     void aDroppedFileIsPreviewedAndImported();
@@ -134,19 +133,6 @@ void BulkTest::drop(const QStringList& paths)
     QCoreApplication::sendPostedEvents();
 }
 
-void BulkTest::aHeaderAndItsColumnsAreGuessed()
-{
-    const auto guessed = [](const QByteArray& file) {
-        const RecordColumns columns = guessLayout(RecordFormat::Csv, file, true).columns();
-        return (columns.header ? u"header "_s : QString()) + columns.key + u'/' + columns.value;
-    };
-    QCOMPARE(guessed("k1,value\nk2,other\n"), u"/"_s);
-    QCOMPARE(guessed("Key,Value\na,b\n"), u"header /"_s);
-    QCOMPARE(guessed("value,x,id\na,b,c\n"), u"header id/value"_s);
-    QCOMPARE(guessed("city,people\nOslo,7\nRome,28\n"), u"header /"_s);
-    QCOMPARE(guessed("a,1,x\nb,2,y\n"), u"1/2"_s);
-}
-
 void BulkTest::theQuestionPromisesAnUndoOnlyWithAHistory()
 {
     const KeyChoice one = KeyChoice::named(QList<QByteArray>{"cart"});
@@ -182,9 +168,12 @@ void BulkTest::aDroppedFileIsPreviewedAndImported()
     drop({QUrl::fromLocalFile(m_folder.path()).toString()});
     QVERIFY(!m_window->findChild<ImportPrompt*>());
     drop({url});
-    QTRY_COMPARE(label("importCount"),
-                 grouped(1100) + u" records · 1 line cannot be read · 1 column left out"_s);
-    part<QComboBox>("importValueColumn")->setCurrentIndex(2);
+    QTRY_COMPARE(label("importCount"), u"0 records"_s);
+    QVERIFY(!part<QPushButton>("importNow")->isEnabled()); // three columns are ambiguous
+    part<QComboBox>("importKeyColumn")->setCurrentText(u"id"_s);
+    part<QComboBox>("importValueColumn")->setCurrentText(u"plan"_s);
+    QTRY_COMPARE(label("importCount"), grouped(1100) + u" records · 1 line cannot be read"_s);
+    QVERIFY(label("importNotes").endsWith(u"These columns are left out: city."));
     QTRY_VERIFY(part<QPushButton>("importNow")->isEnabled());
     QCOMPARE(part<QTreeWidget>("importRecords")->topLevelItem(0)->text(1), u"team"_s);
     keepScreenshot(*m_window->findChild<ImportPrompt*>(), u"bulk-import"_s);

@@ -221,7 +221,7 @@ void DataLossTest::anImportDropsTheRecordCutByAReadError()
 {
     const QString path = m_folder.filePath(u"cut.tsv"_s);
     QVERIFY(writeFile(path, truncatedRecords));
-    ImportJob job(client().nodes(), {}, path);
+    ImportJob job(client().nodes(), {}, {.fileName = path});
     QSignalSpy finished(&job, &KeyJob::finished);
     job.begin(); // reads the first piece
     failReadsOf(path);

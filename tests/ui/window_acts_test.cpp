@@ -146,7 +146,7 @@ void WindowActsTest::closingStopsAProductionClusterOnlyByName()
 void WindowActsTest::anImportAsksBeforeItReplacesProductionValues()
 {
     markAsProduction();
-    m_window->findChild<BulkActs*>()->importFrom(m_folder.filePath(QStringLiteral("keys.csv")),
+    m_window->findChild<BulkActs*>()->importFrom({.fileName = m_folder.filePath(QStringLiteral("keys.csv"))},
                                                  OnConflict::Replace);
     QVERIFY(m_window->findChild<DangerPrompt*>());
     QVERIFY(part<QLabel>("jobWords")->text().isEmpty());

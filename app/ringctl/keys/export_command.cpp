@@ -7,6 +7,7 @@
 #include "app/ringctl/parts/member_calls.h"
 #include "app/ringctl/parts/output.h"
 #include "app/ringctl/parts/progress.h"
+#include "nodecore/admin/bulk/files/record_writer.h"
 #include "nodecore/admin/bulk/key_exporter.h"
 #include "nodecore/client/batch/key_batcher.h"
 
@@ -56,9 +57,9 @@ QList<ClientResult<ClientValue>> readAll(KeyBatcher& client, const QList<QByteAr
 
 class ExportRun {
 public:
-    ExportRun(const Invocation& in, RecordFormat format)
+    ExportRun(const Invocation& in, ExportForm form)
         : m_in(in)
-        , m_format(format)
+        , m_writer(form, [this](const QByteArray& bytes) { return m_target.write(bytes); })
         , m_client(in.nodes)
         , m_batcher(nodesForManyKeys(in), {}, {})
         , m_target(in.arguments.at(0))
@@ -74,7 +75,7 @@ private:
     ExitCode report();
 
     const Invocation& m_in;
-    RecordFormat m_format;
+    RecordWriter m_writer;
     NodeClient m_client;
     KeyBatcher m_batcher;
     ExportTarget m_target;
@@ -104,7 +105,7 @@ ExitCode ExportRun::run()
             at += keys.size();
         }
     }
-    if (const auto finished = m_target.finish(); !finished)
+    if (const auto finished = m_writer.finish().and_then([this] { return m_target.finish(); }); !finished)
         stopOnWriteError(finished.error());
     return report();
 }
@@ -130,11 +131,10 @@ bool ExportRun::exportKey(const QByteArray& key, const ClientResult<ClientValue>
     const Record record = recordOf(key, *value);
     if (record.values.isEmpty())
         return true; // deleted after it was listed
-    const auto line = formatRecord(m_format, record);
-    if (!line)
-        return skipKey(ExitCode::Conflict, key, line.error().message + u'.');
-    m_largestRecord = qMax(m_largestRecord, line->size());
-    if (const auto written = m_target.write(*line); !written) {
+    m_largestRecord = qMax(m_largestRecord, key.size() + record.values.join().size());
+    if (const auto written = m_writer.write(record); !written) {
+        if (written.error().code == ErrorCode::Malformed)
+            return skipKey(ExitCode::Conflict, key, written.error().message + u'.');
         stopOnWriteError(written.error());
         return false;
     }
@@ -176,6 +176,8 @@ ExitCode ExportRun::report()
             {{u"exported"_s, whole ? m_exported : 0}, {u"failed"_s, m_failed}, {u"message"_s, m_problem}});
     else if (whole)
         note(done);
+    if (const QString warning = m_writer.formulaWarning(); whole && !warning.isEmpty())
+        note(u"ringctl: warning: "_s + warning);
     if (!whole)
         note(u"ringctl: %1\n  The export stopped; %2.%3"_s.arg(m_problem, m_target.stateAfterFailure(),
                                                                m_advice));
@@ -186,10 +188,20 @@ ExitCode ExportRun::report()
 
 ExitCode exportFile(const Invocation& in)
 {
-    std::optional<RecordFormat> format = recordFormatOfFile(in.arguments.at(0));
-    if (in.isSet(u"format"_s) && !(format = recordFormatNamed(in.value(u"format"_s))))
-        return fail(ExitCode::Usage, u"usage"_s, u"--format must be jsonl, csv or tsv."_s, in.json);
-    return ExportRun(in, format.value_or(RecordFormat::JsonLines)).run();
+    const std::optional<RecordFormat> format = recordFormatNamed(in.value(u"format"_s));
+    if (in.isSet(u"format"_s) && !format)
+        return fail(ExitCode::Usage, u"usage"_s, u"--format must be jsonl, csv, tsv, json or xlsx."_s,
+                    in.json);
+    const QString path = in.arguments.at(0);
+    const Result<ExportForm> form = ExportForm::of(path, format);
+    if (!form)
+        return fail(ExitCode::Usage, u"usage"_s, form.error().message, in.json);
+    const ExitCode code = ExportRun(in, *form).run();
+    const QString endings = QFileInfo(path).completeSuffix().toLower();
+    if (code == ExitCode::Ok && !format && !endings.isEmpty() && !endings.contains(nameOf(form->format)) &&
+        !endings.contains(u"ndjson"))
+        note(u"The format is jsonl, with one record on each line; --format json makes one array."_s);
+    return code;
 }
 
 } // namespace ringmaster::ctl

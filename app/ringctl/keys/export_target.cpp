@@ -7,6 +7,7 @@
 #include <QCoreApplication>
 #include <QFileInfo>
 
+#include <fcntl.h>
 #include <unistd.h>
 
 namespace ringmaster::ctl {
@@ -40,7 +41,13 @@ Result<void> ExportTarget::open()
     if (m_descriptor >= 0)
         return judge(m_stream->open(m_descriptor, QIODevice::WriteOnly | QIODevice::Unbuffered));
     // Append does not truncate: that would fail on a pipe and destroy another process's file.
-    return judge(m_stream->open(QIODevice::Append | QIODevice::ExistingOnly | QIODevice::Unbuffered));
+    // Qt's own Append seeks, and complains of a pipe.
+    const int descriptor = ::open(QFile::encodeName(m_path), O_WRONLY | O_APPEND | O_CLOEXEC);
+    if (descriptor < 0)
+        return failure(ErrorCode::Unavailable,
+                       u"Cannot write to %1: %2."_s.arg(m_path, qt_error_string(errno)));
+    return judge(
+        m_stream->open(descriptor, QIODevice::WriteOnly | QIODevice::Unbuffered, QFile::AutoCloseHandle));
 }
 
 Result<void> ExportTarget::write(const QByteArray& bytes)

@@ -2,6 +2,8 @@
 #include "app/ringctl/keys/import_command.h"
 
 #include "app/ringctl/keys/byte_source.h"
+#include "app/ringctl/keys/import_options.h"
+#include "app/ringctl/keys/import_preview.h"
 #include "app/ringctl/parts/member_calls.h"
 #include "app/ringctl/parts/output.h"
 #include "app/ringctl/parts/progress.h"
@@ -19,17 +21,16 @@ namespace {
 class ImportRun : public QObject {
     Q_OBJECT
 public:
-    ImportRun(const Invocation& in, std::optional<RecordFormat> format, RecordColumns columns,
-              const ImportOptions& options);
+    ImportRun(const Invocation& in, const ReadOptions& reading, const ImportOptions& options);
     ExitCode run();
 
 private:
     void connectFeed(const ImportOptions& options);
     void badLine(qint64 line, const QString& problem);
-    void stopAt(ImportFeed::Unreadable why, const QString& problem);
-    ExitCode report();
+    ExitCode report(const FileFindings& findings);
 
     const Invocation& m_in;
+    const ReadOptions m_reading;
     ByteSource m_source;
     ImportFeed m_feed;
     Progress m_progress{u"importing"_s, 0};
@@ -42,18 +43,18 @@ private:
     QEventLoop m_loop;
 };
 
-ImportRun::ImportRun(const Invocation& in, std::optional<RecordFormat> format, RecordColumns columns,
-                     const ImportOptions& options)
+ImportRun::ImportRun(const Invocation& in, const ReadOptions& reading, const ImportOptions& options)
     : m_in(in)
+    , m_reading(reading)
     , m_source(in.arguments.at(0))
-    , m_feed(nodesForManyKeys(in), options, format, std::move(columns))
+    , m_feed(nodesForManyKeys(in), options, reading)
 {
     connect(&m_source, &ByteSource::bytes, &m_feed, &ImportFeed::take);
     connect(&m_source, &ByteSource::ended, this, [this] {
         if (m_source.problem().isEmpty())
             m_feed.end();
         else
-            m_feed.stopAt(); // end() would write the truncated last record
+            m_feed.breakOff();
     });
     connectFeed(options);
 }
@@ -76,7 +77,11 @@ void ImportRun::connectFeed(const ImportOptions& options)
                 m_mayExist += error.mayExist ? 1 : 0;
                 badLine(line, key.isEmpty() ? error.message : u"%1: %2"_s.arg(shown(key), error.message));
             });
-    connect(&m_feed, &ImportFeed::unreadable, this, &ImportRun::stopAt);
+    connect(&m_feed, &ImportFeed::sortingFailed, this, [this](const QString& problem) {
+        m_problem = problem;
+        m_problemCode = ExitCode::Failed;
+        m_hasGaps = true;
+    });
     connect(&m_feed, &ImportFeed::finished, &m_loop, &QEventLoop::quit);
 }
 
@@ -86,10 +91,17 @@ ExitCode ImportRun::run()
         return fail(ExitCode::Failed, u"failed"_s,
                     u"Cannot read %1: %2."_s.arg(m_in.arguments.at(0), m_source.problem()), m_in.json);
     m_progress = Progress(u"importing"_s, m_source.size());
+    // What makes a file unreadable may stand at its end. A pipe cannot be read twice.
+    if (m_source.size() > 0) {
+        FileScan scan(m_reading);
+        scanToEnd(scan, m_reading.fileName);
+        if (scan.findings().refusal)
+            return report(scan.findings());
+    }
     m_feed.setFileSize(m_source.size());
     m_source.setWanted(true);
     m_loop.exec();
-    return report();
+    return report(m_feed.findings());
 }
 
 void ImportRun::badLine(qint64 line, const QString& problem)
@@ -111,31 +123,13 @@ void ImportRun::badLine(qint64 line, const QString& problem)
     }
 }
 
-// Stops even with --keep-going: the rest of the file cannot be read.
-void ImportRun::stopAt(ImportFeed::Unreadable why, const QString& problem)
+ExitCode ImportRun::report(const FileFindings& findings)
 {
-    m_problemCode = ExitCode::Usage;
-    switch (why) {
-    case ImportFeed::Unreadable::UnknownFormat:
-        m_problem = u"The first line does not show the format; give --format jsonl, csv or tsv."_s;
-        break;
-    case ImportFeed::Unreadable::ColumnsOfJson:
-        m_problem =
-            u"The format is jsonl, which has no columns: --header, --key-column and --value-column need "
-            "csv or tsv."_s;
-        break;
-    case ImportFeed::Unreadable::TemporaryFile:
-        m_problemCode = ExitCode::Failed;
-        m_hasGaps = true;
-        [[fallthrough]];
-    case ImportFeed::Unreadable::BadFile:
-        m_problem = problem;
-        break;
+    if (findings.refusal) {
+        m_problem = refusalText(findings);
+        m_problemCode = ExitCode::Usage;
+        m_advice.clear();
     }
-}
-
-ExitCode ImportRun::report()
-{
     m_progress.clear();
     const QString seconds = QString::number(m_progress.seconds(), 'f', 1);
     if (!m_source.problem().isEmpty())
@@ -144,18 +138,23 @@ ExitCode ImportRun::report()
             m_source.problem());
     const bool bad = !m_problem.isEmpty() || m_badLines > 0;
     if (m_in.json) {
-        printJson({{u"imported"_s, m_feed.importer().written()},
-                   {u"skipped"_s, m_feed.importer().skipped()},
-                   {u"failed"_s, m_badLines},
-                   {u"may_exist"_s, m_mayExist},
-                   {u"has_gaps"_s, m_hasGaps},
-                   {u"seconds"_s, m_progress.seconds()},
-                   {u"message"_s, m_problem}});
+        QJsonObject json{{u"imported"_s, m_feed.importer().written()},
+                         {u"skipped"_s, m_feed.importer().skipped()},
+                         {u"failed"_s, m_badLines},
+                         {u"may_exist"_s, m_mayExist},
+                         {u"has_gaps"_s, m_hasGaps},
+                         {u"seconds"_s, m_progress.seconds()},
+                         {u"message"_s, m_problem}};
+        addFindings(json, findings, m_feed.repeats());
+        printJson(json);
         return bad ? m_problemCode : ExitCode::Ok;
     }
+    for (const QString& sentence : findings.refusal ? QStringList() : notesOn(findings, m_feed.repeats()))
+        note(u"ringctl: "_s + sentence);
     // Records are written in parallel, so the first failure need not be the earliest line.
     const QString earlier =
-        m_hasGaps ? u"other lines failed too, perhaps earlier ones: do not resume at this line"_s
+        m_feed.importer().written() + m_feed.importer().failed() == 0 ? u"nothing was written"_s
+        : m_hasGaps ? u"other lines failed too, perhaps earlier ones: do not resume at this line"_s
         : m_feed.hasSorted() && m_feed.importer().failed() > 0
             ? u"earlier records are written, and so are some later ones"_s
             : u"earlier records are written"_s;
@@ -192,9 +191,9 @@ std::optional<OnConflict> onConflictNamed(const QString& name)
 
 ExitCode importFile(const Invocation& in)
 {
-    std::optional<RecordFormat> format = recordFormatOfFile(in.arguments.at(0));
-    if (in.isSet(u"format"_s) && !(format = recordFormatNamed(in.value(u"format"_s))))
-        return fail(ExitCode::Usage, u"usage"_s, u"--format must be jsonl, csv or tsv."_s, in.json);
+    const Result<ReadOptions> reading = readOptionsOf(in);
+    if (!reading)
+        return fail(ExitCode::Usage, u"usage"_s, reading.error().message, in.json);
     const auto onConflict = onConflictNamed(in.value(u"on-conflict"_s));
     if (!onConflict)
         return fail(ExitCode::Usage, u"usage"_s, u"--on-conflict must be replace, sibling or skip."_s,
@@ -205,9 +204,7 @@ ExitCode importFile(const Invocation& in)
     ImportOptions options;
     options.onConflict = *onConflict;
     options.retryFor = std::chrono::seconds(*retry);
-    const RecordColumns columns{in.isSet(u"header"_s), in.value(u"key-column"_s),
-                                in.value(u"value-column"_s)};
-    return ImportRun(in, format, columns, options).run();
+    return in.isSet(u"dry-run"_s) ? previewImport(in, *reading) : ImportRun(in, *reading, options).run();
 }
 
 } // namespace ringmaster::ctl

@@ -2,6 +2,7 @@
 // keys, import, export: commands on many keys.
 #include "app/ringctl/keys/export_command.h"
 #include "app/ringctl/keys/import_command.h"
+#include "app/ringctl/keys/import_options.h"
 #include "app/ringctl/parts/await.h"
 #include "app/ringctl/parts/command.h"
 #include "app/ringctl/parts/key_pages.h"
@@ -81,7 +82,7 @@ ExitCode keys(const Invocation& in)
 QList<Command> listCommands()
 {
     const QCommandLineOption format(u"format"_s, u"Format of FILE (default: by its name)."_s,
-                                    u"jsonl|csv|tsv"_s);
+                                    u"jsonl|csv|tsv|json|xlsx"_s);
     const QCommandLineOption prefix(u"prefix"_s, u"Only keys that begin with P."_s, u"P"_s);
     const QCommandLineOption keepGoing(
         u"keep-going"_s, u"Skip keys or lines that fail; the exit code still reports the failure."_s);
@@ -97,28 +98,22 @@ QList<Command> listCommands()
           {u"sort"_s, u"Sort by key; prints nothing until all keys are found."_s},
           {u"limit"_s, u"At most N keys."_s, u"N"_s}},
          keys},
-        {u"import"_s,
-         u"FILE"_s,
-         1,
-         u"Import keys and values from a file (- for standard input)."_s,
-         u"jsonl has lines such as {\"key\": ..., \"value\": ...}, with \"key_base64\" and \"value_base64\" "
-         "for bytes that are not UTF-8, and \"values\" for siblings. csv and tsv have two columns: key and "
-         "value; for files with more columns use --key-column and --value-column. With - and no --format, "
-         "the first line shows the format. Writes that do not reach a quorum are retried."_s,
-         {format,
-          keepGoing,
-          {u"header"_s, u"The first line of the csv or tsv file holds column names."_s},
-          {u"key-column"_s, u"Column with the keys: a number from 1, or with --header a name."_s, u"C"_s},
-          {u"value-column"_s, u"Column with the values, in the same form."_s, u"C"_s},
-          {u"on-conflict"_s, u"What to do with existing keys (default replace)."_s, u"replace|sibling|skip"_s,
-           u"replace"_s},
-          {u"retry-seconds"_s, u"How long to retry a write (default 30)."_s, u"S"_s, u"30"_s}},
+        {u"import"_s, u"FILE"_s, 1, u"Import keys and values from a file (- for standard input)."_s,
+         u"Reads CSV, TSV, xlsx, JSON lines such as {\"key\": ..., \"value\": ...}, JSON arrays and maps, and DynamoDB's exports, also with gzip. Detects encoding, separator and header, and says what it converts or leaves out. If the file is ambiguous, it writes nothing and names the option that decides (exit code 2). Writes that do not reach a quorum are retried."_s,
+         readingOptions() +
+             QList<QCommandLineOption>{
+                 {u"dry-run"_s, u"Write nothing; show what is detected, and the first records."_s},
+                 keepGoing,
+                 {u"on-conflict"_s, u"What to do with existing keys (default replace)."_s,
+                  u"replace|sibling|skip"_s, u"replace"_s},
+                 {u"retry-seconds"_s, u"How long to retry a write (default 30)."_s, u"S"_s, u"30"_s}},
          importFile},
         {u"export"_s,
          u"FILE"_s,
          1,
          u"Export all keys and values to a file (- for standard output)."_s,
-         u"In jsonl, a key with siblings has \"values\" instead of \"value\"; csv and tsv cannot store "
+         u"A name with .gz is compressed. For a spreadsheet use .xlsx, where every cell stays text. In "
+         u"jsonl, a key with siblings has \"values\" instead of \"value\"; csv, tsv and xlsx cannot store "
          "siblings. An existing file is replaced only when the export is complete."_s,
          {format, prefix, keepGoing},
          exportFile}};

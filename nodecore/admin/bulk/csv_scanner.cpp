@@ -3,11 +3,35 @@
 
 namespace ringmaster {
 
+qsizetype CsvScanner::take(QByteArrayView bytes)
+{
+    constexpr qsizetype mostFields = 16'384;
+    const auto isSpecial = [separator = m_dialect.separator](char c) {
+        return c == separator || c == '"' || c == '\n' || c == '\r';
+    };
+    const char* at = bytes.begin();
+    while (at != bytes.end() && !isOver()) {
+        if (m_state == State::FieldBegins && *at != ' ' && *at != '"')
+            m_state = State::Plain;
+        if (m_state == State::Plain || m_state == State::Quoted) {
+            const char* begin = std::exchange(at, std::find_if(at, bytes.end(), isSpecial));
+            m_field.append(begin, at - begin);
+        }
+        if (at != bytes.end())
+            take(*at++);
+        if (m_fields.size() > mostFields)
+            fail(QStringLiteral("more than %1 columns").arg(mostFields));
+    }
+    return at - bytes.begin();
+}
+
 void CsvScanner::take(char c)
 {
     switch (m_state) {
     case State::FieldBegins:
-        if (c == '"') {
+        if (c == ' ' && m_dialect.skipsSpaces && !m_fields.isEmpty())
+            return;
+        if (c == '"' && m_dialect.hasQuotes) {
             m_state = State::Quoted;
             m_anyQuoted = true;
             return;
@@ -15,9 +39,9 @@ void CsvScanner::take(char c)
         m_state = State::Plain;
         [[fallthrough]];
     case State::Plain:
-        if (c == ',')
+        if (c == m_dialect.separator)
             endField();
-        else if (c == '\n')
+        else if (m_dialect.endsLine(c))
             endRecord();
         else
             m_field.append(c);
@@ -32,9 +56,9 @@ void CsvScanner::take(char c)
         if (c == '"') {
             m_field.append(c);
             m_state = State::Quoted;
-        } else if (c == ',') {
+        } else if (c == m_dialect.separator) {
             endField();
-        } else if (c == '\n') {
+        } else if (m_dialect.endsLine(c)) {
             endRecord();
         } else if (c == '\r') {
             m_state = State::ReturnAfterQuoted;
@@ -43,7 +67,7 @@ void CsvScanner::take(char c)
         }
         return;
     case State::ReturnAfterQuoted:
-        if (c == '\n')
+        if (m_dialect.endsLine(c))
             endRecord();
         else
             fail(QStringLiteral("a quoted field has text after its closing quote"));

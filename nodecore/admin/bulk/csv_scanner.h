@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Parses one CSV record (RFC 4180), byte by byte. A field that begins with a quote ends at the next quote
+// Parses one CSV record (RFC 4180), piece by piece. A field that begins with a quote ends at the next quote
 // that is not doubled, and may contain line ends. A quote anywhere else is an ordinary byte: `27" monitor`.
 #pragma once
 
@@ -9,10 +9,24 @@
 
 namespace ringmaster {
 
+struct CsvDialect {
+    char separator = ',';
+    bool hasQuotes = true;
+    bool endsAtReturn = false; // a CR alone ends a line too
+    bool skipsSpaces = false;  // after a separator
+
+    bool endsLine(char c) const { return c == '\n' || (endsAtReturn && c == '\r'); }
+};
+
 class CsvScanner {
 public:
-    // Call this for each byte until isOver(). If the bytes are no valid record, problem() has the reason.
-    void take(char c);
+    explicit CsvScanner(const CsvDialect& dialect)
+        : m_dialect(dialect)
+    {}
+
+    // Returns how many bytes belong to the record. Call this until isOver(). If the bytes are no valid
+    // record, problem() has the reason.
+    qsizetype take(QByteArrayView bytes);
     // The file, and therefore the record, ends here.
     void end();
 
@@ -24,10 +38,12 @@ public:
 private:
     enum class State { FieldBegins, Plain, Quoted, QuoteInQuoted, ReturnAfterQuoted, Over };
 
+    void take(char c);
     void endField();
     void endRecord();
     void fail(const QString& problem);
 
+    CsvDialect m_dialect;
     State m_state = State::FieldBegins;
     QByteArray m_field;
     bool m_anyQuoted = false;

@@ -16,6 +16,8 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
+const QStringList formatNames{u"jsonl"_s, u"csv"_s, u"tsv"_s, u"json"_s, u"json-map"_s, u"xlsx"_s};
+
 QByteArray csvField(const QByteArray& bytes)
 {
     const bool plain = std::none_of(bytes.begin(), bytes.end(),
@@ -75,17 +77,20 @@ void Record::append(const QByteArray& value, std::chrono::seconds ttl)
 
 std::optional<RecordFormat> recordFormatNamed(const QString& name)
 {
-    if (name == "jsonl"_L1)
-        return RecordFormat::JsonLines;
-    if (name == "csv"_L1)
-        return RecordFormat::Csv;
-    return name == "tsv"_L1 ? std::optional(RecordFormat::Tsv) : std::nullopt;
+    const qsizetype at = formatNames.indexOf(name);
+    return at < 0 ? std::nullopt : std::optional(static_cast<RecordFormat>(at));
+}
+
+QString nameOf(RecordFormat format)
+{
+    return formatNames.at(static_cast<qsizetype>(format));
 }
 
 std::optional<RecordFormat> recordFormatOfFile(const QString& fileName)
 {
-    const QString ending = fileName.section(u'.', -1).toLower();
-    if (!fileName.contains(u'.'))
+    const QString name = fileName.chopped(fileName.endsWith(u".gz", Qt::CaseInsensitive) ? 3 : 0);
+    const QString ending = name.section(u'.', -1).toLower();
+    if (!name.contains(u'.'))
         return std::nullopt;
     if (ending == "json"_L1 || ending == "ndjson"_L1)
         return RecordFormat::JsonLines;
@@ -102,10 +107,8 @@ std::optional<RecordFormat> recordFormatOfLine(const QByteArray& firstLine)
     return firstLine.contains(',') ? std::optional(RecordFormat::Csv) : std::nullopt;
 }
 
-Result<QByteArray> formatRecord(RecordFormat format, const Record& record)
+Result<void> checkIsPair(const Record& record)
 {
-    if (format == RecordFormat::JsonLines)
-        return jsonLine(record);
     if (record.values.size() != 1)
         return failure(ErrorCode::Malformed,
                        u"it has %1 siblings, but this format has one value per key; use jsonl"_s.arg(
@@ -113,6 +116,15 @@ Result<QByteArray> formatRecord(RecordFormat format, const Record& record)
     if (!record.ttls.isEmpty())
         return failure(ErrorCode::Malformed,
                        u"it has a TTL, which this format cannot represent; use jsonl"_s);
+    return {};
+}
+
+Result<QByteArray> formatRecord(RecordFormat format, const Record& record)
+{
+    if (format == RecordFormat::JsonLines)
+        return jsonLine(record);
+    if (const auto pair = checkIsPair(record); !pair)
+        return tl::make_unexpected(pair.error());
     const QByteArray& value = record.values.first();
     if (format == RecordFormat::Csv)
         return csvField(record.key) + ',' + csvField(value) + '\n';

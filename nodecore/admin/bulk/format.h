@@ -25,10 +25,12 @@
 
 namespace ringmaster {
 
-enum class RecordFormat { JsonLines, Csv, Tsv };
+enum class RecordFormat { JsonLines, Csv, Tsv, Json, JsonMap, Xlsx };
 
-std::optional<RecordFormat> recordFormatNamed(const QString& name);      // "jsonl", "csv", "tsv"
-std::optional<RecordFormat> recordFormatOfFile(const QString& fileName); // by its extension
+QString nameOf(RecordFormat format);
+
+std::optional<RecordFormat> recordFormatNamed(const QString& name);      // "jsonl", "csv", ...
+std::optional<RecordFormat> recordFormatOfFile(const QString& fileName); // by its extension, before .gz
 // Determines the format from the first line: a tab means tsv, a { at the beginning jsonl, otherwise a comma
 // csv.
 std::optional<RecordFormat> recordFormatOfLine(const QByteArray& firstLine);
@@ -45,7 +47,10 @@ struct Record {
     friend bool operator==(const Record&, const Record&) = default;
 };
 
-// Returns the record with a line end. Returns Malformed if the format cannot represent it.
+// Returns Malformed if the record has more than a row of two cells holds.
+[[nodiscard]] Result<void> checkIsPair(const Record& record);
+// For JsonLines, Csv and Tsv. Returns the record with a line end. Returns Malformed if the format cannot
+// represent it.
 [[nodiscard]] Result<QByteArray> formatRecord(RecordFormat format, const Record& record);
 
 // Parses one line of JSON lines. Returns Malformed, with the missing part.

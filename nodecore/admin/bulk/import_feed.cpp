@@ -1,33 +1,26 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/admin/bulk/import_feed.h"
 
-#include <QDir>
+#include "nodecore/admin/bulk/files/scratch_file.h"
 
 namespace ringmaster {
 
-using namespace Qt::StringLiterals;
-
-namespace {
-
-// /tmp is often in memory.
-QString folderForLargeFiles()
-{
-    const QFileInfo onDisk(u"/var/tmp"_s);
-    return qEnvironmentVariableIsEmpty("TMPDIR") && onDisk.isWritable() ? onDisk.filePath()
-                                                                        : QDir::tempPath();
-}
-
-} // namespace
-
-ImportFeed::ImportFeed(const QList<QUrl>& nodes, const ImportOptions& options,
-                       std::optional<RecordFormat> format, RecordColumns columns, QObject* parent)
+ImportFeed::ImportFeed(const QList<QUrl>& nodes, const ImportOptions& options, ReadOptions reading,
+                       QObject* parent)
     : QObject(parent)
-    , m_format(format)
-    , m_columns(std::move(columns))
     , m_importer(nodes, options)
     // An import that adds siblings cannot be repeated, so it has to end near the line at which it fails.
     , m_lanes(options.onConflict == OnConflict::Sibling ? 0 : std::clamp<size_t>(nodes.size() / 3, 1, 8))
+    , m_reader(std::move(reading))
 {
+    m_nextTurn.setSingleShot(true);
+    m_nextTurn.callOnTimeout(this, &ImportFeed::readRecords);
+    m_pause.setSingleShot(true);
+    m_pause.setInterval(std::chrono::seconds(1));
+    m_pause.callOnTimeout(this, [this] {
+        m_reader.pause();
+        readRecords();
+    });
     connect(&m_importer, &Importer::recordDone, this, &ImportFeed::readRecords);
     connect(&m_importer, &Importer::retrying, this, &ImportFeed::retrying);
     connect(&m_importer, &Importer::recordFailed, this,
@@ -38,7 +31,7 @@ ImportFeed::ImportFeed(const QList<QUrl>& nodes, const ImportOptions& options,
 
 bool ImportFeed::wantsBytes() const
 {
-    return !m_isStopped && !m_ended && hasRoom();
+    return !m_isStopped && !m_ended && !m_nextTurn.isActive() && hasRoom();
 }
 
 // The sorting begins when the first records have ended, so that a refusal does not wait for it.
@@ -56,6 +49,7 @@ qint64 ImportFeed::bytesDone() const
 void ImportFeed::setFileSize(qint64 bytes)
 {
     constexpr qint64 sortedFrom = qint64{8} << 20; // a store sorts this much in its journal
+    m_isPipe = bytes == 0;
     if (bytes >= sortedFrom && m_lanes > 0)
         m_order.allowSorting({.folder = folderForLargeFiles(), .lanes = m_lanes});
 }
@@ -63,21 +57,21 @@ void ImportFeed::setFileSize(qint64 bytes)
 void ImportFeed::take(const QByteArray& bytes)
 {
     m_bytes += bytes.size();
-    if (m_reader) {
-        m_reader->feed(bytes);
-    } else {
-        m_beginning += bytes;
-        chooseFormat();
-    }
+    m_reader.feed(bytes);
     readRecords();
 }
 
 void ImportFeed::end()
 {
     m_ended = true;
-    chooseFormat();
-    if (m_reader)
-        m_reader->end();
+    m_reader.end();
+    readRecords();
+}
+
+void ImportFeed::breakOff()
+{
+    m_ended = true;
+    m_reader.pause();
     readRecords();
 }
 
@@ -93,48 +87,26 @@ void ImportFeed::stopAt(qint64 line)
     readRecords();
 }
 
-void ImportFeed::giveUp(Unreadable why, const QString& problem)
-{
-    m_isStopped = true;
-    Q_EMIT unreadable(why, problem);
-}
-
-void ImportFeed::chooseFormat()
-{
-    const qsizetype lineEnd = m_beginning.indexOf('\n');
-    const bool isKnown =
-        m_format || lineEnd >= 0 || m_ended || m_beginning.size() > RecordReader::maxRecordBytes;
-    if (m_reader || !isKnown)
-        return;
-    if (!m_format)
-        m_format = recordFormatOfLine(lineEnd < 0 ? m_beginning : m_beginning.left(lineEnd));
-    if (!m_format && !m_beginning.isEmpty())
-        giveUp(Unreadable::UnknownFormat);
-    else if (m_format == RecordFormat::JsonLines && !m_columns.isDefault())
-        giveUp(Unreadable::ColumnsOfJson);
-    m_reader.emplace(m_format.value_or(RecordFormat::Tsv), m_columns);
-    m_reader->feed(std::exchange(m_beginning, {}));
-}
-
 void ImportFeed::noRecord(const QString& problem)
 {
     ClientError error;
     error.message = problem;
-    Q_EMIT recordFailed(m_reader->line(), {}, error);
+    Q_EMIT recordFailed(m_reader.line(), {}, error);
 }
 
 // Returns false if the reader needs more bytes.
 bool ImportFeed::readNext()
 {
-    auto record = m_reader ? m_reader->next() : std::nullopt;
+    auto record = m_reader.next();
     if (!record) {
-        m_isStopped = m_ended;
-        return m_ended;
+        m_isStopped = m_ended || findings().refusal;
+        if (m_isPipe && !m_pause.isActive())
+            m_pause.start();
+        return m_isStopped;
     }
+    m_pause.stop();
     if (*record)
         m_order.add(std::move(**record));
-    else if (m_reader->isUnreadable())
-        giveUp(Unreadable::BadFile, u"line %1: %2"_s.arg(m_reader->line()).arg(record->error().message));
     else
         noRecord(record->error().message);
     return true;
@@ -145,15 +117,22 @@ void ImportFeed::writeNext()
     const Result<Record> record = m_order.take();
     if (!record) {
         m_endLine = 0;
-        giveUp(Unreadable::TemporaryFile, record.error().message);
+        m_isStopped = true;
+        Q_EMIT sortingFailed(record.error().message);
     } else if (record->line < m_endLine) {
+        m_repeats.add(record->key);
         m_importer.add(*record);
     }
 }
 
 void ImportFeed::readRecords()
 {
-    while (m_endLine > 0 && hasRoom()) {
+    constexpr int stepsInTurn = 10'000;
+    for (int steps = 0; m_endLine > 0 && hasRoom(); ++steps) {
+        if (steps == stepsInTurn && !m_isStopped) {
+            m_nextTurn.start(0);
+            break;
+        }
         if (m_isStopped)
             m_order.end();
         if (m_order.hasReady())

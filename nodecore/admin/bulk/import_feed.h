@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Takes the bytes of a file with records, piece by piece, and writes the records to a cluster. Finds out the
-// format from the first line where none is given. Keeps one record and the piece that was fed in memory,
-// besides the records under way and the buffers of a SlotSorter.
+// Takes the bytes of a file with records, piece by piece, and writes the records to a cluster. Keeps what its
+// RecordReader holds in memory, besides the records under way and the buffers of a SlotSorter.
 //
 //   feed bytes while wantsBytes(), then end(); finished() follows.
 #pragma once
 
+#include "nodecore/admin/bulk/files/repeated_keys.h"
 #include "nodecore/admin/bulk/import_order.h"
 #include "nodecore/admin/bulk/importer.h"
 #include "nodecore/admin/bulk/reader.h"
@@ -17,22 +17,16 @@ namespace ringmaster {
 class ImportFeed : public QObject {
     Q_OBJECT
 public:
-    // Why the rest of a file cannot be read.
-    enum class Unreadable {
-        UnknownFormat, // the first line does not show it
-        ColumnsOfJson, // columns were chosen, and JSON lines have none
-        BadFile,       // the problem names the line
-        TemporaryFile, // the sorted records cannot be read again
-    };
-
-    ImportFeed(const QList<QUrl>& nodes, const ImportOptions& options, std::optional<RecordFormat> format,
-               RecordColumns columns = {}, QObject* parent = nullptr);
+    ImportFeed(const QList<QUrl>& nodes, const ImportOptions& options, ReadOptions reading,
+               QObject* parent = nullptr);
 
     // Call this first if the bytes come from a file. The records of a large one are not written in their
     // order.
     void setFileSize(qint64 bytes);
     void take(const QByteArray& bytes);
     void end();
+    // The rest of the file cannot be read. Unlike end(), this drops a last record without a line end.
+    void breakOff();
     // Reads no further record. Those under way are still written.
     void stop();
     // The same, but all records that were read and stand before this line are still written.
@@ -43,6 +37,9 @@ public:
     qint64 bytesDone() const;
     bool hasSorted() const { return m_order.hasSorted(); }
     const Importer& importer() const { return m_importer; }
+    // A refusal among them ends the import.
+    const FileFindings& findings() const { return m_reader.findings(); }
+    const RepeatedKeys& repeats() const { return m_repeats; }
 
 Q_SIGNALS:
     void progressed(); // a record is done, or wantsBytes() has changed
@@ -50,28 +47,26 @@ Q_SIGNALS:
     // message is set where the line is no record.
     void recordFailed(qint64 line, const QByteArray& key, const ringmaster::ClientError& error);
     void retrying(const ringmaster::ClientError& error); // once, at the first retry
-    // No further record is read. problem: for a person, with BadFile and TemporaryFile.
-    void unreadable(ringmaster::ImportFeed::Unreadable why, const QString& problem);
-    void finished(); // every record is written or has failed
+    void sortingFailed(const QString& problem);          // no further record is written
+    void finished();                                     // every record is written or has failed
 
 private:
-    void chooseFormat();
     void readRecords();
     bool hasRoom() const;
     bool readNext();
     void writeNext();
     void noRecord(const QString& problem); // on the reader's line
-    void giveUp(Unreadable why, const QString& problem = {});
 
-    std::optional<RecordFormat> m_format;
-    RecordColumns m_columns;
     Importer m_importer;
     const size_t m_lanes; // 0: the records must keep their order
     ImportOrder m_order;
     qint64 m_bytes = 0;
     qint64 m_endLine = std::numeric_limits<qint64>::max(); // no record from here on begins
-    std::optional<RecordReader> m_reader;
-    QByteArray m_beginning; // bytes received before the format is known
+    RecordReader m_reader;
+    RepeatedKeys m_repeats;
+    QTimer m_pause;    // a slow pipe must not keep records waiting for detection
+    QTimer m_nextTurn; // one packed piece may hold very many records
+    bool m_isPipe = true;
     bool m_ended = false;
     bool m_isStopped = false; // no further record is read
     bool m_isFinished = false;

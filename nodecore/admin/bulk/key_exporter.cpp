@@ -28,11 +28,10 @@ qint64 bytesOf(const ClientValue& value)
 
 } // namespace
 
-KeyExporter::KeyExporter(const QList<QUrl>& nodes, RecordFormat format,
-                         std::function<QString(const QByteArray&)> write, QObject* parent)
+KeyExporter::KeyExporter(const QList<QUrl>& nodes, std::function<Result<void>(const Record&)> write,
+                         QObject* parent)
     : QObject(parent)
     , m_keys(nodes, {}, {})
-    , m_format(format)
     , m_write(std::move(write))
 {}
 
@@ -70,13 +69,12 @@ QString KeyExporter::write(const Job& job)
     const Record record = recordOf(job.key, *answer);
     if (record.values.isEmpty())
         return {}; // deleted after it was listed
-    const Result<QByteArray> line = formatRecord(m_format, record);
-    if (!line)
-        return line.error().message;
-    m_whyStopped = m_write(*line);
-    if (m_whyStopped.isEmpty())
+    const Result<void> written = m_write(record);
+    if (written)
         ++m_exported;
-    return m_whyStopped;
+    else if (written.error().code != ErrorCode::Malformed)
+        m_whyStopped = written.error().message;
+    return written ? QString() : written.error().message;
 }
 
 } // namespace ringmaster

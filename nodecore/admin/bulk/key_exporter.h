@@ -22,10 +22,9 @@ public:
     // Of the values in memory, if none is larger than those before it.
     static constexpr qint64 maxBytesInFlight = 64 * 1024 * 1024;
 
-    // write: takes the bytes of one record; returns why it could not, or
-    // nothing. After a failure nothing more is written, and stopped() tells why.
-    KeyExporter(const QList<QUrl>& nodes, RecordFormat format,
-                std::function<QString(const QByteArray&)> write, QObject* parent = nullptr);
+    // write: as RecordWriter::write(). After an error other than Malformed nothing more is written.
+    KeyExporter(const QList<QUrl>& nodes, std::function<Result<void>(const Record&)> write,
+                QObject* parent = nullptr);
 
     bool hasRoom() const
     {
@@ -53,8 +52,7 @@ private:
     QString write(const Job& job); // why the key could not be exported
 
     KeyBatcher m_keys;
-    RecordFormat m_format;
-    std::function<QString(const QByteArray&)> m_write;
+    std::function<Result<void>(const Record&)> m_write;
     std::deque<std::shared_ptr<Job>> m_jobs; // in the order of add()
     qint64 m_largest = 0;                    // answer so far, in bytes
     qint64 m_exported = 0;

@@ -22,7 +22,8 @@ constexpr int keysNamedInQuestion = 1000;
 
 QString recordFileFilter()
 {
-    return BulkActs::tr("Keys and values (*.jsonl *.csv *.tsv);;All files (*)");
+    return BulkActs::tr(
+        "Keys and values (*.jsonl *.csv *.tsv *.json *.ndjson *.txt *.xlsx *.gz);;All files (*)");
 }
 
 QString whyNotDelete(ClusterSource& source, const KeyChoice& choice)
@@ -212,9 +213,8 @@ void BulkActs::askImport(const QString& path)
         return m_say(tr("Nothing was imported: %1 is not a file.").arg(visibleText(path)));
     if (!path.isEmpty()) {
         auto* prompt = new ImportPrompt(m_session.source(), path, m_page->window());
-        connect(prompt, &QDialog::accepted, this, [this, prompt, path] {
-            importFrom(path, prompt->onConflict(), prompt->columns(), prompt->format());
-        });
+        connect(prompt, &QDialog::accepted, this,
+                [this, prompt] { importFrom(prompt->options(), prompt->onConflict()); });
         return prompt->open();
     }
     auto* dialog = new QFileDialog(m_page->window(), tr("Import keys"), {}, recordFileFilter());
@@ -224,20 +224,19 @@ void BulkActs::askImport(const QString& path)
     dialog->open();
 }
 
-void BulkActs::importFrom(const QString& path, OnConflict onConflict, const RecordColumns& columns,
-                          std::optional<RecordFormat> format)
+void BulkActs::importFrom(const ReadOptions& file, OnConflict onConflict)
 {
     const auto run = [=, this] {
         ImportOptions options;
         options.onConflict = onConflict;
         if (mayBegin())
-            m_bar->run(new ImportJob(reachableNodes(m_session), options, path, columns, format),
+            m_bar->run(new ImportJob(reachableNodes(m_session), options, file),
                        {tr("Importing"), tr("Imported"), true});
     };
     if (!m_session.mark().production || onConflict != OnConflict::Replace)
         return run();
     DangerPrompt::ask({tr("Import and replace?"),
-                       tr("Each key in %1 loses its present value.").arg(visibleText(path)),
+                       tr("Each key in %1 loses its present value.").arg(visibleText(file.fileName)),
                        tr("Import and replace")},
                       m_session.mark(), m_page, run);
 }

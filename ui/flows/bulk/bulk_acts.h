@@ -38,8 +38,7 @@ public:
 
     // What the dialogs call.
     void exportTo(const KeyChoice& choice, const QString& path);
-    void importFrom(const QString& path, OnConflict onConflict, const RecordColumns& columns = {},
-                    std::optional<RecordFormat> format = {});
+    void importFrom(const ReadOptions& file, OnConflict onConflict);
 
 Q_SIGNALS:
     // A job that wrote or deleted keys has ended. A slow replica may list a deleted key for a moment longer.

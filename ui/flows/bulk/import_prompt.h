@@ -3,15 +3,13 @@
 // and deletes itself when it closes.
 #pragma once
 
+#include "nodecore/admin/bulk/files/file_scan.h"
 #include "nodecore/admin/bulk/importer.h"
-#include "nodecore/admin/bulk/layout_guess.h"
-#include "ui/flows/bulk/import_scan.h"
+#include "ui/flows/bulk/import_choices.h"
 
 #include <QDialog>
 
-class QCheckBox;
 class QComboBox;
-class QFormLayout;
 class QLabel;
 class QTreeWidget;
 
@@ -25,30 +23,22 @@ public:
     // source: must outlive the prompt. REQUIRES: path is a regular file.
     ImportPrompt(ClusterSource& source, const QString& path, QWidget* parent);
 
-    RecordFormat format() const;
-    RecordColumns columns() const { return m_layout.columns(); }
+    ReadOptions options() const { return m_choices->options(); }
     OnConflict onConflict() const;
 
 private:
-    QFormLayout* buildChoices();
-    void guess();
-    void showColumns();
     void scan();
     void showPreview();
     QStringList arguments() const;
 
     ClusterSource& m_source;
-    QString m_path;
-    QByteArray m_beginning; // of the file
-    ColumnLayout m_layout;
-    std::unique_ptr<ImportScan> m_scan;
-    QComboBox* m_format;
-    QCheckBox* m_header;
-    QComboBox* m_key;
-    QComboBox* m_value;
+    std::unique_ptr<FileScan> m_scan;
+    QTimer m_turn; // one step of the scan in each turn of the event loop
+    ImportChoices* m_choices;
     QComboBox* m_onConflict;
     QTreeWidget* m_records;
     QLabel* m_count;
+    QLabel* m_notes;
     QLabel* m_problem;
     QPushButton* m_import;
 };

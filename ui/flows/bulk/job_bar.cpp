@@ -39,6 +39,8 @@ QString outcomeWords(const JobVerb& verb, const JobReport& report)
         words += tr(", then cancelled");
     else if (report.keptOldFile)
         words += tr(". The existing file is unchanged. Export to a new file to get the other keys.");
+    else if (!report.warning.isEmpty())
+        words += tr(". %1").arg(report.warning);
     return words;
 }
 

@@ -65,10 +65,12 @@ ExportJob::ExportJob(NodeClient& client, ChosenKeys keys, const QString& path, Q
     : KeyJob(parent)
     , m_path(path)
     , m_file(path)
-    , m_exporter(client.nodes(), recordFormatOfFile(path).value_or(RecordFormat::JsonLines),
-                 [this](const QByteArray& record) {
-                     return m_file.write(record) ? QString() : m_file.errorString();
-                 })
+    , m_writer(ExportForm::of(path).value_or(ExportForm()),
+               [this](const QByteArray& bytes) {
+                   return m_file.write(bytes) ? Result<void>()
+                                              : failure(ErrorCode::Unavailable, m_file.errorString());
+               })
+    , m_exporter(client.nodes(), [this](const Record& record) { return m_writer.write(record); })
     , m_keys(std::move(keys))
 {
     connect(&m_exporter, &KeyExporter::keyDone, this, &ExportJob::addMore);
@@ -79,9 +81,10 @@ ExportJob::ExportJob(NodeClient& client, ChosenKeys keys, const QString& path, Q
 
 void ExportJob::begin()
 {
-    if (m_file.open())
+    const Result<ExportForm> form = ExportForm::of(m_path);
+    if (form && m_file.open())
         return addMore();
-    m_report.problem = m_file.errorString();
+    m_report.problem = form ? m_file.errorString() : form.error().message;
     end();
 }
 
@@ -104,9 +107,11 @@ void ExportJob::finish()
     m_report.keptOldFile = triedAllKeys && m_report.failed > 0 && QFile::exists(m_path);
     if (!triedAllKeys || m_report.keptOldFile) {
         m_report.done = 0;
-    } else if (!m_file.commit()) {
+    } else if (const auto finished = m_writer.finish(); !finished || !m_file.commit()) {
         m_report.done = 0;
-        m_report.problem = m_file.errorString();
+        m_report.problem = finished ? m_file.errorString() : finished.error().message;
+    } else {
+        m_report.warning = m_writer.formulaWarning();
     }
     end();
 }
@@ -117,11 +122,11 @@ void ExportJob::cancel()
     addMore();
 }
 
-ImportJob::ImportJob(const QList<QUrl>& nodes, const ImportOptions& options, const QString& path,
-                     const RecordColumns& columns, std::optional<RecordFormat> format, QObject* parent)
+ImportJob::ImportJob(const QList<QUrl>& nodes, const ImportOptions& options, const ReadOptions& file,
+                     QObject* parent)
     : KeyJob(parent)
-    , m_file(path)
-    , m_feed(nodes, options, format ? format : recordFormatOfFile(path), columns)
+    , m_file(file.fileName)
+    , m_feed(nodes, options, file)
 {
     m_feed.setFileSize(m_file.size());
     // One piece is read in each turn of the event loop, so the window stays quick.
@@ -133,6 +138,9 @@ ImportJob::ImportJob(const QList<QUrl>& nodes, const ImportOptions& options, con
     });
     connect(&m_feed, &ImportFeed::finished, this, [this] {
         count();
+        m_report.warning = visibleText(m_feed.repeats().sentence());
+        if (const auto& refusal = m_feed.findings().refusal)
+            m_report.problem = visibleText(refusal->cause);
         end();
     });
     connect(&m_feed, &ImportFeed::recordFailed, this,
@@ -141,12 +149,8 @@ ImportJob::ImportJob(const QList<QUrl>& nodes, const ImportOptions& options, con
                                ? tr("line %1: %2").arg(line).arg(error.message)
                                : tr("line %1, %2: %3").arg(line).arg(visibleBytes(key), error.message));
             });
-    connect(&m_feed, &ImportFeed::unreadable, this, [this](ImportFeed::Unreadable, const QString& problem) {
-        m_report.problem = problem.isEmpty()
-                               ? tr("The first line shows no known format. Name the file .jsonl, "
-                                    ".csv or .tsv.")
-                               : problem;
-    });
+    connect(&m_feed, &ImportFeed::sortingFailed, this,
+            [this](const QString& problem) { m_report.problem = problem; });
 }
 
 void ImportJob::begin()
@@ -176,7 +180,7 @@ void ImportJob::readMore()
     if (m_file.error() == QFileDevice::NoError)
         return m_feed.end();
     m_report.problem = m_file.errorString();
-    m_feed.stopAt(); // end() would write the truncated last record
+    m_feed.breakOff();
 }
 
 void ImportJob::cancel()

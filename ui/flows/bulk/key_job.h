@@ -3,6 +3,7 @@
 // failed and why.
 #pragma once
 
+#include "nodecore/admin/bulk/files/record_writer.h"
 #include "nodecore/admin/bulk/import_feed.h"
 #include "nodecore/admin/bulk/key_exporter.h"
 #include "nodecore/admin/bulk/key_remover.h"
@@ -22,6 +23,7 @@ struct JobReport {
     double share = 0;     // of the work, 0 to 1
     QStringList failures; // the first of them: "cart:17: n2 does not answer"
     QString problem;      // why the job ended early; empty: it did not
+    QString warning;      // a sentence; may be empty
     bool isCancelled = false;
     bool keptOldFile = false; // an export with failed keys did not replace the existing file
 };
@@ -81,6 +83,7 @@ private:
 
     QString m_path;
     FileReplacement m_file;
+    RecordWriter m_writer;
     KeyExporter m_exporter;
     ChosenKeys m_keys;
 };
@@ -88,8 +91,7 @@ private:
 class ImportJob : public KeyJob {
     Q_OBJECT
 public:
-    ImportJob(const QList<QUrl>& nodes, const ImportOptions& options, const QString& path,
-              const RecordColumns& columns = {}, std::optional<RecordFormat> format = {},
+    ImportJob(const QList<QUrl>& nodes, const ImportOptions& options, const ReadOptions& file,
               QObject* parent = nullptr);
     void begin() override;
     void cancel() override;

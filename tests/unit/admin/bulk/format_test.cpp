@@ -9,6 +9,12 @@ using namespace ringmaster;
 
 namespace {
 
+struct RecordColumns {
+    bool header = false;
+    QString key;
+    QString value;
+};
+
 struct Outcome {
     QList<Record> records;
     QList<qint64> badLines;
@@ -22,11 +28,11 @@ struct Outcome {
     }
 };
 
-Outcome readAll(RecordFormat format, const QByteArray& bytes, qsizetype pieces,
-                const RecordColumns& columns = {})
+Outcome readAll(RecordFormat format, const QByteArray& bytes, qsizetype pieces, ReadOptions options = {})
 {
     Outcome outcome;
-    RecordReader reader(format, columns);
+    options.format = format;
+    RecordReader reader(options);
     const auto drain = [&] {
         while (auto record = reader.next()) {
             if (*record)
@@ -43,13 +49,15 @@ Outcome readAll(RecordFormat format, const QByteArray& bytes, qsizetype pieces,
     }
     reader.end();
     drain();
+    if (reader.findings().refusal)
+        outcome.problems.append(reader.findings().refusal->cause);
     return outcome;
 }
 
 } // namespace
 
 Q_DECLARE_METATYPE(ringmaster::RecordFormat)
-Q_DECLARE_METATYPE(ringmaster::RecordColumns)
+Q_DECLARE_METATYPE(RecordColumns)
 
 class RecordFormatTest : public QObject {
     Q_OBJECT
@@ -66,7 +74,6 @@ private Q_SLOTS:
     void aQuoteThatStaysOpenForLongTakesNoOtherLineAlong();
     void columnsAreChosen_data();
     void columnsAreChosen();
-    void utf16IsRefused();
 };
 
 void RecordFormatTest::recordsAreReadInPiecesOfAnySize_data()
@@ -133,7 +140,7 @@ void RecordFormatTest::aBadLineIsNamedAndTheNextIsRead_data()
     const QByteArray json("{\"key\":\"k\",\"value\":\"v\"}\n");
     QTest::newRow("no json") << RecordFormat::JsonLines << QByteArray("{key}\n") << json;
     QTest::newRow("no key") << RecordFormat::JsonLines << QByteArray("{\"value\":\"v\"}\n") << json;
-    QTest::newRow("no text") << RecordFormat::JsonLines << QByteArray("{\"key\":\"k\",\"value\":5}\n")
+    QTest::newRow("no text") << RecordFormat::JsonLines << QByteArray("{\"key\":\"k\",\"value\":null}\n")
                              << json;
     QTest::newRow("no value") << RecordFormat::JsonLines << QByteArray("{\"key\":\"k\"}\n") << json;
     QTest::newRow("no values") << RecordFormat::JsonLines << QByteArray("{\"key\":\"k\",\"values\":[]}\n")
@@ -182,7 +189,7 @@ void RecordFormatTest::whatIsWrittenIsReadBack()
         QVERIFY(written || format == RecordFormat::Tsv);
         if (!written)
             continue;
-        const Outcome outcome = readAll(format, *written, 3);
+        const Outcome outcome = readAll(format, *written, 3, {.isPlain = true});
         const bool isBlankCsv =
             format == RecordFormat::Csv && outcome.records.isEmpty() && outcome.badLines.isEmpty();
         QVERIFY2(!isBlankCsv && outcome.records == QList<Record>{record}, written->toHex().constData());
@@ -213,7 +220,7 @@ void RecordFormatTest::aBadLineTakesNoOtherAlong()
 // An open quote is followed to the limit; then the lines behind it are read one by one.
 void RecordFormatTest::aQuoteThatStaysOpenForLongTakesNoOtherLineAlong()
 {
-    const int lines = RecordReader::maxRecordBytes / 1024 + 10;
+    const int lines = maxRecordBytes / 1024 + 10;
     QByteArray file = "open,\"x\n";
     for (int i = 0; i < lines; ++i)
         file += "k" + QByteArray::number(i) + ',' + QByteArray(1024, 'v') + '\n';
@@ -246,16 +253,16 @@ void RecordFormatTest::columnsAreChosen_data()
     row("behind a byte order mark", {true, QStringLiteral("id"), QStringLiteral("name")},
         "\xef\xbb\xbfid,name\n1,nut\n", {"1", "nut"});
     row("three columns", {true, {}, {}}, three, {},
-        "the header has 3 columns, not two: choose the key's and the value's");
+        "It is unclear what key and value are: the header has 3 columns (id, name, price).");
     row("no such name", {true, QStringLiteral("colour"), {}}, three, {},
-        "the header has no column \"colour\"; its columns are id, name, price");
-    row("no such number", {true, QStringLiteral("4"), {}}, three, {}, "there is no column 4 of 3");
+        "There is no column \"colour\"; the first row has id, name, price.");
+    row("no such number", {true, QStringLiteral("4"), {}}, three, {}, "There is no column 4 of 3.");
     row("two of one name", {true, QStringLiteral("a"), QStringLiteral("b")}, "a,a,b\n1,2,3\n", {},
-        "the header has several columns \"a\"");
+        "The header has several columns \"a\".");
     row("a name without a header", {false, QStringLiteral("id"), {}}, three, {},
-        "column \"id\" is a name, but the file has no header");
+        "The column \"id\" is a name, but the file has no header.");
     row("one column twice", {true, QStringLiteral("name"), {}}, three, {},
-        "key and value cannot both be column 2");
+        "Key and value cannot both be column 2.");
 }
 
 void RecordFormatTest::columnsAreChosen()
@@ -264,34 +271,23 @@ void RecordFormatTest::columnsAreChosen()
     QFETCH(QByteArray, csv);
     for (const RecordFormat format : {RecordFormat::Csv, RecordFormat::Tsv}) {
         const QByteArray file = format == RecordFormat::Csv ? csv : QByteArray(csv).replace(',', '\t');
-        const Outcome outcome = readAll(format, file, 5, columns);
+        const Outcome outcome = readAll(
+            format, file, 5, {.hasHeader = columns.header, .key = columns.key, .value = columns.value});
         QTEST(outcome.flat(), "flat");
         QTEST(outcome.problems.value(outcome.problems.size() - 1), "problem");
     }
 }
 
-void RecordFormatTest::utf16IsRefused()
-{
-    for (const RecordFormat format : {RecordFormat::JsonLines, RecordFormat::Csv, RecordFormat::Tsv}) {
-        const QByteArray file("\xff\xfe"
-                              "a\0\t\0"
-                              "b\0\n\0",
-                              10);
-        const Outcome outcome = readAll(format, file + file, 3);
-        QCOMPARE(outcome.records.size(), 0);
-        QCOMPARE(outcome.problems, QStringList{QStringLiteral("the file is UTF-16; save it as UTF-8")});
-    }
-}
-
 void RecordFormatTest::aRecordThatNeverEndsIsNotKept()
 {
-    RecordReader reader(RecordFormat::Tsv);
+    RecordReader reader({.format = RecordFormat::Tsv});
     const QByteArray mebibyte(1024 * 1024, 'x');
     for (int i = 0; i < 40; ++i) {
         reader.feed(mebibyte);
         QVERIFY(!reader.next());
     }
     reader.feed("\nk\tv\n");
+    reader.pause();
     const auto bad = reader.next();
     QVERIFY(bad && !*bad);
     QCOMPARE(reader.line(), 1);

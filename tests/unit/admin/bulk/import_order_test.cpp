@@ -105,7 +105,7 @@ private Q_SLOTS:
         for (int line = 1; line <= 12'000; ++line)
             file += line == badLine ? bad : QByteArray::number(line) + "\tv\n";
         ImportFeed feed({QUrl(QStringLiteral("http://127.0.0.1:%1").arg(fixture.port()))}, {},
-                        RecordFormat::Tsv);
+                        {.format = RecordFormat::Tsv});
         connect(&feed, &ImportFeed::recordFailed, &feed, &ImportFeed::stopAt);
         const QSignalSpy failed(&feed, &ImportFeed::recordFailed);
         QSignalSpy finished(&feed, &ImportFeed::finished);

@@ -1,0 +1,106 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "nodecore/admin/bulk/files/json_text.h"
+
+#include "nodecore/base/json_document.h"
+#include "nodecore/protocol/json_writer.h"
+
+#include <QJsonArray>
+
+namespace ringmaster::jsontext {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+// Returns the position after the string that begins at `at`.
+qsizetype endOfString(QByteArrayView text, qsizetype at)
+{
+    for (++at; at < text.size() && text[at] != '"'; ++at)
+        at += text[at] == '\\' ? 1 : 0;
+    return std::min(at + 1, text.size());
+}
+
+} // namespace
+
+qsizetype Nesting::find(QByteArrayView text, Until until)
+{
+    for (; m_at < text.size(); ++m_at) {
+        const char c = text[m_at];
+        const bool closes = c == '}' || c == ']';
+        if (c == '"')
+            m_isInString = !m_isInString;
+        else if (m_isInString)
+            m_at += c == '\\' ? 1 : 0;
+        else if (c == '{' || c == '[')
+            ++m_depth;
+        else if (m_depth == 0 && (closes || c == ','))
+            return m_at;
+        else if (closes && --m_depth == 0 && until == Until::Closed)
+            return m_at + 1;
+    }
+    return -1;
+}
+
+Result<void> validate(QByteArrayView objectOrArray)
+{
+    QJsonParseError error;
+    QJsonDocument::fromJson(objectOrArray.toByteArray(), &error);
+    if (error.error != QJsonParseError::NoError)
+        return failure(ErrorCode::Malformed, u"invalid JSON (%1)"_s.arg(error.errorString()));
+    return {};
+}
+
+QList<QByteArrayView> itemsOf(QByteArrayView array)
+{
+    QList<QByteArrayView> items;
+    for (bool hasMore = !array.isEmpty(); hasMore; hasMore = array.startsWith(',')) {
+        array = array.sliced(1);
+        const qsizetype end = Nesting().find(array, Nesting::Until::Delimiter);
+        const QByteArrayView item = end < 0 ? array : array.first(end);
+        if (!item.trimmed().isEmpty())
+            items.append(item.trimmed());
+        array = array.sliced(item.size());
+    }
+    return items;
+}
+
+Members membersOf(QByteArrayView object)
+{
+    Members members;
+    for (const QByteArrayView item : itemsOf(object.startsWith('{') ? object : QByteArrayView())) {
+        const qsizetype end = endOfString(item, 0);
+        const QByteArrayView rest = item.sliced(end).trimmed();
+        if (rest.startsWith(':')) {
+            members.names.append(bytesOf(item.first(end)).value_or(QByteArray()));
+            members.values.append(rest.sliced(1).trimmed());
+        }
+    }
+    return members;
+}
+
+std::optional<QByteArray> bytesOf(QByteArrayView value)
+{
+    if (value.isEmpty() || value == "null")
+        return std::nullopt;
+    if (value.size() > 1 && value.startsWith('"')) {
+        if (!value.contains('\\'))
+            return value.sliced(1).chopped(1).toByteArray();
+        const QString text = documentFrom('[' + value.toByteArray() + ']').array().at(0).toString();
+        return text.isValidUtf16() ? std::optional(text.toUtf8()) : std::nullopt;
+    }
+    QByteArray compact;
+    for (qsizetype at = 0, end = 0; at < value.size(); at = end) {
+        end = value[at] == '"' ? endOfString(value, at) : at + 1;
+        compact.append(value.sliced(at, end - at).trimmed());
+    }
+    return compact;
+}
+
+QByteArray quoted(QByteArrayView utf8)
+{
+    JsonWriter json(utf8.size() + 2);
+    json.text(utf8);
+    return json.take();
+}
+
+} // namespace ringmaster::jsontext

@@ -1,0 +1,69 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "nodecore/admin/bulk/files/row_splitter.h"
+
+namespace ringmaster {
+
+using namespace Qt::StringLiterals;
+
+void RowSplitter::drop(PendingBytes& text, qsizetype count, const CsvDialect& dialect)
+{
+    const QByteArrayView bytes = text.view().first(count);
+    if (!dialect.endsAtReturn) {
+        m_line += std::ranges::count(bytes, '\n');
+    } else {
+        for (const char c : bytes) {
+            m_line += c == '\r' || (c == '\n' && !m_followsReturn) ? 1 : 0;
+            m_followsReturn = c == '\r';
+        }
+    }
+    text.drop(count);
+}
+
+void RowSplitter::skipEmptyLines(PendingBytes& text, const CsvDialect& dialect)
+{
+    const QByteArrayView bytes = text.view();
+    if (!m_failed)
+        drop(text, std::ranges::find_if(bytes, [&](char c) { return !dialect.endsLine(c); }) - bytes.begin(),
+             dialect);
+}
+
+bool RowSplitter::skipLine(PendingBytes& text, const CsvDialect& dialect)
+{
+    const QByteArrayView bytes = text.view();
+    const qsizetype end =
+        std::ranges::find_if(bytes, [&](char c) { return dialect.endsLine(c); }) - bytes.begin();
+    drop(text, std::min(end + 1, bytes.size()), dialect);
+    return end < bytes.size() || text.hasEnded();
+}
+
+std::optional<TableRow> RowSplitter::next(PendingBytes& text, const CsvDialect& dialect)
+{
+    if (m_failed)
+        return skipLine(text, dialect) ? std::exchange(m_failed, std::nullopt) : std::nullopt;
+    skipEmptyLines(text, dialect);
+    const QByteArrayView bytes = text.view().first(std::min(text.view().size(), maxRecordBytes));
+    if (bytes.isEmpty())
+        return std::nullopt;
+    CsvScanner& scanner = m_scanner ? *m_scanner : m_scanner.emplace(dialect);
+    m_scanned += scanner.take(bytes.sliced(m_scanned));
+    TableRow row{.line = m_line};
+    if (!scanner.isOver() && m_scanned == maxRecordBytes)
+        row.error = {ErrorCode::TooLarge,
+                     u"longer than %1 MiB, or a quote is not closed"_s.arg(maxRecordBytes >> 20)};
+    else if (!scanner.isOver() && !text.hasEnded())
+        return std::nullopt;
+    else if (scanner.end(); !scanner.problem().isEmpty())
+        row.error = {ErrorCode::Malformed, scanner.problem()};
+    else
+        row.cells = scanner.fields();
+    m_scanner.reset();
+    const qsizetype size = std::exchange(m_scanned, 0);
+    if (row.error) {
+        m_failed = row;
+        return next(text, dialect);
+    }
+    drop(text, size, dialect);
+    return row;
+}
+
+} // namespace ringmaster

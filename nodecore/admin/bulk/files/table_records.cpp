@@ -1,0 +1,77 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "nodecore/admin/bulk/files/table_records.h"
+
+#include "nodecore/admin/bulk/files/header_guess.h"
+#include "nodecore/admin/bulk/files/pending_bytes.h"
+
+namespace ringmaster {
+
+using namespace Qt::StringLiterals;
+
+std::optional<TableRow> TableRecords::nextFilledRow()
+{
+    for (;;) {
+        std::optional<TableRow> row = m_rows->next();
+        if (!row || (row->line > m_options.skippedLines && (row->error || row->filledCells() > 0)))
+            return row;
+    }
+}
+
+std::optional<TableLayout> TableRecords::findLayout()
+{
+    constexpr qsizetype enoughRows = 50;
+    while (m_held.size() < enoughRows && m_heldBytes < PendingBytes::sampleBytes) {
+        const std::optional<TableRow> row = nextFilledRow();
+        if (!row && (m_rows->isWorthWaiting() || m_held.isEmpty() || m_findings.refusal))
+            return std::nullopt;
+        if (!row)
+            break;
+        m_held.append(*row);
+        m_heldBytes += row->cells.join().size();
+        if (m_findings.format == RecordFormat::Xlsx)
+            m_sheetWidth = std::max({m_sheetWidth, row->cells.size(), qsizetype{2}});
+    }
+    if (m_sheetWidth > 0 &&
+        std::ranges::all_of(m_held, [](const TableRow& row) { return row.cells.size() == 1; }))
+        return m_findings.refuse(u"The sheet has only one column."_s);
+    for (TableRow& row : m_held)
+        row.cells.resize(std::max(row.cells.size(), m_sheetWidth));
+    m_options.isPlain = m_options.isPlain || m_rows->isPlain();
+    const qsizetype header = findHeader(m_held, m_options, m_findings);
+    m_held.remove(0, std::max<qsizetype>(header, 0));
+    m_findings.hasHeader = header >= 0;
+    m_findings.firstRow = m_held.first().cells;
+    if (header > 0)
+        m_findings.note(
+            u"Line %1 is the header; the lines above it are left out."_s.arg(m_held.first().line));
+    else if (header == 0 && !m_options.hasHeader)
+        m_findings.note(u"Line %1 is the header."_s.arg(m_held.first().line));
+    std::optional<TableLayout> layout = TableLayout::of(m_held, m_options, m_findings);
+    m_held.remove(0, header >= 0 ? 1 : 0);
+    return layout;
+}
+
+std::optional<Result<Record>> TableRecords::next()
+{
+    if (!m_layout)
+        m_layout = findLayout();
+    if (!m_layout)
+        return std::nullopt;
+    std::optional<TableRow> row = m_held.isEmpty() ? nextFilledRow() : m_held.takeFirst();
+    if (!row)
+        return std::nullopt;
+    m_line = row->line;
+    if (row->error)
+        return tl::make_unexpected(*row->error);
+    if (row->cells.size() < m_sheetWidth)
+        row->cells.resize(m_sheetWidth);
+    Result<Record> record = m_layout->recordOf(row->cells);
+    const QByteArray key = record ? record->key : QByteArray();
+    if (key.startsWith(' ') || key.endsWith(' '))
+        m_findings.note(u"Some keys begin or end with a space, which is kept."_s);
+    if (key == "Total" || key == "TOTAL" || key == "Grand Total")
+        m_findings.note(u"A row of totals is taken as a record."_s);
+    return record;
+}
+
+} // namespace ringmaster

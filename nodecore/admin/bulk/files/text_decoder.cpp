@@ -1,0 +1,138 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "nodecore/admin/bulk/files/text_decoder.h"
+
+#include "nodecore/admin/bulk/files/encoding_guess.h"
+#include "nodecore/admin/bulk/files/packing.h"
+#include "nodecore/base/utf8.h"
+
+#include <cerrno>
+
+namespace ringmaster {
+
+using namespace Qt::StringLiterals;
+
+bool TextDecoder::step(PendingBytes& from, PendingBytes& to)
+{
+    if (from.view().isEmpty())
+        return false;
+    switch (m_state) {
+    case State::AtStart:
+        return start(from);
+    case State::Undecided:
+        return passUtf8(from, to);
+    case State::Converting:
+        return convert(from, to);
+    case State::Passing:
+        break;
+    }
+    to.append(from.view());
+    from.drop(from.view().size());
+    return true;
+}
+
+bool TextDecoder::start(PendingBytes& from)
+{
+    const auto sample = from.sample();
+    if (!sample)
+        return false;
+    const bool isMarked = m_options.isPlain || sample->contains(plainMark);
+    m_state = State::Passing;
+    if (const QString problem = foreignFileProblem(*sample); !isMarked && !problem.isEmpty())
+        m_findings.refuse(problem);
+    else if (m_options.encoding == u"bytes")
+        m_findings.encoding = m_options.encoding;
+    else if (!m_options.encoding.isEmpty())
+        convertFrom(m_options.encoding);
+    else if (isMarked || sample->startsWith(utf8ByteOrderMark))
+        return true;
+    else if (const QString wide = wideEncodingOf(*sample); !wide.isEmpty())
+        convertFrom(wide);
+    else
+        m_state = State::Undecided;
+    return true;
+}
+
+// Passes whole lines. Of a line that is longer than a sample, it passes whole characters.
+bool TextDecoder::passUtf8(PendingBytes& from, PendingBytes& to)
+{
+    for (bool hasPassed = false;; hasPassed = true) {
+        const QByteArrayView all = from.view();
+        QByteArrayView line = all.first(std::min(all.size(), PendingBytes::sampleBytes));
+        if (const qsizetype end = line.indexOf('\n'); end >= 0) {
+            line.truncate(end + 1);
+        } else if (all.size() > line.size()) {
+            for (int i = 0; i < 3 && (all[line.size()] & 0xc0) == 0x80; ++i)
+                line.chop(1);
+        } else if (!from.hasEnded() || line.isEmpty()) {
+            return hasPassed;
+        }
+        if (line == plainMark) {
+            m_state = State::Passing;
+            return true;
+        }
+        if (!line.isValidUtf8())
+            return hasPassed || decide(from);
+        m_hasSeenUtf8 = m_hasSeenUtf8 || !isAsciiOnly(line);
+        m_line += line.endsWith('\n') ? 1 : 0;
+        to.append(line);
+        from.drop(line.size());
+    }
+}
+
+bool TextDecoder::decide(const PendingBytes& from)
+{
+    const auto sample = from.sample();
+    if (!sample)
+        return false;
+    switch (sample->contains(plainMark) ? NonUtf8::Bytes : kindOfNonUtf8(*sample, m_hasSeenUtf8)) {
+    case NonUtf8::Bytes:
+        m_state = State::Passing;
+        m_findings.encoding = u"bytes"_s;
+        m_findings.note(
+            u"Line %1 has bytes that are no text in UTF-8. They are not converted."_s.arg(m_line));
+        break;
+    case NonUtf8::Windows1252:
+        convertFrom(u"Windows-1252"_s);
+        m_findings.note(u"The encoding is not UTF-8; the text is converted from Windows-1252."_s);
+        break;
+    case NonUtf8::OtherText:
+        m_findings.refuse(
+            u"Line %1 is not UTF-8, and the file's encoding is unclear or mixed."_s.arg(m_line),
+            u"--encoding, such as windows-1252, windows-1251 or shift_jis; \"bytes\" converts nothing"_s);
+    }
+    return true;
+}
+
+void TextDecoder::convertFrom(const QString& encoding)
+{
+    iconv_t converter = iconv_open("UTF-8", encoding.toLatin1());
+    if (reinterpret_cast<intptr_t>(converter) == -1) {
+        m_findings.refuse(u"There is no encoding \"%1\"; \"iconv --list\" names them."_s.arg(encoding));
+        return;
+    }
+    m_converter.reset(converter);
+    m_findings.encoding = encoding;
+    m_state = State::Converting;
+}
+
+bool TextDecoder::convert(PendingBytes& from, PendingBytes& to)
+{
+    QByteArray text(PendingBytes::sampleBytes, Qt::Uninitialized);
+    char* in = const_cast<char*>(from.view().data());
+    char* out = text.data();
+    auto inLeft = static_cast<size_t>(from.view().size());
+    auto outLeft = static_cast<size_t>(text.size());
+    const bool isInvalid =
+        iconv(m_converter.get(), &in, &inLeft, &out, &outLeft) == SIZE_MAX && errno == EILSEQ;
+    const qsizetype taken = in - from.view().data();
+    from.drop(taken);
+    text.truncate(out - text.data());
+    m_line += text.count('\n');
+    to.append(text);
+    if (taken == 0 && (isInvalid || from.hasEnded()))
+        m_findings.refuse(u"Line %1 is not valid in the encoding %2."_s.arg(m_line).arg(m_findings.encoding),
+                          u"--encoding"_s);
+    return taken > 0;
+}
+
+} // namespace ringmaster

@@ -1,0 +1,42 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Converts a file to UTF-8, and lets bytes that are no text pass unchanged. ASCII says nothing of the
+// encoding, so the decision waits for the first line that is not UTF-8.
+#pragma once
+
+#include "nodecore/admin/bulk/files/pending_bytes.h"
+#include "nodecore/admin/bulk/files/read_options.h"
+
+#include <iconv.h>
+#include <memory>
+
+namespace ringmaster {
+
+class TextDecoder {
+public:
+    // Both must outlive the decoder.
+    TextDecoder(const ReadOptions& options, FileFindings& findings)
+        : m_options(options)
+        , m_findings(findings)
+    {}
+
+    // Moves some bytes. Returns false if nothing can be done before more come.
+    bool step(PendingBytes& from, PendingBytes& to);
+
+private:
+    enum class State { AtStart, Undecided, Passing, Converting };
+
+    bool start(PendingBytes& from);
+    bool passUtf8(PendingBytes& from, PendingBytes& to);
+    bool decide(const PendingBytes& from);
+    void convertFrom(const QString& encoding);
+    bool convert(PendingBytes& from, PendingBytes& to);
+
+    const ReadOptions& m_options;
+    FileFindings& m_findings;
+    State m_state = State::AtStart;
+    bool m_hasSeenUtf8 = false;
+    qint64 m_line = 1;
+    std::unique_ptr<void, int (*)(iconv_t)> m_converter{nullptr, iconv_close};
+};
+
+} // namespace ringmaster

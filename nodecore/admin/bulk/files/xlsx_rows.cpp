@@ -1,0 +1,235 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "nodecore/admin/bulk/files/xlsx_rows.h"
+
+#include "nodecore/admin/bulk/files/column_names.h"
+#include "nodecore/admin/bulk/files/packing.h"
+#include "nodecore/admin/bulk/files/scratch_file.h"
+#include "nodecore/admin/bulk/files/xlsx_cell.h"
+#include "nodecore/admin/bulk/files/xlsx_part.h"
+
+#include <unistd.h>
+
+namespace ringmaster {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr qsizetype mostSheetColumns = 16'384;
+constexpr qsizetype mostWorkbookEntries = 100'000; // sheets, formats, styles
+
+class SharedStrings {
+public:
+    bool load(XlsxPart& part)
+    {
+        for (qint64 end = 0; m_ends.append({reinterpret_cast<const char*>(&end), sizeof end});) {
+            if (!part.find(u"si"))
+                return m_ends.flush() && (end == 0 || m_texts.flush());
+            const QByteArray text = unescapedCellText(part.richText()).toUtf8();
+            if (!m_texts.append(text))
+                break;
+            end += text.size();
+        }
+        return false;
+    }
+
+    std::optional<QByteArray> at(uint index) const
+    {
+        qint64 range[2] = {};
+        if (::pread(m_ends.handle(), range, sizeof range, static_cast<off_t>(index * sizeof(qint64))) !=
+            sizeof range)
+            return std::nullopt;
+        QByteArray text(range[1] - range[0], Qt::Uninitialized);
+        return ::pread(m_texts.handle(), text.data(), text.size(), range[0]) == text.size()
+                   ? std::optional(text)
+                   : std::nullopt;
+    }
+
+private:
+    ScratchFile m_texts;
+    ScratchFile m_ends;
+};
+
+// "AB12" is 27; -1 without letters.
+qsizetype columnOfReference(const QString& reference)
+{
+    qsizetype number = 0;
+    for (const QChar c : reference.left(4)) {
+        if (c >= u'A' && c <= u'Z')
+            number = number * 26 + c.unicode() - 'A' + 1;
+    }
+    return number - 1;
+}
+
+class WorkbookRows final : public RowSource {
+public:
+    WorkbookRows(ZipArchive archive, const QString& sheet, FileFindings& findings)
+        : m_archive(std::move(archive))
+        , m_findings(findings)
+    {
+        readRelations();
+        m_sheet = std::make_unique<XlsxPart>(*m_archive, pathOfSheet(sheet), findings);
+        if (!m_sheet->exists())
+            findings.refuse(
+                u"The file is a zip archive, but no xlsx workbook with cells. Unpack it, or save it as xlsx or CSV."_s);
+        readStyles();
+        if (XlsxPart strings(*m_archive, m_paths.value(u"sharedStrings"_s), findings);
+            !m_strings.load(strings))
+            findings.refuse(ScratchFile::problem());
+    }
+
+    bool isWorthWaiting() const override { return false; }
+
+    std::optional<TableRow> next() override
+    {
+        if (!m_sheet->find(u"row"))
+            return std::nullopt;
+        m_line = std::max<qint64>(m_line + 1, m_sheet->attribute(u"r").toInt());
+        TableRow row{.line = m_line};
+        for (qsizetype column = 0, bytes = 0; m_sheet->xml().readNextStartElement(); ++column) {
+            column = std::max(column, columnOfReference(m_sheet->attribute(u"r")));
+            const std::optional<QByteArray> cell = readCell();
+            bytes += cell ? cell->size() : 0;
+            if (column >= mostSheetColumns || bytes > maxRecordBytes)
+                return m_findings.refuse(u"Row %1 is too large."_s.arg(m_line));
+            if (!cell) {
+                row.error = {ErrorCode::Malformed,
+                             u"column %1 has no stored value, like a formula that was never calculated"_s.arg(
+                                 column + 1)};
+            } else if (!cell->isEmpty()) {
+                row.cells.resize(column);
+                row.cells.append(*cell);
+            }
+        }
+        return m_sheet->xml().hasError() ? next() : row;
+    }
+
+private:
+    void readRelations()
+    {
+        XlsxPart part(*m_archive, u"xl/_rels/workbook.xml.rels"_s, m_findings);
+        while (m_paths.size() < mostWorkbookEntries && part.find(u"Relationship")) {
+            const QString target = part.attribute(u"Target");
+            const QString type = part.attribute(u"Type").section(u'/', -1);
+            m_paths[type == u"worksheet" ? part.attribute(u"Id") : type] =
+                QDir::cleanPath(target.startsWith(u'/') ? target.sliced(1) : u"xl/"_s + target);
+        }
+    }
+
+    // An empty sheet has none, and neither has one with a column of remarks.
+    bool hasTable(const QString& path)
+    {
+        XlsxPart sheet(*m_archive, path, m_findings);
+        for (int cell = 0; cell < 100 && sheet.find(u"c"); ++cell) {
+            if (columnOfReference(sheet.attribute(u"r")) != 0)
+                return true;
+        }
+        return false;
+    }
+
+    QString pathOfSheet(const QString& wanted)
+    {
+        constexpr qsizetype mostSheets = 1000;
+        QByteArrayList names;
+        QStringList paths;
+        QStringList filled;
+        for (XlsxPart part(*m_archive, u"xl/workbook.xml"_s, m_findings);
+             names.size() < mostSheets && part.find();) {
+            if (const QString flag = part.attribute(u"date1904"); flag == u"1" || flag == u"true")
+                m_dates = DateSystem::From1904;
+            const QString path = m_paths.value(part.attribute(u"id"));
+            if (part.xml().name() != u"sheet" || paths.contains(path))
+                continue;
+            m_findings.sheets.append(part.attribute(u"name"));
+            names.append(m_findings.sheets.last().toUtf8());
+            paths.append(path);
+            if (!part.attribute(u"state").endsWith(u"hidden", Qt::CaseInsensitive) && hasTable(path))
+                filled.append(path);
+        }
+        const qsizetype named = columnNamed(names, {wanted});
+        const QString path = wanted.isEmpty()
+                                 ? filled.value(0, paths.value(0))
+                                 : paths.value(named >= 0 ? named : qsizetype{wanted.toInt()} - 1);
+        if (wanted.isEmpty() && names.size() > 1)
+            m_findings.note(u"Of the sheets %1, only %2 is read."_s.arg(
+                nameList(names), nameList({names.value(paths.indexOf(path))})));
+        if (!wanted.isEmpty() && path.isEmpty())
+            m_findings.refuse(u"The workbook has the sheets %1."_s.arg(nameList(names)), u"--sheet"_s);
+        return path;
+    }
+
+    void readStyles()
+    {
+        QHash<int, NumberKind> custom;
+        XlsxPart part(*m_archive, m_paths.value(u"styles"_s), m_findings);
+        while (part.find() && part.xml().name() != u"cellXfs") {
+            if (part.xml().name() == u"numFmt" && custom.size() < mostWorkbookEntries)
+                custom[part.attribute(u"numFmtId").toInt()] = kindOfFormat(part.attribute(u"formatCode"));
+        }
+        for (; part.exists() && part.xml().readNextStartElement(); part.xml().skipCurrentElement()) {
+            const int id = part.attribute(u"numFmtId").toInt();
+            m_styles.append(custom.value(id, kindOfBuiltInFormat(id)));
+        }
+    }
+
+    std::optional<QByteArray> readCell()
+    {
+        QXmlStreamReader& xml = m_sheet->xml();
+        const QString type = m_sheet->attribute(u"t");
+        const NumberKind kind = m_styles.value(m_sheet->attribute(u"s").toInt());
+        QString stored;
+        bool hasFormula = false;
+        while (xml.readNextStartElement()) {
+            hasFormula = hasFormula || xml.name() == u"f";
+            if (xml.name() == u"v" || xml.name() == u"is")
+                stored = xml.name() == u"v" ? xml.readElementText() : m_sheet->richText();
+            else
+                xml.skipCurrentElement();
+        }
+        if (stored.isEmpty())
+            return hasFormula && type != u"str" ? std::nullopt : std::optional(QByteArray());
+        if (type == u"s")
+            return m_strings.at(stored.toUInt());
+        if (type == u"b")
+            return stored == u"0" || stored == u"false" ? "FALSE" : "TRUE";
+        return (type.isEmpty() || type == u"n" ? textOfNumber(stored, kind, m_dates)
+                                               : unescapedCellText(stored))
+            .toUtf8();
+    }
+
+    ZipArchive m_archive;
+    FileFindings& m_findings;
+    QHash<QString, QString> m_paths; // of sheets by their id, and of other parts by their type
+    DateSystem m_dates = DateSystem::From1900;
+    QList<NumberKind> m_styles;
+    SharedStrings m_strings;
+    std::unique_ptr<XlsxPart> m_sheet;
+    qint64 m_line = 0;
+};
+
+} // namespace
+
+std::unique_ptr<RowSource> openWorkbook(QFile& file, const QString& sheet, FileFindings& findings)
+{
+    const auto packed = static_cast<quint64>(file.size());
+    const int descriptor = ::dup(file.handle());
+    ZipArchive archive(zip_fdopen(descriptor, 0, nullptr), zip_discard);
+    if (!archive) {
+        ::close(descriptor);
+        findings.refuse(u"The file begins like a workbook or a zip archive, but is damaged or cut short."_s);
+        return nullptr;
+    }
+    quint64 unpacked = 0;
+    zip_stat_t entry;
+    for (zip_uint64_t index = 0; zip_stat_index(archive.get(), index, 0, &entry) == 0; ++index) {
+        unpacked = std::max<quint64>(unpacked + entry.size, entry.size);
+        if (const auto fits = checkUnpackedSize(packed, unpacked); !fits) {
+            findings.refuse(fits.error().message);
+            return nullptr;
+        }
+    }
+    auto rows = std::make_unique<WorkbookRows>(std::move(archive), sheet, findings);
+    return findings.refusal ? nullptr : std::move(rows);
+}
+
+} // namespace ringmaster

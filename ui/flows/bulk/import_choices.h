@@ -1,0 +1,48 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The controls that overrule what an import detects in a file. Shows only those that apply to its format.
+#pragma once
+
+#include "nodecore/admin/bulk/files/read_options.h"
+
+#include <QWidget>
+
+class QComboBox;
+class QFormLayout;
+class QSpinBox;
+
+namespace ringmaster {
+
+class ImportChoices : public QWidget {
+    Q_OBJECT
+public:
+    ImportChoices(QString path, QWidget* parent);
+
+    ReadOptions options() const;
+    QStringList arguments() const; // the same for ringctl import
+    void showFindings(const FileFindings& findings);
+
+Q_SIGNALS:
+    void changed();
+
+private:
+    using Items = QList<std::pair<QString, QString>>; // the label, and the value of ringctl's option
+    QComboBox* addChoice(QFormLayout* form, const QString& label, const QString& name,
+                         const Items& items = {});
+    static void offer(QComboBox* box, const Items& items, const QString& detected = {});
+
+    QString m_path;
+    QFormLayout* m_file;
+    QFormLayout* m_table;
+    QComboBox* m_format;
+    QComboBox* m_encoding;
+    QComboBox* m_separator;
+    QComboBox* m_quotes;
+    QComboBox* m_sheet;
+    QComboBox* m_header;
+    QComboBox* m_key;
+    QComboBox* m_value;
+    QComboBox* m_ttl;
+    QSpinBox* m_skipped;
+};
+
+} // namespace ringmaster
