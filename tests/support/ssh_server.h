@@ -99,11 +99,13 @@ private:
         write(known, hostKey.isEmpty() ? QByteArray()
                                        : "[127.0.0.1]:" + QByteArray::number(m_port) + ' ' +
                                              read(hostKey + QStringLiteral(".pub")));
-        write(config, QStringLiteral("Host %1\n  HostName 127.0.0.1\n  Port %2\n  IdentityFile %3\n"
-                                     "  IdentitiesOnly yes\n  IdentityAgent none\n  UserKnownHostsFile %4\n"
-                                     "  GlobalKnownHostsFile none\n")
-                          .arg(name(), QString::number(m_port), path(identity), path(known))
-                          .toUtf8());
+        write(config,
+              QStringLiteral(
+                  "Host %1\n  RemoteCommand tmux attach\n  HostName 127.0.0.1\n  Port %2\n  IdentityFile %3\n"
+                  "  IdentitiesOnly yes\n  IdentityAgent none\n  UserKnownHostsFile %4\n"
+                  "  GlobalKnownHostsFile none\n")
+                  .arg(name(), QString::number(m_port), path(identity), path(known))
+                  .toUtf8());
         return {QStringLiteral("ssh"), {QStringLiteral("-F"), path(config)}};
     }
 

@@ -1,0 +1,38 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The base of tests that use the programs as people do, in a sandbox."""
+
+import os
+import sys
+import unittest
+from pathlib import Path
+
+ROOT = Path(__file__).resolve().parents[3]
+sys.path.append(str(ROOT / "tests/compat"))
+from processes import Node, Sandbox, found, wait_for  # noqa: E402
+
+__all__ = ["ROOT", "Node", "Usage", "found", "wait_for"]
+
+
+class Usage(unittest.TestCase):
+    def setUp(self):
+        self.box = self.enterContext(Sandbox(Path(os.environ["RINGMASTER_BIN_DIR"])))
+        self.box.environment["PATH"] += ":/usr/sbin"
+
+    def save(self, name, content):
+        path = self.box.folder / name
+        path.write_bytes(content if isinstance(content, bytes) else content.encode())
+        return path
+
+    def serve(self, *options, name="n1"):
+        node = Node(self.box, name, ["--replicas", 1, "--first-start", *options])
+        found([node])
+        self.box.environment["RINGCTL_URL"] = node.url
+        return node
+
+    def said(self, code, *arguments, program="ringctl", **environment):
+        done = self.box.run(program, *arguments, environment=environment)
+        self.assertEqual(done.returncode, code, done.stdout + done.stderr)
+        return done.stdout + done.stderr
+
+    def await_text(self, path, text):
+        wait_for(f"{path.name} says {text}", lambda: text in path.read_text(errors="replace"))
