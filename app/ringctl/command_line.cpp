@@ -132,8 +132,13 @@ QString repeatedOption(const Command& command, const QCommandLineParser& parser)
     for (const QCommandLineOption& option : optionsOf(command)) {
         QStringList values = option.valueName().isEmpty() ? QStringList() : parser.values(option);
         values.removeDuplicates();
-        if (values.size() > 1 && !command.repeatable.contains(option.names().last()))
-            return u"--%1 is given twice, and takes only one value."_s.arg(option.names().last());
+        const QString name = u"--"_s + option.names().last();
+        if (values.size() < 2 || command.repeatable.contains(option.names().last()))
+            continue;
+        if (!isCommonOptionWithValue(name))
+            return name + u" is given twice, and takes only one value."_s;
+        // A wrapper script names the cluster and the user, and its caller may overrule them.
+        note(u"ringctl: warning: %1 is given twice; only the last one counts."_s.arg(name));
     }
     return {};
 }

@@ -119,7 +119,9 @@ bool RecordReader::Stages::chooseSource()
     auto sample = text.sample();
     if (!sample)
         return false;
-    options.isPlain = options.isPlain || sample->contains(plainMark);
+    if (sample->contains(plainMark) && !std::exchange(options.isPlain, true))
+        findings.note(
+            u"A line with only a byte order mark turns the detection of separator and header off."_s);
     if (sample->startsWith(utf8ByteOrderMark)) {
         sample = sample->sliced(utf8ByteOrderMark.size());
         text.drop(utf8ByteOrderMark.size());

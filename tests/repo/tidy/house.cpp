@@ -189,6 +189,8 @@ const QList<Agreement>& agreements()
              QStringLiteral("receivers of metrics and of the log have addresses")},
             {QStringLiteral("nodecore/server/kafka"), QStringLiteral("nodecore/io/stream"),
              QStringLiteral("brokers have addresses")},
+            {QStringLiteral("nodecore/server/telemetry"), QStringLiteral("nodecore/io/tls"),
+             QStringLiteral("a syslog server may have an intermediate authority")},
             {QStringLiteral("nodecore/io/httpclient"), QStringLiteral("nodecore/io/tls"),
              QStringLiteral("clients read the same files as nodes")},
             {QStringLiteral("nodecore/server/api"), QStringLiteral("nodecore/server/web"),

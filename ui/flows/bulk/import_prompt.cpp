@@ -124,7 +124,8 @@ void ImportPrompt::showPreview()
     if (preview.badLines > 0)
         words.append(tr("%1 cannot be read").arg(counted(preview.badLines, tr("line"), tr("lines"))));
     const FileFindings& findings = m_scan->findings();
-    const QString form = findings.format ? tr("Read as %1. ").arg(formOf(findings)) : QString();
+    const QString form =
+        findings.format && findings.notes.isEmpty() ? tr("Read as %1. ").arg(formOf(findings)) : QString();
     m_notes->setText(visibleText(form + notesOn(findings, preview.repeats).join(u' ')));
     m_count->setText(words.join(u" · "_s));
     const auto forbidden = std::ranges::find_if(preview.records, [this](const Record& record) {

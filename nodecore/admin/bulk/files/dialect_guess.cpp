@@ -69,7 +69,8 @@ Trial trialWith(char separator, const TextSample& sample, const ReadOptions& opt
     const Trial trimmed = trialOf(sample, spaced);
     const bool hasSpaces =
         std::ranges::all_of(best.rows, [](const QByteArrayList& row) { return row[1].startsWith(' '); });
-    return hasSpaces && trimmed.rows.size() > 1 && trimmed.share >= best.share ? trimmed : best;
+    return hasSpaces && !options.separator && trimmed.rows.size() > 1 && trimmed.share >= best.share ? trimmed
+                                                                                                     : best;
 }
 
 // True if commas stand only in numbers, and before spaces, as in "4,20" and "nuts, mixed".
@@ -83,6 +84,13 @@ bool hasCommasOnlyInText(QByteArrayView bytes)
 std::optional<bool> isBetter(const Trial& other, const Trial& best, const TextSample& sample)
 {
     const char separator = other.dialect.separator;
+    // A title or one odd row must not let the comma of "P-1;4,20" win.
+    const auto cutNumbers = std::ranges::count_if(best.rows, [separator](const QByteArrayList& row) {
+        return row[0].contains(separator) && QChar::isDigit(row[0].back()) && !row[1].isEmpty() &&
+               QChar::isDigit(row[1].front());
+    });
+    if (best.dialect.separator == ',' && cutNumbers * 2 > best.rows.size())
+        return separator == '|' ? std::nullopt : std::optional(true);
     if (best.rows.isEmpty() || other.share < best.share)
         return other.share > best.share;
     const bool isCommaText = best.dialect.separator == ',' && hasCommasOnlyInText(sample.bytes);

@@ -64,20 +64,24 @@ HeaderOdds oddsOfFirst(Rows rows)
         return HeaderOdds::Certain;
     if (rows.front().filledCells() < 2 || std::ranges::count_if(cells, isWords) * 3 < cells.size() * 2)
         return HeaderOdds::None;
-    int names = 0;
+    const bool hasLikeRows = std::ranges::any_of(
+        rows.subspan(1), [&](const TableRow& row) { return row.cells.size() == cells.size(); });
+    QSet<QString> usual; // "title,Title" is a translation
     int shapes = 0;
     bool isAboveNumbers = false;
     for (qsizetype column = 0; column < cells.size(); ++column) {
         const auto allBelow = [&](auto test) {
-            return rows.size() > 1 && !cells[column].isEmpty() && isWords(cells[column]) &&
+            return hasLikeRows && !cells[column].isEmpty() && isWords(cells[column]) &&
                    std::ranges::all_of(rows.subspan(1), [&](const TableRow& row) {
                        return row.cells.size() != cells.size() || test(row.cells[column]);
                    });
         };
-        names += isUsualName(cells[column]) ? 1 : 0;
+        if (isUsualName(cells[column]))
+            usual.insert(plainName(cells[column]));
         shapes += allBelow(std::not_fn(isWords)) ? 1 : 0;
         isAboveNumbers = isAboveNumbers || allBelow(isNumberOrJson);
     }
+    const qsizetype names = usual.size();
     // "name,Ann" above "age,30" is a record, so one usual name needs more beside it.
     if (names >= 2 || (2 * names + shapes >= 3 && (shapes >= 2 || cells.size() > 2)))
         return HeaderOdds::Certain;
@@ -86,11 +90,12 @@ HeaderOdds oddsOfFirst(Rows rows)
     return names > 0 || (shapes > 0 && rows.size() > 2) ? HeaderOdds::Slight : HeaderOdds::None;
 }
 
-// True if the rows above this one stand apart: by their width, by having one cell, or by a blank line.
+// True if the rows above this one stand apart: by their width, by having one cell, or, above "key,value", by
+// a blank line.
 bool followsTitles(Rows rows, size_t at)
 {
     const TableRow& last = rows[at - 1];
-    return rows[at].line > last.line + 1 + last.cells.join().count('\n') ||
+    return (namesKeyAndValue(rows[at]) && rows[at].line > last.line + 1 + last.cells.join().count('\n')) ||
            std::ranges::all_of(rows.first(at), [&](const TableRow& row) {
                return row.cells.size() != rows[at].cells.size() || row.filledCells() < rows[at].filledCells();
            });

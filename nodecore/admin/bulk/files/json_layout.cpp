@@ -78,7 +78,8 @@ void JsonLayout::place(const QByteArrayList& names, bool isItem)
          ++at) {
         if (m_key.contains(at) || at == m_value)
             continue;
-        if (m_ttl < 0 && m_options.ttl.isEmpty() && !m_options.rowAsJson && namesExpiry(names[at]))
+        if (m_ttl < 0 && m_options.ttl.isEmpty() && !m_options.rowAsJson && !isChosen &&
+            namesExpiry(names[at]))
             m_ttl = at;
         if (at == m_ttl && names[at] != "ttl_s")
             m_findings.note(u"The values expire as the field %1 says."_s.arg(nameList({names[at]})));

@@ -74,6 +74,14 @@ void TableLayout::chooseKeyAndValue(const QList<qsizetype>& filled, const ReadOp
         m_key = {isPair && m_value == first ? second : first};
     if (m_value < 0 && !options.rowAsJson)
         m_value = isPair && m_key.contains(second) ? first : second;
+    // With --header, a column that is not chosen is the first or the second, but its name may say otherwise.
+    const bool namesDisagree =
+        (options.key.isEmpty() && m_key.first() != 0) || (options.value.isEmpty() && m_value > 1);
+    if (options.hasHeader == true && isChosen && !options.rowAsJson && namesDisagree && !isPair)
+        findings.refuse(u"The names and the places of the columns suggest different keys or values."_s,
+                        u"--key-column and --value-column"_s);
+    else if (!isChosen && m_key.first() != 0)
+        findings.note(u"The keys are in column %1."_s.arg(m_key.first() + 1));
     if (m_key.contains(m_value))
         findings.refuse(u"Key and value cannot both be column %1."_s.arg(m_value + 1), u"--value-column"_s);
     if (m_value >= m_width)

@@ -66,6 +66,8 @@ bool TextDecoder::passUtf8(PendingBytes& from, PendingBytes& to)
         } else if (!from.hasEnded() || line.isEmpty()) {
             return hasPassed;
         }
+        if (m_converter && !isAsciiOnly(line))
+            return hasPassed || convertGuessedLine(from, line, to);
         if (line == plainMark) {
             m_state = State::Passing;
             return true;
@@ -77,6 +79,19 @@ bool TextDecoder::passUtf8(PendingBytes& from, PendingBytes& to)
         to.append(line);
         from.drop(line.size());
     }
+}
+
+bool TextDecoder::convertGuessedLine(PendingBytes& from, QByteArrayView line, PendingBytes& to)
+{
+    if (line.isValidUtf8() || line.contains('\0'))
+        m_findings.refuse(u"Line %1 is in another encoding than the lines before it."_s.arg(m_line),
+                          u"--encoding"_s);
+    PendingBytes one;
+    one.append(line);
+    from.drop(line.size());
+    while (convert(one, to)) {
+    }
+    return true;
 }
 
 bool TextDecoder::decide(const PendingBytes& from)
@@ -93,6 +108,7 @@ bool TextDecoder::decide(const PendingBytes& from)
         break;
     case NonUtf8::Windows1252:
         convertFrom(u"Windows-1252"_s);
+        m_state = State::Undecided; // a later line may refute the guess
         m_findings.note(u"The encoding is not UTF-8; the text is converted from Windows-1252."_s);
         break;
     case NonUtf8::OtherText:

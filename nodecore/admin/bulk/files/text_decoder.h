@@ -27,6 +27,7 @@ private:
 
     bool start(PendingBytes& from);
     bool passUtf8(PendingBytes& from, PendingBytes& to);
+    bool convertGuessedLine(PendingBytes& from, QByteArrayView line, PendingBytes& to);
     bool decide(const PendingBytes& from);
     void convertFrom(const QString& encoding);
     bool convert(PendingBytes& from, PendingBytes& to);

@@ -2,6 +2,7 @@
 // Files as people and spreadsheets save them, and exports of any bytes.
 #include "nodecore/admin/bulk/files/record_writer.h"
 
+#include <QStringEncoder>
 #include <QTest>
 
 #include <random>
@@ -63,6 +64,8 @@ private Q_SLOTS:
     {
         const std::tuple<const char*, const char*, const char*> files[] = {
             {".csv", "P-1;4,20\nP-2;19,95\n", "P-1=4,20|P-2=19,95|"},
+            {".csv", "Prices, March\nP-1;4,20\nP-2;5,10\n", "?P-1=4,20|P-2=5,10|"},
+            {".csv", "title,Title\nsave,Save\n\nname,Product\n", "title=Title|save=Save|name=Product|"},
             {".csv", "a,x;y\nb,z;w\n", "a=x;y|b=z;w|"},
             {".csv", "a;x,y\nb;z,w\n", "!--separator"},
             {".csv", "k1,value\nk2,a\rb\n", "k1=value|k2=a\rb|"},
@@ -90,11 +93,19 @@ private Q_SLOTS:
             QCOMPARE(imported(file, {.fileName = QLatin1StringView(name)}), wanted);
     }
 
+    void aLateLineRefutesAGuessedEncoding()
+    {
+        QVERIFY(imported("k0,caf\xe9\n" + QByteArray("k1,v\n").repeated(20'000) + "k2,café\n", {}, 4096)
+                    .endsWith("!--encoding"));
+    }
+
     void columnsAndFieldsAreChosenByName()
     {
         QCOMPARE(imported("a,Item No\n1,007\n", {.key = u"item_no+a"_s, .rowAsJson = true}),
                  R"(007:1={"a":"1","Item No":"007"}|)");
-        QCOMPARE(imported(R"([{"a": 1, "b": [2]}])", {.key = u"A"_s, .value = u"b"_s}), "1=[2]|");
+        QCOMPARE(
+            imported(R"([{"a": 1, "b": [2], "expiry": "2020-01-01"}])", {.key = u"A"_s, .value = u"b"_s}),
+            "1=[2]|");
     }
 
     void anExportOfAnyBytesIsReadBackInEveryFormat()
