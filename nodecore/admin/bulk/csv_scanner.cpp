@@ -3,6 +3,12 @@
 
 namespace ringmaster {
 
+QByteArrayView CsvDialect::firstLineOf(QByteArrayView bytes) const
+{
+    const std::string_view text(bytes.begin(), bytes.end());
+    return text.substr(0, endsAtReturn ? text.find_first_of("\r\n") : text.find('\n'));
+}
+
 qsizetype CsvScanner::take(QByteArrayView bytes)
 {
     constexpr qsizetype mostFields = 16'384;

@@ -16,6 +16,7 @@ struct CsvDialect {
     bool skipsSpaces = false;  // after a separator
 
     bool endsLine(char c) const { return c == '\n' || (endsAtReturn && c == '\r'); }
+    QByteArrayView firstLineOf(QByteArrayView bytes) const; // without its end
 };
 
 class CsvScanner {

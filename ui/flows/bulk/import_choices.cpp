@@ -5,7 +5,8 @@
 
 #include <QComboBox>
 #include <QFormLayout>
-#include <QSpinBox>
+#include <QIntValidator>
+#include <QLineEdit>
 
 namespace ringmaster {
 
@@ -57,9 +58,10 @@ ImportChoices::ImportChoices(QString path, QWidget* parent)
     m_quotes = addChoice(m_file, tr("Quotes"), u"importQuotes"_s,
                          {{tr("Remove them"), u"remove"_s}, {tr("Keep them"), u"keep"_s}});
     m_sheet = addChoice(m_file, tr("Sheet"), u"importSheet"_s);
-    m_skipped = new QSpinBox(this);
+    m_skipped = new QLineEdit(u"0"_s, this);
+    m_skipped->setValidator(new QIntValidator(0, 999, this));
     m_file->addRow(tr("Skip lines"), m_skipped);
-    connect(m_skipped, &QSpinBox::valueChanged, this, &ImportChoices::changed);
+    connect(m_skipped, &QLineEdit::textChanged, this, &ImportChoices::changed);
     m_header = addChoice(m_table, tr("First row"), u"importHeader"_s,
                          {{tr("A header"), u"--header"_s}, {tr("A record"), u"--no-header"_s}});
     m_key = addChoice(m_table, tr("Key"), u"importKeyColumn"_s);
@@ -139,7 +141,7 @@ ReadOptions ImportChoices::options() const
             .separator = separator.isEmpty() ? std::nullopt : std::optional(separator.front()),
             .hasQuotes = flag(m_quotes),
             .hasHeader = flag(m_header),
-            .skippedLines = m_skipped->value(),
+            .skippedLines = m_skipped->text().toInt(),
             .sheet = choiceOf(m_sheet),
             .key = choiceOf(m_key),
             .value = isWholeRow ? QString() : choiceOf(m_value),
@@ -162,8 +164,8 @@ QStringList ImportChoices::arguments() const
         if (const QString value = choiceOf(box); !value.isEmpty())
             words.append(value == wholeRow ? value : QLatin1StringView(option) + value);
     }
-    if (m_skipped->value() > 0)
-        words.append(u"--skip-lines=%1"_s.arg(m_skipped->value()));
+    if (m_skipped->text().toInt() > 0)
+        words.append(u"--skip-lines=%1"_s.arg(m_skipped->text().toInt()));
     return words;
 }
 

@@ -8,7 +8,7 @@
 
 class QComboBox;
 class QFormLayout;
-class QSpinBox;
+class QLineEdit;
 
 namespace ringmaster {
 
@@ -42,7 +42,7 @@ private:
     QComboBox* m_key;
     QComboBox* m_value;
     QComboBox* m_ttl;
-    QSpinBox* m_skipped;
+    QLineEdit* m_skipped;
 };
 
 } // namespace ringmaster

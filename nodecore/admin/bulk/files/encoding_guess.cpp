@@ -70,7 +70,12 @@ bool readsAsWindows1252(QByteArrayView line)
 
 bool isAsciiOnly(QByteArrayView bytes)
 {
-    return std::ranges::all_of(bytes, [](uchar byte) { return byte < 0x80; });
+    quint64 bits = 0;
+    for (; bytes.size() >= 8; bytes = bytes.sliced(8))
+        bits |= qFromUnaligned<quint64>(bytes.data());
+    for (const uchar byte : bytes)
+        bits |= byte;
+    return (bits & 0x8080808080808080) == 0;
 }
 
 QString wideEncodingOf(QByteArrayView beginning)

@@ -9,7 +9,8 @@ void RowSplitter::drop(PendingBytes& text, qsizetype count, const CsvDialect& di
 {
     const QByteArrayView bytes = text.view().first(count);
     if (!dialect.endsAtReturn) {
-        m_line += std::ranges::count(bytes, '\n');
+        for (qsizetype at = bytes.indexOf('\n'); at >= 0; at = bytes.indexOf('\n', at + 1))
+            ++m_line;
     } else {
         for (const char c : bytes) {
             m_line += c == '\r' || (c == '\n' && !m_followsReturn) ? 1 : 0;
@@ -30,8 +31,7 @@ void RowSplitter::skipEmptyLines(PendingBytes& text, const CsvDialect& dialect)
 bool RowSplitter::skipLine(PendingBytes& text, const CsvDialect& dialect)
 {
     const QByteArrayView bytes = text.view();
-    const qsizetype end =
-        std::ranges::find_if(bytes, [&](char c) { return dialect.endsLine(c); }) - bytes.begin();
+    const qsizetype end = dialect.firstLineOf(bytes).size();
     drop(text, std::min(end + 1, bytes.size()), dialect);
     return end < bytes.size() || text.hasEnded();
 }

@@ -45,8 +45,7 @@ bool TextRows::chooseQuotes()
 {
     m_splitter.skipEmptyLines(m_text, m_dialect);
     const QByteArrayView rest = m_text.view();
-    const QByteArrayView line(rest.begin(),
-                              std::ranges::find_if(rest, [this](char c) { return m_dialect.endsLine(c); }));
+    const QByteArrayView line = m_dialect.firstLineOf(rest);
     if (line.size() == rest.size() && !m_text.hasEnded() && rest.size() < maxRecordBytes)
         return false;
     if (!line.contains('"') ||
