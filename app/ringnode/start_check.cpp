@@ -79,6 +79,8 @@ Result<void> checkAuditLog(const QString& path, const QString& dataFolder)
 {
     if (path.isEmpty())
         return {};
+    if (QDir(path).absolutePath() == QDir(dataFolder).absolutePath())
+        return failure(ErrorCode::Malformed, u"--audit-log must name a file, not the data folder."_s);
     const QFileInfo file(path);
     const QFileInfo folder(file.absolutePath());
     const bool comesWithData =

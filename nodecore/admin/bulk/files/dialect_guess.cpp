@@ -69,8 +69,10 @@ Trial trialWith(char separator, const TextSample& sample, const ReadOptions& opt
     const Trial trimmed = trialOf(sample, spaced);
     const bool hasSpaces =
         std::ranges::all_of(best.rows, [](const QByteArrayList& row) { return row[1].startsWith(' '); });
-    return hasSpaces && !options.separator && trimmed.rows.size() > 1 && trimmed.share >= best.share ? trimmed
-                                                                                                     : best;
+    return hasSpaces && separator != '\t' && !options.separator && trimmed.rows.size() > 1 &&
+                   trimmed.share >= best.share
+               ? trimmed
+               : best;
 }
 
 // True if commas stand only in numbers, and before spaces, as in "4,20" and "nuts, mixed".

@@ -87,7 +87,9 @@ HeaderOdds oddsOfFirst(Rows rows)
         return HeaderOdds::Certain;
     if (rows.size() > 2 && (shapes >= 2 || isAboveNumbers || names + shapes >= 2))
         return HeaderOdds::Even;
-    return names > 0 || (shapes > 0 && rows.size() > 2) ? HeaderOdds::Slight : HeaderOdds::None;
+    return names > 0 || std::ranges::all_of(cells, [](const QByteArray& cell) { return cell.size() > 2; })
+               ? HeaderOdds::Slight
+               : HeaderOdds::None;
 }
 
 // True if the rows above this one stand apart: by their width, by having one cell, or, above "key,value", by
@@ -117,8 +119,16 @@ qsizetype findHeader(const QList<TableRow>& table, const ReadOptions& options, F
             return static_cast<qsizetype>(at);
     }
     for (size_t at = 0; at < candidates; ++at) {
-        if ((at == 0 || followsTitles(rows, at)) && oddsOfFirst(rows.subspan(at)) == HeaderOdds::Certain)
-            return static_cast<qsizetype>(at);
+        if ((at > 0 && !followsTitles(rows, at)) || oddsOfFirst(rows.subspan(at)) != HeaderOdds::Certain)
+            continue;
+        // Titles in two columns look like records with empty values, and a header alone like one record.
+        const bool mayBeRecords =
+            at == 0 ? rows.size() == 1
+                    : at > 1 && rows[at - 1].cells.size() == 2 && rows[at].line == rows[at - 1].line + 1;
+        if (mayBeRecords && !mustHaveOne && !namesKeyAndValue(rows[at]))
+            findings.refuse(u"Line %1 may be a header or a record."_s.arg(rows[at].line),
+                            u"--header or --no-header"_s);
+        return static_cast<qsizetype>(at);
     }
     const bool hasTitle =
         rows.size() > 1 && rows[0].filledCells() == 1 && !rows[0].cells[0].isEmpty() &&

@@ -40,6 +40,8 @@ Result<QByteArray> keyOfField(const QByteArray& name, QByteArrayView json)
 
 Result<Record> recordOfPair(const QByteArray& key, QByteArrayView value)
 {
+    if (value == "null")
+        return failure(ErrorCode::Malformed, u"the value of %1 is null"_s.arg(nameList({key})));
     return bytesOfField("value", value).and_then([&](const QByteArray& bytes) {
         return recordFrom(key, {bytes});
     });

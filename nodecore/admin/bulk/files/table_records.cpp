@@ -65,6 +65,10 @@ std::optional<Result<Record>> TableRecords::next()
         return tl::make_unexpected(*row->error);
     if (row->cells.size() < m_sheetWidth)
         row->cells.resize(m_sheetWidth);
+    if (m_findings.hasHeader && m_sheetWidth == 0 &&
+        row->cells.first().endsWith(m_findings.firstRow.value(0)) &&
+        row->cells.mid(1) == m_findings.firstRow.mid(1))
+        m_findings.note(u"Line %1 looks like the header, and is taken as a record."_s.arg(m_line));
     Result<Record> record = m_layout->recordOf(row->cells);
     const QByteArray key = record ? record->key : QByteArray();
     if (key.startsWith(' ') || key.endsWith(' '))

@@ -109,7 +109,8 @@ bool TextDecoder::decide(const PendingBytes& from)
     case NonUtf8::Windows1252:
         convertFrom(u"Windows-1252"_s);
         m_state = State::Undecided; // a later line may refute the guess
-        m_findings.note(u"The encoding is not UTF-8; the text is converted from Windows-1252."_s);
+        m_findings.note(
+            u"The encoding is not UTF-8; the text is converted from Windows-1252. If letters look wrong, choose another encoding."_s);
         break;
     case NonUtf8::OtherText:
         m_findings.refuse(

@@ -48,8 +48,7 @@ bool TextRows::chooseQuotes()
     const QByteArrayView line = m_dialect.firstLineOf(rest);
     if (line.size() == rest.size() && !m_text.hasEnded() && rest.size() < maxRecordBytes)
         return false;
-    if (!line.contains('"') ||
-        !(line.startsWith('"') || line.contains(m_dialect.skipsSpaces ? "\t \"" : "\t\"")))
+    if (!line.contains('"') || !(line.startsWith('"') || line.contains("\t\"")))
         return true;
     const auto sample = m_text.sample();
     if (sample)
@@ -70,6 +69,8 @@ std::optional<TableRow> TextRows::next()
         m_options.isPlain = true;
         row->cells.clear();
     }
+    if (row && row->cells.size() == 1 && row->cells.first() == "\x1a") // the end mark of DOS
+        row->cells.clear();
     return row;
 }
 
