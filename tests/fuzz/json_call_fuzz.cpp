@@ -30,7 +30,8 @@ void checkClock(QByteArrayView clock)
                 "a clock comes back");
     }
     if (const auto version = dropwizard::decodeVersion(clock, fuzz::anyKey(), secrets))
-        require(version->context.isEmpty(), "a made-up version has seen nothing");
+        require(std::ranges::all_of(version->context.entries(), dropwizard::isOfClient),
+                "a made-up version has seen no write");
 }
 
 void checkQuorum(std::optional<int> quorum)

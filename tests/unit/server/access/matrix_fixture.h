@@ -25,7 +25,9 @@ inline QByteArray probeOf(const RouteFigures& route, const QByteArray& fields)
 {
     static const QRegularExpression parameter(QStringLiteral(R"(\{[^}]*\})"));
     const QByteArray path = QString::fromUtf8(route.path).replace(parameter, QStringLiteral("x")).toUtf8();
-    return requestText(route.method.toByteArray() + ' ' + path + "?probe=1", fields);
+    // The Rails dialect ignores unknown parameters, but not a repeated one.
+    const char* repeated = path.startsWith("/node/") ? "&correlation_id=1&correlation_id=2" : "";
+    return requestText(route.method.toByteArray() + ' ' + path + "?probe=1" + repeated, fields);
 }
 
 // Repeats the request until it gets this status or the connection ends. Returns false if neither happens.

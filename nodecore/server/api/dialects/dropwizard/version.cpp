@@ -19,8 +19,10 @@ constexpr auto tokenBase64 = QByteArray::Base64UrlEncoding | QByteArray::OmitTra
 constexpr quint8 summaryMark = 255;
 constexpr qsizetype comparablePartBytes = 11;
 constexpr qsizetype mostEntries = 10;
-// The upper half of the actors that stand for clients' entries. Stored in histories, so it must never change.
-constexpr quint64 clientActorMark = 0x64726f70;
+// Clients' entries are not sealed, so they share a few fixed actors, and cannot make a history grow. The
+// counter is the entry's number and then its address. Histories store both, so they must never change.
+constexpr quint64 firstClientActor = 0x64726f7077697a00;
+constexpr quint64 clientActors = 61;
 
 using ClientEntries = std::map<quint32, quint32>; // numbers by address
 
@@ -34,12 +36,6 @@ quint64 checksumOfEntries(const ClientEntries& entries)
     return entries.empty() ? 0 : checksumOf(all.result());
 }
 
-// A node's random actor may begin with the mark too, but it has a time.
-bool isOfClient(const VersionVector::Entry& entry)
-{
-    return entry.actor.value >> 32 == clientActorMark && entry.minted == WallTime{};
-}
-
 tl::unexpected<Error> notAVersion()
 {
     return failure(ErrorCode::Malformed,
@@ -48,6 +44,11 @@ tl::unexpected<Error> notAVersion()
 }
 
 } // namespace
+
+bool isOfClient(const VersionVector::Entry& entry)
+{
+    return entry.actor.value - firstClientActor < clientActors;
+}
 
 QByteArray versionOf(const VersionVector& context, const SiblingSet& siblings, const Key& key,
                      const TokenIssuer& tokens)
@@ -70,7 +71,7 @@ QByteArray versionOf(const VersionVector& context, const SiblingSet& siblings, c
         if (!isOfClient(entry))
             writes += entry.counter;
         else if (std::ssize(clients) < room)
-            clients.emplace(static_cast<quint32>(entry.actor.value), static_cast<quint32>(entry.counter));
+            clients.emplace(static_cast<quint32>(entry.counter), static_cast<quint32>(entry.counter >> 32));
     }
     ByteWriter to;
     for (qsizetype index = 0; index < parts; ++index) {
@@ -138,8 +139,9 @@ Result<Version> decodeVersion(QByteArrayView text, const Key& key, const Cluster
         return tl::make_unexpected(context.error());
     const bool isRaised = checksumOfEntries(clients) << 8 != summary >> 8 << 8;
     for (const auto& [address, number] : clients) {
-        if (isRaised && number > 0)
-            context->seen.raise(ActorId{clientActorMark << 32 | address}, number);
+        const quint64 counter = quint64{number} << 32 | address;
+        if (isRaised && number > 0 && counter < SiblingSet::maxContextCounter)
+            context->seen.raise(ActorId{firstClientActor + address % clientActors}, counter);
     }
     return Version{std::move(context->seen), isRaised, context->expiry};
 }

@@ -29,6 +29,9 @@ struct Version {
     std::optional<WallTime> expiry = {}; // see ClientContext
 };
 
+// True for the few actors that hold clients' entries.
+bool isOfClient(const VersionVector::Entry& entry);
+
 // context: covers the siblings that are shown.
 QByteArray versionOf(const VersionVector& context, const SiblingSet& siblings, const Key& key,
                      const TokenIssuer& tokens);
