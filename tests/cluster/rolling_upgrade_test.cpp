@@ -242,7 +242,11 @@ void RollingUpgradeTest::anOlderNodeIsRefusedAfterFinalizing()
 
 void RollingUpgradeTest::theRunStopsAtANodeThatDoesNotComeBack()
 {
-    configure(1, u"cluster = another\n"_s); // valid options, but not for this data folder
+    QFile script(path(1, ".sh")); // passes the check, and then starts no node
+    QVERIFY(script.open(QIODevice::WriteOnly) && script.setPermissions(QFile::ReadOwner | QFile::ExeOwner));
+    script.write("#!/bin/sh\nexec '" + realProgram.toUtf8() + "' \"$@\" --check\n");
+    script.close();
+    linkProgram(1, script.fileName());
     const RingctlResult result = ask(u"cluster restart n2 --yes --timeout 1 --json"_s);
     QCOMPARE(result.exitCode, 1);
     const QJsonDocument report = QJsonDocument::fromJson(result.output);
