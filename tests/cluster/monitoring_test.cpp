@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // A real node, seen by the real promtool, carbon and rsyslog; and the files in packaging/monitoring.
+#include "nodecore/server/kafka/kafka_client.h"
 #include "nodecore/server/telemetry/json_line.h"
 #include "tests/cluster/ringnode_process.h"
 #include "tests/cluster/telemetry_receivers.h"
@@ -163,8 +164,13 @@ private Q_SLOTS:
     void aNodeServesEveryMetricOfTheRulesAndTheBoard()
     {
         const Rsyslog away(QStringLiteral("tcp"));
+        const bool hasKafka = checkKafkaClient({}).has_value();
+        const QString nowhere = QStringLiteral("127.0.0.1:") + away.port();
         MonitoredNode node(TestPki::nodeArguments(m_pki.node(QStringLiteral("n1"))).join(u' ') +
-                           QStringLiteral(" --syslog tcp://127.0.0.1:") + away.port());
+                           QStringLiteral(" --syslog tcp://") + nowhere +
+                           (hasKafka ? QStringLiteral(" --log kafka:%1/writes").arg(nowhere) : QString()));
+        MonitoredNode seeker(QStringLiteral("--discover static:") + nowhere);
+        QVERIFY(seeker.process.waitForLog(QStringLiteral("waits for")));
         QVERIFY2(node.process.waitUntilServing(), qPrintable(node.process.log()));
         const TlsFiles root = m_pki.user(QStringLiteral("root"));
         QProcess curl;
@@ -176,9 +182,16 @@ private Q_SLOTS:
         QVERIFY(curl.waitForFinished());
         const QByteArray text = curl.readAllStandardOutput();
         QCOMPARE(objectionsOfPromtool("check metrics", {}, text), "");
-        const QSet<QString> served = allMatches(R"(^(?:# TYPE )?(ringmaster_\w+))", text);
+        curl.start(QStringLiteral("curl"), QStringLiteral("-sf --noproxy * http://%1/metrics")
+                                               .arg(seeker.process.listening(QStringLiteral("http")))
+                                               .split(u' '));
+        QVERIFY(curl.waitForFinished());
+        const QSet<QString> served =
+            allMatches(R"(^(?:# TYPE )?(ringmaster_\w+))", text + curl.readAllStandardOutput());
         for (const char* file : {"alerts.yml", "grafana.json"}) {
-            const QSet<QString> named = allMatches(R"((ringmaster_\w+))", contentOf(monitoringFile(file)));
+            QSet<QString> named = allMatches(R"((ringmaster_\w+))", contentOf(monitoringFile(file)));
+            if (!hasKafka)
+                named.remove(QStringLiteral("ringmaster_kafka_up"));
             QVERIFY(!named.isEmpty());
             QCOMPARE(missingFrom(served, named), QString());
         }

@@ -3,6 +3,9 @@
 
 #include "nodecore/admin/bulk/files/column_names.h"
 #include "nodecore/admin/bulk/files/dynamo_item.h"
+#include "nodecore/engine/version/expiry.h"
+
+#include <cmath>
 
 namespace ringmaster {
 
@@ -36,6 +39,13 @@ Result<QByteArray> keyOfField(const QByteArray& name, QByteArrayView json)
     if (json.startsWith('{') || json.startsWith('['))
         return failure(ErrorCode::Malformed, u"a key must be a string or a number"_s);
     return bytesOfField(name, json);
+}
+
+// The field of our own exports is as strict as the API's, where 0 does not mean "never".
+bool isOwnTtl(QByteArrayView json)
+{
+    const double seconds = json.toDouble();
+    return seconds >= 1 && seconds <= static_cast<double>(maxTtl.count()) && seconds == std::floor(seconds);
 }
 
 Result<Record> recordOfPair(const QByteArray& key, QByteArrayView value)
@@ -118,6 +128,9 @@ Result<Record> JsonLayout::recordOfObject(QByteArrayView object, const jsontext:
                            u"\"values\" needs \"key\" beside it, and \"ttl_s\" in its elements"_s);
         return recordFromJson(object.toByteArray());
     }
+    if (m_ttl >= 0 && m_names[m_ttl] == "ttl_s" && !isOwnTtl(members.values[m_ttl]))
+        return failure(ErrorCode::Malformed,
+                       u"\"ttl_s\" must be a whole number from 1 to %1"_s.arg(maxTtl.count()));
     QByteArrayList key;
     for (const qsizetype at : std::as_const(m_key)) {
         const auto part = keyOfField(m_names[at], members.values[at]);
