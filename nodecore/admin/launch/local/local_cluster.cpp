@@ -200,6 +200,8 @@ void LocalCluster::Impl::updateStart(bool isTimeOver)
         return startNextNodes(true);
     }
     startNextNodes(!isFounding);
+    if (!starting) // the nodes have died at once, and a nested call has ended the start
+        return;
     QList<const NodeProcess*> waiting;
     for (const NodeProcess* node : std::as_const(nodes)) {
         if (isReady(*node))
