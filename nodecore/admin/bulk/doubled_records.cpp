@@ -69,17 +69,17 @@ void DoubledRecords::read(const JobPtr& job)
     options.quorum = m_replicas;
     options.primaryQuorum = m_replicas;
     m_client.get(*Key::fromBytes(job->record.key), options, this,
-                 [this, job](const ClientResult<ClientValue>& value) {
+                 [this, job, asked = m_replicas](const ClientResult<ClientValue>& value) {
                      if (value)
-                         wasRead(job, *value);
+                         wasRead(job, *value, asked);
                      else
                          postpone(job);
                  });
 }
 
-void DoubledRecords::wasRead(const JobPtr& job, const ClientValue& value)
+void DoubledRecords::wasRead(const JobPtr& job, const ClientValue& value, int asked)
 {
-    if (value.quorum.n > m_replicas) {
+    if (value.quorum.n > asked) {
         m_replicas = value.quorum.n;
         return read(job);
     }

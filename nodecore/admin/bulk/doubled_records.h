@@ -44,7 +44,7 @@ private:
 
     void beginWaiting();
     void read(const JobPtr& job);
-    void wasRead(const JobPtr& job, const ClientValue& value);
+    void wasRead(const JobPtr& job, const ClientValue& value, int asked);
     void writeOnce(const JobPtr& job, const QByteArray& ringContext);
     void postpone(const JobPtr& job);
     void finish(const JobPtr& job);

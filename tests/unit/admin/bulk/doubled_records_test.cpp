@@ -64,6 +64,7 @@ class DoubledRecordsTest : public QObject {
     Q_OBJECT
 private Q_SLOTS:
     void equalSiblingsBecomeOne();
+    void everyRecordIsReadFromAllReplicas();
     void aForeignValueIsLeftAlone();
     void aValueThatWasReplacedMeanwhileDoesNotReturn();
     void noValueOfSeveralIsRisked();
@@ -89,6 +90,23 @@ void DoubledRecordsTest::equalSiblingsBecomeOne()
     StoredKey key({"v", "v"});
     QCOMPARE(merge(key, {"v"}), 0);
     QCOMPARE(key.values(), QByteArrayList{"v"});
+}
+
+// The first reads do not know N yet, and several of them run at once.
+void DoubledRecordsTest::everyRecordIsReadFromAllReplicas()
+{
+    StoredKey key({"v"});
+    int fullReads = 0;
+    FakeNode node([&](const FakeRequest& request) {
+        fullReads += request.target.contains("pr=3") ? 1 : 0;
+        return key.answer(request);
+    });
+    DoubledRecords doubled({node.url()}, {}, std::chrono::seconds(30));
+    int merged = 0;
+    for (const char* name : {"a", "b", "c"})
+        doubled.merge({name, {"v"}, 0}, [&merged] { ++merged; });
+    QTRY_COMPARE(merged, 3);
+    QCOMPARE(fullReads, 3);
 }
 
 void DoubledRecordsTest::aForeignValueIsLeftAlone()
