@@ -53,6 +53,13 @@ enum class Mutant {
     SkipDamagedBlocks,
     DropMarkersEarly,
     AckBatchBeforeCommit,
+    ForgetPromises,
+    VoteWhileRefilling,
+    CountOneRing,
+    IgnoreAcceptedValues,
+    ReapForgetsBallot,
+    ApplyRetriesAgain,
+    ReadWithoutRound,
 };
 
 #ifdef RINGMASTER_MUTANTS

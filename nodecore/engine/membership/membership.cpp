@@ -165,7 +165,8 @@ void Membership::reevaluate()
     m_ownChanges.reconsiderLeave();
     m_removals.cancelExcessRemoval();
     finishChangeIfOver();
-    m_ownChanges.endLeavingIfEmpty();
+    if (!m_events.isMovingVotes())
+        m_ownChanges.endLeavingIfEmpty();
 }
 
 // Other members may wait for this node's view of a change.
@@ -193,12 +194,15 @@ void Membership::finishChangeIfOver()
         return;
     if (record.isRemoval)
         return; // the other members decide
-    if (table().isChangingSettings())
-        m_settingsChange.finish();
-    else if (record.target && table().changersNow().contains(self()))
+    const bool isOwn = record.target && table().changersNow().contains(self());
+    if (!isOwn && !table().isChangingSettings())
+        return m_removals.finish();
+    if (m_events.isMovingVotes() && record.replaces == NodeId{})
+        return;
+    if (isOwn)
         m_ownChanges.finish();
     else
-        m_removals.finish();
+        m_settingsChange.finish();
 }
 
 Result<void> Membership::cancel()

@@ -46,6 +46,9 @@ public:
         // The members know a later record of this node than its store, so the store is an older one. If the
         // first member that this node meets knows this, the call comes before hasMetMembers() returns true.
         std::function<void()> hasForgotten;
+        // The votes on strict keys have not moved to the current ring yet. Until they have, no member becomes
+        // LEFT, and only removals end.
+        std::function<bool()> isMovingVotes = [] { return false; };
     };
 
     Membership(MembershipConfig config, MembershipPorts ports, Events events, Remembered remembered,
@@ -90,6 +93,9 @@ public:
     {
         return m_settingsChange.begin(wish, force);
     }
+    // For strict/prefix_change.h. Requires settingsAreStored().
+    void storeSettings(const ClusterSettings& settings) { m_records.changeSettings(settings); }
+    bool settingsAreStored() const { return m_records.settingsAreStored(); }
     // Removes another member that a majority of the ring's members cannot reach
     // (ringchange/removal_majority.h). The others rebuild its data, then it becomes REMOVED. If it returns
     // before that, one of them cancels the removal; if it returns later, it gives back its data. Force::Yes

@@ -32,7 +32,7 @@ std::vector<LocalValue> Node::getLocally(std::span<const Key> keys, const Reques
     std::vector<LocalValue> values;
     values.reserve(keys.size());
     for (const auto& [slot, name] : objects) {
-        if (isReservedKey(name) || !ring().isPrimary(id(), slot) ||
+        if (isReservedKey(name) || !impl.isOrdinary(name) || !ring().isPrimary(id(), slot) ||
             !(reachesAll || std::ranges::all_of(ring().preferenceList(slot), isReachable)))
             break;
         const Key& key = keys[values.size()];

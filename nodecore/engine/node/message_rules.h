@@ -17,7 +17,7 @@ constexpr bool isAnyOf = (std::is_same_v<M, Ms> || ...);
 template <class M>
 constexpr bool bringsSets =
     isAnyOf<M, wire::WriteRequest, wire::SlotsReply, wire::SyncRequest, wire::SyncReply, wire::HandoffRequest,
-            wire::ReadReply, wire::WriteBatchRequest>;
+            wire::ReadReply, wire::WriteBatchRequest, wire::VoteRequest, wire::VoteReply, wire::PullReply>;
 template <class M>
 constexpr bool bringsNone =
     isAnyOf<M, wire::ReadRequest, wire::WriteReply, wire::ForwardRequest, wire::ForwardReply,
@@ -25,7 +25,8 @@ constexpr bool bringsNone =
             wire::TreeReply, wire::SlotsRequest, wire::HandoffReply, wire::HintsReturned,
             wire::ReapCheckRequest, wire::ReapCheckReply, wire::ReapRequest, wire::Echo, wire::CountsRequest,
             wire::CountsReply, wire::RingState, wire::ExpiryCheckRequest, wire::ExpiryCheckReply,
-            wire::ReadBatchRequest, wire::ReadBatchReply, wire::WriteBatchReply>;
+            wire::ReadBatchRequest, wire::ReadBatchReply, wire::WriteBatchReply, wire::PullRequest,
+            wire::VoterState, wire::LeadRequest, wire::LeadReply>;
 
 // Returns true if the message carries sets that must not be used, because they may have been deleted and
 // reaped since or because this node has left the ring. sender is null if its record is unknown.

@@ -90,6 +90,8 @@ Node::~Node() = default;
 void Node::start()
 {
     m_impl->m_ownQuorums->update(m_impl->m_membership.settings());
+    const Store& store = m_impl->m_ports.store;
+    m_impl->m_strict.start(config().trustsCopy || (store.isContinuation() && store.holdsAllAcknowledged()));
     m_impl->m_membership.start();
     m_impl->m_treeCheck.start();
     m_impl->m_handoff.start();
@@ -143,7 +145,7 @@ void Node::get(GetRequest request, GetCallback done)
         return metered(tl::make_unexpected(unanswered(std::move(*refusal))));
     if (m_impl->refusedAsUnleased(metered))
         return;
-    m_impl->m_coordinator.get(std::move(request), std::move(metered));
+    m_impl->get(std::move(request), std::move(metered));
 }
 
 void Node::put(PutRequest request, PutCallback done)
@@ -160,7 +162,7 @@ void Node::put(PutRequest request, PutCallback done)
         return metered(tl::make_unexpected(unanswered(std::move(*refusal))));
     if (m_impl->refusedAsUnleased(metered))
         return;
-    m_impl->m_coordinator.put(std::move(request), std::move(metered));
+    m_impl->put(std::move(request), std::move(metered));
 }
 
 void Node::placement(const Key& key, PlacementCallback done)
@@ -183,13 +185,13 @@ void Node::keys(const ObjectCursor& from, const QByteArray& prefix, int limit, K
         return done(tl::make_unexpected(unanswered(std::move(*refusal))));
     if (m_impl->refusedAsUnleased(done))
         return;
-    m_impl->m_coordinator.keys(from, prefix, limit,
-                               [impl = m_impl.get(), done](RequestResult<PageOfKeys> page) {
-                                   const std::optional<Error> why = impl->whyNotToAcknowledge();
-                                   if (page && why)
-                                       return done(tl::make_unexpected(RequestFailure{*why, {}, false}));
-                                   done(std::move(page));
-                               });
+    const auto answer = [impl = m_impl.get(), done](RequestResult<PageOfKeys> page) {
+        const std::optional<Error> why = impl->whyNotToAcknowledge();
+        if (page && why)
+            return done(tl::make_unexpected(RequestFailure{*why, {}, false}));
+        done(std::move(page));
+    };
+    m_impl->m_strict.afterLearning([=, this] { m_impl->m_coordinator.keys(from, prefix, limit, answer); });
 }
 
 Hello Node::hello() const

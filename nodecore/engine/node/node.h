@@ -39,12 +39,13 @@ struct NodePorts {
     const Prefetcher* prefetcher = nullptr; // of the store, if it has one
 };
 
-// Input 1, client requests, is the five services. Inputs 2 and 3 are declared below.
+// Input 1, client requests, is the services. Inputs 2 and 3 are declared below.
 class Node final : public KeyService,
                    public OwnCopyService,
                    public TraceService,
                    public NodeHealth,
                    public RingChangeService,
+                   public StrictService,
                    public RepairService {
 public:
     // Checks the configuration itself, and against what the store remembers. Returns Conflict, with what to
@@ -113,6 +114,7 @@ public:
     const ClusterSecrets& secrets() const override;
     TokenIssuer tokens() const override;
     int mostReplicas() const override;
+    bool isStrict(const Key& key) const override;
 
     // OwnCopyService
     [[nodiscard]] Result<SiblingSet> ownCopy(const Key& key) const override;
@@ -161,6 +163,9 @@ public:
     [[nodiscard]] Result<void> remove(NodeId member, Force force = Force::No) override;
     [[nodiscard]] Result<void> writeOff(NodeId member) override;
     [[nodiscard]] Result<void> cancelRemoval(NodeId member) override;
+
+    // StrictService
+    void changeStrictPrefixes(const StrictPrefixes& wanted, std::function<void(Result<void>)> done) override;
 
     // RepairService
     int repairNow(std::optional<Slot> slot) override;

@@ -7,6 +7,7 @@
 #include "nodecore/engine/ring/partitioner.h"
 #include "nodecore/engine/storage/hint_store.h"
 #include "nodecore/engine/storage/version_history.h"
+#include "nodecore/engine/version/strict_prefixes.h"
 
 #include <QList>
 #include <QString>
@@ -62,6 +63,7 @@ struct NodeConfig {
     int tracesPerSecond = 500;
     // An operator declared the store to be the newest one. It is served even if it is outdated.
     bool trustsCopy = false;
+    StrictPrefixes strict = {}; // of a cluster that this node founds
 };
 
 } // namespace ringmaster

@@ -36,6 +36,10 @@ void Node::Impl::watchIntegrity()
         m_ports.log.write({Severity::Warning, "integrity", line});
     });
     m_replica.integrity().onDamage([this] { m_healer.wake(); });
+    m_replica.integrity().onDamagedKey([this](const Key& key) {
+        if (!isOrdinary(key.bytes()))
+            m_strict.votesMayBeLost();
+    });
 }
 
 // The replicas answer last: a hint is deleted only after its owner has it, so one that was delivered

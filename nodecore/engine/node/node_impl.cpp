@@ -58,7 +58,8 @@ MembershipConfig membershipConfigOf(const NodeConfig& config, quint32 generation
             .replaces = config.replaces,
             .autoRemoveAfter = config.autoRemoveAfter,
             .removedMayReturn = config.removedMayReturn,
-            .swim = config.swim};
+            .swim = config.swim,
+            .strict = config.strict};
 }
 
 } // namespace
@@ -101,7 +102,7 @@ Node::Impl::Impl(NodeConfig config, NodePorts ports, Remembered remembered, Acto
           [this](NodeId owner, const std::vector<HintStore::Hint>& hints) { hintsReturned(owner, hints); })
     , m_reaper({ports.clock, m_timers, m_transport, ports.store, m_hints, m_replica, *this, m_ids, m_rounds},
                {[this] { return membersThatMayHold(); },
-                [this](const std::vector<Key>& keys) { return m_coordinator.areInFlight(keys); }},
+                [this](const std::vector<Key>& keys) { return areInFlight(keys); }},
                m_config.reap)
     , m_expirer({ports.clock, m_timers, m_transport, ports.store, m_replica, *this, m_ids, ports.log},
                 expiryDelete())
@@ -197,6 +198,8 @@ Membership::Events Node::Impl::membershipEvents()
     Membership::Events events;
     events.membersChanged = [this] {
         m_ownQuorums->update(m_membership.settings());
+        m_strict.membersChanged();
+        warnOfOtherPrefixes();
         publish(MembersChanged{});
     };
     events.ringChanged = [this] {
@@ -217,6 +220,7 @@ Membership::Events Node::Impl::membershipEvents()
         m_handoff.linkLost(node);
         m_reaper.linkLost(node);
         m_expirer.linkLost(node);
+        m_strict.linkLost(node);
     };
     events.ownVitals = [this] {
         return PeerVitals{totalsOfClients().live, m_meter.perSecond(m_ports.clock.now()),
@@ -225,7 +229,11 @@ Membership::Events Node::Impl::membershipEvents()
     events.holdsNothing = [this] { return m_ports.store.totals().objects == 0 && m_hints.isEmptyForGood(); };
     events.knowsWhatItHolds = [this] { return m_summariesAreSound; };
     events.comparisonWanted = [this](NodeId node) { m_antiEntropy.compareSoon(node); };
-    events.hasForgotten = [this] { m_replica.actorIsSpent(); };
+    events.hasForgotten = [this] {
+        m_strict.votesMayBeLost();
+        m_replica.actorIsSpent();
+    };
+    events.isMovingVotes = [this] { return m_strict.isMovingVotes(); };
     events.removing = [this](NodeId member, Duration absent) {
         publish(AbsentMemberRemoved{member, nameOf(member), absent});
     };
@@ -290,8 +298,7 @@ Pacing Node::Impl::pacing() const
 Expirer::Delete Node::Impl::expiryDelete()
 {
     return [this](const Key& key, const VersionVector& context, std::function<void(bool)> done) {
-        m_coordinator.put(
-            {.key = key, .content = std::nullopt, .context = context, .options = {}, .isExpiry = true},
+        put({.key = key, .content = std::nullopt, .context = context, .options = {}, .isExpiry = true},
             [done = std::move(done)](const RequestResult<PutResponse>& result) { done(result.has_value()); });
     };
 }
@@ -391,8 +398,13 @@ bool Node::Impl::dispatch(NodeId from, wire::Message&& message)
             sound = m_membership.handle(from, m);
         else if constexpr (isAnyOf<M, wire::Probe, wire::RingState>)
             m_membership.handle(from, m);
-        else if constexpr (isAnyOf<M, wire::ReadRequest, wire::WriteRequest, wire::KeysRequest,
-                                   wire::ReadBatchRequest, wire::WriteBatchRequest>)
+        else if constexpr (isAnyOf<M, wire::VoteRequest, wire::VoteReply, wire::PullRequest, wire::PullReply,
+                                   wire::VoterState, wire::LeadRequest, wire::LeadReply>)
+            m_strict.handle(from, std::forward<decltype(m)>(m));
+        else if constexpr (isAnyOf<M, wire::KeysRequest>)
+            m_strict.afterLearning([this, from, m] { m_service.handle(from, m); });
+        else if constexpr (isAnyOf<M, wire::ReadRequest, wire::WriteRequest, wire::ReadBatchRequest,
+                                   wire::WriteBatchRequest>)
             m_service.handle(from, m);
         else if constexpr (isAnyOf<M, wire::ReadReply, wire::WriteReply, wire::KeysReply,
                                    wire::ForwardRequest, wire::ForwardReply, wire::HintsReturned,

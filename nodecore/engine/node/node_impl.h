@@ -22,6 +22,7 @@
 #include "nodecore/engine/request/lateness.h"
 #include "nodecore/engine/request/replica_service.h"
 #include "nodecore/engine/storage/version_history.h"
+#include "nodecore/engine/strict/strict_keys.h"
 
 namespace ringmaster {
 
@@ -73,6 +74,12 @@ public:
     bool isUnfilled(NodeId node) const override;
     int leastQuorum(int Replication::*quorum) const override { return m_ownQuorums->atLeast(quorum); }
     std::optional<Error> whyNotToAcknowledge() const override { return m_membership.whyNotToAcknowledge(); }
+    bool isOrdinary(QByteArrayView key) const override { return m_membership.settings().isOrdinary(key); }
+    bool needsUnownedSlots() const override;
+
+    // Pass a request to the Coordinator or to StrictKeys.
+    void get(GetRequest&& request, GetCallback&& done);
+    void put(PutRequest&& request, PutCallback&& done);
 
     // The store's totals, with counts that leave out the users' record.
     SlotSummary totalsOfClients() const;
@@ -122,6 +129,9 @@ public:
     LargeRequests m_largeAnswers; // for peers
     Coordinator m_coordinator;
     ReplicaService m_service;
+    strict::StrictKeys m_strict{
+        strictPorts(), {[this] { return membersThatMayHold(); }, [this] { return m_summariesAreSound; }}};
+    bool m_hasComparedPrefixes = false;
     Lateness m_lateness;
     quint64 m_overdueRequests = 0;
     BandwidthLimit m_bandwidth; // for all data that repair moves
@@ -153,6 +163,9 @@ public:
 
 private:
     Membership::Events membershipEvents();
+    strict::Ports strictPorts();
+    void warnOfOtherPrefixes();
+    std::vector<bool> areInFlight(const std::vector<Key>& keys) const;
     // Counts and refuses a request whose deadline has passed.
     template <class Request>
     bool refusedAsOverdue(NodeId from, const Request& request);

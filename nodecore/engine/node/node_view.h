@@ -43,13 +43,15 @@ struct MemberView {
     // Known only of this node itself; see ActorHistory.
     std::vector<ActorId> formerActors = {};
     quint64 forgottenActors = 0;
+    bool isVoter = true; // false: it gives no votes on strict keys, because it may have lost some
 };
 
 struct MembersView {
     NodeId self;
     std::vector<MemberView> members; // sorted by name
     QString ringDigest;
-    QString clusterId = {}; // empty until the node belongs to a cluster
+    QString clusterId = {};     // empty until the node belongs to a cluster
+    bool isMovingVotes = false; // strict keys still need majorities of an earlier ring too
 };
 
 // The current change of the ring, as this node sees it.

@@ -76,6 +76,7 @@ MembersView Node::members() const
                                 membership.ring().replicaSlots(id), vitals.keys, vitals.requestsPerSecond,
                                 vitals.takesWrites, vitals.takesHints});
         view.members.back().condition = membership.conditionOf(id);
+        view.members.back().isVoter = m_impl->m_strict.isVoter(id);
         if (id == membership.self()) {
             MemberView& own = view.members.back();
             own.formerActors = membership.actors().former();
@@ -84,6 +85,7 @@ MembersView Node::members() const
             own.member.actor = membership.actors().present();
         }
     }
+    view.isMovingVotes = m_impl->m_strict.isMovingVotes();
     for (const NodeId node : awaited()) {
         for (MemberView& member : view.members)
             member.isAwaited |= member.member.id == node;
@@ -110,6 +112,8 @@ std::vector<MemberReach> Node::reach() const
                          .zone = member.zone,
                          .takesHints = membership.vitalsOf(id).takesHints,
                          .isEmptied = membership.conditionOf(id) == StoreCondition::Emptied});
+        if (!settings().strict.isEmpty())
+            reach.back().isVoter = m_impl->m_strict.isVoter(id);
     }
     std::sort(reach.begin(), reach.end(),
               [](const MemberReach& a, const MemberReach& b) { return a.name < b.name; });

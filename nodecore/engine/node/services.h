@@ -41,6 +41,7 @@ public:
     virtual TokenIssuer tokens() const { return {secrets()}; }
     // Returns the largest quorum that a request may ask for. During a change of N this is the larger N.
     virtual int mostReplicas() const = 0;
+    virtual bool isStrict(const Key&) const { return false; }
 
 protected:
     ~KeyService() = default;
@@ -162,6 +163,16 @@ public:
 
 protected:
     ~RingChangeService() = default;
+};
+
+class StrictService {
+public:
+    // Calls done when the members use these prefixes, or with the reason why nothing was changed.
+    virtual void changeStrictPrefixes(const StrictPrefixes& wanted,
+                                      std::function<void(Result<void>)> done) = 0;
+
+protected:
+    ~StrictService() = default;
 };
 
 // Starts repair on request.

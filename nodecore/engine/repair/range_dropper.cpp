@@ -50,7 +50,7 @@ void RangeDropper::confirmHeld(NodeId owner, quint64 ringDigest,
 bool RangeDropper::mayDrop(Slot slot, const Confirmed& confirmed) const
 {
     const RingView& rings = m_ports.peers.rings();
-    if (rings.isChanging() || rings.digest() != confirmed.ringDigest ||
+    if (rings.isChanging() || m_ports.peers.needsUnownedSlots() || rings.digest() != confirmed.ringDigest ||
         rings.holds(m_ports.peers.self(), slot))
         return false;
     const std::vector<NodeId>& owners = rings.current().preferenceList(slot);
@@ -83,7 +83,8 @@ void RangeDropper::drop(const std::vector<SlotHash>& slots)
 {
     const RingView& rings = m_ports.peers.rings();
     for (const SlotHash& slot : slots) {
-        if (rings.isChanging() || rings.holds(m_ports.peers.self(), slot.first))
+        if (rings.isChanging() || m_ports.peers.needsUnownedSlots() ||
+            rings.holds(m_ports.peers.self(), slot.first))
             continue; // the ring changed while the actor id was retired
         if (const auto keys = unchangedKeysOf(slot))
             m_dropped += m_ports.replica.drop(*keys);

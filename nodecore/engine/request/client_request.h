@@ -27,6 +27,8 @@ struct RequestOptions {
     Duration timeout = defaultRequestTimeout;
     bool wantsTrace = false;        // return the trace's steps with the response
     CorrelationId correlation = {}; // recorded in the trace of the node that receives the request
+    bool demandsSloppy = false;     // the client has asked for fallbacks, which a strict key refuses
+    bool allowsStale = false;       // reads a strict key like an ordinary one
 };
 
 struct GetRequest {
@@ -67,6 +69,9 @@ struct PutRequest {
     std::optional<WallTime> contextExpiry = {};
     bool wantsOwnContext = false; // the answer will not show the siblings; see Edit
     bool wantsSiblings = true;    // otherwise PutResponse::siblings may be empty
+    // Only for strict keys. Adds this to the key's value, a decimal number, instead of writing `content`.
+    std::optional<qint64> increment = {};
+    quint64 versionAbove = 0; // the new version's number must exceed this
 };
 
 struct PutResponse {

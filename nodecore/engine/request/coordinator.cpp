@@ -178,15 +178,6 @@ RequestFailure firstAttemptInProgress()
             true};
 }
 
-RequestFailure idempotencyIdReused()
-{
-    return {{ErrorCode::Conflict,
-             QStringLiteral("This idempotency id already belongs to a different write to this key. Nothing "
-                            "was written. Use a new id for each write.")},
-            {},
-            false};
-}
-
 } // namespace
 
 void Coordinator::coordinate(PutRequest&& request, OperationTime time, PutCallback done,
@@ -232,6 +223,8 @@ Edit editOf(const PutRequest& request)
 void Coordinator::beginWrite(PutRequest&& request, OperationTime time, PutCallback done,
                              std::optional<Replica::Minted> earlier, LargeRequests::Permit permit)
 {
+    if (!m_ports.peers.isOrdinary(request.key.bytes()))
+        return done(tl::make_unexpected(RequestFailure{keyChangesItsKind(), {}, earlier.has_value()}));
     if (!earlier && !permit.isLarge() && isUntraced(request.trace)) {
         if (const auto ticket = m_batchedWrites.tryBegin(request, time, done))
             return mintForBatch(*ticket);

@@ -15,19 +15,6 @@ namespace {
 // the next read has to wait for that write.
 constexpr Duration retryDelay = std::chrono::milliseconds(2);
 
-QString describeFailed(Precondition precondition)
-{
-    switch (precondition) {
-    case Precondition::Absent:
-        return QStringLiteral("The key has a value already. Nothing was written.");
-    case Precondition::Present:
-        return QStringLiteral("The key has no value. Nothing was written.");
-    default:
-        return QStringLiteral("The key has changed since the read that this write is based on. Nothing was "
-                              "written. Read the key again, and write with the context of that read.");
-    }
-}
-
 RequestFailure preconditionFailed(Precondition precondition, GetResponse read)
 {
     return {.error = {ErrorCode::PreconditionFailed, describeFailed(precondition)},

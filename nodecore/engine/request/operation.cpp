@@ -240,4 +240,32 @@ bool sendOrMarkMissing(QuorumTally& tally, Transport& transport, NodeId to, cons
     return false;
 }
 
+Error keyChangesItsKind()
+{
+    return {ErrorCode::Unavailable, QStringLiteral("A strict prefix of this key is being added or removed. "
+                                                   "Nothing was read or written; try again in a moment.")};
+}
+
+QString describeFailed(Precondition precondition)
+{
+    switch (precondition) {
+    case Precondition::Absent:
+        return QStringLiteral("The key has a value already. Nothing was written.");
+    case Precondition::Present:
+        return QStringLiteral("The key has no value. Nothing was written.");
+    default:
+        return QStringLiteral("The key has changed since the read that this write is based on. Nothing was "
+                              "written. Read the key again, and write with the context of that read.");
+    }
+}
+
+RequestFailure idempotencyIdReused()
+{
+    return {{ErrorCode::Conflict,
+             QStringLiteral("This idempotency id already belongs to a different write to this key. Nothing "
+                            "was written. Use a new id for each write.")},
+            {},
+            false};
+}
+
 } // namespace ringmaster

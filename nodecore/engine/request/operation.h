@@ -82,4 +82,9 @@ RequestFailure deadlinePassed(QuorumTally& tally, int n, const PeerDirectory& pe
 // Returns true if the message was queued. Otherwise marks the node as missing.
 bool sendOrMarkMissing(QuorumTally& tally, Transport& transport, NodeId to, const QByteArray& message);
 
+// For requests that meet a change of the strict prefixes.
+Error keyChangesItsKind();
+QString describeFailed(Precondition precondition);
+RequestFailure idempotencyIdReused();
+
 } // namespace ringmaster

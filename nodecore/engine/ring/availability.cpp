@@ -2,6 +2,7 @@
 #include "nodecore/engine/ring/availability.h"
 
 #include "nodecore/engine/ring/reach/key_shares.h"
+#include "nodecore/engine/version/strict_prefixes.h"
 
 #include <algorithm>
 
@@ -169,14 +170,7 @@ QString counts(const Availability& availability, const Members& members)
     return words;
 }
 
-} // namespace
-
-Availability availabilityOf(const HashRing& ring, const Members& members, int readQuorum, int writeQuorum)
-{
-    return availabilityOf(ReplicaRanges(ring, members), members, {readQuorum, writeQuorum});
-}
-
-Availability availabilityOf(const ReplicaRanges& ranges, const Members& members, const Quorums& quorums)
+Availability ofOrdinaryKeys(const ReplicaRanges& ranges, const Members& members, const Quorums& quorums)
 {
     Availability availability;
     availability.membersTotal =
@@ -227,6 +221,59 @@ Availability availabilityOf(const ReplicaRanges& ranges, const Members& members,
         availability.sentence += lossSentence(availability.critical, now, worst,
                                               availability.membersUp < availability.membersTotal);
     return availability;
+}
+
+int slotsWithMajority(const ReplicaRanges& ranges, const Members& members)
+{
+    const auto votes = [&members](size_t i) {
+        return i < members.size() && (members[i].isUp || !members[i].isKnown) && members[i].isVoter == true;
+    };
+    int served = 0;
+    ranges.each([&](auto first, auto last, int slots) {
+        served +=
+            std::count_if(first, last, votes) >= majorityOf(static_cast<size_t>(last - first)) ? slots : 0;
+    });
+    return served;
+}
+
+} // namespace
+
+Availability availabilityOf(const HashRing& ring, const Members& members, int readQuorum, int writeQuorum)
+{
+    return availabilityOf(ReplicaRanges(ring, members), members, {readQuorum, writeQuorum});
+}
+
+Availability availabilityOf(const ReplicaRanges& ranges, const Members& members, const Quorums& quorums)
+{
+    Availability availability = ofOrdinaryKeys(ranges, members, quorums);
+    if (availability.level == Availability::Level::Unknown || members.empty() || !members.front().isVoter)
+        return availability;
+    const int served = slotsWithMajority(ranges, members);
+    availability.strictSlots = served;
+    if (served < slotCount) {
+        availability.sentence.replace(u"Every key"_s, u"Every ordinary key"_s);
+        availability.sentence +=
+            u" A majority is missing for %1."_s.arg(shareOfStrictKeys(slotCount - served));
+        if (availability.isWhole()) {
+            availability.level = Availability::Level::Degraded;
+            availability.headline =
+                served == 0 ? u"No strict key is served"_s : u"Some strict keys are not served"_s;
+        }
+    }
+    const QStringList silent =
+        namesOf(members, [](const MemberReach& m) { return m.isUp && m.isVoter == false; });
+    if (!silent.isEmpty())
+        availability.sentence +=
+            u" Until a comparison with the other primaries, %1 cannot vote on strict keys."_s.arg(
+                fewNames(silent, u"and"_s, u"%1 nodes"_s));
+    return availability;
+}
+
+QString shareOfStrictKeys(int slots)
+{
+    if (slots == 0 || slots == slotCount)
+        return slots == 0 ? u"no strict key"_s : u"all strict keys"_s;
+    return u"%1 % of the strict keys"_s.arg(std::clamp(qRound(100.0 * slots / slotCount), 1, 99));
 }
 
 } // namespace ringmaster

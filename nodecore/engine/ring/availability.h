@@ -26,6 +26,8 @@ struct Availability {
     int unreadableSlots = 0; // out of slotCount; their values cannot be read
     int unwritableSlots = 0;
     int stoodInSlots = 0; // can be read and written, but only with fallbacks
+    // Slots whose strict keys have a majority; nothing if the cluster has no strict keys.
+    std::optional<int> strictSlots;
     // Names of reachable members whose loss would make further keys unreadable or unwritable.
     QStringList critical;
     QString headline; // short, without a full stop: "Every key can be read and written"
@@ -42,5 +44,8 @@ Availability availabilityOf(const HashRing& ring, const std::vector<MemberReach>
 // For many calls with the same ring.
 Availability availabilityOf(const ReplicaRanges& ranges, const std::vector<MemberReach>& members,
                             const Quorums& quorums);
+
+// "all strict keys", "no strict key" or "40 % of the strict keys".
+QString shareOfStrictKeys(int slots);
 
 } // namespace ringmaster

@@ -32,6 +32,10 @@ public:
     // Returns the R or W that this node's requests need by default even if the cluster's is smaller; 0 if
     // none.
     virtual int leastQuorum(int Replication::* /*quorum*/) const { return 0; }
+    // Returns false if only a decision of strict/ may write the key.
+    virtual bool isOrdinary(QByteArrayView /*key*/) const { return true; }
+    // Returns true if strict/ still needs the slots that this node does not replicate any more.
+    virtual bool needsUnownedSlots() const { return false; }
     // Returns why this node must not acknowledge writes or answer reads now; nothing if it may.
     virtual std::optional<Error> whyNotToAcknowledge() const { return std::nullopt; }
 };

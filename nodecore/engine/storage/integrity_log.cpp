@@ -33,6 +33,8 @@ void IntegrityLog::foundDamaged(const Key& key, const Damaged& what)
         known->second.how = std::max(known->second.how, what.how);
         return;
     }
+    if (m_onDamagedKey)
+        m_onDamagedKey(key);
     if (m_damaged.size() >= mostRemembered)
         return;
     m_damaged.emplace(key, what);

@@ -41,6 +41,8 @@ public:
     // Called when a damaged record or hint is found. The call comes from within a read, so do not act at
     // once.
     void onDamage(std::function<void()> tell) { m_onDamage = std::move(tell); }
+    // The same for each damaged record, once until it is repaired.
+    void onDamagedKey(std::function<void(const Key&)> tell) { m_onDamagedKey = std::move(tell); }
 
     void foundDamaged(const Key& key, const Damaged& what);
     void foundRepaired(const Key& key);
@@ -62,6 +64,7 @@ private:
     std::map<Key, Damaged> m_damaged;
     std::function<void(const QString&)> m_onWarning;
     std::function<void()> m_onDamage;
+    std::function<void(const Key&)> m_onDamagedKey;
 };
 
 } // namespace ringmaster

@@ -30,6 +30,7 @@ enum class SideTable : quint8 {
     History, // superseded versions; see version_history.h
     Changes, // the most recent commits of objects, in order; see feed/
     Expiry,  // when the values with a TTL are due; see expiry_index.h
+    Votes,   // accepted proposals for strict keys; see strict/vote_store.h
 };
 
 // The name in SideTable::Meta of the actor that mints on this store; see Store::isContinuation.

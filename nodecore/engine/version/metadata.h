@@ -20,6 +20,7 @@ namespace metadata_tag {
 inline constexpr quint64 seen = 1;    // what the version's writer had seen; see seen.h
 inline constexpr quint64 ttl = 2;     // how long the value lives; see expiry.h
 inline constexpr quint64 expired = 3; // the tombstone replaces expired values; see expiry.h
+inline constexpr quint64 lineage = 4; // the latest writes of a strict key; see strict/register.h
 } // namespace metadata_tag
 
 // Returns the bytes of the field, which point into the block; nothing if there is no such field.

@@ -35,6 +35,10 @@ std::optional<Error> readError(ByteReader& from);
 void writeVersionVector(ByteWriter& to, const VersionVector& vector);
 VersionVector readVersionVector(ByteReader& from);
 
+struct Receipt;
+void writeReceipts(ByteWriter& to, const std::vector<Receipt>& receipts);
+std::vector<Receipt> readReceipts(ByteReader& from, quint64 most);
+
 template <class T, class Write>
 void writeList(ByteWriter& to, const std::vector<T>& list, Write writeOne)
 {

@@ -34,6 +34,8 @@ inline constexpr quint16 firstVersionWithTtl = 9;
 inline constexpr quint16 firstVersionWithExactContexts = 10;
 // Rounds of reaping get numbers only in clusters that use this version or a later one.
 inline constexpr quint16 firstVersionWithReapRounds = 10;
+// A cluster can have strict prefixes only if it uses this version or a later one.
+inline constexpr quint16 firstVersionWithStrictKeys = 10;
 
 struct ProtocolOffer {
     quint16 newest = protocolVersion;

@@ -15,6 +15,7 @@
 #include "nodecore/engine/version/expiry.h"
 #include "nodecore/engine/wire/request_id.h"
 #include "nodecore/engine/wire/store_condition.h"
+#include "nodecore/engine/wire/strict_messages.h"
 #include "nodecore/engine/wire/trace_step.h"
 
 #include <QByteArray>
@@ -37,7 +38,7 @@ inline constexpr qsizetype maxProbeBytes = Datagrams::maxBytes;
 inline constexpr quint64 maxMembers = 4096;
 // The maximum number of tokens, and as many in the target.
 inline constexpr qsizetype maxMemberBytes = 24 * 1024;
-inline constexpr qsizetype maxSettingsBytes = 64;
+inline constexpr qsizetype maxSettingsBytes = 40 * 1024;
 inline constexpr quint64 maxTreeNodes = 256;
 inline constexpr quint64 maxSlotsAsked = 1024;
 inline constexpr quint64 maxSlotItems = 4096;
@@ -424,12 +425,27 @@ struct WriteBatchReply {
     friend bool operator==(const WriteBatchReply&, const WriteBatchReply&) = default;
 };
 
+// "Lead this request for a strict key." Never repeated. Needs firstVersionWithStrictKeys.
+struct LeadRequest {
+    bool isRead = false;
+    std::optional<qint64> increment; // this and the next two: see PutRequest
+    quint64 versionAbove = 0;
+    bool isExpiry = false;
+    ForwardRequest write;
+    friend bool operator==(const LeadRequest&, const LeadRequest&) = default;
+};
+struct LeadReply {
+    ForwardReply result;
+    friend bool operator==(const LeadReply&, const LeadReply&) = default;
+};
+
 using Message =
     std::variant<ReadRequest, ReadReply, WriteRequest, WriteReply, ForwardRequest, ForwardReply, KeysRequest,
                  KeysReply, Probe, Members, TreeRequest, TreeReply, SlotsRequest, SlotsReply, SyncRequest,
                  SyncReply, HandoffRequest, HandoffReply, HintsReturned, ReapCheckRequest, ReapCheckReply,
                  ReapRequest, Echo, CountsRequest, CountsReply, RingState, ExpiryCheckRequest,
-                 ExpiryCheckReply, ReadBatchRequest, ReadBatchReply, WriteBatchRequest, WriteBatchReply>;
+                 ExpiryCheckReply, ReadBatchRequest, ReadBatchReply, WriteBatchRequest, WriteBatchReply,
+                 VoteRequest, VoteReply, PullRequest, PullReply, VoterState, LeadRequest, LeadReply>;
 
 // Hashes of the subjects of requests: their keys, slots or ranges. Equal on both sides of a link.
 quint64 subjectOf(const Key& key); // for a request about one key

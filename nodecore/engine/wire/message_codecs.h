@@ -80,4 +80,20 @@ CountsReply read(ByteReader& from, std::in_place_type_t<CountsReply>);
 void write(ByteWriter& to, const RingState& m);
 RingState read(ByteReader& from, std::in_place_type_t<RingState>);
 
+// strict_messages.cpp
+void write(ByteWriter& to, const VoteRequest& m);
+VoteRequest read(ByteReader& from, std::in_place_type_t<VoteRequest>);
+void write(ByteWriter& to, const VoteReply& m);
+VoteReply read(ByteReader& from, std::in_place_type_t<VoteReply>);
+void write(ByteWriter& to, const PullRequest& m);
+PullRequest read(ByteReader& from, std::in_place_type_t<PullRequest>);
+void write(ByteWriter& to, const PullReply& m);
+PullReply read(ByteReader& from, std::in_place_type_t<PullReply>);
+void write(ByteWriter& to, const VoterState& m);
+VoterState read(ByteReader& from, std::in_place_type_t<VoterState>);
+void write(ByteWriter& to, const LeadRequest& m);
+LeadRequest read(ByteReader& from, std::in_place_type_t<LeadRequest>);
+void write(ByteWriter& to, const LeadReply& m);
+LeadReply read(ByteReader& from, std::in_place_type_t<LeadReply>);
+
 } // namespace ringmaster::wire

@@ -18,7 +18,7 @@ Result<void> SettingsChange::begin(const ReplicationWish& wish, Force force)
         return tl::make_unexpected(wanted.error());
     if (*wanted == known.next.value_or(known.now))
         return {};
-    if (known.next || m_records.isChangingSettings() || m_picture.rings().isChanging())
+    if (known.next || known.nextStrict || m_records.isChangingSettings() || m_picture.rings().isChanging())
         return otherChangeIsUnderWay();
     if (!m_picture.change().allAgree())
         return failure(

@@ -16,6 +16,8 @@ void MemberRecords::foundSettings()
     const bool hasOthers = isMember && !addressesOfOthers().isEmpty();
     founded.version = hasOthers ? ClusterSettings::assumedVersion : ClusterSettings::foundedVersion;
     founded.now = changed({}, m_config.replication).value_or(Replication());
+    if (!isMember)
+        founded.strict = m_config.strict;
     m_table.takeSettings(founded);
 }
 
@@ -43,6 +45,7 @@ void MemberRecords::changeSettings(const ClusterSettings& settings)
                  "settings-not-stored",
                  QStringLiteral("Cannot store the cluster's settings, so they remain unchanged: {why}"),
                  {{"why", stored.error().message}}});
+        const bool isOfPrefixes = settings.nextStrict != m_table.settings().nextStrict;
         if (!m_table.takeSettings(settings))
             return store(); // later settings have arrived meanwhile
         m_storedSettings = settings;
@@ -51,7 +54,7 @@ void MemberRecords::changeSettings(const ClusterSettings& settings)
                                "settings-changing",
                                QStringLiteral("the cluster changes from {now} to {next}"),
                                {{"now", describe(settings.now)}, {"next", describe(*settings.next)}}});
-        else
+        else if (!isOfPrefixes)
             m_ports.log.write({Severity::Info,
                                "settings-changed",
                                QStringLiteral("the cluster has {now}"),

@@ -38,6 +38,7 @@ struct MembershipConfig {
     Duration autoRemoveAfter{0};  // see AbsenceWatch; 0: never
     Duration removedMayReturn{0}; // time after which an absent removed member is written off
     SwimRules swim;
+    StrictPrefixes strict = {}; // only for founding a cluster
 };
 
 // All references must outlive the membership.

@@ -34,6 +34,10 @@ QByteArray ClusterSettings::encoded() const
     to.u8(next ? 1 : 0);
     if (next)
         write(to, *next);
+    if (usesStrictKeys())
+        strict.encode(to);
+    if (nextStrict)
+        nextStrict->encode(to);
     return to.take();
 }
 
@@ -46,6 +50,13 @@ Result<ClusterSettings> ClusterSettings::decode(QByteArrayView bytes)
     settings.changer = NodeId{from.u64()};
     if (from.u8() != 0)
         settings.next = readReplication(from);
+    if (from.remaining() > 0) {
+        settings.strict = StrictPrefixes::decode(from);
+        if (from.remaining() > 0)
+            settings.nextStrict = StrictPrefixes::decode(from);
+        if (!settings.usesStrictKeys())
+            from.fail();
+    }
     if (!from.finished() || settings.next == settings.now)
         return failure(ErrorCode::Damaged, QStringLiteral("The cluster's settings cannot be read."));
     return settings;

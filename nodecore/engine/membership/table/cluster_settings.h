@@ -8,6 +8,7 @@
 #include "nodecore/base/result.h"
 #include "nodecore/base/types.h"
 #include "nodecore/engine/ring/replication.h"
+#include "nodecore/engine/version/strict_prefixes.h"
 
 #include <optional>
 
@@ -24,6 +25,20 @@ struct ClusterSettings {
     std::optional<Replication> next; // the new values while a change is running
     // The member that began the last change; only it can end or cancel that change.
     NodeId changer;
+    StrictPrefixes strict = {};
+    std::optional<StrictPrefixes> nextStrict = {}; // while they change; see strict/prefix_change.h
+
+    bool usesStrictKeys() const { return !strict.isEmpty() || nextStrict; }
+    // False if the key is strict, or is about to be.
+    bool isOrdinary(QByteArrayView key) const
+    {
+        return !strict.covers(key) && !(nextStrict && nextStrict->covers(key));
+    }
+    // True if the key is about to become strict, or ordinary.
+    bool changesKindOf(QByteArrayView key) const
+    {
+        return nextStrict && nextStrict->covers(key) != strict.covers(key);
+    }
 
     bool isKnown() const { return version > 0; }
     bool isAssumed() const { return version == assumedVersion; }

@@ -6,6 +6,8 @@
 
 #include <QString>
 
+#include <optional>
+
 namespace ringmaster {
 
 struct MemberReach {
@@ -18,6 +20,7 @@ struct MemberReach {
     QString zone = {};       // as on the ring
     bool takesHints = true;  // false: it has reached its limit for hints, so it is no fallback for writes
     bool isEmptied = false;  // it has lost its disk, and has not been refilled yet
+    std::optional<bool> isVoter = {}; // on strict keys; nothing if the cluster has none
 
     friend bool operator==(const MemberReach&, const MemberReach&) = default;
 };

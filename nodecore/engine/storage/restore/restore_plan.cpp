@@ -170,4 +170,20 @@ RestoreStep planRestore(const SiblingSet& saved, const SiblingSet& live, Restore
     return live.hasValue() ? RestoreOutcome::Newer : RestoreOutcome::Deleted;
 }
 
+RestoreStep planStrictRestore(const SiblingSet& saved, const SiblingSet& live, RestoreRules rules)
+{
+    if (!saved.hasValue())
+        return planRestore(saved, live, rules);
+    Versions missing = unmatched(inWritingOrder(saved), presentIn(live, saved, {}));
+    std::erase_if(missing, [](const Sibling& version) { return version.tombstone; });
+    if (missing.empty())
+        return RestoreOutcome::Unchanged;
+    if (live.hasValue() && rules.mode != RestoreMode::Replace)
+        return RestoreOutcome::Newer;
+    if (rules.mode == RestoreMode::Merge && !rules.isForeign)
+        return RestoreOutcome::Deleted;
+    return Edit{
+        .content = missing.front().value, .context = live.context(), .metadata = missing.front().metadata};
+}
+
 } // namespace ringmaster

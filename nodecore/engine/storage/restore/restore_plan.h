@@ -42,4 +42,9 @@ using RestoredCopies = std::map<Dot, WallTime>;
 std::variant<Edit, RestoreOutcome> planRestore(const SiblingSet& saved, const SiblingSet& live,
                                                RestoreRules rules, const RestoredCopies& copies = {});
 
+// The same for a strict key, which takes no sibling: only Replace changes a value that it has. saved: has at
+// most one value.
+std::variant<Edit, RestoreOutcome> planStrictRestore(const SiblingSet& saved, const SiblingSet& live,
+                                                     RestoreRules rules);
+
 } // namespace ringmaster

@@ -68,7 +68,21 @@ VersionVector someContext()
     return context;
 }
 
-std::vector<std::pair<const char*, Message>> allMessages()
+std::vector<std::pair<const char*, Message>> strictMessages()
+{
+    const PullRequest::Cursor cursor{true, Slot{7}, key("a")};
+    return {{"VoteRequest",
+             VoteRequest{{{id(1), key("k"), Phase::Accept, 9, {300, 302}, 301, someSet(), {1, 2}}}}},
+            {"VoteReply",
+             VoteReply{302, {{id(1), key("k"), Verdict::Outbid, 301, true, someSet(), {{1, 2, 3, -4}}}}}},
+            {"PullRequest", PullRequest{id(2), 9, cursor, lastSlot, {{Slot{8}, 5}}}},
+            {"PullReply", PullReply{id(2), true, 302, {{key("k"), 301, true, someSet()}}, cursor}},
+            {"VoterState", VoterState{1, 2, true, false, true, 3, PrefixStage::Clear, "history"}},
+            {"LeadRequest", LeadRequest{false, -5, 7, true, {id(3), {1}, key("k"), "v", someContext()}}},
+            {"LeadReply", LeadReply{{to(3), {}, false, {}, someSet(), 3, 2, NodeId{1}, {}}}}};
+}
+
+std::vector<std::pair<const char*, Message>> ordinaryMessages()
 {
     const Error error{ErrorCode::ReadOnly, QStringLiteral("The disk is full — ü.")};
     const ReplicaOutcome there{NodeId{1}, 0, std::nullopt, 250, {}};
@@ -140,6 +154,13 @@ std::vector<std::pair<const char*, Message>> allMessages()
         {"expiry check", ExpiryCheckRequest{id(23), {{key("a"), Dot{ActorId{3}, 300}}}}},
         {"reap", ReapRequest{{{key("a"), 5}}}},
     };
+}
+
+std::vector<std::pair<const char*, Message>> allMessages()
+{
+    auto all = ordinaryMessages();
+    std::ranges::move(strictMessages(), std::back_inserter(all));
+    return all;
 }
 
 } // namespace

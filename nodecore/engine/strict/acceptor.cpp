@@ -1,0 +1,105 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "nodecore/engine/strict/acceptor.h"
+
+#include "nodecore/engine/strict/register.h"
+
+#include <algorithm>
+
+namespace ringmaster::strict {
+
+using wire::Phase;
+using wire::Verdict;
+
+void Acceptor::handle(NodeId from, const wire::VoteRequest& request)
+{
+    constexpr qsizetype mostBytesRead = qsizetype{16} * 1024 * 1024;
+    qsizetype bytesRead = 0;
+    for (const Item& item : request.items) {
+        if (item.phase == Phase::Learn)
+            learn(item);
+        else if (!m_voter.electorate.isVoter())
+            refuse(from, item, Verdict::Recovering);
+        else if (item.view == 0 || item.view != m_voter.electorate.view())
+            refuse(from, item, Verdict::OtherView);
+        else if (item.phase == Phase::Accept)
+            accept(from, item);
+        else if (bytesRead > mostBytesRead)
+            refuse(from, item, Verdict::Busy);
+        else
+            bytesRead += report(from, item);
+    }
+}
+
+void Acceptor::refuse(NodeId from, const Item& item, Verdict verdict)
+{
+    m_replies.add(from, {item.round, item.key, verdict});
+}
+
+Store::WriteDone Acceptor::replyOnceStored(NodeId from, wire::VoteReply::Item reply)
+{
+    return [this, from, reply = std::move(reply)](const Result<void>& stored) mutable {
+        if (!stored)
+            reply.verdict = Verdict::NotStored;
+        m_replies.add(from, std::move(reply));
+    };
+}
+
+// A range must lie wholly above the promise, so no two proposers get a majority for the same number.
+qsizetype Acceptor::report(NodeId from, const Item& item)
+{
+    const Result<Proposal> latest = m_voter.votes.latest(item.key);
+    if (!latest) {
+        refuse(from, item, Verdict::Damaged);
+        return 0;
+    }
+    Promises& promises = m_voter.promises;
+    promises.observe(latest->ballot);
+    wire::VoteReply::Item reply{.round = item.round,
+                                .key = item.key,
+                                .ballot = latest->ballot,
+                                .isChosen = latest->isChosen,
+                                .set = latest->ballot > item.ballot ? latest->set : QByteArray()};
+    if (item.phase == Phase::Read) {
+        m_replies.add(from, std::move(reply));
+    } else if (item.range.first <= std::max(promises.promised(item.key), latest->ballot)) {
+        refuse(from, item, Verdict::Outbid);
+    } else {
+        for (const quint64 name : item.names) {
+            if (const wire::Receipt* receipt = m_receipts.find(name))
+                reply.receipts.push_back(*receipt);
+        }
+        promises.promise(item.key, item.range.last);
+        promises.whenDurable(item.range.last, replyOnceStored(from, std::move(reply)));
+    }
+    return latest->set.size();
+}
+
+void Acceptor::accept(NodeId from, const Item& item)
+{
+    if (item.range.last < m_voter.promises.promised(item.key))
+        return refuse(from, item, Verdict::Outbid);
+    const Result<Register> state = Register::decode(item.key, item.set);
+    if (!state || state->version() == 0)
+        return refuse(from, item, Verdict::Damaged);
+    m_voter.promises.promise(item.key, item.range.last);
+    m_voter.votes.accept(item.key, {.ballot = item.ballot, .isChosen = false, .set = item.set},
+                         state->hasValue(), replyOnceStored(from, {item.round, item.key}));
+}
+
+// A Learn that fails leaves the vote open, and anti-entropy brings the version later.
+void Acceptor::learn(const Item& item)
+{
+    Proposal chosen{.ballot = item.ballot, .set = item.set};
+    const auto& votes = m_voter.votes.votes();
+    if (const auto vote = votes.find(item.key);
+        vote != votes.end() && vote->second.proposal.ballot == item.ballot)
+        chosen.set = vote->second.proposal.set;
+    const Result<Register> state = Register::decode(item.key, chosen.set);
+    if (!state || state->version() == 0 || !m_voter.electorate.isPrimary(m_ports.peers.self(), item.key))
+        return;
+    for (const wire::Receipt& receipt : state->receipts())
+        m_receipts.set(receipt.name, receipt);
+    m_voter.votes.learn(item.key, chosen, [](const Result<void>&) {});
+}
+
+} // namespace ringmaster::strict

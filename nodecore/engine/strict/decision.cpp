@@ -1,0 +1,63 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "nodecore/engine/strict/decision.h"
+
+#include "nodecore/base/mutant.h"
+
+#include <algorithm>
+#include <optional>
+
+namespace ringmaster::strict {
+
+using namespace Qt::StringLiterals;
+
+std::vector<RequestResult<PutResponse>> Decision::applyCalls(Register& state, const Prepared& prepared,
+                                                             WallTime now)
+{
+    std::vector<RequestResult<PutResponse>> answers;
+    answers.reserve(calls.size());
+    const bool forgets = isMutant(Mutant::ReapForgetsBallot) && state.version() == 0;
+    quint64 next = forgets ? absentVersion + 1 : prepared.range.first;
+    for (const CallPtr& call : calls) {
+        if (call->kind != Call::Kind::Write || call->isAnswered()) {
+            answers.emplace_back(PutResponse{{}, state.shown(now), {}});
+            continue;
+        }
+        answers.push_back(state.apply(call->request, next, now, prepared.recalled));
+        call->mayExist = call->mayExist || answers.back().has_value();
+        next = std::max(next, state.version() + 1);
+    }
+    return answers;
+}
+
+Result<Decision::Outcome> Decision::attempt(const Key& key, const Prepared& prepared, NodeId self,
+                                            WallTime now)
+{
+    Result<Register> state = Register::decode(key, prepared.latest.set);
+    if (!state)
+        return tl::make_unexpected(state.error());
+    const std::optional<quint64> own =
+        isInDoubt() ? state->lastProposedBy(self, m_attempts.begin()->first) : 0;
+    if (!own)
+        return failure(ErrorCode::Unavailable, u"Too many nodes have written the key at once."_s);
+    const quint64 found = state->version();
+    const bool hasExpired = state->expire(now);
+    const auto earlier = m_attempts.find(*own);
+    Outcome outcome{prepared.latest,
+                    earlier != m_attempts.end() ? earlier->second : applyCalls(*state, prepared, now)};
+    // Only a later ballot makes sure that an earlier attempt never takes effect.
+    if (state->version() == found && !hasExpired && prepared.latest.isChosen && !isInDoubt())
+        return outcome;
+    // A tombstone that is chosen under another ballot than its number could never be reaped.
+    if (state->version() == found && !state->hasValue())
+        state->renumber(prepared.range.first);
+    if (state->version() != found) {
+        state->proposedBy(self);
+        outcome.proposal.set = state->encoded();
+        m_attempts.emplace(state->version(), outcome.answers);
+    }
+    outcome.proposal.ballot = std::max(state->version(), prepared.range.first);
+    outcome.proposal.isChosen = false;
+    return outcome;
+}
+
+} // namespace ringmaster::strict

@@ -1,0 +1,343 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "nodecore/engine/strict/proposer.h"
+
+#include "nodecore/base/mutant.h"
+#include "nodecore/engine/request/trace_budget.h"
+
+#include <algorithm>
+#include <chrono>
+#include <memory>
+#include <vector>
+
+namespace ringmaster::strict {
+
+using namespace Qt::StringLiterals;
+
+using namespace std::chrono_literals;
+using wire::Phase;
+using wire::Verdict;
+
+namespace {
+
+constexpr size_t maxCallsPerDecision = 256;
+constexpr Duration firstPatience = 200ms;
+constexpr int mostPauseDoublings = 7; // of 1 ms
+
+bool isNamed(const Call& call)
+{
+    return !call.request.idempotencyId.isEmpty();
+}
+
+} // namespace
+
+void Proposer::add(CallPtr call)
+{
+    call->timer = m_ports.timers.startAt(call->deadline, [this, call] { deadlinePassed(*call); });
+    m_waiting.push_back(std::move(call));
+    if (!std::exchange(m_isRunning, true))
+        begin();
+}
+
+bool Proposer::isSettling() const
+{
+    const auto settles = [](const CallPtr& call) { return call->kind == Call::Kind::Settle; };
+    return std::ranges::any_of(m_decision.calls, settles) || std::ranges::any_of(m_waiting, settles);
+}
+
+void Proposer::setTimer(Duration delay, std::function<void()> call)
+{
+    m_ports.timers.cancel(std::exchange(m_timer, m_ports.after(delay, std::move(call))));
+}
+
+void Proposer::takeWaiting()
+{
+    std::vector<CallPtr>& calls = m_decision.calls;
+    std::erase_if(calls, [](const CallPtr& call) { return call->isAnswered(); });
+    auto named = static_cast<quint64>(
+        std::ranges::count_if(calls, [](const CallPtr& call) { return isNamed(*call); }));
+    for (; !m_waiting.empty() && calls.size() < maxCallsPerDecision && named < wire::maxRecalledWrites;
+         m_waiting.pop_front()) {
+        if (m_waiting.front()->isAnswered())
+            continue;
+        named += isNamed(*m_waiting.front()) ? 1 : 0;
+        calls.push_back(std::move(m_waiting.front()));
+    }
+}
+
+void Proposer::begin()
+{
+    if (!m_decision.isInDoubt())
+        takeWaiting();
+    if (std::ranges::all_of(m_decision.calls, &Call::isAnswered))
+        return endDecision();
+    m_began = m_ports.clock.now();
+    const auto isRead = [](const CallPtr& call) { return call->kind == Call::Kind::Read; };
+    query(std::ranges::all_of(m_decision.calls, isRead) ? Phase::Read : Phase::Prepare);
+}
+
+// Any proposal that was ever sent may join those of the majority. Starting from this node's own usually
+// spares the voters from sending theirs.
+void Proposer::query(Phase phase)
+{
+    Voter& voter = m_context.voter;
+    m_prepared = {};
+    if (const Result<Proposal> own = voter.votes.latest(m_key))
+        take({.round = {}, .key = m_key, .ballot = own->ballot, .isChosen = own->isChosen, .set = own->set});
+    if (phase == Phase::Read && isMutant(Mutant::ReadWithoutRound))
+        return answerReads();
+    wire::VoteRequest::Item request{.round = {},
+                                    .key = m_key,
+                                    .phase = phase,
+                                    .view = voter.electorate.view(),
+                                    .ballot = m_prepared.latest.ballot};
+    if (phase == Phase::Prepare) {
+        quint64 writes = 0;
+        for (const CallPtr& call : m_decision.calls) {
+            writes += call->kind == Call::Kind::Write ? 1 : 0;
+            voter.promises.observe(call->request.versionAbove);
+            if (isNamed(*call))
+                request.names.push_back(receiptNameOf(call->request));
+        }
+        voter.promises.observe(request.ballot);
+        request.range = m_prepared.range = voter.promises.draw(std::max<quint64>(writes, 1));
+    }
+    ask(std::move(request));
+}
+
+void Proposer::ask(wire::VoteRequest::Item request)
+{
+    const Electorate& electorate = m_context.voter.electorate;
+    if (request.view == 0 || request.view != electorate.view())
+        return retryLater();
+    m_request = std::move(request);
+    m_request.round = m_ports.ids.next();
+    m_tally = Tally(electorate.history(), m_slot, m_request.phase);
+    for (Tally::Entry& voter : m_tally.entries()) {
+        voter.isLost = !m_ports.peers.isReachable(voter.node);
+        if (voter.isLost)
+            note(TraceEvent::Missing, voter.node, describeMissing(MissingReason::Unreachable));
+    }
+    if (m_tally.maySucceed())
+        askAwaited(firstPatience);
+    else
+        evaluate();
+}
+
+// A new round would make a slow disk start over, so a round without a refusal is only repeated.
+void Proposer::askAwaited(Duration patience)
+{
+    for (const Tally::Entry& voter : m_tally.entries()) {
+        if (voter.isAwaited()) {
+            m_context.outbox.add(voter.node, m_request);
+            note(TraceEvent::Asked, voter.node);
+        }
+    }
+    setTimer(patience, [this, patience] {
+        if (m_tally.hasRefusal())
+            retryLater();
+        else
+            askAwaited(2 * patience);
+    });
+}
+
+void Proposer::handle(NodeId from, const wire::VoteReply::Item& reply)
+{
+    Tally::Entry* voter =
+        !reply.round.isNone() && reply.round == m_request.round ? m_tally.awaited(from) : nullptr;
+    if (voter == nullptr)
+        return;
+    const bool isNews = reply.verdict == Verdict::Granted && reply.ballot > m_prepared.latest.ballot;
+    const Verdict verdict =
+        isNews && SiblingSet::verify(m_key, reply.set) != Soundness::Sound ? Verdict::Damaged : reply.verdict;
+    voter->verdict = verdict;
+    voter->after = m_ports.clock.now() - m_began;
+    if (verdict == Verdict::Granted) {
+        take(reply);
+        note(TraceEvent::Answered, from);
+    } else {
+        note(TraceEvent::Missing, from, describeMissing(MissingReason::Refused, describe(verdict)));
+    }
+    evaluate();
+}
+
+void Proposer::take(const wire::VoteReply::Item& reply)
+{
+    if (!reply.isChosen && isMutant(Mutant::IgnoreAcceptedValues))
+        return;
+    Proposal& latest = m_prepared.latest;
+    if (reply.ballot > latest.ballot || (latest.ballot == 0 && !reply.set.isEmpty()))
+        latest = {reply.ballot, reply.isChosen, reply.set};
+    else if (reply.ballot == latest.ballot)
+        latest.isChosen = latest.isChosen || reply.isChosen;
+    m_prepared.recalled.insert(m_prepared.recalled.end(), reply.receipts.begin(), reply.receipts.end());
+}
+
+void Proposer::linkLost(NodeId node)
+{
+    if (Tally::Entry* voter = m_request.round.isNone() ? nullptr : m_tally.awaited(node)) {
+        voter->isLost = true;
+        note(TraceEvent::Missing, node, describeMissing(MissingReason::Unreachable));
+        evaluate();
+    }
+}
+
+void Proposer::evaluate()
+{
+    if (!m_tally.reachesMajority())
+        return failAll(noMajority(ErrorCode::QuorumNotMet));
+    if (!m_tally.maySucceed())
+        return retryLater();
+    if (!m_tally.hasSucceeded())
+        return;
+    m_request.round = {};
+    if (m_request.phase == Phase::Read)
+        answerReads();
+    else if (m_request.phase == Phase::Prepare)
+        propose();
+    else
+        conclude();
+}
+
+// A proposal that may not be chosen, or an expiry, must be decided before a client learns of it.
+void Proposer::answerReads()
+{
+    const WallTime now = m_ports.clock.wallNow();
+    Result<Register> state = Register::decode(m_key, m_prepared.latest.set);
+    if (!state)
+        return failAll(state.error());
+    if (m_prepared.latest.isChosen && !state->expire(now)) {
+        for (const CallPtr& call : m_decision.calls)
+            answer(*call, PutResponse{{}, state->shown(now), {}});
+        return endDecision();
+    }
+    for (const CallPtr& call : m_decision.calls) {
+        if (!call->passOn || call->isAnswered())
+            continue;
+        m_ports.timers.cancel(call->timer);
+        const auto passOn = std::exchange(call->passOn, nullptr);
+        passOn(std::make_shared<Call>(*call));
+        call->done = nullptr;
+    }
+    if (std::ranges::all_of(m_decision.calls, &Call::isAnswered))
+        endDecision();
+    else
+        query(Phase::Prepare);
+}
+
+void Proposer::propose()
+{
+    Result<Decision::Outcome> outcome =
+        m_decision.attempt(m_key, m_prepared, m_ports.peers.self(), m_ports.clock.wallNow());
+    if (!outcome)
+        return failAll(outcome.error());
+    m_outcome = std::move(*outcome);
+    if (m_outcome.proposal.isChosen)
+        return conclude();
+    ask({.round = {},
+         .key = m_key,
+         .phase = Phase::Accept,
+         .view = m_request.view,
+         .range = m_prepared.range,
+         .ballot = m_outcome.proposal.ballot,
+         .set = m_outcome.proposal.set});
+}
+
+void Proposer::conclude()
+{
+    const std::vector<CallPtr>& calls = m_decision.calls;
+    const bool wasAccepted = m_request.phase == Phase::Accept;
+    if (wasAccepted || isSettling()) {
+        for (const Tally::Entry& voter : m_tally.entries()) {
+            const bool hasSet = wasAccepted && voter.verdict.value_or(Verdict::Granted) == Verdict::Granted;
+            if (!voter.isLost)
+                m_context.outbox.add(voter.node, {.round = {},
+                                                  .key = m_key,
+                                                  .phase = Phase::Learn,
+                                                  .ballot = m_outcome.proposal.ballot,
+                                                  .set = hasSet ? QByteArray() : m_outcome.proposal.set});
+        }
+    }
+    for (size_t i = 0; i < calls.size(); ++i)
+        answer(*calls[i], std::move(m_outcome.answers[i]));
+    endDecision();
+}
+
+// Of two proposers that outbid each other, one must pause for as long as the other needs.
+void Proposer::retryLater()
+{
+    m_request.round = {};
+    const Duration longest = 1ms * (1 << std::min(m_failures++, mostPauseDoublings)) +
+                             std::min<Duration>(2 * (m_ports.clock.now() - m_began), firstPatience);
+    setTimer(Duration(m_ports.random.below(static_cast<quint64>(longest.count()))), [this] { begin(); });
+}
+
+void Proposer::endDecision()
+{
+    m_decision = {};
+    m_request.round = {};
+    m_failures = 0;
+    if (!m_waiting.empty())
+        return setTimer({}, [this] { begin(); });
+    m_ports.timers.cancel(m_timer);
+    m_isRunning = false;
+    m_context.idle(m_key);
+}
+
+void Proposer::answer(Call& call, RequestResult<PutResponse> result)
+{
+    if (call.isAnswered())
+        return;
+    m_ports.timers.cancel(call.timer);
+    QuorumReport& report = result ? result->quorum : result.error().quorum;
+    report = m_tally.report(m_ports.peers.self());
+    if (const TraceId trace = call.request.trace; !isUntraced(trace)) {
+        m_ports.traces.setNeeded(trace, report.needed);
+        m_ports.traces.step(trace, m_ports.clock.now(),
+                            {result ? TraceEvent::QuorumMet : TraceEvent::Failed, m_ports.peers.self()});
+    }
+    std::exchange(call.done, nullptr)(std::move(result));
+}
+
+void Proposer::fail(Call& call, Error why)
+{
+    answer(call, failureOf(call, std::move(why)));
+}
+
+void Proposer::failAll(const Error& why)
+{
+    for (const CallPtr& call : m_decision.calls)
+        fail(*call, why);
+    endDecision();
+}
+
+void Proposer::deadlinePassed(Call& call)
+{
+    fail(call, noMajority(ErrorCode::DeadlinePassed));
+    if (std::ranges::all_of(m_decision.calls, &Call::isAnswered))
+        endDecision();
+}
+
+Error Proposer::noMajority(ErrorCode code) const
+{
+    QStringList reasons;
+    for (const QuorumReport::Missing& voter : m_tally.report({}).missing)
+        reasons.append(m_ports.peers.nameOf(voter.node) + u' ' + describeMissing(voter.reason, voter.detail));
+    return {code, u"This key is strict, and needs a majority of its primaries: %1."_s.arg(
+                      reasons.isEmpty() ? u"they have not decided in time"_s : reasons.join(u"; "))};
+}
+
+void Proposer::note(TraceEvent event, NodeId node, const QString& problem) const
+{
+    for (const CallPtr& call : m_decision.calls) {
+        if (isUntraced(call->request.trace) || call->isAnswered())
+            continue;
+        TraceStep step{.event = event, .node = node, .detail = problem};
+        if (problem.isEmpty())
+            step.detail = m_request.phase == Phase::Read      ? u"read"_s
+                          : m_request.phase == Phase::Prepare ? u"prepare"_s
+                                                              : u"accept"_s;
+        m_ports.traces.step(call->request.trace, m_ports.clock.now(), std::move(step));
+    }
+}
+
+} // namespace ringmaster::strict

@@ -1,0 +1,81 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Runs the rounds for one key. Calls that arrive during a decision wait, and share the next one, in their
+// order.
+//
+// Reads alone take one round, which promises nothing. Anything else takes a prepare and, unless nothing
+// changes, an accept. A failed round begins again after a random pause, until the calls' deadlines.
+#pragma once
+
+#include "nodecore/engine/strict/acceptor.h"
+#include "nodecore/engine/strict/decision.h"
+#include "nodecore/engine/strict/tally.h"
+
+#include <deque>
+#include <functional>
+#include <utility>
+
+namespace ringmaster::strict {
+
+class Proposer {
+public:
+    struct Context {
+        const Ports& ports;
+        Voter& voter;
+        Outbox<wire::VoteRequest>& outbox;
+        std::function<void(const Key&)> idle; // must not destroy the proposer before it returns
+    };
+
+    Proposer(const Context& context, Key key)
+        : m_context(context)
+        , m_key(std::move(key))
+    {}
+    Q_DISABLE_COPY_MOVE(Proposer)
+    ~Proposer() = default;
+
+    void add(CallPtr call);
+    void handle(NodeId from, const wire::VoteReply::Item& reply);
+    void linkLost(NodeId node);
+    // An idle proposer has no calls and no timers.
+    bool isIdle() const { return !m_isRunning; }
+    bool isSettling() const;
+
+private:
+    void begin();
+    void takeWaiting();
+    void query(wire::Phase phase);
+    void ask(wire::VoteRequest::Item request);
+    void askAwaited(Duration patience);
+    void take(const wire::VoteReply::Item& reply);
+    void evaluate();
+    void answerReads();
+    void propose();
+    void conclude();
+    void retryLater();
+    void endDecision();
+
+    void answer(Call& call, RequestResult<PutResponse> result);
+    void fail(Call& call, Error why);
+    void failAll(const Error& why);
+    void deadlinePassed(Call& call);
+    Error noMajority(ErrorCode code) const;
+    void note(TraceEvent event, NodeId node, const QString& problem = {}) const;
+    void setTimer(Duration delay, std::function<void()> call);
+
+    const Context& m_context;
+    const Ports& m_ports = m_context.ports;
+    const Key m_key;
+    const Slot m_slot = m_ports.replica.slot(m_key);
+    std::deque<CallPtr> m_waiting;
+    bool m_isRunning = false;
+    TimerId m_timer;
+
+    Decision m_decision;
+    MonoTime m_began;
+    int m_failures = 0;
+    Decision::Prepared m_prepared;
+    Decision::Outcome m_outcome;
+    wire::VoteRequest::Item m_request{{}, m_key}; // of the running round; without an id if there is none
+    Tally m_tally;
+};
+
+} // namespace ringmaster::strict

@@ -1,0 +1,219 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "nodecore/engine/strict/register.h"
+
+#include "nodecore/base/decimal.h"
+#include "nodecore/base/mutant.h"
+#include "nodecore/engine/request/operation.h"
+#include "nodecore/engine/version/checksum.h"
+#include "nodecore/engine/version/metadata.h"
+#include "nodecore/engine/wire/fields.h"
+
+#include <QtNumeric>
+
+#include <algorithm>
+
+namespace ringmaster::strict {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+quint32 fingerprintOf(const PutRequest& write)
+{
+    if (write.increment)
+        return static_cast<quint32>(checksumOf("increment", static_cast<quint64>(*write.increment)));
+    return write.content ? static_cast<quint32>(checksumOf(*write.content)) : 0;
+}
+
+tl::unexpected<RequestFailure> refusal(Error why, std::optional<SiblingSet> present = {})
+{
+    return tl::make_unexpected(
+        RequestFailure{.error = std::move(why), .quorum = {}, .present = std::move(present)});
+}
+
+} // namespace
+
+quint64 versionIn(QByteArrayView set)
+{
+    const std::vector<Dot> dots = SiblingSet::dotsIn(set, SiblingSet::maxSiblings);
+    const auto strict = std::ranges::find(dots, strictActor, &Dot::actor);
+    return strict == dots.end() ? 0 : strict->counter;
+}
+
+quint64 receiptNameOf(const PutRequest& write)
+{
+    return checksumOf(write.idempotencyId, checksumOf(write.key.bytes()));
+}
+
+Result<Register> Register::decode(const Key& key, QByteArrayView set)
+{
+    Register state(key);
+    if (set.isEmpty())
+        return state;
+    const Result<SiblingSet> siblings = SiblingSet::decode(key, set);
+    if (!siblings)
+        return tl::make_unexpected(siblings.error());
+    state.m_replaced = siblings->context();
+    for (const Sibling& sibling : siblings->allSiblings()) {
+        if (sibling.dot.actor != strictActor) {
+            if (!sibling.tombstone) // the key is ordinary again
+                state.m_replaced = {};
+            continue;
+        }
+        state.m_version = sibling.dot.counter;
+        state.m_value = sibling.tombstone ? SiblingSet::Content() : sibling.value;
+        state.m_written = sibling.written;
+        state.m_ttl = ttlIn(sibling.metadata);
+        state.m_hasExpired = hasExpiredMark(sibling.metadata);
+        ByteReader lineage(metadataField(sibling.metadata, metadata_tag::lineage).value_or(QByteArrayView()));
+        state.m_proposers = wire::readList<Proposed>(lineage, 9, maxProposers, [](ByteReader& in) {
+            return Proposed{NodeId{in.u64()}, in.varint()};
+        });
+        state.m_receipts = wire::readReceipts(lineage, maxReceipts);
+        if (lineage.failed())
+            return failure(ErrorCode::Damaged, u"The lineage of a strict key cannot be read."_s);
+    }
+    return state;
+}
+
+QByteArray Register::encoded() const
+{
+    ByteWriter lineage;
+    wire::writeList(lineage, m_proposers, [&lineage](Proposed proposed) {
+        lineage.u64(proposed.by.value);
+        lineage.varint(proposed.version);
+    });
+    wire::writeReceipts(lineage, m_receipts);
+    SiblingSet set;
+    set.write(m_key, m_replaced, m_value, strictActor, m_written, m_version - 1,
+              withMetadataField(m_hasExpired ? withExpiredMark({}) : withTtl({}, m_ttl),
+                                metadata_tag::lineage, lineage.result()));
+    return set.encoded();
+}
+
+bool Register::expire(WallTime now)
+{
+    if (m_ttl == noTtl || now.msSinceEpoch - m_ttl.count() < m_written.msSinceEpoch)
+        return false;
+    m_value.reset();
+    m_written = now;
+    m_ttl = noTtl;
+    m_hasExpired = true;
+    return true;
+}
+
+// All absent keys look alike, so that neither reaping nor renumber() outdates a client's context.
+SiblingSet Register::shown(WallTime now) const
+{
+    if (m_value)
+        return response(now).siblings;
+    SiblingSet absent;
+    absent.write(m_key, {}, std::nullopt, strictActor, {}, absentVersion - 1, withExpiredMark({}));
+    absent.hideExpired(now);
+    return absent;
+}
+
+PutResponse Register::response(WallTime now) const
+{
+    PutResponse response;
+    response.dot = response.siblings.write(m_key, {}, m_value, strictActor, m_written, m_version - 1,
+                                           withTtl({}, m_ttl));
+    response.siblings.hideExpired(now);
+    return response;
+}
+
+bool Register::meetsConditionsOf(const PutRequest& write) const
+{
+    if (write.precondition == (m_value ? Precondition::Absent : Precondition::Present))
+        return false;
+    if (write.precondition != Precondition::Unchanged && write.context.isEmpty() && write.replaces.empty())
+        return true;
+    quint64 seen = write.context.counterOf(strictActor);
+    for (const Dot dot : write.replaces)
+        seen = std::max(seen, dot.actor == strictActor ? dot.counter : 0);
+    return (seen == m_version && !m_hasExpired) || (!m_value && seen <= absentVersion);
+}
+
+Result<qint64> Register::sumWith(qint64 increment) const
+{
+    const std::optional<qint64> number = m_value ? exactDecimal(*m_value) : 0;
+    if (!number)
+        return failure(ErrorCode::Conflict, u"The key's value is not a whole number. Nothing was written."_s);
+    qint64 sum = 0;
+    if (qAddOverflow(*number, increment, &sum))
+        return failure(ErrorCode::Conflict, u"The sum would overflow 64 bits. Nothing was written."_s);
+    return sum;
+}
+
+void Register::assign(const PutRequest& write, const wire::Receipt& receipt, WallTime now)
+{
+    if (!write.increment || !m_value)
+        m_ttl = write.ttl;
+    else if (m_ttl != noTtl) // a counter expires when its first version would have
+        m_ttl = std::min(m_ttl, m_ttl - Ttl(now.msSinceEpoch - m_written.msSinceEpoch));
+    m_value = write.increment ? QByteArray::number(receipt.sum) : write.content;
+    m_version = receipt.version;
+    m_written = now;
+    m_hasExpired = write.isExpiry;
+}
+
+RequestResult<PutResponse> Register::repeat(const PutRequest& write, const wire::Receipt& receipt,
+                                            WallTime now) const
+{
+    if (receipt.fingerprint != fingerprintOf(write))
+        return tl::make_unexpected(idempotencyIdReused());
+    if (receipt.version == m_version && !m_hasExpired)
+        return response(now);
+    Register then(m_key);
+    then.assign(write, receipt, now);
+    return then.response(now);
+}
+
+RequestResult<PutResponse> Register::apply(const PutRequest& write, quint64 version, WallTime now,
+                                           std::span<const wire::Receipt> recalled)
+{
+    wire::Receipt receipt{.version = version};
+    const bool isNamed = !write.idempotencyId.isEmpty() && !isMutant(Mutant::ApplyRetriesAgain);
+    if (isNamed) {
+        receipt.name = receiptNameOf(write);
+        receipt.fingerprint = fingerprintOf(write);
+        for (const auto known : {std::span<const wire::Receipt>(m_receipts), recalled}) {
+            if (const auto earlier = std::ranges::find(known, receipt.name, &wire::Receipt::name);
+                earlier != known.end())
+                return repeat(write, *earlier, now);
+        }
+    }
+    if (!meetsConditionsOf(write))
+        return refusal({ErrorCode::PreconditionFailed, describeFailed(write.precondition)}, shown(now));
+    if (write.increment) {
+        const Result<qint64> sum = sumWith(*write.increment);
+        if (!sum)
+            return refusal(sum.error());
+        receipt.sum = *sum;
+    }
+    assign(write, receipt, now);
+    if (isNamed)
+        m_receipts.push_back(receipt);
+    if (m_receipts.size() > maxReceipts)
+        m_receipts.erase(m_receipts.begin());
+    return response(now);
+}
+
+void Register::proposedBy(NodeId proposer)
+{
+    std::erase_if(m_proposers, [proposer](Proposed proposed) { return proposed.by == proposer; });
+    if (m_proposers.size() == maxProposers)
+        m_proposers.erase(m_proposers.begin());
+    m_proposers.push_back({proposer, m_version});
+}
+
+std::optional<quint64> Register::lastProposedBy(NodeId proposer, quint64 since) const
+{
+    if (const auto own = std::ranges::find(m_proposers, proposer, &Proposed::by); own != m_proposers.end())
+        return own->version >= since ? own->version : 0;
+    if (m_proposers.size() == maxProposers && m_proposers.front().version > since)
+        return std::nullopt;
+    return 0;
+}
+
+} // namespace ringmaster::strict

@@ -1,0 +1,82 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The state of one strict key, and what each request does to it. Pure.
+//
+// A register is stored and sent as a sibling set with one version of strictActor. That version's metadata has
+// the lineage, from which a retry learns whether its first attempt has taken effect.
+#pragma once
+
+#include "nodecore/engine/request/client_request.h"
+#include "nodecore/engine/version/strict_prefixes.h"
+
+#include <optional>
+#include <span>
+#include <utility>
+#include <vector>
+
+namespace ringmaster::strict {
+
+// Returns the number of the strict version in an encoded set, without verifying it; 0 if there is none.
+quint64 versionIn(QByteArrayView set);
+// Returns Receipt::name for a write with an idempotency id.
+quint64 receiptNameOf(const PutRequest& write);
+
+class Register {
+public:
+    static constexpr size_t maxReceipts = 64;
+    static constexpr size_t maxProposers = 16;
+
+    // set: empty for a key that was never written, or was reaped.
+    [[nodiscard]] static Result<Register> decode(const Key& key, QByteArrayView set);
+    QByteArray encoded() const;
+
+    quint64 version() const { return m_version; }
+    bool hasValue() const { return m_value.has_value(); }
+    const std::vector<wire::Receipt>& receipts() const { return m_receipts; } // oldest first
+
+    // Removes the value if its TTL is over. If so, returns true, and the register needs a new number.
+    bool expire(WallTime now);
+    // Only for a register without a value, whose number no read shows.
+    void renumber(quint64 version) { m_version = version; }
+
+    // What a read returns.
+    SiblingSet shown(WallTime now) const;
+    // Gives the register the number `version` if the write changes it. recalled: receipts that the lineage
+    // may have dropped.
+    RequestResult<PutResponse> apply(const PutRequest& write, quint64 version, WallTime now,
+                                     std::span<const wire::Receipt> recalled);
+
+    // Notes in the lineage that this node proposes the present version.
+    void proposedBy(NodeId proposer);
+    // Returns the latest of this version's ancestors, itself included, that the node has proposed; 0 if there
+    // is none from `since` on. Returns nothing if the lineage does not reach back that far.
+    std::optional<quint64> lastProposedBy(NodeId proposer, quint64 since) const;
+
+private:
+    struct Proposed {
+        NodeId by;
+        quint64 version = 0;
+    };
+
+    explicit Register(Key key)
+        : m_key(std::move(key))
+    {}
+
+    bool meetsConditionsOf(const PutRequest& write) const;
+    Result<qint64> sumWith(qint64 increment) const;
+    void assign(const PutRequest& write, const wire::Receipt& receipt, WallTime now);
+    PutResponse response(WallTime now) const;
+    RequestResult<PutResponse> repeat(const PutRequest& write, const wire::Receipt& receipt,
+                                      WallTime now) const;
+
+    Key m_key;
+    quint64 m_version = 0;
+    SiblingSet::Content m_value;
+    WallTime m_written;
+    Ttl m_ttl = noTtl;
+    bool m_hasExpired = false;
+    VersionVector m_replaced;          // tombstones from the time before the key was strict
+    std::vector<Proposed> m_proposers; // oldest first, each node once
+    std::vector<wire::Receipt> m_receipts;
+};
+
+} // namespace ringmaster::strict

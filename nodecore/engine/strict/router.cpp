@@ -1,0 +1,147 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "nodecore/engine/strict/router.h"
+
+#include "nodecore/engine/request/forwarding.h"
+#include "nodecore/engine/request/trace_budget.h"
+
+#include <algorithm>
+#include <memory>
+#include <span>
+#include <vector>
+
+namespace ringmaster::strict {
+
+using namespace Qt::StringLiterals;
+
+// Every node of the ring can run a read's single round itself.
+void Router::route(const CallPtr& call)
+{
+    if (call->kind != Call::Kind::Read || m_ports.peers.rings().isOutside(m_ports.peers.self()))
+        return tryLeaders(call, 0);
+    call->passOn = [this](const CallPtr& undecided) { tryLeaders(undecided, 0); };
+    m_lead(call);
+}
+
+void Router::tryLeaders(const CallPtr& call, size_t first)
+{
+    const PeerDirectory& peers = m_ports.peers;
+    const std::vector<NodeId>& primaries =
+        peers.ring().preferenceList(m_ports.replica.slot(call->request.key));
+    while (first < primaries.size() && !peers.isReachable(primaries[first]))
+        ++first;
+    if (first >= primaries.size())
+        return m_lead(call);
+    const auto attempt = std::make_shared<Call>(
+        Call{.kind = call->kind, .request = call->request, .done = {}, .deadline = call->deadline});
+    attempt->done = [this, call, first](RequestResult<PutResponse> result) {
+        const bool hasNoMajority = !result && result.error().error.code == ErrorCode::QuorumNotMet;
+        if (hasNoMajority && !result.error().mayExist && hasReachableAfter(*call, first))
+            tryLeaders(call, first + 1);
+        else
+            call->done(std::move(result));
+    };
+    if (primaries[first] == peers.self())
+        m_lead(attempt);
+    else
+        forward(attempt, primaries[first]);
+}
+
+bool Router::hasReachableAfter(const Call& call, size_t index) const
+{
+    const std::vector<NodeId>& primaries =
+        m_ports.peers.ring().preferenceList(m_ports.replica.slot(call.request.key));
+    return index < primaries.size() &&
+           std::ranges::any_of(std::span(primaries).subspan(index + 1),
+                               [this](NodeId node) { return m_ports.peers.isReachable(node); });
+}
+
+void Router::forward(const CallPtr& call, NodeId leader)
+{
+    const MonoTime now = m_ports.clock.now();
+    const PutRequest& request = call->request;
+    const wire::RequestId id = m_ports.ids.next();
+    // The leader's failure says more than a missing answer, so it must arrive in time.
+    const wire::Budget budget = OperationTime::budgetUntil(now + (call->deadline - now) * 9 / 10, now);
+    wire::LeadRequest message{.isRead = call->kind == Call::Kind::Read,
+                              .increment = request.increment,
+                              .versionAbove = request.versionAbove,
+                              .isExpiry = request.isExpiry,
+                              .write = forwardRequestOf(request, id, budget)};
+    const quint64 subject = wire::subjectOf(message.write);
+    if (m_ports.transport.send(leader, wire::encode(std::move(message))) != SendResult::Queued)
+        return call->done(
+            failureOf(*call, {ErrorCode::QuorumNotMet,
+                              u"The link to %1, which leads this strict key, takes no message."_s.arg(
+                                  m_ports.peers.nameOf(leader))}));
+    m_ports.traces.step(request.trace, now, {TraceEvent::Forwarded, leader});
+    call->mayExist = call->kind == Call::Kind::Write;
+    call->timer = m_ports.timers.startAt(
+        call->deadline, [this, id] { giveUp(id, ErrorCode::DeadlinePassed, u"has not answered in time"_s); });
+    m_forwarded.emplace(id, Forwarded{.call = call, .to = leader, .subject = subject, .sent = now});
+}
+
+void Router::giveUp(wire::RequestId id, ErrorCode code, const QString& whatHappened)
+{
+    const Forwarded forwarded = std::move(m_forwarded.extract(id).mapped());
+    m_ports.timers.cancel(forwarded.call->timer);
+    forwarded.call->done(
+        failureOf(*forwarded.call, {code, u"%1 leads this strict key, and %2."_s.arg(
+                                              m_ports.peers.nameOf(forwarded.to), whatHappened)}));
+}
+
+void Router::linkLost(NodeId node)
+{
+    std::vector<wire::RequestId> lost;
+    for (const auto& [id, forwarded] : m_forwarded) {
+        if (forwarded.to == node)
+            lost.push_back(id);
+    }
+    for (const wire::RequestId id : lost)
+        giveUp(id, ErrorCode::QuorumNotMet, u"has become unreachable"_s);
+}
+
+void Router::handle(NodeId from, const wire::LeadReply& reply)
+{
+    const auto found = m_forwarded.find(reply.result.to.id);
+    if (found == m_forwarded.end())
+        return m_ports.ids.droppedAsUnknown(reply.result.to.id);
+    if (found->second.to != from || !isAbout(reply.result.to, found->second.subject))
+        return m_ports.ids.droppedAsMismatched();
+    const Forwarded forwarded = std::move(m_forwarded.extract(found).mapped());
+    const Call& call = *forwarded.call;
+    m_ports.timers.cancel(call.timer);
+    m_ports.traces.setNeeded(call.request.trace, reply.result.needed);
+    m_ports.traces.append(call.request.trace, forwarded.sent, reply.result.steps);
+    call.done(putResultOf(call.request.key, reply.result));
+}
+
+void Router::handle(NodeId from, wire::LeadRequest request)
+{
+    using Kind = RequestTrace::Kind;
+    wire::ForwardRequest& write = request.write;
+    if (!isUntraced(write.trace))
+        m_ports.traces.beginAs(write.trace,
+                               request.isRead  ? Kind::Get
+                               : write.content ? Kind::Put
+                                               : Kind::Delete,
+                               write.key, m_ports.clock);
+    const auto answer = [this, from, to = wire::replyTo(write), trace = write.trace,
+                         wantsSteps = write.wantsSteps](const RequestResult<PutResponse>& result) {
+        wire::LeadReply reply{forwardReply(to, result)};
+        if (const RequestTrace* traced = wantsSteps ? m_ports.traces.find(trace) : nullptr)
+            reply.result.steps = traced->steps;
+        m_ports.traces.end(trace, m_ports.clock.now(), result ? QString() : result.error().error.message);
+        m_ports.send(from, std::move(reply));
+    };
+    PutRequest put = putRequestOf(std::move(write));
+    put.increment = request.increment;
+    put.versionAbove = request.versionAbove;
+    put.isExpiry = request.isExpiry;
+    const MonoTime deadline = m_ports.clock.now() + std::min(put.options.timeout, maxRequestTimeout);
+    m_lead(std::make_shared<Call>(Call{.kind = request.isRead ? Call::Kind::Read : Call::Kind::Write,
+                                       .request = std::move(put),
+                                       .done = answer,
+                                       .deadline = deadline}));
+}
+
+} // namespace ringmaster::strict

@@ -1,0 +1,48 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Takes each call to the key's leader: the first primary that this node reaches and that reaches a majority.
+// Any node could decide, but two that do so at once outbid each other.
+//
+// A write goes to the next primary only if the previous one has said that it wrote nothing.
+#pragma once
+
+#include "nodecore/engine/strict/call.h"
+#include "nodecore/engine/strict/ports.h"
+
+#include <functional>
+#include <map>
+#include <utility>
+
+namespace ringmaster::strict {
+
+class Router {
+public:
+    // lead: decides the call on this node.
+    Router(const Ports& ports, std::function<void(CallPtr)> lead)
+        : m_ports(ports)
+        , m_lead(std::move(lead))
+    {}
+
+    void route(const CallPtr& call);
+    void handle(NodeId from, wire::LeadRequest request);
+    void handle(NodeId from, const wire::LeadReply& reply);
+    void linkLost(NodeId node);
+
+private:
+    struct Forwarded {
+        CallPtr call;
+        NodeId to;
+        quint64 subject = 0;
+        MonoTime sent;
+    };
+
+    void tryLeaders(const CallPtr& call, size_t first);
+    bool hasReachableAfter(const Call& call, size_t index) const;
+    void forward(const CallPtr& call, NodeId leader);
+    void giveUp(wire::RequestId id, ErrorCode code, const QString& whatHappened);
+
+    const Ports& m_ports;
+    std::function<void(CallPtr)> m_lead;
+    std::map<wire::RequestId, Forwarded> m_forwarded;
+};
+
+} // namespace ringmaster::strict

@@ -1,0 +1,228 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "nodecore/engine/strict/strict_keys.h"
+
+#include <algorithm>
+#include <memory>
+
+namespace ringmaster::strict {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr qsizetype maxHeldBytes = qsizetype{128} * 1024 * 1024;
+
+qsizetype bytesHeldBy(const Call& call)
+{
+    constexpr qsizetype overhead = 4096;
+    return overhead + (call.request.content ? call.request.content->size() : 0);
+}
+
+std::optional<Error> whyTooWeak(const RequestOptions& options, size_t primaries)
+{
+    const int majority = majorityOf(primaries);
+    if (!options.demandsSloppy && options.quorum.value_or(majority) >= majority)
+        return std::nullopt;
+    return Error{
+        ErrorCode::Malformed,
+        u"This key is strict: %1 of its %2 primaries decide, so a request can ask neither for a smaller quorum nor for fallbacks. Only a stale read can."_s
+            .arg(majority)
+            .arg(primaries)};
+}
+
+} // namespace
+
+template <class Message>
+void StrictKeys::send(NodeId to, Message message)
+{
+    if (to == m_ports.peers.self())
+        handle(to, message);
+    else
+        m_ports.send(to, std::move(message));
+}
+
+StrictKeys::StrictKeys(const Ports& ports, Hooks hooks)
+    : m_ports(ports)
+    , m_voter{Electorate(m_ports, [this] { m_upkeep.wake(); }), Promises(ports.store), VoteStore(m_ports)}
+    , m_upkeep(m_ports, m_voter,
+               {.members = std::move(hooks.members),
+                .isDeciding =
+                    [this] {
+                        return std::ranges::any_of(m_proposers, [this](const auto& entry) {
+                            return m_ports.membership.settings().changesKindOf(entry.first.bytes());
+                        });
+                    },
+                .areSummariesSound = std::move(hooks.areSummariesSound),
+                .settle = [this](const Key& key) { settle(key); }})
+    , m_acceptor(m_ports, m_voter,
+                 [this](NodeId to, wire::VoteReply reply) {
+                     reply.highest = m_voter.promises.highest();
+                     send(to, std::move(reply));
+                 })
+    , m_requests(m_ports, [this](NodeId to, wire::VoteRequest request) { send(to, std::move(request)); })
+    , m_router(m_ports, [this](CallPtr call) { lead(std::move(call)); })
+    , m_context{.ports = m_ports, .voter = m_voter, .outbox = m_requests, .idle = [this](const Key& key) {
+                    dropWhenIdle(key);
+                }}
+{}
+
+void StrictKeys::start(bool isIntact)
+{
+    const bool hasHistory = m_voter.electorate.load();
+    const bool hasPromises = m_voter.promises.load();
+    const Result<QByteArrayList> damaged = m_voter.votes.load();
+    const bool isSound = hasHistory && hasPromises && damaged && damaged->isEmpty();
+    if (!isSound || (!isIntact && !m_voter.electorate.history().isEmpty()))
+        votesMayBeLost();
+    if (damaged && !damaged->isEmpty()) {
+        WriteBatch batch;
+        for (const QByteArray& name : *damaged)
+            batch.remove(SideTable::Votes, name);
+        m_ports.store.write(std::move(batch), [](const Result<void>&) {});
+    }
+    membersChanged();
+}
+
+void StrictKeys::membersChanged()
+{
+    if (!m_upkeep.isNeeded())
+        return;
+    if (m_voter.electorate.isVoter() && m_ports.peers.isUnfilled(m_ports.peers.self()))
+        votesMayBeLost();
+    m_voter.electorate.followRing();
+    m_upkeep.wake();
+}
+
+void StrictKeys::votesMayBeLost()
+{
+    if (m_upkeep.isNeeded())
+        m_voter.electorate.doubt();
+}
+
+bool StrictKeys::isMovingVotes() const
+{
+    const Electorate& electorate = m_voter.electorate;
+    return m_upkeep.isNeeded() && !m_ports.peers.ring().isEmpty() &&
+           (electorate.view() == 0 || electorate.history().terms().size() > 1);
+}
+
+bool StrictKeys::isBusyWith(const Key& key) const
+{
+    return m_proposers.contains(key) || m_requests.holds(key) || m_acceptor.isBusyWith(key);
+}
+
+void StrictKeys::get(GetRequest request, GetCallback done)
+{
+    route(Call::Kind::Read,
+          {.key = std::move(request.key),
+           .content = {},
+           .context = {},
+           .options = request.options,
+           .trace = request.trace},
+          [done = std::move(done)](RequestResult<PutResponse> result) {
+              done(std::move(result).map([](PutResponse&& read) {
+                  return GetResponse{std::move(read.siblings), std::move(read.quorum)};
+              }));
+          });
+}
+
+void StrictKeys::put(PutRequest request, PutCallback done)
+{
+    route(Call::Kind::Write, std::move(request), std::move(done));
+}
+
+void StrictKeys::route(Call::Kind kind, PutRequest request, PutCallback done)
+{
+    const MonoTime deadline = m_ports.clock.now() + std::min(request.options.timeout, maxRequestTimeout);
+    const auto call = std::make_shared<Call>(
+        Call{.kind = kind, .request = std::move(request), .done = std::move(done), .deadline = deadline});
+    const HashRing& ring = m_ports.peers.ring();
+    if (const auto why = whyTooWeak(call->request.options,
+                                    std::min(ring.nodes().size(), static_cast<size_t>(ring.replicas()))))
+        return call->done(failureOf(*call, *why));
+    m_router.route(call);
+}
+
+std::optional<Error> StrictKeys::whyNotToLead(const Call& call) const
+{
+    if (m_heldBytes > maxHeldBytes)
+        return Error{ErrorCode::Unavailable,
+                     u"Too many requests for strict keys are waiting. Try again in a moment."_s};
+    if (call.request.versionAbove > maxStrictVersion / 2)
+        return Error{ErrorCode::Malformed, u"The version's number is impossibly large."_s};
+    const std::vector<NodeId>& primaries =
+        m_ports.peers.ring().preferenceList(m_ports.replica.slot(call.request.key));
+    const auto takesValues = [this](NodeId node) { return m_ports.peers.takesValues(node); };
+    if (call.request.content && !primaries.empty() &&
+        std::ranges::count_if(primaries, takesValues) < majorityOf(primaries.size()))
+        return Error{ErrorCode::ReadOnly, u"Too many primaries of this strict key have a full disk."_s};
+    return std::nullopt;
+}
+
+void StrictKeys::lead(CallPtr call)
+{
+    const Key key = call->request.key;
+    const ClusterSettings& settings = m_ports.membership.settings();
+    if (call->kind != Call::Kind::Settle &&
+        (!settings.strict.covers(key.bytes()) || settings.changesKindOf(key.bytes())))
+        return call->done(tl::make_unexpected(RequestFailure{.error = keyChangesItsKind(), .quorum = {}}));
+    if (const std::optional<Error> why = whyNotToLead(*call))
+        return call->done(failureOf(*call, *why));
+    m_heldBytes += bytesHeldBy(*call);
+    call->done = [this, bytes = bytesHeldBy(*call),
+                  done = std::move(call->done)](RequestResult<PutResponse> result) {
+        m_heldBytes -= bytes;
+        done(std::move(result));
+    };
+    m_proposers.try_emplace(key, m_context, key).first->second.add(std::move(call));
+}
+
+void StrictKeys::settle(const Key& key)
+{
+    if (const auto busy = m_proposers.find(key); busy != m_proposers.end() && busy->second.isSettling())
+        return;
+    lead(std::make_shared<Call>(Call{.kind = Call::Kind::Settle,
+                                     .request = {.key = key, .content = {}, .context = {}, .options = {}},
+                                     .done = [](const RequestResult<PutResponse>&) {},
+                                     .deadline = m_ports.clock.now() + defaultRequestTimeout}));
+}
+
+void StrictKeys::dropWhenIdle(const Key& key)
+{
+    m_idle.push_back(key);
+    if (m_idle.size() > 1)
+        return;
+    m_ports.after({}, [this] {
+        for (const Key& idle : std::exchange(m_idle, {})) {
+            if (const auto found = m_proposers.find(idle);
+                found != m_proposers.end() && found->second.isIdle())
+                m_proposers.erase(found);
+        }
+    });
+}
+
+void StrictKeys::handle(NodeId from, const wire::VoteReply& reply)
+{
+    m_voter.promises.observe(reply.highest);
+    for (const wire::VoteReply::Item& item : reply.items) {
+        if (const auto found = m_proposers.find(item.key); found != m_proposers.end())
+            found->second.handle(from, item);
+    }
+}
+
+void StrictKeys::linkLost(NodeId node)
+{
+    m_upkeep.linkLost(node);
+    m_router.linkLost(node);
+    for (auto& [key, proposer] : m_proposers)
+        proposer.linkLost(node);
+}
+
+void StrictKeys::afterLearning(std::function<void()> read)
+{
+    if (!m_voter.votes.isLearning())
+        return read();
+    m_ports.store.write({}, [read = std::move(read)](const Result<void>&) { read(); });
+}
+
+} // namespace ringmaster::strict

@@ -1,0 +1,83 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The strict keys of one node: owns the parts of this folder, and passes them requests, messages and events.
+// Start with README.md.
+//
+// Single-threaded. Each callback is called exactly once, possibly before the call returns.
+#pragma once
+
+#include "nodecore/engine/strict/proposer.h"
+#include "nodecore/engine/strict/router.h"
+#include "nodecore/engine/strict/upkeep.h"
+
+#include <functional>
+#include <map>
+#include <optional>
+#include <utility>
+#include <vector>
+
+namespace ringmaster::strict {
+
+class StrictKeys {
+public:
+    struct Hooks {
+        std::function<std::vector<NodeId>()> members; // both: see Upkeep::Hooks
+        std::function<bool()> areSummariesSound;
+    };
+
+    StrictKeys(const Ports& ports, Hooks hooks);
+
+    // Call this before anything else writes to the store. isIntact: the store has all that it has synced.
+    void start(bool isIntact);
+
+    // Only for keys that are not ordinary.
+    void get(GetRequest request, GetCallback done);
+    void put(PutRequest request, PutCallback done);
+    void changePrefixes(const StrictPrefixes& wanted, PrefixChange::Done done)
+    {
+        m_upkeep.prefixChange().begin(wanted, std::move(done));
+    }
+    // A write is acknowledged before it enters the replica. Calls `read` when the replica shows all that this
+    // node knows to be chosen.
+    void afterLearning(std::function<void()> read);
+
+    void handle(NodeId from, const wire::VoteRequest& request) { m_acceptor.handle(from, request); }
+    void handle(NodeId from, const wire::VoteReply& reply);
+    void handle(NodeId from, wire::LeadRequest request) { m_router.handle(from, std::move(request)); }
+    void handle(NodeId from, const wire::LeadReply& reply) { m_router.handle(from, reply); }
+    void handle(NodeId from, const wire::PullRequest& request) const { m_upkeep.handle(from, request); }
+    void handle(NodeId from, const wire::PullReply& reply) { m_upkeep.handle(from, reply); }
+    void handle(NodeId from, wire::VoterState state) { m_upkeep.handle(from, std::move(state)); }
+
+    void membersChanged();
+    void linkLost(NodeId node);
+    // The store is older than this node's votes, or has a damaged strict key.
+    void votesMayBeLost();
+
+    // True if this node may still send a set of the key, so its tombstone must stay.
+    bool isBusyWith(const Key& key) const;
+    // True while an earlier ring than the current one may hold votes.
+    bool isMovingVotes() const;
+    bool isVoter(NodeId member) const { return m_upkeep.isVoter(member); }
+
+private:
+    void route(Call::Kind kind, PutRequest request, PutCallback done);
+    void lead(CallPtr call);
+    std::optional<Error> whyNotToLead(const Call& call) const;
+    void settle(const Key& key);
+    void dropWhenIdle(const Key& key);
+    template <class Message>
+    void send(NodeId to, Message message);
+
+    const Ports m_ports;
+    Voter m_voter;
+    Upkeep m_upkeep;
+    Acceptor m_acceptor;
+    Outbox<wire::VoteRequest> m_requests;
+    Router m_router;
+    const Proposer::Context m_context;
+    std::map<Key, Proposer> m_proposers;
+    std::vector<Key> m_idle;
+    qsizetype m_heldBytes = 0; // by the calls that this node leads
+};
+
+} // namespace ringmaster::strict
