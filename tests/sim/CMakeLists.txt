@@ -2,6 +2,7 @@
 # engine.
 file(GLOB virtual_sources CONFIGURE_DEPENDS "../support/virtual_*.cpp" "../support/virtual_*.h")
 set(sim_sources
+    cluster_setup.cpp cluster_setup.h
     convergence.cpp convergence.h
     copies.cpp copies.h
     fault.cpp fault.h
@@ -27,6 +28,8 @@ set(sim_sources
     seed_runner.cpp seed_runner.h
     simulation.cpp simulation.h
     store_checker.cpp store_checker.h
+    strict/strict_clients.cpp strict/strict_clients.h
+    strict/strict_run.cpp strict/strict_run.h
     trace.cpp trace.h
     workload.cpp workload.h
     workload_checks.cpp)
@@ -44,13 +47,15 @@ add_executable(ringsim main.cpp)
 target_link_libraries(ringsim PRIVATE ringmaster_sim ringmaster_engine)
 
 add_test(NAME sim_seeds COMMAND ringsim --seeds 1..300 --jobs 2)
-set_tests_properties(sim_seeds PROPERTIES LABELS sim TIMEOUT 900 PROCESSORS 2)
+add_test(NAME sim_strict_seeds COMMAND ringsim --seeds 1000000000..1000000299 --jobs 2)
+set_tests_properties(sim_seeds sim_strict_seeds PROPERTIES LABELS sim TIMEOUT 900 PROCESSORS 2)
 
 # One node of each run has the production store: slower, so fewer seeds.
 add_executable(ringsim_sqlite main.cpp sqlite_disks.cpp sqlite_disk.cpp sqlite_disk.h)
 target_link_libraries(ringsim_sqlite PRIVATE ringmaster_sim ringmaster_io)
 add_test(NAME sim_sqlite_seeds COMMAND ringsim_sqlite --seeds 1..40 --jobs 2)
-set_tests_properties(sim_sqlite_seeds PROPERTIES LABELS sim TIMEOUT 900 PROCESSORS 2)
+add_test(NAME sim_sqlite_strict_seeds COMMAND ringsim_sqlite --seeds 1000000000..1000000019 --jobs 2)
+set_tests_properties(sim_sqlite_seeds sim_sqlite_strict_seeds PROPERTIES LABELS sim TIMEOUT 900 PROCESSORS 2)
 
 ringmaster_test_program(sim_sqlite_disk_test sqlite_disk_test.cpp)
 target_sources(sim_sqlite_disk_test PRIVATE sqlite_disk.cpp)

@@ -182,6 +182,28 @@ std::vector<MutantCase> mutantsOfMembership()
     };
 }
 
+std::vector<MutantCase> mutantsOfStrictKeys()
+{
+    std::vector<MutantCase> cases{
+        {Mutant::ForgetPromises, "ForgetPromises", "a promise outlasts a restart", true},
+        {Mutant::VoteWhileRefilling, "VoteWhileRefilling", "a node whose disk may have lost votes gives none",
+         true, [](const Scenario& scenario) { return scenario.losesStore(); }},
+        {Mutant::CountOneRing, "CountOneRing",
+         "until the votes have moved, a round needs a majority of each ring", true, changesTheRing},
+        {Mutant::IgnoreAcceptedValues, "IgnoreAcceptedValues",
+         "a proposer builds on the latest accepted value", true},
+        {Mutant::ReapForgetsBallot, "ReapForgetsBallot",
+         "the versions of a reaped key go on above its last ballot", true,
+         [](const Scenario& scenario) { return scenario.reap.after > Duration{0}; }},
+        {Mutant::ApplyRetriesAgain, "ApplyRetriesAgain", "a write with an idempotency id takes effect once",
+         true},
+        {Mutant::ReadWithoutRound, "ReadWithoutRound", "a read asks a majority", true},
+    };
+    for (MutantCase& each : cases)
+        each.firstSeed = firstStrictSeed;
+    return cases;
+}
+
 std::vector<MutantCase> mutantsOfBatches()
 {
     return {{Mutant::AckBatchBeforeCommit, "AckBatchBeforeCommit",
@@ -197,6 +219,7 @@ const std::vector<MutantCase>& mutantCases()
         std::vector<MutantCase> all = mutantsOfData();
         std::ranges::copy(mutantsOfMembership(), std::back_inserter(all));
         std::ranges::copy(mutantsOfBatches(), std::back_inserter(all));
+        std::ranges::copy(mutantsOfStrictKeys(), std::back_inserter(all));
         return all;
     }();
     return cases;

@@ -20,6 +20,7 @@ struct MutantCase {
     bool (*needs)(const Scenario&) = nullptr;
     // Breaks the store on disk. Only ringsim_sqlite_mutants can detect it.
     bool isOfDisk = false;
+    quint64 firstSeed = 1;
 };
 
 // Every mutant must be caught within this many seeds.

@@ -108,7 +108,7 @@ int main(int argc, char** argv)
          QStringLiteral("Run this mutant, or quick (the ones that ctest runs), or all; or disk: those of the "
                         "store on disk, which only ringsim_sqlite_mutants can catch."),
          QStringLiteral("NAME"), QStringLiteral("quick")},
-        {QStringLiteral("seeds"), QStringLiteral("Run these seeds (default 1..5000)."),
+        {QStringLiteral("seeds"), QStringLiteral("Run these seeds (default: the first 5000 of their kind)."),
          QStringLiteral("A..B")},
         {QStringLiteral("jobs"), QStringLiteral("Number of threads."), QStringLiteral("J"),
          QStringLiteral("2")},
@@ -141,7 +141,7 @@ int main(int argc, char** argv)
     bool caught = true;
     for (const MutantCase& each : chosen) {
         RunnerOptions options;
-        options.seeds = seeds.value_or(SeedRange{1, mutantSeeds});
+        options.seeds = seeds.value_or(SeedRange{each.firstSeed, each.firstSeed + mutantSeeds - 1});
         options.jobs = jobs;
         options.stopAtFirst = true;
         options.accepts = each.needs;

@@ -3,6 +3,7 @@
 
 #include "tests/sim/fault_schedule.h"
 #include "tests/sim/feed/log_readers.h"
+#include "tests/sim/strict/strict_run.h"
 
 #include <algorithm>
 #include <set>
@@ -443,6 +444,8 @@ Scenario drawScenario(quint64 seed)
     drawRemovalsAtOnce(scenario);
     scenario.changeLogBytes = drawChangeLogBytes(seed);
     scenario.operatorPlan = drawOperatorPlan(seed);
+    if (seed >= firstStrictSeed)
+        fitToStrictKeys(scenario);
     return scenario;
 }
 

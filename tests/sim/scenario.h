@@ -103,6 +103,8 @@ struct Scenario {
 
 // From this seed on, every run has values with a TTL. Below it, one run in five has.
 inline constexpr quint64 firstSeedWithTtlOnly = 100'000'000;
+// From this seed on, the clients use strict keys.
+inline constexpr quint64 firstStrictSeed = 1'000'000'000;
 // Most values with a TTL get at most this one, and expire during the run. The others outlive it.
 inline constexpr Duration longestShortTtl = std::chrono::seconds(4);
 

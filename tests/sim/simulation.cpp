@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/sim/simulation.h"
 
+#include "tests/sim/cluster_setup.h"
 #include "tests/sim/convergence.h"
 #include "tests/sim/fault_injector.h"
 #include "tests/sim/feed/log_readers.h"
@@ -8,6 +9,7 @@
 #include "tests/sim/recording/run_recorder.h"
 #include "tests/sim/repair_answers.h"
 #include "tests/sim/store_checker.h"
+#include "tests/sim/strict/strict_run.h"
 #include "tests/sim/workload.h"
 
 #include <algorithm>
@@ -22,42 +24,6 @@ using namespace std::chrono_literals;
 constexpr Duration lookEvery = 200ms;
 constexpr Duration lookAtRingsEvery = 200ms;
 
-constexpr Duration scrubWithin = 10s; // the default of a week would leave damage in unread keys
-
-DiskMaker& diskMaker()
-{
-    static DiskMaker maker;
-    return maker;
-}
-
-VirtualClusterConfig clusterFor(const Scenario& scenario)
-{
-    VirtualClusterConfig config;
-    config.nodes = scenario.nodes;
-    config.seed = scenario.seed;
-    config.node.replicas = scenario.replicas;
-    config.node.readQuorum = scenario.readQuorum;
-    config.node.writeQuorum = scenario.writeQuorum;
-    config.node.reap = scenario.reap;
-    config.node.maxValueBytes = scenario.values.most;
-    config.node.hintLimits = scenario.hints;
-    config.node.transferBytesPerSecond = scenario.transferBytesPerSecond;
-    config.node.scrubWithin = scrubWithin;
-    config.node.removedMayReturn = scenario.removedMayReturn;
-    config.node.autoRemoveAfter = scenario.autoRemoveAfter;
-    config.node.tracesPerSecond = scenario.tracesPerSecond.value_or(config.node.tracesPerSecond);
-    config.clocksDiffer = true;
-    if (diskMaker())
-        config.makeDisk = [seed = scenario.seed](int node) { return diskMaker()(seed, node); };
-    return config;
-}
-
-// The number of nodes that must stay on the ring: N, and one more if a member may be removed.
-int leastNodes(const Scenario& scenario)
-{
-    return std::max(3, scenario.replicas) + (scenario.removal ? 1 : 0) + (scenario.otherRemoval ? 1 : 0);
-}
-
 // True if the clocks of as many nodes jump forward as a key has primaries. N may shrink to 2 in a run.
 bool allClocksMayJump(const Scenario& scenario)
 {
@@ -71,27 +37,13 @@ bool allClocksMayJump(const Scenario& scenario)
     return std::ssize(nodes) >= (changesN ? std::min(scenario.replicas, 2) : scenario.replicas);
 }
 
-// Finds "=w" between two digits, as in "k1=w2". Returns -1 if there is none.
-qsizetype findValue(const QByteArray& message)
-{
-    const auto isDigit = [&message](qsizetype i) {
-        return i >= 0 && i < message.size() && message[i] >= '0' && message[i] <= '9';
-    };
-    qsizetype at = message.indexOf("=w");
-    while (at >= 0 && !(isDigit(at - 1) && isDigit(at + 2)))
-        at = message.indexOf("=w", at + 1);
-    return at;
-}
-
 class Simulation {
 public:
     Simulation(const Scenario& scenario, Trace& trace);
     RunResult run();
 
 private:
-    bool buildCluster();
     RunResult finish();
-    void rot(QByteArray& message);
     bool mustStayDown(int node) const;
     void comeTogether(std::optional<int> spared = {});
     void serveWithoutTheSpared();
@@ -161,20 +113,11 @@ Simulation::Simulation(const Scenario& scenario, Trace& trace)
     m_cluster.network().tamper([this](int, int, QByteArray& message) {
         if (const auto beyond = checkTransferLimit(message, m_scenario.transferBytesPerSecond))
             object(10, *beyond);
-        rot(message);
+        if (!m_isHealed && m_rot.chance(m_scenario.rotInFlight))
+            rotValue(message, m_rot);
     });
     m_cluster.watchVerdicts([this](int node, StoreVerdict) { storeWasRejected(node); });
-    if (RunRecorder* recorder = trace.recorder())
-        recorder->watch(m_cluster);
-    if (!trace.isOn())
-        return;
-    m_cluster.network().watch(
-        [this](int from, int to, VirtualNetwork::Fate fate, QByteArrayView message, MonoTime) {
-            m_trace.line(m_cluster.queue(), describeMessage(from, to, fate, message));
-        });
-    m_cluster.watchLog([this](int node, const QString& line) {
-        m_trace.line(m_cluster.queue(), QStringLiteral("LOG %1 ").arg(nodeName(node)) + line);
-    });
+    followCluster(m_cluster, trace);
 }
 
 void Simulation::storeLost(int node)
@@ -213,49 +156,6 @@ void Simulation::object(int rule, const QString& what)
 {
     const Moment now{m_cluster.queue().now(), m_cluster.queue().eventsRun(), m_history.steps()};
     m_result.violations.push_back({rule, what, now});
-}
-
-bool Simulation::buildCluster()
-{
-    const auto configure = [this](int i) {
-        m_cluster.configOf(i).tokenSlots = m_scenario.tokenSlots[size_t(i)];
-        if (!m_scenario.clockErrors.empty())
-            m_cluster.clock(i).jump(m_scenario.clockErrors[size_t(i)]);
-        m_cluster.setRelaxed(i, m_scenario.has(FaultKind::LosePower));
-        if (m_scenario.zones > 0)
-            m_cluster.configOf(i).zone = QStringLiteral("z%1").arg(i % m_scenario.zones);
-    };
-    for (int i = 0; i < m_cluster.size(); ++i)
-        configure(i);
-    if (!m_cluster.startAll())
-        return false;
-    for (int i = m_scenario.nodes; i < m_scenario.nodes + m_scenario.latecomers(); ++i) {
-        m_cluster.addNode();
-        configure(i);
-    }
-    if (m_scenario.replaces())
-        m_cluster.configOf(m_cluster.size() - 1).replaces = nodeName(m_scenario.removal->member);
-    for (int i = 0; i < m_cluster.size(); ++i) {
-        m_cluster.setCommitDelay(i, m_scenario.commitDelays[size_t(i)]);
-        // A node that lost its disk learns its identity from any other node.
-        QList<QString>& join = m_cluster.configOf(i).join;
-        join.clear();
-        for (int other = 0; other < m_cluster.size(); ++other)
-            join.append(m_cluster.address(other));
-    }
-    return true;
-}
-
-// Flips one bit of a value.
-void Simulation::rot(QByteArray& message)
-{
-    if (m_isHealed || !m_rot.chance(m_scenario.rotInFlight))
-        return;
-    const qsizetype value = findValue(message);
-    if (value < 0)
-        return;
-    char& byte = message.data()[value + 1];
-    byte = static_cast<char>(byte ^ (1 << m_rot.below(7)));
 }
 
 bool Simulation::mustStayDown(int node) const
@@ -377,7 +277,7 @@ void Simulation::allowForRemovals()
 RunResult Simulation::run()
 {
     m_trace.plain(describe(m_scenario));
-    if (!buildCluster()) {
+    if (!buildCluster(m_cluster, m_scenario)) {
         object(3, QStringLiteral("the cluster did not form"));
         return finish();
     }
@@ -475,13 +375,10 @@ quint64 Simulation::fingerprint()
 
 } // namespace
 
-void setDiskMaker(DiskMaker maker)
-{
-    diskMaker() = std::move(maker);
-}
-
 RunResult simulate(const Scenario& scenario, Trace& trace)
 {
+    if (scenario.seed >= firstStrictSeed)
+        return runStrictKeys(scenario, trace);
     RunResult result = Simulation(scenario, trace).run();
     if (result.violations.empty() && !scenario.operatorPlan.acts.empty())
         result.violations = runOperatorPlan(scenario.operatorPlan, trace);

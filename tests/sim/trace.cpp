@@ -122,6 +122,35 @@ struct Details {
     {
         return QStringLiteral("#%1 %2").arg(m.id.toString()).arg(itemsOf(m.items));
     }
+    QString operator()(const wire::VoteRequest& m) const
+    {
+        static const char* const phases[] = {"read", "prepare", "accept", "learn"};
+        QStringList items;
+        for (const auto& item : m.items)
+            items << QStringLiteral("%1 %2 up to %3, ballot %4 %5")
+                         .arg(QLatin1String(phases[int(item.phase)]), text(item.key.bytes()))
+                         .arg(item.range.last)
+                         .arg(item.ballot)
+                         .arg(textOfSet(item.set));
+        return items.join(u"; ");
+    }
+    QString operator()(const wire::VoteReply& m) const
+    {
+        QStringList items;
+        for (const auto& item : m.items)
+            items << QStringLiteral("%1 verdict %2, ballot %3%4")
+                         .arg(text(item.key.bytes()))
+                         .arg(int(item.verdict))
+                         .arg(item.ballot)
+                         .arg(QLatin1String(item.isChosen ? " chosen" : ""));
+        return items.join(u"; ");
+    }
+    QString operator()(const wire::VoterState& m) const
+    {
+        return QStringLiteral("ring %1, view %2%3%4")
+            .arg(shortId(m.ring), shortId(m.view), QLatin1String(m.hasPulled ? ", has pulled" : ""),
+                 QLatin1String(m.isVoter ? "" : ", no voter"));
+    }
     QString operator()(const wire::RingState& m) const
     {
         const QString caughtUp = m.caughtUp == m.change ? QStringLiteral(", caught up") : QString();

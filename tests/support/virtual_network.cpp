@@ -16,7 +16,9 @@ bool mayComeTwice(const QByteArray& message)
 {
     static const QByteArray forward =
         wire::encode(wire::ForwardRequest{{}, {}, Key::placeholder(), {}, {}, 1, 0, true});
-    return message.at(0) != forward.at(0); // the type byte
+    static const QByteArray lead =
+        wire::encode(wire::LeadRequest{.increment = {}, .write = {{}, {}, Key::placeholder(), {}, {}}});
+    return message.at(0) != forward.at(0) && message.at(0) != lead.at(0); // the type byte
 }
 
 } // namespace

@@ -19,6 +19,7 @@
 //      Rules 1, 4 and 8 hold for such a value until its TTL is over, and by rule 3 it leaves the disks then.
 //  14. A reader of a change log gets every committed change in order, or is told of a gap that has a cause.
 //  15. Only an outdated store is set aside, and a loss is reported only if W disks were harmed.
+//  16. A strict key is linearizable, its versions rise, and it never has siblings (linearizability.h).
 #pragma once
 
 #include "nodecore/lab/check/history/history.h"
