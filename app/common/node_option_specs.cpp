@@ -39,6 +39,9 @@ const QList<OptionSpec>& clusterSpecs()
         {QStringLiteral("write-quorum"), QStringLiteral("W"),
          QStringLiteral("replicas that must store a write, 1 to N (default: the cluster's W; a majority in a "
                         "new cluster)")},
+        {QStringLiteral("strict"), QStringLiteral("PREFIXES"),
+         QStringLiteral("found the cluster with these strict prefixes, separated by commas; '' makes all "
+                        "keys strict. Later use \"ringctl strict\"")},
         {QStringLiteral("keep-settings"),
          {},
          QStringLiteral("use --replicas, --read-quorum and --write-quorum only to found a cluster; an "

@@ -2,6 +2,7 @@
 #include "app/ringctl/all_commands.h"
 
 #include "app/ringctl/access/credential_options.h"
+#include "app/ringctl/keys/strict_commands.h"
 
 namespace ringmaster::ctl {
 
@@ -20,6 +21,7 @@ const QList<Group>& groups()
         {u"Local cluster"_s, clusterCommands() + clusterListCommands()},
         {u"Keys and values"_s,
          keyCommands() + listCommands() + conflictCommands() + historyCommands() + resolveCommands()},
+        {u"Strict keys: locks, counters and unique names"_s, strictCommands()},
         {u"Following changes"_s, watchCommands()},
         {u"State and maintenance"_s, statusCommands() + latencyCommands() + hintCommands() + traceCommands() +
                                          recordCommands() + repairCommands() + scrubCommands() +

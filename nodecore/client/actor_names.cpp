@@ -68,6 +68,8 @@ ActorName ActorNames::nameOf(const QString& actor) const
 {
     bool isNumber = false;
     const quint64 id = actor.toULongLong(&isNumber, 16);
+    if (id == strictActor.value)
+        return {{}, u"strict"_s};
     auto above = m_known.lowerBound(id);
     if (above == m_known.end())
         above = m_known.begin(); // the ids of spare actors wrap around

@@ -43,6 +43,8 @@ std::vector<MemberReach> reachOf(const ClusterSnapshot& snapshot)
                          .zone = member.zone,
                          .takesHints = member.takesHints,
                          .isEmptied = member.isEmptied});
+        if (!snapshot.strict.isEmpty())
+            reach.back().isVoter = member.isVoter;
     }
     return reach;
 }

@@ -34,6 +34,8 @@ QByteArray queryOf(const ClientOptions& options, bool write)
         query.addQueryItem(parameter::sloppy, *options.sloppy ? u"true"_s : u"false"_s);
     if (options.timeoutMs)
         query.addQueryItem(parameter::timeoutMs, QString::number(*options.timeoutMs));
+    if (!write && options.isStale)
+        query.addQueryItem(parameter::stale, u"true"_s);
     if (options.trace)
         query.addQueryItem(parameter::trace, u"true"_s);
     if (write && options.ttl.count() > 0)

@@ -109,6 +109,7 @@ ClientValue commonValueFrom(JsonReader& reader)
     value.siblings = siblingsFrom(reader);
     value.siblingCount = reader.smallIntegerOr(field::siblingCount, static_cast<int>(value.siblings.size()));
     value.context = reader.textOr(field::context, 64 * 1024, {}).toLatin1();
+    value.version = reader.integer(field::version, 0, maxStrictVersion);
     value.siblingsLeft = reader.smallIntegerOr(field::siblingsLeft, 0);
     return value;
 }

@@ -5,6 +5,7 @@
 #include "nodecore/protocol/words/actor_words.h"
 #include "nodecore/protocol/words/field.h"
 #include "nodecore/protocol/words/store_words.h"
+#include "nodecore/protocol/words/strict_words.h"
 
 #include <algorithm>
 
@@ -64,6 +65,7 @@ MemberSnapshot memberFrom(JsonReader& from)
     member.isBeingFilled = from.flagOr(field::beingFilled, false);
     member.isEmptied =
         from.textOr(store_word::condition, 32, {}) == store_word::wordOf(StoreCondition::Emptied);
+    member.isVoter = from.flagOr(strict_word::votes, true);
     member.mayGiveBack = from.flagOr(field::mayGiveBack, false);
     member.unreachableMs = from.integerOr(field::unreachableMs, 0);
     member.tokens = from.smallIntegerOr(field::tokens, 0);
@@ -90,6 +92,11 @@ Parsed<ClusterSnapshot> membersFrom(const QJsonObject& object)
     snapshot.partitioner = reader.textOr(field::partitioner, 64, {});
     snapshot.ringDigest = reader.textOr(field::ringDigest, 64, {});
     snapshot.refusedByMembers = reader.textOr(field::refusedByMembers, maxReasonLength, {});
+    QByteArrayList prefixes;
+    reader.each(strict_word::prefixes, StrictPrefixes::maxPrefixes, [&](JsonReader& one) {
+        prefixes.append(one.bytes(strict_word::prefix).value_or(QByteArray()));
+    });
+    snapshot.strict = StrictPrefixes::from(prefixes).value_or(StrictPrefixes());
     if (!reader.has(field::members))
         reader.reject(field::members);
     reader.each(field::members, maxMembers,

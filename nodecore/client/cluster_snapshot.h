@@ -3,6 +3,7 @@
 #pragma once
 
 #include "nodecore/base/types.h"
+#include "nodecore/engine/version/strict_prefixes.h"
 #include "nodecore/protocol/words/api_word.h"
 #include "nodecore/protocol/words/member_words.h"
 
@@ -49,6 +50,8 @@ struct MemberSnapshot {
     QMap<QString, qint64> hints = {}; // the writes that it keeps for others, by their owner
     QList<ActorId> formerActors = {}; // the oldest first
 
+    bool isVoter = true; // on strict keys; false while it may have lost votes
+
     // Returns where clients reach the member; invalid if its address is not host:port.
     QUrl url() const;
     friend bool operator==(const MemberSnapshot&, const MemberSnapshot&) = default;
@@ -91,6 +94,8 @@ struct ClusterSnapshot {
     // False before the first answer, and while no node of the cluster answers.
     bool connected = false;
     QString problem; // for people, if not connected
+
+    StrictPrefixes strict = {};
 
     friend bool operator==(const ClusterSnapshot&, const ClusterSnapshot&) = default;
 };

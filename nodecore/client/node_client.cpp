@@ -248,6 +248,8 @@ ClientResult<ClientValue> absentIsAValue(ClientError error, const Key& key)
         return tl::make_unexpected(std::move(error));
     ClientValue value;
     value.context = error.context;
+    if (error.body.contains(field::version))
+        value.version = 0;
     value.quorum = error.quorum.value_or(ClientQuorum{});
     if (auto trace = traceFrom(error.body.value(field::trace).toObject()))
         value.trace = std::move(*trace);
@@ -337,6 +339,16 @@ void NodeClient::remove(const Key& key, const QByteArray& ringContext, const Cli
                                  parseAbout(key, writtenFrom));
 }
 
+void NodeClient::increment(const Key& key, qint64 by, const ClientOptions& options, QObject* context,
+                           ClientCallback<ClientValue> done)
+{
+    NodeRequest request = writeRequest("POST", key, {}, {}, options);
+    request.target = route::filled(route::increment, pathSegment(key.bytes())) +
+                     "?by=" + QByteArray::number(by) + queryOf(options, true).replace('?', '&');
+    m_impl->callFor<ClientValue>(std::move(request), answerTimeout(options), context, std::move(done),
+                                 parseAbout(key, writtenFrom));
+}
+
 void NodeClient::batch(const QList<ClientBatchEntry>& entries, const ClientOptions& options, QObject* context,
                        ClientCallback<QList<ClientResult<ClientValue>>> done)
 {
@@ -406,6 +418,17 @@ void NodeClient::send(const QByteArray& method, const QString& path, const QJson
 {
     m_impl->callFor<QJsonObject>(jsonRequest(method, path, body), answerTimeout({}), context, std::move(done),
                                  ParseAs<QJsonObject>{unparsed});
+}
+
+void NodeClient::setStrict(const QByteArray& prefix, bool isStrict, QObject* context,
+                           ClientCallback<QJsonObject> done)
+{
+    constexpr std::chrono::minutes searchTime{5}; // each member looks through its keys
+    m_impl->callFor<QJsonObject>({isStrict ? "PUT" : "DELETE",
+                                  route::strict.data() + ("?prefix=" + prefix.toPercentEncoding()),
+                                  {},
+                                  {}},
+                                 searchTime, context, std::move(done), ParseAs<QJsonObject>{unparsed});
 }
 
 } // namespace ringmaster

@@ -74,6 +74,8 @@ struct ClientValue {
     int siblingCount = 0;
     double tookMs = 0;                // measured by this program
     std::optional<ClientTrace> trace; // the trace at the time of the answer, if ClientOptions::trace is set
+    // Of a strict key: the number of its version, or 0 if a read has found no value.
+    std::optional<quint64> version = {};
 };
 
 struct ClientPlacement {
@@ -127,6 +129,7 @@ struct ClientOptions {
     // For writes: fail with PreconditionFailed if the key has changed since the read of the write's context.
     bool ifUnchanged = false;
     std::chrono::seconds ttl{0}; // for put(): the value expires after this time; 0: never
+    bool isStale = false;        // for get(): one replica is enough, also for a strict key
 };
 
 // One read or write of a batch; the last five are only for writes.
@@ -159,6 +162,12 @@ public:
              const ClientOptions& options, QObject* context, ClientCallback<ClientValue> done);
     void remove(const Key& key, const QByteArray& ringContext, const ClientOptions& options, QObject* context,
                 ClientCallback<ClientValue> done);
+    // Adds to a strict key. The answer has the sum as its value.
+    void increment(const Key& key, qint64 by, const ClientOptions& options, QObject* context,
+                   ClientCallback<ClientValue> done);
+    // Adds or removes a strict prefix. Answers when all members use the result.
+    void setStrict(const QByteArray& prefix, bool isStrict, QObject* context,
+                   ClientCallback<QJsonObject> done);
     // Sends many reads, or many writes, in one request. The results are in the order of the entries, without
     // quorums; the options' time is for the whole batch. REQUIRES: only reads or only writes, each key once.
     void batch(const QList<ClientBatchEntry>& entries, const ClientOptions& options, QObject* context,

@@ -45,8 +45,11 @@ QString sideNames(const QStringList& names)
 }
 
 // For example "every key can be written, but the values of 12 % of the keys cannot be read".
-QString abilityWords(const Availability& availability)
+QString ordinaryWords(const Availability& availability)
 {
+    if (availability.level == Level::Degraded &&
+        availability.unwritableSlots + availability.unreadableSlots == 0)
+        return u"every key can be read and written"_s;
     if (availability.level != Level::Degraded)
         return availability.headline.left(1).toLower() + availability.headline.mid(1);
     const QString writes = availability.unwritableSlots == 0
@@ -60,12 +63,21 @@ QString abilityWords(const Availability& availability)
     return writes + (bothFail ? u", and "_s : u", but "_s) + reads;
 }
 
+QString abilityWords(const Availability& availability)
+{
+    QString words = ordinaryWords(availability);
+    if (const std::optional<int> served = availability.strictSlots)
+        words.replace(u"every key"_s, u"every ordinary key"_s) +=
+            u"; %1 %2 served"_s.arg(shareOfStrictKeys(*served), *served == 0 ? u"is"_s : u"are"_s);
+    return words;
+}
+
 // Members of one side differ if a link between them is cut. The worst of their views counts.
 Availability availabilityThrough(const QStringList& side, const ClusterSnapshot& snapshot,
                                  const ClusterRing& ring)
 {
     const auto badness = [](const Availability& one) {
-        return std::pair(one.level, one.unreadableSlots + one.unwritableSlots);
+        return std::pair(one.level, one.unreadableSlots + one.unwritableSlots - one.strictSlots.value_or(0));
     };
     std::optional<Availability> worst;
     QList<QList<bool>> tried;

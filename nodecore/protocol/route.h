@@ -10,6 +10,7 @@ namespace ringmaster::route {
 
 // Keys
 inline constexpr QLatin1StringView value("/api/v1/kv/{key}");
+inline constexpr QLatin1StringView increment("/api/v1/incr/{key}");
 inline constexpr QLatin1StringView keys("/api/v1/keys");
 inline constexpr QLatin1StringView batch("/api/v1/batch");
 inline constexpr QLatin1StringView bulkContexts("/api/v1/bulk/contexts");
@@ -21,6 +22,7 @@ inline constexpr QLatin1StringView changes("/api/v1/changes");
 inline constexpr QLatin1StringView members("/api/v1/members");
 inline constexpr QLatin1StringView ring("/api/v1/ring");
 inline constexpr QLatin1StringView events("/api/v1/events");
+inline constexpr QLatin1StringView strict("/api/v1/strict");
 
 // Changes of the ring
 inline constexpr QLatin1StringView plan("/api/v1/cluster/plan");

@@ -189,7 +189,7 @@ void ClusterCheckTest::killsAndCutsRaiseNoAlarm()
           counts.verifiedKeys, counts.unverifiedKeys);
     QVERIFY(counts.failed > 0);
     for (const check::Promise promise : check::allPromises)
-        QVERIFY(counts.of(promise) > 0);
+        QCOMPARE(counts.of(promise) > 0, kindOf(promise) == check::KeyKind::Ordinary);
 }
 
 QTEST_GUILESS_MAIN(ClusterCheckTest)

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // cluster start, stop, kill, status: ringnode processes on this machine.
+#include "app/common/strict_option.h"
 #include "app/ringctl/cluster/local_options.h"
 #include "app/ringctl/cluster/node_states.h"
 #include "app/ringctl/parts/command.h"
@@ -130,6 +131,12 @@ Result<QStringList> nodeArguments(const Invocation& in)
         if (!size)
             return tl::make_unexpected(size.error());
         arguments << u"--change-log"_s << *size;
+    }
+    if (in.isSet(u"strict"_s)) {
+        const QString prefixes = in.options->values(u"strict"_s).join(u',');
+        if (const auto valid = cli::strictPrefixesIn(prefixes); !valid)
+            return tl::make_unexpected(valid.error());
+        arguments << u"--strict="_s + prefixes;
     }
     if (in.isSet(u"partitioner"_s))
         arguments << u"--partitioner"_s << in.value(u"partitioner"_s);
@@ -428,6 +435,8 @@ QList<QCommandLineOption> startOptions(const QCommandLineOption& dir)
         {u"replicas"_s, u"N: nodes that hold each key (default 3)."_s, u"N"_s},
         {u"read-quorum"_s, u"R: replicas that must answer a read (default: a majority of N)."_s, u"R"_s},
         {u"write-quorum"_s, u"W: replicas that must store a write (default: a majority of N)."_s, u"W"_s},
+        {u"strict"_s, u"Make the keys with this prefix strict; '' means all keys. May be repeated."_s,
+         u"PREFIX"_s},
         {u"history"_s,
          u"Superseded versions of each key that the nodes keep, for \"ringctl history\" (default 0)."_s,
          u"VERSIONS"_s},
@@ -465,7 +474,8 @@ QList<Command> clusterCommands()
          startOptions(dir),
          start,
          0,
-         false},
+         false,
+         {u"strict"_s}},
         {u"cluster stop"_s,
          {},
          0,

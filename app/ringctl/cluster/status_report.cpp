@@ -2,10 +2,12 @@
 #include "app/ringctl/cluster/status_report.h"
 
 #include "app/ringctl/cluster/version_report.h"
+#include "app/ringctl/keys/strict_commands.h"
 #include "app/ringctl/parts/member_calls.h"
 #include "app/ringctl/parts/output.h"
 #include "app/ringctl/ring/change_report.h"
 #include "nodecore/protocol/words/store_words.h"
+#include "nodecore/protocol/words/strict_words.h"
 #include "nodecore/protocol/words/upgrade_words.h"
 
 #include <QDateTime>
@@ -91,6 +93,8 @@ QString StatusReport::text(bool showDeparted) const
                       table({u"NODE"_s, u"STATE"_s, u"ADDRESS"_s, u"KEYS"_s, u"OWNS"_s, u"REQ/S"_s,
                              u"VERSION"_s, u"PROTOCOL"_s, u"PLACE"_s},
                             rows, {3, 4, 5})};
+    if (!snapshot.strict.isEmpty())
+        parts.append(strictPrefixesLine(snapshot.strict));
     if (hidden > 0)
         parts.append(
             u"not listed: %1 in state LEFT or REMOVED (use --all)"_s.arg(counted(hidden, u"member"_s)));
@@ -145,6 +149,10 @@ QJsonObject StatusReport::json() const
                        {u"stood_in_slots"_s, availability.stoodInSlots},
                        {u"summary"_s, availability.sentence},
                        {u"sides"_s, network.sidesJson()}};
+    if (availability.strictSlots) {
+        object.insert(strict_word::prefixes, strictPrefixesJson(snapshot.strict));
+        object.insert(strict_word::slotsServed, *availability.strictSlots);
+    }
     if (!network.sentence.isEmpty())
         object.insert(u"network"_s, network.sentence);
     if (const QString id = stores.clusterId(); !id.isEmpty())

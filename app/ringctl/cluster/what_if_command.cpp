@@ -6,6 +6,7 @@
 #include "nodecore/engine/ring/replication.h"
 #include "nodecore/protocol/route.h"
 #include "nodecore/protocol/words/field.h"
+#include "nodecore/protocol/words/strict_words.h"
 
 #include <QUrl>
 
@@ -52,6 +53,8 @@ QStringList rowOf(const QJsonObject& outcome)
 void printForecast(const QJsonObject& answer)
 {
     print(answer.value(field::availability).toString());
+    if (answer.value(strict_word::slotsServed) == slotCount)
+        print(u"All strict keys keep their majority."_s);
     const QString next = answer.value(field::nextLoss).toObject().value(field::why).toString();
     if (!next.isEmpty())
         print(next);

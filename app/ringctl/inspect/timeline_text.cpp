@@ -57,6 +57,10 @@ Line lineOf(const ClientTraceStep& step, const ClientTrace& request, const QStri
         return {request.node, u"→"_s, step.node, u"forwarded to the coordinator"_s};
     if (step.event == TraceEvent::Minted)
         return {coordinator, {}, {}, u"stored %1 (%2)"_s.arg(step.dots.join(u", "_s), asWhat(step))};
+    if (isOfRound(step))
+        return step.event == TraceEvent::Asked
+                   ? Line{coordinator, u"→"_s, step.node, u"asked to "_s + step.detail}
+                   : Line{coordinator, u"←"_s, step.node, voteWord(step)};
     if (step.event == TraceEvent::Asked)
         return {coordinator, u"→"_s, step.node,
                 u"asked to %1 (%2)"_s.arg(isRead ? u"read"_s : u"store"_s, asWhat(step))};

@@ -35,6 +35,8 @@ QJsonObject valueJson(const Key& key, const ClientValue& value, const std::optio
         siblings.append(siblingJson(sibling));
     object.insert(u"siblings"_s, siblings);
     object.insert(u"sibling_count"_s, value.siblingCount);
+    if (value.version)
+        object.insert(u"version"_s, static_cast<qint64>(*value.version));
     if (value.siblingsLeft > 0)
         object.insert(u"siblings_left"_s, value.siblingsLeft);
     object.insert(u"context"_s, QString::fromLatin1(value.context));
@@ -149,7 +151,9 @@ ClientResult<QByteArray> contextFor(const Invocation& in, NodeClient& client, co
         return in.value(u"context"_s).toLatin1();
     if (!readFirst)
         return QByteArray();
-    return read(client, KeyCall{call.key, {}}).map([](const ClientValue& value) { return value.context; });
+    return read(client, KeyCall{call.key, {}}).map([](const ClientValue& value) {
+        return value.version ? QByteArray() : value.context; // a strict key would take it as a condition
+    });
 }
 
 // what: "wrote %1", where %1 is the key.
@@ -160,7 +164,8 @@ ExitCode reportWrite(const Invocation& in, const Key& key, const ClientValue& va
         printJson(valueJson(key, value, timeline));
         return ExitCode::Ok;
     }
-    print(u"%1 (%2)"_s.arg(what.arg(shown(key.bytes())), quorumText(value.quorum)));
+    const QString version = value.version ? u"version %1; "_s.arg(*value.version) : QString();
+    print(u"%1 (%2%3)"_s.arg(what.arg(shown(key.bytes())), version, quorumText(value.quorum)));
     if (value.siblingCount > 1)
         print(u"The key now has %1 siblings, because this write did not cover the others. Merge them with "
               "\"ringctl resolve\"."_s.arg(value.siblingCount));
@@ -221,8 +226,9 @@ ExitCode remove(const Invocation& in)
     const auto removed = await<ClientValue>([&](QObject* context, auto done) {
         client.remove(call->key, *ringContext, call->options, context, done);
     });
-    const QString what =
-        in.isSet(u"context"_s) ? u"deleted the siblings of %1 that the context covers"_s : u"deleted %1"_s;
+    const QString what = in.isSet(u"context"_s) && removed && !removed->version
+                             ? u"deleted the siblings of %1 that the context covers"_s
+                             : u"deleted %1"_s;
     return removed ? reportWrite(in, call->key, *removed, what) : failWithTrace(in, removed.error());
 }
 
@@ -291,6 +297,7 @@ QList<Command> keyCommands()
           timeoutOption(),
           keyBase64Option(),
           traceOption(),
+          {u"stale"_s, u"Ask only one replica, also for a strict key. The value may be outdated."_s},
           {u"raw"_s, u"Print only the bytes of the value."_s},
           {u"context-only"_s, u"Print only the context, for a later put or delete."_s}},
          get},
@@ -299,7 +306,7 @@ QList<Command> keyCommands()
          2,
          u"Write a key. If VALUE is -, read it from standard input."_s,
          u"Without --context or --replace the write replaces nothing: if the key exists, the value becomes a "
-         "sibling. Put \"--\" before KEY if VALUE begins with a dash."_s,
+         "sibling. A strict key is always replaced, and an outdated --context gives exit code 6. Put \"--\" before KEY if VALUE begins with a dash."_s,
          {quorumOption(u"W"_s),
           contextOption(),
           replace,

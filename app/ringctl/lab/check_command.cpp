@@ -7,7 +7,9 @@
 #include "nodecore/lab/check/live_checker.h"
 
 #include <QEventLoop>
+#include <QFile>
 #include <QJsonArray>
+#include <QJsonDocument>
 
 namespace ringmaster::ctl {
 
@@ -32,6 +34,13 @@ PromiseWords wordsOf(Promise promise)
         return {u"contexts_advance"_s, u"Contexts do not go backwards"_s, u"answer"_s};
     case Promise::DeletedStaysDeleted:
         return {u"deleted_stays_deleted"_s, u"Deleted or replaced values stay gone"_s, u"read"_s};
+    case Promise::LocksExclude:
+        return {u"locks_exclude"_s,
+                u"A strict lock is linearizable: it has one holder, and its versions rise"_s,
+                u"acquisition"_s};
+    case Promise::CountersAreExact:
+        return {u"counters_are_exact"_s, u"A strict counter is linearizable: it counts each increment once"_s,
+                u"increment"_s};
     case Promise::StrictReadsAreFresh:
         break;
     }
@@ -58,8 +67,10 @@ QJsonObject checkJson(const LiveChecker& checker)
 {
     const check::Counts& counts = checker.counts();
     QJsonObject checked;
-    for (const Promise promise : check::allPromises)
-        checked.insert(wordsOf(promise).id, counts.of(promise));
+    for (const Promise promise : check::allPromises) {
+        if (kindOf(promise) == check::KeyKind::Ordinary || checker.kind() == check::KeyKind::Strict)
+            checked.insert(wordsOf(promise).id, counts.of(promise));
+    }
     const QString verdict = checker.witness()       ? u"violated"_s
                             : counts.isConclusive() ? u"kept"_s
                                                     : u"inconclusive"_s;
@@ -98,8 +109,10 @@ void printCounts(const LiveChecker& checker)
         QString::number(std::chrono::duration<double>(checker.duration()).count(), 'f', 1),
         QString::number(counts.failed)));
     QList<QStringList> rows;
-    for (const Promise promise : check::allPromises)
-        rows.append({wordsOf(promise).sentence, counted(counts.of(promise), wordsOf(promise).unit)});
+    for (const Promise promise : check::allPromises) {
+        if (kindOf(promise) == checker.kind())
+            rows.append({wordsOf(promise).sentence, counted(counts.of(promise), wordsOf(promise).unit)});
+    }
     print(table({u"PROMISE"_s, u"CHECKED"_s}, rows));
     if (counts.unverifiedKeys > 0)
         print(u"\n%1 of %2 got no final verdict: a replica was away, or the members have changed."_s.arg(
@@ -136,7 +149,30 @@ ExitCode runCheck(const Invocation& in)
     const auto view = followedCluster(in);
     if (!view)
         return fail(view.error(), in.json);
-    LiveChecker checker((*view)->snapshot(), *rate);
+    const bool wantsStrict = in.isSet(u"strict"_s);
+    LiveChecker checker((*view)->snapshot(), *rate,
+                        wantsStrict ? check::KeyKind::Strict : check::KeyKind::Ordinary);
+    if (wantsStrict && checker.kind() != check::KeyKind::Strict)
+        return fail(
+            ExitCode::Conflict, u"conflict"_s,
+            u"The cluster has no strict keys. Give the check some with \"ringctl strict add check/\"."_s,
+            in.json);
+    QFile history(in.value(u"history"_s));
+    const auto historyFailed = [&] {
+        return fail(ExitCode::Failed, u"failed"_s,
+                    u"%1 cannot be written: %2"_s.arg(history.fileName(), history.errorString()), in.json);
+    };
+    bool isHistoryWhole = true;
+    if (in.isSet(u"history"_s)) {
+        if (!wantsStrict)
+            return fail(ExitCode::Usage, u"usage"_s, u"--history needs --strict."_s, in.json);
+        if (!history.open(QIODevice::WriteOnly))
+            return historyFailed();
+        checker.strictWorkload()->writeHistoryTo([&](const QJsonObject& line) {
+            isHistoryWhole = isHistoryWhole &&
+                             history.write(QJsonDocument(line).toJson(QJsonDocument::Compact) + '\n') > 0;
+        });
+    }
     QObject::connect(view->get(), &ClusterView::changed, &checker, &LiveChecker::follow);
     runUntilFinished(checker, *seconds);
     if (in.json)
@@ -149,6 +185,8 @@ ExitCode runCheck(const Invocation& in)
         noteLeftKeys(checker.prefix());
     if (checker.witness())
         return ExitCode::Failed;
+    if (history.isOpen() && !(isHistoryWhole && history.flush()))
+        return historyFailed();
     return checker.counts().isConclusive() ? ExitCode::Ok : ExitCode::Quorum;
 }
 
@@ -156,19 +194,24 @@ ExitCode runCheck(const Invocation& in)
 
 QList<Command> checkCommands()
 {
-    return {{u"check"_s,
-             {},
-             0,
-             u"Check under load that the cluster keeps its promises."_s,
-             u"Four clients read, write, merge and delete keys of their own through all nodes, and every "
-             "answer is judged. Nodes may be killed and links cut meanwhile. At the first violation the "
-             "check prints the shortest sequence of operations that shows it, and ends with exit code 1. "
-             "Exit code 4: too few requests succeeded for a verdict. The keys begin with ringmaster-check- "
-             "and are removed, also after Ctrl-C."_s,
-             {{u"seconds"_s, u"Duration in seconds (default 10)."_s, u"S"_s, u"10"_s},
-              {u"rate"_s, u"Operations per second, at most (default %1)."_s.arg(LiveChecker::defaultRate),
-               u"R"_s, QString::number(LiveChecker::defaultRate)}},
-             runCheck}};
+    return {
+        {u"check"_s,
+         {},
+         0,
+         u"Check under load that the cluster keeps its promises."_s,
+         u"Four clients read, write, merge and delete keys of their own through all nodes, and every "
+         "answer is judged. Nodes may be killed and links cut meanwhile. At the first violation the "
+         "check prints the shortest sequence of operations that shows it, and ends with exit code 1. "
+         "Exit code 4: too few requests succeeded for a verdict. The keys begin with ringmaster-check- "
+         "and are removed, also after Ctrl-C."_s,
+         {{u"seconds"_s, u"Duration in seconds (default 10)."_s, u"S"_s, u"10"_s},
+          {u"strict"_s,
+           u"Check strict keys instead: the clients contend for locks and counters below the first strict prefix, whose histories must be linearizable."_s},
+          {u"history"_s, u"With --strict: write each call and each return to this file, as JSON lines."_s,
+           u"FILE"_s},
+          {u"rate"_s, u"Operations per second, at most (default %1)."_s.arg(LiveChecker::defaultRate), u"R"_s,
+           QString::number(LiveChecker::defaultRate)}},
+         runCheck}};
 }
 
 } // namespace ringmaster::ctl

@@ -32,6 +32,7 @@ Result<ClientOptions> optionsFrom(const Invocation& in)
             return tl::make_unexpected(value.error());
         *target = *value;
     }
+    options.isStale = in.isSet(u"stale"_s);
     options.trace = in.isSet(u"trace"_s);
     return options;
 }

@@ -3,6 +3,7 @@
 
 #include "app/common/nearest_word.h"
 #include "app/common/node_option_specs.h"
+#include "app/common/strict_option.h"
 #include "app/common/value_reader.h"
 #include "app/ringnode/options/kafka_option_reader.h"
 #include "app/ringnode/options/node_access_options.h"
@@ -166,6 +167,12 @@ void readPlacement(ValueReader& from, NodeOptions& to)
     const int most = isToldByOthers ? maxReplicas : node.replicas.value_or(Replication().replicas);
     node.readQuorum = readQuorum(from, QStringLiteral("read-quorum"), most);
     node.writeQuorum = readQuorum(from, QStringLiteral("write-quorum"), most);
+    if (const QString strict = QStringLiteral("strict"); from.has(strict)) {
+        if (const Result<StrictPrefixes> prefixes = strictPrefixesIn(from.text(strict)))
+            node.strict = *prefixes;
+        else
+            from.fail(strict, prefixes.error().message);
+    }
     node.keepsSettings = readFlag(from, QStringLiteral("keep-settings"));
     const QList<Partitioner> partitioners{Partitioner::Md5, Partitioner::Md5Mod10000};
     QStringList names;

@@ -13,7 +13,7 @@ bool hasPrimariesWithout(const QStringList& lost, ClusterSnapshot snapshot)
     QList<int> indices;
     for (int i = 0; i < snapshot.members.size(); ++i) {
         MemberSnapshot& member = snapshot.members[i];
-        member.reachable = member.takesWrites = true;
+        member.reachable = member.takesWrites = member.isVoter = true;
         member.isAwaited = false;
         if (lost.contains(member.name))
             indices.append(i);
@@ -22,7 +22,8 @@ bool hasPrimariesWithout(const QStringList& lost, ClusterSnapshot snapshot)
     if (forecast.outcomes.empty())
         return false;
     const SlotLosses& losses = forecast.outcomes.front().losses;
-    return losses.strictlyUnreadable == 0 && losses.strictlyUnwritable == 0;
+    return losses.strictlyUnreadable == 0 && losses.strictlyUnwritable == 0 &&
+           forecast.availability.strictSlots.value_or(slotCount) == slotCount;
 }
 
 } // namespace
@@ -42,7 +43,7 @@ QStringList ClusterSurvey::unwell() const
     QStringList names;
     for (const MemberSnapshot& member : snapshot.members) {
         const bool counts = members.value(member.name).isWell && member.reachable && member.takesWrites &&
-                            !member.isBeingFilled;
+                            !member.isBeingFilled && member.isVoter;
         if (!counts && !hasLeftRing(member) && member.state != MemberState::Standby)
             names.append(member.name);
     }

@@ -33,6 +33,7 @@ void takeCondition(MemberSnapshot& member, const MemberSnapshot& from)
 {
     member.takesWrites = from.takesWrites;
     member.takesHints = from.takesHints;
+    member.isVoter = from.isVoter;
     member.keys = from.keys;
     member.requestsPerSecond = from.requestsPerSecond;
 }

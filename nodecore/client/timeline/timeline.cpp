@@ -44,11 +44,30 @@ double toMicroseconds(double ms)
 
 } // namespace
 
+bool isOfRound(const ClientTraceStep& step)
+{
+    return (step.event == TraceEvent::Asked || step.event == TraceEvent::Answered) &&
+           (step.detail == u"read" || step.detail == u"prepare" || step.detail == u"accept");
+}
+
+bool hasRounds(const ClientTrace& request)
+{
+    return isAny(request.steps, isOfRound);
+}
+
+QString voteWord(const ClientTraceStep& step)
+{
+    return step.detail == u"prepare"  ? u"promised"_s
+           : step.detail == u"accept" ? u"accepted"_s
+                                      : u"answered"_s;
+}
+
+// A round ends with its majority, and waits for nobody else.
 QStringList unansweredNodes(const QList<ClientTraceStep>& steps)
 {
     QStringList silent;
     for (const ClientTraceStep& step : steps) {
-        if (step.event == TraceEvent::Asked)
+        if (step.event == TraceEvent::Asked && !isOfRound(step))
             silent.append(step.node);
         else if (step.event == TraceEvent::Answered || step.event == TraceEvent::Missing)
             silent.removeOne(step.node);

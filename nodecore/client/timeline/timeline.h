@@ -25,6 +25,12 @@ Timeline timelineOf(const QList<ClientTrace>& copies);
 // follow.
 bool isComplete(const Timeline& timeline);
 
+// The step asks or answers in a round of a strict key, which its detail names: read, prepare or accept.
+bool isOfRound(const ClientTraceStep& step);
+bool hasRounds(const ClientTrace& request);
+// What the answer to such a round says: "answered", "promised" or "accepted".
+QString voteWord(const ClientTraceStep& step);
+
 // Nodes that were asked and have neither answered nor been given up.
 QStringList unansweredNodes(const QList<ClientTraceStep>& steps);
 // Hints that have not been returned: "n5 n4" where n5 keeps one for n4.

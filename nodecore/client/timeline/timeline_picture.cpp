@@ -62,6 +62,8 @@ private:
 
     QString heldWords(const ClientTraceStep& step) const
     {
+        if (isOfRound(step))
+            return voteWord(step);
         if (m_timeline.request.op != RequestTrace::Kind::Get)
             return u"stored"_s;
         QStringList dots;
@@ -103,11 +105,19 @@ private:
         const ClientTraceStep& asked = steps.at(at);
         const int lane = laneOf(asked);
         TimelineBar bar{lane, TimelineBar::Kind::Waiting, asked.ms, m_picture.end, u"no answer yet"_s};
-        const auto reply = std::find_if(steps.begin() + at, steps.end(), [&](const ClientTraceStep& step) {
+        auto roundEnd = steps.end();
+        if (isOfRound(asked)) {
+            roundEnd = std::find_if(steps.begin() + at + 1, steps.end(), [&](const ClientTraceStep& step) {
+                return step.event == TraceEvent::Asked && step.node == asked.node;
+            });
+            bar.to = roundEnd == steps.end() ? bar.to : roundEnd->ms;
+            bar.words = asked.detail + u": not awaited"_s;
+        }
+        const auto reply = std::find_if(steps.begin() + at, roundEnd, [&](const ClientTraceStep& step) {
             return step.node == asked.node &&
                    (step.event == TraceEvent::Answered || step.event == TraceEvent::Missing);
         });
-        if (reply != steps.end()) {
+        if (reply != roundEnd) {
             const bool isAnswer = reply->event == TraceEvent::Answered;
             bar.kind = isAnswer ? TimelineBar::Kind::Answered : TimelineBar::Kind::Missing;
             bar.to = reply->ms;

@@ -17,13 +17,29 @@ constexpr std::chrono::seconds avoidSilentMember{2};
 
 } // namespace
 
-LiveChecker::LiveChecker(const ClusterSnapshot& cluster, double rate, QObject* parent)
+KeyKind checkableKind(const ClusterSnapshot& cluster, KeyKind wanted)
+{
+    if (cluster.strict.covers(commonPrefix))
+        return KeyKind::Strict;
+    return cluster.strict.isEmpty() ? KeyKind::Ordinary : wanted;
+}
+
+QByteArray checkPrefix(const ClusterSnapshot& cluster, KeyKind wanted)
+{
+    const bool needsMore = wanted == KeyKind::Strict && !cluster.strict.covers(commonPrefix);
+    return (needsMore ? cluster.strict.all().value(0) : QByteArray()) + commonPrefix;
+}
+
+LiveChecker::LiveChecker(const ClusterSnapshot& cluster, double rate, KeyKind wanted, QObject* parent)
     : QObject(parent)
+    , m_scratch(checkPrefix(cluster, wanted))
     , m_workload(m_scratch.prefix(), cluster, QRandomGenerator::global()->generate64())
     , m_members(cluster.members)
     , m_interval(std::chrono::duration_cast<Duration>(std::chrono::duration<double>(1 / rate)))
 {
     follow(cluster);
+    if (checkableKind(cluster, wanted) == KeyKind::Strict)
+        m_strict = std::make_unique<StrictWorkload>(prefix(), QRandomGenerator::global()->generate());
     m_clock.start();
     connect(&m_tick, &QTimer::timeout, this, &LiveChecker::proceed);
     m_tick.start(tickInterval);
@@ -44,6 +60,8 @@ void LiveChecker::stop()
     m_state = State::Stopping;
     m_stoppedAt = now();
     m_workload.windDown();
+    if (m_strict)
+        m_strict->windDown();
 }
 
 std::chrono::milliseconds LiveChecker::duration() const
@@ -53,9 +71,9 @@ std::chrono::milliseconds LiveChecker::duration() const
 
 void LiveChecker::proceed()
 {
-    for (const QByteArray& key : m_workload.takeAbandoned())
+    for (const QByteArray& key : m_strict ? m_strict->takeRetired() : m_workload.takeAbandoned())
         m_scratch.remove({key});
-    if (m_workload.isDone())
+    if (m_strict ? m_strict->isDone() : m_workload.isDone())
         return cleanUp();
     if (m_workload.hasSuspects() && m_viewsAwaited == 0 && std::ranges::count(m_isBusy, true) == 0)
         return askForViews();
@@ -65,7 +83,9 @@ void LiveChecker::proceed()
         if (m_isBusy[size_t(client)] || !mayBegin())
             continue;
         const QString node = pickNode();
-        if (const std::optional<Request> request = m_workload.next(client, node, now()))
+        if (m_strict)
+            sendStrict(client, node);
+        else if (const std::optional<Request> request = m_workload.next(client, node, now()))
             send(client, node, *request);
     }
 }
@@ -94,9 +114,7 @@ void LiveChecker::send(int client, const QString& node, const Request& request)
 {
     m_isBusy[size_t(client)] = true;
     const auto done = [this, client, node, request](const ClientResult<ClientValue>& result) {
-        m_isBusy[size_t(client)] = false;
-        if (!result && result.error().status == 0)
-            m_avoidedUntil.insert(node, now() + avoidSilentMember);
+        noteAnswer(client, node, result);
         m_workload.answered(request, result, now());
         proceed();
     };
@@ -108,6 +126,40 @@ void LiveChecker::send(int client, const QString& node, const Request& request)
         member.remove(key, request.context, request.options, this, done);
     else
         member.get(key, request.options, this, done);
+}
+
+void LiveChecker::sendStrict(int client, const QString& node)
+{
+    const std::optional<StrictWorkload::Attempt> attempt = m_strict->next(client, node, now());
+    if (!attempt)
+        return;
+    m_isBusy[size_t(client)] = true;
+    const auto done = [this, client, node](const ClientResult<ClientValue>& result) {
+        noteAnswer(client, node, result);
+        m_strict->answered(client, result, now());
+        m_witness = m_strict->witness();
+        if (m_witness)
+            stop();
+        proceed();
+    };
+    const auto& [name, call, context, options] = *attempt;
+    const Key key = *Key::fromBytes(name);
+    NodeClient& member = m_members.of(node);
+    if (call.kind == history::RegisterCall::Kind::Read)
+        member.get(key, options, this, done);
+    else if (call.kind == history::RegisterCall::Kind::Increment)
+        member.increment(key, call.by, options, this, done);
+    else if (call.written)
+        member.put(key, *call.written, context, options, this, done);
+    else
+        member.remove(key, context, options, this, done);
+}
+
+void LiveChecker::noteAnswer(int client, const QString& node, const ClientResult<ClientValue>& result)
+{
+    m_isBusy[size_t(client)] = false;
+    if (!result && result.error().status == 0)
+        m_avoidedUntil.insert(node, now() + avoidSilentMember);
 }
 
 // A node may answer from an empty disk before follow() has reported the loss. Each member knows its own

@@ -7,12 +7,18 @@
 
 #include "nodecore/client/member_calls.h"
 #include "nodecore/lab/check/scratch_keys.h"
+#include "nodecore/lab/check/strict_workload.h"
 #include "nodecore/lab/check/workload.h"
 
 #include <QElapsedTimer>
 #include <QTimer>
 
 namespace ringmaster::check {
+
+// Returns the kind that a run can check: `wanted`, unless the cluster has no keys of that kind.
+KeyKind checkableKind(const ClusterSnapshot& cluster, KeyKind wanted);
+// Returns what the keys of such a run begin with.
+QByteArray checkPrefix(const ClusterSnapshot& cluster, KeyKind wanted);
 
 class LiveChecker : public QObject {
     Q_OBJECT
@@ -21,7 +27,12 @@ public:
     static constexpr double defaultRate = 200;
 
     // rate: operations per second of all clients together, at most. REQUIRES: replicasIn(cluster) > 0.
-    LiveChecker(const ClusterSnapshot& cluster, double rate, QObject* parent = nullptr);
+    LiveChecker(const ClusterSnapshot& cluster, double rate, KeyKind wanted = KeyKind::Ordinary,
+                QObject* parent = nullptr);
+
+    KeyKind kind() const { return m_strict ? KeyKind::Strict : KeyKind::Ordinary; }
+    // Null in a run on ordinary keys.
+    StrictWorkload* strictWorkload() const { return m_strict.get(); }
 
     // Call this whenever the cluster has changed.
     void follow(const ClusterSnapshot& cluster);
@@ -29,7 +40,7 @@ public:
     void stop();
 
     State state() const { return m_state; }
-    const Counts& counts() const { return m_workload.counts(); }
+    const Counts& counts() const { return m_strict ? m_strict->counts() : m_workload.counts(); }
     const std::optional<Witness>& witness() const { return m_witness; }
     // From the start until stop().
     std::chrono::milliseconds duration() const;
@@ -47,11 +58,14 @@ private:
     bool mayBegin();
     QString pickNode();
     void send(int client, const QString& node, const Request& request);
+    void sendStrict(int client, const QString& node);
+    void noteAnswer(int client, const QString& node, const ClientResult<ClientValue>& result);
     void askForViews();
     void cleanUp();
 
     ScratchKeys m_scratch;
     Workload m_workload;
+    std::unique_ptr<StrictWorkload> m_strict; // makes the requests instead of m_workload
     MemberClients m_members;
     QStringList m_ringMembers;
     QHash<QString, MonoTime> m_avoidedUntil; // members that did not answer this program

@@ -55,6 +55,8 @@ Promise promiseOfRule(int rule)
 
 QString describe(const Step& step)
 {
+    if (!step.text.isEmpty())
+        return step.text;
     return u"client %1 %2 through %3 (%4=%5, %6): %7"_s.arg(
         QString::number(step.client + 1), requestWords(step), step.node,
         step.kind == OpKind::Read ? u"R"_s : u"W"_s, QString::number(step.quorum),

@@ -16,9 +16,20 @@ enum class Promise {
     ContextsAdvance,     // rule 5; counts acknowledged writes and deletes
     DeletedStaysDeleted, // rule 2; counts reads that had to reflect a delete or an overwrite
     StrictReadsAreFresh, // rule 4; counts reads before the final one that had to see a write
+    // Of strict keys; both are rule 16.
+    LocksExclude,     // counts the times that a lock was taken
+    CountersAreExact, // counts acknowledged increments
 };
-inline constexpr std::array allPromises{Promise::NoWriteLost, Promise::ContextsAdvance,
-                                        Promise::DeletedStaysDeleted, Promise::StrictReadsAreFresh};
+inline constexpr std::array allPromises{Promise::NoWriteLost,         Promise::ContextsAdvance,
+                                        Promise::DeletedStaysDeleted, Promise::StrictReadsAreFresh,
+                                        Promise::LocksExclude,        Promise::CountersAreExact};
+
+// A run checks one kind of keys.
+enum class KeyKind { Ordinary, Strict };
+constexpr KeyKind kindOf(Promise promise)
+{
+    return promise < Promise::LocksExclude ? KeyKind::Ordinary : KeyKind::Strict;
+}
 
 // rule: of a Violation.
 Promise promiseOfRule(int rule);
@@ -32,7 +43,11 @@ struct Counts {
     std::array<qint64, allPromises.size()> byPromise = {};
 
     // False if so few requests have succeeded that no read had to see a write.
-    bool isConclusive() const { return of(Promise::NoWriteLost) + of(Promise::StrictReadsAreFresh) > 0; }
+    bool isConclusive() const
+    {
+        return of(Promise::NoWriteLost) + of(Promise::StrictReadsAreFresh) + of(Promise::CountersAreExact) >
+               0;
+    }
     qint64& of(Promise promise) { return byPromise[static_cast<size_t>(promise)]; }
     qint64 of(Promise promise) const { return byPromise[static_cast<size_t>(promise)]; }
 };
@@ -51,9 +66,11 @@ struct Step {
     QStringList returned; // the values in the answer
     double beganMs = 0;   // since the first step began
     double endedMs = 0;   // a running step ends with the witness
+    QString text = {};    // of a step on a strict key; replaces what describe() would say
 };
 
-// A violation, with the operations that show it. Without any one of them the judge would not object.
+// A violation, with the operations that show it. Without any one of them the judge would not object; for a
+// strict key they are those around the wrong answer.
 struct Witness {
     Promise promise = Promise::NoWriteLost;
     QByteArray key;

@@ -12,8 +12,8 @@ static_assert(keysPerSweepPage <= KeyRemover::maxInFlight);
 
 } // namespace
 
-ScratchKeys::ScratchKeys()
-    : m_prefix(commonPrefix + QByteArray::number(QRandomGenerator::system()->generate64() >> 16, 16) + '-')
+ScratchKeys::ScratchKeys(const QByteArray& beginning)
+    : m_prefix(beginning + QByteArray::number(QRandomGenerator::system()->generate64() >> 16, 16) + '-')
 {}
 
 void ScratchKeys::remove(const KeyToRemove& key)

@@ -17,7 +17,7 @@ public:
         Always, // the caller does not know all keys that may exist
     };
 
-    ScratchKeys();
+    explicit ScratchKeys(const QByteArray& beginning = commonPrefix);
 
     const QByteArray& prefix() const { return m_prefix; }
     // The nodes to use from now on; removals under way keep theirs.

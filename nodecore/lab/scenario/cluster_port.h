@@ -12,6 +12,8 @@
 
 namespace ringmaster::scenario {
 
+inline constexpr QByteArrayView storyKeyPrefix = "ringmaster-story-";
+
 enum class ProcessAct { Kill, Restart, Pause, Resume };
 
 // How much a port may do; each level includes those before it.

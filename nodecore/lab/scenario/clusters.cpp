@@ -51,15 +51,16 @@ int TemporaryCluster::nodesFor(const Script& script)
 void TemporaryCluster::prepare(const Script& script, Ready ready)
 {
     const int nodes = nodesFor(script);
-    if (!m_cluster || m_cluster->nodes().size() != nodes) {
-        if (const Result<void> created = create(nodes); !created)
+    const QStringList arguments = script.has(Verb::Lock) ? QStringList{u"--strict=lock/"_s} : QStringList();
+    if (!m_cluster || m_cluster->nodes().size() != nodes || arguments != m_arguments) {
+        if (const Result<void> created = create(nodes, arguments); !created)
             return ready(tl::make_unexpected(created.error()));
     }
     m_ready = std::move(ready);
     m_cluster->startAll();
 }
 
-Result<void> TemporaryCluster::create(int nodes)
+Result<void> TemporaryCluster::create(int nodes, const QStringList& arguments)
 {
     discard();
     m_folder = std::make_unique<QTemporaryDir>(QDir::temp().filePath(u"ringmaster-story-XXXXXX"_s));
@@ -72,6 +73,7 @@ Result<void> TemporaryCluster::create(int nodes)
     spec.nodes = nodes;
     spec.basePort = 0;
     spec.peerBasePort = 0;
+    spec.extraArguments = m_arguments = arguments;
     spec.program = m_program;
     auto opened = LocalCluster::open(spec);
     if (!opened)

@@ -59,9 +59,10 @@ public:
     void discard();
 
 private:
-    [[nodiscard]] Result<void> create(int nodes);
+    [[nodiscard]] Result<void> create(int nodes, const QStringList& arguments);
 
     const QString m_program;
+    QStringList m_arguments; // of the present nodes
     std::unique_ptr<QTemporaryDir> m_folder;
     std::unique_ptr<LocalCluster> m_cluster;
     Ready m_ready; // waits for the start

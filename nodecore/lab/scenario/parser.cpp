@@ -89,6 +89,8 @@ private:
     {
         if (statement.subject == Subject::Answer && !m_script.has(Subject::Request))
             return u"a request"_s;
+        if (statement.verb == Verb::Unlock && !m_script.has(Verb::Lock))
+            return u"a 'lock'"_s;
         if (statement.verb == Verb::PutNewest && !m_script.has(Verb::Get))
             return u"a 'get'"_s;
         if (statement.subject == Subject::Load && statement.verb != Verb::LoadStart &&
@@ -107,7 +109,7 @@ private:
         if (m_script.steps.isEmpty())
             m_script.steps.append(Step());
         QList<Statement>& statements = m_script.steps.last().statements;
-        if (statement.verb == Verb::AnswerRefused) {
+        if (statement.verb == Verb::AnswerRefused || statement.verb == Verb::AnswerTaken) {
             if (statements.isEmpty() || statements.last().subject != Subject::Request)
                 return here(u"this must follow its request directly"_s);
             statements.last().request.mayFail = true;

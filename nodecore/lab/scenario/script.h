@@ -19,6 +19,9 @@ enum class Verb {
     PutNewest,
     Get,
     Delete,
+    // Requests for a strict key with the same replicas.
+    Lock,
+    Unlock,
     // Injected faults.
     Cut,
     CutOneWay,
@@ -59,6 +62,7 @@ enum class Verb {
     AnswerIs,
     AnswerAbsent,
     AnswerRefused,
+    AnswerTaken,
     NewestIs,
     StoodIn,
     NoStandIn,

@@ -21,8 +21,21 @@ constexpr std::chrono::seconds waitForHints{10};
 
 Key unusedKey()
 {
-    return *Key::fromBytes("ringmaster-story-" +
+    return *Key::fromBytes(storyKeyPrefix.toByteArray() +
                            QByteArray::number(QRandomGenerator::system()->generate64(), 16));
+}
+
+// Returns a strict key with the same preference list as `key`, so that the roles hold for both.
+Key lockBeside(const Key& key, const ClusterSnapshot& cluster, Partitioner partitioner)
+{
+    const ClusterRing ring(cluster);
+    const QList<int> primaries = ring.primaries(slotOf(partitioner, key));
+    for (int number = 1;; ++number) {
+        const Key lock =
+            *Key::fromBytes(cluster.strict.all().value(0) + key.bytes() + '-' + QByteArray::number(number));
+        if (ring.primaries(slotOf(partitioner, lock)) == primaries)
+            return lock;
+    }
 }
 
 } // namespace
@@ -114,6 +127,8 @@ void Stage::readRing(const Done& done)
         builder.setRing(*ring);
         m_cluster = builder.snapshot({});
         const Partitioner partitioner = partitionerNamed(m_cluster.partitioner).value_or(Partitioner::Md5);
+        if (m_script.has(Verb::Lock))
+            m_lock = lockBeside(m_key, m_cluster, partitioner);
         for (const int member : ClusterRing(m_cluster).walk(slotOf(partitioner, m_key)))
             addMember(m_cluster.members.at(member));
         for (const MemberSnapshot& member : ringMembers(m_cluster))
@@ -235,6 +250,8 @@ void Stage::readAll(const QList<Key>& keys, const std::function<void(const Answe
 void Stage::deleteKeys(const Done& done)
 {
     QList<Key> keys = m_latestWrite ? QList<Key>{m_key} : QList<Key>();
+    if (!m_lockContexts.isEmpty())
+        keys.append(m_lock);
     for (const WriteLoad::Written& written : m_load.written())
         keys.append(written.key);
     readAll(keys, [=, this](const Answers& reads) {

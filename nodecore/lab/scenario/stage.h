@@ -79,6 +79,8 @@ private:
     void act(const Statement& statement, const QStringList& nodes, const Done& done);
     void request(const Statement& statement, const Done& done);
     void send(const Statement& statement, const QByteArray& value, const ClientCallback<ClientValue>& done);
+    void sendToLock(const Statement& statement, ClientOptions options,
+                    const ClientCallback<ClientValue>& done);
     void inject(Verb verb, const QStringList& nodes, double number, const Done& done);
     void injectAtRandom(Verb verb, const Done& done);
     void sendFaults(const Done& done);
@@ -109,6 +111,8 @@ private:
     ClusterPort& m_port;
     const Script m_script;
     const Key m_key;
+    Key m_lock = Key::placeholder();
+    QMap<QString, QByteArray> m_lockContexts; // by the script's client
     NodeClient m_anyNode{{}};
     ClusterSnapshot m_cluster; // when the run began
     QStringList m_members;     // in the order of the key's walk around the ring

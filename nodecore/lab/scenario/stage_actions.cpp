@@ -74,9 +74,12 @@ void Stage::request(const Statement& statement, const Done& done)
     retry(attempt, patience, [=, this](const Verdict&) {
         QString remark = answerWords(m_answer);
         if (m_answer)
-            m_contexts.insert(statement.request.client, m_answer->context);
+            (m_answer->version ? m_lockContexts : m_contexts)
+                .insert(statement.request.client, m_answer->context);
         if (m_answer && statement.verb != Verb::Get)
-            remark = u"acknowledged"_s;
+            remark = statement.verb == Verb::Lock
+                         ? u"granted, with the token %1"_s.arg(m_answer->version.value_or(0))
+                         : u"acknowledged"_s;
         m_caption = u"%1 → %2"_s.arg(m_cast.filled(statement.text), remark);
         done(m_answer || mayFail ? Verdict{true, remark} : unanswered(m_via, m_answer.error()));
     });
@@ -90,6 +93,8 @@ void Stage::send(const Statement& statement, const QByteArray& value, const Clie
     options.sloppy = !statement.request.isStrict;
     options.timeoutMs = requestTimeoutMs;
     options.returnSiblings = false; // so a writer's context covers only what it has read or written
+    if (statement.verb == Verb::Lock || statement.verb == Verb::Unlock)
+        return sendToLock(statement, options, done);
     if (statement.verb == Verb::Get)
         return client(m_via).get(m_key, options, this, done);
     const QByteArray context = m_contexts.value(statement.request.client);
@@ -97,6 +102,19 @@ void Stage::send(const Statement& statement, const QByteArray& value, const Clie
     if (statement.verb == Verb::Delete)
         return client(m_via).remove(m_key, context, options, this, done);
     client(m_via).put(m_key, value, context, options, this, done);
+}
+
+void Stage::sendToLock(const Statement& statement, ClientOptions options,
+                       const ClientCallback<ClientValue>& done)
+{
+    const QString& holder = statement.request.client;
+    const QByteArray context = m_lockContexts[holder];
+    options.sloppy = false;
+    options.ifAbsent = statement.verb == Verb::Lock || context.isEmpty(); // nobody frees another's lock
+    if (statement.verb == Verb::Lock)
+        client(m_via).put(m_lock, holder.toUtf8(), {}, options, this, done);
+    else
+        client(m_via).remove(m_lock, context, options, this, done);
 }
 
 void Stage::inject(Verb verb, const QStringList& nodes, double number, const Done& done)

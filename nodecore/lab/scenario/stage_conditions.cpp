@@ -127,6 +127,9 @@ Verdict Stage::checkAnswer(const Statement& statement) const
     if (statement.verb == Verb::AnswerRefused)
         return holdsIf(!m_answer && m_answer.error().status >= 500,
                        m_answer ? u"the request succeeded"_s : m_answer.error().message);
+    if (statement.verb == Verb::AnswerTaken)
+        return holdsIf(!m_answer && m_answer.error().word == ErrorWord::PreconditionFailed,
+                       m_answer ? u"the request succeeded"_s : m_answer.error().message);
     if (!m_answer || m_answerVerb != Verb::Get)
         return {false, u"the latest request is not a read that succeeded"_s};
     if (statement.verb == Verb::NewestIs) {

@@ -22,5 +22,7 @@ inline constexpr QLatin1StringView limit("limit");
 inline constexpr QLatin1StringView slot("slot");
 inline constexpr QLatin1StringView parts("parts");
 inline constexpr QLatin1StringView lose("lose");
+inline constexpr QLatin1StringView stale("stale");
+inline constexpr QLatin1StringView by("by");
 
 } // namespace ringmaster::parameter

@@ -42,6 +42,7 @@ public:
     std::optional<Error> beginWatch(const QByteArray& prefix) const;
     const ClusterSecrets& secrets() const { return m_service->secrets(); }
     TokenIssuer tokens() const { return m_service->tokens(); }
+    bool isStrict(const Key& key) const { return m_service->isStrict(key); }
     int mostReplicas() const { return m_service->mostReplicas(); }
 
 private:

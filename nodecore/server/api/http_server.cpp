@@ -47,6 +47,7 @@ RouteFamily nativeApi(Node& node, const OutsideSource& outside, const HttpServer
     append(routes, backupRoutes(node.inspector(), node, node, options.maxBodyBytes));
     append(routes, restoreRoutes(node, node));
     append(routes, changeRoutes(node, node));
+    append(routes, strictRoutes(node, node, node));
     append(routes, faultRoutes(options.faults, node));
     append(routes, logRoutes(options.log, node));
     if (options.access) {

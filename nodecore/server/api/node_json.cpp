@@ -6,6 +6,7 @@
 #include "nodecore/protocol/words/feed_words.h"
 #include "nodecore/protocol/words/request_words.h"
 #include "nodecore/protocol/words/store_words.h"
+#include "nodecore/protocol/words/strict_words.h"
 
 namespace ringmaster {
 
@@ -54,6 +55,8 @@ void writeMember(JsonWriter& json, const MemberView& view)
         json.booleanField(field::takesHints, false);
     if (member.isUnfilled)
         json.booleanField(field::beingFilled, true);
+    if (!view.isVoter)
+        json.booleanField(strict_word::votes, false);
     if (view.condition)
         json.textField(store_word::condition, store_word::wordOf(*view.condition));
     if (member.state == MemberState::Removed && member.mayGiveBack)
@@ -165,6 +168,18 @@ void writeReplication(JsonWriter& json, const Replication& replication)
     json.integerField(field::writeQuorum, replication.writeQuorum);
 }
 
+void writeStrictPrefixes(JsonWriter& json, const StrictPrefixes& prefixes)
+{
+    json.name(strict_word::prefixes);
+    json.beginArray();
+    for (const QByteArray& prefix : prefixes.all()) {
+        json.beginObject();
+        json.bytesField(strict_word::prefix, prefix);
+        json.endObject();
+    }
+    json.endArray();
+}
+
 void writeMembersInto(JsonWriter& json, const ClusterSight& cluster)
 {
     const MembersView view = cluster.members();
@@ -174,6 +189,10 @@ void writeMembersInto(JsonWriter& json, const ClusterSight& cluster)
     json.textField(store_word::clusterId, view.clusterId);
     json.textField("observer", cluster.nameOf(view.self));
     writeReplication(json, cluster.settings().now);
+    if (!cluster.settings().strict.isEmpty()) {
+        writeStrictPrefixes(json, cluster.settings().strict);
+        json.booleanField(strict_word::movingVotes, view.isMovingVotes);
+    }
     json.textField(field::partitioner, nameOf(config.partitioner));
     json.textField(field::ringDigest, view.ringDigest);
     if (const std::optional<QString> why = cluster.refusedByMembers())

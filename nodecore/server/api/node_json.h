@@ -33,4 +33,6 @@ void writeReplication(JsonWriter& json, const Replication& replication); // writ
 void writeMembersInto(JsonWriter& json, const ClusterSight& cluster);
 void writeStatsInto(JsonWriter& json, const NodeHealth& node, const OutsideStats& outside);
 
+void writeStrictPrefixes(JsonWriter& json, const StrictPrefixes& prefixes);
+
 } // namespace ringmaster

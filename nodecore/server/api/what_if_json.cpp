@@ -2,6 +2,7 @@
 #include "nodecore/server/api/what_if_json.h"
 
 #include "nodecore/protocol/words/field.h"
+#include "nodecore/protocol/words/strict_words.h"
 #include "nodecore/server/api/node_json.h"
 
 namespace ringmaster {
@@ -52,6 +53,8 @@ void writeNextLoss(JsonWriter& json, const NextLoss& next)
 void writeForecast(JsonWriter& json, const LossForecast& forecast)
 {
     json.textField(field::availability, forecast.availability.sentence);
+    if (const std::optional<int> served = forecast.availability.strictSlots)
+        json.integerField(strict_word::slotsServed, *served);
     json.name(field::outcomes);
     json.beginArray();
     for (const LossOutcome& outcome : forecast.outcomes)

@@ -53,3 +53,9 @@ def put(etcd: servers.Etcd, _round: int, seconds: int) -> load.Sample:
 def linearizable_range(etcd: servers.Etcd, _round: int, seconds: int) -> load.Sample:
     """Reads the first of the filled keys."""
     return run(etcd, "Range", field(1, b"filled000000000"), seconds)
+
+
+def transaction(etcd: servers.Etcd, _round: int, seconds: int) -> load.Sample:
+    """Puts the key if its version is less than 2^35, which always holds."""
+    compare = b"\x08\x02" + field(3, KEY) + b"\x20\x80\x80\x80\x80\x80\x01"
+    return run(etcd, "Txn", field(1, compare) + field(2, field(2, field(1, KEY) + field(2, servers.VALUE.encode()))), seconds)

@@ -5,6 +5,7 @@
 --   TAG       six characters; a key is TAG, three digits of a generation, six digits of a number;
 --   MODE      random: any of the KEYS keys of generation 0;
 --             fresh: each key once, in scattered order, then the next generation;
+--             swap: creates KEYS keys, then writes each again if it is unchanged; TEMPLATE has If-None-Match;
 --             fill: as fresh, and says "filled" when generation 0 is all there. wrk itself cannot end
 --             before its time: whoever reads that line interrupts it.
 -- Keys have a fixed length, so a template may state its Content-Length.
@@ -51,6 +52,16 @@ local function sayWhenFilled()
     end
 end
 
+local written, oldest, newest = {}, 1, 0 -- a queue of the next compare-and-set of each key
+
+local function prepareSwap(_, _, body)
+    local key, context = body:match('"key":"(.-)".-"context":"(.-)"')
+    if key then
+        newest = newest + 1
+        written[newest] = head .. key .. tail:gsub("If%-None%-Match: %*", "If-Match: " .. context)
+    end
+end
+
 function init(args)
     mode, tag, keys = args[1], args[2], tonumber(args[3])
     local template = args[4]
@@ -64,6 +75,8 @@ function init(args)
     startGeneration(0)
     if mode == "fill" then
         response = sayWhenFilled
+    elseif mode == "swap" then
+        response = prepareSwap
     end
 end
 
@@ -77,6 +90,11 @@ local function freshNumber()
 end
 
 function request()
+    if sent >= keys and written[oldest] then
+        local swap = written[oldest]
+        written[oldest], oldest = nil, oldest + 1
+        return swap
+    end
     local number = mode == "random" and math.random(0, keys - 1) or freshNumber()
     return start .. triples[math.floor(number / 1000)] .. triples[number % 1000] .. tail
 end

@@ -37,9 +37,9 @@ class Series(list):
         return bool(self) and self.errors() == 0
 
 
-def run(url, template, mode, tag, keys, seconds):
+def run(url, template, mode, tag, keys, seconds, connections=CONNECTIONS):
     """One run of wrk; see load.lua for mode, tag and template. A fill ends as soon as it is done."""
-    command = ["wrk", "--threads", "1", "--connections", str(CONNECTIONS), "--duration", f"{seconds}s",
+    command = ["wrk", "--threads", "1", "--connections", str(connections), "--duration", f"{seconds}s",
                "--timeout", "10s", "--script", str(SCRIPT), url, "--", mode, tag, str(keys), template]
     with subprocess.Popen(command, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True) as wrk:
         lines = []

@@ -27,6 +27,7 @@ import machine
 import mixes
 import resp
 import servers
+import strict
 
 SOURCE = pathlib.Path(__file__).resolve().parents[3]
 KEYS = 100_000
@@ -82,6 +83,11 @@ MEASURES = [
     Measure("resp-get", "ringnode GET, R=1, held locally, 16 at a time", "ring1", pipelined("get")),
     Measure("redis-set", "Redis SET, in memory alone, 16 at a time", "redis", pipelined("set")),
     Measure("redis-get", "Redis GET, 16 at a time", "redis", pipelined("get")),
+    Measure("cas", "strict compare-and-set, many keys", "strict", strict.compare_and_set),
+    Measure("grpc-txn", "etcd transaction, gRPC, one key", "etcd", etcd_grpc.transaction),
+    Measure("strict-get", "strict GET", "strict", over_http(lambda ring: ring.get(2), "random")),
+    Measure("incr1", "strict increments of one key, one client", "strict", strict.lone_client),
+    Measure("incr16", "strict increments of one key, 16 clients", "strict", strict.contenders),
     *(Measure(name, title, "mixed", mixes.through_ringctl(options)) for name, title, options in mixes.MIXES),
 ]
 
@@ -98,10 +104,11 @@ def chosen_measures(options):
 # (ours, theirs, at least that many times as much)
 RATIOS = [("put", "grpc-put", 3.0), ("get2", "grpc-range", 4.5), ("get1", "hello", 1.0),
           ("resp-get", "redis-get", 0.6), ("resp-set", "redis-wait", 0.6),
+          ("cas", "grpc-txn", 1.0), ("strict-get", "grpc-range", 2.0), ("incr16", "incr1", 2.0),
           ("relaxed-put", "garage-put", 1.0), ("tls-put", "put", 0.7), ("tls-get", "get2", 0.7)]
 
 # name, title, unit, limit; the first ones have to be at least that, the others at most
-AT_LEAST = {"import", "resp-set"}
+AT_LEAST = {"import", "resp-set", "fairness"}
 NODE_TARGETS = [
     ("resp-set", "ringnode SET, W=2, fsync, 16 at a time", "requests/s", 14_700.0),  # three times PUT in November 2026
     ("put-cpu", "processor time of one PUT, three nodes together", "µs", 110.0),
@@ -111,6 +118,8 @@ NODE_TARGETS = [
     ("tail", "p99.9 of PUT at half the highest rate ({tail-rate:,.0f}/s), open loop", "ms", 15.0),
     ("tail-ratio", "the same ÷ that of a plain fdatasync beside it", "×", 2.0),
     ("space", "the file after ten overwrites ({space-bytes:.0f} bytes a key) ÷ before them", "×", 2.0),
+    ("fairness", "increments of the slowest of 16 clients, of their mean", "%", 50.0),
+    ("pause", "pause for a strict key after its leader is killed, longest of five", "ms", 1000.0),
     ("memory", "a node idle: resident", "MB", 40.0),
     ("cpu", "a node idle: of a core", "%", 0.5),
     ("start", "start to serving, median", "ms", 300.0),
@@ -143,6 +152,7 @@ def our_makers(options, programs, folder):
             "ring1": lambda: servers.Ring(programs, folder, "ring1", ["--read-quorum", "1"]),
             "ring6": lambda: servers.Ring(programs, folder, "ring6", size=6),
             "relaxed": lambda: servers.Ring(programs, folder, "relaxed", ["--durability", "relaxed"]),
+            "strict": lambda: servers.Ring(programs, folder, "strict", ["--strict", ""]),
             "closed": lambda: servers.ClosedRing(programs, folder),
             "mixed": lambda: mixes.MixedRing(programs, folder, options.bin)}
 
@@ -219,7 +229,7 @@ def report_growth(options, folder):
 
 def fill(running, only):
     """Gives the reads something to find."""
-    over_wrk = {"ring": {"get1", "get2"}, "ring6": {"get6"}, "closed": {"tls-get"},
+    over_wrk = {"ring": {"get1", "get2"}, "ring6": {"get6"}, "closed": {"tls-get"}, "strict": {"strict-get"},
                 "etcd": {"etcd-range", "etcd-serial", "grpc-range"}}
     over_resp = {"ring1": "resp-get", "redis": "redis-get"}
     for name, server in running.items():
@@ -337,6 +347,8 @@ def main():
             node_figures["put-cpu"] = results["put"].median("cpu_us")
         if results.get("resp-set") and results["resp-set"].counts():
             node_figures["resp-set"] = results["resp-set"].median()
+        if "incr16" in options.only:
+            node_figures |= strict.measure_fairness_and_pause(running["strict"], options.seconds)
         for server in running.values():
             server.stop()
         if {"million", "tail"} & set(options.only):

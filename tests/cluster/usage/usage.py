@@ -8,9 +8,9 @@ from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[3]
 sys.path.append(str(ROOT / "tests/compat"))
-from processes import Node, Sandbox, found, wait_for  # noqa: E402
+from processes import Node, Sandbox, found, settle, wait_for  # noqa: E402
 
-__all__ = ["ROOT", "Node", "Usage", "found", "wait_for"]
+__all__ = ["ROOT", "Node", "Usage", "found", "settle", "wait_for"]
 
 
 class Usage(unittest.TestCase):
@@ -28,6 +28,23 @@ class Usage(unittest.TestCase):
         found([node])
         self.box.environment["RINGCTL_URL"] = node.url
         return node
+
+    def node_with_redis(self, name, *options):
+        port = self.box.free_port()
+        node = Node(self.box, name, ["--enable-fault-injection", "--redis", f"{self.box.host}:{port}", *options])
+        node.redis = (self.box.host, port)
+        return node
+
+    def cluster(self, *options, size=3, letter="n"):
+        nodes = [self.node_with_redis(f"{letter}{number + 1}", *options) for number in range(size)]
+        nodes[0].options.append("--first-start")
+        found(nodes)
+        nodes[0].options.remove("--first-start")
+        self.box.environment["RINGCTL_URL"] = ",".join(node.url for node in nodes)
+        return nodes
+
+    def cut(self, node, others):
+        node.api("faults", "POST", {"clear": True, "links": [{"peer": other.name, "cut": "both"} for other in others]})
 
     def said(self, code, *arguments, program="ringctl", **environment):
         done = self.box.run(program, *arguments, environment=environment)

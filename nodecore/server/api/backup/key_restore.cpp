@@ -2,6 +2,7 @@
 #include "nodecore/server/api/backup/key_restore.h"
 
 #include "nodecore/engine/node/request_bounds.h"
+#include "nodecore/server/api/backup/strict_restore.h"
 
 #include <QCryptographicHash>
 
@@ -170,6 +171,8 @@ private:
 void restoreKey(const RestorePorts& ports, const Key& key, SiblingSet saved, RestoreRules rules,
                 std::function<void(Result<RestoreOutcome>)> done)
 {
+    if (ports.keys.isStrict(key))
+        return restoreStrictKey(ports, key, std::move(saved), rules, std::move(done));
     std::make_shared<KeyRestore>(ports, key, std::move(saved), rules, std::move(done))->read();
 }
 

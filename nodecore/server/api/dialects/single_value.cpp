@@ -22,6 +22,13 @@ std::optional<Sibling> latestValue(const SiblingSet& siblings)
 void replaceValue(const ClientKeys& keys, Key key, SiblingSet::Content content, RequestOptions options,
                   PutCallback done, Ttl ttl)
 {
+    if (keys.isStrict(key))
+        return keys.put({.key = std::move(key),
+                         .content = std::move(content),
+                         .context = {},
+                         .options = options,
+                         .ttl = ttl},
+                        std::move(done));
     GetRequest read{key, options};
     keys.get(std::move(read), [keys, key = std::move(key), content = std::move(content), options, ttl,
                                done = std::move(done)](const RequestResult<GetResponse>& seen) {

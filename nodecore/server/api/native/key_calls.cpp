@@ -27,7 +27,9 @@ RequestOptions optionsOf(const ApiRequest& request, const QuorumNames& names)
             .sloppy = given.flag(parameter::sloppy).value_or(true),
             .timeout = request.timeout,
             .wantsTrace = given.flag(parameter::trace).value_or(false),
-            .correlation = request.correlation};
+            .correlation = request.correlation,
+            .demandsSloppy = given.flag(parameter::sloppy).value_or(false),
+            .allowsStale = given.flag(parameter::stale).value_or(false)};
 }
 
 namespace {
@@ -104,6 +106,12 @@ void writeSiblingsAndContext(JsonWriter& json, const SiblingSet& set, const Key&
     writeContext(json, shown);
 }
 
+void writeVersionIfStrict(JsonWriter& json, const SiblingSet& found, const Key& key, const KeyPorts& ports)
+{
+    if (ports.keys.isStrict(key))
+        json.countField(field::version, found.hasValue() ? found.counterOf(strictActor) : 0);
+}
+
 void writeQuorumParts(JsonWriter& json, const QuorumReport& quorum, AnswerParts with, const KeyPorts& ports)
 {
     if (with.quorum)
@@ -126,6 +134,7 @@ int beginRead(JsonWriter& json, const GetResponse& response, const Key& key, Ans
         writeKey(json, key);
         writeSiblings(json, shown);
     }
+    writeVersionIfStrict(json, response.siblings, key, ports);
     writeContext(json, shown);
     writeQuorumParts(json, response.quorum, with, ports);
     return isAbsent ? httpStatusOf(ErrorWord::Absent) : 200;
@@ -138,6 +147,8 @@ int beginWritten(JsonWriter& json, const PutResponse& response, const Key& key, 
     writeKey(json, key);
     json.name(field::dot);
     json.hexAndCount(response.dot.actor.value, response.dot.counter);
+    if (response.dot.actor == strictActor)
+        json.countField(field::version, response.dot.counter);
     json.countField(field::siblingCount, response.siblings.siblingCount());
     if (with.siblings) {
         writeSiblingsAndContext(json, response.siblings, key, ports);
@@ -162,6 +173,8 @@ int beginFailure(JsonWriter& json, const RequestFailure& failure, const Key* wri
         json.booleanField(field::mayExist, failure.mayExist);
     if (written && failure.present && with.present)
         writeSiblingsAndContext(json, *failure.present, *written, ports);
+    if (written && failure.present)
+        writeVersionIfStrict(json, *failure.present, *written, ports);
     writeTraceIfWanted(json, failure.quorum, with, ports);
     return httpStatusOf(word);
 }

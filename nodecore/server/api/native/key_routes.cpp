@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Routes for keys and values.
+#include "nodecore/base/decimal.h"
 #include "nodecore/engine/version/expiry.h"
 #include "nodecore/protocol/route.h"
 #include "nodecore/protocol/words/field.h"
@@ -70,7 +71,8 @@ Result<WriteTerms> termsIn(const HttpRequest& request)
     return terms;
 }
 
-void write(const KeyPorts& ports, ApiRequest& request, SiblingSet::Content content, const HttpReply& reply)
+void write(const KeyPorts& ports, ApiRequest& request, SiblingSet::Content content, const HttpReply& reply,
+           std::optional<qint64> increment = {})
 {
     if (const auto refused = refusedWithoutSecret(ports.keys.secrets()))
         return reply.fail(*refused);
@@ -78,11 +80,12 @@ void write(const KeyPorts& ports, ApiRequest& request, SiblingSet::Content conte
     if (!terms)
         return reply.fail(terms.error());
     PutRequest write{request.key, std::move(content), {}, optionsOf(request, ofWrites)};
+    write.increment = increment;
     write.ttl = std::chrono::seconds(request.parameters.number(parameter::ttlS).value_or(0));
     if (const Result<void> valid = applyTerms(*terms, ports.keys.secrets(), write); !valid)
         return reply.fail(valid.error());
 
-    const AnswerParts with{.siblings = request.parameters.has(parameter::returned),
+    const AnswerParts with{.siblings = increment || request.parameters.has(parameter::returned),
                            .trace = write.options.wantsTrace};
     write.wantsOwnContext = !with.siblings;
     PutCallback done = [reply, ports, key = request.key, sent = write.context,
@@ -101,6 +104,17 @@ void putValue(const KeyPorts& ports, ApiRequest& request, const HttpReply& reply
 void deleteValue(const KeyPorts& ports, ApiRequest& request, const HttpReply& reply)
 {
     write(ports, request, std::nullopt, reply);
+}
+
+void incrementValue(const KeyPorts& ports, ApiRequest& request, const HttpReply& reply)
+{
+    const std::optional<qint64> by =
+        request.parameters.has(parameter::by) ? exactDecimal(request.parameters.bytes(parameter::by)) : 1;
+    if (!by || !request.http.body.isEmpty())
+        return reply.fail(Error{ErrorCode::Malformed,
+                                QStringLiteral("An increment has no body, and its parameter \"by\" is a "
+                                               "whole number of 64 bits. Nothing was written.")});
+    write(ports, request, QByteArray(), reply, by);
 }
 
 std::vector<ParameterRule> requestParameters(const QuorumNames& names, const KeyService& keys)
@@ -268,16 +282,21 @@ void showPlacement(const KeyPorts& ports, ApiRequest& request, const HttpReply& 
 Routes keyRoutes(KeyService& keys, const TraceService& traces, const NodeNames& names)
 {
     const KeyPorts ports{keys, traces, names};
-    const std::vector<ParameterRule> ofRead = requestParameters(ofReads, keys);
+    std::vector<ParameterRule> ofRead = requestParameters(ofReads, keys);
+    ofRead.push_back(flagParameter(parameter::stale));
     std::vector<ParameterRule> ofWrite = requestParameters(ofWrites, keys);
     ofWrite.push_back(wordParameter(parameter::returned, QLatin1StringView("siblings")));
     std::vector<ParameterRule> ofPut = ofWrite;
     ofPut.push_back(numberParameter(parameter::ttlS, 1, static_cast<int>(maxTtl.count())));
+    std::vector<ParameterRule> ofIncrement = ofPut;
+    ofIncrement.push_back(bytesParameter(parameter::by));
     constexpr const char* value = route::value.data();
     return {
         {HttpMethod::Get, value, Permission::ReadKeys, handledBy(getValue, ports), ofRead},
         {HttpMethod::Put, value, Permission::WriteKeys, handledBy(putValue, ports), ofPut},
         {HttpMethod::Delete, value, Permission::WriteKeys, handledBy(deleteValue, ports), ofWrite},
+        {HttpMethod::Post, route::increment.data(), Permission::WriteKeys, handledBy(incrementValue, ports),
+         ofIncrement},
         {HttpMethod::Get,
          route::placement.data(),
          Permission::ReadKeys,

@@ -121,7 +121,7 @@ void CheckTest::aCorrectStoreIsNotAccusedAndEndsEmpty()
     QCOMPARE(model.store.keysWithValues(), 0);
     QCOMPARE(model.workload.counts().unverifiedKeys, 0);
     for (const Promise promise : allPromises)
-        QVERIFY(model.workload.counts().of(promise) > 500);
+        QCOMPARE(model.workload.counts().of(promise) > 500, kindOf(promise) == check::KeyKind::Ordinary);
 }
 
 void CheckTest::whatIsKeptDoesNotGrow()

@@ -58,7 +58,7 @@ void MatrixTest::onlyTheseRoutesNeedLessThanARole()
              "POST /api/v1/bulk/contexts, POST /storage, POST /storage/");
     QCOMPARE(listed(Permission::WriteKeys),
              "DELETE /api/v1/kv/{key}, DELETE /rpc, DELETE /v1/{key}, POST /api/v1/bulk/values, "
-             "POST /node/write_key, POST /route, "
+             "POST /api/v1/incr/{key}, POST /node/write_key, POST /route, "
              "POST /rpc, POST /v1/{key}, PUT /api/v1/kv/{key}, PUT /storage, PUT /storage/, PUT /v1/{key}");
     QCOMPARE(listed(Permission::Read), "POST /api/v1/cluster/plan, POST /v1/ring/add"); // they change nothing
     for (const char* route : {"GET /api/v1/backup", "GET /api/v1/backup/hashes", "GET /api/v1/backup/sets"})

@@ -24,23 +24,32 @@ RequestOptions optionsOf(const ApiRequest& request, std::optional<int> quorum)
     return {.quorum = quorum, .timeout = longest, .correlation = request.correlation};
 }
 
+// The dialect's quorums are minimums, and its client always sends them. A strict key's majority meets them.
+RequestOptions optionsFor(const Key& key, RequestOptions options, const DialectPorts& ports)
+{
+    if (ports.keys.isStrict(key))
+        options.quorum.reset();
+    return options;
+}
+
 void read(const DialectPorts& ports, const Key& key, const RequestOptions& options, const HttpReply& reply)
 {
     if (const auto refused = refusedWithoutSecret(ports.keys.secrets()))
         return reply.fail(*refused);
-    ports.keys.get({key, options}, [reply, ports, key](const RequestResult<GetResponse>& result) {
-        if (!reply.isAwaited())
-            return;
-        if (!result)
-            return reply.fail(result.error().error);
-        JsonWriter json(1024);
-        json.beginObject();
-        json.textField("key", key.bytes().toBase64());
-        json.name("value");
-        writeVersionedValue(json, key, result->siblings, ports.keys.tokens());
-        json.endObject();
-        reply.send({.body = json.take()});
-    });
+    ports.keys.get({key, optionsFor(key, options, ports)},
+                   [reply, ports, key](const RequestResult<GetResponse>& result) {
+                       if (!reply.isAwaited())
+                           return;
+                       if (!result)
+                           return reply.fail(result.error().error);
+                       JsonWriter json(1024);
+                       json.beginObject();
+                       json.textField("key", key.bytes().toBase64());
+                       json.name("value");
+                       writeVersionedValue(json, key, result->siblings, ports.keys.tokens());
+                       json.endObject();
+                       reply.send({.body = json.take()});
+                   });
 }
 
 // GET /storage/{base64}, and /storage/ without a key.
@@ -108,6 +117,7 @@ void write(const DialectPorts& ports, ApiRequest& request, const HttpReply& repl
     // check of the precondition needs R replicas anyway, so the write waits for as many.
     if (put.options.quorum && put.precondition != Precondition::None)
         put.options.quorum = std::max(*put.options.quorum, ports.node.settings().now.readQuorum);
+    put.options = optionsFor(put.key, put.options, ports);
     ports.keys.put(std::move(put), [reply](const RequestResult<PutResponse>& result) {
         if (!result)
             return refuseWrite(reply, result.error().error);

@@ -1,0 +1,17 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// strict add, list and remove, and incr.
+#pragma once
+
+#include "app/ringctl/parts/command.h"
+#include "nodecore/engine/version/strict_prefixes.h"
+
+#include <QJsonArray>
+
+namespace ringmaster::ctl {
+
+QList<Command> strictCommands();
+
+QString strictPrefixesLine(const StrictPrefixes& prefixes);
+QJsonArray strictPrefixesJson(const StrictPrefixes& prefixes);
+
+} // namespace ringmaster::ctl

@@ -1,0 +1,45 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "nodecore/server/api/backup/strict_restore.h"
+
+#include <QDateTime>
+
+#include <algorithm>
+#include <utility>
+
+namespace ringmaster {
+
+using namespace Qt::StringLiterals;
+
+void restoreStrictKey(const RestorePorts& ports, const Key& key, SiblingSet saved, RestoreRules rules,
+                      std::function<void(Result<RestoreOutcome>)> done)
+{
+    if (std::ranges::count(saved.siblings(), false, &Sibling::tombstone) > 1)
+        return done(
+            failure(ErrorCode::Conflict,
+                    u"The backup has siblings for this key, which is strict now and holds one value."_s));
+    ports.keys.get({key, {}}, [ports, key, saved = std::move(saved), rules,
+                               done = std::move(done)](const RequestResult<GetResponse>& read) mutable {
+        if (!read)
+            return done(tl::make_unexpected(read.error().error));
+        const SiblingSet& live = read->siblings;
+        saved.hideExpired(live.shownAt().value_or(WallTime{QDateTime::currentMSecsSinceEpoch()}));
+        const auto step = planStrictRestore(saved, live, rules);
+        const Edit* edit = std::get_if<Edit>(&step);
+        if (edit == nullptr)
+            return done(std::get<RestoreOutcome>(step));
+        ports.keys.put({.key = key,
+                        .content = edit->content,
+                        .context = edit->context,
+                        .options = {},
+                        .ttl = ttlIn(edit->metadata),
+                        .versionAbove = saved.counterOf(strictActor)},
+                       [done](const RequestResult<PutResponse>& written) {
+                           if (written)
+                               done(RestoreOutcome::Written);
+                           else
+                               done(tl::make_unexpected(written.error().error));
+                       });
+    });
+}
+
+} // namespace ringmaster

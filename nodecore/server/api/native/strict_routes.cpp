@@ -1,0 +1,107 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Routes that list and change the strict prefixes.
+#include "nodecore/base/reserved_keys.h"
+#include "nodecore/protocol/route.h"
+#include "nodecore/protocol/words/parameter.h"
+#include "nodecore/server/api/native/routes.h"
+#include "nodecore/server/api/node_json.h"
+
+#include <algorithm>
+#include <vector>
+
+namespace ringmaster {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+struct StrictPorts {
+    StrictService& service;
+    const ClusterSight& cluster;
+    KeyService& keys;
+};
+
+void sendPrefixes(const StrictPorts& ports, const HttpReply& reply)
+{
+    JsonWriter json;
+    json.beginObject();
+    writeStrictPrefixes(json, ports.cluster.settings().strict);
+    json.endObject();
+    reply.send({.body = json.take()});
+}
+
+void changePrefixes(const StrictPorts& ports, const QByteArrayList& prefixes, const HttpReply& reply)
+{
+    const Result<StrictPrefixes> wanted = StrictPrefixes::from(prefixes);
+    if (!wanted)
+        return reply.fail(wanted.error());
+    ports.service.changeStrictPrefixes(*wanted, [ports, reply](const Result<void>& changed) {
+        if (changed)
+            sendPrefixes(ports, reply);
+        else
+            reply.fail(changed.error());
+    });
+}
+
+// The empty prefix must be asked for.
+Result<QByteArray> prefixIn(const ApiRequest& request)
+{
+    if (request.parameters.has(parameter::prefix))
+        return request.parameters.bytes(parameter::prefix);
+    return failure(ErrorCode::Malformed,
+                   u"The parameter \"prefix\" is missing. An empty one means all keys."_s);
+}
+
+void listPrefixes(const StrictPorts& ports, ApiRequest&, const HttpReply& reply)
+{
+    sendPrefixes(ports, reply);
+}
+
+// The change finds existing keys too, but refuses their requests meanwhile. A first look spares a prefix in
+// use that pause.
+void addPrefix(const StrictPorts& ports, ApiRequest& request, const HttpReply& reply)
+{
+    constexpr int keysLookedAt = 100;
+    const Result<QByteArray> prefix = prefixIn(request);
+    if (!prefix)
+        return reply.fail(prefix.error());
+    ports.keys.keys({}, *prefix, keysLookedAt,
+                    [ports, reply, prefix = *prefix](const RequestResult<PageOfKeys>& page) {
+                        const StrictPrefixes& now = ports.cluster.settings().strict;
+                        const auto isOrdinary = [&now](const Key& key) {
+                            return !now.covers(key.bytes()) && !isReservedKey(key.bytes());
+                        };
+                        if (page && std::ranges::any_of(page->keys, isOrdinary))
+                            return reply.fail(keysExistUnderPrefix());
+                        changePrefixes(ports, now.all() + QByteArrayList{prefix}, reply);
+                    });
+}
+
+void removePrefix(const StrictPorts& ports, ApiRequest& request, const HttpReply& reply)
+{
+    const Result<QByteArray> prefix = prefixIn(request);
+    if (!prefix)
+        return reply.fail(prefix.error());
+    const StrictPrefixes& now = ports.cluster.settings().strict;
+    QByteArrayList rest = now.all();
+    if (!rest.removeOne(*prefix))
+        return reply.fail(Error{ErrorCode::Absent,
+                                u"That is not a strict prefix. The cluster has: %1."_s.arg(now.describe())});
+    changePrefixes(ports, rest, reply);
+}
+
+} // namespace
+
+Routes strictRoutes(StrictService& service, const ClusterSight& cluster, KeyService& keys)
+{
+    const StrictPorts ports{service, cluster, keys};
+    const std::vector<ParameterRule> prefix{bytesParameter(parameter::prefix)};
+    const char* const path = route::strict.data();
+    return {{HttpMethod::Get, path, Permission::Read, handledBy(listPrefixes, ports)},
+            audited(RouteAudit::WithBody,
+                    {HttpMethod::Put, path, Permission::Administer, handledBy(addPrefix, ports), prefix}),
+            audited(RouteAudit::WithBody, {HttpMethod::Delete, path, Permission::Administer,
+                                           handledBy(removePrefix, ports), prefix})};
+}
+
+} // namespace ringmaster

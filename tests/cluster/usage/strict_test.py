@@ -1,0 +1,119 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Strict keys, as programs and operators use them."""
+
+import json
+import signal
+import unittest
+from concurrent.futures import ThreadPoolExecutor
+
+from usage import Usage, settle, wait_for
+
+
+def put(node, key, value=b"v", **headers):
+    return node.call("PUT", f"/api/v1/kv/{key}", value, {name.replace("_", "-"): text for name, text in headers.items()})
+
+
+class StrictKeys(Usage):
+    def test_a_prefix_is_added_only_while_it_has_no_keys(self):
+        self.cluster()
+        self.said(0, "put", "lock/a", "ordinary")
+        self.assertIn("not strict", self.said(6, "incr", "lock/n"))
+        self.assertIn("Keys exist", self.said(6, "strict", "add", "lock/"))
+        self.said(0, "delete", "lock/a", "--quorum", 3)
+        self.said(0, "strict", "add", "lock/")
+        self.assertEqual(self.box.ctl("strict", "list"), "lock/\n")
+        self.assertIn('strict prefixes: "lock/"', self.box.ctl("status"))
+        self.assertIn("missing for all strict keys", self.box.ctl("cluster", "whatif", "--lose", "n1,n2"))
+        self.said(0, "put", "lock/a", "one")
+        self.said(0, "put", "lock/a", "two")
+        self.said(3, "strict", "remove", "lock")
+        self.said(0, "strict", "remove", "lock/")
+        self.assertEqual(self.box.ctl("get", "lock/a"), "two\n")
+
+    def test_a_stray_comma_does_not_make_all_keys_strict(self):
+        self.assertIn("--strict", self.said(2, "--name", "n", "--data", "n", "--strict", "a,", program="ringnode"))
+
+    def test_conditions_hold_across_nodes(self):
+        one, two, three = self.cluster("--strict", "")
+        absent = one.read(b"k")
+        first = put(two, "k", X_Ring_Context=absent["context"]).json
+        for headers in {"X_Ring_Context": absent["context"]}, {"If_None_Match": "*"}, {"If_Match": absent["context"]}:
+            refused = put(three, "k", **headers)
+            self.assertEqual((refused.status, refused.json["version"]), (412, first["version"]))
+        second = put(three, "k", If_Match=first["context"]).json
+        deleted = one.write(b"k", None, second["context"])
+        self.assertEqual(put(two, "k", If_Match=second["context"]).status, 412)
+        lease = put(two, "k?ttl_s=1", If_None_Match="*").json
+        wait_for("the lease ends", lambda: not one.read(b"k")["siblings"])
+        self.assertEqual(put(two, "k", If_Match=lease["context"]).status, 412)
+        versions = [each["version"] for each in (absent, first, second, deleted, lease, put(one, "k").json)]
+        self.assertEqual(versions, sorted(set(versions)))
+        for query in "w=1", "sloppy=true":
+            self.assertEqual(put(one, f"k?{query}").status, 400)
+
+    def test_a_cut_link_gives_each_lock_one_holder(self):
+        one, two, three = self.cluster("--strict", "lock")
+        self.cut(one, [two])
+        wait_for("both notice", lambda: "n2" not in one.reaches() and "n1" not in two.reaches())
+        with ThreadPoolExecutor(2) as pool:
+            for race in range(60):
+                both = [pool.submit(put, node, f"lock{race}", If_None_Match="*") for node in (one, two)]
+                self.assertEqual(sorted(each.result().status for each in both), [200, 412])
+        put(one, "lock")
+        self.cut(one, [two, three])
+        wait_for("n1 is alone", lambda: one.reaches() == {"n1"})
+        refused = put(one, "lock")
+        self.assertEqual((refused.status, refused.json["may_exist"]), (503, False))
+        self.said(4, "get", "lock", "--url", one.url)
+        self.assertEqual(self.box.ctl("get", "lock", "--stale", "--url", one.url), "v\n")
+        self.assertIn("no strict key is served", self.box.run("ringctl", "status").stdout)
+
+    def test_an_increment_counts_once(self):
+        nodes = self.cluster("--strict", "")
+        self.assertEqual(self.box.ctl("incr", "n", "--by", "-5", "--id", "first"), "-5\n")
+        for number in range(200):
+            nodes[number % 3].api("incr/n", "POST", headers={"Idempotency-Key": str(number)})
+        self.assertEqual(self.box.ctl("incr", "n", "--by", "-5", "--id", "first"), "-5\n")
+        for node in nodes:
+            node.stop(signal.SIGKILL)
+        for node in nodes:
+            node.start(nodes)
+        settle(nodes)
+        self.assertEqual(self.box.ctl("incr", "n", "--id", "190"), "186\n")
+        self.assertIn("different write", self.said(6, "incr", "n", "--id", "190", "--by", 2))
+        self.assertIn("overflow", self.said(6, "incr", "n", "--by", 2**63 - 1))
+        self.assertEqual(self.box.ctl("get", "n"), "195\n")
+
+    def test_a_restore_is_a_later_version_in_any_cluster(self):
+        node = self.cluster("--strict", "")[0]
+        saved = max(put(node, "k", b"saved").json["version"] for _ in range(50))
+        self.box.ctl("backup", "saved")
+        put(node, "k", b"later")
+        self.box.ctl("restore", "saved", "--yes")
+        self.assertEqual(self.box.ctl("get", "k"), "later\n")
+        self.box.ctl("restore", "saved", "--replace", "--yes")
+        self.assertEqual(self.box.ctl("get", "k"), "saved\n")
+        other = self.cluster("--strict", "", letter="m")[0]
+        self.box.ctl("restore", "saved", "--yes")
+        self.assertGreater(other.read(b"k")["version"], saved)
+
+    def test_files_go_in_and_out(self):
+        self.cluster("--strict", "")
+        lines = [f"k{number}\tv{number}" for number in range(6000)]
+        self.box.ctl("import", self.save("in.tsv", "\n".join(lines)))
+        self.assertCountEqual(self.box.ctl("export", "-", "--format", "tsv").splitlines(), lines)
+
+    def test_the_check_finds_a_broken_engine(self):
+        self.box.environment["RINGMASTER_MUTANT"] = "ReadWithoutRound"
+        nodes = [self.node_with_redis(f"n{number}", "--strict", "") for number in (1, 2, 3)]
+        for count, node in enumerate(nodes, 1):
+            node.program = self.box.programs / "../tests/ringnode_mutant"
+            node.start(nodes[:count])
+            settle(nodes[:count])
+        self.cut(nodes[0], nodes[1:])
+        report = self.box.run("ringctl", "check", "--strict", "--json", "--seconds", 60, "--url", nodes[1].url)
+        self.assertEqual((report.returncode, json.loads(report.stdout)["verdict"]), (1, "violated"))
+
+
+if __name__ == "__main__":
+    unittest.main()
