@@ -12,6 +12,7 @@
 #include "ui/widgets/inspector/scroll_body.h"
 
 #include <QAction>
+#include <QCheckBox>
 #include <QHBoxLayout>
 #include <QLabel>
 #include <QPushButton>
@@ -23,9 +24,9 @@ using check::LiveChecker;
 
 namespace {
 
-QString leftKeysWords()
+QString leftKeysWords(const QByteArray& beginning)
 {
-    const QString prefix = QString::fromLatin1(check::commonPrefix);
+    const QString prefix = QString::fromUtf8(beginning);
     return CheckPage::tr("Keys of the check, which begin with %1, may be left in the cluster. %2")
         .arg(prefix, keyRemovalWords(prefix));
 }
@@ -67,6 +68,7 @@ CheckPage::CheckPage(const PageContext& context, QWidget* parent)
     connect(&context.session, &Session::factsChanged, this, [this] {
         if (isChecking())
             m_checker->follow(m_context.session.facts().snapshot);
+        showKinds();
         setAllowed(m_toggle, isChecking() ? QString() : whyNotCheck(), isChecking() || canStart());
     });
     showNow();
@@ -77,6 +79,15 @@ void CheckPage::build()
     m_toggle = new QPushButton(this);
     m_toggle->setObjectName(QStringLiteral("toggleCheck"));
     m_toggle->setToolTip(tr("Starts or stops the check (Ctrl+Shift+G)"));
+    m_strict = new QCheckBox(tr("Strict keys"), this);
+    m_strict->setObjectName(QStringLiteral("checkStrict"));
+    m_strict->setToolTip(tr("Checks locks and counters instead of ordinary keys"));
+    connect(m_strict, &QCheckBox::clicked, this, &CheckPage::showNow);
+    m_tools = new QWidget(this);
+    auto* tools = new QHBoxLayout(m_tools);
+    tools->setContentsMargins(0, 0, 0, 0);
+    tools->addWidget(m_strict);
+    tools->addWidget(m_toggle);
     auto* cards = new QWidget(this);
     m_verdict = new VerdictCard(m_context.theme, cards);
     m_dial = new StalenessCard(m_context.theme, m_context.session, m_staleness, cards);
@@ -95,7 +106,7 @@ void CheckPage::build()
 
 QWidget* CheckPage::tools()
 {
-    return m_toggle;
+    return m_tools;
 }
 
 void CheckPage::addAct(const QString& text, const QString& keys, void (CheckPage::*act)())
@@ -132,6 +143,24 @@ void CheckPage::showSubject(const QString& subject)
     });
 }
 
+check::KeyKind CheckPage::chosenKind() const
+{
+    return check::checkableKind(m_context.session.facts().snapshot,
+                                m_strict->isChecked() ? check::KeyKind::Strict : check::KeyKind::Ordinary);
+}
+
+QByteArray CheckPage::keyPrefix() const
+{
+    return check::checkPrefix(m_context.session.facts().snapshot, chosenKind());
+}
+
+void CheckPage::showKinds()
+{
+    const StrictPrefixes& strict = m_context.session.facts().snapshot.strict;
+    m_strict->setHidden(strict.isEmpty() || strict.covers(check::commonPrefix));
+    m_strict->setEnabled(!isChecking());
+}
+
 bool CheckPage::isChecking() const
 {
     return m_checker && m_checker->state() != LiveChecker::State::Finished;
@@ -145,7 +174,7 @@ bool CheckPage::canStart() const
 
 QString CheckPage::whyNotCheck() const
 {
-    return whyNotWrite(m_context.session.source(), check::commonPrefix);
+    return whyNotWrite(m_context.session.source(), keyPrefix());
 }
 
 void CheckPage::toggleCheck()
@@ -161,7 +190,8 @@ void CheckPage::startCheck()
 {
     if (!canStart())
         return;
-    m_checker = std::make_unique<LiveChecker>(m_context.session.facts().snapshot, LiveChecker::defaultRate);
+    m_checker = std::make_unique<LiveChecker>(m_context.session.facts().snapshot, LiveChecker::defaultRate,
+                                              chosenKind());
     connect(m_checker.get(), &LiveChecker::finished, this, [this] {
         m_redraw.stop();
         showNow();
@@ -193,14 +223,15 @@ void CheckPage::writeAfterAsking(const QString& question, const std::function<vo
     DangerPrompt::ask({question,
                        tr("This puts load on the cluster. It writes and removes keys that begin with %1, and "
                           "touches no others.")
-                           .arg(QString::fromLatin1(check::commonPrefix)),
+                           .arg(QString::fromUtf8(keyPrefix())),
                        tr("Start")},
                       mark, this, act);
 }
 
 void CheckPage::showNow()
 {
-    m_verdict->showRun(m_checker.get(), m_context.session.facts().hues);
+    m_verdict->showRun(m_checker.get(), m_context.session.facts().hues, chosenKind());
+    showKinds();
     m_toggle->setText(isChecking() ? tr("Stop") : tr("Start the check"));
     setAllowed(m_toggle, isChecking() ? QString() : whyNotCheck(), isChecking() || canStart());
     setLook(m_toggle, "kind", isChecking() ? QString() : QStringLiteral("primary"));
@@ -216,7 +247,7 @@ bool CheckPage::mayClose(const std::function<void()>& proceed)
     if (!isBusy())
         return true;
     if (std::exchange(m_whenEnded, nullptr)) {
-        askAboutLeftovers(leftKeysWords(), this, proceed);
+        askAboutLeftovers(leftKeysWords(keyPrefix()), this, proceed);
         return false;
     }
     m_context.say(tr("The window closes when the keys of the check are removed."));
@@ -243,7 +274,7 @@ void CheckPage::endRuns(const std::function<void(const QString&)>& done)
 void CheckPage::reportIfEnded()
 {
     if (m_whenEnded && !isBusy())
-        std::exchange(m_whenEnded, nullptr)(m_mayHaveLeftKeys ? leftKeysWords() : QString());
+        std::exchange(m_whenEnded, nullptr)(m_mayHaveLeftKeys ? leftKeysWords(keyPrefix()) : QString());
 }
 
 } // namespace ringmaster

@@ -8,6 +8,7 @@
 #include "ui/pages/check/staleness_watch.h"
 #include "ui/pages/page.h"
 
+class QCheckBox;
 class QPushButton;
 
 namespace ringmaster {
@@ -37,6 +38,9 @@ protected:
 private:
     void build();
     void addAct(const QString& text, const QString& keys, void (CheckPage::*act)());
+    check::KeyKind chosenKind() const;
+    QByteArray keyPrefix() const;
+    void showKinds();
     bool isChecking() const;
     QString whyNotCheck() const; // empty if the user may write the keys of a check
     bool canStart() const;
@@ -53,6 +57,8 @@ private:
     std::unique_ptr<check::LiveChecker> m_checker; // the present or last run
     StalenessWatch m_staleness;
     QTimer m_redraw;
+    QWidget* m_tools = nullptr;
+    QCheckBox* m_strict = nullptr;
     QPushButton* m_toggle = nullptr;
     VerdictCard* m_verdict = nullptr;
     StalenessCard* m_dial = nullptr;

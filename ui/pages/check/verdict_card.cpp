@@ -42,6 +42,13 @@ VerdictCard::VerdictCard(const Theme& theme, QWidget* parent)
     tiles->addWidget(makeTile(Promise::StrictReadsAreFresh, tr("Strict quorums read every write"),
                               tr("reads with R + W > N")),
                      1);
+    tiles->addWidget(makeTile(Promise::LocksExclude,
+                              tr("A strict lock has one holder, and its versions rise"),
+                              tr("acquisitions in linearizable histories")),
+                     1);
+    tiles->addWidget(makeTile(Promise::CountersAreExact, tr("A strict counter counts each increment once"),
+                              tr("increments in linearizable histories")),
+                     1);
     auto* layout = new QVBoxLayout(this);
     layout->setContentsMargins(16, 12, 16, 16);
     layout->setSpacing(4);
@@ -98,7 +105,7 @@ QWidget* VerdictCard::makeWitnessPart()
     return m_witnessPart;
 }
 
-void VerdictCard::showRun(const LiveChecker* checker, const NodeHues& hues)
+void VerdictCard::showRun(const LiveChecker* checker, const NodeHues& hues, check::KeyKind next)
 {
     const check::Witness* witness = checker && checker->witness() ? &*checker->witness() : nullptr;
     for (const auto& [promise, tile] : m_tiles) {
@@ -106,6 +113,7 @@ void VerdictCard::showRun(const LiveChecker* checker, const NodeHues& hues)
         tile.count->setText(isBroken  ? tr("✕ Violated")
                             : checker ? grouped(checker->counts().of(promise))
                                       : QStringLiteral("–"));
+        tile.frame->setVisible(kindOf(promise) == (checker ? checker->kind() : next));
         tile.unit->setVisible(!isBroken);
         setLook(tile.frame, "card", isBroken ? QStringLiteral("production") : QStringLiteral("true"));
     }

@@ -21,8 +21,9 @@ public:
     // theme must outlive the card.
     explicit VerdictCard(const Theme& theme, QWidget* parent = nullptr);
 
-    // checker: null before the first run.
-    void showRun(const check::LiveChecker* checker, const NodeHues& hues);
+    // checker: null before the first run. next: what that run will check.
+    void showRun(const check::LiveChecker* checker, const NodeHues& hues,
+                 check::KeyKind next = check::KeyKind::Ordinary);
 
 private:
     struct Tile {

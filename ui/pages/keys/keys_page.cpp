@@ -333,6 +333,7 @@ void KeysPage::refresh()
 
 void KeysPage::followCluster()
 {
+    m_tree->setStrict(m_context.session.facts().snapshot.strict);
     const ClusterFacts& facts = m_context.session.facts();
     m_model->setFacts(facts);
     m_table->setReplicas(facts.snapshot.replicas);

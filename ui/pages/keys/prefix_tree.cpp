@@ -77,6 +77,12 @@ std::optional<QByteArray> PrefixTree::selectedPrefix() const
     return items.isEmpty() ? std::nullopt : std::optional(prefixOfItem(*items.first()));
 }
 
+void PrefixTree::setStrict(const StrictPrefixes& strict)
+{
+    if (std::exchange(m_strict, strict) != strict)
+        follow();
+}
+
 void PrefixTree::followQuery()
 {
     m_opensPath = true;
@@ -98,10 +104,13 @@ void PrefixTree::fill(QTreeWidgetItem& item, int keys)
 {
     const QByteArray prefix = prefixOfItem(item);
     const bool isExact = m_catalog.hasAllWith(prefix);
-    const QString count = isExact ? grouped(keys) : grouped(keys) + u'+';
+    const bool isStrict = m_strict.covers(prefix);
+    const QString count =
+        (isStrict ? tr("strict · ") : QString()) + (isExact ? grouped(keys) : grouped(keys) + u'+');
     if (item.data(0, countRole) != count) {
         const QString name = prefix.isEmpty() ? item.text(0) : visibleBytes(prefix);
-        const QString words = counted(keys, tr("key"), tr("keys"));
+        const QString words = isStrict ? counted(keys, tr("strict key"), tr("strict keys"))
+                                       : counted(keys, tr("key"), tr("keys"));
         const QString whole = (isExact ? tr("%1 · %2") : tr("%1 · at least %2")).arg(name, words);
         item.setData(0, countRole, count);
         item.setData(0, Qt::AccessibleTextRole, whole);

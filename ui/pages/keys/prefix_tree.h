@@ -3,6 +3,8 @@
 // branches have items.
 #pragma once
 
+#include "nodecore/engine/version/strict_prefixes.h"
+
 #include <QTreeWidget>
 
 #include <optional>
@@ -24,6 +26,8 @@ public:
     void follow();
     // Also opens the branches that lead to this prefix.
     void followQuery();
+    // Marks the branches whose keys are all strict.
+    void setStrict(const StrictPrefixes& strict);
     std::optional<QByteArray> selectedPrefix() const;
 
 Q_SIGNALS:
@@ -39,6 +43,7 @@ private:
 
     const KeyCatalog& m_catalog;
     const Theme& m_theme;
+    StrictPrefixes m_strict;
     bool m_opensPath = false; // to the query's prefix, until that prefix has an item
 };
 

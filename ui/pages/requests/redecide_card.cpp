@@ -92,6 +92,7 @@ void RedecideCard::setTimeline(const std::optional<Timeline>& timeline, int repl
 {
     const bool isSame = timeline && m_timeline && timeline->request.id == m_timeline->request.id;
     m_timeline = timeline;
+    setHidden(timeline && hasRounds(timeline->request)); // a strict key has no other rules
     if (!timeline)
         return;
     // More of the request may become known, such as its quorum.

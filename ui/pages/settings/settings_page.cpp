@@ -5,6 +5,7 @@
 #include "nodecore/protocol/route.h"
 #include "ui/pages/settings/replication_card.h"
 #include "ui/pages/settings/services_card.h"
+#include "ui/pages/settings/strict_card.h"
 #include "ui/pages/settings/upgrade_card.h"
 #include "ui/theme/focus.h"
 
@@ -56,6 +57,7 @@ SettingsPage::SettingsPage(const PageContext& context, QWidget* parent)
     auto* replication = new ReplicationCard(context, this);
     auto* left = new QVBoxLayout;
     left->addWidget(replication);
+    left->addWidget(new StrictCard(context, this));
     left->addWidget(m_upgrade);
     left->addStretch(1);
     auto* right = new QVBoxLayout;

@@ -42,6 +42,10 @@ QString expiryWords(std::chrono::seconds ttl, const QList<ClientSibling>& replac
 
 WriteEffect effectOnValues(const PlannedWrite& write, const QList<ClientSibling>& replaced)
 {
+    if (write.isStrict)
+        return {write.clock && write.clock->isEmpty()
+                    ? EffectWords::tr("Sets the value of this strict key.")
+                    : EffectWords::tr("Replaces the strict key unless it has changed.")};
     if (!write.clock || (!write.current && !write.clock->isEmpty()))
         return {EffectWords::tr("Replaces the versions that this clock covers."), true};
     if (!write.current)

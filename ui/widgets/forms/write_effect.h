@@ -21,6 +21,7 @@ struct PlannedWrite {
     std::optional<SiblingClock> clock;           // nothing: a context whose clock is unknown
     std::optional<QList<ClientSibling>> current; // the key's live siblings; nothing: unknown
     bool isSplit = false;                        // `current` is what one side of the network has
+    bool isStrict = false;
 };
 
 struct WriteEffect {

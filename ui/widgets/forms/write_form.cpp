@@ -233,7 +233,9 @@ void WriteForm::lookUp()
         return;
     NodeClientPort chosen(through().isEmpty() ? source()->client() : source()->clientOf(through()));
     KeyValuePort& port = through().isEmpty() ? source()->port() : chosen;
-    const std::optional<int> quorum = facts().sides.size() > 1 ? std::optional(1) : std::nullopt;
+    const std::optional<int> quorum =
+        facts().sides.size() > 1 && !facts().snapshot.strict.covers(key->bytes()) ? std::optional(1)
+                                                                                  : std::nullopt;
     m_lookUp = port.read(*key, quorum, [this, asked = *key](const ClientResult<ClientValue>& result) {
         finish(m_lookUp);
         if (result && !m_known)
@@ -282,7 +284,8 @@ void WriteForm::announce()
                        .ttl = m_fields->ttl().value_or(std::chrono::seconds(0)),
                        .clock = SiblingClock(),
                        .current = {},
-                       .isSplit = facts().sides.size() > 1};
+                       .isSplit = facts().sides.size() > 1,
+                       .isStrict = key && facts().snapshot.strict.covers(key->bytes())};
     if (m_known)
         write.current = liveSiblings(m_known->value.siblings, m_known->age());
     const Result<QByteArray> context = key ? contextFor(*key) : QByteArray();

@@ -54,17 +54,30 @@ RingLine shareLine(const QString& what, int slotsLost, const QString& quorum)
     return {what.arg(SceneText::tr("%1 of the keys").arg(shareLeft(slotsLost))), Health::Warning};
 }
 
+RingLine strictLine(int slotsServed)
+{
+    if (slotsServed == slotCount)
+        return {SceneText::tr("Strict keys: all")};
+    if (slotsServed == 0)
+        return {SceneText::tr("Strict keys: none"), Health::Bad};
+    return {SceneText::tr("Strict keys: %1").arg(shareLeft(slotCount - slotsServed)), Health::Warning};
+}
+
 SceneSide sceneSideOf(const ClusterSide& side, const ClusterSnapshot& cluster)
 {
     const Availability& can = side.availability;
     if (can.level == Availability::Level::Unknown)
         return {side.members, {{can.headline}}};
+    if (can.strictSlots && cluster.strict.covers({}))
+        return {side.members, {strictLine(*can.strictSlots)}};
     SceneSide shown{side.members,
                     {shareLine(SceneText::tr("Writes: %1"), can.unwritableSlots,
                                QStringLiteral("W=%1").arg(cluster.writeQuorum)),
                      shareLine(SceneText::tr("Reads: %1"), can.unreadableSlots,
                                QStringLiteral("R=%1").arg(cluster.readQuorum))}};
-    if (can.unreadableSlots < slotCount)
+    if (can.strictSlots)
+        shown.statement.append(strictLine(*can.strictSlots));
+    else if (can.unreadableSlots < slotCount)
         shown.statement.append({SceneText::tr("Reads may be stale")});
     return shown;
 }

@@ -30,6 +30,8 @@ Parts partsIn(const Timeline& timeline)
     bool isAnswered = false;
     for (const ClientTraceStep& step : timeline.request.steps) {
         const QString node = step.node.isEmpty() ? timeline.coordinator : step.node;
+        if (step.event == TraceEvent::Asked && isOfRound(step))
+            parts.counted.removeAll(node); // only the last round counts
         isAnswered = isAnswered || step.event == TraceEvent::QuorumMet || step.event == TraceEvent::Failed;
         if ((step.event == TraceEvent::Minted || step.event == TraceEvent::Answered) && !isAnswered) {
             parts.counted.append(node);
@@ -60,7 +62,8 @@ QString outcomeWords(const ClientTrace& request, const Parts& parts)
     QString key = visibleBytes(request.key);
     if (key.size() > mostKeyInSentence)
         key = key.left(mostKeyInSentence) + QChar(0x2026);
-    const bool lacksQuorum = parts.counted.size() < request.needed && !parts.missing.isEmpty();
+    const bool lacksQuorum =
+        !hasRounds(request) && parts.counted.size() < request.needed && !parts.missing.isEmpty();
     if (request.outcome != RequestTrace::Outcome::Ok && lacksQuorum)
         return RequestText::tr("The %1 of %2 failed: it needs %3, and %4 did not answer.")
                    .arg(requestNoun(request), key,
@@ -76,6 +79,9 @@ QString outcomeWords(const ClientTrace& request, const Parts& parts)
     const QString time = latencyWords(request.ms);
     if (parts.counted.isEmpty())
         return RequestText::tr("The %1 of %2 was answered after %3.").arg(requestNoun(request), key, time);
+    if (hasRounds(request))
+        return RequestText::tr("A majority, %1, agreed on the %2 of the strict key %3 in %4.")
+            .arg(groupWords(parts.counted), requestNoun(request), key, time);
     if (request.op == RequestTrace::Kind::Get)
         return RequestText::tr("%1 answered the read of %2 in %3.").arg(groupWords(parts.counted), key, time);
     return byNumber(parts.counted, RequestText::tr("%1 has stored"), RequestText::tr("%1 have stored")) +

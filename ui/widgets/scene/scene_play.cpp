@@ -100,6 +100,10 @@ private:
 
     void ask(const QString& node, const ClientTraceStep& step)
     {
+        if (isOfRound(step) && std::exchange(m_round, step.detail) != step.detail) {
+            m_play.answersMs.clear(); // each round needs its own majority
+            m_play.notes.append({m_holder, m_now, {quorumWords()}});
+        }
         if (node == m_holder)
             return;
         m_asked.insert(node, m_play.flights.size());
@@ -125,6 +129,8 @@ private:
 
     QString answerWords(const ClientTraceStep& step) const
     {
+        if (isOfRound(step))
+            return PlayText::tr("✓ %1").arg(voteWord(step));
         if (m_request.op != RequestTrace::Kind::Get)
             return m_isConcluded ? PlayText::tr("✓ stored later") : PlayText::tr("✓ stored");
         return step.dots.isEmpty()
@@ -134,6 +140,8 @@ private:
 
     QString quorumWords() const
     {
+        if (!m_round.isEmpty())
+            return PlayText::tr("%1: %2 of %3").arg(m_round).arg(m_play.answersMs.size()).arg(m_play.needed);
         return PlayText::tr("%1 of %2 needed").arg(m_play.answersMs.size()).arg(m_play.needed);
     }
 
@@ -171,6 +179,7 @@ private:
     int m_now = 0;
     int m_arrived = 0;
     int m_forwardsMs = 0;
+    QString m_round; // of a strict key
     bool m_isConcluded = false;
 };
 
