@@ -19,6 +19,11 @@ constexpr quint32 mostSlotsLost = 0xffff; // the member that remains holds at le
 constexpr quint32 hasLimitBit = 1U << 31;
 static_assert(wire::maxMembers < fewerReplicasBit && slotCount - 1 <= mostSlotsLost);
 
+bool losesQuorums(const ChangeRisk& risk)
+{
+    return risk.slotsWithoutQuorumAfter > 0 || risk.slotsLosingMajority > 0;
+}
+
 ChangeRisk riskOfRemoving(const std::set<NodeId>& removed, const MemberTable& members)
 {
     const Replication& rules = members.settings().now;
@@ -35,7 +40,7 @@ ChangeRisk riskOfRemoving(const std::set<NodeId>& removed, const MemberTable& me
 RemovalLimit RemovalLimit::accepting(const ChangeRisk& risk)
 {
     return {.slotsLost = risk.slotsLost,
-            .allowsLostQuorums = risk.slotsWithoutQuorumAfter > 0,
+            .allowsLostQuorums = losesQuorums(risk),
             .allowsFewerReplicas = risk.slotsBelowReplicasAfter > 0};
 }
 
@@ -59,7 +64,7 @@ void RemovalLimit::storeIn(Member& removal) const
 
 bool RemovalLimit::allows(const ChangeRisk& risk) const
 {
-    return risk.slotsLost <= slotsLost && (allowsLostQuorums || risk.slotsWithoutQuorumAfter == 0) &&
+    return risk.slotsLost <= slotsLost && (allowsLostQuorums || !losesQuorums(risk)) &&
            (allowsFewerReplicas || risk.slotsBelowReplicasAfter == 0);
 }
 

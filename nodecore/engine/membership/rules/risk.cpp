@@ -174,6 +174,18 @@ QString consequenceOf(const Weighing& weighed, int slotsLost, const Replication&
     return parts.join(QStringLiteral("; "));
 }
 
+int slotsLosingMajority(const HashRing& ring, const std::set<NodeId>& removed)
+{
+    int count = 0;
+    for (const SlotRange range : replicaRanges(ring)) {
+        const std::vector<NodeId>& primaries = ring.preferenceList(range.last);
+        if (2 * std::ranges::count_if(primaries, [&](NodeId node) { return removed.contains(node); }) >
+            std::ssize(primaries))
+            count += range.slots();
+    }
+    return count;
+}
+
 QString cautionAbout(std::set<NodeId> removed, const HashRing& before, const MemberTable& members)
 {
     // Leave out members whose removal has ended.
@@ -223,12 +235,21 @@ ChangeRisk riskOf(const HashRing& before, const HashRing& after, const MemberTab
         weighed.weigh(range.first, range.slots());
     const QString words = wordsFor(weighed, members);
     const int slotsLost = slotsLosingLastCopy(before, members, removed);
-    const QString consequence = consequenceOf(weighed, slotsLost, rules.after);
+    QString consequence = consequenceOf(weighed, slotsLost, rules.after);
+    const int withoutMajority =
+        members.settings().strict.all().isEmpty() ? 0 : slotsLosingMajority(before, removed);
+    if (withoutMajority > 0)
+        consequence +=
+            (consequence.isEmpty() ? QString() : QStringLiteral("; ")) +
+            QStringLiteral(
+                "%1 lose a majority of their primaries: their strict keys may return to older values")
+                .arg(slotsOfAll(withoutMajority));
     ChangeRisk risk{
         .slotsAtRisk = weighed.slotsAtRisk,
         .slotsLost = slotsLost,
         .slotsWithoutQuorumAfter = weighed.slotsWithoutQuorumAfter,
         .slotsBelowReplicasAfter = weighed.slotsBelowReplicasAfter,
+        .slotsLosingMajority = withoutMajority,
         .waitsFor = weighed.receiversAway,
         .consequence = consequence,
         .words = words.isEmpty() || consequence.isEmpty() ? words + consequence

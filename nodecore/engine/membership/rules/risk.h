@@ -28,6 +28,8 @@ struct ChangeRisk {
     int slotsWithoutQuorumAfter = 0;
     // Slots that lack more replicas for N than before.
     int slotsBelowReplicasAfter = 0;
+    // In a cluster with strict keys: slots whose removed primaries could have decided a write alone.
+    int slotsLosingMajority = 0;
     // Unreachable members without which the change does not end: they receive data, or their data is needed
     // to verify what others receive (RingChange).
     std::set<NodeId> waitsFor;
