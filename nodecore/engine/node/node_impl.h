@@ -165,7 +165,7 @@ private:
     Membership::Events membershipEvents();
     strict::Ports strictPorts();
     void warnOfOtherPrefixes();
-    std::vector<bool> areInFlight(const std::vector<Key>& keys) const;
+    std::vector<bool> areInFlight(const std::vector<Key>& keys);
     // Counts and refuses a request whose deadline has passed.
     template <class Request>
     bool refusedAsOverdue(NodeId from, const Request& request);

@@ -53,11 +53,11 @@ bool Node::Impl::needsUnownedSlots() const
     return m_strict.isMovingVotes() || m_membership.settings().nextStrict;
 }
 
-std::vector<bool> Node::Impl::areInFlight(const std::vector<Key>& keys) const
+std::vector<bool> Node::Impl::areInFlight(const std::vector<Key>& keys)
 {
     std::vector<bool> busy = m_coordinator.areInFlight(keys);
     for (size_t i = 0; i < keys.size(); ++i)
-        busy[i] = busy[i] || m_strict.isBusyWith(keys[i]);
+        busy[i] = busy[i] || m_strict.objectsToReaping(keys[i]);
     return busy;
 }
 

@@ -34,8 +34,8 @@ using CallPtr = std::shared_ptr<Call>;
 inline tl::unexpected<RequestFailure> failureOf(const Call& call, Error why)
 {
     if (call.mayExist)
-        why.message += QStringLiteral(
-            " The write may still take effect: repeat it with the same idempotency id, or read the key.");
+        why.message += QStringLiteral(" The write may still take effect: repeat it with the same idempotency "
+                                      "id. A read does not end the doubt.");
     else if (call.kind == Call::Kind::Write)
         why.message += QStringLiteral(" This request has written nothing.");
     return tl::make_unexpected(

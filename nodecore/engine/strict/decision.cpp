@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/engine/strict/decision.h"
 
-#include "nodecore/base/mutant.h"
-
 #include <algorithm>
 #include <optional>
 
@@ -15,8 +13,7 @@ std::vector<RequestResult<PutResponse>> Decision::applyCalls(Register& state, co
 {
     std::vector<RequestResult<PutResponse>> answers;
     answers.reserve(calls.size());
-    const bool forgets = isMutant(Mutant::ReapForgetsBallot) && state.version() == 0;
-    quint64 next = forgets ? absentVersion + 1 : prepared.range.first;
+    quint64 next = prepared.range.first;
     for (const CallPtr& call : calls) {
         if (call->kind != Call::Kind::Write || call->isAnswered()) {
             answers.emplace_back(PutResponse{{}, state.shown(now), {}});

@@ -15,6 +15,7 @@ using wire::PrefixStage;
 namespace {
 
 constexpr Duration quietWithin = std::chrono::seconds(10);
+constexpr Duration clearWithin = std::chrono::minutes(5); // a member may scan its whole store
 constexpr Duration knownWithin = std::chrono::seconds(2);
 
 Error nothingChanged(ErrorCode code, const QString& why)
@@ -41,7 +42,7 @@ std::optional<Error> PrefixChange::objection() const
         if (!m_ports.peers.isReachable(member))
             return nothingChanged(
                 ErrorCode::Unavailable,
-                u"A change of the strict prefixes needs every member, and %1 is unreachable. Start it, or remove it and write it off."_s
+                u"A change of the strict prefixes needs every member, and %1 is unreachable. Start it, or write it off with \"ringctl cluster remove %1 --lost\"."_s
                     .arg(m_ports.peers.nameOf(member)));
     }
     return std::nullopt;
@@ -178,6 +179,12 @@ void PrefixChange::endIfDecided()
     }
     if (!memberBelow(PrefixStage::Clear))
         return end({});
+    // A successor cannot know whether the first changer has completed the change, so it only waits.
+    if (m_ports.membership.settings().changer != m_ports.peers.self())
+        return;
+    if (m_ports.clock.now() - m_since > clearWithin)
+        return end(nothingChanged(ErrorCode::Unavailable,
+                                  u"A member has not checked its keys in time. Its disk may be full."_s));
     if (const auto late = memberBelow(PrefixStage::Quiet);
         late && m_ports.clock.now() - m_since > quietWithin)
         end(nothingChanged(ErrorCode::Unavailable,

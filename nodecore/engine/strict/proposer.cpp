@@ -226,6 +226,14 @@ void Proposer::answerReads()
 
 void Proposer::propose()
 {
+    // An ordinary tombstone may cover a number from another cluster, above all promises of this one.
+    if (m_prepared.latest.ballot == 0 && !m_prepared.latest.set.isEmpty()) {
+        const Result<SiblingSet> ordinary = SiblingSet::decode(m_key, m_prepared.latest.set);
+        if (ordinary && ordinary->counterOf(strictActor) >= m_prepared.range.first) {
+            m_context.voter.promises.observe(ordinary->counterOf(strictActor));
+            return retryLater();
+        }
+    }
     Result<Decision::Outcome> outcome =
         m_decision.attempt(m_key, m_prepared, m_ports.peers.self(), m_ports.clock.wallNow());
     if (!outcome)
@@ -290,11 +298,8 @@ void Proposer::answer(Call& call, RequestResult<PutResponse> result)
     m_ports.timers.cancel(call.timer);
     QuorumReport& report = result ? result->quorum : result.error().quorum;
     report = m_tally.report(m_ports.peers.self());
-    if (const TraceId trace = call.request.trace; !isUntraced(trace)) {
+    if (const TraceId trace = call.request.trace; !isUntraced(trace))
         m_ports.traces.setNeeded(trace, report.needed);
-        m_ports.traces.step(trace, m_ports.clock.now(),
-                            {result ? TraceEvent::QuorumMet : TraceEvent::Failed, m_ports.peers.self()});
-    }
     std::exchange(call.done, nullptr)(std::move(result));
 }
 
@@ -313,6 +318,7 @@ void Proposer::failAll(const Error& why)
 void Proposer::deadlinePassed(Call& call)
 {
     fail(call, noMajority(ErrorCode::DeadlinePassed));
+    call.request.content.reset(); // it may stay queued, but no longer counts against the limit
     if (std::ranges::all_of(m_decision.calls, &Call::isAnswered))
         endDecision();
 }

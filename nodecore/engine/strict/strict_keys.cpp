@@ -106,9 +106,12 @@ bool StrictKeys::isMovingVotes() const
            (electorate.view() == 0 || electorate.history().terms().size() > 1);
 }
 
-bool StrictKeys::isBusyWith(const Key& key) const
+bool StrictKeys::objectsToReaping(const Key& key)
 {
-    return m_proposers.contains(key) || m_requests.holds(key) || m_acceptor.isBusyWith(key);
+    if (m_proposers.contains(key) || m_requests.holds(key) || m_acceptor.isBusyWith(key))
+        return true;
+    m_voter.promises.keyMayBeReaped();
+    return false;
 }
 
 void StrictKeys::get(GetRequest request, GetCallback done)

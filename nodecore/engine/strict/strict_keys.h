@@ -54,7 +54,7 @@ public:
     void votesMayBeLost();
 
     // True if this node may still send a set of the key, so its tombstone must stay.
-    bool isBusyWith(const Key& key) const;
+    bool objectsToReaping(const Key& key);
     // True while an earlier ring than the current one may hold votes.
     bool isMovingVotes() const;
     bool isVoter(NodeId member) const { return m_upkeep.isVoter(member); }

@@ -69,15 +69,18 @@ quint64 VoteStore::ballotOf(const Key& key) const
     return found == m_votes.end() ? 0 : found->second.proposal.ballot;
 }
 
-// Even an empty batch goes to the store, because the vote that the key has may not be durable yet.
+// A vote that the key has already is written again, because its first batch may still be refused.
 void VoteStore::accept(const Key& key, Proposal proposal, bool hasValue, Store::WriteDone done)
 {
     WriteBatch batch;
     if (proposal.ballot > ballotOf(key)) {
         const quint64 version = versionIn(proposal.set);
         batch = hold(key, {std::move(proposal), version, m_ports.clock.now()});
-        batch.side.front().holdsValue = hasValue;
+    } else if (const auto held = m_votes.find(key); held != m_votes.end()) {
+        batch = hold(key, held->second);
     }
+    if (!batch.side.empty())
+        batch.side.front().holdsValue = hasValue;
     batch.isSynced = true;
     write(key, std::move(batch), std::move(done));
 }

@@ -117,6 +117,10 @@ void StrictClients::send(Client& client, int node, Duration timeout)
                        .options = {.timeout = timeout},
                        .idempotencyId = client.idempotencyId,
                        .ttl = call.expires ? Ttl(1 + m_random.below(1000)) : noTtl};
+    // The checker lets a short lease end at any time. This one must outlast the run.
+    if (!call.expires && request.content && call.called % 2 == 0 && m_scenario.clockErrors.empty() &&
+        !m_scenario.has(FaultKind::ClockJump))
+        request.ttl = std::chrono::hours(24);
     if (call.kind == RegisterCall::Kind::Increment) {
         request.content = QByteArray();
         request.increment = call.by;

@@ -46,6 +46,7 @@ private:
     bool await(const std::function<std::optional<QString>()>& obstacle);
     std::optional<QString> divergence();
     void probe();
+    void restartAll();
     bool mustStayDown(int node) const;
 
     const Scenario& m_scenario;
@@ -162,6 +163,21 @@ void StrictRun::probe()
         m_clients.probe();
 }
 
+void StrictRun::restartAll()
+{
+    std::vector<int> stopped;
+    for (int node = 0; node < m_cluster.size(); ++node) {
+        if (m_cluster.isUp(node) && m_cluster.node(node).isServing()) {
+            m_cluster.crash(node);
+            m_crashed(node);
+            stopped.push_back(node);
+        }
+    }
+    for (const int node : stopped)
+        m_cluster.start(node);
+    m_cluster.runFor(1s);
+}
+
 RunResult StrictRun::run()
 {
     m_trace.plain(describe(m_scenario));
@@ -174,6 +190,8 @@ RunResult StrictRun::run()
     // The probe has deleted every key.
     if (m_scenario.reap.after > 0ns && m_scenario.calmFor > 0ns && m_violations.empty()) {
         await([this] { return anyTombstone(m_cluster, m_clients.keys()); });
+        if (m_random.chance(0.5))
+            restartAll(); // then only the stored promises keep the numbers rising
         probe();
     }
     std::vector<Violation> found = m_clients.violations();

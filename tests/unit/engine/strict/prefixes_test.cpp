@@ -135,6 +135,24 @@ private Q_SLOTS:
         QCOMPARE(valuesAt(cluster, 0, "k"), QByteArrayList{"v"});
     }
 
+    void aLeaseLastsItsTtlWhicheverNodeDies()
+    {
+        for (int dead = 0; dead < 3; ++dead) {
+            VirtualCluster cluster({});
+            QVERIFY(cluster.startAll() && setPrefixes(cluster, {""}));
+            cluster.node(0).put(
+                {.key = keyOf("lock"), .content = "alice", .context = {}, .options = {}, .ttl = 30s},
+                [](const RequestResult<PutResponse>&) {});
+            cluster.touched(0);
+            cluster.runFor(1s);
+            cluster.crash(dead);
+            cluster.runFor(28800ms);
+            QCOMPARE(valuesAt(cluster, (dead + 1) % 3, "lock"), QByteArrayList{"alice"});
+            cluster.runFor(400ms);
+            QCOMPARE(valuesAt(cluster, (dead + 2) % 3, "lock"), QByteArrayList());
+        }
+    }
+
     void removingAMajorityNeedsConsent()
     {
         VirtualCluster cluster({.nodes = 6});
