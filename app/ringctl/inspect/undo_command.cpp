@@ -14,6 +14,8 @@
 
 #include <QJsonArray>
 
+#include <algorithm>
+
 namespace ringmaster::ctl {
 
 using namespace Qt::StringLiterals;
@@ -47,6 +49,14 @@ Error errorFor(NoUndo why)
 
 Result<ClientVersion> valueToRestore(const Invocation& in, const KeyPast& past)
 {
+    if (const auto kept = earlierValues(past);
+        past.present.version && !in.isSet(u"to"_s) && !kept.isEmpty()) {
+        const ClientVersion latest = std::ranges::max(kept, {}, &ClientVersion::writtenMs);
+        return failure(
+            ErrorCode::Conflict,
+            u"The history of a strict key does not say which value a write has replaced. Choose one with --to; the latest that is kept is %1."_s
+                .arg(latest.dot));
+    }
     if (!in.isSet(u"to"_s) || past.present.siblingsLeft > 0)
         return lastReplacedValue(past).map_error(errorFor);
     const QString dot = in.value(u"to"_s);

@@ -156,6 +156,19 @@ ClientResult<QByteArray> contextFor(const Invocation& in, NodeClient& client, co
     });
 }
 
+// An empty context is no condition, so a script that has failed to take a lock would release it.
+std::optional<ExitCode> refuseEmptyCondition(const Invocation& in, NodeClient& client, const KeyCall& call)
+{
+    if (!in.isSet(u"context"_s) || !in.value(u"context"_s).isEmpty())
+        return std::nullopt;
+    const auto present = read(client, KeyCall{call.key, {}});
+    if (!present || !present->version)
+        return std::nullopt;
+    return fail(ExitCode::Usage, u"usage"_s,
+                u"--context is empty, but for a strict key it must name a version. Nothing was written."_s,
+                in.json);
+}
+
 // what: "wrote %1", where %1 is the key.
 ExitCode reportWrite(const Invocation& in, const Key& key, const ClientValue& value, const QString& what)
 {
@@ -194,6 +207,8 @@ ExitCode put(const Invocation& in)
         options.ttl = *ttl;
     }
     NodeClient client(in.nodes);
+    if (const auto refused = refuseEmptyCondition(in, client, *call))
+        return *refused;
     const auto ringContext = contextFor(in, client, *call, in.isSet(u"replace"_s));
     if (!ringContext)
         return fail(ringContext.error(), in.json);
@@ -220,6 +235,8 @@ ExitCode remove(const Invocation& in)
     if (!call)
         return fail(call.error(), in.json);
     NodeClient client(in.nodes);
+    if (const auto refused = refuseEmptyCondition(in, client, *call))
+        return *refused;
     const auto ringContext = contextFor(in, client, *call, true);
     if (!ringContext)
         return fail(ringContext.error(), in.json);

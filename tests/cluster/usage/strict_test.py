@@ -87,6 +87,7 @@ class StrictKeys(Usage):
     def test_a_restore_is_a_later_version_in_any_cluster(self):
         node = self.cluster("--strict", "")[0]
         saved = max(put(node, "k", b"saved").json["version"] for _ in range(50))
+        held = max(put(node, "lock").json["version"] for _ in range(200))
         self.box.ctl("backup", "saved")
         put(node, "k", b"later")
         self.box.ctl("restore", "saved", "--yes")
@@ -94,8 +95,18 @@ class StrictKeys(Usage):
         self.box.ctl("restore", "saved", "--replace", "--yes")
         self.assertEqual(self.box.ctl("get", "k"), "saved\n")
         other = self.cluster("--strict", "", letter="m")[0]
+        put(other, "lock", b"kept")
         self.box.ctl("restore", "saved", "--yes")
         self.assertGreater(other.read(b"k")["version"], saved)
+        self.assertEqual(self.box.ctl("get", "lock"), "kept\n")
+        self.assertGreater(put(other, "lock").json["version"], held)
+
+    def test_an_empty_context_releases_no_lock(self):
+        self.cluster("--strict", "")
+        self.said(0, "put", "lock", "alice")
+        self.assertIn("--context", self.said(2, "delete", "lock", "--context", ""))
+        self.said(2, "put", "lock", "bob", "--context", "")
+        self.assertEqual(self.box.ctl("get", "lock"), "alice\n")
 
     def test_files_go_in_and_out(self):
         self.cluster("--strict", "")
