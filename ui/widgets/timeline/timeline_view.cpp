@@ -66,6 +66,10 @@ QString TimelineView::stateAt(double ms) const
         const QString& node = m_picture.lanes.at(bar.lane).node;
         if (bar.from > ms)
             continue;
+        if (bar.kind != TimelineBar::Kind::Hint) {
+            for (QStringList* earlierRound : {&have, &asked, &missing})
+                earlierRound->removeAll(node);
+        }
         if (bar.kind == TimelineBar::Kind::Hint)
             hints.append(bar.to <= ms && bar.to < m_picture.end ? tr("%1 has returned its hint").arg(node)
                                                                 : tr("%1 keeps a %2").arg(node, bar.words));
