@@ -4,6 +4,7 @@
 import json
 import time
 from concurrent.futures import ThreadPoolExecutor
+from typing import cast
 
 import load
 import servers
@@ -14,7 +15,8 @@ CONTENDERS = 16
 
 def compare_and_set(ring: servers.Ring, number: int, seconds: int) -> load.Sample:
     request = servers.http_request("PUT", "/api/v1/kv/{key}", ring.http[0], servers.VALUE, "If-None-Match: *\r\n")
-    return load.run(ring.url(), request, "swap", f"cas{number:03}", SWAPPED_KEYS, seconds)
+    sample: load.Sample = load.run(ring.url(), request, "swap", f"cas{number:03}", SWAPPED_KEYS, seconds)
+    return sample
 
 
 def leader_of(ring: servers.Ring, key: str) -> int:
@@ -23,7 +25,8 @@ def leader_of(ring: servers.Ring, key: str) -> int:
 
 def count_through(port: int, seconds: int) -> load.Sample:
     request = servers.http_request("POST", "/api/v1/incr/{key}", port, fields="Content-Length: 0\r\n")
-    return load.run(f"http://{servers.LOOPBACK}:{port}", request, "random", "count-", 1, seconds, connections=1)
+    sample: load.Sample = load.run(f"http://{servers.LOOPBACK}:{port}", request, "random", "count-", 1, seconds, connections=1)
+    return sample
 
 
 def lone_client(ring: servers.Ring, _round: int, seconds: int) -> load.Sample:
@@ -46,16 +49,17 @@ def contenders(ring: servers.Ring, _round: int, seconds: int) -> load.Sample:
 def pause_ms(ring: servers.Ring, key: str) -> float:
     """From the kill of the key's leader until an increment through another node succeeds."""
     leader = leader_of(ring, key)
+    nodes = cast(list[servers.Process], ring.nodes)  # all are started
     url = f"http://{servers.LOOPBACK}:{ring.http[leader - 1]}/api/v1/incr/{key}"
     servers.answers(url, b"")
     began = time.monotonic()
-    ring.nodes[leader].popen.kill()
+    nodes[leader].popen.kill()
     while servers.answers(url, b"") is None and time.monotonic() < began + 10:
         pass
     took = time.monotonic() - began
-    ring.nodes[leader].popen.wait()
+    nodes[leader].popen.wait()
     ring.start_node(leader)
-    ring.nodes[leader].wait_until(ring.all_see_all)
+    nodes[leader].wait_until(ring.all_see_all)
     return took * 1000
 
 
