@@ -98,13 +98,13 @@ void DoubledRecordsTest::everyRecordIsReadFromAllReplicas()
     StoredKey key({"v"});
     int fullReads = 0;
     FakeNode node([&](const FakeRequest& request) {
-        fullReads += request.target.contains("pr=3") ? 1 : 0;
+        fullReads += request.query.contains("pr=3") ? 1 : 0;
         return key.answer(request);
     });
     DoubledRecords doubled({node.url()}, {}, std::chrono::seconds(30));
     int merged = 0;
-    for (const char* name : {"a", "b", "c"})
-        doubled.merge({name, {"v"}, 0}, [&merged] { ++merged; });
+    for (int record = 0; record < 3; ++record)
+        doubled.merge({"k", {"v"}, 0}, [&merged] { ++merged; });
     QTRY_COMPARE(merged, 3);
     QCOMPARE(fullReads, 3);
 }
