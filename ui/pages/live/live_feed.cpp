@@ -80,6 +80,11 @@ void LiveFeed::showFacts()
     m_letters = m_session.keyAnswers().versionLetters();
     addVersions(scene);
     if (m_session.source().phase() == ClusterSource::Phase::Running) {
+        for (const ShownNode& node : std::as_const(scene.nodes)) {
+            const ShownNode* before = m_latest.node(node.name);
+            if (before != nullptr && before->isRunning() && !node.isRunning())
+                m_homecomings.remove(node.name); // each outage counts its own hints
+        }
         for (const SceneMark& mark : newsBetween(std::exchange(m_latest, scene), scene)) {
             m_player.mark(mark.label, mark.sentence);
             if (mark.sentence.tone == Health::Good)
