@@ -51,6 +51,7 @@ StrictCard::StrictCard(const PageContext& context, QWidget* parent)
     m_prefix->setObjectName(u"strictPrefix"_s);
     m_prefix->setAccessibleName(tr("New strict prefix"));
     m_prefix->setPlaceholderText(tr("such as lock/"));
+    m_prefix->setMinimumWidth(2 * m_prefix->sizeHint().width());
     addControls({m_prefix, m_add, m_remove});
     m_outcome = addText({}, u"secondary"_s);
     m_outcome->setObjectName(u"strictOutcome"_s);
