@@ -2,7 +2,7 @@ title A cart and a lock in one split
 about The cart takes writes on both sides of a split. The lock is a strict key, and answers on one.
 
 > A cart and a lock live on {A}, {B} and {C}. The cart is an ordinary key, and the lock is strict.
-  put "milk" via A as alice w=3 strict
+  put "milk" via A as alice w=3
   get via C as bob r=2
   expect answer is "milk"
 
@@ -34,3 +34,5 @@ about The cart takes writes on both sides of a split. The lock is a strict key, 
 > Alice releases the lock. Bob gets it with a larger token, which fences off late writes of hers.
   unlock via A as alice
   lock via C as bob
+  lock via A as alice
+  expect answer is taken

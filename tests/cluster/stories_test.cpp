@@ -53,6 +53,7 @@ private Q_SLOTS:
     void everyStoryShowsWhatItClaims();
 
 private:
+    void prepareFor(const Script& script);
     const Run& played(const QByteArray& text);
     QString fileWith(const QByteArray& text) const;
     // What is broken, and all keys. Empty for a whole cluster without keys.
@@ -66,7 +67,13 @@ private:
 
 void StoriesTest::initTestCase()
 {
-    m_cluster.prepare({}, [this](const Result<QList<QUrl>>& nodes) {
+    prepareFor({});
+}
+
+void StoriesTest::prepareFor(const Script& script)
+{
+    m_url.clear();
+    m_cluster.prepare(script, [this](const Result<QList<QUrl>>& nodes) {
         m_url = nodes ? nodes->first().toString() : nodes.error().message;
     });
     QTRY_VERIFY_WITH_TIMEOUT(!m_url.isEmpty(), patienceMs);
@@ -234,6 +241,8 @@ void StoriesTest::everyStoryShowsWhatItClaims_data()
 void StoriesTest::everyStoryShowsWhatItClaims()
 {
     QFETCH(QByteArray, source);
+    const Script script = parseScript(source, u"test"_s).value();
+    prepareFor(script.has(Verb::Lock) ? script : Script()); // a lock gets a cluster of its own
     const Run& run = played(source);
     QVERIFY2(run.outcome == Run::Outcome::Passed, qPrintable(run.problem));
     QCOMPARE(run.checksHeld(), source.count("\n  expect ") + source.count("\n  wait "));
