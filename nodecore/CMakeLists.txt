@@ -7,7 +7,8 @@ function(ringmaster_group name)
     cmake_parse_arguments(ARG "" "" "USES;HEADERS" ${ARGN})
     file(GLOB_RECURSE sources CONFIGURE_DEPENDS "${name}/*.cpp" "${name}/*.h")
     set(target ringmaster_${name})
-    add_library(${target} STATIC ${sources})
+    add_library(${target} ${ringmaster_linkage} ${sources})
+    set_target_properties(${target} PROPERTIES DEFINE_SYMBOL "") # the groups share precompiled headers
     target_link_libraries(${target} PUBLIC ringmaster_options ${ARG_USES})
     # Qt asks for -fPIC. GCC then inlines no function that another library could replace, not even within one file.
     target_compile_options(${target} PRIVATE -fno-semantic-interposition)

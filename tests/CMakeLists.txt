@@ -6,6 +6,9 @@
 # for it, which took a third of a fresh build.
 set(CMAKE_AUTOMOC OFF)
 
+# Line tables would be five sixths of each of some 400 programs. Backtraces still name the functions.
+add_link_options($<$<CONFIG:RelWithDebInfo>:LINKER:--strip-debug>)
+
 # Turns a QSKIP into the exit code 77.
 set(report_skips "${CMAKE_CURRENT_SOURCE_DIR}/support/report_skips")
 

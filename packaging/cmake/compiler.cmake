@@ -16,6 +16,13 @@ endif()
 set(RINGMASTER_OPTIMISE "-O2 -g1" CACHE STRING "Of RelWithDebInfo; -O1 -g0 compiles a third faster, for work on the code")
 set(CMAKE_CXX_FLAGS_RELWITHDEBINFO "${RINGMASTER_OPTIMISE} -DNDEBUG")
 
+# With sanitizers a node's code takes 150 MB. A copy in each test program would fill a disk.
+if(RINGMASTER_SANITIZE MATCHES "address" AND NOT RINGMASTER_FUZZERS)
+    set(ringmaster_linkage SHARED)
+else()
+    set(ringmaster_linkage STATIC)
+endif()
+
 option(RINGMASTER_UNITY "Compile the sources of a folder together: a quarter of the time of a fresh build" ON)
 
 # Headers that nearly every source reads, compiled once for each library.
