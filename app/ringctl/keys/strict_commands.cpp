@@ -13,6 +13,7 @@
 
 #include <QDeadlineTimer>
 
+#include <algorithm>
 #include <chrono>
 #include <optional>
 
@@ -44,13 +45,23 @@ ExitCode setStrict(const Invocation& in, bool isStrict)
 {
     const QByteArray prefix = in.arguments.first().toUtf8();
     warnOfWildcard(in.arguments.first());
+    if (isStrict && prefix.contains(','))
+        note(u"This is one prefix with a comma in it. Add several prefixes one by one."_s);
     NodeClient client(in.nodes);
     const auto changed = await<QJsonObject>(
         [&](QObject* context, auto done) { client.setStrict(prefix, isStrict, context, done); });
     if (!changed)
         return fail(changed.error(), in.json);
+    const auto covers = [&in](const QJsonValue& entry) {
+        return entry[strict_word::prefix].isString() &&
+               in.arguments.first().startsWith(entry[strict_word::prefix].toString());
+    };
+    const QJsonArray left = changed->value(strict_word::prefixes).toArray();
     if (in.json)
         printJson(*changed);
+    else if (!isStrict && std::any_of(left.begin(), left.end(), covers))
+        print(u"\"%1\" is removed, but its keys stay strict: a shorter prefix covers them."_s.arg(
+            shown(prefix)));
     else if (!isStrict)
         print(u"\"%1\" is no strict prefix any more. Its keys have kept their values."_s.arg(shown(prefix)));
     else

@@ -155,6 +155,9 @@ ExitCode runStaleness(const Invocation& in)
     if (!view)
         return fail(view.error(), in.json);
     const ClusterSnapshot cluster = (*view)->snapshot();
+    if (cluster.strict.covers({}))
+        return fail(ExitCode::Usage, u"usage"_s,
+                    u"All keys are strict, so no read is stale unless it asks for that."_s, in.json);
     const auto spec = probeSpecFrom(in, check::replicasIn(cluster));
     if (!spec)
         return fail(spec.error(), in.json);
