@@ -23,6 +23,7 @@ inline constexpr QLatin1StringView members("/api/v1/members");
 inline constexpr QLatin1StringView ring("/api/v1/ring");
 inline constexpr QLatin1StringView events("/api/v1/events");
 inline constexpr QLatin1StringView strict("/api/v1/strict");
+inline constexpr QLatin1StringView strictSkip("/api/v1/strict/skip");
 
 // Changes of the ring
 inline constexpr QLatin1StringView plan("/api/v1/cluster/plan");

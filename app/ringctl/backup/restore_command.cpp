@@ -54,7 +54,7 @@ QStringList consequencesOf(const Invocation& in, const RestoreOptions& options, 
     else if (isForeign)
         sentences.append(
             u"The backup is of another cluster. Its values are added beside those that are here, also "
-            "to keys that were deleted here."_s);
+            "to keys that were deleted here. A strict key keeps a value that it has."_s);
     if (!sentences.isEmpty() && !options.prefix.isEmpty())
         sentences.append(
             u"Of the keys, only those with the prefix %1 are concerned."_s.arg(shown(options.prefix)));

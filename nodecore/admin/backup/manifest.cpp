@@ -66,7 +66,8 @@ Result<Manifest> manifestFrom(const QJsonObject& json)
                       .missing = json.value("missing_members"_L1).toVariant().toStringList(),
                       .began = time("began"_L1),
                       .ended = time("ended"_L1),
-                      .segments = {}};
+                      .segments = {},
+                      .strictVersion = from.integerOr("strict_version"_L1, 0)};
     from.each("segments"_L1, segmentCount,
               [&](JsonReader& segment) { manifest.segments.push_back(savedSegmentFrom(segment)); });
     if (from.failed() || manifest.clusterIds.isEmpty() || manifest.segments.size() != size_t(segmentCount))
@@ -123,6 +124,8 @@ QJsonObject Manifest::summary() const
     json.insert("began"_L1, began.toUTC().toString(Qt::ISODateWithMs));
     json.insert("ended"_L1, ended.toUTC().toString(Qt::ISODateWithMs));
     json.insert("bytes"_L1, bytes());
+    if (strictVersion != 0)
+        json.insert("strict_version"_L1, strictVersion);
     return json;
 }
 

@@ -34,6 +34,7 @@ struct Manifest {
     QDateTime began;
     QDateTime ended;
     std::vector<SavedSegment> segments = std::vector<SavedSegment>(segmentCount);
+    qint64 strictVersion = 0; // the highest number when the backup began; 0 without strict keys
 
     BackupCounts counts() const;
     qint64 bytes() const; // of its data files, some of which other backups may share

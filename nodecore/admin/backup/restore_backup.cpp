@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/admin/backup/restore_backup.h"
 
+#include "nodecore/admin/backup/strict_versions.h"
 #include "nodecore/base/reserved_keys.h"
 #include "nodecore/client/client_json.h"
 #include "nodecore/protocol/route.h"
@@ -228,6 +229,8 @@ Result<VerifiedBackup> VerifiedBackup::open(const QString& path, std::optional<i
 RestoreReport restoreBackup(ClusterPort& port, const SourceSurvey& target, const VerifiedBackup& backup,
                             const RestoreOptions& options)
 {
+    if (const Result<void> skipped = skipSavedVersions(port, target, backup.manifest()); !skipped)
+        return {.keys = {}, .firstRefused = {}, .stoppedBy = skipped.error()};
     return RestoreRun(port, target, backup, RestoredKeys::OfClients, options).run();
 }
 

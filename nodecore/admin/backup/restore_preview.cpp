@@ -17,18 +17,19 @@ struct ComparedKey {
 using ComparedKeys = std::map<Key, ComparedKey>;
 
 // Returns nothing for a key that has no value on either side.
-std::optional<RestoreEffect> effectOn(const ComparedKey& key, RestoreRules rules)
+std::optional<RestoreEffect> effectOn(const ComparedKey& key, RestoreRules rules, bool isStrict)
 {
     if (!key.saved)
         return key.live.hasValue() ? std::optional(RestoreEffect::LeftNew) : std::nullopt;
     if (!key.saved->hasValue())
         return RestoreEffect::LeftExpired;
-    const auto step = planRestore(*key.saved, key.live, rules);
+    const auto step =
+        isStrict ? planStrictRestore(*key.saved, key.live, rules) : planRestore(*key.saved, key.live, rules);
     if (const Edit* edit = std::get_if<Edit>(&step)) {
         if (!key.live.hasValue())
             return RestoreEffect::Added;
-        return edit->precondition == Precondition::Unchanged ? RestoreEffect::Replaced
-                                                             : RestoreEffect::AddedBeside;
+        return isStrict || edit->precondition == Precondition::Unchanged ? RestoreEffect::Replaced
+                                                                         : RestoreEffect::AddedBeside;
     }
     const RestoreOutcome outcome = std::get<RestoreOutcome>(step);
     if (outcome == RestoreOutcome::Unchanged)
@@ -123,7 +124,8 @@ private:
     {
         for (const auto& [key, sets] : keys) {
             for (const RestoreMode mode : {RestoreMode::Merge, RestoreMode::Undelete, RestoreMode::Replace}) {
-                if (const auto effect = effectOn(sets, {.mode = mode, .isForeign = m_preview.isForeign}))
+                if (const auto effect = effectOn(sets, {.mode = mode, .isForeign = m_preview.isForeign},
+                                                 m_target.members.strict.covers(key.bytes())))
                     m_preview.byMode[mode][*effect].add(key.bytes());
             }
         }

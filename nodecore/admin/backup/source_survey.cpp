@@ -5,6 +5,7 @@
 #include "nodecore/protocol/json_reader.h"
 #include "nodecore/protocol/route.h"
 #include "nodecore/protocol/words/backup_words.h"
+#include "nodecore/protocol/words/strict_words.h"
 
 namespace ringmaster {
 
@@ -20,6 +21,7 @@ struct SourceFacts {
     QStringList clusterIds;
     QByteArray stamp;
     qint64 maxBodyBytes = 0;
+    qint64 strictVersion = 0;
     QString noSourceBecause;
 };
 
@@ -54,6 +56,7 @@ Result<SourceFacts> sourceFactsFrom(const NodeResult& result, const QString& nod
                       .clusterIds = object->value(field::clusterIds).toVariant().toStringList(),
                       .stamp = from.requiredText(field::stamp, maxWordLength).toLatin1(),
                       .maxBodyBytes = from.integerOr(field::maxBodyBytes, 0),
+                      .strictVersion = from.integerOr(strict_word::version, 0),
                       .noSourceBecause = from.textOr(field::noSourceBecause, maxSentence, {})};
     if (facts.clusterIds.isEmpty())
         from.reject(field::clusterIds);
@@ -128,6 +131,7 @@ Result<SourceSurvey> askSources(ClusterPort& port, SourceSurvey survey)
                            u"%1 sees another ring than the node that was asked first."_s.arg(name));
         } else {
             survey.sources.push_back(members[i]);
+            survey.strictVersion = std::max(survey.strictVersion, facts->strictVersion);
             survey.maxBodyBytes = std::min<qsizetype>(survey.maxBodyBytes, facts->maxBodyBytes);
         }
     }

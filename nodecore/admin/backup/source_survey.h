@@ -22,6 +22,7 @@ struct SourceSurvey {
     QStringList clusterIds;
     QByteArray stamp;           // of the rings that all sources see
     qsizetype maxBodyBytes = 0; // that all sources accept
+    qint64 strictVersion = 0;   // the highest number that a source has seen
     std::vector<Source> sources;
     QMap<QString, QString>
         missing; // the other members that may hold data, each with a sentence that says why

@@ -99,6 +99,7 @@ private:
         m_manifest.clusterIds = m_survey->clusterIds;
         m_manifest.replication = {members.replicas, members.readQuorum, members.writeQuorum};
         m_manifest.ring = m_survey->ring;
+        m_manifest.strictVersion = m_survey->strictVersion;
         for (auto number = numbers.rbegin(); number != numbers.rend(); ++number) {
             const Result<Manifest> earlier = m_folder.manifest(*number);
             if (!earlier && earlier.error().code == ErrorCode::Newer)

@@ -165,6 +165,8 @@ public:
     [[nodiscard]] Result<void> cancelRemoval(NodeId member) override;
 
     // StrictService
+    quint64 highestStrictVersion() const override;
+    void skipStrictVersions(quint64 upTo, std::function<void(Result<void>)> done) override;
     void changeStrictPrefixes(const StrictPrefixes& wanted, std::function<void(Result<void>)> done) override;
 
     // RepairService

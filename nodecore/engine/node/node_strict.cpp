@@ -86,4 +86,14 @@ void Node::changeStrictPrefixes(const StrictPrefixes& wanted, std::function<void
     m_impl->m_strict.changePrefixes(wanted, std::move(done));
 }
 
+quint64 Node::highestStrictVersion() const
+{
+    return m_impl->m_strict.highestVersion();
+}
+
+void Node::skipStrictVersions(quint64 upTo, std::function<void(Result<void>)> done)
+{
+    m_impl->m_strict.skipVersions(upTo, std::move(done));
+}
+
 } // namespace ringmaster

@@ -171,6 +171,11 @@ public:
     virtual void changeStrictPrefixes(const StrictPrefixes& wanted,
                                       std::function<void(Result<void>)> done) = 0;
 
+    // At least the number of each version that this node has voted for; 0 in a cluster without strict keys.
+    virtual quint64 highestStrictVersion() const = 0;
+    // This node will vote for no number up to this one. Calls done when that is durable.
+    virtual void skipStrictVersions(quint64 upTo, std::function<void(Result<void>)> done) = 0;
+
 protected:
     ~StrictService() = default;
 };

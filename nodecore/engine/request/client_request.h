@@ -71,7 +71,6 @@ struct PutRequest {
     bool wantsSiblings = true;    // otherwise PutResponse::siblings may be empty
     // Only for strict keys. Adds this to the key's value, a decimal number, instead of writing `content`.
     std::optional<qint64> increment = {};
-    quint64 versionAbove = 0; // the new version's number must exceed this
 };
 
 struct PutResponse {

@@ -9,7 +9,7 @@
 // Clear: it holds no value of a key that becomes strict, and no open vote of a key that becomes ordinary.
 //
 // The changer ends the change when all members are clear. It cancels the change if a member has such a value,
-// or does not take part.
+// does not take part, or is not clear within five minutes.
 #pragma once
 
 #include "nodecore/engine/strict/acceptor.h"

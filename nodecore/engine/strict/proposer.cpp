@@ -94,7 +94,6 @@ void Proposer::query(Phase phase)
         quint64 writes = 0;
         for (const CallPtr& call : m_decision.calls) {
             writes += call->kind == Call::Kind::Write ? 1 : 0;
-            voter.promises.observe(call->request.versionAbove);
             if (isNamed(*call))
                 request.names.push_back(receiptNameOf(call->request));
         }

@@ -13,6 +13,24 @@ namespace ringmaster::strict {
 
 using namespace Qt::StringLiterals;
 
+namespace {
+
+void failAtLeader(const Ports& ports, const Call& call, NodeId leader, ErrorCode code,
+                  const QString& whatHappened)
+{
+    auto failed = failureOf(
+        call, {code, u"%1 leads this strict key, and %2."_s.arg(ports.peers.nameOf(leader), whatHappened)});
+    const size_t primaries = ports.peers.ring().preferenceList(ports.replica.slot(call.request.key)).size();
+    QuorumReport& report = failed.value().quorum;
+    report.n = static_cast<int>(primaries);
+    report.needed = majorityOf(primaries);
+    report.coordinator = leader;
+    report.missing.push_back({.node = leader, .detail = {}});
+    call.done(std::move(failed));
+}
+
+} // namespace
+
 // Every node of the ring can run a read's single round itself.
 void Router::route(const CallPtr& call)
 {
@@ -64,15 +82,11 @@ void Router::forward(const CallPtr& call, NodeId leader)
     const wire::Budget budget = OperationTime::budgetUntil(now + (call->deadline - now) * 9 / 10, now);
     wire::LeadRequest message{.isRead = call->kind == Call::Kind::Read,
                               .increment = request.increment,
-                              .versionAbove = request.versionAbove,
                               .isExpiry = request.isExpiry,
                               .write = forwardRequestOf(request, id, budget)};
     const quint64 subject = wire::subjectOf(message.write);
     if (m_ports.transport.send(leader, wire::encode(std::move(message))) != SendResult::Queued)
-        return call->done(
-            failureOf(*call, {ErrorCode::QuorumNotMet,
-                              u"The link to %1, which leads this strict key, takes no message."_s.arg(
-                                  m_ports.peers.nameOf(leader))}));
+        return failAtLeader(m_ports, *call, leader, ErrorCode::QuorumNotMet, u"its link takes no message"_s);
     m_ports.traces.step(request.trace, now, {TraceEvent::Forwarded, leader});
     call->mayExist = call->kind == Call::Kind::Write;
     call->timer = m_ports.timers.startAt(
@@ -84,9 +98,7 @@ void Router::giveUp(wire::RequestId id, ErrorCode code, const QString& whatHappe
 {
     const Forwarded forwarded = std::move(m_forwarded.extract(id).mapped());
     m_ports.timers.cancel(forwarded.call->timer);
-    forwarded.call->done(
-        failureOf(*forwarded.call, {code, u"%1 leads this strict key, and %2."_s.arg(
-                                              m_ports.peers.nameOf(forwarded.to), whatHappened)}));
+    failAtLeader(m_ports, *forwarded.call, forwarded.to, code, whatHappened);
 }
 
 void Router::linkLost(NodeId node)
@@ -135,7 +147,6 @@ void Router::handle(NodeId from, wire::LeadRequest request)
     };
     PutRequest put = putRequestOf(std::move(write));
     put.increment = request.increment;
-    put.versionAbove = request.versionAbove;
     put.isExpiry = request.isExpiry;
     const MonoTime deadline = m_ports.clock.now() + std::min(put.options.timeout, maxRequestTimeout);
     m_lead(std::make_shared<Call>(Call{.kind = request.isRead ? Call::Kind::Read : Call::Kind::Write,

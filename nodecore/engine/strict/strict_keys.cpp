@@ -151,8 +151,6 @@ std::optional<Error> StrictKeys::whyNotToLead(const Call& call) const
     if (m_heldBytes > maxHeldBytes)
         return Error{ErrorCode::Unavailable,
                      u"Too many requests for strict keys are waiting. Try again in a moment."_s};
-    if (call.request.versionAbove > maxStrictVersion / 2)
-        return Error{ErrorCode::Malformed, u"The version's number is impossibly large."_s};
     const std::vector<NodeId>& primaries =
         m_ports.peers.ring().preferenceList(m_ports.replica.slot(call.request.key));
     const auto takesValues = [this](NodeId node) { return m_ports.peers.takesValues(node); };
@@ -219,6 +217,14 @@ void StrictKeys::linkLost(NodeId node)
     m_router.linkLost(node);
     for (auto& [key, proposer] : m_proposers)
         proposer.linkLost(node);
+}
+
+void StrictKeys::skipVersions(quint64 upTo, Store::WriteDone done)
+{
+    if (upTo > maxStrictVersion / 2)
+        return done(failure(ErrorCode::Malformed, u"The version's number is impossibly large."_s));
+    m_voter.promises.promiseForAllKeys(upTo);
+    m_voter.promises.whenDurable(upTo, std::move(done));
 }
 
 void StrictKeys::afterLearning(std::function<void()> read)

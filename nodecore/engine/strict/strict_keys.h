@@ -36,6 +36,9 @@ public:
     {
         m_upkeep.prefixChange().begin(wanted, std::move(done));
     }
+    // Both: see StrictService.
+    quint64 highestVersion() const { return m_upkeep.isNeeded() ? m_voter.promises.highest() : 0; }
+    void skipVersions(quint64 upTo, Store::WriteDone done);
     // A write is acknowledged before it enters the replica. Calls `read` when the replica shows all that this
     // node knows to be chosen.
     void afterLearning(std::function<void()> read);

@@ -429,7 +429,6 @@ struct WriteBatchReply {
 struct LeadRequest {
     bool isRead = false;
     std::optional<qint64> increment; // this and the next two: see PutRequest
-    quint64 versionAbove = 0;
     bool isExpiry = false;
     ForwardRequest write;
     friend bool operator==(const LeadRequest&, const LeadRequest&) = default;

@@ -206,7 +206,6 @@ void write(ByteWriter& to, const LeadRequest& m)
     writeFlag(to, m.increment.has_value());
     if (m.increment)
         to.u64(static_cast<quint64>(*m.increment));
-    to.varint(m.versionAbove);
     writeFlag(to, m.isExpiry);
     write(to, m.write);
 }
@@ -215,7 +214,6 @@ LeadRequest read(ByteReader& from, std::in_place_type_t<LeadRequest>)
 {
     return {.isRead = readFlag(from),
             .increment = readFlag(from) ? std::optional(static_cast<qint64>(from.u64())) : std::nullopt,
-            .versionAbove = readBallot(from),
             .isExpiry = readFlag(from),
             .write = read(from, std::in_place_type<ForwardRequest>)};
 }

@@ -11,5 +11,7 @@ inline constexpr QLatin1StringView prefix("prefix");
 inline constexpr QLatin1StringView votes("votes");
 inline constexpr QLatin1StringView movingVotes("moving_votes");
 inline constexpr QLatin1StringView slotsServed("strict_slots");
+inline constexpr QLatin1StringView version("strict_version");
+inline constexpr QLatin1StringView upTo("up_to");
 
 } // namespace ringmaster::strict_word

@@ -44,7 +44,7 @@ RouteFamily nativeApi(Node& node, const OutsideSource& outside, const HttpServer
     append(routes, repairRoutes(node, node));
     append(routes, ownDataRoutes(node, node));
     append(routes, inspectionRoutes(node.inspector(), node));
-    append(routes, backupRoutes(node.inspector(), node, node, options.maxBodyBytes));
+    append(routes, backupRoutes(node.inspector(), node, node, node, options.maxBodyBytes));
     append(routes, restoreRoutes(node, node));
     append(routes, changeRoutes(node, node));
     append(routes, strictRoutes(node, node, node));

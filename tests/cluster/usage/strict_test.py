@@ -90,6 +90,7 @@ class StrictKeys(Usage):
         held = max(put(node, "lock").json["version"] for _ in range(200))
         self.box.ctl("backup", "saved")
         put(node, "k", b"later")
+        unsaved = max(put(node, "unsaved").json["version"] for _ in range(100))
         self.box.ctl("restore", "saved", "--yes")
         self.assertEqual(self.box.ctl("get", "k"), "later\n")
         self.box.ctl("restore", "saved", "--replace", "--yes")
@@ -100,6 +101,37 @@ class StrictKeys(Usage):
         self.assertGreater(other.read(b"k")["version"], saved)
         self.assertEqual(self.box.ctl("get", "lock"), "kept\n")
         self.assertGreater(put(other, "lock").json["version"], held)
+        self.assertGreater(put(other, "unsaved").json["version"], unsaved)
+
+    def test_a_released_lock_goes_on_counting_in_a_restored_cluster(self):
+        node = self.cluster("--strict", "lock")[0]
+        put(node, "ordinary")
+        held = max(put(node, "lock").json["version"] for _ in range(50))
+        self.box.ctl("delete", "lock")
+        self.box.ctl("backup", "saved")
+        others = self.cluster("--strict", "lock", letter="m")
+        self.box.ctl("restore", "saved", "--yes")
+        for node in others:
+            node.stop(signal.SIGKILL)
+        for node in others:
+            node.start(others)
+        settle(others)
+        self.assertGreater(put(others[1], "lock").json["version"], held)
+
+    def test_a_silent_leader_is_named(self):
+        nodes = self.cluster("--strict", "")
+        leader = put(nodes[0], "k").json["quorum"]["coordinator"]
+        stopped, asked, _ = sorted(nodes, key=lambda node: node.name != leader)
+        stopped.process.send_signal(signal.SIGSTOP)
+        quorum = put(asked, "k?timeout_ms=100").json["quorum"]
+        stopped.process.send_signal(signal.SIGCONT)
+        self.assertEqual((quorum["n"], quorum["needed"], quorum["missing"][0]["node"]), (3, 2, leader))
+
+    def test_the_commands_say_what_a_prefix_covers(self):
+        self.cluster("--strict", "")
+        self.assertIn("one prefix", self.said(0, "strict", "add", "a,b"))
+        self.assertIn("stay strict", self.said(0, "strict", "remove", "a,b"))
+        self.assertIn("All keys are strict", self.said(2, "staleness"))
 
     def test_an_empty_context_releases_no_lock(self):
         self.cluster("--strict", "")

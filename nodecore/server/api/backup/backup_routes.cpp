@@ -4,6 +4,7 @@
 #include "nodecore/engine/node/inspection/inspector.h"
 #include "nodecore/protocol/route.h"
 #include "nodecore/protocol/words/backup_words.h"
+#include "nodecore/protocol/words/strict_words.h"
 #include "nodecore/server/api/cursor.h"
 #include "nodecore/server/api/secret_refusal.h"
 
@@ -17,6 +18,7 @@ struct BackupPorts {
     Inspector inspector;
     const KeyService& keys;
     const NodeHealth& node;
+    const StrictService& strict;
     qsizetype maxBodyBytes;
 };
 
@@ -55,6 +57,8 @@ void describeSource(const BackupPorts& ports, ApiRequest&, const HttpReply& repl
     json.endArray();
     json.textField(field::stamp, stampOf(ports));
     json.integerField(field::maxBodyBytes, ports.maxBodyBytes);
+    if (const quint64 version = ports.strict.highestStrictVersion(); version != 0)
+        json.integerField(strict_word::version, static_cast<qint64>(version));
     if (const std::optional<Error> why = whyNoSource(ports))
         json.textField(field::noSourceBecause, why->message);
     json.endObject();
@@ -139,9 +143,9 @@ void listSets(const BackupPorts& ports, ApiRequest& request, const HttpReply& re
 } // namespace
 
 Routes backupRoutes(const Inspector& inspector, const KeyService& keys, const NodeHealth& node,
-                    qsizetype maxBodyBytes)
+                    const StrictService& strict, qsizetype maxBodyBytes)
 {
-    const BackupPorts ports{inspector, keys, node, maxBodyBytes};
+    const BackupPorts ports{inspector, keys, node, strict, maxBodyBytes};
     const ParameterRule stamp = bytesParameter(parameter::stamp);
     const ParameterRule segment = numberParameter(parameter::segment, 0, segmentCount - 1);
     // The audit log gets the request for the stamp, with which a backup begins, but not its thousand pages.

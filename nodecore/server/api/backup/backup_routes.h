@@ -10,7 +10,7 @@ namespace ringmaster {
 // Both groups need Administer and include the reserved keys. So `keys` must be the node's own service, not
 // one that hides these. maxBodyBytes: the server's limit for the body of a request.
 Routes backupRoutes(const Inspector& inspector, const KeyService& keys, const NodeHealth& node,
-                    qsizetype maxBodyBytes);
+                    const StrictService& strict, qsizetype maxBodyBytes);
 Routes restoreRoutes(KeyService& keys, const NodeHealth& node);
 
 } // namespace ringmaster

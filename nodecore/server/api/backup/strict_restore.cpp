@@ -10,23 +10,6 @@ namespace ringmaster {
 
 using namespace Qt::StringLiterals;
 
-namespace {
-
-// Its conditions contradict each other, so this request changes nothing. Its prepare raises the promises.
-PutRequest raisingOf(const Key& key, quint64 version)
-{
-    SiblingSet absent;
-    absent.write(key, {}, std::nullopt, strictActor, {}, absentVersion - 1, {});
-    return {.key = key,
-            .content = {},
-            .context = absent.context(),
-            .options = {},
-            .precondition = Precondition::Present,
-            .versionAbove = version};
-}
-
-} // namespace
-
 void restoreStrictKey(const RestorePorts& ports, const Key& key, SiblingSet saved, RestoreRules rules,
                       std::function<void(Result<RestoreOutcome>)> done)
 {
@@ -42,25 +25,13 @@ void restoreStrictKey(const RestorePorts& ports, const Key& key, SiblingSet save
         saved.hideExpired(live.shownAt().value_or(WallTime{QDateTime::currentMSecsSinceEpoch()}));
         const auto step = planStrictRestore(saved, live, rules);
         const Edit* edit = std::get_if<Edit>(&step);
-        if (edit == nullptr) {
-            const RestoreOutcome outcome = std::get<RestoreOutcome>(step);
-            if (saved.counterOf(strictActor) <= live.counterOf(strictActor))
-                return done(outcome);
-            ports.keys.put(raisingOf(key, saved.counterOf(strictActor)),
-                           [done, outcome](const RequestResult<PutResponse>& raised) {
-                               if (raised || raised.error().error.code == ErrorCode::PreconditionFailed)
-                                   done(outcome);
-                               else
-                                   done(tl::make_unexpected(raised.error().error));
-                           });
-            return;
-        }
+        if (edit == nullptr)
+            return done(std::get<RestoreOutcome>(step));
         ports.keys.put({.key = key,
                         .content = edit->content,
                         .context = edit->context,
                         .options = {},
-                        .ttl = ttlIn(edit->metadata),
-                        .versionAbove = saved.counterOf(strictActor)},
+                        .ttl = ttlIn(edit->metadata)},
                        [done](const RequestResult<PutResponse>& written) {
                            if (written)
                                done(RestoreOutcome::Written);

@@ -7,8 +7,7 @@
 
 namespace ringmaster {
 
-// restoreKey() for a strict key: a read and a conditional write. The new version's number exceeds the saved
-// one, also in another cluster.
+// restoreKey() for a strict key: a read and a conditional write.
 void restoreStrictKey(const RestorePorts& ports, const Key& key, SiblingSet saved, RestoreRules rules,
                       std::function<void(Result<RestoreOutcome>)> done);
 

@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Routes that list and change the strict prefixes.
+#include "nodecore/base/decimal.h"
 #include "nodecore/base/reserved_keys.h"
 #include "nodecore/protocol/route.h"
 #include "nodecore/protocol/words/parameter.h"
+#include "nodecore/protocol/words/strict_words.h"
 #include "nodecore/server/api/native/routes.h"
 #include "nodecore/server/api/node_json.h"
 
@@ -90,6 +92,20 @@ void removePrefix(const StrictPorts& ports, ApiRequest& request, const HttpReply
     changePrefixes(ports, rest, reply);
 }
 
+void skipVersions(const StrictPorts& ports, ApiRequest& request, const HttpReply& reply)
+{
+    const qint64 upTo = exactDecimal(request.parameters.bytes(strict_word::upTo)).value_or(0);
+    if (upTo <= 0)
+        return reply.fail(
+            Error{ErrorCode::Malformed, u"The parameter \"up_to\" needs the number of a version."_s});
+    ports.service.skipStrictVersions(static_cast<quint64>(upTo), [reply](const Result<void>& stored) {
+        if (stored)
+            reply.send({.body = "{}"});
+        else
+            reply.fail(stored.error());
+    });
+}
+
 } // namespace
 
 Routes strictRoutes(StrictService& service, const ClusterSight& cluster, KeyService& keys)
@@ -98,6 +114,11 @@ Routes strictRoutes(StrictService& service, const ClusterSight& cluster, KeyServ
     const std::vector<ParameterRule> prefix{bytesParameter(parameter::prefix)};
     const char* const path = route::strict.data();
     return {{HttpMethod::Get, path, Permission::Read, handledBy(listPrefixes, ports)},
+            {HttpMethod::Post,
+             route::strictSkip.data(),
+             Permission::Administer,
+             handledBy(skipVersions, ports),
+             {bytesParameter(strict_word::upTo)}},
             audited(RouteAudit::WithBody,
                     {HttpMethod::Put, path, Permission::Administer, handledBy(addPrefix, ports), prefix}),
             audited(RouteAudit::WithBody, {HttpMethod::Delete, path, Permission::Administer,

@@ -78,7 +78,7 @@ std::vector<std::pair<const char*, Message>> strictMessages()
             {"PullRequest", PullRequest{id(2), 9, cursor, lastSlot, {{Slot{8}, 5}}}},
             {"PullReply", PullReply{id(2), true, 302, {{key("k"), 301, true, someSet()}}, cursor}},
             {"VoterState", VoterState{1, 2, true, false, true, 3, PrefixStage::Clear, "history"}},
-            {"LeadRequest", LeadRequest{false, -5, 7, true, {id(3), {1}, key("k"), "v", someContext()}}},
+            {"LeadRequest", LeadRequest{false, -5, true, {id(3), {1}, key("k"), "v", someContext()}}},
             {"LeadReply", LeadReply{{to(3), {}, false, {}, someSet(), 3, 2, NodeId{1}, {}}}}};
 }
 

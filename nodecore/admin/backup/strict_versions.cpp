@@ -1,0 +1,38 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "nodecore/admin/backup/strict_versions.h"
+
+#include "nodecore/protocol/route.h"
+
+#include <algorithm>
+#include <chrono>
+
+namespace ringmaster {
+
+using namespace Qt::StringLiterals;
+
+Result<void> skipSavedVersions(ClusterPort& port, const SourceSurvey& target, const Manifest& saved)
+{
+    constexpr qint64 versionsSinceBackup = 1'000'000'000'000; // three years of 10 000 writes a second
+    const bool knowsThem =
+        saved.isOfCluster(target.clusterIds) && target.strictVersion >= saved.strictVersion;
+    if (saved.strictVersion <= 0 || target.members.strict.isEmpty() || knowsThem)
+        return {};
+    const QByteArray path =
+        QByteArray(route::strictSkip.data()) +
+        "?up_to=" + QByteArray::number(static_cast<quint64>(saved.strictVersion) + versionsSinceBackup);
+    QStringList failures = target.missing.values();
+    for (const auto& [name, url] : target.sources) {
+        if (const auto answer = answeredBody(
+                port.exchange({{url, {"POST", path, {}, {}}}}, std::chrono::seconds(10))[0], name);
+            !answer)
+            failures.append(answer.error().message);
+    }
+    const qsizetype members = target.missing.size() + std::ssize(target.sources);
+    if (2 * failures.size() < std::min<qsizetype>(target.members.replicas, members))
+        return {};
+    return failure(ErrorCode::QuorumNotMet,
+                   u"The version numbers of strict keys could repeat, so no key was restored. "_s +
+                       failures.join(u' '));
+}
+
+} // namespace ringmaster
