@@ -156,6 +156,8 @@ void Node::put(PutRequest request, PutCallback done)
         if (std::optional<Error> refusal = whyNoTtl(m_impl->m_transport.versionInUse()))
             return done(tl::make_unexpected(unanswered(std::move(*refusal))));
     }
+    if (m_impl->m_transport.versionInUse().value_or(protocolVersion) < firstVersionWithContentTypes)
+        request.contentType.clear();
     const RequestTrace::Kind kind = request.content ? RequestTrace::Kind::Put : RequestTrace::Kind::Delete;
     PutCallback metered = m_impl->metered(kind, request, std::move(done));
     if (std::optional<Error> refusal = refusalOfClients())

@@ -71,6 +71,9 @@ struct PutRequest {
     bool wantsSiblings = true;    // otherwise PutResponse::siblings may be empty
     // Only for strict keys. Adds this to the key's value, a decimal number, instead of writing `content`.
     std::optional<qint64> increment = {};
+    // Both are left out until the cluster uses firstVersionWithContentTypes.
+    QByteArray contentType = {};
+    std::optional<WallTime> endsAt = {}; // see ttlEndingAt()
 };
 
 struct PutResponse {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/engine/request/forwarding.h"
 #include "nodecore/engine/request/running_operations.h"
+#include "nodecore/engine/version/metadata.h"
 
 #include <QSet>
 
@@ -213,9 +214,10 @@ Edit editOf(const PutRequest& request)
             .context = request.context,
             .replaces = request.replaces,
             .precondition = request.precondition,
-            .metadata = metadata,
+            .metadata = withContentType(metadata, request.contentType),
             .replacesAll = request.replacesAll,
-            .wantsOwnContext = request.wantsOwnContext};
+            .wantsOwnContext = request.wantsOwnContext,
+            .endsAt = request.endsAt};
 }
 
 } // namespace

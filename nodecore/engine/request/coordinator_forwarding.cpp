@@ -40,6 +40,10 @@ bool isUnderstood(const wire::ForwardRequest& request, LinkTerms terms)
 bool adaptTo(LinkTerms terms, const PutRequest& request, wire::ForwardRequest& message)
 {
     message.wantsOwnContext = request.wantsOwnContext && terms.version >= firstVersionWithExactContexts;
+    if (terms.version < firstVersionWithContentTypes) {
+        message.contentType.clear();
+        message.endsAt.reset();
+    }
     return isUnderstood(message, terms);
 }
 

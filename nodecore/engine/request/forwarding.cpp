@@ -70,7 +70,9 @@ wire::ForwardRequest forwardRequestOf(const PutRequest& request, wire::RequestId
             .replacesAll = request.replacesAll,
             .ttl = request.ttl,
             .contextExpiry = request.contextExpiry,
-            .wantsOwnContext = request.wantsOwnContext};
+            .wantsOwnContext = request.wantsOwnContext,
+            .contentType = request.contentType,
+            .endsAt = request.endsAt};
 }
 
 PutRequest putRequestOf(wire::ForwardRequest message)
@@ -94,7 +96,9 @@ PutRequest putRequestOf(wire::ForwardRequest message)
             .replacesAll = message.replacesAll,
             .ttl = message.ttl,
             .contextExpiry = message.contextExpiry,
-            .wantsOwnContext = message.wantsOwnContext};
+            .wantsOwnContext = message.wantsOwnContext,
+            .contentType = std::move(message.contentType),
+            .endsAt = message.endsAt};
 }
 
 wire::ForwardReply forwardReply(const wire::ReplyTo& to, const RequestResult<PutResponse>& result)

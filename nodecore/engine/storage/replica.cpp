@@ -159,6 +159,9 @@ Result<Replica::Minted> Replica::mintOnto(const Key& key, Held& held, Edit edit)
     if (isBeyondRepair)
         edit.context.merge(held.set.contextOfDamaged().value_or(VersionVector()));
     minted.written = m_clock.wallNow();
+    if (edit.endsAt)
+        edit.metadata =
+            withTtl(edit.metadata, ttlEndingAt(edit.endsAt, ttlIn(edit.metadata), minted.written));
     SpareActors::Minter minter{m_actor, m_counterFloor};
     if (edit.wantsOwnContext && m_spares)
         minter = m_spares->take(held.set, edit.context, minted.written).value_or(minter);

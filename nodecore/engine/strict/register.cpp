@@ -64,6 +64,7 @@ Result<Register> Register::decode(const Key& key, QByteArrayView set)
         state.m_value = sibling.tombstone ? SiblingSet::Content() : sibling.value;
         state.m_written = sibling.written;
         state.m_ttl = ttlIn(sibling.metadata);
+        state.m_contentType = contentTypeIn(sibling.metadata);
         state.m_hasExpired = hasExpiredMark(sibling.metadata);
         ByteReader lineage(metadataField(sibling.metadata, metadata_tag::lineage).value_or(QByteArrayView()));
         state.m_proposers = wire::readList<Proposed>(lineage, 9, maxProposers, [](ByteReader& in) {
@@ -76,6 +77,11 @@ Result<Register> Register::decode(const Key& key, QByteArrayView set)
     return state;
 }
 
+QByteArray Register::valueMetadata() const
+{
+    return withContentType(withTtl({}, m_ttl), m_contentType);
+}
+
 QByteArray Register::encoded() const
 {
     ByteWriter lineage;
@@ -86,8 +92,8 @@ QByteArray Register::encoded() const
     wire::writeReceipts(lineage, m_receipts);
     SiblingSet set;
     set.write(m_key, m_replaced, m_value, strictActor, m_written, m_version - 1,
-              withMetadataField(m_hasExpired ? withExpiredMark({}) : withTtl({}, m_ttl),
-                                metadata_tag::lineage, lineage.result()));
+              withMetadataField(m_hasExpired ? withExpiredMark({}) : valueMetadata(), metadata_tag::lineage,
+                                lineage.result()));
     return set.encoded();
 }
 
@@ -116,8 +122,8 @@ SiblingSet Register::shown(WallTime now) const
 PutResponse Register::response(WallTime now) const
 {
     PutResponse response;
-    response.dot = response.siblings.write(m_key, {}, m_value, strictActor, m_written, m_version - 1,
-                                           withTtl({}, m_ttl));
+    response.dot =
+        response.siblings.write(m_key, {}, m_value, strictActor, m_written, m_version - 1, valueMetadata());
     response.siblings.hideExpired(now);
     return response;
 }
@@ -148,10 +154,11 @@ Result<qint64> Register::sumWith(qint64 increment) const
 void Register::assign(const PutRequest& write, const wire::Receipt& receipt, WallTime now)
 {
     if (!write.increment || !m_value)
-        m_ttl = write.ttl;
+        m_ttl = ttlEndingAt(write.endsAt, write.ttl, now);
     else if (m_ttl != noTtl) // a counter expires when its first version would have
         m_ttl = std::min(m_ttl, m_ttl - Ttl(now.msSinceEpoch - m_written.msSinceEpoch));
     m_value = write.increment ? QByteArray::number(receipt.sum) : write.content;
+    m_contentType = write.contentType;
     m_version = receipt.version;
     m_written = now;
     m_hasExpired = write.isExpiry;

@@ -64,6 +64,7 @@ private:
     bool meetsConditionsOf(const PutRequest& write) const;
     Result<qint64> sumWith(qint64 increment) const;
     void assign(const PutRequest& write, const wire::Receipt& receipt, WallTime now);
+    QByteArray valueMetadata() const;
     PutResponse response(WallTime now) const;
     RequestResult<PutResponse> repeat(const PutRequest& write, const wire::Receipt& receipt,
                                       WallTime now) const;
@@ -73,6 +74,7 @@ private:
     SiblingSet::Content m_value;
     WallTime m_written;
     Ttl m_ttl = noTtl;
+    QByteArray m_contentType;
     bool m_hasExpired = false;
     VersionVector m_replaced;          // tombstones from the time before the key was strict
     std::vector<Proposed> m_proposers; // oldest first, each node once

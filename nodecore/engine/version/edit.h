@@ -22,6 +22,7 @@ struct Edit {
     QByteArray metadata = {};     // of the new version; see metadata.h
     bool replacesAll = false;     // replaces every sibling that the minting replica holds
     bool wantsOwnContext = false; // a context must be able to cover the new version alone; see spare_actors.h
+    std::optional<WallTime> endsAt = {}; // see ttlEndingAt()
 };
 
 // A value that the set hides because it has expired counts as absent. contextExpiry: see ClientContext.

@@ -114,4 +114,13 @@ ExpiryDelete planExpiry(const std::vector<Sibling>& siblings, const std::functio
     return plan;
 }
 
+Ttl ttlEndingAt(std::optional<WallTime> end, Ttl ttl, WallTime now)
+{
+    if (!end || ttl == noTtl)
+        return ttl;
+    const Ttl least = std::max(Ttl(1), ttl - std::chrono::seconds(5));
+    const qint64 from = now.msSinceEpoch;
+    return Ttl(std::clamp(end->msSinceEpoch, from + least.count(), from + ttl.count()) - from);
+}
+
 } // namespace ringmaster

@@ -38,6 +38,10 @@ inline std::optional<WallTime> expiryOf(const Sibling& version)
     return expiryOf(version.written, version.metadata);
 }
 
+// Takes the time that a write was under way off its TTL, so that a value that is rewritten often still
+// expires at `end`. A wrong clock can take at most five seconds.
+Ttl ttlEndingAt(std::optional<WallTime> end, Ttl ttl, WallTime now);
+
 // Returns the rest of the version's TTL at `now`: at least 1 ms, and at most the whole TTL. Returns noTtl if
 // the version has no TTL.
 Ttl timeLeft(const Sibling& version, WallTime now);

@@ -3,6 +3,8 @@
 
 #include "nodecore/base/bytes.h"
 
+#include <algorithm>
+
 namespace ringmaster {
 
 namespace {
@@ -61,6 +63,23 @@ QByteArray withMetadataField(QByteArrayView block, quint64 tag, QByteArrayView b
 bool isMetadata(QByteArrayView bytes)
 {
     return walkFields(bytes, [](quint64, QByteArrayView) {});
+}
+
+bool isContentType(QByteArrayView text)
+{
+    return text.size() <= maxContentTypeBytes &&
+           std::ranges::all_of(text, [](char c) { return c >= ' ' && c <= '~'; });
+}
+
+QByteArray withContentType(const QByteArray& block, QByteArrayView type)
+{
+    return type.isEmpty() ? block : withMetadataField(block, metadata_tag::contentType, type);
+}
+
+QByteArray contentTypeIn(QByteArrayView block)
+{
+    const std::optional<QByteArrayView> type = metadataField(block, metadata_tag::contentType);
+    return type && isContentType(*type) ? type->toByteArray() : QByteArray();
 }
 
 } // namespace ringmaster

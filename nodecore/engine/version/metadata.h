@@ -17,10 +17,11 @@
 namespace ringmaster {
 
 namespace metadata_tag {
-inline constexpr quint64 seen = 1;    // what the version's writer had seen; see seen.h
-inline constexpr quint64 ttl = 2;     // how long the value lives; see expiry.h
-inline constexpr quint64 expired = 3; // the tombstone replaces expired values; see expiry.h
-inline constexpr quint64 lineage = 4; // the latest writes of a strict key; see strict/register.h
+inline constexpr quint64 seen = 1;        // what the version's writer had seen; see seen.h
+inline constexpr quint64 ttl = 2;         // how long the value lives; see expiry.h
+inline constexpr quint64 expired = 3;     // the tombstone replaces expired values; see expiry.h
+inline constexpr quint64 lineage = 4;     // the latest writes of a strict key; see strict/register.h
+inline constexpr quint64 contentType = 5; // of the value, as its writer has named it
 } // namespace metadata_tag
 
 // Returns the bytes of the field, which point into the block; nothing if there is no such field.
@@ -31,5 +32,12 @@ QByteArray withMetadataField(QByteArrayView block, quint64 tag, QByteArrayView b
 
 // Returns true if the bytes are a valid block. They may come from anybody.
 bool isMetadata(QByteArrayView bytes);
+
+inline constexpr qsizetype maxContentTypeBytes = 128;
+// True if the text can stand in a header field.
+bool isContentType(QByteArrayView text);
+// An empty type is none.
+QByteArray withContentType(const QByteArray& block, QByteArrayView type);
+QByteArray contentTypeIn(QByteArrayView block);
 
 } // namespace ringmaster

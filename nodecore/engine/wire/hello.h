@@ -36,6 +36,8 @@ inline constexpr quint16 firstVersionWithExactContexts = 10;
 inline constexpr quint16 firstVersionWithReapRounds = 10;
 // A cluster can have strict prefixes only if it uses this version or a later one.
 inline constexpr quint16 firstVersionWithStrictKeys = 10;
+// From this version on, a write may name its content type and the end of its TTL.
+inline constexpr quint16 firstVersionWithContentTypes = 10;
 
 struct ProtocolOffer {
     quint16 newest = protocolVersion;

@@ -116,10 +116,13 @@ struct ForwardRequest {
     // See PutRequest. Both need firstVersionWithExactContexts.
     std::optional<WallTime> contextExpiry = {};
     bool wantsOwnContext = false;
+    // See PutRequest. Both need firstVersionWithContentTypes.
+    QByteArray contentType = {};
+    std::optional<WallTime> endsAt = {};
     bool isEdit() const
     {
         return precondition != Precondition::None || !replaces.empty() || replacesAll || ttl != noTtl ||
-               contextExpiry || wantsOwnContext;
+               contextExpiry || wantsOwnContext || !contentType.isEmpty();
     }
     friend bool operator==(const ForwardRequest&, const ForwardRequest&) = default;
 };

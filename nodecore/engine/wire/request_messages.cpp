@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Messages between coordinators and replicas: reads, writes, deletes and listings.
 #include "nodecore/engine/version/checksum.h"
+#include "nodecore/engine/version/metadata.h"
 #include "nodecore/engine/wire/fields.h"
 #include "nodecore/engine/wire/message_codecs.h"
 
@@ -116,14 +117,17 @@ constexpr quint8 replacesAllFlag = 0x80;
 constexpr quint8 hasTtlFlag = 0x40;
 constexpr quint8 hasContextExpiryFlag = 0x20;
 constexpr quint8 wantsOwnContextFlag = 0x10;
-constexpr quint8 preconditionBits = 0x0f;
+constexpr quint8 hasContentTypeFlag = 0x08;
+constexpr quint8 hasEndFlag = 0x04;
+constexpr quint8 preconditionBits = 0x03;
 
 QByteArray editOf(const ForwardRequest& m)
 {
     ByteWriter to;
     to.u8(static_cast<quint8>(m.precondition) | (m.replacesAll ? replacesAllFlag : 0) |
           (m.ttl != noTtl ? hasTtlFlag : 0) | (m.contextExpiry ? hasContextExpiryFlag : 0) |
-          (m.wantsOwnContext ? wantsOwnContextFlag : 0));
+          (m.wantsOwnContext ? wantsOwnContextFlag : 0) | (m.contentType.isEmpty() ? 0 : hasContentTypeFlag) |
+          (m.endsAt ? hasEndFlag : 0));
     writeList(to, m.replaces, [&to](Dot dot) {
         to.u64(dot.actor.value);
         to.varint(dot.counter);
@@ -132,6 +136,10 @@ QByteArray editOf(const ForwardRequest& m)
         to.varint(static_cast<quint64>(m.ttl.count()));
     if (m.contextExpiry)
         to.u64(static_cast<quint64>(m.contextExpiry->msSinceEpoch));
+    if (!m.contentType.isEmpty())
+        to.bytes(m.contentType);
+    if (m.endsAt)
+        to.u64(static_cast<quint64>(m.endsAt->msSinceEpoch));
     return to.take();
 }
 
@@ -141,10 +149,7 @@ void readEdit(ByteReader& from, ForwardRequest& m)
     const quint8 conditions = from.u8();
     m.replacesAll = (conditions & replacesAllFlag) != 0;
     m.wantsOwnContext = (conditions & wantsOwnContextFlag) != 0;
-    const quint8 precondition = conditions & preconditionBits;
-    if (precondition > static_cast<quint8>(Precondition::Unchanged))
-        from.fail();
-    m.precondition = static_cast<Precondition>(precondition);
+    m.precondition = static_cast<Precondition>(conditions & preconditionBits);
     m.replaces = readList<Dot>(from, leastDotBytes, maxReplacedDots, [](ByteReader& dot) {
         return Dot{ActorId{dot.u64()}, dot.varint()};
     });
@@ -155,6 +160,10 @@ void readEdit(ByteReader& from, ForwardRequest& m)
     }
     if ((conditions & hasContextExpiryFlag) != 0)
         m.contextExpiry = WallTime{static_cast<qint64>(from.u64())};
+    if ((conditions & hasContentTypeFlag) != 0)
+        m.contentType = from.bytes(maxContentTypeBytes);
+    if ((conditions & hasEndFlag) != 0)
+        m.endsAt = WallTime{static_cast<qint64>(from.u64())};
     if (from.u64() != checksumOf(editOf(m)) || !m.isEdit())
         from.fail();
 }

@@ -3,6 +3,7 @@
 
 #include "nodecore/engine/version/checksum.h"
 #include "nodecore/engine/version/expiry.h"
+#include "nodecore/engine/version/metadata.h"
 
 #include <algorithm>
 
@@ -39,8 +40,9 @@ ActorId undeleteCounterOf(const Versions& saved)
 Versions inWritingOrder(const SiblingSet& saved)
 {
     Versions versions = saved.siblings();
-    for (Sibling& version : versions) // a copy gets the rest of the TTL, and no other metadata
-        version.metadata = withTtl({}, timeLeft(version, saved));
+    for (Sibling& version : versions) // a copy gets only the rest of the TTL, and the content type
+        version.metadata =
+            withContentType(withTtl({}, timeLeft(version, saved)), contentTypeIn(version.metadata));
     std::reverse(versions.begin(), versions.end());
     for (size_t i = 1; i < versions.size(); ++i) {
         if (versions[i].dot.actor == versions[i - 1].dot.actor)

@@ -2,6 +2,7 @@
 #include "nodecore/server/api/backup/key_restore.h"
 
 #include "nodecore/engine/node/request_bounds.h"
+#include "nodecore/engine/version/metadata.h"
 #include "nodecore/server/api/backup/strict_restore.h"
 
 #include <QCryptographicHash>
@@ -133,7 +134,8 @@ private:
                            .options = {.sloppy = false},
                            .idempotencyId = name,
                            .precondition = edit.precondition,
-                           .ttl = ttlIn(edit.metadata)};
+                           .ttl = ttlIn(edit.metadata),
+                           .contentType = contentTypeIn(edit.metadata)};
         m_ports.keys.put(std::move(request),
                          [self = shared_from_this(), now](const RequestResult<PutResponse>& result) {
                              if (!result)

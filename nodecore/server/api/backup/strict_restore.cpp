@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/server/api/backup/strict_restore.h"
 
+#include "nodecore/engine/version/metadata.h"
+
 #include <QDateTime>
 
 #include <algorithm>
@@ -31,7 +33,8 @@ void restoreStrictKey(const RestorePorts& ports, const Key& key, SiblingSet save
                         .content = edit->content,
                         .context = edit->context,
                         .options = {},
-                        .ttl = ttlIn(edit->metadata)},
+                        .ttl = ttlIn(edit->metadata),
+                        .contentType = contentTypeIn(edit->metadata)},
                        [done](const RequestResult<PutResponse>& written) {
                            if (written)
                                done(RestoreOutcome::Written);
