@@ -30,7 +30,8 @@ set_target_properties(ringmaster_base ringmaster_engine ringmaster_protocol PROP
 
 target_link_libraries(ringmaster_engine PRIVATE OpenSSL::Crypto)
 target_link_libraries(ringmaster_io PRIVATE OpenSSL::SSL)
-target_link_libraries(ringmaster_server PUBLIC Qt6::HttpServer PRIVATE "${RINGMASTER_ARGON2}" OpenSSL::Crypto)
+target_link_libraries(ringmaster_server PUBLIC Qt6::HttpServer PRIVATE "${RINGMASTER_ARGON2}" "${RINGMASTER_LUA}" OpenSSL::Crypto)
+target_include_directories(ringmaster_server SYSTEM PRIVATE "${RINGMASTER_LUA_HEADERS}")
 target_link_libraries(ringmaster_admin PRIVATE ZLIB::ZLIB "${RINGMASTER_LIBZIP}")
 
 # Optional libraries. One of two sets of sources is compiled: the one that calls the library, or the one that tells the
@@ -45,8 +46,8 @@ ringmaster_optional(ringmaster_server Avro::C
     WITH server/api/dialects/bitacora/avro/*.cpp
     WITHOUT server/api/dialects/bitacora/avro_absent.cpp)
 
-# The web page that a node serves.
-qt_add_resources(web_page "${CMAKE_SOURCE_DIR}/resources/web/web.qrc")
+# The web page and the description of the API that a node serves.
+qt_add_resources(web_page "${CMAKE_SOURCE_DIR}/resources/web/web.qrc" "${CMAKE_SOURCE_DIR}/resources/api/api.qrc")
 target_sources(ringmaster_server PRIVATE ${web_page})
 
 # The built-in stories.

@@ -166,6 +166,9 @@ const QList<OptionSpec>& processSpecs()
          QStringLiteral(
              "address for clients of Redis, such as redis-cli (default: none); port 0 picks a free "
              "port")},
+        {QStringLiteral("redis-multi"), QStringLiteral("one-key|key-by-key"),
+         QStringLiteral(
+             "a MULTI with several keys gets CROSSSLOT (default), or runs key by key, which is not atomic")},
         {QStringLiteral("redis-siblings"), QStringLiteral("refuse|newest"),
          QStringLiteral("what GET on the Redis port answers for a key with several versions: an error "
                         "(default), or the newest one")},

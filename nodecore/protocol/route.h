@@ -10,6 +10,7 @@ namespace ringmaster::route {
 
 // Keys
 inline constexpr QLatin1StringView value("/api/v1/kv/{key}");
+inline constexpr QLatin1StringView raw("/api/v1/raw/{key}");
 inline constexpr QLatin1StringView increment("/api/v1/incr/{key}");
 inline constexpr QLatin1StringView keys("/api/v1/keys");
 inline constexpr QLatin1StringView batch("/api/v1/batch");
@@ -44,6 +45,7 @@ inline constexpr QLatin1StringView restart("/api/v1/restart");
 // The work of one node
 inline constexpr QLatin1StringView health("/health");
 inline constexpr QLatin1StringView metrics("/metrics");
+inline constexpr QLatin1StringView openApi("/openapi.json");
 inline constexpr QLatin1StringView stats("/api/v1/stats");
 inline constexpr QLatin1StringView log("/api/v1/log");
 inline constexpr QLatin1StringView traces("/api/v1/traces");

@@ -10,6 +10,7 @@
 #include "nodecore/admin/launch/local/cluster_file.h"
 #include "nodecore/admin/launch/local/known_clusters.h"
 #include "nodecore/admin/launch/local/local_cluster.h"
+#include "nodecore/admin/launch/local/node_services.h"
 #include "nodecore/engine/membership/table/member.h"
 #include "nodecore/engine/storage/version_history.h"
 
@@ -52,6 +53,13 @@ QString stateName(const LocalCluster& cluster, const NodeProcess& node)
     return node.isOutsideRing() ? u"outside the ring"_s : stateName(node.state());
 }
 
+// Empty if the node has no Redis port.
+QString redisAddressOf(const NodeProcess& node)
+{
+    const qsizetype option = node.spec().extraArguments.indexOf(u"--redis"_s);
+    return option < 0 ? QString() : node.spec().extraArguments.value(option + 1);
+}
+
 QJsonObject clusterJson(const LocalCluster& cluster)
 {
     QJsonArray nodes;
@@ -63,6 +71,8 @@ QJsonObject clusterJson(const LocalCluster& cluster)
                            {u"log"_s, node->logFile()}};
         if (!node->lastProblem().isEmpty())
             object.insert(u"problem"_s, node->lastProblem());
+        if (const QString redis = redisAddressOf(*node); !redis.isEmpty())
+            object.insert(u"redis"_s, redis);
         nodes.append(object);
     }
     return {{u"dir"_s, cluster.spec().folder}, {u"cluster"_s, cluster.spec().cluster}, {u"nodes"_s, nodes}};
@@ -75,6 +85,10 @@ void printCluster(const LocalCluster& cluster)
         rows.append({node->spec().name, stateName(cluster, *node), u"http://"_s + node->spec().httpAddress,
                      node->pid() == 0 ? u"-"_s : QString::number(node->pid()), node->logFile()});
     print(table({u"NODE"_s, u"STATE"_s, u"ADDRESS"_s, u"PID"_s, u"LOG"_s}, rows, {3}));
+    for (const NodeProcess* node : cluster.nodes()) {
+        if (const QString redis = redisAddressOf(*node); !redis.isEmpty())
+            print(u"%1 serves Redis clients at redis://%2"_s.arg(node->spec().name, redis));
+    }
 }
 
 void printHints(const LocalCluster& cluster, bool detached)
@@ -138,8 +152,14 @@ Result<QStringList> nodeArguments(const Invocation& in)
             return tl::make_unexpected(valid.error());
         arguments << u"--strict="_s + prefixes;
     }
-    if (in.isSet(u"partitioner"_s))
-        arguments << u"--partitioner"_s << in.value(u"partitioner"_s);
+    if (in.isSet(u"redis-multi"_s) &&
+        !QStringList{u"one-key"_s, u"key-by-key"_s}.contains(in.value(u"redis-multi"_s)))
+        return failure(ErrorCode::Malformed,
+                       u"--redis-multi is one-key or key-by-key. Nothing was created."_s);
+    for (const QString& name : {u"partitioner"_s, u"redis-multi"_s}) {
+        if (in.isSet(name))
+            arguments << u"--"_s + name << in.value(name);
+    }
     return arguments;
 }
 
@@ -207,7 +227,16 @@ Result<std::unique_ptr<LocalCluster>> openForStart(const Invocation& in)
         if (auto fits = checkAgainst(in, *spec, **there); !fits)
             return tl::make_unexpected(fits.error());
     }
-    return LocalCluster::open(*spec);
+    auto cluster = LocalCluster::open(*spec);
+    if (!cluster || !in.isSet(u"redis"_s) || (*there && !(*there)->nodes.first().redis.isEmpty()))
+        return cluster;
+    if (std::ranges::any_of((*cluster)->nodes(), &NodeProcess::adoptRunning))
+        return failure(ErrorCode::Conflict,
+                       u"The cluster runs without Redis ports. Stop it, and start it again with --redis."_s);
+    cluster->reset();
+    return changeServices(spec->folder, {.hasRedis = true, .changeLog = {}}).and_then([&] {
+        return LocalCluster::open(*spec);
+    });
 }
 
 void stopAndWait(LocalCluster& cluster)
@@ -452,6 +481,10 @@ QList<QCommandLineOption> startOptions(const QCommandLineOption& dir)
          u"Zones of the nodes, in turn, such as A,B,C. The replicas of a key are in different zones."_s,
          u"ZONES"_s},
         {u"partitioner"_s, u"Maps keys to positions on the ring (default md5)."_s, u"md5|md5-mod-10000"_s},
+        {u"redis"_s,
+         u"Open a Redis port on each node: 6379 and up, or with --base-port P from P-1721 on, where these are free."_s},
+        {u"redis-multi"_s, u"With key-by-key, a MULTI with several keys runs, but not atomically."_s,
+         u"one-key|key-by-key"_s},
         {u"avro"_s, u"Serve the Avro protocol of Bitacora on the ports P+1, P+2, ..."_s, u"P"_s},
         {u"program"_s, u"The ringnode program (default: the one next to ringctl, or in PATH)."_s, u"FILE"_s},
         {u"detach"_s, u"Return when the nodes serve, and keep them running."_s}};

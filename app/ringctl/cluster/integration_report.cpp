@@ -4,6 +4,7 @@
 #include "app/ringctl/parts/output.h"
 #include "nodecore/protocol/words/discovery_words.h"
 #include "nodecore/protocol/words/kafka_words.h"
+#include "nodecore/protocol/words/redis_words.h"
 
 #include <array>
 
@@ -20,7 +21,11 @@ struct IntegrationTrouble {
     QLatin1StringView sentence; // %1: the nodes; %2: the field's text on the first of them
 };
 
-constexpr std::array<IntegrationTrouble, 6> integrationTroubles{{
+constexpr std::array<IntegrationTrouble, 8> integrationTroubles{{
+    {redis_word::section, redis_word::ordinaryLocks,
+     "Redis clients of %1 use locks or counters on keys that are not strict, so these can fail in a split. See \"ringctl strict add\"."_L1},
+    {redis_word::section, redis_word::crossSlot,
+     "WARNING: Redis clients of %1 were refused transactions or scripts with several keys. See ringnode --redis-multi."_L1},
     {kafka_word::section, kafka_word::problem, "WARNING: %1 cannot deliver to Kafka: %2"_L1},
     {kafka_word::section, kafka_word::scanSlotsLeft,
      "Kafka also lacks older keys of %1. They are sent when no change waits."_L1},

@@ -68,6 +68,9 @@ void readAddresses(ValueReader& from, NodeOptions& to)
     const QString redis = QStringLiteral("redis");
     if (from.has(redis))
         to.host.redisAddress = from.address(redis, {});
+    to.host.splitsRedisTransactions =
+        from.choice(QStringLiteral("redis-multi"), {QStringLiteral("one-key"), QStringLiteral("key-by-key")},
+                    0) == 1;
     to.host.redisSiblings = static_cast<RespSiblings>(
         from.choice(QStringLiteral("redis-siblings"), {QStringLiteral("refuse"), QStringLiteral("newest")},
                     static_cast<int>(RespSiblings::Refuse)));

@@ -42,6 +42,7 @@ public:
     // Stops listening, and closes each connection when its requests in progress are answered.
     void drain();
     bool hasConnections() const { return !m_connections.empty(); }
+    size_t connectionCount() const { return m_connections.size(); }
 
     // For connections.
     const QString& protocol() const { return m_protocol; }

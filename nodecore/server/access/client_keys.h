@@ -43,10 +43,11 @@ public:
     const ClusterSecrets& secrets() const { return m_service->secrets(); }
     TokenIssuer tokens() const { return m_service->tokens(); }
     bool isStrict(const Key& key) const { return m_service->isStrict(key); }
+    // True if each use of a key gets a line in the audit log.
+    bool isAudited() const;
     int mostReplicas() const { return m_service->mostReplicas(); }
 
 private:
-    bool isAudited() const;
     std::optional<Error> refusalOf(const Listing& listing) const;
     void list(const Listing& listing, KeysCallback done) const;
 

@@ -9,6 +9,7 @@
 #include "nodecore/server/api/event_meter.h"
 #include "nodecore/server/api/feed/feed_server.h"
 #include "nodecore/server/api/metrics.h"
+#include "nodecore/server/api/native/open_api.h"
 #include "nodecore/server/api/native/routes.h"
 #include "nodecore/server/http/listener.h"
 #include "nodecore/server/http/routing/router.h"
@@ -101,8 +102,10 @@ HttpServer::Impl::Impl(Node& node, HttpServerOptions given, HttpServer& owner)
     , m_router(QRandomGenerator::global()->generate64())
     , m_events(node, [this] { return outside(); })
 {
-    m_router.add(nativeApi(
-        node, [this] { return outside(); }, m_options, m_isStopping, m_feed, m_gui));
+    RouteFamily native = nativeApi(
+        node, [this] { return outside(); }, m_options, m_isStopping, m_feed, m_gui);
+    native.routes.push_back(openApiRoute(m_router));
+    m_router.add(std::move(native));
     const DialectPorts ports{.keys = node,
                              .copies = node,
                              .changes = node,
@@ -125,6 +128,8 @@ OutsideStats HttpServer::Impl::outside() const
         stats.outboxes = m_options.outboxes();
     if (m_options.kafka)
         stats.kafka = m_options.kafka();
+    if (m_options.redis)
+        stats.redis = m_options.redis();
     if (m_options.peers)
         stats.peers = m_options.peers();
     if (m_options.discovery)

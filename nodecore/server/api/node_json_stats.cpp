@@ -2,6 +2,7 @@
 // The functions of node_json.h for statistics.
 #include "nodecore/protocol/words/field.h"
 #include "nodecore/protocol/words/member_words.h"
+#include "nodecore/protocol/words/redis_words.h"
 #include "nodecore/server/api/kafka_figures.h"
 #include "nodecore/server/api/metrics.h"
 #include "nodecore/server/api/node_json.h"
@@ -230,6 +231,13 @@ void writeStatsInto(JsonWriter& json, const NodeHealth& node, const OutsideStats
     json.endObject();
     if (outside.kafka)
         writeKafkaStats(json, *outside.kafka);
+    if (outside.redis) {
+        json.name(redis_word::section);
+        json.beginObject();
+        json.integerField(redis_word::ordinaryLocks, outside.redis->hasOrdinaryLocks() ? 1 : 0);
+        json.integerField(redis_word::crossSlot, outside.redis->hasCrossSlot() ? 1 : 0);
+        json.endObject();
+    }
     writeReaper(json, figures);
     writeSection(json, "change_log", figures);
     writeExpiry(json, figures);

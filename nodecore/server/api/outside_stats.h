@@ -6,6 +6,7 @@
 #include "nodecore/io/stream/memory_budget.h"
 #include "nodecore/protocol/words/discovery_words.h"
 #include "nodecore/protocol/words/security.h"
+#include "nodecore/server/api/resp/notices.h"
 #include "nodecore/server/http/routing/router.h"
 #include "nodecore/server/kafka/kafka_stats.h"
 #include "nodecore/server/telemetry/outbox_stats.h"
@@ -47,7 +48,8 @@ struct OutsideStats {
     HeldStats clients;
     const EventMeter* events = nullptr; // valid as long as the HTTP server; null: none are counted
     std::vector<NamedOutboxStats> outboxes;
-    std::optional<KafkaStats> kafka; // nothing: the node has no commit log in Kafka
+    std::optional<KafkaStats> kafka;    // nothing: the node has no commit log in Kafka
+    const RespNotices* redis = nullptr; // null: the node has no Redis port
     std::vector<RouteFigures> routes;
     StoreCounters store;
 };

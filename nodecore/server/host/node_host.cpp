@@ -15,6 +15,7 @@
 #include "nodecore/server/discovery/discovery.h"
 #include "nodecore/server/host/node_doors.h"
 #include "nodecore/server/host/node_faults.h"
+#include "nodecore/server/host/process_stats.h"
 #include "nodecore/server/host/stores/store_routes.h"
 #include "nodecore/server/host/system_clock.h"
 #include "nodecore/server/host/system_random.h"
@@ -230,6 +231,7 @@ Result<void> NodeHost::Impl::open()
     httpOptions.discovery = [this] { return discovery ? std::optional(discovery->stats()) : std::nullopt; };
     httpOptions.feed = changeLog->isOn() ? changeLog.get() : nullptr;
     httpOptions.kafka = [this] { return kafka ? std::optional(kafka->stats()) : std::nullopt; };
+    httpOptions.redis = [this] { return redis ? &redis->shared().notices : nullptr; };
     httpOptions.peers = [this] { return PeersOutside{transport.queuedBytes(), transport.held()}; };
     httpOptions.warn = [this](const QString& line) { log.write({Severity::Warning, "http", line}); };
     httpOptions.allowedHosts.append(HostPort::parse(node->config().httpAddress).value_or(HostPort{}).host);
@@ -296,10 +298,12 @@ Result<void> NodeHost::Impl::serveRedis()
     redisOptions.makeStream = doors->forRedis();
     redisOptions.maxCommandBytes = std::max(redisOptions.maxCommandBytes, 2 * options.node.maxValueBytes);
     redisOptions.siblings = options.redisSiblings;
+    redisOptions.splitsTransactions = options.splitsRedisTransactions;
     redisOptions.access = access.get();
     redisOptions.warn = [this](const QString& line) { log.write({Severity::Warning, "redis", line}); };
     redis =
         std::make_unique<RespServer>(RespPorts{*node, *node}, http->clientMemory(), std::move(redisOptions));
+    redis->shared().memoryBytes = [this] { return processStats(options.dataFolder).memoryBytes; };
     return redis->serve(options.redisAddress);
 }
 

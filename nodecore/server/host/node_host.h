@@ -54,6 +54,7 @@ struct NodeHostOptions {
     // Address for clients of Redis; empty: disabled.
     QString redisAddress;
     RespSiblings redisSiblings = RespSiblings::Refuse;
+    bool splitsRedisTransactions = false;
     // Allows anybody who can reach the node to inject faults over HTTP (POST /api/v1/faults). For demos and
     // tests.
     bool faultInjection = false;

@@ -15,6 +15,10 @@ QByteArrayView reasonOf(int status)
     switch (status) {
     case 200:
         return "200 OK";
+    case 300:
+        return "300 Multiple Choices";
+    case 304:
+        return "304 Not Modified";
     case 400:
         return "400 Bad Request";
     case 401:
@@ -63,7 +67,7 @@ void writeHead(HttpHeadBuffer& to, const HttpAnswer& answer, const HttpHeadOptio
         add(to, "\r\nContent-Type: ");
         add(to, answer.contentType);
     }
-    if (!answer.isOpenEnded) {
+    if (!answer.isOpenEnded && answer.status != 304) {
         add(to, "\r\nContent-Length: ");
         char digits[20];
         const auto written = std::to_chars(digits, digits + sizeof(digits), answer.body.size());

@@ -43,8 +43,9 @@ QByteArray browserFieldsFor(const HttpRequest& request, const QByteArrayList& al
     QByteArray fields = "Cache-Control: no-store\r\n"
                         "X-Content-Type-Options: nosniff\r\n";
     if (hasAllowedOrigin(request, allowed))
-        fields += "Access-Control-Allow-Origin: " + request.origin->toByteArray() +
-                  "\r\nAccess-Control-Expose-Headers: X-Correlation-Id, Retry-After\r\nVary: Origin\r\n";
+        fields +=
+            "Access-Control-Allow-Origin: " + request.origin->toByteArray() +
+            "\r\nAccess-Control-Expose-Headers: X-Correlation-Id, Retry-After, ETag\r\nVary: Origin\r\n";
     return fields;
 }
 

@@ -66,7 +66,10 @@ Result<ClusterFile> withRedisPorts(ClusterFile file)
     for (ClusterFile::Node& node : file.nodes) {
         if (!node.redis.isEmpty())
             continue;
-        const int port = freePortFrom(freePorts(1).value(0, lastPort), taken);
+        // The node on port 8101 gets 6379, where libraries look by default.
+        const int usual = node.http.section(u':', -1).toInt() - (8101 - 6379);
+        const int port =
+            freePortFrom(file.basePort != 0 && usual > 1024 ? usual : freePorts(1).value(0, lastPort), taken);
         if (port == 0)
             return failure(
                 ErrorCode::Unavailable,

@@ -2,6 +2,7 @@
 // Routes for keys and values.
 #include "nodecore/base/decimal.h"
 #include "nodecore/engine/version/expiry.h"
+#include "nodecore/engine/version/metadata.h"
 #include "nodecore/protocol/route.h"
 #include "nodecore/protocol/words/field.h"
 #include "nodecore/protocol/words/listing_words.h"
@@ -9,6 +10,7 @@
 #include "nodecore/protocol/words/request_words.h"
 #include "nodecore/server/api/cursor.h"
 #include "nodecore/server/api/native/key_calls.h"
+#include "nodecore/server/api/native/raw_answer.h"
 #include "nodecore/server/api/native/routes.h"
 #include "nodecore/server/api/node_json.h"
 #include "nodecore/server/api/secret_refusal.h"
@@ -53,6 +55,26 @@ void getValue(const KeyPorts& ports, ApiRequest& request, const HttpReply& reply
                    });
 }
 
+void getRaw(const KeyPorts& ports, ApiRequest& request, const HttpReply& reply)
+{
+    if (const auto refused = refusedWithoutSecret(ports.keys.secrets()))
+        return reply.fail(*refused);
+    const QByteArray noneMatch = request.http.field("If-None-Match").value_or(QByteArrayView()).toByteArray();
+    ports.keys.get({request.key, optionsOf(request, ofReads)}, [reply, ports, key = request.key, noneMatch](
+                                                                   const RequestResult<GetResponse>& result) {
+        if (!reply.isAwaited())
+            return;
+        if (result && result->siblings.hasValue() && result->siblings.siblingCount() == 1) {
+            const auto view = readView(result->siblings);
+            return sendRaw(reply, view.siblings.front(),
+                           ports.keys.tokens().tokenOf(view.context, result->siblings, key), noneMatch);
+        }
+        HttpAnswer answer = readAnswer(result, key, {}, ports);
+        answer.status = answer.status == 200 ? 300 : answer.status;
+        reply.send(std::move(answer));
+    });
+}
+
 // Returns Malformed if a header field is repeated.
 Result<WriteTerms> termsIn(const HttpRequest& request)
 {
@@ -81,6 +103,9 @@ void write(const KeyPorts& ports, ApiRequest& request, SiblingSet::Content conte
         return reply.fail(terms.error());
     PutRequest write{request.key, std::move(content), {}, optionsOf(request, ofWrites)};
     write.increment = increment;
+    if (const auto type = request.http.field("Content-Type");
+        type && write.content && !increment && *type != defaultContentType && isContentType(*type))
+        write.contentType = type->toByteArray();
     write.ttl = std::chrono::seconds(request.parameters.number(parameter::ttlS).value_or(0));
     if (const Result<void> valid = applyTerms(*terms, ports.keys.secrets(), write); !valid)
         return reply.fail(valid.error());
@@ -295,6 +320,7 @@ Routes keyRoutes(KeyService& keys, const TraceService& traces, const NodeNames& 
         {HttpMethod::Get, value, Permission::ReadKeys, handledBy(getValue, ports), ofRead},
         {HttpMethod::Put, value, Permission::WriteKeys, handledBy(putValue, ports), ofPut},
         {HttpMethod::Delete, value, Permission::WriteKeys, handledBy(deleteValue, ports), ofWrite},
+        {HttpMethod::Get, route::raw.data(), Permission::ReadKeys, handledBy(getRaw, ports), ofRead},
         {HttpMethod::Post, route::increment.data(), Permission::WriteKeys, handledBy(incrementValue, ports),
          ofIncrement},
         {HttpMethod::Get,

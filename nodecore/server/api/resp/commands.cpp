@@ -1,16 +1,76 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/server/api/resp/commands.h"
 
+#include "nodecore/base/decimal.h"
+#include "nodecore/server/api/resp/steps.h"
+
 #include <algorithm>
 #include <array>
 
 namespace ringmaster {
 
+RespCommandSpec RespCommandSpec::answeredBy(void (*handler)(RespCall)) const
+{
+    RespCommandSpec spec = *this;
+    spec.handle = handler;
+    return spec;
+}
+
+RespCommandSpec RespCommandSpec::withManyKeys(void (*handler)(RespCall), int step) const
+{
+    RespCommandSpec spec = *this;
+    spec.handle = handler;
+    spec.lastKey = -1;
+    spec.keyStep = step;
+    return spec;
+}
+
+RespCommandSpec RespCommandSpec::despiteSiblings() const
+{
+    RespCommandSpec spec = *this;
+    spec.ignoresSiblings = true;
+    return spec;
+}
+
+RespCommandSpec RespCommandSpec::alone() const
+{
+    RespCommandSpec spec = *this;
+    spec.runsAlone = true;
+    return spec;
+}
+
+RespCommandSpec cellReader(QByteArrayView name, int arity, CellFunction apply)
+{
+    return {
+        .name = name, .arity = arity, .firstKey = 1, .lastKey = 1, .handle = answerOnCell, .apply = apply};
+}
+
+RespCommandSpec cellWriter(QByteArrayView name, int arity, CellFunction apply)
+{
+    RespCommandSpec spec = cellReader(name, arity, apply);
+    spec.isWrite = true;
+    return spec;
+}
+
+RespCommandSpec keylessFunction(QByteArrayView name, int arity, CellFunction apply)
+{
+    RespCommandSpec spec = plainCommand(name, arity, answerOnCell).despiteSiblings();
+    spec.apply = apply;
+    return spec;
+}
+
+RespCommandSpec plainCommand(QByteArrayView name, int arity, void (*handle)(RespCall), Permission permission)
+{
+    return {.name = name, .arity = arity, .handle = handle, .permission = permission};
+}
+
 std::span<const RespCommandSpec> respCommands()
 {
     static const std::vector<RespCommandSpec> all = [] {
-        std::vector<RespCommandSpec> commands = respKeyCommands();
-        for (const std::vector<RespCommandSpec>& more : {respRingCommands(), respServerCommands()})
+        std::vector<RespCommandSpec> commands = respStringCommands();
+        for (const std::vector<RespCommandSpec>& more :
+             {respCounterCommands(), respExpiryCommands(), respKeyspaceCommands(), respTransactionCommands(),
+              respScriptCommands(), respRingCommands(), respServerCommands()})
             commands.insert(commands.end(), more.begin(), more.end());
         std::sort(commands.begin(), commands.end(),
                   [](const RespCommandSpec& a, const RespCommandSpec& b) { return a.name < b.name; });
@@ -38,6 +98,9 @@ const RespCommandSpec* respCommand(QByteArrayView name)
 std::vector<QByteArray> keysOf(const RespCommandSpec& command, const std::vector<QByteArray>& words)
 {
     std::vector<QByteArray> keys;
+    if (const qint64 count = command.isScript ? exactDecimal(words[2]).value_or(0) : 0;
+        count > 0 && count <= std::ssize(words) - 3)
+        keys.assign(words.begin() + 3, words.begin() + 3 + count);
     if (command.firstKey == 0)
         return keys;
     const int last = command.lastKey < 0 ? static_cast<int>(words.size()) + command.lastKey : command.lastKey;
@@ -58,9 +121,6 @@ RespError respErrorOf(const Error& error)
     case ErrorCode::Unavailable:
     case ErrorCode::DeadlinePassed:
         return {QByteArrayLiteral("TRYAGAIN"), error.message};
-    case ErrorCode::PreconditionFailed:
-        return {QByteArrayLiteral("TRYAGAIN"),
-                QStringLiteral("Other clients keep changing the key. Nothing was written.")};
     default:
         return {.message = error.message};
     }
@@ -76,6 +136,18 @@ QByteArray errorReply(const RespCall& call, const QString& message)
     RespWriter reply = call.writer();
     writeError(reply, {.message = message});
     return reply.take();
+}
+
+QByteArray errorReply(const Error& error)
+{
+    RespWriter reply(RespVersion::Two);
+    writeError(reply, respErrorOf(error));
+    return reply.take();
+}
+
+QByteArray okReply()
+{
+    return QByteArrayLiteral("+OK\r\n");
 }
 
 } // namespace ringmaster

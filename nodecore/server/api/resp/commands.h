@@ -4,6 +4,7 @@
 
 #include "nodecore/engine/node/services.h"
 #include "nodecore/server/access/client_keys.h"
+#include "nodecore/server/api/resp/cells/cell.h"
 #include "nodecore/server/api/resp/reply_writer.h"
 
 #include <functional>
@@ -11,6 +12,10 @@
 #include <vector>
 
 namespace ringmaster {
+
+struct RespShared;
+
+inline constexpr qsizetype maxReplyOfCommand = 64 * 1024 * 1024;
 
 struct RespPorts {
     ClientKeys keys;
@@ -23,6 +28,26 @@ enum class RespSiblings {
     Newest, // the version written last
 };
 
+struct RespCommandSpec;
+
+// A command whose name and number of words are valid.
+struct RespStep {
+    const RespCommandSpec* spec = nullptr;
+    RespWords words;
+};
+
+struct RespTransaction {
+    struct Watch {
+        QByteArray key;
+        std::optional<std::vector<Dot>> dots; // of its values then; nothing: the WATCH has failed
+    };
+    std::shared_ptr<Watch> watch;
+    bool isOpen = false;    // after MULTI
+    bool isSpoiled = false; // a command was refused since
+    std::vector<RespStep> steps;
+    qsizetype bytes = 0;
+};
+
 // The state of one client's connection.
 struct RespSession {
     quint64 id = 0;
@@ -31,6 +56,7 @@ struct RespSession {
     RespSiblings siblings = RespSiblings::Refuse;
     bool hasQuit = false;
     bool hasUsers = false; // the node is closed; the connection checks credentials before the handler runs
+    RespTransaction transaction;
 };
 
 using RespDone = std::function<void(QByteArray reply)>;
@@ -42,10 +68,11 @@ struct RespCall {
     RespSession& session;
     std::vector<QByteArray> words;
     RespDone done; // call it exactly once, also after the client has gone
-    // Only for commands with any number of keys, which call it for each key: counts more memory for the
-    // command. Returns false if the command has to stop, because the client has gone or all clients hold too
-    // much.
+    // Only for commands with any number of keys, or that run alone, which call it for each key: counts more
+    // memory for the command. Returns false if the command has to stop, because the client has gone or all
+    // clients hold too much.
     std::function<bool(qsizetype bytes)> mayHold = {};
+    RespShared* shared = nullptr;
 
     RespWriter writer() const { return RespWriter(session.version); }
 };
@@ -61,6 +88,15 @@ struct RespCommandSpec {
     int keyStep = 1;
     void (*handle)(RespCall call) = nullptr;
     Permission permission = Permission::Read; // of a command without keys
+    CellFunction apply = nullptr; // what it does in a transaction or a script; null: it is refused there
+    bool ignoresSiblings = false;
+    bool isScript = false;  // its third word counts the keys that follow
+    bool runsAlone = false; // between the commands of its connection
+
+    RespCommandSpec answeredBy(void (*handler)(RespCall)) const;
+    RespCommandSpec withManyKeys(void (*handler)(RespCall), int step = 1) const;
+    RespCommandSpec despiteSiblings() const;
+    RespCommandSpec alone() const;
 
     Permission neededPermission() const
     {
@@ -72,13 +108,25 @@ struct RespCommandSpec {
     }
 };
 
+// Commands that are a function of the cell of their first argument, or of no key.
+RespCommandSpec cellReader(QByteArrayView name, int arity, CellFunction apply);
+RespCommandSpec cellWriter(QByteArrayView name, int arity, CellFunction apply);
+RespCommandSpec keylessFunction(QByteArrayView name, int arity, CellFunction apply);
+RespCommandSpec plainCommand(QByteArrayView name, int arity, void (*handle)(RespCall),
+                             Permission permission = Permission::Identified);
+
 std::span<const RespCommandSpec> respCommands();
 const RespCommandSpec* respCommand(QByteArrayView name); // in any case; null: unknown
 // Returns the words that are keys. The number of words must fit the command.
 std::vector<QByteArray> keysOf(const RespCommandSpec& command, const std::vector<QByteArray>& words);
 
 // The parts of the table, by subject.
-std::vector<RespCommandSpec> respKeyCommands();
+std::vector<RespCommandSpec> respStringCommands();
+std::vector<RespCommandSpec> respCounterCommands();
+std::vector<RespCommandSpec> respExpiryCommands();
+std::vector<RespCommandSpec> respKeyspaceCommands();
+std::vector<RespCommandSpec> respTransactionCommands();
+std::vector<RespCommandSpec> respScriptCommands();
 std::vector<RespCommandSpec> respRingCommands();
 std::vector<RespCommandSpec> respServerCommands();
 
@@ -90,5 +138,10 @@ struct RespError {
 RespError respErrorOf(const Error& error);
 void writeError(RespWriter& to, const RespError& error);
 QByteArray errorReply(const RespCall& call, const QString& message);
+
+QByteArray errorReply(const Error& error);
+QByteArray okReply();
+// Says so if the command is about a type that the node does not have.
+QString whyUnknown(const QByteArray& name);
 
 } // namespace ringmaster

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/server/api/resp/connection.h"
 
+#include "nodecore/server/access/audit_log.h"
 #include "nodecore/server/api/resp/leading_gets.h"
 #include "nodecore/server/api/resp/server.h"
 
@@ -13,8 +14,15 @@ namespace ringmaster {
 namespace {
 
 constexpr qsizetype maxReplyBytes = 16 * 1024 * 1024; // that wait for an earlier command
-constexpr qsizetype bytesPerWord = 200;               // for the lists that hold a word, and its result
-constexpr qsizetype maxStrangerBytes = 16 * 1024;     // of a command before AUTH
+constexpr qsizetype maxTransactionBytes = 32 * 1024 * 1024;
+constexpr qsizetype bytesPerWord = 200;           // for the lists that hold a word, and its result
+constexpr qsizetype maxStrangerBytes = 16 * 1024; // of a command before AUTH
+
+bool controlsTransaction(QByteArrayView name)
+{
+    static constexpr QByteArrayView names[] = {"multi", "exec", "discard", "watch", "quit"};
+    return std::ranges::count(names, name) > 0;
+}
 
 qsizetype memoryOfWords(const std::vector<QByteArray>& words)
 {
@@ -46,8 +54,8 @@ bool RespConnection::isBusy() const
 
 qint64 RespConnection::heldBytes() const
 {
-    return m_reader.heldBytes() + m_replyBytes + (m_waiting ? m_waiting->bytes : 0) +
-           (m_unidentified ? memoryOfWords(m_unidentified->words) : 0);
+    return m_reader.heldBytes() + m_replyBytes + m_session.transaction.bytes +
+           (m_waiting ? m_waiting->bytes : 0) + (m_unidentified ? memoryOfWords(m_unidentified->words) : 0);
 }
 
 bool RespConnection::takeRequest(QByteArrayView& from)
@@ -96,7 +104,7 @@ bool RespConnection::answerLocalGets(QByteArrayView& from)
         --m_declinedGets;
         return false;
     }
-    if (!m_replies.empty() || m_reader.isInCommand() || m_isInTransaction)
+    if (!m_replies.empty() || m_reader.isInCommand() || m_session.transaction.isOpen)
         return false;
     const LeadingGets gets =
         leadingGetsIn(from.first(std::min(from.size(), m_server.options().maxCommandBytes)));
@@ -111,6 +119,7 @@ bool RespConnection::answerLocalGets(QByteArrayView& from)
     }
     m_declinedGets = gets.keys.size() - values.size();
     from = from.sliced(gets.ends[values.size() - 1]);
+    m_server.shared().commandsSoFar += values.size();
     RespWriter replies(m_session.version);
     for (const LocalValue& each : values)
         each.set.isEmpty() ? replies.null() : replies.string(each.value);
@@ -124,16 +133,13 @@ void RespConnection::handle(RespCommand received)
     // A web page can make a browser send requests to this port; their bodies could hold commands.
     if (name.compare("POST", Qt::CaseInsensitive) == 0 || name.compare("Host:", Qt::CaseInsensitive) == 0)
         return refuse(QStringLiteral("it sent an HTTP request"));
+    ++m_server.shared().commandsSoFar;
     const RespCommandSpec* spec = respCommand(name);
     const auto client = m_login.admit(spec ? spec->neededPermission() : Permission::Identified);
     if (!client)
         return answerAtOnce(client.error());
-    if (const auto refusal = refusalOfTransaction(name))
-        return answerAtOnce(*refusal);
     if (!spec)
-        return answerAtOnce(
-            {.message = QStringLiteral("unknown command '%1'; COMMAND lists those of this node")
-                            .arg(QString::fromUtf8(name.left(64)))});
+        return answerAtOnce({.message = whyUnknown(name)});
     if (!received.isWhole)
         return answerAtOnce(
             {.message =
@@ -152,31 +158,35 @@ void RespConnection::handle(RespCommand received)
             return answerAtOnce(respErrorOf(*refusal));
     }
     command.bytes = memoryOfWords(command.words);
+    if (m_session.transaction.isOpen && !controlsTransaction(spec->name))
+        return queue(std::move(command));
+    command.bytes += m_session.transaction.bytes; // EXEC takes them over
+    if (spec->permission == Permission::Administer && command.client->audit)
+        command.client->audit->recordChange(
+            *command.client, {"request", {}, {{QStringLiteral("command"), QString::fromLatin1(spec->name)}}});
     if (mayBegin(command))
         begin(std::move(command));
     else
         m_waiting = std::move(command);
 }
 
-// Libraries send a whole transaction before they read the refusal of its MULTI. None of it may be carried
-// out.
-std::optional<RespError> RespConnection::refusalOfTransaction(const QByteArray& name)
+void RespConnection::queue(Command command)
 {
-    const auto is = [&name](QByteArrayView command) {
-        return name.compare(command, Qt::CaseInsensitive) == 0;
-    };
-    if (!m_isInTransaction && !is("MULTI"))
-        return std::nullopt;
-    m_isInTransaction = !is("EXEC") && !is("DISCARD") && !is("QUIT");
-    if (is("QUIT"))
-        return std::nullopt;
-    return RespError{.message = QStringLiteral(
-                         "there are no transactions: nothing from MULTI to EXEC or DISCARD is carried out")};
+    RespTransaction& transaction = m_session.transaction;
+    if (command.spec->apply == nullptr)
+        return answerAtOnce({.message = QStringLiteral("Command not allowed inside a transaction")});
+    if (transaction.bytes + command.bytes > maxTransactionBytes)
+        return answerAtOnce(
+            {.message = QStringLiteral("the transaction is too large: use several smaller ones")});
+    transaction.bytes += command.bytes;
+    transaction.steps.push_back({command.spec, std::move(command.words)});
+    m_replies.emplace_back();
+    answer(m_firstReply + m_replies.size() - 1, QByteArrayLiteral("+QUEUED\r\n"));
 }
 
 bool RespConnection::mayBegin(const Command& command) const
 {
-    if (command.spec->name == QByteArrayView("scan")) // reads all keys
+    if (command.spec->runsAlone || m_isRunningAlone)
         return calls() == 0;
     return std::none_of(command.keys.begin(), command.keys.end(), [&](const QByteArray& key) {
         const auto use = m_keysInUse.constFind(key);
@@ -199,7 +209,9 @@ void RespConnection::begin(Command command)
                       if (self)
                           self->finish(*running, number, std::move(reply));
                   }};
-    if (running->spec->lastKey < 0) {
+    call.shared = &m_server.shared();
+    m_isRunningAlone = running->spec->runsAlone;
+    if (running->spec->lastKey < 0 || running->spec->runsAlone) {
         call.mayHold = [self = QPointer(this), running](qsizetype bytes) {
             const bool isHeld = self && self->growCall(bytes);
             running->bytes += isHeld ? bytes : 0;
@@ -244,6 +256,7 @@ void RespConnection::release(const Command& command)
 
 void RespConnection::answerAtOnce(const RespError& error)
 {
+    m_session.transaction.isSpoiled = m_session.transaction.isOpen;
     RespWriter reply(m_session.version);
     writeError(reply, error);
     const quint64 number = m_firstReply + m_replies.size();

@@ -44,7 +44,7 @@ private:
 
     bool answerLocalGets(QByteArrayView& from);
     void handle(RespCommand received);
-    std::optional<RespError> refusalOfTransaction(const QByteArray& name);
+    void queue(Command command);
     bool mayBegin(const Command& command) const;
     void begin(Command command);
     void finish(Command& command, quint64 number, QByteArray reply);
@@ -64,8 +64,8 @@ private:
     std::deque<std::optional<QByteArray>> m_replies;
     quint64 m_firstReply = 0;
     qsizetype m_replyBytes = 0;
-    size_t m_declinedGets = 0;      // the next commands, which the short way has not taken
-    bool m_isInTransaction = false; // between MULTI and its end
+    size_t m_declinedGets = 0;     // the next commands, which the short way has not taken
+    bool m_isRunningAlone = false; // see RespCommandSpec::runsAlone
 };
 
 } // namespace ringmaster

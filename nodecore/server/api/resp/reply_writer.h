@@ -6,6 +6,8 @@
 #include <QByteArrayView>
 #include <QString>
 
+#include <optional>
+
 namespace ringmaster {
 
 enum class RespVersion { Two = 2, Three = 3 };
@@ -24,10 +26,17 @@ public:
     void string(QByteArrayView bytes);
     void text(const QString& text) { string(text.toUtf8()); }
     void null();
+    void nullArray() { m_out += m_version == RespVersion::Three ? "_\r\n" : "*-1\r\n"; }
+    void stringOrNull(const std::optional<QByteArray>& value) { value ? string(*value) : null(); }
+    // A whole error as Redis words it, such as "ERR syntax error".
+    void error(QByteArray line) { m_out += '-' + line.replace('\r', ' ').replace('\n', ' ') + "\r\n"; }
+    void raw(QByteArrayView replies) { m_out += replies; }
     // The elements follow, for a map each key before its value.
     void array(qsizetype elements);
     void map(qsizetype pairs);
 
+    RespVersion version() const { return m_version; }
+    qsizetype size() const { return m_out.size(); }
     QByteArray take() { return std::exchange(m_out, {}); }
 
 private:

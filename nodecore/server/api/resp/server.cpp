@@ -9,11 +9,15 @@ RespServer::RespServer(const RespPorts& ports, MemoryBudget& memory, RespServerO
     : ClientPort(QStringLiteral("Redis"), memory, options)
     , m_ports(ports)
     , m_options(std::move(options))
-{}
+    , m_shared(ports.node.config().maxValueBytes, m_options.warn)
+{
+    m_shared.splitsTransactions = m_options.splitsTransactions;
+    m_shared.connections = [this] { return connectionCount(); };
+}
 
 ClientConnection* RespServer::accepted(std::unique_ptr<ByteStream> stream)
 {
-    return new RespConnection(*this, std::move(stream), ++m_lastClient);
+    return new RespConnection(*this, std::move(stream), ++m_shared.connectionsSoFar);
 }
 
 } // namespace ringmaster

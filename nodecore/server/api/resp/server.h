@@ -5,6 +5,7 @@
 
 #include "nodecore/io/stream/client_port.h"
 #include "nodecore/server/api/resp/commands.h"
+#include "nodecore/server/api/resp/shared.h"
 
 namespace ringmaster {
 
@@ -15,6 +16,7 @@ struct RespServerOptions : ClientPortOptions {
     int maxCalls = 1024;                         // in progress on one connection
     RespSiblings siblings = RespSiblings::Refuse;
     AccessControl* access = nullptr; // must outlive the server; null: every client may do everything
+    bool splitsTransactions = false; // see RespShared
 };
 
 class RespServer final : public ClientPort {
@@ -26,6 +28,7 @@ public:
     // For connections.
     const RespServerOptions& options() const { return m_options; }
     const RespPorts& ports() const { return m_ports; }
+    RespShared& shared() { return m_shared; }
 
 protected:
     ClientConnection* accepted(std::unique_ptr<ByteStream> stream) override;
@@ -33,7 +36,7 @@ protected:
 private:
     RespPorts m_ports;
     RespServerOptions m_options;
-    quint64 m_lastClient = 0;
+    RespShared m_shared;
 };
 
 } // namespace ringmaster

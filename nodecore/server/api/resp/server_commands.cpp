@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Commands about the connection, the node and all keys.
+// Commands about the connection and the node.
 #include "nodecore/engine/ring/key_estimate.h"
 #include "nodecore/protocol/glob.h"
 #include "nodecore/server/api/resp/commands.h"
+#include "nodecore/server/api/resp/shared.h"
 
 #include <algorithm>
 
@@ -13,40 +14,21 @@ namespace {
 // Clients compare it to learn which commands exist; ours are those of this version.
 constexpr QByteArrayView redisVersion("7.0.0");
 
-QByteArray okReply(const RespCall& call)
+void applyEcho(Cell&, const RespWords& words, RespWriter& to)
 {
-    RespWriter reply = call.writer();
-    reply.ok();
-    return reply.take();
-}
-
-void answerPing(RespCall call)
-{
-    RespWriter reply = call.writer();
-    if (call.words.size() == 1)
-        reply.status("PONG");
-    else
-        reply.string(call.words[1]);
-    call.done(reply.take());
-}
-
-void answerEcho(RespCall call)
-{
-    RespWriter reply = call.writer();
-    reply.string(call.words[1]);
-    call.done(reply.take());
+    words.size() == 1 ? to.status("PONG") : to.string(words[1]);
 }
 
 void answerQuit(RespCall call)
 {
     call.session.hasQuit = true;
-    call.done(okReply(call));
+    call.done(okReply());
 }
 
 void answerSelect(RespCall call)
 {
     call.done(call.words[1] == "0"
-                  ? okReply(call)
+                  ? okReply()
                   : errorReply(call, QStringLiteral("DB index is out of range: there is only database 0")));
 }
 
@@ -57,7 +39,7 @@ QString noPasswords()
 
 void answerAuth(RespCall call)
 {
-    call.done(call.session.hasUsers ? okReply(call) : errorReply(call, noPasswords()));
+    call.done(call.session.hasUsers ? okReply() : errorReply(call, noPasswords()));
 }
 
 // ---- HELLO, CLIENT, CONFIG, COMMAND ---------------------------------------------------------------------
@@ -240,126 +222,38 @@ void answerInfo(RespCall call)
             .arg(call.ports.node.isServing() ? 1 : 0)
             .arg(keyCount(call.ports.node));
     RespWriter reply = call.writer();
-    reply.text(text);
+    const RespShared& port = *call.shared;
+    reply.text(
+        text +
+        QStringLiteral(
+            "\r\n# Clients\r\nconnected_clients:%1\r\nblocked_clients:0\r\n\r\n"
+            "# Memory\r\nused_memory:%2\r\n\r\n"
+            "# Persistence\r\nloading:0\r\nrdb_bgsave_in_progress:0\r\naof_rewrite_in_progress:0\r\n\r\n"
+            "# Stats\r\ntotal_connections_received:%3\r\ntotal_commands_processed:%4\r\n")
+            .arg(port.connections())
+            .arg(port.memoryBytes())
+            .arg(port.connectionsSoFar)
+            .arg(port.commandsSoFar));
     call.done(reply.take());
-}
-
-constexpr int leastScanned = 100;
-
-struct ScanRequest {
-    Slot from;
-    QByteArray pattern = "*";
-    int count = leastScanned;
-};
-
-Result<ScanRequest> scanIn(const std::vector<QByteArray>& words)
-{
-    ScanRequest scan;
-    bool isNumber = false;
-    const uint slot = words[1].toUInt(&isNumber);
-    if (!isNumber || slot >= static_cast<uint>(slotCount))
-        return failure(ErrorCode::Malformed, QStringLiteral("invalid cursor"));
-    scan.from = Slot{static_cast<quint16>(slot)};
-    for (size_t i = 2; i < words.size(); i += 2) {
-        const QByteArray option = words[i].toUpper();
-        const QByteArray value = i + 1 < words.size() ? words[i + 1] : QByteArray();
-        const int count = value.toInt(&isNumber);
-        if (option == "MATCH" && i + 1 < words.size())
-            scan.pattern = value;
-        else if (option == "COUNT" && isNumber && count > 0)
-            scan.count = std::clamp(count, leastScanned, static_cast<int>(wire::maxKeysInPage));
-        else if (option != "TYPE" || value.toLower() != "string")
-            return failure(ErrorCode::Malformed, QStringLiteral("syntax error"));
-    }
-    if (scan.pattern.size() > Glob::maxBytes)
-        return failure(ErrorCode::Malformed,
-                       QStringLiteral("the pattern is longer than %1 bytes").arg(Glob::maxBytes));
-    return scan;
-}
-
-// A cursor is a slot, because clients expect a number. So a reply always holds all keys of its slots.
-struct Scan : std::enable_shared_from_this<Scan> {
-    RespPorts ports;
-    ScanRequest request;
-    RespWriter reply;
-    RespDone done;
-    std::vector<Key> keys;
-
-    Scan(RespCall call, ScanRequest scan)
-        : ports(call.ports)
-        , request(std::move(scan))
-        , reply(call.writer())
-        , done(std::move(call.done))
-    {}
-
-    void readFrom(const ObjectCursor& cursor)
-    {
-        ports.keys.keys(
-            {ports.node.config().partitioner, cursor, literalPrefixOf(request.pattern), request.count},
-            [self = shared_from_this()](const RequestResult<PageOfKeys>& page) { self->take(page); });
-    }
-
-    void take(const RequestResult<PageOfKeys>& page)
-    {
-        if (!page) {
-            writeError(reply, respErrorOf(page.error().error));
-            return done(reply.take());
-        }
-        keys.insert(keys.end(), page->keys.begin(), page->keys.end());
-        if (!page->next)
-            return finish(0);
-        const Slot next = page->next->slot;
-        if (page->next->after && next == request.from)
-            return readFrom(*page->next);
-        const Partitioner partitioner = ports.node.config().partitioner;
-        while (!keys.empty() && slotOf(partitioner, keys.back()) == next)
-            keys.pop_back(); // the next reply begins with this slot
-        finish(next.value);
-    }
-
-    void finish(int next)
-    {
-        const Glob glob(request.pattern);
-        std::erase_if(keys, [&glob](const Key& key) { return !glob.matches(key.bytes()); });
-        reply.array(2);
-        reply.string(QByteArray::number(next));
-        reply.array(static_cast<qsizetype>(keys.size()));
-        for (const Key& key : keys)
-            reply.string(key.bytes());
-        done(reply.take());
-    }
-};
-
-void answerScan(RespCall call)
-{
-    const Result<ScanRequest> request = scanIn(call.words);
-    if (!request)
-        return call.done(errorReply(call, request.error().message));
-    const auto scan = std::make_shared<Scan>(std::move(call), *request);
-    scan->readFrom({request->from, std::nullopt});
 }
 
 } // namespace
 
 std::vector<RespCommandSpec> respServerCommands()
 {
-    const auto plain = [](QByteArrayView name, int arity, void (*handle)(RespCall),
-                          Permission permission = Permission::Identified) {
-        return RespCommandSpec{.name = name, .arity = arity, .handle = handle, .permission = permission};
-    };
     return {
-        plain("ping", -1, answerPing),
-        plain("echo", 2, answerEcho),
-        plain("quit", 1, answerQuit, Permission::None),
-        plain("select", 2, answerSelect),
-        plain("auth", -2, answerAuth),
-        plain("hello", -1, answerHello),
-        plain("client", -2, answerClient),
-        plain("config", -2, answerConfig),
-        plain("command", -1, answerCommand),
-        plain("dbsize", 1, answerDbsize, Permission::Read),
-        plain("info", -1, answerInfo, Permission::Read),
-        plain("scan", -2, answerScan, Permission::ReadKeys),
+        keylessFunction("ping", -1, applyEcho),
+        keylessFunction("echo", 2, applyEcho),
+        plainCommand("quit", 1, answerQuit, Permission::None),
+        plainCommand("select", 2, answerSelect),
+        plainCommand("auth", -2, answerAuth),
+        plainCommand("hello", -1, answerHello),
+        plainCommand("client", -2, answerClient),
+        plainCommand("config", -2, answerConfig),
+        plainCommand("command", -1, answerCommand),
+        plainCommand("dbsize", 1, answerDbsize, Permission::Read),
+        plainCommand("info", -1, answerInfo, Permission::Read),
+
     };
 }
 

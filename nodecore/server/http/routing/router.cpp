@@ -214,6 +214,18 @@ std::vector<RouteFigures> Router::figures() const
     return figures;
 }
 
+std::vector<const Route*> Router::routes() const
+{
+    std::vector<const Route*> routes;
+    for (const Path& path : m_paths) {
+        for (const Entry& entry : path.entries) {
+            if (entry.route.handler)
+                routes.push_back(&entry.route);
+        }
+    }
+    return routes;
+}
+
 const Route* Router::routeOf(const HttpRequest& request) const
 {
     PathValues unused;

@@ -43,6 +43,8 @@ public:
     ErrorShape errorsOf(QByteArrayView path) const;
     // Statistics of all routes.
     std::vector<RouteFigures> figures() const;
+    // Valid until the next add().
+    std::vector<const Route*> routes() const;
 
 private:
     struct Family {

@@ -48,12 +48,13 @@ void MatrixTest::onlyTheseRoutesNeedLessThanARole()
     };
     QCOMPARE(listed(Permission::None),
              "GET /, GET /health, GET /node/health, GET /ping, GET /v1/check, GET /web/{file}");
-    QCOMPARE(listed(Permission::Identified),
-             "DELETE /api/v1/tokens/{id}, GET /api/v1/tokens, GET /api/v1/whoami, POST /api/v1/tokens, "
-             "PUT /api/v1/whoami");
+    QCOMPARE(listed(Permission::Identified), "DELETE /api/v1/tokens/{id}, GET /api/v1/tokens, GET "
+                                             "/api/v1/whoami, GET /openapi.json, POST /api/v1/tokens, "
+                                             "PUT /api/v1/whoami");
     QCOMPARE(listed(Permission::ReadKeys),
              "GET /api/v1/changes, "
-             "GET /api/v1/keys, GET /api/v1/kv/{key}, GET /api/v1/placement/{key}, GET /node/read_key, "
+             "GET /api/v1/keys, GET /api/v1/kv/{key}, GET /api/v1/placement/{key}, GET /api/v1/raw/{key}, "
+             "GET /node/read_key, "
              "GET /route, GET /rpc, GET /storage/, GET /storage/{base64}, GET /v1/{key}, POST /api/v1/batch, "
              "POST /api/v1/bulk/contexts, POST /storage, POST /storage/");
     QCOMPARE(listed(Permission::WriteKeys),
@@ -277,6 +278,11 @@ void MatrixTest::redisChecksEveryCommand()
         {"RING.GET other", "-NOPERM"},
         {"RING.PLACEMENT other", "-NOPERM"},
         {"SCAN 0", "-NOPERM"},
+        {"KEYS *", "-NOPERM"},
+        {"FLUSHALL", "-NOPERM"},
+        {"INCR other", "-NOPERM"},
+        {"EVAL \"return 1\" 1 other", "-NOPERM"},
+        {"EVAL \"return redis.call('get', 'other')\" 1 cart/r", "-CROSSSLOT"},
         {"SCAN 0 MATCH cart/*", "*2"},
         {"DBSIZE", "-NOPERM"},
         {"HELLO 3 AUTH default " + m_tokens["reader"], "%7"},

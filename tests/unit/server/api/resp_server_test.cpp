@@ -197,14 +197,13 @@ void RespServerTest::commandsAnswerAsInRedis_data()
     row("no ttl", "TTL k\r\nSETEX k 1000 a\r\nSET k b\r\nPTTL k\r\nSET k c KEEPTTL\r\nTTL k\r\nGET k\r\n",
         ":-2\r\n+OK\r\n+OK\r\n:-1\r\n+OK\r\n:-1\r\n$1\r\nc\r\n");
     row("wrong ttl", "SET k v EX 0\r\nSETEX k soon v\r\nSET k v PX\r\nSET k v EX 5 KEEPTTL\r\nEXISTS k\r\n",
-        "-ERR invalid expire time: use a whole number from 1 to 315360000\r\n"
-        "-ERR invalid expire time: use a whole number from 1 to 315360000\r\n"
+        "-ERR invalid expire time in 'set' command\r\n-ERR value is not an integer or out of range\r\n"
         "-ERR syntax error\r\n-ERR syntax error\r\n:0\r\n");
-    row("wrong", "GET\r\nSET k v EXAT 5\r\nSET k v WHAT\r\nFLUSHALL\r\nMSET a 1 b\r\nSELECT 1\r\n",
+    row("wrong", "GET\r\nHSET k f v\r\nSET k v WHAT\r\nSHUTDOWN\r\nMSET a 1 b\r\nSELECT 1\r\n",
         "-ERR wrong number of arguments for 'get' command\r\n"
-        "-ERR the nodes share no clock: use EX or PX instead of EXAT. Nothing was written\r\n"
+        "-ERR unknown command 'HSET'; Ringmaster stores only strings, and has no hashes\r\n"
         "-ERR syntax error\r\n"
-        "-ERR unknown command 'FLUSHALL'; COMMAND lists those of this node\r\n"
+        "-ERR unknown command 'SHUTDOWN'; COMMAND lists those of this node\r\n"
         "-ERR wrong number of arguments for 'mset' command\r\n"
         "-ERR DB index is out of range: there is only database 0\r\n");
     row("version 3", "HELLO 3 SETNAME me\r\nGET none\r\nCLIENT GETNAME\r\n",
@@ -212,10 +211,10 @@ void RespServerTest::commandsAnswerAsInRedis_data()
         "$2\r\nid\r\n:1\r\n$4\r\nmode\r\n$10\r\nstandalone\r\n$4\r\nrole\r\n$6\r\nmaster\r\n$"
         "7\r\nmodules\r\n*0\r\n"
         "_\r\n$2\r\nme\r\n");
-    const QByteArray refused =
-        "-ERR there are no transactions: nothing from MULTI to EXEC or DISCARD is carried out\r\n";
-    row("transaction", "MULTI\r\nSET m 1\r\nEXEC\r\nGET m\r\n",
-        (refused.repeated(3) + "$-1\r\n").constData());
+    row("transaction",
+        "WATCH m\r\nMULTI\r\nSET m 1\r\nEVAL \"return {redis.call('incr', KEYS[1]), pcall(redis.call, "
+        "'incrby', KEYS[1], 'x') or 7}\" 1 m\r\nEXEC\r\nKEYS m\r\nFLUSHDB\r\nGET m\r\n",
+        "+OK\r\n+OK\r\n+QUEUED\r\n+QUEUED\r\n*2\r\n+OK\r\n*2\r\n:2\r\n:7\r\n*1\r\n$1\r\nm\r\n+OK\r\n$-1\r\n");
     row("quit", "QUIT\r\nPING\r\n", "+OK\r\n");
 }
 

@@ -1,0 +1,170 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "nodecore/server/api/resp/cells/cell_updates.h"
+
+#include "nodecore/engine/version/read_view.h"
+
+#include <QElapsedTimer>
+#include <QPointer>
+
+#include <algorithm>
+#include <limits>
+#include <utility>
+
+namespace ringmaster {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr size_t updatesPerRound = 128;
+constexpr int scriptThreads = 2;
+// A round leaves further updates to the next one after this time.
+constexpr qint64 roundMs = 10;
+
+} // namespace
+
+CellUpdates::CellUpdates(qsizetype maxValueBytes, RespNotices& notices)
+    : m_maxValueBytes(maxValueBytes)
+    , m_notices(notices)
+{
+    m_scriptThreads.setMaxThreadCount(scriptThreads);
+}
+
+CellUpdates::~CellUpdates()
+{
+    m_scriptThreads.clear();
+}
+
+void CellUpdates::run(CellUpdate update)
+{
+    const std::optional<Key> key = update.key;
+    if (!key)
+        return compute(std::make_shared<Round>(Round{{}, {std::move(update)}}), {});
+    if (!update.isWrite)
+        return read(std::make_shared<Round>(Round{*key, {std::move(update)}}));
+    // Another client may make the shared write.
+    if (const std::optional<Error> refusal = update.keys.refusalOf(key->bytes(), UserRole::Writer))
+        return update.done(tl::make_unexpected(*refusal));
+    const bool isRunning = m_waiting.contains(*key);
+    m_waiting[*key].push_back(std::move(update));
+    if (!isRunning)
+        beginNext(*key);
+}
+
+// The audit log names the client of each write, so audited clients share none.
+void CellUpdates::beginNext(const Key& key)
+{
+    std::deque<CellUpdate>& waiting = m_waiting[key];
+    const auto round = std::make_shared<Round>(Round{.key = key, .updates = {}, .isQueued = true});
+    const size_t most = waiting.front().keys.isAudited() ? 1 : updatesPerRound;
+    for (; !waiting.empty() && round->updates.size() < most; waiting.pop_front())
+        round->updates.push_back(std::move(waiting.front()));
+    read(round);
+}
+
+void CellUpdates::read(const RoundPtr& round)
+{
+    round->updates.front().keys.get({round->key.value_or(Key::placeholder()), {}},
+                                    [self = QPointer(this), round](const RequestResult<GetResponse>& found) {
+                                        if (self && found)
+                                            self->compute(round, found->siblings);
+                                        else if (self)
+                                            self->fail(round, found.error().error);
+                                    });
+}
+
+void CellUpdates::compute(const RoundPtr& round, const SiblingSet& siblings)
+{
+    round->read = siblings;
+    const std::optional<Key> key = round->key;
+    round->cell = Cell::of(key ? key->bytes() : QByteArray(), siblings, m_maxValueBytes);
+    round->results.clear();
+    const auto apply = [](Round& work) {
+        QElapsedTimer clock;
+        clock.start();
+        for (const CellUpdate& update : work.updates) {
+            Result<void>& result = work.results.emplace_back();
+            if (update.deadline.hasExpired())
+                result = failure(
+                    ErrorCode::DeadlinePassed,
+                    u"Other commands or scripts were in the way for too long. Nothing was written."_s);
+            else
+                update.function(work.cell);
+            if (clock.hasExpired(roundMs))
+                break;
+        }
+    };
+    if (std::ranges::none_of(round->updates, &CellUpdate::isLong)) {
+        apply(*round);
+        return write(round);
+    }
+    // The round's callbacks belong to this thread, so the other one must not hold the last reference.
+    m_scriptThreads.start([this, apply, held = round]() mutable {
+        apply(*held);
+        QMetaObject::invokeMethod(
+            this, [this, back = std::move(held)] { write(back); }, Qt::QueuedConnection);
+    });
+}
+
+void CellUpdates::write(const RoundPtr& round)
+{
+    const std::optional<Key> key = round->key;
+    if (!key)
+        return finish(round);
+    for (; round->updates.size() > round->results.size(); round->updates.pop_back())
+        m_waiting[*key].push_front(std::move(round->updates.back()));
+    const Cell& cell = round->cell;
+    const ClientKeys& keys = round->updates.front().keys;
+    if (cell.needsAgreement && !keys.isStrict(*key))
+        m_notices.noteOrdinaryLock(cell.key);
+    if (!cell.isChanged)
+        return finish(round);
+    const ReadLimits whole{.valueBytes = std::numeric_limits<qsizetype>::max()};
+    PutRequest request{.key = *key,
+                       .content = cell.value,
+                       .context = readView(round->read, whole).context,
+                       .options = {},
+                       .precondition = cell.dots.empty() ? Precondition::Absent : Precondition::Unchanged,
+                       .wantsSiblings = false,
+                       .contentType = cell.contentType};
+    if (keys.tokens().namesExpiry)
+        request.contextExpiry = firstExpiry(round->read, request.context);
+    if (const std::optional<Cell::Expiry> expiry = cell.expiry) {
+        request.ttl = Ttl(expiry->atMs - cell.nowMs);
+        if (!expiry->isRelative)
+            request.endsAt = WallTime{expiry->atMs};
+    }
+    keys.put(std::move(request), [self = QPointer(this), round](const RequestResult<PutResponse>& written) {
+        if (!self)
+            return;
+        if (written)
+            return self->finish(round);
+        if (const std::optional<SiblingSet> present = written.error().present)
+            QMetaObject::invokeMethod(
+                self, [self, round, siblings = *present] { self->compute(round, siblings); },
+                Qt::QueuedConnection);
+        else
+            self->fail(round, written.error().error);
+    });
+}
+
+void CellUpdates::fail(const RoundPtr& round, const Error& why)
+{
+    round->results.assign(round->updates.size(), tl::make_unexpected(why));
+    finish(round);
+}
+
+void CellUpdates::finish(const RoundPtr& round)
+{
+    if (const std::optional<Key> key = round->key; key && round->isQueued) {
+        if (m_waiting[*key].empty())
+            m_waiting.remove(*key);
+        else
+            QMetaObject::invokeMethod(
+                this, [this, next = *key] { beginNext(next); }, Qt::QueuedConnection);
+    }
+    for (size_t i = 0; i < round->updates.size(); ++i)
+        round->updates[i].done(std::move(round->results[i]));
+}
+
+} // namespace ringmaster

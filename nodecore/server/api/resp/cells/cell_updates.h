@@ -1,0 +1,68 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Runs functions on cells atomically: reads the key, applies the function, and writes on the condition that
+// the key is unchanged. If it has changed, the function runs again. A write whose outcome is unknown is never
+// repeated.
+//
+// The updates that wait for one key share the next read and write, so clients of one node do not compete.
+// Lives on the engine's thread; scripts run on threads of their own.
+#pragma once
+
+#include "nodecore/server/access/client_keys.h"
+#include "nodecore/server/api/resp/cells/cell.h"
+#include "nodecore/server/api/resp/notices.h"
+
+#include <QDeadlineTimer>
+#include <QObject>
+#include <QThreadPool>
+
+#include <deque>
+#include <functional>
+#include <memory>
+#include <optional>
+#include <vector>
+
+namespace ringmaster {
+
+struct CellUpdate {
+    ClientKeys keys; // of the client
+    std::optional<Key> key;
+    bool isWrite = false;
+    bool isLong = false;                 // must not hold the engine's thread
+    std::function<void(Cell&)> function; // only its last run counts
+    std::function<void(Result<void>)> done;
+    QDeadlineTimer deadline{defaultRequestTimeout};
+};
+
+class CellUpdates : public QObject {
+public:
+    CellUpdates(qsizetype maxValueBytes, RespNotices& notices);
+    ~CellUpdates() override;
+
+    // Calls the update's `done` once, unless this object is destroyed first.
+    void run(CellUpdate update);
+
+private:
+    struct Round {
+        std::optional<Key> key;
+        std::vector<CellUpdate> updates;
+        bool isQueued = false; // the key's other writes wait for it
+        SiblingSet read = {};
+        Cell cell = {};
+        std::vector<Result<void>> results = {};
+    };
+    using RoundPtr = std::shared_ptr<Round>;
+
+    void beginNext(const Key& key);
+    void read(const RoundPtr& round);
+    void compute(const RoundPtr& round, const SiblingSet& siblings);
+    void write(const RoundPtr& round);
+    void fail(const RoundPtr& round, const Error& why);
+    void finish(const RoundPtr& round);
+
+    qsizetype m_maxValueBytes;
+    RespNotices& m_notices;
+    QHash<Key, std::deque<CellUpdate>> m_waiting; // has an entry for each key with a running write
+    QThreadPool m_scriptThreads;
+};
+
+} // namespace ringmaster

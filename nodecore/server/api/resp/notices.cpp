@@ -1,0 +1,23 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "nodecore/server/api/resp/notices.h"
+
+namespace ringmaster {
+
+using namespace Qt::StringLiterals;
+
+void RespNotices::noteOrdinaryLock(const QByteArray& key)
+{
+    if (!std::exchange(m_hasOrdinaryLocks, true) && m_warn)
+        m_warn(
+            u"a client uses \"%1\" as a lock or a counter, but the key is not strict. If the network splits, a lock can get two holders, and a counter siblings. See \"ringctl strict add\""_s
+                .arg(QString::fromUtf8(key.left(100))));
+}
+
+void RespNotices::noteCrossSlot()
+{
+    if (!std::exchange(m_hasCrossSlot, true) && m_warn)
+        m_warn(
+            u"a transaction or script with several keys was refused. Some libraries hide that error. --redis-multi key-by-key runs such transactions, but not atomically"_s);
+}
+
+} // namespace ringmaster

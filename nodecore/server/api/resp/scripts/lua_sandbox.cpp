@@ -1,0 +1,208 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "nodecore/server/api/resp/scripts/lua_sandbox.h"
+
+#include <algorithm>
+#include <cmath>
+#include <cstdlib>
+
+namespace ringmaster {
+
+namespace {
+
+// The hook cannot interrupt a function of the libraries. So each one whose time or stack is not bounded by
+// the size of its input gets a guard, which checks the arguments and then calls it.
+
+int callGuarded(lua_State* lua)
+{
+    return lua_tocfunction(lua, lua_upvalueindex(1))(lua);
+}
+
+// The matcher may try every way to divide the text among the pattern's repetitions.
+double worstSteps(QByteArrayView pattern, qsizetype textBytes, bool isAnchored)
+{
+    int repetitions = isAnchored ? 0 : 1;
+    auto steps = static_cast<double>(pattern.size());
+    for (qsizetype i = 0; i < pattern.size(); ++i) {
+        const char c = pattern[i];
+        const char next = i + 1 < pattern.size() ? pattern[i + 1] : '\0';
+        if (c == '%' && next == 'b') {
+            ++repetitions;
+            i += 3;
+        } else if (c == '%') {
+            repetitions += next >= '1' && next <= '9' ? 1 : 0;
+            ++i;
+        } else if (c == '[') {
+            i += next == '^' ? 2 : 1;
+            do
+                i += i < pattern.size() && pattern[i] == '%' ? 2 : 1;
+            while (i < pattern.size() && pattern[i] != ']');
+        } else {
+            repetitions += c == '*' || c == '+' || c == '-' ? 1 : 0;
+            steps *= c == '?' ? 2 : 1;
+        }
+    }
+    for (int i = 1; i <= repetitions; ++i)
+        steps *= static_cast<double>(textBytes + i) / i;
+    return steps;
+}
+
+enum class Search { Find, Match, All, Replace };
+
+template <Search Kind>
+int guardPattern(lua_State* lua)
+{
+    constexpr qsizetype longestPattern = 256;
+    constexpr double mostSteps = 1e9;
+    const qsizetype text = luaBytes(lua, 1).size();
+    const QByteArrayView pattern = luaBytes(lua, 2);
+    const bool isPlain = Kind == Search::Find && lua_toboolean(lua, 4) != 0;
+    double steps = isPlain ? static_cast<double>(text * pattern.size())
+                           : worstSteps(pattern.first(std::min(pattern.size(), longestPattern)), text,
+                                        Kind != Search::All && pattern.startsWith('^'));
+    if (Kind == Search::Replace)
+        steps += static_cast<double>(text * luaBytes(lua, 3).size());
+    if (steps > mostSteps || (!isPlain && pattern.size() > longestPattern))
+        return luaL_error(lua, "this pattern could take too long on a string of this length");
+    return callGuarded(lua);
+}
+
+// For counts and indices at these positions among the arguments.
+template <int First, int Last>
+int guardNumbers(lua_State* lua)
+{
+    for (int at = First; at <= (Last < 0 ? lua_gettop(lua) + Last : Last); ++at)
+        luaL_argcheck(lua, std::abs(lua_tonumber(lua, at)) <= LuaSandbox::maxBytes, at, "out of range");
+    // A table with holes can be much longer than it is large.
+    luaL_argcheck(lua, !lua_istable(lua, 1) || lua_objlen(lua, 1) <= LuaSandbox::maxBytes, 1, "too long");
+    return callGuarded(lua);
+}
+
+// Each comparison is then a call, which the hook sees.
+int guardSort(lua_State* lua)
+{
+    if (lua_isnoneornil(lua, 2)) {
+        lua_settop(lua, 1);
+        lua_pushcfunction(lua, [](lua_State* state) {
+            lua_pushboolean(state, lua_lessthan(state, 1, 2));
+            return 1;
+        });
+    }
+    return callGuarded(lua);
+}
+
+void openLibraries(lua_State* lua)
+{
+    for (const lua_CFunction open : {luaopen_base, luaopen_string, luaopen_table, luaopen_math}) {
+        lua_pushcfunction(lua, open);
+        lua_call(lua, 0, 0);
+    }
+    // The handler of xpcall and the finalizer of newproxy would run without the hook.
+    for (const char* name : {"coroutine", "dofile", "getfenv", "load", "loadfile", "loadstring", "newproxy",
+                             "print", "setfenv", "xpcall"}) {
+        lua_pushnil(lua);
+        lua_setglobal(lua, name);
+    }
+    struct Guard {
+        const char* library;
+        const char* name;
+        lua_CFunction check;
+    };
+    static constexpr Guard guards[] = {
+        {"string", "find", guardPattern<Search::Find>},
+        {"string", "match", guardPattern<Search::Match>},
+        {"string", "gmatch", guardPattern<Search::All>},
+        {"string", "gfind", guardPattern<Search::All>},
+        {"string", "gsub", guardPattern<Search::Replace>},
+        {"string", "rep", guardNumbers<2, 2>},
+        {"table", "insert", guardNumbers<2, -1>},
+        {"table", "remove", guardNumbers<2, 2>},
+        {"table", "sort", guardSort},
+        {"_G", "unpack", guardNumbers<2, 3>},
+    };
+    for (const auto& [library, name, check] : guards) {
+        lua_getglobal(lua, library);
+        lua_getfield(lua, -1, name);
+        lua_pushcclosure(lua, check, 1);
+        lua_setfield(lua, -2, name);
+        lua_pop(lua, 1);
+    }
+}
+
+} // namespace
+
+LuaSandbox::LuaSandbox()
+    : m_lua(lua_newstate(allocate, this))
+{}
+
+LuaSandbox::~LuaSandbox()
+{
+    if (m_lua != nullptr)
+        lua_close(m_lua);
+}
+
+void* LuaSandbox::allocate(void* sandbox, void* block, size_t oldSize, size_t newSize)
+{
+    auto& self = *static_cast<LuaSandbox*>(sandbox);
+    if (newSize > maxBytes - (self.m_bytes - oldSize)) {
+        self.m_hasExceededLimit = true;
+        return nullptr;
+    }
+    self.m_bytes += newSize - oldSize;
+    if (newSize > 0)
+        return std::realloc(block, newSize);
+    std::free(block);
+    return nullptr;
+}
+
+// From then on every instruction fails, so pcall cannot keep the script alive.
+void LuaSandbox::checkLimits(lua_State* lua, lua_Debug*)
+{
+    void* sandbox = nullptr;
+    lua_getallocf(lua, &sandbox);
+    auto& self = *static_cast<LuaSandbox*>(sandbox);
+    if (!self.m_hasExceededLimit && !self.m_deadline.hasExpired())
+        return;
+    self.m_hasExceededLimit = true;
+    lua_sethook(lua, checkLimits, LUA_MASKCOUNT, 1);
+    lua_pushnil(lua);
+    lua_error(lua);
+}
+
+bool LuaSandbox::run(const std::function<void(lua_State*)>& work)
+{
+    const auto protectedWork = [](lua_State* lua) {
+        constexpr int instructionsPerCheck = 64;
+        const auto* function = *static_cast<const std::function<void(lua_State*)>**>(lua_touserdata(lua, 1));
+        openLibraries(lua);
+        lua_sethook(lua, checkLimits, LUA_MASKCOUNT | LUA_MASKCALL, instructionsPerCheck);
+        (*function)(lua);
+        return 0;
+    };
+    const auto* function = &work;
+    return m_lua != nullptr && lua_cpcall(m_lua, protectedWork, static_cast<void*>(&function)) == 0;
+}
+
+// Bytecode begins with ESC. The parser does not anchor the chunk's name, so the collector must rest.
+bool LuaSandbox::load(lua_State* lua, const QByteArray& source)
+{
+    const QByteArray text = ' ' + source;
+    lua_gc(lua, LUA_GCSTOP, 0);
+    const int status =
+        luaL_loadbuffer(lua, text.constData(), static_cast<size_t>(text.size()), "@user_script");
+    lua_gc(lua, LUA_GCRESTART, 0);
+    return status == 0;
+}
+
+QByteArrayView luaBytes(lua_State* lua, int index)
+{
+    size_t size = 0;
+    const char* bytes = lua_tolstring(lua, index, &size);
+    return {bytes, static_cast<qsizetype>(size)};
+}
+
+void pushBytes(lua_State* lua, QByteArrayView bytes)
+{
+    lua_pushlstring(lua, bytes.isEmpty() ? "" : bytes.data(), static_cast<size_t>(bytes.size()));
+}
+
+} // namespace ringmaster

@@ -1,0 +1,34 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// What all connections of a Redis port share.
+#pragma once
+
+#include "nodecore/server/api/resp/cells/cell_updates.h"
+
+#include <QCache>
+
+#include <functional>
+#include <utility>
+
+namespace ringmaster {
+
+struct RespShared {
+    static constexpr qsizetype cachedScriptBytes = qsizetype{16} * 1024 * 1024;
+
+    RespShared(qsizetype maxValueBytes, std::function<void(const QString&)> warn)
+        : notices(std::move(warn))
+        , updates(maxValueBytes, notices)
+    {}
+
+    RespNotices notices;
+    CellUpdates updates;
+    QCache<QByteArray, QByteArray> scripts{cachedScriptBytes}; // by their SHA-1 in lower case
+    bool splitsTransactions = false;                           // runs those with several keys key by key
+
+    // For INFO.
+    std::function<size_t()> connections;
+    quint64 connectionsSoFar = 0;
+    quint64 commandsSoFar = 0;
+    std::function<qint64()> memoryBytes = [] { return 0; };
+};
+
+} // namespace ringmaster

@@ -1,0 +1,111 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "nodecore/server/api/resp/steps.h"
+
+#include "nodecore/server/api/resp/scripts/script_commands.h"
+#include "nodecore/server/api/resp/shared.h"
+
+#include <QElapsedTimer>
+
+#include <memory>
+#include <utility>
+
+namespace ringmaster {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr size_t mostStepsInline = 16;
+constexpr qint64 mostTransactionMs = 1000;
+
+// A transaction that exceeds a limit has no effect.
+Result<StepReplies> applySteps(Cell& cell, const std::vector<RespStep>& steps, RespVersion version)
+{
+    QElapsedTimer clock;
+    clock.start();
+    Cell changed = cell;
+    QByteArrayList replies;
+    qsizetype bytes = 0;
+    for (const RespStep& step : steps) {
+        if (bytes > maxReplyOfCommand || (bytes > 0 && clock.hasExpired(mostTransactionMs)))
+            return failure(
+                ErrorCode::TooLarge,
+                u"the transaction needs more than a second, or 64 MiB for its replies. Nothing was written"_s);
+        RespWriter reply(version);
+        applyStep(changed, step, reply);
+        bytes += replies.emplaceBack(reply.take()).size();
+    }
+    cell = std::move(changed);
+    return replies;
+}
+
+} // namespace
+
+void applyStep(Cell& cell, const RespStep& step, RespWriter& to)
+{
+    if (step.spec->ignoresSiblings || !cell.refusesSiblings(to))
+        step.spec->apply(cell, step.words, to);
+}
+
+QSet<QByteArray> keysOf(std::span<const RespStep> steps)
+{
+    QSet<QByteArray> keys;
+    for (const RespStep& step : steps) {
+        for (const QByteArray& key : keysOf(*step.spec, step.words))
+            keys.insert(key);
+    }
+    return keys;
+}
+
+QByteArray refuseCrossSlot(RespShared& shared)
+{
+    shared.notices.noteCrossSlot();
+    return QByteArrayLiteral("-CROSSSLOT Keys in request don't hash to the same slot: Ringmaster is atomic "
+                             "on one key. Nothing was done\r\n");
+}
+
+void runSteps(const RespCall& call, std::vector<RespStep> steps, std::optional<RespTransaction::Watch> watch,
+              std::function<void(const Result<StepReplies>&)> done)
+{
+    CellUpdate update{.keys = call.ports.keys,
+                      .key = {},
+                      .isLong = steps.size() > mostStepsInline,
+                      .function = {},
+                      .done = {}};
+    for (const QByteArray& name : watch ? QSet{watch->key} : keysOf(steps)) {
+        const Result<Key> key = Key::fromBytes(name);
+        if (!key)
+            return done(tl::make_unexpected(key.error()));
+        update.key = *key;
+    }
+    for (RespStep& step : steps) {
+        update.isWrite |= step.spec->isWrite && !keysOf(*step.spec, step.words).empty();
+        update.isLong |= step.spec->isScript;
+        if (step.spec->isScript)
+            resolveScript(step, *call.shared);
+    }
+    const auto replies = std::make_shared<Result<StepReplies>>();
+    update.function = [replies, steps = std::move(steps), watch = std::move(watch),
+                       version = call.session.version, policy = call.session.siblings](Cell& cell) {
+        cell.takesNewest = policy == RespSiblings::Newest;
+        cell.needsAgreement |= watch.has_value();
+        *replies = watch && (cell.isChanged || watch->dots != cell.dots) ? StepReplies()
+                                                                         : applySteps(cell, steps, version);
+    };
+    update.done = [replies, done = std::move(done)](const Result<void>& result) {
+        done(result.and_then([&] { return *replies; }));
+    };
+    call.shared->updates.run(std::move(update));
+}
+
+void answerOnCell(RespCall call)
+{
+    std::vector<RespStep> steps{{respCommand(call.words.front()), std::move(call.words)}};
+    if (keysOf(steps).size() > 1)
+        return call.done(refuseCrossSlot(*call.shared));
+    runSteps(call, std::move(steps), {}, [done = call.done](const Result<StepReplies>& replies) {
+        done(replies ? replies->value_or(QByteArrayList()).join() : errorReply(replies.error()));
+    });
+}
+
+} // namespace ringmaster
