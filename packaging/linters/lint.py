@@ -1,8 +1,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Runs clang-tidy, shellcheck, flake8 and mypy. Exit code 1: there are findings."""
+"""Runs clang-tidy, shellcheck, flake8, mypy and eslint. Exit code 1: there are findings."""
 
 import argparse
 import re
+import shutil
 import subprocess
 import sys
 import time
@@ -37,8 +38,8 @@ def is_test(file: Path) -> bool:
     return file.stem.endswith("_test") or (file.is_relative_to(ROOT / "tests") and not is_tool)
 
 
-def run(program: str, files: list[Path]) -> list[str]:
-    done = subprocess.run([program, *map(str, files)], cwd=ROOT, text=True, stdout=subprocess.PIPE,
+def run(program: str, files: list[Path], *options: str) -> list[str]:
+    done = subprocess.run([program, *options, *map(str, files)], cwd=ROOT, text=True, stdout=subprocess.PIPE,
                           stderr=subprocess.STDOUT)
     return [done.stdout.rstrip()] if done.returncode != 0 else []
 
@@ -47,6 +48,16 @@ def mypy(files: list[Path]) -> list[str]:
     # Each folder by itself, because two folders may have modules of one name.
     return [finding for folder in sorted({file.parent for file in files})
             for finding in run("mypy", [file for file in files if file.parent == folder])]
+
+
+def eslint(files: list[Path]) -> list[str]:
+    """Debian's is too old for the language, so this one comes from npm."""
+    folder = ROOT / "build/eslint"
+    program = folder / "node_modules/.bin/eslint"
+    if not program.exists() and (failed := run("npm", [], "install", "--prefix", str(folder), "--ignore-scripts", "--no-audit",
+                                               "eslint@9.39.1", "@eslint/js@9.39.1", "globals@16.5.0")):
+        return failed
+    return run(str(program), files, "--config", str(shutil.copy(Path(__file__).with_name("eslint.config.mjs"), folder)))
 
 
 def passes(name: str, linter: Callable[[list[Path]], list[str]], files: list[Path]) -> bool:
@@ -81,6 +92,7 @@ def main() -> int:
         passes("shellcheck", lambda chosen: run("shellcheck", chosen), [file for file in files if is_shell(file)]),
         passes("flake8", lambda chosen: run("flake8", chosen), python),
         passes("mypy", mypy, [file for file in python if not is_test(file)]),
+        passes("eslint", eslint, [file for file in files if file.suffix == ".mjs"]),
         passes("clang-tidy", lambda chosen: clang_tidy.check(ROOT, options.build, chosen),
                [file for file in files if file.suffix in (".cpp", ".h")]),
     ]

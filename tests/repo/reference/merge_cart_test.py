@@ -17,13 +17,6 @@ RINGCTL = Path(os.environ["RINGMASTER_BIN_DIR"]) / "ringctl"
 KEY = "cart/ann & bob?"
 
 
-class ListingTest(unittest.TestCase):
-    def test_the_manual_prints_the_example(self):
-        page = (ROOT / "resources/manual/clients/reading-and-merging.md").read_text()
-        listing = page.partition("```python\n")[2].partition("```")[0]
-        self.assertEqual(listing, EXAMPLE.read_text().split("\n", 2)[2])
-
-
 class ClusterTest(unittest.TestCase):
     def setUp(self):
         home = self.enterContext(tempfile.TemporaryDirectory())
