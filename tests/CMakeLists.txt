@@ -30,9 +30,12 @@ function(ringmaster_test_program target source)
     endif()
 endfunction()
 
+# Another Python on the PATH would not see Debian's libraries.
+find_program(python python3 HINTS /usr/bin)
+
 # ringmaster_python_test(NAME SCRIPT LABEL [ARGUMENT...]): a script of unittest. RINGMASTER_BIN_DIR names the programs.
 function(ringmaster_python_test name script label)
-    add_test(NAME ${name} COMMAND python3 -B "${CMAKE_CURRENT_SOURCE_DIR}/${script}" ${ARGN})
+    add_test(NAME ${name} COMMAND ${python} -B "${CMAKE_CURRENT_SOURCE_DIR}/${script}" ${ARGN})
     set_tests_properties(${name} PROPERTIES LABELS "${label}" TIMEOUT 900 FAIL_REGULAR_EXPRESSION "OK \\(skipped="
         ENVIRONMENT "${test_environment};RINGMASTER_BIN_DIR=${CMAKE_BINARY_DIR}/bin")
 endfunction()
@@ -141,7 +144,7 @@ ringmaster_tests(cluster slow ringnode_parts)
 ringmaster_tests(cluster/dialects slow ringnode_parts)
 ringmaster_tests(cluster/proxy slow)
 ringmaster_tests(cluster/discovery slow ringnode_parts)
-foreach(subject files operation kubernetes strict strict_chaos)
+foreach(subject files operation kubernetes strict strict_chaos examples open_api raw redis redis_equal redis_libraries)
     ringmaster_python_test(usage_${subject}_test cluster/usage/${subject}_test.py slow)
 endforeach()
 if(TARGET RdKafka::rdkafka AND TARGET ZooKeeper::mt)

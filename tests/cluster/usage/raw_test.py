@@ -1,0 +1,39 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""A value comes back as it was put."""
+
+import unittest
+
+from resp import Resp
+from usage import Usage
+
+PAGE = b"<script>alert(1)</script>\xff"
+
+
+class RawReads(Usage):
+    def test_bytes_type_and_tag_through_any_node(self):
+        nodes = self.cluster("--strict", "s", size=4)
+        for key, node in ((kind + node.name, node) for kind in "os" for node in nodes):
+            node.api(f"kv/{key}", "PUT", PAGE, {"Content-Type": "text/html"})
+            path = f"/api/v1/raw/{key}"
+            read = nodes[0].call("GET", path)
+            self.assertEqual((read.body, read.headers["Content-Type"]), (PAGE, "text/html"))
+            self.assertEqual(read.headers.get_all("Content-Security-Policy"), ["sandbox; default-src 'none'"])
+            cached = {"If-None-Match": f'"other", W/{read.headers["ETag"]}'}
+            self.assertEqual(nodes[1].call("GET", path, None, cached).status, 304)
+            node.api(f"kv/{key}", "PUT", b"new", {"If-Match": read.headers["ETag"]})
+            read = nodes[1].call("GET", path, None, cached)
+            self.assertEqual((read.body, read.headers["Content-Type"]), (b"new", "application/octet-stream"))
+
+    def test_the_type_outlives_an_expiry_and_a_restore(self):
+        node = self.cluster("--strict", "s")[0]
+        for key in "os":
+            node.api(f"kv/{key}", "PUT", PAGE, {"Content-Type": "image/svg+xml"})
+            self.assertEqual(Resp(self.box, node.redis)("EXPIRE", key, 900), 1)
+        self.box.ctl("backup", "saved")
+        other = self.cluster("--strict", "s", letter="m")[0]
+        self.box.ctl("restore", "saved", "--yes")
+        self.assertEqual([other.call("GET", f"/api/v1/raw/{key}").headers["Content-Type"] for key in "os"], ["image/svg+xml"] * 2)
+
+
+if __name__ == "__main__":
+    unittest.main()

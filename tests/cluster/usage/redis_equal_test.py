@@ -1,0 +1,122 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Random commands get the same replies from redis-server and from a cluster. RINGMASTER_SEEDS=N runs more of them."""
+
+import hashlib
+import os
+import random
+import time
+import unittest
+
+from resp import Resp
+from usage import Usage, wait_for
+
+SCRIPTS = [
+    "return redis.call(unpack(ARGV))",
+    "return {redis.pcall(unpack(ARGV)), redis.call('get', KEYS[1])}",
+    "redis.call('append', KEYS[1], 1)\nreturn {pcall(redis.call, unpack(ARGV))}",
+    "redis.call('set', KEYS[1], 1.5e10) error('late')",
+    "return {1.9, -2.9, true, false, 'a', {{}}, {ok='fine'}, redis.error_reply('MY fault'), nil, 7}",
+    "return {redis.status_reply('x'), redis.sha1hex(KEYS[1]), string.format('%5.2f', #ARGV), ('a,b'):match('(.-),')}",
+    "return missing", "mine = 1", "return redis.call()", "return redis.call('get', {})",
+]
+# A word in lower case is drawn.
+ON_ONE_KEY = """GET k|STRLEN k|TYPE k|GETRANGE k index index|SETRANGE k index value|APPEND k value|GETDEL k|GETSET k value
+SET k value|SET k value option|SET k value option option|SETNX k value|SETEX k s value|PSETEX k ms value|GETEX k option|GETEX k
+INCR k|DECR k|INCRBY k value|DECRBY k value|INCRBYFLOAT k value|EXPIRE k s|EXPIRE k s when|PEXPIRE k ms when when|PERSIST k
+EXPIREAT k at when|PEXPIREAT k atms|TTL k|PTTL k|EXPIRETIME k|PEXPIRETIME k|DEL k k|UNLINK k|EXISTS k k|TOUCH k|MGET k k
+MSET k value|PING|PING value|ECHO value|GET|INCR k k""".replace("\n", "|").split("|")
+OTHERS = """DEL k other|UNLINK k other|EXISTS k other|TOUCH k other|MGET k other|MSET k value other value|MSET k value other
+KEYS pattern|FLUSHDB|FLUSHALL ASYNC|EXEC|DISCARD|UNWATCH|SELECT 0|SCRIPT LOAD script|SCRIPT EXISTS sha sha
+EVAL script -1|EVALSHA sha 2 k""".replace("\n", "|").split("|")
+# These describe the server, or Redis does not have them.
+NOT_COMPARED = set("auth client command config dbsize hello info quit scan time ring.get ring.set ring.placement".split())
+STEP_S = 1000  # between any two expiries, so that the moment of a command decides nothing
+
+
+class Commands(random.Random):
+    def __init__(self, seed, keys):
+        super().__init__(seed)
+        self.keys, self.key = keys, keys[0]
+        self.lifetimes = iter(self.sample(range(STEP_S, 50_000 * STEP_S, STEP_S), 5000))
+
+    def time(self, unit, since=0):
+        return self.choice([0, -5, "x", 2**63]) if self.random() < 0.2 else (int(since) + next(self.lifetimes)) * unit
+
+    def drawn(self, word):
+        if word == "option":
+            return self.words(self.choice("NX|XX|GET|KeepTtl|PERSIST|EX s|PX ms|EXAT at|PXAT atms|EX|WHAT".split("|")))
+        if times := {"s": (1,), "ms": (1000,), "at": (1, time.time()), "atms": (1000, time.time())}.get(word):
+            return [self.time(*times)]
+        return [self.choice({
+            "k": [self.key], "other": self.keys, "index": [0, 1, 3, 9, -1, -2, -20, "x"], "when": ["NX", "XX", "gt", "LT", "NO"],
+            "value": ["", "text", b"\xff\r\n", 0, 1, -7, 42, "01", "+1", " 1", "-0", 1.5, "1e3", "inf", 2**63 - 1, -2**63],
+            "pattern": ["*", "*[ab]", "?/a", "none"], "script": [*SCRIPTS, "return ("],
+            "sha": [hashlib.sha1(script.encode()).hexdigest() for script in [*SCRIPTS, "never sent"]],
+        }.get(word, [word]))]
+
+    def words(self, form):
+        return [each for word in form.split() for each in self.drawn(word)]
+
+    def on_one_key(self):
+        return self.words(self.choice([""] * 6 + ["EVAL script 1 k ", "EVALSHA sha 1 k "]) + self.choice(ON_ONE_KEY))
+
+    def group(self):
+        self.key = self.choice(self.keys)
+        kind = self.random()
+        if kind < 0.1:
+            return [self.words(self.choice(OTHERS))]
+        steps = [self.on_one_key() for _ in range(self.randrange(4))]
+        if kind < 0.8:
+            return steps
+        watch = self.choice([[], [["WATCH", self.key]], [["WATCH", self.key], self.on_one_key()]])
+        return [*watch, ["MULTI"], *steps, [self.choice(["EXEC"] * 5 + ["DISCARD"])]]
+
+
+def agree(ours, theirs, slack):
+    if isinstance(ours, list) and isinstance(theirs, list):
+        return len(ours) == len(theirs) and all(agree(*pair, slack) for pair in zip(ours, theirs))
+    if isinstance(ours, int) and isinstance(theirs, int) and theirs > STEP_S / 2:
+        return abs(ours - theirs) <= slack
+    return ours == theirs
+
+
+def slack_of(group):
+    """The two servers do not run a command at the same moment."""
+    return max((dict(TTL=20, EXPIRETIME=20, PTTL=20_000, PEXPIRETIME=20_000).get(word, 0)
+                for command in group for word in command), default=0)
+
+
+class SameReplies(Usage):
+    def test_ordinary_and_strict_keys(self):
+        nodes = self.cluster("--strict", "s/")
+        address = self.box.host, self.box.free_port()
+        self.box.spawn(["redis-server", "--bind", address[0], "--port", address[1], "--save", "", "--protected-mode", "no"],
+                       self.box.folder / "redis.log")
+        wait_for("Redis listens", lambda: Resp(self.box, address))
+        sent = set()
+        for seed in range(int(os.environ.get("RINGMASTER_SEEDS", 6))):
+            ours, theirs = Resp(self.box, nodes[seed % 3].redis), Resp(self.box, address)
+            commands = Commands(seed, ["o/a", "o/b", "s/a", "s/b"])
+            for server in ours, theirs:
+                server.pipeline([["HELLO", 2 + seed % 2], ["DEL", *commands.keys], *(["SCRIPT", "LOAD", s] for s in SCRIPTS)])
+            with self.subTest(seed=seed):
+                for group in (commands.group() for _ in range(1000)):
+                    sent |= {command[0].lower() for command in group}
+                    self.compare(group, ours, theirs, commands.key)
+        self.assertEqual({command[0].decode() for command in ours("COMMAND")} - sent, NOT_COMPARED)
+
+    def compare(self, group, ours, theirs, key):
+        before = theirs("GET", key)
+        wanted = theirs.pipeline(group)
+        if group and group[0][0] == "KEYS":  # A listing may lag.
+            return wait_for(f"{group} gives {wanted}", lambda: sorted(ours(*group[0])) == sorted(wanted[0]), 10)
+        got = ours.pipeline(group)
+        if group and group[0][0] == "WATCH" and before is None and wanted[-1] in (None, "*-1") and got[-1] != wanted[-1]:
+            # WATCH misses a value that comes and goes, which takes a script here.
+            self.assertEqual((group[1][0][:4], theirs("GET", key)), ("EVAL", None))
+            wanted[2:] = theirs.pipeline(group[2:])
+        self.assertTrue(agree(got, wanted, slack_of(group)), f"\nvalue  {before}\nsent   {group}\nours   {got}\ntheirs {wanted}")
+
+
+if __name__ == "__main__":
+    unittest.main()

@@ -1,0 +1,101 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""What the Redis port promises beyond Redis's replies: atomicity across nodes, and limits."""
+
+import json
+import unittest
+from concurrent.futures import ThreadPoolExecutor
+from urllib.parse import urlsplit
+
+from resp import Resp
+from usage import Usage, wait_for
+
+
+class RedisPort(Usage):
+    def clients(self, nodes):
+        return [Resp(self.box, node.redis) for node in nodes]
+
+    def count_together(self, clients):
+        with ThreadPoolExecutor(len(clients)) as pool:
+            sums = sum(pool.map(lambda client: [client("INCR", "n") for _ in range(100)], clients), [])
+        self.assertCountEqual(sums, range(1, len(sums) + 1))
+
+    def test_an_ordinary_counter_is_exact_while_the_network_is_whole(self):
+        nodes = self.cluster(size=4)
+        self.assertNotIn("not strict", self.box.ctl("status"))
+        self.count_together(self.clients(nodes * 2))
+        self.assertIn("not strict", self.box.ctl("status"))
+        self.assertEqual(nodes[0].log.read_text().count("as a lock or a counter"), 1)
+
+    def test_a_strict_counter_loses_nothing_with_a_cut_link(self):
+        one, two, _ = nodes = self.cluster("--strict", "")
+        self.cut(one, [two])
+        wait_for("both notice", lambda: "n2" not in one.reaches() and "n1" not in two.reaches())
+        self.count_together(self.clients(nodes * 2))
+        self.assertNotIn("as a lock or a counter", one.log.read_text())
+
+    def test_expire_brings_no_deleted_value_back(self):
+        one, two, three = self.clients(self.cluster())
+        for key in range(300):
+            one("SET", key, "v")
+            two.send(["EXPIRE", key, 100])
+            self.assertEqual(three("DEL", key), 1)
+            two.reply()
+            self.assertIsNone(one("GET", key))
+
+    def test_a_busy_counter_keeps_its_expiry(self):
+        client = self.clients(self.cluster("--strict", "s"))[0]
+        for key in "o", "s":
+            client("SET", key, 0, "EX", 1000)
+            end = client("PEXPIRETIME", key)
+            client.pipeline([["INCR", key]] * 200)
+            self.assertEqual(client("PEXPIRETIME", key), end)
+
+    def test_watch_sees_a_write_through_another_node(self):
+        one, two, _ = self.clients(self.cluster("--strict", "s"))
+        for key in "o", "s":
+            one.pipeline([["SET", key, 1], ["WATCH", key]])
+            two("SET", key, 1)
+            self.assertEqual(one.pipeline([["MULTI"], ["INCR", key], ["EXEC"], ["GET", key]])[2:], ["*-1", b"1"])
+
+    def test_siblings_are_not_dropped_unseen(self):
+        node = self.cluster()[0]
+        client = Resp(self.box, node.redis)
+        node.write(b"k", b"1")
+        node.write(b"k", b"2")
+        for command in ["INCR", "k"], ["EXPIRE", "k", 9], ["GETDEL", "k"], ["EVAL", "redis.call('append', 'k', 1)", 1, "k"]:
+            self.assertRegex(client(*command), "^-CONFLICT")
+        self.assertEqual(len(node.read(b"k")["siblings"]), 2)
+
+    def test_several_keys_need_the_option(self):
+        commands = [["MULTI"], ["SET", "a", 1], ["INCR", "b"], ["INCR", "a"], ["MGET", "a", "b"], ["EXEC"]]
+        client = self.clients(self.cluster())[0]
+        self.assertRegex(client.pipeline(commands)[-1], "^-CROSSSLOT")
+        self.assertEqual(client("EXISTS", "a", "b"), 0)
+        self.assertIn("--redis-multi", self.box.run("ringctl", "status").stdout)
+        self.box.callback(self.box.ctl, "cluster", "stop")
+        started = self.box.ctl("cluster", "start", "--redis", "--redis-multi", "key-by-key",
+                               "--base-port", 0, "--detach", "--json")
+        url = urlsplit("//" + json.loads(started)["nodes"][2]["redis"])
+        client = Resp(self.box, (url.hostname, url.port))
+        self.assertEqual(client.pipeline(commands)[-1], ["+OK", 1, 2, [b"2", b"1"]])
+        self.assertRegex(client("EVAL", "return 1", 2, "a", "b"), "^-CROSSSLOT")
+
+    def test_a_script_beyond_a_limit_has_no_effect(self):
+        client, other = self.clients(self.cluster("--replicas", 1, size=1) * 2)
+        for script in ("while true do end", "while true do pcall(function() while true do end end) end",
+                       "local s = 'x' while true do s = s .. s end", "local t = {} t[1] = t return t"):
+            self.assertIn("written nothing", client("EVAL", "redis.call('set', KEYS[1], 1) " + script, 1, "k"))
+            self.assertIsNone(other("GET", "k"))
+        for name in "os", "io", "require", "loadstring", "dofile", "debug":
+            self.assertIn("nonexistent global", client("EVAL", f"return {name}", 0))
+        self.assertIn("too long", client("EVAL", "return ('a'):rep(9999):find('.*.*.*.*b')", 0))
+        self.assertIn("at most", client("EVAL", " " * 70000, 0))
+
+    def test_other_keys_are_served_beside_a_script(self):
+        client, other = self.clients(self.cluster("--replicas", 1, size=1) * 2)
+        client.send(*[["EVAL", "while true do end", 1, "k"]] * 5, ["SET", "k", "after"])
+        self.assertEqual([other("GET", "k") for _ in range(50)], [None] * 50)
+
+
+if __name__ == "__main__":
+    unittest.main()
