@@ -175,6 +175,9 @@ ExitCode restoreFromFolder(const Invocation& in)
         return failBackup(target.error(), in.json);
     const QStringList consequences =
         consequencesOf(in, *options, !backup->manifest().isOfCluster(target->clusterIds));
+    if (backup->manifest().strictVersion > 0 && target->members.strict.isEmpty())
+        note(
+            u"WARNING: the backup's cluster had strict keys, and this one has none. They become ordinary, and lose their fencing numbers. To keep them, run \"ringctl strict add\" before the restore."_s);
     const bool isDryRun = in.isSet(u"dry-run"_s);
     if (!in.json) {
         const QString into = u"%1 the cluster %2 (%3)."_s.arg(

@@ -147,7 +147,11 @@ void ChangeDriver::take(const QList<ClientProgress>& nodes, const ClusterSnapsho
     m_status = statusOf(m_change.node, nodes, m_members);
     const std::optional<ChangeEnd> end = m_judge.judge(
         {m_status.state, m_status.isUnderWay, isRingReached(nodes, cluster)}, m_sinceBegun.elapsed());
-    if (end)
+    const auto movesVotes = [](const ClientProgress& node) {
+        return node.changing && node.members.isEmpty();
+    };
+    if (end &&
+        (end != ChangeEnd::Done || cluster.strict.isEmpty() || std::ranges::none_of(nodes, movesVotes)))
         return Q_EMIT ended(*end);
     if (m_isCancelled && m_status.isUnderWay)
         undoOnce();

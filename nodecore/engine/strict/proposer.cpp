@@ -327,7 +327,10 @@ Error Proposer::noMajority(ErrorCode code) const
     QStringList reasons;
     for (const QuorumReport::Missing& voter : m_tally.report({}).missing)
         reasons.append(m_ports.peers.nameOf(voter.node) + u' ' + describeMissing(voter.reason, voter.detail));
-    return {code, u"This key is strict, and needs a majority of its primaries: %1."_s.arg(
+    return {code, u"This key is strict, and needs a majority of its primaries%1: %2."_s.arg(
+                      m_context.voter.electorate.history().terms().size() > 1
+                          ? u" both before and after the last change of the ring"_s
+                          : QString(),
                       reasons.isEmpty() ? u"they have not decided in time"_s : reasons.join(u"; "))};
 }
 

@@ -224,13 +224,15 @@ void writeProgress(JsonWriter& json, const ClusterSight& cluster)
         json.textField(field::replaces, cluster.config().replaces);
     if (const QString why = cluster.waitsBecause(); !why.isEmpty())
         json.textField(field::waitsBecause, why);
-    json.booleanField(field::changing, change.isChanging);
+    const MembersView view = cluster.members();
+    json.booleanField(field::changing,
+                      change.isChanging || (view.isMovingVotes && cluster.state() == MemberState::Ready));
     json.textField(field::digest, change.digest);
     json.textField(field::nextDigest, change.nextDigest);
     json.booleanField(field::agreed, change.allAgree);
     json.name(field::members);
     json.beginArray();
-    const MembersView view = cluster.members();
+
     for (const MemberView& member : view.members) {
         writeChanging(json, member.member, cluster);
         if (cluster.settings().next && member.member.id == cluster.settingsChanger())

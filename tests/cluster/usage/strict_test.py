@@ -6,7 +6,7 @@ import signal
 import unittest
 from concurrent.futures import ThreadPoolExecutor
 
-from usage import Usage, settle, wait_for
+from usage import Usage, found, settle, wait_for
 
 
 def put(node, key, value=b"v", **headers):
@@ -117,6 +117,22 @@ class StrictKeys(Usage):
             node.start(others)
         settle(others)
         self.assertGreater(put(others[1], "lock").json["version"], held)
+
+    def test_a_restore_warns_of_missing_prefixes(self):
+        put(self.serve("--strict", ""), "k")
+        self.box.ctl("backup", "saved")
+        self.serve(name="m1")
+        self.assertIn("strict add", self.said(0, "restore", "saved", "--dry-run"))
+
+    def test_a_join_ends_when_the_votes_have_moved(self):
+        one, two, three = nodes = [self.node_with_redis(name, "--strict", "") for name in ("n1", "n2", "n3")]
+        found([one, two])
+        for node in one, two:
+            node.api("faults", "POST", {"disk": {"slow_ms": 100}})
+        three.start(nodes)
+        settle(nodes)
+        one.stop(signal.SIGKILL)
+        self.assertEqual(self.box.ctl("incr", "n", "--url", three.url), "1\n")
 
     def test_a_silent_leader_is_named(self):
         nodes = self.cluster("--strict", "")
