@@ -164,7 +164,7 @@ void Node::put(PutRequest request, PutCallback done)
         return metered(tl::make_unexpected(unanswered(std::move(*refusal))));
     if (m_impl->refusedAsUnleased(metered))
         return;
-    m_impl->put(std::move(request), std::move(metered));
+    m_impl->putInTurn(std::move(request), std::move(metered));
 }
 
 void Node::placement(const Key& key, PlacementCallback done)

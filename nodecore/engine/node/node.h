@@ -115,6 +115,8 @@ public:
     TokenIssuer tokens() const override;
     int mostReplicas() const override;
     bool isStrict(const Key& key) const override;
+    void askForTurn(const Key& key, const std::function<void()>& begin) override;
+    void endTurn(const Key& key) override;
 
     // OwnCopyService
     [[nodiscard]] Result<SiblingSet> ownCopy(const Key& key) const override;

@@ -221,6 +221,7 @@ Membership::Events Node::Impl::membershipEvents()
         m_reaper.linkLost(node);
         m_expirer.linkLost(node);
         m_strict.linkLost(node);
+        m_turns.linkLost(node);
     };
     events.ownVitals = [this] {
         return PeerVitals{totalsOfClients().live, m_meter.perSecond(m_ports.clock.now()),
@@ -399,16 +400,19 @@ bool Node::Impl::dispatch(NodeId from, wire::Message&& message)
         else if constexpr (isAnyOf<M, wire::Probe, wire::RingState>)
             m_membership.handle(from, m);
         else if constexpr (isAnyOf<M, wire::VoteRequest, wire::VoteReply, wire::PullRequest, wire::PullReply,
-                                   wire::VoterState, wire::LeadRequest, wire::LeadReply>)
+                                   wire::VoterState, wire::LeadReply>)
             m_strict.handle(from, std::forward<decltype(m)>(m));
+        else if constexpr (isAnyOf<M, wire::ForwardRequest, wire::LeadRequest>)
+            handleInTurn(from, std::forward<decltype(m)>(m));
+        else if constexpr (isAnyOf<M, wire::Turn>)
+            m_turns.handle(from, m);
         else if constexpr (isAnyOf<M, wire::KeysRequest>)
             m_strict.afterLearning([this, from, m] { m_service.handle(from, m); });
         else if constexpr (isAnyOf<M, wire::ReadRequest, wire::WriteRequest, wire::ReadBatchRequest,
                                    wire::WriteBatchRequest>)
             m_service.handle(from, m);
-        else if constexpr (isAnyOf<M, wire::ReadReply, wire::WriteReply, wire::KeysReply,
-                                   wire::ForwardRequest, wire::ForwardReply, wire::HintsReturned,
-                                   wire::ReadBatchReply, wire::WriteBatchReply>)
+        else if constexpr (isAnyOf<M, wire::ReadReply, wire::WriteReply, wire::KeysReply, wire::ForwardReply,
+                                   wire::HintsReturned, wire::ReadBatchReply, wire::WriteBatchReply>)
             m_coordinator.handle(from, std::forward<decltype(m)>(m));
         else if constexpr (isAnyOf<M, wire::HandoffRequest, wire::HandoffReply>)
             m_handoff.handle(from, m);

@@ -19,6 +19,7 @@
 #include "nodecore/engine/repair/scrubber.h"
 #include "nodecore/engine/repair/tree_check.h"
 #include "nodecore/engine/request/coordinator.h"
+#include "nodecore/engine/request/key_turns.h"
 #include "nodecore/engine/request/lateness.h"
 #include "nodecore/engine/request/replica_service.h"
 #include "nodecore/engine/storage/version_history.h"
@@ -77,6 +78,10 @@ public:
     bool isOrdinary(QByteArrayView key) const override { return m_membership.settings().isOrdinary(key); }
     bool needsUnownedSlots() const override;
 
+    // Let a write wait while another node has the turn on its key.
+    void putInTurn(PutRequest&& request, PutCallback&& done);
+    void handleInTurn(NodeId from, wire::ForwardRequest&& request);
+    void handleInTurn(NodeId from, wire::LeadRequest&& request);
     // Pass a request to the Coordinator or to StrictKeys.
     void get(GetRequest&& request, GetCallback&& done);
     void put(PutRequest&& request, PutCallback&& done);
@@ -131,6 +136,7 @@ public:
     ReplicaService m_service;
     strict::StrictKeys m_strict{
         strictPorts(), {[this] { return membersThatMayHold(); }, [this] { return m_summariesAreSound; }}};
+    KeyTurns m_turns{{m_ports.clock, m_timers, m_ports.transport, *this}};
     bool m_hasComparedPrefixes = false;
     Lateness m_lateness;
     quint64 m_overdueRequests = 0;

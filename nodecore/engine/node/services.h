@@ -42,6 +42,9 @@ public:
     // Returns the largest quorum that a request may ask for. During a change of N this is the larger N.
     virtual int mostReplicas() const = 0;
     virtual bool isStrict(const Key&) const { return false; }
+    // For a conditional write that has lost a race; see request/key_turns.h.
+    virtual void askForTurn(const Key&, const std::function<void()>& begin) { begin(); }
+    virtual void endTurn(const Key&) {}
 
 protected:
     ~KeyService() = default;

@@ -42,6 +42,9 @@ struct GetRequest {
 struct GetResponse {
     SiblingSet siblings; // hides what has expired; without a value: the key is absent
     QuorumReport quorum;
+    // With asksAll: false if so few of the primaries that answered hold all of it that the next read may
+    // return less.
+    bool isSettled = true;
 };
 
 struct PutRequest {

@@ -282,8 +282,21 @@ void ReadOperation::answer(SiblingSet merged)
 {
     if (repliesDisagree())
         m_ports.replica.noteSeen(m_request.key, merged);
-    GetResponse response{std::move(merged), completedReport(m_tally, m_n, m_ports.peers)};
+    GetResponse response{std::move(merged), completedReport(m_tally, m_n, m_ports.peers),
+                         !m_request.asksAll || !repliesDisagree() || isSettled()};
     std::exchange(m_done, nullptr)(std::move(response));
+}
+
+bool ReadOperation::isSettled() const
+{
+    const QByteArray merged = mergedReplies().encoded();
+    int heard = 0;
+    int holders = 0;
+    for (const Reply& reply : m_replies) {
+        heard += isPrimary(reply.from) ? 1 : 0;
+        holders += isPrimary(reply.from) && reply.set == merged ? 1 : 0;
+    }
+    return holders == heard || holders + m_tally.needed().current > m_n;
 }
 
 bool ReadOperation::repliesDisagree() const

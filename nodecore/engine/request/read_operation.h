@@ -64,6 +64,7 @@ private:
     bool isAbsenceProven() const;
     void answer(SiblingSet merged);
     bool repliesDisagree() const;
+    bool isSettled() const;
     void repairIfComplete();
     void fail(RequestFailure failure);
     struct Reply {

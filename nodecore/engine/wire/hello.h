@@ -38,6 +38,7 @@ inline constexpr quint16 firstVersionWithReapRounds = 10;
 inline constexpr quint16 firstVersionWithStrictKeys = 10;
 // From this version on, a write may name its content type and the end of its TTL.
 inline constexpr quint16 firstVersionWithContentTypes = 10;
+inline constexpr quint16 firstVersionWithTurns = 10;
 
 struct ProtocolOffer {
     quint16 newest = protocolVersion;

@@ -431,7 +431,7 @@ struct WriteBatchReply {
 // "Lead this request for a strict key." Never repeated. Needs firstVersionWithStrictKeys.
 struct LeadRequest {
     bool isRead = false;
-    std::optional<qint64> increment; // this and the next two: see PutRequest
+    std::optional<qint64> increment; // this and the next: see PutRequest
     bool isExpiry = false;
     ForwardRequest write;
     friend bool operator==(const LeadRequest&, const LeadRequest&) = default;
@@ -441,13 +441,21 @@ struct LeadReply {
     friend bool operator==(const LeadReply&, const LeadReply&) = default;
 };
 
+// See request/key_turns.h. Needs firstVersionWithTurns.
+struct Turn {
+    enum class Step : quint8 { Ask, Grant, End };
+    Step step = Step::Ask;
+    Key key;
+    friend bool operator==(const Turn&, const Turn&) = default;
+};
+
 using Message =
     std::variant<ReadRequest, ReadReply, WriteRequest, WriteReply, ForwardRequest, ForwardReply, KeysRequest,
                  KeysReply, Probe, Members, TreeRequest, TreeReply, SlotsRequest, SlotsReply, SyncRequest,
                  SyncReply, HandoffRequest, HandoffReply, HintsReturned, ReapCheckRequest, ReapCheckReply,
                  ReapRequest, Echo, CountsRequest, CountsReply, RingState, ExpiryCheckRequest,
                  ExpiryCheckReply, ReadBatchRequest, ReadBatchReply, WriteBatchRequest, WriteBatchReply,
-                 VoteRequest, VoteReply, PullRequest, PullReply, VoterState, LeadRequest, LeadReply>;
+                 VoteRequest, VoteReply, PullRequest, PullReply, VoterState, LeadRequest, LeadReply, Turn>;
 
 // Hashes of the subjects of requests: their keys, slots or ranges. Equal on both sides of a link.
 quint64 subjectOf(const Key& key); // for a request about one key

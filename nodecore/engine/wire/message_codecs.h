@@ -95,5 +95,7 @@ void write(ByteWriter& to, const LeadRequest& m);
 LeadRequest read(ByteReader& from, std::in_place_type_t<LeadRequest>);
 void write(ByteWriter& to, const LeadReply& m);
 LeadReply read(ByteReader& from, std::in_place_type_t<LeadReply>);
+void write(ByteWriter& to, const Turn& m);
+Turn read(ByteReader& from, std::in_place_type_t<Turn>);
 
 } // namespace ringmaster::wire

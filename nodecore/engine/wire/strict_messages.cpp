@@ -228,4 +228,15 @@ LeadReply read(ByteReader& from, std::in_place_type_t<LeadReply>)
     return {read(from, std::in_place_type<ForwardReply>)};
 }
 
+void write(ByteWriter& to, const Turn& m)
+{
+    to.u8(static_cast<quint8>(m.step));
+    to.bytes(m.key.bytes());
+}
+
+Turn read(ByteReader& from, std::in_place_type_t<Turn>)
+{
+    return {.step = readUpTo(from, Turn::Step::End), .key = readKey(from)};
+}
+
 } // namespace ringmaster::wire

@@ -79,7 +79,8 @@ std::vector<std::pair<const char*, Message>> strictMessages()
             {"PullReply", PullReply{id(2), true, 302, {{key("k"), 301, true, someSet()}}, cursor}},
             {"VoterState", VoterState{1, 2, true, false, true, 3, PrefixStage::Clear, "history"}},
             {"LeadRequest", LeadRequest{false, -5, true, {id(3), {1}, key("k"), "v", someContext()}}},
-            {"LeadReply", LeadReply{{to(3), {}, false, {}, someSet(), 3, 2, NodeId{1}, {}}}}};
+            {"LeadReply", LeadReply{{to(3), {}, false, {}, someSet(), 3, 2, NodeId{1}, {}}}},
+            {"Turn", Turn{Turn::Step::Grant, key("k")}}};
 }
 
 std::vector<std::pair<const char*, Message>> ordinaryMessages()
