@@ -40,8 +40,7 @@ QByteArray browserFieldsFor(const HttpRequest& request, const QByteArrayList& al
 {
     if (!request.origin && !request.field("Sec-Fetch-Site"))
         return {};
-    QByteArray fields = "Cache-Control: no-store\r\n"
-                        "X-Content-Type-Options: nosniff\r\n";
+    QByteArray fields = "X-Content-Type-Options: nosniff\r\n";
     if (hasAllowedOrigin(request, allowed))
         fields +=
             "Access-Control-Allow-Origin: " + request.origin->toByteArray() +

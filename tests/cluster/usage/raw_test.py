@@ -24,6 +24,13 @@ class RawReads(Usage):
             read = nodes[1].call("GET", path, None, cached)
             self.assertEqual((read.body, read.headers["Content-Type"]), (b"new", "application/octet-stream"))
 
+    def test_a_tombstone_is_no_second_value_and_a_browser_may_cache(self):
+        node = self.serve()
+        node.write(b"k", None)
+        node.write(b"k", b"v")
+        read = node.call("GET", "/api/v1/raw/k", None, {"Origin": node.url})
+        self.assertEqual((read.body, read.headers.get_all("Cache-Control")), (b"v", ["private, no-cache"]))
+
     def test_the_type_outlives_an_expiry_and_a_restore(self):
         node = self.cluster("--strict", "s")[0]
         for key in "os":

@@ -15,6 +15,8 @@
 #include "nodecore/server/api/node_json.h"
 #include "nodecore/server/api/secret_refusal.h"
 
+#include <algorithm>
+
 namespace ringmaster {
 
 namespace {
@@ -64,11 +66,11 @@ void getRaw(const KeyPorts& ports, ApiRequest& request, const HttpReply& reply)
                                                                    const RequestResult<GetResponse>& result) {
         if (!reply.isAwaited())
             return;
-        if (result && result->siblings.hasValue() && result->siblings.siblingCount() == 1) {
-            const auto view = readView(result->siblings);
-            return sendRaw(reply, view.siblings.front(),
+        const auto view = readView(result ? result->siblings : SiblingSet());
+        if (std::ranges::count(view.siblings, false, &Sibling::tombstone) == 1 &&
+            std::cmp_equal(result->siblings.siblingCount(), view.siblings.size()))
+            return sendRaw(reply, *std::ranges::find(view.siblings, false, &Sibling::tombstone),
                            ports.keys.tokens().tokenOf(view.context, result->siblings, key), noneMatch);
-        }
         HttpAnswer answer = readAnswer(result, key, {}, ports);
         answer.status = answer.status == 200 ? 300 : answer.status;
         reply.send(std::move(answer));
