@@ -52,5 +52,5 @@ def main() -> None:
 if __name__ == "__main__":
     try:
         main()
-    except RingError as error:
+    except (RingError, OSError) as error:
         sys.exit(str(error))

@@ -73,12 +73,13 @@ export class Client {
         const call = { method, path: `/api/v1/${path}?${query.join("&")}`, headers: { ...headers } };
         if (method !== "GET") call.headers["Idempotency-Key"] = randomUUID();
         const deadline = performance.now() + this.patienceMs;
-        for (let pause = 10, mayExist = false; ; pause = Math.min(2 * pause, 1000)) {
+        for (let pause = 10, mayExist = false, failure; ; pause = Math.min(2 * pause, 1000)) {
             const turn = this.#turn;
             const [status, answer] = await this.#ask(this.nodes[turn], call, body);
             if (status === 200 || (status === 404 && "context" in answer)) return answer; // An absent key has a context too.
             mayExist ||= method !== "GET" && answer.may_exist === true;
-            if (![0, 503, 504].includes(status) || performance.now() > deadline) throw new RingError(status, answer, mayExist);
+            if (status || !failure) failure = [status, answer]; // An answer says more than a dead node.
+            if (![0, 503, 504].includes(status) || performance.now() > deadline) throw new RingError(...failure, mayExist);
             this.#turn = (turn + 1) % this.nodes.length;
             await sleep(pause);
         }

@@ -75,14 +75,17 @@ class Client:
         target = f"/api/v1/{path}?{urllib.parse.urlencode(given, quote_via=urllib.parse.quote)}"
         headers = (headers or {}) | ({} if method == "GET" else {"Idempotency-Key": uuid.uuid4().hex})
         deadline, pause, may_exist = time.monotonic() + self.patience_s, 0.01, False
+        failure = None
         while True:
             turn = self._turn
             status, answer = self._ask(self.nodes[turn], method, target, body, headers)
             if status == 200 or (status == 404 and "context" in answer):  # An absent key has a context too.
                 return answer
             may_exist = method != "GET" and (may_exist or answer.get("may_exist", False))
+            if status or not failure:  # An answer says more than a dead node.
+                failure = status, answer
             if status not in (0, 503, 504) or time.monotonic() > deadline:
-                raise RingError(status, answer, may_exist)
+                raise RingError(*failure, may_exist)
             self._turn = (turn + 1) % len(self.nodes)
             time.sleep(pause)
             pause = min(2 * pause, 1)
