@@ -25,7 +25,7 @@ constexpr std::array<IntegrationTrouble, 8> integrationTroubles{{
     {redis_word::section, redis_word::ordinaryLocks,
      "Redis clients of %1 use locks or counters on keys that are not strict, so these can fail in a split. See \"ringctl strict add\"."_L1},
     {redis_word::section, redis_word::crossSlot,
-     "WARNING: Redis clients of %1 were refused transactions or scripts with several keys. See ringnode --redis-multi."_L1},
+     "WARNING: Redis clients of %1 were refused transactions with several keys. See ringnode --redis-multi."_L1},
     {kafka_word::section, kafka_word::problem, "WARNING: %1 cannot deliver to Kafka: %2"_L1},
     {kafka_word::section, kafka_word::scanSlotsLeft,
      "Kafka also lacks older keys of %1. They are sent when no change waits."_L1},

@@ -43,6 +43,11 @@ public:
     const ClusterSecrets& secrets() const { return m_service->secrets(); }
     TokenIssuer tokens() const { return m_service->tokens(); }
     bool isStrict(const Key& key) const { return m_service->isStrict(key); }
+    void askForTurn(const Key& key, const std::function<void()>& begin) const
+    {
+        m_service->askForTurn(key, begin);
+    }
+    void endTurn(const Key& key) const { m_service->endTurn(key); }
     // True if each use of a key gets a line in the audit log.
     bool isAudited() const;
     int mostReplicas() const { return m_service->mostReplicas(); }

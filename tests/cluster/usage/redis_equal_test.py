@@ -17,6 +17,9 @@ SCRIPTS = [
     "redis.call('set', KEYS[1], 1.5e10) error('late')",
     "return {1.9, -2.9, true, false, 'a', {{}}, {ok='fine'}, redis.error_reply('MY fault'), nil, 7}",
     "return {redis.status_reply('x'), redis.sha1hex(KEYS[1]), string.format('%5.2f', #ARGV), ('a,b'):match('(.-),')}",
+    "return {('550e8400-e29b-41d4-a716-446655440000'):match('(%x+)-(%x+)-(%x+)-(%x+)-(%x+)')}",
+    "local s = (' a,b:1'):rep(9999) return {#s:match('^%s*(.-)%s*$'), #s:gsub('[^,]+', ''), s:find('%f[%d]%d', -9)}",
+    "local t = {} for x, y in ('f(a(b)) aa'):gmatch('(%a)(%b())') do t = {x, y} end return {t, ('xaa'):find('(.)%1')}",
     "return missing", "mine = 1", "return redis.call()", "return redis.call('get', {})",
 ]
 # A word in lower case is drawn.

@@ -2,6 +2,7 @@
 """What the Redis port promises beyond Redis's replies: atomicity across nodes, and limits."""
 
 import json
+import threading
 import unittest
 from concurrent.futures import ThreadPoolExecutor
 from urllib.parse import urlsplit
@@ -88,13 +89,52 @@ class RedisPort(Usage):
             self.assertIsNone(other("GET", "k"))
         for name in "os", "io", "require", "loadstring", "dofile", "debug":
             self.assertIn("nonexistent global", client("EVAL", f"return {name}", 0))
-        self.assertIn("too long", client("EVAL", "return ('a'):rep(9999):find('.*.*.*.*b')", 0))
+        for pattern in ".*.*.*.*b", "[a]-%a-a-b", "(a*)%1a*a*b", "a*a*a*%f[b]", "a?" * 60 + "b":
+            self.assertIn("too long", client("EVAL", "return ('a'):rep(9999):find(ARGV[1])", 0, pattern))
+        self.assertIn("cannot return", client("EVAL", "return {double=1.5}", 0))
         self.assertIn("at most", client("EVAL", " " * 70000, 0))
 
-    def test_other_keys_are_served_beside_a_script(self):
+    def test_a_slow_script_holds_neither_the_node_nor_other_scripts(self):
         client, other = self.clients(self.cluster("--replicas", 1, size=1) * 2)
-        client.send(*[["EVAL", "while true do end", 1, "k"]] * 5, ["SET", "k", "after"])
-        self.assertEqual([other("GET", "k") for _ in range(50)], [None] * 50)
+        client.send(*[["EVAL", "while true do end", 1, key] for key in "abcd"], ["SET", "d", "after"])
+        self.assertEqual([(other("EVAL", "return 1", 0), other("GET", "d")) for _ in range(20)], [(1, None)] * 20)
+        self.assertIn("more than a second", client.reply())
+
+    def test_no_node_starves_on_a_busy_key(self):
+        nodes = self.cluster("--strict", "s")
+        for key in "o", "s":
+            finished = threading.Event()
+
+            def repeat(client, *command):
+                while not finished.is_set():
+                    client(*command)
+
+            with ThreadPoolExecutor(6) as pool:
+                for client, command in zip(self.clients(nodes * 2), [("INCR", key), ("SET", key, 1)] * 3):
+                    pool.submit(repeat, client, *command)
+                slow = "for i = 1, 3e6 do end redis.call('incr', KEYS[1]) return 'done'"
+                try:
+                    self.assertEqual([client("EVAL", slow, 1, key) for client in self.clients(nodes * 2)], [b"done"] * 6)
+                finally:
+                    finished.set()
+
+    def test_watch_loses_no_update(self):
+        def add(client):
+            for _ in range(150):
+                while True:
+                    number = int(client.pipeline([["WATCH", "n"], ["GET", "n"]])[1] or 0)
+                    if client.pipeline([["MULTI"], ["SET", "n", number + 1], ["EXEC"]])[-1] != "*-1":
+                        break
+
+        clients = self.clients(self.cluster() * 2)
+        with ThreadPoolExecutor(6) as pool:
+            list(pool.map(add, clients))
+        self.assertEqual(clients[0]("GET", "n"), b"900")
+
+    def test_a_refusal_leaves_no_transaction_open_or_unguarded(self):
+        client = self.clients(self.cluster("--replicas", 1, size=1))[0]
+        self.assertIsNone(client.pipeline([["MULTI"], ["SET", "k", 1], ["EXEC", "x"], ["GET", "k"]])[-1])
+        self.assertEqual(client.pipeline([["WATCH"], ["MULTI"], ["SET", "k", 1], ["EXEC"]])[-1], "*-1")
 
 
 if __name__ == "__main__":

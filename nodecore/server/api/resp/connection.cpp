@@ -14,6 +14,7 @@ namespace ringmaster {
 namespace {
 
 constexpr qsizetype maxReplyBytes = 16 * 1024 * 1024; // that wait for an earlier command
+constexpr size_t maxRepliesBeforeScript = 16;         // each script holds a value and a reply of unknown size
 constexpr qsizetype maxTransactionBytes = 32 * 1024 * 1024;
 constexpr qsizetype bytesPerWord = 200;           // for the lists that hold a word, and its result
 constexpr qsizetype maxStrangerBytes = 16 * 1024; // of a command before AUTH
@@ -137,25 +138,25 @@ void RespConnection::handle(RespCommand received)
     const RespCommandSpec* spec = respCommand(name);
     const auto client = m_login.admit(spec ? spec->neededPermission() : Permission::Identified);
     if (!client)
-        return answerAtOnce(client.error());
+        return decline(spec, client.error());
     if (!spec)
-        return answerAtOnce({.message = whyUnknown(name)});
+        return decline(spec, {.message = whyUnknown(name)});
     if (!received.isWhole)
-        return answerAtOnce(
-            {.message =
-                 QStringLiteral("the command is larger than the %1 bytes that this node takes at once. "
-                                "Nothing was done.")
-                     .arg(m_server.options().maxCommandBytes)});
+        return decline(
+            spec, {.message =
+                       QStringLiteral("the command is larger than the %1 bytes that this node takes at once. "
+                                      "Nothing was done.")
+                           .arg(m_server.options().maxCommandBytes)});
     if (!spec->takes(received.words.size()))
-        return answerAtOnce({.message = QStringLiteral("wrong number of arguments for '%1' command")
-                                            .arg(QString::fromLatin1(spec->name))});
+        return decline(spec, {.message = QStringLiteral("wrong number of arguments for '%1' command")
+                                             .arg(QString::fromLatin1(spec->name))});
     Command command{spec, std::move(received.words), {}, 0, *client};
     command.keys = keysOf(*spec, command.words);
     // All keys or none, as in Redis.
     const ClientKeys keys = m_server.ports().keys.forClient(*client);
     for (const QByteArray& key : command.keys) {
         if (const auto refusal = keys.refusalOf(key, spec->isWrite ? UserRole::Writer : UserRole::Reader))
-            return answerAtOnce(respErrorOf(*refusal));
+            return decline(spec, respErrorOf(*refusal));
     }
     command.bytes = memoryOfWords(command.words);
     if (m_session.transaction.isOpen && !controlsTransaction(spec->name))
@@ -174,10 +175,10 @@ void RespConnection::queue(Command command)
 {
     RespTransaction& transaction = m_session.transaction;
     if (command.spec->apply == nullptr)
-        return answerAtOnce({.message = QStringLiteral("Command not allowed inside a transaction")});
+        return decline(command.spec, {.message = QStringLiteral("Command not allowed inside a transaction")});
     if (transaction.bytes + command.bytes > maxTransactionBytes)
-        return answerAtOnce(
-            {.message = QStringLiteral("the transaction is too large: use several smaller ones")});
+        return decline(command.spec,
+                       {.message = QStringLiteral("the transaction is too large: use several smaller ones")});
     transaction.bytes += command.bytes;
     transaction.steps.push_back({command.spec, std::move(command.words)});
     m_replies.emplace_back();
@@ -188,6 +189,8 @@ bool RespConnection::mayBegin(const Command& command) const
 {
     if (command.spec->runsAlone || m_isRunningAlone)
         return calls() == 0;
+    if (command.spec->isScript && m_replies.size() >= maxRepliesBeforeScript)
+        return false;
     return std::none_of(command.keys.begin(), command.keys.end(), [&](const QByteArray& key) {
         const auto use = m_keysInUse.constFind(key);
         return use != m_keysInUse.cend() && (use->isWritten || command.spec->isWrite);
@@ -197,9 +200,10 @@ bool RespConnection::mayBegin(const Command& command) const
 void RespConnection::begin(Command command)
 {
     if (!beginCall(command.bytes))
-        return answerAtOnce({QByteArrayLiteral("BUSY"),
-                             QStringLiteral("This node holds as much for its clients as it may. Nothing was "
-                                            "done. Try again, or ask another node.")});
+        return decline(command.spec,
+                       {QByteArrayLiteral("BUSY"),
+                        QStringLiteral("This node holds as much for its clients as it may. Nothing was "
+                                       "done. Try again, or ask another node.")});
     const quint64 number = m_firstReply + m_replies.size();
     m_replies.emplace_back();
     const auto running = std::make_shared<Command>(std::move(command));
@@ -254,9 +258,22 @@ void RespConnection::release(const Command& command)
     }
 }
 
+// The client may have sent its whole transaction already, and takes it for ended after EXEC or DISCARD.
+void RespConnection::decline(const RespCommandSpec* spec, const RespError& error)
+{
+    const auto is = [spec](QByteArrayView name) { return spec != nullptr && spec->name == name; };
+    RespTransaction& transaction = m_session.transaction;
+    if (is("exec") || is("discard"))
+        transaction = {};
+    else if (transaction.isOpen || (is("multi") && error.word == "BUSY"))
+        transaction.isOpen = transaction.isSpoiled = true;
+    else if (is("watch"))
+        transaction.watch = std::make_shared<RespTransaction::Watch>();
+    answerAtOnce(error);
+}
+
 void RespConnection::answerAtOnce(const RespError& error)
 {
-    m_session.transaction.isSpoiled = m_session.transaction.isOpen;
     RespWriter reply(m_session.version);
     writeError(reply, error);
     const quint64 number = m_firstReply + m_replies.size();

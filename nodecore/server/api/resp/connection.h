@@ -50,6 +50,7 @@ private:
     void finish(Command& command, quint64 number, QByteArray reply);
     void hold(Command& command);
     void release(const Command& command);
+    void decline(const RespCommandSpec* spec, const RespError& error);
     void answerAtOnce(const RespError& error);
     void answer(quint64 number, QByteArray reply);
 

@@ -17,7 +17,7 @@ void RespNotices::noteCrossSlot()
 {
     if (!std::exchange(m_hasCrossSlot, true) && m_warn)
         m_warn(
-            u"a transaction or script with several keys was refused. Some libraries hide that error. --redis-multi key-by-key runs such transactions, but not atomically"_s);
+            u"a transaction with several keys was refused. Some libraries hide that error. --redis-multi key-by-key runs such transactions, but not atomically"_s);
 }
 
 } // namespace ringmaster

@@ -57,11 +57,11 @@ QSet<QByteArray> keysOf(std::span<const RespStep> steps)
     return keys;
 }
 
-QByteArray refuseCrossSlot(RespShared& shared)
+QByteArray crossSlotReply(const QByteArray& advice)
 {
-    shared.notices.noteCrossSlot();
-    return QByteArrayLiteral("-CROSSSLOT Keys in request don't hash to the same slot: Ringmaster is atomic "
-                             "on one key. Nothing was done\r\n");
+    return "-CROSSSLOT Keys in request don't hash to the same slot: Ringmaster is atomic on one key, "
+           "whatever its {tag}. Nothing was done" +
+           advice + "\r\n";
 }
 
 void runSteps(const RespCall& call, std::vector<RespStep> steps, std::optional<RespTransaction::Watch> watch,
@@ -69,6 +69,7 @@ void runSteps(const RespCall& call, std::vector<RespStep> steps, std::optional<R
 {
     CellUpdate update{.keys = call.ports.keys,
                       .key = {},
+                      .connection = call.session.id,
                       .isLong = steps.size() > mostStepsInline,
                       .function = {},
                       .done = {}};
@@ -102,7 +103,7 @@ void answerOnCell(RespCall call)
 {
     std::vector<RespStep> steps{{respCommand(call.words.front()), std::move(call.words)}};
     if (keysOf(steps).size() > 1)
-        return call.done(refuseCrossSlot(*call.shared));
+        return call.done(crossSlotReply());
     runSteps(call, std::move(steps), {}, [done = call.done](const Result<StepReplies>& replies) {
         done(replies ? replies->value_or(QByteArrayList()).join() : errorReply(replies.error()));
     });

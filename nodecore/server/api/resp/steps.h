@@ -18,7 +18,7 @@ void applyStep(Cell& cell, const RespStep& step, RespWriter& to);
 
 QSet<QByteArray> keysOf(std::span<const RespStep> steps);
 // The reply to a command that would have to be atomic on several keys.
-QByteArray refuseCrossSlot(RespShared& shared);
+QByteArray crossSlotReply(const QByteArray& advice = {});
 
 // One for each step; nothing if a watched key has changed.
 using StepReplies = std::optional<QByteArrayList>;

@@ -4,6 +4,9 @@
 #include "nodecore/server/api/resp/steps.h"
 #include "nodecore/server/api/side_by_side.h"
 
+#include <QPointer>
+#include <QTimer>
+
 #include <algorithm>
 #include <functional>
 #include <memory>
@@ -33,6 +36,33 @@ void answerDiscard(RespCall call)
     call.done(okReply());
 }
 
+// The client's next GET may miss a write that is still spreading, and EXEC would then replace it unseen. So
+// WATCH waits for a version that no later read falls behind.
+struct WatchRead {
+    ClientKeys keys;
+    Key key;
+    std::shared_ptr<RespTransaction::Watch> watch;
+    QPointer<QObject> port;
+    std::function<void(QByteArray)> done;
+    QDeadlineTimer deadline{defaultRequestTimeout};
+
+    void operator()() const
+    {
+        keys.get({.key = key, .options = {}, .asksAll = true},
+                 [*this](const RequestResult<GetResponse>& read) {
+                     if (!read)
+                         return done(errorReply(read.error().error));
+                     if (!read->isSettled && port && !deadline.hasExpired())
+                         return QTimer::singleShot(1, port.data(), *this);
+                     if (!read->isSettled)
+                         return done(errorReply(
+                             {ErrorCode::DeadlinePassed, u"The replicas of this key keep differing."_s}));
+                     watch->dots = Cell::of({}, read->siblings, 0).dots;
+                     done(okReply());
+                 });
+    }
+};
+
 // A client may have sent its transaction already. After a WATCH that fails, EXEC therefore does nothing.
 void answerWatch(RespCall call)
 {
@@ -47,17 +77,12 @@ void answerWatch(RespCall call)
     if (!std::ranges::all_of(std::span(call.words).subspan(1),
                              [&watch](const QByteArray& key) { return key == watch->key; })) {
         watch->dots.reset();
-        return call.done(refuseCrossSlot(*call.shared));
+        return call.done(crossSlotReply());
     }
     const Result<Key> key = Key::fromBytes(watch->key);
     if (!key || !isFirst)
         return call.done(key ? okReply() : errorReply(key.error()));
-    call.ports.keys.get({*key, {}},
-                        [watch, done = std::move(call.done)](const RequestResult<GetResponse>& read) {
-                            if (read)
-                                watch->dots = Cell::of({}, read->siblings, 0).dots;
-                            done(read ? okReply() : errorReply(read.error().error));
-                        });
+    WatchRead{call.ports.keys, *key, watch, &call.shared->updates, std::move(call.done)}();
 }
 
 void answerUnwatch(RespCall call)
@@ -163,11 +188,17 @@ void answerExec(RespCall call)
     if (transaction.isSpoiled)
         return call.done("-EXECABORT Transaction discarded because of previous errors.\r\n");
     const auto watch = transaction.watch ? std::optional(*transaction.watch) : std::nullopt;
+    if (watch && !watch->dots)
+        return call.done(execReply({}, call.session.version));
     QSet<QByteArray> keys = keysOf(transaction.steps);
     if (watch)
         keys.insert(watch->key);
-    if (keys.size() > 1 && (watch || !call.shared->splitsTransactions))
-        return call.done(refuseCrossSlot(*call.shared));
+    if (keys.size() > 1 && watch)
+        return call.done(crossSlotReply());
+    if (keys.size() > 1 && !call.shared->splitsTransactions) {
+        call.shared->notices.noteCrossSlot();
+        return call.done(crossSlotReply(". See ringnode --redis-multi"));
+    }
     if (keys.size() > 1)
         return std::make_shared<KeyByKey>(call, std::move(transaction.steps))->run();
     runSteps(call, std::move(transaction.steps), watch,

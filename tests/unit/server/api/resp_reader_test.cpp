@@ -102,7 +102,7 @@ private Q_SLOTS:
         QCOMPARE(keysOf(*respCommand("set"), words), (std::vector<QByteArray>{"a"}));
         QCOMPARE(keysOf(*respCommand("del"), words), (std::vector<QByteArray>{"a", "1", "b", "2"}));
         QCOMPARE(keysOf(*respCommand("ping"), words), std::vector<QByteArray>());
-        QVERIFY(!respCommand("flushall"));
+        QVERIFY(!respCommand("shutdown"));
     }
 
     void patternsMatchAsInRedis_data()

@@ -37,7 +37,7 @@ Cell Cell::of(QByteArray key, const SiblingSet& siblings, qsizetype maxBytes)
 bool Cell::fits(qint64 bytes, RespWriter& to) const
 {
     if (bytes > maxBytes)
-        to.error("ERR string exceeds maximum allowed size (proto-max-bulk-len)");
+        to.error("ERR string exceeds maximum allowed size (--max-value-bytes)");
     return bytes <= maxBytes;
 }
 
@@ -91,8 +91,12 @@ std::optional<Cell::Expiry> expiryIn(const RespWords& words, size_t at, TimeKind
         return std::nullopt;
     qint64 ms = 0;
     if ((kind.mustBePositive && *count <= 0) || qMulOverflow(*count, kind.unitMs, &ms) ||
-        qAddOverflow(ms, kind.isAbsolute ? 0 : nowMs, &ms) || ms > nowMs + Ttl(maxTtl).count()) {
+        qAddOverflow(ms, kind.isAbsolute ? 0 : nowMs, &ms)) {
         to.error("ERR invalid expire time in '" + words[0].toLower() + "' command");
+        return std::nullopt;
+    }
+    if (ms > nowMs + Ttl(maxTtl).count()) {
+        to.error("ERR invalid expire time: a TTL is at most 3650 days");
         return std::nullopt;
     }
     return Cell::Expiry{ms, !kind.isAbsolute};

@@ -79,30 +79,49 @@ void CellUpdates::compute(const RoundPtr& round, const SiblingSet& siblings)
     const std::optional<Key> key = round->key;
     round->cell = Cell::of(key ? key->bytes() : QByteArray(), siblings, m_maxValueBytes);
     round->results.clear();
-    const auto apply = [](Round& work) {
-        QElapsedTimer clock;
-        clock.start();
-        for (const CellUpdate& update : work.updates) {
-            Result<void>& result = work.results.emplace_back();
-            if (update.deadline.hasExpired())
-                result = failure(
-                    ErrorCode::DeadlinePassed,
-                    u"Other commands or scripts were in the way for too long. Nothing was written."_s);
-            else
-                update.function(work.cell);
-            if (clock.hasExpired(roundMs))
-                break;
-        }
-    };
-    if (std::ranges::none_of(round->updates, &CellUpdate::isLong)) {
+    const auto slow = std::ranges::find_if(round->updates, &CellUpdate::isLong);
+    if (slow == round->updates.end()) {
         apply(*round);
         return write(round);
     }
-    // The round's callbacks belong to this thread, so the other one must not hold the last reference.
-    m_scriptThreads.start([this, apply, held = round]() mutable {
-        apply(*held);
-        QMetaObject::invokeMethod(
-            this, [this, back = std::move(held)] { write(back); }, Qt::QueuedConnection);
+    std::deque<RoundPtr>& rounds = m_longRounds[slow->connection];
+    rounds.push_back(round);
+    if (rounds.size() == 1)
+        applyOnThread(slow->connection);
+}
+
+void CellUpdates::apply(Round& round)
+{
+    QElapsedTimer clock;
+    clock.start();
+    for (const CellUpdate& update : round.updates) {
+        Result<void>& result = round.results.emplace_back();
+        if (update.deadline.hasExpired())
+            result =
+                failure(ErrorCode::DeadlinePassed,
+                        u"Other commands or scripts were in the way for too long. Nothing was written."_s);
+        else
+            update.function(round.cell);
+        if (clock.hasExpired(roundMs))
+            break;
+    }
+}
+
+void CellUpdates::applyOnThread(quint64 connection)
+{
+    const auto applied = [this, connection] {
+        std::deque<RoundPtr>& rounds = m_longRounds[connection];
+        const RoundPtr round = std::move(rounds.front());
+        rounds.pop_front();
+        if (rounds.empty())
+            m_longRounds.remove(connection);
+        else
+            applyOnThread(connection);
+        write(round);
+    };
+    m_scriptThreads.start([this, applied, round = m_longRounds[connection].front().get()] {
+        apply(*round);
+        QMetaObject::invokeMethod(this, applied, Qt::QueuedConnection);
     });
 }
 
@@ -140,12 +159,22 @@ void CellUpdates::write(const RoundPtr& round)
         if (written)
             return self->finish(round);
         if (const std::optional<SiblingSet> present = written.error().present)
-            QMetaObject::invokeMethod(
-                self, [self, round, siblings = *present] { self->compute(round, siblings); },
-                Qt::QueuedConnection);
+            self->repeat(round, *present);
         else
             self->fail(round, written.error().error);
     });
+}
+
+void CellUpdates::repeat(const RoundPtr& round, const SiblingSet& present)
+{
+    const std::optional<Key> key = round->key;
+    if (key && !std::exchange(round->hasTurn, true))
+        return round->updates.front().keys.askForTurn(*key, [self = QPointer(this), round] {
+            if (self)
+                self->read(round);
+        });
+    QMetaObject::invokeMethod(
+        this, [this, round, present] { compute(round, present); }, Qt::QueuedConnection);
 }
 
 void CellUpdates::fail(const RoundPtr& round, const Error& why)
@@ -157,6 +186,8 @@ void CellUpdates::fail(const RoundPtr& round, const Error& why)
 void CellUpdates::finish(const RoundPtr& round)
 {
     if (const std::optional<Key> key = round->key; key && round->isQueued) {
+        if (round->hasTurn)
+            round->updates.front().keys.endTurn(*key);
         if (m_waiting[*key].empty())
             m_waiting.remove(*key);
         else

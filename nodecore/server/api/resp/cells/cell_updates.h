@@ -27,6 +27,7 @@ struct CellUpdate {
     ClientKeys keys; // of the client
     std::optional<Key> key;
     bool isWrite = false;
+    quint64 connection = 0;
     bool isLong = false;                 // must not hold the engine's thread
     std::function<void(Cell&)> function; // only its last run counts
     std::function<void(Result<void>)> done;
@@ -46,6 +47,7 @@ private:
         std::optional<Key> key;
         std::vector<CellUpdate> updates;
         bool isQueued = false; // the key's other writes wait for it
+        bool hasTurn = false;
         SiblingSet read = {};
         Cell cell = {};
         std::vector<Result<void>> results = {};
@@ -55,13 +57,18 @@ private:
     void beginNext(const Key& key);
     void read(const RoundPtr& round);
     void compute(const RoundPtr& round, const SiblingSet& siblings);
+    static void apply(Round& round);
+    void applyOnThread(quint64 connection);
     void write(const RoundPtr& round);
+    void repeat(const RoundPtr& round, const SiblingSet& present);
     void fail(const RoundPtr& round, const Error& why);
     void finish(const RoundPtr& round);
 
     qsizetype m_maxValueBytes;
     RespNotices& m_notices;
     QHash<Key, std::deque<CellUpdate>> m_waiting; // has an entry for each key with a running write
+    // Each connection uses one thread at a time, for the first of its rounds.
+    QHash<quint64, std::deque<RoundPtr>> m_longRounds;
     QThreadPool m_scriptThreads;
 };
 

@@ -1,9 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/server/api/resp/scripts/lua_sandbox.h"
 
+#include "nodecore/server/api/resp/scripts/pattern_cost.h"
+
 #include <algorithm>
+#include <array>
 #include <cmath>
 #include <cstdlib>
+#include <numeric>
 
 namespace ringmaster {
 
@@ -17,33 +21,20 @@ int callGuarded(lua_State* lua)
     return lua_tocfunction(lua, lua_upvalueindex(1))(lua);
 }
 
-// The matcher may try every way to divide the text among the pattern's repetitions.
-double worstSteps(QByteArrayView pattern, qsizetype textBytes, bool isAnchored)
+// Asks Lua's own gsub, which is the guard's second upvalue.
+ByteSet membersOfClass(lua_State* lua, QByteArrayView name)
 {
-    int repetitions = isAnchored ? 0 : 1;
-    auto steps = static_cast<double>(pattern.size());
-    for (qsizetype i = 0; i < pattern.size(); ++i) {
-        const char c = pattern[i];
-        const char next = i + 1 < pattern.size() ? pattern[i + 1] : '\0';
-        if (c == '%' && next == 'b') {
-            ++repetitions;
-            i += 3;
-        } else if (c == '%') {
-            repetitions += next >= '1' && next <= '9' ? 1 : 0;
-            ++i;
-        } else if (c == '[') {
-            i += next == '^' ? 2 : 1;
-            do
-                i += i < pattern.size() && pattern[i] == '%' ? 2 : 1;
-            while (i < pattern.size() && pattern[i] != ']');
-        } else {
-            repetitions += c == '*' || c == '+' || c == '-' ? 1 : 0;
-            steps *= c == '?' ? 2 : 1;
-        }
-    }
-    for (int i = 1; i <= repetitions; ++i)
-        steps *= static_cast<double>(textBytes + i) / i;
-    return steps;
+    std::array<quint8, ByteSet().size()> all{};
+    std::iota(all.begin(), all.end(), 0);
+    lua_pushvalue(lua, lua_upvalueindex(2));
+    for (const QByteArrayView argument : {QByteArrayView(all), name, QByteArrayView()})
+        pushBytes(lua, argument);
+    lua_call(lua, 3, 1);
+    ByteSet others;
+    for (const char byte : luaBytes(lua, -1))
+        others.set(static_cast<quint8>(byte));
+    lua_pop(lua, 1);
+    return ~others;
 }
 
 enum class Search { Find, Match, All, Replace };
@@ -52,16 +43,20 @@ template <Search Kind>
 int guardPattern(lua_State* lua)
 {
     constexpr qsizetype longestPattern = 256;
-    constexpr double mostSteps = 1e9;
-    const qsizetype text = luaBytes(lua, 1).size();
+    constexpr qint64 mostSteps = 10'000'000;
+    constexpr qint64 mostBytesCompared = 1'000'000'000;
+    constexpr bool findsAll = Kind == Search::All || Kind == Search::Replace;
+    QByteArrayView text = luaBytes(lua, 1);
     const QByteArrayView pattern = luaBytes(lua, 2);
+    const qsizetype first = findsAll ? 1 : luaL_optinteger(lua, 3, 1);
+    text = text.sliced(std::clamp<qsizetype>(first < 0 ? text.size() + first : first - 1, 0, text.size()));
     const bool isPlain = Kind == Search::Find && lua_toboolean(lua, 4) != 0;
-    double steps = isPlain ? static_cast<double>(text * pattern.size())
-                           : worstSteps(pattern.first(std::min(pattern.size(), longestPattern)), text,
-                                        Kind != Search::All && pattern.startsWith('^'));
-    if (Kind == Search::Replace)
-        steps += static_cast<double>(text * luaBytes(lua, 3).size());
-    if (steps > mostSteps || (!isPlain && pattern.size() > longestPattern))
+    const bool isAnchored = Kind != Search::All && pattern.startsWith('^');
+    const PatternSearch search{text, pattern.sliced(isAnchored ? 1 : 0), isAnchored, findsAll,
+                               [lua](QByteArrayView name) { return membersOfClass(lua, name); }};
+    const qsizetype repeated = pattern.size() + (Kind == Search::Replace ? luaBytes(lua, 3).size() : 0);
+    if (text.size() * repeated > mostBytesCompared ||
+        (!isPlain && (pattern.size() > longestPattern || !endsWithin(mostSteps, search))))
         return luaL_error(lua, "this pattern could take too long on a string of this length");
     return callGuarded(lua);
 }
@@ -119,10 +114,13 @@ void openLibraries(lua_State* lua)
         {"table", "sort", guardSort},
         {"_G", "unpack", guardNumbers<2, 3>},
     };
+    lua_getglobal(lua, "string");
+    lua_getfield(lua, -1, "gsub");
     for (const auto& [library, name, check] : guards) {
         lua_getglobal(lua, library);
         lua_getfield(lua, -1, name);
-        lua_pushcclosure(lua, check, 1);
+        lua_pushvalue(lua, -3);
+        lua_pushcclosure(lua, check, 2);
         lua_setfield(lua, -2, name);
         lua_pop(lua, 1);
     }

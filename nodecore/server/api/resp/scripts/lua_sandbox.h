@@ -28,6 +28,7 @@ public:
     bool run(const std::function<void(lua_State*)>& work);
     // Even if the script has caught the error.
     bool hasExceededLimit() const { return m_hasExceededLimit; }
+    bool isOverdue() const { return m_deadline.hasExpired(); }
 
     // Pushes the function, or the error's text. Never takes bytecode.
     static bool load(lua_State* lua, const QByteArray& source);

@@ -95,6 +95,14 @@ void writeResult(lua_State* lua, RespWriter& to, int depth)
     default:
         return lua_isboolean(lua, -1) && lua_toboolean(lua, -1) != 0 ? to.number(1) : to.null();
     }
+    for (const char* type : {"double", "map", "set", "big_number", "verbatim_string"}) {
+        lua_pushstring(lua, type);
+        lua_rawget(lua, -2);
+        const bool isOfType = !lua_isnil(lua, -1);
+        lua_pop(lua, 1);
+        if (isOfType)
+            return to.error("ERR a script cannot return a " + QByteArray(type) + " here");
+    }
     int count = 0;
     for (lua_rawgeti(lua, -1, 1); !lua_isnil(lua, -1); lua_rawgeti(lua, -1, ++count + 1))
         lua_pop(lua, 1);
@@ -260,8 +268,13 @@ QByteArray compile(lua_State* lua, const QByteArray& source)
     return "ERR Error compiling script (new function): " + luaBytes(lua, -1).toByteArray();
 }
 
-constexpr QByteArrayView beyondLimits = "ERR the script needs more than a second or 32 MiB, or its reply is "
-                                        "nested too deeply. It has written nothing";
+QByteArray limitError(const LuaSandbox& sandbox)
+{
+    const QByteArray what = sandbox.isOverdue()          ? " needs more than a second"
+                            : sandbox.hasExceededLimit() ? " needs more than 32 MiB"
+                                                         : "'s reply is too large, or nested too deeply";
+    return "ERR the script" + what + ". It has written nothing";
+}
 
 } // namespace
 
@@ -282,16 +295,17 @@ void runScript(const ScriptCall& call, Cell& cell, RespWriter& to)
                     ", on @user_script:" + QByteArray::number(script.failedLine) + '.');
     });
     if (!hasEnded || sandbox.hasExceededLimit())
-        return to.error(beyondLimits.toByteArray());
+        return to.error(limitError(sandbox));
     cell = std::move(script.cell);
     to.raw(reply.take());
 }
 
 QByteArray compileError(const QByteArray& source)
 {
-    QByteArray error = beyondLimits.toByteArray();
-    LuaSandbox().run([&](lua_State* lua) { error = compile(lua, source); });
-    return error;
+    QByteArray error;
+    LuaSandbox sandbox;
+    const bool hasEnded = sandbox.run([&](lua_State* lua) { error = compile(lua, source); });
+    return hasEnded ? error : limitError(sandbox);
 }
 
 QByteArray sha1Hex(QByteArrayView bytes)

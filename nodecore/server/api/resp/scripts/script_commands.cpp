@@ -53,6 +53,7 @@ void loadScript(const RespCall& call)
     const QByteArray source = call.words[2];
     call.shared->updates.run({.keys = call.ports.keys,
                               .key = {},
+                              .connection = call.session.id,
                               .isLong = true,
                               .function = [problem, source](Cell&) { *problem = compileError(source); },
                               .done =
