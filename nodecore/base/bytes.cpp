@@ -8,30 +8,7 @@
 
 namespace ringmaster {
 
-namespace {
-
-template <class T>
-T fromBigEndian(QByteArrayView from)
-{
-    return from.isEmpty() ? T{0} : qFromBigEndian<T>(from.data());
-}
-
-} // namespace
-
-void ByteWriter::u16(quint16 value)
-{
-    qToBigEndian(value, extend(sizeof(value)));
-}
-void ByteWriter::u32(quint32 value)
-{
-    qToBigEndian(value, extend(sizeof(value)));
-}
-void ByteWriter::u64(quint64 value)
-{
-    qToBigEndian(value, extend(sizeof(value)));
-}
-
-void ByteWriter::varint(quint64 value)
+void ByteWriter::longVarint(quint64 value)
 {
     char* next = extend((std::bit_width(value | 1) + 6) / 7);
     for (; value >= 0x80; value >>= 7)
@@ -68,37 +45,7 @@ void ByteWriter::grow(qsizetype count)
     m_buffer.resize(m_buffer.capacity());
 }
 
-QByteArrayView ByteReader::take(qsizetype n)
-{
-    if (m_failed || n > m_rest.size()) {
-        m_failed = true;
-        return {};
-    }
-    const QByteArrayView taken = m_rest.first(n);
-    m_rest = m_rest.sliced(n);
-    return taken;
-}
-
-quint8 ByteReader::u8()
-{
-    const QByteArrayView one = take(1);
-    return one.isEmpty() ? quint8{0} : static_cast<quint8>(one[0]);
-}
-
-quint16 ByteReader::u16()
-{
-    return fromBigEndian<quint16>(take(2));
-}
-quint32 ByteReader::u32()
-{
-    return fromBigEndian<quint32>(take(4));
-}
-quint64 ByteReader::u64()
-{
-    return fromBigEndian<quint64>(take(8));
-}
-
-quint64 ByteReader::varint()
+quint64 ByteReader::longVarint()
 {
     quint64 value = 0;
     const char* next = m_rest.begin();
@@ -148,6 +95,8 @@ QByteArray ByteReader::bytes(qsizetype maxBytes)
 QString ByteReader::text(qsizetype maxBytes)
 {
     const QByteArrayView raw = view(maxBytes);
+    if (raw.isEmpty())
+        return {};
     // Keep a leading byte order mark. If it were dropped, two different texts would have the same value.
     QStringDecoder decoder(QStringDecoder::Utf8,
                            QStringDecoder::Flag::Stateless | QStringDecoder::Flag::ConvertInitialBom);

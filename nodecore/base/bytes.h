@@ -9,6 +9,7 @@
 #include <QByteArray>
 #include <QByteArrayView>
 #include <QString>
+#include <QtEndian>
 
 #include <algorithm>
 #include <utility>
@@ -23,11 +24,11 @@ public:
     {}
 
     void u8(quint8 value) { *extend(1) = static_cast<char>(value); }
-    void u16(quint16 value);
-    void u32(quint32 value);
-    void u64(quint64 value);
+    void u16(quint16 value) { qToBigEndian(value, extend(sizeof(value))); }
+    void u32(quint32 value) { qToBigEndian(value, extend(sizeof(value))); }
+    void u64(quint64 value) { qToBigEndian(value, extend(sizeof(value))); }
     // Unsigned LEB128: 1 byte for values below 128, at most 10 bytes.
-    void varint(quint64 value);
+    void varint(quint64 value) { value < 0x80 ? u8(static_cast<quint8>(value)) : longVarint(value); }
     // Writes the length as a varint, then the bytes.
     void bytes(QByteArrayView value);
     // Writes only the bytes. They must not be a part of result().
@@ -51,6 +52,7 @@ private:
         return m_buffer.data() + std::exchange(m_size, m_size + count);
     }
     void grow(qsizetype count);
+    void longVarint(quint64 value);
 
     QByteArray m_buffer; // the first m_size bytes are written
     qsizetype m_size = 0;
@@ -63,13 +65,13 @@ public:
         : m_rest(bytes)
     {}
 
-    quint8 u8();
-    quint16 u16();
-    quint32 u32();
-    quint64 u64();
+    quint8 u8() { return fixed<quint8>(); }
+    quint16 u16() { return fixed<quint16>(); }
+    quint32 u32() { return fixed<quint32>(); }
+    quint64 u64() { return fixed<quint64>(); }
     // Refuses values above 64 bits, and encodings that are longer than necessary, so that equal values have
     // equal bytes.
-    quint64 varint();
+    quint64 varint() { return !m_rest.isEmpty() && (m_rest.front() & 0x80) == 0 ? u8() : longVarint(); }
     // Reads a varint that counts elements of at least minBytesEach bytes. Fails if the remaining bytes cannot
     // contain that many, so the caller may reserve memory for them.
     quint64 count(qsizetype minBytesEach, quint64 most);
@@ -85,7 +87,23 @@ public:
     bool finished() const { return !m_failed && m_rest.isEmpty(); }
 
 private:
-    QByteArrayView take(qsizetype n);
+    QByteArrayView take(qsizetype n)
+    {
+        if (m_failed || n > m_rest.size()) {
+            m_failed = true;
+            return {};
+        }
+        const QByteArrayView taken = m_rest.first(n);
+        m_rest = m_rest.sliced(n);
+        return taken;
+    }
+    template <class T>
+    T fixed()
+    {
+        const QByteArrayView taken = take(sizeof(T));
+        return taken.isEmpty() ? T{0} : qFromBigEndian<T>(taken.data());
+    }
+    quint64 longVarint();
 
     QByteArrayView m_rest;
     bool m_failed = false;

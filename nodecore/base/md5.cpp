@@ -5,6 +5,8 @@
 #include <QVarLengthArray>
 #include <QtEndian>
 
+#include <algorithm>
+
 namespace ringmaster {
 
 namespace {
@@ -17,7 +19,7 @@ QByteArrayView digestOf(QByteArrayView bytes)
     // One request asks for the position of its key several times in a row.
     constexpr qsizetype longestRemembered = 256;
     thread_local QVarLengthArray<char, longestRemembered> hashed;
-    if (bytes.isEmpty() || bytes != QByteArrayView(hashed.data(), hashed.size())) {
+    if (bytes.isEmpty() || !std::equal(bytes.begin(), bytes.end(), hashed.cbegin(), hashed.cend())) {
         hash.reset();
         hash.addData(bytes);
         hashed.clear();

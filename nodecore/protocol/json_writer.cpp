@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/protocol/json_writer.h"
 
+#include <QtEndian>
+
 #include <array>
 #include <charconv>
 #include <cmath>
@@ -42,19 +44,35 @@ bool arePlain(const char* bytes)
     return (hasLess(word, 0x20) | hasLess(word ^ ones * '"', 1) | hasLess(word ^ ones * '\\', 1)) == 0;
 }
 
+bool isPlainAscii(char16_t unit)
+{
+    return unit < 0x80 && escapes[unit] == 0;
+}
+
+// Such a text needs neither a check of its encoding nor escapes.
+bool isPlainAscii(QByteArrayView text)
+{
+    for (; text.size() >= 8; text = text.sliced(8)) {
+        if (!arePlain(text.data()) || (qFromUnaligned<quint64>(text.data()) & 0x8080808080808080) != 0)
+            return false;
+    }
+    return std::ranges::all_of(text, [](char byte) { return isPlainAscii(static_cast<uchar>(byte)); });
+}
+
 } // namespace
 
 void JsonWriter::grow(qsizetype atLeast)
 {
     m_buffer.resize(std::max(2 * m_buffer.size(), m_size + atLeast));
+    m_bytes = m_buffer.data();
 }
 
-void JsonWriter::separate()
+inline void JsonWriter::separate()
 {
     if (m_size == 0)
         return;
     // Strings end with a quote, so these characters can only be JSON syntax.
-    const char last = std::as_const(m_buffer)[m_size - 1];
+    const char last = m_bytes[m_size - 1];
     if (last != '{' && last != '[' && last != ':')
         append(',');
 }
@@ -68,9 +86,7 @@ void JsonWriter::open(char bracket)
 void JsonWriter::name(QByteArrayView plain)
 {
     separate();
-    if (plain.size() + 3 > m_buffer.size() - m_size)
-        grow(plain.size() + 3);
-    char* at = m_buffer.data() + std::exchange(m_size, m_size + plain.size() + 3);
+    char* at = extend(plain.size() + 3);
     *at++ = '"';
     at = std::copy(plain.begin(), plain.end(), at);
     *at++ = '"';
@@ -104,9 +120,27 @@ void JsonWriter::quote(QByteArrayView validUtf8)
     append('"');
 }
 
+char* JsonWriter::quoted(qsizetype size)
+{
+    separate();
+    char* const at = extend(size + 2);
+    at[0] = at[size + 1] = '"';
+    return at + 1;
+}
+
+void JsonWriter::utf16Text(const QString& value)
+{
+    if (std::ranges::all_of(value, [](QChar unit) { return isPlainAscii(unit.unicode()); }))
+        std::ranges::transform(value, quoted(value.size()), [](QChar unit) { return unit.toLatin1(); });
+    else
+        text(QByteArrayView(value.toUtf8()));
+}
+
 void JsonWriter::text(QByteArrayView utf8)
 {
-    if (utf8.isValidUtf8())
+    if (isPlainAscii(utf8))
+        std::copy(utf8.begin(), utf8.end(), quoted(utf8.size()));
+    else if (utf8.isValidUtf8())
         quote(utf8);
     else
         quote(QString::fromUtf8(utf8).toUtf8());
@@ -115,9 +149,9 @@ void JsonWriter::text(QByteArrayView utf8)
 template <class Number>
 void JsonWriter::appendNumber(Number value)
 {
-    char digits[24];
-    const auto written = std::to_chars(digits, digits + sizeof(digits), value);
-    append({digits, written.ptr - digits});
+    constexpr qsizetype mostDigits = 20;
+    char* const at = extend(mostDigits);
+    m_size = std::to_chars(at, at + mostDigits, value).ptr - m_bytes;
 }
 
 void JsonWriter::integer(qint64 value)
@@ -171,10 +205,9 @@ void JsonWriter::null()
 
 void JsonWriter::appendHex(quint64 value)
 {
-    char digits[16];
+    char* const digits = extend(16);
     for (int i = 15; i >= 0; --i, value >>= 4)
         digits[i] = hexDigits[value & 15];
-    append({digits, 16});
 }
 
 void JsonWriter::hex(quint64 value)
@@ -203,6 +236,11 @@ void JsonWriter::hexName(quint64 value)
 
 void JsonWriter::bytesField(QByteArrayView plainName, QByteArrayView value)
 {
+    if (isPlainAscii(value)) {
+        name(plainName);
+        std::copy(value.begin(), value.end(), quoted(value.size()));
+        return;
+    }
     if (value.isValidUtf8()) {
         name(plainName);
         quote(value);

@@ -21,6 +21,8 @@ public:
     explicit JsonWriter(qsizetype sizeHint = 512)
         : m_buffer(sizeHint, Qt::Uninitialized)
     {}
+    JsonWriter(JsonWriter&&) = default;
+    JsonWriter& operator=(JsonWriter&&) = default;
 
     void beginObject() { open('{'); }
     void endObject() { append('}'); }
@@ -34,7 +36,7 @@ public:
     void text(QByteArrayView utf8);
     template <class Text>
     requires std::same_as<Text, QString>
-    void text(const Text& value) { text(QByteArrayView(value.toUtf8())); }
+    void text(const Text& value) { utf16Text(value); }
     void integer(qint64 value);
     void count(quint64 value);
     // Writes up to three decimals. Infinity and NaN become 0.
@@ -70,24 +72,28 @@ public:
 
 private:
     // QByteArray::append() would add a call and several checks for each of the many small pieces.
-    void append(QByteArrayView bytes)
+    char* extend(qsizetype count)
     {
-        if (bytes.size() > m_buffer.size() - m_size)
-            grow(bytes.size());
-        std::copy(bytes.begin(), bytes.end(), m_buffer.data() + m_size);
-        m_size += bytes.size();
+        if (count > m_buffer.size() - m_size)
+            grow(count);
+        return m_bytes + std::exchange(m_size, m_size + count);
     }
-    void append(char byte) { append(QByteArrayView(&byte, 1)); }
+    void append(QByteArrayView bytes) { std::copy(bytes.begin(), bytes.end(), extend(bytes.size())); }
+    void append(char byte) { *extend(1) = byte; }
     void grow(qsizetype atLeast);
 
     void separate();
     void open(char bracket);
     void quote(QByteArrayView validUtf8);
+    // Writes the quotes, and returns the place between them.
+    char* quoted(qsizetype size);
+    void utf16Text(const QString& value);
     void appendHex(quint64 value);
     template <class Number>
     void appendNumber(Number value);
 
     QByteArray m_buffer; // the first m_size bytes are the text
+    char* m_bytes = m_buffer.data();
     qsizetype m_size = 0;
 };
 

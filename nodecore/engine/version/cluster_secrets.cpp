@@ -15,7 +15,9 @@ namespace {
 
 QByteArray sealOf(const Hmac& mac, QByteArrayView bytes)
 {
-    return mac.of(bytes).first(ClusterSecrets::sealBytes);
+    QByteArray seal = mac.of(bytes);
+    seal.truncate(ClusterSecrets::sealBytes);
+    return seal;
 }
 
 bool equalInConstantTime(QByteArrayView a, QByteArrayView b)

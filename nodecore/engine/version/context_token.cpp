@@ -33,9 +33,9 @@ constexpr quint64 mostSeconds = std::numeric_limits<qint64>::max() / 1000;
 
 constexpr auto base64Url = QByteArray::Base64UrlEncoding | QByteArray::OmitTrailingEquals;
 
-QByteArray fingerprintOf(const Key& key)
+quint32 fingerprintOf(const Key& key)
 {
-    return md5(key.bytes()).first(fingerprintBytes);
+    return static_cast<quint32>(md5Start(key.bytes()) >> 32);
 }
 
 QByteArray sealedBytes(const Key& key, QByteArrayView body)
@@ -93,7 +93,7 @@ Result<QByteArray> openedBody(const QByteArray& bytes, const Key& key, const Clu
                          u"contexts.");
     if (format < plainFormat || bytes.size() < leastBytes)
         return malformed(u"The context is not one of ours, or was cut short.");
-    if (bytes.sliced(1, fingerprintBytes) != fingerprintOf(key))
+    if (ByteReader(bytes.sliced(1, fingerprintBytes)).u32() != fingerprintOf(key))
         return malformed(u"The context was read from another key.");
     const QByteArray body = bytes.chopped(ClusterSecrets::sealBytes);
     ByteReader name(QByteArrayView(body).sliced(1 + fingerprintBytes));
@@ -118,7 +118,7 @@ QByteArray encodeContextToken(const VersionVector& context, const Key& key, cons
         return {};
     ByteWriter to(64 + 16 * static_cast<qsizetype>(context.entries().size()));
     to.u8(expiry ? expiringFormat : plainFormat);
-    to.raw(fingerprintOf(key));
+    to.u32(fingerprintOf(key));
     to.u32(secrets.sealingName());
     to.varint(context.entries().size());
     for (const VersionVector::Entry& entry : context.entries()) {

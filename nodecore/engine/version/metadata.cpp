@@ -31,6 +31,8 @@ bool walkFields(QByteArrayView block, OnField onField)
 
 std::optional<QByteArrayView> metadataField(QByteArrayView block, quint64 tag)
 {
+    if (ByteReader(block).varint() > tag) // the tags ascend
+        return std::nullopt;
     std::optional<QByteArrayView> found;
     walkFields(block, [&](quint64 each, QByteArrayView bytes) {
         if (each == tag)

@@ -200,18 +200,21 @@ bool HttpConnection::beginRequest()
                                                     "or written. Ask another node.")});
         return false;
     }
-    if (judged.contentLength > 0 || judged.isChunked)
+    const qsizetype headBytes = m_guard.headBytes();
+    if (judged.isChunked || judged.contentLength > m_in.size() - headBytes)
         return beginBody();
-    if (judged.wantsWebSocket) {
+    const auto bodyBytes = static_cast<qsizetype>(judged.contentLength);
+    if (bodyBytes > 0) {
+        m_body = m_in.sliced(headBytes, bodyBytes);
+    } else if (judged.wantsWebSocket) {
         if (const auto refusal = m_listener.options().judgeWebSocket(judged))
             refuse(*refusal);
         else
             handOver();
         return false;
     }
-    const qsizetype headBytes = m_guard.headBytes();
     dispatch();
-    consume(headBytes);
+    consume(headBytes + bodyBytes);
     return false;
 }
 

@@ -41,7 +41,7 @@ bool isTokenByte(char byte)
 
 bool isToken(QByteArrayView bytes)
 {
-    return !bytes.isEmpty() && std::all_of(bytes.begin(), bytes.end(), isTokenByte);
+    return !bytes.isEmpty() && std::all_of(bytes.begin(), bytes.end(), [](char c) { return isTokenByte(c); });
 }
 
 bool isFieldValue(QByteArrayView bytes)
@@ -68,8 +68,9 @@ QByteArrayView trimmedField(QByteArrayView value)
 
 bool equalsIgnoringCase(QByteArrayView a, QByteArrayView b)
 {
-    return a.size() == b.size() &&
-           std::equal(a.begin(), a.end(), b.begin(), [](char x, char y) { return lowered(x) == lowered(y); });
+    return a.size() == b.size() && std::equal(a.begin(), a.end(), b.begin(), [](char x, char y) {
+               return x == y || lowered(x) == lowered(y);
+           });
 }
 
 bool listContains(QByteArrayView list, QByteArrayView word)

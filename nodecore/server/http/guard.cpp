@@ -148,7 +148,7 @@ bool HttpGuard::parseRequestLine(QByteArrayView line)
 
 bool HttpGuard::parseTarget(QByteArrayView target)
 {
-    if (!std::all_of(target.begin(), target.end(), isTargetByte)) {
+    if (!std::all_of(target.begin(), target.end(), [](char c) { return isTargetByte(c); })) {
         malformed(QStringLiteral(
             "The request's path contains a space, a control byte or a '#'. Percent-encode it."));
         return false;

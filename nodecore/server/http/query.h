@@ -11,6 +11,7 @@
 #include <QByteArray>
 #include <QByteArrayView>
 
+#include <algorithm>
 #include <optional>
 #include <vector>
 
@@ -36,6 +37,7 @@ public:
     // Returns true if the parameter is given. Any other value than onlyValue is an error.
     bool word(QByteArrayView name, QByteArrayView onlyValue);
 
+    bool hasUnread() const { return !std::ranges::all_of(m_parameters, &Parameter::isUsed); }
     // Returns Malformed if a parameter was invalid, repeated, or not read by any of the functions above.
     [[nodiscard]] Result<void> finish();
 

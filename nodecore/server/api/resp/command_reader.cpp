@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <cctype>
+#include <charconv>
 #include <numeric>
 
 namespace ringmaster {
@@ -120,9 +121,13 @@ std::optional<qsizetype> RespCommandReader::takeLength(QByteArrayView& bytes, ch
     const qsizetype end = bytes.first(std::min(bytes.size(), maxDigits + 3)).indexOf('\n');
     if (end < 0 && bytes.size() <= maxDigits + 2)
         return std::nullopt;
-    bool isNumber = false;
-    const qsizetype length =
-        end < 3 || bytes[end - 1] != '\r' ? 0 : bytes.sliced(1, end - 2).toLongLong(&isNumber);
+    const QByteArrayView digits =
+        end < 3 || bytes[end - 1] != '\r' ? QByteArrayView() : bytes.sliced(1, end - 2);
+    qsizetype length = 0;
+    bool isNumber =
+        std::from_chars(digits.begin(), digits.end(), length) == std::from_chars_result{digits.end(), {}};
+    if (!isNumber) // Qt is much slower, but also takes spaces and a plus
+        length = digits.toLongLong(&isNumber);
     if (!isNumber) {
         fail(sign == '*' ? QStringLiteral("Protocol error: invalid multibulk length")
                          : QStringLiteral("Protocol error: invalid bulk length"));

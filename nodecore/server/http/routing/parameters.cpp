@@ -61,8 +61,8 @@ Result<Parameters> Parameters::judge(QByteArrayView query, std::span<const Param
         return parameters;
     const bool ignoresOthers = !rules.empty() && rules.back().kind == ParameterRule::Kind::Others;
     QueryReader reader(ignoresOthers ? QByteArrayView(namedParametersIn(query, rules)) : query);
-    for (const ParameterRule& rule : rules)
-        parameters.take(reader, rule);
+    for (auto rule = rules.begin(); rule != rules.end() && reader.hasUnread(); ++rule)
+        parameters.take(reader, *rule);
     if (const Result<void> read = reader.finish(); !read)
         return tl::make_unexpected(read.error());
     return parameters;
