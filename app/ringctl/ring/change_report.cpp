@@ -197,7 +197,7 @@ QString progressText(const QList<ClientProgress>& nodes)
     for (const auto& [name, member] : changingIn(nodes))
         lines.append(changingText(member));
     if (lines.isEmpty() && std::ranges::any_of(nodes, &ClientProgress::changing))
-        return u"A change is ending. Until then, strict keys need a majority of the earlier ring too."_s;
+        return u"A change is ending. Until then, strict keys need a majority of the earlier ring too. If members are down, start or remove them."_s;
     if (lines.isEmpty())
         return u"No change of the ring is in progress."_s;
     QList<QStringList> rows;

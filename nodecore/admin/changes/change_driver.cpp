@@ -150,8 +150,13 @@ void ChangeDriver::take(const QList<ClientProgress>& nodes, const ClusterSnapsho
     const auto movesVotes = [](const ClientProgress& node) {
         return node.changing && node.members.isEmpty();
     };
-    if (end &&
-        (end != ChangeEnd::Done || cluster.strict.isEmpty() || std::ranges::none_of(nodes, movesVotes)))
+    // Votes may wait for a member that is down, and its removal may be the user's next step.
+    const auto isDown = [](const MemberSnapshot& member) {
+        return !member.reachable && !hasLeftRing(member);
+    };
+    const bool awaitsVotes = !cluster.strict.isEmpty() && std::ranges::any_of(nodes, movesVotes) &&
+                             std::ranges::none_of(m_members, isDown);
+    if (end && (end != ChangeEnd::Done || !awaitsVotes))
         return Q_EMIT ended(*end);
     if (m_isCancelled && m_status.isUnderWay)
         undoOnce();

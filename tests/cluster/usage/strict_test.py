@@ -134,6 +134,15 @@ class StrictKeys(Usage):
         one.stop(signal.SIGKILL)
         self.assertEqual(self.box.ctl("incr", "n", "--url", three.url), "1\n")
 
+    def test_two_dead_nodes_are_removed_one_after_the_other(self):
+        one, *others = self.cluster("--strict", "")
+        for node in others:
+            node.stop(signal.SIGKILL)
+        wait_for("n1 is alone", lambda: one.reaches() == {"n1"})
+        for node in others:
+            self.box.ctl("cluster", "remove", node.name, "--yes", "--force")
+        self.assertEqual(self.box.ctl("incr", "n"), "1\n")
+
     def test_a_silent_leader_is_named(self):
         nodes = self.cluster("--strict", "")
         leader = put(nodes[0], "k").json["quorum"]["coordinator"]
