@@ -20,6 +20,7 @@ SCRIPTS = [
     "return {('550e8400-e29b-41d4-a716-446655440000'):match('(%x+)-(%x+)-(%x+)-(%x+)-(%x+)')}",
     "local s = (' a,b:1'):rep(9999) return {#s:match('^%s*(.-)%s*$'), #s:gsub('[^,]+', ''), s:find('%f[%d]%d', -9)}",
     "local t = {} for x, y in ('f(a(b)) aa'):gmatch('(%a)(%b())') do t = {x, y} end return {t, ('xaa'):find('(.)%1')}",
+    "return {#('(ab) '):rep(2500):gsub('%b()', ''), ('|a| '):rep(900):match('([|!])(.-)%1')}",
     "return missing", "mine = 1", "return redis.call()", "return redis.call('get', {})",
 ]
 # A word in lower case is drawn.

@@ -134,7 +134,8 @@ class RedisPort(Usage):
     def test_a_refusal_leaves_no_transaction_open_or_unguarded(self):
         client = self.clients(self.cluster("--replicas", 1, size=1))[0]
         self.assertIsNone(client.pipeline([["MULTI"], ["SET", "k", 1], ["EXEC", "x"], ["GET", "k"]])[-1])
-        self.assertEqual(client.pipeline([["WATCH"], ["MULTI"], ["SET", "k", 1], ["EXEC"]])[-1], "*-1")
+        self.assertEqual(client.pipeline([["WATCH"], ["WATCH", "k"], ["MULTI"], ["EXEC"]])[1:], ["+OK", "+OK", "*-1"])
+        self.assertRegex(client.pipeline([["MULTI"], ["DISCARD", "x"], ["SET", "k", 1], ["EXEC"]])[-1], "^-EXECABORT")
 
 
 if __name__ == "__main__":

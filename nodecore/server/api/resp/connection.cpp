@@ -263,7 +263,7 @@ void RespConnection::decline(const RespCommandSpec* spec, const RespError& error
 {
     const auto is = [spec](QByteArrayView name) { return spec != nullptr && spec->name == name; };
     RespTransaction& transaction = m_session.transaction;
-    if (is("exec") || is("discard"))
+    if (is("exec") || (is("discard") && error.word == "BUSY"))
         transaction = {};
     else if (transaction.isOpen || (is("multi") && error.word == "BUSY"))
         transaction.isOpen = transaction.isSpoiled = true;

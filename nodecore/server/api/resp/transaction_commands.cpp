@@ -74,6 +74,8 @@ void answerWatch(RespCall call)
         transaction.watch =
             std::make_shared<RespTransaction::Watch>(RespTransaction::Watch{call.words[1], {}});
     const auto watch = transaction.watch;
+    if (watch->key.isEmpty()) // an earlier WATCH was refused
+        watch->key = call.words[1];
     if (!std::ranges::all_of(std::span(call.words).subspan(1),
                              [&watch](const QByteArray& key) { return key == watch->key; })) {
         watch->dots.reset();

@@ -225,8 +225,7 @@ void RespServerTest::commandsAnswerAsInRedis()
     const RespNode node;
     RespClient client(node);
     QCOMPARE(client.ask(commands, replies), replies);
-    node.log.removeIf([](const QString& line) { return line.contains(u"as a lock or a counter"); });
-    QCOMPARE(node.log, QStringList());
+    QCOMPARE(node.log, node.log.filter(u"as a lock or a counter"));
 }
 
 void RespServerTest::aValueKeepsItsTtlAndExpires()

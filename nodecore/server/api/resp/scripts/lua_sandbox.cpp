@@ -3,6 +3,8 @@
 
 #include "nodecore/server/api/resp/scripts/pattern_cost.h"
 
+#include <QCache>
+
 #include <algorithm>
 #include <array>
 #include <cmath>
@@ -24,6 +26,9 @@ int callGuarded(lua_State* lua)
 // Asks Lua's own gsub, which is the guard's second upvalue.
 ByteSet membersOfClass(lua_State* lua, QByteArrayView name)
 {
+    thread_local QCache<QByteArray, ByteSet> known(256);
+    if (const ByteSet* members = known.object(name.toByteArray()))
+        return *members;
     std::array<quint8, ByteSet().size()> all{};
     std::iota(all.begin(), all.end(), 0);
     lua_pushvalue(lua, lua_upvalueindex(2));
@@ -34,6 +39,7 @@ ByteSet membersOfClass(lua_State* lua, QByteArrayView name)
     for (const char byte : luaBytes(lua, -1))
         others.set(static_cast<quint8>(byte));
     lua_pop(lua, 1);
+    known.insert(name.toByteArray(), new ByteSet(~others));
     return ~others;
 }
 

@@ -31,9 +31,18 @@ public:
 
 private:
     static constexpr qsizetype noMatch = -1;
+    enum class Kind : quint8 { Bytes, Open, Close, Reference, Balance, Frontier };
     struct Item {
-        ByteSet bytes;
+        Kind kind = Kind::Bytes;
+        ByteSet bytes = {};
         char repetition = ' '; // or one of *+-?
+        size_t capture = 0;
+        QByteArrayView pair = {}; // of a balance
+    };
+    struct Capture {
+        qsizetype begin = 0;
+        qsizetype end = 0;
+        bool isPosition = false; // a reference to it never matches
     };
 
     static char byteAt(QByteArrayView text, qsizetype at) { return at < text.size() ? text[at] : '\0'; }
@@ -50,27 +59,38 @@ private:
         return std::min(last + 1, rest.size());
     }
 
-    // Returns the item's length. A frontier, a balanced pair and a reference count as matching in every way,
-    // and then as failing.
+    // Returns the item's length. Lua stops at a malformed item, so what becomes of one here does not matter.
     qsizetype addItem(QByteArrayView rest)
     {
         const char first = rest.front();
         const char second = byteAt(rest, 1);
         m_needsEnd = first == '$' && second == '\0';
+        if (first == '(') {
+            m_items.push_back({.kind = Kind::Open, .capture = m_open.emplace_back(m_captures.size())});
+            m_captures.push_back({.isPosition = second == ')'});
+        } else if (first == ')' && !m_open.empty()) {
+            m_items.push_back({.kind = Kind::Close, .capture = m_open.back()});
+            m_open.pop_back();
+        }
         if (m_needsEnd || first == '(' || first == ')')
             return 1;
-        if (first == '%' && QByteArrayView("fb0123456789").contains(second)) {
-            m_isExact = false;
-            if (second == 'f')
-                return 2 + classLength(rest.sliced(2));
-            if (second == 'b')
-                m_items.push_back({ByteSet().set(static_cast<quint8>(byteAt(rest, 2)))});
-            m_items.push_back({ByteSet().set(), '-'});
-            return second == 'b' ? 4 : 2;
+        if (first == '%' && second >= '1' && second <= '9' && second - '1' < std::ssize(m_captures)) {
+            m_items.push_back({.kind = Kind::Reference, .capture = static_cast<size_t>(second - '1')});
+            return 2;
+        }
+        if (rest.startsWith("%b") && rest.size() >= 4) {
+            m_items.push_back({.kind = Kind::Balance, .pair = rest.sliced(2, 2)});
+            return 4;
+        }
+        if (rest.startsWith("%f[")) {
+            const QByteArrayView name = rest.sliced(2, classLength(rest.sliced(2)));
+            m_items.push_back({Kind::Frontier, m_search.membersOf(name)});
+            return 2 + name.size();
         }
         const qsizetype length = classLength(rest);
         const bool isRepeated = QByteArrayView("*+-?").contains(byteAt(rest, length));
-        m_items.push_back({length > 1 || first == '.' ? m_search.membersOf(rest.first(length))
+        m_items.push_back({Kind::Bytes,
+                           length > 1 || first == '.' ? m_search.membersOf(rest.first(length))
                                                       : ByteSet().set(static_cast<quint8>(first)),
                            isRepeated ? rest[length] : ' '});
         return length + (isRepeated ? 1 : 0);
@@ -82,12 +102,41 @@ private:
                item.bytes[static_cast<quint8>(m_search.text[at])];
     }
 
+    // For the items that match in only one way. Returns their end.
+    qsizetype pass(const Item& item, qsizetype at)
+    {
+        const QByteArrayView text = m_search.text;
+        if (item.kind == Kind::Frontier) {
+            const auto isIn = [&item](char byte) { return item.bytes[static_cast<quint8>(byte)]; };
+            return !isIn(at > 0 ? text[at - 1] : '\0') && isIn(byteAt(text, at)) ? at : noMatch;
+        }
+        if (item.kind == Kind::Balance) {
+            int depth = byteAt(text, at) == item.pair[0] ? 1 : -1;
+            for (++at; depth > 0 && at < text.size(); ++at, --m_stepsLeft)
+                depth += text[at] == item.pair[1] ? -1 : static_cast<int>(text[at] == item.pair[0]);
+            return depth == 0 ? at : noMatch;
+        }
+        Capture& capture = m_captures[item.capture];
+        if (item.kind == Kind::Reference) {
+            const QByteArrayView earlier = text.sliced(capture.begin, capture.end - capture.begin);
+            m_stepsLeft -= earlier.size();
+            return !capture.isPosition && text.sliced(at).startsWith(earlier) ? at + earlier.size() : noMatch;
+        }
+        capture.begin = item.kind == Kind::Open ? at : capture.begin;
+        capture.end = at;
+        return at;
+    }
+
     // Returns the end of the match.
     qsizetype match(size_t index, qsizetype at)
     {
         if (index == m_items.size())
-            return m_isExact && (!m_needsEnd || at == m_search.text.size()) ? at : noMatch;
+            return !m_needsEnd || at == m_search.text.size() ? at : noMatch;
         const Item& item = m_items[index];
+        if (item.kind != Kind::Bytes) {
+            const qsizetype next = --m_stepsLeft > 0 ? pass(item, at) : noMatch;
+            return next == noMatch ? noMatch : match(index + 1, next);
+        }
         qsizetype end = noMatch;
         if (item.repetition == '-') {
             do
@@ -109,7 +158,8 @@ private:
     qint64 m_stepsLeft;
     std::vector<Item> m_items;
     bool m_needsEnd = false;
-    bool m_isExact = true;
+    std::vector<Capture> m_captures;
+    std::vector<size_t> m_open; // while the pattern is read
 };
 
 } // namespace
