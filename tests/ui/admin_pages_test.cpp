@@ -48,6 +48,7 @@ private Q_SLOTS:
     void aRollingRestartTurnsOnRedisAndTheChangeLog();
     void ringctlTurnsThemOff();
     void aPlanChangesTheReplication();
+    void aStrictPrefixIsAddedAndRemoved();
 
 private:
     // Returns the visible widget of this name, or null.
@@ -334,6 +335,20 @@ void AdminPagesTest::aPlanChangesTheReplication()
     const auto holdsAll = [](const MemberSnapshot& member) { return member.keys == 6; };
     WAIT_FOR(std::ranges::all_of(m_source->snapshot().members, holdsAll));
     keepScreenshot(*m_window, u"settings-committed"_s);
+}
+
+void AdminPagesTest::aStrictPrefixIsAddedAndRemoved()
+{
+    m_window->openPage(u"settings"_s);
+    type("strictPrefix", u"k"_s);
+    click("addStrictPrefix");
+    WAIT_FOR(shown("strictOutcome").contains(u"Keys exist"_s));
+    type("strictPrefix", u"lock/"_s);
+    click("addStrictPrefix");
+    WAIT_FOR(m_source->snapshot().strict.covers("lock/a") && part("removeStrictPrefix")->isEnabled());
+    click("removeStrictPrefix");
+    m_window->findChildren<DangerPrompt*>().last()->accept();
+    WAIT_FOR(m_source->snapshot().strict.isEmpty());
 }
 
 QTEST_MAIN(AdminPagesTest)
