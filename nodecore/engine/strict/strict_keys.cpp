@@ -30,6 +30,23 @@ std::optional<Error> whyTooWeak(const RequestOptions& options, size_t primaries)
             .arg(primaries)};
 }
 
+// A vote that was open at `asked` may belong to an acknowledged write. An old one has lost its leader.
+void readAfterVotes(const Ports& ports, const VoteStore& votes, MonoTime asked, std::function<void()> read)
+{
+    const auto isAwaited = [asked, now = ports.clock.now()](const auto& entry) {
+        const VoteStore::Vote& vote = entry.second;
+        return vote.isOpen() && vote.since <= asked && now - vote.since < std::chrono::seconds(1);
+    };
+    if (std::ranges::any_of(votes.votes(), isAwaited))
+        ports.after(std::chrono::milliseconds(1), [&ports, &votes, asked, read = std::move(read)] {
+            readAfterVotes(ports, votes, asked, read);
+        });
+    else if (votes.isLearning())
+        ports.store.write({}, [read = std::move(read)](const Result<void>&) { read(); });
+    else
+        read();
+}
+
 } // namespace
 
 template <class Message>
@@ -229,9 +246,7 @@ void StrictKeys::skipVersions(quint64 upTo, Store::WriteDone done)
 
 void StrictKeys::afterLearning(std::function<void()> read)
 {
-    if (!m_voter.votes.isLearning())
-        return read();
-    m_ports.store.write({}, [read = std::move(read)](const Result<void>&) { read(); });
+    readAfterVotes(m_ports, m_voter.votes, m_ports.clock.now(), std::move(read));
 }
 
 } // namespace ringmaster::strict

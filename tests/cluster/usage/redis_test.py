@@ -58,6 +58,16 @@ class RedisPort(Usage):
             two("SET", key, 1)
             self.assertEqual(one.pipeline([["MULTI"], ["INCR", key], ["EXEC"], ["GET", key]])[2:], ["*-1", b"1"])
 
+    def test_flush_finds_a_strict_key_that_was_just_written(self):
+        nodes = self.cluster("--strict", "")
+        clients = self.clients(nodes)
+        for slow, writer in zip(nodes, clients):
+            slow.api("faults", "POST", {"links": [{"peer": node.name, "delay_ms": 20} for node in nodes if node is not slow]})
+            for key in range(12):
+                writer("SET", key, "v")
+                self.assertEqual(clients[key % 3].pipeline([["FLUSHDB"], ["GET", key]]), ["+OK", None])
+            slow.api("faults", "POST", {"clear": True})
+
     def test_siblings_are_not_dropped_unseen(self):
         node = self.cluster()[0]
         client = Resp(self.box, node.redis)
