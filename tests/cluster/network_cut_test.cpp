@@ -210,7 +210,7 @@ void NetworkCutTest::aJoinBegunBeforeTheCut()
     constexpr int keys = 10'000;
     CutCluster cluster(nodes);
     QCOMPARE(cluster.begin(keys), QString());
-    const int joiner = addSlowJoiner(cluster, 100);
+    const int joiner = addSlowJoiner(cluster, 500);
     QVERIFY(joiner >= 0);
     QVERIFY(waitForPartialCopy(cluster, {joiner}, keys));
     QVERIFY(cluster.cut(withJoiner, without));
