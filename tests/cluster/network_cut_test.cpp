@@ -207,7 +207,7 @@ void NetworkCutTest::aJoinBegunBeforeTheCut()
     QFETCH(Serves, joinersSide);
     QFETCH(Serves, otherSide);
     QFETCH(bool, mayEnd);
-    constexpr int keys = 10'000;
+    constexpr int keys = 30'000; // the first exchanges with four peers bring thousands at once
     CutCluster cluster(nodes);
     QCOMPARE(cluster.begin(keys), QString());
     const int joiner = addSlowJoiner(cluster, 500);
