@@ -14,15 +14,6 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-// Compares the actors, which are random. Ids depend only on names, so different clusters may have equal ones.
-bool shareAMember(const ClusterSnapshot& a, const ClusterSnapshot& b)
-{
-    return std::any_of(a.members.begin(), a.members.end(), [&](const MemberSnapshot& one) {
-        return std::any_of(b.members.begin(), b.members.end(),
-                           [&](const MemberSnapshot& other) { return one.actor == other.actor; });
-    });
-}
-
 // A node that waits to join knows only itself.
 bool isOfACluster(const ClusterSnapshot& members)
 {
@@ -36,6 +27,17 @@ QString clusterAt(const AskedNode& node)
 }
 
 } // namespace
+
+bool isSameMember(const MemberSnapshot& a, const MemberSnapshot& b)
+{
+    return a.id == b.id &&
+           (a.actor == b.actor || a.formerActors.contains(b.actor) || b.formerActors.contains(a.actor));
+}
+
+bool shareAMember(const ClusterSnapshot& a, const ClusterSnapshot& b)
+{
+    return std::ranges::find_first_of(a.members, b.members, isSameMember) != a.members.end();
+}
 
 std::optional<QString> disagreementOf(const QList<AskedNode>& asked)
 {
@@ -54,6 +56,8 @@ std::optional<QString> disagreementOf(const QList<AskedNode>& asked)
             return u"These addresses belong to two clusters: %1 and %2%3."_s.arg(
                 clusterAt(*first), clusterAt(node),
                 otherName ? QString() : u", which have no member in common"_s);
+        if (!isOfACluster(*first->members))
+            first = &node;
     }
     return std::nullopt;
 }

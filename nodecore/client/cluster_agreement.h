@@ -18,6 +18,12 @@ struct AskedNode {
     std::optional<ClusterSnapshot> members; // nothing if there was no valid answer
 };
 
+// True if both describe one member of one cluster, at any two times. Names and ids are the same in any two
+// clusters with the default names. Actors are random, but change, and only the member itself lists its former
+// ones.
+bool isSameMember(const MemberSnapshot& a, const MemberSnapshot& b);
+bool shareAMember(const ClusterSnapshot& a, const ClusterSnapshot& b);
+
 // Returns a sentence that names two nodes of different clusters; nothing if all answering nodes belong to
 // one. Clusters with the same name are different if they have no member in common.
 std::optional<QString> disagreementOf(const QList<AskedNode>& asked);

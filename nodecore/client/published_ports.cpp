@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/client/published_ports.h"
 
+#include "nodecore/client/cluster_agreement.h"
 #include "nodecore/client/member_calls.h"
 #include "nodecore/io/httpclient/node_request.h"
 
@@ -44,7 +45,7 @@ private:
 
     bool isSame(const MemberSnapshot* member) const
     {
-        return member != nullptr && member->id == m_member.id && member->actor == m_member.actor;
+        return member != nullptr && isSameMember(*member, m_member);
     }
 
     void confirm(int times)

@@ -2,6 +2,7 @@
 #include "nodecore/client/survey/member_report.h"
 
 #include "nodecore/client/client_json.h"
+#include "nodecore/client/cluster_agreement.h"
 #include "nodecore/client/member_calls.h"
 #include "nodecore/protocol/words/field.h"
 
@@ -48,14 +49,7 @@ void MemberReport::noteReturnedHints(const QString& owner, qint64 count)
 
 bool isViewOfMember(const ClusterSnapshot& view, const QString& member, const ClusterSnapshot& cluster)
 {
-    // Names and ids are the same in any two clusters with the default names, but actors are random.
-    const auto isShared = [&](const MemberSnapshot& listed) {
-        const MemberSnapshot* known = findMember(cluster.members, listed.name);
-        return known != nullptr && known->id == listed.id &&
-               (known->actor == listed.actor || listed.formerActors.contains(known->actor));
-    };
-    return view.answeredBy == member && view.cluster == cluster.cluster &&
-           std::ranges::any_of(view.members, isShared);
+    return view.answeredBy == member && view.cluster == cluster.cluster && shareAMember(view, cluster);
 }
 
 } // namespace ringmaster

@@ -43,6 +43,8 @@ private Q_SLOTS:
     void twoNamesDisagree();
     void twoClustersOfOneNameDisagree();
     void aNodeThatWaitsToJoinDisagreesWithNobody();
+    void aNodeThatWaitsToJoinHidesNoDisagreement();
+    void aClusterStaysTheSameWhenAllActorsChange();
     void anUnknownAddressIsNamed();
     void allAreAskedAtOnce();
 };
@@ -81,6 +83,24 @@ void ClusterAgreementTest::aNodeThatWaitsToJoinDisagreesWithNobody()
 {
     QVERIFY(!disagreementOf({answering(u"a:1"_s, u"local"_s, {{u"a:1"_s, 1}}),
                              answering(u"b:2"_s, u"local"_s, {{u"b:2"_s, 2, 0}})}));
+}
+
+void ClusterAgreementTest::aNodeThatWaitsToJoinHidesNoDisagreement()
+{
+    QVERIFY(disagreementOf({answering(u"c:3"_s, u"local"_s, {{u"c:3"_s, 3, 0}}),
+                            answering(u"a:1"_s, u"local"_s, {{u"a:1"_s, 1}}),
+                            answering(u"b:2"_s, u"local"_s, {{u"b:2"_s, 2}})}));
+}
+
+// After a join every member drops ranges, and takes a new actor for that.
+void ClusterAgreementTest::aClusterStaysTheSameWhenAllActorsChange()
+{
+    const AskedNode before = answering(u"a:1"_s, u"local"_s, {{u"a:1"_s, 1}, {u"b:2"_s, 2}});
+    AskedNode after = answering(u"a:1"_s, u"local"_s, {{u"a:1"_s, 3}, {u"b:2"_s, 4}});
+    QVERIFY(disagreementOf({before, after}));
+    after.members->members.first().formerActors = {ActorId{1}};
+    QVERIFY(!disagreementOf({before, after}));
+    QVERIFY(!disagreementOf({after, before}));
 }
 
 void ClusterAgreementTest::anUnknownAddressIsNamed()
