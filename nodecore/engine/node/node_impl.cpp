@@ -271,6 +271,12 @@ ActorId Node::Impl::actorOf(NodeId node) const
     return member ? member->actor : ActorId{};
 }
 
+QStringView Node::Impl::zoneOf(NodeId node) const
+{
+    const Member* member = m_membership.table().find(node);
+    return member ? member->zone : QStringView();
+}
+
 // No member could tell whether this node's disk was restored to an older state, so the node does not mint
 // with its previous actor.
 void Node::Impl::endStartup()

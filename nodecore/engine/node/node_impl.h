@@ -70,6 +70,7 @@ public:
     bool isReachable(NodeId node) const override { return m_membership.isReachable(node); }
     QString nameOf(NodeId node) const override { return m_membership.nameOf(node); }
     ActorId actorOf(NodeId node) const override;
+    QStringView zoneOf(NodeId node) const override;
     bool takesValues(NodeId node) const override;
     bool takesHints(NodeId node) const override { return m_membership.vitalsOf(node).takesHints; }
     bool isUnfilled(NodeId node) const override;

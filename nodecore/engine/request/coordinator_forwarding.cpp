@@ -54,10 +54,19 @@ std::vector<NodeId> fallbacksInOrder(std::vector<NodeId> walk, const PeerDirecto
     return walk;
 }
 
+// Where any primary will do, a node prefers its own zone, and then the others in an order of its own. So its
+// writes meet at few coordinators and share their commits, and no coordinator is preferred by all.
+NodeId preferredAmong(const std::vector<NodeId>& primaries, const PeerDirectory& peers)
+{
+    const NodeId self = peers.self();
+    const QStringView zone = peers.zoneOf(self);
+    return std::ranges::min(primaries, {}, [&](NodeId node) {
+        return std::pair(zone.isEmpty() || peers.zoneOf(node) != zone, node.value - self.value);
+    });
+}
+
 } // namespace
 
-// Where any primary will do, each node prefers the others in an order of its own. So its writes meet at few
-// coordinators and share their commits, and no coordinator is preferred by all.
 std::optional<NodeId> Coordinator::usualCoordinatorOf(const PutRequest& request) const
 {
     if (!isUntraced(request.trace) || m_ports.peers.rings().isChanging())
@@ -67,9 +76,7 @@ std::optional<NodeId> Coordinator::usualCoordinatorOf(const PutRequest& request)
     if (primaries.empty())
         return std::nullopt;
     const NodeId chosen =
-        isForFirstPrimary(request)
-            ? primaries.front()
-            : std::ranges::min(primaries, {}, [self](NodeId node) { return node.value - self.value; });
+        isForFirstPrimary(request) ? primaries.front() : preferredAmong(primaries, m_ports.peers);
     const bool isAble =
         chosen == self ? m_ports.replica.canMint(request.key) : m_ports.peers.isReachable(chosen);
     return isAble && m_ports.peers.takesValues(chosen) ? std::optional(chosen) : std::nullopt;

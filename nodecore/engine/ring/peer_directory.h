@@ -22,6 +22,8 @@ public:
     virtual QString nameOf(NodeId node) const = 0;
     // Returns the actor that mints dots on the node, as far as this node knows.
     virtual ActorId actorOf(NodeId node) const = 0;
+    // Empty if the node has no zone. Valid until the members change.
+    virtual QStringView zoneOf(NodeId /*node*/) const { return {}; }
     // Returns false if this node knows that the other one has no disk space for values. It may still accept
     // deletes.
     virtual bool takesValues(NodeId) const { return true; }

@@ -92,6 +92,26 @@ private Q_SLOTS:
         QCOMPARE(cluster.sent<wire::WriteRequest>() + cluster.sent<wire::ReadRequest>(), 0);
     }
 
+    void aPlainWriteIsCoordinatedInTheZoneThatTookIt()
+    {
+        VirtualClusterConfig config = withoutTraces();
+        config.nodes = 6;
+        VirtualCluster cluster(config);
+        for (int i = 0; i < 6; ++i)
+            cluster.configOf(i).zone = QString::number(i % 3);
+        QVERIFY(cluster.startAll());
+        cluster.runFor(3s);
+        for (int through = 0; through < 3; ++through) {
+            QSet<NodeId> coordinators;
+            for (int i = 0; i < keys; ++i)
+                coordinators.insert(cluster.put(through, nameOf(i), "v").value().quorum.coordinator);
+            QVERIFY(coordinators == QSet({cluster.node(through).id(), cluster.node(through + 3).id()}));
+        }
+        cluster.crash(3);
+        for (int i = 0; i < keys; ++i)
+            QVERIFY(cluster.put(0, nameOf(i), "w"));
+    }
+
     void writesOfOneKeyKeepTheirOrderWhetherTracedOrNot()
     {
         BusyCluster cluster;
