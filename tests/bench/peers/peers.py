@@ -107,12 +107,16 @@ RATIOS = [("put", "grpc-put", 3.0), ("get2", "grpc-range", 4.5), ("get1", "hello
           ("cas", "grpc-txn", 1.0), ("strict-get", "grpc-range", 2.0), ("incr16", "incr1", 2.0),
           ("relaxed-put", "garage-put", 1.0), ("tls-put", "put", 0.7), ("tls-get", "get2", 0.7)]
 
+# (ours, theirs, at most that many times the processor time)
+COST_RATIOS = [("put", "hello", 4.0), ("put6", "put", 1.5)]
+
 # name, title, unit, limit; the first ones have to be at least that, the others at most
-AT_LEAST = {"import", "resp-set", "fairness"}
+AT_LEAST = {"import", "import-ratio", "resp-set", "fairness"}
 NODE_TARGETS = [
     ("resp-set", "ringnode SET, W=2, fsync, 16 at a time", "requests/s", 14_700.0),  # three times PUT in November 2026
     ("put-cpu", "processor time of one PUT, three nodes together", "µs", 110.0),
     ("import", "import of a million keys", "keys/s", 60_000.0),
+    ("import-ratio", "the same ÷ single PUTs, before", "×", 5.0),
     ("memory-full", "a node with a million keys: resident", "MB", 250.0),
     ("start-full", "a node with a million keys: start to serving, after a kill", "ms", 1500.0),
     ("tail", "p99.9 of PUT at half the highest rate ({tail-rate:,.0f}/s), open loop", "ms", 15.0),
@@ -299,6 +303,15 @@ def ratio_rows(results):
             yield name, f"≥ {wanted} ×", "none: there were errors", "**not met**"
 
 
+def cost_rows(results: dict[str, load.Series]) -> typing.Iterator[tuple[str, str, str, str]]:
+    titles = {each.name: each.title for each in MEASURES}
+    for ours, theirs, most in COST_RATIOS:
+        if all(name in results and results[name].counts() for name in (ours, theirs)):
+            ratio = results[ours].median("cpu_us") / results[theirs].median("cpu_us")
+            yield (f"processor time: {titles[ours]} ÷ {titles[theirs]}", f"≤ {most} ×", f"{ratio:.2f} ×",
+                   "met" if ratio <= most else "**not met**")
+
+
 def node_rows(figures):
     for name, title, unit, limit in NODE_TARGETS:
         if name in figures:
@@ -309,7 +322,7 @@ def node_rows(figures):
 
 
 def print_targets(results, node_figures):
-    rows = [*ratio_rows(results), *node_rows(node_figures)]
+    rows = [*ratio_rows(results), *cost_rows(results), *node_rows(node_figures)]
     if rows:
         print("| target | wanted | measured | |")
         print("|---|--:|--:|---|")
@@ -353,6 +366,8 @@ def main():
             server.stop()
         if {"million", "tail"} & set(options.only):
             node_figures |= measure_million(options, folder)
+        if "import" in node_figures and results.get("put" + BEFORE, load.Series()).counts():
+            node_figures["import-ratio"] = node_figures["import"] / results["put" + BEFORE].median()
         if "space" in options.only:
             say("overwriting keys ten times")
             node_figures |= growth.measure_space(options.bin, folder)
