@@ -4,6 +4,7 @@
 #include "nodecore/lab/check/live_checker.h"
 #include "tests/cluster/cut_cluster.h"
 #include "tests/cluster/mutant_node.h"
+#include "tests/support/await_no_problem.h"
 
 #include <QTest>
 
@@ -174,8 +175,8 @@ void ClusterCheckTest::killsAndCutsRaiseNoAlarm()
     QVERIFY(becomesWhole(cluster));
 
     QVERIFY(cluster.cut({0, 1}, {2, 3}));
-    QTRY_COMPARE_WITH_TIMEOUT(cluster.viewProblem({0, 1}) + cluster.viewProblem({2, 3}), QString(),
-                              patienceMs);
+    const auto viewProblem = [&] { return cluster.viewProblem({0, 1}) + cluster.viewProblem({2, 3}); };
+    QCOMPARE(awaitNoProblem(viewProblem, patienceMs), QString());
     QVERIFY2(staysGreen(checker, 400), qPrintable(toldBy(checker)));
     QVERIFY(cluster.heal());
     QVERIFY(becomesWhole(cluster));

@@ -5,6 +5,7 @@
 #include "tests/cluster/asker.h"
 #include "tests/cluster/copy_watch.h"
 #include "tests/cluster/cut_cluster.h"
+#include "tests/support/await_no_problem.h"
 
 using namespace ringmaster;
 using namespace Qt::StringLiterals;
@@ -90,9 +91,9 @@ void NetworkCutTest::healsIntoOne(CutCluster& cluster)
     QElapsedTimer clock;
     clock.start();
     QVERIFY(cluster.heal());
-    QTRY_COMPARE_WITH_TIMEOUT(unreachableMembers(cluster), QString(), deadlineMs);
+    QCOMPARE(awaitNoProblem([&] { return unreachableMembers(cluster); }, deadlineMs), QString());
     const qint64 aliveMs = clock.elapsed();
-    QTRY_COMPARE_WITH_TIMEOUT(unfinishedWork(cluster), QString(), deadlineMs);
+    QCOMPARE(awaitNoProblem([&] { return unfinishedWork(cluster); }, deadlineMs), QString());
     QCOMPARE(cluster.ringsSeen().size(), 1);
     qInfo("healed: all alive after %lld ms, at rest after %lld ms", aliveMs, clock.elapsed());
 }
@@ -102,7 +103,7 @@ void NetworkCutTest::hasEverything(CutCluster& cluster, bool isWithSiblings)
     const ChaosHistory::Found found = exported(cluster, nodes - 1);
     QCOMPARE(violations(cluster.history(), found), QString());
     const HashRing ring = ringOf(cluster, 0);
-    QTRY_COMPARE_WITH_TIMEOUT(wrongCounts(cluster, ring, found.keys()), QString(), deadlineMs);
+    QCOMPARE(awaitNoProblem([&] { return wrongCounts(cluster, ring, found.keys()); }, deadlineMs), QString());
     const auto withSiblings = std::count_if(found.begin(), found.end(),
                                             [](const QSet<QByteArray>& values) { return values.size() > 1; });
     qInfo("%d writes acknowledged; %lld keys, %lld of them with siblings", cluster.history().acknowledged(),
@@ -121,8 +122,8 @@ void NetworkCutTest::aMemberThatIsCutOff()
     const QSet<QString> rings = cluster.ringsSeen();
     QCOMPARE(rings.size(), 1);
     QVERIFY(cluster.cut(majority, alone));
-    QTRY_COMPARE_WITH_TIMEOUT(cluster.viewProblem(majority), QString(), deadlineMs);
-    QTRY_COMPARE_WITH_TIMEOUT(cluster.viewProblem(alone), QString(), deadlineMs);
+    QCOMPARE(awaitNoProblem([&] { return cluster.viewProblem(majority); }, deadlineMs), QString());
+    QCOMPARE(awaitNoProblem([&] { return cluster.viewProblem(alone); }, deadlineMs), QString());
     QTRY_COMPARE_WITH_TIMEOUT(cluster.member(u"n4"_s)["observed"_L1].toString(), u"down"_s, deadlineMs);
 
     serves(cluster, majority, alone, Serves::All);
@@ -166,8 +167,8 @@ void NetworkCutTest::twoHalves()
     QCOMPARE(cluster.begin(200), QString());
     const QSet<QString> rings = cluster.ringsSeen();
     QVERIFY(cluster.cut(left, right));
-    QTRY_COMPARE_WITH_TIMEOUT(cluster.viewProblem(left), QString(), deadlineMs);
-    QTRY_COMPARE_WITH_TIMEOUT(cluster.viewProblem(right), QString(), deadlineMs);
+    QCOMPARE(awaitNoProblem([&] { return cluster.viewProblem(left); }, deadlineMs), QString());
+    QCOMPARE(awaitNoProblem([&] { return cluster.viewProblem(right); }, deadlineMs), QString());
     serves(cluster, left, right, Serves::All);
     if (QTest::currentTestFailed())
         return;
@@ -217,8 +218,8 @@ void NetworkCutTest::aJoinBegunBeforeTheCut()
     QVERIFY(slowDisks(cluster, {joiner}, 0));
     const int observer = withJoiner.first();
     QCOMPARE(cluster.state(u"n5"_s, observer), u"PENDING"_s);
-    QTRY_COMPARE_WITH_TIMEOUT(cluster.viewProblem(without), QString(), deadlineMs);
-    QTRY_COMPARE_WITH_TIMEOUT(cluster.viewProblem(withJoiner), QString(), deadlineMs);
+    QCOMPARE(awaitNoProblem([&] { return cluster.viewProblem(without); }, deadlineMs), QString());
+    QCOMPARE(awaitNoProblem([&] { return cluster.viewProblem(withJoiner); }, deadlineMs), QString());
     serves(cluster, withJoiner, without, joinersSide);
     if (QTest::currentTestFailed())
         return;

@@ -2,6 +2,7 @@
 // Four real nodes, one of which loses datagrams in one direction. No node may be declared down while links or
 // other nodes still reach it.
 #include "tests/cluster/cluster_at_rest.h"
+#include "tests/support/await_no_problem.h"
 
 #include <QJsonArray>
 #include <QJsonObject>
@@ -60,7 +61,7 @@ private Q_SLOTS:
         QFETCH(QString, direction);
         ChaosCluster cluster(nodes);
         QVERIFY(cluster.start());
-        QTRY_COMPARE_WITH_TIMEOUT(unreachableMembers(cluster), QString(), 20'000);
+        QCOMPARE(awaitNoProblem([&] { return unreachableMembers(cluster); }, 20'000), QString());
         QVERIFY(cluster.inject(victim, linkFaults(cluster, peers, u"udp_cut"_s, direction)));
         QString missed;
         const bool isAnyMissed = QTest::qWaitFor(
@@ -77,11 +78,11 @@ private Q_SLOTS:
     {
         ChaosCluster cluster(nodes);
         QVERIFY(cluster.start());
-        QTRY_COMPARE_WITH_TIMEOUT(unreachableMembers(cluster), QString(), 20'000);
+        QCOMPARE(awaitNoProblem([&] { return unreachableMembers(cluster); }, 20'000), QString());
         QVERIFY(cluster.inject(victim, linkFaults(cluster, {0, 1, 3}, u"cut"_s, u"both"_s)));
         QTRY_VERIFY_WITH_TIMEOUT(isDownWithAll(cluster, victim), 20'000);
         QVERIFY(cluster.inject(victim, {{u"clear"_s, true}}));
-        QTRY_COMPARE_WITH_TIMEOUT(unreachableMembers(cluster), QString(), 20'000);
+        QCOMPARE(awaitNoProblem([&] { return unreachableMembers(cluster); }, 20'000), QString());
     }
 };
 
