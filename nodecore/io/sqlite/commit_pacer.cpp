@@ -3,7 +3,7 @@
 
 namespace ringmaster {
 
-void CommitPacer::commitBegins(int objects, Time now)
+void CommitPacer::commitBegins(int objects, Time now, double crowding)
 {
     // Some clients wait for the commit of another node. If every node waited for all of them, none would
     // begin.
@@ -19,7 +19,8 @@ void CommitPacer::commitBegins(int objects, Time now)
         m_backOff = m_backOff * 3 / 4;
     const int expected =
         objects > 1 && m_unpaced == 0 ? static_cast<int>(std::max(m_peak / 2, m_peak - spareObjects)) : 0;
-    m_goal = {expected, now + expected * waitPerObject};
+    const auto wait = expected * waitPerObject * std::clamp(crowding, 1.0, mostStretch);
+    m_goal = {expected, now + std::chrono::round<Time::duration>(wait)};
 }
 
 } // namespace ringmaster

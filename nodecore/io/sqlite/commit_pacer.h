@@ -21,10 +21,14 @@ public:
     };
 
     static constexpr int enoughObjects = 24; // to wait for more would leave other nodes idle
-    // The next commit is due at most this long, for each expected object, after the last one began.
+    // Without crowding the next commit is due this long, for each expected object, after the last one began.
     static constexpr std::chrono::microseconds waitPerObject{170};
+    // Where threads queue for processors, as with many nodes on one machine, objects come more slowly and
+    // each commit delays other nodes. So the wait is multiplied by the crowding, up to this factor.
+    static constexpr double mostStretch = 3;
 
-    void commitBegins(int objects, Time now);
+    // crowding: see Crowding::at().
+    void commitBegins(int objects, Time now, double crowding = 0);
     Goal goal() const { return m_goal; }
 
 private:

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/io/sqlite/writer.h"
 
+#include "nodecore/io/os/crowding.h"
+
 namespace ringmaster {
 
 namespace {
@@ -57,9 +59,11 @@ void Writer::run()
     m_opened.set_value(opened);
     if (!opened)
         return;
+    Crowding crowding;
     for (CommitPacer pacer;; m_mailbox.await(pacer.goal())) {
         Mailbox::Taken taken = m_mailbox.take(patience());
-        pacer.commitBegins(taken.objects, CommitPacer::Time::clock::now());
+        const auto now = CommitPacer::Time::clock::now();
+        pacer.commitBegins(taken.objects, now, crowding.at(now));
         if (!workOn(std::move(taken)))
             break;
     }

@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // When the writer lets a group grow, and what ends its wait.
+#include "nodecore/io/os/crowding.h"
 #include "nodecore/io/sqlite/mailbox.h"
 
+#include <QTemporaryFile>
 #include <QTest>
 
 #include <future>
@@ -25,6 +27,42 @@ private Q_SLOTS:
         for (int i = 0; i < 50; ++i)
             pacer.commitBegins(8, now);
         QCOMPARE(pacer.goal().objects, 4);
+    }
+
+    void crowdingStretchesTheWaitWithinALimit()
+    {
+        const auto waitAfter = [](int objects, double crowding) {
+            CommitPacer pacer;
+            pacer.commitBegins(objects, {}, crowding);
+            return pacer.goal().until.time_since_epoch().count();
+        };
+        const auto plain = waitAfter(64, 0);
+        QVERIFY(plain > 0);
+        QCOMPARE(waitAfter(64, 0.9), plain);
+        QCOMPARE(waitAfter(64, 2), 2 * plain);
+        QCOMPARE(waitAfter(64, 1000), 3 * plain);
+        QCOMPARE(waitAfter(1, 1000), 0);
+    }
+
+    void crowdingIsThatOfTheRecentPast()
+    {
+        QTemporaryFile counts;
+        QVERIFY(counts.open());
+        Crowding crowding(counts.fileName());
+        Crowding::Time now(1h);
+        const auto after = [&](std::chrono::milliseconds time, const char* line) {
+            counts.resize(0);
+            counts.write(line);
+            counts.flush();
+            return crowding.at(now += time);
+        };
+        QCOMPARE(after(1s, ""), 0.0);
+        QCOMPARE(after(1s, "0 0 0\n"), 0.0); // a kernel that does not count
+        QCOMPARE(after(1s, "1000 4000 7\n"), 4.0);
+        QCOMPARE(after(1ms, "1500 4000 8\n"), 4.0); // not read yet
+        QCOMPARE(after(199ms, "1500 4000 8\n"), 2.0);
+        QCOMPARE(after(1min, "2500 4500 9\n"), 0.5);
+        QCOMPARE(Crowding(counts.fileName() + QStringLiteral(".absent")).at(now), 0.0);
     }
 
     void aLoneClientWithBatchesOfChangingSizeSeldomWaits()
