@@ -85,10 +85,11 @@ void RingActsCommandsTest::aRebalanceEvensOutTheLoad()
 {
     ChaosCluster cluster(4);
     QVERIFY(cluster.start());
-    for (const auto& [node, place] : {std::pair{u"n1"_s, u"20000"_s},
+    // Two positions each, because a node may have chosen one of them.
+    for (const auto& [node, place] : {std::pair{u"n1"_s, u"20000,20001"_s},
                                       {u"n2"_s, u"22000,25000"_s},
-                                      {u"n3"_s, u"40000"_s},
-                                      {u"n4"_s, u"41000"_s}}) {
+                                      {u"n3"_s, u"40000,40001"_s},
+                                      {u"n4"_s, u"41000,41001"_s}}) {
         const RingctlResult placed = onCluster(cluster, {u"move"_s, node, u"--at"_s, place, u"--yes"_s});
         QVERIFY2(placed.exitCode == 0, placed.errors.constData());
     }

@@ -176,6 +176,17 @@ void RingChangeCommandsTest::aJoinMovesWhatItsPlanForetold()
     QCOMPARE(cluster.json(0, u"/api/v1/ring"_s).value("digest"_L1), plan.value("digest_after"_L1));
     QCOMPARE(cluster.keysOf(u"n4"_s), objects);
     QTRY_COMPARE_WITH_TIMEOUT(cluster.copies(), qint64{replicas * keyCount}, deadlineMs);
+
+    for (const QStringList& change :
+         {QStringList{u"move"_s, u"n4"_s}, {u"join"_s, u"--dir"_s, cluster.folder()}}) {
+        const RingctlResult idle = cluster.cluster(change + place + QStringList{u"--yes"_s});
+        QCOMPARE(idle.exitCode, 1);
+        QVERIFY2(idle.errors.contains("Choose a free one"), idle.errors.constData());
+    }
+    const RingctlResult heir = cluster.cluster(
+        QStringList{u"plan"_s, u"--join"_s, u"n9"_s, u"--leave"_s, u"n4"_s, u"--json"_s} + place);
+    QCOMPARE(parsed(heir).value("objects"_L1).toInteger(), objects);
+    QVERIFY(heir.output.contains("n9"));
 }
 
 // A node that hands over a range takes a new actor.

@@ -108,7 +108,17 @@ void RingChangesTest::aNodeMoves()
     QVERIFY(positions->isVisible());
     QCOMPARE(positions->text().split(QLatin1Char(',')).size(), member(QStringLiteral("n1")).tokens);
     positions->selectAll();
-    QTest::keyClicks(positions, QStringLiteral("100, 40000"));
+    // The nodes have chosen their tokens at random, so only those of n1 are known to be free.
+    const QList<Slot> own = tokensOf(m_source->snapshot(), QStringLiteral("n1"));
+    const QString free = QStringLiteral("%1, %2").arg(own.first().value).arg(own.last().value);
+    const Slot taken = tokensOf(m_source->snapshot(), QStringLiteral("n3")).first();
+    QTest::keyClicks(positions, free + QStringLiteral(", %1").arg(taken.value));
+    const PlanEditor& editor = m_window->findChild<PlanPage*>()->editor();
+    QTRY_VERIFY_WITH_TIMEOUT(editor.obstacle().startsWith(QStringLiteral("A position for n1")), patienceMs);
+    QVERIFY(!m_window->findChild<QPushButton*>(QStringLiteral("planProceed"))->isEnabled());
+
+    positions->selectAll();
+    QTest::keyClicks(positions, free);
     QVERIFY(commitPlan(*m_window, patienceMs));
     QTRY_COMPARE_WITH_TIMEOUT(member(QStringLiteral("n1")).tokens, 2, patienceMs);
 }

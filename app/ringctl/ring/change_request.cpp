@@ -91,6 +91,8 @@ Result<QJsonArray> wishesFrom(const Invocation& in)
         for (const QString& name : in.options->values(textOf(kind)))
             wishes.append(wishOf({kind, name}));
     }
+    if (in.isSet(u"at"_s)) // the positions may be those of a member that departs
+        wishes.append(wishes.takeAt(0));
     for (const QString& text : in.options->values(u"replace"_s)) {
         const auto one = replaceWish(text);
         if (!one)

@@ -54,6 +54,17 @@ ClientError joinerReplacesError(const QString& joiner, const QString& replaced)
     return error;
 }
 
+ClientError noNewPositionError(const QString& node)
+{
+    ClientError error;
+    error.status = 400;
+    error.word = ErrorWord::Malformed;
+    error.message =
+        u"Nothing would change: each of these positions already belongs to %1 or to another member. "
+        "Choose a free one."_s.arg(node);
+    return error;
+}
+
 } // namespace
 
 ChangeDriver::ChangeDriver(ChangeRequest change, NodeClient& cluster, MemberList members)
@@ -68,6 +79,10 @@ void ChangeDriver::begin(ClientPlan plan, Force force)
 {
     m_plan = std::move(plan);
     m_force = force;
+    const bool isPlacedByHand = !m_change.tokens.isEmpty() || m_change.place.contains(field::positions);
+    // Such a plan lists no tokens, and a joiner that is given none would choose its own.
+    if (isPlacedByHand && m_plan.digestAfter == m_plan.digestBefore)
+        return QTimer::singleShot(0, this, [this] { Q_EMIT refused(noNewPositionError(m_change.node)); });
     if (m_change.kind == ChangeWish::Kind::Join)
         return checkJoiner();
     const bool needsVotes =

@@ -28,6 +28,13 @@ RingOrder newJoiner()
     return {.kind = ChangeWish::Kind::Join, .node = {}, .startsNode = true};
 }
 
+// The cluster leaves such positions out of its plan, and warns of that.
+bool namesTakenPosition(const RingOrder& order, const ClientPlan& plan)
+{
+    const ClientPlan::Node* planned = plan.node(order.node);
+    return !plan.caution.isEmpty() && (planned ? planned->tokens.size() : 0) < order.tokens.size();
+}
+
 } // namespace
 
 PlanEditor::PlanEditor(Session& session, QObject* parent)
@@ -52,6 +59,8 @@ QString PlanEditor::obstacle() const
     if (!m_refusal.isEmpty())
         return m_refusal;
     for (const RingOrder& order : m_draft.orders()) {
+        if (m_isPlanned && namesTakenPosition(order, m_forecast.plan))
+            return tr("A position for %1 belongs to another member. Choose a free one.").arg(order.node);
         if (order.startsNode && !m_session.source().managesProcesses())
             return tr("This window cannot start nodes of this cluster. Start %1 with \"ringnode --standby\"; "
                       "then you can commit.")

@@ -72,6 +72,14 @@ public:
     MemberTable take() { return std::move(m_table); }
     const std::set<NodeId>& removed() const { return m_removed; }
     const Replication& rules() const { return m_rules; }
+    // Returns a sentence about the positions that were left out; empty if there are none.
+    QString caution() const
+    {
+        if (m_keepers.empty())
+            return {};
+        return QStringLiteral("Positions that are taken (by %1) are left out.")
+            .arg(QStringList(m_keepers.begin(), m_keepers.end()).join(QStringLiteral(", ")));
+    }
 
 private:
     const Member* find(const QString& name) const
@@ -92,6 +100,22 @@ private:
         ++member.version;
         m_table.merge(member);
     }
+    // Foresees Joining::settleClaims(): a member keeps its slots against one that comes later, and a change
+    // that is left without slots is taken back.
+    void putByHand(const Member& member, const std::vector<Slot>& wished)
+    {
+        std::set<Slot> free(wished.begin(), wished.end());
+        for (const auto& [id, other] : m_table.members()) {
+            if (id == member.id || other.state == MemberState::Removed)
+                continue;
+            for (const Slot slot : other.target ? *other.target : other.tokens) {
+                if (free.erase(slot) > 0)
+                    m_keepers.insert(other.name);
+            }
+        }
+        if (!free.empty())
+            put(member, {free.begin(), free.end()});
+    }
     Member madeUp(const ChangeWish& wish) const
     {
         Member member;
@@ -111,13 +135,13 @@ private:
         if (known && holdsTokens(*known))
             return failure(ErrorCode::Conflict, QStringLiteral("%1 is already on the ring.").arg(wish.name));
         const Member joiner = known ? *known : madeUp(wish);
-        std::vector<Slot> tokens = wish.tokenSlots;
-        if (tokens.empty()) {
-            const RingMember member{joiner.id, {}, joiner.zone, joiner.capacity};
-            const int count = tokensFor(wish.tokens, joiner.capacity);
-            tokens = allocateTokens(m_table.ringMembers(), member, count, m_replicas, m_random);
+        if (!wish.tokenSlots.empty()) {
+            putByHand(joiner, wish.tokenSlots);
+            return {};
         }
-        put(joiner, std::move(tokens));
+        const RingMember member{joiner.id, {}, joiner.zone, joiner.capacity};
+        const int count = tokensFor(wish.tokens, joiner.capacity);
+        put(joiner, allocateTokens(m_table.ringMembers(), member, count, m_replicas, m_random));
         return {};
     }
     // known: the member's record, or null.
@@ -145,7 +169,7 @@ private:
             return notOnRing(wish.name, known);
         if (wish.tokenSlots.empty())
             return malformed(QStringLiteral("The move of %1 needs at least one position.").arg(wish.name));
-        put(*known, wish.tokenSlots);
+        putByHand(*known, wish.tokenSlots);
         return {};
     }
     Result<void> replace(const ChangeWish& wish)
@@ -201,6 +225,7 @@ private:
     MemberTable m_table; // after the change
     std::set<QString> m_named;
     std::set<NodeId> m_removed;
+    std::set<QString> m_keepers; // of positions that a wish names for another member
 };
 
 } // namespace
@@ -231,6 +256,7 @@ Result<ChangePlan> planChange(const MemberTable& members, const std::vector<Chan
     const auto willBeThere = [&](NodeId node) { return members.find(node) == nullptr || isReachable(node); };
     plan.risk = riskOf(plan.before, plan.after, plan.members, planner.removed(), {rules, plan.replication},
                        willBeThere);
+    plan.risk.caution = (plan.risk.caution + u' ' + planner.caution()).trimmed();
     return plan;
 }
 

@@ -38,8 +38,8 @@ struct ChangeRisk {
     QString consequence;
     // All risks as text, including `consequence`; empty if there are none.
     QString words;
-    // What no plan can know, as text: a member that is removed or replaced may still run. Not part of
-    // `words`, because every such change has it; empty for other changes.
+    // Warnings that need no consent: a member that is removed or replaced may still run, or a position is
+    // taken. Empty if there are none.
     QString caution;
 };
 

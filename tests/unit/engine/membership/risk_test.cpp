@@ -74,6 +74,26 @@ private Q_SLOTS:
         }
     }
 
+    void aTakenPositionStaysWithItsMember()
+    {
+        const Slot free{100};
+        const Slot ofN3{39'000};
+        for (const auto& [kind, name] : {std::pair{Kind::Move, n2}, {Kind::Move, n4}, {Kind::Join, n9}}) {
+            const auto plan = planned({wish(kind, name, {free, ofN3})}, {});
+            QVERIFY(plan);
+            QVERIFY(plan->members.find(idOf(name))->tokens == std::vector{free});
+            QCOMPARE(plan->after.preferenceList(ofN3).front(), idOf(n3));
+            QVERIFY(plan->risk.caution.contains(n3));
+
+            const auto idle = planned({wish(kind, name, {ofN3})}, {});
+            QVERIFY(idle && idle->moves.moves.empty() && idle->risk.caution.contains(n3));
+            const auto afterLeave = planned({wish(Kind::Leave, n3), wish(kind, name, {ofN3})}, {});
+            QVERIFY(afterLeave && afterLeave->risk.caution.isEmpty());
+        }
+        const auto kept = planned({wish(Kind::Move, n3, {free, ofN3})}, {});
+        QVERIFY(kept && kept->risk.caution.isEmpty());
+    }
+
     void aJoinNeedsNoneThatIsAwayWhereQuorumsAreMajorities()
     {
         const auto plan = planned({wish(Kind::Join, n9)}, {n3});
