@@ -88,7 +88,7 @@ add_dependencies(ui_check_on_nodes_test ringnode_mutant)
 
 # ringsim_mutants with the store on disk in one node of each run, for mutants of that store.
 get_target_property(io_sources ringmaster_io SOURCES)
-list(FILTER io_sources INCLUDE REGEX "/io/(sqlite/|files/|os/blocks)")
+list(FILTER io_sources INCLUDE REGEX "/io/(sqlite/|files/|os/blocks|os/crowding)")
 add_library(ringmaster_sqlite_mutants STATIC ${io_sources})
 target_link_libraries(ringmaster_sqlite_mutants PUBLIC ringmaster_sim ringmaster_engine_mutants Qt6::Sql)
 ringmaster_quick(ringmaster_sqlite_mutants ${ringmaster_core_headers})
