@@ -18,6 +18,8 @@ QVarLengthArray<const Segment*, 32> candidatesFor(const Stripe& stripe, Place pl
     QVarLengthArray<const Segment*, 32> found;
     if (isMutant(Mutant::FilterForgetsKeys) && hash % 8 == 0)
         return found;
+    for (const Run& run : stripe.runs)
+        run.prefetchFor(place);
     for (auto run = stripe.runs.rbegin(); run != stripe.runs.rend(); ++run) {
         const std::span<const Segment> rest = run->from(place);
         if (rest.empty() || place <= run->after.place())

@@ -2,6 +2,7 @@
 #include "nodecore/io/sqlite/segments/manifest.h"
 
 #include "nodecore/io/sqlite/segments/seal.h"
+#include "nodecore/io/sqlite/tables/prefetch.h"
 
 #include <algorithm>
 #include <numeric>
@@ -18,6 +19,14 @@ qint64 bytesOfAll(const std::vector<Part>& parts)
 {
     return std::accumulate(parts.begin(), parts.end(), qint64{0},
                            [](qint64 sum, const Part& part) { return sum + part.bytes(); });
+}
+
+// Hashing spreads the records evenly, so a guess mostly saves the cache misses of a search.
+std::span<const Segment> likelyToHold(std::span<const Segment> segments, Place place)
+{
+    constexpr size_t slotsInStripe = slotCount / stripeCount;
+    const size_t guess = place.area % slotsInStripe * segments.size() / slotsInStripe;
+    return segments.first(std::min(guess + 2, segments.size())).subspan(guess > 0 ? guess - 1 : 0);
 }
 
 QByteArray encodeStripe(const Stripe& stripe)
@@ -77,16 +86,20 @@ qint64 Run::bytes() const
 
 std::span<const Segment> Run::from(Place place) const
 {
-    // Hashing spreads the records evenly, so a guess mostly saves the cache misses of a search.
-    constexpr size_t slotsInStripe = slotCount / stripeCount;
-    const size_t guess = place.area % slotsInStripe * segments.size() / slotsInStripe;
-    for (size_t i = guess > 0 ? guess - 1 : 0; i < std::min(guess + 2, segments.size()); ++i) {
-        if (place <= segments[i].last() && (i == 0 || segments[i - 1].last() < place))
+    for (const Segment& segment : likelyToHold(segments, place)) {
+        const auto i = static_cast<size_t>(&segment - segments.data());
+        if (place <= segment.last() && (i == 0 || segments[i - 1].last() < place))
             return std::span(segments).subspan(i);
     }
     return {std::partition_point(segments.begin(), segments.end(),
                                  [place](const Segment& each) { return each.last() < place; }),
             segments.end()};
+}
+
+void Run::prefetchFor(Place place) const
+{
+    const std::span<const Segment> likely = likelyToHold(segments, place);
+    prefetchBytes(likely.data(), likely.size_bytes());
 }
 
 qint64 Stripe::bytes() const
