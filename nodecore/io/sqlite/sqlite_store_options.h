@@ -31,7 +31,9 @@ struct SqliteStoreOptions {
     // most foldStep rows of the keyed table in it. A commit may have to wait for such a transaction.
     qint64 stepBytes = qint64{256} << 10;
     size_t foldStep = 512;
-    // Merges and the migration keep pace with the writes. They hurry if nothing was written for this long.
+    // Folds, merges and the migration keep pace with the writes. They hurry if nothing was written for this
+    // long. It must outlast most checkpoints: while clients wait for one node's, the others get no writes. If
+    // they hurried then, their own checkpoints would hold up the clients next.
     std::chrono::milliseconds idleBeforeUpkeep{20};
     // The log (WAL) is copied to the database file after about this many bytes were written to it. A commit
     // may have to wait for that, too: up to 12 ms for each MiB.

@@ -13,10 +13,8 @@ using std::chrono::milliseconds;
 // nothing.
 constexpr qsizetype idleFoldBytes = qsizetype{64} << 10;
 constexpr milliseconds idleBeforeFold{500};
-// A fold runs at full speed if no group has come for this long.
-constexpr milliseconds idleBeforeStep{5};
-// Otherwise it processes this many bytes of the journal for each new one. More than 1, or it would fall
-// behind.
+// While groups come, a fold processes this many bytes of the journal for each new one. More than 1, or it
+// would fall behind.
 constexpr double foldPace = 1.15;
 // Pause between two steps of a merge at rest, which leaves time to reads.
 constexpr milliseconds betweenUpkeep{1};
@@ -100,8 +98,10 @@ bool Writer::workOn(Mailbox::Taken taken)
     if (taken.stopping)
         return false;
     const bool idle = taken.batches.empty();
-    if (!idle)
+    if (!idle) {
         commit(std::move(taken.batches));
+        m_lastGroup = m_settings.now(); // after it, because a slow commit is no pause
+    }
     workBetween(idle);
     m_wasIdle = idle;
     return true;
@@ -163,13 +163,15 @@ std::optional<milliseconds> Writer::patience() const
     if (m_state == State::Failed)
         return std::nullopt;
     const bool isPaused = m_settings.now() < m_noFoldBefore;
+    // On a full disk the clients wait for the space that this work frees.
+    const bool hurries = m_wasIdle || m_state == State::Full;
     if (m_fold && !isPaused)
-        return m_wasIdle ? milliseconds(0) : idleBeforeStep;
+        return hurries ? milliseconds(0) : m_settings.idleBeforeUpkeep;
     const bool hasUpkeep = m_upkeep->hasWork();
     if (hasUpkeep && m_settings.now() >= m_noUpkeepBefore)
-        return m_wasIdle || m_state == State::Full ? betweenUpkeep : m_settings.idleBeforeUpkeep;
+        return hurries ? betweenUpkeep : m_settings.idleBeforeUpkeep;
     if (m_freePages->hasExcess() && !isPaused)
-        return betweenGivingBack;
+        return hurries ? betweenGivingBack : m_settings.idleBeforeUpkeep;
     if (m_fold || hasUpkeep || m_state == State::Full)
         return m_settings.recoveryInterval;
     const bool isWorthIt = m_buffer.bytes >= idleFoldBytes || m_bytesToFree >= idleFoldBytes;
@@ -178,7 +180,6 @@ std::optional<milliseconds> Writer::patience() const
 
 void Writer::commit(std::vector<PendingBatch> batches)
 {
-    m_lastGroup = m_settings.now();
     const auto [bytes, storesValue, needsSync] = journalRowOf(batches);
     quint64 seq = 0;
     if (!bytes.isEmpty()) {

@@ -166,6 +166,7 @@ private Q_SLOTS:
         qInfo("seed %u", seed);
         SqliteHarness harness;
         harness.options().foldBytes = foldBytes;
+        harness.options().idleBeforeUpkeep = std::chrono::milliseconds(2);
         harness.options().cacheBytes = cacheBytes;
         harness.options().durability = Durability::Relaxed; // it is not the disk that is tested here
         harness.options().allowsSegments = false;

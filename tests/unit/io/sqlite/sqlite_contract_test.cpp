@@ -28,6 +28,7 @@ private Q_SLOTS:
     {
         SqliteHarness harness;
         harness.options().foldBytes = 0;
+        harness.options().idleBeforeUpkeep = std::chrono::milliseconds(2);
         harness.options().cacheBytes = 0;
         runStoreContract(harness);
     }
@@ -38,6 +39,7 @@ private Q_SLOTS:
         SqliteHarness harness;
         harness.options().allowsSegments = false;
         harness.options().foldBytes = 0;
+        harness.options().idleBeforeUpkeep = std::chrono::milliseconds(2);
         harness.options().cacheBytes = 0;
         runStoreContract(harness);
     }

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What SqliteStore promises beyond the contract of Store.
-#include "tests/unit/io/sqlite/sqlite_harness.h"
+#include "tests/unit/io/sqlite/stepped_store.h"
 
 #include <QFileInfo>
 
@@ -145,6 +145,42 @@ private Q_SLOTS:
         }
         QCOMPARE(foldedAt.size(), size_t{4});
         QVERIFY2(foldedAt.front() > 170 && foldedAt.front() < 205, QByteArray::number(foldedAt.front()));
+    }
+
+    void aFoldHurriesOnlyAfterALongPause()
+    {
+        SqliteHarness harness;
+        harness.options().foldBytes = 0;
+        harness.options().idleBeforeUpkeep = std::chrono::milliseconds(300);
+        harness.options().foldStep = 1; // with a pause before each step, the wait below would fail
+        harness.open();
+        const auto began = std::chrono::steady_clock::now();
+        QVERIFY(harness.writeAndSettle(many("k", 200, "v")));
+        QVERIFY(harness.waitFor([&] { return harness.store().counters().folds > 0; }));
+        QVERIFY(std::chrono::steady_clock::now() - began >= harness.options().idleBeforeUpkeep);
+    }
+
+    void aSlowCommitIsNoPause()
+    {
+        std::chrono::steady_clock::time_point now;
+        SteppedStore disk;
+        disk.options().allowsSegments = false;
+        disk.options().now = [&now] { return now; };
+        disk.options().freeBytes = [&now] { // each commit asks
+            now += std::chrono::milliseconds(100);
+            return qint64{-1};
+        };
+        disk.fold(many("k", 2000, QByteArray(100, 'v')));
+        disk.store().allowSegments();
+        for (int i = 0; i < 100; ++i) {
+            disk.write(put(1, "k", "v"));
+            disk.store().workNow();
+            disk.store().deliverNow();
+        }
+        QVERIFY(!disk.store().manifest()->coversAllObjects());
+        now += disk.options().idleBeforeUpkeep;
+        disk.rest(100);
+        QVERIFY(disk.store().manifest()->coversAllObjects());
     }
 
     void aBatchThatIsTooLargeIsRefusedWhole()
