@@ -97,7 +97,7 @@ def chosen_measures(options):
     for each in MEASURES:
         if each.name in options.only and (options.garage or each.server != "garage"):
             yield each
-            if options.before and each.server in OURS:
+            if options.before and each.server in OURS and each.name != "web":  # no release has that file
                 yield Measure(each.name + BEFORE, each.title + ", before", each.server + BEFORE, each.run)
 
 
