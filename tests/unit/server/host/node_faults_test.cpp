@@ -6,6 +6,7 @@
 
 #include <QElapsedTimer>
 #include <QJsonArray>
+#include <QThread>
 
 using namespace ringmaster;
 using namespace Qt::StringLiterals;
@@ -125,9 +126,20 @@ private Q_SLOTS:
         QTRY_VERIFY(n1.host->node().isServing());
         QElapsedTimer clock;
         clock.start();
-        n1.tell(R"({"pause_ms": 3000})");
-        QCOMPARE(n1.client->last.status, 200);
-        QVERIFY(clock.elapsed() < 3000); // however busy the machine is
+        // The pause stops this thread, so the answer is timed on another.
+        const quint16 port = n1.host->httpAddress().section(u':', -1).toUShort();
+        int status = 0;
+        qint64 answeredAt = 0;
+        const std::unique_ptr<QThread> asking(QThread::create([&] {
+            HttpApiClient client(port);
+            client.ask("POST", "/api/v1/faults", R"({"pause_ms": 3000})");
+            status = client.last.status;
+            answeredAt = clock.elapsed();
+        }));
+        asking->start();
+        QTRY_VERIFY_WITH_TIMEOUT(asking->wait(1), 60'000);
+        QCOMPARE(status, 200);
+        QVERIFY(answeredAt < 3000);
         QTRY_VERIFY(clock.elapsed() >= 3000 && n1.client->get("/health").contains("status"_L1));
     }
 
