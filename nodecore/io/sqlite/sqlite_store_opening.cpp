@@ -47,6 +47,7 @@ Writer::Start SqliteStore::initialise(LoadedStore loaded)
     Writer::Start start;
     start.manifest = m_reader->manifest();
     start.nextSeq = loaded.nextSeq;
+    start.sheets = std::move(loaded.sheets);
     m_stoppedCleanly = loaded.journal.empty(); // closing a store folds its journal
     m_slots = loaded.slots;
     for (const LoadedStore::JournalRow& row : loaded.journal) {
@@ -96,6 +97,7 @@ Result<void> SqliteStore::startWriter(const SqliteStoreOptions& options, Writer:
     settings.syncEachCommit = options.durability == Durability::Fsync;
     settings.maxPages = options.maxPages;
     settings.foldBytes = options.foldBytes;
+    settings.leastSheetBytes = options.leastSheetBytes;
     settings.foldStep = options.foldStep;
     settings.stepBytes = options.stepBytes;
     settings.idleBeforeUpkeep = options.idleBeforeUpkeep;

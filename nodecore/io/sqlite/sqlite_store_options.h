@@ -27,6 +27,8 @@ struct SqliteStoreOptions {
     // times this size. A larger value means fewer writes in total, but more memory, and a slower start after
     // a crash.
     qsizetype foldBytes = qsizetype{8} << 20;
+    // A shorter journal row is not written to sheets (sheets/pool.h): it mostly fits on the page of the last.
+    qsizetype leastSheetBytes = 2000;
     // A transaction of a fold, a merge or the migration handles about this many bytes, and a fold changes at
     // most foldStep rows of the keyed table in it. A commit may have to wait for such a transaction.
     qint64 stepBytes = qint64{256} << 10;

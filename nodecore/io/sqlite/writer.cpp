@@ -20,8 +20,8 @@ constexpr double foldPace = 1.15;
 constexpr milliseconds betweenUpkeep{1};
 // Pause between two steps that release free pages, so that they use less than half of the disk's time.
 constexpr milliseconds betweenGivingBack{10};
-// Written and removed to check whether there is space.
-constexpr int probeBytes = 256 * 1024;
+// Only sheets that exist save anything, so they outlast the pauses of a load that comes in waves.
+constexpr std::chrono::minutes keepSheetsFor{10};
 
 } // namespace
 
@@ -30,6 +30,7 @@ Writer::Writer(Settings settings, Start start, Mailbox& mailbox, VolumeRoom& roo
     , m_mailbox(mailbox)
     , m_room(room)
     , m_manifest(std::move(start.manifest))
+    , m_storedSheets(std::move(start.sheets))
     , m_slots(std::move(start.slots))
     , m_buffer(std::move(start.journal))
     , m_nextSeq(start.nextSeq)
@@ -109,6 +110,7 @@ bool Writer::workOn(Mailbox::Taken taken)
 
 void Writer::closeConnection()
 {
+    m_sheets.reset();
     m_upkeep.reset();
     m_editor.reset();
     m_log.reset();
@@ -153,6 +155,7 @@ Result<std::unique_ptr<Connection>> Writer::openConnection()
     m_tables = std::move(*tables);
     m_freePages = std::move(*freePages);
     m_editor = std::move(*editor);
+    m_sheets.emplace(**opened, *m_tables, std::move(m_storedSheets));
     m_log.emplace(**opened, m_room, m_settings.checkpointBytes, m_settings.reserveBytes);
     m_upkeep.emplace(**opened, *m_editor, *m_log, m_settings.stepBytes);
     return opened;
@@ -174,8 +177,11 @@ std::optional<milliseconds> Writer::patience() const
         return hurries ? betweenGivingBack : m_settings.idleBeforeUpkeep;
     if (m_fold || hasUpkeep || m_state == State::Full)
         return m_settings.recoveryInterval;
-    const bool isWorthIt = m_buffer.bytes >= idleFoldBytes || m_bytesToFree >= idleFoldBytes;
-    return isWorthIt ? std::optional(idleBeforeFold) : std::nullopt;
+    if (m_buffer.bytes >= idleFoldBytes || m_bytesToFree >= idleFoldBytes)
+        return idleBeforeFold;
+    if (m_sheets->isEmpty())
+        return std::nullopt;
+    return std::max(idleBeforeFold, std::chrono::ceil<milliseconds>(m_keepSheetsUntil - m_settings.now()));
 }
 
 void Writer::commit(std::vector<PendingBatch> batches)
@@ -194,61 +200,48 @@ void Writer::commit(std::vector<PendingBatch> batches)
     m_mailbox.post({WriterEvent::Kind::Committed, std::move(batches), seq, {}});
 }
 
-Error Writer::almostFull() const
-{
-    return {ErrorCode::ReadOnly,
-            QStringLiteral("The disk of \"%1\" is almost full (less than %2 MiB free), so the node stores no "
-                           "more values. Acknowledged data is kept, and can be read and deleted. Delete some "
-                           "keys or free some space, and the node accepts writes again.")
-                .arg(m_settings.path)
-                .arg(m_settings.reserveBytes / (1024 * 1024))};
-}
-
-// When the store becomes full, nothing is refused yet: running batches may use a part of the reserve, and the
-// owner accepts no more values. The rest is enough to fold the journal.
-Result<void> Writer::checkRoom(bool storesValue, qsizetype rowBytes)
-{
-    if (m_state == State::Ok && !hasRoomForValues(m_settings.reserveBytes, rowBytes)) {
-        m_state = State::Full;
-        m_mailbox.post({WriterEvent::Kind::Full, {}, 0, almostFull()});
-    }
-    if (m_state == State::Ok)
-        return {};
-    // A delete needs room in the journal, in the fold, and for the merge that frees the space. That merge
-    // needs no more than its stripe has.
-    const qint64 toMerge =
-        std::min(m_settings.reserveBytes / 32, m_freePages->databaseBytes() / qint64{segments::stripeCount});
-    const bool hasRoom = storesValue ? hasRoomForValues(m_settings.reserveBytes * 3 / 4 + rowBytes, rowBytes)
-                                     : m_room.holdForDelete(2 * rowBytes + toMerge, *m_freePages);
-    return hasRoom ? Result<void>() : tl::make_unexpected(almostFull());
-}
-
-// Others may take the free space on the volume, but not the blocks reserved by the database file.
-bool Writer::hasRoomForValues(qint64 freeBytes, qsizetype rowBytes)
-{
-    return m_room.has(freeBytes, *m_freePages) && m_room.hold(bytesToHold(rowBytes), *m_freePages);
-}
-
-// Space for a new row, for a fold of the journal (half as much again, because pages are not full), and for
-// later deletes.
-qint64 Writer::bytesToHold(qsizetype rowBytes) const
-{
-    const qint64 toFold = m_buffer.bytes + (m_fold ? m_fold->bytesLeft() : 0) + rowBytes;
-    return rowBytes + toFold * 3 / 2 + m_settings.reserveBytes / 8;
-}
-
 Result<void> Writer::appendToJournal(const QByteArray& row, bool isSynced)
 {
     const Result<void> set =
         m_log->setSync(isSynced ? WriteAheadLog::Sync::EachCommit : WriteAheadLog::Sync::AtCheckpoints);
-    return set ? m_tables->appendJournal(m_nextSeq, row) : set;
+    if (!set)
+        return set;
+    if (!goesOnSheets(row.size()))
+        return m_tables->appendJournal(m_nextSeq, row);
+    m_keepSheetsUntil = m_settings.now() + keepSheetsFor;
+    return m_sheets->append(m_nextSeq, row).map([this](size_t reused) { m_reusedSheets += reused; });
+}
+
+// Until there is a boundary, a release that knows no sheets may open the store.
+bool Writer::goesOnSheets(qsizetype rowBytes) const
+{
+    return rowBytes >= m_settings.leastSheetBytes && rowBytes <= sheets::Pool::mostRowBytes &&
+           m_editor->manifest().boundary && hasAmpleRoom();
+}
+
+void Writer::dropSheets()
+{
+    if (const Result<void> dropped = m_sheets->drop(); !dropped)
+        return pauseOrFail(dropped.error());
+    m_log->count({.likely = m_settings.stepBytes, .atMost = m_settings.stepBytes});
+    m_freePages->recount(m_state == State::Full);
+}
+
+// On a full disk, commits may still find space; otherwise they report the error.
+void Writer::pauseOrFail(const Error& error)
+{
+    if (error.code == ErrorCode::ReadOnly)
+        m_noFoldBefore = m_settings.now() + m_settings.recoveryInterval;
+    else
+        fail(error);
 }
 
 void Writer::remember(std::vector<PendingBatch>& batches, qsizetype rowBytes)
 {
     const qsizetype bytesBefore = m_buffer.bytes;
     const qint64 toFreeBefore = m_bytesToFree;
-    m_buffer.addRow(m_nextSeq, rowBytes);
+    const bool isOnSheets = goesOnSheets(rowBytes);
+    m_buffer.addRow(m_nextSeq, rowBytes, isOnSheets);
     if (m_fold)
         m_rowsDue += foldPace * m_fold->rowsFor(m_buffer.bytes - bytesBefore);
     for (const PendingBatch& batch : batches) {
@@ -269,7 +262,7 @@ void Writer::remember(std::vector<PendingBatch>& batches, qsizetype rowBytes)
     }
     m_upkeep->addLoad(rowBytes + m_bytesToFree - toFreeBefore);
     const qint64 logged = rowBytes + 2 * m_freePages->pageBytes();
-    m_log->count({logged, logged});
+    m_log->count({isOnSheets ? logged - m_freePages->pageBytes() : logged, logged});
 }
 
 void Writer::workBetween(bool idle)
@@ -286,6 +279,8 @@ void Writer::workBetween(bool idle)
             beginFold();
         if (m_fold)
             foldWhatIsDue(idle || isFull);
+        else if (m_sheets->canDrop() && (!hasAmpleRoom() || m_settings.now() >= m_keepSheetsUntil))
+            dropSheets();
         else if (isResting && m_freePages->hasExcess())
             giveBackPages();
     }
@@ -333,7 +328,7 @@ Result<void> Writer::stepFold()
     if (m_state == State::Full || m_log->isSpaceTight())
         limit.rows = std::min(limit.rows, static_cast<size_t>(limit.logBytes / pageBytes));
     const Result<Fold::Work> done = m_log->setSync(WriteAheadLog::Sync::AtCheckpoints).and_then([&] {
-        return m_fold->step(*m_editor, limit);
+        return m_fold->step(*m_editor, *m_sheets, limit);
     });
     const Fold::Work counted = done.value_or(limit);
     const qint64 inRows = static_cast<qint64>(counted.rows - counted.rowsInSegments) * pageBytes;
@@ -346,11 +341,8 @@ Result<void> Writer::stepFold()
 void Writer::foldOnce()
 {
     const Result<void> stepped = stepFold();
-    if (!stepped && stepped.error().code == ErrorCode::ReadOnly) {
-        // Commits may still find space; otherwise they report the error.
-        m_noFoldBefore = m_settings.now() + m_settings.recoveryInterval;
-    } else if (!stepped) {
-        fail(stepped.error());
+    if (!stepped) {
+        pauseOrFail(stepped.error());
     } else if (m_fold->isDone()) {
         m_mailbox.post({WriterEvent::Kind::Folded, {}, m_fold->lastSeq(), {}});
         m_fold.reset();
@@ -402,10 +394,8 @@ void Writer::keepUp()
 void Writer::giveBackPages()
 {
     const Result<int> given = m_freePages->giveBackSome(m_settings.now);
-    if (!given && given.error().code == ErrorCode::ReadOnly) {
-        m_noFoldBefore = m_settings.now() + m_settings.recoveryInterval;
-    } else if (!given) {
-        fail(given.error());
+    if (!given) {
+        pauseOrFail(given.error());
     } else {
         // Each released page is replaced by another one, and the file becomes shorter only with a checkpoint.
         const qint64 logged = *given * 2 * m_freePages->pageBytes();
@@ -436,39 +426,6 @@ void Writer::fail(const Error& error, std::vector<PendingBatch> batches)
     m_mailbox.post({WriterEvent::Kind::Failed, std::move(batches), 0, told});
 }
 
-void Writer::tryToRecover()
-{
-    // Require more space than when the store became full, so that it does not stop again at once.
-    if (!hasRoomForValues(m_settings.reserveBytes + m_settings.reserveBytes / 2, 0)) {
-        if (m_settings.now() < m_nextSpaceCheck)
-            return;
-        m_nextSpaceCheck = m_settings.now() + m_settings.recoveryInterval;
-        m_freePages->recount(true);
-        if (!m_log->isEmpty())
-            checkpoint();
-        else
-            m_room.holdAgain(bytesToHold(0), *m_freePages); // space taken by others may be free again
-        return;
-    }
-    Result<void> done = probe();
-    if (!done && done.error().code == ErrorCode::ReadOnly) {
-        checkpoint(); // after a complete checkpoint the log can be reused from its beginning
-        return;
-    }
-    if (!done)
-        return fail(done.error());
-    m_state = State::Ok;
-    reviewUpkeep();
-    m_freePages->recount(false);
-    m_mailbox.post({WriterEvent::Kind::Recovered, {}, 0, {}});
-}
-
-Result<void> Writer::probe()
-{
-    Result<void> done = m_tables->appendJournal(0, QByteArray(probeBytes, '\0'));
-    return done ? m_tables->removeJournalTo(0) : done;
-}
-
 void Writer::finish()
 {
     if (m_state != State::Ok)
@@ -484,6 +441,8 @@ void Writer::finish()
         if (m_fold->isDone())
             m_fold.reset();
     }
+    if (const Result<void> dropped = m_sheets->canDrop() ? m_sheets->drop() : Result<void>(); !dropped)
+        return stopAfter(dropped.error());
     const Result<bool> isComplete = m_log->checkpoint(WriteAheadLog::Checkpoint::TruncatesLogFile);
     if (!isComplete)
         return stopAfter(isComplete.error());

@@ -35,6 +35,7 @@ public:
         qint64 stepBytes = 0;       // see SqliteStoreOptions
         qint64 checkpointBytes = 0; // the log (WAL) is copied to the database file when it reaches this size
         qint64 reserveBytes = 0;    // no values are stored if less than this is free
+        qsizetype leastSheetBytes = 0;
         std::chrono::milliseconds idleBeforeUpkeep{0};
         std::chrono::milliseconds recoveryInterval{1000};
         std::function<std::chrono::steady_clock::time_point()> now; // called on the writer's thread
@@ -44,6 +45,7 @@ public:
         std::vector<SlotSummary> slots; // from the slots table
         std::shared_ptr<segments::SharedManifest> manifest;
         FoldBuffer journal;
+        sheets::Uses sheets;
         quint64 nextSeq = 1;
     };
 
@@ -56,6 +58,7 @@ public:
     [[nodiscard]] Result<void> start();
     // Takes effect with the next group.
     void allowSegments() { m_allowsSegments = true; }
+    quint64 reusedSheets() const { return m_reusedSheets; }
     // For a writer without a thread: commits the next group, if there is one, and does some background work.
     void step() { workOn(m_mailbox.take(std::chrono::milliseconds(0))); }
     // Waits until everything is committed, reported and folded. The connection remains open until the writer
@@ -77,6 +80,9 @@ private:
     std::optional<std::chrono::milliseconds> patience() const;
     void commit(std::vector<PendingBatch> batches);
     Result<void> appendToJournal(const QByteArray& row, bool isSynced);
+    bool hasAmpleRoom() const;
+    bool goesOnSheets(qsizetype rowBytes) const;
+    void dropSheets();
     void remember(std::vector<PendingBatch>& batches, qsizetype rowBytes);
     void workBetween(bool idle);
     void beginFold();
@@ -88,6 +94,7 @@ private:
     void keepUp();
     void giveBackPages();
     void checkpoint();
+    void pauseOrFail(const Error& error);
     void fail(const Error& error, std::vector<PendingBatch> batches = {});
     bool hasRoomForValues(qint64 freeBytes, qsizetype rowBytes);
     qint64 bytesToHold(qsizetype rowBytes) const;
@@ -103,6 +110,7 @@ private:
     VolumeRoom& m_room;
     const std::shared_ptr<segments::SharedManifest> m_manifest;
     std::atomic<bool> m_allowsSegments = false;
+    std::atomic<quint64> m_reusedSheets = 0;
     std::promise<Result<void>> m_opened;
     std::promise<void> m_done;
     std::promise<void> m_mayClose;
@@ -115,6 +123,9 @@ private:
     std::optional<WriteAheadLog> m_log;
     std::unique_ptr<segments::Editor> m_editor;
     std::optional<segments::Upkeep> m_upkeep;
+    sheets::Uses m_storedSheets; // until m_sheets takes them
+    std::optional<sheets::Pool> m_sheets;
+    std::chrono::steady_clock::time_point m_keepSheetsUntil;
     std::chrono::steady_clock::time_point m_lastGroup;
     std::chrono::steady_clock::time_point m_noUpkeepBefore; // after a step that found the disk full
     std::vector<SlotSummary> m_slots;

@@ -5,6 +5,8 @@
 
 #include <QSqlError>
 
+#include <array>
+
 namespace ringmaster::segments {
 
 using namespace Qt::StringLiterals;
@@ -32,8 +34,10 @@ Result<void> BlobTable::execute(Statement& statement, std::initializer_list<QVar
             return tl::make_unexpected(prepared.error());
         statement.query.emplace(std::move(*prepared));
     }
-    for (int at = 0; const QVariant& value : values)
-        statement.query->bindValue(at++, value);
+    // By name, because QtSql formats a name for each value that is bound by position.
+    static const std::array names{u":a"_s, u":b"_s};
+    for (size_t at = 0; const QVariant& value : values)
+        statement.query->bindValue(names.at(at++), value);
     return run(*statement.query, m_connection.path());
 }
 
@@ -57,6 +61,18 @@ Result<void> BlobTable::insert(RowId id, const QByteArray& bytes)
 Result<void> BlobTable::replace(RowId id, const QByteArray& bytes)
 {
     return execute(m_replace, {qint64(id), bytes});
+}
+
+Result<void> BlobTable::overwrite(RowId id, const QByteArray& bytes)
+{
+    return execute(m_overwrite, {qint64(id), bytes}).and_then([&] {
+        return m_overwrite.query->numRowsAffected() == 1 ? Result<void>() : damaged(id);
+    });
+}
+
+Result<void> BlobTable::clear()
+{
+    return m_connection.execute(u"DELETE FROM %1"_s.arg(m_name));
 }
 
 Result<void> BlobTable::remove(RowId first, RowId last)

@@ -25,24 +25,28 @@ public:
     // Fails if the row exists.
     [[nodiscard]] Result<void> insert(RowId id, const QByteArray& bytes);
     [[nodiscard]] Result<void> replace(RowId id, const QByteArray& bytes);
+    // Returns Damaged if the row is missing. Bytes of the same size change only the row's own pages.
+    [[nodiscard]] Result<void> overwrite(RowId id, const QByteArray& bytes);
     [[nodiscard]] Result<void> remove(RowId first, RowId last);
+    [[nodiscard]] Result<void> clear();
 
     // The error for a row that is not what was written.
     tl::unexpected<Error> damaged(RowId id) const;
 
 private:
     struct Statement {
-        const char* sql; // %1: the table
+        const char* sql; // %1: the table; :a and :b: the values
         std::optional<QSqlQuery> query = {};
     };
     Result<void> execute(Statement& statement, std::initializer_list<QVariant> values);
 
     Connection& m_connection;
     const QString m_name;
-    Statement m_read{"SELECT bytes FROM %1 WHERE id = ?"};
-    Statement m_insert{"INSERT INTO %1(id, bytes) VALUES(?, ?)"};
-    Statement m_replace{"INSERT OR REPLACE INTO %1(id, bytes) VALUES(?, ?)"};
-    Statement m_remove{"DELETE FROM %1 WHERE id BETWEEN ? AND ?"};
+    Statement m_read{"SELECT bytes FROM %1 WHERE id = :a"};
+    Statement m_insert{"INSERT INTO %1(id, bytes) VALUES(:a, :b)"};
+    Statement m_replace{"INSERT OR REPLACE INTO %1(id, bytes) VALUES(:a, :b)"};
+    Statement m_overwrite{"UPDATE %1 SET bytes = :b WHERE id = :a"};
+    Statement m_remove{"DELETE FROM %1 WHERE id BETWEEN :a AND :b"};
 };
 
 struct BlobTables {

@@ -6,6 +6,8 @@
 
 #include <QSqlError>
 
+#include <algorithm>
+
 namespace ringmaster {
 
 namespace {
@@ -64,19 +66,39 @@ Result<void> loadSlots(Connection& connection, LoadedStore& into)
     });
 }
 
+Result<void> addJournalRow(quint64 seq, const QByteArray& bytes, const QString& path, LoadedStore& into)
+{
+    Result<std::vector<Change>> changes = decodeJournalRow(bytes);
+    if (!changes)
+        return tl::make_unexpected(damaged(path, changes.error().message));
+    into.journal.push_back({seq, bytes.size(), std::move(*changes)});
+    into.nextSeq = std::max(into.nextSeq, seq + 1);
+    return {};
+}
+
 Result<void> loadJournal(Connection& connection, LoadedStore& into)
 {
     const QString sql = QStringLiteral("SELECT seq, changes FROM journal WHERE seq > 0 ORDER BY seq");
-    return forEachRow(connection, sql, [&](const QSqlQuery& row) -> Result<void> {
-        const QByteArray bytes = row.value(1).toByteArray();
-        Result<std::vector<Change>> changes = decodeJournalRow(bytes);
-        if (!changes)
-            return tl::make_unexpected(damaged(connection.path(), changes.error().message));
+    return forEachRow(connection, sql, [&](const QSqlQuery& row) {
         const auto seq = static_cast<quint64>(row.value(0).toLongLong());
-        into.journal.push_back({seq, bytes.size(), std::move(*changes)});
-        into.nextSeq = std::max(into.nextSeq, seq + 1);
-        return {};
+        return addJournalRow(seq, row.value(1).toByteArray(), connection.path(), into);
     });
+}
+
+Result<void> loadSheets(Connection& connection, LoadedStore& into)
+{
+    Result<sheets::Stored> stored = sheets::load(connection);
+    if (!stored)
+        return tl::make_unexpected(stored.error());
+    for (auto& [seq, bytes] : stored->rows) {
+        if (Result<void> added = addJournalRow(seq, std::exchange(bytes, {}), connection.path(), into);
+            !added)
+            return added;
+    }
+    std::ranges::sort(into.journal, {}, &LoadedStore::JournalRow::seq);
+    into.sheets = std::move(stored->uses);
+    into.nextSeq = std::max(into.nextSeq, into.sheets.foldedSeq + 1);
+    return {};
 }
 
 } // namespace
@@ -91,6 +113,8 @@ Result<LoadedStore> loadStore(Connection& connection)
     if (Result<void> read = loadSlots(connection, loaded); !read)
         return tl::make_unexpected(read.error());
     if (Result<void> read = loadJournal(connection, loaded); !read)
+        return tl::make_unexpected(read.error());
+    if (Result<void> read = loadSheets(connection, loaded); !read)
         return tl::make_unexpected(read.error());
     return loaded;
 }

@@ -2,6 +2,7 @@
 // The data that a store needs from its database before it can serve: the summaries and the journal.
 #pragma once
 
+#include "nodecore/io/sqlite/sheets/sheet.h"
 #include "nodecore/io/sqlite/tables/change.h"
 #include "nodecore/io/sqlite/tables/connection.h"
 
@@ -16,7 +17,8 @@ struct LoadedStore {
     std::vector<SlotSummary> slots;  // by slot, from the slots table
     std::vector<quint64> groupSeqs;  // by group: the last journal row that its summaries include
     std::vector<JournalRow> journal; // ascending
-    quint64 nextSeq = 1;             // larger than all numbers in the database
+    sheets::Uses sheets;
+    quint64 nextSeq = 1; // larger than all numbers in the database
 };
 
 // Changes nothing. Returns Damaged if anything cannot be read or is inconsistent.

@@ -100,19 +100,21 @@ double Fold::rowsFor(qsizetype journalBytes) const
            static_cast<double>(m_buffer.bytes);
 }
 
-Result<Fold::Work> Fold::step(segments::Editor& editor, Work limit)
+Result<Fold::Work> Fold::step(segments::Editor& editor, sheets::Pool& sheets, Work limit)
 {
     Step step{limit, m_progress};
     const Result<void> stored = editor.transact([&] {
         step = {limit, m_progress};
         return putRecords(editor, step)
             .and_then([&] { return putSlots(editor.keyed(), step); })
-            .and_then([&] { return removeRows(editor.keyed(), step); });
+            .and_then([&] { return removeRows(editor.keyed(), sheets, step); });
     });
     if (!stored)
         return tl::make_unexpected(stored.error());
     m_sorted.erase(m_sorted.begin(), m_sorted.begin() + static_cast<ptrdiff_t>(step.reached.record));
     m_progress = {.record = 0, .group = step.reached.group, .row = step.reached.row};
+    if (m_progress.row > 0)
+        sheets.reuseUpTo(m_buffer.rows[m_progress.row - 1].seq);
     return step.done;
 }
 
@@ -153,7 +155,7 @@ Result<void> Fold::putSlots(KeyedTables& tables, Step& step) const
 
 // The time to delete rows depends on the number of their pages. The log gets each leaf that held a row, even
 // if the leaf is freed, but no overflow page.
-Result<void> Fold::removeRows(KeyedTables& tables, Step& step) const
+Result<void> Fold::removeRows(KeyedTables& tables, sheets::Pool& sheets, Step& step) const
 {
     if (!step.hasRoom())
         return {};
@@ -165,7 +167,8 @@ Result<void> Fold::removeRows(KeyedTables& tables, Step& step) const
         step.done.logBytes += std::min(m_file.pageBytes, m_buffer.rows[next].bytes);
         step.done.rows = rowsBefore + static_cast<size_t>(1 + bytes / bytesPerRow);
     }
-    return tables.removeJournalTo(m_buffer.rows[next - 1].seq);
+    const quint64 seq = m_buffer.rows[next - 1].seq;
+    return tables.removeJournalTo(seq).and_then([&] { return sheets.markFolded(seq); });
 }
 
 } // namespace ringmaster

@@ -9,6 +9,7 @@
 #pragma once
 
 #include "nodecore/io/sqlite/segments/editor.h"
+#include "nodecore/io/sqlite/sheets/pool.h"
 #include "nodecore/io/sqlite/upkeep/fold_buffer.h"
 
 #include <deque>
@@ -36,7 +37,7 @@ public:
 
     // Works until one of the two limits is reached, and returns the work done: at least one row, and up to
     // one record beyond the limits. After an error nothing of this step is stored, and it may be repeated.
-    [[nodiscard]] Result<Work> step(segments::Editor& editor, Work limit);
+    [[nodiscard]] Result<Work> step(segments::Editor& editor, sheets::Pool& sheets, Work limit);
     bool isDone() const { return m_progress.row == m_buffer.rows.size(); }
 
     quint64 lastSeq() const { return m_buffer.lastSeq(); }
@@ -70,7 +71,7 @@ private:
     qint64 storedBytesOf(size_t bucket) const;
     Result<void> putRecords(segments::Editor& editor, Step& step);
     Result<void> putSlots(KeyedTables& tables, Step& step) const;
-    Result<void> removeRows(KeyedTables& tables, Step& step) const;
+    Result<void> removeRows(KeyedTables& tables, sheets::Pool& sheets, Step& step) const;
 
     FoldBuffer m_buffer; // without the buckets that were sorted
     std::vector<SlotSummary>& m_slots;

@@ -13,7 +13,7 @@ namespace ringmaster {
 struct FoldBuffer {
     struct JournalRow {
         quint64 seq;
-        qsizetype bytes;
+        qsizetype bytes; // to delete
     };
 
     // The changes of neighbouring areas, oldest first, by area / slotsPerGroup. A fold sorts and frees one
@@ -27,11 +27,11 @@ struct FoldBuffer {
     bool isEmpty() const { return rows.empty(); }
     quint64 lastSeq() const { return rows.empty() ? 0 : rows.back().seq; }
 
-    void addRow(quint64 seq, qsizetype size)
+    void addRow(quint64 seq, qsizetype size, bool isOnSheets = false)
     {
         // Even a small row has a cost.
         constexpr qsizetype overhead = 64;
-        rows.push_back({seq, size + overhead});
+        rows.push_back({seq, isOnSheets ? 0 : size + overhead});
         bytes += size + overhead;
     }
     void prefetchFor(const Change& change) const

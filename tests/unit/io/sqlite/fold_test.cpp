@@ -58,9 +58,10 @@ bool foldPartly(const QString& path, int steps, size_t most)
             qFatal("the journal cannot be written");
     }
     std::vector<SlotSummary> slotSums(slotCount);
+    sheets::Pool pool(**connection, **tables);
     Fold fold(std::move(buffer), slotSums, {.pageBytes = 4096, .databaseBytes = 0});
     for (; steps > 0; --steps) {
-        const Result<Fold::Work> done = fold.step(**editor, {.rows = most, .logBytes = 1 << 20});
+        const Result<Fold::Work> done = fold.step(**editor, pool, {.rows = most, .logBytes = 1 << 20});
         if (!done)
             qFatal("%s", qPrintable(done.error().message));
         if (fold.isDone())
@@ -132,8 +133,9 @@ private Q_SLOTS:
                 {0, QByteArray::number(i % keys), {true, true, QByteArray(valueBytes, 'v')}, {}});
         std::vector<SlotSummary> slotSums(slotCount);
         slotSums[0].objects = 4095;
+        sheets::Pool pool(**connection, **tables);
         Fold fold(std::move(buffer), slotSums, {.pageBytes = 4096, .databaseBytes = 100 * 4096});
-        QCOMPARE(fold.step(**editor, {.rows = 512, .logBytes = 4 * 4096})->rows, size_t(rows));
+        QCOMPARE(fold.step(**editor, pool, {.rows = 512, .logBytes = 4 * 4096})->rows, size_t(rows));
     }
 
     void deletingSmallJournalRowsCountsForTheLog()
@@ -154,9 +156,10 @@ private Q_SLOTS:
         QVERIFY((*tables)->commit());
         QVERIFY((*connection)->value(QStringLiteral("PRAGMA wal_checkpoint(TRUNCATE)")));
         std::vector<SlotSummary> slotSums(slotCount);
+        sheets::Pool pool(**connection, **tables);
         Fold fold(std::move(buffer), slotSums, {.pageBytes = 4096, .databaseBytes = 500 * 4096});
         constexpr qint64 limit = 256 * 1024;
-        QVERIFY(fold.step(**editor, {.rows = 512, .logBytes = limit})->logBytes >= limit);
+        QVERIFY(fold.step(**editor, pool, {.rows = 512, .logBytes = limit})->logBytes >= limit);
         QVERIFY(QFile(path + QStringLiteral("-wal")).size() < 2 * limit);
     }
 

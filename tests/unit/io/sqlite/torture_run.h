@@ -27,8 +27,9 @@ struct Told {
     bool struck;             // the fault came
     bool sawMigration;       // half done
     bool sawMerge;           // half done
-    char calls[8000];        // that were made, a letter each
-    char problem[500];       // a promise that was broken; else empty
+    bool sawReusedSheet;
+    char calls[8000];  // that were made, a letter each
+    char problem[500]; // a promise that was broken; else empty
 };
 
 class TorturedRun {
@@ -105,6 +106,7 @@ private:
     void noteLayout()
     {
         const auto manifest = m_store->manifest();
+        m_told.sawReusedSheet |= m_store->counters().reusedSheets > 0;
         m_told.sawMigration |= manifest->boundary && !manifest->coversAllObjects();
         for (const auto& stripe : manifest->stripes)
             m_told.sawMerge |= segments::isMerging(*stripe);

@@ -110,6 +110,7 @@ inline SqliteStoreOptions tortureOptions(const QString& directory)
     options.directory = directory;
     options.foldBytes = 4000;
     options.foldStep = 16;
+    options.leastSheetBytes = 1000;
     options.stepBytes = 3000;
     options.idleBeforeUpkeep = std::chrono::hours(1); // only commits make it work, so every run is the same
     options.cacheBytes = 4000;

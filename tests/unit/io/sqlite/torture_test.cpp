@@ -75,7 +75,7 @@ public:
         return problem.isEmpty();
     }
     int runs() const { return m_runs; }
-    bool sawUpkeep() const { return m_told.sawMigration && m_told.sawMerge; }
+    bool sawUpkeep() const { return m_told.sawMigration && m_told.sawMerge && m_told.sawReusedSheet; }
     bool struck() const { return m_told.struck; }
 
     static const char* nameOf(Fault::Kind kind)
@@ -199,7 +199,7 @@ public:
 private Q_SLOTS:
     void initTestCase()
     {
-        // Not every script leaves both the migration and a merge half done between two commits.
+        // Not every script reuses a sheet, and leaves the migration and a merge half done between commits.
         for (int tries = 0;; ++seed) {
             QVERIFY(++tries < 100);
             qInfo("seed %llu", static_cast<unsigned long long>(seed));
