@@ -23,9 +23,9 @@ struct SqliteStoreOptions {
     // Maximum size of the cache of clean records. It grows only with use, and gives up to half of its room to
     // records that are not folded yet.
     qsizetype cacheBytes = qsizetype{64} << 20;
-    // The journal is folded when it reaches this size; in a large database, up to three
-    // times this size. A larger value means fewer writes in total, but more memory, and a slower start after
-    // a crash.
+    // The journal is folded when it reaches this size, or up to three times as much
+    // (Writer::chooseFoldSize()). A larger value means fewer writes in total, but more memory, and a slower
+    // start after a crash.
     qsizetype foldBytes = qsizetype{8} << 20;
     // A shorter journal row is not written to sheets (sheets/pool.h): it mostly fits on the page of the last.
     qsizetype leastSheetBytes = 2000;

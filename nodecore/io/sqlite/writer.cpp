@@ -300,12 +300,13 @@ void Writer::beginFold()
 }
 
 // In a large table nearly every record of a fold is on a page of its own. A longer journal lets more records
-// share a page. In segments it saves merges, which is worth less memory.
+// share a page. In segments it saves merges and summaries at any size, which is worth less memory.
 void Writer::chooseFoldSize()
 {
-    const int most = m_editor->manifest().coversAllObjects() ? 2 : 3;
-    m_foldAtBytes = std::clamp<qsizetype>(m_freePages->databaseBytes() / 8, m_settings.foldBytes,
-                                          most * m_settings.foldBytes);
+    const bool isInSegments = m_editor->manifest().coversAllObjects();
+    const qsizetype most = (isInSegments ? 2 : 3) * m_settings.foldBytes;
+    const qsizetype least = isInSegments && hasAmpleRoom() ? most : m_settings.foldBytes;
+    m_foldAtBytes = std::clamp<qsizetype>(m_freePages->databaseBytes() / 8, least, most);
 }
 
 void Writer::foldWhatIsDue(bool isUnpaced)
@@ -354,11 +355,10 @@ void Writer::foldOnce()
 void Writer::reviewUpkeep()
 {
     // Without slack, each fold of overwrites would rewrite all of a small store.
-    constexpr qint64 foldsOfSlack = 4;
+    const qint64 slack = (hasAmpleRoom() ? 8 : 4) * m_settings.foldBytes;
     const bool isBusy = m_settings.now() - m_lastGroup < idleBeforeFold;
-    m_upkeep->review(
-        {.isScarce = m_state == State::Full,
-         .slackBytes = isBusy ? foldsOfSlack * m_settings.foldBytes / qint64{segments::stripeCount} : 0});
+    m_upkeep->review({.isScarce = m_state == State::Full,
+                      .slackBytes = isBusy ? slack / qint64{segments::stripeCount} : 0});
 }
 
 void Writer::keepUp()
