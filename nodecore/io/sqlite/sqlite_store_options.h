@@ -24,7 +24,7 @@ struct SqliteStoreOptions {
     // records that are not folded yet.
     qsizetype cacheBytes = qsizetype{64} << 20;
     // The journal is folded when it reaches this size, or up to three times as much
-    // (Writer::chooseFoldSize()). A larger value means fewer writes in total, but more memory, and a slower
+    // (Writer::foldSize()). A larger value means fewer writes in total, but more memory, and a slower
     // start after a crash.
     qsizetype foldBytes = qsizetype{8} << 20;
     // A shorter journal row is not written to sheets (sheets/pool.h): it mostly fits on the page of the last.

@@ -89,7 +89,7 @@ Result<void> Writer::open()
     m_connection = std::move(*connection);
     m_lastGroup = m_settings.now();
     reviewUpkeep();
-    chooseFoldSize();
+    m_databaseBytes = m_freePages->databaseBytes();
     (void)m_room.hold(bytesToHold(0), *m_freePages); // before others take it
     return {};
 }
@@ -173,7 +173,7 @@ std::optional<milliseconds> Writer::patience() const
     const bool hasUpkeep = m_upkeep->hasWork();
     if (hasUpkeep && m_settings.now() >= m_noUpkeepBefore)
         return hurries ? betweenUpkeep : m_settings.idleBeforeUpkeep;
-    if (m_freePages->hasExcess() && !isPaused)
+    if ((hasSheetsToDrop() || m_freePages->hasExcess()) && !isPaused)
         return hurries ? betweenGivingBack : m_settings.idleBeforeUpkeep;
     if (m_fold || hasUpkeep || m_state == State::Full)
         return m_settings.recoveryInterval;
@@ -181,6 +181,8 @@ std::optional<milliseconds> Writer::patience() const
         return idleBeforeFold;
     if (m_sheets->isEmpty())
         return std::nullopt;
+    if (!hasAmpleRoom())
+        return idleBeforeFold; // the fold frees the sheets
     return std::max(idleBeforeFold, std::chrono::ceil<milliseconds>(m_keepSheetsUntil - m_settings.now()));
 }
 
@@ -219,12 +221,19 @@ bool Writer::goesOnSheets(qsizetype rowBytes) const
            m_editor->manifest().boundary && hasAmpleRoom();
 }
 
-void Writer::dropSheets()
+bool Writer::hasSheetsToDrop() const
 {
-    if (const Result<void> dropped = m_sheets->drop(); !dropped)
-        return pauseOrFail(dropped.error());
-    m_log->count({.likely = m_settings.stepBytes, .atMost = m_settings.stepBytes});
-    m_freePages->recount(m_state == State::Full);
+    return m_sheets->canDrop() && (!hasAmpleRoom() || m_settings.now() >= m_keepSheetsUntil);
+}
+
+Result<void> Writer::dropSomeSheets()
+{
+    const auto most = static_cast<size_t>(1 + m_settings.stepBytes / m_freePages->pageBytes());
+    const qint64 logged = m_settings.stepBytes + 8 * m_freePages->pageBytes();
+    m_log->count({.likely = logged, .atMost = logged});
+    return m_log->setSync(WriteAheadLog::Sync::AtCheckpoints)
+        .and_then([&] { return m_sheets->drop(most); })
+        .map([this] { m_freePages->recount(m_state == State::Full); });
 }
 
 // On a full disk, commits may still find space; otherwise they report the error.
@@ -272,15 +281,15 @@ void Writer::workBetween(bool idle)
     keepUp();
     // On a full disk, fold early, because this frees the space of deleted values.
     const bool isFull = m_state == State::Full;
-    const bool isDue = m_buffer.bytes >= m_foldAtBytes ||
+    const bool isDue = m_buffer.bytes >= foldSize() ||
                        (isFull && m_buffer.bytes + m_bytesToFree >= m_settings.reserveBytes / 64);
     if (m_state != State::Failed && m_settings.now() >= m_noFoldBefore) {
         if (!m_fold && !m_buffer.isEmpty() && (isResting || isDue))
             beginFold();
         if (m_fold)
             foldWhatIsDue(idle || isFull);
-        else if (m_sheets->canDrop() && (!hasAmpleRoom() || m_settings.now() >= m_keepSheetsUntil))
-            dropSheets();
+        else if (hasSheetsToDrop())
+            dropSomeSheets().or_else([this](const Error& error) { pauseOrFail(error); });
         else if (isResting && m_freePages->hasExcess())
             giveBackPages();
     }
@@ -292,21 +301,21 @@ void Writer::workBetween(bool idle)
 
 void Writer::beginFold()
 {
+    m_databaseBytes = m_freePages->databaseBytes();
     m_fold.emplace(std::exchange(m_buffer, {}), m_slots,
-                   Fold::FileSize{m_freePages->pageBytes(), m_freePages->databaseBytes()});
+                   Fold::FileSize{m_freePages->pageBytes(), m_databaseBytes});
     m_bytesToFree = 0;
     m_rowsDue = 0;
-    chooseFoldSize();
 }
 
 // In a large table nearly every record of a fold is on a page of its own. A longer journal lets more records
 // share a page. In segments it saves merges and summaries at any size, which is worth less memory.
-void Writer::chooseFoldSize()
+qsizetype Writer::foldSize() const
 {
     const bool isInSegments = m_editor->manifest().coversAllObjects();
     const qsizetype most = (isInSegments ? 2 : 3) * m_settings.foldBytes;
     const qsizetype least = isInSegments && hasAmpleRoom() ? most : m_settings.foldBytes;
-    m_foldAtBytes = std::clamp<qsizetype>(m_freePages->databaseBytes() / 8, least, most);
+    return std::clamp<qsizetype>(m_databaseBytes / 8, least, most);
 }
 
 void Writer::foldWhatIsDue(bool isUnpaced)
@@ -430,19 +439,17 @@ void Writer::finish()
 {
     if (m_state != State::Ok)
         return;
-    while (m_fold || !m_buffer.isEmpty()) {
-        if (!m_fold)
+    while (m_fold || !m_buffer.isEmpty() || m_sheets->canDrop()) {
+        if (!m_fold && !m_buffer.isEmpty())
             beginFold();
-        Result<void> stepped = stepFold();
+        Result<void> stepped = m_fold ? stepFold() : dropSomeSheets();
         if (stepped && m_log->isLong())
             stepped = m_log->checkpoint(WriteAheadLog::Checkpoint::KeepsLogFile).map([](bool) {});
         if (!stepped)
             return stopAfter(stepped.error()); // the journal contains everything
-        if (m_fold->isDone())
+        if (m_fold && m_fold->isDone())
             m_fold.reset();
     }
-    if (const Result<void> dropped = m_sheets->canDrop() ? m_sheets->drop() : Result<void>(); !dropped)
-        return stopAfter(dropped.error());
     const Result<bool> isComplete = m_log->checkpoint(WriteAheadLog::Checkpoint::TruncatesLogFile);
     if (!isComplete)
         return stopAfter(isComplete.error());

@@ -82,11 +82,12 @@ private:
     Result<void> appendToJournal(const QByteArray& row, bool isSynced);
     bool hasAmpleRoom() const;
     bool goesOnSheets(qsizetype rowBytes) const;
-    void dropSheets();
+    bool hasSheetsToDrop() const;
+    Result<void> dropSomeSheets();
     void remember(std::vector<PendingBatch>& batches, qsizetype rowBytes);
     void workBetween(bool idle);
     void beginFold();
-    void chooseFoldSize();
+    qsizetype foldSize() const; // of m_buffer, at which the next fold begins
     void foldWhatIsDue(bool isUnpaced);
     Result<void> stepFold();
     void foldOnce();
@@ -131,7 +132,7 @@ private:
     std::vector<SlotSummary> m_slots;
     FoldBuffer m_buffer; // journal rows that are not part of a fold yet
     std::optional<Fold> m_fold;
-    qsizetype m_foldAtBytes = 0;                            // size of m_buffer at which the next fold begins
+    qint64 m_databaseBytes = 0;                             // when the last fold began
     double m_rowsDue = 0;                                   // for m_fold to keep its pace; negative: ahead
     bool m_wasIdle = false;                                 // the last wait ended without a group
     std::chrono::steady_clock::time_point m_noFoldBefore;   // after a fold that found the disk full

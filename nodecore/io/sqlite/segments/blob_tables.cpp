@@ -70,11 +70,6 @@ Result<void> BlobTable::overwrite(RowId id, const QByteArray& bytes)
     });
 }
 
-Result<void> BlobTable::clear()
-{
-    return m_connection.execute(u"DELETE FROM %1"_s.arg(m_name));
-}
-
 Result<void> BlobTable::remove(RowId first, RowId last)
 {
     return execute(m_remove, {qint64(first), qint64(last)});

@@ -28,7 +28,6 @@ public:
     // Returns Damaged if the row is missing. Bytes of the same size change only the row's own pages.
     [[nodiscard]] Result<void> overwrite(RowId id, const QByteArray& bytes);
     [[nodiscard]] Result<void> remove(RowId first, RowId last);
-    [[nodiscard]] Result<void> clear();
 
     // The error for a row that is not what was written.
     tl::unexpected<Error> damaged(RowId id) const;

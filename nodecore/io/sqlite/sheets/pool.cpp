@@ -46,10 +46,14 @@ Result<void> Pool::markFolded(quint64 seq)
     return isEmpty() ? Result<void>() : m_table.overwrite(markId, encodeMark(seq));
 }
 
-Result<void> Pool::drop()
+Result<void> Pool::drop(size_t most)
 {
-    Q_ASSERT(canDrop());
-    return m_table.clear().map([this] { m_uses.bySeq.clear(); });
+    Q_ASSERT(canDrop() && most > 0);
+    const RowId last = m_uses.bySeq.size();
+    const RowId first = last > most ? last - most + 1 : markId;
+    return m_table.remove(first, last).map([&] {
+        std::erase_if(m_uses.bySeq, [first](const Uses::Use& use) { return use.id >= first; });
+    });
 }
 
 } // namespace ringmaster::sheets

@@ -37,8 +37,8 @@ public:
     bool isEmpty() const { return m_uses.bySeq.empty(); }
     // There are sheets, and all are free.
     bool canDrop() const { return !isEmpty() && isFree(m_uses.bySeq.size() - 1); }
-    // Turns all sheets into free pages, in a transaction of its own that logs only the lists of these.
-    [[nodiscard]] Result<void> drop();
+    // Turns up to `most` sheets into free pages, in a transaction of its own that may log each of them.
+    [[nodiscard]] Result<void> drop(size_t most);
 
 private:
     using Ids = QVarLengthArray<RowId, mostRowBytes / partBytes>;

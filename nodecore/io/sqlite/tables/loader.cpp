@@ -85,11 +85,26 @@ Result<void> loadJournal(Connection& connection, LoadedStore& into)
     });
 }
 
+// A page that the disk has not written holds an older sheet or mark with a valid seal. Only a gap shows it.
+Result<void> checkSequence(const LoadedStore& loaded, const QString& path)
+{
+    quint64 next = loaded.sheets.foldedSeq + 1;
+    const bool isConsecutive =
+        std::ranges::all_of(loaded.journal, [&next](const auto& row) { return row.seq == next++; });
+    if (isConsecutive && next == loaded.nextSeq)
+        return {};
+    return tl::make_unexpected(damaged(path, QStringLiteral("a part of its journal is missing.")));
+}
+
 Result<void> loadSheets(Connection& connection, LoadedStore& into)
 {
     Result<sheets::Stored> stored = sheets::load(connection);
     if (!stored)
         return tl::make_unexpected(stored.error());
+    if (stored->uses.bySeq.empty()) {
+        into.sheets.foldedSeq = (into.journal.empty() ? into.nextSeq : into.journal.front().seq) - 1;
+        return {};
+    }
     for (auto& [seq, bytes] : stored->rows) {
         if (Result<void> added = addJournalRow(seq, std::exchange(bytes, {}), connection.path(), into);
             !added)
@@ -98,7 +113,7 @@ Result<void> loadSheets(Connection& connection, LoadedStore& into)
     std::ranges::sort(into.journal, {}, &LoadedStore::JournalRow::seq);
     into.sheets = std::move(stored->uses);
     into.nextSeq = std::max(into.nextSeq, into.sheets.foldedSeq + 1);
-    return {};
+    return checkSequence(into, connection.path());
 }
 
 } // namespace

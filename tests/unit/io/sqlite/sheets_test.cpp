@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The journal's rows on sheets, step by step on a store without a thread.
+// The journal's rows on sheets.
+#include "nodecore/io/sqlite/segments/seal.h"
 #include "tests/unit/io/sqlite/stepped_store.h"
 
 #include <QDir>
 #include <QFileInfo>
 
+#include <atomic>
 #include <random>
 
 using namespace ringmaster;
@@ -19,7 +21,7 @@ public:
     JournalStore()
     {
         options().foldBytes = 100'000;
-        options().freeBytes = [free = m_freeBytes] { return *free; };
+        options().freeBytes = [free = m_freeBytes] { return free->load(); };
     }
     void setFreeBytes(qint64 bytes) { *m_freeBytes = bytes; }
 
@@ -32,10 +34,16 @@ public:
     }
     void commitOnTwoSheets(char letter) { commit(put(1, "k", QByteArray(6000, letter))); }
 
-    quint64 sheetCount()
+    quint64 sheetCount() { return sheets::tableOn(*reader()).lastId().value(); }
+    QByteArray sheet(sheets::RowId id) { return sheets::tableOn(*reader()).read(id).value(); }
+    void setSheet(sheets::RowId id, const QByteArray& bytes)
     {
-        const auto connection = Connection::open(databasePath(), Connection::Access::ReadOnly).value();
-        return sheets::tableOn(*connection).lastId().value();
+        sql(u"UPDATE sheets SET bytes = x'%1' WHERE id = %2"_s.arg(QLatin1String(bytes.toHex())).arg(id));
+    }
+    bool isRefusedAsDamaged()
+    {
+        const auto opened = SqliteStore::open(options());
+        return !opened && opened.error().code == ErrorCode::Damaged;
     }
     // Gives the other store, which must not have been opened, the files that a kill would leave now.
     void copyTo(JournalStore& other)
@@ -46,7 +54,12 @@ public:
     }
 
 private:
-    std::shared_ptr<qint64> m_freeBytes = std::make_shared<qint64>(qint64{1} << 40);
+    std::unique_ptr<Connection> reader()
+    {
+        return Connection::open(databasePath(), Connection::Access::ReadOnly).value();
+    }
+
+    std::shared_ptr<std::atomic<qint64>> m_freeBytes = std::make_shared<std::atomic<qint64>>(qint64{1} << 40);
 };
 
 } // namespace
@@ -81,6 +94,7 @@ private Q_SLOTS:
         std::mt19937 random(seed);
         QMap<QByteArray, QByteArray> model;
         auto disk = std::make_unique<JournalStore>();
+        bool hasReused = false;
         for (int step = 0; step < 120; ++step) {
             const std::array<qsizetype, 6> sizes{10, 10, 2500, sheets::partBytes - 30, 20'000, 70'000};
             const QByteArray key = QByteArray::number(random() % 12);
@@ -93,10 +107,12 @@ private Q_SLOTS:
             for (const auto& [name, value] : model.asKeyValueRange())
                 QCOMPARE(durable(restarted->store(), 1, name), Bytes(value));
             QVERIFY(summariesMatch(restarted->store()));
+            QVERIFY(disk->sheetCount() < 100);
+            hasReused = hasReused || disk->store().counters().reusedSheets > 0;
             if (random() % 20 == 0)
                 disk = std::move(restarted);
         }
-        QVERIFY(disk->sheetCount() < 100);
+        QVERIFY(hasReused);
     }
 
     // Only a side table changes, so no slot's summary has the last number.
@@ -141,16 +157,71 @@ private Q_SLOTS:
         QCOMPARE(durable(disk.store(), 1, "k"), Bytes(QByteArray(6000, 'b')));
     }
 
-    void theyGoWhenSpaceRunsShort()
+    void theyGoInStepsAndMayComeBackBetweenThese()
+    {
+        JournalStore disk;
+        disk.options().stepBytes = 16'000;
+        disk.rest(5);
+        disk.commit(put(1, "k", QByteArray(40'000, 'a')));
+        disk.rest(599);
+        QCOMPARE(disk.sheetCount(), 10U);
+        disk.rest(1);
+        QCOMPARE(disk.sheetCount(), 6U);
+        disk.commit(put(1, "k", QByteArray(30'000, 'b')));
+        QCOMPARE(disk.sheetCount(), 8U);
+        JournalStore restarted;
+        disk.copyTo(restarted);
+        QCOMPARE(durable(restarted.store(), 1, "k"), Bytes(QByteArray(30'000, 'b')));
+    }
+
+    void theWriterWakesToDropThemWhenSpaceRunsShort()
+    {
+        JournalStore disk;
+        disk.rest(5);
+        disk.options().hasThread = true;
+        disk.reopen();
+        QVERIFY(disk.writeAndSettle(put(1, "a", QByteArray(6000, 'a'))));
+        QCOMPARE(disk.sheetCount(), 2U);
+        disk.setFreeBytes(disk.options().reserveBytes + 1'000'000);
+        QVERIFY(disk.writeAndSettle(put(1, "b", QByteArray(6000, 'b'))));
+        QTRY_COMPARE_WITH_TIMEOUT(disk.sheetCount(), 0U, 30'000);
+    }
+
+    void aWriteThatTheDiskHasLostIsNoticed_data()
+    {
+        QTest::addColumn<int>("id");
+        QTest::newRow("the mark") << 0;
+        QTest::newRow("the first row") << 1;
+        QTest::newRow("a later row") << 2;
+    }
+    void aWriteThatTheDiskHasLostIsNoticed()
+    {
+        QFETCH(int, id);
+        JournalStore disk;
+        const auto fillThreeSheets = [&disk] {
+            disk.rest(5);
+            for (const char letter : {'a', 'b', 'c'})
+                disk.commit(put(1, "k", QByteArray(3000, letter)));
+        };
+        fillThreeSheets();
+        const QByteArray stale = disk.sheet(id);
+        fillThreeSheets();
+        JournalStore restarted;
+        disk.copyTo(restarted);
+        restarted.setSheet(id, stale);
+        QVERIFY(restarted.isRefusedAsDamaged());
+    }
+
+    void aDamagedNumberIsCorrected()
     {
         JournalStore disk;
         disk.rest(5);
         disk.commitOnTwoSheets('a');
-        disk.setFreeBytes(disk.options().reserveBytes + 1'000'000);
-        disk.commitOnTwoSheets('b');
-        QCOMPARE(disk.sheetCount(), 2U);
-        disk.rest(5);
-        QCOMPARE(disk.sheetCount(), 0U);
+        JournalStore restarted;
+        disk.copyTo(restarted);
+        for (const sheets::RowId id : {0, 1, 2})
+            restarted.setSheet(id, disk.sheet(id).replace(segments::sealBytes, 3, "bad"));
+        QCOMPARE(durable(restarted.store(), 1, "k"), Bytes(QByteArray(6000, 'a')));
     }
 
     void aStoreThatHasLostAPartDoesNotOpen_data()
@@ -172,8 +243,7 @@ private Q_SLOTS:
         JournalStore restarted;
         disk.copyTo(restarted);
         restarted.sql(harm);
-        const auto opened = SqliteStore::open(restarted.options());
-        QVERIFY(!opened && opened.error().code == ErrorCode::Damaged);
+        QVERIFY(restarted.isRefusedAsDamaged());
     }
 };
 

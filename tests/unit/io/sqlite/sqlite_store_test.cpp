@@ -128,11 +128,21 @@ private Q_SLOTS:
         QVERIFY(summariesMatch(harness.store()));
     }
 
+    void aFoldIsSpreadOverTheCommitsAndKeepsUp_data()
+    {
+        QTest::addColumn<int>("spareBytes");
+        QTest::addColumn<int>("foldBytes"); // for some 100 of these writes in a fold
+        QTest::newRow("little room") << 3'000'000 << 100'000;
+        QTest::newRow("ample room doubles the journal") << 1'000'000'000 << 50'000;
+    }
     void aFoldIsSpreadOverTheCommitsAndKeepsUp()
     {
+        QFETCH(int, spareBytes);
+        QFETCH(int, foldBytes);
         SqliteHarness harness;
         harness.options().hasThread = false;
-        harness.options().foldBytes = 100'000; // some 100 of these writes
+        harness.options().foldBytes = foldBytes;
+        harness.options().freeBytes = [free = harness.options().reserveBytes + spareBytes] { return free; };
         harness.options().foldStep = 8;
         harness.options().stepBytes = 8000;
         std::vector<int> foldedAt;
