@@ -230,7 +230,7 @@ Result<void> Writer::dropSomeSheets()
 {
     const auto most = static_cast<size_t>(1 + m_settings.stepBytes / m_freePages->pageBytes());
     const qint64 logged = m_settings.stepBytes + 8 * m_freePages->pageBytes();
-    m_log->count({.likely = logged, .atMost = logged});
+    m_log->count({.likely = logged, .atMost = 2 * logged}); // each may have its own page of the pointer map
     return m_log->setSync(WriteAheadLog::Sync::AtCheckpoints)
         .and_then([&] { return m_sheets->drop(most); })
         .map([this] { m_freePages->recount(m_state == State::Full); });
