@@ -44,6 +44,7 @@ private Q_SLOTS:
     void anOlderNodeIsRefusedAfterFinalizing();
     void theRunStopsAtANodeThatDoesNotComeBack();
     void aStoppedNodeAnswersTheRequestInProgress();
+    void aLoneNodeIsFinalizedOnlyWithConsent();
 
 private:
     QString path(int node, const char* suffix) const
@@ -276,6 +277,24 @@ void RollingUpgradeTest::aStoppedNodeAnswersTheRequestInProgress()
     QVERIFY(written.has("Connection: close"));
     QVERIFY(m_nodes[0]->waitForEnd());
     QCOMPARE(m_nodes[0]->exitCode(), 0);
+}
+
+void RollingUpgradeTest::aLoneNodeIsFinalizedOnlyWithConsent()
+{
+    RingnodeProcess node(RingnodeProcess::alone(u"lone"_s, m_folder.filePath(u"lone"_s)));
+    QVERIFY(node.waitUntilServing());
+    m_urls = {urlOfAddress(node.listening(u"http"_s))};
+    const auto oldestProtocol = [this] {
+        const QJsonDocument status = QJsonDocument::fromJson(ask(u"status --json"_s).output);
+        return status["members"_L1][0]["oldest_protocol"_L1].toInt(newer + 1);
+    };
+    const RingctlResult unconfirmed = ask(u"cluster finalize"_s);
+    QCOMPARE(unconfirmed.exitCode, 0);
+    QVERIFY(oldestProtocol() < newer);
+    QVERIFY(unconfirmed.output.contains("--yes"));
+    QVERIFY(ask(u"cluster finalize --yes"_s).output.contains("cannot be undone"));
+    QCOMPARE(oldestProtocol(), newer);
+    QVERIFY(ask(u"cluster finalize --yes"_s).output.contains("already uses"));
 }
 
 QTEST_GUILESS_MAIN(RollingUpgradeTest)

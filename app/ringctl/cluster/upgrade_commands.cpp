@@ -225,18 +225,24 @@ ExitCode finalizeUpgrade(const Invocation& in)
     if (!obstacle.isEmpty())
         return fail(ExitCode::Conflict, u"conflict"_s, u"Nothing was changed. "_s + obstacle, in.json);
     // A node that has never had a peer still lets older programs join, and keeps its store readable for them.
-    if (!isUpgrading(*versions) && versions->members.size() == 1)
-        (void)await<QJsonObject>([&](QObject* context, auto done) { askToFinalize(client, context, done); });
-    if (!isUpgrading(*versions))
-        return reportFinalized(
-            in, *versions,
-            u"The cluster already uses peer protocol %1, the newest one of its members."_s.arg(
-                versions->inUse));
-    if (!in.json)
-        print(
-            u"The cluster will use peer protocol %1 instead of %2. This cannot be undone: afterwards no node "
-            "can go back to the older ringnode."_s.arg(versions->newestProtocol())
-                .arg(versions->inUse));
+    // Without --yes that stays so, and is no error, because scripts rely on exit code 0 here.
+    const bool isLoneAndOpen = versions->members.size() == 1 && !versions->isFinalized();
+    if (!isUpgrading(*versions) && !(isLoneAndOpen && in.isSet(u"yes"_s))) {
+        QString message = u"The cluster already uses peer protocol %1, the newest one of its members."_s.arg(
+            versions->inUse);
+        if (isLoneAndOpen)
+            message +=
+                u" Its only node can still go back to the older ringnode. With --yes it gives that up for good, and moves its keys into a faster layout."_s;
+        return reportFinalized(in, *versions, message);
+    }
+    if (!in.json) {
+        const QString change =
+            isUpgrading(*versions)
+                ? u"The cluster will use peer protocol %1 instead of %2."_s.arg(versions->newestProtocol())
+                      .arg(versions->inUse)
+                : u"The node will move its keys into a faster layout."_s;
+        print(change + u" This cannot be undone: afterwards no node can go back to the older ringnode."_s);
+    }
     if (const auto declined = confirm(in))
         return *declined;
     const auto begun =
