@@ -58,6 +58,11 @@ void Expirer::step()
     }
     if (isFirst && page->keys.empty() && page->isEnd) {
         m_isAwake = false;
+        // A pending write may have emptied the index. If the disk refuses that, it refuses this one too.
+        m_ports.store.write({}, [this](const Result<void>& stored) {
+            if (!stored)
+                wake();
+        });
         return endPass();
     }
     const size_t taken = collect(*page);

@@ -115,6 +115,24 @@ private Q_SLOTS:
         QVERIFY(cluster.runUntil([&] { return cluster.records() == 0; }));
     }
 
+    void aValueExpiresAfterTheDiskHasRefusedItsReplacement()
+    {
+        Expiring cluster;
+        const int leader = cluster.primaries[0];
+        QVERIFY(cluster.write(leader, "old", 10s));
+        const SiblingSet seen = cluster.get(leader, "k").value().siblings;
+        cluster.setCommitDelay(leader, 1h);
+        QVERIFY(!cluster.put(leader, "k", "new", seen.context()));
+        cluster.runFor(2 * Expirer::passInterval);
+        cluster.disk(leader).becomeReadOnly(QStringLiteral("full"));
+        cluster.setCommitDelay(leader, 1ms);
+        cluster.runFor(1s);
+        cluster.disk(leader).recover();
+        QCOMPARE(cluster.stored(leader), QByteArrayList{"old"});
+        cluster.runFor(15s);
+        QCOMPARE(cluster.stored(leader), QByteArrayList{"(deleted)"});
+    }
+
     void everyReadAgreesBeforeTheValueIsDeleted()
     {
         Expiring cluster;
