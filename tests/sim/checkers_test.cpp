@@ -28,6 +28,7 @@ private Q_SLOTS:
     void whatAFailedDeleteHadSeenMayBeGone();
     void aWriteOnOneLostDiskIsExcusedAndOnTwoDisksIsNot();
     void aFallbackMayHaveGivenItsOnlyCopyToTheLostDisk();
+    void aFallbackBesideTheOnlyPrimaryIsNoSecondCopy();
     void aSupersededValueMustNotReturn();
     void aDeletedValueMustNotReturn();
     void aSiblingThatNobodyWroteIsRefused();
@@ -108,6 +109,18 @@ void CheckersTest::aWriteOnOneLostDiskIsExcusedAndOnTwoDisksIsNot()
     const int after = two.steps();
     two.finalRead({});
     QCOMPARE(rulesBroken(two, afterLossOf(0, after)), QList<int>{1});
+}
+
+void CheckersTest::aFallbackBesideTheOnlyPrimaryIsNoSecondCopy()
+{
+    HistoryBuilder story;
+    story.quorum = 1;
+    story.write("a", {}, {value(1, 1, "a")}, {{0, false}, {2, true}});
+    const int then = story.steps();
+    story.finalRead({});
+    QCOMPARE(rulesBroken(story, {.replicas = 1, .loss = StoreLoss{0, then}}), QList<int>());
+    QCOMPARE(rulesBroken(story, {.replicas = 1, .loss = StoreLoss{2, then}}), QList<int>{1});
+    QCOMPARE(rulesBroken(story, {.replicas = 3, .loss = StoreLoss{0, then}}), QList<int>{1});
 }
 
 void CheckersTest::aFallbackMayHaveGivenItsOnlyCopyToTheLostDisk()

@@ -38,10 +38,13 @@ bool Visibility::mustSurvive(const Operation& write) const
     if (!write.isWriting() || !write.answered())
         return false;
     const std::optional<StoreLoss>& loss = m_promises.loss;
-    if (!loss || write.ended.step > loss->step || write.holders.size() != 1)
+    // With N=1, a fallback hands its copy to the one primary, which may have acknowledged the write too.
+    const bool endsOnOneDisk = write.holders.size() == 1 ||
+                               (m_promises.replicas == 1 && write.quorum <= 1 && !write.holders.empty());
+    if (!loss || write.ended.step > loss->step || !endsOnOneDisk)
         return true;
-    const Holder& only = write.holders.front();
-    return only.node != loss->node && !only.isFallback;
+    return std::ranges::any_of(
+        write.holders, [&](const Holder& holder) { return holder.node != loss->node && !holder.isFallback; });
 }
 
 bool Visibility::mustBeVisible(const Operation& write, const Operation& read) const
