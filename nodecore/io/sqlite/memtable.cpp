@@ -78,6 +78,7 @@ void Memtable::Entry::prefetchForCommit() const
 void Memtable::commit(Entry& entry, Value next, quint64 seq, quint64 hash)
 {
     moveTo(Entry::List::None, entry); // while it still has the size that its list has counted
+    entry.m_isNew = !entry.m_durable.present;
     entry.m_durable = std::move(next);
     entry.m_hash = hash;
     entry.m_durableSeq = seq;
@@ -107,7 +108,8 @@ bool Memtable::settle(int most)
         if (most-- == 0)
             return true;
         Entry& entry = *m_unfolded.first;
-        moveTo(entry.m_pending > 0 ? Entry::List::None : Entry::List::Clean, entry);
+        moveTo(entry.m_pending > 0 ? Entry::List::None : Entry::List::Clean, entry,
+               entry.m_isNew && !entry.m_used ? End::Front : End::Back);
     }
     return false;
 }
@@ -132,7 +134,7 @@ void Memtable::trim()
     }
 }
 
-void Memtable::moveTo(Entry::List list, Entry& entry)
+void Memtable::moveTo(Entry::List list, Entry& entry, End end)
 {
     if (entry.m_list != Entry::List::None) {
         EntryList& from = listOf(entry.m_list);
@@ -145,9 +147,12 @@ void Memtable::moveTo(Entry::List list, Entry& entry)
     if (list == Entry::List::None)
         return;
     EntryList& to = listOf(list);
-    entry.m_before = to.last;
-    (to.last != nullptr ? to.last->m_after : to.first) = &entry;
-    to.last = &entry;
+    if (end == End::Front)
+        entry.m_after = to.first;
+    else
+        entry.m_before = to.last;
+    (entry.m_before != nullptr ? entry.m_before->m_after : to.first) = &entry;
+    (entry.m_after != nullptr ? entry.m_after->m_before : to.last) = &entry;
     bytesOf(list) += costOf(entry);
 }
 

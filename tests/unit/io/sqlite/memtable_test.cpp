@@ -132,6 +132,33 @@ private Q_SLOTS:
         QVERIFY(small.find(1, "written") == nullptr);
     }
 
+    void newKeysDisplaceOthersOnlyIfTheyAreUsed_data()
+    {
+        QTest::addColumn<int>("writes");
+        QTest::addColumn<bool>("isRead");
+        QTest::addColumn<bool>("oldStays");
+        QTest::newRow("written once") << 1 << false << true;
+        QTest::newRow("written and read") << 1 << true << false;
+        QTest::newRow("overwritten") << 2 << false << false;
+    }
+    void newKeysDisplaceOthersOnlyIfTheyAreUsed()
+    {
+        QFETCH(int, writes);
+        QFETCH(bool, isRead);
+        Memtable table(5000);
+        table.addClean(1, "old", valueOf("v"));
+        for (quint64 seq = 1; seq < 200; ++seq) {
+            for (int i = 0; i < writes; ++i)
+                table.replay(1, QByteArray::number(seq), valueOf("v"), seq);
+            if (isRead)
+                QVERIFY(table.find(1, QByteArray::number(seq)) != nullptr);
+            table.markFolded(seq);
+            settleAll(table);
+            QVERIFY(table.cleanBytes() <= 5000);
+        }
+        QTEST(table.find(1, "old") != nullptr, "oldStays");
+    }
+
     void aLongNameCountsTowardsTheCache()
     {
         Memtable table(plenty);
