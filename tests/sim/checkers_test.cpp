@@ -29,6 +29,7 @@ private Q_SLOTS:
     void aWriteOnOneLostDiskIsExcusedAndOnTwoDisksIsNot();
     void aFallbackMayHaveGivenItsOnlyCopyToTheLostDisk();
     void aFallbackBesideTheOnlyPrimaryIsNoSecondCopy();
+    void aReplacementAccountsForTheAncestorsOfWhatItReplaces();
     void aSupersededValueMustNotReturn();
     void aDeletedValueMustNotReturn();
     void aSiblingThatNobodyWroteIsRefused();
@@ -109,6 +110,18 @@ void CheckersTest::aWriteOnOneLostDiskIsExcusedAndOnTwoDisksIsNot()
     const int after = two.steps();
     two.finalRead({});
     QCOMPARE(rulesBroken(two, afterLossOf(0, after)), QList<int>{1});
+}
+
+void CheckersTest::aReplacementAccountsForTheAncestorsOfWhatItReplaces()
+{
+    for (const bool isAncestor : {true, false}) {
+        HistoryBuilder story;
+        const OpId a = story.write("a", {}, {value(1, 1, "a")});
+        story.write("b", isAncestor ? std::optional(a) : std::nullopt, {value(2, 1, "b")});
+        story.replaceAll(value(2, 2, "c"));
+        story.finalRead({value(2, 2, "c")});
+        QCOMPARE(rulesBroken(story).contains(1), !isAncestor);
+    }
 }
 
 void CheckersTest::aFallbackBesideTheOnlyPrimaryIsNoSecondCopy()

@@ -18,6 +18,14 @@ public:
         end(id, std::move(after), std::move(holders));
         return id;
     }
+    OpId replaceAll(const Seen& written)
+    {
+        Operation operation = writing(OpKind::Write, written.value, {});
+        operation.replacesAll = true;
+        const OpId id = m_history.begin(operation);
+        end(id, {written}, {{0, false}, {1, false}});
+        return id;
+    }
     OpId remove(std::optional<OpId> basedOn, std::vector<Seen> after)
     {
         const OpId id = m_history.begin(writing(OpKind::Delete, {}, basedOn));

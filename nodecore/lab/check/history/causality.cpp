@@ -26,6 +26,8 @@ Causality::Causality(const History& history)
         if (id < 0)
             continue;
         const Operation& operation = history.at(id);
+        if (operation.replacesAll)
+            learnAncestors(m_behind[size_t(id)].maybe);
         if (isEnd)
             learnAnswer(operation);
         else if (operation.basedOn)
@@ -64,6 +66,14 @@ Causality::Knowledge Causality::behindReplacement(const Operation& write) const
             known.surely.insert(other.id);
     }
     return known;
+}
+
+// A fallback knows a key's past only from the contexts of clients, which may have been shortened. So its
+// clock need not cover what the replaced versions had replaced themselves.
+void Causality::learnAncestors(OpSet& replaced) const
+{
+    for (const OpId id : replaced.ids())
+        replaced.insertAll(behind(id).maybe);
 }
 
 void Causality::learnAnswer(const Operation& operation)

@@ -32,6 +32,7 @@ public:
 private:
     Knowledge behindWrite(const Operation& write) const;
     Knowledge behindReplacement(const Operation& write) const;
+    void learnAncestors(OpSet& replaced) const;
     void learnAnswer(const Operation& operation);
     void learnTombstone(const Operation& reader, const Seen& seen, Knowledge& shown);
 
