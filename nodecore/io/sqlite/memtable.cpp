@@ -13,8 +13,10 @@ Memtable::Memtable(qsizetype cacheBytes)
 Memtable::Entry* Memtable::find(Area area, const QByteArray& name)
 {
     Entry* const entry = m_areas[area].find(name);
-    if (entry != nullptr)
+    if (entry != nullptr) {
         entry->m_used = true;
+        ringmaster::prefetch(entry->m_durable.bytes);
+    }
     return entry;
 }
 
@@ -114,10 +116,14 @@ bool Memtable::settle(int most)
     return false;
 }
 
+qsizetype Memtable::roomFor(const Entry& entry) const
+{
+    return entry.m_isNew ? std::max(m_cacheBytes - m_unfoldedBytes, m_cacheBytes / 2) : m_cacheBytes;
+}
+
 void Memtable::trim()
 {
-    const qsizetype limit = std::max(m_cacheBytes - m_unfoldedBytes, m_cacheBytes / 2);
-    while (m_cleanBytes > limit && m_clean.first != nullptr) {
+    while (m_clean.first != nullptr && m_cleanBytes > roomFor(*m_clean.first)) {
         Entry& entry = *m_clean.first;
         if (const Entry* const next = entry.m_after) { // what the next eviction touches
             prefetchLine(&m_areas[next->m_area]);
@@ -125,7 +131,7 @@ void Memtable::trim()
             prefetchObject(next->m_after);
         }
         if (entry.m_used) {
-            entry.m_used = false;
+            entry.m_used = entry.m_isNew = false;
             moveTo(Entry::List::Clean, entry);
             continue;
         }

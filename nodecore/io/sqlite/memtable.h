@@ -57,10 +57,11 @@ public:
         Area m_area : 24 = 0;     // bit fields keep an entry within a size class of 160 bytes
         List m_list : 2 = List::None;
         bool m_used : 1 = false;  // since the clock's hand last passed
-        bool m_isNew : 1 = false; // its last commit has created the record
+        bool m_isNew : 1 = false; // its last commit has created the record, and the hand has not passed since
     };
 
-    // cacheBytes: approximate limit for the size of clean entries. Unfolded entries take up to half of it.
+    // cacheBytes: approximate limit for the size of clean entries. Unfolded entries take up to half of it,
+    // but only from new records.
     explicit Memtable(qsizetype cacheBytes);
 
     Entry* find(Area area, const QByteArray& name);
@@ -104,6 +105,8 @@ private:
         return list == Entry::List::Clean ? m_cleanBytes : m_unfoldedBytes;
     }
     void moveTo(Entry::List list, Entry& entry, End end = End::Back);
+    // The size of all clean entries above which the clock's hand moves on to this one.
+    qsizetype roomFor(const Entry& entry) const;
     static qsizetype costOf(const Entry& entry);
 
     std::vector<NameIndex<Entry>> m_areas; // by area

@@ -20,8 +20,7 @@ struct SqliteStoreOptions {
     Durability durability = Durability::Fsync;
     // As if SqliteStore::allowSegments() were called at once.
     bool allowsSegments = false;
-    // Maximum size of the cache of clean records. It grows only with use, and gives up to half of its room to
-    // records that are not folded yet.
+    // Maximum size of the cache of clean records. It grows only with use; see Memtable.
     qsizetype cacheBytes = qsizetype{64} << 20;
     // The journal is folded when it reaches this size, or up to three times as much
     // (Writer::foldSize()). A larger value means fewer writes in total, but more memory, and a slower

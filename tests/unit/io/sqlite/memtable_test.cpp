@@ -159,6 +159,29 @@ private Q_SLOTS:
         QTEST(table.find(1, "old") != nullptr, "oldStays");
     }
 
+    void aLongJournalTakesItsRoomOnlyFromUnusedNewKeys()
+    {
+        Memtable one(plenty);
+        const Value value = valueOf("v");
+        one.addClean(1, "a", value);
+        Memtable table(10 * one.cleanBytes());
+        for (int i = 0; i < 7; ++i)
+            table.addClean(1, QByteArray::number(i), value);
+        for (const char* name : {"unused", "used", "unused too"})
+            table.replay(2, name, value, 1);
+        table.markFolded(1);
+        settleAll(table);
+        QCOMPARE(table.cleanBytes(), 10 * one.cleanBytes());
+        QVERIFY(table.find(2, "used") != nullptr);
+
+        for (int i = 0; i < 100; ++i)
+            table.replay(3, QByteArray::number(i), value, 2);
+        table.trim();
+        QCOMPARE(table.cleanBytes(), 8 * one.cleanBytes());
+        QVERIFY(table.find(2, "unused") == nullptr);
+        QVERIFY(table.find(2, "unused too") == nullptr);
+    }
+
     void aLongNameCountsTowardsTheCache()
     {
         Memtable table(plenty);
