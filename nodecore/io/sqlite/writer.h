@@ -77,34 +77,39 @@ private:
     bool workOn(Mailbox::Taken taken); // returns false if the writer must stop
     void closeConnection();
     Result<std::unique_ptr<Connection>> openConnection();
-    std::optional<std::chrono::milliseconds> patience() const;
     void commit(std::vector<PendingBatch> batches);
     Result<void> appendToJournal(const QByteArray& row, bool isSynced);
-    bool hasAmpleRoom() const;
     bool goesOnSheets(qsizetype rowBytes) const;
+    void remember(std::vector<PendingBatch>& batches, qsizetype rowBytes);
+    void checkpoint();
+    void fail(const Error& error, std::vector<PendingBatch> batches = {});
+    void finish();
+    void stopAfter(const Error& error);
+
+    // writer_background.cpp
+    std::optional<std::chrono::milliseconds> patience() const;
     bool hasSheetsToDrop() const;
     Result<void> dropSomeSheets();
-    void remember(std::vector<PendingBatch>& batches, qsizetype rowBytes);
     void workBetween(bool idle);
     void beginFold();
-    qsizetype foldSize() const; // of m_buffer, at which the next fold begins
+    qsizetype foldSize() const;        // of m_buffer, at which the next fold begins
+    void paceFold(qsizetype newBytes); // of the journal
     void foldWhatIsDue(bool isUnpaced);
     Result<void> stepFold();
     void foldOnce();
     void reviewUpkeep();
     void keepUp();
     void giveBackPages();
-    void checkpoint();
     void pauseOrFail(const Error& error);
-    void fail(const Error& error, std::vector<PendingBatch> batches = {});
+
+    // writer_room.cpp
+    bool hasAmpleRoom() const;
     bool hasRoomForValues(qint64 freeBytes, qsizetype rowBytes);
     qint64 bytesToHold(qsizetype rowBytes) const;
     Error almostFull() const;
     Result<void> checkRoom(bool storesValue, qsizetype rowBytes);
     void tryToRecover();
     Result<void> probe();
-    void finish();
-    void stopAfter(const Error& error);
 
     const Settings m_settings;
     Mailbox& m_mailbox;

@@ -1,0 +1,220 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Writer: decides which work is due between two commits, and does it: folds, merges, and giving back space.
+#include "nodecore/io/sqlite/writer.h"
+
+namespace ringmaster {
+
+namespace {
+
+using std::chrono::milliseconds;
+
+// A smaller journal is not folded when the store is idle, because reading it at the next opening costs
+// nothing.
+constexpr qsizetype idleFoldBytes = qsizetype{64} << 10;
+constexpr milliseconds idleBeforeFold{500};
+// While groups come, a fold processes this many bytes of the journal for each new one. More than 1, or it
+// would fall behind.
+constexpr double foldPace = 1.15;
+// Pause between two steps of a merge at rest, which leaves time to reads.
+constexpr milliseconds betweenUpkeep{1};
+// Pause between two steps that release free pages, so that they use less than half of the disk's time.
+constexpr milliseconds betweenGivingBack{10};
+
+} // namespace
+
+std::optional<milliseconds> Writer::patience() const
+{
+    if (m_state == State::Failed)
+        return std::nullopt;
+    const bool isPaused = m_settings.now() < m_noFoldBefore;
+    // On a full disk the clients wait for the space that this work frees.
+    const bool hurries = m_wasIdle || m_state == State::Full;
+    if (m_fold && !isPaused)
+        return hurries ? milliseconds(0) : m_settings.idleBeforeUpkeep;
+    const bool hasUpkeep = m_upkeep->hasWork();
+    if (hasUpkeep && m_settings.now() >= m_noUpkeepBefore)
+        return hurries ? betweenUpkeep : m_settings.idleBeforeUpkeep;
+    if ((hasSheetsToDrop() || m_freePages->hasExcess()) && !isPaused)
+        return hurries ? betweenGivingBack : m_settings.idleBeforeUpkeep;
+    if (m_fold || hasUpkeep || m_state == State::Full)
+        return m_settings.recoveryInterval;
+    if (m_buffer.bytes >= idleFoldBytes || m_bytesToFree >= idleFoldBytes)
+        return idleBeforeFold;
+    if (m_sheets->isEmpty())
+        return std::nullopt;
+    if (!hasAmpleRoom())
+        return idleBeforeFold; // the fold frees the sheets
+    return std::max(idleBeforeFold, std::chrono::ceil<milliseconds>(m_keepSheetsUntil - m_settings.now()));
+}
+
+bool Writer::hasSheetsToDrop() const
+{
+    return m_sheets->canDrop() && (!hasAmpleRoom() || m_settings.now() >= m_keepSheetsUntil);
+}
+
+Result<void> Writer::dropSomeSheets()
+{
+    const auto most = static_cast<size_t>(1 + m_settings.stepBytes / m_freePages->pageBytes());
+    const qint64 logged = m_settings.stepBytes + 8 * m_freePages->pageBytes();
+    m_log->count({.likely = logged, .atMost = 2 * logged}); // each may have its own page of the pointer map
+    return m_log->setSync(WriteAheadLog::Sync::AtCheckpoints)
+        .and_then([&] { return m_sheets->drop(most); })
+        .map([this] { m_freePages->recount(m_state == State::Full); });
+}
+
+// On a full disk, commits may still find space; otherwise they report the error.
+void Writer::pauseOrFail(const Error& error)
+{
+    if (error.code == ErrorCode::ReadOnly)
+        m_noFoldBefore = m_settings.now() + m_settings.recoveryInterval;
+    else
+        fail(error);
+}
+
+void Writer::workBetween(bool idle)
+{
+    // A wait that was cut short for a merge does not show that the clients have gone.
+    const bool isResting = idle && (!m_upkeep->hasWork() || m_settings.now() - m_lastGroup >= idleBeforeFold);
+    keepUp();
+    // On a full disk, fold early, because this frees the space of deleted values.
+    const bool isFull = m_state == State::Full;
+    const bool isDue = m_buffer.bytes >= foldSize() ||
+                       (isFull && m_buffer.bytes + m_bytesToFree >= m_settings.reserveBytes / 64);
+    if (m_state != State::Failed && m_settings.now() >= m_noFoldBefore) {
+        if (!m_fold && !m_buffer.isEmpty() && (isResting || isDue))
+            beginFold();
+        if (m_fold)
+            foldWhatIsDue(idle || isFull);
+        else if (hasSheetsToDrop())
+            dropSomeSheets().or_else([this](const Error& error) { pauseOrFail(error); });
+        else if (isResting && m_freePages->hasExcess())
+            giveBackPages();
+    }
+    if (m_state != State::Failed && m_log->isLong())
+        checkpoint();
+    if (m_state == State::Full)
+        tryToRecover();
+}
+
+void Writer::beginFold()
+{
+    m_databaseBytes = m_freePages->databaseBytes();
+    m_fold.emplace(std::exchange(m_buffer, {}), m_slots,
+                   Fold::FileSize{m_freePages->pageBytes(), m_databaseBytes});
+    m_bytesToFree = 0;
+    m_rowsDue = 0;
+}
+
+// In a large table nearly every record of a fold is on a page of its own. A longer journal lets more records
+// share a page. In segments it saves merges and summaries at any size, which is worth less memory.
+qsizetype Writer::foldSize() const
+{
+    const bool isInSegments = m_editor->manifest().coversAllObjects();
+    const qsizetype most = (isInSegments ? 2 : 3) * m_settings.foldBytes;
+    const qsizetype least = isInSegments && hasAmpleRoom() ? most : m_settings.foldBytes;
+    return std::clamp<qsizetype>(m_databaseBytes / 8, least, most);
+}
+
+void Writer::paceFold(qsizetype newBytes)
+{
+    if (m_fold)
+        m_rowsDue += foldPace * m_fold->rowsFor(newBytes);
+}
+
+void Writer::foldWhatIsDue(bool isUnpaced)
+{
+    if (isUnpaced)
+        m_rowsDue = std::max(m_rowsDue, 1.0);
+    while (m_rowsDue > 0 && m_fold && m_state != State::Failed && m_settings.now() >= m_noFoldBefore) {
+        foldOnce();
+        if (m_state != State::Failed && m_log->isLong())
+            checkpoint();
+    }
+}
+
+// A step needs no sync: if a power failure undoes the step, the journal still has its rows.
+Result<void> Writer::stepFold()
+{
+    const qint64 pageBytes = m_freePages->pageBytes();
+    Fold::Work limit{m_settings.foldStep, m_settings.stepBytes};
+    // In the worst case each row is on a page of its own.
+    if (m_state == State::Full || m_log->isSpaceTight())
+        limit.rows = std::min(limit.rows, static_cast<size_t>(limit.logBytes / pageBytes));
+    const Result<Fold::Work> done = m_log->setSync(WriteAheadLog::Sync::AtCheckpoints).and_then([&] {
+        return m_fold->step(*m_editor, *m_sheets, limit);
+    });
+    const Fold::Work counted = done.value_or(limit);
+    const qint64 inRows = static_cast<qint64>(counted.rows - counted.rowsInSegments) * pageBytes;
+    const qint64 inSegments = counted.rowsInSegments > 0 ? 2 * counted.logBytes + 8 * pageBytes : 0;
+    m_log->count({.likely = counted.logBytes, .atMost = inRows + inSegments});
+    m_rowsDue -= static_cast<double>(counted.rows);
+    return done.map([](Fold::Work) {});
+}
+
+void Writer::foldOnce()
+{
+    const Result<void> stepped = stepFold();
+    if (!stepped) {
+        pauseOrFail(stepped.error());
+    } else if (m_fold->isDone()) {
+        m_mailbox.post({WriterEvent::Kind::Folded, {}, m_fold->lastSeq(), {}});
+        m_fold.reset();
+        reviewUpkeep();
+        m_freePages->recount(m_state == State::Full);
+    }
+}
+
+void Writer::reviewUpkeep()
+{
+    // Without slack, each fold of overwrites would rewrite all of a small store.
+    const qint64 slack = (hasAmpleRoom() ? 8 : 4) * m_settings.foldBytes;
+    const bool isBusy = m_settings.now() - m_lastGroup < idleBeforeFold;
+    m_upkeep->review({.isScarce = m_state == State::Full,
+                      .slackBytes = isBusy ? slack / qint64{segments::stripeCount} : 0});
+}
+
+void Writer::keepUp()
+{
+    if (m_allowsSegments)
+        m_upkeep->allowMigration();
+    const bool isFull = m_state == State::Full;
+    if (isFull)
+        reviewUpkeep();
+    const auto now = m_settings.now();
+    if (!m_upkeep->hasWork() || now < m_noUpkeepBefore)
+        return;
+    const bool isUnpaced = isFull || now - m_lastGroup >= m_settings.idleBeforeUpkeep;
+    for (int steps = 0; m_state != State::Failed && ((isUnpaced && steps == 0) || m_upkeep->isDue(steps));
+         ++steps) {
+        const bool hasRoom = !m_upkeep->mayGrow() || m_room.hold(4 * m_settings.stepBytes, *m_freePages);
+        if (const Result<void> done = hasRoom ? m_upkeep->step() : tl::make_unexpected(almostFull()); !done) {
+            const ErrorCode why = done.error().code;
+            if (why != ErrorCode::ReadOnly && why != ErrorCode::Unavailable)
+                return fail(done.error());
+            // A reader of another program has held up the commits, so that is tried less often.
+            m_noUpkeepBefore =
+                m_settings.now() + m_settings.recoveryInterval * (why == ErrorCode::ReadOnly ? 1 : 60);
+            return;
+        }
+        if (m_log->isLong())
+            checkpoint();
+        if (!m_upkeep->hasWork())
+            m_freePages->recount(isFull);
+    }
+}
+
+void Writer::giveBackPages()
+{
+    const Result<int> given = m_freePages->giveBackSome(m_settings.now);
+    if (!given) {
+        pauseOrFail(given.error());
+    } else {
+        // Each released page is replaced by another one, and the file becomes shorter only with a checkpoint.
+        const qint64 logged = *given * 2 * m_freePages->pageBytes();
+        m_log->count({logged, logged});
+        if (!m_freePages->hasExcess())
+            checkpoint();
+    }
+}
+
+} // namespace ringmaster
