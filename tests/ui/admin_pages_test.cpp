@@ -39,6 +39,7 @@ private Q_SLOTS:
     void nodesThatDifferGetRowsOfTheirOwn();
 
     void rootAddsAUserWithAGrantAndAToken();
+    void aLoneNodeIsFinalizedAfterAQuestion();
     void aNewUserIsSignedInAtOnce();
     void aUserChangesThePasswordOnlyWithThePresentOne();
     void aUserMakesATokenWithThePassword();
@@ -184,6 +185,18 @@ void AdminPagesTest::rootAddsAUserWithAGrantAndAToken()
     click("removeUser");
     click("agree");
     WAIT_FOR(table("userTable").isEmpty());
+}
+
+void AdminPagesTest::aLoneNodeIsFinalizedAfterAQuestion()
+{
+    m_window->openPage(u"settings"_s);
+    WAIT_FOR(shown("upgradeWords").startsWith(u"The only node"));
+    click("finalizeUpgrade");
+    QVERIFY(part("dangerPrompt"));
+    m_window->findChildren<DangerPrompt*>().last()->accept();
+    WAIT_FOR(shown("upgradeWords").startsWith(u"No upgrade"));
+    QVERIFY(!part("finalizeUpgrade")->isEnabled());
+    m_window->openPage(u"users"_s);
 }
 
 void AdminPagesTest::aNewUserIsSignedInAtOnce()

@@ -224,13 +224,11 @@ ExitCode finalizeUpgrade(const Invocation& in)
         versions ? versions->cannotFinalize : u"Upgrade ringnode on the node that was asked first."_s;
     if (!obstacle.isEmpty())
         return fail(ExitCode::Conflict, u"conflict"_s, u"Nothing was changed. "_s + obstacle, in.json);
-    // A node that has never had a peer still lets older programs join, and keeps its store readable for them.
-    // Without --yes that stays so, and is no error, because scripts rely on exit code 0 here.
-    const bool isLoneAndOpen = versions->members.size() == 1 && !versions->isFinalized();
-    if (!isUpgrading(*versions) && !(isLoneAndOpen && in.isSet(u"yes"_s))) {
+    // Without --yes a lone node stays open. That is no error, because scripts rely on exit code 0 here.
+    if (!isUpgrading(*versions) && !(isLoneAndOpen(*versions) && in.isSet(u"yes"_s))) {
         QString message = u"The cluster already uses peer protocol %1, the newest one of its members."_s.arg(
             versions->inUse);
-        if (isLoneAndOpen)
+        if (isLoneAndOpen(*versions))
             message +=
                 u" Its only node can still go back to the older ringnode. With --yes it gives that up for good, and moves its keys into a faster layout."_s;
         return reportFinalized(in, *versions, message);

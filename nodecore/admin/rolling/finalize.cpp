@@ -22,4 +22,9 @@ bool isUpgrading(const ClusterVersions& versions)
     return versions.inUse != versions.newestProtocol();
 }
 
+bool isLoneAndOpen(const ClusterVersions& versions)
+{
+    return versions.members.size() == 1 && !isUpgrading(versions) && !versions.isFinalized();
+}
+
 } // namespace ringmaster

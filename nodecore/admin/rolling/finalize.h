@@ -14,5 +14,8 @@ void askToFinalize(NodeClient& client, QObject* context, ClientCallback<QJsonObj
 
 // True if some member knows a newer protocol than the cluster uses.
 bool isUpgrading(const ClusterVersions& versions);
+// A node that has never had a peer still lets older programs join, and keeps its store readable for them. It
+// can be finalized although no upgrade is under way.
+bool isLoneAndOpen(const ClusterVersions& versions);
 
 } // namespace ringmaster

@@ -61,17 +61,20 @@ void UpgradeCard::showVersions(const ClientResult<ClusterVersions>& versions)
                          ? tr("The node that was asked is too old to report the versions. Upgrade it first.")
                          : visibleText(versions.error().message));
     setAllowed(m_finalize, whyNot(m_context.session.source(), UserRole::Admin),
-               isUpgrading(m_versions) && m_versions.cannotFinalize.isEmpty());
+               (isUpgrading(m_versions) || isLoneAndOpen(m_versions)) && m_versions.cannotFinalize.isEmpty());
 }
 
 void UpgradeCard::askAndFinalize()
 {
-    const Danger danger{tr("Finalize the upgrade of %1?").arg(m_context.session.mark().name),
-                        tr("The cluster will use peer protocol %1 instead of %2. This cannot be undone: "
-                           "afterwards no node can go back to the older ringnode.")
-                            .arg(m_versions.newestProtocol())
-                            .arg(m_versions.inUse),
-                        tr("Finalize")};
+    const QString change = isLoneAndOpen(m_versions)
+                               ? tr("The node will move its keys into a faster layout.")
+                               : tr("The cluster will use peer protocol %1 instead of %2.")
+                                     .arg(m_versions.newestProtocol())
+                                     .arg(m_versions.inUse);
+    const Danger danger{
+        tr("Finalize the upgrade of %1?").arg(m_context.session.mark().name),
+        tr("%1 This cannot be undone: afterwards no node can go back to the older ringnode.").arg(change),
+        tr("Finalize")};
     DangerPrompt::ask(danger, m_context.session.mark(), this, [this] {
         askToFinalize(
             m_context.session.source().client(), this, [this](const ClientResult<QJsonObject>& answer) {
