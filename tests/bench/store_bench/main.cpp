@@ -179,8 +179,11 @@ int main(int argc, char** argv)
     const QCoreApplication app(argc, argv);
     const QString parent = argc > 1 ? QString::fromLocal8Bit(argv[1]) : QStringLiteral(".");
     const QTemporaryDir folder(parent + QStringLiteral("/store_bench-XXXXXX"));
-    if (!folder.isValid())
-        qFatal("No folder can be made in %s.", qPrintable(parent));
+    if (!folder.isValid()) {
+        std::fprintf(stderr, "Usage: store_bench [FOLDER]\nNo folder can be made in %s.\n",
+                     qPrintable(parent));
+        return 2;
+    }
     const std::vector<PlacedKey> keys = makeKeys();
 
     std::unique_ptr<SqliteStore> store = timeOpening("make", folder.path());
