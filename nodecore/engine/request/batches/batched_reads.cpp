@@ -11,6 +11,9 @@ namespace {
 
 // After a batch has got no answer in time, reads need all of their time, so they go singly for this long.
 constexpr Duration pauseAfterSilence = std::chrono::seconds(5);
+// Peers take turns by time. One that gets several batches in a row needs less time for each, and one that
+// holds up the clients loses its turn meanwhile.
+constexpr Duration turnOfPeer = std::chrono::milliseconds(20);
 
 } // namespace
 
@@ -76,7 +79,11 @@ void BatchedReads::send(wire::RequestId id)
 {
     Batch& batch = m_batches.at(id);
     auto& peers = batch.route.peers;
-    std::rotate(peers.begin(), peers.begin() + m_rotation++ % peers.size(), peers.end()); // they take turns
+    if (const MonoTime now = m_ports.node.clock.now(); now >= m_rotatesAt) {
+        ++m_rotation;
+        m_rotatesAt = now + turnOfPeer;
+    }
+    std::rotate(peers.begin(), peers.begin() + m_rotation % peers.size(), peers.end());
     if (!ask(batch, batch.peersNeeded))
         return beginAnew(take(id));
     batch.timer =

@@ -71,6 +71,7 @@ private:
     std::map<wire::RequestId, Batch> m_batches;
     MonoTime m_pausedUntil;
     quint64 m_rotation = 0;
+    MonoTime m_rotatesAt;
 };
 
 } // namespace ringmaster

@@ -204,6 +204,26 @@ private Q_SLOTS:
         QCOMPARE(cluster.sent<wire::SlotsRequest>(), 0);
     }
 
+    void peersShareTheReadsUnlessOneIsSlow()
+    {
+        BusyCluster cluster;
+        QVERIFY(cluster.put(0, "k", "v", {}, {.quorum = 3}));
+        const auto readsWhere = [&cluster](auto holds) {
+            int count = 0;
+            for (int i = 0; i < 200; ++i) {
+                count += holds(cluster.get(0, "k").value().quorum.answered.back()) ? 1 : 0;
+                cluster.runFor(1ms);
+            }
+            return count;
+        };
+        const int ofOnePeer =
+            readsWhere([&](const auto& answer) { return answer.node == cluster.node(1).id(); });
+        QVERIFY2(ofOnePeer > 80 && ofOnePeer < 120, QByteArray::number(ofOnePeer));
+        cluster.pause(2);
+        const int slow = readsWhere([](const auto& answer) { return answer.after > 20ms; });
+        QVERIFY2(slow > 0 && slow < 30, QByteArray::number(slow));
+    }
+
     void aReadOfAllReplicasNeedsEachOfThem()
     {
         BusyCluster cluster;
