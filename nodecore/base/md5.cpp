@@ -2,10 +2,12 @@
 #include "nodecore/base/md5.h"
 
 #include <QCryptographicHash>
+#include <QHashFunctions>
 #include <QVarLengthArray>
 #include <QtEndian>
 
 #include <algorithm>
+#include <array>
 
 namespace ringmaster {
 
@@ -16,18 +18,47 @@ QByteArrayView digestOf(QByteArrayView bytes)
 {
     // Creating a hash object takes as long as hashing a short key.
     thread_local QCryptographicHash hash(QCryptographicHash::Md5);
-    // One request asks for the position of its key several times in a row.
-    constexpr qsizetype longestRemembered = 256;
-    thread_local QVarLengthArray<char, longestRemembered> hashed;
-    if (bytes.isEmpty() || !std::equal(bytes.begin(), bytes.end(), hashed.cbegin(), hashed.cend())) {
-        hash.reset();
-        hash.addData(bytes);
-        hashed.clear();
-        if (bytes.size() <= longestRemembered)
-            hashed.append(bytes.data(), bytes.size());
-    }
+    hash.reset();
+    hash.addData(bytes);
     return hash.resultView();
 }
+
+quint64 startOfDigest(QByteArrayView bytes)
+{
+    return qFromBigEndian<quint64>(digestOf(bytes).data());
+}
+
+// A request needs the position of its key several times in a row, and again for its answer, after the other
+// requests of its batch.
+class RecentKeys {
+public:
+    static constexpr qsizetype mostBytes = 256;
+
+    // key: 1 to mostBytes bytes.
+    quint64 startOf(QByteArrayView key)
+    {
+        if (m_last->is(key))
+            return m_last->start;
+        m_last = &m_entries[qHash(key, 0) % m_entries.size()];
+        if (!m_last->is(key)) {
+            m_last->key.clear();
+            m_last->key.append(key.data(), key.size());
+            m_last->start = startOfDigest(key);
+        }
+        return m_last->start;
+    }
+
+private:
+    struct alignas(64) Entry {
+        bool is(QByteArrayView other) const { return std::ranges::equal(key, other); }
+
+        QVarLengthArray<char, 32> key;
+        quint64 start = 0;
+    };
+
+    std::array<Entry, 256> m_entries;
+    Entry* m_last = m_entries.data();
+};
 
 } // namespace
 
@@ -38,7 +69,9 @@ QByteArray md5(QByteArrayView bytes)
 
 quint64 md5Start(QByteArrayView bytes)
 {
-    return qFromBigEndian<quint64>(digestOf(bytes).data());
+    thread_local RecentKeys recent;
+    return bytes.isEmpty() || bytes.size() > RecentKeys::mostBytes ? startOfDigest(bytes)
+                                                                   : recent.startOf(bytes);
 }
 
 } // namespace ringmaster

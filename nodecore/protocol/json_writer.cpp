@@ -67,32 +67,6 @@ void JsonWriter::grow(qsizetype atLeast)
     m_bytes = m_buffer.data();
 }
 
-inline void JsonWriter::separate()
-{
-    if (m_size == 0)
-        return;
-    // Strings end with a quote, so these characters can only be JSON syntax.
-    const char last = m_bytes[m_size - 1];
-    if (last != '{' && last != '[' && last != ':')
-        append(',');
-}
-
-void JsonWriter::open(char bracket)
-{
-    separate();
-    append(bracket);
-}
-
-void JsonWriter::name(QByteArrayView plain)
-{
-    separate();
-    char* at = extend(plain.size() + 3);
-    *at++ = '"';
-    at = std::copy(plain.begin(), plain.end(), at);
-    *at++ = '"';
-    *at = ':';
-}
-
 void JsonWriter::quote(QByteArrayView validUtf8)
 {
     separate();
@@ -252,24 +226,6 @@ void JsonWriter::bytesField(QByteArrayView plainName, QByteArrayView value)
     append("_base64\":\"");
     append(QByteArray::fromRawData(value.data(), value.size()).toBase64());
     append('"');
-}
-
-void JsonWriter::integerField(QByteArrayView plainName, qint64 value)
-{
-    name(plainName);
-    integer(value);
-}
-
-void JsonWriter::countField(QByteArrayView plainName, quint64 value)
-{
-    name(plainName);
-    count(value);
-}
-
-void JsonWriter::booleanField(QByteArrayView plainName, bool value)
-{
-    name(plainName);
-    boolean(value);
 }
 
 } // namespace ringmaster

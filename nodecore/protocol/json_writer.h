@@ -12,6 +12,7 @@
 
 #include <algorithm>
 #include <concepts>
+#include <cstring>
 #include <utility>
 
 namespace ringmaster {
@@ -96,5 +97,52 @@ private:
     char* m_bytes = m_buffer.data();
     qsizetype m_size = 0;
 };
+
+// Names are mostly constants, which the compiler copies without a call if it sees these functions.
+
+inline void JsonWriter::separate()
+{
+    if (m_size == 0)
+        return;
+    // Strings end with a quote, so these characters can only be JSON syntax.
+    const char last = m_bytes[m_size - 1];
+    if (last != '{' && last != '[' && last != ':')
+        append(',');
+}
+
+inline void JsonWriter::open(char bracket)
+{
+    separate();
+    append(bracket);
+}
+
+Q_ALWAYS_INLINE void JsonWriter::name(QByteArrayView plain)
+{
+    separate();
+    char* at = extend(plain.size() + 3);
+    *at++ = '"';
+    std::memcpy(at, plain.data(), static_cast<size_t>(plain.size()));
+    at += plain.size();
+    *at++ = '"';
+    *at = ':';
+}
+
+inline void JsonWriter::integerField(QByteArrayView plainName, qint64 value)
+{
+    name(plainName);
+    integer(value);
+}
+
+inline void JsonWriter::countField(QByteArrayView plainName, quint64 value)
+{
+    name(plainName);
+    count(value);
+}
+
+inline void JsonWriter::booleanField(QByteArrayView plainName, bool value)
+{
+    name(plainName);
+    boolean(value);
+}
 
 } // namespace ringmaster

@@ -138,6 +138,7 @@ void ReplicaService::mergeAsPrimary(NodeId from, const wire::WriteRequest& reque
 void ReplicaService::handle(NodeId from, const wire::ReadBatchRequest& request)
 {
     wire::ReadBatchReply compared{wire::replyTo(request), std::vector<quint8>(request.items.size())};
+    m_ports.replica.prefetch(request.items, &wire::ReadBatchRequest::Item::key);
     qsizetype bytes = 0; // the sender's copies are small, but this node's need not be
     for (size_t i = 0; i < request.items.size() && bytes < Replica::mostBytesMerged; ++i) {
         const auto& [key, digest] = request.items[i];

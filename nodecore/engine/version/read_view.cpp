@@ -98,8 +98,10 @@ VersionVector contextOf(const Sibling& sibling, const SiblingSet& set, size_t ma
 
 VersionVector contextAfterWrite(const SiblingSet& set, Dot written, const VersionVector& sent)
 {
-    if (set.siblingCount() <= 1)
-        return readView(set).context;
+    if (set.siblingCount() <= 1) {
+        VersionVector seen = set.context();
+        return seen.entries().size() <= ReadLimits().contextEntries ? std::move(seen) : readView(set).context;
+    }
     const std::vector<Sibling> siblings = set.siblings();
     // The last sibling of an actor is its oldest.
     const auto oldest = std::find_if(siblings.rbegin(), siblings.rend(), [written](const Sibling& sibling) {

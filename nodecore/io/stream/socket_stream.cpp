@@ -4,12 +4,45 @@
 #include "nodecore/io/stream/socket.h"
 
 #include <algorithm>
+#include <array>
 #include <cerrno>
 #include <sys/socket.h>
 #include <sys/uio.h>
 #include <unistd.h>
 
 namespace ringmaster {
+
+namespace {
+
+// sendmsg() costs the kernel more than copying this much costs here.
+constexpr qsizetype mostJoinedBytes = 2048;
+
+ssize_t sendOne(int descriptor, QByteArrayView bytes)
+{
+    return ::send(descriptor, bytes.data(), static_cast<size_t>(bytes.size()), MSG_NOSIGNAL);
+}
+
+ssize_t sendJoined(int descriptor, std::span<const QByteArrayView> parts)
+{
+    std::array<char, mostJoinedBytes> joined;
+    char* end = joined.data();
+    for (const QByteArrayView part : parts)
+        end = std::copy(part.begin(), part.end(), end);
+    return sendOne(descriptor, {joined.data(), end});
+}
+
+ssize_t sendScattered(int descriptor, std::span<const QByteArrayView> parts)
+{
+    std::array<iovec, ByteStream::maxParts> vectors;
+    for (size_t i = 0; i < parts.size(); ++i)
+        vectors[i] = {const_cast<char*>(parts[i].data()), static_cast<size_t>(parts[i].size())};
+    msghdr message{};
+    message.msg_iov = vectors.data();
+    message.msg_iovlen = parts.size();
+    return ::sendmsg(descriptor, &message, MSG_NOSIGNAL);
+}
+
+} // namespace
 
 SocketStream::SocketStream(int descriptor)
     : m_descriptor(descriptor)
@@ -57,20 +90,13 @@ ByteStream::Moved SocketStream::read(std::span<char> into)
 
 ByteStream::Moved SocketStream::write(std::span<const QByteArrayView> parts)
 {
-    iovec vectors[maxParts];
-    const size_t count = std::min(parts.size(), maxParts);
+    parts = parts.first(std::min(parts.size(), maxParts));
     qsizetype whole = 0;
-    for (size_t i = 0; i < count; ++i) {
-        vectors[i] = {const_cast<char*>(parts[i].data()), static_cast<size_t>(parts[i].size())};
-        whole += parts[i].size();
-    }
-    msghdr message{};
-    message.msg_iov = vectors;
-    message.msg_iovlen = count;
-    // send() saves the kernel two copies of the arguments.
-    const ssize_t written = count == 1
-                                ? ::send(m_descriptor, vectors[0].iov_base, vectors[0].iov_len, MSG_NOSIGNAL)
-                                : ::sendmsg(m_descriptor, &message, MSG_NOSIGNAL);
+    for (const QByteArrayView part : parts)
+        whole += part.size();
+    const ssize_t written = parts.size() == 1          ? sendOne(m_descriptor, parts.front())
+                            : whole <= mostJoinedBytes ? sendJoined(m_descriptor, parts)
+                                                       : sendScattered(m_descriptor, parts);
     const Moved moved = written < 0 ? failed() : Moved{written, State::Open};
     watch({.reading = m_interest.reading, .writing = moved.state == State::Open && moved.bytes < whole});
     return moved;

@@ -71,8 +71,8 @@ QueryReader::QueryReader(QByteArrayView query)
         if (item.isEmpty())
             continue;
         const qsizetype equals = item.indexOf('=');
-        const auto name = percentDecoded(equals < 0 ? item : item.first(equals));
-        const auto value = percentDecoded(equals < 0 ? QByteArrayView() : item.sliced(equals + 1));
+        auto name = percentDecoded(equals < 0 ? item : item.first(equals));
+        auto value = percentDecoded(equals < 0 ? QByteArrayView() : item.sliced(equals + 1));
         if (!name || !value) {
             fail(QStringLiteral("The parameter \"%1\" has a '%' that is not followed by two hexadecimal "
                                 "digits.")
@@ -81,7 +81,7 @@ QueryReader::QueryReader(QByteArrayView query)
             fail(QStringLiteral("The request has more than %1 parameters.").arg(maxParameters));
             return;
         } else {
-            m_parameters.push_back({*name, *value});
+            m_parameters.push_back({*std::move(name), *std::move(value)});
         }
     }
 }

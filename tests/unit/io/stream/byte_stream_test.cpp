@@ -9,6 +9,7 @@
 
 #include <QTest>
 
+#include <array>
 #include <sys/socket.h>
 #include <unistd.h>
 
@@ -77,6 +78,19 @@ private Q_SLOTS:
         QCOMPARE(pair.a->stream->write(parts).bytes, 13);
         QVERIFY(!pair.a->stream->isBlocked());
         QTRY_COMPARE(pair.b->received, QByteArray("one two three"));
+    }
+
+    void partsOfEverySizeArriveWhole()
+    {
+        StreamPair pair;
+        std::array<char, 5000> buffer{};
+        for (qsizetype size = 0; size < 4200; ++size) {
+            const QByteArray body(size, 'b');
+            const QByteArrayView parts[] = {"head", body, "!"};
+            QCOMPARE(pair.a->stream->write(parts).bytes, size + 5);
+            const qsizetype got = pair.b->stream->read(buffer).bytes;
+            QCOMPARE(QByteArray(buffer.data(), got), "head" + body + "!");
+        }
     }
 
     void whoHasFinishedWritingStillReads()
