@@ -30,6 +30,8 @@ private Q_SLOTS:
     void aFallbackMayHaveGivenItsOnlyCopyToTheLostDisk();
     void aFallbackBesideTheOnlyPrimaryIsNoSecondCopy();
     void aReplacementAccountsForTheAncestorsOfWhatItReplaces();
+    void aReplacementAccountsForNoLaterWrite();
+    void anUnansweredWriteCountsAsReplacedOnlyIfItWasSeen();
     void aSupersededValueMustNotReturn();
     void aDeletedValueMustNotReturn();
     void aSiblingThatNobodyWroteIsRefused();
@@ -124,6 +126,35 @@ void CheckersTest::aReplacementAccountsForTheAncestorsOfWhatItReplaces()
     }
 }
 
+void CheckersTest::aReplacementAccountsForNoLaterWrite()
+{
+    HistoryBuilder story;
+    story.fail(OpKind::Write, "seen", {}, Outcome::MayExist, true);
+    story.read({value(1, 1, "seen")});
+    story.replaceAll(value(1, 2, "r"));
+    story.write("lost", {}, {value(2, 1, "lost")});
+    story.fail(OpKind::Write, "unseen", {}, Outcome::MayExist, true);
+    story.finalRead({value(1, 2, "r")});
+    QVERIFY(rulesBroken(story).contains(1));
+}
+
+void CheckersTest::anUnansweredWriteCountsAsReplacedOnlyIfItWasSeen()
+{
+    for (const bool replacesAll : {true, false}) {
+        for (const bool isSeen : {true, false}) {
+            HistoryBuilder story;
+            const OpId a = story.write("a", {}, {value(1, 1, "a")});
+            story.fail(OpKind::Write, "b", replacesAll ? std::nullopt : std::optional(a), Outcome::MayExist,
+                       replacesAll);
+            if (isSeen)
+                story.read({value(2, 1, "b")});
+            story.replaceAll(value(2, 2, "c"));
+            story.finalRead({value(2, 2, "c")});
+            QCOMPARE(rulesBroken(story).contains(1), !isSeen);
+        }
+    }
+}
+
 void CheckersTest::aFallbackBesideTheOnlyPrimaryIsNoSecondCopy()
 {
     HistoryBuilder story;
@@ -134,6 +165,11 @@ void CheckersTest::aFallbackBesideTheOnlyPrimaryIsNoSecondCopy()
     QCOMPARE(rulesBroken(story, {.replicas = 1, .loss = StoreLoss{0, then}}), QList<int>());
     QCOMPARE(rulesBroken(story, {.replicas = 1, .loss = StoreLoss{2, then}}), QList<int>{1});
     QCOMPARE(rulesBroken(story, {.replicas = 3, .loss = StoreLoss{0, then}}), QList<int>{1});
+
+    HistoryBuilder askedForTwo;
+    askedForTwo.write("a", {}, {value(1, 1, "a")}, {{0, false}, {2, true}});
+    askedForTwo.finalRead({});
+    QVERIFY(rulesBroken(askedForTwo, {.replicas = 1, .loss = StoreLoss{0, then}}).contains(1));
 }
 
 void CheckersTest::aFallbackMayHaveGivenItsOnlyCopyToTheLostDisk()

@@ -32,9 +32,12 @@ public:
         end(id, std::move(after), {{0, false}, {1, false}});
         return id;
     }
-    OpId fail(OpKind kind, const QByteArray& value, std::optional<OpId> basedOn, Outcome outcome)
+    OpId fail(OpKind kind, const QByteArray& value, std::optional<OpId> basedOn, Outcome outcome,
+              bool replacesAll = false)
     {
-        const OpId id = m_history.begin(writing(kind, value, basedOn));
+        Operation operation = writing(kind, value, basedOn);
+        operation.replacesAll = replacesAll;
+        const OpId id = m_history.begin(operation);
         Operation answer;
         answer.outcome = outcome;
         m_history.end(id, std::move(answer));

@@ -3,11 +3,31 @@
 
 namespace ringmaster::history {
 
+namespace {
+
+std::vector<std::optional<Label>> dotsIn(const History& history)
+{
+    std::vector<std::optional<Label>> dots;
+    for (const Operation& operation : history.operations())
+        dots.push_back(operation.dot);
+    for (const Operation& operation : history.operations()) {
+        for (const Seen& seen : operation.answer) {
+            const auto writer = seen.tombstone ? std::nullopt : history.writerOf(operation.key, seen.value);
+            if (writer && !dots[size_t(*writer)])
+                dots[size_t(*writer)] = seen.dot;
+        }
+    }
+    return dots;
+}
+
+} // namespace
+
 Causality::Causality(const History& history)
     : m_history(history)
     , m_behind(history.operations().size())
     , m_shown(history.operations().size())
     , m_siblings(history.operations().size())
+    , m_dots(dotsIn(history))
 {
     // Process the steps in the order of the run: an answer depends on writes that began earlier, and a write
     // on an answer that ended earlier.
@@ -26,8 +46,8 @@ Causality::Causality(const History& history)
         if (id < 0)
             continue;
         const Operation& operation = history.at(id);
-        if (operation.replacesAll)
-            learnAncestors(m_behind[size_t(id)].maybe);
+        if (operation.replacesAll && operation.answered())
+            learnAncestors(operation);
         if (isEnd)
             learnAnswer(operation);
         else if (operation.basedOn)
@@ -69,11 +89,20 @@ Causality::Knowledge Causality::behindReplacement(const Operation& write) const
 }
 
 // A fallback knows a key's past only from the contexts of clients, which may have been shortened. So its
-// clock need not cover what the replaced versions had replaced themselves.
-void Causality::learnAncestors(OpSet& replaced) const
+// clock need not cover what the replaced versions had replaced themselves. Only versions that it provably
+// replaced count, or one unanswered write would excuse the loss of everything before it.
+void Causality::learnAncestors(const Operation& replacement)
 {
-    for (const OpId id : replaced.ids())
-        replaced.insertAll(behind(id).maybe);
+    OpSet& replaced = m_behind[size_t(replacement.id)].maybe;
+    OpSet ancestors;
+    for (const OpId id : replaced.ids()) {
+        if (const std::optional<Label>& dot = m_dots[size_t(id)]; dot && covers(replacement.got, *dot))
+            ancestors.insertAll(behind(id).maybe);
+    }
+    for (const OpId id : ancestors.ids()) {
+        if (m_history.at(id).began.step < replacement.ended.step)
+            replaced.insert(id);
+    }
 }
 
 void Causality::learnAnswer(const Operation& operation)

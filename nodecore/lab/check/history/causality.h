@@ -32,7 +32,7 @@ public:
 private:
     Knowledge behindWrite(const Operation& write) const;
     Knowledge behindReplacement(const Operation& write) const;
-    void learnAncestors(OpSet& replaced) const;
+    void learnAncestors(const Operation& replacement);
     void learnAnswer(const Operation& operation);
     void learnTombstone(const Operation& reader, const Seen& seen, Knowledge& shown);
 
@@ -40,6 +40,8 @@ private:
     std::vector<Knowledge> m_behind; // by OpId
     std::vector<Knowledge> m_shown;  // by OpId
     std::vector<OpSet> m_siblings;   // by OpId: the operations that an answer certainly contains
+    std::vector<std::optional<Label>>
+        m_dots; // by OpId: from its own answer, or from one that shows its value
     // Acknowledged deletes by key and dot: each key has its own counters.
     std::map<std::pair<QByteArray, Label>, OpId> m_deletes;
 };
