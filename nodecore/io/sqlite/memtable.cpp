@@ -80,7 +80,7 @@ void Memtable::Entry::prefetchForCommit() const
 void Memtable::commit(Entry& entry, Value next, quint64 seq, quint64 hash)
 {
     moveTo(Entry::List::None, entry); // while it still has the size that its list has counted
-    entry.m_isNew = !entry.m_durable.present;
+    entry.m_goesFirst = !entry.m_durable.present || !next.present;
     entry.m_durable = std::move(next);
     entry.m_hash = hash;
     entry.m_durableSeq = seq;
@@ -111,14 +111,14 @@ bool Memtable::settle(int most)
             return true;
         Entry& entry = *m_unfolded.first;
         moveTo(entry.m_pending > 0 ? Entry::List::None : Entry::List::Clean, entry,
-               entry.m_isNew && !entry.m_used ? End::Front : End::Back);
+               entry.m_goesFirst && !entry.m_used ? End::Front : End::Back);
     }
     return false;
 }
 
 qsizetype Memtable::roomFor(const Entry& entry) const
 {
-    return entry.m_isNew ? std::max(m_cacheBytes - m_unfoldedBytes, m_cacheBytes / 2) : m_cacheBytes;
+    return entry.m_goesFirst ? std::max(m_cacheBytes - m_unfoldedBytes, m_cacheBytes / 2) : m_cacheBytes;
 }
 
 void Memtable::trim()
@@ -131,7 +131,7 @@ void Memtable::trim()
             prefetchObject(next->m_after);
         }
         if (entry.m_used) {
-            entry.m_used = entry.m_isNew = false;
+            entry.m_used = entry.m_goesFirst = false;
             moveTo(Entry::List::Clean, entry);
             continue;
         }

@@ -6,8 +6,8 @@
 //   unfolded  while its durable version is (or may be) only in the journal;
 //   clean     once that version is folded. Only clean entries are evicted: the oldest
 //             first, with a second chance for used ones (CLOCK; Corbató, "A Paging Experiment with the
-//             Multics System", 1968). A new record that nobody has used before its fold goes before all
-//             others, so that a flood of new keys leaves the cache to those that are read.
+//             Multics System", 1968). A new or removed record that nobody has used before its fold goes
+//             before all others, so that a flood of them leaves the cache to those that are read.
 // An entry may also say that there is no such record.
 //
 // Not thread-safe. Entries keep their address until trim() evicts them.
@@ -56,12 +56,12 @@ public:
         quint32 m_pending = 0;    // number of versions that wait for their commit
         Area m_area : 24 = 0;     // bit fields keep an entry within a size class of 160 bytes
         List m_list : 2 = List::None;
-        bool m_used : 1 = false;  // since the clock's hand last passed
-        bool m_isNew : 1 = false; // its last commit has created the record, and the hand has not passed since
+        bool m_used : 1 = false;      // since the clock's hand last passed
+        bool m_goesFirst : 1 = false; // created or removed since the hand last passed
     };
 
     // cacheBytes: approximate limit for the size of clean entries. Unfolded entries take up to half of it,
-    // but only from new records.
+    // but only from those that go first.
     explicit Memtable(qsizetype cacheBytes);
 
     Entry* find(Area area, const QByteArray& name);

@@ -159,6 +159,20 @@ private Q_SLOTS:
         QTEST(table.find(1, "old") != nullptr, "oldStays");
     }
 
+    void removedRecordsDisplaceNoOthers()
+    {
+        Memtable table(5000);
+        table.addClean(1, "old", valueOf("v"));
+        for (quint64 seq = 1; seq < 200; ++seq) {
+            Memtable::Entry& entry = table.addClean(1, QByteArray::number(seq), valueOf("v"));
+            table.stage(entry, {});
+            table.commit(entry, {}, seq);
+            table.markFolded(seq);
+            settleAll(table);
+        }
+        QVERIFY(table.find(1, "old") != nullptr);
+    }
+
     void aLongJournalTakesItsRoomOnlyFromUnusedNewKeys()
     {
         Memtable one(plenty);
