@@ -30,7 +30,7 @@ public:
     void beginArray() { open('['); }
     void endArray() { append(']'); }
 
-    // The name of the next value: ASCII that needs no escaping.
+    // The name of the next value: ASCII that needs no escaping, not empty.
     void name(QByteArrayView plain);
 
     // Replaces bytes that are not UTF-8 by U+FFFD. Use bytesField for bytes that must not change.
