@@ -289,7 +289,8 @@ QList<Command> upgradeCommands()
          .summary = u"End an upgrade: use the newest peer protocol, and refuse older nodes."_s,
          .help =
              u"Until then upgraded nodes speak the cluster's previous protocol, and each can go back to the "
-             "older ringnode. Exit code 6 while a member is older or unreachable."_s,
+             "older ringnode. Exit code 6 while a member is older or unreachable. A node that has never had "
+             "a peer is finalized only with --yes."_s,
          .options = {yes},
          .run = finalizeUpgrade}};
 }

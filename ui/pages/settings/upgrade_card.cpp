@@ -34,8 +34,11 @@ UpgradeCard::UpgradeCard(const PageContext& context, QWidget* parent)
     m_words->setObjectName(u"upgradeWords"_s);
     m_finalize->setEnabled(false);
     addControls({m_finalize});
-    addToHead(new CommandLink(context.session.source(), [] {
-        return QStringList{u"cluster"_s, u"finalize"_s};
+    addToHead(new CommandLink(context.session.source(), [this] {
+        QStringList words{u"cluster"_s, u"finalize"_s};
+        if (isLoneAndOpen(m_versions))
+            words << u"--yes"_s;
+        return words;
     }));
     connect(m_finalize, &QPushButton::clicked, this, &UpgradeCard::askAndFinalize);
 }
