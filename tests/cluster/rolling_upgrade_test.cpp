@@ -292,8 +292,10 @@ void RollingUpgradeTest::aLoneNodeIsFinalizedOnlyWithConsent()
     QCOMPARE(unconfirmed.exitCode, 0);
     QVERIFY(oldestProtocol() < newer);
     QVERIFY(unconfirmed.output.contains("--yes"));
+    QVERIFY(ask(u"status"_s).output.contains("finalize --yes"));
     QVERIFY(ask(u"cluster finalize --yes"_s).output.contains("cannot be undone"));
     QCOMPARE(oldestProtocol(), newer);
+    QVERIFY(!ask(u"status"_s).output.contains("finalize"));
     QVERIFY(ask(u"cluster finalize --yes"_s).output.contains("already uses"));
 }
 

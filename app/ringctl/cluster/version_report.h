@@ -11,7 +11,7 @@ ClientResult<ClusterVersions> versionsOf(NodeClient& client);
 
 // The protocols that the member accepts: "7-8", "8", or "?" if they are unknown.
 QString protocolsText(const std::optional<ClusterVersions>& versions, const QString& member);
-// What remains to do; empty if no upgrade is under way.
+// What remains to do; empty if there is nothing to finalize.
 QString upgradeText(const ClusterVersions& versions);
 // Adds the member's protocols to its object, if they are known.
 void addProtocols(QJsonObject& to, const std::optional<ClusterVersions>& versions, const QString& member);
