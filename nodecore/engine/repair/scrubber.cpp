@@ -7,8 +7,6 @@ namespace ringmaster {
 
 namespace {
 
-constexpr int scrubRecordsPerStep = 256;
-constexpr qsizetype scrubBytesPerStep = 512 * 1024;
 constexpr int scrubHintsPerStep = 256;
 constexpr Duration minRest = std::chrono::milliseconds(2);
 
@@ -79,34 +77,38 @@ void Scrubber::nextStep()
     if (m_hint)
         return readHints();
     int& slot = m_progress.slot;
-    if (!m_cursor)
-        slot = m_ports.store.nextUsedSlot(slot);
-    if (slot - m_savedSlot >= slotsPerSave)
-        savePosition();
-    if (slot == slotCount) {
-        m_hint = 0;
-        return continueAt(std::max(afterRest(began), dueTime(slot)));
+    for (Budget budget; !budget.isSpent(); --budget.scans) {
+        if (!m_cursor)
+            slot = m_ports.store.nextUsedSlot(slot);
+        if (slot - m_savedSlot >= slotsPerSave)
+            savePosition();
+        if (slot == slotCount)
+            m_hint = 0;
+        if (m_hint || (!m_cursor && dueTime(slot) > began))
+            return continueAt(std::max(afterRest(began), dueTime(slot)));
+        if (readNextRecords(budget))
+            ++slot;
     }
-    if (!m_cursor && dueTime(slot) > began)
-        return continueAt(dueTime(slot));
-    if (readNextRecords())
-        ++slot;
     continueAt(afterRest(began));
 }
 
 // Reads some records of the current slot. Returns true at the end of the slot.
-bool Scrubber::readNextRecords()
+bool Scrubber::readNextRecords(Budget& budget)
 {
     const Slot slot{static_cast<quint16>(m_progress.slot)};
     const ObjectCursor from = m_cursor.value_or(ObjectCursor{slot, std::nullopt});
     m_cursor.reset();
-    Result<ObjectPage> page = m_ports.store.scanDisk(from, slot, scrubRecordsPerStep, scrubBytesPerStep);
+    Result<ObjectPage> page = m_ports.store.scanDisk(from, slot, budget.records, budget.bytes);
     if (!page) {
         ++m_progress.unreadable;
+        budget.scans = 0; // a failing disk is slow
         return true;
     }
-    for (const ObjectRecord& record : page->records)
+    for (const ObjectRecord& record : page->records) {
         m_ports.replica.inspect(record);
+        --budget.records;
+        budget.bytes -= record.bytes.size();
+    }
     m_progress.objects += page->records.size();
     m_cursor = std::move(page->next);
     return !m_cursor;

@@ -43,11 +43,20 @@ public:
     Progress progress() const { return m_progress; }
 
 private:
+    // What a step may still read before clients get their turn.
+    struct Budget {
+        int scans = 32;
+        int records = 256;
+        qsizetype bytes = 512 * 1024;
+
+        bool isSpent() const { return scans <= 0 || records <= 0 || bytes <= 0; }
+    };
+
     static constexpr int slotsPerSave = 1024;
     void begin(int slot);
     void continueAt(MonoTime when);
     void nextStep();
-    bool readNextRecords();
+    bool readNextRecords(Budget& budget);
     void readHints();
     MonoTime dueTime(int slot) const;
     MonoTime afterRest(MonoTime began) const;

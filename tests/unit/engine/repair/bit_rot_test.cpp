@@ -17,6 +17,7 @@ private Q_SLOTS:
     void damagedCopyNeverWinsOverSoundOne();
     void scrubFindsDamageInUnreadKeys();
     void requestedScrubReadsEverythingAtOnce();
+    void aStepOfTheScrubReadsSeveralSlotsWithinItsBudget();
     void scrubContinuesAfterRestart();
     void lostHistoryIsUnreadableUntilAllReplicasAnswer();
     void fullDiskOnlyDelaysRepair();
@@ -176,6 +177,22 @@ void BitRotTest::requestedScrubReadsEverythingAtOnce()
     QVERIFY(cluster.runUntil([&] { return integrityOf(cluster, 1).damagedNow == 0; }, 20s));
     QVERIFY(cluster.store(1).totals() == cluster.store(0).totals());
     QVERIFY(hasTrueSummaries(cluster, 1));
+}
+
+void BitRotTest::aStepOfTheScrubReadsSeveralSlotsWithinItsBudget()
+{
+    for (const auto& [valueBytes, inFirstStep] : {std::pair{10, 32}, std::pair{200'000, 3}}) {
+        VirtualCluster cluster(unscrubbed(1));
+        QVERIFY(cluster.startAll());
+        for (int i = 0; i < 40; ++i)
+            QVERIFY(cluster.put(0, QByteArray::number(i), QByteArray(valueBytes, 'v')));
+        cluster.node(0).scrubNow();
+        cluster.touched(0);
+        cluster.runFor(1ms);
+        QCOMPARE(integrityOf(cluster, 0).scrub.objects, quint64(inFirstStep));
+        QVERIFY(cluster.runUntil([&] { return integrityOf(cluster, 0).scrub.passes == 1; }));
+        QCOMPARE(integrityOf(cluster, 0).scrub.objects, quint64(40));
+    }
 }
 
 void BitRotTest::scrubContinuesAfterRestart()
