@@ -59,9 +59,9 @@ tl::unexpected<Error> newer(quint8 format)
 {
     return failure(
         ErrorCode::Newer,
-        QStringLiteral("The context was made by a newer version of Ringmaster (format %1; this node "
-                       "knows %2). Nothing was written. Ask a node of that version, or read the "
-                       "key again here.")
+        QStringLiteral("The context is not one of ours, or was made by a newer version of Ringmaster "
+                       "(format %1; this node knows %2). Nothing was written. Read the key again here, or "
+                       "ask a node of that version.")
             .arg(format)
             .arg(expiringFormat));
 }
