@@ -31,6 +31,7 @@ private Q_SLOTS:
     void aFallbackBesideTheOnlyPrimaryIsNoSecondCopy();
     void aReplacementAccountsForTheAncestorsOfWhatItReplaces();
     void aReplacementAccountsForNoLaterWrite();
+    void anUnansweredReplacementIsOverOnceItIsRead();
     void anUnansweredWriteCountsAsReplacedOnlyIfItWasSeen();
     void aSupersededValueMustNotReturn();
     void aDeletedValueMustNotReturn();
@@ -136,6 +137,24 @@ void CheckersTest::aReplacementAccountsForNoLaterWrite()
     story.fail(OpKind::Write, "unseen", {}, Outcome::MayExist, true);
     story.finalRead({value(1, 2, "r")});
     QVERIFY(rulesBroken(story).contains(1));
+}
+
+void CheckersTest::anUnansweredReplacementIsOverOnceItIsRead()
+{
+    for (const bool isRead : {true, false}) {
+        for (const bool isReplaced : {true, false}) {
+            HistoryBuilder story;
+            story.fail(OpKind::Write, "u", {}, Outcome::MayExist, true);
+            if (isRead)
+                story.read({value(1, 1, "u")});
+            story.write("gone", {}, {value(2, 1, "gone")});
+            story.read({value(1, 1, "u")});
+            if (isReplaced)
+                story.replaceAll(value(1, 2, "r"));
+            story.finalRead({isReplaced ? value(1, 2, "r") : value(1, 1, "u")});
+            QCOMPARE(rulesBroken(story).contains(1), isRead);
+        }
+    }
 }
 
 void CheckersTest::anUnansweredWriteCountsAsReplacedOnlyIfItWasSeen()

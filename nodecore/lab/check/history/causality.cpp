@@ -20,6 +20,24 @@ std::vector<std::optional<Label>> dotsIn(const History& history)
     return dots;
 }
 
+// The step by which answers had shown each of the write's versions, if they show any.
+std::optional<int> stepOfAppearance(const History& history, const Operation& write)
+{
+    std::map<Label, int> firstSteps;
+    for (const Operation& witness : history.operations()) {
+        for (const Seen& seen : witness.answer) {
+            if (seen.tombstone || witness.key != write.key || seen.value != write.value)
+                continue;
+            int& first = firstSteps.try_emplace(seen.dot, witness.ended.step).first->second;
+            first = std::min(first, witness.ended.step);
+        }
+    }
+    std::optional<int> last;
+    for (const auto& [dot, step] : firstSteps)
+        last = std::max(last.value_or(step), step);
+    return last;
+}
+
 } // namespace
 
 Causality::Causality(const History& history)
@@ -75,8 +93,11 @@ Causality::Knowledge Causality::behindWrite(const Operation& write) const
 Causality::Knowledge Causality::behindReplacement(const Operation& write) const
 {
     Knowledge known;
+    const std::optional<int> doneBy = stepOfAppearance(m_history, write);
     for (const Operation& other : m_history.operations()) {
         if (other.id == write.id || other.key != write.key || !other.mayBeThere())
+            continue;
+        if (doneBy && other.began.step > *doneBy)
             continue;
         const bool isKnown = write.answered() && other.dot;
         if (isKnown && !covers(write.got, *other.dot))
@@ -90,7 +111,8 @@ Causality::Knowledge Causality::behindReplacement(const Operation& write) const
 
 // A fallback knows a key's past only from the contexts of clients, which may have been shortened. So its
 // clock need not cover what the replaced versions had replaced themselves. Only versions that it provably
-// replaced count, or one unanswered write would excuse the loss of everything before it.
+// replaced count, or one unanswered write would excuse the loss of everything before it. The price is a
+// false report if the only link to an ancestor is a write that no answer shows.
 void Causality::learnAncestors(const Operation& replacement)
 {
     OpSet& replaced = m_behind[size_t(replacement.id)].maybe;
