@@ -11,6 +11,7 @@ set(RINGMASTER_SANITIZE "" CACHE STRING "Sanitizers for our code: address,undefi
 
 include(packaging/cmake/libraries.cmake)
 include(packaging/cmake/compiler.cmake)
+include(packaging/cmake/profile.cmake)
 
 enable_testing()
 add_subdirectory(nodecore)

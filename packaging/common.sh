@@ -151,3 +151,16 @@ build() {
     fi
     fail "The build in build/$preset failed; see the compiler's message above."
 }
+
+# prepare_tests: installs and builds all that the tests need.
+prepare_tests() {
+    need_packages build run test deb lint
+    offer_consul
+    build release
+}
+
+# run_tests [ARGUMENT...]: runs ctest with two tests for each core, because most wait for processes, timers or the disk.
+run_tests() {
+    ctest --test-dir "$ringmaster_source/build/release" --output-on-failure --no-tests=error \
+        --parallel "$((2 * $(nproc)))" "$@"
+}

@@ -30,6 +30,7 @@ import servers
 import strict
 
 SOURCE = pathlib.Path(__file__).resolve().parents[3]
+PLAIN = SOURCE / "build/release/bin"
 KEYS = 100_000
 FILLED = "filled"
 BEFORE = "-before"  # ends the names of the servers and measures of --before
@@ -138,8 +139,8 @@ def parse_arguments():
     parser.add_argument("--tail-seconds", type=int, default=300, help="how long the steady load takes (default 300)")
     parser.add_argument("--only", nargs="+", choices=names, metavar="NAME", default=names,
                         help=f"some of: {' '.join(names)}")
-    parser.add_argument("--bin", type=pathlib.Path, default=SOURCE / "build/release/bin",
-                        help="where ringnode, ringctl and http_hello are")
+    parser.add_argument("--bin", type=pathlib.Path, default=PLAIN,
+                        help="where ringnode and ringctl are, such as build/tuned/bin; it may have its own http_hello")
     parser.add_argument("--before", type=pathlib.Path, metavar="FOLDER",
                         help="also loads the ringnode in this folder, such as that of a release, in the same rounds")
     parser.add_argument("--garage", type=pathlib.Path, metavar="PROGRAM", help="also loads this Garage, built with K2V")
@@ -167,10 +168,11 @@ def start_servers(options, folder, stack):
     if {"idle", "start"} & set(options.only):
         wanted.add("ring")
     earlier = our_makers(options, options.before, folder / "before")
+    hello = options.bin if (options.bin / "http_hello").exists() else PLAIN
     makers = {**our_makers(options, options.bin, folder),
               **{name + BEFORE: make for name, make in earlier.items()},
               "etcd": lambda: servers.Etcd(folder), "garage": lambda: garage.Garage(options.garage, folder),
-              "hello": lambda: servers.Hello(options.bin, folder), "nginx": lambda: servers.Nginx(folder),
+              "hello": lambda: servers.Hello(hello, folder), "nginx": lambda: servers.Nginx(folder),
               "redis": lambda: resp.Redis(folder),
               "redis-durable": lambda: resp.Redis(folder, is_durable=True)}
     running = {}

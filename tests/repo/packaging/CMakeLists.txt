@@ -6,4 +6,5 @@ if(NOT RINGMASTER_SANITIZE)
 endif()
 
 ringmaster_python_test(packaging_lint_test lint_test.py slow)
+ringmaster_python_test(packaging_train_test train_test.py slow)
 ringmaster_python_test(packaging_report_skips_test report_skips_test.py unit)
