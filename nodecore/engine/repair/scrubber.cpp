@@ -8,6 +8,7 @@ namespace ringmaster {
 namespace {
 
 constexpr int scrubHintsPerStep = 256;
+constexpr Duration longestScrubStep = std::chrono::milliseconds(1);
 constexpr Duration minRest = std::chrono::milliseconds(2);
 
 QByteArray scrubPositionEntryName()
@@ -71,12 +72,19 @@ MonoTime Scrubber::afterRest(MonoTime began) const
     return now + std::max(minRest, m_ports.pacing.restAfter(now - began));
 }
 
+quint64 Scrubber::findings() const
+{
+    const IntegrityLog::Counters& counters = m_ports.replica.integrity().counters();
+    return counters.damagedRecords + counters.renewed;
+}
+
 void Scrubber::nextStep()
 {
     const MonoTime began = m_ports.clock.now();
     if (m_hint)
         return readHints();
     int& slot = m_progress.slot;
+    const quint64 foundBefore = findings();
     for (Budget budget; !budget.isSpent(); --budget.scans) {
         if (!m_cursor)
             slot = m_ports.store.nextUsedSlot(slot);
@@ -88,6 +96,9 @@ void Scrubber::nextStep()
             return continueAt(std::max(afterRest(began), dueTime(slot)));
         if (readNextRecords(budget))
             ++slot;
+        // Each finding causes a repair or a write, which the scrub must not outrun.
+        if (findings() != foundBefore || m_ports.clock.now() - began >= longestScrubStep)
+            break;
     }
     continueAt(afterRest(began));
 }
@@ -101,7 +112,6 @@ bool Scrubber::readNextRecords(Budget& budget)
     Result<ObjectPage> page = m_ports.store.scanDisk(from, slot, budget.records, budget.bytes);
     if (!page) {
         ++m_progress.unreadable;
-        budget.scans = 0; // a failing disk is slow
         return true;
     }
     for (const ObjectRecord& record : page->records) {

@@ -55,6 +55,7 @@ private:
     static constexpr int slotsPerSave = 1024;
     void begin(int slot);
     void continueAt(MonoTime when);
+    quint64 findings() const;
     void nextStep();
     bool readNextRecords(Budget& budget);
     void readHints();

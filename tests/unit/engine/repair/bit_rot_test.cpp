@@ -181,11 +181,16 @@ void BitRotTest::requestedScrubReadsEverythingAtOnce()
 
 void BitRotTest::aStepOfTheScrubReadsSeveralSlotsWithinItsBudget()
 {
-    for (const auto& [valueBytes, inFirstStep] : {std::pair{10, 32}, std::pair{200'000, 3}}) {
+    for (const auto& [valueBytes, isDamaged, inFirstStep] :
+         {std::tuple{10, false, 32}, {200'000, false, 3}, {10, true, 1}}) {
         VirtualCluster cluster(unscrubbed(1));
         QVERIFY(cluster.startAll());
-        for (int i = 0; i < 40; ++i)
-            QVERIFY(cluster.put(0, QByteArray::number(i), QByteArray(valueBytes, 'v')));
+        for (int i = 0; i < 40; ++i) {
+            const QByteArray key = QByteArray::number(i);
+            QVERIFY(cluster.put(0, key, QByteArray(valueBytes, 'v')));
+            if (isDamaged)
+                QVERIFY(flip(cluster, 0, key, bitOf(cluster, 0, key, "vvvvvvvv")));
+        }
         cluster.node(0).scrubNow();
         cluster.touched(0);
         cluster.runFor(1ms);
