@@ -32,6 +32,7 @@ private Q_SLOTS:
     void aReplacementAccountsForTheAncestorsOfWhatItReplaces();
     void aReplacementAccountsForNoLaterWrite();
     void anUnansweredReplacementIsOverOnceItIsRead();
+    void aReplacementWithASecondDotWasNotOver();
     void anUnansweredWriteCountsAsReplacedOnlyIfItWasSeen();
     void aSupersededValueMustNotReturn();
     void aDeletedValueMustNotReturn();
@@ -155,6 +156,16 @@ void CheckersTest::anUnansweredReplacementIsOverOnceItIsRead()
             QCOMPARE(rulesBroken(story).contains(1), isRead);
         }
     }
+}
+
+void CheckersTest::aReplacementWithASecondDotWasNotOver()
+{
+    HistoryBuilder story;
+    story.fail(OpKind::Write, "u", {}, Outcome::MayExist, true);
+    story.read({value(1, 1, "u")});
+    story.write("gone", {}, {value(2, 1, "gone")});
+    story.finalRead({value(2, 2, "u")});
+    QVERIFY(!rulesBroken(story).contains(1));
 }
 
 void CheckersTest::anUnansweredWriteCountsAsReplacedOnlyIfItWasSeen()

@@ -7,7 +7,8 @@
 // sets: operations that were certainly seen, and operations that may have been seen.
 //
 // A write that replaces every version of its coordinator's copy has seen what the context of its answer
-// covers. If it was not answered, it may have seen any write of the key that began before it was first read.
+// covers. If it was not answered, it may have seen any write of the key that began before each of its dots
+// was read.
 //
 // For a trimmed context, only its remaining entries and the siblings of the answer count as certainly seen.
 #pragma once
