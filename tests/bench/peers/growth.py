@@ -2,12 +2,15 @@
 """What a key costs as three nodes fill up, and how much space overwritten keys leave behind."""
 
 import contextlib
+import statistics
+import tempfile
 import time
 from collections.abc import Iterator
 from dataclasses import dataclass
 from pathlib import Path
 
 import big
+import load
 import servers
 
 KEY_BYTES = 12
@@ -46,6 +49,23 @@ def import_keys(programs: Path, ring: servers.Ring, numbers: range) -> float:
     file.unlink()
     servers.wait_until_idle(ring, most_seconds=60)
     return took
+
+
+def measure_import_ratio(programs: Path, before: Path, folder: Path, rounds: int, seconds: int) -> dict[str, float]:
+    """Imports of a million keys alternate with single PUTs of the earlier build, each on empty nodes."""
+    imports: list[float] = []
+    puts: list[float] = []
+    for _ in range(rounds):
+        with tempfile.TemporaryDirectory(dir=folder) as place:
+            with fresh_ring(programs, Path(place), "import") as ring:
+                imports.append(big.KEYS / import_keys(programs, ring, range(big.KEYS)))
+            with fresh_ring(before, Path(place), "put") as ring:
+                sample = load.run(ring.url(), ring.put(), "fresh", "put000", big.KEYS, seconds)
+            if sample.errors:
+                raise servers.ServerFailed(f"{sample.errors} PUTs of the earlier build failed")
+            puts.append(sample.per_second)
+    ours, theirs = statistics.median(imports), statistics.median(puts)
+    return {"import-ratio": ours / theirs, "import-median": ours, "put-median": theirs}
 
 
 def written_bytes(pid: int) -> int:

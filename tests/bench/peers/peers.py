@@ -117,7 +117,7 @@ NODE_TARGETS = [
     ("resp-set", "ringnode SET, W=2, fsync, 16 at a time", "requests/s", 14_700.0),  # three times PUT in November 2026
     ("put-cpu", "processor time of one PUT, three nodes together", "µs", 110.0),
     ("import", "import of a million keys", "keys/s", 60_000.0),
-    ("import-ratio", "the same ÷ single PUTs, before", "×", 5.0),
+    ("import-ratio", "such imports ({import-median:,.0f}/s) ÷ single PUTs, before ({put-median:,.0f}/s)", "×", 5.0),
     ("memory-full", "a node with a million keys: resident", "MB", 250.0),
     ("start-full", "a node with a million keys: start to serving, after a kill", "ms", 1500.0),
     ("tail", "p99.9 of PUT at half the highest rate ({tail-rate:,.0f}/s), open loop", "ms", 15.0),
@@ -368,8 +368,10 @@ def main():
             server.stop()
         if {"million", "tail"} & set(options.only):
             node_figures |= measure_million(options, folder)
-        if "import" in node_figures and results.get("put" + BEFORE, load.Series()).counts():
-            node_figures["import-ratio"] = node_figures["import"] / results["put" + BEFORE].median()
+        if "million" in options.only and options.before:
+            say("importing in turns with the PUTs of the earlier build")
+            node_figures |= growth.measure_import_ratio(options.bin, options.before, folder, options.rounds,
+                                                        options.seconds)
         if "space" in options.only:
             say("overwriting keys ten times")
             node_figures |= growth.measure_space(options.bin, folder)
