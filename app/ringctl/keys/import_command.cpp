@@ -93,10 +93,12 @@ ExitCode ImportRun::run()
     m_progress = Progress(u"importing"_s, m_source.size());
     // What makes a file unreadable may stand at its end. A pipe cannot be read twice.
     if (m_source.size() > 0) {
-        FileScan scan(m_reading);
-        scanToEnd(scan, m_reading.fileName);
-        if (scan.findings().refusal)
-            return report(scan.findings());
+        m_feed.checkWholeFileFirst([this] {
+            m_progress.clear();
+            FileScan scan(m_reading);
+            scanToEnd(scan, m_reading.fileName);
+            return scan.findings();
+        });
     }
     m_feed.setFileSize(m_source.size());
     m_source.setWanted(true);

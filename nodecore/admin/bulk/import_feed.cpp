@@ -34,10 +34,10 @@ bool ImportFeed::wantsBytes() const
     return !m_isStopped && !m_ended && !m_nextTurn.isActive() && hasRoom();
 }
 
-// The sorting begins when the first records have ended, so that a refusal does not wait for it.
+// The first records end before more are sorted or written, so that a cluster's refusal concerns only them.
 bool ImportFeed::hasRoom() const
 {
-    return m_order.isAboutToSort() ? m_importer.isIdle() : m_importer.hasRoom();
+    return m_order.isBeforeSorted() ? m_importer.isIdle() : m_importer.hasRoom();
 }
 
 qint64 ImportFeed::bytesDone() const
@@ -52,6 +52,24 @@ void ImportFeed::setFileSize(qint64 bytes)
     m_isPipe = bytes == 0;
     if (bytes >= sortedFrom && m_lanes > 0)
         m_order.allowSorting({.folder = folderForLargeFiles(), .lanes = m_lanes});
+}
+
+void ImportFeed::checkWholeFileFirst(Scan scan)
+{
+    m_scan = std::move(scan);
+    m_order.holdFirstRecords();
+}
+
+bool ImportFeed::passesScan()
+{
+    if (!m_scan)
+        return true;
+    if (FileFindings found = std::exchange(m_scan, nullptr)(); found.refusal) {
+        m_refusedScan = std::move(found);
+        m_endLine = 0;
+        m_isStopped = true;
+    }
+    return !m_refusedScan;
 }
 
 void ImportFeed::take(const QByteArray& bytes)
@@ -100,6 +118,8 @@ bool ImportFeed::readNext()
     auto record = m_reader.next();
     if (!record) {
         m_isStopped = m_ended || findings().refusal;
+        if (m_isStopped && m_scan) // this reader has seen all that the scan would
+            m_scan = [this] { return m_reader.findings(); };
         if (m_isPipe && !m_pause.isActive())
             m_pause.start();
         return m_isStopped;
@@ -107,19 +127,23 @@ bool ImportFeed::readNext()
     m_pause.stop();
     if (*record)
         m_order.add(std::move(**record));
-    else
+    else if (passesScan())
         noRecord(record->error().message);
     return true;
 }
 
 void ImportFeed::writeNext()
 {
+    if (!passesScan())
+        return;
+    const bool isSorted = m_order.isNextSorted();
     const Result<Record> record = m_order.take();
     if (!record) {
         m_endLine = 0;
         m_isStopped = true;
         Q_EMIT sortingFailed(record.error().message);
     } else if (record->line < m_endLine) {
+        m_hasSorted |= isSorted;
         m_repeats.add(record->key);
         m_importer.add(*record);
     }

@@ -23,6 +23,11 @@ public:
     // Call this first if the bytes come from a file. The records of a large one are not written in their
     // order.
     void setFileSize(qint64 bytes);
+    // Makes sure that no record of a refused file is written or reported, wherever the cause stands. A file
+    // that is sorted in one round has been read by then. For any other, `scan` is called once, to read all of
+    // it.
+    using Scan = std::function<FileFindings()>;
+    void checkWholeFileFirst(Scan scan);
     void take(const QByteArray& bytes);
     void end();
     // The rest of the file cannot be read. Unlike end(), this drops a last record without a line end.
@@ -35,10 +40,10 @@ public:
     bool wantsBytes() const;
     // The part of the bytes so far whose records are written or under way.
     qint64 bytesDone() const;
-    bool hasSorted() const { return m_order.hasSorted(); }
+    bool hasSorted() const { return m_hasSorted; } // a record has begun out of the file's order
     const Importer& importer() const { return m_importer; }
     // A refusal among them ends the import.
-    const FileFindings& findings() const { return m_reader.findings(); }
+    const FileFindings& findings() const { return m_refusedScan ? *m_refusedScan : m_reader.findings(); }
     const RepeatedKeys& repeats() const { return m_repeats; }
 
 Q_SIGNALS:
@@ -54,6 +59,7 @@ private:
     void readRecords();
     bool hasRoom() const;
     bool readNext();
+    bool passesScan();
     void writeNext();
     void noRecord(const QString& problem); // on the reader's line
 
@@ -63,10 +69,13 @@ private:
     qint64 m_bytes = 0;
     qint64 m_endLine = std::numeric_limits<qint64>::max(); // no record from here on begins
     RecordReader m_reader;
+    Scan m_scan; // while the whole file has yet to be checked
+    std::optional<FileFindings> m_refusedScan;
     RepeatedKeys m_repeats;
     QTimer m_pause;    // a slow pipe must not keep records waiting for detection
     QTimer m_nextTurn; // one packed piece may hold very many records
     bool m_isPipe = true;
+    bool m_hasSorted = false;
     bool m_ended = false;
     bool m_isStopped = false; // no further record is read
     bool m_isFinished = false;

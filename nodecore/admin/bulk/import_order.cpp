@@ -10,15 +10,16 @@ void ImportOrder::add(Record record)
     if (++m_added <= firstRecords) {
         for (const QByteArray& value : std::as_const(record.values))
             m_firstBytes += record.key.size() + value.size();
+        if (m_firstBytes > firstRecords * mostAverageBytes)
+            m_sorting.reset();
     }
-    if (!m_sorting || m_added <= firstRecords || m_firstBytes > firstRecords * mostAverageBytes) {
-        m_passing = std::move(record);
+    if (!m_sorting || m_added <= firstRecords) {
+        m_passing.push_back(std::move(record));
         return;
     }
     if (!m_sorter)
         m_sorter.emplace(*m_sorting);
     m_sorter->add(record);
-    m_hasSorted = true;
     m_isTaking = m_sorter->isFull();
     if (m_sorter->hasFrequentKey() || (m_isTaking && m_sorter->size() < firstRecords))
         m_sorting.reset();
@@ -26,8 +27,12 @@ void ImportOrder::add(Record record)
 
 Result<Record> ImportOrder::take()
 {
-    if (m_passing)
-        return *std::exchange(m_passing, std::nullopt);
+    ++m_taken;
+    if (!m_passing.empty()) {
+        Record record = std::move(m_passing.front());
+        m_passing.pop_front();
+        return record;
+    }
     Result<Record> record = m_sorter->take();
     if (m_sorter->isEmpty())
         m_sorter.reset();

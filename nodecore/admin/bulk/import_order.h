@@ -8,6 +8,8 @@
 
 #include "nodecore/admin/bulk/slot_sorter.h"
 
+#include <deque>
+
 namespace ringmaster {
 
 class ImportOrder {
@@ -16,26 +18,33 @@ public:
 
     // Without this call, before the first record, all records pass as they come.
     void allowSorting(SlotSorter::Options options) { m_sorting = std::move(options); }
+    // The first records then wait for the first round of sorting, if there is one. They still come first.
+    void holdFirstRecords() { m_holdsFirst = true; }
 
     void add(Record record);
     void end() { m_isTaking = true; }
 
-    bool hasReady() const { return m_passing || (m_sorter && m_isTaking); }
+    bool hasReady() const
+    {
+        return m_isTaking ? waiting() > 0 : !m_passing.empty() && !(m_holdsFirst && m_sorting);
+    }
     [[nodiscard]] Result<Record> take();
     // Records that were added and not taken yet.
-    qint64 waiting() const { return m_sorter ? m_sorter->size() : qint64{m_passing.has_value()}; }
+    qint64 waiting() const { return m_added - m_taken; }
     qint64 added() const { return m_added; }
-    bool isAboutToSort() const { return m_sorting && m_added == firstRecords && !m_passing; }
-    bool hasSorted() const { return m_hasSorted; }
+    // The first records are taken, and sorted ones follow.
+    bool isBeforeSorted() const { return m_taken == firstRecords && (m_sorting || m_sorter); }
+    bool isNextSorted() const { return m_passing.empty(); }
 
 private:
     std::optional<SlotSorter::Options> m_sorting;
-    std::optional<Record> m_passing;
+    std::deque<Record> m_passing;
     std::optional<SlotSorter> m_sorter; // never empty
     qint64 m_added = 0;
+    qint64 m_taken = 0;
     qint64 m_firstBytes = 0;
     bool m_isTaking = false;
-    bool m_hasSorted = false;
+    bool m_holdsFirst = false;
 };
 
 } // namespace ringmaster

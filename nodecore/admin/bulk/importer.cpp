@@ -115,14 +115,13 @@ void Importer::add(const Record& record)
     m_pendingBytes += bytesOf(record);
     const auto running = m_inFlight.find(record.key);
     if (running != m_inFlight.end())
-        running->append(record);
-    else
-        begin(record);
+        return running->append(record);
+    m_inFlight.emplace(record.key);
+    begin(record);
 }
 
 void Importer::begin(const Record& record)
 {
-    m_inFlight.insert(record.key, m_inFlight.value(record.key));
     if (m_written + m_skipped < m_options.bulkAfter || !m_bulk.tryAdd(record))
         attempt(jobFor(record));
 }

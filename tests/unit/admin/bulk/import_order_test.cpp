@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // A large import is sorted by slot, and loses no record and no promise by that.
+#include "nodecore/admin/bulk/files/packing.h"
 #include "nodecore/admin/bulk/import_feed.h"
 #include "tests/support/http_node_fixture.h"
 
@@ -24,9 +25,12 @@ QList<Record> drawRecords(int keys, int valueBytes)
     return records;
 }
 
-QList<Record> ordered(const QList<Record>& records, const SlotSorter::Options& options)
+QList<Record> ordered(const QList<Record>& records, const SlotSorter::Options& options,
+                      bool holdsFirst = false)
 {
     ImportOrder order;
+    if (holdsFirst)
+        order.holdFirstRecords();
     order.allowSorting(options);
     QList<Record> taken;
     for (const Record& record : records) {
@@ -54,6 +58,18 @@ bool isInStoreOrder(const Record& a, const Record& b)
            std::pair(slotOf(Partitioner::Md5, second).value, second);
 }
 
+QByteArray gzipped(const QByteArray& text)
+{
+    PendingBytes input;
+    input.append(text);
+    input.flow = PendingBytes::Flow::Ended;
+    GzipStream stream(GzipStream::Direction::Pack);
+    QByteArray packed;
+    for (QByteArray piece = stream.next(input).value(); !piece.isEmpty(); piece = stream.next(input).value())
+        packed += piece;
+    return packed;
+}
+
 } // namespace
 
 class ImportOrderTest : public QObject {
@@ -78,6 +94,7 @@ private Q_SLOTS:
                  {.folder = m_folder.filePath(QStringLiteral("missing")), .pieceBytes = 900}}) {
             const QList<Record> taken = ordered(records, options);
             QVERIFY(taken != records);
+            QVERIFY(taken == ordered(records, options, true));
             QVERIFY(byKey(taken) == byKey(records));
         }
     }
@@ -108,17 +125,70 @@ private Q_SLOTS:
                         {.format = RecordFormat::Tsv});
         connect(&feed, &ImportFeed::recordFailed, &feed, &ImportFeed::stopAt);
         const QSignalSpy failed(&feed, &ImportFeed::recordFailed);
-        QSignalSpy finished(&feed, &ImportFeed::finished);
+        const QSignalSpy finished(&feed, &ImportFeed::finished);
         feed.setFileSize(qint64{1} << 30);
         feed.take(file);
         QVERIFY(!feed.hasSorted() && !feed.wantsBytes());
-        QTRY_VERIFY_WITH_TIMEOUT(feed.hasSorted(), 120'000);
+        QTRY_VERIFY_WITH_TIMEOUT(feed.wantsBytes() || !failed.isEmpty(), 120'000);
         QVERIFY(feed.bytesDone() < file.size() / 2 || !failed.isEmpty());
         feed.end();
-        QVERIFY(finished.wait(120'000));
+        QTRY_COMPARE_WITH_TIMEOUT(finished.size(), 1, 120'000);
+        QVERIFY(feed.hasSorted());
         QCOMPARE(failed.size(), 1);
         for (int line = 1; line < badLine; ++line)
             QVERIFY(fixture.node().ownCopy(*Key::fromBytes(QByteArray::number(line)))->hasValue());
+    }
+
+    void aFileIsCheckedBeforeItsFirstWrite_data()
+    {
+        QTest::addColumn<QByteArray>("file");
+        QTest::addColumn<int>("scans");
+        QTest::addColumn<int>("written");
+        const auto lines = [](int count, int valueBytes) {
+            QByteArray text;
+            for (int line = 1; line <= count; ++line)
+                text += QByteArray::number(line) + '\t' + QByteArray(valueBytes, 'v') + '\n';
+            return text;
+        };
+        const auto addRows = [](const char* name, const QByteArray& text, int scans, int written) {
+            const QByteArray file = gzipped(text);
+            QTest::addRow("%s", name) << file << scans << written;
+            QTest::addRow("%s, cut off", name) << file.chopped(4) << scans << 0;
+        };
+        addRows("sorted at once", lines(3000, 100), 0, 3000);
+        addRows("only first records", lines(2000, 100), 0, 2000);
+        addRows("large records", lines(30, 100'000), 1, 30);
+        addRows("a bad line", lines(2100, 100) + "no tab\n" + lines(2000, 100), 1, 2100);
+    }
+    void aFileIsCheckedBeforeItsFirstWrite()
+    {
+        QFETCH(const QByteArray, file);
+        QFETCH(const int, written);
+        HttpNodeFixture fixture;
+        QVERIFY(fixture.waitUntilServing());
+        ImportFeed feed({QUrl(QStringLiteral("http://127.0.0.1:%1").arg(fixture.port()))}, {},
+                        {.format = RecordFormat::Tsv});
+        connect(&feed, &ImportFeed::recordFailed, &feed, &ImportFeed::stopAt);
+        const QSignalSpy failed(&feed, &ImportFeed::recordFailed);
+        const QSignalSpy finished(&feed, &ImportFeed::finished);
+        int scans = 0;
+        feed.checkWholeFileFirst([&] {
+            ++scans;
+            RecordReader reader({.format = RecordFormat::Tsv});
+            reader.feed(file);
+            reader.end();
+            while (reader.next()) {
+            }
+            return reader.findings();
+        });
+        feed.setFileSize(qint64{1} << 30);
+        feed.take(file);
+        feed.end();
+        QTRY_COMPARE_WITH_TIMEOUT(finished.size(), 1, 120'000);
+        QTEST(scans, "scans");
+        QCOMPARE(feed.importer().written(), written);
+        QCOMPARE(feed.findings().refusal.has_value(), written == 0);
+        QVERIFY(written > 0 || failed.isEmpty());
     }
 
 private:
