@@ -52,20 +52,19 @@ def import_keys(programs: Path, ring: servers.Ring, numbers: range) -> float:
 
 
 def measure_import_ratio(programs: Path, before: Path, folder: Path, rounds: int, seconds: int) -> dict[str, float]:
-    """Imports of a million keys alternate with single PUTs of the earlier build, each on empty nodes."""
+    """Imports into empty nodes alternate with single PUTs of the earlier build. No figure if a PUT fails."""
     imports: list[float] = []
-    puts: list[float] = []
-    for _ in range(rounds):
-        with tempfile.TemporaryDirectory(dir=folder) as place:
-            with fresh_ring(programs, Path(place), "import") as ring:
-                imports.append(big.KEYS / import_keys(programs, ring, range(big.KEYS)))
-            with fresh_ring(before, Path(place), "put") as ring:
-                sample = load.run(ring.url(), ring.put(), "fresh", "put000", big.KEYS, seconds)
-            if sample.errors:
-                raise servers.ServerFailed(f"{sample.errors} PUTs of the earlier build failed")
-            puts.append(sample.per_second)
-    ours, theirs = statistics.median(imports), statistics.median(puts)
-    return {"import-ratio": ours / theirs, "import-median": ours, "put-median": theirs}
+    puts = load.Series()
+    with fresh_ring(before, folder, "single-puts") as earlier:
+        for number in range(rounds):
+            with tempfile.TemporaryDirectory(dir=folder) as place, fresh_ring(programs, Path(place), "import") as ring:
+                imports.append(big.measure_import(programs, ring)["import"])
+            puts.append(load.run(earlier.url(), earlier.put(), "fresh", f"put{number:03}", big.KEYS, seconds))
+            servers.wait_until_idle(earlier)
+    if not puts.counts():
+        return {}
+    return {"import-ratio": statistics.median(imports) / puts.median(), "import-lowest": min(imports),
+            "import-highest": max(imports), "single-puts": puts.median()}
 
 
 def written_bytes(pid: int) -> int:

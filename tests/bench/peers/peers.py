@@ -117,7 +117,8 @@ NODE_TARGETS = [
     ("resp-set", "ringnode SET, W=2, fsync, 16 at a time", "requests/s", 14_700.0),  # three times PUT in November 2026
     ("put-cpu", "processor time of one PUT, three nodes together", "µs", 110.0),
     ("import", "import of a million keys", "keys/s", 60_000.0),
-    ("import-ratio", "such imports ({import-median:,.0f}/s) ÷ single PUTs, before ({put-median:,.0f}/s)", "×", 5.0),
+    ("import-ratio", "the same in rounds ({import-lowest:,.0f} to {import-highest:,.0f}/s) ÷ single PUTs, before "
+                     "({single-puts:,.0f}/s)", "×", 5.0),
     ("memory-full", "a node with a million keys: resident", "MB", 250.0),
     ("start-full", "a node with a million keys: start to serving, after a kill", "ms", 1500.0),
     ("tail", "p99.9 of PUT at half the highest rate ({tail-rate:,.0f}/s), open loop", "ms", 15.0),
