@@ -33,6 +33,7 @@ private:
     const ReadOptions m_reading;
     ByteSource m_source;
     ImportFeed m_feed;
+    Progress m_checking{u"checking"_s, 0};
     Progress m_progress{u"importing"_s, 0};
     qint64 m_badLines = 0;
     qint64 m_mayExist = 0; // of these
@@ -63,6 +64,9 @@ void ImportRun::connectFeed(const ImportOptions& options)
 {
     connect(&m_feed, &ImportFeed::progressed, this, [this] {
         m_source.setWanted(m_feed.wantsBytes());
+        if (m_feed.isChecking())
+            return m_checking.show(m_feed.recordsRead(), m_feed.bytesRead());
+        m_checking.clear();
         m_progress.show(m_feed.importer().written(), m_feed.bytesDone());
     });
     connect(&m_feed, &ImportFeed::retrying, this, [this, options](const ClientError& error) {
@@ -93,8 +97,9 @@ ExitCode ImportRun::run()
     m_progress = Progress(u"importing"_s, m_source.size());
     // What makes a file unreadable may stand at its end. A pipe cannot be read twice.
     if (m_source.size() > 0) {
+        m_checking = Progress(u"checking"_s, m_source.size());
         m_feed.checkWholeFileFirst([this] {
-            m_progress.clear();
+            m_checking.clear();
             FileScan scan(m_reading);
             scanToEnd(scan, m_reading.fileName);
             return scan.findings();

@@ -60,16 +60,15 @@ void ImportFeed::checkWholeFileFirst(Scan scan)
     m_order.holdFirstRecords();
 }
 
-bool ImportFeed::passesScan()
+void ImportFeed::endCheck(const FileFindings& found)
 {
-    if (!m_scan)
-        return true;
-    if (FileFindings found = std::exchange(m_scan, nullptr)(); found.refusal) {
-        m_refusedScan = std::move(found);
+    m_scan = nullptr;
+    m_order.releaseFirstRecords();
+    if (found.refusal) {
+        m_refusedScan = found;
         m_endLine = 0;
         m_isStopped = true;
     }
-    return !m_refusedScan;
 }
 
 void ImportFeed::take(const QByteArray& bytes)
@@ -118,8 +117,8 @@ bool ImportFeed::readNext()
     auto record = m_reader.next();
     if (!record) {
         m_isStopped = m_ended || findings().refusal;
-        if (m_isStopped && m_scan) // this reader has seen all that the scan would
-            m_scan = [this] { return m_reader.findings(); };
+        if (m_isStopped && isChecking())
+            endCheck(m_reader.findings());
         if (m_isPipe && !m_pause.isActive())
             m_pause.start();
         return m_isStopped;
@@ -127,15 +126,13 @@ bool ImportFeed::readNext()
     m_pause.stop();
     if (*record)
         m_order.add(std::move(**record));
-    else if (passesScan())
-        noRecord(record->error().message);
+    else
+        m_badLine = record->error().message;
     return true;
 }
 
 void ImportFeed::writeNext()
 {
-    if (!passesScan())
-        return;
     const bool isSorted = m_order.isNextSorted();
     const Result<Record> record = m_order.take();
     if (!record) {
@@ -144,6 +141,8 @@ void ImportFeed::writeNext()
         Q_EMIT sortingFailed(record.error().message);
     } else if (record->line < m_endLine) {
         m_hasSorted |= isSorted;
+        if (!isSorted)
+            m_passedLine = record->line;
         m_repeats.add(record->key);
         m_importer.add(*record);
     }
@@ -152,15 +151,19 @@ void ImportFeed::writeNext()
 void ImportFeed::readRecords()
 {
     constexpr int stepsInTurn = 10'000;
-    for (int steps = 0; m_endLine > 0 && hasRoom(); ++steps) {
+    for (int steps = 0; m_endLine > m_passedLine && hasRoom(); ++steps) {
         if (steps == stepsInTurn && !m_isStopped) {
             m_nextTurn.start(0);
             break;
         }
         if (m_isStopped)
             m_order.end();
-        if (m_order.hasReady())
+        if (isChecking() && (m_order.hasReady() || m_badLine))
+            endCheck(m_scan());
+        else if (m_order.hasReady())
             writeNext();
+        else if (m_badLine && !m_isStopped)
+            noRecord(*std::exchange(m_badLine, std::nullopt));
         else if (m_isStopped || !readNext())
             break;
     }

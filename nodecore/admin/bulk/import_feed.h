@@ -23,9 +23,9 @@ public:
     // Call this first if the bytes come from a file. The records of a large one are not written in their
     // order.
     void setFileSize(qint64 bytes);
-    // Makes sure that no record of a refused file is written or reported, wherever the cause stands. A file
-    // that is sorted in one round has been read by then. For any other, `scan` is called once, to read all of
-    // it.
+    // No record is then written or reported if the reader refuses the file, wherever the cause stands.
+    // Sorting mostly reads all of it first. If not, `scan` is called once to do that; it must not run the
+    // event loop.
     using Scan = std::function<FileFindings()>;
     void checkWholeFileFirst(Scan scan);
     void take(const QByteArray& bytes);
@@ -38,6 +38,9 @@ public:
     void stopAt(qint64 line = std::numeric_limits<qint64>::max());
 
     bool wantsBytes() const;
+    bool isChecking() const { return m_scan != nullptr; }
+    qint64 bytesRead() const { return m_bytes; }
+    qint64 recordsRead() const { return m_order.added(); }
     // The part of the bytes so far whose records are written or under way.
     qint64 bytesDone() const;
     bool hasSorted() const { return m_hasSorted; } // a record has begun out of the file's order
@@ -59,7 +62,7 @@ private:
     void readRecords();
     bool hasRoom() const;
     bool readNext();
-    bool passesScan();
+    void endCheck(const FileFindings& found);
     void writeNext();
     void noRecord(const QString& problem); // on the reader's line
 
@@ -68,6 +71,8 @@ private:
     ImportOrder m_order;
     qint64 m_bytes = 0;
     qint64 m_endLine = std::numeric_limits<qint64>::max(); // no record from here on begins
+    qint64 m_passedLine = 0;                               // all records up to here have begun
+    std::optional<QString> m_badLine; // what is wrong with the reader's line; waits for the ready records
     RecordReader m_reader;
     Scan m_scan; // while the whole file has yet to be checked
     std::optional<FileFindings> m_refusedScan;

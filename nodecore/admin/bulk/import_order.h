@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Decides in which order an import writes its records. The first ones pass as they come, so that a refusal
-// shows at once. If they are small, the others are sorted (slot_sorter.h), in as few rounds as the temporary
-// file allows.
+// Decides in which order an import writes its records. The first ones keep the file's order, and show whether
+// the cluster takes writes. If they are small, the others are sorted (slot_sorter.h), in as few rounds as the
+// temporary file allows.
 //
 //   while there are records: take() what is ready, add() when nothing is; then end(), and take() the rest
 #pragma once
@@ -20,14 +20,12 @@ public:
     void allowSorting(SlotSorter::Options options) { m_sorting = std::move(options); }
     // The first records then wait for the first round of sorting, if there is one. They still come first.
     void holdFirstRecords() { m_holdsFirst = true; }
+    void releaseFirstRecords() { m_holdsFirst = false; }
 
     void add(Record record);
     void end() { m_isTaking = true; }
 
-    bool hasReady() const
-    {
-        return m_isTaking ? waiting() > 0 : !m_passing.empty() && !(m_holdsFirst && m_sorting);
-    }
+    bool hasReady() const { return m_isTaking ? waiting() > 0 : !m_passing.empty() && !isHolding(); }
     [[nodiscard]] Result<Record> take();
     // Records that were added and not taken yet.
     qint64 waiting() const { return m_added - m_taken; }
@@ -37,6 +35,8 @@ public:
     bool isNextSorted() const { return m_passing.empty(); }
 
 private:
+    bool isHolding() const { return m_holdsFirst && m_sorting; }
+
     std::optional<SlotSorter::Options> m_sorting;
     std::deque<Record> m_passing;
     std::optional<SlotSorter> m_sorter; // never empty

@@ -25,11 +25,13 @@ QList<Record> drawRecords(int keys, int valueBytes)
     return records;
 }
 
+enum class First { Pass, AreHeld };
+
 QList<Record> ordered(const QList<Record>& records, const SlotSorter::Options& options,
-                      bool holdsFirst = false)
+                      First first = First::Pass)
 {
     ImportOrder order;
-    if (holdsFirst)
+    if (first == First::AreHeld)
         order.holdFirstRecords();
     order.allowSorting(options);
     QList<Record> taken;
@@ -94,7 +96,7 @@ private Q_SLOTS:
                  {.folder = m_folder.filePath(QStringLiteral("missing")), .pieceBytes = 900}}) {
             const QList<Record> taken = ordered(records, options);
             QVERIFY(taken != records);
-            QVERIFY(taken == ordered(records, options, true));
+            QVERIFY(taken == ordered(records, options, First::AreHeld));
             QVERIFY(byKey(taken) == byKey(records));
         }
     }
@@ -158,6 +160,10 @@ private Q_SLOTS:
         addRows("sorted at once", lines(3000, 100), 0, 3000);
         addRows("only first records", lines(2000, 100), 0, 2000);
         addRows("large records", lines(30, 100'000), 1, 30);
+        addRows("a frequent key", lines(2100, 100) + lines(1, 1).repeated(40) + lines(1000, 100), 1, 3140);
+        const QByteArray refused = lines(1999, 100) + "\xffringmaster/x\tv\n" + lines(1000, 100);
+        addRows("a refused record", refused, 0, 1999);
+        addRows("a refused record before a bad line", refused + "no tab\n" + lines(1000, 100), 1, 1999);
         addRows("a bad line", lines(2100, 100) + "no tab\n" + lines(2000, 100), 1, 2100);
     }
     void aFileIsCheckedBeforeItsFirstWrite()
@@ -188,7 +194,8 @@ private Q_SLOTS:
         QTEST(scans, "scans");
         QCOMPARE(feed.importer().written(), written);
         QCOMPARE(feed.findings().refusal.has_value(), written == 0);
-        QVERIFY(written > 0 || failed.isEmpty());
+        for (const QVariantList& failure : failed)
+            QCOMPARE(failure.first().toInt(), written + 1);
     }
 
 private:
