@@ -94,13 +94,18 @@ void ImportFeed::breakOff()
 
 void ImportFeed::stop()
 {
-    stopAt(0);
+    m_isStopped = true;
+    m_endLine = 0;
+    readRecords();
 }
 
 void ImportFeed::stopAt(qint64 line)
 {
+    const bool haveEarlierBegun = m_importer.failed() > 0 && !m_hasSorted;
+    if (haveEarlierBegun)
+        return stop();
     m_isStopped = true;
-    m_endLine = std::min(m_endLine, line);
+    m_endLine = std::min(m_endLine, line + 1); // a line of JSON may have earlier records too
     readRecords();
 }
 
@@ -141,8 +146,6 @@ void ImportFeed::writeNext()
         Q_EMIT sortingFailed(record.error().message);
     } else if (record->line < m_endLine) {
         m_hasSorted |= isSorted;
-        if (!isSorted)
-            m_passedLine = record->line;
         m_repeats.add(record->key);
         m_importer.add(*record);
     }
@@ -151,7 +154,7 @@ void ImportFeed::writeNext()
 void ImportFeed::readRecords()
 {
     constexpr int stepsInTurn = 10'000;
-    for (int steps = 0; m_endLine > m_passedLine && hasRoom(); ++steps) {
+    for (int steps = 0; m_endLine > 0 && hasRoom(); ++steps) {
         if (steps == stepsInTurn && !m_isStopped) {
             m_nextTurn.start(0);
             break;

@@ -34,8 +34,9 @@ public:
     void breakOff();
     // Reads no further record. Those under way are still written.
     void stop();
-    // The same, but all records that were read and stand before this line are still written.
-    void stopAt(qint64 line = std::numeric_limits<qint64>::max());
+    // The same, but for the line of the first recordFailed(): all records before the failed one are still
+    // written.
+    void stopAt(qint64 line);
 
     bool wantsBytes() const;
     bool isChecking() const { return m_scan != nullptr; }
@@ -71,7 +72,6 @@ private:
     ImportOrder m_order;
     qint64 m_bytes = 0;
     qint64 m_endLine = std::numeric_limits<qint64>::max(); // no record from here on begins
-    qint64 m_passedLine = 0;                               // all records up to here have begun
     std::optional<QString> m_badLine; // what is wrong with the reader's line; waits for the ready records
     RecordReader m_reader;
     Scan m_scan; // while the whole file has yet to be checked

@@ -141,6 +141,24 @@ private Q_SLOTS:
             QVERIFY(fixture.node().ownCopy(*Key::fromBytes(QByteArray::number(line)))->hasValue());
     }
 
+    void theRecordsBeforeABadOneOnTheSameLineAreWritten()
+    {
+        HttpNodeFixture fixture;
+        QVERIFY(fixture.waitUntilServing());
+        QByteArray file = "[";
+        for (int i = 0; i < 3000; ++i)
+            file += QByteArray(R"({"key":"N","value":"v"},)").replace('N', QByteArray::number(i));
+        file += R"({"key":"bad","value":null},{"key":"later","value":"v"}])";
+        ImportFeed feed({QUrl(QStringLiteral("http://127.0.0.1:%1").arg(fixture.port()))}, {}, {});
+        connect(&feed, &ImportFeed::recordFailed, &feed, &ImportFeed::stopAt);
+        const QSignalSpy finished(&feed, &ImportFeed::finished);
+        feed.setFileSize(qint64{1} << 30);
+        feed.take(file);
+        feed.end();
+        QTRY_COMPARE_WITH_TIMEOUT(finished.size(), 1, 120'000);
+        QCOMPARE(feed.importer().written(), 3000);
+    }
+
     void aFileIsCheckedBeforeItsFirstWrite_data()
     {
         QTest::addColumn<QByteArray>("file");
