@@ -276,15 +276,19 @@ void RemovalActor::heal()
 
 bool RemovalActor::isRemovedForAll() const
 {
+    bool isKnown = false; // all nodes that know the member may be down
     for (int i = 0; i < m_cluster.size(); ++i) {
         if (!m_cluster.isUp(i))
             continue;
         for (const MemberView& view : m_cluster.node(i).members().members) {
-            if (view.member.name == nodeName(m_removal->member) && view.member.state != MemberState::Removed)
+            if (view.member.name != nodeName(m_removal->member))
+                continue;
+            if (view.member.state != MemberState::Removed)
                 return false;
+            isKnown = true;
         }
     }
-    return true;
+    return isKnown;
 }
 
 void RemovalActor::insist(int tries)
