@@ -37,7 +37,9 @@ bool WriteOperation::start()
     // The node that mints always holds the set. If it is no primary, it does so as a fallback.
     const NodeId self = m_ports.peers.self();
     const bool isPrimary = std::find(primaries.begin(), primaries.end(), self) != primaries.end();
-    if (!isPrimary && !m_request.options.sloppy) { // the ring has changed since this node was chosen
+    // Nobody accepts hints from a node that has left the ring.
+    const bool mayBeFallback = m_request.options.sloppy && !rings.isOutside(self);
+    if (!isPrimary && !mayBeFallback) { // the ring has changed since this node was chosen
         m_isStopped = true;
         fail({{ErrorCode::Unavailable,
                QStringLiteral("The ring has just changed, and the node that was to take the write holds no "
