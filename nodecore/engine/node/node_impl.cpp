@@ -91,8 +91,10 @@ Node::Impl::Impl(NodeConfig config, NodePorts ports, Remembered remembered, Acto
     , m_service({ports.clock, m_timers, m_largeAnswers, m_replica, m_hints, ports.store, m_transport, *this})
     , m_bandwidth(m_config.transferBytesPerSecond)
     , m_skipped([this](const Key& key, const QString& why) { skipped(key, why); })
+    , m_dropper({ports.clock, m_timers, ports.store, m_replica, *this},
+                [this](std::function<void()> goOn) { m_actors.retire(std::move(goOn)); })
     , m_antiEntropy({ports.clock, m_timers, m_transport, ports.store, m_replica, *this, m_ids, m_bandwidth,
-                     m_skipped, pacing()},
+                     m_skipped, m_dropper, pacing()},
                     [this](const AntiEntropy::CompletedRound& compared) { afterComparison(compared); })
     , m_handoff(
           {ports.clock, m_timers, m_transport, m_hints, m_replica, *this, m_ids, m_bandwidth, pacing()},
@@ -114,8 +116,6 @@ Node::Impl::Impl(NodeConfig config, NodePorts ports, Remembered remembered, Acto
               m_antiEntropy.start();
           },
           [this](const QString& reason) { publish(StoreDamaged{reason}); })
-    , m_dropper({ports.clock, m_timers, ports.store, m_replica, *this},
-                [this](std::function<void()> goOn) { m_actors.retire(std::move(goOn)); })
     , m_planner({ports.clock, m_timers, ports.transport, ports.store, m_ids,
                  ports.worker ? *ports.worker : m_immediateWorker},
                 m_membership.self())

@@ -143,12 +143,12 @@ public:
     quint64 m_overdueRequests = 0;
     BandwidthLimit m_bandwidth; // for all data that repair moves
     SkippedKeys m_skipped;
+    RangeDropper m_dropper;
     AntiEntropy m_antiEntropy;
     HintedHandoff m_handoff;
     TombstoneReaper m_reaper;
     Expirer m_expirer;
     TreeCheck m_treeCheck;
-    RangeDropper m_dropper;
     ChangePlanner m_planner;
     RecordHealer m_healer;
     Scrubber m_scrubber;

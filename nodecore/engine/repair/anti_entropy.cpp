@@ -18,7 +18,7 @@ AntiEntropy::AntiEntropy(Ports ports, std::function<void(const CompletedRound&)>
     : m_ports(ports)
     , m_roundCompleted(std::move(roundCompleted))
     , m_answers({ports.clock, ports.timers, ports.transport, ports.store, ports.replica, ports.peers,
-                 ports.bandwidth, m_meter})
+                 ports.bandwidth, m_meter, ports.dropper})
 {}
 
 AntiEntropy::~AntiEntropy() = default;
@@ -120,7 +120,7 @@ std::optional<NodeId> AntiEntropy::nextPeer()
 
 void AntiEntropy::beginNext()
 {
-    if (cacheState() == SetCache::State::Filling) {
+    if (cacheState() == SetCache::State::Filling || m_ports.dropper.isOvertaken()) {
         m_roundTimer = m_ports.timers.startAt(m_ports.clock.now() + changeInterval, [this] { beginNext(); });
         return;
     }

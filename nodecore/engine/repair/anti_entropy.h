@@ -49,6 +49,7 @@ public:
         wire::RequestIds& ids;
         BandwidthLimit& bandwidth;
         SkippedKeys& skipped;
+        const RangeDropper& dropper;
         Pacing pacing = {};
     };
     // Time between two rounds.

@@ -89,7 +89,8 @@ void AntiEntropyAnswers::answerTree(NodeId from, const wire::TreeRequest& reques
     const bool sound = request.level < HashTree::leafLevel &&
                        std::all_of(request.indices.begin(), request.indices.end(),
                                    [&](quint16 index) { return index < HashTree::widthOf(request.level); });
-    if (isReady && sound && request.ringDigest == ringDigestText(m_ports.peers.rings())) {
+    if (isReady && sound && !m_ports.dropper.isOvertaken() &&
+        request.ringDigest == ringDigestText(m_ports.peers.rings())) {
         reply.sameRing = true;
         const HashTree tree = request.level + 1 == HashTree::leafLevel
                                   ? sharedTreeBelow(request.indices, from, m_ports.store, m_ports.peers)

@@ -6,6 +6,7 @@
 #include "nodecore/base/env/timers.h"
 #include "nodecore/base/env/transport.h"
 #include "nodecore/engine/repair/bandwidth_limit.h"
+#include "nodecore/engine/repair/range_dropper.h"
 #include "nodecore/engine/repair/transfer_meter.h"
 #include "nodecore/engine/ring/peer_directory.h"
 #include "nodecore/engine/storage/replica.h"
@@ -27,6 +28,7 @@ public:
         const PeerDirectory& peers;
         BandwidthLimit& bandwidth;
         TransferMeter& meter;
+        const RangeDropper& dropper;
     };
     // Longest time that an answer waits for bandwidth; the asking node would give up after that.
     static constexpr Duration maxDelay = std::chrono::seconds(5);

@@ -82,6 +82,7 @@ std::optional<std::vector<Replica::Reaped>> RangeDropper::unchangedKeysOf(SlotHa
 void RangeDropper::drop(const std::vector<SlotHash>& slots)
 {
     const RingView& rings = m_ports.peers.rings();
+    const quint64 droppedBefore = m_dropped;
     for (const SlotHash& slot : slots) {
         if (rings.isChanging() || m_ports.peers.needsUnownedSlots() ||
             rings.holds(m_ports.peers.self(), slot.first))
@@ -89,6 +90,17 @@ void RangeDropper::drop(const std::vector<SlotHash>& slots)
         if (const auto keys = unchangedKeysOf(slot))
             m_dropped += m_ports.replica.drop(*keys);
     }
+    if (m_dropped == droppedBefore)
+        return;
+    m_uncommitted.push_back(rings.digest());
+    // Batches end in their order.
+    m_ports.store.write({}, [this](const Result<void>&) { m_uncommitted.pop_front(); });
+}
+
+bool RangeDropper::isOvertaken() const
+{
+    return std::ranges::any_of(m_uncommitted,
+                               [this](quint64 digest) { return digest != m_ports.peers.rings().digest(); });
 }
 
 } // namespace ringmaster

@@ -17,6 +17,7 @@
 #include "nodecore/engine/ring/peer_directory.h"
 #include "nodecore/engine/storage/replica.h"
 
+#include <deque>
 #include <functional>
 #include <map>
 
@@ -39,6 +40,10 @@ public:
     // digest.
     void confirmHeld(NodeId owner, quint64 ringDigest, const std::vector<std::pair<Slot, quint64>>& slots);
 
+    // True if the rings have changed since a deletion began that is not durable yet. The store may then show
+    // objects of a slot that this node replicates again, and is about to lose: it must not be compared.
+    bool isOvertaken() const;
+
     quint64 droppedCount() const { return m_dropped; }
 
 private:
@@ -56,7 +61,8 @@ private:
     Ports m_ports;
     RetireActor m_retireActor;
     std::map<Slot, Confirmed> m_confirmed;
-    quint64 m_dropped = 0; // number of objects
+    std::deque<quint64> m_uncommitted; // the ring digests of deletions, oldest first
+    quint64 m_dropped = 0;             // number of objects
 };
 
 } // namespace ringmaster
