@@ -135,8 +135,9 @@ public:
     LargeRequests m_largeAnswers; // for peers
     Coordinator m_coordinator;
     ReplicaService m_service;
-    strict::StrictKeys m_strict{
-        strictPorts(), {[this] { return membersThatMayHold(); }, [this] { return m_summariesAreSound; }}};
+    strict::StrictKeys m_strict{strictPorts(),
+                                {[this] { return membersThatMayHold(); },
+                                 [this] { return m_summariesAreSound && !m_dropper.isOvertaken(); }}};
     KeyTurns m_turns{{m_ports.clock, m_timers, m_ports.transport, *this}};
     bool m_hasComparedPrefixes = false;
     Lateness m_lateness;

@@ -19,7 +19,7 @@ public:
     struct Hooks {
         std::function<std::vector<NodeId>()> members; // this and the next: see PrefixChange::Hooks
         std::function<bool()> isDeciding;
-        std::function<bool()> areSummariesSound; // the store's slot hashes have been verified
+        std::function<bool()> areSummariesSound; // the store's slot hashes may be compared
         std::function<void(const Key&)> settle;
     };
 
