@@ -22,7 +22,7 @@ RangeDropper::RangeDropper(Ports ports, RetireActor retireActor)
 void RangeDropper::confirmHeld(NodeId owner, quint64 ringDigest,
                                const std::vector<std::pair<Slot, quint64>>& slots)
 {
-    std::vector<SlotHash> ready;
+    std::map<Slot, Confirmed> ready;
     bool hasOwnDots = false;
     for (const auto& [slot, hash] : slots) {
         Confirmed& confirmed = m_confirmed[slot];
@@ -31,11 +31,11 @@ void RangeDropper::confirmHeld(NodeId owner, quint64 ringDigest,
         confirmed.owners[owner] = m_ports.peers.actorOf(owner);
         if (!mayDrop(slot, confirmed))
             continue;
-        m_confirmed.erase(slot);
+        auto complete = m_confirmed.extract(slot);
         const auto keys = unchangedKeysOf({slot, hash});
         if (!keys)
             continue; // the slot has changed: the owners must get the change first
-        ready.emplace_back(slot, hash);
+        ready.insert(std::move(complete));
         hasOwnDots =
             hasOwnDots || std::any_of(keys->begin(), keys->end(), [this](const Replica::Reaped& one) {
                 return m_ports.replica.counterHeld(one.key) > 0;
@@ -79,20 +79,18 @@ std::optional<std::vector<Replica::Reaped>> RangeDropper::unchangedKeysOf(SlotHa
 }
 
 // Checks and deletes each slot without a break, so that no write can come in between.
-void RangeDropper::drop(const std::vector<SlotHash>& slots)
+void RangeDropper::drop(const std::map<Slot, Confirmed>& slots)
 {
-    const RingView& rings = m_ports.peers.rings();
     const quint64 droppedBefore = m_dropped;
-    for (const SlotHash& slot : slots) {
-        if (rings.isChanging() || m_ports.peers.needsUnownedSlots() ||
-            rings.holds(m_ports.peers.self(), slot.first))
-            continue; // the ring changed while the actor id was retired
-        if (const auto keys = unchangedKeysOf(slot))
+    for (const auto& [slot, confirmed] : slots) {
+        if (!mayDrop(slot, confirmed))
+            continue; // the ring or an owner changed while the actor id was retired
+        if (const auto keys = unchangedKeysOf({slot, confirmed.hash}))
             m_dropped += m_ports.replica.drop(*keys);
     }
     if (m_dropped == droppedBefore)
         return;
-    m_uncommitted.push_back(rings.digest());
+    m_uncommitted.push_back(m_ports.peers.rings().digest());
     // Batches end in their order.
     m_ports.store.write({}, [this](const Result<void>&) { m_uncommitted.pop_front(); });
 }

@@ -56,7 +56,7 @@ private:
     bool mayDrop(Slot slot, const Confirmed& confirmed) const;
     // The slot's keys; nullopt if the slot has changed since, or cannot be read.
     std::optional<std::vector<Replica::Reaped>> unchangedKeysOf(SlotHash slot) const;
-    void drop(const std::vector<SlotHash>& slots);
+    void drop(const std::map<Slot, Confirmed>& slots);
 
     Ports m_ports;
     RetireActor m_retireActor;

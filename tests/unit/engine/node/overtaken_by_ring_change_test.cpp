@@ -39,7 +39,8 @@ public:
     QByteArrayList valuesAtRest()
     {
         runFor(20s);
-        return valuesOf(get(stayer, "k").value().siblings);
+        const RequestResult<GetResponse> found = get(stayer, "k");
+        return found ? valuesOf(found->siblings) : QByteArrayList{found.error().error.message.toUtf8()};
     }
 
 private:
@@ -71,6 +72,34 @@ private Q_SLOTS:
         QVERIFY(pair.runUntil([&] { return isDropping; }));
         pair.setCommitDelay(stayer, 5s);
         QVERIFY(pair.beginLeave() && pair.endLeave());
+        QCOMPARE(pair.valuesAtRest(), QByteArrayList{"v"});
+    }
+
+    // The drop waits for a new actor, because the range has a dot of this node.
+    void aRangeIsKeptIfItsOwnerLosesItsDiskBeforeTheDrop()
+    {
+        bool isRetiring = false;
+        Pair pair;
+        pair.watchWrites([&](int node, const WriteBatch& batch) {
+            for (const WriteBatch::SideChange& change : batch.side)
+                isRetiring |= node == stayer && change.name == actorEntryName;
+        });
+        QVERIFY(pair.startAll() && pair.beginLeave() && pair.endLeave() && pair.put(stayer, "k", "v"));
+        isRetiring = false;
+        QVERIFY(pair.node(leaver).join({slotOfKey()}));
+        pair.touched(leaver);
+        QVERIFY(pair.runUntil([&] { return isRetiring; }));
+        pair.setCommitDelay(stayer, 5s);
+        const auto knownActor = [&pair] {
+            return pair.node(stayer).members().members.at(leaver).member.actor;
+        };
+        const ActorId before = knownActor();
+        pair.loseStore(leaver);
+        pair.start(leaver);
+        QVERIFY(pair.runUntil([&] { return knownActor() != before; }, 4s));
+        pair.crash(leaver);
+        pair.runFor(20s);
+        pair.start(leaver);
         QCOMPARE(pair.valuesAtRest(), QByteArrayList{"v"});
     }
 
