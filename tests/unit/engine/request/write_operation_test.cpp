@@ -137,6 +137,7 @@ private Q_SLOTS:
     void nextFallbackReplacesRefusingFallback();
     void noFallbackForNodeThatIsNoReplicaInItsOwnRing();
     void aStrictWriteIsNotTakenByANodeThatHasLeftTheRing();
+    void aSloppyWriteIsTakenOnlyByANodeOnTheRing();
     void writeRefusedByFullDiskDoesNotExist();
     void writeWithFailedSyncMayExist();
     void ignoresReplyFromNodeThatWasNotAsked();
@@ -309,9 +310,20 @@ void WriteOperationTest::aStrictWriteIsNotTakenByANodeThatHasLeftTheRing()
     strict.peers.view = without;
     QVERIFY(!strict.starts());
     QVERIFY(strict.answer && !*strict.answer && !strict.mayExist());
-    Coordinating sloppy(1);
-    sloppy.peers.view = without;
-    QVERIFY(sloppy.starts());
+}
+
+void WriteOperationTest::aSloppyWriteIsTakenOnlyByANodeOnTheRing()
+{
+    Coordinating left(1);
+    left.peers.view = RingView(ringOf({b, c, joiner}), ringOf({b, c, joiner}));
+    QVERIFY(!left.starts());
+    QVERIFY(left.answer && !*left.answer && !left.mayExist());
+    const HashRing behindOthers = ringOf({a, NodeId{63}, NodeId{64}, NodeId{65}});
+    for (const bool isSloppy : {false, true}) {
+        Coordinating write(1, isSloppy);
+        write.peers.view = RingView(behindOthers, behindOthers);
+        QCOMPARE(write.starts(), isSloppy);
+    }
 }
 
 QTEST_GUILESS_MAIN(WriteOperationTest)
