@@ -233,7 +233,7 @@ void Coordinator::beginWrite(PutRequest&& request, OperationTime time, PutCallba
     }
     const wire::RequestId id = m_ids.next();
     WriteOperation operation(id, m_ports, std::move(request), time, std::move(done));
-    if (!operation.start())
+    if (!operation.start(earlier ? RequestEffect::MayBeWritten : RequestEffect::NothingWritten))
         return;
     const WriteOperation& kept =
         track(m_writes, id, std::move(operation), time.deadline, std::move(permit)).operation;

@@ -24,7 +24,7 @@ WriteOperation::WriteOperation(wire::RequestId id, const OperationPorts& ports, 
     , m_done(std::move(done))
 {}
 
-bool WriteOperation::start()
+bool WriteOperation::start(RequestEffect soFar)
 {
     const RingView& rings = m_ports.peers.rings();
     const Slot slot = m_ports.replica.slot(m_request.key);
@@ -41,11 +41,13 @@ bool WriteOperation::start()
     const bool mayBeFallback = m_request.options.sloppy && !rings.isOutside(self);
     if (!isPrimary && !mayBeFallback) { // the ring has changed since this node was chosen
         m_isStopped = true;
+        const bool mayExist = soFar == RequestEffect::MayBeWritten;
         fail({{ErrorCode::Unavailable,
                QStringLiteral("The ring has just changed, and the node that was to take the write holds no "
-                              "replica of the key any more. Nothing was written; try again.")},
+                              "replica of the key any more. %1; try again.")
+                   .arg(mayExist ? u"The first attempt may still become visible" : u"Nothing was written")},
               {},
-              false});
+              mayExist});
         return false;
     }
     if (!isPrimary) {
@@ -58,7 +60,7 @@ bool WriteOperation::start()
     assignFallbacksForUnreachable(primaries);
     if (m_tally.verdict() == QuorumTally::Verdict::Impossible) {
         m_isStopped = true;
-        fail(quorumNotMet(m_tally, n(), m_ports.peers, RequestEffect::NothingWritten));
+        fail(quorumNotMet(m_tally, n(), m_ports.peers, soFar));
         return false;
     }
     m_tally.markAsked(self);

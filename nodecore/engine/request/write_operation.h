@@ -29,7 +29,8 @@ public:
 
     // Returns true if the quorum can be met; the caller then mints the version and calls minted(). Returns
     // false if not; the client has been answered and nothing was written.
-    [[nodiscard]] bool start();
+    // soFar: MayBeWritten if an earlier attempt has minted the version.
+    [[nodiscard]] bool start(RequestEffect soFar = RequestEffect::NothingWritten);
     // How far a write has come that began without fallbacks, on this node as a primary of a stable ring.
     struct Progress {
         quint64 ringDigest = 0;

@@ -68,6 +68,7 @@ private Q_SLOTS:
     void aDeleteIsFoundToo();
     void aWriteThatFoundNoQuorumIsBroughtToOneUnderItsOwnDot();
     void aRetryWhileTheFirstAttemptIsUnderWayWritesNothing();
+    void aRefusedRetryDoesNotDenyTheFirstAttempt();
     void oneIdForTwoWritesIsRefused();
     void afterARestartOfItsCoordinatorARetryMakesASiblingAtWorst();
 };
@@ -162,6 +163,25 @@ void RetriesTest::aRetryWhileTheFirstAttemptIsUnderWayWritesNothing()
     QVERIFY(**first);
     QCOMPARE(put(cluster, 1, {})->dot, (**first)->dot);
     QCOMPARE(read(cluster, 0), QByteArrayList{"imported"});
+}
+
+void RetriesTest::aRefusedRetryDoesNotDenyTheFirstAttempt()
+{
+    VirtualCluster cluster({});
+    QVERIFY(cluster.startAll());
+    const int coordinator = coordinatorOf(cluster);
+    const int other = (coordinator + 1) % 3;
+    Attempt attempt;
+    attempt.options.quorum = 3;
+    cluster.pause(other);
+    QVERIFY(!put(cluster, coordinator, attempt));
+    cluster.crash(other);
+    cluster.runFor(10s);
+    const auto again = put(cluster, coordinator, attempt);
+    QVERIFY(!again);
+    QCOMPARE(valuesOf(cluster.get(coordinator, "k")->siblings), QByteArrayList{"imported"});
+    QVERIFY(again.error().mayExist);
+    QVERIFY(!again.error().error.message.contains(u"Nothing was written"));
 }
 
 void RetriesTest::oneIdForTwoWritesIsRefused()
