@@ -91,7 +91,7 @@ Node::Impl::Impl(NodeConfig config, NodePorts ports, Remembered remembered, Acto
     , m_service({ports.clock, m_timers, m_largeAnswers, m_replica, m_hints, ports.store, m_transport, *this})
     , m_bandwidth(m_config.transferBytesPerSecond)
     , m_skipped([this](const Key& key, const QString& why) { skipped(key, why); })
-    , m_dropper({ports.clock, m_timers, ports.store, m_replica, *this},
+    , m_dropper({ports.clock, m_timers, ports.store, m_replica, *this, pacing()},
                 [this](std::function<void()> goOn) { m_actors.retire(std::move(goOn)); })
     , m_antiEntropy({ports.clock, m_timers, m_transport, ports.store, m_replica, *this, m_ids, m_bandwidth,
                      m_skipped, m_dropper, pacing()},

@@ -9,96 +9,154 @@ namespace ringmaster {
 
 namespace {
 
-constexpr int maxDropRecords = 1000;
-constexpr qsizetype maxDropBytes = 4 * 1024 * 1024;
+struct Budget {
+    int records = 0;
+    qsizetype bytes = 0; // the last record may exceed it
+    int slots = 4096;    // that are looked at
+
+    bool isSpent() const { return records <= 0 || bytes <= 0 || slots <= 0; }
+};
+constexpr Budget stepBesideClients{.records = 128, .bytes = 512 * 1024};
+constexpr Budget stepWhenIdle{.records = 512, .bytes = 4 * 1024 * 1024};
+// A retirement that fails does not say so.
+constexpr Duration retirementTimeout = std::chrono::seconds(5);
 
 } // namespace
 
 RangeDropper::RangeDropper(Ports ports, RetireActor retireActor)
-    : m_ports(ports)
+    : m_ports(std::move(ports))
     , m_retireActor(std::move(retireActor))
 {}
 
-void RangeDropper::confirmHeld(NodeId owner, quint64 ringDigest,
-                               const std::vector<std::pair<Slot, quint64>>& slots)
+void RangeDropper::confirmHeld(NodeId owner, quint64 ringDigest, const std::vector<SlotHash>& slots)
 {
-    std::map<Slot, Confirmed> ready;
-    bool hasOwnDots = false;
-    for (const auto& [slot, hash] : slots) {
-        Confirmed& confirmed = m_confirmed[slot];
-        if (confirmed.ringDigest != ringDigest || confirmed.hash != hash)
-            confirmed = {ringDigest, hash, {}};
-        confirmed.owners[owner] = m_ports.peers.actorOf(owner);
-        if (!mayDrop(slot, confirmed))
-            continue;
-        auto complete = m_confirmed.extract(slot);
-        const auto keys = unchangedKeysOf({slot, hash});
-        if (!keys)
-            continue; // the slot has changed: the owners must get the change first
-        ready.insert(std::move(complete));
-        hasOwnDots =
-            hasOwnDots || std::any_of(keys->begin(), keys->end(), [this](const Replica::Reaped& one) {
-                return m_ports.replica.counterHeld(one.key) > 0;
-            });
-    }
-    if (hasOwnDots)
-        m_retireActor([this, ready] { drop(ready); });
-    else
-        drop(ready);
+    std::erase_if(m_confirmed, [=](const auto& each) { return each.second.ringDigest != ringDigest; });
+    m_confirmed[owner] = {ringDigest, m_ports.peers.actorOf(owner), slots};
+    if (!slots.empty())
+        requestPass();
 }
 
-bool RangeDropper::mayDrop(Slot slot, const Confirmed& confirmed) const
+bool RangeDropper::isConfirmed(NodeId owner, SlotHash slot) const
+{
+    const auto found = m_confirmed.find(owner);
+    return found != m_confirmed.end() && found->second.ringDigest == m_ports.peers.rings().digest() &&
+           found->second.actor == m_ports.peers.actorOf(owner) && m_ports.peers.isReachable(owner) &&
+           std::ranges::binary_search(found->second.slots, slot);
+}
+
+bool RangeDropper::mayDrop(Slot slot) const
 {
     const RingView& rings = m_ports.peers.rings();
-    if (rings.isChanging() || m_ports.peers.needsUnownedSlots() || rings.digest() != confirmed.ringDigest ||
-        rings.holds(m_ports.peers.self(), slot))
+    if (rings.isChanging() || rings.holds(m_ports.peers.self(), slot) || m_ports.peers.needsUnownedSlots())
         return false;
     const std::vector<NodeId>& owners = rings.current().preferenceList(slot);
-    return !owners.empty() && std::all_of(owners.begin(), owners.end(), [&](NodeId node) {
-        const auto owner = confirmed.owners.find(node);
-        const bool hasIt = owner != confirmed.owners.end() && owner->second == m_ports.peers.actorOf(node);
-        return hasIt || isMutant(Mutant::DropAfterOneOwner);
+    const SlotHash held{slot, m_ports.store.slotSummary(slot).hash};
+    const auto hasIt = [&](NodeId owner) { return isConfirmed(owner, held); };
+    if (isMutant(Mutant::DropAfterOneOwner))
+        return std::ranges::any_of(owners, hasIt);
+    return !owners.empty() && std::ranges::all_of(owners, hasIt);
+}
+
+// A step may end within a slot. The owners hold the rest too, and a slot's hash is the sum of its records'.
+void RangeDropper::confirmRestOf(Slot slot, quint64 hashTaken)
+{
+    for (auto& [owner, confirmed] : m_confirmed) {
+        const auto found = std::ranges::lower_bound(confirmed.slots, slot, {}, &SlotHash::first);
+        if (found != confirmed.slots.end() && found->first == slot)
+            found->second -= hashTaken;
+    }
+}
+
+void RangeDropper::requestPass()
+{
+    m_pass = m_pass == Pass::None ? Pass::Running : Pass::RunningAndRequested;
+    if (m_pass == Pass::Running)
+        runStep({});
+}
+
+RangeDropper::Step RangeDropper::planStep(const ObjectCursor& from) const
+{
+    Store& store = m_ports.store;
+    Budget left = m_ports.pacing.isQuiet() ? stepWhenIdle : stepBesideClients;
+    std::vector<Replica::Reaped> keys;
+    for (int at = store.nextUsedSlot(from.slot.value); at < slotCount; at = store.nextUsedSlot(at + 1)) {
+        const Slot slot{static_cast<quint16>(at)};
+        const ObjectCursor cursor = slot == from.slot ? from : ObjectCursor{slot, std::nullopt};
+        if (left.isSpent())
+            return {std::move(keys), cursor};
+        --left.slots;
+        if (!mayDrop(slot))
+            continue;
+        const Result<ObjectPage> page = store.scan(cursor, slot, left.records, left.bytes);
+        if (!page) {
+            --left.records;
+            continue;
+        }
+        quint64 hashTaken = 0;
+        for (const ObjectRecord& record : page->records) {
+            keys.push_back({record.key, recordHash(record.key, record.bytes)});
+            hashTaken += keys.back().hash;
+            --left.records;
+            left.bytes -= record.bytes.size();
+        }
+        if (page->next)
+            return {std::move(keys), page->next, hashTaken};
+    }
+    return {std::move(keys), std::nullopt};
+}
+
+// Checks and deletes without a break, so that no write can come in between.
+void RangeDropper::runStep(const ObjectCursor& from)
+{
+    const MonoTime began = m_ports.clock.now();
+    const Step step = planStep(from);
+    const auto hasOwnDot = [this](const Replica::Reaped& one) {
+        return m_ports.replica.counterHeld(one.key) > 0;
+    };
+    if (std::ranges::any_of(step.keys, hasOwnDot)) {
+        m_pass = Pass::None;
+        return retireActor();
+    }
+    const bool hasDropped = m_ports.replica.drop(step.keys) > 0;
+    const MonoTime ended = m_ports.clock.now();
+    const MonoTime due = ended + m_ports.pacing.restAfter(ended - began);
+    if (!hasDropped)
+        return continueAt(due, step.next);
+    if (step.next)
+        confirmRestOf(step.next->slot, step.hashTakenFromNext);
+    m_uncommitted = m_ports.peers.rings().digest();
+    // Batches end in their order.
+    m_ports.store.write({}, [this, due, next = step.next](const Result<void>& committed) {
+        m_uncommitted.reset();
+        continueAt(due, committed ? next : std::nullopt);
     });
 }
 
-std::optional<std::vector<Replica::Reaped>> RangeDropper::unchangedKeysOf(SlotHash slot) const
+void RangeDropper::continueAt(MonoTime due, const std::optional<ObjectCursor>& next)
 {
-    if (m_ports.store.slotSummary(slot.first).hash != slot.second)
-        return std::nullopt;
-    std::vector<Replica::Reaped> keys;
-    std::optional<ObjectCursor> cursor = ObjectCursor{slot.first, std::nullopt};
-    while (cursor) {
-        Result<ObjectPage> page = m_ports.store.scan(*cursor, slot.first, maxDropRecords, maxDropBytes);
-        if (!page)
-            return std::nullopt;
-        for (const ObjectRecord& record : page->records)
-            keys.push_back({record.key, recordHash(record.key, record.bytes)});
-        cursor = std::move(page->next);
-    }
-    return keys;
+    if (!next)
+        m_pass = m_pass == Pass::RunningAndRequested ? Pass::Running : Pass::None;
+    if (m_pass == Pass::None)
+        return;
+    // A timer that is overdue from its start would count as a stall of the process.
+    m_ports.timers.startAt(std::max(due, m_ports.clock.now()),
+                           [this, from = next.value_or(ObjectCursor{})] { runStep(from); });
 }
 
-// Checks and deletes each slot without a break, so that no write can come in between.
-void RangeDropper::drop(const std::map<Slot, Confirmed>& slots)
+void RangeDropper::retireActor()
 {
-    const quint64 droppedBefore = m_dropped;
-    for (const auto& [slot, confirmed] : slots) {
-        if (!mayDrop(slot, confirmed))
-            continue; // the ring or an owner changed while the actor id was retired
-        if (const auto keys = unchangedKeysOf({slot, confirmed.hash}))
-            m_dropped += m_ports.replica.drop(*keys);
-    }
-    if (m_dropped == droppedBefore)
+    if (m_ports.clock.now() < m_noRetirementBefore)
         return;
-    m_uncommitted.push_back(m_ports.peers.rings().digest());
-    // Batches end in their order.
-    m_ports.store.write({}, [this](const Result<void>&) { m_uncommitted.pop_front(); });
+    m_noRetirementBefore = m_ports.clock.now() + retirementTimeout;
+    m_retireActor([this] {
+        m_noRetirementBefore = {};
+        requestPass();
+    });
 }
 
 bool RangeDropper::isOvertaken() const
 {
-    return std::ranges::any_of(m_uncommitted,
-                               [this](quint64 digest) { return digest != m_ports.peers.rings().digest(); });
+    return m_uncommitted && *m_uncommitted != m_ports.peers.rings().digest();
 }
 
 } // namespace ringmaster

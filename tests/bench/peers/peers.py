@@ -22,6 +22,7 @@ import etcd_grpc
 import garage
 import growth
 import growth_chart
+import join
 import load
 import machine
 import mixes
@@ -133,7 +134,7 @@ NODE_TARGETS = [
 
 
 def parse_arguments():
-    names = [each.name for each in MEASURES] + ["idle", "start", "million", "tail", "growth", "space"]
+    names = [each.name for each in MEASURES] + ["idle", "start", "million", "tail", "growth", "space", "join"]
     parser = argparse.ArgumentParser(description=__doc__.splitlines()[0])
     parser.add_argument("--rounds", type=int, default=5, help="how often each is measured (default 5)")
     parser.add_argument("--seconds", type=int, default=5, help="how long each time (default 5)")
@@ -378,6 +379,9 @@ def main():
             node_figures |= growth.measure_space(options.bin, folder)
         if "growth" in options.only:
             report_growth(options, folder)
+        if "join" in options.only:
+            say("adding a node to three that hold a million keys")
+            join.report(options.bin, options.before, folder)
         print_loads(options, results)
         print_targets(results, node_figures)
         print_machine(folder)

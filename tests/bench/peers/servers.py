@@ -139,7 +139,15 @@ class Ring:
             self.start_node(index)
         self.nodes[2].wait_until(self.all_see_all)
 
-    def start_node(self, index):
+    def add_node(self) -> None:
+        """Does not wait for the end of its join."""
+        http, peer = free_ports(2)
+        self.http.append(http)
+        self.peer.append(peer)
+        self.nodes.append(None)
+        self.start_node(len(self.nodes) - 1, "/api/v1/stats")
+
+    def start_node(self, index, awaited: str = "/health"):
         name = f"n{index + 1}"
         command = [self.program, "--name", name, "--data", str(self.folder / name), "--cluster", "bench",
                    "--http", f"{LOOPBACK}:{self.http[index]}", "--peer", f"{LOOPBACK}:{self.peer[index]}"]
@@ -150,7 +158,7 @@ class Ring:
         command += ["--zone", "ABC"[index % 3], *self.options, *self.options_of(name)]
         self.nodes[index] = Process(name, command, self.folder)
         self.start_ms.append(self.nodes[index].wait_until(
-            lambda: self.ask(self.http[index], "/health") is not None))
+            lambda: self.ask(self.http[index], awaited) is not None))
 
     def options_of(self, name):
         return []
