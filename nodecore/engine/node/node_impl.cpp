@@ -204,7 +204,8 @@ Membership::Events Node::Impl::membershipEvents()
     };
     events.ringChanged = [this] {
         m_coordinator.ringChanged();
-        m_antiEntropy.compareSoonWithAll();
+        m_dropper.ringChanged();
+        m_antiEntropy.ringChanged();
         publish(RingChanged{});
     };
     events.reachable = [this](NodeId node) {
@@ -217,6 +218,7 @@ Membership::Events Node::Impl::membershipEvents()
     events.unreachable = [this](NodeId node) {
         m_coordinator.linkLost(node);
         m_antiEntropy.linkLost(node);
+        m_dropper.linkLost(node);
         m_handoff.linkLost(node);
         m_reaper.linkLost(node);
         m_expirer.linkLost(node);

@@ -55,8 +55,11 @@ void AntiEntropy::compareSoon(NodeId peer)
     beginLater();
 }
 
-void AntiEntropy::compareSoonWithAll()
+void AntiEntropy::ringChanged()
 {
+    m_delivered.clear(); // an earlier ring may return
+    if (m_round)
+        endRound(false);
     for (const NodeId peer : partners())
         compareSoon(peer);
 }

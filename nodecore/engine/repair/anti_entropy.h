@@ -90,7 +90,8 @@ public:
     void start();
     // Starts a round with this peer as soon as possible: it is reachable again, or the ring has changed.
     void compareSoon(NodeId peer);
-    void compareSoonWithAll();
+    // Ends the running round, which can prove nothing any more, and compares with all peers soon.
+    void ringChanged();
     // Starts rounds with all reachable peers, and compares `slot` key by key even if its hashes are equal.
     // Returns the number of peers.
     int requestComparison(std::optional<Slot> slot);

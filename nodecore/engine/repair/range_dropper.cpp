@@ -30,7 +30,6 @@ RangeDropper::RangeDropper(Ports ports, RetireActor retireActor)
 
 void RangeDropper::confirmHeld(NodeId owner, quint64 ringDigest, const std::vector<SlotHash>& slots)
 {
-    std::erase_if(m_confirmed, [=](const auto& each) { return each.second.ringDigest != ringDigest; });
     m_confirmed[owner] = {ringDigest, m_ports.peers.actorOf(owner), slots};
     if (!slots.empty())
         requestPass();
@@ -40,7 +39,7 @@ bool RangeDropper::isConfirmed(NodeId owner, SlotHash slot) const
 {
     const auto found = m_confirmed.find(owner);
     return found != m_confirmed.end() && found->second.ringDigest == m_ports.peers.rings().digest() &&
-           found->second.actor == m_ports.peers.actorOf(owner) && m_ports.peers.isReachable(owner) &&
+           found->second.actor == m_ports.peers.actorOf(owner) &&
            std::ranges::binary_search(found->second.slots, slot);
 }
 

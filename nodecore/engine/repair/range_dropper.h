@@ -5,7 +5,7 @@
 // A slot is deleted only if every current owner is known to hold all of its contents. Anti-entropy copies the
 // slot to each owner and reports its hash (AntiEntropy::CompletedRound::unownedSlots). The slot is deleted
 // when all owners have confirmed the same hash under the same rings, and the hash has not changed since.
-// Nothing is deleted while the ring changes, or while an owner is out of reach: it may have lost its disk.
+// Nothing is deleted while the ring changes.
 //
 // A pass over the store deletes in small steps. Each checks all of this anew, and waits for its commit.
 //
@@ -43,6 +43,9 @@ public:
     // The owner holds everything that these slots held when they had these hashes, under the rings with this
     // digest. The slots ascend. Replaces what the owner has confirmed before.
     void confirmHeld(NodeId owner, quint64 ringDigest, const std::vector<SlotHash>& slots);
+    // Both withdraw confirmations: the owner may return without its disk, or drop the slots itself.
+    void linkLost(NodeId owner) { m_confirmed.erase(owner); }
+    void ringChanged() { m_confirmed.clear(); }
 
     // True if the rings have changed since a deletion began that is not durable yet. The store may then show
     // objects of a slot that this node replicates again, and is about to lose: it must not be compared.

@@ -131,6 +131,40 @@ private Q_SLOTS:
         QCOMPARE(cluster.keysOf(taker), rest);
     }
 
+    // The owner is reachable again before it has stored and announced its new actor.
+    void anOwnerThatReturnsEmptyBetweenStepsGetsTheRest()
+    {
+        Handover cluster;
+        QVERIFY(cluster.begin());
+        cluster.setCommitDelay(giver, 1h);
+        cluster.loseStore(taker);
+        cluster.runFor(100ms);
+        cluster.start(taker);
+        QVERIFY(cluster.runUntil([&] { return cluster.node(giver).members().members.at(taker).reachable; }));
+        cluster.pause(taker);
+        cluster.setCommitDelay(giver, 1us);
+        cluster.runFor(1s);
+        cluster.resume(taker);
+        QVERIFY(cluster.runUntil([&] { return cluster.keysOf(giver) == 0; }));
+        QCOMPARE_GE(cluster.keysOf(taker), manyKeys - 512);
+    }
+
+    void aLateWriteIntoAHalfDroppedSlotReachesTheOwner()
+    {
+        QByteArrayList keys = keysIn({Slot{0}, Slot{0}}, 12);
+        std::ranges::sort(keys);
+        const Key late = keyOf(keys.takeLast());
+        SiblingSet set;
+        set.write(late, {}, QByteArray("late"), ActorId{7}, {});
+        WriteBatch batch;
+        batch.putObject(Slot{0}, late, set.encoded(), true);
+        Handover cluster;
+        QVERIFY(cluster.begin(keys, 1'000'000));
+        cluster.store(giver).write(std::move(batch), [](const Result<void>&) {});
+        QVERIFY(cluster.runUntil([&] { return cluster.keysOf(giver) == 0; }));
+        QCOMPARE(cluster.keysOf(taker), 12);
+    }
+
     void aRestartedNodeDeletesTheRest()
     {
         Handover cluster;
