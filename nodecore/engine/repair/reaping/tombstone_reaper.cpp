@@ -13,9 +13,11 @@ namespace {
 
 constexpr size_t maxItemsPerCheck = 512;
 constexpr qsizetype maxKeyBytesPerCheck = ReapVoter::maxKeyBytes / 2; // the last key may exceed it
-constexpr int maxReapRecords = 1000;
-constexpr qsizetype maxReapBytes = 1024 * 1024;
-constexpr int recordsPerScan = 5000;
+// A scan takes several steps, with pauses for the clients' requests.
+constexpr int stepsPerScan = 20;
+constexpr int recordsPerStep = 250;
+constexpr qsizetype bytesPerStep = 1024 * 1024; // the last record may exceed it
+constexpr Duration betweenSteps = std::chrono::milliseconds(5);
 
 } // namespace
 
@@ -29,74 +31,73 @@ TombstoneReaper::TombstoneReaper(Ports ports, ReapVoter::Callbacks callbacks, Re
 void TombstoneReaper::start()
 {
     if (isEnabled())
-        m_ports.timers.startAt(m_ports.clock.now() + scanInterval, [this] { onTimer(); });
+        scanAfter(scanInterval, stepsPerScan);
 }
 
-void TombstoneReaper::onTimer()
+void TombstoneReaper::scanAfter(Duration pause, int steps)
 {
-    scanStore();
-    startNextCheck();
-    start();
+    m_ports.timers.startAt(m_ports.clock.now() + pause, [this, steps] {
+        if (scanStep() && steps > 1)
+            return scanAfter(betweenSteps, steps - 1);
+        startNextCheck();
+        start();
+    });
 }
 
-// Continues the scan of this node's store where the last call stopped.
-void TombstoneReaper::scanStore()
+// Continues the scan of this node's store where the last call stopped. Returns true if more can be read now.
+bool TombstoneReaper::scanStep()
 {
-    const SlotSummary all = m_ports.store.totals();
-    if (all.objects == all.live) {
+    Store& store = m_ports.store;
+    if (const SlotSummary all = store.totals(); all.objects == all.live) {
         m_watched.clear();
         m_waitsFor.clear();
-        return;
+        return false;
     }
-    int records = 0;
-    for (const Slot slot : slotsToScan()) {
-        if (records >= recordsPerScan || !scanSlot(slot)) {
-            m_nextSlot = slot; // retry an unreadable slot next time
-            return;
-        }
-        records += static_cast<int>(m_ports.store.slotSummary(slot).objects);
-    }
-    m_nextSlot = Slot{0};
-    endPass();
-}
-
-// The slots from m_nextSlot on that hold tombstones and that this node leads.
-std::vector<Slot> TombstoneReaper::slotsToScan() const
-{
-    std::vector<Slot> slots;
-    if (m_ports.peers.rings().isChanging())
-        return slots;
-    const HashRing& ring = m_ports.peers.ring();
-    m_ports.store.forEachSlot([&](Slot slot, const SlotSummary& held) {
-        if (slot < m_nextSlot || held.objects == held.live)
-            return;
-        const std::vector<NodeId>& primaries = ring.preferenceList(slot);
-        if (!primaries.empty() && primaries.front() == m_ports.peers.self())
-            slots.push_back(slot);
-    });
-    return slots;
-}
-
-bool TombstoneReaper::scanSlot(Slot slot)
-{
-    std::optional<ObjectCursor> cursor = ObjectCursor{slot, std::nullopt};
-    while (cursor) {
-        Result<ObjectPage> page = m_ports.store.scan(*cursor, slot, maxReapRecords, maxReapBytes);
+    int recordsLeft = recordsPerStep;
+    qsizetype bytesLeft = bytesPerStep;
+    for (int at = store.nextUsedSlot(m_next.slot.value); at < slotCount; at = store.nextUsedSlot(at + 1)) {
+        const Slot slot{static_cast<quint16>(at)};
+        if (const SlotSummary held = store.slotSummary(slot); held.objects == held.live || !leads(slot))
+            continue;
+        if (slot != m_next.slot)
+            m_next = {slot, std::nullopt};
+        if (recordsLeft <= 0 || bytesLeft <= 0)
+            return true;
+        const Result<ObjectPage> page = store.scan(m_next, slot, recordsLeft, bytesLeft);
         if (!page)
-            return false;
+            return false; // retry an unreadable slot next time
         for (const ObjectRecord& record : page->records) {
-            const auto found = m_watched.find(record.key);
-            if (record.live || (found == m_watched.end() && m_watched.size() >= maxWatched))
-                continue;
-            const quint64 hash = recordHash(record.key, record.bytes);
-            if (found == m_watched.end() || found->second.hash != hash)
-                m_watched[record.key] = {hash, m_ports.clock.now(), std::nullopt, m_pass};
-            else
-                found->second.pass = m_pass;
+            watchIfTombstone(record);
+            --recordsLeft;
+            bytesLeft -= record.bytes.size();
         }
-        cursor = std::move(page->next);
+        if (page->next) {
+            m_next = *page->next;
+            return true;
+        }
     }
-    return true;
+    m_next = {};
+    endPass();
+    return false;
+}
+
+bool TombstoneReaper::leads(Slot slot) const
+{
+    const std::vector<NodeId>& primaries = m_ports.peers.ring().preferenceList(slot);
+    return !m_ports.peers.rings().isChanging() && !primaries.empty() &&
+           primaries.front() == m_ports.peers.self();
+}
+
+void TombstoneReaper::watchIfTombstone(const ObjectRecord& record)
+{
+    if (record.live)
+        return;
+    const quint64 hash = recordHash(record.key, record.bytes);
+    const auto found = m_watched.find(record.key);
+    if (found != m_watched.end() && found->second.hash == hash)
+        found->second.pass = m_pass;
+    else if (found != m_watched.end() || m_watched.size() < maxWatched)
+        m_watched[record.key] = {hash, m_ports.clock.now(), std::nullopt, m_pass};
 }
 
 // Stops watching keys that the scan has not found: they are gone, have a value again, or have another leader.

@@ -84,10 +84,10 @@ private:
         bool isSecond() const { return !request.firstId.isNone(); }
     };
 
-    void onTimer();
-    void scanStore();
-    std::vector<Slot> slotsToScan() const;
-    bool scanSlot(Slot slot);
+    void scanAfter(Duration pause, int steps);
+    bool scanStep();
+    bool leads(Slot slot) const;
+    void watchIfTombstone(const ObjectRecord& record);
     void endPass();
     void startNextCheck();
     std::vector<Item> itemsForSecondVote(Agreed& first) const;
@@ -108,7 +108,7 @@ private:
     ReapRules m_rules;
     ReapVoter m_voter;
     std::map<Key, Watched> m_watched;
-    Slot m_nextSlot{0};
+    ObjectCursor m_next; // of the scan
     quint64 m_pass = 1;
     std::optional<Check> m_check;
     TimerId m_replyTimer;
