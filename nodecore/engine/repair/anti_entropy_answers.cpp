@@ -92,13 +92,7 @@ void AntiEntropyAnswers::answerTree(NodeId from, const wire::TreeRequest& reques
     if (isReady && sound && !m_ports.dropper.isOvertaken() &&
         request.ringDigest == ringDigestText(m_ports.peers.rings())) {
         reply.sameRing = true;
-        const HashTree tree = request.level + 1 == HashTree::leafLevel
-                                  ? sharedTreeBelow(request.indices, from, m_ports.store, m_ports.peers)
-                                  : slotsSharedWith(from, m_ports.store, m_ports.peers).tree;
-        for (const quint16 index : request.indices) {
-            for (int child = 0; child < HashTree::fanOut; ++child)
-                reply.hashes.push_back(tree.at(request.level + 1, index * HashTree::fanOut + child));
-        }
+        reply.hashes = sharedHashesBelow(request.level, request.indices, from, m_ports.store, m_ports.peers);
     }
     send(from, reply);
 }

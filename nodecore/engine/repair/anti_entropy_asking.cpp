@@ -175,7 +175,7 @@ void AntiEntropy::handle(NodeId from, const wire::SlotsRequest& request)
                                               std::pair(request.held, from);
     // A peer that holds more would send what the cache has. Two nodes cannot both refuse for this reason.
     const bool prefersCache = cacheState() != SetCache::State::Unused &&
-                              slotsSharedWith(from, m_ports.store, m_ports.peers).objects < request.held;
+                              objectsSharedWith(from, m_ports.store, m_ports.peers) < request.held;
     if (goesFirst || prefersCache)
         m_answers.refuse(from, request);
     else
@@ -230,6 +230,8 @@ AntiEntropy::SetsToMerge AntiEntropy::sortDifferences(const std::vector<Differen
     qsizetype cachedBytes = 0;
     for (const Difference& each : found) {
         const wire::SlotsReply::Item* theirs = each.theirs;
+        if (!each.ours && !m_ports.peers.rings().holds(m_ports.peers.self(), theirs->slot))
+            continue; // mergeReceived() would ignore the set
         if (!each.ours && !theirs->set.isEmpty()) {
             sets.received.push_back({theirs->key, theirs->set});
             continue;
@@ -253,7 +255,7 @@ AntiEntropy::SetsToMerge AntiEntropy::sortDifferences(const std::vector<Differen
 
 QByteArray AntiEntropy::confirmedSet(const wire::SlotsReply::Item& theirs)
 {
-    if (!m_cache || !m_ports.peers.rings().holds(m_ports.peers.self(), theirs.slot))
+    if (!m_cache)
         return {};
     const QByteArray set = m_cache->find(theirs.key, theirs.hash);
     return !set.isEmpty() && recordHash(theirs.key, set) == theirs.hash ? set : QByteArray();

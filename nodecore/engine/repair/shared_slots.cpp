@@ -1,46 +1,85 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/engine/repair/shared_slots.h"
 
-#include <set>
+#include "nodecore/engine/ring/held_slots.h"
 
 namespace ringmaster {
 
-SharedSlots slotsSharedWith(NodeId peer, const Store& store, const PeerDirectory& peers)
+namespace {
+
+using Leaves = HashTree::Builder::Leaves;
+
+class Ownership {
+public:
+    Ownership(NodeId peer, const PeerDirectory& peers)
+        : m_ours(peers.rings(), peers.self())
+        , m_theirs(peers.rings(), peer)
+    {}
+    bool isShared(Slot slot) { return m_ours.contains(slot) && m_theirs.contains(slot); }
+    bool isOnlyTheirs(Slot slot) { return !m_ours.contains(slot) && m_theirs.contains(slot); }
+
+private:
+    HeldSlots m_ours;
+    HeldSlots m_theirs;
+};
+
+SharedSlots summarise(const Store& store, Ownership ownership, Leaves leaves)
 {
-    const RingView& rings = peers.rings();
-    std::vector<HashTree::Leaf> leaves;
+    HashTree::Builder tree(leaves, store.totals().objects);
     quint64 objects = 0;
     store.forEachSlot([&](Slot slot, const SlotSummary& held) {
-        if (!rings.holds(peers.self(), slot) || !rings.holds(peer, slot))
+        if (!ownership.isShared(slot))
             return;
-        leaves.emplace_back(slot, held.hash);
+        tree.add(slot, held.hash);
         objects += held.objects;
     });
-    return {HashTree(leaves), objects};
+    return {std::move(tree).finish(), objects};
 }
 
-HashTree sharedTreeBelow(const std::vector<quint16>& parents, NodeId peer, const Store& store,
-                         const PeerDirectory& peers)
+std::vector<quint64> childrenOf(const std::vector<quint16>& parents, std::invocable<int> auto hashAt)
 {
-    const RingView& rings = peers.rings();
-    std::vector<HashTree::Leaf> leaves;
-    for (const quint16 parent : std::set(parents.begin(), parents.end())) {
-        for (int child = 0; child < HashTree::fanOut; ++child) {
-            const Slot slot{static_cast<quint16>(parent * HashTree::fanOut + child)};
-            const SlotSummary held = store.slotSummary(slot);
-            if (held.objects > 0 && rings.holds(peers.self(), slot) && rings.holds(peer, slot))
-                leaves.emplace_back(slot, held.hash);
-        }
+    std::vector<quint64> hashes;
+    hashes.reserve(parents.size() * HashTree::fanOut);
+    for (const quint16 parent : parents) {
+        for (int child = 0; child < HashTree::fanOut; ++child)
+            hashes.push_back(hashAt(parent * HashTree::fanOut + child));
     }
-    return HashTree(leaves);
+    return hashes;
+}
+
+} // namespace
+
+SharedSlots slotsSharedWith(NodeId peer, const Store& store, const PeerDirectory& peers)
+{
+    return summarise(store, {peer, peers}, Leaves::Kept);
+}
+
+quint64 objectsSharedWith(NodeId peer, const Store& store, const PeerDirectory& peers)
+{
+    return summarise(store, {peer, peers}, Leaves::Omitted).objects;
+}
+
+std::vector<quint64> sharedHashesBelow(int level, const std::vector<quint16>& parents, NodeId peer,
+                                       const Store& store, const PeerDirectory& peers)
+{
+    Ownership ownership(peer, peers);
+    if (level + 1 < HashTree::leafLevel) {
+        const HashTree tree = summarise(store, ownership, Leaves::Omitted).tree;
+        return childrenOf(parents, [&](int index) { return tree.at(level + 1, index); });
+    }
+    return childrenOf(parents, [&](int index) {
+        const Slot slot{static_cast<quint16>(index)};
+        const SlotSummary held = store.slotSummary(slot);
+        return held.objects > 0 && ownership.isShared(slot) ? held.hash : 0;
+    });
 }
 
 std::vector<SlotHash> unownedSlotsOf(NodeId peer, const Store& store, const PeerDirectory& peers)
 {
-    const RingView& rings = peers.rings();
+    Ownership ownership(peer, peers);
     std::vector<SlotHash> unowned;
     store.forEachSlot([&](Slot slot, const SlotSummary& held) {
-        if (!rings.holds(peers.self(), slot) && rings.holds(peer, slot))
+        if (ownership.isOnlyTheirs(slot))
             unowned.emplace_back(slot, held.hash);
     });
     return unowned;

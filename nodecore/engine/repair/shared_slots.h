@@ -17,9 +17,11 @@ struct SharedSlots {
     quint64 objects = 0; // that this node holds
 };
 SharedSlots slotsSharedWith(NodeId peer, const Store& store, const PeerDirectory& peers);
-// The same tree, but only with the slots below these nodes of the last inner level.
-HashTree sharedTreeBelow(const std::vector<quint16>& parents, NodeId peer, const Store& store,
-                         const PeerDirectory& peers);
+// Only the number of objects.
+quint64 objectsSharedWith(NodeId peer, const Store& store, const PeerDirectory& peers);
+// Only the hashes of the children of these nodes on one level of the tree, HashTree::fanOut for each.
+std::vector<quint64> sharedHashesBelow(int level, const std::vector<quint16>& parents, NodeId peer,
+                                       const Store& store, const PeerDirectory& peers);
 
 // Slots that this node holds without being a replica, and of which peer is an owner; with their hashes.
 std::vector<SlotHash> unownedSlotsOf(NodeId peer, const Store& store, const PeerDirectory& peers);

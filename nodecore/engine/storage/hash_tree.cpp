@@ -20,30 +20,52 @@ quint64 contribution(quint64 child, quint64 position)
 
 } // namespace
 
-HashTree::HashTree(const std::vector<Leaf>& leaves)
-{
-    m_levels[leafLevel].reserve(leaves.size());
-    for (const auto& [slot, hash] : leaves) {
-        if (hash != 0)
-            m_levels[leafLevel].push_back({slot.value, hash});
-    }
-    for (size_t level = leafLevel; level > 0; --level) {
-        std::vector<Node>& parents = m_levels[level - 1];
-        for (const Node& child : m_levels[level]) {
-            const int parent = child.index / fanOut;
-            if (parents.empty() || parents.back().index != parent)
-                parents.push_back({parent, 0});
-            parents.back().hash += contribution(child.hash, static_cast<quint64>(child.index % fanOut) + 1);
-        }
-    }
-}
-
 quint64 HashTree::at(int level, int index) const
 {
-    const std::vector<Node>& nodes = m_levels[static_cast<size_t>(level)];
-    const auto found = std::lower_bound(nodes.begin(), nodes.end(), index,
-                                        [](const Node& node, int wanted) { return node.index < wanted; });
-    return found == nodes.end() || found->index != index ? 0 : found->hash;
+    const std::vector<Family>& families = m_levels[static_cast<size_t>(level)];
+    const auto found = std::ranges::lower_bound(families, index / fanOut, {}, &Family::parent);
+    const bool isStored = found != families.end() && found->parent == index / fanOut;
+    return isStored ? found->hashes[static_cast<size_t>(index % fanOut)] : 0;
+}
+
+inline quint64& HashTree::append(int level, int index)
+{
+    std::vector<Family>& families = m_levels[static_cast<size_t>(level)];
+    if (families.empty() || families.back().parent != index / fanOut)
+        families.push_back({.parent = index / fanOut});
+    return families.back().hashes[static_cast<size_t>(index % fanOut)];
+}
+
+inline void HashTree::addToParent(int level, int index, quint64 hash)
+{
+    if (hash != 0)
+        append(level - 1, index / fanOut) += contribution(hash, static_cast<quint64>(index % fanOut) + 1);
+}
+
+HashTree::Builder::Builder(Leaves leaves, quint64 expectedSlots)
+    : m_leaves(leaves)
+{
+    if (leaves == Leaves::Kept)
+        m_tree.m_levels[leafLevel].reserve(std::min<quint64>(expectedSlots, widthOf(leafLevel - 1)));
+}
+
+void HashTree::Builder::add(Slot slot, quint64 hash)
+{
+    if (m_leaves == Leaves::Kept)
+        m_tree.append(leafLevel, slot.value) = hash;
+    m_tree.addToParent(leafLevel, slot.value, hash);
+}
+
+HashTree HashTree::Builder::finish() &&
+{
+    for (int level = leafLevel - 1; level > 0; --level) {
+        for (const Family& family : m_tree.m_levels[static_cast<size_t>(level)]) {
+            int index = family.parent * fanOut;
+            for (const quint64 hash : family.hashes)
+                m_tree.addToParent(level, index++, hash);
+        }
+    }
+    return std::move(m_tree);
 }
 
 } // namespace ringmaster

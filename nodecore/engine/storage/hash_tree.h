@@ -3,14 +3,13 @@
 // 1987; in Dynamo's anti-entropy, DeCandia et al. 2007, section 4.7.)
 //
 // It has five levels of 1, 16, 256, 4096 and 65 536 hashes. A node's hash is computed from its 16 children;
-// it is 0 if there is no object below. Only hashes other than 0 are stored, so the size depends on the number
-// of occupied slots. A tree is a snapshot, built from a Store's slot summaries without reading any object.
+// it is 0 if there is no object below. Such a node has no stored children, so a small store has a small tree.
+// A tree is a snapshot, built from a Store's slot summaries without reading any object.
 #pragma once
 
 #include "nodecore/base/types.h"
 
 #include <array>
-#include <utility>
 #include <vector>
 
 namespace ringmaster {
@@ -19,10 +18,7 @@ class HashTree {
 public:
     static constexpr int fanOut = 16;
     static constexpr int leafLevel = 4;
-    using Leaf = std::pair<Slot, quint64>;
-
-    // leaves: the hashes of the compared slots, ascending, each slot once.
-    explicit HashTree(const std::vector<Leaf>& leaves);
+    class Builder;
 
     static constexpr int widthOf(int level) { return 1 << (4 * level); }
     quint64 root() const { return at(0, 0); }
@@ -30,11 +26,31 @@ public:
     quint64 at(int level, int index) const;
 
 private:
-    struct Node {
-        int index = 0;
-        quint64 hash = 0;
+    // The children of one node.
+    struct Family {
+        int parent = 0;
+        std::array<quint64, fanOut> hashes{};
     };
-    std::array<std::vector<Node>, leafLevel + 1> m_levels; // hashes other than 0, sorted by index
+    // On each level, no index may be lower than the one before.
+    quint64& append(int level, int index);
+    void addToParent(int level, int index, quint64 hash);
+
+    std::array<std::vector<Family>, leafLevel + 1> m_levels; // sorted by parent
+};
+
+class HashTree::Builder {
+public:
+    // The leaves take nearly all of a tree's memory. Without them, at() returns 0 on their level.
+    enum class Leaves : quint8 { Kept, Omitted };
+    explicit Builder(Leaves leaves = Leaves::Kept, quint64 expectedSlots = 0);
+
+    // The slots must ascend.
+    void add(Slot slot, quint64 hash);
+    HashTree finish() &&;
+
+private:
+    HashTree m_tree;
+    Leaves m_leaves;
 };
 
 } // namespace ringmaster

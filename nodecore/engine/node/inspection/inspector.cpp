@@ -62,18 +62,18 @@ bool Inspector::isShared(const SharedRange& shared, Slot slot) const
 TreePath Inspector::treePath(const SharedRange& shared, Slot towards) const
 {
     TreePath path;
-    std::vector<HashTree::Leaf> leaves;
+    HashTree::Builder builder(HashTree::Builder::Leaves::Kept, m_ports.store.totals().objects);
     m_ports.store.forEachSlot([&](Slot slot, const SlotSummary& held) {
         if (!isShared(shared, slot))
             return;
-        leaves.emplace_back(slot, held.hash);
+        builder.add(slot, held.hash);
         path.root.objects += held.objects;
         for (int level = 0;
              level < HashTree::leafLevel && ancestorOf(slot, level) == ancestorOf(towards, level); ++level)
             path.children[size_t(level)][size_t(ancestorOf(slot, level + 1) % HashTree::fanOut)].objects +=
                 held.objects;
     });
-    const HashTree tree(leaves);
+    const HashTree tree = std::move(builder).finish();
     path.root.hash = tree.root();
     for (int level = 0; level < HashTree::leafLevel; ++level) {
         int index = ancestorOf(towards, level) * HashTree::fanOut;

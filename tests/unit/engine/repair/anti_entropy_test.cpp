@@ -381,10 +381,10 @@ void AntiEntropyTest::findsSameDifferencesAsNaiveComparison()
 void AntiEntropyTest::anyDifferenceOfOneSlotChangesTheRoot()
 {
     const auto treeOf = [](const std::function<quint64(Slot)>& hashOf) {
-        std::vector<HashTree::Leaf> leaves;
+        HashTree::Builder tree;
         for (int i = 0; i < slotCount; ++i)
-            leaves.emplace_back(Slot{static_cast<quint16>(i)}, hashOf(Slot{static_cast<quint16>(i)}));
-        return HashTree(leaves);
+            tree.add(Slot{static_cast<quint16>(i)}, hashOf(Slot{static_cast<quint16>(i)}));
+        return std::move(tree).finish();
     };
     const auto treeWith = [&treeOf](Slot changed, quint64 hash) {
         return treeOf([=](Slot slot) { return slot == changed ? hash : quint64(slot.value) * 7919; });
@@ -401,13 +401,17 @@ void AntiEntropyTest::anyDifferenceOfOneSlotChangesTheRoot()
         };
         QVERIFY(treeOf([](Slot slot) { return quint64(slot.value) + 1; }).root() != treeOf(swapped).root());
     }
-    QCOMPARE(HashTree({}).root(), quint64(0));
+    QCOMPARE(HashTree::Builder().finish().root(), quint64(0));
     // With few leaves, check their place on every level.
-    const HashTree sparse({{Slot{0}, 5}, {Slot{4097}, 7}, {lastSlot, 9}});
+    const QMap<Slot, quint64> few{{Slot{0}, 5}, {Slot{4097}, 7}, {lastSlot, 9}};
+    const HashTree sparse = treeOf([&](Slot slot) { return few.value(slot); });
     QCOMPARE(sparse.at(HashTree::leafLevel, 4097), quint64(7));
     QCOMPARE(sparse.at(HashTree::leafLevel, 4096), quint64(0));
     QVERIFY(sparse.at(1, 0) != 0 && sparse.at(1, 1) != 0 && sparse.at(1, 15) != 0);
     QCOMPARE(sparse.at(1, 2), quint64(0));
+    // Nodes of release 1a3720ab compute these.
+    QCOMPARE(base.root(), 0x8a423f6a402095c3ULL);
+    QCOMPARE(sparse.root(), 0x5ce08b3c302ea250ULL);
 }
 
 QTEST_GUILESS_MAIN(AntiEntropyTest)
