@@ -151,7 +151,8 @@ private Q_SLOTS:
         qInfo() << load;
         QCOMPARE(load[u"problem"].toString(), QString());
         QVERIFY(load[u"from_peers"].toInt() > 0);
-        QVERIFY(load[u"from_topic"].toInt() > 5 * load[u"from_peers"].toInt());
+        QVERIFY2(load[u"from_topic"].toInt() > 5 * load[u"from_peers"].toInt(),
+                 qPrintable(m_nodes[3]->log()));
 
         // The dialect's path shows the node's own copy, and repairs nothing.
         HttpApiClient client(portOf(3));
