@@ -55,6 +55,10 @@ public:
     {
         return m_under.sideScan(table, after, max);
     }
+    [[nodiscard]] Result<SidePage> sidePage(SideTable table, const QByteArray& after, int max) override
+    {
+        return m_under.sidePage(table, after, max);
+    }
     StoreHealth health() const override { return m_under.health(); }
     bool isContinuation() const override { return m_under.isContinuation(); }
     bool holdsAllAcknowledged() const override { return m_under.holdsAllAcknowledged(); }

@@ -66,8 +66,9 @@ void Expirer::step()
         return endPass();
     }
     const size_t taken = collect(*page);
-    if (taken < page->keys.size() || !page->isLast)
-        m_place = page->places[taken - 1];
+    m_place = taken < page->keys.size() ? page->places[taken - 1] : page->next;
+    if (m_candidates.empty() && !m_place.isEmpty() && page->keys.size() < dueKeysPerStep / 2)
+        return schedule(pauseAfterDeletes); // most entries of the page were removed ones
     ask();
 }
 

@@ -37,6 +37,12 @@ QByteArray nameByTime(WallTime time, const Key& key)
     return to.take();
 }
 
+WallTime timeIn(QByteArrayView name)
+{
+    ByteReader from(name.sliced(1));
+    return readSortable(from);
+}
+
 WallTime dueIfStoredAt(WallTime now, const Sibling& version)
 {
     const Ttl wait = std::min(ttlIn(version.metadata), timeLeft(version, now) + ExpiryIndex::longestDelay);
@@ -92,6 +98,7 @@ void ExpiryIndex::update(WriteBatch& batch, const Key& key, const SiblingSet& se
         const QByteArray name = nameByTime(*after.first, key);
         if (before.first != after.first || !m_store.side(SideTable::Expiry, name).value_or(std::nullopt)) {
             batch.put(SideTable::Expiry, name, QByteArray(1, 0));
+            m_emptyUpTo = std::min(m_emptyUpTo, name.left(timeNameBytes));
             if (m_onScheduled)
                 m_onScheduled();
         }
@@ -123,27 +130,41 @@ std::vector<Dot> ExpiryIndex::dueValuesOf(const Key& key) const
     return dots;
 }
 
-Result<ExpiryIndex::Page> ExpiryIndex::dueKeys(const QByteArray& after, int most) const
+void ExpiryIndex::noteEmptyUpTo(const QByteArray& name)
 {
-    const auto entries =
-        m_store.sideScan(SideTable::Expiry, after.isEmpty() ? QByteArray(1, byTime) : after, most);
-    if (!entries)
-        return tl::make_unexpected(entries.error());
+    if (name <= m_emptyUpTo)
+        return;
+    m_emptyUpTo = name;
+    // A pending write may have removed earlier entries. If the disk refuses that, it refuses this one too.
+    m_store.write({}, [this](const Result<void>& stored) {
+        if (!stored)
+            m_emptyUpTo.clear();
+    });
+}
+
+Result<ExpiryIndex::Page> ExpiryIndex::dueKeys(const QByteArray& after, int most)
+{
+    const Result<SidePage> found =
+        m_store.sidePage(SideTable::Expiry, std::max({after, m_emptyUpTo, QByteArray(1, byTime)}), most);
+    if (!found)
+        return tl::make_unexpected(found.error());
+    const QByteArray next = found->next.value_or(QByteArray());
+    if (after <= m_emptyUpTo)
+        noteEmptyUpTo(found->entries.empty() ? next : found->entries.front().name.left(timeNameBytes));
     Page page;
     const WallTime now = m_clock.wallNow();
-    for (const SideEntry& entry : *entries) {
+    for (const SideEntry& entry : found->entries) {
         const Result<Key> key = Key::fromBytes(entry.name.mid(timeNameBytes));
         if (!key)
             continue;
-        ByteReader from(QByteArrayView(entry.name).sliced(1));
-        if (readSortable(from) >= now) {
-            page.isLast = true;
+        if (timeIn(entry.name) >= now)
             return page;
-        }
         page.keys.push_back(*key);
         page.places.push_back(entry.name);
     }
-    page.isLast = page.isEnd = std::ssize(*entries) < most || page.keys.empty();
+    page.isEnd = next.isEmpty();
+    if (!page.isEnd && timeIn(next) < now)
+        page.next = next;
     return page;
 }
 

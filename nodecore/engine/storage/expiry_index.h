@@ -48,11 +48,12 @@ public:
     struct Page {
         std::vector<Key> keys;          // that have a due value which a delete can remove; longest due first
         std::vector<QByteArray> places; // for each key: the `after` that continues behind it
-        bool isLast = false;            // no further key is due now
+        QByteArray next;                // the `after` of the next page; empty: no further key is due now
         bool isEnd = false;             // no further key will be due later
     };
-    // Returns at most `most` keys. after: empty for the first page. Reads no sets.
-    [[nodiscard]] Result<Page> dueKeys(const QByteArray& after, int most) const;
+    // Returns at most `most` keys, and perhaps none before a next page. after: empty for the first page.
+    // Reads no sets.
+    [[nodiscard]] Result<Page> dueKeys(const QByteArray& after, int most);
     // Adds the removal of a place that dueKeys() has returned, if damage has left it behind.
     void removeIfStale(WriteBatch& batch, const Key& key, const QByteArray& place) const;
 
@@ -65,10 +66,13 @@ private:
 
     Entry entryOf(const Key& key) const;
     Entry entryFor(const SiblingSet& set, const Entry& before) const;
+    void noteEmptyUpTo(const QByteArray& name);
 
     Store& m_store;
     const Clock& m_clock;
     std::function<void()> m_onScheduled;
+    // All entries by time have later names. It saves the store from passing removed ones again and again.
+    QByteArray m_emptyUpTo;
 };
 
 } // namespace ringmaster

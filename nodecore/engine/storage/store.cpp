@@ -14,4 +14,12 @@ Result<ObjectPage> Store::scanPrefix(const PrefixScan& wanted)
     return page;
 }
 
+Result<SidePage> Store::sidePage(SideTable table, const QByteArray& after, int max)
+{
+    return sideScan(table, after, max).map([max](std::vector<SideEntry> entries) {
+        const auto next = std::ssize(entries) < max ? std::nullopt : std::optional(entries.back().name);
+        return SidePage{std::move(entries), next};
+    });
+}
+
 } // namespace ringmaster

@@ -125,6 +125,11 @@ struct SideEntry {
     QByteArray bytes;
 };
 
+struct SidePage {
+    std::vector<SideEntry> entries;
+    std::optional<QByteArray> next; // the `after` of the next page; nothing: the table ends here
+};
+
 struct StoreHealth {
     enum class State {
         Ok,
@@ -182,6 +187,9 @@ public:
     // with the first entry.
     [[nodiscard]] virtual Result<std::vector<SideEntry>> sideScan(SideTable table, const QByteArray& after,
                                                                   int max) = 0;
+    // Like sideScan(), for a table that loses many entries. Removed ones that the store has to pass count
+    // towards `max`, so a page may be empty without being the last. max: at least 1.
+    [[nodiscard]] virtual Result<SidePage> sidePage(SideTable table, const QByteArray& after, int max);
 
     virtual StoreHealth health() const = 0;
 

@@ -166,26 +166,25 @@ void VersionHistory::start()
 
 void VersionHistory::removeSome(QByteArray after)
 {
-    const auto entries = m_store.sideScan(SideTable::History, after, entriesAStep);
+    const auto page = m_store.sidePage(SideTable::History, after, entriesAStep);
     const WallTime now = m_clock.wallNow();
     const auto oldest = now.msSinceEpoch - m_limits.age / std::chrono::milliseconds(1);
     WriteBatch batch;
-    if (entries) {
-        for (const SideEntry& entry : *entries) {
+    if (page) {
+        for (const SideEntry& entry : page->entries) {
             const std::optional<PastVersion> past = decoded(entry.bytes);
             if (!isOn() || !past || past->superseded.msSinceEpoch < oldest)
                 batch.remove(SideTable::History, entry.name);
-            after = entry.name;
         }
     }
     if (!batch.side.empty())
         m_store.write(std::move(batch), [](const Result<void>&) {}); // refused: the next pass removes them
-    const bool isLast = !entries || entries->size() < size_t(entriesAStep);
+    const bool isLast = !page || !page->next;
     if (isLast && !isOn())
         return;
     const Duration pause = isLast ? Duration(passEvery) : Duration(stepEvery);
     m_timers.startAt(m_clock.now() + pause,
-                     [this, next = isLast ? QByteArray() : after] { removeSome(next); });
+                     [this, next = isLast ? QByteArray() : *page->next] { removeSome(next); });
 }
 
 } // namespace ringmaster

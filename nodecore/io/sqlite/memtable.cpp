@@ -110,6 +110,10 @@ bool Memtable::settle(int most)
         if (most-- == 0)
             return true;
         Entry& entry = *m_unfolded.first;
+        if (entry.m_pending == 0 && !entry.m_durable.present) {
+            evict(entry); // or every scan would have to pass it
+            continue;
+        }
         moveTo(entry.m_pending > 0 ? Entry::List::None : Entry::List::Clean, entry,
                entry.m_goesFirst && !entry.m_used ? End::Front : End::Back);
     }
@@ -135,9 +139,14 @@ void Memtable::trim()
             moveTo(Entry::List::Clean, entry);
             continue;
         }
-        moveTo(Entry::List::None, entry);
-        m_areas[entry.m_area].erase(entry);
+        evict(entry);
     }
+}
+
+void Memtable::evict(Entry& entry)
+{
+    moveTo(Entry::List::None, entry);
+    m_areas[entry.m_area].erase(entry);
 }
 
 void Memtable::moveTo(Entry::List list, Entry& entry, End end)

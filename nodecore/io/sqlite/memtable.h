@@ -6,11 +6,11 @@
 //   unfolded  while its durable version is (or may be) only in the journal;
 //   clean     once that version is folded. Only clean entries are evicted: the oldest
 //             first, with a second chance for used ones (CLOCK; Corbató, "A Paging Experiment with the
-//             Multics System", 1968). A new or removed record that nobody has used before its fold goes
+//             Multics System", 1968). A new record that nobody has used before its fold goes
 //             before all others, so that a flood of them leaves the cache to those that are read.
-// An entry may also say that there is no such record.
+// An entry may also say that there is no such record. That of a removal leaves with its fold.
 //
-// Not thread-safe. Entries keep their address until trim() evicts them.
+// Not thread-safe. Entries keep their address until trim() or settle() evicts them.
 #pragma once
 
 #include "nodecore/engine/storage/prefetcher.h"
@@ -99,6 +99,7 @@ private:
     };
 
     Entry& add(Area area, const QByteArray& name);
+    void evict(Entry& entry);
     EntryList& listOf(Entry::List list) { return list == Entry::List::Clean ? m_clean : m_unfolded; }
     qsizetype& bytesOf(Entry::List list)
     {

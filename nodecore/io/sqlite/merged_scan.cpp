@@ -23,6 +23,12 @@ Result<void> MergedScan::begin(Area area, const QByteArray* after, Area last, co
     return readRow();
 }
 
+Result<void> MergedScan::begin(SideTable table, const QByteArray& after)
+{
+    const QByteArray start = after.isNull() ? QByteArray("") : after;
+    return begin(areaOf(table), &start, areaOf(table));
+}
+
 void MergedScan::findEntry(Area area, std::optional<QByteArrayView> after)
 {
     m_entry = m_memtable.next(area, after, m_last);
@@ -39,7 +45,7 @@ Result<void> MergedScan::readRow()
     return {};
 }
 
-Result<std::optional<Row>> MergedScan::next()
+Result<std::optional<Row>> MergedScan::next(Absent absent)
 {
     while (m_row || m_entry != nullptr) {
         const int order = !m_row ? 1 : m_entry == nullptr ? -1 : compare(*m_row, *m_entry);
@@ -53,7 +59,7 @@ Result<std::optional<Row>> MergedScan::next()
         }
         if (order >= 0) {
             const Memtable::Entry& entry = *m_entry;
-            if (!isCached && valueOf(entry).present)
+            if (!isCached && (valueOf(entry).present || absent == Absent::Returned))
                 found = Row{entry.area(), entry.name().toByteArray(), valueOf(entry)};
             findEntry(entry.area(), entry.name());
         }
@@ -98,8 +104,7 @@ Result<ObjectPage> MergedScan::page(const PrefixScan& wanted)
 Result<std::vector<SideEntry>> MergedScan::sideEntries(SideTable table, const QByteArray& after, int max)
 {
     std::vector<SideEntry> entries;
-    const QByteArray start = after.isNull() ? QByteArray("") : after;
-    if (Result<void> begun = begin(areaOf(table), &start, areaOf(table)); !begun)
+    if (Result<void> begun = begin(table, after); !begun)
         return tl::make_unexpected(begun.error());
     while (static_cast<int>(entries.size()) < max) {
         Result<std::optional<Row>> row = next();
@@ -110,6 +115,25 @@ Result<std::vector<SideEntry>> MergedScan::sideEntries(SideTable table, const QB
         entries.push_back({std::move((*row)->name), std::move((*row)->value.bytes)});
     }
     return entries;
+}
+
+Result<SidePage> MergedScan::sidePage(SideTable table, const QByteArray& after, int max)
+{
+    if (Result<void> begun = begin(table, after); !begun)
+        return tl::make_unexpected(begun.error());
+    SidePage page;
+    for (int passed = 1; passed <= max; ++passed) {
+        Result<std::optional<Row>> row = next(Absent::Returned);
+        if (!row)
+            return tl::make_unexpected(row.error());
+        if (!*row)
+            break;
+        if (passed == max)
+            page.next = (*row)->name;
+        if ((*row)->value.present)
+            page.entries.push_back({std::move((*row)->name), std::move((*row)->value.bytes)});
+    }
+    return page;
 }
 
 Result<SlotSummary> MergedScan::summaryWithout(Area slot, const QByteArray& key)

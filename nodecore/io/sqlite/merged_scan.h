@@ -23,18 +23,21 @@ public:
         , m_version(version)
     {}
 
-    // Call only one of these, once. See Store::scanPrefix() and Store::sideScan().
+    // Call only one of these, once. See Store::scanPrefix(), Store::sideScan() and Store::sidePage().
     [[nodiscard]] Result<ObjectPage> page(const PrefixScan& wanted);
     [[nodiscard]] Result<std::vector<SideEntry>> sideEntries(SideTable table, const QByteArray& after,
                                                              int max);
+    [[nodiscard]] Result<SidePage> sidePage(SideTable table, const QByteArray& after, int max);
     [[nodiscard]] Result<SlotSummary> summaryWithout(Area slot, const QByteArray& key);
 
 private:
     // See KeyedReader::beginScan. Call this once, before next().
     [[nodiscard]] Result<void> begin(Area area, const QByteArray* after, Area last,
                                      const QByteArray& prefix = {});
-    // Returns nothing at the end.
-    [[nodiscard]] Result<std::optional<Row>> next();
+    [[nodiscard]] Result<void> begin(SideTable table, const QByteArray& after);
+    // Returns nothing at the end. Absent records are those that the memory knows not to exist.
+    enum class Absent : quint8 { Skipped, Returned };
+    [[nodiscard]] Result<std::optional<Row>> next(Absent absent = Absent::Skipped);
     Result<void> readRow();
     void findEntry(Area area, std::optional<QByteArrayView> after);
     const Value& valueOf(const Memtable::Entry& entry) const

@@ -334,6 +334,13 @@ Result<std::vector<SideEntry>> SqliteStore::sideScan(SideTable table, const QByt
     return sideEntries(table, after, max, MergedScan::Version::Latest);
 }
 
+Result<SidePage> SqliteStore::sidePage(SideTable table, const QByteArray& after, int max)
+{
+    return m_reader->view(m_slots, [&](const DiskView& disk) {
+        return MergedScan(disk, m_memtable, MergedScan::Version::Latest).sidePage(table, after, max);
+    });
+}
+
 Result<std::vector<SideEntry>> SqliteStore::durableSide(SideTable table)
 {
     return sideEntries(table, {}, INT_MAX, MergedScan::Version::Durable);

@@ -81,6 +81,7 @@ public:
     [[nodiscard]] Result<std::optional<QByteArray>> side(SideTable table, const QByteArray& name) override;
     [[nodiscard]] Result<std::vector<SideEntry>> sideScan(SideTable table, const QByteArray& after,
                                                           int max) override;
+    [[nodiscard]] Result<SidePage> sidePage(SideTable table, const QByteArray& after, int max) override;
     // Returns all durable entries of a side table.
     [[nodiscard]] Result<std::vector<SideEntry>> durableSide(SideTable table);
     StoreHealth health() const override { return m_health; }

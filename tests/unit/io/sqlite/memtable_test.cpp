@@ -51,6 +51,19 @@ private Q_SLOTS:
         QCOMPARE(entry.latest().bytes, QByteArray("1"));
     }
 
+    void aRemovalLeavesWithItsFoldUnlessAWriteWaits()
+    {
+        Memtable table(plenty);
+        table.replay(1, "folded", {}, 1);
+        table.replay(1, "rewritten", {}, 1);
+        table.replay(1, "unfolded", {}, 2);
+        table.stage(*table.find(1, "rewritten"), valueOf("v"));
+        table.markFolded(1);
+        settleAll(table);
+        QVERIFY(!table.find(1, "folded"));
+        QVERIFY(table.find(1, "rewritten") && table.find(1, "unfolded"));
+    }
+
     void onlyCleanEntriesLeaveTheCache()
     {
         Memtable table(0);
