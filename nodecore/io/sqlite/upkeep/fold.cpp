@@ -53,15 +53,13 @@ Fold::Fold(FoldBuffer buffer, std::vector<SlotSummary>& slots, FileSize file)
     , m_file(file)
     , m_bytesPerObject(file.databaseBytes / (objectsIn(slots) + 1))
     , m_allChanges(m_buffer.changes)
+    , m_allSideRecords(std::ssize(m_buffer.side))
     // Each byte is handled twice: it is written as a record, and deleted from the journal.
     , m_allRows(m_allChanges + usedBuckets(m_buffer) + static_cast<size_t>(2 * m_buffer.bytes / bytesPerRow))
 {}
 
-// The size of a side table is unknown, but it is smaller than the file.
 qint64 Fold::storedBytesOf(size_t bucket) const
 {
-    if (bucket >= m_slots.size() / slotsPerGroup)
-        return m_file.databaseBytes;
     return m_bytesPerObject * objectsIn(std::span(m_slots).subspan(bucket * slotsPerGroup, slotsPerGroup));
 }
 
@@ -72,19 +70,28 @@ void Fold::sortNextBucket()
     std::vector<Change> changes = std::exchange(m_buffer.buckets[m_nextBucket], {});
     m_buffer.changes -= changes.size();
     const qint64 storedBytes = storedBytesOf(m_nextBucket);
-    if (isSlot(changes.front().area)) {
-        m_groups.push_back(m_nextBucket);
-        for (const Change& change : changes) {
-            prefetch(change.name);
-            prefetch(change.next.bytes);
-            add(m_slots[change.area], change.delta);
-        }
+    m_groups.push_back(m_nextBucket);
+    for (const Change& change : changes) {
+        prefetch(change.name);
+        prefetch(change.next.bytes);
+        add(m_slots[change.area], change.delta);
     }
     const std::vector<Change*> newest = newestInKeyOrder(changes);
     // Few records change a page each. Many records together change all pages of the bucket once.
     const qint64 shareOfPages = std::min(m_file.pageBytes, storedBytes / std::ssize(newest));
     for (Change* const change : newest)
         m_sorted.push_back({std::move(*change), shareOfPages});
+}
+
+void Fold::takeNextSideRecord()
+{
+    auto record = m_buffer.side.extract(m_buffer.side.begin());
+    --m_buffer.changes;
+    auto& [area, name] = record.key();
+    // The size of a side table is unknown, but it is smaller than the file.
+    m_sorted.push_back(
+        {{.area = area, .name = std::move(name), .next = std::move(record.mapped()), .delta = {}},
+         std::min(m_file.pageBytes, m_file.databaseBytes / m_allSideRecords)});
 }
 
 qsizetype Fold::bytesLeft() const
@@ -124,7 +131,10 @@ Result<void> Fold::putRecords(segments::Editor& editor, Step& step)
         if (next == m_sorted.size()) {
             if (m_buffer.changes == 0)
                 break;
-            sortNextBucket();
+            if (m_buffer.changes > m_buffer.side.size())
+                sortNextBucket();
+            else
+                takeNextSideRecord();
         }
         const auto& [change, shareOfPages] = m_sorted[next];
         const bool isInSegment = editor.manifest().covers({change.area, change.name});

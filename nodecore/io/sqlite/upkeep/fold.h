@@ -68,6 +68,7 @@ private:
         qint64 shareOfPages = 0; // that it changes in the keyed table
     };
     void sortNextBucket();
+    void takeNextSideRecord();
     qint64 storedBytesOf(size_t bucket) const;
     Result<void> putRecords(segments::Editor& editor, Step& step);
     Result<void> putSlots(KeyedTables& tables, Step& step) const;
@@ -78,6 +79,7 @@ private:
     const FileSize m_file;
     const qint64 m_bytesPerObject; // in the file, on average
     const size_t m_allChanges;
+    const qint64 m_allSideRecords;
     const size_t m_allRows;       // an estimate of what all steps process together
     size_t m_nextBucket = 0;      // those before it were sorted
     std::deque<Record> m_sorted;  // newest versions that are not stored yet, in key order

@@ -6,6 +6,7 @@
 #include "nodecore/io/sqlite/tables/prefetch.h"
 #include "nodecore/io/sqlite/tables/slot_group.h"
 
+#include <map>
 #include <vector>
 
 namespace ringmaster {
@@ -16,12 +17,13 @@ struct FoldBuffer {
         qsizetype bytes; // to delete
     };
 
-    // The changes of neighbouring areas, oldest first, by area / slotsPerGroup. A fold sorts and frees one
+    // The changes of neighbouring slots, oldest first, by area / slotsPerGroup. A fold sorts and frees one
     // bucket at a time, so that no commit waits while a whole journal is sorted.
-    std::vector<std::vector<Change>> buckets =
-        std::vector<std::vector<Change>>(areaCount / slotsPerGroup + 1);
+    std::vector<std::vector<Change>> buckets = std::vector<std::vector<Change>>(slotCount / slotsPerGroup);
+    // The newest value of each record that is no object. No hash spreads these, so they are kept sorted.
+    std::map<std::pair<Area, QByteArray>, Value> side;
     std::vector<JournalRow> rows; // ascending
-    size_t changes = 0;           // in all buckets
+    size_t changes = 0;           // in all buckets and in `side`
     qsizetype bytes = 0;          // of all rows
 
     bool isEmpty() const { return rows.empty(); }
@@ -37,6 +39,8 @@ struct FoldBuffer {
     void prefetchFor(const Change& change) const
     {
         prefetchCount(change.next.bytes);
+        if (!isSlot(change.area))
+            return;
         if (const std::vector<Change>& bucket = buckets[change.area / slotsPerGroup];
             bucket.size() < bucket.capacity())
             prefetchObject(bucket.data() + bucket.size());
@@ -44,6 +48,11 @@ struct FoldBuffer {
     // Adds a change of the row. isNew: the slots table does not include its delta yet.
     void addChange(Change change, bool isNew = true)
     {
+        if (!isSlot(change.area)) {
+            if (side.insert_or_assign({change.area, std::move(change.name)}, std::move(change.next)).second)
+                ++changes;
+            return;
+        }
         if (!isNew)
             change.delta = {};
         std::vector<Change>& bucket = buckets[change.area / slotsPerGroup];
