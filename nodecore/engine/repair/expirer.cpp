@@ -67,8 +67,8 @@ void Expirer::step()
     }
     const size_t taken = collect(*page);
     m_place = taken < page->keys.size() ? page->places[taken - 1] : page->next;
-    if (m_candidates.empty() && !m_place.isEmpty() && page->keys.size() < dueKeysPerStep / 2)
-        return schedule(pauseAfterDeletes); // most entries of the page were removed ones
+    if (page->keys.empty() && !m_place.isEmpty())
+        return schedule(pauseAfterDeletes); // the page had only removed entries
     ask();
 }
 

@@ -187,8 +187,8 @@ public:
     // with the first entry.
     [[nodiscard]] virtual Result<std::vector<SideEntry>> sideScan(SideTable table, const QByteArray& after,
                                                                   int max) = 0;
-    // Like sideScan(), for a table that loses many entries. Removed ones that the store has to pass count
-    // towards `max`, so a page may be empty without being the last. max: at least 1.
+    // Like sideScan(), for a table that loses many entries. A page also ends when the store has passed many
+    // removed ones, so it may be empty without being the last. max: at least 1.
     [[nodiscard]] virtual Result<SidePage> sidePage(SideTable table, const QByteArray& after, int max);
 
     virtual StoreHealth health() const = 0;

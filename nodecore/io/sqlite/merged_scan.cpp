@@ -5,6 +5,8 @@ namespace ringmaster {
 
 namespace {
 
+constexpr int absentPerPage = 256;
+
 int compare(const Row& row, const Memtable::Entry& entry)
 {
     if (row.area != entry.area())
@@ -122,13 +124,16 @@ Result<SidePage> MergedScan::sidePage(SideTable table, const QByteArray& after, 
     if (Result<void> begun = begin(table, after); !begun)
         return tl::make_unexpected(begun.error());
     SidePage page;
-    for (int passed = 1; passed <= max; ++passed) {
+    int presentLeft = max;
+    int absentLeft = absentPerPage;
+    while (!page.next) {
         Result<std::optional<Row>> row = next(Absent::Returned);
         if (!row)
             return tl::make_unexpected(row.error());
         if (!*row)
             break;
-        if (passed == max)
+        int& left = (*row)->value.present ? presentLeft : absentLeft;
+        if (--left == 0)
             page.next = (*row)->name;
         if ((*row)->value.present)
             page.entries.push_back({std::move((*row)->name), std::move((*row)->value.bytes)});

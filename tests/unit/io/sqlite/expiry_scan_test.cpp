@@ -66,13 +66,13 @@ private Q_SLOTS:
     void removedEntriesArePassedInPagesAndOnlyOnce()
     {
         Index index;
-        for (int key = 1; key <= 100 * pageSize; ++key) {
+        for (int key = 1; key <= 1000; ++key) {
             index.set(key, Ttl(key));
             index.set(key, noTtl);
         }
         index.set(0, 5s);
         index.moveClock(6s);
-        for (const int pages : {101, 1}) {
+        for (const int pages : {4, 1}) {
             const Index::Pass pass = index.pass();
             QCOMPARE(pass.due, QSet{0});
             QCOMPARE(pass.pages, pages);
