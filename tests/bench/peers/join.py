@@ -27,7 +27,7 @@ def watch_join(ring: servers.Ring) -> dict[str, float]:
     while time.monotonic() < began + PATIENCE:
         objects, waits = zip(*map(objects_and_wait, ring.http), strict=True)
         longest = max(longest, *waits)
-        memory = max(memory, *(node.resident_mb() for node in ring.nodes))
+        memory = max(memory, *(node.resident_mb() for node in ring.processes()))
         if objects[-1] > 0 and sum(objects) == len(old_ports) * big.KEYS:
             return {"wait": 1000 * longest, "memory": memory, "seconds": time.monotonic() - began}
         time.sleep(0.02)
