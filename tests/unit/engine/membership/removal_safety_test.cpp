@@ -200,6 +200,7 @@ void RemovalSafetyTest::theSmallerSideStopsAcknowledgingBeforeItIsRemoved()
         return acknowledged.put(cluster, 3, "k" + QByteArray::number(acknowledged.size()));
     };
     QVERIFY(cluster.runUntil([&] { return !takesWrites(); }, 30s));
+    QVERIFY(cluster.runUntil([&] { return !cluster.node(4).isServing(); }, 5s)); // it has a lease of its own
     QVERIFY(seenAs(cluster, {0, 1, 2}, {3, 4}, MemberState::Ready));
     QVERIFY(!cluster.get(4, "before-1"));
     QVERIFY(!cluster.node(3).isServing());

@@ -116,6 +116,8 @@ void OverwritesTest::theFirstPrimaryReturns()
         QVERIFY(runUntilReaches(cluster, walk[other], 3));
     QVERIFY(writeOtherKeys(cluster, walk[1]));
     QVERIFY(putThrough(cluster, walk[1], overwrite("missed")));
+    if (how == Absence::Cut && through == 0) // until it notices the cut, only a forwarding node can tell
+        QVERIFY(runUntilReaches(cluster, walk[0], 1));
 
     bringBack(cluster, walk[0]);
     const int entry = walk[static_cast<size_t>(through)];
