@@ -2,8 +2,7 @@
 #include "nodecore/engine/storage/version_history.h"
 
 #include "nodecore/base/bytes.h"
-
-#include <QCryptographicHash>
+#include "nodecore/engine/storage/history_index.h"
 
 #include <algorithm>
 
@@ -12,31 +11,12 @@ namespace ringmaster {
 namespace {
 
 constexpr quint8 format = 1;
-constexpr qsizetype keyHashBytes = 16;
 // A set that is larger than this leaves too little room in a batch of the store.
 constexpr qsizetype largestSetWithHistory = 32 * 1024 * 1024;
 
 constexpr auto passEvery = std::chrono::hours(1);
 constexpr auto stepEvery = std::chrono::milliseconds(20);
 constexpr int entriesAStep = 8;
-
-QByteArray prefixOf(const Key& key)
-{
-    return QCryptographicHash::hash(key.bytes(), QCryptographicHash::Md5);
-}
-
-QByteArray nameOf(const QByteArray& prefix, quint64 number)
-{
-    ByteWriter to;
-    to.raw(prefix);
-    to.u64(number);
-    return to.take();
-}
-
-quint64 numberIn(const QByteArray& name)
-{
-    return ByteReader(QByteArrayView(name).sliced(keyHashBytes)).u64();
-}
 
 QByteArray encoded(const PastVersion& past)
 {
@@ -73,22 +53,6 @@ std::optional<PastVersion> decoded(const QByteArray& bytes)
     return from.finished() ? std::optional(std::move(past)) : std::nullopt;
 }
 
-// Oldest first. Reads one entry at a time, because the entries of the following keys may be large.
-Result<std::vector<SideEntry>> entriesOf(Store& store, const QByteArray& prefix)
-{
-    std::vector<SideEntry> entries;
-    while (entries.size() < size_t{HistoryLimits::mostVersions}) {
-        auto next = store.sideScan(SideTable::History, entries.empty() ? prefix : entries.back().name, 1);
-        if (!next)
-            return next;
-        if (next->empty() || !next->front().name.startsWith(prefix) ||
-            next->front().name.size() != keyHashBytes + 8)
-            break;
-        entries.push_back(std::move(next->front()));
-    }
-    return entries;
-}
-
 } // namespace
 
 VersionHistory::VersionHistory(Store& store, const Clock& clock, Timers& timers, HistoryLimits limits)
@@ -115,39 +79,28 @@ qsizetype VersionHistory::keep(WriteBatch& batch, const Key& key, const std::vec
     if (superseded.empty())
         return 0;
 
-    const QByteArray prefix = prefixOf(key);
-    const auto held = entriesOf(m_store, prefix);
-    if (!held)
+    Result<HistoryIndex> index = HistoryIndex::of(m_store, key);
+    if (!index)
         return 0;
-    quint64 number = held->empty() ? 0 : numberIn(held->back().name) + 1;
     qsizetype added = 0;
-    std::vector<SideEntry> all = *held;
-    for (const Sibling& version : superseded) {
-        all.push_back({nameOf(prefix, number++), encoded({version, m_clock.wallNow()})});
-        added += all.back().bytes.size();
-    }
-    int versions = 0;
-    qsizetype bytes = 0;
-    for (size_t i = all.size(); i-- > 0;) {
-        bytes += all[i].bytes.size();
-        const bool isKept = ++versions <= m_limits.versions && bytes <= m_limits.bytes;
-        const bool isHeld = i < held->size();
-        if (isKept && !isHeld)
-            batch.put(SideTable::History, all[i].name, all[i].bytes);
-        else if (!isKept && isHeld)
-            batch.remove(SideTable::History, all[i].name);
-    }
+    std::vector<QByteArray> entries;
+    for (const Sibling& version : superseded)
+        added += entries.emplace_back(encoded({version, m_clock.wallNow()})).size();
+    index->append(batch, std::move(entries), m_limits);
     return added;
 }
 
 Result<std::vector<PastVersion>> VersionHistory::of(const Key& key) const
 {
-    const auto entries = entriesOf(m_store, prefixOf(key));
-    if (!entries)
-        return tl::make_unexpected(entries.error());
+    const auto names = HistoryIndex::of(m_store, key).map(&HistoryIndex::names);
+    if (!names)
+        return tl::make_unexpected(names.error());
     std::vector<PastVersion> versions;
-    for (auto entry = entries->rbegin(); entry != entries->rend(); ++entry) {
-        std::optional<PastVersion> past = decoded(entry->bytes);
+    for (auto name = names->rbegin(); name != names->rend(); ++name) {
+        const Result<std::optional<QByteArray>> entry = m_store.side(SideTable::History, *name);
+        if (!entry)
+            return tl::make_unexpected(entry.error());
+        std::optional<PastVersion> past = decoded(entry->value_or(QByteArray()));
         // A write that is repeated under another actor supersedes the same versions again.
         const auto isKnown = [&](const PastVersion& other) { return other.version.dot == past->version.dot; };
         if (past && checksumOf(key, past->version) == past->version.checksum &&
@@ -173,7 +126,9 @@ void VersionHistory::removeSome(QByteArray after)
     if (page) {
         for (const SideEntry& entry : page->entries) {
             const std::optional<PastVersion> past = decoded(entry.bytes);
-            if (!isOn() || !past || past->superseded.msSinceEpoch < oldest)
+            const bool isKept = isOn() && (past ? past->superseded.msSinceEpoch >= oldest
+                                                : HistoryIndex::isCurrent(m_store, entry));
+            if (!isKept)
                 batch.remove(SideTable::History, entry.name);
         }
     }

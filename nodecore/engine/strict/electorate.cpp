@@ -2,7 +2,7 @@
 #include "nodecore/engine/strict/electorate.h"
 
 #include "nodecore/base/mutant.h"
-#include "nodecore/engine/strict/checked_bytes.h"
+#include "nodecore/engine/storage/checked_bytes.h"
 
 namespace ringmaster::strict {
 

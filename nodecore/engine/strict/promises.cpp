@@ -2,7 +2,7 @@
 #include "nodecore/engine/strict/promises.h"
 
 #include "nodecore/base/mutant.h"
-#include "nodecore/engine/strict/checked_bytes.h"
+#include "nodecore/engine/storage/checked_bytes.h"
 
 #include <optional>
 #include <utility>

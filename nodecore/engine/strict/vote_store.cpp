@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/engine/strict/vote_store.h"
 
-#include "nodecore/engine/strict/checked_bytes.h"
+#include "nodecore/engine/storage/checked_bytes.h"
 #include "nodecore/engine/strict/register.h"
 
 #include <utility>

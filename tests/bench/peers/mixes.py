@@ -25,8 +25,8 @@ MIXES = [
 class MixedRing(servers.Ring):
     """load_bin: has the ringctl that makes the load, which is the same for all programs that are compared."""
 
-    def __init__(self, programs: Path, folder: Path, load_bin: Path) -> None:
-        super().__init__(programs, folder, "mixed")
+    def __init__(self, programs: Path, folder: Path, load_bin: Path, name: str = "mixed", options: str = "") -> None:
+        super().__init__(programs, folder, name, options.split())
         self.load_bin = load_bin
 
 

@@ -35,7 +35,7 @@ PLAIN = SOURCE / "build/release/bin"
 KEYS = 100_000
 FILLED = "filled"
 BEFORE = "-before"  # ends the names of the servers and measures of --before
-OURS = ("ring", "ring1", "ring6", "closed", "mixed")
+OURS = ("ring", "ring1", "ring6", "closed", "mixed", "history")
 
 
 @dataclasses.dataclass
@@ -91,6 +91,8 @@ MEASURES = [
     Measure("incr1", "strict increments of one key, one client", "strict", strict.lone_client),
     Measure("incr16", "strict increments of one key, 16 clients", "strict", strict.contenders),
     *(Measure(name, title, "mixed", mixes.through_ringctl(options)) for name, title, options in mixes.MIXES),
+    Measure("history", "overwrites of 256 keys with --history 16", "history",
+            mixes.through_ringctl("--read-ratio 0 --keys 256")),
 ]
 
 
@@ -161,6 +163,7 @@ def our_makers(options, programs, folder):
             "relaxed": lambda: servers.Ring(programs, folder, "relaxed", ["--durability", "relaxed"]),
             "strict": lambda: servers.Ring(programs, folder, "strict", ["--strict", ""]),
             "closed": lambda: servers.ClosedRing(programs, folder),
+            "history": lambda: mixes.MixedRing(programs, folder, options.bin, "history", "--history 16"),
             "mixed": lambda: mixes.MixedRing(programs, folder, options.bin)}
 
 

@@ -147,7 +147,7 @@ void VersionHistoryTest::aDamagedEntryIsLeftOut()
     Kept kept({.versions = 4});
     for (const char* value : {"first", "second", "third"})
         kept.replace(value);
-    const SideEntry first = kept.store->sideScan(SideTable::History, {}, 1)->front();
+    const SideEntry first = kept.store->sideScan(SideTable::History, {}, 2)->back(); // after the index
     const auto lastByteOfValue = static_cast<quint64>(first.bytes.size() - 1);
     QVERIFY(kept.store->flipBit(SideTable::History, first.name, 8 * lastByteOfValue));
     QCOMPARE(kept.superseded(), QList<QByteArray>{"second"});
@@ -163,6 +163,8 @@ void VersionHistoryTest::oldVersionsAreRemoved()
     QCOMPARE(kept.superseded(), (QList<QByteArray>{"second", "first"}));
     kept.pass(std::chrono::hours(2));
     QCOMPARE(kept.superseded(), QList<QByteArray>{"second"});
+    kept.pass(std::chrono::hours(2));
+    QVERIFY(kept.store->sideScan(SideTable::History, {}, 1)->empty()); // not even the index
 }
 
 void VersionHistoryTest::withoutHistoryNothingIsKeptAndWhatWasKeptIsRemoved()

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Side tables have no checksums of their own, and a damaged vote must not count.
+// Side tables have no checksums of their own. These are for entries that must not count when damaged.
 #pragma once
 
 #include "nodecore/base/bytes.h"
@@ -7,7 +7,7 @@
 
 #include <algorithm>
 
-namespace ringmaster::strict {
+namespace ringmaster {
 
 inline QByteArray withChecksum(QByteArrayView name, ByteWriter& entry)
 {
@@ -25,4 +25,4 @@ inline ByteReader checkedReader(QByteArrayView name, QByteArrayView entry)
     return reader;
 }
 
-} // namespace ringmaster::strict
+} // namespace ringmaster
