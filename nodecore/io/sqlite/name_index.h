@@ -6,11 +6,10 @@
 #pragma once
 
 #include "nodecore/engine/version/checksum.h"
-#include "nodecore/io/sqlite/tables/change.h"
+#include "nodecore/io/sqlite/tables/name_tree.h"
 
 #include <algorithm>
 #include <array>
-#include <map>
 #include <memory>
 
 namespace ringmaster {
@@ -26,10 +25,7 @@ public:
             if (m_tags[i] == tag && m_first[i]->name() == name)
                 return m_first[i].get();
         }
-        if ((m_furtherTags & bitOf(tag)) == 0)
-            return nullptr;
-        const auto found = m_further->find(name);
-        return found == m_further->end() ? nullptr : found->second.get();
+        return (m_furtherTags & bitOf(tag)) == 0 ? nullptr : m_further->find(name);
     }
 
     // Returns the entry that probably has the name, without touching any entry; nullptr if there is no guess.
@@ -43,11 +39,7 @@ public:
     // none.
     const Entry* next(std::optional<QByteArrayView> after) const
     {
-        const Entry* least = nullptr;
-        if (m_further) {
-            const auto found = after ? m_further->upper_bound(*after) : m_further->begin();
-            least = found == m_further->end() ? nullptr : found->second.get();
-        }
+        const Entry* least = m_further ? m_further->next(after) : nullptr;
         for (size_t i = 0; i < m_count; ++i) {
             const QByteArrayView name = m_first[i]->name();
             if ((!after || ByBytes()(*after, name)) && (!least || ByBytes()(name, least->name())))
@@ -67,8 +59,7 @@ public:
         if (!m_further)
             m_further = std::make_unique<Tree>();
         m_furtherTags |= bitOf(tagOf(name));
-        // The hint is right for the records of an import or a transfer, which come in order.
-        return *m_further->emplace_hint(m_further->end(), name, std::move(entry))->second;
+        return m_further->add(std::move(entry));
     }
 
     // Destroys the entry.
@@ -81,15 +72,15 @@ public:
             m_first[i].swap(m_first[m_count]);
             return m_first[m_count].reset();
         }
-        m_further->erase(m_further->find(entry.name()));
-        if (m_further->empty()) {
+        m_further->take(entry.name());
+        if (m_further->isEmpty()) {
             m_further.reset();
             m_furtherTags = 0;
         }
     }
 
 private:
-    using Tree = std::map<QByteArrayView, std::unique_ptr<Entry>, ByBytes>;
+    using Tree = NameTree<Entry>;
     static quint8 tagOf(QByteArrayView name) { return static_cast<quint8>(checksumOf(name)); }
     static quint8 bitOf(quint8 tag) { return static_cast<quint8>(1U << tag % 8); }
 

@@ -52,7 +52,7 @@ Fold::Fold(FoldBuffer buffer, std::vector<SlotSummary>& slots, FileSize file)
     , m_slots(slots)
     , m_file(file)
     , m_bytesPerObject(file.databaseBytes / (objectsIn(slots) + 1))
-    , m_allChanges(m_buffer.changes)
+    , m_allChanges(m_buffer.changes())
     , m_allSideRecords(std::ssize(m_buffer.side))
     // Each byte is handled twice: it is written as a record, and deleted from the journal.
     , m_allRows(m_allChanges + usedBuckets(m_buffer) + static_cast<size_t>(2 * m_buffer.bytes / bytesPerRow))
@@ -68,7 +68,7 @@ void Fold::sortNextBucket()
     while (m_buffer.buckets[m_nextBucket].empty())
         ++m_nextBucket;
     std::vector<Change> changes = std::exchange(m_buffer.buckets[m_nextBucket], {});
-    m_buffer.changes -= changes.size();
+    m_buffer.objectChanges -= changes.size();
     const qint64 storedBytes = storedBytesOf(m_nextBucket);
     m_groups.push_back(m_nextBucket);
     for (const Change& change : changes) {
@@ -85,19 +85,15 @@ void Fold::sortNextBucket()
 
 void Fold::takeNextSideRecord()
 {
-    auto record = m_buffer.side.extract(m_buffer.side.begin());
-    --m_buffer.changes;
-    auto& [area, name] = record.key();
     // The size of a side table is unknown, but it is smaller than the file.
     m_sorted.push_back(
-        {{.area = area, .name = std::move(name), .next = std::move(record.mapped()), .delta = {}},
-         std::min(m_file.pageBytes, m_file.databaseBytes / m_allSideRecords)});
+        {m_buffer.side.takeFirst(), std::min(m_file.pageBytes, m_file.databaseBytes / m_allSideRecords)});
 }
 
 qsizetype Fold::bytesLeft() const
 {
     const auto count = static_cast<qsizetype>(m_allChanges);
-    const auto left = static_cast<qsizetype>(m_buffer.changes + m_sorted.size());
+    const auto left = static_cast<qsizetype>(m_buffer.changes() + m_sorted.size());
     return count > 0 ? m_buffer.bytes / count * left : 0;
 }
 
@@ -129,9 +125,9 @@ Result<void> Fold::putRecords(segments::Editor& editor, Step& step)
 {
     for (size_t& next = step.reached.record; step.hasRoom(); ++next) {
         if (next == m_sorted.size()) {
-            if (m_buffer.changes == 0)
+            if (m_buffer.changes() == 0)
                 break;
-            if (m_buffer.changes > m_buffer.side.size())
+            if (m_buffer.objectChanges > 0)
                 sortNextBucket();
             else
                 takeNextSideRecord();

@@ -5,8 +5,8 @@
 #include "nodecore/io/sqlite/tables/change.h"
 #include "nodecore/io/sqlite/tables/prefetch.h"
 #include "nodecore/io/sqlite/tables/slot_group.h"
+#include "nodecore/io/sqlite/upkeep/side_changes.h"
 
-#include <map>
 #include <vector>
 
 namespace ringmaster {
@@ -20,13 +20,13 @@ struct FoldBuffer {
     // The changes of neighbouring slots, oldest first, by area / slotsPerGroup. A fold sorts and frees one
     // bucket at a time, so that no commit waits while a whole journal is sorted.
     std::vector<std::vector<Change>> buckets = std::vector<std::vector<Change>>(slotCount / slotsPerGroup);
-    // The newest value of each record that is no object. No hash spreads these, so they are kept sorted.
-    std::map<std::pair<Area, QByteArray>, Value> side;
+    SideChanges side;
     std::vector<JournalRow> rows; // ascending
-    size_t changes = 0;           // in all buckets and in `side`
+    size_t objectChanges = 0;     // in all buckets
     qsizetype bytes = 0;          // of all rows
 
     bool isEmpty() const { return rows.empty(); }
+    size_t changes() const { return objectChanges + side.size(); }
     quint64 lastSeq() const { return rows.empty() ? 0 : rows.back().seq; }
 
     void addRow(quint64 seq, qsizetype size, bool isOnSheets = false)
@@ -48,17 +48,14 @@ struct FoldBuffer {
     // Adds a change of the row. isNew: the slots table does not include its delta yet.
     void addChange(Change change, bool isNew = true)
     {
-        if (!isSlot(change.area)) {
-            if (side.insert_or_assign({change.area, std::move(change.name)}, std::move(change.next)).second)
-                ++changes;
-            return;
-        }
+        if (!isSlot(change.area))
+            return side.add(std::move(change));
         if (!isNew)
             change.delta = {};
         std::vector<Change>& bucket = buckets[change.area / slotsPerGroup];
         bucket.reserve(64); // what a fold of small records mostly needs
         bucket.push_back(std::move(change));
-        ++changes;
+        ++objectChanges;
     }
 };
 
