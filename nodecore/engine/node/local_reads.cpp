@@ -44,6 +44,9 @@ std::vector<LocalValue> Node::getLocally(std::span<const Key> keys, const Reques
         const std::optional<SoleValue> sole = held ? soleValueIn(key, *held) : std::nullopt;
         if (!held || (!sole && !held->isEmpty()))
             break;
+        // Hiding a value takes the clocks of all replicas; showing it takes only one.
+        if (sole && sole->expiry && *sole->expiry <= impl.m_ports.clock.wallNow())
+            break;
         values.push_back({std::move(*held), sole ? sole->value : QByteArrayView()});
     }
     const MonoTime now = impl.m_ports.clock.now();

@@ -21,13 +21,13 @@ bool Replica::FreshWrites::replacesOwnCopy(Slot at, const Key& key, const QByteA
     if (m_replica.m_history != nullptr || encoded.size() > m_replica.m_maxSetBytes)
         return false;
     const std::optional<SoleValue> fresh = soleValueIn(key, encoded);
-    if (!fresh || fresh->knowsOtherActors || fresh->dot.actor == m_replica.m_actor)
+    if (!fresh || fresh->expiry || fresh->knowsOtherActors || fresh->dot.actor == m_replica.m_actor)
         return false;
     const Result<std::optional<QByteArray>> held = m_replica.m_store.latestObject(at, key);
     if (!held || !*held)
         return held.has_value();
     const std::optional<SoleValue> earlier = soleValueIn(key, **held);
-    if (!earlier || !supersedes(*fresh, *earlier))
+    if (!earlier || earlier->expiry || !supersedes(*fresh, *earlier))
         return false;
     m_bytes += earlier->value.size(); // reading it has taken time, too
     return true;

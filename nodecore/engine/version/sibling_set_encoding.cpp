@@ -366,9 +366,9 @@ std::optional<SoleValue> soleValueIn(const Key& key, QByteArrayView encoded)
         return std::nullopt;
     Body body(key, parts->body);
     body.take(last);
-    if (!body.isSound || !isMetadata(body.metadata) || isAboutExpiry(body.metadata))
+    if (!body.isSound || !isMetadata(body.metadata) || hasExpiredMark(body.metadata))
         return std::nullopt;
-    return SoleValue{last.dot, body.bytes, parts->entries > 1};
+    return SoleValue{last.dot, body.bytes, parts->entries > 1, expiryOf(last.written, body.metadata)};
 }
 
 std::vector<Dot> SiblingSet::dotsIn(QByteArrayView bytes, size_t most)

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Reads the usual sibling set straight from its bytes: one version, which is a value without a TTL.
+// Reads the usual sibling set straight from its bytes: one version, which is a value.
 #pragma once
 
 #include "nodecore/base/key.h"
@@ -13,6 +13,7 @@ struct SoleValue {
     Dot dot;
     QByteArrayView value; // points into the encoded set
     bool knowsOtherActors = false;
+    std::optional<WallTime> expiry; // see expiryOf()
 };
 
 // Verifies the bytes as SiblingSet::decode() does, and allocates nothing. Returns nothing for a set that is

@@ -279,7 +279,7 @@ private Q_SLOTS:
         BusyCluster cluster;
         QVERIFY(cluster.put(0, "plain", "v") && cluster.put(0, "two", "a") && cluster.put(0, "two", "b"));
         QVERIFY(cluster.put(0, "large", QByteArray(20'000, 'x')));
-        cluster.beginPut({.key = keyOf("ttl"), .content = "v", .context = {}, .options = {}, .ttl = 1h});
+        cluster.beginPut({.key = keyOf("ttl"), .content = "v", .context = {}, .options = {}, .ttl = 5ms});
         cluster.beginPut({keyOf("deleted"), std::nullopt, {}, {}});
         cluster.runFor(10ms);
         cluster.beginPut({keyOf("not durable"), "v", {}, {}});
@@ -293,6 +293,18 @@ private Q_SLOTS:
             QVERIFY(node.getLocally(asked, {.quorum = 1, .primaryQuorum = 2}).empty());
         }
         QCOMPARE(node.stats().gets, quint64{8});
+    }
+
+    void theShortWayShowsAValueUntilItsTtlIsOver()
+    {
+        BusyCluster cluster;
+        const std::vector asked{keyOf("ttl")};
+        cluster.beginPut({.key = asked[0], .content = "v", .context = {}, .options = {}, .ttl = 20ms});
+        cluster.runFor(19ms);
+        const std::vector<LocalValue> values = cluster.node(0).getLocally(asked, {.quorum = 1});
+        QVERIFY(values.size() == 1 && values[0].value == "v");
+        cluster.runFor(1ms);
+        QVERIFY(cluster.node(0).getLocally(asked, {.quorum = 1}).empty());
     }
 
     void aboveTheRateOnlyASampleIsTraced()

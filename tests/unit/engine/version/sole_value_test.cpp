@@ -21,7 +21,8 @@ private Q_SLOTS:
             const SiblingSet later = drawSet(random);
             const QByteArray bytes = later.encoded();
             const auto sole = soleValueIn(m_key, bytes);
-            QCOMPARE(sole.has_value(), later.siblingCount() == 1 && later.hasValue() && !later.hasExpiry());
+            QCOMPARE(sole.has_value(), later.siblingCount() == 1 && later.hasValue());
+            QVERIFY(!sole || sole->expiry == expiryOf(later.siblings()[0]));
             QVERIFY(!sole ||
                     (sole->value == later.siblings()[0].value && sole->dot == later.siblings()[0].dot));
             if (const auto old = soleValueIn(m_key, earlier.encoded());
