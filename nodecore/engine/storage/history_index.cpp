@@ -27,10 +27,9 @@ Result<HistoryIndex> HistoryIndex::of(Store& store, const Key& key)
     return index.readEntries(store).map([&index] { return std::move(index); });
 }
 
-bool HistoryIndex::isCurrent(Store& store, const SideEntry& entry)
+QByteArray HistoryIndex::nameFor(const SideEntry& entry)
 {
-    HistoryIndex index(entry.name);
-    return entry.name.size() == prefixBytes && index.decode(entry.bytes) && index.matches(store);
+    return entry.name.left(prefixBytes);
 }
 
 QByteArray HistoryIndex::nameOf(quint64 number) const
@@ -74,7 +73,7 @@ bool HistoryIndex::decode(QByteArrayView bytes)
     return from.finished();
 }
 
-// The write that follows needs both entries anyway: it removes the first, and adds the second.
+// A write to a full history needs both entries anyway: it removes the first, and adds the second.
 bool HistoryIndex::matches(Store& store) const
 {
     if (m_items.empty())
@@ -113,18 +112,28 @@ size_t HistoryIndex::countBeyond(const HistoryLimits& limits) const
     return beyond;
 }
 
-void HistoryIndex::append(WriteBatch& batch, std::vector<QByteArray> entries, const HistoryLimits& limits)
+Result<void> HistoryIndex::append(Store& store, WriteBatch& batch, std::vector<QByteArray> entries,
+                                  const HistoryLimits& limits) &&
 {
     const size_t held = m_items.size();
     for (const QByteArray& entry : entries)
         m_items.push_back({nextNumber(), static_cast<quint64>(entry.size())});
     const size_t beyond = countBeyond(limits);
+    // The store would refuse the whole batch for an entry that it cannot read. of() has read the first.
+    for (size_t i = 1; i < std::min(beyond, held); ++i) {
+        if (const auto entry = store.side(SideTable::History, nameOf(m_items[i].number)); !entry)
+            return tl::make_unexpected(entry.error());
+    }
     for (size_t i = 0; i < std::min(beyond, held); ++i)
         batch.remove(SideTable::History, nameOf(m_items[i].number));
     for (size_t i = std::max(beyond, held); i < m_items.size(); ++i)
         batch.put(SideTable::History, nameOf(m_items[i].number), std::move(entries[i - held]));
     m_items.erase(m_items.begin(), m_items.begin() + static_cast<ptrdiff_t>(beyond));
-    batch.put(SideTable::History, m_prefix, encoded());
+    if (m_items.empty())
+        batch.remove(SideTable::History, m_prefix);
+    else
+        batch.put(SideTable::History, m_prefix, encoded());
+    return {};
 }
 
 } // namespace ringmaster

@@ -2,10 +2,9 @@
 // Which entries a key has in SideTable::History, and how large they are. With it, a write keeps a version and
 // removes the oldest without reading the others.
 //
-// The index is stored under the prefix of the entries' names. It is only a cache: release 1a3720ab and the
-// removal of old versions change the entries without it. Both add at the end and remove from the beginning,
-// so an index holds as long as its first entry exists and none follows its last. Otherwise the entries are
-// read. An index that lists a lost entry only keeps one version too few for a while.
+// The index is stored under the prefix of the entries' names. It is only a cache, because release 1a3720ab
+// changes the entries without it. That adds at the end and removes from the beginning, so an index holds as
+// long as its first entry exists and none follows its last. Otherwise the entries are read.
 #pragma once
 
 #include "nodecore/engine/storage/store.h"
@@ -17,13 +16,15 @@ struct HistoryLimits;
 class HistoryIndex {
 public:
     [[nodiscard]] static Result<HistoryIndex> of(Store& store, const Key& key);
-    // True if this entry of the table is an index that still holds.
-    static bool isCurrent(Store& store, const SideEntry& entry);
+    // The name of the index that lists this entry of the table; for an index, its own.
+    static QByteArray nameFor(const SideEntry& entry);
 
     // Of the key's entries, oldest first.
     std::vector<QByteArray> names() const;
     // Adds to the batch these entries, the removal of the oldest ones beyond the limits, and the new index.
-    void append(WriteBatch& batch, std::vector<QByteArray> entries, const HistoryLimits& limits);
+    // After an error the batch is unchanged.
+    [[nodiscard]] Result<void> append(Store& store, WriteBatch& batch, std::vector<QByteArray> entries,
+                                      const HistoryLimits& limits) &&;
 
 private:
     struct Item {

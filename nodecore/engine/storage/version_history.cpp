@@ -5,6 +5,7 @@
 #include "nodecore/engine/storage/history_index.h"
 
 #include <algorithm>
+#include <set>
 
 namespace ringmaster {
 
@@ -86,8 +87,7 @@ qsizetype VersionHistory::keep(WriteBatch& batch, const Key& key, const std::vec
     std::vector<QByteArray> entries;
     for (const Sibling& version : superseded)
         added += entries.emplace_back(encoded({version, m_clock.wallNow()})).size();
-    index->append(batch, std::move(entries), m_limits);
-    return added;
+    return std::move(*index).append(m_store, batch, std::move(entries), m_limits) ? added : 0;
 }
 
 Result<std::vector<PastVersion>> VersionHistory::of(const Key& key) const
@@ -122,16 +122,19 @@ void VersionHistory::removeSome(QByteArray after)
     const auto page = m_store.sidePage(SideTable::History, after, entriesAStep);
     const WallTime now = m_clock.wallNow();
     const auto oldest = now.msSinceEpoch - m_limits.age / std::chrono::milliseconds(1);
-    WriteBatch batch;
+    std::set<QByteArray> names;
     if (page) {
         for (const SideEntry& entry : page->entries) {
             const std::optional<PastVersion> past = decoded(entry.bytes);
-            const bool isKept = isOn() && (past ? past->superseded.msSinceEpoch >= oldest
-                                                : HistoryIndex::isCurrent(m_store, entry));
-            if (!isKept)
-                batch.remove(SideTable::History, entry.name);
+            const QByteArray index = HistoryIndex::nameFor(entry);
+            if (isOn() && (past ? past->superseded.msSinceEpoch >= oldest : entry.name == index))
+                continue;
+            names.insert({entry.name, index});
         }
     }
+    WriteBatch batch;
+    for (const QByteArray& name : names)
+        batch.remove(SideTable::History, name);
     if (!batch.side.empty())
         m_store.write(std::move(batch), [](const Result<void>&) {}); // refused: the next pass removes them
     const bool isLast = !page || !page->next;

@@ -19,7 +19,14 @@ struct CountingStore : ForwardingStore {
         ++scans;
         return under().sideScan(table, after, max);
     }
+    Result<std::optional<QByteArray>> side(SideTable table, const QByteArray& name) override
+    {
+        if (name == unreadable)
+            return failure(ErrorCode::Damaged, QStringLiteral("unreadable"));
+        return under().side(table, name);
+    }
     int scans = 0;
+    QByteArray unreadable;
 };
 
 // Keeps three entries of one key. Each is a letter.
@@ -30,7 +37,9 @@ struct Table {
     {
         for (const char letter : letters) {
             WriteBatch batch;
-            HistoryIndex::of(store, key)->append(batch, {QByteArray(1, letter)}, {.versions = 3});
+            QVERIFY(HistoryIndex::of(store, key)
+                        .value()
+                        .append(store, batch, {QByteArray(1, letter)}, {.versions = 3}));
             if (index == Index::LeftAlone)
                 batch.side.pop_back();
             store.write(std::move(batch), [](const Result<void>&) {});
@@ -42,6 +51,11 @@ struct Table {
         for (const QByteArray& name : HistoryIndex::of(store, key)->names())
             letters += store.side(SideTable::History, name)->value_or("?");
         return letters;
+    }
+    bool usesIndex()
+    {
+        const int scans = store.scans;
+        return HistoryIndex::of(store, key) && store.scans == scans;
     }
     std::vector<SideEntry> all() { return *memory.sideScan(SideTable::History, {}, 100); }
 
@@ -73,13 +87,24 @@ private Q_SLOTS:
                 table.append(ours);
                 table.append(theirs, Table::Index::LeftAlone);
                 QCOMPARE(table.listed(), QByteArray(ours + theirs).right(3));
-                QVERIFY(!HistoryIndex::isCurrent(table.store, table.all().front()));
+                QVERIFY(!table.usesIndex());
                 table.append("yz");
                 QCOMPARE(table.listed(), theirs.right(1) + "yz");
-                QVERIFY(HistoryIndex::isCurrent(table.store, table.all().front()));
+                QVERIFY(table.usesIndex());
                 QCOMPARE(table.all().size(), size_t{4});
             }
         }
+    }
+
+    void anUnreadableEntryStaysOutOfTheBatch()
+    {
+        Table table;
+        table.append("abc");
+        table.store.unreadable = table.all()[2].name;
+        WriteBatch batch;
+        HistoryIndex index = *HistoryIndex::of(table.store, table.key);
+        QVERIFY(!std::move(index).append(table.store, batch, {"d", "e"}, {.versions = 3}));
+        QVERIFY(batch.side.empty());
     }
 
     void aDamagedIndexIsNotUsed()
@@ -89,7 +114,7 @@ private Q_SLOTS:
         const SideEntry index = table.all().front();
         for (quint64 bit = 0; std::cmp_less(bit, 8 * index.bytes.size()); ++bit) {
             QVERIFY(table.memory.flipBit(SideTable::History, index.name, bit));
-            QVERIFY(!HistoryIndex::isCurrent(table.store, table.all().front()));
+            QVERIFY(!table.usesIndex());
             QCOMPARE(table.listed(), "bcd");
             QVERIFY(table.memory.flipBit(SideTable::History, index.name, bit));
         }
