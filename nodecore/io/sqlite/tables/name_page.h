@@ -64,7 +64,9 @@ public:
 
     std::unique_ptr<Entry> take(QByteArrayView name)
     {
-        const auto item = itemAt(placeOf(name).index);
+        const Place place = placeOf(name);
+        Q_ASSERT(place.isEqual);
+        const auto item = itemAt(place.index);
         std::unique_ptr<Entry> entry = std::move(item->entry);
         m_items.erase(item);
         return entry;

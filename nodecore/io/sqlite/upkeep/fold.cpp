@@ -55,7 +55,8 @@ Fold::Fold(FoldBuffer buffer, std::vector<SlotSummary>& slots, FileSize file)
     , m_allChanges(m_buffer.changes())
     , m_allSideRecords(std::ssize(m_buffer.side))
     // Each byte is handled twice: it is written as a record, and deleted from the journal.
-    , m_allRows(m_allChanges + usedBuckets(m_buffer) + static_cast<size_t>(2 * m_buffer.bytes / bytesPerRow))
+    , m_allRows(1 + m_allChanges + usedBuckets(m_buffer) +
+                static_cast<size_t>(2 * m_buffer.bytes / bytesPerRow))
 {}
 
 qint64 Fold::storedBytesOf(size_t bucket) const

@@ -138,6 +138,14 @@ private Q_SLOTS:
         QCOMPARE(fold.step(**editor, pool, {.rows = 512, .logBytes = 4 * 4096})->rows, size_t(rows));
     }
 
+    void aFoldWithoutChangesIsPacedToo()
+    {
+        FoldBuffer buffer;
+        buffer.addRow(1, 100);
+        std::vector<SlotSummary> slotSums(slotCount);
+        QVERIFY(Fold(std::move(buffer), slotSums, {}).rowsFor(100) > 0);
+    }
+
     void deletingSmallJournalRowsCountsForTheLog()
     {
         const QTemporaryDir folder;
