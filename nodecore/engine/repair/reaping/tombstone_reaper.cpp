@@ -64,8 +64,10 @@ bool TombstoneReaper::scanStep()
         if (recordsLeft <= 0 || bytesLeft <= 0)
             return true;
         const Result<ObjectPage> page = store.scan(m_next, slot, recordsLeft, bytesLeft);
-        if (!page)
-            return false; // retry an unreadable slot next time
+        if (!page) { // the next pass tries this slot again
+            --recordsLeft;
+            continue;
+        }
         for (const ObjectRecord& record : page->records) {
             watchIfTombstone(record);
             --recordsLeft;

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/engine/ring/partitioner.h"
+#include "nodecore/engine/storage/forwarding_store.h"
 #include "tests/support/virtual_cluster.h"
 
 #include <QtTest>
@@ -44,6 +45,17 @@ QByteArray keyLedByAnother(VirtualCluster& cluster, NodeId than)
     }
 }
 
+struct StoreWithLostSlots final : ForwardingStore {
+    using ForwardingStore::ForwardingStore;
+    Result<ObjectPage> scan(const ObjectCursor& from, Slot last, int maxRecords, qsizetype maxBytes) override
+    {
+        if (from.slot < firstReadable)
+            return failure(ErrorCode::Damaged, QStringLiteral("a damaged block"));
+        return ForwardingStore::scan(from, last, maxRecords, maxBytes);
+    }
+    Slot firstReadable;
+};
+
 } // namespace
 
 class TombstoneReaperTest : public QObject {
@@ -51,6 +63,7 @@ class TombstoneReaperTest : public QObject {
 private Q_SLOTS:
     void removesTombstoneHeldByAllMembers();
     void keepsValues();
+    void passesOverUnreadableSlots();
     void waitsForUnreachableMember();
     void waitsForUndeliveredHint();
     void worksWithFullDisks();
@@ -89,6 +102,28 @@ void TombstoneReaperTest::keepsValues()
     QVERIFY(writeAndDelete(cluster, 1, "gone"));
     QVERIFY(cluster.runUntil([&] { return objectsEverywhere(cluster) == 3; }, 60s));
     QCOMPARE(valuesOf(cluster.get(2, "value")->siblings), QByteArrayList{"v"});
+}
+
+void TombstoneReaperTest::passesOverUnreadableSlots()
+{
+    std::array<std::optional<StoreWithLostSlots>, 3> stores;
+    VirtualCluster cluster(reapingCluster(3));
+    cluster.setStoreLayer(
+        {[&stores](int i, Store& disk) -> Store& { return stores[size_t(i)].emplace(disk); }, [](int) {}});
+    QVERIFY(cluster.startAll());
+    constexpr Slot half{slotCount / 2};
+    for (auto& store : stores)
+        store->firstReadable = half;
+    quint64 unreadable = 0;
+    for (int k = 0; k < 30; ++k) {
+        QVERIFY(writeAndDelete(cluster, 0, QByteArray::number(k)));
+        unreadable += slotOf(Partitioner::Md5, keyOf(QByteArray::number(k))) < half ? 3 : 0;
+    }
+    cluster.runFor(60s);
+    QCOMPARE(objectsEverywhere(cluster), unreadable);
+    for (auto& store : stores)
+        store->firstReadable = {};
+    QVERIFY(cluster.runUntil([&] { return objectsEverywhere(cluster) == 0; }, 60s));
 }
 
 void TombstoneReaperTest::waitsForUnreachableMember()
