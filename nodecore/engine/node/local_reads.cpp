@@ -32,8 +32,7 @@ std::vector<LocalValue> Node::getLocally(std::span<const Key> keys, const Reques
     std::vector<LocalValue> values;
     values.reserve(keys.size());
     for (const auto& [slot, name] : objects) {
-        if (isReservedKey(name) || !impl.isOrdinary(name) || !ring().isPrimary(id(), slot) ||
-            !(reachesAll || std::ranges::all_of(ring().preferenceList(slot), isReachable)))
+        if (isReservedKey(name) || !impl.isOrdinary(name) || !ring().isPrimary(id(), slot))
             break;
         const Key& key = keys[values.size()];
         std::optional<QByteArray> held = impl.m_replica.unverifiedCopy(slot, key);
@@ -43,6 +42,9 @@ std::vector<LocalValue> Node::getLocally(std::span<const Key> keys, const Reques
         }
         const std::optional<SoleValue> sole = held ? soleValueIn(key, *held) : std::nullopt;
         if (!held || (!sole && !held->isEmpty()))
+            break;
+        // While a primary is away, any other node may have the only value.
+        if (!sole && !reachesAll && !std::ranges::all_of(ring().preferenceList(slot), isReachable))
             break;
         // Hiding a value takes the clocks of all replicas; showing it takes only one.
         if (sole && sole->expiry && *sole->expiry <= impl.m_ports.clock.wallNow())

@@ -59,6 +59,7 @@ void Coordinator::readBeforeOverwrite(PutRequest request, OperationTime time, Pu
                                 .primaryQuorum = quorum,
                                 .sloppy = request.options.sloppy,
                                 .timeout = (time.deadline - m_ports.clock.now()) / 2},
+                    .trace = isUntraced(request.trace) ? request.trace : TraceId(), // lets it join a batch
                     .asksAll = true};
     const auto held = std::make_shared<LargeRequests::Permit>(std::move(permit));
     get(std::move(read), [request = std::move(request), done = std::move(done), held,

@@ -13,6 +13,19 @@ PutResponse takeResponse(Replica::Minted& minted, QuorumReport report)
     return response;
 }
 
+void keepOwnHint(const OperationPorts& ports, NodeId primary, const PutRequest& request,
+                 const QByteArray& set)
+{
+    const NodeId self = ports.peers.self();
+    if (ports.peers.rings().isOutside(self))
+        return; // nobody accepts hints from a node that has left the ring
+    ports.hints.keep(primary, ports.replica.slot(request.key), request.key, set, {self, request.trace.value},
+                     [ports, trace = request.trace, self, primary](const Result<void>& kept) {
+                         if (kept)
+                             ports.note(trace, {TraceEvent::HintKept, self, false, primary});
+                     });
+}
+
 WriteOperation::WriteOperation(wire::RequestId id, const OperationPorts& ports, PutRequest request,
                                OperationTime time, PutCallback done)
     : m_id(id)
@@ -71,11 +84,17 @@ void WriteOperation::resume(const Progress& progress)
 {
     m_ringDigest = progress.ringDigest;
     m_replicas.assign(progress.peers.begin(), progress.peers.end());
+    m_replicas.insert(m_replicas.end(), progress.away.begin(), progress.away.end());
     m_replicas.push_back(m_ports.peers.self());
     m_n = static_cast<int>(m_replicas.size());
     m_minted = progress.minted;
     for (const NodeId node : m_replicas)
         m_tally.addCandidate(node, ReplicaRole::Primary);
+    for (const NodeId node : progress.away) {
+        m_tally.markMissing(node, MissingReason::Unreachable);
+        if (!progress.areHintsKept)
+            assignFallback(node);
+    }
     m_tally.markAsked(m_ports.peers.self());
     for (const NodeId node : progress.asked)
         m_tally.markAsked(node);
@@ -205,22 +224,10 @@ void WriteOperation::sendToReplicas()
     }
 }
 
-// A hint that cannot be stored fails no request: anti-entropy brings the write to the replica later.
 void WriteOperation::keepOwnHints()
 {
-    const Slot slot = m_ports.replica.slot(m_request.key);
-    const NodeId self = m_ports.peers.self();
-    if (m_ports.peers.rings().isOutside(self))
-        m_ownHints.clear(); // nobody accepts hints from a node that has left the ring
-    for (const NodeId primary : m_ownHints) {
-        m_ports.hints.keep(
-            primary, slot, m_request.key, m_minted->encoded, {self, m_request.trace.value},
-            [ports = m_ports, trace = m_request.trace, self, primary](const Result<void>& kept) {
-                if (kept)
-                    ports.note(trace, {TraceEvent::HintKept, self, false, primary});
-            });
-    }
-    m_ownHints.clear();
+    for (const NodeId primary : std::exchange(m_ownHints, {}))
+        keepOwnHint(m_ports, primary, m_request, m_minted->encoded);
 }
 
 bool WriteOperation::replied(NodeId from, const wire::WriteReply& reply)

@@ -22,6 +22,11 @@ namespace ringmaster {
 // Returns the answer to a write that has met its quorum. Takes the set out of `minted`.
 PutResponse takeResponse(Replica::Minted& minted, QuorumReport report);
 
+// Keeps the minted set on this node for a primary that misses the write. A hint that cannot be stored fails
+// no request: anti-entropy brings the write to the replica later.
+void keepOwnHint(const OperationPorts& ports, NodeId primary, const PutRequest& request,
+                 const QByteArray& set);
+
 class WriteOperation {
 public:
     WriteOperation(wire::RequestId id, const OperationPorts& ports, PutRequest request, OperationTime time,
@@ -34,7 +39,9 @@ public:
     // How far a write has come that began without fallbacks, on this node as a primary of a stable ring.
     struct Progress {
         quint64 ringDigest = 0;
-        std::span<const NodeId> peers; // the other primaries
+        std::span<const NodeId> peers; // the other primaries that were reachable
+        std::span<const NodeId> away;  // those that were not
+        bool areHintsKept = false;     // for them
         std::optional<Replica::Minted> minted;
         std::span<const NodeId> asked;
         std::vector<QuorumReport::Answer> answers; // including this node's

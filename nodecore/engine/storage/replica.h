@@ -157,10 +157,10 @@ public:
         QByteArray bytes;
         SiblingSet set;
     };
-    // Returns what readWithHints() would, also decoded. Returns nothing in any special case: an error, a
-    // hint, a TTL, the old format.
+    // Returns what readWithHints() would, also decoded. Returns nothing instead of an error, and may do so
+    // for the old format.
     std::optional<DecodedSet> usualCopy(const Key& key);
-    // The bytes from which usualCopy() starts, which the caller must verify; empty if the key is proven
+    // The same for a key without hints, as bytes which the caller must verify; empty if the key is proven
     // absent.
     std::optional<QByteArray> unverifiedCopy(Slot at, const Key& key);
     // mayLack: returns true if this node, as a replica of the slot, may lack writes that it has acknowledged,

@@ -69,7 +69,7 @@ Result<QByteArray> Replica::readWithHints(const Key& key)
 
 std::optional<QByteArray> Replica::unverifiedCopy(Slot at, const Key& key)
 {
-    if (m_heldBack.contains(key) || !m_hints.isEmpty())
+    if (m_heldBack.contains(key) || m_hints.holds(key))
         return std::nullopt;
     Result<std::optional<QByteArray>> held = m_store.durableObject(at, key);
     if (!held || (*held ? !SiblingSet::hasChecksums(**held) : whyAbsenceIsUnproven(at).has_value()))
@@ -81,12 +81,16 @@ std::optional<Replica::DecodedSet> Replica::usualCopy(const Key& key)
 {
     const Slot at = slot(key);
     std::optional<QByteArray> held = unverifiedCopy(at, key);
+    if (!held && m_hints.holds(key)) {
+        if (Result<QByteArray> merged = readWithHints(key))
+            held = std::move(*merged);
+    }
     if (!held)
         return std::nullopt;
     if (held->isEmpty())
         return DecodedSet();
     Result<SiblingSet> set = SiblingSet::decode(key, *held);
-    if (!set || set->hasExpiry() || (!set->hasValue() && whyAbsenceIsUnproven(at)))
+    if (!set || (!set->hasValue() && whyAbsenceIsUnproven(at)))
         return std::nullopt;
     return DecodedSet{std::move(*held), std::move(*set)};
 }

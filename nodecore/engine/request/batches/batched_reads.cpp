@@ -15,12 +15,19 @@ constexpr Duration pauseAfterSilence = std::chrono::seconds(5);
 // holds up the clients loses its turn meanwhile.
 constexpr Duration turnOfPeer = std::chrono::milliseconds(20);
 
+// Returns false if that hides a value, which takes the clocks of all replicas.
+bool showNow(SiblingSet& set, const Clock& clock)
+{
+    if (set.hasExpiry())
+        set.hideExpired(clock.wallNow());
+    return !set.hidesValue();
+}
+
 } // namespace
 
 bool BatchedReads::tryBegin(GetRequest& request, OperationTime time, GetCallback& done)
 {
-    return !request.asksAll && time.deadline - time.began >= 4 * m_hedgeDelay &&
-           join(request, time, done, Purpose::Read);
+    return time.deadline - time.began >= 4 * m_hedgeDelay && join(request, time, done, Purpose::Read);
 }
 
 bool BatchedReads::tryCompareAll(const Key& key, GetCallback& done)
@@ -37,10 +44,15 @@ bool BatchedReads::join(GetRequest& request, OperationTime time, GetCallback& do
         return false;
     const std::optional<UsualCase> usual =
         usualCaseOf(m_ports.node, request.key, request.options, &Replication::readQuorum);
-    if (!usual)
+    if (!usual || (request.asksAll && !usual->hearsEveryone()))
         return false;
     std::optional<Replica::DecodedSet> own = m_ports.node.replica.usualCopy(request.key);
-    if (!own)
+    if (!own || !showNow(own->set, m_ports.node.clock))
+        return false;
+    if (purpose == Purpose::Compare && (own->set.hasExpiry() || m_ports.node.hints.holds(request.key)))
+        return false; // a comparison is of the copies as they are stored
+    // While a primary is away, any other node may have the only value.
+    if (!usual->route.away.empty() && !own->set.hasValue() && !usual->hearsEveryone())
         return false;
     GetResponse response{std::move(own->set), reportOfOwnAnswer(*usual, m_ports.node.peers.self(),
                                                                 time.since(m_ports.node.clock))};
@@ -133,7 +145,8 @@ void BatchedReads::handle(NodeId from, const wire::ReadBatchReply& reply)
     if (waiting.answered.size() < waiting.peersNeeded)
         return;
     for (Batch batch = take(reply.to.id); Read & read : batch.reads) {
-        if (std::ssize(read.response.quorum.answered) > batch.peersNeeded)
+        if (std::ssize(read.response.quorum.answered) > batch.peersNeeded &&
+            showNow(read.response.siblings, m_ports.node.clock))
             read.done(std::move(read.response));
         else
             beginAnew(read, batch.purpose);

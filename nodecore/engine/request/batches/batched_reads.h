@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Reads in the usual case, of a key whose own copy is sound and has no TTL.
+// Reads in the usual case, of a key whose own copy is sound and has no expired value.
 //
 // With R=1 the own copy is the answer. Otherwise the reads of one turn share a message with the digests of
 // the own copies, and R - 1 peers say which of them they hold too. The other primaries are asked if a peer is

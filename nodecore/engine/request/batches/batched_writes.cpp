@@ -15,7 +15,7 @@ std::optional<BatchedWrites::Ticket> BatchedWrites::tryBegin(PutRequest& request
         return std::nullopt;
     std::optional<UsualCase> usual =
         usualCaseOf(m_ports.node, request.key, request.options, &Replication::writeQuorum);
-    if (!usual || usual->needed < 2)
+    if (!usual || usual->needed < 2 || usual->hasFallbacks)
         return std::nullopt;
     m_mintingDeadline.watch(time.deadline);
     return m_minting.insert(
@@ -55,6 +55,9 @@ void BatchedWrites::minted(Ticket ticket, Result<Replica::Minted> minted)
     const MonoTime now = m_ports.node.clock.now();
     write.minted = std::move(*minted);
     write.report = reportOfOwnAnswer(write.usual, m_ports.node.peers.self(), now - write.time.began);
+    // A key must not wait on two routes, or its writes could overtake each other.
+    if (!m_unsent.empty() && m_unsent.back().route().away != write.usual.route.away)
+        flush();
     if (m_unsent.empty())
         m_ports.timers.startAt(now, [this] { flush(); });
     const auto open = std::ranges::find(m_unsent, write.usual.route, &Batch::route);
@@ -94,6 +97,18 @@ void BatchedWrites::send(Batch unsent)
         batch.asked.append(peer);
     }
     batch.timer = m_ports.timers.startAt(firstDeadline, [this, id] { handOver(id); });
+    keepHints(batch);
+}
+
+void BatchedWrites::keepHints(Batch& batch) const
+{
+    batch.areHintsKept = true;
+    for (const NodeId primary : batch.route().away) {
+        for (const Write& write : batch.writes) {
+            if (write.request.options.sloppy)
+                keepOwnHint(m_ports.node, primary, write.request, write.minted->encoded);
+        }
+    }
 }
 
 void BatchedWrites::handle(NodeId from, const wire::WriteBatchReply& reply)
@@ -161,6 +176,8 @@ void BatchedWrites::handOver(Write& write, const Batch& batch)
 {
     WriteOperation::Progress progress{.ringDigest = write.usual.route.ringDigest,
                                       .peers = write.usual.route.peers,
+                                      .away = write.usual.route.away,
+                                      .areHintsKept = batch.areHintsKept,
                                       .minted = std::exchange(write.minted, std::nullopt),
                                       .asked = batch.asked,
                                       .answers = std::move(write.report.answered)};

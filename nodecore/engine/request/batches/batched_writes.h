@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Writes of values in the usual case, with W of 2 or more. The writes that one commit makes durable here
-// share a message to each peer, a reply and a deadline.
+// Writes of values in the usual case, with W of 2 or more and without fallbacks. The writes that one commit
+// makes durable here share a message to each peer, a reply and a deadline. This node keeps the hints for
+// primaries that were away when a write began.
 //
 // This class handles no failure. After a refusal, a lost link, a change of the ring or at a deadline, each
 // write is handed over to a WriteOperation, in the state which that operation would have reached by itself.
@@ -68,6 +69,7 @@ private:
         quint64 subject = 0;
         MonoTime lastDeadline;
         TimerId timer;
+        bool areHintsKept = false; // for route().away
 
         const BatchRoute& route() const { return writes.front().usual.route; }
         bool isHandedOver() const { return !writes.front().operation.isNone(); }
@@ -76,6 +78,7 @@ private:
     void expireMinting();
     void handOverMinting(Ticket ticket);
     void send(Batch unsent);
+    void keepHints(Batch& batch) const;
     void acknowledge(Batch& batch, NodeId from);
     void handOver(Write& write, const Batch& batch);
     void handOver(wire::RequestId id);

@@ -15,20 +15,26 @@ std::optional<UsualCase> usualCaseOf(const OperationPorts& ports, const Key& key
         return std::nullopt;
     const NodeId self = ports.peers.self();
     const std::vector<NodeId>& primaries = rings.current().preferenceList(ports.replica.slot(key));
-    UsualCase usual{{rings.digest(), {}}, answersNeeded(rings, options, byDefault).most()};
+    UsualCase usual{{rings.digest()}, answersNeeded(rings, options, byDefault).most()};
     for (const NodeId node : primaries) {
         if (node == self)
             continue;
-        if (!ports.peers.isReachable(node) ||
-            (usual.needed > 1 &&
-             (ports.transport.termsWith(node).capabilities & ProtocolOffer::understandsBatches) == 0))
+        if (!ports.peers.isReachable(node))
+            usual.route.away.push_back(node);
+        else if (usual.needed == 1 ||
+                 (ports.transport.termsWith(node).capabilities & ProtocolOffer::understandsBatches) != 0)
+            usual.route.peers.append(node);
+        else
             return std::nullopt;
-        usual.route.peers.append(node);
     }
     const bool isPrimary = usual.route.n() == std::ssize(primaries);
-    if (!isPrimary || usual.needed > usual.route.n() || options.primaryQuorum.value_or(0) > usual.needed)
+    if (!isPrimary || usual.needed > usual.route.reachable() ||
+        options.primaryQuorum.value_or(0) > usual.needed)
         return std::nullopt;
     std::sort(usual.route.peers.begin(), usual.route.peers.end());
+    std::sort(usual.route.away.begin(), usual.route.away.end());
+    usual.hasFallbacks =
+        !usual.route.away.empty() && options.sloppy && rings.current().nodes().size() > primaries.size();
     return usual;
 }
 
@@ -40,6 +46,8 @@ QuorumReport reportOfOwnAnswer(const UsualCase& usual, NodeId self, Duration aft
     report.coordinator = self;
     report.answered.reserve(static_cast<size_t>(usual.needed));
     report.answered.push_back({self, ReplicaRole::Primary, after});
+    for (const NodeId node : usual.route.away)
+        report.missing.push_back({node, ReplicaRole::Primary, MissingReason::Unreachable, {}});
     return report;
 }
 

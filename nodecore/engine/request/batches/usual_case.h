@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The usual case of a request: the ring is not changing, this node is a primary of the key, and the other
-// primaries are reachable and understand batches. Only such requests go in batches.
+// The usual case of a request: the ring is not changing, this node is a primary of the key, and the reachable
+// primaries make a quorum and understand batches. Only such requests go in batches.
 #pragma once
 
 #include "nodecore/base/env/timers.h"
@@ -13,15 +13,21 @@ namespace ringmaster {
 // Requests with equal routes share their messages.
 struct BatchRoute {
     quint64 ringDigest = 0;
-    QVarLengthArray<NodeId, 4> peers; // the other primaries, ascending
+    QVarLengthArray<NodeId, 4> peers = {}; // the other reachable primaries, ascending
+    std::vector<NodeId> away = {};         // the unreachable ones, ascending
 
-    int n() const { return static_cast<int>(peers.size()) + 1; }
+    int reachable() const { return static_cast<int>(peers.size()) + 1; }
+    int n() const { return reachable() + static_cast<int>(away.size()); }
     friend bool operator==(const BatchRoute&, const BatchRoute&) = default;
 };
 
 struct UsualCase {
     BatchRoute route;
-    int needed = 0; // R or W; at most route.n()
+    int needed = 0;            // R or W; at most route.reachable()
+    bool hasFallbacks = false; // other nodes may stand in for route.away
+
+    // True if nobody is left to ask once the quorum has answered.
+    bool hearsEveryone() const { return needed == route.reachable() && !hasFallbacks; }
 };
 
 // All must outlive their user.

@@ -16,17 +16,18 @@ QByteArray nameOf(int number)
     return "k" + QByteArray::number(number);
 }
 
-VirtualClusterConfig withoutTraces()
+VirtualClusterConfig withoutTraces(int nodes)
 {
     VirtualClusterConfig config;
+    config.nodes = nodes;
     config.node.tracesPerSecond = 0;
     return config;
 }
 
 class BusyCluster : public VirtualCluster {
 public:
-    BusyCluster()
-        : VirtualCluster(withoutTraces())
+    explicit BusyCluster(int nodes = 3)
+        : VirtualCluster(withoutTraces(nodes))
     {
         QVERIFY(startAll());
         runFor(3s);
@@ -45,6 +46,14 @@ public:
     {
         for (int i = 0; i < keys; ++i)
             beginPut({keyOf(nameOf(i)), nameOf(i), {}, options});
+    }
+    NodeId takeDown(int i)
+    {
+        const NodeId id = node(i).id();
+        crash(i);
+        runFor(1s);
+        m_seen.clear();
+        return id;
     }
     qsizetype acknowledged() const
     {
@@ -94,9 +103,7 @@ private Q_SLOTS:
 
     void aPlainWriteIsCoordinatedInTheZoneThatTookIt()
     {
-        VirtualClusterConfig config = withoutTraces();
-        config.nodes = 6;
-        VirtualCluster cluster(config);
+        VirtualCluster cluster(withoutTraces(6));
         for (int i = 0; i < 6; ++i)
             cluster.configOf(i).zone = QString::number(i % 3);
         QVERIFY(cluster.startAll());
@@ -144,6 +151,114 @@ private Q_SLOTS:
         QCOMPARE(cluster.acknowledged(), keys);
         QCOMPARE(cluster.hints(), keys);
         QCOMPARE(cluster.sent<wire::WriteRequest>(), 0);
+    }
+
+    void batchesGoOnWhileAPrimaryIsDown()
+    {
+        BusyCluster cluster;
+        const std::vector<QuorumReport::Missing> missing{
+            {cluster.takeDown(2), ReplicaRole::Primary, MissingReason::Unreachable, {}}};
+        cluster.beginPuts();
+        cluster.beginPut({keyOf("no hint"), "v", {}, {.sloppy = false}});
+        cluster.runFor(10ms);
+        QCOMPARE(cluster.acknowledged(), keys + 1);
+        QCOMPARE(cluster.hints(), keys);
+        QCOMPARE(cluster.sent<wire::WriteBatchRequest>(), 1);
+        const GetResponse read = cluster.get(0, "k1").value();
+        QCOMPARE(valuesOf(read.siblings), QByteArrayList{"k1"});
+        for (const QuorumReport& report : {read.quorum, cluster.written.front()->quorum})
+            QVERIFY(report.n == 3 && report.answered.size() == 2 && report.missing == missing);
+        QVERIFY(cluster.get(0, "absent").value().siblings.isEmpty());
+        cluster.beginPut(
+            {.key = keyOf("k1"), .content = "new", .context = {}, .options = {}, .replacesAll = true});
+        cluster.runFor(10ms);
+        QCOMPARE(valuesOf(cluster.get(1, "k1").value().siblings), QByteArrayList{"new"});
+        QCOMPARE(cluster.sent<wire::WriteRequest>() + cluster.sent<wire::ReadRequest>(), 0);
+        QVERIFY(!cluster.get(0, "k1", {.quorum = 3}) && !cluster.put(0, "k1", "v", {}, {.quorum = 3}));
+        for (const char* special : {"k2", "absent"})
+            QCOMPARE(cluster.node(0)
+                         .getLocally(std::vector{keyOf("no hint"), keyOf(special)}, {.quorum = 1})
+                         .size(),
+                     size_t{1});
+    }
+
+    void aSecondFailureLeavesHintsForBothPrimaries_data()
+    {
+        QTest::addColumn<int>("slowNode");
+        QTest::newRow("before the batch is sent") << 0;
+        QTest::newRow("after it") << 1;
+    }
+    void aSecondFailureLeavesHintsForBothPrimaries()
+    {
+        QFETCH(int, slowNode);
+        BusyCluster cluster;
+        cluster.takeDown(2);
+        cluster.setCommitDelay(slowNode, 100ms);
+        cluster.beginPuts();
+        cluster.runFor(10ms);
+        cluster.takeDown(1);
+        QCOMPARE(cluster.written.size(), size_t{keys});
+        QCOMPARE(cluster.acknowledged(), 0);
+        const RequestFailure failure = cluster.written.front().error();
+        QVERIFY(failure.mayExist && failure.quorum.n == 3 && failure.quorum.missing.size() == 2);
+        QCOMPARE(cluster.hints(), 2 * keys);
+    }
+
+    void writesOfOneKeyKeepTheirOrderWhileAPrimaryComesAndGoes()
+    {
+        BusyCluster cluster;
+        cluster.setCommitDelay(0, 20s);
+        const auto write = [&cluster] { cluster.beginPut({keyOf("k"), "v", {}, {.timeout = 30s}}); };
+        cluster.takeDown(2);
+        write();
+        cluster.start(2);
+        cluster.runFor(5s);
+        write();
+        cluster.takeDown(2);
+        write();
+        cluster.setCommitDelay(0, 1ms);
+        cluster.runFor(100ms);
+        QCOMPARE(cluster.acknowledged(), 3);
+        QCOMPARE(cluster.sent<wire::WriteBatchRequest>() + cluster.sent<wire::WriteRequest>(), 3);
+    }
+
+    void aFallbackTakesWritesAndIsAskedForAnAbsentKey()
+    {
+        BusyCluster cluster(4);
+        cluster.takeDown(3);
+        int withFallback = 0;
+        for (int i = 0; i < keys; ++i) {
+            const QuorumReport absent = cluster.get(0, nameOf(i)).value().quorum;
+            QCOMPARE(absent.answered.size(), 2 + absent.missing.size());
+            withFallback += int(absent.missing.size());
+            QVERIFY(cluster.put(0, nameOf(i), "v"));
+        }
+        cluster.runFor(10ms);
+        QVERIFY(withFallback > keys / 2);
+        QVERIFY(cluster.sent<wire::WriteRequest>() >= 2 * withFallback);
+    }
+
+    void aBatchShowsAValueUntilItsTtlIsOver()
+    {
+        BusyCluster cluster;
+        cluster.beginPut({.key = keyOf("ttl"), .content = "v", .context = {}, .options = {}, .ttl = 20ms});
+        cluster.runFor(10ms);
+        const SiblingSet shown = cluster.get(0, "ttl").value().siblings;
+        QVERIFY(shown.hasValue() && shown.shownAt() == cluster.clock(0).wallNow());
+        QCOMPARE(cluster.sent<wire::ReadRequest>(), 0);
+        std::optional<bool> hasValue; // of a read during which it expires
+        cluster.pause(2);
+        cluster.node(0).get({keyOf("ttl"), {.quorum = 3}},
+                            [&hasValue](const RequestResult<GetResponse>& read) {
+                                hasValue = read.value().siblings.hasValue();
+                            });
+        cluster.touched(0);
+        cluster.runFor(20ms);
+        cluster.resume(2);
+        cluster.runFor(10ms);
+        QVERIFY(hasValue == false);
+        QVERIFY(!cluster.get(0, "ttl", {.quorum = 1}).value().siblings.hasValue());
+        QCOMPARE(cluster.sent<wire::ReadRequest>(), 4); // both reads have asked for all clocks
     }
 
     void eachWriteKeepsItsOwnDeadline_data()
