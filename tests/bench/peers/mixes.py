@@ -30,6 +30,17 @@ class MixedRing(servers.Ring):
         self.load_bin = load_bin
 
 
+class RingInOutage(MixedRing):
+    """Its third node is killed at the start."""
+
+    def start(self) -> None:
+        super().start()
+        self.http.pop()
+        killed = self.nodes.pop().popen
+        killed.kill()
+        killed.wait()
+
+
 def through_ringctl(options: str) -> Callable[[MixedRing, int, int], load.Sample]:
     def run(ring: MixedRing, _round: int, seconds: int) -> load.Sample:
         said = big.ringctl(ring.load_bin, ring, "bench", "--fill", "--seconds", str(seconds), *options.split())

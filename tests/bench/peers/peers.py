@@ -35,7 +35,7 @@ PLAIN = SOURCE / "build/release/bin"
 KEYS = 100_000
 FILLED = "filled"
 BEFORE = "-before"  # ends the names of the servers and measures of --before
-OURS = ("ring", "ring1", "ring6", "closed", "mixed", "history")
+OURS = ("ring", "ring1", "ring6", "closed", "mixed", "history", "outage")
 
 
 @dataclasses.dataclass
@@ -93,6 +93,7 @@ MEASURES = [
     *(Measure(name, title, "mixed", mixes.through_ringctl(options)) for name, title, options in mixes.MIXES),
     Measure("history", "overwrites of 256 keys with --history 16", "history",
             mixes.through_ringctl("--read-ratio 0 --keys 256")),
+    Measure("outage", "YCSB A while one node is down", "outage", mixes.through_ringctl("--mix A")),
 ]
 
 
@@ -164,6 +165,7 @@ def our_makers(options, programs, folder):
             "strict": lambda: servers.Ring(programs, folder, "strict", ["--strict", ""]),
             "closed": lambda: servers.ClosedRing(programs, folder),
             "history": lambda: mixes.MixedRing(programs, folder, options.bin, "history", "--history 16"),
+            "outage": lambda: mixes.RingInOutage(programs, folder, options.bin, "outage"),
             "mixed": lambda: mixes.MixedRing(programs, folder, options.bin)}
 
 
