@@ -178,9 +178,9 @@ qsizetype Node::Impl::sizeOf(const Key& key) const
 {
     const Slot slot = m_replica.slot(key);
     if (!rings().holds(self(), slot))
-        return 0;
+        return m_hints.bytesFor(key);
     const Result<std::optional<QByteArray>> object = m_ports.store.latestObject(slot, key);
-    return object && *object ? (*object)->size() : 0;
+    return std::max(object && *object ? (*object)->size() : 0, m_hints.bytesFor(key));
 }
 
 void Node::Impl::skipped(const Key& key, const QString& why)

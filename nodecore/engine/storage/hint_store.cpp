@@ -116,6 +116,16 @@ bool HintStore::holds(const Key& key) const
            std::any_of(m_damaged.begin(), m_damaged.end(), isOfKey);
 }
 
+qsizetype HintStore::bytesFor(const Key& key) const
+{
+    quint64 bytes = 0;
+    if (const auto ofKey = m_byKey.constFind(key); ofKey != m_byKey.constEnd()) {
+        for (const HintNumber number : *ofKey)
+            bytes += m_index.at(number).bytes;
+    }
+    return static_cast<qsizetype>(bytes);
+}
+
 HintStore::HintStore(Store& store, HintLimits limits)
     : m_store(store)
     , m_limits(limits)

@@ -88,6 +88,8 @@ public:
     // the latest one is the basis of the next write.
     [[nodiscard]] Result<SiblingSet> durableFor(const Key& key) { return heldFor(key, true); }
     [[nodiscard]] Result<SiblingSet> latestFor(const Key& key) { return heldFor(key, false); }
+    // How much these two would have to read.
+    qsizetype bytesFor(const Key& key) const;
     bool isEmpty() const { return m_index.empty(); }
     struct Place {
         Slot slot;

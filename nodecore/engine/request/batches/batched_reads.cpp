@@ -15,7 +15,7 @@ constexpr Duration pauseAfterSilence = std::chrono::seconds(5);
 // holds up the clients loses its turn meanwhile.
 constexpr Duration turnOfPeer = std::chrono::milliseconds(20);
 
-// Returns false if that hides a value, which takes the clocks of all replicas.
+// Hides what has expired. Returns false if a value has: to hide one takes the clocks of all replicas.
 bool showNow(SiblingSet& set, const Clock& clock)
 {
     if (set.hasExpiry())
@@ -50,7 +50,7 @@ bool BatchedReads::join(GetRequest& request, OperationTime time, GetCallback& do
     if (!own || !showNow(own->set, m_ports.node.clock))
         return false;
     if (purpose == Purpose::Compare && (own->set.hasExpiry() || m_ports.node.hints.holds(request.key)))
-        return false; // a comparison is of the copies as they are stored
+        return false; // a placement shows the own copy as it is stored
     // While a primary is away, any other node may have the only value.
     if (!usual->route.away.empty() && !own->set.hasValue() && !usual->hearsEveryone())
         return false;
@@ -105,8 +105,10 @@ void BatchedReads::send(wire::RequestId id)
 void BatchedReads::hedge(wire::RequestId id)
 {
     Batch& batch = m_batches.at(id);
-    if (batch.asked == batch.route.peers.size() || m_ports.node.clock.now() >= batch.givesUpAt ||
-        !ask(batch, batch.route.peers.size()))
+    const bool hasAskedAll = batch.asked == batch.route.peers.size();
+    if (hasAskedAll && !batch.route.away.empty()) // or each later read would ask the same slow peers twice
+        m_pausedUntil = m_ports.node.clock.now() + pauseAfterSilence;
+    if (hasAskedAll || m_ports.node.clock.now() >= batch.givesUpAt || !ask(batch, batch.route.peers.size()))
         return beginAnew(take(id));
     batch.timer = m_ports.timers.startAt(batch.givesUpAt, [this, id] {
         m_pausedUntil = m_ports.node.clock.now() + pauseAfterSilence;

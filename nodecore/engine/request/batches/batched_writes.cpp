@@ -56,7 +56,8 @@ void BatchedWrites::minted(Ticket ticket, Result<Replica::Minted> minted)
     write.minted = std::move(*minted);
     write.report = reportOfOwnAnswer(write.usual, m_ports.node.peers.self(), now - write.time.began);
     // A key must not wait on two routes, or its writes could overtake each other.
-    if (!m_unsent.empty() && m_unsent.back().route().away != write.usual.route.away)
+    if (std::ranges::any_of(m_unsent,
+                            [&](const Batch& each) { return each.route().contradicts(write.usual.route); }))
         flush();
     if (m_unsent.empty())
         m_ports.timers.startAt(now, [this] { flush(); });

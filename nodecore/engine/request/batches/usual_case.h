@@ -18,6 +18,8 @@ struct BatchRoute {
 
     int reachable() const { return static_cast<int>(peers.size()) + 1; }
     int n() const { return reachable() + static_cast<int>(away.size()); }
+    // True if a node is reachable on one of the routes and away on the other.
+    bool contradicts(const BatchRoute& other) const;
     friend bool operator==(const BatchRoute&, const BatchRoute&) = default;
 };
 

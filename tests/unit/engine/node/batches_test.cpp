@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Requests beyond the rate of traces go in batches, and fail as other requests do. In virtual time.
+#include "nodecore/engine/storage/hint_store.h"
 #include "tests/support/virtual_cluster.h"
 
 #include <QTest>
@@ -182,6 +183,41 @@ private Q_SLOTS:
                      size_t{1});
     }
 
+    void readsGoSinglyIfTheOnlyPeerIsSlow()
+    {
+        BusyCluster cluster;
+        cluster.takeDown(2);
+        cluster.pause(1);
+        for (int i = 0; i < 3; ++i)
+            QVERIFY(!cluster.get(0, "k", {.timeout = 200ms}));
+        cluster.resume(1);
+        cluster.runFor(10ms);
+        QCOMPARE(cluster.sent<wire::ReadBatchRequest>(), 1);
+    }
+
+    void aLargeHintKeepsItsKeyOutOfBatches()
+    {
+        BusyCluster cluster;
+        cluster.takeDown(2);
+        const PutResponse large = cluster.put(0, "k", QByteArray(100'000, 'x')).value();
+        QVERIFY(cluster.put(1, "k", "small", large.siblings.context()));
+        QCOMPARE(valuesOf(cluster.get(0, "k").value().siblings), QByteArrayList{"small"});
+        QCOMPARE(cluster.sent<wire::ReadBatchRequest>(), 0);
+    }
+
+    void aReadThatAsksAllIsNotContentWithAQuorum()
+    {
+        BusyCluster cluster;
+        size_t answers = 0;
+        cluster.node(0).get({.key = keyOf("k"), .options = {}, .asksAll = true},
+                            [&answers](const RequestResult<GetResponse>& read) {
+                                answers = read.value().quorum.answered.size();
+                            });
+        cluster.touched(0);
+        cluster.runFor(10ms);
+        QCOMPARE(answers, size_t{3});
+    }
+
     void aSecondFailureLeavesHintsForBothPrimaries_data()
     {
         QTest::addColumn<int>("slowNode");
@@ -202,6 +238,8 @@ private Q_SLOTS:
         const RequestFailure failure = cluster.written.front().error();
         QVERIFY(failure.mayExist && failure.quorum.n == 3 && failure.quorum.missing.size() == 2);
         QCOMPARE(cluster.hints(), 2 * keys);
+        const SideEntry newest = cluster.store(0).durableSide(SideTable::Hints).back();
+        QCOMPARE(HintStore::decode(newest)->number, quint64{2} * keys); // none was kept twice
     }
 
     void writesOfOneKeyKeepTheirOrderWhileAPrimaryComesAndGoes()
