@@ -36,9 +36,10 @@ class RingInOutage(MixedRing):
     def start(self) -> None:
         super().start()
         self.http.pop()
-        killed = self.nodes.pop().popen
+        killed = self.processes()[-1].popen
         killed.kill()
         killed.wait()
+        self.nodes.pop()
 
 
 def through_ringctl(options: str) -> Callable[[MixedRing, int, int], load.Sample]:
