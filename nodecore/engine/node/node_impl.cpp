@@ -210,6 +210,7 @@ Membership::Events Node::Impl::membershipEvents()
     };
     events.reachable = [this](NodeId node) {
         m_coordinator.missedWrites().becameReachable(node, m_ports.clock.now());
+        m_coordinator.noticeDelay();
         m_handoff.deliverTo(node);
         m_antiEntropy.compareSoon(node);
         if (!m_replica.integrity().damaged().empty())
@@ -376,7 +377,12 @@ template <class Request>
 bool Node::Impl::refusedAsOverdue(NodeId from, const Request& request)
 {
     // Repair messages have no id and no deadline. Their budget may follow another node's clock.
-    if (request.id.isNone() || m_lateness.overdue(from, request.budget, m_ports.clock.now()) <= Duration{0})
+    if (request.id.isNone())
+        return false;
+    const Duration overdue = m_lateness.overdue(from, request.budget, m_ports.clock.now());
+    if (overdue + std::chrono::milliseconds(request.budget.ms) >= Timers::stallLimit)
+        m_coordinator.noticeDelay();
+    if (overdue <= Duration{0})
         return false;
     ++m_overdueRequests;
     m_service.refuseOverdue(from, request);
@@ -420,7 +426,8 @@ bool Node::Impl::dispatch(NodeId from, wire::Message&& message)
                                    wire::WriteBatchRequest>)
             m_service.handle(from, m);
         else if constexpr (isAnyOf<M, wire::ReadReply, wire::WriteReply, wire::KeysReply, wire::ForwardReply,
-                                   wire::HintsReturned, wire::ReadBatchReply, wire::WriteBatchReply>)
+                                   wire::HintsReturned, wire::ReadBatchReply, wire::WriteBatchReply,
+                                   wire::ForwardCheck>)
             m_coordinator.handle(from, std::forward<decltype(m)>(m));
         else if constexpr (isAnyOf<M, wire::HandoffRequest, wire::HandoffReply>)
             m_handoff.handle(from, m);

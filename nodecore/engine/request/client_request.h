@@ -47,6 +47,13 @@ struct GetResponse {
     bool isSettled = true;
 };
 
+// The node that has forwarded a write, and its id of the request.
+struct ForwardedBy {
+    NodeId node;
+    wire::RequestId id;
+    friend auto operator<=>(const ForwardedBy&, const ForwardedBy&) = default;
+};
+
 struct PutRequest {
     Key key;
     SiblingSet::Content content; // nullopt: delete
@@ -76,7 +83,8 @@ struct PutRequest {
     std::optional<qint64> increment = {};
     // Both are left out until the cluster uses firstVersionWithContentTypes.
     QByteArray contentType = {};
-    std::optional<WallTime> endsAt = {}; // see ttlEndingAt()
+    std::optional<WallTime> endsAt = {};    // see ttlEndingAt()
+    std::optional<ForwardedBy> origin = {}; // set by the coordinator; see late_overwrites.h
 };
 
 struct PutResponse {

@@ -323,6 +323,7 @@ void Coordinator::linkLost(NodeId node)
     feedAll(m_listings, tell);
     feedAll(m_placements, tell);
     failForwardedTo(node);
+    m_lateOverwrites.linkLost(node);
 }
 
 // By a timer: a client's callback must not be called in the middle of a change of the membership.

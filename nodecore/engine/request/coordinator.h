@@ -20,6 +20,7 @@
 #include "nodecore/engine/request/batches/batched_writes.h"
 #include "nodecore/engine/request/keys_operation.h"
 #include "nodecore/engine/request/large_requests.h"
+#include "nodecore/engine/request/late_overwrites.h"
 #include "nodecore/engine/request/missed_writes.h"
 #include "nodecore/engine/request/placement_operation.h"
 #include "nodecore/engine/request/read_operation.h"
@@ -58,12 +59,15 @@ public:
     void handle(NodeId from, const wire::KeysReply& reply);
     void handle(NodeId from, wire::ForwardRequest request);
     void handle(NodeId from, const wire::ForwardReply& reply);
+    void handle(NodeId from, const wire::ForwardCheck& check);
     void handle(NodeId from, const wire::HintsReturned& returned);
     void linkLost(NodeId node);
     // Reads and listings that have not been answered begin anew: a node that has left answers no more.
     void ringChanged();
     // The node reports comparisons, hints and returning peers here.
     MissedWrites& missedWrites() { return m_missed; }
+    // A request was long on its way, or a silent peer is heard again.
+    void noticeDelay() { m_lateOverwrites.noticeDelay(); }
 
     // For each key: whether a read or write coordinated by this node is still in flight. Such a request may
     // still send old versions to replicas.
@@ -150,6 +154,8 @@ private:
     // Calls begin with the context of a read in the request, or with the request unchanged if the read fails.
     void readBeforeOverwrite(PutRequest request, OperationTime time, PutCallback done,
                              LargeRequests::Permit permit, BeginWrite begin);
+    void writeIfAwaited(PutRequest&& request, OperationTime time, PutCallback done,
+                        LargeRequests::Permit permit);
     // earlier: the version that a previous attempt minted without reaching its quorum; nothing is minted
     // again.
     void beginWrite(PutRequest&& request, OperationTime time, PutCallback done,
@@ -182,6 +188,7 @@ private:
     Table<WriteOperation> m_writes;
     RememberedWrites m_remembered;
     MissedWrites m_missed;
+    LateOverwrites m_lateOverwrites{m_ports, m_timers};
     Table<KeysOperation> m_listings;
     Table<PlacementOperation> m_placements;
     std::unordered_map<wire::RequestId, Forwarded> m_forwarded;

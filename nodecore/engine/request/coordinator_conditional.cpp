@@ -51,11 +51,11 @@ void Coordinator::checkAndWrite(PutRequest&& request, OperationTime time, PutCal
         return readBeforeOverwrite(
             std::move(request), time, std::move(done), std::move(permit),
             [this, time](PutRequest read, PutCallback answer, LargeRequests::Permit held) {
-                beginWrite(std::move(read), time, std::move(answer), std::nullopt, std::move(held));
+                writeIfAwaited(std::move(read), time, std::move(answer), std::move(held));
             });
     }
     if (request.precondition == Precondition::None)
-        return beginWrite(std::move(request), time, std::move(done), std::nullopt, std::move(permit));
+        return writeIfAwaited(std::move(request), time, std::move(done), std::move(permit));
     GetRequest read{request.key, {.sloppy = request.options.sloppy}};
     if (isUntraced(request.trace))
         read.trace = request.trace; // so it may go in a batch
@@ -85,7 +85,7 @@ void Coordinator::checkAndWrite(PutRequest&& request, OperationTime time, PutCal
                 checkAndWrite(PutRequest(request), time, done, std::move(*held));
             });
         };
-        beginWrite(std::move(write), time, written, std::nullopt, {});
+        writeIfAwaited(std::move(write), time, written, {});
     });
 }
 

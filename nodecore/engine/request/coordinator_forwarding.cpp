@@ -259,7 +259,9 @@ void Coordinator::handle(NodeId from, wire::ForwardRequest request)
         // If the link is gone, the forwarding node has noticed that too and has answered its client.
         (void)m_ports.transport.send(from, wire::encode(wire::Message(std::move(reply))));
     };
+    const ForwardedBy origin{from, request.id};
     PutRequest put = putRequestOf(std::move(request));
+    put.origin = origin;
     const OperationTime time = timeLimitsOf(put.options);
     const auto begin = [this, time](PutRequest&& admitted, PutCallback done, LargeRequests::Permit permit) {
         if (std::optional<RequestFailure> refused = validateForwarded(admitted))
@@ -300,6 +302,36 @@ void Coordinator::handle(NodeId from, const wire::ForwardReply& reply)
         return beginAnewInNextRing(reply.to.id, putResultOf(forwarded.key, reply));
     endForwarded(reply.to.id, reply.error || forwarded.wantsSiblings ? putResultOf(forwarded.key, reply)
                                                                      : responseWithoutSiblings(reply));
+}
+
+void Coordinator::writeIfAwaited(PutRequest&& request, OperationTime time, PutCallback done,
+                                 LargeRequests::Permit permit)
+{
+    if (!request.replacesAll || !request.origin || !m_lateOverwrites.isInDoubt(*request.origin, time))
+        return beginWrite(std::move(request), time, std::move(done), std::nullopt, std::move(permit));
+    const ForwardedBy origin = *request.origin;
+    const auto held = std::make_shared<LargeRequests::Permit>(std::move(permit));
+    auto proceed = [this, request = std::move(request), time, done = std::move(done),
+                    held](const RequestResult<void>& confirmed) mutable {
+        if (std::optional<RequestFailure> refused =
+                confirmed ? validateForwarded(request) : confirmed.error())
+            return done(tl::make_unexpected(std::move(*refused)));
+        beginWrite(std::move(request), time, std::move(done), std::nullopt, std::move(*held));
+    };
+    m_lateOverwrites.confirm(origin, time.deadline, std::move(proceed));
+}
+
+void Coordinator::handle(NodeId from, const wire::ForwardCheck& check)
+{
+    using enum wire::ForwardCheck::Step;
+    if (check.step != Ask)
+        return m_lateOverwrites.answered({from, check.id}, check.step == Awaited);
+    const auto found = m_forwarded.find(check.id);
+    const bool isAwaited = found != m_forwarded.end() && found->second.to == from &&
+                           m_ports.clock.now() < found->second.time.deadline;
+    // Without an answer, the other node writes nothing.
+    (void)m_ports.transport.send(from,
+                                 wire::encode(wire::ForwardCheck{check.id, isAwaited ? Awaited : GivenUp}));
 }
 
 } // namespace ringmaster

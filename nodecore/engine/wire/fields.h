@@ -59,4 +59,13 @@ std::vector<T> readList(ByteReader& from, qsizetype leastBytes, quint64 most, Re
     return list;
 }
 
+template <class Enum>
+Enum readUpTo(ByteReader& from, Enum last)
+{
+    const auto value = static_cast<Enum>(from.u8());
+    if (value > last)
+        from.fail();
+    return value;
+}
+
 } // namespace ringmaster::wire

@@ -48,7 +48,9 @@ struct ProtocolOffer {
     static constexpr quint64 understandsOverwrites = 2; // see ForwardRequest::replacesAll
     static constexpr quint64 describesStores = 4;       // see Hello::store and RingState::store
     static constexpr quint64 understandsBatches = 8;    // see ReadBatchRequest and WriteBatchRequest
-    quint64 capabilities = describesStores | understandsEdits | understandsOverwrites | understandsBatches;
+    static constexpr quint64 confirmsForwards = 16;     // see ForwardCheck
+    quint64 capabilities =
+        describesStores | understandsEdits | understandsOverwrites | understandsBatches | confirmsForwards;
     // Not a feature: this bit says that `oldest` is the version in use of the node's cluster.
     static constexpr quint64 oldestIsInUse = quint64{1} << 63;
 

@@ -449,13 +449,22 @@ struct Turn {
     friend bool operator==(const Turn&, const Turn&) = default;
 };
 
-using Message =
-    std::variant<ReadRequest, ReadReply, WriteRequest, WriteReply, ForwardRequest, ForwardReply, KeysRequest,
-                 KeysReply, Probe, Members, TreeRequest, TreeReply, SlotsRequest, SlotsReply, SyncRequest,
-                 SyncReply, HandoffRequest, HandoffReply, HintsReturned, ReapCheckRequest, ReapCheckReply,
-                 ReapRequest, Echo, CountsRequest, CountsReply, RingState, ExpiryCheckRequest,
-                 ExpiryCheckReply, ReadBatchRequest, ReadBatchReply, WriteBatchRequest, WriteBatchReply,
-                 VoteRequest, VoteReply, PullRequest, PullReply, VoterState, LeadRequest, LeadReply, Turn>;
+// "Do you still wait for this ForwardRequest of yours?", and the answer. Needs
+// ProtocolOffer::confirmsForwards.
+struct ForwardCheck {
+    enum class Step : quint8 { Ask, Awaited, GivenUp };
+    RequestId id;
+    Step step = Step::Ask;
+    friend bool operator==(const ForwardCheck&, const ForwardCheck&) = default;
+};
+
+using Message = std::variant<ReadRequest, ReadReply, WriteRequest, WriteReply, ForwardRequest, ForwardReply,
+                             KeysRequest, KeysReply, Probe, Members, TreeRequest, TreeReply, SlotsRequest,
+                             SlotsReply, SyncRequest, SyncReply, HandoffRequest, HandoffReply, HintsReturned,
+                             ReapCheckRequest, ReapCheckReply, ReapRequest, Echo, CountsRequest, CountsReply,
+                             RingState, ExpiryCheckRequest, ExpiryCheckReply, ReadBatchRequest,
+                             ReadBatchReply, WriteBatchRequest, WriteBatchReply, VoteRequest, VoteReply,
+                             PullRequest, PullReply, VoterState, LeadRequest, LeadReply, Turn, ForwardCheck>;
 
 // Hashes of the subjects of requests: their keys, slots or ranges. Equal on both sides of a link.
 quint64 subjectOf(const Key& key); // for a request about one key

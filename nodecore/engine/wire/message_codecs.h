@@ -23,6 +23,8 @@ void write(ByteWriter& to, const ForwardRequest& m);
 ForwardRequest read(ByteReader& from, std::in_place_type_t<ForwardRequest>);
 void write(ByteWriter& to, const ForwardReply& m);
 ForwardReply read(ByteReader& from, std::in_place_type_t<ForwardReply>);
+void write(ByteWriter& to, const ForwardCheck& m);
+ForwardCheck read(ByteReader& from, std::in_place_type_t<ForwardCheck>);
 void write(ByteWriter& to, const KeysRequest& m);
 KeysRequest read(ByteReader& from, std::in_place_type_t<KeysRequest>);
 void write(ByteWriter& to, const KeysReply& m);

@@ -382,4 +382,15 @@ WriteBatchReply read(ByteReader& from, std::in_place_type_t<WriteBatchReply>)
     return {readReplyTo(from), readList<std::optional<Error>>(from, 1, maxBatchItems, readError)};
 }
 
+void write(ByteWriter& to, const ForwardCheck& m)
+{
+    writeRequestId(to, m.id);
+    to.u8(static_cast<quint8>(m.step));
+}
+
+ForwardCheck read(ByteReader& from, std::in_place_type_t<ForwardCheck>)
+{
+    return {.id = readRequestId(from), .step = readUpTo(from, ForwardCheck::Step::GivenUp)};
+}
+
 } // namespace ringmaster::wire

@@ -17,15 +17,6 @@ quint64 readBallot(ByteReader& from)
     return ballot;
 }
 
-template <class Enum>
-Enum readUpTo(ByteReader& from, Enum last)
-{
-    const auto value = static_cast<Enum>(from.u8());
-    if (value > last)
-        from.fail();
-    return value;
-}
-
 void writeFlag(ByteWriter& to, bool flag)
 {
     to.u8(flag ? 1 : 0);

@@ -80,7 +80,8 @@ std::vector<std::pair<const char*, Message>> strictMessages()
             {"VoterState", VoterState{1, 2, true, false, true, 3, PrefixStage::Clear, "history"}},
             {"LeadRequest", LeadRequest{false, -5, true, {id(3), {1}, key("k"), "v", someContext()}}},
             {"LeadReply", LeadReply{{to(3), {}, false, {}, someSet(), 3, 2, NodeId{1}, {}}}},
-            {"Turn", Turn{Turn::Step::Grant, key("k")}}};
+            {"Turn", Turn{Turn::Step::Grant, key("k")}},
+            {"ForwardCheck", ForwardCheck{RequestId::received(7, 9), ForwardCheck::Step::GivenUp}}};
 }
 
 std::vector<std::pair<const char*, Message>> ordinaryMessages()

@@ -1,0 +1,88 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "nodecore/engine/request/late_overwrites.h"
+
+#include "nodecore/engine/wire/hello.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace ringmaster {
+
+using namespace Qt::StringLiterals;
+
+LateOverwrites::LateOverwrites(OperationPorts ports, Timers& timers)
+    : m_ports(ports)
+    , m_timers(timers)
+{}
+
+void LateOverwrites::noticeDelay()
+{
+    m_delayedAt = m_ports.clock.now();
+}
+
+bool LateOverwrites::isInDoubt(const ForwardedBy& origin, OperationTime time) const
+{
+    if (!m_ports.peers.isReachable(origin.node))
+        return true;
+    const MonoTime now = m_ports.clock.now();
+    const bool isDelayed =
+        now - time.began >= doubtFor || now - std::max(m_delayedAt, m_timers.lastStall(now)) < doubtFor;
+    // An older node cannot be asked, and is trusted.
+    return isDelayed &&
+           (m_ports.transport.termsWith(origin.node).capabilities & ProtocolOffer::confirmsForwards) != 0;
+}
+
+void LateOverwrites::confirm(const ForwardedBy& origin, MonoTime deadline, Verdict verdict)
+{
+    if (m_questions.contains(origin) || !m_ports.peers.isReachable(origin.node))
+        return verdict(refusal(ErrorCode::Unavailable));
+    const TimerId timer =
+        m_timers.startAt(deadline, [this, origin] { end(origin, refusal(ErrorCode::DeadlinePassed)); });
+    m_questions.emplace(origin, Question{std::move(verdict), timer});
+    ask(origin);
+}
+
+void LateOverwrites::ask(const ForwardedBy& origin)
+{
+    m_questions.at(origin).askedAt = m_ports.clock.now();
+    const wire::ForwardCheck question{origin.id, wire::ForwardCheck::Step::Ask};
+    if (m_ports.transport.send(origin.node, wire::encode(question)) != SendResult::Queued)
+        end(origin, refusal(ErrorCode::Unavailable));
+}
+
+void LateOverwrites::answered(const ForwardedBy& origin, bool isAwaited)
+{
+    const auto found = m_questions.find(origin);
+    if (found == m_questions.end())
+        return;
+    if (!isAwaited)
+        end(origin, refusal(ErrorCode::Unavailable));
+    else if (m_ports.clock.now() - found->second.askedAt >= answerHoldsFor)
+        ask(origin);
+    else
+        end(origin, {});
+}
+
+void LateOverwrites::linkLost(NodeId node)
+{
+    const auto first = [&] { return m_questions.lower_bound({node, {}}); };
+    for (auto open = first(); open != m_questions.end() && open->first.node == node; open = first())
+        end(open->first, refusal(ErrorCode::Unavailable));
+}
+
+void LateOverwrites::end(ForwardedBy origin, RequestResult<void> result)
+{
+    const Question question = std::move(m_questions.extract(origin).mapped());
+    m_timers.cancel(question.deadline);
+    question.verdict(std::move(result));
+}
+
+RequestResult<void> LateOverwrites::refusal(ErrorCode code) const
+{
+    const QString message = u"The write was delayed, and %1 could not confirm that it is still awaited. "
+                            "Nothing was written; try again."_s;
+    return tl::make_unexpected(RequestFailure{
+        .error = {code, message.arg(m_ports.peers.nameOf(m_ports.peers.self()))}, .quorum = {}});
+}
+
+} // namespace ringmaster
