@@ -54,6 +54,14 @@ std::optional<PastVersion> decoded(const QByteArray& bytes)
     return from.finished() ? std::optional(std::move(past)) : std::nullopt;
 }
 
+// Where a pass goes on after a page that cannot be read. Names begin with a hash, so this leaves out at most
+// a 256th of them.
+std::optional<QByteArray> pastUnreadable(const QByteArray& after)
+{
+    const quint8 first = after.isEmpty() ? 0 : static_cast<quint8>(after.front());
+    return first == 0xff ? std::nullopt : std::optional(QByteArray(1, static_cast<char>(first + 1)));
+}
+
 } // namespace
 
 VersionHistory::VersionHistory(Store& store, const Clock& clock, Timers& timers, HistoryLimits limits)
@@ -113,7 +121,7 @@ Result<std::vector<PastVersion>> VersionHistory::of(const Key& key) const
 void VersionHistory::start()
 {
     const auto first = m_store.sideScan(SideTable::History, {}, 1);
-    if (isOn() || (first && !first->empty()))
+    if (isOn() || !first || !first->empty())
         removeSome({});
 }
 
@@ -137,12 +145,11 @@ void VersionHistory::removeSome(QByteArray after)
         batch.remove(SideTable::History, name);
     if (!batch.side.empty())
         m_store.write(std::move(batch), [](const Result<void>&) {}); // refused: the next pass removes them
-    const bool isLast = !page || !page->next;
-    if (isLast && !isOn())
+    const std::optional<QByteArray> next = page ? page->next : pastUnreadable(after);
+    if (!next && !isOn())
         return;
-    const Duration pause = isLast ? Duration(passEvery) : Duration(stepEvery);
-    m_timers.startAt(m_clock.now() + pause,
-                     [this, next = isLast ? QByteArray() : *page->next] { removeSome(next); });
+    const Duration pause = next ? Duration(stepEvery) : Duration(passEvery);
+    m_timers.startAt(m_clock.now() + pause, [this, next] { removeSome(next.value_or(QByteArray())); });
 }
 
 } // namespace ringmaster

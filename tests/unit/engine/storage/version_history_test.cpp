@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Superseded versions: which are kept, for how long, and with what.
+#include "nodecore/engine/storage/forwarding_store.h"
 #include "nodecore/engine/storage/memory_store.h"
 #include "nodecore/engine/storage/replica.h"
 #include "nodecore/engine/storage/version_history.h"
@@ -80,6 +81,7 @@ private Q_SLOTS:
     void aVersionSaysWhatItsWriterHadSeen();
     void aDamagedEntryIsLeftOut();
     void oldVersionsAreRemoved();
+    void removalGoesOnBehindUnreadableEntries();
     void withoutHistoryNothingIsKeptAndWhatWasKeptIsRemoved();
     void aStoreWithoutRoomKeepsNone();
 };
@@ -165,6 +167,28 @@ void VersionHistoryTest::oldVersionsAreRemoved()
     QCOMPARE(kept.superseded(), QList<QByteArray>{"second"});
     kept.pass(std::chrono::hours(2));
     QVERIFY(kept.store->sideScan(SideTable::History, {}, 1)->empty()); // not even the index
+}
+
+void VersionHistoryTest::removalGoesOnBehindUnreadableEntries()
+{
+    struct UnreadableAtFirst : ForwardingStore {
+        using ForwardingStore::ForwardingStore;
+        Result<SidePage> sidePage(SideTable table, const QByteArray& after, int max) override
+        {
+            if (after < QByteArray("\x03"))
+                return failure(ErrorCode::Damaged, QStringLiteral("a damaged block"));
+            return ForwardingStore::sidePage(table, after, max);
+        }
+    };
+    Kept kept({.versions = 4});
+    kept.replace("first");
+    kept.replace("second");
+    QCOMPARE(kept.superseded().size(), 1);
+    UnreadableAtFirst damaged(*kept.store);
+    VersionHistory turnedOff(damaged, kept.clock, kept.timers, {.versions = 0});
+    turnedOff.start();
+    kept.pass(std::chrono::seconds(1));
+    QVERIFY(kept.superseded().isEmpty());
 }
 
 void VersionHistoryTest::withoutHistoryNothingIsKeptAndWhatWasKeptIsRemoved()
