@@ -57,14 +57,16 @@ Versions presentIn(const SiblingSet& live, const SiblingSet& saved, const Restor
 {
     Versions versions = live.siblings();
     for (Sibling& version : versions) {
-        if (const auto copy = copies.find(version.dot); copy != copies.end())
-            version.written = copy->second;
+        if (const auto copy = copies.find(version.dot); copy != copies.end()) {
+            version.written = copy->second.from;
+            version.metadata = withTtl({}, copy->second.ttl);
+        }
         version.metadata = withTtl({}, timeLeft(version, saved));
     }
     return versions;
 }
 
-// A copy expires a little later than its original, because the write takes time.
+// Clocks differ, and an older coordinator prolongs a copy by the time that its write takes.
 constexpr Ttl sameExpiryWithin = std::chrono::seconds(1);
 
 // Returns the versions of `all` for which `others` has no version with the same content, and a TTL that

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "nodecore/engine/version/edit.h"
+#include "nodecore/engine/version/expiry.h"
 
 #include <map>
 #include <variant>
@@ -28,9 +29,13 @@ enum class RestoreOutcome : quint8 {
     Deleted,   // the key has no value and gets none: it was deleted since the backup, or may have been
 };
 
-// The values that the running restore has written to the key, each with the time at which it computed the
-// rest of the TTL. Another node's clock has stamped these values, so their own times may mislead.
-using RestoredCopies = std::map<Dot, WallTime>;
+struct AskedTtl {
+    WallTime from;
+    Ttl ttl = noTtl;
+};
+// The values that the running restore has written to the key. Another node's clock has stamped these values,
+// so their own times may mislead.
+using RestoredCopies = std::map<Dot, AskedTtl>;
 
 // Returns the next write, or the outcome if the key needs none. Apply the write, read the key, and ask again:
 // after at most one write for each sibling of the backup the result is an outcome, unless others write too.

@@ -136,13 +136,16 @@ private:
                            .precondition = edit.precondition,
                            .ttl = ttlIn(edit.metadata),
                            .contentType = contentTypeIn(edit.metadata)};
+        const Ttl ttl = request.ttl;
+        if (ttl != noTtl)
+            request.endsAt = WallTime{now.msSinceEpoch + ttl.count()};
         m_ports.keys.put(std::move(request),
-                         [self = shared_from_this(), now](const RequestResult<PutResponse>& result) {
+                         [self = shared_from_this(), now, ttl](const RequestResult<PutResponse>& result) {
                              if (!result)
                                  return self->writeFailed(result.error().error);
                              if (self->m_mostWrites == 1)
                                  return self->m_done(RestoreOutcome::Written);
-                             self->m_copies.emplace(result->dot, now);
+                             self->m_copies.emplace(result->dot, AskedTtl{now, ttl});
                              self->read();
                          });
     }

@@ -24,17 +24,21 @@ void restoreStrictKey(const RestorePorts& ports, const Key& key, SiblingSet save
         if (!read)
             return done(tl::make_unexpected(read.error().error));
         const SiblingSet& live = read->siblings;
-        saved.hideExpired(live.shownAt().value_or(WallTime{QDateTime::currentMSecsSinceEpoch()}));
+        const WallTime now = live.shownAt().value_or(WallTime{QDateTime::currentMSecsSinceEpoch()});
+        saved.hideExpired(now);
         const auto step = planStrictRestore(saved, live, rules);
         const Edit* edit = std::get_if<Edit>(&step);
         if (edit == nullptr)
             return done(std::get<RestoreOutcome>(step));
+        const Ttl ttl = ttlIn(edit->metadata);
+        const WallTime end{now.msSinceEpoch + ttl.count()};
         ports.keys.put({.key = key,
                         .content = edit->content,
                         .context = edit->context,
                         .options = {},
-                        .ttl = ttlIn(edit->metadata),
-                        .contentType = contentTypeIn(edit->metadata)},
+                        .ttl = ttl,
+                        .contentType = contentTypeIn(edit->metadata),
+                        .endsAt = ttl == noTtl ? std::nullopt : std::optional(end)},
                        [done](const RequestResult<PutResponse>& written) {
                            if (written)
                                done(RestoreOutcome::Written);
