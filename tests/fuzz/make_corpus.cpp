@@ -161,7 +161,7 @@ std::vector<wire::Message> messages()
         ReapCheckReply{to(16), std::nullopt, {1, 0}},
         ReapRequest{reapItems},
         Echo{id(17), true},
-        ForwardCheck{id(17), ForwardCheck::Step::GivenUp},
+        ForwardCheck{id(17), ForwardCheck::Step::Awaited, 1200},
     };
 }
 

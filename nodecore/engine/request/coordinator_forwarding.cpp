@@ -325,13 +325,17 @@ void Coordinator::handle(NodeId from, const wire::ForwardCheck& check)
 {
     using enum wire::ForwardCheck::Step;
     if (check.step != Ask)
-        return m_lateOverwrites.answered({from, check.id}, check.step == Awaited);
+        return m_lateOverwrites.answered(from, check);
     const auto found = m_forwarded.find(check.id);
-    const bool isAwaited = found != m_forwarded.end() && found->second.to == from &&
-                           m_ports.clock.now() < found->second.time.deadline;
+    wire::ForwardCheck answer{check.id, GivenUp};
+    if (found != m_forwarded.end() && found->second.to == from) {
+        const auto left =
+            std::chrono::floor<std::chrono::milliseconds>(found->second.time.deadline - m_ports.clock.now());
+        if (left.count() > 0)
+            answer = {check.id, Awaited, static_cast<quint32>(left.count())};
+    }
     // Without an answer, the other node writes nothing.
-    (void)m_ports.transport.send(from,
-                                 wire::encode(wire::ForwardCheck{check.id, isAwaited ? Awaited : GivenUp}));
+    (void)m_ports.transport.send(from, wire::encode(answer));
 }
 
 } // namespace ringmaster

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/engine/request/late_overwrites.h"
 
+#include "nodecore/engine/request/lateness.h"
 #include "nodecore/engine/wire/hello.h"
 
 #include <algorithm>
@@ -27,8 +28,10 @@ bool LateOverwrites::isInDoubt(const ForwardedBy& origin, OperationTime time) co
     const MonoTime now = m_ports.clock.now();
     const bool isDelayed =
         now - time.began >= doubtFor || now - std::max(m_delayedAt, m_timers.lastStall(now)) < doubtFor;
+    // The origin's deadline is earlier than this one, by a delay that was too short to be noticed.
+    const bool mayHaveExpired = time.deadline - now <= Timers::stallLimit + Lateness::margin;
     // An older node cannot be asked, and is trusted.
-    return isDelayed &&
+    return (isDelayed || mayHaveExpired) &&
            (m_ports.transport.termsWith(origin.node).capabilities & ProtocolOffer::confirmsForwards) != 0;
 }
 
@@ -50,14 +53,17 @@ void LateOverwrites::ask(const ForwardedBy& origin)
         end(origin, refusal(ErrorCode::Unavailable));
 }
 
-void LateOverwrites::answered(const ForwardedBy& origin, bool isAwaited)
+void LateOverwrites::answered(NodeId from, const wire::ForwardCheck& answer)
 {
+    const ForwardedBy origin{from, answer.id};
     const auto found = m_questions.find(origin);
     if (found == m_questions.end())
         return;
-    if (!isAwaited)
+    // The answer may be as old as the question.
+    const Duration age = m_ports.clock.now() - found->second.askedAt;
+    if (answer.step != wire::ForwardCheck::Step::Awaited)
         end(origin, refusal(ErrorCode::Unavailable));
-    else if (m_ports.clock.now() - found->second.askedAt >= answerHoldsFor)
+    else if (age >= std::min<Duration>(answerHoldsFor, std::chrono::milliseconds(answer.leftMs)))
         ask(origin);
     else
         end(origin, {});

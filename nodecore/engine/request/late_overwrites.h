@@ -33,7 +33,7 @@ public:
     bool isInDoubt(const ForwardedBy& origin, OperationTime time) const;
     // Calls verdict exactly once, by the deadline and possibly at once.
     void confirm(const ForwardedBy& origin, MonoTime deadline, Verdict verdict);
-    void answered(const ForwardedBy& origin, bool isAwaited);
+    void answered(NodeId from, const wire::ForwardCheck& answer);
     void linkLost(NodeId node);
 
 private:

@@ -455,6 +455,7 @@ struct ForwardCheck {
     enum class Step : quint8 { Ask, Awaited, GivenUp };
     RequestId id;
     Step step = Step::Ask;
+    quint32 leftMs = 0; // with Awaited: until the sender's deadline, rounded down
     friend bool operator==(const ForwardCheck&, const ForwardCheck&) = default;
 };
 

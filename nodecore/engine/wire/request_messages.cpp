@@ -386,11 +386,13 @@ void write(ByteWriter& to, const ForwardCheck& m)
 {
     writeRequestId(to, m.id);
     to.u8(static_cast<quint8>(m.step));
+    to.u32(m.leftMs);
 }
 
 ForwardCheck read(ByteReader& from, std::in_place_type_t<ForwardCheck>)
 {
-    return {.id = readRequestId(from), .step = readUpTo(from, ForwardCheck::Step::GivenUp)};
+    return {
+        .id = readRequestId(from), .step = readUpTo(from, ForwardCheck::Step::GivenUp), .leftMs = from.u32()};
 }
 
 } // namespace ringmaster::wire

@@ -48,12 +48,19 @@ struct Scene {
 
     bool put(PutRequest request) { return putThrough(cluster, entry, std::move(request)).has_value(); }
 
-    void putDuringShortPause(const QByteArray& value)
+    void beginPut(const QByteArray& value, Duration timeout)
     {
-        cluster.pause(coordinator);
-        cluster.node(entry).put(overwrite(value),
+        PutRequest request = overwrite(value);
+        request.options.timeout = timeout;
+        cluster.node(entry).put(std::move(request),
                                 [this](RequestResult<PutResponse> result) { outcome = std::move(result); });
         cluster.touched(entry);
+    }
+
+    void putDuringShortPause(const QByteArray& value, Duration timeout = defaultRequestTimeout)
+    {
+        cluster.pause(coordinator);
+        beginPut(value, timeout);
         cluster.runFor(900ms);
         cluster.resume(coordinator);
     }
@@ -155,6 +162,39 @@ private Q_SLOTS:
         QVERIFY(scene.put(overwrite("last")));
         scene.cluster.network().healAll();
         QCOMPARE(scene.settledValues(), QByteArrayList{"last"});
+    }
+
+    void aConfirmationDoesNotOutlastTheDeadline()
+    {
+        Scene scene;
+        QVERIFY(scene.start());
+        scene.putDuringShortPause("failed", 1100ms);
+        scene.clog();
+        QVERIFY(scene.runUntilAsked());
+        QVERIFY(scene.runUntilAnswered());
+        QCOMPARE(scene.outcome->error().error.code, ErrorCode::DeadlinePassed);
+        scene.cluster.network().healAll();
+        QCOMPARE(scene.settledValues(), QByteArrayList{"first"});
+    }
+
+    void aShortDelayCrossesTheDeadline()
+    {
+        Scene scene;
+        QVERIFY(scene.start());
+        scene.clog();
+        scene.beginPut("failed", 200ms);
+        QVERIFY(scene.runUntilAnswered());
+        scene.cluster.network().healAll();
+        QCOMPARE(scene.settledValues(), QByteArrayList{"first"});
+    }
+
+    void aShortTimeoutIsEnough()
+    {
+        Scene scene;
+        QVERIFY(scene.start());
+        scene.beginPut("awaited", 200ms);
+        QCOMPARE(scene.settledValues(), QByteArrayList{"awaited"});
+        QVERIFY(scene.outcome && *scene.outcome);
     }
 
     void withoutAnAnswerNothingIsWritten()
