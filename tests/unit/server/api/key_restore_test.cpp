@@ -19,6 +19,15 @@ QMultiMap<QByteArray, qint64> expiriesOf(const SiblingSet& set)
     return expiries;
 }
 
+bool restores(VirtualCluster& cluster, int entry, const SiblingSet& saved)
+{
+    std::optional<Result<RestoreOutcome>> outcome;
+    restoreKey({cluster.node(entry), cluster.node(entry)}, keyOf("k"), saved, {.mode = RestoreMode::Replace},
+               [&](Result<RestoreOutcome> result) { outcome = std::move(result); });
+    cluster.touched(entry);
+    return cluster.runUntil([&] { return outcome.has_value(); }) && *outcome == RestoreOutcome::Written;
+}
+
 } // namespace
 
 class KeyRestoreTest : public QObject {
@@ -50,14 +59,33 @@ private Q_SLOTS:
         cluster.runFor(10s);
         cluster.clock(walk[0]).jump(std::chrono::milliseconds(aheadMs));
 
-        std::optional<Result<RestoreOutcome>> outcome;
-        restoreKey({cluster.node(entry), cluster.node(entry)}, keyOf("k"), saved,
-                   {.mode = RestoreMode::Replace},
-                   [&](Result<RestoreOutcome> result) { outcome = std::move(result); });
-        cluster.touched(entry);
-        QVERIFY(cluster.runUntil([&] { return outcome.has_value(); }));
-        QVERIFY(*outcome == RestoreOutcome::Written);
+        QVERIFY(restores(cluster, entry, saved));
         QCOMPARE(expiriesOf(cluster.get(entry, "k", {.quorum = 3}).value().siblings), expiriesOf(saved));
+    }
+
+    void aStrictKeyKeepsItsExpiry()
+    {
+        VirtualCluster cluster({.nodes = 4});
+        QVERIFY(cluster.startAll());
+        cluster.runFor(10s);
+        const int entry = walkOf(cluster, "k")[3];
+        bool isStrict = false;
+        cluster.node(entry).changeStrictPrefixes(
+            *StrictPrefixes::from({"k"}),
+            [&](const Result<void>& changed) { isStrict = changed.has_value(); });
+        cluster.touched(entry);
+        QVERIFY(cluster.runUntil([&] { return isStrict; }));
+        cluster.runFor(10s);
+        QVERIFY(putThrough(cluster, entry,
+                           {.key = keyOf("k"), .content = "a", .context = {}, .options = {}, .ttl = 1h}));
+        const SiblingSet saved = cluster.get(entry, "k").value().siblings;
+        QVERIFY(putThrough(
+            cluster, entry,
+            {.key = keyOf("k"), .content = "later", .context = saved.context(), .options = {}, .ttl = 2h}));
+        cluster.runFor(10s);
+
+        QVERIFY(restores(cluster, entry, saved));
+        QCOMPARE(expiriesOf(cluster.get(entry, "k").value().siblings), expiriesOf(saved));
     }
 };
 
