@@ -77,6 +77,7 @@ Result<void> Writer::open()
         return tl::make_unexpected(connection.error());
     m_connection = std::move(*connection);
     m_lastGroup = m_settings.now();
+    m_load.assumeHeavy(m_lastGroup); // a node that starts has to catch up
     reviewUpkeep();
     m_databaseBytes = m_freePages->databaseBytes();
     (void)m_room.hold(bytesToHold(0), *m_freePages); // before others take it
@@ -208,6 +209,7 @@ void Writer::remember(std::vector<PendingBatch>& batches, qsizetype rowBytes)
                 std::max<qint64>(0, pending.previous.bytes.size() - pending.change.next.bytes.size());
         }
     }
+    m_load.add(rowBytes, m_settings.now());
     m_upkeep->addLoad(rowBytes + m_bytesToFree - toFreeBefore);
     const qint64 logged = rowBytes + 2 * m_freePages->pageBytes();
     m_log->count({isOnSheets ? logged - m_freePages->pageBytes() : logged, logged});

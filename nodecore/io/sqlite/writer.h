@@ -16,6 +16,7 @@
 #include "nodecore/io/sqlite/mailbox.h"
 #include "nodecore/io/sqlite/upkeep/fold.h"
 #include "nodecore/io/sqlite/upkeep/upkeep.h"
+#include "nodecore/io/sqlite/upkeep/write_load.h"
 
 #include <atomic>
 #include <future>
@@ -100,6 +101,7 @@ private:
     void reviewUpkeep();
     void keepUp();
     void giveBackPages();
+    void shrinkFile();
     void pauseOrFail(const Error& error);
 
     // writer_room.cpp
@@ -137,8 +139,10 @@ private:
     std::vector<SlotSummary> m_slots;
     FoldBuffer m_buffer; // journal rows that are not part of a fold yet
     std::optional<Fold> m_fold;
-    qint64 m_databaseBytes = 0;                             // when the last fold began
-    double m_rowsDue = 0;                                   // for m_fold to keep its pace; negative: ahead
+    qint64 m_databaseBytes = 0; // when the last fold began
+    double m_rowsDue = 0;       // for m_fold to keep its pace; negative: ahead
+    WriteLoad m_load;
+    bool m_mustShrink = false;                              // the file still has pages that were released
     bool m_wasIdle = false;                                 // the last wait ended without a group
     std::chrono::steady_clock::time_point m_noFoldBefore;   // after a fold that found the disk full
     std::chrono::steady_clock::time_point m_nextSpaceCheck; // next check whether a full disk has space again

@@ -2,6 +2,8 @@
 // Writer: decides which work is due between two commits, and does it: folds, merges, and giving back space.
 #include "nodecore/io/sqlite/writer.h"
 
+#include <QFileInfo>
+
 namespace ringmaster {
 
 namespace {
@@ -36,9 +38,9 @@ std::optional<milliseconds> Writer::patience() const
         return hurries ? betweenUpkeep : m_settings.idleBeforeUpkeep;
     if ((hasSheetsToDrop() || m_freePages->hasExcess()) && !isPaused)
         return hurries ? betweenGivingBack : m_settings.idleBeforeUpkeep;
-    if (m_fold || hasUpkeep || m_state == State::Full)
+    if (m_fold || hasUpkeep || m_freePages->hasExcess() || m_mustShrink || m_state == State::Full)
         return m_settings.recoveryInterval;
-    if (m_buffer.bytes >= idleFoldBytes || m_bytesToFree >= idleFoldBytes)
+    if (m_buffer.bytes >= idleFoldBytes || m_bytesToFree >= idleFoldBytes || m_upkeep->hasSlack())
         return idleBeforeFold;
     if (m_sheets->isEmpty())
         return std::nullopt;
@@ -73,8 +75,10 @@ void Writer::pauseOrFail(const Error& error)
 
 void Writer::workBetween(bool idle)
 {
-    // A wait that was cut short for a merge does not show that the clients have gone.
-    const bool isResting = idle && (!m_upkeep->hasWork() || m_settings.now() - m_lastGroup >= idleBeforeFold);
+    // A wait that was cut short for other work does not show that the clients have gone.
+    const bool hasPaused = m_settings.now() - m_lastGroup >= idleBeforeFold;
+    const bool mayGiveBack = idle && (hasPaused || !m_upkeep->hasWork());
+    const bool isResting = mayGiveBack && (hasPaused || !m_freePages->hasExcess());
     keepUp();
     // On a full disk, fold early, because this frees the space of deleted values.
     const bool isFull = m_state == State::Full;
@@ -87,9 +91,14 @@ void Writer::workBetween(bool idle)
             foldWhatIsDue(idle || isFull);
         else if (hasSheetsToDrop())
             dropSomeSheets().or_else([this](const Error& error) { pauseOrFail(error); });
-        else if (isResting && m_freePages->hasExcess())
+        else if (mayGiveBack && m_freePages->hasExcess())
             giveBackPages();
+        else if (isResting && m_mustShrink && !m_upkeep->hasWork())
+            shrinkFile();
     }
+    // The slack follows the load. A running fold reviews the merges when it ends.
+    if (!m_fold && m_upkeep->hasSlack() != m_load.isHeavy(m_settings.now()))
+        reviewUpkeep();
     if (m_state != State::Failed && m_log->isLong())
         checkpoint();
     if (m_state == State::Full)
@@ -168,7 +177,7 @@ void Writer::reviewUpkeep()
 {
     // Without slack, each fold of overwrites would rewrite all of a small store.
     const qint64 slack = (hasAmpleRoom() ? 8 : 4) * m_settings.foldBytes;
-    const bool isBusy = m_settings.now() - m_lastGroup < idleBeforeFold;
+    const bool isBusy = m_load.isHeavy(m_settings.now());
     m_upkeep->review({.isScarce = m_state == State::Full,
                       .slackBytes = isBusy ? slack / qint64{segments::stripeCount} : 0});
 }
@@ -212,9 +221,17 @@ void Writer::giveBackPages()
         // Each released page is replaced by another one, and the file becomes shorter only with a checkpoint.
         const qint64 logged = *given * 2 * m_freePages->pageBytes();
         m_log->count({logged, logged});
+        m_mustShrink = true;
         if (!m_freePages->hasExcess())
-            checkpoint();
+            shrinkFile();
     }
+}
+
+// A reader keeps the checkpoint from completing, which SQLite does not report as an error.
+void Writer::shrinkFile()
+{
+    checkpoint();
+    m_mustShrink = QFileInfo(m_settings.path).size() > m_freePages->databaseBytes();
 }
 
 } // namespace ringmaster

@@ -27,6 +27,8 @@ public:
     void addLoad(qint64 bytes);
 
     bool hasWork() const { return m_merge || isMigrating(); }
+    // True if the last review may have put off a merge.
+    bool hasSlack() const { return m_space.slackBytes > 0; }
     // True if the work has fallen behind the load.
     bool isDue(int stepsSinceCommit) const;
     // True if the next step is one of the migration, which may need more space than it frees.

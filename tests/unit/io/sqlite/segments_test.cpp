@@ -166,6 +166,71 @@ private Q_SLOTS:
         QVERIFY(disk.sql(u"SELECT sum(length(bytes)) FROM blocks"_s).toInt() < 1000 * 230);
     }
 
+    void aMergeThatWasPutOffFollowsAtRest_data()
+    {
+        QTest::addColumn<bool>("restarts");
+        QTest::newRow("after the load") << false;
+        QTest::newRow("after a restart, on its own thread") << true;
+    }
+    void aMergeThatWasPutOffFollowsAtRest()
+    {
+        QFETCH(const bool, restarts);
+        SteppedStore disk;
+        disk.options().foldBytes = 8 << 20;
+        for (char round = 0; round < 2; ++round)
+            disk.fold(many("k", 1000, QByteArray(200, round)));
+        QVERIFY(disk.stripe().deadBytes > 200'000);
+        if (restarts) {
+            disk.close();
+            disk.options().hasThread = true;
+            disk.options().now = {};
+        } else {
+            disk.rest();
+        }
+        QTRY_COMPARE(disk.stripe().deadBytes, 0);
+    }
+
+    void onlyAHeavyLoadPutsOffAMerge_data()
+    {
+        QTest::addColumn<int>("bytesEach");
+        QTest::addColumn<bool>("isMerged");
+        QTest::newRow("a heartbeat") << 100 << true;
+        QTest::newRow("a load") << 40'000 << false;
+    }
+    void onlyAHeavyLoadPutsOffAMerge()
+    {
+        QFETCH(const int, bytesEach);
+        SteppedStore disk;
+        disk.options().foldBytes = 8 << 20;
+        for (char round = 0; round < 2; ++round)
+            disk.fold(many("k", 1000, QByteArray(200, round)));
+        for (char beat = 0; beat < 100; ++beat) {
+            disk.store().write(put(5000, "beat", QByteArray(bytesEach, beat)),
+                               [](const Result<void>& done) { QVERIFY(done); });
+            for (int step = 0; step < 3; ++step) {
+                disk.pass(std::chrono::milliseconds(30));
+                disk.store().workNow();
+                disk.store().deliverNow();
+            }
+        }
+        QTEST(disk.stripe().deadBytes == 0, "isMerged");
+    }
+
+    void theFileShrinksAfterAReaderHasLeft()
+    {
+        SteppedStore disk;
+        disk.fold(many("k", 100, QByteArray(20'000, 'v')));
+        disk.reopen();
+        auto reader = Connection::open(disk.databasePath(), Connection::Access::ReadOnly).value();
+        QVERIFY(reader->execute(u"BEGIN"_s) && reader->value(u"SELECT count(*) FROM blocks"_s));
+        disk.fold(many("k", 100, "v"));
+        disk.rest();
+        QVERIFY(QFile(disk.databasePath()).size() > 2'000'000);
+        reader.reset();
+        disk.rest();
+        QVERIFY(QFile(disk.databasePath()).size() < 200'000);
+    }
+
     void theSchemaRisesOnlyWhenSegmentsAreAllowedAndTheMigrationResumes()
     {
         SteppedStore disk;

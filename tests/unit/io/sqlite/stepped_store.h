@@ -40,6 +40,7 @@ public:
             store().deliverNow();
         }
     }
+    void pass(std::chrono::milliseconds time) { m_now += time; }
     segments::Stripe stripe() { return *store().manifest()->stripes.front(); }
 
     // Closes the store, and returns the statement's first value.
