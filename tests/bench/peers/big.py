@@ -55,5 +55,7 @@ def measure_tail(bin_folder, ring, seconds):
     probe.start()
     steady = ringctl(bin_folder, ring, "bench", "--seconds", str(seconds), "--rate", str(int(most / 2)), "--seed",
                      "2", *common)
+    if steady["errors"]:  # the percentile would leave them out
+        raise servers.ServerFailed(f"writes failed under the steady load: {steady['errors']}")
     tail = steady["writes"]["p99_9_ms"]
     return {"tail": tail, "tail-ratio": tail / probe.end(), "tail-rate": most / 2}

@@ -82,6 +82,8 @@ MEASURES = [
     Measure("resp-set", "ringnode SET, W=2, fsync, 16 at a time", "ring1", pipelined("set")),
     Measure("redis-wait", "Redis SET, fsync, WAIT 1, 16 at a time", "redis-durable",
             lambda redis, number, seconds: resp.run_with_wait(redis.resp_port(), seconds)),
+    Measure("resp-turns", "ringnode SET, W=2, fsync, with the same client and keys", "turns",
+            lambda ring, number, seconds: resp.run_with_wait(ring.resp_port(), seconds, "PING")),
     Measure("resp-get", "ringnode GET, R=1, held locally, 16 at a time", "ring1", pipelined("get")),
     Measure("redis-set", "Redis SET, in memory alone, 16 at a time", "redis", pipelined("set")),
     Measure("redis-get", "Redis GET, 16 at a time", "redis", pipelined("get")),
@@ -108,7 +110,7 @@ def chosen_measures(options):
 
 # (ours, theirs, at least that many times as much)
 RATIOS = [("put", "grpc-put", 3.0), ("get2", "grpc-range", 4.5), ("get1", "hello", 1.0),
-          ("resp-get", "redis-get", 0.6), ("resp-set", "redis-wait", 0.6),
+          ("resp-get", "redis-get", 0.6), ("resp-set", "redis-wait", 0.6), ("resp-turns", "redis-wait", 0.6),
           ("cas", "grpc-txn", 1.0), ("strict-get", "grpc-range", 2.0), ("incr16", "incr1", 2.0),
           ("relaxed-put", "garage-put", 1.0), ("tls-put", "put", 0.7), ("tls-get", "get2", 0.7)]
 
@@ -127,7 +129,10 @@ NODE_TARGETS = [
     ("start-full", "a node with a million keys: start to serving, after a kill", "ms", 1500.0),
     ("tail", "p99.9 of PUT at half the highest rate ({tail-rate:,.0f}/s), open loop", "ms", 15.0),
     ("tail-ratio", "the same ÷ that of a plain fdatasync beside it", "×", 2.0),
-    ("space", "the file after ten overwrites ({space-bytes:.0f} bytes a key) ÷ before them", "×", 2.0),
+    ("space", "the largest file at rest in ten overwrites of a million keys ÷ live records "
+              "({space-bytes:.0f} and {space-live:.0f} bytes a key)", "×", 2.0),
+    ("small-space", "the same for 200 000 keys ({small-space-bytes:.0f} bytes a key)", "×", 2.0),
+    ("scattered-bytes", "written for a key and node, by SET of 3 M keys in random order", "bytes", 2000.0),
     ("fairness", "increments of the slowest of 16 clients, of their mean", "%", 50.0),
     ("pause", "pause for a strict key after its leader is killed, longest of five", "ms", 1000.0),
     ("memory", "a node idle: resident", "MB", 40.0),
@@ -137,7 +142,8 @@ NODE_TARGETS = [
 
 
 def parse_arguments():
-    names = [each.name for each in MEASURES] + ["idle", "start", "million", "tail", "growth", "space", "join"]
+    names = [each.name for each in MEASURES] + ["idle", "start", "million", "tail", "growth", "space", "join",
+                                                "scattered"]
     parser = argparse.ArgumentParser(description=__doc__.splitlines()[0])
     parser.add_argument("--rounds", type=int, default=5, help="how often each is measured (default 5)")
     parser.add_argument("--seconds", type=int, default=5, help="how long each time (default 5)")
@@ -160,6 +166,7 @@ def parse_arguments():
 def our_makers(options, programs, folder):
     return {"ring": lambda: servers.Ring(programs, folder),
             "ring1": lambda: servers.Ring(programs, folder, "ring1", ["--read-quorum", "1"]),
+            "turns": lambda: servers.Ring(programs, folder, "turns", ["--read-quorum", "1"]),
             "ring6": lambda: servers.Ring(programs, folder, "ring6", size=6),
             "relaxed": lambda: servers.Ring(programs, folder, "relaxed", ["--durability", "relaxed"]),
             "strict": lambda: servers.Ring(programs, folder, "strict", ["--strict", ""]),
@@ -215,9 +222,8 @@ def measure_million(options, folder):
         ring = servers.Ring(options.bin, folder, "big")
         stack.callback(ring.stop)
         ring.start()
-        if "million" in options.only:
-            say("importing a million keys")
-            figures |= big.measure_import(options.bin, ring)
+        say("importing a million keys")
+        figures |= big.measure_import(options.bin, ring)
         if "tail" in options.only:
             say(f"writing at half the highest rate for {options.tail_seconds} s")
             figures |= big.measure_tail(options.bin, ring, options.tail_seconds)
@@ -234,8 +240,8 @@ def report_growth(options, folder):
     series = {}
     for title, programs, place, sizes in builds:
         say(f"importing {sizes[-1]:,} keys into {title}")
-        series[title], start_ms = growth.measure_growth(programs, place, sizes)
-        growth.print_growth(title, series[title], start_ms)
+        series[title], recovery = growth.measure_growth(programs, place, sizes)
+        growth.print_growth(title, series[title], recovery)
     if options.chart:
         options.chart.write_text(growth_chart.chart(series))
 
@@ -381,7 +387,11 @@ def main():
                                                         options.seconds)
         if "space" in options.only:
             say("overwriting keys ten times")
-            node_figures |= growth.measure_space(options.bin, folder)
+            node_figures |= growth.measure_space(options.bin, folder, "space", big.KEYS)
+            node_figures |= growth.measure_space(options.bin, folder, "small-space", 200_000)
+        if "scattered" in options.only:
+            say("writing three million keys in random order")
+            node_figures |= growth.measure_scattered(options.bin, folder)
         if "growth" in options.only:
             report_growth(options, folder)
         if "join" in options.only:

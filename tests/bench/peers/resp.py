@@ -84,9 +84,10 @@ def run(port, command, keys, seconds):
 
 
 class Conversation:
-    """A connection that sends SETs, then WAIT for one replica, and reads all replies before it goes on."""
+    """A connection that sends SETs, then the command `last`, and reads all replies before it goes on."""
 
-    def __init__(self, port, number):
+    def __init__(self, port, number, last: str):
+        self.last = last
         self.socket = socket.create_connection((servers.LOOPBACK, port))
         self.socket.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
         self.number = number
@@ -101,7 +102,7 @@ class Conversation:
         sets = "".join(f"SET wait:{first + i:015} {servers.VALUE}\r\n" for i in range(PIPELINE - 1))
         self.replies = 0
         self.began = time.monotonic()
-        self.socket.sendall((sets + "WAIT 1 1000\r\n").encode())
+        self.socket.sendall((sets + self.last + "\r\n").encode())
 
     def receive(self):
         """True when all replies are there."""
@@ -113,11 +114,11 @@ class Conversation:
         return self.replies == PIPELINE
 
 
-def run_with_wait(port, seconds):
+def run_with_wait(port, seconds, last: str = "WAIT 1 1000"):
     """SETs that one replica has. redis-benchmark cannot send WAIT."""
     took = []
     with selectors.DefaultSelector() as ready:
-        talks = [Conversation(port, number) for number in range(load.CONNECTIONS)]
+        talks = [Conversation(port, number, last) for number in range(load.CONNECTIONS)]
         for talk in talks:
             ready.register(talk.socket, selectors.EVENT_READ, talk)
             talk.send()

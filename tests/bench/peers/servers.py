@@ -102,9 +102,9 @@ class Process:
                 self.popen.kill()
                 self.popen.wait()
 
-    def resident_mb(self):
+    def resident_mb(self, field: str = "VmRSS"):
         for line in pathlib.Path(f"/proc/{self.pid}/status").read_text().splitlines():
-            if line.startswith("VmRSS:"):
+            if line.startswith(field + ":"):
                 return int(line.split()[1]) * 1024 / 1e6
         return 0.0
 
