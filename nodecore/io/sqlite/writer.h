@@ -15,8 +15,8 @@
 
 #include "nodecore/io/sqlite/mailbox.h"
 #include "nodecore/io/sqlite/upkeep/fold.h"
+#include "nodecore/io/sqlite/upkeep/load_gauge.h"
 #include "nodecore/io/sqlite/upkeep/upkeep.h"
-#include "nodecore/io/sqlite/upkeep/write_load.h"
 
 #include <atomic>
 #include <future>
@@ -141,7 +141,7 @@ private:
     std::optional<Fold> m_fold;
     qint64 m_databaseBytes = 0; // when the last fold began
     double m_rowsDue = 0;       // for m_fold to keep its pace; negative: ahead
-    WriteLoad m_load;
+    LoadGauge m_load;
     bool m_mustShrink = false;                              // the file still has pages that were released
     bool m_wasIdle = false;                                 // the last wait ended without a group
     std::chrono::steady_clock::time_point m_noFoldBefore;   // after a fold that found the disk full

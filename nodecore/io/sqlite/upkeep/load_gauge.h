@@ -8,7 +8,7 @@
 
 namespace ringmaster {
 
-class WriteLoad {
+class LoadGauge {
 public:
     using Time = std::chrono::steady_clock::time_point;
 
