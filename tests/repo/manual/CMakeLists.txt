@@ -1,2 +1,3 @@
 ringmaster_python_test(manual_links_test links_test.py unit)
 ringmaster_python_test(manual_sessions_test sessions_test.py slow)
+ringmaster_python_test(manual_tables_test tables_test.py unit)
