@@ -162,16 +162,27 @@ bool isHexDigit(char letter)
     return std::isxdigit(static_cast<unsigned char>(letter)) != 0;
 }
 
+// Removes the bytes before the first one that `ends` them, and returns them.
+QByteArrayView takeUntil(QByteArrayView& text, std::predicate<char> auto ends)
+{
+    const QByteArrayView taken(text.begin(), std::ranges::find_if(text, ends));
+    text = text.sliced(taken.size());
+    return taken;
+}
+
 // Takes a word in quotes; `text` begins after the opening one. Returns nothing if it is not closed.
 std::optional<QByteArray> quotedWord(QByteArrayView& text, char quote)
 {
     QByteArray word;
-    while (!text.isEmpty()) {
+    while (true) {
+        word += takeUntil(text, [quote](char letter) { return letter == quote || letter == '\\'; });
+        if (text.isEmpty())
+            return std::nullopt;
         const char letter = text.front();
         text = text.sliced(1);
         if (letter == quote)
             return word;
-        if (letter != '\\' || text.isEmpty() || (quote == '\'' && text.front() != '\'')) {
+        if (text.isEmpty() || (quote == '\'' && text.front() != '\'')) {
             word += letter;
             continue;
         }
@@ -181,7 +192,6 @@ std::optional<QByteArray> quotedWord(QByteArrayView& text, char quote)
                       : unescaped(text.front());
         text = text.sliced(isHex ? 3 : 1);
     }
-    return std::nullopt;
 }
 
 bool isSpace(char letter)
@@ -194,21 +204,18 @@ bool isSpace(char letter)
 
 std::optional<std::vector<QByteArray>> typedWords(QByteArrayView line)
 {
+    const auto endsPlainText = [](char letter) { return isSpace(letter) || letter == '"' || letter == '\''; };
     std::vector<QByteArray> words;
+    words.reserve(3); // SET key value
     while (true) {
-        while (!line.isEmpty() && isSpace(line.front()))
-            line = line.sliced(1);
+        takeUntil(line, [](char letter) { return !isSpace(letter); });
         if (line.isEmpty())
             return words;
-        QByteArray word;
-        while (!line.isEmpty() && !isSpace(line.front())) {
-            const char letter = line.front();
+        QByteArray word = takeUntil(line, endsPlainText).toByteArray();
+        if (!line.isEmpty() && !isSpace(line.front())) {
+            const char quote = line.front();
             line = line.sliced(1);
-            if (letter != '"' && letter != '\'') {
-                word += letter;
-                continue;
-            }
-            const std::optional<QByteArray> quoted = quotedWord(line, letter);
+            const std::optional<QByteArray> quoted = quotedWord(line, quote);
             if (!quoted || (!line.isEmpty() && !isSpace(line.front())))
                 return std::nullopt;
             word += *quoted;

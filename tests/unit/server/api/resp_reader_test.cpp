@@ -44,6 +44,11 @@ private Q_SLOTS:
         QTest::newRow("no words") << QByteArray("*0\r\n*-1\r\n\r\nPING\r\n") << QByteArrayList{"PING"};
         QTest::newRow("typed") << QByteArray("set  k \"a b\\n\\x41\"\nget 'it\\'s'\r\n")
                                << QByteArrayList{"set|k|a b\nA", "get|it's"};
+        QTest::newRow("a quote within a word")
+            << QByteArray("a\"b 'c\" d'e \"f'\n") << QByteArrayList{"ab 'c|de \"f"};
+        QTest::newRow("empty quotes") << QByteArray("\ta \"\" '' \n") << QByteArrayList{"a||"};
+        QTest::newRow("backslashes") << QByteArray("a\\n 'b\\n' \"\\\\\\\"\\x4\"\n")
+                                     << QByteArrayList{"a\\n|b\\n|\\\"x4"};
         QTest::newRow("too large") << QByteArray("*2\r\n$3\r\nSET\r\n$30\r\n" + QByteArray(30, 'v') +
                                                  "\r\nPING\r\n")
                                    << QByteArrayList{"SET|" + QByteArray(17, 'v') + " cut", "PING"};
@@ -72,6 +77,8 @@ private Q_SLOTS:
         row("*1\r\n$999999999999\r\n", "invalid bulk length");
         row("*1\r\n:5\r\n", "expected '$', got ':'");
         row("*1\r\n$1\r\nabc\r\n", "does not end where its length says");
+        row("get \"open\\\r\n", "unbalanced quotes");
+        row("get a'\r\n", "unbalanced quotes");
         row("get \"open\r\n", "unbalanced quotes");
         row("get \"a\"b\r\n", "unbalanced quotes");
     }
