@@ -2,6 +2,7 @@
 #include "nodecore/admin/bulk/importer.h"
 
 #include "nodecore/admin/bulk/write_name.h"
+#include "nodecore/engine/version/checksum.h"
 
 #include <QTimer>
 
@@ -113,10 +114,11 @@ void Importer::add(const Record& record)
 {
     ++m_pending;
     m_pendingBytes += bytesOf(record);
-    const auto running = m_inFlight.find(record.key);
+    const quint64 ofKey = checksumOf(record.key);
+    const auto running = m_inFlight.find(ofKey);
     if (running != m_inFlight.end())
         return running->append(record);
-    m_inFlight.emplace(record.key);
+    m_inFlight.emplace(ofKey);
     begin(record);
 }
 
@@ -295,11 +297,12 @@ void Importer::release(const Record& record, bool isWritten)
 {
     --m_pending;
     m_pendingBytes -= bytesOf(record);
-    QList<Record> waiting = m_inFlight.take(record.key);
+    const quint64 ofKey = checksumOf(record.key);
+    QList<Record> waiting = m_inFlight.take(ofKey);
     if (!waiting.isEmpty()) {
         const Record next = waiting.takeFirst();
-        m_inFlight.insert(next.key, waiting);
-        if (!isWritten || m_options.onConflict == OnConflict::Sibling)
+        m_inFlight.insert(ofKey, waiting);
+        if (!isWritten || next.key != record.key || m_options.onConflict == OnConflict::Sibling)
             return begin(next);
         const JobPtr job = jobFor(next);
         job->follows = record.values.first();

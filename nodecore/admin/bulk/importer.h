@@ -99,8 +99,9 @@ private:
     DoubledRecords m_doubled;
     BulkLoader m_bulk;
     int m_pending = 0;
-    qint64 m_pendingBytes = 0;                   // of the values
-    QHash<QByteArray, QList<Record>> m_inFlight; // by key: records that wait for the running one
+    qint64 m_pendingBytes = 0; // of the values
+    // Records that wait for the running one, by the checksum of their key. Keys that share one take turns.
+    QHash<quint64, QList<Record>> m_inFlight;
     qint64 m_written = 0;
     qint64 m_skipped = 0;
     qint64 m_failed = 0;
