@@ -2,8 +2,6 @@
 #include "nodecore/base/md5.h"
 
 #include <QCryptographicHash>
-#include <QHashFunctions>
-#include <QVarLengthArray>
 #include <QtEndian>
 
 #include <algorithm>
@@ -28,38 +26,6 @@ quint64 startOfDigest(QByteArrayView bytes)
     return qFromBigEndian<quint64>(digestOf(bytes).data());
 }
 
-// A request needs the position of its key several times in a row, and again for its answer, after the other
-// requests of its batch.
-class RecentKeys {
-public:
-    static constexpr qsizetype mostBytes = 256;
-
-    // key: 1 to mostBytes bytes.
-    quint64 startOf(QByteArrayView key)
-    {
-        if (m_last->is(key))
-            return m_last->start;
-        m_last = &m_entries[qHash(key, 0) % m_entries.size()];
-        if (!m_last->is(key)) {
-            m_last->key.clear();
-            m_last->key.append(key.data(), key.size());
-            m_last->start = startOfDigest(key);
-        }
-        return m_last->start;
-    }
-
-private:
-    struct alignas(64) Entry {
-        bool is(QByteArrayView other) const { return std::ranges::equal(key, other); }
-
-        QVarLengthArray<char, 32> key;
-        quint64 start = 0;
-    };
-
-    std::array<Entry, 256> m_entries;
-    Entry* m_last = m_entries.data();
-};
-
 } // namespace
 
 QByteArray md5(QByteArrayView bytes)
@@ -67,11 +33,25 @@ QByteArray md5(QByteArrayView bytes)
     return digestOf(bytes).toByteArray();
 }
 
+// A request needs the position of its key several times in a row, so the last key is remembered. A table of
+// more keys would wait longer for memory than it saves.
 quint64 md5Start(QByteArrayView bytes)
 {
-    thread_local RecentKeys recent;
-    return bytes.isEmpty() || bytes.size() > RecentKeys::mostBytes ? startOfDigest(bytes)
-                                                                   : recent.startOf(bytes);
+    constexpr qsizetype mostBytes = 256;
+    struct LastKey {
+        std::array<char, mostBytes> bytes{};
+        qsizetype size = 0;
+        quint64 start = 0;
+    };
+    thread_local LastKey last;
+    if (bytes.isEmpty() || bytes.size() > mostBytes)
+        return startOfDigest(bytes);
+    if (!std::ranges::equal(bytes, QByteArrayView(last.bytes.data(), last.size))) {
+        std::ranges::copy(bytes, last.bytes.begin());
+        last.size = bytes.size();
+        last.start = startOfDigest(bytes);
+    }
+    return last.start;
 }
 
 } // namespace ringmaster

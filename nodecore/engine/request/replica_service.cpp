@@ -13,10 +13,10 @@ constexpr Duration linkPollInterval = std::chrono::milliseconds(10); // while a 
 
 } // namespace
 
-std::optional<Error> ReplicaService::whyNotReplica(const Key& key) const
+std::optional<Error> ReplicaService::whyNotReplica(Slot ofKey) const
 {
     const RingView& rings = m_ports.peers.rings();
-    if (rings.current().isEmpty() || rings.holds(m_ports.peers.self(), m_ports.replica.slot(key)))
+    if (rings.current().isEmpty() || rings.holds(m_ports.peers.self(), ofKey))
         return std::nullopt;
     return Error{ErrorCode::Unavailable,
                  QStringLiteral("it is not a replica of this key: the ring has changed")};
@@ -82,9 +82,10 @@ void ReplicaService::waitForRoom(MonoTime deadline, NodeId from, const wire::Rea
 
 void ReplicaService::answer(NodeId from, const wire::ReadRequest& request)
 {
-    if (const auto refused = request.standsIn ? std::nullopt : whyNotReplica(request.key))
+    const Slot at = m_ports.replica.slot(request.key);
+    if (const auto refused = request.standsIn ? std::nullopt : whyNotReplica(at))
         return reply(from, wire::ReadReply{wire::replyTo(request), refused, {}});
-    Result<QByteArray> held = m_ports.replica.readWithHints(request.key);
+    Result<QByteArray> held = m_ports.replica.readWithHints(at, request.key);
     if (held && held->size() > wire::maxSetBytes) {
         held = failure(ErrorCode::TooLarge,
                        QStringLiteral("its siblings have %1 bytes together, more than a message can carry")
@@ -127,7 +128,7 @@ void ReplicaService::handle(NodeId from, const wire::WriteRequest& request)
 
 void ReplicaService::mergeAsPrimary(NodeId from, const wire::WriteRequest& request, Store::WriteDone answer)
 {
-    if (const auto refused = whyNotReplica(request.key))
+    if (const auto refused = whyNotReplica(m_ports.replica.slot(request.key)))
         answer(tl::make_unexpected(*refused));
     else if (hasLaterWritesOf(from, request))
         refuseAsOvertaken(from, request, answer);
@@ -138,13 +139,13 @@ void ReplicaService::mergeAsPrimary(NodeId from, const wire::WriteRequest& reque
 void ReplicaService::handle(NodeId from, const wire::ReadBatchRequest& request)
 {
     wire::ReadBatchReply compared{wire::replyTo(request), std::vector<quint8>(request.items.size())};
-    m_ports.replica.prefetch(request.items, &wire::ReadBatchRequest::Item::key);
+    const auto objects = m_ports.replica.prefetch(request.items, &wire::ReadBatchRequest::Item::key);
     qsizetype bytes = 0; // the sender's copies are small, but this node's need not be
     for (size_t i = 0; i < request.items.size() && bytes < Replica::mostBytesMerged; ++i) {
         const auto& [key, digest] = request.items[i];
-        if (whyNotReplica(key))
+        if (whyNotReplica(objects[i].slot))
             continue;
-        const Result<QByteArray> held = m_ports.replica.readWithHints(key);
+        const Result<QByteArray> held = m_ports.replica.readWithHints(objects[i].slot, key);
         bytes += held ? held->size() : 0;
         compared.same[i] = held && checksumOf(*held) == digest ? 1 : 0;
     }

@@ -57,7 +57,7 @@ private:
 
     // An error if this node is not a replica of the key. The sender sees an older ring, and must not count
     // us.
-    std::optional<Error> whyNotReplica(const Key& key) const;
+    std::optional<Error> whyNotReplica(Slot ofKey) const;
     // An error if this node is not a replica of all slots from first to last.
     std::optional<Error> whyNotReplica(Slot first, Slot last) const;
     // An error if this node is not on the ring: its hints would never be handed off, or would keep it from

@@ -2,6 +2,7 @@
 // Replica::FreshWrites
 #include "nodecore/base/mutant.h"
 #include "nodecore/engine/storage/replica.h"
+#include "nodecore/engine/version/checksum.h"
 #include "nodecore/engine/version/sole_value.h"
 
 #include <algorithm>
@@ -33,13 +34,19 @@ bool Replica::FreshWrites::replacesOwnCopy(Slot at, const Key& key, const QByteA
     return true;
 }
 
+// Notes the key, and returns true unless the batch has it. Only a key whose bit is taken needs a search.
+bool Replica::FreshWrites::noteIfNew(const Key& key)
+{
+    const size_t bit = checksumOf(key.bytes()) % m_offered.size();
+    if (m_offered.test(bit))
+        return std::ranges::count(m_batch.objects, key, &WriteBatch::ObjectChange::key) == 0;
+    m_offered.set(bit);
+    return true;
+}
+
 bool Replica::FreshWrites::add(Slot at, const Key& key, const QByteArray& encoded)
 {
-    const auto isOfKey = [&](const WriteBatch::ObjectChange& change) {
-        return change.slot == at && change.key == key;
-    };
-    if (m_bytes >= mostBytesMerged || m_replica.m_isSpent || m_replica.m_hints.holds(key) ||
-        std::ranges::any_of(m_batch.objects, isOfKey))
+    if (m_bytes >= mostBytesMerged || m_replica.m_isSpent || m_replica.m_hints.holds(key) || !noteIfNew(key))
         return false;
     if (replacesOwnCopy(at, key, encoded)) {
         m_batch.putObject(at, key, encoded, true);

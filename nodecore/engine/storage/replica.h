@@ -23,6 +23,7 @@
 
 #include <QSet>
 
+#include <bitset>
 #include <functional>
 #include <list>
 
@@ -147,12 +148,13 @@ public:
 
     // Returns this node's own durable set, encoded; empty if there is none. Errors: Damaged if it must not be
     // given to anybody; Unavailable if it contains a write that is being repeated with the next actor.
-    [[nodiscard]] Result<QByteArray> read(const Key& key);
+    [[nodiscard]] Result<QByteArray> read(const Key& key) { return read(slot(key), key); }
     // True if read() would return Unavailable because of that; the stored bytes must then not be sent either.
     bool isHeldBack(const Key& key) const { return m_heldBack.contains(key); }
     // Returns the own set merged with the hints for the key: the answer for readers. Returns Unavailable if
     // there is no value but this proves nothing.
-    [[nodiscard]] Result<QByteArray> readWithHints(const Key& key);
+    [[nodiscard]] Result<QByteArray> readWithHints(const Key& key) { return readWithHints(slot(key), key); }
+    [[nodiscard]] Result<QByteArray> readWithHints(Slot at, const Key& key);
     struct DecodedSet {
         QByteArray bytes;
         SiblingSet set;
@@ -240,11 +242,13 @@ public:
         void commit(Store::WriteDone done);
 
     private:
+        bool noteIfNew(const Key& key);
         bool replacesOwnCopy(Slot at, const Key& key, const QByteArray& encoded);
 
         Replica& m_replica;
         const ActorId m_minter;
         WriteBatch m_batch;
+        std::bitset<8192> m_offered; // has a bit for the checksum of each key
         qsizetype m_bytes = 0;
     };
 
@@ -262,7 +266,8 @@ private:
     };
     [[nodiscard]] Result<Held> latest(Slot at, const Key& key);
     [[nodiscard]] Result<Held> latestWithHints(Slot at, const Key& key);
-    [[nodiscard]] Result<QByteArray> ownWithHints(const Key& key);
+    [[nodiscard]] Result<QByteArray> read(Slot at, const Key& key);
+    [[nodiscard]] Result<QByteArray> ownWithHints(Slot at, const Key& key);
     [[nodiscard]] Result<Held> replaceDamaged(Slot at, const Key& key);
     Result<QByteArray> usable(Slot at, const Key& key, const QByteArray& bytes);
     void foundUnsound(Slot at, const Key& key, Soundness how);

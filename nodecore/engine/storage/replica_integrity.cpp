@@ -31,12 +31,11 @@ Result<QByteArray> Replica::usable(Slot at, const Key& key, const QByteArray& by
     return damagedCopy();
 }
 
-Result<QByteArray> Replica::read(const Key& key)
+Result<QByteArray> Replica::read(Slot at, const Key& key)
 {
     if (m_heldBack.contains(key))
         return failure(ErrorCode::Unavailable,
                        QStringLiteral("it is changing its actor, and then repeats its running writes"));
-    const Slot at = slot(key);
     const Result<std::optional<QByteArray>> held = m_store.durableObject(at, key);
     if (!held)
         return tl::make_unexpected(held.error());
@@ -53,10 +52,10 @@ std::optional<Error> Replica::whyAbsenceIsUnproven(Slot at) const
 }
 
 // A tombstone proves no more than an absent key, because the missing data may include a later value.
-Result<QByteArray> Replica::readWithHints(const Key& key)
+Result<QByteArray> Replica::readWithHints(Slot at, const Key& key)
 {
-    Result<QByteArray> held = ownWithHints(key);
-    const std::optional<Error> why = held ? whyAbsenceIsUnproven(slot(key)) : std::nullopt;
+    Result<QByteArray> held = ownWithHints(at, key);
+    const std::optional<Error> why = held ? whyAbsenceIsUnproven(at) : std::nullopt;
     if (!why)
         return held;
     if (!held->isEmpty()) {
@@ -82,7 +81,7 @@ std::optional<Replica::DecodedSet> Replica::usualCopy(const Key& key)
     const Slot at = slot(key);
     std::optional<QByteArray> held = unverifiedCopy(at, key);
     if (!held && m_hints.holds(key)) {
-        if (Result<QByteArray> merged = readWithHints(key))
+        if (Result<QByteArray> merged = readWithHints(at, key))
             held = std::move(*merged);
     }
     if (!held)
@@ -95,9 +94,9 @@ std::optional<Replica::DecodedSet> Replica::usualCopy(const Key& key)
     return DecodedSet{std::move(*held), std::move(*set)};
 }
 
-Result<QByteArray> Replica::ownWithHints(const Key& key)
+Result<QByteArray> Replica::ownWithHints(Slot at, const Key& key)
 {
-    Result<QByteArray> own = read(key);
+    Result<QByteArray> own = read(at, key);
     if (!own || m_hints.isEmpty())
         return own;
     Result<SiblingSet> kept = m_hints.durableFor(key);

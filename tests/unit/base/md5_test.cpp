@@ -12,7 +12,7 @@ class Md5Test : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    // Many of the texts are prefixes of each other, and there are more of them than are remembered.
+    // Many of the texts are prefixes of each other, and some are too long to be remembered.
     void aDigestDoesNotDependOnEarlierOnes()
     {
         QCOMPARE(md5Start(""), quint64{0xd41d8cd98f00b204}); // RFC 1321
