@@ -59,6 +59,12 @@ def pipelined(command):
     return lambda server, number, seconds: resp.run(server.resp_port(), command, KEYS, seconds)
 
 
+def in_turns(last: str, overwrites: bool = False) -> typing.Callable[..., load.Sample]:
+    """Each round writes new keys, or else those of the first round again."""
+    return lambda server, number, seconds: resp.run_with_wait(
+        server.resp_port(), seconds, "same" if overwrites else f"{number:04}", last)
+
+
 MEASURES = [
     Measure("put", "ringnode PUT, W=2, fsync", "ring", over_http(lambda ring: ring.put(), "fresh")),
     Measure("grpc-put", "etcd put, gRPC, one key", "etcd", etcd_grpc.put),
@@ -80,10 +86,10 @@ MEASURES = [
     Measure("put6", "six nodes: PUT, W=2, fsync", "ring6", over_http(lambda ring: ring.put(), "fresh")),
     Measure("get6", "six nodes: GET, R=2", "ring6", over_http(lambda ring: ring.get(2), "random")),
     Measure("resp-set", "ringnode SET, W=2, fsync, 16 at a time", "ring1", pipelined("set")),
-    Measure("redis-wait", "Redis SET, fsync, WAIT 1, 16 at a time", "redis-durable",
-            lambda redis, number, seconds: resp.run_with_wait(redis.resp_port(), seconds)),
-    Measure("resp-turns", "ringnode SET, W=2, fsync, with the same client and keys", "turns",
-            lambda ring, number, seconds: resp.run_with_wait(ring.resp_port(), seconds, "PING")),
+    Measure("redis-wait", "Redis SET, fsync, WAIT 1, 16 at a time", "redis-durable", in_turns(resp.WAIT)),
+    Measure("resp-turns", "ringnode SET, W=2, fsync, with the same client and keys", "turns", in_turns("PING")),
+    Measure("redis-again", "Redis SET, fsync, WAIT 1, overwrites", "redis-again", in_turns(resp.WAIT, overwrites=True)),
+    Measure("resp-again", "ringnode SET, W=2, fsync, the same overwrites", "again", in_turns("PING", overwrites=True)),
     Measure("resp-get", "ringnode GET, R=1, held locally, 16 at a time", "ring1", pipelined("get")),
     Measure("redis-set", "Redis SET, in memory alone, 16 at a time", "redis", pipelined("set")),
     Measure("redis-get", "Redis GET, 16 at a time", "redis", pipelined("get")),
@@ -111,6 +117,7 @@ def chosen_measures(options):
 # (ours, theirs, at least that many times as much)
 RATIOS = [("put", "grpc-put", 3.0), ("get2", "grpc-range", 4.5), ("get1", "hello", 1.0),
           ("resp-get", "redis-get", 0.6), ("resp-set", "redis-wait", 0.6), ("resp-turns", "redis-wait", 0.6),
+          ("resp-again", "redis-again", 0.6),
           ("cas", "grpc-txn", 1.0), ("strict-get", "grpc-range", 2.0), ("incr16", "incr1", 2.0),
           ("relaxed-put", "garage-put", 1.0), ("tls-put", "put", 0.7), ("tls-get", "get2", 0.7)]
 
@@ -167,6 +174,7 @@ def our_makers(options, programs, folder):
     return {"ring": lambda: servers.Ring(programs, folder),
             "ring1": lambda: servers.Ring(programs, folder, "ring1", ["--read-quorum", "1"]),
             "turns": lambda: servers.Ring(programs, folder, "turns", ["--read-quorum", "1"]),
+            "again": lambda: servers.Ring(programs, folder, "again", ["--read-quorum", "1"]),
             "ring6": lambda: servers.Ring(programs, folder, "ring6", size=6),
             "relaxed": lambda: servers.Ring(programs, folder, "relaxed", ["--durability", "relaxed"]),
             "strict": lambda: servers.Ring(programs, folder, "strict", ["--strict", ""]),
@@ -188,6 +196,7 @@ def start_servers(options, folder, stack):
               "etcd": lambda: servers.Etcd(folder), "garage": lambda: garage.Garage(options.garage, folder),
               "hello": lambda: servers.Hello(hello, folder), "nginx": lambda: servers.Nginx(folder),
               "redis": lambda: resp.Redis(folder),
+              "redis-again": lambda: resp.Redis(folder / "again", is_durable=True),
               "redis-durable": lambda: resp.Redis(folder, is_durable=True)}
     running = {}
     for name in sorted(wanted, key=list(makers).index):

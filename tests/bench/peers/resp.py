@@ -13,6 +13,7 @@ import load
 import servers
 
 PIPELINE = 16
+WAIT = "WAIT 1 1000"
 
 
 class Redis:
@@ -86,7 +87,8 @@ def run(port, command, keys, seconds):
 class Conversation:
     """A connection that sends SETs, then the command `last`, and reads all replies before it goes on."""
 
-    def __init__(self, port, number, last: str):
+    def __init__(self, port, number, tag: str, last: str):
+        self.tag = tag
         self.last = last
         self.socket = socket.create_connection((servers.LOOPBACK, port))
         self.socket.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
@@ -99,7 +101,7 @@ class Conversation:
     def send(self):
         self.turns += 1
         first = (self.number * 1_000_000 + self.turns) * PIPELINE
-        sets = "".join(f"SET wait:{first + i:015} {servers.VALUE}\r\n" for i in range(PIPELINE - 1))
+        sets = "".join(f"SET {self.tag}:{first + i:015} {servers.VALUE}\r\n" for i in range(PIPELINE - 1))
         self.replies = 0
         self.began = time.monotonic()
         self.socket.sendall((sets + self.last + "\r\n").encode())
@@ -114,11 +116,11 @@ class Conversation:
         return self.replies == PIPELINE
 
 
-def run_with_wait(port, seconds, last: str = "WAIT 1 1000"):
-    """SETs that one replica has. redis-benchmark cannot send WAIT."""
+def run_with_wait(port, seconds, tag: str, last: str):
+    """SETs that one replica has. redis-benchmark cannot send WAIT. Runs with the same tag write the same keys."""
     took = []
     with selectors.DefaultSelector() as ready:
-        talks = [Conversation(port, number, last) for number in range(load.CONNECTIONS)]
+        talks = [Conversation(port, number, tag, last) for number in range(load.CONNECTIONS)]
         for talk in talks:
             ready.register(talk.socket, selectors.EVENT_READ, talk)
             talk.send()
