@@ -20,7 +20,10 @@ void CommitPacer::commitBegins(int objects, Time now, double crowding)
     const int expected =
         objects > 1 && m_unpaced == 0 ? static_cast<int>(std::max(m_peak / 2, m_peak - spareObjects)) : 0;
     const auto wait = expected * waitPerObject * std::clamp(crowding, 1.0, mostStretch);
-    m_goal = {expected, now + std::chrono::round<Time::duration>(wait)};
+    const auto pause = std::min(std::min(crowding, 1.0) * longestPause, m_peak * pausePerObject);
+    m_goal = {.objects = expected,
+              .until = now + std::chrono::round<Time::duration>(wait),
+              .pauseEnds = objects > 1 ? now + std::chrono::round<Time::duration>(pause) : now};
 }
 
 } // namespace ringmaster

@@ -4,6 +4,10 @@
 // A commit costs as much processor time as dozens of its records. Clients that have shared a commit get their
 // answers together, and tend to write again together. So after a group of several objects the writer waits
 // until most of them have come, but only for a moment. A client that writes one key at a time never waits.
+//
+// Independent clients do not write together. At a moderate rate their small commits follow each other at
+// once, and take as much processor time as a full load. So where processors are scarce, the writer also
+// pauses after a group of several objects. The pause delays a lone client's short pipelines too.
 #pragma once
 
 #include <algorithm>
@@ -14,10 +18,11 @@ namespace ringmaster {
 class CommitPacer {
 public:
     using Time = std::chrono::steady_clock::time_point;
-    // Wait until a group has this many objects, or until that time.
+    // Wait until a group has this many objects, or until that time. Before pauseEnds, wait for enoughObjects.
     struct Goal {
         int objects = 0;
         Time until = {};
+        Time pauseEnds = {};
     };
 
     static constexpr int enoughObjects = 24; // to wait for more would leave other nodes idle
@@ -26,6 +31,10 @@ public:
     // Where threads queue for processors, as with many nodes on one machine, objects come more slowly and
     // each commit delays other nodes. So the wait is multiplied by the crowding, up to this factor.
     static constexpr double mostStretch = 3;
+    // The least time between the starts of two small commits at a crowding of 1 or more.
+    static constexpr std::chrono::microseconds longestPause{3000};
+    // A pause holds up all of a few clients, so it lasts at most this long for each object of recent groups.
+    static constexpr std::chrono::microseconds pausePerObject{400};
 
     // crowding: see Crowding::at().
     void commitBegins(int objects, Time now, double crowding = 0);

@@ -34,11 +34,17 @@ bool Mailbox::hasAwaitedGroup() const
 
 void Mailbox::await(CommitPacer::Goal goal)
 {
-    if (goal.objects == 0 || goal.until <= CommitPacer::Time::clock::now())
+    awaitObjects(CommitPacer::enoughObjects, goal.pauseEnds);
+    awaitObjects(goal.objects, goal.until);
+}
+
+void Mailbox::awaitObjects(int objects, CommitPacer::Time until)
+{
+    if (objects == 0 || until <= CommitPacer::Time::clock::now())
         return;
     std::unique_lock lock(m_mutex);
-    m_awaitedObjects = goal.objects;
-    m_changed.wait_until(lock, goal.until, [this] { return m_stopping || hasAwaitedGroup(); });
+    m_awaitedObjects = objects;
+    m_changed.wait_until(lock, until, [this] { return m_stopping || hasAwaitedGroup(); });
     m_awaitedObjects = 0;
 }
 

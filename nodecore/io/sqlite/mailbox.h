@@ -67,6 +67,7 @@ private:
         int objects = 0;
     };
 
+    void awaitObjects(int objects, CommitPacer::Time until);
     bool hasAwaitedGroup() const;
 
     const std::function<void()> m_wake;

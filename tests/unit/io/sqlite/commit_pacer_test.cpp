@@ -44,6 +44,36 @@ private Q_SLOTS:
         QCOMPARE(waitAfter(1, 1000), 0);
     }
 
+    void commitsPauseOnlyWhereProcessorsAreScarce_data()
+    {
+        QTest::addColumn<int>("objects");
+        QTest::addColumn<double>("crowding");
+        QTest::addColumn<int>("microseconds");
+        QTest::newRow("free processors") << 10 << 0.0 << 0;
+        QTest::newRow("some crowding") << 10 << 0.5 << 1500;
+        QTest::newRow("any more crowding") << 10 << 1000.0 << 3000;
+        QTest::newRow("two clients") << 2 << 1000.0 << 800;
+    }
+    void commitsPauseOnlyWhereProcessorsAreScarce()
+    {
+        QFETCH(const int, objects);
+        QFETCH(const double, crowding);
+        QFETCH(const int, microseconds);
+        CommitPacer pacer;
+        const CommitPacer::Time now(1h);
+        pacer.commitBegins(objects, now, crowding);
+        QCOMPARE((pacer.goal().pauseEnds - now) / 1us, microseconds);
+    }
+
+    void aClientThatIsLeftAloneGetsNoPause()
+    {
+        CommitPacer pacer;
+        const CommitPacer::Time now(1h);
+        pacer.commitBegins(64, now, 1000);
+        pacer.commitBegins(1, now, 1000);
+        QVERIFY(pacer.goal().pauseEnds <= now);
+    }
+
     void crowdingIsThatOfTheRecentPast()
     {
         QTemporaryFile counts;
@@ -85,18 +115,24 @@ private Q_SLOTS:
     {
         QTest::addColumn<int>("objects");
         QTest::addColumn<int>("bytes");
-        QTest::newRow("with the last expected object") << 3 << 1;
-        QTest::newRow("with a large object") << 1 << 100'000;
-        QTest::newRow("with a stop") << 0 << 0;
+        QTest::addColumn<bool>("pauses");
+        QTest::newRow("with the last expected object") << 3 << 1 << false;
+        QTest::newRow("with a large object") << 1 << 100'000 << false;
+        QTest::newRow("with a stop") << 0 << 0 << false;
+        QTest::newRow("in a pause, with enough objects") << CommitPacer::enoughObjects << 1 << true;
+        QTest::newRow("in a pause, with a large object") << 1 << 100'000 << true;
+        QTest::newRow("in a pause, with a stop") << 0 << 0 << true;
     }
     void aWaitEnds()
     {
         QFETCH(const int, objects);
         QFETCH(const int, bytes);
+        QFETCH(const bool, pauses);
+        const CommitPacer::Time now = CommitPacer::Time::clock::now();
         for (int round = 0; round < 100; ++round) {
             Mailbox mailbox([] {});
-            auto taken = std::async(std::launch::async, [&mailbox] {
-                mailbox.await({3, CommitPacer::Time::clock::now() + 1h});
+            auto taken = std::async(std::launch::async, [&] {
+                mailbox.await({.objects = 3, .until = now + 1h, .pauseEnds = pauses ? now + 1h : now});
                 return mailbox.take(0ms).objects;
             });
             for (int i = 0; i < objects; ++i) {
