@@ -102,6 +102,7 @@ Result<void> SqliteStore::startWriter(const SqliteStoreOptions& options, Writer:
     settings.stepBytes = options.stepBytes;
     settings.idleBeforeUpkeep = options.idleBeforeUpkeep;
     settings.checkpointBytes = options.checkpointBytes;
+    settings.checkpointInterval = options.checkpointInterval;
     settings.reserveBytes = options.reserveBytes;
     settings.recoveryInterval = options.recoveryInterval;
     settings.hasThread = options.hasThread;

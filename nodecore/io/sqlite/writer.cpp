@@ -76,7 +76,7 @@ Result<void> Writer::open()
     if (!connection)
         return tl::make_unexpected(connection.error());
     m_connection = std::move(*connection);
-    m_lastGroup = m_settings.now();
+    m_lastGroup = m_lastCheckpoint = m_settings.now();
     m_load.assumeHeavy(m_lastGroup); // a node that starts has to catch up
     reviewUpkeep();
     m_databaseBytes = m_freePages->databaseBytes();
@@ -215,12 +215,21 @@ void Writer::remember(std::vector<PendingBatch>& batches, qsizetype rowBytes)
     m_log->count({isOnSheets ? logged - m_freePages->pageBytes() : logged, logged});
 }
 
+void Writer::checkpointIfDue()
+{
+    const bool isShortOneDue = m_log->likelyBytes() >= m_settings.checkpointBytes / 4 &&
+                               m_settings.now() - m_lastCheckpoint >= m_settings.checkpointInterval;
+    if (m_state != State::Failed && (m_log->isLong() || (isShortOneDue && m_state == State::Ok)))
+        checkpoint();
+}
+
 void Writer::checkpoint()
 {
     // On a full disk, also return the log's reserve.
     const bool isCut = m_state == State::Full && m_room.isLogWorthCutting();
     const Result<bool> done = m_log->checkpoint(isCut ? WriteAheadLog::Checkpoint::TruncatesLogFile
                                                       : WriteAheadLog::Checkpoint::KeepsLogFile);
+    m_lastCheckpoint = m_settings.now();
     m_room.holdAgain(bytesToHold(0), *m_freePages);
     // On a full disk the log only stays longer.
     if (!done && done.error().code != ErrorCode::ReadOnly)

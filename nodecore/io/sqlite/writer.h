@@ -37,6 +37,7 @@ public:
         qint64 checkpointBytes = 0; // the log (WAL) is copied to the database file when it reaches this size
         qint64 reserveBytes = 0;    // no values are stored if less than this is free
         qsizetype leastSheetBytes = 0;
+        std::chrono::milliseconds checkpointInterval{0};
         std::chrono::milliseconds idleBeforeUpkeep{0};
         std::chrono::milliseconds recoveryInterval{1000};
         std::function<std::chrono::steady_clock::time_point()> now; // called on the writer's thread
@@ -82,6 +83,7 @@ private:
     Result<void> appendToJournal(const QByteArray& row, bool isSynced);
     bool goesOnSheets(qsizetype rowBytes) const;
     void remember(std::vector<PendingBatch>& batches, qsizetype rowBytes);
+    void checkpointIfDue();
     void checkpoint();
     void fail(const Error& error, std::vector<PendingBatch> batches = {});
     void finish();
@@ -135,6 +137,7 @@ private:
     std::optional<sheets::Pool> m_sheets;
     std::chrono::steady_clock::time_point m_keepSheetsUntil;
     std::chrono::steady_clock::time_point m_lastGroup;
+    std::chrono::steady_clock::time_point m_lastCheckpoint;
     std::chrono::steady_clock::time_point m_noUpkeepBefore; // after a step that found the disk full
     std::vector<SlotSummary> m_slots;
     FoldBuffer m_buffer; // journal rows that are not part of a fold yet

@@ -99,8 +99,7 @@ void Writer::workBetween(bool idle)
     // The slack follows the load. A running fold reviews the merges when it ends.
     if (!m_fold && m_upkeep->hasSlack() != m_load.isHeavy(m_settings.now()))
         reviewUpkeep();
-    if (m_state != State::Failed && m_log->isLong())
-        checkpoint();
+    checkpointIfDue();
     if (m_state == State::Full)
         tryToRecover();
 }
@@ -136,8 +135,7 @@ void Writer::foldWhatIsDue(bool isUnpaced)
         m_rowsDue = std::max(m_rowsDue, 1.0);
     while (m_rowsDue > 0 && m_fold && m_state != State::Failed && m_settings.now() >= m_noFoldBefore) {
         foldOnce();
-        if (m_state != State::Failed && m_log->isLong())
-            checkpoint();
+        checkpointIfDue();
     }
 }
 
@@ -205,8 +203,7 @@ void Writer::keepUp()
                 m_settings.now() + m_settings.recoveryInterval * (why == ErrorCode::ReadOnly ? 1 : 60);
             return;
         }
-        if (m_log->isLong())
-            checkpoint();
+        checkpointIfDue();
         if (!m_upkeep->hasWork())
             m_freePages->recount(isFull);
     }

@@ -37,9 +37,10 @@ public:
 
     void count(Growth growth);
     bool isEmpty() const { return m_length.atMost == 0; }
+    qint64 likelyBytes() const { return m_length.likely; }
     // True if the volume has so little space that only the worst case may be relied on.
     bool isSpaceTight() const;
-    // True if it is time for a checkpoint.
+    // True if a checkpoint must not be put off.
     bool isLong() const;
     // Copies the log to the database file. Returns false if a reader has prevented a part of that.
     [[nodiscard]] Result<bool> checkpoint(Checkpoint kind);

@@ -115,7 +115,8 @@ inline SqliteStoreOptions tortureOptions(const QString& directory)
     options.idleBeforeUpkeep = std::chrono::hours(1); // only commits make it work, so every run is the same
     options.cacheBytes = 4000;
     options.checkpointBytes = 1 << 20;
-    options.reserveBytes = 1 << 20; // thousands of openings take it
+    options.checkpointInterval = std::chrono::milliseconds(0); // time must not decide
+    options.reserveBytes = 1 << 20;                            // thousands of openings take it
     options.recoveryInterval = std::chrono::milliseconds(1);
     return options;
 }

@@ -1,0 +1,51 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// When the writer copies SQLite's log to the database file.
+#include "tests/unit/io/sqlite/stepped_store.h"
+
+#include <QFileInfo>
+
+using namespace ringmaster;
+using namespace ringmaster::contract;
+
+class CheckpointTest : public QObject {
+    Q_OBJECT
+
+private Q_SLOTS:
+    void theLogIsCopiedEarlyUnderAModerateLoad_data()
+    {
+        QTest::addColumn<int>("millisecondsBetweenCommits");
+        QTest::addColumn<int>("commitsBetweenCheckpoints");
+        QTest::newRow("a heavy load fills the log") << 1 << 20;
+        QTest::newRow("a moderate load waits for the interval") << 15 << 10;
+        QTest::newRow("a light load fills a quarter") << 100 << 5;
+    }
+    void theLogIsCopiedEarlyUnderAModerateLoad()
+    {
+        QFETCH(const int, millisecondsBetweenCommits);
+        QFETCH(const int, commitsBetweenCheckpoints);
+        SteppedStore disk;
+        disk.options().foldBytes = qsizetype{100} << 20;
+        disk.options().checkpointBytes = qint64{2} << 20;
+        disk.options().checkpointInterval = std::chrono::milliseconds(150);
+        const QByteArray twentiethOfTheLog(98'000, 'v'); // with the pages that any commit logs
+        // Returns the commits until the file grows, which only a checkpoint causes.
+        const auto commitUntilCheckpoint = [&] {
+            const qint64 before = QFileInfo(disk.databasePath()).size();
+            int commits = 0;
+            for (; commits < 100 && QFileInfo(disk.databasePath()).size() == before; ++commits) {
+                disk.pass(std::chrono::milliseconds(millisecondsBetweenCommits));
+                disk.store().write(put(1, "k", twentiethOfTheLog), nullptr);
+                disk.store().workNow();
+                disk.store().deliverNow();
+            }
+            return commits;
+        };
+        disk.open();
+        commitUntilCheckpoint();
+        commitUntilCheckpoint();
+        QCOMPARE(commitUntilCheckpoint(), commitsBetweenCheckpoints);
+    }
+};
+
+QTEST_GUILESS_MAIN(CheckpointTest)
+#include "checkpoint_test.moc"
