@@ -14,6 +14,8 @@ MIXES = [
     # These come before the large values, after which a virtual disk may sync slowly for some seconds.
     *((f"clients{count}", f"overwrites, {count} at a time", f"--read-ratio 0 --connections {count} --keys 256")
       for count in (1, 4, 16)),
+    # The rate is given, so this one shows its cost in processor time and latency.
+    ("steady", "overwrites at a steady 2 000 a second", "--read-ratio 0 --rate 2000 --keys 2000"),
     ("overwrite", "overwrites of 100 B", "--read-ratio 0"),
     ("overwrite-4k", "overwrites of 4 KB", "--read-ratio 0 --value-size 4000 --keys 2000"),
     ("overwrite-100k", "overwrites of 100 KB", "--read-ratio 0 --value-size 100000 --keys 200"),
