@@ -31,9 +31,9 @@ public:
     // Where threads queue for processors, as with many nodes on one machine, objects come more slowly and
     // each commit delays other nodes. So the wait is multiplied by the crowding, up to this factor.
     static constexpr double mostStretch = 3;
-    // The least time between the starts of two small commits at a crowding of 1 or more.
+    // A pause counts from the start of the last commit. It grows with the crowding, up to a crowding of 1.
     static constexpr std::chrono::microseconds longestPause{3000};
-    // A pause holds up all of a few clients, so it lasts at most this long for each object of recent groups.
+    // If clients are few, a pause blocks them all. So it lasts at most this long for each object of m_peak.
     static constexpr std::chrono::microseconds pausePerObject{400};
 
     // crowding: see Crowding::at().

@@ -39,8 +39,8 @@ struct SqliteStoreOptions {
     // The log (WAL) is copied to the database file after about this many bytes were written to it. A commit
     // may have to wait for that, too: up to 12 ms for each MiB.
     qint64 checkpointBytes = qint64{2} << 20;
-    // A quarter of checkpointBytes is enough this long after the last checkpoint. So a moderate load gets
-    // short checkpoints, and a heavy one does not pay for more syncs.
+    // The log is also copied at a quarter of checkpointBytes if the last checkpoint is at least this old. So
+    // a moderate load gets short checkpoints, up to four times as many.
     std::chrono::milliseconds checkpointInterval{150};
     // A database file up to this size is checked completely when it is opened; larger ones would take too
     // long. Damage in them is found when the damaged part is read.

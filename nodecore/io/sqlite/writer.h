@@ -37,7 +37,7 @@ public:
         qint64 checkpointBytes = 0; // the log (WAL) is copied to the database file when it reaches this size
         qint64 reserveBytes = 0;    // no values are stored if less than this is free
         qsizetype leastSheetBytes = 0;
-        std::chrono::milliseconds checkpointInterval{0};
+        std::chrono::milliseconds checkpointInterval{0}; // see SqliteStoreOptions
         std::chrono::milliseconds idleBeforeUpkeep{0};
         std::chrono::milliseconds recoveryInterval{1000};
         std::function<std::chrono::steady_clock::time_point()> now; // called on the writer's thread

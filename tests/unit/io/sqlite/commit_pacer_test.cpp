@@ -111,6 +111,17 @@ private Q_SLOTS:
         QVERIFY(waits < 15);
     }
 
+    void aSmallGroupWaitsForTheEndOfThePause()
+    {
+        Mailbox mailbox([] {});
+        PendingBatch batch;
+        batch.changes = {pendingChange(7, "k", "v", true)};
+        QVERIFY(mailbox.enqueue(std::move(batch)));
+        const CommitPacer::Time pauseEnds = CommitPacer::Time::clock::now() + 5ms;
+        mailbox.await({.objects = 1, .until = {}, .pauseEnds = pauseEnds});
+        QVERIFY(CommitPacer::Time::clock::now() >= pauseEnds);
+    }
+
     void aWaitEnds_data()
     {
         QTest::addColumn<int>("objects");
