@@ -134,8 +134,8 @@ list(REMOVE_ITEM unit_folders unit/server/kafka) # needs an optional library; se
 foreach(folder IN LISTS unit_folders)
     ringmaster_tests(${folder} unit)
 endforeach()
-# Some 4 000 runs over a disk that fails at every point: they wait for real syncs.
-set_tests_properties(sqlite_torture_test PROPERTIES TIMEOUT 900
+# Some 5 000 runs over a disk that fails at every point: they wait for real syncs.
+set_tests_properties(sqlite_torture_test PROPERTIES TIMEOUT 1200
     ENVIRONMENT "${test_environment};QTEST_FUNCTION_TIMEOUT=880000")
 ringmaster_tests(ui slow ringmaster_ui)
 # One function waits for 200 kills, restarts and cuts.
