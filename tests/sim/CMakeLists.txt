@@ -10,6 +10,7 @@ set(sim_sources
     fault_schedule.cpp fault_schedule.h
     feed/log_readers.cpp feed/log_readers.h
     feed/reader_checker.cpp feed/reader_checker.h
+    handovers.cpp handovers.h
     judges.h
     operators/ledger_clients.cpp operators/ledger_clients.h
     operators/operator.cpp operators/operator.h

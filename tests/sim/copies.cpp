@@ -37,9 +37,20 @@ std::vector<Copy> durableCopies(VirtualCluster& cluster, const Key& key)
     return copies;
 }
 
+Label labelOf(const Sibling& sibling)
+{
+    return {sibling.dot.actor.value, sibling.dot.counter};
+}
+
 bool hasSeen(const SiblingSet& set, Label dot)
 {
     return set.context().counterOf(ActorId{dot.first}) >= dot.second;
+}
+
+bool hasSeenAll(const SiblingSet& set, const SiblingSet& other)
+{
+    return std::ranges::all_of(other.siblings(),
+                               [&set](const Sibling& sibling) { return hasSeen(set, labelOf(sibling)); });
 }
 
 bool isHeldElsewhere(VirtualCluster& cluster, int node, const Key& key)

@@ -23,8 +23,10 @@ std::optional<SiblingSet> readSet(const Key& key, const QByteArray& bytes);
 // The copies on all disks, including those of stopped nodes. Skips unreadable copies.
 std::vector<Copy> durableCopies(VirtualCluster& cluster, const Key& key);
 
+Label labelOf(const Sibling& sibling);
 // True if the set contains or supersedes the write.
 bool hasSeen(const SiblingSet& set, Label dot);
+bool hasSeenAll(const SiblingSet& set, const SiblingSet& other);
 // True if another node has a durable copy that covers everything in this node's copy.
 bool isHeldElsewhere(VirtualCluster& cluster, int node, const Key& key);
 

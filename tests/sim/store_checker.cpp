@@ -10,20 +10,15 @@ namespace ringmaster::sim {
 
 namespace {
 
-Label labelOf(const Sibling& sibling)
-{
-    return {sibling.dot.actor.value, sibling.dot.counter};
-}
-
-bool hasSeenAll(const SiblingSet& set, const std::vector<Sibling>& siblings)
-{
-    return std::all_of(siblings.begin(), siblings.end(),
-                       [&set](const Sibling& sibling) { return hasSeen(set, labelOf(sibling)); });
-}
-
 QString textOf(const Key& key)
 {
     return QString::fromUtf8(key.bytes());
+}
+
+std::optional<QString> whoLacks(const std::set<int>& owners, const std::set<int>& keepers)
+{
+    const auto found = std::ranges::find_if(owners, [&](int owner) { return !keepers.contains(owner); });
+    return found == owners.end() ? std::nullopt : std::optional(nodeName(*found));
 }
 
 } // namespace
@@ -77,11 +72,14 @@ void StoreChecker::checkRemoval(int node, Slot slot, const Key& key)
         return;
     const std::vector<Copy> copies = durableCopies(m_cluster, key);
     const HashRing& ring = m_cluster.node(node).rings().current();
-    const std::vector<NodeId>& owners = ring.preferenceList(slot);
-    const bool isOwner = std::find(owners.begin(), owners.end(), nodeIdOf(node)) != owners.end();
-    const std::optional<QString> lacks = whoLacks(owners, *removed, copies);
+    const std::set<int> owners = indexesOf(ring.preferenceList(slot));
+    const bool isOwner = owners.contains(node);
+    const std::set<int> keepers = m_handovers.keepersOf(key, *removed, otherHolders(node, *removed, copies));
+    const std::optional<QString> lacks = whoLacks(owners, keepers);
+    if (!isOwner && !lacks)
+        return m_handovers.add(key, node, *removed, owners); // its owners see to the rest
     if (removed->hasValue()) {
-        if ((isOwner || lacks) && isKnownToOthers(node, key, *removed, copies)) {
+        if (isKnownToOthers(node, key, *removed, copies)) {
             m_object(9, QStringLiteral("%1 drops %2, %3")
                             .arg(nodeName(node), textOf(key),
                                  isOwner ? QStringLiteral("which it owns")
@@ -89,27 +87,32 @@ void StoreChecker::checkRemoval(int node, Slot slot, const Key& key)
         }
         return;
     }
-    if (!isOwner && !lacks)
-        return; // its owners see to the rest
     if (const std::optional<QString> past = whoHoldsPast(node, *removed, copies))
         m_object(9, QStringLiteral("%1 lets the tombstone of %2 go, and %3 holds its past")
                         .arg(nodeName(node), textOf(key), *past));
 }
 
-std::optional<QString> StoreChecker::whoLacks(const std::vector<NodeId>& owners, const SiblingSet& removed,
-                                              const std::vector<Copy>& copies) const
+std::set<int> StoreChecker::indexesOf(const std::vector<NodeId>& nodes) const
 {
-    const std::vector<Sibling> siblings = removed.siblings();
+    std::set<int> indexes;
     for (int i = 0; i < m_cluster.size(); ++i) {
-        const NodeId id = nodeIdOf(i);
-        const bool isOwner = std::find(owners.begin(), owners.end(), id) != owners.end();
-        const bool holds = std::any_of(copies.begin(), copies.end(), [&](const Copy& copy) {
-            return copy.node == i && !copy.isHint && hasSeenAll(copy.set, siblings);
-        });
-        if (isOwner && !holds && m_taken != i)
-            return nodeName(i);
+        if (std::ranges::count(nodes, nodeIdOf(i)) > 0)
+            indexes.insert(i);
     }
-    return std::nullopt;
+    return indexes;
+}
+
+std::set<int> StoreChecker::otherHolders(int node, const SiblingSet& removed,
+                                         const std::vector<Copy>& copies) const
+{
+    std::set<int> holders;
+    if (m_taken)
+        holders.insert(*m_taken);
+    for (const Copy& copy : copies) {
+        if (copy.node != node && !copy.isHint && hasSeenAll(copy.set, removed))
+            holders.insert(copy.node);
+    }
+    return holders;
 }
 
 // A node whose actor is no longer valid withdraws its unpublished dots and mints new ones.

@@ -5,6 +5,7 @@
 
 #include "nodecore/engine/storage/hint_store.h"
 #include "tests/sim/copies.h"
+#include "tests/sim/handovers.h"
 
 namespace ringmaster::sim {
 
@@ -25,8 +26,8 @@ private:
     void checkBatch(int node, const WriteBatch& batch);
     void checkHints(int node, size_t added);
     void checkRemoval(int node, Slot slot, const Key& key);
-    std::optional<QString> whoLacks(const std::vector<NodeId>& owners, const SiblingSet& removed,
-                                    const std::vector<Copy>& copies) const;
+    std::set<int> indexesOf(const std::vector<NodeId>& nodes) const;
+    std::set<int> otherHolders(int node, const SiblingSet& removed, const std::vector<Copy>& copies) const;
     bool isKnownToOthers(int node, const Key& key, const SiblingSet& removed,
                          const std::vector<Copy>& copies) const;
     std::optional<QString> whoHoldsPast(int node, const SiblingSet& removed,
@@ -36,6 +37,7 @@ private:
     HintLimits m_limits;
     Told m_told;
     Object m_object;
+    Handovers m_handovers;
     std::optional<int> m_taken;
     qsizetype m_largest = 0;
 };

@@ -73,6 +73,8 @@ class StoreCheckerTest : public QObject {
 private Q_SLOTS:
     void aValueIsDroppedWhereEveryOwnerHoldsIt();
     void aValueThatAnOwnerLacksIsNotDropped();
+    void aHandoverCountsWhereItEndsAtHolders();
+    void aHandoverOfOtherDataCountsForNothing();
     void anOwnerDropsNoValue();
     void anOwnerTakesBackWhatNobodyHasSeen();
     void aTombstoneIsReapedWhereNothingOfItsPastIsLeft();
@@ -100,6 +102,29 @@ void StoreCheckerTest::aValueThatAnOwnerLacksIsNotDropped()
     checked.put(checked.others.front(), setOf(QByteArray("v")));
     checked.remove(checked.others.front());
     QCOMPARE(checked.rules, QList<int>{9});
+}
+
+void StoreCheckerTest::aHandoverCountsWhereItEndsAtHolders()
+{
+    using Nodes = std::set<int>;
+    const SiblingSet set = setOf(QByteArray("v"));
+    Handovers handovers;
+    handovers.add(key, 0, set, {1});
+    handovers.add(key, 1, set, {2, 3});
+    QCOMPARE(handovers.keepersOf(key, set, {2, 3}), (Nodes{0, 1, 2, 3}));
+    QCOMPARE(handovers.keepersOf(key, set, {2}), Nodes{2});
+    handovers.add(key, 3, set, {0}); // a circle
+    QCOMPARE(handovers.keepersOf(key, set, {2}), Nodes{2});
+}
+
+void StoreCheckerTest::aHandoverOfOtherDataCountsForNothing()
+{
+    const SiblingSet older = setOf(QByteArray("v"));
+    const SiblingSet newer = setOf(QByteArray("w"), older.context());
+    Handovers handovers;
+    handovers.add(key, 0, older, {1});
+    QCOMPARE(handovers.keepersOf(key, newer, {1}), std::set{1});
+    QCOMPARE(handovers.keepersOf(keyOf("other"), older, {1}), std::set{1});
 }
 
 void StoreCheckerTest::anOwnerDropsNoValue()

@@ -1,0 +1,31 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "tests/sim/handovers.h"
+
+#include "tests/sim/copies.h"
+
+#include <algorithm>
+
+namespace ringmaster::sim {
+
+void Handovers::add(const Key& key, int node, const SiblingSet& set, std::set<int> heirs)
+{
+    m_byKey[key][node] = {set, std::move(heirs)};
+}
+
+std::set<int> Handovers::keepersOf(const Key& key, const SiblingSet& set, std::set<int> holders) const
+{
+    const auto found = m_byKey.find(key);
+    if (found == m_byKey.end())
+        return holders;
+    // Grows from the holders outwards, so nodes that rely on each other in a circle are never added.
+    for (size_t known = 0; known < holders.size();) {
+        known = holders.size();
+        for (const auto& [node, handover] : found->second) {
+            if (hasSeenAll(handover.set, set) && std::ranges::includes(holders, handover.heirs))
+                holders.insert(node);
+        }
+    }
+    return holders;
+}
+
+} // namespace ringmaster::sim
