@@ -40,8 +40,8 @@ Result<QString> setStoreAside(const QString& directory)
     if (!QDir().mkpath(folder))
         return failure(ErrorCode::Unavailable,
                        QStringLiteral("The folder \"%1\" cannot be created.").arg(folder));
-    // Move the log before its database. A database without its log is complete, only older; a log without its
-    // database would be refused.
+    // Move the database before its log. After a crash in between, the log alone is refused at the next start.
+    // The database alone would open, without its newest commits.
     const QStringList files{
         paths.identity, paths.identity + QLatin1Char('2'),       paths.database + QStringLiteral("-shm"),
         paths.database, paths.database + QStringLiteral("-wal"), paths.open};
