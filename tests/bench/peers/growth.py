@@ -3,7 +3,6 @@
 
 import contextlib
 import sqlite3
-import statistics
 import subprocess
 import tempfile
 import time
@@ -61,20 +60,17 @@ def import_keys(programs: Path, ring: servers.Ring, numbers: range) -> float:
     return took
 
 
-def measure_import_ratio(programs: Path, before: Path, folder: Path, rounds: int, seconds: int) -> dict[str, float]:
-    """Imports into empty nodes alternate with single PUTs of the earlier build. No figure if a PUT fails."""
-    imports: list[float] = []
+def measure_imports(programs: Path, before: Path, folder: Path, rounds: int, seconds: int) -> dict[str, load.Series]:
+    """Imports into empty nodes alternate with single PUTs of the earlier build."""
+    imports = load.Series()
     puts = load.Series()
     with fresh_ring(before, folder, "single-puts") as earlier:
         for number in range(rounds):
             with tempfile.TemporaryDirectory(dir=folder) as place, fresh_ring(programs, Path(place), "import") as ring:
-                imports.append(big.measure_import(programs, ring)["import"])
+                imports.append(load.Sample(big.measure_import(programs, ring)["import"], p50_ms=0, p99_ms=0, errors=0))
             puts.append(load.run(earlier.url(), earlier.put(), "fresh", f"put{number:03}", big.KEYS, seconds))
             servers.wait_until_idle(earlier)
-    if not puts.counts():
-        return {}
-    return {"import-ratio": statistics.median(imports) / puts.median(), "import-lowest": min(imports),
-            "import-highest": max(imports), "single-puts": puts.median()}
+    return {"import": imports, "single-puts": puts}
 
 
 def written_bytes(pid: int) -> int:

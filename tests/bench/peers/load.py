@@ -27,8 +27,11 @@ class Sample:
 class Series(list):
     """The rounds of one measure. With an error in any of them it is no figure."""
 
+    def values(self, field: str) -> list[float]:
+        return [getattr(each, field) for each in self]
+
     def median(self, field="per_second"):
-        return statistics.median(getattr(each, field) for each in self)
+        return statistics.median(self.values(field))
 
     def errors(self):
         return sum(each.errors for each in self)

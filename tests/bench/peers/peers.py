@@ -26,6 +26,7 @@ import join
 import load
 import machine
 import mixes
+import ratios
 import resp
 import servers
 import strict
@@ -65,7 +66,9 @@ def in_turns(last: str, overwrites: bool = False) -> typing.Callable[..., load.S
         server.resp_port(), seconds, "same" if overwrites else f"{number:04}", last)
 
 
+# In the order of a round: those that are compared stand close together.
 MEASURES = [
+    Measure("put6", "six nodes: PUT, W=2, fsync", "ring6", over_http(lambda ring: ring.put(), "fresh")),
     Measure("put", "ringnode PUT, W=2, fsync", "ring", over_http(lambda ring: ring.put(), "fresh")),
     Measure("grpc-put", "etcd put, gRPC, one key", "etcd", etcd_grpc.put),
     Measure("etcd-put", "etcd put", "etcd", over_http(lambda etcd: etcd.put(), "fresh")),
@@ -83,7 +86,6 @@ MEASURES = [
     Measure("nginx", "nginx, constant", "nginx", over_http(lambda nginx: nginx.get(), "random")),
     Measure("tls-put", "TLS and a token: PUT, W=2, fsync", "closed", over_http(lambda ring: ring.put(), "fresh")),
     Measure("tls-get", "TLS and a token: GET, R=2", "closed", over_http(lambda ring: ring.get(2), "random")),
-    Measure("put6", "six nodes: PUT, W=2, fsync", "ring6", over_http(lambda ring: ring.put(), "fresh")),
     Measure("get6", "six nodes: GET, R=2", "ring6", over_http(lambda ring: ring.get(2), "random")),
     Measure("resp-set", "ringnode SET, W=2, fsync, 16 at a time", "ring1", pipelined("set")),
     Measure("redis-wait", "Redis SET, fsync, WAIT 1, 16 at a time", "redis-durable", in_turns(resp.WAIT)),
@@ -124,14 +126,14 @@ RATIOS = [("put", "grpc-put", 3.0), ("get2", "grpc-range", 4.5), ("get1", "hello
 # (ours, theirs, at most that many times the processor time)
 COST_RATIOS = [("put", "hello", 4.0), ("put6", "put", 1.5)]
 
+IMPORT_RATIO = 5.0  # at least, to the single PUTs of --before
+
 # name, title, unit, limit; the first ones have to be at least that, the others at most
-AT_LEAST = {"import", "import-ratio", "resp-set", "fairness"}
+AT_LEAST = {"import", "resp-set", "fairness"}
 NODE_TARGETS = [
     ("resp-set", "ringnode SET, W=2, fsync, 16 at a time", "requests/s", 14_700.0),  # three times PUT in November 2026
     ("put-cpu", "processor time of one PUT, three nodes together", "µs", 110.0),
     ("import", "import of a million keys", "keys/s", 60_000.0),
-    ("import-ratio", "the same in rounds ({import-lowest:,.0f} to {import-highest:,.0f}/s) ÷ single PUTs, before "
-                     "({single-puts:,.0f}/s)", "×", 5.0),
     ("memory-full", "a node with a million keys: resident", "MB", 250.0),
     ("start-full", "a node with a million keys: start to serving, after a kill", "ms", 1500.0),
     ("tail", "p99.9 of PUT at half the highest rate ({tail-rate:,.0f}/s), open loop", "ms", 15.0),
@@ -300,7 +302,7 @@ def measure_loads(options, running):
 
 def print_loads(options, results):
     """Medians over the rounds."""
-    if results:
+    if any(chosen_measures(options)):
         print("| load | requests/s | p50 ms | p99 ms | processor µs each | lowest to highest | errors |")
         print("|---|--:|--:|--:|--:|--:|--:|")
     for each in chosen_measures(options):
@@ -313,27 +315,30 @@ def print_loads(options, results):
     print()
 
 
+def ratio_row(name: str, ours: load.Series, theirs: load.Series, target: float, is_rate: bool) -> tuple[str, ...]:
+    """Of rates, or else of processor times. A figure with errors is none."""
+    wanted = f"{'≥' if is_rate else '≤'} {target} ×"
+    if not (ours.counts() and theirs.counts()):
+        return name, wanted, "none: there were errors", "**not met**"
+    field = "per_second" if is_rate else "cpu_us"
+    ratio = ratios.ratio_of(ours.values(field), theirs.values(field))
+    return name, wanted, ratio.text(), ratio.verdict(target, is_least=is_rate)
+
+
 def ratio_rows(results):
-    """A figure with errors is none."""
     titles = {each.name: each.title for each in MEASURES}
-    for ours, theirs, wanted in RATIOS + [(name, name + BEFORE, 0.9) for name in titles]:
-        if not (results.get(ours) and results.get(theirs)):
-            continue
-        name = f"{titles[ours]} ÷ {titles.get(theirs, 'before')}"
-        if results[ours].counts() and results[theirs].counts():
-            ratio = results[ours].median() / results[theirs].median()
-            yield name, f"≥ {wanted} ×", f"{ratio:.2f} ×", "met" if ratio >= wanted else "**not met**"
-        else:
-            yield name, f"≥ {wanted} ×", "none: there were errors", "**not met**"
-
-
-def cost_rows(results: dict[str, load.Series]) -> typing.Iterator[tuple[str, str, str, str]]:
-    titles = {each.name: each.title for each in MEASURES}
+    for ours, theirs, least in RATIOS + [(name, name + BEFORE, 0.9) for name in titles]:
+        if results.get(ours) and results.get(theirs):
+            name = f"{titles[ours]} ÷ {titles.get(theirs, 'before')}"
+            yield ratio_row(name, results[ours], results[theirs], least, is_rate=True)
     for ours, theirs, most in COST_RATIOS:
-        if all(name in results and results[name].counts() for name in (ours, theirs)):
-            ratio = results[ours].median("cpu_us") / results[theirs].median("cpu_us")
-            yield (f"processor time: {titles[ours]} ÷ {titles[theirs]}", f"≤ {most} ×", f"{ratio:.2f} ×",
-                   "met" if ratio <= most else "**not met**")
+        if results.get(ours) and results.get(theirs):
+            name = f"processor time: {titles[ours]} ÷ {titles[theirs]}"
+            yield ratio_row(name, results[ours], results[theirs], most, is_rate=False)
+    if "import" in results:
+        name = (f"import of a million keys ({results['import'].median():,.0f}/s) ÷ single PUTs, before "
+                f"({results['single-puts'].median():,.0f}/s)")
+        yield ratio_row(name, results["import"], results["single-puts"], IMPORT_RATIO, is_rate=True)
 
 
 def node_rows(figures):
@@ -346,7 +351,7 @@ def node_rows(figures):
 
 
 def print_targets(results, node_figures):
-    rows = [*ratio_rows(results), *cost_rows(results), *node_rows(node_figures)]
+    rows = [*ratio_rows(results), *node_rows(node_figures)]
     if rows:
         print("| target | wanted | measured | |")
         print("|---|--:|--:|---|")
@@ -392,8 +397,7 @@ def main():
             node_figures |= measure_million(options, folder)
         if "million" in options.only and options.before:
             say("importing in turns with the PUTs of the earlier build")
-            node_figures |= growth.measure_import_ratio(options.bin, options.before, folder, options.rounds,
-                                                        options.seconds)
+            results |= growth.measure_imports(options.bin, options.before, folder, options.rounds, options.seconds)
         if "space" in options.only:
             say("overwriting keys ten times")
             node_figures |= growth.measure_space(options.bin, folder, "space", big.KEYS)
