@@ -7,12 +7,8 @@
 
 namespace ringmaster::sim {
 
-void Handovers::add(const Key& key, int node, const SiblingSet& set, std::set<int> heirs)
-{
-    m_byKey[key][node] = {set, std::move(heirs)};
-}
-
-std::set<int> Handovers::keepersOf(const Key& key, const SiblingSet& set, std::set<int> holders) const
+std::set<int> Handovers::keepersOf(const Key& key, const SiblingSet& set, std::set<int> holders,
+                                   View dropper) const
 {
     const auto found = m_byKey.find(key);
     if (found == m_byKey.end())
@@ -21,7 +17,8 @@ std::set<int> Handovers::keepersOf(const Key& key, const SiblingSet& set, std::s
     for (size_t known = 0; known < holders.size();) {
         known = holders.size();
         for (const auto& [node, handover] : found->second) {
-            if (hasSeenAll(handover.set, set) && std::ranges::includes(holders, handover.heirs))
+            if (handover.views.contains(dropper) && hasSeenAll(handover.set, set) &&
+                std::ranges::includes(holders, handover.heirs))
                 holders.insert(node);
         }
     }

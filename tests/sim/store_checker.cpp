@@ -15,6 +15,30 @@ QString textOf(const Key& key)
     return QString::fromUtf8(key.bytes());
 }
 
+Handovers::View viewOf(VirtualCluster& cluster, int node)
+{
+    return {node, cluster.node(node).rings().digest()};
+}
+
+std::set<Handovers::View> viewsIn(VirtualCluster& cluster)
+{
+    std::set<Handovers::View> views;
+    for (int i = 0; i < cluster.size(); ++i) {
+        if (cluster.isUp(i))
+            views.insert(viewOf(cluster, i));
+    }
+    return views;
+}
+
+// For a node with a durable copy: true if its removal only waits for the commit.
+bool isDropping(VirtualCluster& cluster, int node, const Key& key)
+{
+    if (!cluster.isUp(node))
+        return false;
+    const auto latest = cluster.disk(node).store().latestObject(slotOf(Partitioner::Md5, key), key);
+    return latest && !*latest;
+}
+
 std::optional<QString> whoLacks(const std::set<int>& owners, const std::set<int>& keepers)
 {
     const auto found = std::ranges::find_if(owners, [&](int owner) { return !keepers.contains(owner); });
@@ -74,10 +98,12 @@ void StoreChecker::checkRemoval(int node, Slot slot, const Key& key)
     const HashRing& ring = m_cluster.node(node).rings().current();
     const std::set<int> owners = indexesOf(ring.preferenceList(slot));
     const bool isOwner = owners.contains(node);
-    const std::set<int> keepers = m_handovers.keepersOf(key, *removed, otherHolders(node, *removed, copies));
+    const std::set<int> keepers = m_handovers.keepersOf(
+        key, *removed, otherHolders(node, key, *removed, copies), viewOf(m_cluster, node));
     const std::optional<QString> lacks = whoLacks(owners, keepers);
     if (!isOwner && !lacks)
-        return m_handovers.add(key, node, *removed, owners); // its owners see to the rest
+        return m_handovers.add(key, node,
+                               {*removed, owners, viewsIn(m_cluster)}); // its owners see to the rest
     if (removed->hasValue()) {
         if (isKnownToOthers(node, key, *removed, copies)) {
             m_object(9, QStringLiteral("%1 drops %2, %3")
@@ -102,16 +128,17 @@ std::set<int> StoreChecker::indexesOf(const std::vector<NodeId>& nodes) const
     return indexes;
 }
 
-std::set<int> StoreChecker::otherHolders(int node, const SiblingSet& removed,
+std::set<int> StoreChecker::otherHolders(int node, const Key& key, const SiblingSet& removed,
                                          const std::vector<Copy>& copies) const
 {
     std::set<int> holders;
     if (m_taken)
         holders.insert(*m_taken);
     for (const Copy& copy : copies) {
-        if (copy.node != node && !copy.isHint && hasSeenAll(copy.set, removed))
+        if (!copy.isHint && hasSeenAll(copy.set, removed) && !isDropping(m_cluster, copy.node, key))
             holders.insert(copy.node);
     }
+    holders.erase(node);
     return holders;
 }
 

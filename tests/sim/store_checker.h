@@ -27,7 +27,8 @@ private:
     void checkHints(int node, size_t added);
     void checkRemoval(int node, Slot slot, const Key& key);
     std::set<int> indexesOf(const std::vector<NodeId>& nodes) const;
-    std::set<int> otherHolders(int node, const SiblingSet& removed, const std::vector<Copy>& copies) const;
+    std::set<int> otherHolders(int node, const Key& key, const SiblingSet& removed,
+                               const std::vector<Copy>& copies) const;
     bool isKnownToOthers(int node, const Key& key, const SiblingSet& removed,
                          const std::vector<Copy>& copies) const;
     std::optional<QString> whoHoldsPast(int node, const SiblingSet& removed,

@@ -73,8 +73,10 @@ class StoreCheckerTest : public QObject {
 private Q_SLOTS:
     void aValueIsDroppedWhereEveryOwnerHoldsIt();
     void aValueThatAnOwnerLacksIsNotDropped();
+    void aCopyThatIsBeingDroppedCountsForNothing();
+    void anOwnerMayHavePassedTheValueOn();
     void aHandoverCountsWhereItEndsAtHolders();
-    void aHandoverOfOtherDataCountsForNothing();
+    void aHandoverOfOtherDataOrRingsCountsForNothing();
     void anOwnerDropsNoValue();
     void anOwnerTakesBackWhatNobodyHasSeen();
     void aTombstoneIsReapedWhereNothingOfItsPastIsLeft();
@@ -104,27 +106,73 @@ void StoreCheckerTest::aValueThatAnOwnerLacksIsNotDropped()
     QCOMPARE(checked.rules, QList<int>{9});
 }
 
+void StoreCheckerTest::aCopyThatIsBeingDroppedCountsForNothing()
+{
+    CheckedCluster checked;
+    QVERIFY(checked.ready);
+    for (int i = 0; i < checked.cluster.size(); ++i)
+        checked.put(i, setOf(QByteArray("v")));
+    WriteBatch uncommitted;
+    uncommitted.removeObject(slot, key);
+    checked.cluster.disk(checked.owners[0]).store().write(uncommitted, nullptr);
+    checked.remove(checked.others.front());
+    QCOMPARE(checked.rules, QList<int>{9});
+}
+
+void StoreCheckerTest::anOwnerMayHavePassedTheValueOn()
+{
+    for (const bool isKeptByHeir : {true, false}) {
+        CheckedCluster checked;
+        QVERIFY(checked.ready);
+        VirtualCluster& cluster = checked.cluster;
+        const int late = checked.others.front();
+        const auto hasRetired = [&](int owner) {
+            const RingView& rings = cluster.node(owner).rings();
+            return !rings.isChanging() && !rings.holds(cluster.node(owner).id(), slot);
+        };
+        cluster.pause(late); // it keeps the old ring
+        while (std::ranges::none_of(checked.owners, hasRetired)) {
+            QVERIFY(cluster.size() < 10);
+            const int joiner = cluster.addNode();
+            cluster.configOf(joiner).join = {cluster.address(checked.owners[0])};
+            cluster.start(joiner);
+            QVERIFY(cluster.runUntil([&] { return cluster.node(joiner).state() == MemberState::Ready; }));
+            cluster.runFor(5s);
+        }
+        for (int i = 0; i < cluster.size(); ++i)
+            checked.put(i, setOf(QByteArray("v")));
+        checked.remove(*std::ranges::find_if(checked.owners, hasRetired));
+        if (!isKeptByHeir)
+            cluster.loseStore(cluster.size() - 1);
+        checked.remove(late);
+        QCOMPARE(checked.rules, isKeptByHeir ? QList<int>() : QList<int>{9});
+    }
+}
+
 void StoreCheckerTest::aHandoverCountsWhereItEndsAtHolders()
 {
     using Nodes = std::set<int>;
     const SiblingSet set = setOf(QByteArray("v"));
+    const Handovers::View dropper{9, 1};
     Handovers handovers;
-    handovers.add(key, 0, set, {1});
-    handovers.add(key, 1, set, {2, 3});
-    QCOMPARE(handovers.keepersOf(key, set, {2, 3}), (Nodes{0, 1, 2, 3}));
-    QCOMPARE(handovers.keepersOf(key, set, {2}), Nodes{2});
-    handovers.add(key, 3, set, {0}); // a circle
-    QCOMPARE(handovers.keepersOf(key, set, {2}), Nodes{2});
+    handovers.add(key, 0, {set, {1}, {dropper}});
+    handovers.add(key, 1, {set, {2, 3}, {dropper}});
+    QCOMPARE(handovers.keepersOf(key, set, {2, 3}, dropper), (Nodes{0, 1, 2, 3}));
+    QCOMPARE(handovers.keepersOf(key, set, {2}, dropper), Nodes{2});
+    handovers.add(key, 3, {set, {0}, {dropper}}); // a circle
+    QCOMPARE(handovers.keepersOf(key, set, {2}, dropper), Nodes{2});
 }
 
-void StoreCheckerTest::aHandoverOfOtherDataCountsForNothing()
+void StoreCheckerTest::aHandoverOfOtherDataOrRingsCountsForNothing()
 {
     const SiblingSet older = setOf(QByteArray("v"));
     const SiblingSet newer = setOf(QByteArray("w"), older.context());
+    const Handovers::View dropper{9, 1};
     Handovers handovers;
-    handovers.add(key, 0, older, {1});
-    QCOMPARE(handovers.keepersOf(key, newer, {1}), std::set{1});
-    QCOMPARE(handovers.keepersOf(keyOf("other"), older, {1}), std::set{1});
+    handovers.add(key, 0, {older, {1}, {dropper}});
+    QCOMPARE(handovers.keepersOf(key, newer, {1}, dropper), std::set{1});
+    QCOMPARE(handovers.keepersOf(keyOf("other"), older, {1}, dropper), std::set{1});
+    QCOMPARE(handovers.keepersOf(key, older, {1}, {9, 2}), std::set{1});
 }
 
 void StoreCheckerTest::anOwnerDropsNoValue()
