@@ -2,6 +2,7 @@
 """What a key costs as three nodes fill up, and how much space overwritten keys leave behind."""
 
 import contextlib
+import os
 import sqlite3
 import subprocess
 import tempfile
@@ -47,6 +48,15 @@ def fresh_ring(programs: Path, folder: Path, name: str) -> Iterator[servers.Ring
         ring.stop()
 
 
+@contextlib.contextmanager
+def passing_ring(programs: Path, folder: Path) -> Iterator[servers.Ring]:
+    """Its folder is deleted afterwards."""
+    with tempfile.TemporaryDirectory(dir=folder) as place, fresh_ring(programs, Path(place), "passing") as ring:
+        os.sync()
+        servers.wait_until_idle(ring)
+        yield ring
+
+
 def import_keys(programs: Path, ring: servers.Ring, numbers: range) -> float:
     """Returns the seconds of the import, once the nodes have also done the work that they put off."""
     file = ring.folder / "keys.tsv"
@@ -61,15 +71,14 @@ def import_keys(programs: Path, ring: servers.Ring, numbers: range) -> float:
 
 
 def measure_imports(programs: Path, before: Path, folder: Path, rounds: int, seconds: int) -> dict[str, load.Series]:
-    """Imports into empty nodes alternate with single PUTs of the earlier build."""
+    """Imports alternate with single PUTs of the earlier build. Both get empty nodes and a disk at rest."""
     imports = load.Series()
     puts = load.Series()
-    with fresh_ring(before, folder, "single-puts") as earlier:
-        for number in range(rounds):
-            with tempfile.TemporaryDirectory(dir=folder) as place, fresh_ring(programs, Path(place), "import") as ring:
-                imports.append(load.Sample(big.measure_import(programs, ring)["import"], p50_ms=0, p99_ms=0, errors=0))
-            puts.append(load.run(earlier.url(), earlier.put(), "fresh", f"put{number:03}", big.KEYS, seconds))
-            servers.wait_until_idle(earlier)
+    for _ in range(rounds):
+        with passing_ring(programs, folder) as ring:
+            imports.append(load.Sample(big.measure_import(programs, ring)["import"], p50_ms=0, p99_ms=0, errors=0))
+        with passing_ring(before, folder) as ring:
+            puts.append(load.run(ring.url(), ring.put(), "fresh", "single", big.KEYS, seconds))
     return {"import": imports, "single-puts": puts}
 
 

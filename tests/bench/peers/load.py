@@ -25,7 +25,7 @@ class Sample:
 
 
 class Series(list):
-    """The rounds of one measure. With an error in any of them it is no figure."""
+    """The rounds of one measure. With an error in any of them, or one without answers, it is no figure."""
 
     def values(self, field: str) -> list[float]:
         return [getattr(each, field) for each in self]
@@ -37,7 +37,7 @@ class Series(list):
         return sum(each.errors for each in self)
 
     def counts(self):
-        return bool(self) and self.errors() == 0
+        return bool(self) and self.errors() == 0 and all(self.values("per_second"))
 
 
 def run(url, template, mode, tag, keys, seconds, connections=CONNECTIONS):

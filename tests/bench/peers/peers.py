@@ -66,7 +66,7 @@ def in_turns(last: str, overwrites: bool = False) -> typing.Callable[..., load.S
         server.resp_port(), seconds, "same" if overwrites else f"{number:04}", last)
 
 
-# In the order of a round: those that are compared stand close together.
+# In the order of a round: the less time lies between two that are compared, the better.
 MEASURES = [
     Measure("put6", "six nodes: PUT, W=2, fsync", "ring6", over_http(lambda ring: ring.put(), "fresh")),
     Measure("put", "ringnode PUT, W=2, fsync", "ring", over_http(lambda ring: ring.put(), "fresh")),
@@ -319,7 +319,7 @@ def ratio_row(name: str, ours: load.Series, theirs: load.Series, target: float, 
     """Of rates, or else of processor times. A figure with errors is none."""
     wanted = f"{'≥' if is_rate else '≤'} {target} ×"
     if not (ours.counts() and theirs.counts()):
-        return name, wanted, "none: there were errors", "**not met**"
+        return name, wanted, "none: a round had errors or no answers", "**not met**"
     field = "per_second" if is_rate else "cpu_us"
     ratio = ratios.ratio_of(ours.values(field), theirs.values(field))
     return name, wanted, ratio.text(), ratio.verdict(target, is_least=is_rate)
