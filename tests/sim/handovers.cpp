@@ -7,8 +7,8 @@
 
 namespace ringmaster::sim {
 
-std::set<int> Handovers::keepersOf(const Key& key, const SiblingSet& set, std::set<int> holders,
-                                   View dropper) const
+std::set<int> Handovers::coveredNodes(const Key& key, const SiblingSet& set, std::set<int> holders,
+                                      View droppingNode) const
 {
     const auto found = m_byKey.find(key);
     if (found == m_byKey.end())
@@ -17,8 +17,8 @@ std::set<int> Handovers::keepersOf(const Key& key, const SiblingSet& set, std::s
     for (size_t known = 0; known < holders.size();) {
         known = holders.size();
         for (const auto& [node, handover] : found->second) {
-            if (handover.views.contains(dropper) && hasSeenAll(handover.set, set) &&
-                std::ranges::includes(holders, handover.heirs))
+            if (handover.views.contains(droppingNode) && hasSeenAll(handover.set, set) &&
+                std::ranges::includes(holders, handover.newOwners))
                 holders.insert(node);
         }
     }

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Follows a key from owner to owner.
+// Records which nodes have handed a key over to new owners.
 //
-// Every confirmation is old when a node acts on it. Meanwhile the owner may have learnt of a newer ring, and
-// passed the key on. It has kept its word if all of its heirs keep the key.
+// A node drops a key some time after an owner has confirmed that it holds the key. In between, that owner may
+// learn of a newer ring and hand the key over. The drop is still safe if all new owners have the key.
 #pragma once
 
 #include "nodecore/engine/version/sibling_set.h"
@@ -18,16 +18,18 @@ public:
     using View = std::pair<int, quint64>;
     struct Handover {
         SiblingSet set;
-        std::set<int> heirs;
-        std::set<View> views; // of all running nodes at that moment
+        std::set<int> newOwners;
+        std::set<View> views; // of all running nodes, at the time of the handover
     };
 
-    // The node drops the set. Replaces its earlier handover of the key.
+    // Replaces the node's earlier handover of the key.
     void add(const Key& key, int node, Handover handover) { m_byKey[key][node] = std::move(handover); }
 
-    // Returns the holders, which have seen all of this set, and each node whose handover of it ends at them.
-    // A handover counts only if the dropper had its present view then: a change of rings voids confirmations.
-    std::set<int> keepersOf(const Key& key, const SiblingSet& set, std::set<int> holders, View dropper) const;
+    // holders: the nodes that store all of `set`. Returns the holders, and each node that has handed `set`
+    // over to them, directly or through other nodes. A ring change voids confirmations, so a handover counts
+    // only if the dropping node had the same view at that time.
+    std::set<int> coveredNodes(const Key& key, const SiblingSet& set, std::set<int> holders,
+                               View droppingNode) const;
 
 private:
     std::map<Key, std::map<int, Handover>> m_byKey;

@@ -30,7 +30,7 @@ std::set<Handovers::View> viewsIn(VirtualCluster& cluster)
     return views;
 }
 
-// For a node with a durable copy: true if its removal only waits for the commit.
+// For a node with a durable copy: true if the node has removed the key, but not committed that.
 bool isDropping(VirtualCluster& cluster, int node, const Key& key)
 {
     if (!cluster.isUp(node))
@@ -39,9 +39,9 @@ bool isDropping(VirtualCluster& cluster, int node, const Key& key)
     return latest && !*latest;
 }
 
-std::optional<QString> whoLacks(const std::set<int>& owners, const std::set<int>& keepers)
+std::optional<QString> whoLacks(const std::set<int>& owners, const std::set<int>& covered)
 {
-    const auto found = std::ranges::find_if(owners, [&](int owner) { return !keepers.contains(owner); });
+    const auto found = std::ranges::find_if(owners, [&](int owner) { return !covered.contains(owner); });
     return found == owners.end() ? std::nullopt : std::optional(nodeName(*found));
 }
 
@@ -98,12 +98,11 @@ void StoreChecker::checkRemoval(int node, Slot slot, const Key& key)
     const HashRing& ring = m_cluster.node(node).rings().current();
     const std::set<int> owners = indexesOf(ring.preferenceList(slot));
     const bool isOwner = owners.contains(node);
-    const std::set<int> keepers = m_handovers.keepersOf(
+    const std::set<int> covered = m_handovers.coveredNodes(
         key, *removed, otherHolders(node, key, *removed, copies), viewOf(m_cluster, node));
-    const std::optional<QString> lacks = whoLacks(owners, keepers);
+    const std::optional<QString> lacks = whoLacks(owners, covered);
     if (!isOwner && !lacks)
-        return m_handovers.add(key, node,
-                               {*removed, owners, viewsIn(m_cluster)}); // its owners see to the rest
+        return m_handovers.add(key, node, {*removed, owners, viewsIn(m_cluster)});
     if (removed->hasValue()) {
         if (isKnownToOthers(node, key, *removed, copies)) {
             m_object(9, QStringLiteral("%1 drops %2, %3")

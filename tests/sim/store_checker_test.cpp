@@ -121,7 +121,7 @@ void StoreCheckerTest::aCopyThatIsBeingDroppedCountsForNothing()
 
 void StoreCheckerTest::anOwnerMayHavePassedTheValueOn()
 {
-    for (const bool isKeptByHeir : {true, false}) {
+    for (const bool isKeptByNewOwner : {true, false}) {
         CheckedCluster checked;
         QVERIFY(checked.ready);
         VirtualCluster& cluster = checked.cluster;
@@ -142,10 +142,10 @@ void StoreCheckerTest::anOwnerMayHavePassedTheValueOn()
         for (int i = 0; i < cluster.size(); ++i)
             checked.put(i, setOf(QByteArray("v")));
         checked.remove(*std::ranges::find_if(checked.owners, hasRetired));
-        if (!isKeptByHeir)
+        if (!isKeptByNewOwner)
             cluster.loseStore(cluster.size() - 1);
         checked.remove(late);
-        QCOMPARE(checked.rules, isKeptByHeir ? QList<int>() : QList<int>{9});
+        QCOMPARE(checked.rules, isKeptByNewOwner ? QList<int>() : QList<int>{9});
     }
 }
 
@@ -153,26 +153,26 @@ void StoreCheckerTest::aHandoverCountsWhereItEndsAtHolders()
 {
     using Nodes = std::set<int>;
     const SiblingSet set = setOf(QByteArray("v"));
-    const Handovers::View dropper{9, 1};
+    const Handovers::View droppingNode{9, 1};
     Handovers handovers;
-    handovers.add(key, 0, {set, {1}, {dropper}});
-    handovers.add(key, 1, {set, {2, 3}, {dropper}});
-    QCOMPARE(handovers.keepersOf(key, set, {2, 3}, dropper), (Nodes{0, 1, 2, 3}));
-    QCOMPARE(handovers.keepersOf(key, set, {2}, dropper), Nodes{2});
-    handovers.add(key, 3, {set, {0}, {dropper}}); // a circle
-    QCOMPARE(handovers.keepersOf(key, set, {2}, dropper), Nodes{2});
+    handovers.add(key, 0, {set, {1}, {droppingNode}});
+    handovers.add(key, 1, {set, {2, 3}, {droppingNode}});
+    QCOMPARE(handovers.coveredNodes(key, set, {2, 3}, droppingNode), (Nodes{0, 1, 2, 3}));
+    QCOMPARE(handovers.coveredNodes(key, set, {2}, droppingNode), Nodes{2});
+    handovers.add(key, 3, {set, {0}, {droppingNode}}); // a circle
+    QCOMPARE(handovers.coveredNodes(key, set, {2}, droppingNode), Nodes{2});
 }
 
 void StoreCheckerTest::aHandoverOfOtherDataOrRingsCountsForNothing()
 {
     const SiblingSet older = setOf(QByteArray("v"));
     const SiblingSet newer = setOf(QByteArray("w"), older.context());
-    const Handovers::View dropper{9, 1};
+    const Handovers::View droppingNode{9, 1};
     Handovers handovers;
-    handovers.add(key, 0, {older, {1}, {dropper}});
-    QCOMPARE(handovers.keepersOf(key, newer, {1}, dropper), std::set{1});
-    QCOMPARE(handovers.keepersOf(keyOf("other"), older, {1}, dropper), std::set{1});
-    QCOMPARE(handovers.keepersOf(key, older, {1}, {9, 2}), std::set{1});
+    handovers.add(key, 0, {older, {1}, {droppingNode}});
+    QCOMPARE(handovers.coveredNodes(key, newer, {1}, droppingNode), std::set{1});
+    QCOMPARE(handovers.coveredNodes(keyOf("other"), older, {1}, droppingNode), std::set{1});
+    QCOMPARE(handovers.coveredNodes(key, older, {1}, {9, 2}), std::set{1});
 }
 
 void StoreCheckerTest::anOwnerDropsNoValue()

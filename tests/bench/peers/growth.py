@@ -49,9 +49,9 @@ def fresh_ring(programs: Path, folder: Path, name: str) -> Iterator[servers.Ring
 
 
 @contextlib.contextmanager
-def passing_ring(programs: Path, folder: Path) -> Iterator[servers.Ring]:
-    """Its folder is deleted afterwards."""
-    with tempfile.TemporaryDirectory(dir=folder) as place, fresh_ring(programs, Path(place), "passing") as ring:
+def temporary_ring(programs: Path, folder: Path) -> Iterator[servers.Ring]:
+    """Yields empty, idle nodes, and deletes their folder afterwards."""
+    with tempfile.TemporaryDirectory(dir=folder) as place, fresh_ring(programs, Path(place), "temporary") as ring:
         os.sync()
         servers.wait_until_idle(ring)
         yield ring
@@ -75,9 +75,9 @@ def measure_imports(programs: Path, before: Path, folder: Path, rounds: int, sec
     imports = load.Series()
     puts = load.Series()
     for _ in range(rounds):
-        with passing_ring(programs, folder) as ring:
+        with temporary_ring(programs, folder) as ring:
             imports.append(load.Sample(big.measure_import(programs, ring)["import"], p50_ms=0, p99_ms=0, errors=0))
-        with passing_ring(before, folder) as ring:
+        with temporary_ring(before, folder) as ring:
             puts.append(load.run(ring.url(), ring.put(), "fresh", "single", big.KEYS, seconds))
     return {"import": imports, "single-puts": puts}
 

@@ -322,7 +322,7 @@ def ratio_row(name: str, ours: load.Series, theirs: load.Series, target: float, 
         return name, wanted, "none: a round had errors or no answers", "**not met**"
     field = "per_second" if is_rate else "cpu_us"
     ratio = ratios.ratio_of(ours.values(field), theirs.values(field))
-    return name, wanted, ratio.text(), ratio.verdict(target, is_least=is_rate)
+    return name, wanted, ratio.text(), ratio.verdict(target, is_minimum=is_rate)
 
 
 def ratio_rows(results):

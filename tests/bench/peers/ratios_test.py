@@ -16,11 +16,11 @@ class RatiosTest(unittest.TestCase):
 
     def test_a_verdict_says_when_it_may_be_noise(self):
         ratio = Ratio(3.0, (2.5, 3.5))
-        self.assertEqual(ratio.verdict(2, is_least=True), "met")
-        self.assertEqual(ratio.verdict(2, is_least=False), "**not met**")
-        self.assertEqual(ratio.verdict(3, is_least=True), "met, may be noise")
-        self.assertEqual(ratio.verdict(3.2, is_least=True), "**not met**, may be noise")
-        self.assertEqual(Ratio(3.0, None).verdict(2, is_least=True), "met, may be noise")
+        self.assertEqual(ratio.verdict(2, is_minimum=True), "met")
+        self.assertEqual(ratio.verdict(2, is_minimum=False), "**not met**")
+        self.assertEqual(ratio.verdict(3, is_minimum=True), "met, may be noise")
+        self.assertEqual(ratio.verdict(3.2, is_minimum=True), "**not met**, may be noise")
+        self.assertEqual(Ratio(3.0, None).verdict(2, is_minimum=True), "met, may be noise")
 
 
 if __name__ == "__main__":

@@ -10,7 +10,7 @@
 //   6. The answer to a write contains that write.
 //   7. When a write is acknowledged, it has W durable copies.
 //   8. A listing has each key once: all that existed throughout, and none that was never written.
-//   9. A store drops a value only if each owner holds or passed it on, a tombstone only if no copy needs it.
+//   9. A store drops a value only if all owners or their successors hold it, a tombstone only if unneeded.
 //  10. Messages, hints and queues stay within their bounds.
 //  11. If only nodes that the quorums can spare are down, requests succeed within a bounded time.
 //  12. A conditional write is refused only if the key did not meet its condition, and accepted only if its
