@@ -57,15 +57,15 @@ add_dependencies(unit_tests ringnode)
 # Those of the folders that read bytes from outside, and own sockets, threads and files: every CI run builds these with
 # sanitizers, since all unit tests would take as long again as everything else.
 add_custom_target(door_tests)
-set(door_folders version wire sqlite files os stream peer httpclient tls protocol http web access api host discovery
-    kafka client bulk bench)
+set(door_folders version wire sqlite files os eventloop stream peer httpclient tls protocol http web access api host
+    discovery kafka client bulk bench)
 # The tests of the window, and the programs that they start.
 add_custom_target(window_tests)
 add_dependencies(window_tests ringnode ringctl ringmaster ringsim ringsim_mutants)
 # The tests of code with threads, for the thread sanitizer: whole folders, and single tests of other folders.
 add_custom_target(thread_tests)
 add_dependencies(thread_tests ringnode ringctl ringmaster ringsim ringsim_mutants) # some of the tests start these
-set(thread_folders sqlite host access telemetry discovery kafka cluster_discovery cluster_kafka)
+set(thread_folders eventloop sqlite host access telemetry discovery kafka cluster_discovery cluster_kafka)
 set(thread_programs api_bounds_test api_change_test api_metrics_test api_slow_clients_test backup_backup_test
     storage_change_log_test peer_closed_test cluster_monitoring_test cluster_systemd_notify_test
     ui_backups_on_nodes_test ui_clusters_window_test ui_replay_test)

@@ -11,6 +11,7 @@
 #include "app/ringnode/systemd/journal_library.h"
 #include "app/ringnode/systemd/journal_sink.h"
 #include "app/ringnode/systemd/service_notifier.h"
+#include "nodecore/io/eventloop/event_dispatcher.h"
 #include "nodecore/io/os/this_process.h"
 
 #include <QCoreApplication>
@@ -35,7 +36,8 @@ void logQtMessage(QtMsgType type, const QMessageLogContext&, const QString& mess
 
 void prepareProcess()
 {
-    // GLib's event loop halves the throughput with many connections.
+    EventDispatcher::installOnMainThread();
+    // The other threads use Qt's plain event loop, which is cheaper than GLib's.
     qputenv("QT_NO_GLIB", "1");
     // Blocks of 8 MiB and more go back to the system when they are freed. glibc would raise this threshold by
     // itself and keep the memory of a burst. A lower threshold would cost a quarter more processor time with

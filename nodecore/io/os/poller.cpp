@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/io/os/poller.h"
 
-#include <QEvent>
-
+#include <algorithm>
 #include <array>
+#include <climits>
 #include <sys/epoll.h>
 #include <unistd.h>
 
@@ -14,28 +14,44 @@ namespace {
 // Further events wait for the next turn; the kernel reports them in rotation.
 constexpr int eventsPerTurn = 1024;
 
+thread_local std::weak_ptr<Poller> pollerOfThisThread;
+
 } // namespace
 
 Poller::Poller(int epoll)
-    : QSocketNotifier(epoll, QSocketNotifier::Read)
+    : m_epoll(epoll)
 {}
 
 Poller::~Poller()
 {
-    setEnabled(false);
-    ::close(static_cast<int>(socket()));
+    m_notifier.reset();
+    ::close(m_epoll);
+}
+
+std::shared_ptr<Poller> Poller::create()
+{
+    const int epoll = ::epoll_create1(EPOLL_CLOEXEC);
+    return epoll < 0 ? nullptr : std::shared_ptr<Poller>(new Poller(epoll));
+}
+
+void Poller::shareOnThisThread()
+{
+    pollerOfThisThread = weak_from_this();
 }
 
 std::shared_ptr<Poller> Poller::ofThisThread()
 {
-    thread_local std::weak_ptr<Poller> shared;
-    std::shared_ptr<Poller> poller = shared.lock();
-    if (poller)
-        return poller;
-    const int epoll = ::epoll_create1(EPOLL_CLOEXEC);
-    if (epoll < 0)
+    if (std::shared_ptr<Poller> shared = pollerOfThisThread.lock())
+        return shared;
+    std::shared_ptr<Poller> poller = create();
+    if (!poller)
         return nullptr;
-    shared = poller = std::shared_ptr<Poller>(new Poller(epoll));
+    poller->m_notifier = std::make_unique<QSocketNotifier>(poller->m_epoll, QSocketNotifier::Read);
+    QObject::connect(poller->m_notifier.get(), &QSocketNotifier::activated, [self = poller.get()] {
+        self->collect(std::chrono::milliseconds(0));
+        self->report();
+    });
+    poller->shareOnThisThread();
     return poller;
 }
 
@@ -53,13 +69,14 @@ bool Poller::watch(int descriptor, Interest interest, Watcher& watcher)
                                                  : EPOLL_CTL_MOD;
     epoll_event wanted{.events = (interest.reading ? EPOLLIN : 0U) | (interest.writing ? EPOLLOUT : 0U),
                        .data = {.u64 = index}};
-    return ::epoll_ctl(static_cast<int>(socket()), operation, descriptor, &wanted) == 0;
+    return ::epoll_ctl(m_epoll, operation, descriptor, &wanted) == 0;
 }
 
-void Poller::collect()
+void Poller::collect(std::optional<std::chrono::milliseconds> atMost)
 {
+    const int timeout = atMost ? static_cast<int>(std::clamp<qint64>(atMost->count(), 0, INT_MAX)) : -1;
     std::array<epoll_event, eventsPerTurn> events;
-    const int count = ::epoll_wait(static_cast<int>(socket()), events.data(), eventsPerTurn, 0);
+    const int count = ::epoll_wait(m_epoll, events.data(), eventsPerTurn, timeout);
     for (int i = 0; i < count; ++i) {
         const epoll_event& event = events[static_cast<size_t>(i)];
         const auto has = [&event](quint32 flag) {
@@ -69,12 +86,11 @@ void Poller::collect()
     }
 }
 
-bool Poller::event(QEvent* event)
+bool Poller::report()
 {
-    if (event->type() != QEvent::SockAct)
-        return QSocketNotifier::event(event);
-    const std::shared_ptr<Poller> self = ofThisThread(); // a callback may destroy the last user
-    collect();
+    if (m_ready.empty())
+        return false;
+    const std::shared_ptr<Poller> self = shared_from_this(); // a callback may destroy the last user
     while (!m_ready.empty()) {
         const Ready ready = m_ready.front();
         m_ready.pop_front();

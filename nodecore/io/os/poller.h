@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Watches the sockets of a thread with epoll(7), and is itself one descriptor for Qt's event loop.
+// Watches descriptors with epoll(7), and is itself one descriptor for an event loop.
 //
 // With a QSocketNotifier for each socket, Qt passes all descriptors to poll(2) in every turn, so each idle
 // connection slows down all others. Here a turn costs only as much as it has events.
@@ -7,13 +7,15 @@
 
 #include <QSocketNotifier>
 
+#include <chrono>
 #include <deque>
 #include <memory>
+#include <optional>
 #include <vector>
 
 namespace ringmaster {
 
-class Poller final : public QSocketNotifier {
+class Poller final : public std::enable_shared_from_this<Poller> {
 public:
     // Each callback is repeated in every turn while its condition holds, and may also come without it. Errors
     // count as both conditions. A callback may change or end any watch.
@@ -34,14 +36,22 @@ public:
     // Returns the poller that all users on this thread share; nullptr, with errno set, if there is no
     // descriptor left for it. The thread must have an event loop.
     static std::shared_ptr<Poller> ofThisThread();
-    ~Poller() override;
+    // Returns a poller whose owner calls collect() and report(). Fails like ofThisThread().
+    static std::shared_ptr<Poller> create();
+    ~Poller();
+
+    // Makes ofThisThread() return this poller from now on.
+    void shareOnThisThread();
+    // Readable while collect() would find something.
+    int descriptor() const { return m_epoll; }
 
     // Replaces the watch of the descriptor. An empty interest ends it, which must happen before the
     // descriptor is closed. Returns false, with errno set, if the kernel refuses.
     [[nodiscard]] bool watch(int descriptor, Interest interest, Watcher& watcher);
-
-protected:
-    bool event(QEvent* event) override;
+    // Waits until a condition holds or a signal arrives; without atMost, as long as necessary.
+    void collect(std::optional<std::chrono::milliseconds> atMost);
+    // Calls the watchers of the collected conditions. Returns false if there were none.
+    bool report();
 
 private:
     struct Watch {
@@ -54,10 +64,11 @@ private:
     };
 
     explicit Poller(int epoll);
-    void collect();
 
-    std::vector<Watch> m_watches; // by descriptor
-    std::deque<Ready> m_ready;    // whose watchers have not been called yet
+    const int m_epoll;
+    std::unique_ptr<QSocketNotifier> m_notifier; // null: the owner collects and reports
+    std::vector<Watch> m_watches;                // by descriptor
+    std::deque<Ready> m_ready;                   // whose watchers have not been called yet
 };
 
 } // namespace ringmaster
