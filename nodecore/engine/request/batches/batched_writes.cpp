@@ -55,61 +55,85 @@ void BatchedWrites::minted(Ticket ticket, Result<Replica::Minted> minted)
     const MonoTime now = m_ports.node.clock.now();
     write.minted = std::move(*minted);
     write.report = reportOfOwnAnswer(write.usual, m_ports.node.peers.self(), now - write.time.began);
-    // A key must not wait on two routes, or its writes could overtake each other.
-    if (std::ranges::any_of(m_unsent,
-                            [&](const Batch& each) { return each.route().contradicts(write.usual.route); }))
-        flush();
     if (m_unsent.empty())
         m_ports.timers.startAt(now, [this] { flush(); });
-    const auto open = std::ranges::find(m_unsent, write.usual.route, &Batch::route);
-    std::list<Write>& writes = open == m_unsent.end() ? m_unsent.emplace_back().writes : open->writes;
-    writes.splice(writes.end(), m_minting, ticket);
-    if (writes.size() == wire::maxBatchItems)
+    m_unsent.splice(m_unsent.end(), m_minting, ticket);
+    if (m_unsent.size() == wire::maxBatchItems)
         flush();
 }
 
 void BatchedWrites::flush()
 {
-    for (Batch& batch : std::exchange(m_unsent, {}))
-        send(std::move(batch));
-}
-
-void BatchedWrites::send(Batch unsent)
-{
+    if (m_unsent.empty())
+        return;
     const wire::RequestId id = m_ports.ids.next();
-    Batch& batch = m_sent[id] = std::move(unsent);
-    wire::WriteBatchRequest request{id, {}, {}};
-    request.items.reserve(batch.writes.size());
+    Batch& batch = m_sent[id];
+    batch.writes.swap(m_unsent);
+    batch.ringDigest = m_ports.node.peers.rings().digest();
     MonoTime firstDeadline = batch.lastDeadline = batch.writes.front().time.deadline;
+    bool isSameRing = true;
     for (const Write& write : batch.writes) {
-        request.items.push_back({write.request.key, write.minted->encoded});
         firstDeadline = std::min(firstDeadline, write.time.deadline);
         batch.lastDeadline = std::max(batch.lastDeadline, write.time.deadline);
+        isSameRing &= write.usual.route.ringDigest == batch.ringDigest;
     }
     const MonoTime now = m_ports.node.clock.now();
-    if (firstDeadline <= now || batch.route().ringDigest != m_ports.node.peers.rings().digest())
+    if (firstDeadline <= now || !isSameRing ||
+        !sendShares(id, batch, OperationTime::budgetUntil(batch.lastDeadline, now)))
         return handOver(id);
-    request.budget = OperationTime::budgetUntil(batch.lastDeadline, now);
-    batch.subject = wire::subjectOf(request);
-    const QByteArray message = wire::encode(wire::Message(std::move(request)));
-    for (const NodeId peer : batch.route().peers) {
-        if (m_ports.node.transport.send(peer, message) != SendResult::Queued)
-            return handOver(id);
-        batch.asked.append(peer);
-    }
     batch.timer = m_ports.timers.startAt(firstDeadline, [this, id] { handOver(id); });
     keepHints(batch);
+}
+
+// Returns false if a share could not be sent. The other shares are sent anyway.
+bool BatchedWrites::sendShares(wire::RequestId id, Batch& batch, wire::Budget budget)
+{
+    QVarLengthArray<Share, 8> shares;
+    for (const Write& write : batch.writes) {
+        for (const NodeId peer : write.usual.route.peers) {
+            const auto known = std::ranges::find(shares, peer, &Share::peer);
+            ++(known == shares.end() ? shares.emplace_back(Share{.peer = peer}) : *known).writes;
+        }
+    }
+    struct Encoded {
+        QByteArray message;
+        quint64 subject = 0;
+        size_t writes = 0;
+    } encoded;
+    for (Share& share : shares) {
+        // Peers that get the whole batch get the same message.
+        if (share.writes < batch.writes.size() || encoded.writes < batch.writes.size()) {
+            wire::WriteBatchRequest request{id, budget, {}};
+            request.items.reserve(share.writes);
+            for (const Write& write : batch.writes) {
+                if (write.goesTo(share.peer))
+                    request.items.push_back({write.request.key, write.minted->encoded});
+            }
+            const quint64 subject = wire::subjectOf(request);
+            encoded = {wire::encode(wire::Message(std::move(request))), subject, share.writes};
+        }
+        share.subject = encoded.subject;
+        if (m_ports.node.transport.send(share.peer, encoded.message) == SendResult::Queued)
+            batch.shares.append(share);
+    }
+    return batch.shares.size() == shares.size();
 }
 
 void BatchedWrites::keepHints(Batch& batch) const
 {
     batch.areHintsKept = true;
-    for (const NodeId primary : batch.route().away) {
-        for (const Write& write : batch.writes) {
+    for (const Write& write : batch.writes) {
+        for (const NodeId primary : write.usual.route.away) {
             if (write.request.options.sloppy)
                 keepOwnHint(m_ports.node, primary, write.request, write.minted->encoded);
         }
     }
+}
+
+BatchedWrites::Share* BatchedWrites::Batch::awaitedFrom(NodeId peer)
+{
+    const auto found = std::ranges::find(shares, peer, &Share::peer);
+    return found == shares.end() || found->isAnswered ? nullptr : &*found;
 }
 
 void BatchedWrites::handle(NodeId from, const wire::WriteBatchReply& reply)
@@ -118,24 +142,19 @@ void BatchedWrites::handle(NodeId from, const wire::WriteBatchReply& reply)
     if (found == m_sent.end())
         return m_ports.ids.droppedAsUnknown(reply.to.id);
     Batch& batch = found->second;
-    if (!batch.asked.contains(from) || batch.answered.contains(from) || !isAbout(reply.to, batch.subject) ||
-        reply.errors.size() != batch.writes.size())
+    Share* const share = batch.awaitedFrom(from);
+    if (!share || !isAbout(reply.to, share->subject) || reply.errors.size() != share->writes)
         return m_ports.ids.droppedAsMismatched();
     const bool isRefused =
         std::ranges::any_of(reply.errors, [](const auto& error) { return error.has_value(); });
-    if (isRefused || batch.route().ringDigest != m_ports.node.peers.rings().digest())
+    if (isRefused || batch.ringDigest != m_ports.node.peers.rings().digest())
         handOver(reply.to.id);
-    batch.answered.append(from);
-    if (batch.isHandedOver()) {
-        for (auto error = reply.errors.begin(); const Write& write : batch.writes) {
-            const wire::WriteReply single{{write.operation, wire::subjectOf(write.request.key)}, *error++};
-            m_operations.feed(write.operation,
-                              [&](WriteOperation& running) { (void)running.replied(from, single); });
-        }
-    } else {
+    share->isAnswered = true;
+    if (batch.isHandedOver)
+        passOn(batch, from, reply);
+    else
         acknowledge(batch, from);
-    }
-    if (batch.answered.size() == batch.asked.size()) {
+    if (std::ranges::all_of(batch.shares, &Share::isAnswered)) {
         m_ports.timers.cancel(batch.timer);
         m_sent.erase(found);
     }
@@ -144,19 +163,36 @@ void BatchedWrites::handle(NodeId from, const wire::WriteBatchReply& reply)
 void BatchedWrites::acknowledge(Batch& batch, NodeId from)
 {
     const MonoTime now = m_ports.node.clock.now();
-    for (Write& write : batch.writes) {
-        if (!write.done)
+    for (auto next = batch.writes.begin(); next != batch.writes.end();) {
+        const auto write = next++;
+        if (!write->goesTo(from))
             continue;
-        write.report.answered.push_back({from, ReplicaRole::Primary, now - write.time.began});
-        if (std::ssize(write.report.answered) >= write.usual.needed)
-            std::exchange(write.done, nullptr)(takeResponse(*write.minted, std::exchange(write.report, {})));
+        if (write->done) {
+            write->report.answered.push_back({from, ReplicaRole::Primary, now - write->time.began});
+            if (std::ssize(write->report.answered) >= write->usual.needed)
+                std::exchange(write->done,
+                              nullptr)(takeResponse(*write->minted, std::exchange(write->report, {})));
+        }
+        if (++write->replies == write->usual.route.peers.size())
+            batch.writes.erase(write);
+    }
+}
+
+void BatchedWrites::passOn(const Batch& batch, NodeId from, const wire::WriteBatchReply& reply)
+{
+    for (auto error = reply.errors.begin(); const Write& write : batch.writes) {
+        if (!write.goesTo(from))
+            continue;
+        const wire::WriteReply single{{write.operation, wire::subjectOf(write.request.key)}, *error++};
+        m_operations.feed(write.operation,
+                          [&](WriteOperation& running) { (void)running.replied(from, single); });
     }
 }
 
 void BatchedWrites::linkLost(NodeId node)
 {
-    for (const auto& [id, batch] : m_sent) {
-        if (batch.asked.contains(node) && !batch.answered.contains(node))
+    for (auto& [id, batch] : m_sent) {
+        if (batch.awaitedFrom(node))
             handOver(id);
     }
 }
@@ -165,7 +201,7 @@ void BatchedWrites::linkLost(NodeId node)
 void BatchedWrites::handOver(wire::RequestId id)
 {
     Batch& batch = m_sent.at(id);
-    if (batch.isHandedOver())
+    if (std::exchange(batch.isHandedOver, true))
         return;
     m_ports.timers.cancel(batch.timer);
     batch.timer = m_ports.timers.startAt(batch.lastDeadline, [this, id] { m_sent.erase(id); });
@@ -180,13 +216,20 @@ void BatchedWrites::handOver(Write& write, const Batch& batch)
                                       .away = write.usual.route.away,
                                       .areHintsKept = batch.areHintsKept,
                                       .minted = std::exchange(write.minted, std::nullopt),
-                                      .asked = batch.asked,
+                                      .asked = {},
                                       .answers = std::move(write.report.answered)};
-    if (!write.done) { // the client has the report, and the times no longer matter
+    QVarLengthArray<NodeId, 4> asked;
+    const bool hasNoReport = !write.done; // the client has it, and the times no longer matter
+    if (hasNoReport)
         progress.answers.push_back({m_ports.node.peers.self()});
-        for (const NodeId peer : batch.answered)
-            progress.answers.push_back({peer});
+    for (const Share& share : batch.shares) {
+        if (!write.goesTo(share.peer))
+            continue;
+        asked.append(share.peer);
+        if (hasNoReport && share.isAnswered)
+            progress.answers.push_back({share.peer});
     }
+    progress.asked = asked;
     write.operation = m_ports.ids.next();
     m_operations.add(write.operation, {write.operation, m_ports.node, write.request, write.time,
                                        std::exchange(write.done, nullptr)});
@@ -203,8 +246,7 @@ void BatchedWrites::addKeysTo(QSet<Key>& keys) const
         }
     };
     add(m_minting);
-    for (const Batch& batch : m_unsent)
-        add(batch.writes);
+    add(m_unsent);
     for (const auto& [id, batch] : m_sent)
         add(batch.writes);
 }

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Writes of values in the usual case, with W of 2 or more and without fallbacks. The writes that one commit
-// makes durable here share a message to each peer, a reply and a deadline. This node keeps the hints for
-// primaries that were away when a write began.
+// makes durable here form a batch with one deadline, whatever their preference lists. Each peer gets its
+// share of the batch in one message, and sends one reply. This node keeps the hints for primaries that were
+// away when a write began.
 //
 // This class handles no failure. After a refusal, a lost link, a change of the ring or at a deadline, each
 // write is handed over to a WriteOperation, in the state which that operation would have reached by itself.
@@ -43,7 +44,7 @@ public:
     [[nodiscard]] std::optional<Ticket> tryBegin(PutRequest& request, OperationTime time, PutCallback& done);
     static const PutRequest& requestOf(Ticket ticket) { return ticket->request; }
     void minted(Ticket ticket, Result<Replica::Minted> minted);
-    // Sends the batches that wait for the end of the turn. A replica refuses a write that a later one of the
+    // Sends the batch that waits for the end of the turn. A replica refuses a write that a later one of the
     // same key has overtaken, so call this before any other write is sent.
     void flush();
 
@@ -61,25 +62,36 @@ private:
         std::optional<Replica::Minted> minted = {};
         QuorumReport report = {};       // until the client is answered
         wire::RequestId operation = {}; // to which it was handed over
+        qsizetype replies = 0;          // of peers, before it was handed over
+
+        bool goesTo(NodeId peer) const { return usual.route.peers.contains(peer); }
+    };
+    // What was sent to one peer: the batch's writes that go to this peer, in their order.
+    struct Share {
+        NodeId peer;
+        quint64 subject = 0;
+        size_t writes = 0;
+        bool isAnswered = false;
     };
     struct Batch {
-        std::list<Write> writes; // at least one
-        QVarLengthArray<NodeId, 4> asked;
-        QVarLengthArray<NodeId, 4> answered;
-        quint64 subject = 0;
+        std::list<Write> writes; // without those that all their peers have stored
+        QVarLengthArray<Share, 4> shares;
+        quint64 ringDigest = 0; // when it was sent
         MonoTime lastDeadline;
         TimerId timer;
-        bool areHintsKept = false; // for route().away
+        bool areHintsKept = false; // for the primaries that are away
+        bool isHandedOver = false;
 
-        const BatchRoute& route() const { return writes.front().usual.route; }
-        bool isHandedOver() const { return !writes.front().operation.isNone(); }
+        // Returns null if nothing was sent to the peer, or if the peer has answered.
+        Share* awaitedFrom(NodeId peer);
     };
 
     void expireMinting();
     void handOverMinting(Ticket ticket);
-    void send(Batch unsent);
+    [[nodiscard]] bool sendShares(wire::RequestId id, Batch& batch, wire::Budget budget);
     void keepHints(Batch& batch) const;
     void acknowledge(Batch& batch, NodeId from);
+    void passOn(const Batch& batch, NodeId from, const wire::WriteBatchReply& reply);
     void handOver(Write& write, const Batch& batch);
     void handOver(wire::RequestId id);
 
@@ -88,7 +100,7 @@ private:
     std::list<Write> m_minting;
     SharedDeadline m_mintingDeadline{m_ports.timers, [this] { expireMinting(); }};
     std::list<Write> m_mintingSingly; // handed over; their tickets are still out
-    std::vector<Batch> m_unsent;
+    std::list<Write> m_unsent;
     std::map<wire::RequestId, Batch> m_sent;
 };
 

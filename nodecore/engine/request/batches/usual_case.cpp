@@ -7,12 +7,6 @@
 
 namespace ringmaster {
 
-bool BatchRoute::contradicts(const BatchRoute& other) const
-{
-    return std::ranges::any_of(away, [&other](NodeId node) { return other.peers.contains(node); }) ||
-           std::ranges::any_of(other.away, [this](NodeId node) { return peers.contains(node); });
-}
-
 std::optional<UsualCase> usualCaseOf(const OperationPorts& ports, const Key& key,
                                      const RequestOptions& options, int Replication::*byDefault)
 {

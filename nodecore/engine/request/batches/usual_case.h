@@ -10,7 +10,7 @@
 
 namespace ringmaster {
 
-// Requests with equal routes share their messages.
+// The other primaries of a key.
 struct BatchRoute {
     quint64 ringDigest = 0;
     QVarLengthArray<NodeId, 4> peers = {}; // the other reachable primaries, ascending
@@ -18,8 +18,6 @@ struct BatchRoute {
 
     int reachable() const { return static_cast<int>(peers.size()) + 1; }
     int n() const { return reachable() + static_cast<int>(away.size()); }
-    // True if a node is reachable on one of the routes and away on the other.
-    bool contradicts(const BatchRoute& other) const;
     friend bool operator==(const BatchRoute&, const BatchRoute&) = default;
 };
 

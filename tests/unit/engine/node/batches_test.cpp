@@ -48,6 +48,25 @@ public:
         for (int i = 0; i < keys; ++i)
             beginPut({keyOf(nameOf(i)), nameOf(i), {}, options});
     }
+    bool isPrimary(int i, const Key& key)
+    {
+        return node(0).ring().isPrimary(node(i).id(), slotOf(Partitioner::Md5, key));
+    }
+    // Returns the keys, which node 0 coordinates itself.
+    std::vector<Key> beginPutsOfOwnKeys(RequestOptions options)
+    {
+        std::vector<Key> own;
+        for (int i = 0; i < keys; ++i) {
+            if (isPrimary(0, keyOf(nameOf(i))))
+                beginPut({own.emplace_back(keyOf(nameOf(i))), "v", {}, options});
+        }
+        return own;
+    }
+    qsizetype shareOf(int i, const std::vector<Key>& some)
+    {
+        return std::ranges::count_if(some, [&](const Key& key) { return isPrimary(i, key); });
+    }
+    qsizetype objectsOn(int i) { return qsizetype(store(i).totals().objects); }
     NodeId takeDown(int i)
     {
         const NodeId id = node(i).id();
@@ -100,6 +119,50 @@ private Q_SLOTS:
         QCOMPARE(cluster.sent<wire::WriteBatchRequest>(), 2);
         QCOMPARE(cluster.sent<wire::ReadBatchRequest>(), 1);
         QCOMPARE(cluster.sent<wire::WriteRequest>() + cluster.sent<wire::ReadRequest>(), 0);
+    }
+
+    void eachPeerGetsItsShareOfABatchInOneMessage()
+    {
+        BusyCluster cluster(6);
+        const std::vector<Key> own = cluster.beginPutsOfOwnKeys({.quorum = 3});
+        cluster.runFor(10ms);
+        QCOMPARE(cluster.acknowledged(), std::ssize(own));
+        QCOMPARE(cluster.sent<wire::WriteBatchRequest>(), 5);
+        QCOMPARE(cluster.sent<wire::WriteBatchReply>(), 5);
+        QCOMPARE(cluster.sent<wire::WriteRequest>(), 0);
+        for (int i = 0; i < 6; ++i)
+            QCOMPARE(cluster.objectsOn(i), cluster.shareOf(i, own));
+    }
+
+    void aFailingPeerAffectsOnlyItsShare_data() { aReplicaThatMissesABatchGetsHints_data(); }
+    void aFailingPeerAffectsOnlyItsShare()
+    {
+        QFETCH(QByteArray, fault);
+        BusyCluster cluster(6);
+        const NodeId failing = cluster.node(5).id();
+        cluster.setCommitDelay(4, 50ms); // it answers after a refusal or a lost link
+        if (fault == "full")
+            cluster.disk(5).becomeReadOnly(QStringLiteral("full"));
+        else
+            cluster.pause(5);
+        const std::vector<Key> own =
+            cluster.beginPutsOfOwnKeys({.quorum = 3, .sloppy = false, .timeout = 100ms});
+        const qsizetype share = cluster.shareOf(5, own);
+        cluster.runFor(10ms);
+        if (fault == "killed")
+            cluster.crash(5);
+        cluster.runFor(200ms);
+        QVERIFY(share > 0 && share < std::ssize(own));
+        QCOMPARE(cluster.written.size(), own.size());
+        QCOMPARE(cluster.acknowledged(), std::ssize(own) - share);
+        for (const RequestResult<PutResponse>& result : cluster.written) {
+            if (result)
+                QCOMPARE(result->quorum.answered.size(), size_t{3});
+            else
+                QVERIFY(std::ranges::count(result.error().quorum.missing, failing,
+                                           &QuorumReport::Missing::node) == 1);
+        }
+        QCOMPARE(cluster.sent<wire::WriteRequest>(), 0);
     }
 
     void aPlainWriteIsCoordinatedInTheZoneThatTookIt()
@@ -257,7 +320,7 @@ private Q_SLOTS:
         cluster.setCommitDelay(0, 1ms);
         cluster.runFor(100ms);
         QCOMPARE(cluster.acknowledged(), 3);
-        QCOMPARE(cluster.sent<wire::WriteBatchRequest>() + cluster.sent<wire::WriteRequest>(), 3);
+        QCOMPARE(cluster.sent<wire::WriteBatchRequest>() + cluster.sent<wire::WriteRequest>(), 1);
     }
 
     void aFallbackTakesWritesAndIsAskedForAnAbsentKey()
