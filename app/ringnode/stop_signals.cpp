@@ -35,9 +35,9 @@ StopSignals::StopSignals(QObject* parent)
         return; // no free descriptors: signals end the program without cleanup
     m_readEnd = ends[0];
     writeEnd = ends[1];
-    auto* notifier = new QSocketNotifier(m_readEnd, QSocketNotifier::Read, this);
-    connect(notifier, &QSocketNotifier::activated, this, [this, notifier] {
-        notifier->setEnabled(false);
+    m_notifier = new QSocketNotifier(m_readEnd, QSocketNotifier::Read, this);
+    connect(m_notifier, &QSocketNotifier::activated, this, [this] {
+        m_notifier->setEnabled(false);
         Q_EMIT stopAsked();
     });
     struct sigaction action {};
@@ -58,6 +58,7 @@ StopSignals::~StopSignals()
         return;
     std::signal(SIGTERM, SIG_DFL);
     std::signal(SIGINT, SIG_DFL);
+    m_notifier->setEnabled(false);
     ::close(m_readEnd);
     ::close(writeEnd.exchange(-1));
 }

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <QObject>
+#include <QSocketNotifier>
 
 namespace ringmaster {
 
@@ -21,6 +22,7 @@ Q_SIGNALS:
 
 private:
     int m_readEnd = -1;
+    QSocketNotifier* m_notifier = nullptr;
 };
 
 } // namespace ringmaster

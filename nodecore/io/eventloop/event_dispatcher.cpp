@@ -44,7 +44,8 @@ bool EventDispatcher::processEvents(QEventLoop::ProcessEventsFlags flags)
 {
     Q_ASSERT(!flags.testFlag(QEventLoop::ExcludeSocketNotifiers));
     Q_EMIT awake();
-    // Qt queues an event before it calls wakeUp(). So the next call sends the event, or the state is Woken.
+    // Qt queues an event before it calls wakeUp(). So either sendPostedEvents() sends the event, or wakeUp()
+    // sets Woken afterwards.
     m_state = State::Running;
     QCoreApplication::sendPostedEvents();
     const bool mayWait =

@@ -5,9 +5,10 @@
 // kernel again. Each posted event also costs a write, a read and often another turn. Here a turn is one
 // system call, and a posted event costs system calls only if the thread sleeps.
 //
-// A turn has the order of Qt's: awake(), posted events, aboutToBlock(), the wait, sockets, timers. The
-// differences: QEventLoop::ExcludeSocketNotifiers is not supported, and wakeUp() ends only the wait of a turn
-// that has begun. See also ObjectTimers and SocketNotifiers.
+// A turn has the same order as in Qt: awake(), posted events, aboutToBlock(), the wait, sockets, timers.
+// These things differ; see also ObjectTimers and SocketNotifiers:
+// - QEventLoop::ExcludeSocketNotifiers is not supported.
+// - Between two turns, wakeUp() has no effect, and interrupt() ends the next turn after its posted events.
 //
 // Any thread may call wakeUp() and interrupt().
 #pragma once
@@ -48,7 +49,7 @@ private:
 
     EventDispatcher(std::shared_ptr<Poller> poller, std::shared_ptr<Poller> forNotifiers, int wakeupFlag);
     bool change(State from, State to) { return m_state.compare_exchange_strong(from, to); }
-    // Of m_wakeupFlag.
+    // Called when m_wakeupFlag is raised.
     void readable() override;
     void writable() override {}
 

@@ -27,22 +27,34 @@ void SocketNotifiers::Pair::writable()
 
 void SocketNotifiers::add(QSocketNotifier* notifier)
 {
-    if (!replace(*notifier, notifier))
-        qWarning("The event loop cannot watch descriptor %d.", static_cast<int>(notifier->socket()));
+    const int descriptor = static_cast<int>(notifier->socket());
+    if (QSocketNotifier* const other = find(descriptor, notifier->type())) {
+        qWarning("Descriptor %d has two notifiers of one type.", descriptor);
+        remove(other);
+    }
+    if (notifier->type() == QSocketNotifier::Exception || !set(descriptor, notifier->type(), notifier))
+        qWarning("The event loop cannot watch descriptor %d.", descriptor);
 }
 
 void SocketNotifiers::remove(QSocketNotifier* notifier)
 {
-    (void)replace(*notifier, nullptr); // fails if the descriptor is closed, which has ended the watch
+    const int descriptor = static_cast<int>(notifier->socket());
+    if (find(descriptor, notifier->type()) == notifier)
+        set(descriptor, notifier->type(), nullptr);
 }
 
-bool SocketNotifiers::replace(const QSocketNotifier& like, QSocketNotifier* next)
+QSocketNotifier* SocketNotifiers::find(int descriptor, QSocketNotifier::Type type) const
 {
-    if (like.type() == QSocketNotifier::Exception)
-        return false;
-    const int descriptor = static_cast<int>(like.socket());
+    const auto found = m_byDescriptor.find(descriptor);
+    if (found == m_byDescriptor.end() || type == QSocketNotifier::Exception)
+        return nullptr;
+    return type == QSocketNotifier::Read ? found->second.reading : found->second.writing;
+}
+
+bool SocketNotifiers::set(int descriptor, QSocketNotifier::Type type, QSocketNotifier* notifier)
+{
     Pair& pair = m_byDescriptor[descriptor];
-    (like.type() == QSocketNotifier::Read ? pair.reading : pair.writing) = next;
+    (type == QSocketNotifier::Read ? pair.reading : pair.writing) = notifier;
     const Poller::Interest interest{.reading = pair.reading != nullptr, .writing = pair.writing != nullptr};
     const bool isWatched = m_poller->watch(descriptor, interest, pair);
     if (interest == Poller::Interest{})

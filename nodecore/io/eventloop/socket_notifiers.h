@@ -13,13 +13,14 @@ namespace ringmaster {
 
 class SocketNotifiers final : public Poller::Watcher {
 public:
-    // poller: used by nobody else.
+    // REQUIRES: nobody else uses the poller.
     explicit SocketNotifiers(std::shared_ptr<Poller> poller)
         : m_poller(std::move(poller))
     {}
 
-    // Logs a warning if the notifier cannot be watched.
+    // Logs a warning if the notifier cannot be watched, or if it displaces another one.
     void add(QSocketNotifier* notifier);
+    // Call this before the notifier's descriptor is closed.
     void remove(QSocketNotifier* notifier);
 
     // The owner watches this descriptor for reading, with this object as the watcher.
@@ -37,8 +38,8 @@ private:
 
     void readable() override;
     void writable() override {}
-    // Puts `next` in the place of the notifier that has the descriptor and type of `like`.
-    bool replace(const QSocketNotifier& like, QSocketNotifier* next);
+    QSocketNotifier* find(int descriptor, QSocketNotifier::Type type) const;
+    bool set(int descriptor, QSocketNotifier::Type type, QSocketNotifier* notifier);
 
     const std::shared_ptr<Poller> m_poller;
     std::unordered_map<int, Pair> m_byDescriptor;

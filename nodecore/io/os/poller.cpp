@@ -60,7 +60,9 @@ bool Poller::watch(int descriptor, Interest interest, Watcher& watcher)
     const auto index = static_cast<size_t>(descriptor);
     if (index >= m_watches.size())
         m_watches.resize(index + 1);
-    const Interest before = std::exchange(m_watches[index], {interest, &watcher}).interest;
+    const Interest before = std::exchange(m_watches[index].interest, interest);
+    m_watches[index].watcher = &watcher;
+    m_watches[index].generation += interest == Interest{} ? 1 : 0;
     if (interest == before)
         return true;
     // epoll reports errors even without any interest, so such a descriptor must leave it.
@@ -76,14 +78,26 @@ void Poller::collect(std::optional<std::chrono::milliseconds> atMost)
 {
     const int timeout = atMost ? static_cast<int>(std::clamp<qint64>(atMost->count(), 0, INT_MAX)) : -1;
     std::array<epoll_event, eventsPerTurn> events;
-    const int count = ::epoll_wait(m_epoll, events.data(), eventsPerTurn, timeout);
+    int count = ::epoll_wait(m_epoll, events.data(), eventsPerTurn, timeout);
+    // The wait also fails when a stopped process continues. Its input must then come before its overdue
+    // timers.
+    if (count < 0)
+        count = ::epoll_wait(m_epoll, events.data(), eventsPerTurn, 0);
     for (int i = 0; i < count; ++i) {
         const epoll_event& event = events[static_cast<size_t>(i)];
         const auto has = [&event](quint32 flag) {
             return (event.events & (flag | EPOLLERR | EPOLLHUP)) != 0;
         };
-        m_ready.push_back({event.data.u64, {.reading = has(EPOLLIN), .writing = has(EPOLLOUT)}});
+        m_ready.push_back({event.data.u64,
+                           m_watches[event.data.u64].generation,
+                           {.reading = has(EPOLLIN), .writing = has(EPOLLOUT)}});
     }
+}
+
+Poller::Interest Poller::interestIn(const Ready& ready) const
+{
+    const Watch& watch = m_watches[ready.descriptor];
+    return watch.generation == ready.generation ? watch.interest : Interest{};
 }
 
 bool Poller::report()
@@ -94,9 +108,9 @@ bool Poller::report()
     while (!m_ready.empty()) {
         const Ready ready = m_ready.front();
         m_ready.pop_front();
-        if (ready.conditions.reading && m_watches[ready.descriptor].interest.reading)
+        if (ready.conditions.reading && interestIn(ready).reading)
             m_watches[ready.descriptor].watcher->readable();
-        if (ready.conditions.writing && m_watches[ready.descriptor].interest.writing)
+        if (ready.conditions.writing && interestIn(ready).writing)
             m_watches[ready.descriptor].watcher->writable();
     }
     return true;

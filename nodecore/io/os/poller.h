@@ -57,13 +57,16 @@ private:
     struct Watch {
         Interest interest;
         Watcher* watcher = nullptr;
+        quint64 generation = 0; // rises when a watch ends, because the descriptor may then be reused
     };
     struct Ready {
         size_t descriptor = 0;
+        quint64 generation = 0;
         Interest conditions;
     };
 
     explicit Poller(int epoll);
+    Interest interestIn(const Ready& ready) const;
 
     const int m_epoll;
     std::unique_ptr<QSocketNotifier> m_notifier; // null: the owner collects and reports

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Runs an action at the end of each turn of this thread's event loop. Cheaper than a posted event, which
-// would wake the thread through the kernel in every turn.
+// Runs an action at the end of each turn of this thread's event loop. Cheaper than a posted event.
 //
 // The action runs before the loop waits, and again after it has woken up. So it runs after all posted events,
 // socket notifications and timers before the loop sleeps. It does not run while the loop is idle.

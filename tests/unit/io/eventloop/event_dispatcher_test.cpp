@@ -5,6 +5,7 @@
 #include <QElapsedTimer>
 #include <QPointer>
 #include <QProcess>
+#include <QRegularExpression>
 #include <QSemaphore>
 #include <QTcpServer>
 #include <QTcpSocket>
@@ -180,6 +181,17 @@ private Q_SLOTS:
         runTurns(1);
         QCOMPARE(reading.calls, 3);
         QCOMPARE(writing.calls, 5);
+    }
+
+    void aSecondNotifierDisplacesTheFirst()
+    {
+        const ReadySocket socket;
+        CountingNotifier first(socket, QSocketNotifier::Read);
+        QTest::ignoreMessage(QtWarningMsg, QRegularExpression(QStringLiteral("has two notifiers")));
+        const CountingNotifier second(socket, QSocketNotifier::Read);
+        first.setEnabled(false);
+        runTurns(2);
+        QCOMPARE(second.calls, 2);
     }
 
     void aStreamAndANotifierMayWatchOneDescriptor()

@@ -3,6 +3,8 @@
 
 #include <QTest>
 
+#include <array>
+#include <csignal>
 #include <sys/socket.h>
 #include <unistd.h>
 
@@ -27,6 +29,7 @@ public:
     }
 
     void watch(Poller::Interest interest) { QVERIFY(m_poller->watch(m_ends[0], interest, *this)); }
+    void takeByte() { QCOMPARE(::read(m_ends[0], std::array<char, 1>().data(), 1), 1); }
     void hangUp() { ::shutdown(m_ends[1], SHUT_RDWR); }
 
     int reads = 0;
@@ -70,6 +73,32 @@ private Q_SLOTS:
         turns.watch({.writing = true});
         QVERIFY(QTest::qWaitFor([&] { return turns.writes >= 3; }));
         QCOMPARE(unwatched.reads + unwatched.writes, 0);
+    }
+
+    void aConditionIsNotReportedToTheNextWatchOfItsDescriptor()
+    {
+        ReadySocket socket;
+        socket.watch({.reading = true});
+        const std::shared_ptr<Poller> poller = Poller::ofThisThread();
+        poller->collect(std::chrono::milliseconds(0));
+        socket.watch({});
+        socket.watch({.reading = true});
+        QVERIFY(poller->report());
+        QCOMPARE(socket.reads, 0);
+    }
+
+    void aWaitThatASignalEndsStillCollects()
+    {
+        static ReadySocket* interrupted = nullptr;
+        ReadySocket socket;
+        interrupted = &socket;
+        socket.takeByte();
+        socket.watch({.reading = true});
+        std::signal(SIGALRM, [](int) { interrupted->hangUp(); });
+        ::ualarm(20'000, 0);
+        Poller::ofThisThread()->collect(std::nullopt);
+        Poller::ofThisThread()->report();
+        QCOMPARE(socket.reads, 1);
     }
 
     void aCallbackMayDestroyAllWatchers()
