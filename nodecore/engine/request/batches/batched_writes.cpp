@@ -43,9 +43,8 @@ void BatchedWrites::handOverMinting(Ticket ticket)
 void BatchedWrites::minted(Ticket ticket, Result<Replica::Minted> minted)
 {
     Write& write = *ticket;
-    if (!minted || !write.operation.isNone() ||
-        minted->encoded.size() > 2 * LargeRequests::Limits().smallBelow) {
-        if (write.operation.isNone())
+    if (!minted || write.isHandedOver() || minted->encoded.size() > 2 * LargeRequests::Limits().smallBelow) {
+        if (!write.isHandedOver())
             handOverMinting(ticket);
         const wire::RequestId operation = write.operation;
         m_mintingSingly.erase(ticket);
@@ -78,45 +77,51 @@ void BatchedWrites::flush()
         isSameRing &= write.usual.route.ringDigest == batch.ringDigest;
     }
     const MonoTime now = m_ports.node.clock.now();
-    if (firstDeadline <= now || !isSameRing ||
-        !sendShares(id, batch, OperationTime::budgetUntil(batch.lastDeadline, now)))
-        return handOver(id);
-    batch.timer = m_ports.timers.startAt(firstDeadline, [this, id] { handOver(id); });
+    if (firstDeadline <= now || !isSameRing)
+        return handOverAll(id);
+    const std::vector<NodeId> unasked =
+        sendShares(id, batch, OperationTime::budgetUntil(batch.lastDeadline, now));
+    batch.timer = m_ports.timers.startAt(firstDeadline, [this, id] { handOverAll(id); });
     keepHints(batch);
+    for (const NodeId peer : unasked)
+        handOverShare(batch, peer);
 }
 
-// Returns false if a share could not be sent. The other shares are sent anyway.
-bool BatchedWrites::sendShares(wire::RequestId id, Batch& batch, wire::Budget budget)
+// Returns the peers whose shares could not be sent.
+std::vector<NodeId> BatchedWrites::sendShares(wire::RequestId id, Batch& batch, wire::Budget budget)
 {
     QVarLengthArray<Share, 8> shares;
     for (const Write& write : batch.writes) {
         for (const NodeId peer : write.usual.route.peers) {
             const auto known = std::ranges::find(shares, peer, &Share::peer);
-            ++(known == shares.end() ? shares.emplace_back(Share{.peer = peer}) : *known).writes;
+            ++(known == shares.end() ? shares.emplace_back(Share{.peer = peer}) : *known).writeCount;
         }
     }
     struct Encoded {
         QByteArray message;
         quint64 subject = 0;
-        size_t writes = 0;
+        size_t writeCount = 0;
     } encoded;
+    std::vector<NodeId> unasked;
     for (Share& share : shares) {
         // Peers that get the whole batch get the same message.
-        if (share.writes < batch.writes.size() || encoded.writes < batch.writes.size()) {
+        if (share.writeCount < batch.writes.size() || encoded.writeCount < batch.writes.size()) {
             wire::WriteBatchRequest request{id, budget, {}};
-            request.items.reserve(share.writes);
+            request.items.reserve(share.writeCount);
             for (const Write& write : batch.writes) {
                 if (write.goesTo(share.peer))
                     request.items.push_back({write.request.key, write.minted->encoded});
             }
             const quint64 subject = wire::subjectOf(request);
-            encoded = {wire::encode(wire::Message(std::move(request))), subject, share.writes};
+            encoded = {wire::encode(wire::Message(std::move(request))), subject, share.writeCount};
         }
         share.subject = encoded.subject;
         if (m_ports.node.transport.send(share.peer, encoded.message) == SendResult::Queued)
             batch.shares.append(share);
+        else
+            unasked.push_back(share.peer);
     }
-    return batch.shares.size() == shares.size();
+    return unasked;
 }
 
 void BatchedWrites::keepHints(Batch& batch) const
@@ -143,66 +148,68 @@ void BatchedWrites::handle(NodeId from, const wire::WriteBatchReply& reply)
         return m_ports.ids.droppedAsUnknown(reply.to.id);
     Batch& batch = found->second;
     Share* const share = batch.awaitedFrom(from);
-    if (!share || !isAbout(reply.to, share->subject) || reply.errors.size() != share->writes)
+    if (!share || !isAbout(reply.to, share->subject) || reply.errors.size() != share->writeCount)
         return m_ports.ids.droppedAsMismatched();
-    const bool isRefused =
-        std::ranges::any_of(reply.errors, [](const auto& error) { return error.has_value(); });
-    if (isRefused || batch.ringDigest != m_ports.node.peers.rings().digest())
-        handOver(reply.to.id);
-    share->isAnswered = true;
-    if (batch.isHandedOver)
-        passOn(batch, from, reply);
-    else
-        acknowledge(batch, from);
+    if (batch.ringDigest != m_ports.node.peers.rings().digest())
+        handOverAll(reply.to.id);
+    const MonoTime now = m_ports.node.clock.now();
+    auto error = reply.errors.begin();
+    for (auto next = batch.writes.begin(); next != batch.writes.end();) {
+        const auto write = next++;
+        if (!write->goesTo(from))
+            continue;
+        if (*error)
+            handOver(*write, batch);
+        if (write->isHandedOver())
+            passOn(*write, from, *error);
+        else
+            acknowledge(*write, from, now);
+        ++error;
+        if (++write->replyCount == write->usual.route.peers.size())
+            batch.writes.erase(write);
+    }
+    share->isAnswered = true; // not earlier, or handOver() would count a refusal as an acknowledgement
     if (std::ranges::all_of(batch.shares, &Share::isAnswered)) {
         m_ports.timers.cancel(batch.timer);
         m_sent.erase(found);
     }
 }
 
-void BatchedWrites::acknowledge(Batch& batch, NodeId from)
+void BatchedWrites::acknowledge(Write& write, NodeId from, MonoTime now)
 {
-    const MonoTime now = m_ports.node.clock.now();
-    for (auto next = batch.writes.begin(); next != batch.writes.end();) {
-        const auto write = next++;
-        if (!write->goesTo(from))
-            continue;
-        if (write->done) {
-            write->report.answered.push_back({from, ReplicaRole::Primary, now - write->time.began});
-            if (std::ssize(write->report.answered) >= write->usual.needed)
-                std::exchange(write->done,
-                              nullptr)(takeResponse(*write->minted, std::exchange(write->report, {})));
-        }
-        if (++write->replies == write->usual.route.peers.size())
-            batch.writes.erase(write);
-    }
+    if (!write.done)
+        return;
+    write.report.answered.push_back({from, ReplicaRole::Primary, now - write.time.began});
+    if (std::ssize(write.report.answered) >= write.usual.needed)
+        std::exchange(write.done, nullptr)(takeResponse(*write.minted, std::exchange(write.report, {})));
 }
 
-void BatchedWrites::passOn(const Batch& batch, NodeId from, const wire::WriteBatchReply& reply)
+void BatchedWrites::passOn(const Write& write, NodeId from, const std::optional<Error>& error)
 {
-    for (auto error = reply.errors.begin(); const Write& write : batch.writes) {
-        if (!write.goesTo(from))
-            continue;
-        const wire::WriteReply single{{write.operation, wire::subjectOf(write.request.key)}, *error++};
-        m_operations.feed(write.operation,
-                          [&](WriteOperation& running) { (void)running.replied(from, single); });
-    }
+    const wire::WriteReply single{{write.operation, wire::subjectOf(write.request.key)}, error};
+    m_operations.feed(write.operation, [&](WriteOperation& running) { (void)running.replied(from, single); });
 }
 
 void BatchedWrites::linkLost(NodeId node)
 {
     for (auto& [id, batch] : m_sent) {
         if (batch.awaitedFrom(node))
-            handOver(id);
+            handOverShare(batch, node);
+    }
+}
+
+void BatchedWrites::handOverShare(Batch& batch, NodeId peer)
+{
+    for (Write& write : batch.writes) {
+        if (write.goesTo(peer))
+            handOver(write, batch);
     }
 }
 
 // The batch remains, to pass on the replies that are still to come.
-void BatchedWrites::handOver(wire::RequestId id)
+void BatchedWrites::handOverAll(wire::RequestId id)
 {
     Batch& batch = m_sent.at(id);
-    if (std::exchange(batch.isHandedOver, true))
-        return;
     m_ports.timers.cancel(batch.timer);
     batch.timer = m_ports.timers.startAt(batch.lastDeadline, [this, id] { m_sent.erase(id); });
     for (Write& write : batch.writes)
@@ -211,6 +218,8 @@ void BatchedWrites::handOver(wire::RequestId id)
 
 void BatchedWrites::handOver(Write& write, const Batch& batch)
 {
+    if (write.isHandedOver())
+        return;
     WriteOperation::Progress progress{.ringDigest = write.usual.route.ringDigest,
                                       .peers = write.usual.route.peers,
                                       .away = write.usual.route.away,
@@ -219,14 +228,14 @@ void BatchedWrites::handOver(Write& write, const Batch& batch)
                                       .asked = {},
                                       .answers = std::move(write.report.answered)};
     QVarLengthArray<NodeId, 4> asked;
-    const bool hasNoReport = !write.done; // the client has it, and the times no longer matter
-    if (hasNoReport)
+    const bool isClientAnswered = !write.done; // the client has the report, and the times no longer matter
+    if (isClientAnswered)
         progress.answers.push_back({m_ports.node.peers.self()});
     for (const Share& share : batch.shares) {
         if (!write.goesTo(share.peer))
             continue;
         asked.append(share.peer);
-        if (hasNoReport && share.isAnswered)
+        if (isClientAnswered && share.isAnswered)
             progress.answers.push_back({share.peer});
     }
     progress.asked = asked;
@@ -241,7 +250,7 @@ void BatchedWrites::addKeysTo(QSet<Key>& keys) const
 {
     const auto add = [&keys](const std::list<Write>& writes) {
         for (const Write& write : writes) {
-            if (write.operation.isNone())
+            if (!write.isHandedOver())
                 keys.insert(write.request.key);
         }
     };

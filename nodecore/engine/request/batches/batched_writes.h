@@ -4,9 +4,10 @@
 // share of the batch in one message, and sends one reply. This node keeps the hints for primaries that were
 // away when a write began.
 //
-// This class handles no failure. After a refusal, a lost link, a change of the ring or at a deadline, each
-// write is handed over to a WriteOperation, in the state which that operation would have reached by itself.
-// The operation then gets the remaining events, so nothing is minted or sent twice.
+// This class handles no failure. It hands each affected write over to a WriteOperation, in the state which
+// that operation would have reached by itself: one write after a refusal, a share after a lost link, and the
+// whole batch after a change of the ring or at a deadline. The operation then gets the remaining events, so
+// nothing is minted or sent twice.
 //
 // Single-threaded.
 #pragma once
@@ -62,25 +63,25 @@ private:
         std::optional<Replica::Minted> minted = {};
         QuorumReport report = {};       // until the client is answered
         wire::RequestId operation = {}; // to which it was handed over
-        qsizetype replies = 0;          // of peers, before it was handed over
+        qsizetype replyCount = 0;
 
+        bool isHandedOver() const { return !operation.isNone(); }
         bool goesTo(NodeId peer) const { return usual.route.peers.contains(peer); }
     };
     // What was sent to one peer: the batch's writes that go to this peer, in their order.
     struct Share {
         NodeId peer;
         quint64 subject = 0;
-        size_t writes = 0;
+        size_t writeCount = 0;
         bool isAnswered = false;
     };
     struct Batch {
-        std::list<Write> writes; // without those that all their peers have stored
+        std::list<Write> writes; // without those that all their peers have answered
         QVarLengthArray<Share, 4> shares;
         quint64 ringDigest = 0; // when it was sent
         MonoTime lastDeadline;
         TimerId timer;
         bool areHintsKept = false; // for the primaries that are away
-        bool isHandedOver = false;
 
         // Returns null if nothing was sent to the peer, or if the peer has answered.
         Share* awaitedFrom(NodeId peer);
@@ -88,12 +89,13 @@ private:
 
     void expireMinting();
     void handOverMinting(Ticket ticket);
-    [[nodiscard]] bool sendShares(wire::RequestId id, Batch& batch, wire::Budget budget);
+    [[nodiscard]] std::vector<NodeId> sendShares(wire::RequestId id, Batch& batch, wire::Budget budget);
     void keepHints(Batch& batch) const;
-    void acknowledge(Batch& batch, NodeId from);
-    void passOn(const Batch& batch, NodeId from, const wire::WriteBatchReply& reply);
+    void acknowledge(Write& write, NodeId from, MonoTime now);
+    void passOn(const Write& write, NodeId from, const std::optional<Error>& error);
     void handOver(Write& write, const Batch& batch);
-    void handOver(wire::RequestId id);
+    void handOverShare(Batch& batch, NodeId peer);
+    void handOverAll(wire::RequestId id);
 
     BatchPorts m_ports;
     const Operations m_operations;

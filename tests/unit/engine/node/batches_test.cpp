@@ -32,8 +32,10 @@ public:
     {
         QVERIFY(startAll());
         runFor(3s);
-        network().watch([this](int, int, VirtualNetwork::Fate, QByteArrayView message, MonoTime) {
+        network().watch([this](int, int to, VirtualNetwork::Fate, QByteArrayView message, MonoTime) {
             m_seen.push_back(*wire::decode(message));
+            if (const auto* share = std::get_if<wire::WriteBatchRequest>(&m_seen.back()))
+                lastShareTo[to] = *share;
         });
     }
 
@@ -86,9 +88,10 @@ public:
         return std::count_if(m_seen.begin(), m_seen.end(),
                              [](const wire::Message& each) { return std::holds_alternative<Message>(each); });
     }
-    qsizetype hints() { return std::ssize(*store(0).sideScan(SideTable::Hints, {}, 1000)); }
+    qsizetype hints(int i = 0) { return std::ssize(*store(i).sideScan(SideTable::Hints, {}, 1000)); }
 
     std::vector<RequestResult<PutResponse>> written;
+    std::map<int, wire::WriteBatchRequest> lastShareTo; // by node
 
 private:
     std::vector<wire::Message> m_seen;
@@ -134,8 +137,8 @@ private Q_SLOTS:
             QCOMPARE(cluster.objectsOn(i), cluster.shareOf(i, own));
     }
 
-    void aFailingPeerAffectsOnlyItsShare_data() { aReplicaThatMissesABatchGetsHints_data(); }
-    void aFailingPeerAffectsOnlyItsShare()
+    void aFailingPeerFailsOnlyItsShare_data() { aReplicaThatMissesABatchGetsHints_data(); }
+    void aFailingPeerFailsOnlyItsShare()
     {
         QFETCH(QByteArray, fault);
         BusyCluster cluster(6);
@@ -163,6 +166,59 @@ private Q_SLOTS:
                                            &QuorumReport::Missing::node) == 1);
         }
         QCOMPARE(cluster.sent<wire::WriteRequest>(), 0);
+    }
+
+    void fallbacksKeepTheShareOfAFailingPeer_data() { aReplicaThatMissesABatchGetsHints_data(); }
+    void fallbacksKeepTheShareOfAFailingPeer()
+    {
+        QFETCH(QByteArray, fault);
+        BusyCluster cluster(6);
+        if (fault == "full")
+            cluster.disk(5).becomeReadOnly(QStringLiteral("full"));
+        else
+            cluster.pause(5);
+        const std::vector<Key> own = cluster.beginPutsOfOwnKeys({.timeout = 100ms});
+        const qsizetype share = cluster.shareOf(5, own);
+        cluster.runFor(10ms);
+        QCOMPARE(cluster.acknowledged(), std::ssize(own));
+        if (fault == "killed")
+            cluster.crash(5);
+        cluster.runFor(200ms);
+        qsizetype hints = 0;
+        for (int i = 0; i < 5; ++i)
+            hints += cluster.hints(i);
+        QCOMPARE(hints, share);
+    }
+
+    void aRefusalInTheMiddleOfAShareFailsThatWriteAlone()
+    {
+        BusyCluster cluster(6);
+        cluster.setCommitDelay(5, 1s); // the test answers in its place
+        std::vector<Key> failed;
+        int succeeded = 0;
+        for (int i = 0; i < keys; ++i) {
+            const Key key = keyOf(nameOf(i));
+            if (!cluster.isPrimary(0, key))
+                continue;
+            cluster.node(0).put({key, "v", {}, {.quorum = 3, .sloppy = false}},
+                                [&, key](const RequestResult<PutResponse>& result) {
+                                    if (result)
+                                        ++succeeded;
+                                    else
+                                        failed.push_back(key);
+                                });
+        }
+        cluster.touched(0);
+        cluster.runFor(10ms);
+        const wire::WriteBatchRequest share = cluster.lastShareTo.at(5);
+        const int withoutThatPeer = succeeded;
+        QVERIFY(share.items.size() > 4 && withoutThatPeer > 0);
+        wire::WriteBatchReply reply{wire::replyTo(share),
+                                    std::vector<std::optional<Error>>(share.items.size())};
+        reply.errors[2] = Error{ErrorCode::Damaged, QStringLiteral("refused")};
+        QVERIFY(cluster.node(0).receive(cluster.node(5).id(), wire::encode(reply)));
+        QVERIFY(failed == std::vector{share.items[2].key});
+        QCOMPARE(succeeded - withoutThatPeer, std::ssize(share.items) - 1);
     }
 
     void aPlainWriteIsCoordinatedInTheZoneThatTookIt()
