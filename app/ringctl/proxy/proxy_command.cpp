@@ -120,7 +120,7 @@ QList<Command> proxyCommands()
              "replaced atomically, only if it differs, and never by one without members. With --watch, "
              "ringctl follows the cluster until Ctrl-C, also when the nodes of --url are gone, and repeats "
              "CMD until it succeeds; a typical CMD is 'systemctl reload haproxy'. "
-             "Start the nodes with --drain-delay 5s, so that restarting one fails no request, and with "
+             "Start the nodes with --drain-delay 5s, so that no request meets a closed port, and with "
              "--allow-host and the name of the load balancer."_s,
          .options = proxyOptionSpecs(),
          .run = writeProxyConfiguration}};
