@@ -233,6 +233,7 @@ static QList<Room> roomsOfCore()
         {QStringLiteral("nodecore/engine/node"), 4},
         {QStringLiteral("nodecore/protocol"), 4},
         {QStringLiteral("nodecore/io/os"), 5},
+        {QStringLiteral("nodecore/io/eventloop"), 5},
         {QStringLiteral("nodecore/io/files"), 5},
         {QStringLiteral("nodecore/io/sqlite"), 5},
         {QStringLiteral("nodecore/io/stream"), 5},
