@@ -206,6 +206,7 @@ private:
     void reevaluateLater();
     void sendStateSoon();
     void finishChangeIfOver();
+    void doubtLinks();
     void tableCameFrom(NodeId peer);
     void refreshConditions();
     void storeHasForgotten(OwnRecord::Forgotten what);

@@ -44,7 +44,7 @@ void Membership::linkUp(const Hello& peer)
     if (!isAccepted(peer.node))
         return;
     if (m_stores.linked(peer))
-        m_introductions.validateLinks();
+        doubtLinks();
     m_conditions.linked(peer);
     refreshConditions();
     m_awaitingTable.insert(peer.node);
@@ -57,6 +57,12 @@ void Membership::linkUp(const Hello& peer)
     if (settings().isAssumed() && peer.settingsVersion == ClusterSettings::assumedVersion)
         m_records.settleAssumedSettings();
     m_tables.send(peer.node);
+}
+
+void Membership::doubtLinks()
+{
+    for (const NodeId peer : m_introductions.doubtLinks())
+        m_states.ask(peer);
 }
 
 void Membership::linkDown(NodeId peer)
@@ -210,7 +216,9 @@ void Membership::handle(NodeId from, const wire::RingState& state)
     m_picture.change().reported(from, {state.change, state.caughtUp});
     m_absences.take(from, state);
     if (state.store) {
-        m_stores.reported(*state.store, state.membersDigest == m_tables.digest());
+        m_introductions.reported(from, *state.store);
+        if (m_stores.reported(*state.store, state.membersDigest == m_tables.digest()))
+            doubtLinks();
         m_conditions.reported(from, state.store->condition);
         refreshConditions();
     }

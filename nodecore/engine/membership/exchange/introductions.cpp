@@ -151,6 +151,7 @@ void Introductions::unlinked(NodeId peer)
 {
     m_linkedAs.erase(peer);
     m_unfit.erase(peer);
+    m_doubted.erase(peer);
 }
 
 void Introductions::setOutdated(const QString& address, bool isOutdated)
@@ -161,12 +162,26 @@ void Introductions::setOutdated(const QString& address, bool isOutdated)
         m_outdatedAddresses.append(address);
 }
 
-void Introductions::validateLinks()
+std::vector<NodeId> Introductions::doubtLinks()
 {
+    std::vector<NodeId> doubted;
     for (const auto& [id, hello] : m_linkedAs) {
-        if (validateStore(hello))
+        if (m_cluster.validate(hello))
             m_unfit.insert(id);
+        else if (m_stores.validate(hello) && m_doubted.insert(id).second)
+            doubted.push_back(id);
     }
+    return doubted;
+}
+
+void Introductions::reported(NodeId peer, const wire::RingState::OwnStore& store)
+{
+    const auto linked = m_linkedAs.find(peer);
+    if (linked == m_linkedAs.end() || !linked->second.store)
+        return;
+    linked->second.store->votedRound = store.votedRound;
+    if (m_doubted.erase(peer) > 0 && m_stores.validate(linked->second))
+        m_unfit.insert(peer);
 }
 
 const Hello* Introductions::helloOf(NodeId linkedPeer) const

@@ -36,13 +36,18 @@ public:
 
     std::vector<NodeId> linkedPeers() const;       // ascending
     const Hello* helloOf(NodeId linkedPeer) const; // null if there is no link
-    // Repeats the checks of cluster and store for all linked peers. Two links may come up at the same moment,
-    // and this node may have learned from the first that the second peer is unfit.
-    void validateLinks();
+    // Call this when this node has learned of a round of reaping from a peer. Returns the linked peers that
+    // are not known to have voted in it. Each of them is in doubt until reported() says whether it has.
+    //
+    // A link with a peer in doubt is closed, so that a new hello decides. A node that has left keeps such
+    // links: it stores nothing, and hears of rounds so seldom that each new link would close all others.
+    std::vector<NodeId> doubtLinks();
+    void reported(NodeId peer, const wire::RingState::OwnStore& store);
     // Returns false if nothing may pass over the link with this peer, which then has to be closed.
     bool isAccepted(NodeId peer) const
     {
-        return !m_unfit.contains(peer) && !m_stores.isOutdated() && !m_records.standing().isClaimed;
+        return !m_unfit.contains(peer) && !m_stores.isOutdated() && !m_records.standing().isClaimed &&
+               (!m_doubted.contains(peer) || m_records.self().state == MemberState::Left);
     }
     // Returns why no member accepts this node; nothing if one does, or if all are merely unreachable.
     std::optional<QString> refusedByMembers() const;
@@ -62,9 +67,10 @@ private:
     const ClusterCheck& m_cluster;
     const StoreCheck& m_stores;
     Log& m_log;
-    std::map<NodeId, Hello> m_linkedAs;
-    std::set<NodeId> m_unfit;        // linked peers
-    QStringList m_outdatedAddresses; // of members
+    std::map<NodeId, Hello> m_linkedAs; // with the votedRound that the peer has reported last
+    std::set<NodeId> m_unfit;           // linked peers
+    std::set<NodeId> m_doubted;         // linked peers
+    QStringList m_outdatedAddresses;    // of members
     PeerRefusals m_refusals;
     bool m_isReportedRefused = false;
 };

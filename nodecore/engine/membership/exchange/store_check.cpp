@@ -120,14 +120,15 @@ bool StoreCheck::adopt(quint64 voted, quint64 reaped)
     return isLater;
 }
 
-void StoreCheck::reported(const wire::RingState::OwnStore& peer, bool hasSameTable)
+bool StoreCheck::reported(const wire::RingState::OwnStore& peer, bool hasSameTable)
 {
     if (peer.reapedRound <= m_rounds.votedRound())
         m_rounds.noteReaped(peer.reapedRound);
     else if (adoptsRounds())
-        adopt(peer.votedRound, peer.reapedRound);
+        return adopt(peer.votedRound, peer.reapedRound);
     else if (hasSameTable && !isBeyondReaping(m_records.self()))
         becomeOutdated();
+    return false;
 }
 
 void StoreCheck::startWasForgotten()

@@ -42,8 +42,8 @@ public:
     // Returns true if this node has taken the peer's rounds, so that other linked peers may now be outdated.
     bool linked(const Hello& peer);
     // hasSameTable: the peer has the same member table, so this node knows whether it has left or was
-    // removed.
-    void reported(const wire::RingState::OwnStore& peer, bool hasSameTable);
+    // removed. Returns the same as linked().
+    bool reported(const wire::RingState::OwnStore& peer, bool hasSameTable);
     // The members know a start of this node that its store does not.
     void startWasForgotten();
 

@@ -25,6 +25,27 @@ bool returnAfterReaping(FolderCluster& cluster)
     return true;
 }
 
+bool reaches(FolderCluster& cluster, int observer, int member)
+{
+    return std::ranges::any_of(cluster.node(observer).members().members, [&](const MemberView& view) {
+        return view.member.id == cluster.node(member).id() && view.reachable;
+    });
+}
+
+bool leave(FolderCluster& cluster, int node)
+{
+    if (!cluster.node(node).leave())
+        return false;
+    cluster.touched(node);
+    return cluster.runUntil([&] { return cluster.node(node).state() == MemberState::Left; });
+}
+
+void separate(FolderCluster& cluster, int a, int b)
+{
+    cluster.network().cut(cluster.address(a), cluster.address(b));
+    cluster.network().cut(cluster.address(b), cluster.address(a));
+}
+
 void addProtocolRows()
 {
     QTest::addColumn<int>("protocol");
@@ -166,6 +187,53 @@ private Q_SLOTS:
         QVERIFY(cluster.settle());
         cluster.runFor(10s);
         QCOMPARE(cluster.verdicts.size(), size_t{1});
+    }
+
+    void aNodeThatHasLeftKeepsItsLinksWhenItLearnsOfReaping()
+    {
+        FolderCluster cluster(4);
+        QVERIFY(cluster.begin() && leave(cluster, 3));
+        for (const int member : {0, 1, 2}) // the first hellos came from empty stores, which are never judged
+            cluster.network().reset(cluster.address(member), cluster.address(3));
+        cluster.runFor(5s);
+        QVERIFY(cluster.deleteAndReapAll());
+        const qsizetype lostBefore = cluster.log().filter(u"lost the link").size();
+        cluster.network().reset(cluster.address(0), cluster.address(3));
+        cluster.runFor(10s);
+        QCOMPARE(cluster.log().filter(u"lost the link").size(), lostBefore + 2); // both ends of that link
+    }
+
+    void aNodeThatHasLeftDropsAnOutdatedPeerWhenItLearnsOfReaping()
+    {
+        FolderCluster cluster(4);
+        QVERIFY(cluster.begin() && leave(cluster, 3));
+        const auto outdated = cluster.disk(2).backup();
+        for (const int member : {0, 1, 2})
+            separate(cluster, member, 3);
+        QVERIFY(cluster.writeAll(std::nullopt));
+        QVERIFY(cluster.runUntil([&] { return cluster.store(0).totals().objects == 0; }));
+        cluster.restoreStore(2, *outdated, Restored::RolledBack);
+        cluster.network().healAll();
+        for (const int current : {0, 1}) {
+            separate(cluster, current, 2);
+            separate(cluster, current, 3);
+        }
+        cluster.runFor(5s);
+        cluster.start(2);
+        QVERIFY(cluster.runUntil([&] { return reaches(cluster, 3, 2); }));
+        // The outdated node does not hear of the round, so it cannot withdraw by itself.
+        cluster.network().tamper([](int, int to, QByteArray& bytes) {
+            std::optional<wire::Message> message = wire::decode(bytes);
+            if (auto* state = message && to == 2 ? std::get_if<wire::RingState>(&*message) : nullptr) {
+                state->store.reset();
+                bytes = wire::encode(*message);
+            }
+        });
+        cluster.network().heal(cluster.address(0), cluster.address(3));
+        cluster.network().heal(cluster.address(3), cluster.address(0));
+        QVERIFY(cluster.runUntil([&] { return reaches(cluster, 3, 0); }));
+        cluster.runFor(3s);
+        QVERIFY(!reaches(cluster, 3, 2));
     }
 
     void aNodeThatHasMetNobodyNumbersNoRounds()
