@@ -59,6 +59,10 @@ private:
     // a time-out.
     void drainAndStop();
     void drainNow();
+    void stopWhenReleased();
+    // Polls with m_drainTimer, and calls proceed once.
+    void waitUntil(const std::function<bool()>& holds, std::chrono::seconds timeout,
+                   const std::function<void(bool holds)>& proceed);
     void stop(NodeExitCode code);
     void close();
 

@@ -10,8 +10,10 @@ namespace ringmaster {
 
 namespace {
 
-// Longer than a request's default deadline, and shorter than the 10 s after which a supervisor kills a node.
+// Longer than a request's default deadline. Both together are shorter than the 10 s after which a supervisor
+// kills a node.
 constexpr std::chrono::seconds drainTimeout{6};
+constexpr std::chrono::seconds releaseTimeout{2};
 constexpr std::chrono::milliseconds drainCheckInterval{5};
 
 } // namespace
@@ -73,15 +75,41 @@ void NodeProgram::drainNow()
 {
     if (m_host)
         m_host->drain();
-    connect(&m_drainTimer, &QTimer::timeout, this, [this, deadline = QDeadlineTimer(drainTimeout)] {
-        const bool isDrained = !m_host || m_host->isDrained();
-        if (!isDrained && !deadline.hasExpired())
+    waitUntil([this] { return !m_host || m_host->isDrained(); }, drainTimeout,
+              [this](bool isDrained) {
+                  if (!isDrained)
+                      m_log.write({Severity::Warning, "not-drained",
+                                   QStringLiteral(
+                                       "closing the connections of clients that still wait for an answer")});
+                  stopWhenReleased();
+              });
+}
+
+void NodeProgram::stopWhenReleased()
+{
+    if (m_host)
+        m_host->node().announceStopToPeers();
+    waitUntil([this] { return !m_host || m_host->node().isReleasedByPeers(); }, releaseTimeout,
+              [this](bool isReleased) {
+                  if (!isReleased)
+                      m_log.write({Severity::Warning, "not-released",
+                                   QStringLiteral(
+                                       "stopping although a peer may still wait for the answer to a write")});
+                  stop(NodeExitCode::Ok);
+              });
+}
+
+void NodeProgram::waitUntil(const std::function<bool()>& holds, std::chrono::seconds timeout,
+                            const std::function<void(bool holds)>& proceed)
+{
+    const auto check = [this, holds, proceed, deadline = QDeadlineTimer(timeout)] {
+        const bool isMet = holds();
+        if (!isMet && !deadline.hasExpired())
             return;
-        if (!isDrained)
-            m_log.write({Severity::Warning, "not-drained",
-                         QStringLiteral("closing the connections of clients that still wait for an answer")});
-        stop(NodeExitCode::Ok);
-    });
+        disconnect(&m_drainTimer, &QTimer::timeout, this, nullptr);
+        proceed(isMet);
+    };
+    connect(&m_drainTimer, &QTimer::timeout, this, check);
     m_drainTimer.start(drainCheckInterval);
 }
 

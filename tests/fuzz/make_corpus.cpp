@@ -162,6 +162,7 @@ std::vector<wire::Message> messages()
         ReapRequest{reapItems},
         Echo{id(17), true},
         ForwardCheck{id(17), ForwardCheck::Step::Awaited, 1200},
+        StopNotice{StopNotice::Step::Release},
     };
 }
 

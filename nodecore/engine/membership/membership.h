@@ -188,6 +188,9 @@ public:
     void resendTable(NodeId peer) { m_tables.sendSoon(peer); }
     // Any message arrived from the peer.
     void heard(NodeId peer);
+    // The peer is about to stop, and becomes unreachable. Requests that wait for it are still answered, so
+    // Events::unreachable follows only when its link breaks.
+    void peerStops(NodeId peer);
     // A request was sent to the peer.
     void sent(NodeId peer) { m_watch.sent(peer); }
     void handle(NodeId from, const wire::Probe& probe) { m_watch.handle(from, probe); }

@@ -137,6 +137,17 @@ void Membership::heard(NodeId peer)
     reachabilityChanged();
 }
 
+void Membership::peerStops(NodeId peer)
+{
+    if (!m_watch.stops(peer))
+        return;
+    m_ports.log.write({Severity::Info,
+                       "peer-stops",
+                       QStringLiteral("{peer} is about to stop: sending it no new requests"),
+                       {{"peer", nameOf(peer)}}});
+    reachabilityChanged();
+}
+
 void Membership::becameUnresponsive(NodeId peer)
 {
     m_watch.failed(peer, QStringLiteral("no answer over the link"));

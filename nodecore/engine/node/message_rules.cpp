@@ -49,7 +49,7 @@ bool isAcceptedFrom(const Member& removed, const wire::Message& message)
             const bool isOfGivingBack = isAnyOf<M, wire::RingState, wire::Probe, wire::ReadRequest,
                                                 wire::ReadBatchRequest, wire::TreeRequest, wire::SlotsRequest,
                                                 wire::SyncRequest, wire::HandoffRequest, wire::HandoffReply>;
-            return std::is_same_v<M, wire::Members> || (removed.mayGiveBack && isOfGivingBack);
+            return isAnyOf<M, wire::Members, wire::StopNotice> || (removed.mayGiveBack && isOfGivingBack);
         },
         message);
 }

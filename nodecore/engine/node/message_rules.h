@@ -26,7 +26,8 @@ constexpr bool bringsNone =
             wire::ReapCheckRequest, wire::ReapCheckReply, wire::ReapRequest, wire::Echo, wire::CountsRequest,
             wire::CountsReply, wire::RingState, wire::ExpiryCheckRequest, wire::ExpiryCheckReply,
             wire::ReadBatchRequest, wire::ReadBatchReply, wire::WriteBatchReply, wire::PullRequest,
-            wire::VoterState, wire::LeadRequest, wire::LeadReply, wire::Turn, wire::ForwardCheck>;
+            wire::VoterState, wire::LeadRequest, wire::LeadReply, wire::Turn, wire::ForwardCheck,
+            wire::StopNotice>;
 
 // Returns true if the message carries sets that must not be used, because they may have been deleted and
 // reaped since or because this node has left the ring. sender is null if its record is unknown.

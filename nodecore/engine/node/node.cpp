@@ -245,6 +245,15 @@ void Node::receiveDatagram(const QString& fromAddress, QByteArrayView datagram)
     m_impl->m_membership.receiveDatagram(fromAddress, datagram);
 }
 
+void Node::announceStopToPeers()
+{
+    m_impl->m_stops.announce();
+}
+bool Node::isReleasedByPeers() const
+{
+    return m_impl->m_stops.isReleased();
+}
+
 void Node::timePassed()
 {
     m_impl->m_timers.runDue(m_impl->m_ports.clock.now());

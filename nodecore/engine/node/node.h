@@ -84,6 +84,11 @@ public:
     void timePassed();
     std::optional<MonoTime> nextDue() const;
 
+    // Asks the peers to forward nothing more to this node; see stop_notices.h. Call this when the node has no
+    // clients any more. It can end without failing a peer's request once isReleasedByPeers().
+    void announceStopToPeers();
+    bool isReleasedByPeers() const;
+
     // True if this node was removed and has no data left to give back, or no member accepts any. Its process
     // can end.
     bool isDismissed() const;

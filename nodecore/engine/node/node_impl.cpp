@@ -225,6 +225,7 @@ Membership::Events Node::Impl::membershipEvents()
         m_expirer.linkLost(node);
         m_strict.linkLost(node);
         m_turns.linkLost(node);
+        m_stops.linkLost(node);
     };
     events.ownVitals = [this] {
         return PeerVitals{totalsOfClients().live, m_meter.perSecond(m_ports.clock.now()),
@@ -420,6 +421,8 @@ bool Node::Impl::dispatch(NodeId from, wire::Message&& message)
             handleInTurn(from, std::forward<decltype(m)>(m));
         else if constexpr (isAnyOf<M, wire::Turn>)
             m_turns.handle(from, m);
+        else if constexpr (isAnyOf<M, wire::StopNotice>)
+            m_stops.handle(from, m);
         else if constexpr (isAnyOf<M, wire::KeysRequest>)
             m_strict.afterLearning([this, from, m] { m_service.handle(from, m); });
         else if constexpr (isAnyOf<M, wire::ReadRequest, wire::WriteRequest, wire::ReadBatchRequest,

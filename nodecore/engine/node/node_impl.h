@@ -10,6 +10,7 @@
 #include "nodecore/engine/node/node.h"
 #include "nodecore/engine/node/object_listing.h"
 #include "nodecore/engine/node/request_meter.h"
+#include "nodecore/engine/node/stop_notices.h"
 #include "nodecore/engine/repair/anti_entropy.h"
 #include "nodecore/engine/repair/expirer.h"
 #include "nodecore/engine/repair/hinted_handoff.h"
@@ -139,6 +140,9 @@ public:
                                 {[this] { return membersThatMayHold(); },
                                  [this] { return m_summariesAreSound && !m_dropper.isOvertaken(); }}};
     KeyTurns m_turns{{m_ports.clock, m_timers, m_ports.transport, *this}};
+    StopNotices m_stops{{m_ports.clock, m_timers, m_transport, m_membership}, [this](NodeId peer) {
+                            return m_coordinator.hasForwardedTo(peer) || m_strict.hasForwardedTo(peer);
+                        }};
     bool m_hasComparedPrefixes = false;
     Lateness m_lateness;
     quint64 m_overdueRequests = 0;

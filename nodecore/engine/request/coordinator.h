@@ -73,6 +73,9 @@ public:
     // still send old versions to replicas.
     std::vector<bool> areInFlight(const std::vector<Key>& keys) const;
 
+    // True if a write that was forwarded to the node waits for its answer.
+    bool hasForwardedTo(NodeId node) const;
+
     // The key of a read or placement request in flight; nullopt if there is none with this id.
     std::optional<Key> keyOfRead(wire::RequestId id) const;
 

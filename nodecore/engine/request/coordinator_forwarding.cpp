@@ -223,6 +223,11 @@ void Coordinator::endForwarded(wire::RequestId id, RequestResult<PutResponse> re
     done(std::move(result));
 }
 
+bool Coordinator::hasForwardedTo(NodeId node) const
+{
+    return std::ranges::any_of(m_forwarded, [node](const auto& entry) { return entry.second.to == node; });
+}
+
 void Coordinator::failForwardedTo(NodeId node)
 {
     std::vector<wire::RequestId> lost;

@@ -101,6 +101,11 @@ void Router::giveUp(wire::RequestId id, ErrorCode code, const QString& whatHappe
     failAtLeader(m_ports, *forwarded.call, forwarded.to, code, whatHappened);
 }
 
+bool Router::hasForwardedTo(NodeId node) const
+{
+    return std::ranges::any_of(m_forwarded, [node](const auto& entry) { return entry.second.to == node; });
+}
+
 void Router::linkLost(NodeId node)
 {
     std::vector<wire::RequestId> lost;

@@ -26,6 +26,8 @@ public:
     void handle(NodeId from, wire::LeadRequest request);
     void handle(NodeId from, const wire::LeadReply& reply);
     void linkLost(NodeId node);
+    // True if a call that was forwarded to the node waits for its answer.
+    bool hasForwardedTo(NodeId node) const;
 
 private:
     struct Forwarded {

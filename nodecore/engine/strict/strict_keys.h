@@ -60,6 +60,7 @@ public:
     bool objectsToReaping(const Key& key);
     // True while an earlier ring than the current one may hold votes.
     bool isMovingVotes() const;
+    bool hasForwardedTo(NodeId node) const { return m_router.hasForwardedTo(node); }
     bool isVoter(NodeId member) const { return m_upkeep.isVoter(member); }
 
 private:

@@ -113,4 +113,14 @@ RingState read(ByteReader& from, std::in_place_type_t<RingState>)
     return state;
 }
 
+void write(ByteWriter& to, const StopNotice& m)
+{
+    to.u8(static_cast<quint8>(m.step));
+}
+
+StopNotice read(ByteReader& from, std::in_place_type_t<StopNotice>)
+{
+    return {readUpTo(from, StopNotice::Step::Release)};
+}
+
 } // namespace ringmaster::wire

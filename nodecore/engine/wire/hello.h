@@ -49,8 +49,9 @@ struct ProtocolOffer {
     static constexpr quint64 describesStores = 4;       // see Hello::store and RingState::store
     static constexpr quint64 understandsBatches = 8;    // see ReadBatchRequest and WriteBatchRequest
     static constexpr quint64 confirmsForwards = 16;     // see ForwardCheck
-    quint64 capabilities =
-        describesStores | understandsEdits | understandsOverwrites | understandsBatches | confirmsForwards;
+    static constexpr quint64 understandsStops = 32;     // see StopNotice
+    quint64 capabilities = describesStores | understandsEdits | understandsOverwrites | understandsBatches |
+                           confirmsForwards | understandsStops;
     // Not a feature: this bit says that `oldest` is the version in use of the node's cluster.
     static constexpr quint64 oldestIsInUse = quint64{1} << 63;
 

@@ -459,13 +459,21 @@ struct ForwardCheck {
     friend bool operator==(const ForwardCheck&, const ForwardCheck&) = default;
 };
 
-using Message = std::variant<ReadRequest, ReadReply, WriteRequest, WriteReply, ForwardRequest, ForwardReply,
-                             KeysRequest, KeysReply, Probe, Members, TreeRequest, TreeReply, SlotsRequest,
-                             SlotsReply, SyncRequest, SyncReply, HandoffRequest, HandoffReply, HintsReturned,
-                             ReapCheckRequest, ReapCheckReply, ReapRequest, Echo, CountsRequest, CountsReply,
-                             RingState, ExpiryCheckRequest, ExpiryCheckReply, ReadBatchRequest,
-                             ReadBatchReply, WriteBatchRequest, WriteBatchReply, VoteRequest, VoteReply,
-                             PullRequest, PullReply, VoterState, LeadRequest, LeadReply, Turn, ForwardCheck>;
+// See node/stop_notices.h. Needs ProtocolOffer::understandsStops.
+struct StopNotice {
+    enum class Step : quint8 { Announce, Release };
+    Step step = Step::Announce;
+    friend bool operator==(const StopNotice&, const StopNotice&) = default;
+};
+
+using Message =
+    std::variant<ReadRequest, ReadReply, WriteRequest, WriteReply, ForwardRequest, ForwardReply, KeysRequest,
+                 KeysReply, Probe, Members, TreeRequest, TreeReply, SlotsRequest, SlotsReply, SyncRequest,
+                 SyncReply, HandoffRequest, HandoffReply, HintsReturned, ReapCheckRequest, ReapCheckReply,
+                 ReapRequest, Echo, CountsRequest, CountsReply, RingState, ExpiryCheckRequest,
+                 ExpiryCheckReply, ReadBatchRequest, ReadBatchReply, WriteBatchRequest, WriteBatchReply,
+                 VoteRequest, VoteReply, PullRequest, PullReply, VoterState, LeadRequest, LeadReply, Turn,
+                 ForwardCheck, StopNotice>;
 
 // Hashes of the subjects of requests: their keys, slots or ranges. Equal on both sides of a link.
 quint64 subjectOf(const Key& key); // for a request about one key

@@ -81,6 +81,8 @@ void write(ByteWriter& to, const CountsReply& m);
 CountsReply read(ByteReader& from, std::in_place_type_t<CountsReply>);
 void write(ByteWriter& to, const RingState& m);
 RingState read(ByteReader& from, std::in_place_type_t<RingState>);
+void write(ByteWriter& to, const StopNotice& m);
+StopNotice read(ByteReader& from, std::in_place_type_t<StopNotice>);
 
 // strict_messages.cpp
 void write(ByteWriter& to, const VoteRequest& m);

@@ -15,10 +15,23 @@ bool PeerReach::linkDown(NodeId peer, MonoTime now)
 {
     Peer& known = m_peers[peer];
     known.isLinked = false;
+    known.isStopping = false;
     known.waitsSince.reset();
-    if (!std::exchange(known.isReachable, false))
+    return makeUnreachable(known, now);
+}
+
+bool PeerReach::stops(NodeId peer, MonoTime now)
+{
+    Peer& known = m_peers.try_emplace(peer, Peer{.unreachableSince = m_since}).first->second;
+    known.isStopping = true;
+    return makeUnreachable(known, now);
+}
+
+bool PeerReach::makeUnreachable(Peer& peer, MonoTime now)
+{
+    if (!std::exchange(peer.isReachable, false))
         return false;
-    known.unreachableSince = now;
+    peer.unreachableSince = now;
     return true;
 }
 
@@ -29,7 +42,7 @@ bool PeerReach::heard(NodeId peer, MonoTime now)
         return false;
     found->second.lastHeard = now;
     found->second.waitsSince.reset();
-    return !std::exchange(found->second.isReachable, true);
+    return !found->second.isStopping && !std::exchange(found->second.isReachable, true);
 }
 
 void PeerReach::sent(NodeId peer, MonoTime now)

@@ -37,6 +37,8 @@ public:
     bool linkUp(NodeId peer, MonoTime now);
     bool linkDown(NodeId peer, MonoTime now);
     bool heard(NodeId peer, MonoTime now);
+    // The peer is about to stop. It stays unreachable until its link has broken and a new one is up.
+    bool stops(NodeId peer, MonoTime now);
     // A message that should be answered was sent over the link.
     void sent(NodeId peer, MonoTime now);
     void setSuspect(NodeId peer, bool isSuspect);
@@ -59,10 +61,12 @@ private:
         bool isLinked = false;
         bool isReachable = false;
         bool isSuspect = false;
-        std::optional<MonoTime> waitsSince; // for any answer
-        MonoTime lastHeard;
-        MonoTime unreachableSince;
+        bool isStopping = false;
+        std::optional<MonoTime> waitsSince = {}; // for any answer
+        MonoTime lastHeard = {};
+        MonoTime unreachableSince = {};
     };
+    static bool makeUnreachable(Peer& peer, MonoTime now);
     static bool isOverdue(const Peer& peer, MonoTime now);
 
     MonoTime m_since;

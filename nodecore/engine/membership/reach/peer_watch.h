@@ -57,6 +57,7 @@ public:
     bool linkUp(NodeId peer);
     bool linkDown(NodeId peer);
     bool heard(NodeId peer);
+    bool stops(NodeId peer) { return m_reach.stops(peer, m_ports.clock.now()); }
     // A request was sent to the peer over its link.
     void sent(NodeId peer) { m_reach.sent(peer, m_ports.clock.now()); }
     void handle(NodeId from, const wire::Probe& probe) { m_swim.receiveOverLink(from, probe.datagram); }

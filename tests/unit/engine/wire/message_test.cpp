@@ -81,7 +81,8 @@ std::vector<std::pair<const char*, Message>> strictMessages()
             {"LeadRequest", LeadRequest{false, -5, true, {id(3), {1}, key("k"), "v", someContext()}}},
             {"LeadReply", LeadReply{{to(3), {}, false, {}, someSet(), 3, 2, NodeId{1}, {}}}},
             {"Turn", Turn{Turn::Step::Grant, key("k")}},
-            {"ForwardCheck", ForwardCheck{RequestId::received(7, 9), ForwardCheck::Step::Awaited, 1200}}};
+            {"ForwardCheck", ForwardCheck{RequestId::received(7, 9), ForwardCheck::Step::Awaited, 1200}},
+            {"StopNotice", StopNotice{StopNotice::Step::Release}}};
 }
 
 std::vector<std::pair<const char*, Message>> ordinaryMessages()
