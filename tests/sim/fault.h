@@ -49,6 +49,7 @@ struct Fault {
     std::optional<int> bridge = {}; // can reach both sides
     std::chrono::milliseconds jump{0};
     Duration commitDelay{0}; // of a SlowDisk
+    Duration notice{0};      // of a Crash: node announces its stop this long before, and ends released or not
 
     bool isCrash() const
     {

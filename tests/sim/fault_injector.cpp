@@ -50,6 +50,9 @@ void FaultInjector::begin()
             QStringLiteral("%1 % of all messages are lost").arg(100 * m_scenario.network.loss));
     for (size_t i = 0; i < m_scenario.faults.size(); ++i) {
         const Fault& fault = m_scenario.faults[i];
+        if (fault.notice > Duration{0})
+            m_cluster.queue().after(fault.begins - fault.notice,
+                                    [this, node = fault.node] { announceStop(node); });
         m_cluster.queue().after(fault.begins, [this, i] {
             if (!m_healed)
                 faultBegins(i);
@@ -146,6 +149,16 @@ int FaultInjector::chooseVictim(const Fault& fault) const
     return victim;
 }
 
+void FaultInjector::announceStop(int node)
+{
+    if (m_healed || !m_cluster.isUp(node) || m_cluster.isPaused(node))
+        return;
+    say(nodeName(node) + QStringLiteral(" announces its stop"));
+    m_stopping.insert(node);
+    m_cluster.node(node).announceStopToPeers();
+    m_cluster.touched(node);
+}
+
 // The writers are notified first; then the process ends.
 void FaultInjector::failSync(size_t index)
 {
@@ -181,6 +194,7 @@ void FaultInjector::crash(size_t index)
     else
         m_cluster.crash(node);
     m_downBy[node] = index;
+    m_stopping.erase(node);
     m_events.crashed(node);
     if (fault.losesStore())
         m_events.storeLost(node);
@@ -271,7 +285,7 @@ void FaultInjector::heal()
     for (int i = 0; i < m_cluster.size(); ++i) {
         m_cluster.disk(i).recover();
         m_cluster.setCommitDelay(i, m_scenario.commitDelays[size_t(i)]);
-        if (m_cluster.isUp(i) && hasFailed(i)) {
+        if (m_cluster.isUp(i) && (hasFailed(i) || m_stopping.contains(i))) {
             m_cluster.crash(i);
             m_events.crashed(i);
         }

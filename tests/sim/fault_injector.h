@@ -33,6 +33,7 @@ private:
     int chooseVictim(const Fault& fault) const;
     bool hasFailed(int node) const; // its disk has failed
     void crash(size_t index);
+    void announceStop(int node);
     void failSync(size_t index);
     void rotDisk(int node);
     void comeBack(size_t index);
@@ -47,6 +48,7 @@ private:
     bool m_healed = false;
     std::map<size_t, int> m_victims;                                  // by fault, after its beginning
     std::map<int, size_t> m_downBy;                                   // node → the fault that keeps it down
+    std::set<int> m_stopping;                                         // nodes that have announced a stop
     std::map<size_t, std::unique_ptr<VirtualDisk::Backup>> m_backups; // by fault
 };
 

@@ -31,6 +31,8 @@ Fault drawFault(int nodes, Duration within, SeededRandom& random)
     fault.commitDelay = random.chance(0.3) ? random.between(2s, 15s) : random.between(20ms, 400ms);
     if (fault.isCrash())
         fault.victim = static_cast<Victim>(random.below(3));
+    if (fault.kind == FaultKind::Crash && fault.victim == Victim::Fixed)
+        fault.notice = std::min(fault.begins, fault.lasts / 10);
     if (random.chance(0.3)) {
         fault.bridge = fault.other;
         if (random.chance(0.5))
