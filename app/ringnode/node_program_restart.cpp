@@ -10,9 +10,8 @@ namespace ringmaster {
 
 namespace {
 
-// Longer than a request's default deadline. Both together are shorter than the 10 s after which a supervisor
-// kills a node.
-constexpr std::chrono::seconds drainTimeout{6};
+// Together shorter than the 10 s after which a supervisor kills a node.
+constexpr std::chrono::seconds drainTimeout{6}; // longer than a request's default deadline
 constexpr std::chrono::seconds releaseTimeout{2};
 constexpr std::chrono::milliseconds drainCheckInterval{5};
 
@@ -79,8 +78,7 @@ void NodeProgram::drainNow()
               [this](bool isDrained) {
                   if (!isDrained)
                       m_log.write({Severity::Warning, "not-drained",
-                                   QStringLiteral(
-                                       "closing the connections of clients that still wait for an answer")});
+                                   QStringLiteral("stopping although clients still wait for an answer")});
                   stopWhenReleased();
               });
 }

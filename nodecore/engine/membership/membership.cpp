@@ -134,6 +134,7 @@ void Membership::reevaluateLater()
     m_ports.timers.startAt(m_ports.clock.now() + reevaluateEvery, [this] {
         for (const NodeId peer : m_awaitingTable)
             m_states.ask(peer);
+        askDoubtedPeers();
         for (const NodeId peer : m_watch.linked()) {
             if (rings().isChanging() || !change().isSeenBy(peer) ||
                 m_absences.watch().isAsking(m_ports.clock.now()) || m_replacement.isPending() ||

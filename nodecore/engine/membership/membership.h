@@ -155,6 +155,7 @@ public:
     const ClusterSecrets& secrets() const { return m_secrets.durable(); }
 
     bool isReachable(NodeId node) const { return m_picture.isReachable(node); }
+    bool isStopping(NodeId node) const { return m_watch.isStopping(node); }
     // SWIM's state of the member on this node; other observers may see another one.
     SwimState observed(NodeId node) const { return m_watch.stateOf(node); }
     Duration unreachableFor(NodeId node) const;
@@ -189,7 +190,7 @@ public:
     // Any message arrived from the peer.
     void heard(NodeId peer);
     // The peer is about to stop, and becomes unreachable. Requests that wait for it are still answered, so
-    // Events::unreachable follows only when its link breaks.
+    // Events::unreachable follows only when its link breaks or falls silent.
     void peerStops(NodeId peer);
     // A request was sent to the peer.
     void sent(NodeId peer) { m_watch.sent(peer); }
@@ -210,6 +211,7 @@ private:
     void sendStateSoon();
     void finishChangeIfOver();
     void doubtLinks();
+    void askDoubtedPeers();
     void tableCameFrom(NodeId peer);
     void refreshConditions();
     void storeHasForgotten(OwnRecord::Forgotten what);

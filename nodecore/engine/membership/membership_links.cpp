@@ -61,7 +61,14 @@ void Membership::linkUp(const Hello& peer)
 
 void Membership::doubtLinks()
 {
-    for (const NodeId peer : m_introductions.doubtLinks())
+    m_introductions.doubtLinks();
+    askDoubtedPeers();
+}
+
+// The answer ends the doubt, or closes the link if the peer is not accepted meanwhile.
+void Membership::askDoubtedPeers()
+{
+    for (const NodeId peer : m_introductions.doubted())
         m_states.ask(peer);
 }
 

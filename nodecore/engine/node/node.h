@@ -84,8 +84,8 @@ public:
     void timePassed();
     std::optional<MonoTime> nextDue() const;
 
-    // Asks the peers to forward nothing more to this node; see stop_notices.h. Call this when the node has no
-    // clients any more. It can end without failing a peer's request once isReleasedByPeers().
+    // Asks the peers to forward nothing more to this node; see stop_notices.h. Call this after the node has
+    // drained. It can end without failing a peer's request once isReleasedByPeers().
     void announceStopToPeers();
     bool isReleasedByPeers() const;
 

@@ -69,6 +69,7 @@ public:
     NodeId self() const override { return m_membership.self(); }
     const RingView& rings() const override { return m_membership.rings(); }
     bool isReachable(NodeId node) const override { return m_membership.isReachable(node); }
+    bool isStopping(NodeId node) const override { return m_membership.isStopping(node); }
     QString nameOf(NodeId node) const override { return m_membership.nameOf(node); }
     ActorId actorOf(NodeId node) const override;
     QStringView zoneOf(NodeId node) const override;

@@ -166,6 +166,9 @@ private:
     void mintForBatch(BatchedWrites::Ticket ticket);
     bool isSkippedAsFull(NodeId node, const PutRequest& request) const;
     void forward(PutRequest&& request, OperationTime time, PutCallback done, LargeRequests::Permit permit);
+    bool isDecidedByStoppingPrimary(const PutRequest& request) const;
+    void forwardAfterStop(PutRequest&& request, OperationTime time, PutCallback done,
+                          LargeRequests::Permit permit);
     std::optional<NodeId> usualCoordinatorOf(const PutRequest& request) const;
     // Both take over the request and the callback; or return false, and leave them as they are.
     bool tryForwardOverwrite(PutRequest& request, OperationTime time, PutCallback& done);

@@ -126,6 +126,8 @@ bool Coordinator::tryForwardTo(NodeId node, PutRequest& request, OperationTime t
 void Coordinator::forwardToFirstAble(PutRequest&& request, OperationTime time, PutCallback done,
                                      LargeRequests::Permit permit)
 {
+    if (isDecidedByStoppingPrimary(request))
+        return forwardAfterStop(std::move(request), time, std::move(done), std::move(permit));
     const wire::RequestId id = m_ids.next();
     const HashRing& ring = m_ports.peers.ring();
     const Slot slot = m_ports.replica.slot(request.key);

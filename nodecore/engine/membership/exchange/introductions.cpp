@@ -162,16 +162,14 @@ void Introductions::setOutdated(const QString& address, bool isOutdated)
         m_outdatedAddresses.append(address);
 }
 
-std::vector<NodeId> Introductions::doubtLinks()
+void Introductions::doubtLinks()
 {
-    std::vector<NodeId> doubted;
     for (const auto& [id, hello] : m_linkedAs) {
         if (m_cluster.validate(hello))
             m_unfit.insert(id);
-        else if (m_stores.validate(hello) && m_doubted.insert(id).second)
-            doubted.push_back(id);
+        else if (m_stores.validate(hello))
+            m_doubted.insert(id);
     }
-    return doubted;
 }
 
 void Introductions::reported(NodeId peer, const wire::RingState::OwnStore& store)

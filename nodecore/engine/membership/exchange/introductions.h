@@ -36,12 +36,15 @@ public:
 
     std::vector<NodeId> linkedPeers() const;       // ascending
     const Hello* helloOf(NodeId linkedPeer) const; // null if there is no link
-    // Call this when this node has learned of a round of reaping from a peer. Returns the linked peers that
-    // are not known to have voted in it. Each of them is in doubt until reported() says whether it has.
+    // Call this when this node has learned of a round of reaping from a peer. Puts each linked peer in doubt
+    // that is not known to have voted in that round.
     //
-    // A link with a peer in doubt is closed, so that a new hello decides. A node that has left keeps such
-    // links: it stores nothing, and hears of rounds so seldom that each new link would close all others.
-    std::vector<NodeId> doubtLinks();
+    // A peer in doubt is not accepted, so its link closes and a new hello decides. A node that has left hears
+    // of rounds so seldom that each new link would close all others. Such a node stores no sets, so it
+    // accepts the peer until the peer's next report decides. A report that is older than the vote closes one
+    // link.
+    void doubtLinks();
+    const std::set<NodeId>& doubted() const { return m_doubted; }
     void reported(NodeId peer, const wire::RingState::OwnStore& store);
     // Returns false if nothing may pass over the link with this peer, which then has to be closed.
     bool isAccepted(NodeId peer) const

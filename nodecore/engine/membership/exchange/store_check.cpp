@@ -116,17 +116,22 @@ bool StoreCheck::adopt(quint64 voted, quint64 reaped)
     if (reaped > m_rounds.votedRound() && !m_holdsNothing())
         m_records.storeIsOlder();
     const bool isLater = reaped > m_rounds.reapedRound();
+    if (voted > m_rounds.votedRound())
+        m_adoptedVote = voted;
     m_rounds.adopt(voted, reaped);
     return isLater;
 }
 
 bool StoreCheck::reported(const wire::RingState::OwnStore& peer, bool hasSameTable)
 {
-    if (peer.reapedRound <= m_rounds.votedRound())
+    if (peer.reapedRound <= m_rounds.votedRound()) {
+        const bool isLater = peer.reapedRound > m_rounds.reapedRound();
         m_rounds.noteReaped(peer.reapedRound);
-    else if (adoptsRounds())
+        return isLater && peer.reapedRound <= m_adoptedVote;
+    }
+    if (adoptsRounds())
         return adopt(peer.votedRound, peer.reapedRound);
-    else if (hasSameTable && !isBeyondReaping(m_records.self()))
+    if (hasSameTable && !isBeyondReaping(m_records.self()))
         becomeOutdated();
     return false;
 }

@@ -14,25 +14,23 @@ bool PeerReach::linkUp(NodeId peer, MonoTime now)
 bool PeerReach::linkDown(NodeId peer, MonoTime now)
 {
     Peer& known = m_peers[peer];
-    known.isLinked = false;
-    known.isStopping = false;
+    const bool wasReachable = known.isReachable();
+    known.isLinked = known.answers = known.hasAnnouncedStop = false;
     known.waitsSince.reset();
-    return makeUnreachable(known, now);
+    if (wasReachable)
+        known.unreachableSince = now;
+    return wasReachable;
 }
 
 bool PeerReach::stops(NodeId peer, MonoTime now)
 {
-    Peer& known = m_peers.try_emplace(peer, Peer{.unreachableSince = m_since}).first->second;
-    known.isStopping = true;
-    return makeUnreachable(known, now);
-}
-
-bool PeerReach::makeUnreachable(Peer& peer, MonoTime now)
-{
-    if (!std::exchange(peer.isReachable, false))
-        return false;
-    peer.unreachableSince = now;
-    return true;
+    const auto [entry, isNew] = m_peers.try_emplace(peer);
+    Peer& known = entry->second;
+    const bool wasReachable = known.isReachable();
+    known.hasAnnouncedStop = true;
+    if (isNew || wasReachable)
+        known.unreachableSince = isNew ? m_since : now;
+    return wasReachable;
 }
 
 bool PeerReach::heard(NodeId peer, MonoTime now)
@@ -42,7 +40,7 @@ bool PeerReach::heard(NodeId peer, MonoTime now)
         return false;
     found->second.lastHeard = now;
     found->second.waitsSince.reset();
-    return !found->second.isStopping && !std::exchange(found->second.isReachable, true);
+    return !std::exchange(found->second.answers, true) && found->second.isReachable();
 }
 
 void PeerReach::sent(NodeId peer, MonoTime now)
@@ -77,10 +75,11 @@ std::vector<NodeId> PeerReach::findUnresponsive(MonoTime now)
 {
     std::vector<NodeId> silent;
     for (auto& [id, peer] : m_peers) {
-        if (!peer.isReachable || !isOverdue(peer, now))
+        if (!peer.answers || !isOverdue(peer, now))
             continue;
-        peer.isReachable = false;
-        peer.unreachableSince = *peer.waitsSince;
+        if (peer.isReachable())
+            peer.unreachableSince = *peer.waitsSince;
+        peer.answers = false;
         silent.push_back(id);
     }
     return silent;
@@ -99,7 +98,7 @@ std::vector<NodeId> PeerReach::peersToAsk(MonoTime now, size_t most)
         if (!peer.isLinked)
             continue;
         const bool isLate = peer.waitsSince && now - *peer.waitsSince >= askAfter;
-        const bool isInDoubt = peer.isSuspect || !peer.isReachable || isLate;
+        const bool isInDoubt = peer.isSuspect || !peer.isReachable() || isLate;
         const bool isItsTurn = !isIdleAsked && !peer.waitsSince && now - peer.lastHeard >= askAfter;
         if (!isInDoubt && !isItsTurn)
             continue;
@@ -121,7 +120,13 @@ bool PeerReach::isLinked(NodeId peer) const
 bool PeerReach::isReachable(NodeId peer) const
 {
     const auto found = m_peers.find(peer);
-    return found != m_peers.end() && found->second.isReachable;
+    return found != m_peers.end() && found->second.isReachable();
+}
+
+bool PeerReach::isStopping(NodeId peer) const
+{
+    const auto found = m_peers.find(peer);
+    return found != m_peers.end() && found->second.answers && found->second.hasAnnouncedStop;
 }
 
 Duration PeerReach::unreachableFor(NodeId peer, MonoTime now) const
@@ -129,7 +134,7 @@ Duration PeerReach::unreachableFor(NodeId peer, MonoTime now) const
     const auto found = m_peers.find(peer);
     if (found == m_peers.end())
         return now - m_since;
-    return found->second.isReachable ? Duration{0} : now - found->second.unreachableSince;
+    return found->second.isReachable() ? Duration{0} : now - found->second.unreachableSince;
 }
 
 std::vector<NodeId> PeerReach::linked() const

@@ -45,13 +45,15 @@ public:
     // This node was suspended for this long, so answers may be waiting unread.
     void wasSuspended(Duration by);
 
-    // Returns the peers that have just become unreachable because they did not answer.
+    // Returns the peers, reachable or stopping until now, that have left a request unanswered for too long.
     std::vector<NodeId> findUnresponsive(MonoTime now);
     // Returns the peers to ask for a sign of life now, at most `most`; others follow at the next beat.
     std::vector<NodeId> peersToAsk(MonoTime now, size_t most);
 
     bool isLinked(NodeId peer) const;
     bool isReachable(NodeId peer) const;
+    // True from stops() on, while the peer still answers.
+    bool isStopping(NodeId peer) const;
     // Zero if the peer is reachable.
     Duration unreachableFor(NodeId peer, MonoTime now) const;
     std::vector<NodeId> linked() const; // ascending
@@ -59,14 +61,15 @@ public:
 private:
     struct Peer {
         bool isLinked = false;
-        bool isReachable = false;
+        bool answers = false;
         bool isSuspect = false;
-        bool isStopping = false;
-        std::optional<MonoTime> waitsSince = {}; // for any answer
-        MonoTime lastHeard = {};
-        MonoTime unreachableSince = {};
+        bool hasAnnouncedStop = false;
+        std::optional<MonoTime> waitsSince; // for any answer
+        MonoTime lastHeard;
+        MonoTime unreachableSince;
+
+        bool isReachable() const { return answers && !hasAnnouncedStop; }
     };
-    static bool makeUnreachable(Peer& peer, MonoTime now);
     static bool isOverdue(const Peer& peer, MonoTime now);
 
     MonoTime m_since;

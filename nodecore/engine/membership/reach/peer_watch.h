@@ -69,6 +69,7 @@ public:
     SwimState stateOf(NodeId member) const { return m_swim.stateOf(member); }
     bool isLinked(NodeId peer) const { return m_reach.isLinked(peer); }
     bool isReachable(NodeId peer) const { return m_reach.isReachable(peer); }
+    bool isStopping(NodeId peer) const { return m_reach.isStopping(peer); }
     Duration unreachableFor(NodeId peer) const { return m_reach.unreachableFor(peer, m_ports.clock.now()); }
     std::vector<NodeId> linked() const { return m_reach.linked(); }
 

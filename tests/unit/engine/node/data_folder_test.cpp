@@ -46,6 +46,12 @@ void separate(FolderCluster& cluster, int a, int b)
     cluster.network().cut(cluster.address(b), cluster.address(a));
 }
 
+void reconnect(FolderCluster& cluster, int a, int b)
+{
+    cluster.network().heal(cluster.address(a), cluster.address(b));
+    cluster.network().heal(cluster.address(b), cluster.address(a));
+}
+
 void addProtocolRows()
 {
     QTest::addColumn<int>("protocol");
@@ -203,36 +209,44 @@ private Q_SLOTS:
         QCOMPARE(cluster.log().filter(u"lost the link").size(), lostBefore + 2); // both ends of that link
     }
 
+    void aNodeThatHasLeftDropsAnOutdatedPeerWhenItLearnsOfReaping_data()
+    {
+        QTest::addColumn<bool>("keepsLink");
+        QTest::newRow("from a hello") << false;
+        QTest::newRow("from a ring state") << true;
+    }
+
     void aNodeThatHasLeftDropsAnOutdatedPeerWhenItLearnsOfReaping()
     {
+        QFETCH(const bool, keepsLink);
         FolderCluster cluster(4);
+        VirtualNetwork& network = cluster.network();
         QVERIFY(cluster.begin() && leave(cluster, 3));
         const auto outdated = cluster.disk(2).backup();
-        for (const int member : {0, 1, 2})
-            separate(cluster, member, 3);
+        network.clog(cluster.address(0), cluster.address(3));
+        separate(cluster, 1, 3);
+        separate(cluster, 2, 3);
         QVERIFY(cluster.writeAll(std::nullopt));
         QVERIFY(cluster.runUntil([&] { return cluster.store(0).totals().objects == 0; }));
         cluster.restoreStore(2, *outdated, Restored::RolledBack);
-        cluster.network().healAll();
-        for (const int current : {0, 1}) {
-            separate(cluster, current, 2);
-            separate(cluster, current, 3);
-        }
-        cluster.runFor(5s);
+        separate(cluster, 0, 2);
+        separate(cluster, 1, 2);
+        reconnect(cluster, 2, 3);
         cluster.start(2);
         QVERIFY(cluster.runUntil([&] { return reaches(cluster, 3, 2); }));
         // The outdated node does not hear of the round, so it cannot withdraw by itself.
-        cluster.network().tamper([](int, int to, QByteArray& bytes) {
+        network.tamper([](int, int to, QByteArray& bytes) {
             std::optional<wire::Message> message = wire::decode(bytes);
             if (auto* state = message && to == 2 ? std::get_if<wire::RingState>(&*message) : nullptr) {
                 state->store.reset();
                 bytes = wire::encode(*message);
             }
         });
-        cluster.network().heal(cluster.address(0), cluster.address(3));
-        cluster.network().heal(cluster.address(3), cluster.address(0));
-        QVERIFY(cluster.runUntil([&] { return reaches(cluster, 3, 0); }));
-        cluster.runFor(3s);
+        if (!keepsLink)
+            network.reset(cluster.address(0), cluster.address(3));
+        network.unclog(cluster.address(0), cluster.address(3));
+        cluster.runFor(5s);
+        QVERIFY(reaches(cluster, 3, 0));
         QVERIFY(!reaches(cluster, 3, 2));
     }
 

@@ -45,7 +45,29 @@ public:
         return std::ranges::count(node(i).members().members, true, &MemberView::reachable);
     }
 
+    // Returns a key whose first primary is the node that stops.
+    Key keyDecidedByStopping()
+    {
+        for (int number = 0;; ++number) {
+            Key key = keyOf(QByteArray::number(number));
+            if (node(0).ring().preferenceList(slotOf(Partitioner::Md5, key)).front() == node(stopping).id())
+                return key;
+        }
+    }
+    void beginCreating(const Key& key, int through, RequestOptions options = {})
+    {
+        node(through).put(
+            {.key = key,
+             .content = "v",
+             .context = {},
+             .options = options,
+             .precondition = Precondition::Absent},
+            [this](RequestResult<PutResponse> result) { creations.push_back(std::move(result)); });
+        touched(through);
+    }
+
     QStringList failures;
+    std::vector<RequestResult<PutResponse>> creations; // in the order of the answers
 
 private:
     static constexpr int requests = 800;
@@ -130,6 +152,68 @@ private Q_SLOTS:
         QCOMPARE(cluster.failures, QStringList());
     }
 
+    void theNextPrimaryDecidesNoConditionBesideTheStoppingOne()
+    {
+        StoppingCluster cluster;
+        QVERIFY(cluster.startAll());
+        cluster.runFor(3s);
+        const Key key = cluster.keyDecidedByStopping();
+        cluster.setCommitDelay(stopping, 300ms);
+        cluster.beginCreating(key, 0);
+        cluster.runFor(10ms);
+        cluster.announce(stopping);
+        cluster.runFor(10ms);
+        for (int through = 0; through < stopping; ++through)
+            cluster.beginCreating(key, through);
+        QVERIFY(cluster.awaitRelease(stopping));
+        cluster.stop(stopping);
+        QVERIFY(cluster.runUntil([&] { return cluster.creations.size() == 1 + stopping; }));
+        QVERIFY(cluster.creations.front());
+        QCOMPARE(std::ranges::count_if(cluster.creations,
+                                       [](const RequestResult<PutResponse>& result) {
+                                           return !result &&
+                                                  result.error().error.code == ErrorCode::PreconditionFailed;
+                                       }),
+                 stopping);
+    }
+
+    void aWriteThatCannotAwaitTheStopWritesNothing()
+    {
+        StoppingCluster cluster;
+        QVERIFY(cluster.startAll());
+        cluster.announce(stopping);
+        cluster.runFor(10ms);
+        cluster.beginCreating(cluster.keyDecidedByStopping(), 0, {.timeout = 100ms});
+        cluster.runFor(100ms);
+        QVERIFY(cluster.creations.size() == 1 && !cluster.creations.front());
+        QCOMPARE(cluster.creations.front().error().error.code, ErrorCode::DeadlinePassed);
+        QVERIFY(!cluster.creations.front().error().mayExist);
+    }
+
+    void aNodeThatFreezesAfterItsNoticeIsNotAwaited()
+    {
+        StoppingCluster cluster;
+        QVERIFY(cluster.startAll());
+        const Key key = cluster.keyDecidedByStopping();
+        cluster.announce(stopping);
+        cluster.runFor(10ms);
+        cluster.pause(stopping);
+        cluster.beginCreating(key, 0);
+        QVERIFY(cluster.runUntil([&] { return !cluster.creations.empty(); }));
+        QVERIFY(cluster.creations.front());
+    }
+
+    void olderPeersGetNoNoticeAndAreNotAwaited()
+    {
+        StoppingCluster cluster;
+        cluster.network().withhold(ProtocolOffer::understandsStops);
+        QVERIFY(cluster.startAll());
+        cluster.announce(stopping);
+        QVERIFY(cluster.node(stopping).isReleasedByPeers());
+        cluster.runFor(1s);
+        QCOMPARE(cluster.reachedBy(0), nodes);
+    }
+
     void aFrozenPeerDelaysTheReleaseOnlyUntilItIsUnreachable()
     {
         StoppingCluster cluster;
@@ -140,7 +224,7 @@ private Q_SLOTS:
         QVERIFY(cluster.awaitRelease(stopping, 3s));
     }
 
-    void nodesThatStopTogetherReleaseEachOther()
+    void nodesThatStopTogetherDoNotWaitForEachOther()
     {
         StoppingCluster cluster;
         QVERIFY(cluster.startAll());
@@ -150,7 +234,7 @@ private Q_SLOTS:
             QVERIFY(cluster.awaitRelease(i, 50ms));
     }
 
-    void aNodeIsUnreachableFromItsNoticeToItsNextStart()
+    void theNoticeIsRepeatedOnANewLinkAndEndsWithTheProcess()
     {
         StoppingCluster cluster;
         QVERIFY(cluster.startAll());
