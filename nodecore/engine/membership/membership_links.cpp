@@ -191,7 +191,7 @@ std::vector<NodeId> Membership::unreachableButAlive() const
             !reachable.empty() && std::all_of(reachable.begin(), reachable.end(), [&](NodeId observer) {
                 return m_absences.watch().reportsDown(observer, node);
             });
-        return isSaidDown || m_watch.stateOf(node) == SwimState::Down;
+        return isSaidDown || m_watch.isFoundDown(node);
     });
     return others;
 }

@@ -67,6 +67,11 @@ public:
     }
 
     SwimState stateOf(NodeId member) const { return m_swim.stateOf(member); }
+    // Unlike stateOf(), false for a peer that is not watched, such as every peer before setMembers().
+    bool isFoundDown(NodeId peer) const
+    {
+        return m_members.contains(peer) && stateOf(peer) == SwimState::Down;
+    }
     bool isLinked(NodeId peer) const { return m_reach.isLinked(peer); }
     bool isReachable(NodeId peer) const { return m_reach.isReachable(peer); }
     bool isStopping(NodeId peer) const { return m_reach.isStopping(peer); }
