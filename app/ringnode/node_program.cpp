@@ -280,9 +280,12 @@ void NodeProgram::stop(NodeExitCode code)
     QCoreApplication::exit(static_cast<int>(code));
 }
 
-// Closes the store first: its last commits call back into the node.
+// Closes the store before the node, because its last commits call back into the node. That takes a while,
+// during which no peer should wait for an answer.
 void NodeProgram::close()
 {
+    if (m_host)
+        m_host->closeLinks();
     if (m_store && m_host)
         m_store->close();
     m_host.reset();

@@ -81,8 +81,7 @@ public:
     bool isOrdinary(QByteArrayView key) const override { return m_membership.settings().isOrdinary(key); }
     bool needsUnownedSlots() const override;
 
-    // Let a write wait while another node has the turn on its key. A forwarded one also waits while
-    // isTooEarly().
+    // Let a write wait while another node has the turn on its key.
     void putInTurn(PutRequest&& request, PutCallback&& done);
     void handleInTurn(NodeId from, wire::ForwardRequest&& request);
     void handleInTurn(NodeId from, wire::LeadRequest&& request);
@@ -183,9 +182,6 @@ private:
     // Counts and refuses a request whose deadline has passed.
     template <class Request>
     bool refusedAsOverdue(NodeId from, const Request& request);
-    // True if this node has just started, and still expects a link with a primary of the key.
-    bool isTooEarly(const wire::ForwardRequest& write) const;
-    void handleLater(wire::ForwardRequest write, std::function<void(wire::ForwardRequest)> handle);
     void foundAt(MonoTime when);
     Pacing pacing() const;
     Expirer::Delete expiryDelete();

@@ -525,6 +525,11 @@ bool NodeHost::isDrained() const
            isIdle(m_impl->redis.get());
 }
 
+void NodeHost::closeLinks()
+{
+    m_impl->transport.attach(nullptr);
+}
+
 Node& NodeHost::node()
 {
     return *m_impl->node;

@@ -84,6 +84,9 @@ public:
     void drain();
     bool isDrained() const; // no client waits for an answer, and the node has left its registry
 
+    // Closes the links with the peers for good, so that they stop waiting for this node.
+    void closeLinks();
+
     Node& node();
     const Node& node() const;
     const HttpServer& http() const;
