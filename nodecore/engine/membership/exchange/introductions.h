@@ -41,8 +41,7 @@ public:
     //
     // A peer in doubt is not accepted, so its link closes and a new hello decides. A node that has left hears
     // of rounds so seldom that each new link would close all others. Such a node stores no sets, so it
-    // accepts the peer until the peer's next report decides. A report that is older than the vote closes one
-    // link.
+    // accepts the peer until the peer's next report decides.
     void doubtLinks();
     const std::set<NodeId>& doubted() const { return m_doubted; }
     void reported(NodeId peer, const wire::RingState::OwnStore& store);

@@ -42,6 +42,8 @@ std::set<NodeId> uncoveredMembers(const ClusterPicture& picture)
 void StoreCheck::start()
 {
     m_wasEmptyAtStart = m_holdsNothing();
+    if (m_wasEmptyAtStart) // the store does not say whether its last vote was adopted
+        m_adoptedVote = m_rounds.votedRound();
     if (isOutdated())
         m_log.write({Severity::Error, "copy-not-served", whyOutdated()});
 }

@@ -52,6 +52,40 @@ void reconnect(FolderCluster& cluster, int a, int b)
     cluster.network().heal(cluster.address(b), cluster.address(a));
 }
 
+// n4 has left and has heard of no reaping, because what n1 sends it is held back. n3 has missed the reaping,
+// and is linked only with n4.
+bool linkLeftNodeWithOutdatedOne(FolderCluster& cluster)
+{
+    if (!cluster.begin() || !leave(cluster, 3))
+        return false;
+    const auto outdated = cluster.disk(2).backup();
+    cluster.network().clog(cluster.address(0), cluster.address(3));
+    separate(cluster, 1, 3);
+    separate(cluster, 2, 3);
+    if (!cluster.writeAll(std::nullopt) ||
+        !cluster.runUntil([&] { return cluster.store(0).totals().objects == 0; }))
+        return false;
+    cluster.restoreStore(2, *outdated, Restored::RolledBack);
+    separate(cluster, 0, 2);
+    separate(cluster, 1, 2);
+    reconnect(cluster, 2, 3);
+    cluster.start(2);
+    cluster.runFor(5s);
+    return reaches(cluster, 3, 2);
+}
+
+void alterRingStates(FolderCluster& cluster,
+                     const std::function<void(int from, int to, wire::RingState&)>& alter)
+{
+    cluster.network().tamper([alter](int from, int to, QByteArray& bytes) {
+        std::optional<wire::Message> message = wire::decode(bytes);
+        if (auto* state = message ? std::get_if<wire::RingState>(&*message) : nullptr) {
+            alter(from, to, *state);
+            bytes = wire::encode(*message);
+        }
+    });
+}
+
 void addProtocolRows()
 {
     QTest::addColumn<int>("protocol");
@@ -212,41 +246,55 @@ private Q_SLOTS:
     void aNodeThatHasLeftDropsAnOutdatedPeerWhenItLearnsOfReaping_data()
     {
         QTest::addColumn<bool>("keepsLink");
-        QTest::newRow("from a hello") << false;
-        QTest::newRow("from a ring state") << true;
+        QTest::addColumn<int>("lostQuestions");
+        QTest::newRow("from a hello") << false << 0;
+        QTest::newRow("from a ring state") << true << 0;
+        QTest::newRow("its questions are lost") << false << 2;
     }
 
     void aNodeThatHasLeftDropsAnOutdatedPeerWhenItLearnsOfReaping()
     {
         QFETCH(const bool, keepsLink);
+        QFETCH(int, lostQuestions);
         FolderCluster cluster(4);
         VirtualNetwork& network = cluster.network();
-        QVERIFY(cluster.begin() && leave(cluster, 3));
-        const auto outdated = cluster.disk(2).backup();
-        network.clog(cluster.address(0), cluster.address(3));
-        separate(cluster, 1, 3);
-        separate(cluster, 2, 3);
-        QVERIFY(cluster.writeAll(std::nullopt));
-        QVERIFY(cluster.runUntil([&] { return cluster.store(0).totals().objects == 0; }));
-        cluster.restoreStore(2, *outdated, Restored::RolledBack);
-        separate(cluster, 0, 2);
-        separate(cluster, 1, 2);
-        reconnect(cluster, 2, 3);
-        cluster.start(2);
-        QVERIFY(cluster.runUntil([&] { return reaches(cluster, 3, 2); }));
+        QVERIFY(linkLeftNodeWithOutdatedOne(cluster));
         // The outdated node does not hear of the round, so it cannot withdraw by itself.
-        network.tamper([](int, int to, QByteArray& bytes) {
-            std::optional<wire::Message> message = wire::decode(bytes);
-            if (auto* state = message && to == 2 ? std::get_if<wire::RingState>(&*message) : nullptr) {
-                state->store.reset();
-                bytes = wire::encode(*message);
-            }
+        alterRingStates(cluster, [&lostQuestions](int, int to, wire::RingState& state) {
+            if (to != 2)
+                return;
+            state.store.reset();
+            state.wantsReply = state.wantsReply && --lostQuestions < 0;
         });
         if (!keepsLink)
             network.reset(cluster.address(0), cluster.address(3));
         network.unclog(cluster.address(0), cluster.address(3));
         cluster.runFor(5s);
         QVERIFY(reaches(cluster, 3, 0));
+        QVERIFY(!reaches(cluster, 3, 2));
+    }
+
+    void aNodeThatHasLeftJudgesItsPeersAgainWhenAnAdoptedRoundEnds()
+    {
+        FolderCluster cluster(4);
+        QVERIFY(linkLeftNodeWithOutdatedOne(cluster));
+        // n1 has voted in the round after the last one that n3 has voted in.
+        constexpr quint64 round = 1000;
+        quint64 reaped = round - 1;
+        alterRingStates(cluster, [&reaped](int from, int to, wire::RingState& state) {
+            if (to != 3)
+                state.store.reset();
+            else if (from == 0)
+                state.store = {.votedRound = round, .reapedRound = reaped};
+            else
+                state.store = {.votedRound = round - 1};
+        });
+        cluster.network().unclog(cluster.address(0), cluster.address(3));
+        cluster.runFor(5s);
+        QVERIFY(reaches(cluster, 3, 2));
+        reaped = round;
+        cluster.stop(1); // makes n1 send its state
+        cluster.runFor(5s);
         QVERIFY(!reaches(cluster, 3, 2));
     }
 
