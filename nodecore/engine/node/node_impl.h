@@ -5,6 +5,7 @@
 #include "nodecore/engine/membership/membership.h"
 #include "nodecore/engine/membership/records/own_quorums.h"
 #include "nodecore/engine/node/actor_succession.h"
+#include "nodecore/engine/node/early_requests.h"
 #include "nodecore/engine/node/give_back.h"
 #include "nodecore/engine/node/inspection/hot_spots.h"
 #include "nodecore/engine/node/node.h"
@@ -81,7 +82,8 @@ public:
     bool isOrdinary(QByteArrayView key) const override { return m_membership.settings().isOrdinary(key); }
     bool needsUnownedSlots() const override;
 
-    // Let a write wait while another node has the turn on its key.
+    // Let a write wait while another node has the turn on its key. Forwarded requests may also wait as
+    // EarlyRequests.
     void putInTurn(PutRequest&& request, PutCallback&& done);
     void handleInTurn(NodeId from, wire::ForwardRequest&& request);
     void handleInTurn(NodeId from, wire::LeadRequest&& request);
@@ -141,6 +143,7 @@ public:
                                 {[this] { return membersThatMayHold(); },
                                  [this] { return m_summariesAreSound && !m_dropper.isOvertaken(); }}};
     KeyTurns m_turns{{m_ports.clock, m_timers, m_ports.transport, *this}};
+    EarlyRequests m_early{{m_ports.clock, m_timers, *this, m_replica}};
     StopNotices m_stops{{m_ports.clock, m_timers, m_transport, m_membership}, [this](NodeId peer) {
                             return m_coordinator.hasForwardedTo(peer) || m_strict.hasForwardedTo(peer);
                         }};

@@ -48,6 +48,10 @@ void Node::Impl::putInTurn(PutRequest&& request, PutCallback&& done)
 
 void Node::Impl::handleInTurn(NodeId from, wire::ForwardRequest&& request)
 {
+    if (m_early.shouldHold(request))
+        return m_early.hold(std::move(request), [this, from](wire::ForwardRequest write) {
+            handleInTurn(from, std::move(write));
+        });
     if (!m_turns.isInTheWay(from, request.key, request.precondition))
         return m_coordinator.handle(from, std::move(request));
     holdBackForwarded(m_turns, request, [this, from](wire::ForwardRequest write) {
@@ -57,6 +61,11 @@ void Node::Impl::handleInTurn(NodeId from, wire::ForwardRequest&& request)
 
 void Node::Impl::handleInTurn(NodeId from, wire::LeadRequest&& request)
 {
+    if (m_early.shouldHold(request.write))
+        return m_early.hold(request.write, [this, from, request](wire::ForwardRequest write) mutable {
+            request.write = std::move(write);
+            handleInTurn(from, std::move(request));
+        });
     if (request.isRead || !m_turns.isInTheWay(from, request.write.key, request.write.precondition))
         return m_strict.handle(from, std::move(request));
     holdBackForwarded(m_turns, request.write, [this, from, request](wire::ForwardRequest write) mutable {

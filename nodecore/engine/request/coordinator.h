@@ -165,6 +165,8 @@ private:
                     std::optional<Replica::Minted> earlier, LargeRequests::Permit permit);
     void mintForBatch(BatchedWrites::Ticket ticket);
     bool isSkippedAsFull(NodeId node, const PutRequest& request) const;
+    // Returns why a primary does not coordinate the write even if it is reachable.
+    std::optional<QString> whyPassedOver(NodeId primary, const PutRequest& request) const;
     void forward(PutRequest&& request, OperationTime time, PutCallback done, LargeRequests::Permit permit);
     bool isDecidedByStoppingPrimary(const PutRequest& request) const;
     void forwardAfterStop(PutRequest&& request, OperationTime time, PutCallback done,

@@ -21,6 +21,15 @@ bool Coordinator::isSkippedAsFull(NodeId node, const PutRequest& request) const
     });
 }
 
+std::optional<QString> Coordinator::whyPassedOver(NodeId primary, const PutRequest& request) const
+{
+    if (primary == m_ports.peers.self() && !m_ports.replica.canMint(request.key))
+        return QStringLiteral("its copy is damaged and is being repaired");
+    if (isSkippedAsFull(primary, request))
+        return QStringLiteral("its disk is full");
+    return std::nullopt;
+}
+
 namespace {
 
 quint64 capabilitiesFor(const wire::ForwardRequest& request)
@@ -138,12 +147,9 @@ void Coordinator::forwardToFirstAble(PutRequest&& request, OperationTime time, P
     QuorumTally tally(answersNeeded(rings, request.options, &Replication::writeQuorum),
                       primariesNeeded(rings, request.options));
     addPrimaries(tally, primaries, slot, m_ports.peers);
-    if (ring.isPrimary(m_ports.peers.self(), slot) && !m_ports.replica.canMint(request.key))
-        tally.markMissing(m_ports.peers.self(), MissingReason::Refused,
-                          QStringLiteral("its copy is damaged and is being repaired"));
     for (const NodeId primary : primaries) {
-        if (isSkippedAsFull(primary, request))
-            tally.markMissing(primary, MissingReason::Refused, QStringLiteral("its disk is full"));
+        if (const std::optional<QString> why = whyPassedOver(primary, request))
+            tally.markMissing(primary, MissingReason::Refused, *why);
     }
     const auto isReachable = [this](NodeId node) { return m_ports.peers.isReachable(node); };
     if (request.options.sloppy && !std::all_of(primaries.begin(), primaries.end(), isReachable))

@@ -2,7 +2,8 @@
 // Coordinator: writes that a stopping primary would have decided.
 //
 // That primary still acknowledges what was forwarded before its notice. If the next primary decided
-// meanwhile, two writes could meet the same condition. So these writes wait until the primary is gone.
+// meanwhile, two writes could meet the same condition, and two overwrites would become siblings. So all
+// writes for the first primary wait until the stopping one is gone.
 #include "nodecore/engine/request/coordinator.h"
 #include "nodecore/engine/request/forwarding.h"
 
@@ -34,8 +35,9 @@ bool Coordinator::isDecidedByStoppingPrimary(const PutRequest& request) const
         return false;
     const PeerDirectory& peers = m_ports.peers;
     const std::vector<NodeId>& primaries = primariesOf(request.key);
-    const auto first = std::ranges::find_if(
-        primaries, [&peers](NodeId node) { return peers.isReachable(node) || peers.isStopping(node); });
+    const auto first = std::ranges::find_if(primaries, [&](NodeId node) {
+        return (peers.isReachable(node) || peers.isStopping(node)) && !whyPassedOver(node, request);
+    });
     return first != primaries.end() && peers.isStopping(*first);
 }
 

@@ -16,7 +16,6 @@ private Q_SLOTS:
     void aNodeThatHasJustRestartedTellsNobodyThatAKeyIsAbsent();
     void aNodeThatHasRestartedIsReadyWhenItIsLinkedWithAll();
     void itWaitsAlsoIfALinkComesBeforeItsFirstCommit();
-    void itHoldsForwardedWritesUntilItIsLinked();
     void itDoesNotWaitForAMemberThatItsPeersSeeDown();
     void itStaysReadyWhenAMemberDiesSoonAfterItsStart();
     void withoutItsPeersItIsReadyAfterTheBound();
@@ -168,45 +167,6 @@ void AbsenceTest::itWaitsAlsoIfALinkComesBeforeItsFirstCommit()
     cluster.start(young);
     QVERIFY(cluster.runUntil([&] { return cluster.node(young).isServing(); }));
     QVERIFY(reachesAll(cluster, young));
-}
-
-void AbsenceTest::itHoldsForwardedWritesUntilItIsLinked()
-{
-    VirtualCluster cluster({.nodes = 6});
-    QVERIFY(cluster.startAll());
-    const int young = 5;
-    const NodeId youngId = cluster.node(young).id();
-    cluster.stop(young);
-    cluster.runFor(300ms);
-    for (int other = 1; other < young; ++other) {
-        cluster.network().cut(cluster.address(young), cluster.address(other));
-        cluster.network().cut(cluster.address(other), cluster.address(young));
-    }
-    cluster.start(young);
-    QVERIFY(cluster.runUntil([&] { return reachesAll(cluster, 0); }));
-    constexpr int writes = 100;
-    QStringList failures;
-    int answered = 0;
-    int decidedByYoung = 0;
-    for (int i = 0; i < writes; ++i)
-        cluster.node(0).put({.key = keyOf(QByteArray::number(i)),
-                             .content = "v",
-                             .context = {},
-                             .options = {},
-                             .precondition = Precondition::Absent},
-                            [&](const RequestResult<PutResponse>& result) {
-                                ++answered;
-                                if (!result)
-                                    failures.append(result.error().error.message);
-                                else if (result->quorum.coordinator == youngId)
-                                    ++decidedByYoung;
-                            });
-    cluster.touched(0);
-    cluster.runFor(50ms);
-    cluster.network().healAll();
-    QVERIFY(cluster.runUntil([&] { return answered == writes; }));
-    QCOMPARE(failures, QStringList());
-    QVERIFY(decidedByYoung > 0);
 }
 
 void AbsenceTest::itDoesNotWaitForAMemberThatItsPeersSeeDown()

@@ -177,6 +177,33 @@ private Q_SLOTS:
                  stopping);
     }
 
+    void anOverwriteDuringAStopLeavesNoSibling()
+    {
+        StoppingCluster cluster;
+        QVERIFY(cluster.startAll());
+        cluster.runFor(3s);
+        const Key key = cluster.keyDecidedByStopping();
+        int acknowledged = 0;
+        const auto overwrite = [&](const QByteArray& value) {
+            cluster.node(0).put(
+                {.key = key, .content = value, .context = {}, .options = {}, .replacesAll = true},
+                [&](const RequestResult<PutResponse>& result) { acknowledged += result ? 1 : 0; });
+            cluster.touched(0);
+            cluster.runFor(10ms);
+        };
+        cluster.setCommitDelay(stopping, 300ms);
+        overwrite("first");
+        cluster.announce(stopping);
+        cluster.runFor(10ms);
+        overwrite("second");
+        QVERIFY(cluster.awaitRelease(stopping));
+        cluster.stop(stopping);
+        QVERIFY(cluster.runUntil([&] { return acknowledged == 2; }));
+        const auto read = cluster.get(0, key.bytes());
+        QVERIFY(read);
+        QCOMPARE(valuesOf(read->siblings), QByteArrayList{"second"});
+    }
+
     void aWriteThatCannotAwaitTheStopWritesNothing()
     {
         StoppingCluster cluster;
@@ -190,7 +217,7 @@ private Q_SLOTS:
         QVERIFY(!cluster.creations.front().error().mayExist);
     }
 
-    void aNodeThatFreezesAfterItsNoticeIsNotAwaited()
+    void aNodeThatFreezesAfterItsNoticeIsPassedOverBeforeTheDeadline()
     {
         StoppingCluster cluster;
         QVERIFY(cluster.startAll());
