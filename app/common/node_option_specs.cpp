@@ -308,7 +308,7 @@ ProgramText nodeText()
                        "--config file (read-quorum = 2). The command line overrides the environment, and the "
                        "environment overrides the file.\nThe log goes to standard error, one line per event. "
                        "The first SIGTERM or SIGINT stops the node after it has answered the requests in "
-                       "progress, the second one immediately.");
+                       "progress, the second one immediately, with exit code 143 or 130.");
     for (const OptionSpec& spec : nodeOptionSpecs())
         text.options.append({{spec.name}, spec.argument, spec.help});
     text.options.append(
