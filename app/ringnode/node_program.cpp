@@ -280,8 +280,8 @@ void NodeProgram::stop(NodeExitCode code)
     QCoreApplication::exit(static_cast<int>(code));
 }
 
-// Closes the store before the node, because its last commits call back into the node. That takes a while,
-// during which no peer should wait for an answer.
+// Closes the links first, so that no peer waits while the store closes. The node goes last, because the
+// store's last commits call back into the node.
 void NodeProgram::close()
 {
     if (m_host)

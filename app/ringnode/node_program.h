@@ -55,8 +55,8 @@ private:
     void onRefused(const QString& address, const Refusal& why);
     void giveUpIfStillRefused();
     void restartIfPossible(quint16 protocolInUse, const std::function<void(Result<void>)>& answer);
-    // Waits for --drain-delay. Then stops with NodeExitCode::Ok when the clients have their answers, or after
-    // a time-out.
+    // Waits for --drain-delay. Then stops with NodeExitCode::Ok when clients and peers have their answers, or
+    // after a time-out.
     void drainAndStop();
     void drainNow();
     void stopWhenReleased();

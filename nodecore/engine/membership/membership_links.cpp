@@ -65,7 +65,7 @@ void Membership::doubtLinks()
     askDoubtedPeers();
 }
 
-// The answer ends the doubt, or closes the link if the peer is not accepted meanwhile.
+// If this node has left, the answer decides about the peer. Otherwise the answer closes the link.
 void Membership::askDoubtedPeers()
 {
     for (const NodeId peer : m_introductions.doubted())

@@ -2,6 +2,7 @@
 #include "nodecore/engine/node/early_requests.h"
 
 #include "nodecore/engine/request/late_overwrites.h"
+#include "nodecore/engine/version/strict_prefixes.h"
 
 #include <algorithm>
 #include <iterator>
@@ -37,7 +38,7 @@ bool EarlyRequests::isEarly(const wire::ForwardRequest& request, Duration timeLe
     const PeerDirectory& peers = m_ports.peers;
     const std::vector<NodeId>& primaries = peers.ring().preferenceList(m_ports.replica.slot(request.key));
     const int count = static_cast<int>(primaries.size());
-    const int majority = count / 2 + 1; // for strict keys
+    const int majority = majorityOf(primaries.size());
     const int needed = std::max({majority, peers.rings().replication().largerQuorum(), int{request.quorum},
                                  int{request.primaryQuorum}});
     return std::ranges::count_if(primaries, [&peers](NodeId node) { return peers.isReachable(node); }) <

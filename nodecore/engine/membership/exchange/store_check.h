@@ -65,7 +65,7 @@ private:
     ReapRounds& m_rounds;
     Log& m_log;
     std::function<bool()> m_holdsNothing;
-    quint64 m_adoptedVote = 0; // the last round that counts as voted in although this node was not asked
+    quint64 m_adoptedVote = 0; // the last votedRound that this node took from a peer without voting
     bool m_wasEmptyAtStart = false;
     bool m_maySetAside = false;
 };
