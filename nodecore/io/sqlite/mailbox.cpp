@@ -34,8 +34,11 @@ bool Mailbox::hasAwaitedGroup() const
 
 void Mailbox::await(CommitPacer::Goal goal)
 {
+    // A wake-up is expensive, so wait first for the later deadline: the pause is then mostly over. If the
+    // pause has the later one, its end or its enoughObjects also end the wait for the goal.
+    if (goal.until > goal.pauseEnds)
+        awaitObjects(goal.objects, goal.until);
     awaitObjects(CommitPacer::enoughObjects, goal.pauseEnds);
-    awaitObjects(goal.objects, goal.until);
 }
 
 void Mailbox::awaitObjects(int objects, CommitPacer::Time until)

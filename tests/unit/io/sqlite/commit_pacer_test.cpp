@@ -117,9 +117,11 @@ private Q_SLOTS:
         PendingBatch batch;
         batch.changes = {pendingChange(7, "k", "v", true)};
         QVERIFY(mailbox.enqueue(std::move(batch)));
-        const CommitPacer::Time pauseEnds = CommitPacer::Time::clock::now() + 5ms;
-        mailbox.await({.objects = 1, .until = {}, .pauseEnds = pauseEnds});
-        QVERIFY(CommitPacer::Time::clock::now() >= pauseEnds);
+        for (const std::chrono::hours longer : {-1h, 0h, 1h}) {
+            const CommitPacer::Time pauseEnds = CommitPacer::Time::clock::now() + 5ms;
+            mailbox.await({.objects = 1, .until = pauseEnds + longer, .pauseEnds = pauseEnds});
+            QVERIFY(CommitPacer::Time::clock::now() >= pauseEnds);
+        }
     }
 
     void aWaitEnds_data()
