@@ -12,16 +12,17 @@ QByteArrayView CsvDialect::firstLineOf(QByteArrayView bytes) const
 qsizetype CsvScanner::take(QByteArrayView bytes)
 {
     constexpr qsizetype mostFields = 16'384;
-    const auto isSpecial = [separator = m_dialect.separator](char c) {
-        return c == separator || c == '"' || c == '\n' || c == '\r';
-    };
     const char* at = bytes.begin();
+    const char* lineEnd = at; // searched once for all plain fields of a line
     while (at != bytes.end() && !isOver()) {
         if (m_state == State::FieldBegins && *at != ' ' && *at != '"')
             m_state = State::Plain;
-        if (m_state == State::Plain || m_state == State::Quoted) {
-            const char* begin = std::exchange(at, std::find_if(at, bytes.end(), isSpecial));
-            m_field.append(begin, at - begin);
+        if (m_state == State::Plain) {
+            if (lineEnd <= at)
+                lineEnd = m_dialect.firstLineOf({at, bytes.end()}).end();
+            at += appendUpTo(m_dialect.separator, {at, lineEnd});
+        } else if (m_state == State::Quoted) {
+            at += appendUpTo('"', {at, bytes.end()});
         }
         if (at != bytes.end())
             take(*at++);
@@ -29,6 +30,18 @@ qsizetype CsvScanner::take(QByteArrayView bytes)
             fail(QStringLiteral("more than %1 columns").arg(mostFields));
     }
     return at - bytes.begin();
+}
+
+// Returns the number of bytes before `stop`, which it appends to the field.
+qsizetype CsvScanner::appendUpTo(char stop, std::string_view bytes)
+{
+    const QByteArrayView text(bytes.substr(0, bytes.find(stop)));
+    // An append to an empty array is slower than a copy. An empty field stays null.
+    if (m_field.isEmpty() && !text.isEmpty())
+        m_field = text.toByteArray();
+    else
+        m_field.append(text);
+    return text.size();
 }
 
 void CsvScanner::take(char c)

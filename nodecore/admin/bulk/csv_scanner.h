@@ -23,7 +23,9 @@ class CsvScanner {
 public:
     explicit CsvScanner(const CsvDialect& dialect)
         : m_dialect(dialect)
-    {}
+    {
+        m_fields.reserve(2); // a key and a value
+    }
 
     // Returns how many bytes belong to the record. Call this until isOver(). If the bytes are no valid
     // record, problem() has the reason.
@@ -39,6 +41,7 @@ public:
 private:
     enum class State { FieldBegins, Plain, Quoted, QuoteInQuoted, ReturnAfterQuoted, Over };
 
+    qsizetype appendUpTo(char stop, std::string_view bytes);
     void take(char c);
     void endField();
     void endRecord();
