@@ -20,7 +20,7 @@ public:
     using Time = std::chrono::steady_clock::time_point;
     // Wait until a group has this many objects, or until that time. Before pauseEnds, wait for enoughObjects.
     struct Goal {
-        int objects = 0;
+        int objects = 0; // at most enoughObjects
         Time until = {};
         Time pauseEnds = {};
     };

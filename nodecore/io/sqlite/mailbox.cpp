@@ -34,8 +34,8 @@ bool Mailbox::hasAwaitedGroup() const
 
 void Mailbox::await(CommitPacer::Goal goal)
 {
-    // A wake-up is expensive, so wait first for the later deadline: the pause is then mostly over. If the
-    // pause has the later one, its end or its enoughObjects also end the wait for the goal.
+    // Wait for the later deadline first, which mostly saves a wake-up. If the pause ends last, the goal needs
+    // no wait, because goal.objects <= enoughObjects.
     if (goal.until > goal.pauseEnds)
         awaitObjects(goal.objects, goal.until);
     awaitObjects(CommitPacer::enoughObjects, goal.pauseEnds);
