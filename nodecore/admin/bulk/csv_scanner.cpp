@@ -5,8 +5,10 @@ namespace ringmaster {
 
 QByteArrayView CsvDialect::firstLineOf(QByteArrayView bytes) const
 {
+    if (endsAtReturn)
+        return {bytes.begin(), std::ranges::find_if(bytes, [this](char c) { return endsLine(c); })};
     const std::string_view text(bytes.begin(), bytes.end());
-    return text.substr(0, endsAtReturn ? text.find_first_of("\r\n") : text.find('\n'));
+    return text.substr(0, text.find('\n'));
 }
 
 qsizetype CsvScanner::take(QByteArrayView bytes)

@@ -17,6 +17,7 @@ void RowSplitter::drop(PendingBytes& text, qsizetype count, const CsvDialect& di
             m_followsReturn = c == '\r';
         }
     }
+    m_wastedBytes = std::max<qint64>(0, m_wastedBytes - mostRescans * count);
     text.drop(count);
 }
 
@@ -45,12 +46,16 @@ std::optional<TableRow> RowSplitter::next(PendingBytes& text, const CsvDialect& 
     if (bytes.isEmpty())
         return std::nullopt;
     CsvScanner& scanner = m_scanner ? *m_scanner : m_scanner.emplace(dialect);
-    m_scanned += scanner.take(bytes.sliced(m_scanned));
+    const QByteArrayView rest = bytes.sliced(m_scanned);
+    const bool isOneLine = m_wastedBytes > mostRescans * m_longestBadRow;
+    const qsizetype end = isOneLine ? dialect.firstLineOf(rest).size() : rest.size();
+    const bool mustEnd = end < rest.size() || text.hasEnded();
+    m_scanned += scanner.take(rest.first(std::min(end + 1, rest.size())));
     TableRow row{.line = m_line};
     if (!scanner.isOver() && m_scanned == maxRecordBytes)
         row.error = {ErrorCode::TooLarge,
                      u"longer than %1 MiB, or a quote is not closed"_s.arg(maxRecordBytes >> 20)};
-    else if (!scanner.isOver() && !text.hasEnded())
+    else if (!scanner.isOver() && !mustEnd)
         return std::nullopt;
     else if (scanner.end(); !scanner.problem().isEmpty())
         row.error = {ErrorCode::Malformed, scanner.problem()};
@@ -59,6 +64,8 @@ std::optional<TableRow> RowSplitter::next(PendingBytes& text, const CsvDialect& 
     m_scanner.reset();
     const qsizetype size = std::exchange(m_scanned, 0);
     if (row.error) {
+        m_wastedBytes += size;
+        m_longestBadRow = std::max<qint64>(m_longestBadRow, size);
         m_failed = row;
         return next(text, dialect);
     }

@@ -1,5 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Splits text into rows and cells. After a row that cannot be read, it continues with that row's second line.
+//
+// If every line leaves a quote open, that would take quadratic time. So while bad rows have had the same
+// bytes scanned many times, a row ends with its first line.
 #pragma once
 
 #include "nodecore/admin/bulk/csv_scanner.h"
@@ -22,9 +25,13 @@ public:
 private:
     void drop(PendingBytes& text, qsizetype count, const CsvDialect& dialect);
 
+    static constexpr qint64 mostRescans = 8;
+
     std::optional<CsvScanner> m_scanner; // within a row
     qsizetype m_scanned = 0;
     std::optional<TableRow> m_failed; // its line is being skipped
+    qint64 m_wastedBytes = 0;         // scanned for bad rows, less mostRescans for each byte dropped since
+    qint64 m_longestBadRow = 0;
     qint64 m_line = 1;
     bool m_followsReturn = false;
 };

@@ -33,12 +33,24 @@ class CsvScannerTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void plainFieldsFollowAQuotedLineEnd()
+    void aRecordEndsWhereItsDialectSays()
     {
-        const QByteArray record = "a,\"b\nc\",d\"e,,f\r\n";
-        const Scanned scanned = scan({}, record + "g,h\n", 100);
-        QCOMPARE(scanned.fields, QByteArrayList({"a", "b\nc", "d\"e", "", "f"}));
-        QCOMPARE(scanned.bytes, record.size());
+        struct Case {
+            CsvDialect dialect;
+            QByteArray record;
+            QByteArrayList fields;
+        };
+        for (const auto& [dialect, record, fields] :
+             std::vector<Case>{{{}, "a,\"b\nc\",d\"e,,f\r\n", {"a", "b\nc", "d\"e", "", "f"}},
+                               {{}, "a\rb,c\n", {"a\rb", "c"}},
+                               {{.endsAtReturn = true}, "a,\"b\rc\",d\r", {"a", "b\rc", "d"}},
+                               {{.hasQuotes = false}, "\"a,b\"\n", {"\"a", "b\""}},
+                               {{.skipsSpaces = true}, " a,  b c, \"d,\"\n", {" a", "b c", "d,"}},
+                               {{.separator = ' '}, "a,b  c\n", {"a,b", "", "c"}}}) {
+            const Scanned scanned = scan(dialect, record + "g,h\n", 100);
+            QCOMPARE(scanned.fields, fields);
+            QCOMPARE(scanned.bytes, record.size());
+        }
     }
 
     void aRecordReadsTheSameByteByByte()
@@ -51,7 +63,8 @@ private Q_SLOTS:
             QByteArray text;
             while (text.size() < 24)
                 text += alphabet[random.bounded(alphabet.size())];
-            QVERIFY2(scan(dialect, text, text.size()) == scan(dialect, text, 1), text.toHex().constData());
+            QVERIFY2(scan(dialect, text, text.size()) == scan(dialect, text, 1),
+                     qPrintable(QStringLiteral("round %1").arg(round)));
         }
     }
 };

@@ -72,6 +72,7 @@ private Q_SLOTS:
     void theFormatIsGuessed();
     void aBadLineTakesNoOtherAlong();
     void aQuoteThatStaysOpenForLongTakesNoOtherLineAlong();
+    void manyOpenQuotesAreNotAllFollowed();
     void columnsAreChosen_data();
     void columnsAreChosen();
 };
@@ -214,6 +215,19 @@ void RecordFormatTest::aBadLineTakesNoOtherAlong()
         const Outcome outcome = readAll(RecordFormat::Csv, file, pieces);
         QCOMPARE(outcome.flat(), (QList<QByteArray>{"a", "1", "b", "3", "d", "4\n5", "f", "6"}));
         QCOMPARE(outcome.badLines, (QList<qint64>{2, 4, 7}));
+    }
+}
+
+// Each bad line would close the quote of the line before it, and open another.
+void RecordFormatTest::manyOpenQuotesAreNotAllFollowed()
+{
+    constexpr int badLines = 20'000;
+    const QByteArray file = "a,1\n" + QByteArray("x\",\"\n").repeated(badLines) + "b," +
+                            QByteArray(200'000, 'v') + "\nc,\"2\n3\"\n";
+    for (const qsizetype pieces : {7, 65536}) {
+        const Outcome outcome = readAll(RecordFormat::Csv, file, pieces);
+        QCOMPARE(outcome.badLines.size(), badLines);
+        QCOMPARE(outcome.flat(), (QList<QByteArray>{"a", "1", "b", QByteArray(200'000, 'v'), "c", "2\n3"}));
     }
 }
 
