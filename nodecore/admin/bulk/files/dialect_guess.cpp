@@ -82,6 +82,14 @@ bool hasCommasOnlyInText(QByteArrayView bytes)
     return !QString::fromLatin1(bytes.chopped(1)).append(u' ').contains(other);
 }
 
+// True if a quoted cell of the first row has line ends, and goes on beyond the sample.
+bool endsInFirstRow(const TextSample& sample, const CsvDialect& dialect)
+{
+    CsvScanner scanner(dialect);
+    scanner.take(sample.bytes);
+    return !sample.isWhole && !scanner.isOver() && sample.bytes.contains('\n');
+}
+
 // Returns nothing if both fit.
 std::optional<bool> isBetter(const Trial& other, const Trial& best, const TextSample& sample)
 {
@@ -93,6 +101,8 @@ std::optional<bool> isBetter(const Trial& other, const Trial& best, const TextSa
     });
     if (best.dialect.separator == ',' && cutNumbers * 2 > best.rows.size())
         return separator == '|' ? std::nullopt : std::optional(true);
+    if (!other.rows.isEmpty() && endsInFirstRow(sample, best.dialect))
+        return std::nullopt;
     if (best.rows.isEmpty() || other.share < best.share)
         return other.share > best.share;
     const bool isCommaText = best.dialect.separator == ',' && hasCommasOnlyInText(sample.bytes);
@@ -151,6 +161,8 @@ bool guessTsvQuotes(const TextSample& sample, CsvDialect dialect, FileFindings& 
     const Trial quoted = trialOf(sample, dialect);
     bool isNeeded = quoted.share > plain.share || quoted.width() < plain.width(); // for a line end or a tab
     bool isImpossible = quoted.share < plain.share;
+    // The plain rows are then pieces of quoted cells, so their quotes prove nothing.
+    const bool isTableOnlyIfQuoted = quoted.share == 1 && plain.share < 1;
     bool followsCommas = true; // Excel also quotes exactly the cells with a comma
     bool hasQuotedKeys = true;
     for (const QByteArrayList& row : plain.rows) {
@@ -163,7 +175,8 @@ bool guessTsvQuotes(const TextSample& sample, CsvDialect dialect, FileFindings& 
         }
     }
     const bool hasQuotes =
-        !isImpossible && (isNeeded || hasQuotedKeys || (followsCommas && sample.bytes.contains('\r')));
+        isTableOnlyIfQuoted ||
+        (!isImpossible && (isNeeded || hasQuotedKeys || (followsCommas && sample.bytes.contains('\r'))));
     if (!hasQuotes && !isImpossible && followsCommas)
         findings.refuse(u"Cells stand in quotes, which may be a spreadsheet's or a part of the values."_s,
                         u"--quotes remove or --quotes keep"_s);

@@ -82,6 +82,7 @@ private Q_SLOTS:
             {".csv", "BZh91AY&SY,x\n", "!"},
             {".tsv", "a\t\"x\"\nb\t{\"c\":1}\n", "a=\"x\"|b={\"c\":1}|"},
             {".tsv", "a\t\"x, y\"\n", "!--quotes"},
+            {".tsv", "a\t\"x\ny\nz\t\"\"w\"\" v\nu\"\"t\ts\"\nb\tc\n", "a=x\ny\nz\t\"w\" v\nu\"t\ts|b=c|"},
             {".json", R"([{"Key": 1, "value": {"b": 12345678901234567890, "a": " "}}])",
              R"(1={"b":12345678901234567890,"a":" "}|)"},
             {".json", R"({"a": 4.20, "b": null, "c": "\n"})", "a=4.20|?c=\n|"},
@@ -94,6 +95,14 @@ private Q_SLOTS:
         };
         for (const auto& [name, file, wanted] : files)
             QCOMPARE(imported(file, {.fileName = QLatin1StringView(name)}), wanted);
+    }
+
+    void aFirstRowBeyondTheSampleDecidesNoSeparator()
+    {
+        const QByteArray cell = QByteArray("x\ty\n").repeated(17'500);
+        const QByteArray file = "a,\"" + cell + "\"\nb,c\n";
+        QCOMPARE(imported(file, {.fileName = u"a.csv"_s}), "!--separator");
+        QCOMPARE(imported(file, {.fileName = u"a.csv"_s, .separator = ','}), "a=" + cell + "|b=c|");
     }
 
     void aLateLineRefutesAGuessedEncoding()
