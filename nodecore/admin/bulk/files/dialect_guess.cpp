@@ -82,7 +82,7 @@ bool hasCommasOnlyInText(QByteArrayView bytes)
     return !QString::fromLatin1(bytes.chopped(1)).append(u' ').contains(other);
 }
 
-// True if a quoted cell of the first row has line ends, and goes on beyond the sample.
+// True if the sample ends inside a quoted cell of the first row, so that its lines are no rows.
 bool endsInFirstRow(const TextSample& sample, const CsvDialect& dialect)
 {
     CsvScanner scanner(dialect);
@@ -101,8 +101,6 @@ std::optional<bool> isBetter(const Trial& other, const Trial& best, const TextSa
     });
     if (best.dialect.separator == ',' && cutNumbers * 2 > best.rows.size())
         return separator == '|' ? std::nullopt : std::optional(true);
-    if (!other.rows.isEmpty() && endsInFirstRow(sample, best.dialect))
-        return std::nullopt;
     if (best.rows.isEmpty() || other.share < best.share)
         return other.share > best.share;
     const bool isCommaText = best.dialect.separator == ',' && hasCommasOnlyInText(sample.bytes);
@@ -134,7 +132,8 @@ CsvDialect guessDialect(const TextSample& sample, char expected, const ReadOptio
                         FileFindings& findings)
 {
     Trial best = trialWith(options.separator.value_or(expected), sample, options);
-    for (const char separator : QByteArrayView(options.separator ? "" : "\t,;|")) {
+    const bool isDecided = options.separator || endsInFirstRow(sample, best.dialect);
+    for (const char separator : QByteArrayView(isDecided ? "" : "\t,;|")) {
         if (separator == expected || !sample.bytes.contains(separator))
             continue;
         const Trial other = trialWith(separator, sample, options);
@@ -161,7 +160,7 @@ bool guessTsvQuotes(const TextSample& sample, CsvDialect dialect, FileFindings& 
     const Trial quoted = trialOf(sample, dialect);
     bool isNeeded = quoted.share > plain.share || quoted.width() < plain.width(); // for a line end or a tab
     bool isImpossible = quoted.share < plain.share;
-    // The plain rows are then pieces of quoted cells, so their quotes prove nothing.
+    // In such a file, stray quotes in the plain rows come from inside quoted cells.
     const bool isTableOnlyIfQuoted = quoted.share == 1 && plain.share < 1;
     bool followsCommas = true; // Excel also quotes exactly the cells with a comma
     bool hasQuotedKeys = true;

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Splits text into rows and cells. After a row that cannot be read, it continues with that row's second line.
 //
-// If every line leaves a quote open, that would take quadratic time. So while bad rows have had the same
-// bytes scanned many times, a row ends with its first line.
+// Going back would take quadratic time if every line left a quote open. So rescans have a budget, and while
+// the budget is used up, each row ends with its first line.
 #pragma once
 
 #include "nodecore/admin/bulk/csv_scanner.h"

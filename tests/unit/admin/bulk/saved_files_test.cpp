@@ -97,12 +97,11 @@ private Q_SLOTS:
             QCOMPARE(imported(file, {.fileName = QLatin1StringView(name)}), wanted);
     }
 
-    void aFirstRowBeyondTheSampleDecidesNoSeparator()
+    void theLinesOfALongFirstCellDecideNoSeparator()
     {
         const QByteArray cell = QByteArray("x\ty\n").repeated(17'500);
         const QByteArray file = "a,\"" + cell + "\"\nb,c\n";
-        QCOMPARE(imported(file, {.fileName = u"a.csv"_s}), "!--separator");
-        QCOMPARE(imported(file, {.fileName = u"a.csv"_s, .separator = ','}), "a=" + cell + "|b=c|");
+        QCOMPARE(imported(file, {.fileName = u"a.csv"_s}), "a=" + cell + "|b=c|");
     }
 
     void aLateLineRefutesAGuessedEncoding()
