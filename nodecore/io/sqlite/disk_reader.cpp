@@ -35,7 +35,8 @@ Result<Value> DiskReader::readIn(const segments::Manifest& manifest, Area area, 
         return Value();
     }
     ++m_counters.diskReads;
-    Result<Value> value = stripe ? segments::find(m_blobs, *stripe, place) : m_rows->read(area, name);
+    Result<Value> value =
+        stripe ? segments::find(m_blobs, *stripe, place, &m_searched) : m_rows->read(area, name);
     if (!value)
         return failure(ErrorCode::Damaged, value.error().message);
     m_counters.vainReads += value->present ? 0 : 1;
@@ -59,6 +60,16 @@ void DiskReader::restartFilter(const std::vector<SlotSummary>& slots)
 {
     m_filtersObjects = !m_manifest->current()->coversAllObjects();
     m_names.restart(m_filtersObjects ? slots : std::span<const SlotSummary>());
+    if (!m_filtersObjects)
+        shrinkPageCache();
+}
+
+// With segments, only the few inner pages of the B-tree are read repeatedly. A small cache is faster, because
+// it reuses buffers that the processor's cache still holds.
+void DiskReader::shrinkPageCache()
+{
+    constexpr int pages = 48;
+    (void)m_connection.execute(QStringLiteral("PRAGMA cache_size=%1").arg(pages)); // any size is correct
 }
 
 StoreCounters DiskReader::counters() const

@@ -33,6 +33,7 @@ public:
     // The filter of the keyed table; see StoredNames.
     void noteWritten(Area area, QByteArrayView name);
     bool isFilterOutdated(quint64 objects) const;
+    // Also shrinks SQLite's page cache once all objects are in segments.
     void restartFilter(const std::vector<SlotSummary>& slots);
     [[nodiscard]] bool fillFilter(const Memtable& memtable) { return m_names.fillSome(memtable, *m_rows); }
 
@@ -43,14 +44,21 @@ public:
 private:
     DiskReader(std::unique_ptr<KeyedReader> rows, Connection& connection)
         : m_rows(std::move(rows))
+        , m_connection(connection)
         , m_blobs(connection)
     {}
     Result<Value> readIn(const segments::Manifest& manifest, Area area, const QByteArray& name);
+    void shrinkPageCache();
 
     std::unique_ptr<KeyedReader> m_rows; // owns the connection
+    Connection& m_connection;
     segments::BlobTables m_blobs;
     std::shared_ptr<segments::SharedManifest> m_manifest;
-    segments::BlockCache m_scanned;
+    // A block spans many slots, and scans often go slot by slot.
+    segments::BlockCache m_scanned{64};
+    // Imports, restores and repairs read neighbouring records one by one. Random reads would displace the
+    // blocks of scans, so single reads have their own cache.
+    segments::BlockCache m_searched{16};
     StoredNames m_names;
     bool m_filtersObjects = true; // the keyed table had some when m_names was restarted
     StoreCounters m_counters;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/io/sqlite/segments/block.h"
 
+#include "nodecore/base/key.h"
 #include "nodecore/io/sqlite/segments/seal.h"
 
 #include <array>
@@ -27,8 +28,13 @@ Entry Entry::of(Place place, const Value& value)
 bool BlockBuilder::hasRoomFor(const Entry& entry) const
 {
     constexpr qsizetype mostForNumbers = 24;
+    constexpr qsizetype mostUnused = 256;
+    static_assert(sealBytes + mostForNumbers + Key::maxBytes + maxInlineBytes <= maxBytes,
+                  "Any entry must fit into an empty block.");
+    const qsizetype used = sealBytes + m_directory.size() + m_values.size();
     const qsizetype needed = mostForNumbers + entry.place.name.size() + entry.bytes.size();
-    return sealBytes + m_directory.size() + m_values.size() + needed <= maxBytes;
+    const bool fillsOnePage = used >= onePageBytes - mostUnused && used <= onePageBytes;
+    return used + needed <= (fillsOnePage ? onePageBytes : maxBytes);
 }
 
 void BlockBuilder::add(const Entry& entry)

@@ -33,8 +33,10 @@ struct Entry {
 class BlockBuilder {
 public:
     // SQLite keeps 489 bytes of a long row in its B-tree, and the rest on pages of 4 092 bytes. Deleting the
-    // row frees such pages without writing them. A block fills two of them.
-    static constexpr qsizetype maxBytes = 489 + 2 * 4092 - 8;
+    // row frees such pages without writing them. A block uses one page if its records fill that page well,
+    // because a read of one record copies the whole block. Otherwise it uses two, which wastes less space.
+    static constexpr qsizetype onePageBytes = 489 + 4092 - 8;
+    static constexpr qsizetype maxBytes = onePageBytes + 4092;
 
     bool isEmpty() const { return m_directory.size() == 0; }
     bool hasRoomFor(const Entry& entry) const;

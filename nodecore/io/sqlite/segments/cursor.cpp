@@ -5,16 +5,6 @@
 
 namespace ringmaster::segments {
 
-Result<BlockReader> BlockCache::read(BlobTables& tables, RowId id)
-{
-    if (const BlockReader* const known = m_blocks.object(id))
-        return *known;
-    Result<BlockReader> block = tables.readBlock(id);
-    if (block)
-        m_blocks.insert(id, new BlockReader(*block));
-    return block;
-}
-
 RunCursor::RunCursor(BlobTables& tables, const Run& run, const Range& range)
     : m_tables(tables)
     , m_range{std::max(range.after, run.after.place()), range.last, range.prefix, range.cache}

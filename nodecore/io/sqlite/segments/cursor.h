@@ -2,20 +2,10 @@
 // Reads runs in order. The tables, the runs and the bytes of the range must outlive a cursor.
 #pragma once
 
+#include "nodecore/io/sqlite/segments/block_cache.h"
 #include "nodecore/io/sqlite/segments/manifest.h"
 
-#include <QCache>
-
 namespace ringmaster::segments {
-
-// Recently scanned blocks. A block spans many slots, and scans often go slot by slot.
-class BlockCache {
-public:
-    [[nodiscard]] Result<BlockReader> read(BlobTables& tables, RowId id);
-
-private:
-    QCache<RowId, BlockReader> m_blocks{64};
-};
 
 struct Range {
     Place after = {};

@@ -38,13 +38,13 @@ bool mayHold(const Stripe& stripe, Place place)
     return !candidatesFor(stripe, place).isEmpty();
 }
 
-Result<Value> find(BlobTables& tables, const Stripe& stripe, Place place)
+Result<Value> find(BlobTables& tables, const Stripe& stripe, Place place, BlockCache* cache)
 {
     for (const Segment* const segment : candidatesFor(stripe, place)) {
         const RowId id = segment->blockOf(place);
         if (id == segment->id())
             continue;
-        Result<BlockReader> block = tables.readBlock(id);
+        Result<BlockReader> block = cache ? cache->read(tables, id) : tables.readBlock(id);
         if (!block)
             return tl::make_unexpected(block.error());
         for (Entry entry; !block->atEnd() && entry.place < place;) {

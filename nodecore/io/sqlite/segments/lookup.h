@@ -2,6 +2,7 @@
 // Finds single records in segments.
 #pragma once
 
+#include "nodecore/io/sqlite/segments/block_cache.h"
 #include "nodecore/io/sqlite/segments/manifest.h"
 
 namespace ringmaster::segments {
@@ -10,7 +11,8 @@ namespace ringmaster::segments {
 bool mayHold(const Stripe& stripe, Place place);
 
 // Returns the newest version. Returns Damaged if a block that may have it cannot be read, and never an older
-// version instead.
-[[nodiscard]] Result<Value> find(BlobTables& tables, const Stripe& stripe, Place place);
+// version instead. cache: may be null.
+[[nodiscard]] Result<Value> find(BlobTables& tables, const Stripe& stripe, Place place,
+                                 BlockCache* cache = nullptr);
 
 } // namespace ringmaster::segments

@@ -81,6 +81,50 @@ private Q_SLOTS:
         QVERIFY(std::count_if(hashes.begin() + 1000, hashes.end(), isKnown) < 100);
     }
 
+    void theLargestInlineRecordHidesNoOther()
+    {
+        const QByteArray key(Key::maxBytes, 'k');
+        const QByteArray value(segments::maxInlineBytes, 'v');
+        SteppedStore disk;
+        WriteBatch batch = put(1, key, value);
+        batch.putObject(Slot{2}, keyOf("next"), "v", true);
+        disk.fold(std::move(batch));
+        disk.reopen();
+        QCOMPARE(durable(disk.store(), 1, key), Bytes(value));
+        QCOMPARE(durable(disk.store(), 2, "next"), Bytes("v"));
+    }
+
+    void aBlockTakesASecondPageOnlyToSaveSpace_data()
+    {
+        QTest::addColumn<int>("valueBytes");
+        QTest::addColumn<int>("records");
+        QTest::newRow("small records fill one page") << 150 << 28;
+        QTest::newRow("large records fill one page") << 890 << 5;
+        QTest::newRow("large records would waste a tenth of it") << 1000 << 8;
+    }
+    void aBlockTakesASecondPageOnlyToSaveSpace()
+    {
+        QFETCH(const int, valueBytes);
+        const QByteArray name = "name";
+        const Value value{.present = true, .live = true, .bytes = QByteArray(valueBytes, 'v')};
+        const segments::Entry entry = segments::Entry::of({1, name}, value);
+        int added = 0;
+        for (segments::BlockBuilder block; block.hasRoomFor(entry); ++added)
+            block.add(entry);
+        QTEST(added, "records");
+    }
+
+    void neighboursAreReadFromOneCopyOfTheirBlock()
+    {
+        SteppedStore disk;
+        disk.fold(many("k", 50, "v"));
+        disk.reopen();
+        QCOMPARE(durable(disk.store(), 1, "k1"), Bytes("v"));
+        const auto other = Connection::open(disk.databasePath(), Connection::Access::ReadWrite).value();
+        QVERIFY(other->execute(u"DELETE FROM blocks"_s));
+        QCOMPARE(durable(disk.store(), 2, "k2"), Bytes("v"));
+    }
+
     void aDamagedBlockLetsNoOlderVersionThrough() { QVERIFY(aDamagedBlockFailsItsReads()); }
 
     void mergesGoOnAboveADamagedBlock()
