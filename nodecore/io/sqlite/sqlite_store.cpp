@@ -12,8 +12,17 @@ namespace ringmaster {
 
 namespace {
 
-// Entries that become clean in one turn of the event loop, so that the end of a fold delays nobody.
-constexpr int settleAtOnce = 2000;
+// A fold leaves about 100 000 entries to settle, on all replicas at the same time. Settling them without
+// pauses would keep the processors from clients for tens of milliseconds.
+constexpr int settledPerStep = 200;
+constexpr std::chrono::milliseconds betweenSettleSteps{4};
+
+// A commit also settles entries, more in number and in bytes than it adds. So the memtable shrinks under any
+// load.
+qsizetype entriesToSettleFor(const PendingBatch& batch)
+{
+    return 2 * std::ssize(batch.changes) + batch.bytes / qsizetype{sizeof(Memtable::Entry)};
+}
 
 void prefetchForCommit(const std::vector<PendingBatch>& batches, const std::vector<SlotSummary>& slots)
 {
@@ -239,22 +248,20 @@ void SqliteStore::deliver()
 {
     for (WriterEvent& event : m_mailbox.takeEvents())
         handle(event);
-    settle();
     if (m_reader && m_reader->isFilterOutdated(m_totals.objects))
         restartFilter();
 }
 
-void SqliteStore::settle()
+void SqliteStore::settle(int entries)
 {
-    const bool more = m_memtable.settle(m_hasThread ? settleAtOnce : INT_MAX);
+    const bool more = m_memtable.settle(m_hasThread ? entries : INT_MAX);
     m_memtable.trim();
     if (!more || std::exchange(m_settling, true))
         return;
-    const auto goOn = [this] {
+    QTimer::singleShot(betweenSettleSteps, &m_postbox, [this] {
         m_settling = false;
-        settle();
-    };
-    QMetaObject::invokeMethod(&m_postbox, goOn, Qt::QueuedConnection);
+        settle(settledPerStep);
+    });
 }
 
 void SqliteStore::handle(WriterEvent& event)
@@ -275,6 +282,7 @@ void SqliteStore::handle(WriterEvent& event)
     case WriterEvent::Kind::Folded:
         m_memtable.markFolded(event.seq);
         ++m_counters.folds;
+        settle(settledPerStep);
         break;
     case WriterEvent::Kind::Full:
         m_health = {StoreHealth::State::ReadOnly, event.error.message};
@@ -289,6 +297,7 @@ void SqliteStore::finishCommitted(std::vector<PendingBatch>& batches, quint64 se
 {
     m_counters.commits += seq > 0 ? 1 : 0;
     prefetchForCommit(batches, m_slots);
+    qsizetype toSettle = 0;
     for (PendingBatch& batch : batches) {
         endRecounts(batch);
         --m_undelivered;
@@ -300,10 +309,12 @@ void SqliteStore::finishCommitted(std::vector<PendingBatch>& batches, quint64 se
                 add(m_totals, change.delta);
             }
         }
+        toSettle += entriesToSettleFor(batch);
         m_counters.batches += batch.refusal ? 0 : 1;
         if (batch.done)
             batch.done(batch.refusal ? Result<void>(tl::make_unexpected(*batch.refusal)) : Result<void>());
     }
+    settle(static_cast<int>(toSettle));
 }
 
 void SqliteStore::refuse(const std::vector<PendingBatch>& batches, const Error& error)

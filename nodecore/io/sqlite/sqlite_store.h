@@ -119,7 +119,8 @@ private:
 
     void deliverSoon();
     void deliver();
-    void settle();
+    // Makes up to this many folded entries clean, and schedules further steps for the rest.
+    void settle(int entries);
     void handle(WriterEvent& event);
     void finishCommitted(std::vector<PendingBatch>& batches, quint64 seq);
     void refuse(const std::vector<PendingBatch>& batches, const Error& error);

@@ -7,6 +7,16 @@
 using namespace ringmaster;
 using namespace ringmaster::contract;
 
+namespace {
+
+bool comesFromDisk(SqliteStore& store, int slot, const QByteArray& key)
+{
+    const quint64 before = store.counters().diskReads;
+    return durable(store, slot, key) && store.counters().diskReads > before;
+}
+
+} // namespace
+
 class SqliteStoreTest : public QObject {
     Q_OBJECT
 
@@ -68,6 +78,33 @@ private Q_SLOTS:
         QCOMPARE(harness.store().counters().diskReads, quint64{101});
         QCOMPARE(durable(harness.store(), 60000, "in an empty slot"), Bytes());
         QCOMPARE(harness.store().counters().diskReads, quint64{101});
+    }
+
+    void aFoldedRecordLeavesTheMemoryWithoutFurtherWrites()
+    {
+        SqliteHarness harness;
+        harness.options().cacheBytes = 0;
+        QVERIFY(harness.writeAndSettle(many("k", 2000, QByteArray(100, 'v'))));
+        QTRY_VERIFY(comesFromDisk(harness.store(), 49, "k1999"));
+    }
+
+    // No timer fires here, so only the commit can settle them.
+    void aLargeWriteSettlesManyFoldedRecords()
+    {
+        SqliteHarness harness;
+        harness.options().cacheBytes = 0;
+        SqliteStore& store = harness.store();
+        const auto deliverUntil = [&store](const auto& condition) {
+            for (const QDeadlineTimer deadline(10'000); !condition() && !deadline.hasExpired();)
+                QCoreApplication::sendPostedEvents();
+            return condition();
+        };
+        store.write(many("k", 2000, QByteArray(100, 'v')), {});
+        QVERIFY(deliverUntil([&] { return store.counters().folds > 0; }));
+        QVERIFY(!comesFromDisk(store, 49, "k1999"));
+        store.write(put(1, "large", QByteArray(1 << 20, 'v')), {});
+        QVERIFY(deliverUntil([&] { return store.pending() == 0; }));
+        QVERIFY(comesFromDisk(store, 49, "k1999"));
     }
 
     // Each round keeps one key, so the filter is filled anew while some are folded and others are not.
