@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/sim/copies.h"
 
+#include "nodecore/engine/node/inspection/inspector.h"
 #include "nodecore/engine/storage/hint_store.h"
 #include "tests/sim/trace.h"
 
@@ -53,14 +54,38 @@ bool hasSeenAll(const SiblingSet& set, const SiblingSet& other)
                                [&set](const Sibling& sibling) { return hasSeen(set, labelOf(sibling)); });
 }
 
+namespace {
+
+// True from the second vote on. After the leader has removed its own copy, the removal may still be on its
+// way to the others.
+bool mayBeReapedNow(VirtualCluster& cluster, const Key& tombstone)
+{
+    const Slot slot = slotOf(Partitioner::Md5, tombstone);
+    for (int i = 0; i < cluster.size(); ++i) {
+        if (!cluster.isUp(i) || cluster.node(i).ring().isEmpty() ||
+            cluster.node(i).ring().preferenceList(slot).front() != nodeIdOf(i))
+            continue;
+        const ReapStage stage =
+            cluster.node(i).inspector().reapState(tombstone).progress.value_or(ReapProgress()).stage;
+        const auto held = cluster.disk(i).store().latestObject(slot, tombstone);
+        if (stage == ReapStage::SecondVote || (stage != ReapStage::Off && held && !*held))
+            return true;
+    }
+    return false;
+}
+
+} // namespace
+
 bool isHeldElsewhere(VirtualCluster& cluster, int node, const Key& key)
 {
     const std::vector<Copy> copies = durableCopies(cluster, key);
     const auto own = std::find_if(copies.begin(), copies.end(),
                                   [node](const Copy& copy) { return copy.node == node && !copy.isHint; });
-    return own != copies.end() && std::any_of(copies.begin(), copies.end(), [&](const Copy& copy) {
-               return copy.node != node && copy.set.context().descends(own->set.context());
-           });
+    if (own == copies.end() || (!own->set.hasValue() && mayBeReapedNow(cluster, key)))
+        return false;
+    return std::any_of(copies.begin(), copies.end(), [&](const Copy& copy) {
+        return copy.node != node && copy.set.context().descends(own->set.context());
+    });
 }
 
 int distinctCopies(const std::vector<Copy>& copies, Label dot)

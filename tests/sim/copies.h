@@ -27,7 +27,8 @@ Label labelOf(const Sibling& sibling);
 // True if the set contains or supersedes the write.
 bool hasSeen(const SiblingSet& set, Label dot);
 bool hasSeenAll(const SiblingSet& set, const SiblingSet& other);
-// True if another node has a durable copy that covers everything in this node's copy.
+// True if another node has a durable copy that covers everything in this node's copy, and will keep it if
+// this node's copy is damaged now. A tombstone may be reaped once this node has given its second vote.
 bool isHeldElsewhere(VirtualCluster& cluster, int node, const Key& key);
 
 // The number of copies of a write. A hint and the copy of its owner count as one.
