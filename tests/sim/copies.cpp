@@ -56,8 +56,8 @@ bool hasSeenAll(const SiblingSet& set, const SiblingSet& other)
 
 namespace {
 
-// True from the second vote on. After the leader has removed its own copy, the removal may still be on its
-// way to the others.
+// True during the second vote, and whenever the leader has no copy, because it may then have sent the removal
+// to the others. bit_rot_test has the case that this leaves out.
 bool mayBeReapedNow(VirtualCluster& cluster, const Key& tombstone)
 {
     const Slot slot = slotOf(Partitioner::Md5, tombstone);

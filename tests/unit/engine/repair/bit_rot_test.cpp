@@ -23,6 +23,7 @@ private Q_SLOTS:
     void fullDiskOnlyDelaysRepair();
     void damagedOnlyCopyIsUnreadableButCanBeReplaced_data();
     void damagedOnlyCopyIsUnreadableButCanBeReplaced();
+    void damagedTombstoneThatOthersHaveReapedCanBeDeletedAgain();
     void writeGoesToReplicaWithSoundCopy();
     void nodeStartsWithDamagedRecordAfterUncleanStop();
     void damagedHintIsNotDelivered();
@@ -289,6 +290,31 @@ void BitRotTest::damagedOnlyCopyIsUnreadableButCanBeReplaced()
     QCOMPARE(valuesOf(cluster.get(0, "k")->siblings), QByteArrayList{"again"});
     QVERIFY(cluster.runUntil([&] { return integrityOf(cluster, 0).damagedNow == 0; }, 30s));
     QVERIFY(hasTrueSummaries(cluster, 0));
+}
+
+void BitRotTest::damagedTombstoneThatOthersHaveReapedCanBeDeletedAgain()
+{
+    VirtualCluster cluster(unscrubbed());
+    QVERIFY(cluster.startAll());
+    const auto written = cluster.put(0, "k", "value", {}, quorumOf(3));
+    QVERIFY(written && cluster.put(0, "k", std::nullopt, written->siblings.context(), quorumOf(3)));
+    QVERIFY(flip(cluster, 2, "k", 40));
+    for (const int other : {0, 1}) {
+        WriteBatch reaping;
+        reaping.removeObject(slotOfKey("k"), keyOf("k"));
+        cluster.store(other).write(std::move(reaping), [](const Result<void>& done) { QVERIFY(done); });
+        cluster.store(other).commitPending();
+    }
+    cluster.runFor(60s);
+    QCOMPARE(integrityOf(cluster, 2).damagedNow, quint64(1));
+    QVERIFY(!cluster.get(2, "k", quorumOf(3)));
+    const auto absent = cluster.get(2, "k", quorumOf(2));
+    QVERIFY(absent && absent->siblings.isEmpty());
+
+    QVERIFY(cluster.put(0, "k", std::nullopt, absent->siblings.context()));
+    QVERIFY(cluster.runUntil([&] { return integrityOf(cluster, 2).damagedNow == 0; }, 30s));
+    const auto deleted = cluster.get(2, "k", quorumOf(3));
+    QVERIFY(deleted && !deleted->siblings.hasValue());
 }
 
 void BitRotTest::writeGoesToReplicaWithSoundCopy()
