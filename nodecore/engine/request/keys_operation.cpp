@@ -1,223 +1,51 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/engine/request/keys_operation.h"
 
-#include "nodecore/engine/storage/listed_up_to.h"
+#include "nodecore/engine/request/local_listing.h"
 
 #include <algorithm>
 
 namespace ringmaster {
 
-namespace {
-
-constexpr int maxObjectsLookedAt = 1024; // a full page, and a few tombstones
-constexpr quint64 maxNamesCompared = 8192;
-constexpr qsizetype maxBytesLookedAt = 4 * 1024 * 1024;
-constexpr size_t maxHintsLookedAt = 1000;
-constexpr qsizetype maxKeyBytesInReply = 256 * 1024; // the last key may exceed it
-
-ListedUpTo listedUpTo(const wire::KeysReply& reply, Slot last)
-{
-    if (!reply.more)
-        return {last.value + 1, std::nullopt};
-    return {reply.nextSlot.value, reply.nextAfter};
-}
-
-// The last slot of the run that begins at `from` and whose slots all have the same replicas. Ends at
-// lastSlot.
-Slot lastWithSameReplicas(const HashRing& ring, Slot from)
-{
-    const auto sorted = [&ring](Slot slot) {
-        std::vector<NodeId> nodes = ring.preferenceList(slot);
-        std::sort(nodes.begin(), nodes.end());
-        return nodes;
-    };
-    const std::vector<NodeId> wanted = sorted(from);
-    Slot last = from;
-    while (true) {
-        const Slot end = ring.rangeOf(last).last;
-        last = end < last ? lastSlot : end;
-        if (last == lastSlot || sorted(Slot{static_cast<quint16>(last.value + 1)}) != wanted)
-            return last;
-        last = Slot{static_cast<quint16>(last.value + 1)};
-    }
-}
-
-} // namespace
-
-namespace {
-
-// A damaged record counts as having a value, as its label says.
-bool showsValue(const ObjectRecord& record, WallTime now)
-{
-    if (!record.live || !SiblingSet::hasExpiry(record.bytes))
-        return record.live;
-    Result<SiblingSet> set = SiblingSet::decode(record.key, record.bytes);
-    if (set)
-        set->hideExpired(now);
-    return !set || set->hasValue();
-}
-
-// Returns the last slot up to which the store has at most maxNamesCompared objects; nothing if the first slot
-// alone has more.
-std::optional<Slot> endOfBoundedRange(const Store& store, Slot first, Slot last)
-{
-    quint64 objects = 0;
-    for (int slot = first.value; slot <= last.value; ++slot) {
-        objects += store.slotSummary(Slot{static_cast<quint16>(slot)}).objects;
-        if (objects > maxNamesCompared)
-            return slot == first.value ? std::nullopt : std::optional(Slot{static_cast<quint16>(slot - 1)});
-    }
-    return last;
-}
-
-// Returns a page that includes the objects with the request's prefix, and may include others.
-Result<ObjectPage> scanForListing(Store& store, const wire::KeysRequest& request)
-{
-    const ObjectCursor from{request.slot, request.after};
-    const std::optional<Slot> end =
-        request.prefix.isEmpty() ? std::nullopt : endOfBoundedRange(store, request.slot, request.last);
-    if (!end)
-        return store.scan(from, request.last, maxObjectsLookedAt, maxBytesLookedAt);
-    Result<ObjectPage> page = store.scanPrefix({.from = from,
-                                                .last = *end,
-                                                .prefix = request.prefix,
-                                                .maxRecords = maxObjectsLookedAt,
-                                                .maxBytes = maxBytesLookedAt});
-    if (page && !page->next && *end != request.last)
-        page->next = ObjectCursor{Slot{static_cast<quint16>(end->value + 1)}, std::nullopt};
-    return page;
-}
-
-wire::KeysReply listObjects(Store& store, const wire::KeysRequest& request, WallTime now)
-{
-    wire::KeysReply reply;
-    const Result<ObjectPage> page = scanForListing(store, request);
-    if (!page) {
-        reply.error = page.error();
-        return reply;
-    }
-    const auto limit = std::min<quint64>(request.limit, wire::maxKeysInPage);
-    qsizetype keyBytes = 0;
-    for (const ObjectRecord& record : page->records) {
-        if (!record.key.bytes().startsWith(request.prefix) || !showsValue(record, now))
-            continue;
-        reply.items.push_back({record.slot, record.key});
-        keyBytes += record.key.bytes().size();
-        if (reply.items.size() == limit || keyBytes >= maxKeyBytesInReply) {
-            reply.more = true;
-            reply.nextSlot = record.slot;
-            reply.nextAfter = record.key;
-            return reply;
-        }
-    }
-    reply.more = page->next.has_value();
-    if (page->next) {
-        reply.nextSlot = page->next->slot;
-        reply.nextAfter = page->next->after;
-    }
-    return reply;
-}
-
-// A hint's set is read from the store to see whether it has a value, so the number of hints per call is
-// limited.
-wire::KeysReply listHints(HintStore& hints, const wire::KeysRequest& request, WallTime now)
-{
-    wire::KeysReply reply;
-    const std::vector<HintStore::Place> places =
-        hints.keysIn({request.slot, request.after}, request.last, maxHintsLookedAt + 1);
-    const auto limit = std::min<quint64>(request.limit, wire::maxKeysInPage);
-    size_t looked = 0;
-    qsizetype keyBytes = 0;
-    for (const HintStore::Place& place : places) {
-        if (looked == maxHintsLookedAt || reply.items.size() == limit || keyBytes >= maxKeyBytesInReply) {
-            reply.more = true;
-            return reply;
-        }
-        ++looked;
-        reply.nextSlot = place.slot;
-        reply.nextAfter = place.key;
-        if (!place.key.bytes().startsWith(request.prefix))
-            continue;
-        Result<SiblingSet> kept = hints.durableFor(place.key);
-        if (!kept) {
-            reply.error = kept.error();
-            return reply;
-        }
-        kept->hideExpired(now);
-        if (!kept->hasValue())
-            continue;
-        reply.items.push_back({place.slot, place.key});
-        keyBytes += place.key.bytes().size();
-    }
-    return reply;
-}
-
-} // namespace
-
-wire::KeysReply listKeys(Store& store, const Replica& replica, HintStore& hints,
-                         const wire::KeysRequest& request)
-{
-    wire::KeysReply reply;
-    if (request.ofHints)
-        reply = listHints(hints, request, replica.wallNow());
-    else if (const std::optional<Error> why = replica.whyAbsenceIsUnproven(request.slot))
-        reply.error = why;
-    else
-        reply = listObjects(store, request, replica.wallNow());
-    reply.to = wire::replyTo(request);
-    return reply;
-}
-
 KeysOperation::KeysOperation(wire::RequestId id, const OperationPorts& ports, Store& store, Page page,
                              OperationTime time, KeysCallback done)
     : m_ports(ports)
     , m_store(store)
-    , m_message{id,
-                time.budget(ports.clock),
-                false,
-                page.from.slot,
-                std::move(page.from.after),
-                lastSlot,
-                std::move(page.prefix),
-                static_cast<quint16>(page.limit)}
-    , m_limit(page.limit)
+    , m_request{.id = id,
+                .budget = time.budget(ports.clock),
+                .ofHints = true,
+                .slot = page.from.slot,
+                .after = std::move(page.from.after),
+                .last = lastSlot,
+                .prefix = std::move(page.prefix),
+                .limit = static_cast<quint16>(page.limit)}
     , m_time(time)
-    , m_tally(answersNeeded(ports.peers.rings(), withOwnQuorum({}, ports.peers, &Replication::readQuorum),
-                            &Replication::readQuorum))
     , m_done(std::move(done))
 {}
 
 void KeysOperation::start()
 {
-    const RingView& rings = m_ports.peers.rings();
-    m_ringDigest = rings.digest();
-    std::vector<NodeId> order = replicasOf(rings, m_message.slot);
-    m_n = static_cast<int>(rings.current().preferenceList(m_message.slot).size());
-    const auto self = std::find(order.begin(), order.end(), m_ports.peers.self());
-    if (self != order.end())
-        std::iter_swap(order.begin(), self);
-    m_message.last = std::min(lastWithSameReplicas(rings.current(), m_message.slot),
-                              lastWithSameReplicas(rings.next(), m_message.slot));
-    m_hintsMessage = m_message;
-    m_hintsMessage.ofHints = true;
-    addPrimaries(m_tally, order, m_message.slot, m_ports.peers);
+    m_ringDigest = m_ports.peers.rings().digest();
+    const Slot endOfFirst = lastWithSameReplicas(m_ports.peers.rings(), m_request.slot);
+    if (endOfFirst != lastSlot)
+        m_request.last = std::max(endOfFirst, lastSlotWithinBound(m_store, m_request).value_or(endOfFirst));
     askForHints();
-    askForShortfall();
-    conclude();
+    beginRange({m_request.slot, m_request.after});
+    proceed();
 }
 
 KeysOperation::Unanswered KeysOperation::abandon()
 {
-    return {{{m_message.slot, std::move(m_message.after)}, std::move(m_message.prefix), m_limit},
+    return {{{m_request.slot, std::move(m_request.after)}, std::move(m_request.prefix), m_request.limit},
             std::exchange(m_done, nullptr)};
 }
 
 void KeysOperation::askForHints()
 {
-    const QByteArray message = wire::encode(m_hintsMessage);
+    const QByteArray message = wire::encode(m_request);
     for (const NodeId node : m_ports.peers.rings().nodes()) {
         if (node == m_ports.peers.self())
-            addHintsReply(node, listKeys(m_store, m_ports.replica, m_ports.hints, m_hintsMessage));
+            addHintsReply(node, listKeys(m_store, m_ports.replica, m_ports.hints, m_request));
         else if (m_ports.peers.isReachable(node) &&
                  m_ports.transport.send(node, message) == SendResult::Queued)
             m_awaitedHints.insert(node);
@@ -229,109 +57,112 @@ void KeysOperation::addHintsReply(NodeId from, const wire::KeysReply& reply)
 {
     m_awaitedHints.erase(from);
     if (!reply.error)
-        m_replies.push_back(reply);
+        m_hinted.merge({reply, m_request.last});
 }
 
-void KeysOperation::askForShortfall()
+void KeysOperation::beginRange(const ObjectCursor& from)
 {
-    while (m_tally.verdict() == QuorumTally::Verdict::Pending && m_tally.shortfall() > 0) {
-        const std::optional<NodeId> next = m_tally.nextToAsk();
-        if (!next)
-            return;
-        m_tally.markAsked(*next);
-        if (*next == m_ports.peers.self())
-            addReply(*next, listKeys(m_store, m_ports.replica, m_ports.hints, m_message));
-        else
-            sendOrMarkMissing(m_tally, m_ports.transport, *next, wire::encode(m_message));
-    }
+    wire::KeysRequest request = m_request;
+    request.ofHints = false;
+    request.slot = from.slot;
+    request.after = from.after;
+    request.last = std::min(m_request.last, lastWithSameReplicas(m_ports.peers.rings(), from.slot));
+    request.limit = static_cast<quint16>(missingKeyCount());
+    m_ranges.emplace_back(m_ports, m_store, std::move(request), m_time).start();
 }
 
-void KeysOperation::addReply(NodeId from, const wire::KeysReply& reply)
+// The number of ranges in flight at most doubles with each round trip, so a page that is full early wastes
+// at most as many ranges as it has used.
+void KeysOperation::beginFurtherRanges(MonoTime until)
 {
-    if (reply.error)
-        m_tally.markMissing(from, MissingReason::Refused, reply.error->message);
-    else if (m_tally.markAnswered(from, m_time.since(m_ports.clock)))
-        m_replies.push_back(reply);
+    const size_t likelyNeeded = missingKeyCount() * m_takenCount / (m_listed.items().size() + 1) + 1;
+    const size_t wanted = m_takenCount + std::min({mostRangesAtOnce, m_takenCount, likelyNeeded});
+    while (m_ranges.size() < wanted && m_ranges.back().last() < m_request.last && m_ports.clock.now() < until)
+        beginRange({Slot{static_cast<quint16>(m_ranges.back().last().value + 1)}, std::nullopt});
+}
+
+size_t KeysOperation::missingKeyCount() const
+{
+    return m_request.limit - std::min<size_t>(m_request.limit, m_listed.items().size());
 }
 
 bool KeysOperation::replied(NodeId from, const wire::KeysReply& reply)
 {
-    if (reply.to == wire::replyTo(m_hintsMessage) && m_awaitedHints.contains(from)) {
+    const auto accepts = [&](RangeListing& range) { return range.replied(from, reply); };
+    if (m_awaitedHints.contains(from) && reply.to == wire::replyTo(m_request))
         addHintsReply(from, reply);
-        conclude();
-        return true;
-    }
-    if (reply.to != wire::replyTo(m_message) || !m_tally.isWaiting(from))
+    else if (std::none_of(m_ranges.rbegin(), m_ranges.rend(), accepts))
         return false;
-    addReply(from, reply);
-    askForShortfall();
-    conclude();
+    proceed();
     return true;
 }
 
 void KeysOperation::linkLost(NodeId node)
 {
-    const bool wasAskedForHints = m_awaitedHints.erase(node) > 0;
-    const bool wasAsked = m_tally.isWaiting(node);
-    if (!wasAskedForHints && !wasAsked)
-        return;
-    m_tally.markMissing(node, MissingReason::Unreachable);
-    askForShortfall();
-    conclude();
+    m_awaitedHints.erase(node);
+    for (RangeListing& range : m_ranges)
+        range.linkLost(node);
+    proceed();
 }
 
 void KeysOperation::deadlineReached()
 {
-    fail(deadlinePassed(m_tally, m_n, m_ports.peers, RequestEffect::OnlyRead));
+    if (m_takenCount > 0 && m_awaitedHints.empty())
+        answer();
+    else
+        fail(m_ranges.front().failureAtDeadline());
 }
 
-void KeysOperation::conclude()
+void KeysOperation::take(const RangeListing& range)
 {
-    if (finished())
-        return;
-    switch (m_tally.verdict()) {
-    case QuorumTally::Verdict::Pending:
-        return;
-    case QuorumTally::Verdict::Met:
-        if (m_awaitedHints.empty())
-            answer();
-        return;
-    case QuorumTally::Verdict::Impossible:
-        return fail(quorumNotMet(m_tally, m_n, m_ports.peers, RequestEffect::OnlyRead));
+    ++m_takenCount;
+    m_listed.append(range.keys());
+    for (const wire::KeysReply::Item& item : range.keys().items())
+        m_listedBytes += item.key.bytes().size();
+    m_takesRanges = m_listed.reachesEndOf(range.last()) && m_hinted.reachesEndOf(range.last()) &&
+                    missingKeyCount() > 0 && m_listedBytes < enoughListedBytes;
+}
+
+void KeysOperation::proceed()
+{
+    // This node lists its own share of a range at once, which takes long if the values are large.
+    constexpr Duration longestTurn = std::chrono::milliseconds(20);
+    const MonoTime until = std::min(m_time.began + fillTime, m_ports.clock.now() + longestTurn);
+    while (m_takesRanges) {
+        beginFurtherRanges(until);
+        if (m_takenCount == m_ranges.size())
+            break;
+        const RangeListing& range = m_ranges[m_takenCount];
+        if (range.verdict() == QuorumTally::Verdict::Pending)
+            return;
+        if (range.verdict() == QuorumTally::Verdict::Met)
+            take(range);
+        else if (m_takenCount == 0)
+            return fail(range.failureOfQuorum());
+        else
+            break;
     }
+    m_takesRanges = false;
+    if (m_awaitedHints.empty())
+        answer();
 }
 
 void KeysOperation::answer()
 {
-    // The page ends where the shortest reply ends: beyond that point, keys may be missing.
-    ListedUpTo reached{m_message.last.value + 1, std::nullopt};
-    std::vector<wire::KeysReply::Item> items;
-    for (const wire::KeysReply& reply : m_replies) {
-        reached = std::min(reached, listedUpTo(reply, m_message.last));
-        items.insert(items.end(), reply.items.begin(), reply.items.end());
-    }
-    std::sort(items.begin(), items.end(), isListedBefore<wire::KeysReply::Item>);
-    items.erase(std::unique(items.begin(), items.end()), items.end());
-
+    m_listed.merge(m_hinted);
+    m_listed.keepFirst(m_request.limit);
     PageOfKeys page;
-    for (wire::KeysReply::Item& item : items) {
-        if (!reached.covers(item))
-            break;
-        if (static_cast<int>(page.keys.size()) == m_limit) {
-            reached = {items[page.keys.size() - 1].slot.value, page.keys.back()};
-            break;
-        }
+    page.keys.reserve(m_listed.items().size());
+    for (const wire::KeysReply::Item& item : m_listed.items())
         page.keys.push_back(item.key);
-    }
-    if (reached.slot < slotCount)
+    if (const ListedUpTo& reached = m_listed.reached(); reached.slot < slotCount)
         page.next = ObjectCursor{Slot{static_cast<quint16>(reached.slot)}, reached.after};
     std::exchange(m_done, nullptr)(std::move(page));
 }
 
 void KeysOperation::fail(RequestFailure failure)
 {
-    if (!finished())
-        std::exchange(m_done, nullptr)(tl::make_unexpected(std::move(failure)));
+    std::exchange(m_done, nullptr)(tl::make_unexpected(std::move(failure)));
 }
 
 } // namespace ringmaster

@@ -1,22 +1,32 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Lists one page of the cluster's keys, in ring order.
 //
-// A page covers slots that have the same replicas. The operation asks R primaries and merges their keys, so
-// it finds every key that was acknowledged by W primaries. A key that was written while primaries were
-// unreachable may exist only as a hint, on any node; so the operation also asks every reachable node for its
-// hints. Hints on unreachable nodes are not listed, and do not fail the listing.
+// A page is filled from consecutive ranges of slots, each with its own quorum; see RangeListing. Several
+// ranges are asked at once if the first ones have few keys. A page fails only if its first range fails.
+// Otherwise it ends before the range that has failed, and the next page reports the failure.
+//
+// A page may end before it is full. It covers no more of this node's objects than one reply looks at, unless
+// they are in its first range, and it begins no range after fillTime.
+//
+// A key that was written while primaries were unreachable may exist only as a hint, on any node; so the
+// operation also asks every reachable node for its hints. Hints on unreachable nodes are not listed, and do
+// not fail the listing.
 //
 // Like a read, a listing begins anew if the rings have changed before it is answered.
 #pragma once
 
-#include "nodecore/engine/request/operation.h"
+#include "nodecore/engine/request/range_listing.h"
 
+#include <deque>
 #include <set>
 
 namespace ringmaster {
 
 class KeysOperation {
 public:
+    static constexpr Duration fillTime = std::chrono::milliseconds(500);
+    static constexpr size_t mostRangesAtOnce = 16;
+
     struct Page {
         ObjectCursor from;
         QByteArray prefix;
@@ -43,31 +53,31 @@ public:
     Unanswered abandon();
 
 private:
-    void askForShortfall();
     void askForHints();
-    void addReply(NodeId from, const wire::KeysReply& reply);
     void addHintsReply(NodeId from, const wire::KeysReply& reply);
-    void conclude();
+    void beginRange(const ObjectCursor& from);
+    // Begins as many further ranges as the page is likely to need, but none after `until`.
+    void beginFurtherRanges(MonoTime until);
+    // Adds the keys of the next range to the page.
+    void take(const RangeListing& range);
+    void proceed();
     void answer();
     void fail(RequestFailure failure);
+    size_t missingKeyCount() const;
 
     const OperationPorts& m_ports;
     Store& m_store;
-    wire::KeysRequest m_message;
-    wire::KeysRequest m_hintsMessage;
-    int m_limit = 0;
+    wire::KeysRequest m_request; // for the hints of all slots that the page may cover
     OperationTime m_time;
-    int m_n = 0;
-    quint64 m_ringDigest = 0; // of the rings in which the listing began
-    QuorumTally m_tally;
+    quint64 m_ringDigest = 0;        // of the rings in which the listing began
     std::set<NodeId> m_awaitedHints; // nodes that have not answered the request for their hints yet
-    std::vector<wire::KeysReply> m_replies;
+    ListedKeys m_hinted{lastSlot};
+    std::deque<RangeListing> m_ranges; // in ring order
+    size_t m_takenCount = 0;           // the first ranges, whose keys are in m_listed
+    ListedKeys m_listed{lastSlot};
+    qsizetype m_listedBytes = 0;
+    bool m_takesRanges = true;
     KeysCallback m_done; // null once called
 };
-
-// Answers a KeysRequest from this node's own objects or, if request.ofHints, from its hints. Looks at a
-// bounded number of them; the reply says where to continue.
-wire::KeysReply listKeys(Store& store, const Replica& replica, HintStore& hints,
-                         const wire::KeysRequest& request);
 
 } // namespace ringmaster

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/engine/request/replica_service.h"
 
-#include "nodecore/engine/request/keys_operation.h"
+#include "nodecore/engine/request/local_listing.h"
 #include "nodecore/engine/version/checksum.h"
 #include "nodecore/engine/wire/hello.h"
 

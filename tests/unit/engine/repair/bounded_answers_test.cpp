@@ -2,7 +2,7 @@
 // Answers to peers are bounded in size, and everything arrives in several pieces.
 #include "nodecore/engine/node/change_planner.h"
 #include "nodecore/engine/repair/slot_listing.h"
-#include "nodecore/engine/request/keys_operation.h"
+#include "nodecore/engine/request/local_listing.h"
 #include "nodecore/engine/storage/memory_store.h"
 #include "tests/support/virtual_cluster.h"
 

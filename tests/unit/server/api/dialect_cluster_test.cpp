@@ -73,6 +73,7 @@ private Q_SLOTS:
     void aVersionIsGoodOnEveryNodeAndAfterARestart();
     void saysThatTheQuorumIsNotMetWhenNodesAreKilled();
     void dumpsEveryNode();
+    void dumpHasAllKeysOfALargerRing();
 };
 
 void DialectClusterTest::aClockIsGoodOnEveryNodeAndAfterARestart()
@@ -146,6 +147,22 @@ void DialectClusterTest::dumpsEveryNode()
     front.ask("GET", "/internal/dump/all");
     QCOMPARE(front.last().body.count("Count: 1\n{\"aw==\":{\"version\":"), 3);
     QCOMPARE(front.last().body.count("######################"), 2);
+}
+
+void DialectClusterTest::dumpHasAllKeysOfALargerRing()
+{
+    VirtualCluster cluster({.nodes = 5});
+    QVERIFY(cluster.startAll());
+    constexpr int keys = 20;
+    for (int i = 0; i < keys; ++i)
+        QVERIFY(cluster.put(0, QByteArray::number(i), "V", {}, {.quorum = 3}));
+    // On slow links the listing takes several pages.
+    constexpr std::chrono::milliseconds delay(30);
+    cluster.network().faults() = {.leastDelay = delay * 9 / 10, .mostDelay = delay};
+    Front front(cluster, 0);
+    front.ask("GET", "/internal/dump/all");
+    QCOMPARE(front.last().body.count("{\"version\":"), 3 * keys);
+    QVERIFY(!front.last().body.contains("not all"));
 }
 
 QTEST_GUILESS_MAIN(DialectClusterTest)

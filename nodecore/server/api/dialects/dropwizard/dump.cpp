@@ -13,12 +13,23 @@ void Dump::start(const ClientKeys& keys, Partitioner partitioner, std::function<
                  Callback done)
 {
     const std::shared_ptr<Dump> dump(new Dump(keys, std::move(isWanted), std::move(done)));
-    keys.keys({partitioner, {}, {}, mostKeys}, [dump](const RequestResult<PageOfKeys>& page) {
+    dump->list({partitioner, {}, {}, mostKeys}, mostPages);
+}
+
+void Dump::list(ClientKeys::Listing listing, int pagesLeft)
+{
+    m_service.keys(listing, [self = shared_from_this(), listing,
+                             pagesLeft](const RequestResult<PageOfKeys>& page) mutable {
         if (!page)
-            return dump->m_done(tl::make_unexpected(page.error().error));
-        dump->m_keys = page->keys;
-        dump->m_held.isWhole = !page->next;
-        dump->proceed();
+            return self->m_done(tl::make_unexpected(page.error().error));
+        self->m_keys.insert(self->m_keys.end(), page->keys.begin(), page->keys.end());
+        listing.limit -= static_cast<int>(page->keys.size());
+        if (page->next && listing.limit > 0 && pagesLeft > 1 && self->m_isWanted()) {
+            listing.from = *page->next;
+            return self->list(listing, pagesLeft - 1);
+        }
+        self->m_held.isWhole = !page->next;
+        self->proceed();
     });
 }
 

@@ -16,6 +16,7 @@ namespace ringmaster::dropwizard {
 class Dump : public std::enable_shared_from_this<Dump> {
 public:
     static constexpr int mostKeys = 1000;
+    static constexpr int mostPages = 8; // of the listing; a page may end before it is full
     static constexpr qsizetype mostBytes = 16 * 1024 * 1024;
 
     struct Held {
@@ -30,6 +31,7 @@ public:
 
 private:
     Dump(const ClientKeys& keys, std::function<bool()> isWanted, Callback done);
+    void list(ClientKeys::Listing listing, int pagesLeft);
     void proceed();
     void take(const PlacementView& view);
 

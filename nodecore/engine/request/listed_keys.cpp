@@ -1,0 +1,49 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "nodecore/engine/request/listed_keys.h"
+
+#include <algorithm>
+
+namespace ringmaster {
+
+ListedKeys::ListedKeys(Slot last)
+    : m_reached{last.value + 1, std::nullopt}
+{}
+
+ListedKeys::ListedKeys(const wire::KeysReply& reply, Slot last)
+    : m_items(reply.items)
+    , m_reached{last.value + 1, std::nullopt}
+{
+    if (reply.more)
+        m_reached = std::min(m_reached, {reply.nextSlot.value, reply.nextAfter});
+    normalise();
+}
+
+void ListedKeys::merge(const ListedKeys& other)
+{
+    m_items.insert(m_items.end(), other.m_items.begin(), other.m_items.end());
+    m_reached = std::min(m_reached, other.m_reached);
+    normalise();
+}
+
+void ListedKeys::append(const ListedKeys& next)
+{
+    m_items.insert(m_items.end(), next.m_items.begin(), next.m_items.end());
+    m_reached = next.m_reached;
+}
+
+void ListedKeys::keepFirst(size_t count)
+{
+    if (m_items.size() <= count)
+        return;
+    m_items.erase(m_items.begin() + static_cast<ptrdiff_t>(count), m_items.end());
+    m_reached = {m_items.back().slot.value, m_items.back().key};
+}
+
+void ListedKeys::normalise()
+{
+    std::erase_if(m_items, [this](const auto& item) { return !m_reached.covers(item); });
+    std::ranges::sort(m_items, isListedBefore<wire::KeysReply::Item>);
+    m_items.erase(std::ranges::unique(m_items).begin(), m_items.end());
+}
+
+} // namespace ringmaster

@@ -1,0 +1,40 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The keys that a listing has found, and the point up to which it has missed none.
+#pragma once
+
+#include "nodecore/engine/storage/listed_up_to.h"
+#include "nodecore/engine/wire/message.h"
+
+namespace ringmaster {
+
+// A reply or a page takes no further keys once it has this many bytes of keys.
+inline constexpr qsizetype enoughListedBytes = qsizetype{256} * 1024;
+
+class ListedKeys {
+public:
+    // No keys up to the end of the slot `last`.
+    explicit ListedKeys(Slot last);
+    // reply: to a request that ends with the slot `last`.
+    ListedKeys(const wire::KeysReply& reply, Slot last);
+
+    // other: another node's keys from the same start. The result ends where the shorter of the two ends,
+    // because keys may be missing beyond that point.
+    void merge(const ListedKeys& other);
+    // next: the keys from reached() on.
+    void append(const ListedKeys& next);
+    // Ends the listing after `count` keys, if it has more. count: at least 1.
+    void keepFirst(size_t count);
+
+    // In the order of the ring, each once.
+    const std::vector<wire::KeysReply::Item>& items() const { return m_items; }
+    const ListedUpTo& reached() const { return m_reached; }
+    bool reachesEndOf(Slot slot) const { return m_reached.slot > slot.value; }
+
+private:
+    void normalise();
+
+    std::vector<wire::KeysReply::Item> m_items;
+    ListedUpTo m_reached;
+};
+
+} // namespace ringmaster

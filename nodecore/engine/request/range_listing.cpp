@@ -1,0 +1,108 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "nodecore/engine/request/range_listing.h"
+
+#include "nodecore/engine/request/local_listing.h"
+
+#include <algorithm>
+
+namespace ringmaster {
+
+namespace {
+
+Slot lastWithSameReplicasIn(const HashRing& ring, Slot first)
+{
+    const std::vector<NodeId>& wanted = ring.preferenceList(first);
+    for (Slot next = first;;) {
+        const Slot end = ring.rangeOf(next).last;
+        if (end < next || end == lastSlot) // the last range goes around the top
+            return lastSlot;
+        next = Slot{static_cast<quint16>(end.value + 1)};
+        if (!std::ranges::is_permutation(ring.preferenceList(next), wanted))
+            return end;
+    }
+}
+
+} // namespace
+
+Slot lastWithSameReplicas(const RingView& rings, Slot first)
+{
+    return std::min(lastWithSameReplicasIn(rings.current(), first),
+                    lastWithSameReplicasIn(rings.next(), first));
+}
+
+RangeListing::RangeListing(const OperationPorts& ports, Store& store, wire::KeysRequest request,
+                           OperationTime time)
+    : m_ports(ports)
+    , m_store(store)
+    , m_request(std::move(request))
+    , m_time(time)
+    , m_tally(answersNeeded(ports.peers.rings(), withOwnQuorum({}, ports.peers, &Replication::readQuorum),
+                            &Replication::readQuorum))
+    , m_keys(m_request.last)
+{}
+
+void RangeListing::start()
+{
+    std::vector<NodeId> order = replicasOf(m_ports.peers.rings(), m_request.slot);
+    if (const auto self = std::ranges::find(order, m_ports.peers.self()); self != order.end())
+        std::iter_swap(order.begin(), self);
+    addPrimaries(m_tally, order, m_request.slot, m_ports.peers);
+    askForShortfall();
+}
+
+void RangeListing::askForShortfall()
+{
+    while (verdict() == QuorumTally::Verdict::Pending && m_tally.shortfall() > 0) {
+        const std::optional<NodeId> next = m_tally.nextToAsk();
+        if (!next)
+            return;
+        m_tally.markAsked(*next);
+        m_request.budget = m_time.budget(m_ports.clock);
+        if (*next == m_ports.peers.self())
+            addReply(*next, listKeys(m_store, m_ports.replica, m_ports.hints, m_request));
+        else
+            sendOrMarkMissing(m_tally, m_ports.transport, *next, wire::encode(m_request));
+    }
+}
+
+void RangeListing::addReply(NodeId from, const wire::KeysReply& reply)
+{
+    if (reply.error)
+        m_tally.markMissing(from, MissingReason::Refused, reply.error->message);
+    else if (m_tally.markAnswered(from, m_time.since(m_ports.clock)))
+        m_keys.merge({reply, last()});
+}
+
+bool RangeListing::replied(NodeId from, const wire::KeysReply& reply)
+{
+    if (!m_tally.isWaiting(from) || reply.to != wire::replyTo(m_request))
+        return false;
+    addReply(from, reply);
+    askForShortfall();
+    return true;
+}
+
+void RangeListing::linkLost(NodeId node)
+{
+    if (!m_tally.isWaiting(node))
+        return;
+    m_tally.markMissing(node, MissingReason::Unreachable);
+    askForShortfall();
+}
+
+RequestFailure RangeListing::failureOfQuorum() const
+{
+    return quorumNotMet(m_tally, n(), m_ports.peers, RequestEffect::OnlyRead);
+}
+
+RequestFailure RangeListing::failureAtDeadline()
+{
+    return deadlinePassed(m_tally, n(), m_ports.peers, RequestEffect::OnlyRead);
+}
+
+int RangeListing::n() const
+{
+    return static_cast<int>(m_ports.peers.ring().preferenceList(m_request.slot).size());
+}
+
+} // namespace ringmaster

@@ -1,0 +1,228 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Pages of a listing on more nodes than replicas, where the ring has hundreds of ranges. In virtual time.
+#include "nodecore/engine/request/keys_operation.h"
+#include "tests/support/virtual_cluster.h"
+
+#include <QTest>
+
+#include <algorithm>
+
+using namespace ringmaster;
+using namespace std::chrono_literals;
+
+namespace {
+
+Slot slotOfKey(const Key& key)
+{
+    return slotOf(Partitioner::Md5, key);
+}
+
+// Replaces a message that is to be lost.
+QByteArray harmlessMessage()
+{
+    return wire::encode(wire::HintsReturned{});
+}
+
+// Six nodes. All listings go through node 0.
+struct Scene {
+    VirtualCluster cluster{{.nodes = 6}};
+    std::vector<Key> keys; // in the order of the ring
+    int rangeRequests = 0;
+    int hintRequests = 0;
+
+    [[nodiscard]] bool begin(int keyCount)
+    {
+        if (!cluster.startAll() || !write(keyCount))
+            return false;
+        cluster.network().watch([this](int, int, VirtualNetwork::Fate, QByteArrayView bytes, MonoTime) {
+            const std::optional<wire::Message> message = wire::decode(bytes);
+            if (const auto* request = message ? std::get_if<wire::KeysRequest>(&*message) : nullptr)
+                ++(request->ofHints ? hintRequests : rangeRequests);
+        });
+        return true;
+    }
+
+    [[nodiscard]] bool write(int keyCount)
+    {
+        for (int i = 0; i < keyCount; ++i) {
+            keys.push_back(keyOf("k" + QByteArray::number(keys.size())));
+            if (!cluster.put(0, keys.back().bytes(), "v"))
+                return false;
+        }
+        std::ranges::sort(keys, {}, [](const Key& key) { return std::pair(slotOfKey(key), key); });
+        cluster.runFor(10ms);
+        return true;
+    }
+
+    RequestResult<PageOfKeys> page(const ObjectCursor& from, int limit, const QByteArray& prefix = {})
+    {
+        std::optional<RequestResult<PageOfKeys>> answer;
+        cluster.node(0).keys(from, prefix, limit,
+                             [&](RequestResult<PageOfKeys> got) { answer = std::move(got); });
+        cluster.touched(0);
+        if (!cluster.runUntil([&] { return answer.has_value(); }))
+            qFatal("A listing was never answered.");
+        return *answer;
+    }
+
+    // All pages up to the last one, or up to a failure.
+    struct Walk {
+        std::vector<Key> keys;
+        std::vector<size_t> pageSizes;
+        std::optional<ObjectCursor> failedAt;
+    };
+    Walk walk(int limit)
+    {
+        Walk walk;
+        for (std::optional<ObjectCursor> cursor = ObjectCursor{}; cursor;) {
+            const RequestResult<PageOfKeys> listed = page(*cursor, limit);
+            if (!listed) {
+                walk.failedAt = cursor;
+                break;
+            }
+            walk.keys.insert(walk.keys.end(), listed->keys.begin(), listed->keys.end());
+            walk.pageSizes.push_back(listed->keys.size());
+            cursor = listed->next;
+        }
+        return walk;
+    }
+
+    int indexOf(NodeId node)
+    {
+        int index = 0;
+        while (cluster.node(index).id() != node)
+            ++index;
+        return index;
+    }
+};
+
+} // namespace
+
+class ListingPagesTest : public QObject {
+    Q_OBJECT
+
+private Q_SLOTS:
+    void fewKeysFitOnOnePage()
+    {
+        Scene scene;
+        QVERIFY(scene.begin(30));
+        const RequestResult<PageOfKeys> page = scene.page({}, 100);
+        QVERIFY(page);
+        QCOMPARE(page->keys, scene.keys);
+        QVERIFY(!page->next);
+        QCOMPARE(scene.hintRequests, 5);
+    }
+
+    void everyPageButTheLastIsFull()
+    {
+        Scene scene;
+        QVERIFY(scene.begin(230));
+        const Scene::Walk walk = scene.walk(100);
+        QCOMPARE(walk.keys, scene.keys);
+        QCOMPARE(walk.pageSizes, (std::vector<size_t>{100, 100, 30}));
+    }
+
+    void pageThatIsSoonFullAsksForFewRanges()
+    {
+        Scene scene;
+        QVERIFY(scene.begin(600));
+        QCOMPARE(scene.page({}, 5).value().keys.size(), size_t{5});
+        scene.cluster.runFor(10ms);
+        QVERIFY2(scene.rangeRequests <= 20, qPrintable(QString::number(scene.rangeRequests)));
+    }
+
+    void slowLinksEndAPageEarly()
+    {
+        Scene scene;
+        QVERIFY(scene.begin(30));
+        constexpr auto delay = 50ms;
+        scene.cluster.network().faults() = {.leastDelay = delay * 9 / 10, .mostDelay = delay};
+        const MonoTime began = scene.cluster.clock(0).now();
+        QVERIFY(scene.page({}, 100).value().next);
+        QVERIFY(scene.cluster.clock(0).now() - began <= KeysOperation::fillTime + 2 * delay);
+        const Scene::Walk walk = scene.walk(100);
+        QCOMPARE(walk.keys, scene.keys);
+        QVERIFY2(walk.pageSizes.size() < 20, "one range at a time would take over sixty pages");
+    }
+
+    void pageLooksAtABoundedNumberOfTombstones()
+    {
+        Scene scene;
+        QVERIFY(scene.begin(3000));
+        for (const Key& key : scene.keys) {
+            const VersionVector seen = scene.cluster.get(0, key.bytes())->siblings.context();
+            QVERIFY(scene.cluster.put(0, key.bytes(), std::nullopt, seen));
+        }
+        scene.cluster.runFor(10ms);
+        QCOMPARE(scene.walk(100).pageSizes, (std::vector<size_t>{0, 0}));
+    }
+
+    void hintsOfLaterRangesAreListed()
+    {
+        Scene scene;
+        QVERIFY(scene.begin(0));
+        for (const int node : {3, 4, 5})
+            scene.cluster.crash(node);
+        scene.cluster.runFor(10ms);
+        QVERIFY(scene.write(200));
+        // The hints stay where they are.
+        scene.cluster.network().tamper([](int, int, QByteArray& bytes) {
+            const std::optional<wire::Message> message = wire::decode(bytes);
+            if (message && (std::holds_alternative<wire::HandoffRequest>(*message) ||
+                            std::holds_alternative<wire::TreeRequest>(*message)))
+                bytes = harmlessMessage();
+        });
+        QVERIFY(scene.cluster.startAll());
+        QVERIFY(std::ranges::any_of(scene.keys, [&scene](const Key& key) {
+            return std::ranges::all_of(scene.cluster.node(0).ring().preferenceList(slotOfKey(key)),
+                                       [&scene](NodeId node) { return scene.indexOf(node) >= 3; });
+        }));
+        QCOMPARE(scene.walk(7).keys, scene.keys);
+    }
+
+    void pageEndsBeforeAFailedRange_data()
+    {
+        QTest::addColumn<bool>("isAnswered");
+        QTest::addColumn<ErrorCode>("error");
+        QTest::newRow("refused") << true << ErrorCode::QuorumNotMet;
+        QTest::newRow("never answered") << false << ErrorCode::DeadlinePassed;
+    }
+    void pageEndsBeforeAFailedRange()
+    {
+        QFETCH(bool, isAnswered);
+        QFETCH(ErrorCode, error);
+        Scene scene;
+        QVERIFY(scene.begin(30));
+        const Key inFailedRange = scene.keys[20];
+        scene.cluster.network().tamper([&](int, int, QByteArray& bytes) {
+            std::optional<wire::Message> message = wire::decode(bytes);
+            auto* reply = message ? std::get_if<wire::KeysReply>(&*message) : nullptr;
+            if (!reply || std::ranges::count(reply->items, inFailedRange, &wire::KeysReply::Item::key) == 0)
+                return;
+            reply->error = Error{ErrorCode::Unavailable, QStringLiteral("refused")};
+            bytes = isAnswered ? wire::encode(*reply) : harmlessMessage();
+        });
+        const Scene::Walk walk = scene.walk(100);
+        QVERIFY(walk.failedAt);
+        QCOMPARE(scene.page(*walk.failedAt, 100).error().error.code, error);
+        QCOMPARE(walk.pageSizes.size(), size_t{1});
+        QVERIFY(walk.failedAt->slot <= slotOfKey(inFailedRange));
+        std::erase_if(scene.keys, [&walk](const Key& key) { return slotOfKey(key) >= walk.failedAt->slot; });
+        QVERIFY(!scene.keys.empty());
+        QCOMPARE(walk.keys, scene.keys);
+    }
+
+    void nodeThatDiesDuringAPageIsReplaced()
+    {
+        Scene scene;
+        QVERIFY(scene.begin(200));
+        scene.cluster.queue().after(5ms, [&scene] { scene.cluster.crash(3); });
+        const Scene::Walk walk = scene.walk(1000);
+        QVERIFY(!scene.cluster.isUp(3));
+        QCOMPARE(walk.keys, scene.keys);
+        QCOMPARE(walk.pageSizes.size(), size_t{1});
+    }
+};
+
+QTEST_GUILESS_MAIN(ListingPagesTest)
+#include "listing_pages_test.moc"
