@@ -5,6 +5,12 @@
 
 namespace ringmaster {
 
+namespace {
+
+constexpr auto isBefore = [](const auto& a, const auto& b) { return isListedBefore(a, b); };
+
+} // namespace
+
 ListedKeys::ListedKeys(Slot last)
     : m_reached{last.value + 1, std::nullopt}
 {}
@@ -15,14 +21,17 @@ ListedKeys::ListedKeys(const wire::KeysReply& reply, Slot last)
 {
     if (reply.more)
         m_reached = std::min(m_reached, {reply.nextSlot.value, reply.nextAfter});
-    normalise();
+    if (!std::ranges::is_sorted(m_items, isBefore))
+        std::ranges::sort(m_items, isBefore);
+    dropSurplus();
 }
 
 void ListedKeys::merge(const ListedKeys& other)
 {
-    m_items.insert(m_items.end(), other.m_items.begin(), other.m_items.end());
+    const auto added = m_items.insert(m_items.end(), other.m_items.begin(), other.m_items.end());
+    std::ranges::inplace_merge(m_items, added, isBefore);
     m_reached = std::min(m_reached, other.m_reached);
-    normalise();
+    dropSurplus();
 }
 
 void ListedKeys::append(const ListedKeys& next)
@@ -39,10 +48,9 @@ void ListedKeys::keepFirst(size_t count)
     m_reached = {m_items.back().slot.value, m_items.back().key};
 }
 
-void ListedKeys::normalise()
+void ListedKeys::dropSurplus()
 {
     std::erase_if(m_items, [this](const auto& item) { return !m_reached.covers(item); });
-    std::ranges::sort(m_items, isListedBefore<wire::KeysReply::Item>);
     m_items.erase(std::ranges::unique(m_items).begin(), m_items.end());
 }
 

@@ -31,7 +31,8 @@ public:
     bool reachesEndOf(Slot slot) const { return m_reached.slot > slot.value; }
 
 private:
-    void normalise();
+    // Drops duplicates, and the keys beyond m_reached.
+    void dropSurplus();
 
     std::vector<wire::KeysReply::Item> m_items;
     ListedUpTo m_reached;
