@@ -127,6 +127,8 @@ qsizetype Memtable::roomFor(const Entry& entry) const
 
 void Memtable::trim()
 {
+    // If every entry is used, the hand would go round the whole cache before it evicts one.
+    int chancesLeft = mostSecondChances;
     while (m_clean.first != nullptr && m_cleanBytes > roomFor(*m_clean.first)) {
         Entry& entry = *m_clean.first;
         if (const Entry* const next = entry.m_after) { // what the next eviction touches
@@ -134,7 +136,8 @@ void Memtable::trim()
             prefetchCount(next->m_durable.bytes);
             prefetchObject(next->m_after);
         }
-        if (entry.m_used) {
+        if (entry.m_used && chancesLeft > 0) {
+            --chancesLeft;
             entry.m_used = entry.m_goesFirst = false;
             moveTo(Entry::List::Clean, entry);
             continue;

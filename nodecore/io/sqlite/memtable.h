@@ -88,7 +88,9 @@ public:
     bool settle(int most);
 
     // Removes clean entries until the rest fits the cache. This invalidates pointers to clean entries.
+    // One call spares at most mostSecondChances used entries.
     void trim();
+    static constexpr int mostSecondChances = 1024;
     qsizetype cleanBytes() const { return m_cleanBytes; }
 
 private:

@@ -128,6 +128,22 @@ private Q_SLOTS:
         QVERIFY(small.cleanBytes() <= 2 * each);
     }
 
+    void oneTrimDoesNotPassEveryUsedEntry()
+    {
+        const auto nameOf = [](int number) { return QByteArray::number(number); };
+        constexpr int count = 3 * Memtable::mostSecondChances;
+        Memtable one(plenty);
+        one.addClean(1, "a", valueOf("v"));
+        Memtable table(count * one.cleanBytes());
+        for (int i = 0; i <= count; ++i) {
+            table.addClean(1, nameOf(i), valueOf("v"));
+            QVERIFY(table.find(1, nameOf(i)) != nullptr);
+        }
+        table.trim();
+        for (int i = 0; i <= count; ++i)
+            QCOMPARE(table.find(1, nameOf(i)) == nullptr, i == Memtable::mostSecondChances);
+    }
+
     void aWriteIsNoUse()
     {
         Memtable table(plenty);
