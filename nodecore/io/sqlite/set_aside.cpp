@@ -13,13 +13,29 @@ namespace ringmaster {
 
 namespace {
 
-// Returns "set-aside-1", or the first unused number.
-QString unusedFolder(const QDir& directory)
+// This empty file exists in a folder until all files of the store have arrived there.
+QString unfinishedMarkIn(const QString& folder)
+{
+    return QDir(folder).filePath(QStringLiteral("unfinished"));
+}
+
+QString placeIn(const QString& folder, const QString& file)
+{
+    return QDir(folder).filePath(QFileInfo(file).fileName());
+}
+
+// Returns the folder of an interrupted attempt to move these files, or else the first unused "set-aside-N".
+// A database and its log must end up in one folder, or the newest commits are lost.
+QString folderFor(const QStringList& files, const QDir& directory)
 {
     for (int number = 1;; ++number) {
-        const QString name = QStringLiteral("set-aside-%1").arg(number);
-        if (!directory.exists(name))
-            return directory.filePath(name);
+        const QString folder = directory.filePath(QStringLiteral("set-aside-%1").arg(number));
+        const auto isThere = [&folder](const QString& file) {
+            return QFileInfo::exists(placeIn(folder, file));
+        };
+        if (!QFileInfo::exists(folder) ||
+            (QFileInfo::exists(unfinishedMarkIn(folder)) && std::ranges::none_of(files, isThere)))
+            return folder;
     }
 }
 
@@ -36,22 +52,23 @@ Result<QString> setStoreAside(const QString& directory)
     const Result<std::unique_ptr<StoreLock>> lock = StoreLock::take(paths.lock);
     if (!lock)
         return tl::make_unexpected(lock.error());
-    const QString folder = unusedFolder(QDir(paths.directory));
+    // Move the database before its log. After a crash in between, the log alone is refused at the next start.
+    // The database alone would open, without its newest commits.
+    QStringList files{
+        paths.identity, paths.identity + QLatin1Char('2'),       paths.database + QStringLiteral("-shm"),
+        paths.database, paths.database + QStringLiteral("-wal"), paths.open};
+    files.removeIf([](const QString& file) { return !QFileInfo::exists(file); });
+    const QString folder = folderFor(files, QDir(paths.directory));
     if (!QDir().mkpath(folder))
         return failure(ErrorCode::Unavailable,
                        QStringLiteral("The folder \"%1\" cannot be created.").arg(folder));
-    // Move the database before its log. After a crash in between, the log alone is refused at the next start.
-    // The database alone would open, without its newest commits.
-    const QStringList files{
-        paths.identity, paths.identity + QLatin1Char('2'),       paths.database + QStringLiteral("-shm"),
-        paths.database, paths.database + QStringLiteral("-wal"), paths.open};
-    for (const QString& file : files) {
-        if (!QFileInfo::exists(file))
-            continue;
-        const Result<void> moved = renameDurably(file, QDir(folder).filePath(QFileInfo(file).fileName()));
-        if (!moved)
-            return tl::make_unexpected(moved.error());
-    }
+    Result<void> done =
+        writeDurably(unfinishedMarkIn(folder), {}).and_then([&paths] { return syncFolder(paths.directory); });
+    for (const QString& file : files)
+        done = done.and_then([&] { return renameDurably(file, placeIn(folder, file)); });
+    if (!done)
+        return tl::make_unexpected(done.error());
+    QFile::remove(unfinishedMarkIn(folder)); // a mark that stays does no harm: see folderFor()
     return folder;
 }
 

@@ -11,8 +11,8 @@
 namespace ringmaster {
 
 // Moves the files of a closed store into a new folder beside them, and returns that folder. The next open()
-// creates a new store. If this fails halfway, call it again to move the rest. Returns Conflict if the store
-// is open.
+// creates a new store. If this fails halfway, call it again to move the rest into the same folder. Returns
+// Conflict if the store is open.
 [[nodiscard]] Result<QString> setStoreAside(const QString& directory);
 
 struct SetAsideStore {
