@@ -27,19 +27,23 @@ constexpr std::chrono::seconds readyWithin{5};
 // Every release that speaks this peer protocol reads store schema 2.
 constexpr quint16 firstVersionWithSegments = 10;
 
-// Logs how far the store has come, and its end. Returns true while it is migrating.
-bool logMigration(const SqliteStore& store, bool wasMigrating, Log& log)
+bool hasObjectsToMigrate(const SqliteStore& store)
+{
+    return !store.manifest()->coversAllObjects() && store.totals().objects > 0;
+}
+
+// Logs how far the migration has come. Logs its end too, even if it has begun since the last call.
+void logMigration(const SqliteStore& store, bool hadObjectsToMigrate, Log& log)
 {
     const auto manifest = store.manifest();
     const bool isMigrating = manifest->boundary && !manifest->coversAllObjects();
-    if (isMigrating || wasMigrating) {
+    if (isMigrating || (hadObjectsToMigrate && manifest->coversAllObjects())) {
         log.write(
             {Severity::Info,
              isMigrating ? "store-migrating" : "store-migrated",
              QStringLiteral("the store has moved {percent} % of the slots into segments"),
              {{"percent", 100 * manifest->boundary.value_or(segments::Bound()).place().area / slotCount}}});
     }
-    return isMigrating;
 }
 
 void warnOfNetworkFileSystem(const QString& folder, Log& log)
@@ -108,8 +112,9 @@ NodeExitCode NodeProgram::runUntilStopped()
         return *failed;
     QTimer logTimer;
     connect(&logTimer, &QTimer::timeout, this, [this] { m_log.writeDueRepeats(); });
-    connect(&logTimer, &QTimer::timeout, this, [this, isMigrating = false]() mutable {
-        isMigrating = m_store && logMigration(*m_store, isMigrating, m_log);
+    connect(&logTimer, &QTimer::timeout, this, [this, hadObjects = hasObjectsToMigrate(*m_store)]() mutable {
+        if (m_store)
+            logMigration(*m_store, std::exchange(hadObjects, hasObjectsToMigrate(*m_store)), m_log);
     });
     logTimer.start(logInterval);
     cli::ServiceNotifier service([this] { return serviceStatusOf(m_host.get()); }, readyWithin);

@@ -18,6 +18,7 @@ from processes import WAIT_SECONDS, Failure, Json, Node, Refused, Sandbox, found
 from release_programs import ROOT, add_release_arguments, build, build_release
 
 CLIENTS = 3
+FIRST_PROTOCOL_WITH_SEGMENTS = 10
 WRITES_PER_STEP = 100  # acknowledged while a node is down, and again after its return
 MOST_KEYS = 2000  # of one client
 
@@ -135,6 +136,10 @@ class Upgrade:
         self.sandbox.ctl("cluster", "finalize", "--yes", "--url", self.nodes[0].url)
         wait_for(f"all nodes use protocol {newest}", lambda: set(self.protocols()) == {newest})
 
+    def await_segments(self) -> None:
+        for node in self.nodes:
+            wait_for(f"{node.name} has migrated its store", lambda log=node.log: b"moved 100 % of" in log.read_bytes())
+
     def check(self) -> None:
         if violations := [each for client in self.clients for each in client.violations]:
             raise Failure("\n".join([f"{len(violations)} reads were wrong:", *violations[:10]]))
@@ -177,6 +182,8 @@ def main() -> None:
                 raise Failure(f"the protocols in use went from {before} to {upgrade.protocols()} without finalize")
         with upgrade.stage("finalized"):
             upgrade.finalize(new)
+            if before[0] < FIRST_PROTOCOL_WITH_SEGMENTS:
+                upgrade.await_segments()
         with upgrade.stage("restarted"):
             upgrade.replace_programs(new)
     print("passed")
