@@ -24,19 +24,19 @@ QString placeIn(const QString& folder, const QString& file)
     return QDir(folder).filePath(QFileInfo(file).fileName());
 }
 
-// Returns the folder of an interrupted attempt to move these files, or else the first unused "set-aside-N".
-// A database and its log must end up in one folder, or the newest commits are lost.
+// Returns the latest "set-aside-N" if an attempt to move these files there was interrupted, or else the next
+// one. A database and its log must end up in one folder, or the newest commits are lost.
 QString folderFor(const QStringList& files, const QDir& directory)
 {
-    for (int number = 1;; ++number) {
-        const QString folder = directory.filePath(QStringLiteral("set-aside-%1").arg(number));
-        const auto isThere = [&folder](const QString& file) {
-            return QFileInfo::exists(placeIn(folder, file));
-        };
-        if (!QFileInfo::exists(folder) ||
-            (QFileInfo::exists(unfinishedMarkIn(folder)) && std::ranges::none_of(files, isThere)))
-            return folder;
-    }
+    const QString stem = QStringLiteral("set-aside-");
+    qint64 highest = 0;
+    for (const QString& name : directory.entryList({stem + u'*'}))
+        highest = std::max<qint64>(highest, name.mid(stem.size()).toInt());
+    const QString latest = directory.filePath(stem + QString::number(highest));
+    const auto isThere = [&latest](const QString& file) { return QFileInfo::exists(placeIn(latest, file)); };
+    const bool isInterrupted =
+        QFileInfo::exists(unfinishedMarkIn(latest)) && std::ranges::none_of(files, isThere);
+    return isInterrupted ? latest : directory.filePath(stem + QString::number(highest + 1));
 }
 
 QString mergedMarkIn(const QString& folder)
@@ -68,7 +68,9 @@ Result<QString> setStoreAside(const QString& directory)
         done = done.and_then([&] { return renameDurably(file, placeIn(folder, file)); });
     if (!done)
         return tl::make_unexpected(done.error());
-    QFile::remove(unfinishedMarkIn(folder)); // a mark that stays does no harm: see folderFor()
+    // The store has moved in any case. If the mark stays, the next store's database finds its name taken.
+    if (QFile::remove(unfinishedMarkIn(folder)))
+        (void)syncFolder(folder);
     return folder;
 }
 

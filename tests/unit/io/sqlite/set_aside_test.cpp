@@ -89,6 +89,17 @@ private Q_SLOTS:
         QCOMPARE(databaseIn(data.filePath(u"set-aside-2"_s)), QByteArray("new"));
     }
 
+    void logFollowsItsDatabaseAfterAnEarlierFolderWasDeleted()
+    {
+        const QTemporaryDir data;
+        createStoreFiles(data.path(), "old");
+        QDir first(setStoreAside(data.path()).value());
+        const QStringList names = createStoreFiles(data.path(), "new");
+        QVERIFY(!setAsideUntil(data.path(), StorePaths(data.path()).database + u"-wal"_s));
+        QVERIFY(first.removeRecursively());
+        QCOMPARE(filesIn(setStoreAside(data.path()).value()), names);
+    }
+
     void strayLogDoesNotJoinAnEarlierStore()
     {
         const QTemporaryDir data;
