@@ -90,7 +90,7 @@ void Workload::listOn(OpId id, const ObjectCursor& from, std::vector<QByteArray>
         if (ended(id, std::move(answer)) && client)
             later(*client);
     };
-    m_cluster.node(node).keys(from, {}, limit, done);
+    m_cluster.node(node).keys({from, {}, limit}, done);
     m_cluster.touched(node);
 }
 

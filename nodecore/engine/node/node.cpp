@@ -179,9 +179,9 @@ void Node::placement(const Key& key, PlacementCallback done)
         });
 }
 
-void Node::keys(const ObjectCursor& from, const QByteArray& prefix, int limit, KeysCallback done)
+void Node::keys(const ListRequest& request, KeysCallback done)
 {
-    if (std::optional<Error> refusal = prefixBeyondBounds(prefix))
+    if (std::optional<Error> refusal = prefixBeyondBounds(request.prefix))
         return done(tl::make_unexpected(unanswered(std::move(*refusal))));
     if (std::optional<Error> refusal = refusalOfClients())
         return done(tl::make_unexpected(unanswered(std::move(*refusal))));
@@ -193,7 +193,7 @@ void Node::keys(const ObjectCursor& from, const QByteArray& prefix, int limit, K
             return done(tl::make_unexpected(RequestFailure{*why, {}, false}));
         done(std::move(page));
     };
-    m_impl->m_strict.afterLearning([=, this] { m_impl->m_coordinator.keys(from, prefix, limit, answer); });
+    m_impl->m_strict.afterLearning([=, this] { m_impl->m_coordinator.keys(request, answer); });
 }
 
 Hello Node::hello() const

@@ -115,7 +115,7 @@ public:
     std::vector<LocalValue> getLocally(std::span<const Key> keys, const RequestOptions& options) override;
     void put(PutRequest request, PutCallback done) override;
     void placement(const Key& key, PlacementCallback done) override;
-    void keys(const ObjectCursor& from, const QByteArray& prefix, int limit, KeysCallback done) override;
+    void keys(const ListRequest& request, KeysCallback done) override;
     const ClusterSecrets& secrets() const override;
     TokenIssuer tokens() const override;
     int mostReplicas() const override;

@@ -34,7 +34,7 @@ public:
     virtual std::vector<LocalValue> getLocally(std::span<const Key>, const RequestOptions&) { return {}; }
     virtual void put(PutRequest request, PutCallback done) = 0; // also deletes
     virtual void placement(const Key& key, PlacementCallback done) = 0;
-    virtual void keys(const ObjectCursor& from, const QByteArray& prefix, int limit, KeysCallback done) = 0;
+    virtual void keys(const ListRequest& request, KeysCallback done) = 0;
     // Returns the secrets that seal context tokens. They are empty until this node has learned them from the
     // cluster; until then it answers no request for a key.
     virtual const ClusterSecrets& secrets() const = 0;

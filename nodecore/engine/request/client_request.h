@@ -110,6 +110,14 @@ struct PlacementView {
     WallTime at;                                  // by the clock of the node that has asked
 };
 
+// Asks for one page of keys, in the order of the ring.
+struct ListRequest {
+    ObjectCursor from = {};
+    QByteArray prefix = {};
+    int limit = 0;
+    Slot last = lastSlot; // the listing ends with this slot; not before from.slot
+};
+
 struct PageOfKeys {
     std::vector<Key> keys;
     std::optional<ObjectCursor> next; // nullopt: this is the last page

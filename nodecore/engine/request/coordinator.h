@@ -50,7 +50,7 @@ public:
     // What these nodes have of the key, be it as a replica, as a hint or left over from an earlier ring. The
     // view's preferenceList has one entry for each of them.
     void heldBy(const std::vector<NodeId>& nodes, const Key& key, Position position, PlacementCallback done);
-    void keys(const ObjectCursor& from, const QByteArray& prefix, int limit, KeysCallback done);
+    void keys(const ListRequest& request, KeysCallback done);
 
     void handle(NodeId from, const wire::ReadReply& reply);
     void handle(NodeId from, const wire::WriteReply& reply);
@@ -131,7 +131,7 @@ private:
     void beginRead(GetRequest request, OperationTime time, GetCallback done, LargeRequests::Permit permit);
     void beginPlacement(const std::vector<NodeId>& nodes, PlacementOperation::AskedAs askedAs, const Key& key,
                         Position position, PlacementCallback done);
-    void beginListing(KeysOperation::Page page, OperationTime time, KeysCallback done);
+    void beginListing(ListRequest page, OperationTime time, KeysCallback done);
     // Begins an outdated operation anew, in the rings as they are now and with the same deadline.
     void beginAnew(Running<ReadOperation> outdated);
     void beginAnew(Running<KeysOperation> outdated);

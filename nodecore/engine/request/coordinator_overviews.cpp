@@ -62,13 +62,14 @@ void Coordinator::beginPlacement(const std::vector<NodeId>& nodes, PlacementOper
         });
 }
 
-void Coordinator::keys(const ObjectCursor& from, const QByteArray& prefix, int limit, KeysCallback done)
+void Coordinator::keys(const ListRequest& request, KeysCallback done)
 {
-    const int bounded = std::clamp(limit, 1, static_cast<int>(wire::maxKeysInPage));
-    beginListing({from, prefix, bounded}, timeLimitsOf({}), std::move(done));
+    ListRequest bounded = request;
+    bounded.limit = std::clamp(request.limit, 1, static_cast<int>(wire::maxKeysInPage));
+    beginListing(std::move(bounded), timeLimitsOf({}), std::move(done));
 }
 
-void Coordinator::beginListing(KeysOperation::Page page, OperationTime time, KeysCallback done)
+void Coordinator::beginListing(ListRequest page, OperationTime time, KeysCallback done)
 {
     if (std::optional<RequestFailure> refused = validate({}, "r"))
         return done(tl::make_unexpected(std::move(*refused)));

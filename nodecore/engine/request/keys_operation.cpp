@@ -7,7 +7,7 @@
 
 namespace ringmaster {
 
-KeysOperation::KeysOperation(wire::RequestId id, const OperationPorts& ports, Store& store, Page page,
+KeysOperation::KeysOperation(wire::RequestId id, const OperationPorts& ports, Store& store, ListRequest page,
                              OperationTime time, KeysCallback done)
     : m_ports(ports)
     , m_store(store)
@@ -16,9 +16,10 @@ KeysOperation::KeysOperation(wire::RequestId id, const OperationPorts& ports, St
                 .ofHints = true,
                 .slot = page.from.slot,
                 .after = std::move(page.from.after),
-                .last = lastSlot,
+                .last = page.last,
                 .prefix = std::move(page.prefix),
                 .limit = static_cast<quint16>(page.limit)}
+    , m_last(page.last)
     , m_time(time)
     , m_done(std::move(done))
 {}
@@ -27,7 +28,7 @@ void KeysOperation::start()
 {
     m_ringDigest = m_ports.peers.rings().digest();
     const Slot endOfFirst = lastWithSameReplicas(m_ports.peers.rings(), m_request.slot);
-    if (endOfFirst != lastSlot)
+    if (endOfFirst < m_last)
         m_request.last = std::max(endOfFirst, lastSlotWithinBound(m_store, m_request).value_or(endOfFirst));
     askForHints();
     beginRange({m_request.slot, m_request.after});
@@ -36,7 +37,10 @@ void KeysOperation::start()
 
 KeysOperation::Unanswered KeysOperation::abandon()
 {
-    return {{{m_request.slot, std::move(m_request.after)}, std::move(m_request.prefix), m_request.limit},
+    return {{.from = {m_request.slot, std::move(m_request.after)},
+             .prefix = std::move(m_request.prefix),
+             .limit = m_request.limit,
+             .last = m_last},
             std::exchange(m_done, nullptr)};
 }
 
@@ -56,7 +60,7 @@ void KeysOperation::askForHints()
 void KeysOperation::addHintsReply(NodeId from, const wire::KeysReply& reply)
 {
     m_awaitedHints.erase(from);
-    if (!reply.error)
+    if (!reply.error && !goesBack(reply, m_request))
         m_hinted.merge({reply, m_request.last});
 }
 
@@ -107,10 +111,24 @@ void KeysOperation::linkLost(NodeId node)
 
 void KeysOperation::deadlineReached()
 {
-    if (m_takenCount > 0 && m_awaitedHints.empty())
-        answer();
-    else
+    if (m_takenCount == 0)
         fail(m_ranges.front().failureAtDeadline());
+    else if (!m_awaitedHints.empty())
+        fail(failureOfHints());
+    else
+        answer();
+}
+
+RequestFailure KeysOperation::failureOfHints() const
+{
+    QStringList names;
+    for (const NodeId node : m_awaitedHints)
+        names << m_ports.peers.nameOf(node);
+    const QString message = QStringLiteral("The deadline passed: %1 did not answer, and may have hints for "
+                                           "keys that no replica has yet. Try again in a moment.");
+    return {.error = {ErrorCode::DeadlinePassed, message.arg(names.join(u", "))},
+            .quorum = m_ranges.front().report(),
+            .mayExist = false};
 }
 
 void KeysOperation::take(const RangeListing& range)
@@ -155,7 +173,7 @@ void KeysOperation::answer()
     page.keys.reserve(m_listed.items().size());
     for (const wire::KeysReply::Item& item : m_listed.items())
         page.keys.push_back(item.key);
-    if (const ListedUpTo& reached = m_listed.reached(); reached.slot < slotCount)
+    if (const ListedUpTo& reached = m_listed.reached(); !m_listed.reachesEndOf(m_last))
         page.next = ObjectCursor{Slot{static_cast<quint16>(reached.slot)}, reached.after};
     std::exchange(m_done, nullptr)(std::move(page));
 }

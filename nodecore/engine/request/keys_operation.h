@@ -2,15 +2,16 @@
 // Lists one page of the cluster's keys, in ring order.
 //
 // A page is filled from consecutive ranges of slots, each with its own quorum; see RangeListing. Several
-// ranges are asked at once if the first ones have few keys. A page fails only if its first range fails.
-// Otherwise it ends before the range that has failed, and the next page reports the failure.
+// ranges are asked at once if the first ones have few keys. If the first range fails, the page fails. If a
+// later range fails, the page ends before it, and the next page reports the failure.
 //
-// A page may end before it is full. It covers no more of this node's objects than one reply looks at, unless
-// they are in its first range, and it begins no range after fillTime.
+// A page may end before it is full. It ends with a range whose replies are incomplete, and begins no range
+// after fillTime. Beyond its first range, it covers at most as many of this node's objects as listKeys()
+// looks at in one call.
 //
 // A key that was written while primaries were unreachable may exist only as a hint, on any node; so the
-// operation also asks every reachable node for its hints. Hints on unreachable nodes are not listed, and do
-// not fail the listing.
+// operation also asks every reachable node for its hints, and fails if one of them stays silent. Hints on
+// unreachable nodes are not listed, and do not fail the listing.
 //
 // Like a read, a listing begins anew if the rings have changed before it is answered.
 #pragma once
@@ -27,12 +28,7 @@ public:
     static constexpr Duration fillTime = std::chrono::milliseconds(500);
     static constexpr size_t mostRangesAtOnce = 16;
 
-    struct Page {
-        ObjectCursor from;
-        QByteArray prefix;
-        int limit = 0;
-    };
-    KeysOperation(wire::RequestId id, const OperationPorts& ports, Store& store, Page page,
+    KeysOperation(wire::RequestId id, const OperationPorts& ports, Store& store, ListRequest page,
                   OperationTime time, KeysCallback done);
 
     void start();
@@ -46,7 +42,7 @@ public:
     bool isOutdated() const { return !finished() && m_ports.peers.rings().digest() != m_ringDigest; }
     OperationTime time() const { return m_time; }
     struct Unanswered {
-        Page page;
+        ListRequest page;
         KeysCallback done;
     };
     // Ends the operation without an answer. Use for a listing that begins anew.
@@ -63,11 +59,13 @@ private:
     void proceed();
     void answer();
     void fail(RequestFailure failure);
+    RequestFailure failureOfHints() const;
     size_t missingKeyCount() const;
 
     const OperationPorts& m_ports;
     Store& m_store;
     wire::KeysRequest m_request; // for the hints of all slots that the page may cover
+    Slot m_last;                 // of the whole listing
     OperationTime m_time;
     quint64 m_ringDigest = 0;        // of the rings in which the listing began
     std::set<NodeId> m_awaitedHints; // nodes that have not answered the request for their hints yet

@@ -11,6 +11,13 @@ constexpr auto isBefore = [](const auto& a, const auto& b) { return isListedBefo
 
 } // namespace
 
+bool goesBack(const wire::KeysReply& reply, const wire::KeysRequest& request)
+{
+    const ListedUpTo start{request.slot.value, request.after};
+    return (reply.more && ListedUpTo{reply.nextSlot.value, reply.nextAfter} < start) ||
+           std::ranges::any_of(reply.items, [&start](const auto& item) { return start.covers(item); });
+}
+
 ListedKeys::ListedKeys(Slot last)
     : m_reached{last.value + 1, std::nullopt}
 {}

@@ -10,11 +10,14 @@ namespace ringmaster {
 // A reply or a page takes no further keys once it has this many bytes of keys.
 inline constexpr qsizetype enoughListedBytes = qsizetype{256} * 1024;
 
+// True if the reply has a key or a cursor before the start of the request. Only a faulty node sends that.
+bool goesBack(const wire::KeysReply& reply, const wire::KeysRequest& request);
+
 class ListedKeys {
 public:
     // No keys up to the end of the slot `last`.
     explicit ListedKeys(Slot last);
-    // reply: to a request that ends with the slot `last`.
+    // reply: to a request that ends with the slot `last`. It must not go back.
     ListedKeys(const wire::KeysReply& reply, Slot last);
 
     // other: another node's keys from the same start. The result ends where the shorter of the two ends,

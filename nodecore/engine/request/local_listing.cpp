@@ -73,8 +73,8 @@ wire::KeysReply listObjects(Store& store, const wire::KeysRequest& request, Wall
     return reply;
 }
 
-// A hint's set is read from the store to see whether it has a value, so the number of hints per call is
-// limited.
+// A hint's set is read from the store to see whether it has a value, so one call reads a limited
+// number of hints and bytes.
 wire::KeysReply listHints(HintStore& hints, const wire::KeysRequest& request, WallTime now)
 {
     wire::KeysReply reply;
@@ -82,9 +82,11 @@ wire::KeysReply listHints(HintStore& hints, const wire::KeysRequest& request, Wa
         hints.keysIn({request.slot, request.after}, request.last, maxHintsLookedAt + 1);
     const auto limit = std::min<quint64>(request.limit, wire::maxKeysInPage);
     size_t looked = 0;
+    qsizetype readBytes = 0;
     qsizetype keyBytes = 0;
     for (const HintStore::Place& place : places) {
-        if (looked == maxHintsLookedAt || reply.items.size() == limit || keyBytes >= enoughListedBytes) {
+        if (looked == maxHintsLookedAt || readBytes >= maxBytesLookedAt || reply.items.size() == limit ||
+            keyBytes >= enoughListedBytes) {
             reply.more = true;
             return reply;
         }
@@ -93,6 +95,7 @@ wire::KeysReply listHints(HintStore& hints, const wire::KeysRequest& request, Wa
         reply.nextAfter = place.key;
         if (!place.key.bytes().startsWith(request.prefix))
             continue;
+        readBytes += hints.bytesFor(place.key);
         Result<SiblingSet> kept = hints.durableFor(place.key);
         if (!kept) {
             reply.error = kept.error();

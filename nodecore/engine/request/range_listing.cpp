@@ -69,6 +69,9 @@ void RangeListing::addReply(NodeId from, const wire::KeysReply& reply)
 {
     if (reply.error)
         m_tally.markMissing(from, MissingReason::Refused, reply.error->message);
+    else if (goesBack(reply, m_request))
+        m_tally.markMissing(from, MissingReason::Refused,
+                            QStringLiteral("its list begins before the cursor"));
     else if (m_tally.markAnswered(from, m_time.since(m_ports.clock)))
         m_keys.merge({reply, last()});
 }

@@ -27,6 +27,7 @@ public:
     Slot last() const { return m_request.last; }
     // Valid once the verdict is Met. The keys may end before the range does.
     const ListedKeys& keys() const { return m_keys; }
+    QuorumReport report() const { return completedReport(m_tally, n(), m_ports.peers); }
     RequestFailure failureOfQuorum() const;
     RequestFailure failureAtDeadline();
 

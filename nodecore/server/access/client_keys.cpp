@@ -175,10 +175,12 @@ void ClientKeys::list(const Listing& listing, KeysCallback done) const
         else if (next->slot != listing.from.slot)
             next->after.reset();
         else
-            return self.list({listing.partitioner, *next, listing.prefix, listing.limit}, done);
+            return self.list({listing.partitioner, *next, listing.prefix, listing.limit, listing.last}, done);
         done(std::move(page));
     };
-    m_service->keys(listing.from, listing.prefix, listing.limit, std::move(take));
+    m_service->keys(
+        {.from = listing.from, .prefix = listing.prefix, .limit = listing.limit, .last = listing.last},
+        std::move(take));
 }
 
 } // namespace ringmaster

@@ -19,6 +19,7 @@ public:
         ObjectCursor from;
         QByteArray prefix;
         int limit = 0;
+        Slot last = lastSlot;
     };
 
     ClientKeys(KeyService& service)

@@ -171,17 +171,6 @@ QByteArray keysBody(const PageOfKeys& page)
     return json.take();
 }
 
-// Makes a page that reaches beyond the slot `last` the last page.
-PageOfKeys endedAt(PageOfKeys page, Slot last, Partitioner partitioner)
-{
-    if (last == lastSlot || (page.next && page.next->slot <= last))
-        return page;
-    const auto isWithin = [&](const Key& key) { return slotOf(partitioner, key) <= last; };
-    page.keys.erase(std::ranges::partition_point(page.keys, isWithin), page.keys.end());
-    page.next.reset();
-    return page;
-}
-
 void listKeys(const KeyPorts& ports, ApiRequest& request, const HttpReply& reply)
 {
     Result<ObjectCursor> cursor = decodeCursor(request.parameters.bytes(parameter::cursor));
@@ -197,18 +186,21 @@ void listKeys(const KeyPorts& ports, ApiRequest& request, const HttpReply& reply
                                 QStringLiteral("The parameter \"last\" must not lie before \"first\" or "
                                                "before the cursor.")});
     const int limit = request.parameters.number(parameter::limit).value_or(defaultKeysPage);
-    ports.keys.keys(
-        {ports.names.config().partitioner, *cursor, request.parameters.bytes(parameter::prefix), limit},
-        [reply, ports, last](const RequestResult<PageOfKeys>& page) {
-            if (!reply.isAwaited())
-                return;
-            if (page)
-                return reply.send({.body = keysBody(endedAt(*page, last, ports.names.config().partitioner))});
-            JsonWriter json;
-            const int status = beginFailure(json, page.error(), nullptr, {}, ports);
-            json.endObject();
-            reply.send({.status = status, .body = json.take()});
-        });
+    ports.keys.keys({.partitioner = ports.names.config().partitioner,
+                     .from = *cursor,
+                     .prefix = request.parameters.bytes(parameter::prefix),
+                     .limit = limit,
+                     .last = last},
+                    [reply, ports](const RequestResult<PageOfKeys>& page) {
+                        if (!reply.isAwaited())
+                            return;
+                        if (page)
+                            return reply.send({.body = keysBody(*page)});
+                        JsonWriter json;
+                        const int status = beginFailure(json, page.error(), nullptr, {}, ports);
+                        json.endObject();
+                        reply.send({.status = status, .body = json.take()});
+                    });
 }
 
 void writeReplica(JsonWriter& json, const PlacementReplica& replica, const NodeNames& names)

@@ -67,7 +67,7 @@ void addPrefix(const StrictPorts& ports, ApiRequest& request, const HttpReply& r
     const Result<QByteArray> prefix = prefixIn(request);
     if (!prefix)
         return reply.fail(prefix.error());
-    ports.keys.keys({}, *prefix, keysLookedAt,
+    ports.keys.keys({.prefix = *prefix, .limit = keysLookedAt},
                     [ports, reply, prefix = *prefix](const RequestResult<PageOfKeys>& page) {
                         const StrictPrefixes& now = ports.cluster.settings().strict;
                         const auto isOrdinary = [&now](const Key& key) {

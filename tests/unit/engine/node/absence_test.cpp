@@ -65,7 +65,7 @@ QByteArrayList listed(VirtualCluster& cluster, int i)
     std::optional<ObjectCursor> cursor = ObjectCursor{};
     while (cursor) {
         std::optional<RequestResult<PageOfKeys>> page;
-        cluster.node(i).keys(*cursor, {}, 1000,
+        cluster.node(i).keys({*cursor, {}, 1000},
                              [&](RequestResult<PageOfKeys> got) { page = std::move(got); });
         cluster.touched(i);
         if (!cluster.runUntil([&] { return page.has_value(); }))

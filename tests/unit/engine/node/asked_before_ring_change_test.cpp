@@ -116,7 +116,7 @@ void AskedBeforeRingChangeTest::listingHasKeysOfNodeThatHasLeft()
     Scene scene;
     QVERIFY(scene.begin());
     std::optional<RequestResult<PageOfKeys>> page;
-    scene.cluster.node(reader).keys({scene.slot(), std::nullopt}, {}, 10,
+    scene.cluster.node(reader).keys({{scene.slot(), std::nullopt}, {}, 10},
                                     [&](const RequestResult<PageOfKeys>& listed) { page = listed; });
     scene.cluster.touched(reader);
     QVERIFY(scene.ownerLeaves());

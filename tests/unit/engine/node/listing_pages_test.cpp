@@ -42,10 +42,10 @@ struct Scene {
         return true;
     }
 
-    [[nodiscard]] bool write(int keyCount)
+    [[nodiscard]] bool write(int keyCount, const QByteArray& prefix = "k")
     {
         for (int i = 0; i < keyCount; ++i) {
-            keys.push_back(keyOf("k" + QByteArray::number(keys.size())));
+            keys.push_back(keyOf(prefix + QByteArray::number(keys.size())));
             if (!cluster.put(0, keys.back().bytes(), "v"))
                 return false;
         }
@@ -54,11 +54,10 @@ struct Scene {
         return true;
     }
 
-    RequestResult<PageOfKeys> page(const ObjectCursor& from, int limit, const QByteArray& prefix = {})
+    RequestResult<PageOfKeys> page(const ListRequest& request)
     {
         std::optional<RequestResult<PageOfKeys>> answer;
-        cluster.node(0).keys(from, prefix, limit,
-                             [&](RequestResult<PageOfKeys> got) { answer = std::move(got); });
+        cluster.node(0).keys(request, [&](RequestResult<PageOfKeys> got) { answer = std::move(got); });
         cluster.touched(0);
         if (!cluster.runUntil([&] { return answer.has_value(); }))
             qFatal("A listing was never answered.");
@@ -75,7 +74,7 @@ struct Scene {
     {
         Walk walk;
         for (std::optional<ObjectCursor> cursor = ObjectCursor{}; cursor;) {
-            const RequestResult<PageOfKeys> listed = page(*cursor, limit);
+            const RequestResult<PageOfKeys> listed = page({.from = *cursor, .limit = limit});
             if (!listed) {
                 walk.failedAt = cursor;
                 break;
@@ -106,7 +105,7 @@ private Q_SLOTS:
     {
         Scene scene;
         QVERIFY(scene.begin(30));
-        const RequestResult<PageOfKeys> page = scene.page({}, 100);
+        const RequestResult<PageOfKeys> page = scene.page({.limit = 100});
         QVERIFY(page);
         QCOMPARE(page->keys, scene.keys);
         QVERIFY(!page->next);
@@ -126,9 +125,92 @@ private Q_SLOTS:
     {
         Scene scene;
         QVERIFY(scene.begin(600));
-        QCOMPARE(scene.page({}, 5).value().keys.size(), size_t{5});
+        QCOMPARE(scene.page({.limit = 5}).value().keys.size(), size_t{5});
         scene.cluster.runFor(10ms);
         QVERIFY2(scene.rangeRequests <= 20, qPrintable(QString::number(scene.rangeRequests)));
+    }
+
+    void listingAsksForNothingBeyondItsLastSlot()
+    {
+        Scene scene;
+        QVERIFY(scene.begin(600));
+        const RequestResult<PageOfKeys> page = scene.page({.limit = 1000, .last = slotOfKey(scene.keys[9])});
+        QCOMPARE(page.value().keys, std::vector(scene.keys.begin(), scene.keys.begin() + 10));
+        QVERIFY(!page->next);
+        QVERIFY2(scene.rangeRequests <= 20, qPrintable(QString::number(scene.rangeRequests)));
+    }
+
+    void prefixIsFoundInOnePageAmongThousandsOfKeys()
+    {
+        Scene scene;
+        QVERIFY(scene.begin(3000));
+        std::erase_if(scene.keys, [](const Key& key) { return !key.bytes().startsWith("k29"); });
+        QCOMPARE(scene.page({.prefix = "k29", .limit = 1000}).value().keys, scene.keys);
+    }
+
+    void longKeysEndAPageEarly()
+    {
+        Scene scene;
+        QVERIFY(scene.begin(0));
+        constexpr qsizetype keyBytes = 4000;
+        QVERIFY(scene.write(200, QByteArray(keyBytes, 'k')));
+        const Scene::Walk walk = scene.walk(1000);
+        QCOMPARE(walk.keys, scene.keys);
+        QVERIFY(std::ranges::max(walk.pageSizes) < size_t{enoughListedBytes / keyBytes + 10});
+    }
+
+    void repliesMayOvertakeEachOther()
+    {
+        Scene scene;
+        QVERIFY(scene.begin(300));
+        scene.cluster.network().faults() = {.leastDelay = 10us, .mostDelay = 20ms};
+        QCOMPARE(scene.walk(70).keys, scene.keys);
+    }
+
+    void ringMayChangeDuringAPage()
+    {
+        Scene scene;
+        QVERIFY(scene.begin(100));
+        scene.cluster.runFor(3s);
+        QVERIFY(scene.cluster.node(5).leave());
+        scene.cluster.touched(5);
+        // Time passes only within pages, so every step of the change meets one.
+        for (int walks = 0; scene.cluster.node(0).ring().nodes().size() == 6; ++walks) {
+            QVERIFY(walks < 2000);
+            QCOMPARE(scene.walk(1000).keys, scene.keys);
+        }
+    }
+
+    void replyFromBeforeTheCursorIsNotUsed()
+    {
+        Scene scene;
+        QVERIFY(scene.begin(30));
+        scene.cluster.network().tamper([](int from, int, QByteArray& bytes) {
+            std::optional<wire::Message> message = wire::decode(bytes);
+            if (auto* reply = message && from == 3 ? std::get_if<wire::KeysReply>(&*message) : nullptr) {
+                reply->more = true;
+                reply->nextSlot = Slot{0};
+                bytes = wire::encode(*reply);
+            }
+        });
+        const RequestResult<PageOfKeys> page =
+            scene.page({.from = {slotOfKey(scene.keys[1]), {}}, .limit = 100});
+        QCOMPARE(page.value().keys, std::vector(scene.keys.begin() + 1, scene.keys.end()));
+    }
+
+    void errorNamesTheNodeThatOwesItsHints()
+    {
+        Scene scene;
+        QVERIFY(scene.begin(30));
+        scene.cluster.network().tamper([](int, int to, QByteArray& bytes) {
+            const std::optional<wire::Message> message = wire::decode(bytes);
+            const auto* request = message ? std::get_if<wire::KeysRequest>(&*message) : nullptr;
+            if (request && request->ofHints && to == 3)
+                bytes = harmlessMessage();
+        });
+        const Error error = scene.page({.limit = 100}).error().error;
+        QCOMPARE(error.code, ErrorCode::DeadlinePassed);
+        QVERIFY2(error.message.contains(u"n4 did not answer"), qPrintable(error.message));
     }
 
     void slowLinksEndAPageEarly()
@@ -138,7 +220,7 @@ private Q_SLOTS:
         constexpr auto delay = 50ms;
         scene.cluster.network().faults() = {.leastDelay = delay * 9 / 10, .mostDelay = delay};
         const MonoTime began = scene.cluster.clock(0).now();
-        QVERIFY(scene.page({}, 100).value().next);
+        QVERIFY(scene.page({.limit = 100}).value().next);
         QVERIFY(scene.cluster.clock(0).now() - began <= KeysOperation::fillTime + 2 * delay);
         const Scene::Walk walk = scene.walk(100);
         QCOMPARE(walk.keys, scene.keys);
@@ -204,7 +286,7 @@ private Q_SLOTS:
         });
         const Scene::Walk walk = scene.walk(100);
         QVERIFY(walk.failedAt);
-        QCOMPARE(scene.page(*walk.failedAt, 100).error().error.code, error);
+        QCOMPARE(scene.page({.from = *walk.failedAt, .limit = 100}).error().error.code, error);
         QCOMPARE(walk.pageSizes.size(), size_t{1});
         QVERIFY(walk.failedAt->slot <= slotOfKey(inFailedRange));
         std::erase_if(scene.keys, [&walk](const Key& key) { return slotOfKey(key) >= walk.failedAt->slot; });

@@ -61,7 +61,7 @@ public:
 std::optional<RequestResult<PageOfKeys>> listed(VirtualCluster& cluster, int i)
 {
     std::optional<RequestResult<PageOfKeys>> page;
-    cluster.node(i).keys(ObjectCursor{}, {}, 1000,
+    cluster.node(i).keys({ObjectCursor{}, {}, 1000},
                          [&](RequestResult<PageOfKeys> got) { page = std::move(got); });
     cluster.touched(i);
     (void)cluster.runUntil([&] { return page.has_value(); });

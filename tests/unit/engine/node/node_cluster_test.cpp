@@ -417,7 +417,7 @@ void NodeClusterTest::listingsShowEveryLiveKeyOnceInPages()
         std::optional<ObjectCursor> cursor = ObjectCursor{Slot{0}, std::nullopt};
         while (cursor) {
             std::optional<RequestResult<PageOfKeys>> page;
-            cluster.node(i).keys(*cursor, "a:", 7,
+            cluster.node(i).keys({*cursor, "a:", 7},
                                  [&](RequestResult<PageOfKeys> got) { page = std::move(got); });
             cluster.touched(i);
             QVERIFY(cluster.runUntil([&] { return page.has_value(); }));
@@ -442,7 +442,7 @@ void NodeClusterTest::listingsSeeWhatOneReplicaMissed()
     cluster.start(2);
     QVERIFY(cluster.startAll());
     std::optional<RequestResult<PageOfKeys>> page;
-    cluster.node(2).keys({Slot{0}, std::nullopt}, {}, 10, [&](auto got) { page = std::move(got); });
+    cluster.node(2).keys({{Slot{0}, std::nullopt}, {}, 10}, [&](auto got) { page = std::move(got); });
     cluster.touched(2);
     QVERIFY(cluster.runUntil([&] { return page.has_value(); }));
     QCOMPARE((*page)->keys.size(), size_t(1));

@@ -68,7 +68,7 @@ void RefusedNodeTest::aNamesakeOfALivingMemberAcknowledgesNothing()
     QVERIFY(!got);
     QCOMPARE(got.error().error.code, ErrorCode::Unavailable);
     std::optional<ErrorCode> listing;
-    node.keys({Slot{0}, std::nullopt}, {}, 10, [&](const RequestResult<PageOfKeys>& page) {
+    node.keys({{Slot{0}, std::nullopt}, {}, 10}, [&](const RequestResult<PageOfKeys>& page) {
         listing = page ? ErrorCode::Internal : page.error().error.code;
     });
     QCOMPARE(listing, ErrorCode::Unavailable);

@@ -80,6 +80,7 @@ private Q_SLOTS:
     void splitsLargeSetsIntoSeveralMessages();
     void mergesHintsForLargeSetsInSeveralSteps();
     void boundsPagesOfLongKeys();
+    void boundsListingsOfLargeHints();
     void countingManyLongRangesIsFast();
 };
 
@@ -253,6 +254,34 @@ void BoundedAnswersTest::boundsPagesOfLongKeys()
         request.after = reply.nextAfter;
     }
     QCOMPARE(listed, size_t(500));
+}
+
+void BoundedAnswersTest::boundsListingsOfLargeHints()
+{
+    MemoryStore store(MemoryStore::Commit::AtOnce);
+    HintStore hints(store);
+    EventQueue queue;
+    const VirtualClock clock(queue);
+    Replica replica(store, hints, clock, Partitioner::Md5);
+    replica.setActor(ActorId{1});
+    for (int k = 0; k < 10; ++k) {
+        replica.mintAsHint(NodeId{2}, *Key::fromBytes(QByteArray::number(k)),
+                           {.content = QByteArray(1024 * 1024, 'v'), .context = {}}, {},
+                           [](const Result<Replica::Minted>& minted) { QVERIFY(minted); });
+    }
+    wire::KeysRequest request;
+    request.ofHints = true;
+    request.last = lastSlot;
+    request.limit = 1000;
+    std::vector<size_t> sizes;
+    for (bool more = true; more;) {
+        const wire::KeysReply reply = listKeys(store, replica, hints, request);
+        sizes.push_back(reply.items.size());
+        more = reply.more;
+        request.slot = reply.nextSlot;
+        request.after = reply.nextAfter;
+    }
+    QCOMPARE(sizes, (std::vector<size_t>{4, 4, 2}));
 }
 
 namespace {

@@ -64,7 +64,7 @@ public:
         size_t keys = 0;
         for (std::optional<ObjectCursor> next = ObjectCursor{}; next;) {
             std::optional<PageOfKeys> page;
-            node(through).keys(*next, {}, 1000,
+            node(through).keys({*next, {}, 1000},
                                [&page](const RequestResult<PageOfKeys>& got) { page = got.value(); });
             touched(through);
             if (!runUntil([&page] { return page.has_value(); }))

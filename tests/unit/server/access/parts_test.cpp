@@ -68,7 +68,7 @@ public:
         return std::vector<LocalValue>(keys.size());
     }
     void placement(const Key&, PlacementCallback) override {}
-    void keys(const ObjectCursor&, const QByteArray&, int, KeysCallback) override {}
+    void keys(const ListRequest&, KeysCallback) override {}
     const ClusterSecrets& secrets() const override { return m_real.secrets(); }
     int mostReplicas() const override { return 1; }
 

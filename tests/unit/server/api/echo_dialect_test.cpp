@@ -23,7 +23,7 @@ public:
     }
     void put(PutRequest, PutCallback) override {}
     void placement(const Key&, PlacementCallback) override {}
-    void keys(const ObjectCursor&, const QByteArray&, int, KeysCallback) override {}
+    void keys(const ListRequest&, KeysCallback) override {}
     const ClusterSecrets& secrets() const override { return m_secrets; }
     int mostReplicas() const override { return 3; }
 

@@ -38,10 +38,7 @@ public:
         });
     }
     void placement(const Key& key, PlacementCallback done) override { m_keys.placement(key, done); }
-    void keys(const ObjectCursor& from, const QByteArray& prefix, int limit, KeysCallback done) override
-    {
-        m_keys.keys(from, prefix, limit, done);
-    }
+    void keys(const ListRequest& request, KeysCallback done) override { m_keys.keys(request, done); }
     const ClusterSecrets& secrets() const override { return m_keys.secrets(); }
     int mostReplicas() const override { return m_keys.mostReplicas(); }
 
