@@ -60,8 +60,8 @@ int main(int argc, char** argv)
 {
     const quint16 port = argc == 4 ? QByteArray(argv[1]).toUShort() : 0;
     const int nodes = argc == 4 ? QByteArray(argv[2]).toInt() : 0;
-    if (port == 0 || nodes < 3 || nodes > 16) {
-        std::fputs("Usage: bare_ring PORT NODES FOLDER, with 3 to 16 nodes\n", stderr);
+    if (port == 0 || nodes < 3 || nodes > 15 || nodes % 3 != 0) {
+        std::fputs("Usage: bare_ring PORT NODES FOLDER, with 3, 6, 9, 12 or 15 nodes\n", stderr);
         return 2;
     }
     const std::vector<std::vector<int>> links = connectAll(nodes);

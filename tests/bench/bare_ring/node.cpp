@@ -20,7 +20,6 @@ Node::Node(std::uint8_t self, const std::vector<int>& links, int listener, const
     , m_journal(journal)
 {
     for (const int link : links) {
-        m_nodes.push_back(static_cast<std::uint8_t>(m_peers.size()));
         m_peers.push_back({.socket = link});
         watch(link);
     }
@@ -76,9 +75,11 @@ void Node::read(int socket)
 void Node::beginWrite(int client)
 {
     Message write{.client = client};
-    std::ranges::shuffle(m_nodes, m_random);
-    std::copy_n(m_nodes.begin(), write.replicas.size(), write.replicas.begin());
-    send(std::ranges::min(write.replicas), Message::Kind::Forward, write);
+    const std::size_t zones = write.replicas.size();
+    for (std::size_t zone = 0; zone < zones; ++zone)
+        write.replicas[zone] =
+            static_cast<std::uint8_t>(zone + zones * (m_random() % (m_peers.size() / zones)));
+    send(write.replicas.front(), Message::Kind::Forward, write);
 }
 
 void Node::handle(const Message& message)

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Passes a write along like a real node with N=3 and W=2, but neither parses, hashes nor keeps it. Node 0 has
-// the clients, and picks three replicas at random. The one with the lowest number coordinates, as in
-// Coordinator::usualCoordinatorOf(). It stores the write, sends it to the other two, and answers when one of
-// these has stored it too. Each turn of the loop sends each peer at most one piece.
+// the clients, and picks a random replica in each of three zones; node i is in zone i mod 3. The replica in
+// node 0's zone coordinates, as in Coordinator::usualCoordinatorOf(). It stores the write, sends it to the
+// other two, and answers when one of these has stored it too. Each turn of the loop sends each peer at most
+// one piece.
 #pragma once
 
 #include "tests/bench/bare_ring/journal.h"
@@ -39,7 +40,6 @@ private:
     const int m_poller;
     Journal m_journal;
     std::vector<Peer> m_peers;
-    std::vector<std::uint8_t> m_nodes; // in the last random order
     std::minstd_rand m_random;
     std::vector<Message> m_toStore;
     std::unordered_set<std::uint32_t> m_unanswered;
