@@ -51,7 +51,8 @@ Result<ObjectCursor> decodeCursor(const QByteArray& word)
     const quint8 format = bytes.u8();
     if (format > cursorFormat) {
         return failure(ErrorCode::Newer,
-                       QStringLiteral("The parameter \"cursor\" was made by a newer version of this program. "
+                       QStringLiteral("The parameter \"cursor\" is not a next_cursor of a listing, or a "
+                                      "newer version of this program made it. "
                                       "Leave it out to start from the beginning."));
     }
     ObjectCursor cursor;
