@@ -136,7 +136,7 @@ public:
             {m_call.ports.node.config().partitioner, cursor, m_prefix, wire::maxKeysInPage},
             [self = shared_from_this()](const RequestResult<PageOfKeys>& page) {
                 if (!page)
-                    self->m_call.done(errorReply(page.error().error));
+                    self->fail(errorReply(page.error().error));
                 else if (self->m_purpose == Purpose::List)
                     self->list(*page);
                 else
@@ -151,6 +151,15 @@ private:
         QMetaObject::invokeMethod(
             &m_call.shared->updates, [self = shared_from_this(), cursor] { self->readFrom(cursor); },
             Qt::QueuedConnection);
+    }
+
+    // reply: an error, with its end of line.
+    void fail(const QByteArray& reply)
+    {
+        if (m_deleted == 0)
+            return m_call.done(reply);
+        m_call.done(reply.trimmed() + " (keys deleted before this failure: " + QByteArray::number(m_deleted) +
+                    ")\r\n");
     }
 
     void list(const PageOfKeys& page)
@@ -180,13 +189,14 @@ private:
             del.words.push_back(key.bytes());
         del.done = [self = shared_from_this(), next = page.next](const QByteArray& reply) {
             if (reply.startsWith('-'))
-                self->m_call.done(reply);
-            else if (!next)
+                return self->fail(reply);
+            self->m_deleted += reply.sliced(1).trimmed().toLongLong();
+            if (!next)
                 self->m_call.done(okReply());
             else if (self->m_call.mayHold(0))
                 self->readLater(*next);
             else
-                self->m_call.done(errorReply(self->m_call, u"out of memory: some keys are left"_s));
+                self->fail(errorReply(self->m_call, u"out of memory: some keys are left"_s));
         };
         answerDel(std::move(del));
     }
@@ -199,6 +209,7 @@ private:
     QDeadlineTimer m_deadline{std::chrono::seconds(30)};
     RespWriter m_names{RespVersion::Two};
     qsizetype m_count = 0;
+    qint64 m_deleted = 0;
 };
 
 void answerKeys(RespCall call)

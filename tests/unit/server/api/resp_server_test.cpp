@@ -38,12 +38,19 @@ public:
         });
     }
     void placement(const Key& key, PlacementCallback done) override { m_keys.placement(key, done); }
-    void keys(const ListRequest& request, KeysCallback done) override { m_keys.keys(request, done); }
+    void keys(const ListRequest& request, KeysCallback done) override
+    {
+        if (pagesLeft-- > 0)
+            return m_keys.keys(request, done);
+        done(tl::make_unexpected(
+            RequestFailure{{ErrorCode::QuorumNotMet, QStringLiteral("Too few.")}, {}, false}));
+    }
     const ClusterSecrets& secrets() const override { return m_keys.secrets(); }
     int mostReplicas() const override { return m_keys.mostReplicas(); }
 
     std::function<void()> beforePut;
     size_t shortReads = 0;
+    int pagesLeft = std::numeric_limits<int>::max(); // later pages of listings fail
 
 private:
     void after(int turns, const std::function<void()>& call)
@@ -138,6 +145,7 @@ private Q_SLOTS:
     void aConflictIsSeenAndResolved();
     void theNewestVersionIsForThoseWhoAskForIt();
     void scanReturnsEveryKeyOnce();
+    void failedFlushSaysWhatItHasDeleted();
     void largeValuesPassAndLargerOnesAreRefused();
     void anUnmetQuorumIsAnError();
     void whoeverSpeaksNonsenseIsToldAndClosed();
@@ -282,6 +290,19 @@ void RespServerTest::theNewestVersionIsForThoseWhoAskForIt()
     QCOMPARE(client.ask("SET k three\r\n"), QByteArray("+OK\r\n"));
     RespClient other(node);
     QCOMPARE(other.ask("GET k\r\n"), bulk("three"));
+}
+
+void RespServerTest::failedFlushSaysWhatItHasDeleted()
+{
+    RespNode node;
+    RespClient client(node);
+    QByteArray command = "MSET";
+    for (int i = 0; i < 1200; ++i)
+        command += ' ' + QByteArray::number(i) + " v";
+    QCOMPARE(client.ask(command + "\r\n"), "+OK\r\n");
+    node.keys().pagesLeft = 1;
+    QCOMPARE(client.ask("FLUSHDB\r\n"), "-NOREPLICAS Too few. (keys deleted before this failure: 1000)\r\n");
+    QCOMPARE(client.ask("FLUSHDB\r\n"), "-NOREPLICAS Too few.\r\n");
 }
 
 void RespServerTest::scanReturnsEveryKeyOnce()
