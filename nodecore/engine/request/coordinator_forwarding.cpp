@@ -49,6 +49,7 @@ bool isUnderstood(const wire::ForwardRequest& request, LinkTerms terms)
 bool adaptTo(LinkTerms terms, const PutRequest& request, wire::ForwardRequest& message)
 {
     message.wantsOwnContext = request.wantsOwnContext && terms.version >= firstVersionWithExactContexts;
+    message.wantsSet = request.wantsSiblings || (terms.capabilities & ProtocolOffer::omitsUnwantedSets) == 0;
     if (terms.version < firstVersionWithContentTypes) {
         message.contentType.clear();
         message.endsAt.reset();
@@ -175,6 +176,7 @@ void Coordinator::forwardToFirstAble(PutRequest&& request, OperationTime time, P
                             .trace = request.trace,
                             .time = time,
                             .done = std::move(done),
+                            .wantsSiblings = request.wantsSiblings,
                             .ringDigest = rings.digest(),
                             .request = isKept ? std::make_unique<PutRequest>(request) : nullptr});
         return;
@@ -259,10 +261,12 @@ void Coordinator::handle(NodeId from, wire::ForwardRequest request)
                                request.key, m_ports.clock);
     }
     const auto answer = [this, from, to = wire::replyTo(request), trace = request.trace,
-                         wantsSteps = request.wantsSteps](RequestResult<PutResponse>&& result) {
+                         wantsSteps = request.wantsSteps,
+                         wantsSet = request.wantsSet](RequestResult<PutResponse>&& result) {
         if (const std::optional<Error> why = m_ports.peers.whyNotToAcknowledge(); why && result)
             result = tl::make_unexpected(RequestFailure{*why, result->quorum, true});
-        wire::ForwardReply reply = forwardReply(to, result);
+        wire::ForwardReply reply =
+            wantsSet || !result ? forwardReply(to, result) : replyWithoutSet(to, *result);
         if (reply.shownAt && m_ports.transport.termsWith(from).version < firstVersionWithTtl)
             reply.shownAt.reset();
         if (const RequestTrace* traced = wantsSteps ? m_ports.traces.find(trace) : nullptr)

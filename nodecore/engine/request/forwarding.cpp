@@ -31,6 +31,17 @@ std::vector<wire::ReplicaOutcome> outcomesOf(const QuorumReport& report)
     return outcomes;
 }
 
+wire::ForwardReply replyWith(const wire::ReplyTo& to, const QuorumReport& report)
+{
+    wire::ForwardReply reply;
+    reply.to = to;
+    reply.n = static_cast<quint8>(report.n);
+    reply.needed = static_cast<quint8>(report.needed);
+    reply.coordinator = report.coordinator;
+    reply.replicas = outcomesOf(report);
+    return reply;
+}
+
 QuorumReport reportOf(const wire::ForwardReply& reply)
 {
     QuorumReport report;
@@ -103,13 +114,7 @@ PutRequest putRequestOf(wire::ForwardRequest message)
 
 wire::ForwardReply forwardReply(const wire::ReplyTo& to, const RequestResult<PutResponse>& result)
 {
-    wire::ForwardReply reply;
-    reply.to = to;
-    const QuorumReport& report = result ? result->quorum : result.error().quorum;
-    reply.n = static_cast<quint8>(report.n);
-    reply.needed = static_cast<quint8>(report.needed);
-    reply.coordinator = report.coordinator;
-    reply.replicas = outcomesOf(report);
+    wire::ForwardReply reply = replyWith(to, result ? result->quorum : result.error().quorum);
     if (result) {
         reply.dot = result->dot;
         reply.set = result->siblings.encoded();
@@ -122,6 +127,13 @@ wire::ForwardReply forwardReply(const wire::ReplyTo& to, const RequestResult<Put
             reply.shownAt = present->shownAt();
         }
     }
+    return reply;
+}
+
+wire::ForwardReply replyWithoutSet(const wire::ReplyTo& to, const PutResponse& success)
+{
+    wire::ForwardReply reply = replyWith(to, success.quorum);
+    reply.dot = success.dot;
     return reply;
 }
 

@@ -50,8 +50,9 @@ struct ProtocolOffer {
     static constexpr quint64 understandsBatches = 8;    // see ReadBatchRequest and WriteBatchRequest
     static constexpr quint64 confirmsForwards = 16;     // see ForwardCheck
     static constexpr quint64 understandsStops = 32;     // see StopNotice
+    static constexpr quint64 omitsUnwantedSets = 64;    // see ForwardRequest::wantsSet
     quint64 capabilities = describesStores | understandsEdits | understandsOverwrites | understandsBatches |
-                           confirmsForwards | understandsStops;
+                           confirmsForwards | understandsStops | omitsUnwantedSets;
     // Not a feature: this bit says that `oldest` is the version in use of the node's cluster.
     static constexpr quint64 oldestIsInUse = quint64{1} << 63;
 
