@@ -24,19 +24,24 @@ QString placeIn(const QString& folder, const QString& file)
     return QDir(folder).filePath(QFileInfo(file).fileName());
 }
 
-// Returns the latest "set-aside-N" if an attempt to move these files there was interrupted, or else the next
-// one. A database and its log must end up in one folder, or the newest commits are lost.
+// Returns the folder of the latest interrupted attempt if it can take these files, or else a new
+// "set-aside-N". A database and its log must end up in one folder, or the newest commits are lost.
 QString folderFor(const QStringList& files, const QDir& directory)
 {
     const QString stem = QStringLiteral("set-aside-");
     qint64 highest = 0;
-    for (const QString& name : directory.entryList({stem + u'*'}))
-        highest = std::max<qint64>(highest, name.mid(stem.size()).toInt());
-    const QString latest = directory.filePath(stem + QString::number(highest));
-    const auto isThere = [&latest](const QString& file) { return QFileInfo::exists(placeIn(latest, file)); };
-    const bool isInterrupted =
-        QFileInfo::exists(unfinishedMarkIn(latest)) && std::ranges::none_of(files, isThere);
-    return isInterrupted ? latest : directory.filePath(stem + QString::number(highest + 1));
+    qint64 interrupted = 0;
+    for (const QString& name : directory.entryList({stem + u'*'})) {
+        const qint64 number = name.mid(stem.size()).toInt();
+        highest = std::max(highest, number);
+        if (QFileInfo::exists(unfinishedMarkIn(directory.filePath(name))))
+            interrupted = std::max(interrupted, number);
+    }
+    const auto folder = [&](qint64 number) { return directory.filePath(stem + QString::number(number)); };
+    const auto isThere = [&](const QString& file) {
+        return QFileInfo::exists(placeIn(folder(interrupted), file));
+    };
+    return folder(interrupted > 0 && std::ranges::none_of(files, isThere) ? interrupted : highest + 1);
 }
 
 QString mergedMarkIn(const QString& folder)

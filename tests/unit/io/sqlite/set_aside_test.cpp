@@ -89,7 +89,7 @@ private Q_SLOTS:
         QCOMPARE(databaseIn(data.filePath(u"set-aside-2"_s)), QByteArray("new"));
     }
 
-    void logFollowsItsDatabaseAfterAnEarlierFolderWasDeleted()
+    void logFollowsItsDatabaseAfterOtherFoldersCameAndWent()
     {
         const QTemporaryDir data;
         createStoreFiles(data.path(), "old");
@@ -97,6 +97,7 @@ private Q_SLOTS:
         const QStringList names = createStoreFiles(data.path(), "new");
         QVERIFY(!setAsideUntil(data.path(), StorePaths(data.path()).database + u"-wal"_s));
         QVERIFY(first.removeRecursively());
+        QVERIFY(QDir(data.path()).mkdir(u"set-aside-7"_s));
         QCOMPARE(filesIn(setStoreAside(data.path()).value()), names);
     }
 
