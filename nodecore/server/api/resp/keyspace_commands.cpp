@@ -158,7 +158,7 @@ private:
     {
         if (m_deleted == 0)
             return m_call.done(reply);
-        m_call.done(reply.trimmed() + " (keys deleted before this failure: " + QByteArray::number(m_deleted) +
+        m_call.done(reply.trimmed() + " (keys deleted in earlier batches: " + QByteArray::number(m_deleted) +
                     ")\r\n");
     }
 

@@ -301,7 +301,7 @@ void RespServerTest::failedFlushSaysWhatItHasDeleted()
         command += ' ' + QByteArray::number(i) + " v";
     QCOMPARE(client.ask(command + "\r\n"), "+OK\r\n");
     node.keys().pagesLeft = 1;
-    QCOMPARE(client.ask("FLUSHDB\r\n"), "-NOREPLICAS Too few. (keys deleted before this failure: 1000)\r\n");
+    QCOMPARE(client.ask("FLUSHDB\r\n"), "-NOREPLICAS Too few. (keys deleted in earlier batches: 1000)\r\n");
     QCOMPARE(client.ask("FLUSHDB\r\n"), "-NOREPLICAS Too few.\r\n");
 }
 
