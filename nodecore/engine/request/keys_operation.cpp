@@ -56,7 +56,8 @@ void KeysOperation::askForHints()
     }
 }
 
-// A node that cannot read its hints is treated like an unreachable node: its hints are not listed.
+// A node that cannot read its hints, or whose reply goes back, is treated like an unreachable node: its hints
+// are not listed.
 void KeysOperation::addHintsReply(NodeId from, const wire::KeysReply& reply)
 {
     m_awaitedHints.erase(from);

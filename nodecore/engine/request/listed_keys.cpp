@@ -14,7 +14,7 @@ constexpr auto isBefore = [](const auto& a, const auto& b) { return isListedBefo
 bool goesBack(const wire::KeysReply& reply, const wire::KeysRequest& request)
 {
     const ListedUpTo start{request.slot.value, request.after};
-    return (reply.more && ListedUpTo{reply.nextSlot.value, reply.nextAfter} < start) ||
+    return (reply.more && !(start < ListedUpTo{reply.nextSlot.value, reply.nextAfter})) ||
            std::ranges::any_of(reply.items, [&start](const auto& item) { return start.covers(item); });
 }
 

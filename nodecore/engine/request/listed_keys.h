@@ -10,7 +10,8 @@ namespace ringmaster {
 // A reply or a page takes no further keys once it has this many bytes of keys.
 inline constexpr qsizetype enoughListedBytes = qsizetype{256} * 1024;
 
-// True if the reply has a key or a cursor before the start of the request. Only a faulty node sends that.
+// True if the reply has a key before the start of the request, or a cursor that is not beyond that start.
+// Only a faulty node sends such a reply.
 bool goesBack(const wire::KeysReply& reply, const wire::KeysRequest& request);
 
 class ListedKeys {

@@ -71,7 +71,7 @@ void RangeListing::addReply(NodeId from, const wire::KeysReply& reply)
         m_tally.markMissing(from, MissingReason::Refused, reply.error->message);
     else if (goesBack(reply, m_request))
         m_tally.markMissing(from, MissingReason::Refused,
-                            QStringLiteral("its list begins before the cursor"));
+                            QStringLiteral("its list does not follow the cursor"));
     else if (m_tally.markAnswered(from, m_time.since(m_ports.clock)))
         m_keys.merge({reply, last()});
 }

@@ -175,7 +175,12 @@ void ClientKeys::list(const Listing& listing, KeysCallback done) const
         else if (next->slot != listing.from.slot)
             next->after.reset();
         else
-            return self.list({listing.partitioner, *next, listing.prefix, listing.limit, listing.last}, done);
+            return self.list({.partitioner = listing.partitioner,
+                              .from = *next,
+                              .prefix = listing.prefix,
+                              .limit = listing.limit,
+                              .last = listing.last},
+                             done);
         done(std::move(page));
     };
     m_service->keys(

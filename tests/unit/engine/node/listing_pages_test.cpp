@@ -174,11 +174,27 @@ private Q_SLOTS:
         scene.cluster.runFor(3s);
         QVERIFY(scene.cluster.node(5).leave());
         scene.cluster.touched(5);
+        const std::vector<Key> half(scene.keys.begin(), scene.keys.begin() + 50);
         // Time passes only within pages, so every step of the change meets one.
-        for (int walks = 0; scene.cluster.node(0).ring().nodes().size() == 6; ++walks) {
-            QVERIFY(walks < 2000);
-            QCOMPARE(scene.walk(1000).keys, scene.keys);
+        for (int pages = 0; scene.cluster.node(0).ring().nodes().size() == 6; ++pages) {
+            QVERIFY(pages < 4000);
+            QCOMPARE(scene.page({.limit = 1000, .last = slotOfKey(half.back())}).value().keys, half);
         }
+    }
+
+    void replyMustFollowTheCursor()
+    {
+        wire::KeysRequest request;
+        request.slot = Slot{5};
+        request.after = keyOf("m");
+        const auto endsAt = [&request](quint16 slot, const QByteArray& after) {
+            return goesBack({{}, {}, {}, true, Slot{slot}, keyOf(after)}, request);
+        };
+        const auto lists = [&request](quint16 slot, const QByteArray& key) {
+            return goesBack({{}, {}, {{Slot{slot}, keyOf(key)}}, false, {}, {}}, request);
+        };
+        QVERIFY(endsAt(4, "z") && endsAt(5, "m") && !endsAt(5, "n") && !endsAt(6, "a"));
+        QVERIFY(lists(4, "z") && lists(5, "m") && !lists(5, "n") && !lists(6, "a"));
     }
 
     void replyFromBeforeTheCursorIsNotUsed()
