@@ -137,8 +137,8 @@ class Upgrade:
         wait_for(f"all nodes use protocol {newest}", lambda: set(self.protocols()) == {newest})
 
     def await_segments(self) -> None:
-        for node in self.nodes:
-            wait_for(f"{node.name} has migrated its store", lambda log=node.log: b"moved 100 % of" in log.read_bytes())
+        wait_for("all nodes have migrated their stores",
+                 lambda: all(b"moved 100 % of" in node.log.read_bytes() for node in self.nodes))
 
     def check(self) -> None:
         if violations := [each for client in self.clients for each in client.violations]:
