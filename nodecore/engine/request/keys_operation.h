@@ -69,10 +69,10 @@ private:
     OperationTime m_time;
     quint64 m_ringDigest = 0;        // of the rings in which the listing began
     std::set<NodeId> m_awaitedHints; // nodes that have not answered the request for their hints yet
-    ListedKeys m_hinted{lastSlot};
+    FoundKeys m_hinted{lastSlot};
     std::deque<RangeListing> m_ranges; // in ring order
     size_t m_takenCount = 0;           // the first ranges, whose keys are in m_listed
-    ListedKeys m_listed{lastSlot};
+    FoundKeys m_listed{lastSlot};
     qsizetype m_listedBytes = 0;
     bool m_takesRanges = true;
     KeysCallback m_done; // null once called

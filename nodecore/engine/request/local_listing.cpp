@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/engine/request/local_listing.h"
 
-#include "nodecore/engine/request/listed_keys.h"
+#include "nodecore/engine/request/found_keys.h"
 
 #include <algorithm>
 

@@ -5,7 +5,7 @@
 // It is a part of a KeysOperation, which passes it the events and answers the client.
 #pragma once
 
-#include "nodecore/engine/request/listed_keys.h"
+#include "nodecore/engine/request/found_keys.h"
 #include "nodecore/engine/request/operation.h"
 
 namespace ringmaster {
@@ -26,7 +26,7 @@ public:
     QuorumTally::Verdict verdict() const { return m_tally.verdict(); }
     Slot last() const { return m_request.last; }
     // Valid once the verdict is Met. The keys may end before the range does.
-    const ListedKeys& keys() const { return m_keys; }
+    const FoundKeys& keys() const { return m_keys; }
     QuorumReport report() const { return completedReport(m_tally, n(), m_ports.peers); }
     RequestFailure failureOfQuorum() const;
     RequestFailure failureAtDeadline();
@@ -41,7 +41,7 @@ private:
     wire::KeysRequest m_request;
     OperationTime m_time;
     QuorumTally m_tally;
-    ListedKeys m_keys;
+    FoundKeys m_keys;
 };
 
 } // namespace ringmaster

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/engine/request/listed_keys.h"
+#include "nodecore/engine/request/found_keys.h"
 
 #include <algorithm>
 
@@ -18,11 +18,11 @@ bool goesBack(const wire::KeysReply& reply, const wire::KeysRequest& request)
            std::ranges::any_of(reply.items, [&start](const auto& item) { return start.covers(item); });
 }
 
-ListedKeys::ListedKeys(Slot last)
+FoundKeys::FoundKeys(Slot last)
     : m_reached{last.value + 1, std::nullopt}
 {}
 
-ListedKeys::ListedKeys(const wire::KeysReply& reply, Slot last)
+FoundKeys::FoundKeys(const wire::KeysReply& reply, Slot last)
     : m_items(reply.items)
     , m_reached{last.value + 1, std::nullopt}
 {
@@ -33,7 +33,7 @@ ListedKeys::ListedKeys(const wire::KeysReply& reply, Slot last)
     dropSurplus();
 }
 
-void ListedKeys::merge(const ListedKeys& other)
+void FoundKeys::merge(const FoundKeys& other)
 {
     const auto added = m_items.insert(m_items.end(), other.m_items.begin(), other.m_items.end());
     std::ranges::inplace_merge(m_items, added, isBefore);
@@ -41,13 +41,13 @@ void ListedKeys::merge(const ListedKeys& other)
     dropSurplus();
 }
 
-void ListedKeys::append(const ListedKeys& next)
+void FoundKeys::append(const FoundKeys& next)
 {
     m_items.insert(m_items.end(), next.m_items.begin(), next.m_items.end());
     m_reached = next.m_reached;
 }
 
-void ListedKeys::keepFirst(size_t count)
+void FoundKeys::keepFirst(size_t count)
 {
     if (m_items.size() <= count)
         return;
@@ -55,7 +55,7 @@ void ListedKeys::keepFirst(size_t count)
     m_reached = {m_items.back().slot.value, m_items.back().key};
 }
 
-void ListedKeys::dropSurplus()
+void FoundKeys::dropSurplus()
 {
     std::erase_if(m_items, [this](const auto& item) { return !m_reached.covers(item); });
     m_items.erase(std::ranges::unique(m_items).begin(), m_items.end());

@@ -14,18 +14,18 @@ inline constexpr qsizetype enoughListedBytes = qsizetype{256} * 1024;
 // Only a faulty node sends such a reply.
 bool goesBack(const wire::KeysReply& reply, const wire::KeysRequest& request);
 
-class ListedKeys {
+class FoundKeys {
 public:
     // No keys up to the end of the slot `last`.
-    explicit ListedKeys(Slot last);
+    explicit FoundKeys(Slot last);
     // reply: to a request that ends with the slot `last`. It must not go back.
-    ListedKeys(const wire::KeysReply& reply, Slot last);
+    FoundKeys(const wire::KeysReply& reply, Slot last);
 
     // other: another node's keys from the same start. The result ends where the shorter of the two ends,
     // because keys may be missing beyond that point.
-    void merge(const ListedKeys& other);
+    void merge(const FoundKeys& other);
     // next: the keys from reached() on.
-    void append(const ListedKeys& next);
+    void append(const FoundKeys& next);
     // Ends the listing after `count` keys, if it has more. count: at least 1.
     void keepFirst(size_t count);
 
