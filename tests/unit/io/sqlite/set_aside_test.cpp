@@ -52,7 +52,7 @@ Result<QString> setAsideUntil(const QString& folder, const QString& name)
 
 } // namespace
 
-// Takes the place of the C library's function.
+// Takes the place of the C library's function, whose parameters have reserved names.
 // NOLINTNEXTLINE(readability-inconsistent-declaration-parameter-name)
 extern "C" int rename(const char* from, const char* to) noexcept
 {
