@@ -135,7 +135,7 @@ private:
         // Small limits cause frequent folds and checkpoints, and reads from the disk.
         options.foldBytes = 16'000;
         options.foldStep = 16;
-        options.leastSheetBytes = 150;
+        options.sheets = {.count = 24, .mostBacklog = 6, .createAtBytes = 2000};
         options.stepBytes = 2000;
         options.allowsSegments = m_random() % 2 == 0; // or it migrates after a restart
         options.cacheBytes = 8'000;

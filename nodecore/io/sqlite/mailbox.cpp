@@ -80,11 +80,12 @@ void Mailbox::stop()
 Mailbox::Taken Mailbox::take(std::optional<std::chrono::milliseconds> atMost)
 {
     std::unique_lock lock(m_mutex);
-    const auto ready = [this] { return m_stopping || (!m_stalled && !m_queue.empty()); };
+    const auto ready = [this] { return m_stopping || m_isInterrupted || (!m_stalled && !m_queue.empty()); };
     if (atMost)
         m_changed.wait_for(lock, *atMost, ready);
     else
         m_changed.wait(lock, ready);
+    m_isInterrupted = false;
     Taken taken;
     if (m_stalled || m_queue.empty()) {
         taken.stopping = m_stopping;
@@ -92,8 +93,22 @@ Mailbox::Taken Mailbox::take(std::optional<std::chrono::milliseconds> atMost)
     }
     taken.batches = std::move(m_queue.front().batches);
     taken.objects = m_queue.front().objects;
+    taken.bytes = m_queue.front().bytes;
     m_queue.pop_front();
     return taken;
+}
+
+void Mailbox::putBack(Taken taken)
+{
+    const std::scoped_lock lock(m_mutex);
+    m_queue.push_front({.batches = std::move(taken.batches), .bytes = taken.bytes, .objects = taken.objects});
+}
+
+void Mailbox::interrupt()
+{
+    const std::scoped_lock lock(m_mutex);
+    m_isInterrupted = true;
+    m_changed.notify_one();
 }
 
 void Mailbox::post(WriterEvent event)

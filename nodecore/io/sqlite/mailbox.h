@@ -48,16 +48,21 @@ public:
     // The writer ends when it has committed all queued batches, or at once if it is stalled.
     void stop();
 
-    // For the writer.
+    // For the writer, or for the committer while it takes the writer's place (sheets/committer.h).
     struct Taken {
         std::vector<PendingBatch> batches; // empty if the time ran out or the writer must stop
         int objects = 0;                   // that the batches change
-        bool stopping = false;             // true if nothing is left to take
+        qsizetype bytes = 0;
+        bool stopping = false; // true if nothing is left to take
     };
     // Lets the next group grow.
     void await(CommitPacer::Goal goal);
     // Waits for batches; without atMost, as long as necessary.
     Taken take(std::optional<std::chrono::milliseconds> atMost);
+    // Makes the group the next one again.
+    void putBack(Taken taken);
+    // Ends the wait of the present or the next take().
+    void interrupt();
     void post(WriterEvent event);
 
 private:
@@ -79,6 +84,7 @@ private:
     bool m_awake = false;     // m_wake was called for m_events
     int m_awaitedObjects = 0; // while await() runs
     bool m_stalled = false;
+    bool m_isInterrupted = false;
     bool m_stopping = false;
 };
 

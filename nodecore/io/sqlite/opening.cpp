@@ -42,9 +42,10 @@ Result<void> findOrMakeDatabase(const SqliteStoreOptions& options, const StorePa
 {
     if (QFileInfo::exists(paths.database))
         return checkHeader(paths.database);
-    // SQLite would treat the log as belonging to the new database.
-    const QString log = paths.database + QStringLiteral("-wal");
-    if (QFileInfo::exists(log)) {
+    // SQLite would treat the log as belonging to the new database, and the writer would delete the sheets.
+    for (const QString& log : {paths.database + QStringLiteral("-wal"), paths.sheets}) {
+        if (!QFileInfo::exists(log))
+            continue;
         return failure(
             ErrorCode::Damaged,
             QStringLiteral(
@@ -69,6 +70,7 @@ Result<void> secureLog(const QString& database)
 StorePaths::StorePaths(const QString& folder)
     : directory(QDir(folder).absolutePath())
     , database(directory + QStringLiteral("/ringmaster.db"))
+    , sheets(directory + QStringLiteral("/ringmaster.sheets"))
     , lock(directory + QStringLiteral("/ringmaster.lock"))
     , identity(directory + QStringLiteral("/store.id"))
     , open(directory + QStringLiteral("/store.open"))
@@ -99,7 +101,7 @@ Result<OpenedDatabase> openDatabase(const SqliteStoreOptions& options, const Sto
         if (Result<void> sound = checkPages(**connection); !sound)
             return tl::make_unexpected(sound.error());
     }
-    Result<LoadedStore> loaded = loadStore(**connection);
+    Result<LoadedStore> loaded = loadStore(**connection, paths.sheets);
     if (!loaded)
         return tl::make_unexpected(loaded.error());
     return OpenedDatabase{std::move(*lock), std::move(reserve), std::move(*connection), std::move(*loaded)};

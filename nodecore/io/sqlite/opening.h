@@ -15,6 +15,7 @@ struct StorePaths {
     explicit StorePaths(const QString& directory);
     QString directory;
     QString database; // SQLite adds files with -wal and -shm
+    QString sheets;   // exists under load, and after a crash
     QString lock;
     QString identity;
     QString open; // exists while the store is open; see OpenMark

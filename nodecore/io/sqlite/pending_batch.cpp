@@ -53,21 +53,27 @@ void sumUp(PendingChange& pending)
 
 } // namespace
 
-GroupRow journalRowOf(std::vector<PendingBatch>& group)
+qsizetype mostRowBytesOf(const std::vector<PendingBatch>& group)
 {
     constexpr qsizetype framingBytes = 20; // of a change
-    GroupRow row;
     qsizetype bytes = 1;
+    for (const PendingBatch& batch : group)
+        bytes += batch.bytes + framingBytes * std::ssize(batch.changes);
+    return bytes;
+}
+
+GroupRow journalRowOf(std::vector<PendingBatch>& group)
+{
+    GroupRow row;
     for (const PendingBatch& batch : group) {
         row.storesValue |= batch.storesValue && !batch.refusal;
         row.needsSync |= batch.isSynced && !batch.refusal;
-        bytes += batch.bytes + framingBytes * std::ssize(batch.changes);
         for (const PendingChange& pending : batch.changes) {
             prefetch(pending.change.name);
             prefetch(pending.change.next.bytes);
         }
     }
-    JournalEncoder encoder(bytes);
+    JournalEncoder encoder(mostRowBytesOf(group));
     for (PendingBatch& batch : group) {
         for (PendingChange& pending : batch.changes) {
             sumUp(pending);
@@ -76,6 +82,27 @@ GroupRow journalRowOf(std::vector<PendingBatch>& group)
     }
     if (!encoder.isEmpty())
         row.bytes = encoder.take();
+    return row;
+}
+
+CommittedRow takeCommittedRow(std::vector<PendingBatch>& group, quint64 seq, qsizetype rowBytes)
+{
+    CommittedRow row{.seq = seq, .bytes = rowBytes};
+    size_t changes = 0;
+    for (const PendingBatch& batch : group)
+        changes += batch.changes.size();
+    row.changes.reserve(changes);
+    for (PendingBatch& batch : group) {
+        for (PendingChange& pending : batch.changes) {
+            Change& change = pending.change;
+            row.changes.push_back({.area = change.area,
+                                   .name = std::move(change.name),
+                                   .next = change.next,
+                                   .delta = change.delta,
+                                   .replacedWeight = change.replacedWeight});
+            row.bytesToFree += std::max<qint64>(0, pending.previous.bytes.size() - change.next.bytes.size());
+        }
+    }
     return row;
 }
 

@@ -34,8 +34,21 @@ struct GroupRow {
     bool storesValue = false;
     bool needsSync = false;
 };
+// An upper bound for the size of the group's row, which costs little to compute.
+qsizetype mostRowBytesOf(const std::vector<PendingBatch>& group);
 // Also computes each change's hash, delta and replaced weight. MD5 is slow, so the writer's thread does this.
 GroupRow journalRowOf(std::vector<PendingBatch>& group);
+
+// What a fold needs of a committed group.
+struct CommittedRow {
+    quint64 seq = 0;
+    qsizetype bytes = 0;
+    size_t sheets = 0;      // 0: it is in the main database
+    qint64 bytesToFree = 0; // by which its values are shorter than those that they replace
+    std::vector<Change> changes = {};
+};
+// Takes the names of the changes. Call journalRowOf() first.
+CommittedRow takeCommittedRow(std::vector<PendingBatch>& group, quint64 seq, qsizetype rowBytes);
 
 // Returns true if the batch stores an actor; see Store::isContinuation.
 bool putsActor(const PendingBatch& batch);

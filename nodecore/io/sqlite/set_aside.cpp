@@ -61,7 +61,8 @@ Result<QString> setStoreAside(const QString& directory)
     // The database alone would open, without its newest commits.
     QStringList files{
         paths.identity, paths.identity + QLatin1Char('2'),       paths.database + QStringLiteral("-shm"),
-        paths.database, paths.database + QStringLiteral("-wal"), paths.open};
+        paths.database, paths.database + QStringLiteral("-wal"), paths.sheets,
+        paths.open};
     files.removeIf([](const QString& file) { return !QFileInfo::exists(file); });
     const QString folder = folderFor(files, QDir(paths.directory));
     if (!QDir().mkpath(folder))

@@ -371,7 +371,7 @@ StoreCounters SqliteStore::counters() const
     counters.batches = m_counters.batches;
     counters.commits = m_counters.commits;
     counters.folds = m_counters.folds;
-    counters.reusedSheets = m_writer ? m_writer->reusedSheets() : 0;
+    counters.sheetsWritten = m_writer ? m_writer->sheetsWritten() : 0;
     return counters;
 }
 

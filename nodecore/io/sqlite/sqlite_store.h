@@ -2,7 +2,8 @@
 // A Store on disk: SQLite through QtSql, a journal with a memtable, and a writer thread.
 //
 // A batch is in the memtable at once. The writer thread takes all accumulated batches, appends them to the
-// journal as one row, commits and syncs, and returns the result. Callbacks run from the owner's event loop,
+// journal as one row, commits and syncs, and returns the result. Under load a second thread does that for it.
+// Callbacks run from the owner's event loop,
 // never inside write(). In the background the writer moves the journal into sorted segments. Reads use the
 // memtable, or a read-only connection. See README.md.
 //
@@ -99,7 +100,7 @@ private:
     Writer::Start initialise(LoadedStore loaded);
     Result<void> startWriter(const SqliteStoreOptions& options, Writer::Start start);
     Result<void> settleIdentity();
-    Result<void> settleOpenMark();
+    Result<void> settleOpenMark(const sheets::Recovery& recovery);
     // Adds the stamp to a batch, which makes it durable.
     void addStamp(PendingBatch& pending);
 

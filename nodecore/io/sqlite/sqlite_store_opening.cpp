@@ -31,7 +31,7 @@ Result<std::unique_ptr<SqliteStore>> SqliteStore::open(const SqliteStoreOptions&
     if (!reader)
         return tl::make_unexpected(reader.error());
     store->m_reader = std::move(*reader);
-    Result<void> ready = store->settleOpenMark();
+    Result<void> ready = store->settleOpenMark(opened->loaded.sheets);
     if (ready)
         ready = store->startWriter(options, store->initialise(std::move(opened->loaded)));
     if (ready)
@@ -97,7 +97,9 @@ Result<void> SqliteStore::startWriter(const SqliteStoreOptions& options, Writer:
     settings.syncEachCommit = options.durability == Durability::Fsync;
     settings.maxPages = options.maxPages;
     settings.foldBytes = options.foldBytes;
-    settings.leastSheetBytes = options.leastSheetBytes;
+    settings.sheetPath = paths.sheets;
+    settings.sheets = options.sheets;
+    settings.sheets.hasThread &= options.hasThread;
     settings.foldStep = options.foldStep;
     settings.stepBytes = options.stepBytes;
     settings.idleBeforeUpkeep = options.idleBeforeUpkeep;
@@ -142,9 +144,11 @@ Result<void> SqliteStore::settleIdentity()
 }
 
 // The mark of another boot remains, over several openings, until there is a new actor.
-Result<void> SqliteStore::settleOpenMark()
+Result<void> SqliteStore::settleOpenMark(const sheets::Recovery& recovery)
 {
-    m_holdsAll = !m_openMark.isOfAnotherBoot();
+    if (recovery.mayHaveLost)
+        m_openMark.invalidate();
+    m_holdsAll = !recovery.mayHaveLost && !m_openMark.isOfAnotherBoot();
     m_hasSoundActor = m_holdsAll;
     return m_holdsAll ? m_openMark.set() : Result<void>();
 }

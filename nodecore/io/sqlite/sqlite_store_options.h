@@ -2,6 +2,8 @@
 // Options for opening a SqliteStore.
 #pragma once
 
+#include "nodecore/io/sqlite/sheets/sheet_options.h"
+
 #include <QByteArray>
 #include <QString>
 
@@ -26,8 +28,7 @@ struct SqliteStoreOptions {
     // (Writer::foldSize()). A larger value means fewer writes in total, but more memory, and a slower
     // start after a crash.
     qsizetype foldBytes = qsizetype{8} << 20;
-    // A shorter journal row is not written to sheets (sheets/pool.h): it mostly fits on the page of the last.
-    qsizetype leastSheetBytes = 2000;
+    sheets::SheetOptions sheets;
     // A transaction of a fold, a merge or the migration handles about this many bytes, and a fold changes at
     // most foldStep rows of the keyed table in it. A commit may have to wait for such a transaction.
     qint64 stepBytes = qint64{256} << 10;

@@ -7,14 +7,14 @@
 namespace ringmaster {
 
 struct StoreCounters {
-    quint64 batches = 0;      // durable ones
-    quint64 commits = 0;      // one per group
-    quint64 folds = 0;        // complete ones
-    quint64 diskReads = 0;    // of single records
-    quint64 vainReads = 0;    // of these, found nothing
-    quint64 savedReads = 0;   // the filter knew that there is nothing
-    quint64 filterBytes = 0;  // memory of the filter
-    quint64 reusedSheets = 0; // see sheets/pool.h
+    quint64 batches = 0;       // durable ones
+    quint64 commits = 0;       // one per group
+    quint64 folds = 0;         // complete ones
+    quint64 diskReads = 0;     // of single records
+    quint64 vainReads = 0;     // of these, found nothing
+    quint64 savedReads = 0;    // the filter knew that there is nothing
+    quint64 filterBytes = 0;   // memory of the filter
+    quint64 sheetsWritten = 0; // see sheets/committer.h
 };
 
 } // namespace ringmaster

@@ -1,25 +1,16 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/io/sqlite/writer.h"
 
-#include "nodecore/io/os/crowding.h"
-
 namespace ringmaster {
 
-namespace {
-
 using std::chrono::milliseconds;
-
-// Only sheets that exist save anything, so they outlast the pauses of a load that comes in waves.
-constexpr std::chrono::minutes keepSheetsFor{10};
-
-} // namespace
 
 Writer::Writer(Settings settings, Start start, Mailbox& mailbox, VolumeRoom& room)
     : m_settings(std::move(settings))
     , m_mailbox(mailbox)
     , m_room(room)
     , m_manifest(std::move(start.manifest))
-    , m_storedSheets(std::move(start.sheets))
+    , m_recovery(std::move(start.sheets))
     , m_slots(std::move(start.slots))
     , m_buffer(std::move(start.journal))
     , m_nextSeq(start.nextSeq)
@@ -46,14 +37,9 @@ void Writer::run()
     const Result<void> opened = open();
     m_opened.set_value(opened);
     if (!opened)
-        return;
-    Crowding crowding;
-    for (CommitPacer pacer;; m_mailbox.await(pacer.goal())) {
-        Mailbox::Taken taken = m_mailbox.take(patience());
-        const auto now = CommitPacer::Time::clock::now();
-        pacer.commitBegins(taken.objects, now, crowding.at(now));
-        if (!workOn(std::move(taken)))
-            break;
+        return closeConnection();
+    m_queue.emplace(m_mailbox);
+    while (work(patience())) {
     }
     finish();
     m_done.set_value();
@@ -65,7 +51,7 @@ void Writer::waitUntilDone()
 {
     if (m_settings.hasThread)
         return m_done.get_future().wait();
-    while (workOn(m_mailbox.take(milliseconds(0)))) {
+    while (work(milliseconds(0))) {
     }
     finish();
 }
@@ -76,6 +62,8 @@ Result<void> Writer::open()
     if (!connection)
         return tl::make_unexpected(connection.error());
     m_connection = std::move(*connection);
+    if (Result<void> secured = m_sheets->secure(std::exchange(m_recovery, {})); !secured)
+        return secured;
     m_lastGroup = m_lastCheckpoint = m_settings.now();
     m_load.assumeHeavy(m_lastGroup); // a node that starts has to catch up
     reviewUpkeep();
@@ -84,18 +72,43 @@ Result<void> Writer::open()
     return {};
 }
 
-bool Writer::workOn(Mailbox::Taken taken)
+bool Writer::work(std::optional<milliseconds> patience)
 {
-    if (taken.stopping)
-        return false;
-    const bool idle = taken.batches.empty();
-    if (!idle) {
-        commit(std::move(taken.batches));
-        m_lastGroup = m_settings.now(); // after it, because a slow commit is no pause
+    bool isBusy = false;
+    if (m_sheets->isDelegating()) {
+        isBusy = takeOver(m_sheets->await(patience));
+        patience = milliseconds(0); // for a group that the committer has put back
     }
-    workBetween(idle);
-    m_wasIdle = idle;
+    if (!m_sheets->isDelegating()) {
+        Mailbox::Taken taken = m_queue ? m_queue->take(patience) : m_mailbox.take(patience);
+        if (taken.stopping)
+            return false;
+        if (!taken.batches.empty()) {
+            commit(std::move(taken.batches));
+            delegateCommits();
+            isBusy = true;
+        }
+    }
+    if (isBusy)
+        m_lastGroup = m_settings.now(); // after the commit, because a slow one is no pause
+    workBetween(!isBusy);
+    m_wasIdle = !isBusy;
     return true;
+}
+
+bool Writer::takeOver(sheets::Committer::Report report)
+{
+    for (CommittedRow& row : report.rows)
+        remember(std::move(row));
+    m_sheetsWritten += report.sheetsWritten;
+    if (report.error)
+        m_sheets->retire(m_settings.now());
+    // If only the sheets have found no space, the main database may still take the group.
+    if (report.error && report.error->code != ErrorCode::ReadOnly)
+        fail(*report.error);
+    else if (report.sheetsWritten > 0)
+        checkReserve(0);
+    return report.sheetsWritten > 0;
 }
 
 void Writer::closeConnection()
@@ -145,8 +158,10 @@ Result<std::unique_ptr<Connection>> Writer::openConnection()
     m_tables = std::move(*tables);
     m_freePages = std::move(*freePages);
     m_editor = std::move(*editor);
-    m_sheets.emplace(**opened, *m_tables, std::move(m_storedSheets));
     m_log.emplace(**opened, m_room, m_settings.checkpointBytes, m_settings.reserveBytes);
+    m_sheets.emplace(
+        sheets::Committer::Settings{m_settings.sheetPath, m_settings.sheets, m_settings.syncEachCommit},
+        sheets::Supervisor::Database{**opened, *m_tables, *m_log}, m_mailbox);
     m_upkeep.emplace(**opened, *m_editor, *m_log, m_settings.stepBytes);
     return opened;
 }
@@ -158,11 +173,11 @@ void Writer::commit(std::vector<PendingBatch> batches)
     if (!bytes.isEmpty()) {
         if (Result<void> room = checkRoom(storesValue, bytes.size()); !room)
             return fail(room.error(), std::move(batches));
-        if (Result<void> done = appendToJournal(bytes, needsSync || m_settings.syncEachCommit); !done)
+        const bool isSynced = needsSync || m_settings.syncEachCommit || m_sheets->hasMark();
+        if (Result<void> done = appendToJournal(bytes, isSynced); !done)
             return fail(done.error(), std::move(batches));
         seq = m_nextSeq;
-        remember(batches, bytes.size());
-        ++m_nextSeq;
+        remember(takeCommittedRow(batches, seq, bytes.size()));
     }
     m_mailbox.post({WriterEvent::Kind::Committed, std::move(batches), seq, {}});
 }
@@ -171,48 +186,33 @@ Result<void> Writer::appendToJournal(const QByteArray& row, bool isSynced)
 {
     const Result<void> set =
         m_log->setSync(isSynced ? WriteAheadLog::Sync::EachCommit : WriteAheadLog::Sync::AtCheckpoints);
-    if (!set)
-        return set;
-    if (!goesOnSheets(row.size()))
-        return m_tables->appendJournal(m_nextSeq, row);
-    m_keepSheetsUntil = m_settings.now() + keepSheetsFor;
-    return m_sheets->append(m_nextSeq, row).map([this](size_t reused) { m_reusedSheets += reused; });
+    return set ? m_tables->appendJournal(m_nextSeq, row) : set;
 }
 
 // Until there is a boundary, a release that knows no sheets may open the store.
-bool Writer::goesOnSheets(qsizetype rowBytes) const
+void Writer::delegateCommits()
 {
-    return rowBytes >= m_settings.leastSheetBytes && rowBytes <= sheets::Pool::mostRowBytes &&
-           m_editor->manifest().boundary && hasAmpleRoom();
+    if (m_editor->manifest().boundary && hasAmpleRoom())
+        m_sheets->delegate(m_nextSeq, m_settings.now()).or_else([this](const Error& error) { fail(error); });
 }
 
-void Writer::remember(std::vector<PendingBatch>& batches, qsizetype rowBytes)
+void Writer::remember(CommittedRow row)
 {
+    const auto now = m_settings.now();
     const qsizetype bytesBefore = m_buffer.bytes;
-    const qint64 toFreeBefore = m_bytesToFree;
-    const bool isOnSheets = goesOnSheets(rowBytes);
-    m_buffer.addRow(m_nextSeq, rowBytes, isOnSheets);
-    paceFold(m_buffer.bytes - bytesBefore);
-    for (const PendingBatch& batch : batches) {
-        for (const PendingChange& pending : batch.changes)
-            m_buffer.prefetchFor(pending.change);
-    }
-    for (PendingBatch& batch : batches) {
-        for (PendingChange& pending : batch.changes) {
-            Change& change = pending.change;
-            m_buffer.addChange({.area = change.area,
-                                .name = std::move(change.name),
-                                .next = change.next,
-                                .delta = change.delta,
-                                .replacedWeight = change.replacedWeight});
-            m_bytesToFree +=
-                std::max<qint64>(0, pending.previous.bytes.size() - pending.change.next.bytes.size());
-        }
-    }
-    m_load.add(rowBytes, m_settings.now());
-    m_upkeep->addLoad(rowBytes + m_bytesToFree - toFreeBefore);
-    const qint64 logged = rowBytes + 2 * m_freePages->pageBytes();
-    m_log->count({isOnSheets ? logged - m_freePages->pageBytes() : logged, logged});
+    m_nextSeq = row.seq + 1;
+    m_buffer.addRow(row.seq, row.bytes, row.sheets);
+    paceFold(m_buffer.bytes - bytesBefore, row.sheets);
+    for (const Change& change : row.changes)
+        m_buffer.prefetchFor(change);
+    for (Change& change : row.changes)
+        m_buffer.addChange(std::move(change));
+    m_bytesToFree += row.bytesToFree;
+    m_load.add(row.bytes, now);
+    m_sheets->noteJournal(m_buffer.bytes, now);
+    m_upkeep->addLoad(row.bytes + row.bytesToFree);
+    if (const qint64 logged = row.bytes + 2 * m_freePages->pageBytes(); row.sheets == 0)
+        m_log->count({logged, logged});
 }
 
 void Writer::checkpointIfDue()
@@ -240,6 +240,9 @@ void Writer::fail(const Error& error, std::vector<PendingBatch> batches)
 {
     const bool full = error.code == ErrorCode::ReadOnly;
     m_state = full ? State::Full : State::Failed;
+    // The owner takes back all batches that have no result, so the committer must not have any. It can have
+    // rows only if the failure is final, and then nothing is folded any more.
+    m_sheets->retire(m_settings.now());
     // Report every error except a full disk as a failure of this node.
     const Error told{full ? ErrorCode::ReadOnly : ErrorCode::Internal, error.message};
     m_mailbox.post({WriterEvent::Kind::Failed, std::move(batches), 0, told});
@@ -249,17 +252,20 @@ void Writer::finish()
 {
     if (m_state != State::Ok)
         return;
-    while (m_fold || !m_buffer.isEmpty() || m_sheets->canDrop()) {
-        if (!m_fold && !m_buffer.isEmpty())
+    m_sheets->retire(m_settings.now()); // the committer has paused and reported
+    while (m_fold || !m_buffer.isEmpty()) {
+        if (!m_fold)
             beginFold();
-        Result<void> stepped = m_fold ? stepFold() : dropSomeSheets();
+        Result<void> stepped = stepFold();
+        if (stepped && m_fold->isDone())
+            stepped = endFold();
         if (stepped && m_log->isLong())
             stepped = m_log->checkpoint(WriteAheadLog::Checkpoint::KeepsLogFile).map([](bool) {});
         if (!stepped)
             return stopAfter(stepped.error()); // the journal contains everything
-        if (m_fold && m_fold->isDone())
-            m_fold.reset();
     }
+    if (Result<void> dropped = m_sheets->canDrop() ? m_sheets->drop() : Result<void>(); !dropped)
+        return stopAfter(dropped.error());
     const Result<bool> isComplete = m_log->checkpoint(WriteAheadLog::Checkpoint::TruncatesLogFile);
     if (!isComplete)
         return stopAfter(isComplete.error());

@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Owns the only writing connection, on a thread of its own. Commits groups of batches as journal rows, and
-// folds the journal and merges segments in between; groups have priority. While groups keep coming, a fold
-// advances only a little faster than the journal grows, so that its cost is spread evenly over all commits.
+// Owns the only writing connection to the main database, on a thread of its own. Commits groups of batches as
+// journal rows, and folds the journal and merges segments in between; groups have priority. While groups keep
+// coming, a fold advances only a little faster than the journal grows, so that its cost is spread evenly over
+// all commits.
+//
+// Under load the writer leaves the commits to a committer (sheets/committer.h), and only folds their rows.
 //
 // The store is full if less space than a reserve is free, or if the database file cannot reserve the space
 // that it will need (sqlite/tables/volume_room.h). The owner is told, and passes on no more batches that
@@ -13,7 +16,7 @@
 // Without a thread, the owner runs the same steps explicitly, for simulations.
 #pragma once
 
-#include "nodecore/io/sqlite/mailbox.h"
+#include "nodecore/io/sqlite/sheets/supervisor.h"
 #include "nodecore/io/sqlite/upkeep/fold.h"
 #include "nodecore/io/sqlite/upkeep/load_gauge.h"
 #include "nodecore/io/sqlite/upkeep/upkeep.h"
@@ -36,7 +39,8 @@ public:
         qint64 stepBytes = 0;       // see SqliteStoreOptions
         qint64 checkpointBytes = 0; // the log (WAL) is copied to the database file when it reaches this size
         qint64 reserveBytes = 0;    // no values are stored if less than this is free
-        qsizetype leastSheetBytes = 0;
+        QString sheetPath;
+        sheets::SheetOptions sheets;
         std::chrono::milliseconds checkpointInterval{0}; // see SqliteStoreOptions
         std::chrono::milliseconds idleBeforeUpkeep{0};
         std::chrono::milliseconds recoveryInterval{1000};
@@ -47,7 +51,7 @@ public:
         std::vector<SlotSummary> slots; // from the slots table
         std::shared_ptr<segments::SharedManifest> manifest;
         FoldBuffer journal;
-        sheets::Uses sheets;
+        sheets::Recovery sheets;
         quint64 nextSeq = 1;
     };
 
@@ -60,9 +64,9 @@ public:
     [[nodiscard]] Result<void> start();
     // Takes effect with the next group.
     void allowSegments() { m_allowsSegments = true; }
-    quint64 reusedSheets() const { return m_reusedSheets; }
+    quint64 sheetsWritten() const { return m_sheetsWritten; }
     // For a writer without a thread: commits the next group, if there is one, and does some background work.
-    void step() { workOn(m_mailbox.take(std::chrono::milliseconds(0))); }
+    void step() { work(std::chrono::milliseconds(0)); }
     // Waits until everything is committed, reported and folded. The connection remains open until the writer
     // is destroyed, so that readers can be closed before it.
     void waitUntilDone();
@@ -76,13 +80,14 @@ private:
 
     void run();
     Result<void> open();
-    bool workOn(Mailbox::Taken taken); // returns false if the writer must stop
+    bool work(std::optional<std::chrono::milliseconds> patience); // returns false if the writer must stop
+    bool takeOver(sheets::Committer::Report report);              // returns true if there were commits
     void closeConnection();
     Result<std::unique_ptr<Connection>> openConnection();
     void commit(std::vector<PendingBatch> batches);
     Result<void> appendToJournal(const QByteArray& row, bool isSynced);
-    bool goesOnSheets(qsizetype rowBytes) const;
-    void remember(std::vector<PendingBatch>& batches, qsizetype rowBytes);
+    void delegateCommits();
+    void remember(CommittedRow row);
     void checkpointIfDue();
     void checkpoint();
     void fail(const Error& error, std::vector<PendingBatch> batches = {});
@@ -91,15 +96,15 @@ private:
 
     // writer_background.cpp
     std::optional<std::chrono::milliseconds> patience() const;
-    bool hasSheetsToDrop() const;
-    Result<void> dropSomeSheets();
+    void reviewSheets();
     void workBetween(bool idle);
     void beginFold();
-    qsizetype foldSize() const;        // of m_buffer, at which the next fold begins
-    void paceFold(qsizetype newBytes); // of the journal
+    qsizetype foldSize() const;                          // of m_buffer, at which the next fold begins
+    void paceFold(qsizetype newBytes, size_t newSheets); // of the journal
     void foldWhatIsDue(bool isUnpaced);
     Result<void> stepFold();
     void foldOnce();
+    Result<void> endFold();
     void reviewUpkeep();
     void keepUp();
     void giveBackPages();
@@ -108,6 +113,7 @@ private:
 
     // writer_room.cpp
     bool hasAmpleRoom() const;
+    void checkReserve(qsizetype rowBytes);
     bool hasRoomForValues(qint64 freeBytes, qsizetype rowBytes);
     qint64 bytesToHold(qsizetype rowBytes) const;
     Error almostFull() const;
@@ -120,7 +126,7 @@ private:
     VolumeRoom& m_room;
     const std::shared_ptr<segments::SharedManifest> m_manifest;
     std::atomic<bool> m_allowsSegments = false;
-    std::atomic<quint64> m_reusedSheets = 0;
+    std::atomic<quint64> m_sheetsWritten = 0;
     std::promise<Result<void>> m_opened;
     std::promise<void> m_done;
     std::promise<void> m_mayClose;
@@ -133,9 +139,9 @@ private:
     std::optional<WriteAheadLog> m_log;
     std::unique_ptr<segments::Editor> m_editor;
     std::optional<segments::Upkeep> m_upkeep;
-    sheets::Uses m_storedSheets; // until m_sheets takes them
-    std::optional<sheets::Pool> m_sheets;
-    std::chrono::steady_clock::time_point m_keepSheetsUntil;
+    sheets::Recovery m_recovery; // until the database is open
+    std::optional<sheets::Supervisor> m_sheets;
+    std::optional<PacedQueue> m_queue; // if the writer has a thread
     std::chrono::steady_clock::time_point m_lastGroup;
     std::chrono::steady_clock::time_point m_lastCheckpoint;
     std::chrono::steady_clock::time_point m_noUpkeepBefore; // after a step that found the disk full

@@ -36,32 +36,26 @@ std::optional<milliseconds> Writer::patience() const
     const bool hasUpkeep = m_upkeep->hasWork();
     if (hasUpkeep && m_settings.now() >= m_noUpkeepBefore)
         return hurries ? betweenUpkeep : m_settings.idleBeforeUpkeep;
-    if ((hasSheetsToDrop() || m_freePages->hasExcess()) && !isPaused)
+    if ((m_sheets->canDrop() || m_freePages->hasExcess()) && !isPaused)
         return hurries ? betweenGivingBack : m_settings.idleBeforeUpkeep;
     if (m_fold || hasUpkeep || m_freePages->hasExcess() || m_mustShrink || m_state == State::Full)
         return m_settings.recoveryInterval;
     if (m_buffer.bytes >= idleFoldBytes || m_bytesToFree >= idleFoldBytes || m_upkeep->hasSlack())
         return idleBeforeFold;
-    if (m_sheets->isEmpty())
-        return std::nullopt;
-    if (!hasAmpleRoom())
-        return idleBeforeFold; // the fold frees the sheets
-    return std::max(idleBeforeFold, std::chrono::ceil<milliseconds>(m_keepSheetsUntil - m_settings.now()));
+    if (m_sheets->isRetired())
+        return idleBeforeFold; // the fold lets the file go
+    if (const auto until = m_sheets->wantedUntil())
+        return std::max(idleBeforeFold, std::chrono::ceil<milliseconds>(*until - m_settings.now()));
+    return std::nullopt;
 }
 
-bool Writer::hasSheetsToDrop() const
+void Writer::reviewSheets()
 {
-    return m_sheets->canDrop() && (!hasAmpleRoom() || m_settings.now() >= m_keepSheetsUntil);
-}
-
-Result<void> Writer::dropSomeSheets()
-{
-    const auto most = static_cast<size_t>(1 + m_settings.stepBytes / m_freePages->pageBytes());
-    const qint64 logged = m_settings.stepBytes + 8 * m_freePages->pageBytes();
-    m_log->count({.likely = logged, .atMost = 2 * logged}); // each may have its own page of the pointer map
-    return m_log->setSync(WriteAheadLog::Sync::AtCheckpoints)
-        .and_then([&] { return m_sheets->drop(most); })
-        .map([this] { m_freePages->recount(m_state == State::Full); });
+    const auto now = m_settings.now();
+    if (const auto until = m_sheets->wantedUntil(); until && (now >= *until || !hasAmpleRoom()))
+        takeOver(m_sheets->retire(now));
+    if (m_state != State::Failed && now >= m_noFoldBefore && m_sheets->canDrop())
+        m_sheets->drop().or_else([this](const Error& error) { pauseOrFail(error); });
 }
 
 // On a full disk, commits may still find space; otherwise they report the error.
@@ -79,18 +73,17 @@ void Writer::workBetween(bool idle)
     const bool hasPaused = m_settings.now() - m_lastGroup >= idleBeforeFold;
     const bool mayGiveBack = idle && (hasPaused || !m_upkeep->hasWork());
     const bool isResting = mayGiveBack && (hasPaused || !m_freePages->hasExcess());
+    reviewSheets();
     keepUp();
     // On a full disk, fold early, because this frees the space of deleted values.
     const bool isFull = m_state == State::Full;
-    const bool isDue = m_buffer.bytes >= foldSize() ||
+    const bool isDue = m_buffer.bytes >= foldSize() || m_buffer.sheets >= m_settings.sheets.sheetsPerFold() ||
                        (isFull && m_buffer.bytes + m_bytesToFree >= m_settings.reserveBytes / 64);
     if (m_state != State::Failed && m_settings.now() >= m_noFoldBefore) {
         if (!m_fold && !m_buffer.isEmpty() && (isResting || isDue))
             beginFold();
         if (m_fold)
             foldWhatIsDue(idle || isFull);
-        else if (hasSheetsToDrop())
-            dropSomeSheets().or_else([this](const Error& error) { pauseOrFail(error); });
         else if (mayGiveBack && m_freePages->hasExcess())
             giveBackPages();
         else if (isResting && m_mustShrink && !m_upkeep->hasWork())
@@ -123,10 +116,14 @@ qsizetype Writer::foldSize() const
     return std::clamp<qsizetype>(m_databaseBytes / 8, least, most);
 }
 
-void Writer::paceFold(qsizetype newBytes)
+// The fold must end before the sheets run out, and small rows use them up faster than their bytes suggest.
+void Writer::paceFold(qsizetype newBytes, size_t newSheets)
 {
-    if (m_fold)
-        m_rowsDue += foldPace * m_fold->rowsFor(newBytes);
+    if (!m_fold)
+        return;
+    const double rowsForSheets = static_cast<double>(m_fold->allRows() * newSheets) /
+                                 static_cast<double>(m_settings.sheets.sheetsPerFold());
+    m_rowsDue += foldPace * std::max(m_fold->rowsFor(newBytes), rowsForSheets);
 }
 
 void Writer::foldWhatIsDue(bool isUnpaced)
@@ -148,7 +145,8 @@ Result<void> Writer::stepFold()
     if (m_state == State::Full || m_log->isSpaceTight())
         limit.rows = std::min(limit.rows, static_cast<size_t>(limit.logBytes / pageBytes));
     const Result<Fold::Work> done = m_log->setSync(WriteAheadLog::Sync::AtCheckpoints).and_then([&] {
-        return m_fold->step(*m_editor, *m_sheets, limit);
+        return m_fold->step(
+            *m_editor, [this](quint64 seq) { return m_sheets->markFolded(seq); }, limit);
     });
     const Fold::Work counted = done.value_or(limit);
     const qint64 inRows = static_cast<qint64>(counted.rows - counted.rowsInSegments) * pageBytes;
@@ -165,10 +163,17 @@ void Writer::foldOnce()
         pauseOrFail(stepped.error());
     } else if (m_fold->isDone()) {
         m_mailbox.post({WriterEvent::Kind::Folded, {}, m_fold->lastSeq(), {}});
-        m_fold.reset();
+        endFold().or_else([this](const Error& error) { pauseOrFail(error); });
         reviewUpkeep();
         m_freePages->recount(m_state == State::Full);
     }
+}
+
+Result<void> Writer::endFold()
+{
+    const Result<void> synced = m_sheets->foldEnded(m_fold->lastSeq(), m_fold->sheets());
+    m_fold.reset();
+    return synced;
 }
 
 void Writer::reviewUpkeep()

@@ -23,12 +23,17 @@ Error Writer::almostFull() const
 
 // When the store becomes full, nothing is refused yet: running batches may use a part of the reserve, and the
 // owner accepts no more values. The rest is enough to fold the journal.
-Result<void> Writer::checkRoom(bool storesValue, qsizetype rowBytes)
+void Writer::checkReserve(qsizetype rowBytes)
 {
     if (m_state == State::Ok && !hasRoomForValues(m_settings.reserveBytes, rowBytes)) {
         m_state = State::Full;
         m_mailbox.post({WriterEvent::Kind::Full, {}, 0, almostFull()});
     }
+}
+
+Result<void> Writer::checkRoom(bool storesValue, qsizetype rowBytes)
+{
+    checkReserve(rowBytes);
     if (m_state == State::Ok)
         return {};
     // A delete needs room in the journal, in the fold, and for the merge that frees the space. That merge
@@ -47,10 +52,13 @@ bool Writer::hasRoomForValues(qint64 freeBytes, qsizetype rowBytes)
 }
 
 // Space for a new row, for a fold of the journal (half as much again, because pages are not full), and for
-// later deletes.
+// later deletes. A committer does not ask for space: it may add a backlog while the writer takes over
+// another.
 qint64 Writer::bytesToHold(qsizetype rowBytes) const
 {
-    const qint64 toFold = m_buffer.bytes + (m_fold ? m_fold->bytesLeft() : 0) + rowBytes;
+    const auto backlog = static_cast<qint64>(m_settings.sheets.mostBacklog) * sheets::partBytes;
+    const qint64 unreported = m_sheets->wantedUntil() ? 2 * backlog : 0;
+    const qint64 toFold = unreported + m_buffer.bytes + (m_fold ? m_fold->bytesLeft() : 0) + rowBytes;
     return rowBytes + toFold * 3 / 2 + m_settings.reserveBytes / 8;
 }
 

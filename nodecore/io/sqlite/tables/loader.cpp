@@ -66,59 +66,34 @@ Result<void> loadSlots(Connection& connection, LoadedStore& into)
     });
 }
 
-Result<void> addJournalRow(quint64 seq, const QByteArray& bytes, const QString& path, LoadedStore& into)
+Result<void> loadJournal(Connection& connection, const QString& sheetPath, LoadedStore& into)
 {
-    Result<std::vector<Change>> changes = decodeJournalRow(bytes);
-    if (!changes)
-        return tl::make_unexpected(damaged(path, changes.error().message));
-    into.journal.push_back({seq, bytes.size(), std::move(*changes)});
-    into.nextSeq = std::max(into.nextSeq, seq + 1);
-    return {};
-}
-
-Result<void> loadJournal(Connection& connection, LoadedStore& into)
-{
+    std::map<quint64, QByteArray> rows;
     const QString sql = QStringLiteral("SELECT seq, changes FROM journal WHERE seq > 0 ORDER BY seq");
-    return forEachRow(connection, sql, [&](const QSqlQuery& row) {
-        const auto seq = static_cast<quint64>(row.value(0).toLongLong());
-        return addJournalRow(seq, row.value(1).toByteArray(), connection.path(), into);
-    });
-}
-
-// A page that the disk has not written holds an older sheet or mark with a valid seal. Only a gap shows it.
-Result<void> checkSequence(const LoadedStore& loaded, const QString& path)
-{
-    quint64 next = loaded.sheets.foldedSeq + 1;
-    const bool isConsecutive =
-        std::ranges::all_of(loaded.journal, [&next](const auto& row) { return row.seq == next++; });
-    if (isConsecutive && next == loaded.nextSeq)
-        return {};
-    return tl::make_unexpected(damaged(path, QStringLiteral("a part of its journal is missing.")));
-}
-
-Result<void> loadSheets(Connection& connection, LoadedStore& into)
-{
-    Result<sheets::Stored> stored = sheets::load(connection);
-    if (!stored)
-        return tl::make_unexpected(stored.error());
-    if (stored->uses.bySeq.empty()) {
-        into.sheets.foldedSeq = (into.journal.empty() ? into.nextSeq : into.journal.front().seq) - 1;
-        return {};
+    Result<sheets::Recovery> recovery =
+        forEachRow(connection, sql, [&](const QSqlQuery& row) {
+            const auto seq = static_cast<quint64>(row.value(0).toLongLong());
+            rows.emplace(seq, row.value(1).toByteArray());
+            into.nextSeq = std::max(into.nextSeq, seq + 1);
+            return Result<void>();
+        }).and_then([&] { return sheets::recover(connection, sheetPath, into.nextSeq - 1, rows); });
+    if (!recovery)
+        return tl::make_unexpected(recovery.error());
+    into.nextSeq = std::max(into.nextSeq, recovery->lastSeq + 1);
+    into.sheets = std::move(*recovery);
+    for (auto& [seq, bytes] : rows) {
+        Result<std::vector<Change>> changes = decodeJournalRow(bytes);
+        if (!changes)
+            return tl::make_unexpected(damaged(connection.path(), changes.error().message));
+        into.journal.push_back({seq, bytes.size(), std::move(*changes)});
+        bytes.clear();
     }
-    for (auto& [seq, bytes] : stored->rows) {
-        if (Result<void> added = addJournalRow(seq, std::exchange(bytes, {}), connection.path(), into);
-            !added)
-            return added;
-    }
-    std::ranges::sort(into.journal, {}, &LoadedStore::JournalRow::seq);
-    into.sheets = std::move(stored->uses);
-    into.nextSeq = std::max(into.nextSeq, into.sheets.foldedSeq + 1);
-    return checkSequence(into, connection.path());
+    return {};
 }
 
 } // namespace
 
-Result<LoadedStore> loadStore(Connection& connection)
+Result<LoadedStore> loadStore(Connection& connection, const QString& sheetPath)
 {
     LoadedStore loaded;
     loaded.slots.resize(slotCount);
@@ -127,9 +102,7 @@ Result<LoadedStore> loadStore(Connection& connection)
         return tl::make_unexpected(there.error());
     if (Result<void> read = loadSlots(connection, loaded); !read)
         return tl::make_unexpected(read.error());
-    if (Result<void> read = loadJournal(connection, loaded); !read)
-        return tl::make_unexpected(read.error());
-    if (Result<void> read = loadSheets(connection, loaded); !read)
+    if (Result<void> read = loadJournal(connection, sheetPath, loaded); !read)
         return tl::make_unexpected(read.error());
     return loaded;
 }

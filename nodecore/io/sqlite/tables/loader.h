@@ -2,7 +2,7 @@
 // The data that a store needs from its database before it can serve: the summaries and the journal.
 #pragma once
 
-#include "nodecore/io/sqlite/sheets/sheet.h"
+#include "nodecore/io/sqlite/sheets/recovery.h"
 #include "nodecore/io/sqlite/tables/change.h"
 #include "nodecore/io/sqlite/tables/connection.h"
 
@@ -17,11 +17,11 @@ struct LoadedStore {
     std::vector<SlotSummary> slots;  // by slot, from the slots table
     std::vector<quint64> groupSeqs;  // by group: the last journal row that its summaries include
     std::vector<JournalRow> journal; // ascending
-    sheets::Uses sheets;
+    sheets::Recovery sheets;
     quint64 nextSeq = 1; // larger than all numbers in the database
 };
 
 // Changes nothing. Returns Damaged if anything cannot be read or is inconsistent.
-[[nodiscard]] Result<LoadedStore> loadStore(Connection& connection);
+[[nodiscard]] Result<LoadedStore> loadStore(Connection& connection, const QString& sheetPath);
 
 } // namespace ringmaster

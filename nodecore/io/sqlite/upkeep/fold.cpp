@@ -104,21 +104,19 @@ double Fold::rowsFor(qsizetype journalBytes) const
            static_cast<double>(m_buffer.bytes);
 }
 
-Result<Fold::Work> Fold::step(segments::Editor& editor, sheets::Pool& sheets, Work limit)
+Result<Fold::Work> Fold::step(segments::Editor& editor, const MarkFolded& markFolded, Work limit)
 {
     Step step{limit, m_progress};
     const Result<void> stored = editor.transact([&] {
         step = {limit, m_progress};
         return putRecords(editor, step)
             .and_then([&] { return putSlots(editor.keyed(), step); })
-            .and_then([&] { return removeRows(editor.keyed(), sheets, step); });
+            .and_then([&] { return removeRows(editor.keyed(), markFolded, step); });
     });
     if (!stored)
         return tl::make_unexpected(stored.error());
     m_sorted.erase(m_sorted.begin(), m_sorted.begin() + static_cast<ptrdiff_t>(step.reached.record));
     m_progress = {.record = 0, .group = step.reached.group, .row = step.reached.row};
-    if (m_progress.row > 0)
-        sheets.reuseUpTo(m_buffer.rows[m_progress.row - 1].seq);
     return step.done;
 }
 
@@ -162,7 +160,7 @@ Result<void> Fold::putSlots(KeyedTables& tables, Step& step) const
 
 // The time to delete rows depends on the number of their pages. The log gets each leaf that held a row, even
 // if the leaf is freed, but no overflow page.
-Result<void> Fold::removeRows(KeyedTables& tables, sheets::Pool& sheets, Step& step) const
+Result<void> Fold::removeRows(KeyedTables& tables, const MarkFolded& markFolded, Step& step) const
 {
     if (!step.hasRoom())
         return {};
@@ -175,7 +173,7 @@ Result<void> Fold::removeRows(KeyedTables& tables, sheets::Pool& sheets, Step& s
         step.done.rows = rowsBefore + static_cast<size_t>(1 + bytes / bytesPerRow);
     }
     const quint64 seq = m_buffer.rows[next - 1].seq;
-    return tables.removeJournalTo(seq).and_then([&] { return sheets.markFolded(seq); });
+    return tables.removeJournalTo(seq).and_then([&] { return markFolded(seq); });
 }
 
 } // namespace ringmaster

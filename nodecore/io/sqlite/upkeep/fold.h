@@ -9,7 +9,6 @@
 #pragma once
 
 #include "nodecore/io/sqlite/segments/editor.h"
-#include "nodecore/io/sqlite/sheets/pool.h"
 #include "nodecore/io/sqlite/upkeep/fold_buffer.h"
 
 #include <deque>
@@ -28,6 +27,8 @@ public:
         qint64 logBytes = 0;       // an estimate of what the work adds to the write-ahead log
         size_t rowsInSegments = 0; // of `rows`. They share their pages, so only logBytes limits them
     };
+    // Called in the transaction that deletes the journal's rows up to seq.
+    using MarkFolded = std::function<Result<void>(quint64 seq)>;
 
     // buffer: not empty. slots: the summaries as the slots table contains them; the fold changes them
     // as it advances. They must outlive the fold.
@@ -37,14 +38,16 @@ public:
 
     // Works until one of the two limits is reached, and returns the work done: at least one row, and up to
     // one record beyond the limits. After an error nothing of this step is stored, and it may be repeated.
-    [[nodiscard]] Result<Work> step(segments::Editor& editor, sheets::Pool& sheets, Work limit);
+    [[nodiscard]] Result<Work> step(segments::Editor& editor, const MarkFolded& markFolded, Work limit);
     bool isDone() const { return m_progress.row == m_buffer.rows.size(); }
 
     quint64 lastSeq() const { return m_buffer.lastSeq(); }
+    size_t sheets() const { return m_buffer.sheets; }
     // Approximate size of the records that are not folded yet.
     qsizetype bytesLeft() const;
     // How many rows step() has to process to fold about this many bytes of the journal.
     double rowsFor(qsizetype journalBytes) const;
+    size_t allRows() const { return m_allRows; }
 
 private:
     // Position of the fold.
@@ -72,7 +75,7 @@ private:
     qint64 storedBytesOf(size_t bucket) const;
     Result<void> putRecords(segments::Editor& editor, Step& step);
     Result<void> putSlots(KeyedTables& tables, Step& step) const;
-    Result<void> removeRows(KeyedTables& tables, sheets::Pool& sheets, Step& step) const;
+    Result<void> removeRows(KeyedTables& tables, const MarkFolded& markFolded, Step& step) const;
 
     FoldBuffer m_buffer; // without the buckets that were sorted
     std::vector<SlotSummary>& m_slots;

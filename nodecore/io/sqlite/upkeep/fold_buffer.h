@@ -24,21 +24,22 @@ struct FoldBuffer {
     std::vector<JournalRow> rows; // ascending
     size_t objectChanges = 0;     // in all buckets
     qsizetype bytes = 0;          // of all rows
+    size_t sheets = 0;            // that hold rows
 
     bool isEmpty() const { return rows.empty(); }
     size_t changes() const { return objectChanges + side.size(); }
     quint64 lastSeq() const { return rows.empty() ? 0 : rows.back().seq; }
 
-    void addRow(quint64 seq, qsizetype size, bool isOnSheets = false)
+    void addRow(quint64 seq, qsizetype size, size_t onSheets = 0)
     {
         // Even a small row has a cost.
         constexpr qsizetype overhead = 64;
-        rows.push_back({seq, isOnSheets ? 0 : size + overhead});
+        rows.push_back({seq, onSheets > 0 ? 0 : size + overhead});
         bytes += size + overhead;
+        sheets += onSheets;
     }
     void prefetchFor(const Change& change) const
     {
-        prefetchCount(change.next.bytes);
         if (!isSlot(change.area))
             return;
         if (const std::vector<Change>& bucket = buckets[change.area / slotsPerGroup];

@@ -26,6 +26,7 @@ private Q_SLOTS:
         SteppedStore disk;
         disk.options().foldBytes = qsizetype{100} << 20;
         disk.options().checkpointBytes = qint64{2} << 20;
+        disk.options().sheets.createAtBytes = qsizetype{1} << 40; // so that commits fill the log
         disk.options().checkpointInterval = std::chrono::milliseconds(150);
         const QByteArray twentiethOfTheLog(98'000, 'v'); // with the pages that any commit logs
         // Returns the commits until the file grows, which only a checkpoint causes.

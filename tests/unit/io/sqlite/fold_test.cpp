@@ -11,6 +11,11 @@ using namespace ringmaster;
 
 namespace {
 
+Result<void> noMark(quint64)
+{
+    return {};
+}
+
 using Content = std::map<std::pair<Area, QByteArray>, Value>;
 
 // Journal rows 1 to 3 after each other: puts, overwrites, removals, and a side entry.
@@ -58,10 +63,9 @@ bool foldPartly(const QString& path, int steps, size_t most)
             qFatal("the journal cannot be written");
     }
     std::vector<SlotSummary> slotSums(slotCount);
-    sheets::Pool pool(**connection, **tables);
     Fold fold(std::move(buffer), slotSums, {.pageBytes = 4096, .databaseBytes = 0});
     for (; steps > 0; --steps) {
-        const Result<Fold::Work> done = fold.step(**editor, pool, {.rows = most, .logBytes = 1 << 20});
+        const Result<Fold::Work> done = fold.step(**editor, noMark, {.rows = most, .logBytes = 1 << 20});
         if (!done)
             qFatal("%s", qPrintable(done.error().message));
         if (fold.isDone())
@@ -133,9 +137,8 @@ private Q_SLOTS:
                 {0, QByteArray::number(i % keys), {true, true, QByteArray(valueBytes, 'v')}, {}});
         std::vector<SlotSummary> slotSums(slotCount);
         slotSums[0].objects = 4095;
-        sheets::Pool pool(**connection, **tables);
         Fold fold(std::move(buffer), slotSums, {.pageBytes = 4096, .databaseBytes = 100 * 4096});
-        QCOMPARE(fold.step(**editor, pool, {.rows = 512, .logBytes = 4 * 4096})->rows, size_t(rows));
+        QCOMPARE(fold.step(**editor, noMark, {.rows = 512, .logBytes = 4 * 4096})->rows, size_t(rows));
     }
 
     void aFoldWithoutChangesIsPacedToo()
@@ -164,10 +167,9 @@ private Q_SLOTS:
         QVERIFY((*tables)->commit());
         QVERIFY((*connection)->value(QStringLiteral("PRAGMA wal_checkpoint(TRUNCATE)")));
         std::vector<SlotSummary> slotSums(slotCount);
-        sheets::Pool pool(**connection, **tables);
         Fold fold(std::move(buffer), slotSums, {.pageBytes = 4096, .databaseBytes = 500 * 4096});
         constexpr qint64 limit = 256 * 1024;
-        QVERIFY(fold.step(**editor, pool, {.rows = 512, .logBytes = limit})->logBytes >= limit);
+        QVERIFY(fold.step(**editor, noMark, {.rows = 512, .logBytes = limit})->logBytes >= limit);
         QVERIFY(QFile(path + QStringLiteral("-wal")).size() < 2 * limit);
     }
 

@@ -1,12 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The journal's rows on sheets.
-#include "nodecore/io/sqlite/segments/seal.h"
-#include "tests/unit/io/sqlite/stepped_store.h"
+// When a store commits to its sheet file, and how the file comes and goes.
+#include "tests/unit/io/sqlite/journal_store.h"
+#include "tests/unit/io/sqlite/torture_turnstile.h"
 
-#include <QDir>
 #include <QFileInfo>
+#include <QScopeGuard>
 
-#include <atomic>
 #include <random>
 
 using namespace ringmaster;
@@ -15,52 +14,20 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-// Folds only when it rests, or after many commits.
-class JournalStore : public SteppedStore {
-public:
-    JournalStore()
-    {
-        options().foldBytes = 100'000;
-        options().freeBytes = [free = m_freeBytes] { return free->load(); };
-    }
-    void setFreeBytes(qint64 bytes) { *m_freeBytes = bytes; }
+QByteArray bytesOf(const QString& path)
+{
+    QFile file(path);
+    return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
+}
 
-    void commit(WriteBatch batch)
-    {
-        store().write(std::move(batch), [](const Result<void>& done) { QVERIFY(done); });
-        store().workNow();
-        store().deliverNow();
-        QCOMPARE(store().pending(), size_t{0});
-    }
-    void commitOnTwoSheets(char letter) { commit(put(1, "k", QByteArray(6000, letter))); }
-
-    quint64 sheetCount() { return sheets::tableOn(*reader()).lastId().value(); }
-    QByteArray sheet(sheets::RowId id) { return sheets::tableOn(*reader()).read(id).value(); }
-    void setSheet(sheets::RowId id, const QByteArray& bytes)
-    {
-        sql(u"UPDATE sheets SET bytes = x'%1' WHERE id = %2"_s.arg(QLatin1String(bytes.toHex())).arg(id));
-    }
-    bool isRefusedAsDamaged()
-    {
-        const auto opened = SqliteStore::open(options());
-        return !opened && opened.error().code == ErrorCode::Damaged;
-    }
-    // Gives the other store, which must not have been opened, the files that a kill would leave now.
-    void copyTo(JournalStore& other)
-    {
-        QVERIFY(QDir().mkpath(other.options().directory));
-        for (const QString& suffix : {u""_s, u"-wal"_s})
-            QVERIFY(QFile::copy(databasePath() + suffix, other.databasePath() + suffix));
-    }
-
-private:
-    std::unique_ptr<Connection> reader()
-    {
-        return Connection::open(databasePath(), Connection::Access::ReadOnly).value();
-    }
-
-    std::shared_ptr<std::atomic<qint64>> m_freeBytes = std::make_shared<std::atomic<qint64>>(qint64{1} << 40);
-};
+// For a store with threads, which creates the file in the background.
+bool writeUntilOnSheets(JournalStore& disk)
+{
+    return disk.waitFor([&disk] {
+        return disk.writeAndSettle(put(2, "load", QByteArray(2000, 'l'))) &&
+               disk.store().counters().sheetsWritten > 0;
+    });
+}
 
 } // namespace
 
@@ -68,17 +35,20 @@ class SheetsTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void aCommitOnFreeSheetsLogsOnlyThese()
+    void aCommitChangesOnlyItsOwnPagesOfTheSheetFile()
     {
         JournalStore disk;
-        disk.rest(5);
-        disk.commitOnTwoSheets('a');
-        disk.rest(5);
-        const auto logBytes = [&disk] { return QFileInfo(disk.databasePath() + u"-wal"_s).size(); };
-        const qint64 before = logBytes();
-        disk.commitOnTwoSheets('b');
-        QCOMPARE(logBytes() - before, 2 * (24 + 4096));
-        QCOMPARE(disk.sheetCount(), 2U);
+        disk.createSheets();
+        const QByteArray log = bytesOf(disk.databasePath() + u"-wal"_s);
+        const QByteArray before = bytesOf(disk.sheetPath());
+        disk.commit(put(1, "k", QByteArray(6000, 'a')));
+        const QByteArray after = bytesOf(disk.sheetPath());
+        QCOMPARE(after.size(), before.size());
+        int changed = 0;
+        for (qsizetype at = 0; at < after.size(); at += 4096)
+            changed += before.mid(at, 4096) != after.mid(at, 4096) ? 1 : 0;
+        QCOMPARE(changed, 2);
+        QVERIFY(bytesOf(disk.databasePath() + u"-wal"_s) == log);
     }
 
     // Rows of all sizes overwrite the same keys, so a row that is lost, out of order or back again shows.
@@ -92,158 +62,160 @@ private Q_SLOTS:
     {
         QFETCH(int, seed);
         std::mt19937 random(seed);
+        const Durability durability = seed % 2 == 0 ? Durability::Fsync : Durability::Relaxed;
         QMap<QByteArray, QByteArray> model;
-        auto disk = std::make_unique<JournalStore>();
+        auto disk = std::make_unique<JournalStore>(durability);
         bool hasReused = false;
-        for (int step = 0; step < 120; ++step) {
+        for (int step = 0; step < 160; ++step) {
             const std::array<qsizetype, 6> sizes{10, 10, 2500, sheets::partBytes - 30, 20'000, 70'000};
             const QByteArray key = QByteArray::number(random() % 12);
             const qsizetype size = sizes.at(random() % sizes.size());
             model[key] = QByteArray::number(step).leftJustified(size + step % 30);
             disk->commit(put(1, key, model[key]));
             disk->rest(random() % 8 == 0 ? 1 + step % 12 : 0);
-            auto restarted = std::make_unique<JournalStore>();
+            auto restarted = std::make_unique<JournalStore>(durability);
             disk->copyTo(*restarted);
             for (const auto& [name, value] : model.asKeyValueRange())
                 QCOMPARE(durable(restarted->store(), 1, name), Bytes(value));
             QVERIFY(summariesMatch(restarted->store()));
-            QVERIFY(disk->sheetCount() < 100);
-            hasReused = hasReused || disk->store().counters().reusedSheets > 0;
-            if (random() % 20 == 0)
+            hasReused = hasReused || disk->store().counters().sheetsWritten > JournalStore::sheetCount;
+            if (hasReused && random() % 20 == 0)
                 disk = std::move(restarted);
         }
         QVERIFY(hasReused);
     }
 
-    // Only a side table changes, so no slot's summary has the last number.
-    void numbersGoOnAfterTheMark()
+    void smallRowsNeverRunOutOfSheets()
     {
-        const auto note = [](char letter) {
-            WriteBatch batch;
-            batch.put(SideTable::Meta, "note", QByteArray(3000, letter));
-            return batch;
-        };
-        std::array<JournalStore, 3> disks;
-        disks[0].rest(5);
-        disks[0].commit(note('a'));
-        disks[0].rest(5);
-        disks[0].copyTo(disks[1]);
-        disks[1].commit(note('b'));
-        disks[1].copyTo(disks[2]);
-        QCOMPARE(disks[2].store().side(SideTable::Meta, "note").value(), Bytes(QByteArray(3000, 'b')));
+        JournalStore disk;
+        disk.createSheets();
+        const size_t commits = 5 * JournalStore::sheetCount;
+        for (size_t i = 0; i < commits; ++i)
+            disk.commit(put(static_cast<quint16>(i * 97), "k", "v"));
+        QCOMPARE(disk.store().counters().sheetsWritten, commits);
     }
 
-    void aStoreThatTheLastReleaseMayOpenHasNone()
+    void aLongRowGoesToTheMainDatabase()
+    {
+        JournalStore disk;
+        disk.createSheets();
+        disk.commit(put(1, "long", QByteArray(JournalStore::mostBacklog * sheets::partBytes, 'a')));
+        QCOMPARE(disk.store().counters().sheetsWritten, 0U);
+        disk.commit(put(1, "short", "b"));
+        QCOMPARE(disk.store().counters().sheetsWritten, 1U);
+    }
+
+    void commitsGoOnWhileTheWriterIsHeldUp()
+    {
+        JournalStore disk;
+        disk.rest(5);
+        std::atomic<bool> holds = false;
+        torture::Turnstile turnstile([] {});
+        disk.options().hasThread = true;
+        disk.options().freeBytes = [&] {
+            if (holds)
+                turnstile.pass();
+            return qint64{1} << 40;
+        };
+        disk.reopen();
+        const auto closing = qScopeGuard([&] {
+            turnstile.openForGood();
+            disk.close();
+        });
+        QVERIFY(writeUntilOnSheets(disk));
+        holds = true;
+        QVERIFY(disk.writeAndSettle(put(1, "first", "v")));
+        QVERIFY(disk.waitFor([&] { return turnstile.asked() > 0; }));
+        for (size_t i = 2; i < JournalStore::mostBacklog; ++i)
+            QVERIFY(disk.writeAndSettle(put(1, QByteArray::number(i), "v")));
+    }
+
+    void aStoreThatTheLastReleaseMayOpenHasNoFile()
     {
         JournalStore disk;
         disk.options().allowsSegments = false;
         disk.rest(5);
-        disk.commitOnTwoSheets('a');
-        QCOMPARE(disk.sheetCount(), 0U);
+        disk.commit(put(1, "k", QByteArray(6000, 'a')));
+        QVERIFY(!disk.hasSheetFile());
     }
 
-    void theyGoAfterALongRestAndWithTheClose()
+    void aLightLoadGetsNoFile()
     {
         JournalStore disk;
-        disk.rest(5);
-        disk.commitOnTwoSheets('a');
+        for (int i = 0; i < 20; ++i) {
+            disk.rest(5);
+            disk.commit(put(1, "k", QByteArray(500, 'a')));
+        }
+        QVERIFY(!disk.hasSheetFile());
+    }
+
+    void theFileGoesAfterALongRestAndWithTheClose()
+    {
+        JournalStore disk;
+        disk.createSheets();
+        disk.commit(put(1, "k", "a"));
         disk.rest(590);
-        QCOMPARE(disk.sheetCount(), 2U);
+        QVERIFY(disk.hasSheetFile());
         disk.rest(20);
-        QCOMPARE(disk.sheetCount(), 0U);
-        disk.commitOnTwoSheets('b');
-        QCOMPARE(disk.sheetCount(), 2U);
-        QCOMPARE(disk.sql(u"SELECT count(*) FROM sheets"_s).toInt(), 0);
-        QCOMPARE(durable(disk.store(), 1, "k"), Bytes(QByteArray(6000, 'b')));
+        QVERIFY(!disk.hasSheetFile());
+        disk.createSheets();
+        disk.commit(put(1, "k", "b"));
+        disk.close();
+        QVERIFY(!disk.hasSheetFile());
+        QCOMPARE(durable(disk.store(), 1, "k"), Bytes("b"));
     }
 
-    void theyGoInStepsAndMayComeBackBetweenThese()
+    void theFileOfAKilledProcessIsFoldedAndReplaced()
     {
-        JournalStore disk;
-        disk.options().stepBytes = 16'000;
-        disk.rest(5);
-        disk.commit(put(1, "k", QByteArray(40'000, 'a')));
-        disk.rest(599);
-        QCOMPARE(disk.sheetCount(), 10U);
-        disk.rest(1);
-        QCOMPARE(disk.sheetCount(), 6U);
-        disk.commit(put(1, "k", QByteArray(30'000, 'b')));
-        QCOMPARE(disk.sheetCount(), 8U);
-        JournalStore restarted;
-        disk.copyTo(restarted);
-        QCOMPARE(durable(restarted.store(), 1, "k"), Bytes(QByteArray(30'000, 'b')));
+        std::array<JournalStore, 2> disks;
+        disks[0].createSheets();
+        disks[0].commit(put(1, "k", "a"));
+        disks[0].copyTo(disks[1]);
+        disks[1].commit(put(1, "other", QByteArray(2000, 'b')));
+        disks[1].commit(put(1, "other", QByteArray(2000, 'c')));
+        QCOMPARE(disks[1].store().counters().sheetsWritten, 0U);
+        disks[1].rest(5);
+        QVERIFY(!disks[1].hasSheetFile());
+        disks[1].createSheets();
+        QCOMPARE(durable(disks[1].store(), 1, "k"), Bytes("a"));
     }
 
-    void theWriterWakesToDropThemWhenSpaceRunsShort()
+    void theWriterWakesToDropTheFileWhenSpaceRunsShort()
     {
         JournalStore disk;
         disk.rest(5);
         disk.options().hasThread = true;
         disk.reopen();
-        QVERIFY(disk.writeAndSettle(put(1, "a", QByteArray(6000, 'a'))));
-        QCOMPARE(disk.sheetCount(), 2U);
+        QVERIFY(writeUntilOnSheets(disk));
         disk.setFreeBytes(disk.options().reserveBytes + 1'000'000);
-        QVERIFY(disk.writeAndSettle(put(1, "b", QByteArray(6000, 'b'))));
-        QTRY_COMPARE_WITH_TIMEOUT(disk.sheetCount(), 0U, 30'000);
+        QVERIFY(disk.writeAndSettle(put(1, "k", "v")));
+        QVERIFY(disk.waitFor([&] { return !disk.hasSheetFile(); }));
     }
 
-    void aWriteThatTheDiskHasLostIsNoticed_data()
+    void aFileThatMadeTheSpaceShortDoesNotComeBackAtOnce()
     {
-        QTest::addColumn<int>("id");
-        QTest::newRow("the mark") << 0;
-        QTest::newRow("the first row") << 1;
-        QTest::newRow("a later row") << 2;
-    }
-    void aWriteThatTheDiskHasLostIsNoticed()
-    {
-        QFETCH(int, id);
         JournalStore disk;
-        const auto fillThreeSheets = [&disk] {
-            disk.rest(5);
-            for (const char letter : {'a', 'b', 'c'})
-                disk.commit(put(1, "k", QByteArray(3000, letter)));
-        };
-        fillThreeSheets();
-        const QByteArray stale = disk.sheet(id);
-        fillThreeSheets();
-        JournalStore restarted;
-        disk.copyTo(restarted);
-        restarted.setSheet(id, stale);
-        QVERIFY(restarted.isRefusedAsDamaged());
+        disk.createSheets();
+        disk.setFreeBytes(disk.options().reserveBytes + 1'000'000);
+        disk.commit(put(1, "k", "a"));
+        disk.rest(5);
+        disk.setFreeBytes(qint64{1} << 40);
+        disk.commit(put(1, "k", QByteArray(2000, 'b')));
+        QVERIFY(!disk.hasSheetFile());
+        disk.rest(600);
+        disk.createSheets();
     }
 
-    void aDamagedNumberIsCorrected()
+    void aStoreThatCannotCreateTheFileGoesOnWithoutIt()
     {
         JournalStore disk;
         disk.rest(5);
-        disk.commitOnTwoSheets('a');
-        JournalStore restarted;
-        disk.copyTo(restarted);
-        for (const sheets::RowId id : {0, 1, 2})
-            restarted.setSheet(id, disk.sheet(id).replace(segments::sealBytes, 3, "bad"));
-        QCOMPARE(durable(restarted.store(), 1, "k"), Bytes(QByteArray(6000, 'a')));
-    }
-
-    void aStoreThatHasLostAPartDoesNotOpen_data()
-    {
-        QTest::addColumn<QString>("harm");
-        QTest::newRow("the mark") << u"DELETE FROM sheets WHERE id = 0"_s;
-        QTest::newRow("the mark's seal") << u"UPDATE sheets SET bytes = zeroblob(24) WHERE id = 0"_s;
-        QTest::newRow("the first part") << u"DELETE FROM sheets WHERE id = 1"_s;
-        QTest::newRow("the last part") << u"DELETE FROM sheets WHERE id = 2"_s;
-        QTest::newRow("a seal") << u"UPDATE sheets SET bytes = zeroblob(length(bytes)) WHERE id = 2"_s;
-        QTest::newRow("an end") << u"UPDATE sheets SET bytes = substr(bytes, 1, 99) WHERE id = 1"_s;
-    }
-    void aStoreThatHasLostAPartDoesNotOpen()
-    {
-        QFETCH(QString, harm);
-        JournalStore disk;
-        disk.rest(5);
-        disk.commitOnTwoSheets('a');
-        JournalStore restarted;
-        disk.copyTo(restarted);
-        restarted.sql(harm);
-        QVERIFY(restarted.isRefusedAsDamaged());
+        QVERIFY(QDir().mkpath(disk.sheetPath()));
+        for (const char letter : {'a', 'b'})
+            disk.commit(put(1, "k", QByteArray(2000, letter)));
+        QCOMPARE(disk.store().counters().sheetsWritten, 0U);
+        disk.reopen();
+        QCOMPARE(durable(disk.store(), 1, "k"), Bytes(QByteArray(2000, 'b')));
     }
 };
 

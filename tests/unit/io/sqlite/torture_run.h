@@ -3,6 +3,7 @@
 //
 // The calls come in the same order in every run of a seed: the writer thread asks for the free room before
 // it commits, and is held there until the next group waits behind (torture_turnstile.h).
+// Only with Order::Free does the committer have its own thread, and nothing is held.
 #pragma once
 
 #include "tests/unit/io/sqlite/torture_calls.h"
@@ -17,6 +18,8 @@
 #include <atomic>
 
 namespace ringmaster::torture {
+
+enum class Order { Fixed, Free };
 
 // What a run tells, in memory that outlives it.
 struct Told {
@@ -36,10 +39,11 @@ class TorturedRun {
 public:
     // root: a folder that exists and is empty. image: where the disk is put as it is after the power cut that
     // ends every run.
-    TorturedRun(const Script& script, Durability durability, const std::string& root, std::string image,
-                Fault fault, Told& told)
+    TorturedRun(const Script& script, Durability durability, Order order, const std::string& root,
+                std::string image, Fault fault, Told& told)
         : m_script(script)
         , m_durability(durability)
+        , m_order(order)
         , m_fault(fault)
         , m_disk(root, fault)
         , m_image(std::move(image))
@@ -70,6 +74,8 @@ private:
     {
         if (!open())
             return false;
+        if (m_order == Order::Free)
+            return runFreely(session);
         bool going = true;
         size_t next = 0;
         // The writer is to hold something before the first ticket: the stamp of a store that was opened
@@ -84,6 +90,20 @@ private:
         going = going && endure();
         close();
         return going;
+    }
+
+    // Only for crashes: after a failed call of the writer, the committer may still finish a group.
+    bool runFreely(const Script::Session& session)
+    {
+        m_turnstile->openForGood();
+        m_store->allowSegments();
+        for (const Script::Group& group : session) {
+            writeGroup(group);
+            waitUntil([this] { return m_outstanding == 0; });
+            noteLayout();
+        }
+        close();
+        return true;
     }
 
     // Puts the group behind the one that the writer holds, and lets that one pass.
@@ -106,7 +126,7 @@ private:
     void noteLayout()
     {
         const auto manifest = m_store->manifest();
-        m_told.sawReusedSheet |= m_store->counters().reusedSheets > 0;
+        m_told.sawReusedSheet |= m_store->counters().sheetsWritten > tortureOptions({}).sheets.count;
         m_told.sawMigration |= manifest->boundary && !manifest->coversAllObjects();
         for (const auto& stripe : manifest->stripes)
             m_told.sawMerge |= segments::isMerging(*stripe);
@@ -198,6 +218,7 @@ private:
             SqliteStoreOptions options =
                 tortureOptions(QString::fromStdString(m_root) + QStringLiteral("/data"));
             options.durability = m_durability;
+            options.sheets.hasThread = m_order == Order::Free;
             options.freeBytes = [turnstile = m_turnstile] {
                 turnstile->pass();
                 return qint64{1} << 40;
@@ -324,6 +345,7 @@ private:
 
     const Script& m_script;
     const Durability m_durability;
+    const Order m_order;
     const Fault m_fault;
     Disk m_disk;
     const std::string m_image;

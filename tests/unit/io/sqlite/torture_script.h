@@ -49,11 +49,10 @@ struct Script {
     std::vector<Session> sessions;
     std::vector<Content> after{Content{}}; // by number of batches
 
-    explicit Script(quint64 seed)
+    explicit Script(quint64 seed, int groupCount = 7)
         : m_random(seed)
     {
         constexpr int sessionCount = 2;
-        constexpr int groupCount = 7;
         for (int s = 0; s < sessionCount; ++s) {
             Session& session = sessions.emplace_back();
             for (int g = 0; g < groupCount; ++g) {
@@ -110,7 +109,7 @@ inline SqliteStoreOptions tortureOptions(const QString& directory)
     options.directory = directory;
     options.foldBytes = 4000;
     options.foldStep = 16;
-    options.leastSheetBytes = 1000;
+    options.sheets = {.count = 8, .mostBacklog = 4, .createAtBytes = 0, .hasThread = false};
     options.stepBytes = 3000;
     options.idleBeforeUpkeep = std::chrono::hours(1); // only commits make it work, so every run is the same
     options.cacheBytes = 4000;

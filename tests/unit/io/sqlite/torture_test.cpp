@@ -46,10 +46,11 @@ QString baseTemplate()
 
 class Torture {
 public:
-    explicit Torture(quint64 seed, Durability durability = Durability::Fsync)
+    explicit Torture(quint64 seed, Durability durability = Durability::Fsync, Order order = Order::Fixed)
         : m_seed(seed)
         , m_durability(durability)
-        , m_script(seed)
+        , m_order(order)
+        , m_script(order == Order::Fixed ? Script(seed) : Script(seed, 20))
         , m_told(*static_cast<Told*>(
               ::mmap(nullptr, sizeof(Told), PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0)))
     {
@@ -76,6 +77,7 @@ public:
     }
     int runs() const { return m_runs; }
     bool sawUpkeep() const { return m_told.sawMigration && m_told.sawMerge && m_told.sawReusedSheet; }
+    bool sawReusedSheet() const { return m_told.sawReusedSheet; }
     bool struck() const { return m_told.struck; }
 
     static const char* nameOf(Fault::Kind kind)
@@ -109,7 +111,8 @@ private:
             ::alarm(patienceSeconds);
             // A thread of its own has an event loop that the parent does not share.
             std::thread([&] {
-                TorturedRun(m_script, m_durability, root.toStdString(), image.toStdString(), fault, m_told)
+                TorturedRun(m_script, m_durability, m_order, root.toStdString(), image.toStdString(), fault,
+                            m_told)
                     .run();
             }).join();
         }
@@ -182,6 +185,7 @@ private:
 
     const quint64 m_seed;
     const Durability m_durability;
+    const Order m_order;
     const Script m_script;
     Told& m_told;
     const QTemporaryDir m_base{baseTemplate()};
@@ -220,6 +224,23 @@ private Q_SLOTS:
         const std::string calls = relaxed.calls();
         QVERIFY(!calls.empty());
         everywhere(relaxed, calls, Fault::Kind::Crash, "wtsdcrum");
+    }
+    // The calls of two threads interleave by chance, so no run can be repeated, and a late crash may not
+    // come.
+    void aCrashLosesNothingWhileTheCommitterAndTheWriterRace()
+    {
+        constexpr size_t runs = 200 / stride;
+        for (const Durability durability : {Durability::Fsync, Durability::Relaxed}) {
+            Torture racing(seed, durability, Order::Free);
+            const size_t calls = racing.calls().size();
+            QVERIFY(calls > 0);
+            bool hasReused = racing.sawReusedSheet();
+            for (size_t run = 0; run < runs; ++run) {
+                QVERIFY(racing.tryOne({Fault::Kind::Crash, static_cast<int>(1 + run * calls / runs)}));
+                hasReused = hasReused || racing.sawReusedSheet();
+            }
+            QVERIFY(hasReused);
+        }
     }
     void aFailedCallStopsTheStoreAndLosesNothing() { everywhere(Fault::Kind::Fails, "wtsdcrum"); }
     void aFullDiskPassesAndLosesNothing() { everywhere(Fault::Kind::Full, "wcm"); }

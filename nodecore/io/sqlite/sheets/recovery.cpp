@@ -1,0 +1,47 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "nodecore/io/sqlite/sheets/recovery.h"
+
+#include "nodecore/io/sqlite/sheets/sheet_file.h"
+
+#include <algorithm>
+
+namespace ringmaster::sheets {
+
+Result<Recovery> recover(Connection& database, const QString& sheetPath, quint64 syncedSeq,
+                         std::map<quint64, QByteArray>& journal)
+{
+    const Result<std::optional<Mark::Range>> mark = Mark(database).load();
+    if (!mark || !*mark)
+        return mark.map([](const std::optional<Mark::Range>&) { return Recovery(); });
+    const auto [foldedSeq, limit] = **mark;
+    Result<SheetRows> sheets = readSheetFile(sheetPath, foldedSeq);
+    if (!sheets)
+        return tl::make_unexpected(sheets.error());
+    const bool isClosed = limit != Mark::noLimit;
+    syncedSeq = std::max(syncedSeq, isClosed ? limit : sheets->syncedSeq);
+
+    Recovery found{.mark = *mark,
+                   .lastSeq = foldedSeq,
+                   .unsynced = {},
+                   .mayHaveLost = sheets->hasBrokenSheet && !isClosed};
+    for (quint64 seq = foldedSeq + 1;; found.lastSeq = seq++) {
+        // The main database comes first: it has taken the group if writing the sheets has failed.
+        if (journal.contains(seq))
+            continue;
+        const auto row = sheets->complete.find(seq);
+        if (row == sheets->complete.end() || seq > limit)
+            break;
+        journal.insert(*row);
+        if (seq > syncedSeq)
+            found.unsynced.insert(*row);
+    }
+    if (found.lastSeq >= syncedSeq)
+        return found;
+    return failure(ErrorCode::Damaged,
+                   QStringLiteral("\"%1\" is damaged, or does not belong to \"%2\": a part of the journal is "
+                                  "missing. Nothing was changed. Restore the data folder from a backup, or "
+                                  "move it away and let the other members refill the node.")
+                       .arg(sheetPath, database.path()));
+}
+
+} // namespace ringmaster::sheets

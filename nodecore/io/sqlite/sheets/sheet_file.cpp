@@ -1,0 +1,146 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "nodecore/io/sqlite/sheets/sheet_file.h"
+
+#include <algorithm>
+#include <cerrno>
+#include <unistd.h>
+
+namespace ringmaster::sheets {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+segments::BlobTable sheetTableOn(Connection& connection)
+{
+    return {connection, u"sheets"_s};
+}
+
+tl::unexpected<Error> cannotBeCreated(const QString& path)
+{
+    return failure(ErrorCode::Unavailable, u"\"%1\" cannot be created."_s.arg(path));
+}
+
+std::map<quint64, QByteArray> completeRowsOf(std::vector<Sheet> sheets)
+{
+    std::ranges::sort(sheets, {},
+                      [](const Sheet& each) { return std::pair(each.head.seq, each.head.offset); });
+    std::map<quint64, QByteArray> rows;
+    QByteArray row;
+    quint64 seq = 0;
+    for (Sheet& sheet : sheets) {
+        if (std::exchange(seq, sheet.head.seq) != sheet.head.seq)
+            row.clear();
+        if (row.size() != sheet.head.offset)
+            continue;
+        row += std::exchange(sheet.part, {});
+        if (row.size() == sheet.head.rowBytes)
+            rows.emplace(seq, std::exchange(row, {}));
+    }
+    return rows;
+}
+
+Result<SheetRows> readSheets(segments::BlobTable& table, quint64 foldedSeq)
+{
+    const Result<RowId> count = table.lastId();
+    if (!count)
+        return tl::make_unexpected(count.error());
+    if (*count == 0)
+        return table.damaged(1);
+    SheetRows found;
+    std::vector<Sheet> unfolded;
+    for (RowId id = 1; id <= *count; ++id) {
+        const Result<QByteArray> bytes = table.read(id);
+        if (!bytes)
+            return tl::make_unexpected(bytes.error());
+        std::optional<Sheet> sheet = decodeSheet(id, *bytes);
+        found.hasBrokenSheet |= !sheet;
+        if (sheet && sheet->head.seq > foldedSeq) {
+            found.syncedSeq = std::max(found.syncedSeq, sheet->head.syncedSeq);
+            unfolded.push_back(std::move(*sheet));
+        }
+    }
+    found.complete = completeRowsOf(std::move(unfolded));
+    return found;
+}
+
+} // namespace
+
+SheetFile::SheetFile(std::unique_ptr<Connection> connection)
+    : m_file(connection->path())
+    , m_connection(std::move(connection))
+    , m_table(sheetTableOn(*m_connection))
+{}
+
+Result<std::unique_ptr<SheetFile>> SheetFile::create(const QString& path)
+{
+    if (QFile::exists(path) && !QFile::remove(path))
+        return cannotBeCreated(path);
+    Result<std::unique_ptr<Connection>> connection = Connection::open(path, Connection::Access::Create);
+    if (!connection)
+        return tl::make_unexpected(connection.error());
+    // With an exclusive lock, SQLite neither locks for each write nor counts it in the file's first page.
+    // Each page is passed once in a round, so a cache is of no use.
+    for (const QString& setting : {u"journal_mode=OFF"_s, u"synchronous=OFF"_s, u"locking_mode=EXCLUSIVE"_s,
+                                   u"page_size=4096"_s, u"cache_size=16"_s}) {
+        if (Result<void> done = (*connection)->execute(u"PRAGMA "_s + setting); !done)
+            return tl::make_unexpected(done.error());
+    }
+    std::unique_ptr<SheetFile> made(new SheetFile(std::move(*connection)));
+    if (Result<void> done = made->m_table.createIfMissing(); !done)
+        return tl::make_unexpected(done.error());
+    if (!made->m_file.open(QIODevice::ReadOnly))
+        return cannotBeCreated(path);
+    return made;
+}
+
+Result<void> SheetFile::addBlanks(size_t count)
+{
+    Result<void> done = m_connection->execute(u"BEGIN"_s);
+    for (; done && count > 0; --count) {
+        ++m_size;
+        done = m_table.insert(m_size, encodeSheet(m_size, {}, {}));
+    }
+    return done ? m_connection->execute(u"COMMIT"_s) : done;
+}
+
+Result<void> SheetFile::write(quint64 seq, quint64 syncedSeq, QByteArrayView row)
+{
+    Result<void> done;
+    for (qsizetype offset = 0; done && offset < row.size(); offset += partBytes) {
+        const SheetHead head{.seq = seq, .syncedSeq = syncedSeq, .rowBytes = row.size(), .offset = offset};
+        const QByteArrayView part = row.sliced(offset, std::min(partBytes, row.size() - offset));
+        m_lastWritten = m_lastWritten % m_size + 1;
+        done = m_table.overwrite(m_lastWritten, encodeSheet(m_lastWritten, head, part));
+    }
+    return done;
+}
+
+// SQLite syncs only as part of a write, but a relaxed store also syncs between writes.
+Result<void> SheetFile::sync()
+{
+    if (::fdatasync(m_file.handle()) == 0)
+        return {};
+    const QString reason = qt_error_string(errno);
+    return failure(ErrorCode::Internal,
+                   u"Writing \"%1\" failed (%2). Acknowledged data is kept. Check the disk, then start the "
+                   "node again."_s.arg(m_file.fileName(), reason));
+}
+
+Result<SheetRows> readSheetFile(const QString& path, quint64 foldedSeq)
+{
+    if (!QFile::exists(path)) {
+        return failure(
+            ErrorCode::Damaged,
+            u"\"%1\" is missing, and may have held the newest writes. Nothing was changed. Put it "
+            "back, or move the data folder away and let the other members refill the node."_s.arg(path));
+    }
+    return Connection::open(path, Connection::Access::ReadOnly)
+        .and_then([foldedSeq](const std::unique_ptr<Connection>& connection) {
+            segments::BlobTable table = sheetTableOn(*connection);
+            // One lock for all sheets.
+            return connection->execute(u"BEGIN"_s).and_then([&] { return readSheets(table, foldedSeq); });
+        });
+}
+
+} // namespace ringmaster::sheets
