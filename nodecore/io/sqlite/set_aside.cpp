@@ -88,8 +88,8 @@ std::vector<SetAsideStore> unmergedStoresIn(const QString& directory)
         const StorePaths paths(folder.filePath());
         if (!QFileInfo::exists(paths.database) || QFileInfo::exists(mergedMarkIn(paths.directory)))
             continue;
-        const qint64 bytes =
-            QFileInfo(paths.database).size() + QFileInfo(paths.database + QStringLiteral("-wal")).size();
+        const qint64 bytes = QFileInfo(paths.database).size() + QFileInfo(paths.sheets).size() +
+                             QFileInfo(paths.database + QStringLiteral("-wal")).size();
         stores.push_back({folder.fileName(), paths.directory, bytes});
     }
     std::sort(stores.begin(), stores.end(), [](const SetAsideStore& a, const SetAsideStore& b) {

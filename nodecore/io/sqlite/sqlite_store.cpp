@@ -273,6 +273,9 @@ void SqliteStore::handle(WriterEvent& event)
     case WriterEvent::Kind::Failed: {
         const bool full = event.error.code == ErrorCode::ReadOnly;
         m_health = {full ? StoreHealth::State::ReadOnly : StoreHealth::State::Failed, event.error.message};
+        // Acknowledged batches may be lost now, and the process may be killed before it closes the store.
+        if (!full && m_durability == Durability::Relaxed)
+            (void)m_openMark.invalidate();
         // Later batches may be based on the failed ones.
         std::vector<PendingBatch> behind = m_mailbox.takeQueueAndResume();
         std::move(behind.begin(), behind.end(), std::back_inserter(event.batches));
@@ -402,8 +405,8 @@ void SqliteStore::shutDown(bool runCallbacks)
     if (isAllSynced && m_hasSoundActor)
         m_openMark.clear();
     else if (!isAllSynced && m_durability == Durability::Relaxed)
-        m_openMark.invalidate();
-    m_reserve.reset(); // allocates the space that the other files have just freed
+        (void)m_openMark.invalidate(); // if this fails too, the next opening shows what the disk contains
+    m_reserve.reset();                 // allocates the space that the other files have just freed
     m_lock.reset();
 }
 

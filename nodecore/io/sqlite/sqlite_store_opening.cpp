@@ -146,10 +146,10 @@ Result<void> SqliteStore::settleIdentity()
 // The mark of another boot remains, over several openings, until there is a new actor.
 Result<void> SqliteStore::settleOpenMark(const sheets::Recovery& recovery)
 {
-    if (recovery.mayHaveLost)
-        m_openMark.invalidate();
     m_holdsAll = !recovery.mayHaveLost && !m_openMark.isOfAnotherBoot();
     m_hasSoundActor = m_holdsAll;
+    if (recovery.mayHaveLost)
+        return m_openMark.invalidate(); // before the writer closes the sheets, which hides the loss
     return m_holdsAll ? m_openMark.set() : Result<void>();
 }
 

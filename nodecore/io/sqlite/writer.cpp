@@ -193,7 +193,9 @@ Result<void> Writer::appendToJournal(const QByteArray& row, bool isSynced)
 void Writer::delegateCommits()
 {
     if (m_editor->manifest().boundary && hasAmpleRoom())
-        m_sheets->delegate(m_nextSeq, m_settings.now()).or_else([this](const Error& error) { fail(error); });
+        m_sheets->delegate(m_nextSeq, m_settings.now()).or_else([this](const Error& error) {
+            pauseOrFail(error);
+        });
 }
 
 void Writer::remember(CommittedRow row)
@@ -209,7 +211,7 @@ void Writer::remember(CommittedRow row)
         m_buffer.addChange(std::move(change));
     m_bytesToFree += row.bytesToFree;
     m_load.add(row.bytes, now);
-    m_sheets->noteJournal(m_buffer.bytes, now);
+    m_sheets->noteJournal(m_buffer.bytes, m_buffer.sheets, now);
     m_upkeep->addLoad(row.bytes + row.bytesToFree);
     if (const qint64 logged = row.bytes + 2 * m_freePages->pageBytes(); row.sheets == 0)
         m_log->count({logged, logged});

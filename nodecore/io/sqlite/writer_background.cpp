@@ -44,15 +44,16 @@ std::optional<milliseconds> Writer::patience() const
         return idleBeforeFold;
     if (m_sheets->isRetired())
         return idleBeforeFold; // the fold lets the file go
-    if (const auto until = m_sheets->wantedUntil())
-        return std::max(idleBeforeFold, std::chrono::ceil<milliseconds>(*until - m_settings.now()));
+    if (m_sheets->hasCommitter())
+        return std::max(idleBeforeFold,
+                        std::chrono::ceil<milliseconds>(m_sheets->wantedUntil() - m_settings.now()));
     return std::nullopt;
 }
 
 void Writer::reviewSheets()
 {
     const auto now = m_settings.now();
-    if (const auto until = m_sheets->wantedUntil(); until && (now >= *until || !hasAmpleRoom()))
+    if (m_sheets->hasCommitter() && (now >= m_sheets->wantedUntil() || !hasAmpleRoom()))
         takeOver(m_sheets->retire(now));
     if (m_state != State::Failed && now >= m_noFoldBefore && m_sheets->canDrop())
         m_sheets->drop().or_else([this](const Error& error) { pauseOrFail(error); });

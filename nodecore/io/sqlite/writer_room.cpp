@@ -57,7 +57,7 @@ bool Writer::hasRoomForValues(qint64 freeBytes, qsizetype rowBytes)
 qint64 Writer::bytesToHold(qsizetype rowBytes) const
 {
     const auto backlog = static_cast<qint64>(m_settings.sheets.mostBacklog) * sheets::partBytes;
-    const qint64 unreported = m_sheets->wantedUntil() ? 2 * backlog : 0;
+    const qint64 unreported = m_sheets->hasCommitter() ? 2 * backlog : 0;
     const qint64 toFold = unreported + m_buffer.bytes + (m_fold ? m_fold->bytesLeft() : 0) + rowBytes;
     return rowBytes + toFold * 3 / 2 + m_settings.reserveBytes / 8;
 }

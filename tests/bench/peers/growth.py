@@ -150,6 +150,11 @@ def block_bytes(file: Path) -> int:
         return int(database.execute("SELECT sum(length(bytes)) FROM blocks").fetchone()[0])
 
 
+def bytes_with_sheets(file: Path) -> int:
+    """The size of a store's database and of its sheet file, which stays for some minutes after a load."""
+    return sum(part.stat().st_size for part in (file, *file.parent.glob(f"{file.name}-sheets")))
+
+
 def measure_space(programs: Path, folder: Path, name: str, count: int) -> dict[str, float]:
     """The largest file at rest after any of ten overwrites of each key, against the blocks before the first."""
     keys = range(count)
@@ -164,5 +169,5 @@ def measure_space(programs: Path, folder: Path, name: str, count: int) -> dict[s
             else:
                 set_keys(ring, keys)
                 servers.wait_until_idle(ring, most_seconds=60)
-            largest = max(largest, *(file.stat().st_size for file in files))
+            largest = max(largest, *(bytes_with_sheets(file) for file in files))
     return {name: largest / live, f"{name}-bytes": largest / count, f"{name}-live": live / count}

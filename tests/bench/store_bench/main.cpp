@@ -5,6 +5,7 @@
 #include "nodecore/io/sqlite/sqlite_store.h"
 
 #include <QCoreApplication>
+#include <QDir>
 #include <QElapsedTimer>
 #include <QEventLoop>
 #include <QFile>
@@ -152,9 +153,9 @@ std::unique_ptr<SqliteStore> timeOpening(const char* name, const QString& folder
     const auto sizeOf = [&folder](const char* file) {
         return static_cast<double>(QFileInfo(folder + QLatin1String(file)).size()) / (1024 * 1024);
     };
-    std::printf("%-28s %9.1f ms  %llu objects, file %.1f MiB, log %.1f MiB, %.0f MiB resident\n", name,
-                milliseconds, store->totals().objects, sizeOf("/ringmaster.db"), sizeOf("/ringmaster.db-wal"),
-                residentMiB());
+    std::printf("%-28s %9.1f ms  %llu objects, file %.1f MiB, logs %.1f MiB, %.0f MiB resident\n", name,
+                milliseconds, store->totals().objects, sizeOf("/ringmaster.db"),
+                sizeOf("/ringmaster.db-wal") + sizeOf("/ringmaster.db-sheets"), residentMiB());
     return store;
 }
 
@@ -165,8 +166,8 @@ void timeOpeningAfterAKill(const QString& parent, const std::vector<PlacedKey>& 
     const QTemporaryDir copy(parent + QStringLiteral("/store_bench-XXXXXX"));
     const auto store = openStore(folder.path(), 1 << 30);
     WriteLoad(*store, keys, 60000).run("write, never folded", 256);
-    for (const char* name : {"/ringmaster.db", "/ringmaster.db-wal"}) {
-        if (!QFile::copy(folder.path() + QLatin1String(name), copy.path() + QLatin1String(name)))
+    for (const QString& name : QDir(folder.path()).entryList({QStringLiteral("ringmaster.db*")})) {
+        if (!QFile::copy(folder.filePath(name), copy.filePath(name)))
             qFatal("a file cannot be copied");
     }
     timeOpening("open, nothing folded", copy.path());

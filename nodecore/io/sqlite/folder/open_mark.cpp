@@ -20,10 +20,9 @@ Result<void> OpenMark::set() const
     return writeDurably(m_path, m_boot);
 }
 
-void OpenMark::invalidate() const
+Result<void> OpenMark::invalidate() const
 {
-    // If this fails too, the disk accepts no writes at all, and the next opening will show what it contains.
-    (void)writeDurably(m_path, {});
+    return writeDurably(m_path, {});
 }
 
 void OpenMark::clear() const

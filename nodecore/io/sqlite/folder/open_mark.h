@@ -31,7 +31,7 @@ public:
     // The mark is durable when this returns.
     [[nodiscard]] Result<void> set() const;
     // Makes the mark count as one of another boot from now on, because the content of the disk is unknown.
-    void invalidate() const;
+    [[nodiscard]] Result<void> invalidate() const;
     void clear() const;
 
 private:

@@ -4,6 +4,7 @@
 #include "nodecore/io/files/durable_file.h"
 
 #include <QFileInfo>
+#include <QRandomGenerator>
 
 namespace ringmaster::sheets {
 
@@ -24,6 +25,7 @@ constexpr milliseconds idleBeforeSync{100};
 Committer::Committer(Settings settings, Mailbox& mailbox)
     : m_settings(std::move(settings))
     , m_mailbox(mailbox)
+    , m_fileId(QRandomGenerator::system()->generate64())
     , m_freeSheets(m_settings.sheets.count)
 {
     if (m_settings.sheets.hasThread)
@@ -43,11 +45,15 @@ Committer::~Committer()
         m_thread.join();
 }
 
-Result<bool> Committer::canResume()
+bool Committer::hasGivenUp()
 {
     const std::scoped_lock lock(m_mutex);
-    if (m_report.error)
-        return tl::make_unexpected(*m_report.error);
+    return m_state == State::GivenUp;
+}
+
+bool Committer::canResume()
+{
+    const std::scoped_lock lock(m_mutex);
     return m_state == State::Paused && m_freeSheets >= m_settings.sheets.mostBacklog;
 }
 
@@ -68,9 +74,7 @@ Committer::Report Committer::await(std::optional<milliseconds> patience)
         return takeReport();
     }
     std::unique_lock lock(m_mutex);
-    const auto isDue = [this] {
-        return m_state != State::Running || m_report.sheetsWritten >= m_awaitedSheets;
-    };
+    const auto isDue = [this] { return isReportDue(); };
     m_awaitedSheets = 1;
     if (patience)
         m_changed.wait_for(lock, *patience, isDue);
@@ -106,6 +110,13 @@ void Committer::release(size_t sheets)
     m_freeSheets += sheets;
 }
 
+// In a relaxed store, a sync may bring rows whose sheets an earlier report has counted.
+bool Committer::isReportDue() const
+{
+    const size_t news = std::max(m_report.sheetsWritten, m_report.rows.size());
+    return m_state != State::Running || news >= m_awaitedSheets;
+}
+
 Committer::Report Committer::takeReport()
 {
     for (const CommittedRow& row : m_report.rows)
@@ -118,20 +129,19 @@ void Committer::run()
 {
     createFile();
     PacedQueue queue(m_mailbox);
-    while (awaitResume()) {
-        while (workOn(queue.take(m_unsyncedSheets > 0 ? std::optional(idleBeforeSync) : std::nullopt))) {
-        }
-    }
+    while (awaitRunning())
+        workOn(queue.take(m_unsyncedSheets > 0 ? std::optional(idleBeforeSync) : std::nullopt));
     m_file.reset();
 }
 
 void Committer::createFile()
 {
     const Result<void> created =
-        SheetFile::create(m_settings.path)
+        SheetFile::create(m_settings.path, m_fileId, m_settings.sheets.count)
             .map([this](std::unique_ptr<SheetFile> file) { m_file = std::move(file); })
             .and_then([this] { return fillFile(); });
-    pause(created ? std::nullopt : std::optional(created.error()));
+    const std::scoped_lock lock(m_mutex);
+    m_state = created ? State::Paused : State::GivenUp;
 }
 
 Result<void> Committer::fillFile()
@@ -147,56 +157,59 @@ Result<void> Committer::fillFile()
     return syncFolder(QFileInfo(m_settings.path).path());
 }
 
-bool Committer::awaitResume()
+bool Committer::awaitRunning()
 {
     std::unique_lock lock(m_mutex);
     m_changed.wait(lock, [this] { return m_ends || m_state == State::Running; });
     return !m_ends;
 }
 
-bool Committer::workOn(Mailbox::Taken taken)
+void Committer::workOn(Mailbox::Taken taken)
 {
-    const Result<bool> goesOn =
-        taken.batches.empty() ? sync().map([&] { return !taken.stopping && handOver(0); }) : tryCommit(taken);
-    if (goesOn && *goesOn)
-        return true;
-    if (!taken.batches.empty())
+    Result<void> done;
+    if (taken.batches.empty())
+        done = sync().map([this] { handOver(0); });
+    else if (hasRoomFor(taken.batches))
+        done = commit(taken.batches);
+    bool mustPause = !done || taken.stopping;
+    if (!taken.batches.empty()) {
         m_mailbox.putBack(std::move(taken));
-    // A second sync after a failed one would succeed without having written anything.
-    const bool maySync = goesOn || goesOn.error().code == ErrorCode::ReadOnly;
-    const Result<void> synced = maySync ? sync() : Result<void>();
-    handOver(0);
-    const Result<void> outcome = synced.and_then([&] { return goesOn.map([](bool) {}); });
-    pause(outcome ? std::nullopt : std::optional(outcome.error()));
-    return false;
-}
-
-// Takes the batches if it commits them. Returns false if the committer must pause.
-Result<bool> Committer::tryCommit(Mailbox::Taken& taken)
-{
-    if (!hasRoomFor(sheetsFor(mostRowBytesOf(taken.batches))))
-        return false;
-    const GroupRow row = journalRowOf(taken.batches);
-    const size_t sheets = sheetsFor(row.bytes.size());
-    quint64 seq = 0;
-    if (sheets > 0) {
-        if (Result<void> written = m_file->write(m_nextSeq, m_syncedSeq, row.bytes); !written)
-            return tl::make_unexpected(written.error());
-        seq = m_nextSeq++;
-        m_unsyncedSheets += sheets;
-        const bool isSynced = m_settings.syncEachCommit || row.needsSync ||
-                              2 * m_unsyncedSheets >= m_settings.sheets.mostBacklog;
-        if (Result<void> synced = isSynced ? sync() : Result<void>(); !synced)
-            return tl::make_unexpected(synced.error());
-        m_rows.push_back(takeCommittedRow(taken.batches, seq, row.bytes.size()));
-        m_rows.back().sheets = sheets;
+        mustPause = true;
+    } else if (const std::scoped_lock lock(m_mutex); m_isRecalled) {
+        mustPause = true;
     }
-    m_mailbox.post({WriterEvent::Kind::Committed, std::exchange(taken.batches, {}), seq, {}});
-    return handOver(sheets);
+    if (mustPause)
+        pause(done ? std::nullopt : std::optional(done.error()));
 }
 
-bool Committer::hasRoomFor(size_t sheets)
+// Takes the batches, unless it fails.
+Result<void> Committer::commit(std::vector<PendingBatch>& batches)
 {
+    const GroupRow row = journalRowOf(batches);
+    if (row.bytes.isEmpty()) {
+        m_mailbox.post({WriterEvent::Kind::Committed, std::exchange(batches, {}), 0, {}});
+        return {};
+    }
+    if (Result<void> written = m_file->write(m_nextSeq, m_syncedSeq, row.bytes); !written)
+        return written;
+    const quint64 seq = m_nextSeq++;
+    const size_t sheets = sheetsFor(row.bytes.size());
+    m_unsyncedSheets += sheets;
+    if (m_settings.syncEachCommit || row.needsSync || 2 * m_unsyncedSheets >= m_settings.sheets.mostBacklog) {
+        if (Result<void> synced = sync(); !synced)
+            return synced;
+    }
+    m_rows.push_back(takeCommittedRow(batches, seq, row.bytes.size()));
+    m_rows.back().sheets = sheets;
+    // The owner must hear of the commit before it hears of its fold.
+    m_mailbox.post({WriterEvent::Kind::Committed, std::exchange(batches, {}), seq, {}});
+    handOver(sheets);
+    return {};
+}
+
+bool Committer::hasRoomFor(const std::vector<PendingBatch>& batches)
+{
+    const size_t sheets = sheetsFor(mostRowBytesOf(batches));
     const std::scoped_lock lock(m_mutex);
     return sheets <= m_freeSheets && m_backlog + sheets <= m_settings.sheets.mostBacklog;
 }
@@ -211,8 +224,8 @@ Result<void> Committer::sync()
     });
 }
 
-// Counts the sheets, and gives the writer the rows if they are synced. Returns false if it is recalled.
-bool Committer::handOver(size_t sheetsWritten)
+// Counts the sheets, and gives the writer the rows if they are synced.
+void Committer::handOver(size_t sheetsWritten)
 {
     std::unique_lock lock(m_mutex);
     m_freeSheets -= sheetsWritten;
@@ -222,16 +235,18 @@ bool Committer::handOver(size_t sheetsWritten)
         std::ranges::move(m_rows, std::back_inserter(m_report.rows));
         m_rows.clear();
     }
-    const bool isAwaited = m_awaitedSheets > 0 && m_report.sheetsWritten >= m_awaitedSheets;
-    const bool goesOn = !m_isRecalled;
+    const bool isAwaited = m_awaitedSheets > 0 && isReportDue();
     lock.unlock();
     if (isAwaited)
         m_changed.notify_all();
-    return goesOn;
 }
 
+// The writer's commits prove that all earlier rows are on the disk, so the last sheets are synced first. But
+// not after a failure of the disk: that sync could succeed without having written anything.
 void Committer::pause(std::optional<Error> error)
 {
+    if (!error || error->code == ErrorCode::ReadOnly)
+        sync().map([this] { handOver(0); }).or_else([&error](const Error& failed) { error = failed; });
     const std::scoped_lock lock(m_mutex);
     m_state = State::Paused;
     m_report.error = std::move(error);

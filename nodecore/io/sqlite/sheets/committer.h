@@ -39,8 +39,12 @@ public:
     Committer(const Committer&) = delete;
     Committer& operator=(const Committer&) = delete;
 
-    // Returns true if the file is complete, on the disk, and has room; or the error that ended its creation.
-    [[nodiscard]] Result<bool> canResume();
+    // A random number, which is also in the file.
+    quint64 fileId() const { return m_fileId; }
+    // True if the file could not be created.
+    bool hasGivenUp();
+    // True if the file is complete, is on the disk, and has room.
+    bool canResume();
     // REQUIRES: paused, canResume(), and all rows before nextSeq are on the disk.
     void resume(quint64 nextSeq);
     // Waits for a commit, and then a moment for further ones. Without `patience`, as long as necessary.
@@ -51,22 +55,24 @@ public:
     void release(size_t sheets);
 
 private:
-    enum class State { Creating, Paused, Running };
+    enum class State { Creating, GivenUp, Paused, Running };
 
     void run();
     void createFile();
     Result<void> fillFile();
-    bool awaitResume();                // returns false if the thread must end
-    bool workOn(Mailbox::Taken taken); // returns false if the committer has paused
-    Result<bool> tryCommit(Mailbox::Taken& taken);
-    bool hasRoomFor(size_t sheets);
+    bool awaitRunning();               // returns false if the thread must end
+    void workOn(Mailbox::Taken taken); // may pause
+    Result<void> commit(std::vector<PendingBatch>& batches);
+    bool hasRoomFor(const std::vector<PendingBatch>& batches);
     Result<void> sync();
-    bool handOver(size_t sheetsWritten);
+    void handOver(size_t sheetsWritten);
     void pause(std::optional<Error> error);
+    bool isReportDue() const;
     Report takeReport();
 
     const Settings m_settings;
     Mailbox& m_mailbox;
+    const quint64 m_fileId;
 
     std::mutex m_mutex;
     std::condition_variable m_changed;

@@ -10,20 +10,17 @@ namespace ringmaster::sheets {
 Result<Recovery> recover(Connection& database, const QString& sheetPath, quint64 syncedSeq,
                          std::map<quint64, QByteArray>& journal)
 {
-    const Result<std::optional<Mark::Range>> mark = Mark(database).load();
+    const Result<std::optional<Mark::Content>> mark = Mark(database).load();
     if (!mark || !*mark)
-        return mark.map([](const std::optional<Mark::Range>&) { return Recovery(); });
-    const auto [foldedSeq, limit] = **mark;
-    Result<SheetRows> sheets = readSheetFile(sheetPath, foldedSeq);
+        return mark.map([](const std::optional<Mark::Content>&) { return Recovery(); });
+    const auto [fileId, foldedSeq, limit] = **mark;
+    Result<SheetRows> sheets = limit > foldedSeq ? readSheetFile(sheetPath, fileId, foldedSeq) : SheetRows();
     if (!sheets)
         return tl::make_unexpected(sheets.error());
     const bool isClosed = limit != Mark::noLimit;
     syncedSeq = std::max(syncedSeq, isClosed ? limit : sheets->syncedSeq);
 
-    Recovery found{.mark = *mark,
-                   .lastSeq = foldedSeq,
-                   .unsynced = {},
-                   .mayHaveLost = sheets->hasBrokenSheet && !isClosed};
+    Recovery found{.mark = *mark, .lastSeq = foldedSeq, .unsynced = {}};
     for (quint64 seq = foldedSeq + 1;; found.lastSeq = seq++) {
         // The main database comes first: it has taken the group if writing the sheets has failed.
         if (journal.contains(seq))
@@ -35,13 +32,14 @@ Result<Recovery> recover(Connection& database, const QString& sheetPath, quint64
         if (seq > syncedSeq)
             found.unsynced.insert(*row);
     }
+    found.mayHaveLost = !isClosed && (sheets->hasBrokenSheet || sheets->lastSeq > found.lastSeq + 1);
     if (found.lastSeq >= syncedSeq)
         return found;
     return failure(ErrorCode::Damaged,
-                   QStringLiteral("\"%1\" is damaged, or does not belong to \"%2\": a part of the journal is "
-                                  "missing. Nothing was changed. Restore the data folder from a backup, or "
-                                  "move it away and let the other members refill the node.")
-                       .arg(sheetPath, database.path()));
+                   QStringLiteral("\"%1\" is damaged: a part of the journal is missing. Nothing was changed. "
+                                  "Restore the data folder from a backup, or move it away and let the other "
+                                  "members refill the node.")
+                       .arg(sheetPath));
 }
 
 } // namespace ringmaster::sheets

@@ -13,11 +13,11 @@ namespace ringmaster::sheets {
 
 // What the writer must know of the sheet file of an earlier process.
 struct Recovery {
-    std::optional<Mark::Range> mark;
+    std::optional<Mark::Content> mark;
     quint64 lastSeq = 0; // of the journal
     // The newest rows, by seq. They could be read, but nothing proves that they are on the disk.
     std::map<quint64, QByteArray> unsynced;
-    // A sheet is broken. If a crash has not torn it, it may have held the last acknowledged row.
+    // A sheet is broken, or a row is missing before a later one. So an acknowledged row may be lost.
     bool mayHaveLost = false;
 };
 

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/io/sqlite/sheets/sheet_file.h"
 
+#include "nodecore/io/os/blocks.h"
+#include "nodecore/io/sqlite/segments/seal.h"
+
 #include <algorithm>
 #include <cerrno>
 #include <unistd.h>
@@ -11,6 +14,19 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
+constexpr RowId idRow = 0;
+constexpr qint64 pageBytes = 4096;
+// Single pages mostly hold folded rows, and a gap shows if they do not. A larger area may hide the journal's
+// end.
+constexpr int mostUnreadable = 8;
+
+QByteArray encodeFileId(quint64 id)
+{
+    ByteWriter to;
+    to.u64(id);
+    return to.take();
+}
+
 segments::BlobTable sheetTableOn(Connection& connection)
 {
     return {connection, u"sheets"_s};
@@ -19,6 +35,26 @@ segments::BlobTable sheetTableOn(Connection& connection)
 tl::unexpected<Error> cannotBeCreated(const QString& path)
 {
     return failure(ErrorCode::Unavailable, u"\"%1\" cannot be created."_s.arg(path));
+}
+
+tl::unexpected<Error> notTheFile(const QString& path, const QString& what)
+{
+    return failure(
+        ErrorCode::Damaged,
+        u"\"%1\" %2. The right file may hold the newest writes. Nothing was changed. Put it there, or "
+        "move the data folder away and let the other members refill the node."_s.arg(path, what));
+}
+
+Result<void> checkFileId(segments::BlobTable& table, const QString& path, quint64 id)
+{
+    const Result<RowId> count = table.lastId();
+    if (count && *count == 0)
+        return notTheFile(path, u"is empty"_s);
+    return table.read(idRow).and_then([&](const QByteArray& row) -> Result<void> {
+        if (segments::unsealed(row, idRow) != encodeFileId(id))
+            return notTheFile(path, u"belongs to another store, or to another time"_s);
+        return {};
+    });
 }
 
 std::map<quint64, QByteArray> completeRowsOf(std::vector<Sheet> sheets)
@@ -45,17 +81,17 @@ Result<SheetRows> readSheets(segments::BlobTable& table, quint64 foldedSeq)
     const Result<RowId> count = table.lastId();
     if (!count)
         return tl::make_unexpected(count.error());
-    if (*count == 0)
-        return table.damaged(1);
     SheetRows found;
+    int unreadable = 0;
     std::vector<Sheet> unfolded;
     for (RowId id = 1; id <= *count; ++id) {
         const Result<QByteArray> bytes = table.read(id);
-        if (!bytes)
+        if (!bytes && (bytes.error().code != ErrorCode::Damaged || ++unreadable > mostUnreadable))
             return tl::make_unexpected(bytes.error());
-        std::optional<Sheet> sheet = decodeSheet(id, *bytes);
+        std::optional<Sheet> sheet = decodeSheet(id, bytes.value_or(QByteArray()));
         found.hasBrokenSheet |= !sheet;
         if (sheet && sheet->head.seq > foldedSeq) {
+            found.lastSeq = std::max(found.lastSeq, sheet->head.seq);
             found.syncedSeq = std::max(found.syncedSeq, sheet->head.syncedSeq);
             unfolded.push_back(std::move(*sheet));
         }
@@ -72,7 +108,7 @@ SheetFile::SheetFile(std::unique_ptr<Connection> connection)
     , m_table(sheetTableOn(*m_connection))
 {}
 
-Result<std::unique_ptr<SheetFile>> SheetFile::create(const QString& path)
+Result<std::unique_ptr<SheetFile>> SheetFile::create(const QString& path, quint64 id, size_t sheets)
 {
     if (QFile::exists(path) && !QFile::remove(path))
         return cannotBeCreated(path);
@@ -82,16 +118,18 @@ Result<std::unique_ptr<SheetFile>> SheetFile::create(const QString& path)
     // With an exclusive lock, SQLite neither locks for each write nor counts it in the file's first page.
     // Each page is passed once in a round, so a cache is of no use.
     for (const QString& setting : {u"journal_mode=OFF"_s, u"synchronous=OFF"_s, u"locking_mode=EXCLUSIVE"_s,
-                                   u"page_size=4096"_s, u"cache_size=16"_s}) {
+                                   u"page_size=%1"_s.arg(pageBytes), u"cache_size=16"_s}) {
         if (Result<void> done = (*connection)->execute(u"PRAGMA "_s + setting); !done)
             return tl::make_unexpected(done.error());
     }
     std::unique_ptr<SheetFile> made(new SheetFile(std::move(*connection)));
-    if (Result<void> done = made->m_table.createIfMissing(); !done)
-        return tl::make_unexpected(done.error());
-    if (!made->m_file.open(QIODevice::ReadOnly))
+    if (!made->m_file.open(QIODevice::ReadWrite) ||
+        !allocateBlocks(made->m_file.handle(), static_cast<qint64>(sheets) * pageBytes))
         return cannotBeCreated(path);
-    return made;
+    segments::BlobTable& table = made->m_table;
+    return table.createIfMissing()
+        .and_then([&] { return table.insert(idRow, segments::sealed(encodeFileId(id), idRow)); })
+        .map([&] { return std::move(made); });
 }
 
 Result<void> SheetFile::addBlanks(size_t count)
@@ -127,19 +165,17 @@ Result<void> SheetFile::sync()
                    "node again."_s.arg(m_file.fileName(), reason));
 }
 
-Result<SheetRows> readSheetFile(const QString& path, quint64 foldedSeq)
+Result<SheetRows> readSheetFile(const QString& path, quint64 id, quint64 foldedSeq)
 {
-    if (!QFile::exists(path)) {
-        return failure(
-            ErrorCode::Damaged,
-            u"\"%1\" is missing, and may have held the newest writes. Nothing was changed. Put it "
-            "back, or move the data folder away and let the other members refill the node."_s.arg(path));
-    }
+    if (!QFile::exists(path))
+        return notTheFile(path, u"is missing"_s);
     return Connection::open(path, Connection::Access::ReadOnly)
-        .and_then([foldedSeq](const std::unique_ptr<Connection>& connection) {
+        .and_then([&](const std::unique_ptr<Connection>& connection) {
             segments::BlobTable table = sheetTableOn(*connection);
             // One lock for all sheets.
-            return connection->execute(u"BEGIN"_s).and_then([&] { return readSheets(table, foldedSeq); });
+            return connection->execute(u"BEGIN"_s)
+                .and_then([&] { return checkFileId(table, path, id); })
+                .and_then([&] { return readSheets(table, foldedSeq); });
         });
 }
 

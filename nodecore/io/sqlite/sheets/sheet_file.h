@@ -3,7 +3,7 @@
 //
 // A blob that replaces one of the same size changes only the bytes of that blob. So the file needs neither a
 // log nor a rollback journal: whichever of these writes reach the disk, SQLite's structure stays as it was.
-// A commit is one write for each sheet, and one sync.
+// A commit is one write for each sheet, and one sync. Row 0 is seal(file id:u64), and the sheets follow.
 #pragma once
 
 #include "nodecore/io/sqlite/segments/blob_tables.h"
@@ -18,8 +18,9 @@ namespace ringmaster::sheets {
 // Must be created, used and destroyed on one thread. After an error, only sync() may be called.
 class SheetFile {
 public:
-    // Replaces any file at the path by one without sheets.
-    [[nodiscard]] static Result<std::unique_ptr<SheetFile>> create(const QString& path);
+    // Replaces any file at the path by one without sheets, which has reserved the space for `sheets`.
+    [[nodiscard]] static Result<std::unique_ptr<SheetFile>> create(const QString& path, quint64 id,
+                                                                   size_t sheets);
 
     // Not safe against a crash, so nothing may depend on the file yet.
     [[nodiscard]] Result<void> addBlanks(size_t count);
@@ -42,11 +43,13 @@ private:
 
 struct SheetRows {
     std::map<quint64, QByteArray> complete; // by seq
+    quint64 lastSeq = 0;                    // the highest of any sheet
     quint64 syncedSeq = 0;                  // the highest that a sheet names
     bool hasBrokenSheet = false;
 };
 
-// Returns the rows after foldedSeq. Changes nothing. Returns Damaged if the file or a sheet is missing.
-[[nodiscard]] Result<SheetRows> readSheetFile(const QString& path, quint64 foldedSeq);
+// Returns the rows after foldedSeq. Changes nothing. Returns Damaged if the file is missing, has another id,
+// or has lost more than a few pages.
+[[nodiscard]] Result<SheetRows> readSheetFile(const QString& path, quint64 id, quint64 foldedSeq);
 
 } // namespace ringmaster::sheets

@@ -24,9 +24,9 @@ Result<void> Supervisor::secure(const Recovery& found)
 {
     if (!found.mark)
         return {};
-    m_foldedSeq = found.mark->foldedSeq;
-    m_lastSeqOnSheets = std::min(found.mark->lastSeq, found.lastSeq);
-    m_lastSeqOfMark = m_lastSeqOnSheets;
+    m_marked = found.mark;
+    m_marked->lastSeq = m_lastSeqOnSheets = std::min(found.mark->lastSeq, found.lastSeq);
+    m_hasFile = true; // or at least a mark to drop
     if (found.mark->lastSeq != Mark::noLimit)
         return {};
     return transactSynced([&] {
@@ -35,13 +35,13 @@ Result<void> Supervisor::secure(const Recovery& found)
             if (Result<void> copied = m_database.tables.appendJournal(seq, row); !copied)
                 return copied;
         }
-        return markFolded(m_foldedSeq);
+        return m_mark.overwrite(*m_marked);
     });
 }
 
-void Supervisor::noteJournal(qsizetype bytes, Time now)
+void Supervisor::noteJournal(qsizetype bytes, size_t sheets, Time now)
 {
-    if (bytes >= m_settings.sheets.createAtBytes)
+    if (std::max(bytes, static_cast<qsizetype>(sheets) * partBytes) >= m_settings.sheets.createAtBytes)
         m_wantedUntil = now + m_settings.sheets.keepFor;
 }
 
@@ -51,21 +51,14 @@ Result<void> Supervisor::delegate(quint64 nextSeq, Time now)
         m_hasFile = true;
         m_committer = std::make_unique<Committer>(m_settings, m_mailbox);
     }
-    if (!m_committer)
-        return {};
-    const Result<bool> isReady = m_committer->canResume();
-    if (!isReady)
+    if (m_committer && m_committer->hasGivenUp())
         retire(now);
-    const Result<void> done = isReady.and_then([&](bool ready) {
-        return ready ? setMark(nextSeq).map([&] {
-            m_committer->resume(nextSeq);
-            m_isDelegating = true;
-        })
-                     : Result<void>();
+    if (!m_committer || !m_committer->canResume())
+        return {};
+    return setMark(nextSeq).map([&] {
+        m_committer->resume(nextSeq);
+        m_isDelegating = true;
     });
-    const bool passes =
-        done || done.error().code == ErrorCode::ReadOnly || done.error().code == ErrorCode::Unavailable;
-    return passes ? Result<void>() : done;
 }
 
 // Its sync also covers the earlier commits of a relaxed store.
@@ -75,20 +68,15 @@ Result<void> Supervisor::setMark(quint64 nextSeq)
         return {};
     return m_database.connection.value(QStringLiteral("SELECT min(seq) FROM journal WHERE seq > 0"))
         .and_then([&](const QVariant& oldest) {
-            const quint64 foldedSeq = (oldest.isNull() ? nextSeq : oldest.toULongLong()) - 1;
-            return transactSynced([&] { return m_mark.store({.foldedSeq = foldedSeq}); });
-        })
-        .map([this] { m_lastSeqOfMark = Mark::noLimit; });
+            const Mark::Content content{.fileId = m_committer->fileId(),
+                                        .foldedSeq = (oldest.isNull() ? nextSeq : oldest.toULongLong()) - 1};
+            return transactSynced([&] { return m_mark.store(content); }).map([&] { m_marked = content; });
+        });
 }
 
 Committer::Report Supervisor::await(std::optional<std::chrono::milliseconds> patience)
 {
     return noted(m_committer->await(patience));
-}
-
-std::optional<Supervisor::Time> Supervisor::wantedUntil() const
-{
-    return m_committer ? std::optional(m_wantedUntil) : std::nullopt;
 }
 
 Committer::Report Supervisor::retire(Time now)
@@ -112,18 +100,20 @@ Committer::Report Supervisor::noted(Committer::Report report)
 
 Result<void> Supervisor::markFolded(quint64 seq)
 {
-    return m_lastSeqOfMark ? m_mark.overwrite({.foldedSeq = seq, .lastSeq = *m_lastSeqOfMark})
-                           : Result<void>();
+    if (!m_marked)
+        return {};
+    return m_mark.overwrite({.fileId = m_marked->fileId, .foldedSeq = seq, .lastSeq = m_marked->lastSeq});
 }
 
 Result<void> Supervisor::foldEnded(quint64 lastSeq, size_t sheets)
 {
-    m_foldedSeq = lastSeq;
+    if (m_marked)
+        m_marked->foldedSeq = lastSeq;
     if (m_committer)
         m_foldedSheets += sheets;
     if (m_foldedSheets == 0)
         return {};
-    return transactSynced([&] { return m_mark.store({.foldedSeq = lastSeq}); }).map([this] {
+    return transactSynced([&] { return m_mark.store(*m_marked); }).map([this] {
         m_committer->release(std::exchange(m_foldedSheets, 0));
     });
 }
@@ -134,7 +124,8 @@ Result<void> Supervisor::drop()
     Q_ASSERT(canDrop());
     return (hasMark() ? transactSynced([this] { return m_mark.remove(); }) : Result<void>()).map([this] {
         QFile::remove(m_settings.path);
-        m_lastSeqOfMark.reset();
+        m_marked.reset();
+        m_lastSeqOnSheets = 0;
         m_hasFile = false;
     });
 }

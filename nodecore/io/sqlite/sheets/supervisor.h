@@ -29,24 +29,25 @@ public:
     // Call this first. Afterwards the journal that was found is on the disk, and no leftover can join it.
     [[nodiscard]] Result<void> secure(const Recovery& found);
 
-    // The journal has this size now.
-    void noteJournal(qsizetype bytes, Time now);
+    // The journal has this size now, and so many of its sheets.
+    void noteJournal(qsizetype bytes, size_t sheets, Time now);
     // Call this after a commit of the writer, if the store may have sheets. Creates the file if the load is
-    // worth it, and passes the mailbox to the committer once the file is ready. Only a failing disk is an
-    // error; after any other problem the store does without sheets for a while.
+    // worth it, and passes the mailbox to the committer once the file is ready. If it cannot be created, the
+    // store does without for a while. After an error of the main database, the next call tries again.
     [[nodiscard]] Result<void> delegate(quint64 nextSeq, Time now);
     // While this is true, the writer must not take groups, and must retire() before it posts a failure.
     bool isDelegating() const { return m_isDelegating; }
     // REQUIRES: isDelegating(). See Committer::await(). Call retire() after an error.
     Committer::Report await(std::optional<std::chrono::milliseconds> patience);
-    // The time at which the file should be retired, if it has a committer.
-    std::optional<Time> wantedUntil() const;
+    bool hasCommitter() const { return m_committer != nullptr; }
+    // Afterwards the file should be retired.
+    Time wantedUntil() const { return m_wantedUntil; }
     // No new file is created for a while. Returns the committer's last report.
     Committer::Report retire(Time now);
 
     // While this is true, the writer must sync its own commits, because later sheets say that they are
     // synced.
-    bool hasMark() const { return m_lastSeqOfMark.has_value(); }
+    bool hasMark() const { return m_marked.has_value(); }
     // Call this in the transaction that deletes the journal's other rows up to seq: a row that outlived later
     // ones would undo them.
     [[nodiscard]] Result<void> markFolded(quint64 seq);
@@ -54,7 +55,7 @@ public:
     [[nodiscard]] Result<void> foldEnded(quint64 lastSeq, size_t sheets);
 
     bool isRetired() const { return m_hasFile && !m_committer; }
-    bool canDrop() const { return isRetired() && m_foldedSeq >= m_lastSeqOnSheets; }
+    bool canDrop() const { return isRetired() && (!m_marked || m_marked->foldedSeq >= m_lastSeqOnSheets); }
     [[nodiscard]] Result<void> drop();
 
 private:
@@ -66,12 +67,11 @@ private:
     const Database m_database;
     Mailbox& m_mailbox;
     Mark m_mark;
-    std::optional<quint64> m_lastSeqOfMark; // nothing: there is no mark
+    std::optional<Mark::Content> m_marked; // as stored, but its foldedSeq is that of the last complete fold
     std::unique_ptr<Committer> m_committer;
     bool m_hasFile = false;
     bool m_isDelegating = false;
     quint64 m_lastSeqOnSheets = 0;
-    quint64 m_foldedSeq = 0;
     size_t m_foldedSheets = 0; // whose fold is not synced yet
     Time m_wantedUntil;
     Time m_noFileBefore;

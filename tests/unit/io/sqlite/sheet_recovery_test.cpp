@@ -19,6 +19,21 @@ void killAfterThreeRows(JournalStore& killed)
     disk.copyTo(killed);
 }
 
+// Also SQLite's header of each page is lost. The sheets are in the order of their ids.
+void zeroPages(JournalStore& disk, const QByteArray& sheetOnFirstPage, qsizetype pages)
+{
+    QFile file(disk.sheetPath());
+    QVERIFY(file.open(QIODevice::ReadWrite));
+    const qsizetype at = file.readAll().indexOf(sheetOnFirstPage);
+    QVERIFY(at > 0 && file.seek(at / 4096 * 4096));
+    QCOMPARE(file.write(QByteArray(pages * 4096, '\0')), pages * 4096);
+}
+
+QByteArray blank(sheets::RowId id)
+{
+    return sheets::encodeSheet(id, {}, {});
+}
+
 } // namespace
 
 class SheetRecoveryTest : public QObject {
@@ -53,6 +68,15 @@ private Q_SLOTS:
         QCOMPARE(durable(disk.store(), 1, "k"), Bytes("b"));
         QVERIFY(!disk.store().holdsAllAcknowledged());
         disk.reopen();
+        QVERIFY(!disk.store().holdsAllAcknowledged());
+    }
+
+    void aLostPageThatHeldNoRowDoesNotStopTheOpening()
+    {
+        JournalStore disk;
+        killAfterThreeRows(disk);
+        zeroPages(disk, blank(4), 1);
+        QCOMPARE(durable(disk.store(), 1, "k"), Bytes("c"));
         QVERIFY(!disk.store().holdsAllAcknowledged());
     }
 
@@ -101,6 +125,7 @@ private Q_SLOTS:
         killAfterThreeRows(disk);
         disk.blankSheet(2);
         QCOMPARE(durable(disk.store(), 1, "k"), Bytes("a"));
+        QVERIFY(!disk.store().holdsAllAcknowledged());
         disk.commit(put(1, "k", "takes the number of b"));
         JournalStore killedAgain;
         disk.copyTo(killedAgain);
@@ -158,10 +183,14 @@ private Q_SLOTS:
         QTest::newRow("the file") << Harm([](JournalStore& disk) { QFile::remove(disk.sheetPath()); });
         QTest::newRow("its content") << Harm([](JournalStore& disk) { QFile::resize(disk.sheetPath(), 0); });
         QTest::newRow("its end") << Harm([](JournalStore& disk) { QFile::resize(disk.sheetPath(), 16384); });
-        QTest::newRow("a sheet") << Harm(
-            [](JournalStore& disk) { disk.sqlOnSheets(u"DELETE FROM sheets WHERE id = 3"_s); });
+        QTest::newRow("many pages") << Harm([](JournalStore& disk) { zeroPages(disk, blank(4), 20); });
+        QTest::newRow("its own file for another") << Harm([](JournalStore& disk) {
+            JournalStore other;
+            killAfterThreeRows(other);
+            QVERIFY(QFile::remove(disk.sheetPath()) && QFile::copy(other.sheetPath(), disk.sheetPath()));
+        });
         QTest::newRow("the mark's seal")
-            << Harm([](JournalStore& disk) { disk.sql(u"UPDATE sheets SET bytes = zeroblob(32)"_s); });
+            << Harm([](JournalStore& disk) { disk.sql(u"UPDATE sheets SET bytes = zeroblob(40)"_s); });
         QTest::newRow("the main database") << Harm([](JournalStore& disk) {
             QFile::remove(disk.databasePath());
             QFile::remove(disk.databasePath() + u"-wal"_s);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // When a store commits to its sheet file, and how the file comes and goes.
 #include "tests/unit/io/sqlite/journal_store.h"
+#include "tests/unit/io/sqlite/small_volume.h"
 #include "tests/unit/io/sqlite/torture_turnstile.h"
 
 #include <QFileInfo>
@@ -27,6 +28,15 @@ bool writeUntilOnSheets(JournalStore& disk)
         return disk.writeAndSettle(put(2, "load", QByteArray(2000, 'l'))) &&
                disk.store().counters().sheetsWritten > 0;
     });
+}
+
+bool isFolded(JournalStore& disk, int valueBytes)
+{
+    return Connection::open(disk.databasePath(), Connection::Access::ReadOnly)
+        .value()
+        ->value(u"SELECT count(*) FROM large_values WHERE length(bytes) = %1"_s.arg(valueBytes))
+        .value_or(0)
+        .toBool();
 }
 
 } // namespace
@@ -130,6 +140,19 @@ private Q_SLOTS:
             QVERIFY(disk.writeAndSettle(put(1, QByteArray::number(i), "v")));
     }
 
+    void theWriterOfARelaxedStoreWakesForRowsThatAreSyncedLater()
+    {
+        JournalStore disk(Durability::Relaxed);
+        disk.rest(5);
+        disk.options().hasThread = true;
+        disk.options().now = {};
+        disk.options().sheets = {.count = 400, .mostBacklog = 100, .createAtBytes = 1000};
+        disk.reopen();
+        QVERIFY(writeUntilOnSheets(disk));
+        QVERIFY(disk.writeAndSettle(put(1, "k", QByteArray(80'000, 'v'))));
+        QVERIFY(disk.waitFor([&] { return isFolded(disk, 80'000); }));
+    }
+
     void aStoreThatTheLastReleaseMayOpenHasNoFile()
     {
         JournalStore disk;
@@ -192,6 +215,33 @@ private Q_SLOTS:
         QVERIFY(disk.waitFor([&] { return !disk.hasSheetFile(); }));
     }
 
+    void aKilledStoreOpensAndDeletesOnAVolumeThatOthersHaveFilled()
+    {
+        const std::optional<SmallVolume> volume = SmallVolume::mount(qint64{48} << 20);
+        if (!volume)
+            QSKIP("This system does not let the test mount a volume.");
+        JournalStore disk;
+        disk.createSheets();
+        const QByteArray value(40'000, 'v');
+        disk.commit(put(1, "k", value));
+        JournalStore killed;
+        killed.options().directory = volume->path() + u"/data"_s;
+        killed.options().freeBytes = {};
+        killed.rest(5); // for its reserve
+        killed.close();
+        QVERIFY(QFile::remove(killed.databasePath()));
+        disk.copyTo(killed);
+        QFile filler(volume->path() + u"/filler"_s);
+        QVERIFY(filler.open(QIODevice::WriteOnly | QIODevice::Unbuffered));
+        while (filler.write(QByteArray(4096, 'x')) == 4096) {
+        }
+        QCOMPARE(durable(killed.store(), 1, "k"), Bytes(value));
+        killed.commit(removal(1, "k"));
+        killed.rest(5);
+        QVERIFY(!killed.hasSheetFile());
+        QCOMPARE(killed.store().totals().objects, 1U);
+    }
+
     void aFileThatMadeTheSpaceShortDoesNotComeBackAtOnce()
     {
         JournalStore disk;
@@ -219,5 +269,11 @@ private Q_SLOTS:
     }
 };
 
-QTEST_GUILESS_MAIN(SheetsTest)
+int main(int argc, char** argv)
+{
+    SmallVolume::prepareProcess();
+    const QCoreApplication app(argc, argv);
+    SheetsTest test;
+    return QTest::qExec(&test, argc, argv);
+}
 #include "sheets_test.moc"

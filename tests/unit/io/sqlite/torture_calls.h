@@ -98,6 +98,7 @@ public:
     int next(Call call, const std::function<void()>& unfinished)
     {
         const bool wasCrashed = disk().crashed();
+        disk().noteNextPath(m_opened.path);
         const int error = disk().next(call);
         if (!disk().crashed())
             return error;

@@ -231,6 +231,9 @@ public:
     const std::string& calls() const { return m_calls; }
     bool struck() const { return m_struck; } // the fault has come
     Call struckCall() const { return m_struckCall; }
+    // The file or folder of the call that the fault has struck.
+    const std::string& struckPath() const { return m_struckPath; }
+    void noteNextPath(const std::string& path) { m_struckPath = m_struck ? m_struckPath : path; }
     bool crashed() const { return m_crashed; }
     bool chance() { return m_random() % 2 == 0; }
 
@@ -309,6 +312,7 @@ private:
     bool m_struck = false;
     bool m_crashed = false;
     Call m_struckCall = Call::Write;
+    std::string m_struckPath;
     Names m_names;      // as the programs see them
     Names m_savedNames; // as they are on the disk for sure
     std::vector<Naming> m_renamings;

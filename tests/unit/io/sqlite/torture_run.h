@@ -92,18 +92,17 @@ private:
         return going;
     }
 
-    // Only for crashes: after a failed call of the writer, the committer may still finish a group.
     bool runFreely(const Script::Session& session)
     {
-        m_turnstile->openForGood();
         m_store->allowSegments();
-        for (const Script::Group& group : session) {
-            writeGroup(group);
-            waitUntil([this] { return m_outstanding == 0; });
+        bool going = true;
+        for (size_t next = 0; going && next < session.size(); ++next) {
+            writeGroup(session[next]);
+            going = endure();
             noteLayout();
         }
         close();
-        return true;
+        return going;
     }
 
     // Puts the group behind the one that the writer holds, and lets that one pass.
@@ -145,6 +144,7 @@ private:
     {
         ++m_outstanding;
         m_store->write(*m_batches[static_cast<size_t>(number) - 1], [this, number](const Result<void>& done) {
+            const std::scoped_lock unlessCrashing(m_mutex);
             --m_outstanding;
             if (done)
                 acknowledge(number);
@@ -161,6 +161,7 @@ private:
         WriteBatch nothing;
         nothing.isSynced = true;
         m_store->write(std::move(nothing), [this, number](const Result<void>& done) {
+            const std::scoped_lock unlessCrashing(m_mutex);
             --m_outstanding;
             if (done)
                 m_told.synced = number;
@@ -264,7 +265,15 @@ private:
         const std::scoped_lock lock(m_disk.mutex);
         const Call call = m_disk.struckCall();
         return m_fault.kind == Fault::Kind::Fails && m_disk.struck() && m_wasSound &&
-               (call == Call::Sync || call == Call::Write);
+               (call == Call::Sync || call == Call::Write) && !hasStruckTheCreationOfSheets() &&
+               m_order == Order::Fixed; // or the committer may finish a group while the writer fails
+    }
+    // Nothing depends on the sheet file until its name is synced.
+    bool hasStruckTheCreationOfSheets() const
+    {
+        const std::string& calls = m_disk.calls();
+        return m_disk.struckPath().ends_with("-sheets") &&
+               calls.at(calls.find_last_of("cd", static_cast<size_t>(m_fault.k) - 1)) == 'c';
     }
 
     // The parent ends a run that waits for ever.
@@ -284,7 +293,8 @@ private:
     void crash()
     {
         std::unique_lock lock(m_mutex);
-        if (QThread::currentThread() == m_owner || !m_listening || m_closing)
+        // In a free run the owner may be waiting for a lock of the crashed thread.
+        if (QThread::currentThread() == m_owner || !m_listening || m_closing || m_order == Order::Free)
             finish();
         // The owner hears of all that was posted before; an acknowledgement among it counts.
         m_crashed = true;

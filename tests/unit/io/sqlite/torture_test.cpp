@@ -6,7 +6,7 @@
 //   torture_test --seed S         the same again
 //   torture_test --seed S [--draw D] [--relaxed] --crash K | --fail K | --full K     one run
 //
-// A relaxed store (crashes only) may lose a suffix of what it acknowledged, but for what was synced on
+// A relaxed store may lose a suffix of what it acknowledged, but for what was synced on
 // demand; then it knows that the machine went down under it.
 #include "nodecore/io/sqlite/tables/connection.h"
 #include "tests/unit/io/sqlite/torture_run.h"
@@ -224,19 +224,22 @@ private Q_SLOTS:
         const std::string calls = relaxed.calls();
         QVERIFY(!calls.empty());
         everywhere(relaxed, calls, Fault::Kind::Crash, "wtsdcrum");
+        everywhere(relaxed, calls, Fault::Kind::Fails, "s");
     }
-    // The calls of two threads interleave by chance, so no run can be repeated, and a late crash may not
+    // The calls of two threads interleave by chance, so no run can be repeated, and a late fault may not
     // come.
-    void aCrashLosesNothingWhileTheCommitterAndTheWriterRace()
+    void nothingIsLostWhileTheCommitterAndTheWriterRace()
     {
-        constexpr size_t runs = 200 / stride;
+        constexpr size_t runs = 300 / stride;
+        constexpr std::array kinds{Fault::Kind::Crash, Fault::Kind::Fails, Fault::Kind::Full};
         for (const Durability durability : {Durability::Fsync, Durability::Relaxed}) {
             Torture racing(seed, durability, Order::Free);
             const size_t calls = racing.calls().size();
             QVERIFY(calls > 0);
             bool hasReused = racing.sawReusedSheet();
             for (size_t run = 0; run < runs; ++run) {
-                QVERIFY(racing.tryOne({Fault::Kind::Crash, static_cast<int>(1 + run * calls / runs)}));
+                QVERIFY(
+                    racing.tryOne({kinds.at(run % kinds.size()), static_cast<int>(1 + run * calls / runs)}));
                 hasReused = hasReused || racing.sawReusedSheet();
             }
             QVERIFY(hasReused);
