@@ -34,7 +34,7 @@ struct WriterEvent {
 
 class Mailbox {
 public:
-    // wake: called on the writer's thread when there are events, at most once until the next takeEvents().
+    // wake: called on the thread that posts, when there are events, at most once until the next takeEvents().
     explicit Mailbox(std::function<void()> wake)
         : m_wake(std::move(wake))
     {}

@@ -108,7 +108,7 @@ bool Writer::takeOver(sheets::Committer::Report report)
         fail(*report.error);
     else if (report.sheetsWritten > 0)
         checkReserve(0);
-    return report.sheetsWritten > 0;
+    return report.sheetsWritten > 0 || !report.rows.empty();
 }
 
 void Writer::closeConnection()
@@ -211,7 +211,7 @@ void Writer::remember(CommittedRow row)
         m_buffer.addChange(std::move(change));
     m_bytesToFree += row.bytesToFree;
     m_load.add(row.bytes, now);
-    m_sheets->noteJournal(m_buffer.bytes, m_buffer.sheets, now);
+    m_sheets->addLoad(row.bytes, now);
     m_upkeep->addLoad(row.bytes + row.bytesToFree);
     if (const qint64 logged = row.bytes + 2 * m_freePages->pageBytes(); row.sheets == 0)
         m_log->count({logged, logged});

@@ -43,7 +43,7 @@ std::optional<milliseconds> Writer::patience() const
     if (m_buffer.bytes >= idleFoldBytes || m_bytesToFree >= idleFoldBytes || m_upkeep->hasSlack())
         return idleBeforeFold;
     if (m_sheets->isRetired())
-        return idleBeforeFold; // the fold lets the file go
+        return m_settings.recoveryInterval; // the disk was too full for its fold or its drop
     if (m_sheets->hasCommitter())
         return std::max(idleBeforeFold,
                         std::chrono::ceil<milliseconds>(m_sheets->wantedUntil() - m_settings.now()));
@@ -78,13 +78,16 @@ void Writer::workBetween(bool idle)
     keepUp();
     // On a full disk, fold early, because this frees the space of deleted values.
     const bool isFull = m_state == State::Full;
-    const bool isDue = m_buffer.bytes >= foldSize() || m_buffer.sheets >= m_settings.sheets.sheetsPerFold() ||
+    // The same for a retired sheet file, which takes space and makes a relaxed store sync.
+    const bool freesSheets = m_sheets->isRetired() && !m_sheets->canDrop();
+    const bool isDue = freesSheets || m_buffer.bytes >= foldSize() ||
+                       m_buffer.sheets >= m_settings.sheets.sheetsPerFold() ||
                        (isFull && m_buffer.bytes + m_bytesToFree >= m_settings.reserveBytes / 64);
     if (m_state != State::Failed && m_settings.now() >= m_noFoldBefore) {
         if (!m_fold && !m_buffer.isEmpty() && (isResting || isDue))
             beginFold();
         if (m_fold)
-            foldWhatIsDue(idle || isFull);
+            foldWhatIsDue(idle || isFull || freesSheets);
         else if (mayGiveBack && m_freePages->hasExcess())
             giveBackPages();
         else if (isResting && m_mustShrink && !m_upkeep->hasWork())

@@ -14,9 +14,10 @@ using std::chrono::milliseconds;
 
 // Each step is synced, so that the commits of the main database never wait behind much of it.
 constexpr size_t blanksPerStep = 256;
-// Waking the writer for each commit would cost nearly as much as the commit.
+// Waking the writer for each commit would cost nearly as much as the commit. A longer wait would hide
+// the clients' pauses from the writer, which uses them for merges.
 constexpr size_t sheetsPerReport = 64;
-constexpr milliseconds longestReport{50};
+constexpr milliseconds longestReport{15};
 // A relaxed store syncs when nothing was written for this long, or when half of the backlog is not synced.
 constexpr milliseconds idleBeforeSync{100};
 

@@ -4,6 +4,8 @@
 #include "nodecore/io/os/blocks.h"
 #include "nodecore/io/sqlite/segments/seal.h"
 
+#include <QFileInfo>
+
 #include <algorithm>
 #include <cerrno>
 #include <unistd.h>
@@ -14,17 +16,18 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr RowId idRow = 0;
+constexpr RowId headRow = 0;
 constexpr qint64 pageBytes = 4096;
 // Single pages mostly hold folded rows, and a gap shows if they do not. A larger area may hide the journal's
 // end.
 constexpr int mostUnreadable = 8;
 
-QByteArray encodeFileId(quint64 id)
+QByteArray encodeFileHead(quint64 id, size_t sheets)
 {
     ByteWriter to;
     to.u64(id);
-    return to.take();
+    to.u32(static_cast<quint32>(sheets));
+    return segments::sealed(to.result(), headRow);
 }
 
 segments::BlobTable sheetTableOn(Connection& connection)
@@ -45,15 +48,19 @@ tl::unexpected<Error> notTheFile(const QString& path, const QString& what)
         "move the data folder away and let the other members refill the node."_s.arg(path, what));
 }
 
-Result<void> checkFileId(segments::BlobTable& table, const QString& path, quint64 id)
+// Returns the number of sheets.
+Result<RowId> readFileHead(segments::BlobTable& table, const QString& path, quint64 id)
 {
-    const Result<RowId> count = table.lastId();
-    if (count && *count == 0)
-        return notTheFile(path, u"is empty"_s);
-    return table.read(idRow).and_then([&](const QByteArray& row) -> Result<void> {
-        if (segments::unsealed(row, idRow) != encodeFileId(id))
+    return table.read(headRow).and_then([&](const QByteArray& row) -> Result<RowId> {
+        const QByteArray head = segments::unsealed(row, headRow).value_or(QByteArray());
+        ByteReader from(head);
+        const quint64 found = from.u64();
+        const RowId sheets = from.u32();
+        if (!from.finished())
+            return table.damaged(headRow);
+        if (found != id)
             return notTheFile(path, u"belongs to another store, or to another time"_s);
-        return {};
+        return sheets;
     });
 }
 
@@ -76,15 +83,12 @@ std::map<quint64, QByteArray> completeRowsOf(std::vector<Sheet> sheets)
     return rows;
 }
 
-Result<SheetRows> readSheets(segments::BlobTable& table, quint64 foldedSeq)
+Result<SheetRows> readSheets(segments::BlobTable& table, RowId count, quint64 foldedSeq)
 {
-    const Result<RowId> count = table.lastId();
-    if (!count)
-        return tl::make_unexpected(count.error());
     SheetRows found;
     int unreadable = 0;
     std::vector<Sheet> unfolded;
-    for (RowId id = 1; id <= *count; ++id) {
+    for (RowId id = 1; id <= count; ++id) {
         const Result<QByteArray> bytes = table.read(id);
         if (!bytes && (bytes.error().code != ErrorCode::Damaged || ++unreadable > mostUnreadable))
             return tl::make_unexpected(bytes.error());
@@ -128,7 +132,7 @@ Result<std::unique_ptr<SheetFile>> SheetFile::create(const QString& path, quint6
         return cannotBeCreated(path);
     segments::BlobTable& table = made->m_table;
     return table.createIfMissing()
-        .and_then([&] { return table.insert(idRow, segments::sealed(encodeFileId(id), idRow)); })
+        .and_then([&] { return table.insert(headRow, encodeFileHead(id, sheets)); })
         .map([&] { return std::move(made); });
 }
 
@@ -167,15 +171,15 @@ Result<void> SheetFile::sync()
 
 Result<SheetRows> readSheetFile(const QString& path, quint64 id, quint64 foldedSeq)
 {
-    if (!QFile::exists(path))
-        return notTheFile(path, u"is missing"_s);
+    if (QFileInfo(path).size() == 0)
+        return notTheFile(path, u"is missing or empty"_s);
     return Connection::open(path, Connection::Access::ReadOnly)
         .and_then([&](const std::unique_ptr<Connection>& connection) {
             segments::BlobTable table = sheetTableOn(*connection);
             // One lock for all sheets.
             return connection->execute(u"BEGIN"_s)
-                .and_then([&] { return checkFileId(table, path, id); })
-                .and_then([&] { return readSheets(table, foldedSeq); });
+                .and_then([&] { return readFileHead(table, path, id); })
+                .and_then([&](RowId count) { return readSheets(table, count, foldedSeq); });
         });
 }
 

@@ -3,7 +3,8 @@
 //
 // A blob that replaces one of the same size changes only the bytes of that blob. So the file needs neither a
 // log nor a rollback journal: whichever of these writes reach the disk, SQLite's structure stays as it was.
-// A commit is one write for each sheet, and one sync. Row 0 is seal(file id:u64), and the sheets follow.
+// A commit is one write for each sheet, and one sync. Row 0 is seal(file id:u64, number of sheets:u32), and
+// the sheets follow.
 #pragma once
 
 #include "nodecore/io/sqlite/segments/blob_tables.h"

@@ -15,8 +15,10 @@ struct SheetOptions {
     // At most this many sheets are committed but not yet known to the writer. More lets commits outlast a
     // longer checkpoint, and costs memory and reserved space. A longer row goes to the main database.
     size_t mostBacklog = 1280;
-    // The file is created when the journal has this size, and removed when it has not had it for keepFor.
+    // The file is created when this much is written within loadWindow, and removed when that has not happened
+    // for keepFor.
     qsizetype createAtBytes = qsizetype{1} << 20;
+    static constexpr std::chrono::seconds loadWindow{10};
     std::chrono::seconds keepFor{600};
     // If false, or if the store has no thread, the writer also commits to sheets. All disk calls then come in
     // a fixed order, for tests.

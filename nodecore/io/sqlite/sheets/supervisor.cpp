@@ -39,9 +39,14 @@ Result<void> Supervisor::secure(const Recovery& found)
     });
 }
 
-void Supervisor::noteJournal(qsizetype bytes, size_t sheets, Time now)
+void Supervisor::addLoad(qsizetype bytes, Time now)
 {
-    if (std::max(bytes, static_cast<qsizetype>(sheets) * partBytes) >= m_settings.sheets.createAtBytes)
+    if (now >= m_windowEnds) {
+        m_windowEnds = now + SheetOptions::loadWindow;
+        m_bytesInWindow = 0;
+    }
+    m_bytesInWindow += bytes;
+    if (m_bytesInWindow >= m_settings.sheets.createAtBytes)
         m_wantedUntil = now + m_settings.sheets.keepFor;
 }
 

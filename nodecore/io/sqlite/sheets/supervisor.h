@@ -29,8 +29,8 @@ public:
     // Call this first. Afterwards the journal that was found is on the disk, and no leftover can join it.
     [[nodiscard]] Result<void> secure(const Recovery& found);
 
-    // The journal has this size now, and so many of its sheets.
-    void noteJournal(qsizetype bytes, size_t sheets, Time now);
+    // A row of this size was committed.
+    void addLoad(qsizetype bytes, Time now);
     // Call this after a commit of the writer, if the store may have sheets. Creates the file if the load is
     // worth it, and passes the mailbox to the committer once the file is ready. If it cannot be created, the
     // store does without for a while. After an error of the main database, the next call tries again.
@@ -42,7 +42,7 @@ public:
     bool hasCommitter() const { return m_committer != nullptr; }
     // Afterwards the file should be retired.
     Time wantedUntil() const { return m_wantedUntil; }
-    // No new file is created for a while. Returns the committer's last report.
+    // Before wantedUntil(), this also puts off the next file. Returns the committer's last report.
     Committer::Report retire(Time now);
 
     // While this is true, the writer must sync its own commits, because later sheets say that they are
@@ -73,6 +73,8 @@ private:
     bool m_isDelegating = false;
     quint64 m_lastSeqOnSheets = 0;
     size_t m_foldedSheets = 0; // whose fold is not synced yet
+    qsizetype m_bytesInWindow = 0;
+    Time m_windowEnds;
     Time m_wantedUntil;
     Time m_noFileBefore;
 };

@@ -13,6 +13,8 @@ constexpr double mostUrgency = 4;
 // A commit waits for more than the usual steps only if the work is this far behind.
 constexpr int usualSteps = 2;
 constexpr qint64 stepsOnCredit = 32;
+// The rows of a committer's whole backlog may come before the next step.
+constexpr qint64 mostCredits = 8;
 // What any transaction writes: the manifest, inner pages, and the list of free pages.
 constexpr qint64 bytesPerTransaction = 32 * 1024;
 
@@ -39,8 +41,9 @@ void Upkeep::addLoad(qint64 bytes)
         return;
     const double pace = m_merge ? mergePace * std::clamp(m_merge->urgency, 1.0, mostUrgency) : 1;
     // Work that was done at rest excuses none now, and a large delete must not hold up the next commit.
-    m_bytesDue = std::max(m_bytesDue, -m_stepBytes) + static_cast<qint64>(pace * static_cast<double>(bytes));
-    m_bytesDue = std::min(m_bytesDue, 2 * stepsOnCredit * m_stepBytes);
+    const qint64 credit = stepsOnCredit * m_stepBytes;
+    const qint64 owed = std::min(credit, static_cast<qint64>(pace * static_cast<double>(bytes)));
+    m_bytesDue = std::min(std::max(m_bytesDue, -m_stepBytes) + owed, mostCredits * credit);
 }
 
 bool Upkeep::isDue(int stepsSinceCommit) const

@@ -23,7 +23,7 @@ public:
     void allowMigration() { m_mayMigrate = true; }
     // Looks for a merge that is due. Call this when runs were added or the space has changed.
     void review(Space space);
-    // Clients have written or deleted this much.
+    // One commit has written or deleted this much.
     void addLoad(qint64 bytes);
 
     bool hasWork() const { return m_merge || isMigrating(); }

@@ -48,6 +48,7 @@ int runChild(const QStringList& arguments)
     options.directory = arguments.value(2);
     options.foldBytes = 40000; // folds all the time
     options.cacheBytes = 20000;
+    options.sheets = {.count = 32, .mostBacklog = 8, .createAtBytes = 0};
     auto opened = SqliteStore::open(options);
     if (!opened) {
         say("error " + opened.error().message.toUtf8());

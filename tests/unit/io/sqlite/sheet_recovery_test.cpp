@@ -76,6 +76,7 @@ private Q_SLOTS:
         JournalStore disk;
         killAfterThreeRows(disk);
         zeroPages(disk, blank(4), 1);
+        zeroPages(disk, blank(JournalStore::sheetCount), 1);
         QCOMPARE(durable(disk.store(), 1, "k"), Bytes("c"));
         QVERIFY(!disk.store().holdsAllAcknowledged());
     }

@@ -153,6 +153,20 @@ private Q_SLOTS:
         QVERIFY(disk.waitFor([&] { return isFolded(disk, 80'000); }));
     }
 
+    void theSyncOfARelaxedStoreStartsNoFold()
+    {
+        JournalStore disk(Durability::Relaxed);
+        disk.createSheets();
+        const quint64 folds = disk.store().counters().folds;
+        for (int i = 0; i < 10; ++i) {
+            disk.commit(put(1, "k", "v"));
+            disk.pass(std::chrono::milliseconds(100));
+            disk.store().workNow();
+        }
+        disk.store().deliverNow();
+        QCOMPARE(disk.store().counters().folds, folds);
+    }
+
     void aStoreThatTheLastReleaseMayOpenHasNoFile()
     {
         JournalStore disk;
@@ -166,7 +180,7 @@ private Q_SLOTS:
     {
         JournalStore disk;
         for (int i = 0; i < 20; ++i) {
-            disk.rest(5);
+            disk.rest(10);
             disk.commit(put(1, "k", QByteArray(500, 'a')));
         }
         QVERIFY(!disk.hasSheetFile());
@@ -188,16 +202,26 @@ private Q_SLOTS:
         QCOMPARE(durable(disk.store(), 1, "k"), Bytes("b"));
     }
 
+    void aTrickleDoesNotKeepTheFile()
+    {
+        JournalStore disk;
+        disk.createSheets();
+        for (int second = 0; second < 630; ++second) {
+            disk.pass(std::chrono::seconds(1));
+            disk.commit(put(1, "k", "v"));
+        }
+        QVERIFY(!disk.hasSheetFile());
+    }
+
     void theFileOfAKilledProcessIsFoldedAndReplaced()
     {
         std::array<JournalStore, 2> disks;
         disks[0].createSheets();
         disks[0].commit(put(1, "k", "a"));
         disks[0].copyTo(disks[1]);
-        disks[1].commit(put(1, "other", QByteArray(2000, 'b')));
-        disks[1].commit(put(1, "other", QByteArray(2000, 'c')));
+        for (int i = 0; i < 5; ++i)
+            disks[1].commit(put(1, "without a pause", "v"));
         QCOMPARE(disks[1].store().counters().sheetsWritten, 0U);
-        disks[1].rest(5);
         QVERIFY(!disks[1].hasSheetFile());
         disks[1].createSheets();
         QCOMPARE(durable(disks[1].store(), 1, "k"), Bytes("a"));
