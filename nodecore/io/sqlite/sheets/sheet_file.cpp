@@ -42,10 +42,10 @@ tl::unexpected<Error> cannotBeCreated(const QString& path)
 
 tl::unexpected<Error> notTheFile(const QString& path, const QString& what)
 {
-    return failure(
-        ErrorCode::Damaged,
-        u"\"%1\" %2. The right file may hold the newest writes. Nothing was changed. Put it there, or "
-        "move the data folder away and let the other members refill the node."_s.arg(path, what));
+    return failure(ErrorCode::Damaged,
+                   u"\"%1\" %2, so the newest writes may be missing. Nothing was changed. Put back the file "
+                   "that the node has left there. Or restore the data folder from a backup, or move it away "
+                   "and let the other members refill the node."_s.arg(path, what));
 }
 
 // Returns the number of sheets.
@@ -59,7 +59,7 @@ Result<RowId> readFileHead(segments::BlobTable& table, const QString& path, quin
         if (!from.finished())
             return table.damaged(headRow);
         if (found != id)
-            return notTheFile(path, u"belongs to another store, or to another time"_s);
+            return notTheFile(path, u"was not created for this database"_s);
         return sheets;
     });
 }
