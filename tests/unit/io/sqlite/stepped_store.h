@@ -18,7 +18,7 @@ public:
         options().foldBytes = 0;
         options().cacheBytes = 0;
         options().stepBytes = 20'000;
-        options().now = [this] { return m_now; };
+        options().now = [now = m_now] { return *now; };
     }
 
     // Commits the batch and folds it.
@@ -35,12 +35,12 @@ public:
     void rest(int steps = 200)
     {
         for (; steps > 0; --steps) {
-            m_now += std::chrono::seconds(1);
+            *m_now += std::chrono::seconds(1);
             store().workNow();
             store().deliverNow();
         }
     }
-    void pass(std::chrono::milliseconds time) { m_now += time; }
+    void pass(std::chrono::milliseconds time) { *m_now += time; }
     segments::Stripe stripe() { return *store().manifest()->stripes.front(); }
 
     // Closes the store, and returns the statement's first value.
@@ -63,7 +63,9 @@ public:
     }
 
 private:
-    std::chrono::steady_clock::time_point m_now;
+    using Time = std::chrono::steady_clock::time_point;
+    // Shared, because the base class destroys the store, which asks for the time when it closes.
+    std::shared_ptr<Time> m_now = std::make_shared<Time>();
 };
 
 // Keys in slots 0 to 49, which are of one stripe.
