@@ -132,6 +132,8 @@ std::optional<NodeExitCode> NodeProgram::openStore()
     if (!store)
         return refuse(NodeExitCode::DataRefused, store.error());
     m_store = std::move(*store);
+    for (const LogEntry& entry : logEntriesOf(m_store->openingReport()))
+        m_log.write(entry);
     return std::nullopt;
 }
 

@@ -2,6 +2,7 @@
 #include "nodecore/io/sqlite/opening.h"
 
 #include "nodecore/io/files/durable_file.h"
+#include "nodecore/io/sqlite/folder/open_mark.h"
 #include "nodecore/io/sqlite/tables/schema.h"
 
 #include <QDir>
@@ -43,7 +44,7 @@ Result<void> findOrMakeDatabase(const SqliteStoreOptions& options, const StorePa
     if (QFileInfo::exists(paths.database))
         return checkHeader(paths.database);
     // SQLite would treat the log as belonging to the new database, and the writer would delete the sheets.
-    for (const QString& log : {paths.database + QStringLiteral("-wal"), paths.sheets}) {
+    for (const QString& log : {paths.log, paths.sheets}) {
         if (!QFileInfo::exists(log))
             continue;
         return failure(
@@ -59,10 +60,16 @@ Result<void> findOrMakeDatabase(const SqliteStoreOptions& options, const StorePa
 // SQLite considers everything that it reads from a log to be on the disk, and later checkpoints depend on
 // this. After a failed sync this may be wrong until the machine restarts. A power failure could then leave a
 // log with a gap beside a newer database. So the log is written again and synced.
-Result<void> secureLog(const QString& database)
+Result<void> secureLog(const QString& log)
 {
-    const QString log = database + QStringLiteral("-wal");
     return QFileInfo(log).size() > 0 ? rewriteDurably(log) : Result<void>();
+}
+
+// Without its log the database is valid but older, so nothing else shows the loss.
+bool isLogMissing(const StorePaths& paths)
+{
+    return QFileInfo::exists(paths.database) && QFileInfo::exists(paths.open) &&
+           !QFileInfo::exists(paths.log);
 }
 
 } // namespace
@@ -70,6 +77,7 @@ Result<void> secureLog(const QString& database)
 StorePaths::StorePaths(const QString& folder)
     : directory(QDir(folder).absolutePath())
     , database(directory + QStringLiteral("/ringmaster.db"))
+    , log(database + QStringLiteral("-wal"))
     , sheets(database + QStringLiteral("-sheets"))
     , lock(directory + QStringLiteral("/ringmaster.lock"))
     , identity(directory + QStringLiteral("/store.id"))
@@ -88,9 +96,12 @@ Result<OpenedDatabase> openDatabase(const SqliteStoreOptions& options, const Sto
         return tl::make_unexpected(lock.error());
     // The log and the database file use three eighths of the reserve (volume_room.h), the rest uses little.
     auto reserve = std::make_unique<ReserveFile>(paths.reserve, options.reserveBytes / 2);
+    const bool hasLostLog = isLogMissing(paths);
     if (Result<void> there = findOrMakeDatabase(options, paths); !there)
         return tl::make_unexpected(there.error());
-    if (Result<void> secured = secureLog(paths.database); !secured)
+    // Record the loss now, because the first connection creates an empty log.
+    const Result<void> secured = hasLostLog ? OpenMark(paths.open, {}).invalidate() : secureLog(paths.log);
+    if (!secured)
         return tl::make_unexpected(secured.error());
 
     Result<std::unique_ptr<Connection>> connection =
@@ -104,7 +115,11 @@ Result<OpenedDatabase> openDatabase(const SqliteStoreOptions& options, const Sto
     Result<LoadedStore> loaded = loadStore(**connection, paths.sheets);
     if (!loaded)
         return tl::make_unexpected(loaded.error());
-    return OpenedDatabase{std::move(*lock), std::move(reserve), std::move(*connection), std::move(*loaded)};
+    return OpenedDatabase{.lock = std::move(*lock),
+                          .reserve = std::move(reserve),
+                          .connection = std::move(*connection),
+                          .loaded = std::move(*loaded),
+                          .hasLostLog = hasLostLog};
 }
 
 } // namespace ringmaster

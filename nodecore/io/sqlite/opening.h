@@ -14,8 +14,9 @@ namespace ringmaster {
 struct StorePaths {
     explicit StorePaths(const QString& directory);
     QString directory;
-    QString database; // SQLite adds files with -wal and -shm
-    QString sheets;   // exists under load, and after a crash
+    QString database;
+    QString log;    // SQLite's; it exists while the store is open, and after a crash
+    QString sheets; // exists under load, and after a crash
     QString lock;
     QString identity;
     QString open; // exists while the store is open; see OpenMark
@@ -27,6 +28,7 @@ struct OpenedDatabase {
     std::unique_ptr<ReserveFile> reserve;
     std::unique_ptr<Connection> connection; // read-only
     LoadedStore loaded;
+    bool hasLostLog = false; // the open mark was invalidated for that
 };
 
 // Creates the folder and the database if they do not exist. Errors: see SqliteStore::open().

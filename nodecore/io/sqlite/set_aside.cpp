@@ -59,10 +59,13 @@ Result<QString> setStoreAside(const QString& directory)
         return tl::make_unexpected(lock.error());
     // Move the database before its log. After a crash in between, the log alone is refused at the next start.
     // The database alone would open, without its newest commits.
-    QStringList files{
-        paths.identity, paths.identity + QLatin1Char('2'),       paths.database + QStringLiteral("-shm"),
-        paths.database, paths.database + QStringLiteral("-wal"), paths.sheets,
-        paths.open};
+    QStringList files{paths.identity,
+                      paths.identity + QLatin1Char('2'),
+                      paths.database + QStringLiteral("-shm"),
+                      paths.database,
+                      paths.log,
+                      paths.sheets,
+                      paths.open};
     files.removeIf([](const QString& file) { return !QFileInfo::exists(file); });
     const QString folder = folderFor(files, QDir(paths.directory));
     if (!QDir().mkpath(folder))
@@ -88,8 +91,8 @@ std::vector<SetAsideStore> unmergedStoresIn(const QString& directory)
         const StorePaths paths(folder.filePath());
         if (!QFileInfo::exists(paths.database) || QFileInfo::exists(mergedMarkIn(paths.directory)))
             continue;
-        const qint64 bytes = QFileInfo(paths.database).size() + QFileInfo(paths.sheets).size() +
-                             QFileInfo(paths.database + QStringLiteral("-wal")).size();
+        const qint64 bytes =
+            QFileInfo(paths.database).size() + QFileInfo(paths.sheets).size() + QFileInfo(paths.log).size();
         stores.push_back({folder.fileName(), paths.directory, bytes});
     }
     std::sort(stores.begin(), stores.end(), [](const SetAsideStore& a, const SetAsideStore& b) {

@@ -3,6 +3,7 @@
 
 #include "nodecore/io/sqlite/tables/prefetch.h"
 
+#include <QFile>
 #include <QSysInfo>
 #include <QTimer>
 
@@ -46,6 +47,7 @@ SqliteStore::SqliteStore(const SqliteStoreOptions& options)
     , m_openMark(StorePaths(options.directory).open,
                  options.boot.isEmpty() ? QSysInfo::bootUniqueId() : options.boot)
     , m_durability(options.durability)
+    , m_logPath(StorePaths(options.directory).log)
     , m_hasThread(options.hasThread)
     , m_mailbox([this] { deliverSoon(); })
 {}
@@ -396,12 +398,15 @@ void SqliteStore::shutDown(bool runCallbacks)
     }
     // The last connection to close copies the log into the database file. After a failed sync nothing may be
     // written any more, so in that case the read-only connection must be closed last.
-    const bool isAllSynced = m_writer->isAllSynced();
-    if (m_writer->hasFailed())
+    const bool isCheckpointed = m_writer->isAllSynced();
+    const bool hasFailed = m_writer->hasFailed();
+    if (hasFailed)
         m_writer.reset();
     m_reader.reset();
     m_writer.reset();
     m_room.reset();
+    // SQLite removes its log only after it has copied and synced all of it.
+    const bool isAllSynced = !hasFailed && (isCheckpointed || !QFile::exists(m_logPath));
     if (isAllSynced && m_hasSoundActor)
         m_openMark.clear();
     else if (!isAllSynced && m_durability == Durability::Relaxed)

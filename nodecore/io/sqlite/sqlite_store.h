@@ -3,9 +3,8 @@
 //
 // A batch is in the memtable at once. The writer thread takes all accumulated batches, appends them to the
 // journal as one row, commits and syncs, and returns the result. Under load a second thread does that for it.
-// Callbacks run from the owner's event loop,
-// never inside write(). In the background the writer moves the journal into sorted segments. Reads use the
-// memtable, or a read-only connection. See README.md.
+// Callbacks run from the owner's event loop, never inside write(). In the background the writer moves the
+// journal into sorted segments. Reads use the memtable, or a read-only connection. See README.md.
 //
 // The owner's thread creates the store, calls it, runs its event loop, and destroys it. Callbacks may call
 // everything except close() and the destructor.
@@ -21,6 +20,7 @@
 #include "nodecore/io/sqlite/folder/open_mark.h"
 #include "nodecore/io/sqlite/merged_scan.h"
 #include "nodecore/io/sqlite/opening.h"
+#include "nodecore/io/sqlite/opening_report.h"
 #include "nodecore/io/sqlite/writer.h"
 
 #include <QObject>
@@ -87,9 +87,10 @@ public:
     [[nodiscard]] Result<std::vector<SideEntry>> durableSide(SideTable table);
     StoreHealth health() const override { return m_health; }
     bool isContinuation() const override { return m_continuation; }
-    bool holdsAllAcknowledged() const override { return m_holdsAll; }
-    bool wasStoppedCleanly() const override { return m_stoppedCleanly; }
+    bool holdsAllAcknowledged() const override { return m_opening.doubt == OpeningReport::Doubt::None; }
+    bool wasStoppedCleanly() const override { return m_opening.replayedChanges == 0; }
 
+    const OpeningReport& openingReport() const { return m_opening; }
     StoreCounters counters() const;
 
     void prefetch(std::span<const Object> objects) const override { m_memtable.prefetch(objects); }
@@ -100,7 +101,7 @@ private:
     Writer::Start initialise(LoadedStore loaded);
     Result<void> startWriter(const SqliteStoreOptions& options, Writer::Start start);
     Result<void> settleIdentity();
-    Result<void> settleOpenMark(const sheets::Recovery& recovery);
+    Result<void> settleOpenMark(const OpenedDatabase& opened);
     // Adds the stamp to a batch, which makes it durable.
     void addStamp(PendingBatch& pending);
 
@@ -137,13 +138,13 @@ private:
     StoreIdentity m_identity;
     OpenMark m_openMark;
     Durability m_durability;
+    const QString m_logPath;
+    OpeningReport m_opening;
     bool m_continuation = false;
-    bool m_holdsAll = true;
     bool m_hasSoundActor = true; // certainly has not lost any dots
-    bool m_stoppedCleanly = true;
-    std::set<Area> m_recounted; // slots in which a damaged record is being replaced
-    bool m_settling = false;    // a call that continues this is scheduled
-    QByteArray m_stamp;         // makes this store a continuation once it is durable
+    std::set<Area> m_recounted;  // slots in which a damaged record is being replaced
+    bool m_settling = false;     // a call that continues this is scheduled
+    QByteArray m_stamp;          // makes this store a continuation once it is durable
     size_t m_undelivered = 0;
     const bool m_hasThread;
     std::unique_ptr<VolumeRoom> m_room; // outlives all connections

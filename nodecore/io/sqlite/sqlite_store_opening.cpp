@@ -31,7 +31,7 @@ Result<std::unique_ptr<SqliteStore>> SqliteStore::open(const SqliteStoreOptions&
     if (!reader)
         return tl::make_unexpected(reader.error());
     store->m_reader = std::move(*reader);
-    Result<void> ready = store->settleOpenMark(opened->loaded.sheets);
+    Result<void> ready = store->settleOpenMark(*opened);
     if (ready)
         ready = store->startWriter(options, store->initialise(std::move(opened->loaded)));
     if (ready)
@@ -48,10 +48,10 @@ Writer::Start SqliteStore::initialise(LoadedStore loaded)
     start.manifest = m_reader->manifest();
     start.nextSeq = loaded.nextSeq;
     start.sheets = std::move(loaded.sheets);
-    m_stoppedCleanly = loaded.journal.empty(); // closing a store folds its journal
     m_slots = loaded.slots;
     for (const LoadedStore::JournalRow& row : loaded.journal) {
         start.journal.addRow(row.seq, row.bytes);
+        m_opening.replayedChanges += row.changes.size();
         for (const Change& change : row.changes) {
             m_memtable.replay(change.area, change.name, change.next, row.seq);
             // An interrupted fold may already have added this change to the summary.
@@ -144,13 +144,17 @@ Result<void> SqliteStore::settleIdentity()
 }
 
 // The mark of another boot remains, over several openings, until there is a new actor.
-Result<void> SqliteStore::settleOpenMark(const sheets::Recovery& recovery)
+Result<void> SqliteStore::settleOpenMark(const OpenedDatabase& opened)
 {
-    m_holdsAll = !recovery.mayHaveLost && !m_openMark.isOfAnotherBoot();
-    m_hasSoundActor = m_holdsAll;
-    if (recovery.mayHaveLost)
+    using enum OpeningReport::Doubt;
+    m_opening.doubt = opened.hasLostLog                  ? MissingLog
+                      : opened.loaded.sheets.mayHaveLost ? BrokenSheets
+                      : m_openMark.isOfAnotherBoot()     ? MachineFailure
+                                                         : None;
+    m_hasSoundActor = holdsAllAcknowledged();
+    if (m_opening.doubt == BrokenSheets)
         return m_openMark.invalidate(); // before the writer closes the sheets, which hides the loss
-    return m_holdsAll ? m_openMark.set() : Result<void>();
+    return m_hasSoundActor ? m_openMark.set() : Result<void>();
 }
 
 // This batch is synced even in a relaxed store. Afterwards the file of the previous stamp is removed, and a

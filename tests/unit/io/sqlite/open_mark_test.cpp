@@ -23,6 +23,14 @@ void copyAsItIs(const SqliteHarness& from, SqliteHarness& to)
         QVERIFY(QFile::copy(folder.filePath(name), to.path(name)));
 }
 
+QByteArrayList eventsAtOpeningOf(SqliteHarness& disk)
+{
+    QByteArrayList events;
+    for (const LogEntry& entry : logEntriesOf(disk.store().openingReport()))
+        events += entry.event;
+    return events;
+}
+
 } // namespace
 
 class OpenMarkTest : public QObject {
@@ -42,6 +50,7 @@ private Q_SLOTS:
         m_harness->close();
         m_harness->options().boot = "second boot";
         QVERIFY(m_harness->store().holdsAllAcknowledged());
+        QCOMPARE(eventsAtOpeningOf(*m_harness), QByteArrayList());
     }
 
     void aKilledProcessForgetsNothing()
@@ -50,6 +59,45 @@ private Q_SLOTS:
         copyAsItIs(*m_harness, killed);
         killed.options().boot = "first boot";
         QVERIFY(killed.store().holdsAllAcknowledged());
+        QCOMPARE(eventsAtOpeningOf(killed), QByteArrayList{"store-recovered"});
+    }
+
+    void aLogThatWasRemovedAfterAKillIsMissed()
+    {
+        m_harness->reopen();
+        QVERIFY(m_harness->writeAndSettle(put(1, "k", "in the log")));
+        SqliteHarness killed;
+        copyAsItIs(*m_harness, killed);
+        killed.options().boot = "first boot";
+        QVERIFY(QFile::remove(StorePaths(killed.directory()).log));
+        QCOMPARE(durable(killed.store(), 1, "k"), Bytes("v"));
+        QCOMPARE(killed.store().openingReport().doubt, OpeningReport::Doubt::MissingLog);
+        QCOMPARE(eventsAtOpeningOf(killed), QByteArrayList{"store-may-lack-writes"});
+        killed.reopen();
+        QVERIFY(!killed.store().holdsAllAcknowledged());
+    }
+
+    void aRemovedLogIsStillMissedAfterAnOpeningThatEndedEarly()
+    {
+        m_harness->reopen();
+        SqliteHarness killed;
+        copyAsItIs(*m_harness, killed);
+        killed.options().boot = "first boot";
+        const StorePaths paths(killed.directory());
+        QVERIFY(QFile::remove(paths.log));
+        QVERIFY(openDatabase(killed.options(), paths));
+        QVERIFY(QFile::exists(paths.log));
+        QVERIFY(!killed.store().holdsAllAcknowledged());
+    }
+
+    void aStoreThatWasClosedOnAFullDiskHoldsAll()
+    {
+        m_harness->options().freeBytes = [] { return qint64{1} << 20; };
+        m_harness->reopen();
+        QVERIFY(m_harness->writeAndSettle(removal(1, "k")));
+        QTRY_COMPARE(m_harness->store().health().state, StoreHealth::State::ReadOnly);
+        m_harness->reopen();
+        QVERIFY(m_harness->store().holdsAllAcknowledged());
     }
 
     // Opening after opening, until there is a new actor.

@@ -66,7 +66,7 @@ private Q_SLOTS:
         killAfterThreeRows(disk);
         disk.sqlOnSheets(u"UPDATE sheets SET bytes = zeroblob(length(bytes)) WHERE id = 3"_s);
         QCOMPARE(durable(disk.store(), 1, "k"), Bytes("b"));
-        QVERIFY(!disk.store().holdsAllAcknowledged());
+        QCOMPARE(disk.store().openingReport().doubt, OpeningReport::Doubt::BrokenSheets);
         disk.reopen();
         QVERIFY(!disk.store().holdsAllAcknowledged());
     }
