@@ -13,18 +13,6 @@ namespace ringmaster {
 
 namespace {
 
-// A fold leaves about 100 000 entries to settle, on all replicas at the same time. Settling them without
-// pauses would keep the processors from clients for tens of milliseconds.
-constexpr int settledPerStep = 200;
-constexpr std::chrono::milliseconds betweenSettleSteps{4};
-
-// A commit also settles entries, more in number and in bytes than it adds. So the memtable shrinks under any
-// load.
-qsizetype entriesToSettleFor(const PendingBatch& batch)
-{
-    return 2 * std::ssize(batch.changes) + batch.bytes / qsizetype{sizeof(Memtable::Entry)};
-}
-
 void prefetchForCommit(const std::vector<PendingBatch>& batches, const std::vector<SlotSummary>& slots)
 {
     for (const PendingBatch& batch : batches) {
@@ -43,6 +31,7 @@ void prefetchForCommit(const std::vector<PendingBatch>& batches, const std::vect
 
 SqliteStore::SqliteStore(const SqliteStoreOptions& options)
     : m_memtable(options.cacheBytes)
+    , m_settler(m_memtable, options.hasThread ? Settler::Pace::InSteps : Settler::Pace::AtOnce)
     , m_identity(StorePaths(options.directory).identity, StorePaths(options.directory).database)
     , m_openMark(StorePaths(options.directory).open,
                  options.boot.isEmpty() ? QSysInfo::bootUniqueId() : options.boot)
@@ -254,18 +243,6 @@ void SqliteStore::deliver()
         restartFilter();
 }
 
-void SqliteStore::settle(int entries)
-{
-    const bool more = m_memtable.settle(m_hasThread ? entries : INT_MAX);
-    m_memtable.trim();
-    if (!more || std::exchange(m_settling, true))
-        return;
-    QTimer::singleShot(betweenSettleSteps, &m_postbox, [this] {
-        m_settling = false;
-        settle(settledPerStep);
-    });
-}
-
 void SqliteStore::handle(WriterEvent& event)
 {
     switch (event.kind) {
@@ -285,9 +262,8 @@ void SqliteStore::handle(WriterEvent& event)
         break;
     }
     case WriterEvent::Kind::Folded:
-        m_memtable.markFolded(event.seq);
         ++m_counters.folds;
-        settle(settledPerStep);
+        m_settler.foldEnded(event.seq);
         break;
     case WriterEvent::Kind::Full:
         m_health = {StoreHealth::State::ReadOnly, event.error.message};
@@ -302,7 +278,6 @@ void SqliteStore::finishCommitted(std::vector<PendingBatch>& batches, quint64 se
 {
     m_counters.commits += seq > 0 ? 1 : 0;
     prefetchForCommit(batches, m_slots);
-    qsizetype toSettle = 0;
     for (PendingBatch& batch : batches) {
         endRecounts(batch);
         --m_undelivered;
@@ -314,12 +289,11 @@ void SqliteStore::finishCommitted(std::vector<PendingBatch>& batches, quint64 se
                 add(m_totals, change.delta);
             }
         }
-        toSettle += entriesToSettleFor(batch);
         m_counters.batches += batch.refusal ? 0 : 1;
         if (batch.done)
             batch.done(batch.refusal ? Result<void>(tl::make_unexpected(*batch.refusal)) : Result<void>());
     }
-    settle(static_cast<int>(toSettle));
+    m_settler.committed(batches);
 }
 
 void SqliteStore::refuse(const std::vector<PendingBatch>& batches, const Error& error)

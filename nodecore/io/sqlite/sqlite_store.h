@@ -21,6 +21,7 @@
 #include "nodecore/io/sqlite/merged_scan.h"
 #include "nodecore/io/sqlite/opening.h"
 #include "nodecore/io/sqlite/opening_report.h"
+#include "nodecore/io/sqlite/settler.h"
 #include "nodecore/io/sqlite/writer.h"
 
 #include <QObject>
@@ -121,8 +122,6 @@ private:
 
     void deliverSoon();
     void deliver();
-    // Makes up to this many folded entries clean, and schedules further steps for the rest.
-    void settle(int entries);
     void handle(WriterEvent& event);
     void finishCommitted(std::vector<PendingBatch>& batches, quint64 seq);
     void refuse(const std::vector<PendingBatch>& batches, const Error& error);
@@ -131,6 +130,7 @@ private:
     std::unique_ptr<StoreLock> m_lock;
     std::unique_ptr<ReserveFile> m_reserve;
     Memtable m_memtable;
+    Settler m_settler;
     std::vector<SlotSummary> m_slots; // of the durable objects
     SlotSummary m_totals;
     StoreHealth m_health;
@@ -143,7 +143,6 @@ private:
     bool m_continuation = false;
     bool m_hasSoundActor = true; // certainly has not lost any dots
     std::set<Area> m_recounted;  // slots in which a damaged record is being replaced
-    bool m_settling = false;     // a call that continues this is scheduled
     QByteArray m_stamp;          // makes this store a continuation once it is durable
     size_t m_undelivered = 0;
     const bool m_hasThread;
