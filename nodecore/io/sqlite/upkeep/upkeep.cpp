@@ -10,11 +10,6 @@ namespace {
 // Bytes that a merge reads for each byte of the load, times its urgency. Steady overwrites need 3.
 constexpr double mergePace = 4;
 constexpr double mostUrgency = 4;
-// A commit waits for more than the usual steps only if the work is this far behind.
-constexpr int usualSteps = 2;
-constexpr qint64 stepsOnCredit = 32;
-// The rows of a committer's whole backlog may come before the next step.
-constexpr qint64 mostCredits = 8;
 // What any transaction writes: the manifest, inner pages, and the list of free pages.
 constexpr qint64 bytesPerTransaction = 32 * 1024;
 
@@ -32,7 +27,7 @@ void Upkeep::review(Space space)
     if (!m_merge || !isMerging(*m_editor.manifest().stripes[m_merge->stripe]))
         m_merge = chooseMerge(m_editor.manifest(), space);
     if (!hasWork())
-        m_bytesDue = 0;
+        m_pacer.clear();
 }
 
 void Upkeep::addLoad(qint64 bytes)
@@ -40,15 +35,12 @@ void Upkeep::addLoad(qint64 bytes)
     if (!hasWork())
         return;
     const double pace = m_merge ? mergePace * std::clamp(m_merge->urgency, 1.0, mostUrgency) : 1;
-    // Work that was done at rest excuses none now, and a large delete must not hold up the next commit.
-    const qint64 credit = stepsOnCredit * m_stepBytes;
-    const qint64 owed = std::min(credit, static_cast<qint64>(pace * static_cast<double>(bytes)));
-    m_bytesDue = std::min(std::max(m_bytesDue, -m_stepBytes) + owed, mostCredits * credit);
+    m_pacer.owe(static_cast<qint64>(pace * static_cast<double>(bytes)));
 }
 
 bool Upkeep::isDue(int stepsSinceCommit) const
 {
-    return hasWork() && m_bytesDue >= (stepsSinceCommit < usualSteps ? 0 : stepsOnCredit * m_stepBytes);
+    return hasWork() && m_pacer.isDue(stepsSinceCommit);
 }
 
 // A step needs no sync: if a power failure undoes the step, its inputs are there again.
@@ -65,7 +57,7 @@ Result<void> Upkeep::transact(const std::function<Result<StepCost>()>& work)
     Result<void> done = m_editor.transact([&] { return work().map([&](StepCost found) { cost = found; }); });
     const qint64 logged = cost.writtenBytes + bytesPerTransaction;
     m_log.count({.likely = logged, .atMost = 2 * logged});
-    m_bytesDue -= cost.readBytes;
+    m_pacer.pay(cost.readBytes);
     return done;
 }
 

@@ -6,6 +6,7 @@
 #pragma once
 
 #include "nodecore/io/sqlite/upkeep/migration.h"
+#include "nodecore/io/sqlite/upkeep/upkeep_pacer.h"
 
 namespace ringmaster::segments {
 
@@ -17,6 +18,7 @@ public:
         , m_editor(editor)
         , m_log(log)
         , m_stepBytes(stepBytes)
+        , m_pacer(stepBytes)
     {}
 
     // Lets the migration begin. One that has begun goes on without this.
@@ -46,9 +48,9 @@ private:
     Editor& m_editor;
     WriteAheadLog& m_log;
     const qint64 m_stepBytes;
+    UpkeepPacer m_pacer;
     std::optional<MergePlan> m_merge;
     Space m_space;
-    qint64 m_bytesDue = 0; // to read; negative: the work is ahead
     bool m_mayMigrate = false;
     bool m_hasDamagedRows = false;
 };
