@@ -2,7 +2,6 @@
 #include "nodecore/io/sqlite/opening.h"
 
 #include "nodecore/io/files/durable_file.h"
-#include "nodecore/io/sqlite/folder/open_mark.h"
 #include "nodecore/io/sqlite/tables/schema.h"
 
 #include <QDir>
@@ -65,10 +64,10 @@ Result<void> secureLog(const QString& log)
     return QFileInfo(log).size() > 0 ? rewriteDurably(log) : Result<void>();
 }
 
-// Without its log the database is valid but older, so nothing else shows the loss.
-bool isLogMissing(const StorePaths& paths)
+// Without its log the database mostly looks sound, so nothing else shows the loss.
+bool isLogMissing(const StorePaths& paths, const OpenMark& mark)
 {
-    return QFileInfo::exists(paths.database) && QFileInfo::exists(paths.open) &&
+    return QFileInfo::exists(paths.database) && mark.state() == OpenMark::State::OfThisBoot &&
            !QFileInfo::exists(paths.log);
 }
 
@@ -85,7 +84,8 @@ StorePaths::StorePaths(const QString& folder)
     , reserve(directory + QStringLiteral("/store.reserve"))
 {}
 
-Result<OpenedDatabase> openDatabase(const SqliteStoreOptions& options, const StorePaths& paths)
+Result<OpenedDatabase> openDatabase(const SqliteStoreOptions& options, const StorePaths& paths,
+                                    const OpenMark& mark)
 {
     if (Result<void> made = makeFolder(paths.directory); !made)
         return tl::make_unexpected(made.error());
@@ -96,11 +96,11 @@ Result<OpenedDatabase> openDatabase(const SqliteStoreOptions& options, const Sto
         return tl::make_unexpected(lock.error());
     // The log and the database file use three eighths of the reserve (volume_room.h), the rest uses little.
     auto reserve = std::make_unique<ReserveFile>(paths.reserve, options.reserveBytes / 2);
-    const bool hasLostLog = isLogMissing(paths);
+    const bool hasLostLog = isLogMissing(paths, mark);
     if (Result<void> there = findOrMakeDatabase(options, paths); !there)
         return tl::make_unexpected(there.error());
     // Record the loss now, because the first connection creates an empty log.
-    const Result<void> secured = hasLostLog ? OpenMark(paths.open, {}).invalidate() : secureLog(paths.log);
+    const Result<void> secured = hasLostLog ? mark.invalidate() : secureLog(paths.log);
     if (!secured)
         return tl::make_unexpected(secured.error());
 

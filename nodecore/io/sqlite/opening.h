@@ -3,6 +3,7 @@
 // the content of an existing database.
 #pragma once
 
+#include "nodecore/io/sqlite/folder/open_mark.h"
 #include "nodecore/io/sqlite/folder/reserve_file.h"
 #include "nodecore/io/sqlite/folder/store_lock.h"
 #include "nodecore/io/sqlite/sqlite_store_options.h"
@@ -32,6 +33,7 @@ struct OpenedDatabase {
 };
 
 // Creates the folder and the database if they do not exist. Errors: see SqliteStore::open().
-[[nodiscard]] Result<OpenedDatabase> openDatabase(const SqliteStoreOptions& options, const StorePaths& paths);
+[[nodiscard]] Result<OpenedDatabase> openDatabase(const SqliteStoreOptions& options, const StorePaths& paths,
+                                                  const OpenMark& mark);
 
 } // namespace ringmaster

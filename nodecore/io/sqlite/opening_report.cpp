@@ -13,12 +13,14 @@ QString explanationOf(OpeningReport::Doubt doubt)
     case OpeningReport::Doubt::None:
         break;
     case OpeningReport::Doubt::MachineFailure:
-        return u"the machine or its disk failed while the store was open. With relaxed durability, or if the "
+        return u"the machine went down while the store was open. With relaxed durability, or if the "
                "disk was restored, the newest writes may be missing"_s;
     case OpeningReport::Doubt::MissingLog:
-        return u"ringmaster.db-wal was removed after a crash, so the newest writes may be missing"_s;
+        return u"the store was not closed completely and ringmaster.db-wal is gone, so the newest writes may be missing"_s;
     case OpeningReport::Doubt::BrokenSheets:
         return u"ringmaster.db-sheets has a torn or damaged part, so the newest writes may be missing"_s;
+    case OpeningReport::Doubt::Inherited:
+        return u"a failed write or an earlier start has shown that some writes may be missing"_s;
     }
     return {};
 }

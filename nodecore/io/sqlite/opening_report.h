@@ -12,16 +12,17 @@ struct OpeningReport {
     // Why acknowledged writes may be missing; see Store::holdsAllAcknowledged().
     enum class Doubt {
         None,
-        MachineFailure, // also a failed sync, or a doubt of an earlier opening that stored no new actor
-        MissingLog,     // SQLite's log was removed after a crash
-        BrokenSheets,   // see sheets::Recovery::mayHaveLost
+        MachineFailure,
+        MissingLog,   // the store was not closed, but SQLite's log is gone
+        BrokenSheets, // see sheets::Recovery::mayHaveLost
+        Inherited,    // a sync has failed, or an earlier opening had a doubt and stored no new actor
     };
 
-    quint64 replayedChanges = 0; // from the journal, which a clean stop leaves empty
+    quint64 replayedChanges = 0; // from the journal, which closing folds unless the disk is full
     Doubt doubt = Doubt::None;
 };
 
-// Returns no entry after a clean stop.
+// Returns no entry if there is nothing to tell.
 std::vector<LogEntry> logEntriesOf(const OpeningReport& report);
 
 } // namespace ringmaster

@@ -3,7 +3,6 @@
 
 #include "nodecore/io/sqlite/tables/prefetch.h"
 
-#include <QFile>
 #include <QSysInfo>
 #include <QTimer>
 
@@ -370,22 +369,8 @@ void SqliteStore::shutDown(bool runCallbacks)
         refuse(m_mailbox.takeQueueAndResume(),
                {ErrorCode::Unavailable, QStringLiteral("The store is closing; this was not written.")});
     }
-    // The last connection to close copies the log into the database file. After a failed sync nothing may be
-    // written any more, so in that case the read-only connection must be closed last.
-    const bool isCheckpointed = m_writer->isAllSynced();
-    const bool hasFailed = m_writer->hasFailed();
-    if (hasFailed)
-        m_writer.reset();
-    m_reader.reset();
-    m_writer.reset();
-    m_room.reset();
-    // SQLite removes its log only after it has copied and synced all of it.
-    const bool isAllSynced = !hasFailed && (isCheckpointed || !QFile::exists(m_logPath));
-    if (isAllSynced && m_hasSoundActor)
-        m_openMark.clear();
-    else if (!isAllSynced && m_durability == Durability::Relaxed)
-        (void)m_openMark.invalidate(); // if this fails too, the next opening shows what the disk contains
-    m_reserve.reset();                 // allocates the space that the other files have just freed
+    closeDatabase();
+    m_reserve.reset(); // allocates the space that the other files have just freed
     m_lock.reset();
 }
 

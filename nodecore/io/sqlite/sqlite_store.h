@@ -126,6 +126,7 @@ private:
     void finishCommitted(std::vector<PendingBatch>& batches, quint64 seq);
     void refuse(const std::vector<PendingBatch>& batches, const Error& error);
     void shutDown(bool runCallbacks);
+    void closeDatabase();
 
     std::unique_ptr<StoreLock> m_lock;
     std::unique_ptr<ReserveFile> m_reserve;

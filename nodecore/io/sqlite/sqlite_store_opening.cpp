@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// SqliteStore: creates the memtable, the writer and the identity from an opened database.
+// SqliteStore: creates the memtable, the writer and the identity from an opened database, and closes it.
 #include "nodecore/io/os/blocks.h"
 #include "nodecore/io/sqlite/sqlite_store.h"
 #include "nodecore/io/sqlite/tables/slot_group.h"
 
 #include <QDeadlineTimer>
+#include <QFile>
 
 namespace ringmaster {
 
@@ -16,15 +17,26 @@ const QByteArray& identityEntry()
     return name;
 }
 
+OpeningReport::Doubt doubtAbout(const OpenedDatabase& opened, OpenMark::State mark)
+{
+    using enum OpeningReport::Doubt;
+    if (opened.hasLostLog)
+        return MissingLog;
+    if (opened.loaded.sheets.mayHaveLost)
+        return BrokenSheets;
+    if (mark == OpenMark::State::OfAnotherBoot)
+        return MachineFailure;
+    return mark == OpenMark::State::Invalidated ? Inherited : None;
+}
+
 } // namespace
 
 Result<std::unique_ptr<SqliteStore>> SqliteStore::open(const SqliteStoreOptions& options)
 {
-    const StorePaths paths(options.directory);
-    Result<OpenedDatabase> opened = openDatabase(options, paths);
+    std::unique_ptr<SqliteStore> store(new SqliteStore(options));
+    Result<OpenedDatabase> opened = openDatabase(options, StorePaths(options.directory), store->m_openMark);
     if (!opened)
         return tl::make_unexpected(opened.error());
-    std::unique_ptr<SqliteStore> store(new SqliteStore(options));
     store->m_lock = std::move(opened->lock);
     store->m_reserve = std::move(opened->reserve);
     Result<std::unique_ptr<DiskReader>> reader = DiskReader::on(std::move(opened->connection));
@@ -146,15 +158,35 @@ Result<void> SqliteStore::settleIdentity()
 // The mark of another boot remains, over several openings, until there is a new actor.
 Result<void> SqliteStore::settleOpenMark(const OpenedDatabase& opened)
 {
-    using enum OpeningReport::Doubt;
-    m_opening.doubt = opened.hasLostLog                  ? MissingLog
-                      : opened.loaded.sheets.mayHaveLost ? BrokenSheets
-                      : m_openMark.isOfAnotherBoot()     ? MachineFailure
-                                                         : None;
+    m_opening.doubt = doubtAbout(opened, m_openMark.state());
     m_hasSoundActor = holdsAllAcknowledged();
-    if (m_opening.doubt == BrokenSheets)
+    if (m_opening.doubt == OpeningReport::Doubt::BrokenSheets)
         return m_openMark.invalidate(); // before the writer closes the sheets, which hides the loss
     return m_hasSoundActor ? m_openMark.set() : Result<void>();
+}
+
+// REQUIRES: the writer is done.
+void SqliteStore::closeDatabase()
+{
+    const bool isCheckpointed = m_writer->isAllSynced();
+    if (isCheckpointed && m_hasSoundActor)
+        m_openMark.clear(); // before SQLite removes its log, or a kill in between would look like a loss
+    const bool hadLog = QFile::exists(m_logPath);
+    // The last connection to close copies the log into the database file. After a failed sync nothing may be
+    // written any more, so in that case the read-only connection must be closed last.
+    if (m_writer->hasFailed())
+        m_writer.reset();
+    m_reader.reset();
+    m_writer.reset();
+    m_room.reset();
+    if (isCheckpointed)
+        return;
+    // SQLite removes its log only after it has copied and synced all of it.
+    const bool isAllSynced = hadLog && !QFile::exists(m_logPath);
+    if (isAllSynced && m_hasSoundActor)
+        m_openMark.clear();
+    else if (!isAllSynced && m_durability == Durability::Relaxed)
+        (void)m_openMark.invalidate(); // if this fails too, the next opening shows what the disk contains
 }
 
 // This batch is synced even in a relaxed store. Afterwards the file of the previous stamp is removed, and a

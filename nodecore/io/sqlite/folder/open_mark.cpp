@@ -7,12 +7,15 @@
 
 namespace ringmaster {
 
-bool OpenMark::isOfAnotherBoot() const
+OpenMark::State OpenMark::state() const
 {
     QFile file(m_path);
     if (!file.exists())
-        return false;
-    return m_boot.isEmpty() || !file.open(QIODevice::ReadOnly) || file.readAll() != m_boot;
+        return State::Absent;
+    if (m_boot.isEmpty() || !file.open(QIODevice::ReadOnly))
+        return State::OfAnotherBoot;
+    const QByteArray boot = file.readAll();
+    return boot == m_boot ? State::OfThisBoot : boot.isEmpty() ? State::Invalidated : State::OfAnotherBoot;
 }
 
 Result<void> OpenMark::set() const

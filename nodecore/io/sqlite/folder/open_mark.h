@@ -26,11 +26,17 @@ public:
         , m_boot(std::move(boot))
     {}
 
-    // Returns true if the store was not closed and the machine has restarted since, as far as can be known.
-    bool isOfAnotherBoot() const;
+    enum class State {
+        Absent,
+        OfThisBoot,
+        OfAnotherBoot, // as far as can be known
+        Invalidated,
+    };
+
+    State state() const;
     // The mark is durable when this returns.
     [[nodiscard]] Result<void> set() const;
-    // Makes the mark count as one of another boot from now on, because the content of the disk is unknown.
+    // Records that the disk may lack acknowledged batches, whatever the boot.
     [[nodiscard]] Result<void> invalidate() const;
     void clear() const;
 

@@ -74,7 +74,7 @@ private Q_SLOTS:
         QCOMPARE(killed.store().openingReport().doubt, OpeningReport::Doubt::MissingLog);
         QCOMPARE(eventsAtOpeningOf(killed), QByteArrayList{"store-may-lack-writes"});
         killed.reopen();
-        QVERIFY(!killed.store().holdsAllAcknowledged());
+        QCOMPARE(killed.store().openingReport().doubt, OpeningReport::Doubt::Inherited);
     }
 
     void aRemovedLogIsStillMissedAfterAnOpeningThatEndedEarly()
@@ -85,19 +85,28 @@ private Q_SLOTS:
         killed.options().boot = "first boot";
         const StorePaths paths(killed.directory());
         QVERIFY(QFile::remove(paths.log));
-        QVERIFY(openDatabase(killed.options(), paths));
+        QVERIFY(openDatabase(killed.options(), paths, OpenMark(paths.open, "first boot")));
         QVERIFY(QFile::exists(paths.log));
         QVERIFY(!killed.store().holdsAllAcknowledged());
     }
 
-    void aStoreThatWasClosedOnAFullDiskHoldsAll()
+    // On a full disk only SQLite copies the log, and does not say whether that has worked.
+    void aStoreThatWasClosedOnAFullDiskHoldsAllIfItHadItsLog_data()
     {
+        QTest::addColumn<bool>("hasLog");
+        QTest::newRow("with its log") << true;
+        QTest::newRow("without") << false;
+    }
+    void aStoreThatWasClosedOnAFullDiskHoldsAllIfItHadItsLog()
+    {
+        QFETCH(const bool, hasLog);
         m_harness->options().freeBytes = [] { return qint64{1} << 20; };
         m_harness->reopen();
         QVERIFY(m_harness->writeAndSettle(removal(1, "k")));
         QTRY_COMPARE(m_harness->store().health().state, StoreHealth::State::ReadOnly);
+        QVERIFY(hasLog || QFile::remove(StorePaths(m_harness->directory()).log));
         m_harness->reopen();
-        QVERIFY(m_harness->store().holdsAllAcknowledged());
+        QCOMPARE(m_harness->store().holdsAllAcknowledged(), hasLog);
     }
 
     // Opening after opening, until there is a new actor.
@@ -108,6 +117,7 @@ private Q_SLOTS:
         later.options().boot = "second boot";
         for (int round = 0; round < 2; ++round) {
             QVERIFY(!later.store().holdsAllAcknowledged());
+            QCOMPARE(later.store().openingReport().doubt, OpeningReport::Doubt::MachineFailure);
             QVERIFY(later.writeAndSettle(put(1, "k", "w")));
             later.close();
         }
@@ -133,11 +143,11 @@ private Q_SLOTS:
     {
         const QString path = m_harness->path(QStringLiteral("mark"));
         const OpenMark mark(path, {});
-        QVERIFY(!mark.isOfAnotherBoot());
+        QCOMPARE(mark.state(), OpenMark::State::Absent);
         QVERIFY(mark.set());
-        QVERIFY(mark.isOfAnotherBoot());
+        QCOMPARE(mark.state(), OpenMark::State::OfAnotherBoot);
         mark.clear();
-        QVERIFY(!mark.isOfAnotherBoot());
+        QCOMPARE(mark.state(), OpenMark::State::Absent);
     }
 
 private:
