@@ -65,7 +65,7 @@ std::vector<PendingBatch> Mailbox::takeQueueAndResume()
     for (Group& group : m_queue)
         std::move(group.batches.begin(), group.batches.end(), std::back_inserter(taken));
     m_queue.clear();
-    m_stalled = false;
+    m_openFailures = std::max(0, m_openFailures - 1);
     m_changed.notify_one();
     return taken;
 }
@@ -80,14 +80,14 @@ void Mailbox::stop()
 Mailbox::Taken Mailbox::take(std::optional<std::chrono::milliseconds> atMost)
 {
     std::unique_lock lock(m_mutex);
-    const auto ready = [this] { return m_stopping || m_isInterrupted || (!m_stalled && !m_queue.empty()); };
+    const auto ready = [this] { return m_stopping || m_isInterrupted || (!isStalled() && !m_queue.empty()); };
     if (atMost)
         m_changed.wait_for(lock, *atMost, ready);
     else
         m_changed.wait(lock, ready);
     m_isInterrupted = false;
     Taken taken;
-    if (m_stalled || m_queue.empty()) {
+    if (isStalled() || m_queue.empty()) {
         taken.stopping = m_stopping;
         return taken;
     }
@@ -116,7 +116,7 @@ void Mailbox::post(WriterEvent event)
     bool sleeping = false;
     {
         const std::scoped_lock lock(m_mutex);
-        m_stalled |= event.kind == WriterEvent::Kind::Failed;
+        m_openFailures += event.kind == WriterEvent::Kind::Failed ? 1 : 0;
         m_events.push_back(std::move(event));
         sleeping = !std::exchange(m_awake, true);
     }

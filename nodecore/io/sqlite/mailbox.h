@@ -74,6 +74,7 @@ private:
 
     void awaitObjects(int objects, CommitPacer::Time until);
     bool hasAwaitedGroup() const;
+    bool isStalled() const { return m_openFailures > 0; }
 
     const std::function<void()> m_wake;
     std::mutex m_mutex;
@@ -83,7 +84,7 @@ private:
     std::vector<WriterEvent> m_events;
     bool m_awake = false;     // m_wake was called for m_events
     int m_awaitedObjects = 0; // while await() runs
-    bool m_stalled = false;
+    int m_openFailures = 0;   // the writer is stalled until the owner has resumed it once for each
     bool m_isInterrupted = false;
     bool m_stopping = false;
 };

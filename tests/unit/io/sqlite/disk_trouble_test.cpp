@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // A full disk, which passes, and a failing one, which does not.
+#include "tests/unit/io/sqlite/journal_store.h"
 #include "tests/unit/io/sqlite/small_volume.h"
-#include "tests/unit/io/sqlite/sqlite_harness.h"
 
 #include <QFileInfo>
 
@@ -233,6 +233,34 @@ private Q_SLOTS:
         harness.open();
         QCOMPARE(durable(harness.store(), 1, "k"), Bytes("durable"));
         QVERIFY(harness.writeAndSettle(put(1, "k", "after opening again")));
+    }
+
+    // The owner resumes the writer after the refusal, before it has heard of the failure.
+    void aFailureRightBehindAFullDiskIsFinalToo()
+    {
+        JournalStore disk;
+        disk.rest(5);
+        disk.commit(put(1, "k", "durable"));
+        Outcomes outcomes;
+        disk.setFreeBytes(0);
+        disk.store().write(put(1, "other", "refused"), [&](const Result<void>& done) {
+            outcomes.next()(done);
+            disk.store().write(removal(1, "k"), outcomes.next());
+            disk.store().workNow();
+        });
+        disk.store().workNow();
+        {
+            const FileSizeLimit limit(1);
+            disk.pass(std::chrono::seconds(10));
+            disk.store().workNow(); // a fold
+        }
+        disk.setFreeBytes(qint64{1} << 40);
+        disk.store().deliverNow();
+        disk.store().deliverNow();
+        QCOMPARE(outcomes.seen, (QList{ErrorCode::ReadOnly, ErrorCode::Internal}));
+        QCOMPARE(stateOf(disk), StoreHealth::State::Failed);
+        disk.reopen();
+        QCOMPARE(durable(disk.store(), 1, "k"), Bytes("durable"));
     }
 };
 
