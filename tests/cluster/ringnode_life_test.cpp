@@ -93,8 +93,8 @@ private Q_SLOTS:
         const Answer get = ask(again, path);
         QCOMPARE(get.status, 200);
         QVERIFY2(get.body.contains("hello"), get.body.constData());
-        QCOMPARE(again.log().contains(QStringLiteral(" store-recovered ")), number == SIGKILL);
-        QVERIFY2(!again.log().contains(QStringLiteral(" store-may-lack-writes ")), qPrintable(again.log()));
+        QCOMPARE(again.log().contains(QStringLiteral("they were replayed")), number == SIGKILL);
+        QVERIFY2(!again.log().contains(QStringLiteral("writes may be missing")), qPrintable(again.log()));
     }
 
     void threeNodesMakeACluster()

@@ -71,6 +71,36 @@ bool isLogMissing(const StorePaths& paths, const OpenMark& mark)
            !QFileInfo::exists(paths.log);
 }
 
+// Fills in only the connection and what it has loaded.
+Result<OpenedDatabase> checkAndLoad(const SqliteStoreOptions& options, const StorePaths& paths)
+{
+    Result<std::unique_ptr<Connection>> connection =
+        Connection::open(paths.database, Connection::Access::ReadOnly);
+    if (!connection)
+        return tl::make_unexpected(connection.error());
+    if (QFileInfo(paths.database).size() <= options.checkUpToBytes) {
+        if (Result<void> sound = checkPages(**connection); !sound)
+            return tl::make_unexpected(sound.error());
+    }
+    return loadStore(**connection, paths.sheets).map([&connection](LoadedStore loaded) {
+        return OpenedDatabase{.connection = std::move(*connection), .loaded = std::move(loaded)};
+    });
+}
+
+// Leaves the folder as it was found, so that the log can be put back.
+Error refusalWithoutLog(Error error, const StorePaths& paths, const OpenMark& mark)
+{
+    if (QFileInfo(paths.log).size() == 0 && QFile::remove(paths.log))
+        (void)mark.set(); // if this fails, the next start needs another actor
+    if (error.code == ErrorCode::Damaged) {
+        error.message.prepend(
+            QStringLiteral("\"%1\" is missing, although the store was not closed. If you still have that "
+                           "file, put it back. Without it: ")
+                .arg(paths.log));
+    }
+    return error;
+}
+
 } // namespace
 
 StorePaths::StorePaths(const QString& folder)
@@ -104,22 +134,14 @@ Result<OpenedDatabase> openDatabase(const SqliteStoreOptions& options, const Sto
     if (!secured)
         return tl::make_unexpected(secured.error());
 
-    Result<std::unique_ptr<Connection>> connection =
-        Connection::open(paths.database, Connection::Access::ReadOnly);
-    if (!connection)
-        return tl::make_unexpected(connection.error());
-    if (QFileInfo(paths.database).size() <= options.checkUpToBytes) {
-        if (Result<void> sound = checkPages(**connection); !sound)
-            return tl::make_unexpected(sound.error());
-    }
-    Result<LoadedStore> loaded = loadStore(**connection, paths.sheets);
-    if (!loaded)
-        return tl::make_unexpected(loaded.error());
-    return OpenedDatabase{.lock = std::move(*lock),
-                          .reserve = std::move(reserve),
-                          .connection = std::move(*connection),
-                          .loaded = std::move(*loaded),
-                          .hasLostLog = hasLostLog};
+    Result<OpenedDatabase> opened = checkAndLoad(options, paths);
+    if (!opened)
+        return tl::make_unexpected(hasLostLog ? refusalWithoutLog(opened.error(), paths, mark)
+                                              : opened.error());
+    opened->lock = std::move(*lock);
+    opened->reserve = std::move(reserve);
+    opened->hasLostLog = hasLostLog;
+    return opened;
 }
 
 } // namespace ringmaster

@@ -25,8 +25,8 @@ struct StorePaths {
 };
 
 struct OpenedDatabase {
-    std::unique_ptr<StoreLock> lock;
-    std::unique_ptr<ReserveFile> reserve;
+    std::unique_ptr<StoreLock> lock = {};
+    std::unique_ptr<ReserveFile> reserve = {};
     std::unique_ptr<Connection> connection; // read-only
     LoadedStore loaded;
     bool hasLostLog = false; // the open mark was invalidated for that

@@ -16,7 +16,8 @@ QString explanationOf(OpeningReport::Doubt doubt)
         return u"the machine went down while the store was open. With relaxed durability, or if the "
                "disk was restored, the newest writes may be missing"_s;
     case OpeningReport::Doubt::MissingLog:
-        return u"the store was not closed completely and ringmaster.db-wal is gone, so the newest writes may be missing"_s;
+        return u"the store was not closed completely and ringmaster.db-wal is gone, so the newest writes "
+               "may be missing"_s;
     case OpeningReport::Doubt::BrokenSheets:
         return u"ringmaster.db-sheets has a torn or damaged part, so the newest writes may be missing"_s;
     case OpeningReport::Doubt::Inherited:

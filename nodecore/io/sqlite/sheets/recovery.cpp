@@ -36,10 +36,8 @@ Result<Recovery> recover(Connection& database, const QString& sheetPath, quint64
     if (found.lastSeq >= syncedSeq)
         return found;
     return failure(ErrorCode::Damaged,
-                   QStringLiteral("A part of the journal is missing: \"%1\" is damaged, or ringmaster.db-wal "
-                                  "was removed after a crash. Nothing was changed. "
-                                  "Put back a log that was removed. Or restore the data folder from a "
-                                  "backup, or move it away and let the other "
+                   QStringLiteral("\"%1\" is damaged: a part of the journal is missing. Nothing was changed. "
+                                  "Restore the data folder from a backup, or move it away and let the other "
                                   "members refill the node.")
                        .arg(sheetPath));
 }

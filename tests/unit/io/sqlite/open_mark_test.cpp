@@ -23,6 +23,20 @@ void copyAsItIs(const SqliteHarness& from, SqliteHarness& to)
         QVERIFY(QFile::copy(folder.filePath(name), to.path(name)));
 }
 
+// As a checkpoint that is cut short may leave it: any commit has a newer copy of this page in the log.
+void tearJournalPage(const SqliteHarness& disk)
+{
+    constexpr qint64 pageBytes = 4096;
+    const qint64 page =
+        Connection::open(disk.databasePath(), Connection::Access::ReadWrite)
+            .value()
+            ->value(QStringLiteral("SELECT rootpage FROM sqlite_master WHERE name = 'journal'"))
+            ->toLongLong();
+    QFile file(disk.databasePath());
+    QVERIFY(file.open(QIODevice::ReadWrite) && file.seek((page - 1) * pageBytes));
+    QCOMPARE(file.write(QByteArray(pageBytes, 'x')), pageBytes);
+}
+
 QByteArrayList eventsAtOpeningOf(SqliteHarness& disk)
 {
     QByteArrayList events;
@@ -88,6 +102,26 @@ private Q_SLOTS:
         QVERIFY(openDatabase(killed.options(), paths, OpenMark(paths.open, "first boot")));
         QVERIFY(QFile::exists(paths.log));
         QVERIFY(!killed.store().holdsAllAcknowledged());
+    }
+
+    void aFolderThatIsRefusedWithoutItsLogOpensWholeWithIt()
+    {
+        SqliteHarness killed;
+        m_harness->reopen();
+        QVERIFY(m_harness->writeAndSettle(put(1, "k", "in the log")));
+        copyAsItIs(*m_harness, killed);
+        killed.options().boot = "first boot";
+        const QString log = StorePaths(killed.directory()).log;
+        QVERIFY(QFile::rename(log, killed.path(QStringLiteral("kept"))));
+        tearJournalPage(killed);
+        for (int attempt = 0; attempt < 2; ++attempt) {
+            const auto opened = SqliteStore::open(killed.options());
+            QVERIFY(!opened);
+            QVERIFY2(opened.error().message.contains(log), qPrintable(opened.error().message));
+        }
+        QVERIFY(QFile::rename(killed.path(QStringLiteral("kept")), log));
+        QCOMPARE(durable(killed.store(), 1, "k"), Bytes("in the log"));
+        QVERIFY(killed.store().holdsAllAcknowledged());
     }
 
     // On a full disk only SQLite copies the log, and does not say whether that has worked.
