@@ -25,6 +25,7 @@ public:
 
     // One committed row calls for this much reading. Work that was done at rest excuses one step of it at
     // most. A single row owes no more than the credit, or a large delete would hold up the next commit.
+    // That also spares groups of large values, which merges do not read.
     void owe(qint64 bytes)
     {
         const qint64 before = std::max(m_debt, -m_stepBytes);

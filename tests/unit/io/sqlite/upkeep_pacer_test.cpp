@@ -74,7 +74,7 @@ private Q_SLOTS:
         QCOMPARE(takeDueSteps(pacer), 1);
     }
 
-    void theNextMergeInheritsNoDebt()
+    void noDebtRemainsWhenAllWorkIsDone()
     {
         UpkeepPacer pacer(step);
         for (int row = 0; row < 3; ++row)
