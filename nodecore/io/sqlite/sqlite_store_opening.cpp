@@ -43,11 +43,13 @@ Result<std::unique_ptr<SqliteStore>> SqliteStore::open(const SqliteStoreOptions&
     if (!reader)
         return tl::make_unexpected(reader.error());
     store->m_reader = std::move(*reader);
+    // Write the small files first. On a full disk the writer reserves whatever space is left.
     Result<void> ready = store->settleOpenMark(*opened);
-    if (ready)
-        ready = store->startWriter(options, store->initialise(std::move(opened->loaded)));
+    Writer::Start start = store->initialise(std::move(opened->loaded));
     if (ready)
         ready = store->settleIdentity();
+    if (ready)
+        ready = store->startWriter(options, std::move(start));
     if (!ready)
         return tl::make_unexpected(ready.error());
     store->restartFilter();

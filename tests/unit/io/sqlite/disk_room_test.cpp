@@ -225,6 +225,31 @@ private Q_SLOTS:
         harness.close();
     }
 
+    // The writer reserves whatever it can get, which may be the last block.
+    void anOpeningWritesItsMarksBeforeItReservesSpace()
+    {
+        const std::optional<SmallVolume> volume = SmallVolume::mount(16 * mebibyte);
+        if (!volume)
+            QSKIP("a small volume cannot be mounted here");
+        constexpr qint64 blockBytes = 4096;
+        QFile others(volume->path() + QStringLiteral("/others"));
+        QVERIFY(others.open(QIODevice::Append | QIODevice::Unbuffered));
+        SqliteHarness harness;
+        harness.options().directory = volume->path() + QStringLiteral("/data");
+        harness.options().reserveBytes = 4 * mebibyte;
+        QVERIFY(write(harness, put(1, "k", "value")));
+        harness.close();
+        for (qint64 freeBlocks = 16; freeBlocks <= 48; ++freeBlocks) {
+            QVERIFY(QFile::remove(StorePaths(harness.directory()).reserve));
+            while (others.write(QByteArray(blockBytes, 'x')) > 0) {
+            }
+            QVERIFY(others.resize(others.size() - freeBlocks * blockBytes));
+            const auto opened = SqliteStore::open(harness.options());
+            QVERIFY2(opened, qPrintable(opened ? QString() : opened.error().message));
+            QCOMPARE(durable(**opened, 1, "k"), Bytes("value"));
+        }
+    }
+
     void aFullVolumeOfSmallRowsMigratesAndCanBeEmptied()
     {
         const std::optional<SmallVolume> volume = SmallVolume::mount(96 * mebibyte);
