@@ -18,8 +18,10 @@ constexpr size_t blanksPerStep = 256;
 // the clients' pauses from the writer, which uses them for merges.
 constexpr size_t sheetsPerReport = 64;
 constexpr milliseconds longestReport{15};
-// A relaxed store syncs when nothing was written for this long, or when half of the backlog is not synced.
+// A relaxed store syncs after a pause, when half of the backlog is not synced, or when a row has waited long.
+// Without the last rule, the writer would get a light load in large bursts, and would keep the file for them.
 constexpr milliseconds idleBeforeSync{100};
+constexpr milliseconds longestUnsynced{1000};
 
 } // namespace
 
@@ -130,8 +132,17 @@ void Committer::run()
 {
     createFile();
     PacedQueue queue(m_mailbox);
-    while (awaitRunning())
-        workOn(queue.take(m_unsyncedSheets > 0 ? std::optional(idleBeforeSync) : std::nullopt));
+    std::chrono::steady_clock::time_point syncBy;
+    while (awaitRunning()) {
+        if (m_unsyncedSheets == 0) {
+            workOn(queue.take(std::nullopt));
+            syncBy = std::chrono::steady_clock::now() + longestUnsynced;
+        } else if (std::chrono::steady_clock::now() < syncBy) {
+            workOn(queue.take(idleBeforeSync));
+        } else {
+            workOn({}); // syncs
+        }
+    }
     m_file.reset();
 }
 
