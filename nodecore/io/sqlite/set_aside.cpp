@@ -24,10 +24,36 @@ QString placeIn(const QString& folder, const QString& file)
     return QDir(folder).filePath(QFileInfo(file).fileName());
 }
 
-// Returns the folder of the latest interrupted attempt if it can take these files, or else a new
-// "set-aside-N". A database and its log must end up in one folder, or the newest commits are lost.
-QString folderFor(const QStringList& files, const QDir& directory)
+// Returns the files of the store that exist, in the order in which they are set aside. The database goes
+// before its logs: a log alone is refused, but the database alone would open without its newest commits.
+QStringList filesOf(const StorePaths& paths)
 {
+    QStringList files{paths.identity,
+                      paths.identity + QLatin1Char('2'),
+                      paths.database + QStringLiteral("-shm"),
+                      paths.database,
+                      paths.log,
+                      paths.sheets,
+                      paths.open};
+    files.removeIf([](const QString& file) { return !QFileInfo::exists(file); });
+    return files;
+}
+
+// True if the files in the data folder can belong to the store whose first files are in `folder`.
+bool isRestOf(const QString& folder, const StorePaths& paths)
+{
+    const bool hasDatabase = QFileInfo::exists(StorePaths(folder).database);
+    return std::ranges::all_of(filesOf(paths), [&](const QString& file) {
+        const bool followsDatabase = file == paths.log || file == paths.sheets || file == paths.open;
+        return !QFileInfo::exists(placeIn(folder, file)) && (followsDatabase || !hasDatabase);
+    });
+}
+
+// Returns the folder of the latest interrupted attempt if it belongs to this store, or else a new
+// "set-aside-N". A database and its log must end up in one folder, or the newest commits are lost.
+QString folderFor(const StorePaths& paths)
+{
+    const QDir directory(paths.directory);
     const QString stem = QStringLiteral("set-aside-");
     qint64 highest = 0;
     qint64 interrupted = 0;
@@ -38,10 +64,27 @@ QString folderFor(const QStringList& files, const QDir& directory)
             interrupted = std::max(interrupted, number);
     }
     const auto folder = [&](qint64 number) { return directory.filePath(stem + QString::number(number)); };
-    const auto isThere = [&](const QString& file) {
-        return QFileInfo::exists(placeIn(folder(interrupted), file));
-    };
-    return folder(interrupted > 0 && std::ranges::none_of(files, isThere) ? interrupted : highest + 1);
+    return folder(interrupted > 0 && isRestOf(folder(interrupted), paths) ? interrupted : highest + 1);
+}
+
+Result<void> moveInto(const QString& folder, const QStringList& files)
+{
+    for (const QString& file : files) {
+        if (Result<void> moved = renameDurably(file, placeIn(folder, file)); !moved)
+            return moved;
+    }
+    return {};
+}
+
+Result<void> removeUnfinishedMark(const QString& folder)
+{
+    QFile mark(unfinishedMarkIn(folder));
+    if (!mark.remove())
+        return failure(
+            ErrorCode::Unavailable,
+            QStringLiteral("\"%1\" cannot be removed: %2").arg(mark.fileName(), mark.errorString()));
+    (void)syncFolder(folder); // if the mark reappears, isRestOf() keeps the next store apart
+    return {};
 }
 
 QString mergedMarkIn(const QString& folder)
@@ -57,30 +100,34 @@ Result<QString> setStoreAside(const QString& directory)
     const Result<std::unique_ptr<StoreLock>> lock = StoreLock::take(paths.lock);
     if (!lock)
         return tl::make_unexpected(lock.error());
-    // Move the database before its log. After a crash in between, the log alone is refused at the next start.
-    // The database alone would open, without its newest commits.
-    QStringList files{paths.identity,
-                      paths.identity + QLatin1Char('2'),
-                      paths.database + QStringLiteral("-shm"),
-                      paths.database,
-                      paths.log,
-                      paths.sheets,
-                      paths.open};
-    files.removeIf([](const QString& file) { return !QFileInfo::exists(file); });
-    const QString folder = folderFor(files, QDir(paths.directory));
+    QString folder = folderFor(paths);
     if (!QDir().mkpath(folder))
         return failure(ErrorCode::Unavailable,
                        QStringLiteral("The folder \"%1\" cannot be created.").arg(folder));
-    Result<void> done =
-        writeDurably(unfinishedMarkIn(folder), {}).and_then([&paths] { return syncFolder(paths.directory); });
-    for (const QString& file : files)
-        done = done.and_then([&] { return renameDurably(file, placeIn(folder, file)); });
-    if (!done)
-        return tl::make_unexpected(done.error());
-    // The store has moved in any case. If the mark stays, the next store's database finds its name taken.
-    if (QFile::remove(unfinishedMarkIn(folder)))
-        (void)syncFolder(folder);
-    return folder;
+    return writeDurably(unfinishedMarkIn(folder), {})
+        .and_then([&] { return syncFolder(paths.directory); })
+        .and_then([&] { return moveInto(folder, filesOf(paths)); })
+        .and_then([&] { return removeUnfinishedMark(folder); })
+        .map([&] { return folder; });
+}
+
+Result<void> undoInterruptedSetAside(const QString& directory)
+{
+    const StorePaths paths(directory);
+    const auto isInterrupted = [&] { return QFileInfo::exists(StorePaths(folderFor(paths)).database); };
+    if (!isInterrupted())
+        return {};
+    const Result<std::unique_ptr<StoreLock>> lock = StoreLock::take(paths.lock);
+    if (!lock)
+        return tl::make_unexpected(lock.error());
+    if (!isInterrupted())
+        return {}; // the last holder of the lock was still at work
+    const QString folder = folderFor(paths);
+    QStringList files = filesOf(StorePaths(folder));
+    std::ranges::reverse(files); // so that a crash leaves a state that setStoreAside() can leave too
+    return moveInto(paths.directory, files).and_then([&] { return removeUnfinishedMark(folder); }).map([&] {
+        QDir().rmdir(folder);
+    });
 }
 
 std::vector<SetAsideStore> unmergedStoresIn(const QString& directory)

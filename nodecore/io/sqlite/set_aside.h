@@ -14,6 +14,9 @@ namespace ringmaster {
 // creates a new store. If this fails halfway, call it again to move the rest into the same folder. Returns
 // Conflict if the store is open.
 [[nodiscard]] Result<QString> setStoreAside(const QString& directory);
+// Brings the store back if setStoreAside() was interrupted after it had moved the database. Otherwise does
+// nothing. The owner then finds the store that it wanted to replace, and can begin again.
+[[nodiscard]] Result<void> undoInterruptedSetAside(const QString& directory);
 
 struct SetAsideStore {
     QString name; // "set-aside-1"

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // SqliteStore: creates the memtable, the writer and the identity from an opened database, and closes it.
 #include "nodecore/io/os/blocks.h"
+#include "nodecore/io/sqlite/set_aside.h"
 #include "nodecore/io/sqlite/sqlite_store.h"
 #include "nodecore/io/sqlite/tables/slot_group.h"
 
@@ -33,6 +34,8 @@ OpeningReport::Doubt doubtAbout(const OpenedDatabase& opened, OpenMark::State ma
 
 Result<std::unique_ptr<SqliteStore>> SqliteStore::open(const SqliteStoreOptions& options)
 {
+    if (Result<void> undone = undoInterruptedSetAside(options.directory); !undone)
+        return tl::make_unexpected(undone.error());
     std::unique_ptr<SqliteStore> store(new SqliteStore(options));
     Result<OpenedDatabase> opened = openDatabase(options, StorePaths(options.directory), store->m_openMark);
     if (!opened)
