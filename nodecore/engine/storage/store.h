@@ -199,8 +199,8 @@ public:
     // are in one commit, so no crash brings the old actor back.
     virtual bool isContinuation() const = 0;
 
-    // False if acknowledged batches may be missing because the machine went down while the store was open. A
-    // relaxed store does not sync every commit, and any disk may have been restored to an earlier state.
+    // False if acknowledged batches may be missing: the store's log is gone or torn, or the machine went down
+    // while the store was open (a relaxed store skips syncs, and a disk may be restored to an earlier state).
     // Peers may then know dots that the store has lost, so its actor must not mint again. Determined when the
     // store is opened; remains false until a batch writes another actor into Meta.
     virtual bool holdsAllAcknowledged() const = 0;

@@ -65,7 +65,7 @@ Result<void> secureLog(const QString& log)
 }
 
 // Without its log the database mostly looks sound, so nothing else shows the loss.
-bool isLogMissing(const StorePaths& paths, const OpenMark& mark)
+bool hasLostItsLog(const StorePaths& paths, const OpenMark& mark)
 {
     return QFileInfo::exists(paths.database) && mark.state() == OpenMark::State::OfThisBoot &&
            !QFileInfo::exists(paths.log);
@@ -126,7 +126,7 @@ Result<OpenedDatabase> openDatabase(const SqliteStoreOptions& options, const Sto
         return tl::make_unexpected(lock.error());
     // The log and the database file use three eighths of the reserve (volume_room.h), the rest uses little.
     auto reserve = std::make_unique<ReserveFile>(paths.reserve, options.reserveBytes / 2);
-    const bool hasLostLog = isLogMissing(paths, mark);
+    const bool hasLostLog = hasLostItsLog(paths, mark);
     if (Result<void> there = findOrMakeDatabase(options, paths); !there)
         return tl::make_unexpected(there.error());
     // Record the loss now, because the first connection creates an empty log.
