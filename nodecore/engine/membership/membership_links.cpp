@@ -80,8 +80,9 @@ void Membership::linkDown(NodeId peer)
     m_tables.forget(peer);
     m_picture.change().forget(peer);
     m_absences.watch().forget(peer);
+    const Severity severity = m_watch.isStopping(peer) ? Severity::Info : Severity::Warning;
     const bool changed = m_watch.linkDown(peer);
-    m_ports.log.write({Severity::Warning,
+    m_ports.log.write({severity,
                        "link-lost",
                        QStringLiteral("lost the link with {peer}"),
                        {{"peer", nameOf(peer)}},

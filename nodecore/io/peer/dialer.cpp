@@ -3,6 +3,7 @@
 
 #include "nodecore/io/peer/dial.h"
 
+#include <QDeadlineTimer>
 #include <QRandomGenerator>
 #include <QTimer>
 
@@ -35,6 +36,8 @@ public:
     QTimer timer;
     PeerDial* attempt = nullptr; // owned; deleted later, because it may be calling this object
     QString lastProblem;
+    QString lastingProblem;    // as last told by keepsFailing()
+    QDeadlineTimer restarting; // expired unless the other side may be restarting
 };
 
 PeerDialer::PeerDialer(std::function<bool(const QString&)> isWanted, Duration timeout, QObject* parent)
@@ -64,6 +67,7 @@ void PeerDialer::dial(Target& target)
 {
     if (!m_isWanted(target.address)) {
         target.state = Target::State::Resting;
+        target.lastingProblem.clear();
         return;
     }
     target.state = Target::State::Dialling;
@@ -72,6 +76,7 @@ void PeerDialer::dial(Target& target)
         raw->giveUp();
         raw->state = Target::State::Connected;
         raw->lastProblem.clear();
+        raw->lastingProblem.clear();
         Q_EMIT connected(descriptor, raw->address);
     });
     connect(target.attempt, &PeerDial::failed, this, [this, raw = &target](const QString& why) {
@@ -85,7 +90,11 @@ void PeerDialer::attemptFailed(const QString& address, const QString& why)
     Target& target = *m_targets.at(address);
     const bool isNews = target.lastProblem != why;
     target.lastProblem = why;
+    const bool isLastingNews =
+        target.restarting.hasExpired() && std::exchange(target.lastingProblem, why) != why;
     dialSoon(target);
+    if (isLastingNews)
+        Q_EMIT keepsFailing(address, why);
     if (isNews)
         Q_EMIT failed(address, why);
 }
@@ -106,14 +115,17 @@ void PeerDialer::connectionEnded(const QString& address, bool lasted)
         return;
     if (lasted)
         found->second->delay = firstDelay;
+    found->second->restarting.setRemainingTime(timeToRestart);
     dialSoon(*found->second);
 }
 
 void PeerDialer::wake()
 {
     for (const auto& [address, target] : m_targets) {
-        if (target->state == Target::State::Resting)
-            dialSoon(*target);
+        if (target->state != Target::State::Resting)
+            continue;
+        target->restarting.setRemainingTime(timeToRestart);
+        dialSoon(*target);
     }
 }
 

@@ -20,6 +20,8 @@ class PeerDialer : public QObject {
 public:
     static constexpr Duration firstDelay = std::chrono::milliseconds(100);
     static constexpr Duration lastDelay = std::chrono::seconds(2);
+    // An address may fail for this long after the end of a connection before that is a problem.
+    static constexpr Duration timeToRestart = std::chrono::seconds(2);
 
     // isWanted: called before each attempt. An address that is not wanted is not dialled again until wake().
     PeerDialer(std::function<bool(const QString& address)> isWanted, Duration timeout, QObject* parent);
@@ -37,6 +39,8 @@ Q_SIGNALS:
     void connected(int descriptor, const QString& address);
     // Emitted only if the reason differs from that of the previous attempt.
     void failed(const QString& address, const QString& why);
+    // Like failed(), but only for attempts that fail after timeToRestart.
+    void keepsFailing(const QString& address, const QString& why);
 
 private:
     class Target;

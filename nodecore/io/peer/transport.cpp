@@ -82,13 +82,15 @@ void PeerTransport::Impl::attach(PeerHandler& handler)
     dialer = std::make_unique<PeerDialer>([this](const QString& address) { return !links->nodeAt(address); },
                                           options.helloTimeout, nullptr);
     QObject::connect(dialer.get(), &PeerDialer::connected, links.get(), &PeerLinks::adopt);
-    QObject::connect(dialer.get(), &PeerDialer::failed, links.get(),
+    QObject::connect(
+        dialer.get(), &PeerDialer::failed, links.get(),
+        [&handler](const QString& address, const QString& why) { handler.linkFailed(address, why); });
+    QObject::connect(dialer.get(), &PeerDialer::keepsFailing, links.get(),
                      [&handler](const QString& address, const QString& why) {
                          handler.logged({Severity::Warning,
                                          "peer-unreachable",
                                          QStringLiteral("no connection to {address}: {why}; trying again"),
                                          {{"address", address}, {"why", why}}});
-                         handler.linkFailed(address, why);
                      });
     QObject::connect(links.get(), &PeerLinks::dialledConnectionEnded, dialer.get(),
                      &PeerDialer::connectionEnded);
@@ -119,6 +121,11 @@ Result<void> PeerTransport::listen(const QString& address)
     m_impl->host = wanted->host;
     m_impl->updateAccepting();
     return {};
+}
+
+void PeerTransport::stopListening()
+{
+    m_impl->listener.close();
 }
 
 QString PeerTransport::listeningAddress() const

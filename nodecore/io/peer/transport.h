@@ -52,6 +52,8 @@ public:
     // Binds the address for peers; port 0 picks a free one. Returns Unavailable, with what to do, if it is
     // not available. Peers wait in the system's queue until attach().
     [[nodiscard]] Result<void> listen(const QString& address);
+    // From now on peers are refused at once, and do not wait in the system's queue.
+    void stopListening();
     // The given host with the actual port; empty if not listening.
     QString listeningAddress() const;
 

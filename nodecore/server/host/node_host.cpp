@@ -527,6 +527,7 @@ bool NodeHost::isDrained() const
 
 void NodeHost::closeLinks()
 {
+    m_impl->transport.stopListening();
     m_impl->transport.attach(nullptr);
 }
 

@@ -6,6 +6,7 @@ import threading
 import unittest
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager
+from datetime import datetime, timedelta
 
 from usage import Usage, settle, wait_for
 
@@ -50,6 +51,23 @@ class Stops(Usage):
                 self.said(0, "cluster", "restart", node.name, "--yes")
         self.assertIn("n2 is about to stop", nodes[0].log.read_text())
         self.assertNotIn("stopping although", "".join(node.log.read_text() for node in nodes))
+
+    def test_a_planned_stop_warns_only_when_the_node_stays_away(self):
+        one, two, three = self.cluster()
+        begin = len(one.log.read_text())
+
+        def lines_with(text):
+            return [line.split() for line in one.log.read_text()[begin:].splitlines() if text in line]
+
+        two.stop()
+        wait_for("n1 warns that it cannot connect", lambda: lines_with("warning n1 no connection to"))
+        (stopped,), (warned,) = lines_with("lost the link with n2"), lines_with("no connection to")
+        self.assertEqual(stopped[1], "info")
+        self.assertGreater(datetime.fromisoformat(warned[0]) - datetime.fromisoformat(stopped[0]), timedelta(seconds=1))
+        for warning in lines_with(" warning "):
+            self.assertRegex(" ".join(warning), "no connection to|sees n. as")
+        three.process.kill()
+        wait_for("n1 warns of the kill", lambda: lines_with("warning n1 lost the link with n3"))
 
     def test_a_frozen_peer_does_not_keep_a_node_from_stopping(self):
         one, two, _ = self.cluster()

@@ -250,7 +250,7 @@ private Q_SLOTS:
         b.reset();
         QTRY_COMPARE(a.downs, 1);
         QCOMPARE(a.transport.send(NodeId{2}, "x"), SendResult::NoLink);
-        QTRY_COMPARE(a.count(QStringLiteral("no connection to")), 1);
+        QTRY_COMPARE_WITH_TIMEOUT(a.count(QStringLiteral("no connection to")), 1, 30'000);
         b = std::make_unique<PeerRecorder>(2, 2);
         b->start(address);
         QTRY_VERIFY(a.isLinkedWith(*b) && b->isLinkedWith(a));
