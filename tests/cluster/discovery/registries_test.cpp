@@ -211,7 +211,8 @@ void joinThroughAnEmptiedRegistry(Shop& shop, TestRegistry& registry)
         shop[name].signal(SIGSTOP);
     registry.startEmpty();
     shop.start(u"n4"_s, {{u"discover-ttl"_s, u"10m"_s}, {u"drain-delay"_s, u"1m"_s}});
-    QVERIFY(shop[u"n4"_s].waitForLog(u"waits for members to appear"_s));
+    const bool waits = shop[u"n4"_s].waitForLog(u"waits for members to appear"_s);
+    QVERIFY2(waits, qPrintable(shop[u"n4"_s].log()));
     for (const QString& name : three)
         shop[name].signal(SIGCONT);
     EVENTUALLY(shop.ring(u"n4"_s), u"n1 n2 n3 n4"_s);
