@@ -40,11 +40,17 @@ function(ringmaster_python_test name script label)
         ENVIRONMENT "${test_environment};RINGMASTER_BIN_DIR=${CMAKE_BINARY_DIR}/bin")
 endfunction()
 
+# No other compile command may name this clone's folder, or ccache cannot reuse its object in another clone.
+add_library(ringmaster_paths STATIC support/paths/paths.cpp support/paths/paths.h)
+target_link_libraries(ringmaster_paths PUBLIC ringmaster_options Qt6::Core)
+target_compile_definitions(ringmaster_paths PRIVATE
+    RINGMASTER_SOURCE_DIR="${CMAKE_SOURCE_DIR}" RINGMASTER_BIN_DIR="${CMAKE_BINARY_DIR}/bin")
+# Qt Test would also define two such folders, for QFINDTESTDATA.
+set_target_properties(Qt6::Test PROPERTIES INTERFACE_COMPILE_DEFINITIONS QT_TESTLIB_LIB)
+
 file(GLOB support_sources CONFIGURE_DEPENDS "support/*.cpp" "support/*.h")
 add_library(ringmaster_test_support STATIC ${support_sources})
-target_link_libraries(ringmaster_test_support PUBLIC ringmaster_server ringmaster_lab Qt6::Test)
-target_compile_definitions(ringmaster_test_support PUBLIC
-    RINGMASTER_SOURCE_DIR="${CMAKE_SOURCE_DIR}" RINGMASTER_BIN_DIR="${CMAKE_BINARY_DIR}/bin")
+target_link_libraries(ringmaster_test_support PUBLIC ringmaster_server ringmaster_lab ringmaster_paths Qt6::Test)
 # Optimising the tests' own code would take longer than running it. The code under test is optimised as always.
 add_library(ringmaster_unoptimised INTERFACE)
 target_compile_options(ringmaster_unoptimised INTERFACE -O0)

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Apache's Avro library against the Avro port of a real node.
 #include "tests/cluster/ringnode_process.h"
+#include "tests/support/paths/paths.h"
 
 #include <QTemporaryDir>
 
@@ -14,7 +15,7 @@ QStringList linesOf(const QString& address, const QString& calls)
     QProcess client;
     // Debian's own Python: another one that comes first in PATH does not see Debian's packages.
     client.start(QStringLiteral("/usr/bin/python3"),
-                 QStringList{QStringLiteral(RINGMASTER_SOURCE_DIR "/tests/cluster/avro_client.py"), address} +
+                 QStringList{sourcePath("tests/cluster/avro_client.py"), address} +
                      calls.split(QLatin1Char(' ')));
     const bool ended = client.waitForFinished(RingnodeProcess::deadlineMs);
     if (!ended || client.exitCode() != 0)

@@ -4,6 +4,7 @@
 #include "nodecore/admin/backup/take_backup.h"
 #include "tests/cluster/asker.h"
 #include "tests/cluster/chaos_cluster.h"
+#include "tests/support/paths/paths.h"
 
 #include <QDir>
 
@@ -153,8 +154,7 @@ void BackupRestoreTest::aBackupUnderLoadOutlivesItsCluster()
     QVERIFY(five.start());
     QVERIFY(five.inject(4, {{u"disk"_s, QJsonObject{{u"slow_ms"_s, 60'000}}}}));
     QProcess interrupted;
-    interrupted.start(QStringLiteral(RINGMASTER_BIN_DIR "/ringctl"),
-                      restore + QStringList{u"--url"_s, five.url(0).toString()});
+    interrupted.start(programPath("ringctl"), restore + QStringList{u"--url"_s, five.url(0).toString()});
     QVERIFY(QTest::qWaitFor([&] { return five.json(0, u"/api/v1/stats"_s)["keys"_L1].toInt() > 0; }, 60'000));
     QVERIFY(killNode(five, 4));
     interrupted.kill();

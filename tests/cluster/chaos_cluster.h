@@ -5,6 +5,7 @@
 #include "nodecore/admin/launch/local/local_cluster.h"
 #include "nodecore/client/node_client.h"
 #include "tests/cluster/ringctl_runner.h"
+#include "tests/support/paths/paths.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>
@@ -19,7 +20,7 @@ class ChaosCluster {
 public:
     // arguments: more options for each ringnode.
     explicit ChaosCluster(int nodes, const QStringList& arguments = {},
-                          const QString& program = QStringLiteral(RINGMASTER_BIN_DIR "/ringnode"))
+                          const QString& program = programPath("ringnode"))
     {
         LocalClusterSpec spec;
         spec.folder = m_folder.filePath(QStringLiteral("cluster"));

@@ -5,6 +5,7 @@
 #include "tests/cluster/ringnode_process.h"
 #include "tests/cluster/telemetry_receivers.h"
 #include "tests/support/http_node_fixture.h"
+#include "tests/support/paths/paths.h"
 #include "tests/support/test_pki.h"
 
 #include <QDirIterator>
@@ -19,7 +20,7 @@ constexpr int deadlineMs = RingnodeProcess::deadlineMs;
 
 QString monitoringFile(const char* name)
 {
-    return QStringLiteral(RINGMASTER_SOURCE_DIR "/packaging/monitoring/") + QLatin1String(name);
+    return sourcePath("packaging/monitoring/") + QLatin1String(name);
 }
 
 // Returns the first group of every match.
@@ -88,8 +89,7 @@ public:
 // The names in the first column of the table in the manual's monitoring.md that has this heading.
 QSet<QString> documented(const QByteArray& heading)
 {
-    const QByteArray page =
-        contentOf(QStringLiteral(RINGMASTER_SOURCE_DIR "/resources/manual/operating/monitoring.md")) + '\n';
+    const QByteArray page = contentOf(sourcePath("resources/manual/operating/monitoring.md")) + '\n';
     const qsizetype start = page.indexOf("\n| " + heading + " |");
     QSet<QString> names;
     for (const QString& cell :
@@ -102,8 +102,8 @@ QSet<QString> documented(const QByteArray& heading)
 QSet<QString> fieldsLoggedIn(const char* folder)
 {
     QSet<QString> names;
-    QDirIterator files(QStringLiteral(RINGMASTER_SOURCE_DIR "/") + QLatin1String(folder),
-                       {QStringLiteral("*.cpp")}, QDir::Files, QDirIterator::Subdirectories);
+    QDirIterator files(sourcePath(folder), {QStringLiteral("*.cpp")}, QDir::Files,
+                       QDirIterator::Subdirectories);
     while (files.hasNext()) {
         const QByteArray source = contentOf(files.next());
         if (!source.contains("Severity::"))

@@ -2,13 +2,15 @@
 // Turns one node of a cluster into a mutant. The cluster must run mutantProgram().
 #pragma once
 
+#include "tests/support/paths/paths.h"
+
 #include <QTest>
 
 namespace ringmaster {
 
 inline QString mutantProgram()
 {
-    return QStringLiteral(RINGMASTER_BIN_DIR "/../tests/ringnode_mutant");
+    return programPath("../tests/ringnode_mutant");
 }
 
 // Nodes that start while this object exists are the mutant; see tests/sim/mutants.cpp for the names.

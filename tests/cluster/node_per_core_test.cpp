@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // packaging/node-per-core: two "servers" with two nodes each form one cluster.
 #include "tests/cluster/ringctl_runner.h"
+#include "tests/support/paths/paths.h"
 
 #include <QRandomGenerator>
 #include <QTemporaryDir>
@@ -18,9 +19,9 @@ public:
     Server(const QString& zone, const QStringList& more)
     {
         QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
-        environment.insert(u"RINGNODE"_s, QStringLiteral(RINGMASTER_BIN_DIR "/ringnode"));
+        environment.insert(u"RINGNODE"_s, programPath("ringnode"));
         m_script.setProcessEnvironment(environment);
-        m_script.start(QStringLiteral(RINGMASTER_SOURCE_DIR "/packaging/node-per-core"),
+        m_script.start(sourcePath("packaging/node-per-core"),
                        QStringList{u"--zone"_s, zone, u"--data"_s, m_folder.path(), u"--host"_s, host,
                                    u"--port"_s, u"28100"_s, u"--nodes"_s, u"2"_s} +
                            more);

@@ -6,6 +6,7 @@
 #include "nodecore/client/cluster_view.h"
 #include "nodecore/client/node_client.h"
 #include "tests/cluster/ringctl_runner.h"
+#include "tests/support/paths/paths.h"
 
 #include <QElapsedTimer>
 #include <QMap>
@@ -29,7 +30,7 @@ public:
         spec.folder = m_folder.filePath(QStringLiteral("cluster"));
         spec.basePort = 0;
         spec.peerBasePort = 0;
-        spec.program = QStringLiteral(RINGMASTER_BIN_DIR "/ringnode");
+        spec.program = programPath("ringnode");
         auto opened = LocalCluster::open(spec);
         if (opened)
             m_cluster = std::move(*opened);

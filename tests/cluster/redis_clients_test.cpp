@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Real clients of Redis against the Redis port of a real node: a library, redis-cli and redis-benchmark.
 #include "tests/cluster/ringnode_process.h"
+#include "tests/support/paths/paths.h"
 
 #include <QTemporaryDir>
 
@@ -62,7 +63,7 @@ void RedisClientsTest::aLibraryUsesEveryCommand()
 {
     // Debian's own Python: another one that comes first in PATH does not see Debian's packages.
     QCOMPARE(outputOf(QStringLiteral("/usr/bin/python3"),
-                      {QStringLiteral(RINGMASTER_SOURCE_DIR "/tests/cluster/redis_client.py"), m_address}),
+                      {sourcePath("tests/cluster/redis_client.py"), m_address}),
              QStringLiteral("ok\n"));
 }
 

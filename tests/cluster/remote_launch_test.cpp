@@ -2,6 +2,7 @@
 // Launches ringnode over ssh, on a real sshd of this machine.
 #include "nodecore/admin/launch/ssh/remote_cluster.h"
 #include "nodecore/client/node_client.h"
+#include "tests/support/paths/paths.h"
 #include "tests/support/ssh_server.h"
 
 #include <QTcpServer>
@@ -63,7 +64,7 @@ void RemoteLaunchTest::init()
     m_spec = {.cluster = u"shop"_s,
               .servers = {SshServer::name(), SshServer::name()},
               .folder = m_folder->filePath(u"it's $HOME; a \"ring\""_s),
-              .program = QStringLiteral(RINGMASTER_BIN_DIR "/ringnode"),
+              .program = programPath("ringnode"),
               .httpPort = ports.value(0),
               .peerPort = ports.value(0) + 100};
 }

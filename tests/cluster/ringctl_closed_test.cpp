@@ -4,6 +4,7 @@
 #include "nodecore/client/event_stream.h"
 #include "nodecore/io/httpclient/keyring.h"
 #include "tests/cluster/closed_nodes.h"
+#include "tests/support/paths/paths.h"
 #include "tests/support/test_pki.h"
 
 #include <QSslServer>
@@ -174,11 +175,12 @@ void RingctlClosedTest::changesAtTheSameTimeAreAllKept()
 {
     // Runs the command six times at once, with $i from 1 to 6 and $url alternating between the nodes.
     const auto atOnce = [this](const QString& command) {
-        return ringctlInShell(u"cd '%1'; export RINGCTL_CA=ca.crt RINGCTL_CERT=root.crt; url=%2; other=%3; "
-                              "for i in 1 2 3 4 5 6; do '" RINGMASTER_BIN_DIR "/ringctl' %4 & "
-                              "was=$url; url=$other; other=$was; done; wait"_s.arg(
-                                  m_nodes.file(u"."_s), m_nodes.url(1), m_nodes.url(2), command),
-                              {});
+        return ringctlInShell(
+            u"cd '%1'; export RINGCTL_CA=ca.crt RINGCTL_CERT=root.crt; url=%2; other=%3; "
+            "for i in 1 2 3 4 5 6; do '%5' %4 & "
+            "was=$url; url=$other; other=$was; done; wait"_s.arg(
+                m_nodes.file(u"."_s), m_nodes.url(1), m_nodes.url(2), command, programPath("ringctl")),
+            {});
     };
     QCOMPARE(atOnce(u"user add team --role none --no-password --url $url"_s).output.count("team: none"), 1);
     atOnce(u"grant add team p/$i% --role reader --url $url"_s);
@@ -226,8 +228,8 @@ void RingctlClosedTest::aSurveyAsksNewMembersOverTls()
 
 void RingctlClosedTest::aPasswordIsTypedWithoutEcho()
 {
-    const QString whoami = u"'" RINGMASTER_BIN_DIR "/ringctl' whoami --user ada --url %1 --ca '%2'"_s.arg(
-        m_nodes.url(), m_nodes.authority());
+    const QString whoami = u"'%1' whoami --user ada --url %2 --ca '%3'"_s.arg(
+        programPath("ringctl"), m_nodes.url(), m_nodes.authority());
     QProcess terminal;
     terminal.start(u"script"_s, {u"-qec"_s, whoami + u" && stty -a"_s, u"/dev/null"_s});
     QByteArray screen;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Tests the real ringctl against a fake node.
 #include "tests/cluster/fake_store.h"
+#include "tests/support/paths/paths.h"
 
 #include <QTemporaryDir>
 
@@ -328,8 +329,8 @@ void RingctlCommandsTest::aBenchLeavesNothing()
     // After Ctrl-C the keys are removed too.
     const int before = store.node.count("/api/v1/kv/ringctl-bench-");
     QProcess interrupted;
-    interrupted.start(QStringLiteral(RINGMASTER_BIN_DIR "/ringctl"),
-                      words("bench --seconds 600 --connections 4 --keys 20 --url") << store.url());
+    interrupted.start(programPath("ringctl"), words("bench --seconds 600 --connections 4 --keys 20 --url")
+                                                  << store.url());
     QTRY_VERIFY_WITH_TIMEOUT(store.node.count("/api/v1/kv/ringctl-bench-") > before + 20, 30000);
     ::kill(static_cast<pid_t>(interrupted.processId()), SIGINT);
     QTRY_COMPARE_WITH_TIMEOUT(interrupted.state(), QProcess::NotRunning, 30000);

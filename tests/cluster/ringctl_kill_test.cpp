@@ -2,6 +2,7 @@
 // Tests "ringctl cluster kill" with real nodes.
 #include "nodecore/admin/launch/local/pid_file.h"
 #include "tests/cluster/ringctl_runner.h"
+#include "tests/support/paths/paths.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>
@@ -71,8 +72,7 @@ void RingctlKillTest::aStartInTheForegroundReportsTheEndAndDoesNotRestartTheNode
     QCOMPARE(cluster(u"stop"_s).exitCode, 0);
     QProcess foreground;
     foreground.setProcessChannelMode(QProcess::MergedChannels);
-    foreground.start(QStringLiteral(RINGMASTER_BIN_DIR "/ringctl"),
-                     {u"cluster"_s, u"start"_s, u"--dir"_s, folder()});
+    foreground.start(programPath("ringctl"), {u"cluster"_s, u"start"_s, u"--dir"_s, folder()});
     QByteArray said;
     QTRY_VERIFY_WITH_TIMEOUT((said += foreground.readAll()).contains("Press Ctrl-C"), 60000);
 

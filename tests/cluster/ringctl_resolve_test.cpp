@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Tests "ringctl conflicts", "resolve" and "repair" against real nodes.
 #include "tests/cluster/chaos_cluster.h"
+#include "tests/support/paths/paths.h"
 
 #include <QJsonArray>
 #include <QStandardPaths>
@@ -204,8 +205,8 @@ void RingctlResolveTest::anEditorMerges()
 void RingctlResolveTest::theContextOfAMergeCoversNoWriteThatCameMeanwhile()
 {
     const QString key = conflictOf({"one", "two"});
-    const QString put = QStringLiteral(RINGMASTER_BIN_DIR "/ringctl put %1 meanwhile --quorum 3 --url %2")
-                            .arg(key, m_cluster->url(0).toString());
+    const QString put = u"%1 put %2 meanwhile --quorum 3 --url %3"_s.arg(programPath("ringctl"), key,
+                                                                         m_cluster->url(0).toString());
     qputenv("VISUAL", editorThat(put.toUtf8() + " > /dev/null && echo merged > \"$1\"").toUtf8());
     const RingctlResult merged = run({u"resolve"_s, key, u"--edit"_s, u"--json"_s});
     qunsetenv("VISUAL");
@@ -268,8 +269,8 @@ void RingctlResolveTest::onATerminalItAsks()
     QProcess terminal;
     QSignalSpy finished(&terminal, &QProcess::finished);
     terminal.setProcessChannelMode(QProcess::MergedChannels);
-    const QString command = QStringLiteral(RINGMASTER_BIN_DIR "/ringctl resolve --url ") +
-                            m_cluster->url(0).toString() + u' ' + key;
+    const QString command =
+        programPath("ringctl") + u" resolve --url "_s + m_cluster->url(0).toString() + u' ' + key;
     terminal.start(script, {u"-qec"_s, command, u"/dev/null"_s});
     QByteArray shown;
     const auto isAsked = [&] {

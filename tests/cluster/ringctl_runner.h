@@ -3,6 +3,8 @@
 // answer.
 #pragma once
 
+#include "tests/support/paths/paths.h"
+
 #include <QProcess>
 #include <QProcessEnvironment>
 #include <QSignalSpy>
@@ -26,7 +28,7 @@ inline RingctlResult runProgram(const QString& program, const QStringList& argum
     if (!url.isEmpty())
         environment.insert(QStringLiteral("RINGCTL_URL"), url);
     QSignalSpy finished(&process, &QProcess::finished);
-    environment.insert(QStringLiteral("RINGCTL"), QStringLiteral(RINGMASTER_BIN_DIR "/ringctl"));
+    environment.insert(QStringLiteral("RINGCTL"), programPath("ringctl"));
     process.setProcessEnvironment(environment);
     process.start(program, arguments);
     process.write(input);
@@ -43,7 +45,7 @@ inline RingctlResult runProgram(const QString& program, const QStringList& argum
 inline RingctlResult ringctl(const QStringList& arguments, const QByteArray& input = {},
                              const QString& url = {})
 {
-    return runProgram(QStringLiteral(RINGMASTER_BIN_DIR "/ringctl"), arguments, input, url);
+    return runProgram(programPath("ringctl"), arguments, input, url);
 }
 
 // Runs a shell script, for tests that close or redirect streams: "$RINGCTL" get k >&-

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Tests "ringctl status" and "latency" against a fake node.
 #include "tests/cluster/ringctl_runner.h"
+#include "tests/support/paths/paths.h"
 #include "tests/unit/client/fake_node.h"
 
 #include <QRegularExpression>
@@ -80,7 +81,7 @@ private Q_SLOTS:
     {
         Cluster cluster;
         QProcess watching;
-        watching.start(QStringLiteral(RINGMASTER_BIN_DIR "/ringctl"),
+        watching.start(programPath("ringctl"),
                        {u"status"_s, u"--watch"_s, u"--json"_s, u"--url"_s, cluster.node.url().toString()});
         const auto looks = [&] { return cluster.node.count("/api/v1/ring"); };
         QTRY_VERIFY_WITH_TIMEOUT(looks() >= 3, 30000);

@@ -4,6 +4,7 @@
 // RINGMASTER_WATCH_KILLS: how often the watch is killed under load (default 10; 50 for the full run).
 #include "tests/cluster/chaos_cluster.h"
 #include "tests/cluster/closed_nodes.h"
+#include "tests/support/paths/paths.h"
 #include "tests/unit/client/fake_node.h"
 
 #include <QRandomGenerator>
@@ -33,7 +34,7 @@ class Watch {
 public:
     Watch(const QUrl& node, const QStringList& arguments)
     {
-        m_process.start(QStringLiteral(RINGMASTER_BIN_DIR "/ringctl"),
+        m_process.start(programPath("ringctl"),
                         QStringList{u"watch"_s, u"--url"_s, node.toString()} + arguments);
     }
     ~Watch() { end(SIGKILL); }

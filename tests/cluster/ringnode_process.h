@@ -2,6 +2,8 @@
 // A real ringnode process. The destructor ends it.
 #pragma once
 
+#include "tests/support/paths/paths.h"
+
 #include <QFile>
 #include <QProcess>
 #include <QRegularExpression>
@@ -15,8 +17,7 @@ class RingnodeProcess {
 public:
     static constexpr int deadlineMs = 30'000;
 
-    explicit RingnodeProcess(const QStringList& arguments,
-                             const QString& program = QStringLiteral(RINGMASTER_BIN_DIR "/ringnode"))
+    explicit RingnodeProcess(const QStringList& arguments, const QString& program = programPath("ringnode"))
     {
         QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
         for (const QString& name : environment.keys()) {

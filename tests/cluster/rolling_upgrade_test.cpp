@@ -11,6 +11,7 @@
 #include "tests/cluster/ringctl_runner.h"
 #include "tests/cluster/ringnode_process.h"
 #include "tests/support/http_raw_client.h"
+#include "tests/support/paths/paths.h"
 
 #include <QJsonDocument>
 #include <QTemporaryDir>
@@ -23,7 +24,7 @@ namespace {
 constexpr int patienceMs = 60'000;
 constexpr int newer = protocolVersion;
 constexpr int older = firstVersionWithTtl - 1;
-const QString realProgram = QStringLiteral(RINGMASTER_BIN_DIR "/ringnode");
+const QString realProgram = programPath("ringnode");
 
 } // namespace
 

@@ -6,6 +6,7 @@
 #include "nodecore/lab/scenario/runner.h"
 #include "nodecore/lab/scenario/stories.h"
 #include "tests/cluster/ringctl_runner.h"
+#include "tests/support/paths/paths.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>
@@ -59,7 +60,7 @@ private:
     // What is broken, and all keys. Empty for a whole cluster without keys.
     QByteArray leftInCluster() const;
 
-    TemporaryCluster m_cluster{QStringLiteral(RINGMASTER_BIN_DIR "/ringnode")};
+    TemporaryCluster m_cluster{programPath("ringnode")};
     Runner m_runner;
     QString m_url;
     QTemporaryDir m_files;
@@ -200,7 +201,7 @@ void StoriesTest::ringctlReportsAFailedCheck()
 void StoriesTest::ringctlHealsAfterCtrlC()
 {
     QProcess process;
-    process.start(QStringLiteral(RINGMASTER_BIN_DIR "/ringctl"),
+    process.start(programPath("ringctl"),
                   {u"scenario"_s, u"run"_s, fileWith("put \"x\"\ndisk n2 full\nsleep 1h"), u"--yes"_s,
                    u"--url"_s, m_url});
     QTRY_VERIFY_WITH_TIMEOUT(leftInCluster().contains("disk full"), patienceMs);

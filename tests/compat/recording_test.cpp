@@ -2,6 +2,7 @@
 // The recordings of the releases are read whole.
 #include "nodecore/lab/recording/recording_reader.h"
 #include "nodecore/lab/recording/recording_writer.h"
+#include "tests/support/paths/paths.h"
 
 #include <QDirIterator>
 #include <QFile>
@@ -18,8 +19,8 @@ private Q_SLOTS:
     void everyFieldIsRead_data()
     {
         QTest::addColumn<QString>("path");
-        QDirIterator recordings(QStringLiteral(RINGMASTER_SOURCE_DIR "/tests/compat/releases"),
-                                {u"recording.jsonl"_s}, QDir::Files, QDirIterator::Subdirectories);
+        QDirIterator recordings(sourcePath("tests/compat/releases"), {u"recording.jsonl"_s}, QDir::Files,
+                                QDirIterator::Subdirectories);
         QVERIFY(recordings.hasNext());
         while (recordings.hasNext()) {
             const QFileInfo file = recordings.nextFileInfo();

@@ -4,6 +4,7 @@
 #include "nodecore/admin/launch/local/node_services.h"
 #include "nodecore/admin/launch/local/ports.h"
 #include "tests/cluster/closed_nodes.h"
+#include "tests/support/paths/paths.h"
 #include "tests/ui/screenshots.h"
 #include "ui/flows/clusters/forget_login.h"
 #include "ui/pages/settings/settings_words.h"
@@ -282,7 +283,7 @@ void AdminPagesTest::anOpenClusterSaysWhyItHasNoUsers()
     spec.basePort = 0;
     spec.extraArguments = {u"--replicas"_s, u"2"_s, u"--read-quorum"_s, u"1"_s, u"--write-quorum"_s, u"1"_s,
                            u"--history"_s,  u"4"_s, u"--tokens"_s,      u"8"_s};
-    spec.program = QStringLiteral(RINGMASTER_BIN_DIR "/ringnode");
+    spec.program = programPath("ringnode");
     open(std::make_unique<LocalSource>(spec));
     WAIT_FOR(m_source->phase() == ClusterSource::Phase::Running && m_source->snapshot().connected);
     m_window->openPage(u"users"_s);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The page Backups on real ringnode processes, and the commands of ringctl that it shows. The functions build
 // on each other.
+#include "tests/support/paths/paths.h"
 #include "tests/ui/screenshots.h"
 #include "ui/pages/backups/backups_page.h"
 #include "ui/session/local_source.h"
@@ -27,7 +28,7 @@ constexpr int patienceMs = 30000;
 std::optional<QByteArray> outputOf(const QString& line)
 {
     QProcess shell;
-    shell.start(u"sh"_s, {u"-c"_s, u"PATH=\"$0:$PATH\"; "_s + line, QStringLiteral(RINGMASTER_BIN_DIR)});
+    shell.start(u"sh"_s, {u"-c"_s, u"PATH=\"$0:$PATH\"; "_s + line, programFolder()});
     if (QTest::qWaitFor([&] { return shell.state() == QProcess::NotRunning; }, patienceMs) &&
         shell.exitCode() == 0)
         return shell.readAllStandardOutput();
@@ -125,7 +126,7 @@ void BackupsOnNodesTest::initTestCase()
     spec.nodes = 3;
     spec.basePort = 0;
     spec.peerBasePort = 0;
-    spec.program = QStringLiteral(RINGMASTER_BIN_DIR "/ringnode");
+    spec.program = programPath("ringnode");
     m_source = std::make_unique<LocalSource>(spec);
     m_window = std::make_unique<MainWindow>(*m_source, m_theme);
     m_window->resize(1366, 768);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Acts on many keys, in the window and in ringctl, on one cluster of real ringnode processes.
 #include "nodecore/admin/bulk/key_reviver.h"
+#include "tests/support/paths/paths.h"
 #include "tests/ui/screenshots.h"
 #include "ui/flows/bulk/bulk_acts.h"
 #include "ui/flows/bulk/import_prompt.h"
@@ -75,7 +76,7 @@ void BulkTest::initTestCase()
     spec.nodes = 3;
     spec.basePort = 0;
     spec.peerBasePort = 0;
-    spec.program = QStringLiteral(RINGMASTER_BIN_DIR "/ringnode");
+    spec.program = programPath("ringnode");
     spec.extraArguments = {u"--history"_s, u"16"_s};
     m_source = std::make_unique<LocalSource>(spec);
     m_window = std::make_unique<MainWindow>(*m_source, m_theme);
@@ -118,7 +119,7 @@ int BulkTest::ringctl(const QStringList& arguments)
     QProcess process;
     process.setProcessChannelMode(QProcess::ForwardedErrorChannel);
     process.setWorkingDirectory(m_folder.path());
-    process.start(QStringLiteral(RINGMASTER_BIN_DIR "/ringctl"),
+    process.start(programPath("ringctl"),
                   arguments + QStringList{u"--url"_s, m_source->client().nodes().first().toString()});
     return process.waitForFinished(patienceMs) ? process.exitCode() : -1;
 }

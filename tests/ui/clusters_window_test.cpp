@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The start screen with real nodes, used by mouse and keyboard.
+#include "tests/support/paths/paths.h"
 #include "tests/support/ssh_server.h"
 #include "tests/ui/screenshots.h"
 #include "ui/flows/clusters/cluster_memory.h"
@@ -133,7 +134,7 @@ void ClustersWindowTest::itsCardSaysThatItRuns()
 {
     LocalClusterSpec spec;
     spec.folder = m_folder;
-    spec.program = QStringLiteral(RINGMASTER_BIN_DIR "/ringnode");
+    spec.program = programPath("ringnode");
     m_source = std::make_unique<LocalSource>(spec);
     m_source->start();
     QTRY_COMPARE_WITH_TIMEOUT(m_source->phase(), ClusterSource::Phase::Running, patienceMs);
@@ -230,7 +231,7 @@ void ClustersWindowTest::aClusterIsLaunchedOverSsh()
     };
     QTRY_VERIFY_WITH_TIMEOUT(state().contains(QStringLiteral("There is no /nowhere/ringnode")), patienceMs);
     shoot(QStringLiteral("clusters-ssh-missing"));
-    type("sshProgram", QStringLiteral(RINGMASTER_BIN_DIR "/ringnode"));
+    type("sshProgram", programPath("ringnode"));
     press("sshCheck");
     QTRY_VERIFY_WITH_TIMEOUT(state().contains(QStringLiteral("ready")), patienceMs);
     QTRY_VERIFY(!part<QPushButton>("sshStart")->visibleRegion().isEmpty()); // the next step is in sight

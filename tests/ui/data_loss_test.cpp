@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Merges, deletions, exports and imports destroy only what they announce. Runs on one ringnode process.
+#include "tests/support/paths/paths.h"
 #include "tests/ui/screenshots.h"
 #include "ui/flows/bulk/job_bar.h"
 #include "ui/pages/conflicts/conflicts_page.h"
@@ -122,7 +123,7 @@ void DataLossTest::init()
     spec.nodes = 1;
     spec.basePort = 0;
     spec.peerBasePort = 0;
-    spec.program = QStringLiteral(RINGMASTER_BIN_DIR "/ringnode");
+    spec.program = programPath("ringnode");
     spec.extraArguments = {u"--replicas"_s, u"1"_s};
     QVERIFY(m_folder.isValid() && QDir(spec.folder).removeRecursively());
     m_source = std::make_unique<LocalSource>(spec);
@@ -241,7 +242,7 @@ void DataLossTest::ringctlDropsTheRecordCutByAReadError()
     ::close(ends[0]);
     QProcess ringctl;
     ringctl.setChildProcessModifier([&] { ::dup2(ends[1], STDIN_FILENO); });
-    ringctl.start(QStringLiteral(RINGMASTER_BIN_DIR "/ringctl"),
+    ringctl.start(programPath("ringctl"),
                   {u"import"_s, u"-"_s, u"--url"_s, client().nodes().first().toString()});
     ::close(ends[1]);
     QTRY_COMPARE_WITH_TIMEOUT(ringctl.state(), QProcess::NotRunning, patienceMs);

@@ -2,6 +2,7 @@
 // "What if" on the Live page, and the Faults page, on a cluster of real ringnode processes, by mouse and
 // keyboard.
 #include "tests/cluster/ringnode_process.h"
+#include "tests/support/paths/paths.h"
 #include "tests/ui/screenshots.h"
 #include "ui/pages/faults/faults_page.h"
 #include "ui/session/local_source.h"
@@ -81,7 +82,7 @@ void FaultsOnNodesTest::initTestCase()
     spec.nodes = 4;
     spec.basePort = 0;
     spec.peerBasePort = 0;
-    spec.program = QStringLiteral(RINGMASTER_BIN_DIR "/ringnode");
+    spec.program = programPath("ringnode");
     m_theme = std::make_unique<Theme>(ThemeMode::Light);
     m_source = std::make_unique<LocalSource>(spec);
     m_window = std::make_unique<MainWindow>(*m_source, *m_theme);

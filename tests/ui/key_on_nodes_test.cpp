@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The inspector for a key on a cluster of real ringnode processes: a split and its merge, and a hint.
+#include "tests/support/paths/paths.h"
 #include "tests/ui/screenshots.h"
 #include "ui/pages/live/key_in_split.h"
 #include "ui/session/faults/fault_watch.h"
@@ -62,7 +63,7 @@ void KeyOnNodesTest::initTestCase()
     spec.nodes = 5;
     spec.basePort = 0;
     spec.peerBasePort = 0;
-    spec.program = QStringLiteral(RINGMASTER_BIN_DIR "/ringnode");
+    spec.program = programPath("ringnode");
     m_source = std::make_unique<LocalSource>(spec);
     m_session = std::make_unique<Session>(*m_source);
     m_panel = std::make_unique<InspectorPanel>(*m_session, m_theme);

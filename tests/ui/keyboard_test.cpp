@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The whole window on real ringnode processes, used by keyboard alone: each key goes to the widget that has
 // the focus, and no test moves the focus or a selection by other means.
+#include "tests/support/paths/paths.h"
 #include "ui/pages/page.h"
 #include "ui/session/faults/fault_watch.h"
 #include "ui/session/local_source.h"
@@ -81,7 +82,7 @@ void KeyboardTest::initTestCase()
     spec.nodes = 3;
     spec.basePort = 0;
     spec.peerBasePort = 0;
-    spec.program = QStringLiteral(RINGMASTER_BIN_DIR "/ringnode");
+    spec.program = programPath("ringnode");
     m_source = std::make_unique<LocalSource>(spec);
     m_window = std::make_unique<MainWindow>(*m_source, m_theme);
     m_window->show();

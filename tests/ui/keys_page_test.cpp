@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The Keys page on one real node: its tree, its searches, and a selection that stays with its key.
+#include "tests/support/paths/paths.h"
 #include "tests/ui/screenshots.h"
 #include "ui/pages/keys/key_table.h"
 #include "ui/pages/keys/prefix_tree.h"
@@ -31,7 +32,7 @@ private Q_SLOTS:
         spec.folder = m_folder.filePath(u"cluster"_s);
         spec.nodes = 1;
         spec.basePort = spec.peerBasePort = 0;
-        spec.program = QStringLiteral(RINGMASTER_BIN_DIR "/ringnode");
+        spec.program = programPath("ringnode");
         spec.extraArguments = {u"--replicas"_s, u"1"_s};
         m_source = std::make_unique<LocalSource>(spec);
         m_window = std::make_unique<MainWindow>(*m_source, m_theme);

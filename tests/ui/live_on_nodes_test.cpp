@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The live picture on real nodes: what it draws has happened, and failover and a conflict take few acts.
+#include "tests/support/paths/paths.h"
 #include "tests/ui/screenshots.h"
 #include "ui/pages/live/key_in_split.h"
 #include "ui/session/faults/fault_watch.h"
@@ -118,7 +119,7 @@ void LiveOnNodesTest::initTestCase()
     spec.nodes = 5;
     spec.basePort = spec.peerBasePort = 0;
     spec.extraArguments = {u"--tokens"_s, u"8"_s};
-    spec.program = QStringLiteral(RINGMASTER_BIN_DIR "/ringnode");
+    spec.program = programPath("ringnode");
     m_source = std::make_unique<LocalSource>(spec);
     m_window = std::make_unique<MainWindow>(*m_source, m_theme);
     m_window->resize(1366, 768);

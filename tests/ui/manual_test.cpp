@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The manual inside the window.
+#include "tests/support/paths/paths.h"
 #include "tests/ui/fake_source.h"
 #include "tests/ui/sample_cluster.h"
 #include "tests/ui/screenshots.h"
@@ -49,7 +50,7 @@ void ManualTest::aLinkIsResolvedFromItsChapter()
 
 void ManualTest::everyLinkToAChapterFindsItsHeading()
 {
-    const QDir folder(QStringLiteral(RINGMASTER_SOURCE_DIR "/resources/manual"));
+    const QDir folder(sourcePath("resources/manual"));
     for (QDirIterator file(folder.path(), {u"*.md"_s}, QDir::Files, QDirIterator::Subdirectories);
          file.hasNext();)
         QVERIFY2(manualChapters().contains(folder.relativeFilePath(file.next())),

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The pages Keys, Conflicts, Requests, Events and Dashboard on a cluster of real ringnode processes, used by
 // mouse and keyboard.
+#include "tests/support/paths/paths.h"
 #include "tests/ui/screenshots.h"
 #include "ui/flows/bulk/bulk_acts.h"
 #include "ui/pages/conflicts/conflicts_page.h"
@@ -86,7 +87,7 @@ void PagesOnNodesTest::initTestCase()
     spec.nodes = 3;
     spec.basePort = 0;
     spec.peerBasePort = 0;
-    spec.program = QStringLiteral(RINGMASTER_BIN_DIR "/ringnode");
+    spec.program = programPath("ringnode");
     spec.extraArguments = {QStringLiteral("--history"), QStringLiteral("8")};
     m_theme = std::make_unique<Theme>(ThemeMode::Light);
     m_source = std::make_unique<LocalSource>(spec);

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The page Plan on real ringnode processes, by keyboard alone: what it predicts beside what then happens.
+#include "tests/support/paths/paths.h"
 #include "tests/ui/screenshots.h"
 #include "ui/flows/changes/positions_field.h"
 #include "ui/pages/plan/plan_page.h"
@@ -115,7 +116,7 @@ void PlanOnNodesTest::initTestCase()
     spec.nodes = 5;
     spec.basePort = 0;
     spec.peerBasePort = 0;
-    spec.program = QStringLiteral(RINGMASTER_BIN_DIR "/ringnode");
+    spec.program = programPath("ringnode");
     m_source = std::make_unique<LocalSource>(spec);
     m_window = std::make_unique<MainWindow>(*m_source, m_theme);
     m_window->resize(1440, 900);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Real ringnode processes that cannot start or are off the ring, and the buttons that help them.
 #include "nodecore/admin/launch/local/cluster_folder.h"
+#include "tests/support/paths/paths.h"
 #include "tests/ui/plan_driver.h"
 #include "tests/ui/screenshots.h"
 #include "ui/session/local_source.h"
@@ -69,7 +70,7 @@ void RemediesTest::open()
     spec.nodes = 4;
     spec.basePort = 0;
     spec.peerBasePort = 0;
-    spec.program = QStringLiteral(RINGMASTER_BIN_DIR "/ringnode");
+    spec.program = programPath("ringnode");
     m_window.reset();
     m_source = std::make_unique<LocalSource>(spec);
     m_window = std::make_unique<MainWindow>(*m_source, m_theme);

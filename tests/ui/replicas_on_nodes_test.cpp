@@ -2,6 +2,7 @@
 // The page Replicas, causal undo and the Dashboard's hot keys, on real ringnode processes and by keyboard
 // alone.
 #include "nodecore/engine/ring/partitioner.h"
+#include "tests/support/paths/paths.h"
 #include "tests/ui/screenshots.h"
 #include "ui/session/local_source.h"
 #include "ui/session/words.h"
@@ -95,7 +96,7 @@ void ReplicasOnNodesTest::initTestCase()
     spec.basePort = 0;
     spec.peerBasePort = 0;
     spec.extraArguments = u"--history 8 --reap-after 1 --reap-quiet 1"_s.split(u' ');
-    spec.program = QStringLiteral(RINGMASTER_BIN_DIR "/ringnode");
+    spec.program = programPath("ringnode");
     m_source = std::make_unique<LocalSource>(spec);
     m_window = std::make_unique<MainWindow>(*m_source, m_theme);
     m_window->resize(1440, 900);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The window's rolling restart, on a local cluster of real nodes.
 #include "nodecore/admin/launch/local/pid_file.h"
+#include "tests/support/paths/paths.h"
 #include "tests/ui/screenshots.h"
 #include "ui/flows/restart/restart_dialog.h"
 #include "ui/session/local_source.h"
@@ -32,7 +33,7 @@ private Q_SLOTS:
         spec.folder = m_folder.filePath(u"cluster"_s);
         spec.nodes = 3;
         spec.basePort = spec.peerBasePort = 0;
-        spec.program = QStringLiteral(RINGMASTER_BIN_DIR "/ringnode");
+        spec.program = programPath("ringnode");
         m_source = std::make_unique<LocalSource>(spec);
         m_window = std::make_unique<MainWindow>(*m_source, m_theme);
         m_window->resize(920, 600);

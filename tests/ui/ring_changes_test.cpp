@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // A cluster of real ringnode processes whose ring is changed in the window alone: a node joins, another
 // leaves, and a dead one is replaced, each after its plan. No key is lost.
+#include "tests/support/paths/paths.h"
 #include "tests/ui/plan_driver.h"
 #include "ui/flows/clusters/new_cluster.h"
 #include "ui/session/local_source.h"
@@ -54,7 +55,7 @@ void RingChangesTest::initTestCase()
     spec.nodes = 4;
     spec.basePort = 0;
     spec.peerBasePort = 0;
-    spec.program = QStringLiteral(RINGMASTER_BIN_DIR "/ringnode");
+    spec.program = programPath("ringnode");
     spec.extraArguments = nodeArgumentsForWindow();
     m_theme = std::make_unique<Theme>(ThemeMode::Light);
     m_source = std::make_unique<LocalSource>(spec);

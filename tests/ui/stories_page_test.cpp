@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The Stories page by keyboard alone, and the scenarios of the Faults page, on real ringnode processes.
 #include "tests/cluster/ringctl_runner.h"
+#include "tests/support/paths/paths.h"
 #include "tests/ui/screenshots.h"
 #include "ui/session/local_source.h"
 #include "ui/shell/main_window.h"
@@ -64,7 +65,7 @@ private:
 
 void StoriesPageTest::initTestCase()
 {
-    qputenv("PATH", RINGMASTER_BIN_DIR ":" + qgetenv("PATH")); // for the page's own cluster
+    qputenv("PATH", QFile::encodeName(programFolder()) + ':' + qgetenv("PATH")); // for the page's own cluster
     LocalClusterSpec spec;
     spec.folder = m_folder.filePath(u"cluster"_s);
     spec.cluster = u"demo"_s;

@@ -2,6 +2,7 @@
 // Two windows on one cluster of real processes tell the truth after each of many random acts. The truth comes
 // from the test's ledger and from asking each node. TRUTH_SEED and TRUTH_ACTS choose another run.
 #include "tests/cluster/ringctl_runner.h"
+#include "tests/support/paths/paths.h"
 #include "tests/ui/truth_ledger.h"
 #include "ui/session/faults/fault_watch.h"
 #include "ui/session/local_source.h"
@@ -161,7 +162,7 @@ void TruthOnNodesTest::initTestCase()
     spec.nodes = firstNodes;
     spec.basePort = 0;
     spec.peerBasePort = 0;
-    spec.program = QStringLiteral(RINGMASTER_BIN_DIR "/ringnode");
+    spec.program = programPath("ringnode");
     for (int i = 1; i <= firstNodes; ++i)
         m_ledger.nodes.insert(u"n%1"_s.arg(i), Life::Up);
     m_sinceAct.start();

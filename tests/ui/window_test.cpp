@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The window on a cluster of real ringnode processes, used as a person would use it.
 #include "nodecore/admin/launch/local/local_cluster.h"
+#include "tests/support/paths/paths.h"
 #include "tests/ui/screenshots.h"
 #include "ui/session/local_source.h"
 #include "ui/session/remote_source.h"
@@ -34,7 +35,7 @@ LocalClusterSpec specIn(const QString& folder)
     spec.nodes = 3;
     spec.basePort = 0;
     spec.peerBasePort = 0;
-    spec.program = QStringLiteral(RINGMASTER_BIN_DIR "/ringnode");
+    spec.program = programPath("ringnode");
     return spec;
 }
 
@@ -83,7 +84,7 @@ private:
 
 void WindowTest::initTestCase()
 {
-    if (!QFileInfo(QStringLiteral(RINGMASTER_BIN_DIR "/ringnode")).isExecutable())
+    if (!QFileInfo(programPath("ringnode")).isExecutable())
         QSKIP("ringnode is not built");
     m_folder = std::make_unique<QTemporaryDir>();
     QVERIFY(m_folder->isValid());
@@ -323,7 +324,7 @@ void WindowTest::aPausedNodeIsOwedHintsUntilItGoesOn()
 void WindowTest::anUnknownOptionEndsWithTwo()
 {
     QProcess program;
-    program.start(QStringLiteral(RINGMASTER_BIN_DIR "/ringmaster"), {QStringLiteral("--frobnicate")});
+    program.start(programPath("ringmaster"), {QStringLiteral("--frobnicate")});
     QVERIFY(program.waitForFinished(patienceMs));
     QCOMPARE(program.exitCode(), 2);
     QVERIFY(program.readAllStandardError().contains("frobnicate"));
@@ -333,8 +334,7 @@ void WindowTest::aWrongBasePortEndsWithTwo()
 {
     for (const char* port : {"-1", "65001", "many"}) {
         QProcess program;
-        program.start(QStringLiteral(RINGMASTER_BIN_DIR "/ringmaster"),
-                      {QStringLiteral("--base-port"), QLatin1String(port)});
+        program.start(programPath("ringmaster"), {QStringLiteral("--base-port"), QLatin1String(port)});
         QVERIFY(program.waitForFinished(patienceMs));
         QCOMPARE(program.exitCode(), 2);
         QVERIFY(program.readAllStandardError().contains("0 to 65000"));

@@ -2,6 +2,7 @@
 #include "tests/bench/window/live_cluster.h"
 
 #include "tests/bench/window/measures.h"
+#include "tests/support/paths/paths.h"
 #include "ui/session/faults/fault_watch.h"
 #include "ui/session/local_source.h"
 #include "ui/shell/main_window.h"
@@ -51,7 +52,7 @@ struct LiveWindow {
         spec.folder = folder.filePath(u"cluster"_s);
         spec.nodes = liveNodes;
         spec.basePort = spec.peerBasePort = 0;
-        spec.program = QStringLiteral(RINGMASTER_BIN_DIR "/ringnode");
+        spec.program = programPath("ringnode");
         return spec;
     }
 
@@ -110,7 +111,7 @@ public:
                               u"--seconds=%1"_s.arg(seconds)};
         if (rate > 0)
             arguments.append(u"--rate=%1"_s.arg(rate));
-        m_process.start(QStringLiteral(RINGMASTER_BIN_DIR "/ringctl"), arguments);
+        m_process.start(programPath("ringctl"), arguments);
     }
 
     // Waits for the end, and returns the requests of a second.

@@ -3,6 +3,7 @@
 #include "tests/bench/window/long_replay.h"
 #include "tests/bench/window/many_keys.h"
 #include "tests/bench/window/measures.h"
+#include "tests/support/paths/paths.h"
 #include "tests/ui/fake_source.h"
 #include "tests/ui/sample_cluster.h"
 #include "ui/session/local_source.h"
@@ -150,7 +151,7 @@ void measureRealNodes()
     spec.folder = folder.filePath(QStringLiteral("cluster"));
     spec.basePort = 0;
     spec.peerBasePort = 0;
-    spec.program = QStringLiteral(RINGMASTER_BIN_DIR "/ringnode");
+    spec.program = programPath("ringnode");
     LocalSource source(spec);
     QElapsedTimer time;
     time.start();

@@ -2,6 +2,7 @@
 #include "tests/bench/window/many_keys.h"
 
 #include "tests/bench/window/measures.h"
+#include "tests/support/paths/paths.h"
 #include "ui/session/local_source.h"
 #include "ui/session/words.h"
 #include "ui/shell/main_window.h"
@@ -48,7 +49,7 @@ void importKeys(const QUrl& node)
 {
     const QByteArrayList prefixes{"user:eu:", "user:us:", "cart:", "order:"};
     QProcess import;
-    import.start(QStringLiteral(RINGMASTER_BIN_DIR "/ringctl"),
+    import.start(programPath("ringctl"),
                  {u"import"_s, u"--format=tsv"_s, u"--url"_s, node.toString(), u"-"_s});
     for (int i = 0; i < allKeys; ++i) {
         const QByteArray prefix = i < sampleKeys ? QByteArray("sample:") : prefixes.at(i % prefixes.size());
@@ -142,7 +143,7 @@ void withWindow(const QString& folder, const std::function<void(MainWindow&)>& m
     LocalClusterSpec spec;
     spec.folder = folder;
     spec.basePort = spec.peerBasePort = 0;
-    spec.program = QStringLiteral(RINGMASTER_BIN_DIR "/ringnode");
+    spec.program = programPath("ringnode");
     LocalSource source(spec);
     Theme theme(ThemeMode::Light);
     MainWindow window(source, theme);

@@ -6,6 +6,7 @@
 #include "nodecore/admin/launch/local/ports.h"
 #include "nodecore/io/httpclient/node_pool.h"
 #include "tests/cluster/ringctl_runner.h"
+#include "tests/support/paths/paths.h"
 
 #include <QDeadlineTimer>
 #include <QStandardPaths>
@@ -111,7 +112,7 @@ public:
             command = u"cp %1 %1.next && kill -%2 %3 && mv %1.next %1.loaded"_s.arg(
                 file(), isNginx() ? u"HUP"_s : u"USR2"_s, QString::number(m_process.processId()));
         m_watcher.setProcessChannelMode(QProcess::MergedChannels);
-        m_watcher.start(QStringLiteral(RINGMASTER_BIN_DIR "/ringctl"),
+        m_watcher.start(programPath("ringctl"),
                         arguments() + QStringList{u"--watch"_s, u"--exec"_s, command});
     }
     const QByteArray& watcherOutput() { return m_watcherOutput += m_watcher.readAll(); }

@@ -4,6 +4,7 @@
 #include "tests/repo/tidy/house.h"
 #include "tests/repo/tidy/layout.h"
 #include "tests/repo/tidy/rules.h"
+#include "tests/support/paths/paths.h"
 
 #include <QDir>
 #include <QFileInfo>
@@ -16,11 +17,12 @@
 
 #include <algorithm>
 
+using namespace ringmaster;
 using namespace ringmaster::tidy;
 
 namespace {
 
-const QString root = QStringLiteral(RINGMASTER_SOURCE_DIR);
+const QString root = sourceFolder();
 
 // Qt Test cuts a long message short, so the findings go out beside it, in the form that editors jump to.
 bool none(const Findings& findings)
@@ -112,8 +114,8 @@ void TreeTest::headlessCodeIncludesNothingOfTheWindow()
 void TreeTest::headlessProgramsNeedNoDisplay_data()
 {
     QTest::addColumn<QString>("program");
-    QTest::newRow("ringnode") << QStringLiteral(RINGMASTER_BIN_DIR "/ringnode");
-    QTest::newRow("ringctl") << QStringLiteral(RINGMASTER_BIN_DIR "/ringctl");
+    QTest::newRow("ringnode") << programPath("ringnode");
+    QTest::newRow("ringctl") << programPath("ringctl");
 }
 
 void TreeTest::headlessProgramsNeedNoDisplay()
@@ -130,7 +132,7 @@ void TreeTest::headlessProgramsNeedNoDisplay()
 
 void TreeTest::ringctlLoadsNoLibraryThatOnlyANodeUses()
 {
-    const Run libraries = runProgram(QStringLiteral("ldd"), {QStringLiteral(RINGMASTER_BIN_DIR "/ringctl")});
+    const Run libraries = runProgram(QStringLiteral("ldd"), {programPath("ringctl")});
     QVERIFY2(libraries.ok, qPrintable(libraries.output));
     for (const char* library : {"librdkafka", "libzookeeper", "libavro", "libQt6HttpServer"}) {
         QVERIFY2(!libraries.output.contains(QLatin1String(library)), library);

@@ -3,6 +3,7 @@
 #include "nodecore/admin/proxy/backend_table.h"
 #include "nodecore/admin/proxy/built_in_templates.h"
 #include "nodecore/admin/proxy/config_installer.h"
+#include "tests/support/paths/paths.h"
 
 #include <QTemporaryDir>
 #include <QTest>
@@ -185,7 +186,7 @@ private Q_SLOTS:
     void theBuiltInTemplatesAreThoseOfThePackages()
     {
         for (const QString& path : {u"haproxy/haproxy.cfg.template"_s, u"nginx/nginx.conf.template"_s}) {
-            QFile file(QStringLiteral(RINGMASTER_SOURCE_DIR "/packaging/") + path);
+            QFile file(sourcePath("packaging/") + path);
             QVERIFY(file.open(QIODevice::ReadOnly));
             const auto builtIn = builtInTemplate(path.section(u'/', 0, 0));
             QVERIFY(builtIn);

@@ -5,6 +5,7 @@
 #include "nodecore/lab/scenario/parser.h"
 #include "nodecore/lab/scenario/stories.h"
 #include "nodecore/lab/scenario/write_load.h"
+#include "tests/support/paths/paths.h"
 
 #include <QJsonDocument>
 #include <QRandomGenerator>
@@ -141,7 +142,7 @@ void ScriptTest::anErrorNamesLineAndColumn()
 
 void ScriptTest::aFolderIsNoScript()
 {
-    const Result<Script> script = readScript(QStringLiteral(RINGMASTER_SOURCE_DIR));
+    const Result<Script> script = readScript(sourceFolder());
     QVERIFY(!script);
     QVERIFY(script.error().message.endsWith(u"is not a regular file."_s));
 }
@@ -161,7 +162,7 @@ void ScriptTest::damagedStoriesAreParsedOrRefused()
 
 void ScriptTest::everyStepOfAStoryHasASentenceAndEveryStoryEndsWithACheck()
 {
-    const QDir folder(QStringLiteral(RINGMASTER_SOURCE_DIR "/resources/stories"));
+    const QDir folder(sourcePath("resources/stories"));
     QCOMPARE(stories().size(), folder.entryList({u"*.ring"_s}).size());
     for (const Story& story : stories()) {
         QVERIFY2(!story.script.about.isEmpty(), qPrintable(story.name));

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "nodecore/server/kafka/kafka_client.h"
+#include "tests/support/paths/paths.h"
 
 #include <QProcess>
 
@@ -12,8 +13,7 @@ class MockBrokerProcess {
 public:
     explicit MockBrokerProcess(int partitions = 4)
     {
-        m_process.start(QStringLiteral(RINGMASTER_BIN_DIR "/kafka_mock_broker"),
-                        {m_options.topic, QString::number(partitions)});
+        m_process.start(programPath("kafka_mock_broker"), {m_options.topic, QString::number(partitions)});
         m_options.brokers = QString::fromLatin1(answer());
     }
     ~MockBrokerProcess()
