@@ -1,10 +1,7 @@
 # How the sources are compiled: cache, linker, precompiled headers, warnings and sanitizers.
 find_program(CCACHE ccache)
 if(CCACHE)
-    # Paths below this folder count as relative, so that another clone finds what this one has compiled. GCC's precompiled
-    # headers are cached only with these two concessions and -fpch-preprocess.
-    set(CMAKE_CXX_COMPILER_LAUNCHER "${CMAKE_COMMAND}" -E env CCACHE_BASEDIR=${CMAKE_SOURCE_DIR} CCACHE_NOHASHDIR=1
-        CCACHE_SLOPPINESS=pch_defines,time_macros "${CCACHE}")
+    set(CMAKE_CXX_COMPILER_LAUNCHER "${CMAKE_CURRENT_LIST_DIR}/compile_cached" "${CMAKE_SOURCE_DIR}" "${CCACHE}")
     add_compile_options("-ffile-prefix-map=${CMAKE_SOURCE_DIR}=." $<$<CXX_COMPILER_ID:GNU>:-fpch-preprocess>)
 endif()
 find_program(MOLD mold)

@@ -5,7 +5,7 @@ if(NOT RINGMASTER_SANITIZE)
     set_tests_properties(packaging_deb_test PROPERTIES LABELS slow TIMEOUT 900 SKIP_RETURN_CODE 77 COST 100)
 endif()
 
-if(CMAKE_EXPORT_COMPILE_COMMANDS)
+if(CCACHE AND CMAKE_EXPORT_COMPILE_COMMANDS AND CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
     ringmaster_python_test(packaging_compiler_cache_test compiler_cache_test.py unit)
 endif()
 ringmaster_python_test(packaging_lint_test lint_test.py slow)
