@@ -3,7 +3,8 @@
 // members join, leave and are removed. Values expire, tombstones are reaped within seconds, and the change
 // log is on. No read may miss an acknowledged write, and afterwards exactly the written data must be there.
 //
-// RINGMASTER_CHAOS_SECONDS: duration of each variant (default 20; 600 for the full run).
+// RINGMASTER_CHAOS_SECONDS: duration of each variant (default 20; 600 for the full run). ctest allows
+// 15 minutes in all, so start the program itself for more than 150.
 // RINGMASTER_CHAOS_SEED: repeats the random choices of a run, but not its timing.
 #include "tests/cluster/chaos_cluster.h"
 #include "tests/cluster/chaos_faults.h"
@@ -30,6 +31,11 @@ int numberFromEnvironment(const char* name, int otherwise)
     bool isGiven = false;
     const int given = qEnvironmentVariableIntValue(name, &isGiven);
     return isGiven ? given : otherwise;
+}
+
+int secondsOfVariant()
+{
+    return numberFromEnvironment("RINGMASTER_CHAOS_SECONDS", 20);
 }
 
 // Returns the keys whose primaries differ. Sends many requests in parallel.
@@ -86,6 +92,15 @@ void verifyAtRest(ChaosCluster& cluster, const ChaosHistory& history)
 
 class ChaosTest : public QObject {
     Q_OBJECT
+public:
+    // By default, Qt Test aborts after five minutes for all variants together.
+    static void initMain()
+    {
+        constexpr int variants = 4;
+        const int msOfVariant = 1000 * secondsOfVariant() + 2 * healDeadlineMs;
+        qputenv("QTEST_FUNCTION_TIMEOUT", QByteArray::number(variants * msOfVariant));
+    }
+
 private Q_SLOTS:
     void nothingAcknowledgedIsLost_data()
     {
@@ -103,7 +118,7 @@ void ChaosTest::nothingAcknowledgedIsLost()
 {
     QFETCH(Disaster, disaster);
     QFETCH(bool, ringChanges);
-    const int seconds = numberFromEnvironment("RINGMASTER_CHAOS_SECONDS", 20);
+    const int seconds = secondsOfVariant();
     const auto seed = static_cast<quint64>(
         numberFromEnvironment("RINGMASTER_CHAOS_SEED", QRandomGenerator::global()->bounded(1'000'000)));
     qInfo("seed %llu, %d s", static_cast<unsigned long long>(seed), seconds);
