@@ -40,14 +40,6 @@ function(ringmaster_python_test name script label)
         ENVIRONMENT "${test_environment};RINGMASTER_BIN_DIR=${CMAKE_BINARY_DIR}/bin")
 endfunction()
 
-# No other compile command may name this clone's folder, or ccache cannot reuse its object in another clone.
-add_library(ringmaster_paths STATIC support/paths/paths.cpp support/paths/paths.h)
-target_link_libraries(ringmaster_paths PUBLIC ringmaster_options Qt6::Core)
-target_compile_definitions(ringmaster_paths PRIVATE
-    RINGMASTER_SOURCE_DIR="${CMAKE_SOURCE_DIR}" RINGMASTER_BIN_DIR="${CMAKE_BINARY_DIR}/bin")
-# Qt Test would also define two such folders, for QFINDTESTDATA.
-set_target_properties(Qt6::Test PROPERTIES INTERFACE_COMPILE_DEFINITIONS QT_TESTLIB_LIB)
-
 file(GLOB support_sources CONFIGURE_DEPENDS "support/*.cpp" "support/*.h")
 add_library(ringmaster_test_support STATIC ${support_sources})
 target_link_libraries(ringmaster_test_support PUBLIC ringmaster_server ringmaster_lab ringmaster_paths Qt6::Test)
@@ -56,6 +48,15 @@ add_library(ringmaster_unoptimised INTERFACE)
 target_compile_options(ringmaster_unoptimised INTERFACE -O0)
 target_link_libraries(ringmaster_test_support PUBLIC ringmaster_unoptimised)
 ringmaster_quick(ringmaster_test_support ${ringmaster_outside_headers} <QSignalSpy> <QTemporaryDir> <QTest> <QtTest>)
+
+# No other compile command may name this clone's folder, or ccache cannot reuse its object in another clone.
+# This comes second, because packaging/lint checks the headers of support/ with the options of its first library.
+add_library(ringmaster_paths STATIC support/paths/paths.cpp support/paths/paths.h)
+target_link_libraries(ringmaster_paths PUBLIC ringmaster_options Qt6::Core)
+target_compile_definitions(ringmaster_paths PRIVATE
+    RINGMASTER_SOURCE_DIR="${CMAKE_SOURCE_DIR}" RINGMASTER_BIN_DIR="${CMAKE_BINARY_DIR}/bin")
+# Qt Test would also define two such folders, for QFINDTESTDATA.
+set_target_properties(Qt6::Test PROPERTIES INTERFACE_COMPILE_DEFINITIONS QT_TESTLIB_LIB)
 
 # What the sanitizers build: the unit tests, and the node that some of them start.
 add_custom_target(unit_tests)
