@@ -11,7 +11,7 @@ from facts import Facts
 from processes import WAIT_SECONDS, Answer, Json, Node
 
 PLACEHOLDER = re.compile(r"\{(\w+)\}")
-HEADERS = ("Allow", "Retry-After", "X-Correlation-Id")
+HEADERS = ("Allow", "Retry-After", "X-Correlation-Id", "ETag", "Content-Security-Policy", "X-Content-Type-Options")
 
 
 class Probe:

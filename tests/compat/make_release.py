@@ -10,6 +10,10 @@ from concurrent.futures import ProcessPoolExecutor
 from pathlib import Path
 
 import stored_data
+import stored_exports
+import stored_sheets
+import stored_votes
+import stored_window
 from processes import Sandbox
 from release_programs import add_release_arguments, build_release, short_hash
 from stored_format import RELEASES, checksums_of
@@ -43,6 +47,8 @@ def main() -> None:
         made.mkdir()
         stored_data.make(programs, made, is_first_release)
         if not is_first_release:
+            for make in (stored_sheets.make, stored_votes.make, stored_exports.make, stored_window.make):
+                make(programs, made)
             write_facts(programs, made / "interface")
         (made / "SHA256SUMS").write_text(checksums_of(made))
         shutil.copytree(made, target)

@@ -10,9 +10,12 @@ import urllib.parse
 from contextlib import contextmanager
 from pathlib import Path
 
-from processes import Node, Sandbox, found, settle, wait_for
+from processes import Node, Sandbox, found, quoted, settle, wait_for
+from stored_exports import all_values, delete_all
 from stored_format import (NAMES, RELEASES, bytes_of, changes_of, checksums_of, contents, only, outlines, ring_of, tokens_of,
                            unpack, users_of, versions)
+from stored_sheets import description_of
+from stored_votes import increment, state_of
 
 PROGRAMS = Path(os.environ["RINGMASTER_BIN_DIR"])
 
@@ -60,6 +63,19 @@ class StoredTest(unittest.TestCase):
             with self.unpacked(archive, record) as sandbox:
                 check([Node(sandbox, name, [*record["options"].split(), *options]) for name in NAMES], record)
 
+    def check_integrity(self, node):
+        passes = node.api("scrub", "POST")["passes"]
+        wait_for("the scrub has ended", lambda: node.api("stats")["integrity"]["scrub"]["passes"] > passes)
+        integrity = node.api("stats")["integrity"]
+        damage = only(integrity, "damaged_records", "damaged_hints", "contradictions") | only(integrity["scrub"], "unreadable")
+        self.assertEqual(list(damage.values()), [0, 0, 0, 0], f"{node.name} has found damage: {integrity}")
+
+    def on_each(self, name, check):
+        for archive in self.stored(f"{name}.tar.xz"):
+            record = json.loads(archive.with_name(f"{name}.json").read_text())
+            with self.unpacked(archive, record) as sandbox:
+                check(sandbox, record)
+
     def check_access(self, node, access):
         self.assertEqual(users_of(node), access["users"])
         valid = [each for each in access["tokens"] if each["expires"] > time.time()]
@@ -97,13 +113,6 @@ class EachNodeAloneTest(StoredTest):
                 self.assertEqual(changes[:len(recorded)], recorded)
                 self.assertEqual(changes_of(node, recorded[4]["token"])[0]["token"], recorded[5]["token"])
             self.assertEqual(node.reaches(), {node.name})
-
-    def check_integrity(self, node):
-        passes = node.api("scrub", "POST")["passes"]
-        wait_for("the scrub has ended", lambda: node.api("stats")["integrity"]["scrub"]["passes"] > passes)
-        integrity = node.api("stats")["integrity"]
-        damage = only(integrity, "damaged_records", "damaged_hints", "contradictions") | only(integrity["scrub"], "unreadable")
-        self.assertEqual(list(damage.values()), [0, 0, 0, 0], f"{node.name} has found damage: {integrity}")
 
     def check_key(self, node, entry):
         where = f"{entry['key'][:60]} on {node.name}"
@@ -173,6 +182,58 @@ class WholeClusterTest(StoredTest):
             self.assertEqual(replicas(), [latest, latest], entry["key"])
         for node in nodes:
             self.assertEqual(contents(node.read(key_of(entry))["siblings"]), alive(entry["siblings"]), entry["key"])
+
+
+class SheetsTest(StoredTest):
+    def test_a_killed_node_has_the_values_and_content_types_of_its_segments_and_sheets(self):
+        self.on_each("sheets", self.check_node)
+
+    def check_node(self, sandbox, record):
+        node = Node(sandbox, "n1", record["options"].split())
+        for _ in range(2):  # the first stop folds the sheets into the release's segments
+            found([node])
+            for entry in record["keys"]:
+                self.assertEqual(description_of(node, entry["key"].encode()), entry)
+            self.assertEqual(sorted(each["key"] for each in pages(node, "keys", "keys")),
+                             sorted(entry["key"] for entry in record["keys"] if entry["status"] != 404))
+            self.check_integrity(node)
+            node.stop()
+
+
+class VotesTest(StoredTest):
+    def test_strict_keys_keep_their_open_votes_versions_and_receipts(self):
+        self.on_each("votes", self.check_cluster)
+
+    def check_cluster(self, sandbox, record):
+        nodes = [Node(sandbox, name, record["options"].split()) for name in NAMES]
+        for node in nodes:
+            node.start(nodes)
+        settle(nodes)
+        wait_for("all members vote", lambda: all(
+            member.get("votes", True) for node in nodes for member in node.api("members")["members"]))
+        for node in nodes:
+            self.assertEqual(node.api("members")["strict_prefixes"], record["prefixes"])
+            for entry in record["open"]:
+                raw = node.call("GET", f"/api/v1/raw/{quoted(key_of(entry))}")
+                self.assertEqual((raw.body.decode(), raw.headers["Content-Type"]), (entry["value"], entry["content_type"]))
+            self.assertEqual([state_of(node, key_of(entry)) for entry in record["decided"]], record["decided"])
+        self.assertEqual(increment(nodes[1]), record["increment"])
+        self.assertGreater(nodes[1].write(b"lock/released", b"carol")["version"], record["released_version"])
+        self.assertEqual([node.call("PUT", "/api/v1/kv/lock%2Fheld", b"renewed", {"If-Match": record["held_context"]}).status
+                          for node in nodes], [200, 412, 412])
+
+
+class ExportsTest(StoredTest):
+    def test_an_import_gives_the_exported_values(self):
+        self.on_each("exports", self.check_imports)
+
+    def check_imports(self, sandbox, record):
+        node = Node(sandbox, "n1", ["--replicas", 1])
+        found([node])
+        for name, exported in record.items():
+            sandbox.ctl("import", name, "--url", node.url)
+            self.assertEqual(all_values(node), exported, name)
+            delete_all(node)
 
 
 class OtherFilesTest(StoredTest):

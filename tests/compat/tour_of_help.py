@@ -28,6 +28,9 @@ def read_help(sandbox: Sandbox, facts: Facts, *words: str) -> str:
 
 
 def tour(sandbox: Sandbox, facts: Facts) -> None:
+    for program in ("ringnode", "ringctl", "ringmaster"):
+        words = re.sub(r"\d+", "N", sandbox.run(program, "--version").stdout).split()
+        facts.add(f"{program} --version: begins with {' '.join(words[:2])}")
     read_help(sandbox, facts, "ringnode")
     read_help(sandbox, facts, "ringmaster")
     for command in COMMAND.findall(read_help(sandbox, facts, "ringctl").partition("\nOptions of every command:")[0]):

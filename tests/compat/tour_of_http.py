@@ -39,6 +39,31 @@ def keys(ask: Probe) -> None:
         {"op": "get", "key": "a"}, {"op": "get", "key": "absent"}, {"op": "delete", "key": "c", "if_match": "*"}]})
 
 
+def raw_values(ask: Probe) -> None:
+    ask("PUT /api/v1/kv/{key}?w=3", b"\x89PNG", {"Content-Type": "image/png"}, key="logo")
+    tag = ask(f"GET /api/v1/raw/{{key}}?r=3&pr=3&{QUORUMS}&stale=false", key="logo").headers["ETag"]
+    ask("GET /api/v1/raw/{key}", None, {"If-None-Match": tag}, key="logo")
+    for key in ("a", "absent"):
+        ask("GET /api/v1/raw/{key}", key=key)
+
+
+def bulk(ask: Probe) -> None:
+    entry = b"\x04bulk" + b"\x01v" + b"\x00" + b"\x00"  # key, value, no context, no TTL
+    for step, route in enumerate(("contexts?r=3&pr=3", "values?w=3&pw=3", "contexts?r=3&pr=3")):
+        body = ask(f"POST /api/v1/bulk/{route}&{QUORUMS}", b"\x01\x00\x01" + entry,
+                   {"Content-Type": "application/octet-stream"}).body
+        count, outcome = body[2 + body[1]:][:2]  # after the format and the stamp
+        ask.facts.add(f"bulk request {step}: format {body[0]}, {count} result, outcome {outcome}")
+
+
+def description(ask: Probe) -> None:
+    """Generated clients take their names from the description."""
+    described = ask.node.call("GET", "/openapi.json").json
+    ask.facts.update(f"GET /openapi.json names {method.upper()} {path} {operation['operationId']}"
+                     for path, operations in described["paths"].items() for method, operation in operations.items())
+    ask.facts.update(f"GET /openapi.json has the schema {name}" for name in described["components"]["schemas"])
+
+
 def listings(ask: Probe) -> None:
     for route in ("keys", "conflicts"):
         cursor = ask(f"GET /api/v1/{route}?limit=1").json["next_cursor"]
@@ -54,6 +79,9 @@ def listings(ask: Probe) -> None:
     wait_for("the scrub has ended", lambda: ask("GET /api/v1/stats").json["integrity"]["scrub"]["passes"])
     ask("GET /health", headers={"Accept": "text/plain"})
     ask("GET /", headers={"Accept": "text/html"})
+    for request in ("GET /health?filled=true", "GET /api/v1/keys?first=0&last=65535", "GET /api/v1/store"):
+        ask(request)
+    ask("GET /api/v1/placement/{key}?preview=8", key="a")
 
 
 def access(ask: Probe) -> None:
@@ -69,6 +97,8 @@ def access(ask: Probe) -> None:
     for secret in (token["token"], "rmt_wrong"):
         for route in ("whoami", "users"):
             ask(f"GET /api/v1/{route}", headers={"Authorization": f"Bearer {secret}"})
+    ask("PUT /api/v1/whoami", {"present_password": "long enough", "password": "even longer"},
+        {"Authorization": f"Bearer {token['token']}"})
     ask("DELETE /api/v1/tokens/{id}", id=token["id"])
     ask(f"DELETE {user}", name="shop")
 
@@ -159,7 +189,13 @@ def tour(sandbox: Sandbox, facts: Facts) -> None:
     ask = Probe(nodes[0], facts)
     ask.events("?changes=1&since=oldest&prefix=&limit=1000", lambda: keys(ask), "hello", "request", "stats", "changes")
     ask.events("?changes=1&since=oldest&prefix=a", lambda: None, "changes")
+    # The first stream shows binary keys and counted requests only if its statistics come late.
+    ask.events(f"?changes=1&since=oldest&prefix={BINARY}", lambda: ask("GET /api/v1/kv/{key}?trace=true", key=BINARY),
+               "request", "stats", "changes")
     listings(ask)
+    raw_values(ask)
+    bulk(ask)
+    description(ask)
     access(ask)
     backup(ask)
     ask("POST /api/v1/cluster/finalize")

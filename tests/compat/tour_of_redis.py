@@ -1,7 +1,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The Redis commands: those that COMMAND lists, and the types of their replies in both versions of the protocol."""
 
+import hashlib
 import socket
+import time
 from typing import BinaryIO
 
 from facts import Facts
@@ -13,7 +15,14 @@ COMMAND INFO get; CONFIG GET databases; CLIENT SETNAME name; CLIENT GETNAME; CLI
 SET a 1; SET a 1 NX; SET a 2 XX; SET a 3 GET; SET a 4 EX 1000; SET a 5 PX 1000000; SET a 6 KEEPTTL; SETEX b 1000 1
 PSETEX b 1000000 2; TTL a; PTTL a; GET a; GET absent; STRLEN a; EXISTS a b; MSET a 1 b 2; MGET a absent; SCAN 0 MATCH * COUNT 1000
 RING.SET siblings 1; RING.SET siblings 2; RING.GET siblings; RING.PLACEMENT a; GET siblings; CLIENT SIBLINGS NEWEST
-GET siblings; RING.SET siblings 3 CONTEXT {context}; DEL a b siblings; QUIT"""
+GET siblings; RING.SET siblings 3 CONTEXT {context}; DEL a b siblings
+SETNX c 1; GETSET c 2; INCR c; DECR c; INCRBY c 2; DECRBY c 2; INCRBYFLOAT c 0.5; APPEND c x; INCR c; SETRANGE c 0 y
+GETRANGE c 0 1; TYPE c; TOUCH c; GETEX c EX 1000; GETEX c PERSIST; EXPIRE c 1000; EXPIRE c 2000 GT; PEXPIRE c 1000000
+EXPIREAT c {soon}; PEXPIREAT c {soon}000; EXPIRETIME c; PEXPIRETIME c; PERSIST c; SET c 1 EXAT {soon}; SET c 1 PXAT {soon}000
+KEYS *; TIME; WATCH c; UNWATCH; MULTI; SET c 2; DISCARD; WATCH c; MULTI; INCRBY c 3; GET c; EXEC; MULTI; SET c 3; SET d 3; EXEC
+EVAL return(redis.call('GET',KEYS[1])..ARGV[1]) 1 c x; SCRIPT LOAD return(1); SCRIPT EXISTS {script}; EVALSHA {script} 0
+SCRIPT FLUSH; EVALSHA {script} 1 c; GETDEL c; UNLINK c; FLUSHDB; FLUSHALL; QUIT"""
+SCRIPT = hashlib.sha1(b"return(1)").hexdigest()
 TYPES = {b"+": "status", b"-": "error", b":": "integer", b"$": "string", b"=": "string", b"*": "array", b"~": "set", b"%": "map",
          b"_": "null", b"#": "boolean", b",": "double"}
 
@@ -45,7 +54,8 @@ def tour(sandbox: Sandbox, facts: Facts) -> None:
     for version in (2, 3):
         with socket.create_connection((sandbox.host, port), timeout=60) as link, link.makefile("rb") as replies:
             for command in [f"HELLO {version}", *COMMANDS.replace("\n", "; ").split("; ")]:
-                words = command.format(context=node.read(b"siblings")["context"]).encode().split()
+                words = command.format(context=node.read(b"siblings")["context"], script=SCRIPT,
+                                       soon=int(time.time()) + 1000).encode().split()
                 link.sendall(b"*%d\r\n" % len(words) + b"".join(b"$%d\r\n%s\r\n" % (len(word), word) for word in words))
                 reply = read_reply(replies)
                 add_reply(facts, f"RESP{version} {command}:", reply)

@@ -64,6 +64,14 @@ def keys(ctl: Ringctl, node: Node) -> None:
     ctl("trace {id}", id=node.write(b"b", b"one")["quorum"]["trace"])
 
 
+def many_keys(ctl: Ringctl, node: Node) -> None:
+    for value in (b"[1]", b"[2]"):
+        node.write(b"many", value, query="?w=3")
+    ctl.each("keys --match m* --contains 1 --sort; resolve --all --rule newest --dry-run; "
+             "resolve --prefix many --rule union --yes; delete --prefix many --receipt receipt --yes; "
+             "undo --receipt receipt --yes")
+
+
 def watch(ctl: Ringctl, node: Node) -> None:
     node.write(b"watched", b"last")
     output = ctl.sandbox.folder / "watch.jsonl"
@@ -85,10 +93,12 @@ def access(ctl: Ringctl) -> None:
     ctl("put a one", "as a reader", environment={"RINGCTL_TOKEN": token["token"]})
     ctl("get a", "a wrong token", environment={"RINGCTL_TOKEN": "rmt_wrong"})
     ctl("get a --ca other/ca.crt")
+    ctl("user password --user shop --password-file -", stdin="even longer\n", environment={"RINGCTL_PASSWORD": "long enough"})
     ctl("token list")
     ctl("token revoke {id}", id=token["id"])
     ctl.each("backup backups; backup list backups; backup verify backups; restore backups --users --yes; "
              "grant remove shop cart; user remove shop --yes; user remove absent --yes")
+    ctl("restore backups --dry-run")
 
 
 def operation(ctl: Ringctl, nodes: list[Node]) -> None:
@@ -99,6 +109,7 @@ def operation(ctl: Ringctl, nodes: list[Node]) -> None:
              "fault delay n1 n2 1; fault loss n1 n2 0; fault disk n1 slow --ms 1; fault clock n1 1; fault pause n1 1; "
              "fault cut n1 n2 --direction out; fault show; fault heal n1 n2; fault clear")
     settle(nodes)
+    ctl("bench --seconds 1 --rate 50 --keys 10 --mix A --fill")
     ctl("cluster restart n2 --yes")
     settle(nodes)
 
@@ -138,6 +149,9 @@ def local_cluster(ctl: Ringctl) -> None:
     ctl("cluster start --dir local --nodes 1 --replicas 1 --base-port 0 --detach")
     # "cluster list" also finds the clusters of other tests. Their fields are the same.
     ctl.each("cluster status --dir local; cluster list; cluster stop --dir local")
+    ctl.each("cluster configure --dir local --redis on --change-log 1M --yes; cluster start --dir local --detach; "
+             "cluster configure --dir local; cluster kill n1 --dir local")
+    ctl("cluster kill n1 --dir local", "it does not run")
 
 
 def tour(sandbox: Sandbox, facts: Facts) -> None:
@@ -148,6 +162,7 @@ def tour(sandbox: Sandbox, facts: Facts) -> None:
     found(nodes)
     ctl = Ringctl(sandbox, facts, nodes[0])
     keys(ctl, nodes[0])
+    many_keys(ctl, nodes[0])
     watch(ctl, nodes[0])
     access(ctl)
     operation(ctl, nodes)
