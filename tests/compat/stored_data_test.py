@@ -2,6 +2,7 @@
 """What each release has stored opens whole: this build says about it what the release's own programs said."""
 
 import base64
+import http.client
 import json
 import os
 import time
@@ -10,7 +11,7 @@ import urllib.parse
 from contextlib import contextmanager
 from pathlib import Path
 
-from processes import Node, Sandbox, found, quoted, settle, wait_for
+from processes import WAIT_SECONDS, Answer, Node, Sandbox, found, quoted, settle, wait_for
 from stored_exports import all_values, delete_all
 from stored_format import (NAMES, RELEASES, bytes_of, changes_of, checksums_of, contents, only, outlines, ring_of, tokens_of,
                            unpack, users_of, versions)
@@ -41,6 +42,25 @@ def pages(node, path, field):
         yield from page[field]
 
 
+class NodeWithKeptConnection(Node):
+    """Sends root's reads over one connection, because a TLS handshake for each would take most of the test's time."""
+
+    link = None
+
+    def call(self, method, path, body=None, headers=None):
+        if self.as_root and method == "GET" and not headers:
+            if not self.link:
+                self.link = http.client.HTTPSConnection(self.http, timeout=WAIT_SECONDS, context=self.as_root)
+                self.sandbox.callback(self.link.close)
+            try:
+                self.link.request(method, path)
+                answer = self.link.getresponse()
+                return Answer(answer.status, answer.headers, answer.read())
+            except (OSError, http.client.HTTPException):
+                self.link.close()  # the node does not listen yet, or has closed an idle connection
+        return super().call(method, path, body, headers)
+
+
 class StoredTest(unittest.TestCase):
     maxDiff = None
 
@@ -61,7 +81,7 @@ class StoredTest(unittest.TestCase):
         for archive in self.stored("stopped.tar.xz") + self.stored("killed.tar.xz"):
             record = json.loads(archive.with_name(archive.name.replace("tar.xz", "json")).read_text())
             with self.unpacked(archive, record) as sandbox:
-                check([Node(sandbox, name, [*record["options"].split(), *options]) for name in NAMES], record)
+                check([NodeWithKeptConnection(sandbox, name, [*record["options"].split(), *options]) for name in NAMES], record)
 
     def check_integrity(self, node):
         passes = node.api("scrub", "POST")["passes"]
@@ -245,7 +265,7 @@ class OtherFilesTest(StoredTest):
         for archive in self.stored("backup.tar.xz"):
             record = json.loads(archive.with_name("stopped.json").read_text())
             with self.unpacked(archive, record) as sandbox:
-                node = Node(sandbox, "new", ["--replicas", 1])
+                node = NodeWithKeptConnection(sandbox, "new", ["--replicas", 1])
                 found([node])
                 sandbox.ctl("backup", "verify", "backup")
                 sandbox.ctl("restore", "backup", "--users", "--yes", "--url", node.url)
