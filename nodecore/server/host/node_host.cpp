@@ -174,12 +174,21 @@ Result<void> NodeHost::Impl::listenToPeers()
         return tl::make_unexpected(resolved.error());
     if (resolved->isLoopback())
         options.node.swim = swimForOneMachine();
+    const auto listenOn = [&](quint16 port) -> Result<void> {
+        if (auto taken = datagrams.listen(*resolved, port); !taken)
+            return taken;
+        return transport.listen(HostPort{wanted->host, port}.toString());
+    };
+    if (wanted->port != 0)
+        return listenOn(wanted->port);
+    // TCP chooses the port. A free UDP port may be a ReservedPort, which the listener would take over.
     constexpr int attempts = 16;
     Result<void> listening;
-    for (int i = 0; i < (wanted->port == 0 ? attempts : 1); ++i) {
-        if (auto taken = datagrams.listen(*resolved, wanted->port); !taken)
-            return taken;
-        listening = transport.listen(HostPort{wanted->host, datagrams.port()}.toString());
+    for (int i = 0; i < attempts; ++i) {
+        const Result<ReservedPort> reserved = ReservedPort::on(*resolved);
+        if (!reserved)
+            return tl::make_unexpected(reserved.error());
+        listening = listenOn(reserved->port());
         if (listening)
             break;
     }
