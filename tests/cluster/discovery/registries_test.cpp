@@ -211,6 +211,7 @@ void joinThroughAnEmptiedRegistry(Shop& shop, TestRegistry& registry)
         shop[name].signal(SIGSTOP);
     registry.startEmpty();
     shop.start(u"n4"_s, {{u"discover-ttl"_s, u"10m"_s}, {u"drain-delay"_s, u"1m"_s}});
+    EVENTUALLY(shop.logging(u") answers"_s).contains(u"n4"_s), true); // the registry has started
     const bool waits = shop[u"n4"_s].waitForLog(u"waits for members to appear"_s);
     QVERIFY2(waits, qPrintable(shop[u"n4"_s].log()));
     for (const QString& name : three)

@@ -40,6 +40,10 @@ public:
     virtual void startEmpty() = 0;
     virtual void stop()
     {
+        if (m_process.state() == QProcess::NotRunning && m_process.exitStatus() == QProcess::NormalExit &&
+            m_process.exitCode() != 0)
+            qWarning("%s has ended by itself with code %d", qPrintable(m_process.program()),
+                     m_process.exitCode());
         m_process.kill();
         m_process.waitForFinished();
     }
