@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/common/node_option_specs.h"
 
+#include "nodecore/base/build.h"
 #include "nodecore/protocol/words/dialect_names.h"
 
 namespace ringmaster::cli {
@@ -300,7 +301,7 @@ ProgramText nodeText()
 {
     ProgramText text;
     text.name = QStringLiteral("ringnode");
-    text.version = QStringLiteral(RINGMASTER_VERSION);
+    text.version = releaseVersion();
     text.summary = QStringLiteral("one node of a Ringmaster cluster.");
     text.usage = QStringLiteral("--name NAME --data DIR [options]");
     text.help =

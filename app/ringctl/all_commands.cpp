@@ -3,6 +3,7 @@
 
 #include "app/ringctl/access/credential_options.h"
 #include "app/ringctl/keys/strict_commands.h"
+#include "nodecore/base/build.h"
 
 namespace ringmaster::ctl {
 
@@ -51,7 +52,7 @@ cli::ProgramText makeText()
 {
     cli::ProgramText text;
     text.name = u"ringctl"_s;
-    text.version = QStringLiteral(RINGMASTER_VERSION);
+    text.version = releaseVersion();
     text.summary = u"the command line of a Ringmaster cluster."_s;
     text.usage = u"COMMAND [options]"_s;
     for (const Group& group : groups()) {

@@ -10,6 +10,7 @@
 #include "app/ringctl/one_cluster.h"
 #include "app/ringctl/parts/output.h"
 #include "app/ringctl/text_commands.h"
+#include "nodecore/base/build.h"
 
 namespace ringmaster::ctl {
 
@@ -235,7 +236,7 @@ ExitCode runCommandLine(const QStringList& arguments)
 {
     const QString first = arguments.value(0);
     if (first == "--version"_L1) {
-        print(u"ringctl %1"_s.arg(QStringLiteral(RINGMASTER_VERSION)));
+        print(u"ringctl %1 (build %2)"_s.arg(releaseVersion(), buildName()));
         return ExitCode::Ok;
     }
     if (first == "__complete"_L1) {

@@ -5,6 +5,7 @@
 #include "app/ringctl/command_line.h"
 #include "app/ringctl/parts/output.h"
 #include "app/ringctl/parts/standard_output.h"
+#include "nodecore/base/build.h"
 
 #include <QCoreApplication>
 
@@ -41,6 +42,6 @@ int main(int argc, char** argv)
 
     QCoreApplication application(argc, argv);
     QCoreApplication::setApplicationName(QStringLiteral("ringctl"));
-    QCoreApplication::setApplicationVersion(QStringLiteral(RINGMASTER_VERSION));
+    QCoreApplication::setApplicationVersion(ringmaster::releaseVersion());
     return static_cast<int>(ringmaster::ctl::finishOutput(run(argc, argv)));
 }

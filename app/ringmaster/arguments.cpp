@@ -3,6 +3,7 @@
 
 #include "app/common/written_path.h"
 #include "nodecore/admin/launch/local/cluster_folder.h"
+#include "nodecore/base/build.h"
 #include "ui/flows/clusters/node_url.h"
 
 #include <QCommandLineParser>
@@ -207,7 +208,7 @@ Result<Arguments> parseArguments(const QStringList& arguments)
         return parsed;
     }
     if (parser.isSet(QStringLiteral("version"))) {
-        parsed.answer = QStringLiteral("ringmaster " RINGMASTER_VERSION "\n");
+        parsed.answer = QStringLiteral("ringmaster %1 (build %2)\n").arg(releaseVersion(), buildName());
         return parsed;
     }
     Result<std::optional<Screenshot>> screenshot = screenshotFrom(parser);

@@ -6,6 +6,7 @@
 #include "app/ringmaster/screenshot.h"
 #include "app/ringmaster/windows.h"
 #include "nodecore/admin/launch/local/known_clusters.h"
+#include "nodecore/base/build.h"
 #include "ui/flows/clusters/cluster_memory.h"
 #include "ui/shell/main_window.h"
 
@@ -40,7 +41,7 @@ int main(int argc, char* argv[])
 {
     cli::occupyStandardStreams();
     QCoreApplication::setApplicationName(QStringLiteral("ringmaster"));
-    QCoreApplication::setApplicationVersion(QStringLiteral(RINGMASTER_VERSION));
+    QCoreApplication::setApplicationVersion(releaseVersion());
     const Result<Arguments> arguments = readArguments(argc, argv);
     if (!arguments) {
         std::fprintf(stderr, "%s\n", qPrintable(arguments.error().message));

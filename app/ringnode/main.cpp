@@ -11,6 +11,7 @@
 #include "app/ringnode/systemd/journal_library.h"
 #include "app/ringnode/systemd/journal_sink.h"
 #include "app/ringnode/systemd/service_notifier.h"
+#include "nodecore/base/build.h"
 #include "nodecore/io/eventloop/event_dispatcher.h"
 #include "nodecore/io/os/this_process.h"
 
@@ -121,7 +122,7 @@ int main(int argc, char* argv[])
     case cli::NodeCommand::Action::ShowHelp:
         return print(cli::helpOf(cli::nodeText(), cli::helpColumns()) + QLatin1Char('\n'));
     case cli::NodeCommand::Action::ShowVersion:
-        return print(QStringLiteral("ringnode " RINGMASTER_VERSION "\n"));
+        return print(QStringLiteral("ringnode %1 (build %2)\n").arg(releaseVersion(), buildName()));
     case cli::NodeCommand::Action::Check:
         return check(command->options);
     case cli::NodeCommand::Action::Run:

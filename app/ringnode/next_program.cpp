@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/ringnode/next_program.h"
 
+#include "nodecore/base/build.h"
 #include "nodecore/engine/wire/hello.h"
 #include "nodecore/io/os/this_process.h"
 
@@ -51,7 +52,8 @@ NextProgram::NextProgram(QStringList arguments)
 
 QString NextProgram::checkAnswer(quint16 newestProtocol)
 {
-    return QStringLiteral("ringnode " RINGMASTER_VERSION "\npeer protocols %1 to %2\n")
+    // Earlier releases read the first word and the second line before they restart into this program.
+    return u"ringnode %1 (build %2)\npeer protocols %3 to %4\n"_s.arg(releaseVersion(), buildName())
         .arg(oldestProtocolVersion)
         .arg(newestProtocol);
 }

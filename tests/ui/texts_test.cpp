@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Every page and prompt in a made-up language whose texts are marked and 40 % longer: fails on texts that
 // cannot be translated, and on texts for which there is no room.
+#include "nodecore/base/build.h"
 #include "tests/ui/fake_source.h"
 #include "tests/ui/pseudo_locale.h"
 #include "tests/ui/sample_cluster.h"
@@ -98,6 +99,7 @@ private Q_SLOTS:
     void secondViewsSpeakTheLanguageOfTheUser();
     void everyPromptSpeaksTheLanguageOfTheUser_data();
     void everyPromptSpeaksTheLanguageOfTheUser();
+    void aboutNamesTheVersionAndTheBuild();
     void theFormsSpeakTheLanguageOfTheUser();
     void aDraftSpeaksTheLanguageOfTheUser();
 
@@ -241,6 +243,17 @@ void TextsTest::everyPromptSpeaksTheLanguageOfTheUser()
                    QStringLiteral("pseudo-prompt-") + QString::fromLatin1(QTest::currentDataTag()));
     delete prompts.last();
     QVERIFY2(problems.isEmpty(), qPrintable(problems));
+}
+
+void TextsTest::aboutNamesTheVersionAndTheBuild()
+{
+    showAbout(m_window.get());
+    const std::unique_ptr<QDialog> sheet(m_window->findChild<QDialog*>(QStringLiteral("aboutSheet")));
+    QVERIFY(sheet != nullptr);
+    QString shown;
+    for (const QLabel* label : sheet->findChildren<QLabel*>())
+        shown += label->text();
+    QVERIFY2(shown.contains(releaseVersion()) && shown.contains(buildName()), qPrintable(shown));
 }
 
 void TextsTest::theFormsSpeakTheLanguageOfTheUser()

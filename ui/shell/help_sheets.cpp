@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/shell/help_sheets.h"
 
+#include "nodecore/base/build.h"
 #include "ui/theme/style_sheet.h"
 
 #include <QDialog>
@@ -64,11 +65,11 @@ void showAbout(QWidget* parent)
     const auto line = [&](const QString& text, const char* role) {
         grid->addWidget(makeLabel(text, QLatin1String(role), content), row++, 1);
     };
-    line(QDialog::tr("Ringmaster %1").arg(QStringLiteral(RINGMASTER_VERSION)), "title");
+    line(QDialog::tr("Ringmaster %1").arg(releaseVersion()), "title");
     line(QDialog::tr("A Dynamo-style key-value store whose work you can watch."), "body");
     line(QDialog::tr("Free software under the GNU GPL, version 3 or later. It comes with no warranty."),
          "secondary");
-    line(QDialog::tr("Uses Qt %1.").arg(QLatin1String(qVersion())), "secondary");
+    line(QDialog::tr("Build %1, with Qt %2.").arg(buildName(), QString::fromLatin1(qVersion())), "secondary");
     openSheet("aboutSheet", QDialog::tr("About Ringmaster"), content, parent);
 }
 

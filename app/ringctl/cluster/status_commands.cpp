@@ -30,7 +30,8 @@ ClientResult<StatusReport> fetchReport(const Invocation& in, NodeClient& client)
                         .security = SecurityReport::of(stats),
                         .integrations = {stats},
                         .stores = StoreReport::of(snapshot->members),
-                        .network = NetworkReport::of(*snapshot, stats)};
+                        .network = NetworkReport::of(*snapshot, stats),
+                        .builds = buildsOf(stats)};
     if (const auto versions = versionsOf(client))
         report.versions = *versions;
     return report;
@@ -93,6 +94,7 @@ QList<Command> statusCommands()
          u"PROTOCOL shows the peer protocols that a node accepts, the first line the one in use. Further "
          u"lines name lost writes and data that was set aside, and say how far behind a log in Kafka is, and "
          u"which nodes cannot use their registry.\n"
+         "BUILD is the commit of a node's program, or ? if the node does not answer or runs 0.1.0.\n"
          "Exit code 4 if some keys cannot be read or written now. With --watch, a terminal is updated every "
          "second; a pipe gets a new report (with --json, a new line) after each change."_s,
          {{u"all"_s, u"Also show members that left or were removed."_s},

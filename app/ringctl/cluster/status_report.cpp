@@ -53,17 +53,17 @@ QString keysText(const MemberSnapshot& member)
     return isKnown ? QString::number(member.keys) : u"?"_s;
 }
 
-QStringList rowOf(const MemberSnapshot& member, const std::optional<ClusterVersions>& versions,
-                  const NetworkReport& network)
+QStringList rowOf(const MemberSnapshot& member, const StatusReport& report)
 {
     return {member.name,
-            stateText(member, network),
+            stateText(member, report.network),
             member.httpAddress,
             keysText(member),
             QString::number(100.0 * member.primarySlots / slotCount, 'f', 1) + u" %"_s,
             QString::number(member.requestsPerSecond, 'f', 1),
             member.version,
-            protocolsText(versions, member.name),
+            protocolsText(report.versions, member.name),
+            report.builds.value(member.name, u"?"_s),
             placeText(member)};
 }
 
@@ -82,7 +82,7 @@ QString StatusReport::text(bool showDeparted) const
         if (hasLeftRing(member) && !showDeparted)
             ++hidden;
         else
-            rows.append(rowOf(member, versions, network));
+            rows.append(rowOf(member, *this));
     }
     const QString protocol = versions ? u", peer protocol %1"_s.arg(versions->inUse) : QString();
     QStringList parts{u"cluster %1, N=%2 R=%3 W=%4%5, as %6 sees it"_s.arg(snapshot.cluster)
@@ -91,7 +91,7 @@ QString StatusReport::text(bool showDeparted) const
                           .arg(snapshot.writeQuorum)
                           .arg(protocol, snapshot.answeredBy),
                       table({u"NODE"_s, u"STATE"_s, u"ADDRESS"_s, u"KEYS"_s, u"OWNS"_s, u"REQ/S"_s,
-                             u"VERSION"_s, u"PROTOCOL"_s, u"PLACE"_s},
+                             u"VERSION"_s, u"PROTOCOL"_s, u"BUILD"_s, u"PLACE"_s},
                             rows, {3, 4, 5})};
     if (!snapshot.strict.isEmpty())
         parts.append(strictPrefixesLine(snapshot.strict));
@@ -131,6 +131,8 @@ QJsonObject StatusReport::json() const
                           {u"keys"_s, member.keys},
                           {u"primary_slots"_s, member.primarySlots},
                           {u"version"_s, member.version}};
+        if (builds.contains(member.name))
+            entry.insert(field::build, builds.value(member.name));
         addProtocols(entry, versions, member.name);
         integrations.addTo(entry, member.name);
         stores.addTo(entry, member.name);
@@ -177,6 +179,7 @@ QString StatusReport::fingerprint() const
                   QString::number(member.primarySlots),
                   member.version,
                   protocolsText(versions, member.name),
+                  builds.value(member.name),
                   placeText(member),
                   member.reachable ? u"reachable"_s : QString(),
                   member.takesWrites ? u"takes writes"_s : QString(),

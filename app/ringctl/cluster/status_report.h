@@ -24,6 +24,7 @@ struct StatusReport {
     StoreReport stores = {};
     NetworkReport network = {};
     std::optional<ClusterVersions> versions = {}; // nothing from an older node
+    QMap<QString, QString> builds = {};           // by name, of the nodes that report one
 
     // True if every key can be read and written, also through the node that answered.
     bool isWhole() const;

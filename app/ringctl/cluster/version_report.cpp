@@ -3,6 +3,7 @@
 
 #include "app/ringctl/parts/await.h"
 #include "nodecore/admin/rolling/finalize.h"
+#include "nodecore/protocol/json_reader.h"
 #include "nodecore/protocol/words/upgrade_words.h"
 
 namespace ringmaster::ctl {
@@ -23,6 +24,16 @@ const ClusterVersions::Member* knownProtocols(const std::optional<ClusterVersion
 ClientResult<ClusterVersions> versionsOf(NodeClient& client)
 {
     return await<ClusterVersions>([&](QObject* context, auto done) { askVersions(client, context, done); });
+}
+
+QMap<QString, QString> buildsOf(const StatsByNode& stats)
+{
+    QMap<QString, QString> builds;
+    for (auto node = stats.cbegin(); node != stats.cend(); ++node) {
+        if (const QString build = node.value().value(field::build).toString(); !build.isEmpty())
+            builds.insert(node.key(), build.left(maxNameLength));
+    }
+    return builds;
 }
 
 QString protocolsText(const std::optional<ClusterVersions>& versions, const QString& member)

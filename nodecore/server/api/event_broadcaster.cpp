@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/server/api/event_broadcaster.h"
 
+#include "nodecore/base/build.h"
 #include "nodecore/engine/request/trace_budget.h"
 #include "nodecore/protocol/words/field.h"
 #include "nodecore/server/api/change_json.h"
@@ -171,7 +172,7 @@ QByteArray EventBroadcaster::hello() const
     JsonWriter json = beginEvent(EventType::Hello);
     json.textField(field::node, m_node.config().name);
     json.textField(field::cluster, m_node.config().cluster);
-    json.textField(field::version, QByteArrayView(RINGMASTER_VERSION));
+    json.textField(field::version, releaseVersion());
     return ended(json);
 }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // writeMetrics() of metrics.h: the table of metrics.cpp, and the metrics that /api/v1/stats has in another
 // shape, or that /api/v1/ring and /api/v1/members show.
+#include "nodecore/base/build.h"
 #include "nodecore/engine/node/services.h"
 #include "nodecore/protocol/words/error_word.h"
 #include "nodecore/server/api/event_meter.h"
@@ -194,7 +195,7 @@ void writeMetrics(MetricWriter& to, const NodeHealth& node, const OutsideStats& 
     static const EventMeter noEvents;
     const StatsView stats = node.stats();
     to.begin("build_info", MetricKind::Gauge, "Always 1; the label names the program's version.");
-    to.sample("build_info", metricLabel("version", RINGMASTER_VERSION), 1);
+    to.sample("build_info", metricLabel("version", releaseVersion().toUtf8()), 1);
     writeGauge(to, "serving", "1 if the node serves clients.", node.isServing());
     writeGauge(to, "storage_writable", "0 if the disk is full or has failed.",
                stats.storage.state == StoreHealth::State::Ok);

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The functions of node_json.h for statistics.
+#include "nodecore/base/build.h"
 #include "nodecore/protocol/words/field.h"
 #include "nodecore/protocol/words/member_words.h"
 #include "nodecore/protocol/words/redis_words.h"
@@ -183,6 +184,7 @@ void writeStatsInto(JsonWriter& json, const NodeHealth& node, const OutsideStats
     const StatsView stats = node.stats();
     const Figures figures{stats, outside};
     json.textField(field::node, node.config().name);
+    json.textField(field::build, buildName());
     writeFigures(json, "", figures);
     json.name(field::requests);
     json.beginObject();

@@ -4,6 +4,7 @@
 import base64
 import json
 import os
+import re
 import socket
 import struct
 import subprocess
@@ -20,6 +21,19 @@ class Operation(Usage):
         self.assertIn("RINGNODE_AUDIT_LOG is empty", node.log.read_text())
         self.said(0, "backup", "~/saved")
         self.assertTrue((self.box.folder / "saved").exists())
+
+    def test_all_programs_and_status_name_the_same_version_and_build(self):
+        node = self.serve()
+        member = json.loads(self.box.ctl("status", "--json"))["members"][0]
+        version, build = member["version"], member["build"]
+        self.assertRegex(version, r"^\d+\.\d+\.\d+$")
+        self.assertRegex(build, r"^([0-9a-f]{7,}(-modified)?|unknown)$")
+        self.assertRegex(self.said(0, "status"), rf"VERSION +PROTOCOL +BUILD.*\nn1 .* {re.escape(version)} +\S+ +{build}\n")
+        for program in ("ringnode", "ringctl", "ringmaster"):
+            self.assertEqual(self.box.run(program, "--version").stdout, f"{program} {version} (build {build})\n")
+        # A node of 0.1.0 restarts only into a program that answers like this.
+        self.assertRegex(self.said(0, *node.arguments(), "--check", "--version", program="ringnode"),
+                         r"^ringnode .*\npeer protocols \d+ to \d+\n")
 
     def test_a_command_line_that_would_be_misread_is_refused(self):
         self.assertIn("twice", self.said(2, "keys", "--prefix", "a", "--prefix", "b"))

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/engine/membership/records/own_record.h"
 
+#include "nodecore/base/build.h"
 #include "nodecore/engine/membership/table/member_stages.h"
 
 namespace ringmaster {
@@ -19,7 +20,7 @@ OwnRecord::OwnRecord(const MembershipConfig& config, const Member* found, ActorI
     if (now.tokens.empty() && !now.target)
         now.zone = config.zone;
     now.capacity = config.capacity;
-    now.software = QStringLiteral(RINGMASTER_VERSION);
+    now.software = releaseVersion();
     m_wasDismissed = isWrittenOff(now);
     if (now.state == MemberState::Starting)
         now.state = config.standby ? MemberState::Standby : MemberState::New;

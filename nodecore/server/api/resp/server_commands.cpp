@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Commands about the connection and the node.
+#include "nodecore/base/build.h"
 #include "nodecore/engine/ring/key_estimate.h"
 #include "nodecore/protocol/glob.h"
 #include "nodecore/server/api/resp/commands.h"
@@ -216,7 +217,7 @@ void answerInfo(RespCall call)
                        "# Ringmaster\r\ncluster:%4\r\nnode:%5\r\nserving:%6\r\n\r\n"
                        "# Replication\r\nrole:master\r\n\r\n"
                        "# Keyspace\r\ndb0:keys=%7,expires=0,avg_ttl=0\r\n")
-            .arg(QString::fromLatin1(redisVersion), QStringLiteral(RINGMASTER_VERSION))
+            .arg(QString::fromLatin1(redisVersion), releaseVersion())
             .arg(seconds)
             .arg(config.cluster, config.name)
             .arg(call.ports.node.isServing() ? 1 : 0)

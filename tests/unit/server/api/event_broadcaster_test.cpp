@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The event stream of a real node, over a real WebSocket.
+#include "nodecore/base/build.h"
 #include "tests/support/http_node_fixture.h"
 
 #include <QJsonArray>
@@ -108,7 +109,7 @@ void EventBroadcasterTest::greetsEveryListener()
     const QJsonObject hello = one.events.first();
     QCOMPARE(text(hello, "node"), QStringLiteral("n1"));
     QCOMPARE(text(hello, "cluster"), QStringLiteral("test"));
-    QCOMPARE(text(hello, "version"), QStringLiteral(RINGMASTER_VERSION));
+    QCOMPARE(text(hello, "version"), releaseVersion());
     QVERIFY(hello.value(QStringLiteral("at_ms")).toDouble() > 1.6e12);
 }
 

@@ -385,8 +385,8 @@ void ApiRoutesTest::describesItself()
     const QJsonObject stats = m_client->get("/api/v1/stats");
     QCOMPARE(
         namesOf(stats),
-        words("node uptime_ms keys tombstones objects processor_ms memory_bytes requests latency_ms storage "
-              "peers clients repair hints reaper siblings integrity security change_log expiry"));
+        words("node build uptime_ms keys tombstones objects processor_ms memory_bytes requests latency_ms "
+              "storage peers clients repair hints reaper siblings integrity security change_log expiry"));
     QCOMPARE(at(stats, "keys").toInt(), 1);
     QCOMPARE(at(stats, "objects").toInt(), 2);
     QCOMPARE(at(stats, "tombstones").toInt(), 1);
