@@ -45,5 +45,3 @@ private:
 };
 
 } // namespace ringmaster
-
-Q_DECLARE_METATYPE(ringmaster::ClusterSnapshot)

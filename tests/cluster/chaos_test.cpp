@@ -18,8 +18,6 @@
 using namespace ringmaster;
 using Disaster = ChaosFaults::Disaster;
 
-Q_DECLARE_METATYPE(ringmaster::ChaosFaults::Disaster)
-
 namespace {
 
 constexpr int nodes = 5;

@@ -48,7 +48,6 @@ constexpr qint64 applicationAt = 68;
 using Harm = void (*)(const QString& database);
 
 } // namespace
-Q_DECLARE_METATYPE(Harm)
 
 class RingnodeStartTest : public QObject {
     Q_OBJECT

@@ -86,7 +86,7 @@ ClientSibling sibling(const QByteArray& value, int actor, quint64 counter)
     return s;
 }
 
-ClientValue valueWith(const QList<ClientSibling>& siblings)
+ClientValue answerWith(const QList<ClientSibling>& siblings)
 {
     ClientValue value;
     value.siblings = siblings;
@@ -138,7 +138,7 @@ void MainWindowTest::answerKey(const QByteArray& value)
 {
     const QList<ClientSibling> both{sibling(value, 1, 4), sibling(R"({"milk":1,"jam":1})", 2, 1)};
     if (!m_source->fakePort.reads.isEmpty())
-        m_source->fakePort.reads.last().answer(valueWith(both));
+        m_source->fakePort.reads.last().answer(answerWith(both));
     ClientPlacement placement;
     for (const int member : primariesOf(m_window->session().facts(), *Key::fromBytes("cart:4711"))) {
         ClientPlacement::Replica replica;
@@ -181,7 +181,7 @@ void MainWindowTest::aWriteSelectsItsKey()
     m_window->findChild<QPlainTextEdit*>(QStringLiteral("writeValue"))
         ->setPlainText(QStringLiteral("{\"milk\":1}"));
     QTest::mouseClick(m_window->findChild<QPushButton*>(QStringLiteral("writeData")), Qt::LeftButton);
-    m_source->fakePort.writes.first().answer(valueWith({sibling(R"({"milk":1})", 1, 4)}));
+    m_source->fakePort.writes.first().answer(answerWith({sibling(R"({"milk":1})", 1, 4)}));
     QCOMPARE(ring()->marks().key->label, QStringLiteral("cart:4711"));
     QCOMPARE(m_source->fakePort.placementKeys, QList<QByteArray>{"cart:4711"});
     QCOMPARE(m_window->findChild<QLineEdit*>(QStringLiteral("readKey"))->text(), QStringLiteral("cart:4711"));

@@ -3,9 +3,9 @@
 
 namespace ringmaster {
 
-FlowLayout::FlowLayout(int gap)
+FlowLayout::FlowLayout(int spacing)
 {
-    setSpacing(gap);
+    setSpacing(spacing);
     setContentsMargins(0, 0, 0, 0);
 }
 

@@ -8,7 +8,7 @@ namespace ringmaster {
 
 class FlowLayout : public QLayout {
 public:
-    explicit FlowLayout(int gap);
+    explicit FlowLayout(int spacing);
     ~FlowLayout() override;
 
     void addItem(QLayoutItem* item) override { m_items.append(item); }

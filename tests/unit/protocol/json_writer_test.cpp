@@ -38,7 +38,7 @@ QByteArray randomBytes(QRandomGenerator& random)
             bytes += "\"\\/\x7f"[random.bounded(4)];
             break;
         default:
-            bytes += QString::fromUcs4(U"\u00fc\u20ac\U0001f600\u2028" + random.bounded(4), 1).toUtf8();
+            bytes += QString::fromUcs4(&U"\u00fc\u20ac\U0001f600\u2028"[random.bounded(4)], 1).toUtf8();
         }
     }
     return bytes;

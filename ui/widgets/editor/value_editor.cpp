@@ -73,7 +73,7 @@ void ValueEditor::buildMenu()
     for (const auto& [form, name] : {std::pair{EditForm::Text, tr("Edit as text")},
                                      {EditForm::Json, tr("Edit as JSON")},
                                      {EditForm::Hex, tr("Edit as hex")}}) {
-        QAction* action = menu->addAction(name, this, [this, form = form] { switchTo(form); });
+        QAction* action = menu->addAction(name, this, [this, chosen = form] { switchTo(chosen); });
         action->setCheckable(true);
         m_forms->addAction(action);
     }

@@ -12,7 +12,7 @@ struct Quorum {
     std::optional<int> ReplicationWish::*option;
     int Replication::*value;
 };
-constexpr Quorum quorums[] = {{&ReplicationWish::readQuorum, &Replication::readQuorum},
+constexpr Quorum bothQuorums[] = {{&ReplicationWish::readQuorum, &Replication::readQuorum},
                               {&ReplicationWish::writeQuorum, &Replication::writeQuorum}};
 
 } // namespace
@@ -27,7 +27,7 @@ Result<OwnQuorums> OwnQuorums::recall(const Remembered& folder, const Replicatio
     if (*entry) {
         ByteReader from(**entry);
         own.m_stored.emplace();
-        for (const Quorum quorum : quorums) {
+        for (const Quorum quorum : bothQuorums) {
             if (const int value = from.u8(); value > 0)
                 *own.m_stored.*quorum.option = value;
         }
@@ -41,7 +41,7 @@ Result<OwnQuorums> OwnQuorums::recall(const Remembered& folder, const Replicatio
 ReplicationWish OwnQuorums::clusterOptions() const
 {
     ReplicationWish options = m_options;
-    for (const Quorum quorum : quorums) {
+    for (const Quorum quorum : bothQuorums) {
         if (m_inherited && *m_inherited.*quorum.option == options.*quorum.option)
             (options.*quorum.option).reset();
     }
@@ -55,7 +55,7 @@ void OwnQuorums::update(const ClusterSettings& settings)
     const bool wasChanged = settings.version > ClusterSettings::foundedVersion;
     const Replication before = m_least;
     Replication used = settings.now;
-    for (const Quorum quorum : quorums) {
+    for (const Quorum quorum : bothQuorums) {
         std::optional<int>& inherited = *m_inherited.*quorum.option;
         const std::optional<int>& option = m_options.*quorum.option;
         if (wasChanged && inherited == settings.now.*quorum.value)
@@ -82,7 +82,7 @@ void OwnQuorums::save()
     if (m_stored == m_inherited || std::exchange(m_isSaving, true))
         return;
     ByteWriter to;
-    for (const Quorum quorum : quorums)
+    for (const Quorum quorum : bothQuorums)
         to.u8(static_cast<quint8>((*m_inherited.*quorum.option).value_or(0)));
     WriteBatch batch;
     batch.put(SideTable::Meta, entryName.toByteArray(), to.take());

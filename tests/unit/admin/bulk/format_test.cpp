@@ -56,9 +56,6 @@ Outcome readAll(RecordFormat format, const QByteArray& bytes, qsizetype pieces, 
 
 } // namespace
 
-Q_DECLARE_METATYPE(ringmaster::RecordFormat)
-Q_DECLARE_METATYPE(RecordColumns)
-
 class RecordFormatTest : public QObject {
     Q_OBJECT
 private Q_SLOTS:

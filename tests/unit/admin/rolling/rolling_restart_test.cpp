@@ -61,8 +61,6 @@ void row(const char* name, const QString& words, const Change& change)
 
 } // namespace
 
-Q_DECLARE_METATYPE(Change)
-
 class RollingRestartTest : public QObject {
     Q_OBJECT
 private Q_SLOTS:

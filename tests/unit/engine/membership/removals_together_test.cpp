@@ -8,8 +8,6 @@ using namespace ringmaster;
 using namespace ringmaster::changing;
 using namespace std::chrono_literals;
 
-Q_DECLARE_METATYPE(Force)
-
 class RemovalsTogetherTest : public QObject {
     Q_OBJECT
 private Q_SLOTS:

@@ -74,8 +74,6 @@ QByteArrayList valuesOnAll(VirtualCluster& cluster, int through, int replicas = 
 
 } // namespace
 
-Q_DECLARE_METATYPE(Absence)
-
 class OverwritesTest : public QObject {
     Q_OBJECT
 private Q_SLOTS:

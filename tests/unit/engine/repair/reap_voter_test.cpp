@@ -10,7 +10,7 @@ using namespace ringmaster;
 
 namespace {
 
-constexpr NodeId self{1};
+constexpr NodeId selfId{1};
 constexpr NodeId asker{2};
 constexpr NodeId other{3};
 
@@ -24,13 +24,13 @@ HashRing ringOf(const std::vector<NodeId>& nodes)
 
 class Peers final : public PeerDirectory {
 public:
-    NodeId self() const override { return ::self; }
+    NodeId self() const override { return selfId; }
     const RingView& rings() const override { return view; }
     bool isReachable(NodeId) const override { return true; }
     QString nameOf(NodeId node) const override { return QStringLiteral("n%1").arg(node.value); }
     ActorId actorOf(NodeId node) const override { return ActorId{node.value}; }
 
-    RingView view{ringOf({::self, asker, other}), ringOf({::self, asker, other})};
+    RingView view{ringOf({selfId, asker, other}), ringOf({selfId, asker, other})};
 };
 
 class Sent final : public Transport {
@@ -47,7 +47,7 @@ public:
     std::vector<std::pair<NodeId, wire::Echo>> echoes;
 };
 
-// Node `self` holds a durable tombstone of one key.
+// Node `selfId` holds a durable tombstone of one key.
 class Voting {
 public:
     Voting()
@@ -104,7 +104,7 @@ public:
     Peers peers;
     Sent sent;
     bool isBusy = false;
-    std::vector<NodeId> members{self, asker, other};
+    std::vector<NodeId> members{selfId, asker, other};
     std::optional<ReapVoter::Vote> first;
 
 private:

@@ -110,7 +110,6 @@ void QuorumTallyTest::ignoresAnswerFromNodeThatWasNotAsked()
 
 void QuorumTallyTest::primaryAndItsFallbackCountOnce()
 {
-    constexpr NodeId d{4};
     constexpr NodeId e{5};
     QuorumTally tally = threePrimaries(2);
     tally.addFallbackFor(d, a);

@@ -11,12 +11,12 @@ using namespace std::chrono_literals;
 
 namespace {
 
-constexpr NodeId self{1};
+constexpr NodeId selfId{1};
 constexpr NodeId coordinator{2};
 
 class Peers final : public PeerDirectory {
 public:
-    NodeId self() const override { return ::self; }
+    NodeId self() const override { return selfId; }
     const RingView& rings() const override { return m_view; }
     bool isReachable(NodeId) const override { return true; }
     QString nameOf(NodeId) const override { return {}; }

@@ -18,7 +18,7 @@ Key keyOf(const QByteArray& bytes)
     return *Key::fromBytes(bytes);
 }
 
-QByteArrayList valuesOf(const SiblingSet& set)
+QByteArrayList sortedValuesOf(const SiblingSet& set)
 {
     QByteArrayList values;
     for (const Sibling& sibling : set.siblings())
@@ -72,7 +72,7 @@ private Q_SLOTS:
         m_replica->merge(keyOf("k"), elsewhere({"theirs"}).encoded(), {});
         m_store->commitPending();
         QCOMPARE(m_spent, 1);
-        QCOMPARE(valuesOf(held("k")), QByteArrayList{"theirs"}); // as all others have it
+        QCOMPARE(sortedValuesOf(held("k")), QByteArrayList{"theirs"}); // as all others have it
     }
 
     void aDotBelowTheFloorOfAReapedKeyIsNot()
@@ -112,8 +112,8 @@ private Q_SLOTS:
         m_store->commitPending();
         for (const auto& minted : m_minted)
             QVERIFY(minted && minted->dot.actor == second);
-        QCOMPARE(valuesOf(held("k")), (QByteArrayList{"mine", "theirs"}));
-        QCOMPARE(valuesOf(held("other")), (QByteArrayList{"a", "b"}));
+        QCOMPARE(sortedValuesOf(held("k")), (QByteArrayList{"mine", "theirs"}));
+        QCOMPARE(sortedValuesOf(held("other")), (QByteArrayList{"a", "b"}));
         QCOMPARE(held("other").counterOf(first), quint64{0});
     }
 
@@ -131,7 +131,7 @@ private Q_SLOTS:
         m_store->commitPending();
         QVERIFY(m_minted.at(0));
         QCOMPARE(held("k").counterOf(first), quint64{0});
-        QCOMPARE(valuesOf(held("k")), QByteArrayList{"mine"});
+        QCOMPARE(sortedValuesOf(held("k")), QByteArrayList{"mine"});
     }
 
     // Its client hears that nothing was written.
@@ -147,7 +147,7 @@ private Q_SLOTS:
         m_store->commitPending();
         QVERIFY(!m_minted.at(1));
         QVERIFY(!m_replica->isHeldBack(keyOf("k")));
-        QCOMPARE(valuesOf(held("k")), QByteArrayList{"old"});
+        QCOMPARE(sortedValuesOf(held("k")), QByteArrayList{"old"});
     }
 
     void whereNoNewActorCanBeStoredMintsFail()
@@ -177,7 +177,7 @@ private Q_SLOTS:
         m_store->commitPending();
         QVERIFY(why);
         QCOMPARE(why->code, ErrorCode::Internal); // as after a sync that failed
-        QCOMPARE(valuesOf(*m_hints->durableFor(keyOf("k"))), QByteArrayList{"v"});
+        QCOMPARE(sortedValuesOf(*m_hints->durableFor(keyOf("k"))), QByteArrayList{"v"});
     }
 
 private:

@@ -147,7 +147,7 @@ std::vector<std::pair<const char*, Message>> ordinaryMessages()
         {"handoff", HandoffRequest{id(16), {{key("a"), someSet()}}}},
         {"handoff reply", HandoffReply{to(17), std::nullopt, 9, {0, 7}}},
         {"sync reply, error", SyncReply{to(15), error, 0, {}, {}}},
-        {"hints returned", HintsReturned{NodeId{2}, {TraceId{5}, TraceId{6}}}},
+        {"hints returned", wire::HintsReturned{NodeId{2}, {TraceId{5}, TraceId{6}}}},
         {"reap check", ReapCheckRequest{id(18), "digest", id(17), {{key("a"), 5}, {key("b"), ~quint64{0}}}}},
         {"reap check reply", ReapCheckReply{to(19), std::nullopt, {1, 0}}},
         {"reap check reply, error", ReapCheckReply{to(19), error, {}}},
@@ -228,7 +228,7 @@ void MessageTest::whatIsAtItsBoundsCanBeDecoded()
                        true,
                        {},
                        true,
-                       QByteArray(maxIdempotencyIdBytes, 'i')},
+                       QByteArray(wire::maxIdempotencyIdBytes, 'i')},
         ForwardRequest{
             .id = id(1), .budget = {1}, .key = longKey, .content = "v", .context = {}, .ttl = maxTtl},
         ForwardRequest{.id = id(1),
@@ -254,7 +254,7 @@ void MessageTest::whatIsAtItsBoundsCanBeDecoded()
         WriteBatchReply{to(1), {std::nullopt, Error{ErrorCode::ReadOnly, QStringLiteral("full")}}},
         CountsRequest{id(1), std::vector(maxCountedRanges, CountsRequest::Range{Slot{0}, lastSlot})},
         CountsReply{to(1), std::vector<quint64>(maxCountedRanges, ~quint64{0}), 1},
-        HintsReturned{NodeId{1}, std::vector(maxHintsReturned, TraceId{1})},
+        wire::HintsReturned{NodeId{1}, std::vector(maxHintsReturned, TraceId{1})},
     };
     for (const Message& message : messages)
         QVERIFY2(decode(encode(message)) == message, qPrintable(QString::number(message.index())));

@@ -67,7 +67,6 @@ void bothLayouts()
 using Harm = void (*)(const QString& path);
 
 } // namespace
-Q_DECLARE_METATYPE(Harm)
 
 class BadOpenTest : public QObject {
     Q_OBJECT

@@ -94,7 +94,7 @@ private Q_SLOTS:
         SqliteHarness harness;
         harness.options().cacheBytes = 0;
         SqliteStore& store = harness.store();
-        const auto deliverUntil = [&store](const auto& condition) {
+        const auto deliverUntil = [](const auto& condition) {
             for (const QDeadlineTimer deadline(10'000); !condition() && !deadline.hasExpired();)
                 QCoreApplication::sendPostedEvents();
             return condition();

@@ -297,7 +297,7 @@ void RailsTest::listsForFewClientsAtOnce()
 {
     for (int key = 1; key <= 1000; ++key) // several pages
         m_fixture->node().put({*Key::fromBytes(QByteArray::number(key)), "v", {}, {}}, [](const auto&) {});
-    const auto isListed = [this](HttpRawClient& client) {
+    const auto isListed = [](HttpRawClient& client) {
         const RawAnswer answer = client.next();
         return answer.status == 200 || (answer.status == 503 && answer.body.contains("Try again"))
                    ? answer.status
