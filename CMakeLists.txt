@@ -1,10 +1,17 @@
 cmake_minimum_required(VERSION 3.23)
-project(Ringmaster VERSION 0.1.0 LANGUAGES CXX DESCRIPTION "A Dynamo-style store that a person can see working")
+
+# The presets prefer clang, which compiles this tree faster than GCC. CXX or CMAKE_CXX_COMPILER chooses another compiler.
+if(RINGMASTER_PREFERRED_CXX AND NOT CMAKE_CXX_COMPILER AND NOT DEFINED ENV{CXX})
+    find_program(preferred_cxx "${RINGMASTER_PREFERRED_CXX}" NO_CACHE)
+    if(preferred_cxx)
+        set(CMAKE_CXX_COMPILER "${preferred_cxx}" CACHE FILEPATH "The C++ compiler")
+    endif()
+endif()
+project(Ringmaster VERSION 0.2.0 LANGUAGES CXX DESCRIPTION "A Dynamo-style store that a person can see working")
 
 set(CMAKE_CXX_STANDARD 20)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)
 set(CMAKE_CXX_EXTENSIONS OFF)
-set(CMAKE_AUTOMOC ON)
 set(CMAKE_RUNTIME_OUTPUT_DIRECTORY "${CMAKE_BINARY_DIR}/bin")
 
 set(RINGMASTER_SANITIZE "" CACHE STRING "Sanitizers for our code: address,undefined or thread")
@@ -12,6 +19,8 @@ set(RINGMASTER_SANITIZE "" CACHE STRING "Sanitizers for our code: address,undefi
 include(packaging/cmake/libraries.cmake)
 include(packaging/cmake/compiler.cmake)
 include(packaging/cmake/profile.cmake)
+include(packaging/cmake/precompiled_headers.cmake)
+include(packaging/cmake/units.cmake)
 
 enable_testing()
 add_subdirectory(nodecore)

@@ -6,8 +6,16 @@
 set -euo pipefail
 
 ringmaster_source="$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)"
+ringmaster_logs="$ringmaster_source/build/logs"
+source "$ringmaster_source/packaging/progress.sh"
 
-say() { printf '\033[1m%s\033[0m\n' "$*" >&2; }
+say() {
+    if [ -t 2 ]; then
+        printf '\033[1m%s\033[0m\n' "$*" >&2
+    else
+        echo "$*" >&2
+    fi
+}
 fail() {
     printf '%s\n' "$@" >&2
     exit 1
@@ -61,7 +69,8 @@ install_without_services() (
         printf '#!/bin/sh\nexit 101\n' | as_root tee "$policy" >/dev/null
         as_root chmod +x "$policy"
     fi
-    as_root env DEBIAN_FRONTEND=noninteractive apt-get install -q -y --no-install-recommends "$@" || exit
+    as_root env DEBIAN_FRONTEND=noninteractive apt-get install -q -y --no-install-recommends -o APT::Status-Fd=1 \
+        "$@" || exit
     declare -A services=([openssh-server]=ssh [prometheus]=prometheus [etcd-server]=etcd
         [redis-server]=redis-server [nginx]=nginx)
     services+=([graphite-carbon]=carbon-cache [rsyslog]=rsyslog [haproxy]=haproxy)
@@ -91,76 +100,43 @@ need_packages() {
             "Then run this script again."
     fi
     say "Installing Debian packages: ${missing[*]}"
-    as_root apt-get update -q ||
+    as_root true || fail "Nothing was installed." # sudo asks for its password before progress is shown
+    with_progress "Reading the list of packages" "$ringmaster_logs/apt.log" as_root apt-get update -q ||
         fail "apt-get update failed; see its message above. Nothing was installed."
-    install_without_services "${missing[@]}" ||
+    with_progress "Installing" "$ringmaster_logs/apt.log" install_without_services "${missing[@]}" ||
         fail "apt-get could not install: ${missing[*]}" \
             "See its message above. The packages are part of Debian 12 and 13."
 }
 
-# offer_consul: Debian has no Consul. Where micromamba is installed, this fetches conda-forge's into build/, and names it
-# to the tests. Without it they use only their stub.
-offer_consul() {
-    local prefix="$ringmaster_source/build/consul"
-    if [ -n "${RINGMASTER_CONSUL:-}" ] || command -v consul >/dev/null || ! command -v micromamba >/dev/null; then
-        return
-    fi
-    if [ ! -x "$prefix/bin/consul" ]; then
-        say "Installing Consul into build/consul"
-        if ! timeout 120 micromamba create -q -y -p "$prefix" --override-channels -c conda-forge consul >&2; then
-            say "Consul could not be installed. The tests use only their stub."
-            return
-        fi
-    fi
-    export RINGMASTER_CONSUL="$prefix/bin/consul"
-}
-
-warnings_are_errors() { grep -qs '^RINGMASTER_WERROR:BOOL=ON' "$ringmaster_source/build/$1/CMakeCache.txt"; }
-
 # configure PRESET: configures build/PRESET if it is new or CMakePresets.json has changed.
-# Warnings are errors, except with for_user=yes: a newer compiler's warning must not keep a user from the program. A user's
-# script first tries a developer's folder as it is, because a change of this setting compiles everything again.
 configure() {
-    local preset="$1" build="$ringmaster_source/build/$1" errors=ON
-    if [ "${for_user:-}" = yes ] && ! warnings_are_errors "$preset"; then
-        errors=OFF
-    fi
-    if [ -f "$build/build.ninja" ] && [ "$build/.configured" -nt "$ringmaster_source/CMakePresets.json" ] &&
-        grep -q "^RINGMASTER_WERROR:BOOL=$errors" "$build/CMakeCache.txt"; then
+    local preset="$1" build="$ringmaster_source/build/$1"
+    if [ -f "$build/build.ninja" ] && [ "$build/.configured" -nt "$ringmaster_source/CMakePresets.json" ]; then
         return
     fi
-    say "Configuring build/$preset"
-    (cd "$ringmaster_source" && cmake --preset "$preset" "-DRINGMASTER_WERROR=$errors" >&2) ||
+    with_progress "Configuring build/$preset" "$ringmaster_logs/configure.log" \
+        cmake -S "$ringmaster_source" --preset "$preset" ||
         fail "build/$preset could not be configured; see CMake's message above."
     touch "$build/.configured"
 }
 
 # build PRESET [TARGET...]: builds the targets, or everything if none is given.
+# Warnings are errors. With for_user=yes, a warning turns that off for the folder instead: a newer compiler or Qt must not
+# keep a user from the program.
 build() {
-    local preset="$1"
+    local preset="$1" build="$ringmaster_source/build/$1" log="$ringmaster_logs/$1.log"
     shift
+    # Two runs of ninja in one folder would write the same files, as when packaging/test starts beside packaging/run.
+    local -a compile=(with_progress "Compiling in build/$preset" "$log" flock "$build/.lock" ninja -C "$build" "${@:-all}")
     configure "$preset"
-    if ninja -C "$ringmaster_source/build/$preset" "${@:-all}" >&2; then
+    if "${compile[@]}"; then
         return
     fi
-    if [ "${for_user:-}" = yes ] && warnings_are_errors "$preset"; then
-        say "Trying again, with warnings that are not errors"
-        cmake -DRINGMASTER_WERROR=OFF "$ringmaster_source/build/$preset" >&2
-        build "$preset" "$@"
-        return
+    if [ "${for_user:-}" = yes ] && grep -q '\[-Werror' "$log"; then
+        say "Trying again, with warnings that are not errors. \"cmake --preset $preset\" makes them errors again."
+        if cmake -DRINGMASTER_WERROR=OFF "$build" >/dev/null && "${compile[@]}"; then
+            return
+        fi
     fi
-    fail "The build in build/$preset failed; see the compiler's message above."
-}
-
-# prepare_tests: installs and builds all that the tests need.
-prepare_tests() {
-    need_packages build run test deb lint
-    offer_consul
-    build release
-}
-
-# run_tests [ARGUMENT...]: runs ctest with two tests for each core, because most wait for processes, timers or the disk.
-run_tests() {
-    ctest --test-dir "$ringmaster_source/build/release" --output-on-failure --no-tests=error \
-        --parallel "$((2 * $(nproc)))" "$@"
+    fail "The build failed; see the compiler's message above. The whole log is build/logs/$preset.log."
 }

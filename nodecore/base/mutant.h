@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Rules of the engine that can be broken on purpose, to test whether the simulator notices. ringsim_mutants
-// activates one of them at startup. Only tests/sim compiles the engine with RINGMASTER_MUTANTS. Everywhere
-// else isMutant() is false at compile time and produces no code. Use isMutant() only in source files, never
-// in headers that programs without mutants share. tests/sim/mutants.cpp describes each mutant.
+// activates one of them at startup. tests/sim/mutants.cpp describes each mutant.
 #pragma once
 
 namespace ringmaster {
@@ -62,17 +60,8 @@ enum class Mutant {
     ReadWithoutRound,
 };
 
-#ifdef RINGMASTER_MUTANTS
-extern Mutant chosenMutant; // defined in tests/sim/mutants.cpp; set before any node is created
-inline bool isMutant(Mutant mutant)
-{
-    return chosenMutant == mutant;
-}
-#else
-constexpr bool isMutant(Mutant /*mutant*/)
-{
-    return false;
-}
-#endif
+// Always false in the product, which has no way to choose a mutant. Programs with mutants link the product's
+// own objects, and replace only this function by the one in tests/sim/mutants.cpp.
+[[gnu::pure]] bool isMutant(Mutant mutant) noexcept;
 
 } // namespace ringmaster

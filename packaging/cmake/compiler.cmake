@@ -1,62 +1,30 @@
-# How the sources are compiled: cache, linker, precompiled headers, warnings and sanitizers.
+# How the sources are compiled: cache, linker, optimisation, warnings and sanitizers.
 find_program(CCACHE ccache)
 if(CCACHE)
     set(CMAKE_CXX_COMPILER_LAUNCHER "${CMAKE_CURRENT_LIST_DIR}/compile_cached" "${CMAKE_SOURCE_DIR}" "${CCACHE}")
+    add_compile_options("$<$<CXX_COMPILER_ID:Clang>:SHELL:-Xclang -fno-pch-timestamp>")
     add_compile_options("-ffile-prefix-map=${CMAKE_SOURCE_DIR}=." $<$<CXX_COMPILER_ID:GNU>:-fpch-preprocess>)
 endif()
+# clang is faster with jemalloc on huge pages.
+if(RINGMASTER_JEMALLOC AND CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
+    list(PREPEND CMAKE_CXX_COMPILER_LAUNCHER env "LD_PRELOAD=${RINGMASTER_JEMALLOC}" MALLOC_CONF=thp:always)
+endif()
 find_program(MOLD mold)
-if(MOLD AND NOT RINGMASTER_SANITIZE)
+if(MOLD)
     add_link_options(-fuse-ld=mold)
 endif()
 
 # Line tables are all that a profile or a backtrace needs, and half of what full debug information costs.
-set(RINGMASTER_OPTIMISE "-O2 -g1" CACHE STRING "Of RelWithDebInfo; -O1 -g0 compiles a third faster, for work on the code")
-set(CMAKE_CXX_FLAGS_RELWITHDEBINFO "${RINGMASTER_OPTIMISE} -DNDEBUG")
+set(CMAKE_CXX_FLAGS_RELWITHDEBINFO "-O2 -g1 -DNDEBUG")
+set(ringmaster_unoptimised -O0 $<$<CONFIG:RelWithDebInfo>:-g0>)
 
-# With sanitizers a node's code takes 150 MB. A copy in each test program would fill a disk.
-if(RINGMASTER_SANITIZE MATCHES "address" AND NOT RINGMASTER_FUZZERS)
-    set(ringmaster_linkage SHARED)
-else()
-    set(ringmaster_linkage STATIC)
+# Only mold lets hot code keep its optimised templates; see ringmaster_library().
+include(CMakeDependentOption)
+cmake_dependent_option(RINGMASTER_QUICK "Optimise only the hot code, and write no line tables" OFF MOLD OFF)
+if(RINGMASTER_QUICK)
+    set(CMAKE_CXX_FLAGS_RELWITHDEBINFO "-O2 -DNDEBUG")
 endif()
-
-option(RINGMASTER_UNITY "Compile the sources of a folder together: a quarter of the time of a fresh build" ON)
-
-# Headers that nearly every source reads, compiled once for each library.
-set(ringmaster_core_headers
-    <QByteArray> <QByteArrayView> <QHash> <QList> <QMap> <QObject> <QString> <QStringList>
-    <tl/expected.hpp>
-    <algorithm> <array> <chrono> <deque> <functional> <map> <memory> <numeric> <optional> <set> <unordered_map>
-    <utility> <variant> <vector>)
-set(ringmaster_outside_headers ${ringmaster_core_headers}
-    <QDir> <QElapsedTimer> <QFile> <QHostAddress> <QJsonArray> <QJsonDocument> <QJsonObject> <QTcpSocket> <QTimer> <QUrl>)
-
-# ringmaster_quick(TARGET HEADER... | SAME_AS LIBRARY): compiles the headers once, or takes those of a library that is
-# compiled with the same options, and compiles the sources of each folder together.
-function(ringmaster_quick target)
-    cmake_parse_arguments(ARG "" "SAME_AS" "" ${ARGN})
-    if(ARG_SAME_AS)
-        target_precompile_headers(${target} REUSE_FROM ${ARG_SAME_AS})
-    else()
-        target_precompile_headers(${target} PRIVATE ${ARG_UNPARSED_ARGUMENTS})
-    endif()
-    if(RINGMASTER_UNITY)
-        # One unit for each folder, so that a new source changes no other unit.
-        set_target_properties(${target} PROPERTIES UNITY_BUILD ON UNITY_BUILD_MODE GROUP)
-        get_target_property(sources ${target} SOURCES)
-        foreach(source IN LISTS sources)
-            get_filename_component(path "${source}" ABSOLUTE)
-            get_filename_component(folder "${path}" DIRECTORY)
-            file(RELATIVE_PATH folder "${CMAKE_SOURCE_DIR}" "${folder}")
-            string(MAKE_C_IDENTIFIER "${folder}" group)
-            set_source_files_properties("${source}" PROPERTIES UNITY_GROUP ${group})
-        endforeach()
-        # A private class may hold what its own source alone names: GCC cannot see that the file is that source.
-        target_compile_options(${target} PRIVATE $<$<CXX_COMPILER_ID:GNU>:-Wno-subobject-linkage>)
-    endif()
-endfunction()
-
-option(RINGMASTER_WERROR "Warnings are errors; the presets say so, and packaging/run does not" OFF)
+option(RINGMASTER_WERROR "Warnings are errors, as in all presets" OFF)
 
 # What every target of ours is compiled with.
 add_library(ringmaster_options INTERFACE)
@@ -66,13 +34,25 @@ target_compile_options(ringmaster_options INTERFACE
     $<$<BOOL:${RINGMASTER_WERROR}>:-Werror>)
 # GCC 12 takes an empty std::optional for a value that nobody set, at -O2 and under the sanitizers.
 target_compile_options(ringmaster_options INTERFACE $<$<CXX_COMPILER_ID:GNU>:-Wno-maybe-uninitialized>)
+# clang 19 reports that std::stable_sort of libstdc++ 12 calls a deprecated function.
+include(CheckCXXSourceCompiles)
+set(CMAKE_REQUIRED_FLAGS -Werror=deprecated-declarations)
+check_cxx_source_compiles("#include <algorithm>
+    int main(int argc, char** argv) { std::stable_sort(argv, argv + argc); }" RINGMASTER_SORTS_WITHOUT_WARNING)
+unset(CMAKE_REQUIRED_FLAGS)
+if(NOT RINGMASTER_SORTS_WITHOUT_WARNING)
+    target_compile_options(ringmaster_options INTERFACE -Wno-deprecated-declarations)
+endif()
+# A private class may hold what its own source alone names: in a merged unit, GCC cannot see that the file is that source.
+target_compile_options(ringmaster_options INTERFACE $<$<CXX_COMPILER_ID:GNU>:-Wno-subobject-linkage>)
+# Qt asks for -fPIC. GCC then inlines no function that another library could replace, not even within one file.
+target_compile_options(ringmaster_options INTERFACE -fno-semantic-interposition)
 target_compile_definitions(ringmaster_options INTERFACE
-    QT_NO_CAST_FROM_ASCII QT_NO_CAST_TO_ASCII QT_NO_KEYWORDS QT_NO_FOREACH
-    RINGMASTER_VERSION="${PROJECT_VERSION}")
+    QT_NO_CAST_FROM_ASCII QT_NO_CAST_TO_ASCII QT_NO_KEYWORDS QT_NO_FOREACH)
 if(RINGMASTER_SANITIZE)
-    set(CMAKE_CXX_FLAGS_DEBUG "-g1") # what a report names, at half the time of full debug information
+    target_compile_definitions(ringmaster_options INTERFACE RINGMASTER_SANITIZED)
     target_compile_options(ringmaster_options INTERFACE
-        -fsanitize=${RINGMASTER_SANITIZE} -fno-sanitize-recover=all -fno-omit-frame-pointer -O1)
+        -fsanitize=${RINGMASTER_SANITIZE} -fno-sanitize-recover=all -fno-omit-frame-pointer)
     target_link_options(ringmaster_options INTERFACE -fsanitize=${RINGMASTER_SANITIZE})
 endif()
 if(RINGMASTER_SANITIZE STREQUAL "thread")

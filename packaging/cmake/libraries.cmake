@@ -38,6 +38,9 @@ if(missing)
     message(FATAL_ERROR "Install these libraries with their headers, then try again:\n  ${missing}\n"
         "packaging/debian-packages.txt has the names of Debian's packages.")
 endif()
+add_library(Lua::lua UNKNOWN IMPORTED)
+set_target_properties(Lua::lua PROPERTIES IMPORTED_LOCATION "${RINGMASTER_LUA}"
+    INTERFACE_INCLUDE_DIRECTORIES "${RINGMASTER_LUA_HEADERS}")
 
 # ringmaster_find_optional(TARGET NAME HEADER LIBRARY PURPOSE): defines the imported TARGET if the library is installed.
 # -DRINGMASTER_<NAME>= leaves it out.
@@ -57,17 +60,16 @@ ringmaster_find_optional(ZooKeeper::mt ZOOKEEPER zookeeper/zookeeper.h zookeeper
 ringmaster_find_optional(Avro::C AVRO avro.h avro "ringnode --avro")
 ringmaster_find_optional(Systemd::journal SYSTEMD systemd/sd-journal.h systemd "levels and fields in the journal")
 
-# ringmaster_optional(TARGET LIBRARY WITH GLOB... WITHOUT GLOB...): of the target's sources, compiles those after WITH if
-# the optional library was found, and otherwise those after WITHOUT.
-function(ringmaster_optional target library)
-    cmake_parse_arguments(ARG "" "" "WITH;WITHOUT" ${ARGN})
+# ringmaster_optional(PREFIX LIBRARY WITH REGEX WITHOUT REGEX): chooses between the sources that call an optional library
+# and those that tell the user that it is missing. Appends to PREFIX_libraries and PREFIX_excluded.
+function(ringmaster_optional prefix library)
+    cmake_parse_arguments(ARG "" "WITH;WITHOUT" "" ${ARGN})
     if(TARGET ${library})
-        target_link_libraries(${target} PRIVATE ${library})
-        file(GLOB unused ${ARG_WITHOUT})
+        set(${prefix}_libraries ${${prefix}_libraries} ${library} PARENT_SCOPE)
+        set(${prefix}_excluded ${${prefix}_excluded} ${ARG_WITHOUT} PARENT_SCOPE)
     else()
-        file(GLOB unused ${ARG_WITH})
+        set(${prefix}_excluded ${${prefix}_excluded} ${ARG_WITH} PARENT_SCOPE)
     endif()
-    set_source_files_properties(${unused} PROPERTIES HEADER_FILE_ONLY ON)
 endfunction()
 
 # Optional. The package libjemalloc2 is enough, without the -dev package.

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Runs clang-tidy on chosen files, with the compile commands of a GCC build that is configured but need not be built."""
+"""Runs clang-tidy on chosen files, with the compile commands of a build that is configured but need not be built."""
 
 import hashlib
 import json
@@ -10,13 +10,14 @@ import shutil
 import subprocess
 import tempfile
 from concurrent.futures import ThreadPoolExecutor
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from pathlib import Path
 
 # The checks are chosen for version 14, which Debian 13 does not have.
 PROGRAM = "clang-tidy-14" if shutil.which("clang-tidy-14") else "clang-tidy"
 # An empty file for each unit that has passed, named by fingerprint().
 PASSED = Path(os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache") / "ringmaster/clang-tidy"
+MERGE_SOURCES = Path(__file__).resolve().parents[1] / "cmake/merge_sources"
 INCLUDE = re.compile(r'^#include "([^"]+)"', re.MULTILINE)
 DIAGNOSTIC = re.compile(r"^(?:(\S+?):\d+:\d+: )?(?:warning|error|fatal error): ", re.MULTILINE)
 
@@ -27,6 +28,7 @@ class Unit:
 
     files: list[Path]
     flags: list[str]
+    suites: dict[Path, str] = field(default_factory=dict)  # the namespace of each file that is a test suite
 
 
 def includes_of(file: Path) -> list[str]:
@@ -34,36 +36,54 @@ def includes_of(file: Path) -> list[str]:
 
 
 def flags_of(command: str) -> list[str]:
-    """Keeps what decides the meaning of the code. clang knows neither GCC's warnings nor its precompiled headers."""
+    """Keeps what decides the meaning of the code. Warnings and precompiled headers belong to the build's compiler."""
     words = shlex.split(command)
     return [word for before, word in zip(words, words[1:])
             if word.startswith(("-D", "-I", "-isystem", "-std=", "-fPIC")) or before == "-isystem"]
 
 
-def units_of_build(build: Path) -> list[Unit]:
+def units_of_build(root: Path, build: Path) -> list[Unit]:
     units = []
     for entry in json.loads((build / "compile_commands.json").read_text()):
         file = Path(entry["file"])
-        files = [Path(path) for path in includes_of(file)] if file.parent.name == "Unity" else [file]
-        units.append(Unit([each.resolve() for each in files], flags_of(entry["command"])))
+        if file.name == "unit.cxx":
+            lines = [line.partition(" ") for line in file.with_name("sources.txt").read_text().splitlines()]
+            units.append(Unit([root / path for path, _, _ in lines], flags_of(entry["command"]),
+                              {root / path: suite for path, _, suite in lines if suite}))
+        else:
+            units.append(Unit([file.resolve()], flags_of(entry["command"])))
     return units
 
 
 def plan(root: Path, build: Path, files: set[Path]) -> list[Unit]:
-    """Returns units that cover the files. Sources that the build compiles together stay together."""
-    built = units_of_build(build)
+    """Returns units that cover the files. Files that the build compiles together stay together."""
+    built = units_of_build(root, build)
     left = set(files)
     units = []
     for unit in built:
         if chosen := [file for file in unit.files if file in left]:
-            units.append(Unit(chosen, unit.flags))
+            units.append(Unit(chosen, unit.flags, unit.suites))
             left -= set(chosen)
-    left -= {root / name for unit in units for file in unit.files for name in includes_of(file)}
-    # What is left are headers that no chosen source includes, and sources that this build leaves out.
+    left -= {file for unit in units for file in files_read_by(root, unit)}
+    # What is left are headers of tests that no chosen source includes, and sources that this build leaves out.
     for file in sorted(left):
-        nearest = max(built, key=lambda unit: len(Path(os.path.commonpath([file, unit.files[0]])).parts))
+        nearest = max(built, key=lambda unit: (max(shared_depth(file, other) for other in unit.files), len(unit.flags)))
         units.append(Unit([file], nearest.flags))
     return units
+
+
+def shared_depth(first: Path, second: Path) -> int:
+    return len(Path(os.path.commonpath([first, second])).parts)
+
+
+def write_unit(root: Path, unit: Unit, folder: Path) -> Path:
+    """Merges the files as the build does. The output of moc is not ours to check, so `true` stands in for moc."""
+    (folder / "sources.txt").write_text("".join(f"{os.path.relpath(file, root)} {unit.suites.get(file, '')}\n"
+                                                for file in unit.files))
+    subprocess.run([MERGE_SOURCES, "true", folder], cwd=root, check=True)
+    with (folder / "unit.cxx").open("a") as merged:
+        merged.writelines(f'#include "{file}"\n' for file in unit.files if file.suffix == ".h")
+    return folder / "unit.cxx"
 
 
 def findings_in(output: str, files: set[Path]) -> list[str]:
@@ -76,13 +96,7 @@ def findings_in(output: str, files: set[Path]) -> list[str]:
 
 def check_unit(root: Path, unit: Unit, files: set[Path]) -> list[str]:
     with tempfile.TemporaryDirectory() as folder:
-        # The output of moc is not ours to check, so an empty file stands in for it.
-        for name in (name for file in unit.files for name in includes_of(file) if name.endswith(".moc")):
-            Path(folder, name).touch()
-        main = unit.files[0]
-        if len(unit.files) > 1 or main.suffix == ".h":
-            main = Path(folder, "unit.cpp")
-            main.write_text("".join(f'#include "{file}"\n' for file in unit.files))
+        main = write_unit(root, unit, Path(folder))
         done = subprocess.run([PROGRAM, "--quiet", f"--config-file={root / '.clang-tidy'}", str(main), "--",
                                f"-I{folder}", *unit.flags, "-w", "-ferror-limit=0"], capture_output=True, text=True)
     if done.returncode < 0 or (done.returncode != 0 and not DIAGNOSTIC.search(done.stdout)):
@@ -105,7 +119,7 @@ def files_read_by(root: Path, unit: Unit) -> set[Path]:
 def fingerprint(root: Path, unit: Unit, files: set[Path]) -> str:
     """Covers what decides the unit's findings, and is the same in every clone. An upgrade changes the system's times."""
     system = [shutil.which(PROGRAM) or PROGRAM, *(flag for flag in unit.flags if flag.startswith("/usr/include/"))]
-    sources = [Path(__file__), root / ".clang-tidy", *sorted(files_read_by(root, unit))]
+    sources = [Path(__file__), MERGE_SOURCES, root / ".clang-tidy", *sorted(files_read_by(root, unit))]
     facts = [unit, [os.path.getmtime(path) for path in system],
              [(file, file in files, hashlib.sha256(file.read_bytes()).hexdigest()) for file in sources]]
     return hashlib.sha256(repr(facts).replace(str(root), "").encode()).hexdigest()

@@ -5,7 +5,16 @@
 
 namespace ringmaster {
 
-Mutant chosenMutant = Mutant::None;
+namespace {
+
+Mutant chosenMutant = Mutant::None; // set before any node is created
+
+} // namespace
+
+bool isMutant(Mutant mutant) noexcept
+{
+    return mutant == chosenMutant;
+}
 
 namespace sim {
 

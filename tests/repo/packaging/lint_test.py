@@ -79,13 +79,15 @@ class NewFilesTest(InFolder):
 class LintersTest(InFolder):
     def setUp(self):
         super().setUp()
-        shutil.copytree(SOURCE / "packaging/linters", self.root / "packaging/linters")
+        for folder in ("packaging/linters", "packaging/cmake"):
+            shutil.copytree(SOURCE / folder, self.root / folder)
+        self.write("tests/support/suites.h", (SOURCE / "tests/support/suites.h").read_text())
         for name in (".clang-tidy", ".flake8", ".mypy.ini", ".shellcheckrc"):
             shutil.copy(SOURCE / name, self.root)
-        self.write("build/Unity/all.cxx", "".join(f'#include "{self.root}/app/{name}.cpp"\n' for name in "abc"))
-        command = f"c++ -I{self.root} -std=c++20 -Werror -Wno-maybe-uninitialized -include cmake_pch.hxx -c all.cxx"
+        self.write("build/sources.txt", "app/a.cpp\napp/b.cpp\ntests/a_test.cpp a\ntests/b_test.cpp b\n")
+        command = f"c++ -I{self.root} -std=c++20 -Werror -Wno-maybe-uninitialized -include cmake_pch.hxx -c unit.cxx"
         self.write("build/compile_commands.json",
-                   json.dumps([{"file": f"{self.root}/build/Unity/all.cxx", "command": command}]))
+                   json.dumps([{"file": f"{self.root}/build/unit.cxx", "command": command}]))
 
     def lint(self, files):
         for path, text in files.items():
@@ -109,6 +111,13 @@ class LintersTest(InFolder):
                 code, output = self.lint(files)
                 self.assertIn(finding, output)
                 self.assertEqual(code, 1)
+
+    def test_suites_of_one_unit_may_use_the_same_names(self):
+        suite = "namespace {\nint* const none = nullptr;\n}\nint main(int, char**)\n{\n    return none != nullptr;\n}\n"
+        code, output = self.lint({"tests/a_test.cpp": suite, "tests/b_test.cpp": suite})
+        self.assertEqual(code, 0, output)
+        code, output = self.lint({"tests/a_test.cpp": suite, "tests/b_test.cpp": suite.replace("nullptr", "0")})
+        self.assertIn("tests/b_test.cpp:2:19: error: use nullptr", output)
 
     def test_old_headers_moc_files_and_the_types_of_tests_do_not_count(self):
         self.write("app/old.h", NULL_AS_ZERO.format(name="old"))

@@ -5,16 +5,7 @@
 
 #include <QtGlobal>
 
-#if defined(__has_feature)
-#if __has_feature(address_sanitizer) || __has_feature(thread_sanitizer)
-#define RINGMASTER_SANITIZED_HEAP
-#endif
-#endif
-#if defined(__SANITIZE_ADDRESS__) || defined(__SANITIZE_THREAD__)
-#define RINGMASTER_SANITIZED_HEAP
-#endif
-
-#ifdef RINGMASTER_SANITIZED_HEAP
+#ifdef RINGMASTER_SANITIZED
 #include <cstddef>
 // gcc ships no header for it.
 extern "C" std::size_t __sanitizer_get_current_allocated_bytes();
@@ -26,7 +17,7 @@ namespace ringmaster {
 
 inline qint64 heapInUse()
 {
-#ifdef RINGMASTER_SANITIZED_HEAP
+#ifdef RINGMASTER_SANITIZED
     return static_cast<qint64>(__sanitizer_get_current_allocated_bytes());
 #else
     const auto info = mallinfo2();

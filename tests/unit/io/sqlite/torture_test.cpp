@@ -31,7 +31,7 @@ namespace {
 constexpr unsigned patienceSeconds = 60;
 
 // With a sanitizer a run takes many times as long: then only some of the calls are tried.
-#if defined(__SANITIZE_ADDRESS__) || defined(__SANITIZE_THREAD__)
+#ifdef RINGMASTER_SANITIZED
 constexpr size_t stride = 11;
 #else
 constexpr size_t stride = 1;

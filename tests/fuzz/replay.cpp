@@ -1,11 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Runs a fuzzer over every file of a folder, with any compiler: replay FOLDER. Fails on an empty one.
-#include "tests/fuzz/fuzz.h"
+#include "tests/fuzz/replay.h"
 
 #include <QDir>
 #include <QFile>
 
-int main(int argc, char** argv)
+#include <cstdio>
+
+namespace ringmaster::fuzz {
+
+int replay(Fuzzer fuzzer, int argc, char** argv)
 {
     if (argc != 2) {
         std::fprintf(stderr, "usage: %s FOLDER\n", argv[0]);
@@ -22,10 +25,11 @@ int main(int argc, char** argv)
         const QByteArray bytes = file.readAll();
         std::printf("%s (%lld bytes)\n", qPrintable(name), static_cast<long long>(bytes.size()));
         std::fflush(stdout); // the name is there when the next line ends the process
-        LLVMFuzzerTestOneInput(reinterpret_cast<const uint8_t*>(bytes.constData()),
-                               static_cast<size_t>(bytes.size()));
+        fuzzer(reinterpret_cast<const uint8_t*>(bytes.constData()), static_cast<size_t>(bytes.size()));
     }
     if (names.isEmpty())
         std::fprintf(stderr, "there is nothing in %s\n", argv[1]);
     return names.isEmpty() ? 1 : 0;
 }
+
+} // namespace ringmaster::fuzz

@@ -1,0 +1,40 @@
+# Labels that tests get by name. An entry is a regular expression for a whole name, without "_test".
+
+# These need a package of the groups "outside", "lint" or "deb". Only packaging/test --all runs them.
+set(outside_tests
+    api_metrics cluster_avro_client cluster_closed_node cluster_discovery_registries cluster_monitoring
+    cluster_proxy_load_balancer cluster_redis_clients cluster_remote_launch cluster_web_page
+    packaging_deb packaging_lint packaging_train ui_clusters_window
+    usage_examples usage_redis_equal usage_redis_libraries usage_services)
+
+# These repeat random faults or wait for timeouts, for a minute or more. Only packaging/test --all runs them.
+set(long_tests
+    cluster_chaos cluster_kill_cycles cluster_network_cut cluster_udp_cut sqlite_torture ui_truth_on_nodes
+    usage_strict_chaos)
+
+# Code with threads, for the thread sanitizer.
+set(threads_tests
+    eventloop_.* sqlite_.* host_.* access_.* telemetry_.* discovery_.* kafka_.* cluster_discovery_.* cluster_kafka_.*
+    api_bounds api_change api_metrics api_slow_clients backup_backup storage_change_log peer_closed cluster_monitoring
+    cluster_systemd_notify ui_backups_on_nodes ui_clusters_window ui_replay)
+
+# ringmaster_labels_of(TEST VARIABLE)
+function(ringmaster_labels_of test variable)
+    set(labels)
+    foreach(label outside long threads)
+        list(JOIN ${label}_tests "|" names)
+        if(test MATCHES "^(${names})_test$")
+            list(APPEND labels ${label})
+        endif()
+    endforeach()
+    set(${variable} ${labels} PARENT_SCOPE)
+endfunction()
+
+# ringmaster_check_labels(): fails if an entry names a test that was renamed or removed.
+function(ringmaster_check_labels)
+    foreach(name IN LISTS outside_tests long_tests threads_tests)
+        if(NOT name MATCHES "[*]" AND NOT TARGET ${name}_test AND NOT ${name}_test IN_LIST left_out_tests)
+            message(FATAL_ERROR "tests/labels.cmake names ${name}, which is no test.")
+        endif()
+    endforeach()
+endfunction()
