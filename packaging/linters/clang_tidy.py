@@ -10,6 +10,7 @@ import shutil
 import subprocess
 import tempfile
 from concurrent.futures import ThreadPoolExecutor
+from ctypes.util import find_library
 from dataclasses import dataclass, field
 from pathlib import Path
 
@@ -17,6 +18,8 @@ from pathlib import Path
 PROGRAM = "clang-tidy-14" if shutil.which("clang-tidy-14") else "clang-tidy"
 # An empty file for each unit that has passed, named by fingerprint().
 PASSED = Path(os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache") / "ringmaster/clang-tidy"
+# As for the compiler: see packaging/cmake/compiler.cmake.
+ALLOCATOR = {"LD_PRELOAD": find_library("jemalloc") or "", "MALLOC_CONF": "thp:always"}
 MERGE_SOURCES = Path(__file__).resolve().parents[1] / "cmake/merge_sources"
 INCLUDE = re.compile(r'^#include "([^"]+)"', re.MULTILINE)
 DIAGNOSTIC = re.compile(r"^(?:(\S+?):\d+:\d+: )?(?:warning|error|fatal error): ", re.MULTILINE)
@@ -76,14 +79,25 @@ def shared_depth(first: Path, second: Path) -> int:
     return len(Path(os.path.commonpath([first, second])).parts)
 
 
-def write_unit(root: Path, unit: Unit, folder: Path) -> Path:
-    """Merges the files as the build does. The output of moc is not ours to check, so `true` stands in for moc."""
-    (folder / "sources.txt").write_text("".join(f"{os.path.relpath(file, root)} {unit.suites.get(file, '')}\n"
-                                                for file in unit.files))
-    subprocess.run([MERGE_SOURCES, "true", folder], cwd=root, check=True)
-    with (folder / "unit.cxx").open("a") as merged:
-        merged.writelines(f'#include "{file}"\n' for file in unit.files if file.suffix == ".h")
-    return folder / "unit.cxx"
+def write_unit(root: Path, unit: Unit, main: Path) -> list[str]:
+    """Merges the files as the build does, but pastes the sources in, because some checks see only the main file.
+
+    Returns the origin of each line, as "FILE:LINE".
+    """
+    sources = {os.path.relpath(file, root): file for file in unit.files}
+    main.with_name("sources.txt").write_text("".join(f"{name} {unit.suites.get(file, '')}\n" for name, file in sources.items()))
+    # The output of moc is not ours to check, so `true` stands in for moc.
+    subprocess.run([MERGE_SOURCES, "true", main.parent], cwd=root, check=True)
+    headers = [f'#include "{file}"' for file in unit.files if file.suffix == ".h"]
+    lines = []
+    for line in main.read_text().splitlines() + headers:
+        if (included := INCLUDE.match(line)) and included[1].endswith(".cpp"):
+            file = sources[included[1]]
+            lines += [(text, f"{file}:{number}") for number, text in enumerate(file.read_text().split("\n"), 1)]
+        else:
+            lines.append((line, f"{main}:{len(lines) + 1}"))
+    main.write_text("".join(f"{text}\n" for text, _ in lines))
+    return [origin for _, origin in lines]
 
 
 def findings_in(output: str, files: set[Path]) -> list[str]:
@@ -96,12 +110,15 @@ def findings_in(output: str, files: set[Path]) -> list[str]:
 
 def check_unit(root: Path, unit: Unit, files: set[Path]) -> list[str]:
     with tempfile.TemporaryDirectory() as folder:
-        main = write_unit(root, unit, Path(folder))
+        main = Path(folder, "unit.cxx")
+        origins = write_unit(root, unit, main)
         done = subprocess.run([PROGRAM, "--quiet", f"--config-file={root / '.clang-tidy'}", str(main), "--",
-                               f"-I{folder}", *unit.flags, "-w", "-ferror-limit=0"], capture_output=True, text=True)
+                               f"-I{folder}", *unit.flags, "-w", "-ferror-limit=0"],
+                              env={**os.environ, **ALLOCATOR}, capture_output=True, text=True)
     if done.returncode < 0 or (done.returncode != 0 and not DIAGNOSTIC.search(done.stdout)):
         return [f"clang-tidy failed on {unit.files[0]}:\n{done.stderr}"]
-    return findings_in(done.stdout, files)
+    output = re.sub(re.escape(str(main)) + r":(\d+)", lambda place: origins[int(place[1]) - 1], done.stdout)
+    return findings_in(output, files)
 
 
 def files_read_by(root: Path, unit: Unit) -> set[Path]:

@@ -105,6 +105,7 @@ class LintersTest(InFolder):
             ({"app/a.cpp": "", "app/b.cpp": NULL_AS_ZERO.format(name="b")}, "app/b.cpp:3:12: error: use nullptr"),
             ({"app/alone.h": NULL_AS_ZERO.format(name="h")}, "app/alone.h:3:12: error: use nullptr"),
             ({"app/a.cpp": '#include "app/a.h"\n', "app/a.h": NULL_AS_ZERO.format(name="h")}, "app/a.h:3:12: error"),
+            ({"app/a.cpp": "", "app/b.cpp": "namespace n {\nint f();\n}\nusing n::f;\n"}, "app/b.cpp:4:10: error: using decl"),
             ({"app/a.cpp": '#include "missing.h"\n'}, "file not found"),
         ]:
             with self.subTest(finding):
