@@ -11,7 +11,7 @@ endfunction()
 
 # The subfolders of ringnode are a library of their own, so that tests can link them.
 ringmaster_optional(ringnode Systemd::journal WITH journal_library.cpp WITHOUT journal_library_absent.cpp)
-ringmaster_library(ringnode_parts FOLDER ringnode EXCLUDE "^[^/]*$" ${ringnode_excluded} HEADERS network
+ringmaster_library(ringnode_parts FOLDER ringnode ONLY / EXCLUDE ${ringnode_excluded} HEADERS network
     USES ringmaster_common ringmaster_server PRIVATELY ${ringnode_libraries} COLD .)
 ringmaster_program(ringnode EXCLUDE / HEADERS network USES ringnode_parts ringmaster_allocator COLD .)
 

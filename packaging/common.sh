@@ -114,6 +114,8 @@ configure() {
     if [ -f "$build/build.ninja" ] && [ "$build/.configured" -nt "$ringmaster_source/CMakePresets.json" ]; then
         return
     fi
+    # CMake never changes the compiler of a folder, so one without the preset's choice starts anew.
+    grep -qs '^RINGMASTER_PREFERRED_CXX' "$build/CMakeCache.txt" || rm -rf "$build/CMakeCache.txt" "$build/CMakeFiles"
     with_progress "Configuring build/$preset" "$ringmaster_logs/configure.log" \
         cmake -S "$ringmaster_source" --preset "$preset" ||
         fail "build/$preset could not be configured; see CMake's message above."
@@ -133,7 +135,7 @@ build() {
         return
     fi
     if [ "${for_user:-}" = yes ] && grep -q '\[-Werror' "$log"; then
-        say "Trying again, with warnings that are not errors. \"cmake --preset $preset\" makes them errors again."
+        say "Trying again, with warnings that are not errors."
         if cmake -DRINGMASTER_WERROR=OFF "$build" >/dev/null && "${compile[@]}"; then
             return
         fi

@@ -46,7 +46,7 @@ choose_tests() {
         shift
     done
     need_packages build run test
-    [ "$preset" != asan ] || need_packages asan
+    [[ $preset != @(asan|fuzz) ]] || need_packages asan
     build "$preset" build.ninja # finds tests that were just added
     mapfile -t chosen < <(test_names "${ctest_arguments[@]}")
     if [ "$scope" = short ]; then
@@ -61,7 +61,7 @@ choose_tests() {
     fi
     # Each test has a target of its name. The whole run also compiles the benchmarks.
     targets=("${chosen[@]}")
-    [ ${#ctest_arguments[@]} != 0 ] || targets=(all)
+    [ ${#chosen[@]} != "$(test_names | wc -l)" ] || targets=(all)
 }
 
 # offer_consul: Debian has no Consul. Where micromamba is installed, this fetches conda-forge's into build/, and names it
@@ -87,6 +87,9 @@ prepare_tests() {
     fi
     if [[ " ${chosen[*]} " == *" cluster_discovery_registries_test "* ]]; then
         offer_consul
+    fi
+    if grep -q '^RINGMASTER_WERROR:BOOL=OFF' "$ringmaster_source/build/$preset/CMakeCache.txt"; then
+        say "Warnings are not errors in build/$preset. \"cmake --preset $preset\" makes them errors, as in CI."
     fi
     build "$preset" "${targets[@]}"
 }

@@ -26,7 +26,7 @@ target_compile_definitions(ringmaster_paths PRIVATE
 set_target_properties(Qt6::Test PROPERTIES INTERFACE_COMPILE_DEFINITIONS QT_TESTLIB_LIB)
 
 # The virtual cluster, which the simulator uses too.
-ringmaster_library(ringmaster_virtual FOLDER support EXCLUDE "^[^v]" HEADERS engine USES ringmaster_engine HOT .)
+ringmaster_library(ringmaster_virtual FOLDER support ONLY ^virtual_ HEADERS engine USES ringmaster_engine HOT .)
 
 add_library(ringmaster_test_support STATIC support/suites.cpp)
 target_link_libraries(ringmaster_test_support
@@ -53,15 +53,15 @@ ringmaster_suites(repair     LABELS unit FILES unit/engine/repair/*_test.cpp uni
 ringmaster_suites(engine     LABELS unit FILES unit/engine/*_test.cpp)
 ringmaster_suites(unit       LABELS unit FILES unit/*_test.cpp)
 
-set(window LABELS slow HEADERS window_tests USES ringmaster_ui NEEDS ${programs})
-ringmaster_suites(ui_a_to_e ${window} FILES ui/[a-e]*_test.cpp)
-ringmaster_suites(ui_f_to_m ${window} FILES ui/[f-m]*_test.cpp)
-ringmaster_suites(ui_n_to_r ${window} FILES ui/[n-q]*_test.cpp ui/r[a-e]*_test.cpp)
-ringmaster_suites(ui        ${window} FILES ui/*_test.cpp)
+set(window_suite LABELS slow HEADERS window_tests USES ringmaster_ui NEEDS ${ringmaster_programs})
+ringmaster_suites(ui_a_to_e ${window_suite} FILES ui/[a-e]*_test.cpp)
+ringmaster_suites(ui_f_to_m ${window_suite} FILES ui/[f-m]*_test.cpp)
+ringmaster_suites(ui_n_to_r ${window_suite} FILES ui/[n-q]*_test.cpp ui/r[a-e]*_test.cpp)
+ringmaster_suites(ui        ${window_suite} FILES ui/*_test.cpp)
 add_dependencies(ui_replay_test ringsim ringsim_mutants)
 add_dependencies(ui_check_on_nodes_test ringnode_mutant)
 
-set(cluster LABELS slow USES ringnode_parts NEEDS ${programs})
+set(cluster LABELS slow USES ringnode_parts NEEDS ${ringmaster_programs})
 ringmaster_suites(cluster_ringctl ${cluster} FILES cluster/ringctl_*_test.cpp)
 ringmaster_suites(cluster_a_to_k  ${cluster} FILES cluster/[a-k]*_test.cpp)
 ringmaster_suites(cluster_ring    ${cluster} FILES cluster/r[i-z]*_test.cpp)
@@ -79,6 +79,10 @@ foreach(script IN LISTS scripts)
         ringmaster_python_test(usage_${stem} ${script} slow)
     endif()
 endforeach()
+add_dependencies(usage_strict_test ringnode_mutant)
+if(TARGET usage_services_test)
+    add_dependencies(usage_services_test kafka_mock_broker)
+endif()
 
 if(TARGET RdKafka::rdkafka)
     add_executable(kafka_mock_broker unit/server/kafka/mock_broker.cpp)

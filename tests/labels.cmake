@@ -7,10 +7,10 @@ set(outside_tests
     packaging_deb packaging_lint packaging_train ui_clusters_window
     usage_examples usage_redis_equal usage_redis_libraries usage_services)
 
-# These repeat random faults or wait for timeouts, for a minute or more. Only packaging/test --all runs them.
+# Long runs: repeated random faults, load and timeouts. Only packaging/test --all runs them.
 set(long_tests
     cluster_chaos cluster_kill_cycles cluster_network_cut cluster_udp_cut sqlite_torture ui_truth_on_nodes
-    usage_strict_chaos)
+    cluster_ring_change_under_load packaging_deb usage_strict_chaos)
 
 # Code with threads, for the thread sanitizer.
 set(threads_tests

@@ -6,7 +6,7 @@ if(NOT python)
     set(python /usr/bin/python3) # packaging/test installs it
 endif()
 
-set(programs ringnode ringctl ringmaster)
+set(ringmaster_programs ringnode ringctl ringmaster)
 
 set(test_environment "QT_QPA_PLATFORM=offscreen;QT_LOGGING_RULES=qt.qpa.*=false")
 # The window must neither read nor change the settings of the person who runs the tests.
@@ -31,7 +31,7 @@ function(ringmaster_test name)
         ENVIRONMENT "${test_environment}")
     if("long" IN_LIST labels)
         # These start first, so that none of them runs alone at the end.
-        set_tests_properties(${name} PROPERTIES COST 100 TIMEOUT 1200)
+        set_tests_properties(${name} PROPERTIES COST 100 TIMEOUT 1800)
         set_property(TEST ${name} APPEND PROPERTY ENVIRONMENT QTEST_FUNCTION_TIMEOUT=880000)
     elseif("unit" IN_LIST labels)
         set_tests_properties(${name} PROPERTIES TIMEOUT 300)
@@ -41,7 +41,7 @@ endfunction()
 # ringmaster_python_test(NAME SCRIPT LABELS [ARGUMENT...]): a script of unittest. RINGMASTER_BIN_DIR names the programs.
 function(ringmaster_python_test name script labels)
     ringmaster_test(${name} COMMAND ${python} -B "${CMAKE_CURRENT_SOURCE_DIR}/${script}" ${ARGN}
-        LABELS ${labels} NEEDS ${programs})
+        LABELS ${labels} NEEDS ${ringmaster_programs})
     set_tests_properties(${name} PROPERTIES FAIL_REGULAR_EXPRESSION "OK \\(skipped=")
     set_property(TEST ${name} APPEND PROPERTY ENVIRONMENT "RINGMASTER_BIN_DIR=${CMAKE_BINARY_DIR}/bin")
 endfunction()

@@ -39,14 +39,14 @@ function(ringmaster_add_sources target name)
     endif()
 endfunction()
 
-# ringmaster_library(TARGET FOLDER folder HEADERS set [HOT unit...] [COLD unit...] [EXCLUDE regex...]
+# ringmaster_library(TARGET FOLDER folder HEADERS set [HOT unit...] [COLD unit...] [ONLY regex] [EXCLUDE regex...]
 #                    [USES library...] [PRIVATELY library...])
 # A static library of the sources below the folder. HEADERS names a set of precompiled_headers.cmake.
 #
 # A unit is one or more paths below the folder, joined by "+". A file belongs to the longest path that contains it; "."
 # takes the rest. Names in anonymous namespaces must differ within a unit. RINGMASTER_QUICK optimises only the HOT units.
 function(ringmaster_library target)
-    cmake_parse_arguments(ARG "" "FOLDER;HEADERS" "HOT;COLD;EXCLUDE;USES;PRIVATELY" ${ARGN})
+    cmake_parse_arguments(ARG "" "FOLDER;HEADERS;ONLY" "HOT;COLD;EXCLUDE;USES;PRIVATELY" ${ARGN})
     add_library(${target} STATIC)
     target_link_libraries(${target} PUBLIC ringmaster_options ${ARG_USES} PRIVATE ${ARG_PRIVATELY})
     set(hot ${target})
@@ -71,10 +71,16 @@ function(ringmaster_library target)
 
     get_filename_component(folder "${ARG_FOLDER}" ABSOLUTE)
     file(GLOB_RECURSE files CONFIGURE_DEPENDS RELATIVE "${folder}" "${folder}/*.cpp" "${folder}/*.h")
+    if(ARG_ONLY)
+        list(FILTER files INCLUDE REGEX "${ARG_ONLY}")
+    endif()
     foreach(regex IN LISTS ARG_EXCLUDE)
         list(FILTER files EXCLUDE REGEX "${regex}")
     endforeach()
     string(REPLACE "+" ";" paths "${ARG_HOT};${ARG_COLD}")
+    if(NOT "." IN_LIST paths)
+        message(FATAL_ERROR "${target} needs a unit \".\" for its remaining sources.")
+    endif()
     foreach(file IN LISTS files)
         set(path "${file}")
         while(NOT path IN_LIST paths AND path MATCHES "/")

@@ -182,10 +182,11 @@ void RingctlStreamsTest::anExportIntoADeviceLeavesADevice()
     QTemporaryDir folder;
     FakeStore store;
     store.values.insert("k", "v");
-    // Own device nodes: a faulty export could replace those of the machine.
+    // Own device nodes: a faulty export could replace those of the machine, if the user may change /dev.
+    const bool needsOwn = QFileInfo(u"/dev"_s).isWritable();
     for (const auto& [name, minor, code] : {std::tuple{"null", 3U, 0}, {"full", 7U, 1}}) {
-        const QString path = folder.filePath(QString::fromLatin1(name));
-        if (::mknod(path.toLocal8Bit().constData(), S_IFCHR | 0600, makedev(1, minor)) != 0 ||
+        const QString path = QDir(needsOwn ? folder.path() : u"/dev"_s).filePath(QString::fromLatin1(name));
+        if ((needsOwn && ::mknod(path.toLocal8Bit().constData(), S_IFCHR | 0600, makedev(1, minor)) != 0) ||
             !QFile(path).open(QIODevice::ReadWrite | QIODevice::ExistingOnly))
             QSKIP("no device can be made here");
         const RingctlResult result = store.run({u"export"_s, path});

@@ -4,6 +4,6 @@ foreach(tour help http dialects redis node ringctl strict files folders)
     ringmaster_python_test(compat_interface_${tour}_test interface_test.py "slow;compat" ${tour})
 endforeach()
 
-ringmaster_suites(compat_window FILES window_test.cpp ${window})
+ringmaster_suites(compat_window FILES window_test.cpp ${window_suite})
 ringmaster_suites(compat FILES *_test.cpp LABELS unit compat)
 set_property(TEST compat_window_test APPEND PROPERTY LABELS compat)

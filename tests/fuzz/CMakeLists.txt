@@ -25,16 +25,13 @@ if(NOT CMAKE_CXX_COMPILER_ID MATCHES "Clang")
 endif()
 
 # libFuzzer has to see which branches an input takes in the code under test.
-foreach(group base engine io protocol server client admin)
-    target_compile_options(ringmaster_${group} PRIVATE -fsanitize=fuzzer-no-link)
-endforeach()
+target_compile_options(ringmaster_options INTERFACE -fsanitize=fuzzer-no-link)
 
 add_custom_target(fuzzers)
 foreach(name IN LISTS fuzzers)
     set(target ${name}_fuzzer)
     add_executable(${target} ${name}_fuzz.cpp fuzz.h)
     target_link_libraries(${target} PRIVATE ringmaster_server ringmaster_admin)
-    target_compile_options(${target} PRIVATE -fsanitize=fuzzer-no-link)
     target_link_options(${target} PRIVATE -fsanitize=fuzzer)
     set_target_properties(${target} PROPERTIES RUNTIME_OUTPUT_DIRECTORY "${CMAKE_BINARY_DIR}/fuzz")
     add_dependencies(fuzzers ${target})

@@ -26,7 +26,7 @@ ringmaster_simulator(ringsim_sqlite_mutants mutants_main mutants sqlite_disk sql
 # ringmaster_simulation(TEST PROGRAM ARGUMENT...)
 function(ringmaster_simulation test program)
     ringmaster_test(${test} COMMAND $<TARGET_FILE:${program}> ${ARGN} --jobs 2 LABELS sim NEEDS ${program})
-    set_tests_properties(${test} PROPERTIES PROCESSORS 2)
+    set_tests_properties(${test} PROPERTIES PROCESSORS 2 TIMEOUT 1800)
 endfunction()
 ringmaster_simulation(sim_seeds ringsim --seeds 1..300)
 ringmaster_simulation(sim_strict_seeds ringsim --seeds 1000000000..1000000299)

@@ -1,7 +1,7 @@
 # Packages are made of the programs as released.
 if(NOT RINGMASTER_SANITIZE)
     ringmaster_test(packaging_deb_test COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/deb_test" "${CMAKE_BINARY_DIR}"
-        LABELS slow NEEDS ${programs})
+        LABELS slow NEEDS ${ringmaster_programs})
 endif()
 
 if(CCACHE AND CMAKE_EXPORT_COMPILE_COMMANDS)

@@ -43,7 +43,7 @@ def compile_in(clone, header):
 class CompilerCacheTest(unittest.TestCase):
     def test_a_header_that_replaces_an_earlier_one_is_shared(self):
         with tempfile.TemporaryDirectory() as folder:
-            for clone, answer, is_cached in (("first", 1, False), ("first", 2, False), ("second", 2, True)):
+            for clone, answer, is_cached in (("first", 1, False), ("first", 2, False), ("second", 2, True), ("second", 3, False)):
                 self.assertEqual(compile_in(Path(folder, clone), f"inline int answer() {{ return {answer}; }}"), is_cached)
                 self.assertEqual(subprocess.run(Path(folder, clone, "build/main")).returncode, answer)
 

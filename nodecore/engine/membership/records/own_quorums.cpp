@@ -13,7 +13,7 @@ struct Quorum {
     int Replication::*value;
 };
 constexpr Quorum bothQuorums[] = {{&ReplicationWish::readQuorum, &Replication::readQuorum},
-                              {&ReplicationWish::writeQuorum, &Replication::writeQuorum}};
+                                  {&ReplicationWish::writeQuorum, &Replication::writeQuorum}};
 
 } // namespace
 
