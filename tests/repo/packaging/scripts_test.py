@@ -1,0 +1,68 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""What the scripts show of a command's log, and which tests packaging/test chooses."""
+
+import shutil
+import subprocess
+import tempfile
+import unittest
+from pathlib import Path
+
+SOURCE = Path(__file__).resolve().parents[3]
+
+PROJECT = """cmake_minimum_required(VERSION 3.23)
+project(Small NONE)
+enable_testing()
+foreach(label unit outside long)
+    add_custom_target(${label}_test ALL COMMAND echo compiler says ${label} COMMAND test ! -e ../../broken
+        COMMAND touch ${label}.built)
+    add_test(NAME ${label}_test COMMAND sh -c "test ! -e ../../failing && cp ${label}.built ${label}.ran")
+    set_tests_properties(${label}_test PROPERTIES LABELS ${label})
+endforeach()
+"""
+
+
+class TestScriptTest(unittest.TestCase):
+    def setUp(self):
+        self.root = Path(self.enterContext(tempfile.TemporaryDirectory()))
+        shutil.copytree(SOURCE / "packaging", self.root / "packaging")
+        shutil.copy(SOURCE / "CMakePresets.json", self.root)
+        (self.root / "packaging/debian-packages.txt").write_text("")
+        (self.root / "CMakeLists.txt").write_text(PROJECT)
+
+    def script(self, *arguments, code=0):
+        done = subprocess.run([self.root / "packaging/test", *arguments], text=True, stdout=subprocess.PIPE,
+                              stderr=subprocess.STDOUT)
+        self.assertEqual(done.returncode, code, done.stdout)
+        return done.stdout
+
+    def marked(self, verb):
+        return {file.stem for file in (self.root / "build/release").glob(f"*.{verb}")}
+
+    def test_the_short_run_names_what_it_leaves_out(self):
+        self.assertRegex(self.script(), r"--all adds these 2:\s+long_test outside_test\n$")
+        self.assertEqual(self.marked("ran"), {"unit"})
+
+    def test_all_leaves_nothing_out(self):
+        self.assertNotIn("Left out", self.script("--all"))
+        self.assertEqual(self.marked("ran"), {"unit", "outside", "long"})
+
+    def test_a_name_finds_any_test_and_builds_no_other(self):
+        self.script("-R", "long")
+        self.assertEqual((self.marked("built"), self.marked("ran")), ({"long"}, {"long"}))
+
+    def test_no_match_is_an_error(self):
+        self.assertIn("No test matches.", self.script("-R", "nothing", code=1))
+        self.assertIn("No test matches without --all.", self.script("-L", "long", code=1))
+
+    def test_a_failed_test_fails_the_script(self):
+        (self.root / "failing").touch()
+        self.assertIn("unit_test (Failed)", self.script(code=8))
+
+    def test_only_a_failed_build_shows_its_log(self):
+        self.assertNotIn("compiler says", self.script())
+        (self.root / "broken").touch()
+        self.assertIn("\ncompiler says unit\n", self.script(code=1))
+
+
+if __name__ == "__main__":
+    unittest.main()
