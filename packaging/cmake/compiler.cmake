@@ -20,7 +20,7 @@ set(ringmaster_unoptimised -O0 $<$<CONFIG:RelWithDebInfo>:-g0>)
 
 # Only mold lets hot code keep its optimised templates; see ringmaster_library().
 include(CMakeDependentOption)
-cmake_dependent_option(RINGMASTER_QUICK "Optimise only the hot code, and write no line tables" OFF MOLD OFF)
+cmake_dependent_option(RINGMASTER_QUICK "Optimise only the hot code" OFF MOLD OFF)
 if(RINGMASTER_QUICK)
     set(CMAKE_CXX_FLAGS_RELWITHDEBINFO "-O2 -DNDEBUG")
 endif()
@@ -54,6 +54,10 @@ if(RINGMASTER_SANITIZE)
     target_compile_options(ringmaster_options INTERFACE
         -fsanitize=${RINGMASTER_SANITIZE} -fno-sanitize-recover=all -fno-omit-frame-pointer)
     target_link_options(ringmaster_options INTERFACE -fsanitize=${RINGMASTER_SANITIZE})
+endif()
+if(RINGMASTER_SANITIZE MATCHES "address" AND NOT RINGMASTER_FUZZERS)
+    # As with GCC 12, stack frames stay on the stack: some tests bound the time of a node's turn.
+    target_compile_options(ringmaster_options INTERFACE $<$<CXX_COMPILER_ID:Clang>:-fsanitize-address-use-after-return=never>)
 endif()
 if(RINGMASTER_SANITIZE STREQUAL "thread")
     # Shows the sanitizer how Qt and librdkafka order their threads.
