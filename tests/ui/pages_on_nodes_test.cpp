@@ -6,6 +6,7 @@
 #include "ui/flows/bulk/bulk_acts.h"
 #include "ui/pages/conflicts/conflicts_page.h"
 #include "ui/pages/dashboard/dashboard_page.h"
+#include "ui/pages/dashboard/figures/figure_sampler.h"
 #include "ui/pages/keys/keys_page.h"
 #include "ui/pages/requests/requests_page.h"
 #include "ui/session/local_source.h"
@@ -52,6 +53,7 @@ private Q_SLOTS:
     void aRequestShowsHowItReachedItsQuorum();
     void everyPageOpensAndClosesAgainAndAgain();
     void everyPageIsDestroyedAgainAndAgain();
+    void showingTheDashboardLetsAskedNodesAnswer();
     void theDashboardShowsWhatNodesDo();
     void anEventLeadsToItsNode();
     void theDashboardSaysWhyReplicasDiffer();
@@ -319,6 +321,17 @@ void PagesOnNodesTest::everyPageIsDestroyedAgainAndAgain()
         }
     }
     QVERIFY(get("cart:4711", 2)); // the answers for the last window arrive after its end
+}
+
+void PagesOnNodesTest::showingTheDashboardLetsAskedNodesAnswer()
+{
+    FigureSampler sampler(m_window->session());
+    int frames = 0;
+    connect(&sampler, &FigureSampler::sampled, this, [&frames] { ++frames; });
+    for (const bool isVisible : {true, false, true})
+        sampler.setVisible(isVisible);
+    QCOMPARE(frames, 0);
+    QTRY_VERIFY_WITH_TIMEOUT(frames > 0 && sampler.answers().size() == 3, patienceMs);
 }
 
 void PagesOnNodesTest::theDashboardShowsWhatNodesDo()

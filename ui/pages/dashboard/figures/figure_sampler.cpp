@@ -43,7 +43,8 @@ void FigureSampler::setVisible(bool isVisible)
         return;
     m_isVisible = isVisible;
     m_next.start(interval());
-    if (isVisible)
+    // Asking ends the open frame, and the nodes whose answers are on their way would count as absent.
+    if (isVisible && !m_isOpen)
         askAll();
 }
 
