@@ -16,8 +16,8 @@ namespace ringmaster {
 
 void limitUnacknowledgedTime(int socket, std::chrono::milliseconds limit)
 {
-    const auto milliseconds = static_cast<int>(limit.count());
-    ::setsockopt(socket, IPPROTO_TCP, TCP_USER_TIMEOUT, &milliseconds, sizeof(milliseconds));
+    const auto timeoutMs = static_cast<int>(limit.count());
+    ::setsockopt(socket, IPPROTO_TCP, TCP_USER_TIMEOUT, &timeoutMs, sizeof(timeoutMs));
 }
 
 qint64 unacknowledgedBytes(int socket)
