@@ -129,8 +129,8 @@ Result<void> SqliteStore::startWriter(const SqliteStoreOptions& options, Writer:
     std::function<qint64()> freeBytes = options.freeBytes;
     if (!freeBytes)
         freeBytes = freeBytesWatcher(paths.directory);
-    m_room = std::make_unique<VolumeRoom>(paths.database, std::move(freeBytes), options.reserveBytes / 4);
-    m_room->setLender([this](qint64 bytes) { m_reserve->lend(bytes); });
+    m_room = std::make_unique<VolumeRoom>(paths.database, std::move(freeBytes), options.reserveBytes / 4,
+                                          *m_reserve);
     m_writer = std::make_unique<Writer>(std::move(settings), std::move(start), m_mailbox, *m_room);
     if (options.allowsSegments)
         m_writer->allowSegments();

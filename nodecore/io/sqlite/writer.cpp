@@ -68,7 +68,7 @@ Result<void> Writer::open()
     m_load.assumeHeavy(m_lastGroup); // a node that starts has to catch up
     reviewUpkeep();
     m_databaseBytes = m_freePages->databaseBytes();
-    (void)m_room.hold(bytesToHold(0), *m_freePages); // before others take it
+    m_room.holdAtOpening(bytesToHold(0), *m_freePages); // before another process takes the space
     return {};
 }
 
@@ -174,7 +174,16 @@ void Writer::commit(std::vector<PendingBatch> batches)
         if (Result<void> room = checkRoom(storesValue, bytes.size()); !room)
             return fail(room.error(), std::move(batches));
         const bool isSynced = needsSync || m_settings.syncEachCommit || m_sheets->hasMark();
-        if (Result<void> done = appendToJournal(bytes, isSynced); !done)
+        Result<void> done = appendToJournal(bytes, isSynced);
+        if (!done && done.error().code == ErrorCode::ReadOnly && m_state == State::Full) {
+            // The log has used all its blocks. After a checkpoint it starts at its beginning again.
+            done = tryCheckpoint();
+            if (done)
+                done = checkRoom(storesValue, bytes.size());
+            if (done)
+                done = appendToJournal(bytes, isSynced);
+        }
+        if (!done)
             return fail(done.error(), std::move(batches));
         seq = m_nextSeq;
         remember(takeCommittedRow(batches, seq, bytes.size()));
@@ -227,15 +236,20 @@ void Writer::checkpointIfDue()
 
 void Writer::checkpoint()
 {
+    // On a full disk the log only stays longer.
+    if (const Result<void> done = tryCheckpoint(); !done && done.error().code != ErrorCode::ReadOnly)
+        fail(done.error());
+}
+
+Result<void> Writer::tryCheckpoint()
+{
     // On a full disk, also return the log's reserve.
     const bool isCut = m_state == State::Full && m_room.isLogWorthCutting();
     const Result<bool> done = m_log->checkpoint(isCut ? WriteAheadLog::Checkpoint::TruncatesLogFile
                                                       : WriteAheadLog::Checkpoint::KeepsLogFile);
     m_lastCheckpoint = m_settings.now();
     m_room.holdAgain(bytesToHold(0), *m_freePages);
-    // On a full disk the log only stays longer.
-    if (!done && done.error().code != ErrorCode::ReadOnly)
-        fail(done.error());
+    return done.map([](bool) {});
 }
 
 void Writer::fail(const Error& error, std::vector<PendingBatch> batches)

@@ -90,6 +90,7 @@ private:
     void remember(CommittedRow row);
     void checkpointIfDue();
     void checkpoint();
+    Result<void> tryCheckpoint();
     void fail(const Error& error, std::vector<PendingBatch> batches = {});
     void finish();
     void stopAfter(const Error& error);
@@ -118,6 +119,8 @@ private:
     qint64 bytesToHold(qsizetype rowBytes) const;
     Error almostFull() const;
     Result<void> checkRoom(bool storesValue, qsizetype rowBytes);
+    bool isCheckpointWorthwhile();
+    qint64 surplusFileBytes(); // by which a checkpoint would shorten the database file
     void tryToRecover();
     Result<void> probe();
 

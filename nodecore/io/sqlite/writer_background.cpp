@@ -2,8 +2,6 @@
 // Writer: decides which work is due between two commits, and does it: folds, merges, and giving back space.
 #include "nodecore/io/sqlite/writer.h"
 
-#include <QFileInfo>
-
 namespace ringmaster {
 
 namespace {
@@ -236,8 +234,9 @@ void Writer::giveBackPages()
 // A reader keeps the checkpoint from completing, which SQLite does not report as an error.
 void Writer::shrinkFile()
 {
-    checkpoint();
-    m_mustShrink = QFileInfo(m_settings.path).size() > m_freePages->databaseBytes();
+    if (isCheckpointWorthwhile())
+        checkpoint();
+    m_mustShrink = surplusFileBytes() > 0;
 }
 
 } // namespace ringmaster

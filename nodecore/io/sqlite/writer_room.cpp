@@ -2,6 +2,8 @@
 // Writer: decides when the store is full, and when it has room again.
 #include "nodecore/io/sqlite/writer.h"
 
+#include <QFileInfo>
+
 namespace ringmaster {
 
 namespace {
@@ -70,6 +72,21 @@ bool Writer::hasAmpleRoom() const
            m_room.freeBytes() >= m_settings.reserveBytes + folds * m_settings.foldBytes;
 }
 
+// A checkpoint also frees the blocks that the database file has reserved for deletes. On a full volume others
+// may take them at once, so there a checkpoint must gain more than a few pages.
+bool Writer::isCheckpointWorthwhile()
+{
+    // A fold or a merge may have found no space in the log.
+    const bool isWorkPaused = m_settings.now() < std::max(m_noFoldBefore, m_noUpkeepBefore);
+    return m_state != State::Full || isWorkPaused || m_room.isLogWorthCutting() ||
+           surplusFileBytes() >= m_settings.reserveBytes / 64;
+}
+
+qint64 Writer::surplusFileBytes()
+{
+    return QFileInfo(m_settings.path).size() - m_freePages->databaseBytes();
+}
+
 void Writer::tryToRecover()
 {
     // Require more space than when the store became full, so that it does not stop again at once.
@@ -78,7 +95,7 @@ void Writer::tryToRecover()
             return;
         m_nextSpaceCheck = m_settings.now() + m_settings.recoveryInterval;
         m_freePages->recount(true);
-        if (!m_log->isEmpty())
+        if (!m_log->isEmpty() && isCheckpointWorthwhile())
             checkpoint();
         else
             m_room.holdAgain(bytesToHold(0), *m_freePages); // space taken by others may be free again

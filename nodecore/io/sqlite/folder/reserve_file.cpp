@@ -37,10 +37,17 @@ ReserveFile::ReserveFile(QString path, qint64 bytes)
     , m_bytes(bytes)
 {
     const qint64 freeBytes = freeBytesAt(QFileInfo(m_path).path());
-    if (freeBytes < 0 || freeBytes >= 2 * m_bytes)
-        allocateBlocksAgain();
-    else if (freeBytes < m_bytes)
+    m_hasFreedBlocks = freeBytes >= 0 && freeBytes < m_bytes;
+    if (m_hasFreedBlocks)
         freeBlocks();
+    else if (freeBytes < 0 || freeBytes >= 2 * m_bytes)
+        allocateBlocksAgain();
+}
+
+void ReserveFile::endOpening() const
+{
+    if (m_hasFreedBlocks)
+        allocateBlocksAgain();
 }
 
 void ReserveFile::freeBlocks() const
@@ -72,7 +79,11 @@ void ReserveFile::allocateBlocksAgain() const
     const int file = openReserve(m_path);
     if (file < 0)
         return;
-    allocateAvailableBlocks(file, m_bytes);
+    // Others take the blocks that are left, so taking only most of them would shrink the reserve each time.
+    constexpr qint64 blockBytes = 4096;
+    qint64 end = 0;
+    for (qint64 step = m_bytes; step >= blockBytes && end < m_bytes; step /= 2)
+        end += allocateBlocks(file, end + step) ? step : 0;
     ::close(file);
 }
 

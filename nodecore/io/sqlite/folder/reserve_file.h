@@ -28,6 +28,8 @@ public:
     ReserveFile(const ReserveFile&) = delete;
     ReserveFile& operator=(const ReserveFile&) = delete;
 
+    // Takes back the freed blocks that the opening has not used.
+    void endOpening() const;
     // Frees this much for a delete that has no other space, unless too little would be left for an opening.
     // May be called on any one thread.
     void lend(qint64 bytes) const;
@@ -38,6 +40,7 @@ private:
 
     const QString m_path;
     const qint64 m_bytes;
+    bool m_hasFreedBlocks = false;
 };
 
 } // namespace ringmaster

@@ -24,8 +24,10 @@ int openFile(const QString& path)
 
 } // namespace
 
-VolumeRoom::VolumeRoom(const QString& database, std::function<qint64()> freeBytes, qint64 logBytes)
+VolumeRoom::VolumeRoom(const QString& database, std::function<qint64()> freeBytes, qint64 logBytes,
+                       const ReserveFile& reserve)
     : m_askFreeBytes(std::move(freeBytes))
+    , m_reserve(reserve)
     , m_database(openFile(database))
     , m_log(openFile(database + QStringLiteral("-wal")))
     , m_logBytes(logBytes)
@@ -66,11 +68,17 @@ bool VolumeRoom::hold(qint64 bytes, FreePages& pages)
     return m_heldBytes >= bytes;
 }
 
+void VolumeRoom::holdAtOpening(qint64 bytes, FreePages& pages)
+{
+    (void)hold(bytes, pages);
+    m_reserve.endOpening();
+}
+
 bool VolumeRoom::holdForDelete(qint64 bytes, FreePages& pages)
 {
     constexpr qint64 pagesOfSlack = 16; // which the log may have added to the database
-    if (!hold(bytes, pages) && m_lend)
-        m_lend(bytes + pagesOfSlack * pages.pageBytes());
+    if (!hold(bytes, pages))
+        m_reserve.lend(bytes + pagesOfSlack * pages.pageBytes());
     return hold(bytes, pages);
 }
 

@@ -11,6 +11,7 @@
 // Used by the writer's thread.
 #pragma once
 
+#include "nodecore/io/sqlite/folder/reserve_file.h"
 #include "nodecore/io/sqlite/tables/free_pages.h"
 
 namespace ringmaster {
@@ -18,8 +19,10 @@ namespace ringmaster {
 class VolumeRoom {
 public:
     // database: path of the existing database file; its log must exist too. freeBytes: returns the free space
-    // on the volume, negative if unknown. logBytes: space that the log reserves.
-    VolumeRoom(const QString& database, std::function<qint64()> freeBytes, qint64 logBytes);
+    // on the volume, negative if unknown. logBytes: space that the log reserves. `reserve` must outlive this
+    // object.
+    VolumeRoom(const QString& database, std::function<qint64()> freeBytes, qint64 logBytes,
+               const ReserveFile& reserve);
     // Closes a descriptor of the database file, which releases all SQLite locks of this process (POSIX). So
     // destroy this object only after the last connection.
     ~VolumeRoom();
@@ -34,11 +37,11 @@ public:
 
     // Reserves space for the database to grow by this much. Returns false if there is not enough.
     bool hold(qint64 bytes, FreePages& pages);
-    // Like hold(), with the lender as the last resort. Others may have taken the blocks that a checkpoint
-    // frees for a moment.
+    // The first hold(). It ends the opening, whose unused blocks return to the reserve file.
+    void holdAtOpening(qint64 bytes, FreePages& pages);
+    // Like hold(), with the reserve file as the last resort. Others may have taken the blocks that a
+    // checkpoint frees for a moment.
     bool holdForDelete(qint64 bytes, FreePages& pages);
-    // lend: frees that many bytes on the volume, if it can.
-    void setLender(std::function<void(qint64)> lend) { m_lend = std::move(lend); }
     // A transaction has used up to this much of the reserved space.
     void use(qint64 bytes) { m_heldBytes -= bytes; }
     // Returns true if the log is longer than its reserve, so that truncating it frees space. A shorter log is
@@ -50,7 +53,7 @@ public:
 
 private:
     const std::function<qint64()> m_askFreeBytes;
-    std::function<void(qint64)> m_lend;
+    const ReserveFile& m_reserve;
     const int m_database;
     const int m_log;
     const qint64 m_logBytes;
