@@ -45,7 +45,8 @@ Run runProgram(const QString& program, const QStringList& arguments)
     process.setWorkingDirectory(root);
     process.setProcessChannelMode(QProcess::MergedChannels);
     process.start(program, arguments);
-    const bool ended = process.waitForFinished(60'000);
+    const bool ended =
+        process.waitForFinished(-1); // the formatter's time grows with the tree; ctest bounds it
     return {ended && process.exitStatus() == QProcess::NormalExit && process.exitCode() == 0,
             QString::fromUtf8(process.readAll())};
 }
