@@ -14,8 +14,8 @@ from ctypes.util import find_library
 from dataclasses import dataclass, field
 from pathlib import Path
 
-# The checks are chosen for version 14, which Debian 13 does not have.
-PROGRAM = "clang-tidy-14" if shutil.which("clang-tidy-14") else "clang-tidy"
+# From version 21 on, the checks skip the system's headers, which halves their time.
+PROGRAM = "clang-tidy-22"
 # An empty file for each unit that has passed, named by fingerprint().
 PASSED = Path(os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache") / "ringmaster/clang-tidy"
 # As for the compiler: see packaging/cmake/compiler.cmake.

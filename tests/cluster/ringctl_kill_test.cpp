@@ -74,10 +74,10 @@ void RingctlKillTest::aStartInTheForegroundReportsTheEndAndDoesNotRestartTheNode
     foreground.setProcessChannelMode(QProcess::MergedChannels);
     foreground.start(programPath("ringctl"), {u"cluster"_s, u"start"_s, u"--dir"_s, folder()});
     QByteArray said;
-    QTRY_VERIFY_WITH_TIMEOUT((said += foreground.readAll()).contains("Press Ctrl-C"), 60000);
+    QTRY_VERIFY_WITH_TIMEOUT(said.append(foreground.readAll()).contains("Press Ctrl-C"), 60000);
 
     QCOMPARE(cluster(u"kill n2"_s).exitCode, 0);
-    QTRY_VERIFY_WITH_TIMEOUT((said += foreground.readAll()).contains("it crashed or was killed"), 30000);
+    QTRY_VERIFY_WITH_TIMEOUT(said.append(foreground.readAll()).contains("it crashed or was killed"), 30000);
     QCOMPARE(pidOf(1), 0);
 
     // The command in the foreground also stops the node that another command has started again.

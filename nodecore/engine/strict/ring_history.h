@@ -18,7 +18,7 @@ public:
     struct TermId {
         quint64 number = 0;
         quint64 ring = 0; // its digest; orders terms that two sides of a partition have begun
-        friend auto operator<=>(TermId, TermId) = default; // NOLINT(modernize-use-nullptr)
+        friend auto operator<=>(TermId, TermId) = default;
     };
     struct Term {
         std::vector<RingMember> members;

@@ -37,6 +37,7 @@ public:
         : m_scenario(scenario)
         , m_trace(trace)
     {}
+    Q_DISABLE_COPY_MOVE(StrictRun)
     RunResult run();
 
 private:

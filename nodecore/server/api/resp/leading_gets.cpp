@@ -42,7 +42,7 @@ LeadingGets leadingGetsIn(QByteArrayView bytes)
         const std::optional<std::string_view> name = takeGet(rest);
         if (!name)
             break;
-        Result<Key> key = Key::fromBytes(QByteArray(name->data(), std::ssize(*name)));
+        Result<Key> key = Key::fromBytes(QByteArrayView(*name).toByteArray());
         if (!key)
             break;
         gets.keys.reserve(LeadingGets::most);

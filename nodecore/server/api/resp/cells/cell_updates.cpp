@@ -41,7 +41,7 @@ void CellUpdates::run(CellUpdate update)
     if (!key)
         return compute(std::make_shared<Round>(Round{{}, {std::move(update)}}), {});
     if (!update.isWrite)
-        return read(std::make_shared<Round>(Round{*key, {std::move(update)}}));
+        return read(std::make_shared<Round>(Round{key, {std::move(update)}}));
     // Another client may make the shared write.
     if (const std::optional<Error> refusal = update.keys.refusalOf(key->bytes(), UserRole::Writer))
         return update.done(tl::make_unexpected(*refusal));
