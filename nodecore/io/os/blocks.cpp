@@ -18,6 +18,12 @@ qint64 freeBytesAt(const QString& folder)
     return error ? -1 : static_cast<qint64>(space.available);
 }
 
+qint64 allocatedBytes(int file)
+{
+    struct stat found = {};
+    return ::fstat(file, &found) == 0 ? qint64{found.st_blocks} * 512 : 0;
+}
+
 bool allocateBlocks(int file, qint64 end)
 {
     struct stat found;

@@ -247,7 +247,8 @@ Result<void> Writer::tryCheckpoint()
     const bool isCut = m_state == State::Full && m_room.isLogWorthCutting();
     const Result<bool> done = m_log->checkpoint(isCut ? WriteAheadLog::Checkpoint::TruncatesLogFile
                                                       : WriteAheadLog::Checkpoint::KeepsLogFile);
-    m_lastCheckpoint = m_settings.now();
+    m_logLacksRoom = false;
+    m_lastCheckpoint = m_settings.now(); // shared_volume_test takes the freed blocks during this call
     m_room.holdAgain(bytesToHold(0), *m_freePages);
     return done.map([](bool) {});
 }

@@ -60,10 +60,10 @@ void Writer::reviewSheets()
 // On a full disk, commits may still find space; otherwise they report the error.
 void Writer::pauseOrFail(const Error& error)
 {
-    if (error.code == ErrorCode::ReadOnly)
-        m_noFoldBefore = m_settings.now() + m_settings.recoveryInterval;
-    else
-        fail(error);
+    if (error.code != ErrorCode::ReadOnly)
+        return fail(error);
+    m_noFoldBefore = m_settings.now() + m_settings.recoveryInterval;
+    m_logLacksRoom = true;
 }
 
 void Writer::workBetween(bool idle)
@@ -205,6 +205,7 @@ void Writer::keepUp()
             const ErrorCode why = done.error().code;
             if (why != ErrorCode::ReadOnly && why != ErrorCode::Unavailable)
                 return fail(done.error());
+            m_logLacksRoom |= hasRoom && why == ErrorCode::ReadOnly;
             // A reader of another program has held up the commits, so that is tried less often.
             m_noUpkeepBefore =
                 m_settings.now() + m_settings.recoveryInterval * (why == ErrorCode::ReadOnly ? 1 : 60);

@@ -76,9 +76,7 @@ bool Writer::hasAmpleRoom() const
 // may take them at once, so there a checkpoint must gain more than a few pages.
 bool Writer::isCheckpointWorthwhile()
 {
-    // A fold or a merge may have found no space in the log.
-    const bool isWorkPaused = m_settings.now() < std::max(m_noFoldBefore, m_noUpkeepBefore);
-    return m_state != State::Full || isWorkPaused || m_room.isLogWorthCutting() ||
+    return m_state != State::Full || m_logLacksRoom || m_room.isLogWorthCutting() ||
            surplusFileBytes() >= m_settings.reserveBytes / 64;
 }
 

@@ -6,7 +6,6 @@
 #include <QFileInfo>
 
 #include <fcntl.h>
-#include <sys/stat.h>
 #include <unistd.h>
 
 namespace ringmaster {
@@ -16,12 +15,6 @@ namespace {
 int openReserve(const QString& path)
 {
     return ::open(QFile::encodeName(path).constData(), O_WRONLY | O_CREAT | O_CLOEXEC, 0644);
-}
-
-qint64 allocatedBytes(int file)
-{
-    struct stat found = {};
-    return ::fstat(file, &found) == 0 ? qint64{found.st_blocks} * 512 : 0;
 }
 
 void shrinkReserve(int file, qint64 kept)
@@ -37,25 +30,25 @@ ReserveFile::ReserveFile(QString path, qint64 bytes)
     , m_bytes(bytes)
 {
     const qint64 freeBytes = freeBytesAt(QFileInfo(m_path).path());
-    m_hasFreedBlocks = freeBytes >= 0 && freeBytes < m_bytes;
-    if (m_hasFreedBlocks)
+    if (freeBytes < 0 || freeBytes >= 2 * m_bytes)
+        allocateUpTo(m_bytes);
+    else if (freeBytes < m_bytes)
         freeBlocks();
-    else if (freeBytes < 0 || freeBytes >= 2 * m_bytes)
-        allocateBlocksAgain();
 }
 
-void ReserveFile::endOpening() const
+void ReserveFile::endOpening(qint64 usedBytes) const
 {
-    if (m_hasFreedBlocks)
-        allocateBlocksAgain();
+    if (m_bytesBeforeOpening > usedBytes)
+        allocateUpTo(m_bytesBeforeOpening - usedBytes);
 }
 
-void ReserveFile::freeBlocks() const
+void ReserveFile::freeBlocks()
 {
     const int file = openReserve(m_path);
     if (file < 0)
         return;
-    shrinkReserve(file, allocatedBytes(file) / 8);
+    m_bytesBeforeOpening = allocatedBytes(file);
+    shrinkReserve(file, m_bytesBeforeOpening / 8);
     ::close(file);
 }
 
@@ -71,10 +64,10 @@ void ReserveFile::lend(qint64 bytes) const
 
 ReserveFile::~ReserveFile()
 {
-    allocateBlocksAgain();
+    allocateUpTo(m_bytes);
 }
 
-void ReserveFile::allocateBlocksAgain() const
+void ReserveFile::allocateUpTo(qint64 bytes) const
 {
     const int file = openReserve(m_path);
     if (file < 0)
@@ -82,7 +75,7 @@ void ReserveFile::allocateBlocksAgain() const
     // Others take the blocks that are left, so taking only most of them would shrink the reserve each time.
     constexpr qint64 blockBytes = 4096;
     qint64 end = 0;
-    for (qint64 step = m_bytes; step >= blockBytes && end < m_bytes; step /= 2)
+    for (qint64 step = bytes; step >= blockBytes && end < bytes; step /= 2)
         end += allocateBlocks(file, end + step) ? step : 0;
     ::close(file);
 }

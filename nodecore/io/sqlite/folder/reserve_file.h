@@ -28,19 +28,20 @@ public:
     ReserveFile(const ReserveFile&) = delete;
     ReserveFile& operator=(const ReserveFile&) = delete;
 
-    // Takes back the freed blocks that the opening has not used.
-    void endOpening() const;
+    // Takes back the freed blocks that the opening has not used. Other free blocks may be meant for the
+    // opening of another store.
+    void endOpening(qint64 usedBytes) const;
     // Frees this much for a delete that has no other space, unless too little would be left for an opening.
     // May be called on any one thread.
     void lend(qint64 bytes) const;
 
 private:
-    void freeBlocks() const;
-    void allocateBlocksAgain() const;
+    void freeBlocks();
+    void allocateUpTo(qint64 bytes) const;
 
     const QString m_path;
     const qint64 m_bytes;
-    bool m_hasFreedBlocks = false;
+    qint64 m_bytesBeforeOpening = 0; // 0 if the opening has freed no blocks
 };
 
 } // namespace ringmaster

@@ -31,6 +31,7 @@ VolumeRoom::VolumeRoom(const QString& database, std::function<qint64()> freeByte
     , m_database(openFile(database))
     , m_log(openFile(database + QStringLiteral("-wal")))
     , m_logBytes(logBytes)
+    , m_allocatedAtOpening(allocatedBytes(m_database) + allocatedBytes(m_log))
 {
     allocateAvailableBlocks(m_log, m_logBytes);
 }
@@ -71,7 +72,7 @@ bool VolumeRoom::hold(qint64 bytes, FreePages& pages)
 void VolumeRoom::holdAtOpening(qint64 bytes, FreePages& pages)
 {
     (void)hold(bytes, pages);
-    m_reserve.endOpening();
+    m_reserve.endOpening(allocatedBytes(m_database) + allocatedBytes(m_log) - m_allocatedAtOpening);
 }
 
 bool VolumeRoom::holdForDelete(qint64 bytes, FreePages& pages)

@@ -57,6 +57,7 @@ private:
     const int m_database;
     const int m_log;
     const qint64 m_logBytes;
+    const qint64 m_allocatedAtOpening; // by both files, before they reserved anything
     qint64 m_freeBytes = -1;
     qint64 m_heldBytes = 0; // free pages and blocks beyond the last page; a lower bound
 };

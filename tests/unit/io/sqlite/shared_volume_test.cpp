@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // A store on a volume where another program takes every block that becomes free.
+#include "nodecore/io/os/blocks.h"
 #include "tests/unit/io/sqlite/small_volume.h"
 #include "tests/unit/io/sqlite/sqlite_harness.h"
 
@@ -28,6 +29,7 @@ private Q_SLOTS:
     void cleanup()
     {
         m_harness.reset();
+        m_takesDuringWork = false;
         m_others.close();
         m_volume.reset();
     }
@@ -71,8 +73,31 @@ private Q_SLOTS:
         m_harness->options().recoveryInterval = std::chrono::hours(1);
         QVERIFY(storeValues());
         takeWhatIsFree();
-        for (int i = 0; i < 200; ++i)
-            QVERIFY2(deleteValue(i % valueCount), QByteArray::number(i));
+        constexpr quint16 deletes = 200;
+        for (quint16 i = 0; i < deletes; ++i)
+            QVERIFY2(deleteValue(i), QByteArray::number(i));
+        m_harness->close();
+        QVERIFY(m_others.resize(0));
+        m_harness->open();
+        for (quint16 i = 0; i < deletes; ++i)
+            QCOMPARE(durable(m_harness->store(), i, "k"), Bytes("a tombstone"));
+    }
+
+    void anOpeningLeavesTheBlocksThatAnotherOpeningHasFreed()
+    {
+        QVERIFY(storeValues());
+        m_harness->close();
+        const qint64 reserved = m_harness->options().reserveBytes / 2;
+        const QString otherPath = m_volume->path() + QStringLiteral("/store.reserve");
+        std::optional<ReserveFile> other(std::in_place, otherPath, reserved);
+        other.reset();
+        takeWhatIsFree();
+        other.emplace(otherPath, reserved);
+        const qint64 freed = freeBytesAt(m_volume->path());
+        QVERIFY(freed > reserved / 2);
+        m_harness->open();
+        constexpr qint64 smallFiles = 128 * 1024; // the marks, and the index of the log
+        QVERIFY(freeBytesAt(m_volume->path()) >= freed - smallFiles);
     }
 
 private:
