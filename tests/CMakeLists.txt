@@ -5,7 +5,8 @@ include(suites.cmake)
 set(left_out_tests)
 if(NOT TARGET Avro::C)
     list(APPEND left_out_tests api_avro_message_test api_avro_server_test access_matrix_test cluster_avro_client_test
-        cluster_certificates_test cluster_closed_node_test cluster_discovery_registries_test)
+        cluster_certificates_test cluster_closed_node_test cluster_closed_node_limits_test
+        cluster_discovery_registries_test)
 endif()
 if(NOT TARGET RdKafka::rdkafka)
     list(APPEND left_out_tests kafka_topic_test cluster_kafka_commit_log_test usage_services_test)

@@ -11,9 +11,7 @@ class ClosedNodeTest : public QObject {
     Q_OBJECT
 private Q_SLOTS:
     void initTestCase();
-    void refusesOptionsThatMakeNoSense();
     void theWebPageAsksToSignIn();
-    void strangersDisplaceOnlyStrangersOfTheirAddress();
     void theLogsSayWhoDidWhatButNoSecret();
 
 private:
@@ -37,29 +35,12 @@ void ClosedNodeTest::initTestCase()
     m_node = std::make_unique<RingnodeProcess>(
         RingnodeProcess::alone(u"n1"_s, m_folder.path()) + TestPki::nodeArguments(m_pki.node(u"n1"_s)) +
         u"--replicas 1 --log-level debug --audit-keys --redis 127.0.0.1:0 --enable-fault-injection "
-        "--avro 127.0.0.1:0 --max-unauthenticated 3 --trusted-proxy 127.0.0.3"_s.split(u' '));
+        "--avro 127.0.0.1:0"_s.split(u' '));
     QVERIFY2(m_node->waitUntilServing(), qPrintable(m_node->log()));
     TlsCaller root = caller("X-Correlation-Id: setup-1\r\n", m_root);
     QCOMPARE(root.call("PUT /api/v1/users/ann", R"({"role":"writer","password":"CANARY password"})").status,
              200);
     m_token = textIn(root.call("POST /api/v1/tokens", R"({"user":"ann","ttl_s":3600})"), "token");
-}
-
-void ClosedNodeTest::refusesOptionsThatMakeNoSense()
-{
-    const QTemporaryDir folder;
-    const QString tls = TestPki::nodeArguments(m_pki.node(u"n2"_s)).join(u' ');
-    const std::pair<QString, QString> cases[] = {
-        {u"--anonymous reader"_s, u"without TLS"_s},
-        {u"--allow-origin *"_s, u"is not an origin"_s},
-        {u"--audit-log "_s + folder.filePath(u"missing/audit"_s), u"Cannot append"_s},
-        {tls + u" --anonymous writer --redis 0.0.0.0:0"_s, u"--insecure"_s}};
-    for (const auto& [options, complaint] : cases) {
-        RingnodeProcess node(RingnodeProcess::alone(u"n2"_s, folder.path()) + options.split(u' '));
-        QVERIFY(node.waitForEnd());
-        QCOMPARE(node.exitCode(), 2);
-        QVERIFY2(node.log().contains(complaint), qPrintable(node.log()));
-    }
 }
 
 void ClosedNodeTest::theWebPageAsksToSignIn()
@@ -107,43 +88,6 @@ void ClosedNodeTest::theWebPageAsksToSignIn()
     QVERIFY(browser.evaluate(u"write.querySelector('button').disabled"_s).toBool());
 }
 
-void ClosedNodeTest::strangersDisplaceOnlyStrangersOfTheirAddress()
-{
-    using Sockets = std::vector<std::unique_ptr<QTcpSocket>>;
-    const auto open = [this](Sockets& to, const char* door, auto dial) -> QTcpSocket& {
-        to.push_back(dial(m_node->listening(QLatin1StringView(door)), m_pki.clientConfiguration()));
-        const auto& socket = static_cast<QSslSocket&>(*to.back());
-        (void)QTest::qWaitFor([&] { return socket.isEncrypted(); }, RingnodeProcess::deadlineMs);
-        return *to.back();
-    };
-    const auto connected = [](const Sockets& sockets) {
-        QByteArray marks;
-        for (const auto& socket : sockets)
-            marks += socket->state() == QAbstractSocket::ConnectedState ? 'x' : '.';
-        return marks;
-    };
-    const QByteArray whoami = requestText("GET /api/v1/whoami", bearer(m_token));
-    const auto dialFromProxy = [](const QString& address, const QSslConfiguration& configuration) {
-        return dialTlsFrom(u"127.0.0.3"_s, address, configuration);
-    };
-    Sockets users, unlimited, strangers;
-    for (int i = 0; i < 4; ++i) {
-        QVERIFY(converse(open(users, "http", dialTlsFromElsewhere), whoami, "ann").contains("ann"));
-        QCOMPARE(converse(open(users, "redis", dialTlsFromElsewhere), "AUTH " + m_token + "\r\n"), "+OK\r\n");
-        open(unlimited, "http", dialTls);
-        open(unlimited, "http", dialFromProxy);
-    }
-    QVERIFY(converse(open(strangers, "http", dialTlsFromElsewhere), requestText("GET /health"))
-                .contains(" 200 "));
-    for (const char* door : {"redis", "avro", "http", "http", "http"})
-        open(strangers, door, dialTlsFromElsewhere);
-    QTRY_COMPARE_WITH_TIMEOUT(connected(strangers), "...xxx", RingnodeProcess::deadlineMs);
-    QVERIFY(converse(open(users, "http", dialTlsFromElsewhere), whoami, "ann").contains("ann"));
-    QCOMPARE(connected(users) + connected(unlimited), QByteArray(17, 'x'));
-    QVERIFY(m_node->waitForLog(u"--max-unauthenticated"_s));
-    QCOMPARE(m_node->log().count(u"127.0.0.2 has too many"_s), 1);
-}
-
 void ClosedNodeTest::leaveCanaries()
 {
     TlsCaller ann = caller(bearer(m_token));
@@ -159,7 +103,8 @@ void ClosedNodeTest::leaveCanaries()
     QCOMPARE(caller().call("GET /api/v1/ring?token=" + m_token).status, 401);
 
     const auto redis = dialTls(m_node->listening(u"redis"_s), m_pki.clientConfiguration());
-    redis->write("AUTH CANARY\r\nAUTH ann \"CANARY password\"\r\nSET viaRedis CANARY\r\nQUIT\r\n");
+    redis->write("AUTH CANARY\r\nAUTH ann \"CANARY password\"\r\nSET viaRedis CANARY\r\n");
+    redis->write("AUTH " + m_token + "\r\nQUIT\r\n");
     QTRY_COMPARE_WITH_TIMEOUT(redis->state(), QAbstractSocket::UnconnectedState, RingnodeProcess::deadlineMs);
 
     TlsCaller root = caller({}, m_root);

@@ -1,14 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // A real node, seen by the real promtool, carbon and rsyslog; and the files in packaging/monitoring.
 #include "nodecore/server/kafka/kafka_client.h"
-#include "nodecore/server/telemetry/json_line.h"
 #include "tests/cluster/ringnode_process.h"
 #include "tests/cluster/telemetry_receivers.h"
 #include "tests/support/http_node_fixture.h"
 #include "tests/support/paths/paths.h"
 #include "tests/support/test_pki.h"
+#include "tests/support/text_matches.h"
 
-#include <QDirIterator>
 #include <QJsonArray>
 #include <QtTest>
 
@@ -21,22 +20,6 @@ constexpr int deadlineMs = RingnodeProcess::deadlineMs;
 QString monitoringFile(const char* name)
 {
     return sourcePath("packaging/monitoring/") + QLatin1String(name);
-}
-
-// Returns the first group of every match.
-QSet<QString> allMatches(const char* pattern, const QByteArray& text)
-{
-    QSet<QString> found;
-    const QRegularExpression expression(QLatin1String(pattern), QRegularExpression::MultilineOption);
-    for (const QRegularExpressionMatch& match : expression.globalMatch(QString::fromUtf8(text)))
-        found.insert(match.captured(1));
-    return found;
-}
-
-// For comparisons that name what is missing.
-QString missingFrom(const QSet<QString>& whole, const QSet<QString>& wanted)
-{
-    return (wanted - whole).values().join(u' ');
 }
 
 // Empty if promtool accepts.
@@ -86,36 +69,6 @@ public:
     RingnodeProcess process;
 };
 
-// The names in the first column of the table in the manual's monitoring.md that has this heading.
-QSet<QString> documented(const QByteArray& heading)
-{
-    const QByteArray page = contentOf(sourcePath("resources/manual/operating/monitoring.md")) + '\n';
-    const qsizetype start = page.indexOf("\n| " + heading + " |");
-    QSet<QString> names;
-    for (const QString& cell :
-         allMatches(R"(^\|([^|]*)\|)", page.mid(start, page.indexOf("\n\n", start + 1) - start)))
-        names += allMatches(R"(`(\w+)`)", cell.toUtf8());
-    return names;
-}
-
-// The names of fields in the statements that make a LogEntry or add a field to one.
-QSet<QString> fieldsLoggedIn(const char* folder)
-{
-    QSet<QString> names;
-    QDirIterator files(sourcePath(folder), {QStringLiteral("*.cpp")}, QDir::Files,
-                       QDirIterator::Subdirectories);
-    while (files.hasNext()) {
-        const QByteArray source = contentOf(files.next());
-        if (!source.contains("Severity::"))
-            continue;
-        for (const QString& entry :
-             allMatches("(Severity::\\w+,(?:\"(?:[^\"\\\\]|\\\\.)*+\"|[^;\"])*+);", source))
-            names += allMatches("\\{\"(\\w+)\",", entry.toUtf8());
-        names += allMatches("\\.fields\\.\\w+_back\\(\\{?\"(\\w+)\",", source);
-    }
-    return names;
-}
-
 QJsonObject structuredData(const QJsonObject& message, const char* id)
 {
     return message[u"$!"][u"rfc5424-sd"][QLatin1String(id)].toObject();
@@ -159,6 +112,21 @@ private Q_SLOTS:
         QCOMPARE(
             objectionsOfPromtool("check rules", {writtenTo(folder.filePath(QStringLiteral("r.yml")), rules)}),
             "");
+    }
+
+    void promtoolAcceptsTheMetricsOfPeersAndRequests()
+    {
+        MonitoredNode node({});
+        QVERIFY2(node.process.waitUntilServing(), qPrintable(node.process.log()));
+        const QTemporaryDir folder;
+        RingnodeProcess peer(
+            RingnodeProcess::alone(QStringLiteral("n2"), folder.path()) +
+            QStringList{QStringLiteral("--join"), node.process.listening(QStringLiteral("peer"))});
+        QTRY_COMPARE_WITH_TIMEOUT(node.metric("peer_reachable{peer=\"n2\"}"), 1.0, deadlineMs);
+        QTRY_VERIFY_WITH_TIMEOUT(!node.ask("PUT", "/api/v1/kv/k", "v").isEmpty(), deadlineMs);
+        const QByteArray text = node.ask("GET", "/metrics");
+        QVERIFY(text.contains("ringmaster_request_duration_seconds_bucket{"));
+        QCOMPARE(objectionsOfPromtool("check metrics", {}, text), "");
     }
 
     void aNodeServesEveryMetricOfTheRulesAndTheBoard()
@@ -288,19 +256,6 @@ private Q_SLOTS:
         QCOMPARE(node.metric("outbox_sent_total{outbox=\"syslog\"}"), 0.0);
         QVERIFY(node.stop());
         QVERIFY(rsyslog.messages().isEmpty());
-    }
-
-    void theJsonLogHasTheDocumentedFields()
-    {
-        const LogEntry entry{.fields = {{"why", QStringLiteral("x")}, {"slots", 1}}};
-        const QStringList fields = QJsonDocument::fromJson(jsonLineOf(entry, {}, {})).object().keys();
-        QCOMPARE(documented("field"), QSet(fields.begin(), fields.end()));
-        const QSet<QString> logged = fieldsLoggedIn("nodecore") + fieldsLoggedIn("app");
-        const QString undocumented = missingFrom(documented("detail"), logged);
-        QVERIFY2(
-            undocumented.isEmpty(),
-            qPrintable(QStringLiteral("Add to resources/manual/operating/monitoring.md: ") + undocumented));
-        QCOMPARE(missingFrom(logged, documented("detail")), QString());
     }
 
 private:

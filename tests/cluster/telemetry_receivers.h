@@ -4,6 +4,7 @@
 
 #include "nodecore/io/stream/reserved_port.h"
 #include "nodecore/io/tls/files.h"
+#include "tests/support/file_content.h"
 
 #include <QFile>
 #include <QJsonDocument>
@@ -12,12 +13,6 @@
 #include <QTemporaryDir>
 
 namespace ringmaster {
-
-inline QByteArray contentOf(const QString& path)
-{
-    QFile file(path);
-    return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
-}
 
 inline QString writtenTo(const QString& path, const QByteArray& content)
 {

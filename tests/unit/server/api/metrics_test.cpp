@@ -6,7 +6,6 @@
 #include "tests/support/http_node_fixture.h"
 
 #include <QHash>
-#include <QProcess>
 #include <QRegularExpression>
 #include <QSet>
 #include <QtTest>
@@ -51,18 +50,6 @@ QHash<QByteArray, double> samplesIn(const QByteArray& text)
         }
     }
     return text.endsWith('\n') ? samples : QHash<QByteArray, double>();
-}
-
-QByteArray objectionsOfPromtool(const QByteArray& text)
-{
-    QProcess promtool;
-    promtool.setProcessChannelMode(QProcess::MergedChannels);
-    promtool.start(QStringLiteral("promtool"), {QStringLiteral("check"), QStringLiteral("metrics")});
-    promtool.write(text);
-    promtool.closeWriteChannel();
-    if (!promtool.waitForFinished())
-        return "promtool does not run";
-    return promtool.exitCode() == 0 ? QByteArray() : "refused: " + promtool.readAll();
 }
 
 } // namespace
@@ -119,7 +106,6 @@ void MetricsTest::theTextIsWhatPrometheusReads()
         samples.value(
             "ringmaster_request_duration_seconds_bucket{operation=\"put\",outcome=\"ok\",le=\"8.388608\"}"),
         1.0);
-    QCOMPARE(objectionsOfPromtool(client.last.body), QByteArray());
     QCOMPARE(samples.value("ringmaster_http_answers_total{method=\"PUT\",path=\"/api/v1/kv/{key}\"}"), 1.0);
     QCOMPARE(samples.value("ringmaster_http_failures_total{method=\"PUT\",path=\"/api/v1/kv/{key}\"}"), 0.0);
 }
