@@ -275,8 +275,10 @@ void WindowActsTest::startAllStartsTheNodesThatDoNotRun()
 void WindowActsTest::aMarkOpensTheMenuOfItsNode()
 {
     const auto* marks = part<QListView>("nodeMarks");
-    QTest::mouseClick(marks->viewport(), Qt::LeftButton, {},
-                      marks->visualRect(marks->model()->index(1, 0)).center());
+    const QPoint mark = marks->visualRect(marks->model()->index(1, 0)).center();
+    // Only a click on the window moves the pointer. A menu of Qt 6.8 must know where the pointer was.
+    QTest::mouseClick(m_window->windowHandle(), Qt::LeftButton, {},
+                      marks->viewport()->mapTo(m_window.get(), mark));
     auto* menu = part<QMenu>("nodeMenu");
     QVERIFY(menu && menu->isVisible());
     QVERIFY(!part<QAction>("isolateNode")->isVisible()); // no member is known to inject faults
