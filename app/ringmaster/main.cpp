@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/common/program_arguments.h"
 #include "app/common/standard_streams.h"
+#include "app/common/utf8_locale.h"
 #include "app/ringmaster/arguments.h"
 #include "app/ringmaster/display_check.h"
 #include "app/ringmaster/screenshot.h"
@@ -40,6 +41,7 @@ Result<Arguments> readArguments(int argc, char* argv[])
 int main(int argc, char* argv[])
 {
     cli::occupyStandardStreams();
+    cli::useUtf8Locale();
     QCoreApplication::setApplicationName(QStringLiteral("ringmaster"));
     QCoreApplication::setApplicationVersion(releaseVersion());
     const Result<Arguments> arguments = readArguments(argc, argv);

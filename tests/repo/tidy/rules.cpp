@@ -140,13 +140,15 @@ Findings checkWaits(const SourceFile& file)
 
 Findings checkQtTraps(const SourceFile& file)
 {
-    if (!file.isCpp()) {
+    if (!file.isCpp() || file.path == QLatin1String("app/common/utf8_locale.cpp")) {
         return {};
     }
     static const QList<Forbidden> traps{
         forbid(R"(\bQSaveFile\b)", "it replaces a file by a part of the new one where the disk is full; "
                                    "io/files/durable_file.h does not"),
         forbid(R"(\bsetFocusProxy\b)", "Tab would skip controls; use forwardFocus() of ui/theme/focus.h"),
+        forbid(R"(\b(set|use)locale\b|\bQLocale::(system|setDefault)\b|\bQCollator\b|\blocaleAwareCompare\b)",
+               "nothing may depend on the user's locale; see app/common/utf8_locale.h"),
     };
     return matches(file, file.codeLines(), traps);
 }

@@ -51,6 +51,7 @@ private Q_SLOTS:
     void findsFixedWaits_data();
     void findsFixedWaits();
     void findsFilesThatAFullDiskTakes();
+    void findsTheUsersLocale();
     void findsAMissingLicence();
     void findsAMissingPragma();
     void findsWhatIsLeftForLater_data();
@@ -279,6 +280,13 @@ void RulesTest::findsFilesThatAFullDiskTakes()
 {
     QCOMPARE(linesOf(checkQtTraps(file("app/a.cpp", "// No QSaveFile\nQFile f;\nQSaveFile s(path);\n"))),
              QStringLiteral("3"));
+}
+
+void RulesTest::findsTheUsersLocale()
+{
+    const char* code = "QLocale::c();\nQLocale::system();\n";
+    QCOMPARE(linesOf(checkQtTraps(file("ui/a.cpp", code))), QStringLiteral("2"));
+    QCOMPARE(linesOf(checkQtTraps(file("app/common/utf8_locale.cpp", code))), QString());
 }
 
 void RulesTest::findsAMissingLicence()
