@@ -41,6 +41,23 @@ class RawReads(Usage):
         self.box.ctl("restore", "saved", "--yes")
         self.assertEqual([other.call("GET", f"/api/v1/raw/{key}").headers["Content-Type"] for key in "os"], ["image/svg+xml"] * 2)
 
+    def test_a_change_keeps_the_type_and_a_new_value_has_none(self):
+        nodes = self.cluster("--strict", "s")
+        script = ["EVAL", "return redis.call(unpack(ARGV))", 1, "k"]
+        changes = ["APPEND k 0", "SETRANGE k 1 5", "INCR k", "DECRBY k 2", "INCRBYFLOAT k 0.5", "EXPIRE k 900", "PERSIST k",
+                   "GETEX k EX 900", "GETEX k PERSIST", "SETNX k 1", "SET k 1 NX"]
+        replacements = ["SET k 1", "SET k 1 KEEPTTL", "SETEX k 900 1", "GETSET k 1", "MSET k 1"]
+        for number, command in enumerate(changes + replacements):
+            client = Resp(self.box, nodes[number % 3].redis)
+            words = command.split()
+            for way, commands in enumerate(([words], [script + words], [["MULTI"], words, ["EXEC"]])):
+                for key in f"o{number}-{way}", f"s{number}-{way}":
+                    nodes[0].api(f"kv/{key}?ttl_s=5000&w=3", "PUT", b"10", {"Content-Type": "text/plain"})
+                    replies = client.pipeline([[key if word == "k" else word for word in each] for each in commands])
+                    self.assertNotIn("'-", str(replies))
+                    self.assertEqual(nodes[1].call("GET", f"/api/v1/raw/{key}").headers["Content-Type"],
+                                     "text/plain" if command in changes else "application/octet-stream", (key, commands))
+
 
 if __name__ == "__main__":
     unittest.main()

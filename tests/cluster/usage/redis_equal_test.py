@@ -22,6 +22,9 @@ SCRIPTS = [
     "local t = {} for x, y in ('f(a(b)) aa'):gmatch('(%a)(%b())') do t = {x, y} end return {t, ('xaa'):find('(.)%1')}",
     "return {#('(ab) '):rep(2500):gsub('%b()', ''), ('|a| '):rep(900):match('([|!])(.-)%1')}",
     "return missing", "mine = 1", "return redis.call()", "return redis.call('get', {})",
+    "tostring = 1", "redis.call = nil", "string.mine = 1", "rawset(_G, 'a', 1)", "setmetatable(_G, nil)", "table.insert(math, 1)",
+    "KEYS[2] = 1 local t = setmetatable({}, {__index = math}) return {#KEYS, t.pi, type(rawget(_G, 'no')), rawget(math, 'pi')}",
+    "local t = {} for name in pairs(string) do t[#t + 1] = name end table.sort(t) return {t, next({5}), ('a'):upper()}",
 ]
 # A word in lower case is drawn.
 ON_ONE_KEY = """GET k|STRLEN k|TYPE k|GETRANGE k index index|SETRANGE k index value|APPEND k value|GETDEL k|GETSET k value
@@ -91,12 +94,16 @@ def slack_of(group):
 
 
 class SameReplies(Usage):
-    def test_ordinary_and_strict_keys(self):
-        nodes = self.cluster("--strict", "s/")
+    def start_redis(self):
         address = self.box.host, self.box.free_port()
         self.box.spawn(["redis-server", "--bind", address[0], "--port", address[1], "--save", "", "--protected-mode", "no"],
                        self.box.folder / "redis.log")
         wait_for("Redis listens", lambda: Resp(self.box, address))
+        return address
+
+    def test_ordinary_and_strict_keys(self):
+        nodes = self.cluster("--strict", "s/")
+        address = self.start_redis()
         sent = set()
         for seed in range(int(os.environ.get("RINGMASTER_SEEDS", 6))):
             ours, theirs = Resp(self.box, nodes[seed % 3].redis), Resp(self.box, address)
@@ -108,6 +115,13 @@ class SameReplies(Usage):
                     sent |= {command[0].lower() for command in group}
                     self.compare(group, ours, theirs, commands.key)
         self.assertEqual({command[0].decode() for command in ours("COMMAND")} - sent, NOT_COMPARED)
+
+    def test_the_options_of_scan(self):
+        servers = Resp(self.box, self.cluster("--replicas", 1, size=1)[0].redis), Resp(self.box, self.start_redis())
+        options = [f"TYPE {kind}" for kind in "string STRING hash list set zset stream what".split()] + [
+            "TYPE", "TYPE hash TYPE string", "MATCH k TYPE hash COUNT 5", "COUNT x", "COUNT 0", "COUNT 5000000000", "MATCH"]
+        commands = [["SET", "k", 1], *(["SCAN", 0, *each.split()] for each in options)]
+        self.assertEqual(*(server.pipeline(commands) for server in servers))
 
     def compare(self, group, ours, theirs, key):
         before = theirs("GET", key)

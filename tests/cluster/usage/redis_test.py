@@ -104,6 +104,23 @@ class RedisPort(Usage):
         self.assertIn("cannot return", client("EVAL", "return {double=1.5}", 0))
         self.assertIn("at most", client("EVAL", " " * 70000, 0))
 
+    def test_a_script_changes_no_global_and_no_library(self):
+        client = self.clients(self.cluster("--replicas", 1, size=1))[0]
+        for script in ("mine = 1", "tostring = nil", "KEYS = {}", "_G._G = 1", "redis.call = nil", "string.mine = 1",
+                       "math.pi = 3", "rawset(_G, 'a', 1)", "rawset(table, 'a', 1)", "setmetatable(_G, nil)",
+                       "table.insert(string, 1)", "getmetatable(_G).__index = nil", "getmetatable('').__index = {}",
+                       "getmetatable('').__index.len = nil", "local _, t = pairs(math) t.pi = 3",
+                       "for _, t in pairs(_G) do if t == math then t.pi = 3 end end", "rawget(_G, 'math').pi = 3"):
+            self.assertIn("Attempt to modify a readonly table", client("EVAL", script, 0), script)
+
+    def test_a_seed_belongs_to_its_script(self):
+        client = self.clients(self.cluster("--replicas", 1, size=1))[0]
+        draw = "return {math.random(1e9), math.random(-5, 5), math.random() * 1e9}"
+        seeded, later = zip(*((client("EVAL", "math.randomseed(1) " + draw, 0), client("EVAL", draw, 0)) for _ in range(2)))
+        self.assertEqual(seeded, ([840187718, -1, 783099223],) * 2)  # as rand() has them
+        self.assertNotEqual(*later)
+        self.assertIn("interval is empty", client("EVAL", "return math.random(0)", 0))
+
     def test_a_slow_script_holds_neither_the_node_nor_other_scripts(self):
         client, other = self.clients(self.cluster("--replicas", 1, size=1) * 2)
         client.send(*[["EVAL", "while true do end", 1, key] for key in "abcd"], ["SET", "d", "after"])

@@ -39,6 +39,14 @@ RespCommandSpec RespCommandSpec::alone() const
     return spec;
 }
 
+Permission RespCommandSpec::neededPermission(const RespWords& words) const
+{
+    if (firstKey != 0)
+        return isWrite ? Permission::WriteKeys : Permission::ReadKeys;
+    const bool isNodeWide = !nodeWideVerb.isEmpty() && words.size() > 1 && words[1].toLower() == nodeWideVerb;
+    return isNodeWide ? Permission::Write : permission;
+}
+
 RespCommandSpec cellReader(QByteArrayView name, int arity, CellFunction apply)
 {
     return {

@@ -92,16 +92,15 @@ struct RespCommandSpec {
     bool ignoresSiblings = false;
     bool isScript = false;  // its third word counts the keys that follow
     bool runsAlone = false; // between the commands of its connection
+    // In lower case. With this second word the command affects all clients, so a grant is not enough.
+    QByteArrayView nodeWideVerb = {};
 
     RespCommandSpec answeredBy(void (*handler)(RespCall)) const;
     RespCommandSpec withManyKeys(void (*handler)(RespCall), int step = 1) const;
     RespCommandSpec despiteSiblings() const;
     RespCommandSpec alone() const;
 
-    Permission neededPermission() const
-    {
-        return firstKey == 0 ? permission : isWrite ? Permission::WriteKeys : Permission::ReadKeys;
-    }
+    Permission neededPermission(const RespWords& words) const;
     bool takes(size_t words) const
     {
         return arity < 0 ? words >= static_cast<size_t>(-arity) : words == static_cast<size_t>(arity);

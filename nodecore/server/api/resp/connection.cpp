@@ -136,7 +136,7 @@ void RespConnection::handle(RespCommand received)
         return refuse(QStringLiteral("it sent an HTTP request"));
     ++m_server.shared().commandsSoFar;
     const RespCommandSpec* spec = respCommand(name);
-    const auto client = m_login.admit(spec ? spec->neededPermission() : Permission::Identified);
+    const auto client = m_login.admit(spec ? spec->neededPermission(received.words) : Permission::Identified);
     if (!client)
         return decline(spec, client.error());
     if (!spec)

@@ -24,6 +24,7 @@ struct ScanRequest {
     Slot from;
     QByteArray pattern = "*";
     int count = leastScanned;
+    bool wantsStrings = true; // the only type that keys have here
 };
 
 Result<ScanRequest> scanIn(const std::vector<QByteArray>& words)
@@ -35,14 +36,20 @@ Result<ScanRequest> scanIn(const std::vector<QByteArray>& words)
         return failure(ErrorCode::Malformed, QStringLiteral("invalid cursor"));
     scan.from = Slot{static_cast<quint16>(slot)};
     for (size_t i = 2; i < words.size(); i += 2) {
+        if (i + 1 == words.size())
+            return failure(ErrorCode::Malformed, QStringLiteral("syntax error"));
         const QByteArray option = words[i].toUpper();
-        const QByteArray value = i + 1 < words.size() ? words[i + 1] : QByteArray();
-        const int count = value.toInt(&isNumber);
-        if (option == "MATCH" && i + 1 < words.size())
+        const QByteArray& value = words[i + 1];
+        const qint64 count = value.toLongLong(&isNumber);
+        if (option == "MATCH")
             scan.pattern = value;
-        else if (option == "COUNT" && isNumber && count > 0)
-            scan.count = std::clamp(count, leastScanned, static_cast<int>(wire::maxKeysInPage));
-        else if (option != "TYPE" || value.toLower() != "string")
+        else if (option == "TYPE")
+            scan.wantsStrings = value.toLower() == "string";
+        else if (option == "COUNT" && !isNumber)
+            return failure(ErrorCode::Malformed, QStringLiteral("value is not an integer or out of range"));
+        else if (option == "COUNT" && count > 0)
+            scan.count = static_cast<int>(std::clamp<qint64>(count, leastScanned, wire::maxKeysInPage));
+        else
             return failure(ErrorCode::Malformed, QStringLiteral("syntax error"));
     }
     if (scan.pattern.size() > Glob::maxBytes)
@@ -110,7 +117,10 @@ void answerScan(RespCall call)
     if (!request)
         return call.done(errorReply(call, request.error().message));
     const auto scan = std::make_shared<Scan>(std::move(call), *request);
-    scan->readFrom({request->from, std::nullopt});
+    if (request->wantsStrings)
+        scan->readFrom({request->from, std::nullopt});
+    else
+        scan->finish(0);
 }
 
 // KEYS and FLUSHDB: lists all pages, and handles each before it asks for the next.

@@ -46,7 +46,6 @@ bool Cell::assign(QByteArray bytes, RespWriter& to)
     if (!fits(bytes.size(), to))
         return false;
     value = std::move(bytes);
-    contentType.clear();
     isChanged = true;
     return true;
 }

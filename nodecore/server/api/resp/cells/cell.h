@@ -35,7 +35,7 @@ struct Cell {
     bool isChanged = false;
     bool needsAgreement = false; // it was used as a lock or a counter
 
-    // Keeps the expiry. Writes an error, and returns false, if the value is too large.
+    // Keeps the expiry and the content type. Writes an error, and returns false, if the value is too large.
     [[nodiscard]] bool assign(QByteArray bytes, RespWriter& to);
     [[nodiscard]] bool fits(qint64 bytes, RespWriter& to) const;
     // A time that has passed removes the value.

@@ -39,6 +39,7 @@ void applySet(Cell& cell, const RespWords& words, RespWriter& to)
         return to.stringOrNull(options->returnsOld ? old : std::nullopt);
     if (!cell.assign(words[options->valueAt], to))
         return;
+    cell.contentType.clear(); // it described the old value
     if (!options->keepsTtl)
         cell.expire(expiry);
     options->returnsOld ? to.stringOrNull(old) : to.ok();

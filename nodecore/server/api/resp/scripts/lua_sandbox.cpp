@@ -2,6 +2,8 @@
 #include "nodecore/server/api/resp/scripts/lua_sandbox.h"
 
 #include "nodecore/server/api/resp/scripts/pattern_cost.h"
+#include "nodecore/server/api/resp/scripts/read_only_globals.h"
+#include "nodecore/server/api/resp/scripts/script_random.h"
 
 #include <QCache>
 
@@ -78,6 +80,12 @@ int guardNumbers(lua_State* lua)
     return callGuarded(lua);
 }
 
+int guardInsert(lua_State* lua)
+{
+    refuseReadOnly(lua, 1);
+    return guardNumbers<2, -1>(lua);
+}
+
 // Each comparison is then a call, which the hook sees.
 int guardSort(lua_State* lua)
 {
@@ -103,6 +111,7 @@ void openLibraries(lua_State* lua)
         lua_pushnil(lua);
         lua_setglobal(lua, name);
     }
+    useOwnRandomNumbers(lua);
     struct Guard {
         const char* library;
         const char* name;
@@ -115,7 +124,7 @@ void openLibraries(lua_State* lua)
         {"string", "gfind", guardPattern<Search::All>},
         {"string", "gsub", guardPattern<Search::Replace>},
         {"string", "rep", guardNumbers<2, 2>},
-        {"table", "insert", guardNumbers<2, -1>},
+        {"table", "insert", guardInsert},
         {"table", "remove", guardNumbers<2, 2>},
         {"table", "sort", guardSort},
         {"_G", "unpack", guardNumbers<2, 3>},

@@ -2,6 +2,7 @@
 #include "nodecore/server/api/resp/scripts/lua_script.h"
 
 #include "nodecore/server/api/resp/scripts/lua_sandbox.h"
+#include "nodecore/server/api/resp/scripts/read_only_globals.h"
 #include "nodecore/server/api/resp/steps.h"
 
 #include <QCryptographicHash>
@@ -224,15 +225,6 @@ void pushBound(lua_State* lua, lua_CFunction function, ScriptState& script)
 
 void defineGlobals(lua_State* lua, ScriptState& script)
 {
-    for (const auto& [name, words] :
-         {std::pair{"KEYS", script.call.keys}, std::pair{"ARGV", script.call.arguments}}) {
-        lua_newtable(lua);
-        for (int i = 0; const QByteArray& word : words) {
-            pushBytes(lua, word);
-            lua_rawseti(lua, -2, ++i);
-        }
-        lua_setglobal(lua, name);
-    }
     static constexpr luaL_Reg functions[] = {{"call", redisCall},
                                              {"pcall", redisPcall},
                                              {"error_reply", redisErrorReply},
@@ -246,16 +238,16 @@ void defineGlobals(lua_State* lua, ScriptState& script)
     }
     lua_setglobal(lua, "redis");
     lua_register(lua, "pcall", pcallWithText);
-    lua_newtable(lua);
-    lua_pushcfunction(lua, [](lua_State* state) {
-        return luaL_error(state, "Script attempted to access nonexistent global variable '%s'",
-                          lua_tostring(state, 2));
-    });
-    lua_setfield(lua, -2, "__index");
-    lua_pushcfunction(
-        lua, [](lua_State* state) { return luaL_error(state, "Attempt to modify a readonly table"); });
-    lua_setfield(lua, -2, "__newindex");
-    lua_setmetatable(lua, LUA_GLOBALSINDEX);
+    makeGlobalsReadOnly(lua);
+    for (const auto& [name, words] :
+         {std::pair{"KEYS", script.call.keys}, std::pair{"ARGV", script.call.arguments}}) {
+        lua_newtable(lua);
+        for (int i = 0; const QByteArray& word : words) {
+            pushBytes(lua, word);
+            lua_rawseti(lua, -2, ++i);
+        }
+        addGlobal(lua, name);
+    }
 }
 
 // Pushes the function, or returns the error's line.

@@ -113,8 +113,9 @@ void resolveScript(RespStep& step, RespShared& shared)
 
 std::vector<RespCommandSpec> respScriptCommands()
 {
-    return {scriptCommand("eval", applyEval), scriptCommand("evalsha", applyUnknownSha),
-            plainCommand("script", -2, answerScript, Permission::WriteKeys).alone()};
+    RespCommandSpec script = plainCommand("script", -2, answerScript, Permission::WriteKeys).alone();
+    script.nodeWideVerb = "flush";
+    return {scriptCommand("eval", applyEval), scriptCommand("evalsha", applyUnknownSha), script};
 }
 
 } // namespace ringmaster
