@@ -92,7 +92,8 @@ void writeHead(HttpHeadBuffer& to, const HttpAnswer& answer, const HttpHeadOptio
         add(to, "\r\nConnection: close");
     add(to, "\r\n");
     add(to, answer.moreFields);
-    if (!options.browserFields.isEmpty() && !answer.moreFields.contains("Cache-Control:"))
+    // Without this field a cache decides by itself, and Chromium keeps a 300 or a 410 for ever.
+    if (!answer.moreFields.contains("Cache-Control:"))
         add(to, "Cache-Control: no-store\r\n");
     add(to, options.browserFields);
     add(to, "\r\n");

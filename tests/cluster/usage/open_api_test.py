@@ -69,6 +69,7 @@ class OpenApi(Usage):
         self.ask("PUT kv/{key}", b"sibling")
         self.ask("DELETE kv/{key}?w=3")
         self.assertEqual(len(self.ask("GET raw/{key}", status=300)["siblings"]), 3)
+        self.ask("POST upload/{key}", b"--a\r\n\r\nv\r\n--a--", 200, {"Content-Type": "multipart/form-data; boundary=a"}, key="f")
         self.ask("POST incr/{key}?by=5", key="sum")
         self.ask("POST batch", {"entries": [{"op": "get", "key": "k"}, {"op": "get", "key": "none"},
                                             {"op": "put", "key": "b", "value": "v", "ttl_s": 9, "if_none_match": "*"}]})
@@ -126,6 +127,13 @@ class OpenApi(Usage):
             self.ask(f"GET {target}")
         self.ask("POST cluster/leave", status=409)
         self.ask("POST restart")
+
+    def test_a_generator_offers_a_file_only_where_its_client_can_send_one(self):
+        """swagger-typescript-api takes the first schema for the type of a body, and sends a File only in a form."""
+        paths = self.serve().call("GET", "/openapi.json").json["paths"]
+        bodies = paths["/api/v1/kv/{key}"]["put"]["requestBody"]["content"].values()
+        self.assertEqual([each["schema"] for each in bodies if each], [{"type": "string"}])
+        self.assertEqual(list(paths["/api/v1/upload/{key}"]["post"]["requestBody"]["content"]), ["multipart/form-data"])
 
     def test_the_manual_is_up_to_date(self):
         self.said(0, "--check", program=ROOT / "packaging/make-api-reference")

@@ -2,7 +2,6 @@
 // Routes for keys and values.
 #include "nodecore/base/decimal.h"
 #include "nodecore/engine/version/expiry.h"
-#include "nodecore/engine/version/metadata.h"
 #include "nodecore/protocol/route.h"
 #include "nodecore/protocol/words/field.h"
 #include "nodecore/protocol/words/listing_words.h"
@@ -12,8 +11,11 @@
 #include "nodecore/server/api/native/key_calls.h"
 #include "nodecore/server/api/native/raw_answer.h"
 #include "nodecore/server/api/native/routes.h"
+#include "nodecore/server/api/native/stored_type.h"
 #include "nodecore/server/api/node_json.h"
 #include "nodecore/server/api/secret_refusal.h"
+#include "nodecore/server/http/content_fields.h"
+#include "nodecore/server/http/form_file.h"
 
 #include <algorithm>
 
@@ -95,24 +97,31 @@ Result<WriteTerms> termsIn(const HttpRequest& request)
     return terms;
 }
 
-void write(const KeyPorts& ports, ApiRequest& request, SiblingSet::Content content, const HttpReply& reply,
-           std::optional<qint64> increment = {})
+// The default deletes.
+struct WriteContent {
+    SiblingSet::Content content = {};
+    ContentLabel label = {};
+    std::optional<qint64> increment = {};
+};
+
+void write(const KeyPorts& ports, ApiRequest& request, WriteContent given, const HttpReply& reply)
 {
     if (const auto refused = refusedWithoutSecret(ports.keys.secrets()))
         return reply.fail(*refused);
     const Result<WriteTerms> terms = termsIn(request.http);
     if (!terms)
         return reply.fail(terms.error());
-    PutRequest write{request.key, std::move(content), {}, optionsOf(request, ofWrites)};
-    write.increment = increment;
-    if (const auto type = request.http.field("Content-Type");
-        type && write.content && !increment && *type != defaultContentType && isContentType(*type))
-        write.contentType = type->toByteArray();
+    Result<QByteArray> type = storedTypeOf(given.label);
+    if (!type)
+        return reply.fail(type.error());
+    PutRequest write{request.key, std::move(given.content), {}, optionsOf(request, ofWrites)};
+    write.increment = given.increment;
+    write.contentType = *std::move(type);
     write.ttl = std::chrono::seconds(request.parameters.number(parameter::ttlS).value_or(0));
     if (const Result<void> valid = applyTerms(*terms, ports.keys.secrets(), write); !valid)
         return reply.fail(valid.error());
 
-    const AnswerParts with{.siblings = increment || request.parameters.has(parameter::returned),
+    const AnswerParts with{.siblings = write.increment || request.parameters.has(parameter::returned),
                            .trace = write.options.wantsTrace};
     write.wantsOwnContext = !with.siblings;
     PutCallback done = [reply, ports, key = request.key, sent = write.context,
@@ -125,12 +134,23 @@ void write(const KeyPorts& ports, ApiRequest& request, SiblingSet::Content conte
 
 void putValue(const KeyPorts& ports, ApiRequest& request, const HttpReply& reply)
 {
-    write(ports, request, request.http.body, reply);
+    const HttpRequest& http = request.http;
+    ContentLabel label{.type = http.field("Content-Type").value_or(QByteArrayView()).toByteArray(),
+                       .coding = contentCodingOf(http)};
+    write(ports, request, {.content = http.body, .label = std::move(label)}, reply);
+}
+
+void uploadFile(const KeyPorts& ports, ApiRequest& request, const HttpReply& reply)
+{
+    const Result<FormFile> file = formFileIn(request.http);
+    if (!file)
+        return reply.fail(file.error());
+    write(ports, request, {.content = file->bytes, .label = {.type = file->contentType}}, reply);
 }
 
 void deleteValue(const KeyPorts& ports, ApiRequest& request, const HttpReply& reply)
 {
-    write(ports, request, std::nullopt, reply);
+    write(ports, request, {}, reply);
 }
 
 void incrementValue(const KeyPorts& ports, ApiRequest& request, const HttpReply& reply)
@@ -141,7 +161,7 @@ void incrementValue(const KeyPorts& ports, ApiRequest& request, const HttpReply&
         return reply.fail(Error{ErrorCode::Malformed,
                                 QStringLiteral("An increment has no body, and its parameter \"by\" is a "
                                                "whole number of 64 bits. Nothing was written.")});
-    write(ports, request, QByteArray(), reply, by);
+    write(ports, request, {.content = QByteArray(), .increment = by}, reply);
 }
 
 std::vector<ParameterRule> requestParameters(const QuorumNames& names, const KeyService& keys)
@@ -312,11 +332,18 @@ Routes keyRoutes(KeyService& keys, const TraceService& traces, const NodeNames& 
     constexpr const char* value = route::value.data();
     return {
         {HttpMethod::Get, value, Permission::ReadKeys, handledBy(getValue, ports), ofRead},
-        {HttpMethod::Put, value, Permission::WriteKeys, handledBy(putValue, ports), ofPut},
+        {.method = HttpMethod::Put,
+         .path = value,
+         .permission = Permission::WriteKeys,
+         .handler = handledBy(putValue, ports),
+         .parameters = ofPut,
+         .takesCodedBody = true},
         {HttpMethod::Delete, value, Permission::WriteKeys, handledBy(deleteValue, ports), ofWrite},
         {HttpMethod::Get, route::raw.data(), Permission::ReadKeys, handledBy(getRaw, ports), ofRead},
         {HttpMethod::Post, route::increment.data(), Permission::WriteKeys, handledBy(incrementValue, ports),
          ofIncrement},
+        {HttpMethod::Post, "/api/v1/upload/{key}", Permission::WriteKeys, handledBy(uploadFile, ports),
+         ofPut},
         {HttpMethod::Get,
          route::placement.data(),
          Permission::ReadKeys,

@@ -10,17 +10,17 @@ void sendRaw(const HttpReply& reply, const Sibling& value, const QByteArray& con
              const QByteArray& noneMatch)
 {
     const QByteArray tag = '"' + context + '"';
-    const QByteArray fields = "ETag: " + tag +
-                              "\r\nCache-Control: private, no-cache\r\n"
-                              "Content-Security-Policy: sandbox; default-src 'none'\r\n"
-                              "Cross-Origin-Resource-Policy: same-origin\r\n"
-                              "X-Content-Type-Options: nosniff\r\n";
+    QByteArray fields = "ETag: " + tag +
+                        "\r\nCache-Control: private, no-cache\r\n"
+                        "Content-Security-Policy: sandbox; default-src 'none'\r\n"
+                        "Cross-Origin-Resource-Policy: same-origin\r\n"
+                        "X-Content-Type-Options: nosniff\r\n";
     if (noneMatch == "*" || noneMatch == context || noneMatch.contains(tag))
         return reply.send({.status = 304, .contentType = {}, .moreFields = fields});
-    const QByteArray type = contentTypeIn(value.metadata);
-    reply.send({.contentType = type.isEmpty() ? defaultContentType : type,
-                .body = value.value,
-                .moreFields = fields});
+    const ContentLabel label = labelOf(contentTypeIn(value.metadata));
+    if (!label.coding.isEmpty())
+        fields += "Content-Encoding: " + label.coding + "\r\n";
+    reply.send({.contentType = label.type, .body = value.value, .moreFields = fields});
 }
 
 } // namespace ringmaster

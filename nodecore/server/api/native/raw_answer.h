@@ -3,11 +3,10 @@
 #pragma once
 
 #include "nodecore/engine/version/sibling_set.h"
+#include "nodecore/server/api/native/stored_type.h"
 #include "nodecore/server/http/reply.h"
 
 namespace ringmaster {
-
-inline constexpr QByteArrayView defaultContentType = "application/octet-stream";
 
 // context: of the read; it is the entity tag. noneMatch: the request's If-None-Match.
 void sendRaw(const HttpReply& reply, const Sibling& value, const QByteArray& context,

@@ -36,6 +36,7 @@ struct Route {
     // With Permission::None a stranger gets only the answer's status, unless this is set.
     bool speaksToStrangers = false;
     RouteAudit audit = RouteAudit::IfPrivileged;
+    bool takesCodedBody = false; // the handler heeds the Content-Encoding; otherwise one is refused
 };
 
 inline Route audited(RouteAudit audit, Route route)

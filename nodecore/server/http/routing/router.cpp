@@ -3,6 +3,7 @@
 
 #include "nodecore/base/reserved_keys.h"
 #include "nodecore/server/access/client_keys.h"
+#include "nodecore/server/http/content_fields.h"
 #include "nodecore/server/http/fields.h"
 #include "nodecore/server/http/listener.h"
 #include "nodecore/server/http/routing/route_access.h"
@@ -20,6 +21,14 @@ bool prefersText(const HttpRequest& request)
 {
     const QByteArrayView accepted = request.field("Accept").value_or(QByteArrayView());
     return namesMediaType(accepted, "text/plain") && !namesMediaType(accepted, "application/json");
+}
+
+Result<void> checkBodyFor(const Route& route, const HttpRequest& request)
+{
+    if (!request.isWrite())
+        return {};
+    const Result<void> whole = checkWholeBody(request);
+    return !whole || route.takesCodedBody ? whole : checkPlainBody(request);
 }
 
 } // namespace
@@ -164,7 +173,7 @@ Result<void> Router::resolve(const Route& route, ApiRequest& request)
             return tl::make_unexpected(reservedKeyRefusal());
         request.key = *std::move(key);
     }
-    return {};
+    return checkBodyFor(route, request.http);
 }
 
 void Router::handle(HttpRequest& http, const HttpReply& reply)

@@ -59,7 +59,7 @@ void MatrixTest::onlyTheseRoutesNeedLessThanARole()
              "POST /api/v1/bulk/contexts, POST /storage, POST /storage/");
     QCOMPARE(listed(Permission::WriteKeys),
              "DELETE /api/v1/kv/{key}, DELETE /rpc, DELETE /v1/{key}, POST /api/v1/bulk/values, "
-             "POST /api/v1/incr/{key}, POST /node/write_key, POST /route, "
+             "POST /api/v1/incr/{key}, POST /api/v1/upload/{key}, POST /node/write_key, POST /route, "
              "POST /rpc, POST /v1/{key}, PUT /api/v1/kv/{key}, PUT /storage, PUT /storage/, PUT /v1/{key}");
     QCOMPARE(listed(Permission::Read), "POST /api/v1/cluster/plan, POST /v1/ring/add"); // they change nothing
     for (const char* route : {"GET /api/v1/backup", "GET /api/v1/backup/hashes", "GET /api/v1/backup/sets"})
@@ -283,6 +283,9 @@ void MatrixTest::redisChecksEveryCommand()
         {"INCR other", "-NOPERM"},
         {"EVAL \"return 1\" 1 other", "-NOPERM"},
         {"EVAL \"return redis.call('get', 'other')\" 1 cart/r", "-CROSSSLOT"},
+        {"SCRIPT LOAD return", "$40"},
+        {"SCRIPT Flush", "-NOPERM"},
+        {"SCRIPT FLUSH ASYNC", "-NOPERM"},
         {"SCAN 0 MATCH cart/*", "*2"},
         {"DBSIZE", "-NOPERM"},
         {"HELLO 3 AUTH default " + m_tokens["reader"], "%7"},
@@ -302,6 +305,7 @@ void MatrixTest::redisChecksEveryCommand()
                  .join('\n'),
              "+OK\r\n$1\r\n1\r\n");
     QCOMPARE(converse(*dialAs(address, "writer"), "SET r 1\r\n"), "+OK\r\n");
+    QCOMPARE(converse(*dialAs(address, "writer"), "SCRIPT FLUSH\r\n"), "+OK\r\n");
     QVERIFY(converse(*dialAs(address, "nobody"), "GET r\r\n").startsWith("-NOAUTH"));
 
     const auto flooder = dialAs(address);

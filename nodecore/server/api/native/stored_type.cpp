@@ -1,0 +1,44 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "nodecore/server/api/native/stored_type.h"
+
+#include "nodecore/engine/version/metadata.h"
+
+namespace ringmaster {
+
+namespace {
+
+constexpr QByteArrayView codingParameter = "; content-encoding=";
+
+QByteArray typeOrDefault(const QByteArray& type)
+{
+    return type.isEmpty() ? defaultContentType.toByteArray() : type;
+}
+
+} // namespace
+
+Result<QByteArray> storedTypeOf(const ContentLabel& label)
+{
+    if (label.coding.isEmpty())
+        return label.type != defaultContentType && isContentType(label.type) ? label.type : QByteArray();
+    QByteArray stored = typeOrDefault(label.type);
+    stored.append(codingParameter);
+    stored.append(label.coding.contains(',') ? QByteArray('"' + label.coding + '"') : label.coding);
+    if (!isContentType(stored))
+        return failure(
+            ErrorCode::Malformed,
+            QStringLiteral("The Content-Type and the Content-Encoding can have %1 ASCII characters "
+                           "together. Nothing was written.")
+                .arg(maxContentTypeBytes - codingParameter.size()));
+    return stored;
+}
+
+ContentLabel labelOf(const QByteArray& storedType)
+{
+    const qsizetype at = storedType.lastIndexOf(codingParameter);
+    if (at < 0)
+        return {.type = typeOrDefault(storedType)};
+    return {.type = typeOrDefault(storedType.first(at)),
+            .coding = storedType.sliced(at + codingParameter.size()).replace('"', "")};
+}
+
+} // namespace ringmaster
