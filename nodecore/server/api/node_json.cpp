@@ -2,6 +2,7 @@
 #include "nodecore/server/api/node_json.h"
 
 #include "nodecore/engine/version/context_token.h"
+#include "nodecore/engine/version/metadata.h"
 #include "nodecore/protocol/words/actor_words.h"
 #include "nodecore/protocol/words/feed_words.h"
 #include "nodecore/protocol/words/request_words.h"
@@ -117,6 +118,12 @@ void writeQuorum(JsonWriter& json, const QuorumReport& quorum, const NodeNames& 
     json.endObject();
 }
 
+void writeContentType(JsonWriter& json, const Sibling& version)
+{
+    if (const QByteArray type = contentTypeIn(version.metadata); !version.tombstone && !type.isEmpty())
+        json.textField(field::contentType, QByteArrayView(type));
+}
+
 void writeSiblings(JsonWriter& json, const ShownSet& shown)
 {
     json.name(field::siblings);
@@ -127,6 +134,7 @@ void writeSiblings(JsonWriter& json, const ShownSet& shown)
             json.booleanField(field::deleted, true);
         else
             json.bytesField(field::value, sibling.value);
+        writeContentType(json, sibling);
         if (sibling.tombstone && hasExpiredMark(sibling.metadata)) // only the change feed shows these
             json.booleanField(field::expired, true);
         json.name(field::dot);

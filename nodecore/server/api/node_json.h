@@ -11,6 +11,8 @@ namespace ringmaster {
 
 void writeKey(JsonWriter& json, const Key& key); // writes "key" or "key_base64"
 void writeQuorum(JsonWriter& json, const QuorumReport& quorum, const NodeNames& names);
+// Writes "content_type" if the version has one.
+void writeContentType(JsonWriter& json, const Sibling& version);
 // The sibling set of a key, as a client gets it.
 struct ShownSet {
     const Key& key;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/server/api/native/batch_body.h"
 
+#include "nodecore/protocol/content_type.h"
 #include "nodecore/protocol/json_reader.h"
 #include "nodecore/protocol/words/field.h"
 #include "nodecore/protocol/words/request_words.h"
@@ -27,6 +28,16 @@ std::optional<QByteArray> utf8In(JsonReader& reader, QLatin1StringView name)
     return value ? std::optional(value->toUtf8()) : std::nullopt;
 }
 
+QByteArray contentTypeOfEntry(JsonReader& reader)
+{
+    const std::optional<QByteArray> type =
+        storedContentType(utf8In(reader, field::contentType).value_or(QByteArray()));
+    if (!type)
+        reader.reject(field::contentType,
+                      u"a text of at most %1 printable ASCII characters"_s.arg(maxContentTypeBytes));
+    return type.value_or(QByteArray());
+}
+
 Result<BatchEntry> entryFrom(const QJsonObject& object)
 {
     JsonReader reader(object, JsonSource::Request);
@@ -38,6 +49,7 @@ Result<BatchEntry> entryFrom(const QJsonObject& object)
     Result<Key> key = Key::fromBytes(requiredBytes(reader, field::key));
     if (entry.op == RequestTrace::Kind::Put) {
         entry.value = requiredBytes(reader, field::value);
+        entry.contentType = contentTypeOfEntry(reader);
         if (const auto seconds = reader.integer(field::ttlS, 1, maxTtl.count()))
             entry.ttl = std::chrono::seconds(*seconds);
     }

@@ -3,7 +3,8 @@
 //
 //     {"entries": [{"op": "get", "key": "a"},
 //                  {"op": "put", "key": "b", "value": "1", "context": "AbC...", "ttl_s": 60},
-//                  {"op": "put", "key": "c", "value_base64": "/w==", "if_none_match": "*"},
+//                  {"op": "put", "key": "c", "value_base64": "/w==", "content_type": "image/png",
+//                  "if_none_match": "*"},
 //                  {"op": "delete", "key": "d", "if_match": "*", "idempotency_key": "4f1c"}]}
 #pragma once
 
@@ -22,6 +23,7 @@ struct BatchEntry {
     RequestTrace::Kind op = RequestTrace::Kind::Get;
     Key key = Key::placeholder(); // no other entry has it
     QByteArray value = {};        // of a put
+    QByteArray contentType = {};  // of a put; empty: none
     Ttl ttl = noTtl;              // of a put
     // Of a write, as in the header fields of a single one; not checked.
     std::optional<QByteArray> context = {};

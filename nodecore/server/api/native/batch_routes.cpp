@@ -187,6 +187,7 @@ Result<std::vector<BatchRequest>> requestsOf(std::vector<BatchEntry> entries, co
         if (entry.op == RequestTrace::Kind::Put)
             content = std::move(entry.value);
         PutRequest write{std::move(entry.key), std::move(content), {}, writing};
+        write.contentType = std::move(entry.contentType);
         write.ttl = entry.ttl;
         write.wantsOwnContext = true; // even with return=siblings: a full answer leaves them out
         const WriteTerms terms{entry.context, entry.ifMatch, entry.ifNoneMatch, entry.idempotencyKey};

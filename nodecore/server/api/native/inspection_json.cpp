@@ -54,6 +54,7 @@ void writeHeldVersions(JsonWriter& json, const Result<SiblingSet>& set)
         json.hexAndCount(sibling.dot.actor.value, sibling.dot.counter);
         json.booleanField(field::deleted, sibling.tombstone);
         json.integerField(field::bytes, sibling.value.size());
+        writeContentType(json, sibling);
         json.integerField(field::writtenMs, sibling.written.msSinceEpoch);
         if (const std::optional<WallTime> expiry = expiryOf(sibling))
             json.integerField(field::expiresMs, expiry->msSinceEpoch);

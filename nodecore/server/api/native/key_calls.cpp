@@ -99,10 +99,17 @@ void writeTraceIfWanted(JsonWriter& json, const QuorumReport& quorum, AnswerPart
     }
 }
 
+// Earlier releases store content types without showing them. The flag tells a client that none is hidden.
+void writeValues(JsonWriter& json, const ShownSet& shown)
+{
+    writeSiblings(json, shown);
+    json.booleanField(field::showsContentTypes, true);
+}
+
 void writeSiblingsAndContext(JsonWriter& json, const SiblingSet& set, const Key& key, const KeyPorts& ports)
 {
     const ShownSet shown{key, set, ports.keys.tokens(), readView(set)};
-    writeSiblings(json, shown);
+    writeValues(json, shown);
     writeContext(json, shown);
 }
 
@@ -132,7 +139,7 @@ int beginRead(JsonWriter& json, const GetResponse& response, const Key& key, Ans
     } else {
         json.beginObject();
         writeKey(json, key);
-        writeSiblings(json, shown);
+        writeValues(json, shown);
     }
     writeVersionIfStrict(json, response.siblings, key, ports);
     writeContext(json, shown);

@@ -60,6 +60,7 @@ void beginVersion(JsonWriter& json, const Sibling& version)
         json.booleanField(field::deleted, true);
     else
         json.bytesField(field::value, version.value);
+    writeContentType(json, version);
     if (const std::optional<VersionVector> seen = seenByWriterOf(version)) {
         json.name(field::seen);
         json.beginObject();
@@ -81,6 +82,7 @@ void showHistory(const OwnDataPorts& ports, ApiRequest& request, const HttpReply
     json.textField(field::node, ports.cluster.config().name);
     writeKey(json, request.key);
     json.integerField(field::keeps, ports.cluster.config().history.versions);
+    json.booleanField(field::showsContentTypes, true);
     json.name(field::siblings);
     json.beginArray();
     for (const Sibling& sibling : history->siblings) {
