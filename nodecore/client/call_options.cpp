@@ -23,7 +23,7 @@ std::chrono::milliseconds answerTimeout(const ClientOptions& options)
     return timeout + graceTime;
 }
 
-QByteArray queryOf(const ClientOptions& options, bool write)
+QByteArray queryOf(const ClientOptions& options, bool write, std::chrono::seconds ttl)
 {
     QUrlQuery query;
     if (options.quorum)
@@ -38,8 +38,8 @@ QByteArray queryOf(const ClientOptions& options, bool write)
         query.addQueryItem(parameter::stale, u"true"_s);
     if (options.trace)
         query.addQueryItem(parameter::trace, u"true"_s);
-    if (write && options.ttl.count() > 0)
-        query.addQueryItem(parameter::ttlS, QString::number(options.ttl.count()));
+    if (ttl.count() > 0)
+        query.addQueryItem(parameter::ttlS, QString::number(ttl.count()));
     if (write && options.returnSiblings)
         query.addQueryItem(parameter::returned, u"siblings"_s);
     return query.isEmpty() ? QByteArray() : '?' + query.toString(QUrl::FullyEncoded).toLatin1();

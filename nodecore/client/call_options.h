@@ -9,6 +9,6 @@ namespace ringmaster {
 // How long the client waits for the answer.
 std::chrono::milliseconds answerTimeout(const ClientOptions& options);
 // Returns nothing, or the query with its '?'.
-QByteArray queryOf(const ClientOptions& options, bool write);
+QByteArray queryOf(const ClientOptions& options, bool write, std::chrono::seconds ttl = {});
 
 } // namespace ringmaster

@@ -2,6 +2,7 @@
 #include "nodecore/client/client_json.h"
 
 #include "nodecore/engine/version/expiry.h"
+#include "nodecore/engine/version/metadata.h"
 #include "nodecore/protocol/json_reader.h"
 #include "nodecore/protocol/words/field.h"
 
@@ -33,6 +34,7 @@ ClientSibling siblingFrom(JsonReader& from, bool placed)
         from.reject(field::value);
     else if (!sibling.deleted && !placed)
         from.reject(field::value);
+    sibling.contentType = contentTypeFrom(from);
     sibling.bytes = placed ? from.integerOr(field::bytes, 0) : sibling.value.size();
 
     const QJsonObject clock = from.child(field::clock);
@@ -93,6 +95,14 @@ Parsed<QJsonObject> objectFrom(const QByteArray& body)
     return document.object();
 }
 
+QByteArray contentTypeFrom(JsonReader& version)
+{
+    QByteArray type = version.textOr(field::contentType, maxContentTypeBytes, {}).toUtf8();
+    if (!isContentType(type))
+        version.reject(field::contentType);
+    return type;
+}
+
 Parsed<ClientQuorum> quorumFrom(const QJsonObject& object)
 {
     JsonReader reader(object, JsonSource::Answer, field::quorum);
@@ -111,6 +121,7 @@ ClientValue commonValueFrom(JsonReader& reader)
     value.context = reader.textOr(field::context, 64 * 1024, {}).toLatin1();
     value.version = reader.integer(field::version, 0, maxStrictVersion);
     value.siblingsLeft = reader.smallIntegerOr(field::siblingsLeft, 0);
+    value.hidesContentTypes = !value.siblings.isEmpty() && !reader.flagOr(field::showsContentTypes, false);
     return value;
 }
 

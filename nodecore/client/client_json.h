@@ -12,6 +12,8 @@
 
 namespace ringmaster {
 
+class JsonReader;
+
 // The error describes what is wrong with the answer.
 template <class T>
 using Parsed = tl::expected<T, QString>;
@@ -30,6 +32,8 @@ struct ClientHealth {
 
 Parsed<QJsonObject> objectFrom(const QByteArray& body);
 Parsed<ClientQuorum> quorumFrom(const QJsonObject& object);
+// Returns the content type of a version; empty if it has none.
+QByteArray contentTypeFrom(JsonReader& version);
 // Returns true if the answer is about this key. Every answer about a key names it.
 bool isAbout(const QJsonObject& object, const QByteArray& key);
 Parsed<ClientValue> readFrom(const QJsonObject& object); // the answer to a GET

@@ -54,6 +54,12 @@ QString ttlText(std::chrono::seconds ttl)
     return words.join(u' ');
 }
 
+std::chrono::seconds ttlAfter(std::chrono::seconds ttl, std::chrono::milliseconds passed)
+{
+    using std::chrono::seconds;
+    return ttl == seconds(0) ? ttl : std::max(ttl - std::chrono::floor<seconds>(passed), seconds(1));
+}
+
 std::chrono::seconds ttlOfMerge(const QList<ClientSibling>& siblings)
 {
     std::chrono::seconds longest{0};

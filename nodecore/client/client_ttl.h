@@ -13,6 +13,9 @@ namespace ringmaster {
 // Returns at most two units, rounded up, as parseTtl() reads them: "59m 58s", "7d".
 QString ttlText(std::chrono::seconds ttl);
 
+// Returns the rest of a TTL after some time: at least a second, so that the value still expires. 0 stays 0.
+std::chrono::seconds ttlAfter(std::chrono::seconds ttl, std::chrono::milliseconds passed);
+
 // Returns the TTL for a value that is made of these siblings, so that nothing in it expires sooner than it
 // would have: the longest time left, or 0 if one of the values does not expire. Tombstones do not count.
 std::chrono::seconds ttlOfMerge(const QList<ClientSibling>& siblings);

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/client/key_edit.h"
 
-#include "nodecore/client/client_ttl.h"
+#include "nodecore/client/rewrite.h"
 
 #include <QUuid>
 
@@ -21,7 +21,7 @@ public:
         , m_done(std::move(done))
     {}
 
-    void begin() { m_client.get(m_edit.key, {}, m_context, then(&EditSaver::takePresent)); }
+    void begin() { readKey(&EditSaver::takePresent); }
 
 private:
     using Kind = KeyEditOutcome::Kind;
@@ -49,12 +49,7 @@ private:
         return options;
     }
 
-    void put(const Key& key, const ClientValue& read, ClientCallback<ClientValue> done)
-    {
-        ClientOptions options = ifStill(read);
-        options.ttl = m_edit.ttl.value_or(ttlOfMerge(m_present.siblings));
-        m_client.put(key, m_edit.value, read.context, options, m_context, std::move(done));
-    }
+    void readKey(Step step) { m_client.get(m_edit.key, {.needsContentTypes = true}, m_context, then(step)); }
 
     // Such a value may be on one replica only, so it is written again.
     bool isEarlierAttempt(const ClientValue& present) const
@@ -71,14 +66,19 @@ private:
         if (m_edit.newName)
             m_client.get(*m_edit.newName, {}, m_context, then(&EditSaver::takeNewName));
         else
-            put(m_edit.key, present, then(&EditSaver::reportSaved, &EditSaver::readChange));
+            rewrite(m_client, m_edit.key, present, m_edit.change(), ifStill(present), m_context,
+                    then(&EditSaver::reportSaved, &EditSaver::readChange));
     }
 
     void takeNewName(const ClientValue& present)
     {
         if (!present.siblings.isEmpty() && !isEarlierAttempt(present))
             return reportNameTaken();
-        put(*m_edit.newName, present, then(&EditSaver::removeOldName, &EditSaver::reportNameTaken));
+        if (m_present.isStrict() && !present.isStrict())
+            return refuseOrdinaryName();
+        m_client.put(*m_edit.newName, m_edit.change().appliedTo(keptValueOf(m_present.siblings)),
+                     present.context, ifStill(present), m_context,
+                     then(&EditSaver::removeOldName, &EditSaver::reportNameTaken));
     }
 
     void removeOldName(const ClientValue& written)
@@ -89,7 +89,17 @@ private:
                         });
     }
 
-    void readChange() { m_client.get(m_edit.key, {}, m_context, then(&EditSaver::reportChange)); }
+    void refuseOrdinaryName()
+    {
+        ClientError error;
+        error.word = ErrorWord::Conflict;
+        error.message =
+            QStringLiteral("The key is strict, but the new name has no strict prefix, so the value would "
+                           "no longer be strict. If you want that, duplicate the key and delete it.");
+        m_done(tl::unexpected(error));
+    }
+
+    void readChange() { readKey(&EditSaver::reportChange); }
     void reportChange(const ClientValue& present) { m_done(KeyEditOutcome{Kind::Changed, present}); }
     void reportSaved(const ClientValue& written) { m_done(KeyEditOutcome{Kind::Saved, written}); }
     void reportNameTaken() { m_done(KeyEditOutcome{Kind::NameTaken, {}}); }

@@ -11,15 +11,18 @@ struct KeyEdit {
     Key key;
     ClientValue opened; // what the author has seen of the key; no siblings: a new key
     QByteArray value;
+    std::optional<QByteArray> contentType = {};   // nothing: the type stays; empty: none
     std::optional<std::chrono::seconds> ttl = {}; // nothing: the expiry stays; 0: never
-    // A rename: writes the value under this name, which must have no value, and then deletes the key.
+    // A rename: writes the value under this name, which must have no value, and then deletes the key. Fails
+    // with Conflict if the key is strict and this name is not.
     std::optional<Key> newName = {};
     // An attempt with the same writes got no answer. The value of that attempt is then no obstacle.
     bool isRetry = false;
 
+    ValueChange change() const { return {.bytes = value, .contentType = contentType, .ttl = ttl}; }
     bool hasSameWritesAs(const KeyEdit& other) const
     {
-        return key == other.key && value == other.value && ttl == other.ttl && newName == other.newName;
+        return key == other.key && change() == other.change() && newName == other.newName;
     }
 };
 

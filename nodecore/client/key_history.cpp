@@ -15,7 +15,7 @@ namespace {
 constexpr qsizetype maxVersions = 10'000;
 constexpr qsizetype mostDensityParts = 65'536;
 
-ClientVersion versionFrom(JsonReader& from)
+ClientVersion versionFrom(JsonReader& from, bool showsTypes)
 {
     ClientVersion version;
     version.dot = from.requiredText(field::dot, maxWordLength);
@@ -29,6 +29,8 @@ ClientVersion versionFrom(JsonReader& from)
         version.value = std::move(*value);
     else if (!version.deleted)
         from.reject(field::value);
+    version.contentType = contentTypeFrom(from);
+    version.isTypeHidden = !showsTypes && !version.deleted;
     if (from.has(field::seen)) {
         version.seen.emplace();
         JsonReader seen(from.child(field::seen), JsonSource::Answer, field::seen);
@@ -39,6 +41,17 @@ ClientVersion versionFrom(JsonReader& from)
     if (from.has(field::supersededMs))
         version.supersededMs = from.integerOr(field::supersededMs, 0);
     return version;
+}
+
+// Adds what another replica knows about the same version.
+void completeVersion(ClientVersion& known, const ClientVersion& other)
+{
+    if (!known.supersededMs)
+        known.supersededMs = other.supersededMs;
+    if (known.isTypeHidden) {
+        known.contentType = other.contentType;
+        known.isTypeHidden = other.isTypeHidden;
+    }
 }
 
 } // namespace
@@ -62,8 +75,8 @@ QList<ClientVersion> mergedHistory(const QList<ClientKeyHistory>& answers)
             });
             if (known == merged.end())
                 merged.append(version);
-            else if (!known->supersededMs)
-                known->supersededMs = version.supersededMs;
+            else
+                completeVersion(*known, version);
         }
     }
     std::stable_sort(merged.begin(), merged.end(), [](const ClientVersion& a, const ClientVersion& b) {
@@ -80,8 +93,10 @@ Parsed<ClientKeyHistory> keyHistoryFrom(const QJsonObject& object)
     history.keeps = from.smallIntegerOr(field::keeps, 0);
     from.require(field::siblings);
     from.require(field::superseded);
+    const bool showsTypes = from.flagOr(field::showsContentTypes, false);
     for (const QLatin1StringView list : {field::siblings, field::superseded})
-        from.each(list, maxVersions, [&](JsonReader& one) { history.versions.append(versionFrom(one)); });
+        from.each(list, maxVersions,
+                  [&](JsonReader& one) { history.versions.append(versionFrom(one, showsTypes)); });
     if (from.failed())
         return tl::make_unexpected(*from.problem());
     return history;

@@ -3,6 +3,8 @@
 // of the key. Plain values; see /api/v1/history/{key} in resources/manual/clients/http-api.md.
 #pragma once
 
+#include "nodecore/client/whole_value.h"
+
 #include <QByteArray>
 #include <QList>
 #include <QMap>
@@ -23,6 +25,11 @@ struct ClientVersion {
     // By the clock of the node that superseded it; std::nullopt: the version is a present sibling.
     std::optional<qint64> supersededMs;
     std::chrono::seconds ttl{0}; // the whole TTL that it was written with; 0: none
+    QByteArray contentType = {};
+    bool isTypeHidden =
+        false; // only nodes of an earlier release have shown the value, and they show no types
+
+    WholeValue whole() const { return {.bytes = value, .contentType = contentType, .ttl = ttl}; }
     friend bool operator==(const ClientVersion&, const ClientVersion&) = default;
 };
 

@@ -4,6 +4,7 @@
 #include "nodecore/client/batch/batch_json.h"
 #include "nodecore/client/call_options.h"
 #include "nodecore/io/httpclient/node_pool.h"
+#include "nodecore/protocol/content_type.h"
 #include "nodecore/protocol/route.h"
 #include "nodecore/protocol/words/field.h"
 #include "nodecore/protocol/words/parameter.h"
@@ -24,9 +25,9 @@ namespace {
 // answers.
 constexpr std::chrono::milliseconds patienceWithOthersLeft{2000};
 
-QByteArray keyTarget(const Key& key, const ClientOptions& options, bool write)
+QByteArray keyTarget(const Key& key, const ClientOptions& options, bool write, std::chrono::seconds ttl = {})
 {
-    return route::filled(route::value, pathSegment(key.bytes())) + queryOf(options, write);
+    return route::filled(route::value, pathSegment(key.bytes())) + queryOf(options, write, ttl);
 }
 
 // POST is also the method of requests that only read.
@@ -274,12 +275,40 @@ ParseAs<ClientValue> parseRead(const Key& key)
     return read;
 }
 
-NodeRequest writeRequest(const char* method, const Key& key, const QByteArray& value,
+// Gives the only value of `read` the type from the answer to a raw read, if that answer has the same bytes.
+ClientResult<ClientValue> withTypeFrom(const NodeAnswer& raw, const QString& node, ClientValue read)
+{
+    if (raw.status >= 500)
+        return tl::make_unexpected(errorOf(false, raw, node));
+    const auto value = std::ranges::find(read.siblings, false, &ClientSibling::deleted);
+    if (raw.status == 200 && value != read.siblings.end() && raw.body == value->value) {
+        value->contentType = storedContentType(raw.contentType).value_or(QByteArray());
+        read.hidesContentTypes = false;
+    }
+    // A release without the route stores no types either.
+    if (raw.status == 404 && !errorFrom(raw.status, raw.body).quorum)
+        read.hidesContentTypes = false;
+    return read;
+}
+
+ClientError unstorableType()
+{
+    ClientError error;
+    error.status = httpStatusOf(ErrorWord::Malformed);
+    error.word = ErrorWord::Malformed;
+    error.message =
+        u"A content type has at most %1 ASCII characters. Nothing was written."_s.arg(maxContentTypeBytes);
+    return error;
+}
+
+NodeRequest writeRequest(const char* method, const Key& key, const WholeValue& value,
                          const QByteArray& ringContext, const ClientOptions& options)
 {
-    NodeRequest request{method, keyTarget(key, options, true), {}, value};
-    if (!value.isEmpty())
-        request.headers.emplaceBack("Content-Type", "application/octet-stream");
+    NodeRequest request{method, keyTarget(key, options, true, value.ttl), {}, value.bytes};
+    if (!value.contentType.isEmpty())
+        request.headers.emplaceBack("Content-Type", value.contentType);
+    else if (!value.bytes.isEmpty())
+        request.headers.emplaceBack("Content-Type", typeOfPlainBytes.toByteArray());
     // An invalid token could otherwise end the header field and begin another one.
     if (!ringContext.isEmpty())
         request.headers.emplaceBack("X-Ring-Context", ringContext.toPercentEncoding());
@@ -319,13 +348,38 @@ QList<QUrl> NodeClient::nodes() const
 void NodeClient::get(const Key& key, const ClientOptions& options, QObject* context,
                      ClientCallback<ClientValue> done)
 {
+    if (options.needsContentTypes)
+        done = [this, key, options, context, completed = std::move(done)](ClientResult<ClientValue> read) {
+            if (read && read->hidesContentTypes)
+                addContentType(key, std::move(*read), options, context, completed);
+            else
+                completed(std::move(read));
+        };
     m_impl->callFor<ClientValue>({"GET", keyTarget(key, options, false), {}, {}}, answerTimeout(options),
                                  context, std::move(done), parseRead(key));
 }
 
-void NodeClient::put(const Key& key, const QByteArray& value, const QByteArray& ringContext,
+void NodeClient::addContentType(const Key& key, ClientValue read, const ClientOptions& options,
+                                QObject* context, ClientCallback<ClientValue> done)
+{
+    const QByteArray target = route::filled(route::raw, pathSegment(key.bytes())) + queryOf(options, false);
+    m_impl->call(
+        {"GET", target, {}, {}}, false, answerTimeout(options), context,
+        [read = std::move(read), done = std::move(done)](const tl::expected<NodeAnswer, ClientError>& raw,
+                                                         const QString& node) {
+            done(raw.and_then([&](const NodeAnswer& answer) { return withTypeFrom(answer, node, read); }));
+        });
+}
+
+void NodeClient::put(const Key& key, const WholeValue& value, const QByteArray& ringContext,
                      const ClientOptions& options, QObject* context, ClientCallback<ClientValue> done)
 {
+    // A node would drop such a type, and a line end in it would begin another header field.
+    if (!isContentType(value.contentType))
+        return QTimer::singleShot(0, this, [caller = QPointer<QObject>(context), done = std::move(done)] {
+            if (caller)
+                done(tl::make_unexpected(unstorableType()));
+        });
     m_impl->callFor<ClientValue>(writeRequest("PUT", key, value, ringContext, options),
                                  answerTimeout(options), context, std::move(done),
                                  parseAbout(key, writtenFrom));
@@ -339,12 +393,12 @@ void NodeClient::remove(const Key& key, const QByteArray& ringContext, const Cli
                                  parseAbout(key, writtenFrom));
 }
 
-void NodeClient::increment(const Key& key, qint64 by, const ClientOptions& options, QObject* context,
-                           ClientCallback<ClientValue> done)
+void NodeClient::increment(const Key& key, qint64 by, std::chrono::seconds ttl, const ClientOptions& options,
+                           QObject* context, ClientCallback<ClientValue> done)
 {
     NodeRequest request = writeRequest("POST", key, {}, {}, options);
     request.target = route::filled(route::increment, pathSegment(key.bytes())) +
-                     "?by=" + QByteArray::number(by) + queryOf(options, true).replace('?', '&');
+                     "?by=" + QByteArray::number(by) + queryOf(options, true, ttl).replace('?', '&');
     m_impl->callFor<ClientValue>(std::move(request), answerTimeout(options), context, std::move(done),
                                  parseAbout(key, writtenFrom));
 }

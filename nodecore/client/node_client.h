@@ -14,6 +14,7 @@
 #include "nodecore/client/key_history.h"
 #include "nodecore/client/node_inspection.h"
 #include "nodecore/client/ring_change.h"
+#include "nodecore/client/whole_value.h"
 #include "nodecore/io/httpclient/node_request.h"
 #include "nodecore/protocol/words/error_word.h"
 
@@ -62,6 +63,9 @@ struct ClientSibling {
     QByteArray context;          // replaces only this sibling; empty if it is the only one in the answer
     qint64 bytes = 0;            // size of the value; known in a placement, too
     std::chrono::seconds ttl{0}; // time left when the node answered; 0: the value does not expire
+    QByteArray contentType = {}; // empty: none, or see ClientValue::hidesContentTypes
+
+    WholeValue whole() const { return {.bytes = value, .contentType = contentType, .ttl = ttl}; }
 };
 
 struct ClientValue {
@@ -76,6 +80,10 @@ struct ClientValue {
     std::optional<ClientTrace> trace; // the trace at the time of the answer, if ClientOptions::trace is set
     // Of a strict key: the number of its version, or 0 if a read has found no value.
     std::optional<quint64> version = {};
+    // A node of an earlier release has answered, so a sibling may have a content type that is not shown.
+    bool hidesContentTypes = false;
+
+    bool isStrict() const { return version.has_value(); }
 };
 
 struct ClientPlacement {
@@ -116,10 +124,10 @@ template <class T>
 using ClientCallback = std::function<void(ClientResult<T>)>;
 
 struct ClientOptions {
-    std::optional<int> quorum; // R or W
-    std::optional<int> primaryQuorum;
-    std::optional<bool> sloppy;
-    std::optional<int> timeoutMs;
+    std::optional<int> quorum = {}; // R or W
+    std::optional<int> primaryQuorum = {};
+    std::optional<bool> sloppy = {};
+    std::optional<int> timeoutMs = {};
     bool returnSiblings = true; // for writes: return the key's siblings after the write
     // For writes: a random name of 1 to 64 visible ASCII characters. A retry uses the same name and the
     // context of the first attempt; if the coordinator remembers the name, it repeats its first answer.
@@ -130,17 +138,18 @@ struct ClientOptions {
     bool ifUnchanged = false;
     std::chrono::seconds ttl{0}; // for put(): the value expires after this time; 0: never
     bool isStale = false;        // for get(): one replica is enough, also for a strict key
+    // For reads of values that are written again or exported: see NodeClient::addContentType().
+    bool needsContentTypes = false;
 };
 
-// One read or write of a batch; the last five are only for writes.
+// One read or write of a batch; the last four are only for writes.
 struct ClientBatchEntry {
     RequestTrace::Kind op = RequestTrace::Kind::Get;
     Key key;
-    QByteArray value = {};
+    WholeValue value = {};
     QByteArray ringContext = {};
     QByteArray idempotencyId = {}; // see ClientOptions
     bool ifUnchanged = false;      // see ClientOptions
-    std::chrono::seconds ttl{0};   // see ClientOptions
 };
 
 class NodeClient : public QObject {
@@ -158,13 +167,24 @@ public:
     // An absent key is a value without siblings, not an error.
     void get(const Key& key, const ClientOptions& options, QObject* context,
              ClientCallback<ClientValue> done);
-    void put(const Key& key, const QByteArray& value, const QByteArray& ringContext,
+    // Completes a read from a node that hides content types, with a raw read of the key. That works only for
+    // a single value: with several, the result still hides their types. REQUIRES: read.hidesContentTypes.
+    void addContentType(const Key& key, ClientValue read, const ClientOptions& options, QObject* context,
+                        ClientCallback<ClientValue> done);
+    // To replace a value that was read, use rewrite().
+    void put(const Key& key, const WholeValue& value, const QByteArray& ringContext,
              const ClientOptions& options, QObject* context, ClientCallback<ClientValue> done);
+    void put(const Key& key, const QByteArray& value, const QByteArray& ringContext,
+             const ClientOptions& options, QObject* context, ClientCallback<ClientValue> done)
+    {
+        put(key, WholeValue{.bytes = value, .ttl = options.ttl}, ringContext, options, context,
+            std::move(done));
+    }
     void remove(const Key& key, const QByteArray& ringContext, const ClientOptions& options, QObject* context,
                 ClientCallback<ClientValue> done);
-    // Adds to a strict key. The answer has the sum as its value.
-    void increment(const Key& key, qint64 by, const ClientOptions& options, QObject* context,
-                   ClientCallback<ClientValue> done);
+    // Adds to a strict key. The answer has the sum as its value. ttl: applies if this creates the key.
+    void increment(const Key& key, qint64 by, std::chrono::seconds ttl, const ClientOptions& options,
+                   QObject* context, ClientCallback<ClientValue> done);
     // Adds or removes a strict prefix. Answers when all members use the result.
     void setStrict(const QByteArray& prefix, bool isStrict, QObject* context,
                    ClientCallback<QJsonObject> done);

@@ -123,9 +123,8 @@ void writeUndo(NodeClient& client, const Key& key, const KeyPast& past, const Cl
                ClientOptions options, QObject* context, ClientCallback<ClientValue> done)
 {
     options.ifUnchanged = true;
-    options.ttl = earlier.ttl;
     options.returnSiblings = false;
-    client.put(key, earlier.value, past.present.context, options, context, std::move(done));
+    client.put(key, earlier.whole(), past.present.context, options, context, std::move(done));
 }
 
 } // namespace ringmaster

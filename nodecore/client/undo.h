@@ -36,7 +36,7 @@ tl::expected<ClientVersion, NoUndo> lastReplacedValue(const KeyPast& past);
 
 // Writes the value with the context of past.present. Fails with PreconditionFailed, and writes nothing, if
 // the coordinator finds that the key has changed since that read. A change that it does not find stays a
-// sibling. A value that had a TTL gets the whole TTL again.
+// sibling. The value keeps its content type, and gets its whole TTL again.
 void writeUndo(NodeClient& client, const Key& key, const KeyPast& past, const ClientVersion& earlier,
                ClientOptions options, QObject* context, ClientCallback<ClientValue> done);
 

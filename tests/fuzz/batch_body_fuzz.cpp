@@ -15,10 +15,12 @@ void checkWrittenAgain(const std::vector<BatchEntry>& entries)
 {
     QList<ClientBatchEntry> same;
     for (const BatchEntry& entry : entries)
-        same.append({.op = entry.op, .key = entry.key, .value = entry.value});
+        same.append({.op = entry.op,
+                     .key = entry.key,
+                     .value = {.bytes = entry.value, .contentType = entry.contentType}});
     const auto again = parseBatchBody(batchBody(same));
     const auto isEqual = [](const BatchEntry& a, const BatchEntry& b) {
-        return a.op == b.op && a.key == b.key && a.value == b.value;
+        return a.op == b.op && a.key == b.key && a.value == b.value && a.contentType == b.contentType;
     };
     require(again && std::equal(again->begin(), again->end(), entries.begin(), entries.end(), isEqual),
             "a node reads what a client writes");

@@ -206,8 +206,9 @@ double PlanOnNodesTest::shareServed(RequestTrace::Kind request, bool isSloppy)
     for (int first = 0; first < keyCount; first += keysEachBatch) {
         QList<ClientBatchEntry> entries;
         for (int i = first; i < first + keysEachBatch; ++i)
-            entries.append(
-                {.op = request, .key = *Key::fromBytes("cart:" + QByteArray::number(i)), .value = "milk"});
+            entries.append({.op = request,
+                            .key = *Key::fromBytes("cart:" + QByteArray::number(i)),
+                            .value = {.bytes = "milk"}});
         QObject waiter;
         bool isAnswered = false;
         m_source->client().batch(entries, options, &waiter, [&](const auto& results) {

@@ -107,7 +107,7 @@ void ReplicasOnNodesTest::initTestCase()
         m_window->session().facts().availability.sentence.startsWith(u"3 of 3 nodes up."_s), patienceMs);
     QList<ClientBatchEntry> entries;
     for (int i = 0; i < 600; ++i)
-        entries.append({RequestTrace::Kind::Put, keyOf("user:" + QByteArray::number(i)), "x"});
+        entries.append({RequestTrace::Kind::Put, keyOf("user:" + QByteArray::number(i)), {.bytes = "x"}});
     ClientOptions options;
     options.quorum = 3;
     options.timeoutMs = patienceMs;

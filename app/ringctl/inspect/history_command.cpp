@@ -33,6 +33,7 @@ QJsonObject historyJson(const Key& key, const History& history)
             {u"dot"_s, version.dot}, {u"written_ms"_s, version.writtenMs}, {u"deleted"_s, version.deleted}};
         if (!version.deleted)
             setBytesField(object, u"value"_s, version.value);
+        setContentTypeField(object, version.contentType);
         if (version.seen)
             object.insert(u"parents"_s, QJsonArray::fromStringList(parentDots(version, history.versions)));
         if (version.supersededMs)
@@ -52,6 +53,7 @@ void printHistory(const Invocation& in, const History& history)
         dots.append(version.dot);
     const ActorNames names = actorNamesFor(in, dots);
     QList<QStringList> rows;
+    QStringList types;
     for (const ClientVersion& version : history.versions) {
         QStringList parents = parentDots(version, history.versions);
         for (QString& parent : parents)
@@ -62,8 +64,11 @@ void printHistory(const Invocation& in, const History& history)
                                          : parents.join(u' '),
                      version.supersededMs ? timeText(*version.supersededMs) : u"present"_s,
                      version.deleted ? u"(deleted)"_s : preview(version.value, shownBytes)});
+        types.append(QString::fromLatin1(version.contentType));
     }
-    print(table({u"WRITTEN"_s, u"DOT"_s, u"NAME"_s, u"AFTER READING"_s, u"SUPERSEDED"_s, u"VALUE"_s}, rows));
+    QStringList head{u"WRITTEN"_s, u"DOT"_s, u"NAME"_s, u"AFTER READING"_s, u"SUPERSEDED"_s, u"VALUE"_s};
+    addColumnIfUsed(head, rows, u"TYPE"_s, types);
+    print(table(head, rows));
 }
 
 ExitCode history(const Invocation& in)

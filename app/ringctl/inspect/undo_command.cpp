@@ -78,6 +78,8 @@ void printUndo(const Invocation& in, const Key& key, const KeyPast& past, const 
     print(u"\nIt writes the value of %1 again (%2, %3):\n%4"_s.arg(timeText(earlier.writtenMs), earlier.dot,
                                                                    counted(earlier.value.size(), u"byte"_s),
                                                                    preview(earlier.value, undoPreviewBytes)));
+    if (!earlier.contentType.isEmpty())
+        print(u"Its content type is %1."_s.arg(QString::fromLatin1(earlier.contentType)));
     if (earlier.ttl.count() > 0)
         print(u"The value gets its TTL of %1 again."_s.arg(ttlText(earlier.ttl)));
 }
@@ -86,6 +88,7 @@ QJsonObject undoJson(const Key& key, const KeyPast& past, const ClientVersion& e
 {
     QJsonObject restores{{u"dot"_s, earlier.dot}, {u"written_ms"_s, earlier.writtenMs}};
     setBytesField(restores, u"value"_s, earlier.value);
+    setContentTypeField(restores, earlier.contentType);
     QJsonArray replaces;
     for (const ClientSibling& sibling : past.present.siblings)
         replaces.append(siblingJson(sibling));
@@ -128,6 +131,9 @@ ExitCode undoKey(const Invocation& in)
     const auto call = keyCallFrom(in);
     if (!call)
         return fail(call.error(), in.json);
+    const auto type = contentTypeGiven(in);
+    if (!type)
+        return fail(ExitCode::Usage, u"usage"_s, type.error().message, in.json);
     const auto members = membersToAsk(in);
     if (!members)
         return fail(members.error(), in.json);
@@ -139,13 +145,17 @@ ExitCode undoKey(const Invocation& in)
     for (const QString& silent : history.silent)
         note(u"%1: the history may be incomplete."_s.arg(silent));
     const KeyPast past{*present, history.versions, history.keeps};
-    const Result<ClientVersion> earlier = valueToRestore(in, past);
+    Result<ClientVersion> earlier = valueToRestore(in, past);
     if (!earlier) {
         const bool isAbsent = earlier.error().code == ErrorCode::Absent;
         return fail(isAbsent ? ExitCode::Absent : ExitCode::Conflict,
                     textOf(isAbsent ? ErrorWord::Absent : ErrorWord::Conflict),
                     u"Nothing was written. "_s + earlier.error().message, in.json);
     }
+    if (*type)
+        earlier->contentType = **type;
+    else if (earlier->isTypeHidden)
+        warnOfHiddenType();
     if (!in.json)
         printUndo(in, call->key, past, *earlier);
     if (in.isSet(u"dry-run"_s)) {
@@ -175,12 +185,14 @@ Command undoCommand()
         u"[KEY]"_s,
         0,
         u"Bring back the value that a delete or an overwrite has replaced."_s,
-        u"Shows what would be undone, asks for confirmation, and writes the earlier value as a new version. "
+        u"Shows what would be undone, asks for confirmation, and writes the earlier value as a new version, "
+        u"with its content type and its whole TTL. "
         "It replaces only what it has shown. The value comes from the history, so the nodes must run with "
         "--history. Exit code 3 if the history does not keep the value; 6 if several values could come "
-        "back, or if the key has changed meanwhile.\nWith --receipt, it brings back what \"ringctl delete --prefix\" has deleted, with siblings and the rest of each TTL. A key that was written since is left alone. Exit code 6 if a key stays away; 1 if another run may bring it back."_s,
+        "back, or if the key has changed meanwhile.\nWith --receipt, it brings back what \"ringctl delete --prefix\" has deleted, with siblings, content types and the rest of each TTL. A key that was written since is left alone. Exit code 6 if a key stays away; 1 if another run may bring it back."_s,
         {{u"receipt"_s, u"Undo the deletes in this file, instead of one KEY."_s, u"F"_s},
          {u"to"_s, u"Bring back the value with this dot; see \"ringctl history\"."_s, u"DOT"_s},
+         contentTypeOption(u"Give the value this content type instead of its own; '' for none."_s),
          {u"dry-run"_s, u"Only show what would be undone."_s},
          {{u"y"_s, u"yes"_s}, u"Do not ask for confirmation."_s},
          quorumOption(u"W"_s),

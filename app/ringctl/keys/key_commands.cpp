@@ -49,6 +49,14 @@ QJsonObject valueJson(const Key& key, const ClientValue& value, const std::optio
 
 constexpr qsizetype maxOnTerminal = 4096;
 
+void noteTypeAndExpiry(const ClientSibling& value)
+{
+    if (!value.contentType.isEmpty())
+        note(u"(content type %1)"_s.arg(QString::fromLatin1(value.contentType)));
+    if (value.ttl.count() > 0)
+        note(u"(expires in %1)"_s.arg(ttlText(value.ttl)));
+}
+
 ExitCode printValue(const Invocation& in, const ClientValue& value)
 {
     const qsizetype all = value.siblings.size() + value.siblingsLeft;
@@ -75,8 +83,8 @@ ExitCode printValue(const Invocation& in, const ClientValue& value)
                   .arg(bytes.size()));
     else
         print(shown(bytes));
-    if (const auto ttl = value.siblings.first().ttl; ttl.count() > 0 && !in.isSet(u"raw"_s))
-        note(u"(expires in %1)"_s.arg(ttlText(ttl)));
+    if (!in.isSet(u"raw"_s))
+        noteTypeAndExpiry(value.siblings.first());
     return ExitCode::Ok;
 }
 
@@ -186,26 +194,53 @@ ExitCode reportWrite(const Invocation& in, const Key& key, const ClientValue& va
     return ExitCode::Ok;
 }
 
+// Returns the value that --content-type and --ttl describe, without its bytes.
+Result<WholeValue> valueOfOptions(const Invocation& in)
+{
+    const auto type = contentTypeGiven(in);
+    if (!type)
+        return tl::make_unexpected(type.error());
+    const auto ttl = in.isSet(u"ttl"_s) ? parseTtl(in.value(u"ttl"_s)) : std::chrono::seconds(0);
+    if (!ttl)
+        return failure(ErrorCode::Malformed, u"--ttl: "_s + ttl.error().message);
+    return WholeValue{.contentType = type->value_or(QByteArray()), .ttl = *ttl};
+}
+
+// Until an upgrade is finalized, nodes accept a write and drop its content type.
+void warnIfTypeIsDropped(NodeClient& client, const Key& key, const WholeValue& sent,
+                         const ClientValue& written)
+{
+    if (sent.contentType.isEmpty())
+        return;
+    const ClientResult<ClientValue> stored =
+        written.hidesContentTypes ? read(client, {key, {.needsContentTypes = true}}) : written;
+    const auto hasType = [&](const ClientSibling& sibling) {
+        return sibling.contentType == sent.contentType;
+    };
+    if (stored && !stored->hidesContentTypes && stored->siblingsLeft == 0 &&
+        std::ranges::none_of(stored->siblings, hasType))
+        note(u"The value was written without its content type. A cluster stores types once all its nodes are "
+             "upgraded, and the upgrade is finalized."_s);
+}
+
 ExitCode put(const Invocation& in)
 {
     const auto call = keyCallFrom(in);
     if (!call)
         return fail(call.error(), in.json);
-    const auto value = valueFrom(in.arguments.at(1));
+    auto value = valueOfOptions(in);
     if (!value)
-        return fail(value.error(), in.json);
+        return fail(ExitCode::Usage, u"usage"_s, value.error().message, in.json);
+    const auto bytes = valueFrom(in.arguments.at(1));
+    if (!bytes)
+        return fail(bytes.error(), in.json);
+    value->bytes = *bytes;
     if (in.isSet(u"if-absent"_s) && (in.isSet(u"replace"_s) || in.isSet(u"context"_s)))
         return fail(ExitCode::Usage, u"usage"_s,
                     u"--if-absent replaces nothing, so it cannot be combined with --replace or --context."_s,
                     in.json);
     ClientOptions options = call->options;
     options.ifAbsent = in.isSet(u"if-absent"_s);
-    if (in.isSet(u"ttl"_s)) {
-        const auto ttl = parseTtl(in.value(u"ttl"_s));
-        if (!ttl)
-            return fail(ExitCode::Usage, u"usage"_s, u"--ttl: "_s + ttl.error().message, in.json);
-        options.ttl = *ttl;
-    }
     NodeClient client(in.nodes);
     if (const auto refused = refuseEmptyCondition(in, client, *call))
         return *refused;
@@ -215,9 +250,12 @@ ExitCode put(const Invocation& in)
     const auto written = await<ClientValue>([&](QObject* context, auto done) {
         client.put(call->key, *value, *ringContext, options, context, done);
     });
+    if (!written)
+        return failWithTrace(in, written.error());
+    warnIfTypeIsDropped(client, call->key, *value, *written);
     const QString what =
-        options.ttl.count() > 0 ? u"wrote %1, which expires in "_s + ttlText(options.ttl) : u"wrote %1"_s;
-    return written ? reportWrite(in, call->key, *written, what) : failWithTrace(in, written.error());
+        value->ttl.count() > 0 ? u"wrote %1, which expires in "_s + ttlText(value->ttl) : u"wrote %1"_s;
+    return reportWrite(in, call->key, *written, what);
 }
 
 ExitCode remove(const Invocation& in)
@@ -308,7 +346,8 @@ QList<Command> keyCommands()
          1,
          u"Read a key."_s,
          u"Control characters are escaped, and values that are not UTF-8 are shown in base64. On a terminal, "
-         "a value over 4 KiB is shortened. Use --raw for the exact bytes. Exit code 3 if the key does not "
+         "a value over 4 KiB is shortened. Use --raw for the exact bytes. A content type and a TTL go to "
+         "standard error. Exit code 3 if the key does not "
          "exist."_s,
          {quorumOption(u"R"_s),
           timeoutOption(),
@@ -323,12 +362,13 @@ QList<Command> keyCommands()
          2,
          u"Write a key. If VALUE is -, read it from standard input."_s,
          u"Without --context or --replace the write replaces nothing: if the key exists, the value becomes a "
-         "sibling. A strict key is always replaced, and an outdated --context gives exit code 6. Put \"--\" before KEY if VALUE begins with a dash."_s,
+         "sibling. A strict key is always replaced, and an outdated --context gives exit code 6. The new value has only the TTL and the content type that you give. Put \"--\" before KEY if VALUE begins with a dash."_s,
          {quorumOption(u"W"_s),
           contextOption(),
           replace,
           {u"if-absent"_s, u"Write only if the key has no value. Exit code 6 if it has one."_s},
           {u"ttl"_s, u"Let the value expire after this time, such as 90s, 10m, 2h or 7d."_s, u"TIME"_s},
+          contentTypeOption(u"Store this content type with the value, such as text/html."_s),
           timeoutOption(),
           keyBase64Option(),
           traceOption()},

@@ -21,8 +21,8 @@ constexpr qsizetype resolutionPreviewBytes = 80;
 
 QString misuseOfRule(const Invocation& in)
 {
-    for (const QString& option :
-         {u"take"_s, u"value"_s, u"file"_s, u"edit"_s, u"delete"_s, u"quorum"_s, u"timeout"_s}) {
+    for (const QString& option : {u"take"_s, u"value"_s, u"file"_s, u"edit"_s, u"delete"_s, u"content-type"_s,
+                                  u"quorum"_s, u"timeout"_s}) {
         if (in.isSet(option))
             return u"--%1 cannot be combined with --rule."_s.arg(option);
     }
@@ -81,7 +81,7 @@ QString outcomeText(const KeyResolution& one)
         return u"(not read)"_s;
     case Resolved::Decided:
     case Resolved::Written:
-        return (one.resolution.value ? preview(*one.resolution.value, resolutionPreviewBytes)
+        return (one.resolution.value ? preview(one.resolution.value->bytes, resolutionPreviewBytes)
                                      : u"(deleted)"_s) +
                (one.why.isEmpty() ? QString() : u" (%1)"_s.arg(one.why));
     case Resolved::NoConflict:
@@ -98,10 +98,15 @@ QString outcomeText(const KeyResolution& one)
 void printPreview(const ConflictResolver& resolver)
 {
     QList<QStringList> rows;
-    for (const KeyResolution& one : resolver.keys())
+    QStringList types;
+    for (const KeyResolution& one : resolver.keys()) {
         rows.append({shown(one.key.bytes()), QString::number(one.siblingCount), outcomeText(one)});
+        types.append(QString::fromLatin1(one.resolution.value.value_or(WholeValue()).contentType));
+    }
+    QStringList head{u"KEY"_s, u"SIBLINGS"_s, u"BECOMES"_s};
+    addColumnIfUsed(head, rows, u"TYPE"_s, types);
     if (!rows.isEmpty())
-        print(table({u"KEY"_s, u"SIBLINGS"_s, u"BECOMES"_s}, rows, {1}));
+        print(table(head, rows, {1}));
     print(u"The rule decides %1 of %2."_s.arg(resolver.count(Resolved::Decided))
               .arg(counted(rows.size(), u"key"_s)));
 }
@@ -112,10 +117,12 @@ QJsonObject resolutionsJson(const ConflictResolver& resolver)
     for (const KeyResolution& one : resolver.keys()) {
         QJsonObject object{{u"state"_s, stateWord(one.state)}, {u"sibling_count"_s, one.siblingCount}};
         setBytesField(object, u"key"_s, one.key.bytes());
-        if (one.resolution.value)
-            setBytesField(object, u"value"_s, *one.resolution.value);
-        else if (one.state == Resolved::Decided || one.state == Resolved::Written)
+        if (const std::optional<WholeValue>& value = one.resolution.value) {
+            setBytesField(object, u"value"_s, value->bytes);
+            setContentTypeField(object, value->contentType);
+        } else if (one.state == Resolved::Decided || one.state == Resolved::Written) {
             object.insert(u"deleted"_s, true);
+        }
         if (!one.why.isEmpty())
             object.insert(u"message"_s, one.why);
         keys.append(object);

@@ -6,10 +6,11 @@
 #include "app/ringctl/parts/command.h"
 #include "app/ringctl/parts/key_call.h"
 #include "app/ringctl/parts/output.h"
-#include "nodecore/admin/bulk/merge_rule.h"
 #include "nodecore/client/client_json.h"
 #include "nodecore/client/client_ttl.h"
+#include "nodecore/client/rewrite.h"
 
+#include <QElapsedTimer>
 #include <QJsonArray>
 
 #include <cstdio>
@@ -24,12 +25,17 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-// The result of a resolution. value: the new value; empty to delete the key. what: the decision, for the
-// report.
+// The siblings that the user decides about.
+struct ShownConflict {
+    KeyCall call;
+    ClientValue seen;
+    QElapsedTimer sinceRead;
+    std::optional<QByteArray> givenType; // of --content-type
+};
+
 struct Decision {
-    std::optional<QByteArray> value;
-    QString what;
-    std::optional<std::chrono::seconds> ttl = {}; // of a sibling that was taken; nothing: see ttlOfMerge()
+    std::optional<ValueChange> change; // see rewrite(); nothing: the key is deleted
+    QString what;                      // for the report
 };
 
 tl::unexpected<Error> noSuchSibling(const QString& given, qsizetype count)
@@ -47,8 +53,9 @@ Result<Decision> take(const QString& which, const QList<ClientSibling>& siblings
         if (which != QString::number(i + 1) && which != sibling.dot)
             continue;
         const QString what = u"took sibling %1 (%2)"_s.arg(i + 1).arg(sibling.dot);
-        const Resolution taken = resolutionTaking(sibling);
-        return Decision{taken.value, what, taken.ttl};
+        if (sibling.deleted)
+            return Decision{std::nullopt, what};
+        return Decision{ValueChange::to(sibling.whole()), what};
     }
     return noSuchSibling(which, siblings.size());
 }
@@ -57,7 +64,8 @@ Result<Decision> merged(const Result<QByteArray>& value)
 {
     if (!value)
         return tl::make_unexpected(value.error());
-    return Decision{*value, u"wrote the merged value, %1"_s.arg(counted(value->size(), u"byte"_s))};
+    return Decision{ValueChange{.bytes = *value},
+                    u"wrote the merged value, %1"_s.arg(counted(value->size(), u"byte"_s))};
 }
 
 Decision deletion()
@@ -125,22 +133,56 @@ QJsonObject resolvedJson(const Key& key, const QList<ClientSibling>& replaced, c
     return object;
 }
 
-ExitCode carryOut(const Invocation& in, NodeClient& client, const KeyCall& call, const ClientValue& seen,
-                  const Decision& decision)
+// Returns the change with the user's content type, and with the TTL that is left after the time to decide.
+ValueChange finalChange(const ShownConflict& conflict, ValueChange change)
 {
+    if (conflict.givenType)
+        change.contentType = conflict.givenType;
+    change.ttl = ttlAfter(change.ttl.value_or(ttlOfMerge(conflict.seen.siblings)),
+                          std::chrono::milliseconds(conflict.sinceRead.elapsed()));
+    return change;
+}
+
+void warnOfLostTypes(const ShownConflict& conflict, const ValueChange& change)
+{
+    if (conflict.seen.hidesContentTypes && !conflict.givenType)
+        warnOfHiddenType();
+    else if (!change.contentType && haveDifferentTypes(conflict.seen.siblings))
+        note(
+            u"The siblings had different content types, and the value has the latest. --content-type sets another."_s);
+}
+
+void printTypeAndExpiry(const WholeValue& value, const QList<ClientSibling>& replaced)
+{
+    if (!value.contentType.isEmpty())
+        print(u"The value has the content type %1."_s.arg(QString::fromLatin1(value.contentType)));
+    else if (!keptValueOf(replaced).contentType.isEmpty())
+        print(u"The value has no content type."_s);
+    if (value.ttl.count() > 0)
+        print(u"The value expires in %1."_s.arg(ttlText(value.ttl)));
+    else if (std::ranges::any_of(replaced, [](const ClientSibling& each) { return each.ttl.count() > 0; }))
+        print(u"The value does not expire."_s);
+}
+
+ExitCode carryOut(const Invocation& in, NodeClient& client, const ShownConflict& conflict, Decision decision)
+{
+    const KeyCall& call = conflict.call;
+    const ClientValue& seen = conflict.seen;
     // The output does not show the siblings after the write, so its context must not cover them.
     ClientOptions options = call.options;
     options.returnSiblings = false;
-    if (decision.value)
-        options.ttl = decision.ttl.value_or(ttlOfMerge(seen.siblings));
+    if (decision.change)
+        decision.change = finalChange(conflict, *decision.change);
     const auto written = await<ClientValue>([&](QObject* context, auto done) {
-        if (decision.value)
-            client.put(call.key, *decision.value, seen.context, options, context, done);
+        if (decision.change)
+            rewrite(client, call.key, seen, *decision.change, options, context, done);
         else
             client.remove(call.key, seen.context, options, context, done);
     });
     if (!written)
         return fail(written.error(), in.json);
+    if (decision.change)
+        warnOfLostTypes(conflict, *decision.change);
     if (in.json) {
         printJson(resolvedJson(call.key, seen.siblings, &*written));
         return ExitCode::Ok;
@@ -150,12 +192,8 @@ ExitCode carryOut(const Invocation& in, NodeClient& client, const KeyCall& call,
         dots.append(sibling.dot);
     print(u"%1: %2 (%3)"_s.arg(shown(call.key.bytes()), decision.what, quorumText(written->quorum)));
     print(u"replaced: %1"_s.arg(dots.join(u", "_s)));
-    if (options.ttl.count() > 0)
-        print(u"The value expires in %1."_s.arg(ttlText(options.ttl)));
-    else if (decision.value && std::ranges::any_of(seen.siblings, [](const ClientSibling& each) {
-                 return each.ttl.count() > 0;
-             }))
-        print(u"The value does not expire."_s);
+    if (decision.change)
+        printTypeAndExpiry(decision.change->appliedTo(keptValueOf(seen.siblings)), seen.siblings);
     if (seen.siblingsLeft > 0)
         print(siblingsLeftText(seen.siblingsLeft));
     else if (written->siblingCount > 1)
@@ -165,19 +203,19 @@ ExitCode carryOut(const Invocation& in, NodeClient& client, const KeyCall& call,
 }
 
 // For a call without a decidingOptions option: asks on a terminal.
-ExitCode askOnTerminal(const Invocation& in, NodeClient& client, const KeyCall& call, const ClientValue& seen)
+ExitCode askOnTerminal(const Invocation& in, NodeClient& client, const ShownConflict& conflict)
 {
     const bool isAskable = ::isatty(STDIN_FILENO) == 1 && ::isatty(STDOUT_FILENO) == 1;
     if (!isAskable) {
         note(u"Nothing was written. Choose one of --take N, --value TEXT, --file F, --edit and --delete."_s);
         return ExitCode::Conflict;
     }
-    const auto decision = ask(seen.siblings);
+    const auto decision = ask(conflict.seen.siblings);
     if (!decision) {
         print(u"Nothing was changed."_s);
         return ExitCode::Conflict;
     }
-    return *decision ? carryOut(in, client, call, seen, **decision) : fail(decision->error(), in.json);
+    return *decision ? carryOut(in, client, conflict, **decision) : fail(decision->error(), in.json);
 }
 
 ExitCode resolveKey(const Invocation& in)
@@ -189,10 +227,15 @@ ExitCode resolveKey(const Invocation& in)
     if (options.size() > 1)
         return fail(ExitCode::Usage, u"usage"_s,
                     u"--%1 and --%2 cannot be combined."_s.arg(options.at(0), options.at(1)), in.json);
+    const auto type = contentTypeGiven(in);
+    if (!type)
+        return fail(ExitCode::Usage, u"usage"_s, type.error().message, in.json);
     NodeClient client(in.nodes);
-    const auto seen = read(client, {call->key, {}});
+    const auto seen = read(client, {call->key, {.needsContentTypes = true}});
     if (!seen)
         return fail(seen.error(), in.json);
+    ShownConflict conflict{.call = *call, .seen = *seen, .sinceRead = {}, .givenType = *type};
+    conflict.sinceRead.start();
     const QString name = shown(call->key.bytes());
     if (seen->siblings.isEmpty())
         return fail(ExitCode::Absent, u"absent"_s, u"There is no key %1."_s.arg(name), in.json);
@@ -210,9 +253,9 @@ ExitCode resolveKey(const Invocation& in)
     if (!isConflict)
         return ExitCode::Ok;
     if (options.isEmpty())
-        return in.json ? ExitCode::Conflict : askOnTerminal(in, client, *call, *seen);
+        return in.json ? ExitCode::Conflict : askOnTerminal(in, client, conflict);
     const auto decision = decisionFrom(in, options.first(), seen->siblings);
-    return decision ? carryOut(in, client, *call, *seen, *decision) : fail(decision.error(), in.json);
+    return decision ? carryOut(in, client, conflict, *decision) : fail(decision.error(), in.json);
 }
 
 ExitCode resolve(const Invocation& in)
@@ -240,8 +283,9 @@ QList<Command> resolveCommands()
          u"Show the siblings of a key and replace them by one value."_s,
          u"Replaces exactly the siblings that it shows; a concurrent write becomes a sibling again. Without "
          "an option it asks on the terminal. The column SEEN is the version vector of a sibling. Exit code 6 "
-         "if the key keeps its siblings.\nA sibling that is taken keeps the rest of its TTL. A merged value "
-         "gets the longest TTL of the siblings, and none if one of them has none."
+         "if the key keeps its siblings.\nA sibling that is taken keeps its content type and the rest of its "
+         "TTL. A merged value "
+         "gets the latest content type, and the longest TTL of the siblings, or none if one of them has none."
          "\nWith --rule, it shows what the rule makes of many keys, asks for confirmation, and leaves alone each key that has changed meanwhile. union unites JSON objects or arrays, unless the siblings disagree on a member. newest trusts the nodes' clocks. node:NAME keeps the newest sibling that this node wrote."_s,
          {{u"take"_s,
            u"Keep the sibling with this number or dot. Use the dot in scripts: numbers can change."_s,
@@ -250,6 +294,7 @@ QList<Command> resolveCommands()
           {u"file"_s, u"Write the content of a file, or with - the standard input."_s, u"F"_s},
           {u"edit"_s, u"Merge the siblings in $VISUAL or $EDITOR."_s},
           {u"delete"_s, u"Delete the key."_s},
+          contentTypeOption(u"Give the value this content type; '' for none."_s),
           {u"rule"_s, u"Resolve by a rule: union, newest or node:NAME."_s, u"RULE"_s},
           {u"prefix"_s, u"With --rule: the keys with siblings that begin with P."_s, u"P"_s},
           {u"all"_s, u"With --rule: all keys with siblings."_s},

@@ -71,14 +71,14 @@ ExitCode setStrict(const Invocation& in, bool isStrict)
 }
 
 // While the outcome is unknown, repeats the request under its id, through each node in turn.
-ClientResult<ClientValue> incrementOnce(QList<QUrl> nodes, KeyCall call, qint64 by)
+ClientResult<ClientValue> incrementOnce(QList<QUrl> nodes, KeyCall call, qint64 by, std::chrono::seconds ttl)
 {
     constexpr int defaultTimeoutMs = 5000;
     const QDeadlineTimer deadline(call.options.timeoutMs.value_or(defaultTimeoutMs));
     for (std::optional<ClientError> doubt;; nodes.append(nodes.takeFirst())) {
         NodeClient client(nodes);
         auto sum = await<ClientValue>([&](QObject* context, auto done) {
-            client.increment(call.key, by, call.options, context, done);
+            client.increment(call.key, by, ttl, call.options, context, done);
         });
         if (!sum && sum.error().mayExist)
             doubt = sum.error();
@@ -106,11 +106,10 @@ ExitCode increment(const Invocation& in)
     const auto ttl = in.isSet(u"ttl"_s) ? parseTtl(in.value(u"ttl"_s)) : std::chrono::seconds(0);
     if (!ttl)
         return fail(ExitCode::Usage, u"usage"_s, u"--ttl: "_s + ttl.error().message, in.json);
-    call->options.ttl = *ttl;
     call->options.idempotencyId = in.isSet(u"id"_s) ? in.value(u"id"_s).toUtf8() : newWriteName();
     if (call->options.idempotencyId.isEmpty())
         return fail(ExitCode::Usage, u"usage"_s, u"--id must not be empty."_s, in.json);
-    const ClientResult<ClientValue> sum = incrementOnce(in.nodes, *call, *by);
+    const ClientResult<ClientValue> sum = incrementOnce(in.nodes, *call, *by, *ttl);
     if (!sum)
         return fail(sum.error(), in.json);
     const QByteArray value = sum->siblings.value(0).value;

@@ -75,6 +75,10 @@ void reviveAll(const Invocation& in, const ClusterSnapshot& cluster, QFile& file
     if (!reviver.isIdle())
         loop.exec();
     undone.mayBeRepeated |= isStopped;
+    if (const qint64 keys = reviver.backWithHiddenTypes(); keys > 0)
+        note(
+            u"%1 came back without a content type: nodes of an earlier release do not show whether a value had one."_s
+                .arg(counted(keys, u"key"_s)));
 }
 
 ExitCode reportUndone(const Invocation& in, const Undone& undone)
@@ -109,7 +113,7 @@ ExitCode reportUndone(const Invocation& in, const Undone& undone)
 
 ExitCode undoReceipt(const Invocation& in)
 {
-    for (const QString& option : {u"to"_s, u"quorum"_s, u"timeout"_s}) {
+    for (const QString& option : {u"to"_s, u"content-type"_s, u"quorum"_s, u"timeout"_s}) {
         if (in.isSet(option))
             return fail(ExitCode::Usage, u"usage"_s, u"--%1 cannot be combined with --receipt."_s.arg(option),
                         in.json);

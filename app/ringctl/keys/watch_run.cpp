@@ -25,7 +25,10 @@ QString actionOf(const WatchedWrite& write)
     const ClientSibling& version = write.version;
     if (version.deleted)
         return (write.isExpiry ? u"expire  "_s : u"delete  "_s) + shown(write.key);
-    const QString put = u"put     %1  %2"_s.arg(shown(write.key), preview(version.value, shownValueBytes));
+    QString put = u"put     %1  %2"_s.arg(shown(write.key), preview(version.value, shownValueBytes));
+    // A script may take the rest of the line for the value.
+    if (!version.contentType.isEmpty() && ::isatty(STDOUT_FILENO) == 1)
+        put += u"  (%1)"_s.arg(QString::fromLatin1(version.contentType));
     return version.ttl.count() > 0 ? put + u"  (TTL %1)"_s.arg(ttlText(version.ttl)) : put;
 }
 

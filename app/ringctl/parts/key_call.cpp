@@ -59,6 +59,27 @@ QCommandLineOption traceOption()
     return {u"trace"_s, u"Also show how the request ran, step by step."_s};
 }
 
+QCommandLineOption contentTypeOption(const QString& description)
+{
+    return {u"content-type"_s, description, u"TYPE"_s};
+}
+
+Result<std::optional<QByteArray>> contentTypeGiven(const Invocation& in)
+{
+    if (!in.isSet(u"content-type"_s))
+        return std::optional<QByteArray>();
+    const Result<QByteArray> type = parseContentType(in.value(u"content-type"_s));
+    if (!type)
+        return failure(ErrorCode::Malformed, u"--content-type: "_s + type.error().message);
+    return std::optional(*type);
+}
+
+void warnOfHiddenType()
+{
+    note(u"The node is of an earlier release and does not show whether the value had a content type, so the "
+         "new value has none. --content-type sets one."_s);
+}
+
 Result<QByteArray> keyBytesFrom(const Invocation& in, const QString& typed)
 {
     if (!in.isSet(u"key-base64"_s))
@@ -110,6 +131,17 @@ QString timeText(qint64 ms)
     return QDateTime::fromMSecsSinceEpoch(ms).toString(u"yyyy-MM-dd HH:mm:ss"_s);
 }
 
+void addColumnIfUsed(QStringList& head, QList<QStringList>& rows, const QString& title,
+                     const QStringList& cells)
+{
+    if (std::ranges::all_of(cells, &QString::isEmpty))
+        return;
+    const qsizetype column = head.size() - 1;
+    head.insert(column, title);
+    for (qsizetype row = 0; row < rows.size(); ++row)
+        rows[row].insert(column, cells.at(row).isEmpty() ? u"-"_s : cells.at(row));
+}
+
 QString siblingsText(const Invocation& in, const QList<ClientSibling>& siblings)
 {
     QStringList actors;
@@ -118,20 +150,20 @@ QString siblingsText(const Invocation& in, const QList<ClientSibling>& siblings)
             actors.append(entry.first);
     }
     const ActorNames names = actorNamesFor(in, actors);
-    const bool hasTtls =
-        std::ranges::any_of(siblings, [](const ClientSibling& each) { return each.ttl.count() > 0; });
+    QStringList ttls;
+    QStringList types;
     QList<QStringList> rows;
     for (const ClientSibling& sibling : siblings) {
         rows.append({QString::number(rows.size() + 1), sibling.dot, timeText(sibling.writtenMs),
                      names.clockText(sibling.clock),
                      sibling.deleted ? u"-"_s : QString::number(sibling.value.size()),
                      sibling.deleted ? u"(deleted)"_s : preview(sibling.value, maxInTable)});
-        if (hasTtls)
-            rows.last().insert(5, sibling.ttl.count() > 0 ? ttlText(sibling.ttl) : u"-"_s);
+        ttls.append(ttlText(sibling.ttl));
+        types.append(QString::fromLatin1(sibling.contentType));
     }
     QStringList head{{}, u"DOT"_s, u"WRITTEN"_s, u"SEEN"_s, u"BYTES"_s, u"VALUE"_s};
-    if (hasTtls)
-        head.insert(5, u"EXPIRES IN"_s);
+    addColumnIfUsed(head, rows, u"EXPIRES IN"_s, ttls);
+    addColumnIfUsed(head, rows, u"TYPE"_s, types);
     return table(head, rows, {0, 4});
 }
 

@@ -12,6 +12,7 @@ QCommandLineOption keyBase64Option();
 QCommandLineOption timeoutOption();
 QCommandLineOption quorumOption(const QString& which); // "R" or "W"
 QCommandLineOption traceOption();
+QCommandLineOption contentTypeOption(const QString& description);
 
 struct KeyCall {
     Key key;
@@ -23,6 +24,11 @@ struct KeyCall {
 [[nodiscard]] Result<Key> keyFrom(const Invocation& in);
 [[nodiscard]] Result<KeyCall> keyCallFrom(const Invocation& in);
 
+// Returns the value of --content-type; nothing if the option is not set.
+[[nodiscard]] Result<std::optional<QByteArray>> contentTypeGiven(const Invocation& in);
+// Warns that a value is written without the content type that it may have had.
+void warnOfHiddenType();
+
 ClientResult<ClientValue> read(NodeClient& client, const KeyCall& call);
 
 // Reads a whole file; "-" is the standard input. The error message says that nothing was written.
@@ -31,6 +37,9 @@ ClientResult<ClientValue> read(NodeClient& client, const KeyCall& call);
 [[nodiscard]] Result<QByteArray> valueFrom(const QString& argument);
 
 QString timeText(qint64 msSinceEpoch);
+// Inserts a column before the last one, unless all its cells are empty. cells: one for each row.
+void addColumnIfUsed(QStringList& head, QList<QStringList>& rows, const QString& title,
+                     const QStringList& cells);
 // A table of the siblings, numbered from 1.
 QString siblingsText(const Invocation& in, const QList<ClientSibling>& siblings);
 // The warning for a key whose siblings did not all fit into one answer.

@@ -221,6 +221,12 @@ QJsonObject quorumJson(const ClientQuorum& quorum)
             {u"missing"_s, missing}};
 }
 
+void setContentTypeField(QJsonObject& object, const QByteArray& type)
+{
+    if (!type.isEmpty())
+        object.insert(u"content_type"_s, QString::fromLatin1(type));
+}
+
 QJsonObject siblingJson(const ClientSibling& sibling)
 {
     QJsonObject object{{u"dot"_s, sibling.dot}, {u"written_ms"_s, sibling.writtenMs}};
@@ -228,6 +234,7 @@ QJsonObject siblingJson(const ClientSibling& sibling)
         object.insert(u"deleted"_s, true);
     else
         setBytesField(object, u"value"_s, sibling.value);
+    setContentTypeField(object, sibling.contentType);
     if (sibling.ttl.count() > 0)
         object.insert(u"ttl_s"_s, static_cast<qint64>(sibling.ttl.count()));
     QJsonObject clock;

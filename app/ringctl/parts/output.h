@@ -41,6 +41,8 @@ ExitCode fail(ExitCode code, const QString& word, const QString& message, bool j
 // "n1 0.2 ms, n2 0.4 ms of 3, 2 needed".
 QString quorumText(const ClientQuorum& quorum);
 QJsonObject quorumJson(const ClientQuorum& quorum);
+// Sets "content_type", unless the type is empty.
+void setContentTypeField(QJsonObject& object, const QByteArray& type);
 QJsonObject siblingJson(const ClientSibling& sibling);
 
 } // namespace ringmaster::ctl

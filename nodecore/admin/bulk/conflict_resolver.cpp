@@ -2,7 +2,9 @@
 #include "nodecore/admin/bulk/conflict_resolver.h"
 
 #include "nodecore/admin/bulk/write_options.h"
+#include "nodecore/client/client_ttl.h"
 #include "nodecore/client/merge/common_ancestor.h"
+#include "nodecore/client/rewrite.h"
 
 #include <algorithm>
 
@@ -32,12 +34,26 @@ std::optional<QByteArray> ancestorIn(const ClientKeyHistory& history, const QStr
     return ancestor->value;
 }
 
+QString caveatsOf(const Resolution& resolution, const MergeRule& rule, const ClientValue& present)
+{
+    if (!resolution.value)
+        return {};
+    QStringList caveats;
+    if (resolution.lacksAncestor)
+        caveats += u"no ancestor known: removes nothing"_s;
+    if (present.hidesContentTypes)
+        caveats += u"this node's release shows no content types: keeps none"_s;
+    else if (rule.kind == MergeRule::Kind::Union && haveDifferentTypes(present.siblings))
+        caveats += u"the content types differ: keeps the latest"_s;
+    return caveats.join(u"; "_s);
+}
+
 } // namespace
 
 ConflictResolver::ConflictResolver(const ClusterSnapshot& cluster, const QList<QUrl>& nodes,
                                    ActorNames actors, QObject* parent)
     : QObject(parent)
-    , m_batcher(nodes, {}, optionsWithoutSiblings())
+    , m_batcher(nodes, {.needsContentTypes = true}, optionsWithoutSiblings())
     , m_client(nodes)
     , m_histories(cluster)
     , m_actors(std::move(actors))
@@ -130,16 +146,14 @@ void ConflictResolver::decide(qsizetype index, const ClientValue& present,
     if (m_decidedBytes > maxDecidedBytes)
         return finish(index, State::Undecided,
                       u"the values of one preview are limited; resolve the others first"_s);
-    m_decidedBytes += resolution->value.value_or(QByteArray()).size();
+    m_decidedBytes += resolution->value.value_or(WholeValue()).bytes.size();
     m_keys[index].resolution = *resolution;
-    finish(index, State::Decided,
-           resolution->lacksAncestor ? u"no ancestor known: removes nothing"_s : QString());
+    finish(index, State::Decided, caveatsOf(*resolution, m_rule, present));
 }
 
 void ConflictResolver::write(qsizetype index)
 {
     using State = KeyResolution::State;
-    using std::chrono::seconds;
     const auto done = [this, index](const ClientResult<ClientValue>& written) {
         if (written)
             return finish(index, State::Written);
@@ -155,10 +169,9 @@ void ConflictResolver::write(qsizetype index)
         options.ifUnchanged = true;
         return m_client.remove(one.key, one.context, options, this, done);
     }
-    const seconds passed((m_clock.elapsed() - one.readAtMs) / 1000);
-    const seconds ttl =
-        one.resolution.ttl.count() == 0 ? seconds(0) : std::max(one.resolution.ttl - passed, seconds(1));
-    m_batcher.putIfUnchanged(one.key, *one.resolution.value, one.context, {}, done, ttl);
+    WholeValue value = *one.resolution.value;
+    value.ttl = ttlAfter(value.ttl, std::chrono::milliseconds(m_clock.elapsed() - one.readAtMs));
+    m_batcher.putIfUnchanged(one.key, value, one.context, {}, done);
 }
 
 void ConflictResolver::finish(qsizetype index, KeyResolution::State state, const QString& why)

@@ -76,11 +76,13 @@ RevivalPlan planRevival(const RemovedKey& removed, const ClientKeyHistory& histo
         if (value.expiresMs != 0 && left <= noTtl)
             continue;
         const auto kept = std::ranges::find(history.versions, value.dot, &ClientVersion::dot);
-        if (kept == history.versions.end() || kept->deleted)
+        if (kept == history.versions.end() || kept->deleted) {
             plan.outcome = Revival::NotKept;
-        else // a read lists the latest sibling first
-            plan.values.prepend(
-                {kept->value, std::min(std::chrono::ceil<std::chrono::seconds>(left), maxTtl)});
+            continue;
+        }
+        const ValueChange rest{.ttl = std::min(std::chrono::ceil<std::chrono::seconds>(left), maxTtl)};
+        plan.values.prepend(rest.appliedTo(kept->whole())); // a read lists the latest sibling first
+        plan.hasHiddenTypes |= kept->isTypeHidden;
     }
     if (plan.values.isEmpty() && plan.outcome == Revival::Back)
         plan.outcome = Revival::Expired;
@@ -137,7 +139,7 @@ void KeyReviver::takePresent(const JobPtr& job, const ClientValue& present)
     if (std::ranges::all_of(present.siblings, wasNotRemoved))
         return std::exchange(job->asksAllPrimaries, true) ? finish(job, Revival::Back) : read(job);
     const bool isOwnWrite = job->mayBeStored && !job->plan.values.isEmpty() && present.siblings.size() == 1 &&
-                            present.siblings.first().value == job->plan.values.first().value;
+                            present.siblings.first().value == job->plan.values.first().bytes;
     if (!isOwnWrite)
         return finish(job, Revival::WrittenSince);
     job->next = 1;
@@ -157,12 +159,11 @@ void KeyReviver::writeNext(const JobPtr& job)
         ++job->next;
         writeNext(job);
     };
-    const RevivedValue& next = job->plan.values.at(job->next);
+    const WholeValue& next = job->plan.values.at(job->next);
     if (job->next == 0)
-        m_keys.putIfUnchanged(job->key, next.value, job->context, {}, done, next.ttl);
+        m_keys.putIfUnchanged(job->key, next, job->context, {}, done);
     else
-        m_keys.put(job->key, next.value, job->context, job->name + QByteArray::number(job->next), done,
-                   next.ttl);
+        m_keys.put(job->key, next, job->context, job->name + QByteArray::number(job->next), done);
 }
 
 void KeyReviver::retryOrFail(const JobPtr& job, const ClientError& error)
@@ -185,6 +186,8 @@ void KeyReviver::retryOrFail(const JobPtr& job, const ClientError& error)
 void KeyReviver::finish(const JobPtr& job, Revival outcome, const QString& error)
 {
     --m_pending;
+    if (job->next > 0 && job->plan.hasHiddenTypes)
+        ++m_backWithHiddenTypes;
     if (QList<RemovedKey>& waiting = m_inFlight[job->removed.key]; !waiting.isEmpty())
         begin(waiting.takeFirst());
     else

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Undoes the deletes of many keys in parallel: takes the removed values from the nodes' histories, and writes
-// them as new versions. Siblings return as siblings, and a value expires when it would have expired.
+// them as new versions. Siblings return as siblings, and a value keeps its content type and expires when it
+// would have expired.
 //
 // A key that somebody has written since the delete is left alone, also if that value is gone again. A write
 // that races with the undo stays as a sibling. So an undo can be repeated.
@@ -22,13 +23,10 @@ enum class Revival : quint8 {
     Failed,       // another undo may succeed
 };
 
-struct RevivedValue {
-    QByteArray value;
-    std::chrono::seconds ttl{0};
-};
 struct RevivalPlan {
     Revival outcome = Revival::Back; // once the values are written
-    QList<RevivedValue> values = {};
+    QList<WholeValue> values = {};
+    bool hasHiddenTypes = false; // see ClientVersion::isTypeHidden
 };
 // Decides what to write to a key that has no value. history: of one node.
 RevivalPlan planRevival(const RemovedKey& removed, const ClientKeyHistory& history, qint64 nowMs);
@@ -47,6 +45,9 @@ public:
     bool isIdle() const { return m_pending == 0; }
     // REQUIRES: a valid key.
     void add(const RemovedKey& removed);
+    // The number of keys that are back without a content type, because a node of an earlier release has not
+    // shown whether they had one.
+    qint64 backWithHiddenTypes() const { return m_backWithHiddenTypes; }
 
 Q_SIGNALS:
     // Once for each add(). why: for people; empty for Revival::Back.
@@ -78,6 +79,7 @@ private:
     HistoryFinder m_histories;
     QHash<QByteArray, QList<RemovedKey>> m_inFlight; // by key: deletes that wait for the running one
     int m_pending = 0;
+    qint64 m_backWithHiddenTypes = 0;
 };
 
 } // namespace ringmaster

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/admin/bulk/merge_rule.h"
 
-#include "nodecore/client/client_ttl.h"
 #include "nodecore/client/merge/json_merge.h"
+#include "nodecore/client/rewrite.h"
 
 #include <QJsonDocument>
 
@@ -80,7 +80,8 @@ Result<Resolution> jsonUnionOf(QList<ClientSibling> siblings, std::optional<QByt
     if (!clashes.isEmpty())
         return undecided(
             u"the siblings disagree on %1"_s.arg(clashes.mid(0, mostClashesNamed).join(u", "_s)));
-    return Resolution{.value = united, .ttl = ttlOfMerge(siblings), .lacksAncestor = !ancestor};
+    return Resolution{.value = ValueChange{.bytes = united}.appliedTo(keptValueOf(siblings)),
+                      .lacksAncestor = !ancestor};
 }
 
 } // namespace
@@ -106,7 +107,7 @@ std::optional<MergeRule> mergeRuleNamed(const QString& name)
 
 Resolution resolutionTaking(const ClientSibling& sibling)
 {
-    return sibling.deleted ? Resolution{} : Resolution{sibling.value, sibling.ttl};
+    return sibling.deleted ? Resolution{} : Resolution{.value = sibling.whole()};
 }
 
 Result<Resolution> applyMergeRule(const MergeRule& rule, const QList<ClientSibling>& siblings,

@@ -22,17 +22,17 @@ QString mergeRuleName(const MergeRule& rule);
 std::optional<MergeRule> mergeRuleNamed(const QString& name);
 
 struct Resolution {
-    std::optional<QByteArray> value = {}; // nothing: the key is deleted
-    std::chrono::seconds ttl{0};
-    bool lacksAncestor = false; // of a union, which then removes nothing
+    std::optional<WholeValue> value = {}; // nothing: the key is deleted
+    bool lacksAncestor = false;           // of a union, which then removes nothing
 };
 
-// Keeps the sibling with the rest of its TTL. Keeping a tombstone deletes the key.
+// Keeps the sibling with its content type and the rest of its TTL. Keeping a tombstone deletes the key.
 Resolution resolutionTaking(const ClientSibling& sibling);
 
 // Returns Conflict, with the reason for people, if the rule cannot decide. A union never chooses between two
-// changes of one member, or between a value and a delete.
-// ancestor: the value that the writers of all siblings had read, if known. REQUIRES: at least one sibling.
+// changes of one member, or between a value and a delete. Its content type and TTL are those of
+// keptValueOf(). ancestor: the value that the writers of all siblings had read, if known. REQUIRES: at least
+// one sibling.
 [[nodiscard]] Result<Resolution> applyMergeRule(const MergeRule& rule, const QList<ClientSibling>& siblings,
                                                 const std::optional<QByteArray>& ancestor,
                                                 const ActorNames& actors);

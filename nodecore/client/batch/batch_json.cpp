@@ -20,9 +20,11 @@ QByteArray batchBody(const QList<ClientBatchEntry>& entries)
         json.textField(field::op, QByteArrayView(wordOf(entry.op)));
         json.bytesField(field::key, entry.key.bytes());
         if (entry.op == RequestTrace::Kind::Put)
-            json.bytesField(field::value, entry.value);
-        if (entry.ttl.count() > 0)
-            json.integerField(field::ttlS, entry.ttl.count());
+            json.bytesField(field::value, entry.value.bytes);
+        if (!entry.value.contentType.isEmpty())
+            json.textField(field::contentType, QString::fromLatin1(entry.value.contentType));
+        if (entry.value.ttl.count() > 0)
+            json.integerField(field::ttlS, entry.value.ttl.count());
         if (entry.ifUnchanged)
             json.textField(field::ifMatch, QByteArrayView(entry.ringContext));
         else if (!entry.ringContext.isEmpty())
@@ -61,6 +63,8 @@ ClientResult<ClientValue> resultFrom(const QJsonObject& object, const ClientBatc
     if (isAbsent) {
         ClientValue absent;
         absent.context = object.value(field::context).toString().toLatin1();
+        if (object.contains(field::version))
+            absent.version = 0;
         return absent;
     }
     auto value = batchedValueFrom(object);

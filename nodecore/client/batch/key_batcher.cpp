@@ -25,7 +25,8 @@ constexpr std::chrono::milliseconds slowAnswer{1500};
 
 qsizetype bytesOf(const ClientBatchEntry& entry)
 {
-    return entry.key.bytes().size() + entry.value.size() + entry.ringContext.size();
+    return entry.key.bytes().size() + entry.value.bytes.size() + entry.value.contentType.size() +
+           entry.ringContext.size();
 }
 
 // True if the node has refused the batch as such and carried out no entry. A node that has refused the client
@@ -63,23 +64,20 @@ void KeyBatcher::get(const Key& key, ClientCallback<ClientValue> done)
     add(m_reads, {.op = RequestTrace::Kind::Get, .key = key}, std::move(done));
 }
 
-void KeyBatcher::put(const Key& key, const QByteArray& value, const QByteArray& ringContext,
-                     const QByteArray& idempotencyId, ClientCallback<ClientValue> done,
-                     std::chrono::seconds ttl)
+void KeyBatcher::put(const Key& key, const WholeValue& value, const QByteArray& ringContext,
+                     const QByteArray& idempotencyId, ClientCallback<ClientValue> done)
 {
     add(m_writes,
         {.op = RequestTrace::Kind::Put,
          .key = key,
          .value = value,
          .ringContext = ringContext,
-         .idempotencyId = idempotencyId,
-         .ttl = ttl},
+         .idempotencyId = idempotencyId},
         std::move(done));
 }
 
-void KeyBatcher::putIfUnchanged(const Key& key, const QByteArray& value, const QByteArray& ringContext,
-                                const QByteArray& idempotencyId, ClientCallback<ClientValue> done,
-                                std::chrono::seconds ttl)
+void KeyBatcher::putIfUnchanged(const Key& key, const WholeValue& value, const QByteArray& ringContext,
+                                const QByteArray& idempotencyId, ClientCallback<ClientValue> done)
 {
     add(m_writes,
         {.op = RequestTrace::Kind::Put,
@@ -87,8 +85,7 @@ void KeyBatcher::putIfUnchanged(const Key& key, const QByteArray& value, const Q
          .value = value,
          .ringContext = ringContext,
          .idempotencyId = idempotencyId,
-         .ifUnchanged = true,
-         .ttl = ttl},
+         .ifUnchanged = true},
         std::move(done));
 }
 
@@ -175,11 +172,19 @@ void KeyBatcher::answered(Batch& batch, const ClientResult<Results>& results)
                                results->at(i).error().word == ErrorWord::TooLarge;
         if (isLeftOut || (!results && isWorthSendingSingly(results.error())))
             sendSingly(entry, std::move(done));
+        else if (results && lacksWantedType(entry, results->at(i)))
+            nextNode().client->addContentType(entry.key, *results->at(i), m_reading, this, std::move(done));
         else if (results)
             done(results->at(i));
         else
             done(tl::make_unexpected(results.error()));
     }
+}
+
+bool KeyBatcher::lacksWantedType(const ClientBatchEntry& entry, const ClientResult<ClientValue>& result) const
+{
+    return m_reading.needsContentTypes && entry.op == RequestTrace::Kind::Get && result &&
+           result->hidesContentTypes;
 }
 
 void KeyBatcher::sendSingly(const ClientBatchEntry& entry, Done done)
@@ -189,7 +194,6 @@ void KeyBatcher::sendSingly(const ClientBatchEntry& entry, Done done)
     ClientOptions options = m_writing;
     options.idempotencyId = entry.idempotencyId;
     options.ifUnchanged = entry.ifUnchanged;
-    options.ttl = entry.ttl;
     if (entry.op == RequestTrace::Kind::Delete)
         return nextNode().client->remove(entry.key, entry.ringContext, options, this, std::move(done));
     nextNode().client->put(entry.key, entry.value, entry.ringContext, options, this, std::move(done));

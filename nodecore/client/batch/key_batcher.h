@@ -29,14 +29,24 @@ public:
 
     // REQUIRES: no other call for this key is under way. This holds for all four functions.
     void get(const Key& key, ClientCallback<ClientValue> done);
-    // idempotencyId, ttl: as in ClientOptions; may be empty.
+    // idempotencyId: as in ClientOptions; may be empty.
+    void put(const Key& key, const WholeValue& value, const QByteArray& ringContext,
+             const QByteArray& idempotencyId, ClientCallback<ClientValue> done);
     void put(const Key& key, const QByteArray& value, const QByteArray& ringContext,
-             const QByteArray& idempotencyId, ClientCallback<ClientValue> done,
-             std::chrono::seconds ttl = {});
+             const QByteArray& idempotencyId, ClientCallback<ClientValue> done, std::chrono::seconds ttl = {})
+    {
+        put(key, WholeValue{.bytes = value, .ttl = ttl}, ringContext, idempotencyId, std::move(done));
+    }
     // Like put(), with ClientOptions::ifUnchanged.
+    void putIfUnchanged(const Key& key, const WholeValue& value, const QByteArray& ringContext,
+                        const QByteArray& idempotencyId, ClientCallback<ClientValue> done);
     void putIfUnchanged(const Key& key, const QByteArray& value, const QByteArray& ringContext,
                         const QByteArray& idempotencyId, ClientCallback<ClientValue> done,
-                        std::chrono::seconds ttl = {});
+                        std::chrono::seconds ttl = {})
+    {
+        putIfUnchanged(key, WholeValue{.bytes = value, .ttl = ttl}, ringContext, idempotencyId,
+                       std::move(done));
+    }
     void remove(const Key& key, const QByteArray& ringContext, const QByteArray& idempotencyId,
                 ClientCallback<ClientValue> done);
 
@@ -59,6 +69,7 @@ private:
     void sendSome(std::deque<Call>& waiting);
     void answered(Batch& batch, const ClientResult<Results>& results);
     void adaptSize(const ClientResult<Results>& results, std::chrono::milliseconds took);
+    bool lacksWantedType(const ClientBatchEntry& entry, const ClientResult<ClientValue>& result) const;
     void sendSingly(const ClientBatchEntry& entry, Done done);
     struct Node {
         std::unique_ptr<NodeClient> client; // tries this node first

@@ -65,7 +65,7 @@ void NodeConnection::readAnswer()
     } else if (m_parser.finished()) {
         if (!m_parser.keepAlive())
             m_socket->close();
-        NodeAnswer answer{m_parser.status(), m_parser.takeBody()};
+        NodeAnswer answer{m_parser.status(), m_parser.takeBody(), m_parser.contentType()};
         if (!usesTls(m_node) && asksForHttps(answer))
             return fail({NodeFailure::Kind::NotConnected,
                          QStringLiteral("it uses TLS; its address begins with https://"),
@@ -88,7 +88,7 @@ void NodeConnection::ended()
         return;
     m_parser.end();
     if (m_parser.finished())
-        finish(NodeAnswer{m_parser.status(), m_parser.takeBody()});
+        finish(NodeAnswer{m_parser.status(), m_parser.takeBody(), m_parser.contentType()});
     else
         fail({NodeFailure::Kind::Broken, detail});
 }

@@ -36,6 +36,7 @@ struct NodeRequest {
 struct NodeAnswer {
     int status = 0;
     QByteArray body;
+    QByteArray contentType = {};
 };
 
 // Why no trusted connection to a node was made. Trying again does not help.

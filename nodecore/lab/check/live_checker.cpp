@@ -121,7 +121,7 @@ void LiveChecker::send(int client, const QString& node, const Request& request)
     const Key key = *Key::fromBytes(request.key);
     NodeClient& member = m_members.of(node);
     if (request.kind == history::OpKind::Write)
-        member.put(key, request.value, request.context, request.options, this, done);
+        member.put(key, {.bytes = request.value}, request.context, request.options, this, done);
     else if (request.kind == history::OpKind::Delete)
         member.remove(key, request.context, request.options, this, done);
     else
@@ -148,9 +148,9 @@ void LiveChecker::sendStrict(int client, const QString& node)
     if (call.kind == history::RegisterCall::Kind::Read)
         member.get(key, options, this, done);
     else if (call.kind == history::RegisterCall::Kind::Increment)
-        member.increment(key, call.by, options, this, done);
+        member.increment(key, call.by, {}, options, this, done);
     else if (call.written)
-        member.put(key, *call.written, context, options, this, done);
+        member.put(key, {.bytes = *call.written}, context, options, this, done);
     else
         member.remove(key, context, options, this, done);
 }

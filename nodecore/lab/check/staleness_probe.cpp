@@ -63,7 +63,8 @@ void StalenessProbe::write(const Trial& trial)
         QTimer::singleShot(m_spec.waitMs, Qt::PreciseTimer, this, [this, trial] { read(trial); });
     };
     m_members.of(trial.writer)
-        .put(trial.key, "fresh", {}, strictQuorum(m_spec.quorums.write), this, onSuccess(readLater));
+        .put(trial.key, {.bytes = "fresh"}, {}, strictQuorum(m_spec.quorums.write), this,
+             onSuccess(readLater));
 }
 
 void StalenessProbe::read(const Trial& trial)

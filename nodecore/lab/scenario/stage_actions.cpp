@@ -101,7 +101,7 @@ void Stage::send(const Statement& statement, const QByteArray& value, const Clie
     m_latestWrite = VersionSight{value, statement.verb == Verb::Delete};
     if (statement.verb == Verb::Delete)
         return client(m_via).remove(m_key, context, options, this, done);
-    client(m_via).put(m_key, value, context, options, this, done);
+    client(m_via).put(m_key, {.bytes = value}, context, options, this, done);
 }
 
 void Stage::sendToLock(const Statement& statement, ClientOptions options,
@@ -112,7 +112,7 @@ void Stage::sendToLock(const Statement& statement, ClientOptions options,
     options.sloppy = false;
     options.ifAbsent = statement.verb == Verb::Lock || context.isEmpty(); // nobody frees another's lock
     if (statement.verb == Verb::Lock)
-        client(m_via).put(m_lock, holder.toUtf8(), {}, options, this, done);
+        client(m_via).put(m_lock, {.bytes = holder.toUtf8()}, {}, options, this, done);
     else
         client(m_via).remove(m_lock, context, options, this, done);
 }

@@ -38,7 +38,7 @@ void WriteLoad::writeNext()
     };
     ++m_inFlight;
     const Written& target = m_written.at(index);
-    node->put(target.key, QByteArray::number(number), target.context, {}, this, done);
+    node->put(target.key, {.bytes = QByteArray::number(number)}, target.context, {}, this, done);
 }
 
 bool WriteLoad::isKept(const Written& written, const ClientValue& read)

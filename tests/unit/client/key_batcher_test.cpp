@@ -75,7 +75,7 @@ private Q_SLOTS:
         KeyBatcher batcher({node.url()}, {}, writing);
         Answers answers;
         for (int i = 0; i < keyCount; ++i)
-            batcher.put(key(i), "\xff", "ctx", "id", answers.counter());
+            batcher.put(key(i), {.bytes = "\xff"}, "ctx", "id", answers.counter());
         QTRY_COMPARE(answers.values, keyCount);
         QVERIFY2(node.requests().size() < keyCount / 50, QByteArray::number(node.requests().size()));
         const FakeRequest& request = node.requests().first();
@@ -113,9 +113,9 @@ private Q_SLOTS:
         KeyBatcher batcher({node.url()}, {}, {});
         std::optional<ClientResult<ClientValue>> bad;
         Answers answers;
-        batcher.put(key(0), "v", {}, {}, answers.counter());
-        batcher.put(key(1), "v", {}, {}, [&](const auto& result) { bad = result; });
-        batcher.put(key(2), "v", {}, {}, answers.counter());
+        batcher.put(key(0), {.bytes = "v"}, {}, {}, answers.counter());
+        batcher.put(key(1), {.bytes = "v"}, {}, {}, [&](const auto& result) { bad = result; });
+        batcher.put(key(2), {.bytes = "v"}, {}, {}, answers.counter());
         QTRY_VERIFY(bad && answers.values == 2);
         QCOMPARE(bad->error().status, 503);
         QVERIFY(bad->error().word == ErrorWord::QuorumNotMet);
@@ -130,7 +130,7 @@ private Q_SLOTS:
         KeyBatcher batcher({node.url()}, {}, writing);
         Answers answers;
         for (int i = 0; i < keyCount; ++i)
-            batcher.put(key(i), "v", {}, {}, answers.counter());
+            batcher.put(key(i), {.bytes = "v"}, {}, {}, answers.counter());
         QTRY_VERIFY(node.requests().size() > 1);
         const qsizetype first = node.requests().first().body.size();
         const qsizetype asked = node.requests().size();
@@ -199,8 +199,8 @@ private Q_SLOTS:
         });
         KeyBatcher batcher({node.url()}, {}, {});
         Answers answers;
-        batcher.put(key(0), "v", {}, {}, answers.counter());
-        batcher.put(key(1), "v", {}, {}, answers.counter());
+        batcher.put(key(0), {.bytes = "v"}, {}, {}, answers.counter());
+        batcher.put(key(1), {.bytes = "v"}, {}, {}, answers.counter());
         QTRY_COMPARE(answers.values + answers.errors, 2);
         QCOMPARE(answers.mayExist, 2);
     }
@@ -222,8 +222,8 @@ private Q_SLOTS:
         });
         KeyBatcher batcher({node.url()}, {}, {});
         Answers answers;
-        batcher.put(key(0), "v", {}, {}, answers.counter());
-        batcher.put(key(1), "v", {}, {}, answers.counter());
+        batcher.put(key(0), {.bytes = "v"}, {}, {}, answers.counter());
+        batcher.put(key(1), {.bytes = "v"}, {}, {}, answers.counter());
         QTRY_COMPARE(answers.mayExist, 2);
     }
 

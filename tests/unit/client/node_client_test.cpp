@@ -120,7 +120,8 @@ void NodeClientTest::aWriteCarriesItsBodyAndContext()
     std::optional<ClientResult<ClientValue>> result;
     ClientOptions options;
     options.returnSiblings = false;
-    client.put(key("k"), QByteArray("a\0b", 3), "token", options, this, [&](auto r) { result = r; });
+    client.put(key("k"), {.bytes = QByteArray("a\0b", 3)}, "token", options, this,
+               [&](auto r) { result = r; });
     QTRY_VERIFY(result);
     QVERIFY(*result);
     QCOMPARE((*result)->siblingCount, 2);
@@ -161,7 +162,7 @@ void NodeClientTest::aQuorumThatWasNotMetSaysWhoAnswered()
     });
     NodeClient client({node.url()});
     std::optional<ClientResult<ClientValue>> result;
-    client.put(key("k"), "v", {}, {}, this, [&](auto r) { result = r; });
+    client.put(key("k"), {.bytes = "v"}, {}, {}, this, [&](auto r) { result = r; });
     QTRY_VERIFY(result);
     QVERIFY(!*result);
     const ClientError& error = result->error();
@@ -208,7 +209,7 @@ void NodeClientTest::aWriteGoesOnOnlyWhereNoConnectionWasMade()
     FakeNode good(hello);
     NodeClient client({deadUrl(), good.url()});
     std::optional<ClientResult<ClientValue>> result;
-    client.put(key("k"), "v", {}, {}, this, [&](auto r) { result = r; });
+    client.put(key("k"), {.bytes = "v"}, {}, {}, this, [&](auto r) { result = r; });
     QTRY_VERIFY(result);
     QVERIFY(*result);
     QCOMPARE(good.requests().size(), 1);
@@ -220,7 +221,7 @@ void NodeClientTest::aWriteWithoutAnAnswerMayExist()
     FakeNode good(hello);
     NodeClient client({rude.url(), good.url()});
     std::optional<ClientResult<ClientValue>> result;
-    client.put(key("k"), "v", {}, {}, this, [&](auto r) { result = r; });
+    client.put(key("k"), {.bytes = "v"}, {}, {}, this, [&](auto r) { result = r; });
     QTRY_VERIFY(result);
     QVERIFY(!*result);
     QVERIFY(result->error().word == ErrorWord::NoAnswer);
@@ -252,7 +253,7 @@ void NodeClientTest::anAnswerWithoutAFieldIsNone()
         std::optional<bool> taken;
         const auto done = [&](const ClientResult<ClientValue>& result) { taken = result.has_value(); };
         if (write)
-            client.put(key("k"), "v", {}, {}, this, done);
+            client.put(key("k"), {.bytes = "v"}, {}, {}, this, done);
         else
             client.get(key("k"), {}, this, done);
         return QTest::qWaitFor([&] { return taken.has_value(); }) && *taken;

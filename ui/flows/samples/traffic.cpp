@@ -77,8 +77,8 @@ void Traffic::send(const QString& node)
     options.timeoutMs = trafficTimeoutMs;
     if (reads)
         return m_session.source().clientOf(node).get(key, options, this, take);
-    options.ttl = valuesLast;
-    m_session.source().clientOf(node).put(key, QByteArray::number(turn), cell.context, options, this, take);
+    m_session.source().clientOf(node).put(key, {.bytes = QByteArray::number(turn), .ttl = valuesLast},
+                                          cell.context, options, this, take);
 }
 
 // Does nothing until the traffic has ended and its last request is answered.

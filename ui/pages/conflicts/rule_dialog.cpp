@@ -38,12 +38,14 @@ QString resolutionWords(const Resolution& resolution)
 {
     if (!resolution.value)
         return RuleDialog::tr("(deleted)");
-    QString value = visibleBytes(resolution.value->left(ruleResultBytes));
-    if (resolution.value->size() > ruleResultBytes)
+    QString value = visibleBytes(resolution.value->bytes.left(ruleResultBytes));
+    if (resolution.value->bytes.size() > ruleResultBytes)
         value += u'…';
-    return resolution.ttl.count() == 0
+    if (!resolution.value->contentType.isEmpty())
+        value = RuleDialog::tr("%1 (%2)").arg(value, QString::fromLatin1(resolution.value->contentType));
+    return resolution.value->ttl.count() == 0
                ? value
-               : RuleDialog::tr("%1 (expires in %2)").arg(value, ttlText(resolution.ttl));
+               : RuleDialog::tr("%1 (expires in %2)").arg(value, ttlText(resolution.value->ttl));
 }
 
 QString ruleResultWords(const KeyResolution& one)

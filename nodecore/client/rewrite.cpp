@@ -1,0 +1,39 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "nodecore/client/rewrite.h"
+
+#include "nodecore/client/client_ttl.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace ringmaster {
+
+WholeValue keptValueOf(const QList<ClientSibling>& siblings)
+{
+    QList<ClientSibling> values = siblings;
+    values.removeIf([](const ClientSibling& sibling) { return sibling.deleted; });
+    std::ranges::stable_sort(values, std::ranges::greater(), &ClientSibling::writtenMs);
+    const auto typed = std::ranges::find_if_not(values, &QByteArray::isEmpty, &ClientSibling::contentType);
+    return {.bytes = values.value(0).value,
+            .contentType = typed == values.end() ? QByteArray() : typed->contentType,
+            .ttl = ttlOfMerge(values)};
+}
+
+bool haveDifferentTypes(const QList<ClientSibling>& siblings)
+{
+    const QByteArray kept = keptValueOf(siblings).contentType;
+    return std::ranges::any_of(siblings, [&kept](const ClientSibling& sibling) {
+        return !sibling.contentType.isEmpty() && sibling.contentType != kept;
+    });
+}
+
+void rewrite(NodeClient& client, const Key& key, const ClientValue& read, const ValueChange& change,
+             ClientOptions options, QObject* context, ClientCallback<ClientValue> done)
+{
+    if (read.isStrict() && !options.ifAbsent)
+        options.ifUnchanged = true;
+    client.put(key, change.appliedTo(keptValueOf(read.siblings)), read.context, options, context,
+               std::move(done));
+}
+
+} // namespace ringmaster

@@ -1,0 +1,35 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "nodecore/client/whole_value.h"
+
+#include "nodecore/protocol/content_type.h"
+
+#include <QRegularExpression>
+
+namespace ringmaster {
+
+ValueChange ValueChange::to(const WholeValue& value)
+{
+    return {.bytes = value.bytes, .contentType = value.contentType, .ttl = value.ttl};
+}
+
+WholeValue ValueChange::appliedTo(const WholeValue& value) const
+{
+    return {.bytes = bytes.value_or(value.bytes),
+            .contentType = contentType.value_or(value.contentType),
+            .ttl = ttl.value_or(value.ttl)};
+}
+
+Result<QByteArray> parseContentType(const QString& text)
+{
+    static const QRegularExpression form(QStringLiteral(R"(\A[-\w!#$&^.+]+/[-\w!#$&^.+]+ *(;.*)?\z)"));
+    const QString given = text.trimmed();
+    const std::optional<QByteArray> type = storedContentType(given.toUtf8());
+    if (type && (given.isEmpty() || form.match(given).hasMatch()))
+        return *type;
+    return failure(ErrorCode::Malformed,
+                   QStringLiteral("A content type looks like text/html or text/plain; charset=utf-8, and has "
+                                  "at most %1 ASCII characters.")
+                       .arg(maxContentTypeBytes));
+}
+
+} // namespace ringmaster
