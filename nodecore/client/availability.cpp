@@ -27,6 +27,17 @@ Availability withChangeOfRing(Availability availability, const ClusterSnapshot& 
     return availability;
 }
 
+Availability withJoinsAndLeaves(Availability availability, const ClusterSnapshot& snapshot)
+{
+    for (const MemberSnapshot& member : snapshot.members) {
+        if (member.state == MemberState::Pending)
+            availability.sentence += u" %1 is joining the ring."_s.arg(member.name);
+        else if (member.state == MemberState::Leaving)
+            availability.sentence += u" %1 is leaving the ring."_s.arg(member.name);
+    }
+    return availability;
+}
+
 } // namespace
 
 std::vector<MemberReach> reachOf(const ClusterSnapshot& snapshot)
@@ -42,7 +53,8 @@ std::vector<MemberReach> reachOf(const ClusterSnapshot& snapshot)
                          .takesWrites = member.takesWrites,
                          .zone = member.zone,
                          .takesHints = member.takesHints,
-                         .isEmptied = member.isEmptied});
+                         .isEmptied = member.isEmptied,
+                         .isRefilling = member.isBeingFilled});
         if (!snapshot.strict.isEmpty())
             reach.back().isVoter = member.isVoter;
     }
@@ -54,9 +66,11 @@ Availability availabilityOf(const ClusterSnapshot& snapshot, const ClusterRing& 
     if (snapshot.connected && !cutLinksOf(snapshot).isEmpty())
         return availabilityWithCuts(snapshot, ring);
     const std::vector<MemberReach> reach = reachOf(snapshot);
-    if (snapshot.connected)
-        return withChangeOfRing(
-            availabilityOf(ring.hashRing(), reach, snapshot.readQuorum, snapshot.writeQuorum), snapshot);
+    if (snapshot.connected) {
+        const Availability now =
+            availabilityOf(ring.hashRing(), reach, snapshot.readQuorum, snapshot.writeQuorum);
+        return withJoinsAndLeaves(withChangeOfRing(now, snapshot), snapshot);
+    }
     Availability availability;
     availability.headline = u"No node answers"_s;
     availability.sentence =

@@ -69,6 +69,8 @@ QString abilityWords(const Availability& availability)
     if (const std::optional<int> served = availability.strictSlots)
         words.replace(u"every key"_s, u"every ordinary key"_s) +=
             u"; %1 %2 served"_s.arg(shareOfStrictKeys(*served), *served == 0 ? u"is"_s : u"are"_s);
+    if (availability.strictUnwritableSlots > slotCount - availability.strictSlots.value_or(slotCount))
+        words += u", but writes fail for %1"_s.arg(shareOfStrictKeys(availability.strictUnwritableSlots));
     return words;
 }
 
@@ -77,7 +79,8 @@ Availability availabilityThrough(const QStringList& side, const ClusterSnapshot&
                                  const ClusterRing& ring)
 {
     const auto badness = [](const Availability& one) {
-        return std::pair(one.level, one.unreadableSlots + one.unwritableSlots - one.strictSlots.value_or(0));
+        return std::pair(one.level, one.unreadableSlots + one.unwritableSlots + one.strictUnwritableSlots -
+                                        one.strictSlots.value_or(0));
     };
     std::optional<Availability> worst;
     QList<QList<bool>> tried;
@@ -220,7 +223,7 @@ Availability availabilityWithCuts(const ClusterSnapshot& snapshot, const Cluster
         for (const ClusterSide& side : sides.mid(0, mostSidesTold))
             all.sentence += u' ' + side.availability.sentence;
     } else {
-        all.sentence += all.isWhole() ? u" Every key can be read and written."_s
+        all.sentence += all.isWhole() ? u" %1."_s.arg(all.headline)
                                       : u" Through some nodes, %1."_s.arg(abilityWords(all));
         all.headline = cuts.size() == 1 ? u"A link is cut"_s : u"Some links are cut"_s;
     }

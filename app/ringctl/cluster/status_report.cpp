@@ -6,6 +6,7 @@
 #include "app/ringctl/parts/member_calls.h"
 #include "app/ringctl/parts/output.h"
 #include "app/ringctl/ring/change_report.h"
+#include "nodecore/protocol/words/reach_words.h"
 #include "nodecore/protocol/words/store_words.h"
 #include "nodecore/protocol/words/strict_words.h"
 #include "nodecore/protocol/words/upgrade_words.h"
@@ -148,12 +149,14 @@ QJsonObject StatusReport::json() const
                        {u"members"_s, members},
                        {u"unreadable_slots"_s, availability.unreadableSlots},
                        {u"unwritable_slots"_s, availability.unwritableSlots},
+                       {reach_word::unlistableSlots, availability.unlistableSlots},
                        {u"stood_in_slots"_s, availability.stoodInSlots},
                        {u"summary"_s, availability.sentence},
                        {u"sides"_s, network.sidesJson()}};
     if (availability.strictSlots) {
         object.insert(strict_word::prefixes, strictPrefixesJson(snapshot.strict));
         object.insert(strict_word::slotsServed, *availability.strictSlots);
+        object.insert(reach_word::strictKeysUnwritableSlots, availability.strictUnwritableSlots);
     }
     if (!network.sentence.isEmpty())
         object.insert(u"network"_s, network.sentence);

@@ -6,6 +6,7 @@
 #include "nodecore/engine/ring/replication.h"
 #include "nodecore/protocol/route.h"
 #include "nodecore/protocol/words/field.h"
+#include "nodecore/protocol/words/reach_words.h"
 #include "nodecore/protocol/words/strict_words.h"
 
 #include <QUrl>
@@ -50,6 +51,20 @@ QStringList rowOf(const QJsonObject& outcome)
             QString::number(fewestCopies(outcome.value(field::slotsByCopies).toArray()))};
 }
 
+// Nodes of earlier releases report none of these shares, and a cluster without strict keys only the first.
+void addFurtherColumns(const QJsonArray& outcomes, QStringList& headings, QList<QStringList>& rows)
+{
+    for (const auto& [name, heading] : {std::pair{reach_word::unlistableSlots, u"LISTABLE"_s},
+                                        {reach_word::strictKeysUnreadableSlots, u"STRICT KEYS READ"_s},
+                                        {reach_word::strictKeysUnwritableSlots, u"STRICT KEYS WRITE"_s}}) {
+        if (!outcomes.at(0).toObject().contains(name))
+            continue;
+        headings.append(heading);
+        for (qsizetype i = 0; i < rows.size(); ++i)
+            rows[i].append(shareLeft(outcomes.at(i).toObject().value(name)));
+    }
+}
+
 void printForecast(const QJsonObject& answer)
 {
     print(answer.value(field::availability).toString());
@@ -59,12 +74,14 @@ void printForecast(const QJsonObject& answer)
     if (!next.isEmpty())
         print(next);
     QList<QStringList> rows;
-    for (const QJsonValue& outcome : answer.value(field::outcomes).toArray())
+    const QJsonArray outcomes = answer.value(field::outcomes).toArray();
+    for (const QJsonValue& outcome : outcomes)
         rows.append(rowOf(outcome.toObject()));
+    QStringList headings{u"SETTINGS"_s,          u"READABLE"_s,          u"WRITABLE"_s,
+                         u"STRICTLY READABLE"_s, u"STRICTLY WRITABLE"_s, u"COPIES"_s};
+    addFurtherColumns(outcomes, headings, rows);
     print({});
-    print(table({u"SETTINGS"_s, u"READABLE"_s, u"WRITABLE"_s, u"STRICTLY READABLE"_s, u"STRICTLY WRITABLE"_s,
-                 u"COPIES"_s},
-                rows, {1, 2, 3, 4, 5}));
+    print(table(headings, rows, {1, 2, 3, 4, 5, 6, 7, 8}));
 }
 
 ExitCode whatIf(const Invocation& in)
@@ -94,7 +111,9 @@ QList<Command> whatIfCommands()
              u"Changes nothing. READABLE and WRITABLE are shares of the keys. STRICTLY is for requests with "
              "sloppy=false, for which no other node stands in. COPIES are the reachable replicas of the key "
              "that has the fewest. The first line of the table has the cluster's N, R and W; the others show "
-             "what one more replica, or R=1, would change."_s,
+             "what one more replica, or R=1, would change. LISTABLE is the share for which listings are "
+             "complete. "
+             "The STRICT KEYS columns are for keys with a strict prefix."_s,
              {{u"lose"_s, u"The nodes to lose, separated by commas. Default: none."_s, u"NODES"_s}},
              whatIf}};
 }

@@ -33,6 +33,8 @@ void takeCondition(MemberSnapshot& member, const MemberSnapshot& from)
 {
     member.takesWrites = from.takesWrites;
     member.takesHints = from.takesHints;
+    member.isBeingFilled = from.isBeingFilled;
+    member.isEmptied = from.isEmptied;
     member.isVoter = from.isVoter;
     member.keys = from.keys;
     member.requestsPerSecond = from.requestsPerSecond;

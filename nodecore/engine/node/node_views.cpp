@@ -111,7 +111,8 @@ std::vector<MemberReach> Node::reach() const
                          .takesWrites = membership.vitalsOf(id).takesWrites,
                          .zone = member.zone,
                          .takesHints = membership.vitalsOf(id).takesHints,
-                         .isEmptied = membership.conditionOf(id) == StoreCondition::Emptied});
+                         .isEmptied = membership.conditionOf(id) == StoreCondition::Emptied,
+                         .isRefilling = member.isUnfilled});
         if (!settings().strict.isEmpty())
             reach.back().isVoter = m_impl->m_strict.isVoter(id);
     }

@@ -2,7 +2,6 @@
 #include "nodecore/engine/ring/availability.h"
 
 #include "nodecore/engine/ring/reach/key_shares.h"
-#include "nodecore/engine/version/strict_prefixes.h"
 
 #include <algorithm>
 
@@ -13,38 +12,6 @@ using namespace Qt::StringLiterals;
 namespace {
 
 using Members = std::vector<MemberReach>;
-
-// Returns for each member the number of slots for which it is the only readable primary.
-std::vector<int> soleSlotsOf(const ReplicaRanges& ranges, const ReachableMembers& reachable)
-{
-    std::vector<int> sole(reachable.toRead.size(), 0);
-    ranges.each([&](auto first, auto last, int slots) {
-        const auto isUp = [&](size_t member) { return reachable.toRead[member] != 0; };
-        const auto found = std::find_if(first, last, isUp);
-        if (found != last && std::none_of(std::next(found), last, isUp))
-            sole[*found] += slots;
-    });
-    return sole;
-}
-
-// Returns for each member the number of slots that can be written now, but not without this member.
-std::vector<int> writesThatNeed(const ReplicaRanges& ranges, const ReachableMembers& reachable, int quorum)
-{
-    std::vector<int> needing(reachable.toWrite.size(), 0);
-    int withoutSpare = 0;
-    ranges.each([&](auto first, auto last, int slots) {
-        if (reachable.writersFor(first, last) != quorum)
-            return;
-        withoutSpare += slots;
-        std::for_each(first, last,
-                      [&](size_t member) { needing[member] += reachable.toWrite[member] * slots; });
-    });
-    for (size_t i = 0; i < needing.size(); ++i) {
-        if (reachable.toHint[i] != 0)
-            needing[i] = withoutSpare;
-    }
-    return needing;
-}
 
 template <class Condition>
 QStringList namesOf(const Members& members, Condition condition)
@@ -71,8 +38,15 @@ QString headlineOf(const SlotLosses& now)
 {
     const bool noRead = now.unreadable == slotCount;
     const bool noWrite = now.unwritable == slotCount;
-    if (now.areNone())
-        return u"Every key can be read and written"_s;
+    if (now.servesOrdinaryKeys() && now.strictKeysUnreadable > 0)
+        return now.strictKeysUnreadable == slotCount ? u"No strict key is served"_s
+                                                     : u"Some strict keys are not served"_s;
+    if (now.servesOrdinaryKeys() && now.strictKeysUnwritable > 0)
+        return now.strictKeysUnwritable == slotCount ? u"No strict key can be written"_s
+                                                     : u"Some strict keys cannot be written"_s;
+    if (now.servesOrdinaryKeys())
+        return now.awaitingRefill > 0 ? u"Some reads may fail during a refill"_s
+                                      : u"Every key can be read and written"_s;
     if (noRead && noWrite)
         return u"No key can be read or written"_s;
     if (noWrite)
@@ -85,70 +59,145 @@ QString headlineOf(const SlotLosses& now)
     return now.unreadable == 0 ? u"Some keys cannot be written"_s : u"Some keys cannot be read or written"_s;
 }
 
-QString standInSentence(const Members& members, const SlotLosses& now)
+QString whyUnwritable(const Headcount& ring, const Quorums& quorums)
 {
-    const QStringList away =
-        namesOf(members, [](const MemberReach& m) { return m.isKnown && (!m.isUp || !m.takesWrites); });
-    QString words = u" For %1 other nodes stand in for %2"_s.arg(shareOfKeys(now.stoodIn),
-                                                                 fewNames(away, u"and"_s, u"%1 nodes"_s));
-    if (now.unprovable > 0)
-        words += u"; until those are back, reads of such a key fail if they find no value"_s;
-    return words + u'.';
+    const QString forHints = u"W=%1 needs a fallback with room for hints"_s.arg(quorums.write);
+    const QString forDisks = u"none of their reachable primaries takes writes"_s;
+    if (ring.hintTakers == ring.writers)
+        return forDisks;
+    return ring.writers == ring.up ? forHints : forDisks + u", or "_s + forHints;
 }
 
-QString nowSentence(const SlotLosses& now, const ReachableMembers& reachable, const Quorums& quorums)
+QStringList ordinarySentences(const SlotLosses& now, const Headcount& ring, const Quorums& quorums)
 {
-    if (now.areNone())
-        return u"Every key can be read and written."_s;
-    const QString readNeeds = needs(u"R"_s, quorums.read, reachable.readers, false);
-    const QString writeNeeds =
-        needs(u"W"_s, quorums.write, reachable.writers, reachable.writers < reachable.readers);
-    const bool lacksReaders = reachable.readers < quorums.read;
-    const bool lacksWriters = reachable.writers < quorums.write;
+    const QString every = now.strictKeysUnwritable > 0 ? u"Every ordinary key"_s : u"Every key"_s;
+    if (now.servesOrdinaryKeys() && now.awaitingRefill == 0)
+        return {every + u" can be read and written."_s};
+    const QString readNeeds = needs(u"R"_s, quorums.read, ring.up, false);
+    const QString writeNeeds = needs(u"W"_s, quorums.write, ring.writers, ring.writers < ring.up);
+    const bool lacksReaders = ring.up < quorums.read;
+    const bool lacksWriters = ring.writers < quorums.write;
     if (lacksReaders && lacksWriters)
-        return u"No key can be read or written: %1, %2."_s.arg(readNeeds, writeNeeds);
+        return {u"No key can be read or written: %1, %2."_s.arg(readNeeds, writeNeeds)};
     QStringList sentences;
     if (lacksWriters)
         sentences += u"No key can be written: %1."_s.arg(writeNeeds);
     else if (now.unwritable > 0)
-        sentences += u"Writes fail for %1: W=%2 needs a fallback with room for hints."_s
-                         .arg(shareOfKeys(now.unwritable))
-                         .arg(quorums.write);
+        sentences +=
+            u"Writes fail for %1: %2."_s.arg(shareOfKeys(now.unwritable), whyUnwritable(ring, quorums));
     if (lacksReaders)
         sentences += u"No key can be read: %1."_s.arg(readNeeds);
     else if (now.unreadable > 0)
         sentences += u"Values of %1 cannot be read: all nodes that hold them are down%2."_s.arg(
             shareOfKeys(now.unreadable),
-            reachable.withValues == reachable.toRead ? QString() : u" or have lost their disks"_s);
+            ring.withValues == ring.up ? QString() : u" or have lost their disks"_s);
+    if (now.awaitingRefill > 0)
+        sentences += u"For %1, a read fails until the refill has copied the key."_s.arg(
+            shareOfKeys(now.awaitingRefill));
     if (now.unwritable == 0)
-        sentences += u"Every key can be written."_s;
-    if (now.unreadable == 0)
-        sentences += u"Every key can be read."_s;
-    return sentences.join(u' ');
+        sentences += every + u" can be written."_s;
+    if (now.unreadable == 0 && now.awaitingRefill == 0)
+        sentences += (now.strictKeysUnreadable > 0 ? every : u"Every key"_s) + u" can be read."_s;
+    return sentences;
 }
 
-// Says which requests fail if one of the critical members fails too. Empty if none do.
-QString lossSentence(const QStringList& critical, const SlotLosses& now, const SlotLosses& worst,
-                     bool anyDown)
+// What is different for keys that can be read, but lack some of their primaries.
+QStringList primarySentences(const SlotLosses& now, const Members& members)
 {
-    if (critical.isEmpty())
+    QStringList sentences;
+    const bool namesStandIns = now.servesOrdinaryKeys() && now.stoodIn > 0;
+    if (namesStandIns) {
+        const QStringList away =
+            namesOf(members, [](const MemberReach& m) { return m.isKnown && (!m.isUp || !m.takesWrites); });
+        sentences += u"For %1 other nodes stand in for %2."_s.arg(shareOfKeys(now.stoodIn),
+                                                                  fewNames(away, u"and"_s, u"%1 nodes"_s));
+    }
+    if (now.unreadable == 0 && now.unlistable > 0)
+        sentences += u"For %1, listings may be incomplete, and reads fail if they find no value."_s.arg(
+            namesStandIns && now.unlistable == now.stoodIn ? u"these"_s : shareOfKeys(now.unlistable));
+    return sentences;
+}
+
+QStringList strictSentences(const SlotLosses& now, const Members& members)
+{
+    QStringList sentences;
+    if (now.strictKeysUnreadable > 0)
+        sentences += u"A majority is missing for %1."_s.arg(shareOfStrictKeys(now.strictKeysUnreadable));
+    if (now.strictKeysUnwritable > now.strictKeysUnreadable)
+        sentences += u"Writes fail for %1: too few of their primaries take writes."_s.arg(
+            shareOfStrictKeys(now.strictKeysUnwritable));
+    const QStringList silent =
+        namesOf(members, [](const MemberReach& m) { return m.isUp && m.isVoter == false; });
+    if (!silent.isEmpty())
+        sentences += u"Until a comparison with the other primaries, %1 cannot vote on strict keys."_s.arg(
+            fewNames(silent, u"and"_s, u"%1 nodes"_s));
+    return sentences;
+}
+
+QStringList refillSentences(const Members& members)
+{
+    const QStringList names =
+        namesOf(members, [](const MemberReach& m) { return m.isUp && !m.isComplete(); });
+    if (names.isEmpty())
         return {};
-    const bool reads = worst.unreadable > now.unreadable;
-    const bool writes = worst.unwritable > now.unwritable;
-    const QString what = reads && writes ? u"reads and writes"_s : reads ? u"reads"_s : u"writes"_s;
-    const int slots = qMax(reads ? worst.unreadable : 0, writes ? worst.unwritable : 0);
-    return u" Losing %1%2 would stop %3 for %4."_s.arg(
-        fewNames(critical, u"or"_s, u"any of %1 nodes"_s), anyDown ? u" as well"_s : QString(), what,
-        slots == slotCount ? shareOfKeys(slots) : u"up to "_s + shareOfKeys(slots));
+    return {(names.size() == 1 ? u"%1 is being refilled."_s : u"%1 are being refilled."_s)
+                .arg(fewNames(names, u"and"_s, u"%1 nodes"_s))};
+}
+
+// The reachable members whose loss would stop further requests.
+struct CriticalMembers {
+    QStringList all;
+    QStringList forOrdinaryKeys;
+    QStringList onlyForStrictKeys;
+    StoppedSlots worst;
+
+    CriticalMembers(const Members& members, const std::vector<StoppedSlots>& stopped)
+    {
+        for (size_t i = 0; i < members.size(); ++i) {
+            if (stopped[i].areNone())
+                continue;
+            const bool isForOrdinaryKeys = stopped[i].reads > 0 || stopped[i].writes > 0;
+            all.append(members[i].name);
+            (isForOrdinaryKeys ? forOrdinaryKeys : onlyForStrictKeys).append(members[i].name);
+            worst.reads = std::max(worst.reads, stopped[i].reads);
+            worst.writes = std::max(worst.writes, stopped[i].writes);
+            worst.strictKeys = std::max(worst.strictKeys, stopped[i].strictKeys);
+        }
+    }
+};
+
+// Says which requests fail if one of the critical members fails too.
+QStringList lossSentences(const CriticalMembers& critical, const SlotLosses& now, bool anyDown)
+{
+    const auto sentence = [anyDown](const QStringList& names, const QString& what, int slots,
+                                    const QString& share) {
+        return u"Losing %1%2 would stop %3 for %4."_s.arg(fewNames(names, u"or"_s, u"any of %1 nodes"_s),
+                                                          anyDown ? u" as well"_s : QString(), what,
+                                                          slots == slotCount ? share : u"up to "_s + share);
+    };
+    const StoppedSlots& worst = critical.worst;
+    QStringList sentences;
+    if (now.servesOrdinaryKeys() && !critical.forOrdinaryKeys.isEmpty()) {
+        const QString what = worst.reads == 0    ? u"writes"_s
+                             : worst.writes == 0 ? u"reads"_s
+                                                 : u"reads and writes"_s;
+        const int slots = std::max(worst.reads, worst.writes);
+        sentences += sentence(critical.forOrdinaryKeys, what, slots, shareOfKeys(slots));
+    }
+    if (now.servesAllKeys() && !critical.onlyForStrictKeys.isEmpty())
+        sentences += sentence(critical.onlyForStrictKeys, u"requests"_s, worst.strictKeys,
+                              shareOfStrictKeys(worst.strictKeys));
+    return sentences;
 }
 
 Availability::Level levelOf(const SlotLosses& now, const QStringList& critical)
 {
     if (now.unreadable == slotCount || now.unwritable == slotCount)
         return Availability::Level::None;
-    if (!now.areNone())
+    if (!now.servesAllKeys())
         return Availability::Level::Degraded;
-    return critical.isEmpty() && now.stoodIn == 0 ? Availability::Level::Full : Availability::Level::Fragile;
+    return critical.isEmpty() && now.stoodIn == 0 && now.unlistable == 0 ? Availability::Level::Full
+                                                                         : Availability::Level::Fragile;
 }
 
 QString counts(const Availability& availability, const Members& members)
@@ -170,7 +219,14 @@ QString counts(const Availability& availability, const Members& members)
     return words;
 }
 
-Availability ofOrdinaryKeys(const ReplicaRanges& ranges, const Members& members, const Quorums& quorums)
+} // namespace
+
+Availability availabilityOf(const HashRing& ring, const Members& members, int readQuorum, int writeQuorum)
+{
+    return availabilityOf(ReplicaRanges(ring, members), members, {readQuorum, writeQuorum});
+}
+
+Availability availabilityOf(const ReplicaRanges& ranges, const Members& members, const Quorums& quorums)
 {
     Availability availability;
     availability.membersTotal =
@@ -187,85 +243,30 @@ Availability ofOrdinaryKeys(const ReplicaRanges& ranges, const Members& members,
 
     const ReachableMembers reachable = ranges.reachable(members);
     const SlotLosses now = ranges.losses(reachable, quorums);
-    const SlotLosses atBest = ranges.losses(ranges.reachable(members, true), quorums);
-    if (levelOf(atBest, {}) != levelOf(now, {})) {
-        const QStringList unknown = namesOf(members, [](const MemberReach& m) { return !m.isKnown; });
+    const QStringList unknown = namesOf(members, [](const MemberReach& m) { return !m.isKnown; });
+    if (!unknown.isEmpty() &&
+        levelOf(ranges.losses(ranges.reachable(members, true), quorums), {}) != levelOf(now, {})) {
         availability.headline = u"The reachable nodes are not known yet"_s;
         availability.sentence = up + u"Whether every key can be read and written is known as soon as there "
                                      u"is word of %1."_s.arg(fewNames(unknown, u"and"_s, u"%1 nodes"_s));
         return availability;
     }
-    const std::vector<int> soleSlots = soleSlotsOf(ranges, reachable);
-    const std::vector<int> neededSlots = writesThatNeed(ranges, reachable, quorums.write);
-    SlotLosses worst = now;
-    for (size_t i = 0; i < members.size(); ++i) {
-        if (reachable.toRead[i] == 0)
-            continue;
-        SlotLosses then = now;
-        then.unreadable = reachable.readers <= quorums.read ? slotCount : now.unreadable + soleSlots[i];
-        then.unwritable += neededSlots[i];
-        if (then.unreadable > now.unreadable || then.unwritable > now.unwritable)
-            availability.critical.append(members[i].name);
-        worst.unreadable = qMax(worst.unreadable, then.unreadable);
-        worst.unwritable = qMax(worst.unwritable, then.unwritable);
-    }
+    const CriticalMembers critical(members, ranges.stoppedWithoutEach(reachable, quorums));
+    availability.level = levelOf(now, critical.all);
     availability.unreadableSlots = now.unreadable;
     availability.unwritableSlots = now.unwritable;
+    availability.unlistableSlots = now.unlistable;
     availability.stoodInSlots = now.stoodIn;
-    availability.level = levelOf(now, availability.critical);
+    if (reachable.hasStrictKeys)
+        availability.strictSlots = slotCount - now.strictKeysUnreadable;
+    availability.strictUnwritableSlots = now.strictKeysUnwritable;
+    availability.critical = critical.all;
     availability.headline = headlineOf(now);
-    availability.sentence = up + nowSentence(now, reachable, quorums);
-    if (now.areNone() && now.stoodIn > 0)
-        availability.sentence += standInSentence(members, now);
-    if (availability.level == Availability::Level::Fragile)
-        availability.sentence += lossSentence(availability.critical, now, worst,
-                                              availability.membersUp < availability.membersTotal);
-    return availability;
-}
-
-int slotsWithMajority(const ReplicaRanges& ranges, const Members& members)
-{
-    const auto votes = [&members](size_t i) {
-        return i < members.size() && (members[i].isUp || !members[i].isKnown) && members[i].isVoter == true;
-    };
-    int served = 0;
-    ranges.each([&](auto first, auto last, int slots) {
-        served +=
-            std::count_if(first, last, votes) >= majorityOf(static_cast<size_t>(last - first)) ? slots : 0;
-    });
-    return served;
-}
-
-} // namespace
-
-Availability availabilityOf(const HashRing& ring, const Members& members, int readQuorum, int writeQuorum)
-{
-    return availabilityOf(ReplicaRanges(ring, members), members, {readQuorum, writeQuorum});
-}
-
-Availability availabilityOf(const ReplicaRanges& ranges, const Members& members, const Quorums& quorums)
-{
-    Availability availability = ofOrdinaryKeys(ranges, members, quorums);
-    if (availability.level == Availability::Level::Unknown || members.empty() || !members.front().isVoter)
-        return availability;
-    const int served = slotsWithMajority(ranges, members);
-    availability.strictSlots = served;
-    if (served < slotCount) {
-        availability.sentence.replace(u"Every key"_s, u"Every ordinary key"_s);
-        availability.sentence +=
-            u" A majority is missing for %1."_s.arg(shareOfStrictKeys(slotCount - served));
-        if (availability.isWhole()) {
-            availability.level = Availability::Level::Degraded;
-            availability.headline =
-                served == 0 ? u"No strict key is served"_s : u"Some strict keys are not served"_s;
-        }
-    }
-    const QStringList silent =
-        namesOf(members, [](const MemberReach& m) { return m.isUp && m.isVoter == false; });
-    if (!silent.isEmpty())
-        availability.sentence +=
-            u" Until a comparison with the other primaries, %1 cannot vote on strict keys."_s.arg(
-                fewNames(silent, u"and"_s, u"%1 nodes"_s));
+    const QStringList sentences =
+        ordinarySentences(now, reachable.ring, quorums) + primarySentences(now, members) +
+        lossSentences(critical, now, availability.membersUp < availability.membersTotal) +
+        strictSentences(now, members) + refillSentences(members);
+    availability.sentence = up + sentences.join(u' ');
     return availability;
 }
 

@@ -55,6 +55,10 @@ class AvailabilityTest : public QObject {
 private Q_SLOTS:
     void aSentenceSaysWhatCanBeDone_data();
     void aSentenceSaysWhatCanBeDone();
+    void fullDisksDenyTheKeysWhosePrimariesTheyAre();
+    void strictKeysNeedAMajority();
+    void aRefillIsKnown();
+    void aJoinAndALeaveAreNamed();
     void slotsAreCounted();
     void replicasStandInDistinctZones();
     void nothingIsSaidOfAClusterThatDoesNotAnswer();
@@ -95,8 +99,8 @@ void AvailabilityTest::aSentenceSaysWhatCanBeDone_data()
         "1 of 1 node up. No key can be read or written: R=2 needs one more node, W=2 needs one more node.");
     row("others stand in", snapshotOf(4, {0, 1, 2, 3}, {u"n1"_s, u"n2"_s}), Level::Fragile,
         "2 of 4 nodes up. Every key can be read and written. For 50 % of the keys (32768 of 65536 slots) "
-        "other nodes stand in for n1 and n2; until those are back, reads of such a key fail if they find no "
-        "value. Losing n3 or n4 as well would stop reads and writes for all keys.");
+        "other nodes stand in for n1 and n2. For these, listings may be incomplete, and reads fail if they "
+        "find no value. Losing n3 or n4 as well would stop reads and writes for all keys.");
     row("others stand in for writes alone", snapshotOf(4, {0, 1, 2, 3}, {u"n1"_s, u"n2"_s}, 1, 2),
         Level::Fragile,
         "2 of 4 nodes up. Every key can be read and written. For 50 % of the keys (32768 of 65536 slots) "
@@ -128,6 +132,59 @@ void AvailabilityTest::aSentenceSaysWhatCanBeDone()
     const Availability availability = availabilityOf(snapshot);
     QTEST(availability.sentence, "sentence");
     QTEST(static_cast<int>(availability.level), "level");
+}
+
+void AvailabilityTest::fullDisksDenyTheKeysWhosePrimariesTheyAre()
+{
+    const Availability said =
+        availabilityOf(withFullDisks(snapshotOf(5, {0, 1, 2, 3, 4}, {}), {u"n1"_s, u"n2"_s, u"n3"_s}));
+    QCOMPARE(said.level, Availability::Level::Degraded);
+    QCOMPARE(said.headline, u"Some keys cannot be written"_s);
+    QVERIFY2(said.sentence.endsWith(u"Writes fail for 20 % of the keys (13107 of 65536 slots): none of their "
+                                    "reachable primaries takes writes. Every key can be read."_s),
+             qPrintable(said.sentence));
+}
+
+void AvailabilityTest::strictKeysNeedAMajority()
+{
+    const auto strictly = [](const QStringList& down, const QStringList& full) {
+        ClusterSnapshot snapshot = withFullDisks(snapshotOf(5, {0, 1, 2, 3, 4}, down), full);
+        snapshot.strict = *StrictPrefixes::from({"lock/"});
+        return availabilityOf(snapshot);
+    };
+    QCOMPARE(strictly({}, {}).level, Availability::Level::Full);
+    QCOMPARE(
+        strictly({u"n1"_s}, {}).sentence,
+        u"4 of 5 nodes up. Every key can be read and written. Losing n2, n3, n4 or n5 as well would stop "
+        "requests for up to 40 % of the strict keys."_s);
+    QCOMPARE(strictly({u"n1"_s, u"n2"_s}, {}).headline, u"Some strict keys are not served"_s);
+    const Availability full = strictly({}, {u"n1"_s, u"n2"_s});
+    QCOMPARE(full.headline, u"Some strict keys cannot be written"_s);
+    QVERIFY2(full.sentence.contains(u"Every ordinary key can be read and written."_s) &&
+                 full.sentence.contains(u"Writes fail for 40 % of the strict keys"_s),
+             qPrintable(full.sentence));
+}
+
+void AvailabilityTest::aRefillIsKnown()
+{
+    ClusterSnapshot snapshot = snapshotOf(3, {0, 1, 2}, {u"n1"_s});
+    snapshot.members.last().isBeingFilled = true;
+    QCOMPARE(availabilityOf(snapshot).unlistableSlots, slotCount);
+    QCOMPARE(availabilityOf(snapshot).headline, u"Every key can be read and written"_s);
+    snapshot.members.last().isEmptied = true;
+    const Availability said = availabilityOf(snapshot);
+    QCOMPARE(said.headline, u"Some reads may fail during a refill"_s);
+    QVERIFY2(said.sentence.endsWith(u"n3 is being refilled."_s) && !said.sentence.contains(u"can be read"_s),
+             qPrintable(said.sentence));
+}
+
+void AvailabilityTest::aJoinAndALeaveAreNamed()
+{
+    ClusterSnapshot snapshot = snapshotOf(5, {0, 1, 2, 3}, {});
+    snapshot.members.last().state = MemberState::Pending;
+    QVERIFY(availabilityOf(snapshot).sentence.endsWith(u"written. n5 is joining the ring."_s));
+    snapshot.members.last().state = MemberState::Leaving;
+    QVERIFY(availabilityOf(snapshot).sentence.endsWith(u"written. n5 is leaving the ring."_s));
 }
 
 void AvailabilityTest::slotsAreCounted()

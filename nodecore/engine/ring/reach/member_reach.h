@@ -21,7 +21,10 @@ struct MemberReach {
     bool takesHints = true;  // false: it has reached its limit for hints, so it is no fallback for writes
     bool isEmptied = false;  // it has lost its disk, and has not been refilled yet
     std::optional<bool> isVoter = {}; // on strict keys; nothing if the cluster has none
+    // It may lack writes that it has acknowledged, because its store was lost, damaged or replaced.
+    bool isRefilling = false;
 
+    bool isComplete() const { return !isRefilling && !isEmptied; }
     friend bool operator==(const MemberReach&, const MemberReach&) = default;
 };
 

@@ -2,6 +2,7 @@
 #include "nodecore/engine/ring/reach/replica_ranges.h"
 
 #include <algorithm>
+#include <array>
 #include <numeric>
 
 namespace ringmaster {
@@ -10,7 +11,30 @@ namespace {
 
 constexpr size_t mostWorthUniting = 8192;
 
+// Losing this member stops at least as much as losing any real one.
+constexpr Headcount ablestMember{
+    .up = 1, .withValues = 1, .complete = 1, .writers = 1, .hintTakers = 1, .voters = 1, .writingVoters = 1};
+// As a fallback, each reachable member is like one of these, indexed by its `hintTakers`.
+constexpr std::array<Headcount, 2> fallbackKinds{Headcount{.up = 1}, Headcount{.up = 1, .hintTakers = 1}};
+
 } // namespace
+
+StoppedSlots StoppedSlots::between(const KeyAccess& now, const KeyAccess& then, int slots)
+{
+    const bool stopsStrict =
+        (now.canReadStrict && !then.canReadStrict) || (now.canWriteStrict && !then.canWriteStrict);
+    return {.reads = now.canRead && !then.canRead ? slots : 0,
+            .writes = now.canWrite && !then.canWrite ? slots : 0,
+            .strictKeys = stopsStrict ? slots : 0};
+}
+
+StoppedSlots& StoppedSlots::operator+=(const StoppedSlots& other)
+{
+    reads += other.reads;
+    writes += other.writes;
+    strictKeys += other.strictKeys;
+    return *this;
+}
 
 ReplicaRanges::ReplicaRanges(const HashRing& ring, const std::vector<MemberReach>& members)
     : m_width(std::min(static_cast<size_t>(std::max(0, ring.replicas())), ring.nodes().size()))
@@ -48,15 +72,14 @@ void ReplicaRanges::unite()
     std::vector<size_t> order(m_slots.size());
     std::iota(order.begin(), order.end(), size_t{0});
     const auto isBefore = [this](size_t a, size_t b) {
-        return std::lexicographical_compare(primariesOf(a), primariesOf(a + 1), primariesOf(b),
-                                            primariesOf(b + 1));
+        return std::ranges::lexicographical_compare(primariesOf(a), primariesOf(b));
     };
     std::sort(order.begin(), order.end(), isBefore);
     std::vector<size_t> primaries;
     std::vector<int> slots;
     for (size_t i = 0; i < order.size(); ++i) {
         if (i == 0 || isBefore(order[i - 1], order[i])) {
-            primaries.insert(primaries.end(), primariesOf(order[i]), primariesOf(order[i] + 1));
+            std::ranges::copy(primariesOf(order[i]), std::back_inserter(primaries));
             slots.push_back(0);
         }
         slots.back() += m_slots[order[i]];
@@ -67,53 +90,84 @@ void ReplicaRanges::unite()
 
 ReachableMembers ReplicaRanges::reachable(const std::vector<MemberReach>& members, bool ifUnknown) const
 {
-    const std::vector<char> nobody(members.size() + 1, 0);
-    ReachableMembers reachable{.toRead = nobody, .withValues = nobody, .toWrite = nobody, .toHint = nobody};
+    ReachableMembers reachable{.members = std::vector<Headcount>(members.size() + 1),
+                               .ring = {},
+                               .hasStrictKeys = !members.empty() && members.front().isVoter.has_value()};
     for (const size_t i : m_onRing) {
-        const bool isUp = members[i].isKnown ? members[i].isUp : ifUnknown;
-        reachable.toRead[i] = isUp ? 1 : 0;
-        reachable.withValues[i] = isUp && !members[i].isEmptied ? 1 : 0;
-        reachable.toWrite[i] = isUp && members[i].takesWrites ? 1 : 0;
-        reachable.toHint[i] = members[i].takesHints ? reachable.toWrite[i] : char{0};
-        reachable.hintTakers += reachable.toHint[i];
-        reachable.readers += reachable.toRead[i];
-        reachable.writers += reachable.toWrite[i];
+        if (members[i].isKnown ? members[i].isUp : ifUnknown)
+            reachable.ring += reachable.members[i] = Headcount::of(members[i]);
     }
     return reachable;
+}
+
+KeyNodes ReplicaRanges::nodesOf(size_t range, const ReachableMembers& reachable) const
+{
+    KeyNodes nodes{.replicas = static_cast<int>(m_width), .primaries = {}, .ring = reachable.ring};
+    for (size_t i = range * m_width; i < (range + 1) * m_width; ++i)
+        nodes.primaries += reachable.members[m_primaries[i]];
+    return nodes;
 }
 
 SlotLosses ReplicaRanges::losses(const ReachableMembers& reachable, const Quorums& quorums) const
 {
     SlotLosses losses;
-    each([&](Primary first, Primary last, int slots) {
-        int readers = 0;
-        int holders = 0;
-        int writers = 0;
-        for (auto member = first; member != last; ++member) {
-            readers += reachable.toRead[*member];
-            holders += reachable.withValues[*member];
-            writers += reachable.toWrite[*member];
+    for (size_t range = 0; range < m_slots.size(); ++range) {
+        const KeyAccess access = nodesOf(range, reachable).access(quorums);
+        const int slots = m_slots[range];
+        const bool needsFallbacks = !access.primariesCanRead || !access.primariesCanWrite;
+        losses.unreadable += access.canRead ? 0 : slots;
+        losses.unwritable += access.canWrite ? 0 : slots;
+        losses.unlistable += access.canList ? 0 : slots;
+        losses.awaitingRefill += access.readAwaitsRefill ? slots : 0;
+        losses.strictlyUnreadable += access.primariesCanRead ? 0 : slots;
+        losses.strictlyUnwritable += access.primariesCanWrite ? 0 : slots;
+        losses.stoodIn += access.canRead && access.canWrite && needsFallbacks ? slots : 0;
+        if (reachable.hasStrictKeys) {
+            losses.strictKeysUnreadable += access.canReadStrict ? 0 : slots;
+            losses.strictKeysUnwritable += access.canWriteStrict ? 0 : slots;
         }
-        losses.strictlyUnreadable += readers < quorums.read ? slots : 0;
-        losses.strictlyUnwritable += writers < quorums.write ? slots : 0;
-        const bool canRead = reachable.readers >= quorums.read && holders > 0;
-        const bool canWrite = reachable.writersFor(first, last) >= quorums.write;
-        losses.unreadable += canRead ? 0 : slots;
-        losses.unwritable += canWrite ? 0 : slots;
-        if (!canRead || !canWrite)
-            return;
-        losses.stoodIn += readers < quorums.read || writers < quorums.write ? slots : 0;
-        losses.unprovable += readers < quorums.read ? slots : 0;
-    });
+    }
     return losses;
 }
 
 bool ReplicaRanges::isServed(size_t range, const ReachableMembers& reachable, const Quorums& quorums) const
 {
-    return reachable.readers >= quorums.read &&
-           reachable.writersFor(primariesOf(range), primariesOf(range + 1)) >= quorums.write &&
-           std::any_of(primariesOf(range), primariesOf(range + 1),
-                       [&](size_t member) { return reachable.withValues[member] != 0; });
+    const KeyAccess access = nodesOf(range, reachable).access(quorums);
+    return access.canRead && access.canWrite && (access.canWriteStrict || !reachable.hasStrictKeys);
+}
+
+// Judging every member for every range would take too long on a large ring. So each member first counts as a
+// fallback of all ranges, and each range corrects that for its own primaries.
+std::vector<StoppedSlots> ReplicaRanges::stoppedWithoutEach(const ReachableMembers& reachable,
+                                                            const Quorums& quorums) const
+{
+    std::vector<StoppedSlots> stopped(reachable.members.size());
+    std::array<StoppedSlots, fallbackKinds.size()> withoutFallback;
+    for (size_t range = 0; range < m_slots.size(); ++range) {
+        const KeyNodes nodes = nodesOf(range, reachable);
+        const KeyAccess now = nodes.access(quorums);
+        const auto stoppedWith = [&](const KeyNodes& rest, int slots) {
+            return StoppedSlots::between(now, rest.access(quorums), slots);
+        };
+        const int slots = m_slots[range];
+        if (stoppedWith(nodes.withoutPrimary(ablestMember), slots).areNone())
+            continue;
+        for (size_t kind = 0; kind < fallbackKinds.size(); ++kind)
+            withoutFallback[kind] += stoppedWith(nodes.withoutFallback(fallbackKinds[kind]), slots);
+        for (const size_t primary : primariesOf(range)) {
+            const Headcount& member = reachable.members[primary];
+            if (member.up == 0)
+                continue;
+            const Headcount& asFallback = fallbackKinds[static_cast<size_t>(member.hintTakers)];
+            stopped[primary] += stoppedWith(nodes.withoutPrimary(member), slots);
+            stopped[primary] += stoppedWith(nodes.withoutFallback(asFallback), -slots);
+        }
+    }
+    for (size_t i = 0; i < stopped.size(); ++i) {
+        if (const Headcount& member = reachable.members[i]; member.up > 0)
+            stopped[i] += withoutFallback[static_cast<size_t>(member.hintTakers)];
+    }
+    return stopped;
 }
 
 } // namespace ringmaster

@@ -2,9 +2,11 @@
 #include "nodecore/engine/ring/reach/what_if.h"
 
 #include "nodecore/engine/ring/reach/key_shares.h"
+#include "nodecore/engine/version/strict_prefixes.h"
 
 #include <algorithm>
 #include <map>
+#include <set>
 
 namespace ringmaster {
 
@@ -38,33 +40,116 @@ HashRing withReplicas(const HashRing& ring, const std::vector<MemberReach>& memb
 std::vector<int> slotsByCopiesIn(const ReplicaRanges& ranges, const ReachableMembers& reachable, int replicas)
 {
     std::vector<int> slotsByCopies(static_cast<size_t>(replicas) + 1);
-    ranges.each([&](auto first, auto last, int slots) {
-        const auto copies =
-            std::count_if(first, last, [&](size_t member) { return reachable.toRead[member] != 0; });
-        slotsByCopies[static_cast<size_t>(copies)] += slots;
-    });
+    for (size_t range = 0; range < ranges.size(); ++range)
+        slotsByCopies[static_cast<size_t>(ranges.nodesOf(range, reachable).primaries.withValues)] +=
+            ranges.slots(range);
     return slotsByCopies;
 }
 
-// Returns the smallest groups of members that are the only reachable primaries of some slots.
-std::map<std::vector<size_t>, int> smallestLastHolders(const ReplicaRanges& ranges,
-                                                       const ReachableMembers& reachable)
-{
-    std::map<std::vector<size_t>, int> groups;
-    size_t fewest = reachable.toRead.size();
-    std::vector<size_t> holders;
-    ranges.each([&](auto first, auto last, int slots) {
-        holders.clear();
-        std::copy_if(first, last, std::back_inserter(holders),
-                     [&](size_t member) { return reachable.toRead[member] != 0; });
-        if (holders.empty() || holders.size() > fewest)
+using MemberGroup = std::vector<size_t>; // ascending indices of members
+
+// Finds the smallest groups of primaries whose loss stops requests for some range. It proposes the groups
+// that can matter, and KeyNodes decides what their loss stops.
+class SmallestGroups {
+public:
+    // mostMembers: larger groups are of no interest.
+    SmallestGroups(const ReplicaRanges& ranges, const ReachableMembers& reachable, const Quorums& quorums,
+                   int mostMembers)
+        : m_ranges(ranges)
+        , m_reachable(reachable)
+        , m_quorums(quorums)
+        , m_fewest(mostMembers)
+    {
+        for (size_t range = 0; range < ranges.size() && mostMembers > 0; ++range)
+            search(range);
+    }
+
+    const std::map<MemberGroup, StoppedSlots>& found() const { return m_found; }
+
+private:
+    MemberGroup primariesWith(int Headcount::*ability, size_t range) const
+    {
+        MemberGroup group;
+        for (const size_t primary : m_ranges.primariesOf(range)) {
+            if (m_reachable.members[primary].*ability > 0)
+                group.push_back(primary);
+        }
+        return group;
+    }
+
+    // Adds the groups of `size` of the voters. All of them are tried for up to eight primaries.
+    void proposeVoters(const MemberGroup& voters, int size, std::set<MemberGroup>& proposed) const
+    {
+        constexpr int mostTried = 70;
+        if (size <= 0 || size > m_fewest)
             return;
-        if (holders.size() < fewest)
-            groups.clear();
-        fewest = holders.size();
-        groups[holders] += slots;
-    });
-    return groups;
+        std::vector<char> isChosen(voters.size(), 0);
+        std::fill_n(isChosen.begin(), size, 1);
+        int tried = 0;
+        do {
+            MemberGroup group;
+            for (size_t i = 0; i < voters.size(); ++i) {
+                if (isChosen[i] != 0)
+                    group.push_back(voters[i]);
+            }
+            proposed.insert(std::move(group));
+        } while (++tried < mostTried && std::prev_permutation(isChosen.begin(), isChosen.end()));
+    }
+
+    std::set<MemberGroup> proposalsFor(size_t range, const KeyNodes& nodes) const
+    {
+        const Headcount& primaries = nodes.primaries;
+        std::set<MemberGroup> proposed;
+        if (primaries.withValues <= m_fewest)
+            proposed.insert(primariesWith(&Headcount::withValues, range));
+        if (primaries.writers <= m_fewest && primaries.writers < primaries.up)
+            proposed.insert(primariesWith(&Headcount::writers, range));
+        const int minority = majorityOf(static_cast<size_t>(nodes.replicas)) - 1;
+        if (primaries.voters > 0)
+            proposeVoters(primariesWith(&Headcount::voters, range), primaries.voters - minority, proposed);
+        if (primaries.writingVoters < primaries.voters)
+            proposeVoters(primariesWith(&Headcount::writingVoters, range), primaries.writingVoters - minority,
+                          proposed);
+        return proposed;
+    }
+
+    void search(size_t range)
+    {
+        const KeyNodes nodes = m_ranges.nodesOf(range, m_reachable);
+        const KeyAccess now = nodes.access(m_quorums);
+        for (const MemberGroup& group : proposalsFor(range, nodes)) {
+            KeyNodes rest = nodes;
+            for (const size_t member : group)
+                rest = rest.withoutPrimary(m_reachable.members[member]);
+            const auto stopped = StoppedSlots::between(now, rest.access(m_quorums), m_ranges.slots(range));
+            const int size = static_cast<int>(group.size());
+            if (stopped.areNone() || size > m_fewest)
+                continue;
+            if (std::exchange(m_fewest, size) > size)
+                m_found.clear();
+            m_found[group] += stopped;
+        }
+    }
+
+    const ReplicaRanges& m_ranges;
+    const ReachableMembers& m_reachable;
+    Quorums m_quorums;
+    int m_fewest = 0; // members of the groups in m_found, or the limit while there are none
+    std::map<MemberGroup, StoppedSlots> m_found;
+};
+
+NextLoss::Group namedGroup(const MemberGroup& group, const StoppedSlots& stopped,
+                           const std::vector<MemberReach>& members)
+{
+    using enum NextLoss::Effect;
+    QStringList names;
+    for (const size_t member : group)
+        names.append(members[member].name);
+    if (stopped.reads > 0)
+        return {names, StopsReads, stopped.reads};
+    if (stopped.writes > 0)
+        return {names, StopsWrites, stopped.writes};
+    return {names, StopsStrictKeys, stopped.strictKeys};
 }
 
 // Numbers of members whose loss denies all reads or all writes, whoever they are; nothing if they are denied
@@ -75,10 +160,10 @@ struct AnyLoss {
 
     AnyLoss(const ReachableMembers& reachable, const Quorums& quorums)
     {
-        if (reachable.readers >= quorums.read)
-            reads = reachable.readers - quorums.read + 1;
-        if (reachable.writers >= quorums.write)
-            writes = reachable.writers - quorums.write + 1;
+        if (reachable.ring.up >= quorums.read)
+            reads = reachable.ring.up - quorums.read + 1;
+        if (reachable.ring.writers >= quorums.write)
+            writes = reachable.ring.writers - quorums.write + 1;
     }
     std::optional<int> fewest() const
     {
@@ -109,8 +194,7 @@ QString groupSentence(const NextLoss& next, const QString& smallest)
                                ? QString()
                                : u" There are %1 such %2; none holds more keys."_s.arg(next.groupCount)
                                      .arg(next.members == 1 ? u"nodes"_s : u"groups"_s);
-    return u"%1 is %2: then values of %3 cannot be read.%4"_s.arg(smallest, who, shareOfKeys(worst.slots),
-                                                                  others);
+    return u"%1 is %2: then %3.%4"_s.arg(smallest, who, effectWords(worst), others);
 }
 
 NextLoss nextLoss(const ReplicaRanges& ranges, const std::vector<MemberReach>& members,
@@ -119,45 +203,47 @@ NextLoss nextLoss(const ReplicaRanges& ranges, const std::vector<MemberReach>& m
     const ReachableMembers reachable = ranges.reachable(members);
     const AnyLoss any(reachable, quorums);
     NextLoss next;
-    if (!any.fewest())
+    // With R and W above the majority, strict keys outlast ordinary ones.
+    const int mostInGroup = any.fewest() ? *any.fewest() - 1 : reachable.ring.up;
+    const SmallestGroups groups(ranges, reachable, quorums, mostInGroup);
+    if (!any.fewest() && groups.found().empty())
         return next;
     const bool isWhole = std::all_of(members.begin(), members.end(), [](const MemberReach& member) {
         return !member.belongs || member.isUp;
     });
     const QString smallest = isWhole ? u"The smallest loss that stops requests"_s
                                      : u"The smallest further loss that stops requests"_s;
-    // While no key can be read, a group of last holders has nothing to lose.
-    std::map<std::vector<size_t>, int> holders;
-    if (any.reads)
-        holders = smallestLastHolders(ranges, reachable);
-    if (holders.empty() || static_cast<int>(holders.begin()->first.size()) >= *any.fewest()) {
+    if (groups.found().empty()) {
         next.members = *any.fewest();
         next.isAny = true;
-        next.sentence = anyLossSentence(any, reachable.readers == reachable.writers, smallest);
+        next.sentence = anyLossSentence(any, reachable.ring.up == reachable.ring.writers, smallest);
         return next;
     }
-    next.members = static_cast<int>(holders.begin()->first.size());
-    next.groupCount = static_cast<int>(holders.size());
-    std::vector<std::pair<int, const std::vector<size_t>*>> byShare;
-    for (const auto& [group, slots] : holders)
-        byShare.emplace_back(-slots, &group);
-    const size_t shown = std::min(byShare.size(), NextLoss::mostGroups);
-    const auto isBefore = [](const auto& a, const auto& b) {
-        return std::tie(a.first, *a.second) < std::tie(b.first, *b.second);
-    };
-    std::partial_sort(byShare.begin(), byShare.begin() + static_cast<std::ptrdiff_t>(shown), byShare.end(),
-                      isBefore);
-    for (size_t i = 0; i < shown; ++i) {
-        NextLoss::Group group{{}, -byShare[i].first};
-        for (const size_t member : *byShare[i].second)
-            group.members.append(members[member].name);
-        next.groups.push_back(std::move(group));
-    }
+    for (const auto& [group, stopped] : groups.found())
+        next.groups.push_back(namedGroup(group, stopped, members));
+    std::ranges::stable_sort(
+        next.groups, {}, [](const NextLoss::Group& group) { return std::pair(group.effect, -group.slots); });
+    next.members = static_cast<int>(next.groups.front().members.size());
+    next.groupCount = static_cast<int>(next.groups.size());
+    next.groups.resize(std::min(next.groups.size(), NextLoss::mostGroups));
     next.sentence = groupSentence(next, smallest);
     return next;
 }
 
 } // namespace
+
+QString effectWords(const NextLoss::Group& group)
+{
+    switch (group.effect) {
+    case NextLoss::Effect::StopsReads:
+        return u"values of %1 cannot be read"_s.arg(shareOfKeys(group.slots));
+    case NextLoss::Effect::StopsWrites:
+        return u"writes fail for %1"_s.arg(shareOfKeys(group.slots));
+    case NextLoss::Effect::StopsStrictKeys:
+        break;
+    }
+    return u"requests fail for %1"_s.arg(shareOfStrictKeys(group.slots));
+}
 
 int LossOutcome::fewestCopies() const
 {

@@ -17,12 +17,14 @@ struct LossOutcome {
     int fewestCopies() const; // of any key
 };
 
-// The fewest further members whose loss would make more keys unreadable or unwritable.
+// The fewest further members whose loss would make more keys unreadable or unwritable, strict keys included.
 struct NextLoss {
     static constexpr size_t mostGroups = 10;
+    enum class Effect { StopsReads, StopsWrites, StopsStrictKeys }; // the gravest first
     struct Group {
         QStringList members;
-        int slots = 0; // that become unreadable
+        Effect effect = Effect::StopsReads; // the gravest of its effects
+        int slots = 0;                      // that suffer this effect
         friend bool operator==(const Group&, const Group&) = default;
     };
 
@@ -30,9 +32,9 @@ struct NextLoss {
     // True if any members will do, or any that take writes: afterwards no key can be read, or none can be
     // written. Then there are no groups.
     bool isAny = false;
-    std::vector<Group> groups; // the largest share of the ring first, at most mostGroups
-    int groupCount = 0;
-    QString sentence; // empty if members is 0
+    std::vector<Group> groups; // by effect, then the largest share of the ring first; at most mostGroups
+    int groupCount = 0;        // for strict keys with more than eight primaries, only those that were tried
+    QString sentence;          // empty if members is 0
 };
 
 struct LossForecast {
@@ -40,6 +42,9 @@ struct LossForecast {
     std::vector<LossOutcome> outcomes; // first with the current N, R and W, then with others
     NextLoss next;
 };
+
+// Returns what follows the loss of the group, such as "writes fail for 12 % of the keys (...)".
+QString effectWords(const NextLoss::Group& group);
 
 // Prepared once for a ring, to answer for many losses.
 class WhatIf {

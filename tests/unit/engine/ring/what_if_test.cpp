@@ -20,7 +20,8 @@ struct Cluster {
     std::vector<MemberReach> members;
     Replication replication;
 
-    // Returns a random cluster of up to 7 nodes, some of which are down or take no writes.
+    // Returns a random cluster of up to 7 nodes, some of which are down or take no writes. Every second
+    // cluster has strict keys.
     static Cluster random(Random& random)
     {
         std::vector<RingMember> onRing = rings::randomMembers(random);
@@ -29,12 +30,14 @@ struct Cluster {
         Cluster cluster{HashRing(onRing, replicas), {}, {replicas, 1, 1}};
         cluster.replication.readQuorum += static_cast<int>(random.below(static_cast<quint64>(replicas)));
         cluster.replication.writeQuorum += static_cast<int>(random.below(static_cast<quint64>(replicas)));
+        const std::optional<bool> isVoter = random.below(2) > 0 ? std::optional(true) : std::nullopt;
         for (const RingMember& member : onRing)
             cluster.members.push_back({.node = member.node,
                                        .name = u"n%1"_s.arg(member.node.value),
                                        .isUp = random.below(5) > 0,
                                        .takesWrites = random.below(6) > 0,
-                                       .zone = member.zone});
+                                       .zone = member.zone,
+                                       .isVoter = isVoter});
         return cluster;
     }
 
@@ -53,9 +56,10 @@ struct Cluster {
 struct Counted {
     SlotLosses losses;
     std::vector<int> slotsByCopies;
+    std::vector<std::array<bool, 4>> served = {}; // by range: reads, writes, strict reads, strict writes
 };
 
-// Applies the definition in replica_ranges.h to each range by itself.
+// Applies the definition in key_access.h to each range by itself.
 Counted naively(const Cluster& cluster, const NodeSet& lost)
 {
     const auto [n, r, w] = cluster.replication;
@@ -71,7 +75,16 @@ Counted naively(const Cluster& cluster, const NodeSet& lost)
         const int slots = cluster.ring.rangeOfToken(i).slots();
         const bool canRead = static_cast<int>(readers.size()) >= r && among(readers) > 0;
         counted.losses.unreadable += canRead ? 0 : slots;
-        counted.losses.unwritable += static_cast<int>(writers.size()) >= w ? 0 : slots;
+        const bool canWrite =
+            static_cast<int>(writers.size()) >= w && (among(writers) > 0 || among(readers) == 0);
+        const auto isMajority = [&](const NodeSet& nodes) {
+            return !cluster.members.front().isVoter || 2 * among(nodes) > static_cast<int>(primaries.size());
+        };
+        counted.served.push_back({canRead, canWrite, isMajority(readers), isMajority(writers)});
+        counted.losses.unwritable += canWrite ? 0 : slots;
+        counted.losses.unlistable += among(readers) < r ? slots : 0;
+        counted.losses.strictKeysUnreadable += isMajority(readers) ? 0 : slots;
+        counted.losses.strictKeysUnwritable += isMajority(writers) ? 0 : slots;
         counted.losses.strictlyUnreadable += among(readers) < r ? slots : 0;
         counted.losses.strictlyUnwritable += among(writers) < w ? slots : 0;
         counted.slotsByCopies[static_cast<size_t>(among(readers))] += slots;
@@ -92,20 +105,33 @@ std::vector<NodeSet> subsetsOf(const Cluster& cluster)
     return subsets;
 }
 
-// The smallest sets of reachable nodes whose loss makes more slots unreadable or unwritable.
-std::map<NodeSet, SlotLosses> smallestLosses(const Cluster& cluster)
+StoppedSlots stoppedBy(const NodeSet& lost, const Cluster& cluster)
 {
-    const SlotLosses now = naively(cluster, {}).losses;
-    std::map<NodeSet, SlotLosses> smallest;
+    const Counted now = naively(cluster, {});
+    const Counted then = naively(cluster, lost);
+    StoppedSlots stopped;
+    for (size_t i = 0; i < now.served.size(); ++i) {
+        const auto stops = [&](size_t kind) {
+            return now.served[i][kind] && !then.served[i][kind] ? cluster.ring.rangeOfToken(i).slots() : 0;
+        };
+        stopped += {stops(0), stops(1), std::max(stops(2), stops(3))};
+    }
+    return stopped;
+}
+
+// The smallest sets of reachable nodes whose loss stops further requests.
+std::map<NodeSet, StoppedSlots> smallestLosses(const Cluster& cluster)
+{
+    std::map<NodeSet, StoppedSlots> smallest;
     size_t size = cluster.members.size() + 1;
     for (const NodeSet& lost : subsetsOf(cluster)) {
-        const SlotLosses then = naively(cluster, lost).losses;
-        if ((then.unreadable <= now.unreadable && then.unwritable <= now.unwritable) || lost.size() > size)
+        const StoppedSlots stopped = lost.size() > size ? StoppedSlots() : stoppedBy(lost, cluster);
+        if (stopped.areNone())
             continue;
         if (lost.size() < size)
             smallest.clear();
         size = lost.size();
-        smallest[lost] = then;
+        smallest[lost] = stopped;
     }
     return smallest;
 }
@@ -157,7 +183,7 @@ void WhatIfTest::countsLikeTheDefinition()
             const LossOutcome now = whatIf.without({lost.begin(), lost.end()}).outcomes.front();
             const Counted naive = naively(cluster, lost);
             SlotLosses losses = now.losses;
-            losses.stoodIn = losses.unprovable = 0; // the naive count has neither
+            losses.stoodIn = 0; // the naive count lacks it
             const QString where = u"seed %1, round %2"_s.arg(seed).arg(round);
             QVERIFY2(losses == naive.losses, qPrintable(where));
             QVERIFY2(now.slotsByCopies == naive.slotsByCopies, qPrintable(where));
@@ -178,26 +204,28 @@ void WhatIfTest::findsTheSmallestLoss()
                  where);
         if (next.isAny || smallest.empty()) {
             const NodeSet writers = cluster.up({}, true);
-            for (const auto& [nodes, then] : smallest) {
+            for (const auto& [nodes, stopped] : smallest) {
+                const SlotLosses then = naively(cluster, nodes).losses;
                 if (std::includes(writers.begin(), writers.end(), nodes.begin(), nodes.end()))
                     QVERIFY2(then.unreadable == slotCount || then.unwritable == slotCount, where);
             }
             continue;
         }
         QVERIFY2(next.groupCount == static_cast<int>(smallest.size()), where);
-        const int before = naively(cluster, {}).losses.unreadable;
-        std::vector<int> shares;
-        for (const auto& [nodes, then] : smallest)
-            shares.push_back(then.unreadable - before);
-        std::sort(shares.rbegin(), shares.rend());
+        std::vector<NextLoss::Group> groups;
+        for (const auto& [nodes, stopped] : smallest) {
+            using enum NextLoss::Effect;
+            const QStringList names = namesOf(cluster, nodes);
+            groups.push_back(stopped.reads > 0 ? NextLoss::Group{names, StopsReads, stopped.reads}
+                             : stopped.writes > 0
+                                 ? NextLoss::Group{names, StopsWrites, stopped.writes}
+                                 : NextLoss::Group{names, StopsStrictKeys, stopped.strictKeys});
+        }
+        const auto rank = [](const NextLoss::Group& group) { return std::pair(group.effect, -group.slots); };
+        std::ranges::sort(groups, {}, rank);
         for (size_t i = 0; i < next.groups.size(); ++i) {
-            QVERIFY2(next.groups[i].slots == shares[i], where);
-            QVERIFY2(std::any_of(smallest.begin(), smallest.end(),
-                                 [&](const auto& each) {
-                                     return namesOf(cluster, each.first) == next.groups[i].members &&
-                                            each.second.unreadable - before == next.groups[i].slots;
-                                 }),
-                     where);
+            QVERIFY2(rank(next.groups[i]) == rank(groups[i]), where);
+            QVERIFY2(std::ranges::count(groups, next.groups[i]) == 1, where);
         }
     }
 }
@@ -262,9 +290,16 @@ void WhatIfTest::agreesWithTheCriticalMembers()
     for (int round = 0; round < 200; ++round) {
         const Cluster cluster = Cluster::random(random);
         const LossForecast now = WhatIf(cluster.ring, cluster.members, cluster.replication).without({});
-        if (now.availability.level != Availability::Level::Unknown)
-            QVERIFY2((now.next.members == 1) == !now.availability.critical.isEmpty(),
-                     qPrintable(u"seed %1, round %2"_s.arg(seed).arg(round)));
+        if (now.availability.level == Availability::Level::Unknown)
+            continue;
+        QStringList critical;
+        for (const MemberReach& member : cluster.members) {
+            if (!stoppedBy({member.node}, cluster).areNone())
+                critical.append(member.name);
+        }
+        const QByteArray where = qPrintable(u"seed %1, round %2"_s.arg(seed).arg(round));
+        QVERIFY2(now.availability.critical == critical, where);
+        QVERIFY2((now.next.members == 1) == !critical.isEmpty(), where);
     }
 }
 
