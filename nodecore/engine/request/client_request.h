@@ -85,6 +85,9 @@ struct PutRequest {
     QByteArray contentType = {};
     std::optional<WallTime> endsAt = {};    // see ttlEndingAt()
     std::optional<ForwardedBy> origin = {}; // set by the coordinator; see late_overwrites.h
+    // Set by the node that receives the request, after a primary with a full disk has refused the write: that
+    // primary does not remember the idempotency id.
+    bool isNewToFullPrimary = false;
 };
 
 struct PutResponse {
@@ -116,11 +119,22 @@ struct ListRequest {
     QByteArray prefix = {};
     int limit = 0;
     Slot last = lastSlot; // the listing ends with this slot; not before from.slot
+    // A range without its quorum does not fail the page; see PageOfKeys::gaps.
+    bool allowsGaps = false;
+};
+
+// Slots for which a page has only the keys of the nodes that answered. Keys may be missing there.
+struct ListingGap {
+    Slot first;
+    Slot last;
+    std::vector<NodeId> missing; // the nodes that did not answer, or refused
 };
 
 struct PageOfKeys {
     std::vector<Key> keys;
     std::optional<ObjectCursor> next; // nullopt: this is the last page
+    // Only with ListRequest::allowsGaps. Gaps may overlap, also with those of other pages.
+    std::vector<ListingGap> gaps = {};
 };
 
 using GetCallback = std::function<void(RequestResult<GetResponse>)>;

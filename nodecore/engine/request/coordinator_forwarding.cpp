@@ -8,17 +8,38 @@
 
 namespace ringmaster {
 
+namespace {
+
+bool hasPrimaryWithRoom(const std::vector<NodeId>& primaries, const PeerDirectory& peers)
+{
+    return std::ranges::any_of(
+        primaries, [&peers](NodeId node) { return peers.isReachable(node) && peers.takesValues(node); });
+}
+
+// Only the coordinator of the first attempt remembers an idempotency id, and its disk may have filled since.
+bool mustAskFullPrimary(const PutRequest& request)
+{
+    return !request.idempotencyId.isEmpty() && !request.isNewToFullPrimary;
+}
+
+// True if the write will go to a full primary although another primary could store it.
+bool goesToFullPrimary(const PutRequest& request, const std::vector<NodeId>& primaries,
+                       const PeerDirectory& peers)
+{
+    const auto first =
+        std::ranges::find_if(primaries, [&peers](NodeId node) { return peers.isReachable(node); });
+    return first != primaries.end() && request.content && !peers.takesValues(*first) &&
+           hasPrimaryWithRoom(primaries, peers);
+}
+
+} // namespace
+
 // True if `node` has a full disk and another reachable primary has room, which then coordinates the write.
-// Never true for a write with an idempotency id: only the coordinator of the first attempt remembers it.
 bool Coordinator::isSkippedAsFull(NodeId node, const PutRequest& request) const
 {
     const PeerDirectory& peers = m_ports.peers;
-    if (!request.content || !request.idempotencyId.isEmpty() || peers.takesValues(node))
-        return false;
-    const std::vector<NodeId>& primaries = peers.ring().preferenceList(m_ports.replica.slot(request.key));
-    return std::any_of(primaries.begin(), primaries.end(), [&peers](NodeId other) {
-        return peers.isReachable(other) && peers.takesValues(other);
-    });
+    return request.content && !mustAskFullPrimary(request) && !peers.takesValues(node) &&
+           hasPrimaryWithRoom(primariesOf(request.key), peers);
 }
 
 std::optional<QString> Coordinator::whyPassedOver(NodeId primary, const PutRequest& request) const
@@ -60,7 +81,8 @@ bool adaptTo(LinkTerms terms, const PutRequest& request, wire::ForwardRequest& m
 // Returns the nodes of the walk, those that can keep a hint first.
 std::vector<NodeId> fallbacksInOrder(std::vector<NodeId> walk, const PeerDirectory& peers)
 {
-    std::ranges::stable_partition(walk, [&peers](NodeId node) { return peers.takesHints(node); });
+    std::ranges::stable_partition(
+        walk, [&peers](NodeId node) { return peers.takesValues(node) && peers.takesHints(node); });
     return walk;
 }
 
@@ -95,6 +117,22 @@ std::optional<NodeId> Coordinator::usualCoordinatorOf(const PutRequest& request)
 void Coordinator::forward(PutRequest&& request, OperationTime time, PutCallback done,
                           LargeRequests::Permit permit)
 {
+    if (mustAskFullPrimary(request) && goesToFullPrimary(request, primariesOf(request.key), m_ports.peers)) {
+        done = [this, request, time,
+                done = std::move(done)](const RequestResult<PutResponse>& first) mutable {
+            if (first || first.error().error.code != ErrorCode::ReadOnly || first.error().mayExist)
+                return done(first);
+            request.isNewToFullPrimary = true;
+            // Not at once: the operation that has failed may still be on the stack.
+            m_timers.startAt(m_ports.clock.now(), [this, request, time, done] {
+                admitWrite(PutRequest(request), time, done,
+                           [this, time](PutRequest again, PutCallback answer, LargeRequests::Permit held) {
+                               coordinateOrForward(std::move(again), time, std::move(answer),
+                                                   std::move(held));
+                           });
+            });
+        };
+    }
     const std::optional<NodeId> usual = usualCoordinatorOf(request);
     if (usual == m_ports.peers.self())
         return coordinate(std::move(request), time, std::move(done), std::move(permit));

@@ -20,6 +20,7 @@ KeysOperation::KeysOperation(wire::RequestId id, const OperationPorts& ports, St
                 .prefix = std::move(page.prefix),
                 .limit = static_cast<quint16>(page.limit)}
     , m_last(page.last)
+    , m_allowsGaps(page.allowsGaps)
     , m_time(time)
     , m_done(std::move(done))
 {}
@@ -40,7 +41,8 @@ KeysOperation::Unanswered KeysOperation::abandon()
     return {{.from = {m_request.slot, std::move(m_request.after)},
              .prefix = std::move(m_request.prefix),
              .limit = m_request.limit,
-             .last = m_last},
+             .last = m_last,
+             .allowsGaps = m_allowsGaps},
             std::exchange(m_done, nullptr)};
 }
 
@@ -73,7 +75,9 @@ void KeysOperation::beginRange(const ObjectCursor& from)
     request.after = from.after;
     request.last = std::min(m_request.last, lastWithSameReplicas(m_ports.peers.rings(), from.slot));
     request.limit = static_cast<quint16>(missingKeyCount());
-    m_ranges.emplace_back(m_ports, m_store, std::move(request), m_time).start();
+    using enum RangeListing::WithoutQuorum;
+    m_ranges.emplace_back(m_ports, m_store, std::move(request), m_time, m_allowsGaps ? AskRemaining : Stop)
+        .start();
 }
 
 // The number of ranges in flight at most doubles with each round trip, so a page that is full early wastes
@@ -112,12 +116,17 @@ void KeysOperation::linkLost(NodeId node)
 
 void KeysOperation::deadlineReached()
 {
+    if (m_takenCount == 0 && !m_allowsGaps)
+        return fail(m_ranges.front().failureAtDeadline());
+    if (!m_awaitedHints.empty() && !m_allowsGaps)
+        return fail(failureOfHints());
     if (m_takenCount == 0)
-        fail(m_ranges.front().failureAtDeadline());
-    else if (!m_awaitedHints.empty())
-        fail(failureOfHints());
-    else
-        answer();
+        take(m_ranges.front());
+    if (!m_awaitedHints.empty())
+        m_gaps.push_back({.first = m_request.slot,
+                          .last = m_ranges[m_takenCount - 1].last(),
+                          .missing = {m_awaitedHints.begin(), m_awaitedHints.end()}});
+    answer();
 }
 
 RequestFailure KeysOperation::failureOfHints() const
@@ -132,8 +141,10 @@ RequestFailure KeysOperation::failureOfHints() const
             .mayExist = false};
 }
 
-void KeysOperation::take(const RangeListing& range)
+void KeysOperation::take(RangeListing& range)
 {
+    if (!range.hasQuorum())
+        m_gaps.push_back(range.giveUp());
     ++m_takenCount;
     m_listed.append(range.keys());
     for (const wire::KeysReply::Item& item : range.keys().items())
@@ -151,10 +162,10 @@ void KeysOperation::proceed()
         beginFurtherRanges(until);
         if (m_takenCount == m_ranges.size())
             break;
-        const RangeListing& range = m_ranges[m_takenCount];
-        if (range.verdict() == QuorumTally::Verdict::Pending)
+        RangeListing& range = m_ranges[m_takenCount];
+        if (range.isPending())
             return;
-        if (range.verdict() == QuorumTally::Verdict::Met)
+        if (range.hasQuorum() || m_allowsGaps)
             take(range);
         else if (m_takenCount == 0)
             return fail(range.failureOfQuorum());
@@ -176,6 +187,10 @@ void KeysOperation::answer()
         page.keys.push_back(item.key);
     if (const ListedUpTo& reached = m_listed.reached(); !m_listed.reachesEndOf(m_last))
         page.next = ObjectCursor{Slot{static_cast<quint16>(reached.slot)}, reached.after};
+    // The page may end before some of the ranges that it has taken.
+    std::ranges::copy_if(m_gaps, std::back_inserter(page.gaps), [this](const ListingGap& gap) {
+        return ListedUpTo{gap.first.value, std::nullopt} < m_listed.reached();
+    });
     std::exchange(m_done, nullptr)(std::move(page));
 }
 

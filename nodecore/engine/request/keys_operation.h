@@ -13,6 +13,9 @@
 // operation also asks every reachable node for its hints, and fails if one of them stays silent. Hints on
 // unreachable nodes are not listed, and do not fail the listing.
 //
+// If the request allows gaps, neither a range nor a silent node fails the page. The page then has the keys of
+// the nodes that answer, and names the slots for which it may be incomplete.
+//
 // Like a read, a listing begins anew if the rings have changed before it is answered.
 #pragma once
 
@@ -55,7 +58,7 @@ private:
     // Begins as many further ranges as the page is likely to need, but none after `until`.
     void beginFurtherRanges(MonoTime until);
     // Adds the keys of the next range to the page.
-    void take(const RangeListing& range);
+    void take(RangeListing& range);
     void proceed();
     void answer();
     void fail(RequestFailure failure);
@@ -66,6 +69,7 @@ private:
     Store& m_store;
     wire::KeysRequest m_request; // for the hints of all slots that the page may cover
     Slot m_last;                 // of the whole listing
+    bool m_allowsGaps;
     OperationTime m_time;
     quint64 m_ringDigest = 0;        // of the rings in which the listing began
     std::set<NodeId> m_awaitedHints; // nodes that have not answered the request for their hints yet
@@ -73,6 +77,7 @@ private:
     std::deque<RangeListing> m_ranges; // in ring order
     size_t m_takenCount = 0;           // the first ranges, whose keys are in m_listed
     FoundKeys m_listed{lastSlot};
+    std::vector<ListingGap> m_gaps;
     qsizetype m_listedBytes = 0;
     bool m_takesRanges = true;
     KeysCallback m_done; // null once called

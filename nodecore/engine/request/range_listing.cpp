@@ -31,11 +31,12 @@ Slot lastWithSameReplicas(const RingView& rings, Slot first)
 }
 
 RangeListing::RangeListing(const OperationPorts& ports, Store& store, wire::KeysRequest request,
-                           OperationTime time)
+                           OperationTime time, WithoutQuorum withoutQuorum)
     : m_ports(ports)
     , m_store(store)
     , m_request(std::move(request))
     , m_time(time)
+    , m_withoutQuorum(withoutQuorum)
     , m_tally(answersNeeded(ports.peers.rings(), withOwnQuorum({}, ports.peers, &Replication::readQuorum),
                             &Replication::readQuorum))
     , m_keys(m_request.last)
@@ -50,9 +51,23 @@ void RangeListing::start()
     askForShortfall();
 }
 
+bool RangeListing::isPending() const
+{
+    if (m_tally.verdict() == QuorumTally::Verdict::Impossible)
+        return m_withoutQuorum == WithoutQuorum::AskRemaining && m_tally.waitingCount() > 0;
+    return !hasQuorum();
+}
+
+bool RangeListing::needsAnotherPrimary() const
+{
+    if (m_tally.verdict() == QuorumTally::Verdict::Impossible)
+        return m_withoutQuorum == WithoutQuorum::AskRemaining;
+    return !hasQuorum() && m_tally.shortfall() > 0;
+}
+
 void RangeListing::askForShortfall()
 {
-    while (verdict() == QuorumTally::Verdict::Pending && m_tally.shortfall() > 0) {
+    while (needsAnotherPrimary()) {
         const std::optional<NodeId> next = m_tally.nextToAsk();
         if (!next)
             return;
@@ -91,6 +106,15 @@ void RangeListing::linkLost(NodeId node)
         return;
     m_tally.markMissing(node, MissingReason::Unreachable);
     askForShortfall();
+}
+
+ListingGap RangeListing::giveUp()
+{
+    m_tally.markUnansweredMissing();
+    ListingGap gap{.first = m_request.slot, .last = last(), .missing = {}};
+    for (const QuorumReport::Missing& missing : m_tally.report().missing)
+        gap.missing.push_back(missing.node);
+    return gap;
 }
 
 RequestFailure RangeListing::failureOfQuorum() const

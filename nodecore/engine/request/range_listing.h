@@ -15,23 +15,31 @@ Slot lastWithSameReplicas(const RingView& rings, Slot first);
 
 class RangeListing {
 public:
+    // What a range does once it cannot meet its quorum.
+    enum class WithoutQuorum { Stop, AskRemaining };
+
     // request: its slots must have the same replicas.
-    RangeListing(const OperationPorts& ports, Store& store, wire::KeysRequest request, OperationTime time);
+    RangeListing(const OperationPorts& ports, Store& store, wire::KeysRequest request, OperationTime time,
+                 WithoutQuorum withoutQuorum);
 
     void start();
     // Returns false and changes nothing if the range does not wait for this reply from this node.
     [[nodiscard]] bool replied(NodeId from, const wire::KeysReply& reply);
     void linkLost(NodeId node);
 
-    QuorumTally::Verdict verdict() const { return m_tally.verdict(); }
+    bool isPending() const;
+    bool hasQuorum() const { return m_tally.verdict() == QuorumTally::Verdict::Met; }
     Slot last() const { return m_request.last; }
-    // Valid once the verdict is Met. The keys may end before the range does.
+    // Of the primaries that have answered. The keys may end before the range does.
     const FoundKeys& keys() const { return m_keys; }
     QuorumReport report() const { return completedReport(m_tally, n(), m_ports.peers); }
+    // Stops waiting for answers, and returns the range with the primaries that are missing.
+    ListingGap giveUp();
     RequestFailure failureOfQuorum() const;
     RequestFailure failureAtDeadline();
 
 private:
+    bool needsAnotherPrimary() const;
     void askForShortfall();
     void addReply(NodeId from, const wire::KeysReply& reply);
     int n() const;
@@ -40,6 +48,7 @@ private:
     Store& m_store;
     wire::KeysRequest m_request;
     OperationTime m_time;
+    WithoutQuorum m_withoutQuorum;
     QuorumTally m_tally;
     FoundKeys m_keys;
 };

@@ -179,13 +179,17 @@ void ClientKeys::list(const Listing& listing, KeysCallback done) const
                               .from = *next,
                               .prefix = listing.prefix,
                               .limit = listing.limit,
-                              .last = listing.last},
+                              .last = listing.last,
+                              .allowsGaps = listing.allowsGaps},
                              done);
         done(std::move(page));
     };
-    m_service->keys(
-        {.from = listing.from, .prefix = listing.prefix, .limit = listing.limit, .last = listing.last},
-        std::move(take));
+    m_service->keys({.from = listing.from,
+                     .prefix = listing.prefix,
+                     .limit = listing.limit,
+                     .last = listing.last,
+                     .allowsGaps = listing.allowsGaps},
+                    std::move(take));
 }
 
 } // namespace ringmaster

@@ -20,6 +20,7 @@ public:
         QByteArray prefix;
         int limit = 0;
         Slot last = lastSlot;
+        bool allowsGaps = false; // see ListRequest
     };
 
     ClientKeys(KeyService& service)

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What a node says about availability, and what it predicted before the loss, agree with what 400 reads and
-// writes get, for every subset of a cluster of five that is killed. In virtual time.
+// writes get, for every subset of a cluster of five that is killed, and with full disks, lost disks and
+// strict keys. In virtual time.
 #include "nodecore/engine/ring/reach/what_if.h"
 #include "tests/support/virtual_cluster.h"
 
@@ -61,6 +62,64 @@ LossForecast forecastOf(const Node& node, VirtualCluster& cluster, int dead)
     return WhatIf(node.ring(), node.reach(), node.rings().replication()).without(lost);
 }
 
+// What clients get for keys of their own, through one node.
+class Clients {
+public:
+    Clients(VirtualCluster& cluster, int node)
+        : m_cluster(cluster)
+        , m_node(node)
+    {}
+
+    bool reads(const QByteArray& key)
+    {
+        const auto read = m_cluster.get(m_node, key);
+        return read && read->siblings.hasValue();
+    }
+
+    bool writes(const QByteArray& key, const QByteArray& idempotencyId = {})
+    {
+        std::optional<bool> isWritten;
+        m_cluster.node(m_node).put(
+            {.key = keyOf(key), .content = "w", .context = {}, .options = {}, .idempotencyId = idempotencyId},
+            [&](const RequestResult<PutResponse>& result) { isWritten = result.has_value(); });
+        return answered(isWritten);
+    }
+
+    bool lists(Slot slot)
+    {
+        std::optional<bool> isListed;
+        m_cluster.node(m_node).keys(
+            {.from = {slot, std::nullopt}, .limit = 10, .last = slot},
+            [&](const RequestResult<PageOfKeys>& page) { isListed = page.has_value(); });
+        return answered(isListed);
+    }
+
+    KeyAccess promised(const QByteArray& key) const
+    {
+        const Node& node = m_cluster.node(m_node);
+        const ReplicaRanges ranges(node.ring(), node.reach());
+        const std::vector<Token>& tokens = node.ring().tokens();
+        const auto range =
+            std::ranges::lower_bound(tokens, slotOf(Partitioner::Md5, keyOf(key)), {}, &Token::slot);
+        return ranges
+            .nodesOf(static_cast<size_t>(range - tokens.begin()) % tokens.size(),
+                     ranges.reachable(node.reach()))
+            .access({.read = 2, .write = 2});
+    }
+
+private:
+    bool answered(const std::optional<bool>& answer)
+    {
+        m_cluster.touched(m_node);
+        if (!m_cluster.runUntil([&] { return answer.has_value(); }))
+            qFatal("A request was never answered.");
+        return *answer;
+    }
+
+    VirtualCluster& m_cluster;
+    int m_node;
+};
+
 } // namespace
 
 class AvailabilityTruthTest : public QObject {
@@ -70,6 +129,8 @@ private Q_SLOTS:
     void everySubsetMayDie();
     void hintsReachTheirLimit_data();
     void hintsReachTheirLimit();
+    void eachKeyGetsWhatTheRulesPromise_data();
+    void eachKeyGetsWhatTheRulesPromise();
 };
 
 void AvailabilityTruthTest::everySubsetMayDie_data()
@@ -152,6 +213,54 @@ void AvailabilityTruthTest::hintsReachTheirLimit()
     for (const int dead : {3, 4, 5})
         cluster.start(dead);
     QVERIFY(cluster.runUntil([&] { return std::ranges::all_of(asked.reach(), &MemberReach::takesHints); }));
+}
+
+void AvailabilityTruthTest::eachKeyGetsWhatTheRulesPromise_data()
+{
+    QTest::addColumn<QByteArray>("states"); // a letter for each node: up, full or dead
+    for (const char* states : {"uuuuf", "uuuff", "uufff", "uffff", "fffff", "uuufd", "uuffd", "ufffd",
+                               "uuudd", "uufdd", "fuudd", "uffdd", "uufddd", "fuuddd"})
+        QTest::newRow(states) << QByteArray(states);
+}
+
+void AvailabilityTruthTest::eachKeyGetsWhatTheRulesPromise()
+{
+    QFETCH(QByteArray, states);
+    constexpr int keys = 40;
+    VirtualClusterConfig config{.nodes = static_cast<int>(states.size()), .seed = 7};
+    config.node.strict = *StrictPrefixes::from({"strict/"});
+    VirtualCluster cluster(config);
+    QVERIFY(cluster.startAll());
+    cluster.runFor(5s);
+    Clients clients(cluster, 0);
+    for (int k = 0; k < keys; ++k)
+        QVERIFY(clients.writes(keyNumber(k)) && clients.writes("strict/" + keyNumber(k)));
+    cluster.runFor(2s);
+    for (int i = 0; i < states.size(); ++i) {
+        if (states[i] == 'd') {
+            cluster.crash(i);
+        } else if (states[i] == 'f') {
+            cluster.disk(i).becomeReadOnly(QStringLiteral("The disk is full."));
+            cluster.touched(i);
+        }
+    }
+    cluster.runFor(10s);
+    bool isAllWritten = true;
+    for (int k = 0; k < keys; ++k) {
+        const QByteArray key = keyNumber(k);
+        const KeyAccess ordinary = clients.promised(key);
+        QCOMPARE(clients.reads(key), ordinary.canRead);
+        QCOMPARE(clients.lists(slotOf(Partitioner::Md5, keyOf(key))), ordinary.canList);
+        QCOMPARE(clients.writes(key), ordinary.canWrite);
+        QCOMPARE(clients.writes(key, "id" + key), ordinary.canWrite);
+        const KeyAccess strict = clients.promised("strict/" + key);
+        QCOMPARE(clients.reads("strict/" + key), strict.canReadStrict);
+        QCOMPARE(clients.writes("strict/" + key), strict.canWriteStrict);
+        isAllWritten = isAllWritten && ordinary.canWrite && strict.canWriteStrict;
+    }
+    const Availability said = cluster.node(0).availability();
+    QCOMPARE(said.sentence.contains(QStringLiteral("Every key can be read and written")), isAllWritten);
+    QCOMPARE(said.isWhole(), isAllWritten);
 }
 
 QTEST_GUILESS_MAIN(AvailabilityTruthTest)

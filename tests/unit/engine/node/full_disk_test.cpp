@@ -12,6 +12,7 @@ class FullDiskTest : public QObject {
 private Q_SLOTS:
     void whatItIsGivenTheOthersTake();
     void whereNobodyHasRoomItSaysSo();
+    void aRetryIsStoredOnceWheneverTheDiskFills();
 };
 
 namespace {
@@ -54,6 +55,32 @@ void FullDiskTest::whereNobodyHasRoomItSaysSo()
     const auto put = cluster.put(0, "k", "v");
     QVERIFY(!put);
     QCOMPARE(put.error().error.code, ErrorCode::ReadOnly);
+}
+
+void FullDiskTest::aRetryIsStoredOnceWheneverTheDiskFills()
+{
+    VirtualCluster cluster({});
+    QVERIFY(cluster.startAll());
+    const auto putNamed = [&cluster](int k) {
+        std::optional<bool> isWritten;
+        cluster.node(k % cluster.size())
+            .put({.key = keyOf(keyNumber(k)),
+                  .content = "v",
+                  .context = {},
+                  .options = {},
+                  .idempotencyId = "id"},
+                 [&](const RequestResult<PutResponse>& result) { isWritten = result.has_value(); });
+        cluster.touched(k % cluster.size());
+        return cluster.runUntil([&] { return isWritten.has_value(); }) && *isWritten;
+    };
+    constexpr int keys = 40;
+    for (int k = 0; k < keys / 2; ++k)
+        QVERIFY(putNamed(k));
+    fillDisk(cluster, 0);
+    for (int k = 0; k < keys; ++k) {
+        QVERIFY(putNamed(k) && putNamed(k));
+        QCOMPARE(valuesOf(cluster.get(1, keyNumber(k)).value().siblings), QByteArrayList{"v"});
+    }
 }
 
 QTEST_GUILESS_MAIN(FullDiskTest)

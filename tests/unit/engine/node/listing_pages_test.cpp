@@ -69,18 +69,21 @@ struct Scene {
         std::vector<Key> keys;
         std::vector<size_t> pageSizes;
         std::optional<ObjectCursor> failedAt;
+        std::vector<ListingGap> gaps;
     };
-    Walk walk(int limit)
+    Walk walk(int limit, bool allowsGaps = false)
     {
         Walk walk;
         for (std::optional<ObjectCursor> cursor = ObjectCursor{}; cursor;) {
-            const RequestResult<PageOfKeys> listed = page({.from = *cursor, .limit = limit});
+            const RequestResult<PageOfKeys> listed =
+                page({.from = *cursor, .limit = limit, .allowsGaps = allowsGaps});
             if (!listed) {
                 walk.failedAt = cursor;
                 break;
             }
             walk.keys.insert(walk.keys.end(), listed->keys.begin(), listed->keys.end());
             walk.pageSizes.push_back(listed->keys.size());
+            walk.gaps.insert(walk.gaps.end(), listed->gaps.begin(), listed->gaps.end());
             cursor = listed->next;
         }
         return walk;
@@ -227,6 +230,62 @@ private Q_SLOTS:
         const Error error = scene.page({.limit = 100}).error().error;
         QCOMPARE(error.code, ErrorCode::DeadlinePassed);
         QVERIFY2(error.message.contains(u"n4 did not answer"), qPrintable(error.message));
+    }
+
+    void gapsAreExactlyTheRangesWithoutQuorum_data()
+    {
+        QTest::addColumn<int>("dead"); // the last nodes
+        QTest::addColumn<int>("limit");
+        for (int dead = 1; dead <= 3; ++dead) {
+            for (const int limit : {7, 1000})
+                QTest::addRow("%d dead, pages of %d", dead, limit) << dead << limit;
+        }
+    }
+
+    void gapsAreExactlyTheRangesWithoutQuorum()
+    {
+        QFETCH(int, dead);
+        QFETCH(int, limit);
+        Scene scene;
+        QVERIFY(scene.begin(200));
+        std::set<NodeId> down;
+        for (int i = 6 - dead; i < 6; ++i) {
+            down.insert(scene.cluster.node(i).id());
+            scene.cluster.crash(i);
+        }
+        scene.cluster.runFor(5s);
+        const HashRing& ring = scene.cluster.node(0).ring();
+        const auto primariesUp = [&](Slot slot) {
+            return std::ranges::count_if(ring.preferenceList(slot),
+                                         [&](NodeId node) { return !down.contains(node); });
+        };
+        const Scene::Walk walk = scene.walk(limit, true);
+        std::erase_if(scene.keys, [&](const Key& key) { return primariesUp(slotOfKey(key)) == 0; });
+        QCOMPARE(walk.keys, scene.keys);
+        for (const Token& token : ring.tokens()) {
+            const auto covers = [&](const ListingGap& gap) {
+                return gap.first <= token.slot && token.slot <= gap.last;
+            };
+            QCOMPARE(std::ranges::any_of(walk.gaps, covers), primariesUp(token.slot) < 2);
+        }
+        for (const ListingGap& gap : walk.gaps)
+            QVERIFY(gap.missing.size() >= 2 && down.contains(gap.missing.front()));
+        QCOMPARE(scene.walk(limit).failedAt.has_value(), dead > 1);
+    }
+
+    void aSilentNodeIsAGapAtTheDeadline()
+    {
+        Scene scene;
+        QVERIFY(scene.begin(30));
+        scene.cluster.network().tamper([](int, int to, QByteArray& bytes) {
+            const std::optional<wire::Message> message = wire::decode(bytes);
+            if (message && std::holds_alternative<wire::KeysRequest>(*message) && to == 3)
+                bytes = harmlessMessage();
+        });
+        const RequestResult<PageOfKeys> page = scene.page({.limit = 100, .allowsGaps = true});
+        QVERIFY(page && !page->gaps.empty());
+        QCOMPARE(page->gaps.back().first, Slot{0});
+        QCOMPARE(page->gaps.back().missing, std::vector{scene.cluster.node(3).id()});
     }
 
     void slowLinksEndAPageEarly()
