@@ -55,7 +55,7 @@ QStringList keysFor(const Invocation& in, const QString& typed)
 {
     QStringList keys;
     NodeClient client(in.nodes);
-    KeyPages pages(client, typed.toUtf8());
+    KeyPages pages(client, typed.toUtf8(), AtGap::GoOn);
     while (!pages.atEnd() && keys.size() < maxKeys) {
         const auto page = pages.next(maxKeys);
         if (!page)

@@ -25,14 +25,15 @@ struct Outcome {
     qint64 deleted = 0;
     QList<RemovalRun::Left> left;            // keys that could not be deleted
     std::optional<ClientError> listingError; // set if the keys could not be listed to the end
+    ListingGaps gaps;                        // of the latest listing
     QString receiptProblem;                  // empty if the receipt is complete, or none was wanted
     bool isInterrupted = false;
 };
 
-ClientResult<qint64> countKeys(const Invocation& in, const QByteArray& prefix)
+ClientResult<Outcome> countKeys(const Invocation& in, const QByteArray& prefix)
 {
     NodeClient client(in.nodes);
-    KeyPages pages(client, prefix);
+    KeyPages pages(client, prefix, AtGap::GoOn);
     Progress progress(u"counting"_s, 0);
     qint64 count = 0;
     while (!pages.atEnd()) {
@@ -42,7 +43,10 @@ ClientResult<qint64> countKeys(const Invocation& in, const QByteArray& prefix)
         count += page->size();
         progress.show(count, count);
     }
-    return count;
+    Outcome outcome;
+    outcome.counted = count;
+    outcome.gaps = pages.gaps();
+    return outcome;
 }
 
 // Works page by page, so the keys need not fit into memory. Deleting keys does not invalidate the listing's
@@ -61,7 +65,7 @@ void deleteAll(const Invocation& in, const QByteArray& prefix, QFile& receipt, O
                          }
                      });
     NodeClient client(in.nodes);
-    KeyPages pages(client, prefix);
+    KeyPages pages(client, prefix, AtGap::GoOn);
     // If no key of a page could be deleted, the next page would fail too.
     bool isWorthGoingOn = true;
     while (isWorthGoingOn && !pages.atEnd() && !remover.isStopped()) {
@@ -80,6 +84,7 @@ void deleteAll(const Invocation& in, const QByteArray& prefix, QFile& receipt, O
                 outcome.left.append(one);
         }
     }
+    outcome.gaps = pages.gaps();
     outcome.deleted = remover.removed();
     outcome.isInterrupted = remover.isStopped();
 }
@@ -90,6 +95,8 @@ ExitCode codeOf(const Outcome& outcome)
         return exitCodeFor(*outcome.listingError);
     if (!outcome.left.isEmpty())
         return exitCodeFor(outcome.left.first().why);
+    if (!outcome.gaps.isEmpty())
+        return exitCodeFor(outcome.gaps.error());
     return outcome.isInterrupted ? ExitCode::Failed : ExitCode::Ok;
 }
 
@@ -102,6 +109,8 @@ void printOutcome(const Outcome& outcome)
         note(u"... and %1 more"_s.arg(outcome.left.size() - maxListed));
     if (outcome.listingError)
         note(u"The remaining keys could not be listed: %1"_s.arg(outcome.listingError->message));
+    if (!outcome.gaps.isEmpty())
+        note(u"Some keys may be left. "_s + outcome.gaps.words());
     if (!outcome.receiptProblem.isEmpty())
         note(u"The receipt lacks some of the deleted keys: %1"_s.arg(outcome.receiptProblem));
     if (codeOf(outcome) != ExitCode::Ok)
@@ -127,6 +136,8 @@ ExitCode report(const Invocation& in, const QByteArray& prefix, const Outcome& o
     setBytesField(object, u"prefix"_s, prefix);
     if (outcome.listingError)
         object.insert(u"error"_s, outcome.listingError->message);
+    else if (!outcome.gaps.isEmpty())
+        object.insert(u"error"_s, outcome.gaps.words());
     if (!outcome.receiptProblem.isEmpty())
         object.insert(u"receipt_error"_s, outcome.receiptProblem);
     printJson(object);
@@ -154,11 +165,13 @@ ExitCode deletePrefix(const Invocation& in)
     const auto count = countKeys(in, *prefix);
     if (!count)
         return fail(count.error(), in.json);
-    Outcome outcome;
-    outcome.counted = *count;
+    Outcome outcome = *count;
+    if (outcome.counted == 0 && !outcome.gaps.isEmpty())
+        return fail(outcome.gaps.error(), in.json);
     if (!in.json)
-        print(u"%1 with the prefix %2"_s.arg(counted(*count, u"key"_s), shown(*prefix)));
-    if (*count == 0)
+        print(u"%1%2 with the prefix %3"_s.arg(outcome.gaps.isEmpty() ? QString() : u"at least "_s,
+                                               counted(outcome.counted, u"key"_s), shown(*prefix)));
+    if (outcome.counted == 0)
         return in.json ? report(in, *prefix, outcome) : ExitCode::Ok;
     if (const auto declined = confirm(in))
         return *declined;

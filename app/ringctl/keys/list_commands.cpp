@@ -31,11 +31,17 @@ void printListedKey(const QByteArray& key, const Invocation& in)
     printRaw(QJsonDocument(object).toJson(QJsonDocument::Compact) + '\n');
 }
 
+ExitCode reportGaps(const ListingGaps& gaps, const Invocation& in)
+{
+    return gaps.isEmpty() ? ExitCode::Ok : fail(gaps.error(), in.json);
+}
+
 ExitCode sortedKeys(const Invocation& in, qint64 most)
 {
     KeySearch search({.prefix = in.value(u"prefix"_s).toUtf8(),
                       .pattern = in.value(u"match"_s).toUtf8(),
-                      .text = in.value(u"contains"_s).toUtf8()});
+                      .text = in.value(u"contains"_s).toUtf8()},
+                     AtGap::GoOn);
     SortedKeys sorted;
     QObject::connect(&search, &KeySearch::found, &search, [&sorted](const QList<QByteArray>& found) {
         for (const QByteArray& key : found)
@@ -49,7 +55,7 @@ ExitCode sortedKeys(const Invocation& in, qint64 most)
         return fail(search.error(), in.json);
     for (int i = 0; i < qMin<qint64>(sorted.size(), most) && !outputFailed(); ++i)
         printListedKey(sorted.at(i), in);
-    return ExitCode::Ok;
+    return reportGaps(search.gaps(), in);
 }
 
 // In ring order, prints page by page: the keys of a cluster need not fit into memory.
@@ -65,7 +71,7 @@ ExitCode keys(const Invocation& in)
     if (in.isSet(u"sort"_s) || in.isSet(u"match"_s) || in.isSet(u"contains"_s))
         return sortedKeys(in, left);
     NodeClient client(in.nodes);
-    KeyPages pages(client, in.value(u"prefix"_s).toUtf8());
+    KeyPages pages(client, in.value(u"prefix"_s).toUtf8(), AtGap::GoOn);
     while (left > 0 && !pages.atEnd() && !outputFailed()) {
         const auto page = pages.next(static_cast<int>(qMin<qint64>(left, KeyPages::maxPerPage)));
         if (!page)
@@ -74,7 +80,7 @@ ExitCode keys(const Invocation& in)
             printListedKey(key, in);
         left -= page->size();
     }
-    return ExitCode::Ok;
+    return reportGaps(pages.gaps(), in);
 }
 
 } // namespace
@@ -91,7 +97,7 @@ QList<Command> listCommands()
          {},
          0,
          u"List the keys, in ring order or sorted."_s,
-         u"With --json, prints one object per line. --match and --contains imply --sort."_s,
+         u"With --json, prints one object per line. --match and --contains imply --sort. Where a range lacks its quorum, prints the keys of the replicas that answer, then says what may be missing; the exit code is 4."_s,
          {prefix,
           {u"match"_s, u"Only keys that match PATTERN as a whole, with *, ? and [a-z]."_s, u"PATTERN"_s},
           {u"contains"_s, u"Only keys with a value that contains TEXT; reads each key."_s, u"TEXT"_s},
@@ -99,10 +105,11 @@ QList<Command> listCommands()
           {u"limit"_s, u"At most N keys."_s, u"N"_s}},
          keys},
         {u"import"_s, u"FILE"_s, 1, u"Import keys and values from a file (- for standard input)."_s,
-         u"Reads CSV, TSV, xlsx, JSON lines such as {\"key\": ..., \"value\": ...}, JSON arrays and maps, and DynamoDB's exports, also with gzip. Detects encoding, separator and header, and says what it converts or leaves out. If the file is ambiguous, it writes nothing and names the option that decides (exit code 2). Writes that do not reach a quorum are retried."_s,
+         u"Reads CSV, TSV, xlsx, JSON lines such as {\"key\": ..., \"value\": ...}, JSON arrays and maps, and the exports of DynamoDB, Consul and etcd, also with gzip. Detects encoding, separator and header, and says what it converts or leaves out. If the file is ambiguous, it writes nothing and names the option that decides (exit code 2). Writes that do not reach a quorum are retried."_s,
          readingOptions() +
              QList<QCommandLineOption>{
-                 {u"dry-run"_s, u"Write nothing; show what is detected, and the first records."_s},
+                 {u"dry-run"_s,
+                  u"Write nothing; show what is detected, the first records, and what the cluster would refuse."_s},
                  keepGoing,
                  {u"on-conflict"_s, u"What to do with existing keys (default replace)."_s,
                   u"replace|sibling|skip"_s, u"replace"_s},

@@ -5,20 +5,22 @@
 
 namespace ringmaster::ctl {
 
-KeyPages::KeyPages(NodeClient& client, QByteArray prefix)
+KeyPages::KeyPages(NodeClient& client, QByteArray prefix, AtGap atGap)
     : m_client(client)
-    , m_prefix(std::move(prefix))
+    , m_request{.prefix = std::move(prefix), .atGap = atGap}
 {}
 
 ClientResult<QList<QByteArray>> KeyPages::next(int limit)
 {
-    auto page = await<ClientKeysPage>(
-        [&](QObject* context, auto done) { m_client.keys(m_prefix, m_cursor, limit, context, done); });
-    if (!page)
-        return tl::make_unexpected(page.error());
-    m_cursor = page->nextCursor;
-    m_atEnd = m_cursor.isEmpty();
-    return page->keys;
+    m_request.limit = limit;
+    const auto listed =
+        await<ListedPage>([&](QObject* context, auto done) { listPage(m_client, m_request, context, done); });
+    if (!listed)
+        return tl::make_unexpected(listed.error());
+    m_request.cursor = listed->page.nextCursor;
+    m_atEnd = m_request.cursor.isEmpty();
+    m_gaps.add(listed->gaps);
+    return listed->page.keys;
 }
 
 } // namespace ringmaster::ctl

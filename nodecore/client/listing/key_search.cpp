@@ -2,9 +2,7 @@
 #include "nodecore/client/listing/key_search.h"
 
 #include "nodecore/client/batch/key_batcher.h"
-#include "nodecore/client/inspection/parsed_by.h"
 #include "nodecore/protocol/glob.h"
-#include "nodecore/protocol/route.h"
 
 #include <algorithm>
 
@@ -26,11 +24,18 @@ bool hasValueWith(const ClientValue& value, const QByteArray& text)
         value.siblings, [&text](const ClientSibling& sibling) { return sibling.value.contains(text); });
 }
 
+bool lacksReplicas(const ClientError& error)
+{
+    return error.word == ErrorWord::QuorumNotMet || error.word == ErrorWord::Unavailable ||
+           error.word == ErrorWord::DeadlinePassed;
+}
+
 } // namespace
 
-KeySearch::KeySearch(KeyQuery query, QObject* parent)
+KeySearch::KeySearch(KeyQuery query, AtGap atGap, QObject* parent)
     : QObject(parent)
     , m_query(std::move(query))
+    , m_atGap(atGap)
     , m_prefix(m_query.prefix)
 {
     if (!m_query.pattern.isEmpty())
@@ -101,23 +106,23 @@ double KeySearch::share() const
 
 void KeySearch::ask(Part& part)
 {
-    QString path = route::keys + u"?limit=%1"_s.arg(m_reader != nullptr ? valuesPerPage : namesPerPage);
+    PageRequest request{.prefix = m_prefix,
+                        .cursor = part.cursor,
+                        .limit = m_reader != nullptr ? valuesPerPage : namesPerPage,
+                        .atGap = m_atGap};
     if (m_parts.size() > 1)
-        path += u"&first=%1&last=%2"_s.arg(part.first).arg(part.end - 1);
-    if (!m_prefix.isEmpty())
-        path += u"&prefix="_s + QString::fromLatin1(pathSegment(m_prefix));
-    if (!part.cursor.isEmpty())
-        path += u"&cursor="_s + QString::fromLatin1(pathSegment(part.cursor.toUtf8()));
-    const auto answered = [this, &part, calls = m_calls](ClientResult<ClientKeysPage> page) {
+        request.slots = {Slot{static_cast<quint16>(part.first)}, Slot{static_cast<quint16>(part.end - 1)}};
+    listPage(*part.client, request, m_calls, [this, &part, calls = m_calls](ClientResult<ListedPage> listed) {
         if (calls != m_calls)
             return;
-        if (page)
-            return take(part, std::move(*page));
-        if (page.error().word != ErrorWord::Malformed || m_parts.size() == 1)
-            return end(State::Failed, page.error());
+        if (listed) {
+            m_gaps.add(listed->gaps);
+            return take(part, std::move(listed->page));
+        }
+        if (listed.error().word != ErrorWord::Malformed || m_parts.size() == 1)
+            return end(State::Failed, listed.error());
         continueWithoutParts();
-    };
-    part.client->json(path, m_calls, parsedBy<ClientKeysPage>(keysPageFrom, answered));
+    });
 }
 
 // A node of an earlier release refuses "first" and "last".
@@ -153,9 +158,11 @@ void KeySearch::keepThoseWithText(Part& part, const ClientKeysPage& page)
                       [this, &part, reads, bytes, calls = m_calls](const ClientResult<ClientValue>& read) {
                           if (calls != m_calls)
                               return;
-                          if (!read)
+                          if (!read && (m_atGap == AtGap::Fail || !lacksReplicas(read.error())))
                               return end(State::Failed, read.error());
-                          if (hasValueWith(*read, m_query.text))
+                          if (!read)
+                              m_gaps.addUnreadKey();
+                          else if (hasValueWith(*read, m_query.text))
                               reads->matches.keys.append(bytes);
                           if (--reads->awaited == 0)
                               advance(part, reads->matches);

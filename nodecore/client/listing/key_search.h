@@ -8,7 +8,7 @@
 // class matches the pattern, and reads each remaining key if the query has a text.
 #pragma once
 
-#include "nodecore/client/node_client.h"
+#include "nodecore/client/listing/page_request.h"
 
 #include <memory>
 #include <vector>
@@ -34,11 +34,11 @@ public:
     enum class State {
         Paused, // also before the first run()
         Running,
-        Complete,
-        Failed, // see error()
+        Complete, // has gone round the ring; see gaps()
+        Failed,   // see error()
     };
 
-    explicit KeySearch(KeyQuery query, QObject* parent = nullptr);
+    explicit KeySearch(KeyQuery query, AtGap atGap = AtGap::Fail, QObject* parent = nullptr);
     ~KeySearch() override;
 
     // Begins, or goes on after pause() or a failure. Emits nothing before it returns.
@@ -49,7 +49,8 @@ public:
     const KeyQuery& query() const { return m_query; }
     State state() const { return m_state; }
     const ClientError& error() const { return m_error; }
-    double share() const; // of the ring that has been searched, 0 to 1
+    const ListingGaps& gaps() const { return m_gaps; } // so far; empty with AtGap::Fail
+    double share() const;                              // of the ring that has been searched, 0 to 1
 
 Q_SIGNALS:
     // One more page has been searched; keys may be empty. A slot must not delete the search or call run().
@@ -76,6 +77,7 @@ private:
     void end(State state, const ClientError& error = {});
 
     KeyQuery m_query;
+    AtGap m_atGap;
     QByteArray m_prefix;          // that the nodes compare
     std::unique_ptr<Glob> m_glob; // null without a pattern
     std::vector<Part> m_parts;
@@ -84,6 +86,7 @@ private:
     KeyBatcher* m_reader = nullptr; // a child of m_calls; null without a text
     State m_state = State::Paused;
     ClientError m_error;
+    ListingGaps m_gaps;
 };
 
 } // namespace ringmaster
