@@ -62,23 +62,6 @@ std::optional<QString> disagreementOf(const QList<AskedNode>& asked)
     return std::nullopt;
 }
 
-QStringList unknownAddresses(const QList<AskedNode>& asked)
-{
-    QStringList known;
-    for (const AskedNode& node : asked) {
-        if (!node.members)
-            continue;
-        for (const MemberSnapshot& member : node.members->members)
-            known.append(member.httpAddress);
-    }
-    QStringList unknown;
-    for (const AskedNode& node : asked) {
-        if (!node.members && !known.isEmpty() && !known.contains(node.url.authority()))
-            unknown.append(node.url.authority());
-    }
-    return unknown;
-}
-
 void askClusters(const QList<QUrl>& nodes, QObject* context, std::function<void(QList<AskedNode>)> done)
 {
     auto* pool = new NodePool(context);

@@ -27,8 +27,6 @@ bool shareAMember(const ClusterSnapshot& a, const ClusterSnapshot& b);
 // Returns a sentence that names two nodes of different clusters; nothing if all answering nodes belong to
 // one. Clusters with the same name are different if they have no member in common.
 std::optional<QString> disagreementOf(const QList<AskedNode>& asked);
-// Returns the addresses that did not answer and belong to no known member, so that their cluster is unknown.
-QStringList unknownAddresses(const QList<AskedNode>& asked);
 
 // Asks all nodes for their members at the same time. Calls done once, from the event loop, when all have
 // answered, or MembersQuery::patience after the first answer. Never calls it after `context` is destroyed.

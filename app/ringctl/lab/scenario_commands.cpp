@@ -65,9 +65,10 @@ Result<PortPointer> portFor(const Invocation& in)
         return std::make_unique<scenario::TemporaryCluster>();
     if (const auto used = useCredentials(in, PasswordPrompt::Allowed); !used)
         return tl::make_unexpected(used.error());
-    if (const auto one = checkSingleCluster(in.nodes, true); !one)
-        return tl::make_unexpected(one.error());
-    return std::make_unique<scenario::AttachedCluster>(in.nodes);
+    const auto nodes = checkSingleCluster(in.nodes, true);
+    if (!nodes)
+        return tl::make_unexpected(nodes.error());
+    return std::make_unique<scenario::AttachedCluster>(*nodes);
 }
 
 // Asks before a script breaks a cluster that may have other clients. Returns nothing to continue, or the exit

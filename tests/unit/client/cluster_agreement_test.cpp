@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/client/cluster_agreement.h"
+#include "nodecore/client/silent_addresses.h"
 #include "tests/unit/client/fake_node.h"
 
 #include <QTest>
@@ -24,6 +25,7 @@ AskedNode answering(const QString& address, const QString& cluster, const QList<
         one.httpAddress = member.address;
         one.actor = ActorId{member.actor};
         one.tokens = member.tokens;
+        one.reachable = true;
         node.members->members.append(one);
     }
     return node;
@@ -45,7 +47,8 @@ private Q_SLOTS:
     void aNodeThatWaitsToJoinDisagreesWithNobody();
     void aNodeThatWaitsToJoinHidesNoDisagreement();
     void aClusterStaysTheSameWhenAllActorsChange();
-    void anUnknownAddressIsNamed();
+    void aSilentAddressIsComparedWithTheMembers();
+    void anAddressThatCannotBeComparedNeedsAMemberThatIsDown();
     void allAreAskedAtOnce();
 };
 
@@ -103,12 +106,36 @@ void ClusterAgreementTest::aClusterStaysTheSameWhenAllActorsChange()
     QVERIFY(!disagreementOf({after, before}));
 }
 
-void ClusterAgreementTest::anUnknownAddressIsNamed()
+void ClusterAgreementTest::aSilentAddressIsComparedWithTheMembers()
 {
-    const AskedNode a = answering(u"a:1"_s, u"demo"_s, {{u"a:1"_s, 1}, {u"b:1"_s, 2}});
-    QCOMPARE(unknownAddresses({a, silent(u"b:1"_s)}), QStringList());
-    QCOMPARE(unknownAddresses({silent(u"c:1"_s), a}), QStringList{u"c:1"_s});
-    QCOMPARE(unknownAddresses({silent(u"c:1"_s), silent(u"d:1"_s)}), QStringList());
+    const AskedNode a =
+        answering(u"10.0.0.1:1"_s, u"demo"_s, {{u"10.0.0.1:1"_s, 1}, {u"10.0.0.2:1"_s, 2}, {u"c:1"_s, 3}});
+    const ResolvedHosts hosts{{u"b"_s, {QHostAddress(u"::2"_s), QHostAddress(u"10.0.0.2"_s)}},
+                              {u"c"_s, {QHostAddress(u"10.0.0.3"_s)}},
+                              {u"other"_s, {QHostAddress(u"10.0.0.9"_s)}}};
+    const auto classified = [&](const QString& address) {
+        return classifySilent(silent(address).url, {a, silent(address)}, hosts);
+    };
+    for (const QString& address : {u"10.0.0.2:1"_s, u"b:1"_s, u"B:1"_s, u"c:1"_s, u"10.0.0.3:1"_s})
+        QCOMPARE(classified(address), SilentAddress::OfMember);
+    for (const QString& address : {u"b:2"_s, u"other:1"_s, u"10.0.0.9:1"_s, u"unresolved:1"_s})
+        QCOMPARE(classified(address), SilentAddress::Unknown);
+}
+
+void ClusterAgreementTest::anAddressThatCannotBeComparedNeedsAMemberThatIsDown()
+{
+    const auto classified = [](const QString& answers, const QStringList& addresses) {
+        QList<AskedNode> asked{answering(answers, u"demo"_s, {{u"10.0.0.1:1"_s, 1}, {u"10.0.0.2:1"_s, 2}})};
+        asked.first().members->members.last().reachable = false;
+        for (const QString& address : addresses)
+            asked.append(silent(address));
+        return classifySilent(asked.last().url, asked, {});
+    };
+    QCOMPARE(classified(u"10.0.0.1:1"_s, {u"stopped-container:1"_s}), SilentAddress::LikelyOfMember);
+    QCOMPARE(classified(u"127.0.0.1:11"_s, {u"127.0.0.1:12"_s}), SilentAddress::LikelyOfMember); // published
+    QCOMPARE(classified(u"10.0.0.1:1"_s, {u"10.0.0.9:1"_s}), SilentAddress::Unknown);
+    QCOMPARE(classified(u"10.0.0.1:1"_s, {u"10.0.0.2:1"_s, u"stopped-container:1"_s}),
+             SilentAddress::Unknown);
 }
 
 void ClusterAgreementTest::allAreAskedAtOnce()
