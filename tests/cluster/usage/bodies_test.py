@@ -70,6 +70,9 @@ class Bodies(Usage):
             self.node.api(f"kv/{key}", "PUT", packed, {"Content-Type": "text/html; charset=utf-8", "Content-Encoding": "gzip"})
             self.assertEqual(Resp(self.box, self.node.redis)("EXPIRE", key, 900), 1)
             self.assertEqual(self.raw(key), (packed, "text/html; charset=utf-8", "gzip"))
+            place = self.node.api(f"placement/{key}?preview=1")
+            for shown in self.node.api(f"kv/{key}")["siblings"][0], place["summary"], place["preference_list"][0]["siblings"][0]:
+                self.assertEqual(shown["content_type"], "text/html; charset=utf-8; content-encoding=gzip")
         self.node.api("kv/twice", "PUT", b"\xff", {"Content-Encoding": "gzip,br"})
         self.assertEqual(self.raw("twice"), (b"\xff", "application/octet-stream", "gzip, br"))
         long = {"Content-Type": "text/" + "x" * 120, "Content-Encoding": "gzip"}

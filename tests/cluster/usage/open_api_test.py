@@ -60,7 +60,8 @@ class OpenApi(Usage):
         for key in "k", "s", "%FE", "gone":
             self.ask("GET kv/{key}", status=404, key=key)
             self.ask("GET raw/{key}", status=404, key=key)
-            written = self.ask("PUT kv/{key}?ttl_s=900&return=siblings&trace=true&w=3", b"\xff", key=key)
+            written = self.ask("PUT kv/{key}?ttl_s=900&return=siblings&trace=true&w=3", b"\xff", 200,
+                               {"Content-Type": "a/b"}, key=key)
             self.ask("PUT kv/{key}", b"v", 412, {"If-None-Match": "*"}, key=key)
             self.ask("GET kv/{key}?trace=true", key=key)
         self.ask("DELETE kv/{key}?w=3", headers={"X-Ring-Context": written["context"]}, key="gone")
@@ -72,7 +73,8 @@ class OpenApi(Usage):
         self.ask("POST upload/{key}", b"--a\r\n\r\nv\r\n--a--", 200, {"Content-Type": "multipart/form-data; boundary=a"}, key="f")
         self.ask("POST incr/{key}?by=5", key="sum")
         self.ask("POST batch", {"entries": [{"op": "get", "key": "k"}, {"op": "get", "key": "none"},
-                                            {"op": "put", "key": "b", "value": "v", "ttl_s": 9, "if_none_match": "*"}]})
+                                            {"op": "put", "key": "b", "value": "v", "ttl_s": 9, "if_none_match": "*",
+                                             "content_type": "a/b"}]})
         for what in "contexts", "values":
             self.ask(f"POST bulk/{what}", b"\1\0\1\1c\0\0\0")
         self.ask("GET changes?since=0000000000000001-5", status=410)

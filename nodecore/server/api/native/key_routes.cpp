@@ -242,6 +242,7 @@ void writeReplica(JsonWriter& json, const PlacementReplica& replica, const NodeN
             json.hexAndCount(sibling.dot.actor.value, sibling.dot.counter);
             json.booleanField(field::deleted, sibling.tombstone);
             json.integerField(field::bytes, sibling.value.size());
+            writeContentType(json, sibling);
             json.endObject();
         }
         json.endArray();
@@ -279,6 +280,7 @@ void writeSummary(JsonWriter& json, const PlacementView& view, int previewBytes)
     json.integerField(field::bytes, bytes);
     if (!values.empty()) {
         json.bytesField(field::preview, beginningOf(values.front().value, previewBytes));
+        writeContentType(json, values.front());
         if (const Ttl left = timeLeft(values.front(), view.at); left != noTtl)
             json.integerField(field::ttlS, std::chrono::ceil<std::chrono::seconds>(left).count());
     }

@@ -2,6 +2,7 @@
 #include "nodecore/server/api/native/raw_answer.h"
 
 #include "nodecore/engine/version/metadata.h"
+#include "nodecore/server/api/native/stored_type.h"
 
 namespace ringmaster {
 

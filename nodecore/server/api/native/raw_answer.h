@@ -3,7 +3,6 @@
 #pragma once
 
 #include "nodecore/engine/version/sibling_set.h"
-#include "nodecore/server/api/native/stored_type.h"
 #include "nodecore/server/http/reply.h"
 
 namespace ringmaster {

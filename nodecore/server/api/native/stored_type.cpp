@@ -2,6 +2,7 @@
 #include "nodecore/server/api/native/stored_type.h"
 
 #include "nodecore/engine/version/metadata.h"
+#include "nodecore/protocol/content_type.h"
 
 namespace ringmaster {
 
@@ -11,7 +12,7 @@ constexpr QByteArrayView codingParameter = "; content-encoding=";
 
 QByteArray typeOrDefault(const QByteArray& type)
 {
-    return type.isEmpty() ? defaultContentType.toByteArray() : type;
+    return type.isEmpty() ? typeOfPlainBytes.toByteArray() : type;
 }
 
 } // namespace
@@ -19,7 +20,7 @@ QByteArray typeOrDefault(const QByteArray& type)
 Result<QByteArray> storedTypeOf(const ContentLabel& label)
 {
     if (label.coding.isEmpty())
-        return label.type != defaultContentType && isContentType(label.type) ? label.type : QByteArray();
+        return storedContentType(label.type).value_or(QByteArray());
     QByteArray stored = typeOrDefault(label.type);
     stored.append(codingParameter);
     stored.append(label.coding.contains(',') ? QByteArray('"' + label.coding + '"') : label.coding);

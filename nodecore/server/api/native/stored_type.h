@@ -8,11 +8,8 @@
 #include "nodecore/base/result.h"
 
 #include <QByteArray>
-#include <QByteArrayView>
 
 namespace ringmaster {
-
-inline constexpr QByteArrayView defaultContentType = "application/octet-stream";
 
 struct ContentLabel {
     QByteArray type;
