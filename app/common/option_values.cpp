@@ -3,6 +3,7 @@
 
 #include "app/common/nearest_word.h"
 #include "app/common/written_path.h"
+#include "nodecore/base/typed_text.h"
 
 #include <QRegularExpression>
 
@@ -87,7 +88,7 @@ Result<OptionValues> optionsFromFile(const QString& content, const QString& file
 {
     OptionValues values;
     const QStringList names = namesOf(known);
-    const QStringList lines = content.split(QLatin1Char('\n'));
+    const QStringList lines = typedLines(content);
     for (qsizetype i = 0; i < lines.size(); ++i) {
         const QString line = withoutComment(lines[i]);
         if (line.isEmpty())
@@ -98,7 +99,7 @@ Result<OptionValues> optionsFromFile(const QString& content, const QString& file
             return malformed(
                 place +
                 QStringLiteral("\"%1\" is not of the form key = value.").arg(line.left(longestShown)));
-        const QString name = line.left(equals).trimmed();
+        const QString name = line.left(equals).trimmed().toLower();
         if (!names.contains(name))
             return malformed(place + QStringLiteral("there is no option \"%1\"%2")
                                          .arg(name.left(longestShown), suggestion(name, names)));

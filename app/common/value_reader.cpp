@@ -2,6 +2,7 @@
 #include "app/common/value_reader.h"
 
 #include "app/common/nearest_word.h"
+#include "nodecore/base/typed_text.h"
 #include "nodecore/io/stream/address.h"
 
 #include <QMap>
@@ -94,12 +95,22 @@ int ValueReader::choice(const QString& name, const QStringList& words, int byDef
 {
     if (!has(name))
         return byDefault;
-    const qsizetype index = words.indexOf(text(name));
+    const qsizetype index = words.indexOf(text(name).toLower());
     if (index >= 0)
         return static_cast<int>(index);
     fail(name, QStringLiteral("%1 is not one of %2%3")
                    .arg(quoted(text(name)), words.join(QStringLiteral(", ")), suggestion(text(name), words)));
     return byDefault;
+}
+
+bool ValueReader::flag(const QString& name)
+{
+    static const QStringList on = typedList(QStringLiteral("true yes on 1"));
+    static const QStringList off = typedList(QStringLiteral("false no off 0"));
+    const QString given = text(name, off.first()).toLower();
+    if (!on.contains(given) && !off.contains(given))
+        fail(name, QStringLiteral("%1 is not one of false, true.").arg(quoted(text(name))));
+    return on.contains(given);
 }
 
 QString ValueReader::address(const QString& name, const QString& byDefault)
@@ -114,12 +125,7 @@ QString ValueReader::address(const QString& name, const QString& byDefault)
 
 QStringList ValueReader::list(const QString& name) const
 {
-    QStringList parts;
-    for (const QString& part : text(name).split(QLatin1Char(','), Qt::SkipEmptyParts)) {
-        if (!part.trimmed().isEmpty())
-            parts.append(part.trimmed());
-    }
-    return parts;
+    return typedList(text(name));
 }
 
 QString ValueReader::checked(const QString& name, const QString& byDefault,

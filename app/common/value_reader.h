@@ -27,11 +27,13 @@ public:
                                   std::chrono::seconds least, std::chrono::seconds most);
     // Bytes, given as "64M" or "2G" ("64MiB" and "2GiB" mean the same), or "0".
     qint64 size(const QString& name, qint64 byDefault);
-    // Returns the index of the option's value in words.
+    // Returns the index of the option's value in words, whatever its case. REQUIRES: words are lower case.
     int choice(const QString& name, const QStringList& words, int byDefault);
+    // "true", "yes", "on" or "1", and their opposites, in any case. False if the option is not set.
+    bool flag(const QString& name);
     // "host:port".
     QString address(const QString& name, const QString& byDefault);
-    // Splits at commas and drops empty parts.
+    // See typedList().
     QStringList list(const QString& name) const;
     // Fails if the option is set and isValid returns false. what: completes "... is not".
     QString checked(const QString& name, const QString& byDefault,

@@ -11,6 +11,7 @@
 #include "app/ringctl/parts/output.h"
 #include "app/ringctl/text_commands.h"
 #include "nodecore/base/build.h"
+#include "nodecore/base/typed_text.h"
 
 namespace ringmaster::ctl {
 
@@ -209,15 +210,15 @@ Result<QList<QUrl>> nodesToAsk(const Invocation& in)
                                   ? u"http://127.0.0.1:8101"_s
                                   : qEnvironmentVariable("RINGCTL_URL");
     const QString text = in.isSet(u"url"_s) ? in.value(u"url"_s) : byDefault;
+    if (text.contains(u'@'))
+        return failure(ErrorCode::Malformed,
+                       u"An address cannot contain a user or a password. Use --user."_s);
     QList<QUrl> nodes;
-    for (const QString& part : text.split(u',', Qt::SkipEmptyParts)) {
-        QString address = part.trimmed();
+    for (const QString& part : typedList(text)) {
+        QString address = part;
         if (!address.contains(u"://"_s))
             address.prepend(namesAuthority(in) ? u"https://"_s : u"http://"_s);
         const QUrl url(address, QUrl::StrictMode);
-        if (address.contains(u'@'))
-            return failure(ErrorCode::Malformed,
-                           u"An address cannot contain a user or a password. Use --user."_s);
         if (!isNodeUrl(url) || url.path().size() > 1)
             return failure(
                 ErrorCode::Malformed,

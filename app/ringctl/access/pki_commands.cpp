@@ -2,6 +2,7 @@
 // pki init, issue, renew, revoke, show: a cluster's certificate authority. These commands ask no node.
 #include "app/ringctl/parts/command.h"
 #include "app/ringctl/parts/output.h"
+#include "nodecore/base/typed_text.h"
 #include "nodecore/io/tls/pki_folder.h"
 
 #include <QJsonArray>
@@ -23,7 +24,7 @@ Result<int> daysOf(const Invocation& in, int byDefault)
 
 QStringList hostsOf(const Invocation& in)
 {
-    return in.options->values(u"host"_s).join(u',').remove(u' ').split(u',', Qt::SkipEmptyParts);
+    return typedList(in.options->values(u"host"_s).join(u','));
 }
 
 QJsonObject jsonOf(const PkiFolder::Entry& entry)

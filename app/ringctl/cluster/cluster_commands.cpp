@@ -11,6 +11,7 @@
 #include "nodecore/admin/launch/local/known_clusters.h"
 #include "nodecore/admin/launch/local/local_cluster.h"
 #include "nodecore/admin/launch/local/node_services.h"
+#include "nodecore/base/typed_text.h"
 #include "nodecore/engine/membership/table/member.h"
 #include "nodecore/engine/storage/version_history.h"
 
@@ -148,8 +149,11 @@ Result<QStringList> nodeArguments(const Invocation& in)
     }
     if (in.isSet(u"strict"_s)) {
         const QString prefixes = in.options->values(u"strict"_s).join(u',');
-        if (const auto valid = cli::strictPrefixesIn(prefixes); !valid)
+        const Result<StrictPrefixes> valid = cli::strictPrefixesIn(prefixes);
+        if (!valid)
             return tl::make_unexpected(valid.error());
+        if (const QString spaces = cli::warningOnSpaces(*valid); !spaces.isEmpty())
+            note(u"ringctl: warning: %1."_s.arg(spaces));
         arguments << u"--strict="_s + prefixes;
     }
     if (in.isSet(u"redis-multi"_s) &&
@@ -184,7 +188,7 @@ Result<LocalClusterSpec> specFrom(const Invocation& in)
     spec.basePort = *basePort;
     spec.peerBasePort = peerBasePortFor(*basePort);
     spec.avroBasePort = *avroBasePort;
-    spec.zones = in.value(u"zones"_s).split(u',', Qt::SkipEmptyParts);
+    spec.zones = typedList(in.value(u"zones"_s));
     for (const QString& zone : std::as_const(spec.zones)) {
         if (!isValidNodeName(zone))
             return failure(

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/ringctl/ring/change_request.h"
 
+#include "nodecore/base/typed_text.h"
 #include "nodecore/engine/membership/table/member.h"
 #include "nodecore/protocol/words/field.h"
 
@@ -16,9 +17,9 @@ constexpr int maxTokens = 1024;
 Result<QJsonArray> positionsFrom(const QString& text)
 {
     QJsonArray positions;
-    for (const QString& part : text.split(u',', Qt::SkipEmptyParts)) {
+    for (const QString& part : typedList(text)) {
         bool isNumber = false;
-        const int position = part.trimmed().toInt(&isNumber);
+        const int position = part.toInt(&isNumber);
         if (!isNumber || position < 0 || position > lastPosition)
             return failure(
                 ErrorCode::Malformed,
@@ -72,8 +73,11 @@ Result<ChangeRequest> placedChange(const Invocation& in, ChangeWish::Kind kind, 
 
 Result<QJsonArray> wishesFrom(const Invocation& in)
 {
-    const QStringList joins = in.options->values(u"join"_s);
-    const QStringList moves = in.options->values(u"move"_s);
+    const auto listed = [&in](const QString& option) {
+        return typedList(in.options->values(option).join(u','));
+    };
+    const QStringList joins = listed(u"join"_s);
+    const QStringList moves = listed(u"move"_s);
     if (in.isSet(u"at"_s) && joins.size() + moves.size() != 1)
         return failure(ErrorCode::Malformed,
                        u"--at needs exactly one --join or --move: plan the others separately."_s);
@@ -88,12 +92,12 @@ Result<QJsonArray> wishesFrom(const Invocation& in)
         }
     }
     for (const ChangeWish::Kind kind : {ChangeWish::Kind::Leave, ChangeWish::Kind::Remove}) {
-        for (const QString& name : in.options->values(textOf(kind)))
+        for (const QString& name : listed(textOf(kind)))
             wishes.append(wishOf({kind, name}));
     }
     if (in.isSet(u"at"_s)) // the positions may be those of a member that departs
         wishes.append(wishes.takeAt(0));
-    for (const QString& text : in.options->values(u"replace"_s)) {
+    for (const QString& text : listed(u"replace"_s)) {
         const auto one = replaceWish(text);
         if (!one)
             return tl::make_unexpected(one.error());

@@ -55,7 +55,7 @@ void readAccessOptions(ValueReader& from, NodeOptions& to)
                                  seconds(5), std::chrono::days(7));
     access.maxUnauthenticated =
         static_cast<int>(from.number(u"max-unauthenticated"_s, access.maxUnauthenticated, 0, 1'000'000));
-    access.auditsKeys = from.choice(u"audit-keys"_s, {u"false"_s, u"true"_s}, 0) == 1;
+    access.auditsKeys = from.flag(u"audit-keys"_s);
     const bool isAudited = isClosed || access.auditsKeys;
     access.auditFile =
         from.text(u"audit-log"_s, isAudited ? QDir(to.store.directory).filePath(u"audit.log"_s) : QString());

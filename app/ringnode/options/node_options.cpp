@@ -8,6 +8,7 @@
 #include "app/ringnode/options/kafka_option_reader.h"
 #include "app/ringnode/options/node_access_options.h"
 #include "app/ringnode/options/node_discovery_options.h"
+#include "nodecore/base/typed_text.h"
 #include "nodecore/engine/membership/rules/absence_watch.h"
 #include "nodecore/engine/membership/table/member.h"
 #include "nodecore/io/stream/address.h"
@@ -114,7 +115,7 @@ void readDialects(ValueReader& from, NodeOptions& to)
         return;
     const QString none = QStringLiteral("none");
     const QStringList known = dialectNames();
-    const QStringList given = from.list(option);
+    const QStringList given = typedList(from.text(option).toLower());
     to.host.http.dialects = given == QStringList{none} ? QStringList() : given;
     const QString choices =
         QStringLiteral("choose from %1, separated by commas, or none").arg(known.join(QStringLiteral(", ")));
@@ -129,15 +130,10 @@ void readDialects(ValueReader& from, NodeOptions& to)
     }
 }
 
-bool readFlag(ValueReader& from, const QString& name)
-{
-    return from.choice(name, {QStringLiteral("false"), QStringLiteral("true")}, 0) == 1;
-}
-
 void readTls(ValueReader& from, NodeOptions& to)
 {
     const QStringList names{QStringLiteral("tls-cert"), QStringLiteral("tls-key"), QStringLiteral("tls-ca")};
-    to.host.insecure = readFlag(from, QStringLiteral("insecure"));
+    to.host.insecure = from.flag(QStringLiteral("insecure"));
     if (std::none_of(names.begin(), names.end(), [&from](const QString& name) { return from.has(name); }))
         return;
     for (const QString& name : names)
@@ -176,7 +172,7 @@ void readPlacement(ValueReader& from, NodeOptions& to)
         else
             from.fail(strict, prefixes.error().message);
     }
-    node.keepsSettings = readFlag(from, QStringLiteral("keep-settings"));
+    node.keepsSettings = from.flag(QStringLiteral("keep-settings"));
     const QList<Partitioner> partitioners{Partitioner::Md5, Partitioner::Md5Mod10000};
     QStringList names;
     for (const Partitioner partitioner : partitioners)
@@ -218,7 +214,7 @@ void readJoining(ValueReader& from, NodeOptions& to)
 {
     const QString replace = QStringLiteral("replace");
     NodeConfig& node = to.host.node;
-    node.standby = readFlag(from, QStringLiteral("standby"));
+    node.standby = from.flag(QStringLiteral("standby"));
     node.replaces = from.checked(replace, {}, isValidNodeName,
                                  QStringLiteral("a member's name: 1 to 64 of a-z A-Z 0-9 . _ -"));
     if (!node.replaces.isEmpty() && node.replaces == node.name)
@@ -277,11 +273,11 @@ void readUpkeep(ValueReader& from, NodeOptions& to)
 
 void readFlags(ValueReader& from, NodeOptions& to)
 {
-    to.host.faultInjection = readFlag(from, QStringLiteral("enable-fault-injection"));
-    to.host.http.mayBeCleared = readFlag(from, QStringLiteral("allow-clear-cache"));
-    to.rejoin = readFlag(from, QStringLiteral("rejoin"));
-    to.host.node.isFirstStart = readFlag(from, QStringLiteral("first-start"));
-    to.host.node.trustsCopy = readFlag(from, QStringLiteral("trust-copy"));
+    to.host.faultInjection = from.flag(QStringLiteral("enable-fault-injection"));
+    to.host.http.mayBeCleared = from.flag(QStringLiteral("allow-clear-cache"));
+    to.rejoin = from.flag(QStringLiteral("rejoin"));
+    to.host.node.isFirstStart = from.flag(QStringLiteral("first-start"));
+    to.host.node.trustsCopy = from.flag(QStringLiteral("trust-copy"));
 }
 
 void readProtocol(ValueReader& from, NodeOptions& to)
@@ -410,6 +406,8 @@ Result<NodeCommand> parseNodeCommand(const QStringList& arguments, const QMap<QS
     readAccessOptions(reader, command.options);
     if (const QString audit = QStringLiteral("audit-log"); reader.has(audit) && reader.text(audit).isEmpty())
         command.warnings.append(reader.where(audit) + QStringLiteral(" is empty, so nothing is audited"));
+    if (const QString spaces = warningOnSpaces(command.options.host.node.strict); !spaces.isEmpty())
+        command.warnings.append(spaces);
     command.options.telemetry = readTelemetry(reader, readFile);
     if (reader.error())
         return tl::make_unexpected(*reader.error());

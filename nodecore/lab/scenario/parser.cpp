@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/lab/scenario/parser.h"
 
+#include "nodecore/base/typed_text.h"
 #include "nodecore/lab/scenario/grammar.h"
 
 #include <QFile>
@@ -137,7 +138,7 @@ Result<Script> parseScript(const QByteArray& text, const QString& name)
                        u"%1:%2:%3: %4."_s.arg(name, QString::number(number), QString::number(error.column),
                                               error.message));
     };
-    for (const QString& line : QString::fromUtf8(text).replace(u"\r\n"_s, u"\n"_s).split(u'\n')) {
+    for (const QString& line : typedLines(QString::fromUtf8(text))) {
         if (const Objection objection = builder.addLine(line, ++number))
             return malformed(*objection);
     }

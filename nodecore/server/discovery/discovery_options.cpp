@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/server/discovery/discovery_options.h"
 
+#include "nodecore/base/typed_text.h"
 #include "nodecore/io/httpclient/node_request.h"
 #include "nodecore/server/discovery/listing.h"
 
@@ -41,21 +42,22 @@ QString takePath(QString& text)
 
 bool readAddressList(const QString& text, RegistrySource& to)
 {
-    to.addresses = text.split(u',');
+    to.addresses = typedList(text);
     to.addresses.removeDuplicates();
-    return to.addresses.size() <= Listing::maxEntries && std::ranges::all_of(to.addresses, isDialable);
+    return !to.addresses.isEmpty() && to.addresses.size() <= Listing::maxEntries &&
+           std::ranges::all_of(to.addresses, isDialable);
 }
 
 bool readServerList(const QString& text, RegistrySource& to)
 {
-    for (const QString& server : text.split(u',')) {
+    for (const QString& server : typedList(text)) {
         const QUrl url(server, QUrl::StrictMode);
         if (!isNodeUrl(url) || !url.userInfo().isEmpty() || !url.path().isEmpty() || url.hasQuery() ||
             url.hasFragment())
             return false;
         to.servers.append(url);
     }
-    return true;
+    return !to.servers.isEmpty();
 }
 
 // text: what follows the kind and its colon.

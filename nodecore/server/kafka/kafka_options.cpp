@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/server/kafka/kafka_options.h"
 
+#include "nodecore/base/typed_text.h"
 #include "nodecore/io/stream/address.h"
 
 #include <QRegularExpression>
@@ -49,6 +50,7 @@ Result<KafkaOptions> parseKafkaTarget(const QString& text, const QString& defaul
         return malformed(options.topic, u"the name of a topic (1 to 249 of a-z A-Z 0-9 . _ -)"_s);
     if (options.brokers.isEmpty())
         options.brokers = defaultBrokers.isEmpty() ? u"127.0.0.1:9092"_s : defaultBrokers;
+    options.brokers = typedList(options.brokers).join(u',');
     for (const QString& broker : options.brokers.split(u',')) {
         const Result<HostPort> address = HostPort::parse(broker);
         if (!address || address->port == 0)
@@ -62,7 +64,7 @@ Result<std::vector<KafkaProperty>> parseKafkaProperties(const QString& text)
     static const QRegularExpression assignment(uR"(\A([a-z0-9._]{1,100})\s*=\s*([^\0]*)\z)"_s);
     std::vector<KafkaProperty> properties;
     int number = 0;
-    for (const QString& line : text.split(u'\n')) {
+    for (const QString& line : typedLines(text)) {
         ++number;
         const QString content = line.trimmed();
         if (content.isEmpty() || content.startsWith(u'#'))

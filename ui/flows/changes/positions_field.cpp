@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/flows/changes/positions_field.h"
 
+#include "nodecore/base/typed_text.h"
 #include "ui/theme/focus.h"
 #include "ui/theme/style_sheet.h"
 
@@ -33,9 +34,10 @@ QString joined(const QList<int>& positions)
 Result<QList<int>> readPositions(const QString& text, Partitioner partitioner)
 {
     QList<int> positions;
-    for (const QString& word : text.split(QLatin1Char(','))) {
+    const QStringList words = typedList(text);
+    for (const QString& word : words.isEmpty() ? QStringList{text} : words) {
         bool isNumber = false;
-        const int position = word.trimmed().toInt(&isNumber);
+        const int position = word.toInt(&isNumber);
         if (!isNumber || position < 0 || position > lastPositionOf(partitioner))
             return failure(ErrorCode::Malformed,
                            PositionsField::tr("Numbers from 0 to %1, separated by commas.")

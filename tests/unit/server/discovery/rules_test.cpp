@@ -74,11 +74,12 @@ private Q_SLOTS:
         row("etcd:https://a:1,https://b:2/x/y.z/", "etcd https://a:1,https://b:2 /x/y.z");
         row("consul:http://[::1]:8500/dynamo", "consul http://[::1]:8500 /dynamo");
         row("zookeeper:a:1,b:2/shop", "zookeeper a:1,b:2 /shop");
+        row("zookeeper:a:1 b:2, c:3/shop", "zookeeper a:1,b:2,c:3 /shop");
         row("zookeeper:", "zookeeper 127.0.0.1:2181 ");
         row("zookeeper:/shop", "zookeeper 127.0.0.1:2181 /shop");
         for (const char* bad :
-             {"eureka:a:1", "static:", "static:a", "static:a:0", "static:a:1,", "static:a:1/x", "dns:a:1,b:1",
-              "etcd:a:2379", "etcd:ftp://a", "etcd:http://a/../b", "etcd:http://a/x?y",
+             {"eureka:a:1", "static:", "static:a", "static:a:0", "static:,", "etcd:", "static:a:1/x",
+              "dns:a:1,b:1", "etcd:a:2379", "etcd:ftp://a", "etcd:http://a/../b", "etcd:http://a/x?y",
               "etcd:http://me:hunter2@a", "consul:http://a,http://b", "consul:http://a/x/y", "zookeeper:a"})
             row(bad);
     }

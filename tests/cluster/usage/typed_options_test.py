@@ -1,0 +1,37 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Options and settings files as people type and save them."""
+
+import json
+import unittest
+
+from usage import Usage
+
+
+class TypedOptions(Usage):
+    def test_a_settings_file_may_have_any_line_ends_and_any_case(self):
+        for end in ("\n", "\r\n", "\r"):
+            lines = ["# the first node", "name = n1", "data = n1", "first-start = TRUE", "audit-keys = No", "Log-Level = Warning",
+                     f"http = {self.box.free_address()}", f"peer = {self.box.free_address()}"]
+            self.said(0, "--config", self.save("a.conf", end.join(lines)), "--check", program="ringnode")
+            wrong = self.save("a.conf", end.join([*lines, "rejoin = perhaps"]))
+            self.assertIn("a.conf:9: rejoin", self.said(2, "--config", wrong, "--check", program="ringnode"))
+
+    def test_each_host_of_a_certificate_stays_a_name_of_its_own(self):
+        self.said(0, "pki", "init", "pki")
+        for number, gap in enumerate([" ", ", ", ";", "\t", "\n"]):
+            made = self.box.ctl("pki", "issue", "pki", "--node", f"n{number}", "--host", f"a.example{gap}b.example", "--json")
+            self.assertEqual(json.loads(made)["certificates"][0]["hosts"][:2], ["a.example", "b.example"])
+
+    def test_spaces_separate_the_items_of_a_list(self):
+        node = self.serve("--allow-host", "a.example b.example", "--token-positions", "100 40000", "--strict", "lock/ count/")
+        self.assertEqual(node.call("GET", "/health", headers={"Host": "b.example"}).status, 200)
+        self.assertEqual([token["slot"] for token in node.api("ring")["tokens"]], [100, 40000])
+        self.assertIn("version", node.write(b"count/a", b"1"))
+        self.said(0, "keys", "--url", f"{node.url} {node.url}")
+
+    def test_a_strict_prefix_with_a_space_gets_a_warning(self):
+        self.await_text(self.serve("--strict", "lock count").log, "is one strict prefix with a space")
+
+
+if __name__ == "__main__":
+    unittest.main()
