@@ -158,6 +158,7 @@ ExitCode ImportRun::report(const FileFindings& findings)
     }
     for (const QString& sentence : findings.refusal ? QStringList() : notesOn(findings, m_feed.repeats()))
         note(u"ringctl: "_s + sentence);
+    printWarnings(warningsOn(findings));
     // Records are written in parallel, so the first failure need not be the earliest line.
     const QString earlier =
         m_feed.importer().written() + m_feed.importer().failed() == 0 ? u"nothing was written"_s

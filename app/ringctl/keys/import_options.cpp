@@ -22,6 +22,8 @@ QList<QCommandLineOption> readingOptions()
         {u"value-column"_s, u"Column or JSON field with the values."_s, u"C"_s},
         {u"row-as-json"_s, u"Store each whole row or record as one JSON object."_s},
         {u"ttl-column"_s, u"Column or JSON field that says when a value expires, or \"none\"."_s, u"C"_s},
+        {u"base64"_s, u"What to decode from base64, as in exports of Consul (values) and etcd (both)."_s,
+         u"none|values|keys|both"_s},
         {u"plain"_s, u"Detect no encoding, separator, quotes, spaces or header."_s}};
 }
 
@@ -54,6 +56,9 @@ Result<ReadOptions> readOptionsOf(const Invocation& in)
         options.hasQuotes = quotes == u"remove";
     else if (in.isSet(u"quotes"_s))
         return wrong(u"--quotes must be remove or keep."_s);
+    options.base64 = base64PartsNamed(in.value(u"base64"_s));
+    if (in.isSet(u"base64"_s) && !options.base64)
+        return wrong(u"--base64 must be none, values, keys or both."_s);
     if (const QByteArray separator = in.value(u"separator"_s).toUtf8();
         separator == "tab" || separator == "\\t")
         options.separator = '\t';

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/ringctl/keys/import_preview.h"
 
+#include "app/ringctl/parts/await.h"
 #include "app/ringctl/parts/output.h"
 #include "app/ringctl/parts/progress.h"
 #include "nodecore/base/json_document.h"
@@ -17,7 +18,26 @@ namespace {
 
 constexpr qsizetype previewedRecords = 10;
 
-void printScanJson(const FileScan& scan, const QString& problem)
+ImportLimits limitsOfCluster(const Invocation& in)
+{
+    NodeClient client(in.nodes);
+    return *await<ImportLimits>([&](QObject* context, auto done) { askImportLimits(client, context, done); });
+}
+
+// What the dry run could not find out; empty if there is nothing.
+QString uncheckedPart(const ImportLimits& limits, const ImportPreview& found)
+{
+    constexpr qsizetype usualLimit = 1024 * 1024;
+    QStringList sentences;
+    if (!limits.problem.isEmpty())
+        sentences << u"Only the file is checked, not what the cluster takes."_s << limits.problem;
+    if (!limits.maxValueBytes && found.largestValue > usualLimit)
+        sentences << u"A value has %1 bytes, which nodes take only with a larger --max-value-bytes."_s.arg(
+            found.largestValue);
+    return sentences.join(u' ');
+}
+
+void printScanJson(const FileScan& scan, const QString& problem, const QString& unchecked)
 {
     const ImportPreview& found = scan.preview();
     QJsonArray first;
@@ -25,14 +45,15 @@ void printScanJson(const FileScan& scan, const QString& problem)
         first.append(documentFrom(*formatRecord(RecordFormat::JsonLines, record)).object());
     QJsonObject json{{u"dry_run"_s, true},
                      {u"records"_s, found.count},
-                     {u"failed"_s, found.badLines},
+                     {u"failed"_s, found.badLines + found.refused},
+                     {u"unchecked"_s, unchecked},
                      {u"first"_s, first},
                      {u"message"_s, problem}};
     addFindings(json, scan.findings(), found.repeats);
     printJson(json);
 }
 
-void printScanText(const FileScan& scan, const QString& problem)
+void printScanText(const FileScan& scan, const QString& problem, const QString& unchecked)
 {
     const ImportPreview& found = scan.preview();
     if (scan.findings().format)
@@ -49,11 +70,17 @@ void printScanText(const FileScan& scan, const QString& problem)
     }
     if (!rows.isEmpty())
         print(u'\n' + table({u"LINE"_s, u"KEY"_s, u"VALUE"_s, {}}, rows, {0}) + u'\n');
+    printWarnings(warningsOn(scan.findings()));
+    if (!unchecked.isEmpty())
+        printWarnings({unchecked});
     if (!problem.isEmpty())
         note(u"ringctl: "_s + problem);
     const QString bad =
         found.badLines > 0 ? u"; %1 cannot be read"_s.arg(counted(found.badLines, u"line"_s)) : QString();
-    print(u"%1%2. This was a dry run. Nothing was written."_s.arg(counted(found.count, u"record"_s), bad));
+    const QString refused =
+        found.refused > 0 ? u", of which the cluster refuses %1"_s.arg(found.refused) : QString();
+    print(u"%1%2%3. This was a dry run. Nothing was written."_s.arg(counted(found.count, u"record"_s),
+                                                                    refused, bad));
 }
 
 } // namespace
@@ -71,21 +98,38 @@ QString refusalText(const FileFindings& findings)
     return refusal.option.isEmpty() ? refusal.cause : u"%1 Give %2."_s.arg(refusal.cause, refusal.option);
 }
 
+QStringList warningsOn(const FileFindings& findings)
+{
+    QStringList warnings;
+    for (const FileDoubt& doubt : findings.refusal ? QList<FileDoubt>() : findings.doubts)
+        warnings.append(u"%1 %2, give %3."_s.arg(doubt.reading, doubt.condition, doubt.option));
+    return warnings;
+}
+
+void printWarnings(const QStringList& warnings)
+{
+    for (const QString& warning : warnings)
+        note(u"ringctl: warning: "_s + warning);
+}
+
 void addFindings(QJsonObject& to, const FileFindings& findings, const RepeatedKeys& repeats)
 {
     to[u"detected"] = formOf(findings);
-    to[u"notes"] = QJsonArray::fromStringList(notesOn(findings, repeats));
+    to[u"notes"] = QJsonArray::fromStringList(notesOn(findings, repeats) + warningsOn(findings));
+    to[u"warnings"] = QJsonArray::fromStringList(warningsOn(findings));
     to[u"expired"] = findings.expired;
     to[u"repeated"] = repeats.count();
 }
 
 ExitCode previewImport(const Invocation& in, const ReadOptions& options)
 {
-    FileScan scan(options);
+    const ImportLimits limits = limitsOfCluster(in);
+    FileScan scan(options, limits);
     scanToEnd(scan, options.fileName);
     const bool isRefused = scan.findings().refusal.has_value();
     const QString problem = isRefused ? refusalText(scan.findings()) : scan.preview().problem;
-    in.json ? printScanJson(scan, problem) : printScanText(scan, problem);
+    const QString unchecked = uncheckedPart(limits, scan.preview());
+    in.json ? printScanJson(scan, problem, unchecked) : printScanText(scan, problem, unchecked);
     return isRefused ? ExitCode::Usage : problem.isEmpty() ? ExitCode::Ok : ExitCode::Failed;
 }
 

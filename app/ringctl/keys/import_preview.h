@@ -11,6 +11,8 @@ namespace ringmaster::ctl {
 
 void scanToEnd(FileScan& scan, const QString& path);
 QString refusalText(const FileFindings& findings); // empty if there is no refusal
+QStringList warningsOn(const FileFindings& findings);
+void printWarnings(const QStringList& warnings);
 void addFindings(QJsonObject& to, const FileFindings& findings, const RepeatedKeys& repeats);
 
 ExitCode previewImport(const Invocation& in, const ReadOptions& options);

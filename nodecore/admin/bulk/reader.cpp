@@ -8,6 +8,7 @@
 #include "nodecore/admin/bulk/files/text_decoder.h"
 #include "nodecore/admin/bulk/files/text_rows.h"
 #include "nodecore/admin/bulk/files/xlsx_rows.h"
+#include "nodecore/base/key.h"
 #include "nodecore/base/utf8.h"
 
 #include <QRegularExpression>
@@ -36,6 +37,34 @@ std::optional<RecordFormat> formatOfText(QByteArrayView sample, const ReadOption
     const bool isTable =
         options.separator || sample.contains(',') || sample.contains(';') || sample.contains('|');
     return isTable ? std::optional(RecordFormat::Csv) : std::nullopt;
+}
+
+Result<QByteArray> fromBase64(const QByteArray& text, const QString& what)
+{
+    const auto decoded = QByteArray::fromBase64Encoding(text.simplified().replace(' ', ""),
+                                                        QByteArray::AbortOnBase64DecodingErrors);
+    if (!decoded)
+        return failure(ErrorCode::Malformed, u"the %1 is not base64"_s.arg(what));
+    return *decoded;
+}
+
+Result<Record> withPartsDecoded(Record record, Base64Parts parts)
+{
+    if (parts == Base64Parts::Keys || parts == Base64Parts::Both) {
+        const auto key = fromBase64(record.key, u"key"_s).and_then(Key::fromBytes);
+        if (!key)
+            return tl::make_unexpected(key.error());
+        record.key = key->bytes();
+    }
+    if (parts == Base64Parts::Values || parts == Base64Parts::Both) {
+        for (QByteArray& value : record.values) {
+            const auto decoded = fromBase64(value, u"value"_s);
+            if (!decoded)
+                return tl::make_unexpected(decoded.error());
+            value = *decoded;
+        }
+    }
+    return record;
 }
 
 } // namespace
@@ -173,6 +202,8 @@ std::optional<Result<Record>> RecordReader::next()
         if (record && *record && (*record)->values.isEmpty()) {
             ++m->findings.expired;
         } else if (record) {
+            if (*record && m->options.base64)
+                *record = withPartsDecoded(std::move(**record), *m->options.base64);
             if (*record)
                 (*record)->line = line();
             return record;

@@ -52,7 +52,7 @@ RouteFamily nativeApi(Node& node, const OutsideSource& outside, const HttpServer
     append(routes, faultRoutes(options.faults, node));
     append(routes, logRoutes(options.log, node));
     if (options.access) {
-        append(routes, userRoutes(*options.access));
+        append(routes, userRoutes(*options.access, options.maxBodyBytes));
         append(routes, tokenRoutes(*options.access));
     }
     append(routes, frontRoutes(gui, node, schemeOf(options)));

@@ -3,6 +3,7 @@
 
 #include "ui/session/words.h"
 
+#include <QCheckBox>
 #include <QComboBox>
 #include <QFormLayout>
 #include <QIntValidator>
@@ -67,6 +68,16 @@ ImportChoices::ImportChoices(QString path, QWidget* parent)
     m_key = addChoice(m_table, tr("Key"), u"importKeyColumn"_s);
     m_value = addChoice(m_table, tr("Value"), u"importValueColumn"_s);
     m_ttl = addChoice(m_table, tr("Expiry"), u"importTtlColumn"_s);
+    m_base64 = addChoice(m_table, tr("Base64"), u"importBase64"_s,
+                         {{tr("Decode nothing"), u"none"_s},
+                          {tr("Decode the values"), u"values"_s},
+                          {tr("Decode the keys"), u"keys"_s},
+                          {tr("Decode both"), u"both"_s}});
+    m_base64->setItemText(0, tr("Only warn"));
+    m_plain = new QCheckBox(tr("Detect nothing but the format"), this);
+    m_plain->setObjectName(u"importPlain"_s);
+    m_file->addRow(m_plain);
+    connect(m_plain, &QCheckBox::toggled, this, &ImportChoices::changed);
 }
 
 QComboBox* ImportChoices::addChoice(QFormLayout* form, const QString& label, const QString& name,
@@ -146,7 +157,9 @@ ReadOptions ImportChoices::options() const
             .key = choiceOf(m_key),
             .value = isWholeRow ? QString() : choiceOf(m_value),
             .ttl = choiceOf(m_ttl),
-            .rowAsJson = isWholeRow};
+            .rowAsJson = isWholeRow,
+            .isPlain = m_plain->isChecked(),
+            .base64 = base64PartsNamed(choiceOf(m_base64))};
 }
 
 QStringList ImportChoices::arguments() const
@@ -160,12 +173,15 @@ QStringList ImportChoices::arguments() const
                                       {m_header, ""},
                                       {m_key, "--key-column="},
                                       {m_value, "--value-column="},
-                                      {m_ttl, "--ttl-column="}}) {
+                                      {m_ttl, "--ttl-column="},
+                                      {m_base64, "--base64="}}) {
         if (const QString value = choiceOf(box); !value.isEmpty())
             words.append(value == wholeRow ? value : QLatin1StringView(option) + value);
     }
     if (m_skipped->text().toInt() > 0)
         words.append(u"--skip-lines=%1"_s.arg(m_skipped->text().toInt()));
+    if (m_plain->isChecked())
+        words.append(u"--plain"_s);
     return words;
 }
 

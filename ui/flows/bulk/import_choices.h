@@ -6,6 +6,7 @@
 
 #include <QWidget>
 
+class QCheckBox;
 class QComboBox;
 class QFormLayout;
 class QLineEdit;
@@ -42,6 +43,8 @@ private:
     QComboBox* m_key;
     QComboBox* m_value;
     QComboBox* m_ttl;
+    QComboBox* m_base64;
+    QCheckBox* m_plain;
     QLineEdit* m_skipped;
 };
 

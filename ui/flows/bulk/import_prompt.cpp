@@ -37,6 +37,7 @@ ImportPrompt::ImportPrompt(ClusterSource& source, const QString& path, QWidget* 
     , m_records(new QTreeWidget(this))
     , m_count(makeLabel({}, u"strong"_s, this))
     , m_notes(makeLabel({}, {}, this))
+    , m_doubts(makeLabel({}, u"warning"_s, this))
     , m_problem(makeLabel({}, u"bad"_s, this))
     , m_import(new QPushButton(tr("Import"), this))
 {
@@ -56,6 +57,8 @@ ImportPrompt::ImportPrompt(ClusterSource& source, const QString& path, QWidget* 
     m_records->setRootIsDecorated(false);
     m_records->setColumnWidth(0, 220);
     m_count->setObjectName(u"importCount"_s);
+    m_doubts->setObjectName(u"importDoubts"_s);
+    m_doubts->setWordWrap(true);
     m_problem->setWordWrap(true);
     m_import->setObjectName(u"importNow"_s);
     m_import->setProperty("kind", u"primary"_s);
@@ -80,8 +83,15 @@ ImportPrompt::ImportPrompt(ClusterSource& source, const QString& path, QWidget* 
     layout->addWidget(m_records, 1);
     layout->addWidget(m_count);
     layout->addWidget(m_notes);
+    layout->addWidget(m_doubts);
     layout->addWidget(m_problem);
     layout->addLayout(buttons);
+    connectScan();
+    scan();
+}
+
+void ImportPrompt::connectScan()
+{
     connect(m_choices, &ImportChoices::changed, this, &ImportPrompt::scan);
     m_turn.callOnTimeout(this, [this] {
         const bool hadRecords = m_scan->preview().count > 0;
@@ -91,7 +101,11 @@ ImportPrompt::ImportPrompt(ClusterSource& source, const QString& path, QWidget* 
             m_choices->showFindings(m_scan->findings());
         showPreview();
     });
-    scan();
+    askImportLimits(m_source.client(), this, [this](const ImportLimits& limits) {
+        m_limits = limits;
+        if (limits.problem.isEmpty())
+            scan();
+    });
 }
 
 OnConflict ImportPrompt::onConflict() const
@@ -102,7 +116,7 @@ OnConflict ImportPrompt::onConflict() const
 void ImportPrompt::scan()
 {
     m_records->clear();
-    m_scan = std::make_unique<FileScan>(options());
+    m_scan = std::make_unique<FileScan>(options(), m_limits);
     m_turn.start(0);
     showPreview();
 }
@@ -123,7 +137,14 @@ void ImportPrompt::showPreview()
         words.first() = tr("%1 so far").arg(words.first());
     if (preview.badLines > 0)
         words.append(tr("%1 cannot be read").arg(counted(preview.badLines, tr("line"), tr("lines"))));
+    if (preview.refused > 0)
+        words.append(tr("%1 will be refused").arg(grouped(preview.refused)));
     const FileFindings& findings = m_scan->findings();
+    QStringList doubts;
+    for (const FileDoubt& doubt : findings.doubts)
+        doubts.append(tr("%1 %2, choose above.").arg(doubt.reading, doubt.condition));
+    m_doubts->setText(visibleText(doubts.join(u' ')));
+    m_doubts->setVisible(!doubts.isEmpty() && !findings.refusal);
     const QString form =
         findings.format && findings.notes.isEmpty() ? tr("Read as %1. ").arg(formOf(findings)) : QString();
     m_notes->setText(visibleText(form + notesOn(findings, preview.repeats).join(u' ')));

@@ -27,11 +27,13 @@ public:
     OnConflict onConflict() const;
 
 private:
+    void connectScan();
     void scan();
     void showPreview();
     QStringList arguments() const;
 
     ClusterSource& m_source;
+    ImportLimits m_limits;
     std::unique_ptr<FileScan> m_scan;
     QTimer m_turn; // one step of the scan in each turn of the event loop
     ImportChoices* m_choices;
@@ -39,6 +41,7 @@ private:
     QTreeWidget* m_records;
     QLabel* m_count;
     QLabel* m_notes;
+    QLabel* m_doubts;
     QLabel* m_problem;
     QPushButton* m_import;
 };

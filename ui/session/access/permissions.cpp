@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/session/access/permissions.h"
 
+#include "nodecore/client/access/user_rights.h"
 #include "nodecore/protocol/rights.h"
 #include "ui/session/access/cluster_access.h"
 #include "ui/session/cluster_source.h"
@@ -18,14 +19,6 @@ namespace {
 struct PermissionWords {
     Q_DECLARE_TR_FUNCTIONS(Permissions)
 };
-
-AccessRights rightsOf(const ClientUser& user)
-{
-    AccessRights rights{.role = user.role.value().value_or(UserRole::None)};
-    for (const ClientGrant& grant : user.grants)
-        rights.grants.push_back({grant.prefix, grant.role.value().value_or(UserRole::None)});
-    return rights;
-}
 
 template <class Allows>
 QString reasonUnless(ClusterSource& source, const QString& needed, Allows allows)

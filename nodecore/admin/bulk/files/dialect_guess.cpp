@@ -20,6 +20,12 @@ struct Trial {
     double share = 0;                // of these among all rows
 
     qsizetype width() const { return rows.value(0).size(); }
+    bool isAllPairs() const { return share == 1 && width() == 2; }
+    bool hasInAnyCell(const QByteArray& bytes) const
+    {
+        return std::ranges::any_of(rows,
+                                   [&](const QByteArrayList& row) { return row.join('\n').contains(bytes); });
+    }
     bool hasInAllKeys(char c) const
     {
         return std::ranges::all_of(rows, [c](const QByteArrayList& row) { return row.first().contains(c); });
@@ -94,13 +100,20 @@ bool endsInFirstRow(const TextSample& sample, const CsvDialect& dialect)
 std::optional<bool> isBetter(const Trial& other, const Trial& best, const TextSample& sample)
 {
     const char separator = other.dialect.separator;
+    if (best.isAllPairs() && other.hasInAnyCell(QByteArray(1, best.dialect.separator) + '"'))
+        return false; // a quoted cell begins there
     // A title or one odd row must not let the comma of "P-1;4,20" win.
     const auto cutNumbers = std::ranges::count_if(best.rows, [separator](const QByteArrayList& row) {
         return row[0].contains(separator) && QChar::isDigit(row[0].back()) && !row[1].isEmpty() &&
                QChar::isDigit(row[1].front());
     });
-    if (best.dialect.separator == ',' && cutNumbers * 2 > best.rows.size())
-        return separator == '|' ? std::nullopt : std::optional(true);
+    if (best.dialect.separator == ',' && cutNumbers * 2 > best.rows.size()) {
+        // But "tenant|1" is a usual key, and so is "tenant;1" among other keys.
+        const bool mayBeKeys =
+            separator == '|' ? other.share <= best.share
+                             : best.isAllPairs() && other.share < 1 && !hasCommasOnlyInText(sample.bytes);
+        return mayBeKeys ? std::nullopt : std::optional(true);
+    }
     if (best.rows.isEmpty() || other.share < best.share)
         return other.share > best.share;
     const bool isCommaText = best.dialect.separator == ',' && hasCommasOnlyInText(sample.bytes);
@@ -138,7 +151,13 @@ CsvDialect guessDialect(const TextSample& sample, char expected, const ReadOptio
             continue;
         const Trial other = trialWith(separator, sample, options);
         const std::optional<bool> wins = isBetter(other, best, sample);
-        if (!wins)
+        if (!wins && best.dialect.separator == expected && best.isAllPairs())
+            findings.doubt({u"The columns are taken as separated by %1."_s.arg(separatorName(expected)),
+                            u"If %1 separate them"_s.arg(separator == '|' ? u"vertical bars"_s
+                                                                          : separatorName(separator)),
+                            separator == '\t' ? u"--separator tab"_s
+                                              : u"--separator '%1'"_s.arg(QLatin1Char(separator))});
+        else if (!wins)
             findings.refuse(u"Both %1 and %2 could separate the columns."_s.arg(
                                 separatorName(best.dialect.separator), separatorName(separator)),
                             u"--separator"_s);
@@ -173,12 +192,15 @@ bool guessTsvQuotes(const TextSample& sample, CsvDialect dialect, FileFindings& 
             followsCommas = followsCommas && (isQuoted ? hasAnyOf(cell, ",;") : !cell.contains(','));
         }
     }
+    // One key may well begin with a quote.
+    const bool quotesAllText =
+        hasQuotedKeys && (plain.rows.size() != 1 || plain.rows.first().last().startsWith('"'));
     const bool hasQuotes =
         isTableOnlyIfQuoted ||
-        (!isImpossible && (isNeeded || hasQuotedKeys || (followsCommas && sample.bytes.contains('\r'))));
-    if (!hasQuotes && !isImpossible && followsCommas)
-        findings.refuse(u"Cells stand in quotes, which may be a spreadsheet's or a part of the values."_s,
-                        u"--quotes remove or --quotes keep"_s);
+        (!isImpossible && (isNeeded || quotesAllText || (followsCommas && sample.bytes.contains('\r'))));
+    if (!hasQuotes && !isImpossible && (followsCommas || hasQuotedKeys))
+        findings.doubt({u"The quotes around cells are kept as a part of them."_s,
+                        u"If a spreadsheet has added them"_s, u"--quotes remove"_s});
     else
         findings.note(hasQuotes ? u"A spreadsheet's quotes around cells are removed."_s
                                 : u"The quotes in cells are kept as a part of them."_s);

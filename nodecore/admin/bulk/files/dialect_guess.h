@@ -15,7 +15,8 @@ struct TextSample {
 // "commas", "tabs".
 QString separatorName(char separator);
 
-// Both refuse the file if the sample is ambiguous. expected: the separator that the file's name suggests.
+// expected: the separator that the file's name suggests. Of two separators that fit, it wins with a doubt if
+// it makes a table of two columns; otherwise the file is refused.
 CsvDialect guessDialect(const TextSample& sample, char expected, const ReadOptions& options,
                         FileFindings& findings);
 // TSV has no quoting, unless a spreadsheet has saved it. sample: begins with a row in which a cell begins

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/admin/bulk/files/file_scan.h"
 
+#include "nodecore/admin/bulk/files/column_names.h"
 #include "nodecore/admin/bulk/files/dialect_guess.h"
 
 namespace ringmaster {
@@ -32,10 +33,18 @@ QString formOf(const FileFindings& findings)
 void FileScan::take(Result<Record> record)
 {
     if (!record) {
-        if (m_preview.badLines++ == 0)
+        ++m_preview.badLines;
+        if (m_preview.problem.isEmpty())
             m_preview.problem = u"Line %1: %2"_s.arg(m_reader.line()).arg(record.error().message);
         return;
     }
+    const QString refusal = m_limits.refusalOf(*record);
+    m_preview.refused += refusal.isEmpty() ? 0 : 1;
+    if (!refusal.isEmpty() && m_preview.problem.isEmpty())
+        m_preview.problem =
+            u"Line %1: %2: %3"_s.arg(QString::number(record->line), nameList({record->key}), refusal);
+    for (const QByteArray& value : std::as_const(record->values))
+        m_preview.largestValue = std::max(m_preview.largestValue, value.size());
     m_preview.repeats.add(record->key);
     if (++m_preview.count > ImportPreview::mostRecords)
         return;

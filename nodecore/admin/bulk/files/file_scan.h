@@ -4,13 +4,14 @@
 #pragma once
 
 #include "nodecore/admin/bulk/files/repeated_keys.h"
+#include "nodecore/admin/bulk/import_limits.h"
 #include "nodecore/admin/bulk/reader.h"
 
 #include <QFile>
 
 namespace ringmaster {
 
-// All that a user should know about an import of this file, as sentences.
+// All that an import of this file converts or leaves out, as sentences.
 QStringList notesOn(const FileFindings& findings, const RepeatedKeys& repeats);
 // "csv, gzip, Windows-1252, separated by semicolons".
 QString formOf(const FileFindings& findings);
@@ -22,7 +23,9 @@ struct ImportPreview {
     QList<Record> records = {}; // the first ones, with the beginnings of their values
     qint64 count = 0;           // of the records that can be read
     qint64 badLines = 0;
-    QString problem = {}; // the first one
+    qint64 refused = 0;         // of the records, by the ImportLimits
+    qsizetype largestValue = 0; // in bytes
+    QString problem = {};       // the first one
     RepeatedKeys repeats = {};
     bool isComplete = false;
 };
@@ -30,9 +33,10 @@ struct ImportPreview {
 class FileScan {
 public:
     // Reads options.fileName; "-" is the standard input.
-    explicit FileScan(const ReadOptions& options)
+    explicit FileScan(const ReadOptions& options, ImportLimits limits = {})
         : m_file(options.fileName)
         , m_reader(options)
+        , m_limits(std::move(limits))
     {}
 
     // Works for a few milliseconds, unless the file blocks. Returns false when the preview is complete.
@@ -47,6 +51,7 @@ private:
 
     QFile m_file;
     RecordReader m_reader;
+    ImportLimits m_limits;
     ImportPreview m_preview;
     qint64 m_bytes = 0;
     bool m_hasEnded = false;

@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/admin/bulk/files/header_guess.h"
 
+#include "nodecore/admin/bulk/files/column_meaning.h"
 #include "nodecore/admin/bulk/files/column_names.h"
 
 #include <QRegularExpression>
 #include <QSet>
 
+#include <array>
 #include <span>
 
 namespace ringmaster {
@@ -23,21 +25,16 @@ bool isWords(const QByteArray& cell)
     return cell.size() < 256 && cell.isValidUtf8() && words.match(QString::fromUtf8(cell)).hasMatch();
 }
 
-bool isUsualName(const QByteArray& cell)
-{
-    static const QRegularExpression usual(
-        u"^(user|item|product|customer|order|session|first|last|full|unit)?(keys?|values?|val|id|uuid|sku|"
-        u"code|name|title|label|"
-        "description|price|amount|count|quantity|qty|email|city|country|date|status|number|product|item|data|"
-        "payload|"
-        "schlüssel|wert|artikel|preis|bezeichnung|nummer|clé|valeur|nom|prix|clave|valor|nombre|precio)$"_s);
-    return usual.match(plainName(cell)).hasMatch();
-}
-
 bool isNumberOrJson(const QByteArray& cell)
 {
     static const QRegularExpression number(uR"(\A\s*([-+]?\d[-\d.,:/T ]*\z|[{\[]))"_s);
     return number.match(QString::fromLatin1(cell.left(64))).hasMatch();
+}
+
+bool isCapitalised(const QByteArray& cell)
+{
+    const QString text = QString::fromUtf8(cell.left(64)).trimmed();
+    return !text.isEmpty() && text.front().isUpper();
 }
 
 bool hasChosenNames(const TableRow& row, const ReadOptions& options)
@@ -51,45 +48,88 @@ bool hasChosenNames(const TableRow& row, const ReadOptions& options)
 
 bool namesKeyAndValue(const TableRow& row)
 {
-    return columnNamed(row.cells, {u"key"_s}) >= 0 && columnNamed(row.cells, {u"value"_s}) >= 0;
+    return std::ranges::all_of(std::array{ColumnKind::Key, ColumnKind::Value}, [&row](ColumnKind kind) {
+        return std::ranges::any_of(row.cells,
+                                   [kind](const QByteArray& cell) { return meaningOf(cell).kind == kind; });
+    });
 }
 
-enum class HeaderOdds { None, Slight, Even, Certain };
+// What speaks for the first of some rows being a header.
+struct HeaderEvidence {
+    qsizetype names = 0; // usual ones, of different meanings: "price,Prix" is a translation
+    int shapes = 0;      // columns in which only the first cell is words
+    int capitals = 0;    // columns in which only the first cell is not capitalised
+    bool isAboveNumbers = false;
+};
 
-// A usual name counts twice, and words above cells that are no words count once.
+// Leaves out empty cells, and rows that can be no records, such as one with only the units of the columns.
+QByteArrayList cellsBelowFirst(Rows rows, qsizetype column)
+{
+    QByteArrayList cells;
+    for (const TableRow& row : rows.subspan(1)) {
+        if (row.cells.size() == rows.front().cells.size() && !row.cells[0].isEmpty() &&
+            !row.cells[column].isEmpty())
+            cells.append(row.cells[column]);
+    }
+    return cells;
+}
+
+HeaderEvidence evidenceOfFirst(Rows rows)
+{
+    const QByteArrayList& cells = rows.front().cells;
+    HeaderEvidence found;
+    QSet<QString> meanings;
+    for (qsizetype column = 0; column < cells.size(); ++column) {
+        const QByteArrayList below = cellsBelowFirst(rows, column);
+        const auto allBelow = [&](auto test) {
+            return !below.isEmpty() && !cells[column].isEmpty() && isWords(cells[column]) &&
+                   std::ranges::all_of(below, test);
+        };
+        if (const ColumnMeaning meaning = meaningOf(cells[column]); meaning.kind != ColumnKind::Unknown)
+            meanings.insert(meaning.word);
+        found.shapes += allBelow(std::not_fn(isWords)) ? 1 : 0;
+        found.capitals += !isCapitalised(cells[column]) && allBelow(isCapitalised) ? 1 : 0;
+        found.isAboveNumbers = found.isAboveNumbers || allBelow(isNumberOrJson);
+    }
+    found.names = meanings.size();
+    return found;
+}
+
+// Any two words can be a key and its value, so both must be usual names, and stand out from the rows below.
+bool isClearHeaderOfPairs(Rows rows, const HeaderEvidence& found)
+{
+    const QByteArrayList& cells = rows.front().cells;
+    const bool isCaption = !isCapitalised(cells[0]) && isCapitalised(cells[1]) && // "label,Name"
+                           identifierAmong(cells, {0, 1}) < 0;
+    const bool areTitles = rows.size() > 2 && std::ranges::all_of(cells, isCapitalised);
+    const auto isUsual = [](const QByteArray& cell) { return meaningOf(cell).kind != ColumnKind::Unknown; };
+    if (meaningOf(cells[0]).word == u"name" && meaningOf(cells[1]).kind == ColumnKind::Value)
+        return !isCaption;
+    return found.names == 2 && !isCaption && std::ranges::none_of(cellsBelowFirst(rows, 0), isUsual) &&
+           (found.shapes > 0 || found.capitals == 2 || areTitles);
+}
+
+enum class HeaderOdds { None, Slight, Even, Clear };
+
 HeaderOdds oddsOfFirst(Rows rows)
 {
     const QByteArrayList& cells = rows.front().cells;
     if (namesKeyAndValue(rows.front()))
-        return HeaderOdds::Certain;
-    if (rows.front().filledCells() < 2 || std::ranges::count_if(cells, isWords) * 3 < cells.size() * 2)
+        return HeaderOdds::Clear;
+    if (rows.front().filledCells() < 2)
         return HeaderOdds::None;
-    const bool hasLikeRows = std::ranges::any_of(
-        rows.subspan(1), [&](const TableRow& row) { return row.cells.size() == cells.size(); });
-    QSet<QString> usual; // "title,Title" is a translation
-    int shapes = 0;
-    bool isAboveNumbers = false;
-    for (qsizetype column = 0; column < cells.size(); ++column) {
-        const auto allBelow = [&](auto test) {
-            return hasLikeRows && !cells[column].isEmpty() && isWords(cells[column]) &&
-                   std::ranges::all_of(rows.subspan(1), [&](const TableRow& row) {
-                       return row.cells.size() != cells.size() || test(row.cells[column]);
-                   });
-        };
-        if (isUsualName(cells[column]))
-            usual.insert(plainName(cells[column]));
-        shapes += allBelow(std::not_fn(isWords)) ? 1 : 0;
-        isAboveNumbers = isAboveNumbers || allBelow(isNumberOrJson);
-    }
-    const qsizetype names = usual.size();
-    // "name,Ann" above "age,30" is a record, so one usual name needs more beside it.
-    if (names >= 2 || (2 * names + shapes >= 3 && (shapes >= 2 || cells.size() > 2)))
-        return HeaderOdds::Certain;
-    if (rows.size() > 2 && (shapes >= 2 || isAboveNumbers || names + shapes >= 2))
+    const HeaderEvidence found = evidenceOfFirst(rows);
+    if (std::ranges::count_if(cells, isWords) * 3 < cells.size() * 2) // such as "sku,price 2024"
+        return found.names > 0 && isWords(cells[0]) && std::ranges::none_of(cells, isNumberOrJson)
+                   ? HeaderOdds::Slight
+                   : HeaderOdds::None;
+    if (cells.size() == 2 ? isClearHeaderOfPairs(rows, found) : 2 * found.names + found.shapes >= 3)
+        return HeaderOdds::Clear;
+    if (found.names + found.shapes >= 2 || (rows.size() > 2 && found.isAboveNumbers))
         return HeaderOdds::Even;
-    return names > 0 || std::ranges::all_of(cells, [](const QByteArray& cell) { return cell.size() > 2; })
-               ? HeaderOdds::Slight
-               : HeaderOdds::None;
+    const bool areLongWords =
+        std::ranges::all_of(cells, [](const QByteArray& cell) { return cell.size() > 2; });
+    return found.names > 0 || found.shapes > 0 || areLongWords ? HeaderOdds::Slight : HeaderOdds::None;
 }
 
 // True if the rows above this one stand apart: by their width, by having one cell, or, above "key,value", by
@@ -101,6 +141,32 @@ bool followsTitles(Rows rows, size_t at)
            std::ranges::all_of(rows.first(at), [&](const TableRow& row) {
                return row.cells.size() != rows[at].cells.size() || row.filledCells() < rows[at].filledCells();
            });
+}
+
+bool mayBeginWithTitle(Rows rows)
+{
+    return rows.size() > 1 && rows[0].filledCells() == 1 && !rows[0].cells[0].isEmpty() &&
+           (rows[1].line > rows[0].line + 1 || oddsOfFirst(rows.subspan(1)) >= HeaderOdds::Even);
+}
+
+void doubtRow(const TableRow& row, const QString& condition, const QString& option, FileFindings& findings)
+{
+    findings.doubt(
+        {u"Line %1 (%2) is taken as a record."_s.arg(QString::number(row.line), nameList(row.cells)),
+         condition, option});
+}
+
+// For a table without a clear header.
+void doubtFirstRows(Rows rows, FileFindings& findings)
+{
+    if (mayBeginWithTitle(rows))
+        doubtRow(rows[0], u"If it is a title"_s,
+                 u"--skip-lines %1, and --header if a header follows"_s.arg(rows[0].line), findings);
+    else if (rows.size() > 2 && namesKeyAndValue(rows[1]))
+        doubtRow(rows[1], u"If it is the header"_s, u"--skip-lines %1 --header"_s.arg(rows[0].line),
+                 findings);
+    else if (oddsOfFirst(rows) != HeaderOdds::None)
+        doubtRow(rows[0], u"If it is a header"_s, u"--header"_s, findings);
 }
 
 } // namespace
@@ -119,31 +185,24 @@ qsizetype findHeader(const QList<TableRow>& table, const ReadOptions& options, F
             return static_cast<qsizetype>(at);
     }
     for (size_t at = 0; at < candidates; ++at) {
-        if ((at > 0 && !followsTitles(rows, at)) || oddsOfFirst(rows.subspan(at)) != HeaderOdds::Certain)
+        if (at > 0 && !followsTitles(rows, at))
             continue;
-        // Titles in two columns look like records with empty values, and a header alone like one record.
-        const bool mayBeRecords =
-            at == 0 ? rows.size() == 1
-                    : at > 1 && rows[at - 1].cells.size() == 2 && rows[at].line == rows[at - 1].line + 1;
-        if (mayBeRecords && !mustHaveOne && !namesKeyAndValue(rows[at]))
-            findings.refuse(u"Line %1 may be a header or a record."_s.arg(rows[at].line),
-                            u"--header or --no-header"_s);
-        return static_cast<qsizetype>(at);
+        const Rows rest = rows.subspan(at);
+        if (oddsOfFirst(rest) != HeaderOdds::Clear && !(mustHaveOne && evidenceOfFirst(rest).names >= 2))
+            continue;
+        // In text, titles in two columns look like records with empty values, and a header alone like one
+        // record.
+        const bool followsPairs = at > 1 && findings.format != RecordFormat::Xlsx &&
+                                  rows[at - 1].cells.size() == 2 && rows[at].line == rows[at - 1].line + 1;
+        const bool mayBeRecords = followsPairs || rows.size() == 1;
+        if (!mayBeRecords || mustHaveOne || namesKeyAndValue(rows[at]))
+            return static_cast<qsizetype>(at);
+        doubtRow(rows[at], u"If it is the header"_s, u"--header"_s, findings);
+        return -1;
     }
-    const bool hasTitle =
-        rows.size() > 1 && rows[0].filledCells() == 1 && !rows[0].cells[0].isEmpty() &&
-        (rows[1].line > rows[0].line + 1 || oddsOfFirst(rows.subspan(1)) >= HeaderOdds::Even);
     if (mustHaveOne)
-        return hasTitle || (rows.size() > 1 && rows[0].cells.size() == 1) ? 1 : 0;
-    const HeaderOdds odds = oddsOfFirst(rows);
-    const QString first = u"Line %1 (%2)"_s.arg(rows[0].line).arg(nameList(rows[0].cells));
-    if (hasTitle ||
-        (rows.size() > 2 && namesKeyAndValue(rows[1]) && std::ranges::all_of(rows[0].cells, isWords)))
-        findings.refuse(first + u" may be a title or a record."_s, u"--skip-lines N or --no-header"_s);
-    else if (odds == HeaderOdds::Even)
-        findings.refuse(first + u" may be a header or a record."_s, u"--header or --no-header"_s);
-    else if (odds == HeaderOdds::Slight)
-        findings.note(first + u" is taken as a record, not as a header."_s);
+        return mayBeginWithTitle(rows) || (rows.size() > 1 && rows[0].cells.size() == 1) ? 1 : 0;
+    doubtFirstRows(rows, findings);
     return -1;
 }
 

@@ -6,8 +6,9 @@
 
 namespace ringmaster {
 
-// Returns the index of the header, above which the rows are titles; -1 if there is none. Refuses the file if
-// its first row may be a header as well as a record. REQUIRES: the table is not empty, and has no blank row.
+// Returns the index of the header, above which the rows are titles; -1 if there is none. A row is a header
+// only on clear evidence; a row that may be one is a record, and gets a doubt. REQUIRES: the table is not
+// empty, and has no blank row.
 qsizetype findHeader(const QList<TableRow>& table, const ReadOptions& options, FileFindings& findings);
 
 } // namespace ringmaster

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/admin/bulk/files/json_layout.h"
 
+#include "nodecore/admin/bulk/files/column_meaning.h"
 #include "nodecore/admin/bulk/files/column_names.h"
 #include "nodecore/admin/bulk/files/dynamo_item.h"
 #include "nodecore/engine/version/expiry.h"
@@ -83,30 +84,111 @@ void JsonLayout::place(const QByteArrayList& names, bool isItem)
                                   : fieldNamed(names, isChosen ? QStringList{m_options.value}
                                                                : QStringList{u"values"_s, u"value"_s});
     m_isWholeObject = m_options.rowAsJson || (isItem && !isChosen && m_value < 0);
-    m_ttl = m_options.ttl == u"none"
-                ? -1
-                : columnNamed(names, {m_options.ttl.isEmpty() ? u"ttl_s"_s : m_options.ttl});
-    for (qsizetype at = 0; at < names.size() && !m_key.contains(-1) && (m_value >= 0 || m_isWholeObject);
-         ++at) {
-        if (m_key.contains(at) || at == m_value)
-            continue;
-        if (m_ttl < 0 && m_options.ttl.isEmpty() && !m_options.rowAsJson && !isChosen &&
-            namesExpiry(names[at]))
-            m_ttl = at;
+    m_origin = originOf(names);
+    const bool isFirst = !std::exchange(m_findings.hasHeader, true);
+    placeExpiry();
+    if (isFirst && !isItem)
+        adoptPair();
+    if (!m_pairKey.isEmpty() && m_key == QList<qsizetype>{-1})
+        m_key = {names.indexOf(m_pairKey)};
+    if (!m_pairValue.isEmpty() && m_value < 0 && !m_isWholeObject)
+        m_value = names.indexOf(m_pairValue);
+    const bool isReadable = !m_key.contains(-1) && (m_value >= 0 || m_isWholeObject);
+    for (qsizetype at = 0; at < names.size() && isReadable; ++at) {
         if (at == m_ttl && names[at] != "ttl_s")
             m_findings.note(u"The values expire as the field %1 says."_s.arg(nameList({names[at]})));
-        else if (at != m_ttl && !m_isWholeObject)
+        else if (at != m_ttl && at != m_value && !m_key.contains(at) && !m_isWholeObject)
             m_findings.note(u"The field %1 is left out."_s.arg(nameList({names[at]})));
     }
-    if (std::exchange(m_findings.hasHeader, true))
+    if (isFirst)
+        noteFirstRecord();
+}
+
+void JsonLayout::placeExpiry()
+{
+    m_ttl = m_options.ttl == u"none"
+                ? -1
+                : columnNamed(m_names, {m_options.ttl.isEmpty() ? u"ttl_s"_s : m_options.ttl});
+    // Where the user has chosen the value, a field "expires" may well be about something else.
+    const bool isDetected = m_options.ttl.isEmpty() && !m_options.rowAsJson && m_options.value.isEmpty();
+    for (qsizetype at = 0; at < m_names.size() && isDetected && m_ttl < 0; ++at) {
+        if (!m_key.contains(at) && namesExpiry(m_names[at]))
+            m_ttl = at;
+    }
+    if (m_ttl >= 0)
+        m_expiry = ExpiryColumn(m_names[m_ttl]);
+}
+
+// Only the first record decides, so that a later one with a misspelt field stays an error.
+void JsonLayout::adoptPair()
+{
+    const bool lacksKey = m_options.key.isEmpty() && m_key.contains(-1);
+    const bool lacksValue = m_options.value.isEmpty() && m_value < 0 && !m_isWholeObject;
+    QList<qsizetype> fields;
+    for (qsizetype at = 0; at < m_names.size(); ++at) {
+        if (at != m_ttl && m_names[at] != "ttl_s")
+            fields.append(at);
+    }
+    if (fields.size() != 2 || m_key.size() != 1 || (!lacksKey && !lacksValue))
         return;
-    m_findings.firstRow = names;
+    fields.removeOne(m_value);
+    // The order of fields means little, so an identifier wins wherever it stands.
+    const qsizetype identifier = identifierAmong(m_names, fields);
+    const qsizetype key = !lacksKey         ? m_key.first()
+                          : identifier >= 0 ? identifier
+                                            : likelyKeyAmong(m_names, fields);
+    if (!fields.removeOne(key))
+        return;
+    if (lacksKey) {
+        m_pairKey = m_names[key];
+        m_findings.note(u"The keys are in the field %1."_s.arg(nameList({m_pairKey})));
+    }
+    if (lacksValue) {
+        m_pairValue = m_names[fields.first()];
+        m_findings.note(u"The values are in the field %1."_s.arg(nameList({m_pairValue})));
+    }
+}
+
+void JsonLayout::noteFirstRecord()
+{
+    m_findings.firstRow = m_names;
     m_findings.keyColumns = m_key;
     m_findings.valueColumn = m_value;
     if (m_ttl < 0 && !m_options.ttl.isEmpty() && m_options.ttl != u"none")
         m_findings.note(u"The first record has no field %1, and does not expire."_s.arg(m_options.ttl));
-    if ((isChosen && m_value < 0) || (!m_options.key.isEmpty() && m_key.contains(-1)))
-        m_findings.refuse(u"The first record lacks a chosen field; it has %1."_s.arg(nameList(names)));
+    if ((!m_options.value.isEmpty() && m_value < 0) || (!m_options.key.isEmpty() && m_key.contains(-1)))
+        m_findings.refuse(u"The first record lacks a chosen field; it has %1."_s.arg(nameList(m_names)));
+}
+
+JsonLayout::Origin JsonLayout::originOf(const QByteArrayList& names)
+{
+    const auto has = [&names](const QString& name) { return columnNamed(names, {name}) >= 0; };
+    if (names.contains("key") && names.contains("mod_revision"))
+        return Origin::Etcd;
+    return has(u"flags"_s) && has(u"key"_s) && has(u"value"_s) ? Origin::Consul : Origin::Unknown;
+}
+
+void JsonLayout::doubtBase64(const jsontext::Members& members)
+{
+    const bool isEtcd = m_origin == Origin::Etcd;
+    if (m_origin == Origin::Unknown || m_options.base64 || m_isWholeObject || !m_findings.doubts.isEmpty())
+        return;
+    const auto decoded = bytesOfField("base64", members.values.value(isEtcd ? m_key.first() : m_value));
+    if (decoded && !decoded->isEmpty())
+        m_findings.doubt(
+            {isEtcd ? u"The keys and values look like the base64 of an export of etcd, and are not decoded."_s
+                    : u"The values look like the base64 of an export of Consul, and are not decoded."_s,
+             u"To decode them"_s, isEtcd ? u"--base64 both"_s : u"--base64 values"_s});
+}
+
+Result<QByteArray> JsonLayout::valueOf(QByteArrayView object, const jsontext::Members& members) const
+{
+    if (m_isWholeObject)
+        return bytesOfField({}, object);
+    // For an empty value, etcd writes no field, and Consul writes null.
+    if (m_value < 0 || (m_origin == Origin::Consul && m_options.base64 && members.values[m_value] == "null"))
+        return QByteArray();
+    return bytesOfField(m_names[m_value], members.values[m_value]);
 }
 
 Result<Record> JsonLayout::recordOfObject(QByteArrayView object, const jsontext::Members& members,
@@ -115,13 +197,13 @@ Result<Record> JsonLayout::recordOfObject(QByteArrayView object, const jsontext:
     if (members.names != m_names)
         place(members.names, isItem);
     if (m_key.contains(-1))
-        return failure(
-            ErrorCode::Malformed,
-            u"no \"key\" among the fields %1; choose it with --key-column"_s.arg(nameList(m_names)));
-    if (m_value < 0 && !m_isWholeObject)
         return failure(ErrorCode::Malformed,
-                       u"no \"value\" among the fields %1; give --value-column or --row-as-json"_s.arg(
-                           nameList(m_names)));
+                       u"no \"%1\" among the fields %2; choose it with --key-column"_s.arg(
+                           nameList({m_pairKey.isEmpty() ? "key" : m_pairKey}), nameList(m_names)));
+    if (m_value < 0 && !m_isWholeObject && (m_origin != Origin::Etcd || !m_options.value.isEmpty()))
+        return failure(ErrorCode::Malformed,
+                       u"no \"%1\" among the fields %2; give --value-column or --row-as-json"_s.arg(
+                           nameList({m_pairValue.isEmpty() ? "value" : m_pairValue}), nameList(m_names)));
     if (m_options.value.isEmpty() && m_names.value(m_value) == "values") {
         if (m_ttl >= 0 || !m_options.key.isEmpty())
             return failure(ErrorCode::Malformed,
@@ -138,11 +220,11 @@ Result<Record> JsonLayout::recordOfObject(QByteArrayView object, const jsontext:
             return tl::make_unexpected(part.error());
         key.append(*part);
     }
-    const auto value =
-        m_isWholeObject ? bytesOfField({}, object) : bytesOfField(m_names[m_value], members.values[m_value]);
-    const auto ttl = m_ttl < 0 ? Result<std::chrono::seconds>(0)
-                               : ttlInColumn(m_names[m_ttl],
-                                             jsontext::bytesOf(members.values[m_ttl]).value_or(QByteArray()));
+    doubtBase64(members);
+    const auto value = valueOf(object, members);
+    const auto ttl = m_ttl < 0
+                         ? Result<std::chrono::seconds>(0)
+                         : m_expiry.ttlIn(jsontext::bytesOf(members.values[m_ttl]).value_or(QByteArray()));
     if (!value || !ttl)
         return tl::make_unexpected(value ? ttl.error() : value.error());
     Result<Record> record = recordFrom(key.join(':'), {});

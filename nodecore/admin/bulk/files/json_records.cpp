@@ -36,7 +36,14 @@ JsonRecords::Shape JsonRecords::shapeOfObject(QByteArrayView sample)
         if (!isWrapper && !m_layout.isRecord(jsontext::membersOf(first)))
             continue;
         const QString name = nameList({members.names[at]});
-        if (!isWrapper && m_options.format != RecordFormat::Json && m_options.key.isEmpty())
+        const bool isDoubtful =
+            !isWrapper && m_options.format != RecordFormat::Json && m_options.key.isEmpty();
+        const bool isEtcd = name == u"kvs" && JsonLayout::originOf(jsontext::membersOf(first).names) ==
+                                                  JsonLayout::Origin::Etcd;
+        if (isDoubtful && isEtcd && !m_options.base64)
+            m_findings.refuse(u"The file is an export of etcd, whose keys and values are base64."_s,
+                              u"--base64 both to decode them, or --base64 none"_s);
+        else if (isDoubtful && !isEtcd)
             m_findings.refuse(u"\"%1\" may be a key, or the name of the array of records."_s.arg(name),
                               u"--format json-map or --format json"_s);
         m_findings.note(u"The records are those in \"%1\"; other members are left out."_s.arg(name));

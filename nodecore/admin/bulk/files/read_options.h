@@ -8,6 +8,15 @@
 
 namespace ringmaster {
 
+// The parts of each record that are decoded from base64.
+enum class Base64Parts { None, Values, Keys, Both };
+
+inline std::optional<Base64Parts> base64PartsNamed(const QString& name)
+{
+    const qsizetype at = QStringLiteral("none values keys both").split(u' ').indexOf(name);
+    return at < 0 ? std::nullopt : std::optional(static_cast<Base64Parts>(at));
+}
+
 // What is not set is detected. Columns are names, or numbers from 1; in JSON they are the names of fields.
 struct ReadOptions {
     QString fileName = {}; // its ending is a hint at the format
@@ -20,9 +29,10 @@ struct ReadOptions {
     QString sheet = {};
     QString key = {}; // "a+b" joins two columns with a colon
     QString value = {};
-    QString ttl = {};       // "none": no column is an expiry
-    bool rowAsJson = false; // the value is the whole row
-    bool isPlain = false;   // detect only the format
+    QString ttl = {};                       // "none": no column is an expiry
+    bool rowAsJson = false;                 // the value is the whole row
+    bool isPlain = false;                   // detect only the format
+    std::optional<Base64Parts> base64 = {}; // never detected
 };
 
 // Why the rest of a file cannot be read.
@@ -30,6 +40,14 @@ struct FileRefusal {
     QString cause;       // sentences
     QString option = {}; // of ringctl that decides, such as "--encoding NAME"; may be empty
     friend bool operator==(const FileRefusal&, const FileRefusal&) = default;
+};
+
+// A reading that loses nothing, but may not be the one that the user means.
+struct FileDoubt {
+    QString reading;   // a sentence
+    QString condition; // "If it is a header"
+    QString option;    // of ringctl that applies then
+    friend bool operator==(const FileDoubt&, const FileDoubt&) = default;
 };
 
 struct FileFindings {
@@ -44,6 +62,7 @@ struct FileFindings {
     qsizetype valueColumn = -1;  // none if the value is the whole row
     QStringList notes;           // sentences about all that is converted or left out
     qint64 expired = 0;          // records that are left out, because their time has passed
+    QList<FileDoubt> doubts;
     std::optional<FileRefusal> refusal;
 
     void note(const QString& sentence)
@@ -51,6 +70,11 @@ struct FileFindings {
         constexpr qsizetype mostNotes = 12;
         if (notes.size() < mostNotes && !notes.contains(sentence))
             notes.append(sentence);
+    }
+    void doubt(const FileDoubt& found)
+    {
+        if (!doubts.contains(found))
+            doubts.append(found);
     }
     // Keeps the first refusal.
     std::nullopt_t refuse(const QString& cause, const QString& option = {})

@@ -7,10 +7,19 @@
 
 namespace ringmaster {
 
+// Both ends belong to it. Columns count from 0.
+struct CellRange {
+    qint64 firstLine = 0;
+    qint64 lastLine = 0;
+    qsizetype firstColumn = 0;
+    qsizetype lastColumn = 0;
+};
+
 struct TableRow {
     qint64 line = 0;
     QByteArrayList cells = {};
     std::optional<Error> error = {};
+    QList<CellRange> merged = {}; // those in this row that have a value; it stands in their first column
 
     qsizetype filledCells() const { return cells.size() - cells.count(QByteArray()); }
 };

@@ -1,8 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/admin/bulk/files/table_layout.h"
 
+#include "nodecore/admin/bulk/files/column_meaning.h"
 #include "nodecore/admin/bulk/files/column_names.h"
 #include "nodecore/admin/bulk/files/json_text.h"
+#include "nodecore/admin/bulk/files/pending_bytes.h"
+
+#include <QSet>
 
 #include <map>
 
@@ -22,6 +26,14 @@ qsizetype usualWidthOf(const QList<TableRow>& rows, const ReadOptions& options)
         return 2;
     return std::max<qsizetype>(
         2, std::ranges::max_element(counts, {}, [](const auto& each) { return each.second; })->first);
+}
+
+bool hasRepeats(const QList<TableRow>& rows, qsizetype column)
+{
+    QSet<QByteArray> cells;
+    for (const TableRow& row : rows)
+        cells.insert(row.cells.value(column));
+    return cells.size() < rows.size();
 }
 
 } // namespace
@@ -45,8 +57,24 @@ qsizetype TableLayout::chosen(const QString& column, FileFindings& findings) con
     return 0;
 }
 
-void TableLayout::chooseKeyAndValue(const QList<qsizetype>& filled, const ReadOptions& options,
-                                    FileFindings& findings)
+// For a table in which no column is chosen or named as the key. REQUIRES: there is a candidate.
+qsizetype TableLayout::guessKey(const QList<TableRow>& rows, const QList<qsizetype>& candidates,
+                                FileFindings& findings) const
+{
+    const qsizetype likely = likelyKeyAmong(m_names, candidates);
+    const qsizetype identifier = identifierAmong(m_names, candidates);
+    if (identifier < 0 || identifier == likely || hasRepeats(rows, identifier))
+        return likely;
+    if (hasRepeats(rows, likely))
+        return identifier;
+    findings.doubt({u"The keys are taken from the column %1."_s.arg(nameList({nameOf(likely)})),
+                    u"If they are in the column %1"_s.arg(nameList({nameOf(identifier)})),
+                    u"--key-column %1"_s.arg(identifier + 1)});
+    return likely;
+}
+
+void TableLayout::chooseKeyAndValue(const QList<TableRow>& rows, const QList<qsizetype>& filled,
+                                    const ReadOptions& options, FileFindings& findings)
 {
     const bool isOneName = columnNamed(m_names, {options.key}) >= 0;
     for (const QString& column : options.key.split(isOneName ? u'\0' : u'+', Qt::SkipEmptyParts))
@@ -70,8 +98,14 @@ void TableLayout::chooseKeyAndValue(const QList<qsizetype>& filled, const ReadOp
     const bool isPair = filled.size() == 2;
     const qsizetype first = isPair ? filled[0] : 0;
     const qsizetype second = isPair ? filled[1] : 1;
-    if (m_key.isEmpty())
-        m_key = {isPair && m_value == first ? second : first};
+    if (m_key.isEmpty()) {
+        QList<qsizetype> candidates{isPair && m_value == first ? second : first};
+        for (const qsizetype column : options.isPlain ? QList<qsizetype>() : filled) {
+            if (column != m_value && column != candidates.first())
+                candidates.append(column);
+        }
+        m_key = {guessKey(rows, candidates, findings)};
+    }
     if (m_value < 0 && !options.rowAsJson)
         m_value = isPair && m_key.contains(second) ? first : second;
     // With --header, a column that is not chosen is the first or the second, but its name may say otherwise.
@@ -80,7 +114,7 @@ void TableLayout::chooseKeyAndValue(const QList<qsizetype>& filled, const ReadOp
     if (options.hasHeader == true && isChosen && !options.rowAsJson && namesDisagree && !isPair)
         findings.refuse(u"The names and the places of the columns suggest different keys or values."_s,
                         u"--key-column and --value-column"_s);
-    else if (!isChosen && m_key.first() != 0)
+    else if (options.key.isEmpty() && m_key.first() != 0)
         findings.note(u"The keys are in column %1."_s.arg(m_key.first() + 1));
     if (m_key.contains(m_value))
         findings.refuse(u"Key and value cannot both be column %1."_s.arg(m_value + 1), u"--value-column"_s);
@@ -109,7 +143,9 @@ std::optional<TableLayout> TableLayout::of(const QList<TableRow>& rows, const Re
              expiry != layout.m_names.end())
         layout.m_ttl = expiry - layout.m_names.begin();
     filled.removeOne(layout.m_ttl);
-    layout.chooseKeyAndValue(filled, options, findings);
+    if (layout.m_ttl >= 0)
+        layout.m_expiry = ExpiryColumn(layout.nameOf(layout.m_ttl));
+    layout.chooseKeyAndValue(rows, filled, options, findings);
     if (options.rowAsJson && std::ranges::any_of(filled, [&](qsizetype column) {
             return layout.m_names.count(layout.nameOf(column)) > 1;
         }))
@@ -148,7 +184,10 @@ QByteArray TableLayout::nameOf(qsizetype column) const
 Result<QByteArray> TableLayout::objectOf(const QByteArrayList& cells) const
 {
     QByteArrayList members;
-    for (qsizetype column = 0; column < m_width; ++column) {
+    for (qsizetype column = 0, bytes = 0; column < m_width; ++column) {
+        bytes += cells[column].size();
+        if (bytes > maxRecordBytes)
+            return failure(ErrorCode::TooLarge, u"longer than %1 MiB"_s.arg(maxRecordBytes >> 20));
         if (!cells[column].isValidUtf8() || !nameOf(column).isValidUtf8())
             return failure(ErrorCode::Malformed,
                            u"column %1 is no text, which JSON cannot hold"_s.arg(column + 1));
@@ -158,8 +197,25 @@ Result<QByteArray> TableLayout::objectOf(const QByteArrayList& cells) const
     return '{' + members.join(',') + '}';
 }
 
-Result<Record> TableLayout::recordOf(const QByteArrayList& cells) const
+// A merged cell also stands in the columns to its right, but a key is never its own value.
+QByteArrayList TableLayout::cellsOf(const TableRow& row) const
 {
+    QByteArrayList cells = row.cells;
+    for (const CellRange& range : row.merged) {
+        const qsizetype end =
+            m_key.contains(range.firstColumn) ? 0 : std::min(range.lastColumn + 1, cells.size());
+        for (qsizetype column = range.firstColumn + 1; column < end; ++column) {
+            const bool isInObject = m_value < 0 && !m_names.value(column).isEmpty();
+            if (isInObject || column == m_value || m_key.contains(column))
+                cells[column] = row.cells[range.firstColumn];
+        }
+    }
+    return cells;
+}
+
+Result<Record> TableLayout::recordOf(const TableRow& row) const
+{
+    const QByteArrayList cells = cellsOf(row);
     if (cells.size() < m_width ||
         !std::all_of(cells.begin() + m_width, cells.end(),
                      [this](const QByteArray& cell) { return cell.isEmpty() && !m_names.isEmpty(); }))
@@ -173,7 +229,7 @@ Result<Record> TableLayout::recordOf(const QByteArrayList& cells) const
     for (qsizetype part = 1; part < m_key.size(); ++part)
         key += ':' + cells[m_key[part]];
     const Result<QByteArray> value = m_value < 0 ? objectOf(cells) : cells[m_value];
-    const auto ttl = m_ttl < 0 ? Result<std::chrono::seconds>(0) : ttlInColumn(nameOf(m_ttl), cells[m_ttl]);
+    const auto ttl = m_ttl < 0 ? Result<std::chrono::seconds>(0) : m_expiry.ttlIn(cells[m_ttl]);
     if (!value || !ttl)
         return tl::make_unexpected(value ? ttl.error() : value.error());
     Result<Record> record = recordFrom(key, {});

@@ -8,12 +8,32 @@ namespace ringmaster {
 
 using namespace Qt::StringLiterals;
 
+namespace {
+
+// A title, or the heading of a section.
+bool isOneMergedCell(const TableRow& row)
+{
+    return !row.error && row.filledCells() == 1 && row.merged.size() == 1 &&
+           row.merged.first().firstColumn == 0 && row.merged.first().lastColumn > 0;
+}
+
+bool continuesRow(const TableRow& row, qint64 line)
+{
+    return std::ranges::any_of(row.merged,
+                               [line](const CellRange& range) { return range.firstLine == line; });
+}
+
+} // namespace
+
 std::optional<TableRow> TableRecords::nextFilledRow()
 {
     for (;;) {
         std::optional<TableRow> row = m_rows->next();
-        if (!row || (row->line > m_options.skippedLines && (row->error || row->filledCells() > 0)))
+        if (row && (row->line <= m_options.skippedLines || (!row->error && row->filledCells() == 0)))
+            continue;
+        if (!row || !isOneMergedCell(*row))
             return row;
+        m_findings.note(u"Rows that are one merged cell, such as titles, are left out."_s);
     }
 }
 
@@ -46,6 +66,10 @@ std::optional<TableLayout> TableRecords::findLayout()
             u"Line %1 is the header; the lines above it are left out."_s.arg(m_held.first().line));
     else if (header == 0 && !m_options.hasHeader)
         m_findings.note(u"Line %1 is the header."_s.arg(m_held.first().line));
+    while (header >= 0 && m_held.size() > 1 && continuesRow(m_held[1], m_held.first().line)) {
+        m_findings.note(u"Line %1 is merged with the header, and is left out."_s.arg(m_held[1].line));
+        m_held.remove(1);
+    }
     std::optional<TableLayout> layout = TableLayout::of(m_held, m_options, m_findings);
     m_held.remove(0, header >= 0 ? 1 : 0);
     return layout;
@@ -69,7 +93,7 @@ std::optional<Result<Record>> TableRecords::next()
         row->cells.first().endsWith(m_findings.firstRow.value(0)) &&
         row->cells.mid(1) == m_findings.firstRow.mid(1))
         m_findings.note(u"Line %1 looks like the header, and is taken as a record."_s.arg(m_line));
-    Result<Record> record = m_layout->recordOf(row->cells);
+    Result<Record> record = m_layout->recordOf(*row);
     const QByteArray key = record ? record->key : QByteArray();
     if (key.startsWith(' ') || key.endsWith(' '))
         m_findings.note(u"Some keys begin or end with a space, which is kept."_s);

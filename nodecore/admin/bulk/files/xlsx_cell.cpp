@@ -2,6 +2,7 @@
 #include "nodecore/admin/bulk/files/xlsx_cell.h"
 
 #include <QDateTime>
+#include <QLocale>
 #include <QRegularExpression>
 
 #include <cmath>
@@ -22,6 +23,15 @@ QString withMatchesReplaced(const QString& text, const QRegularExpression& patte
         at = match.capturedEnd();
     }
     return result + text.sliced(at);
+}
+
+// Excel stores 19.99 as 19.989999999999998, and other programs 1001 as 1001.0 or 1.001E3.
+QString plainDecimal(const QString& stored, double number)
+{
+    static const QRegularExpression integer(uR"(\A-?[1-9]\d*\z)"_s);
+    if (stored.contains(integer)) // may have more digits than a double
+        return stored;
+    return number == 0 ? u"0"_s : QString::number(number, 'f', QLocale::FloatingPointShortest);
 }
 
 } // namespace
@@ -54,8 +64,10 @@ QString textOfNumber(const QString& stored, NumberKind kind, DateSystem system)
     constexpr double year10000 = 2'958'466;
     bool isNumber = false;
     const double days = stored.toDouble(&isNumber);
-    if (kind == NumberKind::Number || !isNumber || !(days >= 0 && days < year10000))
+    if (!isNumber || !std::isfinite(days))
         return stored;
+    if (kind == NumberKind::Number || days < 0 || days >= year10000)
+        return plainDecimal(stored, days);
     const qint64 ms = std::llround(days * dayMs);
     const QTime time = QTime::fromMSecsSinceStartOfDay(static_cast<int>(ms % dayMs));
     if (kind == NumberKind::Elapsed)

@@ -12,7 +12,7 @@ NumberKind kindOfBuiltInFormat(int id);
 NumberKind kindOfFormat(QString code);
 
 enum class DateSystem { From1900, From1904 };
-// Returns a number as it is stored, and the other kinds in ISO 8601.
+// Returns a number as the shortest plain decimal of the same double, and the other kinds in ISO 8601.
 QString textOfNumber(const QString& stored, NumberKind kind, DateSystem system);
 
 // Characters that XML cannot hold stand as _x000D_.

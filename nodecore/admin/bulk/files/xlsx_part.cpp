@@ -46,6 +46,18 @@ bool XlsxPart::find(QStringView name)
     return false;
 }
 
+bool XlsxPart::mentions(QByteArrayView bytes)
+{
+    for (QByteArray text; exists() && !text.contains(bytes);) {
+        m_elementBytes = 0;
+        const QByteArray piece = read(PendingBytes::sampleBytes);
+        if (piece.isEmpty())
+            return false;
+        text = text.right(bytes.size()) + piece;
+    }
+    return exists();
+}
+
 QString XlsxPart::attribute(QStringView name) const
 {
     const QXmlStreamAttributes all = m_xml.attributes();

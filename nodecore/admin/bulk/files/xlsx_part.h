@@ -22,6 +22,8 @@ public:
     bool exists() const { return m_file != nullptr; }
     // Moves to the next element with this name, or with any. Returns false at the end.
     bool find(QStringView name = {});
+    // Reads on, much faster than find(), until these bytes come. Nothing can be found afterwards.
+    bool mentions(QByteArrayView bytes);
     QXmlStreamReader& xml() { return m_xml; }
     QString attribute(QStringView name) const; // in any namespace
     // Reads the present element as a string with runs, without its phonetic hints.

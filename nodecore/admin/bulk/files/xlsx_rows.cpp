@@ -2,10 +2,13 @@
 #include "nodecore/admin/bulk/files/xlsx_rows.h"
 
 #include "nodecore/admin/bulk/files/column_names.h"
+#include "nodecore/admin/bulk/files/merged_cells.h"
 #include "nodecore/admin/bulk/files/packing.h"
 #include "nodecore/admin/bulk/files/scratch_file.h"
 #include "nodecore/admin/bulk/files/xlsx_cell.h"
 #include "nodecore/admin/bulk/files/xlsx_part.h"
+
+#include <QRegularExpression>
 
 #include <unistd.h>
 
@@ -61,14 +64,74 @@ qsizetype columnOfReference(const QString& reference)
     return number - 1;
 }
 
+// "A2:B5"; nothing if the text is no range of a sheet.
+std::optional<CellRange> rangeOfReference(const QString& reference)
+{
+    static const QRegularExpression corners(uR"(\A([A-Z]{1,3})(\d{1,9}):([A-Z]{1,3})(\d{1,9})\z)"_s);
+    const auto match = corners.match(QString(reference).remove(u'$'));
+    const CellRange range{.firstLine = match.captured(2).toInt(),
+                          .lastLine = match.captured(4).toInt(),
+                          .firstColumn = columnOfReference(match.captured(1)),
+                          .lastColumn = columnOfReference(match.captured(3))};
+    const bool isValid = match.hasMatch() && range.firstLine <= range.lastLine &&
+                         range.firstColumn <= range.lastColumn && range.lastColumn < mostSheetColumns;
+    return isValid ? std::optional(range) : std::nullopt;
+}
+
+// Returns the parts that a part names (ECMA-376, part 2): sheets by their id, and others by their type.
+// source: empty for the package itself.
+QHash<QString, QString> partsRelatedTo(const QString& source, zip_t& archive, FileFindings& findings)
+{
+    const QString folder = source.left(source.lastIndexOf(u'/') + 1);
+    XlsxPart part(archive, folder + u"_rels/"_s + source.sliced(folder.size()) + u".rels"_s, findings);
+    QHash<QString, QString> paths;
+    while (paths.size() < mostWorkbookEntries && part.find(u"Relationship")) {
+        const QString target = part.attribute(u"Target").replace(u'\\', u'/');
+        const QString type = part.attribute(u"Type").section(u'/', -1);
+        const QString path = QDir::cleanPath(target.startsWith(u'/') ? target.sliced(1) : folder + target);
+        const bool isEncoded =
+            path.contains(u'%') && zip_name_locate(&archive, path.toUtf8(), ZIP_FL_NOCASE) < 0;
+        paths[type == u"worksheet" ? part.attribute(u"Id") : type] =
+            isEncoded ? QString::fromUtf8(QByteArray::fromPercentEncoding(path.toUtf8())) : path;
+    }
+    return paths;
+}
+
+QString pathOfWorkbook(zip_t& archive, FileFindings& findings)
+{
+    const QString named = partsRelatedTo({}, archive, findings).value(u"officeDocument"_s);
+    const bool isUsable = !named.isEmpty() && !named.endsWith(u".bin"); // of xlsb, which is no XML
+    return isUsable ? named : u"xl/workbook.xml"_s;
+}
+
+std::vector<CellRange> mergedRangesIn(const QString& path, zip_t& archive, FileFindings& findings)
+{
+    constexpr size_t mostRanges = 2'000'000;
+    std::vector<CellRange> ranges;
+    if (!XlsxPart(archive, path, findings).mentions("mergeCell"))
+        return ranges;
+    for (XlsxPart sheet(archive, path, findings); !findings.refusal && sheet.find();) {
+        if (sheet.xml().name() != u"mergeCell")
+            continue;
+        if (const auto range = rangeOfReference(sheet.attribute(u"ref")))
+            ranges.push_back(*range);
+        if (ranges.size() > mostRanges)
+            findings.refuse(u"The sheet has more than %1 merged cells."_s.arg(mostRanges));
+    }
+    return ranges;
+}
+
 class WorkbookRows final : public RowSource {
 public:
     WorkbookRows(ZipArchive archive, const QString& sheet, FileFindings& findings)
         : m_archive(std::move(archive))
         , m_findings(findings)
     {
-        readRelations();
-        m_sheet = std::make_unique<XlsxPart>(*m_archive, pathOfSheet(sheet), findings);
+        const QString workbook = pathOfWorkbook(*m_archive, findings);
+        m_paths = partsRelatedTo(workbook, *m_archive, findings);
+        const QString path = pathOfSheet(workbook, sheet);
+        m_merged = MergedCells(mergedRangesIn(path, *m_archive, findings));
+        m_sheet = std::make_unique<XlsxPart>(*m_archive, path, findings);
         if (!m_sheet->exists())
             findings.refuse(
                 u"The file is a zip archive, but no xlsx workbook with cells. Unpack it, or save it as xlsx or CSV."_s);
@@ -101,21 +164,12 @@ public:
                 row.cells.append(*cell);
             }
         }
+        if (!m_merged.complete(row))
+            return m_findings.refuse(u"Row %1 is too large."_s.arg(m_line));
         return m_sheet->xml().hasError() ? next() : row;
     }
 
 private:
-    void readRelations()
-    {
-        XlsxPart part(*m_archive, u"xl/_rels/workbook.xml.rels"_s, m_findings);
-        while (m_paths.size() < mostWorkbookEntries && part.find(u"Relationship")) {
-            const QString target = part.attribute(u"Target");
-            const QString type = part.attribute(u"Type").section(u'/', -1);
-            m_paths[type == u"worksheet" ? part.attribute(u"Id") : type] =
-                QDir::cleanPath(target.startsWith(u'/') ? target.sliced(1) : u"xl/"_s + target);
-        }
-    }
-
     // An empty sheet has none, and neither has one with a column of remarks.
     bool hasTable(const QString& path)
     {
@@ -127,14 +181,13 @@ private:
         return false;
     }
 
-    QString pathOfSheet(const QString& wanted)
+    QString pathOfSheet(const QString& workbook, const QString& wanted)
     {
         constexpr qsizetype mostSheets = 1000;
         QByteArrayList names;
         QStringList paths;
         QStringList filled;
-        for (XlsxPart part(*m_archive, u"xl/workbook.xml"_s, m_findings);
-             names.size() < mostSheets && part.find();) {
+        for (XlsxPart part(*m_archive, workbook, m_findings); names.size() < mostSheets && part.find();) {
             if (const QString flag = part.attribute(u"date1904"); flag == u"1" || flag == u"true")
                 m_dates = DateSystem::From1904;
             const QString path = m_paths.value(part.attribute(u"id"));
@@ -199,10 +252,11 @@ private:
 
     ZipArchive m_archive;
     FileFindings& m_findings;
-    QHash<QString, QString> m_paths; // of sheets by their id, and of other parts by their type
+    QHash<QString, QString> m_paths; // see partsRelatedTo()
     DateSystem m_dates = DateSystem::From1900;
     QList<NumberKind> m_styles;
     SharedStrings m_strings;
+    MergedCells m_merged;
     std::unique_ptr<XlsxPart> m_sheet;
     qint64 m_line = 0;
 };

@@ -8,7 +8,8 @@
 
 namespace ringmaster {
 
-std::vector<Route> userRoutes(AccessControl& access);
+// maxValueBytes: the node's limit, which /whoami tells a client beside its rights.
+std::vector<Route> userRoutes(AccessControl& access, qsizetype maxValueBytes);
 std::vector<Route> tokenRoutes(AccessControl& access);
 
 // A request that changes the directory. Outlives its ApiRequest.

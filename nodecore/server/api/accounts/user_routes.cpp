@@ -2,6 +2,7 @@
 // Routes for users and their grants.
 #include "nodecore/base/json_document.h"
 #include "nodecore/protocol/route.h"
+#include "nodecore/protocol/words/limit_words.h"
 #include "nodecore/server/api/accounts/account_bodies.h"
 #include "nodecore/server/api/accounts/account_routes.h"
 
@@ -40,9 +41,11 @@ QString userNameIn(const ApiRequest& request)
     return QString::fromUtf8(percentDecoded(request.path.front().encoded).value_or(QByteArray()));
 }
 
-void showCaller(AccessControl* const&, ApiRequest& request, const HttpReply& reply)
+void showCaller(const qsizetype& maxValueBytes, ApiRequest& request, const HttpReply& reply)
 {
-    reply.send(accountAnswer(rightsJson(request.principal->name, request.principal->rights)));
+    QJsonObject caller = rightsJson(request.principal->name, request.principal->rights);
+    caller.insert(field::maxValueBytes, static_cast<qint64>(maxValueBytes));
+    reply.send(accountAnswer(caller));
 }
 
 void listUsers(AccessControl* const& access, ApiRequest&, const HttpReply& reply)
@@ -201,13 +204,13 @@ void deleteGrant(AccessControl* const& access, ApiRequest& request, const HttpRe
 
 } // namespace
 
-std::vector<Route> userRoutes(AccessControl& access)
+std::vector<Route> userRoutes(AccessControl& access, qsizetype maxValueBytes)
 {
     AccessControl* const ports = &access;
     constexpr const char* user = route::user.data();
     constexpr const char* grant = route::grant.data();
     return {
-        {HttpMethod::Get, route::whoAmI.data(), Permission::Identified, handledBy(showCaller, ports)},
+        {HttpMethod::Get, route::whoAmI.data(), Permission::Identified, handledBy(showCaller, maxValueBytes)},
         {HttpMethod::Put, route::whoAmI.data(), Permission::Identified, handledBy(putOwnPassword, ports)},
         audited(RouteAudit::Never,
                 {HttpMethod::Get, route::users.data(), Permission::Administer, handledBy(listUsers, ports)}),

@@ -18,7 +18,8 @@ QByteArray shownRecord(const Record& record)
     return record.key + '=' + record.values.join('&') + ttl + '|';
 }
 
-// Returns "key=value|...", with "?" for a bad line, and at the end the option that a refusal names.
+// Returns "key=value|...", with "?" for a bad line, and at the end the option that a refusal names after
+// "!", or that a doubt names after "~".
 QByteArray imported(const QByteArray& file, const ReadOptions& options, qsizetype piece = 7)
 {
     RecordReader reader(options);
@@ -28,8 +29,28 @@ QByteArray imported(const QByteArray& file, const ReadOptions& options, qsizetyp
         while (const auto record = reader.next())
             all += *record ? shownRecord(**record) : "?";
     }
-    const auto& refusal = reader.findings().refusal;
-    return refusal ? all + '!' + refusal->option.section(u' ', 0, 0).remove(u',').toUtf8() : all;
+    const auto firstWord = [](const QString& text) { return text.section(u' ', 0, 0).remove(u',').toUtf8(); };
+    if (const auto& refusal = reader.findings().refusal)
+        return all + '!' + firstWord(refusal->option);
+    for (const FileDoubt& doubt : reader.findings().doubts)
+        all += '~' + firstWord(doubt.option);
+    return all;
+}
+
+struct SavedFile {
+    const char* name;
+    const char* content;
+    const char* wanted;
+    ReadOptions options = {};
+};
+
+void checkAll(std::initializer_list<SavedFile> files)
+{
+    for (const SavedFile& file : files) {
+        ReadOptions options = file.options;
+        options.fileName = QLatin1StringView(file.name);
+        QCOMPARE(imported(file.content, options), file.wanted);
+    }
 }
 
 } // namespace
@@ -62,26 +83,25 @@ private Q_SLOTS:
 
     void aFileIsReadAsMeantOrRefused()
     {
-        const std::tuple<const char*, const char*, const char*> files[] = {
+        checkAll({
             {".csv", "P-1;4,20\nP-2;19,95\n", "P-1=4,20|P-2=19,95|"},
             {".csv", "Prices, March\nP-1;4,20\nP-2;5,10\n", "?P-1=4,20|P-2=5,10|"},
-            {".csv", "title,Title\nsave,Save\n\nname,Product\n", "title=Title|save=Save|name=Product|"},
-            {".csv", "proxy,\nsuffix,\nlabel,Name\ncolor,red\n", "!--header"},
-            {".csv", "id,name\n", "!--header"},
             {".tsv", "a\t x\nb\t y\n\x1a", "a= x|b= y|"},
             {".csv", "a,x;y\nb,z;w\n", "a=x;y|b=z;w|"},
-            {".csv", "a;x,y\nb;z,w\n", "!--separator"},
+            {".csv", "a;x,y\nb;z,w\n", "a;x=y|b;z=w|~--separator"},
+            {".csv", "tenant|1,20\ntenant|2,35\n", "tenant|1=20|tenant|2=35|~--separator"},
+            {".csv", "t;1,\"4,20\"\n", "t;1=4,20|"},
+            {".csv", "sku|price\nP-1|4,20\nP-2|5,10\n", "P-1=4,20|P-2=5,10|"},
+            {".csv", "a;x,y,z\nb;z,w,v\n", "!--separator"},
             {".csv", "k1,value\nk2,a\rb\n", "k1=value|k2=a\rb|"},
-            {".csv", "name,Ann\nage,30\n", "name=Ann|age=30|"},
-            {".csv", "town,people\nOslo,7\nRome,28\n", "!--header"},
             {".csv", "value,ttl,key\nv,60,k\n", "k=v@60|"},
             {".csv", "a,1,x\nb,2,y\n", "!--key-column"},
             {".csv", "k,\xff\x01\xe4\n", "k=\xff\x01\xe4|"},
             {".csv", "k,5 \x80\n", "k=5 €|"},
             {".csv", "k,\xcc\xee\xf1\xea\xe2\xe0\n", "!--encoding"},
             {".csv", "BZh91AY&SY,x\n", "!"},
-            {".tsv", "a\t\"x\"\nb\t{\"c\":1}\n", "a=\"x\"|b={\"c\":1}|"},
-            {".tsv", "a\t\"x, y\"\n", "!--quotes"},
+            {".tsv", "a\t\"x\"\nb\t{\"c\":1}\n", "a=\"x\"|b={\"c\":1}|~--header"},
+            {".tsv", "a\t\"x, y\"\n", "a=\"x, y\"|~--quotes"},
             {".tsv", "a\t\"x\ny\nz\t\"\"w\"\" v\nu\"\"t\ts\"\nb\tc\n", "a=x\ny\nz\t\"w\" v\nu\"t\ts|b=c|"},
             {".json", R"([{"Key": 1, "value": {"b": 12345678901234567890, "a": " "}}])",
              R"(1={"b":12345678901234567890,"a":" "}|)"},
@@ -92,9 +112,90 @@ private Q_SLOTS:
             {".json", R"([["a", 1], ["b")", "a=1|!"},
             {".jsonl", R"({"key": "a", "value": "v", "ttl": 600})", "a=v@600|"},
             {".jsonl", R"({"key": "a", "value": "v", "expires_ms": 1500000000000})", ""},
-        };
-        for (const auto& [name, file, wanted] : files)
-            QCOMPARE(imported(file, {.fileName = QLatin1StringView(name)}), wanted);
+        });
+    }
+
+    void aFirstRowIsAHeaderOnlyOnClearEvidence()
+    {
+        checkAll({
+            {".csv", "title,Title\nsave,Save\n\nname,Product\n",
+             "title=Title|save=Save|name=Product|~--header"},
+            {".csv", "proxy,\nsuffix,\nlabel,Name\ncolor,red\n", "proxy=|suffix=|label=Name|color=red|"},
+            {".csv", "proxy,\ntheme,dark\nport,80\nretries,3\n",
+             "proxy=|theme=dark|port=80|retries=3|~--skip-lines"},
+            {".csv", "id,name\n", "id=name|~--header"},
+            {".csv", "name,Ann\nage,30\n", "name=Ann|age=30|~--header"},
+            {".csv", "town,people\nOslo,7\nRome,28\n", "town=people|Oslo=7|Rome=28|~--header"},
+            {".csv", "town,people\nOslo,7\nRome,28\n", "Oslo=7|Rome=28|", {.hasHeader = true}},
+            {".csv", "status,ok\nuser:1,1\nuser:2,2\n", "status=ok|user:1=1|user:2=2|~--header"},
+            {".csv", "price,prix\nline1,Ligne 1\n", "price=prix|line1=Ligne 1|~--header"},
+            {".csv", "name,data\nprice,4\ncount,2\n", "name=data|price=4|count=2|~--header"},
+            {".csv", "sku,price\nP-1,4\n", "P-1=4|"},
+            {".csv", "sku,price\n,EUR\nP-1,4\nP-2,\n", "?P-1=4|P-2=|"},
+            {".csv", "name,value\ntheme,dark\n", "theme=dark|"},
+            {".csv", "name,city\nAnn,Oslo\n", "Ann=Oslo|"},
+            {".csv", "Schlüssel;Wert\nfarbe;rot\n", "farbe=rot|"},
+        });
+    }
+
+    void theKeysAreWhereTheNamesSay()
+    {
+        checkAll({
+            {".csv", "price,sku\n4.20,P-1\n", "P-1=4.20|"},
+            {".csv", "price,sku\n4.20,P-1\n", "4.20=P-1|", {.hasHeader = true, .isPlain = true}},
+            {".csv", "Preis;Artikel\n4,20;Tee\n", "Tee=4,20|"},
+            {".csv", "price,sku,name\n4,P-1,tea\n", "P-1=tea|", {.value = u"name"_s}},
+            {".csv", "email,id\na@b,1\n", "a@b=1|~--key-column"},
+            {".csv", "city,user_id\nOslo,1\nOslo,2\n", "1=Oslo|2=Oslo|"},
+            {".json", R"([{"price": 4, "sku": "a"}, {"sku": "b", "price": 7}, {"sku": "c", "prize": 1}])",
+             "a=4|b=7|?"},
+            {".json", R"([{"host": "a", "port": 80, "ttl": 5}])", "a=80@5|"},
+            {".json", R"([{"host": "a", "port": 80}])", "80=a|", {.key = u"port"_s}},
+            {".json", R"([{"value": 1, "name": "a"}])", "a=1|"},
+            {".json", R"([{"key": "a", "ttl_s": 5}, {"key": "b", "valeu": 1}])", "??"},
+        });
+    }
+
+    void anExpiryHasTheUnitOfItsName()
+    {
+        const std::tuple<const char*, const char*, const char*> columns[] = {
+            {"ttl_days", "30", "k=v@2592000|"},
+            {"TTL (h)", "1.1", "k=v@3960|"},
+            {"expiresInMinutes", "2", "k=v@120|"},
+            {"expiry_days", "1", "k=v@86400|"},
+            {"weeks_to_live", "1", "k=v@604800|"},
+            {"lifetime_ms", "1500", "k=v@2|"},
+            {"min_ttl", "5", "k=v@5|"},
+            {"terms", "5", "k=v@5|"},
+            {"ttl_days", "90s", "k=v@90|"},
+            {"ttl_days", "1900000000", "?"},
+            {"ttl_months", "1.5", "?"},
+            {"expiry_month", "5", "?"}};
+        for (const auto& [name, text, wanted] : columns) {
+            const QByteArray file = "key,value,"_ba + name + "\nk,v," + text;
+            QCOMPARE(imported(file, {.ttl = QLatin1StringView(name)}) + name, QByteArray(wanted) + name);
+        }
+        checkAll({{".csv", "key,value,ttl_hours\nk,v,2\n", "k=v@7200|"},
+                  {".csv", "key,value,expiry_month\nk,v,2\n", "k=v|"}});
+    }
+
+    void base64IsPointedOutAndDecodedOnRequest()
+    {
+        using enum Base64Parts;
+        const char* const consul = R"([{"key": "a", "flags": 0, "value": "NTQzMg=="}])";
+        const char* const etcd =
+            R"({"header": {}, "kvs": [{"key": "YQ==", "mod_revision": 2, "value": "/w=="},
+            {"key": "Yg==", "mod_revision": 3}], "count": 2})";
+        checkAll({
+            {".json", consul, "a=NTQzMg==|~--base64"},
+            {".json", consul, "a=NTQzMg==|", {.base64 = None}},
+            {".json", consul, "a=5432|", {.base64 = Values}},
+            {".json", R"([{"Key": "a/", "Flags": 0, "Value": null}])", "a/=|", {.base64 = Values}},
+            {".json", etcd, "!--base64"},
+            {".json", etcd, "YQ===/w==|Yg===|~--base64", {.format = RecordFormat::Json}},
+            {".json", etcd, "a=\xff|b=|", {.base64 = Both}},
+            {".csv", "YQ==,1\n?,2\n", "a=1|?", {.base64 = Keys}},
+        });
     }
 
     void theLinesOfALongFirstCellDecideNoSeparator()
@@ -156,7 +257,8 @@ private Q_SLOTS:
                     QVERIFY(name.contains(u"tsv") || name.contains(u"xlsx"));
             }
             QVERIFY(writer.finish());
-            QVERIFY2(imported(file, {.fileName = name}, 4096) == wanted,
+            const QByteArray read = imported(file, {.fileName = name}, 4096);
+            QVERIFY2(read == wanted || read.startsWith(wanted + "~--"),
                      name.toUtf8() + ' ' + wanted.right(80).toPercentEncoding());
         }
     }
