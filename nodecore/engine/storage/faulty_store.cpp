@@ -83,7 +83,7 @@ StoreHealth FaultyStore::health() const
 {
     StoreHealth health = under().health();
     if (m_fault.full && health.state == StoreHealth::State::Ok)
-        health = {StoreHealth::State::ReadOnly, fullMessage()};
+        health = {StoreHealth::State::ReadOnly, fullMessage(), health.damage};
     return health;
 }
 

@@ -138,6 +138,9 @@ struct StoreHealth {
     };
     State state = State::Ok;
     QString reason; // for people; empty if the state is Ok
+    // The first part of the store that could not be read, for people; empty if there is none. Reads and
+    // writes that need such a part fail with Damaged. A value with a wrong checksum is no such damage.
+    QString damage = {};
 };
 
 class Store {
@@ -204,6 +207,10 @@ public:
     // Peers may then know dots that the store has lost, so its actor must not mint again. Determined when the
     // store is opened; remains false until a batch writes another actor into Meta.
     virtual bool holdsAllAcknowledged() const = 0;
+
+    // True if acknowledged batches are certainly missing, and not only possibly. The store is then an older
+    // one: it proves no absence until it is refilled. Lasts as long as !holdsAllAcknowledged().
+    virtual bool hasLostWrites() const { return false; }
 
     // False if the last process did not close the store. All durable data is there, but compare the slot
     // summaries with the objects before you rely on them. Determined when the store is opened.

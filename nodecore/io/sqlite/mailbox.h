@@ -24,6 +24,7 @@ struct WriterEvent {
         Failed,    // the batches were not committed because of `error`; the writer is stalled
         Folded,    // the journal is folded up to row seq
         Full,      // the disk has little space left, see `error`; nothing was refused
+        Damaged,   // a part of the database cannot be read, see `error`; nothing was refused
         Recovered, // the disk has space again
     };
     Kind kind;

@@ -93,10 +93,9 @@ Result<ObjectPage> MergedScan::page(const PrefixScan& wanted)
         bytes += found.name.size() + found.value.bytes.size();
         Result<Key> key = Key::fromBytes(std::move(found.name));
         if (!key)
-            return failure(ErrorCode::Damaged,
-                           QStringLiteral("The database holds an impossible key in slot %1. Nothing "
-                                          "was changed. Restore the data folder from a backup.")
-                               .arg(found.area));
+            return failure(
+                ErrorCode::Damaged,
+                QStringLiteral("The database holds an impossible key in slot %1.").arg(found.area));
         page.records.push_back({Slot{static_cast<quint16>(found.area)}, std::move(*key),
                                 std::move(found.value.bytes), found.value.live});
     }

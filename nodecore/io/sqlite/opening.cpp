@@ -38,10 +38,25 @@ Result<void> makeFolder(const QString& directory)
     return {};
 }
 
+Result<void> checkExistingDatabase(const StorePaths& paths)
+{
+    // An interrupted rebuild may have left these.
+    QDir(paths.rebuilding).removeRecursively();
+    if (QFileInfo::exists(paths.rebuilt))
+        QFile::remove(paths.rebuilt);
+    QFile verdict(paths.condemned);
+    if (!verdict.open(QIODevice::ReadOnly))
+        return checkHeader(paths.database);
+    constexpr qint64 longestReason = 1000;
+    return failure(ErrorCode::Damaged,
+                   QStringLiteral("An earlier start has found damage, says \"%1\": %2")
+                       .arg(paths.condemned, QString::fromUtf8(verdict.read(longestReason))));
+}
+
 Result<void> findOrMakeDatabase(const SqliteStoreOptions& options, const StorePaths& paths)
 {
     if (QFileInfo::exists(paths.database))
-        return checkHeader(paths.database);
+        return checkExistingDatabase(paths);
     // SQLite would treat the log as belonging to the new database, and the writer would delete the sheets.
     for (const QString& log : {paths.log, paths.sheets}) {
         if (!QFileInfo::exists(log))
@@ -49,11 +64,13 @@ Result<void> findOrMakeDatabase(const SqliteStoreOptions& options, const StorePa
         return failure(
             ErrorCode::Damaged,
             QStringLiteral(
-                "\"%1\" is missing, but its log \"%2\" exists. Nothing was changed. Restore the database, or "
-                "move the data folder away and let the other members refill the node.")
+                "\"%1\" is missing, but its log \"%2\" exists. If you still have the database, put it back.")
                 .arg(paths.database, log));
     }
-    return createDatabase(paths.database, options.maxPages);
+    if (QFileInfo::exists(paths.condemned))
+        QFile::remove(paths.condemned);
+    return QFileInfo::exists(paths.rebuilt) ? renameDurably(paths.rebuilt, paths.database)
+                                            : createDatabase(paths.database, options.maxPages);
 }
 
 // SQLite considers everything that it reads from a log to be on the disk, and later checkpoints depend on
@@ -72,7 +89,8 @@ bool hasLostItsLog(const StorePaths& paths, const OpenMark& mark)
 }
 
 // Fills in only the connection and what it has loaded.
-Result<OpenedDatabase> checkAndLoad(const SqliteStoreOptions& options, const StorePaths& paths)
+Result<OpenedDatabase> checkAndLoad(const SqliteStoreOptions& options, const StorePaths& paths,
+                                    OpenMark::State lastEnd)
 {
     Result<std::unique_ptr<Connection>> connection =
         Connection::open(paths.database, Connection::Access::ReadOnly);
@@ -82,9 +100,18 @@ Result<OpenedDatabase> checkAndLoad(const SqliteStoreOptions& options, const Sto
         if (Result<void> sound = checkPages(**connection); !sound)
             return tl::make_unexpected(sound.error());
     }
-    return loadStore(**connection, paths.sheets).map([&connection](LoadedStore loaded) {
-        return OpenedDatabase{.connection = std::move(*connection), .loaded = std::move(loaded)};
-    });
+    Result<LoadedStore> loaded = loadStore(**connection, paths.sheets);
+    if (!loaded)
+        return tl::make_unexpected(loaded.error());
+    Result<Examination> found = examine(**connection, *loaded, CommitMark::read(paths.commit), lastEnd);
+    if (!found)
+        return tl::make_unexpected(found.error());
+    if (!found->contradiction.isEmpty())
+        return failure(
+            ErrorCode::Damaged,
+            QStringLiteral("The database \"%1\" is damaged: %2.").arg(paths.database, found->contradiction));
+    return OpenedDatabase{
+        .connection = std::move(*connection), .loaded = std::move(*loaded), .examination = std::move(*found)};
 }
 
 // Leaves the folder as it was found, so that the log can be put back.
@@ -111,7 +138,11 @@ StorePaths::StorePaths(const QString& folder)
     , lock(directory + QStringLiteral("/ringmaster.lock"))
     , identity(directory + QStringLiteral("/store.id"))
     , open(directory + QStringLiteral("/store.open"))
+    , commit(directory + QStringLiteral("/store.commit"))
     , reserve(directory + QStringLiteral("/store.reserve"))
+    , condemned(directory + QStringLiteral("/store.damaged"))
+    , rebuilding(directory + QStringLiteral("/rebuilding"))
+    , rebuilt(database + QStringLiteral(".rebuilt"))
 {}
 
 Result<OpenedDatabase> openDatabase(const SqliteStoreOptions& options, const StorePaths& paths,
@@ -126,6 +157,7 @@ Result<OpenedDatabase> openDatabase(const SqliteStoreOptions& options, const Sto
         return tl::make_unexpected(lock.error());
     // The log and the database file use three eighths of the reserve (volume_room.h), the rest uses little.
     auto reserve = std::make_unique<ReserveFile>(paths.reserve, options.reserveBytes / 2);
+    const OpenMark::State lastEnd = mark.state();
     const bool hasLostLog = hasLostItsLog(paths, mark);
     if (Result<void> there = findOrMakeDatabase(options, paths); !there)
         return tl::make_unexpected(there.error());
@@ -134,7 +166,7 @@ Result<OpenedDatabase> openDatabase(const SqliteStoreOptions& options, const Sto
     if (!secured)
         return tl::make_unexpected(secured.error());
 
-    Result<OpenedDatabase> opened = checkAndLoad(options, paths);
+    Result<OpenedDatabase> opened = checkAndLoad(options, paths, lastEnd);
     if (!opened)
         return tl::make_unexpected(hasLostLog ? refusalWithoutLog(opened.error(), paths, mark)
                                               : opened.error());

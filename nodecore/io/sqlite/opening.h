@@ -3,6 +3,7 @@
 // the content of an existing database.
 #pragma once
 
+#include "nodecore/io/sqlite/damage/examination.h"
 #include "nodecore/io/sqlite/folder/open_mark.h"
 #include "nodecore/io/sqlite/folder/reserve_file.h"
 #include "nodecore/io/sqlite/folder/store_lock.h"
@@ -20,8 +21,13 @@ struct StorePaths {
     QString sheets; // exists under load, and after a crash
     QString lock;
     QString identity;
-    QString open; // exists while the store is open; see OpenMark
+    QString open;   // exists while the store is open; see OpenMark
+    QString commit; // see CommitMark
     QString reserve;
+    // See damage/rebuild.h.
+    QString condemned;
+    QString rebuilding; // the folder of a new store while it is filled
+    QString rebuilt;    // its database, until the damaged store is set aside
 };
 
 struct OpenedDatabase {
@@ -29,6 +35,7 @@ struct OpenedDatabase {
     std::unique_ptr<ReserveFile> reserve = {};
     std::unique_ptr<Connection> connection; // read-only
     LoadedStore loaded;
+    Examination examination;
     bool hasLostLog = false; // the open mark was invalidated for that
 };
 

@@ -20,6 +20,9 @@ QString explanationOf(OpeningReport::Doubt doubt)
                "may be missing"_s;
     case OpeningReport::Doubt::BrokenSheets:
         return u"ringmaster.db-sheets has a torn or damaged part, so the newest writes may be missing"_s;
+    case OpeningReport::Doubt::LostWrites:
+        return u"a file of the store was damaged, cut short or replaced by an older one, so acknowledged "
+               "writes may be missing"_s;
     case OpeningReport::Doubt::Inherited:
         return u"a failed write or an earlier start has shown that some writes may be missing"_s;
     }

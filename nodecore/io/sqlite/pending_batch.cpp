@@ -21,7 +21,7 @@ PendingBatch pendingBatch(WriteBatch batch, Store::WriteDone done)
     pending.done = std::move(done);
     pending.isSynced = batch.isSynced;
     pending.storesValue = batch.storesValue();
-    pending.changes.reserve(batch.objects.size() + batch.side.size());
+    pending.changes.reserve(batch.objects.size() + batch.side.size() + (batch.side.empty() ? 0 : 1));
     for (WriteBatch::ObjectChange& change : batch.objects) {
         pending.changes.push_back(
             pendingChange(areaOf(change.slot), change.key.bytes(), std::move(change.bytes), change.live));
@@ -56,7 +56,7 @@ void sumUp(PendingChange& pending)
 qsizetype mostRowBytesOf(const std::vector<PendingBatch>& group)
 {
     constexpr qsizetype framingBytes = 20; // of a change
-    qsizetype bytes = 1;
+    qsizetype bytes = JournalEncoder::emptyRowBytes;
     for (const PendingBatch& batch : group)
         bytes += batch.bytes + framingBytes * std::ssize(batch.changes);
     return bytes;

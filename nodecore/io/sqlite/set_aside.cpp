@@ -34,6 +34,8 @@ QStringList filesOf(const StorePaths& paths)
                       paths.database,
                       paths.log,
                       paths.sheets,
+                      paths.commit,
+                      paths.condemned,
                       paths.open};
     files.removeIf([](const QString& file) { return !QFileInfo::exists(file); });
     return files;
@@ -44,7 +46,8 @@ bool isRestOf(const QString& folder, const StorePaths& paths)
 {
     const bool hasDatabase = QFileInfo::exists(StorePaths(folder).database);
     return std::ranges::all_of(filesOf(paths), [&](const QString& file) {
-        const bool followsDatabase = file == paths.log || file == paths.sheets || file == paths.open;
+        const bool followsDatabase =
+            QStringList{paths.log, paths.sheets, paths.commit, paths.condemned, paths.open}.contains(file);
         return !QFileInfo::exists(placeIn(folder, file)) && (followsDatabase || !hasDatabase);
     });
 }
@@ -153,6 +156,13 @@ Result<void> markAsMerged(const QString& setAsideFolder)
     return writeDurably(mergedMarkIn(setAsideFolder),
                         "The keys of this folder were merged into its node; users and tokens were "
                         "not.\nDelete it after \"ringctl repair\" has copied them to the other replicas.\n");
+}
+
+Result<void> markAsRebuilt(const QString& setAsideFolder)
+{
+    return writeDurably(mergedMarkIn(setAsideFolder),
+                        "This store is damaged. Its node has a copy of all that could be read.\nDelete it "
+                        "when \"ringctl status\" reports neither a refill nor a loss.\n");
 }
 
 } // namespace ringmaster

@@ -28,5 +28,7 @@ struct SetAsideStore {
 std::vector<SetAsideStore> unmergedStoresIn(const QString& directory);
 // Records durably that the cluster has all data of the store in this folder. Deletes nothing.
 [[nodiscard]] Result<void> markAsMerged(const QString& setAsideFolder);
+// The same for a store whose readable records are in the store that has replaced it.
+[[nodiscard]] Result<void> markAsRebuilt(const QString& setAsideFolder);
 
 } // namespace ringmaster

@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/io/sqlite/sqlite_store.h"
 
+#include "nodecore/io/sqlite/tables/own_entries.h"
 #include "nodecore/io/sqlite/tables/prefetch.h"
 
 #include <QSysInfo>
 #include <QTimer>
 
+#include <algorithm>
 #include <climits>
 
 namespace ringmaster {
@@ -45,11 +47,19 @@ SqliteStore::~SqliteStore()
     shutDown(false);
 }
 
+template <class Read>
+Result<Read> SqliteStore::noted(Result<Read> result)
+{
+    if (!result && result.error().code == ErrorCode::Damaged && m_damage.isEmpty())
+        m_damage = result.error().message;
+    return result;
+}
+
 Result<Memtable::Entry*> SqliteStore::entryOf(Area area, const QByteArray& name)
 {
     if (Memtable::Entry* const entry = m_memtable.find(area, name))
         return entry;
-    Result<Value> value = m_reader->read(area, name);
+    Result<Value> value = noted(m_reader->read(area, name));
     if (!value)
         return tl::make_unexpected(value.error());
     return &m_memtable.addClean(area, name, std::move(*value));
@@ -134,6 +144,8 @@ void SqliteStore::write(WriteBatch batch, WriteDone done)
     PendingBatch pending = pendingBatch(std::move(batch), std::move(done));
     if (putsActor(pending)) {
         addStamp(pending);
+        if (hasLostWrites())
+            pending.changes.push_back(pendingChange(ownArea, own_entry::loss, std::nullopt, false));
         pending.done = [this, then = std::move(pending.done)](const Result<void>& stored) {
             if (stored && !std::exchange(m_hasSoundActor, true))
                 (void)m_openMark.set(); // if this fails, the next start needs another actor
@@ -142,7 +154,16 @@ void SqliteStore::write(WriteBatch batch, WriteDone done)
     }
     // Only a commit can sync, and it needs something to write.
     if (pending.isSynced && pending.changes.empty() && m_durability == Durability::Relaxed)
-        pending.changes.push_back(pendingChange(ownArea, QByteArrayLiteral("synced"), QByteArray(), false));
+        pending.changes.push_back(pendingChange(ownArea, own_entry::filler, QByteArray(), false));
+    submit(std::move(pending));
+}
+
+void SqliteStore::recordLoss(WriteDone done)
+{
+    PendingBatch pending;
+    pending.changes.push_back(pendingChange(ownArea, own_entry::loss, QByteArray(), false));
+    pending.isSynced = true;
+    pending.done = std::move(done);
     submit(std::move(pending));
 }
 
@@ -185,18 +206,47 @@ Result<void> SqliteStore::admit(PendingBatch& pending)
             return tl::make_unexpected(entry.error());
         change.entry = *entry;
     }
+    const bool changesDigest = std::ranges::any_of(pending.changes, [](const PendingChange& each) {
+        return SideDigest::covers(each.change.area, each.change.name);
+    });
+    const Result<Memtable::Entry*> digest =
+        changesDigest ? entryOf(ownArea, own_entry::digest) : Result<Memtable::Entry*>(nullptr);
+    if (!digest)
+        return tl::make_unexpected(digest.error());
     for (PendingChange& change : pending.changes) {
-        if (Result<void> counted = recountFor(change); !counted)
+        if (Result<void> counted = noted(recountFor(change)); !counted)
             return counted;
     }
-    for (PendingChange& change : pending.changes) {
-        change.previous = change.entry->latest();
-        change.previousHash = change.entry->latestHash();
-        if (change.change.next.present)
-            m_reader->noteWritten(change.change.area, change.change.name);
-        m_memtable.stage(*change.entry, change.change.next);
-    }
+    for (PendingChange& change : pending.changes)
+        stage(change);
+    if (changesDigest)
+        stageDigest(pending, **digest);
     return {};
+}
+
+void SqliteStore::stage(PendingChange& change)
+{
+    change.previous = change.entry->latest();
+    change.previousHash = change.entry->latestHash();
+    if (change.change.next.present)
+        m_reader->noteWritten(change.change.area, change.change.name);
+    m_memtable.stage(*change.entry, change.change.next);
+}
+
+// The digest lives in the memtable, so a refused batch takes its part back. If its bytes were damaged on the
+// disk meanwhile, the new digest names no stamp, and the next opening computes it anew.
+void SqliteStore::stageDigest(PendingBatch& pending, Memtable::Entry& entry)
+{
+    const QByteArray& latest = entry.latest().bytes;
+    SideDigest digest =
+        latest == m_openingDigestEntry ? m_openingDigest : SideDigest::decode(latest).value_or(SideDigest());
+    for (const PendingChange& each : pending.changes)
+        digest.replace(each.change.area, each.change.name, each.previous, each.change.next);
+    PendingChange& change =
+        pending.changes.emplace_back(pendingChange(ownArea, own_entry::digest, digest.encoded(), false));
+    change.entry = &entry;
+    pending.bytes += change.change.name.size() + change.change.next.bytes.size();
+    stage(change);
 }
 
 // The old value's part of the slot's hash is what the other records do not explain. This allows only one
@@ -267,6 +317,9 @@ void SqliteStore::handle(WriterEvent& event)
     case WriterEvent::Kind::Full:
         m_health = {StoreHealth::State::ReadOnly, event.error.message};
         break;
+    case WriterEvent::Kind::Damaged:
+        (void)noted<void>(tl::make_unexpected(event.error));
+        break;
     case WriterEvent::Kind::Recovered:
         m_health = {};
         break;
@@ -311,11 +364,11 @@ void SqliteStore::refuse(const std::vector<PendingBatch>& batches, const Error& 
 
 Result<ObjectPage> SqliteStore::pageOf(MergedScan::Version version, const PrefixScan& wanted)
 {
-    return m_reader->view(m_slots, [&](DiskView disk) {
+    return noted(m_reader->view(m_slots, [&](DiskView disk) {
         if (version == MergedScan::Version::OnDisk)
             disk.cache = nullptr;
         return MergedScan(disk, m_memtable, version).page(wanted);
-    });
+    }));
 }
 
 Result<std::vector<SideEntry>> SqliteStore::sideScan(SideTable table, const QByteArray& after, int max)
@@ -325,9 +378,9 @@ Result<std::vector<SideEntry>> SqliteStore::sideScan(SideTable table, const QByt
 
 Result<SidePage> SqliteStore::sidePage(SideTable table, const QByteArray& after, int max)
 {
-    return m_reader->view(m_slots, [&](const DiskView& disk) {
+    return noted(m_reader->view(m_slots, [&](const DiskView& disk) {
         return MergedScan(disk, m_memtable, MergedScan::Version::Latest).sidePage(table, after, max);
-    });
+    }));
 }
 
 Result<std::vector<SideEntry>> SqliteStore::durableSide(SideTable table)
@@ -338,9 +391,9 @@ Result<std::vector<SideEntry>> SqliteStore::durableSide(SideTable table)
 Result<std::vector<SideEntry>> SqliteStore::sideEntries(SideTable table, const QByteArray& after, int max,
                                                         MergedScan::Version version)
 {
-    return m_reader->view(m_slots, [&](const DiskView& disk) {
+    return noted(m_reader->view(m_slots, [&](const DiskView& disk) {
         return MergedScan(disk, m_memtable, version).sideEntries(table, after, max);
-    });
+    }));
 }
 
 StoreCounters SqliteStore::counters() const

@@ -50,6 +50,9 @@ public:
     // What is in segments now.
     std::shared_ptr<const segments::Manifest> manifest() const { return m_reader->manifest()->current(); }
 
+    // Makes the next openings report hasLostWrites(), until a new actor is stored.
+    void recordLoss(WriteDone done);
+
     // For a store without a thread. workNow() commits the next group of batches, folds, and checks whether a
     // full disk has space again. deliverNow() runs the callbacks.
     void workNow() { m_writer->step(); }
@@ -86,9 +89,10 @@ public:
     [[nodiscard]] Result<SidePage> sidePage(SideTable table, const QByteArray& after, int max) override;
     // Returns all durable entries of a side table.
     [[nodiscard]] Result<std::vector<SideEntry>> durableSide(SideTable table);
-    StoreHealth health() const override { return m_health; }
+    StoreHealth health() const override { return {m_health.state, m_health.reason, m_damage}; }
     bool isContinuation() const override { return m_continuation; }
     bool holdsAllAcknowledged() const override { return m_opening.doubt == OpeningReport::Doubt::None; }
+    bool hasLostWrites() const override { return m_opening.hasLostWrites; }
     bool wasStoppedCleanly() const override { return m_opening.replayedChanges == 0; }
 
     const OpeningReport& openingReport() const { return m_opening; }
@@ -101,8 +105,10 @@ private:
     // Steps of open().
     Writer::Start initialise(LoadedStore loaded);
     Result<void> startWriter(const SqliteStoreOptions& options, Writer::Start start);
+    Result<void> settleWitnesses(const StorePaths& paths, const Examination& found);
     Result<void> settleIdentity();
     Result<void> settleOpenMark(const OpenedDatabase& opened);
+    void readAllBlocks(); // so that health() knows of damage
     // Adds the stamp to a batch, which makes it durable.
     void addStamp(PendingBatch& pending);
 
@@ -113,12 +119,18 @@ private:
     void fillFilter();
     Result<ObjectPage> pageOf(MergedScan::Version version, const PrefixScan& wanted);
     Result<void> admit(PendingBatch& pending);
+    void stage(PendingChange& change);
+    void stageDigest(PendingBatch& pending, Memtable::Entry& entry);
     Result<void> recountFor(PendingChange& change);
     void endRecounts(const PendingBatch& batch);
     void submit(PendingBatch pending);
 
     Result<std::vector<SideEntry>> sideEntries(SideTable table, const QByteArray& after, int max,
                                                MergedScan::Version version);
+
+    // Remembers damage, and returns the result.
+    template <class Read>
+    Result<Read> noted(Result<Read> result);
 
     void deliverSoon();
     void deliver();
@@ -135,11 +147,16 @@ private:
     std::vector<SlotSummary> m_slots; // of the durable objects
     SlotSummary m_totals;
     StoreHealth m_health;
+    QString m_damage;
     StoreCounters m_counters;
     StoreIdentity m_identity;
     OpenMark m_openMark;
     Durability m_durability;
     const QString m_logPath;
+    std::unique_ptr<CommitMark> m_commitMark; // used by the writer
+    // While the stored digest has these bytes, which may be outdated, m_openingDigest is the true one.
+    QByteArray m_openingDigestEntry;
+    SideDigest m_openingDigest;
     OpeningReport m_opening;
     bool m_continuation = false;
     bool m_hasSoundActor = true; // certainly has not lost any dots

@@ -3,20 +3,15 @@
 #include "nodecore/io/os/blocks.h"
 #include "nodecore/io/sqlite/set_aside.h"
 #include "nodecore/io/sqlite/sqlite_store.h"
-#include "nodecore/io/sqlite/tables/slot_group.h"
+#include "nodecore/io/sqlite/tables/own_entries.h"
 
 #include <QDeadlineTimer>
 #include <QFile>
+#include <QFileInfo>
 
 namespace ringmaster {
 
 namespace {
-
-const QByteArray& identityEntry()
-{
-    static const QByteArray name("identity");
-    return name;
-}
 
 OpeningReport::Doubt doubtAbout(const OpenedDatabase& opened, OpenMark::State mark)
 {
@@ -25,6 +20,8 @@ OpeningReport::Doubt doubtAbout(const OpenedDatabase& opened, OpenMark::State ma
         return MissingLog;
     if (opened.loaded.sheets.mayHaveLost)
         return BrokenSheets;
+    if (opened.examination.hasLostWrites)
+        return LostWrites;
     if (mark == OpenMark::State::OfAnotherBoot)
         return MachineFailure;
     return mark == OpenMark::State::Invalidated ? Inherited : None;
@@ -50,12 +47,16 @@ Result<std::unique_ptr<SqliteStore>> SqliteStore::open(const SqliteStoreOptions&
     Result<void> ready = store->settleOpenMark(*opened);
     Writer::Start start = store->initialise(std::move(opened->loaded));
     if (ready)
+        ready = store->settleWitnesses(StorePaths(options.directory), opened->examination);
+    if (ready)
         ready = store->settleIdentity();
     if (ready)
         ready = store->startWriter(options, std::move(start));
     if (!ready)
         return tl::make_unexpected(ready.error());
     store->restartFilter();
+    if (QFileInfo(StorePaths(options.directory).database).size() <= options.checkUpToBytes)
+        store->readAllBlocks();
     return store;
 }
 
@@ -65,24 +66,15 @@ Writer::Start SqliteStore::initialise(LoadedStore loaded)
     start.manifest = m_reader->manifest();
     start.nextSeq = loaded.nextSeq;
     start.sheets = std::move(loaded.sheets);
-    m_slots = loaded.slots;
+    m_slots = loaded.summaries();
+    m_totals = totalsOf(m_slots);
     for (const LoadedStore::JournalRow& row : loaded.journal) {
         start.journal.addRow(row.seq, row.bytes);
         m_opening.replayedChanges += row.changes.size();
         for (const Change& change : row.changes) {
             m_memtable.replay(change.area, change.name, change.next, row.seq);
-            // An interrupted fold may already have added this change to the summary.
-            const bool isNew =
-                isSlot(change.area) && row.seq > loaded.groupSeqs[groupOf(static_cast<quint16>(change.area))];
-            start.journal.addChange(change, isNew);
-            if (isNew)
-                add(m_slots[change.area], change.delta);
+            start.journal.addChange(change, !loaded.isSummedUp(row, change));
         }
-    }
-    for (const SlotSummary& slot : m_slots) {
-        m_totals.objects += slot.objects;
-        m_totals.live += slot.live;
-        m_totals.hash += slot.hash;
     }
     start.slots = std::move(loaded.slots);
     return start;
@@ -114,6 +106,7 @@ Result<void> SqliteStore::startWriter(const SqliteStoreOptions& options, Writer:
     settings.syncEachCommit = options.durability == Durability::Fsync;
     settings.maxPages = options.maxPages;
     settings.foldBytes = options.foldBytes;
+    settings.commitMark = m_commitMark.get();
     settings.sheetPath = paths.sheets;
     settings.sheets = options.sheets;
     settings.sheets.hasThread &= options.hasThread;
@@ -140,9 +133,31 @@ Result<void> SqliteStore::startWriter(const SqliteStoreOptions& options, Writer:
     return started;
 }
 
+Result<void> SqliteStore::settleWitnesses(const StorePaths& paths, const Examination& found)
+{
+    m_openingDigest = found.digest;
+    m_openingDigestEntry = found.storedDigest;
+    // This must be the first batch, because its commit overwrites the mark that shows the loss.
+    if (found.hasLostWrites)
+        recordLoss(nullptr);
+    CommitMark::Content present = found.state;
+    present.isSynced = m_durability == Durability::Fsync;
+    return CommitMark::open(paths.commit, present).map([this](std::unique_ptr<CommitMark> mark) {
+        m_commitMark = std::move(mark);
+    });
+}
+
+void SqliteStore::readAllBlocks()
+{
+    constexpr int recordsPerPage = 4096;
+    constexpr qsizetype bytesPerPage = qsizetype{1} << 20;
+    for (std::optional from = ObjectCursor{}; from;)
+        from = scanDisk(*from, lastSlot, recordsPerPage, bytesPerPage).value_or(ObjectPage()).next;
+}
+
 Result<void> SqliteStore::settleIdentity()
 {
-    Result<Memtable::Entry*> recorded = entryOf(ownArea, identityEntry());
+    Result<Memtable::Entry*> recorded = entryOf(ownArea, own_entry::stamp);
     if (!recorded)
         return tl::make_unexpected(recorded.error());
     m_continuation = m_identity.matches((*recorded)->latest().bytes);
@@ -164,9 +179,11 @@ Result<void> SqliteStore::settleIdentity()
 Result<void> SqliteStore::settleOpenMark(const OpenedDatabase& opened)
 {
     m_opening.doubt = doubtAbout(opened, m_openMark.state());
+    m_opening.hasLostWrites = opened.examination.hasLostWrites;
     m_hasSoundActor = holdsAllAcknowledged();
-    if (m_opening.doubt == OpeningReport::Doubt::BrokenSheets)
-        return m_openMark.invalidate(); // before the writer closes the sheets, which hides the loss
+    // The writer closes the sheets, which hides their loss. And earlier releases know only this mark.
+    if (m_opening.doubt == OpeningReport::Doubt::BrokenSheets || hasLostWrites())
+        return m_openMark.invalidate();
     return m_hasSoundActor ? m_openMark.set() : Result<void>();
 }
 
@@ -198,7 +215,7 @@ void SqliteStore::closeDatabase()
 // store without any valid stamp would be treated as a copy.
 void SqliteStore::addStamp(PendingBatch& pending)
 {
-    pending.changes.push_back(pendingChange(ownArea, identityEntry(), m_stamp, false));
+    pending.changes.push_back(pendingChange(ownArea, own_entry::stamp, m_stamp, false));
     pending.isSynced = true;
     pending.done = [this, then = std::move(pending.done)](const Result<void>& stored) {
         if (stored)

@@ -15,6 +15,7 @@ struct StoreCounters {
     quint64 savedReads = 0;    // the filter knew that there is nothing
     quint64 filterBytes = 0;   // memory of the filter
     quint64 sheetsWritten = 0; // see sheets/committer.h
+    quint64 rebuilds = 0;      // in this process, before this store was opened; its owner counts them
 };
 
 } // namespace ringmaster

@@ -159,9 +159,11 @@ Result<std::unique_ptr<Connection>> Writer::openConnection()
     m_freePages = std::move(*freePages);
     m_editor = std::move(*editor);
     m_log.emplace(**opened, m_room, m_settings.checkpointBytes, m_settings.reserveBytes);
-    m_sheets.emplace(
-        sheets::Committer::Settings{m_settings.sheetPath, m_settings.sheets, m_settings.syncEachCommit},
-        sheets::Supervisor::Database{**opened, *m_tables, *m_log}, m_mailbox);
+    m_sheets.emplace(sheets::Committer::Settings{.path = m_settings.sheetPath,
+                                                 .sheets = m_settings.sheets,
+                                                 .commitMark = m_settings.commitMark,
+                                                 .syncEachCommit = m_settings.syncEachCommit},
+                     sheets::Supervisor::Database{**opened, *m_tables, *m_log}, m_mailbox);
     m_upkeep.emplace(**opened, *m_editor, *m_log, m_settings.stepBytes);
     return opened;
 }
@@ -186,7 +188,9 @@ void Writer::commit(std::vector<PendingBatch> batches)
         if (!done)
             return fail(done.error(), std::move(batches));
         seq = m_nextSeq;
-        remember(takeCommittedRow(batches, seq, bytes.size()));
+        CommittedRow row = takeCommittedRow(batches, seq, bytes.size());
+        m_settings.commitMark->advance(row);
+        remember(std::move(row));
     }
     m_mailbox.post({WriterEvent::Kind::Committed, std::move(batches), seq, {}});
 }
@@ -260,6 +264,8 @@ void Writer::fail(const Error& error, std::vector<PendingBatch> batches)
     // The owner takes back all batches that have no result, so the committer must not have any. It can have
     // rows only if the failure is final, and then nothing is folded any more.
     m_sheets->retire(m_settings.now());
+    if (error.code == ErrorCode::Damaged)
+        m_mailbox.post({WriterEvent::Kind::Damaged, {}, 0, error});
     // Report every error except a full disk as a failure of this node.
     const Error told{full ? ErrorCode::ReadOnly : ErrorCode::Internal, error.message};
     m_mailbox.post({WriterEvent::Kind::Failed, std::move(batches), 0, told});

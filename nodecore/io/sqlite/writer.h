@@ -39,6 +39,7 @@ public:
         qint64 stepBytes = 0;       // see SqliteStoreOptions
         qint64 checkpointBytes = 0; // the log (WAL) is copied to the database file when it reaches this size
         qint64 reserveBytes = 0;    // no values are stored if less than this is free
+        CommitMark* commitMark = nullptr; // required; must outlive the writer
         QString sheetPath;
         sheets::SheetOptions sheets;
         std::chrono::milliseconds checkpointInterval{0}; // see SqliteStoreOptions

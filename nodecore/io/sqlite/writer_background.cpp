@@ -211,6 +211,8 @@ void Writer::keepUp()
                 m_settings.now() + m_settings.recoveryInterval * (why == ErrorCode::ReadOnly ? 1 : 60);
             return;
         }
+        if (const std::optional<Error> damage = m_upkeep->takeDamage())
+            m_mailbox.post({WriterEvent::Kind::Damaged, {}, 0, *damage});
         checkpointIfDue();
         if (!m_upkeep->hasWork())
             m_freePages->recount(isFull);

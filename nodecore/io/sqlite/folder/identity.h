@@ -10,8 +10,8 @@
 // Two file names are used alternately, store.id and store.id2. The file of the current stamp remains until
 // the database contains the next stamp durably, so a crash in between does no harm.
 //
-// Not detected: a database overwritten in place (same inode) with a copy that was made since it was last
-// opened; and a complete file system that was restored (a snapshot of a virtual machine). A changed owner or
+// Not detected: a complete file system that was restored (a snapshot of a virtual machine). A database that
+// was overwritten in place with a copy from its last opening is left to the commit mark. A changed owner or
 // mode of store.id looks like a copy; this costs a new actor, but no data.
 #pragma once
 

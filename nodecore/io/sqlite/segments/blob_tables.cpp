@@ -77,10 +77,9 @@ Result<void> BlobTable::remove(RowId first, RowId last)
 
 tl::unexpected<Error> BlobTable::damaged(RowId id) const
 {
-    return failure(
-        ErrorCode::Damaged,
-        u"The database \"%1\" is damaged: row %2 of its table %3 cannot be read. Nothing was changed. Restore the data folder from a backup, or move it away and let the other members refill the node."_s
-            .arg(m_connection.path(), QString::number(id), m_name));
+    return failure(ErrorCode::Damaged,
+                   u"The database \"%1\" is damaged: row %2 of its table %3 cannot be read."_s.arg(
+                       m_connection.path(), QString::number(id), m_name));
 }
 
 BlobTables::BlobTables(Connection& connection)

@@ -20,6 +20,7 @@ public:
     // Stands before the first entry.
     RunCursor(BlobTables& tables, const Run& run, const Range& range);
 
+    // After an error, the next call goes on behind the damage.
     [[nodiscard]] Result<void> advance();
     bool atEnd() const { return m_atEnd; }
     const Entry& entry() const { return m_entry; }

@@ -213,6 +213,7 @@ Result<void> Committer::commit(std::vector<PendingBatch>& batches)
     }
     m_rows.push_back(takeCommittedRow(batches, seq, row.bytes.size()));
     m_rows.back().sheets = sheets;
+    m_settings.commitMark->advance(m_rows.back());
     // The owner must hear of the commit before it hears of its fold.
     m_mailbox.post({WriterEvent::Kind::Committed, std::exchange(batches, {}), seq, {}});
     handOver(sheets);

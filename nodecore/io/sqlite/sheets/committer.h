@@ -9,6 +9,7 @@
 // All functions are for the writer's thread.
 #pragma once
 
+#include "nodecore/io/sqlite/folder/commit_mark.h"
 #include "nodecore/io/sqlite/paced_queue.h"
 #include "nodecore/io/sqlite/sheets/sheet_file.h"
 #include "nodecore/io/sqlite/sheets/sheet_options.h"
@@ -22,6 +23,7 @@ public:
     struct Settings {
         QString path;
         SheetOptions sheets;
+        CommitMark* commitMark = nullptr; // required; passes between the threads with the mailbox
         bool syncEachCommit = true;
     };
     // What has happened since the last report.

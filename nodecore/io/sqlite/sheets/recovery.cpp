@@ -36,10 +36,7 @@ Result<Recovery> recover(Connection& database, const QString& sheetPath, quint64
     if (found.lastSeq >= syncedSeq)
         return found;
     return failure(ErrorCode::Damaged,
-                   QStringLiteral("\"%1\" is damaged: a part of the journal is missing. Nothing was changed. "
-                                  "Restore the data folder from a backup, or move it away and let the other "
-                                  "members refill the node.")
-                       .arg(sheetPath));
+                   QStringLiteral("\"%1\" is damaged: a part of the journal is missing.").arg(sheetPath));
 }
 
 } // namespace ringmaster::sheets

@@ -43,9 +43,8 @@ tl::unexpected<Error> cannotBeCreated(const QString& path)
 tl::unexpected<Error> notTheFile(const QString& path, const QString& what)
 {
     return failure(ErrorCode::Damaged,
-                   u"\"%1\" %2, so the newest writes may be missing. Nothing was changed. Put back the file "
-                   "that the node has left there. Or restore the data folder from a backup, or move it away "
-                   "and let the other members refill the node."_s.arg(path, what));
+                   u"\"%1\" %2, so the newest writes may be missing. If you still have the file "
+                   "that the node has left there, put it back."_s.arg(path, what));
 }
 
 // Returns the number of sheets.

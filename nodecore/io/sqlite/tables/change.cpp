@@ -20,4 +20,15 @@ SummaryDelta summaryDelta(const QByteArray& key, const Value& before, const Valu
     return delta;
 }
 
+SlotSummary totalsOf(const std::vector<SlotSummary>& slots)
+{
+    SlotSummary totals;
+    for (const SlotSummary& slot : slots) {
+        totals.objects += slot.objects;
+        totals.live += slot.live;
+        totals.hash += slot.hash;
+    }
+    return totals;
+}
+
 } // namespace ringmaster

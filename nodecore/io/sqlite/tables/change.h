@@ -29,6 +29,11 @@ constexpr Area areaOf(SideTable table)
     const Area area = firstSideArea + static_cast<Area>(table);
     return area < ownArea ? area : area + 1;
 }
+// The area must be that of a side table.
+constexpr SideTable sideTableOf(Area area)
+{
+    return static_cast<SideTable>(area - firstSideArea - (area > ownArea ? 1 : 0));
+}
 constexpr bool isSlot(Area area)
 {
     return area < static_cast<Area>(slotCount);
@@ -116,5 +121,7 @@ inline void add(SlotSummary& to, const SummaryDelta& delta)
     to.live += static_cast<quint64>(delta.live);
     to.hash += delta.hash;
 }
+
+SlotSummary totalsOf(const std::vector<SlotSummary>& slots);
 
 } // namespace ringmaster

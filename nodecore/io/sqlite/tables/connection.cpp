@@ -99,6 +99,22 @@ Result<QVariant> Connection::value(const QString& sql)
     return found;
 }
 
+Result<void> Connection::forEachRow(const QString& sql,
+                                    const std::function<Result<void>(const QSqlQuery&)>& take)
+{
+    Result<QSqlQuery> query = prepare(sql);
+    if (!query)
+        return tl::make_unexpected(query.error());
+    const bool going = query->exec();
+    while (going && query->next()) {
+        if (Result<void> taken = take(*query); !taken)
+            return taken;
+    }
+    if (query->lastError().isValid())
+        return tl::make_unexpected(sqliteError(m_path, query->lastError()));
+    return {};
+}
+
 Result<QSqlQuery> Connection::prepare(const QString& sql)
 {
     QSqlQuery query(m_database);
@@ -120,13 +136,10 @@ Error sqliteError(const QString& path, const QSqlError& error)
     case FullCode:
         return told(ErrorCode::ReadOnly,
                     QStringLiteral("The disk of \"%1\" is full (%2). Acknowledged data is kept. Free some "
-                                   "space, and the node accepts writes again."));
+                                   "space."));
     case CorruptCode:
     case NotADatabaseCode:
-        return told(ErrorCode::Damaged,
-                    QStringLiteral(
-                        "The database \"%1\" is damaged (%2). Nothing was changed. Restore the data folder "
-                        "from a backup, or move it away and let the other members refill the node."));
+        return told(ErrorCode::Damaged, QStringLiteral("The database \"%1\" is damaged (%2)."));
     case PermissionCode:
     case BusyCode:
     case LockedCode:

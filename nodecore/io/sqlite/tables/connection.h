@@ -11,6 +11,7 @@
 #include <QSqlQuery>
 #include <QVariant>
 
+#include <functional>
 #include <memory>
 
 namespace ringmaster {
@@ -33,6 +34,9 @@ public:
     [[nodiscard]] Result<void> execute(const QString& sql);
     // Returns the first column of the first row.
     [[nodiscard]] Result<QVariant> value(const QString& sql);
+    // Runs the query and calls `take` for each row until one fails.
+    [[nodiscard]] Result<void> forEachRow(const QString& sql,
+                                          const std::function<Result<void>(const QSqlQuery&)>& take);
     // Returns a forward-only query that can be bound and run many times.
     [[nodiscard]] Result<QSqlQuery> prepare(const QString& sql);
 

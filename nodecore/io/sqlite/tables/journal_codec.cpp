@@ -1,6 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/io/sqlite/tables/journal_codec.h"
 
+#include "nodecore/engine/version/checksum.h"
+#include "nodecore/io/sqlite/tables/own_entries.h"
+
+#include <numeric>
+
 namespace ringmaster {
 
 namespace {
@@ -12,6 +17,34 @@ constexpr quint8 liveFlag = 2;
 quint8 packedCounts(const SummaryDelta& delta)
 {
     return static_cast<quint8>((delta.objects + 1) * 3 + (delta.live + 1));
+}
+
+quint64 checksumWith(quint64 checksum, const Change& change)
+{
+    const Value& value = change.next;
+    const quint64 size = value.present ? static_cast<quint64>(2 * value.bytes.size() + 2 + value.live) : 0;
+    quint64 numbers = change.area | size << 32;
+    if (isSlot(change.area))
+        numbers = (numbers | quint64{packedCounts(change.delta)} << 24) ^ change.delta.hash;
+    return checksumOf(change.name, checksum ^ numbers);
+}
+
+Change sealOf(quint64 checksum)
+{
+    ByteWriter to;
+    to.u64(checksum);
+    return {
+        .area = ownArea, .name = own_entry::seal, .next = {.present = true, .bytes = to.take()}, .delta = {}};
+}
+
+// Returns false if the row has a seal that does not match it.
+bool removeSeal(std::vector<Change>& changes)
+{
+    if (changes.empty() || changes.back().area != ownArea || changes.back().name != own_entry::seal)
+        return true;
+    const Change seal = std::move(changes.back());
+    changes.pop_back();
+    return seal == sealOf(std::accumulate(changes.begin(), changes.end(), quint64{0}, checksumWith));
 }
 
 Change decodeChange(ByteReader& from)
@@ -58,7 +91,14 @@ void JournalEncoder::add(const Change& change)
         m_row.u8(packedCounts(change.delta));
         m_row.u64(change.delta.hash);
     }
+    m_checksum = checksumWith(m_checksum, change);
     ++m_changes;
+}
+
+QByteArray JournalEncoder::take()
+{
+    add(sealOf(m_checksum));
+    return m_row.take();
 }
 
 Result<std::vector<Change>> decodeJournalRow(QByteArrayView row)
@@ -69,7 +109,7 @@ Result<std::vector<Change>> decodeJournalRow(QByteArrayView row)
         from.fail();
     while (!from.failed() && from.remaining() > 0)
         changes.push_back(decodeChange(from));
-    if (from.failed()) {
+    if (from.failed() || !removeSeal(changes)) {
         return failure(ErrorCode::Damaged,
                        QStringLiteral("A row of the journal (%1 bytes) cannot be read.").arg(row.size()));
     }

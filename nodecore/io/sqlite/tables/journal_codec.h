@@ -10,6 +10,10 @@
 //     if the area is a slot:
 //       counts  1 byte: (objects + 1) * 3 + (live + 1) of the delta
 //       hash    8 bytes, big-endian: of the delta
+//
+// The last change of a row is its seal: own_entry::seal, with a checksum of the other changes. The checksum
+// leaves out the bytes of values, so that a damaged value costs one key and not the row. A release without
+// seals writes none, and takes one for an ordinary record.
 #pragma once
 
 #include "nodecore/base/bytes.h"
@@ -19,19 +23,22 @@ namespace ringmaster {
 
 class JournalEncoder {
 public:
+    static constexpr qsizetype emptyRowBytes = 19; // the format and the seal
+
     explicit JournalEncoder(qsizetype sizeHint = 4096);
 
     void add(const Change& change);
     bool isEmpty() const { return m_changes == 0; }
     qsizetype changes() const { return m_changes; }
-    QByteArray take() { return m_row.take(); }
+    QByteArray take();
 
 private:
     ByteWriter m_row;
     qsizetype m_changes = 0;
+    quint64 m_checksum = 0;
 };
 
-// Returns Damaged unless the bytes are a complete row.
+// Returns the changes without the seal, or Damaged unless the bytes are a complete row.
 [[nodiscard]] Result<std::vector<Change>> decodeJournalRow(QByteArrayView row);
 
 } // namespace ringmaster

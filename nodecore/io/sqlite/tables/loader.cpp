@@ -4,8 +4,6 @@
 #include "nodecore/io/sqlite/tables/journal_codec.h"
 #include "nodecore/io/sqlite/tables/slot_group.h"
 
-#include <QSqlError>
-
 #include <algorithm>
 
 namespace ringmaster {
@@ -14,10 +12,7 @@ namespace {
 
 Error damaged(const QString& path, const QString& what)
 {
-    return {ErrorCode::Damaged,
-            QStringLiteral("The database \"%1\" is damaged: %2 Nothing was changed. Restore the data folder "
-                           "from a backup, or move it away and let the other members refill the node.")
-                .arg(path, what)};
+    return {ErrorCode::Damaged, QStringLiteral("The database \"%1\" is damaged: %2").arg(path, what)};
 }
 
 Result<void> checkTables(Connection& connection)
@@ -33,27 +28,10 @@ Result<void> checkTables(Connection& connection)
     return {};
 }
 
-// Runs the query and calls `take` for each row until one fails.
-template <class Take>
-Result<void> forEachRow(Connection& connection, const QString& sql, Take take)
-{
-    Result<QSqlQuery> query = connection.prepare(sql);
-    if (!query)
-        return tl::make_unexpected(query.error());
-    bool going = query->exec();
-    while (going && query->next()) {
-        if (Result<void> taken = take(*query); !taken)
-            return taken;
-    }
-    if (query->lastError().isValid())
-        return tl::make_unexpected(sqliteError(connection.path(), query->lastError()));
-    return {};
-}
-
 Result<void> loadSlots(Connection& connection, LoadedStore& into)
 {
     const QString sql = QStringLiteral("SELECT slotgroup, seq, summaries FROM slots");
-    return forEachRow(connection, sql, [&](const QSqlQuery& row) -> Result<void> {
+    return connection.forEachRow(sql, [&](const QSqlQuery& row) -> Result<void> {
         const auto group = static_cast<quint64>(row.value(0).toLongLong());
         const auto seq = static_cast<quint64>(row.value(1).toLongLong());
         if (!decodeSlotGroup(row.value(2).toByteArray(), group, into.slots)) {
@@ -66,26 +44,32 @@ Result<void> loadSlots(Connection& connection, LoadedStore& into)
     });
 }
 
-Result<void> loadJournal(Connection& connection, const QString& sheetPath, LoadedStore& into)
+Result<void> loadJournal(Connection& connection, const QString& sheetPath, Loading loading, LoadedStore& into)
 {
     std::map<quint64, QByteArray> rows;
     const QString sql = QStringLiteral("SELECT seq, changes FROM journal WHERE seq > 0 ORDER BY seq");
     Result<sheets::Recovery> recovery =
-        forEachRow(connection, sql, [&](const QSqlQuery& row) {
-            const auto seq = static_cast<quint64>(row.value(0).toLongLong());
-            rows.emplace(seq, row.value(1).toByteArray());
-            into.nextSeq = std::max(into.nextSeq, seq + 1);
-            return Result<void>();
-        }).and_then([&] { return sheets::recover(connection, sheetPath, into.nextSeq - 1, rows); });
-    if (!recovery)
+        connection
+            .forEachRow(sql,
+                        [&](const QSqlQuery& row) {
+                            const auto seq = static_cast<quint64>(row.value(0).toLongLong());
+                            rows.emplace(seq, row.value(1).toByteArray());
+                            into.nextSeq = std::max(into.nextSeq, seq + 1);
+                            return Result<void>();
+                        })
+            .and_then([&] { return sheets::recover(connection, sheetPath, into.nextSeq - 1, rows); });
+    if (!recovery && loading == Loading::Whole)
         return tl::make_unexpected(recovery.error());
-    into.nextSeq = std::max(into.nextSeq, recovery->lastSeq + 1);
-    into.sheets = std::move(*recovery);
+    into.hasGaps |= !recovery;
+    into.sheets = std::move(recovery).value_or(sheets::Recovery());
+    into.nextSeq = std::max(into.nextSeq, into.sheets.lastSeq + 1);
     for (auto& [seq, bytes] : rows) {
         Result<std::vector<Change>> changes = decodeJournalRow(bytes);
-        if (!changes)
+        if (!changes && loading == Loading::Whole)
             return tl::make_unexpected(damaged(connection.path(), changes.error().message));
-        into.journal.push_back({seq, bytes.size(), std::move(*changes)});
+        into.hasGaps |= !changes;
+        if (changes)
+            into.journal.push_back({seq, bytes.size(), std::move(*changes)});
         bytes.clear();
     }
     return {};
@@ -93,16 +77,33 @@ Result<void> loadJournal(Connection& connection, const QString& sheetPath, Loade
 
 } // namespace
 
-Result<LoadedStore> loadStore(Connection& connection, const QString& sheetPath)
+bool LoadedStore::isSummedUp(const JournalRow& row, const Change& change) const
+{
+    return !isSlot(change.area) || row.seq <= groupSeqs[groupOf(static_cast<quint16>(change.area))];
+}
+
+std::vector<SlotSummary> LoadedStore::summaries() const
+{
+    std::vector<SlotSummary> latest = slots;
+    for (const JournalRow& row : journal) {
+        for (const Change& change : row.changes) {
+            if (!isSummedUp(row, change))
+                add(latest[change.area], change.delta);
+        }
+    }
+    return latest;
+}
+
+Result<LoadedStore> loadStore(Connection& connection, const QString& sheetPath, Loading loading)
 {
     LoadedStore loaded;
     loaded.slots.resize(slotCount);
     loaded.groupSeqs.resize(slotCount / slotsPerGroup);
     if (Result<void> there = checkTables(connection); !there)
         return tl::make_unexpected(there.error());
-    if (Result<void> read = loadSlots(connection, loaded); !read)
+    if (Result<void> read = loadSlots(connection, loaded); !read && loading == Loading::Whole)
         return tl::make_unexpected(read.error());
-    if (Result<void> read = loadJournal(connection, sheetPath, loaded); !read)
+    if (Result<void> read = loadJournal(connection, sheetPath, loading, loaded); !read)
         return tl::make_unexpected(read.error());
     return loaded;
 }

@@ -18,10 +18,22 @@ struct LoadedStore {
     std::vector<quint64> groupSeqs;  // by group: the last journal row that its summaries include
     std::vector<JournalRow> journal; // ascending
     sheets::Recovery sheets;
-    quint64 nextSeq = 1; // larger than all numbers in the database
+    quint64 nextSeq = 1;  // larger than all numbers in the database
+    bool hasGaps = false; // rows of the journal are missing; only with Loading::WhatIsLeft
+
+    // True if `slots` needs no update for this change of the row. An interrupted fold may have added it.
+    bool isSummedUp(const JournalRow& row, const Change& change) const;
+    // Returns `slots` with the journal applied.
+    std::vector<SlotSummary> summaries() const;
+};
+
+enum class Loading {
+    Whole,
+    WhatIsLeft, // skips the summaries and the rows of the journal that cannot be read
 };
 
 // Changes nothing. Returns Damaged if anything cannot be read or is inconsistent.
-[[nodiscard]] Result<LoadedStore> loadStore(Connection& connection, const QString& sheetPath);
+[[nodiscard]] Result<LoadedStore> loadStore(Connection& connection, const QString& sheetPath,
+                                            Loading loading = Loading::Whole);
 
 } // namespace ringmaster

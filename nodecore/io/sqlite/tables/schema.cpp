@@ -12,6 +12,7 @@ namespace {
 
 // https://www.sqlite.org/fileformat.html#the_database_header
 constexpr qsizetype headerBytes = 100;
+constexpr qsizetype writeVersionAt = 18;
 constexpr qsizetype userVersionAt = 60;
 constexpr qsizetype applicationIdAt = 68;
 const char* const magic = "SQLite format 3"; // includes the terminating zero
@@ -64,10 +65,7 @@ Result<void> makeTables(const QString& path, int maxPages)
 
 Result<void> damagedFile(const QString& path, const QString& what)
 {
-    return failure(ErrorCode::Damaged,
-                   QStringLiteral("\"%1\" %2. It was not changed. Restore the data folder from a backup, or "
-                                  "move it away and let the other members refill the node.")
-                       .arg(path, what));
+    return failure(ErrorCode::Damaged, QStringLiteral("\"%1\" %2.").arg(path, what));
 }
 
 } // namespace
@@ -112,6 +110,8 @@ Result<void> checkHeader(const QString& path)
     const auto version = qFromBigEndian<quint32>(header.data() + userVersionAt);
     if (version == 0)
         return damagedFile(path, QStringLiteral("has schema version 0, which Ringmaster has never used"));
+    if (static_cast<quint8>(header[writeVersionAt]) > 2) // SQLite would open the file read-only
+        return damagedFile(path, QStringLiteral("has a file format that SQLite does not know"));
     if (version > ourSchemaVersion) {
         return failure(
             ErrorCode::Newer,

@@ -57,7 +57,11 @@ Fold::Fold(FoldBuffer buffer, std::vector<SlotSummary>& slots, FileSize file)
     // Each byte is handled twice: it is written as a record, and deleted from the journal.
     , m_allRows(1 + m_allChanges + usedBuckets(m_buffer) +
                 static_cast<size_t>(2 * m_buffer.bytes / bytesPerRow))
-{}
+{
+    // Only the summaries keep the number of a folded row, and the commit mark relies on it.
+    if (m_buffer.objectChanges == 0)
+        m_groups.push_back(0);
+}
 
 qint64 Fold::storedBytesOf(size_t bucket) const
 {

@@ -66,6 +66,7 @@ Result<void> Upkeep::merge()
     Result<void> done = transact([this] { return stepMerge(m_editor, *m_merge, m_stepBytes); });
     if (done || done.error().code != ErrorCode::Damaged)
         return done;
+    m_damage = done.error();
     return transact([this] {
         abandonMerge(m_editor.editStripe(m_merge->stripe), *m_merge);
         return StepCost();
@@ -84,6 +85,8 @@ Result<void> Upkeep::migrate()
     }
     const Result<void> done = transact([this] { return stepMigration(m_connection, m_editor, m_stepBytes); });
     m_hasDamagedRows = !done && done.error().code == ErrorCode::Damaged;
+    if (m_hasDamagedRows)
+        m_damage = done.error();
     return m_hasDamagedRows ? Result<void>() : done;
 }
 

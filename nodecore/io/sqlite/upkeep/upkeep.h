@@ -37,6 +37,8 @@ public:
     bool mayGrow() const { return !m_merge; }
     // Runs one transaction; hasWork() must be true. After an error nothing has changed.
     [[nodiscard]] Result<void> step();
+    // Returns the damage that has ended a merge or the migration since the last call.
+    std::optional<Error> takeDamage() { return std::exchange(m_damage, std::nullopt); }
 
 private:
     bool isMigrating() const;
@@ -51,6 +53,7 @@ private:
     UpkeepPacer m_pacer;
     std::optional<MergePlan> m_merge;
     Space m_space;
+    std::optional<Error> m_damage;
     bool m_mayMigrate = false;
     bool m_hasDamagedRows = false;
 };

@@ -95,9 +95,11 @@ private Q_SLOTS:
         QVERIFY(hasTrueSummaries());
     }
 
-    // Summaries have no checksum. A key that seemed absent would be written again without its history.
+    // Without a commit mark nothing checks the summaries. A key that seemed absent would be written again
+    // without its history.
     void aDamagedSummaryHidesNoRecord()
     {
+        QVERIFY(QFile::remove(StorePaths(m_harness->directory()).commit));
         {
             auto connection = Connection::open(m_harness->databasePath(), Connection::Access::ReadWrite);
             QVERIFY(connection);

@@ -17,8 +17,12 @@ private Q_SLOTS:
         const QTemporaryDir folder;
         const sheets::SheetOptions options{.count = 1024, .mostBacklog = 1000};
         Mailbox mailbox([] {});
-        sheets::Committer committer(
-            {.path = folder.filePath(u"sheets"_s), .sheets = options, .syncEachCommit = false}, mailbox);
+        const std::unique_ptr<CommitMark> mark = CommitMark::open(folder.filePath(u"mark"_s), {}).value();
+        sheets::Committer committer({.path = folder.filePath(u"sheets"_s),
+                                     .sheets = options,
+                                     .commitMark = mark.get(),
+                                     .syncEachCommit = false},
+                                    mailbox);
         QTRY_VERIFY_WITH_TIMEOUT(committer.canResume(), 60'000);
         committer.resume(1);
 

@@ -45,7 +45,7 @@ private Q_SLOTS:
     void aRowCutAnywhereInsideAChangeIsDamaged()
     {
         const QByteArray whole = encoded({sampleChanges()[0]});
-        for (qsizetype size = 2; size < whole.size(); ++size)
+        for (qsizetype size = 2; size <= whole.size() - JournalEncoder::emptyRowBytes; ++size)
             QCOMPARE(decodeJournalRow(whole.first(size)).error().code, ErrorCode::Damaged);
         QCOMPARE(decodeJournalRow({}).error().code, ErrorCode::Damaged);
     }
