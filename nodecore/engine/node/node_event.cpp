@@ -26,8 +26,7 @@ struct LogWriter {
     {
         log.write({Severity::Error,
                    "store-damaged",
-                   QStringLiteral("the data folder is damaged: {reason}. Move it away and start the node "
-                                  "again: the other members refill it"),
+                   QStringLiteral("the data folder is damaged: {reason}"),
                    {{"reason", damaged.reason}}});
     }
     void operator()(const AbsentMemberRemoved& removal) const

@@ -79,7 +79,7 @@ bool TreeCheck::compare(const Counts& counts, Slot last)
         if (found == expected)
             continue;
         m_damaged(
-            QStringLiteral("the store's summary of slot %1 does not match its objects").arg(slot.value));
+            QStringLiteral("The store's summary of slot %1 does not match its objects.").arg(slot.value));
         return false;
     }
     return true;

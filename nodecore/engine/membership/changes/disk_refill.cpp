@@ -47,7 +47,8 @@ DiskRefill::Outcome DiskRefill::outcomeOf(const std::vector<NodeId>& replicas) c
     }
     if (empty == replicas.size())
         return Outcome::Lost;
-    return lacking >= replication.writeQuorum ? Outcome::MayBeLost : Outcome::Complete;
+    const int acknowledgers = std::min(replication.writeQuorum, static_cast<int>(replicas.size()));
+    return lacking >= acknowledgers ? Outcome::MayBeLost : Outcome::Complete;
 }
 
 DiskRefill::SlotCounts DiskRefill::countOutcomes() const

@@ -173,6 +173,11 @@ ActorId chooseActor(const Remembered& remembered, const Store& store, Random& ra
     return ActorId{random.next()};
 }
 
+bool hasOtherReplicas(const MemberTable& members)
+{
+    return members.ringMembers().size() > 1 && members.settings().now.replicas != 1;
+}
+
 void rememberIdentity(WriteBatch& batch, const Identity& identity, ActorId actor)
 {
     ByteWriter to;

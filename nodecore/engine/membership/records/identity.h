@@ -45,6 +45,9 @@ struct Remembered {
 // original one and holds every dot that this actor has handed out; otherwise a new one.
 ActorId chooseActor(const Remembered& remembered, const Store& store, Random& random);
 
+// Returns true if the members keep more than one copy of each key.
+bool hasOtherReplicas(const MemberTable& members);
+
 void rememberIdentity(WriteBatch& batch, const Identity& identity, ActorId actor);
 void rememberMembers(WriteBatch& batch, const MemberTable& members); // includes the cluster's settings
 void rememberSecrets(WriteBatch& batch, const ClusterSecrets& secrets);

@@ -16,6 +16,8 @@ void MemberRecords::judgeStoreAtStart(bool isNewStore)
     }
     if (isNewStore && !self().tokens.empty())
         diskWasLost(); // the member table in this new store was copied from the old one
+    if (m_ports.store.hasLostWrites())
+        markUnfilled(StoreCondition::Older);
     if (m_config.trustsCopy) {
         if (std::exchange(m_standing.isOutdated, false))
             markUnfilled(StoreCondition::Older);
@@ -23,8 +25,7 @@ void MemberRecords::judgeStoreAtStart(bool isNewStore)
             m_self.now.isUnfilled = false;
         return;
     }
-    const bool hasOtherReplicas = m_table.ringMembers().size() > 1 && settings().now.replicas != 1;
-    if (isNewStore || m_ports.store.isContinuation() || !hasOtherReplicas)
+    if (isNewStore || m_ports.store.isContinuation() || !hasOtherReplicas(m_table))
         return;
     if (markUnfilled(StoreCondition::Unverified))
         m_ports.log.write(
