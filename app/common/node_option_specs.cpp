@@ -72,7 +72,13 @@ const QList<OptionSpec>& membershipSpecs()
          QStringLiteral(
              "for a removed node: hand its data to the current owners, then join again as a new "
              "member with the same name and data folder. Also sets aside a data folder that the node says is "
-             "outdated, or holds a cluster that it has founded by mistake. Use it for one start only")},
+             "outdated or damaged, or holds a cluster that it has founded by mistake. Use it for one start "
+             "only")},
+        {QStringLiteral("rebuild"),
+         {},
+         QStringLiteral("copy what can still be read of a damaged store into a new one, and set the damaged "
+                        "one aside. Writes may be missing, and deleted values may return. A node whose keys "
+                        "other members have too needs no option. Use it for one start only")},
         {QStringLiteral("trust-copy"),
          {},
          QStringLiteral("serve from a data folder that is older than the one that this node ran with last, "
@@ -325,7 +331,8 @@ ProgramText nodeText()
         {2, QStringLiteral("invalid command line, environment, configuration file or TLS files")},
         {3, QStringLiteral(
                 "the data folder cannot be used: it is damaged, belongs to another node or cluster, comes "
-                "from a newer version, or is in use by another process; the folder is unchanged")},
+                "from a newer version, is in use by another process, or its disk is full; the data is "
+                "unchanged")},
         {4, QStringLiteral(
                 "the node cannot listen on an address: it is in use, or not an address of this machine")},
         {5, QStringLiteral("the disk failed while the node ran; writes acknowledged before are kept")},

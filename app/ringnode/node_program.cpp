@@ -7,6 +7,7 @@
 #include "app/ringnode/stop_signals.h"
 #include "app/ringnode/systemd/long_step.h"
 #include "nodecore/io/files/file_system.h"
+#include "nodecore/io/sqlite/damage/rebuild.h"
 #include "nodecore/server/host/process_stats.h"
 
 #include <QCoreApplication>
@@ -108,7 +109,7 @@ NodeExitCode NodeProgram::runUntilStopped()
         m_log.write({Severity::Info, "stopping"});
         drainAndStop();
     });
-    if (const auto failed = m_options.rejoin ? rejoin() : serve())
+    if (const auto failed = m_options.rejoin && !m_hasUsedRejoin ? rejoin() : serve())
         return *failed;
     QTimer logTimer;
     connect(&logTimer, &QTimer::timeout, this, [this] { m_log.writeDueRepeats(); });
@@ -128,18 +129,28 @@ NodeExitCode NodeProgram::runUntilStopped()
 std::optional<NodeExitCode> NodeProgram::openStore()
 {
     const cli::LongStep step(QStringLiteral("Opening the data folder"));
-    auto store = SqliteStore::open(m_options.store);
-    if (!store)
-        return refuse(NodeExitCode::DataRefused, store.error());
-    m_store = std::move(*store);
+    auto opened = m_recovery.open();
+    if (!opened)
+        return refuse(NodeExitCode::DataRefused, opened.error());
+    m_hasUsedRejoin = opened->hasUsedRejoin || m_recovery.rebuilds() > 0;
+    useStore(std::move(opened->store));
+    return std::nullopt;
+}
+
+void NodeProgram::useStore(std::unique_ptr<SqliteStore> store)
+{
+    m_store = std::move(store);
     for (const LogEntry& entry : logEntriesOf(m_store->openingReport()))
         m_log.write(entry);
-    return std::nullopt;
 }
 
 std::optional<NodeExitCode> NodeProgram::serve()
 {
-    m_options.host.http.store = [this] { return m_store ? m_store->counters() : StoreCounters(); };
+    m_options.host.http.store = [this] {
+        StoreCounters counters = m_store ? m_store->counters() : StoreCounters();
+        counters.rebuilds = m_recovery.rebuilds();
+        return counters;
+    };
     m_options.host.http.process = [folder = m_options.store.directory] { return processStats(folder); };
     m_options.host.http.outboxes = [this] { return m_telemetry.stats(); };
     m_options.host.dataFolder = m_options.store.directory;
@@ -189,8 +200,13 @@ void NodeProgram::logAddresses()
 
 NodeExitCode NodeProgram::refuse(NodeExitCode code, const Error& error)
 {
-    m_log.write({Severity::Error, "refused", error.message});
-    m_foundDamage = code == NodeExitCode::DataRefused && error.code == ErrorCode::Damaged;
+    const bool isAboutStore = code == NodeExitCode::DataRefused || code == NodeExitCode::StoreFailed;
+    m_foundDamage = isAboutStore && error.code == ErrorCode::Damaged;
+    // The remedies apply only to a store that does not open.
+    if (m_foundDamage && m_store)
+        (void)condemnStore(m_options.store.directory, error.message);
+    m_log.write({Severity::Error, "refused",
+                 m_foundDamage ? error.message + u' ' + StoreRecovery::advice() : error.message});
     return code;
 }
 
@@ -207,6 +223,14 @@ void NodeProgram::watch()
     connect(m_host.get(), &NodeHost::storeRejected, this, &NodeProgram::followStoreVerdict,
             Qt::QueuedConnection);
     connect(m_host.get(), &NodeHost::storeFailed, this, [this] { stop(NodeExitCode::StoreFailed); });
+    connect(m_host.get(), &NodeHost::storeDamaged, this, [this] {
+        m_recovery.awaitMomentToRebuild(*m_host, [this] {
+            m_drainsToRebuild = true;
+            drainAndStop();
+        });
+    });
+    connect(m_host.get(), &NodeHost::storeRuined, this, &NodeProgram::rebuildRuinedStore,
+            Qt::QueuedConnection);
     connect(m_host.get(), &NodeHost::refused, this, &NodeProgram::onRefused);
 }
 

@@ -4,6 +4,7 @@
 
 #include "app/ringnode/next_program.h"
 #include "app/ringnode/options/node_options.h"
+#include "app/ringnode/store_recovery.h"
 #include "app/ringnode/telemetry.h"
 #include "nodecore/admin/launch/local/node_exit_code.h"
 #include "nodecore/engine/membership/records/identity.h"
@@ -32,7 +33,11 @@ private:
     NodeExitCode runUntilStopped();
     // The functions that return an optional exit code return nothing on success.
     std::optional<NodeExitCode> openStore();
+    void useStore(std::unique_ptr<SqliteStore> store);
     std::optional<NodeExitCode> serve();
+    // These two destroy the host, and serve again from the rebuilt store.
+    void rebuildStoreNow();
+    void rebuildRuinedStore(const QString& reason);
     // Runs from the event loop after NodeHost::storeRejected, and destroys the host.
     void followStoreVerdict();
     // Ends the node if it runs, and starts it with the store that succeeds the present one.
@@ -70,9 +75,12 @@ private:
     QStringList m_arguments;
     cli::EventLog m_log;
     Telemetry& m_telemetry;
+    StoreRecovery m_recovery{m_options, m_log};
     std::unique_ptr<SqliteStore> m_store;
     std::unique_ptr<NodeHost> m_host;
     bool m_joinsAgainWhenRemoved = false;
+    bool m_hasUsedRejoin = false; // to set a damaged store aside
+    bool m_drainsToRebuild = false;
     bool m_isCheckingProgram = false;
     std::optional<NextProgram> m_next; // the node drains in order to restart
     QTimer m_drainTimer;               // runs while the node drains, or waits to drain

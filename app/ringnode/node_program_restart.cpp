@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// NodeProgram: draining before a stop, and restarts.
+// NodeProgram: draining before a stop, and restarts with another program or a rebuilt store.
 #include "app/ringnode/node_program.h"
 #include "app/ringnode/options/restart_arguments.h"
 #include "app/ringnode/start_check.h"
+#include "app/ringnode/stop_signals.h"
+#include "nodecore/io/sqlite/damage/rebuild.h"
 
 #include <QDeadlineTimer>
 
@@ -93,8 +95,33 @@ void NodeProgram::stopWhenReleased()
                       m_log.write({Severity::Warning, "not-released",
                                    QStringLiteral(
                                        "stopping although a peer may still wait for the answer to a write")});
+                  if (std::exchange(m_drainsToRebuild, false) && !m_next && !StopSignals::wasStopAsked())
+                      return rebuildStoreNow();
                   stop(NodeExitCode::Ok);
               });
+}
+
+void NodeProgram::rebuildStoreNow()
+{
+    m_drainTimer.stop();
+    m_refusalTimer.stop();
+    close();
+    // These options were about the store of the first start.
+    m_options.host.node.trustsCopy = m_options.host.node.isFirstStart = false;
+    auto store = m_recovery.rebuildAndOpen();
+    if (!store)
+        return stop(refuse(NodeExitCode::StoreFailed, store.error()));
+    useStore(std::move(*store));
+    if (const auto failed = serve())
+        stop(*failed);
+}
+
+void NodeProgram::rebuildRuinedStore(const QString& reason)
+{
+    if (m_drainTimer.isActive() || !m_recovery.mayRebuildNow() ||
+        !condemnStore(m_options.store.directory, reason))
+        return stop(refuse(NodeExitCode::StoreFailed, {ErrorCode::Damaged, reason}));
+    rebuildStoreNow();
 }
 
 void NodeProgram::waitUntil(const std::function<bool()>& holds, std::chrono::seconds timeout,

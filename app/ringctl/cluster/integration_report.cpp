@@ -21,7 +21,11 @@ struct IntegrationTrouble {
     QLatin1StringView sentence; // %1: the nodes; %2: the field's text on the first of them
 };
 
-constexpr std::array<IntegrationTrouble, 8> integrationTroubles{{
+constexpr std::array<IntegrationTrouble, 10> integrationTroubles{{
+    {"storage"_L1, "damage"_L1,
+     "WARNING: parts of the store of %1 cannot be read. The log says when it is rebuilt. %2"_L1},
+    {"storage"_L1, "rebuilds"_L1,
+     "WARNING: the store of %1 was damaged, and was rebuilt. Check the disk. The log names the damaged store, which can be deleted."_L1},
     {redis_word::section, redis_word::ordinaryLocks,
      "Redis clients of %1 use locks or counters on keys that are not strict, so these can fail in a split. See \"ringctl strict add\"."_L1},
     {redis_word::section, redis_word::crossSlot,

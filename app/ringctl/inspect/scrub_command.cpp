@@ -174,7 +174,7 @@ void printScrub(const QList<NodeScrub>& nodes, const ScrubSum& sum)
               "names the keys."_s);
     if (!sum.unreadable.isEmpty())
         print(
-            u"Parts of the store of %1 cannot be read, and are not repaired in place. Stop one such node at a time, move its data folder away, and let the other members refill it."_s
+            u"Parts of the store of %1 cannot be read. Such a node rebuilds its store now, and is refilled; if it cannot, its log says why."_s
                 .arg(sum.unreadable.join(u", "_s)));
     if (sum.contradictions > 0)
         print(u"%1 had two different contents under one dot since the nodes started: see the nodes' logs."_s

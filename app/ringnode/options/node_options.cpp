@@ -276,6 +276,7 @@ void readFlags(ValueReader& from, NodeOptions& to)
     to.host.faultInjection = from.flag(QStringLiteral("enable-fault-injection"));
     to.host.http.mayBeCleared = from.flag(QStringLiteral("allow-clear-cache"));
     to.rejoin = from.flag(QStringLiteral("rejoin"));
+    to.rebuild = from.flag(QStringLiteral("rebuild"));
     to.host.node.isFirstStart = from.flag(QStringLiteral("first-start"));
     to.host.node.trustsCopy = from.flag(QStringLiteral("trust-copy"));
 }

@@ -18,7 +18,8 @@ namespace ringmaster::cli {
 struct NodeOptions {
     NodeHostOptions host;
     SqliteStoreOptions store;
-    bool rejoin = false; // see --rejoin
+    bool rejoin = false;  // see --rejoin
+    bool rebuild = false; // see --rebuild
     // Before the node drains, /health fails for this long.
     std::chrono::seconds drainDelay{0};
     EventLog::Format logFormat = EventLog::Format::Text;

@@ -38,6 +38,8 @@ QStringList restartArguments(QStringList arguments, const NodeOptions& options,
     keepPort(arguments, u"--redis"_s, options.host.redisAddress, listening.redis);
     if (options.rejoin)
         overrideOption(arguments, u"--rejoin"_s, 1, u"false"_s);
+    if (options.rebuild)
+        overrideOption(arguments, u"--rebuild"_s, 1, u"false"_s);
     if (options.host.node.trustsCopy)
         overrideOption(arguments, u"--trust-copy"_s, 1, u"false"_s);
     if (!options.host.node.keepsSettings)

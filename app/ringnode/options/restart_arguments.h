@@ -15,9 +15,9 @@ struct ListeningAddresses {
 };
 
 // Returns `arguments`, from which `options` were parsed, with three changes. Port 0 becomes the port in use,
-// so that clients and members find the node again. --rejoin and --trust-copy are turned off, because they are
-// for one start. --keep-settings is turned on, because the cluster may have changed N, R or W since. The
-// changes are on the command line, which overrides the environment and the configuration file.
+// so that clients and members find the node again. --rejoin, --rebuild and --trust-copy are turned off,
+// because they are for one start. --keep-settings is turned on, because the cluster may have changed N, R or
+// W since. The changes are on the command line, which overrides the environment and the configuration file.
 QStringList restartArguments(QStringList arguments, const NodeOptions& options,
                              const ListeningAddresses& listening);
 

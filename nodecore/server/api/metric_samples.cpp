@@ -199,6 +199,8 @@ void writeMetrics(MetricWriter& to, const NodeHealth& node, const OutsideStats& 
     writeGauge(to, "serving", "1 if the node serves clients.", node.isServing());
     writeGauge(to, "storage_writable", "0 if the disk is full or has failed.",
                stats.storage.state == StoreHealth::State::Ok);
+    writeGauge(to, "storage_damaged", "1 if parts of the store cannot be read, until it is rebuilt.",
+               !stats.storage.damage.isEmpty());
     writeGauge(to, "being_filled", "1 while the node's store is not known to be complete.",
                stats.refill.condition != StoreCondition::Complete);
     writeGauge(to, "lost_slots",

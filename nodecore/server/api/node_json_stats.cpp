@@ -212,6 +212,7 @@ void writeStatsInto(JsonWriter& json, const NodeHealth& node, const OutsideStats
     json.beginObject();
     json.textField(field::state, wordOf(stats.storage.state));
     json.textField(field::reason, stats.storage.reason);
+    json.textField("damage", stats.storage.damage);
     writeFigures(json, "storage", figures);
     json.endObject();
     json.name(field::peers);

@@ -104,6 +104,7 @@ private:
     bool m_wasServing = false;
     bool m_wasRemoved = false;
     bool m_wasRejected = false;
+    bool m_wasDamaged = false;
     StoreHealth::State m_lastHealth = StoreHealth::State::Ok;
     std::unique_ptr<TurnEnd> m_turnEnd;
 };
@@ -430,6 +431,10 @@ void NodeHost::Impl::armTimer()
 void NodeHost::Impl::watchStore()
 {
     const StoreHealth health = faults ? faults->store().health() : store.health();
+    if (!health.damage.isEmpty() && !std::exchange(m_wasDamaged, true)) {
+        logEvent(StoreDamaged{health.damage}, log);
+        Q_EMIT host->storeDamaged();
+    }
     if (health.state == std::exchange(m_lastHealth, health.state))
         return;
     const QString subject = QStringLiteral("the store");
@@ -449,7 +454,10 @@ void NodeHost::Impl::watchStore()
                    QStringLiteral("the store failed: {why}"),
                    {{"why", health.reason}},
                    subject});
-        Q_EMIT host->storeFailed(health.reason);
+        if (m_wasDamaged)
+            Q_EMIT host->storeRuined(health.reason);
+        else
+            Q_EMIT host->storeFailed(health.reason);
     }
 }
 
@@ -466,7 +474,7 @@ void NodeHost::Impl::happened(const NodeEvent& event)
     if (discovery && std::holds_alternative<MembersChanged>(event))
         discovery->nodeChanged();
     if (const auto* damaged = std::get_if<StoreDamaged>(&event))
-        Q_EMIT host->storeFailed(damaged->reason);
+        Q_EMIT host->storeRuined(damaged->reason);
 }
 
 Result<std::unique_ptr<NodeHost>> NodeHost::create(NodeHostOptions options, Store& store, Log& log)

@@ -108,6 +108,10 @@ Q_SIGNALS:
     void storeRejected();
     // The content of the disk is unknown, so the program must end.
     void storeFailed(const QString& reason);
+    // A part of the store cannot be read; the node serves the rest. Emitted once.
+    void storeDamaged();
+    // The store is damaged in a way that lets the node serve nothing.
+    void storeRuined(const QString& reason);
     // See PeerHandler::refused.
     void refused(const QString& address, const ringmaster::Refusal& why);
 

@@ -90,6 +90,16 @@ QString whyNotFilled(const RefillView& refill)
         "refilled from them.");
 }
 
+QString troubleOf(const StoreHealth& storage)
+{
+    if (storage.damage.isEmpty())
+        return storage.reason;
+    return QStringLiteral(
+               "%1 The node serves what it can read, and its log says when it rebuilds its store. %2")
+        .arg(storage.damage, storage.reason)
+        .trimmed();
+}
+
 void showStats(const HealthPorts& ports, ApiRequest&, const HttpReply& reply)
 {
     JsonWriter json(1024);
@@ -121,9 +131,8 @@ void showHealth(const HealthPorts& ports, ApiRequest& request, const HttpReply& 
     JsonWriter json;
     if (isServing) {
         const Availability availability = node.availability();
-        const StoreHealth& storage = stats.storage;
-        const bool isWhole =
-            availability.isWhole() && !isBeingFilled && storage.state == StoreHealth::State::Ok;
+        const QString trouble = troubleOf(stats.storage);
+        const bool isWhole = availability.isWhole() && !isBeingFilled && trouble.isEmpty();
         const QLatin1StringView status = wordOf(isWhole ? HealthStatus::Ok : HealthStatus::Degraded);
         if (request.wantsText)
             return reply.send({.contentType = "text/plain; charset=utf-8",
@@ -131,8 +140,8 @@ void showHealth(const HealthPorts& ports, ApiRequest& request, const HttpReply& 
         json.beginObject();
         json.textField(field::status, status);
         json.textField(field::availability, availability.sentence);
-        if (storage.state != StoreHealth::State::Ok)
-            json.textField(field::storage, storage.reason);
+        if (!trouble.isEmpty())
+            json.textField(field::storage, trouble);
     } else {
         beginError(json, ErrorWord::Unavailable, why());
     }
