@@ -93,6 +93,21 @@ groups:
           summary: '{{ $labels.instance }} has damaged records that no other replica has repaired.'
           description: 'Check its disk. GET /api/v1/stats names some of the keys.'
 
+      - alert: RingmasterStoreDamaged
+        expr: ringmaster_storage_damaged > 0
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: '{{ $labels.instance }} cannot read parts of its store, and has not rebuilt it.'
+          description: 'Its log says what the rebuild waits for.'
+
+      - alert: RingmasterStoreRebuilt
+        expr: ringmaster_store_rebuilds_total > 0
+        labels: {severity: warning}
+        annotations:
+          summary: '{{ $labels.instance }} has rebuilt its damaged store.'
+          description: 'Check its disk, and delete the damaged store that its log names. A restart ends this alert.'
+
       - alert: RingmasterHintsStuck
         expr: ringmaster_hints_owed > 0 and ringmaster_peer_reachable == 1
         for: 30m

@@ -44,6 +44,10 @@ tests:
         values: 70000x60 69000-1000x59
       - series: 'ringmaster_damaged_records{cluster="c", instance="n1"}'
         values: 0x60 2x60
+      - series: 'ringmaster_storage_damaged{cluster="c", instance="n1"}'
+        values: 0x60 1x60
+      - series: 'ringmaster_store_rebuilds_total{cluster="c", instance="n1"}'
+        values: 0x60 1x60
       - series: 'ringmaster_repair_skipped_keys{cluster="c", instance="n1"}'
         values: 0x60 1x60
       - series: 'ringmaster_siblings_warnings_total{cluster="c", instance="n1"}'
@@ -92,6 +96,8 @@ tests:
           - {labels: '{alertname="RingmasterSlowRequests"}', value: 1}
           - {labels: '{alertname="RingmasterDiskFillsUp"}', value: 1}
           - {labels: '{alertname="RingmasterDamagedRecords"}', value: 1}
+          - {labels: '{alertname="RingmasterStoreDamaged"}', value: 1}
+          - {labels: '{alertname="RingmasterStoreRebuilt"}', value: 1}
           - {labels: '{alertname="RingmasterHintsStuck"}', value: 1}
           - {labels: '{alertname="RingmasterRepairSkipsKeys"}', value: 1}
           - {labels: '{alertname="RingmasterManySiblings"}', value: 1}

@@ -1,0 +1,152 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""One damaged file of one node of three costs nothing.
+
+In each run two nodes acknowledge writes while the third is down. Both then end, and one file of one of them is harmed.
+That node returns with the third one, so for a while the only sound copy of the writes is down.
+RINGMASTER_DAMAGE_RUNS sets the number of runs, and RINGMASTER_SEED repeats their choices.
+"""
+
+import collections
+import os
+import random
+import shutil
+import signal
+import unittest
+
+from bad_disk import files_of, harm_one_file
+from usage import Usage, settle, wait_for
+
+RUNS = int(os.environ.get("RINGMASTER_DAMAGE_RUNS", 6))
+SEED = int(os.environ.get("RINGMASTER_SEED", random.randrange(10**9)))
+KEYS = 200
+IMPATIENT = "?timeout_ms=300"
+PATIENT = "?timeout_ms=30000"
+
+
+def values_in(answer):
+    return {each["value"] for each in answer.get("siblings", []) if not each.get("deleted")}
+
+
+class BadDisk(Usage):
+    def test_no_acknowledged_write_is_lost_and_no_number_repeats(self):
+        self.nodes = self.cluster("--strict", "count,lock/", "--reap-after", 1, "--reap-quiet", 1)
+        self.expected = {}  # the values of each key
+        self.highest = 0  # that the counter has returned
+        self.earlier_folders = {node: collections.deque(maxlen=4) for node in self.nodes}
+        outcomes = collections.Counter()
+        for seed in range(SEED, SEED + RUNS):
+            self.chance = random.Random(seed)
+            print(f"seed {seed}:", end=" ", flush=True)
+            outcome = self.survive_damage(seed)
+            print(outcome, flush=True)
+            outcomes[outcome] += 1
+        print(dict(outcomes))
+
+    def survive_damage(self, run):
+        victim, witness, absent = self.chance.sample(self.nodes, 3)
+        self.write_some(victim)
+        self.earlier_folders[victim].append(files_of(victim))
+        absent.stop(signal.SIGKILL)
+        wait_for("the third node counts as down", lambda: absent.name not in victim.reaches() | witness.reaches())
+        self.write_some(victim)
+        self.earlier_folders[victim].append(files_of(victim))
+        lock, cart = f"lock/{run}", f"cart/{run}"
+        self.count(victim, PATIENT, must_succeed=True)
+        victim.api(f"kv/{lock}{PATIENT}", "PUT", b"ann", {"If-None-Match": "*"})
+        victim.write(cart.encode(), b"milk", query=PATIENT)
+        self.expected |= {lock: {"ann"}, cart: {"milk"}}
+
+        ending = self.chance.choice([signal.SIGTERM, signal.SIGKILL, signal.SIGKILL])
+        victim.stop(ending)
+        witness.stop(signal.SIGKILL)
+        print(ending.name, harm_one_file(victim, self.earlier_folders[victim], self.chance), end=": ", flush=True)
+        log_begins = victim.log.stat().st_size
+        absent.start(self.nodes)
+        needs_operator = self.start_as_told(victim)
+        wait_for("the two nodes meet", lambda: victim.name in absent.reaches())
+        self.try_to_break_promises(self.chance.choice([victim, absent]), lock, cart)
+
+        witness.start(self.nodes)
+        self.await_whole_cluster()
+        self.check_all_keys()
+        self.count(absent, PATIENT, must_succeed=True)
+        for folder in victim.data.glob("set-aside-*"):
+            shutil.rmtree(folder)
+        said = victim.log.read_bytes()[log_begins:]
+        signs = {b"was rebuilt": "rebuilt", b"set its data aside": "set aside", b"may be missing": "refilled"}
+        return "--rejoin" if needs_operator else next((signs[sign] for sign in signs if sign in said), "no loss")
+
+    def write_some(self, node):
+        """Replaces and deletes keys. Sometimes there is enough load for the journal to move to the sheet file."""
+        for _ in range(self.chance.choice([0, 0, 12])):
+            self.replace(node, {"load": "x" * 100_000})
+        keys = [f"plain/{number}" for number in self.chance.sample(range(KEYS), 30)]
+        for part in (keys[:25], *([key] for key in keys[25:])):
+            self.replace(node, {key: self.chance.choice([None, *[self.chance.randbytes(20).hex()] * 3]) for key in part})
+
+    def replace(self, node, values):
+        entries = [{"key": key, "context": read["context"], **({"op": "put", "value": value} if value else {"op": "delete"})}
+                   for (key, value), read in zip(values.items(), self.read(node, values, PATIENT))
+                   if value or values_in(read)]
+        if entries:
+            results = node.api(f"batch{PATIENT}", "POST", {"entries": entries})["results"]
+            self.assertEqual({result["status"] for result in results}, {200}, results)
+        self.expected |= {key: {value} if value else set() for key, value in values.items()}
+
+    @staticmethod
+    def read(node, keys, query):
+        return node.api(f"batch{query}", "POST", {"entries": [{"op": "get", "key": key} for key in keys]})["results"]
+
+    def count(self, node, query, must_succeed=False):
+        answer = node.call("POST", f"/api/v1/incr/count{query}")
+        if answer.status == 200 or must_succeed:
+            self.assertEqual(answer.status, 200, answer.body)
+            number = int(*values_in(answer.json))
+            self.assertGreater(number, self.highest)
+            self.highest = number
+
+    def start_as_told(self, node):
+        """Returns true if the node has refused its store, and has named the command that helps."""
+        node.start(self.nodes)
+        wait_for("the node answers or ends", lambda: node.process.poll() is not None or node.call("GET", "/health"))
+        if node.process.poll() is None:
+            return False
+        self.assertEqual(node.process.returncode, 3)
+        self.assertIn("Start the node once with --rejoin", node.log.read_text().splitlines()[-2])
+        node.options.append("--rejoin")
+        node.start(self.nodes)
+        node.options.remove("--rejoin")
+        return True
+
+    def try_to_break_promises(self, node, lock, cart):
+        """Each request may fail, but none may succeed with a wrong result."""
+        wait_for("the node takes requests", lambda: node.call("GET", "/health").status == 200)
+        self.count(node, IMPATIENT)
+        self.assertNotEqual(node.call("PUT", f"/api/v1/kv/{lock}{IMPATIENT}", b"bob", {"If-None-Match": "*"}).status, 200)
+        self.assertNotEqual(node.call("GET", f"/api/v1/kv/{cart}{IMPATIENT}&sloppy=false").status, 404)
+        node.write(cart.encode(), b"tea", query=PATIENT)
+        self.expected[cart].add("tea")
+
+    def await_whole_cluster(self):
+        def is_whole(node):
+            stats = node.api("stats")
+            return (node.call("GET", "/health").json.get("status") == "ok" and stats["hints"]["count"] == 0
+                    and all(member.get("votes", True) for member in node.api("members")["members"]))
+
+        settle(self.nodes)
+        wait_for("no damage is left", lambda: self.box.run("ringctl", "scrub").returncode == 0)
+        wait_for("all nodes are whole", lambda: all(map(is_whole, self.nodes)))
+        self.assertNotIn("LOSS", self.box.ctl("status"))
+
+    def check_all_keys(self):
+        strict = [key for key in self.expected if key.startswith("lock/")]
+        ordinary = [key for key in self.expected if key not in strict]
+        node = self.chance.choice(self.nodes)
+        for keys, query in ((strict, PATIENT), (ordinary, PATIENT + "&r=3")):
+            for key, read in zip(keys, self.read(node, keys, query)):
+                self.assertIn(read["status"], (200, 404), read)
+                self.assertEqual(values_in(read), self.expected[key], key)
+
+
+if __name__ == "__main__":
+    unittest.main()
