@@ -9,6 +9,7 @@
 
 #include "nodecore/base/reserved_keys.h"
 #include "nodecore/engine/version/expiry.h"
+#include "nodecore/engine/version/metadata.h"
 
 #include <algorithm>
 #include <limits>
@@ -57,6 +58,19 @@ void addExpiryHeaders(TopicRecord& record, const std::vector<Sibling>& siblings)
         record.headers.push_back({record_header::expires.toByteArray(), expires});
     if (!expired.isEmpty())
         record.headers.push_back({record_header::expired.toByteArray(), expired});
+}
+
+// A type may contain commas, so each has its own header.
+void addContentTypeHeaders(TopicRecord& record, const std::vector<const Sibling*>& values)
+{
+    for (const Sibling* value : values) {
+        const QByteArray type = contentTypeIn(value->metadata);
+        if (type.isEmpty())
+            continue;
+        QByteArray dot;
+        appendDot(dot, value->dot);
+        record.headers.push_back({record_header::contentType.toByteArray(), dot + '=' + type});
+    }
 }
 
 // An encoded set ends with the metadata and the value of each sibling; see sibling_set_encoding.cpp.
@@ -137,6 +151,7 @@ Result<TopicRecord> recordOf(const KeyedSet& change, const RecordOrigin& origin)
     if (!tombstones.isEmpty())
         add(record_header::tombstones, tombstones);
     addExpiryHeaders(record, siblings);
+    addContentTypeHeaders(record, values);
     for (size_t i = 1; i < values.size(); ++i)
         add(record_header::sibling, values[i]->value);
     const QByteArray encoded = SiblingSet::hasChecksums(change.set) ? change.set : set->encoded();

@@ -15,6 +15,7 @@ inline constexpr QByteArrayView dots = "ringmaster-dots";
 inline constexpr QByteArrayView tombstones = "ringmaster-tombstones";
 inline constexpr QByteArrayView expires = "ringmaster-expires";
 inline constexpr QByteArrayView expired = "ringmaster-expired";
+inline constexpr QByteArrayView contentType = "ringmaster-content-type";
 inline constexpr QByteArrayView sibling = "ringmaster-sibling";
 inline constexpr QByteArrayView set = "ringmaster-set";
 inline constexpr QByteArrayView omitted = "ringmaster-omitted";

@@ -147,6 +147,18 @@ private Q_SLOTS:
         QCOMPARE(setIn(record).value().set, set.encoded());
     }
 
+    void aRecordTellsTheContentTypes()
+    {
+        const Key key = keyOf("k");
+        SiblingSet set;
+        set.write(key, {}, "plain", ActorId{1}, WallTime{1000});
+        QVERIFY(!recordFor({key, set.encoded()}).header(record_header::contentType));
+        set.write(key, {}, "p{}", ActorId{2}, WallTime{1000}, 0, withContentType({}, "text/css"));
+        const TopicRecord record = recordFor({key, set.encoded()});
+        QCOMPARE(record.header(record_header::contentType), "0000000000000002:1=text/css");
+        QCOMPARE(setIn(record).value().set, set.encoded());
+    }
+
     void aRecordContainsItsExactSet()
     {
         using Contents = std::vector<SiblingSet::Content>;
