@@ -42,7 +42,7 @@ public:
     Answer put(const QByteArray& key, const QByteArray& value, const QByteArray& ringContext = {})
     {
         return wait([&](auto done) {
-            m_client.put(*Key::fromBytes(key), value, ringContext, m_options, &m_context, done);
+            m_client.put(*Key::fromBytes(key), {.bytes = value}, ringContext, m_options, &m_context, done);
         });
     }
     Answer remove(const QByteArray& key, const QByteArray& ringContext)

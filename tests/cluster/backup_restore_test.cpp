@@ -81,10 +81,11 @@ private:
             ++acknowledged;
             next(result->context);
         };
-        m_client.put(*Key::fromBytes("new" + number), number, {}, m_options, this,
+        m_client.put(*Key::fromBytes("new" + number), {.bytes = number}, {}, m_options, this,
                      [=, this](const ClientResult<ClientValue>& result) {
                          QVERIFY(result);
-                         m_client.put(*Key::fromBytes("counter"), number, context, m_options, this, counted);
+                         m_client.put(*Key::fromBytes("counter"), {.bytes = number}, context, m_options, this,
+                                      counted);
                      });
     }
 

@@ -224,21 +224,20 @@ private:
                 later();
         };
         const Key key = *Key::fromBytes(task.key);
-        ClientOptions ofValue = options();
+        WholeValue value{.bytes = ChaosHistory::valueOf(number)};
         if (m_load.hasTtls && below(3) == 0)
-            ofValue.ttl = std::chrono::hours(24);
+            value.ttl = std::chrono::hours(24);
         if (task.isDelete)
             client(task).remove(key, task.context, options(), this, done);
         else
-            client(task).put(key, ChaosHistory::valueOf(number), task.context, ofValue, this, done);
+            client(task).put(key, value, task.context, options(), this, done);
     }
 
     void writeBriefKey(const Task& task)
     {
-        ClientOptions brief = options();
-        brief.ttl = std::chrono::seconds(1);
-        client(task).put(*Key::fromBytes("brief/" + QByteArray::number(quint64{m_random()})), "v", {}, brief,
-                         this, [this](const ClientResult<ClientValue>&) { later(); });
+        const WholeValue brief{.bytes = "v", .ttl = std::chrono::seconds(1)};
+        client(task).put(*Key::fromBytes("brief/" + QByteArray::number(quint64{m_random()})), brief, {},
+                         options(), this, [this](const ClientResult<ClientValue>&) { later(); });
     }
 
     void remember(const QByteArray& key)

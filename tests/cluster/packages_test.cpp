@@ -226,8 +226,9 @@ void PackagesTest::concurrentWritesAreSiblingsOnEveryNodeUntilOneHasSeenBoth()
     const Key key = *Key::fromBytes("color");
     const auto put = [&](int node, const QByteArray& value, const QByteArray& ringContext) {
         const auto client = cluster.client(node);
-        return waitFor(
-            [&](QObject* context, auto done) { client->put(key, value, ringContext, {}, context, done); });
+        return waitFor([&](QObject* context, auto done) {
+            client->put(key, {.bytes = value}, ringContext, {}, context, done);
+        });
     };
     const auto get = [&](int node) {
         const auto client = cluster.client(node);

@@ -104,7 +104,7 @@ bool RemoteLaunchTest::put(const QByteArray& key)
     std::optional<ClientResult<ClientValue>> answer;
     NodeClient client(m_cluster->urls());
     client.setCredentials(root());
-    client.put(*Key::fromBytes(key), "value", {}, {}, this,
+    client.put(*Key::fromBytes(key), {.bytes = "value"}, {}, {}, this,
                [&](const ClientResult<ClientValue>& written) { answer = written; });
     return QTest::qWaitFor([&] { return answer.has_value(); }, patienceMs) && answer->has_value();
 }

@@ -50,14 +50,14 @@ private:
             return;
         ++m_running;
         const Key key = *Key::fromBytes("key " + QByteArray::number(m_keys++));
-        sendWithRetry(
-            [this, key](NodeClient& node, auto done) { node.put(key, key.bytes(), {}, {}, this, done); },
-            [this, key](const ClientResult<ClientValue>& written) {
-                if (!written)
-                    return next();
-                acknowledged.append(key);
-                readBack(key);
-            });
+        sendWithRetry([this, key](NodeClient& node,
+                                  auto done) { node.put(key, {.bytes = key.bytes()}, {}, {}, this, done); },
+                      [this, key](const ClientResult<ClientValue>& written) {
+                          if (!written)
+                              return next();
+                          acknowledged.append(key);
+                          readBack(key);
+                      });
     }
 
     void readBack(const Key& key)

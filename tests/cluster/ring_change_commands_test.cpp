@@ -201,14 +201,14 @@ void RingChangeCommandsTest::clocksKeepTheirNamesAfterAJoin()
     options.returnSiblings = false; // so a spare actor mints the second write
     int written = 0;
     for (int write = 1; write <= 2; ++write) {
-        client.put(*Key::fromBytes("cart"), "milk", {}, options, &client,
+        client.put(*Key::fromBytes("cart"), {.bytes = "milk"}, {}, options, &client,
                    [&](const ClientResult<ClientValue>& answer) { written += answer ? 1 : 0; });
         QTRY_COMPARE_WITH_TIMEOUT(written, write, deadlineMs);
     }
     // n1 gets a new actor only if it drops a key that it has minted, and an import may leave no such key.
     constexpr int ownKeys = 100;
     for (int i = 0; i < ownKeys; ++i) {
-        client.put(*Key::fromBytes("own-" + QByteArray::number(i)), "v", {}, options, &client,
+        client.put(*Key::fromBytes("own-" + QByteArray::number(i)), {.bytes = "v"}, {}, options, &client,
                    [&](const ClientResult<ClientValue>& answer) { written += answer ? 1 : 0; });
     }
     QTRY_COMPARE_WITH_TIMEOUT(written, 2 + ownKeys, deadlineMs);

@@ -108,7 +108,7 @@ private:
         options.sloppy = false; // a write that is superseded while it is only a hint reaches no log
         const Key key = *Key::fromBytes(name.toUtf8());
         if (step < 2)
-            client->put(key, value.toUtf8(), context, options, this, done);
+            client->put(key, {.bytes = value.toUtf8()}, context, options, this, done);
         else
             client->remove(key, context, options, this, done);
     }

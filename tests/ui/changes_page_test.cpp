@@ -36,7 +36,7 @@ struct ShownPage {
         const Key key = Key::fromBytes(name).value();
         std::optional<bool> isWritten;
         source.client().get(key, {}, &page, [&](const ClientResult<ClientValue>& read) {
-            source.client().put(key, value, read.value_or(ClientValue()).context, {}, &page,
+            source.client().put(key, {.bytes = value}, read.value_or(ClientValue()).context, {}, &page,
                                 [&](const auto& written) { isWritten = written.has_value(); });
         });
         return QTest::qWaitFor([&] { return isWritten.has_value(); }, patienceMs) && *isWritten;

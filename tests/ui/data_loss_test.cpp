@@ -104,8 +104,9 @@ DataLossTest::await(const std::function<void(QObject*, ClientCallback<ClientValu
 
 std::optional<ClientValue> DataLossTest::put(const QByteArray& key, const QByteArray& value)
 {
-    return await(
-        [&](QObject* call, auto done) { client().put(*Key::fromBytes(key), value, {}, {}, call, done); });
+    return await([&](QObject* call, auto done) {
+        client().put(*Key::fromBytes(key), {.bytes = value}, {}, {}, call, done);
+    });
 }
 
 QByteArrayList DataLossTest::valuesOf(const QByteArray& key)

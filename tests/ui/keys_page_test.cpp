@@ -118,10 +118,8 @@ private Q_SLOTS:
 private:
     void put(const QByteArray& key, const QByteArray& value, std::chrono::seconds ttl = {})
     {
-        ClientOptions options;
-        options.ttl = ttl;
         ++m_awaitedWrites;
-        m_source->client().put(*Key::fromBytes(key), value, {}, options, this,
+        m_source->client().put(*Key::fromBytes(key), {.bytes = value, .ttl = ttl}, {}, {}, this,
                                [this](const auto& written) { m_awaitedWrites -= written ? 1 : 0; });
     }
     QString count() const { return m_window->findChild<QLabel*>(u"keysCount"_s)->text(); }

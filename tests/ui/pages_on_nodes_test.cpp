@@ -122,7 +122,7 @@ bool PagesOnNodesTest::put(const QByteArray& key, const QByteArray& value, const
     std::optional<bool> isWritten;
     ClientOptions options;
     options.quorum = quorum;
-    m_source->client().put(*Key::fromBytes(key), value, context, options, this,
+    m_source->client().put(*Key::fromBytes(key), {.bytes = value}, context, options, this,
                            [&](const ClientResult<ClientValue>& answer) { isWritten = answer.has_value(); });
     return QTest::qWaitFor([&] { return isWritten.has_value(); }, patienceMs) && *isWritten;
 }

@@ -84,7 +84,7 @@ void RemediesTest::initTestCase()
     QTRY_COMPARE_WITH_TIMEOUT(m_source->phase(), ClusterSource::Phase::Running, patienceMs);
     int written = 0;
     for (int i = 0; i < keys; ++i)
-        m_source->client().put(*Key::fromBytes("k" + QByteArray::number(i)), "value", {}, {}, this,
+        m_source->client().put(*Key::fromBytes("k" + QByteArray::number(i)), {.bytes = "value"}, {}, {}, this,
                                [&](const ClientResult<ClientValue>& answer) { written += answer ? 1 : 0; });
     QTRY_COMPARE_WITH_TIMEOUT(written, keys, patienceMs);
 }

@@ -151,7 +151,7 @@ void ReplicasOnNodesTest::replace(const QByteArray& key, const std::optional<QBy
     options.timeoutMs = patienceMs;
     answerOf<ClientValue>([&](NodeClient& n1, auto... rest) {
         if (value)
-            n1.put(keyOf(key), *value, context, options, rest...);
+            n1.put(keyOf(key), {.bytes = *value}, context, options, rest...);
         else
             n1.remove(keyOf(key), context, options, rest...);
     });
@@ -208,7 +208,7 @@ void ReplicasOnNodesTest::hotAndLargeKeysAreRanked()
     replace("photo", QByteArray(300'000, 'p'));
     for (int i = 0; i < 3; ++i)
         answerOf<ClientValue>(
-            [&](NodeClient& n1, auto... rest) { n1.put(keyOf("votes"), "v", {}, {}, rest...); });
+            [&](NodeClient& n1, auto... rest) { n1.put(keyOf("votes"), {.bytes = "v"}, {}, {}, rest...); });
     for (int i = 0; i < 100; ++i)
         read("user:7");
     press(Qt::Key_6, Qt::ControlModifier);

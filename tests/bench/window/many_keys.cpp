@@ -114,7 +114,7 @@ void measureEditing(MainWindow& window, const QByteArray& form, const QByteArray
     };
     window.session().clearSelection();
     bool isDone = false;
-    client.put(key, value, {}, {}, &window, [&isDone](const auto&) { isDone = true; });
+    client.put(key, {.bytes = value}, {}, {}, &window, [&isDone](const auto&) { isDone = true; });
     until([&isDone] { return isDone; });
     measure("opening", [&] {
         window.session().select(key);

@@ -252,7 +252,8 @@ private:
                 ++answered == m_keys || !result ? loop.quit() : writeNext();
             };
             if (const auto value = valueOf(key, round))
-                client.put(keyOf(QByteArray::number(key)), *value, m_contexts[key], options, &loop, done);
+                client.put(keyOf(QByteArray::number(key)), {.bytes = *value}, m_contexts[key], options, &loop,
+                           done);
             else
                 client.remove(keyOf(QByteArray::number(key)), m_contexts[key], options, &loop, done);
         };
