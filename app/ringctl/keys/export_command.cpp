@@ -12,6 +12,7 @@
 #include "nodecore/client/batch/key_batcher.h"
 
 #include <QEventLoop>
+#include <QJsonArray>
 
 #include <algorithm>
 #include <cstdio>
@@ -61,7 +62,7 @@ public:
         : m_in(in)
         , m_writer(form, [this](const QByteArray& bytes) { return m_target.write(bytes); })
         , m_client(in.nodes)
-        , m_batcher(nodesForManyKeys(in), {}, {})
+        , m_batcher(nodesForManyKeys(in), {.needsContentTypes = true}, {})
         , m_target(in.arguments.at(0))
     {}
 
@@ -79,6 +80,7 @@ private:
     NodeClient m_client;
     KeyBatcher m_batcher;
     ExportTarget m_target;
+    HiddenTypes m_hiddenTypes;
     Progress m_progress{u"exporting"_s, 0};
     qsizetype m_keysAtOnce = firstKeysAtOnce;
     qsizetype m_largestRecord = 1; // in bytes
@@ -138,6 +140,7 @@ bool ExportRun::exportKey(const QByteArray& key, const ClientResult<ClientValue>
         stopOnWriteError(written.error());
         return false;
     }
+    m_hiddenTypes.add(key, *value);
     ++m_exported;
     return true;
 }
@@ -167,17 +170,20 @@ ExitCode ExportRun::report()
 {
     m_progress.clear();
     const bool whole = m_problem.isEmpty();
+    const QStringList warnings = whole ? m_writer.warnings() + m_hiddenTypes.warnings() : QStringList();
     QString done = u"exported %1 in %2 s"_s.arg(counted(m_exported, u"key"_s),
                                                 QString::number(m_progress.seconds(), 'f', 1));
     if (m_failed > 0)
         done += u", skipped %1"_s.arg(m_failed);
     if (m_in.json && !m_target.isStandardOutput())
-        printJson(
-            {{u"exported"_s, whole ? m_exported : 0}, {u"failed"_s, m_failed}, {u"message"_s, m_problem}});
+        printJson({{u"exported"_s, whole ? m_exported : 0},
+                   {u"failed"_s, m_failed},
+                   {u"message"_s, m_problem},
+                   {u"warnings"_s, QJsonArray::fromStringList(warnings)}});
     else if (whole)
         note(done);
-    if (const QString warning = m_writer.formulaWarning(); whole && !warning.isEmpty())
-        note(u"ringctl: warning: "_s + warning);
+    for (const QString& warning : warnings)
+        note(u"ringctl: warning: "_s + shown(warning.toUtf8()));
     if (!whole)
         note(u"ringctl: %1\n  The export stopped; %2.%3"_s.arg(m_problem, m_target.stateAfterFailure(),
                                                                m_advice));

@@ -131,17 +131,6 @@ QString strictPrefixesLine(const StrictPrefixes& prefixes)
                                : u"strict prefixes: "_s + shown(prefixes.describe().toUtf8());
 }
 
-QJsonArray strictPrefixesJson(const StrictPrefixes& prefixes)
-{
-    QJsonArray list;
-    for (const QByteArray& prefix : prefixes.all()) {
-        QJsonObject entry;
-        setBytesField(entry, strict_word::prefix, prefix);
-        list.append(entry);
-    }
-    return list;
-}
-
 QList<Command> strictCommands()
 {
     return {

@@ -4,6 +4,7 @@
 
 #include "app/ringctl/parts/command.h"
 #include "nodecore/engine/version/strict_prefixes.h"
+#include "nodecore/protocol/strict_prefixes_json.h"
 
 #include <QJsonArray>
 
@@ -12,6 +13,5 @@ namespace ringmaster::ctl {
 QList<Command> strictCommands();
 
 QString strictPrefixesLine(const StrictPrefixes& prefixes);
-QJsonArray strictPrefixesJson(const StrictPrefixes& prefixes);
 
 } // namespace ringmaster::ctl

@@ -54,7 +54,8 @@ BulkLoader::Target* BulkLoader::nextTarget()
 
 bool BulkLoader::tryAdd(const Record& record)
 {
-    if (record.values.size() != 1 || record.values.first().size() > largestBulkValue)
+    if (record.values.size() != 1 || !record.contentTypes.isEmpty() ||
+        record.values.first().size() > largestBulkValue)
         return false;
     if (m_open.empty()) {
         m_openFor = nextTarget();

@@ -35,7 +35,8 @@ public:
     // ended: gets each record that was taken, once, and never from within tryAdd().
     BulkLoader(const QList<QUrl>& nodes, Options options, std::function<void(const Chunk&)> ended);
 
-    // Returns false if the record is large or has several values, or if all nodes are left out.
+    // Returns false if the record is large, has several values or a content type, or if all nodes are left
+    // out.
     [[nodiscard]] bool tryAdd(const Record& record);
 
 private:

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/admin/bulk/doubled_records.h"
 
-#include <algorithm>
+#include "nodecore/admin/bulk/stored_record.h"
 
 namespace ringmaster {
 
@@ -12,13 +12,10 @@ constexpr std::chrono::milliseconds pauseBetweenTries{500};
 constexpr int readTimeoutMs = 2000;
 
 // True if the key has more siblings than the record has values, and all of them are the record's.
-bool isDoubled(const ClientValue& stored, const QByteArrayList& values)
+bool isDoubled(const ClientValue& stored, const Record& record)
 {
-    const bool isShownWhole = stored.siblings.size() > values.size() && stored.siblingsLeft == 0;
-    return isShownWhole &&
-           std::all_of(stored.siblings.begin(), stored.siblings.end(), [&](const ClientSibling& sibling) {
-               return !sibling.deleted && values.contains(sibling.value);
-           });
+    return stored.siblings.size() > record.values.size() && stored.siblingsLeft == 0 &&
+           showsOnlyValuesOf(stored, record);
 }
 
 } // namespace
@@ -84,7 +81,7 @@ void DoubledRecords::wasRead(const JobPtr& job, const ClientValue& value, int as
         return read(job);
     }
     m_isAwaiting = false;
-    if (!isDoubled(value, job->record.values))
+    if (!isDoubled(value, job->record))
         return finish(job);
     if (job->record.values.size() == 1)
         return writeOnce(job, value.context);
@@ -97,8 +94,7 @@ void DoubledRecords::writeOnce(const JobPtr& job, const QByteArray& ringContext)
 {
     ClientOptions options = m_writing;
     options.ifUnchanged = true;
-    options.ttl = job->record.ttlOf(0);
-    m_client.put(*Key::fromBytes(job->record.key), job->record.values.first(), ringContext, options, this,
+    m_client.put(*Key::fromBytes(job->record.key), job->record.whole(0), ringContext, options, this,
                  [this, job](const ClientResult<ClientValue>& written) {
                      if (written)
                          read(job); // another copy may have come to light

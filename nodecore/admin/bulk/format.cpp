@@ -5,6 +5,9 @@
 #include "nodecore/base/utf8.h"
 #include "nodecore/client/client_json.h"
 #include "nodecore/engine/version/expiry.h"
+#include "nodecore/engine/version/metadata.h"
+#include "nodecore/protocol/content_type.h"
+#include "nodecore/protocol/words/field.h"
 
 #include <QJsonDocument>
 
@@ -36,6 +39,35 @@ void setValueFields(QJsonObject& object, const Record& record, qsizetype value)
     setBytesField(object, u"value"_s, record.values.at(value));
     if (const qint64 seconds = record.ttlOf(value).count(); seconds > 0)
         object.insert(u"ttl_s"_s, seconds);
+    if (const QByteArray type = record.contentTypes.value(value); !type.isEmpty())
+        object.insert(field::contentType, QString::fromLatin1(type));
+}
+
+// Takes every type that a node stores, also one that is not TYPE/SUBTYPE, because an export may have it.
+Result<QByteArray> typeFieldOf(const QJsonObject& object)
+{
+    const QJsonValue given = object.value(field::contentType);
+    const std::optional<QByteArray> type = storedContentType(given.toString().toUtf8());
+    if (type && (given.isString() || given.isUndefined() || given.isNull()))
+        return *type;
+    return failure(ErrorCode::Malformed,
+                   u"\"content_type\" must be a string of up to %1 printable ASCII characters"_s.arg(
+                       maxContentTypeBytes));
+}
+
+bool isMarkedStrict(const QJsonObject& object)
+{
+    return object.value("strict"_L1).toBool();
+}
+
+// Keeps `facts` empty while no value has one.
+template <class Fact>
+void setFactOfLast(QList<Fact>& facts, qsizetype values, const Fact& fact)
+{
+    if (fact == Fact{} && facts.isEmpty())
+        return;
+    facts.resize(values, Fact{});
+    facts.last() = fact;
 }
 
 // Returns nothing if the field is invalid, and 0 if there is none.
@@ -61,18 +93,23 @@ QByteArray jsonLine(const Record& record)
         }
         object.insert(u"values"_s, values);
     }
+    if (record.isStrict)
+        object.insert(u"strict"_s, true);
     return QJsonDocument(object).toJson(QJsonDocument::Compact) + '\n';
 }
 
 } // namespace
 
-void Record::append(const QByteArray& value, std::chrono::seconds ttl)
+WholeValue Record::whole(qsizetype value) const
 {
-    values.append(value);
-    if (ttl.count() == 0 && ttls.isEmpty())
-        return;
-    ttls.resize(values.size(), std::chrono::seconds(0));
-    ttls.last() = ttl;
+    return {.bytes = values.at(value), .contentType = contentTypes.value(value), .ttl = ttlOf(value)};
+}
+
+void Record::append(const WholeValue& value)
+{
+    values.append(value.bytes);
+    setFactOfLast(ttls, values.size(), value.ttl);
+    setFactOfLast(contentTypes, values.size(), value.contentType);
 }
 
 std::optional<RecordFormat> recordFormatNamed(const QString& name)
@@ -158,9 +195,12 @@ Result<Record> recordFromJson(const QByteArray& line)
         values.append(object);
     if (values.isEmpty())
         return failure(ErrorCode::Malformed, u"\"values\" must be an array with at least one element"_s);
-    if (hasSiblings && object.contains("ttl_s"_L1))
-        return failure(ErrorCode::Malformed, u"\"ttl_s\" belongs into the elements of \"values\""_s);
-    Record record{*key, {}, 0};
+    for (const QLatin1StringView ofValue : {"ttl_s"_L1, field::contentType}) {
+        if (hasSiblings && object.contains(ofValue))
+            return failure(ErrorCode::Malformed,
+                           u"\"%1\" belongs into the elements of \"values\""_s.arg(ofValue));
+    }
+    Record record{.key = *key, .values = {}, .isStrict = isMarkedStrict(object)};
     for (const QJsonObject& each : std::as_const(values)) {
         const auto value = bytesField(each, u"value"_s);
         if (!value)
@@ -173,9 +213,21 @@ Result<Record> recordFromJson(const QByteArray& line)
         if (!ttl)
             return failure(ErrorCode::Malformed,
                            u"\"ttl_s\" must be a whole number from 1 to %1"_s.arg(maxTtl.count()));
-        record.append(*value, *ttl);
+        const Result<QByteArray> type = typeFieldOf(each);
+        if (!type)
+            return tl::make_unexpected(type.error());
+        record.append({.bytes = *value, .contentType = *type, .ttl = *ttl});
     }
     return Key::fromBytes(record.key).map([&record](const Key&) { return record; });
+}
+
+Result<void> readTypeAndKind(const QJsonObject& object, Record& record)
+{
+    record.isStrict = isMarkedStrict(object);
+    return typeFieldOf(object).map([&record](const QByteArray& type) {
+        if (!record.values.isEmpty())
+            setFactOfLast(record.contentTypes, record.values.size(), type);
+    });
 }
 
 Result<Record> recordFrom(const QByteArray& key, const QList<QByteArray>& values)

@@ -4,19 +4,22 @@
 //   jsonl  {"key": "k", "value": "v"}
 //          key_base64 and value_base64 for bytes that are not UTF-8; a key with siblings has
 //          "values": [{"value": ...}, ...] instead of "value"; "ttl_s" beside a value: it expires that
-//          many seconds after it is imported
+//          many seconds after it is imported; "content_type" beside a value; "strict": true if the key was
+//          strict when it was exported
 //   csv    k,v
 //          RFC 4180: quoted if necessary, "" is a quote, quoted fields may contain line ends
 //   tsv    k<TAB>v
 //          no quoting, so neither may contain a tab or a line end, and a key must not begin with a byte order
 //          mark
 //
-// csv and tsv contain one value per key and no TTL; all other bytes are allowed.
+// csv and tsv contain one value per key and only its bytes, of which all others are allowed.
 #pragma once
 
 #include "nodecore/base/result.h"
+#include "nodecore/client/whole_value.h"
 
 #include <QByteArray>
+#include <QJsonObject>
 #include <QList>
 #include <QString>
 
@@ -40,14 +43,19 @@ struct Record {
     QList<QByteArray> values;              // one value, or the siblings
     qint64 line = 0;                       // number of its first line, from 1
     QList<std::chrono::seconds> ttls = {}; // of each value, 0 for none; empty if no value has one
+    QList<QByteArray> contentTypes = {};   // likewise
+    bool isStrict = false;                 // the key was strict where the record comes from
 
+    WholeValue whole(qsizetype value) const;
     std::chrono::seconds ttlOf(qsizetype value) const { return ttls.value(value, std::chrono::seconds(0)); }
-    void append(const QByteArray& value, std::chrono::seconds ttl);
+    void append(const WholeValue& value);
+    void append(const QByteArray& value, std::chrono::seconds ttl) { append({.bytes = value, .ttl = ttl}); }
 
     friend bool operator==(const Record&, const Record&) = default;
 };
 
-// Returns Malformed if the record has more than a row of two cells holds.
+// Returns Malformed if the record has siblings or a TTL. A row of two cells also drops the content type and
+// the strictness, but the value is still of use without these.
 [[nodiscard]] Result<void> checkIsPair(const Record& record);
 // For JsonLines, Csv and Tsv. Returns the record with a line end. Returns Malformed if the format cannot
 // represent it.
@@ -55,6 +63,9 @@ struct Record {
 
 // Parses one line of JSON lines. Returns Malformed, with the missing part.
 [[nodiscard]] Result<Record> recordFromJson(const QByteArray& line);
+// Takes "content_type" and "strict" from the object of a record with one value. Returns Malformed if no
+// header could carry the type.
+[[nodiscard]] Result<void> readTypeAndKind(const QJsonObject& object, Record& record);
 // Returns the error of Key::fromBytes() if the key is invalid.
 [[nodiscard]] Result<Record> recordFrom(const QByteArray& key, const QList<QByteArray>& values);
 

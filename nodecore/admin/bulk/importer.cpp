@@ -1,12 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/admin/bulk/importer.h"
 
+#include "nodecore/admin/bulk/stored_record.h"
+#include "nodecore/admin/bulk/strict_record.h"
 #include "nodecore/admin/bulk/write_name.h"
 #include "nodecore/engine/version/checksum.h"
+#include "nodecore/protocol/route.h"
+#include "nodecore/protocol/strict_prefixes_json.h"
 
 #include <QTimer>
 
-#include <algorithm>
 #include <numeric>
 
 namespace ringmaster {
@@ -37,19 +40,13 @@ qint64 bytesOf(const Record& record)
                            [](qint64 sum, const QByteArray& value) { return sum + value.size(); });
 }
 
-bool showsValue(const ClientValue& found, const QByteArray& value)
+ClientError refusalOf(const Error& why)
 {
-    return std::any_of(found.siblings.begin(), found.siblings.end(), [&value](const ClientSibling& sibling) {
-        return !sibling.deleted && sibling.value == value;
-    });
-}
-
-bool showsOnlyValuesOf(const ClientValue& found, const Record& record)
-{
-    return !found.siblings.isEmpty() &&
-           std::all_of(found.siblings.begin(), found.siblings.end(), [&record](const ClientSibling& sibling) {
-               return !sibling.deleted && record.values.contains(sibling.value);
-           });
+    ClientError error;
+    error.word = errorWordOf(why.code);
+    error.status = httpStatusOf(errorWordOf(why.code));
+    error.message = why.message;
+    return error;
 }
 
 // The value was either replaced by a client that had read it, or never stored. Nobody can tell which, so the
@@ -104,11 +101,45 @@ Importer::Importer(const QList<QUrl>& nodes, ImportOptions options, QObject* par
     : QObject(parent)
     , m_options(options)
     , m_name(newWriteName())
+    , m_cluster(nodes)
     , m_keys(nodes, readingOf(options.request), writingOf(options.request))
     , m_doubled(nodes, writingOf(options.request), qMin(options.retryFor, mostPatience))
     , m_bulk(nodes, {options.onConflict, readingOf(options.request), writingOf(options.request)},
              [this](const BulkLoader::Chunk& chunk) { bulkEnded(chunk); })
-{}
+{
+    if (options.onConflict == OnConflict::Sibling)
+        askForPrefixes();
+}
+
+// A node without the route has no strict keys. A user with only grants may not ask.
+void Importer::askForPrefixes()
+{
+    m_awaitingPrefixes.emplace();
+    m_cluster.json(route::strict, this, [this](const ClientResult<QJsonObject>& answer) {
+        JsonReader reader(answer.value_or(QJsonObject()), JsonSource::Answer);
+        const StrictPrefixes prefixes = strictPrefixesIn(reader);
+        if (answer ? !reader.failed() : answer.error().status == httpStatusOf(ErrorWord::Absent))
+            m_strict = prefixes;
+        const QList<Record> records = *std::exchange(m_awaitingPrefixes, std::nullopt);
+        for (const Record& record : records)
+            begin(record);
+    });
+}
+
+// The answer to a read says whether the key is strict.
+bool Importer::isReadFirst(const Record& record) const
+{
+    return m_options.onConflict != OnConflict::Sibling || record.isStrict || !m_strict ||
+           m_strict->covers(record.key);
+}
+
+QString Importer::warning() const
+{
+    if (m_madeOrdinary.isEmpty())
+        return {};
+    return u"Keys that were strict when they were exported are ordinary here: %1. To make them strict, delete them, run \"ringctl strict add\", and import them again."_s
+        .arg(m_madeOrdinary.text());
+}
 
 void Importer::add(const Record& record)
 {
@@ -124,7 +155,12 @@ void Importer::add(const Record& record)
 
 void Importer::begin(const Record& record)
 {
-    if (m_written + m_skipped < m_options.bulkAfter || !m_bulk.tryAdd(record))
+    if (m_awaitingPrefixes)
+        return m_awaitingPrefixes->append(record);
+    // The BulkLoader does not learn whether a key is strict.
+    const bool needsKind =
+        m_options.onConflict == OnConflict::Sibling ? isReadFirst(record) : record.isStrict;
+    if (m_written + m_skipped < m_options.bulkAfter || needsKind || !m_bulk.tryAdd(record))
         attempt(jobFor(record));
 }
 
@@ -162,7 +198,7 @@ void Importer::bulkEnded(const BulkLoader::Chunk& chunk)
 void Importer::attempt(const JobPtr& job)
 {
     ++job->tries;
-    if (m_options.onConflict == OnConflict::Sibling)
+    if (!isReadFirst(job->record))
         job->context = QByteArray();
     if (!job->context)
         readThenWrite(job);
@@ -182,14 +218,29 @@ void Importer::readThenWrite(const JobPtr& job)
         } else if (job->follows && !showsValue(*found, *job->follows) && job->staleReads < mostStaleReads) {
             QTimer::singleShot(pauseAfterStaleRead * (1 << job->staleReads++), this,
                                [this, job] { readThenWrite(job); });
-        } else if (m_options.onConflict == OnConflict::Skip && !found->siblings.isEmpty()) {
-            ++m_skipped;
-            finish(job);
         } else {
-            job->context = found->context;
-            writeNext(job);
+            wasRead(job, *found);
         }
     });
+}
+
+// For a strict key the context is a condition, so a value that has arrived since the read stays.
+void Importer::wasRead(const JobPtr& job, const ClientValue& found)
+{
+    if (m_options.onConflict == OnConflict::Skip && !found.siblings.isEmpty()) {
+        ++m_skipped;
+        return finish(job);
+    }
+    const bool addsSibling = m_options.onConflict == OnConflict::Sibling;
+    if (found.isStrict()) {
+        if (const Result<void> fits = checkFitsStrictKey(job->record); !fits)
+            return retryOrFail(job, refusalOf(fits.error()));
+        if (addsSibling && !found.siblings.isEmpty())
+            return retryOrFail(job, refusalOf(strictKeyTakesNoSibling()));
+    }
+    job->losesStrictness = job->record.isStrict && !found.isStrict();
+    job->context = addsSibling && !found.isStrict() ? QByteArray() : found.context;
+    writeNext(job);
 }
 
 // The first write carries the context; the others become its siblings.
@@ -197,25 +248,22 @@ void Importer::readThenWrite(const JobPtr& job)
 // The first attempt needs the idempotency id, too: a retry can then complete it, or get its answer.
 void Importer::writeNext(const JobPtr& job)
 {
-    m_keys.put(
-        *Key::fromBytes(job->record.key), job->nextValue(), job->next == 0 ? *job->context : QByteArray(),
-        job->nextId(), [this, job](const ClientResult<ClientValue>& written) { writeEnded(job, written); },
-        job->nextTtl());
+    m_keys.put(*Key::fromBytes(job->record.key), job->nextValue(),
+               job->next == 0 ? *job->context : QByteArray(), job->nextId(),
+               [this, job](const ClientResult<ClientValue>& written) { writeEnded(job, written); });
 }
 
 // The coordinator may have forgotten the id, and another client may have read and deleted the value. "If
 // absent" would not notice that, but the tombstone is a change of the key.
 void Importer::rewriteFirst(const JobPtr& job)
 {
-    m_keys.putIfUnchanged(
-        *Key::fromBytes(job->record.key), job->nextValue(), *job->context, job->nextId(),
-        [this, job](const ClientResult<ClientValue>& written) {
-            if (!written && written.error().word == ErrorWord::PreconditionFailed)
-                lookForNext(job);
-            else
-                writeEnded(job, written);
-        },
-        job->nextTtl());
+    m_keys.putIfUnchanged(*Key::fromBytes(job->record.key), job->nextValue(), *job->context, job->nextId(),
+                          [this, job](const ClientResult<ClientValue>& written) {
+                              if (!written && written.error().word == ErrorWord::PreconditionFailed)
+                                  lookForNext(job);
+                              else
+                                  writeEnded(job, written);
+                          });
 }
 
 // Reads the key to find out what became of a write without an answer. A further value of a record cannot be
@@ -264,6 +312,8 @@ void Importer::wrote(const JobPtr& job)
         return writeNext(job);
     ++m_written;
     job->isWritten = true;
+    if (job->losesStrictness)
+        m_madeOrdinary.add(job->record.key);
     if (job->mayBeDoubled)
         m_doubled.merge(job->record, [this, job] { finish(job); });
     else
@@ -305,7 +355,7 @@ void Importer::release(const Record& record, bool isWritten)
         if (!isWritten || next.key != record.key || m_options.onConflict == OnConflict::Sibling)
             return begin(next);
         const JobPtr job = jobFor(next);
-        job->follows = record.values.first();
+        job->follows = record.whole(0);
         attempt(job);
     }
 }

@@ -7,11 +7,15 @@
 // have been stored, the value is written again only while no other client has changed the key, so a deleted
 // value does not return. If only a dead node has that attempt, the key gets the value twice: DoubledRecords
 // makes it one.
+//
+// A write to a strict key replaces its value. So a record that would add a sibling to one fails.
 #pragma once
 
 #include "nodecore/admin/bulk/bulk_loader.h"
 #include "nodecore/admin/bulk/doubled_records.h"
+#include "nodecore/admin/bulk/key_tally.h"
 #include "nodecore/client/batch/key_batcher.h"
+#include "nodecore/engine/version/strict_prefixes.h"
 
 #include <QElapsedTimer>
 #include <QHash>
@@ -49,6 +53,8 @@ public:
     qint64 failed() const { return m_failed; }
     // Written records whose keys may show the value twice when a node returns that does not answer now.
     qint64 uncertain() const { return m_doubled.uncertain(); }
+    // A sentence if records of strict keys were written to ordinary keys; otherwise empty.
+    QString warning() const;
 
 Q_SIGNALS:
     void recordDone();                                   // hasRoom(), isIdle() or a number may have changed
@@ -66,22 +72,25 @@ private:
         bool mayBeStored = false;          // a write of the next value failed, but may have been stored
         bool mayBeDoubled = false;         // the same for any of the values
         bool isUnnamed = false;            // that write was the BulkLoader's
-        std::optional<QByteArray> follows; // the value that this import has just written to the key
+        std::optional<WholeValue> follows; // the value that this import has just written to the key
         int staleReads = 0;                // that did not show it
         bool isWritten = false;
+        bool losesStrictness = false;
 
         // The record lists its latest value first, so the values are written in reverse order.
-        const QByteArray& nextValue() const { return record.values.at(record.values.size() - 1 - next); }
-        std::chrono::seconds nextTtl() const { return record.ttlOf(record.values.size() - 1 - next); }
+        WholeValue nextValue() const { return record.whole(record.values.size() - 1 - next); }
         QByteArray nextId() const { return name + '-' + QByteArray::number(next); }
     };
     using JobPtr = std::shared_ptr<Job>;
 
+    void askForPrefixes();
+    bool isReadFirst(const Record& record) const;
     void begin(const Record& record);
     JobPtr jobFor(const Record& record);
     void bulkEnded(const BulkLoader::Chunk& chunk);
     void attempt(const JobPtr& job);
     void readThenWrite(const JobPtr& job);
+    void wasRead(const JobPtr& job, const ClientValue& found);
     void writeNext(const JobPtr& job);
     void rewriteFirst(const JobPtr& job);
     void lookForNext(const JobPtr& job);
@@ -95,6 +104,10 @@ private:
     ImportOptions m_options;
     QByteArray m_name; // of this import; begins each idempotency id
     qint64 m_begun = 0;
+    NodeClient m_cluster;
+    // Only for OnConflict::Sibling, which reads no ordinary key. Nothing: any key may be strict.
+    std::optional<StrictPrefixes> m_strict;
+    std::optional<QList<Record>> m_awaitingPrefixes;
     KeyBatcher m_keys;
     DoubledRecords m_doubled;
     BulkLoader m_bulk;
@@ -105,6 +118,7 @@ private:
     qint64 m_written = 0;
     qint64 m_skipped = 0;
     qint64 m_failed = 0;
+    KeyTally m_madeOrdinary;
     bool m_hasRetried = false;
 };
 

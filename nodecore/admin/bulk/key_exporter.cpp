@@ -9,12 +9,27 @@ using namespace Qt::StringLiterals;
 
 Record recordOf(const QByteArray& key, const ClientValue& value)
 {
-    Record record{key, {}, 0};
+    Record record{.key = key, .values = {}, .isStrict = value.isStrict()};
     for (const ClientSibling& sibling : value.siblings) {
         if (!sibling.deleted)
-            record.append(sibling.value, sibling.ttl);
+            record.append(sibling.whole());
     }
     return record;
+}
+
+void HiddenTypes::add(const QByteArray& key, const ClientValue& value)
+{
+    if (value.hidesContentTypes)
+        m_keys.add(key);
+}
+
+QStringList HiddenTypes::warnings() const
+{
+    if (m_keys.isEmpty())
+        return {};
+    return {
+        u"A node of an earlier release does not show the content types of siblings, so the file may lack them: %1."_s
+            .arg(m_keys.text())};
 }
 
 namespace {
@@ -31,7 +46,7 @@ qint64 bytesOf(const ClientValue& value)
 KeyExporter::KeyExporter(const QList<QUrl>& nodes, std::function<Result<void>(const Record&)> write,
                          QObject* parent)
     : QObject(parent)
-    , m_keys(nodes, {}, {})
+    , m_keys(nodes, {.needsContentTypes = true}, {})
     , m_write(std::move(write))
 {}
 
@@ -69,6 +84,7 @@ QString KeyExporter::write(const Job& job)
     const Record record = recordOf(job.key, *answer);
     if (record.values.isEmpty())
         return {}; // deleted after it was listed
+    m_hiddenTypes.add(job.key, *answer);
     const Result<void> written = m_write(record);
     if (written)
         ++m_exported;

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "nodecore/admin/bulk/format.h"
+#include "nodecore/admin/bulk/key_tally.h"
 #include "nodecore/client/batch/key_batcher.h"
 
 #include <QObject>
@@ -12,7 +13,18 @@
 namespace ringmaster {
 
 // The values that a read has returned, without deleted siblings. No values: the key is absent.
+// value: from a read with ClientOptions::needsContentTypes.
 Record recordOf(const QByteArray& key, const ClientValue& value);
+
+// Counts the keys whose content types a node of an earlier release has not shown.
+class HiddenTypes {
+public:
+    void add(const QByteArray& key, const ClientValue& value);
+    QStringList warnings() const; // at most one sentence
+
+private:
+    KeyTally m_keys;
+};
 
 class KeyExporter : public QObject {
     Q_OBJECT
@@ -38,6 +50,7 @@ public:
 
     qint64 exported() const { return m_exported; }
     const QString& whyStopped() const { return m_whyStopped; } // empty: it goes on
+    QStringList warnings() const { return m_hiddenTypes.warnings(); }
 
 Q_SIGNALS:
     void keyDone();
@@ -56,6 +69,7 @@ private:
     std::deque<std::shared_ptr<Job>> m_jobs; // in the order of add()
     qint64 m_largest = 0;                    // answer so far, in bytes
     qint64 m_exported = 0;
+    HiddenTypes m_hiddenTypes;
     QString m_whyStopped;
 };
 

@@ -18,33 +18,37 @@ constexpr size_t sorterBuckets = 1024;
 constexpr qint64 mostBucketBytes = qint64{4} << 20;
 constexpr qint64 frequentFrom = 32; // records in a slot, beyond twice the average
 
-//   record = slot:2, key:bytes, line:var, TTLs:var, seconds:var..., values:var, value:bytes...
+//   record = slot:2, key:bytes, line:var, strict:1, values:var, [value:bytes, type:bytes, TTL:var]...
 void writeSortedRecord(ByteWriter& to, Slot slot, const Record& record)
 {
     to.u16(slot.value);
     to.bytes(record.key);
     to.varint(static_cast<quint64>(record.line));
-    to.varint(static_cast<quint64>(record.ttls.size()));
-    for (const std::chrono::seconds ttl : record.ttls)
-        to.varint(static_cast<quint64>(ttl.count()));
+    to.u8(record.isStrict ? 1 : 0);
     to.varint(static_cast<quint64>(record.values.size()));
-    for (const QByteArray& value : record.values)
-        to.bytes(value);
+    for (qsizetype at = 0; at < record.values.size(); ++at) {
+        const auto [bytes, contentType, ttl] = record.whole(at);
+        to.bytes(bytes);
+        to.bytes(contentType);
+        to.varint(static_cast<quint64>(ttl.count()));
+    }
 }
 
 // Reads what follows the key; only passes over it if `record` is null.
 void readSortedRecord(ByteReader& from, Record* record)
 {
     const auto line = static_cast<qint64>(from.varint());
-    if (record != nullptr)
+    const bool isStrict = from.u8() != 0;
+    if (record != nullptr) {
         record->line = line;
-    for (quint64 left = from.varint(); left > 0 && !from.failed(); --left) {
-        if (const quint64 seconds = from.varint(); record != nullptr)
-            record->ttls.append(std::chrono::seconds(seconds));
+        record->isStrict = isStrict;
     }
     for (quint64 left = from.varint(); left > 0 && !from.failed(); --left) {
-        if (const QByteArrayView value = from.view(from.remaining()); record != nullptr)
-            record->values.append(value.toByteArray());
+        const QByteArrayView bytes = from.view(from.remaining());
+        const QByteArrayView type = from.view(from.remaining());
+        const std::chrono::seconds ttl(from.varint());
+        if (record != nullptr)
+            record->append({.bytes = bytes.toByteArray(), .contentType = type.toByteArray(), .ttl = ttl});
     }
 }
 

@@ -59,7 +59,7 @@ Error keysExistUnderPrefix()
 {
     return {
         ErrorCode::Conflict,
-        u"Keys exist under the prefix, so nothing was changed. Export and delete them, add the prefix, and import them again."_s};
+        u"Keys exist under the prefix, so nothing was changed. To make them strict, stop their writers and resolve their siblings (\"ringctl conflicts\" lists them), because a strict key holds one value. Then export them as jsonl, delete them, add the prefix, and import the file."_s};
 }
 
 } // namespace ringmaster

@@ -111,7 +111,7 @@ void ExportJob::finish()
         m_report.done = 0;
         m_report.problem = finished ? m_file.errorString() : finished.error().message;
     } else {
-        m_report.warning = m_writer.formulaWarning();
+        m_report.warning = visibleText((m_writer.warnings() + m_exporter.warnings()).join(u' '));
     }
     end();
 }
@@ -138,7 +138,8 @@ ImportJob::ImportJob(const QList<QUrl>& nodes, const ImportOptions& options, con
     });
     connect(&m_feed, &ImportFeed::finished, this, [this] {
         count();
-        m_report.warning = visibleText(m_feed.repeats().sentence());
+        m_report.warning =
+            visibleText((m_feed.repeats().sentence() + u' ' + m_feed.importer().warning()).trimmed());
         if (const auto& refusal = m_feed.findings().refusal)
             m_report.problem = visibleText(refusal->cause);
         end();

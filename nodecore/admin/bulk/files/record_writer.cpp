@@ -51,6 +51,18 @@ RecordWriter::RecordWriter(ExportForm form, Sink sink)
 
 Result<void> RecordWriter::write(const Record& record)
 {
+    const Result<void> written = encode(record);
+    if (!written || m_form.format == RecordFormat::JsonLines || m_form.format == RecordFormat::Json)
+        return written;
+    if (!record.contentTypes.isEmpty())
+        m_droppedTypes.add(record.key);
+    if (record.isStrict)
+        m_droppedStrictness.add(record.key);
+    return {};
+}
+
+Result<void> RecordWriter::encode(const Record& record)
+{
     if (m_form.format == RecordFormat::Xlsx) {
         return m_opened.and_then([&] { return checkIsPair(record); }).and_then([&] {
             return m_workbook.add({record.key, record.values.first()});
@@ -127,12 +139,21 @@ Result<void> RecordWriter::finish()
     return put(m_form.format != RecordFormat::Json ? "" : m_records == 0 ? "[]\n" : "\n]\n");
 }
 
-QString RecordWriter::formulaWarning() const
+QStringList RecordWriter::warnings() const
 {
-    return m_formulas == 0
-               ? QString()
-               : u"A spreadsheet would run a cell as a formula in %1 of the rows. Export to a name with .xlsx, where every cell stays text."_s
-                     .arg(m_formulas);
+    QStringList sentences;
+    if (!m_droppedTypes.isEmpty())
+        sentences.append(
+            u"The format %1 cannot hold the content type of %2. Export as jsonl to keep it."_s.arg(
+                nameOf(m_form.format), m_droppedTypes.text()));
+    if (!m_droppedStrictness.isEmpty())
+        sentences.append(u"The format %1 cannot mark keys as strict: %2. Export as jsonl to keep that."_s.arg(
+            nameOf(m_form.format), m_droppedStrictness.text()));
+    if (m_formulas > 0)
+        sentences.append(
+            u"A spreadsheet would run a cell as a formula in %1 of the rows. Export to a name with .xlsx, where every cell stays text."_s
+                .arg(m_formulas));
+    return sentences;
 }
 
 } // namespace ringmaster

@@ -8,6 +8,7 @@
 
 #include "nodecore/admin/bulk/files/packing.h"
 #include "nodecore/admin/bulk/files/xlsx_writer.h"
+#include "nodecore/admin/bulk/key_tally.h"
 #include "nodecore/admin/bulk/reader.h"
 
 #include <deque>
@@ -32,10 +33,11 @@ public:
     // use.
     [[nodiscard]] Result<void> write(const Record& record);
     [[nodiscard]] Result<void> finish();
-    // A sentence if a spreadsheet would run some of the cells; otherwise empty.
-    QString formulaWarning() const;
+    // Sentences about facts that the format has dropped, and about cells that a spreadsheet would run.
+    QStringList warnings() const;
 
 private:
+    Result<void> encode(const Record& record);
     Result<void> releaseChecked();
     Result<void> releaseMarked();
     Result<void> put(const QByteArray& bytes);
@@ -50,6 +52,8 @@ private:
     std::deque<std::pair<Record, QByteArray>> m_unchecked;
     qint64 m_records = 0;
     qint64 m_formulas = 0;
+    KeyTally m_droppedTypes;
+    KeyTally m_droppedStrictness;
 };
 
 } // namespace ringmaster

@@ -20,7 +20,10 @@ QList<Record> drawRecords(int keys, int valueBytes)
         Record& record =
             records.emplace_back(Record{"\xff" + QByteArray::number(random.bounded(keys)), {}, line});
         for (int left = 1 + line % 2; left > 0; --left)
-            record.append(QByteArray(random.bounded(valueBytes), char(line)), std::chrono::seconds(line % 3));
+            record.append({.bytes = QByteArray(random.bounded(valueBytes), char(line)),
+                           .contentType = line % 5 == 0 && left == 1 ? "a/b" : "",
+                           .ttl = std::chrono::seconds(line % 3)});
+        record.isStrict = line % 7 == 0;
     }
     return records;
 }

@@ -224,7 +224,7 @@ private Q_SLOTS:
         KeyBatcher keys({QUrl(QStringLiteral("http://127.0.0.1:%1").arg(m_fixture->port()))}, {}, {});
         QMap<QByteArray, int> statuses;
         for (const QByteArray key : {"k", "untouched"}) {
-            keys.putIfUnchanged(*Key::fromBytes(key), "v", {}, {},
+            keys.putIfUnchanged(*Key::fromBytes(key), {.bytes = "v"}, {}, {},
                                 [&statuses, key](const ClientResult<ClientValue>& written) {
                                     statuses[key] = written ? 200 : written.error().status;
                                 });

@@ -1,0 +1,16 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Recognises the values of a record in what a read of its key returns. Pure.
+#pragma once
+
+#include "nodecore/admin/bulk/format.h"
+#include "nodecore/client/node_client.h"
+
+namespace ringmaster {
+
+// True if a sibling can be the result of writing this value: it has the same bytes and content type, and
+// expires if the value does, but not later.
+bool showsValue(const ClientValue& found, const WholeValue& written);
+// True if the key has siblings, and each can be the result of writing a value of the record.
+bool showsOnlyValuesOf(const ClientValue& found, const Record& record);
+
+} // namespace ringmaster
