@@ -35,14 +35,19 @@ ActorId undeleteCounterOf(const Versions& saved)
     return ActorId{checksumOf(name.result())};
 }
 
+// A copy gets only the rest of the TTL at the time of `saved`, and the content type.
+QByteArray metadataOfCopy(const Sibling& version, const SiblingSet& saved)
+{
+    return withContentType(withTtl({}, timeLeft(version, saved)), contentTypeIn(version.metadata));
+}
+
 // Oldest first. The versions of one actor ascend by counter even if its clock has jumped back, because a
 // receipt covers all smaller counters.
 Versions inWritingOrder(const SiblingSet& saved)
 {
     Versions versions = saved.siblings();
-    for (Sibling& version : versions) // a copy gets only the rest of the TTL, and the content type
-        version.metadata =
-            withContentType(withTtl({}, timeLeft(version, saved)), contentTypeIn(version.metadata));
+    for (Sibling& version : versions)
+        version.metadata = metadataOfCopy(version, saved);
     std::reverse(versions.begin(), versions.end());
     for (size_t i = 1; i < versions.size(); ++i) {
         if (versions[i].dot.actor == versions[i - 1].dot.actor)
@@ -59,9 +64,9 @@ Versions presentIn(const SiblingSet& live, const SiblingSet& saved, const Restor
     for (Sibling& version : versions) {
         if (const auto copy = copies.find(version.dot); copy != copies.end()) {
             version.written = copy->second.from;
-            version.metadata = withTtl({}, copy->second.ttl);
+            version.metadata = copy->second.metadata;
         }
-        version.metadata = withTtl({}, timeLeft(version, saved));
+        version.metadata = metadataOfCopy(version, saved);
     }
     return versions;
 }
@@ -69,14 +74,15 @@ Versions presentIn(const SiblingSet& live, const SiblingSet& saved, const Restor
 // Clocks differ, and an older coordinator prolongs a copy by the time that its write takes.
 constexpr Ttl sameExpiryWithin = std::chrono::seconds(1);
 
-// Returns the versions of `all` for which `others` has no version with the same content, and a TTL that
-// differs by at most `tolerance`. Each of the others stands for one version only: the nearest in TTL.
+// Returns the versions of `all` for which `others` has no version with the same content and type, and a TTL
+// that differs by at most `tolerance`. Each of the others stands for one version only: the nearest in TTL.
 Versions unmatched(Versions all, const Versions& others, Ttl tolerance = sameExpiryWithin)
 {
     for (const Sibling& other : others) {
         const auto distance = [&other, otherTtl = ttlIn(other.metadata)](const Sibling& version) {
             const Ttl ttl = ttlIn(version.metadata);
             const bool isSame = version.tombstone == other.tombstone && version.value == other.value &&
+                                contentTypeIn(version.metadata) == contentTypeIn(other.metadata) &&
                                 (ttl == noTtl) == (otherTtl == noTtl);
             return isSame ? std::chrono::abs(ttl - otherTtl) : Ttl::max();
         };
@@ -172,6 +178,11 @@ RestoreStep planRestore(const SiblingSet& saved, const SiblingSet& live, Restore
     if (unseen != missing.end() && (rules.isForeign || wasNotReaped(saved, live)))
         return copyOf(*unseen, live);
     return live.hasValue() ? RestoreOutcome::Newer : RestoreOutcome::Deleted;
+}
+
+bool fitsStrictKey(const SiblingSet& saved)
+{
+    return std::ranges::count(saved.siblings(), false, &Sibling::tombstone) <= 1;
 }
 
 RestoreStep planStrictRestore(const SiblingSet& saved, const SiblingSet& live, RestoreRules rules)

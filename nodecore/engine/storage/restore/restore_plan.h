@@ -29,26 +29,29 @@ enum class RestoreOutcome : quint8 {
     Deleted,   // the key has no value and gets none: it was deleted since the backup, or may have been
 };
 
-struct AskedTtl {
-    WallTime from;
-    Ttl ttl = noTtl;
+struct AskedCopy {
+    WallTime from;       // when its TTL began
+    QByteArray metadata; // of the Edit
 };
 // The values that the running restore has written to the key. Another node's clock has stamped these values,
 // so their own times may mislead.
-using RestoredCopies = std::map<Dot, AskedTtl>;
+using RestoredCopies = std::map<Dot, AskedCopy>;
 
 // Returns the next write, or the outcome if the key needs none. Apply the write, read the key, and ask again:
 // after at most one write for each sibling of the backup the result is an outcome, unless others write too.
 //
 // saved: the key in the backup. live: the key in the cluster, merged from all its replicas. The write has
-// only content, context, precondition and a TTL; its context covers no dot of `saved` that `live` does not
-// cover. Both sets should hide what has expired: a hidden value is not restored, and the others keep the rest
-// of their TTL. A live value counts as a saved one only if both expire within a second of each other.
+// only content, context, precondition, TTL and content type; its context covers no dot of `saved` that `live`
+// does not cover. Both sets should hide what has expired: a hidden value is not restored, and the others keep
+// the rest of their TTL. A live value counts as a saved one only if both have the same bytes and content
+// type, and expire within a second of each other.
 std::variant<Edit, RestoreOutcome> planRestore(const SiblingSet& saved, const SiblingSet& live,
                                                RestoreRules rules, const RestoredCopies& copies = {});
 
-// The same for a strict key, which takes no sibling: only Replace changes a value that it has. saved: has at
-// most one value.
+// True if the set shows at most one value.
+bool fitsStrictKey(const SiblingSet& saved);
+// planRestore() for a strict key, which takes no sibling: only Replace changes a value that it has.
+// REQUIRES: fitsStrictKey(saved)
 std::variant<Edit, RestoreOutcome> planStrictRestore(const SiblingSet& saved, const SiblingSet& live,
                                                      RestoreRules rules);
 

@@ -84,7 +84,9 @@ private:
         const RestoreOutcome outcome = std::get<RestoreOutcome>(step);
         if (outcome == RestoreOutcome::Unchanged && !isAtQuorum(replicas))
             return repair();
-        m_done(m_writes > 0 ? RestoreOutcome::Written : outcome);
+        if (m_writes > 0)
+            return endWritten();
+        m_done(outcome);
     }
 
     // An interrupted restore may have left its write on fewer than W replicas.
@@ -136,18 +138,39 @@ private:
                            .precondition = edit.precondition,
                            .ttl = ttlIn(edit.metadata),
                            .contentType = contentTypeIn(edit.metadata)};
-        const Ttl ttl = request.ttl;
-        if (ttl != noTtl)
-            request.endsAt = WallTime{now.msSinceEpoch + ttl.count()};
+        if (request.ttl != noTtl)
+            request.endsAt = WallTime{now.msSinceEpoch + request.ttl.count()};
         m_ports.keys.put(std::move(request),
-                         [self = shared_from_this(), now, ttl](const RequestResult<PutResponse>& result) {
-                             if (!result)
-                                 return self->writeFailed(result.error().error);
-                             if (self->m_mostWrites == 1)
-                                 return self->m_done(RestoreOutcome::Written);
-                             self->m_copies.emplace(result->dot, AskedTtl{now, ttl});
-                             self->read();
+                         [self = shared_from_this(),
+                          asked = AskedCopy{now, edit.metadata}](const RequestResult<PutResponse>& result) {
+                             if (result)
+                                 self->wrote(*result, asked);
+                             else
+                                 self->writeFailed(result.error().error);
                          });
+    }
+
+    void wrote(const PutResponse& written, const AskedCopy& asked)
+    {
+        for (const Sibling& version : written.siblings.siblings()) {
+            if (version.dot == written.dot &&
+                contentTypeIn(version.metadata) != contentTypeIn(asked.metadata))
+                m_hasLostType = true;
+        }
+        if (m_mostWrites == 1)
+            return endWritten();
+        m_copies.emplace(written.dot, asked);
+        read();
+    }
+
+    void endWritten()
+    {
+        if (!m_hasLostType)
+            return m_done(RestoreOutcome::Written);
+        m_done(failure(ErrorCode::Conflict,
+                       QStringLiteral("The key is restored without its content type, which only a finalized "
+                                      "cluster stores. Run \"ringctl cluster finalize\", then restore the "
+                                      "key with --replace.")));
     }
 
     // Another restore may have added the same version under the same id, with a TTL that was longer then.
@@ -168,6 +191,7 @@ private:
     quint64 m_rings = 0; // their digest when the read began
     size_t m_writes = 0;
     bool m_hadConflict = false;
+    bool m_hasLostType = false;
     RestoredCopies m_copies;
 };
 

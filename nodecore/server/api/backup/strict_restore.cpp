@@ -5,7 +5,6 @@
 
 #include <QDateTime>
 
-#include <algorithm>
 #include <utility>
 
 namespace ringmaster {
@@ -15,10 +14,6 @@ using namespace Qt::StringLiterals;
 void restoreStrictKey(const RestorePorts& ports, const Key& key, SiblingSet saved, RestoreRules rules,
                       std::function<void(Result<RestoreOutcome>)> done)
 {
-    if (std::ranges::count(saved.siblings(), false, &Sibling::tombstone) > 1)
-        return done(
-            failure(ErrorCode::Conflict,
-                    u"The backup has siblings for this key, which is strict now and holds one value."_s));
     ports.keys.get({key, {}}, [ports, key, saved = std::move(saved), rules,
                                done = std::move(done)](const RequestResult<GetResponse>& read) mutable {
         if (!read)
@@ -26,6 +21,10 @@ void restoreStrictKey(const RestorePorts& ports, const Key& key, SiblingSet save
         const SiblingSet& live = read->siblings;
         const WallTime now = live.shownAt().value_or(WallTime{QDateTime::currentMSecsSinceEpoch()});
         saved.hideExpired(now);
+        if (!fitsStrictKey(saved))
+            return done(
+                failure(ErrorCode::Conflict,
+                        u"The key was saved with siblings, but is strict now and holds one value."_s));
         const auto step = planStrictRestore(saved, live, rules);
         const Edit* edit = std::get_if<Edit>(&step);
         if (edit == nullptr)

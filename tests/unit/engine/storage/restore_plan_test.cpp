@@ -61,8 +61,7 @@ struct Held {
             if (mostWrites == 0 || !isMet(edit->precondition, set, edit->context))
                 return std::nullopt;
             apply(*edit, set, key, coordinator, WallTime{now.msSinceEpoch + clockErrorMs}, counterFloor);
-            copies.emplace(Dot{coordinator, set.counterOf(coordinator)},
-                           AskedTtl{now, ttlIn(edit->metadata)});
+            copies.emplace(Dot{coordinator, set.counterOf(coordinator)}, AskedCopy{now, edit->metadata});
         }
     }
     QList<qint64> expiries() const
