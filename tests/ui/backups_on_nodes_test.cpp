@@ -50,6 +50,7 @@ private Q_SLOTS:
     void deletedKeysComeBack();
     void goingBackReplacesAndPrunes();
     void theShownCommandsRun();
+    void aStrictPrefixComesBack();
     void aFileIsNoFolder();
 
 private:
@@ -220,6 +221,21 @@ void BackupsOnNodesTest::theShownCommandsRun()
         const bool asks = line.contains(u"--replace") && !line.contains(u"--dry-run");
         QVERIFY(outputOf(asks ? line + u" --yes"_s : line));
     }
+}
+
+void BackupsOnNodesTest::aStrictPrefixComesBack()
+{
+    QVERIFY(ctl(u"strict add lock/"_s) != "failed");
+    typeFolder(u"with a prefix"_s);
+    QVERIFY(act("backUp"));
+    QVERIFY(ctl(u"strict remove lock/"_s) != "failed");
+    QVERIFY(act("previewRestore"));
+    part("restoreMerge")->click();
+    QVERIFY(forecast("restoreCaveat").contains(u"\"lock/\" are strict in the backup"));
+    part("restoreReplace")->click();
+    QVERIFY(restore());
+    QVERIFY2(status().contains(u"\"lock/\" become strict"), qPrintable(status()));
+    QCOMPARE(ctl(u"strict list"_s), "lock/");
 }
 
 void BackupsOnNodesTest::aFileIsNoFolder()

@@ -118,8 +118,9 @@ QList<Command> backupCommands()
          .argumentCount = 1,
          .summary = u"Add a backup of the running cluster to a folder."_s,
          .help =
-             u"The backup has every write that was acknowledged before it began, with all siblings, and the "
-             "users. It reads all members; if some cannot be read, it warns, and if W or more cannot, it "
+             u"The backup has every write that was acknowledged before it began, with all siblings, the "
+             "strict prefixes and the users. It reads all members; if some cannot be read, it warns, and if "
+             "W or more cannot, it "
              "fails "
              "(exit code 4). Backups in one folder share unchanged data, and only changed slots are copied. "
              "After an interruption the next backup continues. The files are not encrypted; only their owner "

@@ -4,6 +4,7 @@
 #include "app/ringctl/parts/key_call.h"
 #include "app/ringctl/parts/output.h"
 #include "app/ringctl/parts/progress.h"
+#include "nodecore/protocol/strict_prefixes_json.h"
 
 #include <QLocale>
 
@@ -47,9 +48,28 @@ QString backupText(const Manifest& manifest)
     if (counts.reserved > 0)
         text += u", the users"_s;
     text += u", %1."_s.arg(backupSizeText(manifest.bytes()));
+    if (manifest.strict && !manifest.strict->isEmpty())
+        text += u" Strict prefixes: %1."_s.arg(shown(manifest.strict->describe().toUtf8()));
     if (!manifest.missing.isEmpty())
         text += u" Made without %1."_s.arg(shown(manifest.missing.join(u", "_s).toUtf8()));
     return text;
+}
+
+void warnOfLostStrictness(const QStringList& warnings)
+{
+    for (const QString& warning : warnings)
+        note(u"WARNING: "_s + shown(warning.toUtf8()));
+}
+
+QJsonObject strictGapJson(const StrictGap& gap, RestoreMode mode)
+{
+    const auto listOf = [&](RestoredKind kind) {
+        return strictPrefixesJson(
+            StrictPrefixes::from(gap.prefixesOf(kind, mode)).value_or(StrictPrefixes()));
+    };
+    return {{u"added"_s, listOf(RestoredKind::Strict)},
+            {u"ordinary"_s, listOf(RestoredKind::Ordinary)},
+            {u"refused"_s, listOf(RestoredKind::Refused)}};
 }
 
 ExitCode backupExitCodeFor(const Error& error)

@@ -29,6 +29,9 @@ constexpr std::array effectWords{
                 "would get saved values beside the present ones"_L1},
     EffectWords{RestoreEffect::Replaced, "replaced"_L1, "changed since, and would be replaced"_L1},
     EffectWords{RestoreEffect::Pruned, "pruned"_L1, "not in the backup, and would be deleted"_L1},
+    EffectWords{
+        RestoreEffect::Refused, "refused"_L1,
+        "strict only in the backup, or strict here and saved with siblings; would NOT be restored"_L1},
     EffectWords{RestoreEffect::LeftDeleted, "left_deleted"_L1,
                 "deleted since or lost, and would NOT be restored; --undelete restores them"_L1},
     EffectWords{RestoreEffect::LeftChanged, "left_changed"_L1,
@@ -38,8 +41,9 @@ constexpr std::array effectWords{
                 "expired in the backup, and would not be restored"_L1},
     EffectWords{RestoreEffect::Unchanged, "unchanged"_L1, "already as in the backup"_L1}};
 
-void printPreviewJson(const Manifest& manifest, const RestorePreview& preview, RestoreEffects effects)
+void printPreviewJson(const Manifest& manifest, const RestorePreview& preview, const RestoreOptions& options)
 {
+    RestoreEffects effects = preview.effectsOf(options);
     QJsonObject all;
     for (const EffectWords& words : effectWords) {
         const KeySample& keys = effects[words.effect];
@@ -54,12 +58,15 @@ void printPreviewJson(const Manifest& manifest, const RestorePreview& preview, R
     printJson({{u"backup"_s, manifest.summary()},
                {u"dry_run"_s, true},
                {u"effects"_s, all},
+               {u"missing_prefixes"_s, strictGapJson(preview.strict, options.mode)},
                {u"missing"_s, QJsonArray::fromStringList(preview.missing)}});
 }
 
-void printPreviewText(const RestorePreview& preview, const RestoreEffects& effects)
+void printPreviewText(const RestorePreview& preview, const RestoreOptions& options)
 {
-    for (const auto& [effect, keys] : effects) {
+    if (const QString addition = preview.strict.additionText(options.mode); !addition.isEmpty())
+        print(shown(addition.toUtf8()));
+    for (const auto& [effect, keys] : preview.effectsOf(options)) {
         const auto words = std::ranges::find(effectWords, effect, &EffectWords::effect);
         print(u"  %1: %2"_s.arg(counted(keys.count, u"key"_s), words->text));
         if (effect == RestoreEffect::Unchanged)
@@ -88,10 +95,11 @@ ExitCode reportPreview(const Invocation& in, const VerifiedBackup& backup, const
     progress.clear();
     if (!preview)
         return failBackup(preview.error(), in.json);
+    warnOfLostStrictness(preview->strict.warnings(options.mode));
     if (in.json)
-        printPreviewJson(backup.manifest(), *preview, preview->effectsOf(options));
+        printPreviewJson(backup.manifest(), *preview, options);
     else
-        printPreviewText(*preview, preview->effectsOf(options));
+        printPreviewText(*preview, options);
     return ExitCode::Ok;
 }
 

@@ -8,6 +8,7 @@
 #include "app/ringctl/parts/output.h"
 #include "app/ringctl/parts/progress.h"
 #include "app/ringctl/ring/ring_change.h"
+#include "nodecore/admin/backup/strict_prefix_restore.h"
 #include "nodecore/admin/backup/whole_restore.h"
 #include "nodecore/base/json_document.h"
 #include "nodecore/protocol/words/backup_words.h"
@@ -26,6 +27,7 @@ Result<RestoreOptions> restoreOptionsFrom(const Invocation& in)
     if (in.isSet(u"prune"_s) && !replaces)
         return failure(ErrorCode::Malformed, u"--prune needs --replace."_s);
     RestoreOptions options{.prefix = in.value(u"prefix"_s).toUtf8(),
+                           .addsStrictPrefixes = !in.isSet(u"ordinary"_s),
                            .prunes = in.isSet(u"prune"_s),
                            .includesUsers = in.isSet(u"users"_s)};
     // An unset "$PREFIX" must not take everything back.
@@ -93,13 +95,13 @@ void printRestoreJson(const Manifest& manifest, const RestoreSummary& summary, c
         setBytesField(one, u"key"_s, key);
         refused.append(one);
     }
-    QJsonObject json{
-        {u"backup"_s, manifest.summary()}, {u"complete"_s, !report.stoppedBy && report.refused == 0},
-        {u"pruned"_s, summary.pruned},     {u"users"_s, users.word},
-        {u"refused"_s, report.refused},    {u"first_refused"_s, refused}};
+    QJsonObject json{{u"backup"_s, manifest.summary()}, {u"complete"_s, report.isComplete()},
+                     {u"pruned"_s, summary.pruned},     {u"users"_s, users.word},
+                     {u"refused"_s, report.refused},    {u"first_refused"_s, refused}};
     for (const Word<RestoreOutcome>& outcome : wordsOf<RestoreOutcome>)
         json.insert(outcome.word, report.count(outcome.value));
     json.insert("expired"_L1, report.expired);
+    json.insert("missing_prefixes"_L1, strictGapJson(report.strict, report.mode));
     if (report.stoppedBy)
         json.insert("message"_L1, report.stoppedBy->message);
     printJson(json);
@@ -123,8 +125,7 @@ void printRestoreText(const RestoreSummary& summary, const UsersWords& users, do
     line(summary.pruned, u"key"_s, u"not in the backup, and deleted"_s);
     if (!users.text.isEmpty())
         print(u"  users and tokens: "_s + users.text);
-    line(report.refused, u"key"_s,
-         u"damaged in this cluster or beyond its limits, and NOT restored completely"_s);
+    line(report.refused, u"key"_s, u"refused by this cluster, and NOT restored completely"_s);
     for (const auto& [key, why] : report.firstRefused)
         note(u"ringctl: %1: %2"_s.arg(shown(key), why));
     if (report.stoppedBy)
@@ -133,8 +134,9 @@ void printRestoreText(const RestoreSummary& summary, const UsersWords& users, do
                 .arg(report.stoppedBy->message));
 }
 
+// warned: the warnings that the user has seen already.
 ExitCode restoreAndReport(const Invocation& in, const VerifiedBackup& backup, const SourceSurvey& target,
-                          RestoreOptions options)
+                          RestoreOptions options, const QStringList& warned)
 {
     Progress progress(u"restoring"_s, segmentCount);
     Progress pruning(u"pruning"_s, 0);
@@ -149,12 +151,15 @@ ExitCode restoreAndReport(const Invocation& in, const VerifiedBackup& backup, co
         printRestoreJson(backup.manifest(), summary, users);
     else
         printRestoreText(summary, users, progress.seconds());
+    QStringList warnings = summary.report.strict.warnings(options.mode);
+    warnings.removeIf([&warned](const QString& warning) { return warned.contains(warning); });
+    warnOfLostStrictness(warnings);
     if (summary.report.hasFoundNoKey() && !options.prefix.isEmpty())
         note(u"ringctl: warning: No key of the backup begins with %1."_s.arg(shown(options.prefix)));
     if (summary.report.stoppedBy)
         return summary.report.stoppedBy->code == ErrorCode::QuorumNotMet ? ExitCode::Quorum
                                                                          : ExitCode::Failed;
-    return summary.report.refused > 0 ? ExitCode::Failed : ExitCode::Ok;
+    return summary.report.isComplete() ? ExitCode::Ok : ExitCode::Failed;
 }
 
 ExitCode restoreFromFolder(const Invocation& in)
@@ -175,9 +180,6 @@ ExitCode restoreFromFolder(const Invocation& in)
         return failBackup(target.error(), in.json);
     const QStringList consequences =
         consequencesOf(in, *options, !backup->manifest().isOfCluster(target->clusterIds));
-    if (backup->manifest().strictVersion > 0 && target->members.strict.isEmpty())
-        note(
-            u"WARNING: the backup's cluster had strict keys, and this one has none. They become ordinary, and lose their fencing numbers. To keep them, run \"ringctl strict add\" before the restore."_s);
     const bool isDryRun = in.isSet(u"dry-run"_s);
     if (!in.json) {
         const QString into = u"%1 the cluster %2 (%3)."_s.arg(
@@ -187,9 +189,16 @@ ExitCode restoreFromFolder(const Invocation& in)
     }
     if (isDryRun)
         return reportPreview(in, *backup, *target, *options);
+    const Result<StrictGap> gap = findStrictGap(*target, *backup, *options);
+    if (!gap)
+        return fail(gap.error(), in.json);
+    if (const QString addition = gap->additionText(options->mode); !in.json && !addition.isEmpty())
+        print(shown(addition.toUtf8()));
+    const QStringList warnings = gap->warnings(options->mode);
+    warnOfLostStrictness(warnings);
     if (const auto declined = consequences.isEmpty() ? std::nullopt : confirm(in))
         return *declined;
-    return restoreAndReport(in, *backup, *target, *options);
+    return restoreAndReport(in, *backup, *target, *options, warnings);
 }
 
 } // namespace
@@ -201,18 +210,22 @@ Command restoreCommand()
         .arguments = u"DIR"_s,
         .argumentCount = 1,
         .summary = u"Write the keys of a backup into the same cluster or a new one."_s,
-        .help = u"Verifies the whole backup first. Without options it replaces nothing: a new cluster of any "
-                u"size gets "
-                "every key with its siblings; in the cluster that the backup was made of, later writes and "
-                "deletes "
-                "stay, and the report counts them. Restored values are new versions, with the time of the "
-                "restore. "
-                "All replicas of a key must be up. A restore can be interrupted and repeated."_s,
+        .help =
+            u"Verifies the whole backup first. Without options it replaces nothing: a new cluster of any "
+            u"size gets "
+            "every key with its siblings; in the cluster that the backup was made of, later writes and "
+            "deletes "
+            "stay, and the report counts them. Restored values are new versions, with the time of the "
+            "restore. "
+            "Strict prefixes that the cluster lacks are added first; if that fails, their keys are refused. "
+            "All replicas of a key must be up. A restore can be interrupted and repeated."_s,
         .options = {backupNumberOption(),
                     {u"undelete"_s, u"Also restore keys that were deleted since the backup, or lost."_s},
                     {u"replace"_s, u"Go back: give every key of the backup exactly its siblings of then."_s},
                     {u"prune"_s, u"With --replace: delete the keys that the backup does not have."_s},
                     {u"prefix"_s, u"Only keys that begin with this text."_s, u"TEXT"_s},
+                    {u"ordinary"_s,
+                     u"Add no strict prefix: keys that are not strict here become ordinary."_s},
                     {u"users"_s, u"Also replace the users, grants and tokens by those of the backup."_s},
                     {u"dry-run"_s, u"Write nothing; count and name the keys that would change or stay."_s},
                     {u"yes"_s, u"Do not ask for confirmation."_s}},

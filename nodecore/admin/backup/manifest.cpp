@@ -2,6 +2,8 @@
 #include "nodecore/admin/backup/manifest.h"
 
 #include "nodecore/protocol/json_reader.h"
+#include "nodecore/protocol/strict_prefixes_json.h"
+#include "nodecore/protocol/words/strict_words.h"
 
 #include <QCryptographicHash>
 #include <QJsonDocument>
@@ -68,6 +70,8 @@ Result<Manifest> manifestFrom(const QJsonObject& json)
                       .ended = time("ended"_L1),
                       .segments = {},
                       .strictVersion = from.integerOr("strict_version"_L1, 0)};
+    if (from.has(strict_word::prefixes))
+        manifest.strict = strictPrefixesIn(from);
     from.each("segments"_L1, segmentCount,
               [&](JsonReader& segment) { manifest.segments.push_back(savedSegmentFrom(segment)); });
     if (from.failed() || manifest.clusterIds.isEmpty() || manifest.segments.size() != size_t(segmentCount))
@@ -126,6 +130,8 @@ QJsonObject Manifest::summary() const
     json.insert("bytes"_L1, bytes());
     if (strictVersion != 0)
         json.insert("strict_version"_L1, strictVersion);
+    if (strict)
+        json.insert(strict_word::prefixes, strictPrefixesJson(*strict));
     return json;
 }
 

@@ -5,6 +5,7 @@
 
 #include "nodecore/admin/backup/slot_file.h"
 #include "nodecore/engine/ring/replication.h"
+#include "nodecore/engine/version/strict_prefixes.h"
 
 #include <QDateTime>
 #include <QJsonObject>
@@ -35,6 +36,8 @@ struct Manifest {
     QDateTime ended;
     std::vector<SavedSegment> segments = std::vector<SavedSegment>(segmentCount);
     qint64 strictVersion = 0; // the highest number when the backup began; 0 without strict keys
+    // Nothing if an earlier version of this program has made the backup.
+    std::optional<StrictPrefixes> strict = {};
 
     BackupCounts counts() const;
     qint64 bytes() const; // of its data files, some of which other backups may share

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/admin/backup/restore_backup.h"
 
+#include "nodecore/admin/backup/strict_prefix_restore.h"
 #include "nodecore/admin/backup/strict_versions.h"
 #include "nodecore/base/reserved_keys.h"
 #include "nodecore/client/client_json.h"
@@ -34,7 +35,7 @@ bool hasOnlyExpiredValues(const SetRecord& record)
 class RestoreRun {
 public:
     RestoreRun(ClusterPort& port, const SourceSurvey& target, const VerifiedBackup& backup,
-               RestoredKeys wanted, const RestoreOptions& options)
+               RestoredKeys wanted, const RestoreOptions& options, StrictGap gap = {})
         : m_port(port)
         , m_target(target)
         , m_backup(backup)
@@ -42,10 +43,17 @@ public:
         , m_options(options)
         , m_path(QByteArray(route::restore.data()) + "?mode=" + textOf(options.mode).toLatin1() +
                  (backup.manifest().isOfCluster(target.clusterIds) ? "" : "&foreign=true"))
-    {}
+    {
+        m_report.mode = options.mode;
+        m_report.strict = std::move(gap);
+    }
 
     RestoreReport run()
     {
+        if (const Result<void> skipped = skipSavedVersions(); !skipped) {
+            m_report.stoppedBy = {skipped.error().code, u"No key was restored. "_s + skipped.error().message};
+            return m_report;
+        }
         const size_t fullRound = recordsPerRequest * m_target.sources.size();
         for (int segment = 0; segment < segmentCount; ++segment) {
             Result<void> done = enqueue(m_backup.manifest().segments[size_t(segment)]);
@@ -63,6 +71,25 @@ public:
     }
 
 private:
+    Result<void> skipSavedVersions()
+    {
+        const Manifest& saved = m_backup.manifest();
+        const StrictGap& gap = m_report.strict;
+        const bool hasStrictKeys =
+            !gap.present.isEmpty() || !gap.prefixesOf(RestoredKind::Strict, m_options.mode).isEmpty();
+        const bool knowsThem = !gap.isForeign && m_target.strictVersion >= saved.strictVersion;
+        if (saved.strictVersion <= 0 || !hasStrictKeys || knowsThem)
+            return {};
+        return skipStrictVersions(m_port, m_target, saved.strictVersion);
+    }
+
+    void refuse(const Key& key, const QString& why)
+    {
+        ++m_finished;
+        if (++m_report.refused <= RestoreReport::mostListed)
+            m_report.firstRefused.emplaceBack(key.bytes(), why);
+    }
+
     Result<void> enqueue(const SavedSegment& segment)
     {
         if ((m_wanted == RestoredKeys::Reserved ? segment.counts.reserved : segment.counts.keys) == 0)
@@ -75,7 +102,11 @@ private:
                 const QByteArray& key = record.key.bytes();
                 const RestoredKeys kind =
                     isReservedKey(key) ? RestoredKeys::Reserved : RestoredKeys::OfClients;
-                if (kind == m_wanted && key.startsWith(m_options.prefix) && hasValue(record)) {
+                if (kind != m_wanted || !key.startsWith(m_options.prefix) || !hasValue(record))
+                    continue;
+                if (m_report.strict.kindOfKey(key, m_options.mode) == RestoredKind::Refused) {
+                    refuse(record.key, u"The key is strict in the backup, and cannot be strict here."_s);
+                } else {
                     m_queue.push_back(record);
                     m_enqueuedBytes += record.set.size();
                 }
@@ -185,8 +216,7 @@ private:
             ++(isExpired ? m_report.expired : m_report.keys[*outcome]);
         } else if (error == ErrorWord::TooLarge || error == ErrorWord::Conflict ||
                    error == ErrorWord::Damaged) {
-            if (++m_report.refused <= RestoreReport::mostListed)
-                m_report.firstRefused.emplaceBack(record.key.bytes(), message);
+            return refuse(record.key, message);
         } else {
             m_lastError = {ErrorCode::QuorumNotMet, message};
             m_queue.push_back(std::move(record));
@@ -229,9 +259,11 @@ Result<VerifiedBackup> VerifiedBackup::open(const QString& path, std::optional<i
 RestoreReport restoreBackup(ClusterPort& port, const SourceSurvey& target, const VerifiedBackup& backup,
                             const RestoreOptions& options)
 {
-    if (const Result<void> skipped = skipSavedVersions(port, target, backup.manifest()); !skipped)
-        return {.keys = {}, .firstRefused = {}, .stoppedBy = skipped.error()};
-    return RestoreRun(port, target, backup, RestoredKeys::OfClients, options).run();
+    Result<StrictGap> gap = findStrictGap(target, backup, options);
+    if (!gap)
+        return {.keys = {}, .firstRefused = {}, .stoppedBy = gap.error()};
+    addMissingPrefixes(port, target, options, *gap);
+    return RestoreRun(port, target, backup, RestoredKeys::OfClients, options, std::move(*gap)).run();
 }
 
 RestoreReport restoreUsers(ClusterPort& port, const SourceSurvey& target, const VerifiedBackup& backup)

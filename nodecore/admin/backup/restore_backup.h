@@ -5,6 +5,7 @@
 
 #include "nodecore/admin/backup/backup_folder.h"
 #include "nodecore/admin/backup/source_survey.h"
+#include "nodecore/admin/backup/strict_gap.h"
 #include "nodecore/engine/storage/restore/restore_plan.h"
 
 namespace ringmaster {
@@ -14,6 +15,7 @@ struct RestoreOptions {
     QByteArray prefix = {};                                        // only the keys that begin with it
     std::chrono::milliseconds patience = std::chrono::seconds(30); // while no key can be restored
     std::function<void(int segments, qint64 keys)> progress = {};  // after each segment
+    bool addsStrictPrefixes = true; // otherwise keys that are not strict in the cluster become ordinary
     // Only restoreWhole() carries out the following.
     bool prunes = false; // delete the keys that the backup does not have; for RestoreMode::Replace
     bool includesUsers = false;
@@ -24,13 +26,19 @@ struct RestoreReport {
     static constexpr qsizetype mostListed = 10;
     std::map<RestoreOutcome, qint64> keys;
     qint64 expired = 0; // keys that stay absent, because all their saved values have expired
-    // Keys that exceed a limit of the cluster, or have a damaged copy there; the first ones are listed with
-    // the reason.
+    // Keys that exceed a limit of the cluster, have a damaged copy there, or cannot have their saved kind;
+    // the first ones are listed with the reason.
     qint64 refused = 0;
     QList<std::pair<QByteArray, QString>> firstRefused;
     // Why the restore has stopped before the end. It can be repeated: nothing is written twice.
     std::optional<Error> stoppedBy;
+    RestoreMode mode = RestoreMode::Merge;
+    StrictGap strict = {};
 
+    bool isComplete() const
+    {
+        return !stoppedBy && refused == 0 && strict.prefixesOf(RestoredKind::Refused, mode).isEmpty();
+    }
     bool hasFoundNoKey() const { return keys.empty() && expired + refused == 0 && !stoppedBy; }
     qint64 count(RestoreOutcome outcome) const { return keys.contains(outcome) ? keys.at(outcome) : 0; }
 };
@@ -56,7 +64,7 @@ private:
     Manifest m_manifest;
 };
 
-// Restores the keys of clients, and no reserved key.
+// Restores the strict prefixes and the keys of clients, and no reserved key.
 RestoreReport restoreBackup(ClusterPort& port, const SourceSurvey& target, const VerifiedBackup& backup,
                             const RestoreOptions& options);
 // Replaces the cluster's users, grants and tokens by those of the backup, if it has any. Call this last,

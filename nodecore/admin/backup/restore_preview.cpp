@@ -2,6 +2,7 @@
 #include "nodecore/admin/backup/restore_preview.h"
 
 #include "nodecore/admin/backup/segment_reader.h"
+#include "nodecore/admin/backup/strict_prefix_restore.h"
 #include "nodecore/base/reserved_keys.h"
 
 namespace ringmaster {
@@ -17,10 +18,13 @@ struct ComparedKey {
 using ComparedKeys = std::map<Key, ComparedKey>;
 
 // Returns nothing for a key that has no value on either side.
-std::optional<RestoreEffect> effectOn(const ComparedKey& key, RestoreRules rules, bool isStrict)
+std::optional<RestoreEffect> effectOn(const ComparedKey& key, RestoreRules rules, RestoredKind kind)
 {
     if (!key.saved)
         return key.live.hasValue() ? std::optional(RestoreEffect::LeftNew) : std::nullopt;
+    const bool isStrict = kind == RestoredKind::Strict;
+    if (kind == RestoredKind::Refused || (isStrict && !fitsStrictKey(*key.saved)))
+        return RestoreEffect::Refused;
     if (!key.saved->hasValue())
         return RestoreEffect::LeftExpired;
     const auto step =
@@ -73,27 +77,46 @@ public:
             return failure(ErrorCode::Conflict,
                            u"The backup's cluster had another partitioner, so its keys cannot be compared "
                            "with these. ringctl restore needs no preview."_s);
+        Result<StrictGap> gap = findStrictGap(m_target, m_backup, m_options);
+        if (!gap)
+            return tl::make_unexpected(gap.error());
+        m_preview.strict = std::move(*gap);
+        Result<void> compared = compareAll();
+        // An obstacle also changes the effects on the keys that were compared before it was found.
+        if (compared && m_hasFoundObstacle)
+            compared = compareAll();
+        return compared.map([this] { return m_preview; });
+    }
+
+private:
+    Result<void> compareAll()
+    {
+        m_preview.byMode.clear();
+        m_compared = 0;
         for (int segment = 0; segment < segmentCount; ++segment) {
             if (m_port.isInterrupted())
                 return failure(ErrorCode::Unavailable, u"Interrupted."_s);
             if (const Result<void> compared = compare(segment); !compared)
-                return tl::make_unexpected(compared.error());
+                return compared;
             if (m_options.progress)
                 m_options.progress(segment + 1, m_compared);
         }
-        return m_preview;
+        return {};
     }
 
-private:
     Result<void> compare(int segment)
     {
         const Result<SegmentContents> saved =
             m_backup.folder().load(m_backup.manifest().segments[size_t(segment)]);
         if (!saved)
             return tl::make_unexpected(saved.error());
-        const Result<SegmentCopy> live = readSegment(m_port, m_target, segment, *saved);
+        const Result<SegmentCopy> live =
+            readSegment(m_port, m_target, segment, *saved, UnreadableSource::LeaveOut);
         if (!live)
             return tl::make_unexpected(live.error());
+        m_preview.missing += live->unread.keys();
+        m_preview.missing.removeDuplicates();
+        findObstacles(live->contents);
         ComparedKeys keys;
         const auto takeSaved = [&](const Key& key, SiblingSet set) {
             if (set.hasValue())
@@ -106,6 +129,24 @@ private:
         return forEachSet(*saved, m_options.prefix, takeSaved)
             .and_then([&] { return forEachSet(live->contents, m_options.prefix, takeLive); })
             .map([&] { count(keys); });
+    }
+
+    // The members refuse a prefix under which they hold ordinary keys.
+    void findObstacles(const SegmentContents& live)
+    {
+        for (StrictGap::Prefix& prefix : m_preview.strict.missing) {
+            const auto isInTheWay = [&](const SetRecord& record) {
+                const QByteArray& key = record.key.bytes();
+                return key.startsWith(prefix.bytes) && !isReservedKey(key) &&
+                       !m_preview.strict.present.covers(key) && hasValue(record);
+            };
+            for (const auto& [slot, held] : live) {
+                if (!prefix.obstacle && std::ranges::any_of(held.records, isInTheWay)) {
+                    prefix.obstacle = keysExistUnderPrefix();
+                    m_hasFoundObstacle = true;
+                }
+            }
+        }
     }
 
     // Keys would lie in other segments here than in the backup.
@@ -125,7 +166,7 @@ private:
         for (const auto& [key, sets] : keys) {
             for (const RestoreMode mode : {RestoreMode::Merge, RestoreMode::Undelete, RestoreMode::Replace}) {
                 if (const auto effect = effectOn(sets, {.mode = mode, .isForeign = m_preview.isForeign},
-                                                 m_target.members.strict.covers(key.bytes())))
+                                                 m_preview.strict.kindOfKey(key.bytes(), mode)))
                     m_preview.byMode[mode][*effect].add(key.bytes());
             }
         }
@@ -139,19 +180,10 @@ private:
     const WallTime m_now;
     RestorePreview m_preview;
     qint64 m_compared = 0;
+    bool m_hasFoundObstacle = false;
 };
 
 } // namespace
-
-void KeySample::add(const QByteArray& key)
-{
-    ++count;
-    if (first.size() == mostListed && first.last() < key)
-        return;
-    first.insert(std::ranges::lower_bound(first, key) - first.begin(), key);
-    if (first.size() > mostListed)
-        first.removeLast();
-}
 
 RestoreEffects RestorePreview::effectsOf(const RestoreOptions& options) const
 {

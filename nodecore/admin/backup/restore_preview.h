@@ -4,6 +4,7 @@
 // limit of the cluster that a saved value exceeds.
 #pragma once
 
+#include "nodecore/admin/backup/key_sample.h"
 #include "nodecore/admin/backup/restore_backup.h"
 
 namespace ringmaster {
@@ -13,6 +14,7 @@ enum class RestoreEffect : quint8 {
     AddedBeside, // the key keeps its values, and gets saved siblings beside them
     Replaced,    // the key gets exactly the saved siblings
     Pruned,      // the backup does not have the key, so it is deleted
+    Refused,     // strict only in the backup, or strict in the cluster and saved with siblings
     LeftDeleted, // deleted or lost since the backup; stays absent
     LeftChanged, // overwritten since the backup; keeps its values
     LeftNew,     // the backup does not have the key; it stays
@@ -25,14 +27,6 @@ constexpr bool changesKey(RestoreEffect effect)
     return effect <= RestoreEffect::Pruned;
 }
 
-struct KeySample {
-    static constexpr qsizetype mostListed = 20;
-    qint64 count = 0;
-    QList<QByteArray> first; // the smallest keys, ascending
-
-    void add(const QByteArray& key);
-};
-
 using RestoreEffects = std::map<RestoreEffect, KeySample>; // has only the effects that some key has
 
 // One pass answers for all modes, so that a person can compare them.
@@ -40,11 +34,12 @@ struct RestorePreview {
     std::map<RestoreMode, RestoreEffects> byMode; // without pruning
     bool isForeign = false;                       // the backup is of another cluster
     QStringList missing; // members that cannot be read; a restore stops at their keys
+    StrictGap strict = {};
 
     RestoreEffects effectsOf(const RestoreOptions& options) const;
 };
 
-// Uses the prefix and the progress of the options. now: decides which values have expired.
+// Does not use the mode of the options. now: decides which values have expired.
 [[nodiscard]] Result<RestorePreview> previewRestore(ClusterPort& port, const SourceSurvey& target,
                                                     const VerifiedBackup& backup,
                                                     const RestoreOptions& options, WallTime now);

@@ -17,13 +17,22 @@ namespace {
 constexpr std::chrono::seconds pageTimeout{30};
 constexpr qsizetype maxCursorBytes = 2 * Key::maxBytes;
 
+enum class SourceUse : quint8 {
+    Any,
+    LastResort, // has failed to read a page, so it gives only the slots that no other source has
+    None,
+};
+
 class SegmentReader {
 public:
-    SegmentReader(ClusterPort& port, const SourceSurvey& survey, int segment, const SegmentContents& known)
+    // uses: for each source.
+    SegmentReader(ClusterPort& port, const SourceSurvey& survey, int segment, const SegmentContents& known,
+                  std::vector<SourceUse> uses)
         : m_port(port)
         , m_survey(survey)
         , m_segment(segment)
         , m_known(known)
+        , m_uses(std::move(uses))
     {}
 
     // The order is that in which sets move, and each step ends on all nodes before the next begins.
@@ -37,6 +46,9 @@ public:
                 [&](const std::vector<SlotHashes>& hashes) { return fetch(Holding::Owned, choose(hashes)); })
             .and_then([&] { return assemble(); });
     }
+
+    // After read() has failed: the source that has reported a failure of its own, if that was the cause.
+    std::optional<size_t> failedSource() const { return m_failedSource; }
 
 private:
     using Choices = std::vector<SlotChoice>; // for each source
@@ -75,6 +87,19 @@ private:
         return hashes;
     }
 
+    // Begins with another source for each slot, to spread the work.
+    std::vector<size_t> sourcesInTurn(size_t index) const
+    {
+        std::vector<size_t> sources;
+        for (const SourceUse use : {SourceUse::Any, SourceUse::LastResort}) {
+            for (size_t turn = 0; turn < m_uses.size(); ++turn) {
+                if (const size_t source = (index + turn) % m_uses.size(); m_uses[source] == use)
+                    sources.push_back(source);
+            }
+        }
+        return sources;
+    }
+
     // Takes each different copy of a slot once: from the earlier backup if that has it, else from one node.
     Choices choose(const std::vector<SlotHashes>& hashes)
     {
@@ -82,8 +107,7 @@ private:
         for (size_t index = 0; index < size_t(slotsPerSegment); ++index) {
             const auto known = m_known.find(slotOfSegment(m_segment, index));
             std::set<quint64> taken{0};
-            for (size_t turn = 0; turn < hashes.size(); ++turn) {
-                const size_t source = (index + turn) % hashes.size(); // spreads the work
+            for (const size_t source : sourcesInTurn(index)) {
                 const quint64 hash = hashes[source][index];
                 if (!taken.insert(hash).second)
                     continue;
@@ -100,7 +124,7 @@ private:
     {
         std::map<size_t, QByteArray> cursors; // of the sources that have more to give
         for (size_t source = 0; source < choices.size(); ++source) {
-            if (choices[source].any())
+            if (choices[source].any() && m_uses[source] != SourceUse::None)
                 cursors[source] = {};
         }
         while (!cursors.empty()) {
@@ -129,6 +153,8 @@ private:
     Result<QByteArray> takePage(size_t source, const NodeResult& result)
     {
         const Result<QByteArray> body = answeredBody(result, m_survey.sources[source].name);
+        if (result && result->status >= 500)
+            m_failedSource = source;
         if (!body)
             return body;
         ByteReader from(*body);
@@ -177,6 +203,8 @@ private:
     const SourceSurvey& m_survey;
     int m_segment;
     const SegmentContents& m_known;
+    std::vector<SourceUse> m_uses;
+    std::optional<size_t> m_failedSource;
     SegmentContents m_reused; // the slots of m_known that some node still holds unchanged
     std::map<Slot, MergedSlot> m_fetched;
     qint64 m_fetchedBytes = 0;
@@ -185,9 +213,25 @@ private:
 } // namespace
 
 Result<SegmentCopy> readSegment(ClusterPort& port, const SourceSurvey& survey, int segment,
-                                const SegmentContents& known)
+                                const SegmentContents& known, UnreadableSource policy)
 {
-    return SegmentReader(port, survey, segment, known).read();
+    std::vector<SourceUse> uses(survey.sources.size(), SourceUse::Any);
+    QMap<QString, QString> unread;
+    for (;;) {
+        SegmentReader reader(port, survey, segment, known, uses);
+        Result<SegmentCopy> copy = reader.read();
+        if (copy)
+            copy->unread = unread;
+        const std::optional<size_t> failed = reader.failedSource();
+        if (!failed)
+            return copy;
+        if (std::exchange(uses[*failed], SourceUse::LastResort) == SourceUse::Any)
+            continue;
+        uses[*failed] = SourceUse::None;
+        unread.insert(survey.sources[*failed].name, copy.error().message);
+        if (policy == UnreadableSource::Fail || survey.unreliable(unread).size() >= survey.copiesOfWrite())
+            return copy;
+    }
 }
 
 } // namespace ringmaster

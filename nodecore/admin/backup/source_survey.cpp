@@ -23,6 +23,7 @@ struct SourceFacts {
     qint64 maxBodyBytes = 0;
     qint64 strictVersion = 0;
     QString noSourceBecause;
+    bool isReadable = false; // in spite of that reason
 };
 
 AddressedRequest surveyRequest(const QUrl& node, const char* path)
@@ -57,7 +58,8 @@ Result<SourceFacts> sourceFactsFrom(const NodeResult& result, const QString& nod
                       .stamp = from.requiredText(field::stamp, maxWordLength).toLatin1(),
                       .maxBodyBytes = from.integerOr(field::maxBodyBytes, 0),
                       .strictVersion = from.integerOr(strict_word::version, 0),
-                      .noSourceBecause = from.textOr(field::noSourceBecause, maxSentence, {})};
+                      .noSourceBecause = from.textOr(field::noSourceBecause, maxSentence, {}),
+                      .isReadable = from.flagOr(field::readable, false)};
     if (facts.clusterIds.isEmpty())
         from.reject(field::clusterIds);
     if (facts.maxBodyBytes < 1)
@@ -124,13 +126,15 @@ Result<SourceSurvey> askSources(ClusterPort& port, SourceSurvey survey)
             survey.missing.insert(name, facts.error().message);
         } else if (facts->node != name) {
             survey.missing.insert(name, u"%1 answers at the address of %2."_s.arg(facts->node, name));
-        } else if (!facts->noSourceBecause.isEmpty()) {
+        } else if (!facts->noSourceBecause.isEmpty() && !facts->isReadable) {
             survey.missing.insert(name, u"%1: %2"_s.arg(name, facts->noSourceBecause));
         } else if (facts->stamp != survey.stamp) {
             return failure(ErrorCode::Unavailable,
                            u"%1 sees another ring than the node that was asked first."_s.arg(name));
         } else {
             survey.sources.push_back(members[i]);
+            if (!facts->noSourceBecause.isEmpty())
+                survey.incomplete.insert(name, u"%1: %2"_s.arg(name, facts->noSourceBecause));
             survey.strictVersion = std::max(survey.strictVersion, facts->strictVersion);
             survey.maxBodyBytes = std::min<qsizetype>(survey.maxBodyBytes, facts->maxBodyBytes);
         }
@@ -142,6 +146,20 @@ Result<SourceSurvey> askSources(ClusterPort& port, SourceSurvey survey)
 }
 
 } // namespace
+
+QMap<QString, QString> SourceSurvey::unreliable(QMap<QString, QString> more) const
+{
+    more.insert(missing);
+    more.insert(incomplete);
+    return more;
+}
+
+// A write of a strict key waits only for a majority, whatever W is.
+int SourceSurvey::copiesOfWrite() const
+{
+    const int holders = std::min(members.replicas, static_cast<int>(std::ssize(sources) + missing.size()));
+    return std::min(members.writeQuorum, members.strict.isEmpty() ? holders : majorityOf(size_t(holders)));
+}
 
 Result<SourceSurvey> surveyCluster(ClusterPort& port, const QList<QUrl>& nodes)
 {

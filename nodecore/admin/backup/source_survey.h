@@ -26,6 +26,12 @@ struct SourceSurvey {
     std::vector<Source> sources;
     QMap<QString, QString>
         missing; // the other members that may hold data, each with a sentence that says why
+    QMap<QString, QString> incomplete = {}; // likewise: the sources that may not show all their writes
+
+    // Returns the missing and the incomplete members, with those in `more`.
+    QMap<QString, QString> unreliable(QMap<QString, QString> more = {}) const;
+    // Every acknowledged write is on this many members, unless it has asked for a smaller W.
+    int copiesOfWrite() const;
 };
 
 // Starts at the first of `nodes` that answers. Returns Unavailable if none does, if no member can be read, or

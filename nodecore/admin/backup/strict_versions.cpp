@@ -10,16 +10,11 @@ namespace ringmaster {
 
 using namespace Qt::StringLiterals;
 
-Result<void> skipSavedVersions(ClusterPort& port, const SourceSurvey& target, const Manifest& saved)
+Result<void> skipStrictVersions(ClusterPort& port, const SourceSurvey& target, qint64 highest)
 {
-    constexpr qint64 versionsSinceBackup = 1'000'000'000'000; // three years of 10 000 writes a second
-    const bool knowsThem =
-        saved.isOfCluster(target.clusterIds) && target.strictVersion >= saved.strictVersion;
-    if (saved.strictVersion <= 0 || target.members.strict.isEmpty() || knowsThem)
-        return {};
-    const QByteArray path =
-        QByteArray(route::strictSkip.data()) +
-        "?up_to=" + QByteArray::number(static_cast<quint64>(saved.strictVersion) + versionsSinceBackup);
+    constexpr qint64 versionsSince = 1'000'000'000'000; // three years of 10 000 writes a second
+    const QByteArray path = QByteArray(route::strictSkip.data()) +
+                            "?up_to=" + QByteArray::number(static_cast<quint64>(highest) + versionsSince);
     QStringList failures = target.missing.values();
     for (const auto& [name, url] : target.sources) {
         if (const auto answer = answeredBody(
@@ -31,8 +26,7 @@ Result<void> skipSavedVersions(ClusterPort& port, const SourceSurvey& target, co
     if (2 * failures.size() < std::min<qsizetype>(target.members.replicas, members))
         return {};
     return failure(ErrorCode::QuorumNotMet,
-                   u"The version numbers of strict keys could repeat, so no key was restored. "_s +
-                       failures.join(u' '));
+                   u"The version numbers of strict keys could repeat. "_s + failures.join(u' '));
 }
 
 } // namespace ringmaster

@@ -13,6 +13,8 @@ namespace {
 
 constexpr qsizetype mostFilesOfSegment = 16;
 constexpr qint64 checkpointIntervalMs = 2000;
+// A node repairs a damaged record when a backup has met it, so a later attempt may read it.
+constexpr int attemptsWithAllSources = 2;
 
 // A file with the changes is added to a segment until the additions would outweigh half of its first file. So
 // a backup needs at most 1.5 times the room of its segments when they were last written whole.
@@ -64,12 +66,13 @@ private:
             return tl::make_unexpected(found.error());
         if (!m_manifest.clusterIds.isEmpty() && !m_manifest.isOfCluster(found->clusterIds))
             return failure(ErrorCode::Malformed, u"Another cluster answers at these addresses now."_s);
-        const int copies = found->members.writeQuorum;
-        if (found->missing.size() >= copies)
+        const int copies = found->copiesOfWrite();
+        if (const QMap<QString, QString> unreliable = found->unreliable(); unreliable.size() >= copies)
             return failure(
                 ErrorCode::QuorumNotMet,
-                u"A backup could miss acknowledged writes: with W=%1 they may be only on the members that "
-                "cannot be read. %2"_s.arg(QString::number(copies), found->missing.values().join(u' ')));
+                u"A backup could miss acknowledged writes: with a quorum of %1 they may be only on the "
+                u"members that "
+                "cannot be read. %2"_s.arg(QString::number(copies), unreliable.values().join(u' ')));
         m_entries = m_options.nodes;
         for (const SourceSurvey::Source& source : found->sources)
             m_entries.append(source.url); // in case the given nodes fail
@@ -100,6 +103,7 @@ private:
         m_manifest.replication = {members.replicas, members.readQuorum, members.writeQuorum};
         m_manifest.ring = m_survey->ring;
         m_manifest.strictVersion = m_survey->strictVersion;
+        m_manifest.strict = members.strict;
         for (auto number = numbers.rbegin(); number != numbers.rend(); ++number) {
             const Result<Manifest> earlier = m_folder.manifest(*number);
             if (!earlier && earlier.error().code == ErrorCode::Newer)
@@ -155,26 +159,29 @@ private:
             known = SegmentContents();
         }
         SegmentCopy copy;
+        int attempts = 0;
         const Result<void> fetched = withRetries([&] {
-            return readSegment(m_port, *m_survey, segment, *known).map([&](SegmentCopy read) {
+            const auto policy =
+                ++attempts > attemptsWithAllSources ? UnreadableSource::LeaveOut : UnreadableSource::Fail;
+            return readSegment(m_port, *m_survey, segment, *known, policy).map([&](SegmentCopy read) {
                 copy = std::move(read);
             });
         });
         if (!fetched)
             return fetched;
         m_report.fetchedBytes += copy.fetchedBytes;
-        noteMissing();
+        noteMissing(m_survey->unreliable(copy.unread));
         return save(saved, *known, copy.contents);
     }
 
-    void noteMissing()
+    void noteMissing(const QMap<QString, QString>& members)
     {
-        for (const auto [name, why] : m_survey->missing.asKeyValueRange()) {
+        for (const auto [name, why] : members.asKeyValueRange()) {
             if (m_manifest.missing.contains(name))
                 continue;
             m_manifest.missing.append(name);
             m_report.warnings.append(u"%1 The backup may lack writes that were made with w=%2 or less."_s.arg(
-                why, QString::number(m_survey->missing.size())));
+                why, QString::number(members.size())));
         }
     }
 

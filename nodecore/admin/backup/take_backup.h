@@ -24,8 +24,8 @@ struct BackupReport {
 
 // Adds a backup to the folder. Copies only the slots that differ from the newest backup, or from an
 // interrupted one. After an error or an interruption the earlier backups are unchanged, and the next call
-// continues. Errors: Conflict if the folder belongs to another cluster; QuorumNotMet if W or more members
-// cannot be read.
+// continues. Errors: Conflict if the folder belongs to another cluster; QuorumNotMet if as many members
+// cannot be read as SourceSurvey::copiesOfWrite().
 [[nodiscard]] Result<BackupReport> takeBackup(ClusterPort& port, BackupFolder& folder,
                                               const BackupOptions& options);
 

@@ -39,6 +39,7 @@ namespace ringmaster::field {
 inline constexpr QLatin1StringView clusterIds("cluster_ids");
 inline constexpr QLatin1StringView maxBodyBytes("max_body_bytes");
 inline constexpr QLatin1StringView noSourceBecause("no_source_because");
+inline constexpr QLatin1StringView readable("readable");
 inline constexpr QLatin1StringView stamp("stamp");
 
 } // namespace ringmaster::field

@@ -15,7 +15,7 @@ Health healthOfEffect(RestoreEffect effect)
 {
     if (effect == RestoreEffect::Added)
         return Health::Good;
-    if (effect == RestoreEffect::Pruned)
+    if (effect == RestoreEffect::Pruned || effect == RestoreEffect::Refused)
         return Health::Bad;
     return changesKey(effect) || effect == RestoreEffect::LeftDeleted ? Health::Warning : Health::Unknown;
 }
@@ -88,11 +88,10 @@ BackupOutcome BackupTexts::made(const BackupReport& report)
 
 QString BackupTexts::forecast(const RestoreEffects& effects)
 {
-    const std::map<RestoreEffect, QString> acts{{RestoreEffect::Added, tr("brings back %1")},
-                                                {RestoreEffect::AddedBeside, tr("adds values to %1")},
-                                                {RestoreEffect::Replaced, tr("replaces %1")},
-                                                {RestoreEffect::Pruned, tr("deletes %1")},
-                                                {RestoreEffect::LeftDeleted, tr("leaves %1 deleted")}};
+    const std::map<RestoreEffect, QString> acts{
+        {RestoreEffect::Added, tr("brings back %1")}, {RestoreEffect::AddedBeside, tr("adds values to %1")},
+        {RestoreEffect::Replaced, tr("replaces %1")}, {RestoreEffect::Pruned, tr("deletes %1")},
+        {RestoreEffect::Refused, tr("refuses %1")},   {RestoreEffect::LeftDeleted, tr("leaves %1 deleted")}};
     QStringList parts;
     for (const auto& [effect, sample] : effects) {
         if (acts.contains(effect))
@@ -120,6 +119,8 @@ QString BackupTexts::meaning(RestoreEffect effect)
         return tr("Replaced: the later values are lost");
     case RestoreEffect::Pruned:
         return tr("Deleted: not in the backup");
+    case RestoreEffect::Refused:
+        return tr("Refused: strict only in the backup, or strict here and saved with siblings");
     case RestoreEffect::LeftDeleted:
         return tr("Left deleted: choose \"Bring back deleted keys\" to get them");
     case RestoreEffect::LeftChanged:
@@ -145,6 +146,15 @@ QList<TextRow> BackupTexts::rows(const RestoreEffects& effects)
     return all;
 }
 
+QStringList BackupTexts::strictness(const StrictGap& gap, RestoreMode mode)
+{
+    QStringList sentences = gap.warnings(mode) << gap.additionText(mode);
+    sentences.removeAll(QString());
+    for (QString& sentence : sentences)
+        sentence = visibleText(sentence);
+    return sentences;
+}
+
 Danger BackupTexts::question(const ListedBackup& backup, const RestoreOptions& options,
                              const RestorePreview& preview)
 {
@@ -155,8 +165,9 @@ Danger BackupTexts::question(const ListedBackup& backup, const RestoreOptions& o
             tr("It is a backup of another cluster, so keys that were deleted here get its values too."));
     if (!options.prefix.isEmpty())
         parts.append(tr("Only keys that begin with %1 are concerned.").arg(visibleBytes(options.prefix)));
+    parts += strictness(preview.strict, options.mode);
     for (const auto& [effect, sample] : effects) {
-        if (!changesKey(effect) && effect != RestoreEffect::LeftDeleted)
+        if (effect > RestoreEffect::LeftDeleted)
             continue;
         QStringList names;
         for (const QByteArray& key : sample.first.mid(0, mostKeysInQuestion))
@@ -175,9 +186,10 @@ Danger BackupTexts::question(const ListedBackup& backup, const RestoreOptions& o
             : tr("Your choice also applies to keys that have been written or deleted since.");
     parts.append(tr("The numbers are those of the preview. %1").arg(since));
     const qint64 changed = changedKeys(effects);
+    const QString actWithoutKeys = options.includesUsers ? tr("Restore the users") : tr("Add the prefixes");
     return {.question = tr("Restore backup %1?").arg(backup.number),
             .consequence = parts.join(u"\n\n"_s),
-            .act = changed > 0 ? tr("Change %1").arg(keys(changed)) : tr("Restore the users")};
+            .act = changed > 0 ? tr("Change %1").arg(keys(changed)) : actWithoutKeys};
 }
 
 BackupOutcome BackupTexts::restored(const RestoreSummary& summary, bool isCancelled)
@@ -196,6 +208,7 @@ BackupOutcome BackupTexts::restored(const RestoreSummary& summary, bool isCancel
         parts.append(tr("The users are those of the backup."));
     if (summary.users == UsersOutcome::Failed)
         parts.append(tr("The users were not restored."));
+    parts += strictness(report.strict, report.mode);
     add(report.refused, tr("The cluster refused %1."));
     for (const auto& [key, why] : report.firstRefused)
         parts.append(visibleBytes(key) + u": "_s + why);
@@ -203,8 +216,9 @@ BackupOutcome BackupTexts::restored(const RestoreSummary& summary, bool isCancel
         parts.prepend(isCancelled ? tr("Cancelled.") : report.stoppedBy->message);
         parts.append(tr("The restore is incomplete. Restore again to finish it; nothing is written twice."));
     }
-    const bool hasFailed = report.refused > 0 || (report.stoppedBy && !isCancelled);
-    const bool isPartial = report.stoppedBy || report.count(RestoreOutcome::Deleted) > 0;
+    const bool hasFailed = report.refused > 0 || (!report.isComplete() && !isCancelled);
+    const bool isPartial = report.stoppedBy || report.count(RestoreOutcome::Deleted) > 0 ||
+                           !report.strict.warnings(report.mode).isEmpty();
     const Health unlessFailed = isPartial ? Health::Warning : Health::Good;
     return {visibleText(parts.join(u' ')), hasFailed ? Health::Bad : unlessFailed};
 }

@@ -132,6 +132,47 @@ private:
     int m_requests = 0;
 };
 
+// Nodes that hold one set in their own slots. The damaged ones report its hash, but cannot read it.
+class DamagedNodes final : public ClusterPort {
+public:
+    DamagedNodes(SetRecord record, QString nodes)
+        : m_record(std::move(record))
+        , m_nodes(std::move(nodes))
+    {}
+    std::vector<NodeResult> exchange(const std::vector<AddressedRequest>& requests,
+                                     std::chrono::milliseconds) override
+    {
+        std::vector<NodeResult> results;
+        for (const AddressedRequest& one : requests)
+            results.push_back(answer(m_nodes.at(one.node.port()), one.request.target));
+        return results;
+    }
+    void pause() override {}
+    bool isInterrupted() const override { return false; }
+
+private:
+    // state: 's' is sound, 'd' is damaged, and 'D' is damaged and has a hash of its own.
+    NodeAnswer answer(QChar state, const QByteArray& target) const
+    {
+        ByteWriter bytes;
+        if (target.contains("hashes")) {
+            const size_t held = indexInSegment(slotOf(Partitioner::Md5, m_record.key));
+            for (size_t i = 0; i < size_t(slotsPerSegment); ++i)
+                bytes.u64(i != held ? 0 : state == u'D' ? 8 : 7);
+            return {200, bytes.take()};
+        }
+        const bool isOwned = target.contains("holding=owned");
+        if (isOwned && state != u's')
+            return {500, R"({"error":"damaged","message":"A block cannot be read."})"};
+        bytes.bytes({});
+        writeRecords(bytes, isOwned ? SetRecords{m_record} : SetRecords());
+        return {200, bytes.take()};
+    }
+
+    SetRecord m_record;
+    QString m_nodes;
+};
+
 void changeFile(const QString& path, const std::function<void(QByteArray&)>& change)
 {
     QFile file(path);
@@ -195,6 +236,48 @@ private Q_SLOTS:
                 QVERIFY(copy.contents[slot].records == SetRecords{record});
             }
         }
+    }
+
+    void othersServeWhatASourceCannotRead_data()
+    {
+        QTest::addColumn<int>("writeQuorum");
+        QTest::addColumn<bool>("hasStrictKeys");
+        QTest::addColumn<int>("unread"); // -1: the segment fails
+        QTest::newRow("dss") << 1 << false << 0;
+        QTest::newRow("sdd") << 2 << false << 0;
+        QTest::newRow("dsd") << 2 << false << 0;
+        QTest::newRow("ddd") << 2 << false << -1;
+        QTest::newRow("Dss") << 2 << false << 1;
+        QTest::newRow("sDs") << 1 << false << -1;
+        QTest::newRow("DDs") << 3 << false << 2;
+        QTest::newRow("DsD") << 3 << true << -1;
+        QTest::newRow("d") << 2 << false << -1;
+    }
+
+    void othersServeWhatASourceCannotRead()
+    {
+        QFETCH(const int, writeQuorum);
+        QFETCH(const bool, hasStrictKeys);
+        QFETCH(const int, unread);
+        const QString nodes = QString::fromLatin1(QTest::currentDataTag());
+        const Key key = Key::placeholder();
+        SiblingSet set;
+        set.write(key, {}, QByteArray("v"), ActorId{1}, {});
+        const SetRecord record{key, set.encoded()};
+        const Slot slot = slotOf(Partitioner::Md5, key);
+        SourceSurvey survey;
+        survey.members.replicas = 3;
+        survey.members.writeQuorum = writeQuorum;
+        if (hasStrictKeys)
+            survey.members.strict = StrictPrefixes::from({"lock/"}).value();
+        for (int node = 0; node < nodes.size(); ++node)
+            survey.sources.push_back({QString::number(node), QUrl(u"http://node:%1"_s.arg(node))});
+        DamagedNodes cluster(record, nodes);
+        QCOMPARE(readSegment(cluster, survey, segmentOf(slot), {}).has_value(), unread == 0);
+        Result<SegmentCopy> copy =
+            readSegment(cluster, survey, segmentOf(slot), {}, UnreadableSource::LeaveOut);
+        QCOMPARE(copy ? copy->unread.size() : -1, unread);
+        QVERIFY(!copy || copy->contents[slot].records == SetRecords{record});
     }
 
     void aLaterBackupCopiesOnlyWhatHasChanged()
