@@ -127,6 +127,7 @@ class OpenApi(Usage):
         self.ask("PUT kv/{key}?w=3", b"v", 503)
         for target in "members", "stats", "hints", "placement/{key}", "/health":
             self.ask(f"GET {target}")
+        self.assertEqual(self.ask("GET keys?partial=true")["gaps"][0]["missing"], ["n3"])
         self.ask("POST cluster/leave", status=409)
         self.ask("POST restart")
 

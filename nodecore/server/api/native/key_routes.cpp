@@ -6,6 +6,7 @@
 #include "nodecore/protocol/words/field.h"
 #include "nodecore/protocol/words/listing_words.h"
 #include "nodecore/protocol/words/parameter.h"
+#include "nodecore/protocol/words/reach_words.h"
 #include "nodecore/protocol/words/request_words.h"
 #include "nodecore/server/api/cursor.h"
 #include "nodecore/server/api/native/key_calls.h"
@@ -173,7 +174,25 @@ std::vector<ParameterRule> requestParameters(const QuorumNames& names, const Key
     return rules;
 }
 
-QByteArray keysBody(const PageOfKeys& page)
+void writeGaps(JsonWriter& json, const std::vector<ListingGap>& gaps, const NodeNames& names)
+{
+    json.name(reach_word::gaps);
+    json.beginArray();
+    for (const ListingGap& gap : gaps) {
+        json.beginObject();
+        json.integerField(reach_word::first, gap.first.value);
+        json.integerField(reach_word::last, gap.last.value);
+        json.name(field::missing);
+        json.beginArray();
+        for (const NodeId node : gap.missing)
+            json.text(names.nameOf(node));
+        json.endArray();
+        json.endObject();
+    }
+    json.endArray();
+}
+
+QByteArray keysBody(const PageOfKeys& page, const NodeNames& names)
 {
     JsonWriter json(4096);
     json.beginObject();
@@ -187,6 +206,8 @@ QByteArray keysBody(const PageOfKeys& page)
     json.endArray();
     writeNextCursor(json, page.next);
     json.integerField(field::nextSlot, page.next ? page.next->slot.value : slotCount);
+    if (!page.gaps.empty())
+        writeGaps(json, page.gaps, names);
     json.endObject();
     return json.take();
 }
@@ -210,12 +231,13 @@ void listKeys(const KeyPorts& ports, ApiRequest& request, const HttpReply& reply
                      .from = *cursor,
                      .prefix = request.parameters.bytes(parameter::prefix),
                      .limit = limit,
-                     .last = last},
+                     .last = last,
+                     .allowsGaps = request.parameters.flag(reach_word::partial).value_or(false)},
                     [reply, ports](const RequestResult<PageOfKeys>& page) {
                         if (!reply.isAwaited())
                             return;
                         if (page)
-                            return reply.send({.body = keysBody(*page)});
+                            return reply.send({.body = keysBody(*page, ports.names)});
                         JsonWriter json;
                         const int status = beginFailure(json, page.error(), nullptr, {}, ports);
                         json.endObject();
@@ -358,7 +380,7 @@ Routes keyRoutes(KeyService& keys, const TraceService& traces, const NodeNames& 
          {bytesParameter(parameter::prefix), bytesParameter(parameter::cursor),
           numberParameter(parameter::limit, 1, maxKeysPage),
           numberParameter(parameter::first, 0, lastSlot.value),
-          numberParameter(parameter::last, 0, lastSlot.value)}},
+          numberParameter(parameter::last, 0, lastSlot.value), flagParameter(reach_word::partial)}},
     };
 }
 
