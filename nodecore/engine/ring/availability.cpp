@@ -262,10 +262,12 @@ Availability availabilityOf(const ReplicaRanges& ranges, const Members& members,
     availability.strictUnwritableSlots = now.strictKeysUnwritable;
     availability.critical = critical.all;
     availability.headline = headlineOf(now);
+    // What fails comes first, because the window's status line may show only the beginning.
     const QStringList sentences =
-        ordinarySentences(now, reachable.ring, quorums) + primarySentences(now, members) +
+        ordinarySentences(now, reachable.ring, quorums) + strictSentences(now, members) +
+        primarySentences(now, members) +
         lossSentences(critical, now, availability.membersUp < availability.membersTotal) +
-        strictSentences(now, members) + refillSentences(members);
+        refillSentences(members);
     availability.sentence = up + sentences.join(u' ');
     return availability;
 }

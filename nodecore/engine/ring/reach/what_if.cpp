@@ -186,6 +186,19 @@ QString anyLossSentence(const AnyLoss& any, bool allTakeWrites, const QString& s
     return u"%1 is %2: then no key can be %3."_s.arg(smallest, who, what);
 }
 
+QString effectWords(const NextLoss::Group& group)
+{
+    switch (group.effect) {
+    case NextLoss::Effect::StopsReads:
+        return u"values of %1 cannot be read"_s.arg(shareOfKeys(group.slots));
+    case NextLoss::Effect::StopsWrites:
+        return u"writes fail for %1"_s.arg(shareOfKeys(group.slots));
+    case NextLoss::Effect::StopsStrictKeys:
+        break;
+    }
+    return u"requests fail for %1"_s.arg(shareOfStrictKeys(group.slots));
+}
+
 QString groupSentence(const NextLoss& next, const QString& smallest)
 {
     const NextLoss::Group& worst = next.groups.front();
@@ -231,19 +244,6 @@ NextLoss nextLoss(const ReplicaRanges& ranges, const std::vector<MemberReach>& m
 }
 
 } // namespace
-
-QString effectWords(const NextLoss::Group& group)
-{
-    switch (group.effect) {
-    case NextLoss::Effect::StopsReads:
-        return u"values of %1 cannot be read"_s.arg(shareOfKeys(group.slots));
-    case NextLoss::Effect::StopsWrites:
-        return u"writes fail for %1"_s.arg(shareOfKeys(group.slots));
-    case NextLoss::Effect::StopsStrictKeys:
-        break;
-    }
-    return u"requests fail for %1"_s.arg(shareOfStrictKeys(group.slots));
-}
 
 int LossOutcome::fewestCopies() const
 {

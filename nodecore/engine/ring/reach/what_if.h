@@ -43,9 +43,6 @@ struct LossForecast {
     NextLoss next;
 };
 
-// Returns what follows the loss of the group, such as "writes fail for 12 % of the keys (...)".
-QString effectWords(const NextLoss::Group& group);
-
 // Prepared once for a ring, to answer for many losses.
 class WhatIf {
 public:
