@@ -195,8 +195,10 @@ ExitCode run(const Command& command, const QStringList& arguments)
     if (command.asksNodes) {
         if (const auto used = useCredentials(invocation, PasswordPrompt::Allowed); !used)
             return fail(used.error(), json);
-        if (const auto one = checkSingleCluster(*nodes, !changesNothing(command)); !one)
-            return fail(one.error(), json);
+        const auto usable = checkSingleCluster(*nodes, !changesNothing(command));
+        if (!usable)
+            return fail(usable.error(), json);
+        invocation.nodes = *usable;
     }
     invocation.nodesGiven = parser.isSet(u"url"_s) || qEnvironmentVariableIsSet("RINGCTL_URL");
     return command.run(invocation);
