@@ -31,16 +31,14 @@ bool haveSameRing(const ClusterSnapshot& a, const ClusterSnapshot& b)
 
 bool haveSameReach(const ClusterSnapshot& a, const ClusterSnapshot& b)
 {
-    const auto reachOf = [](const MemberSnapshot& member) {
-        return std::tuple(member.name, hasLeftRing(member), member.isAwaited, member.reachable,
-                          member.takesWrites, member.takesHints, member.isEmptied, member.state.text(),
-                          member.hasAnswered, member.isVoter, member.cannotReach);
+    const auto linksOf = [](const MemberSnapshot& member) {
+        return std::tuple(member.state.text(), member.hasAnswered, member.cannotReach);
     };
     return a.connected == b.connected && a.problem == b.problem && a.readQuorum == b.readQuorum &&
-           a.writeQuorum == b.writeQuorum && a.strict == b.strict &&
+           a.writeQuorum == b.writeQuorum && a.strict == b.strict && reachOf(a) == reachOf(b) &&
            std::equal(a.members.begin(), a.members.end(), b.members.begin(), b.members.end(),
                       [&](const MemberSnapshot& one, const MemberSnapshot& other) {
-                          return reachOf(one) == reachOf(other);
+                          return linksOf(one) == linksOf(other);
                       });
 }
 

@@ -78,6 +78,7 @@ void addMembers(QList<NodeRow>& rows, const ClusterSnapshot& snapshot, qint64 ag
             row.problem = rowText("takes no writes: its disk is full, or its store has failed");
         row.inRing = true;
         row.isFormer = member.state == MemberState::Left;
+        row.hasRanges = member.state == MemberState::Ready || member.state == MemberState::Leaving;
         row.observer = member.hasAnswered ? QString() : snapshot.answeredBy;
         row.hints = owed.value(member.name);
         row.isCutOff = cutOff.contains(member.name);
@@ -109,7 +110,8 @@ bool runsUnreached(const NodeRow& row)
 
 bool isOffRing(NodeState state)
 {
-    return state == NodeState::Leaving || state == NodeState::Left || state == NodeState::Standby;
+    return state == NodeState::Joining || state == NodeState::Leaving || state == NodeState::Left ||
+           state == NodeState::Standby;
 }
 
 void addProcess(NodeRow& row, const ProcessFacts& process)
@@ -123,10 +125,10 @@ void addProcess(NodeRow& row, const ProcessFacts& process)
         row.isFormer = true;
         return;
     }
-    // A node that is off the ring, or on its way there, does not serve, and that is correct.
+    // A node that is off the ring, or on its way on or off, does not serve, and that is correct.
     const bool isSilentByDesign =
         process.state == NodeProcess::State::Starting && row.inRing && isOffRing(row.state);
-    if (!process.problem.isEmpty() && !isSilentByDesign)
+    if (!process.problem.isEmpty() && (!isSilentByDesign || row.state == NodeState::Joining))
         row.problem = process.problem;
     if (process.isPaused) {
         row.state = NodeState::Paused;

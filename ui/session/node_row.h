@@ -38,8 +38,9 @@ struct NodeRow {
     qint64 hints = 0;      // writes that other members keep for this one
     QString observer = {}; // the member whose view `state` is; empty: this program sees the process itself
     NodeObstacle obstacle = NodeObstacle::None;
-    bool isFormer = false; // has left the ring or was removed
-    bool isCutOff = false; // runs on a side of a split that is not larger than all others
+    bool isFormer = false;  // has left the ring or was removed
+    bool isCutOff = false;  // runs on a side of a split that is not larger than all others
+    bool hasRanges = false; // has joined the ring, and has not left it
     friend bool operator==(const NodeRow&, const NodeRow&) = default;
 };
 

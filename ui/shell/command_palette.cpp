@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/shell/command_palette.h"
 
+#include "nodecore/client/listing/page_request.h"
 #include "ui/session/cluster_source.h"
 #include "ui/session/words.h"
 #include "ui/theme/row_painting.h"
@@ -151,19 +152,22 @@ PaletteEntry CommandPalette::entryFor(const Key& key, const QString& about)
 void CommandPalette::askForKeys(const QString& cursor, int requestsLeft)
 {
     const QByteArray prefix = m_field->text().toUtf8();
-    const auto show = [this, prefix, requestsLeft](const ClientResult<ClientKeysPage>& page) {
-        if (!page)
+    const auto show = [this, prefix, requestsLeft](const ClientResult<ListedPage>& listed) {
+        if (!listed)
             return; // the page Keys says why
-        for (const QByteArray& bytes : page->keys.mid(0, mostKeys - m_keysFound)) {
+        const ClientKeysPage& page = listed->page;
+        for (const QByteArray& bytes : page.keys.mid(0, mostKeys - m_keysFound)) {
             ++m_keysFound;
             if (const Result<Key> key = Key::fromBytes(bytes); key && bytes != prefix)
                 append(entryFor(*key, tr("key")));
         }
         place();
-        if (m_keysFound < mostKeys && requestsLeft > 1 && !page->nextCursor.isEmpty())
-            askForKeys(page->nextCursor, requestsLeft - 1);
+        if (m_keysFound < mostKeys && requestsLeft > 1 && !page.nextCursor.isEmpty())
+            askForKeys(page.nextCursor, requestsLeft - 1);
     };
-    m_source.client().keys(prefix, cursor, mostKeys - m_keysFound, m_asked.get(), show);
+    listPage(m_source.client(),
+             {.prefix = prefix, .cursor = cursor, .limit = mostKeys - m_keysFound, .atGap = AtGap::GoOn},
+             m_asked.get(), show);
 }
 
 void CommandPalette::place()

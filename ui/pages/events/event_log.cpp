@@ -19,6 +19,24 @@ QString eventText(const char* text)
     return QCoreApplication::translate("EventLog", text);
 }
 
+// Returns the node's step onto or off the ring, with %1 for its name; empty if it has made none. before: null
+// for a new node.
+QString ringStepWords(const NodeRow* before, const NodeRow& now)
+{
+    const bool hadRanges = before != nullptr && before->hasRanges;
+    if (!hadRanges && now.hasRanges)
+        return eventText("%1 has joined the ring.");
+    if (now.isFormer && hadRanges)
+        return before->state == NodeState::Down || now.state == NodeState::Removed
+                   ? eventText("%1 was removed from the ring.")
+                   : eventText("%1 has left the ring.");
+    if (before != nullptr && before->state == now.state)
+        return {};
+    if (now.state == NodeState::Joining)
+        return eventText("%1 joins the ring.");
+    return now.state == NodeState::Leaving ? eventText("%1 leaves the ring.") : QString();
+}
+
 } // namespace
 
 void EventLog::add(ClusterEvent event)
@@ -46,7 +64,10 @@ bool EventLog::takeFacts(const ClusterFacts& facts, qint64 nowMs)
     const ClusterEvent last = m_events.value(0);
     for (qsizetype at = 0; at < facts.nodes.size(); ++at) {
         const NodeRow& now = facts.nodes.at(at);
-        if (const NodeRow* before = rowNamed(m_nodes, now.name, at))
+        const NodeRow* before = rowNamed(m_nodes, now.name, at);
+        if (const QString step = m_hasLooked ? ringStepWords(before, now) : QString(); !step.isEmpty())
+            add({nowMs, Kind::Ring, Health::Unknown, step.arg(now.name), now.name});
+        else if (before != nullptr)
             compare(*before, now, nowMs);
         else if (m_hasLooked)
             add({nowMs, Kind::Node, Health::Unknown, eventText("%1 has appeared.").arg(now.name), now.name});

@@ -66,7 +66,8 @@ void KeyCatalog::connectMatches()
         Q_EMIT stateChanged();
     });
     connect(m_matches.get(), &KeyListing::ended, this, [this] {
-        if (m_matches->state() == KeyListing::State::Complete && m_matches->query().isOnlyPrefix())
+        if (m_matches->state() == KeyListing::State::Complete && m_matches->hasAll() &&
+            m_matches->query().isOnlyPrefix())
             m_all.removeOlder(m_matches->query().prefix, m_matches->stamp());
         Q_EMIT allKeysChanged();
         schedule();
@@ -100,13 +101,17 @@ void KeyCatalog::followCluster(const ClusterSnapshot& cluster)
     QStringList reachable;
     for (const MemberSnapshot& member : cluster.members) {
         copies += member.keys;
-        if (member.reachable && cluster.connected)
+        if (member.reachable && !member.isBeingFilled && cluster.connected)
             reachable.append(member.name);
     }
     if (std::exchange(m_copies, copies) != copies && all().share() > 0)
         noteChange();
-    if (std::exchange(m_reachable, reachable) != reachable && shown().state() == KeyListing::State::Failed)
+    if (std::exchange(m_reachable, reachable) == reachable)
+        return;
+    if (shown().state() == KeyListing::State::Failed)
         resume();
+    else if (!shown().gaps().isEmpty() || !all().gaps().isEmpty())
+        noteChange();
 }
 
 // The members' counts miss a new key and a deleted key that come together.

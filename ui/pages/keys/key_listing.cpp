@@ -18,7 +18,7 @@ void KeyListing::repeat(SortedKeys::Stamp stamp, Cause cause)
         m_keys = {};
         Q_EMIT keysChanged();
     }
-    m_search = std::make_unique<KeySearch>(m_query);
+    m_search = std::make_unique<KeySearch>(m_query, AtGap::GoOn);
     connect(m_search.get(), &KeySearch::found, this, &KeyListing::take);
     connect(m_search.get(), &KeySearch::ended, this, &KeyListing::conclude);
     m_stamp = stamp;
@@ -100,7 +100,8 @@ void KeyListing::conclude()
         return;
     m_state = m_search->state() == KeySearch::State::Complete ? State::Complete : State::Failed;
     if (m_state == State::Complete) {
-        m_hasAll = true;
+        m_gaps = m_search->gaps();
+        m_hasAll = m_gaps.isEmpty();
         removeOlder({}, m_stamp);
     }
     Q_EMIT ended();

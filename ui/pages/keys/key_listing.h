@@ -19,10 +19,10 @@ public:
     enum class State {
         Waiting, // for run()
         Reading,
-        Stopped, // by the user
-        Complete,
-        Full,   // there are more keys than are kept in memory
-        Failed, // see problem()
+        Stopped,  // by the user
+        Complete, // has gone round the ring; see gaps()
+        Full,     // there are more keys than are kept in memory
+        Failed,   // see problem()
     };
     enum class Cause {
         User,
@@ -50,9 +50,10 @@ public:
     SortedKeys::Stamp stamp() const { return m_stamp; }
     State state() const { return m_state; }
     Cause cause() const { return m_cause; }
-    bool hasAll() const { return m_hasAll; }         // a search has been complete
+    bool hasAll() const { return m_hasAll; }         // the latest search that has ended had no gaps
     bool isOutdated() const { return m_isOutdated; } // keys may have changed since the search began
     double share() const { return m_search->share(); }
+    const ListingGaps& gaps() const { return m_gaps; } // of the latest search that was Complete
     const QString& problem() const { return m_search->error().message; }
     // The time for which the search has run, and the time since its last page.
     std::chrono::milliseconds took() const { return m_took; }
@@ -71,6 +72,7 @@ private:
     KeyQuery m_query;
     SortedKeys m_keys;
     std::unique_ptr<KeySearch> m_search;
+    ListingGaps m_gaps;
     SortedKeys::Stamp m_stamp = 0;
     State m_state = State::Waiting;
     Cause m_cause = Cause::User;

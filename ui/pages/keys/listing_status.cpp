@@ -58,6 +58,10 @@ void describeRows(ListingStatus& status, const KeyListing& shown)
     } else if (shown.state() == State::Full) {
         status.note = ListingStatus::tr("Too many keys: this is a sample of about %1. Type a longer prefix.")
                           .arg(searchedShare(shown));
+    } else if (!shown.gaps().isEmpty()) {
+        status.note = shown.gaps().words();
+        status.whenEmpty = ListingStatus::tr("Nothing was found. %1").arg(status.note);
+        status.isProblem = true;
     } else if (KeyCatalog::needsRefresh(shown)) {
         status.note = ListingStatus::tr("The cluster has changed since this search.");
     }
@@ -83,7 +87,9 @@ ListingStatus statusOf(const KeyCatalog& catalog)
 {
     const KeyListing& shown = catalog.shown();
     const QString keys = counted(shown.keys().size(), ListingStatus::tr("key"), ListingStatus::tr("keys"));
-    ListingStatus status{.count = shown.hasAll() ? keys : ListingStatus::tr("%1 so far").arg(keys),
+    const QString partial =
+        shown.gaps().isEmpty() ? ListingStatus::tr("%1 so far") : ListingStatus::tr("%1 or more");
+    ListingStatus status{.count = shown.hasAll() ? keys : partial.arg(keys),
                          .whenEmpty = nothingFound(shown.query())};
     describeRows(status, shown);
     if (status.note.isEmpty())

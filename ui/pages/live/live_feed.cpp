@@ -13,7 +13,6 @@ namespace ringmaster {
 namespace {
 
 constexpr std::chrono::seconds sameHomecoming{4};
-constexpr std::chrono::seconds afterRingChange{3};
 constexpr qsizetype mostStreams = 120;
 constexpr qsizetype mostHomecomingsTold = 3;
 
@@ -29,6 +28,11 @@ ClusterScene sceneWithout(const QStringList& lost, const ClusterFacts& facts)
         }
     }
     return scene;
+}
+
+TransferCause::Time steadyNow()
+{
+    return TransferCause::Time(QDeadlineTimer::current().deadline());
 }
 
 } // namespace
@@ -96,25 +100,35 @@ void LiveFeed::showFacts()
         m_player.suppose(sceneWithout(m_supposedLost, m_session.facts()));
 }
 
+void LiveFeed::followCause()
+{
+    const bool isCopying = !m_transfers.flows().flows.isEmpty();
+    m_cause.follow(m_session.facts(), isCopying, steadyNow());
+    if (std::exchange(m_wasCopying, isCopying) || !isCopying)
+        return;
+    m_awaitsProgress = true;
+    m_session.source().client().progress(this, [this](const ClientResult<ClientProgress>& progress) {
+        m_awaitsProgress = false;
+        if (progress && progress->changing)
+            m_cause.noteChangingRing(steadyNow());
+        showFacts();
+    });
+}
+
 void LiveFeed::addStreams(ClusterScene& scene)
 {
+    followCause();
     const RingFlows& moving = m_transfers.flows();
-    const bool changesRing = std::ranges::any_of(scene.nodes, [](const ShownNode& node) {
-        return node.state == NodeState::Joining || node.state == NodeState::Leaving;
-    });
-    // The nodes report a transfer for a while after the ring has changed.
-    if (changesRing || (m_ringIsChanging.remainingTime() > 0 && !moving.flows.isEmpty()))
-        m_ringIsChanging.setRemainingTime(afterRingChange);
     if (moving.flows.isEmpty())
         return;
     for (const RingFlow& flow : moving.flows.mid(0, mostStreams))
         scene.streams.append(
             {{flow.from, flow.to},
              static_cast<double>(flow.keys) / static_cast<double>(flow.keys + flow.keysLeft)});
+    if (m_awaitsProgress)
+        return;
     // A key may come from several replicas, so there are more copies than keys.
-    QString words =
-        (m_ringIsChanging.hasExpired() ? tr("Anti-entropy: %1 sent.") : tr("Ranges move: %1 sent."))
-            .arg(counted(moving.keys, tr("copy"), tr("copies")));
+    QString words = tr("%1: %2 sent.").arg(m_cause.words(), counted(moving.keys, tr("copy"), tr("copies")));
     if (const auto leftMs = static_cast<qint64>(moving.leftMs.value_or(0)); leftMs >= 1000)
         words += tr(" About %1 left.").arg(durationWords(leftMs));
     scene.ring.lines.insert(std::min<qsizetype>(1, scene.ring.lines.size()), {words});

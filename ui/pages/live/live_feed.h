@@ -4,6 +4,7 @@
 #pragma once
 
 #include "ui/pages/live/request_follower.h"
+#include "ui/pages/live/transfer_cause.h"
 #include "ui/widgets/ring/transfer_watch.h"
 #include "ui/widgets/scene/scene_player.h"
 
@@ -29,6 +30,7 @@ private:
     };
 
     void showFacts();
+    void followCause();
     void addStreams(ClusterScene& scene);
     void addVersions(ClusterScene& scene) const;
     void tellOfKey();
@@ -45,7 +47,9 @@ private:
     QString m_keyNews;                // the last sentence about the selected key
     QMap<QString, QString> m_letters; // see KeyProbe::versionLetters()
     QString m_conflictKey;            // the selected key, while it has several versions
-    QDeadlineTimer m_ringIsChanging;
+    TransferCause m_cause;
+    bool m_wasCopying = false;
+    bool m_awaitsProgress = false;           // the answer may name the cause
     QMap<QString, Homecoming> m_homecomings; // by the owner of the hints
 };
 

@@ -15,9 +15,18 @@ std::optional<SceneMark> newsOfNode(const ShownNode* before, const ShownNode& no
     const auto mark = [&](const QString& label, const QString& sentence, Health tone) {
         return SceneMark{label.arg(now.name), {sentence.arg(now.name), tone}};
     };
+    if (before != nullptr && !before->hasRanges && now.hasRanges)
+        return mark(NewsText::tr("%1 joined"), NewsText::tr("%1 has joined the ring, and serves its ranges."),
+                    Health::Good);
     switch (now.state) {
     case NodeState::Down:
     case NodeState::Stopped:
+        // The process of a new node counts as stopped until it has been started.
+        if (!now.hasRanges && now.state == NodeState::Stopped && before == nullptr)
+            return std::nullopt;
+        if (!now.hasRanges)
+            return mark(NewsText::tr("%1 down"), NewsText::tr("%1 is down. It holds no ranges."),
+                        Health::Warning);
         if (!othersRun)
             return mark(NewsText::tr("%1 down"), NewsText::tr("%1 is down, and no other node runs."),
                         Health::Bad);
@@ -40,11 +49,7 @@ std::optional<SceneMark> newsOfNode(const ShownNode* before, const ShownNode& no
         return mark(NewsText::tr("%1 leaves"),
                     NewsText::tr("%1 leaves the ring. It hands its ranges over first."), Health::Unknown);
     case NodeState::Up:
-        return mark(NewsText::tr("%1 up"),
-                    before != nullptr && before->state == NodeState::Joining
-                        ? NewsText::tr("%1 has its ranges, and serves them.")
-                        : NewsText::tr("%1 is up."),
-                    Health::Good);
+        return mark(NewsText::tr("%1 up"), NewsText::tr("%1 is up."), Health::Good);
     default:
         return std::nullopt;
     }
@@ -98,10 +103,18 @@ QList<SceneMark> newsBetween(const ClusterScene& before, const ClusterScene& now
         const ShownNode& node = now.nodes.at(at);
         const bool hasStayed = at < before.nodes.size() && before.nodes.at(at).name == node.name;
         const ShownNode* earlier = hasStayed ? &before.nodes.at(at) : before.node(node.name);
-        if (earlier != nullptr && earlier->state == node.state)
+        if (earlier != nullptr && earlier->state == node.state && earlier->hasRanges == node.hasRanges)
             continue;
         if (const std::optional<SceneMark> mark = newsOfNode(earlier, node, othersRun))
             news.append(*mark);
+    }
+    for (qsizetype at = 0; at < before.nodes.size(); ++at) {
+        const ShownNode& node = before.nodes.at(at);
+        const bool hasStayed = at < now.nodes.size() && now.nodes.at(at).name == node.name;
+        if (node.hasRanges && !hasStayed && !now.ring.isEmpty() && now.node(node.name) == nullptr)
+            news.append({NewsText::tr("%1 off").arg(node.name),
+                         {NewsText::tr("%1 is off the ring. Other nodes have taken over its ranges.")
+                              .arg(node.name)}});
     }
     if (const std::optional<SceneMark> mark = newsOfNetwork(before, now))
         news.append(*mark);

@@ -35,7 +35,8 @@ ShownNode sceneNodeOf(const NodeRow& row, const MemberSnapshot* member, const Cl
                    .state = row.state,
                    .caption = captionOf(row),
                    .canKill = facts.managesProcesses && canStop(row) && row.state != NodeState::Paused,
-                   .canStart = facts.managesProcesses && (canStart(row) || row.state == NodeState::Paused)};
+                   .canStart = facts.managesProcesses && (canStart(row) || row.state == NodeState::Paused),
+                   .hasRanges = row.hasRanges};
     if (member != nullptr) {
         node.zone = visibleText(member->zone);
         node.hints = member->hints;
@@ -54,8 +55,12 @@ RingLine shareLine(const QString& what, int slotsLost, const QString& quorum)
     return {what.arg(SceneText::tr("%1 of the keys").arg(shareLeft(slotsLost))), Health::Warning};
 }
 
-RingLine strictLine(int slotsServed)
+RingLine strictLine(const Availability& can)
 {
+    const int slotsServed = can.strictSlots.value_or(slotCount);
+    if (can.strictUnwritableSlots > slotCount - slotsServed)
+        return {SceneText::tr("Strict writes: %1").arg(shareLeft(can.strictUnwritableSlots)),
+                Health::Warning};
     if (slotsServed == slotCount)
         return {SceneText::tr("Strict keys: all")};
     if (slotsServed == 0)
@@ -69,14 +74,14 @@ SceneSide sceneSideOf(const ClusterSide& side, const ClusterSnapshot& cluster)
     if (can.level == Availability::Level::Unknown)
         return {side.members, {{can.headline}}};
     if (can.strictSlots && cluster.strict.covers({}))
-        return {side.members, {strictLine(*can.strictSlots)}};
+        return {side.members, {strictLine(can)}};
     SceneSide shown{side.members,
                     {shareLine(SceneText::tr("Writes: %1"), can.unwritableSlots,
                                QStringLiteral("W=%1").arg(cluster.writeQuorum)),
                      shareLine(SceneText::tr("Reads: %1"), can.unreadableSlots,
                                QStringLiteral("R=%1").arg(cluster.readQuorum))}};
     if (can.strictSlots)
-        shown.statement.append(strictLine(*can.strictSlots));
+        shown.statement.append(strictLine(can));
     else if (can.unreadableSlots < slotCount)
         shown.statement.append({SceneText::tr("Reads may be stale")});
     return shown;
@@ -109,6 +114,31 @@ QString writingSidesWords(const QList<ClusterSide>& sides)
                              : SceneText::tr("%1 sides take writes.").arg(writing);
 }
 
+// away: members that cannot be reached; not empty.
+QString awayHeadline(const QStringList& away, const ClusterScene& scene)
+{
+    if (away.size() > 1)
+        return SceneText::tr("%1 are down").arg(groupWords(away));
+    const ShownNode* only = scene.node(away.first());
+    const NodeState state = only != nullptr ? only->state : NodeState::Down;
+    return (state == NodeState::Paused     ? SceneText::tr("%1 is paused")
+            : state == NodeState::Starting ? SceneText::tr("%1 is starting")
+                                           : SceneText::tr("%1 is down"))
+        .arg(away.first());
+}
+
+// Returns an empty text if no node joins or leaves.
+QString changeHeadline(const ClusterScene& scene)
+{
+    for (const ShownNode& node : scene.nodes) {
+        if (node.state == NodeState::Joining)
+            return SceneText::tr("%1 joins the ring").arg(node.name);
+        if (node.state == NodeState::Leaving)
+            return SceneText::tr("%1 leaves the ring").arg(node.name);
+    }
+    return {};
+}
+
 // The headline says what has happened, and the lines say what follows for clients.
 void describe(ClusterScene& scene, const ClusterFacts& facts)
 {
@@ -122,12 +152,7 @@ void describe(ClusterScene& scene, const ClusterFacts& facts)
         if (!member.reachable && !member.isAwaited && !hasLeftRing(member))
             away.append(member.name);
     }
-    const ShownNode* only = away.size() == 1 ? scene.node(away.first()) : nullptr;
-    const QString awayWords =
-        (away.size() != 1                                      ? SceneText::tr("%1 are down")
-         : only != nullptr && only->state == NodeState::Paused ? SceneText::tr("%1 is paused")
-                                                               : SceneText::tr("%1 is down"))
-            .arg(groupWords(away));
+    const QString awayWords = away.isEmpty() ? QString() : awayHeadline(away, scene);
     RingPicture& ring = scene.ring;
     if (!scene.sides.isEmpty()) {
         ring.headline = SceneText::tr("The network is split");
@@ -140,7 +165,8 @@ void describe(ClusterScene& scene, const ClusterFacts& facts)
     ring.lines = availabilityLines(can, facts.snapshot); // the first says who is up
     const RingLine follows{can.headline, healthOf(can) == Health::Bad ? Health::Bad : Health::Unknown};
     const QString allUp = std::exchange(ring.lines.first(), follows).text;
-    ring.headline = away.isEmpty() ? allUp : awayWords;
+    const QString change = changeHeadline(scene);
+    ring.headline = !away.isEmpty() ? awayWords : change.isEmpty() ? allUp : change;
     if (const QList<SceneLink>& cut = scene.cutLinks; !cut.isEmpty())
         ring.lines.prepend(
             {cut.size() == 1

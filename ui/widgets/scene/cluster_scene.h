@@ -19,6 +19,7 @@ struct ShownNode {
     QMap<QString, qint64> hints = {}; // that it keeps, by their owner
     bool canKill = false;
     bool canStart = false; // or resume
+    bool hasRanges = true; // see NodeRow
 
     bool isRunning() const;
     friend bool operator==(const ShownNode&, const ShownNode&) = default;

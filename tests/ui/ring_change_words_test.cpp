@@ -1,0 +1,138 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// A join, a leave and a removal are told as what they are: in the picture, in its news and in the events.
+#include "tests/ui/sample_cluster.h"
+#include "ui/pages/events/event_log.h"
+#include "ui/pages/live/scene_news.h"
+#include "ui/pages/live/transfer_cause.h"
+
+#include <QTest>
+
+#include <optional>
+
+using namespace ringmaster;
+using namespace Qt::StringLiterals;
+using namespace std::chrono_literals;
+
+namespace {
+
+using Process = NodeProcess::State;
+
+// Three members, and n4 as the cluster and this machine see it.
+ClusterFacts withFourth(std::optional<MemberState> state, std::optional<Process> process)
+{
+    ClusterSnapshot snapshot = sample::snapshot(3, 8);
+    if (state) {
+        snapshot.members.append(sample::member(4));
+        snapshot.members.last().state = *state;
+        snapshot.members.last().reachable = process != Process::Died && process != Process::Stopped;
+    }
+    QList<ProcessFacts> processes;
+    if (process) {
+        processes.append(ProcessFacts());
+        processes.last().name = u"n4"_s;
+        processes.last().state = *process;
+    }
+    NodeHues hues;
+    hues.assignHues({u"n1"_s, u"n2"_s, u"n3"_s, u"n4"_s});
+    return clusterFacts(snapshot, processes, hues);
+}
+
+QStringList newsOf(const QList<ClusterFacts>& looks)
+{
+    QStringList labels;
+    for (qsizetype i = 1; i < looks.size(); ++i) {
+        for (const SceneMark& mark : newsBetween(sceneOf(looks.at(i - 1)), sceneOf(looks.at(i))))
+            labels.append(mark.label);
+    }
+    return labels;
+}
+
+QStringList ringEventsOf(const QList<ClusterFacts>& looks)
+{
+    EventLog log;
+    for (const ClusterFacts& facts : looks)
+        log.takeFacts(facts, 0);
+    QStringList words;
+    for (const ClusterEvent& event : log.events()) {
+        if (event.kind == ClusterEvent::Kind::Ring)
+            words.prepend(event.words);
+    }
+    return words;
+}
+
+} // namespace
+
+class RingChangeWordsTest : public QObject {
+    Q_OBJECT
+private Q_SLOTS:
+    // The process of a joining node counts as starting until it serves.
+    void aJoinOfALocalNode()
+    {
+        const ClusterFacts copying = withFourth(MemberState::Pending, Process::Starting);
+        const QList looks{withFourth({}, {}), withFourth({}, Process::Stopped),
+                          withFourth({}, Process::Starting), copying,
+                          withFourth(MemberState::Ready, Process::Serving)};
+        QCOMPARE(newsOf(looks), (QStringList{u"n4 joins"_s, u"n4 joined"_s}));
+        QCOMPARE(ringEventsOf(looks), (QStringList{u"n4 joins the ring."_s, u"n4 has joined the ring."_s}));
+        QCOMPARE(sceneOf(copying).ring.headline, u"n4 joins the ring"_s);
+    }
+
+    void aJoinThatEndsBetweenTwoLooks()
+    {
+        const QList looks{withFourth({}, Process::Starting),
+                          withFourth(MemberState::Ready, Process::Serving)};
+        QCOMPARE(newsOf(looks), QStringList{u"n4 joined"_s});
+        QCOMPARE(ringEventsOf(looks), QStringList{u"n4 has joined the ring."_s});
+    }
+
+    void aLeave()
+    {
+        const QList looks{withFourth(MemberState::Ready, Process::Serving),
+                          withFourth(MemberState::Leaving, Process::Starting),
+                          withFourth(MemberState::Left, Process::Starting),
+                          withFourth(MemberState::Left, Process::Stopped)};
+        QCOMPARE(newsOf(looks), (QStringList{u"n4 leaves"_s, u"n4 off"_s}));
+        QCOMPARE(ringEventsOf(looks), (QStringList{u"n4 leaves the ring."_s, u"n4 has left the ring."_s}));
+    }
+
+    void aRemoval()
+    {
+        const QList looks{withFourth(MemberState::Ready, Process::Died),
+                          withFourth(MemberState::Leaving, Process::Died),
+                          withFourth(MemberState::Removed, Process::Died)};
+        QCOMPARE(newsOf(looks), QStringList{u"n4 off"_s});
+        QCOMPARE(ringEventsOf(looks), QStringList{u"n4 was removed from the ring."_s});
+    }
+
+    void aRestartIsNoJoin()
+    {
+        const QList looks{withFourth(MemberState::Ready, Process::Stopped),
+                          withFourth(MemberState::Ready, Process::Starting),
+                          withFourth(MemberState::Ready, Process::Serving)};
+        QCOMPARE(newsOf(looks), QStringList{u"n4 up"_s});
+        QCOMPARE(ringEventsOf(looks), QStringList());
+    }
+
+    void copiesAreNamedByTheirCause()
+    {
+        const ClusterFacts joined = withFourth(MemberState::Ready, Process::Serving);
+        TransferCause cause;
+        cause.follow(withFourth({}, Process::Starting), false, 10s);
+        cause.follow(joined, false, 11s);
+        for (auto now = 12s; now < 20s; ++now) {
+            cause.follow(joined, true, now);
+            QCOMPARE(cause.words(), u"n4 joins"_s);
+        }
+        cause.follow(joined, true, 60s);
+        QCOMPARE(cause.words(), u"Anti-entropy"_s);
+        cause.noteChangingRing(61s);
+        QCOMPARE(cause.words(), u"Ranges move"_s);
+        ClusterFacts refilling = joined;
+        refilling.snapshot.members.first().isBeingFilled = true;
+        cause.follow(refilling, true, 62s);
+        QCOMPARE(cause.words(), u"n1 is refilled"_s);
+    }
+};
+
+QTEST_MAIN(RingChangeWordsTest)
+#include "ring_change_words_test.moc"
