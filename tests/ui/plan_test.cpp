@@ -63,6 +63,7 @@ private Q_SLOTS:
     void theDifferenceIsSaid_data();
     void theDifferenceIsSaid();
     void aLossIsReportedWithItsAlternatives();
+    void aLossIsReportedForStrictKeys();
     void aLossAfterThePlanUsesThePlannedRingAndThePresentHealth();
     void theGhostIsDraggedIn();
     void aMemberIsDraggedOffAndBack();
@@ -249,8 +250,21 @@ void PlanTest::aLossIsReportedWithItsAlternatives()
     for (const QList<PlanCell>& row : report.settings.rows)
         rows.append(u"%1 | %2 | %3"_s.arg(row.at(0).text, row.at(1).text, row.at(2).text));
     QCOMPARE(rows, (QStringList{u"As set: N=3, R=2, W=2 | 100 % | 50 %"_s, u"If N=4, R=3, W=3 | 0 % | 0 %"_s,
-                                u"If R=1 | 100 % | read 100 %, write 50 %"_s}));
+                                u"If R=1 | 100 % | 100 % / 50 %"_s}));
     QVERIFY2(report.smallestLoss.contains(u"any one node"_s), qPrintable(report.smallestLoss));
+}
+
+void PlanTest::aLossIsReportedForStrictKeys()
+{
+    ClusterSnapshot snapshot = quarters(3).snapshot;
+    snapshot.strict = *StrictPrefixes::from({"lock/"});
+    const ClusterFacts facts = sample::facts(snapshot);
+    const PlanFigures withoutTwo = lossReport(lossForecast({u"n1"_s, u"n2"_s}, facts), true).settings;
+    QCOMPARE(withoutTwo.headings.last(), u"Strict keys"_s);
+    QCOMPARE(withoutTwo.rows.first().last().text, u"50 %"_s);
+    const QString smallest = lossReport(lossForecast({}, facts), false).smallestLoss;
+    QVERIFY2(smallest.contains(u"n1\u00a0+\u00a0n2: 50"_s) && smallest.contains(u"strict keys would lose"_s),
+             qPrintable(smallest));
 }
 
 // With N=1, the keys of a lost node are exactly those that its primaries cannot serve.

@@ -112,6 +112,10 @@ QList<PlanSentence> stepWarnings(const PlanForecast& forecast)
 PlanSentence reserveAfter(const Availability& after)
 {
     constexpr qsizetype mostNamed = 4;
+    if (after.strictUnwritableSlots > 0 && after.unreadableSlots + after.unwritableSlots == 0)
+        return {planText("Afterwards requests fail for %1 of the strict keys.")
+                    .arg(ringShareWords(after.strictUnwritableSlots)),
+                Health::Bad};
     if (!after.isWhole())
         return {planText("Afterwards some keys cannot be read or written."), Health::Bad};
     if (after.critical.isEmpty())
@@ -153,7 +157,8 @@ CentreWords draftCentre(const PlanForecast& forecast)
     }
     const ClientPlan& plan = forecast.plan;
     centre.tone = plan.risk.isEmpty() && plan.consequence.isEmpty() ? Health::Good : toneOf(plan);
-    if (centre.tone == Health::Good && !stepWarnings(forecast).isEmpty())
+    const bool failsRequests = !forecast.after.availability.isWhole();
+    if (centre.tone == Health::Good && (failsRequests || !stepWarnings(forecast).isEmpty()))
         centre.tone = Health::Warning;
     centre.below =
         centre.tone == Health::Good ? planText("No key loses its quorum") : planText("See the risks");
@@ -196,7 +201,9 @@ void addForecast(PlanReport& report, const PlanForecast& forecast)
 QList<PlanSentence> draftRisks(const PlanForecast& forecast)
 {
     QList<PlanSentence> risks = stepWarnings(forecast);
-    if (const Health tone = toneOf(forecast.plan); tone != Health::Good || risks.isEmpty())
+    // The cluster's plan counts only unreachable members, and neither full disks nor strict keys.
+    const bool isHarmless = risks.isEmpty() && forecast.after.availability.isWhole();
+    if (const Health tone = toneOf(forecast.plan); tone != Health::Good || isHarmless)
         risks.prepend({riskWords(forecast.plan), tone});
     risks.append(reserveAfter(forecast.after.availability));
     return risks;

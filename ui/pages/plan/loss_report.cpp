@@ -34,13 +34,18 @@ QString servedWords(int unreadableSlots, int unwritableSlots)
 {
     const QString readable = shareLeft(unreadableSlots);
     const QString writable = shareLeft(unwritableSlots);
-    return readable == writable ? readable : planText("read %1, write %2").arg(readable, writable);
+    return readable == writable ? readable : planText("%1 / %2").arg(readable, writable);
 }
 
-PlanFigures settingsIn(const std::vector<LossOutcome>& outcomes)
+PlanFigures settingsIn(const LossForecast& forecast)
 {
+    const std::vector<LossOutcome>& outcomes = forecast.outcomes;
+    const bool hasStrictKeys = forecast.availability.strictSlots.has_value();
     PlanFigures figures;
-    figures.headings = {planText("Keys served"), planText("With stand-ins"), planText("Primaries only")};
+    figures.headings = {planText("Keys read / written"), planText("With stand-ins"),
+                        planText("Primaries only")};
+    if (hasStrictKeys)
+        figures.headings.append(planText("Strict keys"));
     const Replication& present = outcomes.front().replication;
     for (const LossOutcome& outcome : outcomes) {
         const Replication& setting = outcome.replication;
@@ -52,8 +57,24 @@ PlanFigures settingsIn(const std::vector<LossOutcome>& outcomes)
         figures.rows.append({{name},
                              {servedWords(lost.unreadable, lost.unwritable)},
                              {servedWords(lost.strictlyUnreadable, lost.strictlyUnwritable)}});
+        if (hasStrictKeys)
+            figures.rows.last().append({servedWords(lost.strictKeysUnreadable, lost.strictKeysUnwritable)});
     }
     return figures;
+}
+
+// %1: the nodes; %2: a share.
+QString effectSentence(NextLoss::Effect effect)
+{
+    switch (effect) {
+    case NextLoss::Effect::StopsReads:
+        return planText("%1: %2 of the keys would have no copy left.");
+    case NextLoss::Effect::StopsWrites:
+        return planText("%1: %2 of the keys would have only primaries that take no writes.");
+    case NextLoss::Effect::StopsStrictKeys:
+        break;
+    }
+    return planText("%1: %2 of the strict keys would lose their majority.");
 }
 
 QString smallestLossWords(const NextLoss& next, bool isFurther)
@@ -70,8 +91,8 @@ QString smallestLossWords(const NextLoss& next, bool isFurther)
         return group.members.join(QStringLiteral("\u00a0+\u00a0"));
     };
     const NextLoss::Group& worst = next.groups.front();
-    const QString words = opening.arg(planText("%1: %2 of the keys would have no copy left.")
-                                          .arg(namesOf(worst), ringShareWords(worst.slots)));
+    const QString words =
+        opening.arg(effectSentence(worst.effect).arg(namesOf(worst), ringShareWords(worst.slots)));
     QStringList others;
     for (size_t i = 1; i < std::min(next.groups.size(), mostGroupsNamed); ++i)
         others.append(planText("%1 (%2)").arg(namesOf(next.groups[i]), ringShareWords(next.groups[i].slots)));
@@ -85,7 +106,7 @@ QString smallestLossWords(const NextLoss& next, bool isFurther)
 
 LossReport lossReport(const LossForecast& forecast, bool isFurther)
 {
-    return {copiesIn(forecast.outcomes.front()), settingsIn(forecast.outcomes),
+    return {copiesIn(forecast.outcomes.front()), settingsIn(forecast),
             smallestLossWords(forecast.next, isFurther)};
 }
 

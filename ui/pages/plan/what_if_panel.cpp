@@ -26,7 +26,12 @@ ClusterFacts withReachOf(const ClusterFacts& now, ClusterFacts after)
         member.reachable = present->reachable;
         member.isAwaited = present->isAwaited;
         member.takesWrites = present->takesWrites;
+        member.takesHints = present->takesHints;
+        member.isBeingFilled = present->isBeingFilled;
+        member.isEmptied = present->isEmptied;
+        member.isVoter = present->isVoter;
     }
+    after.snapshot.strict = seen.strict;
     return after;
 }
 

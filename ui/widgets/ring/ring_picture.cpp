@@ -45,7 +45,8 @@ QList<RingSpan> spansOf(const HashRing& ring)
 // Most of the time all ranges are served, so that nothing has to be judged.
 void markDenied(QList<RingSpan>& spans, const ClusterFacts& facts)
 {
-    if (facts.availability.unreadableSlots == 0 && facts.availability.unwritableSlots == 0)
+    if (facts.availability.unreadableSlots == 0 && facts.availability.unwritableSlots == 0 &&
+        facts.availability.strictUnwritableSlots == 0)
         return;
     const std::vector<MemberReach> reach = reachOf(facts.snapshot);
     const ReplicaRanges ranges(facts.ring.hashRing(), reach);

@@ -28,6 +28,15 @@ QString strictWords(const LossOutcome& now)
                         : lossText("Copies left of each key: at least %1.").arg(copies));
 }
 
+QString strictKeysWords(const LossForecast& forecast)
+{
+    if (!forecast.availability.strictSlots)
+        return {};
+    const SlotLosses& losses = forecast.outcomes.front().losses;
+    return lossText("Strict keys: %1 readable, %2 writable.")
+        .arg(shareLeft(losses.strictKeysUnreadable), shareLeft(losses.strictKeysUnwritable));
+}
+
 // Returns the other settings under which more or fewer requests would succeed.
 QString settingsWords(const std::vector<LossOutcome>& outcomes)
 {
@@ -90,8 +99,8 @@ RingPicture pictureWithout(const QStringList& lost, const ClusterFacts& facts)
 QStringList lossDetails(const QStringList& lost, const ClusterFacts& facts)
 {
     const LossForecast forecast = lossForecast(lost, facts);
-    QStringList lines{strictWords(forecast.outcomes.front()), forecast.next.sentence,
-                      settingsWords(forecast.outcomes)};
+    QStringList lines{strictWords(forecast.outcomes.front()), strictKeysWords(forecast),
+                      forecast.next.sentence, settingsWords(forecast.outcomes)};
     lines.removeAll(QString());
     return lines;
 }
