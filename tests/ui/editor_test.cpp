@@ -70,10 +70,9 @@ class EditorTest : public QObject {
     }
     void write(const QByteArray& name, const QByteArray& value, std::chrono::seconds ttl = {})
     {
-        ClientOptions options;
-        options.ttl = ttl;
+        const WholeValue whole{.bytes = value, .contentType = "text/x-test", .ttl = ttl};
         const QByteArray context = read(name).context;
-        await([&](auto done) { m_source->client().put(keyOf(name), value, context, options, this, done); });
+        await([&](auto done) { m_source->client().put(keyOf(name), whole, context, {}, this, done); });
     }
     bool open(const QByteArray& name)
     {
@@ -178,6 +177,7 @@ private Q_SLOTS:
         QCOMPARE(valuesOf("user:1"), {value.replace("4", "12")});
         const std::chrono::seconds ttl = read("user:1").siblings.first().ttl;
         QVERIFY(ttl > 50min && ttl <= 1h);
+        QCOMPARE(read("user:1").siblings.first().contentType, "text/x-test");
     }
 
     void aValueThatIsStillLoadingIsWhole()
@@ -210,6 +210,23 @@ private Q_SLOTS:
             QVERIFY(saves([&] { QTest::keyClick(expiry, Qt::Key_Return); }));
             QCOMPARE(valuesOf("binary"), {"\xff\xfe\r"});
             QCOMPARE(read("binary").siblings.first().ttl > 0s, expires);
+        }
+    }
+
+    void aTypeIsShownAndChangesAlone()
+    {
+        write("page", "<p>", 1h);
+        QVERIFY(open("page"));
+        auto* type = part<QLineEdit>("editorType");
+        QCOMPARE(type->text(), u"text/x-test"_s);
+        type->setText(u"html"_s);
+        QVERIFY(!part<QPushButton>("editorSave")->isEnabled());
+        for (const QByteArray& typed : QByteArrayList{"text/html", ""}) {
+            type->setText(QString::fromLatin1(typed));
+            QVERIFY(saves([&] { QTest::keyClick(type, Qt::Key_Return); }));
+            const ClientSibling stored = read("page").siblings.first();
+            QCOMPARE(stored.contentType, typed);
+            QVERIFY(stored.value == "<p>" && stored.ttl > 50min);
         }
     }
 
@@ -293,6 +310,7 @@ private Q_SLOTS:
             QCOMPARE(m_session->selectedKey(), keyOf(target));
             QCOMPARE(valuesOf(target), {"mine"});
             QVERIFY(read(target).siblings.first().ttl > 50min);
+            QCOMPARE(read(target).siblings.first().contentType, "text/x-test");
         }
         QCOMPARE(valuesOf("taken"), {"theirs"});
         QCOMPARE(valuesOf("from"), {});

@@ -27,10 +27,10 @@ public:
         orders.append(order);
         return keep(writes, std::move(done));
     }
-    PendingCall read(const Key& key, std::optional<int> quorum, ClientCallback<ClientValue> done) override
+    PendingCall read(const ReadOrder& order, ClientCallback<ClientValue> done) override
     {
-        readKeys.append(key.bytes());
-        readQuorums.append(quorum);
+        readKeys.append(order.key.bytes());
+        readQuorums.append(order.quorum);
         return keep(reads, std::move(done));
     }
     PendingCall placement(const Key& key, ClientCallback<ClientPlacement> done) override

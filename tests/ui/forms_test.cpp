@@ -78,7 +78,7 @@ void FormsTest::aWriteSendsWhatStandsInTheFields()
     QCOMPARE(m_port->orders.size(), 1);
     const WriteOrder& order = m_port->orders.first();
     QCOMPARE(order.key.bytes(), QByteArray("cart:4711"));
-    QCOMPARE(order.value, QByteArray("{\"milk\":1}"));
+    QCOMPARE(order.value.bytes, QByteArray("{\"milk\":1}"));
     QCOMPARE(order.quorum, std::optional<int>(3));
     QCOMPARE(order.context, QByteArray("context of the answer"));
 }
@@ -179,13 +179,16 @@ void FormsTest::settingATtlKeepsTheValue_data()
 void FormsTest::settingATtlKeepsTheValue()
 {
     QFETCH(QByteArray, value);
-    readOne(QStringLiteral("k"), sibling(value, 1, 4));
+    ClientSibling stored = sibling(value, 1, 4);
+    stored.contentType = "not a type that could be typed";
+    readOne(QStringLiteral("k"), stored);
     QTest::keyClicks(find<QLineEdit>("writeTtl"), QStringLiteral("1h"));
     QCOMPARE(effect(), QStringLiteral("Keeps the value. Expires in 1h."));
     QTest::keyClick(find<QLineEdit>("writeTtl"), Qt::Key_Return);
-    QCOMPARE(m_port->orders.last().value, value);
+    QCOMPARE(m_port->orders.last().value.bytes, value);
+    QCOMPARE(m_port->orders.last().value.contentType, stored.contentType);
     QCOMPARE(m_port->orders.last().context, QByteArray("context of the answer"));
-    QCOMPARE(m_port->orders.last().ttl.count(), 3600);
+    QCOMPARE(m_port->orders.last().value.ttl.count(), 3600);
 }
 
 void FormsTest::theFormSaysWhatAWriteWillDo()
@@ -490,7 +493,7 @@ void FormsTest::aTtlIsSentOrRefusedAtTheField()
     QVERIFY(!errorAt("writeTtl").isEmpty());
     type("writeTtl", QStringLiteral("2h"));
     click("writeData");
-    QCOMPARE(m_port->orders.last().ttl.count(), 7200);
+    QCOMPARE(m_port->orders.last().value.ttl.count(), 7200);
 }
 
 void FormsTest::aClockBringsTheRestOfItsRowsTtl()
@@ -555,20 +558,21 @@ void FormsTest::aValueKeepsItsLinesAndBlanks()
     const QString value = QStringLiteral("one\ntwo") + QChar(0xa0) + QStringLiteral(" end ");
     find<ValueEdit>("writeValue")->setPlainText(value);
     click("writeData");
-    QCOMPARE(m_port->orders.first().value, value.toUtf8());
+    QCOMPARE(m_port->orders.first().value.bytes, value.toUtf8());
 }
 
 void FormsTest::fieldsComeInTheOrderOfTheOriginal()
 {
     find<QLineEdit>("writeKey")->setFocus();
     QStringList order;
-    for (int i = 0; i < 6; ++i) {
+    for (int i = 0; i < 7; ++i) {
         order.append(QApplication::focusWidget()->objectName());
         QTest::keyClick(QApplication::focusWidget(), Qt::Key_Tab);
     }
     QCOMPARE(order, QStringList({QStringLiteral("writeKey"), QStringLiteral("writeValue"),
                                  QStringLiteral("writeQuorum"), QStringLiteral("writeTtl"),
-                                 QStringLiteral("vectorClock"), QStringLiteral("writeData")}));
+                                 QStringLiteral("vectorClock"), QStringLiteral("writeType"),
+                                 QStringLiteral("writeData")}));
 }
 
 QTEST_MAIN(FormsTest)

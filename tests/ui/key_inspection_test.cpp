@@ -26,6 +26,8 @@ private Q_SLOTS:
     void aVersionThatTheOtherSideHasReplacedIsNoConflict();
     void aSideWithoutACopyDoesNotDiffer();
     void aDeleteOnOneSideIsAVersion();
+    void aStrictKeyThatItsMajorityHasDeletedIsAbsent();
+    void aBackgroundReadWithoutATraceIsNoClientsRead();
 };
 
 namespace {
@@ -240,8 +242,8 @@ void KeyInspectionTest::replicasThatDifferAreAllReadOnce()
     both.quorum.trace = u"00000000000000a1"_s;
     probed.port.reads.last().answer(both);
     QVERIFY(probed.probe.isSettled());
-    QVERIFY(probed.probe.isOwnTrace(both.quorum.trace));
-    QVERIFY(!probed.probe.isOwnTrace(u"00000000000000a2"_s));
+    QVERIFY(probed.source.backgroundReads().hasTrace(both.quorum.trace));
+    QVERIFY(!probed.source.backgroundReads().hasTrace(u"00000000000000a2"_s));
     probed.probe.refresh();
     probed.answerAndRefresh(healed);
     QCOMPARE(probed.port.reads.size(), 1);
@@ -302,6 +304,37 @@ void KeyInspectionTest::aDeleteOnOneSideIsAVersion()
     sides.last().value = ClientValue();
     QCOMPARE(inspectionOf(sides).rows.last().letters, u"B"_s);
     QVERIFY(inspectionOf(sides).versions->last().deleted);
+}
+
+void KeyInspectionTest::aStrictKeyThatItsMajorityHasDeletedIsAbsent()
+{
+    QList<SideAnswers> sides = splitWith(sibling(1, 2), sibling(1, 1, "alice"));
+    sides.first().value = ClientValue();
+    sides.first().isDecided = true;
+    QVERIFY(combinedValue(sides)->siblings.isEmpty());
+    QCOMPARE(replacedCopies(sides).value(0).value, "alice");
+}
+
+void KeyInspectionTest::aBackgroundReadWithoutATraceIsNoClientsRead()
+{
+    FakePort port;
+    BackgroundReads reads;
+    ClientTrace request;
+    request.id = u"00000000000000a2"_s;
+    request.key = cart.bytes();
+    request.op = RequestTrace::Kind::Get;
+    QVERIFY(!reads.mayHaveMade(request));
+    reads.read(port, {.key = cart}, [](const auto&) {}).reset();
+    QVERIFY(reads.mayHaveMade(request));
+    ClientValue named;
+    named.quorum.trace = u"00000000000000a1"_s;
+    port.reads.last().answer(named);
+    QVERIFY(!reads.mayHaveMade(request));
+    reads.read(port, {.key = cart}, [](const auto&) {}).reset();
+    port.reads.last().answer(tl::make_unexpected(ClientError()));
+    QVERIFY(reads.mayHaveMade(request));
+    request.op = RequestTrace::Kind::Put;
+    QVERIFY(!reads.mayHaveMade(request));
 }
 
 QTEST_GUILESS_MAIN(KeyInspectionTest)

@@ -32,6 +32,8 @@ private Q_SLOTS:
 
     void aKeyWrittenOnBothSidesLeadsToItsMerge_data();
     void aKeyWrittenOnBothSidesLeadsToItsMerge();
+    void aStrictKeyHasOneValueInASplit();
+    void aBlindWriteReplacesNoStrictKey();
     void aNodeLeadsBackToTheKey();
     void aFallbackShowsItsHint();
 
@@ -44,6 +46,7 @@ private:
     // The primaries, then the fallbacks.
     QStringList walkOf(const Key& key) const;
     bool write(const QString& through, const Key& key, const QByteArray& value);
+    bool send(const WriteOrder& order);
     QString stateOf(const QString& node) const;
     QStringList wholeValues() const;
     void shoot(const QString& name);
@@ -61,6 +64,7 @@ void KeyOnNodesTest::initTestCase()
     spec.folder = m_folder.filePath(u"cluster"_s);
     spec.cluster = u"demo"_s;
     spec.nodes = 5;
+    spec.extraArguments = {u"--strict=lock/"_s};
     spec.basePort = 0;
     spec.peerBasePort = 0;
     spec.program = programPath("ringnode");
@@ -100,11 +104,14 @@ QStringList KeyOnNodesTest::walkOf(const Key& key) const
 bool KeyOnNodesTest::write(const QString& through, const Key& key, const QByteArray& value)
 {
     m_session->port().setThrough(through);
+    return send({.key = key, .value = {.bytes = value}});
+}
+
+bool KeyOnNodesTest::send(const WriteOrder& order)
+{
     std::optional<bool> isWritten;
-    const PendingCall call =
-        m_session->port().write({key, value, {}, {}}, [&](const ClientResult<ClientValue>& result) {
-            isWritten = result.has_value();
-        });
+    const PendingCall call = m_session->port().write(
+        order, [&](const ClientResult<ClientValue>& result) { isWritten = result.has_value(); });
     return QTest::qWaitFor([&] { return isWritten.has_value(); }, patienceMs) && *isWritten;
 }
 
@@ -174,6 +181,58 @@ void KeyOnNodesTest::aKeyWrittenOnBothSidesLeadsToItsMerge()
     QVERIFY(part<QPushButton>("openConflict")->isVisible());
     shoot(u"inspector-conflict"_s);
     QTRY_VERIFY_WITH_TIMEOUT(m_session->facts().availability.isWhole(), patienceMs);
+}
+
+void KeyOnNodesTest::aStrictKeyHasOneValueInASplit()
+{
+    const Key key = *Key::fromBytes("lock/door");
+    const QStringList walk = walkOf(key);
+    const KeyProbe& answers = m_session->keyAnswers();
+    m_session->port().setThrough(walk.at(0));
+    QTRY_VERIFY_WITH_TIMEOUT(
+        send({.key = key, .value = {.bytes = "alice"}, .idempotencyId = "first", .ifAbsent = true}),
+        patienceMs);
+    m_session->select(key);
+    QTRY_COMPARE_WITH_TIMEOUT(stateOf(walk.at(2)), u"current"_s, patienceMs);
+    QStringList problems;
+    const QObject watching;
+    connect(&answers, &KeyProbe::changed, &watching, [&] { problems.append(answers.problem()); });
+
+    m_session->faults().split(walk.mid(0, 2)); // the smaller side has the majority of this key
+    QTRY_COMPARE_WITH_TIMEOUT(m_session->facts().sides.size(), 2, patienceMs);
+    QTRY_VERIFY_WITH_TIMEOUT(allKnowOfSplit(m_session->facts()), patienceMs);
+    QVERIFY(send({.key = key,
+                  .value = {.bytes = "bob", .contentType = "text/plain"},
+                  .context = answers.value()->context}));
+    QTRY_COMPARE_WITH_TIMEOUT(wholeValues(), (QStringList{u"bob"_s, u"alice"_s}), patienceMs);
+    QTRY_COMPARE_WITH_TIMEOUT(stateOf(walk.at(0)), u"current"_s, patienceMs);
+    QCOMPARE(stateOf(walk.at(2)), u"stale"_s);
+    QCOMPARE(answers.value()->siblings.size(), 1);
+    QVERIFY(part<QLabel>("inspectedNote")->text().contains(walk.at(1)));
+    QVERIFY(sidesWithNews(*m_session).isEmpty());
+    QVERIFY(!part<QPushButton>("healThenMerge")->isVisible());
+    shoot(u"inspector-strict-split"_s);
+
+    m_session->faults().split({walk.at(0)});
+    QTRY_COMPARE_WITH_TIMEOUT(stateOf(walk.at(0)), u"may be old"_s, patienceMs);
+    QVERIFY(part<QLabel>("inspectedNote")->text().startsWith(u"No side"));
+    shoot(u"inspector-strict-undecided"_s);
+    m_session->faults().healCuts();
+    QTRY_COMPARE_WITH_TIMEOUT(m_session->facts().sides.size(), 1, patienceMs);
+    QTRY_COMPARE_WITH_TIMEOUT(wholeValues(), QStringList{u"bob"_s}, patienceMs);
+    QCOMPARE(problems.filter(u"smaller quorum"_s), QStringList());
+    QTRY_VERIFY_WITH_TIMEOUT(m_session->facts().availability.isWhole(), patienceMs);
+}
+
+void KeyOnNodesTest::aBlindWriteReplacesNoStrictKey()
+{
+    const Key key = *Key::fromBytes("lock/gate");
+    QTRY_VERIFY_WITH_TIMEOUT(
+        send({.key = key, .value = {.bytes = "alice"}, .idempotencyId = "first", .ifAbsent = true}),
+        patienceMs);
+    QVERIFY(!write({}, key, "bob"));
+    m_session->select(key);
+    QTRY_COMPARE_WITH_TIMEOUT(wholeValues(), QStringList{u"alice"_s}, patienceMs);
 }
 
 void KeyOnNodesTest::aNodeLeadsBackToTheKey()

@@ -81,6 +81,7 @@ private Q_SLOTS:
     void aValueBehindManyTombstonesCanBeChosen();
     void aTombstoneClashesWithAValue();
     void forgottenSiblingsCannotBeChosen();
+    void aMergeKeepsTheContentTypeOrSaysWhichOne();
 };
 
 void MergeTest::linesAreMerged_data()
@@ -210,7 +211,7 @@ void MergeTest::aLargeValueIsTakenWhole()
     card.setSiblings(twoWrites(nested, "[]"), letters, {});
     QVERIFY(!canWrite(card));
     press(card, 1);
-    QVERIFY(card.value() == nested);
+    QVERIFY(card.value().bytes == nested);
 }
 
 void MergeTest::oneKeysMergeIsNeverAnothers()
@@ -220,7 +221,7 @@ void MergeTest::oneKeysMergeIsNeverAnothers()
     card.findChild<QPlainTextEdit*>()->setPlainText(QStringLiteral("typed for the first key"));
     card.forget();
     card.setSiblings(twoWrites("red", "red\nblue"), letters, {});
-    QVERIFY2(card.value().contains("blue"), card.value().constData());
+    QVERIFY2(card.value().bytes.contains("blue"), card.value().bytes.constData());
 }
 
 void MergeTest::aChosenSiblingIsWrittenByteForByte()
@@ -229,7 +230,7 @@ void MergeTest::aChosenSiblingIsWrittenByteForByte()
     MergeCard card;
     card.setSiblings(twoWrites("milk", value), letters, {});
     press(card, 2);
-    QCOMPARE(card.value(), value);
+    QCOMPARE(card.value().bytes, value);
 }
 
 void MergeTest::aChoiceStaysWhenMoreBecomesKnown()
@@ -238,7 +239,7 @@ void MergeTest::aChoiceStaysWhenMoreBecomesKnown()
     card.setSiblings(twoWrites("milk", "tea"), letters, {});
     press(card, 2);
     card.setSiblings(twoWrites("milk", "tea"), letters, QByteArray("water"));
-    QCOMPARE(card.value(), QByteArray("tea"));
+    QCOMPARE(card.value().bytes, QByteArray("tea"));
 }
 
 void MergeTest::withoutAUnionTheUserMustChoose()
@@ -269,7 +270,7 @@ void MergeTest::aValueBehindManyTombstonesCanBeChosen()
     MergeCard card;
     card.setSiblings(siblings, QStringLiteral("A B C D E F G H I").split(u' '), {});
     press(card, 9);
-    QCOMPARE(card.value(), QByteArray("\xff"));
+    QCOMPARE(card.value().bytes, QByteArray("\xff"));
 }
 
 void MergeTest::aTombstoneClashesWithAValue()
@@ -290,6 +291,23 @@ void MergeTest::forgottenSiblingsCannotBeChosen()
     card.forget();
     QVERIFY(card.findChild<QButtonGroup*>()->buttons().isEmpty());
     QVERIFY(!canWrite(card));
+}
+
+void MergeTest::aMergeKeepsTheContentTypeOrSaysWhichOne()
+{
+    QList<ClientSibling> siblings = twoWrites("milk", "tea");
+    siblings[0].contentType = "text/plain";
+    MergeCard card;
+    card.setSiblings(siblings, letters, {});
+    QCOMPARE(card.value().contentType, QByteArray("text/plain"));
+    siblings[1].contentType = "text/html";
+    siblings[1].writtenMs = 1;
+    card.forget();
+    card.setSiblings(siblings, letters, {});
+    QCOMPARE(card.value().contentType, QByteArray("text/html"));
+    QVERIFY(noteOf(card).contains(QStringLiteral("different content types")));
+    press(card, 1);
+    QCOMPARE(card.value().contentType, QByteArray("text/plain"));
 }
 
 QTEST_MAIN(MergeTest)

@@ -244,13 +244,13 @@ void WindowActsTest::aFileIsWrittenByteForByte()
     press("valueFromFile");
     chooseFile(file.fileName());
     press("writeData");
-    QCOMPARE(m_source->fakePort.orders.last().value, bytes);
+    QCOMPARE(m_source->fakePort.orders.last().value.bytes, bytes);
 
     m_source->fakePort.writes.last().answer(ClientValue());
     press("valueFromFile");
     QTest::keyClicks(part<QPlainTextEdit>("writeValue"), QStringLiteral("typed"));
     QTest::keyClick(part<QPlainTextEdit>("writeValue"), Qt::Key_Return);
-    QCOMPARE(m_source->fakePort.orders.last().value, QByteArray("typed"));
+    QCOMPARE(m_source->fakePort.orders.last().value.bytes, QByteArray("typed"));
 }
 
 void WindowActsTest::aMissingFileIsSaidAtTheField()

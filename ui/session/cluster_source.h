@@ -4,6 +4,7 @@
 #pragma once
 
 #include "nodecore/client/member_calls.h"
+#include "ui/session/background_reads.h"
 #include "ui/session/key_value_port.h"
 #include "ui/session/process_facts.h"
 
@@ -36,6 +37,8 @@ public:
     virtual bool managesProcesses() const = 0;
     // Reads and writes single keys.
     virtual KeyValuePort& port() = 0;
+    // For the reads of single keys that no person has asked for.
+    BackgroundReads& backgroundReads() { return m_backgroundReads; }
     // Makes all other requests to the cluster, through the reachable nodes.
     virtual NodeClient& client() = 0;
     // For data of a single member, such as its traces and hints. Valid as long as the source. If there is no
@@ -83,6 +86,7 @@ protected:
 
 private:
     MemberClients m_clients;
+    BackgroundReads m_backgroundReads;
 };
 
 } // namespace ringmaster

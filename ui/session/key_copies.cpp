@@ -101,6 +101,10 @@ std::optional<ClientValue> combinedValue(const QList<SideAnswers>& sides)
 {
     if (sides.size() == 1)
         return sides.first().value;
+    for (const SideAnswers& side : sides) {
+        if (side.isDecided && side.value)
+            return side.value;
+    }
     const auto isReplaced = [&](const ClientSibling& sibling) {
         return std::ranges::any_of(sides, [&](const SideAnswers& side) {
             return side.value && hasReplaced(*side.value, sibling.dot);
@@ -119,6 +123,19 @@ std::optional<ClientValue> combinedValue(const QList<SideAnswers>& sides)
         all->siblingCount = static_cast<int>(all->siblings.size());
     }
     return all;
+}
+
+QList<ClientSibling> replacedCopies(const QList<SideAnswers>& sides)
+{
+    const QList<ClientSibling> current = combinedValue(sides).value_or(ClientValue()).siblings;
+    QList<ClientSibling> replaced;
+    for (const SideAnswers& side : sides) {
+        for (const ClientSibling& sibling : side.value.value_or(ClientValue()).siblings) {
+            if (!hasDot(current, sibling.dot) && !hasDot(replaced, sibling.dot))
+                replaced.append(sibling);
+        }
+    }
+    return replaced;
 }
 
 QList<LetteredVersion> differingVersions(const QList<SideAnswers>& sides)

@@ -11,6 +11,7 @@ namespace ringmaster {
 struct SideAnswers {
     std::optional<ClientPlacement> placement; // includes the side's fallbacks that keep a hint for the key
     std::optional<ClientValue> value;
+    bool isDecided = false; // the value is that of a strict key's majority, so no other side can change it
 };
 
 // Returns the siblings of all replicas that have answered.
@@ -21,8 +22,11 @@ bool holdsNews(const ClientPlacement& placement, const ClientValue& value);
 
 // Takes each replica from the side that reaches it. Returns nothing if no side has a placement.
 std::optional<ClientPlacement> combinedPlacement(const QList<SideAnswers>& sides);
-// Returns the siblings that no other side has replaced. The value of several sides has no context.
+// Returns the siblings that no other side has replaced. The value of several sides has no context,
+// unless one of them has decided it.
 std::optional<ClientValue> combinedValue(const QList<SideAnswers>& sides);
+// Returns the values that a side still holds, although combinedValue() does not have them.
+QList<ClientSibling> replacedCopies(const QList<SideAnswers>& sides);
 
 struct LetteredVersion {
     QString letter;

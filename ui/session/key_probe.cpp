@@ -4,8 +4,7 @@
 #include "nodecore/client/inspection/replica_calls.h"
 #include "ui/session/cluster_facts.h"
 #include "ui/session/cluster_source.h"
-
-#include <QPointer>
+#include "ui/session/strict_sides.h"
 
 #include <algorithm>
 #include <map>
@@ -13,7 +12,6 @@
 namespace ringmaster {
 namespace {
 
-constexpr qsizetype mostOwnTraces = 32;
 constexpr qsizetype mostHintKeepers = 8;
 
 QString dotsText(const QList<ClientSibling>& siblings)
@@ -58,6 +56,7 @@ struct KeyProbe::Side {
     QMap<QString, QList<ClientSibling>> hints; // by the fallback that keeps them
     SideAnswers answers;
     std::optional<QMap<QString, QString>> dotsAtRead; // of the copies that have caused the last read
+    bool wasDeciding = false;                         // at the last placement
     QString placingProblem;
     QString readingProblem;
     PendingCall placing;
@@ -80,6 +79,8 @@ void KeyProbe::inspect(const Key& key, std::optional<ClientValue> value)
         m_key = key;
         makeSides();
     }
+    if (value && value->hidesContentTypes && value->siblings.size() == 1)
+        value.reset(); // a read finds the type
     for (const auto& side : m_sides) {
         side->placingProblem.clear();
         if (value && (!side->port || side->members.contains(value->quorum.coordinator))) {
@@ -87,6 +88,7 @@ void KeyProbe::inspect(const Key& key, std::optional<ClientValue> value)
             side->readingProblem.clear();
             side->dotsAtRead.reset();
             side->answers.value = value;
+            side->answers.isDecided = value->isStrict();
         } else if (!value) {
             side->readingProblem.clear();
             side->dotsAtRead.reset();
@@ -134,6 +136,7 @@ void KeyProbe::clear()
     m_value.reset();
     m_placement.reset();
     m_versions.clear();
+    m_oldCopies.clear();
     m_problem.clear();
 }
 
@@ -147,7 +150,8 @@ bool KeyProbe::isSettled() const
     if (m_sides.size() != 1)
         return false;
     const Side& side = *m_sides.front();
-    const auto& [placement, value] = side.answers;
+    const auto& placement = side.answers.placement;
+    const auto& value = side.answers.value;
     if (!placement || !value || side.reading)
         return false;
     const auto isMissing = [&](const ClientPlacement::Replica& replica) {
@@ -225,13 +229,17 @@ void KeyProbe::takeCopies(Side& side)
 {
     if (side.isAskingCopies())
         return;
-    auto& [placement, value] = side.answers;
+    auto& [placement, value, isDecided] = side.answers;
     placement = side.primaries;
     if (placement && side.placingProblem.isEmpty()) {
         for (auto hint = side.hints.cbegin(); hint != side.hints.cend(); ++hint)
             placement->replicas.append({hint.key(), ReplicaRole::Fallback, true, hint.value(), {}});
         const QMap<QString, QString> dots = dotsByNode(*placement);
-        const bool isDue = !value || !side.readingProblem.isEmpty() || holdsNews(*placement, *value);
+        const bool decides = isDeciding(side);
+        if (std::exchange(side.wasDeciding, decides) != decides)
+            side.dotsAtRead.reset();
+        const bool isDue = !value || !side.readingProblem.isEmpty() || holdsNews(*placement, *value) ||
+                           (decides && !isDecided);
         if (side.port && dots.isEmpty()) {
             value.reset(); // the side has no copy
         } else if (isDue && !side.reading && side.dotsAtRead != dots) {
@@ -242,27 +250,26 @@ void KeyProbe::takeCopies(Side& side)
     combine();
 }
 
+bool KeyProbe::isDeciding(const Side& side) const
+{
+    return isStrict(m_facts, *m_key) && !lacksMajority(side.members, m_facts, *m_key);
+}
+
 void KeyProbe::askValue(Side& side, std::optional<int> quorum)
 {
-    KeyValuePort& port = side.port ? *side.port : m_source.port();
-    // The read goes on when the side no longer waits for it, because only its answer names its trace.
-    side.reading = std::make_unique<QObject>();
-    auto* owner = new QObject(this);
-    const auto take = [this, &side, owner,
-                       isAwaited = QPointer(side.reading.get())](const ClientResult<ClientValue>& result) {
-        owner->deleteLater();
-        const QString trace =
-            (result ? result->quorum : result.error().quorum.value_or(ClientQuorum())).trace;
-        if (!trace.isEmpty())
-            m_ownTraces.append(trace);
-        if (m_ownTraces.size() > mostOwnTraces)
-            m_ownTraces.removeFirst();
-        if (!isAwaited)
-            return;
+    const bool decides = isDeciding(side);
+    const ReadOrder order{.key = *m_key,
+                          .quorum = decides ? std::nullopt : quorum,
+                          .isStale = lacksMajority(side.members, m_facts, *m_key)};
+    if (order.isStale && side.port && primariesAmong(side.members, m_facts, *m_key).isEmpty())
+        return; // a strict key has no hints, so the side has no copy
+    const auto take = [this, &side, decides](const ClientResult<ClientValue>& result) {
         side.reading.reset();
+        if (result)
+            side.answers.isDecided = decides;
         takeValue(side, result);
     };
-    port.read(*m_key, quorum, take).release()->setParent(owner);
+    side.reading = m_source.backgroundReads().read(side.port ? *side.port : m_source.port(), order, take);
 }
 
 void KeyProbe::takeValue(Side& side, const ClientResult<ClientValue>& result)
@@ -273,7 +280,8 @@ void KeyProbe::takeValue(Side& side, const ClientResult<ClientValue>& result)
     } else if (result.error().word != ErrorWord::QuorumNotMet) {
         side.readingProblem = result.error().message;
         side.dotsAtRead.reset(); // this failure may pass while the copies stay as they are
-    } else if (side.port && heldSiblings(side.answers.placement.value_or(ClientPlacement())).isEmpty()) {
+    } else if (side.port && !isDeciding(side) &&
+               heldSiblings(side.answers.placement.value_or(ClientPlacement())).isEmpty()) {
         side.answers.value = ClientValue(); // a side without a primary cannot prove that the key is absent
     } else {
         side.readingProblem = result.error().message;
@@ -301,7 +309,9 @@ void KeyProbe::combine()
         m_placement = std::move(placement);
     if (auto value = combinedValue(all); value && hasValues)
         m_value = std::move(value);
-    m_versions = differingVersions(all);
+    const bool hasNoSiblings = m_key && isStrict(m_facts, *m_key);
+    m_versions = hasNoSiblings ? QList<LetteredVersion>() : differingVersions(all);
+    m_oldCopies = hasNoSiblings ? replacedCopies(all) : QList<ClientSibling>();
     Q_EMIT changed();
 }
 

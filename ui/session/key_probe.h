@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Follows the selected key and keeps the last answers: its placement, the hints for it, and its values. While
-// the network is split, it asks one node of each side.
+// the network is split, it asks one node of each side. A side without the majority of a strict key's
+// primaries gets only stale reads, which return its copy.
 //
 // A read counts as a client's request, so the probe reads only when the copies have changed. Selecting
 // another key drops the answers. If a request fails, the earlier answers remain, and problem() has the
@@ -35,21 +36,22 @@ public:
     void clear();
 
     const std::optional<Key>& key() const { return m_key; }
-    // In a split: the siblings that remain after the sides are merged, without a context.
+    // In a split: the siblings that remain after the sides are merged, without a context. Of a strict key:
+    // the answer of the side that decides it, or else the latest copy.
     const std::optional<ClientValue>& value() const { return m_value; }
     // The primaries, then the fallbacks that keep a hint for the key.
     const std::optional<ClientPlacement>& placement() const { return m_placement; }
     const QString& problem() const { return m_problem; }
 
     bool differsBetweenSides() const { return !m_versions.isEmpty(); }
-    // The versions of all sides. Empty unless the key differs between the sides.
+    // The versions of all sides. Empty unless an ordinary key differs between the sides.
     const QList<LetteredVersion>& sideVersions() const { return m_versions; }
+    // The replaced values of a strict key that other sides still hold.
+    const QList<ClientSibling>& oldCopies() const { return m_oldCopies; }
     // By node: "A", "B" or "A+B". Empty unless the key differs between the sides.
     QMap<QString, QString> versionLetters() const;
     // Returns true if there is one side, all its primaries have answered, and value() includes all copies.
     bool isSettled() const;
-    // Returns true for the last few reads that the probe has made itself, once they are answered.
-    bool isOwnTrace(const QString& id) const { return m_ownTraces.contains(id); }
 
 Q_SIGNALS:
     void changed();
@@ -62,6 +64,8 @@ private:
     void askCopies(Side& side);
     void askHint(Side& side, const QString& node);
     void takeCopies(Side& side);
+    bool isDeciding(const Side& side) const;
+    // quorum: for a read of copies; the majority of a strict key needs none.
     void askValue(Side& side, std::optional<int> quorum);
     void takeValue(Side& side, const ClientResult<ClientValue>& result);
     void combine();
@@ -73,8 +77,8 @@ private:
     std::optional<ClientValue> m_value;
     std::optional<ClientPlacement> m_placement;
     QList<LetteredVersion> m_versions;
+    QList<ClientSibling> m_oldCopies;
     QString m_problem;
-    QStringList m_ownTraces;
 };
 
 } // namespace ringmaster

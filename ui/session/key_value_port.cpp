@@ -10,18 +10,31 @@ PendingCall NodeClientPort::write(const WriteOrder& order, ClientCallback<Client
     options.trace = true; // also on a busy node
     options.quorum = order.quorum;
     options.idempotencyId = order.idempotencyId;
-    options.ttl = order.ttl;
-    m_client.put(order.key, order.value, order.context, options, call.get(), std::move(done));
+    options.ifAbsent = order.ifAbsent;
+    // Such a write would replace a strict key. Fallbacks are the default for an ordinary key, and a strict
+    // key refuses them. So the write is harmless even if the window does not know of the strict prefix yet.
+    if (order.context.isEmpty() && !order.ifAbsent)
+        options.sloppy = true;
+    const auto take = [type = order.value.contentType,
+                       done = std::move(done)](ClientResult<ClientValue> result) {
+        // A node of an earlier release stores the type, and does not show it.
+        if (result && result->siblings.size() == 1 && std::exchange(result->hidesContentTypes, false))
+            result->siblings.first().contentType = type;
+        done(std::move(result));
+    };
+    m_client.put(order.key, order.value, order.context, options, call.get(), take);
     return call;
 }
 
-PendingCall NodeClientPort::read(const Key& key, std::optional<int> quorum, ClientCallback<ClientValue> done)
+PendingCall NodeClientPort::read(const ReadOrder& order, ClientCallback<ClientValue> done)
 {
     auto call = std::make_unique<QObject>();
     ClientOptions options;
     options.trace = true; // also on a busy node
-    options.quorum = quorum;
-    m_client.get(key, options, call.get(), std::move(done));
+    options.quorum = order.quorum;
+    options.isStale = order.isStale;
+    options.needsContentTypes = true;
+    m_client.get(order.key, options, call.get(), std::move(done));
     return call;
 }
 

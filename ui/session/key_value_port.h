@@ -15,12 +15,19 @@ using PendingCall = std::unique_ptr<QObject>;
 
 struct WriteOrder {
     Key key;
-    QByteArray value;
-    QByteArray context; // empty: a concurrent write
-    std::optional<int> quorum;
+    WholeValue value;
+    // Empty: a concurrent write, which replaces nothing. A strict key refuses it unless ifAbsent is set.
+    QByteArray context = {};
+    std::optional<int> quorum = {};
     QByteArray idempotencyId = {}; // identifies this write; a retry uses the same id
-    std::chrono::seconds ttl{0};   // 0: the value does not expire
+    bool ifAbsent = false;         // fails with PreconditionFailed if the key has a value
     friend bool operator==(const WriteOrder&, const WriteOrder&) = default;
+};
+
+struct ReadOrder {
+    Key key;
+    std::optional<int> quorum = {};
+    bool isStale = false; // reads the copies of a strict key, without a majority
 };
 
 // Each call runs its callback once, on the caller's thread, and never before the call has returned.
@@ -28,8 +35,7 @@ class KeyValuePort {
 public:
     virtual ~KeyValuePort() = default;
     [[nodiscard]] virtual PendingCall write(const WriteOrder& order, ClientCallback<ClientValue> done) = 0;
-    [[nodiscard]] virtual PendingCall read(const Key& key, std::optional<int> quorum,
-                                           ClientCallback<ClientValue> done) = 0;
+    [[nodiscard]] virtual PendingCall read(const ReadOrder& order, ClientCallback<ClientValue> done) = 0;
     [[nodiscard]] virtual PendingCall placement(const Key& key, ClientCallback<ClientPlacement> done) = 0;
 };
 
@@ -41,12 +47,18 @@ public:
         : m_client(client)
     {}
     PendingCall write(const WriteOrder& order, ClientCallback<ClientValue> done) override;
-    PendingCall read(const Key& key, std::optional<int> quorum, ClientCallback<ClientValue> done) override;
+    PendingCall read(const ReadOrder& order, ClientCallback<ClientValue> done) override;
     PendingCall placement(const Key& key, ClientCallback<ClientPlacement> done) override;
 
 private:
     NodeClient& m_client;
 };
+
+// Returns the id of the request's trace; empty if the answer does not name one.
+inline QString traceIdOf(const ClientResult<ClientValue>& result)
+{
+    return result ? result->quorum.trace : result.error().quorum.value_or(ClientQuorum()).trace;
+}
 
 // Ends a call from within its own callback. Deleting it at once would destroy the running callback.
 inline void finish(PendingCall& call)

@@ -16,9 +16,9 @@ PendingCall UserPort::write(const WriteOrder& order, ClientCallback<ClientValue>
     return chosen().write(order, reportingTrace(std::move(done)));
 }
 
-PendingCall UserPort::read(const Key& key, std::optional<int> quorum, ClientCallback<ClientValue> done)
+PendingCall UserPort::read(const ReadOrder& order, ClientCallback<ClientValue> done)
 {
-    return chosen().read(key, quorum, reportingTrace(std::move(done)));
+    return chosen().read(order, reportingTrace(std::move(done)));
 }
 
 PendingCall UserPort::placement(const Key& key, ClientCallback<ClientPlacement> done)
@@ -34,9 +34,7 @@ KeyValuePort& UserPort::chosen()
 ClientCallback<ClientValue> UserPort::reportingTrace(ClientCallback<ClientValue> done)
 {
     return [this, done = std::move(done)](ClientResult<ClientValue> result) {
-        const QString id =
-            result ? result->quorum.trace : result.error().quorum.value_or(ClientQuorum()).trace;
-        if (!id.isEmpty())
+        if (const QString id = traceIdOf(result); !id.isEmpty())
             Q_EMIT traced(id);
         done(std::move(result));
     };

@@ -24,7 +24,7 @@ public:
     void setThrough(const QString& node);
 
     PendingCall write(const WriteOrder& order, ClientCallback<ClientValue> done) override;
-    PendingCall read(const Key& key, std::optional<int> quorum, ClientCallback<ClientValue> done) override;
+    PendingCall read(const ReadOrder& order, ClientCallback<ClientValue> done) override;
     PendingCall placement(const Key& key, ClientCallback<ClientPlacement> done) override;
 
 Q_SIGNALS:

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/flows/samples/sample_data.h"
 
+#include "nodecore/client/rewrite.h"
+#include "ui/session/strict_sides.h"
 #include "ui/session/words.h"
 
 namespace ringmaster {
@@ -15,6 +17,13 @@ QByteArray cartValue(int milk, const QByteArray& more = {})
 {
     return R"({"bread": 2, "milk": )" + QByteArray::number(milk) +
            (more.isEmpty() ? "" : R"(, ")" + more + R"(": 1)") + '}';
+}
+
+WriteOrder cartOrder(const Key& key, const ClientValue& read, const QByteArray& cart)
+{
+    return {.key = key,
+            .value = ValueChange{.bytes = cart}.appliedTo(keptValueOf(read.siblings)),
+            .context = read.context};
 }
 
 } // namespace
@@ -41,7 +50,8 @@ void SampleData::add()
         Q_EMIT changed();
     };
     for (int number = 1; number <= carts; ++number)
-        m_session.source().client().put(cartKey(number), cartValue(1 + number % 4), {}, options, this, take);
+        m_session.source().client().put(cartKey(number), {.bytes = cartValue(1 + number % 4)}, {}, options,
+                                        this, take);
     Q_EMIT changed();
 }
 
@@ -52,10 +62,16 @@ std::optional<Key> SampleData::cartOf(const QStringList& nodes) const
         const auto found = std::ranges::count_if(primariesOf(facts, cartKey(number)), [&](int member) {
             return nodes.contains(facts.snapshot.members.at(member).name);
         });
-        if (found == nodes.size())
+        if (found == nodes.size() && !isStrict(facts, cartKey(number)))
             return cartKey(number);
     }
     return std::nullopt;
+}
+
+std::optional<Key> SampleData::cartOrAny(const QStringList& nodes) const
+{
+    const std::optional<Key> cart = cartOf(nodes);
+    return cart ? cart : cartOf({});
 }
 
 int SampleData::quorumFor(const ClusterSide& side, const ClusterFacts& facts)
@@ -65,12 +81,14 @@ int SampleData::quorumFor(const ClusterSide& side, const ClusterFacts& facts)
 
 void SampleData::writeKeyOf(const QString& node)
 {
-    const Key key = cartOf({node}).value_or(cartKey(1));
+    const std::optional<Key> key = cartOrAny({node});
+    if (!key)
+        return;
     if (const MemberSnapshot* through = m_session.facts().member(m_session.port().through());
         through && !through->reachable)
         m_session.port().setThrough({});
-    readThen(key, [this, key](const QByteArray& context) {
-        write({.key = key, .value = cartValue(++m_changes), .context = context, .quorum = {}}, [] {});
+    readThen(*key, [this, key](const ClientValue& read) {
+        write(cartOrder(*key, read, cartValue(++m_changes)), [] {});
     });
 }
 
@@ -79,18 +97,20 @@ void SampleData::writeOnBothSides()
     const QList<ClusterSide> sides = m_session.facts().sides;
     if (sides.size() < 2)
         return;
-    const Key key = cartOf({sides.at(0).members.first(), sides.at(1).members.first()}).value_or(cartKey(1));
+    const std::optional<Key> key = cartOrAny({sides.at(0).members.first(), sides.at(1).members.first()});
+    if (!key)
+        return;
     const auto writeThrough = [this, key](const ClusterSide& side, const QByteArray& item,
-                                          const QByteArray& context, const std::function<void()>& then) {
-        const int quorum = quorumFor(side, m_session.facts());
+                                          const ClientValue& read, const std::function<void()>& then) {
+        WriteOrder order = cartOrder(*key, read, cartValue(1, item));
+        order.quorum = quorumFor(side, m_session.facts());
         m_session.port().setThrough(side.members.first());
-        write({.key = key, .value = cartValue(1, item), .context = context, .quorum = quorum}, then);
+        write(order, then);
     };
     const QString chosen = m_session.port().through();
-    readThen(key, [=, this](const QByteArray& context) {
-        writeThrough(sides.at(0), "tea", context, [=, this] {
-            writeThrough(sides.at(1), "jam", context,
-                         [this, chosen] { m_session.port().setThrough(chosen); });
+    readThen(*key, [=, this](const ClientValue& read) {
+        writeThrough(sides.at(0), "tea", read, [=, this] {
+            writeThrough(sides.at(1), "jam", read, [this, chosen] { m_session.port().setThrough(chosen); });
         });
     });
 }
@@ -100,10 +120,12 @@ void SampleData::readThen(const Key& key, const Then& then)
 {
     if (isBusy())
         return;
-    m_call = m_session.source().port().read(key, 1, [this, then](const ClientResult<ClientValue>& result) {
+    const auto take = [this, then](const ClientResult<ClientValue>& result) {
         finish(m_call);
-        then(result ? result->context : QByteArray());
-    });
+        then(result.value_or(ClientValue()));
+    };
+    ClusterSource& source = m_session.source();
+    m_call = source.backgroundReads().read(source.port(), {.key = key, .quorum = 1}, take);
     Q_EMIT changed();
 }
 

@@ -20,13 +20,14 @@ public:
 
     // Writes those carts that do not exist.
     void add();
-    // The next two act as the user would, through Session::port(), and select their key.
+    // The next two act as the user would, through Session::port(), and select their key. They show hints and
+    // conflicts, so they leave strict keys alone.
     // Changes a cart of which this node is a primary.
     void writeKeyOf(const QString& node);
     // Changes one cart in two ways: through a node of the largest side, and through one of the next.
     void writeOnBothSides();
 
-    // Returns a cart that has all these nodes among its primaries, if there is one.
+    // Returns an ordinary cart that has all these nodes among its primaries, if there is one.
     std::optional<Key> cartOf(const QStringList& nodes) const;
     // The cluster's W, or as many as a smaller side has.
     static int quorumFor(const ClusterSide& side, const ClusterFacts& facts);
@@ -36,7 +37,8 @@ Q_SIGNALS:
     void changed(); // isBusy()
 
 private:
-    using Then = std::function<void(const QByteArray& context)>;
+    using Then = std::function<void(const ClientValue& read)>;
+    std::optional<Key> cartOrAny(const QStringList& nodes) const;
     void readThen(const Key& key, const Then& then);
     void write(const WriteOrder& order, const std::function<void()>& then);
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/pages/changes/change_pane.h"
 
+#include "nodecore/client/client_ttl.h"
 #include "nodecore/client/undo.h"
 #include "ui/session/words.h"
 #include "ui/theme/elided_label.h"
@@ -22,6 +23,16 @@ std::optional<QByteArray> valueUnlessDeleted(const Version& version)
     return version.deleted ? std::nullopt : std::optional(version.value);
 }
 
+QString writtenFacts(const ClientSibling& version)
+{
+    QStringList facts;
+    if (!version.contentType.isEmpty())
+        facts.append(visibleBytes(version.contentType));
+    if (version.ttl.count() > 0)
+        facts.append(ChangePane::tr("had %1 left").arg(ttlText(version.ttl)));
+    return facts.join(u" · "_s);
+}
+
 } // namespace
 
 ChangePane::ChangePane(const PageContext& context, QWidget* parent)
@@ -29,6 +40,7 @@ ChangePane::ChangePane(const PageContext& context, QWidget* parent)
     , m_context(context)
     , m_title(new ElidedLabel(u"headline"_s, this))
     , m_open(new QPushButton(tr("Open the key"), this))
+    , m_facts(makeLabel({}, u"secondary"_s, this))
     , m_caption(makeLabel(tr("Select a change to see its difference."), u"secondary"_s, this))
     , m_difference(new DiffView(context.theme, this))
 {
@@ -36,12 +48,15 @@ ChangePane::ChangePane(const PageContext& context, QWidget* parent)
     m_open->setEnabled(false);
     m_caption->setObjectName(u"changeCaption"_s);
     m_caption->setWordWrap(true);
+    m_facts->setObjectName(u"changeFacts"_s);
+    m_facts->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
     auto* head = new QHBoxLayout;
     head->addWidget(m_title, 1);
     head->addWidget(m_open);
     auto* layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->addLayout(head);
+    layout->addWidget(m_facts);
     layout->addWidget(m_difference, 1);
     layout->addWidget(m_caption);
     connect(m_open, &QPushButton::clicked, this, [this] {
@@ -57,6 +72,7 @@ void ChangePane::showWrite(const WatchedWrite& write, const WatchedWrite* earlie
     m_write = write;
     m_title->setWhole(visibleBytes(write.key));
     m_open->setEnabled(true);
+    m_facts->setText(writtenFacts(write.version));
     if (earlier != nullptr)
         compareWith(valueUnlessDeleted(earlier->version),
                     tr("Compared with the key's change before it here."));

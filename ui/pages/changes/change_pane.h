@@ -31,6 +31,7 @@ private:
     PendingCall m_asking;
     ElidedLabel* m_title;
     QPushButton* m_open;
+    QLabel* m_facts; // the content type and the expiry
     QLabel* m_caption;
     DiffView* m_difference;
 };

@@ -259,16 +259,16 @@ void ConflictsPage::open(const Key& key)
 
 void ConflictsPage::readAgain()
 {
-    m_reading =
-        m_context.session.source().port().read(*m_key, {}, [this](const ClientResult<ClientValue>& value) {
-            finish(m_reading);
-            m_right->setCurrentIndex(1);
-            if (!value)
-                return showUnread(value.error());
-            take(*value);
-            showConflict();
-            askHistories();
-        });
+    m_reading = m_context.session.source().port().read({.key = *m_key},
+                                                       [this](const ClientResult<ClientValue>& value) {
+                                                           finish(m_reading);
+                                                           m_right->setCurrentIndex(1);
+                                                           if (!value)
+                                                               return showUnread(value.error());
+                                                           take(*value);
+                                                           showConflict();
+                                                           askHistories();
+                                                       });
 }
 
 // Another client may have resolved the open conflict, or made a new one. An edited merge stays.
@@ -372,7 +372,10 @@ void ConflictsPage::showConflict()
     if (!m_writing)
         m_merge->setFoot(
             tr("Replaces %1 on all replicas. A value that somebody writes meanwhile stays as a sibling.")
-                .arg(replaced.mid(0, 10).join(QStringLiteral(", "))));
+                .arg(replaced.mid(0, 10).join(QStringLiteral(", "))) +
+            (m_value->hidesContentTypes
+                 ? tr(" A node of an earlier release has answered, so the merge loses any content type.")
+                 : QString()));
 }
 
 void ConflictsPage::clearCards()
@@ -415,6 +418,9 @@ void ConflictsPage::showCards(const ClientVersion* ancestor)
             look.comparedWith = ancestor ? ancestor->value : siblings.first().value;
             look.about = ancestor ? tr("compared with what was before") : tr("compared with sibling A");
         }
+        if (!sibling.contentType.isEmpty())
+            look.about = visibleBytes(sibling.contentType) +
+                         (look.about.isEmpty() ? QString() : QStringLiteral(" · ") + look.about);
         add(look, sibling.dot);
     }
     if (siblings.size() > mostSiblingCards)

@@ -65,9 +65,10 @@ void ConflictsPage::write()
 {
     if (m_writing || !m_value)
         return;
-    WriteOrder order{
-        *m_key, m_merge->value(), m_value->context, {}, m_order ? m_order->idempotencyId : QByteArray()};
-    order.ttl = m_merge->ttl();
+    WriteOrder order{.key = *m_key,
+                     .value = m_merge->value(),
+                     .context = m_value->context,
+                     .idempotencyId = m_order ? m_order->idempotencyId : QByteArray()};
     if (m_order != order)
         order.idempotencyId = newWriteName();
     m_order = order;

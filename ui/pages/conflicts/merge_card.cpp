@@ -2,7 +2,9 @@
 #include "ui/pages/conflicts/merge_card.h"
 
 #include "nodecore/client/client_ttl.h"
+#include "nodecore/client/rewrite.h"
 #include "ui/session/access/permissions.h"
+#include "ui/session/words.h"
 #include "ui/theme/style_sheet.h"
 
 #include <QButtonGroup>
@@ -32,6 +34,7 @@ MergeCard::MergeCard(QWidget* parent)
     , m_buttons(new QHBoxLayout)
     , m_note(makeLabel({}, QStringLiteral("secondary"), this))
     , m_validity(makeLabel({}, QStringLiteral("secondary"), this))
+    , m_type(makeLabel({}, QStringLiteral("secondary"), this))
     , m_expiry(makeLabel({}, QStringLiteral("secondary"), this))
     , m_foot(makeLabel({}, QStringLiteral("secondary"), this))
     , m_write(new QPushButton(tr("Write the merge"), this))
@@ -61,6 +64,8 @@ void MergeCard::build()
     m_note->setObjectName(QStringLiteral("mergeNote"));
     m_expiry->setObjectName(QStringLiteral("mergeExpiry"));
     m_expiry->hide();
+    m_type->setObjectName(QStringLiteral("mergeType"));
+    m_type->hide();
     m_foot->setWordWrap(true);
     m_foot->setObjectName(QStringLiteral("mergeFoot"));
     auto* head = new QHBoxLayout;
@@ -71,6 +76,7 @@ void MergeCard::build()
     head->addWidget(m_write); // above the text, so that a low window shows it
     auto* foot = new QHBoxLayout;
     foot->addWidget(m_foot, 1);
+    foot->addWidget(m_type);
     foot->addWidget(m_expiry);
     auto* layout = new QVBoxLayout(this);
     layout->setContentsMargins(12, 10, 12, 10);
@@ -123,17 +129,22 @@ bool MergeCard::deletesKey() const
     return choice() > unionChoice && m_siblings.at(choice() - 1).deleted;
 }
 
-std::chrono::seconds MergeCard::ttl() const
+WholeValue MergeCard::keptValue() const
 {
-    return choice() > unionChoice ? m_siblings.at(choice() - 1).ttl : ttlOfMerge(m_siblings);
+    return choice() > unionChoice ? m_siblings.at(choice() - 1).whole() : keptValueOf(m_siblings);
 }
 
-void MergeCard::showExpiry()
+void MergeCard::showKeptFacts()
 {
+    const WholeValue kept = keptValue();
+    const WholeValue ofAll = keptValueOf(m_siblings);
     const bool hasTtls =
         std::ranges::any_of(m_siblings, [](const ClientSibling& each) { return each.ttl.count() > 0; });
     m_expiry->setVisible(hasTtls && !deletesKey());
-    m_expiry->setText(ttl().count() > 0 ? tr("expires in %1").arg(ttlText(ttl())) : tr("does not expire"));
+    m_expiry->setText(kept.ttl.count() > 0 ? tr("expires in %1").arg(ttlText(kept.ttl))
+                                           : tr("does not expire"));
+    m_type->setVisible(!ofAll.contentType.isEmpty() && !deletesKey());
+    m_type->setText(kept.contentType.isEmpty() ? tr("no content type") : visibleBytes(kept.contentType));
 }
 
 void MergeCard::offerChoices()
@@ -174,8 +185,8 @@ void MergeCard::take(int choice)
         unite->setChecked(m_draft.isText);
         m_choices->setExclusive(true);
     }
-    const bool keepsAll =
-        this->choice() == unionChoice && m_draft.clashes.isEmpty() && !m_draft.clashesWithDelete;
+    const bool keepsAll = this->choice() == unionChoice && m_draft.clashes.isEmpty() &&
+                          !m_draft.clashesWithDelete && !haveDifferentTypes(m_siblings);
     m_note->setText(choice > unionChoice ? siblingNote() : unionNote());
     setLook(m_note, "role", keepsAll ? QStringLiteral("secondary") : QStringLiteral("warning"));
     m_note->show();
@@ -195,6 +206,8 @@ QString MergeCard::unionNote() const
                          .arg(m_draft.clashes.mid(0, 5).join(QStringLiteral(", ")));
     if (m_draft.clashesWithDelete)
         sentences += tr("One client deleted the key while another wrote it. The union undoes the delete.");
+    if (haveDifferentTypes(m_siblings))
+        sentences += tr("The siblings have different content types. The union gets the latest one.");
     return sentences.isEmpty() ? tr("Nothing clashes: everything that was added is here.")
                                : sentences.join(QLatin1Char(' '));
 }
@@ -242,7 +255,7 @@ void MergeCard::setRefusal(const QString& refusal)
 
 void MergeCard::showWriteButton()
 {
-    showExpiry();
+    showKeptFacts();
     setAllowed(m_write, m_refusal, !m_isBusy && choice() != noChoice);
     m_write->setText(m_isBusy ? tr("Writing…") : deletesKey() ? tr("Delete the key") : tr("Write the merge"));
 }
@@ -251,7 +264,7 @@ void MergeCard::judge()
 {
     if (!m_draft.isJson)
         return m_validity->clear();
-    const bool isValid = !QJsonDocument::fromJson(value()).isNull();
+    const bool isValid = !QJsonDocument::fromJson(bytes()).isNull();
     m_validity->setText(isValid ? tr("✓ valid JSON") : tr("not valid JSON"));
     setLook(m_validity, "role", isValid ? QStringLiteral("good") : QStringLiteral("warning"));
 }
@@ -267,7 +280,12 @@ void MergeCard::setFoot(const QString& words)
     m_foot->setText(words);
 }
 
-QByteArray MergeCard::value() const
+WholeValue MergeCard::value() const
+{
+    return ValueChange{.bytes = bytes()}.appliedTo(keptValue());
+}
+
+QByteArray MergeCard::bytes() const
 {
     if (!m_draft.isText || (!m_isEdited && choice() > unionChoice))
         return m_whole;

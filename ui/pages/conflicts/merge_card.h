@@ -33,9 +33,8 @@ public:
     // Whether the user chose a tombstone: the button then deletes the key.
     bool deletesKey() const;
     // What the button writes otherwise.
-    QByteArray value() const;
-    // The TTL of that value: the rest of the chosen sibling's, or ttlOfMerge(). The card says so.
-    std::chrono::seconds ttl() const;
+    // It has the content type and the expiry of the chosen sibling, or of keptValueOf(). The card says so.
+    WholeValue value() const;
 
 Q_SIGNALS:
     void writeAsked();
@@ -50,7 +49,9 @@ private:
     QString siblingNote() const;
     void showDraft();
     void showWriteButton();
-    void showExpiry();
+    QByteArray bytes() const;
+    WholeValue keptValue() const;
+    void showKeptFacts();
     void judge();
 
     QList<ClientSibling> m_siblings;
@@ -66,6 +67,7 @@ private:
     QHBoxLayout* m_buttons;
     QLabel* m_note;
     QLabel* m_validity;
+    QLabel* m_type;
     QLabel* m_expiry;
     QLabel* m_foot;
     QPushButton* m_write;

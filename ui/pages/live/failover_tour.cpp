@@ -61,6 +61,8 @@ QString FailoverTour::whyNot() const
         return tr("These nodes run elsewhere, so this window cannot kill one.");
     if (facts.snapshot.replicas < leastTourNodes || facts.availability.membersTotal < leastTourNodes)
         return tr("It needs three nodes, and three copies of each key.");
+    if (facts.snapshot.strict.covers(scenario::storyKeyPrefix))
+        return tr("It shows hints, and the strict keys of this cluster have none.");
     if (facts.snapshot.writeQuorum >= facts.availability.membersTotal)
         return tr("With W=%1, writes need every node.").arg(facts.snapshot.writeQuorum);
     if (facts.availability.membersUp < facts.availability.membersTotal || facts.sides.size() != 1)

@@ -185,7 +185,7 @@ LiveActs::Offer LiveActs::nextOffer()
         return writers.size() == 1 ? offerOtherSide(writers.first())
                                    : Offer(); // then Heal stands on the tear
     if (facts.sides.size() > 1) {
-        if (!allKnowOfSplit(facts))
+        if (!allKnowOfSplit(facts) || !m_samples.cartOf({}))
             return {};
         const int quorum = SampleData::quorumFor(facts.sides.at(1), facts);
         const QString text = tr("Write a sample key on both sides");

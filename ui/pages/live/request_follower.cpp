@@ -53,7 +53,7 @@ void RequestFollower::takeEvent(const QJsonObject& event)
     if (!m_isWatched || valueOf<EventType>(event.value(field::type).toString()) != EventType::Request)
         return;
     const QString id = event.value(field::trace).toString();
-    if (id.isEmpty() || isKnown(id) || m_session.keyAnswers().isOwnTrace(id))
+    if (id.isEmpty() || isKnown(id) || m_session.source().backgroundReads().hasTrace(id))
         return;
     const std::optional<Key>& key = m_session.selectedKey();
     const QString node = event.value(field::node).toString();
@@ -75,7 +75,7 @@ void RequestFollower::sample(const QString& id, const QString& node)
     ++m_sampling;
     m_session.source().clientOf(node).trace(id, this, [this, id](const ClientResult<ClientTrace>& trace) {
         --m_sampling;
-        if (trace && !isKnown(id) && !m_session.keyAnswers().isOwnTrace(id))
+        if (trace && !isKnown(id) && !m_session.source().backgroundReads().mayHaveMade(*trace))
             Q_EMIT played(playOf(timelineOf({*trace}), ScenePlay::Weight::Faint));
     });
 }
@@ -85,8 +85,6 @@ void RequestFollower::follow(const QString& id, const QStringList& nodes, int at
     if (attempt == 0)
         rememberId(m_followed, id);
     QTimer::singleShot(forLateReplies * (1 << attempt), this, [this, id, nodes, attempt] {
-        if (m_session.keyAnswers().isOwnTrace(id)) // its event came before its answer
-            return;
         MemberList members = m_session.facts().snapshot.members;
         members.removeIf([&](const MemberSnapshot& member) { return !nodes.contains(member.name); });
         m_session.source().askReachable<ClientTrace>(
@@ -105,11 +103,14 @@ void RequestFollower::take(const QList<ClientTrace>& copies, int attempt)
         return;
     const Timeline timeline = timelineOf(copies);
     const QString& id = timeline.request.id;
+    const bool isUsers = std::ranges::count(m_users, id) > 0;
+    if (!isUsers && m_session.source().backgroundReads().mayHaveMade(timeline.request))
+        return; // the event of a read may come before its answer
     const bool hasCoordinator = std::ranges::count(copies, timeline.coordinator, &ClientTrace::node) > 0;
     if ((!hasCoordinator || !isComplete(timeline)) && attempt + 1 < mostAttempts)
         return follow(id, {timeline.request.node, timeline.coordinator}, attempt + 1);
     ScenePlay play = playOf(timeline, ScenePlay::Weight::Whole);
-    play.isUsers = std::ranges::count(m_users, id) > 0;
+    play.isUsers = isUsers;
     if (play.isUsers || m_userHasActed.hasExpired())
         Q_EMIT played(play);
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/editor/edit_command.h"
 
+#include "nodecore/client/rewrite.h"
 #include "ui/session/words.h"
 #include "ui/widgets/command/command_link.h"
 
@@ -16,6 +17,9 @@ QString commandOf(const KeyEdit& edit, std::chrono::seconds timeLeft, ClusterSou
     put += edit.newName || edit.opened.siblings.isEmpty() ? QStringList{u"--if-absent"_s} : replacing;
     if (const std::chrono::seconds ttl = edit.ttl.value_or(timeLeft); ttl.count() > 0)
         put << u"--ttl"_s << u"%1s"_s.arg(ttl.count());
+    if (const QByteArray type = edit.contentType.value_or(keptValueOf(edit.opened.siblings).contentType);
+        !type.isEmpty())
+        put << u"--content-type"_s << QString::fromLatin1(type);
     const bool isArgument = edit.value.size() <= longestArgument && edit.value != "-" &&
                             visibleLines(QString::fromUtf8(edit.value)).toUtf8() == edit.value;
     put += keyArguments(edit.newName.value_or(edit.key).bytes(),

@@ -10,6 +10,7 @@
 #include "ui/widgets/inspector/placement_table.h"
 
 #include <QBoxLayout>
+#include <QGridLayout>
 #include <QLineEdit>
 
 namespace ringmaster {
@@ -48,6 +49,7 @@ EditControls::EditControls(const Theme& theme, CommandLink::Script command, QWid
     , ring(editButton(KeyEditor::tr("Show on the ring"), u"editorRing"_s, u"link"_s, body))
     , value(new ValueEditor(theme, body))
     , expiry(new QLineEdit(body))
+    , contentType(new QLineEdit(body))
     , save(editButton(KeyEditor::tr("Save"), u"editorSave"_s, u"primary"_s, body))
     , discard(editButton(KeyEditor::tr("Discard"), u"editorDiscard"_s, {}, body))
     , merge(editButton(KeyEditor::tr("Merge…"), u"editorMerge"_s, u"primary"_s, body))
@@ -72,6 +74,10 @@ EditControls::EditControls(const Theme& theme, CommandLink::Script command, QWid
     expiry->setObjectName(u"editorExpiry"_s);
     expiry->setAccessibleName(KeyEditor::tr("Expires"));
     expiry->setToolTip(KeyEditor::tr("A time such as 90s, 10m, 2h or 7d, or “never”. Return saves."));
+    contentType->setObjectName(u"editorType"_s);
+    contentType->setAccessibleName(KeyEditor::tr("Content type"));
+    contentType->setPlaceholderText(KeyEditor::tr("none"));
+    contentType->setToolTip(KeyEditor::tr("The content type, such as text/html. Return saves."));
     save->setToolTip(QKeySequence(QKeySequence::Save).toString(QKeySequence::NativeText));
     announcement->setObjectName(u"editorAnnouncement"_s);
     announcement->setWordWrap(true);
@@ -103,9 +109,14 @@ void EditControls::layOut(const CommandLink::Script& command)
     layout->setSpacing(8);
     layout->addLayout(editRow({title, name, ring}, title));
     layout->addWidget(value, 1);
-    layout->addLayout(editRow(
-        {makeLabel(KeyEditor::tr("Expires"), u"secondary"_s, body), expiry, new CommandLink(command, body)},
-        expiry));
+    auto* fields = new QGridLayout;
+    fields->addWidget(makeLabel(KeyEditor::tr("Expires"), u"secondary"_s, body), 0, 0);
+    fields->addWidget(expiry, 0, 1);
+    fields->addWidget(makeLabel(KeyEditor::tr("Type"), u"secondary"_s, body), 1, 0);
+    fields->addWidget(contentType, 1, 1);
+    fields->addWidget(new CommandLink(command, body), 1, 2);
+    fields->setColumnStretch(1, 1);
+    layout->addLayout(fields);
     layout->addLayout(editRow({save, merge, discard, nullptr, remove}, nullptr));
     layout->addWidget(announcement);
     layout->addWidget(stored);

@@ -25,6 +25,7 @@ struct EditControls {
     QPushButton* ring;
     ValueEditor* value;
     QLineEdit* expiry;
+    QLineEdit* contentType;
     QPushButton* save;
     QPushButton* discard;
     QPushButton* merge;

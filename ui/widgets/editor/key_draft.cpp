@@ -2,7 +2,9 @@
 #include "ui/widgets/editor/key_draft.h"
 
 #include "nodecore/client/client_ttl.h"
+#include "nodecore/client/rewrite.h"
 #include "ui/session/cluster_facts.h"
+#include "ui/session/strict_sides.h"
 #include "ui/session/words.h"
 #include "ui/widgets/forms/form_checks.h"
 
@@ -31,10 +33,16 @@ QByteArray KeyDraft::openedValue() const
     return std::ranges::max_element(opened->siblings, {}, rank)->value;
 }
 
+QString KeyDraft::openedType() const
+{
+    return opened ? QString::fromLatin1(keptValueOf(opened->siblings).contentType) : QString();
+}
+
 bool KeyDraft::isUnsaved() const
 {
     const bool isRenamed = purpose == Purpose::Rename && name.toUtf8() != key->bytes();
-    return opened && (value != openedValue() || !expiry.trimmed().isEmpty() || isRenamed || isMerging);
+    return opened && (value != openedValue() || !expiry.trimmed().isEmpty() || contentType != openedType() ||
+                      isRenamed || isMerging);
 }
 
 Result<KeyEdit> KeyDraft::edit() const
@@ -48,6 +56,12 @@ Result<KeyEdit> KeyDraft::edit() const
     if (!ttl)
         return tl::unexpected(ttl.error());
     KeyEdit edit{.key = key.value_or(*target), .opened = *opened, .value = *value, .ttl = *ttl};
+    if (contentType != openedType()) {
+        const Result<QByteArray> type = parseContentType(contentType);
+        if (!type)
+            return tl::unexpected(type.error());
+        edit.contentType = *type;
+    }
     if (edit.key != *target)
         edit.newName = *target;
     return edit;
@@ -61,6 +75,8 @@ QString KeyDraft::announcement(const ClusterFacts& facts) const
     const Result<KeyEdit> planned = edit();
     if (!planned)
         return planned.error().message;
+    if (planned->newName && isStrict(facts, planned->key) && !isStrict(facts, *planned->newName))
+        return tr("A strict key cannot get a name that is not strict. Duplicate makes an ordinary copy.");
     QStringList dots;
     for (const ClientSibling& sibling : opened->siblings)
         dots += dotWords(facts, sibling.dot);
@@ -76,6 +92,10 @@ QString KeyDraft::announcement(const ClusterFacts& facts) const
         sentences += tr("Save replaces the version that you opened, %1.").arg(versions);
     if (exists() && planned->value == openedValue() && isUnsaved())
         sentences += tr("The value stays.");
+    if (exists() && planned->contentType)
+        sentences += planned->contentType->isEmpty() ? tr("It loses its type.") : tr("Its type changes.");
+    if (planned->newName && isStrict(facts, *planned->newName) && !isStrict(facts, planned->key))
+        sentences += tr("The new name is strict.");
     if (planned->ttl)
         sentences += planned->ttl->count() > 0 ? tr("It expires in %1.").arg(ttlText(*planned->ttl))
                                                : tr("It never expires.");

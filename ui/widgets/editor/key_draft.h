@@ -19,12 +19,15 @@ public:
     std::optional<Key> key = {};            // nothing for Create, and while no key is selected
     std::optional<ClientValue> opened = {}; // nothing until the key is read
     Result<QByteArray> value = {};
-    QString name = {};      // as typed, for Create and Rename
-    QString expiry = {};    // as typed; empty: it stays
-    bool isMerging = false; // the user has seen the opened siblings, and replaces them
+    QString name = {};        // as typed, for Create and Rename
+    QString expiry = {};      // as typed; empty: it stays
+    QString contentType = {}; // as the field shows it; empty: none
+    bool isMerging = false;   // the user has seen the opened siblings, and replaces them
 
     // The value of the only version, or of the latest sibling.
     QByteArray openedValue() const;
+    // The content type that a save keeps.
+    QString openedType() const;
     // The key has siblings, which the editor leaves to the page Conflicts.
     bool isConflict() const { return opened && opened->siblings.size() > 1 && !isMerging; }
     bool exists() const { return opened && !opened->siblings.isEmpty(); }

@@ -5,6 +5,7 @@
 #include "nodecore/client/client_ttl.h"
 #include "ui/session/access/permissions.h"
 #include "ui/session/session.h"
+#include "ui/session/strict_sides.h"
 #include "ui/session/words.h"
 #include "ui/theme/elided_label.h"
 #include "ui/theme/style_sheet.h"
@@ -68,8 +69,10 @@ void KeyEditor::connectControls()
     connect(m_controls.value, &ValueEditor::edited, this, takeChange);
     connect(m_controls.value, &ValueEditor::said, this, &KeyEditor::said);
     connect(m_controls.name, &QLineEdit::textChanged, this, takeChange);
-    connect(m_controls.expiry, &QLineEdit::textChanged, this, takeChange);
-    connect(m_controls.expiry, &QLineEdit::returnPressed, this, [this] { save(); });
+    for (const QLineEdit* field : {m_controls.expiry, m_controls.contentType}) {
+        connect(field, &QLineEdit::textChanged, this, takeChange);
+        connect(field, &QLineEdit::returnPressed, this, [this] { save(); });
+    }
     connect(m_controls.name, &QLineEdit::returnPressed, this, [this] {
         if (m_draft.purpose == KeyDraft::Purpose::Create && !isUnsaved())
             m_controls.value->setFocus();
@@ -154,6 +157,7 @@ void KeyEditor::open(const std::optional<Key>& key, const std::optional<ClientVa
     m_problem.clear();
     m_controls.value->setValue(m_draft.openedValue());
     m_controls.expiry->clear();
+    showType(m_draft.openedType());
     takeFields();
     showState();
 }
@@ -179,10 +183,12 @@ void KeyEditor::duplicate()
     if (!mayLeave([this] { duplicate(); }))
         return;
     const QByteArray value = m_draft.openedValue();
+    const QString type = m_draft.openedType();
     const std::chrono::seconds ttl = timeLeft();
     createKey(m_draft.key->bytes() + "-copy");
     m_controls.value->setValue(value);
     m_controls.expiry->setText(ttl.count() > 0 ? ttlText(ttl) : QString());
+    showType(type);
     takeFields();
     showState();
 }
@@ -207,11 +213,18 @@ void KeyEditor::setChosenCount(qint64 count)
     showState();
 }
 
+void KeyEditor::showType(const QString& type)
+{
+    m_controls.contentType->setText(type);
+    m_controls.contentType->setCursorPosition(0);
+}
+
 void KeyEditor::takeFields()
 {
     m_draft.value = m_controls.value->value();
     m_draft.name = m_controls.name->text();
     m_draft.expiry = m_controls.expiry->text();
+    m_draft.contentType = m_controls.contentType->text();
 }
 
 bool KeyEditor::isUnsaved()
@@ -292,6 +305,7 @@ void KeyEditor::showActs()
     const bool isEditable = m_draft.opened && !m_draft.isConflict() && !m_saving;
     m_controls.value->setReadOnly(!isEditable || !keyReason.isEmpty());
     m_controls.expiry->setReadOnly(!isEditable || !keyReason.isEmpty());
+    m_controls.contentType->setReadOnly(!isEditable || !keyReason.isEmpty());
     m_controls.name->setReadOnly(!isEditable);
     m_controls.save->setVisible(!m_draft.isConflict());
     m_controls.merge->setVisible(m_draft.isConflict());
@@ -319,6 +333,8 @@ void KeyEditor::showAnnouncement()
         announce(m_saving ? tr("Saving…") : tr("Reading…"), u"secondary"_s);
     else if (const QString reason = whyNotSave(); !reason.isEmpty())
         announce(reason, u"secondary"_s);
+    else if (m_draft.key && isUndecided(m_session.facts(), *m_draft.key))
+        announce(strictSidesWords(m_session.facts(), *m_draft.key), u"warning"_s);
     else if (m_draft.key && answers.value() && !haveSameVersions(*answers.value(), *m_draft.opened))
         announce(tr("The key has changed since you opened it. Save writes nothing, and offers a merge."),
                  u"warning"_s);
@@ -346,7 +362,7 @@ void KeyEditor::save(const std::function<void()>& then)
         return offerMerge(*latest);
     m_afterSave = then;
     m_saving = std::make_unique<QObject>();
-    saveKeyEdit(m_session.source().client(), *edit, m_saving.get(),
+    saveKeyEdit(clientFor(edit->key, m_session.source(), m_session.facts()), *edit, m_saving.get(),
                 [this, edit = *edit](const ClientResult<KeyEditOutcome>& outcome) {
                     finish(m_saving);
                     if (!outcome && outcome.error().mayExist)
@@ -398,7 +414,10 @@ void KeyEditor::offerMerge(const ClientValue& present)
                                      m_theme, window());
     connect(prompt, &ChangedPrompt::theirsChosen, this, &KeyEditor::discard);
     connect(prompt, &ChangedPrompt::chosen, this, [this, present](const QByteArray& value) {
+        const bool keepsType = m_draft.contentType == m_draft.openedType();
         m_draft.opened = present;
+        if (keepsType && m_draft.exists()) // a key that was deleted meanwhile gets the type that it had
+            showType(m_draft.openedType());
         m_draft.isMerging = present.siblings.size() != 1;
         if (!m_draft.exists())
             m_draft.purpose = KeyDraft::Purpose::Edit; // there is no key left to rename

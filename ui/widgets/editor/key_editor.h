@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Shows and edits the session's selected key: its value, its expiry and its copies. A save replaces only the
-// version that was opened; if the key has changed since, the editor offers a merge. GUI thread.
+// Shows and edits the session's selected key: its value, expiry, content type and copies. A save replaces
+// only the version that was opened; if the key has changed since, the editor offers a merge. GUI thread.
 //
 // Unsaved changes are never dropped without a question. If another key is selected meanwhile, the editor
 // selects its own key again and asks.
@@ -59,6 +59,7 @@ private:
     void beginNaming(KeyDraft::Purpose purpose, const QString& name);
     void duplicate();
     void discard();
+    void showType(const QString& type);
     void takeFields();
     void showState();
     void showActs();

@@ -90,9 +90,9 @@ void FormsPanel::follow(Session& session)
     m_read->setSource(session.source());
     connect(&session, &Session::selectionChanged, this, [this, &session] {
         const KeyProbe& answers = session.keyAnswers();
-        // What the sides of a split hold together has no context.
+        // What the sides of a split hold together has no context. A strict key has one value on all sides.
         if (answers.key() && answers.value() && !answers.value()->context.isEmpty() &&
-            session.facts().sides.size() <= 1)
+            (session.facts().sides.size() <= 1 || answers.value()->isStrict()))
             m_write->offerValue(*answers.key(), *answers.value());
         else
             m_write->withdrawOffer();

@@ -99,6 +99,7 @@ QList<RailsRow> railsRows(const QList<ClientSibling>& siblings, const QStringLis
     for (const ClientSibling& sibling : siblings) {
         rows.append(rowOf(sibling, replicas, facts));
         rows.last().ttl = sibling.ttl;
+        rows.last().contentType = visibleBytes(sibling.contentType);
     }
     return rows;
 }

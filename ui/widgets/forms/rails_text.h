@@ -25,6 +25,7 @@ struct RailsRow {
     QString value;      // safe to display, and cut where it is long; empty for a delete
     bool isDeleted = false;
     std::chrono::seconds ttl{0}; // time left when it was read; 0: the value does not expire
+    QString contentType = {};    // safe to display; empty: none
     friend bool operator==(const RailsRow&, const RailsRow&) = default;
 };
 

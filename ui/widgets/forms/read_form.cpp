@@ -24,7 +24,7 @@ ReadForm::ReadForm(KeyValuePort& port, const Theme& theme, QWidget* parent)
 RequestForm::Send ReadForm::prepare(const Key& key, std::optional<int> quorum)
 {
     return [this, key, quorum](ClientCallback<ClientValue> done) {
-        return m_port.read(key, quorum, std::move(done));
+        return m_port.read({.key = key, .quorum = quorum}, std::move(done));
     };
 }
 

@@ -2,6 +2,7 @@
 #include "ui/widgets/forms/request_form.h"
 
 #include "ui/session/cluster_source.h"
+#include "ui/session/strict_sides.h"
 #include "ui/session/words.h"
 #include "ui/theme/style_sheet.h"
 #include "ui/widgets/command/command_link.h"
@@ -57,6 +58,8 @@ RequestForm::RequestForm(Kind kind, QWidget* parent)
     m_grid->showErrorsIn(lines);
     m_key = addLine(tr("Key"), m_kind.name + QStringLiteral("Key"), true);
     connect(m_key, &QLineEdit::textChanged, this, &RequestForm::forgetOtherKey);
+    connect(m_key, &QLineEdit::textChanged, this,
+            [this] { showQuorum(m_hasChosenSmallSide && m_wasStrict); });
     connect(m_siblings, &SiblingList::clockTaken, this, [this](const SiblingClock& clock) {
         if (const std::optional<KeyAnswer> shown = m_shown)
             Q_EMIT clockTaken(*shown, clock);
@@ -70,9 +73,9 @@ QLineEdit* RequestForm::addLine(const QString& label, const QString& name, bool 
     return sendingOnReturn(m_grid->addLine(label, name, isData));
 }
 
-QLineEdit* RequestForm::addLineBesideQuorum(const QString& label, const QString& name)
+QLineEdit* RequestForm::addLineBeside(QLineEdit* last, const QString& label, const QString& name)
 {
-    m_paired = {m_quorum, m_grid->addLineBeside(label, name)};
+    m_paired << last << m_grid->addLineBeside(label, name);
     return sendingOnReturn(m_paired.last());
 }
 
@@ -83,9 +86,10 @@ QLineEdit* RequestForm::sendingOnReturn(QLineEdit* edit)
     return edit;
 }
 
-void RequestForm::addQuorum(const QString& label)
+QLineEdit* RequestForm::addQuorum(const QString& label)
 {
     m_quorum = addLine(label, m_kind.name + QStringLiteral("Quorum"), false);
+    return m_quorum;
 }
 
 void RequestForm::addButton(RequestButton* button, const QString& siblings, const QList<QWidget*>& links)
@@ -129,12 +133,11 @@ void RequestForm::setFacts(const ClusterFacts& facts, const QString& through)
         m_outcome->markEarlier();
     m_facts = facts;
     const bool isChoice = std::exchange(m_through, through) != through;
-    m_quorum->setPlaceholderText(s.replicas > 0 ? tr("%1 of %2").arg(s.*m_kind.quorum).arg(s.replicas)
-                                                : QString());
+    m_hasChosenSmallSide = sizeOfSmallSide() > 0 && (isChoice || m_hasChosenSmallSide);
+    showQuorum(isChoice);
     for (QLineEdit* field : std::as_const(m_paired))
         field->setMinimumWidth(field->fontMetrics().horizontalAdvance(field->placeholderText()) +
                                fieldPadding);
-    adviseOnSide(isChoice);
     followFacts(isChoice);
 }
 
@@ -148,7 +151,7 @@ void RequestForm::setSource(ClusterSource& source)
 QString RequestForm::commandLine() const
 {
     const Result<Key> key = checkKey(m_key->text());
-    const Result<std::optional<int>> quorum = checkQuorum(m_quorum->text(), m_facts.snapshot.replicas);
+    const Result<std::optional<int>> quorum = typedQuorum();
     if (m_source == nullptr || !key || !quorum)
         return {};
     QStringList options;
@@ -165,30 +168,69 @@ bool RequestForm::holdsKey(const Key& key) const
     return m_key->text().toUtf8() == key.bytes();
 }
 
-void RequestForm::adviseOnSide(bool isChoice)
+std::optional<Key> RequestForm::strictKey() const
 {
-    const int usual = m_facts.snapshot.*m_kind.quorum;
-    const bool isSplit = m_facts.sides.size() > 1;
-    QString advice = isSplit && m_through.isEmpty()
-                         ? tr("The network is split. Choose a side with “through”.")
-                         : QString();
-    QString lowered;
-    for (const ClusterSide& side : std::as_const(m_facts.sides)) {
-        if (!isSplit || !side.members.contains(m_through) || side.members.size() >= usual)
-            continue;
-        lowered = QString::number(side.members.size());
-        advice = tr("The side of %1 is too small for a quorum of %2.").arg(m_through).arg(usual);
+    const Result<Key> key = checkKey(m_key->text());
+    return key && isStrict(m_facts, *key) ? std::optional(*key) : std::nullopt;
+}
+
+Result<std::optional<int>> RequestForm::typedQuorum() const
+{
+    const Result<std::optional<int>> quorum = checkQuorum(m_quorum->text(), m_facts.snapshot.replicas);
+    const std::optional<Key> strict = strictKey();
+    if (!strict || !quorum || !*quorum || **quorum >= majorityFor(m_facts, *strict))
+        return quorum;
+    return failure(ErrorCode::Malformed, tr("A strict key needs a majority of its primaries: %1, or empty.")
+                                             .arg(majorityFor(m_facts, *strict)));
+}
+
+int RequestForm::sizeOfSmallSide() const
+{
+    for (const ClusterSide& side : m_facts.sides) {
+        if (m_facts.sides.size() > 1 && side.members.contains(m_through) &&
+            side.members.size() < m_facts.snapshot.*m_kind.quorum)
+            return static_cast<int>(side.members.size());
     }
-    // A weaker quorum is filled in only when the user chooses such a side, never because a split arrives.
+    return 0;
+}
+
+QString RequestForm::adviceOnStrictKey(const Key& key) const
+{
+    const bool isOnDecidingSide = std::ranges::any_of(m_facts.sides, [&](const ClusterSide& side) {
+        return side.members.contains(m_through) && !lacksMajority(side.members, m_facts, key);
+    });
+    const QString node = decidingNode(m_facts, key);
+    if (isUndecided(m_facts, key))
+        return tr("This strict key has no majority now.");
+    return node.isEmpty() || isOnDecidingSide
+               ? QString()
+               : tr("This strict key needs the side of %1. Choose it with “through”.").arg(node);
+}
+
+// A weaker quorum is filled in only when the user chooses a small side, never because a split arrives.
+void RequestForm::showQuorum(bool mayLower)
+{
+    const ClusterSnapshot& s = m_facts.snapshot;
+    const std::optional<Key> strict = strictKey();
+    m_wasStrict = strict.has_value();
+    const int usual = strict ? majorityFor(m_facts, *strict) : s.*m_kind.quorum;
+    m_quorum->setPlaceholderText(s.replicas > 0 ? tr("%1 of %2").arg(usual).arg(s.replicas) : QString());
+    const QString lowered = !strict && sizeOfSmallSide() > 0 ? QString::number(sizeOfSmallSide()) : QString();
     const bool isUntouched =
         m_quorum->text().isEmpty() || (m_quorum->text() == m_lowered && !m_quorum->isModified());
-    if (isUntouched && (isChoice || lowered.isEmpty())) {
+    if (isUntouched && (mayLower || lowered.isEmpty())) {
         m_quorum->setText(lowered);
         m_lowered = lowered;
     }
-    if (!lowered.isEmpty())
-        advice += (m_quorum->text() == lowered ? tr(" This form asks for %1.") : tr(" Only %1 can work."))
-                      .arg(lowered);
+    QString advice;
+    if (strict)
+        advice = adviceOnStrictKey(*strict);
+    else if (!lowered.isEmpty())
+        advice = tr("The side of %1 is too small for a quorum of %2.").arg(m_through).arg(usual) +
+                 (m_quorum->text() == lowered ? tr(" This form asks for %1.") : tr(" Only %1 can work."))
+                     .arg(lowered);
+    else if (m_facts.sides.size() > 1 && m_through.isEmpty())
+        advice = tr("The network is split. Choose a side with “through”.");
     m_advice->setText(advice);
     m_advice->setVisible(!advice.isEmpty());
 }
@@ -253,7 +295,7 @@ void RequestForm::submit()
     m_messages->verticalScrollBar()->setValue(0);
     m_grid->clearErrors();
     const Result<Key> key = checkKey(m_key->text());
-    const Result<std::optional<int>> quorum = checkQuorum(m_quorum->text(), m_facts.snapshot.replicas);
+    const Result<std::optional<int>> quorum = typedQuorum();
     if (!key)
         m_grid->setError(m_key, key.error().message);
     if (!quorum)
@@ -284,12 +326,19 @@ void RequestForm::cancel()
     m_outcome->showNote(m_kind.cancelled);
 }
 
-void RequestForm::showAnswer(const Key& key, const ClientResult<ClientValue>& result)
+void RequestForm::stopWaiting()
 {
     finish(m_call);
     m_button->setBusy(false);
-    if (!result)
-        return m_outcome->showFailed(result.error(), m_shownKey);
+}
+
+void RequestForm::showAnswer(const Key& key, const ClientResult<ClientValue>& result)
+{
+    stopWaiting();
+    if (!result) {
+        m_outcome->showFailed(result.error(), m_shownKey);
+        return takeFailure(key, result.error());
+    }
     m_outcome->showDone(m_kind.letter, *result, m_shownKey);
     m_siblings->setRows(railsRows(newestFirst(result->siblings), replicaActors(m_facts, key), m_facts));
     take(m_shown.emplace(KeyAnswer{key, *result}));

@@ -33,7 +33,7 @@ public:
     ~RequestForm() override;
 
     // through: the node that takes the requests; empty for any node. While its side of a split is too small
-    // for the default quorum, an empty quorum field gets the size of the side.
+    // for the default quorum, an empty quorum field gets the size of the side, unless the key is strict.
     void setFacts(const ClusterFacts& facts, const QString& through);
     // Lets the form show its ringctl command and the user's rights. source: must outlive the form.
     void setSource(ClusterSource& source);
@@ -65,14 +65,15 @@ protected:
     OutcomeView& outcome() { return *m_outcome; }
     // The Return key in this field sends the request.
     QLineEdit* addLine(const QString& label, const QString& name, bool isData);
-    QLineEdit* addLineBesideQuorum(const QString& label, const QString& name);
-    void addQuorum(const QString& label);
+    QLineEdit* addLineBeside(QLineEdit* last, const QString& label, const QString& name);
+    QLineEdit* addQuorum(const QString& label);
     // Adds the button, and the area for messages below it. siblings: description of the
     // rows for screen readers. links: share one place beside the button, so only one may be visible.
     void addButton(RequestButton* button, const QString& siblings, const QList<QWidget*>& links = {});
 
     QLineEdit* keyField() const { return m_key; }
     bool holdsKey(const Key& key) const;
+    std::optional<Key> strictKey() const;              // the key in the field, if it is strict
     ClusterSource* source() const { return m_source; } // may be null
     const QString& through() const { return m_through; }
     const ClusterFacts& facts() const { return m_facts; }
@@ -80,6 +81,8 @@ protected:
     const QString& shownKey() const { return m_shownKey; }
     bool isWaiting() const { return m_call != nullptr; }
     void submit();
+    // Ends the request from within its callback, without a result.
+    void stopWaiting();
 
     // Returns the function that sends the request. Returns nothing, and displays the error, if one of the
     // form's own fields is invalid.
@@ -91,6 +94,8 @@ protected:
     virtual bool holdsInput() const { return false; }
     // The request was answered. answered() follows.
     virtual void take(const KeyAnswer&) {}
+    // The request has failed, and the form shows the error.
+    virtual void takeFailure(const Key&, const ClientError&) {}
     // The window, not the user's typing, is about to change the key.
     virtual void aboutToSetKey() {}
     // isChoice: the user has just chosen another node.
@@ -103,8 +108,11 @@ private:
     QString commandLine() const;
     void forgetOtherKey();
     QLineEdit* sendingOnReturn(QLineEdit* edit);
-    void adviseOnSide(bool isChoice); // isChoice: the user has just chosen the node
-    QString problemOfNode() const;    // empty if the chosen node can be asked
+    Result<std::optional<int>> typedQuorum() const;
+    void showQuorum(bool mayLower);
+    QString adviceOnStrictKey(const Key& key) const;
+    int sizeOfSmallSide() const;   // 0 unless the side of m_through is too small for the default quorum
+    QString problemOfNode() const; // empty if the chosen node can be asked
     void showAnswer(const Key& key, const ClientResult<ClientValue>& result);
 
     Kind m_kind;
@@ -112,6 +120,8 @@ private:
     ClusterFacts m_facts;
     QString m_through;
     QString m_lowered; // the quorum that fits the side of m_through; empty if the default fits
+    bool m_hasChosenSmallSide = false; // the user has chosen the side, and did not just find it split off
+    bool m_wasStrict = false;          // the key at the last showQuorum()
     PendingCall m_call;
     QString m_shownKey;
     std::optional<KeyAnswer> m_shown; // the answer in the rows

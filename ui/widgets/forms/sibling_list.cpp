@@ -130,6 +130,8 @@ void SiblingList::addWords(QWidget* frame, const RailsRow& row) const
     auto* value = new ElidedLabel(QStringLiteral("mono"), frame);
     value->setWhole(row.value, Qt::ElideRight);
     layout->addWidget(value, 1);
+    if (!row.contentType.isEmpty()) // the row has no room for it
+        frame->setToolTip(plainToolTip(tr("Content type: %1").arg(row.contentType)));
     if (row.ttl.count() == 0)
         return;
     auto* ttl = makeLabel(tr("%1 left").arg(ttlText(row.ttl)), QStringLiteral("secondary"), frame);

@@ -40,12 +40,37 @@ QString expiryWords(std::chrono::seconds ttl, const QList<ClientSibling>& replac
                                          : EffectWords::tr("Expires in %1.").arg(ttlText(ttl));
 }
 
+QString typeWords(const PlannedWrite& write, const QList<ClientSibling>& replaced)
+{
+    const QByteArray& type = write.value.contentType;
+    if (write.hidesTypes && !replaced.isEmpty() && type.isEmpty())
+        return EffectWords::tr("Removes any type.");
+    if (std::ranges::all_of(replaced, [&](const ClientSibling& each) { return each.contentType == type; }))
+        return {};
+    return type.isEmpty() ? EffectWords::tr("Removes the type.") : EffectWords::tr("Changes the type.");
+}
+
+// Returns nothing if the write's condition holds, as far as the key is known.
+std::optional<WriteEffect> effectOfCondition(const PlannedWrite& write, const QList<ClientSibling>& replaced)
+{
+    if (!write.clock || (!write.current && !write.clock->isEmpty()))
+        return WriteEffect{write.value.bytes.isEmpty()
+                               ? EffectWords::tr("Empties the strict key unless it has changed.")
+                               : EffectWords::tr("Replaces the strict key unless it has changed."),
+                           true};
+    if (!write.clock->isEmpty() && replaced.isEmpty())
+        return WriteEffect{EffectWords::tr("Replaces nothing: the strict key has changed."), true};
+    if (!replaced.isEmpty())
+        return std::nullopt;
+    if (!write.current || write.current->isEmpty())
+        return WriteEffect{EffectWords::tr("Creates the strict key, unless it exists.")};
+    return WriteEffect{
+        EffectWords::tr("Replaces nothing: the strict key holds %1.").arg(versionsWords(*write.current)),
+        true};
+}
+
 WriteEffect effectOnValues(const PlannedWrite& write, const QList<ClientSibling>& replaced)
 {
-    if (write.isStrict)
-        return {write.clock && write.clock->isEmpty()
-                    ? EffectWords::tr("Sets the value of this strict key.")
-                    : EffectWords::tr("Replaces the strict key unless it has changed.")};
     if (!write.clock || (!write.current && !write.clock->isEmpty()))
         return {EffectWords::tr("Replaces the versions that this clock covers."), true};
     if (!write.current)
@@ -59,9 +84,9 @@ WriteEffect effectOnValues(const PlannedWrite& write, const QList<ClientSibling>
     const QString old = versionsWords(replaced);
     if (kept > 0)
         return {EffectWords::tr("Replaces %1, and leaves %2.").arg(old, QString::number(kept)), true};
-    if (replaced.size() == 1 && replaced.first().value == write.value)
+    if (replaced.size() == 1 && replaced.first().value == write.value.bytes)
         return {EffectWords::tr("Keeps the value.")};
-    if (write.value.isEmpty())
+    if (write.value.bytes.isEmpty())
         return {EffectWords::tr("Replaces %1 by an empty value.").arg(old), true};
     return {EffectWords::tr("Replaces %1.").arg(old), replaced.size() > 1};
 }
@@ -99,10 +124,30 @@ WriteEffect effectOf(const PlannedWrite& write)
 {
     const QList<ClientSibling> replaced =
         coveredSiblings(write.current.value_or(QList<ClientSibling>()), write.clock.value_or(SiblingClock()));
-    WriteEffect effect = effectOnValues(write, replaced);
-    if (const QString expiry = expiryWords(write.ttl, replaced); !expiry.isEmpty())
-        effect.sentence += u' ' + expiry;
+    const std::optional<WriteEffect> ofCondition =
+        write.isStrict ? effectOfCondition(write, replaced) : std::nullopt;
+    if (ofCondition && ofCondition->isRisky)
+        return *ofCondition;
+    WriteEffect effect = ofCondition ? *ofCondition : effectOnValues(write, replaced);
+    for (const QString& more : {typeWords(write, replaced), expiryWords(write.value.ttl, replaced)}) {
+        if (!more.isEmpty())
+            effect.sentence += u' ' + more;
+    }
     return effect;
+}
+
+WriteEffect effectOf(const ValueChange& change)
+{
+    if (change == ValueChange())
+        return {EffectWords::tr("Fetches the value, or creates an empty key.")};
+    QStringList sentences{EffectWords::tr("Keeps any value.")};
+    if (change.contentType)
+        sentences += change.contentType->isEmpty() ? EffectWords::tr("Removes the type.")
+                                                   : EffectWords::tr("Sets the type.");
+    if (change.ttl)
+        sentences +=
+            *change.ttl == 0s ? EffectWords::tr("Removes the expiry.") : expiryWords(*change.ttl, {});
+    return {sentences.join(u' ')};
 }
 
 } // namespace ringmaster

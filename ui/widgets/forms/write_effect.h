@@ -16,12 +16,12 @@ QList<ClientSibling> coveredSiblings(const QList<ClientSibling>& siblings, const
 QList<ClientSibling> newestFirst(QList<ClientSibling> siblings);
 
 struct PlannedWrite {
-    QByteArray value;
-    std::chrono::seconds ttl{0};
+    WholeValue value;
     std::optional<SiblingClock> clock;           // nothing: a context whose clock is unknown
     std::optional<QList<ClientSibling>> current; // the key's live siblings; nothing: unknown
     bool isSplit = false;                        // `current` is what one side of the network has
-    bool isStrict = false;
+    bool isStrict = false;                       // the clock is a condition, and no clock means "if absent"
+    bool hidesTypes = false;                     // see ClientValue::hidesContentTypes
 };
 
 struct WriteEffect {
@@ -30,5 +30,7 @@ struct WriteEffect {
 };
 
 WriteEffect effectOf(const PlannedWrite& write);
+// The effect of a write that reads the key first. REQUIRES: the change has no bytes.
+WriteEffect effectOf(const ValueChange& change);
 
 } // namespace ringmaster

@@ -2,6 +2,7 @@
 #include "ui/widgets/forms/write_fields.h"
 
 #include "nodecore/client/client_ttl.h"
+#include "nodecore/client/rewrite.h"
 #include "ui/widgets/forms/write_effect.h"
 
 #include <QLineEdit>
@@ -10,20 +11,21 @@
 
 namespace ringmaster {
 
-WriteFields::WriteFields(ValueEdit* value, QLineEdit* ttl, QLineEdit* clock)
-    : m_value(value)
-    , m_ttl(ttl)
-    , m_clock(clock)
+WriteFields::WriteFields(const Widgets& widgets)
+    : m_value(widgets.value)
+    , m_ttl(widgets.ttl)
+    , m_type(widgets.contentType)
+    , m_clock(widgets.clock)
 {}
 
 void WriteFields::fill(const KeyAnswer& answer, const SiblingClock& clock, const ClusterFacts& facts)
 {
     const QList<ClientSibling>& all = answer.value.siblings;
     const QList<ClientSibling> covered = coveredSiblings(all, clock);
-    const QList<ClientSibling> values = newestFirst(liveSiblings(covered, {}));
-    const QByteArray value = values.isEmpty() ? QByteArray() : values.first().value;
+    const WholeValue kept = keptValueOf(covered);
     const bool keepsValue = hasTypedValue() && !m_value->bytes().isEmpty();
     const bool keepsTtl = hasTypedTtl();
+    const bool keepsType = hasTypedType();
 
     const auto row = std::ranges::find(all, clock, &ClientSibling::clock);
     const bool isPart = covered.size() < all.size() && row != all.end();
@@ -35,25 +37,32 @@ void WriteFields::fill(const KeyAnswer& answer, const SiblingClock& clock, const
     m_clock->setText(m_filled.carried.words);
     m_clock->setCursorPosition(0);
     if (!keepsValue) {
-        m_filled.value = value;
-        m_value->setBytes(value);
+        m_filled.value = kept.bytes;
+        m_value->setBytes(kept.bytes);
+    }
+    if (!keepsType) {
+        m_filled.contentType = QString::fromLatin1(kept.contentType);
+        m_type->setText(m_filled.contentType);
+        m_type->setCursorPosition(0);
     }
     if (!keepsTtl) {
-        m_filled.ttl = ttlOfMerge(values);
+        m_filled.ttl = kept.ttl;
         m_filled.ttlSince = answer.received;
         showTtlLeft();
     }
 }
 
-void WriteFields::markSent(const QString& key, const QByteArray& value, const QString& ttl, bool isShown)
+void WriteFields::markSent(const QString& key, const Input& sent, bool isShown)
 {
-    m_drafts.removeIf(
-        [&](const Draft& each) { return each.key == key && each.value.bytes == value && each.ttl == ttl; });
+    m_drafts.removeIf([&](const Draft& each) {
+        return each.key == key && Input{each.value.bytes, each.ttl, each.contentType} == sent;
+    });
     if (!isShown)
         return;
-    m_filled.value = value;
-    if (m_ttl->text() == ttl) {
-        m_filled.ttlText = ttl;
+    m_filled.value = sent.value;
+    m_filled.contentType = sent.contentType;
+    if (m_ttl->text() == sent.ttl) {
+        m_filled.ttlText = sent.ttl;
         m_ttl->setModified(false);
     }
 }
@@ -65,11 +74,13 @@ bool WriteFields::setAside(const QString& key)
         m_drafts.prepend({.key = key,
                           .value = m_value->content(),
                           .ttl = m_ttl->text(),
+                          .contentType = m_type->text(),
                           .clock = m_clock->text(),
                           .filled = m_filled});
     m_filled = {};
     m_value->setContent({});
     m_ttl->setText({});
+    m_type->setText({});
     m_clock->setText({});
     return isKept;
 }
@@ -83,6 +94,7 @@ bool WriteFields::restore(const QString& key)
     m_filled = draft.filled;
     m_value->setContent(draft.value);
     m_ttl->setText(draft.ttl);
+    m_type->setText(draft.contentType);
     m_clock->setText(draft.clock);
     return true;
 }
@@ -104,9 +116,14 @@ const WriteFields::Carried* WriteFields::carried() const
     return m_clock->text().simplified() == m_filled.carried.words ? &m_filled.carried : nullptr;
 }
 
+WriteFields::Input WriteFields::input() const
+{
+    return {m_value->bytes(), m_ttl->text(), m_type->text()};
+}
+
 bool WriteFields::holdsUnsent() const
 {
-    return (hasTypedValue() && !m_value->bytes().isEmpty()) || hasTypedTtl();
+    return (hasTypedValue() && !m_value->bytes().isEmpty()) || hasTypedTtl() || hasTypedType();
 }
 
 QStringList WriteFields::keysSetAside() const
@@ -118,7 +135,7 @@ QStringList WriteFields::keysSetAside() const
 
 bool WriteFields::holdsInput() const
 {
-    return hasTypedValue() || hasTypedTtl() || carried() == nullptr;
+    return hasTypedValue() || hasTypedTtl() || hasTypedType() || carried() == nullptr;
 }
 
 Result<std::chrono::seconds> WriteFields::ttl() const
@@ -129,6 +146,18 @@ Result<std::chrono::seconds> WriteFields::ttl() const
     if (text.isEmpty() || text == m_ttl->placeholderText())
         return std::chrono::seconds(0);
     return parseTtl(text);
+}
+
+Result<QByteArray> WriteFields::contentType() const
+{
+    if (hasTypedType())
+        return parseContentType(m_type->text());
+    return m_filled.contentType.toLatin1();
+}
+
+bool WriteFields::hasTypedType() const
+{
+    return m_type->text() != m_filled.contentType;
 }
 
 bool WriteFields::hasTypedTtl() const

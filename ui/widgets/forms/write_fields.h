@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The fields of the Write form that belong to one key: value, TTL and vector clock. Fills them from an
+// The fields of the Write form that belong to one key: value, TTL, content type and clock. Fills them from an
 // answer, tells that from what the user has typed, and keeps unsent input for its key. GUI thread.
 #pragma once
 
@@ -24,14 +24,28 @@ public:
         QString side; // the node that has answered during a split; empty if the network was whole
     };
 
-    // The widgets must outlive this object.
-    WriteFields(ValueEdit* value, QLineEdit* ttl, QLineEdit* clock);
+    struct Widgets {
+        ValueEdit* value;
+        QLineEdit* ttl;
+        QLineEdit* contentType;
+        QLineEdit* clock;
+    };
+    // What stands in the fields of the value.
+    struct Input {
+        QByteArray value;
+        QString ttl;
+        QString contentType;
+        friend bool operator==(const Input&, const Input&) = default;
+    };
 
-    // Takes a clock of the answer, and the value and the TTL of the siblings that it covers. A value or a TTL
-    // that the user has typed stays.
+    // The widgets must outlive this object.
+    explicit WriteFields(const Widgets& widgets);
+
+    // Takes a clock of the answer, and the value, the TTL and the type of the siblings that it covers. What
+    // the user has typed stays.
     void fill(const KeyAnswer& answer, const SiblingClock& clock, const ClusterFacts& facts);
-    // The cluster has stored this value and TTL, so they are not unsent input of the key.
-    void markSent(const QString& key, const QByteArray& value, const QString& ttl, bool isShown);
+    // The cluster has stored this input, so it is not unsent input of the key.
+    void markSent(const QString& key, const Input& sent, bool isShown);
     // Empties the fields. Returns true if they held input, which is then kept for the key.
     bool setAside(const QString& key);
     // Brings back the input that was kept for the key. Returns false if there is none, or if the fields hold
@@ -42,9 +56,11 @@ public:
 
     // Returns null unless the clock field shows the clock that fill() has taken.
     const Carried* carried() const;
+    Input input() const;
     bool hasTypedValue() const { return m_value->bytes() != m_filled.value; }
+    bool hasTypedType() const;
     bool keepsExpiry() const { return !hasTypedTtl(); }
-    // A value or a TTL was typed, and would be lost with the fields.
+    // A value, a TTL or a type was typed, and would be lost with the fields.
     bool holdsUnsent() const;
     // Returns the keys for which setAside() has kept input, the latest first.
     QStringList keysSetAside() const;
@@ -52,11 +68,14 @@ public:
     bool holdsInput() const;
     // 0: the value does not expire. A TTL that came with the clock keeps the time of the expiry.
     [[nodiscard]] Result<std::chrono::seconds> ttl() const;
+    // Empty: none. A type that came with the clock is returned as it is stored.
+    [[nodiscard]] Result<QByteArray> contentType() const;
 
 private:
     // What fill() has put into the fields.
     struct Filled {
         QByteArray value;
+        QString contentType;
         QString ttlText;
         std::chrono::seconds ttl{0};
         std::chrono::steady_clock::time_point ttlSince;
@@ -66,6 +85,7 @@ private:
         QString key;
         ValueEdit::Content value;
         QString ttl;
+        QString contentType;
         QString clock;
         Filled filled;
     };
@@ -76,6 +96,7 @@ private:
 
     ValueEdit* m_value;
     QLineEdit* m_ttl;
+    QLineEdit* m_type;
     QLineEdit* m_clock;
     Filled m_filled;
     QList<Draft> m_drafts; // the latest is first

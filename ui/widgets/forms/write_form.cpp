@@ -3,15 +3,15 @@
 
 #include "ui/session/access/permissions.h"
 #include "ui/session/cluster_source.h"
+#include "ui/session/strict_sides.h"
 #include "ui/session/words.h"
 #include "ui/theme/elided_label.h"
 #include "ui/theme/style_sheet.h"
-#include "ui/widgets/command/command_link.h"
 #include "ui/widgets/forms/clock_parser.h"
 #include "ui/widgets/forms/form_checks.h"
 #include "ui/widgets/forms/outcome_view.h"
 #include "ui/widgets/forms/request_button.h"
-#include "ui/widgets/forms/write_effect.h"
+#include "ui/widgets/forms/write_command.h"
 
 #include <QFileDialog>
 #include <QLineEdit>
@@ -42,15 +42,18 @@ WriteForm::WriteForm(KeyValuePort& port, const Theme& theme, QWidget* parent)
     grid().addField(tr("Value"), QStringLiteral("writeValue"), m_value);
     QWidget* fileLink = makeFileLink();
     grid().addBelowLabel(fileLink);
-    addQuorum(tr("Write quorum"));
-    m_ttl = addLineBesideQuorum(tr("Expires"), QStringLiteral("writeTtl"));
+    m_ttl = addLineBeside(addQuorum(tr("Write quorum")), tr("Expires"), QStringLiteral("writeTtl"));
     m_clock = addLine(tr("Vector clock"), QStringLiteral("vectorClock"), true);
     m_clock->setMaxLength(maxClockText);
-    m_clock->setPlaceholderText(tr("from a read, or none"));
+    m_clock->setPlaceholderText(tr("from a read"));
+    m_type = addLineBeside(m_clock, tr("Type"), QStringLiteral("writeType"));
+    m_type->setPlaceholderText(tr("none"));
+    m_type->setToolTip(tr("The content type, such as text/html"));
     m_ttl->setPlaceholderText(tr("never"));
     m_ttl->setToolTip(tr("A time such as 90s, 10m, 2h or 7d"));
     m_clock->setClearButtonEnabled(true);
-    m_fields.emplace(m_value, m_ttl, m_clock);
+    m_fields.emplace(
+        WriteFields::Widgets{.value = m_value, .ttl = m_ttl, .contentType = m_type, .clock = m_clock});
     m_effect->setObjectName(QStringLiteral("writeEffect"));
     m_effect->setFixedHeight(effectHeight);
     m_effect->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
@@ -78,8 +81,8 @@ void WriteForm::connectFields()
         announce();
     });
     connect(keyField(), &QLineEdit::textChanged, this, &WriteForm::changeKey);
-    connect(m_ttl, &QLineEdit::textChanged, this, &WriteForm::announce);
-    connect(m_clock, &QLineEdit::textChanged, this, &WriteForm::announce);
+    for (const QLineEdit* field : {m_ttl, m_type, m_clock})
+        connect(field, &QLineEdit::textChanged, this, &WriteForm::announce);
     connect(this, &RequestForm::clockTaken, this, &WriteForm::useClock);
     connect(m_asSecondClient, &QPushButton::clicked, this, [this] {
         const QScopedValueRollback asSecondClient(m_isSecondClient, true);
@@ -229,14 +232,9 @@ void WriteForm::carryAll(const KeyAnswer& answer)
 void WriteForm::lookUp()
 {
     const Result<Key> key = checkKey(keyField()->text());
-    if (source() == nullptr || !key || m_known || isWaiting())
+    if (source() == nullptr || !key || m_known || isWaiting() || isUndecided(facts(), *key))
         return;
-    NodeClientPort chosen(through().isEmpty() ? source()->client() : source()->clientOf(through()));
-    KeyValuePort& port = through().isEmpty() ? source()->port() : chosen;
-    const std::optional<int> quorum =
-        facts().sides.size() > 1 && !facts().snapshot.strict.covers(key->bytes()) ? std::optional(1)
-                                                                                  : std::nullopt;
-    m_lookUp = port.read(*key, quorum, [this, asked = *key](const ClientResult<ClientValue>& result) {
+    m_lookUp = readInBackground(*key, [this, asked = *key](const ClientResult<ClientValue>& result) {
         finish(m_lookUp);
         if (result && !m_known)
             m_known = KeyAnswer{asked, *result};
@@ -244,12 +242,46 @@ void WriteForm::lookUp()
     });
 }
 
+PendingCall WriteForm::readInBackground(const Key& key, ClientCallback<ClientValue> done)
+{
+    const QString node = strictKey() ? decidingNode(facts(), key) : through();
+    NodeClientPort chosen(node.isEmpty() ? source()->client() : source()->clientOf(node));
+    const ReadOrder order{
+        .key = key, .quorum = facts().sides.size() > 1 && !strictKey() ? std::optional(1) : std::nullopt};
+    return source()->backgroundReads().read(node.isEmpty() ? source()->port() : chosen, order,
+                                            std::move(done));
+}
+
+bool WriteForm::isKnownAbsent() const
+{
+    return m_known && liveSiblings(m_known->value.siblings, {}).isEmpty();
+}
+
+bool WriteForm::readsFirst() const
+{
+    return source() != nullptr && m_clock->text().trimmed().isEmpty() && !m_value->holdsBytes() &&
+           m_value->bytes().isEmpty() && !isKnownAbsent();
+}
+
+void WriteForm::writeAfterRead(const Key& key, const ClientValue& value)
+{
+    stopWaiting();
+    const bool isUnchanged = holdsKey(key) && m_fields->input() == m_sent;
+    takeRead(key, value);
+    if (!isUnchanged)
+        outcome().showNote(tr("Nothing was written, because the form has changed meanwhile."));
+    else if (isKnownAbsent() || m_fields->holdsUnsent())
+        submit();
+    else
+        outcome().showNote(tr("Nothing was written. The form now holds what the key has."));
+}
+
 // A client on one side of a split cannot have seen what was written on the other side. With such a clock, its
-// write would replace that version at the heal.
+// write would replace that version at the heal. The clock of a strict key is only a condition.
 void WriteForm::followFacts(bool isChoice)
 {
     const bool isSplit = facts().sides.size() > 1;
-    if (isSplit && isChoice) {
+    if (isSplit && isChoice && !strictKey()) {
         const WriteFields::Carried* carried = m_fields->carried();
         const auto isOneSide = [&](const ClusterSide& side) {
             return side.members.contains(through()) && side.members.contains(carried->side);
@@ -273,57 +305,75 @@ bool WriteForm::needsChoice() const
     return m_isUnchosen && m_fields->carried() && !m_clock->text().isEmpty() && !m_fields->hasTypedValue();
 }
 
+PlannedWrite WriteForm::plannedWrite(const Result<Key>& key) const
+{
+    PlannedWrite write{.value = {.bytes = m_value->bytes(),
+                                 .contentType = m_fields->contentType().value_or(QByteArray()),
+                                 .ttl = m_fields->ttl().value_or(std::chrono::seconds(0))},
+                       .clock = SiblingClock(),
+                       .current = {},
+                       .isSplit = facts().sides.size() > 1,
+                       .isStrict = strictKey().has_value(),
+                       .hidesTypes = m_known && m_known->value.hidesContentTypes};
+    if (m_known)
+        write.current = liveSiblings(m_known->value.siblings, m_known->age());
+    const Result<QByteArray> context = key ? contextFor(*key) : QByteArray();
+    if (const WriteFields::Carried* carried = m_fields->carried())
+        write.clock = carried->clock;
+    else if (!m_clock->text().trimmed().isEmpty() && context && !context->isEmpty())
+        write.clock = m_seen.clockOfToken(*key, *context);
+    return write;
+}
+
 void WriteForm::announce()
 {
     const Result<Key> key = checkKey(keyField()->text());
     const QString reason = source() == nullptr ? QString()
                            : key               ? whyNotWrite(*source(), key->bytes())
                                                : whyNotWriteAny(*source());
-    const bool hasClock = !m_clock->text().trimmed().isEmpty();
-    PlannedWrite write{.value = m_value->bytes(),
-                       .ttl = m_fields->ttl().value_or(std::chrono::seconds(0)),
-                       .clock = SiblingClock(),
-                       .current = {},
-                       .isSplit = facts().sides.size() > 1,
-                       .isStrict = key && facts().snapshot.strict.covers(key->bytes())};
-    if (m_known)
-        write.current = liveSiblings(m_known->value.siblings, m_known->age());
-    const Result<QByteArray> context = key ? contextFor(*key) : QByteArray();
-    if (const WriteFields::Carried* carried = m_fields->carried())
-        write.clock = carried->clock;
-    else if (hasClock && key && context)
-        write.clock = m_seen.clockOfToken(*key, *context);
-
+    const PlannedWrite write = plannedWrite(key);
     WriteEffect effect = key ? effectOf(write) : WriteEffect();
     if (!reason.isEmpty())
         effect = {reason};
-    else if (!context || !m_fields->ttl())
-        effect = {context ? tr("Writes nothing until the expiry is a time.")
-                          : tr("Writes nothing with this clock.")};
+    else if (key && !contextFor(*key))
+        effect = {tr("Writes nothing with this clock.")};
+    else if (!m_fields->ttl())
+        effect = {tr("Writes nothing until the expiry is a time.")};
+    else if (!m_fields->contentType())
+        effect = {tr("Writes nothing until the type is like text/html.")};
     else if (needsChoice())
         effect = {tr("A conflict: edit the value, or use a clock."), true};
+    else if (key && readsFirst())
+        effect = effectOf(ValueChange{
+            .contentType = m_fields->hasTypedType() ? std::optional(write.value.contentType) : std::nullopt,
+            .ttl = m_fields->keepsExpiry() ? std::nullopt : std::optional(write.value.ttl)});
     m_effect->setWhole(effect.sentence, reason.isEmpty() ? Qt::ElideMiddle : Qt::ElideRight);
     const QString role = effect.isRisky ? QStringLiteral("warning") : QStringLiteral("secondary");
     if (m_effect->property("role") != role)
         setLook(m_effect, "role", role);
     m_write->setAccessibleDescription(effect.sentence);
-
-    const qsizetype versions = write.current ? write.current->size() : 0;
-    const bool leavesSome =
-        write.current && write.clock && coveredSiblings(*write.current, *write.clock).size() < versions;
-    const bool offersClock = leavesSome || needsChoice();
     setAllowed(m_write, reason);
-    setAllowed(m_asSecondClient, reason);
-    m_useKeysClock->setVisible(offersClock && reason.isEmpty());
-    m_asSecondClient->setVisible(hasClock && !offersClock);
+    showLinks(write, reason);
+}
+
+// A strict key has no conflicts, so a second client has nothing to show there.
+void WriteForm::showLinks(const PlannedWrite& write, const QString& refusal)
+{
+    const bool isKnown = write.current && write.clock;
+    const bool leavesSome =
+        isKnown && coveredSiblings(*write.current, *write.clock).size() < write.current->size();
+    const bool isOutdated = isKnown && write.isStrict && *write.clock != mergedClock(m_known->value.siblings);
+    const bool offersClock = leavesSome || isOutdated || needsChoice();
+    setAllowed(m_asSecondClient, refusal);
+    m_useKeysClock->setVisible(offersClock && refusal.isEmpty());
+    m_asSecondClient->setVisible(!m_clock->text().trimmed().isEmpty() && !offersClock && !write.isStrict);
 }
 
 Result<QByteArray> WriteForm::contextFor(const Key& key) const
 {
-    // The context of a key without a value replaces only its tombstones.
+    // The context of an ordinary key without a value replaces only its tombstones.
     if (m_clock->text().trimmed().isEmpty() || m_isSecondClient) {
-        const bool isAbsent = m_known && liveSiblings(m_known->value.siblings, {}).isEmpty();
-        return isAbsent ? m_known->value.context : QByteArray();
+        return !strictKey() && isKnownAbsent() ? m_known->value.context : QByteArray();
     }
     if (const WriteFields::Carried* carried = m_fields->carried())
         return carried->context;
@@ -343,14 +393,29 @@ RequestForm::Send WriteForm::prepare(const Key& key, std::optional<int> quorum)
     const Result<std::chrono::seconds> ttl = m_fields->ttl();
     if (!ttl)
         return refuse(m_ttl, tr("A time such as 90s, 10m, 2h or 7d, or empty."));
+    const Result<QByteArray> type = m_fields->contentType();
+    if (!type)
+        return refuse(m_type, type.error().message);
     if (needsChoice())
         return refuse(m_value, tr("Nothing was written, because this value would replace the other siblings. "
                                   "Edit it, or press “Use the key's clock”."));
-    WriteOrder order{
-        .key = key, .value = m_value->bytes(), .context = *context, .quorum = quorum, .ttl = *ttl};
+    m_sent = m_fields->input();
+    if (readsFirst()) {
+        m_lookUp.reset();
+        m_unanswered.reset();
+        return [this, key](const ClientCallback<ClientValue>& done) {
+            return readInBackground(key, [this, key, done](const ClientResult<ClientValue>& result) {
+                result ? writeAfterRead(key, *result) : done(result);
+            });
+        };
+    }
+    WriteOrder order{.key = key,
+                     .value = {.bytes = m_value->bytes(), .contentType = *type, .ttl = *ttl},
+                     .context = *context,
+                     .quorum = quorum,
+                     .ifAbsent = strictKey() && context->isEmpty()};
     setIdempotencyId(order);
     m_owner = keyField()->text();
-    m_sentTtl = m_ttl->text();
     return [this, order](ClientCallback<ClientValue> done) { return m_port.write(order, std::move(done)); };
 }
 
@@ -360,8 +425,9 @@ void WriteForm::setIdempotencyId(WriteOrder& order)
 {
     // A TTL that came with the clock has become shorter since the first attempt.
     if (m_unanswered && m_fields->keepsExpiry() && m_unanswered->key == order.key &&
-        m_unanswered->context == order.context && m_unanswered->value == order.value && m_keptExpiry)
-        order.ttl = m_unanswered->ttl;
+        m_unanswered->context == order.context && m_unanswered->value.bytes == order.value.bytes &&
+        m_keptExpiry)
+        order.value.ttl = m_unanswered->value.ttl;
     m_keptExpiry = m_fields->keepsExpiry();
     if (m_unanswered)
         order.idempotencyId = m_unanswered->idempotencyId;
@@ -375,36 +441,36 @@ void WriteForm::take(const KeyAnswer& answer)
 {
     m_seen.remember(answer.key, answer.value);
     m_selected.reset(); // is older, or about to be replaced
-    if (const std::optional<WriteOrder> sent = std::exchange(m_unanswered, std::nullopt))
-        m_fields->markSent(shownKey(), sent->value, m_sentTtl, holdsKey(answer.key));
+    if (std::exchange(m_unanswered, std::nullopt))
+        m_fields->markSent(shownKey(), m_sent, holdsKey(answer.key));
     if (holdsKey(answer.key))
         carryAll(answer);
+}
+
+// The strict key is not as the form has known it.
+void WriteForm::takeFailure(const Key& key, const ClientError& error)
+{
+    if (error.word != ErrorWord::PreconditionFailed || !holdsKey(key))
+        return;
+    grid().setError(m_clock, tr("To change this strict key, press “Use the key's clock” first."));
+    m_known.reset();
+    m_selected.reset();
+    lookUp();
+    announce();
 }
 
 QString WriteForm::command(const Key& key, const QStringList& options) const
 {
     const Result<QByteArray> context = contextFor(key);
     const Result<std::chrono::seconds> ttl = m_fields->ttl();
-    if (!context || !ttl)
+    const Result<QByteArray> type = m_fields->contentType();
+    if (!context || !ttl || !type)
         return {};
-    QStringList put = QStringList{QStringLiteral("put")} + options;
-    if (!context->isEmpty())
-        put << QStringLiteral("--context") << QString::fromLatin1(*context);
-    if (ttl->count() > 0)
-        put << QStringLiteral("--ttl") << QStringLiteral("%1s").arg(ttl->count());
-    const ValueEdit::Content value = m_value->content();
-    const QString dash = QStringLiteral("-");
-    if (value.label.isEmpty() && value.bytes != "-" && !value.bytes.contains('\0'))
-        return ringctlLine(*source(), put + keyArguments(key.bytes(), {QString::fromUtf8(value.bytes)}));
-    const QString fromInput = ringctlLine(*source(), put + keyArguments(key.bytes(), {dash}));
-    if (!value.path.isEmpty())
-        return QStringLiteral("%1 < '%2'")
-            .arg(fromInput, QString(value.path).replace(u'\'', QStringLiteral("'\\''")));
-    if (value.label.isEmpty())
-        return QStringLiteral("echo %1 | base64 -d | %2")
-            .arg(QString::fromLatin1(value.bytes.toBase64()), fromInput);
-    const QStringList get{QStringLiteral("get"), QStringLiteral("--raw")};
-    return QStringLiteral("%1 | %2").arg(ringctlLine(*source(), get + keyArguments(key.bytes())), fromInput);
+    const WriteOrder order{.key = key,
+                           .value = {.contentType = *type, .ttl = *ttl},
+                           .context = *context,
+                           .ifAbsent = context->isEmpty() && (strictKey() || readsFirst())};
+    return writeCommand(order, m_value->content(), options, *source());
 }
 
 } // namespace ringmaster

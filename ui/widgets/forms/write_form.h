@@ -1,16 +1,20 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The left panel of the original web GUI: key, value, optional write quorum, vector clock and TTL, "Write
-// data", and a row for each sibling that the key has after the write.
+// The left panel of the original web GUI: key, value, optional write quorum, vector clock, TTL and type,
+// "Write data", and a row for each sibling that the key has after the write.
 //
-// After a read or a write, the fields hold the key's value, TTL and clock, so the next write replaces that
+// After a read or a write, the fields hold the key's whole value and clock, so the next write replaces that
 // version and changes only what the user has changed. A sentence above the button says what the write will
 // do. From then on the fields belong to that key: another key gets empty fields, and unsent input returns
 // with its own key.
+//
+// A write without a clock replaces nothing: an ordinary key gets a sibling, and a strict key is only created.
+// Without a value too, the form reads the key first, and changes only the TTL or the type that was typed.
 #pragma once
 
 #include "ui/theme/theme.h"
 #include "ui/widgets/forms/request_form.h"
 #include "ui/widgets/forms/seen_contexts.h"
+#include "ui/widgets/forms/write_effect.h"
 #include "ui/widgets/forms/write_fields.h"
 
 #include <QLineEdit>
@@ -51,7 +55,13 @@ private:
     void carry(const KeyAnswer& answer, const SiblingClock& clock);
     void carryAll(const KeyAnswer& answer);
     void lookUp();
+    PendingCall readInBackground(const Key& key, ClientCallback<ClientValue> done);
+    bool isKnownAbsent() const;
+    bool readsFirst() const;
+    void writeAfterRead(const Key& key, const ClientValue& value);
     void announce();
+    PlannedWrite plannedWrite(const Result<Key>& key) const;
+    void showLinks(const PlannedWrite& write, const QString& refusal);
     bool needsChoice() const;
     Result<QByteArray> contextFor(const Key& key) const;
     void setIdempotencyId(WriteOrder& order);
@@ -60,6 +70,7 @@ private:
     QString command(const Key& key, const QStringList& options) const override;
     bool holdsInput() const override { return m_fields->holdsUnsent(); }
     void take(const KeyAnswer& answer) override;
+    void takeFailure(const Key& key, const ClientError& error) override;
     void aboutToSetKey() override;
     void followFacts(bool isChoice) override;
 
@@ -72,13 +83,14 @@ private:
     bool m_isUnchosen = false;              // the clock covers several values, and the user has not chosen it
     bool m_isSecondClient = false;          // while such a write is prepared
     std::optional<WriteOrder> m_unanswered; // the last write, until it is known to be carried out
-    QString m_sentTtl;                      // the text of the field at that write
+    WriteFields::Input m_sent;              // the fields at that write
     bool m_keptExpiry = false;              // by that write
     QTimer m_typingPause;
     PendingCall m_lookUp;
     ValueEdit* m_value;
     QLineEdit* m_clock;
     QLineEdit* m_ttl;
+    QLineEdit* m_type;
     ElidedLabel* m_effect;
     RequestButton* m_write;
     QPushButton* m_asSecondClient;

@@ -128,6 +128,7 @@ void InspectorPanel::showSelection()
         const KeyProbe& answers = m_session.keyAnswers();
         KeyInspection inspection =
             inspectKey(*key, facts, answers.placement(), answers.value(), answers.sideVersions());
+        addOldCopies(inspection, answers.oldCopies(), facts);
         inspection.canHeal = inspection.differs && !m_session.faults().board().toHealCuts().isEmpty();
         inspection.problem = answers.problem();
         m_key->show(inspection);

@@ -2,10 +2,13 @@
 #include "ui/widgets/inspector/key_inspection.h"
 
 #include "nodecore/base/utf8.h"
+#include "ui/session/strict_sides.h"
 #include "ui/session/words.h"
 
 #include <QCoreApplication>
 #include <QSet>
+
+#include <algorithm>
 
 namespace ringmaster {
 
@@ -55,6 +58,22 @@ Standing standingOf(const ClientPlacement::Replica& replica, const Dots& wanted)
     return wanted.isEmpty() || dotsOf(*replica.siblings) == wanted ? Standing::Current : Standing::Stale;
 }
 
+quint64 strictVersionOf(const QList<ClientSibling>& siblings)
+{
+    quint64 version = 0;
+    for (const ClientSibling& sibling : siblings)
+        version = std::max(version, sibling.dot.section(u':', 1).toULongLong());
+    return version;
+}
+
+// The versions of a strict key are in one order, which includes those of deletes.
+Standing standingOfStrictCopy(const QList<ClientSibling>& held, quint64 latest, bool isUndecided)
+{
+    if (strictVersionOf(held) < latest)
+        return Standing::Stale;
+    return isUndecided ? Standing::Undecided : Standing::Current;
+}
+
 PlacementRow rowFor(const ClusterFacts& facts, const QString& node)
 {
     PlacementRow row;
@@ -83,10 +102,11 @@ QString hintOwner(const ClusterFacts& facts, const ClientPlacement& placement, c
     return owners.size() == 1 ? owners.first() : QString();
 }
 
-QList<PlacementRow> answeredRows(const ClusterFacts& facts, const ClientPlacement& placement,
+QList<PlacementRow> answeredRows(const Key& key, const ClusterFacts& facts, const ClientPlacement& placement,
                                  const std::optional<ClientValue>& value)
 {
     const Dots wanted = truth(placement, value);
+    const quint64 latest = strictVersionOf(heldSiblings(placement) + value.value_or(ClientValue()).siblings);
     QList<PlacementRow> rows;
     for (const ClientPlacement::Replica& replica : placement.replicas) {
         // A fallback without data has nothing to do with the key.
@@ -96,6 +116,8 @@ QList<PlacementRow> answeredRows(const ClusterFacts& facts, const ClientPlacemen
         PlacementRow row = rowFor(facts, replica.node);
         row.role = replica.role.text();
         row.standing = standingOf(replica, wanted);
+        if (isStrict(facts, key) && replica.siblings && !replica.siblings->isEmpty())
+            row.standing = standingOfStrictCopy(*replica.siblings, latest, isUndecided(facts, key));
         if (!primary) {
             row.standing = Standing::Hinted;
             row.hintFor = hintOwner(facts, placement, replica.node);
@@ -121,6 +143,7 @@ VersionCard cardOf(const ClientSibling& sibling, const ClusterFacts& facts)
     card.writtenMs = sibling.writtenMs;
     card.deleted = sibling.deleted;
     card.ttl = sibling.ttl;
+    card.contentType = visibleBytes(sibling.contentType);
     card.utf8 = isUtf8(sibling.value);
     const bool cut = sibling.value.size() > mostInCard;
     if (card.utf8)
@@ -143,8 +166,10 @@ KeyInspection inspectKey(const Key& key, const ClusterFacts& facts,
     inspection.key = visibleBytes(key.bytes());
     inspection.position = positionIn(facts, key);
     inspection.slot = slotOf(inspection.position);
-    inspection.rows =
-        placement ? answeredRows(facts, *placement, value) : expectedRows(facts, primariesOf(facts, key));
+    inspection.isStrict = isStrict(facts, key);
+    inspection.strictSides = strictSidesWords(facts, key);
+    inspection.rows = placement ? answeredRows(key, facts, *placement, value)
+                                : expectedRows(facts, primariesOf(facts, key));
     if (placement && value && !ofSides.isEmpty()) {
         inspection.differs = true;
         inspection.siblingsAfterHeal = value->siblings.size();
@@ -161,6 +186,19 @@ KeyInspection inspectKey(const Key& key, const ClusterFacts& facts,
         inspection.versions = cards;
     }
     return inspection;
+}
+
+void addOldCopies(KeyInspection& inspection, const QList<ClientSibling>& copies, const ClusterFacts& facts)
+{
+    for (const ClientSibling& copy : copies) {
+        VersionCard card = cardOf(copy, facts);
+        for (const PlacementRow& row : std::as_const(inspection.rows)) {
+            if (row.versions.contains(card.name))
+                card.oldCopyOn.append(row.node);
+        }
+        if (!card.oldCopyOn.isEmpty())
+            inspection.oldCopies.append(card);
+    }
 }
 
 QList<PlacementRow> expectedRows(const ClusterFacts& facts, const QList<int>& walk)
@@ -193,6 +231,8 @@ QString standingWords(const PlacementRow& row)
         return keyText("current");
     case Standing::Stale:
         return keyText("stale");
+    case Standing::Undecided:
+        return keyText("may be old");
     case Standing::Empty:
         return keyText("holds nothing");
     case Standing::Unwritten:

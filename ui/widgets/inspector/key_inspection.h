@@ -18,6 +18,7 @@ enum class Standing {
     Unasked,     // not known yet
     Current,     // holds exactly what a read returns
     Stale,       // lacks a version, or holds a superseded one
+    Undecided,   // holds the latest copy of a strict key that has no majority
     Empty,       // holds nothing, although the key has a value
     Unwritten,   // holds nothing, because the key was never written
     Hinted,      // a fallback that keeps a hint
@@ -50,6 +51,8 @@ struct VersionCard {
     bool deleted = false;
     bool utf8 = true;
     std::chrono::seconds ttl{0}; // time left when it was read; 0: the value does not expire
+    QString contentType;         // safe to display; empty: none
+    QStringList oldCopyOn;       // the nodes that hold it, if it is a replaced value of a strict key
     friend bool operator==(const VersionCard&, const VersionCard&) = default;
 };
 
@@ -63,6 +66,9 @@ struct KeyInspection {
     qsizetype siblingsAfterHeal = 0;            // if it differs
     bool canHeal = false;                       // the split was made on purpose
     QString problem;                            // why some data is missing
+    bool isStrict = false;
+    QString strictSides;          // see strictSidesWords()
+    QList<VersionCard> oldCopies; // of a strict key
     friend bool operator==(const KeyInspection&, const KeyInspection&) = default;
 };
 
@@ -71,6 +77,9 @@ struct KeyInspection {
 KeyInspection inspectKey(const Key& key, const ClusterFacts& facts,
                          const std::optional<ClientPlacement>& placement,
                          const std::optional<ClientValue>& value, const QList<LetteredVersion>& ofSides = {});
+
+// copies: see KeyProbe::oldCopies().
+void addOldCopies(KeyInspection& inspection, const QList<ClientSibling>& copies, const ClusterFacts& facts);
 
 // Returns the replicas according to the ring. walk: members as returned by ClusterRing::walk() or
 // primaries().

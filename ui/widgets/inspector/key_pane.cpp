@@ -51,11 +51,11 @@ QString siblingWords(const KeyInspection& inspection)
     if (!inspection.versions)
         return {};
     if (inspection.versions->isEmpty())
-        return KeyPane::tr("absent");
+        return inspection.isStrict ? KeyPane::tr("strict · absent") : KeyPane::tr("absent");
     if (inspection.differs)
         return KeyPane::tr("differs between the sides");
     const qsizetype count = inspection.versions->size();
-    return count == 1 ? KeyPane::tr("1 version · %1")
+    return count == 1 ? (inspection.isStrict ? KeyPane::tr("strict · %1") : KeyPane::tr("1 version · %1"))
                             .arg(counted(inspection.versions->first().bytes, KeyPane::tr("byte"),
                                          KeyPane::tr("bytes")))
                       : counted(count, KeyPane::tr("sibling"), KeyPane::tr("siblings"));
@@ -66,6 +66,8 @@ QString cardFacts(const VersionCard& card)
     QStringList facts{KeyPane::tr("clock %1").arg(card.clock.isEmpty() ? QStringLiteral("–") : card.clock)};
     if (!card.deleted)
         facts.append(counted(card.bytes, KeyPane::tr("byte"), KeyPane::tr("bytes")));
+    if (!card.contentType.isEmpty())
+        facts.append(card.contentType);
     if (!card.utf8)
         facts.append(KeyPane::tr("not text"));
     if (card.writtenMs > 0)
@@ -90,6 +92,10 @@ QString cardCaption(const VersionCard& card)
                          : KeyPane::tr("on %1").arg(written.toString(QStringLiteral("yyyy-MM-dd"))));
     }
     QStringList parts{card.letter.isEmpty() ? card.name : card.letter};
+    if (!card.oldCopyOn.isEmpty())
+        parts.append(KeyPane::tr("old copy on %1").arg(listed(card.oldCopyOn, KeyPane::tr("and"))));
+    if (!card.contentType.isEmpty())
+        parts.append(card.contentType);
     if (card.ttl.count() > 0)
         parts.append(KeyPane::tr("expires in %1").arg(ttlText(card.ttl)));
     if (words.size() > 1 || card.deleted)
@@ -99,6 +105,8 @@ QString cardCaption(const VersionCard& card)
 
 QString noteOn(const KeyInspection& inspection)
 {
+    if (!inspection.strictSides.isEmpty())
+        return inspection.strictSides;
     if (!inspection.versions)
         return inspection.problem.isEmpty() ? KeyPane::tr("Reading…") : QString();
     if (isDeleted(inspection))
@@ -125,6 +133,7 @@ KeyPane::KeyPane(const Theme& theme, QWidget* parent)
     m_title->setObjectName(QStringLiteral("inspectedKey"));
     m_siblings->setObjectName(QStringLiteral("inspectedState"));
     m_problem->setWordWrap(true);
+    m_note->setObjectName(QStringLiteral("inspectedNote"));
     m_note->setWordWrap(true);
     m_position->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
     m_position->setTextInteractionFlags(Qt::TextSelectableByMouse);
@@ -198,8 +207,8 @@ void KeyPane::show(const KeyInspection& inspection)
     m_problem->setText(inspection.problem);
     m_problem->setVisible(!inspection.problem.isEmpty());
     m_table->setRows(inspection.rows);
-    if (!m_shown || m_shown->versions != inspection.versions)
-        showVersions(inspection.versions.value_or(QList<VersionCard>()));
+    if (!m_shown || m_shown->versions != inspection.versions || m_shown->oldCopies != inspection.oldCopies)
+        showVersions(inspection.versions.value_or(QList<VersionCard>()) + inspection.oldCopies);
     m_radar->setVisible(hasTombstone(inspection));
     m_note->setText(noteOn(inspection));
     m_note->setVisible(!m_note->text().isEmpty());
@@ -231,7 +240,7 @@ void KeyPane::showVersions(const QList<VersionCard>& cards)
 // Many siblings are shown by their beginnings only.
 QWidget* KeyPane::makeCard(const VersionCard& card)
 {
-    const QString details = cardFacts(card) + QStringLiteral("\n\n") + actorLegend();
+    const QString details = plainToolTip(cardFacts(card) + QStringLiteral("\n\n") + actorLegend());
     if (!card.deleted && m_cards->count() < mostWholeValues) {
         auto* view = new ValueView(m_theme);
         view->setValue(card.bytesOfValue);

@@ -21,6 +21,7 @@ QColor wordColour(const Palette& palette, const PlacementRow& row)
     case Standing::Down:
         return palette.badText;
     case Standing::Stale:
+    case Standing::Undecided:
     case Standing::Empty:
     case Standing::Hinted:
         return palette.warningText;

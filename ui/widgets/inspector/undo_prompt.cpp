@@ -5,6 +5,7 @@
 #include "nodecore/base/utf8.h"
 #include "nodecore/client/client_ttl.h"
 #include "ui/session/access/permissions.h"
+#include "ui/session/strict_sides.h"
 #include "ui/session/words.h"
 #include "ui/theme/elided_label.h"
 #include "ui/theme/style_sheet.h"
@@ -30,6 +31,12 @@ QString undoValueText(const QByteArray& value)
     return value.size() > bytesInPane
                ? UndoPrompt::tr("%1\n… %2 in all").arg(beginning, sizeWords(value.size()))
                : beginning;
+}
+
+// The line above a value that has a content type.
+QString typeLine(const QByteArray& contentType)
+{
+    return contentType.isEmpty() ? QString() : UndoPrompt::tr("(%1)\n").arg(visibleBytes(contentType));
 }
 
 QString writtenWords(qint64 ms)
@@ -67,7 +74,9 @@ QString presentText(const ClusterFacts& facts, const ClientValue& present)
     for (const ClientSibling& sibling : present.siblings)
         parts.append(QStringLiteral("%1 · %2\n%3")
                          .arg(dotWords(facts, sibling.dot), writtenWords(sibling.writtenMs),
-                              sibling.deleted ? UndoPrompt::tr("(deleted)") : undoValueText(sibling.value)));
+                              sibling.deleted
+                                  ? UndoPrompt::tr("(deleted)")
+                                  : typeLine(sibling.contentType) + undoValueText(sibling.value)));
     return parts.isEmpty() ? UndoPrompt::tr("(The key has no value.)") : parts.join(QStringLiteral("\n\n"));
 }
 
@@ -154,12 +163,14 @@ void UndoPrompt::read()
     m_past.reset();
     m_state->setText(tr("Reading…"));
     showChoice();
-    m_session.source().client().get(m_key, {}, this, [this](const ClientResult<ClientValue>& present) {
+    const auto take = [this](const ClientResult<ClientValue>& present) {
         if (present)
             return askHistories(*present);
         m_state->setText(tr("The key cannot be read, so nothing can be undone now."));
         showProblem(visibleText(present.error().message));
-    });
+    };
+    NodeClientPort port(clientFor(m_key, m_session.source(), m_session.facts()));
+    m_session.source().backgroundReads().read(port, {.key = m_key}, take).release()->setParent(this);
 }
 
 // An unreachable replica is not asked, because it may be frozen and keep the prompt waiting.
@@ -217,6 +228,8 @@ void UndoPrompt::showPast()
                   .arg(dotWords(facts, last->dot));
     if (!m_silent.isEmpty())
         state += QLatin1Char(' ') + tr("The history of %1 is missing.").arg(listed(m_silent, tr("and")));
+    if (std::ranges::any_of(m_past->versions, &ClientVersion::isTypeHidden))
+        state += QLatin1Char(' ') + tr("Nodes of an earlier release do not tell the content types.");
     m_state->setText(state);
     m_undone->setPlainText(presentText(facts, m_past->present));
     showChoice();
@@ -234,7 +247,8 @@ std::optional<ClientVersion> UndoPrompt::chosenVersion() const
 void UndoPrompt::showChoice()
 {
     const std::optional<ClientVersion> earlier = chosenVersion();
-    m_written->setPlainText(earlier ? undoValueText(earlier->value) : QString());
+    m_written->setPlainText(earlier ? typeLine(earlier->contentType) + undoValueText(earlier->value)
+                                    : QString());
     m_write->setText(earlier && earlier->ttl.count() > 0
                          ? tr("Write the earlier value, for %1").arg(ttlText(earlier->ttl))
                          : tr("Write the earlier value"));
@@ -263,7 +277,7 @@ void UndoPrompt::write(const ClientVersion& earlier)
     showProblem({});
     ClientOptions options;
     options.idempotencyId = newWriteName();
-    writeUndo(m_session.source().client(), m_key, past, earlier, options, this,
+    writeUndo(clientFor(m_key, m_session.source(), m_session.facts()), m_key, past, earlier, options, this,
               [this](const ClientResult<ClientValue>& written) {
                   if (written) {
                       Q_EMIT said(written->siblingCount > 1
