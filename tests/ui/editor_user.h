@@ -43,6 +43,8 @@ public:
         const int dice = m_model.below(20);
         if (dice < 6)
             return typeValue(key());
+        if (dice < 8)
+            return typeType(key());
         if (dice < 10)
             return typeExpiry(key());
         if (dice < 11)
@@ -55,8 +57,9 @@ public:
     QString problem() const
     {
         const bool isKept = key() == m_unsaved.key && (!m_unsaved.value || m_unsaved.value == shownValue()) &&
-                            expiry()->text() == m_unsaved.expiry;
-        return isKept || (!m_unsaved.value && m_unsaved.expiry.isEmpty())
+                            expiry()->text() == m_unsaved.expiry &&
+                            (m_unsaved.type.isEmpty() || m_unsaved.type == type()->text());
+        return isKept || (!m_unsaved.value && m_unsaved.expiry.isEmpty() && m_unsaved.type.isEmpty())
                    ? QString()
                    : QStringLiteral("The editor has dropped the changes to %1 without a question.")
                          .arg(m_unsaved.key);
@@ -67,6 +70,7 @@ private:
         QString key;
         std::optional<QByteArray> value;
         QString expiry;
+        QString type;
     };
 
     template <class T>
@@ -78,6 +82,7 @@ private:
     QString sentence() const { return part<QLabel>("editorAnnouncement")->text(); }
     QPlainTextEdit* value() const { return part<QPlainTextEdit>("editorValue"); }
     QLineEdit* expiry() const { return part<QLineEdit>("editorExpiry"); }
+    QLineEdit* type() const { return part<QLineEdit>("editorType"); }
     bool isHex() const { return part<QPushButton>("editorForm")->text().contains(u"hex"); }
     QByteArray shownValue() const
     {
@@ -102,6 +107,14 @@ private:
         return {QStringLiteral("edits the expiry: ") + m_unsaved.expiry};
     }
 
+    Announced typeType(const QString& owner)
+    {
+        m_unsaved.key = key();
+        m_unsaved.type = m_model.below(4) == 0 ? QString() : m_model.newType(owner);
+        typeOver(type(), m_unsaved.type);
+        return {QStringLiteral("edits the type: ") + m_unsaved.type};
+    }
+
     Announced discard()
     {
         part<QPushButton>("editorDiscard")->click();
@@ -109,13 +122,14 @@ private:
         return {QStringLiteral("discards")};
     }
 
-    // With a value and an expiry that belong to the new name. They are discarded if that fails.
+    // With a value, an expiry and a type that belong to the new name. They are discarded if that fails.
     Announced rename()
     {
         const QString from = key();
         const QString to = m_model.anyKey();
         typeValue(to);
         typeExpiry(to);
+        typeType(to);
         part<QPushButton>("editorRename")->click();
         typeOver(part<QLineEdit>("editorName"), to);
         Announced announced = save(to, [this] { part<QPushButton>("editorSave")->click(); });
@@ -152,23 +166,33 @@ private:
                                 ? said.section(QStringLiteral("It expires in "), 1).chopped(1)
                                 : expiry()->placeholderText().section(u' ', 1, -2); // "in 2d (kept)"
         const QByteArray shown = shownValue();
+        const QByteArray shownType = type()->text().toUtf8();
         const bool isUntouched = !m_unsaved.value && !m_isMerged;
         press();
         KeyModel::waitFor([this] { return sentence() != u"Saving…"; });
-        return {QStringLiteral("saves"), written, said, [=, this](const ModelChange& change) {
-                    if (change.isEmpty())
-                        return QString();
-                    m_unsaved = {};
-                    m_isMerged = false;
-                    if (!said.startsWith(u"Save ") || change.added.size() != 1 || change.versions != 1)
-                        return QStringLiteral("The editor must leave one version, and only if it says so.");
-                    const ClientSibling& added = change.added.first();
-                    if (QByteArray(added.value).replace('\r', "") != QByteArray(shown).replace('\r', ""))
-                        return QStringLiteral("The editor has stored another value than it showed.");
-                    if (!KeyModel::isAlike(added.ttl, parseTtl(ttl).value_or(std::chrono::seconds(0))))
-                        return QStringLiteral("The TTL has become %1 s.").arg(added.ttl.count());
-                    return problemOfRemoved(said, change, isUntouched);
-                }};
+        const auto check = [=, this](const ModelChange& change) {
+            if (change.isEmpty())
+                return QString();
+            m_unsaved = {};
+            m_isMerged = false;
+            if (!said.startsWith(u"Save ") || change.added.size() != 1 || change.versions != 1)
+                return QStringLiteral("The editor must leave one version, and only if it says so.");
+            const ClientSibling& added = change.added.first();
+            if (QByteArray(added.value).replace('\r', "") != QByteArray(shown).replace('\r', ""))
+                return QStringLiteral("The editor has stored another value than it showed.");
+            if (!KeyModel::isAlike(added.ttl, parseTtl(ttl).value_or(std::chrono::seconds(0))))
+                return QStringLiteral("The TTL has become %1 s.").arg(added.ttl.count());
+            if (added.contentType != shownType)
+                return QStringLiteral("The editor has stored another type than it showed.");
+            return problemOfRemoved(said, change, isUntouched);
+        };
+        const bool hasFailed =
+            sentence().contains(u"not saved: ", Qt::CaseInsensitive) && !sentence().contains(u"name");
+        return {.act = QStringLiteral("saves"),
+                .key = written,
+                .sentence = said,
+                .check = check,
+                .hasFailed = hasFailed};
     }
 
     QString problemOfRemoved(const QString& said, const ModelChange& change, bool isUntouched) const
@@ -181,6 +205,9 @@ private:
                 isUntouched || (said.contains(u"The value stays") && change.removed.size() == 1);
             if (stays && old.value != change.added.first().value)
                 return QStringLiteral("Bytes have changed that nobody has edited.");
+            if (change.removed.size() == 1 && old.contentType != change.added.first().contentType &&
+                !said.contains(u" type"))
+                return QStringLiteral("The type has changed, and nothing has announced that.");
         }
         return {};
     }

@@ -22,7 +22,7 @@ public:
 
     Announced act()
     {
-        const int dice = key().isEmpty() ? 0 : m_model.below(20);
+        const int dice = key().isEmpty() ? 0 : m_model.below(22);
         if (dice < 2)
             return typeKey();
         if (dice < 5)
@@ -33,6 +33,8 @@ public:
             return typeValue();
         if (dice < 13)
             return typeTtl();
+        if (dice >= 20)
+            return typeType();
         if (dice < 14) {
             m_freshKey.clear();
             typeOver(part<QLineEdit>("vectorClock"), {});
@@ -78,6 +80,7 @@ private:
         if (part<QLineEdit>("vectorClock")->text().isEmpty()) {
             clearValue();
             typeOver(part<QLineEdit>("writeTtl"), {});
+            typeOver(part<QLineEdit>("writeType"), {});
         }
         m_freshKey.clear();
         const QString typed = m_model.anyKey();
@@ -108,13 +111,25 @@ private:
         return {QStringLiteral("types the TTL ") + ttl};
     }
 
+    Announced typeType()
+    {
+        const QString type = m_model.below(4) == 0 ? QString() : m_model.newType(key());
+        typeOver(part<QLineEdit>("writeType"), type);
+        return {QStringLiteral("types the type ") + type};
+    }
+
+    static QString roleOfOutcome(const QWidget* form)
+    {
+        return form->findChild<QLabel*>(QStringLiteral("outcome"))->property("role").toString();
+    }
+
     Announced read()
     {
         const QString typed = m_model.anyKey();
         typeOver(part<QLineEdit>("readKey"), typed);
         QTest::keyClick(part<QLineEdit>("readKey"), Qt::Key_Return);
         awaitAnswer("getData");
-        if (typed == key())
+        if (typed == key() && roleOfOutcome(m_forms.readForm()) != u"bad")
             m_freshKey = typed;
         return {QStringLiteral("reads ") + typed};
     }
@@ -139,35 +154,90 @@ private:
         const QString written = key();
         part<QPushButton>("writeAsSecondClient")->click();
         awaitAnswer("writeData");
-        m_unsent.remove(written);
-        return {QStringLiteral("writes as a second client"), written, {}, [](const ModelChange& change) {
-                    return change.removed.isEmpty() && change.added.size() == 1
+        const bool hasFailed = roleOfOutcome(m_forms.writeForm()) == u"bad";
+        const bool mayAddNothing = std::exchange(m_mayExist, hasFailed) || hasFailed;
+        if (!hasFailed)
+            m_unsent.remove(written);
+        return {QStringLiteral("writes as a second client"),
+                written,
+                {},
+                [=](const ModelChange& change) {
+                    return change.removed.isEmpty() && (change.added.size() == 1 || mayAddNothing)
                                ? QString()
                                : QStringLiteral("A second client must add one value and replace none.");
-                }};
+                },
+                {},
+                hasFailed};
     }
+
+    // A write from the form, as its user has seen it.
+    struct SeenWrite {
+        QString sentence;
+        std::optional<QString> typedValue;
+        QString type;
+        bool isFresh = false; // the form had the key's latest clock
+        bool isRetry = false;
+        QString outcome = {}; // its role
+    };
 
     Announced write()
     {
         const QString written = key();
-        const QString sentence = part<ElidedLabel>("writeEffect")->whole();
-        const bool isFresh = m_freshKey == written;
+        SeenWrite seen{.sentence = part<ElidedLabel>("writeEffect")->whole(),
+                       .typedValue =
+                           m_unsent.contains(written) ? std::optional(m_unsent.value(written)) : std::nullopt,
+                       .type = part<QLineEdit>("writeType")->text(),
+                       .isFresh = m_freshKey == written,
+                       .isRetry = m_mayExist};
         QTest::keyClick(part<QLineEdit>("writeTtl"), Qt::Key_Return);
         awaitAnswer("writeData");
-        if (sentence.startsWith(u"A conflict:"))
-            return {QStringLiteral("is refused"), {}, sentence};
-        const bool isWarned = part<QLabel>("outcome")->property("role").toString() == u"warning";
-        const std::optional<QString> typed =
-            m_unsent.contains(written) ? std::optional(m_unsent.take(written)) : std::nullopt;
-        return {QStringLiteral("writes"), written, sentence, [=, this](const ModelChange& change) {
-                    m_freshKey = written;
-                    if (change.added.size() != 1 || (typed && change.added.first().value != typed->toUtf8()))
-                        return QStringLiteral("The value in the form was not stored.");
-                    if (change.versions > 1 && (isFresh || !isWarned))
-                        return isFresh ? QStringLiteral("Writing again has made a conflict.")
-                                       : QStringLiteral("A conflict was shown as a success.");
-                    return problemOfValues(sentence, change) + problemOfTtl(sentence, change);
-                }};
+        if (seen.sentence.startsWith(u"A conflict:"))
+            return {QStringLiteral("is refused"), {}, seen.sentence};
+        seen.outcome = roleOfOutcome(m_forms.writeForm());
+        if (seen.outcome == u"secondary" && readsFirst(seen.sentence))
+            return {QStringLiteral("gets what the key has"), {}, seen.sentence};
+        const bool hasFailed = seen.outcome == u"bad";
+        const bool isRefused = !part<QLabel>("vectorClockError")->text().isEmpty();
+        if (isRefused && KeyModel::isStrict(written) && !seen.isFresh)
+            return {QStringLiteral("is refused by the strict key"), {}, seen.sentence};
+        m_mayExist = hasFailed;
+        if (!hasFailed)
+            m_unsent.remove(written);
+        const auto check = [=, this](const ModelChange& change) {
+            m_freshKey = hasFailed || seen.isRetry ? QString() : written;
+            return (hasFailed || seen.isRetry) && change.isEmpty() ? QString() : problemOfWrite(seen, change);
+        };
+        return {.act = QStringLiteral("writes"),
+                .key = written,
+                .sentence = seen.sentence,
+                .check = check,
+                .hasFailed = hasFailed};
+    }
+
+    static bool readsFirst(const QString& sentence)
+    {
+        return sentence.startsWith(u"Keeps any value.") || sentence.startsWith(u"Fetches the value");
+    }
+
+    static QString problemOfWrite(const SeenWrite& seen, const ModelChange& change)
+    {
+        if (change.added.size() != 1 ||
+            (seen.typedValue && change.added.first().value != seen.typedValue->toUtf8()))
+            return QStringLiteral("The value in the form was not stored.");
+        if (change.versions > 1 && seen.isFresh)
+            return QStringLiteral("Writing again has made a conflict.");
+        if (change.versions > 1 && seen.outcome == u"good")
+            return QStringLiteral("A conflict was shown as a success.");
+        const QByteArray& type = change.added.first().contentType;
+        const auto isKept = [&](const ClientSibling& old) { return old.contentType == type; };
+        const bool saysType = seen.sentence.contains(u"the type.");
+        if ((type != seen.type.toUtf8() && (saysType || !readsFirst(seen.sentence))) ||
+            !(saysType || std::ranges::all_of(change.removed, isKept)))
+            return QStringLiteral("The type has become “%1”.").arg(QString::fromLatin1(type));
+        // Such a write creates a strict key that was deleted meanwhile.
+        const bool saysTtl = !seen.sentence.startsWith(u"Replaces nothing");
+        return problemOfValues(seen.sentence, change) +
+               (saysTtl ? problemOfTtl(seen.sentence, change) : QString());
     }
 
     static QString problemOfValues(const QString& sentence, const ModelChange& change)
@@ -175,7 +245,8 @@ private:
         static const QRegularExpression replaces(
             QStringLiteral("^Replaces (?:“([a-z0-9]*).*”|([0-9]+) siblings)"));
         const QRegularExpressionMatch match = replaces.match(sentence);
-        const bool keeps = sentence.startsWith(u"Keeps the value.");
+        const bool keeps =
+            sentence.startsWith(u"Keeps the value.") || sentence.startsWith(u"Keeps any value.");
         const qsizetype most = keeps || match.hasMatch() ? std::max(1, match.captured(2).toInt()) : 0;
         if (change.removed.size() > most)
             return QStringLiteral("More values were replaced than announced.");
@@ -195,8 +266,9 @@ private:
         const std::chrono::seconds ttl = change.added.first().ttl;
         const QString given = sentence.section(QStringLiteral("Expires in "), 1).section(u'.', 0, 0);
         const auto isKept = [ttl](const ClientSibling& old) { return KeyModel::isAlike(old.ttl, ttl); };
-        bool isAnnounced = std::ranges::all_of(change.removed, isKept) &&
-                           (ttl.count() > 0) == sentence.endsWith(u"Keeps the expiry.");
+        bool isAnnounced =
+            std::ranges::all_of(change.removed, isKept) &&
+            (readsFirst(sentence) || (ttl.count() > 0) == sentence.endsWith(u"Keeps the expiry."));
         if (!given.isEmpty())
             isAnnounced = KeyModel::isAlike(ttl, parseTtl(given).value_or(std::chrono::seconds(0)));
         else if (sentence.endsWith(u"Removes the expiry."))
@@ -207,6 +279,7 @@ private:
     FormsPanel& m_forms;
     KeyModel& m_model;
     QMap<QString, QString> m_unsent; // by key
+    bool m_mayExist = false;         // the last write has failed, so its retry may find it done
     QString m_freshKey;              // was read or written in the form, and has not changed since
 };
 
