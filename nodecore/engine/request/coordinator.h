@@ -92,8 +92,9 @@ private:
         OperationTime time;
         PutCallback done;
         bool wantsSiblings = true;
-        quint64 ringDigest = 0;
-        std::unique_ptr<PutRequest> request = {}; // kept if it is small and the ring is changing
+        std::optional<quint64> changingRings = {}; // their digest
+        std::optional<PutRequest> request = {};    // kept if it is small
+        std::vector<NodeId> damagedPrimaries = {}; // that have refused it before
     };
     template <class Operation>
     struct Running {
@@ -176,7 +177,9 @@ private:
     bool tryForwardOverwrite(PutRequest& request, OperationTime time, PutCallback& done);
     bool tryForwardTo(NodeId node, PutRequest& request, OperationTime time, PutCallback& done);
     void forwardToFirstAble(PutRequest&& request, OperationTime time, PutCallback done,
-                            LargeRequests::Permit permit);
+                            LargeRequests::Permit permit, std::vector<NodeId> damagedPrimaries = {});
+    // Returns false, and changes nothing, if no other primary could coordinate the write.
+    bool tryForwardPastDamage(wire::RequestId id);
     void awaitForwarded(wire::RequestId id, Forwarded write);
     void expireForwarded();
     void beginAnewInNextRing(wire::RequestId id, RequestResult<PutResponse> refusal);

@@ -10,6 +10,19 @@ namespace ringmaster {
 
 namespace {
 
+QString copyIsDamaged()
+{
+    return QStringLiteral("its copy is damaged and is being repaired");
+}
+
+// No permit covers a request that waits for another node's answer.
+std::optional<PutRequest> keptIfSmall(PutRequest&& request)
+{
+    if (request.content && request.content->size() >= LargeRequests::Limits().smallBelow)
+        return std::nullopt;
+    return std::move(request);
+}
+
 bool hasPrimaryWithRoom(const std::vector<NodeId>& primaries, const PeerDirectory& peers)
 {
     return std::ranges::any_of(
@@ -45,7 +58,7 @@ bool Coordinator::isSkippedAsFull(NodeId node, const PutRequest& request) const
 std::optional<QString> Coordinator::whyPassedOver(NodeId primary, const PutRequest& request) const
 {
     if (primary == m_ports.peers.self() && !m_ports.replica.canMint(request.key))
-        return QStringLiteral("its copy is damaged and is being repaired");
+        return copyIsDamaged();
     if (isSkippedAsFull(primary, request))
         return QStringLiteral("its disk is full");
     return std::nullopt;
@@ -161,18 +174,19 @@ bool Coordinator::tryForwardTo(NodeId node, PutRequest& request, OperationTime t
         return false;
     awaitForwarded(id, {.to = node,
                         .subject = subject,
-                        .key = std::move(request.key),
+                        .key = request.key,
                         .trace = request.trace,
                         .time = time,
                         .done = std::move(done),
-                        .wantsSiblings = request.wantsSiblings});
+                        .wantsSiblings = request.wantsSiblings,
+                        .request = keptIfSmall(std::move(request))});
     return true;
 }
 
 // Forwards the write to the first primary that can take it, or to the first healthy fallback. If that node is
 // this one, coordinates the write here.
 void Coordinator::forwardToFirstAble(PutRequest&& request, OperationTime time, PutCallback done,
-                                     LargeRequests::Permit permit)
+                                     LargeRequests::Permit permit, std::vector<NodeId> damagedPrimaries)
 {
     if (isDecidedByStoppingPrimary(request))
         return forwardAfterStop(std::move(request), time, std::move(done), std::move(permit));
@@ -189,6 +203,8 @@ void Coordinator::forwardToFirstAble(PutRequest&& request, OperationTime time, P
     for (const NodeId primary : primaries) {
         if (const std::optional<QString> why = whyPassedOver(primary, request))
             tally.markMissing(primary, MissingReason::Refused, *why);
+        else if (std::ranges::count(damagedPrimaries, primary) > 0)
+            tally.markMissing(primary, MissingReason::Refused, copyIsDamaged());
     }
     const auto isReachable = [this](NodeId node) { return m_ports.peers.isReachable(node); };
     if (request.options.sloppy && !std::all_of(primaries.begin(), primaries.end(), isReachable))
@@ -207,16 +223,17 @@ void Coordinator::forwardToFirstAble(PutRequest&& request, OperationTime time, P
         if (!sendOrMarkMissing(tally, m_ports.transport, *next, wire::encode(forward)))
             continue;
         m_ports.note(request.trace, {TraceEvent::Forwarded, *next});
-        const bool isKept = rings.isChanging() && !permit.isLarge();
-        awaitForwarded(id, {.to = *next,
-                            .subject = wire::subjectOf(forward),
-                            .key = request.key,
-                            .trace = request.trace,
-                            .time = time,
-                            .done = std::move(done),
-                            .wantsSiblings = request.wantsSiblings,
-                            .ringDigest = rings.digest(),
-                            .request = isKept ? std::make_unique<PutRequest>(request) : nullptr});
+        awaitForwarded(id,
+                       {.to = *next,
+                        .subject = wire::subjectOf(forward),
+                        .key = request.key,
+                        .trace = request.trace,
+                        .time = time,
+                        .done = std::move(done),
+                        .wantsSiblings = request.wantsSiblings,
+                        .changingRings = rings.isChanging() ? std::optional(rings.digest()) : std::nullopt,
+                        .request = keptIfSmall(std::move(request)),
+                        .damagedPrimaries = std::move(damagedPrimaries)});
         return;
     }
     done(tl::make_unexpected(quorumNotMet(tally, static_cast<int>(primaries.size()), m_ports.peers,
@@ -256,11 +273,31 @@ void Coordinator::beginAnewInNextRing(wire::RequestId id, RequestResult<PutRespo
     m_timers.startAt(std::min(m_ports.clock.now() + waitForNews, write->time.deadline),
                      [this, write, refusal] {
                          const Duration left = write->time.deadline - m_ports.clock.now();
-                         if (m_ports.peers.rings().digest() == write->ringDigest || left < waitForNews)
+                         if (m_ports.peers.rings().digest() == write->changingRings || left < waitForNews)
                              return write->done(refusal);
                          write->request->options.timeout = left;
                          put(std::move(*write->request), std::move(write->done));
                      });
+}
+
+bool Coordinator::tryForwardPastDamage(wire::RequestId id)
+{
+    const Forwarded& refused = m_forwarded.at(id);
+    std::vector<NodeId> damaged = refused.damagedPrimaries;
+    damaged.push_back(refused.to);
+    const auto isAble = [&](NodeId primary) {
+        return std::ranges::count(damaged, primary) == 0 && m_ports.peers.isReachable(primary) &&
+               !whyPassedOver(primary, *refused.request);
+    };
+    if (std::ranges::none_of(primariesOf(refused.key), isAble))
+        return false;
+    Forwarded write = std::move(m_forwarded.extract(id).mapped());
+    admitWrite(
+        std::move(*write.request), write.time, std::move(write.done),
+        [this, time = write.time, damaged](PutRequest again, PutCallback done, LargeRequests::Permit permit) {
+            forwardToFirstAble(std::move(again), time, std::move(done), std::move(permit), damaged);
+        });
+    return true;
 }
 
 void Coordinator::endForwarded(wire::RequestId id, RequestResult<PutResponse> result)
@@ -353,8 +390,12 @@ void Coordinator::handle(NodeId from, const wire::ForwardReply& reply)
         return m_ids.droppedAsMismatched();
     if (!reply.steps.empty())
         m_ports.traces.append(forwarded.trace, forwarded.time.began, reply.steps);
-    if (forwarded.request && reply.error && reply.error->code == ErrorCode::Unavailable && !reply.mayExist)
-        return beginAnewInNextRing(reply.to.id, putResultOf(forwarded.key, reply));
+    if (forwarded.request && reply.error && !reply.mayExist) {
+        if (reply.error->code == ErrorCode::Unavailable && forwarded.changingRings)
+            return beginAnewInNextRing(reply.to.id, putResultOf(forwarded.key, reply));
+        if (reply.error->code == ErrorCode::Damaged && tryForwardPastDamage(reply.to.id))
+            return;
+    }
     endForwarded(reply.to.id, reply.error || forwarded.wantsSiblings ? putResultOf(forwarded.key, reply)
                                                                      : responseWithoutSiblings(reply));
 }

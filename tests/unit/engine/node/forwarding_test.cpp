@@ -97,6 +97,29 @@ private Q_SLOTS:
         QVERIFY(refusals > 0);
         QCOMPARE(answers, writes);
     }
+
+    void anOverwriteGoesOnPastADamagedFirstPrimary()
+    {
+        const Key key = keyOf("k");
+        const Slot slot = slotOf(Partitioner::Md5, key);
+        for (int through = 0; through < 4; ++through) {
+            VirtualCluster cluster({.nodes = 4});
+            QVERIFY(cluster.startAll() && cluster.put(0, "k", "old", {}, {.quorum = 3}));
+            cluster.runFor(10s);
+            int first = 0;
+            while (cluster.node(first).id() != cluster.node(0).ring().preferenceList(slot).front())
+                ++first;
+            QVERIFY(cluster.store(first).flipBit(slot, key, 40)); // in the set's head
+            std::optional<RequestResult<PutResponse>> written;
+            cluster.node(through).put(
+                {.key = key, .content = "new", .context = {}, .options = {}, .replacesAll = true},
+                [&written](RequestResult<PutResponse> result) { written = std::move(result); });
+            cluster.touched(through);
+            QVERIFY(cluster.runUntil([&written] { return written.has_value(); }) && *written);
+            QVERIFY((*written)->quorum.coordinator != cluster.node(first).id());
+            QCOMPARE(valuesOf(cluster.get(through, "k")->siblings), QByteArrayList{"new"});
+        }
+    }
 };
 
 QTEST_GUILESS_MAIN(ForwardingTest)
