@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/engine/strict/prefix_change.h"
 
+#include "nodecore/engine/strict/way_back.h"
 #include "nodecore/engine/wire/hello.h"
 
 #include <algorithm>
@@ -32,6 +33,10 @@ std::optional<Error> PrefixChange::objection() const
         return nothingChanged(
             ErrorCode::Conflict,
             u"Strict keys need a finalized cluster: upgrade all nodes, then run \"ringctl cluster finalize\"."_s);
+    if (keepsWayBack(m_ports.store))
+        return nothingChanged(
+            ErrorCode::Conflict,
+            u"This node can still go back to the older ringnode, which has no strict keys. Give that up with \"ringctl cluster finalize --yes\" first."_s);
     if (membership.own().state != MemberState::Ready)
         return nothingChanged(ErrorCode::Conflict, u"Only a READY member can change the strict prefixes."_s);
     if (m_request || membership.settings().nextStrict || membership.settings().next ||

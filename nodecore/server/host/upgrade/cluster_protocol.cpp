@@ -2,6 +2,9 @@
 #include "nodecore/server/host/upgrade/cluster_protocol.h"
 
 #include "nodecore/engine/membership/table/member_stages.h"
+#include "nodecore/engine/strict/way_back.h"
+
+#include <algorithm>
 
 namespace ringmaster {
 
@@ -20,12 +23,22 @@ ProtocolOffer ClusterProtocol::offer() const
     return m_program.withVersionInUse(m_durable.version);
 }
 
+// A node with a strict prefix refuses older programs, also before its version is settled.
+ProtocolOffer ClusterProtocol::shownOffer() const
+{
+    ProtocolOffer shown = offer();
+    if (hasStrictPrefixes())
+        shown.oldest = std::max(shown.oldest, firstVersionWithStrictKeys);
+    return shown;
+}
+
 void ClusterProtocol::start()
 {
     m_ports.transport.setOffer(offer());
     if (m_latest.isSettled)
         m_ports.settled(m_latest.version);
-    else
+    // A program that does not know the way back may have settled the version, and left that entry.
+    if (!m_latest.isSettled || strict::keepsWayBack(m_ports.store))
         record(m_latest, [](const Result<void>&) {});
 }
 
@@ -43,6 +56,15 @@ void ClusterProtocol::followPeers()
         next = afterMeeting(next, role, offer);
     if (next != m_latest)
         record(next, [](const Result<void>&) {}); // after a failure the next link tries again
+    followPrefixes();
+}
+
+// A node with addresses of others may have lost its disk. It must not finalize their cluster.
+void ClusterProtocol::followPrefixes()
+{
+    if (!m_latest.isSettled && hasStrictPrefixes() && m_ports.cluster.config().join.isEmpty() &&
+        m_ports.cluster.ring().nodes() == std::vector{m_ports.cluster.id()})
+        record({m_latest.version, true}, [](const Result<void>&) {});
 }
 
 void ClusterProtocol::finalize(Store::WriteDone done)
@@ -88,7 +110,7 @@ std::vector<MemberProtocol> ClusterProtocol::members() const
                               .offer = std::nullopt,
                               .link = m_ports.transport.termsWith(id).version};
         if (id == m_ports.cluster.id())
-            member.offer = offer();
+            member.offer = shownOffer();
         else if (view.reachable && m_offers.contains(id))
             member.offer = m_offers.at(id);
         members.push_back(std::move(member));

@@ -36,6 +36,9 @@ public:
     void linkDown(NodeId peer) { m_offers.erase(peer); }
     // Applies the peers' offers again. Call this when the node has begun to serve.
     void followPeers();
+    // No older program can open a folder with a strict prefix, so a prefix finalizes a single node. Call this
+    // when the cluster's settings have changed.
+    void followPrefixes();
 
     quint16 inUse() const { return m_durable.version; }
     std::vector<MemberProtocol> members() const; // by name, including this node
@@ -45,6 +48,8 @@ public:
 
 private:
     ProtocolOffer offer() const;
+    ProtocolOffer shownOffer() const;
+    bool hasStrictPrefixes() const { return !m_ports.cluster.settings().strict.isEmpty(); }
     void record(VersionInUse next, Store::WriteDone done);
 
     ClusterProtocolPorts m_ports;

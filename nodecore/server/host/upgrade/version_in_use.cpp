@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/server/host/upgrade/version_in_use.h"
 
+#include "nodecore/engine/strict/way_back.h"
+
 #include <QStringList>
 
 #include <algorithm>
@@ -25,6 +27,13 @@ Result<VersionInUse> decodeVersionInUse(QByteArrayView bytes)
     return inUse;
 }
 
+// Every program with strict keys stores this entry of the membership at its first start.
+bool isFromProgramWithoutStrictKeys(Store& store)
+{
+    const auto standing = store.side(SideTable::Meta, QByteArrayLiteral("store standing"));
+    return standing && !*standing;
+}
+
 } // namespace
 
 Result<VersionInUse> recallVersionInUse(Store& store, const ProtocolOffer& program)
@@ -39,7 +48,8 @@ Result<VersionInUse> recallVersionInUse(Store& store, const ProtocolOffer& progr
         return VersionInUse{program.newest, false};
     const Result<VersionInUse> inUse = decodeVersionInUse(**entry);
     if (inUse && !inUse->isSettled)
-        return VersionInUse{program.newest, false};
+        return VersionInUse{program.newest, false,
+                            strict::keepsWayBack(store) || (*actor && isFromProgramWithoutStrictKeys(store))};
     if (!inUse || inUse->version <= program.newest)
         return inUse;
     return failure(ErrorCode::Newer,
@@ -55,6 +65,10 @@ void rememberVersionInUse(WriteBatch& batch, VersionInUse inUse)
     to.u16(inUse.isSettled ? inUse.version : std::min(inUse.version, lastUnsettledVersion));
     to.u8(inUse.isSettled ? 1 : 0);
     batch.put(SideTable::Meta, versionEntryName.toByteArray(), to.take());
+    if (inUse.keepsWayBack)
+        batch.put(SideTable::Meta, strict::wayBackEntryName.toByteArray(), QByteArray(1, 0));
+    else
+        batch.remove(SideTable::Meta, strict::wayBackEntryName.toByteArray());
     batch.isSynced = true;
 }
 

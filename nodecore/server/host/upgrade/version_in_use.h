@@ -14,6 +14,7 @@ struct VersionInUse {
     // newest one of the program that created the folder. Such a node adapts to the members that it meets, so
     // a new program on an empty disk cannot finalize a cluster by accident.
     bool isSettled = false;
+    bool keepsWayBack = false; // only before it is settled; see strict/way_back.h
 
     friend bool operator==(const VersionInUse&, const VersionInUse&) = default;
 };
