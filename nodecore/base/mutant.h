@@ -58,6 +58,8 @@ enum class Mutant {
     ReapForgetsBallot,
     ApplyRetriesAgain,
     ReadWithoutRound,
+    TrustOwnClock,
+    OverlookOpenVotes,
 };
 
 // Always false in the product, which has no way to choose a mutant. Programs with mutants link the product's

@@ -174,6 +174,7 @@ public:
     // StrictService
     quint64 highestStrictVersion() const override;
     void skipStrictVersions(quint64 upTo, std::function<void(Result<void>)> done) override;
+    void finishOpenVotes(std::function<void(Result<void>)> done) const override;
     void changeStrictPrefixes(const StrictPrefixes& wanted, std::function<void(Result<void>)> done) override;
 
     // RepairService

@@ -62,6 +62,14 @@ MembershipConfig membershipConfigOf(const NodeConfig& config, quint32 generation
             .strict = config.strict};
 }
 
+// keys: need not be constructed yet.
+StrictShare shareOf(const strict::StrictKeys* keys)
+{
+    return {.addTo = [keys](const wire::KeysRequest& request,
+                            wire::KeysReply& reply) { keys->addToListing(request, reply); },
+            .formerMembers = [keys] { return keys->formerMembers(); }};
+}
+
 } // namespace
 
 Node::Impl::Impl(NodeConfig config, NodePorts ports, Remembered remembered, ActorId actor, quint32 generation)
@@ -86,9 +94,10 @@ Node::Impl::Impl(NodeConfig config, NodePorts ports, Remembered remembered, Acto
     , m_largeWrites(ports.clock, m_timers, [this](const Key& key) { return sizeOf(key); }, {})
     , m_largeAnswers(ports.clock, m_timers, [this](const Key& key) { return sizeOf(key); },
                      {.maxInFlight = std::numeric_limits<qsizetype>::max()})
-    , m_coordinator({ports.clock, m_transport, m_replica, m_hints, *this, m_traces}, m_timers, ports.store,
-                    m_ids, m_largeReads, m_largeWrites)
-    , m_service({ports.clock, m_timers, m_largeAnswers, m_replica, m_hints, ports.store, m_transport, *this})
+    , m_coordinator({ports.clock, m_transport, m_replica, m_hints, *this, m_traces, shareOf(&m_strict)},
+                    m_timers, ports.store, m_ids, m_largeReads, m_largeWrites)
+    , m_service({ports.clock, m_timers, m_largeAnswers, m_replica, m_hints, ports.store, m_transport, *this,
+                 shareOf(&m_strict)})
     , m_bandwidth(m_config.transferBytesPerSecond)
     , m_skipped([this](const Key& key, const QString& why) { skipped(key, why); })
     , m_dropper({ports.clock, m_timers, ports.store, m_replica, *this, pacing()},

@@ -91,6 +91,11 @@ quint64 Node::highestStrictVersion() const
     return m_impl->m_strict.highestVersion();
 }
 
+void Node::finishOpenVotes(std::function<void(Result<void>)> done) const
+{
+    m_impl->m_strict.finishOpenVotes(std::move(done));
+}
+
 void Node::skipStrictVersions(quint64 upTo, std::function<void(Result<void>)> done)
 {
     m_impl->m_strict.skipVersions(upTo, std::move(done));

@@ -178,6 +178,9 @@ public:
     virtual quint64 highestStrictVersion() const = 0;
     // This node will vote for no number up to this one. Calls done when that is durable.
     virtual void skipStrictVersions(quint64 upTo, std::function<void(Result<void>)> done) = 0;
+    // Calls done when this node's replica has every strict write that the node has voted for, or a later one.
+    // That is usually at once. After 7 s it fails, and names a key whose write is still only a vote.
+    virtual void finishOpenVotes(std::function<void(Result<void>)> done) const = 0;
 
 protected:
     ~StrictService() = default;

@@ -49,9 +49,9 @@ KeysOperation::Unanswered KeysOperation::abandon()
 void KeysOperation::askForHints()
 {
     const QByteArray message = wire::encode(m_request);
-    for (const NodeId node : m_ports.peers.rings().nodes()) {
+    for (const NodeId node : m_ports.nodesWithHints()) {
         if (node == m_ports.peers.self())
-            addHintsReply(node, listKeys(m_store, m_ports.replica, m_ports.hints, m_request));
+            addHintsReply(node, m_ports.listOwnKeys(m_store, m_request));
         else if (m_ports.peers.isReachable(node) &&
                  m_ports.transport.send(node, message) == SendResult::Queued)
             m_awaitedHints.insert(node);

@@ -2,12 +2,30 @@
 #include "nodecore/engine/request/operation.h"
 
 #include "nodecore/base/mutant.h"
+#include "nodecore/engine/request/local_listing.h"
 
 #include <QStringList>
 
 #include <algorithm>
 
 namespace ringmaster {
+
+wire::KeysReply OperationPorts::listOwnKeys(Store& store, const wire::KeysRequest& request) const
+{
+    wire::KeysReply reply = listKeys(store, replica, hints, request);
+    strict.addTo(request, reply);
+    return reply;
+}
+
+std::vector<NodeId> OperationPorts::nodesWithHints() const
+{
+    std::vector<NodeId> nodes = peers.rings().nodes();
+    for (const NodeId former : strict.formerMembers()) {
+        if (std::ranges::count(nodes, former) == 0)
+            nodes.push_back(former);
+    }
+    return nodes;
+}
 
 namespace {
 

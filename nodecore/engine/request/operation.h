@@ -7,6 +7,7 @@
 #include "nodecore/engine/request/client_request.h"
 #include "nodecore/engine/request/quorum_tally.h"
 #include "nodecore/engine/request/request_trace.h"
+#include "nodecore/engine/request/strict_share.h"
 #include "nodecore/engine/ring/peer_directory.h"
 #include "nodecore/engine/storage/hint_store.h"
 #include "nodecore/engine/storage/replica.h"
@@ -22,8 +23,13 @@ struct OperationPorts {
     HintStore& hints;
     const PeerDirectory& peers;
     TraceLog& traces;
+    StrictShare strict = {};
 
     void note(TraceId trace, TraceStep step) const { traces.step(trace, clock.now(), std::move(step)); }
+    // This node's own reply to a part of a listing.
+    wire::KeysReply listOwnKeys(Store& store, const wire::KeysRequest& request) const;
+    // Returns the nodes whose hints a listing needs, each once.
+    std::vector<NodeId> nodesWithHints() const;
 };
 
 // When an operation began and when it must end. The Coordinator passes replies, lost links and the deadline

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/engine/request/range_listing.h"
 
-#include "nodecore/engine/request/local_listing.h"
-
 #include <algorithm>
 
 namespace ringmaster {
@@ -74,7 +72,7 @@ void RangeListing::askForShortfall()
         m_tally.markAsked(*next);
         m_request.budget = m_time.budget(m_ports.clock);
         if (*next == m_ports.peers.self())
-            addReply(*next, listKeys(m_store, m_ports.replica, m_ports.hints, m_request));
+            addReply(*next, m_ports.listOwnKeys(m_store, m_request));
         else
             sendOrMarkMissing(m_tally, m_ports.transport, *next, wire::encode(m_request));
     }

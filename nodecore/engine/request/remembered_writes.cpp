@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/engine/request/remembered_writes.h"
 
+#include "nodecore/engine/request/write_terms.h"
+
 #include <QCryptographicHash>
 
 namespace ringmaster {
@@ -10,24 +12,8 @@ namespace {
 // Covers everything that decides what the write does to the key.
 QByteArray digestOf(const PutRequest& request)
 {
-    ByteWriter terms;
-    const auto add = [&terms](ActorId actor, quint64 counter) {
-        terms.u64(actor.value);
-        terms.varint(counter);
-    };
-    const bool mayBeAdded = request.precondition == Precondition::Unchanged;
-    terms.u8(static_cast<quint8>(mayBeAdded ? Precondition::None : request.precondition));
-    terms.u8(request.content ? 1 : 0);
-    terms.u8(request.replacesAll ? 1 : 0);
-    terms.varint(static_cast<quint64>(request.ttl.count()));
-    terms.varint(request.replaces.size());
-    for (const Dot& dot : request.replaces)
-        add(dot.actor, dot.counter);
-    terms.varint(request.context.entries().size());
-    for (const VersionVector::Entry& entry : request.context.entries())
-        add(entry.actor, entry.counter);
     QCryptographicHash hash(QCryptographicHash::Md5);
-    hash.addData(terms.result());
+    hash.addData(encodedTermsOf(request));
     hash.addData(request.content.value_or(QByteArray()));
     return hash.result();
 }

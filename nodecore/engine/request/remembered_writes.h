@@ -5,8 +5,7 @@
 // forgotten first. A retry of an unknown write (another coordinator, a restart, or forgotten) writes again.
 // With the first attempt's context the two versions become siblings, so no write made in between is lost.
 //
-// A retry is the same write if it has the same content, context, TTL and condition. It may add the condition
-// that the key is unchanged, which guards against a coordinator that has forgotten the first attempt.
+// A retry is the same write if it has the same content and the same terms (write_terms.h).
 //
 // A plain value; the time is passed in.
 #pragma once

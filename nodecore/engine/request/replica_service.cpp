@@ -219,7 +219,9 @@ void ReplicaService::handle(NodeId from, const wire::KeysRequest& request)
     }
     if (const auto refused = request.ofHints ? std::nullopt : whyNotReplica(request.slot, request.last))
         return reply(from, wire::KeysReply{wire::replyTo(request), refused, {}, false, {}, {}});
-    reply(from, listKeys(m_ports.store, m_ports.replica, m_ports.hints, request));
+    wire::KeysReply listed = listKeys(m_ports.store, m_ports.replica, m_ports.hints, request);
+    m_ports.strict.addTo(request, listed);
+    reply(from, std::move(listed));
 }
 
 namespace {

@@ -5,6 +5,7 @@
 #include "nodecore/base/env/clock.h"
 #include "nodecore/base/env/transport.h"
 #include "nodecore/engine/request/large_requests.h"
+#include "nodecore/engine/request/strict_share.h"
 #include "nodecore/engine/ring/peer_directory.h"
 #include "nodecore/engine/storage/replica.h"
 #include "nodecore/engine/wire/message.h"
@@ -26,9 +27,10 @@ public:
         Store& store;
         Transport& transport;
         const PeerDirectory& peers;
+        StrictShare strict = {};
     };
     explicit ReplicaService(Ports ports)
-        : m_ports(ports)
+        : m_ports(std::move(ports))
     {}
 
     void handle(NodeId from, const wire::ReadRequest& request);

@@ -419,7 +419,18 @@ void Replica::watch(const Key& key, size_t before, size_t after)
 
 void Replica::merge(const Key& key, const QByteArray& encoded, std::function<void(Result<void>)> done)
 {
+    mergeIn({}, key, encoded, std::move(done));
+}
+
+void Replica::mergeHeld(const Key& key, const QByteArray& encoded, std::function<void(Result<void>)> done)
+{
     WriteBatch batch;
+    batch.isRestoring = true;
+    mergeIn(std::move(batch), key, encoded, std::move(done));
+}
+
+void Replica::mergeIn(WriteBatch batch, const Key& key, const QByteArray& encoded, Store::WriteDone done)
+{
     m_healed.clear();
     const Result<qsizetype> added = addMerge(batch, key, encoded);
     if (!added)

@@ -228,6 +228,8 @@ public:
     // Merges a set from another node. Calls done when the key's durable set includes it. Returns TooLarge if
     // the merged set would exceed maxSetBytes.
     void merge(const Key& key, const QByteArray& encoded, std::function<void(Result<void>)> done);
+    // The same for a set that the store holds already in another table, so that a full disk takes it.
+    void mergeHeld(const Key& key, const QByteArray& encoded, std::function<void(Result<void>)> done);
 
     // Merges sets that one node has just minted, in one batch of the store. Nothing else may write to the
     // replica between the first add() and commit().
@@ -280,6 +282,7 @@ private:
     // Returns Conflict if the write exceeds the limits for siblings and makes the set larger.
     [[nodiscard]] Result<void> checkBounds(Slot at, const Key& key, const SiblingSet& set,
                                            qsizetype encodedBytes);
+    void mergeIn(WriteBatch batch, const Key& key, const QByteArray& encoded, Store::WriteDone done);
     // Returns the size of the resulting set in bytes.
     [[nodiscard]] Result<qsizetype> addMerge(WriteBatch& batch, const Key& key, const QByteArray& encoded);
     [[nodiscard]] Result<qsizetype> addMerge(WriteBatch& batch, Slot at, const Key& key,

@@ -4,6 +4,7 @@
 #include "nodecore/engine/strict/register.h"
 
 #include <algorithm>
+#include <vector>
 
 namespace ringmaster::strict {
 
@@ -15,6 +16,8 @@ void Acceptor::handle(NodeId from, const wire::VoteRequest& request)
     constexpr qsizetype mostBytesRead = qsizetype{16} * 1024 * 1024;
     qsizetype bytesRead = 0;
     for (const Item& item : request.items) {
+        if (m_storing.contains({from, item.round}))
+            continue; // a repetition; a refusal of it could overtake the vote
         if (item.phase == Phase::Learn)
             learn(item);
         else if (!m_voter.electorate.isVoter())
@@ -37,7 +40,9 @@ void Acceptor::refuse(NodeId from, const Item& item, Verdict verdict)
 
 Store::WriteDone Acceptor::replyOnceStored(NodeId from, wire::VoteReply::Item reply)
 {
+    m_storing.emplace(from, reply.round);
     return [this, from, reply = std::move(reply)](const Result<void>& stored) mutable {
+        m_storing.erase({from, reply.round});
         if (!stored)
             reply.verdict = Verdict::NotStored;
         m_replies.add(from, std::move(reply));
@@ -58,7 +63,8 @@ qsizetype Acceptor::report(NodeId from, const Item& item)
                                 .key = item.key,
                                 .ballot = latest->ballot,
                                 .isChosen = latest->isChosen,
-                                .set = latest->ballot > item.ballot ? latest->set : QByteArray()};
+                                .set = latest->ballot > item.ballot ? latest->set : QByteArray(),
+                                .dueVersion = dueVersionOf(item.key, latest->set)};
     if (item.phase == Phase::Read) {
         m_replies.add(from, std::move(reply));
     } else if (item.range.first <= std::max(promises.promised(item.key), latest->ballot)) {
@@ -74,6 +80,15 @@ qsizetype Acceptor::report(NodeId from, const Item& item)
     return latest->set.size();
 }
 
+quint64 Acceptor::dueVersionOf(const Key& key, const QByteArray& set) const
+{
+    if (set.isEmpty() || !SiblingSet::hasExpiry(set))
+        return 0;
+    const std::vector<Dot> due = m_ports.replica.expiries().dueValuesOf(key);
+    const auto strict = std::ranges::find(due, strictActor, &Dot::actor);
+    return strict == due.end() ? 0 : strict->counter;
+}
+
 void Acceptor::accept(NodeId from, const Item& item)
 {
     if (item.range.last < m_voter.promises.promised(item.key))
@@ -86,7 +101,7 @@ void Acceptor::accept(NodeId from, const Item& item)
                          state->hasValue(), replyOnceStored(from, {item.round, item.key}));
 }
 
-// A Learn that fails leaves the vote open, and anti-entropy brings the version later.
+// A Learn that fails leaves the vote open, for the Finisher or for anti-entropy.
 void Acceptor::learn(const Item& item)
 {
     Proposal chosen{.ballot = item.ballot, .set = item.set};

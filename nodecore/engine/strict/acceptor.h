@@ -8,6 +8,7 @@
 #include "nodecore/engine/strict/vote_store.h"
 
 #include <functional>
+#include <set>
 #include <utility>
 
 namespace ringmaster::strict {
@@ -41,6 +42,7 @@ private:
 
     // Returns the size of the set that it has read.
     qsizetype report(NodeId from, const Item& item);
+    quint64 dueVersionOf(const Key& key, const QByteArray& set) const;
     void accept(NodeId from, const Item& item);
     void learn(const Item& item);
     void refuse(NodeId from, const Item& item, wire::Verdict verdict);
@@ -49,6 +51,7 @@ private:
     const Ports& m_ports;
     Voter& m_voter;
     Outbox<wire::VoteReply> m_replies;
+    std::set<std::pair<NodeId, wire::RequestId>> m_storing;  // rounds whose replies wait for the disk
     RecentMap<wire::Receipt, rememberedReceipts> m_receipts; // of chosen versions
 };
 

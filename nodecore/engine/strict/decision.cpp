@@ -9,25 +9,34 @@ namespace ringmaster::strict {
 using namespace Qt::StringLiterals;
 
 std::vector<RequestResult<PutResponse>> Decision::applyCalls(Register& state, const Prepared& prepared,
-                                                             WallTime now)
+                                                             const Clocks& clocks)
 {
     std::vector<RequestResult<PutResponse>> answers;
     answers.reserve(calls.size());
     quint64 next = prepared.range.first;
     for (const CallPtr& call : calls) {
         if (call->kind != Call::Kind::Write || call->isAnswered()) {
-            answers.emplace_back(PutResponse{{}, state.shown(now), {}});
+            answers.emplace_back(PutResponse{{}, state.shown(clocks), {}});
             continue;
         }
-        answers.push_back(state.apply(call->request, next, now, prepared.recalled));
+        answers.push_back(state.apply(call->request, next, clocks, prepared.recalled));
         call->mayExist = call->mayExist || answers.back().has_value();
         next = std::max(next, state.version() + 1);
     }
     return answers;
 }
 
+void Decision::forgetAbandonedAttempts()
+{
+    const auto waits = [](const CallPtr& call) {
+        return call->kind == Call::Kind::Write && !call->isAnswered();
+    };
+    if (std::ranges::none_of(calls, waits))
+        m_attempts.clear();
+}
+
 Result<Decision::Outcome> Decision::attempt(const Key& key, const Prepared& prepared, NodeId self,
-                                            WallTime now)
+                                            const Clocks& clocks)
 {
     Result<Register> state = Register::decode(key, prepared.latest.set);
     if (!state)
@@ -37,10 +46,10 @@ Result<Decision::Outcome> Decision::attempt(const Key& key, const Prepared& prep
     if (!own)
         return failure(ErrorCode::Unavailable, u"Too many nodes have written the key at once."_s);
     const quint64 found = state->version();
-    const bool hasExpired = state->expire(now);
+    const bool hasExpired = state->expire(clocks);
     const auto earlier = m_attempts.find(*own);
     Outcome outcome{prepared.latest,
-                    earlier != m_attempts.end() ? earlier->second : applyCalls(*state, prepared, now)};
+                    earlier != m_attempts.end() ? earlier->second : applyCalls(*state, prepared, clocks)};
     // Only a later ballot makes sure that an earlier attempt never takes effect.
     if (state->version() == found && !hasExpired && prepared.latest.isChosen && !isInDoubt())
         return outcome;

@@ -31,14 +31,16 @@ public:
     std::vector<CallPtr> calls; // must not change while isInDoubt()
 
     bool isInDoubt() const { return !m_attempts.empty(); }
+    // Ends the doubt if no write waits for its answer any more.
+    void forgetAbandonedAttempts();
     // Returns Damaged for a damaged proposal, and Unavailable if nobody can tell what became of an earlier
     // attempt.
     [[nodiscard]] Result<Outcome> attempt(const Key& key, const Prepared& prepared, NodeId self,
-                                          WallTime now);
+                                          const Clocks& clocks);
 
 private:
     std::vector<RequestResult<PutResponse>> applyCalls(Register& state, const Prepared& prepared,
-                                                       WallTime now);
+                                                       const Clocks& clocks);
 
     std::map<quint64, std::vector<RequestResult<PutResponse>>>
         m_attempts; // by the version that they proposed

@@ -22,7 +22,7 @@ struct Ports {
     Store& store;
     Log& log;
     Replica& replica;
-    const HintStore& hints;
+    HintStore& hints;
     const PeerDirectory& peers;
     Membership& membership;
     wire::RequestIds& ids;

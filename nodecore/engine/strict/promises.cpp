@@ -65,9 +65,14 @@ void Promises::whenDurable(quint64 number, Store::WriteDone done)
 {
     if (number > m_durableCeiling)
         return storeCeiling(std::move(done));
-    if (number + ceilingStep / 2 > m_ceiling)
-        storeCeiling([](const Result<void>&) {});
+    stayAhead();
     done({});
+}
+
+void Promises::stayAhead()
+{
+    if (m_highest + ceilingStep / 2 > m_ceiling)
+        storeCeiling([](const Result<void>&) {});
 }
 
 void Promises::storeCeiling(Store::WriteDone done)

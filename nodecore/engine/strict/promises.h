@@ -36,6 +36,8 @@ public:
     void keyMayBeReaped();
     // Calls done, usually at once, when no restart can break a promise up to this number.
     void whenDurable(quint64 number, Store::WriteDone done);
+    // Raises the stored ceiling if the next promises would have to wait for that.
+    void stayAhead();
 
 private:
     void storeCeiling(Store::WriteDone done);

@@ -7,6 +7,8 @@
 #include <algorithm>
 #include <chrono>
 #include <memory>
+#include <optional>
+#include <utility>
 #include <vector>
 
 namespace ringmaster::strict {
@@ -22,6 +24,15 @@ namespace {
 constexpr size_t maxCallsPerDecision = 256;
 constexpr Duration firstPatience = 200ms;
 constexpr int mostPauseDoublings = 7; // of 1 ms
+constexpr Duration furtherClocksWithin = 50ms;
+constexpr Duration fullDisksTriedFor = 2s;
+
+// A peer's clock may show anything.
+qint64 msAhead(WallTime theirs, WallTime own)
+{
+    constexpr qint64 farthest = qint64{1} << 60;
+    return std::clamp(theirs.msSinceEpoch, -farthest, farthest) - own.msSinceEpoch;
+}
 
 bool isNamed(const Call& call)
 {
@@ -40,8 +51,8 @@ void Proposer::add(CallPtr call)
 
 bool Proposer::isSettling() const
 {
-    const auto settles = [](const CallPtr& call) { return call->kind == Call::Kind::Settle; };
-    return std::ranges::any_of(m_decision.calls, settles) || std::ranges::any_of(m_waiting, settles);
+    return std::ranges::any_of(m_decision.calls,
+                               [](const CallPtr& call) { return call->kind == Call::Kind::Settle; });
 }
 
 void Proposer::setTimer(Duration delay, std::function<void()> call)
@@ -66,13 +77,15 @@ void Proposer::takeWaiting()
 
 void Proposer::begin()
 {
+    m_decision.forgetAbandonedAttempts();
     if (!m_decision.isInDoubt())
         takeWaiting();
     if (std::ranges::all_of(m_decision.calls, &Call::isAnswered))
         return endDecision();
     m_began = m_ports.clock.now();
     const auto isRead = [](const CallPtr& call) { return call->kind == Call::Kind::Read; };
-    query(std::ranges::all_of(m_decision.calls, isRead) ? Phase::Read : Phase::Prepare);
+    query(std::ranges::all_of(m_decision.calls, isRead) && m_soleVoters.empty() ? Phase::Read
+                                                                                : Phase::Prepare);
 }
 
 // Any proposal that was ever sent may join those of the majority. Starting from this node's own usually
@@ -81,7 +94,7 @@ void Proposer::query(Phase phase)
 {
     Voter& voter = m_context.voter;
     m_prepared = {};
-    if (const Result<Proposal> own = voter.votes.latest(m_key))
+    if (const Result<Proposal> own = voter.votes.latest(m_key); own && !isBypassed(m_ports.peers.self()))
         take({.round = {}, .key = m_key, .ballot = own->ballot, .isChosen = own->isChosen, .set = own->set});
     if (phase == Phase::Read && isMutant(Mutant::ReadWithoutRound))
         return answerReads();
@@ -111,40 +124,51 @@ void Proposer::ask(wire::VoteRequest::Item request)
     m_request = std::move(request);
     m_request.round = m_ports.ids.next();
     m_tally = Tally(electorate.history(), m_slot, m_request.phase);
+    m_awaitsClocks = false;
     for (Tally::Entry& voter : m_tally.entries()) {
         voter.isLost = !m_ports.peers.isReachable(voter.node);
         if (voter.isLost)
             note(TraceEvent::Missing, voter.node, describeMissing(MissingReason::Unreachable));
+        voter.isLost = voter.isLost || isBypassed(voter.node);
     }
     if (m_tally.maySucceed())
-        askAwaited(firstPatience);
+        askVoters(firstPatience);
     else
         evaluate();
 }
 
-// A new round would make a slow disk start over, so a round without a refusal is only repeated.
-void Proposer::askAwaited(Duration patience)
+bool Proposer::isBypassed(NodeId voter) const
+{
+    return !m_soleVoters.empty() && std::ranges::count(m_soleVoters, voter) == 0;
+}
+
+// A new round would make slow disks start over. So a round is only repeated, unless a refusal calls for
+// another ballot or view.
+void Proposer::askVoters(Duration patience)
 {
     for (const Tally::Entry& voter : m_tally.entries()) {
-        if (voter.isAwaited()) {
+        if (voter.mayStillGrant()) {
             m_context.outbox.add(voter.node, m_request);
             note(TraceEvent::Asked, voter.node);
         }
     }
     setTimer(patience, [this, patience] {
-        if (m_tally.hasRefusal())
+        const bool hasOldView = m_request.view != m_context.voter.electorate.view();
+        if (!m_tally.refusersWith(Verdict::Outbid).empty() || (hasOldView && m_tally.hasRefusal()))
             retryLater();
         else
-            askAwaited(2 * patience);
+            askVoters(2 * patience);
     });
 }
 
-void Proposer::handle(NodeId from, const wire::VoteReply::Item& reply)
+void Proposer::handle(NodeId from, const wire::VoteReply::Item& reply, std::optional<WallTime> clock)
 {
     Tally::Entry* voter =
-        !reply.round.isNone() && reply.round == m_request.round ? m_tally.awaited(from) : nullptr;
-    if (voter == nullptr)
+        !reply.round.isNone() && reply.round == m_request.round ? m_tally.find(from) : nullptr;
+    if (voter == nullptr || !voter->mayStillGrant())
         return;
+    voter->clockOffsetMs = clock ? msAhead(*clock, m_ports.clock.wallNow()) : 0;
+    voter->dueVersion = reply.dueVersion;
     const bool isNews = reply.verdict == Verdict::Granted && reply.ballot > m_prepared.latest.ballot;
     const Verdict verdict =
         isNews && SiblingSet::verify(m_key, reply.set) != Soundness::Sound ? Verdict::Damaged : reply.verdict;
@@ -173,7 +197,8 @@ void Proposer::take(const wire::VoteReply::Item& reply)
 
 void Proposer::linkLost(NodeId node)
 {
-    if (Tally::Entry* voter = m_request.round.isNone() ? nullptr : m_tally.awaited(node)) {
+    Tally::Entry* voter = m_request.round.isNone() ? nullptr : m_tally.find(node);
+    if (voter != nullptr && voter->isAwaited()) {
         voter->isLost = true;
         note(TraceEvent::Missing, node, describeMissing(MissingReason::Unreachable));
         evaluate();
@@ -184,10 +209,31 @@ void Proposer::evaluate()
 {
     if (!m_tally.reachesMajority())
         return failAll(noMajority(ErrorCode::QuorumNotMet));
-    if (!m_tally.maySucceed())
-        return retryLater();
+    if (!m_tally.maySucceed()) {
+        std::vector<NodeId> full = m_tally.refusersWith(Verdict::NotStored);
+        return full.empty() ? retryLater() : retryOnFullDisks(std::move(full));
+    }
     if (!m_tally.hasSucceeded())
         return;
+    if (!needsFurtherClocks())
+        endRound();
+    else if (!std::exchange(m_awaitsClocks, true))
+        setTimer(furtherClocksWithin, [this] { endRound(); });
+}
+
+// Of two clocks that differ, only a third can tell which is right.
+bool Proposer::needsFurtherClocks() const
+{
+    const auto setsTtl = [](const CallPtr& call) { return call->request.ttl != noTtl; };
+    const QByteArray& set = m_prepared.latest.set;
+    return m_request.phase != Phase::Accept && m_tally.awaitsPrimary() &&
+           (std::ranges::any_of(m_decision.calls, setsTtl) ||
+            (!set.isEmpty() && SiblingSet::hasExpiry(set))) &&
+           m_tally.clocks(m_ports.clock.wallNow()).isDisputed();
+}
+
+void Proposer::endRound()
+{
     m_request.round = {};
     if (m_request.phase == Phase::Read)
         answerReads();
@@ -200,13 +246,13 @@ void Proposer::evaluate()
 // A proposal that may not be chosen, or an expiry, must be decided before a client learns of it.
 void Proposer::answerReads()
 {
-    const WallTime now = m_ports.clock.wallNow();
+    const Clocks clocks = m_tally.clocks(m_ports.clock.wallNow());
     Result<Register> state = Register::decode(m_key, m_prepared.latest.set);
     if (!state)
         return failAll(state.error());
-    if (m_prepared.latest.isChosen && !state->expire(now)) {
+    if (m_prepared.latest.isChosen && !state->expire(clocks)) {
         for (const CallPtr& call : m_decision.calls)
-            answer(*call, PutResponse{{}, state->shown(now), {}});
+            answer(*call, PutResponse{{}, state->shown(clocks), {}});
         return endDecision();
     }
     for (const CallPtr& call : m_decision.calls) {
@@ -233,8 +279,11 @@ void Proposer::propose()
             return retryLater();
         }
     }
+    // Only a later ballot ends the proposal that this prepare has bypassed.
+    if (!std::exchange(m_soleVoters, {}).empty())
+        m_prepared.latest.isChosen = false;
     Result<Decision::Outcome> outcome =
-        m_decision.attempt(m_key, m_prepared, m_ports.peers.self(), m_ports.clock.wallNow());
+        m_decision.attempt(m_key, m_prepared, m_ports.peers.self(), m_tally.clocks(m_ports.clock.wallNow()));
     if (!outcome)
         return failAll(outcome.error());
     m_outcome = std::move(*outcome);
@@ -269,9 +318,24 @@ void Proposer::conclude()
     endDecision();
 }
 
+// A proposal that only a minority holds may be too large for the full disks of the others. Any majority may
+// prepare, so every other attempt asks only those others, and decides on what they hold.
+void Proposer::retryOnFullDisks(std::vector<NodeId> refusers)
+{
+    const MonoTime now = m_ports.clock.now();
+    m_refusedSince = m_refusedSince.value_or(now);
+    if (now - *m_refusedSince > fullDisksTriedFor)
+        return failAll(noMajority(ErrorCode::Unavailable));
+    const bool bypasses = m_failures % 2 == 1 && m_tally.areMajority(refusers);
+    retryLater();
+    if (bypasses)
+        m_soleVoters = std::move(refusers);
+}
+
 // Of two proposers that outbid each other, one must pause for as long as the other needs.
 void Proposer::retryLater()
 {
+    m_soleVoters.clear();
     m_request.round = {};
     const Duration longest = 1ms * (1 << std::min(m_failures++, mostPauseDoublings)) +
                              std::min<Duration>(2 * (m_ports.clock.now() - m_began), firstPatience);
@@ -283,6 +347,8 @@ void Proposer::endDecision()
     m_decision = {};
     m_request.round = {};
     m_failures = 0;
+    m_refusedSince.reset();
+    m_soleVoters.clear();
     if (!m_waiting.empty())
         return setTimer({}, [this] { begin(); });
     m_ports.timers.cancel(m_timer);

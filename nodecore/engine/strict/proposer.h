@@ -12,7 +12,9 @@
 
 #include <deque>
 #include <functional>
+#include <optional>
 #include <utility>
+#include <vector>
 
 namespace ringmaster::strict {
 
@@ -33,23 +35,28 @@ public:
     ~Proposer() = default;
 
     void add(CallPtr call);
-    void handle(NodeId from, const wire::VoteReply::Item& reply);
+    // clock: nothing if the voter's program reports none; this node's clock then stands in.
+    void handle(NodeId from, const wire::VoteReply::Item& reply, std::optional<WallTime> clock);
     void linkLost(NodeId node);
     // An idle proposer has no calls and no timers.
     bool isIdle() const { return !m_isRunning; }
-    bool isSettling() const;
 
 private:
+    bool isSettling() const;
     void begin();
     void takeWaiting();
     void query(wire::Phase phase);
     void ask(wire::VoteRequest::Item request);
-    void askAwaited(Duration patience);
+    void askVoters(Duration patience);
     void take(const wire::VoteReply::Item& reply);
     void evaluate();
+    bool isBypassed(NodeId voter) const;
+    bool needsFurtherClocks() const;
+    void endRound();
     void answerReads();
     void propose();
     void conclude();
+    void retryOnFullDisks(std::vector<NodeId> refusers);
     void retryLater();
     void endDecision();
 
@@ -72,6 +79,9 @@ private:
     Decision m_decision;
     MonoTime m_began;
     int m_failures = 0;
+    std::optional<MonoTime> m_refusedSince; // by full disks
+    std::vector<NodeId> m_soleVoters;       // of the next prepare; empty: all vote
+    bool m_awaitsClocks = false;
     Decision::Prepared m_prepared;
     Decision::Outcome m_outcome;
     wire::VoteRequest::Item m_request{{}, m_key}; // of the running round; without an id if there is none

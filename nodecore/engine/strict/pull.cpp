@@ -114,10 +114,8 @@ void Pull::store(const wire::PullReply& page, const std::function<void(bool)>& d
     for (const auto& [key, ballot, isChosen, set] : page.items) {
         if (const Result<Register> state = Register::decode(key, set); !state)
             written(tl::make_unexpected(state.error()));
-        else if (isChosen)
-            m_voter.votes.learn(key, {ballot, isChosen, set}, written);
         else
-            m_voter.votes.accept(key, {ballot, isChosen, set}, state->hasValue(), written);
+            m_voter.votes.copy(key, {ballot, isChosen, set}, state->hasValue(), written);
     }
     m_voter.promises.whenDurable(m_voter.promises.highest(), written);
 }

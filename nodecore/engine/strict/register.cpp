@@ -4,6 +4,7 @@
 #include "nodecore/base/decimal.h"
 #include "nodecore/base/mutant.h"
 #include "nodecore/engine/request/operation.h"
+#include "nodecore/engine/request/write_terms.h"
 #include "nodecore/engine/version/checksum.h"
 #include "nodecore/engine/version/metadata.h"
 #include "nodecore/engine/wire/fields.h"
@@ -23,6 +24,17 @@ quint32 fingerprintOf(const PutRequest& write)
     if (write.increment)
         return static_cast<quint32>(checksumOf("increment", static_cast<quint64>(*write.increment)));
     return write.content ? static_cast<quint32>(checksumOf(*write.content)) : 0;
+}
+
+quint32 hashOfTerms(const PutRequest& write)
+{
+    return std::max(static_cast<quint32>(checksumOf(encodedTermsOf(write))), quint32{1});
+}
+
+bool isReceiptFor(const wire::Receipt& receipt, const PutRequest& write)
+{
+    return receipt.fingerprint == fingerprintOf(write) &&
+           (receipt.terms == 0 || receipt.terms == hashOfTerms(write));
 }
 
 tl::unexpected<RequestFailure> refusal(Error why, std::optional<SiblingSet> present = {})
@@ -71,6 +83,8 @@ Result<Register> Register::decode(const Key& key, QByteArrayView set)
             return Proposed{NodeId{in.u64()}, in.varint()};
         });
         state.m_receipts = wire::readReceipts(lineage, maxReceipts);
+        for (wire::Receipt& receipt : state.m_receipts)
+            receipt.terms = lineage.remaining() > 0 ? lineage.u32() : 0;
         if (lineage.failed())
             return failure(ErrorCode::Damaged, u"The lineage of a strict key cannot be read."_s);
     }
@@ -90,6 +104,8 @@ QByteArray Register::encoded() const
         lineage.varint(proposed.version);
     });
     wire::writeReceipts(lineage, m_receipts);
+    for (const wire::Receipt& receipt : m_receipts)
+        lineage.u32(receipt.terms);
     SiblingSet set;
     set.write(m_key, m_replaced, m_value, strictActor, m_written, m_version - 1,
               withMetadataField(m_hasExpired ? withExpiredMark({}) : valueMetadata(), metadata_tag::lineage,
@@ -97,34 +113,35 @@ QByteArray Register::encoded() const
     return set.encoded();
 }
 
-bool Register::expire(WallTime now)
+bool Register::expire(const Clocks& clocks)
 {
-    if (m_ttl == noTtl || now.msSinceEpoch - m_ttl.count() < m_written.msSinceEpoch)
+    const std::optional<WallTime> end = expiryOf(m_written, withTtl({}, m_ttl));
+    if (!end || !clocks.isOver(m_version, *end))
         return false;
     m_value.reset();
-    m_written = now;
+    m_written = clocks.own();
     m_ttl = noTtl;
     m_hasExpired = true;
     return true;
 }
 
 // All absent keys look alike, so that neither reaping nor renumber() outdates a client's context.
-SiblingSet Register::shown(WallTime now) const
+SiblingSet Register::shown(const Clocks& clocks) const
 {
     if (m_value)
-        return response(now).siblings;
+        return response(clocks).siblings;
     SiblingSet absent;
     absent.write(m_key, {}, std::nullopt, strictActor, {}, absentVersion - 1, withExpiredMark({}));
-    absent.hideExpired(now);
+    absent.hideExpired(clocks.own());
     return absent;
 }
 
-PutResponse Register::response(WallTime now) const
+PutResponse Register::response(const Clocks& clocks) const
 {
     PutResponse response;
     response.dot =
         response.siblings.write(m_key, {}, m_value, strictActor, m_written, m_version - 1, valueMetadata());
-    response.siblings.hideExpired(now);
+    response.siblings.hideExpired(m_ttl == noTtl ? clocks.own() : clocks.reached());
     return response;
 }
 
@@ -151,32 +168,44 @@ Result<qint64> Register::sumWith(qint64 increment) const
     return sum;
 }
 
-void Register::assign(const PutRequest& write, const wire::Receipt& receipt, WallTime now)
+void Register::assign(const PutRequest& write, const wire::Receipt& receipt, const Clocks& clocks)
 {
-    if (!write.increment || !m_value)
-        m_ttl = ttlEndingAt(write.endsAt, write.ttl, now);
-    else if (m_ttl != noTtl) // a counter expires when its first version would have
-        m_ttl = std::min(m_ttl, m_ttl - Ttl(now.msSinceEpoch - m_written.msSinceEpoch));
+    if (write.increment && m_value) {
+        keepExpiry(clocks);
+    } else {
+        m_written = write.ttl == noTtl ? clocks.own() : clocks.notPassed();
+        m_ttl = ttlEndingAt(write.endsAt, write.ttl, m_written);
+        m_contentType = write.contentType;
+    }
     m_value = write.increment ? QByteArray::number(receipt.sum) : write.content;
-    m_contentType = write.contentType;
     m_version = receipt.version;
-    m_written = now;
     m_hasExpired = write.isExpiry;
 }
 
-RequestResult<PutResponse> Register::repeat(const PutRequest& write, const wire::Receipt& receipt,
-                                            WallTime now) const
+// A counter expires when its first version would have. It has not expired, so some of its TTL is left.
+void Register::keepExpiry(const Clocks& clocks)
 {
-    if (receipt.fingerprint != fingerprintOf(write))
-        return tl::make_unexpected(idempotencyIdReused());
-    if (receipt.version == m_version && !m_hasExpired)
-        return response(now);
-    Register then(m_key);
-    then.assign(write, receipt, now);
-    return then.response(now);
+    if (m_ttl == noTtl) {
+        m_written = clocks.own();
+    } else if (const WallTime now = clocks.reached(); m_written < now) {
+        m_ttl -= Ttl(now.msSinceEpoch - m_written.msSinceEpoch);
+        m_written = now;
+    }
 }
 
-RequestResult<PutResponse> Register::apply(const PutRequest& write, quint64 version, WallTime now,
+RequestResult<PutResponse> Register::repeat(const PutRequest& write, const wire::Receipt& receipt,
+                                            const Clocks& clocks) const
+{
+    if (!isReceiptFor(receipt, write))
+        return tl::make_unexpected(idempotencyIdReused());
+    if (receipt.version == m_version && !m_hasExpired)
+        return response(clocks);
+    Register then(m_key);
+    then.assign(write, receipt, clocks);
+    return then.response(clocks);
+}
+
+RequestResult<PutResponse> Register::apply(const PutRequest& write, quint64 version, const Clocks& clocks,
                                            std::span<const wire::Receipt> recalled)
 {
     wire::Receipt receipt{.version = version};
@@ -184,26 +213,27 @@ RequestResult<PutResponse> Register::apply(const PutRequest& write, quint64 vers
     if (isNamed) {
         receipt.name = receiptNameOf(write);
         receipt.fingerprint = fingerprintOf(write);
+        receipt.terms = hashOfTerms(write);
         for (const auto known : {std::span<const wire::Receipt>(m_receipts), recalled}) {
             if (const auto earlier = std::ranges::find(known, receipt.name, &wire::Receipt::name);
                 earlier != known.end())
-                return repeat(write, *earlier, now);
+                return repeat(write, *earlier, clocks);
         }
     }
     if (!meetsConditionsOf(write))
-        return refusal({ErrorCode::PreconditionFailed, describeFailed(write.precondition)}, shown(now));
+        return refusal({ErrorCode::PreconditionFailed, describeFailed(write.precondition)}, shown(clocks));
     if (write.increment) {
         const Result<qint64> sum = sumWith(*write.increment);
         if (!sum)
             return refusal(sum.error());
         receipt.sum = *sum;
     }
-    assign(write, receipt, now);
+    assign(write, receipt, clocks);
     if (isNamed)
         m_receipts.push_back(receipt);
     if (m_receipts.size() > maxReceipts)
         m_receipts.erase(m_receipts.begin());
-    return response(now);
+    return response(clocks);
 }
 
 void Register::proposedBy(NodeId proposer)

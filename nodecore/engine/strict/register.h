@@ -6,6 +6,7 @@
 #pragma once
 
 #include "nodecore/engine/request/client_request.h"
+#include "nodecore/engine/strict/clocks.h"
 #include "nodecore/engine/version/strict_prefixes.h"
 
 #include <optional>
@@ -34,15 +35,15 @@ public:
     const std::vector<wire::Receipt>& receipts() const { return m_receipts; } // oldest first
 
     // Removes the value if its TTL is over. If so, returns true, and the register needs a new number.
-    bool expire(WallTime now);
+    bool expire(const Clocks& clocks);
     // Only for a register without a value, whose number no read shows.
     void renumber(quint64 version) { m_version = version; }
 
-    // What a read returns.
-    SiblingSet shown(WallTime now) const;
+    // What a read returns. Call expire() first.
+    SiblingSet shown(const Clocks& clocks) const;
     // Gives the register the number `version` if the write changes it. recalled: receipts that the lineage
     // may have dropped.
-    RequestResult<PutResponse> apply(const PutRequest& write, quint64 version, WallTime now,
+    RequestResult<PutResponse> apply(const PutRequest& write, quint64 version, const Clocks& clocks,
                                      std::span<const wire::Receipt> recalled);
 
     // Notes in the lineage that this node proposes the present version.
@@ -63,11 +64,12 @@ private:
 
     bool meetsConditionsOf(const PutRequest& write) const;
     Result<qint64> sumWith(qint64 increment) const;
-    void assign(const PutRequest& write, const wire::Receipt& receipt, WallTime now);
+    void assign(const PutRequest& write, const wire::Receipt& receipt, const Clocks& clocks);
+    void keepExpiry(const Clocks& clocks);
     QByteArray valueMetadata() const;
-    PutResponse response(WallTime now) const;
+    PutResponse response(const Clocks& clocks) const;
     RequestResult<PutResponse> repeat(const PutRequest& write, const wire::Receipt& receipt,
-                                      WallTime now) const;
+                                      const Clocks& clocks) const;
 
     Key m_key;
     quint64 m_version = 0;

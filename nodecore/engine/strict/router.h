@@ -23,6 +23,8 @@ public:
     {}
 
     void route(const CallPtr& call);
+    // Also for a read, which then waits behind the leader's running decision.
+    void routeToLeader(const CallPtr& call) { tryLeaders(call, 0); }
     void handle(NodeId from, wire::LeadRequest request);
     void handle(NodeId from, const wire::LeadReply& reply);
     void linkLost(NodeId node);

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/engine/strict/strict_keys.h"
 
+#include "nodecore/engine/wire/hello.h"
+
 #include <algorithm>
 #include <memory>
 
@@ -30,23 +32,6 @@ std::optional<Error> whyTooWeak(const RequestOptions& options, size_t primaries)
             .arg(primaries)};
 }
 
-// A vote that was open at `asked` may belong to an acknowledged write. An old one has lost its leader.
-void readAfterVotes(const Ports& ports, const VoteStore& votes, MonoTime asked, std::function<void()> read)
-{
-    const auto isAwaited = [asked, now = ports.clock.now()](const auto& entry) {
-        const VoteStore::Vote& vote = entry.second;
-        return vote.isOpen() && vote.since <= asked && now - vote.since < std::chrono::seconds(1);
-    };
-    if (std::ranges::any_of(votes.votes(), isAwaited))
-        ports.after(std::chrono::milliseconds(1), [&ports, &votes, asked, read = std::move(read)] {
-            readAfterVotes(ports, votes, asked, read);
-        });
-    else if (votes.isLearning())
-        ports.store.write({}, [read = std::move(read)](const Result<void>&) { read(); });
-    else
-        read();
-}
-
 } // namespace
 
 template <class Message>
@@ -70,14 +55,14 @@ StrictKeys::StrictKeys(const Ports& ports, Hooks hooks)
                         });
                     },
                 .areSummariesSound = std::move(hooks.areSummariesSound),
-                .settle = [this](const Key& key) { settle(key); }})
+                .finish = [this](const Key& key) { m_finisher.finish(key); }})
     , m_acceptor(m_ports, m_voter,
-                 [this](NodeId to, wire::VoteReply reply) {
-                     reply.highest = m_voter.promises.highest();
-                     send(to, std::move(reply));
-                 })
+                 [this](NodeId to, wire::VoteReply reply) { sendReply(to, std::move(reply)); })
     , m_requests(m_ports, [this](NodeId to, wire::VoteRequest request) { send(to, std::move(request)); })
     , m_router(m_ports, [this](CallPtr call) { lead(std::move(call)); })
+    , m_finisher(m_ports, m_voter,
+                 {.routeToLeader = [this](const CallPtr& call) { m_router.routeToLeader(call); },
+                  .lead = [this](CallPtr call) { lead(std::move(call)); }})
     , m_context{.ports = m_ports, .voter = m_voter, .outbox = m_requests, .idle = [this](const Key& key) {
                     dropWhenIdle(key);
                 }}
@@ -195,14 +180,13 @@ void StrictKeys::lead(CallPtr call)
     m_proposers.try_emplace(key, m_context, key).first->second.add(std::move(call));
 }
 
-void StrictKeys::settle(const Key& key)
+void StrictKeys::sendReply(NodeId to, wire::VoteReply reply)
 {
-    if (const auto busy = m_proposers.find(key); busy != m_proposers.end() && busy->second.isSettling())
-        return;
-    lead(std::make_shared<Call>(Call{.kind = Call::Kind::Settle,
-                                     .request = {.key = key, .content = {}, .context = {}, .options = {}},
-                                     .done = [](const RequestResult<PutResponse>&) {},
-                                     .deadline = m_ports.clock.now() + defaultRequestTimeout}));
+    reply.highest = m_voter.promises.highest();
+    if (to == m_ports.peers.self() ||
+        (m_ports.transport.termsWith(to).capabilities & ProtocolOffer::reportsClocks) != 0)
+        reply.clock = m_ports.clock.wallNow();
+    send(to, std::move(reply));
 }
 
 void StrictKeys::dropWhenIdle(const Key& key)
@@ -224,7 +208,7 @@ void StrictKeys::handle(NodeId from, const wire::VoteReply& reply)
     m_voter.promises.observe(reply.highest);
     for (const wire::VoteReply::Item& item : reply.items) {
         if (const auto found = m_proposers.find(item.key); found != m_proposers.end())
-            found->second.handle(from, item);
+            found->second.handle(from, item, reply.clock);
     }
 }
 
@@ -242,11 +226,6 @@ void StrictKeys::skipVersions(quint64 upTo, Store::WriteDone done)
         return done(failure(ErrorCode::Malformed, u"The version's number is impossibly large."_s));
     m_voter.promises.promiseForAllKeys(upTo);
     m_voter.promises.whenDurable(upTo, std::move(done));
-}
-
-void StrictKeys::afterLearning(std::function<void()> read)
-{
-    readAfterVotes(m_ports, m_voter.votes, m_ports.clock.now(), std::move(read));
 }
 
 } // namespace ringmaster::strict

@@ -5,6 +5,8 @@
 // Single-threaded. Each callback is called exactly once, possibly before the call returns.
 #pragma once
 
+#include "nodecore/engine/strict/finisher.h"
+#include "nodecore/engine/strict/listing.h"
 #include "nodecore/engine/strict/proposer.h"
 #include "nodecore/engine/strict/router.h"
 #include "nodecore/engine/strict/upkeep.h"
@@ -36,12 +38,19 @@ public:
     {
         m_upkeep.prefixChange().begin(wanted, std::move(done));
     }
-    // Both: see StrictService.
+    // These three: see StrictService.
     quint64 highestVersion() const { return m_upkeep.isNeeded() ? m_voter.promises.highest() : 0; }
     void skipVersions(quint64 upTo, Store::WriteDone done);
-    // A write is acknowledged before it enters the replica. Calls `read` when the replica shows all that this
-    // node knows to be chosen.
-    void afterLearning(std::function<void()> read);
+    void finishOpenVotes(Store::WriteDone done) const { m_finisher.afterAllVotes(std::move(done)); }
+
+    // For listings. A delete is acknowledged before it enters the replica, so `read` waits briefly for that.
+    void afterLearning(std::function<void()> read) const { m_finisher.afterRecentVotes(std::move(read)); }
+    // Both: see StrictShare.
+    void addToListing(const wire::KeysRequest& request, wire::KeysReply& reply) const
+    {
+        addStrictKeys(m_ports, m_voter, request, reply);
+    }
+    std::vector<NodeId> formerMembers() const { return membersOfEarlierRings(m_voter.electorate); }
 
     void handle(NodeId from, const wire::VoteRequest& request) { m_acceptor.handle(from, request); }
     void handle(NodeId from, const wire::VoteReply& reply);
@@ -67,7 +76,7 @@ private:
     void route(Call::Kind kind, PutRequest request, PutCallback done);
     void lead(CallPtr call);
     std::optional<Error> whyNotToLead(const Call& call) const;
-    void settle(const Key& key);
+    void sendReply(NodeId to, wire::VoteReply reply);
     void dropWhenIdle(const Key& key);
     template <class Message>
     void send(NodeId to, Message message);
@@ -78,6 +87,7 @@ private:
     Acceptor m_acceptor;
     Outbox<wire::VoteRequest> m_requests;
     Router m_router;
+    Finisher m_finisher;
     const Proposer::Context m_context;
     std::map<Key, Proposer> m_proposers;
     std::vector<Key> m_idle;

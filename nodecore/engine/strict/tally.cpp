@@ -5,6 +5,7 @@
 #include "nodecore/engine/version/strict_prefixes.h"
 
 #include <algorithm>
+#include <utility>
 
 namespace ringmaster::strict {
 
@@ -48,10 +49,15 @@ Tally::Tally(const RingHistory& history, Slot slot, wire::Phase phase)
     }
 }
 
-Tally::Entry* Tally::awaited(NodeId node)
+Tally::Entry* Tally::find(NodeId node)
 {
     const auto found = std::ranges::find(m_entries, node, &Entry::node);
-    return found != m_entries.end() && found->isAwaited() ? &*found : nullptr;
+    return found != m_entries.end() ? &*found : nullptr;
+}
+
+std::span<const Tally::Entry> Tally::primaries() const
+{
+    return {m_entries.data(), m_groups.empty() ? 0 : m_groups.front().size()};
 }
 
 template <class Counts>
@@ -79,6 +85,39 @@ bool Tally::hasRefusal() const
 {
     return std::ranges::any_of(
         m_entries, [](const Entry& entry) { return entry.verdict && entry.verdict != Verdict::Granted; });
+}
+
+std::vector<NodeId> Tally::refusersWith(Verdict verdict) const
+{
+    std::vector<NodeId> nodes;
+    for (const Entry& entry : m_entries) {
+        if (entry.verdict == verdict)
+            nodes.push_back(entry.node);
+    }
+    return nodes;
+}
+
+bool Tally::awaitsPrimary() const
+{
+    return std::ranges::any_of(primaries(), &Entry::isAwaited);
+}
+
+bool Tally::areMajority(const std::vector<NodeId>& nodes) const
+{
+    return isMajority(m_groups.front(),
+                      [&nodes](const Entry& entry) { return std::ranges::count(nodes, entry.node) > 0; });
+}
+
+Clocks Tally::clocks(WallTime own) const
+{
+    if (isMutant(Mutant::TrustOwnClock))
+        return {own, {{own}}, 1};
+    std::vector<Clocks::Reading> readings;
+    for (const Entry& entry : primaries()) {
+        if (entry.verdict == Verdict::Granted)
+            readings.push_back({WallTime{own.msSinceEpoch + entry.clockOffsetMs}, entry.dueVersion});
+    }
+    return {own, std::move(readings), primaries().size()};
 }
 
 bool Tally::reachesMajority() const

@@ -3,10 +3,12 @@
 #pragma once
 
 #include "nodecore/engine/request/quorum_report.h"
+#include "nodecore/engine/strict/clocks.h"
 #include "nodecore/engine/strict/ring_history.h"
 #include "nodecore/engine/wire/strict_messages.h"
 
 #include <optional>
+#include <span>
 #include <vector>
 
 namespace ringmaster::strict {
@@ -20,7 +22,11 @@ public:
         std::optional<wire::Verdict> verdict = {};
         bool isLost = false; // unreachable before it has answered
         Duration after{0};
+        qint64 clockOffsetMs = 0; // of its wall clock from the proposer's
+        quint64 dueVersion = 0;
         bool isAwaited() const { return !verdict && !isLost; }
+        // Most refusals may end, so a repeated round asks these voters again.
+        bool mayStillGrant() const { return !isLost && verdict != wire::Verdict::Granted; }
     };
 
     Tally() = default;
@@ -28,18 +34,25 @@ public:
     Tally(const RingHistory& history, Slot slot, wire::Phase phase);
 
     std::vector<Entry>& entries() { return m_entries; }
-    // Returns null unless the round waits for this node.
-    Entry* awaited(NodeId node);
+    // Returns null unless the round asks this node.
+    Entry* find(NodeId node);
 
     bool hasSucceeded() const;
     bool maySucceed() const;
     bool hasRefusal() const;
+    std::vector<NodeId> refusersWith(wire::Verdict verdict) const;
     // True if a majority of the deciding ring is reachable.
     bool reachesMajority() const;
+    // Both are about the primaries of the deciding ring.
+    bool awaitsPrimary() const;
+    bool areMajority(const std::vector<NodeId>& nodes) const;
+    // Of the primaries of the deciding ring that have granted. own: the proposer's clock.
+    Clocks clocks(WallTime own) const;
     QuorumReport report(NodeId proposer) const;
 
 private:
     using Group = std::vector<size_t>; // indices of entries
+    std::span<const Entry> primaries() const;
     template <class Counts>
     bool isMajority(const Group& group, Counts counts) const;
 

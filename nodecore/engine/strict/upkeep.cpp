@@ -57,6 +57,8 @@ void Upkeep::tick()
     std::erase_if(m_announced, [&](const auto& entry) { return repeatsAll || !stateInView(entry.first); });
     proceed();
     sweep();
+    if (m_voter.electorate.view() != 0)
+        m_voter.promises.stayAhead();
     m_ports.after(tickEvery, [this] { tick(); });
 }
 
@@ -190,14 +192,15 @@ void Upkeep::sweep()
             return m_sweptUpTo.reset();
         const auto [key, vote] = *next;
         m_sweptUpTo = key;
-        if (m_ports.clock.now() - vote.since < abandonedAfter)
+        if (m_ports.clock.now() - vote.since < abandonedAfter || m_voter.votes.isWriting(key))
             continue;
         const bool isOwn = electorate.isPrimary(m_ports.peers.self(), key);
         const bool hasMoved = !isOwn && electorate.history().terms().size() == 1;
-        if (hasMoved || m_ports.peers.isOrdinary(key.bytes()) || m_voter.votes.isSuperseded(key, vote))
+        if (hasMoved || m_ports.peers.isOrdinary(key.bytes()) ||
+            m_voter.votes.hasReached(key, vote.proposal.ballot))
             m_voter.votes.drop(key);
         else if (isOwn && vote.isOpen())
-            m_hooks.settle(key);
+            m_hooks.finish(key);
     }
 }
 

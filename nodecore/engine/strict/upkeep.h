@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The work that no client waits for: exchanges VoterStates, moves the votes to a new ring, lets a doubted
-// voter recover, and finishes the votes that a proposer has left open.
+// voter recover, and finds the votes that a proposer has left open.
 //
 // Sends nothing and starts no timer in a cluster that has never had a strict prefix.
 #pragma once
@@ -20,7 +20,7 @@ public:
         std::function<std::vector<NodeId>()> members; // this and the next: see PrefixChange::Hooks
         std::function<bool()> isDeciding;
         std::function<bool()> areSummariesSound; // the store's slot hashes may be compared
-        std::function<void(const Key&)> settle;
+        std::function<void(const Key&)> finish;  // an open vote; see Finisher
     };
 
     Upkeep(const Ports& ports, Voter& voter, Hooks hooks);

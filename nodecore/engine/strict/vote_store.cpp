@@ -4,6 +4,7 @@
 #include "nodecore/engine/storage/checked_bytes.h"
 #include "nodecore/engine/strict/register.h"
 
+#include <optional>
 #include <utility>
 
 namespace ringmaster::strict {
@@ -26,18 +27,36 @@ Result<QByteArrayList> VoteStore::load()
     }
 }
 
-bool VoteStore::take(const QByteArray& name, const QByteArray& entry)
+std::optional<VoteStore::Vote> VoteStore::decode(const QByteArray& name, const QByteArray& entry)
 {
     const Result<Key> key = Key::fromBytes(name);
     ByteReader from = checkedReader(name, entry);
     Vote vote{.proposal = {.ballot = from.varint(), .set = from.bytes(wire::maxSetBytes)},
-              .version = from.varint(),
-              .since = m_ports.clock.now()};
-    vote.proposal.isChosen = !vote.isOpen();
+              .version = from.varint()};
     if (!key || from.failed())
+        return std::nullopt;
+    vote.proposal.isChosen = !vote.isOpen();
+    const Result<Register> state = Register::decode(*key, vote.proposal.set);
+    vote.hasValue = state && state->hasValue();
+    return vote;
+}
+
+bool VoteStore::take(const QByteArray& name, const QByteArray& entry)
+{
+    std::optional<Vote> vote = decode(name, entry);
+    if (!vote)
         return false;
-    m_votes.insert_or_assign(*key, std::move(vote));
+    const Key key = *Key::fromBytes(name);
+    vote->since = m_ports.clock.now();
+    vote->isStored = !m_writing.contains(key);
+    m_votes.insert_or_assign(key, std::move(*vote));
     return true;
+}
+
+const VoteStore::Vote* VoteStore::openVote(const Key& key) const
+{
+    const auto found = m_votes.find(key);
+    return found != m_votes.end() && found->second.isOpen() ? &found->second : nullptr;
 }
 
 Result<Proposal> VoteStore::latest(const Key& key) const
@@ -57,10 +76,10 @@ Result<Proposal> VoteStore::latest(const Key& key) const
     return chosen;
 }
 
-bool VoteStore::isSuperseded(const Key& key, const Vote& vote) const
+bool VoteStore::hasReached(const Key& key, quint64 number) const
 {
     const Result<QByteArray> copy = m_ports.replica.read(key);
-    return copy && versionIn(*copy) >= vote.proposal.ballot;
+    return copy && versionIn(*copy) >= number;
 }
 
 quint64 VoteStore::ballotOf(const Key& key) const
@@ -69,42 +88,98 @@ quint64 VoteStore::ballotOf(const Key& key) const
     return found == m_votes.end() ? 0 : found->second.proposal.ballot;
 }
 
-// A vote that the key has already is written again, because its first batch may still be refused.
+// A ballot above the version's number finishes a version that an earlier round has proposed.
 void VoteStore::accept(const Key& key, Proposal proposal, bool hasValue, Store::WriteDone done)
 {
-    WriteBatch batch;
+    const IfFull ifFull = proposal.ballot > versionIn(proposal.set) ? IfFull::Lend : IfFull::Refuse;
+    vote(key, std::move(proposal), hasValue, ifFull, std::move(done));
+}
+
+void VoteStore::learn(const Key& key, const Proposal& chosen, Store::WriteDone done)
+{
+    merge(key, chosen, IfFull::Refuse, std::move(done));
+}
+
+void VoteStore::copy(const Key& key, Proposal proposal, bool hasValue, Store::WriteDone done)
+{
+    if (proposal.isChosen)
+        merge(key, proposal, hasValue ? IfFull::Lend : IfFull::Refuse, std::move(done));
+    else
+        vote(key, std::move(proposal), hasValue, IfFull::Lend, std::move(done));
+}
+
+// A vote that the key has already is written again, unless it is stored: its first batch may still be
+// refused.
+void VoteStore::vote(const Key& key, Proposal proposal, bool hasValue, IfFull ifFull, Store::WriteDone done)
+{
+    std::optional<Vote> next;
     if (proposal.ballot > ballotOf(key)) {
         const quint64 version = versionIn(proposal.set);
-        batch = hold(key, {std::move(proposal), version, m_ports.clock.now()});
-    } else if (const auto held = m_votes.find(key); held != m_votes.end()) {
-        batch = hold(key, held->second);
+        next = Vote{.proposal = std::move(proposal),
+                    .version = version,
+                    .since = m_ports.clock.now(),
+                    .hasValue = hasValue};
+    } else if (const auto held = m_votes.find(key); held != m_votes.end() && !held->second.isStored) {
+        next = held->second;
     }
-    if (!batch.side.empty())
-        batch.side.front().holdsValue = hasValue;
+    WriteBatch batch;
+    if (next) {
+        const bool needsRoom =
+            next->hasValue && !(isStoreFull() && takeReserve(key, next->proposal.set, ifFull, done));
+        batch = hold(key, std::move(*next));
+        batch.side.front().holdsValue = needsRoom;
+    }
     batch.isSynced = true;
     write(key, std::move(batch), std::move(done));
 }
 
-// The vote stays until the merge has succeeded: a full disk would refuse only the merge.
-void VoteStore::learn(const Key& key, const Proposal& chosen, Store::WriteDone done)
+// The vote stays until the merge has succeeded: a full disk may refuse only the merge.
+void VoteStore::merge(const Key& key, const Proposal& chosen, IfFull ifFull, Store::WriteDone done)
 {
-    if (const auto vote = m_votes.find(key);
-        vote != m_votes.end() && vote->second.proposal.ballot == chosen.ballot)
-        vote->second.proposal.isChosen = true;
-    ++m_learning;
-    m_ports.replica.merge(
-        key, chosen.set,
-        [this, key, ballot = chosen.ballot, version = versionIn(chosen.set),
-         done = std::move(done)](const Result<void>& merged) {
-            --m_learning;
-            if (!merged || ballotOf(key) > ballot)
-                return done(merged);
-            if (ballot > version)
-                return write(key, hold(key, {{.ballot = ballot, .set = {}}, version, m_ports.clock.now()}),
-                             done);
-            drop(key);
-            done({});
-        });
+    if (const auto held = m_votes.find(key);
+        held != m_votes.end() && held->second.proposal.ballot == chosen.ballot)
+        held->second.proposal.isChosen = true;
+    const quint64 version = versionIn(chosen.set);
+    const bool usesReserve =
+        isStoreFull() && !hasReached(key, version) && takeReserve(key, chosen.set, ifFull, done);
+    Store::WriteDone closeVote = [this, key, learning = m_learning.insert(key), ballot = chosen.ballot,
+                                  version, done = std::move(done)](const Result<void>& merged) {
+        m_learning.erase(learning);
+        if (!merged || ballotOf(key) > ballot)
+            return done(merged);
+        if (ballot > version)
+            return write(key, hold(key, {{.ballot = ballot, .set = {}}, version, m_ports.clock.now()}), done);
+        drop(key);
+        done({});
+    };
+    if (usesReserve)
+        m_ports.replica.mergeHeld(key, chosen.set, std::move(closeVote));
+    else
+        m_ports.replica.merge(key, chosen.set, std::move(closeVote));
+}
+
+bool VoteStore::isStoreFull()
+{
+    const StoreHealth::State state = m_ports.store.health().state;
+    if (state == StoreHealth::State::Ok)
+        m_reserve.storeHasRoom();
+    return state == StoreHealth::State::ReadOnly;
+}
+
+bool VoteStore::takeReserve(const Key& key, const QByteArray& set, IfFull ifFull, Store::WriteDone& done)
+{
+    const quint64 version = versionIn(set);
+    const Vote* held = openVote(key);
+    const bool isHeld =
+        (held != nullptr && held->isStored && held->version == version) || hasReached(key, version);
+    if (!(isHeld ? m_reserve.admitHeld(set.size())
+                 : ifFull == IfFull::Lend && m_reserve.admitNew(set.size())))
+        return false;
+    done = [this, bytes = set.size(), done = std::move(done)](const Result<void>& stored) {
+        m_reserve.release(bytes);
+        done(stored);
+    };
+    return true;
 }
 
 void VoteStore::drop(const Key& key)
@@ -131,12 +206,17 @@ WriteBatch VoteStore::hold(const Key& key, Vote vote)
 // After a refused batch the memory returns to what the store has.
 void VoteStore::write(const Key& key, WriteBatch batch, Store::WriteDone done)
 {
-    m_ports.store.write(std::move(batch), [this, key, done = std::move(done)](const Result<void>& stored) {
+    m_ports.store.write(std::move(batch), [this, key, writing = m_writing.insert(key),
+                                           done = std::move(done)](const Result<void>& stored) {
+        m_writing.erase(writing);
         if (!stored) {
             if (const auto entry = m_ports.store.side(SideTable::Votes, key.bytes()); entry && *entry)
                 take(key.bytes(), **entry);
             else if (entry)
                 m_votes.erase(key);
+        } else if (const auto held = m_votes.find(key); held != m_votes.end() && !m_writing.contains(key)) {
+            held->second.isStored = true;
+            held->second.since = m_ports.clock.now();
         }
         done(stored);
     });

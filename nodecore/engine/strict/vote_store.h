@@ -7,8 +7,11 @@
 #pragma once
 
 #include "nodecore/engine/strict/ports.h"
+#include "nodecore/engine/strict/reserve.h"
 
 #include <map>
+#include <optional>
+#include <set>
 
 namespace ringmaster::strict {
 
@@ -23,7 +26,9 @@ public:
     struct Vote {
         Proposal proposal;
         quint64 version = 0;
-        MonoTime since;
+        MonoTime since = {}; // of its last write, or the end of that write
+        bool hasValue = false;
+        bool isStored = false; // its batch cannot be refused any more
         bool isOpen() const { return !proposal.set.isEmpty(); }
     };
 
@@ -31,24 +36,41 @@ public:
         : m_ports(ports)
     {}
 
+    // Of an entry of SideTable::Votes. Returns nothing if the entry is damaged.
+    static std::optional<Vote> decode(const QByteArray& name, const QByteArray& entry);
     // Returns the names of damaged entries.
     [[nodiscard]] Result<QByteArrayList> load();
 
     const std::map<Key, Vote>& votes() const { return m_votes; }
+    // Returns null unless the key has an open vote.
+    const Vote* openVote(const Key& key) const;
     // Returns Damaged if the replica's copy is.
     [[nodiscard]] Result<Proposal> latest(const Key& key) const;
 
-    // The sets must be verified. Both keep a proposal with a later ballot, and call done when this one or a
-    // later one is stored; accept() also syncs.
+    // The sets must be verified. All keep a proposal with a later ballot, and call done when this one or a
+    // later one is stored; a vote is also synced. A full disk refuses new versions with a value, and finishes
+    // others within its Reserve.
     void accept(const Key& key, Proposal proposal, bool hasValue, Store::WriteDone done);
     void learn(const Key& key, const Proposal& chosen, Store::WriteDone done);
-    bool isLearning() const { return m_learning > 0; }
+    // For a proposal, chosen or not, that another voter holds.
+    void copy(const Key& key, Proposal proposal, bool hasValue, Store::WriteDone done);
+    bool isLearning() const { return !m_learning.empty(); }
+    // True while the disk works on the key's vote or on its chosen version.
+    bool isWriting(const Key& key) const { return m_writing.contains(key) || m_learning.contains(key); }
 
-    // True if the replica's copy makes the vote needless.
-    bool isSuperseded(const Key& key, const Vote& vote) const;
+    // True if the replica's copy has this number or a later one. That makes a vote with this ballot needless.
+    bool hasReached(const Key& key, quint64 number) const;
     void drop(const Key& key);
 
 private:
+    // What a full disk does with a value that this node does not hold.
+    enum class IfFull : quint8 { Refuse, Lend };
+
+    void vote(const Key& key, Proposal proposal, bool hasValue, IfFull ifFull, Store::WriteDone done);
+    void merge(const Key& key, const Proposal& chosen, IfFull ifFull, Store::WriteDone done);
+    bool isStoreFull();
+    // If the set may use the reserve, returns true and makes `done` give it back.
+    bool takeReserve(const Key& key, const QByteArray& set, IfFull ifFull, Store::WriteDone& done);
     bool take(const QByteArray& name, const QByteArray& entry);
     WriteBatch hold(const Key& key, Vote vote);
     void write(const Key& key, WriteBatch batch, Store::WriteDone done);
@@ -56,7 +78,9 @@ private:
 
     const Ports& m_ports;
     std::map<Key, Vote> m_votes;
-    int m_learning = 0;
+    std::multiset<Key> m_writing;  // once for each running write of a vote
+    std::multiset<Key> m_learning; // the same for merges into the replica
+    Reserve m_reserve;
 };
 
 } // namespace ringmaster::strict

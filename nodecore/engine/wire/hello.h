@@ -51,8 +51,9 @@ struct ProtocolOffer {
     static constexpr quint64 confirmsForwards = 16;     // see ForwardCheck
     static constexpr quint64 understandsStops = 32;     // see StopNotice
     static constexpr quint64 omitsUnwantedSets = 64;    // see ForwardRequest::wantsSet
+    static constexpr quint64 reportsClocks = 128;       // see VoteReply::clock
     quint64 capabilities = describesStores | understandsEdits | understandsOverwrites | understandsBatches |
-                           confirmsForwards | understandsStops | omitsUnwantedSets;
+                           confirmsForwards | understandsStops | omitsUnwantedSets | reportsClocks;
     // Not a feature: this bit says that `oldest` is the version in use of the node's cluster.
     static constexpr quint64 oldestIsInUse = quint64{1} << 63;
 

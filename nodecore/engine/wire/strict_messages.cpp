@@ -98,19 +98,37 @@ void write(ByteWriter& to, const VoteReply& m)
         to.bytes(item.set);
         writeReceipts(to, item.receipts);
     });
+    if (!m.clock)
+        return;
+    to.u64(static_cast<quint64>(m.clock->msSinceEpoch));
+    for (const VoteReply::Item& item : m.items) {
+        to.varint(item.dueVersion);
+        for (const Receipt& receipt : item.receipts)
+            to.u32(receipt.terms);
+    }
 }
 
 VoteReply read(ByteReader& from, std::in_place_type_t<VoteReply>)
 {
-    return {readBallot(from), readList<VoteReply::Item>(from, 8, maxVoteItems, [](ByteReader& in) {
-                return VoteReply::Item{.round = readRequestId(in),
-                                       .key = readKey(in),
-                                       .verdict = readUpTo(in, Verdict::Busy),
-                                       .ballot = readBallot(in),
-                                       .isChosen = readFlag(in),
-                                       .set = in.bytes(maxSetBytes),
-                                       .receipts = readReceipts(in, maxRecalledWrites)};
-            })};
+    const auto readItem = [](ByteReader& in) {
+        return VoteReply::Item{.round = readRequestId(in),
+                               .key = readKey(in),
+                               .verdict = readUpTo(in, Verdict::Busy),
+                               .ballot = readBallot(in),
+                               .isChosen = readFlag(in),
+                               .set = in.bytes(maxSetBytes),
+                               .receipts = readReceipts(in, maxRecalledWrites)};
+    };
+    VoteReply m{readBallot(from), readList<VoteReply::Item>(from, 8, maxVoteItems, readItem)};
+    if (from.remaining() == 0)
+        return m;
+    m.clock = WallTime{static_cast<qint64>(from.u64())};
+    for (VoteReply::Item& item : m.items) {
+        item.dueVersion = readBallot(from);
+        for (Receipt& receipt : item.receipts)
+            receipt.terms = from.u32();
+    }
+    return m;
 }
 
 void write(ByteWriter& to, const PullRequest& m)

@@ -24,7 +24,8 @@ struct Receipt {
     quint64 name = 0;        // hash of the key and the id
     quint32 fingerprint = 0; // hash of what was written
     quint64 version = 0;
-    qint64 sum = 0; // of an increment
+    qint64 sum = 0;    // of an increment
+    quint32 terms = 0; // hash of the write's TTL, type and conditions; 0 if an older program has dropped it
     friend bool operator==(const Receipt&, const Receipt&) = default;
 };
 
@@ -71,10 +72,13 @@ struct VoteReply {
         bool isChosen = false;
         QByteArray set = {};
         std::vector<Receipt> receipts = {};
+        quint64 dueVersion = 0; // the version whose TTL the voter has counted to its end, if any
         friend bool operator==(const Item&, const Item&) = default;
     };
     quint64 highest = 0; // number that the voter has seen
     std::vector<Item> items;
+    // Needs ProtocolOffer::reportsClocks. Without it, `dueVersion` and the receipts' `terms` are not sent.
+    std::optional<WallTime> clock = {};
     friend bool operator==(const VoteReply&, const VoteReply&) = default;
 };
 

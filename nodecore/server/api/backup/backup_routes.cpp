@@ -43,7 +43,7 @@ std::optional<Error> whyNoSource(const BackupPorts& ports)
     return ports.inspector.whyNoBackupSource();
 }
 
-void describeSource(const BackupPorts& ports, ApiRequest&, const HttpReply& reply)
+void sendDescription(const BackupPorts& ports, const Result<void>& votesFinished, const HttpReply& reply)
 {
     if (const auto refused = refusedWithoutSecret(ports.keys.secrets()))
         return reply.fail(*refused);
@@ -59,10 +59,21 @@ void describeSource(const BackupPorts& ports, ApiRequest&, const HttpReply& repl
     json.integerField(field::maxBodyBytes, ports.maxBodyBytes);
     if (const quint64 version = ports.strict.highestStrictVersion(); version != 0)
         json.integerField(strict_word::version, static_cast<qint64>(version));
-    if (const std::optional<Error> why = whyNoSource(ports))
+    if (const std::optional<Error> why = whyNoSource(ports)) {
         json.textField(field::noSourceBecause, why->message);
+    } else if (!votesFinished) {
+        json.textField(field::noSourceBecause, votesFinished.error().message);
+        json.booleanField(QLatin1StringView("readable"), true);
+    }
     json.endObject();
     reply.send({.body = json.take()});
+}
+
+// A backup begins with this request to each member. Its pages then have all strict writes up to now.
+void describeSource(const BackupPorts& ports, ApiRequest&, const HttpReply& reply)
+{
+    ports.strict.finishOpenVotes(
+        [ports, reply](const Result<void>& finished) { sendDescription(ports, finished, reply); });
 }
 
 // Returns the request's segment, if this node can be read now and sees the rings that the backup expects.

@@ -15,6 +15,7 @@ class MessageTest : public QObject {
 private Q_SLOTS:
     void everyMessageComesBackAsItWas_data() { examples(); }
     void everyMessageComesBackAsItWas();
+    void aVoteReplyHasItsLaterFieldsOnlyWithAClock();
     void whatIsAtItsBoundsCanBeDecoded();
     void whatIsSaidToPeopleIsCutToItsBound();
     void everyTruncationIsRefused_data() { examples(); }
@@ -209,6 +210,17 @@ QByteArray longestRecord()
 }
 
 } // namespace
+
+void MessageTest::aVoteReplyHasItsLaterFieldsOnlyWithAClock()
+{
+    const VoteReply older{302, {{id(1), key("k"), Verdict::Granted, 301, true, someSet(), {{1, 2, 3, -4}}}}};
+    VoteReply later = older;
+    later.items.front().dueVersion = 301;
+    later.items.front().receipts.front().terms = 5;
+    QCOMPARE(encode(later), encode(older));
+    later.clock = WallTime{6};
+    QVERIFY(decode(encode(later)) == std::optional<Message>(later));
+}
 
 void MessageTest::whatIsAtItsBoundsCanBeDecoded()
 {

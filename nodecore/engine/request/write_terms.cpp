@@ -1,0 +1,30 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "nodecore/engine/request/write_terms.h"
+
+#include "nodecore/base/bytes.h"
+
+namespace ringmaster {
+
+QByteArray encodedTermsOf(const PutRequest& write)
+{
+    ByteWriter terms;
+    const auto add = [&terms](ActorId actor, quint64 counter) {
+        terms.u64(actor.value);
+        terms.varint(counter);
+    };
+    const bool mayBeAdded = write.precondition == Precondition::Unchanged;
+    terms.u8(static_cast<quint8>(mayBeAdded ? Precondition::None : write.precondition));
+    terms.u8(write.content ? 1 : 0);
+    terms.u8(write.replacesAll ? 1 : 0);
+    terms.varint(static_cast<quint64>(write.ttl.count()));
+    terms.bytes(write.contentType);
+    terms.varint(write.replaces.size());
+    for (const Dot& dot : write.replaces)
+        add(dot.actor, dot.counter);
+    terms.varint(write.context.entries().size());
+    for (const VersionVector::Entry& entry : write.context.entries())
+        add(entry.actor, entry.counter);
+    return terms.take();
+}
+
+} // namespace ringmaster

@@ -1,0 +1,18 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// What tells a retry from another write under the same idempotency id, for ordinary and for strict keys.
+#pragma once
+
+#include "nodecore/engine/request/client_request.h"
+
+#include <QByteArray>
+
+namespace ringmaster {
+
+// Encodes everything that decides what the write does to its key, except the value: TTL, content type,
+// context and condition. A retry may add the condition that the key is unchanged, which guards against a
+// coordinator that has forgotten the first attempt.
+//
+// Strict keys store a hash of these bytes, so they must not change.
+QByteArray encodedTermsOf(const PutRequest& write);
+
+} // namespace ringmaster
