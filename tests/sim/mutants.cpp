@@ -207,6 +207,9 @@ std::vector<MutantCase> mutantsOfStrictKeys()
         {Mutant::ApplyRetriesAgain, "ApplyRetriesAgain", "a write with an idempotency id takes effect once",
          true},
         {Mutant::ReadWithoutRound, "ReadWithoutRound", "a read asks a majority", true},
+        {Mutant::TrustOwnClock, "TrustOwnClock", "a lease ends by the clocks of a majority", true},
+        {Mutant::OverlookOpenVotes, "OverlookOpenVotes",
+         "listings and backups have the writes that are only votes", true},
     };
     for (MutantCase& each : cases)
         each.firstSeed = firstStrictSeed;

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <chrono>
+#include <set>
 #include <utility>
 
 namespace ringmaster::sim {
@@ -10,6 +11,20 @@ namespace ringmaster::sim {
 using namespace Qt::StringLiterals;
 
 using namespace std::chrono_literals;
+
+bool keepsTtls(const Scenario& scenario)
+{
+    std::set<int> wrong;
+    for (size_t node = 0; node < scenario.clockErrors.size(); ++node) {
+        if (scenario.clockErrors[node] != 0ms)
+            wrong.insert(int(node));
+    }
+    for (const Fault& fault : scenario.faults) {
+        if (fault.kind == FaultKind::ClockJump)
+            wrong.insert(fault.node);
+    }
+    return wrong.empty() || (wrong.size() == 1 && scenario.replicas > 1);
+}
 
 StrictClients::StrictClients(VirtualCluster& cluster, const Scenario& scenario, Trace& trace)
     : m_cluster(cluster)
@@ -90,7 +105,7 @@ void StrictClients::record(Client& client, RegisterCall call)
     call.called = qint64(m_cluster.queue().eventsRun());
     call.end = RegisterCall::End::Failed;
     client.call = m_calls[client.key].size();
-    client.idempotencyId = m_random.chance(0.7) ? QByteArray::number(m_callCount) : QByteArray();
+    client.request = requestFor(keyOf(m_keys[client.key]), call);
     client.isInDoubt = false;
     client.attempts = 0;
     m_calls[client.key].push_back(std::move(call));
@@ -106,21 +121,18 @@ void StrictClients::sendAnywhere(Client& client)
         later(client, &StrictClients::sendAnywhere);
 }
 
-void StrictClients::send(Client& client, int node, Duration timeout)
+PutRequest StrictClients::requestFor(const Key& key, const RegisterCall& call)
 {
-    const RegisterCall& call = callOf(client);
-    client.node = node;
-    const auto done = [this, &client](const RequestResult<PutResponse>& result) { answered(client, result); };
-    PutRequest request{.key = keyOf(m_keys[client.key]),
+    PutRequest request{.key = key,
                        .content = call.written,
                        .context = {},
-                       .options = {.timeout = timeout},
-                       .idempotencyId = client.idempotencyId,
+                       .options = {},
+                       .idempotencyId = m_random.chance(0.7) ? QByteArray::number(m_callCount) : QByteArray(),
                        .ttl = call.expires ? Ttl(1 + m_random.below(1000)) : noTtl};
-    // The checker lets a short lease end at any time. This one must outlast the run.
-    if (!call.expires && request.content && call.called % 2 == 0 && m_scenario.clockErrors.empty() &&
-        !m_scenario.has(FaultKind::ClockJump))
-        request.ttl = std::chrono::hours(24);
+    // The checker lets a short lease end at any time, and a long one never.
+    const bool hasValue = request.content || call.kind == RegisterCall::Kind::Increment;
+    if (!call.expires && hasValue && call.called % 2 == 0 && keepsTtls(m_scenario))
+        request.ttl = longTtl;
     if (call.kind == RegisterCall::Kind::Increment) {
         request.content = QByteArray();
         request.increment = call.by;
@@ -129,7 +141,16 @@ void StrictClients::send(Client& client, int node, Duration timeout)
         request.precondition = Precondition::Absent;
     else if (call.ifVersion)
         request.context.raise(strictActor, std::max(*call.ifVersion, absentVersion));
-    if (call.kind != RegisterCall::Kind::Read)
+    return request;
+}
+
+void StrictClients::send(Client& client, int node, Duration timeout)
+{
+    client.node = node;
+    const auto done = [this, &client](const RequestResult<PutResponse>& result) { answered(client, result); };
+    PutRequest request = *client.request;
+    request.options.timeout = timeout;
+    if (callOf(client).kind != RegisterCall::Kind::Read)
         m_cluster.node(node).put(std::move(request), done);
     else
         m_cluster.node(node).get(
@@ -165,8 +186,8 @@ void StrictClients::answered(Client& client, const RequestResult<PutResponse>& r
         m_trace.line(m_cluster.queue(), u"CLIENT %1 through %2, since #%3: %4. %5"_s.arg(
                                             QString::fromUtf8(m_keys[client.key]), nodeName(node),
                                             QString::number(call.called), describe(call), m_lastError));
-    const bool repeats =
-        client.isInDoubt && !shown && !client.idempotencyId.isEmpty() && ++client.attempts < mostAttempts;
+    const bool repeats = client.isInDoubt && !shown && !client.request->idempotencyId.isEmpty() &&
+                         ++client.attempts < mostAttempts;
     later(client, repeats ? &StrictClients::sendAnywhere : &StrictClients::next);
 }
 

@@ -6,6 +6,7 @@
 #include "nodecore/lab/check/history/linearizability.h"
 #include "tests/sim/scenario.h"
 
+#include <chrono>
 #include <map>
 #include <optional>
 #include <vector>
@@ -13,6 +14,11 @@
 namespace ringmaster::sim {
 
 inline constexpr QByteArrayView strictPrefix = "s/";
+
+// Outlasts a run, and is shorter than most errors of clocks.
+inline constexpr Ttl longTtl = std::chrono::minutes(20);
+// True if no clocks of the scenario may shorten a TTL: at most a minority of any key's is ever wrong.
+bool keepsTtls(const Scenario& scenario);
 
 class StrictClients {
 public:
@@ -37,8 +43,8 @@ private:
     struct Client {
         std::optional<int> node; // that has its request
         size_t key = 0;
-        size_t call = 0; // index in the key's history
-        QByteArray idempotencyId;
+        size_t call = 0;                   // index in the key's history
+        std::optional<PutRequest> request; // the same in each attempt
         bool isInDoubt = false;
         int attempts = 0;
         std::map<size_t, quint64> seen; // the last version of each key
@@ -48,6 +54,7 @@ private:
     void next(Client& client);
     RegisterCall draw(Client& client);
     void record(Client& client, RegisterCall call);
+    PutRequest requestFor(const Key& key, const RegisterCall& call);
     void sendAnywhere(Client& client);
     void send(Client& client, int node, Duration timeout);
     void answered(Client& client, const RequestResult<PutResponse>& result);

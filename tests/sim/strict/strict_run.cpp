@@ -6,7 +6,9 @@
 #include "tests/sim/fault_injector.h"
 #include "tests/sim/operators/operator_run.h"
 #include "tests/sim/recording/run_recorder.h"
+#include "tests/sim/strict/bad_disks.h"
 #include "tests/sim/strict/strict_clients.h"
+#include "tests/sim/strict/strict_ledger.h"
 
 #include <algorithm>
 #include <chrono>
@@ -48,6 +50,7 @@ private:
     std::optional<QString> divergence();
     void probe();
     void restartAll();
+    void tryBadDisks();
     bool mustStayDown(int node) const;
 
     const Scenario& m_scenario;
@@ -55,6 +58,7 @@ private:
     VirtualCluster m_cluster{strictClusterFor(m_scenario)};
     SeededRandom m_random{m_scenario.seed};
     StrictClients m_clients{m_cluster, m_scenario, m_trace};
+    StrictLedger m_ledger{m_cluster, m_scenario, m_trace};
     const std::function<void(int)> m_crashed = [this](int node) { m_clients.nodeCrashed(node); };
     FaultInjector m_injector{m_cluster,
                              m_scenario,
@@ -140,6 +144,7 @@ void StrictRun::runWithFaults()
     if (RunRecorder* recorder = m_trace.recorder())
         recorder->clientsBegin();
     m_clients.begin();
+    m_ledger.writeDuring(m_scenario.faultyFor, 20);
     m_injector.begin();
     m_ringActor.begin();
     m_removal.begin();
@@ -179,6 +184,17 @@ void StrictRun::restartAll()
     m_cluster.runFor(1s);
 }
 
+void StrictRun::tryBadDisks()
+{
+    if (!m_random.chance(0.45) || !m_violations.empty() || !await([this] { return divergence(); }))
+        return;
+    const std::optional<QString> failure = m_random.chance(0.3)
+                                               ? writeOnSlowDisks(m_cluster, m_scenario, m_random)
+                                               : emptyFullDisks(m_cluster, m_scenario, m_ledger, m_random);
+    if (failure)
+        m_violations.push_back({11, *failure, {m_cluster.queue().now(), m_cluster.queue().eventsRun(), 0}});
+}
+
 RunResult StrictRun::run()
 {
     m_trace.plain(describe(m_scenario));
@@ -195,7 +211,9 @@ RunResult StrictRun::run()
             restartAll(); // then only the stored promises keep the numbers rising
         probe();
     }
+    tryBadDisks();
     std::vector<Violation> found = m_clients.violations();
+    found.insert(found.end(), m_ledger.violations().begin(), m_ledger.violations().end());
     found.insert(found.end(), m_violations.begin(), m_violations.end());
     if (RunRecorder* recorder = m_trace.recorder())
         recorder->object(found, m_noHistory);
@@ -205,6 +223,35 @@ RunResult StrictRun::run()
             .operations = m_clients.callCount(),
             .virtualTime = m_cluster.queue().now().sinceStart,
             .fingerprint = m_clients.fingerprint()};
+}
+
+// The disks of most nodes at about the same time, since a single one is outvoted.
+void drawBadDisks(Scenario& scenario, FaultKind kind, SeededRandom& random)
+{
+    const Duration begins = random.between(0ns, scenario.faultyFor);
+    const Duration lasts = random.between(500ms, 6s);
+    const Duration spread = random.chance(0.5) ? Duration(2ms) : Duration(300ms);
+    for (int node = 0; node < scenario.nodes; ++node) {
+        if (random.chance(0.85))
+            scenario.faults.push_back({.kind = kind,
+                                       .begins = begins + random.between(0ns, spread),
+                                       .lasts = lasts,
+                                       .node = node,
+                                       .commitDelay = random.between(300ms, 2500ms)});
+    }
+}
+
+// Only one clock is wrong, ahead or behind, so no long TTL may end.
+void drawOneWrongClock(Scenario& scenario, SeededRandom& random)
+{
+    const int node = int(random.below(quint64(scenario.nodes)));
+    scenario.clockErrors.clear();
+    scenario.faults.push_back({.kind = FaultKind::ClockJump,
+                               .begins = random.between(0ns, scenario.faultyFor),
+                               .lasts = 20ms,
+                               .jump = random.chance(0.6) ? 2h : -2h});
+    for (Fault& fault : scenario.faults)
+        fault.node = fault.kind == FaultKind::ClockJump ? node : fault.node;
 }
 
 } // namespace
@@ -230,6 +277,13 @@ void fitToStrictKeys(Scenario& scenario)
         scenario.otherRemoval.reset();
     if (scenario.replicas < 3)
         scenario.spared.reset();
+    for (const FaultKind kind : {FaultKind::FullDisk, FaultKind::SlowDisk}) {
+        if (random.chance(0.25))
+            drawBadDisks(scenario, kind, random);
+    }
+    if (random.chance(0.5))
+        drawOneWrongClock(scenario, random);
+    std::ranges::stable_sort(scenario.faults, {}, &Fault::begins);
 }
 
 RunResult runStrictKeys(const Scenario& scenario, Trace& trace)

@@ -6,7 +6,8 @@
 
 namespace ringmaster::sim {
 
-// Leaves out only what voids the promise: the loss of a majority of a key's disks.
+// Adds bad disks and a wrong clock. Leaves out only what voids the promise: the loss of a majority of a key's
+// disks.
 void fitToStrictKeys(Scenario& scenario);
 RunResult runStrictKeys(const Scenario& scenario, Trace& trace);
 
