@@ -3,6 +3,7 @@
 #include "app/ringctl/parts/await.h"
 #include "app/ringctl/parts/command.h"
 #include "app/ringctl/parts/output.h"
+#include "nodecore/base/typed_text.h"
 #include "nodecore/engine/ring/replication.h"
 #include "nodecore/protocol/route.h"
 #include "nodecore/protocol/words/field.h"
@@ -86,8 +87,9 @@ void printForecast(const QJsonObject& answer)
 
 ExitCode whatIf(const Invocation& in)
 {
-    const QString path = route::whatIf + u"?lose="_s +
-                         QString::fromLatin1(QUrl::toPercentEncoding(in.value(u"lose"_s).remove(u' '), ","));
+    const QString path =
+        route::whatIf + u"?lose="_s +
+        QString::fromLatin1(QUrl::toPercentEncoding(typedList(in.value(u"lose"_s)).join(u','), ","));
     NodeClient client(in.nodes);
     const auto answer =
         await<QJsonObject>([&](QObject* context, auto done) { client.json(path, context, done); });

@@ -29,6 +29,11 @@ class TypedOptions(Usage):
         self.assertIn("version", node.write(b"count/a", b"1"))
         self.said(0, "keys", "--url", f"{node.url} {node.url}")
 
+    def test_spaces_separate_the_names_of_nodes(self):
+        self.cluster()
+        self.assertEqual(self.said(0, "cluster", "whatif", "--lose", "n1 n2"),
+                         self.said(0, "cluster", "whatif", "--lose", "n1,n2"))
+
     def test_a_strict_prefix_with_a_space_gets_a_warning(self):
         self.await_text(self.serve("--strict", "lock count").log, "is one strict prefix with a space")
 
