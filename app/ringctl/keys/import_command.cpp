@@ -144,6 +144,8 @@ ExitCode ImportRun::report(const FileFindings& findings)
             m_in.arguments.at(0) == "-"_L1 ? u"The standard input"_s : m_in.arguments.at(0),
             m_source.problem());
     const bool bad = !m_problem.isEmpty() || m_badLines > 0;
+    if (const QString warning = m_feed.importer().warning(); !warning.isEmpty())
+        printWarnings({shown(warning.toUtf8())});
     if (m_in.json) {
         QJsonObject json{{u"imported"_s, m_feed.importer().written()},
                          {u"skipped"_s, m_feed.importer().skipped()},

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/admin/bulk/import_limits.h"
 
+#include "nodecore/admin/bulk/strict_record.h"
 #include "nodecore/base/reserved_keys.h"
 #include "nodecore/client/access/user_rights.h"
 #include "nodecore/client/client_json.h"
@@ -32,8 +33,8 @@ QString ImportLimits::refusalOf(const Record& record) const
                                      bytes > Replica::maxSiblingBytesWritten))
         return u"A key takes up to %1 siblings, of %2 bytes together."_s.arg(Replica::maxSiblingsWritten)
             .arg(Replica::maxSiblingBytesWritten);
-    if (strict.covers(record.key) && record.values.size() > 1)
-        return u"A strict key cannot have siblings."_s;
+    if (const auto fits = checkFitsStrictKey(record); !fits && strict.covers(record.key))
+        return fits.error().message;
     return {};
 }
 

@@ -84,7 +84,8 @@ book.save('a.xlsx')""")
         self.serve("--max-value-bytes", 3_000_000, "--strict", "lock/")
         for record, cause in [({"key": "a", "value": "v" * 3_000_001}, "takes up to 3000000"),
                               ({"key_base64": "/3JpbmdtYXN0ZXIveA==", "value": "v"}, "belong to the cluster"),
-                              ({"key": "b", "values": [{"value": str(n)} for n in range(101)]}, "100 siblings")]:
+                              ({"key": "b", "values": [{"value": str(n)} for n in range(101)]}, "100 siblings"),
+                              ({"key": "lock/a", "values": [{"value": "1"}, {"value": "2"}]}, "strict")]:
             file = self.save("a.jsonl", json.dumps(record))
             self.assertIn(cause, self.said(1, "import", "--dry-run", file))
             self.assertNotEqual(self.box.run("ringctl", "import", file).returncode, 0, cause)

@@ -4,8 +4,12 @@
 #include "nodecore/admin/bulk/files/column_meaning.h"
 #include "nodecore/admin/bulk/files/column_names.h"
 #include "nodecore/admin/bulk/files/dynamo_item.h"
+#include "nodecore/base/json_document.h"
 #include "nodecore/engine/version/expiry.h"
 
+#include <QJsonObject>
+
+#include <algorithm>
 #include <cmath>
 
 namespace ringmaster {
@@ -47,6 +51,23 @@ bool isOwnTtl(QByteArrayView json)
 {
     const double seconds = json.toDouble();
     return seconds >= 1 && seconds <= static_cast<double>(maxTtl.count()) && seconds == std::floor(seconds);
+}
+
+// The fields of our own exports beside key, value and expiry.
+bool namesTypeOrKind(const QByteArray& name)
+{
+    return name == "content_type" || name == "strict";
+}
+
+// Parses only these fields, because the value may be large.
+QJsonObject typeAndKindIn(const jsontext::Members& members)
+{
+    QByteArrayList found;
+    for (qsizetype at = 0; at < members.names.size(); ++at) {
+        if (namesTypeOrKind(members.names[at]))
+            found.append(jsontext::quoted(members.names[at]) + ':' + members.values[at].toByteArray());
+    }
+    return documentFrom('{' + found.join(',') + '}').object();
 }
 
 Result<Record> recordOfPair(const QByteArray& key, QByteArrayView value)
@@ -93,11 +114,15 @@ void JsonLayout::place(const QByteArrayList& names, bool isItem)
         m_key = {names.indexOf(m_pairKey)};
     if (!m_pairValue.isEmpty() && m_value < 0 && !m_isWholeObject)
         m_value = names.indexOf(m_pairValue);
+    const QByteArray valueName = names.value(m_value);
+    m_hasTypeOrKind = (valueName == "value" || valueName == "value_base64" || valueName == "values") &&
+                      std::ranges::any_of(names, namesTypeOrKind);
     const bool isReadable = !m_key.contains(-1) && (m_value >= 0 || m_isWholeObject);
     for (qsizetype at = 0; at < names.size() && isReadable; ++at) {
         if (at == m_ttl && names[at] != "ttl_s")
             m_findings.note(u"The values expire as the field %1 says."_s.arg(nameList({names[at]})));
-        else if (at != m_ttl && at != m_value && !m_key.contains(at) && !m_isWholeObject)
+        else if (at != m_ttl && at != m_value && !m_key.contains(at) && !m_isWholeObject &&
+                 !(m_hasTypeOrKind && namesTypeOrKind(names[at])))
             m_findings.note(u"The field %1 is left out."_s.arg(nameList({names[at]})));
     }
     if (isFirst)
@@ -112,7 +137,7 @@ void JsonLayout::placeExpiry()
     // Where the user has chosen the value, a field "expires" may well be about something else.
     const bool isDetected = m_options.ttl.isEmpty() && !m_options.rowAsJson && m_options.value.isEmpty();
     for (qsizetype at = 0; at < m_names.size() && isDetected && m_ttl < 0; ++at) {
-        if (!m_key.contains(at) && namesExpiry(m_names[at]))
+        if (!m_key.contains(at) && m_names[at] != m_pairValue && namesExpiry(m_names[at]))
             m_ttl = at;
     }
     if (m_ttl >= 0)
@@ -124,9 +149,11 @@ void JsonLayout::adoptPair()
 {
     const bool lacksKey = m_options.key.isEmpty() && m_key.contains(-1);
     const bool lacksValue = m_options.value.isEmpty() && m_value < 0 && !m_isWholeObject;
+    if (m_names.size() == 2 && lacksKey && lacksValue && m_options.ttl.isEmpty())
+        m_ttl = -1; // of "domain" and "expires", the second is the value
     QList<qsizetype> fields;
     for (qsizetype at = 0; at < m_names.size(); ++at) {
-        if (at != m_ttl && m_names[at] != "ttl_s")
+        if (at != m_ttl && m_names[at] != "ttl_s" && (lacksKey || !namesTypeOrKind(m_names[at])))
             fields.append(at);
     }
     if (fields.size() != 2 || m_key.size() != 1 || (!lacksKey && !lacksValue))
@@ -228,9 +255,12 @@ Result<Record> JsonLayout::recordOfObject(QByteArrayView object, const jsontext:
     if (!value || !ttl)
         return tl::make_unexpected(value ? ttl.error() : value.error());
     Result<Record> record = recordFrom(key.join(':'), {});
-    if (record && ttl->count() >= 0)
-        record->append(*value, *ttl);
-    return record;
+    if (!record || ttl->count() < 0)
+        return record;
+    record->append(*value, *ttl);
+    if (!m_hasTypeOrKind)
+        return record;
+    return readTypeAndKind(typeAndKindIn(members), *record).map([&record] { return *record; });
 }
 
 Result<Record> JsonLayout::recordOf(QByteArrayView json)

@@ -45,6 +45,7 @@ private:
     qsizetype m_ttl = -1;
     ExpiryColumn m_expiry;
     bool m_isWholeObject = false;
+    bool m_hasTypeOrKind = false;
     Origin m_origin = Origin::Unknown;
     // The two fields of the first record, if it has no more and lacks the names "key" and "value".
     QByteArray m_pairKey;

@@ -151,6 +151,8 @@ private Q_SLOTS:
              "a=4|b=7|?"},
             {".json", R"([{"host": "a", "port": 80, "ttl": 5}])", "a=80@5|"},
             {".json", R"([{"host": "a", "port": 80}])", "80=a|", {.key = u"port"_s}},
+            {".json", R"([{"host": "a", "expires": 1}, {"expires": 2, "host": "b"}])", "a=1|b=2|"},
+            {".json", R"([{"key": "a", "content_type": "text/plain"}])", "?"},
             {".json", R"([{"value": 1, "name": "a"}])", "a=1|"},
             {".json", R"([{"key": "a", "ttl_s": 5}, {"key": "b", "valeu": 1}])", "??"},
         });
