@@ -24,6 +24,7 @@ namespace {
 
 constexpr std::chrono::milliseconds typingPause{300};
 constexpr int effectHeight = 16;
+constexpr int typeWidth = 92; // the clock beside it needs the room
 
 } // namespace
 
@@ -48,6 +49,7 @@ WriteForm::WriteForm(KeyValuePort& port, const Theme& theme, QWidget* parent)
     m_clock->setPlaceholderText(tr("from a read"));
     m_type = addLineBeside(m_clock, tr("Type"), QStringLiteral("writeType"));
     m_type->setPlaceholderText(tr("none"));
+    m_type->setMaximumWidth(typeWidth);
     m_type->setToolTip(tr("The content type, such as text/html"));
     m_ttl->setPlaceholderText(tr("never"));
     m_ttl->setToolTip(tr("A time such as 90s, 10m, 2h or 7d"));
@@ -83,6 +85,9 @@ void WriteForm::connectFields()
     connect(keyField(), &QLineEdit::textChanged, this, &WriteForm::changeKey);
     for (const QLineEdit* field : {m_ttl, m_type, m_clock})
         connect(field, &QLineEdit::textChanged, this, &WriteForm::announce);
+    connect(m_clock, &QLineEdit::textChanged, this, [this](const QString& clock) {
+        m_clock->setToolTip(clock.isEmpty() ? QString() : plainToolTip(clock)); // a long clock does not fit
+    });
     connect(this, &RequestForm::clockTaken, this, &WriteForm::useClock);
     connect(m_asSecondClient, &QPushButton::clicked, this, [this] {
         const QScopedValueRollback asSecondClient(m_isSecondClient, true);
