@@ -18,6 +18,7 @@ struct TruthLedger {
     QMap<QString, QSet<QString>> cuts; // by the node that holds the fault; they end with its process
     // After a cut in one direction, the first node still hears the second, and may count it as reachable.
     QSet<QPair<QString, QString>> stillHears;
+    QSet<QString> fullDisks; // such a fault also ends with the process
 
     QStringList all(Life life) const { return nodes.keys(life); }
     bool isCut(const QString& a, const QString& b) const
@@ -46,17 +47,23 @@ struct TruthLedger {
         return std::ranges::all_of(side, [&](const QString& node) { return reachedBy(node) == side; });
     }
 
+    bool hasFullDisk(const QStringList& side) const
+    {
+        return std::ranges::any_of(side, [this](const QString& node) { return fullDisks.contains(node); });
+    }
+
     // For example "n1 [n1 n2] reaches n1 n2; n2 [n1 n2] reaches n1 n2; ".
     QString picture() const
     {
         QString text;
         for (const QString& node : all(Life::Up))
-            text += line(node, sideOf(node), reachedBy(node));
+            text += line(node, sideOf(node), reachedBy(node), fullDisks.contains(node));
         return text;
     }
-    static QString line(const QString& node, const QStringList& side, const QStringList& reached)
+    static QString line(const QString& node, const QStringList& side, const QStringList& reached, bool isFull)
     {
-        return QStringLiteral("%1 [%2] reaches %3; ").arg(node, side.join(u' '), reached.join(u' '));
+        return QStringLiteral("%1 [%2] reaches %3%4; ")
+            .arg(node, side.join(u' '), reached.join(u' '), isFull ? QStringLiteral(", is full") : QString());
     }
 };
 

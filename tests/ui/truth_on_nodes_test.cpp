@@ -4,11 +4,12 @@
 #include "tests/cluster/ringctl_runner.h"
 #include "tests/support/paths/paths.h"
 #include "tests/ui/truth_ledger.h"
+#include "tests/ui/waiting.h"
 #include "ui/session/faults/fault_watch.h"
 #include "ui/session/local_source.h"
 #include "ui/session/session.h"
+#include "ui/session/strict_sides.h"
 
-#include <QEventLoop>
 #include <QJsonArray>
 #include <QRandomGenerator>
 #include <QTemporaryDir>
@@ -25,42 +26,21 @@ constexpr int patienceMs = 30000;
 constexpr int firstNodes = 4;
 constexpr int mostNodes = 7;
 constexpr int oldKeys = 32;
+constexpr int usualActs = 200;
 
 int fromEnvironment(const char* name, int otherwise)
 {
     return qEnvironmentVariableIsSet(name) ? qEnvironmentVariableIntValue(name) : otherwise;
 }
 
-// Unlike QTest::qWaitFor(), this leaves the processor to the nodes.
-bool comesTrue(const std::function<bool()>& condition)
-{
-    const QDeadlineTimer deadline(patienceMs);
-    while (!condition()) {
-        if (deadline.hasExpired())
-            return false;
-        QEventLoop loop;
-        QTimer::singleShot(25, &loop, &QEventLoop::quit);
-        loop.exec();
-    }
-    return true;
-}
-
-template <class T, class Call>
-ClientResult<T> answerTo(Call call)
-{
-    QEventLoop loop;
-    ClientResult<T> answer;
-    call(&loop, [&](ClientResult<T> result) {
-        answer = std::move(result);
-        loop.quit();
-    });
-    loop.exec();
-    return answer;
-}
-
 Key keyNumber(int number)
 {
     return *Key::fromBytes("key-" + QByteArray::number(number));
+}
+
+Key strictKeyNumber(int number)
+{
+    return *Key::fromBytes("strict/" + QByteArray::number(number));
 }
 
 // In the words of TruthLedger::picture().
@@ -81,7 +61,7 @@ QString pictureOf(const ClusterFacts& facts)
         reached.removeIf([&](const QString& other) {
             return member->cannotReach.contains(other) || facts.member(other)->cannotReach.contains(row.name);
         });
-        text += TruthLedger::line(row.name, side, reached);
+        text += TruthLedger::line(row.name, side, reached, !member->takesWrites);
     }
     return text;
 }
@@ -125,7 +105,9 @@ private:
 
     QString act();
     QString kill();
+    QString killSeveral();
     QString restart();
+    QString fillOrFreeDisks();
     QString pauseOrResume();
     QString split();
     QString cutLink();
@@ -137,6 +119,9 @@ private:
     Hints hintsOfNodes();
     void compare(const QString& kind);
     void checkRequests(const ClusterSide& side, const ClusterFacts& facts);
+    void checkStrictRequests(const ClusterSide& side, const ClusterFacts& facts);
+    void checkSelectedStrictKey(Session& session);
+    bool writes(const QString& through, const Key& key, const QByteArray& value);
     void report() const;
 
     QTemporaryDir m_folder;
@@ -160,6 +145,7 @@ void TruthOnNodesTest::initTestCase()
     LocalClusterSpec spec;
     spec.folder = m_cluster = m_folder.filePath(u"cluster"_s);
     spec.nodes = firstNodes;
+    spec.extraArguments = {u"--strict=strict/"_s};
     spec.basePort = 0;
     spec.peerBasePort = 0;
     spec.program = programPath("ringnode");
@@ -177,8 +163,9 @@ void TruthOnNodesTest::initTestCase()
     everywhere.quorum = 3;
     for (int i = 0; i < oldKeys; ++i) {
         QVERIFY(answerTo<ClientValue>([&](QObject* context, auto done) {
-            node(u"n1"_s).put(keyNumber(i), "old", {}, everywhere, context, done);
+            node(u"n1"_s).put(keyNumber(i), {.bytes = "old"}, {}, everywhere, context, done);
         }));
+        QVERIFY(comesTrue([&] { return writes(u"n1"_s, strictKeyNumber(i), "old"); }));
     }
 }
 
@@ -208,6 +195,14 @@ QJsonObject TruthOnNodesTest::ask(const QString& name, const QString& path)
     return answerTo<QJsonObject>(call).value_or(QJsonObject());
 }
 
+bool TruthOnNodesTest::writes(const QString& through, const Key& key, const QByteArray& value)
+{
+    const auto call = [&](QObject* context, auto done) {
+        node(through).put(key, {.bytes = value}, {}, {}, context, done);
+    };
+    return answerTo<ClientValue>(call).has_value();
+}
+
 void TruthOnNodesTest::watch(Window& window)
 {
     const ClusterFacts& facts = window.session.facts();
@@ -229,8 +224,9 @@ QString TruthOnNodesTest::act()
     using Act = QString (TruthOnNodesTest::*)();
     using Self = TruthOnNodesTest;
     const QList<std::pair<int, Act>> weighted{
-        {22, &Self::kill},   {45, &Self::restart}, {4, &Self::pauseOrResume}, {7, &Self::split},
-        {4, &Self::cutLink}, {22, &Self::heal},    {4, &Self::join},          {8, &Self::write}};
+        {22, &Self::kill},       {45, &Self::restart},        {4, &Self::pauseOrResume}, {7, &Self::split},
+        {4, &Self::cutLink},     {22, &Self::heal},           {4, &Self::join},          {8, &Self::write},
+        {3, &Self::killSeveral}, {12, &Self::fillOrFreeDisks}};
     if (!m_ledger.all(Life::Paused).isEmpty() && below(2) == 0)
         return pauseOrResume();
     QList<Act> acts;
@@ -249,12 +245,39 @@ QString TruthOnNodesTest::kill()
     const QString name = oneOf(m_ledger.all(Life::Up));
     m_ledger.nodes[name] = Life::Dead;
     m_ledger.cuts.remove(name);
+    m_ledger.fullDisks.remove(name);
     if (below(3) == 0) {
         ringctl({u"cluster"_s, u"kill"_s, name, u"--dir"_s, m_cluster});
         return u"kill by ringctl"_s;
     }
     anyWindow().source.killNode(name);
     return u"kill by a window"_s;
+}
+
+QString TruthOnNodesTest::killSeveral()
+{
+    if (m_ledger.all(Life::Up).size() < 3)
+        return {};
+    kill();
+    kill();
+    return u"kill of two"_s;
+}
+
+QString TruthOnNodesTest::fillOrFreeDisks()
+{
+    const bool fills = m_ledger.fullDisks.isEmpty();
+    QStringList names = m_ledger.all(Life::Up);
+    names.removeIf(
+        [&](const QString& name) { return fills ? below(2) == 0 : !m_ledger.fullDisks.contains(name); });
+    for (const QString& name : std::as_const(names)) {
+        if (fills)
+            m_ledger.fullDisks.insert(name);
+        else
+            m_ledger.fullDisks.remove(name);
+        node(name).post(u"/api/v1/faults"_s, {{u"disk"_s, QJsonObject{{u"full"_s, fills}}}}, this,
+                        [](const auto&) {});
+    }
+    return names.isEmpty() ? QString() : fills ? u"full disks"_s : u"free disks"_s;
 }
 
 QString TruthOnNodesTest::restart()
@@ -333,7 +356,8 @@ QString TruthOnNodesTest::heal()
 QString TruthOnNodesTest::join()
 {
     const qsizetype size = m_ledger.nodes.size();
-    if (size == mostNodes || m_ledger.all(Life::Up).size() < size || !m_ledger.cuts.isEmpty())
+    if (size == mostNodes || m_ledger.all(Life::Up).size() < size || !m_ledger.cuts.isEmpty() ||
+        !m_ledger.fullDisks.isEmpty())
         return {};
     m_ledger.nodes.insert(u"n%1"_s.arg(size + 1), Life::Up);
     anyWindow().source.startNewNode({});
@@ -344,11 +368,8 @@ QString TruthOnNodesTest::write()
 {
     if (m_ledger.all(Life::Up).isEmpty())
         return {};
-    for (int i = 0; i < 8; ++i) {
-        std::ignore = answerTo<ClientValue>([&](QObject* context, auto done) {
-            node(oneOf(m_ledger.all(Life::Up))).put(keyNumber(m_nextKey++), "new", {}, {}, context, done);
-        });
-    }
+    for (int i = 0; i < 8; ++i)
+        writes(oneOf(m_ledger.all(Life::Up)), keyNumber(m_nextKey++), "new");
     return u"writes"_s;
 }
 
@@ -361,8 +382,11 @@ bool TruthOnNodesTest::knowsTheTruth(const QString& name)
         ready += member["state"_L1] == "READY"_L1 ? 1 : 0;
         const QString other = member["name"_L1].toString();
         const bool isOnlyHeard = m_ledger.isCut(name, other) && m_ledger.stillHears.contains({name, other});
-        if (member["reachable"_L1].toBool() && !isOnlyHeard)
-            reached.append(other);
+        if (!member["reachable"_L1].toBool() || isOnlyHeard)
+            continue;
+        reached.append(other);
+        if (member["takes_writes"_L1].toBool(true) == m_ledger.fullDisks.contains(other))
+            return false;
     }
     return ready == m_ledger.nodes.size() && reached == m_ledger.reachedBy(name) &&
            ask(name, u"faults"_s).value("links"_L1).toArray().size() == m_ledger.cuts.value(name).size();
@@ -414,12 +438,12 @@ void TruthOnNodesTest::checkRequests(const ClusterSide& side, const ClusterFacts
     const bool isExact = m_ledger.hasNoCutInside(side.members);
     NodeClient& through = node(oneOf(side.members));
     const auto written = answerTo<ClientValue>([&](QObject* context, auto done) {
-        through.put(keyNumber(m_nextKey++), "new", {}, {}, context, done);
+        through.put(keyNumber(m_nextKey++), {.bytes = "new"}, {}, {}, context, done);
     });
     if (claim.unwritableSlots == 0)
         QVERIFY2(written,
                  qPrintable(claim.sentence + u' ' + (written ? QString() : written.error().message)));
-    else if (isExact)
+    else if (isExact && (claim.unwritableSlots == slotCount || !m_ledger.hasFullDisk(side.members)))
         QVERIFY2(!written && claim.unwritableSlots == slotCount, qPrintable(claim.sentence));
     ++m_checked[written ? u"writes that succeed"_s : u"writes that fail"_s];
 
@@ -437,6 +461,65 @@ void TruthOnNodesTest::checkRequests(const ClusterSide& side, const ClusterFacts
     ++m_checked[read ? u"reads that succeed"_s : u"reads that fail"_s];
 }
 
+// A restarted node needs a moment until it votes again, so a promised request may be repeated.
+void TruthOnNodesTest::checkStrictRequests(const ClusterSide& side, const ClusterFacts& facts)
+{
+    const Availability& claim = side.availability;
+    const QString through = oneOf(side.members);
+    const bool isExact = m_ledger.hasNoCutInside(side.members);
+    QVERIFY(claim.strictSlots.has_value());
+    const Key old = strictKeyNumber(below(oldKeys));
+    const auto isRead = [&] {
+        const auto call = [&](QObject* context, auto done) { node(through).get(old, {}, context, done); };
+        return answerTo<ClientValue>(call).value_or(ClientValue()).siblings.value(0).value == "old";
+    };
+    if (claim.strictSlots == slotCount) {
+        QVERIFY2(comesTrue(isRead), qPrintable(claim.sentence));
+        ++m_checked[u"strict reads that succeed"_s];
+    } else if (isExact && primariesAmong(side.members, facts, old).size() < 2) {
+        QVERIFY2(!isRead() && lacksMajority(side.members, facts, old), qPrintable(claim.sentence));
+        ++m_checked[u"strict reads that fail"_s];
+    }
+
+    const Key key = strictKeyNumber(m_nextKey++);
+    QStringList writers = primariesAmong(side.members, facts, key);
+    writers.removeIf([this](const QString& name) { return m_ledger.fullDisks.contains(name); });
+    if (claim.strictUnwritableSlots == 0 || claim.isWhole()) {
+        QVERIFY2(comesTrue([&] { return writes(through, key, "new"); }), qPrintable(claim.sentence));
+        ++m_checked[u"strict writes that succeed"_s];
+    } else if (writers.size() < 2) {
+        QVERIFY2(!writes(through, key, "new") &&
+                     !claim.sentence.contains(u"Every key can be read and written"),
+                 qPrintable(claim.sentence));
+        ++m_checked[u"strict writes that fail"_s];
+    }
+}
+
+// A primary that missed the write may have no copy, so only a majority is sure to show the value.
+void TruthOnNodesTest::checkSelectedStrictKey(Session& session)
+{
+    const Key key = strictKeyNumber(below(oldKeys));
+    const KeyProbe& answers = session.keyAnswers();
+    session.select(key);
+    const auto hasMajority = [&](const QString& name) {
+        const QStringList side = m_ledger.sideOf(name);
+        return primariesAmong(side, session.facts(), key).size() >= 2;
+    };
+    const QStringList up = m_ledger.all(Life::Up);
+    const auto decider = std::ranges::find_if(up, hasMajority);
+    if (decider == up.end()) {
+        QVERIFY(up.isEmpty() || strictSidesWords(session.facts(), key).contains(u"may be old"));
+    } else if (m_ledger.hasNoCutInside(m_ledger.sideOf(*decider))) {
+        const auto showsValue = [&] {
+            const QList<ClientSibling> shown = answers.value().value_or(ClientValue()).siblings;
+            return shown.size() == 1 && shown.first().value == "old" && answers.problem().isEmpty();
+        };
+        QVERIFY2(comesTrue(showsValue), qPrintable(answers.problem()));
+        QVERIFY(!answers.differsBetweenSides());
+        m_checked[u"strict keys in a split"_s] += session.facts().sides.size() > 1 ? 1 : 0;
+    }
+}
+
 void TruthOnNodesTest::report() const
 {
     for (auto each = m_delaysMs.cbegin(); each != m_delaysMs.cend(); ++each) {
@@ -452,7 +535,7 @@ void TruthOnNodesTest::report() const
 void TruthOnNodesTest::bothWindowsTellTheTruthAfterEachAct()
 {
     const int seed = fromEnvironment("TRUTH_SEED", 1);
-    const int acts = fromEnvironment("TRUTH_ACTS", 200);
+    const int acts = fromEnvironment("TRUTH_ACTS", usualActs);
     qInfo("TRUTH_SEED=%d", seed);
     m_random.seed(static_cast<quint32>(seed));
     for (m_act = 1; m_act <= acts; ++m_act) {
@@ -466,11 +549,20 @@ void TruthOnNodesTest::bothWindowsTellTheTruthAfterEachAct()
         for (const ClusterSide& side : facts.sides) {
             if (!QTest::currentTestFailed())
                 checkRequests(side, facts);
+            if (!QTest::currentTestFailed())
+                checkStrictRequests(side, facts);
         }
+        if (!QTest::currentTestFailed())
+            checkSelectedStrictKey(anyWindow().session);
+        m_checked[u"several dead nodes"_s] += m_ledger.all(Life::Dead).size() > 1 ? 1 : 0;
+        m_checked[u"full disks"_s] += m_ledger.fullDisks.isEmpty() ? 0 : 1;
         QVERIFY2(!QTest::currentTestFailed(),
                  qPrintable(u"act %1, %2: %3"_s.arg(m_act).arg(kind, m_ledger.picture())));
     }
     report();
+    for (const QString& drawn : {u"several dead nodes"_s, u"full disks"_s, u"strict keys in a split"_s})
+        QVERIFY2(m_checked.value(drawn) > 0 || acts < usualActs,
+                 qPrintable(u"The run has had no "_s + drawn));
     // On a busy machine the nodes do lose a link now and then.
     QCOMPARE_LE(m_actsWithFalseCut.size(), acts / 50);
 }
