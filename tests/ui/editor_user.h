@@ -83,6 +83,10 @@ private:
     QPlainTextEdit* value() const { return part<QPlainTextEdit>("editorValue"); }
     QLineEdit* expiry() const { return part<QLineEdit>("editorExpiry"); }
     QLineEdit* type() const { return part<QLineEdit>("editorType"); }
+    bool showsFailure() const
+    {
+        return sentence().contains(u"not saved: ", Qt::CaseInsensitive) && !sentence().contains(u"name");
+    }
     bool isHex() const { return part<QPushButton>("editorForm")->text().contains(u"hex"); }
     QByteArray shownValue() const
     {
@@ -160,7 +164,11 @@ private:
 
     Announced save(const QString& written, const std::function<void()>& press)
     {
-        const QString said = sentence();
+        // A failure stands in place of the sentence until the next change, and a retry does what that has
+        // said.
+        const bool isRetry = showsFailure();
+        const QString said = isRetry ? m_lastSaid : sentence();
+        m_lastSaid = said;
         const QString ttl = said.contains(u"It never expires") ? QString()
                             : said.contains(u"It expires in ")
                                 ? said.section(QStringLiteral("It expires in "), 1).chopped(1)
@@ -184,15 +192,15 @@ private:
                 return QStringLiteral("The TTL has become %1 s.").arg(added.ttl.count());
             if (added.contentType != shownType)
                 return QStringLiteral("The editor has stored another type than it showed.");
-            return problemOfRemoved(said, change, isUntouched);
+            const bool repeatsItself =
+                isRetry && change.removed.size() == 1 && change.removed.first().value == added.value;
+            return repeatsItself ? QString() : problemOfRemoved(said, change, isUntouched);
         };
-        const bool hasFailed =
-            sentence().contains(u"not saved: ", Qt::CaseInsensitive) && !sentence().contains(u"name");
         return {.act = QStringLiteral("saves"),
                 .key = written,
                 .sentence = said,
                 .check = check,
-                .hasFailed = hasFailed};
+                .hasFailed = showsFailure()};
     }
 
     QString problemOfRemoved(const QString& said, const ModelChange& change, bool isUntouched) const
@@ -216,6 +224,7 @@ private:
     const Session& m_session;
     KeyModel& m_model;
     Unsaved m_unsaved;
+    QString m_lastSaid;      // before the last save
     bool m_isMerged = false; // the value may come from the answer to a question
 };
 
