@@ -58,6 +58,13 @@ class RawReads(Usage):
                     self.assertEqual(nodes[1].call("GET", f"/api/v1/raw/{key}").headers["Content-Type"],
                                      "text/plain" if command in changes else "application/octet-stream", (key, commands))
 
+    def test_an_increment_keeps_the_type(self):
+        node = self.serve("--strict", "s")
+        node.api("kv/s", "PUT", b"10", {"Content-Type": "text/plain"})
+        node.api("incr/s", "POST")
+        read = node.call("GET", "/api/v1/raw/s")
+        self.assertEqual((read.body, read.headers["Content-Type"]), (b"11", "text/plain"))
+
 
 if __name__ == "__main__":
     unittest.main()
