@@ -3,8 +3,10 @@
 
 import json
 import signal
+import sqlite3
 import unittest
 from concurrent.futures import ThreadPoolExecutor
+from contextlib import closing
 
 from usage import Usage, found, settle, wait_for
 
@@ -118,11 +120,44 @@ class StrictKeys(Usage):
         settle(others)
         self.assertGreater(put(others[1], "lock").json["version"], held)
 
-    def test_a_restore_warns_of_missing_prefixes(self):
-        put(self.serve("--strict", ""), "k")
+    def test_a_backup_and_an_export_have_the_writes_that_are_only_votes(self):
+        one, *others = nodes = self.cluster("--strict", "")
+        one.api("faults", "POST", {"links": [{"peer": node.name, "delay_ms": 300} for node in others]})
+        leader_of = {key: one.api(f"placement/{key}")["preference_list"][0]["node"] for key in map(str, range(40))}
+        key = next(key for key, leader in leader_of.items() if leader == "n1")
+        self.assertEqual(put(one, key, b"paid").status, 200)
+        one.stop(signal.SIGKILL)
+        for node in others:
+            node.api("faults", "POST", {"disk": {"full": True}})
+        self.box.environment["RINGCTL_URL"] = nodes[1].url
         self.box.ctl("backup", "saved")
-        self.serve(name="m1")
-        self.assertIn("strict add", self.said(0, "restore", "saved", "--dry-run"))
+        self.assertEqual(self.box.ctl("export", "-", "--format", "tsv"), f"{key}\tpaid\n")
+        self.serve("--strict", "", name="m1")
+        self.box.ctl("restore", "saved", "--yes")
+        self.assertEqual(self.box.ctl("get", key), "paid\n")
+
+    def test_a_new_single_node_promises_no_way_back_once_it_has_a_prefix(self):
+        self.serve()
+        self.assertIn("can still go back", self.box.ctl("status"))
+        self.said(0, "strict", "add", "lock/")
+        self.assertNotIn("can still go back", self.box.ctl("status"))
+        self.serve("--strict", "lock/", name="m1")
+        self.assertNotIn("can still go back", self.box.ctl("status"))
+
+    def test_a_single_node_from_an_older_release_keeps_its_way_back(self):
+        node = self.serve()
+        node.options.remove("--first-start")
+        node.stop(signal.SIGTERM)
+        with closing(sqlite3.connect(node.data / "ringmaster.db")) as store, store:  # releases without strict keys lack this entry
+            self.assertEqual(store.execute("DELETE FROM records WHERE name = ?", [b"store standing"]).rowcount, 1)
+        for _ in range(2):
+            found([node])
+            self.assertIn("finalize --yes", self.said(6, "strict", "add", "lock/"))
+            self.assertIn("can still go back", self.box.ctl("status"))
+            node.stop(signal.SIGTERM)
+        found([node])
+        self.said(0, "cluster", "finalize", "--yes")
+        self.said(0, "strict", "add", "lock/")
 
     def test_a_join_ends_when_the_votes_have_moved(self):
         one, two, three = nodes = [self.node_with_redis(name, "--strict", "") for name in ("n1", "n2", "n3")]
