@@ -28,10 +28,10 @@ constexpr Duration furtherClocksWithin = 50ms;
 constexpr Duration fullDisksTriedFor = 2s;
 
 // A peer's clock may show anything.
-qint64 msAhead(WallTime theirs, WallTime own)
+WallTime withinBounds(WallTime time)
 {
     constexpr qint64 farthest = qint64{1} << 60;
-    return std::clamp(theirs.msSinceEpoch, -farthest, farthest) - own.msSinceEpoch;
+    return {std::clamp(time.msSinceEpoch, -farthest, farthest)};
 }
 
 bool isNamed(const Call& call)
@@ -167,7 +167,7 @@ void Proposer::handle(NodeId from, const wire::VoteReply::Item& reply, std::opti
         !reply.round.isNone() && reply.round == m_request.round ? m_tally.find(from) : nullptr;
     if (voter == nullptr || !voter->mayStillGrant())
         return;
-    voter->clockOffsetMs = clock ? msAhead(*clock, m_ports.clock.wallNow()) : 0;
+    voter->clock = withinBounds(clock.value_or(m_ports.clock.wallNow()));
     voter->dueVersion = reply.dueVersion;
     const bool isNews = reply.verdict == Verdict::Granted && reply.ballot > m_prepared.latest.ballot;
     const Verdict verdict =
@@ -221,6 +221,11 @@ void Proposer::evaluate()
         setTimer(furtherClocksWithin, [this] { endRound(); });
 }
 
+Clocks Proposer::heardClocks() const
+{
+    return m_tally.clocks(m_ports.clock.wallNow(), m_ports.clock.now() - m_began);
+}
+
 // Of two clocks that differ, only a third can tell which is right.
 bool Proposer::needsFurtherClocks() const
 {
@@ -229,7 +234,7 @@ bool Proposer::needsFurtherClocks() const
     return m_request.phase != Phase::Accept && m_tally.awaitsPrimary() &&
            (std::ranges::any_of(m_decision.calls, setsTtl) ||
             (!set.isEmpty() && SiblingSet::hasExpiry(set))) &&
-           m_tally.clocks(m_ports.clock.wallNow()).isDisputed();
+           heardClocks().isDisputed();
 }
 
 void Proposer::endRound()
@@ -246,7 +251,7 @@ void Proposer::endRound()
 // A proposal that may not be chosen, or an expiry, must be decided before a client learns of it.
 void Proposer::answerReads()
 {
-    const Clocks clocks = m_tally.clocks(m_ports.clock.wallNow());
+    const Clocks clocks = heardClocks();
     Result<Register> state = Register::decode(m_key, m_prepared.latest.set);
     if (!state)
         return failAll(state.error());
@@ -283,7 +288,7 @@ void Proposer::propose()
     if (!std::exchange(m_soleVoters, {}).empty())
         m_prepared.latest.isChosen = false;
     Result<Decision::Outcome> outcome =
-        m_decision.attempt(m_key, m_prepared, m_ports.peers.self(), m_tally.clocks(m_ports.clock.wallNow()));
+        m_decision.attempt(m_key, m_prepared, m_ports.peers.self(), heardClocks());
     if (!outcome)
         return failAll(outcome.error());
     m_outcome = std::move(*outcome);

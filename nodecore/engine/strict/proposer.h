@@ -51,6 +51,7 @@ private:
     void take(const wire::VoteReply::Item& reply);
     void evaluate();
     bool isBypassed(NodeId voter) const;
+    Clocks heardClocks() const;
     bool needsFurtherClocks() const;
     void endRound();
     void answerReads();

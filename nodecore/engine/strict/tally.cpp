@@ -5,6 +5,7 @@
 #include "nodecore/engine/version/strict_prefixes.h"
 
 #include <algorithm>
+#include <chrono>
 #include <utility>
 
 namespace ringmaster::strict {
@@ -108,14 +109,16 @@ bool Tally::areMajority(const std::vector<NodeId>& nodes) const
                       [&nodes](const Entry& entry) { return std::ranges::count(nodes, entry.node) > 0; });
 }
 
-Clocks Tally::clocks(WallTime own) const
+// The proposer's wall clock may jump during the round, so the readings age by its monotonic one.
+Clocks Tally::clocks(WallTime own, Duration now) const
 {
     if (isMutant(Mutant::TrustOwnClock))
         return {own, {{own}}, 1};
     std::vector<Clocks::Reading> readings;
     for (const Entry& entry : primaries()) {
+        const auto age = std::chrono::floor<std::chrono::milliseconds>(now - entry.after);
         if (entry.verdict == Verdict::Granted)
-            readings.push_back({WallTime{own.msSinceEpoch + entry.clockOffsetMs}, entry.dueVersion});
+            readings.push_back({WallTime{entry.clock.msSinceEpoch + age.count()}, entry.dueVersion});
     }
     return {own, std::move(readings), primaries().size()};
 }

@@ -22,7 +22,7 @@ public:
         std::optional<wire::Verdict> verdict = {};
         bool isLost = false; // unreachable before it has answered
         Duration after{0};
-        qint64 clockOffsetMs = 0; // of its wall clock from the proposer's
+        WallTime clock = {}; // at the time of its answer
         quint64 dueVersion = 0;
         bool isAwaited() const { return !verdict && !isLost; }
         // Most refusals may end, so a repeated round asks these voters again.
@@ -46,8 +46,9 @@ public:
     // Both are about the primaries of the deciding ring.
     bool awaitsPrimary() const;
     bool areMajority(const std::vector<NodeId>& nodes) const;
-    // Of the primaries of the deciding ring that have granted. own: the proposer's clock.
-    Clocks clocks(WallTime own) const;
+    // Of the primaries of the deciding ring that have granted. own: the proposer's clock. now: counted like
+    // Entry::after.
+    Clocks clocks(WallTime own, Duration now) const;
     QuorumReport report(NodeId proposer) const;
 
 private:

@@ -63,7 +63,7 @@ void sendDescription(const BackupPorts& ports, const Result<void>& votesFinished
         json.textField(field::noSourceBecause, why->message);
     } else if (!votesFinished) {
         json.textField(field::noSourceBecause, votesFinished.error().message);
-        json.booleanField(QLatin1StringView("readable"), true);
+        json.booleanField(field::readable, true);
     }
     json.endObject();
     reply.send({.body = json.take()});

@@ -260,6 +260,19 @@ private Q_SLOTS:
         QCOMPARE(cluster.write(node, leaseOn("s/lock", "bob", 5s)).has_value(), hasEnded);
     }
 
+    void aClockThatJumpsDuringARoundEndsNoLease()
+    {
+        StrictCluster cluster;
+        const int leader = cluster.primaryOf("s/lock", 0);
+        QVERIFY(cluster.write(leader, leaseOn("s/lock", "ann", 1h)));
+        cluster.clock(leader).jump(2h);
+        for (Duration after = 50us; after < 2ms; after += 50us) {
+            cluster.queue().after(after, [&] { cluster.clock(leader).jump(2h); });
+            QVERIFY(!cluster.write(leader, leaseOn("s/lock", "bob", 1h)));
+            cluster.runFor(10ms);
+        }
+    }
+
     void aCounterKeepsItsExpiryAndTypeUnderAWrongClock()
     {
         StrictCluster cluster;
