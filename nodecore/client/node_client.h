@@ -136,8 +136,7 @@ struct ClientOptions {
     bool ifAbsent = false; // for writes: fail with PreconditionFailed if the key has a value
     // For writes: fail with PreconditionFailed if the key has changed since the read of the write's context.
     bool ifUnchanged = false;
-    std::chrono::seconds ttl{0}; // for put(): the value expires after this time; 0: never
-    bool isStale = false;        // for get(): one replica is enough, also for a strict key
+    bool isStale = false; // for get(): one replica is enough, also for a strict key
     // For reads of values that are written again or exported: see NodeClient::addContentType().
     bool needsContentTypes = false;
 };
@@ -174,12 +173,6 @@ public:
     // To replace a value that was read, use rewrite().
     void put(const Key& key, const WholeValue& value, const QByteArray& ringContext,
              const ClientOptions& options, QObject* context, ClientCallback<ClientValue> done);
-    void put(const Key& key, const QByteArray& value, const QByteArray& ringContext,
-             const ClientOptions& options, QObject* context, ClientCallback<ClientValue> done)
-    {
-        put(key, WholeValue{.bytes = value, .ttl = options.ttl}, ringContext, options, context,
-            std::move(done));
-    }
     void remove(const Key& key, const QByteArray& ringContext, const ClientOptions& options, QObject* context,
                 ClientCallback<ClientValue> done);
     // Adds to a strict key. The answer has the sum as its value. ttl: applies if this creates the key.

@@ -32,21 +32,9 @@ public:
     // idempotencyId: as in ClientOptions; may be empty.
     void put(const Key& key, const WholeValue& value, const QByteArray& ringContext,
              const QByteArray& idempotencyId, ClientCallback<ClientValue> done);
-    void put(const Key& key, const QByteArray& value, const QByteArray& ringContext,
-             const QByteArray& idempotencyId, ClientCallback<ClientValue> done, std::chrono::seconds ttl = {})
-    {
-        put(key, WholeValue{.bytes = value, .ttl = ttl}, ringContext, idempotencyId, std::move(done));
-    }
     // Like put(), with ClientOptions::ifUnchanged.
     void putIfUnchanged(const Key& key, const WholeValue& value, const QByteArray& ringContext,
                         const QByteArray& idempotencyId, ClientCallback<ClientValue> done);
-    void putIfUnchanged(const Key& key, const QByteArray& value, const QByteArray& ringContext,
-                        const QByteArray& idempotencyId, ClientCallback<ClientValue> done,
-                        std::chrono::seconds ttl = {})
-    {
-        putIfUnchanged(key, WholeValue{.bytes = value, .ttl = ttl}, ringContext, idempotencyId,
-                       std::move(done));
-    }
     void remove(const Key& key, const QByteArray& ringContext, const QByteArray& idempotencyId,
                 ClientCallback<ClientValue> done);
 
