@@ -86,7 +86,8 @@ private:
     qsizetype m_largestRecord = 1; // in bytes
     qint64 m_exported = 0;
     qint64 m_failed = 0;
-    QString m_problem; // why the export stopped
+    bool m_hasGaps = false; // some ranges could not be listed
+    QString m_problem;      // why the export stopped
     QString m_advice;
     ExitCode m_code = ExitCode::Ok;
 };
@@ -95,7 +96,8 @@ ExitCode ExportRun::run()
 {
     if (const auto opened = m_target.open(); !opened)
         return fail(opened.error(), m_in.json);
-    KeyPages pages(m_client, m_in.value(u"prefix"_s).toUtf8());
+    const AtGap atGap = m_in.isSet(u"keep-going"_s) ? AtGap::GoOn : AtGap::Fail;
+    KeyPages pages(m_client, m_in.value(u"prefix"_s).toUtf8(), atGap);
     while (!pages.atEnd()) {
         const auto page = pages.next(KeyPages::maxPerPage);
         if (!page)
@@ -106,6 +108,12 @@ ExitCode ExportRun::run()
                 return report();
             at += keys.size();
         }
+    }
+    if (!pages.gaps().isEmpty()) {
+        m_progress.clear();
+        note(u"ringctl: The export may be incomplete. "_s + pages.gaps().words());
+        m_code = exitCodeFor(pages.gaps().error());
+        m_hasGaps = true;
     }
     if (const auto finished = m_writer.finish().and_then([this] { return m_target.finish(); }); !finished)
         stopOnWriteError(finished.error());
@@ -178,6 +186,7 @@ ExitCode ExportRun::report()
     if (m_in.json && !m_target.isStandardOutput())
         printJson({{u"exported"_s, whole ? m_exported : 0},
                    {u"failed"_s, m_failed},
+                   {u"has_gaps"_s, m_hasGaps},
                    {u"message"_s, m_problem},
                    {u"warnings"_s, QJsonArray::fromStringList(warnings)}});
     else if (whole)

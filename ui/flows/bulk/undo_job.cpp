@@ -31,6 +31,10 @@ void UndoJob::addMore()
     }
     m_report.share =
         static_cast<double>(m_report.done + m_report.failed) / static_cast<double>(qMax<qint64>(m_lines, 1));
+    if (const qint64 keys = m_reviver.backWithHiddenTypes(); keys > 0)
+        m_report.warning = tr("%1 came back without a content type: nodes of an earlier release do not show "
+                              "whether a value had one.")
+                               .arg(counted(keys, tr("key"), tr("keys")));
     Q_EMIT progressed();
     if (m_reviver.isIdle())
         end();
