@@ -4,6 +4,7 @@
 #include "app/ringnode/node_program.h"
 #include "nodecore/engine/node/data_folder.h"
 #include "nodecore/io/sqlite/set_aside.h"
+#include "nodecore/server/host/stores/set_aside_reader.h"
 #include "nodecore/server/host/system_random.h"
 
 #include <QDir>
@@ -44,7 +45,8 @@ void NodeProgram::followStoreVerdict()
 
 std::optional<NodeExitCode> NodeProgram::serveFromSuccessor(const Remembered& old)
 {
-    const bool isDiscarded = m_host && m_host->node().storeVerdict() == StoreVerdict::Discard;
+    const bool isDiscarded = m_host && m_host->node().storeVerdict() == StoreVerdict::Discard &&
+                             recordsOfClientsIn(*m_store) == quint64{0};
     SystemRandom random;
     const auto folder = replaceStore(successorOf(old, random));
     if (!folder)
@@ -106,7 +108,9 @@ std::optional<NodeExitCode> NodeProgram::joinAgain(const Remembered& removed)
     const auto generation = generationToRejoin(removed, identity);
     if (!generation)
         return refuse(NodeExitCode::DataRefused, generation.error());
-    const quint64 left = m_store->totals().objects;
+    const Result<quint64> left = recordsOfClientsIn(*m_store);
+    if (!left)
+        return refuse(NodeExitCode::DataRefused, left.error());
     identity.generation = *generation;
     SystemRandom random;
     WriteBatch batch;
@@ -116,12 +120,12 @@ std::optional<NodeExitCode> NodeProgram::joinAgain(const Remembered& removed)
     const auto folder = replaceStore(std::move(batch));
     if (!folder)
         return refuse(NodeExitCode::DataRefused, folder.error());
-    if (left == 0)
+    if (*left == 0)
         (void)markAsMerged(*folder); // without the mark, ringctl status names the folder
-    const QString what = left == 0 ? QStringLiteral("the current owners hold all its data")
-                                   : QStringLiteral("the cluster had stopped waiting for its data, so %1 "
-                                                    "keys were set aside and are not served")
-                                         .arg(left);
+    const QString what = *left == 0 ? QStringLiteral("the current owners hold all its data")
+                                    : QStringLiteral("the cluster had stopped waiting for its data, so %1 "
+                                                     "keys were set aside and are not served")
+                                          .arg(*left);
     m_log.write({Severity::Warning,
                  "joins-again",
                  QStringLiteral(

@@ -5,9 +5,13 @@
 #include "app/ringctl/parts/await.h"
 #include "app/ringctl/parts/output.h"
 #include "app/ringctl/ring/ring_change.h"
+#include "nodecore/admin/backup/pool_port.h"
+#include "nodecore/admin/backup/strict_versions.h"
+#include "nodecore/base/json_document.h"
 #include "nodecore/protocol/route.h"
 #include "nodecore/protocol/words/field.h"
 #include "nodecore/protocol/words/store_words.h"
+#include "nodecore/protocol/words/strict_words.h"
 
 #include <QJsonArray>
 
@@ -45,9 +49,32 @@ QString problemOfMerge(const QJsonObject& merge)
 {
     if (merge.isEmpty())
         return u"The node has restarted meanwhile. Run the command again."_s;
+    const QString problem = merge.value(store_word::problem).toString();
     if (const qint64 skipped = merge.value(store_word::skipped).toInteger(); skipped > 0)
-        return u"Skipped as damaged or too large: %1. The folder is kept."_s.arg(counted(skipped, u"key"_s));
-    return merge.value(store_word::problem).toString();
+        return u"Skipped %1. Keep the folder: it may have their only copy. %2"_s
+            .arg(counted(skipped, u"key"_s), problem)
+            .trimmed();
+    return problem;
+}
+
+void noteSkippedKeys(const QJsonObject& merge)
+{
+    for (const QJsonValue skipped : merge.value(store_word::firstSkipped).toArray())
+        note(
+            u"ringctl: %1: %2"_s.arg(shown(bytesField(skipped.toObject(), field::key).value_or(QByteArray())),
+                                     skipped[field::message].toString()));
+}
+
+// As after a restore, later versions of strict keys get larger numbers than they have in the folder.
+Result<void> skipMergedVersions(const Invocation& in, const QJsonObject& merge)
+{
+    const qint64 highest = merge.value(strict_word::version).toInteger();
+    if (highest <= 0)
+        return {};
+    PoolPort port;
+    return surveyCluster(port, in.nodes).and_then([&](const SourceSurvey& cluster) {
+        return cluster.members.strict.isEmpty() ? Result<void>() : skipStrictVersions(port, cluster, highest);
+    });
 }
 
 ExitCode mergeFolders(const Invocation& in, NodeClient& client, const QStringList& folders)
@@ -59,12 +86,15 @@ ExitCode mergeFolders(const Invocation& in, NodeClient& client, const QStringLis
         if (!merge)
             return fail(merge.error(), in.json);
         merges.append(*merge);
-        const QString problem = problemOfMerge(*merge);
+        QString problem = problemOfMerge(*merge);
+        if (const Result<void> raised = skipMergedVersions(in, *merge); !raised && problem.isEmpty())
+            problem = raised.error().message;
         isComplete = isComplete && problem.isEmpty();
         if (!in.json)
             print(u"%1: merged %2. %3"_s.arg(
                 folder, counted(merge->value(store_word::merged).toInteger(), u"key"_s),
                 problem.isEmpty() ? u"Repair now copies them to their other replicas."_s : problem));
+        noteSkippedKeys(*merge);
     }
     if (in.json)
         printJson({{field::node, in.arguments.first()}, {u"merges"_s, merges}});
@@ -153,7 +183,8 @@ QList<Command> storeCommands()
          .help =
              u"\"ringctl status\" names such data. No later write is replaced, and versions that were "
              u"written without knowing each other become siblings. Values whose deletes have been reaped "
-             u"return. Users and tokens are left out. The folder is kept; delete it afterwards.\nExit code 6 "
+             u"return. A strict key gets the folder's value only if it has none. Users and tokens are left "
+             u"out. The folder is kept; delete it afterwards, unless keys were skipped.\nExit code 6 "
              u"if there is nothing to merge, 1 if keys were skipped."_s,
          .options = {{u"folder"_s, u"Only this folder, for example set-aside-2. Default: all."_s, u"NAME"_s},
                      yes},

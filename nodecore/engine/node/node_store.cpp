@@ -53,15 +53,15 @@ void Node::mergeSets(const std::vector<Replica::Received>& sets,
     if (!isServing())
         return done(failure(ErrorCode::Conflict,
                             QStringLiteral("%1 does not serve, so it takes no data.").arg(config().name)));
-    // Only a decision may write a strict key.
-    std::vector<Replica::Received> ordinary = sets;
-    for (Replica::Received& one : ordinary) {
-        if (!m_impl->isOrdinary(one.key.bytes()))
-            one.set.clear();
-        // The reaper must learn of every set that arrives, as in Impl::guardAgainst().
+    const auto isOrdinary = [this](const Replica::Received& one) {
+        return m_impl->isOrdinary(one.key.bytes());
+    };
+    if (!std::all_of(sets.begin(), sets.end(), isOrdinary))
+        return done(failure(ErrorCode::Conflict, QStringLiteral("Only a decision may write a strict key.")));
+    // The reaper must learn of every set that arrives, as in Impl::guardAgainst().
+    for (const Replica::Received& one : sets)
         m_impl->m_reaper.received(one.key, one.set);
-    }
-    m_impl->m_replica.mergeAll(ordinary, std::move(done));
+    m_impl->m_replica.mergeAll(sets, std::move(done));
 }
 
 } // namespace ringmaster

@@ -21,6 +21,7 @@ inline constexpr QLatin1StringView merge("merge");
 inline constexpr QLatin1StringView running("running");
 inline constexpr QLatin1StringView merged("merged");
 inline constexpr QLatin1StringView skipped("skipped");
+inline constexpr QLatin1StringView firstSkipped("first_skipped");
 inline constexpr QLatin1StringView problem("problem");
 
 constexpr QLatin1StringView wordOf(StoreCondition value)

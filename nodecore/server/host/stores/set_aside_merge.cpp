@@ -1,19 +1,24 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/server/host/stores/set_aside_merge.h"
 
-#include "nodecore/base/reserved_keys.h"
-#include "nodecore/engine/storage/hint_store.h"
+#include "nodecore/engine/membership/records/identity.h"
+#include "nodecore/engine/strict/register.h"
+#include "nodecore/server/api/side_by_side.h"
 
+#include <QPointer>
 #include <QTimer>
 
 #include <algorithm>
+#include <iterator>
+#include <memory>
+#include <utility>
 
 namespace ringmaster {
 
 namespace {
 
-constexpr int recordsPerPage = 256;
-constexpr qsizetype bytesPerPage = qsizetype{1024} * 1024;
+constexpr qsizetype sourceCacheBytes = qsizetype{1024} * 1024;
+constexpr size_t strictKeysAtOnce = 32;
 
 } // namespace
 
@@ -28,7 +33,7 @@ Result<void> SetAsideMerge::start(const SetAsideStore& folder)
                        QStringLiteral("%1 does not serve, so it takes no data.").arg(name));
     SqliteStoreOptions options;
     options.directory = folder.path;
-    options.cacheBytes = bytesPerPage;
+    options.cacheBytes = sourceCacheBytes;
     options.checkUpToBytes = 0; // the check would block the node; each set is verified anyway
     options.reserveBytes = 0;
     Result<std::unique_ptr<SqliteStore>> opened = SqliteStore::open(options);
@@ -39,10 +44,25 @@ Result<void> SetAsideMerge::start(const SetAsideStore& folder)
     m_progress = {};
     m_progress.folder = folder.name;
     m_progress.isRunning = true;
-    m_nextObject = ObjectCursor{};
-    m_lastHint = QByteArray();
+    m_reader.emplace(*m_source);
+    identifySource();
     continueLater();
     return {};
+}
+
+// The keys of a store can be merged even if its own records are damaged.
+void SetAsideMerge::identifySource()
+{
+    m_origin = StoreOrigin::OtherCluster;
+    m_sourcePrefixes.reset();
+    const Result<Remembered> remembered = recall(*m_source);
+    if (!remembered)
+        return;
+    const std::vector<quint64>& ownIds = m_node.secrets().clusterIds();
+    if (std::ranges::find_first_of(ownIds, remembered->secrets.clusterIds()) != ownIds.end())
+        m_origin = StoreOrigin::ThisCluster;
+    if (const ClusterSettings& settings = remembered->members.settings(); settings.isKnown())
+        m_sourcePrefixes = settings.strict;
 }
 
 void SetAsideMerge::continueLater()
@@ -50,65 +70,116 @@ void SetAsideMerge::continueLater()
     QTimer::singleShot(0, &m_timers, [this] { mergeNext(); });
 }
 
+// The sets are divided in the turn that merges them, because the strict prefixes may change.
 void SetAsideMerge::mergeNext()
 {
-    if (m_sets.empty()) {
-        if (!m_nextObject && !m_lastHint)
-            return finish({});
-        if (const Result<void> read = m_nextObject ? readObjects() : readHints(); !read)
-            return finish(read);
-        std::erase_if(m_sets, [](const Replica::Received& one) { return isReservedKey(one.key.bytes()); });
-        return continueLater();
-    }
+    const auto decided =
+        std::ranges::partition(m_sets, [this](const Replica::Received& one) { return !needsDecision(one); });
+    std::ranges::move(decided, std::back_inserter(m_strictSets));
+    m_sets.erase(decided.begin(), decided.end());
+    if (!m_sets.empty())
+        return mergeOrdinary();
+    if (!m_strictSets.empty())
+        return mergeStrict();
+    if (!m_reader || m_reader->atEnd())
+        return finish({});
+    Result<SetAsideReader::Page> page = m_reader->next();
+    if (!page)
+        return finish(tl::make_unexpected(page.error()));
+    m_sets = std::move(page->sets);
+    m_strictSets = std::move(page->votes);
+    m_progress.skipped += page->unreadable;
+    continueLater();
+}
+
+// A key that is strict only in a store of this cluster has been made ordinary on purpose.
+bool SetAsideMerge::needsDecision(const Replica::Received& saved) const
+{
+    if (!m_node.settings().isOrdinary(saved.key.bytes()))
+        return true;
+    if (m_origin == StoreOrigin::ThisCluster)
+        return false;
+    return m_sourcePrefixes ? m_sourcePrefixes->covers(saved.key.bytes()) : strict::versionIn(saved.set) != 0;
+}
+
+void SetAsideMerge::mergeOrdinary()
+{
     m_node.mergeSets(m_sets, [this](const Result<Replica::Merged>& merged) {
         if (!merged)
             return finish(tl::make_unexpected(merged.error()));
         m_progress.merged += merged->complete - merged->skipped.size();
-        m_progress.skipped += merged->skipped.size();
+        for (const size_t index : merged->skipped)
+            skip(m_sets[index].key, QStringLiteral("The key is damaged, or its siblings are too large."));
         m_sets.erase(m_sets.begin(), m_sets.begin() + static_cast<ptrdiff_t>(merged->complete));
         continueLater();
     });
 }
 
-Result<void> SetAsideMerge::readObjects()
+// After a failure of the cluster the rest of the page is skipped, so that each page waits for one timeout at
+// most. The node outlives this object, and may answer after it is destroyed.
+void SetAsideMerge::mergeStrict()
 {
-    Result<ObjectPage> page =
-        m_source->scan(m_nextObject.value_or(ObjectCursor{}), lastSlot, recordsPerPage, bytesPerPage);
-    if (!page)
-        return tl::make_unexpected(page.error());
-    for (ObjectRecord& record : page->records)
-        m_sets.push_back({std::move(record.key), std::move(record.bytes)});
-    m_nextObject = std::move(page->next);
-    return {};
+    const QPointer<QObject> alive(&m_timers);
+    const auto trouble = std::make_shared<std::optional<Error>>();
+    const auto mergeOne = [this, alive, trouble](size_t index, std::function<void()> finished) {
+        if (!alive)
+            return finished();
+        const Replica::Received& saved = m_strictSets[index];
+        noteVersion(saved);
+        const auto ended = [this, alive, trouble, key = saved.key,
+                            finished = std::move(finished)](const Result<KeyMerge>& merge) {
+            if (!merge)
+                *trouble = merge.error();
+            if (alive)
+                count(key, merge);
+            finished();
+        };
+        if (*trouble)
+            ended(tl::make_unexpected(**trouble));
+        else
+            mergeStrictKey(m_node, saved, m_origin, ended);
+    };
+    runSideBySide(m_strictSets.size(), strictKeysAtOnce, mergeOne, [this, alive] {
+        if (!alive)
+            return;
+        m_strictSets.clear();
+        continueLater();
+    });
 }
 
-// A page ends before the second hint of a key, because one merge takes each key once.
-Result<void> SetAsideMerge::readHints()
+void SetAsideMerge::noteVersion(const Replica::Received& saved)
 {
-    constexpr int hintsPerPage = 16;
-    const auto entries =
-        m_source->sideScan(SideTable::Hints, m_lastHint.value_or(QByteArray()), hintsPerPage);
-    if (!entries)
-        return tl::make_unexpected(entries.error());
-    m_lastHint.reset();
-    for (const SideEntry& entry : *entries) {
-        const Result<HintStore::Hint> hint = HintStore::decode(entry);
-        if (!hint)
-            ++m_progress.skipped;
-        else if (std::none_of(m_sets.begin(), m_sets.end(),
-                              [&](const Replica::Received& one) { return one.key == hint->key; }))
-            m_sets.push_back({hint->key, hint->set});
-        else
-            break;
-        m_lastHint = entry.name;
-    }
-    return {};
+    const quint64 version = strict::versionIn(saved.set);
+    const bool isUnknown = m_origin == StoreOrigin::OtherCluster || version > m_node.highestStrictVersion();
+    if (isUnknown && version > m_progress.strictVersion &&
+        SiblingSet::verify(saved.key, saved.set) == Soundness::Sound)
+        m_progress.strictVersion = version;
+}
+
+void SetAsideMerge::count(const Key& key, const Result<KeyMerge>& merge)
+{
+    if (!merge)
+        skip(key,
+             QStringLiteral("%1 Merge again when strict keys can be written.").arg(merge.error().message));
+    else if (merge->whySkipped)
+        skip(key, *merge->whySkipped);
+    else
+        ++m_progress.merged;
+}
+
+void SetAsideMerge::skip(const Key& key, const QString& why)
+{
+    ++m_progress.skipped;
+    if (m_progress.firstSkipped.size() < Progress::mostListed)
+        m_progress.firstSkipped.push_back({key, why});
 }
 
 void SetAsideMerge::finish(const Result<void>& outcome)
 {
+    m_reader.reset();
     m_source.reset();
     m_sets.clear();
+    m_strictSets.clear();
     const Result<void> marked = outcome && m_progress.skipped == 0 ? markAsMerged(m_path) : outcome;
     m_progress.isRunning = false;
     m_node.repairNow(std::nullopt);

@@ -3,7 +3,8 @@
 //
 // Keys and hints are merged as repair merges them, so no later write is replaced, and merging twice does no
 // harm. But a value whose delete has been reaped returns. Users and tokens are left out: a revoked token must
-// not return. The folder is kept, and marked as merged if nothing was skipped.
+// not return. Strict keys go through strict_merge.h. The folder is kept, and marked as merged if nothing was
+// skipped.
 //
 // Runs on the node's thread.
 #pragma once
@@ -11,6 +12,8 @@
 #include "nodecore/engine/node/node.h"
 #include "nodecore/io/sqlite/set_aside.h"
 #include "nodecore/io/sqlite/sqlite_store.h"
+#include "nodecore/server/host/stores/set_aside_reader.h"
+#include "nodecore/server/host/stores/strict_merge.h"
 
 #include <QObject>
 
@@ -18,12 +21,20 @@ namespace ringmaster {
 
 class SetAsideMerge {
 public:
+    struct SkippedKey {
+        Key key;
+        QString why;
+    };
     struct Progress {
+        static constexpr size_t mostListed = 10;
         QString folder; // its name; empty before the first merge
         bool isRunning = false;
         quint64 merged = 0;  // keys and hints
-        quint64 skipped = 0; // damaged, or too large
-        QString problem;     // why the merge stopped
+        quint64 skipped = 0; // the folder may have their only copy
+        std::vector<SkippedKey> firstSkipped;
+        // The highest number of a strict key in the folder, if this cluster may not know it; otherwise 0.
+        quint64 strictVersion = 0;
+        QString problem; // why the merge stopped
     };
 
     // Both must outlive this object. The node's store must not run callbacks after it is destroyed.
@@ -37,10 +48,15 @@ public:
     const Progress& progress() const { return m_progress; }
 
 private:
+    void identifySource();
     void continueLater();
     void mergeNext();
-    [[nodiscard]] Result<void> readObjects();
-    [[nodiscard]] Result<void> readHints();
+    bool needsDecision(const Replica::Received& saved) const;
+    void mergeOrdinary();
+    void mergeStrict();
+    void noteVersion(const Replica::Received& saved);
+    void count(const Key& key, const Result<KeyMerge>& merge);
+    void skip(const Key& key, const QString& why);
     void finish(const Result<void>& outcome);
 
     Node& m_node;
@@ -48,9 +64,11 @@ private:
     Progress m_progress;
     QString m_path;
     std::unique_ptr<SqliteStore> m_source;
-    std::optional<ObjectCursor> m_nextObject; // nothing: all objects were read
-    std::optional<QByteArray> m_lastHint;     // nothing: all hints were read
-    std::vector<Replica::Received> m_sets;    // read, but not merged yet
+    std::optional<SetAsideReader> m_reader;
+    StoreOrigin m_origin = StoreOrigin::OtherCluster;
+    std::optional<StrictPrefixes> m_sourcePrefixes; // nothing: unknown
+    std::vector<Replica::Received> m_sets;          // read, but not merged yet
+    std::vector<Replica::Received> m_strictSets;    // likewise, for mergeStrictKey()
     QObject m_timers;
 };
 

@@ -5,6 +5,8 @@
 #include "nodecore/protocol/route.h"
 #include "nodecore/protocol/words/field.h"
 #include "nodecore/protocol/words/store_words.h"
+#include "nodecore/protocol/words/strict_words.h"
+#include "nodecore/server/api/node_json.h"
 
 #include <algorithm>
 
@@ -25,6 +27,17 @@ void writeMergeProgress(JsonWriter& json, const SetAsideMerge::Progress& progres
     json.booleanField(store_word::running, progress.isRunning);
     json.countField(store_word::merged, progress.merged);
     json.countField(store_word::skipped, progress.skipped);
+    json.name(store_word::firstSkipped);
+    json.beginArray();
+    for (const auto& [key, why] : progress.firstSkipped) {
+        json.beginObject();
+        writeKey(json, key);
+        json.textField(field::message, why);
+        json.endObject();
+    }
+    json.endArray();
+    if (progress.strictVersion != 0)
+        json.countField(strict_word::version, progress.strictVersion);
     if (!progress.problem.isEmpty())
         json.textField(store_word::problem, progress.problem);
     json.endObject();
