@@ -2,6 +2,7 @@
 // The functions of client_json.h for the cluster: members, ring, health.
 #include "nodecore/client/client_json.h"
 #include "nodecore/protocol/json_reader.h"
+#include "nodecore/protocol/strict_prefixes_json.h"
 #include "nodecore/protocol/words/actor_words.h"
 #include "nodecore/protocol/words/field.h"
 #include "nodecore/protocol/words/store_words.h"
@@ -92,11 +93,7 @@ Parsed<ClusterSnapshot> membersFrom(const QJsonObject& object)
     snapshot.partitioner = reader.textOr(field::partitioner, 64, {});
     snapshot.ringDigest = reader.textOr(field::ringDigest, 64, {});
     snapshot.refusedByMembers = reader.textOr(field::refusedByMembers, maxReasonLength, {});
-    QByteArrayList prefixes;
-    reader.each(strict_word::prefixes, StrictPrefixes::maxPrefixes, [&](JsonReader& one) {
-        prefixes.append(one.bytes(strict_word::prefix).value_or(QByteArray()));
-    });
-    snapshot.strict = StrictPrefixes::from(prefixes).value_or(StrictPrefixes());
+    snapshot.strict = strictPrefixesIn(reader);
     if (!reader.has(field::members))
         reader.reject(field::members);
     reader.each(field::members, maxMembers,
