@@ -20,10 +20,25 @@ export function bytesIn(answer, name) {
     return name in answer ? Buffer.from(answer[name]) : Buffer.from(answer[`${name}_base64`], "base64");
 }
 
-// get, put and delete return { values, context, version }:
-// values   of a read: no Buffer if the key is absent, several if it has siblings
-// context  a write with it replaces what this answer has seen
-// version  only of a strict key
+// What get, put and delete return:
+// values       of a read: no Buffer if the key is absent, several if it has siblings
+// context      a write with it replaces what this answer has seen
+// version      only of a strict key
+// ttlSeconds   the longest time that a value has left; undefined if one of them never expires
+// contentType  of the newest value that has one
+function stateIn({ siblings = [], context, version }) {
+    const live = siblings.filter((each) => !each.deleted);
+    const ttls = live.map((each) => each.ttl_s);
+    const typed = live.filter((each) => each.content_type).sort((a, b) => a.written_ms - b.written_ms);
+    return {
+        values: live.map((each) => bytesIn(each, "value")),
+        context,
+        version,
+        ttlSeconds: ttls.length > 0 && ttls.every(Boolean) ? Math.max(...ttls) : undefined,
+        contentType: typed.at(-1)?.content_type,
+    };
+}
+
 export class Client {
     #turn = 0;
     #ca = process.env.RINGCTL_CA && readFileSync(process.env.RINGCTL_CA);
@@ -36,9 +51,11 @@ export class Client {
         return this.#onKey("GET", "kv", key);
     }
 
-    // Without a context, the value becomes a further sibling. A condition that fails is the status 412.
-    put(key, value, context = "", { ttlSeconds, ifAbsent } = {}) {
+    // Without a context, the value becomes a further sibling, or replaces that of a strict key.
+    // It has only the TTL and the content type that are given. A condition that fails is the status 412.
+    put(key, value, context = "", { ttlSeconds, contentType, ifAbsent } = {}) {
         const headers = ifAbsent ? { "If-None-Match": "*" } : { "X-Ring-Context": context };
+        if (contentType) headers["Content-Type"] = contentType;
         return this.#onKey("PUT", "kv", key, { body: Buffer.from(value), headers, ttl_s: ttlSeconds });
     }
 
@@ -46,13 +63,16 @@ export class Client {
         return this.#onKey("DELETE", "kv", key, { headers: { "X-Ring-Context": context } });
     }
 
-    // Replaces the key's values by merge(values). A retry may store a value twice, so merge must ignore copies.
+    // Replaces the key's values by merge(values), and keeps their expiry and content type.
+    // A retry may store a value twice, so merge must ignore copies.
     async update(key, merge) {
         for (;;) {
-            const { values, context } = await this.get(key);
-            const value = await merge(values);
+            const read = await this.get(key);
+            const began = performance.now();
+            const value = await merge(read.values);
+            const ttlSeconds = read.ttlSeconds && Math.max(1, Math.ceil(read.ttlSeconds - (performance.now() - began) / 1000));
             try {
-                await this.put(key, value, context);
+                await this.put(key, value, read.context, { ttlSeconds, contentType: read.contentType });
                 return value;
             } catch (error) {
                 if (error.status !== 412 || error.mayExist) throw error; // 412: a strict key has changed since the read
@@ -86,8 +106,7 @@ export class Client {
     }
 
     async #onKey(method, route, key, options) {
-        const { siblings = [], context, version } = await this.request(method, `${route}/${encodeURIComponent(key)}`, options);
-        return { values: siblings.filter((each) => !each.deleted).map((each) => bytesIn(each, "value")), context, version };
+        return stateIn(await this.request(method, `${route}/${encodeURIComponent(key)}`, options));
     }
 
     async #ask(node, call, body) {

@@ -4,6 +4,7 @@
 import base64
 import http.client
 import json
+import math
 import os
 import ssl
 import time
@@ -32,6 +33,16 @@ class State:
     values: list[bytes]  # of a read: none if the key is absent, several if it has siblings
     context: str  # a write with it replaces what this answer has seen
     version: int | None  # only of a strict key
+    ttl_s: int | None = None  # the longest time that a value has left; None if one of them never expires
+    content_type: str | None = None  # of the newest value that has one
+
+
+def state_in(answer: dict[str, Any]) -> State:
+    live = [sibling for sibling in answer.get("siblings", []) if not sibling.get("deleted")]
+    ttls = [sibling.get("ttl_s", 0) for sibling in live]
+    types = [(sibling["written_ms"], sibling["content_type"]) for sibling in live if "content_type" in sibling]
+    return State([bytes_in(sibling, "value") for sibling in live], answer["context"], answer.get("version"),
+                 ttl_s=max(ttls) if ttls and all(ttls) else None, content_type=max(types)[1] if types else None)
 
 
 class Client:
@@ -44,21 +55,30 @@ class Client:
     def get(self, key: str) -> State:
         return self._on_key("GET", "kv", key)
 
-    def put(self, key: str, value: bytes, context: str = "", *, ttl_s: int | None = None, if_absent: bool = False) -> State:
-        """Without a context, the value becomes a further sibling. A condition that fails is the status 412."""
-        return self._on_key("PUT", "kv", key, value, {"If-None-Match": "*"} if if_absent else {"X-Ring-Context": context},
-                            ttl_s=ttl_s)
+    def put(self, key: str, value: bytes, context: str = "", *, ttl_s: int | None = None, content_type: str | None = None,
+            if_absent: bool = False) -> State:
+        """Without a context, the value becomes a further sibling, or replaces that of a strict key.
+
+        It has only the TTL and the content type that are given. A condition that fails is the status 412."""
+        headers = {"If-None-Match": "*"} if if_absent else {"X-Ring-Context": context}
+        if content_type:
+            headers["Content-Type"] = content_type
+        return self._on_key("PUT", "kv", key, value, headers, ttl_s=ttl_s)
 
     def delete(self, key: str, context: str) -> State:
         return self._on_key("DELETE", "kv", key, None, {"X-Ring-Context": context})
 
     def update(self, key: str, merge: Callable[[list[bytes]], bytes]) -> bytes:
-        """Replaces the key's values by merge(values). A retry may store a value twice, so merge must ignore copies."""
+        """Replaces the key's values by merge(values), and keeps their expiry and content type.
+
+        A retry may store a value twice, so merge must ignore copies."""
         while True:
             read = self.get(key)
+            began = time.monotonic()
             value = merge(read.values)
+            ttl_s = read.ttl_s and max(1, math.ceil(read.ttl_s - (time.monotonic() - began)))
             try:
-                self.put(key, value, read.context)
+                self.put(key, value, read.context, ttl_s=ttl_s, content_type=read.content_type)
                 return value
             except RingError as error:
                 if error.status != 412 or error.may_exist:  # 412: a strict key has changed since the read
@@ -93,8 +113,7 @@ class Client:
     def _on_key(self, method: str, route: str, key: str, body: bytes | None = None, headers: dict[str, str] | None = None,
                 **parameters: object) -> State:
         answer = self.request(method, f"{route}/{urllib.parse.quote(key, safe='')}", body, headers, **parameters)
-        values = [bytes_in(sibling, "value") for sibling in answer.get("siblings", []) if not sibling.get("deleted")]
-        return State(values, answer["context"], answer.get("version"))
+        return state_in(answer)
 
     def _ask(self, node: str, method: str, target: str, body: bytes | None, headers: dict[str, str]) -> tuple[int, Any]:
         url = urllib.parse.urlsplit(node if "://" in node else f"http://{node}")

@@ -44,6 +44,16 @@ class Examples(Usage):
             self.assertEqual(cart(language, "--add", item), wanted)
             self.assertEqual(len(nodes[2].read(b"cart/a b+?")["siblings"]), 1)
 
+    def test_carts_on_a_strict_key_lose_no_addition_and_keep_the_facts(self):
+        nodes = self.cluster("--strict", "")
+        self.said(0, "put", "cart", '{"added": {}, "removed": []}', "--ttl", "1h", "--content-type", "application/json")
+        shoppers = [self.box.spawn([example("merge_cart", language), "cart", "--add", f"{language}{number}"],
+                                   self.box.folder / language) for number in range(4) for language in LANGUAGES]
+        self.assertEqual([shopper.wait(120) for shopper in shoppers], [0] * 8)
+        cart, = nodes[0].read(b"cart")["siblings"]
+        self.assertEqual((len(json.loads(cart["value"])["added"]), cart["content_type"]), (8, "application/json"))
+        self.assertAlmostEqual(cart["ttl_s"], 3600, delta=300)
+
     def test_counters_give_each_number_once(self):
         nodes = self.cluster("--strict", "")
         counters = self.start_both("counter", "n", "--times", 500)
