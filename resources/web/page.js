@@ -160,6 +160,39 @@ async function look() {
   nextLook = setTimeout(look, document.hidden ? 10000 : 2000);
 }
 
+// ---- the facts of a value: expiry and content type ------------------------------------------------------
+
+const secondsIn = { d: 86400, h: 3600, m: 60, s: 1 };
+
+// "90", "10m" or "1h 30m" in seconds; NaN for any other text.
+function parseTtl(text) {
+  const parts = /^(?:(\d+) ?d ?)?(?:(\d+) ?h ?)?(?:(\d+) ?m(?:in)? ?)?(?:(\d+) ?s?)?$/.exec(text);
+  const isAmbiguous = /\D\d+$/.test(text); // "1h 30"
+  return !parts || isAmbiguous ? NaN
+    : Object.values(secondsIn).reduce((sum, unit, index) => sum + unit * (parts[index + 1] ?? 0), 0) || NaN;
+}
+
+// The two largest units: "59m 58s".
+function ttlText(seconds) {
+  const words = Object.entries(secondsIn).map(([letter, unit]) => {
+    const count = Math.floor(seconds / unit);
+    seconds %= unit;
+    return count ? count + letter : '';
+  });
+  return words.slice(words.findIndex(Boolean)).slice(0, 2).join(' ').trim();
+}
+
+// What a value keeps of the versions that it replaces: the longest time left, unless one of them never expires,
+// and the newest type.
+function keptFacts(versions) {
+  const endsAt = Math.max(...versions.map(version => version.endsAt));
+  const typed = versions.filter(version => version.type).sort((a, b) => a.writtenMs - b.writtenMs);
+  return { ttl: Number.isFinite(endsAt) ? Math.max(1, Math.round((endsAt - Date.now()) / 1000)) : 0,
+           type: typed.at(-1)?.type ?? '' };
+}
+
+const factsWords = ({ ttl, type }) => [type, ttl && `expires in ${ttlText(ttl)}`].filter(Boolean).join(', ');
+
 // ---- reading and writing --------------------------------------------------------------------------------
 
 const made = (tag, className, textContent = '') => Object.assign(document.createElement(tag), { className, textContent });
@@ -168,12 +201,23 @@ function show(form, lines, isFailure = false) {
   form.querySelector('ul').replaceChildren(...lines.map(text => made('li', isFailure ? 'failed' : 'note', text)));
 }
 
-// Each sibling's value, and below it the row of the original page.
-function showSiblings(form, siblings, separator) {
-  const rows = Object.entries(siblings).map(([name, sibling]) => {
+// The entries of an answer. That of a key without a value has only a clock.
+function versionsIn({ response, facts }) {
+  return Object.entries(response).map(([name, row]) => {
+    const { value, ...counts } = row;
+    const { ttl_s: ttl = Infinity, content_type: type, written_ms: writtenMs } = facts[name] ?? {};
+    return { name, row, value, counts, isLive: name in facts, type, writtenMs, endsAt: Date.now() + 1000 * ttl };
+  });
+}
+
+// Each sibling's value and facts, and below them the row of the original page.
+function showSiblings(form, { versions, isStrict }) {
+  const separator = form === write ? ':' : '  ===>  ';
+  const rows = versions.map(version => {
     const item = made('li', '');
-    item.append(made('div', 'value', sibling.value),
-                made('div', 'row', JSON.stringify(name) + separator + JSON.stringify(sibling)));
+    item.append(made('div', 'value', version.value),
+                made('div', 'facts', [isStrict && 'strict key', factsWords(keptFacts([version]))].filter(Boolean).join(', ')),
+                made('div', 'row', JSON.stringify(version.name) + separator + JSON.stringify(version.row)));
     return item;
   });
   const warning = rows.length > 1 ? [made('li', 'warning', `Conflict: the key has ${rows.length} siblings.`)] : [];
@@ -189,8 +233,8 @@ function parseClock(text) {
   return clock;
 }
 
-// Returns the siblings of the answer, or nothing after a failure.
-async function send(form, path, options, separator) {
+// Returns { versions, isStrict }; { isOutdated } if a strict key has refused the clock; nothing after other failures.
+async function send(form, path, options) {
   const buttons = form.querySelectorAll('button');
   buttons.forEach(button => { button.disabled = true; });
   form.setAttribute('aria-busy', 'true');
@@ -201,11 +245,16 @@ async function send(form, path, options, separator) {
       offerSignIn();
     if (answer.status === 404 && body.error === 'absent')
       return show(form, ['This node does not serve the paths of this page. Start it with --dialects rails.'], true);
+    if (answer.status === 412)
+      return { isOutdated: true };
     const response = body.response;
     if (response === null || typeof response !== 'object')
       return show(form, [response || body.message || `The node answered ${answer.status}.`], true);
-    showSiblings(form, response, separator);
-    return response;
+    if (!body.facts)
+      return show(form, ['A node of an older release has taken the request, without expiry and content type.'], true);
+    const found = { versions: versionsIn(body), isStrict: body.strict };
+    showSiblings(form, found);
+    return found;
   } catch {
     show(form, ['The node does not answer. Whether it has written anything is not known.'], true);
   } finally {
@@ -215,30 +264,58 @@ async function send(form, path, options, separator) {
   }
 }
 
+function readKey(form, key, quorum) {
+  const query = new URLSearchParams({ key, facts: true, ...(quorum && { read_quorum: quorum }) });
+  return send(form, `node/read_key?${query}`, {});
+}
+
 // ---- the write form belongs to one key ------------------------------------------------------------------
 
 const write = element('write');
 // The last answer about the form's key, and what it has put into the fields; null while there is none.
 let held = null;
-// Values that were typed and not sent. Each returns with its key.
+// Input that was typed and not sent. Each returns with its key.
 const drafts = [];
+const fieldsOfKey = [write.value, write.vector_clock, write.expiry, write.content_type];
 
-const countsOf = sibling => Object.entries(sibling).filter(([actor]) => actor !== 'value');
-const wasWritten = sibling => countsOf(sibling).some(([, count]) => count !== '0');
 const hasTypedValue = () => write.value.value !== '' && write.value.value !== held?.shown;
-// An unchanged value with the clock of several siblings would drop all of them but one.
-const needsChoice = () => held?.siblings.length > 1 && write.vector_clock.value === held.clock && !hasTypedValue();
+const hasTypedFacts = () => write.expiry.value.trim() !== '' || write.content_type.value.trim() !== '';
+const hasInput = () => hasTypedValue() || hasTypedFacts();
+// Nobody has said which value is to replace the siblings.
+const needsChoice = () => held?.siblings.length > 1 && write.vector_clock.value.trim() !== '' && !hasTypedValue();
+
+// The rows of the clock field; null if it holds no clock.
+function typedClock() {
+  try {
+    return write.vector_clock.value.trim() ? parseClock(write.vector_clock.value) : {};
+  } catch {
+    return null;
+  }
+}
+
+function replacedBy(clock) {
+  const rows = Object.values(clock ?? {});
+  return (held?.siblings ?? []).filter(sibling => Object.entries(sibling.counts).every(([actor, count]) =>
+    rows.some(row => Number(row[actor] ?? 0) >= Number(count))));
+}
+
+// The facts that a write with this clock gives its value. An empty field keeps its fact.
+function factsOfWrite(clock) {
+  const kept = keptFacts(replacedBy(clock));
+  const expiry = write.expiry.value.trim().toLowerCase();
+  const type = write.content_type.value.trim();
+  return { ttl: expiry === 'never' ? 0 : expiry ? parseTtl(expiry) : kept.ttl,
+           type: type.toLowerCase() === 'none' ? '' : type || kept.type };
+}
 
 // Gives the form the clock of an answer, and its value unless another one was typed.
-function carry(key, siblings) {
+function carry(key, { versions, isStrict }) {
   const keepsValue = hasTypedValue();
-  const written = Object.entries(siblings).filter(([, sibling]) => wasWritten(sibling));
-  const clock = written.map(([name, sibling]) =>
-    `${JSON.stringify(name)}:${JSON.stringify(Object.fromEntries(countsOf(sibling)))}`).join(',\n');
-  held = { key, clock, siblings: written.map(([, sibling]) => sibling) };
-  write.vector_clock.value = clock;
+  held = { key, isStrict, siblings: versions.filter(version => version.isLive) };
+  write.vector_clock.value = versions.filter(({ counts }) => Object.values(counts).some(count => count !== '0'))
+    .map(({ name, counts }) => `${JSON.stringify(name)}:${JSON.stringify(counts)}`).join(',\n');
   if (!keepsValue) {
-    write.value.value = held.value = written.length === 1 ? held.siblings[0].value : '';
+    write.value.value = held.value = held.siblings.length === 1 ? held.siblings[0].value : '';
     held.shown = write.value.value; // the field changes the ends of lines
   }
   announce();
@@ -247,19 +324,18 @@ function carry(key, siblings) {
 // previous: the key that the fields belong to; nothing while the user is still naming it.
 function changeKey(previous) {
   if (previous) {
-    const isKept = hasTypedValue();
+    const isKept = hasInput();
     if (isKept)
-      drafts.unshift({ key: previous, held, value: write.value.value, clock: write.vector_clock.value });
-    write.value.value = write.vector_clock.value = '';
+      drafts.unshift({ key: previous, held, texts: fieldsOfKey.map(field => field.value) });
+    fieldsOfKey.forEach(field => { field.value = ''; });
     show(write, isKept ? [`What you typed for ${previous} was not sent. It returns with that key.`] : []);
   }
   held = null;
   const index = drafts.findIndex(draft => draft.key === write.key.value);
-  if (index >= 0 && !hasTypedValue()) {
+  if (index >= 0 && !hasInput()) {
     const [draft] = drafts.splice(index, 1);
     held = draft.held;
-    write.value.value = draft.value;
-    write.vector_clock.value = draft.clock;
+    fieldsOfKey.forEach((field, at) => { field.value = draft.texts[at]; });
     show(write, []);
   }
 }
@@ -268,30 +344,30 @@ function versionsWords(siblings) {
   if (siblings.length > 1)
     return `${siblings.length} siblings`;
   const value = siblings[0].value;
-  return value ? `“${value.length > 18 ? `${value.slice(0, 18)}…` : value}”` : 'an empty or deleted value';
+  return value ? `“${value.length > 18 ? `${value.slice(0, 18)}…` : value}”` : 'an empty value';
 }
 
 // Returns what the write will do, and whether that deserves a warning.
 function effect() {
-  const text = write.vector_clock.value.trim();
-  let clock;
-  try {
-    clock = Object.values(text ? parseClock(text) : {});
-  } catch {
+  const clock = typedClock();
+  const facts = factsOfWrite(clock);
+  if (!clock)
     return ['Writes nothing with this clock.'];
-  }
+  if (Number.isNaN(facts.ttl))
+    return ['Writes nothing until the expiry is a time.'];
+  if (!held && Object.keys(clock).length)
+    return ['Replaces the versions that this clock covers.', true];
   if (!held)
-    return text ? ['Replaces the versions that this clock covers.', true] : ['Creates the key, or makes a conflict if it exists.'];
+    return [hasTypedValue() ? 'Creates the key, or makes a conflict if it exists.' : 'Keeps the value, or creates an empty one.'];
   if (!held.siblings.length)
     return ['Creates the key.'];
   if (needsChoice())
     return ['A conflict: type the value that replaces the siblings.', true];
-  const replaced = held.siblings.filter(sibling => countsOf(sibling).every(([actor, count]) =>
-    clock.some(row => Number(row[actor] ?? 0) >= Number(count))));
+  const replaced = replacedBy(clock);
   if (!replaced.length)
-    return [`Makes a conflict with ${versionsWords(held.siblings)}.`, true];
+    return [held.isStrict ? 'Writes nothing: a strict key needs its clock.' : `Makes a conflict with ${versionsWords(held.siblings)}.`, true];
   const left = held.siblings.length - replaced.length;
-  const by = write.value.value ? 'a value that never expires' : 'an empty value';
+  const by = !write.value.value ? 'an empty value' : `a value that ${facts.ttl ? `expires in ${ttlText(facts.ttl)}` : 'never expires'}`;
   return [`Replaces ${versionsWords(replaced)} by ${by}${left ? `, and leaves ${left}` : ''}.`,
           held.siblings.length > 1 || !write.value.value];
 }
@@ -313,7 +389,10 @@ function announce() {
   if (refusal && !authorization)
     element('sign-in').hidden = false;
   Object.assign(element('effect'), { textContent: sentence, title: sentence, className: isRisky ? 'warning' : 'secondary' });
-  element('second-client').hidden = !write.vector_clock.value.trim();
+  element('second-client').hidden = !write.vector_clock.value.trim() || Boolean(held?.isStrict);
+  const kept = keptFacts(replacedBy(typedClock()));
+  write.expiry.placeholder = kept.ttl ? `in ${ttlText(kept.ttl)} (kept)` : held ? 'never' : '';
+  write.content_type.placeholder = kept.type ? `${kept.type} (kept)` : held ? 'none' : '';
 }
 
 write.key.addEventListener('input', () => changeKey(held?.key));
@@ -321,12 +400,12 @@ write.addEventListener('input', announce);
 // A user who may not see the cluster is not polled for, and may have got a grant meanwhile.
 write.key.addEventListener('change', () => whyNotWrite(write.key.value) && look());
 window.addEventListener('beforeunload', event => {
-  if (hasTypedValue() || drafts.length)
+  if (hasInput() || drafts.length)
     event.preventDefault();
 });
 write.addEventListener('reset', () => {
   held = null;
-  element('effect').textContent = '';
+  element('effect').textContent = write.expiry.placeholder = write.content_type.placeholder = '';
   element('second-client').hidden = true;
 });
 write.value.addEventListener('keydown', event => {
@@ -336,45 +415,83 @@ write.value.addEventListener('keydown', event => {
   write.querySelector('button').click();
 });
 
+// Reads the form's key into the form. Returns false if that fails, or if the user has named another key meanwhile.
+async function lookUp(key) {
+  const found = await readKey(write, key, write.write_quorum.value.trim());
+  if (!found || write.key.value !== key)
+    return false;
+  carry(key, found);
+  return true;
+}
+
+function refuse(field, why) {
+  write.querySelector('ul').prepend(made('li', 'failed', `Nothing was written. ${why}`));
+  field.focus();
+}
+
+// A write that keeps a value or its facts must know them. Returns false if the write cannot go on.
+async function learnWhatIsKept(key) {
+  const pasted = write.vector_clock.value.trim();
+  if (held || (hasTypedValue() && !pasted))
+    return true;
+  if (!await lookUp(key))
+    return false;
+  if (pasted)
+    write.vector_clock.value = pasted;
+  if (hasInput() || !held.siblings.length)
+    return true;
+  refuse(write.value, 'The key has a value, and you have typed no change.');
+  return false;
+}
+
 write.addEventListener('submit', async event => {
   event.preventDefault();
+  const key = write.key.value;
+  const isSecondClient = event.submitter === element('second-client');
+  write.querySelector('.failed')?.remove();
+  if (!isSecondClient && !typedClock())
+    return show(write, ['The vector clock is not one. Paste a row of a result: "NAME": {…}'], true);
+  if (Number.isNaN(factsOfWrite({}).ttl))
+    return refuse(write.expiry, 'An expiry is a time such as 90s, 10m, 2h or 7d, or “never”.');
+  if (!await learnWhatIsKept(key))
+    return;
+  if (!isSecondClient && needsChoice())
+    return refuse(write.value, 'Type the value that replaces the siblings.');
+
   const typed = write.value.value;
-  const request = { key: write.key.value, value: typed === held?.shown ? held.value : typed };
-  if (write.write_quorum.value.trim())
-    request.write_quorum = write.write_quorum.value.trim();
-  if (write.vector_clock.value.trim() && event.submitter !== element('second-client')) {
-    if (needsChoice())
-      return write.value.focus();
-    try {
-      request.vector_clock = parseClock(write.vector_clock.value);
-    } catch {
-      return show(write, ['The vector clock is not one. Paste a row of a result: "NAME": {…}'], true);
-    }
+  const { ttl, type } = factsOfWrite(typedClock());
+  const request = { key, value: typed === held?.shown ? held.value : typed, facts: { ttl_s: ttl || '', content_type: type },
+                    vector_clock: isSecondClient ? {} : typedClock(), write_quorum: write.write_quorum.value.trim() };
+  const sentFacts = [write.expiry, write.content_type].map(field => [field, field.value]);
+  const found = await send(write, 'node/write_key',
+    { method: 'POST', headers: { 'Content-Type': 'application/json' }, body: JSON.stringify(request) });
+  if (found?.isOutdated) {
+    show(write, []);
+    if (write.key.value === key)
+      await lookUp(key);
+    return refuse(write.value, `${key} is a strict key, and the form had not seen its present value. Write again to replace it.`);
   }
-  const siblings = await send(write, 'node/write_key',
-    { method: 'POST', headers: { 'Content-Type': 'application/json' }, body: JSON.stringify(request) }, ':');
-  if (!siblings || write.key.value !== request.key)
+  if (!found || write.key.value !== key)
     return;
   held = { shown: typed }; // the value is stored, so it is no unsent input
-  carry(request.key, siblings);
+  for (const [field] of sentFacts.filter(([field, text]) => field.value === text))
+    field.value = '';
+  carry(key, found);
 });
 
 element('read').addEventListener('submit', async event => {
   event.preventDefault();
   const form = event.target;
   const key = form.key.value;
-  const query = new URLSearchParams({ key });
-  if (form.read_quorum.value.trim())
-    query.set('read_quorum', form.read_quorum.value.trim());
-  const siblings = await send(form, `node/read_key?${query}`, {}, '  ===>  ');
-  if (!siblings || (write.key.value !== key && hasTypedValue()))
+  const found = await readKey(form, key, form.read_quorum.value.trim());
+  if (!found || (write.key.value !== key && hasInput()))
     return;
   if (write.key.value !== key) {
     const previous = write.key.value;
     write.key.value = key;
     changeKey(previous);
   }
-  carry(key, siblings);
+  carry(key, found);
 });
 
 look();

@@ -17,6 +17,7 @@ private Q_SLOTS:
     void showsTheMembers();
     void resolvesOneOfTwoSiblings();
     void theWriteFormCarriesTheClockOfOneKey();
+    void showsKeepsAndRemovesTheFacts();
     void saysWhatIsWrong();
     void cleanup();
 
@@ -69,8 +70,8 @@ QStringList WebPageTest::submit(const QString& form, const QMap<QString, QString
     (void)QTest::qWaitFor(
         [&] {
             const QJsonValue shown = m_browser->evaluate(
-                QStringLiteral(
-                    "[...document.querySelectorAll('#%1 :is(.row, .failed)')].map(row => row.textContent)")
+                QStringLiteral("[...document.querySelectorAll('#%1:not([aria-busy]) :is(.row, .failed)')]"
+                               ".map(row => row.textContent)")
                     .arg(form));
             rows = shown.toVariant().toStringList();
             return !rows.isEmpty();
@@ -150,12 +151,35 @@ void WebPageTest::theWriteFormCarriesTheClockOfOneKey()
     QTRY_COMPARE_WITH_TIMEOUT(text(values), QStringLiteral("jam, tea"), Browser::deadlineMs);
 }
 
+void WebPageTest::showsKeepsAndRemovesTheFacts()
+{
+    const auto factsAfter = [this](const char* field, const char* typed) {
+        submit(QStringLiteral("write"), {{QStringLiteral("key"), QStringLiteral("style")},
+                                         {QLatin1String(field), QLatin1String(typed)}});
+        return m_browser->evaluate(QStringLiteral("write.querySelector('.facts').textContent")).toString();
+    };
+    QCOMPARE(factsAfter("value", "p {}"), QString());
+    QCOMPARE(factsAfter("content_type", "<b>/css"), QStringLiteral("<b>/css"));
+    QVERIFY(factsAfter("expiry", "1d 90m").startsWith(QStringLiteral("<b>/css, expires in 1d 1h")));
+    QCOMPARE(factsAfter("content_type", "none"), QStringLiteral("expires in 1d 1h"));
+    QCOMPARE(m_browser->evaluate(QStringLiteral("write.expiry.placeholder")).toString(),
+             QStringLiteral("in 1d 1h (kept)"));
+    QCOMPARE(factsAfter("expiry", "never"), QString());
+    QCOMPARE(m_browser->evaluate(QStringLiteral("write.value.value")).toString(), QStringLiteral("p {}"));
+}
+
 void WebPageTest::saysWhatIsWrong()
 {
     const QString key = QStringLiteral("key");
     const QStringList clock =
         submit(QStringLiteral("write"), {{key, key}, {QStringLiteral("vector_clock"), QStringLiteral("no")}});
     QVERIFY(clock.join(QString()).contains(QStringLiteral("vector clock")));
+    const QStringList expiry =
+        submit(QStringLiteral("write"), {{key, key}, {QStringLiteral("expiry"), QStringLiteral("soon")}});
+    QVERIFY(expiry.join(QString()).startsWith(QStringLiteral("Nothing was written. An expiry is a time")));
+    const QStringList type = submit(
+        QStringLiteral("write"), {{key, key}, {QStringLiteral("content_type"), QStringLiteral("tëxt/css")}});
+    QVERIFY(type.join(QString()).startsWith(QStringLiteral("A content type has at most 128")));
     const QStringList quorum =
         submit(QStringLiteral("read"), {{key, key}, {QStringLiteral("read_quorum"), QStringLiteral("5")}});
     QCOMPARE(quorum, QStringList{QStringLiteral("Quorum can not be satisfied, not enough replications")});

@@ -98,6 +98,7 @@ private Q_SLOTS:
     void theClockOfADeletedKeyReplacesTheDelete();
     void aMadeUpClockReplacesNothing();
     void formsAreDecoded();
+    void factsAreWrittenAndShownOnRequest();
     void sharesKeysWithTheNativeApi();
     void bytesThatAreNoTextAreAnError();
     void aQuorumAboveTheReplicasIsSaid();
@@ -235,6 +236,18 @@ void RailsTest::formsAreDecoded()
     const QByteArray clock = QJsonDocument(QJsonObject{{row.name, row.sibling}}).toJson();
     m_client->writeForm("key=two%20words&value=3&vector_clock=" + clock.toPercentEncoding());
     QCOMPARE(m_client->values("two%20words"), words("3"));
+}
+
+void RailsTest::factsAreWrittenAndShownOnRequest()
+{
+    m_client->writeForm("key=k&value=v&facts[ttl_s]=3600&facts[content_type]=text/css");
+    QCOMPARE(namesOf(m_client->http.get("/node/read_key?key=k")), words("response"));
+
+    const QJsonObject answer = m_client->http.get("/node/read_key?key=k&facts=true");
+    QCOMPARE(at(answer, "strict"), QJsonValue(false));
+    const QJsonObject facts = at(answer, "facts").toObject().value(m_client->rowOf("k", "v").name).toObject();
+    QCOMPARE(text(facts, "content_type"), QStringLiteral("text/css"));
+    QCOMPARE_GT(at(facts, "ttl_s").toInt(), 3000);
 }
 
 void RailsTest::sharesKeysWithTheNativeApi()
@@ -377,6 +390,10 @@ void RailsTest::badInputIsRefused_data()
           R"({"key":"k","value":"v","vector_clock":{"n":{"a":{"b":{"c":"1"}}}}})");
     write("write: brackets that do not match", formType, "key=k&value=v&vector_clock[a=1");
     write("write: brackets too deep", formType, "key=k&value=v&vector_clock[a][b][c][d]=1");
+    write("write: an expiry of 0", formType, "key=k&value=v&facts[ttl_s]=0");
+    write("write: an expiry that is a word", formType, "key=k&value=v&facts[ttl_s]=soon");
+    write("write: a type with a line end", formType, "key=k&value=v&facts[content_type]=a/b%0d%0aX:y");
+    write("write: an unknown fact", formType, "key=k&value=v&facts[ttl]=5");
     write("write: a field twice", formType, "key=k&value=v&value=w");
     write("write: bytes that are no text", formType, "key=k&value=%ff");
     QTest::newRow("a body above the limit") << QByteArray("POST") << QByteArray("/node/write_key") << formType

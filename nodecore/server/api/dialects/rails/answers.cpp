@@ -2,6 +2,8 @@
 #include "nodecore/server/api/dialects/rails/answers.h"
 
 #include "nodecore/base/utf8.h"
+#include "nodecore/engine/version/expiry.h"
+#include "nodecore/engine/version/metadata.h"
 #include "nodecore/engine/version/read_view.h"
 
 #include <QJsonDocument>
@@ -14,20 +16,40 @@ namespace {
 
 using Counts = std::map<ActorId, quint64>;
 
-// zeros: all actors that are to be named.
-void addEntry(QJsonObject& to, Counts zeros, const VersionVector& clock, QByteArrayView value)
+// All actors that a clock of the set names.
+Counts zeroCounts(const SiblingSet& set, const std::vector<ActorId>& replicas)
+{
+    const VersionVector seen = set.context();
+    Counts zeros;
+    for (const ActorId actor : replicas)
+        zeros[actor] = 0;
+    for (const VersionVector::Entry& entry : seen.entries())
+        zeros[entry.actor] = 0;
+    return zeros;
+}
+
+Counts raisedTo(const VersionVector& clock, Counts zeros)
 {
     for (const VersionVector::Entry& entry : clock.entries())
         zeros[entry.actor] = entry.counter;
+    return zeros;
+}
+
+QString entryName(const Counts& counts)
+{
     QString name;
+    for (const auto& [actor, count] : counts)
+        name += actor.toString() + QLatin1Char('=') + QString::number(count) + QLatin1Char(';');
+    return name;
+}
+
+void addEntry(QJsonObject& to, const Counts& counts, QByteArrayView value)
+{
     QJsonObject sibling;
-    for (const auto& [actor, count] : zeros) {
-        const QString text = QString::number(count);
-        name += actor.toString() + QLatin1Char('=') + text + QLatin1Char(';');
-        sibling.insert(actor.toString(), text);
-    }
+    for (const auto& [actor, count] : counts)
+        sibling.insert(actor.toString(), QString::number(count));
     sibling.insert(QStringLiteral("value"), textFromUtf8(value));
-    to.insert(name, sibling);
+    to.insert(entryName(counts), sibling);
 }
 
 } // namespace
@@ -47,17 +69,11 @@ HttpAnswer errorAnswer(const HttpRefusal& error)
 
 Result<QJsonObject> siblingsOf(const SiblingSet& set, const std::vector<ActorId>& replicas)
 {
-    const VersionVector seen = set.context();
-    Counts zeros;
-    for (const ActorId actor : replicas)
-        zeros[actor] = 0;
-    for (const VersionVector::Entry& entry : seen.entries())
-        zeros[entry.actor] = 0;
-
+    const Counts zeros = zeroCounts(set, replicas);
     QJsonObject entries;
     // Sent back, the clock of a deleted key replaces what the delete wrote.
     if (!set.hasValue())
-        addEntry(entries, zeros, seen, {});
+        addEntry(entries, raisedTo(set.context(), zeros), {});
     for (const Sibling& sibling : readView(set).siblings) {
         if (sibling.tombstone)
             continue;
@@ -65,7 +81,25 @@ Result<QJsonObject> siblingsOf(const SiblingSet& set, const std::vector<ActorId>
             return failure(ErrorCode::Conflict,
                            QStringLiteral("The key has a value that is not UTF-8 text, so it cannot be shown "
                                           "here. GET /api/v1/kv/KEY shows it in base64."));
-        addEntry(entries, zeros, set.clockOf(sibling), sibling.value);
+        addEntry(entries, raisedTo(set.clockOf(sibling), zeros), sibling.value);
+    }
+    return entries;
+}
+
+QJsonObject factsOf(const SiblingSet& set, const std::vector<ActorId>& replicas)
+{
+    const Counts zeros = zeroCounts(set, replicas);
+    QJsonObject entries;
+    for (const Sibling& sibling : readView(set).siblings) {
+        if (sibling.tombstone)
+            continue;
+        QJsonObject facts{{QStringLiteral("written_ms"), sibling.written.msSinceEpoch}};
+        if (const Ttl left = timeLeft(sibling, set); left != noTtl)
+            facts.insert(QStringLiteral("ttl_s"),
+                         qint64{std::chrono::ceil<std::chrono::seconds>(left).count()});
+        if (const QByteArray type = contentTypeIn(sibling.metadata); !type.isEmpty())
+            facts.insert(QStringLiteral("content_type"), QString::fromLatin1(type));
+        entries.insert(entryName(raisedTo(set.clockOf(sibling), zeros)), facts);
     }
     return entries;
 }

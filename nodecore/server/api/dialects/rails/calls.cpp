@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/server/api/dialects/rails/calls.h"
 
+#include "nodecore/engine/version/metadata.h"
+#include "nodecore/protocol/content_type.h"
 #include "nodecore/server/api/dialects/rails/form_fields.h"
 #include "nodecore/server/http/fields.h"
 
@@ -103,6 +105,31 @@ Result<void> takeClockText(const QByteArray& text, std::vector<Dot>& to)
     return {};
 }
 
+// An empty fact is none.
+Result<void> takeFact(const Field& field, WriteCall& call)
+{
+    call.hasFacts = true;
+    if (field.path == QByteArrayList{"facts", "ttl_s"}) {
+        const std::optional<qint64> seconds = saturatedNumber(field.text);
+        if (!field.text.isEmpty() && (!seconds || *seconds < 1 || *seconds > maxTtl.count()))
+            return malformed(
+                QStringLiteral("An expiry is 1 to %1 seconds. Nothing was written.").arg(maxTtl.count()));
+        call.ttl = std::chrono::seconds(seconds.value_or(0));
+    } else if (field.path == QByteArrayList{"facts", "content_type"}) {
+        const std::optional<QByteArray> type = storedContentType(field.text);
+        if (!type)
+            return malformed(
+                QStringLiteral(
+                    "A content type has at most %1 printable ASCII characters. Nothing was written.")
+                    .arg(maxContentTypeBytes));
+        call.contentType = *type;
+    } else {
+        return malformed(
+            QStringLiteral("The facts of a value are ttl_s and content_type. Nothing was written."));
+    }
+    return {};
+}
+
 Result<void> takeOfWrite(const Field& field, WriteCall& call, bool& hasValue)
 {
     const Result<bool> isTaken = take(field, "write_quorum", call);
@@ -115,6 +142,8 @@ Result<void> takeOfWrite(const Field& field, WriteCall& call, bool& hasValue)
         hasValue = true;
         return {};
     }
+    if (field.path.first() == "facts")
+        return takeFact(field, call);
     if (field.path.first() != "vector_clock")
         return malformed(QStringLiteral("There is no field \"%1\" here. Nothing was written.")
                              .arg(shown(field.path.join('.'))));
@@ -124,7 +153,8 @@ Result<void> takeOfWrite(const Field& field, WriteCall& call, bool& hasValue)
 
 Result<std::vector<Field>> fieldsOfBody(QByteArrayView contentType, const QByteArray& body)
 {
-    static const QByteArrayList known{"key", "value", "vector_clock", "write_quorum", "correlation_id"};
+    static const QByteArrayList known{"key",          "value",          "vector_clock",
+                                      "write_quorum", "correlation_id", "facts"};
     if (namesMediaType(contentType, "application/json") || body.trimmed().startsWith('{'))
         return fieldsOfJson(body, known);
     if (contentType.isEmpty() || namesMediaType(contentType, "application/x-www-form-urlencoded"))
@@ -152,7 +182,8 @@ Result<void> judgeRepeated(const std::vector<Field>& fields)
 
 Result<ReadCall> readCallIn(QByteArrayView query)
 {
-    const Result<std::vector<Field>> fields = fieldsOfForm(query, {"key", "read_quorum", "correlation_id"});
+    const Result<std::vector<Field>> fields =
+        fieldsOfForm(query, {"key", "read_quorum", "correlation_id", "facts"});
     if (!fields)
         return tl::make_unexpected(fields.error());
     ReadCall call;
@@ -161,6 +192,7 @@ Result<ReadCall> readCallIn(QByteArrayView query)
         if (const Result<bool> taken = take(field, "read_quorum", call); !taken)
             return tl::make_unexpected(taken.error());
         hasKey |= field.path == QByteArrayList{"key"};
+        call.hasFacts |= field.path == QByteArrayList{"facts"};
     }
     if (!hasKey)
         return malformed(QStringLiteral("The key is missing: /node/read_key?key=K"));

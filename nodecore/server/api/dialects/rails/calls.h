@@ -4,6 +4,7 @@
 
 #include "nodecore/base/key.h"
 #include "nodecore/engine/request/correlation_id.h"
+#include "nodecore/engine/version/expiry.h"
 #include "nodecore/engine/version/version_vector.h"
 
 #include <optional>
@@ -15,6 +16,7 @@ struct ReadCall {
     Key key = Key::placeholder();
     std::optional<int> quorum; // from 1; may exceed the number of replicas
     CorrelationId correlation; // empty: none was given
+    bool hasFacts = false;     // the call has the field "facts", which the original lacks
 };
 
 struct WriteCall {
@@ -26,6 +28,9 @@ struct WriteCall {
     // clock belongs to, or of a version that this sibling has replaced. So those dots that still have a
     // sibling name exactly the one that the client wants to replace. Dots that were made up name nothing.
     std::vector<Dot> replaces;
+    bool hasFacts = false; // as in ReadCall; the field holds the next two
+    Ttl ttl = noTtl;
+    QByteArray contentType;
 };
 
 // All fail with Malformed or TooLarge and say what is wrong.

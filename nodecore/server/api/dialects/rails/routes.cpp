@@ -6,6 +6,8 @@
 #include "nodecore/server/api/dialects/rails/form_fields.h"
 #include "nodecore/server/api/dialects/rails/listing.h"
 
+#include <QJsonDocument>
+
 namespace ringmaster::rails {
 
 namespace {
@@ -18,6 +20,21 @@ RequestOptions optionsOf(const ApiRequest& request, const Call& call)
             .correlation = call.correlation.isEmpty() ? request.correlation : call.correlation};
 }
 
+// Conflict if a value is no text.
+Result<HttpAnswer> answerAbout(const DialectPorts& ports, const Key& key, const SiblingSet& set,
+                               bool withFacts)
+{
+    const std::vector<ActorId> replicas = replicaActors(ports.node, ports.node.members(), key);
+    return siblingsOf(set, replicas).map([&](const QJsonObject& siblings) {
+        if (!withFacts)
+            return answerWith(siblings);
+        const QJsonObject body{{QStringLiteral("response"), siblings},
+                               {QStringLiteral("facts"), factsOf(set, replicas)},
+                               {QStringLiteral("strict"), ports.keys.isStrict(key)}};
+        return HttpAnswer{.body = QJsonDocument(body).toJson(QJsonDocument::Compact)};
+    });
+}
+
 void readKey(const DialectPorts& ports, ApiRequest& request, const HttpReply& reply)
 {
     const Result<ReadCall> call = readCallIn(request.http.query);
@@ -26,14 +43,14 @@ void readKey(const DialectPorts& ports, ApiRequest& request, const HttpReply& re
     if (call->quorum > ports.keys.mostReplicas())
         return reply.send(answerWith(quorumAboveReplicas));
     ports.keys.get({call->key, optionsOf(request, *call)},
-                   [ports, reply, key = call->key](const RequestResult<GetResponse>& result) {
+                   [ports, reply, key = call->key,
+                    withFacts = call->hasFacts](const RequestResult<GetResponse>& result) {
                        if (!result)
                            return reply.fail(result.error().error);
-                       const Result<QJsonObject> siblings =
-                           siblingsOf(result->siblings, replicaActors(ports.node, ports.node.members(), key));
-                       if (!siblings)
-                           return reply.fail(siblings.error());
-                       reply.send(answerWith(*siblings));
+                       const Result<HttpAnswer> answer = answerAbout(ports, key, result->siblings, withFacts);
+                       if (!answer)
+                           return reply.fail(answer.error());
+                       reply.send(*answer);
                    });
 }
 
@@ -47,17 +64,19 @@ void writeKey(const DialectPorts& ports, ApiRequest& request, const HttpReply& r
         return reply.send(answerWith(quorumAboveReplicas));
     PutRequest write{call->key, std::move(call->value), {}, optionsOf(request, *call)};
     write.replaces = std::move(call->replaces);
-    ports.keys.put(std::move(write),
-                   [ports, reply, key = call->key](const RequestResult<PutResponse>& result) {
-                       if (!result)
-                           return reply.fail(result.error().error);
-                       const Result<QJsonObject> siblings =
-                           siblingsOf(result->siblings, replicaActors(ports.node, ports.node.members(), key));
-                       if (!siblings)
-                           return reply.send(answerWith(QStringLiteral("The value was written. ") +
-                                                        siblings.error().message));
-                       reply.send(answerWith(*siblings));
-                   });
+    write.ttl = call->ttl;
+    write.contentType = call->contentType;
+    // A writer that minds the facts must have seen the value that it replaces.
+    if (call->hasFacts && write.replaces.empty() && ports.keys.isStrict(call->key))
+        write.precondition = Precondition::Absent;
+    ports.keys.put(std::move(write), [ports, reply, key = call->key,
+                                      withFacts = call->hasFacts](const RequestResult<PutResponse>& result) {
+        if (!result)
+            return reply.fail(result.error().error);
+        const Result<HttpAnswer> answer = answerAbout(ports, key, result->siblings, withFacts);
+        reply.send(answer ? *answer
+                          : answerWith(QStringLiteral("The value was written. ") + answer.error().message));
+    });
 }
 
 void health(const DialectPorts& ports, ApiRequest&, const HttpReply& reply)
@@ -108,7 +127,7 @@ RouteFamily railsDialect(const DialectPorts& ports)
         .errors = rails::errorAnswer,
         .routes = {
             {HttpMethod::Get, "/node/read_key", Permission::ReadKeys, handledBy(rails::readKey, ports),
-             accepts({"key", "read_quorum"})},
+             accepts({"key", "read_quorum", "facts"})},
             {HttpMethod::Post, "/node/write_key", Permission::WriteKeys, handledBy(rails::writeKey, ports)},
             {HttpMethod::Get, "/node/health", Permission::None, handledBy(rails::health, ports), accepts({})},
             audited(RouteAudit::WithKeys, {HttpMethod::Get, "/node/get_all_data", Permission::Read,
