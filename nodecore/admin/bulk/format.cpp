@@ -195,11 +195,8 @@ Result<Record> recordFromJson(const QByteArray& line)
         values.append(object);
     if (values.isEmpty())
         return failure(ErrorCode::Malformed, u"\"values\" must be an array with at least one element"_s);
-    for (const QLatin1StringView ofValue : {"ttl_s"_L1, field::contentType}) {
-        if (hasSiblings && object.contains(ofValue))
-            return failure(ErrorCode::Malformed,
-                           u"\"%1\" belongs into the elements of \"values\""_s.arg(ofValue));
-    }
+    if (hasSiblings && object.contains("ttl_s"_L1))
+        return failure(ErrorCode::Malformed, u"\"ttl_s\" belongs into the elements of \"values\""_s);
     Record record{.key = *key, .values = {}, .isStrict = isMarkedStrict(object)};
     for (const QJsonObject& each : std::as_const(values)) {
         const auto value = bytesField(each, u"value"_s);
@@ -213,10 +210,8 @@ Result<Record> recordFromJson(const QByteArray& line)
         if (!ttl)
             return failure(ErrorCode::Malformed,
                            u"\"ttl_s\" must be a whole number from 1 to %1"_s.arg(maxTtl.count()));
-        const Result<QByteArray> type = typeFieldOf(each);
-        if (!type)
-            return tl::make_unexpected(type.error());
-        record.append({.bytes = *value, .contentType = *type, .ttl = *ttl});
+        record.append(
+            {.bytes = *value, .contentType = typeFieldOf(each).value_or(QByteArray()), .ttl = *ttl});
     }
     return Key::fromBytes(record.key).map([&record](const Key&) { return record; });
 }

@@ -5,8 +5,10 @@
 #include "nodecore/admin/bulk/strict_record.h"
 #include "nodecore/admin/bulk/write_name.h"
 #include "nodecore/engine/version/checksum.h"
+#include "nodecore/engine/wire/hello.h"
 #include "nodecore/protocol/route.h"
 #include "nodecore/protocol/strict_prefixes_json.h"
+#include "nodecore/protocol/words/upgrade_words.h"
 
 #include <QTimer>
 
@@ -133,12 +135,28 @@ bool Importer::isReadFirst(const Record& record) const
            m_strict->covers(record.key);
 }
 
+// The record waits, so that the import cannot end before the answer.
+void Importer::askWhetherTypesAreStored(const Record& first)
+{
+    m_cluster.json(route::versions, this, [this, first](const ClientResult<QJsonObject>& answer) {
+        const int inUse = answer ? answer->value(field::protocolInUse).toInt() : 0;
+        m_dropsTypes = inUse > 0 && inUse < firstVersionWithContentTypes;
+        begin(first);
+    });
+}
+
 QString Importer::warning() const
 {
-    if (m_madeOrdinary.isEmpty())
-        return {};
-    return u"Keys that were strict when they were exported are ordinary here: %1. To make them strict, delete them, run \"ringctl strict add\", and import them again."_s
-        .arg(m_madeOrdinary.text());
+    QStringList sentences;
+    if (!m_madeOrdinary.isEmpty())
+        sentences.append(
+            u"Keys that were strict when they were exported are ordinary here: %1. To make them strict, delete them, run \"ringctl strict add\", and import them again."_s
+                .arg(m_madeOrdinary.text()));
+    if (m_dropsTypes && !m_typed.isEmpty())
+        sentences.append(
+            u"Only a finalized cluster stores content types, so these keys have none: %1. Run \"ringctl cluster finalize\", and import them again."_s
+                .arg(m_typed.text()));
+    return sentences.join(u' ');
 }
 
 void Importer::add(const Record& record)
@@ -157,6 +175,8 @@ void Importer::begin(const Record& record)
 {
     if (m_awaitingPrefixes)
         return m_awaitingPrefixes->append(record);
+    if (!record.contentTypes.isEmpty() && !std::exchange(m_hasAskedAboutTypes, true))
+        return askWhetherTypesAreStored(record);
     // The BulkLoader does not learn whether a key is strict.
     const bool needsKind =
         m_options.onConflict == OnConflict::Sibling ? isReadFirst(record) : record.isStrict;
@@ -312,6 +332,8 @@ void Importer::wrote(const JobPtr& job)
         return writeNext(job);
     ++m_written;
     job->isWritten = true;
+    if (!job->record.contentTypes.isEmpty())
+        m_typed.add(job->record.key);
     if (job->losesStrictness)
         m_madeOrdinary.add(job->record.key);
     if (job->mayBeDoubled)

@@ -53,7 +53,7 @@ public:
     qint64 failed() const { return m_failed; }
     // Written records whose keys may show the value twice when a node returns that does not answer now.
     qint64 uncertain() const { return m_doubled.uncertain(); }
-    // A sentence if records of strict keys were written to ordinary keys; otherwise empty.
+    // Sentences if written records have lost their strictness or their content type; otherwise empty.
     QString warning() const;
 
 Q_SIGNALS:
@@ -84,6 +84,7 @@ private:
     using JobPtr = std::shared_ptr<Job>;
 
     void askForPrefixes();
+    void askWhetherTypesAreStored(const Record& first);
     bool isReadFirst(const Record& record) const;
     void begin(const Record& record);
     JobPtr jobFor(const Record& record);
@@ -119,6 +120,9 @@ private:
     qint64 m_skipped = 0;
     qint64 m_failed = 0;
     KeyTally m_madeOrdinary;
+    KeyTally m_typed;
+    bool m_hasAskedAboutTypes = false;
+    bool m_dropsTypes = false; // the cluster is not finalized
     bool m_hasRetried = false;
 };
 

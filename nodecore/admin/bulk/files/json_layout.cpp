@@ -235,6 +235,8 @@ Result<Record> JsonLayout::recordOfObject(QByteArrayView object, const jsontext:
         if (m_ttl >= 0 || !m_options.key.isEmpty())
             return failure(ErrorCode::Malformed,
                            u"\"values\" needs \"key\" beside it, and \"ttl_s\" in its elements"_s);
+        if (m_names.contains("content_type"))
+            m_findings.note(u"The field content_type is left out beside \"values\"."_s);
         return recordFromJson(object.toByteArray());
     }
     if (m_ttl >= 0 && m_names[m_ttl] == "ttl_s" && !isOwnTtl(members.values[m_ttl]))
@@ -258,9 +260,9 @@ Result<Record> JsonLayout::recordOfObject(QByteArrayView object, const jsontext:
     if (!record || ttl->count() < 0)
         return record;
     record->append(*value, *ttl);
-    if (!m_hasTypeOrKind)
-        return record;
-    return readTypeAndKind(typeAndKindIn(members), *record).map([&record] { return *record; });
+    if (m_hasTypeOrKind && !readTypeAndKind(typeAndKindIn(members), *record))
+        m_findings.note(u"The field content_type is left out where it is no content type."_s);
+    return record;
 }
 
 Result<Record> JsonLayout::recordOf(QByteArrayView json)
