@@ -65,16 +65,21 @@ void noteSkippedKeys(const QJsonObject& merge)
                                      skipped[field::message].toString()));
 }
 
-// As after a restore, later versions of strict keys get larger numbers than they have in the folder.
-Result<void> skipMergedVersions(const Invocation& in, const QJsonObject& merge)
+// The node leaves strict keys out until all members have skipped their version numbers, as for a restore.
+ClientResult<QJsonObject> mergeWithStrictKeys(const Invocation& in, NodeClient& client, const QString& folder)
 {
-    const qint64 highest = merge.value(strict_word::version).toInteger();
+    ClientResult<QJsonObject> merge = mergeFolder(client, folder);
+    const qint64 highest = merge ? merge->value(strict_word::version).toInteger() : 0;
     if (highest <= 0)
-        return {};
+        return merge;
     PoolPort port;
-    return surveyCluster(port, in.nodes).and_then([&](const SourceSurvey& cluster) {
-        return cluster.members.strict.isEmpty() ? Result<void>() : skipStrictVersions(port, cluster, highest);
+    const Result<void> skipped = surveyCluster(port, in.nodes).and_then([&](const SourceSurvey& cluster) {
+        return skipStrictVersions(port, cluster, highest);
     });
+    if (skipped)
+        return mergeFolder(client, folder);
+    merge->insert(store_word::problem, skipped.error().message);
+    return merge;
 }
 
 ExitCode mergeFolders(const Invocation& in, NodeClient& client, const QStringList& folders)
@@ -82,13 +87,11 @@ ExitCode mergeFolders(const Invocation& in, NodeClient& client, const QStringLis
     QJsonArray merges;
     bool isComplete = true;
     for (const QString& folder : folders) {
-        const auto merge = mergeFolder(client, folder);
+        const auto merge = mergeWithStrictKeys(in, client, folder);
         if (!merge)
             return fail(merge.error(), in.json);
         merges.append(*merge);
-        QString problem = problemOfMerge(*merge);
-        if (const Result<void> raised = skipMergedVersions(in, *merge); !raised && problem.isEmpty())
-            problem = raised.error().message;
+        const QString problem = problemOfMerge(*merge);
         isComplete = isComplete && problem.isEmpty();
         if (!in.json)
             print(u"%1: merged %2. %3"_s.arg(

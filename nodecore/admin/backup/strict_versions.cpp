@@ -2,6 +2,7 @@
 #include "nodecore/admin/backup/strict_versions.h"
 
 #include "nodecore/protocol/route.h"
+#include "nodecore/protocol/strict_margin.h"
 
 #include <algorithm>
 #include <chrono>
@@ -12,9 +13,8 @@ using namespace Qt::StringLiterals;
 
 Result<void> skipStrictVersions(ClusterPort& port, const SourceSurvey& target, qint64 highest)
 {
-    constexpr qint64 versionsSince = 1'000'000'000'000; // three years of 10 000 writes a second
-    const QByteArray path = QByteArray(route::strictSkip.data()) +
-                            "?up_to=" + QByteArray::number(static_cast<quint64>(highest) + versionsSince);
+    const QByteArray path = QByteArray(route::strictSkip.data()) + "?up_to=" +
+                            QByteArray::number(static_cast<quint64>(highest) + strictVersionMargin);
     QStringList failures = target.missing.values();
     for (const auto& [name, url] : target.sources) {
         if (const auto answer = answeredBody(

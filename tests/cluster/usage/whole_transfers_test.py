@@ -51,11 +51,11 @@ class Files(Usage):
         self.assertIn("count/n: The key is strict", self.said(6, "import", file, "--on-conflict", "sibling"))
         self.assertEqual((content_type(node, "logo"), values(node, "count/n")), ("image/svg+xml", ["7"]))
 
-    def test_a_type_that_no_header_can_carry_is_refused(self):
+    def test_a_type_that_no_header_can_carry_is_left_out(self):
         node = self.serve()
         file = self.save("in.jsonl", json.dumps({"key": "k", "value": "v", "content_type": "a/b\r\nSet-Cookie: c"}))
-        self.assertIn("content_type", self.said(1, "import", file))
-        self.assertEqual(values(node, "k"), [])
+        self.assertIn("content_type is left out", self.said(0, "import", file))
+        self.assertEqual((values(node, "k"), content_type(node, "k")), (["v"], "application/octet-stream"))
 
     def test_a_table_warns_of_types_and_strict_keys(self):
         node = self.serve("--strict", "lock")
@@ -225,6 +225,26 @@ class Merge(Usage):
         shutil.move(older, node.data / "set-aside-1")
         self.assertIn("merged 3 keys", self.said(0, "cluster", "merge", "n1", "--yes"))
         self.assertEqual([values(node, key) for key in ("changed", "released", "same")], [["new"], [], ["old"]])
+
+    def test_a_value_that_the_cluster_has_lost_replaces_one_that_is_deleted_for_it(self):
+        node = self.serve("--strict", "")
+        node.options.remove("--first-start")
+        put(node, "k", b"old")
+        node.stop()
+        older = shutil.copytree(node.data, self.box.folder / "older")
+        node.start()
+        settle([node])
+        put(node, "k", b"lost")
+        node.stop()
+        shutil.move(node.data, older / "set-aside-1")
+        shutil.move(older, node.data)
+        node.options.append("--trust-copy")
+        node.start()
+        settle([node])
+        self.assertIn("delete the key and merge again", self.said(1, "cluster", "merge", "n1", "--yes"))
+        self.box.ctl("delete", "k")
+        self.said(0, "cluster", "merge", "n1", "--yes")
+        self.assertEqual(values(node, "k"), ["lost"])
 
     def test_a_write_that_is_only_a_vote_is_merged(self):
         nodes = self.cluster("--strict", "", size=2)

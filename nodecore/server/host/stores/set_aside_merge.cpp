@@ -2,7 +2,9 @@
 #include "nodecore/server/host/stores/set_aside_merge.h"
 
 #include "nodecore/engine/membership/records/identity.h"
+#include "nodecore/engine/strict/promises.h"
 #include "nodecore/engine/strict/register.h"
+#include "nodecore/protocol/strict_margin.h"
 #include "nodecore/server/api/side_by_side.h"
 
 #include <QPointer>
@@ -31,6 +33,10 @@ Result<void> SetAsideMerge::start(const SetAsideStore& folder)
     if (!m_node.isServing())
         return failure(ErrorCode::Conflict,
                        QStringLiteral("%1 does not serve, so it takes no data.").arg(name));
+    Result<DisputedKeys> disputed = DisputedKeys::of(folder.path);
+    if (!disputed)
+        return tl::make_unexpected(disputed.error());
+    m_disputed = std::move(*disputed);
     SqliteStoreOptions options;
     options.directory = folder.path;
     options.cacheBytes = sourceCacheBytes;
@@ -55,6 +61,8 @@ void SetAsideMerge::identifySource()
 {
     m_origin = StoreOrigin::OtherCluster;
     m_sourcePrefixes.reset();
+    strict::Promises promises(*m_source);
+    m_sourceCeiling = promises.load() ? promises.highest() : 0;
     const Result<Remembered> remembered = recall(*m_source);
     if (!remembered)
         return;
@@ -125,7 +133,6 @@ void SetAsideMerge::mergeStrict()
         if (!alive)
             return finished();
         const Replica::Received& saved = m_strictSets[index];
-        noteVersion(saved);
         const auto ended = [this, alive, trouble, key = saved.key,
                             finished = std::move(finished)](const Result<KeyMerge>& merge) {
             if (!merge)
@@ -134,10 +141,15 @@ void SetAsideMerge::mergeStrict()
                 count(key, merge);
             finished();
         };
-        if (*trouble)
+        const StoreOrigin origin =
+            m_disputed.contains(saved.key.bytes()) ? StoreOrigin::OtherCluster : m_origin;
+        if (mustSkipVersionsFor(saved))
+            ended(KeyMerge{QStringLiteral("The cluster must first skip the version numbers of the folder. "
+                                          "\"ringctl cluster merge\" does that.")});
+        else if (*trouble)
             ended(tl::make_unexpected(**trouble));
         else
-            mergeStrictKey(m_node, saved, m_origin, ended);
+            mergeStrictKey(m_node, saved, origin, ended);
     };
     runSideBySide(m_strictSets.size(), strictKeysAtOnce, mergeOne, [this, alive] {
         if (!alive)
@@ -147,17 +159,25 @@ void SetAsideMerge::mergeStrict()
     });
 }
 
-void SetAsideMerge::noteVersion(const Replica::Received& saved)
+// Otherwise a later version of the key could get a number that a holder of the lock has had before.
+bool SetAsideMerge::mustSkipVersionsFor(const Replica::Received& saved)
 {
     const quint64 version = strict::versionIn(saved.set);
-    const bool isUnknown = m_origin == StoreOrigin::OtherCluster || version > m_node.highestStrictVersion();
-    if (isUnknown && version > m_progress.strictVersion &&
-        SiblingSet::verify(saved.key, saved.set) == Soundness::Sound)
-        m_progress.strictVersion = version;
+    if (version == 0 || !m_node.isStrict(saved.key) ||
+        SiblingSet::verify(saved.key, saved.set) != Soundness::Sound)
+        return false;
+    const bool isForeign = m_origin == StoreOrigin::OtherCluster;
+    const quint64 highest = isForeign ? std::max(version, m_sourceCeiling) : version;
+    if (m_node.highestStrictVersion() >= highest + (isForeign ? strictVersionMargin : 0))
+        return false;
+    m_progress.strictVersion = std::max(m_progress.strictVersion, highest);
+    return true;
 }
 
 void SetAsideMerge::count(const Key& key, const Result<KeyMerge>& merge)
 {
+    if (merge && merge->isDisputed)
+        m_disputed.add(key.bytes());
     if (!merge)
         skip(key,
              QStringLiteral("%1 Merge again when strict keys can be written.").arg(merge.error().message));
@@ -180,7 +200,9 @@ void SetAsideMerge::finish(const Result<void>& outcome)
     m_source.reset();
     m_sets.clear();
     m_strictSets.clear();
-    const Result<void> marked = outcome && m_progress.skipped == 0 ? markAsMerged(m_path) : outcome;
+    const Result<void> noted =
+        m_progress.skipped == 0 ? outcome : m_disputed.store().and_then([&] { return outcome; });
+    const Result<void> marked = noted && m_progress.skipped == 0 ? markAsMerged(m_path) : noted;
     m_progress.isRunning = false;
     m_node.repairNow(std::nullopt);
     if (marked)

@@ -12,6 +12,7 @@
 #include "nodecore/engine/node/node.h"
 #include "nodecore/io/sqlite/set_aside.h"
 #include "nodecore/io/sqlite/sqlite_store.h"
+#include "nodecore/server/host/stores/disputed_keys.h"
 #include "nodecore/server/host/stores/set_aside_reader.h"
 #include "nodecore/server/host/stores/strict_merge.h"
 
@@ -32,7 +33,8 @@ public:
         quint64 merged = 0;  // keys and hints
         quint64 skipped = 0; // the folder may have their only copy
         std::vector<SkippedKey> firstSkipped;
-        // The highest number of a strict key in the folder, if this cluster may not know it; otherwise 0.
+        // Not 0: strict keys were skipped until the cluster has skipped the numbers up to this one, and
+        // strictVersionMargin more.
         quint64 strictVersion = 0;
         QString problem; // why the merge stopped
     };
@@ -54,7 +56,7 @@ private:
     bool needsDecision(const Replica::Received& saved) const;
     void mergeOrdinary();
     void mergeStrict();
-    void noteVersion(const Replica::Received& saved);
+    bool mustSkipVersionsFor(const Replica::Received& saved);
     void count(const Key& key, const Result<KeyMerge>& merge);
     void skip(const Key& key, const QString& why);
     void finish(const Result<void>& outcome);
@@ -65,6 +67,8 @@ private:
     QString m_path;
     std::unique_ptr<SqliteStore> m_source;
     std::optional<SetAsideReader> m_reader;
+    DisputedKeys m_disputed;
+    quint64 m_sourceCeiling = 0; // of the numbers that the folder's node has promised
     StoreOrigin m_origin = StoreOrigin::OtherCluster;
     std::optional<StrictPrefixes> m_sourcePrefixes; // nothing: unknown
     std::vector<Replica::Received> m_sets;          // read, but not merged yet

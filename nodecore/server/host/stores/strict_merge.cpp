@@ -30,7 +30,8 @@ Result<KeyMerge> keyMergeOf(const Result<RestoreOutcome>& restored)
         return KeyMerge{};
     if (restored || restored.error().code == ErrorCode::PreconditionFailed)
         return KeyMerge{
-            u"The strict key has another value here, and holds only one. To take the folder's value, delete the key and merge again."_s};
+            u"The strict key has another value here, and holds only one. To take the folder's value, delete the key and merge again."_s,
+            true};
     const Error& why = restored.error();
     if (why.code == ErrorCode::Conflict || why.code == ErrorCode::TooLarge || why.code == ErrorCode::Damaged)
         return KeyMerge{why.message};
@@ -47,7 +48,6 @@ void mergeStrictKey(Node& node, const Replica::Received& saved, StoreOrigin orig
         return done(KeyMerge{u"The folder's copy is damaged."_s});
     node.placement(saved.key, [&node, key = saved.key, set = std::move(*set), origin,
                                done = std::move(done)](const PlacementView& placement) mutable {
-        set.hideExpired(placement.at);
         if (clusterHasSeen(set, placement, origin))
             return done(KeyMerge{});
         if (!node.isStrict(key))

@@ -18,6 +18,7 @@ enum class StoreOrigin : quint8 { ThisCluster, OtherCluster };
 struct KeyMerge {
     // Nothing: the cluster has the value, or a later write; or the store has no value to lose.
     std::optional<QString> whySkipped = {};
+    bool isDisputed = false; // skipped because the key has another value
 };
 
 // Writes the saved value if the key is strict and has none. Calls done once, on the node's thread; with an
