@@ -3,73 +3,79 @@
 
 import re
 import sqlite3
+from contextlib import closing
 
 SECTOR = 512
 # How often a file is drawn. The others have a weight of 1.
 WEIGHTS = {"ringmaster.db": 12, "ringmaster.db-wal": 12, "ringmaster.db-sheets": 12, "store.commit": 2}
-# Most of a database is free pages and empty slots, so half of the harm aims at one of these.
-TARGETS = rb"plain/\d+|cart|count|lock/|members|actor|cluster se|promise|ring history|reap rounds|identity|digest"
+TABLES = ["blocks", "blocks", "blocks", "manifest", "records", "slots", "journal"]
 
 
 def files_of(node):
     return {path.name: path.read_bytes() for path in sorted(node.data.iterdir()) if path.is_file()}
 
 
-def place_in(content, chance):
-    targets = [found.start() for found in re.finditer(TARGETS, content)]
-    if targets and chance.random() < 0.5:
-        return max(0, min(len(content) - 1, chance.choice(targets) + chance.randrange(-12, 60)))
-    return chance.randrange(len(content))
+def rows_of(path, table):
+    """The last column of each row, as far as the database file can be read without its log."""
+    try:
+        with closing(sqlite3.connect(f"file:{path}?immutable=1", uri=True)) as database:
+            return [row[-1] for row in database.execute(f"SELECT * FROM {table}")]
+    except sqlite3.DatabaseError:
+        return []
 
 
-def flip_a_bit(content, _older, chance):
-    at = place_in(content, chance)
+def place_in(path, content, chance):
+    """Most of a file is unused, so most harm aims at a row of the database, or at a recent key."""
+    if path.name == "ringmaster.db" and (rows := rows_of(path, chance.choice(TABLES))):
+        row = chance.choice(rows)
+        targets = [content.find(row[:48]) + chance.randrange(-8, min(len(row), 400) + 1)]
+    else:
+        targets = [found.start() + chance.randrange(-12, 60) for found in re.finditer(rb"plain/|cart/|lock/", content)]
+    if not targets or chance.random() < 0.25:
+        return chance.randrange(len(content))
+    return max(0, min(len(content) - 1, chance.choice(targets)))
+
+
+def flip_a_bit(content, at, chance):
     return content[:at] + bytes([content[at] ^ 1 << chance.randrange(8)]) + content[at + 1:]
 
 
-def spoil_a_sector(content, _older, chance):
-    at = place_in(content, chance) // SECTOR * SECTOR
+def spoil_a_sector(content, at, chance):
+    at -= at % SECTOR
     size = len(content[at:at + SECTOR])
     return content[:at] + chance.choice([bytes(size), chance.randbytes(size)]) + content[at + size:]
 
 
-def cut_short(content, _older, chance):
-    return content[:place_in(content, chance)]
+def cut_short(content, at, _chance):
+    return content[:at]
 
 
-def empty(_content, _older, _chance):
+def empty(_content, _at, _chance):
     return b""
-
-
-def put_back(_content, older, chance):
-    return chance.choice(older)
-
-
-HARMS = [flip_a_bit, spoil_a_sector, cut_short, empty, put_back]
 
 
 def harm_one_file(node, earlier_folders, chance):
     """Changes one file in place, so that it keeps its inode. Returns what was done."""
+    def draw(names):
+        return chance.choices(names, [WEIGHTS.get(name, 1) for name in names])[0]
+
     files = files_of(node)
-    harm = chance.choice(HARMS)
-    older = {}
-    for folder in earlier_folders:
-        for name, content in folder.items():
-            if content != files.get(name):
-                older.setdefault(name, []).append(content)
-    names = sorted(older if harm is put_back else (name for name in files if files[name]))
-    name, = chance.choices(names, [WEIGHTS.get(name, 1) for name in names])
-    (node.data / name).write_bytes(harm(files.get(name), older.get(name), chance))
-    return f"{harm.__name__} {name}"
+    harm, = chance.choices([flip_a_bit, spoil_a_sector, cut_short, empty, None], [3, 3, 1, 1, 2])
+    if harm is None:
+        older = {name: content for name, content in chance.choice(earlier_folders).items() if content != files.get(name)}
+        name = draw(list(older))
+        (node.data / name).write_bytes(older[name])
+        return f"put_back {name}"
+    path = node.data / draw([name for name in files if files[name]])
+    content = files[path.name]
+    path.write_bytes(harm(content, place_in(path, content, chance), chance))
+    return f"{harm.__name__} {path.name}"
 
 
 def spoil_a_block(node, prefix):
     """Zeroes names in one block beyond correction, also while the node runs. Returns the keys of the block."""
     path = node.data / "ringmaster.db"
-    database = sqlite3.connect(f"file:{path}?immutable=1", uri=True)
-    blocks = [row[0] for row in database.execute("SELECT bytes FROM blocks WHERE length(bytes) < 4000")]
-    database.close()
-    block = max(blocks, key=lambda each: each.count(prefix))
+    block = max((row for row in rows_of(path, "blocks") if len(row) < 4000), key=lambda row: row.count(prefix))
     with path.open("r+b") as file:
         for found in re.finditer(re.escape(block[:64]), file.read()):
             file.seek(found.start() + 40)

@@ -44,6 +44,8 @@ class BadDisk(Usage):
 
     def survive_damage(self, run):
         victim, witness, absent = self.chance.sample(self.nodes, 3)
+        if self.chance.random() < 0.3:
+            self.move_journal_to_sheets(victim)
         self.write_some(victim)
         self.earlier_folders[victim].append(files_of(victim))
         absent.stop(signal.SIGKILL)
@@ -73,13 +75,21 @@ class BadDisk(Usage):
         for folder in victim.data.glob("set-aside-*"):
             shutil.rmtree(folder)
         said = victim.log.read_bytes()[log_begins:]
-        signs = {b"was rebuilt": "rebuilt", b"set its data aside": "set aside", b"may be missing": "refilled"}
-        return "--rejoin" if needs_operator else next((signs[sign] for sign in signs if sign in said), "no loss")
+        signs = {b"was rebuilt": "rebuilt", b"set its data aside": "set aside", b"may be missing": "new actor",
+                 b"moved or copied": "compared", b"is repaired": "key repaired"}
+        return "--rejoin" if needs_operator else next((signs[sign] for sign in signs if sign in said), "no sign")
+
+    def move_journal_to_sheets(self, node):
+        sheets = node.data / "ringmaster.db-sheets"
+
+        def is_next_write_on_a_sheet():
+            mark = os.urandom(8).hex()
+            self.replace(node, {"load": mark + "x" * (0 if sheets.exists() else 100_000)})
+            return sheets.exists() and mark.encode() in sheets.read_bytes()
+
+        wait_for("the journal is on sheets", is_next_write_on_a_sheet)
 
     def write_some(self, node):
-        """Replaces and deletes keys. Sometimes there is enough load for the journal to move to the sheet file."""
-        for _ in range(self.chance.choice([0, 0, 12])):
-            self.replace(node, {"load": "x" * 100_000})
         keys = [f"plain/{number}" for number in self.chance.sample(range(KEYS), 30)]
         for part in (keys[:25], *([key] for key in keys[25:])):
             self.replace(node, {key: self.chance.choice([None, *[self.chance.randbytes(20).hex()] * 3]) for key in part})
