@@ -122,7 +122,9 @@ class BadDisk(Usage):
         if node.process.poll() is None:
             return False
         self.assertEqual(node.process.returncode, 3)
-        self.assertIn("Start the node once with --rejoin", node.log.read_text().splitlines()[-2])
+        refusal = node.log.read_text().splitlines()[-2]
+        self.assertIn("Start the node once with --rejoin", refusal)
+        print(refusal.split('"')[-1].split(" Start the")[0], end=" ")
         node.options.append("--rejoin")
         node.start(self.nodes)
         node.options.remove("--rejoin")

@@ -45,7 +45,7 @@ Result<DamagedSource> openDamagedSource(const StorePaths& paths, Loading loading
         .and_then([&](Examination examination) {
             source.examination = std::move(examination);
             segments::BlobTables blobs(*source.connection);
-            return segments::loadManifest(blobs);
+            return segments::loadManifest(blobs, Loading::WhatIsLeft);
         })
         .map([&](segments::Manifest manifest) {
             source.manifest = std::move(manifest);

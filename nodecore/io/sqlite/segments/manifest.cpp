@@ -56,20 +56,28 @@ Result<void> decodeRow(BlobTable& table, RowId id, Decode decode)
     });
 }
 
-Result<void> loadStripe(ByteReader& from, BlobTable& blocks, Stripe& stripe)
+Result<Segment> loadSegment(BlobTable& blocks, RowId id)
+{
+    return blocks.read(id).and_then([&](const QByteArray& index) -> Result<Segment> {
+        if (std::optional<Segment> segment = Segment::decode(id, index))
+            return std::move(*segment);
+        return blocks.damaged(id);
+    });
+}
+
+Result<void> loadStripe(ByteReader& from, BlobTable& blocks, Loading loading, Stripe& stripe)
 {
     stripe.deadBytes = static_cast<qint64>(from.varint());
     for (quint64 runs = from.count(1, ~quint64{0}); runs > 0; --runs) {
         Run run{.after = Bound(readPlace(from))};
         for (quint64 left = from.count(1, ~quint64{0}); left > 0; --left) {
-            const RowId id = from.varint();
-            const Result<QByteArray> index = blocks.read(id);
-            if (!index)
-                return tl::make_unexpected(index.error());
-            std::optional<Segment> segment = Segment::decode(id, *index);
-            if (!segment)
-                return blocks.damaged(id);
-            run.segments.push_back(std::move(*segment));
+            Result<Segment> segment = loadSegment(blocks, from.varint());
+            if (segment)
+                run.segments.push_back(std::move(*segment));
+            else if (loading == Loading::WhatIsLeft)
+                stripe.runs.clear(); // the lost segment may hide any of their versions
+            else
+                return tl::make_unexpected(segment.error());
         }
         if (!run.segments.empty())
             stripe.runs.push_back(std::move(run));
@@ -107,7 +115,7 @@ qint64 Stripe::bytes() const
     return bytesOfAll(runs);
 }
 
-Result<Manifest> loadManifest(BlobTables& tables)
+Result<Manifest> loadManifest(BlobTables& tables, Loading loading)
 {
     Manifest manifest;
     if (tables.manifest.lastId() == RowId{0} && tables.blocks.lastId() == RowId{0})
@@ -118,8 +126,11 @@ Result<Manifest> loadManifest(BlobTables& tables)
     });
     for (size_t i = 0; loaded && i < stripeCount; ++i) {
         auto stripe = std::make_shared<Stripe>();
-        loaded = decodeRow(tables.manifest, firstStripeRow + i,
-                           [&](ByteReader& from) { return loadStripe(from, tables.blocks, *stripe); });
+        loaded = decodeRow(tables.manifest, firstStripeRow + i, [&](ByteReader& from) {
+            return loadStripe(from, tables.blocks, loading, *stripe);
+        });
+        if (loading == Loading::WhatIsLeft)
+            loaded = {}; // the stripe stays empty
         manifest.stripes[i] = std::move(stripe);
     }
     return loaded.map([&] { return std::move(manifest); });

@@ -10,6 +10,7 @@
 
 #include "nodecore/io/sqlite/segments/blob_tables.h"
 #include "nodecore/io/sqlite/segments/segment.h"
+#include "nodecore/io/sqlite/tables/loading.h"
 
 #include <array>
 #include <memory>
@@ -59,7 +60,7 @@ struct Manifest {
 };
 
 // Reads the manifest and all indexes. Returns Damaged if one of them cannot be read.
-[[nodiscard]] Result<Manifest> loadManifest(BlobTables& tables);
+[[nodiscard]] Result<Manifest> loadManifest(BlobTables& tables, Loading loading = Loading::Whole);
 // Writes the rows in which `next` differs from `stored`.
 [[nodiscard]] Result<void> storeManifest(BlobTables& tables, const Manifest& stored, const Manifest& next);
 

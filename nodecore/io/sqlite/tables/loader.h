@@ -5,6 +5,7 @@
 #include "nodecore/io/sqlite/sheets/recovery.h"
 #include "nodecore/io/sqlite/tables/change.h"
 #include "nodecore/io/sqlite/tables/connection.h"
+#include "nodecore/io/sqlite/tables/loading.h"
 
 namespace ringmaster {
 
@@ -25,11 +26,6 @@ struct LoadedStore {
     bool isSummedUp(const JournalRow& row, const Change& change) const;
     // Returns `slots` with the journal applied.
     std::vector<SlotSummary> summaries() const;
-};
-
-enum class Loading {
-    Whole,
-    WhatIsLeft, // skips the summaries and the rows of the journal that cannot be read
 };
 
 // Changes nothing. Returns Damaged if anything cannot be read or is inconsistent.

@@ -240,6 +240,21 @@ private Q_SLOTS:
         QVERIFY(store.manifest()->coversAllObjects());
     }
 
+    void aLostIndexCostsItsSegmentAndTheOlderRunsOfItsStripe()
+    {
+        JournalStore disk;
+        disk.options().foldBytes = 0;
+        disk.fold(put(1, "k", "old"));
+        disk.fold(put(1, "k", "new")); // its index is row 3
+        disk.fold(put(0, "of a newer run", "v"));
+        disk.fold(put(60'000, "of another stripe", "v"));
+        disk.sql(u"UPDATE blocks SET bytes = zeroblob(60) WHERE id = 3"_s);
+        QVERIFY(disk.isRefusedAsDamaged() && rebuildStore(disk.options(), withReplicas()));
+        QCOMPARE(durable(disk.store(), 1, "k"), std::nullopt);
+        QVERIFY(durable(disk.store(), 0, "of a newer run") &&
+                durable(disk.store(), 60'000, "of another stripe"));
+    }
+
     void aRebuildKeepsSchema1()
     {
         JournalStore disk;
