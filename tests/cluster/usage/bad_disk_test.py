@@ -37,7 +37,11 @@ class BadDisk(Usage):
         for seed in range(SEED, SEED + RUNS):
             self.chance = random.Random(seed)
             print(f"seed {seed}:", end=" ", flush=True)
-            outcome = self.survive_damage(seed)
+            try:
+                outcome = self.survive_damage(seed)
+            except AssertionError:
+                self.box.print_logs()
+                raise
             print(outcome, flush=True)
             outcomes[outcome] += 1
         print(dict(outcomes))

@@ -6,8 +6,8 @@ import sqlite3
 import unittest
 from contextlib import closing
 
-from bad_disk import spoil_a_block
-from usage import Node, Usage, settle, wait_for
+from bad_disk import files_of, spoil_a_block
+from usage import Node, Usage, found, settle, wait_for
 
 KEYS = [f"key{number:04}" for number in range(1000)]
 
@@ -72,6 +72,29 @@ class Rebuild(Usage):
         self.assertIn("parts of the store of n1 cannot be read", " ".join(self.box.run("ringctl", "status").stdout.split()))
         three.start(nodes)
         self.assert_rebuilt(nodes)
+
+    def test_a_store_from_before_the_cluster_grew_gives_no_number_twice(self):
+        one, two, three = nodes = [self.node_with_redis(name, "--strict", "count") for name in ("n1", "n2", "n3")]
+        found([one])
+        alone = files_of(one)
+        for count in 2, 3:
+            nodes[count - 1].start([one])
+            settle(nodes[:count])
+        wait_for("the votes have moved", lambda: not any(node.api("members").get("moving_votes") for node in nodes))
+        three.stop(signal.SIGKILL)
+        one.api("incr/count?timeout_ms=30000", "POST")
+        one.stop(signal.SIGKILL)
+        two.stop(signal.SIGKILL)
+        for name in "ringmaster.db", "ringmaster.db-wal":
+            (one.data / name).write_bytes(alone[name])
+        one.start()
+        self.await_text(one.log, "writes may be missing")
+        three.start()
+        wait_for("n1 and n3 meet", lambda: "n3" in one.reaches())
+        self.assertNotEqual(one.call("POST", "/api/v1/incr/count?timeout_ms=500").status, 200)
+        two.start()
+        settle(nodes)
+        self.assertEqual(one.api("incr/count?timeout_ms=30000", "POST")["siblings"][0]["value"], "2")
 
     def test_the_only_copy_is_rebuilt_on_command_and_the_loss_is_reported(self):
         node = self.single_node()

@@ -27,11 +27,20 @@ void DiskRefill::compared(NodeId peer, MonoTime began, StoreCondition condition)
     best = std::min(best, condition);
 }
 
+// An older store may date from before its cluster had other members. Those that run call it within this time.
+bool DiskRefill::mayHaveForgottenMembers() const
+{
+    constexpr Duration membersCallWithin = std::chrono::seconds(5);
+    return m_records.condition() == StoreCondition::Older && m_picture.table().members().size() == 1 &&
+           m_clock.now() < m_began + membersCallWithin;
+}
+
 // replicas: those of one slot, including this node.
 DiskRefill::Outcome DiskRefill::outcomeOf(const std::vector<NodeId>& replicas) const
 {
     const Replication& replication = m_picture.rings().replication();
-    if (!m_filledBy.haveAll(replication.smallerQuorum(), replicas, m_records.id(), {}))
+    if (mayHaveForgottenMembers() ||
+        !m_filledBy.haveAll(replication.smallerQuorum(), replicas, m_records.id(), {}))
         return Outcome::Pending;
     const StoreCondition own = m_records.condition();
     if (own < StoreCondition::Older)

@@ -22,6 +22,7 @@ public:
         , m_picture(picture)
         , m_clock(clock)
         , m_log(log)
+        , m_began(clock.now())
     {}
 
     // Forgets all comparisons: they were made with the replicas of the earlier ring.
@@ -45,6 +46,7 @@ private:
     enum class Outcome { Pending, Complete, MayBeLost, Lost };
     using SlotCounts = std::map<Outcome, int>;
 
+    bool mayHaveForgottenMembers() const;
     Outcome outcomeOf(const std::vector<NodeId>& replicas) const;
     SlotCounts countOutcomes() const;
     void report(int lostSlots);
@@ -54,6 +56,7 @@ private:
     const ClusterPicture& m_picture;
     const Clock& m_clock;
     Log& m_log;
+    const MonoTime m_began;
     // Since the last change of the ring, and in this refill.
     Comparisons m_filledBy;
     std::map<NodeId, StoreCondition> m_bestCompared;

@@ -184,6 +184,9 @@ bool TableExchange::take(NodeId from, const MemberTable& theirs)
         if (forgotten != OwnRecord::Forgotten::Nothing)
             m_questions.hasForgotten(forgotten);
     }
+    // The store took itself for the only member, so its refill may have ended without a comparison.
+    if (m_ports.store.hasLostWrites() && ours.members().size() == 1 && theirs.ringMembers().size() > 1)
+        m_questions.hasForgotten(OwnRecord::Forgotten::Changes);
     return changed;
 }
 
