@@ -473,6 +473,8 @@ void NodeHost::Impl::happened(const NodeEvent& event)
         http->announce(event);
     if (discovery && std::holds_alternative<MembersChanged>(event))
         discovery->nodeChanged();
+    if (protocol && std::holds_alternative<MembersChanged>(event))
+        protocol->followPrefixes();
     if (const auto* damaged = std::get_if<StoreDamaged>(&event))
         Q_EMIT host->storeRuined(damaged->reason);
 }
