@@ -156,7 +156,10 @@ std::optional<NodeExitCode> NodeProgram::serve()
     m_options.host.dataFolder = m_options.store.directory;
     m_options.host.http.log = &m_log.recent();
     m_options.host.restart = std::bind_front(&NodeProgram::restartIfPossible, this);
-    auto host = NodeHost::create(m_options.host, *m_store, m_log);
+    auto host = NodeHost::create(m_addressesBeforeRebuild
+                                     ? cli::restartOptions(m_options.host, *m_addressesBeforeRebuild)
+                                     : m_options.host,
+                                 *m_store, m_log);
     if (!host) {
         const ErrorCode code = host.error().code;
         const bool isAddress = code == ErrorCode::Unavailable;

@@ -4,6 +4,7 @@
 
 #include "app/ringnode/next_program.h"
 #include "app/ringnode/options/node_options.h"
+#include "app/ringnode/options/restart_arguments.h"
 #include "app/ringnode/store_recovery.h"
 #include "app/ringnode/telemetry.h"
 #include "nodecore/admin/launch/local/node_exit_code.h"
@@ -59,6 +60,7 @@ private:
     QString rejoinCommand() const;
     void onRefused(const QString& address, const Refusal& why);
     void giveUpIfStillRefused();
+    cli::ListeningAddresses listeningAddresses() const;
     void restartIfPossible(quint16 protocolInUse, const std::function<void(Result<void>)>& answer);
     // Waits for --drain-delay. Then stops with NodeExitCode::Ok when clients and peers have their answers, or
     // after a time-out.
@@ -81,6 +83,7 @@ private:
     bool m_joinsAgainWhenRemoved = false;
     bool m_hasUsedRejoin = false; // to set a damaged store aside
     bool m_drainsToRebuild = false;
+    std::optional<cli::ListeningAddresses> m_addressesBeforeRebuild;
     bool m_isCheckingProgram = false;
     std::optional<NextProgram> m_next; // the node drains in order to restart
     QTimer m_drainTimer;               // runs while the node drains, or waits to drain

@@ -19,6 +19,14 @@ constexpr std::chrono::milliseconds drainCheckInterval{5};
 
 } // namespace
 
+cli::ListeningAddresses NodeProgram::listeningAddresses() const
+{
+    return {.http = m_host->httpAddress(),
+            .peer = m_host->peerAddress(),
+            .avro = m_host->avroAddress(),
+            .redis = m_host->redisAddress()};
+}
+
 void NodeProgram::restartIfPossible(quint16 protocolInUse, const std::function<void(Result<void>)>& answer)
 {
     if (m_isCheckingProgram || m_drainTimer.isActive())
@@ -29,11 +37,7 @@ void NodeProgram::restartIfPossible(quint16 protocolInUse, const std::function<v
             failure(ErrorCode::Conflict,
                     QStringLiteral("The node is handing over its data in order to join again. Restart "
                                    "it when it has joined.")));
-    const QStringList arguments = cli::restartArguments(m_arguments, m_options,
-                                                        {.http = m_host->httpAddress(),
-                                                         .peer = m_host->peerAddress(),
-                                                         .avro = m_host->avroAddress(),
-                                                         .redis = m_host->redisAddress()});
+    const QStringList arguments = cli::restartArguments(m_arguments, m_options, listeningAddresses());
     // Options that this program cannot read may be those of a later one, which checks them below.
     if (const auto command = readNodeCommand(arguments)) {
         const auto fits =
@@ -105,9 +109,9 @@ void NodeProgram::rebuildStoreNow()
 {
     m_drainTimer.stop();
     m_refusalTimer.stop();
+    if (m_host)
+        m_addressesBeforeRebuild = listeningAddresses();
     close();
-    // These options were about the store of the first start.
-    m_options.host.node.trustsCopy = m_options.host.node.isFirstStart = false;
     auto store = m_recovery.rebuildAndOpen();
     if (!store)
         return stop(refuse(NodeExitCode::StoreFailed, store.error()));

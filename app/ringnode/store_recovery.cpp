@@ -10,6 +10,7 @@
 #include <QTimer>
 
 #include <algorithm>
+#include <limits>
 
 namespace ringmaster {
 
@@ -20,10 +21,10 @@ namespace {
 constexpr std::chrono::milliseconds rebuildCheckInterval{250};
 constexpr std::chrono::minutes longestRebuildPause{24 * 60};
 
-bool isReplicatedStore(Store& store)
+Result<bool> isReplicatedStore(Store& store)
 {
-    const Result<Remembered> remembered = recall(store);
-    return remembered && hasOtherReplicas(remembered->members);
+    return recall(store).map(
+        [](const Remembered& remembered) { return hasOtherReplicas(remembered.members); });
 }
 
 // Damage to the first page of a database looks like any of these.
@@ -52,18 +53,24 @@ QString StoreRecovery::advice()
 
 Result<StoreRecovery::Opened> StoreRecovery::open()
 {
+    SqliteStoreOptions options = m_options.store;
     if (m_options.rebuild)
-        return asOpened(
-            rebuild(Consent::Operator).and_then([this] { return SqliteStore::open(m_options.store); }));
-    Result<std::unique_ptr<SqliteStore>> store = SqliteStore::open(m_options.store);
+        options.checkUpToBytes = std::numeric_limits<qint64>::max();
+    Result<std::unique_ptr<SqliteStore>> store = SqliteStore::open(options);
     if (!store)
         return openDespite(store.error());
     const QString damage = (*store)->health().damage;
-    if (damage.isEmpty() || !isReplicatedStore(**store) || !checkRoomToRebuild(m_options.store))
+    if (damage.isEmpty() && m_options.rebuild)
+        m_log.write({Severity::Warning, "store-needs-no-rebuild",
+                     u"all of the store can be read, so it is not rebuilt. Leave out --rebuild"_s});
+    if (damage.isEmpty())
+        return asOpened(std::move(store));
+    if (!m_options.rebuild && !(isReplicatedStore(**store).value_or(false) && checkRoomToRebuild(options)))
         return asOpened(std::move(store));
     logDamage(damage);
     store->reset();
-    return asOpened(rebuildAndOpen());
+    (void)rebuild(m_options.rebuild ? Consent::Operator : Consent::None); // it logs a failure
+    return asOpened(SqliteStore::open(m_options.store));
 }
 
 Result<StoreRecovery::Opened> StoreRecovery::openDespite(Error refusal)
@@ -72,7 +79,7 @@ Result<StoreRecovery::Opened> StoreRecovery::openDespite(Error refusal)
     if (refusal.code == ErrorCode::Damaged) {
         logDamage(refusal.message);
         const bool isTrustedCopy = m_options.host.node.trustsCopy && lacksItsSheetFile(directory);
-        if (rebuild(isTrustedCopy ? Consent::Operator : Consent::None))
+        if (rebuild(m_options.rebuild || isTrustedCopy ? Consent::Operator : Consent::None))
             return asOpened(SqliteStore::open(m_options.store));
     }
     if (!mayComeFromDamage(refusal.code))
@@ -103,7 +110,7 @@ Result<void> StoreRecovery::rebuild(Consent consent)
 {
     const cli::LongStep step(u"Rebuilding the damaged store"_s);
     const Result<RebuiltStore> rebuilt = rebuildStore(
-        m_options.store, {.isForced = consent == Consent::Operator, .mayLoseWrites = isReplicatedStore});
+        m_options.store, {.isForced = consent == Consent::Operator, .hasOtherReplicas = isReplicatedStore});
     m_pauseEnds.setRemainingTime(m_pause);
     m_pause = std::min(4 * m_pause, longestRebuildPause);
     if (!rebuilt) {
@@ -154,19 +161,31 @@ QString StoreRecovery::whyRebuildWaits(const Node& node) const
     return mayRebuildNow() ? QString() : u"The last attempt was too recent. Replace the disk."_s;
 }
 
-// Two checks in a row must pass, so that whoever has started a scrub learns its result first.
+// A scrub may find damage on several nodes at once. So each waits for another time, long enough to see that
+// the one before it has stopped. The first waits too, so that whoever has started the scrub learns its
+// result.
+std::chrono::milliseconds StoreRecovery::calmBeforeRebuild(const Node& node) const
+{
+    const std::vector<NodeId> nodes = node.rings().nodes();
+    const auto rank = std::ranges::count_if(nodes, [&node](NodeId other) { return other < node.id(); });
+    return rebuildCheckInterval + rank * (m_options.drainDelay + std::chrono::seconds(1));
+}
+
 void StoreRecovery::awaitMomentToRebuild(NodeHost& host, const std::function<void()>& due)
 {
     auto* const timer = new QTimer(&host);
-    const auto check = [this, &host, timer, due, before = std::optional<QString>()]() mutable {
+    const auto check = [this, &host, timer, due, before = std::optional<QString>(),
+                        calm = QDeadlineTimer()]() mutable {
         const QString why = whyRebuildWaits(host.node());
         const bool isNews = std::exchange(before, why) != why;
-        if (!why.isEmpty() && isNews)
+        if (isNews && why.isEmpty()) {
+            calm.setRemainingTime(calmBeforeRebuild(host.node()));
+        } else if (isNews) {
             m_log.write({Severity::Warning,
                          "store-rebuild-waits",
                          u"the damaged store is not rebuilt yet. {why}"_s,
                          {{"why", why}}});
-        if (why.isEmpty() && !isNews) {
+        } else if (why.isEmpty() && calm.hasExpired()) {
             timer->stop();
             due();
         }

@@ -50,6 +50,7 @@ private:
     Result<void> rebuild(Consent consent);
     Result<Opened> openDespite(Error refusal);
     QString whyRebuildWaits(const Node& node) const;
+    std::chrono::milliseconds calmBeforeRebuild(const Node& node) const;
     void logDamage(const QString& reason);
 
     const cli::NodeOptions& m_options;

@@ -19,12 +19,17 @@ void overrideOption(QStringList& arguments, const QString& option, int words, co
     arguments.append(prefix + value);
 }
 
-void keepPort(QStringList& arguments, const QString& option, const QString& given, const QString& actual)
+QString withKeptPort(const QString& given, const QString& actual)
 {
     const auto asked = HostPort::parse(given);
     const auto used = HostPort::parse(actual);
-    if (asked && used && asked->port == 0)
-        overrideOption(arguments, option, 2, HostPort{asked->host, used->port}.toString());
+    return asked && used && asked->port == 0 ? HostPort{asked->host, used->port}.toString() : given;
+}
+
+void keepPort(QStringList& arguments, const QString& option, const QString& given, const QString& actual)
+{
+    if (const QString kept = withKeptPort(given, actual); kept != given)
+        overrideOption(arguments, option, 2, kept);
 }
 
 } // namespace
@@ -45,6 +50,17 @@ QStringList restartArguments(QStringList arguments, const NodeOptions& options,
     if (!options.host.node.keepsSettings)
         overrideOption(arguments, u"--keep-settings"_s, 1, u"true"_s);
     return arguments;
+}
+
+NodeHostOptions restartOptions(NodeHostOptions options, const ListeningAddresses& listening)
+{
+    options.node.httpAddress = withKeptPort(options.node.httpAddress, listening.http);
+    options.node.peerAddress = withKeptPort(options.node.peerAddress, listening.peer);
+    options.avroAddress = withKeptPort(options.avroAddress, listening.avro);
+    options.redisAddress = withKeptPort(options.redisAddress, listening.redis);
+    options.node.trustsCopy = options.node.isFirstStart = false;
+    options.node.keepsSettings = true;
+    return options;
 }
 
 } // namespace ringmaster::cli

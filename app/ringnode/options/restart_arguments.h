@@ -20,5 +20,7 @@ struct ListeningAddresses {
 // W since. The changes are on the command line, which overrides the environment and the configuration file.
 QStringList restartArguments(QStringList arguments, const NodeOptions& options,
                              const ListeningAddresses& listening);
+// The same for a node that starts again within its process.
+NodeHostOptions restartOptions(NodeHostOptions options, const ListeningAddresses& listening);
 
 } // namespace ringmaster::cli

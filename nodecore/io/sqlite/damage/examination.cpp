@@ -98,6 +98,7 @@ Result<Examination> examine(Connection& connection, const LoadedStore& loaded,
         return read;
     Examination found = std::move(*read);
     found.state = {.stamp = found.digest.stamp,
+                   .stampAtOpening = found.digest.stamp,
                    .digest = checksumOf(found.storedDigest),
                    .seq = loaded.nextSeq - 1,
                    .totals = totalsOf(loaded.summaries())};
@@ -105,14 +106,17 @@ Result<Examination> examine(Connection& connection, const LoadedStore& loaded,
     if (stored && stored->stamp != found.digest.stamp)
         stored.reset();
     const bool isWitnessed = mark && mark->stamp == found.state.stamp;
+    const bool isBehindMark =
+        mark && found.state.seq < mark->seq && (isWitnessed || mark->stampAtOpening == found.state.stamp);
     // A relaxed store may lose commits with its machine, which is no damage.
     const bool hasKeptMemory = lastEnd == OpenMark::State::Absent || lastEnd == OpenMark::State::OfThisBoot;
-    found.hasLostWrites |= isWitnessed && found.state.seq < mark->seq && (mark->isSynced || hasKeptMemory);
+    found.hasLostWrites |= isBehindMark && (mark->isSynced || hasKeptMemory);
     found.hasAllHintsAndVotes &= !stored || stored->hintsAndVotes == found.digest.hintsAndVotes;
+    found.isNodeStateSound = !stored || stored->nodeState == found.digest.nodeState;
 
     if (isJournalOlderThanSummaries(loaded)) {
         found.contradiction = u"its journal is older than its records"_s;
-    } else if (stored && stored->nodeState != found.digest.nodeState) {
+    } else if (!found.isNodeStateSound) {
         found.contradiction = u"the node's state does not match its checksum"_s;
     } else if (isWitnessed && mark->seq == found.state.seq && mark->digest != found.state.digest) {
         found.contradiction = u"the node's state is not that of the last commit"_s;

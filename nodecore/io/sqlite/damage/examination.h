@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Compares a loaded store with its two witnesses: the commit mark, and the digest of its side entries. This
 // finds what SQLite cannot: missing commits, pages of different ages, and flipped bits in data without a
-// checksum. It reads no object, so it takes the same time in a store of any size.
+// checksum. It reads the names of all hints and votes, but no object.
 #pragma once
 
 #include "nodecore/io/sqlite/damage/side_digest.h"
@@ -20,7 +20,9 @@ struct Examination {
     bool hasLostWrites = false;
     // How the parts of the store contradict each other, for people; empty if they agree.
     QString contradiction;
-    bool hasAllHintsAndVotes = true; // as far as is known
+    // Both as far as is known.
+    bool isNodeStateSound = true;
+    bool hasAllHintsAndVotes = true;
     // The totals that the objects must have. Nothing unless the witnesses prove that the journal and the
     // node's state are the latest ones.
     std::optional<SlotSummary> provenTotals;

@@ -92,7 +92,14 @@ Result<RebuiltStore> fillCopy(SqliteStore& copy, const DamagedSource& source, co
         copyReadableRecords(*source.connection, source.manifest, source.loaded, copy);
     if (!copied)
         return tl::make_unexpected(copied.error());
+    const Result<bool> isReplicated = rules.hasOtherReplicas(copy);
+    if (!isReplicated)
+        return tl::make_unexpected(isReplicated.error());
     const Examination& found = source.examination;
+    // Missing rows explain a wrong checksum. Otherwise the members would get a damaged member table.
+    if (!found.isNodeStateSound && !source.loaded.hasGaps && *isReplicated)
+        return failure(ErrorCode::Damaged,
+                       u"The node's state is damaged, and must not reach other members."_s);
     const bool isComplete = copy.totals() == found.provenTotals && found.hasAllHintsAndVotes &&
                             !found.hasLostWrites && !copied->lacksRows && !source.loaded.hasGaps;
     const RebuiltStore rebuilt{
@@ -101,7 +108,7 @@ Result<RebuiltStore> fillCopy(SqliteStore& copy, const DamagedSource& source, co
         return rebuilt;
     if (!rules.isForced && !holdsNothingDeleted(copy, source))
         return mayBeOutdated();
-    if (!rules.isForced && !rules.mayLoseWrites(copy))
+    if (!rules.isForced && !*isReplicated)
         return failure(ErrorCode::Damaged, u"Some writes cannot be read, and no other member has them."_s);
     return commitNow(copy, [&copy](Store::WriteDone done) { copy.recordLoss(std::move(done)); })
         .map([&rebuilt] { return rebuilt; });

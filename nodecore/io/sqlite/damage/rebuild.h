@@ -17,8 +17,9 @@ struct RebuildRules {
     // Takes the readable records even if they may be outdated, which can bring deleted values back.
     // Otherwise the witnesses of the store must vouch for them; see examination.h.
     bool isForced = false;
-    // Says whether the store may be replaced by this copy, which lacks something. Not asked if forced.
-    std::function<bool(Store& copy)> mayLoseWrites;
+    // Says whether other members have the keys of the copy too. Without them, a copy that lacks something
+    // needs force. An error refuses the copy.
+    std::function<Result<bool>(Store& copy)> hasOtherReplicas;
 };
 
 struct RebuiltStore {

@@ -15,13 +15,13 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr QByteArrayView commitMarkSalt = "commit mark";
-constexpr qsizetype commitMarkBytes = 7 * sizeof(quint64) + 1;
+constexpr qsizetype commitMarkBytes = 8 * sizeof(quint64) + 1;
 
 QByteArray encodeCommitMark(const CommitMark::Content& mark)
 {
     ByteWriter to(commitMarkBytes);
-    for (const quint64 number :
-         {mark.stamp, mark.digest, mark.seq, mark.totals.objects, mark.totals.live, mark.totals.hash})
+    for (const quint64 number : {mark.stamp, mark.stampAtOpening, mark.digest, mark.seq, mark.totals.objects,
+                                 mark.totals.live, mark.totals.hash})
         to.u64(number);
     to.u8(mark.isSynced ? 1 : 0);
     return withChecksum(commitMarkSalt, to);
@@ -35,6 +35,7 @@ std::optional<CommitMark::Content> CommitMark::read(const QString& path)
     const QByteArray bytes = file.open(QIODevice::ReadOnly) ? file.read(commitMarkBytes) : QByteArray();
     ByteReader from = checkedReader(commitMarkSalt, bytes);
     const Content mark{.stamp = from.u64(),
+                       .stampAtOpening = from.u64(),
                        .digest = from.u64(),
                        .seq = from.u64(),
                        .totals = {.objects = from.u64(), .live = from.u64(), .hash = from.u64()},

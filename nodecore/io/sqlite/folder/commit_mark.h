@@ -22,8 +22,9 @@ public:
         // The checksum of the stamp. Each opening by any release stores another stamp, so a mark with another
         // checksum describes an earlier opening.
         quint64 stamp = 0;
-        quint64 digest = 0; // the checksum of the stored SideDigest
-        quint64 seq = 0;    // of the journal's last row
+        quint64 stampAtOpening = 0; // the same before this opening's first commit
+        quint64 digest = 0;         // the checksum of the stored SideDigest
+        quint64 seq = 0;            // of the journal's last row
         SlotSummary totals = {};
         bool isSynced = false; // false: the commit was relaxed
     };

@@ -60,12 +60,18 @@ WriteBatch newActor()
 
 RebuildRules withReplicas()
 {
-    return {.mayLoseWrites = [](Store&) { return true; }};
+    return {.hasOtherReplicas = [](Store&) { return true; }};
 }
 
 RebuildRules asOnlyCopy()
 {
-    return {.mayLoseWrites = [](Store&) { return false; }};
+    return {.hasOtherReplicas = [](Store&) { return false; }};
+}
+
+RebuildRules byForce(RebuildRules rules = asOnlyCopy())
+{
+    rules.isForced = true;
+    return rules;
 }
 
 const QString database = u"ringmaster.db"_s;
@@ -144,6 +150,21 @@ private Q_SLOTS:
         QVERIFY(!disk.store().hasLostWrites() && disk.store().holdsAllAcknowledged());
     }
 
+    void anEmptiedLogIsNoticedAlthoughItTookTheStampAlong()
+    {
+        JournalStore running;
+        running.commit(newActor());
+        running.close();
+        const Files closed = filesOf(running);
+        running.commit(put(1, "k", "v"));
+        Files now = filesOf(running);
+        now[database] = closed[database];
+        now[wal].clear();
+        JournalStore killed;
+        lay(now, killed);
+        QVERIFY(killed.store().hasLostWrites());
+    }
+
     void aFoldOfSideEntriesKeepsTheNumberOfItsRow()
     {
         JournalStore disk;
@@ -211,8 +232,8 @@ private Q_SLOTS:
         QCOMPARE(rebuildStore(disk.options(), isComplete ? asOnlyCopy() : withReplicas()).has_value(),
                  canBeRebuilt);
         if (!canBeRebuilt)
-            QVERIFY(disk.isRefusedAsDamaged() &&
-                    rebuildStore(disk.options(), {.isForced = true, .mayLoseWrites = {}}));
+            QVERIFY(!rebuildStore(disk.options(), byForce(withReplicas())) && disk.isRefusedAsDamaged() &&
+                    rebuildStore(disk.options(), byForce()));
         QCOMPARE(disk.store().totals().objects, quint64{filledKeys});
         QCOMPARE(disk.store().hasLostWrites(), !isComplete);
     }
@@ -311,7 +332,7 @@ private Q_SLOTS:
         lay({{database, files[database]}, {wal, files[wal]}}, copy);
         QVERIFY(copy.isRefusedAsDamaged() && lacksItsSheetFile(copy.directory()));
         QVERIFY(!rebuildStore(copy.options(), withReplicas()));
-        QVERIFY(rebuildStore(copy.options(), {.isForced = true, .mayLoseWrites = {}}));
+        QVERIFY(rebuildStore(copy.options(), byForce()));
         QVERIFY(durable(copy.store(), 2, "load") && durable(copy.store(), 1, "long"));
         QCOMPARE(copy.store().totals().objects, quint64{2});
         QVERIFY(copy.store().hasLostWrites());
