@@ -67,7 +67,8 @@ QString unitWordIn(const QByteArray& name)
         if (timeUnits().contains(word) && (at == words.size() - 1 || (word.size() > 3 && word != u"second")))
             return word;
     }
-    static const QRegularExpression milliseconds(u"^pttl$|(ttl|time|life|age|out|until)ms$"_s);
+    // Plurals such as "terms" and "items" name no unit.
+    static const QRegularExpression milliseconds(u"^pttl$|(?<!ter|ite|for|gra|ste|tea|roo)ms$"_s);
     return plainName(name).contains(milliseconds) ? u"ms"_s : QString();
 }
 

@@ -95,7 +95,7 @@ HeaderEvidence evidenceOfFirst(Rows rows)
     return found;
 }
 
-// Any two words can be a key and its value, so both must be usual names, and stand out from the rows below.
+// Any two words can be a key and its value, so they must be usual names, and stand out from the rows below.
 bool isClearHeaderOfPairs(Rows rows, const HeaderEvidence& found)
 {
     const QByteArrayList& cells = rows.front().cells;
@@ -105,6 +105,8 @@ bool isClearHeaderOfPairs(Rows rows, const HeaderEvidence& found)
     const auto isUsual = [](const QByteArray& cell) { return meaningOf(cell).kind != ColumnKind::Unknown; };
     if (meaningOf(cells[0]).word == u"name" && meaningOf(cells[1]).kind == ColumnKind::Value)
         return !isCaption;
+    if (meaningOf(cells[0]).kind == ColumnKind::Identifier && found.shapes == 2) // "id,score" above numbers
+        return true;
     return found.names == 2 && !isCaption && std::ranges::none_of(cellsBelowFirst(rows, 0), isUsual) &&
            (found.shapes > 0 || found.capitals == 2 || areTitles);
 }

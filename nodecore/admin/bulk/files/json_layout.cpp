@@ -159,16 +159,17 @@ void JsonLayout::adoptPair()
     if (fields.size() != 2 || m_key.size() != 1 || (!lacksKey && !lacksValue))
         return;
     fields.removeOne(m_value);
-    // The order of fields means little, so an identifier wins wherever it stands.
     const qsizetype identifier = identifierAmong(m_names, fields);
-    const qsizetype key = !lacksKey         ? m_key.first()
-                          : identifier >= 0 ? identifier
-                                            : likelyKeyAmong(m_names, fields);
+    const qsizetype key = lacksKey ? likelyKeyAmong(m_names, fields) : m_key.first();
     if (!fields.removeOne(key))
         return;
     if (lacksKey) {
         m_pairKey = m_names[key];
         m_findings.note(u"The keys are in the field %1."_s.arg(nameList({m_pairKey})));
+        if (identifier >= 0 && identifier != key)
+            m_findings.doubt({u"The keys are taken from the field %1."_s.arg(nameList({m_pairKey})),
+                              u"If they are in the field %1"_s.arg(nameList({m_names[identifier]})),
+                              u"--key-column %1"_s.arg(nameList({m_names[identifier]}))});
     }
     if (lacksValue) {
         m_pairValue = m_names[fields.first()];

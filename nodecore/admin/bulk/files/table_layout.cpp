@@ -65,8 +65,6 @@ qsizetype TableLayout::guessKey(const QList<TableRow>& rows, const QList<qsizety
     const qsizetype identifier = identifierAmong(m_names, candidates);
     if (identifier < 0 || identifier == likely || hasRepeats(rows, identifier))
         return likely;
-    if (hasRepeats(rows, likely))
-        return identifier;
     findings.doubt({u"The keys are taken from the column %1."_s.arg(nameList({nameOf(likely)})),
                     u"If they are in the column %1"_s.arg(nameList({nameOf(identifier)})),
                     u"--key-column %1"_s.arg(identifier + 1)});
