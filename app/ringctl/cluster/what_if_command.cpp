@@ -69,7 +69,8 @@ void addFurtherColumns(const QJsonArray& outcomes, QStringList& headings, QList<
 void printForecast(const QJsonObject& answer)
 {
     print(answer.value(field::availability).toString());
-    if (answer.value(strict_word::slotsServed) == slotCount)
+    if (answer.value(strict_word::slotsServed) == slotCount &&
+        answer.value(field::outcomes)[0][reach_word::strictKeysUnwritableSlots].toInt() == 0)
         print(u"All strict keys keep their majority."_s);
     const QString next = answer.value(field::nextLoss).toObject().value(field::why).toString();
     if (!next.isEmpty())

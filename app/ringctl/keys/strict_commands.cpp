@@ -45,8 +45,9 @@ ExitCode setStrict(const Invocation& in, bool isStrict)
 {
     const QByteArray prefix = in.arguments.first().toUtf8();
     warnOfWildcard(in.arguments.first());
-    if (isStrict && prefix.contains(','))
-        note(u"This is one prefix with a comma in it. Add several prefixes one by one."_s);
+    if (isStrict && (prefix.contains(',') || prefix.contains(' ')))
+        note(u"This is one prefix with a %1 in it. Add several prefixes one by one."_s.arg(
+            prefix.contains(',') ? u"comma"_s : u"space"_s));
     NodeClient client(in.nodes);
     const auto changed = await<QJsonObject>(
         [&](QObject* context, auto done) { client.setStrict(prefix, isStrict, context, done); });
