@@ -20,14 +20,14 @@ bool isWholeRange(QByteArrayView field, qsizetype bodyBytes)
            (bodyBytes == 0 && range == "bytes */0");
 }
 
-// word: in lower case.
+// The registered content codings. Clients also put character sets and formats into the field. word: in lower
+// case.
 bool isCoding(QByteArrayView word)
 {
-    static constexpr std::array<QByteArrayView, 7> plain{"identity", "none",  "binary",  "7bit",
-                                                         "8bit",     "ascii", "us-ascii"};
-    static constexpr std::array<QByteArrayView, 5> characterSets{"utf", "iso", "latin", "windows-", "cp12"};
-    return isToken(word) && std::ranges::count(plain, word) == 0 &&
-           std::ranges::none_of(characterSets, [word](QByteArrayView set) { return word.startsWith(set); });
+    static constexpr std::array<QByteArrayView, 12> codings{"aes128gcm",    "br",         "compress", "dcb",
+                                                            "dcz",          "deflate",    "exi",      "gzip",
+                                                            "pack200-gzip", "x-compress", "x-gzip",   "zstd"};
+    return std::ranges::count(codings, word) > 0;
 }
 
 } // namespace

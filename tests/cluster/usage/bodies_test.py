@@ -50,14 +50,14 @@ class Bodies(Usage):
 
     def test_a_packed_body_is_refused_where_the_node_must_read_it(self):
         for method, path, body, fields in WRITES[1:]:
-            for coding, packed in ("GZIP", gzip.compress(body)), ("br", body), ("identity, other", body):
+            for coding, packed in ("GZIP", gzip.compress(body)), ("br", body), ("identity, zstd", body):
                 answer = self.node.call(method, path, packed, fields | {"Content-Encoding": coding})
                 self.assertEqual((answer.status, b"Content-Encoding" in answer.body), (400, True), (path, coding))
         self.assertEqual(self.node.read(b"k")["siblings"], [])
 
     def test_fields_that_change_nothing_are_accepted(self):
         client = Resp(self.box, self.node.redis)
-        codings = [{"Content-Encoding": word} for word in ("identity", "UTF-8", "text/plain", "gzip", "")]
+        codings = [{"Content-Encoding": word} for word in ("identity", "UTF-8", "json", "text/plain", "gzip", "")]
         for method, path, body, fields in WRITES:
             for more in {"Content-Range": f"bytes 0-{len(body) - 1}/{len(body)}"}, *codings:
                 answer = self.node.call(method, path, body, fields | more)
