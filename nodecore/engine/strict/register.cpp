@@ -132,7 +132,7 @@ SiblingSet Register::shown(const Clocks& clocks) const
         return response(clocks).siblings;
     SiblingSet absent;
     absent.write(m_key, {}, std::nullopt, strictActor, {}, absentVersion - 1, withExpiredMark({}));
-    absent.hideExpired(clocks.own());
+    absent.hideExpired(clocks.reached());
     return absent;
 }
 
@@ -141,7 +141,7 @@ PutResponse Register::response(const Clocks& clocks) const
     PutResponse response;
     response.dot =
         response.siblings.write(m_key, {}, m_value, strictActor, m_written, m_version - 1, valueMetadata());
-    response.siblings.hideExpired(m_ttl == noTtl ? clocks.own() : clocks.reached());
+    response.siblings.hideExpired(clocks.reached());
     return response;
 }
 
@@ -174,7 +174,7 @@ void Register::assign(const PutRequest& write, const wire::Receipt& receipt, con
         keepExpiry(clocks);
     } else {
         m_written = write.ttl == noTtl ? clocks.own() : clocks.notPassed();
-        m_ttl = ttlEndingAt(write.endsAt, write.ttl, m_written);
+        m_ttl = ttlEndingAt(write.endsAt, write.ttl, clocks.reached());
         m_contentType = write.contentType;
     }
     m_value = write.increment ? QByteArray::number(receipt.sum) : write.content;

@@ -2,6 +2,7 @@
 #include "nodecore/engine/version/sibling_set.h"
 
 #include "nodecore/engine/version/expiry.h"
+#include "nodecore/engine/version/strict_prefixes.h"
 
 #include <algorithm>
 #include <tuple>
@@ -71,7 +72,7 @@ bool SiblingSet::hasExpiry() const
 
 void SiblingSet::hideExpired(WallTime now)
 {
-    if (hasExpiry())
+    if (hasExpiry() || counterOf(strictActor) > 0)
         m_shownAt = now;
 }
 

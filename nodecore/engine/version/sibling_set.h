@@ -78,7 +78,8 @@ public:
     // siblings() then leave out expired values and expiry tombstones. The context still covers them. The
     // encoding is unchanged, and merging this set into another one hides nothing there.
     void hideExpired(WallTime now);
-    // The time given to hideExpired(); nothing if the set has nothing that could be hidden.
+    // The time given to hideExpired(); nothing if the set has nothing that could be hidden. A strict key
+    // always has it, because its time is that of a majority, which no single node's clock can replace.
     std::optional<WallTime> shownAt() const { return m_shownAt; }
     // Like siblings(), including the hidden ones.
     std::vector<Sibling> allSiblings() const;

@@ -260,6 +260,28 @@ private Q_SLOTS:
         QCOMPARE(cluster.write(node, leaseOn("s/lock", "bob", 5s)).has_value(), hasEnded);
     }
 
+    // Redis commands and restores compute an end from the time of a read.
+    void aLeaseWithAnEndIsMeasuredByTheTimeOfAMajority()
+    {
+        StrictCluster cluster;
+        const int ahead = cluster.primaryOf("s/lock", 0);
+        const int right = cluster.primaryOf("s/lock", 1);
+        cluster.crash(cluster.primaryOf("s/lock", 2));
+        cluster.clock(ahead).jump(2h);
+        const RequestResult<PutResponse> forEver = cluster.write(ahead, leaseOn("s/lock", "ann", noTtl));
+        QVERIFY(forEver && forEver->siblings.shownAt());
+        const WallTime now = *forEver->siblings.shownAt();
+        QVERIFY(now <= cluster.clock(right).wallNow());
+        PutRequest lease = leaseOn("s/lock", "ann", 3s);
+        lease.precondition = Precondition::Present;
+        lease.endsAt = WallTime{now.msSinceEpoch + 3000};
+        QVERIFY(cluster.write(right, lease));
+        cluster.runFor(2s);
+        QVERIFY(!cluster.write(right, leaseOn("s/lock", "bob", 5s)));
+        cluster.runFor(1100ms);
+        QVERIFY(cluster.write(right, leaseOn("s/lock", "bob", 5s)));
+    }
+
     void aClockThatJumpsDuringARoundEndsNoLease()
     {
         StrictCluster cluster;

@@ -17,7 +17,7 @@ Cell Cell::of(QByteArray key, const SiblingSet& siblings, qsizetype maxBytes)
     Cell cell;
     cell.key = std::move(key);
     cell.maxBytes = maxBytes;
-    cell.nowMs = QDateTime::currentMSecsSinceEpoch();
+    cell.nowMs = siblings.shownAt().value_or(WallTime{QDateTime::currentMSecsSinceEpoch()}).msSinceEpoch;
     const std::optional<Sibling> latest = latestValue(siblings);
     if (!latest)
         return cell;
