@@ -34,13 +34,17 @@ bool Clocks::isOver(quint64 version, WallTime end) const
     return std::cmp_greater_equal(std::ranges::count_if(m_readings, agrees), m_majority);
 }
 
-bool Clocks::isDisputed() const
+bool Clocks::disagree() const
 {
     constexpr qint64 toleratedMs = 500;
+    return notPassed().msSinceEpoch - reached().msSinceEpoch > toleratedMs;
+}
+
+bool Clocks::isDisputed() const
+{
     const auto due =
         std::ranges::count_if(m_readings, [](const Reading& each) { return each.dueVersion != 0; });
-    return notPassed().msSinceEpoch - reached().msSinceEpoch > toleratedMs ||
-           (due > 0 && std::cmp_less(due, m_majority));
+    return disagree() || (due > 0 && std::cmp_less(due, m_majority));
 }
 
 } // namespace ringmaster::strict

@@ -30,6 +30,8 @@ public:
     WallTime notPassed() const;
     // True if each of a majority has reached `end`, or has counted the version's TTL to its end.
     bool isOver(quint64 version, WallTime end) const;
+    // True if reached() and notPassed() differ noticeably.
+    bool disagree() const;
     // True if the readings of further primaries could change a result noticeably.
     bool isDisputed() const;
 

@@ -55,6 +55,7 @@ private:
     bool needsFurtherClocks() const;
     void endRound();
     void answerReads();
+    std::optional<Error> lackOfRoom() const;
     void propose();
     void conclude();
     void retryOnFullDisks(std::vector<NodeId> refusers);

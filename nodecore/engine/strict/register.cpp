@@ -174,7 +174,8 @@ void Register::assign(const PutRequest& write, const wire::Receipt& receipt, con
         keepExpiry(clocks);
     } else {
         m_written = write.ttl == noTtl ? clocks.own() : clocks.notPassed();
-        m_ttl = ttlEndingAt(write.endsAt, write.ttl, clocks.reached());
+        // Of two clocks that differ, either may be right. The earlier one leaves more of the TTL.
+        m_ttl = ttlEndingAt(write.endsAt, write.ttl, clocks.disagree() ? clocks.reached() : m_written);
         m_contentType = write.contentType;
     }
     m_value = write.increment ? QByteArray::number(receipt.sum) : write.content;
