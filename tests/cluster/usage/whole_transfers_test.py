@@ -235,6 +235,7 @@ class Merge(Usage):
         node.start()
         settle([node])
         put(node, "k", b"lost")
+        put(node, "lock", b"held")
         node.stop()
         shutil.move(node.data, older / "set-aside-1")
         shutil.move(older, node.data)
@@ -243,8 +244,9 @@ class Merge(Usage):
         settle([node])
         self.assertIn("delete the key and merge again", self.said(1, "cluster", "merge", "n1", "--yes"))
         self.box.ctl("delete", "k")
+        self.box.ctl("delete", "lock")
         self.said(0, "cluster", "merge", "n1", "--yes")
-        self.assertEqual(values(node, "k"), ["lost"])
+        self.assertEqual((values(node, "k"), values(node, "lock")), (["lost"], []))
 
     def test_a_write_that_is_only_a_vote_is_merged(self):
         nodes = self.cluster("--strict", "", size=2)

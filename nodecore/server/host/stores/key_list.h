@@ -1,7 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The strict keys for which a merge has found one value in the folder and another in the cluster. The folder
-// keeps the list, because the key's next write gets a larger number and would seem to have replaced the
-// folder's value.
+// A list of keys in a file, which a merge leaves in its folder for the next merge.
 #pragma once
 
 #include "nodecore/base/result.h"
@@ -12,13 +10,13 @@
 
 namespace ringmaster {
 
-class DisputedKeys {
+class KeyList {
 public:
-    // Reads the list, if the folder has one.
-    [[nodiscard]] static Result<DisputedKeys> of(const QString& setAsideFolder)
+    // Reads the list, if the file exists.
+    [[nodiscard]] static Result<KeyList> of(const QString& path)
     {
-        DisputedKeys keys;
-        keys.m_path = setAsideFolder + QStringLiteral("/disputed");
+        KeyList keys;
+        keys.m_path = path;
         QFile file(keys.m_path);
         if (file.exists() && !file.open(QIODevice::ReadOnly))
             return failure(ErrorCode::Unavailable,

@@ -33,10 +33,12 @@ Result<void> SetAsideMerge::start(const SetAsideStore& folder)
     if (!m_node.isServing())
         return failure(ErrorCode::Conflict,
                        QStringLiteral("%1 does not serve, so it takes no data.").arg(name));
-    Result<DisputedKeys> disputed = DisputedKeys::of(folder.path);
-    if (!disputed)
-        return tl::make_unexpected(disputed.error());
+    Result<KeyList> disputed = KeyList::of(folder.path + QStringLiteral("/disputed"));
+    Result<KeyList> taken = KeyList::of(folder.path + QStringLiteral("/taken"));
+    if (!disputed || !taken)
+        return tl::make_unexpected(disputed ? taken.error() : disputed.error());
     m_disputed = std::move(*disputed);
+    m_taken = std::move(*taken);
     SqliteStoreOptions options;
     options.directory = folder.path;
     options.cacheBytes = sourceCacheBytes;
@@ -133,17 +135,22 @@ void SetAsideMerge::mergeStrict()
         if (!alive)
             return finished();
         const Replica::Received& saved = m_strictSets[index];
-        const auto ended = [this, alive, trouble, key = saved.key,
+        const QByteArray version = saved.key.bytes() + ' ' + QByteArray::number(strict::versionIn(saved.set));
+        const auto ended = [this, alive, trouble, key = saved.key, version,
                             finished = std::move(finished)](const Result<KeyMerge>& merge) {
             if (!merge)
                 *trouble = merge.error();
+            if (alive && merge && !merge->whySkipped)
+                m_taken.add(version);
             if (alive)
                 count(key, merge);
             finished();
         };
         const StoreOrigin origin =
             m_disputed.contains(saved.key.bytes()) ? StoreOrigin::OtherCluster : m_origin;
-        if (mustSkipVersionsFor(saved))
+        if (m_taken.contains(version))
+            ended(KeyMerge{});
+        else if (mustSkipVersionsFor(saved))
             ended(KeyMerge{QStringLiteral("The cluster must first skip the version numbers of the folder. "
                                           "\"ringctl cluster merge\" does that.")});
         else if (*trouble)
@@ -200,9 +207,12 @@ void SetAsideMerge::finish(const Result<void>& outcome)
     m_source.reset();
     m_sets.clear();
     m_strictSets.clear();
-    const Result<void> noted =
-        m_progress.skipped == 0 ? outcome : m_disputed.store().and_then([&] { return outcome; });
-    const Result<void> marked = noted && m_progress.skipped == 0 ? markAsMerged(m_path) : noted;
+    const auto keepLists = [&] {
+        return m_disputed.store().and_then([this] { return m_taken.store(); }).and_then([&] {
+            return outcome;
+        });
+    };
+    const Result<void> marked = outcome && m_progress.skipped == 0 ? markAsMerged(m_path) : keepLists();
     m_progress.isRunning = false;
     m_node.repairNow(std::nullopt);
     if (marked)

@@ -12,7 +12,7 @@
 #include "nodecore/engine/node/node.h"
 #include "nodecore/io/sqlite/set_aside.h"
 #include "nodecore/io/sqlite/sqlite_store.h"
-#include "nodecore/server/host/stores/disputed_keys.h"
+#include "nodecore/server/host/stores/key_list.h"
 #include "nodecore/server/host/stores/set_aside_reader.h"
 #include "nodecore/server/host/stores/strict_merge.h"
 
@@ -67,7 +67,11 @@ private:
     QString m_path;
     std::unique_ptr<SqliteStore> m_source;
     std::optional<SetAsideReader> m_reader;
-    DisputedKeys m_disputed;
+    // Strict keys with one value in the folder and another in the cluster. Their next write gets a larger
+    // number, and would seem to have replaced the folder's value.
+    KeyList m_disputed;
+    // Strict versions that are merged. Merging one again would bring back a lock that was released since.
+    KeyList m_taken;
     quint64 m_sourceCeiling = 0; // of the numbers that the folder's node has promised
     StoreOrigin m_origin = StoreOrigin::OtherCluster;
     std::optional<StrictPrefixes> m_sourcePrefixes; // nothing: unknown
