@@ -77,8 +77,9 @@ const QList<OptionSpec>& membershipSpecs()
         {QStringLiteral("rebuild"),
          {},
          QStringLiteral("copy what can still be read of a damaged store into a new one, and set the damaged "
-                        "one aside. Writes may be missing, and deleted values may return. A node whose keys "
-                        "other members have too needs no option. Use it for one start only")},
+                        "one aside. Writes may be missing, and deleted values may return. If other members "
+                        "have the keys, "
+                        "prefer --rejoin. Use it for one start only")},
         {QStringLiteral("trust-copy"),
          {},
          QStringLiteral("serve from a data folder that is older than the one that this node ran with last, "

@@ -209,7 +209,7 @@ NodeExitCode NodeProgram::refuse(NodeExitCode code, const Error& error)
     if (m_foundDamage && m_store)
         (void)condemnStore(m_options.store.directory, error.message);
     m_log.write({Severity::Error, "refused",
-                 m_foundDamage ? error.message + u' ' + StoreRecovery::advice() : error.message});
+                 m_foundDamage ? error.message + u' ' + m_recovery.advice() : error.message});
     return code;
 }
 

@@ -43,8 +43,13 @@ Result<StoreRecovery::Opened> asOpened(Result<std::unique_ptr<SqliteStore>> stor
 
 } // namespace
 
-QString StoreRecovery::advice()
+QString StoreRecovery::advice() const
 {
+    if (m_options.rebuild)
+        return u"Too little of the store can be read for --rebuild. Start the node once with --rejoin "
+               u"instead: it "
+               "sets this store aside. Without other members it then founds an empty cluster, so give it the "
+               "options of its first start, and restore a backup."_s;
     return u"Start the node once with --rejoin: it sets this store aside, and the other members refill it. "
            u"If "
            "no other member has the data, start it once with --rebuild, which keeps what can be read, or "

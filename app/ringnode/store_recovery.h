@@ -42,7 +42,7 @@ public:
     quint64 rebuilds() const { return m_rebuilds; }
 
     // What an operator can do about a store that is refused as damaged.
-    static QString advice();
+    QString advice() const;
 
 private:
     enum class Consent { None, Operator };

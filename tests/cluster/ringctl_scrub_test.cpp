@@ -42,10 +42,10 @@ class RingctlScrubTest : public QObject {
     Q_OBJECT
 private Q_SLOTS:
     void damageOnADiskIsFoundRepairedAndNeverRead();
-    void aBlockThatCannotBeReadIsReported();
+    void aBlockThatCannotBeReadIsMendedAndReported();
 };
 
-void RingctlScrubTest::aBlockThatCannotBeReadIsReported()
+void RingctlScrubTest::aBlockThatCannotBeReadIsMendedAndReported()
 {
     ChaosCluster cluster(3);
     QVERIFY(cluster.start());
@@ -60,8 +60,9 @@ void RingctlScrubTest::aBlockThatCannotBeReadIsReported()
     file.close();
     QVERIFY(cluster.start());
     const RingctlResult scrubbed = cluster.ctl({u"scrub"_s});
-    QCOMPARE(scrubbed.exitCode, 1);
-    QVERIFY2(scrubbed.output.contains("of n2 cannot be read"), scrubbed.output.constData());
+    QCOMPARE(scrubbed.exitCode, 0);
+    const QByteArray status = cluster.ctl({u"status"_s}).output.simplified();
+    QVERIFY2(status.contains("the store of n2 was damaged, and was rebuilt"), status.constData());
     QCOMPARE(cluster.ctl({u"get"_s, QString::fromLatin1(key)}, 1).exitCode, 0);
 }
 

@@ -21,7 +21,9 @@ struct IntegrationTrouble {
     QLatin1StringView sentence; // %1: the nodes; %2: the field's text on the first of them
 };
 
-constexpr std::array<IntegrationTrouble, 10> integrationTroubles{{
+constexpr std::array<IntegrationTrouble, 11> integrationTroubles{{
+    {"integrity"_L1, "damaged_now"_L1,
+     "WARNING: %1 has damaged keys, which its log names. If no other replica repairs one, write it with \"ringctl put\", then restore it with --replace."_L1},
     {"storage"_L1, "damage"_L1,
      "WARNING: parts of the store of %1 cannot be read. The log says when it is rebuilt. %2"_L1},
     {"storage"_L1, "rebuilds"_L1,

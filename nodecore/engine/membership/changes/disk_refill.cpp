@@ -102,10 +102,12 @@ void DiskRefill::endIfOver()
                                     "shows this until you run \"ringctl cluster accept-loss\""),
                      {{"lost", slots[Outcome::MayBeLost]}, {"slots", slotCount}}});
     }
-    m_log.write({Severity::Info, "filled-again",
-                 m_records.condition() == StoreCondition::Unverified
-                     ? QStringLiteral("this node has been compared with the other replicas, and is complete")
-                     : QStringLiteral("the other members have refilled this node")});
+    if (m_picture.ring().nodes().size() > 1)
+        m_log.write(
+            {Severity::Info, "filled-again",
+             m_records.condition() == StoreCondition::Unverified
+                 ? QStringLiteral("this node has been compared with the other replicas, and is complete")
+                 : QStringLiteral("the other members have refilled this node")});
     end();
 }
 

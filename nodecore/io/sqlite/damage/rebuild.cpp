@@ -34,8 +34,10 @@ Result<DamagedSource> openDamagedSource(const StorePaths& paths, Loading loading
         .and_then([&] { return Connection::open(paths.database, Connection::Access::ReadOnly); })
         .and_then([&](std::unique_ptr<Connection> connection) {
             source.connection = std::move(connection);
-            return loadStore(*source.connection, paths.sheets, loading);
+            // Otherwise SQLite reads nothing of a file that is shorter than its header says.
+            return source.connection->execute(u"PRAGMA writable_schema=ON"_s);
         })
+        .and_then([&] { return loadStore(*source.connection, paths.sheets, loading); })
         .and_then([&](LoadedStore loaded) {
             source.loaded = std::move(loaded);
             const OpenMark openMark(paths.open, QSysInfo::bootUniqueId());

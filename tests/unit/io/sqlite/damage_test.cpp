@@ -276,6 +276,17 @@ private Q_SLOTS:
                 durable(disk.store(), 60'000, "of another stripe"));
     }
 
+    void aFileThatIsCutShortKeepsItsOtherRecords()
+    {
+        JournalStore disk;
+        fill(disk);
+        disk.commit(put(60'000, "large", QByteArray(400'000, 'v')));
+        disk.close();
+        QVERIFY(QFile::resize(disk.databasePath(), QFile(disk.databasePath()).size() - 8192));
+        QVERIFY(disk.isRefusedAsDamaged() && rebuildStore(disk.options(), byForce()));
+        QVERIFY(durable(disk.store(), 7, "key7") && disk.store().hasLostWrites());
+    }
+
     void aRebuildKeepsSchema1()
     {
         JournalStore disk;

@@ -88,7 +88,7 @@ private Q_SLOTS:
         QCOMPARE(killed.store().openingReport().doubt, OpeningReport::Doubt::MissingLog);
         QCOMPARE(eventsAtOpeningOf(killed), QByteArrayList{"store-may-lack-writes"});
         killed.reopen();
-        QCOMPARE(killed.store().openingReport().doubt, OpeningReport::Doubt::Inherited);
+        QCOMPARE(killed.store().openingReport().doubt, OpeningReport::Doubt::LostWrites);
     }
 
     void aRemovedLogIsStillMissedAfterAnOpeningThatEndedEarly()
