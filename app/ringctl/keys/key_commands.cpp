@@ -51,7 +51,8 @@ constexpr qsizetype maxOnTerminal = 4096;
 
 void noteTypeAndExpiry(const ClientSibling& value)
 {
-    if (!value.contentType.isEmpty())
+    // curl sends this type with any value.
+    if (!value.contentType.isEmpty() && value.contentType != "application/x-www-form-urlencoded")
         note(u"(content type %1)"_s.arg(QString::fromLatin1(value.contentType)));
     if (value.ttl.count() > 0)
         note(u"(expires in %1)"_s.arg(ttlText(value.ttl)));
