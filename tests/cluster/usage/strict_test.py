@@ -148,8 +148,9 @@ class StrictKeys(Usage):
         node = self.serve()
         node.options.remove("--first-start")
         node.stop(signal.SIGTERM)
-        with closing(sqlite3.connect(node.data / "ringmaster.db")) as store, store:  # releases without strict keys lack this entry
-            self.assertEqual(store.execute("DELETE FROM records WHERE name = ?", [b"store standing"]).rowcount, 1)
+        with closing(sqlite3.connect(node.data / "ringmaster.db")) as store, store:  # releases without strict keys lack these
+            self.assertEqual(store.execute("DELETE FROM records WHERE name IN (?, ?)", [b"store standing", b"digest"]).rowcount, 2)
+        (node.data / "store.commit").unlink()
         for _ in range(2):
             found([node])
             self.assertIn("finalize --yes", self.said(6, "strict", "add", "lock/"))

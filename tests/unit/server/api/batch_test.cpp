@@ -124,7 +124,7 @@ void BatchTest::eachEntryHasTheOutcomeOfASingleRequest()
             "?r=1&w=1&sloppy=false&timeout_ms=1000");
     QCOMPARE(m_client.last.status, 200);
     QCOMPARE(results.size(), 4);
-    QCOMPARE(namesOf(results.at(0).toObject()), words("key siblings context status"));
+    QCOMPARE(namesOf(results.at(0).toObject()), words("key siblings context shows_content_types status"));
     QCOMPARE(valuesOf(results.at(0).toObject()), words("old"));
     QCOMPARE(namesOf(results.at(1).toObject()), words("error message key context status"));
     QCOMPARE(at(results.at(1).toObject(), "status").toInt(), 404);
@@ -173,7 +173,8 @@ void BatchTest::aRefusalWithoutRoomForTheSiblingsHasNoContext()
         entries.append(R"({"op": "put", "value": "", "if_none_match": "*", "key": ")" + key + "\"}");
     }
     const QJsonArray results = ask(entries);
-    QCOMPARE(namesOf(results.first().toObject()), words("error message siblings context status"));
+    QCOMPARE(namesOf(results.first().toObject()),
+             words("error message siblings context shows_content_types status"));
     QCOMPARE(namesOf(results.last().toObject()), words("error message status"));
 }
 

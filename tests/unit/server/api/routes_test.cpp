@@ -77,7 +77,7 @@ void ApiRoutesTest::storesAndReadsAValue()
 
     const QJsonObject read = m_client->get(kv + "greeting?r=1&pr=1&sloppy=false&timeout_ms=100");
     QCOMPARE(m_client->last.status, 200);
-    QCOMPARE(namesOf(read), words("key siblings context quorum"));
+    QCOMPARE(namesOf(read), words("key siblings context shows_content_types quorum"));
     const QJsonObject sibling = first(read, "siblings");
     QCOMPARE(namesOf(sibling), words("value dot clock written_ms"));
     QCOMPARE(text(sibling, "value"), QStringLiteral("hello"));
