@@ -149,7 +149,8 @@ class StrictKeys(Usage):
         node.options.remove("--first-start")
         node.stop(signal.SIGTERM)
         with closing(sqlite3.connect(node.data / "ringmaster.db")) as store, store:  # releases without strict keys lack these
-            self.assertEqual(store.execute("DELETE FROM records WHERE name IN (?, ?)", [b"store standing", b"digest"]).rowcount, 2)
+            names = [b"store standing", b"digest"]
+            self.assertEqual(store.execute("DELETE FROM records WHERE name IN (?, ?)", names).rowcount, 2)
         (node.data / "store.commit").unlink()
         for _ in range(2):
             found([node])
