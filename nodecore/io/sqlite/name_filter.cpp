@@ -80,7 +80,7 @@ void NameFilter::add(Area area, QByteArrayView name)
 bool NameFilter::mayContain(Area area, QByteArrayView name) const
 {
     const quint64 hash = hashOf(area, name);
-    if (isMutant(Mutant::FilterForgetsKeys) && hash % 8 == 0)
+    if (isMutant(Mutant::FilterForgetsKeys) && isSlot(area) && hash % 8 == 0)
         return false;
     return std::any_of(m_parts.begin(), m_parts.end(),
                        [&](const Part& part) { return contains(part, hash); });
