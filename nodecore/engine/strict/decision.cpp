@@ -19,13 +19,7 @@ std::vector<RequestResult<PutResponse>> Decision::applyCalls(Register& state, co
             answers.emplace_back(PutResponse{{}, state.shown(clocks), {}});
             continue;
         }
-        const std::optional<Register> before = prepared.lackOfRoom ? std::optional(state) : std::nullopt;
         answers.push_back(state.apply(call->request, next, clocks, prepared.recalled));
-        if (before && state.hasValue() && state.version() != before->version()) {
-            state = *before;
-            answers.back() = tl::make_unexpected(
-                RequestFailure{.error = *prepared.lackOfRoom, .quorum = {}, .mayExist = call->mayExist});
-        }
         call->mayExist = call->mayExist || answers.back().has_value();
         next = std::max(next, state.version() + 1);
     }

@@ -10,7 +10,6 @@
 #include "nodecore/engine/strict/vote_store.h"
 
 #include <map>
-#include <optional>
 #include <vector>
 
 namespace ringmaster::strict {
@@ -22,8 +21,6 @@ public:
         wire::BallotRange range;
         Proposal latest;
         std::vector<wire::Receipt> recalled;
-        // Set if too few primaries have room. Writes that would store a value then fail with it.
-        std::optional<Error> lackOfRoom;
     };
     struct Outcome {
         // The answers hold once this is chosen. It may be chosen already.

@@ -274,27 +274,6 @@ void Proposer::answerReads()
         query(Phase::Prepare);
 }
 
-// A value that only a minority could store would have to be finished from the reserves of full disks.
-std::optional<Error> Proposer::lackOfRoom() const
-{
-    Tally accept(m_context.voter.electorate.history(), m_slot, Phase::Accept);
-    std::vector<NodeId> withRoom;
-    QStringList full;
-    for (const Tally::Entry& voter : accept.entries()) {
-        if (!m_ports.peers.isReachable(voter.node))
-            continue;
-        if (m_ports.peers.takesValues(voter.node))
-            withRoom.push_back(voter.node);
-        else
-            full.append(m_ports.peers.nameOf(voter.node));
-    }
-    if (full.isEmpty() || accept.areMajority(withRoom))
-        return std::nullopt;
-    return Error{ErrorCode::Unavailable,
-                 u"This key is strict, and needs a majority of its primaries: the disk of %1 is full."_s.arg(
-                     full.join(u" and of "))};
-}
-
 void Proposer::propose()
 {
     // An ordinary tombstone may cover a number from another cluster, above all promises of this one.
@@ -308,7 +287,6 @@ void Proposer::propose()
     // Only a later ballot ends the proposal that this prepare has bypassed.
     if (!std::exchange(m_soleVoters, {}).empty())
         m_prepared.latest.isChosen = false;
-    m_prepared.lackOfRoom = lackOfRoom();
     Result<Decision::Outcome> outcome =
         m_decision.attempt(m_key, m_prepared, m_ports.peers.self(), heardClocks());
     if (!outcome)

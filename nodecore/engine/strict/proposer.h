@@ -55,7 +55,6 @@ private:
     bool needsFurtherClocks() const;
     void endRound();
     void answerReads();
-    std::optional<Error> lackOfRoom() const;
     void propose();
     void conclude();
     void retryOnFullDisks(std::vector<NodeId> refusers);

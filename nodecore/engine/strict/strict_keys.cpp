@@ -155,10 +155,15 @@ std::optional<Error> StrictKeys::whyNotToLead(const Call& call) const
                      u"Too many requests for strict keys are waiting. Try again in a moment."_s};
     const std::vector<NodeId>& primaries =
         m_ports.peers.ring().preferenceList(m_ports.replica.slot(call.request.key));
-    const auto takesValues = [this](NodeId node) { return m_ports.peers.takesValues(node); };
-    if (call.request.content && !primaries.empty() &&
-        std::ranges::count_if(primaries, takesValues) < majorityOf(primaries.size()))
-        return Error{ErrorCode::ReadOnly, u"Too many primaries of this strict key have a full disk."_s};
+    const auto canStore = [this](NodeId node) {
+        return m_ports.peers.isReachable(node) && m_ports.peers.takesValues(node);
+    };
+    const auto isFull = [&](NodeId node) { return m_ports.peers.isReachable(node) && !canStore(node); };
+    // A value that only a minority stores would have to be finished from the reserves of the full disks.
+    if (call.request.content && std::ranges::any_of(primaries, isFull) &&
+        std::ranges::count_if(primaries, canStore) < majorityOf(primaries.size()))
+        return Error{ErrorCode::ReadOnly,
+                     u"Too many primaries of this strict key have a full disk or are down."_s};
     return std::nullopt;
 }
 
