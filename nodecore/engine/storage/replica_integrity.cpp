@@ -246,6 +246,7 @@ void Replica::heal(const Key& key, const SiblingSet& others, Heard heard, std::f
     if (held->wasUnsound && !changed)
         return done(false);
     WriteBatch batch;
+    batch.isRestoring = true; // a full disk takes it too, or the key could be neither read nor backed up
     m_healed.clear();
     if (held->wasUnsound)
         put(batch, at, key, *held);

@@ -20,7 +20,7 @@ private Q_SLOTS:
     void aStepOfTheScrubReadsSeveralSlotsWithinItsBudget();
     void scrubContinuesAfterRestart();
     void lostHistoryIsUnreadableUntilAllReplicasAnswer();
-    void fullDiskOnlyDelaysRepair();
+    void fullDiskTakesTheRepair();
     void damagedOnlyCopyIsUnreadableButCanBeReplaced_data();
     void damagedOnlyCopyIsUnreadableButCanBeReplaced();
     void damagedTombstoneThatOthersHaveReapedCanBeDeletedAgain();
@@ -249,8 +249,7 @@ void BitRotTest::lostHistoryIsUnreadableUntilAllReplicasAnswer()
     QVERIFY(hasTrueSummaries(cluster, 0));
 }
 
-// The repaired value cannot be stored while the disk is full.
-void BitRotTest::fullDiskOnlyDelaysRepair()
+void BitRotTest::fullDiskTakesTheRepair()
 {
     VirtualCluster cluster(unscrubbed());
     QVERIFY(cluster.startAll());
@@ -259,9 +258,6 @@ void BitRotTest::fullDiskOnlyDelaysRepair()
     cluster.disk(1).becomeReadOnly(QStringLiteral("The disk is full."));
     QVERIFY(flip(cluster, 1, "k", 5 * 8)); // in the actor id
     QVERIFY(!cluster.get(1, "k", quorumOf(3)));
-    cluster.runFor(15s);
-    QCOMPARE(integrityOf(cluster, 1).damagedNow, quint64(1));
-    cluster.disk(1).recover();
     QVERIFY(cluster.runUntil([&] { return storedAt(cluster, 1, "k") == sound; }, 40s));
     QCOMPARE(integrityOf(cluster, 1).damagedNow, quint64(0));
 }
