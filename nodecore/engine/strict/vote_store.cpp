@@ -95,9 +95,10 @@ void VoteStore::accept(const Key& key, Proposal proposal, bool hasValue, Store::
     vote(key, std::move(proposal), hasValue, ifFull, std::move(done));
 }
 
+// Only the chosen version closes an open vote for an earlier one.
 void VoteStore::learn(const Key& key, const Proposal& chosen, Store::WriteDone done)
 {
-    merge(key, chosen, IfFull::Refuse, std::move(done));
+    merge(key, chosen, openVote(key) != nullptr ? IfFull::Lend : IfFull::Refuse, std::move(done));
 }
 
 void VoteStore::copy(const Key& key, Proposal proposal, bool hasValue, Store::WriteDone done)

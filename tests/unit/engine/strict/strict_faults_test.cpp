@@ -152,6 +152,26 @@ private Q_SLOTS:
         QCOMPARE(cluster.listing(third), QByteArrayList());
     }
 
+    void aFullDiskClosesItsVoteForAVersionThatWasReplaced()
+    {
+        StrictCluster cluster;
+        const int leader = cluster.primaryOf("s/k", 0);
+        const int voter = cluster.primaryOf("s/k", 1);
+        const int third = cluster.primaryOf("s/k", 2);
+        cluster.crash(third);
+        QVERIFY(cluster.put(leader, "s/k", "old"));
+        cluster.crash(voter);
+        cluster.start(third);
+        cluster.runFor(2s);
+        QVERIFY(cluster.put(leader, "s/k", "new"));
+        cluster.fill(voter);
+        cluster.start(voter);
+        QCOMPARE(cluster.store(voter).totals().objects, 0);
+        cluster.runFor(600ms);
+        QCOMPARE(cluster.finishVotes(voter), QString());
+        QCOMPARE(cluster.store(voter).totals().live, 1);
+    }
+
     void aLargeWriteThatOnlyOneNodeTookDoesNotBlockItsKey()
     {
         StrictCluster cluster;
