@@ -98,7 +98,8 @@ void VoteStore::accept(const Key& key, Proposal proposal, bool hasValue, Store::
 // Only the chosen version closes an open vote for an earlier one.
 void VoteStore::learn(const Key& key, const Proposal& chosen, Store::WriteDone done)
 {
-    merge(key, chosen, openVote(key) != nullptr ? IfFull::Lend : IfFull::Refuse, std::move(done));
+    const Vote* open = openVote(key);
+    merge(key, chosen, open != nullptr && open->isStored ? IfFull::Lend : IfFull::Refuse, std::move(done));
 }
 
 void VoteStore::copy(const Key& key, Proposal proposal, bool hasValue, Store::WriteDone done)
