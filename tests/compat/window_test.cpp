@@ -2,7 +2,7 @@
 // The window understands the settings of each release, and starts the cluster that the release has launched
 // over ssh. The expected values are those that stored_window.py has entered.
 #include "nodecore/admin/launch/ssh/remote_cluster.h"
-#include "nodecore/admin/launch/ssh/shell_words.h"
+#include "nodecore/admin/servers/ssh/shell_words.h"
 #include "tests/support/paths/paths.h"
 #include "tests/ui/fake_source.h"
 #include "ui/flows/clusters/cluster_memory.h"

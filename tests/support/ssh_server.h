@@ -4,7 +4,7 @@
 #pragma once
 
 #include "nodecore/admin/launch/local/ports.h"
-#include "nodecore/admin/launch/ssh/ssh.h"
+#include "nodecore/admin/servers/ssh/ssh.h"
 
 #include <QDir>
 #include <QProcess>

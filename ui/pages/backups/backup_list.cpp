@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/pages/backups/backup_list.h"
 
-#include "nodecore/admin/launch/ssh/shell_words.h"
+#include "nodecore/admin/servers/ssh/shell_words.h"
 #include "ui/session/words.h"
 #include "ui/theme/style_sheet.h"
 #include "ui/widgets/command/command_link.h"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/command/command_link.h"
 
-#include "nodecore/admin/launch/ssh/shell_words.h"
+#include "nodecore/admin/servers/ssh/shell_words.h"
 #include "ui/session/access/cluster_access.h"
 #include "ui/session/cluster_source.h"
 #include "ui/session/words.h"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/admin/launch/ssh/remote_cluster.h"
 
-#include "nodecore/admin/launch/ssh/shell_words.h"
+#include "nodecore/admin/servers/ssh/shell_words.h"
 #include "nodecore/base/env/log_line.h"
 #include "nodecore/client/snapshot_builder.h"
 #include "nodecore/engine/membership/table/member.h"

@@ -9,7 +9,7 @@
 #pragma once
 
 #include "nodecore/admin/launch/ssh/launch_authority.h"
-#include "nodecore/admin/launch/ssh/ssh.h"
+#include "nodecore/admin/servers/ssh/ssh.h"
 
 #include <QObject>
 #include <QUrl>

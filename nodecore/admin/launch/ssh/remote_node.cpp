@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/admin/launch/ssh/remote_node.h"
 
-#include "nodecore/admin/launch/ssh/shell_words.h"
+#include "nodecore/admin/servers/ssh/shell_words.h"
 #include "nodecore/io/os/shell_probes.h"
 #include "nodecore/io/stream/address.h"
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/admin/launch/ssh/ssh.h"
+#include "nodecore/admin/servers/ssh/ssh.h"
 
 #include <QTest>
 
