@@ -1,0 +1,82 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// What an operator asks of a managed cluster. Plain values.
+#pragma once
+
+#include <QJsonObject>
+#include <QMap>
+#include <QStringList>
+
+#include <optional>
+
+namespace ringmaster {
+
+// Options of ringnode by their names without dashes. A flag has the value "true". "redis" and "avro" have a
+// port, to which further nodes of a server add 1, 2, ...
+using NodeSettings = QMap<QString, QString>;
+
+// Each kind lists the fields of JobRequest that it reads. Those marked * also work on a local cluster.
+enum class JobKind {
+    Create,       // cluster, servers, the placement, settings, the programs
+    Start,        // all nodes that do not run; also lets systemd supervise where it now can
+    Stop,         // all nodes; they stay down
+    Add,          // servers, the placement, the programs
+    Replace,      // node, which must be down; one of servers, the placement, the programs
+    Retire,       // * node, which may also name a server; isForced
+    Configure,    // * settings, unset
+    Upgrade,      // the programs
+    GoBack,       // to the build before the last upgrade, also before an unfinished one
+    Renew,        // the certificates
+    NewAuthority, //
+    Schedule,     // backup; nothing ends the schedule
+    BackUp,       // now, as the schedule would
+    Adopt,        // servers, of which one is enough; cluster and serverFolder if known; authority; installed
+    Destroy,      // * cluster, as the user has typed it
+    Continue,     // the unfinished job
+    Abandon,      // forgets the unfinished job, and keeps what it has done
+};
+
+struct BackupSchedule {
+    QString server;                         // empty in a request: the first one
+    QString when = QStringLiteral("03:00"); // each day at HH:MM of the server, "hourly", or "every 15m"
+    int keep = 14;
+    friend bool operator==(const BackupSchedule&, const BackupSchedule&) = default;
+};
+
+struct JobRequest {
+    JobKind kind = JobKind::Start;
+    QString cluster = {};
+    QStringList servers = {}; // as for ssh
+    QString node = {};
+
+    // The placement of new nodes.
+    int nodesPerServer = 1;
+    QStringList zones = {};                // the servers take them in turn
+    QMap<QString, QString> addresses = {}; // by server; otherwise the address at which ssh has reached it
+    QString serverFolder = {};             // absolute or below the home; empty: ringmaster/CLUSTER
+    int httpPort = 8101;                   // further nodes of a server take the next ports
+    int peerPort = 7101;
+
+    NodeSettings settings = {};
+    QStringList unset = {};
+
+    // The programs. A server gets the first that fits its architecture: one of `bundles`, the programs of
+    // this machine, or the ringnode in its PATH. A new node of a cluster gets the cluster's build instead.
+    QStringList bundles = {};
+    QString programFolder = {}; // of this machine; empty: beside this program
+    QString installed = {};     // a ringnode on the servers; nothing is uploaded then
+
+    std::optional<BackupSchedule> backup = {};
+    QString authority = {}; // a folder with the cluster's ca.key
+    QString sshConfig = {}; // Create and Adopt keep it in the record
+    bool isForced = false;  // accepts that keys are left with fewer replicas
+
+    friend bool operator==(const JobRequest&, const JobRequest&) = default;
+};
+
+QString wordOf(JobKind kind); // "create", "go-back"
+// "Upgrading, one node at a time", "Retiring n2".
+QString titleOf(const JobRequest& request);
+QJsonObject toJson(const JobRequest& request);
+std::optional<JobRequest> jobRequestFrom(const QJsonObject& object);
+
+} // namespace ringmaster
