@@ -88,6 +88,8 @@ if(TARGET usage_services_test)
     add_dependencies(usage_services_test kafka_mock_broker)
 endif()
 
+ringmaster_python_test(hosts_self_test support/hosts/hosts_test.py slow)
+
 if(TARGET RdKafka::rdkafka)
     add_executable(kafka_mock_broker unit/server/kafka/mock_broker.cpp)
     target_link_libraries(kafka_mock_broker PRIVATE ringmaster_options RdKafka::rdkafka)

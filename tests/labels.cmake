@@ -4,7 +4,7 @@
 set(outside_tests
     cluster_avro_client cluster_closed_node cluster_discovery_registries cluster_monitoring
     cluster_proxy_load_balancer cluster_redis_clients cluster_remote_launch cluster_web_page
-    packaging_deb packaging_lint packaging_train ui_clusters_over_ssh ui_every_value_outside
+    hosts_.* packaging_deb packaging_lint packaging_train ui_clusters_over_ssh ui_every_value_outside
     usage_examples usage_redis_equal usage_redis_libraries usage_services)
 
 # Long runs: repeated random faults, load and timeouts. Only packaging/test --all runs them.
