@@ -2,7 +2,6 @@
 #include "app/ringmaster/windows.h"
 
 #include "nodecore/admin/launch/local/known_clusters.h"
-#include "ui/flows/clusters/cluster_memory.h"
 #include "ui/flows/clusters/new_cluster.h"
 #include "ui/replay/replay_window.h"
 #include "ui/session/local_source.h"
@@ -15,6 +14,7 @@
 #include <QProcess>
 #include <QSettings>
 
+#include <algorithm>
 #include <cstdio>
 
 namespace ringmaster {
@@ -23,7 +23,8 @@ namespace {
 std::unique_ptr<ClusterSource> makeSource(const Arguments& arguments)
 {
     if (arguments.attach)
-        return std::make_unique<RemoteSource>(*arguments.attach);
+        return std::make_unique<RemoteSource>(*arguments.attach,
+                                              cluster_memory::otherNodesOf(*arguments.attach));
     LocalClusterSpec spec;
     spec.folder = arguments.folder;
     spec.nodes = arguments.nodes;
@@ -63,7 +64,7 @@ MainWindow& Windows::openCluster()
 {
     m_source = makeSource(m_arguments);
     if (m_arguments.attach)
-        m_untilConnected = connect(m_source.get(), &ClusterSource::changed, this, &Windows::rememberAttached);
+        connect(m_source.get(), &ClusterSource::changed, this, &Windows::rememberAttached);
     else
         rememberClusterFolder(m_arguments.folder);
     m_cluster = std::make_unique<MainWindow>(*m_source, m_theme);
@@ -77,18 +78,20 @@ MainWindow& Windows::openCluster()
     return *m_cluster;
 }
 
-// Once the cluster answers, it is among the recent ones, with the addresses of all its nodes.
+// Once the cluster answers, it is among the recent ones. The addresses of its nodes follow its members.
 void Windows::rememberAttached()
 {
     const ClusterSnapshot& snapshot = m_source->snapshot();
     if (!snapshot.connected)
         return;
-    disconnect(m_untilConnected);
-    AttachedCluster cluster{*m_arguments.attach, snapshot.cluster, {}};
-    for (const MemberSnapshot& member : snapshot.members)
-        cluster.others.append(member.url());
-    cluster.others.removeAll(cluster.url);
-    cluster_memory::rememberAttached(cluster);
+    const AttachedCluster cluster = attachedClusterOf(*m_arguments.attach, snapshot);
+    const std::optional<AttachedCluster> before = std::exchange(m_remembered, cluster);
+    if (before == cluster)
+        return;
+    // The user may have forgotten the cluster while its window is open.
+    if (!before ||
+        std::ranges::count(cluster_memory::attachedClusters(), cluster.url, &AttachedCluster::url) > 0)
+        cluster_memory::rememberAttached(cluster);
 }
 
 void Windows::openStartScreen(const QString& address)

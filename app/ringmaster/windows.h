@@ -4,6 +4,7 @@
 #pragma once
 
 #include "app/ringmaster/arguments.h"
+#include "ui/flows/clusters/cluster_memory.h"
 
 #include <QObject>
 #include <QPointer>
@@ -40,7 +41,7 @@ private:
     const Arguments& m_arguments;
     Theme& m_theme;
     std::unique_ptr<ClusterSource> m_source;
-    QMetaObject::Connection m_untilConnected;
+    std::optional<AttachedCluster> m_remembered; // as it was last saved
     std::unique_ptr<MainWindow> m_cluster;
     std::unique_ptr<ClustersWindow> m_start;
     QList<QPointer<ReplayWindow>> m_replays;

@@ -41,6 +41,7 @@ private Q_SLOTS:
     void signingOutRevokesTheToken();
     void aRemovedUserIsAskedAgain();
     void aCertificateSignsInToo();
+    void theClusterOpensWhileItsFirstNodeIsDown();
     void theTopBarWarnsOfAnInsecureNode();
     void theFirstCertificateToExpireIsNamed();
 
@@ -100,7 +101,7 @@ void ClosedClusterTest::openWindow(const QString& url)
 {
     m_window.reset();
     m_source.reset();
-    m_source = std::make_unique<RemoteSource>(QUrl(url));
+    m_source = std::make_unique<RemoteSource>(QUrl(url), cluster_memory::otherNodesOf(QUrl(url)));
     m_window = std::make_unique<MainWindow>(*m_source, *m_theme);
     m_window->resize(920, 600);
     m_window->show();
@@ -323,6 +324,22 @@ void ClosedClusterTest::aCertificateSignsInToo()
     QTRY_VERIFY_WITH_TIMEOUT(!events.isEmpty(), patienceMs);
     m_window->openPage(u"faults"_s); // an admin learns the other reason
     QTRY_COMPARE_WITH_TIMEOUT(labelsWith(u"--enable-fault-injection"_s).size(), 1, patienceMs);
+}
+
+void ClosedClusterTest::theClusterOpensWhileItsFirstNodeIsDown()
+{
+    cluster_memory::rememberAttached(attachedClusterOf(QUrl(m_nodes->url()), m_source->snapshot()));
+    m_nodes->node(1).signal(SIGKILL);
+    QTRY_VERIFY_WITH_TIMEOUT(!m_nodes->node(1).isRunning(), patienceMs);
+    openWindow(m_nodes->url());
+    QTRY_COMPARE_WITH_TIMEOUT(shown("signedInAs"), u"root · admin"_s, patienceMs);
+    QTRY_COMPARE_WITH_TIMEOUT(reachableNodes(), 2, patienceMs);
+
+    ClusterFinder finder;
+    finder.start();
+    QTRY_VERIFY_WITH_TIMEOUT(finder.clusterAt(m_nodes->url()) != nullptr, patienceMs);
+    QTRY_COMPARE_WITH_TIMEOUT(headlineOf(*finder.clusterAt(m_nodes->url())), u"Running, 2 of 3 nodes up"_s,
+                              patienceMs);
 }
 
 void ClosedClusterTest::theTopBarWarnsOfAnInsecureNode()

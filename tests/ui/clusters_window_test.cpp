@@ -29,6 +29,8 @@ private Q_SLOTS:
     void anAddressThatDoesNotAnswerCanBeCorrected();
     void theNameOfAClusterLeadsToTheOthers();
     void aLostClusterLeadsToItsAddress();
+    void aKnownClusterOpensThroughAnyMember();
+    void forgettingAsksFirst();
     void aProductionClusterIsOnlyStoppedByItsName();
 
 private:
@@ -104,6 +106,42 @@ void ClustersWindowTest::aLostClusterLeadsToItsAddress()
     QTest::mouseClick(change, Qt::LeftButton);
     QCOMPARE(part<QLineEdit>("attachAddress")->text(), QStringLiteral("http://127.0.0.1:1"));
     QVERIFY(!part<QLabel>("attachProblem")->text().isEmpty());
+}
+
+void ClustersWindowTest::aKnownClusterOpensThroughAnyMember()
+{
+    const QUrl silent(QStringLiteral("http://127.0.0.1:1"));
+    cluster_memory::rememberAttached(attachedClusterOf(silent, m_source->snapshot()));
+    QSignalSpy asked(m_window.get(), &ClustersWindow::urlAsked);
+    type("attachAddress", silent.toString());
+    QTest::keyClick(part<QLineEdit>("attachAddress"), Qt::Key_Return);
+    QTRY_COMPARE_WITH_TIMEOUT(asked.size(), 1, patienceMs);
+    QCOMPARE(cluster_memory::otherNodesOf(silent).size(), 3);
+
+    RemoteSource source(silent, cluster_memory::otherNodesOf(silent));
+    source.start();
+    QTRY_COMPARE_WITH_TIMEOUT(source.phase(), ClusterSource::Phase::Running, patienceMs);
+    cluster_memory::forget(silent.toString());
+}
+
+void ClustersWindowTest::forgettingAsksFirst()
+{
+    const QUrl lost(QStringLiteral("http://127.0.0.1:2"));
+    cluster_memory::rememberAttached({lost, QStringLiteral("lost"), {}});
+    const auto lostCard = [&]() -> ClusterCard* {
+        const QList<ClusterCard*> cards = m_window->findChildren<ClusterCard*>();
+        const auto found = std::ranges::find(cards, lost.toString(),
+                                             [](ClusterCard* each) { return each->cluster().place; });
+        return found == cards.end() ? nullptr : *found;
+    };
+    QTRY_VERIFY_WITH_TIMEOUT(lostCard() && part<QPushButton>("forgetCluster", lostCard())->isVisible(),
+                             patienceMs);
+    press("forgetCluster", lostCard());
+    auto* prompt = part<QDialog>("dangerPrompt");
+    QVERIFY(prompt != nullptr);
+    QCOMPARE(cluster_memory::attachedClusters().first().url, lost);
+    QTest::mouseClick(part<QPushButton>("agree", prompt), Qt::LeftButton);
+    QTRY_VERIFY_WITH_TIMEOUT(!lostCard() && !part<QDialog>("dangerPrompt"), patienceMs);
 }
 
 void ClustersWindowTest::aProductionClusterIsOnlyStoppedByItsName()

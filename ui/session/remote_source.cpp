@@ -5,11 +5,11 @@
 
 namespace ringmaster {
 
-RemoteSource::RemoteSource(QUrl seed, QObject* parent)
+RemoteSource::RemoteSource(QUrl seed, const QList<QUrl>& others, QObject* parent)
     : ClusterSource(parent)
     , m_seed(std::move(seed))
-    , m_survey({m_seed})
-    , m_client({m_seed})
+    , m_survey(QList{m_seed} + others)
+    , m_client(QList{m_seed} + others)
     , m_port(m_client)
 {
     connect(&m_survey, &LiveSurvey::eventReceived, this, &ClusterSource::eventReceived);
@@ -22,6 +22,7 @@ RemoteSource::RemoteSource(QUrl seed, QObject* parent)
     });
     if (usesTls(m_seed)) {
         m_access = std::make_unique<ClusterAccess>(m_seed);
+        m_access->setNodes(others);
         connect(m_access.get(), &ClusterAccess::changed, this, &RemoteSource::followAccess);
         connect(&m_survey, &LiveSurvey::addressesChanged, m_access.get(), &ClusterAccess::setNodes);
     }

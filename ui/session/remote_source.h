@@ -13,7 +13,8 @@ namespace ringmaster {
 class RemoteSource : public ClusterSource {
     Q_OBJECT
 public:
-    explicit RemoteSource(QUrl seed, QObject* parent = nullptr);
+    // others: where the cluster's other nodes were last seen. They are asked if the seed does not answer.
+    explicit RemoteSource(QUrl seed, const QList<QUrl>& others = {}, QObject* parent = nullptr);
     ~RemoteSource() override;
 
     Phase phase() const override { return m_everConnected ? Phase::Running : Phase::Starting; }

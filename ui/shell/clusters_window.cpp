@@ -260,14 +260,17 @@ void ClustersWindow::forget(const KnownCluster& cluster)
         m_finder.refresh();
     };
     const Login login = login_store::find(cluster.place);
-    if (login.storage == TokenStorage::None)
-        return forgetNow();
-    const Danger danger{tr("Forget %1 and your sign-in?").arg(visibleText(cluster.place)),
-                        login.tokenId.isEmpty()
-                            ? tr("The token that you have pasted is erased here. It stays valid, because "
-                                 "other programs may use it.")
-                            : tr("The window's token is revoked. The cluster keeps running."),
-                        tr("Forget")};
+    const QString place = visibleText(cluster.place);
+    const bool hasToken = login.storage != TokenStorage::None;
+    const Danger danger{
+        hasToken ? tr("Forget %1 and your sign-in?").arg(place) : tr("Forget %1?").arg(place),
+        !hasToken
+            ? tr("Its addresses and its mark are erased here. Its nodes and their data are not touched.")
+        : login.tokenId.isEmpty()
+            ? tr("The token that you have pasted is erased here. It stays valid, because "
+                 "other programs may use it.")
+            : tr("The window's token is revoked. The cluster keeps running."),
+        tr("Forget")};
     DangerPrompt::ask(danger, {}, this, forgetNow);
 }
 

@@ -68,7 +68,7 @@ void AttachForm::attach()
 
 void AttachForm::ask(const QUrl& url)
 {
-    m_client = std::make_unique<NodeClient>(QList<QUrl>{url});
+    m_client = std::make_unique<NodeClient>(QList{url} + cluster_memory::otherNodesOf(url));
     m_client->json(route::members, this,
                    [this, url](const ClientResult<QJsonObject>& answer) { takeAnswer(url, answer); });
 }
@@ -88,7 +88,7 @@ void AttachForm::takeAnswer(const QUrl& url, const ClientResult<QJsonObject>& an
     if (!members)
         return say(tr("No node answers at %1. Correct the address, or start the node. (%2)")
                        .arg(url.toDisplayString(), members.error()));
-    cluster_memory::rememberAttached({url, members->cluster, {}});
+    cluster_memory::rememberAttached(attachedClusterOf(url, *members));
     Q_EMIT attached(url);
 }
 

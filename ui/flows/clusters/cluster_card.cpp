@@ -59,7 +59,7 @@ ClusterCard::ClusterCard(const Theme& theme, QWidget* parent)
     m_stop->setText(tr("Stop all"));
     m_servers->setText(tr("Servers…"));
     m_servers->setToolTip(plainToolTip(tr("Checks the servers; then the nodes can be started and stopped")));
-    m_forget->setText(tr("Forget"));
+    m_forget->setText(tr("Forget…"));
     auto* layout = new QVBoxLayout(this);
     layout->setContentsMargins(18, 12, 14, 12);
     layout->setSpacing(2);

@@ -1,11 +1,28 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/flows/clusters/cluster_memory.h"
 
+#include "nodecore/client/snapshot_builder.h"
+
 #include <QDateTime>
 #include <QSettings>
 #include <QStringList>
 
 #include <algorithm>
+
+namespace ringmaster {
+
+AttachedCluster attachedClusterOf(const QUrl& url, const ClusterSnapshot& members)
+{
+    AttachedCluster cluster{url, members.cluster, {}};
+    const ClusterSnapshot withScheme = withSchemeOf(url, members);
+    for (const MemberSnapshot& member : withScheme.members) {
+        if (const QUrl other = member.url(); other.isValid() && other != url && !hasLeftRing(member))
+            cluster.others.append(other);
+    }
+    return cluster;
+}
+
+} // namespace ringmaster
 
 namespace ringmaster::cluster_memory {
 namespace {
@@ -144,6 +161,13 @@ void rememberAttached(const AttachedCluster& cluster)
     const QList<AttachedCluster> known = attachedClusters();
     for (const AttachedCluster& old : known.mid(mostAttached))
         memory.remove(attachedKey(old.url.toString()));
+}
+
+QList<QUrl> otherNodesOf(const QUrl& url)
+{
+    const QList<AttachedCluster> known = attachedClusters();
+    const auto found = std::ranges::find(known, url, &AttachedCluster::url);
+    return found == known.end() ? QList<QUrl>() : found->others;
 }
 
 RemoteClusterSpec lastLaunch()

@@ -6,6 +6,7 @@
 #pragma once
 
 #include "nodecore/admin/launch/ssh/remote_cluster.h"
+#include "nodecore/client/cluster_snapshot.h"
 #include "ui/session/cluster_mark.h"
 
 #include <QList>
@@ -22,6 +23,9 @@ struct AttachedCluster {
     friend bool operator==(const AttachedCluster&, const AttachedCluster&) = default;
 };
 
+// What to remember of the cluster that was attached at `url` and has listed these members.
+AttachedCluster attachedClusterOf(const QUrl& url, const ClusterSnapshot& members);
+
 namespace cluster_memory {
 
 inline constexpr qsizetype mostAttached = 50; // the one that was used longest ago is forgotten first
@@ -35,6 +39,8 @@ void setMark(const QString& place, const ClusterMark& mark);
 QList<AttachedCluster> attachedClusters();
 // Adds the cluster as the most recent one, or updates it.
 void rememberAttached(const AttachedCluster& cluster);
+// The other nodes of the cluster that was attached at `url`; empty if there is no such cluster.
+QList<QUrl> otherNodesOf(const QUrl& url);
 // What the form for launches over ssh last contained; the defaults at first.
 RemoteClusterSpec lastLaunch();
 void setLastLaunch(const RemoteClusterSpec& spec);
