@@ -3,6 +3,7 @@
 
 #include "nodecore/io/httpclient/keyring.h"
 #include "nodecore/io/httpclient/node_request.h"
+#include "nodecore/io/httpclient/tunnels.h"
 #include "nodecore/protocol/route.h"
 
 #include <QJsonDocument>
@@ -15,14 +16,16 @@ namespace {
 
 constexpr qint64 retryMs = 1000;
 
+// Verifies the certificate against the node's own address, also through a tunnel, and refuses a revoked key.
 // Call this right after open(). QWebSocket has no signal between the TLS handshake and its request, but its
 // newest child, the QSslSocket, has one.
-void abortIfKeyIsRevoked(QWebSocket& webSocket, const SharedCredentials& credentials)
+void verifyNodeOf(QWebSocket& webSocket, const QUrl& node, const SharedCredentials& credentials)
 {
     const QList<QSslSocket*> sockets = webSocket.findChildren<QSslSocket*>();
     if (sockets.isEmpty())
         return webSocket.abort(); // the key cannot be checked
     QSslSocket* socket = sockets.last();
+    socket->setPeerVerifyName(node.host());
     QObject::connect(socket, &QSslSocket::encrypted, socket, [socket, credentials] {
         if (credentials->isRevoked(socket->peerCertificate()))
             socket->abort();
@@ -63,6 +66,10 @@ void EventStream::follow(const QUrl& node)
     QUrl url = originOf(node);
     url.setScheme(usesTls(node) ? QStringLiteral("wss") : QStringLiteral("ws"));
     url.setPath(route::events);
+    if (const std::optional<quint16> tunnel = tunnels::portFor(node)) {
+        url.setHost(tunnels::entranceHost);
+        url.setPort(*tunnel);
+    }
     QNetworkRequest request(url);
     if (!usesTls(node))
         return m_socket.open(request);
@@ -74,7 +81,7 @@ void EventStream::follow(const QUrl& node)
     if (!credentials->authorization().isEmpty())
         request.setRawHeader("Authorization", credentials->authorization());
     m_socket.open(request);
-    abortIfKeyIsRevoked(m_socket, credentials);
+    verifyNodeOf(m_socket, node, credentials);
 }
 
 void EventStream::close()

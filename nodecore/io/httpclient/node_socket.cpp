@@ -2,6 +2,7 @@
 #include "nodecore/io/httpclient/node_socket.h"
 
 #include "nodecore/io/httpclient/credentials.h"
+#include "nodecore/io/httpclient/tunnels.h"
 #include "nodecore/io/tls/certificate.h"
 
 #include <QSslSocket>
@@ -119,11 +120,14 @@ NodeSocket::~NodeSocket()
 
 void NodeSocket::open()
 {
-    const auto port = static_cast<quint16>(m_node.port());
-    if (m_tls != nullptr)
-        m_tls->connectToHostEncrypted(m_node.host(), port, m_credentials->member());
-    else
-        m_socket->connectToHost(m_node.host(), port);
+    // A tunnel accepts a connection even if its node is down. The handshake then fails, so nothing is sent.
+    const std::optional<quint16> tunnel = tunnels::portFor(m_node);
+    const QString host = tunnel ? QString(tunnels::entranceHost) : m_node.host();
+    const quint16 port = tunnel.value_or(static_cast<quint16>(m_node.port()));
+    if (m_tls == nullptr)
+        return m_socket->connectToHost(host, port);
+    const QString member = m_credentials->member();
+    m_tls->connectToHostEncrypted(host, port, member.isEmpty() ? m_node.host() : member);
 }
 
 bool NodeSocket::isReady() const
