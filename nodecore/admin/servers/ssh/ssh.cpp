@@ -5,6 +5,9 @@
 #include <QRegularExpression>
 #include <QTimer>
 
+#include <condition_variable>
+#include <mutex>
+
 namespace ringmaster {
 
 using namespace Qt::StringLiterals;
@@ -14,11 +17,6 @@ namespace {
 constexpr qsizetype maxOutputBytes = 256 * 1024;
 constexpr qsizetype maxErrorBytes = 16 * 1024;
 constexpr int sshFailed = 255; // the exit code of ssh itself; others are the script's
-
-QString lastLineOf(const QString& text)
-{
-    return text.trimmed().section(u'\n', -1).trimmed().left(400);
-}
 
 QProcessEnvironment englishEnvironment()
 {
@@ -81,12 +79,8 @@ public:
         connect(this, &QProcess::readyReadStandardError, this,
                 [this] { m_errors = (m_errors + readAllStandardError()).right(maxErrorBytes); });
         connect(this, &QProcess::finished, this, &SshRun::takeEnd);
-        connect(&m_timer, &QTimer::timeout, this, [this] {
-            finish(failure(
-                ErrorCode::DeadlinePassed,
-                u"%1 has not answered in time. It may still do what it was asked to; check again."_s.arg(
-                    m_server)));
-        });
+        connect(&m_timer, &QTimer::timeout, this,
+                [this] { finish(tl::make_unexpected(sshTimedOut(m_server))); });
         m_timer.setSingleShot(true);
     }
 
@@ -119,7 +113,7 @@ private:
             return finish(tl::make_unexpected(sshProblem(m_server, errors)));
         if (code != 0)
             return finish(
-                failure(ErrorCode::Unavailable, u"%1 says: %2"_s.arg(m_server, lastLineOf(errors))));
+                failure(ErrorCode::Unavailable, u"%1 says: %2"_s.arg(m_server, lastLineOfSsh(errors))));
         finish(QString::fromUtf8(readAllStandardOutput()));
     }
 
@@ -166,14 +160,19 @@ struct KnownProblem {
 const QList<KnownProblem>& knownProblems()
 {
     static const QList<KnownProblem> problems{
-        {"host key verification failed",
-         u"ssh does not know %1 yet, so it did not log in. In a terminal, run \"ssh %1\" once, compare the "
-         "fingerprint with the one that the server's administrator gives you, and answer yes. Then check again."_s},
+        {"host key verification failed", u"ssh does not know the host key of %1 or of its jump host, so it "
+                                         u"did not log in. In a terminal, run "
+                                         "\"ssh %1\" once, compare the fingerprint with the one that the "
+                                         "server's administrator gives you, and "
+                                         "answer yes. Then try again."_s},
         {"permission denied (",
-         u"%1 refused the login. This window can only log in with a key: copy yours with \"ssh-copy-id %1\", "
-         u"load "
-         "it with \"ssh-add\", or set User and IdentityFile for %1 in ~/.ssh/config. \"ssh %1\" must work "
-         "without a password."_s},
+         u"%1 refused the login. Check the account's name, as in user@host, and its password. To log in with "
+         u"a "
+         "key, copy it with \"ssh-copy-id %1\", or set IdentityFile for the server in ~/.ssh/config."_s},
+        {"administratively prohibited",
+         u"The jump host of %1 forwards no connections. Set \"AllowTcpForwarding yes\" in its sshd_config."_s},
+        {"name or service not known",
+         u"The name of %1 or of its jump host is unknown. Correct the name, or add it to ~/.ssh/config."_s},
         {"too many authentication failures",
          u"%1 refused the login after too many keys. Set IdentityFile and \"IdentitiesOnly yes\" for %1 in "
          "~/.ssh/config."_s},
@@ -196,18 +195,42 @@ const QList<KnownProblem>& knownProblems()
 Error sshProblem(const QString& server, const QString& errors)
 {
     if (errors.contains("HOST IDENTIFICATION HAS CHANGED"_L1))
-        return {ErrorCode::Foreign, u"The host key of %1 has changed, so ssh did not log in. Either the "
-                                    u"server was installed anew, or "
-                                    "somebody intercepts the connection. Ask its administrator. If the new "
-                                    "key is right, remove the old "
-                                    "one with: %2\nThen run \"ssh %1\" once in a terminal."_s.arg(
-                                        server, removalOfOldKey(errors, server))};
+        return {ErrorCode::Foreign,
+                u"The host key of %1 has changed, so ssh did not log in. Either the "
+                u"server was installed anew, or "
+                "somebody intercepts the connection. Ask its administrator. If the new "
+                "key is right, remove the old "
+                "one with: %2\nThen try again."_s.arg(server, removalOfOldKey(errors, server))};
     for (const KnownProblem& problem : knownProblems()) {
         if (errors.contains(QLatin1String(problem.sign), Qt::CaseInsensitive))
             return {ErrorCode::Unavailable, QString(problem.words).replace("%1"_L1, server)};
     }
     return {ErrorCode::Unavailable,
-            u"ssh could not connect to %1. It says: %2"_s.arg(server, lastLineOf(errors))};
+            u"ssh could not connect to %1. It says: %2"_s.arg(server, lastLineOfSsh(errors))};
+}
+
+Error sshStopped(const QString& server)
+{
+    return {ErrorCode::Unavailable, u"The work on %1 was interrupted."_s.arg(server)};
+}
+
+Error sshTimedOut(const QString& server)
+{
+    return {ErrorCode::DeadlinePassed,
+            u"%1 has not answered in time. It may still do what it was asked to; check again."_s.arg(server)};
+}
+
+QString lastLineOfSsh(const QString& text)
+{
+    return text.trimmed().section(u'\n', -1).trimmed().left(400);
+}
+
+bool pauseUnlessStopped(std::chrono::milliseconds time, const std::stop_token& stop)
+{
+    std::mutex mutex;
+    std::unique_lock lock(mutex);
+    std::condition_variable_any().wait_for(lock, stop, time, [] { return false; });
+    return !stop.stop_requested();
 }
 
 } // namespace ringmaster

@@ -14,6 +14,7 @@
 
 #include <chrono>
 #include <functional>
+#include <stop_token>
 
 namespace ringmaster {
 
@@ -39,5 +40,13 @@ void runOverSsh(const Ssh& ssh, const QString& server, const QString& script,
 
 // Explains to a person why ssh could not reach or enter the server. errors: what ssh wrote to standard error.
 Error sshProblem(const QString& server, const QString& errors);
+// The errors of a call that its caller has stopped, and of one whose time has run out.
+Error sshStopped(const QString& server);
+Error sshTimedOut(const QString& server);
+// The last line that is not empty, cut to a length that fits into a message.
+QString lastLineOfSsh(const QString& text);
+
+// Waits between two attempts. Returns false as soon as the stop is requested.
+[[nodiscard]] bool pauseUnlessStopped(std::chrono::milliseconds time, const std::stop_token& stop);
 
 } // namespace ringmaster

@@ -1,0 +1,70 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Answers the questions of all logins of one SshShell: from memory, or by asking the user, one question at a
+// time. Thread-safe.
+//
+// A password is repeated only to the server or jump host that it was typed for; a passphrase serves all
+// logins. One-time codes are not kept.
+#pragma once
+
+#include "nodecore/admin/servers/ssh/askpass_pipes.h"
+#include "nodecore/admin/servers/ssh/ssh_shell.h"
+
+#include <QDeadlineTimer>
+#include <QHash>
+
+#include <condition_variable>
+#include <mutex>
+
+namespace ringmaster {
+
+// One login's part of the conversation.
+struct SshDialogue {
+    QString server;
+    QString proxy;                  // how the server is reached; equal for servers behind one jump host
+    QHash<QString, int> given = {}; // by topic: the serial number of the last answer
+    QString lastTopic = {};
+    bool hasSkippedKey = false; // nobody could be asked for a key's passphrase
+};
+
+class SshAnswers {
+public:
+    explicit SshAnswers(SshAsker ask);
+
+    // Blocks while the user is asked. After an error the login must end without an answer.
+    [[nodiscard]] Result<QString> answer(SshDialogue& dialogue, const SshPrompt& prompt,
+                                         const std::stop_token& stop);
+
+    // Call one of these at the end of each login.
+    void noteEnd(const SshDialogue& dialogue);
+    void noteRefusal(const SshDialogue& dialogue, const Error& error);
+
+private:
+    struct Answer {
+        QString text;
+        int serial = 0;
+        // Other logins wait while the first one tries a secret, so that a typing error is one failed login.
+        QDeadlineTimer trial;
+    };
+    struct Pause {
+        Error reason;
+        QDeadlineTimer end;
+    };
+
+    // These require m_mutex.
+    void endTrial(const SshDialogue& dialogue);
+    void forgetGiven(const SshDialogue& dialogue, const QString& topic);
+    std::optional<Error> reasonNotToAsk(const SshDialogue& dialogue, const QString& topic) const;
+    Result<QString> askUser(std::unique_lock<std::mutex>& lock, SshDialogue& dialogue,
+                            const SshQuestion& question, const std::stop_token& stop);
+
+    const SshAsker m_ask;
+    std::mutex m_mutex; // guards the rest
+    std::condition_variable_any m_changed;
+    bool m_isAsking = false;
+    int m_serials = 0;
+    QHash<QString, Answer> m_answers;          // by topic
+    QHash<QString, QDeadlineTimer> m_declined; // by topic
+    QHash<QString, Pause> m_pauses;            // by server
+};
+
+} // namespace ringmaster

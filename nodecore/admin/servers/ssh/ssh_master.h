@@ -1,0 +1,63 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// One login to a server: an ssh in master mode (ControlMaster in ssh_config(5)), through which other runs of
+// ssh open sessions and tunnels. It ends with this object, with this process, or about ten seconds after the
+// server has last answered. Thread-safe.
+#pragma once
+
+#include "nodecore/admin/servers/ssh/ssh_answers.h"
+#include "nodecore/admin/servers/ssh/ssh_folder.h"
+
+#include <QUrl>
+
+namespace ringmaster {
+
+// What the user's settings say about the way to a server.
+struct SshRoute {
+    QString server;
+    QString configFile = {};
+    QString jumpHost = {};
+    QString proxy = {};                     // ProxyJump or ProxyCommand; empty for a direct connection
+    std::chrono::seconds connectTimeout{0}; // 0: none is set
+};
+
+// Asks ssh, which connects to nothing for this. REQUIRES: checkServer() accepts the server.
+[[nodiscard]] Result<SshRoute> findSshRoute(const SshFolder& folder, const QString& server,
+                                            const QString& configFile, const std::stop_token& stop);
+
+class SshMaster {
+public:
+    // Blocks until the login has ended. The folder must outlive the result.
+    [[nodiscard]] static Result<std::shared_ptr<SshMaster>>
+    logIn(SshFolder& folder, SshAnswers& answers, const SshRoute& route, const std::stop_token& stop);
+    ~SshMaster();
+    Q_DISABLE_COPY_MOVE(SshMaster)
+
+    bool isAlive() const;
+    // The ssh that runs a command line of the account's shell through this connection.
+    ChildCommand sessionCommand(const QString& commandLine) const;
+
+    // Returns a port of tunnels::entranceHost that leads to the node for as long as this connection lasts.
+    [[nodiscard]] Result<quint16> forward(const QUrl& node, const std::stop_token& stop) const;
+    void cancelForward(const QUrl& node, quint16 port) const;
+    // ssh logs each connection that a tunnel could not make. Call this now and then.
+    void trimLog() const;
+
+private:
+    SshMaster(SshFolder& folder, QString server);
+    Result<void> start(const SshRoute& route);
+    Result<void> awaitLogin(AskpassPipes& pipes, SshAnswers& answers, SshDialogue& dialogue,
+                            const SshRoute& route, const std::stop_token& stop) const;
+    Result<void> attemptLogin(SshAnswers& answers, const SshRoute& route, const std::stop_token& stop);
+    ChildCommand clientCommand(const QStringList& options) const;
+    bool forbidsForwarding(const QUrl& node, const std::stop_token& stop) const;
+    QString logFile() const;
+    QString log() const;
+
+    const SshFolder& m_folder;
+    QString m_server;
+    QString m_socket; // the names of the log and of the pipes begin with this path too
+    std::unique_ptr<ChildProcess> m_ssh;
+    std::unique_ptr<ChildProcess> m_killer;
+};
+
+} // namespace ringmaster
