@@ -46,7 +46,8 @@ QString problemOfCheck(QProcess& process, quint16 protocolInUse)
 } // namespace
 
 NextProgram::NextProgram(QStringList arguments)
-    : m_path(QDir::current().absoluteFilePath(startedProgramPath()))
+    : m_path(QDir::current().absoluteFilePath(
+          qEnvironmentVariable("RINGMASTER_STARTED_AS", startedProgramPath())))
     , m_arguments(std::move(arguments))
 {}
 

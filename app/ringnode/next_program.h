@@ -16,7 +16,8 @@ namespace ringmaster {
 class NextProgram {
 public:
     // The program is the file that is now at the path through which this process was started, so a new file
-    // or a changed symbolic link there is an upgrade. arguments: without the program's name.
+    // or a changed symbolic link there is an upgrade. The script that starts a bundled node names its own
+    // path in RINGMASTER_STARTED_AS. arguments: without the program's name.
     explicit NextProgram(QStringList arguments);
 
     const QString& path() const { return m_path; }
