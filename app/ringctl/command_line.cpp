@@ -9,6 +9,7 @@
 #include "app/ringctl/all_commands.h"
 #include "app/ringctl/one_cluster.h"
 #include "app/ringctl/parts/output.h"
+#include "app/ringctl/servers/port_probe.h"
 #include "app/ringctl/text_commands.h"
 #include "nodecore/base/build.h"
 #include "nodecore/base/typed_text.h"
@@ -246,6 +247,8 @@ ExitCode runCommandLine(const QStringList& arguments)
         printCompletion(arguments.value(1));
         return ExitCode::Ok;
     }
+    if (first == "__ports"_L1)
+        return runPortProbe(arguments.mid(1));
     const bool isHelp = first == "--help"_L1 || first == "-h"_L1 || first == "help"_L1;
     if (isHelp && arguments.size() == 1) {
         print(cli::helpOf(ringctlText(), cli::helpColumns()));
