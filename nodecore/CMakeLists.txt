@@ -38,7 +38,7 @@ ringmaster_group(client HEADERS network USES ringmaster_io ringmaster_protocol Q
 
 ringmaster_group(admin HEADERS network USES ringmaster_client PRIVATELY ZLIB::ZLIB "${RINGMASTER_LIBZIP}"
     HOT bulk
-    COLD . servers/ssh+servers/bundle)
+    COLD . servers servers/ssh+servers/bundle)
 
 ringmaster_group(lab HEADERS network USES ringmaster_admin
     HOT bench+check/history
