@@ -64,9 +64,9 @@ QString optionIn(const QStringList& arguments, const QString& name)
 
 // Reads the options of a running node in ringnode's order: command line, environment (RINGNODE_HTTP for
 // "http"), default. Configuration files are not read, so a node with one has no defaults here.
-class ProcessOptions {
+class ProcessSettings {
 public:
-    explicit ProcessOptions(const ListedProcess& process)
+    explicit ProcessSettings(const ListedProcess& process)
         : m_arguments(process.arguments)
         , m_environment(process.environment)
     {}
@@ -109,7 +109,7 @@ QList<RunningNode> runningNodes()
 {
     QList<RunningNode> nodes;
     for (const ListedProcess& process : processesNamed("ringnode")) {
-        const ProcessOptions settings(process);
+        const ProcessSettings settings(process);
         QString data = settings.value(u"data"_s);
         if (!data.isEmpty())
             data = QDir::cleanPath(QDir(process.workingFolder).absoluteFilePath(data));
