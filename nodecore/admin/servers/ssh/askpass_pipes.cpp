@@ -29,7 +29,7 @@ int makeAskpassPipe(const QString& path)
 
 } // namespace
 
-// A prompt is "WHO:HINT:TEXT" and a zero byte. The script declines what ssh asks with the hint "confirm",
+// A prompt is "WHO:HINT:PID:TEXT" and a zero byte. The script declines what ssh asks with the hint "confirm",
 // such as whether to add a key to the agent; a login depends on none of that.
 QString AskpassPipes::script()
 {
@@ -37,7 +37,7 @@ QString AskpassPipes::script()
 pipes=$RINGMASTER_ASKPASS_PIPES
 [ -p "$pipes.questions" ] && [ "$SSH_ASKPASS_PROMPT" != confirm ] || exit 1
 exec <"$pipes.answers"
-printf '%s:%s:%s\000' "$RINGMASTER_ASKING" "$SSH_ASKPASS_PROMPT" "$1" >"$pipes.questions"
+printf '%s:%s:%s:%s\000' "$RINGMASTER_ASKING" "$SSH_ASKPASS_PROMPT" "$PPID" "$1" >"$pipes.questions"
 [ "$SSH_ASKPASS_PROMPT" != none ] || exit 0
 unset answer
 IFS= read -r answer && printf '%s\n' "$answer"
@@ -73,7 +73,8 @@ std::optional<SshPrompt> AskpassPipes::nextPrompt(std::chrono::milliseconds long
         return std::nullopt;
     const QString prompt = QString::fromUtf8(m_unread.left(qMin(end, longestAskpassPrompt)));
     m_unread.remove(0, end + 1);
-    return SshPrompt{.text = prompt.section(u':', 2).trimmed(),
+    return SshPrompt{.text = prompt.section(u':', 3).trimmed(),
+                     .process = prompt.section(u':', 2, 2).toLongLong(),
                      .isOfJumpHost = prompt.section(u':', 0, 0) == "jump"_L1,
                      .isNotice = prompt.section(u':', 1, 1) == "none"_L1};
 }

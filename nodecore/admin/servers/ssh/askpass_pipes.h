@@ -15,6 +15,7 @@ namespace ringmaster {
 
 struct SshPrompt {
     QString text;
+    qint64 process = 0; // the ssh that asks; each jump host has its own
     bool isOfJumpHost = false;
     bool isNotice = false; // such as "touch your security key"; it takes no answer
 };

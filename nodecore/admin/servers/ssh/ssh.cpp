@@ -172,7 +172,7 @@ const QList<KnownProblem>& knownProblems()
         {"administratively prohibited",
          u"The jump host of %1 forwards no connections. Set \"AllowTcpForwarding yes\" in its sshd_config."_s},
         {"name or service not known",
-         u"The name of %1 or of its jump host is unknown. Correct the name, or add it to ~/.ssh/config."_s},
+         u"There is no server named %1. Correct the name, or add it to ~/.ssh/config."_s},
         {"too many authentication failures",
          u"%1 refused the login after too many keys. Set IdentityFile and \"IdentitiesOnly yes\" for %1 in "
          "~/.ssh/config."_s},
@@ -201,6 +201,16 @@ Error sshProblem(const QString& server, const QString& errors)
                 "somebody intercepts the connection. Ask its administrator. If the new "
                 "key is right, remove the old "
                 "one with: %2\nThen try again."_s.arg(server, removalOfOldKey(errors, server))};
+    // The ssh of a jump host has failed first. ssh knows no address for a connection through it.
+    if (errors.contains("closed by UNKNOWN port"_L1) && !errors.contains("open failed"_L1)) {
+        for (const QString& line : errors.split(u'\n')) {
+            if (line.startsWith("ssh: "_L1) || line.contains("Permission denied ("_L1))
+                return {
+                    ErrorCode::Unavailable,
+                    u"The jump host of %1 cannot be used. Check its name, account and key in ~/.ssh/config. "
+                    "ssh says: %2"_s.arg(server, lastLineOfSsh(line))};
+        }
+    }
     for (const KnownProblem& problem : knownProblems()) {
         if (errors.contains(QLatin1String(problem.sign), Qt::CaseInsensitive))
             return {ErrorCode::Unavailable, QString(problem.words).replace("%1"_L1, server)};

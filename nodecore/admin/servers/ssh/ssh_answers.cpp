@@ -72,6 +72,11 @@ SshAnswers::SshAnswers(SshAsker ask)
 Result<QString> SshAnswers::answer(SshDialogue& dialogue, const SshPrompt& prompt,
                                    const std::stop_token& stop)
 {
+    // A repeated prompt means a wrong answer, unless the jump host and the server use the same key.
+    if (std::exchange(dialogue.process, prompt.process) != prompt.process) {
+        noteEnd(dialogue);
+        dialogue.given.clear();
+    }
     const QString topic = topicOfPrompt(dialogue, prompt);
     const SshQuestion question{.kind = asksForHostKey(prompt.text) ? SshQuestion::Kind::HostKey
                                                                    : SshQuestion::Kind::Secret,

@@ -21,7 +21,8 @@ namespace ringmaster {
 struct SshDialogue {
     QString server;
     QString proxy;                  // how the server is reached; equal for servers behind one jump host
-    QHash<QString, int> given = {}; // by topic: the serial number of the last answer
+    qint64 process = 0;             // that has asked last
+    QHash<QString, int> given = {}; // by topic: the serial number of the last answer to that process
     QString lastTopic = {};
     bool hasSkippedKey = false; // nobody could be asked for a key's passphrase
 };
