@@ -38,7 +38,7 @@ ringmaster_group(client HEADERS network USES ringmaster_io ringmaster_protocol Q
 
 ringmaster_group(admin HEADERS network USES ringmaster_client PRIVATELY ZLIB::ZLIB "${RINGMASTER_LIBZIP}"
     HOT bulk
-    COLD . servers servers/ssh+servers/bundle)
+    COLD . servers servers/jobs servers/ssh+servers/bundle)
 
 ringmaster_group(lab HEADERS network USES ringmaster_admin
     HOT bench+check/history
@@ -46,4 +46,4 @@ ringmaster_group(lab HEADERS network USES ringmaster_admin
 
 ringmaster_add_resources(ringmaster_server ../resources/web/web.qrc ../resources/api/api.qrc)
 ringmaster_add_resources(ringmaster_lab ../resources/stories/stories.qrc)
-ringmaster_add_resources(ringmaster_admin admin/proxy/proxy_templates.qrc)
+ringmaster_add_resources(ringmaster_admin admin/proxy/proxy_templates.qrc admin/servers/scripts/server_scripts.qrc)

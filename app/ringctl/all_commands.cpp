@@ -3,6 +3,8 @@
 
 #include "app/ringctl/access/credential_options.h"
 #include "app/ringctl/keys/strict_commands.h"
+#include "app/ringctl/servers/job_commands.h"
+#include "app/ringctl/servers/process_commands.h"
 #include "nodecore/base/build.h"
 
 namespace ringmaster::ctl {
@@ -19,7 +21,9 @@ struct Group {
 const QList<Group>& groups()
 {
     static const QList<Group> all{
-        {u"Local cluster"_s, clusterCommands() + clusterListCommands()},
+        {u"Clusters, on this machine or on servers"_s,
+         clusterCommands() + processCommands() + clusterListCommands()},
+        {u"Jobs on a cluster that ringctl or the window has started"_s, jobCommands()},
         {u"Keys and values"_s,
          keyCommands() + listCommands() + conflictCommands() + historyCommands() + resolveCommands()},
         {u"Strict keys: locks, counters and unique names"_s, strictCommands()},
@@ -97,9 +101,12 @@ QList<QCommandLineOption> commonOptions()
          u"Addresses of the cluster's nodes, separated by commas; ringctl uses the first one that answers. "
          "Default: $RINGCTL_URL, or http://127.0.0.1:8101."_s,
          u"URL"_s},
+        {u"dir"_s,
+         u"The folder of a cluster that ringctl or the window has started, or the name of such a cluster on servers. It has the addresses and the credentials."_s,
+         u"DIR"_s},
         {u"json"_s, u"Print results and errors as JSON."_s},
         {{u"h"_s, u"help"_s}, u"Show this help."_s}};
-    return general.first(1) + credentialOptions() + general.sliced(1);
+    return general.first(2) + credentialOptions() + general.sliced(2);
 }
 
 QList<QCommandLineOption> optionsOf(const Command& command)

@@ -7,6 +7,7 @@
 #include "app/common/written_path.h"
 #include "app/ringctl/access/credential_options.h"
 #include "app/ringctl/all_commands.h"
+#include "app/ringctl/cluster_choice.h"
 #include "app/ringctl/one_cluster.h"
 #include "app/ringctl/parts/output.h"
 #include "app/ringctl/servers/port_probe.h"
@@ -193,15 +194,19 @@ ExitCode run(const Command& command, const QStringList& arguments)
     if (!nodes)
         return fail(nodes.error(), json);
     invocation.nodes = *nodes;
-    if (command.asksNodes) {
+    invocation.nodesGiven = parser.isSet(u"url"_s) || qEnvironmentVariableIsSet("RINGCTL_URL");
+    if (const Result<void> chosen = chooseCluster(command, invocation); !chosen)
+        return chosen.error().code == ErrorCode::Unavailable
+                   ? fail(ExitCode::NoAnswer, u"unavailable"_s, chosen.error().message, json)
+                   : fail(chosen.error(), json);
+    if (asksNodes(command, invocation)) {
         if (const auto used = useCredentials(invocation, PasswordPrompt::Allowed); !used)
             return fail(used.error(), json);
-        const auto usable = checkSingleCluster(*nodes, !changesNothing(command));
+        const auto usable = checkSingleCluster(invocation.nodes, !changesNothing(command));
         if (!usable)
             return fail(usable.error(), json);
         invocation.nodes = *usable;
     }
-    invocation.nodesGiven = parser.isSet(u"url"_s) || qEnvironmentVariableIsSet("RINGCTL_URL");
     return command.run(invocation);
 }
 

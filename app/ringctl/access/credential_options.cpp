@@ -3,6 +3,7 @@
 
 #include "app/common/written_path.h"
 #include "app/ringctl/access/password_prompt.h"
+#include "nodecore/admin/servers/cluster_login.h"
 #include "nodecore/io/httpclient/keyring.h"
 
 #include <QCoreApplication>
@@ -53,7 +54,9 @@ Result<QByteArray> passwordAuthorization(const QString& user, PasswordPrompt pro
 Result<SharedCredentials> credentialsOf(const Invocation& in, PasswordPrompt prompt)
 {
     CredentialFiles files;
-    files.authority = authorityFile(in);
+    // The files of --dir take the place of those in the environment, which may be another cluster's.
+    const CredentialFiles kept = in.shell ? loginFilesIn(in.folder) : CredentialFiles();
+    files.authority = in.shell && !in.isSet(u"ca"_s) ? kept.authority : authorityFile(in);
     const auto withFiles = [&files](const QByteArray& authorization) {
         reloadWhenChanged(files, authorization);
         return Credentials::load(files, authorization);
@@ -76,6 +79,11 @@ Result<SharedCredentials> credentialsOf(const Invocation& in, PasswordPrompt pro
             return failure(ErrorCode::Malformed,
                            u"RINGCTL_TOKEN is set, but empty. Put a token into it, or unset it."_s);
         return bearerAuthorization(token).and_then(withFiles);
+    }
+    if (in.shell && !in.isSet(u"cert"_s) && !in.isSet(u"key"_s)) {
+        files.certificate = kept.certificate;
+        files.key = kept.key;
+        return withFiles({});
     }
     files.certificate = optionOrVariable(in, u"cert"_s, "RINGCTL_CERT");
     // RINGCTL_KEY belongs to RINGCTL_CERT, not to another certificate on the command line.

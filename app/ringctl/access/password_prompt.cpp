@@ -18,14 +18,15 @@ constexpr qint64 maxTypedBytes = 4096; // the longest line of a Linux terminal
 // Turns the echo off while it exists. Create one object at a time.
 class HiddenInput {
 public:
-    explicit HiddenInput(int terminal)
+    HiddenInput(int terminal, Echo echo)
     {
         s_terminal = terminal;
         ::tcgetattr(terminal, &s_before);
         for (size_t i = 0; i < endingSignals.size(); ++i)
             m_handlers[i] = std::signal(endingSignals[i], restoreAndEnd);
         termios hidden = s_before;
-        hidden.c_lflag = (hidden.c_lflag & ~tcflag_t{ECHO}) | ECHONL;
+        if (echo == Echo::Off)
+            hidden.c_lflag = (hidden.c_lflag & ~tcflag_t{ECHO}) | ECHONL;
         ::tcsetattr(terminal, TCSAFLUSH, &hidden);
     }
     ~HiddenInput()
@@ -52,12 +53,12 @@ private:
 
 } // namespace
 
-Result<QString> askPassword(const QString& prompt, const QString& otherwise)
+Result<QString> askPassword(const QString& prompt, const QString& otherwise, Echo echo)
 {
     QFile terminal(u"/dev/tty"_s);
     if (!terminal.open(QIODevice::ReadWrite | QIODevice::Unbuffered | QIODevice::ExistingOnly))
         return failure(ErrorCode::Malformed, u"There is no terminal to ask for the password. "_s + otherwise);
-    const HiddenInput hidden(terminal.handle());
+    const HiddenInput hidden(terminal.handle(), echo);
     terminal.write(prompt.toUtf8());
     const QByteArray line = terminal.readLine(maxTypedBytes);
     if (!line.endsWith('\n'))

@@ -6,9 +6,12 @@
 
 namespace ringmaster::ctl {
 
+enum class Echo { Off, On };
+
 // Uses the controlling terminal, so the standard streams stay free for data. The terminal shows typed text
 // again afterwards, also after Ctrl-C. Fails with Malformed if there is no terminal or its input ends.
 // otherwise: a sentence for that error, which says how else to give the password.
-[[nodiscard]] Result<QString> askPassword(const QString& prompt, const QString& otherwise);
+[[nodiscard]] Result<QString> askPassword(const QString& prompt, const QString& otherwise,
+                                          Echo echo = Echo::Off);
 
 } // namespace ringmaster::ctl

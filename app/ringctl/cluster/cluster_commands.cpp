@@ -1,23 +1,26 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// cluster start, stop, kill, status: ringnode processes on this machine.
+// cluster start, on this machine or on servers.
 #include "app/common/strict_option.h"
 #include "app/ringctl/cluster/local_options.h"
-#include "app/ringctl/cluster/node_states.h"
+#include "app/ringctl/cluster/local_processes.h"
 #include "app/ringctl/parts/command.h"
 #include "app/ringctl/parts/interrupt.h"
 #include "app/ringctl/parts/output.h"
+#include "app/ringctl/servers/job_command.h"
+#include "app/ringctl/servers/process_commands.h"
+#include "app/ringctl/servers/server_options.h"
 #include "nodecore/admin/launch/local/base_ports.h"
 #include "nodecore/admin/launch/local/cluster_file.h"
 #include "nodecore/admin/launch/local/known_clusters.h"
 #include "nodecore/admin/launch/local/local_cluster.h"
 #include "nodecore/admin/launch/local/node_services.h"
+#include "nodecore/admin/servers/jobs/local_job.h"
+#include "nodecore/admin/servers/node_settings.h"
 #include "nodecore/base/typed_text.h"
 #include "nodecore/engine/membership/table/member.h"
 #include "nodecore/engine/storage/version_history.h"
 
 #include <QEventLoop>
-#include <QJsonArray>
-#include <QTimer>
 
 #include <algorithm>
 #include <cstdio>
@@ -27,70 +30,6 @@ namespace ringmaster::ctl {
 using namespace Qt::StringLiterals;
 
 namespace {
-
-constexpr std::chrono::seconds killTimeout{10};
-
-QString stateName(NodeProcess::State state)
-{
-    switch (state) {
-    case NodeProcess::State::Stopped:
-        return u"stopped"_s;
-    case NodeProcess::State::Starting:
-        return u"starting"_s;
-    case NodeProcess::State::Serving:
-        return u"serving"_s;
-    case NodeProcess::State::Stopping:
-        return u"stopping"_s;
-    case NodeProcess::State::Died:
-        break;
-    }
-    return u"died"_s;
-}
-
-QString stateName(const LocalCluster& cluster, const NodeProcess& node)
-{
-    if (cluster.isRemoved(node))
-        return u"removed"_s;
-    return node.isOutsideRing() ? u"outside the ring"_s : stateName(node.state());
-}
-
-// Empty if the node has no Redis port.
-QString redisAddressOf(const NodeProcess& node)
-{
-    const qsizetype option = node.spec().extraArguments.indexOf(u"--redis"_s);
-    return option < 0 ? QString() : node.spec().extraArguments.value(option + 1);
-}
-
-QJsonObject clusterJson(const LocalCluster& cluster)
-{
-    QJsonArray nodes;
-    for (const NodeProcess* node : cluster.nodes()) {
-        QJsonObject object{{u"name"_s, node->spec().name},
-                           {u"url"_s, u"http://"_s + node->spec().httpAddress},
-                           {u"state"_s, stateName(cluster, *node)},
-                           {u"pid"_s, node->pid()},
-                           {u"log"_s, node->logFile()}};
-        if (!node->lastProblem().isEmpty())
-            object.insert(u"problem"_s, node->lastProblem());
-        if (const QString redis = redisAddressOf(*node); !redis.isEmpty())
-            object.insert(u"redis"_s, redis);
-        nodes.append(object);
-    }
-    return {{u"dir"_s, cluster.spec().folder}, {u"cluster"_s, cluster.spec().cluster}, {u"nodes"_s, nodes}};
-}
-
-void printCluster(const LocalCluster& cluster)
-{
-    QList<QStringList> rows;
-    for (const NodeProcess* node : cluster.nodes())
-        rows.append({node->spec().name, stateName(cluster, *node), u"http://"_s + node->spec().httpAddress,
-                     node->pid() == 0 ? u"-"_s : QString::number(node->pid()), node->logFile()});
-    print(table({u"NODE"_s, u"STATE"_s, u"ADDRESS"_s, u"PID"_s, u"LOG"_s}, rows, {3}));
-    for (const NodeProcess* node : cluster.nodes()) {
-        if (const QString redis = redisAddressOf(*node); !redis.isEmpty())
-            print(u"%1 serves Redis clients at redis://%2"_s.arg(node->spec().name, redis));
-    }
-}
 
 void printHints(const LocalCluster& cluster, bool detached)
 {
@@ -196,7 +135,12 @@ Result<LocalClusterSpec> specFrom(const Invocation& in)
                 u"\"%1\" is no name for a zone: use letters, digits, dots, dashes and underscores. "
                 "Nothing was created."_s.arg(zone));
     }
-    spec.extraArguments = *arguments;
+    const JobRequest further{.kind = JobKind::Create, .settings = settingsFrom(in)};
+    if (const Result<void> valid =
+            checkSettings(further).and_then([&] { return checkLocalSettings(further); });
+        !valid)
+        return tl::make_unexpected(valid.error());
+    spec.extraArguments = withSettings(*arguments, further);
     spec.program = in.value(u"program"_s);
     return spec;
 }
@@ -240,21 +184,6 @@ Result<std::unique_ptr<LocalCluster>> openForStart(const Invocation& in)
     cluster->reset();
     return changeServices(spec->folder, {.hasRedis = true, .changeLog = {}}).and_then([&] {
         return LocalCluster::open(*spec);
-    });
-}
-
-void stopAndWait(LocalCluster& cluster)
-{
-    QEventLoop loop;
-    QObject::connect(&cluster, &LocalCluster::stopped, &loop, &QEventLoop::quit);
-    cluster.stopAll();
-    loop.exec();
-}
-
-qsizetype servingNodes(const LocalCluster& cluster)
-{
-    return std::count_if(cluster.nodes().begin(), cluster.nodes().end(), [](const NodeProcess* node) {
-        return node->state() == NodeProcess::State::Serving;
     });
 }
 
@@ -304,7 +233,7 @@ void watchUntilInterrupted(LocalCluster& cluster, Interrupt& interrupt)
     loop.exec();
 }
 
-ExitCode start(const Invocation& in)
+ExitCode startLocally(const Invocation& in)
 {
     auto cluster = openForStart(in);
     if (!cluster)
@@ -354,106 +283,59 @@ ExitCode start(const Invocation& in)
     return code;
 }
 
-ExitCode stop(const Invocation& in)
+// The options that a local cluster has too become settings.
+Result<JobRequest> creationFrom(const Invocation& in)
 {
-    auto cluster = openExisting(in);
-    if (!cluster)
-        return fail(cluster.error(), in.json);
-    qsizetype running = 0;
-    for (NodeProcess* node : (*cluster)->nodes())
-        running += node->adoptRunning() ? 1 : 0;
-    stopAndWait(**cluster);
-    const QString& folder = (*cluster)->spec().folder;
-    if (in.json)
-        printJson(clusterJson(**cluster));
-    else
-        print(running > 0 ? u"stopped %1 in %2"_s.arg(counted(running, u"node"_s), folder)
-                          : u"no node was running in %1"_s.arg(folder));
-    return ExitCode::Ok;
-}
-
-// Returns false if the process still runs after killTimeout.
-bool killAndWait(NodeProcess& node)
-{
-    QEventLoop loop;
-    QObject::connect(&node, &NodeProcess::stateChanged, &loop, [&] {
-        if (node.pid() == 0)
-            loop.quit();
-    });
-    QTimer::singleShot(killTimeout, &loop, &QEventLoop::quit);
-    // Queued behind the first check of the ProcessWatch. That check would take the end of the main thread for
-    // the end of the process, while other threads still hold the ports and the store's lock.
-    QMetaObject::invokeMethod(&node, &NodeProcess::kill, Qt::QueuedConnection);
-    loop.exec();
-    return node.pid() == 0;
-}
-
-QString noSuchNode(const LocalCluster& cluster, const QString& name)
-{
-    QStringList names;
-    for (const NodeProcess* node : cluster.nodes())
-        names << node->spec().name;
-    return u"The cluster in %1 has no node \"%2\". Its nodes are: %3."_s.arg(cluster.spec().folder, name,
-                                                                             names.join(u", "_s));
-}
-
-ExitCode killNode(const Invocation& in)
-{
-    auto cluster = openExisting(in);
-    if (!cluster)
-        return fail(cluster.error(), in.json);
-    const QString& name = in.arguments.first();
-    NodeProcess* node = (*cluster)->node(name);
-    if (node == nullptr)
-        return fail(ExitCode::Absent, u"absent"_s, noSuchNode(**cluster, name), in.json);
-    const QString& folder = (*cluster)->spec().folder;
-    if (!node->adoptRunning())
-        return fail(
-            Error{ErrorCode::Conflict, u"%1 is not running in %2. Nothing was killed."_s.arg(name, folder)},
-            in.json);
-    const qint64 pid = node->pid();
-    if (!killAndWait(*node))
-        return fail(
-            ExitCode::Failed, u"failed"_s,
-            u"%1 (pid %2) still runs after %3 s. It belongs to another user, or waits for a disk."_s.arg(
-                name, QString::number(pid), QString::number(killTimeout.count())),
-            in.json);
-    if (!in.json) {
-        print(u"killed %1 (pid %2). Its data is kept.\n"
-              "To start it again: ringctl cluster start --detach --dir \"%3\""_s.arg(
-                  name, QString::number(pid), folder));
-        return ExitCode::Ok;
+    for (const QString& option : {u"nodes"_s, u"program"_s}) {
+        if (in.isSet(option))
+            return failure(ErrorCode::Malformed,
+                           u"--%1 is for a cluster on this machine. With --on, use --%2."_s.arg(
+                               option, option == u"nodes" ? u"per-server"_s : u"installed"_s));
     }
-    QList<NodeProcess*> others = (*cluster)->nodes();
-    others.removeOne(node);
-    awaitNodeStates(others);
-    QJsonObject result = clusterJson(**cluster);
-    result.insert(u"killed"_s, QJsonObject{{u"name"_s, name}, {u"pid"_s, pid}});
-    printJson(result);
-    return ExitCode::Ok;
+    const Result<QStringList> arguments = nodeArguments(in);
+    const Result<int> avro =
+        in.isSet(u"avro"_s) ? in.intValue(u"avro"_s, 1, highestBasePort) : Result<int>(0);
+    if (!arguments || !avro)
+        return tl::make_unexpected(arguments ? avro.error() : arguments.error());
+    return requestFrom(in, JobKind::Create).map([&](JobRequest request) {
+        for (qsizetype i = 0; i < arguments->size(); ++i) {
+            const QString option = arguments->at(i).mid(2);
+            const bool hasValue = option.contains(u'=');
+            request.settings.insert(option.section(u'=', 0, 0),
+                                    hasValue ? option.section(u'=', 1) : arguments->value(++i));
+        }
+        if (in.isSet(u"redis"_s) && !request.settings.contains(u"redis"_s))
+            request.settings.insert(u"redis"_s, usualRedisPort);
+        if (*avro != 0)
+            request.settings.insert(u"avro"_s, QString::number(*avro + 1));
+        return request;
+    });
 }
 
-ExitCode clusterStatus(const Invocation& in)
+ExitCode start(const Invocation& in)
 {
-    auto cluster = openExisting(in);
-    if (!cluster)
-        return fail(cluster.error(), in.json);
-    awaitNodeStates((*cluster)->nodes());
-    if (servingNodes(**cluster) > 0) {
-        QEventLoop loop;
-        (*cluster)->learnMembers([&loop] { loop.quit(); });
-        loop.exec();
+    if (!in.arguments.isEmpty())
+        return actOnNode(in, NodeAct::Start);
+    if (in.isSet(u"on"_s))
+        return createOnServers(in, creationFrom(in));
+    for (const QCommandLineOption& option :
+         placementOptions() + programOptions() + QList{clusterNameOption(), sshConfigOption()}) {
+        if (in.isSet(option.names().first()) && option.names().first() != u"zones" &&
+            option.names().first() != u"base-port")
+            return fail(ExitCode::Usage, u"usage"_s,
+                        u"--%1 needs --on SERVERS."_s.arg(option.names().first()), in.json);
     }
-    if (in.json)
-        printJson(clusterJson(**cluster));
-    else
-        printCluster(**cluster);
-    const auto& nodes = (*cluster)->nodes();
-    const bool allServe = std::all_of(nodes.begin(), nodes.end(), [&cluster](const NodeProcess* node) {
-        return node->state() == NodeProcess::State::Serving || node->isOutsideRing() ||
-               (*cluster)->isRemoved(*node);
-    });
-    return allServe ? ExitCode::Ok : ExitCode::Failed;
+    if (isOnServers(in))
+        return runJob(in, creationFrom(in).and_then([](const JobRequest& request) -> Result<JobRequest> {
+            if (request.settings.isEmpty())
+                return JobRequest{.kind = JobKind::Start};
+            return failure(
+                ErrorCode::Conflict,
+                u"This cluster has its settings. Change them with \"ringctl cluster configure\"."_s);
+        }));
+    if (in.isSet(u"dry-run"_s))
+        return fail(ExitCode::Usage, u"usage"_s, u"--dry-run is for a cluster on servers."_s, in.json);
+    return startLocally(in);
 }
 
 QList<QCommandLineOption> startOptions(const QCommandLineOption& dir)
@@ -498,51 +380,27 @@ QList<QCommandLineOption> startOptions(const QCommandLineOption& dir)
 
 QList<Command> clusterCommands()
 {
-    const QCommandLineOption dir = folderOption();
+    QList<QCommandLineOption> placement = placementOptions();
+    placement.removeIf([](const QCommandLineOption& option) {
+        return option.names().first() == u"zones" || option.names().first() == u"base-port";
+    });
     return {
-        {u"cluster start"_s,
-         {},
-         0,
-         u"Start a cluster on this machine, or restart an existing one."_s,
-         u"Runs in the foreground until Ctrl-C, which stops the nodes; with --detach they keep running. Node "
-         "i serves HTTP on port P+i. If the folder already holds a cluster, that cluster starts with its "
-         "data and settings. If some nodes cannot start, ringctl names them, the others keep running, and "
-         "the exit code is 1."_s,
-         startOptions(dir),
-         start,
-         0,
-         false,
-         {u"strict"_s}},
-        {u"cluster stop"_s,
-         {},
-         0,
-         u"Stop the nodes of a cluster on this machine."_s,
-         u"Nodes that do not stop within 10 s are killed. No acknowledged write is lost."_s,
-         {dir},
-         stop,
-         0,
-         false},
-        {u"cluster kill"_s,
-         u"NODE"_s,
-         1,
-         u"Kill one node of a cluster on this machine, as a crash would."_s,
-         u"Sends SIGKILL to the node's process and waits until it has ended. The node keeps its data, and "
-         u"stays "
-         "down until \"ringctl cluster start --detach\" starts it again. Exit code 6 if the node is not "
-         "running."_s,
-         {dir},
-         killNode,
-         0,
-         false},
-        {u"cluster status"_s,
-         {},
-         0,
-         u"Show the node processes of a cluster on this machine."_s,
-         u"Exit code 1 if a node does not serve, except nodes that have left the ring."_s,
-         {dir},
-         clusterStatus,
-         0,
-         false}};
+        {.name = u"cluster start"_s,
+         .arguments = u"[NODE]"_s,
+         .summary = u"Start a cluster on this machine or on servers, or start its nodes again."_s,
+         .help =
+             u"On this machine it runs in the foreground until Ctrl-C, which stops the nodes; with --detach "
+             u"they keep running. Node "
+             "i serves HTTP on port P+i. If the folder already holds a cluster, that cluster starts with its "
+             "data and settings. If some nodes cannot start, ringctl names them, the others keep running, "
+             "and "
+             "the exit code is 1.\nWith --on it checks the servers over ssh, uploads the program, makes the certificates, and starts supervised nodes. The servers need no root and no package. The folder is then ringmaster/servers/NAME in your data folder, and \"--dir NAME\" finds it.\nWith NODE it starts only that node, and leaves it running."_s,
+         .options = startOptions(folderOption()) + QList{setOption(), clusterNameOption()} + placement +
+                    programOptions() + QList{sshConfigOption()} + jobOptions(),
+         .run = start,
+         .optionalCount = 1,
+         .asksNodes = false,
+         .repeatable = {u"strict"_s, u"set"_s, u"on"_s, u"address"_s, u"bundle"_s}}};
 }
 
 } // namespace ringmaster::ctl

@@ -5,6 +5,7 @@
 #include "app/ringctl/parts/output.h"
 #include "nodecore/admin/launch/local/known_clusters.h"
 #include "nodecore/admin/launch/local/local_cluster.h"
+#include "nodecore/admin/servers/cluster_record.h"
 
 #include <QJsonArray>
 #include <QRegularExpression>
@@ -22,6 +23,7 @@ struct Listed {
     int serving = 0;
     QStringList addresses; // one per node
     QString folder;
+    QStringList servers = {}; // of a cluster on servers, whose state is not asked for
 };
 
 using Clusters = std::vector<std::unique_ptr<LocalCluster>>;
@@ -41,6 +43,8 @@ QString stateText(const Listed& one)
 {
     if (!one.single.isEmpty())
         return u"%1 runs"_s.arg(one.single);
+    if (!one.servers.isEmpty())
+        return u"on "_s + one.servers.join(u", "_s);
     if (one.running == 0)
         return u"stopped"_s;
     return u"%1 of %2 serving"_s.arg(one.serving).arg(one.addresses.size());
@@ -73,7 +77,7 @@ void printClusters(const QList<Listed>& clusters)
     print(table({u"CLUSTER"_s, u"NODES"_s, u"ADDRESSES"_s, u"FOLDER"_s}, rows));
 }
 
-QJsonObject jsonOf(const QList<Listed>& clusters, const QStringList& problems)
+QJsonObject jsonOf(const QList<Listed>& clusters, const QList<Listed>& onServers, const QStringList& problems)
 {
     QJsonArray list;
     for (const Listed& one : clusters)
@@ -83,7 +87,14 @@ QJsonObject jsonOf(const QList<Listed>& clusters, const QStringList& problems)
                                 {u"running"_s, one.running},
                                 {u"serving"_s, one.serving},
                                 {u"addresses"_s, QJsonArray::fromStringList(one.addresses)}});
-    return {{u"clusters"_s, list}, {u"problems"_s, QJsonArray::fromStringList(problems)}};
+    QJsonArray remote;
+    for (const Listed& one : onServers)
+        remote.append(QJsonObject{{u"dir"_s, one.folder},
+                                  {u"cluster"_s, one.cluster},
+                                  {u"servers"_s, QJsonArray::fromStringList(one.servers)}});
+    return {{u"clusters"_s, list},
+            {u"on_servers"_s, remote},
+            {u"problems"_s, QJsonArray::fromStringList(problems)}};
 }
 
 ExitCode list(const Invocation& in)
@@ -91,10 +102,17 @@ ExitCode list(const Invocation& in)
     const QList<RunningNode> running = runningNodes();
     Clusters opened;
     QStringList problems;
+    QList<Listed> onServers;
     for (const QString& folder : knownClusterFolders(running)) {
         LocalClusterSpec spec;
         spec.folder = folder;
-        if (auto cluster = LocalCluster::open(spec))
+        if (const Result<ClusterRecord> record = ClusterRecord::read(folder))
+            onServers.append({.cluster = record->name,
+                              .single = {},
+                              .addresses = QUrl::toStringList(record->urls()),
+                              .folder = folder,
+                              .servers = record->servers()});
+        else if (auto cluster = LocalCluster::open(spec))
             opened.push_back(std::move(*cluster));
         else
             problems.append(cluster.error().message);
@@ -113,10 +131,10 @@ ExitCode list(const Invocation& in)
             clusters.append({node.cluster, node.name, 1, 1, {node.httpAddress}, node.dataFolder});
     }
     if (in.json) {
-        printJson(jsonOf(clusters, problems));
+        printJson(jsonOf(clusters, onServers, problems));
         return ExitCode::Ok;
     }
-    printClusters(clusters);
+    printClusters(clusters + onServers);
     for (const QString& problem : problems)
         note(problem);
     return ExitCode::Ok;

@@ -27,12 +27,15 @@ QString defaultFolderText()
 
 QCommandLineOption folderOption()
 {
-    return {u"dir"_s, u"The cluster's folder (default: %1)."_s.arg(defaultFolderText()), u"DIR"_s};
+    return {u"dir"_s,
+            u"The cluster's folder (default: %1), or the name of a cluster on servers."_s.arg(
+                defaultFolderText()),
+            u"DIR"_s};
 }
 
 Result<QString> folderFrom(const Invocation& in)
 {
-    const QString folder = in.isSet(u"dir"_s) ? in.value(u"dir"_s) : defaultClusterFolder();
+    const QString folder = in.isSet(u"dir"_s) || !in.folder.isEmpty() ? in.folder : defaultClusterFolder();
     if (!folder.isEmpty())
         return folder;
     return failure(

@@ -8,6 +8,8 @@
 #include "app/ringctl/parts/member_calls.h"
 #include "app/ringctl/parts/output.h"
 #include "app/ringctl/ring/ring_change.h"
+#include "app/ringctl/servers/job_command.h"
+#include "app/ringctl/servers/server_options.h"
 #include "nodecore/admin/launch/local/node_services.h"
 #include "nodecore/admin/rolling/finalize.h"
 #include "nodecore/admin/rolling/restart_run.h"
@@ -164,11 +166,26 @@ ExitCode restartForServices(Invocation in, LocalCluster& cluster, const QStringL
                 in.json);
 }
 
+ExitCode configureByJob(const Invocation& in, const ServicesRequest& services)
+{
+    return runJob(in, requestFrom(in, JobKind::Configure).map([&](JobRequest request) {
+        if (services.changeLog)
+            request.settings.insert(u"change-log"_s, *services.changeLog);
+        if (services.hasRedis == true)
+            request.settings.insert(u"redis"_s, usualRedisPort);
+        if (services.hasRedis == false)
+            request.unset.append(u"redis"_s);
+        return request;
+    }));
+}
+
 ExitCode configureServices(const Invocation& in)
 {
     const Result<ServicesRequest> request = servicesRequestFrom(in);
     if (!request)
         return fail(request.error(), in.json);
+    if (isOnServers(in) || in.isSet(u"set"_s) || in.isSet(u"unset"_s) || in.isSet(u"dry-run"_s))
+        return configureByJob(in, *request);
     const auto cluster = openExisting(in);
     if (!cluster)
         return fail(cluster.error(), in.json);
@@ -274,16 +291,21 @@ QList<Command> upgradeCommands()
         {u"cluster configure"_s,
          {},
          0,
-         u"Turn the Redis port or the change log of a cluster on this machine on or off."_s,
-         u"Keeps the settings in the cluster's folder, and restarts the running nodes one at a time, like \"ringctl cluster restart --rolling\". Each node gets a free Redis port. Without --redis and --change-log it shows the settings, and restarts only nodes that still run with earlier ones.\nExit code 1 if the restart stops at a node; the other nodes then take the settings at their next start."_s,
+         u"Change options of all nodes, one node at a time."_s,
+         u"--set and --unset take any option of ringnode. It is checked first, and taken back on all nodes if one does not return.\nKeeps the settings in the cluster's folder, and restarts the running nodes one at a time, like \"ringctl cluster restart --rolling\". Each node gets a free Redis port. Without --redis and --change-log it shows the settings, and restarts only nodes that still run with earlier ones.\nExit code 1 if the restart stops at a node; the other nodes then take the settings at their next start."_s,
          {folderOption(),
           {u"redis"_s, u"Whether the nodes serve clients of Redis."_s, u"on|off"_s},
           {u"change-log"_s,
            u"Size of each node's log of the latest changes, such as 64M; 0 deletes the log."_s, u"SIZE"_s},
+          setOption(),
+          {u"unset"_s, u"Give an option its default again. May be repeated."_s, u"OPTION"_s},
+          rollingForceOption(),
+          dryRunOption(),
           yes},
          configureServices,
          0,
-         false},
+         false,
+         {u"set"_s, u"unset"_s}},
         {.name = u"cluster finalize"_s,
          .arguments = {},
          .summary = u"End an upgrade: use the newest peer protocol, and refuse older nodes."_s,

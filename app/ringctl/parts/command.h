@@ -11,6 +11,11 @@
 #include <QUrl>
 
 #include <functional>
+#include <memory>
+
+namespace ringmaster {
+class ServerShell;
+} // namespace ringmaster
 
 namespace ringmaster::ctl {
 
@@ -19,8 +24,11 @@ namespace ringmaster::ctl {
 struct Invocation {
     QStringList arguments;   // positional arguments
     QList<QUrl> nodes;       // from --url, RINGCTL_URL or the default
-    bool nodesGiven = false; // by --url or RINGCTL_URL
+    bool nodesGiven = false; // by --url, --dir or RINGCTL_URL
     bool json = false;
+    QString folder; // of the cluster that --dir names, or that has the nodes of --url; empty: neither
+    std::shared_ptr<ServerShell>
+        shell; // set if `nodes` are those of a cluster on servers; it has the tunnels
     const QCommandLineParser* options = nullptr;
     QStringList setOptions;  // with all their aliases
     QStringList pathOptions; // those of them that name a file or a folder
@@ -51,7 +59,7 @@ QList<Command> listCommands();        // keys, import, export
 QList<Command> watchCommands();       // watch
 QList<Command> statusCommands();      // status, ring
 QList<Command> latencyCommands();     // latency
-QList<Command> clusterCommands();     // cluster start, stop, kill, status
+QList<Command> clusterCommands();     // cluster start
 QList<Command> clusterListCommands(); // cluster list
 QList<Command> whatIfCommands();      // cluster whatif
 QList<Command> changeCommands();      // cluster plan, join, leave, remove, replace, move, cancel, progress

@@ -7,6 +7,8 @@
 #include "app/ringctl/ring/rebalance_command.h"
 #include "app/ringctl/ring/ring_change.h"
 #include "app/ringctl/ring/settings_command.h"
+#include "app/ringctl/servers/job_command.h"
+#include "app/ringctl/servers/server_options.h"
 #include "nodecore/admin/launch/local/cluster_file.h"
 #include "nodecore/admin/launch/local/local_cluster.h"
 #include "nodecore/protocol/route.h"
@@ -45,7 +47,7 @@ struct Local {
 
 Result<Local> openLocalCluster(const Invocation& in)
 {
-    const QString folder = in.value(u"dir"_s);
+    const QString folder = in.folder;
     const auto there = ClusterFile::read(folder);
     if (!there)
         return tl::make_unexpected(there.error());
@@ -58,10 +60,7 @@ Result<Local> openLocalCluster(const Invocation& in)
     auto cluster = LocalCluster::open(spec);
     if (!cluster)
         return tl::make_unexpected(cluster.error());
-    Local local{std::move(*cluster), in};
-    if (!in.nodesGiven)
-        local.in.nodes = local.cluster->urls();
-    return local;
+    return Local{std::move(*cluster), in};
 }
 
 // Adds a STANDBY node to the cluster. Returns when the members know the node.
@@ -112,12 +111,14 @@ Error unknownJoiner(const Invocation& in, const QString& name)
 
 ExitCode join(const Invocation& in)
 {
-    if (in.isSet(u"dir"_s) == !in.arguments.isEmpty())
+    if (in.isSet(u"on"_s) || (isOnServers(in) && in.arguments.isEmpty()))
+        return runJobOnNewServers(in, JobKind::Add);
+    if (!in.isSet(u"dir"_s) && in.arguments.isEmpty())
         return fail(
             ExitCode::Usage, u"usage"_s,
             u"Give either the name of a STANDBY node, or --dir DIR to add a new node to a local cluster."_s,
             in.json);
-    if (in.isSet(u"dir"_s))
+    if (in.arguments.isEmpty())
         return joinNewLocalNode(in);
     const QString name = in.arguments.first();
     const auto wanted = placedChange(in, ChangeWish::Kind::Join, name);
@@ -208,7 +209,9 @@ Result<void> checkReplacement(const Invocation& in, const QString& replacement, 
 ExitCode replace(const Invocation& in)
 {
     const QString gone = in.arguments.first();
-    if (in.isSet(u"dir"_s) == in.isSet(u"with"_s))
+    if (in.isSet(u"on"_s) || (isOnServers(in) && !in.isSet(u"with"_s)))
+        return runJobOnNewServers(in, JobKind::Replace);
+    if (!in.isSet(u"dir"_s) && !in.isSet(u"with"_s))
         return fail(
             ExitCode::Usage, u"usage"_s,
             u"Give the replacement: --with NODE for a STANDBY node, or --dir DIR to start a new node of a "
@@ -345,12 +348,20 @@ QList<Command> changeCommands()
 {
     return planningCommands() + rebalanceCommands() + settingsCommands() +
            QList<Command>{
-               {u"cluster join"_s, u"[NODE]"_s, 0, u"Add a STANDBY node, or a new local node, to the ring."_s,
+               {u"cluster join"_s,
+                u"[NODE]"_s,
+                0,
+                u"Add a STANDBY node, a new local node or a server to the ring."_s,
                 changeHelp,
                 placeOptions() + changeOptions() +
                     QList<QCommandLineOption>{
-                        dirOption(u"Start a new node of the local cluster in this folder."_s)},
-                join, 1},
+                        dirOption(u"Without NODE, start a new node of the cluster in this folder."_s),
+                        dryRunOption()} +
+                    placementOptions() + programOptions(),
+                join,
+                1,
+                true,
+                {u"on"_s, u"address"_s, u"bundle"_s}},
                {u"cluster leave"_s, u"NODE"_s, 1,
                 u"Move a member's data to the other members, then take it off the ring."_s,
                 changeHelp + forceHelp,
@@ -373,7 +384,10 @@ QList<Command> changeCommands()
                         {u"lost"_s,
                          u"For a REMOVED member whose disk is lost: stop waiting for its data."_s}},
                 remove},
-               {u"cluster replace"_s, u"NODE"_s, 1, u"Give the tokens of a dead member to a new node."_s,
+               {u"cluster replace"_s,
+                u"NODE"_s,
+                1,
+                u"Give the tokens of a dead member to a new node."_s,
                 changeHelp,
                 changeOptions() +
                     QList<QCommandLineOption>{
@@ -381,8 +395,13 @@ QList<Command> changeCommands()
                         forceOption(
                             u"Replace without a majority, or even if the dead member has the last copy of a "
                             "key. Writes that only this member holds are lost unless it returns."_s),
-                        dirOption(u"Start the new node in the local cluster in this folder."_s)},
-                replace},
+                        dirOption(u"Without --with, start the new node in the cluster in this folder."_s),
+                        dryRunOption()} +
+                    placementOptions() + programOptions(),
+                replace,
+                0,
+                true,
+                {u"bundle"_s}},
                {u"cluster move"_s, u"NODE"_s, 1, u"Move a member to other positions on the ring."_s,
                 changeHelp, changeOptions() + QList<QCommandLineOption>{atOption()}, move}};
 }

@@ -107,6 +107,11 @@ ExitCode carryOut(const Invocation& in, const ChangeRequest& change,
         return fail(plan.error(), in.json);
     if (!in.json)
         print(planText(*plan));
+    if (in.isSet(u"dry-run"_s)) {
+        if (in.json)
+            printJson({{u"node"_s, change.node}, {u"outcome"_s, u"planned"_s}, {u"plan"_s, planJson(*plan)}});
+        return ExitCode::Ok;
+    }
     const bool isAccepted = in.isSet(u"force"_s) || in.isSet(u"accept"_s);
     const bool needsMajority = change.kind == Remove;
     const bool takesForce = change.kind == Leave || change.kind == Remove || change.kind == Settings;

@@ -11,6 +11,8 @@ QString pkiFolderIn(const QString& folder);
 // With which this machine signs in as an administrator: root's certificate, or that of a node if the cluster
 // was adopted without its authority.
 CredentialFiles loginFilesIn(const QString& folder);
+// The file with the certificate and key of that node.
+QString borrowedLoginIn(const QString& folder);
 // False: this machine can neither add nor retire nodes, nor renew certificates.
 bool holdsAuthority(const QString& folder);
 // Copies the authority into a new or empty folder, for JobRequest::authority.

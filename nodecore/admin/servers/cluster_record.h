@@ -48,6 +48,7 @@ struct ClusterRecord {
     qint64 revision = 0; // of two copies, the one with the larger revision counts
     QString authority;   // the text of ca.crt, with its revocations
     NodeSettings settings;
+    QString serverFolder;    // as it was first named, for further servers
     QList<NodeRecord> nodes; // only ever appended to
     std::optional<BackupSchedule> backup;
     std::optional<JobRequest> unfinished; // a job that runs, was interrupted, or has failed
@@ -59,6 +60,7 @@ struct ClusterRecord {
     // Null if there is no such node.
     const NodeRecord* node(const QString& nodeName) const;
     NodeRecord* node(const QString& nodeName);
+    Error noSuchNode(const QString& nodeName) const;
     // These leave retired nodes out.
     QList<NodeRecord> activeNodes() const;
     QList<NodeRecord> nodesOn(const QString& server) const;

@@ -15,8 +15,8 @@
 namespace ringmaster {
 
 struct ShellCall {
-    QString server;          // as for ssh
-    QString script;          // for /bin/sh; it appears in no command line, so it may contain secrets
+    QString server = {};     // as for ssh
+    QString script = {};     // for /bin/sh; it appears in no command line, so it may contain secrets
     QString inputFile = {};  // of this machine: the script's standard input; empty: no input
     QString outputFile = {}; // of this machine: takes the standard output; empty: the result has it
     // Counts from the end of the login, and anew whenever bytes of one of the two files have moved.

@@ -6,6 +6,7 @@
 #include <QList>
 #include <QString>
 
+#include <array>
 #include <optional>
 
 namespace ringmaster {
@@ -56,5 +57,11 @@ struct ServerStatus {
 };
 
 enum class NodeAct { Start, Stop, Restart, Kill, Pause, Resume };
+
+inline QString participleOf(NodeAct act)
+{
+    static constexpr std::array words{"started", "stopped", "restarted", "killed", "paused", "resumed"};
+    return QString::fromLatin1(words.at(static_cast<size_t>(act)));
+}
 
 } // namespace ringmaster

@@ -38,11 +38,17 @@ Result<QList<CertificateInfo>> certificatesInFile(const QString& path)
     const auto pem = readPemFile(path);
     if (!pem)
         return tl::make_unexpected(pem.error());
-    QList<CertificateInfo> infos;
-    for (const auto& certificate : openssl::certificatesFrom(*pem))
-        infos.append(openssl::describe(*certificate));
+    const QList<CertificateInfo> infos = certificatesIn(*pem);
     if (infos.isEmpty())
         return failure(ErrorCode::Malformed, u"%1 holds no intact certificate in PEM format."_s.arg(path));
+    return infos;
+}
+
+QList<CertificateInfo> certificatesIn(const QByteArray& pem)
+{
+    QList<CertificateInfo> infos;
+    for (const auto& certificate : openssl::certificatesFrom(pem))
+        infos.append(openssl::describe(*certificate));
     return infos;
 }
 

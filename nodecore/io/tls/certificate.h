@@ -28,6 +28,9 @@ struct CertificateInfo {
 // the path, if the file cannot be read or holds no certificate.
 [[nodiscard]] Result<QList<CertificateInfo>> certificatesInFile(const QString& path);
 
+// The same for PEM text; empty if it holds none.
+QList<CertificateInfo> certificatesIn(const QByteArray& pem);
+
 // The file of the authorities also lists the revoked keys, outside its PEM blocks: one line "revoked HEX
 // NAME" for each. HEX is the keyDigest; NAME is for people.
 QByteArray revocationLine(const CertificateInfo& certificate);

@@ -16,8 +16,6 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr auto authorityName = "ca"_L1;
-// A certificate is valid from an hour ago, for machines whose clock is behind.
-constexpr qint64 backdatedSeconds = 3600;
 
 Result<void> judgeName(const QString& name)
 {
@@ -27,13 +25,6 @@ Result<void> judgeName(const QString& name)
         return failure(ErrorCode::Malformed,
                        u"\"%1\" is not a name: use 1 to 64 of a-z A-Z 0-9 . _ -"_s.arg(name.left(80)));
     return {};
-}
-
-QStringList hostsOfNode(const QString& name, QStringList hosts)
-{
-    hosts += {name, u"localhost"_s, u"127.0.0.1"_s, u"::1"_s};
-    hosts.removeDuplicates();
-    return hosts;
 }
 
 // Waits until no other process changes the folder. Otherwise one of two revocations would be lost, or a
@@ -58,6 +49,8 @@ private:
     int m_descriptor;
 };
 
+} // namespace
+
 Result<void> writeSecret(const QString& path, const QByteArray& bytes)
 {
     const mode_t before = ::umask(0077);
@@ -66,7 +59,12 @@ Result<void> writeSecret(const QString& path, const QByteArray& bytes)
     return written;
 }
 
-} // namespace
+QStringList PkiFolder::hostsOfNode(const QString& name, QStringList hosts)
+{
+    hosts += {name, u"localhost"_s, u"127.0.0.1"_s, u"::1"_s};
+    hosts.removeDuplicates();
+    return hosts;
+}
 
 QString PkiFolder::certificateFile(const QString& name) const
 {

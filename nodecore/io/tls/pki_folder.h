@@ -10,11 +10,19 @@
 
 namespace ringmaster {
 
+// Like writeDurably(), for a file that only its owner may read.
+[[nodiscard]] Result<void> writeSecret(const QString& path, const QByteArray& bytes);
+
 class PkiFolder {
 public:
     // The usual lifetimes.
     static constexpr int authorityDays = 3650;
     static constexpr int certificateDays = 365;
+    // A certificate is valid from an hour ago, for machines whose clock is behind.
+    static constexpr qint64 backdatedSeconds = 3600;
+
+    // Adds the node's name and the loopback addresses.
+    static QStringList hostsOfNode(const QString& name, QStringList hosts);
 
     struct Entry {
         QString file;

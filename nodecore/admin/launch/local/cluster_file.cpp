@@ -147,6 +147,11 @@ Result<std::optional<ClusterFile>> ClusterFile::read(const QString& folder)
         return failure(ErrorCode::Foreign,
                        u"%1 does not belong to Ringmaster, or is damaged. Nothing was changed. Choose "
                        "another folder, or move the file away."_s.arg(path));
+    if (object.contains("authority"_L1))
+        return failure(
+            ErrorCode::Foreign,
+            u"%1 holds a cluster on servers, and this needs a cluster on this machine. Nothing was changed."_s
+                .arg(folder));
     if (object.value("format"_L1).toInt() > format)
         return failure(
             ErrorCode::Newer,

@@ -15,6 +15,12 @@ QString defaultClusterFolder()
     return QDir(base).filePath(QStringLiteral("ringmaster/local"));
 }
 
+QString serversFolder()
+{
+    const QString base = QStandardPaths::writableLocation(QStandardPaths::GenericDataLocation);
+    return QDir(base).filePath(QStringLiteral("ringmaster/servers"));
+}
+
 QString dataFolderIn(const QString& nodeFolder)
 {
     return QDir(nodeFolder).filePath(QStringLiteral("data"));

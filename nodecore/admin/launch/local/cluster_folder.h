@@ -9,6 +9,9 @@ namespace ringmaster {
 // Usually ~/.local/share/ringmaster/local. Empty if neither $HOME nor $XDG_DATA_HOME is set.
 QString defaultClusterFolder();
 
+// Usually ~/.local/share/ringmaster/servers, with a folder for each cluster on servers.
+QString serversFolder();
+
 // The data folder inside a node's folder.
 QString dataFolderIn(const QString& nodeFolder);
 // True if the data folder is not empty: the node has run before.

@@ -162,6 +162,11 @@ QStringList knownClusterFolders(const QList<RunningNode>& running)
     if (const QString folder = defaultClusterFolder(); !folder.isEmpty())
         folders.append(folder);
     folders += rememberedClusterFolders();
+    if (!defaultClusterFolder().isEmpty()) {
+        const QDir servers(serversFolder());
+        for (const QFileInfo& entry : servers.entryInfoList(QDir::Dirs | QDir::NoDotAndDotDot))
+            folders.append(entry.filePath());
+    }
     for (const RunningNode& node : running) {
         if (const auto folder = node.clusterFolder())
             folders.append(*folder);

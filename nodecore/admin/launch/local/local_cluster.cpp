@@ -43,6 +43,15 @@ QString findProgram(const QString& given)
     return found.isEmpty() ? u"ringnode"_s : found;
 }
 
+QStringList withOwnArguments(QStringList arguments, const QStringList& own)
+{
+    // A node that replaces a member takes that member's tokens, and refuses a number of them.
+    const qsizetype tokens = arguments.indexOf(u"--tokens");
+    if (own.contains(u"--replace") && tokens >= 0 && tokens + 1 < arguments.size())
+        arguments.remove(tokens, 2);
+    return arguments + own;
+}
+
 } // namespace
 
 class LocalCluster::Impl {
@@ -92,6 +101,7 @@ private:
     qsizetype startedCount = 0;                 // nodes started so far, in this start
     qsizetype fewestWaiting = 0;                // nodes that were neither ready nor failed, in this start
     QMap<const NodeProcess*, QString> failures; // in this start
+    QMap<const NodeProcess*, QStringList> ownArguments; // of addNode(), which the file does not keep
     bool stopping = false;
     QDateTime fileTime;    // of cluster.json, when followOthers() last read it
     QSet<QString> removed; // names, as the cluster last said
@@ -108,12 +118,9 @@ void LocalCluster::Impl::attach(LocalCluster* self)
 NodeProcess* LocalCluster::Impl::addNextProcess(const QStringList& arguments)
 {
     NodeProcessSpec process = processSpecOf(file, nodes.size(), spec.folder);
-    // A node that replaces a member takes that member's tokens, and refuses a number of them.
-    const qsizetype tokens = process.extraArguments.indexOf(u"--tokens");
-    if (arguments.contains(u"--replace") && tokens >= 0 && tokens + 1 < process.extraArguments.size())
-        process.extraArguments.remove(tokens, 2);
-    process.extraArguments += arguments;
+    process.extraArguments = withOwnArguments(process.extraArguments, arguments);
     auto* made = new NodeProcess(process, program, q);
+    ownArguments.insert(made, arguments);
     nodes.append(made);
     QObject::connect(made, &NodeProcess::stateChanged, q, [this, made] { nodeChanged(made); });
     return made;
@@ -305,7 +312,7 @@ void LocalCluster::Impl::keepInFile(const ClusterSnapshot& members)
     spec.extraArguments = file.arguments;
 }
 
-// Lets the next start of a node that does not run use the addresses and services in the file.
+// Lets the next start of a node that does not run use the addresses and settings in the file.
 void LocalCluster::Impl::updateSpec(qsizetype index)
 {
     NodeProcess* node = nodes.at(index);
@@ -315,7 +322,7 @@ void LocalCluster::Impl::updateSpec(qsizetype index)
     const NodeProcessSpec present = processSpecOf(file, index, spec.folder);
     if (present.httpAddress != next.httpAddress || present.peerAddress != next.peerAddress)
         next = present;
-    next.extraArguments = withServices(node->spec().extraArguments, servicesIn(present.extraArguments));
+    next.extraArguments = withOwnArguments(present.extraArguments, ownArguments.value(node));
     node->setSpec(std::move(next));
 }
 
@@ -469,6 +476,11 @@ Result<std::unique_ptr<LocalCluster>> LocalCluster::open(LocalClusterSpec spec)
 const LocalClusterSpec& LocalCluster::spec() const
 {
     return m_impl->spec;
+}
+
+QString LocalCluster::program() const
+{
+    return m_impl->program;
 }
 
 const QList<NodeProcess*>& LocalCluster::nodes() const

@@ -42,6 +42,7 @@ public:
     ~LocalCluster() override; // does not stop the processes; see stopAll()
 
     const LocalClusterSpec& spec() const;
+    QString program() const;                  // the ringnode that is started
     const QList<NodeProcess*>& nodes() const; // owned by this object; nodes are never removed
     NodeProcess* node(const QString& name) const;
     QList<QUrl> urls() const;

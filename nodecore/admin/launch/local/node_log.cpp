@@ -60,8 +60,12 @@ QStringList lastLogLines(const QString& file, int maxLines, qsizetype maxLength)
 
 QString errorAtEnd(const QString& file)
 {
+    return errorAtEnd(lastLogLines(file, 3, maxErrorLength));
+}
+
+QString errorAtEnd(QStringList lines)
+{
     // "2026-12-17T15:57:25.836Z error n3 This data folder ..."
-    QStringList lines = lastLogLines(file, 3, maxErrorLength);
     while (!lines.isEmpty() && isAboutStopping(lines.last()))
         lines.removeLast();
     const QString last = lines.value(lines.size() - 1);

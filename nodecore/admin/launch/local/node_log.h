@@ -22,6 +22,7 @@ QStringList lastLogLines(const QString& file, int maxLines, qsizetype maxLength 
 
 // The node's last error, if the log ends with one; otherwise empty.
 QString errorAtEnd(const QString& file);
+QString errorAtEnd(QStringList lines);
 
 // The exit code in the last line of the log. Nothing if the node runs, or if a signal has ended it.
 std::optional<NodeExitCode> exitCodeAtEnd(const QString& file);

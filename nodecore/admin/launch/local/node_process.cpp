@@ -67,7 +67,6 @@ private:
     enum class Requested { Nothing, Stop, Kill };
 
     void launch(const QStringList& onceArguments);
-    QStringList arguments() const;
     void watchProcess(const ProcessIdentity& process);
     void ended();
     void fail(const QString& why, NodeObstacle cause = NodeObstacle::None);
@@ -210,7 +209,7 @@ void NodeProcess::Impl::start(const QStringList& onceArguments)
     }
 }
 
-QStringList NodeProcess::Impl::arguments() const
+QStringList argumentsOf(const NodeProcessSpec& spec)
 {
     QStringList arguments{u"--name"_s, spec.name,        u"--data"_s, dataFolderIn(spec.folder),
                           u"--http"_s, spec.httpAddress, u"--peer"_s, spec.peerAddress};
@@ -227,7 +226,7 @@ void NodeProcess::Impl::launch(const QStringList& onceArguments)
     rotateLog(logFile());
     QProcess process;
     process.setProgram(program);
-    process.setArguments(arguments() + onceArguments);
+    process.setArguments(argumentsOf(spec) + onceArguments);
     process.setWorkingDirectory(spec.folder);
     if (std::exchange(isNew, false)) {
         // An older ringnode would refuse the option, but only warns of the variable.

@@ -25,6 +25,9 @@ struct NodeProcessSpec {
     friend bool operator==(const NodeProcessSpec&, const NodeProcessSpec&) = default;
 };
 
+// The command line of ringnode.
+QStringList argumentsOf(const NodeProcessSpec& spec);
+
 // A cause of a node's end that starting it again does not cure. LocalCluster has a remedy for each.
 enum class NodeObstacle {
     None,

@@ -1,0 +1,268 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "app/ringctl/cluster/local_processes.h"
+
+#include "app/ringctl/cluster/local_options.h"
+#include "app/ringctl/cluster/node_states.h"
+#include "app/ringctl/parts/output.h"
+
+#include <QEventLoop>
+#include <QFile>
+#include <QJsonArray>
+#include <QTimer>
+
+namespace ringmaster::ctl {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr std::chrono::seconds killTimeout{10};
+constexpr std::chrono::seconds nodeActTimeout{60};
+constexpr qint64 logTailBytes = 2'000'000;
+
+QString processStateName(NodeProcess::State state)
+{
+    switch (state) {
+    case NodeProcess::State::Stopped:
+        return u"stopped"_s;
+    case NodeProcess::State::Starting:
+        return u"starting"_s;
+    case NodeProcess::State::Serving:
+        return u"serving"_s;
+    case NodeProcess::State::Stopping:
+        return u"stopping"_s;
+    case NodeProcess::State::Died:
+        break;
+    }
+    return u"died"_s;
+}
+
+// Empty if the node has no Redis port.
+QString redisAddressOf(const NodeProcess& node)
+{
+    const qsizetype option = node.spec().extraArguments.indexOf(u"--redis"_s);
+    return option < 0 ? QString() : node.spec().extraArguments.value(option + 1);
+}
+
+// Returns false if the process still runs after killTimeout.
+bool killAndWait(NodeProcess& node)
+{
+    QEventLoop loop;
+    QObject::connect(&node, &NodeProcess::stateChanged, &loop, [&] {
+        if (node.pid() == 0)
+            loop.quit();
+    });
+    QTimer::singleShot(killTimeout, &loop, &QEventLoop::quit);
+    // Queued behind the first check of the ProcessWatch. That check would take the end of the main thread for
+    // the end of the process, while other threads still hold the ports and the store's lock.
+    QMetaObject::invokeMethod(&node, &NodeProcess::kill, Qt::QueuedConnection);
+    loop.exec();
+    return node.pid() == 0;
+}
+
+QString noSuchNode(const LocalCluster& cluster, const QString& name)
+{
+    QStringList names;
+    for (const NodeProcess* node : cluster.nodes())
+        names << node->spec().name;
+    return u"The cluster in %1 has no node \"%2\". Its nodes are: %3."_s.arg(cluster.spec().folder, name,
+                                                                             names.join(u", "_s));
+}
+
+ExitCode killLocalNode(const Invocation& in, LocalCluster& cluster, NodeProcess& node)
+{
+    const QString& name = node.spec().name;
+    const QString& folder = cluster.spec().folder;
+    const qint64 pid = node.pid();
+    if (!killAndWait(node))
+        return fail(
+            ExitCode::Failed, u"failed"_s,
+            u"%1 (pid %2) still runs after %3 s. It belongs to another user, or waits for a disk."_s.arg(
+                name, QString::number(pid), QString::number(killTimeout.count())),
+            in.json);
+    if (!in.json) {
+        print(u"killed %1 (pid %2). Its data is kept.\n"
+              "To start it again: ringctl cluster start --detach --dir \"%3\""_s.arg(
+                  name, QString::number(pid), folder));
+        return ExitCode::Ok;
+    }
+    QList<NodeProcess*> others = cluster.nodes();
+    others.removeOne(&node);
+    awaitNodeStates(others);
+    QJsonObject result = clusterJson(cluster);
+    result.insert(u"killed"_s, QJsonObject{{u"name"_s, name}, {u"pid"_s, pid}});
+    printJson(result);
+    return ExitCode::Ok;
+}
+
+// Returns false if the time has run out.
+bool awaitProcess(const NodeProcess& node, const std::function<bool()>& isThere)
+{
+    QEventLoop loop;
+    QObject::connect(&node, &NodeProcess::stateChanged, &loop, [&] {
+        if (isThere())
+            loop.quit();
+    });
+    QTimer::singleShot(nodeActTimeout, &loop, &QEventLoop::quit);
+    if (!isThere())
+        loop.exec();
+    return isThere();
+}
+
+bool carryOutLocally(NodeProcess& node, NodeAct act)
+{
+    if (act == NodeAct::Pause || act == NodeAct::Resume) {
+        act == NodeAct::Pause ? node.suspend() : node.resume();
+        return node.isSuspended() == (act == NodeAct::Pause);
+    }
+    if (act == NodeAct::Stop) {
+        node.terminate();
+        return awaitProcess(node, [&node] { return node.pid() == 0; });
+    }
+    node.start();
+    const auto isUp = [&node] { return node.state() == NodeProcess::State::Serving || node.isOutsideRing(); };
+    return awaitProcess(node, [&] { return isUp() || node.state() == NodeProcess::State::Died; }) && isUp();
+}
+
+} // namespace
+
+QString stateName(const LocalCluster& cluster, const NodeProcess& node)
+{
+    if (cluster.isRemoved(node))
+        return u"removed"_s;
+    return node.isOutsideRing() ? u"outside the ring"_s : processStateName(node.state());
+}
+
+QJsonObject clusterJson(const LocalCluster& cluster)
+{
+    QJsonArray nodes;
+    for (const NodeProcess* node : cluster.nodes()) {
+        QJsonObject object{{u"name"_s, node->spec().name},
+                           {u"url"_s, u"http://"_s + node->spec().httpAddress},
+                           {u"state"_s, stateName(cluster, *node)},
+                           {u"pid"_s, node->pid()},
+                           {u"log"_s, node->logFile()}};
+        if (!node->lastProblem().isEmpty())
+            object.insert(u"problem"_s, node->lastProblem());
+        if (const QString redis = redisAddressOf(*node); !redis.isEmpty())
+            object.insert(u"redis"_s, redis);
+        nodes.append(object);
+    }
+    return {{u"dir"_s, cluster.spec().folder}, {u"cluster"_s, cluster.spec().cluster}, {u"nodes"_s, nodes}};
+}
+
+void printCluster(const LocalCluster& cluster)
+{
+    QList<QStringList> rows;
+    for (const NodeProcess* node : cluster.nodes())
+        rows.append({node->spec().name, stateName(cluster, *node), u"http://"_s + node->spec().httpAddress,
+                     node->pid() == 0 ? u"-"_s : QString::number(node->pid()), node->logFile()});
+    print(table({u"NODE"_s, u"STATE"_s, u"ADDRESS"_s, u"PID"_s, u"LOG"_s}, rows, {3}));
+    for (const NodeProcess* node : cluster.nodes()) {
+        if (const QString redis = redisAddressOf(*node); !redis.isEmpty())
+            print(u"%1 serves Redis clients at redis://%2"_s.arg(node->spec().name, redis));
+    }
+}
+
+void stopAndWait(LocalCluster& cluster)
+{
+    QEventLoop loop;
+    QObject::connect(&cluster, &LocalCluster::stopped, &loop, &QEventLoop::quit);
+    cluster.stopAll();
+    loop.exec();
+}
+
+qsizetype servingNodes(const LocalCluster& cluster)
+{
+    return std::count_if(cluster.nodes().begin(), cluster.nodes().end(), [](const NodeProcess* node) {
+        return node->state() == NodeProcess::State::Serving;
+    });
+}
+
+ExitCode stopLocalCluster(const Invocation& in)
+{
+    auto cluster = openExisting(in);
+    if (!cluster)
+        return fail(cluster.error(), in.json);
+    qsizetype running = 0;
+    for (NodeProcess* node : (*cluster)->nodes())
+        running += node->adoptRunning() ? 1 : 0;
+    stopAndWait(**cluster);
+    const QString& folder = (*cluster)->spec().folder;
+    if (in.json)
+        printJson(clusterJson(**cluster));
+    else
+        print(running > 0 ? u"stopped %1 in %2"_s.arg(counted(running, u"node"_s), folder)
+                          : u"no node was running in %1"_s.arg(folder));
+    return ExitCode::Ok;
+}
+
+ExitCode showLocalCluster(const Invocation& in)
+{
+    auto cluster = openExisting(in);
+    if (!cluster)
+        return fail(cluster.error(), in.json);
+    awaitNodeStates((*cluster)->nodes());
+    if (servingNodes(**cluster) > 0) {
+        QEventLoop loop;
+        (*cluster)->learnMembers([&loop] { loop.quit(); });
+        loop.exec();
+    }
+    if (in.json)
+        printJson(clusterJson(**cluster));
+    else
+        printCluster(**cluster);
+    const auto& nodes = (*cluster)->nodes();
+    const bool allServe = std::all_of(nodes.begin(), nodes.end(), [&cluster](const NodeProcess* node) {
+        return node->state() == NodeProcess::State::Serving || node->isOutsideRing() ||
+               (*cluster)->isRemoved(*node);
+    });
+    return allServe ? ExitCode::Ok : ExitCode::Failed;
+}
+
+ExitCode actOnLocalNode(const Invocation& in, NodeAct act)
+{
+    auto cluster = openExisting(in);
+    if (!cluster)
+        return fail(cluster.error(), in.json);
+    const QString& name = in.arguments.first();
+    NodeProcess* node = (*cluster)->node(name);
+    if (node == nullptr)
+        return fail(ExitCode::Absent, u"absent"_s, noSuchNode(**cluster, name), in.json);
+    if (!node->adoptRunning() && act != NodeAct::Start && act != NodeAct::Stop)
+        return fail(Error{ErrorCode::Conflict, u"%1 is not running in %2. Nothing was %3."_s.arg(
+                                                   name, (*cluster)->spec().folder, participleOf(act))},
+                    in.json);
+    if (act == NodeAct::Kill)
+        return killLocalNode(in, **cluster, *node);
+    if (!carryOutLocally(*node, act))
+        return fail(
+            ExitCode::Failed, u"failed"_s,
+            u"%1 was not %2. %3"_s.arg(name, participleOf(act), node->lastProblem() + node->whyNotServing())
+                .trimmed(),
+            in.json);
+    if (in.json) {
+        awaitNodeStates((*cluster)->nodes());
+        printJson(clusterJson(**cluster));
+    } else {
+        print(u"%1 %2 in %3"_s.arg(participleOf(act), name, (*cluster)->spec().folder));
+    }
+    return ExitCode::Ok;
+}
+
+Result<QStringList> localLogOf(const Invocation& in, int lines)
+{
+    return openExisting(in).and_then(
+        [&](const std::unique_ptr<LocalCluster>& cluster) -> Result<QStringList> {
+            const NodeProcess* node = cluster->node(in.arguments.first());
+            if (node == nullptr)
+                return failure(ErrorCode::Absent, noSuchNode(*cluster, in.arguments.first()));
+            QFile log(node->logFile());
+            if (!log.open(QIODevice::ReadOnly) || !log.seek(std::max<qint64>(0, log.size() - logTailBytes)))
+                return QStringList();
+            const QStringList all = QString::fromUtf8(log.readAll()).split(u'\n', Qt::SkipEmptyParts);
+            return all.last(std::min<qsizetype>(lines, all.size()));
+        });
+}
+
+} // namespace ringmaster::ctl

@@ -1,0 +1,131 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "app/ringctl/cluster_choice.h"
+
+#include "app/ringctl/parts/await.h"
+#include "app/ringctl/servers/ssh_prompt.h"
+#include "nodecore/admin/launch/local/cluster_file.h"
+#include "nodecore/admin/launch/local/known_clusters.h"
+#include "nodecore/admin/servers/node_routes.h"
+#include "nodecore/client/member_calls.h"
+
+#include <QFile>
+
+namespace ringmaster::ctl {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+// A folder of that name comes first.
+QString folderNamed(const QString& named)
+{
+    const bool isName =
+        !named.isEmpty() && !named.contains(u'/') && !QFile::exists(ClusterFile::pathIn(named));
+    return isName && ClusterRecord::isIn(defaultRecordFolder(named)) ? defaultRecordFolder(named) : named;
+}
+
+Result<QList<QUrl>> urlsIn(const QString& folder)
+{
+    if (ClusterRecord::isIn(folder))
+        return ClusterRecord::read(folder).map(&ClusterRecord::urls);
+    return ClusterFile::read(folder).and_then(
+        [&](const std::optional<ClusterFile>& file) -> Result<QList<QUrl>> {
+            if (!file)
+                return failure(
+                    ErrorCode::Absent,
+                    u"There is no cluster in %1. Create one with \"ringctl cluster start\"."_s.arg(folder));
+            QList<QUrl> urls;
+            for (const ClusterFile::Node& node : file->nodes)
+                urls.append(QUrl(u"http://"_s + node.http));
+            return urls;
+        });
+}
+
+// The default folder comes first. Empty if no known cluster has one of these addresses.
+QString folderWith(QList<QUrl> nodes)
+{
+    for (QUrl& node : nodes) {
+        node.setPath({});
+        if (node.host() == u"localhost")
+            node.setHost(u"127.0.0.1"_s);
+    }
+    for (const QString& folder : knownClusterFolders(runningNodes())) {
+        const QList<QUrl> own = urlsIn(folder).value_or(QList<QUrl>());
+        if (std::ranges::find_first_of(nodes, own) != nodes.end())
+            return folder;
+    }
+    return {};
+}
+
+Result<void> chooseFolderByUrl(Invocation& in)
+{
+    in.folder = folderWith(in.nodes);
+    if (!in.folder.isEmpty())
+        return {};
+    // The address may be that of a load balancer.
+    NodeClient client(in.nodes);
+    const auto cluster =
+        await<ClusterSnapshot>([&](QObject* context, auto done) { askForMembers(client, context, done); });
+    QList<QUrl> members;
+    for (const MemberSnapshot& member : cluster.value_or(ClusterSnapshot()).members)
+        members.append(member.url());
+    in.folder = folderWith(members);
+    const bool isSilent = !cluster && exitCodeFor(cluster.error()) == ExitCode::NoAnswer;
+    if (!in.folder.isEmpty() || (isSilent && !in.isSet(u"url"_s)))
+        return {};
+    return failure(
+        ErrorCode::Conflict,
+        u"This command acts on processes, and this machine does not manage those of the cluster at %1. "
+        "Nothing was changed. Name a cluster with --dir; \"ringctl cluster list\" shows them."_s.arg(
+            in.nodes.first().toString()));
+}
+
+Result<void> chooseNodesByFolder(Invocation& in)
+{
+    const bool keepsUrl = in.isSet(u"url"_s);
+    in.nodesGiven = true;
+    if (!ClusterRecord::isIn(in.folder))
+        return keepsUrl ? Result<void>()
+                        : urlsIn(in.folder).map([&](const QList<QUrl>& urls) { in.nodes = urls; });
+    return ClusterRecord::read(in.folder).and_then([&](const ClusterRecord& record) {
+        in.shell = terminalShell(record.sshConfig);
+        return openRoutes(*in.shell, record)
+            .map_error([](const Error& error) {
+                return Error{ErrorCode::Unavailable, error.message};
+            })
+            .map([&](const QList<QUrl>& urls) { in.nodes = keepsUrl ? in.nodes : urls; });
+    });
+}
+
+bool hasOwnOption(const Command& command, const QString& name)
+{
+    return std::ranges::any_of(
+        command.options, [&](const QCommandLineOption& option) { return option.names().contains(name); });
+}
+
+} // namespace
+
+bool asksNodes(const Command& command, const Invocation& in)
+{
+    return command.asksNodes && !in.isSet(u"on"_s);
+}
+
+Result<void> chooseCluster(const Command& command, Invocation& in)
+{
+    if (in.isSet(u"dir"_s)) {
+        in.folder = folderNamed(in.value(u"dir"_s));
+        // "cluster set" has always taken a folder without a cluster.
+        const bool isOptional =
+            command.name == u"cluster set" && !QFile::exists(ClusterFile::pathIn(in.folder));
+        return asksNodes(command, in) && !isOptional ? chooseNodesByFolder(in) : Result<void>();
+    }
+    const bool makesCluster =
+        command.name == u"cluster adopt" || (command.name == u"cluster start" && in.arguments.isEmpty());
+    const bool usesFolder = !asksNodes(command, in) && hasOwnOption(command, u"dir"_s) &&
+                            command.name.startsWith("cluster "_L1) && !makesCluster;
+    // RINGCTL_URL counts where the command names a node, because each cluster has an n1.
+    const bool namesCluster = in.isSet(u"url"_s) || (in.nodesGiven && !in.arguments.isEmpty());
+    return usesFolder && namesCluster ? chooseFolderByUrl(in) : Result<void>();
+}
+
+} // namespace ringmaster::ctl

@@ -1,0 +1,247 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "app/ringctl/servers/job_commands.h"
+
+#include "app/ringctl/cluster/local_options.h"
+#include "app/ringctl/parts/output.h"
+#include "app/ringctl/servers/job_command.h"
+#include "app/ringctl/servers/server_options.h"
+#include "nodecore/admin/servers/bundle/bundle.h"
+#include "nodecore/admin/servers/cluster_login.h"
+#include "nodecore/admin/servers/cluster_record.h"
+
+#include <QFile>
+
+namespace ringmaster::ctl {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+using JobOptions = QList<QCommandLineOption>;
+
+ExitCode retire(const Invocation& in)
+{
+    return runJob(
+        in,
+        JobRequest{.kind = JobKind::Retire, .node = in.arguments.first(), .isForced = in.isSet(u"force"_s)});
+}
+
+ExitCode destroy(const Invocation& in)
+{
+    return runJob(in, JobRequest{.kind = JobKind::Destroy,
+                                 .cluster = in.arguments.first(),
+                                 .isForced = in.isSet(u"force"_s)});
+}
+
+ExitCode upgrade(const Invocation& in)
+{
+    const bool goesBack = in.isSet(u"back"_s);
+    if (goesBack && (in.isSet(u"bundle"_s) || in.isSet(u"programs"_s) || in.isSet(u"installed"_s)))
+        return fail(ExitCode::Usage, u"usage"_s,
+                    u"--back takes the build that the servers have kept, and no other."_s, in.json);
+    return runJob(in, requestFrom(in, goesBack ? JobKind::GoBack : JobKind::Upgrade));
+}
+
+ExitCode renew(const Invocation& in)
+{
+    return runJob(in,
+                  JobRequest{.kind = in.isSet(u"new-authority"_s) ? JobKind::NewAuthority : JobKind::Renew});
+}
+
+ExitCode schedule(const Invocation& in)
+{
+    const bool sets = in.isSet(u"when"_s) || in.isSet(u"keep"_s) || in.isSet(u"on"_s);
+    if (sets + in.isSet(u"off"_s) + in.isSet(u"now"_s) != 1)
+        return fail(
+            ExitCode::Usage, u"usage"_s,
+            u"Give a schedule, such as --when 03:00, or --off, or --now. \"ringctl cluster status\" shows the present one."_s,
+            in.json);
+    if (!sets)
+        return runJob(in, JobRequest{.kind = in.isSet(u"now"_s) ? JobKind::BackUp : JobKind::Schedule});
+    BackupSchedule wanted = folderFrom(in)
+                                .and_then(ClusterRecord::read)
+                                .value_or(ClusterRecord())
+                                .backup.value_or(BackupSchedule());
+    if (in.isSet(u"when"_s))
+        wanted.when = in.value(u"when"_s);
+    if (in.isSet(u"on"_s))
+        wanted.server = in.value(u"on"_s);
+    const Result<int> keep = in.isSet(u"keep"_s) ? in.intValue(u"keep"_s, 1, 1'000'000) : wanted.keep;
+    return runJob(in, keep.map([&](int count) {
+        wanted.keep = count;
+        return JobRequest{.kind = JobKind::Schedule, .backup = wanted};
+    }));
+}
+
+ExitCode adopt(const Invocation& in)
+{
+    if (!in.isSet(u"on"_s))
+        return fail(ExitCode::Usage, u"usage"_s, u"Name a server of the cluster with --on."_s, in.json);
+    return createOnServers(in, requestFrom(in, JobKind::Adopt));
+}
+
+ExitCode saveClusterAuthority(const Invocation& in)
+{
+    const QString& target = in.arguments.first();
+    const Result<void> saved =
+        folderFrom(in).and_then([&](const QString& folder) { return saveAuthority(folder, target); });
+    if (!saved)
+        return failJob(saved.error(), in.json);
+    if (in.json)
+        printJson({{u"authority"_s, target}});
+    else
+        print(
+            u"Saved the authority in %1. Its key gives full control of the cluster: keep it safe, and off the servers."_s
+                .arg(target));
+    return ExitCode::Ok;
+}
+
+ExitCode writeBundle(const Invocation& in)
+{
+    const QString& target = in.arguments.first();
+    const Result<Bundle> bundle = makeBundle(in.isSet(u"programs"_s) ? in.value(u"programs"_s) : QString());
+    if (!bundle)
+        return fail(bundle.error(), in.json);
+    if (QFile file(bundle->file); !file.copy(target))
+        return fail(ExitCode::Failed, u"failed"_s,
+                    u"%1 cannot be written: %2."_s.arg(target, file.errorString()), in.json);
+    if (in.json)
+        printJson({{u"file"_s, target},
+                   {u"build"_s, bundle->id},
+                   {u"architecture"_s, bundle->architecture},
+                   {u"bytes"_s, bundle->bytes}});
+    else
+        print(u"Wrote the build %1 for %2 to %3."_s.arg(bundle->id, bundle->architecture, target));
+    return ExitCode::Ok;
+}
+
+Command asJob(Command command)
+{
+    command.options = JobOptions{folderOption()} + command.options + jobOptions();
+    command.asksNodes = false;
+    command.repeatable = {u"bundle"_s, u"address"_s};
+    return command;
+}
+
+QList<Command> upkeepCommands()
+{
+    return {
+        asJob(
+            {.name = u"cluster retire"_s,
+             .arguments = u"NODE"_s,
+             .argumentCount = 1,
+             .summary = u"Take a node, or all nodes of a server, out of the cluster for good."_s,
+             .help =
+                 u"A running node hands its data over first. A dead one is removed, and the others restore its replicas. On a server, the node's key is then revoked and its files are removed; data that it has not handed over stays."_s,
+             .options = {{u"force"_s, u"Retire even if keys lose a quorum or a replica."_s}},
+             .run = retire}),
+        asJob(
+            {.name = u"cluster upgrade"_s,
+             .arguments = {},
+             .summary = u"Upload this release to the servers, and restart one node at a time."_s,
+             .help =
+                 u"Each server keeps the previous build, and --back returns to it until \"ringctl cluster finalize\". A node that does not return gets its previous build again, and the job stops."_s,
+             .options =
+                 programOptions() + JobOptions{{u"back"_s, u"Return to the build before the last upgrade."_s},
+                                               rollingForceOption()},
+             .run = upgrade}),
+        asJob(
+            {.name = u"cluster renew"_s,
+             .arguments = {},
+             .summary = u"Renew the certificates of a cluster on servers, without a restart."_s,
+             .help =
+                 u"With --new-authority, all nodes get new keys of a new authority. That needs only ssh to all servers, so it helps when the authority's key is lost or stolen. All clients then need the new ca.crt."_s,
+             .options = {{u"new-authority"_s, u"Move the cluster to a new authority."_s}},
+             .run = renew}),
+        asJob(
+            {.name = u"cluster schedule"_s,
+             .arguments = {},
+             .summary = u"Let a server back the cluster up and verify the backup, on a schedule or now."_s,
+             .help =
+                 u"A schedule needs systemd with lingering on that server. The backups are in the folder \"backups\" of the cluster's folder there. \"ringctl cluster status\" shows the last result."_s,
+             .options =
+                 {{u"when"_s,
+                   u"A time of day on the server (default 03:00), hourly, or such as \"every 15m\" and \"every 6h\"."_s,
+                   u"WHEN"_s},
+                  {u"keep"_s, u"How many backups to keep (default 14)."_s, u"N"_s},
+                  {u"on"_s, u"The server of the cluster that makes them (default: the first)."_s,
+                   u"SERVER"_s},
+                  {u"off"_s, u"End the schedule. The backups stay."_s},
+                  {u"now"_s, u"Make one backup now, and leave the schedule as it is."_s}},
+             .run = schedule}),
+        asJob(
+            {.name = u"cluster destroy"_s,
+             .arguments = u"NAME"_s,
+             .argumentCount = 1,
+             .summary = u"Stop a cluster, and delete its data, programs and keys."_s,
+             .help =
+                 u"NAME is the cluster's name, as a confirmation; that of a local cluster is usually \"local\". Backups and files that Ringmaster has not made stay. This cannot be undone."_s,
+             .options = {{u"force"_s, u"Go on without servers that do not answer."_s}},
+             .run = destroy})};
+}
+
+QList<Command> handOverCommands()
+{
+    JobOptions ofLaunch = placementOptions();
+    ofLaunch.removeIf([](const QCommandLineOption& option) {
+        return option.names().first() == u"zones" || option.names().first() == u"per-server";
+    });
+    const auto runKind = [](JobKind kind) {
+        return [kind](const Invocation& in) { return runJob(in, JobRequest{.kind = kind}); };
+    };
+    return {
+        asJob(
+            {.name = u"cluster continue"_s,
+             .arguments = {},
+             .summary = u"Finish a job that was interrupted or has failed."_s,
+             .help =
+                 u"Any machine that manages the cluster can do this. Repeating the job's own command does the same."_s,
+             .options = {},
+             .run = runKind(JobKind::Continue)}),
+        asJob({.name = u"cluster abandon"_s,
+               .arguments = {},
+               .summary = u"Give up an unfinished job, so that another one can run."_s,
+               .help = u"What the job has done stays."_s,
+               .options = {},
+               .run = runKind(JobKind::Abandon)}),
+        asJob(
+            {.name = u"cluster adopt"_s,
+             .arguments = {},
+             .summary = u"Manage a cluster on servers from this machine too."_s,
+             .help =
+                 u"Fetches the cluster's record over ssh; one server is enough. No node restarts. Without the authority's key, this machine can do all but add and retire servers and renew certificates. For a cluster that the window of release 0.1.0 has launched, name all its servers."_s,
+             .options =
+                 JobOptions{clusterNameOption(),
+                            {u"authority"_s, u"A folder of \"ringctl cluster save-authority\"."_s, u"DIR"_s},
+                            sshConfigOption(),
+                            programOptions().last()} +
+                 ofLaunch,
+             .run = adopt}),
+        {.name = u"cluster save-authority"_s,
+         .arguments = u"DIR"_s,
+         .argumentCount = 1,
+         .summary = u"Copy the authority of a cluster on servers into a new folder."_s,
+         .help =
+             u"The authority's key is on no server. \"ringctl cluster adopt --authority\" takes the copy."_s,
+         .options = {folderOption()},
+         .run = saveClusterAuthority,
+         .asksNodes = false},
+        {.name = u"cluster bundle"_s,
+         .arguments = u"FILE"_s,
+         .argumentCount = 1,
+         .summary = u"Pack ringnode and ringctl with their libraries, for --bundle."_s,
+         .help =
+             u"The .tar.gz runs on any Linux of this machine's architecture. Jobs make it by themselves; this is for servers of another architecture than the machine that manages them."_s,
+         .options = {programOptions().at(1)},
+         .run = writeBundle,
+         .asksNodes = false}};
+}
+
+} // namespace
+
+QList<Command> jobCommands()
+{
+    return upkeepCommands() + handOverCommands();
+}
+
+} // namespace ringmaster::ctl

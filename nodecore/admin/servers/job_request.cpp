@@ -1,0 +1,130 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "nodecore/admin/servers/job_request.h"
+
+#include "nodecore/admin/servers/record_json.h"
+
+#include <QJsonArray>
+
+#include <array>
+
+namespace ringmaster {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+// In the order of JobKind.
+constexpr std::array jobWords{"create",    "start",   "stop",    "add",      "replace",       "retire",
+                              "configure", "upgrade", "go-back", "renew",    "new-authority", "schedule",
+                              "back-up",   "adopt",   "destroy", "continue", "abandon"};
+static_assert(jobWords.size() == static_cast<size_t>(JobKind::Abandon) + 1);
+
+} // namespace
+
+QString wordOf(JobKind kind)
+{
+    return QString::fromLatin1(jobWords.at(static_cast<size_t>(kind)));
+}
+
+QString titleOf(const JobRequest& request)
+{
+    const QString servers = request.servers.join(u", "_s);
+    switch (request.kind) {
+    case JobKind::Create:
+        return u"Creating %1 on %2"_s.arg(request.cluster, servers);
+    case JobKind::Start:
+        return u"Starting the nodes"_s;
+    case JobKind::Stop:
+        return u"Stopping the nodes"_s;
+    case JobKind::Add:
+        return u"Adding %1"_s.arg(servers);
+    case JobKind::Replace:
+        return u"Replacing %1 by a node on %2"_s.arg(request.node, servers);
+    case JobKind::Retire:
+        return u"Retiring %1"_s.arg(request.node);
+    case JobKind::Configure:
+        return u"Changing %1, one node at a time"_s.arg(
+            (request.settings.keys() + request.unset).join(u", "_s));
+    case JobKind::Upgrade:
+        return u"Upgrading, one node at a time"_s;
+    case JobKind::GoBack:
+        return u"Going back to the previous build, one node at a time"_s;
+    case JobKind::Renew:
+        return u"Renewing the certificates"_s;
+    case JobKind::NewAuthority:
+        return u"Moving to a new authority"_s;
+    case JobKind::Schedule:
+        return request.backup ? u"Scheduling backups"_s : u"Ending the schedule of backups"_s;
+    case JobKind::BackUp:
+        return u"Backing up"_s;
+    case JobKind::Adopt:
+        return u"Taking over the cluster on %1"_s.arg(servers);
+    case JobKind::Destroy:
+        return u"Destroying %1"_s.arg(request.cluster);
+    case JobKind::Continue:
+        return u"Continuing the unfinished job"_s;
+    case JobKind::Abandon:
+        break;
+    }
+    return u"Giving up the unfinished job"_s;
+}
+
+QJsonObject toJson(const JobRequest& request)
+{
+    QJsonObject object{{u"kind"_s, wordOf(request.kind)},
+                       {u"cluster"_s, request.cluster},
+                       {u"servers"_s, QJsonArray::fromStringList(request.servers)},
+                       {u"node"_s, request.node},
+                       {u"nodes_per_server"_s, request.nodesPerServer},
+                       {u"zones"_s, QJsonArray::fromStringList(request.zones)},
+                       {u"addresses"_s, textMapJson(request.addresses)},
+                       {u"server_folder"_s, request.serverFolder},
+                       {u"http_port"_s, request.httpPort},
+                       {u"peer_port"_s, request.peerPort},
+                       {u"settings"_s, textMapJson(request.settings)},
+                       {u"unset"_s, QJsonArray::fromStringList(request.unset)},
+                       {u"bundles"_s, QJsonArray::fromStringList(request.bundles)},
+                       {u"program_folder"_s, request.programFolder},
+                       {u"installed"_s, request.installed},
+                       {u"authority"_s, request.authority},
+                       {u"ssh_config"_s, request.sshConfig},
+                       {u"forced"_s, request.isForced}};
+    if (request.backup)
+        object.insert(u"backup"_s, scheduleJson(*request.backup));
+    return object;
+}
+
+std::optional<JobRequest> jobRequestFrom(const QJsonObject& object)
+{
+    const auto text = [&object](const char* name) {
+        return object.value(QLatin1StringView(name)).toString();
+    };
+    const auto list = [&object](const char* name) {
+        return object.value(QLatin1StringView(name)).toVariant().toStringList();
+    };
+    const auto word = std::ranges::find_if(
+        jobWords, [&](const char* each) { return text("kind") == QLatin1StringView(each); });
+    if (word == jobWords.end())
+        return std::nullopt;
+    return JobRequest{.kind = static_cast<JobKind>(word - jobWords.begin()),
+                      .cluster = text("cluster"),
+                      .servers = list("servers"),
+                      .node = text("node"),
+                      .nodesPerServer = object.value("nodes_per_server"_L1).toInt(),
+                      .zones = list("zones"),
+                      .addresses = textMapFrom(object.value("addresses"_L1)),
+                      .serverFolder = text("server_folder"),
+                      .httpPort = object.value("http_port"_L1).toInt(),
+                      .peerPort = object.value("peer_port"_L1).toInt(),
+                      .settings = textMapFrom(object.value("settings"_L1)),
+                      .unset = list("unset"),
+                      .bundles = list("bundles"),
+                      .programFolder = text("program_folder"),
+                      .installed = text("installed"),
+                      .backup = scheduleFrom(object.value("backup"_L1)),
+                      .authority = text("authority"),
+                      .sshConfig = text("ssh_config"),
+                      .isForced = object.value("forced"_L1).toBool()};
+}
+
+} // namespace ringmaster

@@ -1,0 +1,240 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "nodecore/admin/servers/jobs/growth_jobs.h"
+
+#include "nodecore/admin/servers/cluster_login.h"
+#include "nodecore/admin/servers/jobs/install_steps.h"
+#include "nodecore/admin/servers/jobs/retire_steps.h"
+
+#include <QUuid>
+
+namespace ringmaster {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+Result<void> startNewNode(const Step& step, const ManagedCluster& cluster, const QString& name,
+                          bool isFounder)
+{
+    const NodeRecord& node = *cluster.record.node(name);
+    return cluster.agent(node.server)
+        .call({u"start_node"_s, name, isFounder ? u"first"_s : QString()})
+        .and_then([&] { return awaitNode(step, name, node.url(), cluster.checkOf(name)); });
+}
+
+Result<void> admitNodes(ManagedCluster& cluster, const QStringList& nodes)
+{
+    for (const QString& name : nodes) {
+        NodeRecord& node = *cluster.record.node(name);
+        node.phase = NodeRecord::Phase::Member;
+        // The findings are from before its installation.
+        cluster.found[node.server].clusterId = cluster.record.id;
+        cluster.found[node.server].nodes[name].hasKey = true;
+    }
+    return cluster.save();
+}
+
+QString startText(const NodeRecord& node)
+{
+    return u"Start on %1 at %2"_s.arg(node.server, node.url().authority());
+}
+
+QStringList namesOfMembers(const ClusterSnapshot& cluster)
+{
+    QStringList names;
+    for (const MemberSnapshot& member : cluster.members)
+        names.append(member.name);
+    return names;
+}
+
+// Adds the steps of nodes that join a running cluster.
+Result<void> planJoining(ManagedCluster& cluster, const ClusterSnapshot& members)
+{
+    const Result<Newcomers> newcomers = placeNodes(cluster, namesOfMembers(members));
+    if (!newcomers)
+        return tl::make_unexpected(newcomers.error());
+    if (!newcomers->nodes.isEmpty())
+        addInstallation(cluster, *newcomers);
+    for (const QString& name : newcomers->nodes) {
+        const NodeRecord node = *cluster.record.node(name);
+        const ChangeRequest change{.kind = node.replaces.isEmpty() ? ChangeWish::Kind::Join
+                                                                   : ChangeWish::Kind::Replace,
+                                   .node = name,
+                                   .replaces = node.replaces};
+        const Result<QString> moved = checkRingChange(cluster.job, cluster.memberUrls(), change);
+        if (!moved)
+            return tl::make_unexpected(moved.error());
+        cluster.job.add({name, startText(node), [&cluster, name](const Step& step) {
+                             return cluster.connectToNodes().and_then(
+                                 [&] { return startNewNode(step, cluster, name, false); });
+                         }});
+        const QString what =
+            node.replaces.isEmpty() ? u"Join the ring"_s : u"Take the place of %1"_s.arg(node.replaces);
+        cluster.job.add({name, u"%1: %2"_s.arg(what, *moved), [&cluster, change](const Step& step) {
+                             return changeRing(step, cluster.memberUrls(), change).and_then([&] {
+                                 return admitNodes(cluster, {change.node});
+                             });
+                         }});
+    }
+    return {};
+}
+
+Result<ClusterSnapshot> membersForChange(ManagedCluster& cluster)
+{
+    return cluster.authority().checkKey().and_then([&] { return cluster.connectToNodes(); }).and_then([&] {
+        return membersAt(cluster.job, cluster.memberUrls());
+    });
+}
+
+} // namespace
+
+Result<void> planCreation(ManagedCluster& cluster)
+{
+    const JobRequest& request = cluster.job.request;
+    ClusterRecord& record = cluster.record;
+    if (record.id.isEmpty()) {
+        record.id = QUuid::createUuid().toString(QUuid::Id128);
+        record.name = request.cluster;
+        record.sshConfig = request.sshConfig;
+        record.serverFolder = request.serverFolder.isEmpty() ? u"ringmaster/"_s + record.name
+                                                             : serverFolderOf(request.serverFolder);
+        // N is for the founder of the cluster; it keeps its own afterwards.
+        const qsizetype count = request.servers.size() * request.nodesPerServer;
+        record.settings = {{u"replicas"_s, QString::number(std::min<qsizetype>(3, count))}};
+        record.settings.insert(request.settings);
+    }
+    const Result<Newcomers> newcomers = placeNodes(cluster);
+    if (!newcomers || newcomers->nodes.isEmpty())
+        return newcomers.map([](const Newcomers&) {});
+    Job& job = cluster.job;
+    job.add({{},
+             u"Make the cluster's authority, in %1"_s.arg(pkiFolderIn(cluster.folder)),
+             [&cluster](const Step&) {
+                 ClusterAuthority authority = cluster.authority();
+                 return (cluster.record.authority.isEmpty() ? authority.create() : Result<void>())
+                     .and_then([&] { return cluster.save(); })
+                     .and_then([&] { return authority.certifyRoot(); });
+             }});
+    addInstallation(cluster, *newcomers);
+    const bool hasRun = std::ranges::any_of(
+        record.nodes, [&](const NodeRecord& node) { return cluster.processOf(node).hasData; });
+    if (hasRun) // a node that is on the ring may wait for the others
+        job.add({{}, u"Start the nodes that have run before"_s, [&cluster](const Step&) {
+                     Result<void> started;
+                     for (const NodeRecord& node : cluster.record.activeNodes()) {
+                         if (started && cluster.processOf(node).hasData)
+                             started = cluster.agent(node.server).act(node.name, NodeAct::Start);
+                     }
+                     return started;
+                 }});
+    // One after the other: nodes that choose their tokens at the same time get uneven shares.
+    for (const QString& name : newcomers->nodes) {
+        const bool isFirst = name == newcomers->nodes.first();
+        job.add({name, startText(*record.node(name)), [&cluster, name, isFirst, hasRun](const Step& step) {
+                     return (isFirst ? cluster.connectToNodes() : Result<void>()).and_then([&] {
+                         return startNewNode(step, cluster, name, isFirst && !hasRun);
+                     });
+                 }});
+    }
+    job.add({{}, u"Keep the record on each server"_s, [&cluster, nodes = newcomers->nodes](const Step&) {
+                 return admitNodes(cluster, nodes);
+             }});
+    job.addNote(u"The authority's key stays on this machine. Save a copy: without it, no server can be added "
+                "until all clients get a new authority."_s);
+    return {};
+}
+
+Result<void> planAddition(ManagedCluster& cluster)
+{
+    const Result<void> planned = membersForChange(cluster).and_then(
+        [&](const ClusterSnapshot& members) { return planJoining(cluster, members); });
+    if (planned && !cluster.job.hasSteps())
+        cluster.job.addNote(
+            u"These servers have their nodes. For more on each, raise the number of nodes per server."_s);
+    return planned;
+}
+
+Result<void> planReplacement(ManagedCluster& cluster)
+{
+    const JobRequest& request = cluster.job.request;
+    if (request.servers.size() != 1 || request.nodesPerServer != 1)
+        return failure(ErrorCode::Malformed,
+                       u"Name one server for the node that replaces %1."_s.arg(request.node));
+    const NodeRecord* old = cluster.record.node(request.node);
+    const QList<NodeRecord> active = cluster.record.activeNodes();
+    const bool hasBegun = std::ranges::find(active, request.node, &NodeRecord::replaces) != active.end();
+    if (old == nullptr || (old->phase != NodeRecord::Phase::Member && !hasBegun))
+        return tl::make_unexpected(cluster.record.noSuchNode(request.node));
+    const bool runs = cluster.processOf(*old).isAlive();
+    return membersForChange(cluster).and_then([&](const ClusterSnapshot& members) -> Result<void> {
+        const MemberSnapshot* member = findMember(members.members, request.node);
+        if (!hasBegun && (runs || (member != nullptr && member->reachable)))
+            return failure(ErrorCode::Conflict,
+                           u"%1 is running. Add %2 and retire %1, which keeps all replicas "
+                           "meanwhile; or stop %1 first."_s.arg(request.node, request.servers.first()));
+        return planJoining(cluster, members).map([&] { addFarewell(cluster, request.node, NodeData::Keep); });
+    });
+}
+
+Result<void> planRetirement(ManagedCluster& cluster)
+{
+    const QString& named = cluster.job.request.node;
+    QStringList nodes;
+    for (const NodeRecord& node : std::as_const(cluster.record.nodes)) {
+        if (node.name == named || node.server == named || cluster.record.sshNameOf(node.server) == named)
+            nodes.append(node.name);
+    }
+    if (nodes.isEmpty())
+        return tl::make_unexpected(cluster.record.noSuchNode(named));
+    if (std::ranges::all_of(cluster.record.activeNodes(),
+                            [&](const NodeRecord& node) { return nodes.contains(node.name); }))
+        return failure(ErrorCode::Conflict, u"No node would be left. Destroy the cluster instead."_s);
+    return membersForChange(cluster).and_then(
+        [&](const ClusterSnapshot& members) { return addRetirement(cluster, members, nodes); });
+}
+
+Result<void> planDestruction(ManagedCluster& cluster)
+{
+    Job& job = cluster.job;
+    if (const Result<void> typed = checkTypedName(job.request, cluster.record.name); !typed)
+        return typed;
+    QList<Job::Task> removals;
+    QStringList problems;
+    for (const QString& server : cluster.record.servers()) {
+        const ServerFindings found = cluster.found.value(server);
+        if (!found.status.answers && !job.request.isForced)
+            problems.append(found.status.problem + u" With --force, its files and nodes stay."_s);
+        if (!found.status.answers)
+            job.addNote(
+                u"%1 does not answer, so its nodes and %2 stay."_s.arg(server, cluster.agent(server).folder));
+        if (found.status.lastBackup)
+            job.addNote(u"The backups stay on %1, in %2/backups."_s.arg(server, found.folder));
+        if (!cluster.holdsCluster(server))
+            continue;
+        QStringList nodes;
+        for (const NodeRecord& node : std::as_const(cluster.record.nodes))
+            nodes.append(node.name);
+        removals.append({server,
+                         u"Stop the nodes, and delete their data and programs in %1"_s.arg(found.folder),
+                         [&cluster, server, nodes](const Step&) {
+                             return removeFromServer(cluster, server, nodes, NodeData::Delete, true);
+                         }});
+    }
+    job.addTogether(removals);
+    job.add({{}, u"Delete the record and the keys in %1"_s.arg(cluster.folder), [&cluster](const Step&) {
+                 removeRecordFolder(cluster.folder);
+                 return Result<void>();
+             }});
+    job.addNote(u"All keys and values of %1 are deleted. This cannot be undone."_s.arg(cluster.record.name));
+    return allOf(problems);
+}
+
+Result<void> checkTypedName(const JobRequest& request, const QString& cluster)
+{
+    if (request.cluster == cluster)
+        return {};
+    return failure(ErrorCode::Conflict, u"This cluster is called %1, not \"%2\". Nothing was changed."_s.arg(
+                                            cluster, request.cluster));
+}
+
+} // namespace ringmaster

@@ -1,0 +1,19 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The jobs that give a cluster its nodes and take them away: Create, Add, Replace, Retire and Destroy.
+#pragma once
+
+#include "nodecore/admin/servers/jobs/managed_cluster.h"
+
+namespace ringmaster {
+
+// The record is empty, or is that of an earlier run.
+[[nodiscard]] Result<void> planCreation(ManagedCluster& cluster);
+[[nodiscard]] Result<void> planAddition(ManagedCluster& cluster);
+[[nodiscard]] Result<void> planReplacement(ManagedCluster& cluster);
+[[nodiscard]] Result<void> planRetirement(ManagedCluster& cluster);
+[[nodiscard]] Result<void> planDestruction(ManagedCluster& cluster);
+
+// Fails unless the request has the cluster's name.
+[[nodiscard]] Result<void> checkTypedName(const JobRequest& request, const QString& cluster);
+
+} // namespace ringmaster

@@ -1,0 +1,169 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "nodecore/admin/servers/jobs/install_steps.h"
+
+#include "nodecore/admin/launch/local/cluster_file.h"
+#include "nodecore/admin/servers/cluster_login.h"
+#include "nodecore/admin/servers/jobs/certificate_jobs.h"
+#include "nodecore/admin/servers/jobs/port_check.h"
+#include "nodecore/admin/servers/node_settings.h"
+
+#include <QDir>
+#include <QRegularExpression>
+
+namespace ringmaster {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr std::chrono::seconds removalTimeout{600}; // a node closes its store, and a large one is deleted
+
+bool hasAnyRun(const ManagedCluster& cluster, const QStringList& nodes)
+{
+    return std::ranges::any_of(nodes, [&](const QString& name) {
+        const ProcessStatus process = cluster.processOf(*cluster.record.node(name));
+        return process.hasData || process.isAlive();
+    });
+}
+
+// REQUIRES: none of the nodes has ever run.
+Result<void> takeInstallationBack(ManagedCluster& cluster, const Newcomers& newcomers)
+{
+    ClusterRecord without = cluster.record;
+    without.nodes.removeIf([&](const NodeRecord& node) { return newcomers.nodes.contains(node.name); });
+    for (const QString& server : newcomers.builds.keys()) {
+        const bool isLast = without.nodesOn(server).isEmpty();
+        if (const auto removed = removeFromServer(cluster, server, newcomers.nodes, NodeData::Delete, isLast);
+            !removed)
+            return removed;
+    }
+    if (without.activeNodes().isEmpty()) {
+        removeRecordFolder(cluster.folder);
+        return {};
+    }
+    for (const QString& name : newcomers.nodes)
+        ClusterAuthority(cluster.folder, without).revoke(cluster.record.node(name)->certificate);
+    without.unfinished.reset();
+    cluster.record = without;
+    return cluster.save();
+}
+
+// A check fails with Conflict; other errors are those of a server that was not reached.
+Job::Work withTakingBack(ManagedCluster& cluster, const Newcomers& newcomers,
+                         const std::function<Result<void>()>& check)
+{
+    return [&cluster, newcomers, check](const Step&) -> Result<void> {
+        const Result<void> checked = check();
+        if (checked || checked.error().code != ErrorCode::Conflict || hasAnyRun(cluster, newcomers.nodes) ||
+            !takeInstallationBack(cluster, newcomers))
+            return checked;
+        return failure(ErrorCode::Unavailable,
+                       checked.error().message + u"\n\nThe servers are as they were."_s);
+    };
+}
+
+Result<void> checkOptionsOfAll(const ManagedCluster& cluster, const QStringList& nodes)
+{
+    std::vector<Result<int>> results(nodes.size());
+    inParallel(nodes.size(), [&](qsizetype index) {
+        results[index] = checkNodeOptions(cluster, *cluster.record.node(nodes.at(index)));
+    });
+    const auto failed = std::ranges::find_if(results, [](const Result<int>& result) { return !result; });
+    return failed == results.end() ? Result<void>() : tl::make_unexpected(failed->error());
+}
+
+} // namespace
+
+void addInstallation(ManagedCluster& cluster, const Newcomers& newcomers)
+{
+    QList<Job::Task> claims;
+    QList<Job::Task> supervision;
+    for (const QString& server : newcomers.builds.keys()) {
+        if (!cluster.holdsCluster(server))
+            claims.append({server, u"Make the folder %1"_s.arg(cluster.agent(server).folder),
+                           [&cluster, server](const Step&) { return cluster.claim(server); }});
+        if (cluster.found.value(server).hasSystemd)
+            supervision.append(
+                {server, u"Ask systemd to supervise the nodes"_s,
+                 [&cluster, server](const Step&) { return superviseNodesOn(cluster, server); }});
+    }
+    Job& job = cluster.job;
+    job.addTogether(claims);
+    addUploads(cluster, newcomers.builds);
+    QStringList idle = newcomers.nodes;
+    idle.removeIf(
+        [&](const QString& name) { return cluster.processOf(*cluster.record.node(name)).isAlive(); });
+    if (!idle.isEmpty()) {
+        job.add({{},
+                 u"Check the ports between the servers"_s,
+                 withTakingBack(cluster, newcomers,
+                                [&cluster, idle] { return checkPortsBetween(cluster, idle); })});
+        job.add({{},
+                 u"Make the certificates, and check the options"_s,
+                 withTakingBack(cluster, newcomers, [&cluster, idle] {
+                     return certifyNodes(cluster, idle, NodeKeys::Keep).and_then([&] {
+                         return checkOptionsOfAll(cluster, idle);
+                     });
+                 })});
+    }
+    job.addTogether(supervision);
+    noteServersWithoutSystemd(cluster, newcomers.builds.keys());
+}
+
+Result<void> superviseNodesOn(const ManagedCluster& cluster, const QString& server)
+{
+    QStringList words{u"supervise"_s};
+    for (const NodeRecord& node : cluster.record.nodesOn(server)) {
+        if (node.phase == NodeRecord::Phase::New ||
+            cluster.processOf(node).state != ProcessStatus::State::Missing)
+            words.append(node.name);
+    }
+    return cluster.agent(server).call(words);
+}
+
+void noteServersWithoutSystemd(ManagedCluster& cluster, const QStringList& servers)
+{
+    QStringList without = servers;
+    without.removeIf([&](const QString& server) { return cluster.found.value(server).hasSystemd; });
+    if (!without.isEmpty())
+        cluster.job.addNote(
+            u"There is no systemd on %1. Nodes there return after a crash, but stay down after a "
+            "reboot until you start them."_s.arg(without.join(u", "_s)));
+}
+
+Result<int> checkNodeOptions(const ManagedCluster& cluster, const NodeRecord& node)
+{
+    static const QRegularExpression protocols(u"peer protocols \\d+ to (\\d+)"_s);
+    return cluster.agent(node.server)
+        .ask(QStringList{u"check_options"_s, node.name, node.build} + argumentsOf(cluster.record, node))
+        .map([](const ToldFacts& told) {
+            return protocols.match(told.lines(u"says"_s).join(u' ')).captured(1).toInt();
+        });
+}
+
+Result<void> removeFromServer(const ManagedCluster& cluster, const QString& server, const QStringList& nodes,
+                              NodeData data, bool isLast)
+{
+    const ServerAgent agent = cluster.agent(server);
+    for (const QString& name : nodes) {
+        if (cluster.record.node(name)->server != server)
+            continue;
+        const QStringList words{u"remove_node"_s, name, data == NodeData::Keep ? u"keep-data"_s : QString()};
+        if (const Result<void> removed = agent.call(words, {.timeout = removalTimeout}); !removed)
+            return removed;
+    }
+    if (!isLast)
+        return {};
+    cluster.release(server); // so that nothing renews its lock
+    return agent.call({u"leave_server"_s}, {.timeout = removalTimeout});
+}
+
+void removeRecordFolder(const QString& folder)
+{
+    QFile::remove(ClusterFile::pathIn(folder));
+    QDir(pkiFolderIn(folder)).removeRecursively();
+    QFile::remove(folder + u"/job.lock"_s);
+    QDir().rmdir(folder);
+}
+
+} // namespace ringmaster

@@ -1,0 +1,126 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "nodecore/admin/servers/jobs/retire_steps.h"
+
+#include "nodecore/admin/servers/jobs/backup_jobs.h"
+#include "nodecore/protocol/route.h"
+#include "nodecore/protocol/words/field.h"
+
+namespace ringmaster {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+// A removed member cannot hand its data over once its key is revoked, and the cluster would wait a day for
+// it.
+Result<void> stopAwaiting(const Job& job, const QList<QUrl>& cluster, const QString& node)
+{
+    return membersAt(job, cluster).and_then([&](const ClusterSnapshot& members) -> Result<void> {
+        const MemberSnapshot* member = findMember(members.members, node);
+        if (member == nullptr || !member->mayGiveBack)
+            return {};
+        NodeClient client(cluster);
+        const auto told = job.await<QJsonObject>([&](QObject* context, auto done) {
+            client.post(route::remove, {{field::node, node}, {field::lost, true}}, context, done);
+        });
+        return told ? Result<void>() : failure(ErrorCode::Unavailable, told.error().message);
+    });
+}
+
+QList<QUrl> urlsWithout(const ManagedCluster& cluster, const QString& node)
+{
+    QList<QUrl> urls = cluster.memberUrls();
+    urls.removeOne(cluster.record.node(node)->url()); // its replacement may have the same address
+    return urls;
+}
+
+Result<void> removeRetiredNode(const ManagedCluster& cluster, const NodeRecord& node, NodeData data)
+{
+    const bool isLast = cluster.record.nodesOn(node.server).size() == 1;
+    return removeFromServer(cluster, node.server, {node.name}, data, isLast);
+}
+
+} // namespace
+
+std::optional<ChangeRequest> departureOf(const ClusterSnapshot& cluster, const QString& node)
+{
+    const MemberSnapshot* member = findMember(cluster.members, node);
+    if (member == nullptr || hasLeftRing(*member) ||
+        (member->reachable && member->state == MemberState::Standby))
+        return std::nullopt;
+    return ChangeRequest{.kind = member->reachable ? ChangeWish::Kind::Leave : ChangeWish::Kind::Remove,
+                         .node = node};
+}
+
+Result<void> addDeparture(Job& job, const QList<QUrl>& others, const ChangeRequest& change)
+{
+    return checkRingChange(job, others, change).map([&](const QString& moved) {
+        const QString what = change.kind == ChangeWish::Kind::Leave
+                                 ? u"Hand its data to the other nodes"_s
+                                 : u"Remove it from the ring; the other nodes restore its replicas"_s;
+        job.add({change.node, u"%1: %2"_s.arg(what, moved),
+                 [others, change](const Step& step) { return changeRing(step, others, change); }});
+    });
+}
+
+Result<void> addRetirement(ManagedCluster& cluster, const ClusterSnapshot& members, const QStringList& nodes)
+{
+    QList<QUrl> staying = cluster.memberUrls();
+    for (const QString& name : nodes) {
+        if (cluster.record.node(name)->phase != NodeRecord::Phase::Retired)
+            staying.removeOne(cluster.record.node(name)->url());
+    }
+    for (const QString& name : nodes) {
+        if (cluster.record.node(name)->phase == NodeRecord::Phase::Retired)
+            continue;
+        const std::optional<ChangeRequest> change = departureOf(members, name);
+        if (const Result<void> added = change ? addDeparture(cluster.job, staying, *change) : Result<void>();
+            !added)
+            return added;
+        const MemberSnapshot* member = findMember(members.members, name);
+        const bool handsOver = change ? change->kind == ChangeWish::Kind::Leave
+                                      : member != nullptr && member->state != MemberState::Removed;
+        addFarewell(cluster, name, handsOver ? NodeData::Delete : NodeData::Keep);
+    }
+    return {};
+}
+
+void addFarewell(ManagedCluster& cluster, const QString& name, NodeData data)
+{
+    const NodeRecord node = *cluster.record.node(name);
+    if (node.phase == NodeRecord::Phase::Retired)
+        return;
+    Job& job = cluster.job;
+    addMoveOfSchedule(cluster, node);
+    // Before the revocation, because the record's servers are those of the nodes that are not retired: a job
+    // that is continued would not look at this one again.
+    if (cluster.holdsCluster(node.server)) {
+        const bool keepsData = data == NodeData::Keep && cluster.processOf(node).hasData;
+        job.add({name, u"Stop it, and remove its files from %1"_s.arg(node.server),
+                 [&cluster, node, data](const Step&) {
+                     return removeRetiredNode(cluster, node, data).map([&] {
+                         cluster.found[node.server].nodes.remove(node.name);
+                     });
+                 }});
+        if (keepsData)
+            job.addNote(u"%1 has not handed its data over, so %2/%1/data stays on %3."_s.arg(
+                name, node.folder, node.server));
+    } else if (!cluster.found.value(node.server).status.answers) {
+        job.addNote(u"%1 does not answer, so %2 stays there. Its key no longer opens the cluster."_s.arg(
+            node.server, node.folder));
+    }
+    job.add({name, u"Revoke its key"_s, [&cluster, node](const Step& step) {
+                 return stopAwaiting(step.job(), urlsWithout(cluster, node.name), node.name).and_then([&] {
+                     cluster.authority().revoke(node.certificate);
+                     cluster.record.node(node.name)->phase = NodeRecord::Phase::Retired;
+                     return cluster.save();
+                 });
+             }});
+    for (const QString& server : cluster.record.servers()) {
+        if (server != node.server && !cluster.found.value(server).status.answers)
+            job.addNote(u"%1 does not answer, and still accepts the key of %2. When it is back, start the "
+                        "cluster again."_s.arg(server, name));
+    }
+}
+
+} // namespace ringmaster

@@ -1,0 +1,269 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "nodecore/admin/servers/jobs/ring_steps.h"
+
+#include "nodecore/admin/changes/change_driver.h"
+#include "nodecore/admin/rolling/rolling_restart.h"
+#include "nodecore/admin/rolling/surveyor.h"
+#include "nodecore/protocol/route.h"
+
+#include <QDeadlineTimer>
+
+namespace ringmaster {
+
+using namespace Qt::StringLiterals;
+using namespace std::chrono_literals;
+
+namespace {
+
+constexpr auto checkProcessEvery = 1s;
+// A process that a supervisor starts again and again never returns.
+constexpr auto nodeReturnTimeout = RollingRestart::defaultTimeout;
+constexpr auto silentClusterTimeout = 60s;
+
+Error asJobError(const ClientError& error)
+{
+    return {ErrorCode::Unavailable, error.message};
+}
+
+ClientResult<ClusterSnapshot> askMembers(const Job& job, NodeClient& client)
+{
+    return job.await<ClusterSnapshot>(
+        [&](QObject* context, auto done) { askForMembers(client, context, done); });
+}
+
+// The surveyor must not outlive an interrupted survey: it would still call back.
+ClientResult<ClusterSurvey> takeSurvey(const Job& job, Surveyor& surveyor)
+{
+    return job.await<ClusterSurvey>([&](QObject*, auto done) { surveyor.survey(done); });
+}
+
+Result<void> checkNowAndThen(QDeadlineTimer& next, const ProcessCheck& check)
+{
+    if (!next.hasExpired())
+        return {};
+    const Result<void> checked = check();
+    next.setRemainingTime(checkProcessEvery);
+    return checked;
+}
+
+// Returns why the node is not there yet; empty if it is.
+QString whyNodeIsAwaited(const Job& job, NodeClient& client, const QString& name)
+{
+    const auto health = job.await<QJsonObject>(
+        [&](QObject* context, auto done) { client.json(route::health, context, done); });
+    if (health)
+        return {};
+    const auto members =
+        health.error().status == 0 ? ClientResult<ClusterSnapshot>() : askMembers(job, client);
+    const MemberSnapshot* own = members ? findMember(members->members, name) : nullptr;
+    const bool standsBy =
+        own != nullptr && own->state == MemberState::Standby && reachableMembers(members->members).size() > 1;
+    return standsBy ? QString() : health.error().message;
+}
+
+ClientResult<ClientPlan> planOfChange(const Job& job, NodeClient& client, const ChangeRequest& change)
+{
+    return job.await<ClientPlan>(
+        [&](QObject* context, auto done) { client.plan({wishOf(change)}, context, done); });
+}
+
+Result<void> beginChange(const Job& job, NodeClient& client, const MemberList& members,
+                         const ChangeRequest& change)
+{
+    const auto begun = planOfChange(job, client, change).and_then([&](const ClientPlan& plan) {
+        ChangeDriver driver(change, client, members);
+        return job.await<bool>([&](QObject* context, auto done) {
+            QObject::connect(&driver, &ChangeDriver::begun, context, [done] { done(true); });
+            QObject::connect(&driver, &ChangeDriver::refused, context,
+                             [done](const ClientError& error) { done(tl::make_unexpected(error)); });
+            // Never Force::Yes: without a majority, the other side of a split may go on with the member.
+            const bool takesForce = change.kind == ChangeWish::Kind::Leave;
+            driver.begin(plan, !job.request.isForced ? Force::No
+                               : takesForce          ? Force::Yes
+                                                     : Force::Consequences);
+        });
+    });
+    return begun.map([](bool) {}).map_error(asJobError);
+}
+
+struct ChangeProgress {
+    MemberList members;
+    ChangeJudge::Sight sight;
+    bool isRingChanging = false;
+    qint64 movedKeys = 0;
+};
+
+// Reads the members after the progress: if the change has ended, their states then show its result.
+ClientResult<ChangeProgress> progressOfChange(const Job& job, NodeClient& client, const QString& node)
+{
+    return askMembers(job, client).and_then([&](const ClusterSnapshot& before) {
+        MemberClients clients(before.members);
+        const auto answers = job.await<MemberAnswers<ClientProgress>>([&](QObject* context, auto done) {
+            const auto ask = [&](const MemberSnapshot& member, QObject* call, auto answered) {
+                clients.of(member.name).progress(call, answered);
+            };
+            askEachMember<ClientProgress>(reachableMembers(before.members), context, ask, done);
+        });
+        ChangeProgress progress;
+        for (const ClientProgress& each : successesOf(answers.value_or(MemberAnswers<ClientProgress>()))) {
+            progress.sight.isUnderWay |= each.of(node) != nullptr;
+            progress.isRingChanging |= each.changing;
+            progress.movedKeys += each.incomingObjects;
+        }
+        return askMembers(job, client).map([&](const ClusterSnapshot& after) {
+            progress.members = after.members;
+            if (const MemberSnapshot* member = findMember(after.members, node))
+                progress.sight.state = member->state;
+            progress.sight.isRingReached = !progress.isRingChanging;
+            return progress;
+        });
+    });
+}
+
+} // namespace
+
+Result<ClusterSnapshot> membersAt(const Job& job, const QList<QUrl>& cluster)
+{
+    NodeClient client(cluster);
+    return askMembers(job, client).map_error([](const ClientError& error) {
+        return Error{ErrorCode::Unavailable,
+                     u"This job needs a running cluster. Start it first. %1"_s.arg(error.message)};
+    });
+}
+
+Result<void> awaitNode(const Step& step, const QString& name, const QUrl& url, const ProcessCheck& check)
+{
+    NodeClient client({url});
+    const QDeadlineTimer deadline(nodeReturnTimeout);
+    QDeadlineTimer nextCheck(checkProcessEvery);
+    do {
+        const QString why = whyNodeIsAwaited(step.job(), client, name);
+        if (why.isEmpty())
+            return {};
+        if (deadline.hasExpired())
+            return failure(ErrorCode::PreconditionFailed, u"%1 does not serve. %2"_s.arg(name, why));
+        if (nextCheck.hasExpired())
+            step.report(u"Waiting for %1 to serve."_s.arg(name));
+        if (const Result<void> runs = checkNowAndThen(nextCheck, check); !runs)
+            return runs;
+    } while (step.pause(30ms));
+    return jobInterrupted();
+}
+
+Result<void> checkRollingRestart(const Job& job, const QList<QUrl>& cluster, const QStringList& nodes)
+{
+    if (job.request.isForced || nodes.isEmpty())
+        return {};
+    return membersAt(job, cluster).and_then([&](const ClusterSnapshot& members) -> Result<void> {
+        Surveyor surveyor(members.members);
+        const ClusterSurvey survey = takeSurvey(job, surveyor).value_or(ClusterSurvey());
+        const auto isNeeded = [&](const QString& node) { return !survey.couldKeepQuorumsWithout(node); };
+        const auto needed = std::ranges::find_if(nodes, isNeeded);
+        if (!survey.snapshot.connected || needed == nodes.end())
+            return {};
+        return failure(
+            ErrorCode::Conflict,
+            u"While %1 restarts, some keys have too few replicas for R=%2 or W=%3. Add a node first, "
+            "or accept the pause with --force."_s.arg(*needed)
+                .arg(members.readQuorum)
+                .arg(members.writeQuorum));
+    });
+}
+
+Result<void> restartInTurn(const Step& step, const QList<QUrl>& cluster, const NodeRestart& node)
+{
+    if (step.job().request.isForced)
+        return node.replaceProcess().and_then(
+            [&] { return awaitNode(step, node.name, node.url, node.check); });
+    const Result<ClusterSnapshot> members = membersAt(step.job(), cluster);
+    if (!members)
+        return tl::make_unexpected(members.error());
+    using Stage = RollingRestart::Stage;
+    Surveyor surveyor(members->members);
+    RollingRestart restart({node.name});
+    QElapsedTimer clock;
+    clock.start();
+    QDeadlineTimer nextCheck(checkProcessEvery);
+    do {
+        const ClientResult<ClusterSurvey> survey = takeSurvey(step.job(), surveyor);
+        if (!survey)
+            break;
+        const bool wasReturning = restart.stage() == Stage::Returning;
+        restart.observe(*survey, RollingRestart::Time(clock.elapsed()));
+        if (restart.stage() == Stage::Done)
+            return {};
+        if (restart.isOver())
+            return failure(wasReturning ? ErrorCode::PreconditionFailed : ErrorCode::Unavailable,
+                           restart.status());
+        Result<void> acted;
+        if (restart.stage() == Stage::Asking) {
+            step.report(u"Restarting %1."_s.arg(node.name));
+            acted = node.replaceProcess();
+            restart.restartAccepted(RollingRestart::Time(clock.elapsed()));
+        } else if (restart.stage() != Stage::Checking) {
+            acted = checkNowAndThen(nextCheck, node.check);
+        }
+        if (!acted)
+            return acted;
+        step.report(restart.status());
+    } while (step.pause());
+    return jobInterrupted();
+}
+
+Result<QString> checkRingChange(const Job& job, const QList<QUrl>& cluster, const ChangeRequest& change)
+{
+    NodeClient client(cluster);
+    const auto progress = progressOfChange(job, client, change.node);
+    if (progress && (progress->sight.isUnderWay || progress->sight.state == endStateOf(change)))
+        return u"this has begun"_s;
+    const ClientResult<ClientPlan> plan = planOfChange(job, client, change);
+    if (!plan)
+        return failure(ErrorCode::Conflict, plan.error().message);
+    if (!plan->consequence.isEmpty() && !job.request.isForced)
+        return failure(
+            ErrorCode::Conflict,
+            u"Refused: %1. Add a node first, or accept this with --force."_s.arg(plan->consequence));
+    if (!plan->waitsFor.isEmpty())
+        return failure(ErrorCode::Conflict,
+                       u"The change would wait for %1. Start, replace or retire %1 first."_s.arg(
+                           plan->waitsFor.join(u", "_s)));
+    return plan->objects() == 0 ? u"no keys move"_s : u"about %L1 keys move"_s.arg(plan->objects());
+}
+
+Result<void> changeRing(const Step& step, const QList<QUrl>& cluster, const ChangeRequest& change)
+{
+    NodeClient client(cluster);
+    ChangeJudge judge(endStateOf(change));
+    QElapsedTimer sinceBegun;
+    QDeadlineTimer giveUp(silentClusterTimeout);
+    do {
+        const ClientResult<ChangeProgress> now = progressOfChange(step.job(), client, change.node);
+        // The members may not have heard of a new node yet.
+        if (!now || now->sight.state.text().isEmpty()) {
+            if (giveUp.hasExpired())
+                return failure(ErrorCode::Unavailable,
+                               now ? u"The cluster does not know %1."_s.arg(change.node)
+                                   : now.error().message);
+            continue;
+        }
+        giveUp.setRemainingTime(silentClusterTimeout);
+        if (!sinceBegun.isValid()) {
+            const bool hasBegun = now->sight.isUnderWay || now->sight.state == endStateOf(change);
+            if (const auto begun =
+                    hasBegun ? Result<void>() : beginChange(step.job(), client, now->members, change);
+                !begun)
+                return begun;
+            sinceBegun.start();
+            continue;
+        }
+        if (const std::optional<ChangeEnd> end = judge.judge(now->sight, sinceBegun.elapsed())) {
+            if (end == ChangeEnd::Done)
+                return {};
+            return failure(ErrorCode::Conflict, u"The change of %1 was cancelled."_s.arg(change.node));
+        }
+        step.report(now->movedKeys > 0 ? u"%L1 keys have moved."_s.arg(now->movedKeys) : QString());
+    } while (step.pause(200ms));
+    return jobInterrupted();
+}
+
+} // namespace ringmaster

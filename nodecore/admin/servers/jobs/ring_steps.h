@@ -1,0 +1,43 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// What jobs do through the API of the nodes, for local clusters and for those on servers. Calls block.
+#pragma once
+
+#include "nodecore/admin/changes/change_request.h"
+#include "nodecore/admin/servers/jobs/job.h"
+#include "nodecore/client/member_calls.h"
+
+namespace ringmaster {
+
+// Fails if the node's process has ended, and says why. The steps call it about once a second while they wait.
+using ProcessCheck = std::function<Result<void>()>;
+
+[[nodiscard]] Result<ClusterSnapshot> membersAt(const Job& job, const QList<QUrl>& cluster);
+
+// Waits until the node serves, or stands by in contact with the members.
+[[nodiscard]] Result<void> awaitNode(const Step& step, const QString& name, const QUrl& url,
+                                     const ProcessCheck& check);
+
+// Fails if keys would lose their quorums during a restart of one of these nodes, unless the job is forced.
+[[nodiscard]] Result<void> checkRollingRestart(const Job& job, const QList<QUrl>& cluster,
+                                               const QStringList& nodes);
+
+struct NodeRestart {
+    QString name;
+    QUrl url;
+    std::function<Result<void>()> replaceProcess;
+    ProcessCheck check;
+};
+// Waits until the other nodes can do without this one, replaces its process, and waits until it has its links
+// and hints. Fails with PreconditionFailed if the new process does not return.
+[[nodiscard]] Result<void> restartInTurn(const Step& step, const QList<QUrl>& cluster,
+                                         const NodeRestart& node);
+
+// Returns what the change moves, as "about 1 200 keys move". Fails if the change could not end, or if it
+// leaves keys with fewer replicas and the job is not forced.
+[[nodiscard]] Result<QString> checkRingChange(const Job& job, const QList<QUrl>& cluster,
+                                              const ChangeRequest& change);
+// Begins the change unless it has begun, and waits for its end.
+[[nodiscard]] Result<void> changeRing(const Step& step, const QList<QUrl>& cluster,
+                                      const ChangeRequest& change);
+
+} // namespace ringmaster

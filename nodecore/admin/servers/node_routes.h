@@ -1,0 +1,23 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Lets this process reach the nodes of a cluster on servers: directly where that works, otherwise through
+// ssh. Calls block.
+#pragma once
+
+#include "nodecore/admin/servers/cluster_record.h"
+#include "nodecore/admin/servers/server_shell.h"
+
+namespace ringmaster {
+
+// True if the node's port accepts a connection from this machine within half a second.
+bool isReachedDirectly(const NodeRecord& node);
+
+enum class NodeRoute { Direct, Tunnel };
+// Logs in only if it must.
+[[nodiscard]] Result<NodeRoute> openRoute(ServerShell& shell, const ClusterRecord& record,
+                                          const NodeRecord& node, std::stop_token stop);
+
+// For a program that only asks the nodes: logs in nowhere if some node is reached directly. Returns the
+// addresses that may answer. Fails if no server is reached.
+[[nodiscard]] Result<QList<QUrl>> openRoutes(ServerShell& shell, const ClusterRecord& record);
+
+} // namespace ringmaster

@@ -1,0 +1,151 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "nodecore/admin/servers/record_json.h"
+
+#include "nodecore/admin/launch/local/ports.h"
+#include "nodecore/admin/servers/ssh/ssh.h"
+#include "nodecore/engine/membership/table/member.h"
+
+#include <QHostAddress>
+#include <QJsonArray>
+
+namespace ringmaster {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+// In the order of NodeRecord::Phase.
+const QStringList phaseWords{u"new"_s, u"member"_s, u"retired"_s};
+
+QJsonObject nodeRecordJson(const NodeRecord& node)
+{
+    return {{u"name"_s, node.name},
+            {u"phase"_s, phaseWords.at(static_cast<int>(node.phase))},
+            {u"server"_s, node.server},
+            {u"folder"_s, node.folder},
+            {u"address"_s, node.address},
+            {u"http_port"_s, node.httpPort},
+            {u"peer_port"_s, node.peerPort},
+            {u"place"_s, node.place},
+            {u"zone"_s, node.zone},
+            {u"replaces"_s, node.replaces},
+            {u"build"_s, node.build},
+            {u"previous_build"_s, node.previousBuild},
+            {u"settings"_s, textMapJson(node.settings)},
+            {u"certificate"_s, node.certificate}};
+}
+
+std::optional<NodeRecord> nodeRecordFrom(const QJsonObject& object)
+{
+    const auto text = [&object](const char* name) {
+        return object.value(QLatin1StringView(name)).toString();
+    };
+    const qsizetype phase = phaseWords.indexOf(text("phase"));
+    if (phase < 0)
+        return std::nullopt;
+    const NodeRecord node{.name = text("name"),
+                          .phase = static_cast<NodeRecord::Phase>(phase),
+                          .server = text("server"),
+                          .folder = text("folder"),
+                          .address = text("address"),
+                          .httpPort = object.value("http_port"_L1).toInt(),
+                          .peerPort = object.value("peer_port"_L1).toInt(),
+                          .place = object.value("place"_L1).toInt(),
+                          .zone = text("zone"),
+                          .replaces = text("replaces"),
+                          .build = text("build"),
+                          .previousBuild = text("previous_build"),
+                          .settings = textMapFrom(object.value("settings"_L1)),
+                          .certificate = text("certificate")};
+    const auto isPort = [](int port) { return port > 0 && port <= lastPort; };
+    const bool isValid = isFolderName(node.name) && checkServer(node.server) &&
+                         node.folder.startsWith(u'/') && node.folder.size() > 1 &&
+                         !QHostAddress(node.address).isNull() && isPort(node.httpPort) &&
+                         isPort(node.peerPort) && isFolderName(node.build) &&
+                         (node.previousBuild.isEmpty() || isFolderName(node.previousBuild));
+    return isValid ? std::optional(node) : std::nullopt;
+}
+
+} // namespace
+
+QJsonObject recordJson(const ClusterRecord& record)
+{
+    QJsonArray nodes;
+    for (const NodeRecord& node : record.nodes)
+        nodes.append(nodeRecordJson(node));
+    QJsonObject object{{u"program"_s, u"ringmaster"_s},
+                       {u"format"_s, ClusterRecord::format},
+                       {u"id"_s, record.id},
+                       {u"cluster"_s, record.name},
+                       {u"revision"_s, record.revision},
+                       {u"authority"_s, record.authority},
+                       {u"settings"_s, textMapJson(record.settings)},
+                       {u"server_folder"_s, record.serverFolder},
+                       {u"nodes"_s, nodes}};
+    if (record.backup)
+        object.insert(u"backup"_s, scheduleJson(*record.backup));
+    if (record.unfinished)
+        object.insert(u"unfinished"_s, toJson(*record.unfinished));
+    return object;
+}
+
+std::optional<ClusterRecord> recordFrom(const QJsonObject& object)
+{
+    ClusterRecord record;
+    record.id = object.value("id"_L1).toString();
+    record.name = object.value("cluster"_L1).toString();
+    record.revision = object.value("revision"_L1).toInteger();
+    record.authority = object.value("authority"_L1).toString();
+    record.settings = textMapFrom(object.value("settings"_L1));
+    record.serverFolder = object.value("server_folder"_L1).toString();
+    record.backup = scheduleFrom(object.value("backup"_L1));
+    record.unfinished = jobRequestFrom(object.value("unfinished"_L1).toObject());
+    for (const QJsonValue& value : object.value("nodes"_L1).toArray()) {
+        const std::optional<NodeRecord> node = nodeRecordFrom(value.toObject());
+        if (!node || record.node(node->name) != nullptr)
+            return std::nullopt;
+        record.nodes.append(*node);
+    }
+    const qsizetype active = record.activeNodes().size();
+    const bool isValid = isFolderName(record.id) && isValidNodeName(record.name) && active > 0 &&
+                         active <= ClusterRecord::maxNodes;
+    return isValid ? std::optional(record) : std::nullopt;
+}
+
+QJsonObject textMapJson(const QMap<QString, QString>& map)
+{
+    QJsonObject object;
+    for (const auto& [name, value] : map.asKeyValueRange())
+        object.insert(name, value);
+    return object;
+}
+
+QMap<QString, QString> textMapFrom(const QJsonValue& value)
+{
+    QMap<QString, QString> map;
+    const QJsonObject object = value.toObject();
+    for (auto entry = object.begin(); entry != object.end(); ++entry)
+        map.insert(entry.key(), entry.value().toString());
+    return map;
+}
+
+QJsonObject scheduleJson(const BackupSchedule& schedule)
+{
+    return {{u"server"_s, schedule.server}, {u"when"_s, schedule.when}, {u"keep"_s, schedule.keep}};
+}
+
+std::optional<BackupSchedule> scheduleFrom(const QJsonValue& value)
+{
+    if (!value.isObject())
+        return std::nullopt;
+    return BackupSchedule{.server = value["server"_L1].toString(),
+                          .when = value["when"_L1].toString(),
+                          .keep = value["keep"_L1].toInt()};
+}
+
+bool isFolderName(const QString& name)
+{
+    return isValidNodeName(name) && !name.startsWith(u'.') && !name.startsWith(u'-');
+}
+
+} // namespace ringmaster

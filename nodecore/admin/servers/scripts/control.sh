@@ -1,0 +1,176 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# shellcheck shell=sh disable=SC2015,SC2154 # the caller sets $folder, $cluster, $unit and $owner
+# Functions that start and stop nodes.
+
+# Enters the cluster's folder. Nothing is ever changed in a folder of another cluster, or beside another job.
+enter() {
+    cd "$folder" 2>/dev/null && [ "$(marked cluster.id)" = "$cluster" ] || die "$folder does not hold this cluster."
+    holder=$(lock_holder)
+    [ -z "$owner" ] || [ -z "$holder" ] || [ "$holder" = "$owner" ] || die "Another job runs, from ${holder#* }."
+}
+
+enter_for_node() {
+    enter
+    [ -f "$1/run" ] && [ -f "$1/tls/node.key" ] || die "$folder does not hold $1."
+}
+
+# Without lingering, systemd would stop the node when the last login ends.
+can_use_systemd() { has_systemd && lingers && systemctl --user show-environment >/dev/null 2>&1; }
+has_unit() { [ -f "$units/$unit-$1.service" ] && can_use_systemd; }
+
+# await SECONDS COMMAND...
+await() {
+    tries=$(($1 * 20))
+    shift
+    until "$@"; do
+        tries=$((tries - 1))
+        [ $tries -gt 0 ] || return 1
+        sleep 0.05
+    done
+}
+has_ended() { [ "$since" != "$(started_at "$pid")" ]; }
+has_started() { [ "$(marked "$1/process")" != "$2" ]; }
+
+start_keeper() { setsid /bin/sh "$folder/$1/run" keep </dev/null >/dev/null 2>&1 & }
+
+# start_node NODE [first]
+start_node() {
+    enter_for_node "$1"
+    before=$(marked "$1/process")
+    rm -f "$1/down"
+    find_process "$1"
+    if [ -n "$pid" ]; then
+        [ -n "$before" ] || start_keeper "$1" # an earlier release has started the node, without a supervisor
+        return 0
+    fi
+    [ -z "${2-}" ] || mark "$1/first-start" yes
+    if has_unit "$1"; then
+        systemctl --user restart "$unit-$1.service" || exit
+    else
+        start_keeper "$1"
+    fi
+    await 20 has_started "$1" "$before" || die "$1 was not started."
+}
+
+# end_node NODE SIGNAL WORD: the node stays down afterwards, also after a reboot.
+end_node() {
+    # "run" looks at the mark and notes its process under the same lock.
+    exec 9<"$1" && flock 9
+    mark "$1/down" "$3"
+    find_process "$1"
+    exec 9<&-
+    [ -n "$pid" ] || return 0
+    kill "-$2" "$pid" 2>/dev/null
+    kill -CONT "$pid" 2>/dev/null
+    await 75 has_ended || { kill -KILL "$pid" && await 10 has_ended; } || die "$1 (pid $pid) does not end. It may wait for a disk."
+}
+
+stop_node() { enter_for_node "$1" && end_node "$1" TERM stopped; }
+kill_node() { signal_node "$1" 0 && end_node "$1" KILL killed; }
+restart_node() { enter_for_node "$1" && end_node "$1" TERM restarting && start_node "$1"; }
+
+# signal_node NODE SIGNAL
+signal_node() {
+    enter_for_node "$1"
+    find_process "$1"
+    [ -n "$pid" ] || die "$1 does not run."
+    kill "-$2" "$pid"
+}
+
+# The words of a unit file have escapes of their own.
+unit_word() { printf '"%s"' "$(printf '%s' "$1" | sed 's/[\\"]/\\&/g; s/%/%%/g; s/\$/$$/g')"; }
+
+# remove_unit FILE...
+remove_unit() {
+    for file in "$@"; do
+        [ -f "$units/$file" ] || continue
+        systemctl --user disable --now "$file" >/dev/null 2>&1
+        systemctl --user clean --what=state "$file" >/dev/null 2>&1
+        rm -f "$units/$file" "$units/default.target.wants/$file" "$units/timers.target.wants/$file"
+        systemctl --user daemon-reload >/dev/null 2>&1
+        systemctl --user reset-failed "$file" >/dev/null 2>&1
+    done
+    return 0
+}
+
+# supervise NODE...: lets systemd start the nodes from now on, where this account may do that.
+supervise() {
+    enter
+    has_systemd || return 0
+    lingers || loginctl --no-ask-password enable-linger >/dev/null 2>&1 || return 0
+    await 10 can_use_systemd || return 0
+    mkdir -p "$units"
+    for node in "$@"; do
+        put "$units/$unit-$node.service" "[Unit]
+Description=Ringmaster node $node
+StartLimitIntervalSec=0
+
+[Service]
+ExecStart=/bin/sh $(unit_word "$folder/$node/run")
+Restart=on-failure
+RestartSec=1
+RestartPreventExitStatus=2 3 5 6 7
+TimeoutStopSec=90
+
+[Install]
+WantedBy=default.target
+"
+        systemctl --user --quiet enable "$unit-$node.service" || exit
+    done
+}
+
+# set_timer CALENDAR: empty ends the schedule of backups.
+set_timer() {
+    enter
+    if [ -z "$1" ]; then
+        remove_unit "$unit.backup.timer" "$unit.backup.service"
+        return
+    fi
+    can_use_systemd || die "Backups on a schedule need systemd with lingering."
+    put "$units/$unit.backup.service" "[Unit]
+Description=Backup of a Ringmaster cluster
+
+[Service]
+Type=oneshot
+ExecStart=/bin/sh $(unit_word "$folder/backup/run")
+Nice=10
+"
+    put "$units/$unit.backup.timer" "[Timer]
+OnCalendar=$1
+AccuracySec=1s
+Persistent=true
+
+[Install]
+WantedBy=timers.target
+"
+    systemctl --user --quiet enable "$unit.backup.timer" && systemctl --user restart "$unit.backup.timer"
+}
+
+back_up() { enter && { /bin/sh backup/run || die "$(tail -n 1 backup/words)"; }; }
+
+# listen_on BUILD ENDPOINT...: answers the other servers' check of the ports, until stop_listening.
+listen_on() {
+    stop_listening
+    ringctl=$folder/builds/$1/bin/ringctl
+    shift
+    setsid "$ringctl" __ports listen 60 "$@" </dev/null >ports.log 2>&1 &
+    mark ports "$!:$(started_at $!)"
+    await 20 test -s ports.log
+    tell_lines says <ports.log
+}
+
+stop_listening() {
+    enter
+    IFS=: read -r pid since <<END
+$(marked ports)
+END
+    if [ -n "$since" ] && ! has_ended; then kill "$pid" && await 10 has_ended; fi
+    rm -f ports ports.log
+}
+
+# reach BUILD ENDPOINT...
+reach() {
+    ringctl=$folder/builds/$1/bin/ringctl
+    shift
+    "$ringctl" __ports reach 4 "$@" 2>/dev/null | tell_lines says
+}

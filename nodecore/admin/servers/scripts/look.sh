@@ -1,0 +1,116 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# shellcheck shell=sh disable=SC2015,SC2153,SC2154 # the caller sets $folder, $cluster and $unit
+# Functions that only read. server_findings.cpp interprets what they tell.
+
+has_systemd() { [ -d /run/systemd/system ] && systemctl --version >/dev/null 2>&1; }
+lingers() { [ -e "/var/lib/systemd/linger/$(id -un)" ]; }
+units=${XDG_CONFIG_HOME:-$HOME/.config}/systemd/user
+
+look_at_node() {
+    tell node "$1"
+    find_process "$1"
+    if [ -n "$pid" ]; then
+        read -r uptime _ </proc/uptime
+        tell "$1.pid" "$pid"
+        tell "$1.uptime" $((${uptime%.*} - since / 100))
+        tell "$1.generation" "$generation"
+        ! grep -qs '^State:.T' "/proc/$pid/status" || tell "$1.paused"
+    else
+        tell "$1.down" "$(marked "$1/down")"
+        [ -z "$boot" ] || [ "$boot" = "$(this_boot)" ] || tell "$1.rebooted"
+        tail -n 5 "$1/node.log" 2>/dev/null | cut -c 1-4000 | tell_lines "$1.log"
+    fi
+    tell_lines "$1.cluster" <"$1/cluster.name"
+    tell "$1.build" "$(marked "$1/build")"
+    [ ! -f "$1/build/bundle.txt" ] || tell_lines "$1.bundle" <"$1/build/bundle.txt"
+    [ ! -f "$1/tls/node.key" ] || tell "$1.key"
+    [ ! -d "$1/data" ] || tell "$1.data"
+    [ ! -L "$units/default.target.wants/$unit-$1.service" ] || tell "$1.enabled"
+}
+
+# look REVISION: also tells the server's copy of the record, unless it is of this revision.
+look() {
+    # shellcheck source=/dev/null
+    tell system "$(. /etc/os-release 2>/dev/null && echo "${NAME%% GNU/Linux} ${VERSION_ID-}")"
+    tell account "$(id -un)"
+    ! has_systemd || tell systemd
+    ! lingers || tell lingers
+    nearest=$folder
+    until [ -e "$nearest" ]; do nearest=$(dirname "$nearest"); done
+    tell disk "$(df -Pk "$nearest" | tail -n 1)"
+    cd "$folder" 2>/dev/null || return 0
+    tell id "$(marked cluster.id)"
+    [ ! -f cluster.json ] || [ "$(marked cluster.revision)" = "$1" ] || tell_lines record <cluster.json
+    for node in */cluster.name; do
+        case ${node%/*} in *[!A-Za-z0-9._-]*) ;; *) look_at_node "${node%/*}" ;; esac
+    done
+    [ ! -f "$units/$unit.backup.timer" ] || tell timer
+    tell backup "$(marked backup/result)"
+    [ ! -f backup/words ] || tell_lines backup.words <backup/words
+}
+
+# examine PROGRAM: look, and what the checks of a job need.
+examine() {
+    tell kernel "$(uname -s)"
+    tell architecture "$(uname -m)"
+    tell reached "$(echo "${SSH_CONNECTION-}" | cut -d ' ' -f 3)"
+    tell addresses "$(hostname -I 2>/dev/null)"
+    for tool in tar gzip sha256sum flock setsid sed; do command -v $tool >/dev/null || tell lacks $tool; done
+    program=$(command -v "$1") && case $program in /*) ;; *) program=$PWD/$program ;; esac
+    [ -z "$program" ] || { tell installed "$program" && "$program" --version 2>&1 | tell_lines says; }
+    cat /proc/net/tcp /proc/net/tcp6 2>/dev/null | grep ' 0A ' | tell_lines socket
+    cat /proc/net/udp /proc/net/udp6 2>/dev/null | grep ' 07 ' | tell_lines socket
+    (look none)
+    tell folder "$folder"
+    nearest=$folder
+    until [ -e "$nearest" ]; do nearest=$(dirname "$nearest"); done
+    [ -d "$nearest" ] && [ -w "$nearest" ] || tell unwritable "$nearest"
+    if cd "$folder" 2>/dev/null; then
+        for entry in * .[!.]*; do
+            [ ! -e "$entry" ] || [ "$entry" = lost+found ] || [ "$entry" = backups ] || tell entry "$entry"
+        done
+        for build in builds/*/bundle.txt; do [ ! -f "$build" ] || tell build "$(basename "${build%/*}")"; done
+        tell lock "$(lock_holder)"
+    fi
+    tell time "$(date +%s)"
+}
+
+# Prints who runs a job, if that job has given a sign of life in the last 45 s.
+lock_holder() {
+    [ -L job.lock ] && [ $(($(date +%s) - $(stat -c %Y job.lock))) -lt 45 ] && marked job.lock
+    return 0
+}
+
+# Tells the usual folders that hold a cluster, of this release or an earlier one.
+find_clusters() {
+    for id in ringmaster/*/cluster.id ringmaster/cluster.id; do [ ! -L "$id" ] || tell folder "${id%/*}"; done
+    for name in ringmaster/*/cluster.name; do [ ! -f "$name" ] || tell folder ringmaster; done
+}
+
+# read_log NODE LINES
+read_log() {
+    [ -d "$folder/$1" ] || die "There is no folder $folder/$1."
+    tail -q -c 2000000 "$folder/$1/node.log.old" "$folder/$1/node.log" 2>/dev/null | tail -n "$2" | tell_lines log
+}
+
+# read_identity NODE: its certificates, its key, and the last line of its log that has its addresses.
+read_identity() {
+    cd "$folder/$1" || exit
+    for file in ca.crt node.crt node.key; do [ ! -f tls/$file ] || tell_lines $file <tls/$file; done
+    tell listening "$(cat node.log.old node.log 2>/dev/null | grep -aF " info $1 listening " | tail -n 1)"
+}
+
+# check_options NODE BUILD ARGUMENT...: tells what "ringnode --check" says.
+check_options() {
+    cd "$folder/$1" || exit
+    build=../builds/$2
+    shift 2
+    # Only a link to an installed program has this line, and a package may have replaced the program since.
+    said=$(sed -n 's/^says //p' "$build/bundle.txt")
+    [ -z "$said" ] || [ "$said" = "$("$build/bin/ringnode" --version)" ] ||
+        die "$(marked "$build/bin/ringnode") is no longer $said. Install that release again."
+    words=$("$build/bin/ringnode" "$@" --check 2>&1) || die "$(echo "$words" | head -n 1)"
+    echo "$words" | tell_lines says
+}
+
+pack_build() { tar -C "$folder/builds/$1" -czf - .; }

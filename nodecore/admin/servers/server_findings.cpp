@@ -1,0 +1,187 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "nodecore/admin/servers/server_findings.h"
+
+#include "nodecore/admin/launch/local/node_log.h"
+
+#include <QHostAddress>
+#include <QRegularExpression>
+#include <QtEndian>
+
+namespace ringmaster {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+QString whyProcessEnded(const QString& node, const QString& server, const ToldFacts& told)
+{
+    const QStringList log = told.lines(node + u".log"_s);
+    if (const QString error = errorAtEnd(log); !error.isEmpty())
+        return u"%1 has ended: %2"_s.arg(node, error);
+    if (log.isEmpty())
+        return u"%1 has not run yet."_s.arg(node);
+    // ringnode refuses its options before it has a log.
+    if (const QString before = log.value(log.size() - 2); before.startsWith("ringnode: "_L1))
+        return u"%1 has ended: %2"_s.arg(node, before.section(u' ', 1));
+    if (told.has(node + u".rebooted"_s))
+        return u"%1 has ended because %2 was restarted. Its data is kept: start it again."_s.arg(node,
+                                                                                                 server);
+    if (log.last().contains(" stopped exit_code="_L1))
+        return u"%1 was stopped on its server. Its data is kept: start it again."_s.arg(node);
+    return u"%1 has crashed or was killed on its server. Its data is kept."_s.arg(node);
+}
+
+NodeFindings nodeFindingsFrom(const QString& node, const ServerFindings& server, const ToldFacts& told)
+{
+    using enum ProcessStatus::State;
+    const auto line = [&](const char* key) { return told.line(node + u'.' + QLatin1StringView(key)); };
+    const auto has = [&](const char* key) { return told.has(node + u'.' + QLatin1StringView(key)); };
+    ProcessStatus process{.node = node};
+    if (has("pid"))
+        process.state = has("paused") ? Paused : Running;
+    else
+        process.state = line("down") == u"stopped" ? Stopped : line("down") == u"killed" ? Killed : Ended;
+    if (process.state == Ended)
+        process.problem = line("down") == u"restarting" ? u"%1 has stopped for a restart."_s.arg(node)
+                                                        : whyProcessEnded(node, server.status.server, told);
+    process.pid = line("pid").toLongLong();
+    process.uptimeSeconds = std::max<qint64>(0, line("uptime").toLongLong());
+    process.version = ToldFacts(told.lines(node + u".bundle"_s).join(u'\n')).line(u"version"_s);
+    process.build = line("build").section(u'/', -1);
+    process.hasData = has("data");
+    process.returnsAfterReboot = has("enabled") && server.lingers;
+    if (!process.returnsAfterReboot)
+        process.rebootRemedy = server.rebootRemedy();
+    return {.process = process,
+            .cluster = line("cluster"),
+            .generation = line("generation"),
+            .hasKey = has("key")};
+}
+
+// A line of /proc/net/tcp has the address as words of 32 bits in the server's byte order, which is little
+// endian on all that Qt supports for servers.
+std::pair<QString, int> listenerIn(const QString& line)
+{
+    const QString local = line.simplified().section(u' ', 1, 1);
+    QByteArray bytes = QByteArray::fromHex(local.section(u':', 0, 0).toLatin1());
+    for (qsizetype at = 0; at + 4 <= bytes.size(); at += 4)
+        std::reverse(bytes.begin() + at, bytes.begin() + at + 4);
+    QHostAddress address;
+    if (bytes.size() == 4)
+        address.setAddress(qFromBigEndian<quint32>(bytes.constData()));
+    else if (bytes.size() == 16)
+        address.setAddress(reinterpret_cast<const quint8*>(bytes.constData()));
+    const bool isWildcard = bytes.count('\0') == bytes.size();
+    return {isWildcard ? QString() : address.toString(), local.section(u':', 1).toInt(nullptr, 16)};
+}
+
+void takeExamination(ServerFindings& found, const ToldFacts& told)
+{
+    found.folder = told.line(u"folder"_s);
+    found.kernel = told.line(u"kernel"_s);
+    found.architecture = told.line(u"architecture"_s);
+    found.reachedAt = told.line(u"reached"_s);
+    found.addresses = told.line(u"addresses"_s).split(u' ', Qt::SkipEmptyParts);
+    found.lackingTools = told.lines(u"lacks"_s);
+    found.installed = told.line(u"installed"_s);
+    found.installedVersion = told.line(u"says"_s);
+    for (const QString& socket : told.lines(u"socket"_s))
+        found.listeners.append(listenerIn(socket));
+    found.unwritable = told.line(u"unwritable"_s);
+    found.entries = told.lines(u"entry"_s);
+    found.builds = told.lines(u"build"_s);
+    found.lockHolder = told.line(u"lock"_s);
+    found.clockAheadSeconds = told.line(u"time"_s).toLongLong() - QDateTime::currentSecsSinceEpoch();
+}
+
+} // namespace
+
+ToldFacts::ToldFacts(const QString& output)
+{
+    for (QString line : output.split(u'\n', Qt::SkipEmptyParts)) {
+        // The text reaches terminals.
+        std::ranges::replace_if(
+            line, [](QChar c) { return c.category() == QChar::Other_Control; }, u' ');
+        const qsizetype space = line.indexOf(u' ');
+        m_lines[line.left(space)].append(space < 0 ? QString() : line.mid(space + 1));
+    }
+}
+
+QByteArray ToldFacts::file(const QString& key) const
+{
+    return has(key) ? lines(key).join(u'\n').toUtf8() + '\n' : QByteArray();
+}
+
+ProcessStatus ServerFindings::processOf(const QString& node, const QString& cluster) const
+{
+    if (!status.answers)
+        return {.node = node, .state = ProcessStatus::State::Unknown, .problem = status.problem};
+    if (clusterId == cluster && nodes.value(node).hasKey)
+        return nodes.value(node).process;
+    return {.node = node,
+            .state = ProcessStatus::State::Missing,
+            .problem = u"%1 does not hold %2. If the server was wiped, replace or retire %2."_s.arg(
+                status.server, node)};
+}
+
+bool ServerFindings::isPortTaken(const QString& address, int port) const
+{
+    return listeners.contains(std::pair(QString(), port)) ||
+           listeners.contains(std::pair(QHostAddress(address).toString(), port));
+}
+
+QString ServerFindings::rebootRemedy() const
+{
+    if (!hasSystemd)
+        return u"%1 does not run systemd. Start its nodes from here after a reboot."_s.arg(status.server);
+    if (!lingers)
+        return u"Ask the administrator of %1 to run \"sudo loginctl enable-linger %2\", then start the "
+               u"cluster "
+               "again. No node restarts for that."_s.arg(status.server, account);
+    return u"Start the cluster again, and systemd takes over. No node restarts for that."_s;
+}
+
+ServerFindings findingsFrom(const QString& server, const ToldFacts& told)
+{
+    static const QRegularExpression disk(u" (\\d+) +\\d+ +(\\d+) +\\d+%"_s);
+    const QRegularExpressionMatch blocks = disk.match(told.line(u"disk"_s));
+    ServerFindings found;
+    found.status = {.server = server,
+                    .answers = true,
+                    .system = told.line(u"system"_s).trimmed(),
+                    .diskBytes = blocks.captured(1).toLongLong() * 1024,
+                    .freeBytes = blocks.captured(2).toLongLong() * 1024};
+    if (const QString result = told.line(u"backup"_s); !result.isEmpty())
+        found.status.lastBackup = {.ended =
+                                       QDateTime::fromSecsSinceEpoch(result.section(u' ', 1).toLongLong()),
+                                   .isVerified = result.startsWith("verified "_L1),
+                                   .message = told.lines(u"backup.words"_s).join(u'\n')};
+    found.clusterId = told.line(u"id"_s);
+    found.record = told.file(u"record"_s);
+    found.hasSystemd = told.has(u"systemd"_s);
+    found.lingers = found.hasSystemd && told.has(u"lingers"_s);
+    found.hasTimer = told.has(u"timer"_s);
+    found.account = told.line(u"account"_s);
+    for (const QString& node : told.lines(u"node"_s))
+        found.nodes.insert(node, nodeFindingsFrom(node, found, told));
+    if (told.has(u"time"_s))
+        takeExamination(found, told);
+    return found;
+}
+
+ServerFindings silentServer(const QString& server, const QString& problem)
+{
+    ServerFindings found;
+    found.status = {.server = server, .answers = false, .problem = problem};
+    return found;
+}
+
+ServerStatus statusOf(const ServerFindings& found, const ClusterRecord& record)
+{
+    ServerStatus status = found.status;
+    for (const NodeRecord& node : record.nodesOn(status.server))
+        status.nodes.append(found.processOf(node.name, record.id));
+    return status;
+}
+
+} // namespace ringmaster
