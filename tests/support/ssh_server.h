@@ -22,18 +22,21 @@ public:
     static QString name() { return QStringLiteral("loopback"); }
     static bool isInstalled() { return QFileInfo(sshd()).isExecutable(); }
 
-    SshServer()
+    // settings: lines of sshd_config.
+    explicit SshServer(const QString& settings = {})
         : m_port(freePorts(1).value(0))
     {
         for (const char* key : {"host", "otherHost", "user", "stranger"})
             makeKey(QString::fromLatin1(key));
         write(QStringLiteral("authorized"), read(QStringLiteral("user.pub")));
         write(QStringLiteral("sshd_config"),
-              QStringLiteral("ListenAddress 127.0.0.1:%1\nHostKey %2/host\nAuthorizedKeysFile %2/authorized\n"
-                             "PidFile none\nStrictModes no\nUsePAM no\nPasswordAuthentication no\n"
-                             "KbdInteractiveAuthentication no\nPermitRootLogin yes\nPrintMotd no\n")
-                  .arg(QString::number(m_port), m_folder.path())
-                  .toUtf8());
+              settings.toUtf8() + '\n' +
+                  QStringLiteral(
+                      "ListenAddress 127.0.0.1:%1\nHostKey %2/host\nAuthorizedKeysFile %2/authorized\n"
+                      "PidFile none\nStrictModes no\nUsePAM no\nPasswordAuthentication no\n"
+                      "KbdInteractiveAuthentication no\nPermitRootLogin yes\nPrintMotd no\n")
+                      .arg(QString::number(m_port), m_folder.path())
+                      .toUtf8());
         if (::geteuid() == 0)
             QDir().mkpath(QStringLiteral("/run/sshd")); // sshd wants it there when it runs as root
         m_process.setStandardErrorFile(path(QStringLiteral("log")));
@@ -59,6 +62,10 @@ public:
             20000);
     }
     QString log() const { return QString::fromUtf8(read(QStringLiteral("log"))); }
+    qsizetype logins() const { return log().count(QLatin1String("Accepted ")); }
+    int port() const { return m_port; }
+    // Of the server's folder. The keys are "host", "otherHost", "user" and "stranger", each with its ".pub".
+    QString path(const QString& file) const { return m_folder.filePath(file); }
 
     // A client whose configuration knows the server.
     Ssh client() const { return clientWith(QStringLiteral("user"), QStringLiteral("host")); }
@@ -74,7 +81,6 @@ public:
 private:
     static QString sshd() { return QStringLiteral("/usr/sbin/sshd"); }
 
-    QString path(const QString& file) const { return m_folder.filePath(file); }
     void makeKey(const QString& file) const
     {
         QProcess::execute(QStringLiteral("ssh-keygen"),
