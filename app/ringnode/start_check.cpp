@@ -4,6 +4,7 @@
 #include "app/common/file_bytes.h"
 #include "nodecore/engine/node/start_state.h"
 #include "nodecore/io/os/lock_holder.h"
+#include "nodecore/io/sqlite/tables/connection.h"
 #include "nodecore/io/stream/address.h"
 #include "nodecore/server/api/dialects/bitacora/avro/server.h"
 #include "nodecore/server/discovery/registry.h"
@@ -131,6 +132,8 @@ std::optional<StartObstacle> findStartObstacle(const cli::NodeOptions& options, 
 {
     if (const auto doors = NodeDoors::open(options.host, log); !doors)
         return StartObstacle{NodeExitCode::Usage, doors.error()};
+    if (const auto driver = Connection::checkDriver(); !driver)
+        return StartObstacle{NodeExitCode::DataRefused, driver.error()};
     if (const auto folder = checkDataFolder(options.store.directory); !folder)
         return StartObstacle{NodeExitCode::DataRefused, folder.error()};
     if (const auto audit = checkAuditLog(options.host.access.auditFile, options.store.directory); !audit)

@@ -16,8 +16,8 @@ struct StartObstacle {
 };
 enum class Ports { MustBeFree, MayBeTaken };
 
-// Checks the TLS files, the data folder, the audit log and the addresses. Creates nothing, and does not open
-// the store.
+// Checks the TLS files, the SQLite driver, the data folder, the audit log and the addresses. Creates nothing,
+// and does not open the store.
 std::optional<StartObstacle> findStartObstacle(const cli::NodeOptions& options, Ports ports, Log& log);
 bool isFolderInUse(const QString& dataFolder);
 

@@ -2,6 +2,7 @@
 #include "app/ringnode/options/node_discovery_options.h"
 
 #include "app/common/node_option_specs.h"
+#include "app/ringnode/options/tls_plugin.h"
 #include "nodecore/io/httpclient/node_request.h"
 #include "nodecore/server/discovery/listing.h"
 
@@ -47,6 +48,8 @@ void readRegistrySecret(ValueReader& from, const ReadFile& readFile, DiscoveryOp
 
 void readRegistryTls(ValueReader& from, DiscoveryOptions& to)
 {
+    if (std::ranges::any_of(to.source.servers, usesTls) && !requireTlsPlugin(from, u"discover"_s))
+        return;
     const QString authority = u"discover-ca"_s;
     const QString certificate = u"discover-cert"_s;
     const QString given = from.has(certificate) ? certificate : authority;

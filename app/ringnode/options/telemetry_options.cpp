@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/ringnode/options/telemetry_options.h"
 
+#include "app/ringnode/options/tls_plugin.h"
+
 #include <QRegularExpression>
 #include <QSslCertificate>
 
@@ -47,6 +49,8 @@ void readSyslog(ValueReader& from, const std::function<Result<QString>(const QSt
         const auto destination = parseSyslogDestination(from.text(syslog));
         if (!destination)
             return from.fail(syslog, destination.error().message);
+        if (destination->protocol == Destination::Protocol::Tls && !requireTlsPlugin(from, syslog))
+            return;
         to.syslog = *destination;
     }
     if (!from.has(authorities))

@@ -36,6 +36,13 @@ QString optionsFor(Connection::Access access)
     return access == Connection::Access::ReadOnly ? busy + QStringLiteral(";QSQLITE_OPEN_READONLY") : busy;
 }
 
+tl::unexpected<Error> missingDriver()
+{
+    return failure(ErrorCode::Unavailable,
+                   QStringLiteral("Qt's SQLite driver is not installed or cannot be loaded, so no store can "
+                                  "be opened. Install it (Debian: libqt6sql6-sqlite) and start again."));
+}
+
 } // namespace
 
 Connection::Connection(QString path, QString name)
@@ -55,13 +62,8 @@ Result<std::unique_ptr<Connection>> Connection::open(const QString& path, Access
 {
     std::unique_ptr<Connection> made(new Connection(path, uniqueName()));
     QSqlDatabase& database = made->m_database;
-    if (!database.isValid()) {
-        return failure(
-            ErrorCode::Unavailable,
-            QStringLiteral("Qt's SQLite driver is not installed, so \"%1\" cannot be opened. Install "
-                           "it (Debian: libqt6sql6-sqlite) and start again.")
-                .arg(path));
-    }
+    if (!database.isValid())
+        return missingDriver();
     database.setConnectOptions(optionsFor(access));
     database.setDatabaseName(path);
     if (!database.open())
@@ -73,6 +75,13 @@ Result<std::unique_ptr<Connection>> Connection::open(const QString& path, Access
     if (!ready)
         return tl::make_unexpected(ready.error());
     return made;
+}
+
+Result<void> Connection::checkDriver()
+{
+    if (!Connection({}, uniqueName()).m_database.isValid())
+        return missingDriver();
+    return {};
 }
 
 Result<void> Connection::execute(const QString& sql)

@@ -27,6 +27,8 @@ public:
         Create,
     };
     [[nodiscard]] static Result<std::unique_ptr<Connection>> open(const QString& path, Access access);
+    // Loads Qt's SQLite driver, which is a plugin. Returns Unavailable if that fails. Touches no file.
+    [[nodiscard]] static Result<void> checkDriver();
     ~Connection();
     Connection(const Connection&) = delete;
     Connection& operator=(const Connection&) = delete;
