@@ -201,6 +201,23 @@ Result<SegmentContents> BackupFolder::load(const SavedSegment& segment) const
     return contents;
 }
 
+Result<void> BackupFolder::forEachRecordWithValue(std::span<const SavedSegment> segments,
+                                                  const std::function<void(const SetRecord&)>& visit) const
+{
+    for (const SavedSegment& segment : segments) {
+        const Result<SegmentContents> contents = load(segment);
+        if (!contents)
+            return tl::make_unexpected(contents.error());
+        for (const auto& [slot, held] : *contents) {
+            for (const SetRecord& record : held.records) {
+                if (hasValue(record))
+                    visit(record);
+            }
+        }
+    }
+    return {};
+}
+
 Result<void> BackupFolder::verify(const Manifest& manifest, const std::function<void(int, qint64)>& progress,
                                   const std::function<bool()>& isInterrupted) const
 {

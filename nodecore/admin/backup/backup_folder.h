@@ -10,6 +10,7 @@
 #include <functional>
 #include <memory>
 #include <optional>
+#include <span>
 
 namespace ringmaster {
 
@@ -31,6 +32,11 @@ public:
     // Reads the segment's files and verifies their sizes, checksums, sets and counts. Returns Damaged with
     // the place.
     [[nodiscard]] Result<SegmentContents> load(const SavedSegment& segment) const;
+    // Loads one segment at a time, and visits its records that are not only tombstones. Stops at the first
+    // error of load().
+    [[nodiscard]] Result<void>
+    forEachRecordWithValue(std::span<const SavedSegment> segments,
+                           const std::function<void(const SetRecord&)>& visit) const;
     // Loads every segment, and calls progress after each with the totals so far. Returns Unavailable as soon
     // as isInterrupted returns true.
     [[nodiscard]] Result<void> verify(const Manifest& manifest,

@@ -94,25 +94,16 @@ private:
     {
         if ((m_wanted == RestoredKeys::Reserved ? segment.counts.reserved : segment.counts.keys) == 0)
             return {};
-        const Result<SegmentContents> contents = m_backup.folder().load(segment);
-        if (!contents)
-            return tl::make_unexpected(contents.error());
-        for (const auto& [slot, held] : *contents) {
-            for (const SetRecord& record : held.records) {
-                const QByteArray& key = record.key.bytes();
-                const RestoredKeys kind =
-                    isReservedKey(key) ? RestoredKeys::Reserved : RestoredKeys::OfClients;
-                if (kind != m_wanted || !key.startsWith(m_options.prefix) || !hasValue(record))
-                    continue;
-                if (m_report.strict.kindOfKey(key, m_options.mode) == RestoredKind::Refused) {
-                    refuse(record.key, u"The key is strict in the backup, and cannot be strict here."_s);
-                } else {
-                    m_queue.push_back(record);
-                    m_enqueuedBytes += record.set.size();
-                }
-            }
-        }
-        return {};
+        return m_backup.folder().forEachRecordWithValue({&segment, 1}, [this](const SetRecord& record) {
+            const QByteArray& key = record.key.bytes();
+            const RestoredKeys kind = isReservedKey(key) ? RestoredKeys::Reserved : RestoredKeys::OfClients;
+            if (kind != m_wanted || !key.startsWith(m_options.prefix))
+                return;
+            if (m_report.strict.kindOfKey(key, m_options.mode) == RestoredKind::Refused)
+                return refuse(record.key, u"The key is strict in the backup, and cannot be strict here."_s);
+            m_queue.push_back(record);
+            m_enqueuedBytes += record.set.size();
+        });
     }
 
     Result<void> sendQueue()

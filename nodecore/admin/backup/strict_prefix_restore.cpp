@@ -15,20 +15,11 @@ namespace {
 
 Result<void> findUnlistedKeys(const VerifiedBackup& backup, const QByteArray& prefix, StrictGap& gap)
 {
-    for (const SavedSegment& segment : backup.manifest().segments) {
-        const Result<SegmentContents> contents = backup.folder().load(segment);
-        if (!contents)
-            return tl::make_unexpected(contents.error());
-        for (const auto& [slot, held] : *contents) {
-            for (const SetRecord& record : held.records) {
-                const QByteArray& key = record.key.bytes();
-                if (key.startsWith(prefix) && !gap.present.covers(key) &&
-                    strict::versionIn(record.set) != 0 && hasValue(record))
-                    gap.unlisted.add(key);
-            }
-        }
-    }
-    return {};
+    return backup.folder().forEachRecordWithValue(backup.manifest().segments, [&](const SetRecord& record) {
+        const QByteArray& key = record.key.bytes();
+        if (key.startsWith(prefix) && !gap.present.covers(key) && strict::versionIn(record.set) != 0)
+            gap.unlisted.add(key);
+    });
 }
 
 Result<void> askToAddPrefix(ClusterPort& port, const SourceSurvey::Source& node, const QByteArray& prefix)

@@ -19,17 +19,11 @@ static_assert(keysPerPrunedPage <= KeyRemover::maxInFlight);
 Result<std::vector<size_t>> savedKeyHashes(const VerifiedBackup& backup)
 {
     std::vector<size_t> hashes;
-    for (const SavedSegment& segment : backup.manifest().segments) {
-        const Result<SegmentContents> contents = backup.folder().load(segment);
-        if (!contents)
-            return tl::make_unexpected(contents.error());
-        for (const auto& [slot, held] : *contents) {
-            for (const SetRecord& record : held.records) {
-                if (hasValue(record))
-                    hashes.push_back(qHash(record.key.bytes()));
-            }
-        }
-    }
+    const Result<void> read = backup.folder().forEachRecordWithValue(
+        backup.manifest().segments,
+        [&hashes](const SetRecord& record) { hashes.push_back(qHash(record.key.bytes())); });
+    if (!read)
+        return tl::make_unexpected(read.error());
     std::ranges::sort(hashes);
     return hashes;
 }
