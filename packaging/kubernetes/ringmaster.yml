@@ -1,5 +1,5 @@
-# A closed cluster of three nodes. The manual's page Deploy makes the secret. No Kubernetes has run this file; a test
-# runs its command line in three network namespaces.
+# A closed cluster of three nodes. The manual's page Deploy makes the secret. No container of this file has been run;
+# a test runs its command line in three network namespaces.
 apiVersion: v1
 kind: Service
 metadata:
@@ -30,13 +30,20 @@ spec:
   replicas: 3
   # By default the second pod waits until the first is ready, while the first waits for the other two.
   podManagementPolicy: Parallel
+  # A pod returns at a new address, and DNS may answer with the old one for 30 s. Until then the members cannot reach
+  # the pod, so the next one must not stop. See also the readiness probe.
+  minReadySeconds: 30
   selector:
     matchLabels: {app: ringmaster}
   template:
     metadata:
       labels: {app: ringmaster}
     spec:
-      securityContext: {runAsNonRoot: true, fsGroup: 10001, fsGroupChangePolicy: OnRootMismatch}
+      securityContext:
+        runAsNonRoot: true
+        fsGroup: 10001
+        fsGroupChangePolicy: OnRootMismatch
+        seccompProfile: {type: RuntimeDefault}
       topologySpreadConstraints:
         - maxSkew: 1
           topologyKey: kubernetes.io/hostname
@@ -46,6 +53,9 @@ spec:
       containers:
         - name: ringnode
           image: registry.example.org/ringmaster
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities: {drop: [ALL]}
           env:
             - name: POD
               valueFrom:
@@ -63,6 +73,8 @@ spec:
             - --drain-delay=5s
           readinessProbe:
             httpGet: {scheme: HTTPS, port: 8101, path: /health}
+            # Outlasts the old address in DNS where minReadySeconds does not count, as in an eviction.
+            initialDelaySeconds: 35
             periodSeconds: 2
           resources:
             requests: {cpu: "1", memory: 512Mi}

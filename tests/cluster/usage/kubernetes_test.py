@@ -11,6 +11,7 @@ from usage import ROOT, Usage, wait_for
 
 MANIFEST = (ROOT / "packaging/kubernetes/ringmaster.yml").read_text()
 PODS = {f"ringmaster-{i}": f"192.0.2.{i + 1}" for i in range(3)}
+DNS_CACHE_SECONDS = 30  # of CoreDNS, as kubeadm sets it up
 
 
 def shell(script):
@@ -42,6 +43,15 @@ class Kubernetes(Usage):
         wait_for("three replicas take a write", lambda: self.box.run("ringctl", "put", "k", "tea", "--quorum=3").returncode == 0)
         for pod in PODS:
             self.assertIn("tea", self.box.ctl("get", "k", "--url", f"{pod}.ringmaster:8101"))
+
+    def test_an_update_waits_until_dns_has_forgotten_the_old_address(self):
+        for setting in ("minReadySeconds", "initialDelaySeconds"):
+            self.assertGreaterEqual(int(re.search(rf"(?m)^ +{setting}: (\d+)", MANIFEST)[1]), DNS_CACHE_SECONDS)
+
+    def test_the_pod_has_what_the_security_level_restricted_demands(self):
+        for setting in ("runAsNonRoot: true", "seccompProfile: {type: RuntimeDefault}", "allowPrivilegeEscalation: false",
+                        "capabilities: {drop: [ALL]}"):
+            self.assertIn(setting, MANIFEST)
 
 
 if __name__ == "__main__":
