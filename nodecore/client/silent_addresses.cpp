@@ -2,8 +2,8 @@
 #include "nodecore/client/silent_addresses.h"
 
 #include "nodecore/io/httpclient/node_request.h"
+#include "nodecore/io/stream/name_lookup.h"
 
-#include <QHostInfo>
 #include <QSet>
 #include <QTimer>
 
@@ -102,8 +102,8 @@ void resolveHosts(const QList<AskedNode>& asked, QObject* context, std::function
     });
     deadline->start(names.isEmpty() ? std::chrono::seconds(0) : longestLookUp);
     for (const QString& name : names) {
-        QHostInfo::lookupHost(name, deadline, [=](const QHostInfo& info) {
-            hosts->insert(name, info.addresses());
+        lookUpName(name, deadline, [=](const HostAddresses& addresses) {
+            hosts->insert(name, addresses.value_or(QList<QHostAddress>()));
             if (hosts->size() == names.size() && deadline->isActive())
                 deadline->start(0);
         });

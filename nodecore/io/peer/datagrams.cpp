@@ -4,16 +4,19 @@
 #include "nodecore/engine/membership/swim/message.h"
 #include "nodecore/io/peer/datagram_keys.h"
 #include "nodecore/io/stream/address.h"
+#include "nodecore/io/stream/name_lookup.h"
 
-#include <QHostInfo>
 #include <QNetworkDatagram>
+
+#include <algorithm>
 
 namespace ringmaster {
 
 namespace {
 
 constexpr int datagramsATurn = 128;
-constexpr qint64 lookUpEveryMs = 60'000;
+// A member that returns at a new address seems down for this long after DNS has the address.
+constexpr qint64 lookUpEveryMs = 1000;
 
 // Returns the address in the form that members use. An IPv4 address received through an IPv6 socket is shown
 // as IPv4.
@@ -80,11 +83,17 @@ PeerDatagrams::Place* PeerDatagrams::placeOf(const QString& address)
 
 void PeerDatagrams::lookUp(const QString& address, const QString& name)
 {
-    m_places[address].lookedUp.start();
-    QHostInfo::lookupHost(name, this, [this, address](const QHostInfo& info) {
+    m_places[address].lookedUp.invalidate();
+    lookUpName(name, this, [this, address](const HostAddresses& addresses) {
         const auto place = m_places.find(address);
-        if (place != m_places.end() && !info.addresses().isEmpty())
-            place->host = info.addresses().first();
+        if (place == m_places.end())
+            return;
+        place->lookedUp.start();
+        if (!addresses)
+            return; // the last address may still be right
+        const auto usable =
+            std::ranges::find(*addresses, m_socket.localAddress().protocol(), &QHostAddress::protocol);
+        place->host = usable != addresses->end() ? *usable : addresses->first();
     });
 }
 

@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The Datagrams of a real node: a UDP socket with the same port number as the TCP port for peers.
 //
-// Host names are resolved once a minute. Datagrams to a name that was never resolved are lost. Anybody may
-// send datagrams, so each turn of the event loop reads only a limited number. Their content cannot be trusted
-// unless they are sealed.
+// A datagram goes to the last known address of its host name, and starts a new lookup if that address is
+// older than a second. Datagrams to a name that was never resolved are lost. Anybody may send datagrams, so
+// each turn of the event loop reads only a limited number. Their content cannot be trusted unless they are
+// sealed.
 #pragma once
 
 #include "nodecore/base/env/datagrams.h"
@@ -49,7 +50,7 @@ private:
     struct Place {
         QHostAddress host; // null until the name is resolved
         quint16 port = 0;
-        QElapsedTimer lookedUp;
+        QElapsedTimer lookedUp; // invalid for a numeric address, and during a lookup
     };
     static constexpr qsizetype maxPlaces = 8192;
 

@@ -2,9 +2,8 @@
 #include "nodecore/io/peer/dial.h"
 
 #include "nodecore/io/stream/address.h"
+#include "nodecore/io/stream/name_lookup.h"
 #include "nodecore/io/stream/socket.h"
-
-#include <QHostInfo>
 
 #include <unistd.h>
 
@@ -25,23 +24,14 @@ PeerDial::PeerDial(const QString& address, Duration timeout, QObject* parent)
         return;
     }
     m_port = target->port;
-    const QHostAddress numeric(target->host);
-    if (!numeric.isNull()) {
-        m_candidates = {numeric};
-        QTimer::singleShot(0, this, &PeerDial::tryNext);
-        return;
-    }
-    m_lookup = QHostInfo::lookupHost(target->host, this, [this](const QHostInfo& info) {
-        m_lookup = -1;
-        m_candidates = info.addresses();
+    lookUpName(target->host, this, [this](const HostAddresses& addresses) {
+        m_candidates = addresses.value_or(QList<QHostAddress>());
         tryNext();
     });
 }
 
 PeerDial::~PeerDial()
 {
-    if (m_lookup >= 0)
-        QHostInfo::abortHostLookup(m_lookup);
     m_notifier.reset();
     if (m_descriptor >= 0)
         ::close(m_descriptor);

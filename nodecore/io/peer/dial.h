@@ -32,7 +32,6 @@ private:
 
     QList<QHostAddress> m_candidates;
     quint16 m_port = 0;
-    int m_lookup = -1;
     int m_descriptor = -1;
     std::unique_ptr<QSocketNotifier> m_notifier;
     QTimer m_deadline;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/io/stream/address.h"
 
-#include <QHostInfo>
+#include "nodecore/io/stream/name_lookup.h"
 
 #include <algorithm>
 
@@ -60,16 +60,14 @@ Result<QHostAddress> HostPort::resolved() const
     const QHostAddress numeric(host);
     if (numeric == QHostAddress(QHostAddress::AnyIPv6))
         return QHostAddress(QHostAddress::Any); // Qt's AnyIPv6 accepts only IPv6
-    if (!numeric.isNull())
-        return numeric;
-    const QHostInfo info = QHostInfo::fromName(host);
-    if (info.addresses().isEmpty())
+    const HostAddresses addresses = resolveName(host);
+    if (!addresses)
         return failure(
             ErrorCode::Unavailable,
             QStringLiteral(
                 "The host name %1 cannot be resolved (%2). Check its spelling, or use a numeric address.")
-                .arg(host, info.errorString()));
-    return info.addresses().first();
+                .arg(host, addresses.error().message));
+    return addresses->first();
 }
 
 } // namespace ringmaster

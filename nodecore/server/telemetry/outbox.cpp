@@ -140,7 +140,8 @@ void Outbox::Impl::openChannel()
             return;
         const auto addresses = m_lookup.get();
         if (!addresses)
-            return attemptFailed(addresses.error().message);
+            return attemptFailed(
+                QStringLiteral("the name cannot be resolved (%1)").arg(addresses.error().message));
         m_untried = *addresses;
     }
     m_channel = OutboxChannel::open(m_destination, m_untried.takeFirst());

@@ -4,8 +4,8 @@
 // can be lost or repeated.
 #pragma once
 
+#include "nodecore/io/stream/name_lookup.h"
 #include "nodecore/server/telemetry/destination.h"
-#include "nodecore/server/telemetry/name_lookup.h"
 #include "nodecore/server/telemetry/outbox_stats.h"
 
 #include <QDeadlineTimer>
@@ -23,7 +23,7 @@ struct OutboxOptions {
     std::chrono::milliseconds maxRetryDelay{10'000};
     // A connection is given up if it is not established, or delivers no byte, for this long.
     std::chrono::milliseconds stallTimeout{30'000};
-    std::function<NameLookup(const QString& host)> lookUp = lookUpName; // called on the outbox's thread
+    std::function<NameLookup(const QString& host)> lookUp = startNameLookup; // called on the outbox's thread
 };
 
 class Outbox {

@@ -2,35 +2,28 @@
 #include "nodecore/server/discovery/registries/address_lists.h"
 
 #include "nodecore/io/stream/address.h"
+#include "nodecore/io/stream/name_lookup.h"
 
 #include <QTimer>
-
-#include <netdb.h>
 
 namespace ringmaster {
 
 namespace {
 
-// Blocks. QHostInfo would answer from its cache for a minute, whatever the records' TTL is.
-Result<Listing> resolveAll(const HostPort& name)
+Result<Listing> listingOfName(const HostPort& name, const HostAddresses& addresses)
 {
-    addrinfo hints{};
-    hints.ai_socktype = SOCK_STREAM;
-    addrinfo* first = nullptr;
-    if (const int code = ::getaddrinfo(name.host.toLatin1().constData(), nullptr, &hints, &first); code != 0)
+    if (!addresses)
         return failure(ErrorCode::Unavailable,
                        QStringLiteral("%1: %2 (in Kubernetes, the service needs publishNotReadyAddresses)")
-                           .arg(name.host, QString::fromLocal8Bit(::gai_strerror(code))));
+                           .arg(name.host, addresses.error().message));
     QStringList version4;
     QStringList version6;
-    for (const addrinfo* each = first; each != nullptr; each = each->ai_next)
-        (each->ai_family == AF_INET ? version4 : version6)
-            .append(HostPort{QHostAddress(each->ai_addr).toString(), name.port}.toString());
-    ::freeaddrinfo(first);
+    for (const QHostAddress& address : *addresses)
+        (address.protocol() == QAbstractSocket::IPv4Protocol ? version4 : version6)
+            .append(HostPort{address.toString(), name.port}.toString());
 
     Listing listing;
     listing.addresses = version4.isEmpty() ? version6 : version4;
-    listing.addresses->removeDuplicates();
     listing.addresses->sort(); // name servers rotate their answers
     if (listing.size() > Listing::maxEntries)
         return tooManyEntries();
@@ -46,10 +39,10 @@ void StaticRegistry::renew(const Registration&, Listed done)
 
 void DnsRegistry::renew(const Registration&, Listed done)
 {
-    m_calls.run(
-        [name = *HostPort::parse(m_nameAndPort), mailbox = m_calls.mailbox(), done = std::move(done)] {
-            mailbox.post([done, listing = resolveAll(name)] { done(listing); });
-        });
+    const HostPort name = *HostPort::parse(m_nameAndPort);
+    lookUpName(name.host, &m_context, [name, done = std::move(done)](const HostAddresses& addresses) {
+        done(listingOfName(name, addresses));
+    });
 }
 
 } // namespace ringmaster

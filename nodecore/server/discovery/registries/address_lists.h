@@ -2,8 +2,9 @@
 // The registries that only list peer addresses: a fixed list, and the addresses of a DNS name.
 #pragma once
 
-#include "nodecore/server/discovery/registries/blocking_calls.h"
 #include "nodecore/server/discovery/registry.h"
+
+#include <QObject>
 
 namespace ringmaster {
 
@@ -31,7 +32,7 @@ public:
 
 private:
     QString m_nameAndPort;
-    BlockingCalls m_calls;
+    QObject m_context;
 };
 
 } // namespace ringmaster

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A thread for calls that may block for a long time, such as the system's resolver and ZooKeeper's library.
+// A thread for calls that may block for a long time, such as those of ZooKeeper's library.
 //
 // Nobody ever waits for the thread, not even the destructor. So a job must own everything that it uses, and
 // reaches the owner's thread only through a Mailbox.

@@ -200,7 +200,8 @@ private Q_SLOTS:
         };
         Outbox outbox(local(Protocol::Tcp, receiver.serverPort()), {.firstRetryDelay = 1h, .lookUp = lookUp});
         outbox.post("last");
-        QTRY_COMPARE_WITH_TIMEOUT(outbox.stats().problem, QStringLiteral("no such name"), deadlineMs);
+        QTRY_COMPARE_WITH_TIMEOUT(outbox.stats().problem,
+                                  QStringLiteral("the name cannot be resolved (no such name)"), deadlineMs);
         QVERIFY(outbox.flush(QDeadlineTimer(deadlineMs)));
         QTRY_COMPARE_WITH_TIMEOUT(receiver.bytes, "last", deadlineMs);
         QCOMPARE(outbox.stats().failures, 1U);
