@@ -3,8 +3,10 @@
 
 #include "nodecore/io/httpclient/credentials.h"
 #include "nodecore/io/httpclient/tunnels.h"
+#include "nodecore/io/stream/name_lookup.h"
 #include "nodecore/io/tls/certificate.h"
 
+#include <QNetworkProxy>
 #include <QSslSocket>
 
 #include <algorithm>
@@ -70,6 +72,13 @@ NodeFailure failureOfVerification(const QList<QSslError>& errors, const QString&
     return failureOfTls(TlsProblem::NodeCertificate, detail);
 }
 
+bool isReachedByProxy(const QUrl& node)
+{
+    const QList<QNetworkProxy> proxies =
+        QNetworkProxyFactory::proxyForQuery(QNetworkProxyQuery(node.host(), node.port()));
+    return !proxies.isEmpty() && proxies.first().type() != QNetworkProxy::NoProxy;
+}
+
 } // namespace
 
 NodeSocket::NodeSocket(const QUrl& node, SharedCredentials credentials)
@@ -87,10 +96,11 @@ NodeSocket::NodeSocket(const QUrl& node, SharedCredentials credentials)
     };
     connect(m_socket.get(), &QTcpSocket::connected, this, [this] {
         m_isConnected = true;
+        m_opening.reset();
         m_socket->setSocketOption(QAbstractSocket::LowDelayOption, 1);
     });
     connect(m_socket.get(), &QTcpSocket::readyRead, this, &NodeSocket::readyRead);
-    connect(m_socket.get(), &QTcpSocket::errorOccurred, this, &NodeSocket::ended);
+    connect(m_socket.get(), &QTcpSocket::errorOccurred, this, &NodeSocket::takeError);
     if (m_tls == nullptr) {
         m_socket->setReadBufferSize(socketBufferBytes);
         connect(m_socket.get(), &QTcpSocket::connected, this, becomeReady);
@@ -121,13 +131,74 @@ NodeSocket::~NodeSocket()
 void NodeSocket::open()
 {
     // A tunnel accepts a connection even if its node is down. The handshake then fails, so nothing is sent.
-    const std::optional<quint16> tunnel = tunnels::portFor(m_node);
-    const QString host = tunnel ? QString(tunnels::entranceHost) : m_node.host();
-    const quint16 port = tunnel.value_or(static_cast<quint16>(m_node.port()));
+    if (const std::optional<quint16> tunnel = tunnels::portFor(m_node))
+        connectTo(tunnels::entranceHost, *tunnel);
+    else if (!QHostAddress(m_node.host()).isNull() || isReachedByProxy(m_node)) // a proxy resolves the name
+        connectTo(m_node.host(), static_cast<quint16>(m_node.port()));
+    else
+        lookUpHost();
+}
+
+// The socket would take the address from Qt's cache, and miss a node that has moved.
+void NodeSocket::lookUpHost()
+{
+    m_socket->setProxy(QNetworkProxy::NoProxy);
+    m_opening = std::make_unique<QObject>();
+    lookUpName(m_node.host(), m_opening.get(), [this](const HostAddresses& addresses) {
+        if (!addresses) {
+            m_lookupProblem = u"Host not found (%1)"_s.arg(addresses.error().message);
+            return takeError();
+        }
+        m_untried = *addresses;
+        connectToNextAddress();
+    });
+}
+
+void NodeSocket::connectToNextAddress()
+{
+    connectTo(m_untried.takeFirst().toString(), static_cast<quint16>(m_node.port()));
+}
+
+void NodeSocket::takeError()
+{
+    if (m_opening && !m_untried.isEmpty()) {
+        // Queued, because the socket has not finished its failed attempt.
+        QMetaObject::invokeMethod(
+            m_opening.get(), [this] { connectToNextAddress(); }, Qt::QueuedConnection);
+        return;
+    }
+    m_opening.reset();
+    Q_EMIT ended();
+}
+
+void NodeSocket::connectTo(const QString& host, quint16 port)
+{
     if (m_tls == nullptr)
         return m_socket->connectToHost(host, port);
     const QString member = m_credentials->member();
     m_tls->connectToHostEncrypted(host, port, member.isEmpty() ? m_node.host() : member);
+}
+
+void NodeSocket::close()
+{
+    m_opening.reset();
+    m_socket->disconnectFromHost();
+}
+
+void NodeSocket::abort()
+{
+    m_opening.reset();
+    m_socket->abort();
+}
+
+bool NodeSocket::isClosed() const
+{
+    return !m_opening && m_socket->state() == QAbstractSocket::UnconnectedState;
+}
+
+QString NodeSocket::errorString() const
+{
+    return m_lookupProblem.isEmpty() ? m_socket->errorString() : m_lookupProblem;
 }
 
 bool NodeSocket::isReady() const

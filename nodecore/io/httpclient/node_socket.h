@@ -7,6 +7,7 @@
 
 #include "nodecore/io/httpclient/node_request.h"
 
+#include <QHostAddress>
 #include <QTcpSocket>
 #include <QUrl>
 
@@ -28,19 +29,19 @@ public:
 
     void open();
     bool isReady() const;
-    bool isClosed() const { return m_socket->state() == QAbstractSocket::UnconnectedState; }
+    bool isClosed() const;
     const std::shared_ptr<const Credentials>& credentials() const { return m_credentials; }
 
     // Returns the bytes of the request, with Host and Authorization. REQUIRES: isReady().
     QByteArray serialised(const NodeRequest& request) const;
     void write(const QByteArray& bytes);
     QByteArray readAll() { return m_socket->readAll(); }
-    void close() { m_socket->disconnectFromHost(); }
-    void abort() { m_socket->abort(); }
+    void close();
+    void abort();
 
     // After ended(): the reason if TLS has failed. The node has then read no request.
     std::optional<NodeFailure> tlsFailure() const;
-    QString errorString() const { return m_socket->errorString(); }
+    QString errorString() const;
 
 Q_SIGNALS:
     void ready();
@@ -48,12 +49,21 @@ Q_SIGNALS:
     void ended(); // by an error, or by the node
 
 private:
+    void lookUpHost();
+    void connectToNextAddress();
+    void connectTo(const QString& host, quint16 port);
+    void takeError();
+
     QUrl m_node;
     QByteArray m_hostField;
     std::shared_ptr<const Credentials> m_credentials;
     std::unique_ptr<QTcpSocket> m_socket;
     QSslSocket* m_tls = nullptr; // the same socket, for an https address
-    bool m_isConnected = false;  // TCP has connected
+    // The context of the lookup and of the attempts at its addresses; null when they are over.
+    std::unique_ptr<QObject> m_opening;
+    QList<QHostAddress> m_untried;
+    QString m_lookupProblem;
+    bool m_isConnected = false; // TCP has connected
     bool m_wasReady = false;
     QString m_refusal; // why the node has refused the client's certificate
 };

@@ -197,6 +197,8 @@ const QList<Agreement>& agreements()
              QStringLiteral("a syslog server may have an intermediate authority")},
             {QStringLiteral("nodecore/io/httpclient"), QStringLiteral("nodecore/io/tls"),
              QStringLiteral("clients read the same files as nodes")},
+            {QStringLiteral("nodecore/io/httpclient"), QStringLiteral("nodecore/io/stream"),
+             QStringLiteral("clients resolve host names as nodes do")},
             {QStringLiteral("nodecore/server/api"), QStringLiteral("nodecore/server/web"),
              QStringLiteral("the routes of the web page check the client, then call Qt HttpServer")},
             {QStringLiteral("nodecore/admin/backup"), QStringLiteral("nodecore/admin/bulk"),
