@@ -93,7 +93,7 @@ Result<OptionValues> optionsFromFile(const QString& content, const QString& file
         const QString line = withoutComment(lines[i]);
         if (line.isEmpty())
             continue;
-        const QString place = QStringLiteral("%1:%2: ").arg(fileName).arg(i + 1);
+        const QString place = QStringLiteral("%1:%2: ").arg(fileName, QString::number(i + 1));
         const qsizetype equals = line.indexOf(QLatin1Char('='));
         if (equals < 0)
             return malformed(

@@ -140,7 +140,7 @@ bool FileReplacement::open()
         return failed();
     // Never overwrite an existing file: it may belong to somebody.
     for (int number = 1; m_file < 0; ++number) {
-        m_unfinished = QStringLiteral("%1.new%2").arg(m_path).arg(number);
+        m_unfinished = QStringLiteral("%1.new%2").arg(m_path, QString::number(number));
         m_file = ::open(QFile::encodeName(m_unfinished).constData(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC,
                         0666);
         if (m_file < 0 && errno != EEXIST) {

@@ -19,8 +19,7 @@ Error Writer::almostFull() const
             QStringLiteral("The disk of \"%1\" is almost full (less than %2 MiB free), so the node stores no "
                            "more values. Acknowledged data is kept, and can be read and deleted. Delete some "
                            "keys or free some space, and the node accepts writes again.")
-                .arg(m_settings.path)
-                .arg(m_settings.reserveBytes / (1024 * 1024))};
+                .arg(m_settings.path, QString::number(m_settings.reserveBytes / (1024 * 1024)))};
 }
 
 // When the store becomes full, nothing is refused yet: running batches may use a part of the reserve, and the

@@ -117,9 +117,7 @@ Result<void> checkHeader(const QString& path)
             ErrorCode::Newer,
             QStringLiteral("\"%1\" was written by a newer Ringmaster (schema %2; this version reads up to "
                            "%3). It was not changed. Start the newer version, or choose another data folder.")
-                .arg(path)
-                .arg(version)
-                .arg(ourSchemaVersion));
+                .arg(path, QString::number(version), QString::number(ourSchemaVersion)));
     }
     return {};
 }

@@ -136,19 +136,20 @@ void ConsulRegistry::put(const QString& target, const QByteArray& body, std::fun
 
 void ConsulRegistry::readAndWatch(const QString& target, std::function<void(const QByteArray&)> next)
 {
-    m_http.send(
-        {"GET", target}, [this, target, next = std::move(next)](const Result<RegistryAnswer>& answer) {
-            if (!answer)
-                return finish(tl::make_unexpected(answer.error()));
-            // The index also tells Consul's 404 from that of any other server.
-            bool hasIndex = false;
-            const quint64 index = answer->consulIndex.toULongLong(&hasIndex);
-            if (!hasIndex || (answer->status != 200 && answer->status != 404))
-                return finish(tl::make_unexpected(answer->refusal()));
-            const QString blocking = u"%1&index=%2&wait=4m"_s.arg(target).arg(std::max<quint64>(index, 1));
-            m_http.watch(target, {"GET", blocking}, m_changed);
-            next(answer->status == 200 ? answer->body : "[]"_ba);
-        });
+    m_http.send({"GET", target},
+                [this, target, next = std::move(next)](const Result<RegistryAnswer>& answer) {
+                    if (!answer)
+                        return finish(tl::make_unexpected(answer.error()));
+                    // The index also tells Consul's 404 from that of any other server.
+                    bool hasIndex = false;
+                    const quint64 index = answer->consulIndex.toULongLong(&hasIndex);
+                    if (!hasIndex || (answer->status != 200 && answer->status != 404))
+                        return finish(tl::make_unexpected(answer->refusal()));
+                    const QString blocking =
+                        u"%1&index=%2&wait=4m"_s.arg(target, QString::number(std::max<quint64>(index, 1)));
+                    m_http.watch(target, {"GET", blocking}, m_changed);
+                    next(answer->status == 200 ? answer->body : "[]"_ba);
+                });
 }
 
 } // namespace ringmaster

@@ -67,6 +67,14 @@ private Q_SLOTS:
         QCOMPARE(QDir(volume->path()).entryList(QDir::Files), QStringList{u"cluster.json"_s});
     }
 
+    void aPathMayLookLikeAPlaceholder()
+    {
+        QVERIFY(QDir(m_folder->path()).mkdir(u"%1 %2"_s));
+        const QString path = m_folder->filePath(u"%1 %2/file"_s);
+        QVERIFY(writeDurably(path, "new"));
+        QCOMPARE(contentOf(path), QByteArray("new"));
+    }
+
     void aLinkStaysALink()
     {
         const QString link = m_folder->filePath(u"link"_s);
