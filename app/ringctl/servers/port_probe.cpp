@@ -62,7 +62,8 @@ Result<void> echoProbes(const QHostAddress& address, quint16 port, QObject& owne
         // The reply leaves from the address that was asked, also if the server has several.
         const QNetworkDatagram probe = socket->receiveDatagram(longestProbeDatagram);
         if (probe.isValid())
-            socket->writeDatagram(probe.makeReply(probe.data()));
+            socket->writeDatagram(probe.data(), probe.senderAddress(),
+                                  static_cast<quint16>(probe.senderPort()));
     });
     if (!socket->bind(address, port, QAbstractSocket::DontShareAddress))
         return failure(ErrorCode::Unavailable, socket->errorString());
