@@ -5,7 +5,7 @@ set(outside_tests
     cluster_avro_client cluster_closed_node cluster_discovery_registries cluster_monitoring
     cluster_proxy_load_balancer cluster_redis_clients cluster_remote_launch cluster_web_page
     cluster_servers_bundle cluster_servers_ssh_.*
-    hosts_.* packaging_deb packaging_lint packaging_train ui_clusters_over_ssh ui_every_value_outside
+    hosts_.* packaging_deb packaging_lint packaging_train ui_every_value_outside ui_servers_over_ssh
     usage_examples usage_redis_equal usage_redis_libraries usage_services)
 
 # Long runs: repeated random faults, load and timeouts. Only packaging/test --all runs them.
@@ -17,7 +17,7 @@ set(long_tests
 set(threads_tests
     eventloop_.* sqlite_.* host_.* access_.* telemetry_.* discovery_.* kafka_.* cluster_discovery_.* cluster_kafka_.*
     api_bounds api_change api_metrics api_slow_clients backup_backup storage_change_log peer_closed cluster_monitoring
-    cluster_servers_ssh_scripts cluster_systemd_notify ui_backups_on_nodes ui_clusters_.* ui_replay)
+    cluster_servers_ssh_scripts cluster_systemd_notify ui_backups_on_nodes ui_clusters_.* ui_replay ui_server_jobs)
 
 # ringmaster_labels_of(TEST VARIABLE)
 function(ringmaster_labels_of test variable)

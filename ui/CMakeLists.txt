@@ -1,7 +1,8 @@
 # HOT is what runs for each frame of the live picture.
 ringmaster_library(ringmaster_ui FOLDER . HEADERS window USES ringmaster_lab Qt6::Widgets Qt6::Charts
     HOT widgets/ring+theme widgets/scene
-    COLD .+flows/restart flows pages pages/dashboard+pages/plan+pages/replicas pages/keys+pages/conflicts+pages/live widgets)
+    COLD .+flows/restart flows pages pages/dashboard+pages/plan+pages/replicas pages/keys+pages/conflicts+pages/live widgets
+         session/servers+flows/servers pages/servers)
 target_link_libraries(ringmaster_ui INTERFACE $<LINK_ONLY:qt6keychain>) # without the definitions of Qt D-Bus
 
 set(manual "${CMAKE_SOURCE_DIR}/resources/manual")

@@ -59,8 +59,8 @@ void addOptions(QCommandLineParser& parser)
              "The HTTP ports of a new local cluster are P+1, P+2, ...; each peer port is 1000 lower "
              "(default 8100). With 0, or if one of these is in use, free ports are picked."),
          QStringLiteral("P"), QString::number(usualBasePort)},
-        {QStringLiteral("dir"), QStringLiteral("The folder of the local cluster."), QStringLiteral("folder"),
-         defaultFolder()},
+        {QStringLiteral("dir"), QStringLiteral("The folder of the cluster: a local one, or one on servers."),
+         QStringLiteral("folder"), defaultFolder()},
         {QStringLiteral("attach"),
          QStringLiteral("Shows the cluster of the node at this URL. Starts and stops no nodes."),
          QStringLiteral("url")},
@@ -74,7 +74,8 @@ void addOptions(QCommandLineParser& parser)
         {QStringLiteral("screenshot"),
          QStringLiteral(
              "Writes a picture of a page (live or ring, plan, faults, keys, conflicts, changes, requests, "
-             "events, logs, dashboard, replicas, check, backups, users, settings, nodes, stories, manual) to "
+             "events, logs, dashboard, replicas, check, backups, users, settings, servers or nodes, stories, "
+             "manual) to "
              "the PNG file that is given as an argument, and ends. Needs no display."),
          QStringLiteral("page")},
         {QStringLiteral("select"),

@@ -3,14 +3,17 @@
 
 #include "nodecore/admin/launch/local/known_clusters.h"
 #include "ui/flows/clusters/new_cluster.h"
+#include "ui/flows/servers/ssh_question_dialog.h"
 #include "ui/replay/replay_window.h"
 #include "ui/session/local_source.h"
 #include "ui/session/remote_source.h"
+#include "ui/session/servers/server_source.h"
 #include "ui/shell/clusters_window.h"
 #include "ui/shell/main_window.h"
 #include "ui/theme/theme_memory.h"
 
 #include <QCoreApplication>
+#include <QEvent>
 #include <QProcess>
 #include <QSettings>
 
@@ -25,6 +28,13 @@ std::unique_ptr<ClusterSource> makeSource(const Arguments& arguments)
     if (arguments.attach)
         return std::make_unique<RemoteSource>(*arguments.attach,
                                               cluster_memory::otherNodesOf(*arguments.attach));
+    // If the record cannot be read, LocalSource refuses the folder too, and the window says so.
+    if (const Result<ClusterRecord> record = ClusterRecord::read(arguments.folder);
+        record && ClusterRecord::isIn(arguments.folder)) {
+        const SshSettings ssh{.configFile = record->sshConfig,
+                              .ask = arguments.screenshot ? SshAsker() : askInDialogs()};
+        return std::make_unique<ServerSource>(arguments.folder, *record, makeSshShell(ssh));
+    }
     LocalClusterSpec spec;
     spec.folder = arguments.folder;
     spec.nodes = arguments.nodes;
@@ -52,12 +62,27 @@ Windows::Windows(const Arguments& arguments, Theme& theme)
 
 Windows::~Windows()
 {
-    for (const QPointer<ReplayWindow>& replay : std::as_const(m_replays))
-        delete replay.data();
-    if (!m_cluster || m_arguments.screenshot)
-        return;
-    QSettings settings = layoutSettings();
-    m_cluster->saveLayout(settings);
+    for (const QPointer<QWidget>& window : std::as_const(m_others))
+        delete window.data();
+    closeCluster();
+}
+
+// Other windows may keep the process alive, but a closed one must not keep its ssh connections and its job.
+bool Windows::eventFilter(QObject* watched, QEvent* event)
+{
+    if (event->type() == QEvent::Hide && !event->spontaneous())
+        QMetaObject::invokeMethod(this, &Windows::closeCluster, Qt::QueuedConnection);
+    return QObject::eventFilter(watched, event);
+}
+
+void Windows::closeCluster()
+{
+    if (m_cluster && !m_arguments.screenshot) {
+        QSettings settings = layoutSettings();
+        m_cluster->saveLayout(settings);
+    }
+    m_cluster.reset();
+    m_source.reset();
 }
 
 MainWindow& Windows::openCluster()
@@ -68,14 +93,35 @@ MainWindow& Windows::openCluster()
     else
         rememberClusterFolder(m_arguments.folder);
     m_cluster = std::make_unique<MainWindow>(*m_source, m_theme);
-    connect(m_cluster.get(), &MainWindow::clustersAsked, this, &Windows::openStartScreen);
-    connect(m_cluster.get(), &MainWindow::recordingAsked, this, [this] { openReplay(); });
-    connect(m_cluster.get(), &MainWindow::recordingDropped, this,
-            [this](const QString& path) { openReplay(ReplaySubject(path)); });
+    followRequestsOf(*m_cluster);
+    if (m_source->isOnServers())
+        m_cluster->installEventFilter(this);
     if (!m_arguments.screenshot)
         m_cluster->restoreLayout(layoutSettings());
     m_cluster->show();
     return *m_cluster;
+}
+
+void Windows::followRequestsOf(MainWindow& window)
+{
+    connect(&window, &MainWindow::clustersAsked, this, &Windows::openStartScreen);
+    connect(&window, &MainWindow::recordingAsked, this, [this] { openReplay(); });
+    connect(&window, &MainWindow::recordingDropped, this,
+            [this](const QString& path) { openReplay(ReplaySubject(path)); });
+}
+
+void Windows::openOnServers(const QString& folder, const std::shared_ptr<ServerShell>& shell)
+{
+    const Result<ClusterRecord> record = ClusterRecord::read(folder);
+    if (!record)
+        return; // its card says why
+    auto* source = new ServerSource(folder, *record, shell, this);
+    auto* window = new MainWindow(*source, m_theme);
+    m_others.append(window);
+    window->setAttribute(Qt::WA_DeleteOnClose);
+    connect(window, &QObject::destroyed, source, &QObject::deleteLater);
+    followRequestsOf(*window);
+    window->show();
 }
 
 // Once the cluster answers, it is among the recent ones. The addresses of its nodes follow its members.
@@ -101,6 +147,7 @@ void Windows::openStartScreen(const QString& address)
         connect(m_start.get(), &ClustersWindow::folderAsked, this, [this](const QString& folder) {
             openElsewhere({QStringLiteral("--dir"), folder});
         });
+        connect(m_start.get(), &ClustersWindow::serversAsked, this, &Windows::openOnServers);
         connect(m_start.get(), &ClustersWindow::recordingAsked, this, [this] { openReplay(); });
         connect(m_start.get(), &ClustersWindow::urlAsked, this, [this](const QUrl& url) {
             openElsewhere({QStringLiteral("--attach"), url.toString()});
@@ -116,7 +163,7 @@ void Windows::openStartScreen(const QString& address)
 ReplayWindow& Windows::openReplay(const std::optional<ReplaySubject>& subject)
 {
     auto* replay = new ReplayWindow(m_theme);
-    m_replays.append(replay);
+    m_others.append(replay);
     replay->setAttribute(Qt::WA_DeleteOnClose);
     replay->show();
     if (subject)

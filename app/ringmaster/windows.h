@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The windows of this process: at most one for a cluster, the start screen, and replays. Other clusters open
-// in processes of their own, so that a crash takes one window.
+// The windows of this process: one for a cluster, the start screen, and replays. Other clusters open in
+// processes of their own, so that a crash takes one window. A cluster that the start screen has just made on
+// servers opens in this process, which has logged in to them.
 #pragma once
 
 #include "app/ringmaster/arguments.h"
@@ -17,6 +18,7 @@ class ClusterSource;
 class ClustersWindow;
 class MainWindow;
 class ReplayWindow;
+class ServerShell;
 
 class Windows : public QObject {
     Q_OBJECT
@@ -34,8 +36,14 @@ public:
     // window asks for a file.
     ReplayWindow& openReplay(const std::optional<ReplaySubject>& subject = {});
 
+protected:
+    bool eventFilter(QObject* watched, QEvent* event) override;
+
 private:
+    void closeCluster();
     void rememberAttached();
+    void followRequestsOf(MainWindow& window);
+    void openOnServers(const QString& folder, const std::shared_ptr<ServerShell>& shell);
     void openElsewhere(const QStringList& arguments);
 
     const Arguments& m_arguments;
@@ -44,7 +52,7 @@ private:
     std::optional<AttachedCluster> m_remembered; // as it was last saved
     std::unique_ptr<MainWindow> m_cluster;
     std::unique_ptr<ClustersWindow> m_start;
-    QList<QPointer<ReplayWindow>> m_replays;
+    QList<QPointer<QWidget>> m_others; // they delete themselves when they are closed
 };
 
 } // namespace ringmaster

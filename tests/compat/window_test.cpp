@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The window understands the settings of each release, and starts the cluster that the release has launched
-// over ssh. The expected values are those that stored_window.py has entered.
-#include "nodecore/admin/launch/ssh/remote_cluster.h"
-#include "nodecore/admin/servers/ssh/shell_words.h"
+// The window understands the settings of each release, and takes over the cluster that the release has
+// launched over ssh. The expected values are those that stored_window.py has entered.
+#include "nodecore/admin/servers/cluster_login.h"
+#include "nodecore/admin/servers/cluster_record.h"
+#include "nodecore/admin/servers/job_run.h"
 #include "tests/support/paths/paths.h"
 #include "tests/ui/fake_source.h"
 #include "ui/flows/clusters/cluster_memory.h"
@@ -23,6 +24,48 @@
 
 using namespace ringmaster;
 using namespace Qt::StringLiterals;
+
+namespace {
+
+// Stands in for ssh. The account has no systemd, and the stored ports are free at a random loopback address.
+class StoredServer : public ServerShell {
+public:
+    explicit StoredServer(QString home)
+        : m_home(std::move(home))
+    {
+        const auto part = [] { return QString::number(QRandomGenerator::global()->bounded(1, 255)); };
+        m_environment.insert(u"SSH_CONNECTION"_s, u"- - 127.%1.%2.%3 -"_s.arg(part(), part(), part()));
+        m_environment.insert(u"HOME"_s, m_home);
+        m_environment.insert(u"PATH"_s, m_home + u"/tools:/usr/bin:/bin"_s);
+        QDir(m_home).mkdir(u"tools"_s);
+        for (const QString& tool : {u"systemctl"_s, u"loginctl"_s})
+            QFile::link(u"/bin/false"_s, m_home + u"/tools/"_s + tool);
+    }
+
+    Result<QString> run(const ShellCall& call) override
+    {
+        QProcess shell;
+        shell.setProcessEnvironment(m_environment);
+        shell.setWorkingDirectory(m_home);
+        shell.setStandardInputFile(call.inputFile.isEmpty() ? QProcess::nullDevice() : call.inputFile);
+        shell.setStandardOutputFile(call.outputFile);
+        shell.start(u"/bin/sh"_s, {u"-c"_s, call.script});
+        if (!shell.waitForFinished(static_cast<int>(std::chrono::milliseconds(call.timeout).count())))
+            return failure(ErrorCode::DeadlinePassed, shell.errorString());
+        if (shell.exitCode() != 0)
+            return failure(ErrorCode::Conflict, QString::fromUtf8(shell.readAllStandardError()));
+        return call.outputFile.isEmpty() ? QString::fromUtf8(shell.readAllStandardOutput()) : QString();
+    }
+    Result<void> openTunnel(const QString&, const QUrl&, std::stop_token) override { return {}; }
+    void closeTunnel(const QUrl&) override {}
+    QString jumpHostOf(const QString&) override { return {}; }
+
+private:
+    QString m_home;
+    QProcessEnvironment m_environment;
+};
+
+} // namespace
 
 class StoredWindowTest : public QObject {
     Q_OBJECT
@@ -55,10 +98,9 @@ private Q_SLOTS:
 
     void cleanup()
     {
-        if (const std::unique_ptr<RemoteCluster> cluster = std::move(m_cluster)) {
-            cluster->stop();
-            QTRY_VERIFY_WITH_TIMEOUT(!cluster->isBusy(), waitMs);
-        }
+        if (m_server && ClusterRecord::isIn(folder()))
+            QCOMPARE(problemOf({.kind = JobKind::Stop}), QString());
+        m_server.reset();
     }
 
     void theClusterIsRememberedWithItsMarkAndItsLaunch()
@@ -70,14 +112,13 @@ private Q_SLOTS:
         QCOMPARE(clusters.first().others.value(0).port(), 27102);
         const ClusterMark mark{.name = u"Till"_s, .hue = 1, .production = true};
         QVERIFY(cluster_memory::markOf(place()) == mark);
-        const RemoteClusterSpec launch{.cluster = u"shop"_s,
-                                       .servers = {u"server"_s, u"server"_s},
-                                       .folder = u"nodes"_s,
-                                       .program = u"bin/ringnode"_s,
-                                       .httpPort = 27101,
-                                       .peerPort = 27201};
+        const SshLaunch launch{.cluster = u"shop"_s,
+                               .servers = {u"server"_s, u"server"_s},
+                               .folder = u"nodes"_s,
+                               .program = u"bin/ringnode"_s,
+                               .httpPort = 27101,
+                               .peerPort = 27201};
         QVERIFY(cluster_memory::launchOf(place()) == launch);
-        QVERIFY(cluster_memory::lastLaunch() == launch);
     }
 
     // The size is not checked: Qt ignores a geometry from a screen of another width.
@@ -97,20 +138,14 @@ private Q_SLOTS:
         QCOMPARE(saved.value(u"page"_s).toString(), u"requests"_s);
     }
 
-    void theLaunchedClusterStartsAndTheStoredLoginReadsItsData()
+    void theLaunchedClusterIsAdoptedWithItsAuthorityAndItsData()
     {
         QVERIFY(QFile::link(programFolder(), m_home->filePath(u"bin"_s)));
-        auto opened = RemoteCluster::open(cluster_memory::lastLaunch(), localShell());
-        QVERIFY(opened.has_value());
-        m_cluster = std::move(*opened);
-        m_cluster->check();
-        QTRY_VERIFY_WITH_TIMEOUT(!m_cluster->isBusy(), waitMs);
-        for (const RemoteNodeState& node : m_cluster->nodes())
-            QVERIFY2(node.stage == RemoteNodeState::Stage::Ready && node.found.holdsData,
-                     qPrintable(node.problem));
-        m_cluster->start();
-        QTRY_COMPARE_WITH_TIMEOUT(m_cluster->urls().size(), 2, waitMs);
-        QVERIFY(m_cluster->rootFiles().has_value()); // renews the certificate of the login
+        m_server = std::make_shared<StoredServer>(m_home->path());
+        QCOMPARE(problemOf(adoptionOf(cluster_memory::launchOf(place()).value())), QString());
+        QVERIFY(holdsAuthority(folder()));
+        QCOMPARE(problemOf({.kind = JobKind::Start}), QString());
+        QCOMPARE(ClusterRecord::read(folder())->urls().size(), 2);
         QTRY_COMPARE_WITH_TIMEOUT(greeting(), QByteArray("hello"), waitMs);
     }
 
@@ -119,28 +154,34 @@ private:
 
     static QString place() { return cluster_memory::attachedClusters().value(0).url.toString(); }
 
-    // Stands in for ssh. The stored ports are free at a random loopback address.
-    Ssh localShell() const
+    static QString folder() { return defaultRecordFolder(u"shop"_s); }
+
+    // Runs the job, and returns why it has failed.
+    QString problemOf(const JobRequest& request) const
     {
-        const auto part = [] { return QString::number(QRandomGenerator::global()->bounded(1, 255)); };
-        const QString script = u"cd %1 && SSH_CONNECTION='- - 127.%2.%3.%4 -' /bin/sh"_s.arg(
-            shellQuoted(m_home->path()), part(), part(), part());
-        return {u"/bin/sh"_s, {u"-c"_s, script, u"ssh"_s}};
+        JobRun run(folder(), request, m_server);
+        run.start();
+        if (!QTest::qWaitFor([&] { return !run.isBusy(); }, 4 * waitMs))
+            return u"The job does not end."_s;
+        return run.problem().message;
     }
 
-    QByteArray greeting() const
+    // Trusts only the authority that the release has stored.
+    static QByteArray greeting()
     {
-        const CredentialFiles files = login_store::find(place()).files;
+        CredentialFiles files = loginFilesIn(folder());
+        files.authority = login_store::find(place()).files.authority;
+        const QUrl node = ClusterRecord::read(folder())->urls().value(0);
         QProcess ringctl;
         ringctl.start(programPath("ringctl"),
-                      {u"get"_s, u"greeting"_s, u"--raw"_s, u"--url"_s, m_cluster->urls().value(0).toString(),
-                       u"--ca"_s, files.authority, u"--cert"_s, files.certificate, u"--key"_s, files.key});
+                      {u"get"_s, u"greeting"_s, u"--raw"_s, u"--url"_s, node.toString(), u"--ca"_s,
+                       files.authority, u"--cert"_s, files.certificate, u"--key"_s, files.key});
         ringctl.waitForFinished(waitMs);
         return ringctl.exitCode() == 0 ? ringctl.readAllStandardOutput() : ringctl.readAllStandardError();
     }
 
     std::unique_ptr<QTemporaryDir> m_home;
-    std::unique_ptr<RemoteCluster> m_cluster;
+    std::shared_ptr<ServerShell> m_server;
 };
 
 QTEST_MAIN(StoredWindowTest)

@@ -258,8 +258,10 @@ void MainWindowTest::aNodeThatCouldNotBeAddedIsSaidAndNotGreen()
     QVERIFY2(status->sentence().endsWith(QStringLiteral("n4 is not running: ") + problem),
              qPrintable(status->sentence()));
     QCOMPARE(status->health(), Health::Warning);
-    const QAbstractItemModel* rows = m_window->findChild<QListView*>(QStringLiteral("nodeList"))->model();
-    QVERIFY(rows->index(3, 0).data(Qt::AccessibleTextRole).toString().endsWith(problem));
+    m_window->openPage(QStringLiteral("servers"));
+    const QAbstractItemModel* rows =
+        m_window->findChild<QAbstractItemView*>(QStringLiteral("serverTable"))->model();
+    QVERIFY(rows->index(3, 2).data(Qt::AccessibleTextRole).toString().endsWith(problem));
     keepScreenshot(*m_window, QStringLiteral("node-not-added"));
 }
 
@@ -393,10 +395,10 @@ void MainWindowTest::anAttachedClusterHasNoButtonsForProcesses()
     m_source->manages = false;
     m_source->nowProcesses.clear();
     open();
-    m_window->openPage(QStringLiteral("nodes"), QStringLiteral("n2"));
+    m_window->session().select(SelectedNode{QStringLiteral("n2")});
     QVERIFY(m_window->findChild<QPushButton*>(QStringLiteral("leaveRingButton"))->isVisible());
     QVERIFY(!m_window->findChild<QPushButton*>(QStringLiteral("killNodeButton"))->isVisible());
-    QVERIFY(!m_window->findChild<QPushButton*>(QStringLiteral("addNodeButton"))->isVisible());
+    QVERIFY(m_window->findChild<QPushButton*>(QStringLiteral("addNodeButton")) == nullptr);
     keepScreenshot(*m_window, QStringLiteral("fake-attached-light"));
     m_window->close();
     QVERIFY(!m_window->isVisible());

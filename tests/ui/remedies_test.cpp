@@ -111,8 +111,8 @@ bool RemediesTest::becomes(const QString& name, NodeState state)
 
 bool RemediesTest::clickRemedy(const QString& name, const QString& text)
 {
-    m_window->openPage(u"nodes"_s, name);
-    auto* button = part<QPushButton>("remedyButton");
+    m_window->openPage(u"servers"_s, name);
+    auto* button = part<QPushButton>("serverRemedy");
     if (!QTest::qWaitFor([&] { return button->isVisible() && button->text() == text; }, patienceMs))
         return false;
     keepScreenshot(*m_window, u"remedy-%1-%2"_s.arg(name, text.section(u' ', 0, 0)));
@@ -174,13 +174,14 @@ void RemediesTest::aNodeThatHasLeftFoldsAwayAndJoinsAgain()
     QVERIFY(commitPlan(*m_window, patienceMs));
     QVERIFY(becomes(u"n3"_s, NodeState::Left));
     QVERIFY(part<QLabel>("nodeAdvice")->text().startsWith(u"n3 has left the ring"_s));
-    const auto* list = part<QListView>("nodeList");
-    QVERIFY(!list->isRowHidden(2));
+    m_window->openPage(u"servers"_s);
+    const QAbstractItemModel* rows = part<QAbstractItemView>("serverTable")->model();
+    const int all = rows->rowCount();
     m_window->session().select({});
-    QVERIFY(list->isRowHidden(2));
+    QCOMPARE(rows->rowCount(), all - 1);
     keepScreenshot(*m_window, u"former-folded"_s);
     QTest::mouseClick(part<QPushButton>("formerMembers"), Qt::LeftButton);
-    QVERIFY(!list->isRowHidden(2));
+    QCOMPARE(rows->rowCount(), all);
     QVERIFY(clickRemedy(u"n3"_s, u"Let it join…"_s));
     QVERIFY(commitPlan(*m_window, patienceMs));
     QVERIFY(becomes(u"n3"_s, NodeState::Up));

@@ -172,7 +172,7 @@ void WindowActsTest::twelveNodesFitTheList()
     m_source->nowSnapshot = sample::snapshot(12);
     m_source->tell();
     m_window->openPage(QStringLiteral("nodes"));
-    const auto* list = part<QListView>("nodeList");
+    const auto* list = part<QAbstractItemView>("serverTable");
     QTRY_VERIFY(list->viewport()->rect().contains(list->visualRect(list->model()->index(11, 0))));
     QVERIFY(!part<QWidget>("nodesInTrouble")->isVisible());
 }

@@ -16,6 +16,8 @@
 
 namespace ringmaster {
 
+struct JobRequest;
+
 // The text on a page's tab and on its section; usually a number, because there is room for little more.
 struct PageBadge {
     QString text;                 // empty: no badge
@@ -68,7 +70,7 @@ private:
 
 // What a page can ask the window to do to a node. The window asks the user first where that is needed. The
 // last two take no node.
-enum class NodeCommand { Kill, Start, Resume, StartAll, RestartAll };
+enum class NodeCommand { Kill, Start, Resume, Remedy, StartAll, RestartAll };
 
 // All members outlive the page. When a page is created, it reads the present facts and selection; later it
 // follows the session's signals.
@@ -86,6 +88,8 @@ struct PageContext {
     std::function<void(NodeCommand command, const QString& node)> commandNode;
     // Selects the node, and opens the menu of all its acts at this point of the screen.
     std::function<void(const QString& node, QPoint at)> showNodeMenu;
+    // Opens the dialog of a job, with the request's values in its fields.
+    std::function<void(const JobRequest& request)> askJob = {};
 };
 
 enum class PageWidth {

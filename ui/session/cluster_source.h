@@ -10,9 +10,13 @@
 
 #include <QObject>
 
+#include <memory>
+
 namespace ringmaster {
 
 class ClusterAccess;
+class ServerShell;
+struct ServerFacts;
 
 class ClusterSource : public QObject {
     Q_OBJECT
@@ -33,8 +37,15 @@ public:
 
     virtual const ClusterSnapshot& snapshot() const = 0;
     virtual qint64 snapshotAgeMs() const = 0;
-    virtual QList<ProcessFacts> processes() const = 0; // empty if the nodes run elsewhere
+    virtual QList<ProcessFacts> processes() const = 0; // empty unless managesProcesses()
+    // The window can start and stop the nodes, on this machine or on servers.
     virtual bool managesProcesses() const = 0;
+    // Null unless the cluster is managed on servers. Valid as long as the source.
+    virtual const ServerFacts* serverFacts() const { return nullptr; }
+    virtual std::shared_ptr<ServerShell> shell() const { return nullptr; }
+    bool isOnServers() const { return serverFacts() != nullptr; }
+    // The nodes are processes of this machine, in the folder place().
+    bool isLocal() const { return managesProcesses() && !isOnServers(); }
     // Reads and writes single keys.
     virtual KeyValuePort& port() = 0;
     // For the reads of single keys that no person has asked for.
@@ -64,14 +75,20 @@ public:
     // A paused node keeps its data and its place, and does not answer until it is resumed. Only if
     // managesProcesses().
     virtual void setPaused(const QString& name, bool isPaused);
-    // The remedies of LocalCluster; refused() reports a failure. They do nothing unless managesProcesses().
+    // The remedies of LocalCluster; refused() reports a failure. They do nothing unless isLocal().
     virtual void moveToFreePorts() {}
     virtual void setDataAside(const QString& /*name*/) {}
     virtual void readmitNode(const QString& /*name*/) {}
-    // Starts a node named nextNodeName() with these additional arguments. Only if managesProcesses().
+    // Starts a node named nextNodeName() with these additional arguments. Only if isLocal().
     virtual void startNewNode(const QStringList& arguments) = 0;
     virtual QString nextNodeName() const = 0;
-    virtual void stopAll() = 0; // phase Stopped follows
+    virtual void stopAll() = 0; // phase Stopped follows; only if isLocal()
+    // The last lines of the node's log, also while the node is down. Only if isOnServers().
+    virtual void readLog(const QString& /*name*/, QObject* /*context*/,
+                         const std::function<void(Result<QStringList>)>& /*done*/)
+    {}
+    // Looks at the servers now, because a job has changed them.
+    virtual void refreshServers() {}
 
 Q_SIGNALS:
     void changed(); // anything above has changed

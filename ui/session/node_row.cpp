@@ -116,6 +116,12 @@ bool isOffRing(NodeState state)
 
 void addProcess(NodeRow& row, const ProcessFacts& process)
 {
+    if (process.isUnseen) {
+        row.address = process.httpAddress;
+        if (row.state == NodeState::Down)
+            row.problem = process.problem;
+        return;
+    }
     row.hasProcess = true;
     row.obstacle = process.obstacle;
     row.address = process.httpAddress;

@@ -16,7 +16,7 @@ ClusterSnapshot withProcesses(ClusterSnapshot snapshot, const QList<ProcessFacts
     for (MemberSnapshot& member : snapshot.members) {
         const auto process = std::find_if(processes.begin(), processes.end(),
                                           [&](const ProcessFacts& p) { return p.name == member.name; });
-        if (process == processes.end() || member.hasAnswered ||
+        if (process == processes.end() || member.hasAnswered || process->isUnseen ||
             (isRunning(process->state) && !process->isPaused))
             continue;
         member.reachable = false;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The state of a node's process on this machine. Used to correct a ClusterSnapshot.
+// The state of a node's process, on this machine or on a server. Used to correct a ClusterSnapshot.
 #pragma once
 
 #include "nodecore/admin/launch/local/node_process.h"
@@ -15,10 +15,11 @@ struct ProcessFacts {
     NodeProcess::State state = NodeProcess::State::Stopped;
     qint64 sinceMs = 0; // time in this state
     QString httpAddress;
-    QString logFile;
+    QString logFile; // empty on a server
     QString problem; // why it died, for people
     bool isPaused = false;
     NodeObstacle obstacle = NodeObstacle::None;
+    bool isUnseen = false; // its server does not answer, so the state is unknown; see problem
     friend bool operator==(const ProcessFacts&, const ProcessFacts&) = default;
 };
 

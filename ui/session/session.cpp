@@ -2,6 +2,7 @@
 #include "ui/session/session.h"
 
 #include "ui/session/faults/fault_watch.h"
+#include "ui/session/servers/job_keeper.h"
 
 namespace ringmaster {
 
@@ -10,6 +11,7 @@ Session::Session(ClusterSource& source, QObject* parent)
     , m_source(source)
     , m_probe(source, m_facts)
     , m_port(source)
+    , m_jobs(std::make_unique<JobKeeper>(source))
 {
     connect(&m_source, &ClusterSource::changed, this, &Session::takeFacts);
     connect(&m_probe, &KeyProbe::changed, this, &Session::selectionChanged);

@@ -15,6 +15,7 @@
 namespace ringmaster {
 
 class FaultWatch;
+class JobKeeper;
 
 class Session : public QObject {
     Q_OBJECT
@@ -32,6 +33,8 @@ public:
     UserPort& port() { return m_port; }
     // What is broken on purpose; also breaks and heals.
     FaultWatch& faults() const { return *m_faults; }
+    // The job on the cluster's servers that this window has started.
+    JobKeeper& jobs() const { return *m_jobs; }
     // The name is that of the cluster until the user has marked the cluster.
     ClusterMark mark() const;
     void setMark(const ClusterMark& mark);
@@ -64,6 +67,7 @@ private:
     KeyProbe m_probe;
     UserPort m_port;
     std::unique_ptr<FaultWatch> m_faults;
+    std::unique_ptr<JobKeeper> m_jobs;
     QTimer m_second;
 };
 

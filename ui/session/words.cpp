@@ -74,7 +74,9 @@ QString sizeWords(qint64 bytes)
         return unitText("%1 B").arg(bytes);
     if (bytes < 1'000'000)
         return unitText("%1 kB").arg(static_cast<double>(bytes) / 1000, 0, 'f', 1);
-    return unitText("%1 MB").arg(static_cast<double>(bytes) / 1'000'000, 0, 'f', 1);
+    if (bytes < 1'000'000'000)
+        return unitText("%1 MB").arg(static_cast<double>(bytes) / 1'000'000, 0, 'f', 1);
+    return unitText("%1 GB").arg(static_cast<double>(bytes) / 1'000'000'000, 0, 'f', 1);
 }
 
 QString listed(const QStringList& names, const QString& word)

@@ -12,10 +12,10 @@
 #include "ui/pages/live/live_page.h"
 #include "ui/pages/logs/log_page.h"
 #include "ui/pages/manual/manual_page.h"
-#include "ui/pages/nodes/nodes_page.h"
 #include "ui/pages/plan/plan_page.h"
 #include "ui/pages/replicas/replicas_page.h"
 #include "ui/pages/requests/requests_page.h"
+#include "ui/pages/servers/servers_page.h"
 #include "ui/pages/settings/settings_page.h"
 #include "ui/pages/stories/stories_page.h"
 #include "ui/pages/users/users_page.h"
@@ -29,11 +29,11 @@ QList<PageSpec> allPages()
         for (const PageSpec& page : pages)
             all.emplace_back(page).section = section;
     };
-    add(PageSection::Cluster, {livePage(), planPage(), faultsPage()});
+    add(PageSection::Cluster, {livePage(), serversPage(), planPage(), faultsPage()});
     add(PageSection::Data, {keysPage(), conflictsPage(), changesPage()});
     add(PageSection::Activity, {requestsPage(), eventsPage(), logPage()});
     add(PageSection::Health, {dashboardPage(), replicasPage(), checkPage()});
-    add(PageSection::Admin, {backupsPage(), usersPage(), settingsPage(), nodesPage()});
+    add(PageSection::Admin, {backupsPage(), usersPage(), settingsPage()});
     add(PageSection::Learn, {storiesPage(), manualPage()});
     return all;
 }

@@ -7,7 +7,7 @@
 #include "ui/flows/clusters/forget_login.h"
 #include "ui/flows/clusters/mark_prompt.h"
 #include "ui/flows/clusters/new_cluster_form.h"
-#include "ui/flows/clusters/ssh_form.h"
+#include "ui/flows/servers/servers_form.h"
 #include "ui/session/access/login_store.h"
 #include "ui/session/words.h"
 #include "ui/shell/theme_button.h"
@@ -20,6 +20,7 @@
 #include <QIcon>
 #include <QLabel>
 #include <QScrollArea>
+#include <QScrollBar>
 #include <QVBoxLayout>
 
 namespace ringmaster {
@@ -65,15 +66,17 @@ ClustersWindow::ClustersWindow(Theme& theme, QWidget* parent)
         m_finder.refresh();
         Q_EMIT folderAsked(folder);
     });
-    const auto openUrl = [this](const QUrl& url) {
+    connect(m_attach, &AttachForm::attached, this, [this](const QUrl& url) {
         m_finder.refresh();
         Q_EMIT urlAsked(url);
-    };
-    connect(m_attach, &AttachForm::attached, this, openUrl);
-    connect(m_ssh, &SshForm::openAsked, this, openUrl);
-    connect(
-        m_ssh, &SshForm::nextStep, this, [this](QWidget* part) { m_scroll->ensureWidgetVisible(part); },
-        Qt::QueuedConnection); // after the new layout
+    });
+    connect(m_servers, &ServersForm::ready, this,
+            [this](const QString& folder, const JobRequest& job, const std::shared_ptr<ServerShell>& shell) {
+                if (job.kind == JobKind::Adopt)
+                    forgetLaunch(folder, job);
+                m_finder.refresh();
+                Q_EMIT serversAsked(folder, shell);
+            });
     showClusters();
 }
 
@@ -113,6 +116,10 @@ QWidget* ClustersWindow::makeBody()
     m_scroll->setWidgetResizable(true);
     m_scroll->setFocusPolicy(Qt::NoFocus);
     m_scroll->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    connect(m_scroll->verticalScrollBar(), &QScrollBar::rangeChanged, this, [this] {
+        if (m_servers->isAncestorOf(focusWidget())) // its options have unfolded
+            m_scroll->ensureWidgetVisible(m_servers, 0, 16);
+    });
     return m_scroll;
 }
 
@@ -147,14 +154,14 @@ QWidget* ClustersWindow::makeForms()
     auto* right = new QWidget(this);
     right->setFixedWidth(formsWidth);
     m_new = new NewClusterForm(right);
+    m_servers = new ServersForm(m_theme, right);
     m_attach = new AttachForm(m_theme, right);
-    m_ssh = new SshForm(right);
     auto* column = new QVBoxLayout(right);
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(16);
     column->addWidget(m_new);
+    column->addWidget(m_servers);
     column->addWidget(m_attach);
-    column->addWidget(m_ssh);
     column->addStretch(1);
     return right;
 }
@@ -204,11 +211,12 @@ void ClustersWindow::showClusters()
         }
         card->setCluster(cluster);
     }
-    m_words->setText(!m_finder.hasLooked() ? tr("Looking for clusters…")
-                     : clusters.isEmpty()
-                         ? tr("None yet. Create one on this machine, or attach to a running one.")
-                         : tr("Each opens in a window of its own. A cluster that cannot be "
-                              "reached may well be running."));
+    m_words->setText(
+        !m_finder.hasLooked() ? tr("Looking for clusters…")
+        : clusters.isEmpty()
+            ? tr("None yet. Create one on this machine or on servers, or attach to a running one.")
+            : tr("Each opens in a window of its own. A cluster that cannot be "
+                 "reached may well be running."));
     m_new->setKnown(clusters);
     arrange();
     if (m_finder.hasLooked() && !std::exchange(m_hasFocused, true))
@@ -231,7 +239,7 @@ void ClustersWindow::carryOut(ClusterAct act, const KnownCluster& cluster)
 {
     switch (act) {
     case ClusterAct::Open:
-        if (cluster.isLocal)
+        if (cluster.isLocal || cluster.isOnServers())
             Q_EMIT folderAsked(cluster.place);
         else
             Q_EMIT urlAsked(QUrl(cluster.place));
@@ -240,12 +248,24 @@ void ClustersWindow::carryOut(ClusterAct act, const KnownCluster& cluster)
         return stop(cluster);
     case ClusterAct::Mark:
         return mark(cluster);
-    case ClusterAct::Servers:
-        return m_ssh->checkAgain(cluster.launch.value_or(RemoteClusterSpec()));
+    case ClusterAct::TakeOver:
+        return m_servers->takeOver(cluster.launch ? adoptionOf(*cluster.launch) : JobRequest());
     case ClusterAct::ChangeAddress:
         return editAddress(cluster.place);
     case ClusterAct::Forget:
         return forget(cluster);
+    }
+}
+
+// The cluster's folder takes the place of its address, and keeps its mark.
+void ClustersWindow::forgetLaunch(const QString& folder, const JobRequest& adoption)
+{
+    for (const KnownCluster& cluster : m_finder.clusters()) {
+        if (!cluster.launch || cluster.launch->cluster != adoption.cluster ||
+            cluster.launch->servers != adoption.servers)
+            continue;
+        cluster_memory::setMark(folder, cluster.mark);
+        cluster_memory::forget(cluster.place);
     }
 }
 

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The start screen: the clusters that are known here with their state, and forms to create one, to attach to
-// one, and to launch one on servers. Each cluster opens in a window of its own.
+// one, and to make one on servers. Each cluster opens in a window of its own.
 #pragma once
 
+#include "nodecore/admin/servers/server_shell.h"
 #include "ui/flows/clusters/cluster_card.h"
 #include "ui/flows/clusters/cluster_finder.h"
 #include "ui/theme/theme.h"
@@ -19,7 +20,7 @@ namespace ringmaster {
 
 class AttachForm;
 class NewClusterForm;
-class SshForm;
+class ServersForm;
 
 class ClustersWindow : public QMainWindow {
     Q_OBJECT
@@ -35,6 +36,8 @@ public:
 Q_SIGNALS:
     // Open a window for the cluster in this folder; its nodes start with it.
     void folderAsked(const QString& folder);
+    // Open a window for the cluster on servers in this folder, with a shell that has logged in to them.
+    void serversAsked(const QString& folder, const std::shared_ptr<ringmaster::ServerShell>& shell);
     // Open a window for the running cluster of this node.
     void urlAsked(const QUrl& url);
     // Open the window that replays recordings.
@@ -53,6 +56,7 @@ private:
     void showClusters();
     void arrange();
     void carryOut(ClusterAct act, const KnownCluster& cluster);
+    void forgetLaunch(const QString& folder, const JobRequest& adoption);
     void forget(const KnownCluster& cluster);
     void mark(const KnownCluster& cluster);
     void stop(const KnownCluster& cluster);
@@ -68,7 +72,7 @@ private:
     QGridLayout* m_grid = nullptr;
     NewClusterForm* m_new = nullptr;
     AttachForm* m_attach = nullptr;
-    SshForm* m_ssh = nullptr;
+    ServersForm* m_servers = nullptr;
 };
 
 } // namespace ringmaster

@@ -2,6 +2,7 @@
 #include "ui/shell/main_window.h"
 
 #include "ui/flows/scenarios/run_words.h"
+#include "ui/flows/servers/job_dialog.h"
 #include "ui/session/words.h"
 #include "ui/shell/node_acts.h"
 #include "ui/shell/page_deck.h"
@@ -56,6 +57,7 @@ MainWindow::MainWindow(ClusterSource& source, Theme& theme, const QList<PageSpec
     orderTabsAsLaidOut(centralWidget());
     connectParts();
     connectForms();
+    followJobs();
     addPalette();
     addMenus();
     m_theme.applyTo(this);
@@ -70,6 +72,7 @@ MainWindow::MainWindow(ClusterSource& source, Theme& theme, const QList<PageSpec
 MainWindow::~MainWindow()
 {
     hide();
+    qDeleteAll(findChildren<JobDialog*>());
     delete m_palette;
     delete takeCentralWidget();
     delete m_acts;
@@ -140,6 +143,7 @@ void MainWindow::addPages(const QList<PageSpec>& pages)
         .say = [this](const QString& message) { m_status->say(message); },
         .commandNode = [this](NodeCommand command, const QString& node) { m_acts->command(command, node); },
         .showNodeMenu = [this](const QString& node, QPoint at) { m_acts->showMenu(node, at); },
+        .askJob = [this](const JobRequest& request) { openJob(request); },
     };
     connect(m_deck, &PageDeck::opened, this,
             [this] { m_forms->setVisible(m_deck->current().spec.width == PageWidth::BesideInspector); });
@@ -232,6 +236,9 @@ void MainWindow::showPhase()
     if (!m_everRan && phase == Phase::Running && ready) {
         m_everRan = true;
         readMark(); // a cluster elsewhere is also known by the addresses of its members
+    } else if (!m_everRan && phase == Phase::Running && m_source.isOnServers() && !facts.snapshot.connected) {
+        m_everRan = true;
+        openPage(QStringLiteral("servers")); // it says why no node answers, and starts them
     }
     if (showSignIn())
         return;
@@ -261,6 +268,8 @@ void MainWindow::showStartPage()
         m_start->showStopping(facts.nodes);
     else if (phase == Phase::Failed)
         m_start->showFailed(facts.nodes, m_source.place(), m_source.problem(), facts.snapshot.connected);
+    else if (m_source.isOnServers())
+        m_start->showLoggingIn(facts.nodes);
     else
         m_start->showStarting(facts.nodes, m_source.place(), facts.managesProcesses,
                               facts.managesProcesses ? QString() : m_source.problem());

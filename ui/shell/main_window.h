@@ -68,6 +68,8 @@ private:
     bool showSignIn(); // returns false if the user need not sign in
     void connectParts();
     void connectForms();
+    void followJobs();
+    void openJob(const JobRequest& request);
     void addPalette();
     // Like openPage(), and moves the keyboard focus to the page, so that its keys work at once.
     void enterPage(const QString& id, const QString& subject = {});

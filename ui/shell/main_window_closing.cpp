@@ -79,7 +79,7 @@ void MainWindow::closeEvent(QCloseEvent* event)
     const QStringList running = runningNames(m_source.processes());
     if (m_mayClose || m_source.phase() == ClusterSource::Phase::Stopped)
         return event->accept();
-    if (running.isEmpty() || !m_source.managesProcesses())
+    if (running.isEmpty() || !m_source.isLocal())
         return event->setAccepted(askFormAndPages(m_forms, m_deck, &Page::mayClose, [this] { closeNow(); }));
     event->ignore();
     if (m_source.phase() == ClusterSource::Phase::Stopping || findChild<LeavePrompt*>())

@@ -1,11 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What the window knows of its cluster's mark and of who the user is there, and the way to the other
-// clusters.
+// What the window knows of its cluster's mark and of who the user is there, its jobs, and the way to the
+// other clusters.
 #include "ui/flows/access/access_badge.h"
 #include "ui/flows/access/sign_in_page.h"
 #include "ui/flows/clusters/cluster_memory.h"
 #include "ui/flows/clusters/mark_prompt.h"
+#include "ui/flows/servers/ask_job.h"
+#include "ui/session/servers/job_keeper.h"
 #include "ui/shell/main_window.h"
+#include "ui/shell/node_acts.h"
 #include "ui/shell/status_line.h"
 #include "ui/shell/top_bar.h"
 
@@ -71,6 +74,26 @@ void MainWindow::changeMark()
     MarkPrompt::ask(m_session.mark(), m_theme, this, [this](const ClusterMark& mark) {
         cluster_memory::setMark(m_source.place(), mark);
         m_session.setMark(mark);
+    });
+}
+
+void MainWindow::openJob(const JobRequest& request)
+{
+    if (const Result<void> opened = askJob(request, m_session, m_theme, this); !opened)
+        m_status->refuse(opened.error().message);
+}
+
+void MainWindow::followJobs()
+{
+    const JobKeeper* jobs = &m_session.jobs();
+    connect(m_acts, &NodeActs::jobAsked, this, &MainWindow::openJob);
+    connect(jobs, &JobKeeper::started, this, [this] { enterPage(QStringLiteral("servers")); });
+    connect(jobs, &JobKeeper::succeeded, this, [this](JobKind kind) {
+        if (kind != JobKind::Destroy)
+            return;
+        cluster_memory::forget(m_source.place());
+        Q_EMIT clustersAsked({});
+        closeNow();
     });
 }
 

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // MainWindow: the menus, and the commands of the palette.
+#include "nodecore/admin/servers/job_request.h"
 #include "ui/flows/bulk/bulk_acts.h"
 #include "ui/flows/bulk/file_drops.h"
 #include "ui/shell/help_sheets.h"
@@ -117,8 +118,11 @@ void MainWindow::fillClusterMenu(QMenu& menu)
         }
     }
     menu.addSeparator();
-    act(menu, tr("&Add a node…"), tr("Ctrl+N"),
-        [this] { openPage(QStringLiteral("plan"), QStringLiteral("join")); });
+    if (m_source.isOnServers())
+        act(menu, tr("&Add a server…"), tr("Ctrl+N"), [this] { openJob({.kind = JobKind::Add}); });
+    else
+        act(menu, tr("&Add a node…"), tr("Ctrl+N"),
+            [this] { openPage(QStringLiteral("plan"), QStringLiteral("join")); });
     menu.addActions(m_acts->clusterActions());
     menu.addSeparator();
     act(menu, tr("Change this cluster's &name, colour and production mark…"), {}, [this] { changeMark(); });

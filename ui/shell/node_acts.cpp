@@ -4,6 +4,7 @@
 #include "ui/flows/restart/restart_dialog.h"
 #include "ui/session/faults/fault_watch.h"
 #include "ui/session/remedy.h"
+#include "ui/session/servers/server_facts.h"
 #include "ui/theme/style_sheet.h"
 #include "ui/widgets/confirm/danger_prompt.h"
 
@@ -31,6 +32,7 @@ NodeActs::NodeActs(Session& session, const Theme& theme, QWidget* window)
 {
     addProcessActs();
     addRingActs();
+    addJobActs();
     addOtherActs();
     m_startAll->setObjectName(QStringLiteral("startAllNodes"));
     m_restartAll->setObjectName(QStringLiteral("restartAllNodes"));
@@ -125,6 +127,8 @@ void NodeActs::addRingActs()
     };
     addChange("moveOnRing", QStringLiteral("move"), canLeave,
               fixedWords(tr("Move it on the ring…"), tr("Move %1 on the ring…")));
+    if (m_session.source().isOnServers())
+        return; // its jobs also revoke the node's key
     addChange("leaveRing", QStringLiteral("leave"), canLeave,
               fixedWords(tr("Take it out of the ring…"), tr("Take %1 out of the ring…")));
     addChange(
@@ -133,6 +137,30 @@ void NodeActs::addRingActs()
         fixedWords(tr("Replace it by a new node…"), tr("Replace %1 by a new node…")));
     addChange("removeNode", QStringLiteral("remove"), canBeReplaced,
               fixedWords(tr("Remove it for good…"), tr("Remove %1 for good…")));
+}
+
+void NodeActs::addJobActs()
+{
+    const auto addJob = [this](const char* name, JobKind kind, auto isPossible, auto words) {
+        add({.name = name,
+             .group = Group::Ring,
+             .keys = {},
+             .isPossible = isPossible,
+             .words = words,
+             .run = [this, kind](const QString& node) { Q_EMIT jobAsked({.kind = kind, .node = node}); }});
+    };
+    const ServerFacts* servers = m_session.source().serverFacts();
+    const auto isManaged = [servers](const NodeRow& row) {
+        const NodeRecord* node = servers != nullptr ? servers->record.node(row.name) : nullptr;
+        return node != nullptr ? node->phase != NodeRecord::Phase::Retired
+                               : servers == nullptr && row.hasProcess && !row.isFormer;
+    };
+    if (servers != nullptr)
+        addJob(
+            "replaceNode", JobKind::Replace,
+            [isManaged](const NodeRow& row) { return isManaged(row) && canBeReplaced(row); },
+            fixedWords(tr("Replace it…"), tr("Replace %1…")));
+    addJob("retireNode", JobKind::Retire, isManaged, fixedWords(tr("Retire it…"), tr("Retire %1…")));
 }
 
 void NodeActs::addOtherActs()
@@ -272,7 +300,11 @@ void NodeActs::command(NodeCommand command, const QString& node)
         return;
     case NodeCommand::Resume:
         return source.setPaused(node, false);
+    case NodeCommand::Remedy:
+        return applyRemedy(node);
     case NodeCommand::StartAll:
+        if (source.isOnServers())
+            return Q_EMIT jobAsked({.kind = JobKind::Start});
         for (const QString& stopped : stoppedNodes())
             source.restartNode(stopped);
         return;

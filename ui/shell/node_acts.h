@@ -3,6 +3,7 @@
 // itself. Menus, buttons, shortcuts, the command palette and the pages all go through this object.
 #pragma once
 
+#include "nodecore/admin/servers/job_request.h"
 #include "ui/pages/page.h"
 #include "ui/shell/command_palette.h"
 
@@ -37,6 +38,7 @@ public:
 
 Q_SIGNALS:
     void pageAsked(const QString& page, const QString& subject);
+    void jobAsked(const ringmaster::JobRequest& request);
     void refused(const QString& message);
 
 private:
@@ -55,6 +57,7 @@ private:
     QAction* add(Act act);
     void addProcessActs();
     void addRingActs();
+    void addJobActs();
     void addOtherActs();
     void update();
     bool canIsolate(const NodeRow& row) const;

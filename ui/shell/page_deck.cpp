@@ -81,7 +81,9 @@ QWidget* PageDeck::holderFor(QWidget* tools)
 
 const PageDeck::Entry* PageDeck::entryOf(const QString& id) const
 {
-    const QString wanted = id == u"ring" ? QStringLiteral("live") : id;
+    const QString wanted = id == u"ring"    ? QStringLiteral("live")
+                           : id == u"nodes" ? QStringLiteral("servers")
+                                            : id;
     const auto found =
         std::ranges::find_if(m_entries, [&](const Entry& entry) { return entry.spec.id == wanted; });
     return found == m_entries.end() ? nullptr : &*found;

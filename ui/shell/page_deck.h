@@ -30,7 +30,7 @@ public:
 
     void addPage(const PageSpec& spec, const PageContext& context);
     const QList<Entry>& entries() const { return m_entries; }
-    // Null if there is no such page. "ring" is another name of "live".
+    // Null if there is no such page. "ring" and "nodes" are the former names of "live" and "servers".
     const Entry* entryOf(const QString& id) const;
     // REQUIRES: a page was added.
     const Entry& current() const { return m_entries.at(m_current); }

@@ -104,6 +104,13 @@ void StartPage::showStarting(const QList<NodeRow>& nodes, const QString& place, 
     m_clusters->setVisible(!problem.isEmpty());
 }
 
+void StartPage::showLoggingIn(const QList<NodeRow>& nodes)
+{
+    showStarting(nodes, {}, false);
+    m_title->setText(tr("Logging in to the servers"));
+    m_words->setText(tr("With your own ssh, its settings and its agent."));
+}
+
 void StartPage::showFailed(const QList<NodeRow>& nodes, const QString& place, const QString& problem,
                            bool anyServing)
 {

@@ -49,7 +49,7 @@ AccessBadge::AccessBadge(Session& session, QWidget* parent)
         layout->addWidget(part, 0, Qt::AlignVCenter);
         part->hide();
     }
-    if (!session.source().managesProcesses())
+    if (!session.source().isLocal())
         connect(&session, &Session::factsChanged, this, &AccessBadge::followMembers);
     ClusterAccess* access = session.source().access();
     if (access == nullptr)

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/flows/changes/plan_editor.h"
 
+#include "ui/flows/changes/plan_job.h"
+
 #include <algorithm>
 #include <numeric>
 
@@ -58,6 +60,8 @@ QString PlanEditor::obstacle() const
     }
     if (!m_refusal.isEmpty())
         return m_refusal;
+    if (const auto job = jobOfPlan(m_draft.orders()); !job && m_session.source().isOnServers())
+        return job.error().message;
     for (const RingOrder& order : m_draft.orders()) {
         if (m_isPlanned && namesTakenPosition(order, m_forecast.plan))
             return tr("A position for %1 belongs to another member. Choose a free one.").arg(order.node);

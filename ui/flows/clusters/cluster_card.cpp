@@ -47,7 +47,7 @@ ClusterCard::ClusterCard(const Theme& theme, QWidget* parent)
     auto* buttons = new QHBoxLayout;
     buttons->setSpacing(8);
     m_open = addButton(buttons, QStringLiteral("openCluster"), QStringLiteral("primary"), ClusterAct::Open);
-    m_servers = addButton(buttons, QStringLiteral("clusterServers"), {}, ClusterAct::Servers);
+    m_takeOver = addButton(buttons, QStringLiteral("takeOverCluster"), {}, ClusterAct::TakeOver);
     m_change = addButton(buttons, QStringLiteral("changeAddress"), {}, ClusterAct::ChangeAddress);
     m_stop = addButton(buttons, QStringLiteral("stopCluster"), {}, ClusterAct::Stop);
     m_forget = addButton(buttons, QStringLiteral("forgetCluster"), {}, ClusterAct::Forget);
@@ -57,8 +57,8 @@ ClusterCard::ClusterCard(const Theme& theme, QWidget* parent)
     forwardFocus(this, m_open);
     m_change->setText(tr("Change the address…"));
     m_stop->setText(tr("Stop all"));
-    m_servers->setText(tr("Servers…"));
-    m_servers->setToolTip(plainToolTip(tr("Checks the servers; then the nodes can be started and stopped")));
+    m_takeOver->setText(tr("Take over…"));
+    m_takeOver->setToolTip(plainToolTip(tr("Lets this window start, stop, upgrade and back up its nodes")));
     m_forget->setText(tr("Forget…"));
     auto* layout = new QVBoxLayout(this);
     layout->setContentsMargins(18, 12, 14, 12);
@@ -87,7 +87,7 @@ void ClusterCard::setCluster(const KnownCluster& cluster)
     using State = KnownCluster::State;
     m_cluster = cluster;
     const State state = cluster.state;
-    const bool isUnreachable = state == State::Unreachable;
+    const bool isUnreachable = state == State::Unreachable && !cluster.isOnServers();
     m_name->setText(visibleText(cluster.mark.name));
     m_production->setVisible(cluster.mark.production);
     m_where->setWhole(whereWords(cluster));
@@ -95,7 +95,7 @@ void ClusterCard::setCluster(const KnownCluster& cluster)
     m_detail->setText(visibleText(detailOf(cluster)));
     m_open->setText(state == State::Stopped ? tr("Start and open") : tr("Open"));
     m_open->setVisible(!isUnreachable && state != State::Unusable);
-    m_servers->setVisible(cluster.launch.has_value());
+    m_takeOver->setVisible(cluster.launch.has_value());
     m_change->setVisible(isUnreachable && !cluster.launch);
     m_forget->setVisible(isUnreachable || state == State::Closed ||
                          (!cluster.launch && usesTls(QUrl(cluster.place))));

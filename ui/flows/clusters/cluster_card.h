@@ -19,7 +19,7 @@ enum class ClusterAct {
     Open,          // also starts it, if it is a stopped local one
     Stop,          // all its nodes
     Mark,          // change name, colour and production mark
-    Servers,       // check, start or stop the nodes that were launched over ssh
+    TakeOver,      // manage the nodes that an earlier release has launched over ssh
     ChangeAddress, // attach to another address instead
     Forget,        // remove it from the list
 };
@@ -51,7 +51,7 @@ private:
     QLabel* m_detail;
     QPushButton* m_open;
     QPushButton* m_stop;
-    QPushButton* m_servers;
+    QPushButton* m_takeOver;
     QPushButton* m_change;
     QPushButton* m_forget;
 };

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/flows/clusters/cluster_finder.h"
 
+#include "nodecore/admin/servers/cluster_login.h"
 #include "nodecore/client/access/access_calls.h"
 #include "nodecore/client/node_client.h"
 #include "nodecore/client/snapshot_builder.h"
@@ -35,10 +36,13 @@ KnownCluster known(const LocalClusterFacts& facts)
     KnownCluster cluster;
     cluster.place = facts.folder;
     cluster.name = facts.name;
-    cluster.isLocal = true;
+    cluster.isLocal = facts.servers.isEmpty();
+    cluster.servers = facts.servers;
+    cluster.unfinished = facts.unfinished;
     cluster.urls = facts.urls;
     cluster.problem = facts.problem;
     cluster.state = !facts.problem.isEmpty() ? State::Unusable
+                    : !cluster.isLocal       ? State::Asking
                     : facts.running > 0      ? State::Starting
                                              : State::Stopped;
     return cluster;
@@ -113,8 +117,10 @@ void ClusterFinder::takeLocal()
             clusters.append(known(attached));
     }
     for (KnownCluster& cluster : clusters) {
-        cluster.mark = cluster_memory::markOf(cluster.place, cluster.isLocal ? QList<QUrl>() : cluster.urls)
-                           .value_or(ClusterMark());
+        cluster.mark =
+            cluster_memory::markOf(cluster.place,
+                                   cluster.isLocal || cluster.isOnServers() ? QList<QUrl>() : cluster.urls)
+                .value_or(ClusterMark());
         if (cluster.mark.name.isEmpty())
             cluster.mark.name = cluster.name;
         // Until the nodes answer again, their last answer stands.
@@ -150,10 +156,18 @@ void ClusterFinder::ask(const KnownCluster& cluster)
     if (client)
         return;
     client = std::make_unique<NodeClient>(cluster.urls);
-    if (usesTls(cluster.urls.value(0)))
-        signIn(cluster.place);
-    else
+    if (cluster.isOnServers()) {
+        // Without ssh, which may ask for passwords.
+        const Result<SharedCredentials> credentials = Credentials::load(loginFilesIn(cluster.place), {});
+        if (!credentials)
+            return takeAnswer(cluster.place, {}, credentials.error().message);
+        client->setCredentials(*credentials);
         askForMembers(cluster.place);
+    } else if (usesTls(cluster.urls.value(0))) {
+        signIn(cluster.place);
+    } else {
+        askForMembers(cluster.place);
+    }
 }
 
 // The key store is read only after a login has changed, because it may ask the user each time.
@@ -182,7 +196,7 @@ void ClusterFinder::takeRefusal(QString place)
     QList<KnownCluster> clusters = m_clusters;
     for (KnownCluster& cluster : clusters) {
         if (cluster.place == place)
-            cluster.state = State::Closed;
+            cluster.state = cluster.isOnServers() ? State::Unreachable : State::Closed;
     }
     update(clusters);
 }

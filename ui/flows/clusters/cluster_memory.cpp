@@ -68,32 +68,6 @@ qint64 usedAt(const QSettings& memory, const QString& place)
     return memory.value(attachedKey(place) + QStringLiteral("/used")).toLongLong();
 }
 
-RemoteClusterSpec readLaunch(const QString& group)
-{
-    Memory memory;
-    memory.beginGroup(group);
-    RemoteClusterSpec spec;
-    spec.cluster = memory.value(QStringLiteral("cluster"), spec.cluster).toString();
-    spec.servers = memory.value(QStringLiteral("servers")).toStringList();
-    spec.folder = memory.value(QStringLiteral("folder"), spec.folder).toString();
-    spec.program = memory.value(QStringLiteral("program"), spec.program).toString();
-    spec.httpPort = memory.value(QStringLiteral("http"), spec.httpPort).toInt();
-    spec.peerPort = memory.value(QStringLiteral("peer"), spec.peerPort).toInt();
-    return spec;
-}
-
-void writeLaunch(const QString& group, const RemoteClusterSpec& spec)
-{
-    Memory memory;
-    memory.beginGroup(group);
-    memory.setValue(QStringLiteral("cluster"), spec.cluster);
-    memory.setValue(QStringLiteral("servers"), spec.servers);
-    memory.setValue(QStringLiteral("folder"), spec.folder);
-    memory.setValue(QStringLiteral("program"), spec.program);
-    memory.setValue(QStringLiteral("http"), spec.httpPort);
-    memory.setValue(QStringLiteral("peer"), spec.peerPort);
-}
-
 } // namespace
 
 std::optional<ClusterMark> markOf(const QString& place, const QList<QUrl>& others)
@@ -170,25 +144,17 @@ QList<QUrl> otherNodesOf(const QUrl& url)
     return found == known.end() ? QList<QUrl>() : found->others;
 }
 
-RemoteClusterSpec lastLaunch()
+std::optional<SshLaunch> launchOf(const QString& place)
 {
-    return readLaunch(QStringLiteral("launch"));
-}
-
-void setLastLaunch(const RemoteClusterSpec& spec)
-{
-    writeLaunch(QStringLiteral("launch"), spec);
-}
-
-std::optional<RemoteClusterSpec> launchOf(const QString& place)
-{
-    const RemoteClusterSpec spec = readLaunch(attachedKey(place) + QStringLiteral("/launch"));
-    return spec.servers.isEmpty() ? std::nullopt : std::optional(spec);
-}
-
-void setLaunchOf(const QString& place, const RemoteClusterSpec& spec)
-{
-    writeLaunch(attachedKey(place) + QStringLiteral("/launch"), spec);
+    Memory memory;
+    memory.beginGroup(attachedKey(place) + QStringLiteral("/launch"));
+    const SshLaunch launch{.cluster = memory.value(QStringLiteral("cluster")).toString(),
+                           .servers = memory.value(QStringLiteral("servers")).toStringList(),
+                           .folder = memory.value(QStringLiteral("folder")).toString(),
+                           .program = memory.value(QStringLiteral("program")).toString(),
+                           .httpPort = memory.value(QStringLiteral("http")).toInt(),
+                           .peerPort = memory.value(QStringLiteral("peer")).toInt()};
+    return launch.servers.isEmpty() ? std::nullopt : std::optional(launch);
 }
 
 void forget(const QString& place)

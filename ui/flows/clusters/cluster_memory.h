@@ -2,11 +2,11 @@
 // What the window remembers about clusters: their marks, and the addresses of clusters that run elsewhere.
 // Kept in the user's settings and shared by all windows; a change is seen by the next call in any of them.
 //
-// A cluster is known by its place: the folder of a local one, the URL of the attached node of another one.
+// A cluster is known by its place: the folder of a managed one, the URL of the attached node of another one.
 #pragma once
 
-#include "nodecore/admin/launch/ssh/remote_cluster.h"
 #include "nodecore/client/cluster_snapshot.h"
+#include "ui/flows/clusters/ssh_launch.h"
 #include "ui/session/cluster_mark.h"
 
 #include <QList>
@@ -41,12 +41,8 @@ QList<AttachedCluster> attachedClusters();
 void rememberAttached(const AttachedCluster& cluster);
 // The other nodes of the cluster that was attached at `url`; empty if there is no such cluster.
 QList<QUrl> otherNodesOf(const QUrl& url);
-// What the form for launches over ssh last contained; the defaults at first.
-RemoteClusterSpec lastLaunch();
-void setLastLaunch(const RemoteClusterSpec& spec);
-// How an attached cluster was launched, so that it can be started and stopped again.
-std::optional<RemoteClusterSpec> launchOf(const QString& place);
-void setLaunchOf(const QString& place, const RemoteClusterSpec& spec);
+// How an earlier release has launched an attached cluster, so that the cluster can be taken over.
+std::optional<SshLaunch> launchOf(const QString& place);
 
 // Removes the cluster and its mark from the memory. The cluster itself is not touched.
 void forget(const QString& place);

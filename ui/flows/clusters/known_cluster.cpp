@@ -43,7 +43,8 @@ QString headlineOf(const KnownCluster& cluster)
     case State::Stopped:
         return KnownCluster::tr("Stopped");
     case State::Unreachable:
-        return KnownCluster::tr("Cannot be reached");
+        return cluster.isOnServers() ? KnownCluster::tr("Open it to see its state")
+                                     : KnownCluster::tr("Cannot be reached");
     case State::Closed:
         return KnownCluster::tr("Not signed in");
     case State::Unusable:
@@ -59,6 +60,10 @@ QString headlineOf(const KnownCluster& cluster)
 
 QString detailOf(const KnownCluster& cluster)
 {
+    if (!cluster.unfinished.isEmpty())
+        return KnownCluster::tr("A job is not finished: %1.").arg(cluster.unfinished);
+    if (cluster.isOnServers() && cluster.state == State::Unreachable)
+        return KnownCluster::tr("No node answers this machine directly. Its window logs in over ssh.");
     switch (cluster.state) {
     case State::Asking:
     case State::Starting:
@@ -87,6 +92,8 @@ QString detailOf(const KnownCluster& cluster)
         sentences.append(cluster.availability.headline + QLatin1Char('.'));
     if (!sentences.isEmpty())
         return sentences.join(QLatin1Char(' '));
+    if (cluster.isOnServers())
+        return KnownCluster::tr("Its record and its keys are in %1.").arg(cluster.place);
     return cluster.isLocal ? KnownCluster::tr("Its data is in %1.").arg(cluster.place) : cluster.place;
 }
 
@@ -94,7 +101,8 @@ QString whereWords(const KnownCluster& cluster)
 {
     const ClusterSnapshot& s = cluster.snapshot;
     QString words =
-        cluster.isLocal ? KnownCluster::tr("in %1").arg(cluster.place)
+        cluster.isLocal         ? KnownCluster::tr("in %1").arg(cluster.place)
+        : cluster.isOnServers() ? KnownCluster::tr("on %1").arg(cluster.servers.join(QStringLiteral(", ")))
         : cluster.launch
             ? KnownCluster::tr("over SSH: %1").arg(cluster.launch->servers.join(QStringLiteral(", ")))
             : KnownCluster::tr("attached to %1").arg(QUrl(cluster.place).host());

@@ -2,8 +2,8 @@
 // A cluster on the start screen: what is known about it at one moment, and how that is said.
 #pragma once
 
-#include "nodecore/admin/launch/ssh/remote_cluster.h"
 #include "nodecore/client/availability.h"
+#include "ui/flows/clusters/ssh_launch.h"
 #include "ui/session/cluster_mark.h"
 #include "ui/theme/glyphs.h"
 
@@ -29,11 +29,15 @@ struct KnownCluster {
     bool isLocal = false;
     QList<QUrl> urls; // of its nodes
     State state = State::Asking;
-    QString problem;                         // for people
-    ClusterSnapshot snapshot;                // the last answer
-    Availability availability;               // at that time
-    ClusterMark mark;                        // its name is never empty
-    std::optional<RemoteClusterSpec> launch; // how it was launched over ssh
+    QString problem;                 // for people
+    ClusterSnapshot snapshot;        // the last answer
+    Availability availability;       // at that time
+    ClusterMark mark;                // its name is never empty
+    std::optional<SshLaunch> launch; // how an earlier release has launched it
+    QStringList servers;             // of a managed cluster on servers; empty for any other
+    QString unfinished;              // the title of its unfinished job
+
+    bool isOnServers() const { return !servers.isEmpty(); }
     friend bool operator==(const KnownCluster&, const KnownCluster&) = default;
 
     Q_DECLARE_TR_FUNCTIONS(KnownCluster)

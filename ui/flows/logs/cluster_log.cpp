@@ -7,6 +7,20 @@
 
 namespace ringmaster {
 
+QList<LogRecord> recordsOfLines(const QStringList& lines, const QString& node, qint64& lastMs)
+{
+    QList<LogRecord> records;
+    for (const QString& line : lines) {
+        if (const std::optional<LogLineParts> parts = readTextLine(line)) {
+            lastMs = std::max(lastMs, parts->atMs);
+            records.append({lastMs, parts->severity, node, parts->text});
+        } else if (!line.isEmpty()) {
+            records.append({lastMs, Severity::Warning, node, line});
+        }
+    }
+    return records;
+}
+
 void ClusterLog::follow(const QString& node, const QString& file)
 {
     const bool isFollowed =
@@ -18,16 +32,8 @@ void ClusterLog::follow(const QString& node, const QString& file)
 QList<LogRecord> ClusterLog::takeNew()
 {
     QList<LogRecord> records;
-    for (Followed& log : m_logs) {
-        for (const QString& line : log.tail.takeNew()) {
-            if (const std::optional<LogLineParts> parts = readTextLine(line)) {
-                log.lastMs = std::max(log.lastMs, parts->atMs);
-                records.append({log.lastMs, parts->severity, log.node, parts->text});
-            } else if (!line.isEmpty()) {
-                records.append({log.lastMs, Severity::Warning, log.node, line});
-            }
-        }
-    }
+    for (Followed& log : m_logs)
+        records += recordsOfLines(log.tail.takeNew(), log.node, log.lastMs);
     std::stable_sort(records.begin(), records.end(),
                      [](const LogRecord& a, const LogRecord& b) { return a.atMs < b.atMs; });
     return records;

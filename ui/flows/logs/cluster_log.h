@@ -17,14 +17,15 @@ struct LogRecord {
     friend bool operator==(const LogRecord&, const LogRecord&) = default;
 };
 
+// Returns the records of lines of a node's log. A line in another format was written by a library or by a
+// crash. It counts as a warning, and has the time of the line before it, which lastMs keeps between calls.
+QList<LogRecord> recordsOfLines(const QStringList& lines, const QString& node, qint64& lastMs);
+
 class ClusterLog {
 public:
     // Does nothing if the node's log is followed already.
     void follow(const QString& node, const QString& file);
     // Returns what was written since the last call, the oldest first.
-    //
-    // A line in another format was written by a library or by a crash. It counts as a warning, and has the
-    // time of the line before it.
     QList<LogRecord> takeNew();
 
 private:

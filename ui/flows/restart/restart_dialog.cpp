@@ -103,7 +103,7 @@ void RestartDialog::start()
     const QList<MemberSnapshot>& members = m_session.source().snapshot().members;
     m_run = std::make_unique<RestartRun>(members, RollingRestart(membersToRestart(members)));
     m_run->setReplacer([&source = m_session.source()](const QString& node) {
-        if (!source.managesProcesses() || !nodesToRestart(servicesOfCluster(source.place())).contains(node))
+        if (!source.isLocal() || !nodesToRestart(servicesOfCluster(source.place())).contains(node))
             return false;
         source.restartNode(node);
         return true;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/pages/changes/changes_page.h"
 
+#include "nodecore/admin/servers/job_request.h"
 #include "ui/pages/changes/change_pane.h"
 #include "ui/session/words.h"
 #include "ui/theme/focus.h"
@@ -69,7 +70,12 @@ ChangesPage::ChangesPage(const PageContext& context, QWidget* parent)
     connect(&m_retry, &QTimer::timeout, this, &ChangesPage::follow);
     connect(&context.session, &Session::factsChanged, this, &ChangesPage::follow);
     connect(m_prefix, &QLineEdit::textChanged, this, &ChangesPage::restart);
-    connect(m_settings, &QPushButton::clicked, this, [this] { m_context.openPage(u"settings"_s, {}); });
+    connect(m_settings, &QPushButton::clicked, this, [this] {
+        if (m_context.session.source().isOnServers())
+            m_context.askJob({.kind = JobKind::Configure, .settings = {{u"change-log"_s, u"64M"_s}}});
+        else
+            m_context.openPage(u"settings"_s, {});
+    });
     connect(m_pause, &QPushButton::toggled, this, [this](bool isPaused) {
         m_pause->setText(isPaused ? tr("Go on") : tr("Pause"));
         isPaused ? stop() : follow();
@@ -196,7 +202,7 @@ void ChangesPage::restart()
 void ChangesPage::takeRefusal(const ClientError& error)
 {
     // A local cluster has no users, so its nodes forbid a watch only if they keep no log.
-    const bool isLogOff = error.word == ErrorWord::Forbidden && m_context.session.source().managesProcesses();
+    const bool isLogOff = error.word == ErrorWord::Forbidden && m_context.session.source().isLocal();
     m_refusal = isLogOff ? tr("The change log is off. Turn it on in Admin, Settings.") : error.message;
     stop();
     m_retry.start();

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/pages/faults/faults_page.h"
 
+#include "nodecore/admin/servers/job_request.h"
 #include "ui/pages/faults/fault_list.h"
 #include "ui/pages/faults/link_card.h"
 #include "ui/pages/faults/link_delegate.h"
@@ -74,6 +75,16 @@ void FaultsPage::build()
     lines->setContentsMargins(0, 0, 0, 0);
     lines->setSpacing(8);
     lines->addWidget(m_why);
+    if (m_context.session.source().isOnServers()) {
+        auto* allow = new QPushButton(tr("Allow fault injection…"), nothing);
+        allow->setObjectName(QStringLiteral("allowFaults"));
+        connect(allow, &QPushButton::clicked, this, [this] {
+            m_context.askJob(
+                {.kind = JobKind::Configure,
+                 .settings = {{QStringLiteral("enable-fault-injection"), QStringLiteral("true")}}});
+        });
+        lines->addWidget(allow, 0, Qt::AlignLeft);
+    }
     lines->addStretch(1);
     auto* both = new QWidget(this);
     auto* columns = new QHBoxLayout(both);
@@ -194,6 +205,10 @@ void FaultsPage::showNow()
         m_watch.anyMemberHas(Injection::Forbidden)
             ? tr("Only an admin may see and inject faults.\n\nSign in as an admin of this cluster, "
                  "or create a local cluster to try faults.")
+        : m_watch.anyMemberHas(Injection::Disabled) && m_context.session.source().isOnServers()
+            ? tr("These nodes run without fault injection, so their links, disks and clocks cannot be broken "
+                 "on "
+                 "purpose. You can still kill, stop and pause them.")
         : m_watch.anyMemberHas(Injection::Disabled)
             ? tr("The nodes of this cluster cannot be broken on purpose, because they run without "
                  "fault injection.\n\nTo try faults, create a local cluster: its nodes have it. "

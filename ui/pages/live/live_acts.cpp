@@ -178,9 +178,16 @@ LiveActs::Offer LiveActs::nextOffer()
         return {tr("Merge…"), [this, name = QString::fromUtf8(key.key()->bytes())] {
                     m_context.openPage(QStringLiteral("conflicts"), name);
                 }};
-    if (m_session.mark().production ||
-        !facts.managesProcesses) // sample keys stay, so only a local cluster gets them unasked
+    if (m_session.mark().production || !facts.managesProcesses)
         return {};
+    const auto away =
+        std::ranges::find_if(facts.nodes, [](const NodeRow& row) { return row.inRing && canStart(row); });
+    const auto startAway = [&] {
+        return Offer{tr("Start %1").arg(away->name),
+                     [this, name = away->name] { m_context.commandNode(NodeCommand::Start, name); }};
+    };
+    if (m_session.source().isOnServers()) // sample keys stay, so only a local cluster gets them unasked
+        return away != facts.nodes.end() ? startAway() : Offer();
     if (const QList<int> writers = sidesWithNews(m_session); !writers.isEmpty())
         return writers.size() == 1 ? offerOtherSide(writers.first())
                                    : Offer(); // then Heal stands on the tear
@@ -192,11 +199,8 @@ LiveActs::Offer LiveActs::nextOffer()
         return {quorum < facts.snapshot.writeQuorum ? tr("%1, with W=%2").arg(text).arg(quorum) : text,
                 [this] { m_samples.writeOnBothSides(); }};
     }
-    const auto away =
-        std::ranges::find_if(facts.nodes, [](const NodeRow& row) { return row.inRing && canStart(row); });
     if (away != facts.nodes.end() && away->hints > 0)
-        return {tr("Start %1").arg(away->name),
-                [this, name = away->name] { m_context.commandNode(NodeCommand::Start, name); }};
+        return startAway();
     if (away != facts.nodes.end() && facts.snapshot.connected && m_samples.cartOf({away->name}))
         return {tr("Write a sample key of %1").arg(away->name),
                 [this, name = away->name] { m_samples.writeKeyOf(name); }};

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/pages/live/live_page.h"
 
+#include "nodecore/admin/servers/job_request.h"
 #include "ui/flows/scenarios/run_words.h"
 #include "ui/pages/live/scene_buttons.h"
 #include "ui/pages/live/time_bar.h"
@@ -121,11 +122,16 @@ void LivePage::buildTools()
     row->addWidget(m_traffic);
     addButtonFor(m_acts.splitAction(), tr("Split…"), m_tools);
     addButtonFor(m_whatIf, tr("What if…"), m_tools)->setObjectName(QStringLiteral("whatIf"));
-    m_add = new QPushButton(tr("Add node"), m_tools);
+    const bool isOnServers = m_session.source().isOnServers();
+    m_add = new QPushButton(isOnServers ? tr("Add server…") : tr("Add node"), m_tools);
     m_add->setObjectName(QStringLiteral("addNode"));
     m_add->setToolTip(tr("Plans another node for the cluster (Ctrl+N)"));
-    connect(m_add, &QPushButton::clicked, this,
-            [this] { m_context.openPage(QStringLiteral("plan"), QStringLiteral("join")); });
+    connect(m_add, &QPushButton::clicked, this, [this, isOnServers] {
+        if (isOnServers)
+            m_context.askJob({.kind = JobKind::Add});
+        else
+            m_context.openPage(QStringLiteral("plan"), QStringLiteral("join"));
+    });
     row->addWidget(m_add);
 }
 
@@ -232,8 +238,11 @@ void LivePage::showActs()
     m_add->setHidden(!m_session.facts().managesProcesses);
     m_time->setOffer(m_acts.offer());
     m_time->setNarration(m_acts.narration());
+    const bool mayKill = m_session.facts().managesProcesses && !m_session.mark().production;
     m_time->setInvitation(
-        m_session.facts().managesProcesses && !m_session.mark().production
+        mayKill && m_session.source().isOnServers()
+            ? tr("Write a key and watch it travel. Point at a node to kill it.")
+        : mayKill
             ? tr("Write a key and watch it travel. Point at a node to kill it, or drag a line across the "
                  "ring to split the network.")
             : tr("Read or write a key, and watch it travel. Other clients' requests are the faint dots."));

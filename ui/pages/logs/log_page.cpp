@@ -2,7 +2,7 @@
 #include "ui/pages/logs/log_page.h"
 
 #include "ui/flows/logs/log_delegate.h"
-#include "ui/flows/logs/remote_log.h"
+#include "ui/flows/logs/log_feed.h"
 #include "ui/pages/logs/log_fields.h"
 #include "ui/session/words.h"
 #include "ui/theme/elided_label.h"
@@ -45,7 +45,7 @@ PageSpec logPage()
 LogPage::LogPage(const PageContext& context, QWidget* parent)
     : Page(parent)
     , m_context(context)
-    , m_remote(new RemoteLog(context.session.source(), this))
+    , m_feed(new LogFeed(context.session.source(), this))
     , m_model(new LogModel(this))
     , m_delegate(new LogDelegate(context.session, context.theme, this))
     , m_subtitle(new ElidedLabel(QStringLiteral("secondary"), this))
@@ -61,7 +61,7 @@ LogPage::LogPage(const PageContext& context, QWidget* parent)
     addActions(m_fields->searchActions());
     connect(m_fields, &LogFields::changed, this, &LogPage::applyFields);
     connect(m_fields, &LogFields::nextAsked, this, &LogPage::findNext);
-    connect(m_remote, &RemoteLog::received, this, [this](const QList<LogRecord>& records) {
+    connect(m_feed, &LogFeed::received, this, [this](const QList<LogRecord>& records) {
         m_model->add(records);
         showCount();
     });
@@ -135,37 +135,25 @@ void LogPage::keepEndInSight()
 
 void LogPage::followNodes()
 {
-    const QList<ProcessFacts> processes = m_context.session.source().processes();
-    for (const ProcessFacts& process : processes)
-        m_log.follow(process.name, process.logFile);
-    QStringList elsewhere;
-    for (const NodeRow& node : m_context.session.facts().nodes) {
+    const QList<NodeRow>& nodes = m_context.session.facts().nodes;
+    for (const NodeRow& node : nodes) {
         if (!m_fields->hasNode(node.name))
             m_fields->addNode(node.name);
-        if (!node.hasProcess && node.state != NodeState::Down)
-            elsewhere.append(node.name);
     }
-    m_remote->ask(elsewhere);
+    m_feed->ask(nodes);
 }
 
 QStringList LogPage::problems() const
 {
-    if (const QString refusal = m_remote->refusal(); !refusal.isEmpty())
+    if (const QString refusal = m_feed->refusal(); !refusal.isEmpty())
         return {refusal};
     const QString& chosen = m_model->filter().node;
     QStringList found;
     for (const NodeRow& node : m_context.session.facts().nodes) {
         if (!chosen.isEmpty() && chosen != node.name)
             continue;
-        const bool isDown = node.state == NodeState::Down;
-        if (node.hasProcess) {
-            if (isDown && !node.problem.isEmpty())
-                found.append(node.problem.section(QLatin1Char('\n'), 0, 0));
-        } else if (isDown) {
-            found.append(tr("%1 is down. Its last lines are only in the log on its machine.").arg(node.name));
-        } else if (const QString why = m_remote->problemOf(node.name); !why.isEmpty()) {
-            found.append(tr("The log of %1 cannot be read: %2").arg(node.name, why));
-        }
+        if (const QString problem = m_feed->problemOf(node); !problem.isEmpty())
+            found.append(problem);
     }
     return found;
 }
@@ -202,7 +190,6 @@ void LogPage::hideEvent(QHideEvent* event)
 void LogPage::readNewLines()
 {
     followNodes();
-    m_model->add(m_log.takeNew());
     showCount();
     showProblems();
 }
@@ -242,7 +229,7 @@ void LogPage::showCount()
 {
     const qsizetype all = m_model->lineCount();
     const QString lines = counted(all, tr("line"), tr("lines"));
-    if (!m_remote->refusal().isEmpty())
+    if (!m_feed->refusal().isEmpty())
         m_subtitle->setWhole(tr("You may not read the logs."));
     else if (all == 0)
         m_subtitle->setWhole(tr("No node has written anything yet."));

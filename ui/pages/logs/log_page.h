@@ -21,8 +21,8 @@ namespace ringmaster {
 
 class ElidedLabel;
 class LogDelegate;
+class LogFeed;
 class LogFields;
-class RemoteLog;
 
 PageSpec logPage();
 
@@ -54,8 +54,7 @@ private:
     void copyLines();
 
     const PageContext m_context;
-    ClusterLog m_log;
-    RemoteLog* m_remote;
+    LogFeed* m_feed;
     LogModel* m_model;
     LogDelegate* m_delegate;
     QTimer m_timer;

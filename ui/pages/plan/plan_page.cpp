@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/pages/plan/plan_page.h"
 
+#include "ui/flows/changes/plan_job.h"
 #include "ui/flows/changes/positions_field.h"
 #include "ui/pages/plan/plan_panel.h"
 #include "ui/pages/plan/plan_ring.h"
@@ -247,6 +248,11 @@ void PlanPage::commit()
     if (!m_editor.isPlanned() || !m_editor.obstacle().isEmpty())
         return;
     const PlanForecast& forecast = m_editor.forecast();
+    if (const auto job = jobOfPlan(forecast.orders);
+        job && *job && m_context.session.source().isOnServers()) {
+        m_context.askJob(**job);
+        return m_editor.throwAway();
+    }
     // A copy of the forecast: what runs is what the user was asked about.
     const auto begin = [this, forecast] {
         focusRing();

@@ -62,7 +62,7 @@ SettingsPage::SettingsPage(const PageContext& context, QWidget* parent)
     left->addStretch(1);
     auto* right = new QVBoxLayout;
     right->addWidget(makeFeatures());
-    if (context.session.source().managesProcesses()) {
+    if (context.session.source().isLocal()) {
         m_services = new ServicesCard(context, this);
         right->addWidget(m_services);
     }

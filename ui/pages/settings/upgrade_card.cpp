@@ -2,10 +2,10 @@
 #include "ui/pages/settings/upgrade_card.h"
 
 #include "nodecore/admin/rolling/finalize.h"
+#include "ui/flows/restart/finalize_prompt.h"
 #include "ui/session/access/permissions.h"
 #include "ui/session/words.h"
 #include "ui/widgets/command/command_link.h"
-#include "ui/widgets/confirm/danger_prompt.h"
 
 #include <QBoxLayout>
 #include <QLabel>
@@ -69,21 +69,9 @@ void UpgradeCard::showVersions(const ClientResult<ClusterVersions>& versions)
 
 void UpgradeCard::askAndFinalize()
 {
-    const QString change = isLoneAndOpen(m_versions)
-                               ? tr("The node will move its keys into a faster layout.")
-                               : tr("The cluster will use peer protocol %1 instead of %2.")
-                                     .arg(m_versions.newestProtocol())
-                                     .arg(m_versions.inUse);
-    const Danger danger{
-        tr("Finalize the upgrade of %1?").arg(m_context.session.mark().name),
-        tr("%1 This cannot be undone: afterwards no node can go back to the older ringnode.").arg(change),
-        tr("Finalize")};
-    DangerPrompt::ask(danger, m_context.session.mark(), this, [this] {
-        askToFinalize(
-            m_context.session.source().client(), this, [this](const ClientResult<QJsonObject>& answer) {
-                m_context.say(answer ? tr("The upgrade is final.") : visibleText(answer.error().message));
-                refresh();
-            });
+    FinalizePrompt::ask(m_versions, m_context.session, this, [this](const QString& result) {
+        m_context.say(result);
+        refresh();
     });
 }
 

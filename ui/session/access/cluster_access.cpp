@@ -60,6 +60,20 @@ void ClusterAccess::start()
     });
 }
 
+void ClusterAccess::startWith(const CredentialFiles& files)
+{
+    m_usesOwnFiles = true;
+    m_login = {};
+    m_login.files = files;
+    const Result<SharedCredentials> credentials = Credentials::load(files, {});
+    if (credentials) {
+        use(*credentials);
+        return check();
+    }
+    m_problem = credentials.error().message;
+    Q_EMIT changed();
+}
+
 void ClusterAccess::setNodes(const QList<QUrl>& nodes)
 {
     const qsizetype before = m_nodes.size();
@@ -87,7 +101,8 @@ void ClusterAccess::check()
 
 void ClusterAccess::takeCheck(const ClientResult<ClientUser>& answer)
 {
-    if (!answer && isRefusalOfProof(answer.error())) {
+    const bool mayAsk = !answer && !m_usesOwnFiles;
+    if (mayAsk && isRefusalOfProof(answer.error())) {
         const bool hadProof =
             !m_credentials->authorization().isEmpty() || !m_login.files.certificate.isEmpty();
         return ask(hadProof
@@ -95,7 +110,7 @@ void ClusterAccess::takeCheck(const ClientResult<ClientUser>& answer)
                             "the user was removed.")
                        : QString());
     }
-    if (!answer && m_state == State::Connecting && answer.error().tls == TlsProblem::UnknownAuthority)
+    if (mayAsk && m_state == State::Connecting && answer.error().tls == TlsProblem::UnknownAuthority)
         return ask(m_login.files.authority.isEmpty() ? QString() : answer.error().message);
     if (answer && answer->role == UserRole::None)
         return ask(tooFewRights(*answer));
@@ -114,6 +129,7 @@ void ClusterAccess::ask(const QString& problem)
 {
     use(nullptr);
     m_attempt.reset();
+    m_usesOwnFiles = false;
     m_state = State::Asking;
     m_problem = problem;
     m_identity = {};

@@ -40,6 +40,10 @@ public:
     ~ClusterAccess() override;
 
     void start();
+    // Instead of start(): signs in with a certificate that the window manages itself, and never asks the user
+    // until signOut(). Call it again after the files have changed.
+    void startWith(const CredentialFiles& files);
+    bool usesOwnFiles() const { return m_usesOwnFiles; }
     // The cluster's members have these addresses.
     void setNodes(const QList<QUrl>& nodes);
     // Only while Asking. SignedIn follows, or another problem().
@@ -76,6 +80,7 @@ private:
     QUrl m_seed;
     QList<QUrl> m_nodes; // all that were ever listed, beginning with the seed
     State m_state = State::Connecting;
+    bool m_usesOwnFiles = false; // since startWith()
     QString m_problem;
     Login m_login;
     ClientUser m_identity;

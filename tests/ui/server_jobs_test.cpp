@@ -1,0 +1,134 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// From the fields of a job to its request and its command, and the questions of ssh.
+#include "ui/flows/changes/plan_job.h"
+#include "ui/flows/servers/job_fields.h"
+#include "ui/flows/servers/job_words.h"
+#include "ui/flows/servers/ssh_question_dialog.h"
+
+#include <QLineEdit>
+#include <QMainWindow>
+#include <QPushButton>
+#include <QTest>
+
+#include <future>
+
+using namespace ringmaster;
+using namespace Qt::StringLiterals;
+
+namespace {
+
+// Returns the command, or the field's error.
+QString commandFor(JobKind kind, const JobTexts& texts, const NodeSettings& present = {})
+{
+    const auto request = requestFrom({.kind = kind, .node = u"n2"_s}, texts, present);
+    return request ? jobArguments(*request, {}).join(u' ') : request.error().message;
+}
+
+} // namespace
+
+class ServerJobsTest : public QObject {
+    Q_OBJECT
+private Q_SLOTS:
+    void theFieldsOfANewClusterBecomeOneCommand()
+    {
+        JobTexts texts{{JobField::Cluster, u" shop "_s}, {JobField::Servers, u"db1, db2 op@db3"_s}};
+        QCOMPARE(commandFor(JobKind::Create, texts), u"cluster start --name shop --on db1,db2,op@db3"_s);
+        texts.insert({{JobField::PerServer, u"2"_s},
+                      {JobField::Addresses, u"db2=10.0.0.2"_s},
+                      {JobField::BasePort, u"9100"_s},
+                      {JobField::Faults, u"true"_s}});
+        QCOMPARE(commandFor(JobKind::Create, texts),
+                 u"cluster start --name shop --on db1,db2,op@db3 --per-server 2 --address db2=10.0.0.2 "
+                 "--base-port 9100 --set enable-fault-injection=true"_s);
+        QCOMPARE(requestFrom({.kind = JobKind::Create}, texts, {})->peerPort, 8101);
+    }
+
+    void aWrongFieldIsNamed()
+    {
+        const JobTexts good{{JobField::Cluster, u"shop"_s}, {JobField::Servers, u"db1"_s}};
+        for (const auto& [field, text] : {std::pair{JobField::Cluster, u"../shop"_s},
+                                          {JobField::Servers, u" , "_s},
+                                          {JobField::PerServer, u"0"_s},
+                                          {JobField::Addresses, u"db9=10.0.0.9"_s},
+                                          {JobField::BasePort, u"80"_s}}) {
+            JobTexts texts = good;
+            texts.insert(field, text);
+            const auto request = requestFrom({.kind = JobKind::Create}, texts, {});
+            QVERIFY2(!request && request.error().field == field, qPrintable(text));
+        }
+    }
+
+    void onlyChangedSettingsAreRequested()
+    {
+        const NodeSettings present =
+            settingsOfArguments({u"--history"_s, u"1h"_s, u"--insecure"_s, u"--redis=6379"_s});
+        QCOMPARE(commandFor(JobKind::Configure, textsOf({}, present), present), u"cluster configure"_s);
+        QCOMPARE(
+            commandFor(JobKind::Configure, {{JobField::Settings, u"--history 2h\n\ninsecure\n"_s}}, present),
+            u"cluster configure --set history=2h --unset redis"_s);
+    }
+
+    void aScheduleCanBeChangedAndEnded()
+    {
+        JobTexts texts = textsOf({.backup = BackupSchedule{.server = u"db2"_s}}, {});
+        QCOMPARE(commandFor(JobKind::Schedule, texts), u"cluster schedule --when 03:00 --keep 14 --on db2"_s);
+        texts.remove(JobField::Scheduled);
+        QCOMPARE(commandFor(JobKind::Schedule, texts), u"cluster schedule --off"_s);
+    }
+
+    void aPlanLeadsToTheJobThatCarriesItOut()
+    {
+        using Kind = ChangeWish::Kind;
+        const RingOrder join{.kind = Kind::Join, .node = u"n4"_s, .startsNode = true};
+        const RingOrder leave{.kind = Kind::Leave, .node = u"n2"_s};
+        const RingOrder replace{
+            .kind = Kind::Replace, .node = u"n4"_s, .replaces = u"n1"_s, .startsNode = true};
+        QVERIFY(jobOfPlan({join, join}).value() == JobRequest{.kind = JobKind::Add});
+        QVERIFY(jobOfPlan({leave}).value() == JobRequest({.kind = JobKind::Retire, .node = u"n2"_s}));
+        QVERIFY(jobOfPlan({replace}).value() == JobRequest({.kind = JobKind::Replace, .node = u"n1"_s}));
+        QVERIFY(!jobOfPlan({RingOrder{.kind = Kind::Move, .node = u"n2"_s}}).value());
+        QVERIFY(!jobOfPlan({join, leave}));
+    }
+
+    void aPasswordIsAskedInAPrompt()
+    {
+        const std::optional<QString> answer = answerAfter([](SshQuestionDialog& prompt, std::stop_source&) {
+            QTest::keyClicks(prompt.findChild<QLineEdit*>(), u"secret"_s);
+            QTest::keyClick(prompt.findChild<QLineEdit*>(), Qt::Key_Return);
+        });
+        QCOMPARE(answer.value_or(QString()), u"secret"_s);
+    }
+
+    void aCancelledPromptDeclines()
+    {
+        QVERIFY(!answerAfter([](SshQuestionDialog& prompt, std::stop_source&) { prompt.reject(); }));
+    }
+
+    void aJobThatEndsTakesItsPromptAway()
+    {
+        QVERIFY(!answerAfter([](SshQuestionDialog&, std::stop_source& stop) { stop.request_stop(); }));
+    }
+
+private:
+    // Returns a complaint instead of the answer if the prompt does not appear, or does not vanish.
+    static std::optional<QString>
+    answerAfter(const std::function<void(SshQuestionDialog&, std::stop_source&)>& act)
+    {
+        QMainWindow window;
+        window.show();
+        std::stop_source stop;
+        auto answer =
+            std::async(std::launch::async, askInDialogs(),
+                       SshQuestion{.server = u"db1"_s, .text = u"op@db1's password:"_s}, stop.get_token());
+        const auto prompt = [&] { return window.findChild<SshQuestionDialog*>(); };
+        const bool hasAppeared = QTest::qWaitFor([&] { return prompt() != nullptr; });
+        if (hasAppeared)
+            act(*prompt(), stop);
+        const bool hasVanished = QTest::qWaitFor([&] { return prompt() == nullptr; });
+        stop.request_stop();
+        return hasAppeared && hasVanished ? answer.get() : u"no prompt came and went"_s;
+    }
+};
+
+QTEST_MAIN(ServerJobsTest)
+#include "server_jobs_test.moc"

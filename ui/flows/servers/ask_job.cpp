@@ -1,0 +1,94 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/flows/servers/ask_job.h"
+
+#include "nodecore/admin/launch/local/cluster_file.h"
+#include "ui/flows/servers/job_dialog.h"
+#include "ui/flows/servers/job_fields.h"
+#include "ui/session/servers/job_keeper.h"
+#include "ui/session/servers/server_facts.h"
+#include "ui/session/session.h"
+
+namespace ringmaster {
+namespace {
+
+QString rebootRemedies(const ServerFacts& facts)
+{
+    QStringList remedies;
+    for (const ServerStatus& server : facts.servers) {
+        for (const ProcessStatus& node : server.nodes) {
+            if (!node.returnsAfterReboot && !node.rebootRemedy.isEmpty())
+                remedies.append(node.rebootRemedy.contains(server.server)
+                                    ? node.rebootRemedy
+                                    : server.server + QStringLiteral(": ") + node.rebootRemedy);
+        }
+    }
+    remedies.removeDuplicates();
+    return remedies.join(u'\n');
+}
+
+void fillFromServers(JobSetup& setup, const ServerFacts& facts)
+{
+    JobRequest& request = setup.request;
+    setup.settings = facts.record.settings;
+    if (request.kind == JobKind::Destroy)
+        request.cluster = facts.record.name;
+    if (request.kind == JobKind::Schedule)
+        request.backup = facts.record.backup.value_or(BackupSchedule());
+    if (request.kind == JobKind::Start)
+        setup.warning = rebootRemedies(facts);
+    // New nodes take the ports of the first server, for which the firewalls are open.
+    const QList<NodeRecord> nodes = facts.record.activeNodes();
+    if ((request.kind == JobKind::Add || request.kind == JobKind::Replace) && !nodes.isEmpty())
+        request.httpPort = nodes.first().httpPort - nodes.first().place;
+}
+
+void fillFromFolder(JobSetup& setup)
+{
+    const std::optional<ClusterFile> file = ClusterFile::read(setup.folder).value_or(std::nullopt);
+    if (!file)
+        return; // the job's plan says why
+    setup.settings = settingsOfArguments(file->arguments);
+    if (setup.request.kind == JobKind::Destroy)
+        setup.request.cluster = file->cluster;
+}
+
+} // namespace
+
+Result<void> askJob(JobRequest request, Session& session, const Theme& theme, QWidget* window)
+{
+    JobKeeper& jobs = session.jobs();
+    if (jobs.isBusy() && request.kind != JobKind::GoBack)
+        return failure(
+            ErrorCode::Conflict,
+            JobDialog::tr("Another job is under way. Wait for its end, or pause it on the page Servers."));
+    if (jobs.isBusy()) { // the upgrade must have paused before the way back can be planned
+        auto* waiting = new QObject(window);
+        QObject::connect(&jobs, &JobKeeper::changed, waiting, [=, &session, &theme] {
+            if (session.jobs().isBusy())
+                return;
+            session.jobs().disconnect(waiting);
+            waiting->deleteLater();
+            std::ignore = askJob(request, session, theme, window);
+        });
+        jobs.pause();
+        return {};
+    }
+    ClusterSource& source = session.source();
+    JobSetup setup{.request = std::move(request),
+                   .folder = source.place(),
+                   .shell = [&source](const JobRequest&) { return source.shell(); },
+                   .keeper = &jobs};
+    if (const ServerFacts* facts = source.serverFacts())
+        fillFromServers(setup, *facts);
+    else
+        fillFromFolder(setup);
+    const JobKind kind = setup.request.kind;
+    if (kind == JobKind::Destroy)
+        setup.nameToType = setup.request.cluster;
+    else if (session.mark().production && kind != JobKind::Start && kind != JobKind::BackUp)
+        setup.nameToType = session.mark().name;
+    (new JobDialog(std::move(setup), theme, window))->open();
+    return {};
+}
+
+} // namespace ringmaster

@@ -1,0 +1,75 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/flows/servers/authority_dialog.h"
+
+#include "nodecore/admin/servers/cluster_login.h"
+#include "nodecore/admin/servers/ssh/shell_words.h"
+#include "ui/flows/servers/long_text.h"
+#include "ui/flows/servers/path_field.h"
+#include "ui/theme/style_sheet.h"
+#include "ui/widgets/command/command_link.h"
+
+#include <QBoxLayout>
+#include <QDir>
+#include <QLabel>
+#include <QLineEdit>
+
+namespace ringmaster {
+
+using namespace Qt::StringLiterals;
+
+AuthorityDialog::AuthorityDialog(const QString& folder, const QString& cluster, QWidget* parent)
+    : QDialog(parent)
+{
+    setAttribute(Qt::WA_DeleteOnClose);
+    setWindowTitle(tr("Save the authority"));
+    QLabel* words =
+        makeLabel(tr("The authority's key is only on this machine. With a copy, another machine can "
+                     "add and retire nodes and renew certificates. Whoever has the copy can make "
+                     "an administrator's certificate, so keep it as you keep a password."),
+                  u"secondary"_s, this);
+    words->setWordWrap(true);
+    words->setFixedWidth(520);
+    auto* path = new PathField(PathField::Kind::Folder, this);
+    QLineEdit* line = path->line();
+    line->setObjectName(u"authorityFolder"_s);
+    line->setAccessibleName(tr("A new or empty folder"));
+    line->setText(QDir::home().filePath(cluster + u"-authority"_s));
+    auto* problem = new LongText("authorityProblem", 100, this);
+    auto* cancel = new QPushButton(tr("Cancel"), this);
+    cancel->setAutoDefault(false);
+    auto* save = new QPushButton(tr("Save"), this);
+    save->setObjectName(u"saveAuthority"_s);
+    save->setProperty("kind", u"primary"_s);
+    save->setDefault(true);
+    const auto command = [folder, line] {
+        return shellCommand(
+            {u"ringctl"_s, u"cluster"_s, u"save-authority"_s, line->text(), u"--dir"_s, folder});
+    };
+    auto* buttons = new QHBoxLayout;
+    buttons->addWidget(cancel);
+    buttons->addStretch(1);
+    buttons->addWidget(new CommandLink(command, this));
+    buttons->addWidget(save);
+    auto* layout = new QVBoxLayout(this);
+    layout->setSizeConstraint(QLayout::SetFixedSize);
+    layout->setContentsMargins(24, 20, 24, 20);
+    layout->setSpacing(8);
+    layout->addWidget(makeLabel(windowTitle(), u"headline"_s, this));
+    layout->addWidget(words);
+    layout->addWidget(path);
+    layout->addWidget(problem);
+    layout->addSpacing(8);
+    layout->addLayout(buttons);
+    connect(cancel, &QPushButton::clicked, this, &QDialog::reject);
+    connect(line, &QLineEdit::textChanged, save,
+            [save](const QString& text) { save->setEnabled(!text.isEmpty()); });
+    connect(save, &QPushButton::clicked, this, [this, folder, line, problem] {
+        const QString target = QDir::home().absoluteFilePath(line->text());
+        if (const Result<void> done = saveAuthority(folder, target); !done)
+            return problem->setText(done.error().message, u"bad"_s);
+        Q_EMIT saved(target);
+        accept();
+    });
+}
+
+} // namespace ringmaster

@@ -1,0 +1,287 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/flows/servers/job_fields.h"
+
+#include "nodecore/admin/launch/local/base_ports.h"
+#include "nodecore/admin/servers/cluster_record.h"
+
+#include <QDir>
+#include <QRegularExpression>
+
+namespace ringmaster {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr QLatin1StringView faultSetting("enable-fault-injection");
+constexpr int mostKeptBackups = 1000;
+constexpr int lowestServerBasePort = 2024; // the peer ports lie 1000 lower, and need no root
+
+QStringList wordsInField(const QString& text)
+{
+    static const QRegularExpression separator(u"[\\s,]+"_s);
+    return text.split(separator, Qt::SkipEmptyParts);
+}
+
+QString pathInField(const QString& text)
+{
+    return text.isEmpty()
+               ? text
+               : QDir(text.startsWith(u"~/") ? QDir::homePath() + text.mid(1) : text).absolutePath();
+}
+
+// Each of these returns what is wrong with the text, or nothing.
+
+QString readCount(const QString& text, int least, int most, int& count)
+{
+    if (text.isEmpty())
+        return {};
+    bool isNumber = false;
+    count = text.toInt(&isNumber);
+    return isNumber && count >= least && count <= most
+               ? QString()
+               : JobFieldSpec::tr("Type a number from %1 to %2.").arg(least).arg(most);
+}
+
+QString readAddresses(const QString& text, JobRequest& request)
+{
+    request.addresses.clear();
+    for (const QString& word : wordsInField(text)) {
+        const QString server = word.section(u'=', 0, 0);
+        if (!word.contains(u'=') || !request.servers.contains(server))
+            return JobFieldSpec::tr("Write server=address, for servers of the list above.");
+        request.addresses.insert(server, word.section(u'=', 1));
+    }
+    return {};
+}
+
+QString readBasePort(const QString& text, JobRequest& request)
+{
+    int base = usualBasePort;
+    if (QString wrong = readCount(text, lowestServerBasePort, highestBasePort, base); !wrong.isEmpty())
+        return wrong;
+    request.httpPort = base + 1;
+    request.peerPort = peerBasePortFor(base) + 1;
+    return {};
+}
+
+// Takes "name=value", "name value" and "name", each also with dashes before it.
+QString readSettings(const QString& text, const NodeSettings& present, JobRequest& request)
+{
+    static const QRegularExpression line(u"^-{0,2}([a-z][a-z0-9-]*)(?:(?:\\s*=\\s*|\\s+)(.+))?$"_s);
+    NodeSettings wanted;
+    for (const QString& typed : text.split(u'\n')) {
+        if (typed.trimmed().isEmpty())
+            continue;
+        const QRegularExpressionMatch match = line.match(typed.trimmed());
+        if (!match.hasMatch())
+            return JobFieldSpec::tr("\"%1\" is no option. Write name=value.").arg(typed.trimmed());
+        wanted.insert(match.captured(1), match.captured(2).isEmpty() ? u"true"_s : match.captured(2));
+    }
+    request.unset = present.keys();
+    request.unset.removeIf([&](const QString& name) { return wanted.contains(name); });
+    wanted.removeIf([&](NodeSettings::iterator each) { return present.value(each.key()) == each.value(); });
+    request.settings = wanted;
+    return {};
+}
+
+QString readServers(const QString& text, JobRequest& request)
+{
+    request.servers = wordsInField(text);
+    if (request.servers.isEmpty())
+        return JobFieldSpec::tr("Name a server as you would for ssh, such as db1 or op@10.0.0.5.");
+    return request.kind == JobKind::Replace && request.servers.size() > 1
+               ? JobFieldSpec::tr("Name one server.")
+               : QString();
+}
+
+QString readCluster(const QString& text, JobRequest& request)
+{
+    static const QRegularExpression name(u"^[A-Za-z0-9][A-Za-z0-9._-]*$"_s); // it also names a folder
+    request.cluster = text;
+    return name.match(text).hasMatch() ? QString()
+                                       : JobFieldSpec::tr("Type a name of letters, digits, dots and dashes.");
+}
+
+QString readBackupField(JobField field, const QString& text, JobRequest& request)
+{
+    if (field == JobField::Scheduled)
+        request.backup = text.isEmpty() ? std::nullopt : std::optional(BackupSchedule());
+    if (!request.backup || text.isEmpty())
+        return {};
+    if (field == JobField::When)
+        request.backup->when = text;
+    if (field == JobField::BackupServer)
+        request.backup->server = text;
+    return field == JobField::Keep ? readCount(text, 1, mostKeptBackups, request.backup->keep) : QString();
+}
+
+QString readJobField(JobField field, const QString& text, const NodeSettings& present, JobRequest& request)
+{
+    switch (field) {
+    case JobField::Cluster:
+        return readCluster(text, request);
+    case JobField::Servers:
+        return readServers(text, request);
+    case JobField::PerServer:
+        return readCount(text, 1, ClusterRecord::maxNodes, request.nodesPerServer);
+    case JobField::Addresses:
+        return readAddresses(text, request);
+    case JobField::BasePort:
+        return readBasePort(text, request);
+    case JobField::Settings:
+        return readSettings(text, present, request);
+    case JobField::Zones:
+        request.zones = wordsInField(text);
+        break;
+    case JobField::ServerFolder:
+        request.serverFolder = text;
+        break;
+    case JobField::Bundle:
+        request.bundles = text.isEmpty() ? QStringList() : QStringList{pathInField(text)};
+        break;
+    case JobField::Installed:
+        request.installed = text;
+        break;
+    case JobField::Authority:
+        request.authority = pathInField(text);
+        break;
+    case JobField::SshConfig:
+        request.sshConfig = pathInField(text);
+        break;
+    case JobField::Faults:
+        if (!text.isEmpty())
+            request.settings.insert(faultSetting, u"true"_s);
+        break;
+    case JobField::Force:
+        request.isForced = !text.isEmpty();
+        break;
+    default:
+        return readBackupField(field, text, request);
+    }
+    return {};
+}
+
+} // namespace
+
+JobFieldSpec specOf(JobField field)
+{
+    using Input = JobFieldSpec::Input;
+    using Spec = JobFieldSpec;
+    switch (field) {
+    case JobField::Cluster:
+        return {"jobCluster", Input::Line, Spec::tr("Name"), Spec::tr("of the cluster")};
+    case JobField::Servers:
+        return {"jobServers", Input::Line, Spec::tr("Servers"), Spec::tr("as for ssh: db1 db2 op@db3")};
+    case JobField::PerServer:
+        return {"jobPerServer", Input::Line, Spec::tr("Nodes each"), u"1"_s};
+    case JobField::Zones:
+        return {"jobZones", Input::Line, Spec::tr("Zones"), Spec::tr("a b c, taken in turn")};
+    case JobField::Addresses:
+        return {"jobAddresses", Input::Line, Spec::tr("Addresses"),
+                Spec::tr("found by ssh, or db1=10.0.0.1")};
+    case JobField::ServerFolder:
+        return {"jobServerFolder", Input::Line, Spec::tr("Folder there"), Spec::tr("ringmaster/NAME")};
+    case JobField::BasePort:
+        return {"jobBasePort", Input::Line, Spec::tr("Base port"), Spec::tr("8100: ports 8101 and 7101")};
+    case JobField::Bundle:
+        return {"jobBundle", Input::File, Spec::tr("Bundle"), Spec::tr("this machine's program")};
+    case JobField::Installed:
+        return {"jobInstalled", Input::Line, Spec::tr("Program there"), Spec::tr("only if it was installed")};
+    case JobField::Authority:
+        return {"jobAuthority", Input::Folder, Spec::tr("Authority"), Spec::tr("if you have saved it")};
+    case JobField::SshConfig:
+        return {"jobSshConfig", Input::File, Spec::tr("ssh settings"), Spec::tr("~/.ssh/config")};
+    case JobField::Faults:
+        return {"jobFaults", Input::Flag, Spec::tr("Allow fault injection, for demos")};
+    case JobField::Settings:
+        return {"jobSettings", Input::Lines, Spec::tr("Options"), Spec::tr("change-log=64M")};
+    case JobField::Force:
+        return {"jobForce", Input::Flag, Spec::tr("Also if keys are left with fewer replicas")};
+    case JobField::Scheduled:
+        return {"jobScheduled", Input::Flag, Spec::tr("Make backups")};
+    case JobField::When:
+        return {"jobWhen", Input::Line, Spec::tr("When"), Spec::tr("03:00, hourly or every 15m")};
+    case JobField::Keep:
+        return {"jobKeep", Input::Line, Spec::tr("Backups kept"), QString::number(BackupSchedule().keep)};
+    case JobField::BackupServer:
+        break;
+    }
+    return {"jobBackupServer", Input::Line, Spec::tr("On the server"), Spec::tr("the first one")};
+}
+
+JobFieldSet fieldsOf(JobKind kind)
+{
+    using enum JobField;
+    switch (kind) {
+    case JobKind::Create:
+        return {{Cluster, Servers},
+                {PerServer, Zones, Addresses, ServerFolder, BasePort, Bundle, SshConfig, Faults}};
+    case JobKind::Adopt:
+        return {{Cluster, Servers, Authority}, {ServerFolder, Installed, SshConfig}};
+    case JobKind::Add:
+        return {{Servers}, {PerServer, Zones, Addresses, ServerFolder, BasePort, Bundle}};
+    case JobKind::Replace:
+        return {{Servers}, {Addresses, ServerFolder, BasePort, Bundle}};
+    case JobKind::Retire:
+        return {{Force}};
+    case JobKind::Configure:
+        return {{Settings}};
+    case JobKind::Upgrade:
+        return {{Bundle}};
+    case JobKind::Schedule:
+        return {{Scheduled, When, Keep, BackupServer}};
+    default:
+        return {};
+    }
+}
+
+JobTexts textsOf(const JobRequest& request, const NodeSettings& present)
+{
+    NodeSettings settings = present;
+    settings.insert(request.settings);
+    QString lines;
+    for (const auto& [name, value] : settings.asKeyValueRange())
+        lines += name + u'=' + value + u'\n';
+    const bool hasUsualPort = request.httpPort == JobRequest().httpPort;
+    const BackupSchedule backup = request.backup.value_or(BackupSchedule());
+    return {{JobField::Cluster, request.cluster},
+            {JobField::Servers, request.servers.join(u' ')},
+            {JobField::ServerFolder, request.serverFolder},
+            {JobField::BasePort, hasUsualPort ? QString() : QString::number(request.httpPort - 1)},
+            {JobField::Installed, request.installed},
+            {JobField::Settings, lines},
+            {JobField::Scheduled, request.backup ? u"true"_s : QString()},
+            {JobField::When, backup.when},
+            {JobField::Keep, QString::number(backup.keep)},
+            {JobField::BackupServer, backup.server}};
+}
+
+tl::expected<JobRequest, JobFieldError> requestFrom(JobRequest request, const JobTexts& texts,
+                                                    const NodeSettings& present)
+{
+    const JobFieldSet fields = fieldsOf(request.kind);
+    for (const JobField field : fields.main + fields.options) {
+        const QString wrong = readJobField(field, texts.value(field).trimmed(), present, request);
+        if (!wrong.isEmpty())
+            return tl::make_unexpected(JobFieldError{field, wrong});
+    }
+    return request;
+}
+
+NodeSettings settingsOfArguments(const QStringList& arguments)
+{
+    NodeSettings settings;
+    for (qsizetype at = 0; at < arguments.size(); ++at) {
+        const QString option = arguments.at(at).mid(2);
+        if (option.contains(u'=')) {
+            settings.insert(option.section(u'=', 0, 0), option.section(u'=', 1));
+            continue;
+        }
+        const bool hasValue = at + 1 < arguments.size() && !arguments.at(at + 1).startsWith(u"--");
+        settings.insert(option, hasValue ? arguments.at(++at) : u"true"_s);
+    }
+    return settings;
+}
+
+} // namespace ringmaster

@@ -1,0 +1,69 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The fields of each job's form, and the way between their texts and a JobRequest. Pure functions.
+#pragma once
+
+#include "nodecore/admin/servers/job_request.h"
+#include "nodecore/base/result.h"
+
+#include <QCoreApplication>
+
+namespace ringmaster {
+
+enum class JobField {
+    Cluster,
+    Servers,
+    PerServer,
+    Zones,
+    Addresses,
+    ServerFolder,
+    BasePort,
+    Bundle,
+    Installed,
+    Authority,
+    SshConfig,
+    Faults,
+    Settings,
+    Force,
+    Scheduled,
+    When,
+    Keep,
+    BackupServer,
+};
+
+struct JobFieldSpec {
+    enum class Input { Line, Lines, Flag, File, Folder };
+    const char* name; // of its widget
+    Input input;
+    QString label;
+    QString hint = {}; // what an empty field means
+
+    Q_DECLARE_TR_FUNCTIONS(JobFieldSpec)
+};
+
+struct JobFieldSet {
+    QList<JobField> main = {};
+    QList<JobField> options = {}; // folded away at first
+};
+
+// What the user has typed. A flag is set if its text is not empty.
+using JobTexts = QMap<JobField, QString>;
+
+struct JobFieldError {
+    JobField field;
+    QString message;
+};
+
+JobFieldSpec specOf(JobField field);
+JobFieldSet fieldsOf(JobKind kind);
+
+// present: the settings that the nodes have now.
+JobTexts textsOf(const JobRequest& request, const NodeSettings& present);
+// Returns `request` with the values of its kind's fields. Checks only the form of the texts; the job's plan
+// checks their meaning.
+[[nodiscard]] tl::expected<JobRequest, JobFieldError> requestFrom(JobRequest request, const JobTexts& texts,
+                                                                  const NodeSettings& present);
+
+// Returns the options of a command line of ringnode.
+NodeSettings settingsOfArguments(const QStringList& arguments);
+
+} // namespace ringmaster
