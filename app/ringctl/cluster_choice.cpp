@@ -9,6 +9,7 @@
 #include "nodecore/client/member_calls.h"
 
 #include <QFile>
+#include <QHostAddress>
 
 namespace ringmaster::ctl {
 
@@ -70,8 +71,11 @@ Result<void> chooseFolderByUrl(Invocation& in)
     for (const MemberSnapshot& member : cluster.value_or(ClusterSnapshot()).members)
         members.append(member.url());
     in.folder = folderWith(members);
+    // A variable that is left over from a local cluster must not keep the default one from being used.
+    const QString host = in.nodes.first().host();
+    const bool isOwnMachine = host == u"localhost" || QHostAddress(host).isLoopback();
     const bool isSilent = !cluster && exitCodeFor(cluster.error()) == ExitCode::NoAnswer;
-    if (!in.folder.isEmpty() || (isSilent && !in.isSet(u"url"_s)))
+    if (!in.folder.isEmpty() || (isSilent && isOwnMachine && !in.isSet(u"url"_s)))
         return {};
     return failure(
         ErrorCode::Conflict,
@@ -114,9 +118,9 @@ Result<void> chooseCluster(const Command& command, Invocation& in)
 {
     if (in.isSet(u"dir"_s)) {
         in.folder = folderNamed(in.value(u"dir"_s));
-        // "cluster set" has always taken a folder without a cluster.
-        const bool isOptional =
-            command.name == u"cluster set" && !QFile::exists(ClusterFile::pathIn(in.folder));
+        // For "cluster set" a local folder is only the file to update, if the nodes are named otherwise.
+        const bool isOptional = command.name == u"cluster set" && !ClusterRecord::isIn(in.folder) &&
+                                (in.nodesGiven || !QFile::exists(ClusterFile::pathIn(in.folder)));
         return asksNodes(command, in) && !isOptional ? chooseNodesByFolder(in) : Result<void>();
     }
     const bool makesCluster =

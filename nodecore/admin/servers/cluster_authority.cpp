@@ -70,8 +70,12 @@ void ClusterAuthority::dropOlder()
 
 void ClusterAuthority::learnRevocations()
 {
-    const QString own = QString::fromUtf8(readPemFile(path(u"ca.crt"_s)).value_or(QByteArray()));
-    for (const QString& line : revocationsIn(own)) {
+    addRevocationsOf(QString::fromUtf8(readPemFile(path(u"ca.crt"_s)).value_or(QByteArray())));
+}
+
+void ClusterAuthority::addRevocationsOf(const QString& other)
+{
+    for (const QString& line : revocationsIn(other)) {
         if (!m_record.authority.contains(line))
             m_record.authority.prepend(line + u'\n');
     }

@@ -19,6 +19,8 @@ public:
     void dropOlder();
     // Adds the revocations that "ringctl pki revoke" has written into DIR/pki to the record.
     void learnRevocations();
+    // other: the text of a ca.crt.
+    void addRevocationsOf(const QString& other);
     // Makes DIR/pki match the record. Call it after the record is written.
     [[nodiscard]] Result<void> store() const;
 

@@ -122,6 +122,7 @@ Result<ClusterRecord> ClusterRecord::read(const QString& folder)
     const QByteArray bytes = recordBytesIn(folder);
     return fromCopy(bytes, path).map([&bytes](ClusterRecord record) {
         const QJsonValue here = QJsonDocument::fromJson(bytes).object().value("here"_L1);
+        record.sharedRevision = here["shared_revision"_L1].toInteger();
         record.sshConfig = here["ssh_config"_L1].toString();
         record.aliases = textMapFrom(here["aliases"_L1]);
         return record;
@@ -131,7 +132,9 @@ Result<ClusterRecord> ClusterRecord::read(const QString& folder)
 Result<void> ClusterRecord::write(const QString& folder) const
 {
     QJsonObject object = recordJson(*this);
-    object.insert(u"here"_s, QJsonObject{{u"ssh_config"_s, sshConfig}, {u"aliases"_s, textMapJson(aliases)}});
+    object.insert(u"here"_s, QJsonObject{{u"shared_revision"_s, sharedRevision},
+                                         {u"ssh_config"_s, sshConfig},
+                                         {u"aliases"_s, textMapJson(aliases)}});
     return writeDurably(ClusterFile::pathIn(folder), QJsonDocument(object).toJson());
 }
 

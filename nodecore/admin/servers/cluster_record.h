@@ -45,7 +45,7 @@ struct ClusterRecord {
 
     QString id;
     QString name;
-    qint64 revision = 0; // of two copies, the one with the larger revision counts
+    qint64 revision = 0; // grows with each change
     QString authority;   // the text of ca.crt, with its revocations
     NodeSettings settings;
     QString serverFolder;    // as it was first named, for further servers
@@ -54,6 +54,7 @@ struct ClusterRecord {
     std::optional<JobRequest> unfinished; // a job that runs, was interrupted, or has failed
 
     // Of this machine alone; the servers' copies lack them.
+    qint64 sharedRevision = 0; // the latest one that a server is known to have had
     QString sshConfig;
     QMap<QString, QString> aliases; // how this machine names a server for ssh, if not as the record does
 

@@ -86,6 +86,7 @@ QJsonObject toJson(const JobRequest& request)
                        {u"bundles"_s, QJsonArray::fromStringList(request.bundles)},
                        {u"program_folder"_s, request.programFolder},
                        {u"installed"_s, request.installed},
+                       {u"chosen_builds"_s, textMapJson(request.chosenBuilds)},
                        {u"authority"_s, request.authority},
                        {u"ssh_config"_s, request.sshConfig},
                        {u"forced"_s, request.isForced}};
@@ -121,6 +122,7 @@ std::optional<JobRequest> jobRequestFrom(const QJsonObject& object)
                       .bundles = list("bundles"),
                       .programFolder = text("program_folder"),
                       .installed = text("installed"),
+                      .chosenBuilds = textMapFrom(object.value("chosen_builds"_L1)),
                       .backup = scheduleFrom(object.value("backup"_L1)),
                       .authority = text("authority"),
                       .sshConfig = text("ssh_config"),

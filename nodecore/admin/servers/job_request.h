@@ -65,6 +65,9 @@ struct JobRequest {
     QString programFolder = {}; // of this machine; empty: beside this program
     QString installed = {};     // a ringnode on the servers; nothing is uploaded then
 
+    // Upgrade fills this in, by server, so that another machine continues with the same builds.
+    QMap<QString, QString> chosenBuilds = {};
+
     std::optional<BackupSchedule> backup = {};
     QString authority = {}; // a folder with the cluster's ca.key
     QString sshConfig = {}; // Create and Adopt keep it in the record

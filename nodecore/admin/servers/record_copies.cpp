@@ -15,19 +15,23 @@ Result<void> takeNewerCopy(ClusterRecord& record, const ServerFindings& found)
         ClusterRecord::fromCopy(found.record, u"The record on "_s + found.status.server);
     if (!copy && copy.error().code == ErrorCode::Newer)
         return tl::make_unexpected(copy.error());
-    // Of equal revisions the server's counts: this machine may have written its own and reached no server.
-    if (copy && copy->id == record.id && copy->revision >= record.revision) {
+    if (!copy || copy->id != record.id)
+        return {};
+    // Changes of this machine that no server has seen do not count against those of another machine.
+    if (copy->revision > record.sharedRevision) {
+        copy->sharedRevision = copy->revision;
         copy->sshConfig = record.sshConfig;
         copy->aliases = record.aliases;
-        record = *copy;
+        std::swap(record, *copy);
     }
+    ClusterAuthority({}, record).addRevocationsOf(copy->authority);
     return {};
 }
 
 ClusterRecord keepNewerCopy(const QString& folder, ClusterRecord record, const ServerFindings& found)
 {
     ClusterRecord newer = record;
-    if (!takeNewerCopy(newer, found) || newer.revision == record.revision)
+    if (!takeNewerCopy(newer, found) || newer == record)
         return record;
     const auto lock = lockClusterFolder(folder);
     if (!lock || ClusterRecord::read(folder) != record)

@@ -8,8 +8,8 @@
 
 namespace ringmaster {
 
-// Replaces the record by the server's copy unless that is older. Keeps the fields of this machine. Fails only
-// if a newer release has written the copy.
+// Replaces the record by the server's copy if that is news. Keeps the fields of this machine, and the
+// revocations of both. Fails only if a newer release has written the copy.
 [[nodiscard]] Result<void> takeNewerCopy(ClusterRecord& record, const ServerFindings& found);
 // The same for the record in the folder, unless a job runs there. Returns the record afterwards.
 ClusterRecord keepNewerCopy(const QString& folder, ClusterRecord record, const ServerFindings& found);

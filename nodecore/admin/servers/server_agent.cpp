@@ -51,7 +51,8 @@ Result<ToldFacts> runOnServer(const ServerAgent& agent, const QString& commands,
                                                 : u"folder=$PWD/%1\n"_s.arg(shellQuoted(agent.folder))) +
                  shellVariable("cluster", agent.clusterId) +
                  shellVariable("unit", u"ringmaster-"_s + agent.clusterId.left(8)) +
-                 shellVariable("owner", agent.lockOwner) + functions + commands + u'\n';
+                 shellVariable("owner", agent.lockOwner) +
+                 shellVariable("revision", QString::number(agent.revision)) + functions + commands + u'\n';
     const Result<QString> output = agent.shell->run(how);
     if (output)
         return ToldFacts(*output);
@@ -88,6 +89,7 @@ ServerAgent ServerAgent::of(ServerShell& shell, const ClusterRecord& record, con
             .sshName = record.sshNameOf(server),
             .folder = last->folder,
             .clusterId = record.id,
+            .revision = record.revision,
             .stop = std::move(stop)};
 }
 
@@ -101,9 +103,9 @@ Result<void> ServerAgent::call(const QStringList& words, ShellCall how) const
     return ask(words, std::move(how)).map([](const ToldFacts&) {});
 }
 
-ServerFindings ServerAgent::look(qint64 revision) const
+ServerFindings ServerAgent::look(qint64 known) const
 {
-    return findingsOf(*this, ask({u"look"_s, QString::number(revision)}));
+    return findingsOf(*this, ask({u"look"_s, QString::number(known)}));
 }
 
 ServerFindings ServerAgent::examine(const QString& program) const
@@ -145,7 +147,9 @@ Result<void> ServerAgent::put(const ClusterRecord& record, const QList<NodeRecor
     }
     if (!nodes.isEmpty())
         commands << shellCommand({u"put_backup"_s, backupOptionsOf(record, nodes.first()), runBackup});
-    return runOnServer(*this, commands.join(u'\n'), {}).map([](const ToldFacts&) {});
+    ServerAgent before = *this;
+    before.revision = record.revision - 1; // an equal revision there is another job's
+    return runOnServer(before, commands.join(u'\n'), {}).map([](const ToldFacts&) {});
 }
 
 void inParallel(qsizetype count, const std::function<void(qsizetype)>& work)

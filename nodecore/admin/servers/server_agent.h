@@ -15,6 +15,7 @@ struct ServerAgent {
     QString folder;  // absolute, or below the account's home
     QString clusterId = {};
     QString lockOwner = {}; // of a job, whose changes fail while another job holds the server; else empty
+    qint64 revision = 0;    // of that job's record; its changes also fail if the server has a later one
     std::stop_token stop = {};
 
     // REQUIRES: the record has a node on the server, which may be retired.
@@ -26,8 +27,8 @@ struct ServerAgent {
     [[nodiscard]] Result<ToldFacts> ask(const QStringList& words, ShellCall how = {}) const;
     [[nodiscard]] Result<void> call(const QStringList& words, ShellCall how = {}) const;
 
-    // A server that does not answer is a finding too. revision: of the record that the caller has.
-    ServerFindings look(qint64 revision) const;
+    // A server that does not answer is a finding too. known: the revision of the caller's record.
+    ServerFindings look(qint64 known) const;
     // program: the ringnode to look for.
     ServerFindings examine(const QString& program) const;
 

@@ -88,6 +88,7 @@ void takeExamination(ServerFindings& found, const ToldFacts& told)
     for (const QString& socket : told.lines(u"socket"_s))
         found.listeners.append(listenerIn(socket));
     found.unwritable = told.line(u"unwritable"_s);
+    found.isOnNetworkDisk = told.has(u"network-disk"_s);
     found.entries = told.lines(u"entry"_s);
     found.builds = told.lines(u"build"_s);
     found.lockHolder = told.line(u"lock"_s);
@@ -128,6 +129,16 @@ bool ServerFindings::isPortTaken(const QString& address, int port) const
 {
     return listeners.contains(std::pair(QString(), port)) ||
            listeners.contains(std::pair(QHostAddress(address).toString(), port));
+}
+
+QString ServerFindings::problemOfDisk() const
+{
+    constexpr qint64 leastBytesForRecord = 1'000'000;
+    if (!unwritable.isEmpty())
+        return u"On %1, the account %2 cannot write %3."_s.arg(status.server, account, unwritable);
+    if (status.freeBytes < leastBytesForRecord)
+        return u"The disk of %1 is full. Free some space for %2."_s.arg(status.server, folder);
+    return {};
 }
 
 QString ServerFindings::rebootRemedy() const

@@ -51,7 +51,8 @@ struct ServerFindings {
     QString installedVersion; // its answer to --version
     QList<std::pair<QString, int>> listeners; // address and port; an empty address is a wildcard
     QString unwritable;                       // the folder or its parent, if the account cannot write it
-    QStringList entries;                      // of the folder
+    bool isOnNetworkDisk = false;
+    QStringList entries; // of the folder
     QStringList builds;
     QString lockHolder;
     qint64 clockAheadSeconds = 0; // of this machine's
@@ -59,6 +60,8 @@ struct ServerFindings {
     // Unknown if the server does not answer, and Missing unless it holds the node for this cluster.
     ProcessStatus processOf(const QString& node, const QString& cluster) const;
     bool isPortTaken(const QString& address, int port) const;
+    // Says that the folder cannot be written, and what to do; empty if it can. REQUIRES: examine().
+    QString problemOfDisk() const;
     // What lets the nodes return after a reboot, as a sentence.
     QString rebootRemedy() const;
 };

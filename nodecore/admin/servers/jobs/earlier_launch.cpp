@@ -90,6 +90,14 @@ Result<void> recordEarlierLaunch(ManagedCluster& cluster, const QString& serverF
     for (const ServerFindings& server : std::as_const(cluster.found)) {
         if (!server.status.answers)
             return failure(ErrorCode::Unavailable, server.status.problem + u" Leave a lost server out."_s);
+        for (const QString& own :
+             {u"builds"_s, u"backup"_s, u"cluster.json"_s, u"made"_s, u"ports"_s, u"ports.log"_s}) {
+            if (server.clusterId.isEmpty() && server.entries.contains(own))
+                return failure(
+                    ErrorCode::Conflict,
+                    u"On %1, Ringmaster needs the name %2/%3 for itself. Rename what is there."_s.arg(
+                        server.status.server, server.folder, own));
+        }
         if (server.nodes.isEmpty())
             return failure(ErrorCode::Absent,
                            u"%1 has no node in %2."_s.arg(server.status.server, server.folder));
@@ -135,12 +143,11 @@ Result<void> addSupervisionOfLaunch(ManagedCluster& cluster, bool hasAuthorityKe
         if (!build)
             return tl::make_unexpected(build.error());
         builds.insert(server, *build);
-        cluster.found[server].clusterId = cluster.record.id;
         QStringList running;
         for (const NodeRecord& node : cluster.record.nodesOn(server)) {
             cluster.record.node(node.name)->build = build->id;
             nodes.append(node.name);
-            if (cluster.processOf(node).isAlive())
+            if (cluster.found.value(server).nodes.value(node.name).process.isAlive())
                 running.append(node.name);
         }
         claims.append({server, u"Mark %1 as this cluster's"_s.arg(cluster.agent(server).folder),
@@ -157,6 +164,8 @@ Result<void> addSupervisionOfLaunch(ManagedCluster& cluster, bool hasAuthorityKe
     job.addTogether(claims);
     addUploads(cluster, builds);
     job.add({{}, u"Keep the record on each server"_s, [&cluster, nodes, hasAuthorityKey](const Step&) {
+                 for (const QString& server : cluster.record.servers())
+                     cluster.found[server].clusterId = cluster.record.id;
                  return hasAuthorityKey ? certifyNodes(cluster, nodes, NodeKeys::Keep) : cluster.save();
              }});
     job.addTogether(supervision);

@@ -57,6 +57,10 @@ Result<void> planJoining(ManagedCluster& cluster, const ClusterSnapshot& members
         addInstallation(cluster, *newcomers);
     for (const QString& name : newcomers->nodes) {
         const NodeRecord node = *cluster.record.node(name);
+        // The cluster knows the node from an earlier run, so its name must not get a new key.
+        if (findMember(members.members, name) != nullptr &&
+            cluster.processOf(node).state == ProcessStatus::State::Missing)
+            return failure(ErrorCode::Conflict, cluster.processOf(node).problem);
         const ChangeRequest change{.kind = node.replaces.isEmpty() ? ChangeWish::Kind::Join
                                                                    : ChangeWish::Kind::Replace,
                                    .node = name,
@@ -163,7 +167,7 @@ Result<void> planReplacement(ManagedCluster& cluster)
     const NodeRecord* old = cluster.record.node(request.node);
     const QList<NodeRecord> active = cluster.record.activeNodes();
     const bool hasBegun = std::ranges::find(active, request.node, &NodeRecord::replaces) != active.end();
-    if (old == nullptr || (old->phase != NodeRecord::Phase::Member && !hasBegun))
+    if (old == nullptr || (old->phase == NodeRecord::Phase::Retired && !hasBegun))
         return tl::make_unexpected(cluster.record.noSuchNode(request.node));
     const bool runs = cluster.processOf(*old).isAlive();
     return membersForChange(cluster).and_then([&](const ClusterSnapshot& members) -> Result<void> {
@@ -211,6 +215,13 @@ Result<void> planDestruction(ManagedCluster& cluster)
             job.addNote(u"The backups stay on %1, in %2/backups."_s.arg(server, found.folder));
         if (!cluster.holdsCluster(server))
             continue;
+        if (!found.unwritable.isEmpty()) {
+            job.addNote(found.problemOfDisk() + u" Its nodes and files stay."_s);
+            problems.append(job.request.isForced
+                                ? QString()
+                                : found.problemOfDisk() + u" With --force, its files and nodes stay."_s);
+            continue;
+        }
         QStringList nodes;
         for (const NodeRecord& node : std::as_const(cluster.record.nodes))
             nodes.append(node.name);

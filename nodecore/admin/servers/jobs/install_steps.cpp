@@ -118,7 +118,11 @@ Result<void> superviseNodesOn(const ManagedCluster& cluster, const QString& serv
             cluster.processOf(node).state != ProcessStatus::State::Missing)
             words.append(node.name);
     }
-    return cluster.agent(server).call(words);
+    return cluster.agent(server).ask(words).map([&](const ToldFacts& told) {
+        if (told.has(u"denied"_s))
+            cluster.job.addNote(u"The nodes on %1 stay down after a reboot. %2"_s.arg(
+                server, cluster.found.value(server).rebootRemedy()));
+    });
 }
 
 void noteServersWithoutSystemd(ManagedCluster& cluster, const QStringList& servers)

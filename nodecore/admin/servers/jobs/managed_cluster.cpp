@@ -9,6 +9,7 @@
 #include <QCryptographicHash>
 #include <QDir>
 
+#include <atomic>
 #include <condition_variable>
 
 namespace ringmaster {
@@ -122,6 +123,13 @@ Result<void> ManagedCluster::connectToNodes() const
     });
 }
 
+Result<void> ManagedCluster::checkAnyPresent() const
+{
+    const bool isHeld =
+        std::ranges::any_of(record.servers(), [this](const QString& server) { return holdsCluster(server); });
+    return isHeld ? Result<void>() : checkAllPresent({});
+}
+
 Result<void> ManagedCluster::checkLocks() const
 {
     for (const ServerFindings& server : found) {
@@ -142,7 +150,9 @@ Result<void> ManagedCluster::checkAllPresent(const QString& remedy) const
         const bool isMissing =
             process.state == ProcessStatus::State::Missing && node.phase == NodeRecord::Phase::Member;
         if (isMissing || process.state == ProcessStatus::State::Unknown)
-            problems.append(process.problem + u' ' + remedy);
+            problems.append(QString(process.problem + u' ' + remedy).trimmed());
+        else
+            problems.append(found.value(node.server).problemOfDisk());
     }
     return allOf(problems);
 }
@@ -152,7 +162,13 @@ Result<void> ManagedCluster::lock()
     m_renewer.reset(QThread::create([this] { renewLocks(m_stopRenewing.get_token()); }));
     m_renewer->start();
     QStringList servers = record.servers();
-    servers.removeIf([this](const QString& server) { return !holdsCluster(server); });
+    servers.removeIf([this](const QString& server) {
+        // Such a server gets no record, like one that is away. Its nodes can still be stopped and retired.
+        const QString problem = holdsCluster(server) ? found.value(server).problemOfDisk() : QString();
+        if (!problem.isEmpty())
+            job.addNote(problem + u" Its copy of the record and its revocations stay as they are."_s);
+        return !holdsCluster(server) || !problem.isEmpty();
+    });
     return onEachServer(servers, [this](const QString& server) {
         return agent(server).call({u"take_lock"_s}).map([&] {
             const std::lock_guard guard(m_mutex);
@@ -172,7 +188,7 @@ void ManagedCluster::renewLocks(const std::stop_token& stop) const
             ServerAgent server = held.at(index);
             server.stop = stop;
             // If another job has taken the lock, this job's next change there fails.
-            std::ignore = server.call({u"take_lock"_s}, {.timeout = lockRenewalInterval});
+            std::ignore = server.call({u"renew_lock"_s}, {.timeout = lockRenewalInterval});
         });
         guard.lock();
     }
@@ -201,18 +217,23 @@ QStringList ManagedCluster::heldServers() const
 Result<void> ManagedCluster::save()
 {
     ++record.revision;
-    const auto putOn = [this](const QString& server) {
+    std::atomic<bool> isShared = false;
+    const auto putOn = [&](const QString& server) {
         QList<NodeRecord> nodes = record.nodesOn(server);
         // A member that its server has lost gets nothing: somebody else may own that server now.
         nodes.removeIf([&](const NodeRecord& node) {
             return node.phase == NodeRecord::Phase::Member &&
                    processOf(node).state == ProcessStatus::State::Missing;
         });
-        return agent(server).put(record, nodes);
+        return agent(server).put(record, nodes).map([&] { isShared = true; });
     };
-    return record.write(folder).and_then([this] { return authority().store(); }).and_then([&] {
-        return onEachServer(heldServers(), putOn);
-    });
+    const Result<void> saved =
+        record.write(folder).and_then([this] { return authority().store(); }).and_then([&] {
+            return onEachServer(heldServers(), putOn);
+        });
+    if (isShared)
+        record.sharedRevision = record.revision;
+    return saved;
 }
 
 ServerAgent ManagedCluster::agent(const QString& server) const
@@ -229,7 +250,21 @@ ProcessStatus ManagedCluster::processOf(const NodeRecord& node) const
 
 bool ManagedCluster::holdsCluster(const QString& server) const
 {
-    return found.value(server).clusterId == record.id;
+    // A wiped server may have got a replacement under another name. The folder is then that one's.
+    QString holder = server;
+    const NodeRecord own = record.nodesOn(server).value(0);
+    for (const NodeRecord& node : record.activeNodes()) {
+        if (node.address == own.address && node.folder == own.folder)
+            holder = node.server;
+    }
+    return holder == server && found.value(server).clusterId == record.id;
+}
+
+bool ManagedCluster::hasOutdatedCopy() const
+{
+    return std::ranges::any_of(record.servers(), [this](const QString& server) {
+        return holdsCluster(server) && found.value(server).record != record.copy();
+    });
 }
 
 QList<QUrl> ManagedCluster::memberUrls() const

@@ -24,9 +24,13 @@ public:
     // Lets this process reach the nodes and sign in. Changes nothing on a server.
     [[nodiscard]] Result<void> connectToNodes() const;
 
+    // Fails unless some server holds the cluster: only the servers know whether this machine's record is
+    // current.
+    [[nodiscard]] Result<void> checkAnyPresent() const;
     // Fails while a job of another machine runs.
     [[nodiscard]] Result<void> checkLocks() const;
-    // Fails with the problem of each server that does not answer or lacks a member. remedy: a sentence.
+    // Fails with the problem of each server that does not answer, lacks a member, or cannot write. remedy: a
+    // sentence.
     [[nodiscard]] Result<void> checkAllPresent(const QString& remedy) const;
 
     // Keeps other jobs off the servers that hold the cluster, as long as this object lives.
@@ -38,11 +42,13 @@ public:
     // Writes the record here, then on the servers that hold the cluster, with their nodes' files.
     [[nodiscard]] Result<void> save();
 
+    // Its changes are refused after the next save().
     ServerAgent agent(const QString& server) const;
     ClusterAuthority authority() { return {folder, record}; }
     // As it was when the job began.
     ProcessStatus processOf(const NodeRecord& node) const;
     bool holdsCluster(const QString& server) const;
+    bool hasOutdatedCopy() const; // on some server that holds the cluster
     // Of the members; a new node may not know the cluster yet.
     QList<QUrl> memberUrls() const;
     // Fails with PreconditionFailed if the node's process has ended or keeps crashing.

@@ -168,7 +168,7 @@ QString placeOnSite(ManagedCluster& cluster, const Site& site, BuildChooser& cho
 
 QString serverFolderOf(const QString& typed)
 {
-    return QDir::cleanPath(typed.startsWith("~/"_L1) ? typed.mid(2) : typed);
+    return QDir::cleanPath(typed.startsWith("~/"_L1) ? u"."_s + typed.mid(1) : typed);
 }
 
 Result<void> checkPlacement(const JobRequest& request)

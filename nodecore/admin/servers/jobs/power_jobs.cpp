@@ -12,7 +12,9 @@ namespace {
 
 Job::Task absentNodeTask(const ProcessStatus& process)
 {
-    return {process.node, u"Not possible: %1"_s.arg(process.problem),
+    return {process.node,
+            process.state == ProcessStatus::State::Missing ? u"Not possible: its server does not hold it"_s
+                                                           : u"Not possible: its server does not answer"_s,
             [problem = process.problem](const Step&) {
                 return Result<void>(failure(ErrorCode::Unavailable, problem));
             }};
@@ -27,6 +29,19 @@ bool lacksSupervision(const ManagedCluster& cluster, const QString& server)
             std::ranges::any_of(cluster.record.nodesOn(server), [&](const NodeRecord& node) {
                 return !cluster.processOf(node).returnsAfterReboot;
             }));
+}
+
+Result<void> admitJoinedNodes(ManagedCluster& cluster)
+{
+    return membersAt(cluster.job, cluster.memberUrls()).and_then([&](const ClusterSnapshot& ring) {
+        for (NodeRecord& node : cluster.record.nodes) {
+            const MemberSnapshot* member = findMember(ring.members, node.name);
+            if (node.phase == NodeRecord::Phase::New && member != nullptr &&
+                member->state == MemberState::Ready)
+                node.phase = NodeRecord::Phase::Member;
+        }
+        return cluster.save();
+    });
 }
 
 } // namespace
@@ -47,12 +62,14 @@ Result<void> planStart(ManagedCluster& cluster)
                           }});
     }
     job.addTogether(units);
+    bool hasNewNodes = false;
     QList<Job::Task> starts;
     for (const NodeRecord& node : cluster.record.activeNodes()) {
         using enum ProcessStatus::State;
         const ProcessStatus process = cluster.processOf(node);
-        if (node.phase == NodeRecord::Phase::New)
+        if (node.phase == NodeRecord::Phase::New && !process.hasData)
             continue;
+        hasNewNodes = hasNewNodes || node.phase == NodeRecord::Phase::New;
         if (process.state == Unknown || process.state == Missing) {
             starts.append(absentNodeTask(process));
             continue;
@@ -68,6 +85,10 @@ Result<void> planStart(ManagedCluster& cluster)
                        }});
     }
     job.addTogether(starts);
+    if (hasNewNodes && !cluster.record.unfinished)
+        job.add({{},
+                 u"Note the nodes that have joined after their job was given up"_s,
+                 [&cluster](const Step&) { return admitJoinedNodes(cluster); }});
     return {};
 }
 

@@ -94,7 +94,9 @@ void addFarewell(ManagedCluster& cluster, const QString& name, NodeData data)
     addMoveOfSchedule(cluster, node);
     // Before the revocation, because the record's servers are those of the nodes that are not retired: a job
     // that is continued would not look at this one again.
-    if (cluster.holdsCluster(node.server)) {
+    if (cluster.holdsCluster(node.server) && !cluster.found.value(node.server).unwritable.isEmpty()) {
+        job.addNote(cluster.found.value(node.server).problemOfDisk() + u" The files of %1 stay."_s.arg(name));
+    } else if (cluster.holdsCluster(node.server)) {
         const bool keepsData = data == NodeData::Keep && cluster.processOf(node).hasData;
         job.add({name, u"Stop it, and remove its files from %1"_s.arg(node.server),
                  [&cluster, node, data](const Step&) {

@@ -227,7 +227,9 @@ Result<QString> checkRingChange(const Job& job, const QList<QUrl>& cluster, cons
         return failure(ErrorCode::Conflict,
                        u"The change would wait for %1. Start, replace or retire %1 first."_s.arg(
                            plan->waitsFor.join(u", "_s)));
-    return plan->objects() == 0 ? u"no keys move"_s : u"about %L1 keys move"_s.arg(plan->objects());
+    if (plan->objects() < 2)
+        return plan->objects() == 0 ? u"no keys move"_s : u"one key moves"_s;
+    return u"about %L1 keys move"_s.arg(plan->objects());
 }
 
 Result<void> changeRing(const Step& step, const QList<QUrl>& cluster, const ChangeRequest& change)

@@ -32,8 +32,7 @@ bool runsAs(const ServerFindings& server, const NodeRecord& target)
 Result<void> bringTo(const Step& step, ManagedCluster& cluster, const NodeRecord& target,
                      bool mayServe = true)
 {
-    const ServerAgent agent = cluster.agent(target.server);
-    const ServerFindings now = agent.look(cluster.record.revision);
+    const ServerFindings now = cluster.agent(target.server).look(cluster.record.revision);
     const ProcessStatus process = now.processOf(target.name, cluster.record.id);
     if (!now.status.answers)
         return failure(ErrorCode::Unavailable, process.problem);
@@ -42,7 +41,8 @@ Result<void> bringTo(const Step& step, ManagedCluster& cluster, const NodeRecord
         return std::exchange(node, target) == target ? Result<void>() : cluster.save();
     };
     const auto restart = [&] {
-        return store().and_then([&] { return agent.act(target.name, NodeAct::Restart); });
+        return store().and_then(
+            [&] { return cluster.agent(target.server).act(target.name, NodeAct::Restart); });
     };
     const ProcessCheck check = cluster.checkOf(target.name);
     const auto await = [&] { return awaitNode(step, target.name, target.url(), check); };
@@ -163,8 +163,9 @@ Result<void> removeOldBuilds(const ManagedCluster& cluster)
     return removed;
 }
 
-// builds: by server.
-Result<void> planBuilds(ManagedCluster& cluster, const Targets& targets, const QMap<QString, Build>& builds)
+// builds: by server. untouched: the nodes of the record before the job.
+Result<void> planBuilds(ManagedCluster& cluster, const Targets& targets, const QMap<QString, Build>& builds,
+                        const QList<NodeRecord>& untouched)
 {
     QStringList problems;
     for (const auto& [server, build] : builds.asKeyValueRange()) {
@@ -178,9 +179,10 @@ Result<void> planBuilds(ManagedCluster& cluster, const Targets& targets, const Q
     const bool isFirstRun = !cluster.record.unfinished;
     cluster.job.add({{},
                      u"Check that the build takes the options and the cluster's protocol"_s,
-                     [&cluster, targets, isFirstRun](const Step&) {
+                     [&cluster, targets, untouched, isFirstRun](const Step&) {
                          const Result<void> checked = checkBuilds(cluster, targets);
                          if (!checked && checked.error().code == ErrorCode::Conflict && isFirstRun) {
+                             cluster.record.nodes = untouched;
                              cluster.record.unfinished.reset();
                              std::ignore = cluster.save().and_then([&] { return removeOldBuilds(cluster); });
                          }
@@ -253,42 +255,39 @@ Result<void> planUpgrade(ManagedCluster& cluster)
     BuildChooser chooser(cluster);
     QMap<QString, Build> builds;
     for (const QString& server : cluster.record.servers()) {
-        const Result<Build> build = chooser.requested(server);
+        QString& chosen = cluster.job.request.chosenBuilds[server];
+        const Result<Build> build =
+            chosen.isEmpty() ? chooser.requested(server) : chooser.known(server, chosen);
         if (!build)
             return tl::make_unexpected(build.error());
-        builds.insert(server, *build);
+        chosen = builds.insert(server, *build)->id;
     }
+    // All nodes note their way back now, so that those which the job does not reach stay where they are.
+    const QList<NodeRecord> before = cluster.record.nodes;
     Targets targets = cluster.record.activeNodes();
     for (NodeRecord& target : targets) {
-        if (const QString id = builds.value(target.server).id; target.build != id)
-            target.previousBuild = std::exchange(target.build, id);
+        const QString was = std::exchange(target.build, builds.value(target.server).id);
+        if (was != target.build && (!cluster.record.unfinished || target.previousBuild.isEmpty()))
+            cluster.record.node(target.name)->previousBuild = target.previousBuild = was;
     }
     if (!needsRolling(cluster, targets) && !cluster.record.unfinished) {
         cluster.job.addNote(u"All nodes have the build %1."_s.arg(targets.first().build));
         return {};
     }
     cluster.job.addNote(u"The nodes can go back to their previous build until you finalize the upgrade."_s);
-    return planBuilds(cluster, targets, builds);
+    return planBuilds(cluster, targets, builds, before);
 }
 
 Result<void> planGoingBack(ManagedCluster& cluster)
 {
     if (const Result<void> present = cluster.checkAllPresent(rollingRemedy); !present)
         return present;
-    // Nodes that an unfinished upgrade has not reached still run the build that the others return to.
     Targets targets = cluster.record.activeNodes();
-    QStringList earlierBuilds;
-    for (const NodeRecord& node : std::as_const(targets))
-        earlierBuilds.append(node.previousBuild);
     BuildChooser chooser(cluster);
     QMap<QString, Build> builds;
     for (NodeRecord& target : targets) {
         if (target.previousBuild.isEmpty())
             continue;
-        if (earlierBuilds.contains(target.build)) {
-            cluster.record.node(target.name)->previousBuild = target.previousBuild = QString();
-            continue;
-        }
         target.build = std::exchange(target.previousBuild, QString());
         const Result<Build> build = chooser.known(target.server, target.build);
         if (!build)
@@ -299,7 +298,7 @@ Result<void> planGoingBack(ManagedCluster& cluster)
         cluster.job.addNote(u"No node has a previous build."_s);
         return {};
     }
-    return planBuilds(cluster, targets, builds);
+    return planBuilds(cluster, targets, builds, cluster.record.nodes);
 }
 
 QString settingsText(const JobRequest& request)

@@ -36,6 +36,9 @@ QString problemOfServer(const ServerFindings& server, const QString& clusterId)
     if (!server.unwritable.isEmpty())
         return u"On %1, the account %2 cannot write %3. Choose another folder, or ask the administrator for "
                "it."_s.arg(name, server.account, server.unwritable);
+    if (server.isOnNetworkDisk)
+        return u"On %1, %2 is on a network file system, which other servers may share. Choose a folder on a local disk."_s
+            .arg(name, server.folder);
     if (!server.entries.isEmpty())
         return u"On %1, %2 holds other files, such as %3. Choose a new or an empty folder."_s.arg(
             name, server.folder, server.entries.first());

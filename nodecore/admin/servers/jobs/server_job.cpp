@@ -153,7 +153,11 @@ Result<void> openFor(ManagedCluster& cluster)
         request.kind == JobKind::Continue && stored && stored->unfinished)
         request.installed = stored->unfinished->installed;
     return cluster.open().and_then([&] { return cluster.checkLocks(); }).and_then([&] {
-        return settleRequest(request, cluster);
+        return settleRequest(request, cluster).and_then([&] {
+            const bool mayFindNone = request.kind == JobKind::Create || request.kind == JobKind::Adopt ||
+                                     request.kind == JobKind::Destroy;
+            return mayFindNone ? Result<void>() : cluster.checkAnyPresent();
+        });
     });
 }
 
@@ -163,8 +167,11 @@ Result<void> runPlannedJob(ManagedCluster& cluster)
     std::optional<JobRequest>& unfinished = cluster.record.unfinished;
     const JobKind kind = job.request.kind;
     const bool owns = isKeptInRecord(kind) || (unfinished && unfinished->kind == kind);
-    if (!job.hasSteps() && !(owns && unfinished))
-        return {};
+    if (!job.hasSteps() && !(owns && unfinished)) {
+        // The last save of an earlier run may not have reached all servers.
+        return cluster.hasOutdatedCopy() ? cluster.lock().and_then([&] { return cluster.save(); })
+                                         : Result<void>();
+    }
     if (owns)
         unfinished = job.request;
     // These two write their first record when they have its authority.

@@ -1,12 +1,16 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-# shellcheck shell=sh disable=SC2015,SC2154 # the caller sets $folder, $cluster, $unit and $owner
+# shellcheck shell=sh disable=SC2015,SC2154 # the caller sets $folder, $cluster, $unit, $owner and $revision
 # Functions that start and stop nodes.
 
 # Enters the cluster's folder. Nothing is ever changed in a folder of another cluster, or beside another job.
 enter() {
     cd "$folder" 2>/dev/null && [ "$(marked cluster.id)" = "$cluster" ] || die "$folder does not hold this cluster."
     holder=$(lock_holder)
-    [ -z "$owner" ] || [ -z "$holder" ] || [ "$holder" = "$owner" ] || die "Another job runs, from ${holder#* }."
+    [ -n "$owner" ] || return 0
+    [ -z "$holder" ] || [ "$holder" = "$owner" ] || die "Another job runs, from ${holder#* }."
+    # The job's machine may have slept for longer than its lock lasts.
+    stored=$(marked cluster.revision)
+    [ "${stored:-0}" -le "$revision" ] || die "Another job has changed the cluster since this one began. Run this one again."
 }
 
 enter_for_node() {
@@ -56,7 +60,7 @@ start_node() {
 end_node() {
     # "run" looks at the mark and notes its process under the same lock.
     exec 9<"$1" && flock 9
-    mark "$1/down" "$3"
+    (mark "$1/down" "$3") 2>/dev/null # on a disk that takes no writes, no node starts either
     find_process "$1"
     exec 9<&-
     [ -n "$pid" ] || return 0
@@ -85,7 +89,7 @@ remove_unit() {
     for file in "$@"; do
         [ -f "$units/$file" ] || continue
         systemctl --user disable --now "$file" >/dev/null 2>&1
-        systemctl --user clean --what=state "$file" >/dev/null 2>&1
+        rm -f "${XDG_DATA_HOME:-$HOME/.local/share}/systemd/timers/stamp-$file"
         rm -f "$units/$file" "$units/default.target.wants/$file" "$units/timers.target.wants/$file"
         systemctl --user daemon-reload >/dev/null 2>&1
         systemctl --user reset-failed "$file" >/dev/null 2>&1
@@ -97,12 +101,16 @@ remove_unit() {
 supervise() {
     enter
     has_systemd || return 0
-    lingers || loginctl --no-ask-password enable-linger >/dev/null 2>&1 || return 0
-    await 10 can_use_systemd || return 0
+    if ! { lingers || loginctl --no-ask-password enable-linger >/dev/null 2>&1; } || ! await 10 can_use_systemd; then
+        tell denied
+        return 0
+    fi
     mkdir -p "$units"
     for node in "$@"; do
         put "$units/$unit-$node.service" "[Unit]
 Description=Ringmaster node $node
+# Several servers may share the account's home.
+ConditionPathExists=$(printf '%s' "$folder/$node/run" | sed 's/%/%%/g')
 StartLimitIntervalSec=0
 
 [Service]

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-# shellcheck shell=sh disable=SC2154 # the caller sets $folder, $cluster, $unit and $owner
+# shellcheck shell=sh disable=SC2154 # the caller sets $folder, $cluster, $unit, $owner and $revision
 # Functions that write and remove a cluster's files. Each can be repeated after an interruption.
 
 # Makes the folder this cluster's, unless it is another's.
@@ -13,13 +13,13 @@ claim() {
     take_lock
 }
 
-# Also renews the lock.
 take_lock() {
     exec 9<"$folder" && flock 9
     enter
     mark job.lock "$owner"
 }
 
+renew_lock() { [ "$(marked "$folder/job.lock")" != "$owner" ] || touch -hc "$folder/job.lock"; }
 drop_lock() { [ "$(marked "$folder/job.lock")" != "$owner" ] || rm -f "$folder/job.lock"; }
 
 # put_record REVISION TEXT
@@ -99,7 +99,7 @@ remove_node() {
     cd "$1" || exit
     rm -f run # ends a keeper
     [ -n "${2-}" ] || rm -rf data node.log node.log.old
-    rm -rf tls
+    rm -rf tls || die "The files of $1 cannot be removed."
     rm -f options options.new run.new build process node.pid first-start down cluster.name
     cd .. || exit
     rmdir "$1" 2>/dev/null || true
@@ -108,6 +108,7 @@ remove_node() {
 # Removes all that is left after remove_node, except the backups.
 leave_server() {
     stop_listening
+    for node in */cluster.name; do [ ! -f "$node" ] || return 0; done
     set_timer ''
     made=$(marked made)
     rm -rf builds backup

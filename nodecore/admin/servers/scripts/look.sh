@@ -65,9 +65,10 @@ examine() {
     nearest=$folder
     until [ -e "$nearest" ]; do nearest=$(dirname "$nearest"); done
     [ -d "$nearest" ] && [ -w "$nearest" ] || tell unwritable "$nearest"
+    case $(stat -f -c %T "$nearest" 2>/dev/null) in nfs* | cifs | smb* | afs | ceph) tell network-disk ;; esac
     if cd "$folder" 2>/dev/null; then
         for entry in * .[!.]*; do
-            [ ! -e "$entry" ] || [ "$entry" = lost+found ] || [ "$entry" = backups ] || tell entry "$entry"
+            case $entry in lost+found | backups | backups-until-*) ;; *) [ ! -e "$entry" ] || tell entry "$entry" ;; esac
         done
         for build in builds/*/bundle.txt; do [ ! -f "$build" ] || tell build "$(basename "${build%/*}")"; done
         tell lock "$(lock_holder)"

@@ -10,6 +10,12 @@ node='' urls='' keep=''
 unset RINGCTL_TOKEN RINGCTL_KEY
 ringctl=$PWD/$node/build/bin/ringctl
 
+# A cluster that was destroyed may have left its backups here, and a folder takes those of one cluster only.
+if [ ! -L backup/begun ]; then
+    [ ! -e backups ] || mv backups "backups-until-$(date +%Y%m%d-%H%M%S)"
+    mark backup/begun yes
+fi
+
 # A node's certificate may read everything, so the server needs no further key.
 outcome=failed
 if words=$("$ringctl" backup ./backups --keep "$keep" --url "$urls" --ca "$node/tls/ca.crt" --cert "$node/tls/node.crt" 2>&1) &&

@@ -25,7 +25,7 @@ find_process .
 # Sets $generation, and the arguments.
 # shellcheck source=/dev/null
 . ./options
-mark process "$$:$(started_at $$):$(this_boot):$generation"
+(mark process "$$:$(started_at $$):$(this_boot):$generation") || exit 3
 exec 9<&-
 echo $$ >node.pid
 [ ! -f node.log ] || [ "$(wc -c <node.log)" -le 4194304 ] || mv -f node.log node.log.old
