@@ -69,6 +69,7 @@ set(cluster LABELS slow USES ringnode_parts NEEDS ${ringmaster_programs})
 ringmaster_suites(cluster_ssh LABELS slow NEEDS ringnode ringctl FILES cluster/servers/ssh_*_test.cpp cluster/servers/bundle_test.cpp
     cluster/servers/port_probe_test.cpp)
 ringmaster_suites(cluster_ringctl ${cluster} FILES cluster/ringctl_*_test.cpp)
+ringmaster_suites(cluster_servers ${cluster} FILES cluster/servers/*_test.cpp)
 ringmaster_suites(cluster_a_to_k  ${cluster} FILES cluster/[a-k]*_test.cpp)
 ringmaster_suites(cluster_ring    ${cluster} FILES cluster/r[i-z]*_test.cpp)
 ringmaster_suites(cluster         ${cluster} FILES cluster/*_test.cpp)

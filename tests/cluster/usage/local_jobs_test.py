@@ -1,0 +1,80 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The jobs and the acts on nodes for a cluster on this machine, and which cluster a command means."""
+
+import json
+import socket
+import unittest
+from pathlib import Path
+
+from usage import Usage, wait_for
+
+
+class LocalJobs(Usage):
+    def start(self, folder, *options):
+        self.addCleanup(self.box.run, "ringctl", "cluster", "stop", "--dir", folder)
+        self.box.ctl("cluster", "start", "--detach", "--base-port", 0, "--dir", folder, *options)
+        return folder
+
+    def nodes(self, folder):
+        report = json.loads(self.box.run("ringctl", "cluster", "status", "--json", "--dir", folder).stdout)
+        return {node["name"]: node for node in report["nodes"]}
+
+    def command_lines(self, folder):
+        return [Path(f"/proc/{node['pid']}/cmdline").read_text() for node in self.nodes(folder).values()]
+
+    def test_a_command_acts_on_the_cluster_that_the_address_names(self):
+        default = self.start(self.box.folder / ".local/share/ringmaster/local", "--nodes", 2)
+        other = self.start("other", "--nodes", 2)
+        by_hand = self.cluster(size=2)[0].url
+        for command in (["kill", "n2"], ["pause", "n2"], ["stop"], ["configure", "--set", "history=1", "--yes"]):
+            self.assertIn("does not manage", self.said(6, "cluster", *command, "--url", by_hand))
+        self.assertIn("does not manage", self.said(6, "cluster", "kill", "n2", RINGCTL_URL=by_hand))
+        self.said(0, "cluster", "kill", "n2", "--url", self.nodes(other)["n1"]["url"])
+        self.assertEqual([self.nodes(folder)["n2"]["state"] for folder in (default, other)], ["serving", "died"])
+
+    def test_the_folder_has_the_addresses_and_one_node_can_be_paused_stopped_and_started(self):
+        folder = self.start("shop")
+        self.said(0, "put", "greeting", "hello", "--dir", folder)
+        self.said(0, "cluster", "pause", "n1", "--dir", folder)
+        wait_for("n1 is frozen", lambda: "State:\tT" in Path(f"/proc/{self.nodes(folder)['n1']['pid']}/status").read_text())
+        self.said(0, "cluster", "resume", "n1", "--dir", folder)
+        self.said(0, "cluster", "stop", "n1", "--dir", folder)
+        self.assertIn("stopped exit_code=0", self.said(0, "cluster", "logs", "n1", "--lines", 1, "--dir", folder))
+        self.said(6, "cluster", "pause", "n1", "--dir", folder)
+        self.assertEqual(self.box.ctl("--dir", folder, "get", "greeting"), "hello\n")
+        self.said(0, "cluster", "start", "n1", "--dir", folder)
+        self.said(0, "cluster", "status", "--dir", folder)
+
+    def test_an_option_is_checked_applied_and_taken_back(self):
+        folder = self.start("shop", "--set", "cache-mb=16", "--history", 2)
+        configure = ["cluster", "configure", "--yes", "--dir", folder]
+        before = self.nodes(folder)
+        self.assertIn("--cache-mb", self.said(2, *configure, "--set", "cache-mb=plenty"))
+        self.assertIn("Restart with", self.said(0, *configure, "--set", "cache-mb=32", "--dry-run"))
+        self.assertEqual(self.nodes(folder), before)
+        self.said(0, *configure, "--set", "cache-mb=32", "--unset", "history")
+        for line in self.command_lines(folder):
+            self.assertEqual((line.count("--cache-mb"), "--cache-mb=32" in line, "--history" in line), (1, True, False))
+        # The options are checked for one node, and only n2 cannot open this file.
+        with socket.socket(socket.AF_UNIX) as unwritable:
+            unwritable.bind(str(self.box.folder / folder / "n2/audit"))
+            self.assertIn("was taken back", self.said(1, *configure, "--set", "audit-log=audit"))
+        self.assertFalse([line for line in self.command_lines(folder) if "--audit-log" in line])
+
+    def test_a_node_retires_and_the_cluster_is_destroyed(self):
+        folder = self.start("shop", "--nodes", 4)
+        self.said(0, "put", "greeting", "hello", "--dir", folder)
+        self.said(0, "cluster", "retire", "n1", "--yes", "--dir", folder)
+        self.assertEqual(self.nodes(folder)["n1"]["pid"], 0)
+        self.assertEqual(self.box.ctl("get", "greeting", "--quorum", 3, "--dir", folder), "hello\n")
+        self.assertIn("Add a node first", self.said(6, "cluster", "retire", "n2", "--yes", "--dir", folder))
+        pids = [node["pid"] for node in self.nodes(folder).values() if node["pid"]]
+        notes = self.save("shop/notes", "mine")
+        self.assertIn("is called local", self.said(6, "cluster", "destroy", "shop", "--dir", folder))
+        self.said(0, "cluster", "destroy", "local", "--dir", folder)
+        self.assertEqual(list(notes.parent.iterdir()), [notes])
+        wait_for("the nodes have ended", lambda: not any(Path(f"/proc/{pid}/fd/2").exists() for pid in pids))
+
+
+if __name__ == "__main__":
+    unittest.main()
