@@ -269,7 +269,7 @@ void MainWindow::showStartPage()
     else if (phase == Phase::Failed)
         m_start->showFailed(facts.nodes, m_source.place(), m_source.problem(), facts.snapshot.connected);
     else if (m_source.isOnServers())
-        m_start->showLoggingIn(facts.nodes);
+        m_start->showLoggingIn();
     else
         m_start->showStarting(facts.nodes, m_source.place(), facts.managesProcesses,
                               facts.managesProcesses ? QString() : m_source.problem());

@@ -104,9 +104,9 @@ void StartPage::showStarting(const QList<NodeRow>& nodes, const QString& place, 
     m_clusters->setVisible(!problem.isEmpty());
 }
 
-void StartPage::showLoggingIn(const QList<NodeRow>& nodes)
+void StartPage::showLoggingIn()
 {
-    showStarting(nodes, {}, false);
+    showStarting({}, {}, false);
     m_title->setText(tr("Logging in to the servers"));
     m_words->setText(tr("With your own ssh, its settings and its agent."));
 }

@@ -25,7 +25,7 @@ public:
     // place: the folder or the address. problem: why a cluster elsewhere does not answer; may be empty.
     void showStarting(const QList<NodeRow>& nodes, const QString& place, bool local,
                       const QString& problem = {});
-    void showLoggingIn(const QList<NodeRow>& nodes); // of a cluster on servers
+    void showLoggingIn(); // of a cluster on servers
     // problem: a text for people. anyServing: some nodes serve, so the user may continue with them.
     void showFailed(const QList<NodeRow>& nodes, const QString& place, const QString& problem,
                     bool anyServing);

@@ -163,7 +163,7 @@ JobWords jobWordsOf(const JobRequest& request)
                 JobWords::tr("Continue")};
     case JobKind::Abandon:
         return {JobWords::tr("Give up the job"),
-                JobWords::tr("What the job has done stays as it is. Other jobs can then begin."),
+                JobWords::tr("No other job can begin until this one is finished or given up."),
                 JobWords::tr("Give up"), true};
     default:
         return wordsOfUpkeep(request.kind);

@@ -25,7 +25,7 @@ JobBanner bannerOfOwn(const JobProgress& own, const BannerSources& from)
     const bool isRecorded = from.unfinished && (own.request.kind == from.unfinished->kind ||
                                                 own.request.kind == JobKind::Continue);
     const JobRequest& job = isRecorded ? *from.unfinished : own.request;
-    JobBanner banner{.title = visibleText(own.plan.title.isEmpty() ? titleOf(job) : own.plan.title),
+    JobBanner banner{.title = visibleText(isRecorded ? titleOf(job) : own.plan.title),
                      .stages = stagesOf(own.plan)};
     if (own.state == JobRun::State::Done) {
         banner.hint = JobBanner::tr("✓ Done");

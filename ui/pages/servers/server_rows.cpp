@@ -12,6 +12,7 @@ namespace ringmaster {
 namespace {
 
 constexpr qint64 secondsADay = 86'400;
+constexpr qsizetype shownBuildDigits = 6;
 constexpr double crowdedDisk = 0.85;
 constexpr double fullDisk = 0.97;
 
@@ -114,6 +115,13 @@ void addCertificate(ServerRow& row, const QDateTime& expires, const QDateTime& n
         cell.health = left > 0 ? Health::Warning : Health::Bad;
 }
 
+bool haveSeveralBuilds(const ServerFacts& facts)
+{
+    const QList<NodeRecord> nodes = facts.record.activeNodes();
+    return std::ranges::any_of(nodes,
+                               [&](const NodeRecord& node) { return node.build != nodes.first().build; });
+}
+
 ServerRow rowOfNode(const NodeRow& node, const ServerRowSources& from)
 {
     NodeOnServer on;
@@ -135,8 +143,12 @@ ServerRow rowOfNode(const NodeRow& node, const ServerRowSources& from)
         row.cells[ServerColumn::Version] = {visibleText(on.process->version)};
     else if (member != nullptr)
         row.cells[ServerColumn::Version] = {visibleText(member->version)};
-    if (on.process != nullptr)
-        row.cells[ServerColumn::Version].tip = visibleText(on.process->build);
+    if (on.process != nullptr) {
+        ServerCell& version = row.cells[ServerColumn::Version];
+        version.tip = visibleText(on.process->build);
+        if (haveSeveralBuilds(*from.servers)) // which may have one version
+            version.detail = version.tip.section(u'-', -1).left(shownBuildDigits);
+    }
     addDisk(row, on.server, report.freeBytes);
     addReboot(row, on.process);
     if (report.security.tls)

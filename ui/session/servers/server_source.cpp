@@ -57,6 +57,7 @@ void ServerSource::start()
     m_supervisor = std::make_unique<Supervisor>(m_folder, m_facts.record, m_shell);
     connect(m_supervisor.get(), &Supervisor::changed, this, &ServerSource::takeServers);
     m_facts.servers = m_supervisor->servers();
+    publish();
     followLoginFiles();
     m_second.start(std::chrono::seconds(1));
 }
@@ -118,6 +119,8 @@ void ServerSource::publish()
 {
     m_processes = processesOn(m_facts, m_survey.snapshot(), m_pending);
     m_snapshot = withProcesses(m_survey.snapshot(), m_processes);
+    if (m_snapshot.cluster.isEmpty())
+        m_snapshot.cluster = m_facts.record.name;
     const bool isHopeless = m_facts.areAllSeen() && !m_facts.isAnyAlive();
     const bool isOverdue = m_sinceAnswer.isValid() && m_sinceAnswer.hasExpired(firstAnswerMs);
     if (m_snapshot.connected || isHopeless || isOverdue)
