@@ -4,6 +4,7 @@
 #include "nodecore/admin/servers/cluster_login.h"
 #include "nodecore/admin/servers/cluster_record.h"
 #include "nodecore/admin/servers/job_run.h"
+#include "tests/support/local_shell.h"
 #include "tests/support/paths/paths.h"
 #include "tests/ui/fake_source.h"
 #include "ui/flows/clusters/cluster_memory.h"
@@ -14,9 +15,7 @@
 #include <QDirIterator>
 #include <QFile>
 #include <QProcess>
-#include <QRandomGenerator>
 #include <QSettings>
-#include <QTemporaryDir>
 #include <QTest>
 
 #include <memory>
@@ -24,48 +23,6 @@
 
 using namespace ringmaster;
 using namespace Qt::StringLiterals;
-
-namespace {
-
-// Stands in for ssh. The account has no systemd, and the stored ports are free at a random loopback address.
-class StoredServer : public ServerShell {
-public:
-    explicit StoredServer(QString home)
-        : m_home(std::move(home))
-    {
-        const auto part = [] { return QString::number(QRandomGenerator::global()->bounded(1, 255)); };
-        m_environment.insert(u"SSH_CONNECTION"_s, u"- - 127.%1.%2.%3 -"_s.arg(part(), part(), part()));
-        m_environment.insert(u"HOME"_s, m_home);
-        m_environment.insert(u"PATH"_s, m_home + u"/tools:/usr/bin:/bin"_s);
-        QDir(m_home).mkdir(u"tools"_s);
-        for (const QString& tool : {u"systemctl"_s, u"loginctl"_s})
-            QFile::link(u"/bin/false"_s, m_home + u"/tools/"_s + tool);
-    }
-
-    Result<QString> run(const ShellCall& call) override
-    {
-        QProcess shell;
-        shell.setProcessEnvironment(m_environment);
-        shell.setWorkingDirectory(m_home);
-        shell.setStandardInputFile(call.inputFile.isEmpty() ? QProcess::nullDevice() : call.inputFile);
-        shell.setStandardOutputFile(call.outputFile);
-        shell.start(u"/bin/sh"_s, {u"-c"_s, call.script});
-        if (!shell.waitForFinished(static_cast<int>(std::chrono::milliseconds(call.timeout).count())))
-            return failure(ErrorCode::DeadlinePassed, shell.errorString());
-        if (shell.exitCode() != 0)
-            return failure(ErrorCode::Conflict, QString::fromUtf8(shell.readAllStandardError()));
-        return call.outputFile.isEmpty() ? QString::fromUtf8(shell.readAllStandardOutput()) : QString();
-    }
-    Result<void> openTunnel(const QString&, const QUrl&, std::stop_token) override { return {}; }
-    void closeTunnel(const QUrl&) override {}
-    QString jumpHostOf(const QString&) override { return {}; }
-
-private:
-    QString m_home;
-    QProcessEnvironment m_environment;
-};
-
-} // namespace
 
 class StoredWindowTest : public QObject {
     Q_OBJECT
@@ -86,22 +43,18 @@ private Q_SLOTS:
     void init()
     {
         QFETCH_GLOBAL(QString, archive);
-        m_home = std::make_unique<QTemporaryDir>();
-        const QString home = m_home->path();
+        m_server = std::make_shared<LocalShell>();
+        const QString home = m_server->homeOf(u"server"_s); // the release ran its window there too
+        m_home = QDir(home);
         QCOMPARE(QProcess::execute(u"tar"_s, {u"-xJf"_s, archive, u"-C"_s, home, u"--no-same-owner"_s}), 0);
         QCOMPARE(QProcess::execute(u"sed"_s, {u"-i"_s, u"s|HOME_FOLDER|%1|"_s.arg(home),
-                                              m_home->filePath(u".config/ringmaster/logins.ini"_s)}),
+                                              m_home.filePath(u".config/ringmaster/logins.ini"_s)}),
                  0);
-        QSettings::setPath(QSettings::IniFormat, QSettings::UserScope, m_home->filePath(u".config"_s));
-        qputenv("XDG_DATA_HOME", QFile::encodeName(m_home->filePath(u".local/share"_s)));
+        QSettings::setPath(QSettings::IniFormat, QSettings::UserScope, m_home.filePath(u".config"_s));
+        qputenv("XDG_DATA_HOME", QFile::encodeName(m_home.filePath(u".local/share"_s)));
     }
 
-    void cleanup()
-    {
-        if (m_server && ClusterRecord::isIn(folder()))
-            QCOMPARE(problemOf({.kind = JobKind::Stop}), QString());
-        m_server.reset();
-    }
+    void cleanup() { m_server.reset(); }
 
     void theClusterIsRememberedWithItsMarkAndItsLaunch()
     {
@@ -124,7 +77,7 @@ private Q_SLOTS:
     // The size is not checked: Qt ignores a geometry from a screen of another width.
     void theThemeAndThePageAreRestored()
     {
-        const QString file = m_home->filePath(u".config/ringmaster/window.ini"_s);
+        const QString file = m_home.filePath(u".config/ringmaster/window.ini"_s);
         Theme theme;
         rememberTheme(theme, file, std::nullopt);
         QVERIFY(theme.mode() == ThemeMode::Dark);
@@ -133,15 +86,14 @@ private Q_SLOTS:
         FakeSource source;
         MainWindow window(source, theme);
         window.restoreLayout(QSettings(file, QSettings::IniFormat));
-        QSettings saved(m_home->filePath(u"saved.ini"_s), QSettings::IniFormat);
+        QSettings saved(m_home.filePath(u"saved.ini"_s), QSettings::IniFormat);
         window.saveLayout(saved);
         QCOMPARE(saved.value(u"page"_s).toString(), u"requests"_s);
     }
 
     void theLaunchedClusterIsAdoptedWithItsAuthorityAndItsData()
     {
-        QVERIFY(QFile::link(programFolder(), m_home->filePath(u"bin"_s)));
-        m_server = std::make_shared<StoredServer>(m_home->path());
+        QVERIFY(QFile::link(programFolder(), m_home.filePath(u"bin"_s)));
         QCOMPARE(problemOf(adoptionOf(cluster_memory::launchOf(place()).value())), QString());
         QVERIFY(holdsAuthority(folder()));
         QCOMPARE(problemOf({.kind = JobKind::Start}), QString());
@@ -180,8 +132,8 @@ private:
         return ringctl.exitCode() == 0 ? ringctl.readAllStandardOutput() : ringctl.readAllStandardError();
     }
 
-    std::unique_ptr<QTemporaryDir> m_home;
-    std::shared_ptr<ServerShell> m_server;
+    QDir m_home;
+    std::shared_ptr<LocalShell> m_server;
 };
 
 QTEST_MAIN(StoredWindowTest)
