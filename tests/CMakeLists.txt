@@ -92,6 +92,9 @@ if(TARGET usage_services_test)
 endif()
 
 ringmaster_python_test(hosts_self_test support/hosts/hosts_test.py slow)
+foreach(subject under_load checks systemd)
+    ringmaster_python_test(hosts_${subject}_test cluster/servers/${subject}_test.py slow)
+endforeach()
 
 if(TARGET RdKafka::rdkafka)
     add_executable(kafka_mock_broker unit/server/kafka/mock_broker.cpp)
