@@ -5,6 +5,7 @@
 #include "app/ringctl/servers/ssh_prompt.h"
 #include "nodecore/admin/launch/local/cluster_file.h"
 #include "nodecore/admin/launch/local/known_clusters.h"
+#include "nodecore/admin/servers/cluster_login.h"
 #include "nodecore/admin/servers/node_routes.h"
 #include "nodecore/client/member_calls.h"
 
@@ -93,7 +94,7 @@ Result<void> chooseNodesByFolder(Invocation& in)
                         : urlsIn(in.folder).map([&](const QList<QUrl>& urls) { in.nodes = urls; });
     return ClusterRecord::read(in.folder).and_then([&](const ClusterRecord& record) {
         in.shell = terminalShell(record.sshConfig);
-        return openRoutes(*in.shell, record)
+        return openRoutes(*in.shell, record, loginFilesIn(in.folder))
             .map_error([](const Error& error) {
                 return Error{ErrorCode::Unavailable, error.message};
             })

@@ -2,10 +2,14 @@
 #include "nodecore/admin/servers/node_routes.h"
 
 #include "nodecore/admin/servers/server_agent.h"
+#include "nodecore/admin/servers/ssh/ssh.h"
+#include "nodecore/client/member_calls.h"
 
+#include <QEventLoop>
 #include <QNetworkProxy>
 #include <QTcpSocket>
 
+#include <atomic>
 #include <vector>
 
 namespace ringmaster {
@@ -13,6 +17,52 @@ namespace ringmaster {
 namespace {
 
 constexpr int directTimeoutMs = 500;
+constexpr std::chrono::seconds waitForOtherLogins{1};
+
+// The members that this node cannot reach. Empty if it does not say.
+QStringList unreachableFrom(const NodeRecord& node, const CredentialFiles& login)
+{
+    QStringList names;
+    QEventLoop loop;
+    NodeClient client({node.url()});
+    client.setCredentials(Credentials::load(login).value_or(Credentials::anonymous()));
+    askForMembers(client, &loop, [&](const ClientResult<ClusterSnapshot>& cluster) {
+        for (const MemberSnapshot& member : cluster.value_or(ClusterSnapshot()).members) {
+            if (!member.reachable && !member.isAwaited && !hasLeftRing(member))
+                names.append(member.name);
+        }
+        loop.quit();
+    });
+    loop.exec();
+    return names;
+}
+
+// A login to a server that is off takes 20 s to fail. So the nodes that are reached say which logins to give
+// up.
+std::vector<Result<void>> openTunnels(ServerShell& shell, const ClusterRecord& record,
+                                      const CredentialFiles& login)
+{
+    const QList<NodeRecord> nodes = record.activeNodes();
+    std::vector<Result<void>> tunnels(nodes.size());
+    std::vector<std::stop_source> stops(nodes.size());
+    std::stop_source allEnded;
+    std::atomic<qsizetype> pending = nodes.size();
+    inParallel(nodes.size(), [&](qsizetype index) {
+        const NodeRecord& node = nodes.at(index);
+        tunnels[index] =
+            shell.openTunnel(record.sshNameOf(node.server), node.url(), stops[index].get_token());
+        if (--pending == 0)
+            allEnded.request_stop();
+        if (!tunnels[index] || !pauseUnlessStopped(waitForOtherLogins, allEnded.get_token()))
+            return;
+        const QStringList dead = unreachableFrom(node, login);
+        for (qsizetype other = 0; other < nodes.size(); ++other) {
+            if (dead.contains(nodes.at(other).name))
+                stops[other].request_stop();
+        }
+    });
+    return tunnels;
+}
 
 } // namespace
 
@@ -35,7 +85,7 @@ Result<NodeRoute> openRoute(ServerShell& shell, const ClusterRecord& record, con
     return NodeRoute::Direct;
 }
 
-Result<QList<QUrl>> openRoutes(ServerShell& shell, const ClusterRecord& record)
+Result<QList<QUrl>> openRoutes(ServerShell& shell, const ClusterRecord& record, const CredentialFiles& login)
 {
     const QList<NodeRecord> nodes = record.activeNodes();
     std::vector<Result<void>> routes(nodes.size(), failure(ErrorCode::Unavailable, {}));
@@ -44,12 +94,8 @@ Result<QList<QUrl>> openRoutes(ServerShell& shell, const ClusterRecord& record)
         if (isReachedDirectly(nodes.at(index)))
             routes[index] = {};
     });
-    if (std::ranges::none_of(routes, isOpen)) {
-        inParallel(nodes.size(), [&](qsizetype index) {
-            routes[index] =
-                shell.openTunnel(record.sshNameOf(nodes.at(index).server), nodes.at(index).url(), {});
-        });
-    }
+    if (std::ranges::none_of(routes, isOpen))
+        routes = openTunnels(shell, record, login);
     QList<QUrl> urls;
     for (qsizetype index = 0; index < nodes.size(); ++index) {
         if (routes[index])

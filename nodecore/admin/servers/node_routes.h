@@ -5,6 +5,7 @@
 
 #include "nodecore/admin/servers/cluster_record.h"
 #include "nodecore/admin/servers/server_shell.h"
+#include "nodecore/io/httpclient/credentials.h"
 
 namespace ringmaster {
 
@@ -18,6 +19,7 @@ enum class NodeRoute { Direct, Tunnel };
 
 // For a program that only asks the nodes: logs in nowhere if some node is reached directly. Returns the
 // addresses that may answer. Fails if no server is reached.
-[[nodiscard]] Result<QList<QUrl>> openRoutes(ServerShell& shell, const ClusterRecord& record);
+[[nodiscard]] Result<QList<QUrl>> openRoutes(ServerShell& shell, const ClusterRecord& record,
+                                             const CredentialFiles& login);
 
 } // namespace ringmaster

@@ -14,8 +14,9 @@ enter() {
 }
 
 enter_for_node() {
+    [ -f "$folder/$1/run" ] && [ -f "$folder/$1/tls/node.key" ] ||
+        die "$folder does not hold $1. If the server was wiped, replace or retire $1."
     enter
-    [ -f "$1/run" ] && [ -f "$1/tls/node.key" ] || die "$folder does not hold $1."
 }
 
 # Without lingering, systemd would stop the node when the last login ends.

@@ -183,9 +183,9 @@ const QList<KnownProblem>& knownProblems()
         {"timed out",
          u"%1 does not answer. Check that it runs, and that no firewall is between you and it."_s},
         {"no route to host",
-         u"%1 cannot be reached from here. Check the network, or set a ProxyJump in ~/.ssh/config."_s},
+         u"%1 does not answer. Check that it runs, and the network or the ProxyJump in ~/.ssh/config."_s},
         {"network is unreachable",
-         u"%1 cannot be reached from here. Check the network, or set a ProxyJump in ~/.ssh/config."_s},
+         u"%1 does not answer. Check that it runs, and the network or the ProxyJump in ~/.ssh/config."_s},
     };
     return problems;
 }
