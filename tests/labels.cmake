@@ -3,7 +3,7 @@
 # These need a package of the groups "outside", "lint" or "deb". Only packaging/test --all runs them.
 set(outside_tests
     cluster_avro_client cluster_closed_node cluster_discovery_registries cluster_monitoring
-    cluster_proxy_load_balancer cluster_redis_clients cluster_remote_launch cluster_web_page
+    cluster_proxy_load_balancer cluster_redis_clients cluster_web_page
     cluster_servers_bundle cluster_servers_ssh_.*
     hosts_.* packaging_deb packaging_lint packaging_train ui_every_value_outside ui_servers_over_ssh
     usage_examples usage_redis_equal usage_redis_libraries usage_services)

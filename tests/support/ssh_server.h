@@ -4,7 +4,6 @@
 #pragma once
 
 #include "nodecore/admin/launch/local/ports.h"
-#include "nodecore/admin/servers/ssh/ssh.h"
 
 #include <QDir>
 #include <QProcess>
@@ -67,17 +66,6 @@ public:
     // Of the server's folder. The keys are "host", "otherHost", "user" and "stranger", each with its ".pub".
     QString path(const QString& file) const { return m_folder.filePath(file); }
 
-    // A client whose configuration knows the server.
-    Ssh client() const { return clientWith(QStringLiteral("user"), QStringLiteral("host")); }
-    Ssh clientWithoutAccess() const { return clientWith(QStringLiteral("stranger"), QStringLiteral("host")); }
-    // It remembers another key of this server.
-    Ssh clientOfAnotherHost() const
-    {
-        return clientWith(QStringLiteral("user"), QStringLiteral("otherHost"));
-    }
-    // It has never seen the server.
-    Ssh newClient() const { return clientWith(QStringLiteral("user"), {}); }
-
 private:
     static QString sshd() { return QStringLiteral("/usr/sbin/sshd"); }
 
@@ -97,22 +85,6 @@ private:
         QFile opened(path(file));
         if (opened.open(QIODevice::WriteOnly))
             opened.write(content);
-    }
-    Ssh clientWith(const QString& identity, const QString& hostKey) const
-    {
-        const QString config = QStringLiteral("config-%1-%2").arg(identity, hostKey);
-        const QString known = config + QStringLiteral(".known");
-        write(known, hostKey.isEmpty() ? QByteArray()
-                                       : "[127.0.0.1]:" + QByteArray::number(m_port) + ' ' +
-                                             read(hostKey + QStringLiteral(".pub")));
-        write(config,
-              QStringLiteral(
-                  "Host %1\n  RemoteCommand tmux attach\n  HostName 127.0.0.1\n  Port %2\n  IdentityFile %3\n"
-                  "  IdentitiesOnly yes\n  IdentityAgent none\n  UserKnownHostsFile %4\n"
-                  "  GlobalKnownHostsFile none\n")
-                  .arg(name(), QString::number(m_port), path(identity), path(known))
-                  .toUtf8());
-        return {QStringLiteral("ssh"), {QStringLiteral("-F"), path(config)}};
     }
 
     QTemporaryDir m_folder;

@@ -259,7 +259,6 @@ static QList<Room> roomsOfCore()
         {QStringLiteral("nodecore/lab/check"), 7},
         {QStringLiteral("nodecore/server/host"), 7},
         {QStringLiteral("nodecore/admin/launch/local"), 7},
-        {QStringLiteral("nodecore/admin/launch/ssh"), 9},
         {QStringLiteral("nodecore/admin/rolling"), 7},
         {QStringLiteral("nodecore/admin/servers"), 8},
         {QStringLiteral("nodecore/admin/proxy"), 7},

@@ -1,9 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/admin/servers/ssh/ssh.h"
 
-#include <QProcess>
 #include <QRegularExpression>
-#include <QTimer>
 
 #include <condition_variable>
 #include <mutex>
@@ -11,21 +9,6 @@
 namespace ringmaster {
 
 using namespace Qt::StringLiterals;
-
-namespace {
-
-constexpr qsizetype maxOutputBytes = 256 * 1024;
-constexpr qsizetype maxErrorBytes = 16 * 1024;
-constexpr int sshFailed = 255; // the exit code of ssh itself; others are the script's
-
-QProcessEnvironment englishEnvironment()
-{
-    QProcessEnvironment values = QProcessEnvironment::systemEnvironment();
-    values.insert(u"LC_ALL"_s, u"C.UTF-8"_s); // sshProblem() reads the messages
-    return values;
-}
-
-} // namespace
 
 Result<void> checkServer(const QString& server)
 {
@@ -37,108 +20,6 @@ Result<void> checkServer(const QString& server)
         ErrorCode::Malformed,
         u"\"%1\" is not a server. Name it as for ssh: host, user@host, or an alias in ~/.ssh/config."_s.arg(
             server.left(255)));
-}
-
-QStringList sshArguments(const Ssh& ssh, const QString& server)
-{
-    // The user's settings for a login may name a command of their own, or forward ports that are taken.
-    return ssh.options + QStringList{u"-oRemoteCommand=none"_s,
-                                     u"-oClearAllForwardings=yes"_s,
-                                     u"-oPermitLocalCommand=no"_s,
-                                     u"-T"_s,
-                                     u"-o"_s,
-                                     u"BatchMode=yes"_s,
-                                     u"-o"_s,
-                                     u"ConnectTimeout=10"_s,
-                                     u"--"_s,
-                                     server,
-                                     u"/bin/sh"_s};
-}
-
-namespace {
-
-// One run of ssh. Belongs to the caller's context, and deletes itself after the answer.
-class SshRun : public QProcess {
-public:
-    SshRun(QString server, SshDone done, QObject* context)
-        : QProcess(context)
-        , m_server(std::move(server))
-        , m_done(std::move(done))
-    {
-        connect(this, &QProcess::errorOccurred, this, [this](QProcess::ProcessError error) {
-            if (error == QProcess::FailedToStart)
-                finish(failure(
-                    ErrorCode::Unavailable,
-                    u"The program \"%1\" cannot be started. Install the OpenSSH client on this machine."_s
-                        .arg(program())));
-        });
-        connect(this, &QProcess::readyReadStandardOutput, this, [this] {
-            if (bytesAvailable() > maxOutputBytes)
-                kill();
-        });
-        connect(this, &QProcess::readyReadStandardError, this,
-                [this] { m_errors = (m_errors + readAllStandardError()).right(maxErrorBytes); });
-        connect(this, &QProcess::finished, this, &SshRun::takeEnd);
-        connect(&m_timer, &QTimer::timeout, this,
-                [this] { finish(tl::make_unexpected(sshTimedOut(m_server))); });
-        m_timer.setSingleShot(true);
-    }
-
-    // ~QProcess would print a warning and wait for up to 30 s if ssh ran.
-    ~SshRun() override
-    {
-        disconnect();
-        if (state() == NotRunning)
-            return;
-        kill();
-        waitForFinished(1000);
-    }
-
-    void run(const Ssh& ssh, const QString& script, std::chrono::milliseconds timeout)
-    {
-        m_timer.start(timeout);
-        setProcessEnvironment(englishEnvironment());
-        start(ssh.program, sshArguments(ssh, m_server));
-        write(script.toUtf8());
-        closeWriteChannel();
-    }
-
-private:
-    void takeEnd(int code, QProcess::ExitStatus status)
-    {
-        const QString errors = QString::fromUtf8(m_errors + readAllStandardError());
-        if (status != QProcess::NormalExit)
-            return finish(failure(ErrorCode::Unavailable, u"ssh to %1 was ended."_s.arg(m_server)));
-        if (code == sshFailed)
-            return finish(tl::make_unexpected(sshProblem(m_server, errors)));
-        if (code != 0)
-            return finish(
-                failure(ErrorCode::Unavailable, u"%1 says: %2"_s.arg(m_server, lastLineOfSsh(errors))));
-        finish(QString::fromUtf8(readAllStandardOutput()));
-    }
-
-    void finish(const Result<QString>& output)
-    {
-        const SshDone done = std::exchange(m_done, {});
-        if (!done)
-            return;
-        m_timer.stop();
-        deleteLater();
-        done(output);
-    }
-
-    QString m_server;
-    SshDone m_done;      // empty after the answer
-    QByteArray m_errors; // the end of standard error
-    QTimer m_timer;
-};
-
-} // namespace
-
-void runOverSsh(const Ssh& ssh, const QString& server, const QString& script,
-                std::chrono::milliseconds timeout, QObject* context, SshDone done)
-{
-    (new SshRun(server, std::move(done), context))->run(ssh, script, timeout);
 }
 
 namespace {

@@ -1,6 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "nodecore/admin/servers/ssh/shell_words.h"
 #include "nodecore/admin/servers/ssh/ssh.h"
 
+#include <QDir>
+#include <QProcess>
+#include <QTemporaryDir>
 #include <QTest>
 
 using namespace ringmaster;
@@ -13,8 +17,7 @@ private Q_SLOTS:
     void acceptsOnlyNamesOfServers();
     void explainsWhatSshSays_data();
     void explainsWhatSshSays();
-    void neverAsks();
-    void reportsAMissingSsh();
+    void quotedWordsComeBackUnchanged();
 };
 
 void SshTest::acceptsOnlyNamesOfServers_data()
@@ -64,21 +67,39 @@ void SshTest::explainsWhatSshSays()
     QVERIFY2(message.contains(advice) && message.contains(u"stage-1"_s), qPrintable(message));
 }
 
-void SshTest::neverAsks()
+void SshTest::quotedWordsComeBackUnchanged()
 {
-    const QStringList arguments = sshArguments({u"ssh"_s, {u"-F"_s, u"file"_s}}, u"stage-1"_s);
-    QCOMPARE(arguments.mid(0, 2), (QStringList{u"-F"_s, u"file"_s}));
-    QVERIFY(arguments.contains(u"BatchMode=yes"_s));
-    QCOMPARE(arguments.mid(arguments.size() - 3), (QStringList{u"--"_s, u"stage-1"_s, u"/bin/sh"_s}));
-}
-
-void SshTest::reportsAMissingSsh()
-{
-    QString message;
-    runOverSsh({u"/nowhere/ssh"_s, {}}, u"stage-1"_s, u"true"_s, std::chrono::seconds(20), this,
-               [&](const Result<QString>& output) { message = output ? u"ran"_s : output.error().message; });
-    QTRY_VERIFY_WITH_TIMEOUT(!message.isEmpty(), 20000);
-    QVERIFY2(message.contains(u"Install the OpenSSH client"_s), qPrintable(message));
+    const QStringList words{u""_s,
+                            u" "_s,
+                            u"a b"_s,
+                            u"it's"_s,
+                            u"''"_s,
+                            u"\"$HOME\""_s,
+                            u"$(touch hacked)"_s,
+                            u"`touch hacked`"_s,
+                            u"a;b&c|d"_s,
+                            u"a\nb"_s,
+                            u"*"_s,
+                            u"~"_s,
+                            u"\\"_s,
+                            u"\\'"_s,
+                            u"%1 %2"_s,
+                            u"a=b"_s,
+                            u"#x"_s,
+                            u"-n"_s,
+                            u"!!"_s,
+                            u"ä €"_s,
+                            u"<x>"_s};
+    const QTemporaryDir home;
+    QProcess shell;
+    shell.setWorkingDirectory(home.path());
+    shell.start(u"/bin/sh"_s, QStringList());
+    shell.write(QString(u"printf '%s\\0' "_s + shellCommand(words)).toUtf8());
+    shell.closeWriteChannel();
+    QVERIFY(shell.waitForFinished());
+    QCOMPARE(QString::fromUtf8(shell.readAllStandardOutput()).split(QChar(0)),
+             words + QStringList(QString()));
+    QVERIFY(QDir(home.path()).isEmpty());
 }
 
 QTEST_GUILESS_MAIN(SshTest)
