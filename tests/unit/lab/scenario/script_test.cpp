@@ -166,7 +166,7 @@ void ScriptTest::everyStepOfAStoryHasASentenceAndEveryStoryEndsWithACheck()
     QCOMPARE(stories().size(), folder.entryList({u"*.ring"_s}).size());
     for (const Story& story : stories()) {
         QVERIFY2(!story.script.about.isEmpty(), qPrintable(story.name));
-        for (const Step& step : story.script.steps)
+        for (const scenario::Step& step : story.script.steps)
             QVERIFY2(step.sentence.endsWith(u'.'), qPrintable(story.name));
         QVERIFY2(story.script.steps.last().statements.last().mode != Statement::Mode::Act,
                  qPrintable(story.name));
