@@ -18,14 +18,6 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-// A folder of that name comes first.
-QString folderNamed(const QString& named)
-{
-    const bool isName =
-        !named.isEmpty() && !named.contains(u'/') && !QFile::exists(ClusterFile::pathIn(named));
-    return isName && ClusterRecord::isIn(defaultRecordFolder(named)) ? defaultRecordFolder(named) : named;
-}
-
 Result<QList<QUrl>> urlsIn(const QString& folder)
 {
     if (ClusterRecord::isIn(folder))
@@ -118,7 +110,7 @@ bool asksNodes(const Command& command, const Invocation& in)
 Result<void> chooseCluster(const Command& command, Invocation& in)
 {
     if (in.isSet(u"dir"_s)) {
-        in.folder = folderNamed(in.value(u"dir"_s));
+        in.folder = clusterFolderNamed(in.value(u"dir"_s));
         // For "cluster set" a local folder is only the file to update, if the nodes are named otherwise.
         const bool isOptional = command.name == u"cluster set" && !ClusterRecord::isIn(in.folder) &&
                                 (in.nodesGiven || !QFile::exists(ClusterFile::pathIn(in.folder)));

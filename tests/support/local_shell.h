@@ -93,7 +93,7 @@ public:
 
     Result<void> openTunnel(const QString&, const QUrl&, std::stop_token) override { return {}; }
     void closeTunnel(const QUrl&) override {}
-    QString jumpHostOf(const QString&) override { return {}; }
+    QString jumpHostOf(const QString&, std::stop_token) override { return {}; }
 
     // All servers then seem to have a lingering systemd, whose systemctl agrees and does nothing.
     void pretendSystemd(bool has)

@@ -157,6 +157,13 @@ Result<ClusterRecord> ClusterRecord::fromCopy(const QByteArray& json, const QStr
                    "\"ringctl cluster adopt --on SERVER\" fetches it."_s.arg(source));
 }
 
+QString clusterFolderNamed(const QString& named)
+{
+    const bool isName =
+        !named.isEmpty() && !named.contains(u'/') && !QFile::exists(ClusterFile::pathIn(named));
+    return isName && ClusterRecord::isIn(defaultRecordFolder(named)) ? defaultRecordFolder(named) : named;
+}
+
 QString defaultRecordFolder(const QString& cluster)
 {
     return serversFolder() + u'/' + cluster;

@@ -85,5 +85,8 @@ struct ClusterRecord {
 
 // Usually ~/.local/share/ringmaster/servers/NAME.
 QString defaultRecordFolder(const QString& cluster);
+// What --dir means: the folder of the cluster on servers that has this name, unless a folder of that name
+// holds a cluster.
+QString clusterFolderNamed(const QString& named);
 
 } // namespace ringmaster

@@ -4,10 +4,11 @@
 #include "nodecore/admin/servers/server_agent.h"
 #include "nodecore/admin/servers/ssh/ssh.h"
 #include "nodecore/client/member_calls.h"
+#include "nodecore/io/tls/certificate.h"
 
 #include <QEventLoop>
 #include <QNetworkProxy>
-#include <QTcpSocket>
+#include <QSslSocket>
 
 #include <atomic>
 #include <vector>
@@ -17,6 +18,7 @@ namespace ringmaster {
 namespace {
 
 constexpr int directTimeoutMs = 500;
+constexpr int handshakeTimeoutMs = 2000;
 constexpr std::chrono::seconds waitForOtherLogins{1};
 
 // The members that this node cannot reach. Empty if it does not say.
@@ -68,10 +70,18 @@ std::vector<Result<void>> openTunnels(ServerShell& shell, const ClusterRecord& r
 
 bool isReachedDirectly(const NodeRecord& node)
 {
-    QTcpSocket socket;
+    QSslSocket socket;
+    // This only chooses a route, and sends nothing. Each request verifies the node.
+    socket.setPeerVerifyMode(QSslSocket::QueryPeer);
     socket.setProxy(QNetworkProxy::NoProxy);
     socket.connectToHost(QHostAddress(node.address), static_cast<quint16>(node.httpPort));
-    return socket.waitForConnected(directTimeoutMs);
+    if (!socket.waitForConnected(directTimeoutMs))
+        return false;
+    // Another network may have the same private address.
+    socket.startClientEncryption();
+    return socket.waitForEncrypted(handshakeTimeoutMs) &&
+           socket.peerCertificate().issuerInfo(QSslCertificate::CommonName).value(0) ==
+               certificatesIn(node.certificate.toUtf8()).value(0).issuer;
 }
 
 Result<NodeRoute> openRoute(ServerShell& shell, const ClusterRecord& record, const NodeRecord& node,

@@ -9,7 +9,7 @@
 
 namespace ringmaster {
 
-// True if the node's port accepts a connection from this machine within half a second.
+// True if a node of this cluster's authority accepts a connection at the node's address within half a second.
 bool isReachedDirectly(const NodeRecord& node);
 
 enum class NodeRoute { Direct, Tunnel };

@@ -47,6 +47,7 @@ Result<ToldFacts> runOnServer(const ServerAgent& agent, const QString& commands,
     static const QString functions = serverScript({u"common"_s, u"look"_s, u"control"_s, u"install"_s});
     how.server = agent.sshName;
     how.stop = agent.stop;
+    how.isPoll = agent.isPoll;
     how.script = (agent.folder.startsWith(u'/') ? shellVariable("folder", agent.folder)
                                                 : u"folder=$PWD/%1\n"_s.arg(shellQuoted(agent.folder))) +
                  shellVariable("cluster", agent.clusterId) +
@@ -66,7 +67,7 @@ ServerFindings findingsOf(const ServerAgent& agent, const Result<ToldFacts>& tol
 {
     ServerFindings found =
         told ? findingsFrom(agent.server, *told) : silentServer(agent.server, told.error().message);
-    found.status.jumpHost = agent.shell->jumpHostOf(agent.sshName);
+    found.status.jumpHost = agent.shell->jumpHostOf(agent.sshName, agent.stop);
     return found;
 }
 

@@ -17,6 +17,7 @@ struct ServerAgent {
     QString lockOwner = {}; // of a job, whose changes fail while another job holds the server; else empty
     qint64 revision = 0;    // of that job's record; its changes also fail if the server has a later one
     std::stop_token stop = {};
+    bool isPoll = false; // see ShellCall
 
     // REQUIRES: the record has a node on the server, which may be retired.
     static ServerAgent of(ServerShell& shell, const ClusterRecord& record, const QString& server,

@@ -22,6 +22,9 @@ struct ShellCall {
     // Counts from the end of the login, and anew whenever bytes of one of the two files have moved.
     std::chrono::seconds timeout{30};
     std::stop_token stop = {}; // ends the call at once, also during the login
+    // Nobody has asked for this call. After a refused login it tries again only every five minutes, because
+    // servers ban addresses from which many logins fail.
+    bool isPoll = false;
 };
 
 class ServerShell {
@@ -43,7 +46,7 @@ public:
     virtual void closeTunnel(const QUrl& node) = 0;
 
     // The jump host that the user's settings name for the server; empty if there is none.
-    virtual QString jumpHostOf(const QString& server) = 0;
+    virtual QString jumpHostOf(const QString& server, std::stop_token stop) = 0;
 };
 
 } // namespace ringmaster

@@ -102,8 +102,9 @@ void Supervisor::Impl::look(const QString& server)
     Server& state = servers[server];
     if (std::exchange(state.isLooking, true))
         return;
-    const auto work = [agent = ServerAgent::of(*shell, record, server, stop.get_token()), record = record,
-                       routes = state.routes] {
+    ServerAgent agent = ServerAgent::of(*shell, record, server, stop.get_token());
+    agent.isPoll = true;
+    const auto work = [agent, record = record, routes = state.routes] {
         const ServerFindings found = agent.look(record.revision);
         return std::pair(found, keepRoutesOpen(*agent.shell, record, found, routes, agent.stop));
     };
@@ -198,7 +199,10 @@ void Supervisor::readLog(const QString& node, int lines, QObject* context,
                          std::function<void(Result<QStringList>)> done)
 {
     const auto work = [agent = m_impl->agentOf(node), node, lines] {
-        return agent.and_then([&](const ServerAgent& on) { return on.readLog(node, lines); });
+        return agent.and_then([&](ServerAgent on) {
+            on.isPoll = true; // the window reads again and again
+            return on.readLog(node, lines);
+        });
     };
     m_impl->inBackground(work, [context = QPointer(context), done](const Result<QStringList>& log) {
         if (context)

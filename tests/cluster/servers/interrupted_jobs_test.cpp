@@ -42,7 +42,7 @@ public:
     }
     Result<void> openTunnel(const QString&, const QUrl&, std::stop_token) override { return {}; }
     void closeTunnel(const QUrl&) override {}
-    QString jumpHostOf(const QString&) override { return {}; }
+    QString jumpHostOf(const QString&, std::stop_token) override { return {}; }
 
     std::stop_source life;
 

@@ -58,6 +58,7 @@ private Q_SLOTS:
     void reachesTwelveServersThroughAJumpHost();
     void triesAgainIfTheConnectionIsDropped();
     void stopsDuringAQuestion();
+    void pollsDoNotRepeatARefusedLogin();
     void stopsWhileTheServerIsSilent();
     void explainsAFailedLogin();
     void ignoresSettingsForTerminals();
@@ -171,8 +172,8 @@ void SshLoginTest::reachesTwelveServersThroughAJumpHost()
     QCOMPARE(laptop.questions().size(), 2);
     QCOMPARE(m_server->logins(), 12);
     QVERIFY(!gate.log().contains("MaxStartups"_L1));
-    QCOMPARE(shell->jumpHostOf(u"db1"_s), u"gate"_s);
-    QCOMPARE(shell->jumpHostOf(u"gate"_s), QString());
+    QCOMPARE(shell->jumpHostOf(u"db1"_s, {}), u"gate"_s);
+    QCOMPARE(shell->jumpHostOf(u"gate"_s, {}), QString());
 }
 
 void SshLoginTest::triesAgainIfTheConnectionIsDropped()
@@ -203,6 +204,22 @@ void SshLoginTest::stopsDuringAQuestion()
     VERIFY_HAS(textOf(shell->run({.server = u"db"_s, .script = u"true"_s, .stop = stop.get_token()})),
                "interrupted");
     QCOMPARE(runOn(*shell, u"db"_s, u"echo in"_s), u"in\n"_s); // a stop is no refusal
+}
+
+void SshLoginTest::pollsDoNotRepeatARefusedLogin()
+{
+    SshLaptop laptop(*m_server);
+    const QString authorized = m_server->path(u"authorized"_s);
+    const QByteArray keys = contentOf(authorized);
+    SshLaptop::write(authorized, {});
+    const auto shell = laptop.shell();
+    const ShellCall poll{.server = u"db"_s, .script = u"echo in"_s, .isPoll = true};
+    const QString refused = textOf(shell->run(poll));
+    SshLaptop::write(authorized, keys);
+    VERIFY_HAS(refused, "refused the login");
+    QCOMPARE(textOf(shell->run(poll)), refused);
+    QCOMPARE(runOn(*shell, u"db"_s, u"echo in"_s), u"in\n"_s);
+    QCOMPARE(textOf(shell->run(poll)), u"in\n"_s);
 }
 
 void SshLoginTest::stopsWhileTheServerIsSilent()

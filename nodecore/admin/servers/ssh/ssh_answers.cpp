@@ -82,7 +82,8 @@ Result<QString> SshAnswers::answer(SshDialogue& dialogue, const SshPrompt& promp
                                                                    : SshQuestion::Kind::Secret,
                                .server = dialogue.server,
                                .text = prompt.text,
-                               .isRetry = dialogue.given.contains(topic)};
+                               .isRetry = dialogue.given.contains(topic),
+                               .isOfJumpHost = prompt.isOfJumpHost};
     if (!m_ask && asksForPassphrase(prompt.text)) {
         dialogue.hasSkippedKey = true;
         return QString(); // ssh goes on to its next key
@@ -149,6 +150,12 @@ void SshAnswers::noteRefusal(const SshDialogue& dialogue, const Error& error)
     if (m_pauses.value(dialogue.server).end.hasExpired())
         m_pauses.insert(dialogue.server, {error, QDeadlineTimer(sshQuestionPause)});
     m_changed.notify_all();
+}
+
+bool SshAnswers::isPaused(const QString& server)
+{
+    const std::scoped_lock lock(m_mutex);
+    return !m_pauses.value(server).end.hasExpired();
 }
 
 void SshAnswers::endTrial(const SshDialogue& dialogue)

@@ -38,6 +38,8 @@ public:
     // Call one of these at the end of each login.
     void noteEnd(const SshDialogue& dialogue);
     void noteRefusal(const SshDialogue& dialogue, const Error& error);
+    // True for a minute after a login that the server has refused or the user has declined.
+    bool isPaused(const QString& server);
 
 private:
     struct Answer {

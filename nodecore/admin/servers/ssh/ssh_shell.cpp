@@ -18,6 +18,7 @@ namespace {
 
 // By default sshd begins to drop connections when ten wait for their login (MaxStartups).
 constexpr int loginsThroughOneProxy = 8;
+constexpr std::chrono::minutes pollPauseAfterRefusal{5};
 
 class SshShell final : public ServerShell {
 public:
@@ -35,7 +36,7 @@ public:
     Result<QString> run(const ShellCall& call) override;
     Result<void> openTunnel(const QString& server, const QUrl& node, std::stop_token stop) override;
     void closeTunnel(const QUrl& node) override;
-    QString jumpHostOf(const QString& server) override;
+    QString jumpHostOf(const QString& server, std::stop_token stop) override;
 
 private:
     using SharedMaster = std::shared_ptr<SshMaster>;
@@ -44,6 +45,7 @@ private:
         int logins = 0;                 // that have ended, and were not stopped
         bool isLoggingIn = false;
         int sessions = 0;
+        QDeadlineTimer nextPoll; // after a refused login
     };
     struct Tunnel {
         std::weak_ptr<SshMaster> master;
@@ -116,6 +118,8 @@ Result<SshShell::SharedMaster> SshShell::masterOf(const QString& server, const s
     if (master || !stop.stop_requested()) {
         state.lastLogin = master;
         ++state.logins;
+        state.nextPoll =
+            !master && m_answers.isPaused(server) ? QDeadlineTimer(pollPauseAfterRefusal) : QDeadlineTimer();
     }
     m_changed.notify_all();
     return master;
@@ -153,6 +157,8 @@ Result<QString> SshShell::run(const ShellCall& call)
     constexpr int refusalsBeforeNewLogin = 10;
     std::optional<QDeadlineTimer> deadline;
     bool mayLogInAgain = true;
+    if (const std::scoped_lock lock(m_mutex); call.isPoll && !m_servers[call.server].nextPoll.hasExpired())
+        return tl::make_unexpected(m_servers[call.server].lastLogin.error());
     for (int refusals = 0;;) {
         const Result<SharedMaster> master = masterOf(call.server, call.stop);
         if (!master)
@@ -218,9 +224,9 @@ void SshShell::endTunnel(const QUrl& node, const Tunnel& tunnel)
         master->cancelForward(node, tunnel.port);
 }
 
-QString SshShell::jumpHostOf(const QString& server)
+QString SshShell::jumpHostOf(const QString& server, std::stop_token stop)
 {
-    const Result<SshRoute> route = routeTo(server, {});
+    const Result<SshRoute> route = routeTo(server, stop);
     return route ? route->jumpHost : QString();
 }
 

@@ -18,8 +18,9 @@ struct SshQuestion {
     };
     Kind kind = Kind::Secret;
     QString server;
-    QString text;         // in the words of ssh
-    bool isRetry = false; // the previous answer was refused
+    QString text;              // in the words of ssh
+    bool isRetry = false;      // the previous answer was refused
+    bool isOfJumpHost = false; // the answer goes to a jump host on the way, not to the server
 };
 
 // Returns nothing if the user declines. Called on any thread, for one question at a time. It may block, but
