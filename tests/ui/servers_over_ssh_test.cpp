@@ -76,6 +76,8 @@ private Q_SLOTS:
     void aLocalClusterHasSnippetsAndJobsToo();
 
 private:
+    // Writes settings of a client that does not know the server yet, and returns their path.
+    QString sshConfigWith(const QString& key, const QString& hostKeyChecking) const;
     void open(std::unique_ptr<ClusterSource> source);
     QWidget* front() const { return m_cluster ? static_cast<QWidget*>(m_cluster.get()) : m_window.get(); }
     QString label(const char* name) const;
@@ -127,6 +129,17 @@ void ServersOverSshTest::cleanupTestCase()
         if (node.dataFolder.startsWith(m_home.path()))
             ::kill(static_cast<pid_t>(node.pid), SIGTERM);
     }
+}
+
+QString ServersOverSshTest::sshConfigWith(const QString& key, const QString& hostKeyChecking) const
+{
+    QFile config(m_home.filePath(key + u".config"_s));
+    if (config.open(QIODevice::WriteOnly))
+        config.write(u"HostName 127.0.0.1\nPort %1\nIdentityFile %2\nIdentitiesOnly yes\nIdentityAgent none\n"
+                     "UserKnownHostsFile %2.known\nGlobalKnownHostsFile none\nStrictHostKeyChecking %3\n"_s
+                         .arg(QString::number(m_sshd->port()), m_sshd->path(key), hostKeyChecking)
+                         .toUtf8());
+    return config.fileName();
 }
 
 void ServersOverSshTest::open(std::unique_ptr<ClusterSource> source)
@@ -210,7 +223,7 @@ void ServersOverSshTest::aFailedCheckNamesTheServer()
     type("jobPerServer", u"3"_s);
     type("jobBasePort", QString::number(m_basePort));
     type("jobServerFolder", m_home.filePath(u"server/shop"_s));
-    type("jobSshConfig", m_sshd->clientWithoutAccess().options.last());
+    type("jobSshConfig", sshConfigWith(u"stranger"_s, u"no"_s));
     press("checkServers");
     QTRY_VERIFY_WITH_TIMEOUT(label("jobProblem").contains(SshServer::name()), patienceMs);
     QVERIFY(!ClusterRecord::isIn(defaultRecordFolder(u"shop"_s)));
@@ -219,7 +232,7 @@ void ServersOverSshTest::aFailedCheckNamesTheServer()
 
 void ServersOverSshTest::theFormMakesAClusterThatOpensSignedIn()
 {
-    type("jobSshConfig", m_sshd->newClient().options.last());
+    type("jobSshConfig", sshConfigWith(u"user"_s, u"ask"_s));
     press("checkServers");
     QTRY_VERIFY_WITH_TIMEOUT(label("sshQuestion").contains(u"SHA256:"_s), patienceMs);
     QVERIFY(clickWhenOffered("sshAgree"));

@@ -183,6 +183,7 @@ void WindowActsTest::aLinkLeadsToTheNodesInTrouble()
     m_source->nowSnapshot.members[40].reachable = false;
     m_source->nowSnapshot.members[57].takesWrites = false;
     m_source->tell();
+    m_window->openPage(QStringLiteral("servers"));
     QCOMPARE(part<QPushButton>("nodesInTrouble")->text(), QStringLiteral("2 to look at"));
     for (const char* node : {"n41", "n58", "n41"}) {
         press("nodesInTrouble");
