@@ -8,6 +8,7 @@
 #include "tests/support/paths/paths.h"
 #include "tests/ui/fake_source.h"
 #include "ui/flows/clusters/cluster_memory.h"
+#include "ui/flows/servers/job_fields.h"
 #include "ui/session/access/login_store.h"
 #include "ui/shell/main_window.h"
 #include "ui/theme/theme_memory.h"
@@ -94,7 +95,8 @@ private Q_SLOTS:
     void theLaunchedClusterIsAdoptedWithItsAuthorityAndItsData()
     {
         QVERIFY(QFile::link(programFolder(), m_home.filePath(u"bin"_s)));
-        QCOMPARE(problemOf(adoptionOf(cluster_memory::launchOf(place()).value())), QString());
+        const JobRequest offered = adoptionOf(cluster_memory::launchOf(place()).value());
+        QCOMPARE(problemOf(requestFrom(offered, textsOf(offered, {}), {}).value()), QString());
         QVERIFY(holdsAuthority(folder()));
         QCOMPARE(problemOf({.kind = JobKind::Start}), QString());
         QCOMPARE(ClusterRecord::read(folder())->urls().size(), 2);

@@ -16,6 +16,7 @@ public:
     qint64 snapshotAgeMs() const override { return 0; }
     QList<ProcessFacts> processes() const override { return nowProcesses; }
     bool managesProcesses() const override { return manages; }
+    const ServerFacts* serverFacts() const override { return servers; }
     KeyValuePort& port() override { return fakePort; }
     NodeClient& client() override { return nobody; }
     NodeClient& clientOf(const QString&) override { return nobody; }
@@ -42,6 +43,7 @@ public:
     ClusterSnapshot nowSnapshot;
     QList<ProcessFacts> nowProcesses;
     bool manages = true;
+    const ServerFacts* servers = nullptr;
     FakePort fakePort;
     NodeClient nobody{{}};
     QStringList asked;

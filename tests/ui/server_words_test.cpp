@@ -51,6 +51,23 @@ private Q_SLOTS:
         QVERIFY(canBeReplaced(row().node));
     }
 
+    void aWipedNodeIsReplacedAndNotStarted()
+    {
+        m_snapshot.members[1].reachable = false;
+        process().state = ProcessStatus::State::Missing;
+        QCOMPARE(cell(ServerColumn::State).text, u"Missing"_s);
+        QVERIFY(!quickCommandOf(row().node));
+        QVERIFY(canBeReplaced(row().node));
+    }
+
+    void buildsOfOneVersionAreToldApart()
+    {
+        process().build = u"0.1.0-1a2b3c4d5e6f"_s;
+        QCOMPARE(cell(ServerColumn::Version).detail, QString());
+        m_servers.record.nodes[1].build = process().build;
+        QCOMPARE(cell(ServerColumn::Version).detail, u"1a2b3c"_s);
+    }
+
     void aNodeStaysUpWhileOnlySshFails()
     {
         silenceServer();

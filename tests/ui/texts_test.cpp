@@ -5,6 +5,7 @@
 #include "tests/ui/fake_source.h"
 #include "tests/ui/pseudo_locale.h"
 #include "tests/ui/sample_cluster.h"
+#include "tests/ui/sample_servers.h"
 #include "tests/ui/screenshots.h"
 #include "ui/shell/help_sheets.h"
 #include "ui/shell/leave_prompt.h"
@@ -97,6 +98,7 @@ private Q_SLOTS:
     void everyPageSpeaksTheLanguageOfTheUser_data();
     void everyPageSpeaksTheLanguageOfTheUser();
     void secondViewsSpeakTheLanguageOfTheUser();
+    void aClusterOnServersSpeaksTheLanguageOfTheUser();
     void everyPromptSpeaksTheLanguageOfTheUser_data();
     void everyPromptSpeaksTheLanguageOfTheUser();
     void aboutNamesTheVersionAndTheBuild();
@@ -212,6 +214,27 @@ void TextsTest::secondViewsSpeakTheLanguageOfTheUser()
         const QString problems = lastingProblemsIn(*m_window);
         QVERIFY2(problems.isEmpty(), qPrintable(problems));
     }
+}
+
+void TextsTest::aClusterOnServersSpeaksTheLanguageOfTheUser()
+{
+    const ServerFacts servers = sample::servers();
+    FakeSource source;
+    source.servers = &servers;
+    source.nowProcesses = processesOn(servers, source.nowSnapshot);
+    MainWindow window(source, *m_theme);
+    window.resize(1366, 768);
+    window.show();
+    const Availability& availability = window.session().facts().availability;
+    m_data << availability.sentence << availability.headline << QStringLiteral("Debian")
+           << QStringLiteral("db");
+    QString problems = lastingProblemsIn(window);
+    QVERIFY2(problems.isEmpty(), qPrintable(problems));
+    window.findChild<QPushButton*>(QStringLiteral("addServerButton"))->click();
+    auto* dialog = window.findChild<QDialog*>(QStringLiteral("jobDialog"));
+    dialog->findChild<QPushButton*>(QStringLiteral("jobOptions"))->click();
+    problems = lastingProblemsIn(*dialog);
+    QVERIFY2(problems.isEmpty(), qPrintable(problems));
 }
 
 void TextsTest::everyPromptSpeaksTheLanguageOfTheUser_data()

@@ -19,7 +19,7 @@ struct ProcessFacts {
     QString problem; // why it died, for people
     bool isPaused = false;
     NodeObstacle obstacle = NodeObstacle::None;
-    bool isUnseen = false; // its server does not answer, so the state is unknown; see problem
+    bool isUnseen = false; // its server does not answer or does not hold it; see problem
     friend bool operator==(const ProcessFacts&, const ProcessFacts&) = default;
 };
 

@@ -58,7 +58,7 @@ ConnectCard::ConnectCard(const PageContext& context, QWidget* parent)
     m_snippet->setAccessibleName(tr("Snippet"));
     m_snippet->setReadOnly(true);
     m_snippet->setTabChangesFocus(true);
-    m_snippet->setMinimumHeight(32);
+    m_snippet->setMinimumHeight(44);
     m_snippet->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
     body()->setSpacing(6);
     body()->addLayout(makeChoices());

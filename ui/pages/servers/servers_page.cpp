@@ -24,6 +24,12 @@ namespace ringmaster {
 
 using namespace Qt::StringLiterals;
 
+namespace {
+
+constexpr int leastCardsHeight = 180; // below the table
+
+} // namespace
+
 PageSpec serversPage()
 {
     return {
@@ -76,12 +82,19 @@ void ServersPage::buildLayout()
     auto* inFrame = new QVBoxLayout(frame);
     inFrame->setContentsMargins(8, 4, 8, 4);
     inFrame->addWidget(m_table);
-    auto* side = new QVBoxLayout;
+    auto* cards = new QWidget(this);
+    auto* side = new QVBoxLayout(cards);
+    side->setContentsMargins(0, 0, 0, 0);
+    side->setSpacing(12);
     side->addWidget(new ScheduleCard(m_context, this));
     side->addWidget(new ConnectCard(m_context, this), 1);
+    auto* scrolled = new QWidget(this);
+    scrolled->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
+    scrolled->setMinimumHeight(leastCardsHeight);
+    fillWithScrolling(scrolled, cards);
     auto* below = new QHBoxLayout;
     below->addWidget(new NodeLogCard(m_context, this), 3);
-    below->addLayout(side, 2);
+    below->addWidget(scrolled, 2);
     auto* layout = new QVBoxLayout(this);
     layout->setContentsMargins(16, 8, 16, 12);
     layout->setSpacing(12);

@@ -26,6 +26,8 @@ QString reasonUnless(ClusterSource& source, const QString& needed, Allows allows
     const ClusterAccess* access = source.access();
     if (access == nullptr)
         return {};
+    if (access->state() == ClusterAccess::State::Connecting && access->usesOwnFiles())
+        return PermissionWords::tr("No node has answered yet.");
     if (access->state() != ClusterAccess::State::SignedIn)
         return PermissionWords::tr("Sign in first.");
     const ClientUser& user = access->identity();

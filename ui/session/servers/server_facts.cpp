@@ -74,7 +74,13 @@ QList<ProcessFacts> processesOn(const ServerFacts& facts, const ClusterSnapshot&
         known.name = node.name;
         known.httpAddress = node.url().authority();
         const ServerStatus* server = facts.server(node.server);
-        if (const ProcessStatus* process = facts.process(node.name)) {
+        const ProcessStatus* process = facts.process(node.name);
+        if (process != nullptr && process->state == ProcessStatus::State::Missing) {
+            if (node.phase == NodeRecord::Phase::New)
+                continue; // its job has not installed it yet
+            known.isUnseen = true;
+            known.problem = process->problem;
+        } else if (process != nullptr) {
             const auto act = pending.constFind(node.name);
             known.state = stateOfProcess(*process, snapshot,
                                          act == pending.cend() ? std::nullopt : std::optional(*act));
