@@ -3,6 +3,7 @@
 
 #include "app/common/written_path.h"
 #include "nodecore/admin/launch/local/cluster_folder.h"
+#include "nodecore/admin/servers/cluster_record.h"
 #include "nodecore/base/build.h"
 #include "ui/flows/clusters/node_url.h"
 
@@ -175,7 +176,7 @@ Result<Arguments> withCluster(Arguments parsed, const QCommandLineParser& parser
                 ? QStringLiteral("--dir needs a folder.")
                 : QStringLiteral(
                       "The default folder is unknown, because $HOME is not set. Name a folder with --dir."));
-    parsed.folder = QDir(folder).absolutePath();
+    parsed.folder = QDir(clusterFolderNamed(folder)).absolutePath();
     Result<std::optional<QUrl>> attach = attachUrl(parser);
     if (!attach)
         return tl::make_unexpected(attach.error());

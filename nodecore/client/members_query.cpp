@@ -10,6 +10,14 @@ namespace ringmaster {
 
 using namespace Qt::StringLiterals;
 
+bool hasTwoOf(const ClusterSnapshot& members, const QList<QUrl>& remembered)
+{
+    return std::ranges::count_if(members.members, [&](const MemberSnapshot& member) {
+               return std::ranges::any_of(
+                   remembered, [&](const QUrl& url) { return url.authority() == member.url().authority(); });
+           }) >= 2;
+}
+
 MembersQuery::MembersQuery(NodePool& pool, QList<QUrl> candidates, QObject* parent)
     : QObject(parent)
     , m_pool(pool)
@@ -21,6 +29,12 @@ MembersQuery::MembersQuery(NodePool& pool, QList<QUrl> candidates, QObject* pare
         Q_EMIT nodeUnresponsive(m_lastAsked);
         askNext();
     });
+}
+
+void MembersQuery::setRemembered(QList<QUrl> remembered, QList<QUrl> named)
+{
+    m_remembered = std::move(remembered);
+    m_named = std::move(named);
 }
 
 void MembersQuery::start()
@@ -69,6 +83,8 @@ void MembersQuery::take(const QUrl& node, const NodeResult& result)
         lost(node, members.error());
         return;
     }
+    if (m_remembered.contains(node) && !hasTwoOf(*members, m_remembered + m_named))
+        return lost(node, u"another cluster answers there"_s);
     m_done = true;
     m_patience.stop();
     Q_EMIT answered(node, *members);

@@ -15,6 +15,10 @@
 
 namespace ringmaster {
 
+// Another cluster may have taken an address since it was remembered, but hardly two. Returns true if the
+// members have two of these addresses.
+bool hasTwoOf(const ClusterSnapshot& members, const QList<QUrl>& remembered);
+
 class MembersQuery : public QObject {
     Q_OBJECT
 public:
@@ -23,6 +27,8 @@ public:
 
     // pool: must outlive the query.
     MembersQuery(NodePool& pool, QList<QUrl> candidates, QObject* parent);
+    // An answer at one of these addresses counts only if hasTwoOf() them and `named`.
+    void setRemembered(QList<QUrl> remembered, QList<QUrl> named);
     // Call this once. Emits answered() or exhausted() from the event loop; the owner then deletes the query.
     void start();
 
@@ -39,6 +45,8 @@ private:
 
     NodePool& m_pool;
     QList<QUrl> m_candidates; // not asked yet
+    QList<QUrl> m_remembered;
+    QList<QUrl> m_named;
     QUrl m_lastAsked;
     int m_outstanding = 0;
     bool m_done = false;

@@ -121,6 +121,13 @@ void ClustersWindowTest::aKnownClusterOpensThroughAnyMember()
     RemoteSource source(silent, cluster_memory::otherNodesOf(silent));
     source.start();
     QTRY_COMPARE_WITH_TIMEOUT(source.phase(), ClusterSource::Phase::Running, patienceMs);
+
+    // This cluster has only one address of the remembered one.
+    RemoteSource other(
+        silent, {cluster_memory::otherNodesOf(silent).first(), QUrl(QStringLiteral("http://127.0.0.1:2"))});
+    other.start();
+    QTRY_VERIFY_WITH_TIMEOUT(other.problem().contains(u"another cluster answers there"), patienceMs);
+    QCOMPARE(other.phase(), ClusterSource::Phase::Starting);
     cluster_memory::forget(silent.toString());
 }
 

@@ -68,6 +68,18 @@ private Q_SLOTS:
             u"cluster configure --set history=2h --unset redis"_s);
     }
 
+    void eachJobThatMayAskForForceCanBeForced()
+    {
+        const JobTexts texts{{JobField::Settings, u"history=1"_s},
+                             {JobField::Force, u"true"_s},
+                             {JobField::ForceRestart, u"true"_s},
+                             {JobField::ForceDestroy, u"true"_s}};
+        for (const JobKind kind :
+             {JobKind::Retire, JobKind::Configure, JobKind::Upgrade, JobKind::GoBack, JobKind::Destroy})
+            QVERIFY2(requestFrom({.kind = kind}, texts, {}).value_or(JobRequest()).isForced,
+                     qPrintable(wordOf(kind)));
+    }
+
     void aScheduleCanBeChangedAndEnded()
     {
         JobTexts texts = textsOf({.backup = BackupSchedule{.server = u"db2"_s}}, {});

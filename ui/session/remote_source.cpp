@@ -8,10 +8,11 @@ namespace ringmaster {
 RemoteSource::RemoteSource(QUrl seed, const QList<QUrl>& others, QObject* parent)
     : ClusterSource(parent)
     , m_seed(std::move(seed))
-    , m_survey(QList{m_seed} + others)
-    , m_client(QList{m_seed} + others)
+    , m_survey({m_seed})
+    , m_client({m_seed})
     , m_port(m_client)
 {
+    m_survey.setRemembered(others);
     connect(&m_survey, &LiveSurvey::eventReceived, this, &ClusterSource::eventReceived);
     connect(&m_survey, &LiveSurvey::changed, this, [this](const ClusterSnapshot& snapshot) {
         m_sinceSnapshot.start();

@@ -7,6 +7,7 @@
 #include "ui/flows/clusters/mark_prompt.h"
 #include "ui/flows/servers/ask_job.h"
 #include "ui/session/servers/job_keeper.h"
+#include "ui/session/servers/server_facts.h"
 #include "ui/shell/main_window.h"
 #include "ui/shell/node_acts.h"
 #include "ui/shell/status_line.h"
@@ -28,7 +29,9 @@ void MainWindow::changeEvent(QEvent* event)
 void MainWindow::readMark()
 {
     QList<QUrl> nodes;
-    if (!m_source.managesProcesses()) {
+    if (const ServerFacts* servers = m_source.serverFacts()) {
+        nodes = servers->record.urls(); // it may have been marked while it was only attached
+    } else if (!m_source.managesProcesses()) {
         for (const MemberSnapshot& member : m_session.facts().snapshot.members)
             nodes.append(member.url());
     }

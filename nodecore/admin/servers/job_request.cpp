@@ -26,6 +26,13 @@ QString wordOf(JobKind kind)
     return QString::fromLatin1(jobWords.at(static_cast<size_t>(kind)));
 }
 
+bool isKeptInRecord(JobKind kind)
+{
+    using enum JobKind;
+    return kind != Start && kind != Stop && kind != BackUp && kind != Adopt && kind != Destroy &&
+           kind != Abandon && kind != Continue;
+}
+
 QString titleOf(const JobRequest& request)
 {
     const QString servers = request.servers.join(u", "_s);

@@ -77,6 +77,9 @@ struct JobRequest {
 };
 
 QString wordOf(JobKind kind); // "create", "go-back"
+// True if the record keeps such a job until it is done. The others are simply repeated after an interruption,
+// and may run beside an unfinished job.
+bool isKeptInRecord(JobKind kind);
 // "Upgrading, one node at a time", "Retiring n2".
 QString titleOf(const JobRequest& request);
 QJsonObject toJson(const JobRequest& request);

@@ -62,6 +62,7 @@ public:
     bool isOn() const { return turns.isActive(); }
 
     QList<QUrl> seeds;
+    QList<QUrl> remembered;
     ClusterSnapshot snapshot;
 
 private:
@@ -168,7 +169,8 @@ void LiveSurvey::Impl::search()
         if (!candidates.contains(seed))
             candidates.append(seed);
     }
-    query = std::make_unique<MembersQuery>(pool, candidates, nullptr);
+    query = std::make_unique<MembersQuery>(pool, candidates + remembered, nullptr);
+    query->setRemembered(remembered, seeds);
     QObject::connect(
         query.get(), &MembersQuery::answered, q, [this](const QUrl& node, const ClusterSnapshot& view) {
             for (const QUrl& seed : std::as_const(seeds)) {
@@ -202,6 +204,7 @@ void LiveSurvey::Impl::takeFound(const QUrl& node, const ClusterSnapshot& view)
     endSearch();
     if (anyAnswers())
         return;
+    remembered.clear();
     followers.clear();
     merger = {};
     foundAt = now();
@@ -386,6 +389,11 @@ LiveSurvey::LiveSurvey(QList<QUrl> seeds, QObject* parent)
 {}
 
 LiveSurvey::~LiveSurvey() = default;
+
+void LiveSurvey::setRemembered(const QList<QUrl>& addresses)
+{
+    m_impl->remembered = addresses;
+}
 
 void LiveSurvey::addSeeds(const QList<QUrl>& seeds)
 {

@@ -28,6 +28,8 @@ public:
 
     // Adds addresses to try.
     void addSeeds(const QList<QUrl>& seeds);
+    // Addresses that members once had. They are tried last, until the cluster is found: see hasTwoOf().
+    void setRemembered(const QList<QUrl>& addresses);
     void start();
     // Asks nothing more until start(), and reports the cluster as not connected. reason: for people.
     void stop(const QString& reason);

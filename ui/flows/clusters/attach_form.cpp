@@ -3,6 +3,7 @@
 
 #include "nodecore/client/access/access_calls.h"
 #include "nodecore/client/client_json.h"
+#include "nodecore/client/members_query.h"
 #include "nodecore/protocol/route.h"
 #include "ui/flows/clusters/cluster_memory.h"
 #include "ui/flows/clusters/node_url.h"
@@ -88,6 +89,12 @@ void AttachForm::takeAnswer(const QUrl& url, const ClientResult<QJsonObject>& an
     if (!members)
         return say(tr("No node answers at %1. Correct the address, or start the node. (%2)")
                        .arg(url.toDisplayString(), members.error()));
+    const QList<QUrl> others = cluster_memory::otherNodesOf(url);
+    const MemberSnapshot* answerer = findMember(members->members, members->answeredBy);
+    if (answerer != nullptr && others.contains(answerer->url()) && !hasTwoOf(*members, others + QList{url}))
+        return say(
+            tr("No node answers at %1, and another cluster has taken the address of one of its members.")
+                .arg(url.toDisplayString()));
     cluster_memory::rememberAttached(attachedClusterOf(url, *members));
     Q_EMIT attached(url);
 }

@@ -117,10 +117,8 @@ void ClusterFinder::takeLocal()
             clusters.append(known(attached));
     }
     for (KnownCluster& cluster : clusters) {
-        cluster.mark =
-            cluster_memory::markOf(cluster.place,
-                                   cluster.isLocal || cluster.isOnServers() ? QList<QUrl>() : cluster.urls)
-                .value_or(ClusterMark());
+        cluster.mark = cluster_memory::markOf(cluster.place, cluster.isLocal ? QList<QUrl>() : cluster.urls)
+                           .value_or(ClusterMark());
         if (cluster.mark.name.isEmpty())
             cluster.mark.name = cluster.name;
         // Until the nodes answer again, their last answer stands.

@@ -7,6 +7,7 @@
 #include "ui/session/servers/job_keeper.h"
 #include "ui/session/servers/server_facts.h"
 #include "ui/session/session.h"
+#include "ui/widgets/confirm/danger_prompt.h"
 
 namespace ringmaster {
 namespace {
@@ -52,25 +53,37 @@ void fillFromFolder(JobSetup& setup)
         setup.request.cluster = file->cluster;
 }
 
+void askForWayBack(Session& session, const Theme& theme, QWidget* window)
+{
+    auto* waiting = new QObject(window);
+    const auto askWhenPaused = [=, &session, &theme] {
+        if (session.jobs().isBusy())
+            return;
+        session.jobs().disconnect(waiting);
+        waiting->deleteLater();
+        std::ignore = askJob({.kind = JobKind::GoBack}, session, theme, window);
+    };
+    QObject::connect(&session.jobs(), &JobKeeper::changed, waiting, askWhenPaused);
+    session.jobs().pause();
+    askWhenPaused();
+}
+
 } // namespace
 
 Result<void> askJob(JobRequest request, Session& session, const Theme& theme, QWidget* window)
 {
     JobKeeper& jobs = session.jobs();
-    if (jobs.isBusy() && request.kind != JobKind::GoBack)
+    if (jobs.isBusy() && (request.kind != JobKind::GoBack || jobs.kind() != JobKind::Upgrade))
         return failure(
             ErrorCode::Conflict,
             JobDialog::tr("Another job is under way. Wait for its end, or pause it on the page Servers."));
-    if (jobs.isBusy()) { // the upgrade must have paused before the way back can be planned
-        auto* waiting = new QObject(window);
-        QObject::connect(&jobs, &JobKeeper::changed, waiting, [=, &session, &theme] {
-            if (session.jobs().isBusy())
-                return;
-            session.jobs().disconnect(waiting);
-            waiting->deleteLater();
-            std::ignore = askJob(request, session, theme, window);
-        });
-        jobs.pause();
+    if (jobs.isBusy()) {
+        const Danger pause{JobDialog::tr("Pause the upgrade?"),
+                           JobDialog::tr("The way back is planned when the upgrade has paused. Until you go "
+                                         "back or continue, the nodes run different builds."),
+                           JobDialog::tr("Pause and plan")};
+        DangerPrompt::ask(pause, {}, window,
+                          [&session, &theme, window] { askForWayBack(session, theme, window); });
         return {};
     }
     ClusterSource& source = session.source();

@@ -154,6 +154,8 @@ QString readJobField(JobField field, const QString& text, const NodeSettings& pr
             request.settings.insert(faultSetting, u"true"_s);
         break;
     case JobField::Force:
+    case JobField::ForceRestart:
+    case JobField::ForceDestroy:
         request.isForced = !text.isEmpty();
         break;
     default:
@@ -197,7 +199,11 @@ JobFieldSpec specOf(JobField field)
     case JobField::Settings:
         return {"jobSettings", Input::Lines, Spec::tr("Options"), Spec::tr("change-log=64M")};
     case JobField::Force:
-        return {"jobForce", Input::Flag, Spec::tr("Also if keys are left with fewer replicas")};
+        return {"jobForce", Input::Flag, Spec::tr("Force: also if keys are left with fewer replicas")};
+    case JobField::ForceRestart:
+        return {"jobForce", Input::Flag, Spec::tr("Force: also if keys are unavailable during a restart")};
+    case JobField::ForceDestroy:
+        return {"jobForce", Input::Flag, Spec::tr("Force: leave out servers that do not answer")};
     case JobField::Scheduled:
         return {"jobScheduled", Input::Flag, Spec::tr("Make backups")};
     case JobField::When:
@@ -226,9 +232,13 @@ JobFieldSet fieldsOf(JobKind kind)
     case JobKind::Retire:
         return {{Force}};
     case JobKind::Configure:
-        return {{Settings}};
+        return {{Settings, ForceRestart}};
     case JobKind::Upgrade:
-        return {{Bundle}};
+        return {{Bundle, ForceRestart}};
+    case JobKind::GoBack:
+        return {{ForceRestart}};
+    case JobKind::Destroy:
+        return {{ForceDestroy}};
     case JobKind::Schedule:
         return {{Scheduled, When, Keep, BackupServer}};
     default:

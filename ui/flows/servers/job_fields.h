@@ -24,6 +24,8 @@ enum class JobField {
     Faults,
     Settings,
     Force,
+    ForceRestart,
+    ForceDestroy,
     Scheduled,
     When,
     Keep,

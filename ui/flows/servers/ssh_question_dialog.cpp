@@ -82,8 +82,10 @@ SshQuestionDialog::SshQuestionDialog(const SshQuestion& question, QWidget* paren
     const bool isKey = question.kind == SshQuestion::Kind::HostKey;
     setAttribute(Qt::WA_DeleteOnClose);
     setObjectName(u"sshPrompt"_s);
-    setWindowTitle(
-        (isKey ? tr("A new host on the way to %1") : tr("Log in to %1")).arg(visibleText(question.server)));
+    setWindowTitle((isKey                   ? tr("A new host on the way to %1")
+                    : question.isOfJumpHost ? tr("Log in to the jump host of %1")
+                                            : tr("Log in to %1"))
+                       .arg(visibleText(question.server)));
     auto* layout = new QVBoxLayout(this);
     layout->setSizeConstraint(QLayout::SetFixedSize);
     layout->setContentsMargins(24, 20, 24, 20);

@@ -8,6 +8,7 @@
 #include "ui/pages/plan/plan_words.h"
 #include "ui/pages/plan/what_if_panel.h"
 #include "ui/session/access/permissions.h"
+#include "ui/session/servers/job_keeper.h"
 #include "ui/session/words.h"
 #include "ui/theme/elided_label.h"
 #include "ui/widgets/confirm/danger_prompt.h"
@@ -46,6 +47,11 @@ void PlanPage::connectParts()
 {
     Session& session = m_context.session;
     connect(&m_editor, &PlanEditor::changed, this, &PlanPage::showNow);
+    connect(&session.jobs(), &JobKeeper::started, this, [this, &session] {
+        using enum JobKind;
+        if (QList{Add, Replace, Retire}.contains(session.jobs().kind())) // the ring changes under the draft
+            m_editor.throwAway();
+    });
     followRights(session.source(), this, [this] { showNow(); });
     connect(&m_editor, &PlanEditor::refused, this, [this](const QString& why) { m_context.say(why); });
     connect(&session, &Session::selectionChanged, this, [this] {
@@ -250,8 +256,7 @@ void PlanPage::commit()
     const PlanForecast& forecast = m_editor.forecast();
     if (const auto job = jobOfPlan(forecast.orders);
         job && *job && m_context.session.source().isOnServers()) {
-        m_context.askJob(**job);
-        return m_editor.throwAway();
+        return m_context.askJob(**job);
     }
     // A copy of the forecast: what runs is what the user was asked about.
     const auto begin = [this, forecast] {

@@ -72,6 +72,14 @@ ConnectCard::ConnectCard(const PageContext& context, QWidget* parent)
         m_context.say(tr("The snippet is copied."));
     });
     connect(&context.session, &Session::factsChanged, this, &ConnectCard::showSnippet);
+    if (const ClusterAccess* access = context.session.source().access()) {
+        connect(access, &ClusterAccess::changed, this, [this, access] {
+            if (access->state() != ClusterAccess::State::Asking)
+                return;
+            m_token.clear(); // the next user may have fewer rights
+            m_snippet->clear();
+        });
+    }
 }
 
 QLayout* ConnectCard::makeChoices()

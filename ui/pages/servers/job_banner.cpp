@@ -40,8 +40,9 @@ JobBanner bannerOfOwn(const JobProgress& own, const BannerSources& from)
             isRecorded ? actsOnUnfinished(job)
                        : QList{banner.isProblem ? BannerAct::Retry : BannerAct::Continue, BannerAct::Dismiss};
     } else {
-        banner.hint =
-            from.isOnServers ? JobBanner::tr("You can close this window and continue later.") : QString();
+        banner.hint = from.isOnServers && isKeptInRecord(job.kind)
+                          ? JobBanner::tr("You can close this window and continue later.")
+                          : QString();
         banner.text = runningWords(own.plan);
         if (banner.text.isEmpty())
             banner.text = JobBanner::tr("Checking…");

@@ -112,6 +112,18 @@ void JobStrip::showBanner()
     setAllowed(m_buttons.value(BannerAct::Finalize), whyNot(m_context.session.source(), UserRole::Admin));
 }
 
+// Only this window's own job goes on at one click, and only if it did not need a typed name.
+void JobStrip::goOn()
+{
+    JobKeeper& jobs = m_context.session.jobs();
+    const BannerSources from = sources();
+    const bool isOwn = from.own && from.own->state != JobRun::State::Done;
+    if (isOwn && !m_context.session.mark().production && jobs.kind() != JobKind::Destroy)
+        return jobs.resume();
+    const bool isRecorded = from.unfinished && (!isOwn || from.unfinished->kind == jobs.kind());
+    m_context.askJob(isOwn && !isRecorded ? from.own->request : JobRequest{.kind = JobKind::Continue});
+}
+
 void JobStrip::carryOut(BannerAct act)
 {
     JobKeeper& jobs = m_context.session.jobs();
@@ -120,7 +132,7 @@ void JobStrip::carryOut(BannerAct act)
         return jobs.pause();
     case BannerAct::Continue:
     case BannerAct::Retry:
-        return jobs.resume();
+        return goOn();
     case BannerAct::Dismiss:
         return jobs.dismiss();
     case BannerAct::GoBack:

@@ -28,6 +28,7 @@ public:
 private:
     BannerSources sources() const;
     void showBanner();
+    void goOn();
     void carryOut(BannerAct act);
 
     const PageContext m_context;

@@ -13,6 +13,7 @@
 #include "ui/session/servers/job_keeper.h"
 #include "ui/session/words.h"
 #include "ui/theme/focus.h"
+#include "ui/widgets/confirm/danger_prompt.h"
 #include "ui/widgets/nodes/node_list_model.h"
 
 #include <QBoxLayout>
@@ -111,6 +112,20 @@ QWidget* ServersPage::tools()
 void ServersPage::showSubject(const QString& subject)
 {
     m_context.session.select(SelectedNode{subject});
+}
+
+bool ServersPage::mayClose(const std::function<void()>& proceed)
+{
+    const JobKeeper& jobs = m_context.session.jobs();
+    if (!jobs.isBusy() || (m_context.session.source().isOnServers() && isKeptInRecord(jobs.kind())))
+        return true;
+    const Danger danger{tr("Interrupt the job and close?"),
+                        tr("%1: this job is not done, and is not offered again. What it has done stays. "
+                           "Repeat it to do the rest.")
+                            .arg(visibleText(jobs.run()->plan().title)),
+                        tr("Interrupt the job")};
+    DangerPrompt::ask(danger, {}, this, proceed);
+    return false;
 }
 
 void ServersPage::showEvent(QShowEvent* event)

@@ -27,6 +27,7 @@ public:
     // subject: the name of a node.
     void showSubject(const QString& subject) override;
     QWidget* tools() override;
+    bool mayClose(const std::function<void()>& proceed) override;
 
 protected:
     void showEvent(QShowEvent* event) override;

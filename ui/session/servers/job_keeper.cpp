@@ -34,9 +34,6 @@ void JobKeeper::resume()
 {
     if (isBusy())
         return;
-    if (!m_run || m_run->state() == JobRun::State::Done)
-        return start(std::make_unique<JobRun>(m_source.place(), JobRequest{.kind = JobKind::Continue},
-                                              m_source.shell()));
     m_run->start();
     follow();
 }

@@ -21,12 +21,13 @@ public:
 
     // The last job, also after its end; null if there is none.
     const JobRun* run() const { return m_run.get(); }
+    JobKind kind() const { return m_kind; }
     bool isBusy() const { return m_run && m_run->isBusy(); }
 
     // Interrupts the job before it, and starts this one.
     void start(std::unique_ptr<JobRun> run);
     void pause();
-    // Starts the last job again unless it is done; otherwise the unfinished job of the cluster's record.
+    // Starts the last job again. REQUIRES: there is one.
     void resume();
     // Forgets the last job, unless it runs. The record keeps it if it is unfinished.
     void dismiss();

@@ -18,14 +18,6 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-// The others are as good as new after an interruption, and may run beside an unfinished job.
-bool isKeptInRecord(JobKind kind)
-{
-    using enum JobKind;
-    return kind != Start && kind != Stop && kind != BackUp && kind != Adopt && kind != Destroy &&
-           kind != Abandon && kind != Continue;
-}
-
 Result<void> checkRequest(const JobRequest& request)
 {
     using enum JobKind;
