@@ -2,6 +2,7 @@
 #include "app/ringctl/cluster_choice.h"
 
 #include "app/ringctl/parts/await.h"
+#include "app/ringctl/parts/output.h"
 #include "app/ringctl/servers/ssh_prompt.h"
 #include "nodecore/admin/launch/local/cluster_file.h"
 #include "nodecore/admin/launch/local/known_clusters.h"
@@ -27,7 +28,8 @@ Result<QList<QUrl>> urlsIn(const QString& folder)
             if (!file)
                 return failure(
                     ErrorCode::Absent,
-                    u"There is no cluster in %1. Create one with \"ringctl cluster start\"."_s.arg(folder));
+                    u"There is no cluster in %1. Create one with \"ringctl cluster start\"."_s.arg(folder) +
+                        hintOfClustersOnServers());
             QList<QUrl> urls;
             for (const ClusterFile::Node& node : file->nodes)
                 urls.append(QUrl(u"http://"_s + node.http));
@@ -86,11 +88,11 @@ Result<void> chooseNodesByFolder(Invocation& in)
                         : urlsIn(in.folder).map([&](const QList<QUrl>& urls) { in.nodes = urls; });
     return ClusterRecord::read(in.folder).and_then([&](const ClusterRecord& record) {
         in.shell = terminalShell(record.sshConfig);
-        return openRoutes(*in.shell, record, loginFilesIn(in.folder))
-            .map_error([](const Error& error) {
-                return Error{ErrorCode::Unavailable, error.message};
-            })
-            .map([&](const QList<QUrl>& urls) { in.nodes = keepsUrl ? in.nodes : urls; });
+        return openRoutes(*in.shell, record, loginFilesIn(in.folder)).map([&](const OpenRoutes& routes) {
+            for (const QString& problem : routes.problems)
+                note(u"ringctl: warning: "_s + problem);
+            in.nodes = keepsUrl ? in.nodes : routes.urls;
+        });
     });
 }
 
@@ -114,7 +116,14 @@ Result<void> chooseCluster(const Command& command, Invocation& in)
         // For "cluster set" a local folder is only the file to update, if the nodes are named otherwise.
         const bool isOptional = command.name == u"cluster set" && !ClusterRecord::isIn(in.folder) &&
                                 (in.nodesGiven || !QFile::exists(ClusterFile::pathIn(in.folder)));
-        return asksNodes(command, in) && !isOptional ? chooseNodesByFolder(in) : Result<void>();
+        const bool needsNodes =
+            asksNodes(command, in) || (command.name == u"scenario run" && ClusterRecord::isIn(in.folder));
+        return needsNodes && !isOptional ? chooseNodesByFolder(in) : Result<void>();
+    }
+    if (command.name == u"cluster destroy" && !in.isSet(u"url"_s) &&
+        ClusterRecord::isIn(defaultRecordFolder(in.arguments.first()))) {
+        in.folder = defaultRecordFolder(in.arguments.first());
+        return {};
     }
     const bool makesCluster =
         command.name == u"cluster adopt" || (command.name == u"cluster start" && in.arguments.isEmpty());

@@ -43,6 +43,11 @@ public:
         const std::lock_guard lock(m_mutex);
         m_lost.append(server);
     }
+    void regain(const QString& server)
+    {
+        const std::lock_guard lock(m_mutex);
+        m_lost.removeAll(server);
+    }
     // Its nodes end, and it answers with an empty disk.
     void wipe(const QString& server) const
     {

@@ -57,7 +57,8 @@ Result<std::unique_ptr<LocalCluster>> openExisting(const Invocation& in)
         return tl::make_unexpected(there.error());
     if (!*there)
         return failure(ErrorCode::Absent,
-                       u"There is no cluster in %1. Choose its folder with --dir."_s.arg(spec.folder));
+                       u"There is no cluster in %1. Choose its folder with --dir."_s.arg(spec.folder) +
+                           hintOfClustersOnServers());
     return LocalCluster::open(spec);
 }
 

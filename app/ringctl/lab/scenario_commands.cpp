@@ -59,7 +59,7 @@ Result<PortPointer> portFor(const Invocation& in)
 {
     if (in.isSet(u"dir"_s) + in.isSet(u"url"_s) + in.isSet(u"temporary"_s) > 1)
         return failure(ErrorCode::Malformed, u"Give only one of --url, --dir and --temporary."_s);
-    if (in.isSet(u"dir"_s))
+    if (in.isSet(u"dir"_s) && !in.shell)
         return portInFolder(in.value(u"dir"_s));
     if (in.isSet(u"temporary"_s) || !in.nodesGiven)
         return std::make_unique<scenario::TemporaryCluster>();
@@ -212,7 +212,9 @@ QList<Command> scenarioCommands()
              "of its own. At its end, after a failure and after Ctrl-C it heals its faults, restarts the "
              "nodes that it killed, and deletes its keys. Exit code 1: a check failed; 2: the script is "
              "invalid; 6: the cluster cannot play it."_s,
-             {{u"dir"_s, u"Run on the running local cluster in this folder."_s, u"DIR"_s},
+             {{u"dir"_s,
+               u"Run on the running cluster in this folder. Only on a local one can a script kill nodes."_s,
+               u"DIR"_s},
               {u"temporary"_s, u"Run on a temporary cluster, even if $RINGCTL_URL is set."_s},
               {{u"y"_s, u"yes"_s}, u"Do not ask before breaking the cluster."_s},
               {u"pace"_s, u"Wait so long before each step (default 0)."_s, u"SECONDS"_s, u"0"_s},

@@ -1,6 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/ringctl/parts/exit_code.h"
 
+#include "nodecore/admin/launch/local/cluster_folder.h"
+#include "nodecore/admin/servers/cluster_record.h"
+
+#include <QDir>
+
 namespace ringmaster::ctl {
 
 using namespace Qt::StringLiterals;
@@ -68,8 +73,17 @@ QString adviceFor(const ClientError& error)
     if (error.word == ErrorWord::Unauthenticated)
         return u"Sign in with --user NAME, with --cert FILE, or with a token in RINGCTL_TOKEN."_s;
     if (error.status == 0)
-        return u"Start a cluster with \"ringctl cluster start\", or give its address with --url or RINGCTL_URL."_s;
+        return u"Start a cluster with \"ringctl cluster start\", or give its address with --url or RINGCTL_URL."_s +
+               hintOfClustersOnServers();
     return {};
+}
+
+QString hintOfClustersOnServers()
+{
+    QStringList names = QDir(serversFolder()).entryList(QDir::Dirs | QDir::NoDotAndDotDot);
+    names.removeIf([](const QString& name) { return !ClusterRecord::isIn(defaultRecordFolder(name)); });
+    return names.isEmpty() ? QString()
+                           : u" For a cluster on servers, add --dir %1."_s.arg(names.join(u" or --dir "_s));
 }
 
 ExitCode exitCodeFor(const Error& error)

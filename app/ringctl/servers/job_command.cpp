@@ -33,12 +33,6 @@ bool needsConfirmation(JobKind kind)
     return QList{Add, Replace, Retire, Configure, Upgrade, GoBack, NewAuthority}.contains(kind);
 }
 
-QString dirArgument(const QString& folder)
-{
-    const QString name = QDir(folder).dirName();
-    return u"--dir "_s + shellQuoted(QDir(folder) == QDir(defaultRecordFolder(name)) ? name : folder);
-}
-
 // The plan goes to standard output, and the progress to standard error.
 class JobPrinter {
 public:
@@ -152,15 +146,20 @@ QString successText(const JobRun& run, const QString& folder)
                "To end the upgrade: ringctl cluster finalize %1"_s.arg(dirArgument(folder));
     if (kind != JobKind::Create && kind != JobKind::Adopt)
         return u"Done."_s;
-    return u"Done. Try these commands:\n"
-           "  ringctl cluster status %1\n"
-           "  ringctl put greeting hello %1\n"
-           "  ringctl cluster save-authority FOLDER %1"_s.arg(dirArgument(folder));
+    const QString commands =
+        u"Done. Try these commands:\n  ringctl cluster status %1\n  ringctl put greeting hello %1"_s.arg(
+            dirArgument(folder));
+    return kind == JobKind::Adopt
+               ? commands
+               : commands + u"\n  ringctl cluster save-authority FOLDER "_s + dirArgument(folder);
 }
 
 QString failureText(const JobRun& run, const QString& folder)
 {
     const QString& problem = run.problem().message;
+    if (run.problem().code == ErrorCode::Absent && !ClusterRecord::isIn(folder) &&
+        run.request().kind != JobKind::Adopt)
+        return problem + hintOfClustersOnServers();
     if (run.plan().steps.isEmpty())
         return problem.contains("Nothing was changed"_L1) ? problem : problem + u"\nNothing was changed."_s;
     if (const Result<ClusterRecord> record = ClusterRecord::read(folder); record && record->unfinished)
@@ -243,6 +242,12 @@ ExitCode createOnServers(const Invocation& in, Result<JobRequest> request)
             u"Give the cluster's name with --name: 1 to 64 letters, digits, dots, underscores and hyphens."_s,
             in.json);
     return runJobIn(in, defaultRecordFolder(request->cluster), *request);
+}
+
+QString dirArgument(const QString& folder)
+{
+    const QString name = QDir(folder).dirName();
+    return u"--dir "_s + shellQuoted(QDir(folder) == QDir(defaultRecordFolder(name)) ? name : folder);
 }
 
 ExitCode failJob(const Error& error, bool json)

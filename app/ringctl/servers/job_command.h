@@ -14,6 +14,8 @@ ExitCode runJobOnNewServers(const Invocation& in, JobKind kind);
 // For Create and Adopt. Without --dir, the folder is named after the cluster.
 ExitCode createOnServers(const Invocation& in, Result<JobRequest> request);
 
+// "--dir shop", for commands in advice.
+QString dirArgument(const QString& folder);
 // Like fail(), with the exit code 3 for something that does not exist.
 ExitCode failJob(const Error& error, bool json);
 

@@ -105,9 +105,9 @@ ExitCode actOnNode(const Invocation& in, NodeAct act)
     else
         print(u"%1 %2 on %3%4"_s.arg(
             participleOf(act), name, *server,
-            staysDown
-                ? u". Its data is kept, and it stays down until \"ringctl cluster start %1\"."_s.arg(name)
-                : QString()));
+            staysDown ? u". Its data is kept, and it stays down until \"ringctl cluster start %1 %2\"."_s.arg(
+                            name, dirArgument(folderFrom(in).value_or(QString())))
+                      : QString()));
     return ExitCode::Ok;
 }
 

@@ -6,6 +6,7 @@
 #include "app/ringctl/parts/output.h"
 #include "app/ringctl/servers/ssh_prompt.h"
 #include "nodecore/admin/servers/cluster_login.h"
+#include "nodecore/admin/servers/jobs/server_checks.h"
 #include "nodecore/admin/servers/node_routes.h"
 #include "nodecore/admin/servers/record_copies.h"
 #include "nodecore/admin/servers/record_json.h"
@@ -176,6 +177,12 @@ void printServers(const ClusterRecord& record, const QList<NodeReport>& reports)
     for (const NodeReport& report : reports) {
         rows.append(rowOf(report));
         lines << problemOf(report) << report.process.rebootRemedy;
+        if (report.server.answers && report.server.freeBytes < leastBytesForNode)
+            lines << u"WARNING: the disk of %1 is almost full."_s.arg(report.server.server);
+        if (report.node.settings != record.settings && !record.unfinished)
+            lines
+                << u"%1 has other settings than the cluster, from a job that was given up. The next \"ringctl cluster configure\" evens them out."_s
+                       .arg(report.node.name);
     }
     print(table({u"NODE"_s, u"SERVER"_s, u"STATE"_s, u"ADDRESS"_s, u"BUILD"_s, u"FREE"_s, u"AFTER REBOOT"_s,
                  u"CERTIFICATE"_s},

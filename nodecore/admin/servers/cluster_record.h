@@ -30,6 +30,7 @@ struct NodeRecord {
     QString build = {}; // a folder in builds/ on the server
     QString previousBuild = {};
     NodeSettings settings = {}; // differ from the cluster's only during a Configure
+    bool isLeftBehind = false;  // it was retired while its files could not be removed
     QString certificate = {};   // PEM
 
     QUrl url() const;

@@ -53,6 +53,8 @@ std::vector<Result<void>> openTunnels(ServerShell& shell, const ClusterRecord& r
         const NodeRecord& node = nodes.at(index);
         tunnels[index] =
             shell.openTunnel(record.sshNameOf(node.server), node.url(), stops[index].get_token());
+        if (!tunnels[index] && stops[index].stop_requested())
+            tunnels[index] = failure(ErrorCode::Unavailable, {}); // the cluster reports that node itself
         if (--pending == 0)
             allEnded.request_stop();
         if (!tunnels[index] || !pauseUnlessStopped(waitForOtherLogins, allEnded.get_token()))
@@ -95,7 +97,7 @@ Result<NodeRoute> openRoute(ServerShell& shell, const ClusterRecord& record, con
     return NodeRoute::Direct;
 }
 
-Result<QList<QUrl>> openRoutes(ServerShell& shell, const ClusterRecord& record, const CredentialFiles& login)
+Result<OpenRoutes> openRoutes(ServerShell& shell, const ClusterRecord& record, const CredentialFiles& login)
 {
     const QList<NodeRecord> nodes = record.activeNodes();
     std::vector<Result<void>> routes(nodes.size(), failure(ErrorCode::Unavailable, {}));
@@ -106,14 +108,17 @@ Result<QList<QUrl>> openRoutes(ServerShell& shell, const ClusterRecord& record, 
     });
     if (std::ranges::none_of(routes, isOpen))
         routes = openTunnels(shell, record, login);
-    QList<QUrl> urls;
+    OpenRoutes open;
     for (qsizetype index = 0; index < nodes.size(); ++index) {
         if (routes[index])
-            urls.append(nodes.at(index).url());
+            open.urls.append(nodes.at(index).url());
+        else if (const QString& problem = routes[index].error().message;
+                 !problem.isEmpty() && !open.problems.contains(problem))
+            open.problems.append(problem);
     }
-    if (urls.isEmpty())
-        return tl::make_unexpected(routes.front().error());
-    return urls;
+    if (open.urls.isEmpty())
+        return failure(ErrorCode::Unavailable, open.problems.join(u'\n'));
+    return open;
 }
 
 } // namespace ringmaster

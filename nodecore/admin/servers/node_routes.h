@@ -17,9 +17,13 @@ enum class NodeRoute { Direct, Tunnel };
 [[nodiscard]] Result<NodeRoute> openRoute(ServerShell& shell, const ClusterRecord& record,
                                           const NodeRecord& node, std::stop_token stop);
 
-// For a program that only asks the nodes: logs in nowhere if some node is reached directly. Returns the
-// addresses that may answer. Fails if no server is reached.
-[[nodiscard]] Result<QList<QUrl>> openRoutes(ServerShell& shell, const ClusterRecord& record,
-                                             const CredentialFiles& login);
+struct OpenRoutes {
+    QList<QUrl> urls;     // that may answer
+    QStringList problems; // of logins that have failed
+};
+// For a program that only asks the nodes: logs in nowhere if some node is reached directly. Fails if no
+// server is reached.
+[[nodiscard]] Result<OpenRoutes> openRoutes(ServerShell& shell, const ClusterRecord& record,
+                                            const CredentialFiles& login);
 
 } // namespace ringmaster

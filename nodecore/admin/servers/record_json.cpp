@@ -32,6 +32,7 @@ QJsonObject nodeRecordJson(const NodeRecord& node)
             {u"build"_s, node.build},
             {u"previous_build"_s, node.previousBuild},
             {u"settings"_s, textMapJson(node.settings)},
+            {u"left_behind"_s, node.isLeftBehind},
             {u"certificate"_s, node.certificate}};
 }
 
@@ -56,6 +57,7 @@ std::optional<NodeRecord> nodeRecordFrom(const QJsonObject& object)
                           .build = text("build"),
                           .previousBuild = text("previous_build"),
                           .settings = textMapFrom(object.value("settings"_L1)),
+                          .isLeftBehind = object.value("left_behind"_L1).toBool(),
                           .certificate = text("certificate")};
     const auto isPort = [](int port) { return port > 0 && port <= lastPort; };
     const bool isValid = isFolderName(node.name) && checkServer(node.server) &&

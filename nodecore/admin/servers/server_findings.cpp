@@ -119,6 +119,13 @@ ProcessStatus ServerFindings::processOf(const QString& node, const QString& clus
         return {.node = node, .state = ProcessStatus::State::Unknown, .problem = status.problem};
     if (clusterId == cluster && nodes.value(node).hasKey)
         return nodes.value(node).process;
+    if (!clusterId.isEmpty() && clusterId != cluster)
+        return {
+            .node = node,
+            .state = ProcessStatus::State::Missing,
+            .problem =
+                u"%1 now holds another cluster in that folder. If this one was destroyed elsewhere, destroying it here removes only its record."_s
+                    .arg(status.server)};
     return {.node = node,
             .state = ProcessStatus::State::Missing,
             .problem = u"%1 does not hold %2. If the server was wiped, replace or retire %2."_s.arg(

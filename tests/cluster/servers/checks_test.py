@@ -70,7 +70,7 @@ class ChecksTest(OnServers):
     def test_a_port_in_use(self):
         self.hosts.shell("db2", "/usr/sbin/sshd -p 8101 -o PidFile=/run/other.pid")
         self.addCleanup(self.hosts.reboot, "db2")
-        self.assert_refused("db2.*port 8101", "choose other ports")
+        self.assert_refused("db2.*port 8101", "choose another base port")
 
     def test_an_address_that_the_server_lacks(self):
         self.assert_refused(r"db2.*10\.77\.0\.99", r"own addresses: 10\.77\.0\.12", options=["--address", "db2=10.77.0.99"])

@@ -198,6 +198,32 @@ private Q_SLOTS:
         VERIFY_SAYS(m_cluster->run({.kind = JobKind::Schedule}), u"db1 does not answer"_s);
     }
 
+    void aRollingJobIsRefusedWhileAStoppedNodeIsNeeded()
+    {
+        VERIFY_DONE(m_cluster->run(m_cluster->creation()));
+        QVERIFY(m_cluster->agentOf(u"n1"_s).act(u"n1"_s, NodeAct::Stop));
+        VERIFY_SAYS(m_cluster->run({.kind = JobKind::Configure, .settings = {{u"history"_s, u"1"_s}}}),
+                    u"Start n1 first"_s);
+        QVERIFY(!m_cluster->record().unfinished);
+    }
+
+    void aServerThatWasRetiredWhileAwayIsClearedLater()
+    {
+        VERIFY_DONE(m_cluster->run(m_cluster->creation({u"db1"_s, u"db1"_s, u"db2"_s, u"db3"_s})));
+        VERIFY_SAYS(m_cluster->run({.kind = JobKind::Retire, .node = u"db3"_s}),
+                    u"the loss of one server can stop requests"_s);
+        m_cluster->shell->lose(u"db3"_s);
+        QTRY_COMPARE_WITH_TIMEOUT(m_cluster->ready().size(), 3, ServerCluster::waitMs);
+        VERIFY_DONE(m_cluster->run({.kind = JobKind::Retire, .node = u"db3"_s, .isForced = true}));
+        m_cluster->shell->regain(u"db3"_s);
+        VERIFY_DONE(m_cluster->run({.kind = JobKind::Retire, .node = u"db3"_s}));
+        QCOMPARE(QDir(m_cluster->pathOn(u"db3"_s))
+                     .entryList(QDir::AllEntries | QDir::System | QDir::NoDotAndDotDot),
+                 QStringList{u"n4"_s});
+        QVERIFY(QFile::exists(m_cluster->pathOn(u"db3"_s, u"n4/data"_s)) &&
+                !QFile::exists(m_cluster->pathOn(u"db3"_s, u"n4/tls"_s)));
+    }
+
     void aServerWithAFullDiskCanBeStartedAndRetired()
     {
         VERIFY_DONE(m_cluster->run(m_cluster->creation({u"db1"_s, u"db2"_s, u"db3"_s, u"db4"_s})));

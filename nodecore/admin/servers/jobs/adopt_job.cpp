@@ -50,9 +50,10 @@ Result<bool> takeRecordOfServers(ManagedCluster& cluster)
         if (server.record.isEmpty())
             continue;
         if (!record.id.isEmpty() && record.id != server.clusterId)
-            return failure(ErrorCode::Conflict,
-                           u"%1 holds another cluster than %2. Name the servers of one cluster, and a folder "
-                           "of this machine for it alone."_s.arg(server.status.server, record.name));
+            return failure(
+                ErrorCode::Conflict,
+                u"The cluster on %1 is not that of the other servers, or of the record in %2. Name the servers of one cluster, and a new folder of this machine."_s
+                    .arg(server.status.server, cluster.folder));
         record.id = server.clusterId;
         if (const Result<void> taken = takeNewerCopy(record, server); !taken)
             return tl::make_unexpected(taken.error());

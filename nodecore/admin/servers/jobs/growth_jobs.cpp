@@ -4,6 +4,7 @@
 #include "nodecore/admin/servers/cluster_login.h"
 #include "nodecore/admin/servers/jobs/install_steps.h"
 #include "nodecore/admin/servers/jobs/retire_steps.h"
+#include "nodecore/admin/servers/jobs/server_checks.h"
 
 #include <QUuid>
 
@@ -143,6 +144,10 @@ Result<void> planCreation(ManagedCluster& cluster)
     job.add({{}, u"Keep the record on each server"_s, [&cluster, nodes = newcomers->nodes](const Step&) {
                  return admitNodes(cluster, nodes);
              }});
+    if (const QString shared =
+            problemOfSharedServers(record.nodes, record.settings.value(u"replicas"_s).toInt());
+        !shared.isEmpty())
+        job.addNote(shared);
     job.addNote(u"The authority's key stays on this machine. Save a copy: without it, no server can be added "
                 "until all clients get a new authority."_s);
     return {};
@@ -193,6 +198,11 @@ Result<void> planRetirement(ManagedCluster& cluster)
     if (std::ranges::all_of(cluster.record.activeNodes(),
                             [&](const NodeRecord& node) { return nodes.contains(node.name); }))
         return failure(ErrorCode::Conflict, u"No node would be left. Destroy the cluster instead."_s);
+    addRemovalOfLeftovers(cluster, nodes, NodeData::Keep);
+    if (std::ranges::all_of(nodes, [&](const QString& name) {
+            return cluster.record.node(name)->phase == NodeRecord::Phase::Retired;
+        }))
+        return {};
     return membersForChange(cluster).and_then(
         [&](const ClusterSnapshot& members) { return addRetirement(cluster, members, nodes); });
 }
@@ -202,6 +212,10 @@ Result<void> planDestruction(ManagedCluster& cluster)
     Job& job = cluster.job;
     if (const Result<void> typed = checkTypedName(job.request, cluster.record.name); !typed)
         return typed;
+    QStringList nodes;
+    for (const NodeRecord& node : std::as_const(cluster.record.nodes))
+        nodes.append(node.name);
+    addRemovalOfLeftovers(cluster, nodes, NodeData::Delete);
     QList<Job::Task> removals;
     QStringList problems;
     for (const QString& server : cluster.record.servers()) {
@@ -222,9 +236,6 @@ Result<void> planDestruction(ManagedCluster& cluster)
                                 : found.problemOfDisk() + u" With --force, its files and nodes stay."_s);
             continue;
         }
-        QStringList nodes;
-        for (const NodeRecord& node : std::as_const(cluster.record.nodes))
-            nodes.append(node.name);
         removals.append({server,
                          u"Stop the nodes, and delete their data and programs in %1"_s.arg(found.folder),
                          [&cluster, server, nodes](const Step&) {
@@ -236,7 +247,9 @@ Result<void> planDestruction(ManagedCluster& cluster)
                  removeRecordFolder(cluster.folder);
                  return Result<void>();
              }});
-    job.addNote(u"All keys and values of %1 are deleted. This cannot be undone."_s.arg(cluster.record.name));
+    if (!removals.isEmpty())
+        job.addNote(
+            u"All keys and values of %1 are deleted. This cannot be undone."_s.arg(cluster.record.name));
     return allOf(problems);
 }
 

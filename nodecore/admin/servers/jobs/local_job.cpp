@@ -99,12 +99,15 @@ Result<void> planLocalConfiguration(Job& job, LocalCluster& cluster, ClusterFile
 {
     const QStringList before = std::exchange(file.arguments, withSettings(file.arguments, job.request));
     QStringList due;
+    QStringList stopped;
     for (const NodeProcess* node : cluster.nodes()) {
         if (node->pid() != 0 && !runsWith(*node, job.request))
             due.append(node->spec().name);
+        if (node->pid() == 0 && !cluster.isRemoved(*node))
+            stopped.append(node->spec().name);
     }
     const auto checked = checkLocalOptions(cluster, file).and_then([&] {
-        return checkRollingRestart(job, cluster.urls(), due);
+        return checkRollingRestart(job, cluster.urls(), due, stopped);
     });
     if (!checked || (due.isEmpty() && before == file.arguments))
         return checked;

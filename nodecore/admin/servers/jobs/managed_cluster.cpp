@@ -75,23 +75,26 @@ Result<void> ManagedCluster::open()
         return tl::make_unexpected(stored.error());
     record = *stored;
     // A newer copy may name further servers.
-    for (;;) {
-        QStringList unseen = record.servers();
-        unseen.removeIf([this](const QString& server) { return found.contains(server); });
-        if (unseen.isEmpty())
-            break;
-        std::vector<ServerFindings> told(unseen.size());
-        inParallel(unseen.size(), [&](qsizetype index) {
-            told[index] = agent(unseen.at(index)).examine(programToFind(job.request));
-        });
-        for (const ServerFindings& server : told) {
-            found.insert(server.status.server, server);
+    for (qsizetype seen = -1; std::exchange(seen, found.size()) != found.size();) {
+        examineKnown(record.servers());
+        for (const ServerFindings& server : std::as_const(found)) {
             if (const Result<void> taken = takeNewerCopy(record, server); !taken)
                 return taken;
         }
     }
     authority().learnRevocations();
     return {};
+}
+
+void ManagedCluster::examineKnown(QStringList servers)
+{
+    servers.removeIf([this](const QString& server) { return found.contains(server); });
+    std::vector<ServerFindings> told(servers.size());
+    inParallel(servers.size(), [&](qsizetype index) {
+        told[index] = agent(servers.at(index)).examine(programToFind(job.request));
+    });
+    for (const ServerFindings& server : told)
+        found.insert(server.status.server, server);
 }
 
 void ManagedCluster::examine(const QStringList& servers, const QString& serverFolder)
@@ -144,13 +147,16 @@ Result<void> ManagedCluster::checkLocks() const
 
 Result<void> ManagedCluster::checkAllPresent(const QString& remedy) const
 {
+    const QString first = record.unfinished && !remedy.isEmpty()
+                              ? u" Before that, give this job up with \"ringctl cluster abandon\"."_s
+                              : QString();
     QStringList problems;
     for (const NodeRecord& node : record.activeNodes()) {
         const ProcessStatus process = processOf(node);
         const bool isMissing =
             process.state == ProcessStatus::State::Missing && node.phase == NodeRecord::Phase::Member;
         if (isMissing || process.state == ProcessStatus::State::Unknown)
-            problems.append(QString(process.problem + u' ' + remedy).trimmed());
+            problems.append(QString(process.problem + u' ' + remedy + first).trimmed());
         else
             problems.append(found.value(node.server).problemOfDisk());
     }

@@ -19,6 +19,8 @@ public:
 
     // Reads the record, examines its servers, and takes the newest copy.
     [[nodiscard]] Result<void> open();
+    // Examines those of these servers of the record that have not been yet.
+    void examineKnown(QStringList servers);
     // Examines servers that the record need not have, and keeps the findings under these names.
     void examine(const QStringList& servers, const QString& serverFolder);
     // Lets this process reach the nodes and sign in. Changes nothing on a server.

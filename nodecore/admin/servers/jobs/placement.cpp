@@ -104,7 +104,9 @@ void appendNode(ManagedCluster& cluster, const Site& site, const Build& build, c
                     .settings = record.settings};
     while (takenNames.contains(node.name))
         node.name = u"n%1"_s.arg(node.name.mid(1).toInt() + 1);
-    if (!node.replaces.isEmpty() && request.zones.isEmpty())
+    const bool sharesServer = std::ranges::any_of(
+        record.nodesOn(node.server), [&](const NodeRecord& other) { return other.name != node.replaces; });
+    if (!node.replaces.isEmpty() && request.zones.isEmpty() && !sharesServer)
         node.zone = record.node(node.replaces)->zone;
     // A replacement on the same server takes the old ports, which the clients know.
     const auto isTaken = [&](const NodeRecord& other) {

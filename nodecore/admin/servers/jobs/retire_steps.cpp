@@ -2,6 +2,7 @@
 #include "nodecore/admin/servers/jobs/retire_steps.h"
 
 #include "nodecore/admin/servers/jobs/backup_jobs.h"
+#include "nodecore/admin/servers/jobs/server_checks.h"
 #include "nodecore/protocol/route.h"
 #include "nodecore/protocol/words/field.h"
 
@@ -65,6 +66,18 @@ Result<void> addDeparture(Job& job, const QList<QUrl>& others, const ChangeReque
 
 Result<void> addRetirement(ManagedCluster& cluster, const ClusterSnapshot& members, const QStringList& nodes)
 {
+    QList<NodeRecord> rest = cluster.record.activeNodes();
+    const bool wasShared = !problemOfSharedServers(rest, members.replicas).isEmpty();
+    const bool takesSeveral =
+        rest.removeIf([&nodes](const NodeRecord& node) { return nodes.contains(node.name); }) > 1;
+    // The cluster plans one node at a time, and knows nothing of servers.
+    const QString risk = takesSeveral && rest.size() < members.replicas
+                             ? u"Fewer nodes than N=%1 would be left."_s.arg(members.replicas)
+                         : wasShared ? QString()
+                                     : problemOfSharedServers(rest, members.replicas);
+    if (!risk.isEmpty() && !cluster.job.request.isForced)
+        return failure(ErrorCode::Conflict,
+                       u"Refused. %1 Add a server first, or accept this with --force."_s.arg(risk));
     QList<QUrl> staying = cluster.memberUrls();
     for (const QString& name : nodes) {
         if (cluster.record.node(name)->phase != NodeRecord::Phase::Retired)
@@ -83,6 +96,39 @@ Result<void> addRetirement(ManagedCluster& cluster, const ClusterSnapshot& membe
         addFarewell(cluster, name, handsOver ? NodeData::Delete : NodeData::Keep);
     }
     return {};
+}
+
+void addRemovalOfLeftovers(ManagedCluster& cluster, const QStringList& nodes, NodeData data)
+{
+    QMap<QString, QStringList> byServer;
+    for (const QString& name : nodes) {
+        if (const NodeRecord& node = *cluster.record.node(name); node.isLeftBehind)
+            byServer[node.server].append(name);
+    }
+    cluster.examineKnown(byServer.keys());
+    for (const auto& [server, names] : std::as_const(byServer).asKeyValueRange()) {
+        const ServerFindings found = cluster.found.value(server);
+        if (!found.status.answers || !found.unwritable.isEmpty()) {
+            cluster.job.addNote(
+                u"%1 cannot be changed now, so what the retired %2 has left stays there."_s.arg(
+                    server, names.join(u", "_s)));
+            continue;
+        }
+        if (found.clusterId != cluster.record.id)
+            continue;
+        if (data == NodeData::Keep)
+            cluster.job.addNote(
+                u"The data of %1 stays on %2, in %3."_s.arg(names.join(u", "_s), server, found.folder));
+        cluster.job.add({server, u"Stop the retired %1, and remove its files"_s.arg(names.join(u", "_s)),
+                         [&cluster, data, on = server, left = names](const Step&) {
+                             return removeFromServer(cluster, on, left, data,
+                                                     cluster.record.nodesOn(on).isEmpty())
+                                 .map([&] {
+                                     for (const QString& name : left)
+                                         cluster.record.node(name)->isLeftBehind = false;
+                                 });
+                         }});
+    }
 }
 
 void addFarewell(ManagedCluster& cluster, const QString& name, NodeData data)
@@ -108,13 +154,17 @@ void addFarewell(ManagedCluster& cluster, const QString& name, NodeData data)
             job.addNote(u"%1 has not handed its data over, so %2/%1/data stays on %3."_s.arg(
                 name, node.folder, node.server));
     } else if (!cluster.found.value(node.server).status.answers) {
-        job.addNote(u"%1 does not answer, so %2 stays there. Its key no longer opens the cluster."_s.arg(
-            node.server, node.folder));
+        job.addNote(
+            u"%1 does not answer, so %2 stays there. Its key no longer opens the cluster. If the server returns, retire it again to stop the node and remove its files."_s
+                .arg(node.server, node.folder));
     }
     job.add({name, u"Revoke its key"_s, [&cluster, node](const Step& step) {
                  return stopAwaiting(step.job(), urlsWithout(cluster, node.name), node.name).and_then([&] {
                      cluster.authority().revoke(node.certificate);
-                     cluster.record.node(node.name)->phase = NodeRecord::Phase::Retired;
+                     const ServerFindings server = cluster.found.value(node.server);
+                     NodeRecord& retired = *cluster.record.node(node.name);
+                     retired.phase = NodeRecord::Phase::Retired;
+                     retired.isLeftBehind = !server.status.answers || !server.unwritable.isEmpty();
                      return cluster.save();
                  });
              }});

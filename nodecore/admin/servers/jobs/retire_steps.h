@@ -16,6 +16,8 @@ std::optional<ChangeRequest> departureOf(const ClusterSnapshot& cluster, const Q
 // handed it over.
 [[nodiscard]] Result<void> addRetirement(ManagedCluster& cluster, const ClusterSnapshot& members,
                                          const QStringList& nodes);
+// Adds steps for those of the nodes that were retired while their servers were away.
+void addRemovalOfLeftovers(ManagedCluster& cluster, const QStringList& nodes, NodeData data);
 // For a node that is off the ring by then: revokes its key, and removes it from its server if that answers.
 void addFarewell(ManagedCluster& cluster, const QString& node, NodeData data);
 

@@ -150,17 +150,29 @@ Result<void> awaitNode(const Step& step, const QString& name, const QUrl& url, c
     return jobInterrupted();
 }
 
-Result<void> checkRollingRestart(const Job& job, const QList<QUrl>& cluster, const QStringList& nodes)
+Result<void> checkRollingRestart(const Job& job, const QList<QUrl>& cluster, const QStringList& nodes,
+                                 const QStringList& stopped)
 {
     if (job.request.isForced || nodes.isEmpty())
         return {};
     return membersAt(job, cluster).and_then([&](const ClusterSnapshot& members) -> Result<void> {
         Surveyor surveyor(members.members);
-        const ClusterSurvey survey = takeSurvey(job, surveyor).value_or(ClusterSurvey());
+        ClusterSurvey survey = takeSurvey(job, surveyor).value_or(ClusterSurvey());
+        // Any other node may be back when its turn comes.
+        for (const MemberSnapshot& member : members.members)
+            survey.members[member.name].answers = survey.members[member.name].isWell =
+                !stopped.contains(member.name);
         const auto isNeeded = [&](const QString& node) { return !survey.couldKeepQuorumsWithout(node); };
         const auto needed = std::ranges::find_if(nodes, isNeeded);
-        if (!survey.snapshot.connected || needed == nodes.end())
+        const auto keeps = [&](const QString& node) { return survey.keepsQuorumsWithout(node); };
+        if (!survey.snapshot.connected ||
+            (needed == nodes.end() && (stopped.isEmpty() || std::ranges::all_of(nodes, keeps))))
             return {};
+        if (needed == nodes.end())
+            return failure(
+                ErrorCode::Conflict,
+                u"Without %1, some keys would lose their quorum during a restart. Start %1 first, or accept the pause with --force."_s
+                    .arg(stopped.join(u", "_s)));
         return failure(
             ErrorCode::Conflict,
             u"While %1 restarts, some keys have too few replicas for R=%2 or W=%3. Add a node first, "

@@ -18,8 +18,9 @@ using ProcessCheck = std::function<Result<void>()>;
                                      const ProcessCheck& check);
 
 // Fails if keys would lose their quorums during a restart of one of these nodes, unless the job is forced.
+// stopped: nodes that stay down.
 [[nodiscard]] Result<void> checkRollingRestart(const Job& job, const QList<QUrl>& cluster,
-                                               const QStringList& nodes);
+                                               const QStringList& nodes, const QStringList& stopped);
 
 struct NodeRestart {
     QString name;

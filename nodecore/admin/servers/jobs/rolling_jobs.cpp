@@ -69,15 +69,18 @@ bool needsRolling(const ManagedCluster& cluster, const Targets& targets)
 Result<void> checkRolling(const ManagedCluster& cluster, const Targets& targets)
 {
     QStringList restarting;
+    QStringList stopped;
     for (const NodeRecord& target : targets) {
         const ProcessStatus process = cluster.processOf(target);
         if (process.state == ProcessStatus::State::Paused)
             return failure(ErrorCode::Conflict, u"%1 is paused. Resume it first."_s.arg(target.name));
         if (process.isAlive() && !runsAs(cluster.found.value(target.server), target))
             restarting.append(target.name);
+        if (staysDown(process))
+            stopped.append(target.name);
     }
     return cluster.connectToNodes().and_then(
-        [&] { return checkRollingRestart(cluster.job, cluster.memberUrls(), restarting); });
+        [&] { return checkRollingRestart(cluster.job, cluster.memberUrls(), restarting, stopped); });
 }
 
 // Returns the lowest of the newest peer protocols of the targets' builds.
@@ -96,11 +99,15 @@ Result<int> checkTargets(const ManagedCluster& cluster, const Targets& targets)
 }
 
 // recover: called with the problem if the node does not return; it returns the job's error.
-void addRestarts(ManagedCluster& cluster, const Targets& targets,
+void addRestarts(ManagedCluster& cluster, Targets targets,
                  const std::function<QString(const NodeRecord&)>& change,
                  const std::function<Error(const Step&, const NodeRecord&, const QString&)>& recover)
 {
-    for (const NodeRecord& target : targets) {
+    // The others can restart only when those that have ended are back.
+    std::ranges::stable_partition(targets, [&](const NodeRecord& node) {
+        return cluster.processOf(node).state == ProcessStatus::State::Ended;
+    });
+    for (const NodeRecord& target : std::as_const(targets)) {
         const QString text = staysDown(cluster.processOf(target)) ? u"Stay down, and start later with %1"_s
                              : runsAs(cluster.found.value(target.server), target) ? u"Serve with %1"_s
                                                                                   : u"Restart with %1"_s;

@@ -58,8 +58,8 @@ QString problemOfPorts(const ServerFindings& server, const QString& address, con
 {
     for (const int port : ports) {
         if (server.isPortTaken(address, port))
-            return u"On %1, another program uses port %2. Stop that program, or choose other ports."_s.arg(
-                server.status.server, QString::number(port));
+            return u"On %1, another program uses port %2. Stop that program, or choose another base port."_s
+                .arg(server.status.server, QString::number(port));
     }
     return {};
 }
@@ -85,6 +85,18 @@ QStringList problemsOfClocks(const QList<ServerFindings>& servers)
         problems.append(u"The clock of %1 is %2 this machine's, so it would refuse the certificates. Correct "
                         "the clock that is wrong."_s.arg(servers.first().status.server, clockText(usual)));
     return problems;
+}
+
+QString problemOfSharedServers(const QList<NodeRecord>& nodes, int replicas)
+{
+    QSet<QString> servers;
+    for (const NodeRecord& node : nodes)
+        servers.insert(node.server);
+    if (servers.size() >= std::min<qsizetype>(replicas, nodes.size()))
+        return {};
+    return u"With fewer servers than replicas (%1 for N=%2), the loss of one server can stop requests and lose writes."_s
+        .arg(servers.size())
+        .arg(replicas);
 }
 
 QString problemOfLink(const QStringList& from, const ServerFindings& to, const QString& endpoint)

@@ -18,6 +18,9 @@ QString problemOfPorts(const ServerFindings& server, const QString& address, con
 // Names the servers whose clocks differ from most others'.
 QStringList problemsOfClocks(const QList<ServerFindings>& servers);
 
+// Says that keys have two replicas on one server, if there are fewer servers than replicas.
+QString problemOfSharedServers(const QList<NodeRecord>& nodes, int replicas);
+
 // endpoint: "tcp:192.0.2.1:7101", which `from` cannot reach.
 QString problemOfLink(const QStringList& from, const ServerFindings& to, const QString& endpoint);
 

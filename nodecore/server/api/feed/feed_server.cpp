@@ -151,10 +151,12 @@ std::optional<HttpRefusal> FeedServer::refusalOfNewReaders() const
 {
     const QString& node = m_ports.node.config().name;
     if (!m_ports.feed)
-        return HttpRefusal{ErrorWord::Forbidden,
-                           QStringLiteral("%1 keeps no change log. Start the nodes with --change-log SIZE, "
-                                          "for example --change-log 256M.")
-                               .arg(node)};
+        return HttpRefusal{
+            ErrorWord::Forbidden,
+            QStringLiteral(
+                "%1 keeps no change log. Start the nodes with --change-log SIZE, "
+                "for example --change-log 256M, or run \"ringctl cluster configure --change-log 256M\".")
+                .arg(node)};
     if (const auto why = m_ports.node.refusalOfClients())
         return HttpRefusal{errorWordOf(why->code), why->message};
     if (m_ports.keys.secrets().isEmpty())
