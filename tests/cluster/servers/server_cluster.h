@@ -56,8 +56,8 @@ public:
         return {.kind = JobKind::Create,
                 .cluster = u"shop"_s,
                 .servers = servers,
-                .httpPort = m_ports.value(0),
-                .peerPort = m_ports.value(1),
+                .httpPort = m_port,
+                .peerPort = m_port - 100,
                 .bundles = {bundle(u"1.0.0"_s)}};
     }
 
@@ -139,7 +139,7 @@ public:
 
 private:
     QTemporaryDir m_laptop;
-    const QList<int> m_ports = freePorts(2);
+    const int m_port = freePorts(1).value(0); // the servers have addresses of their own
     const QString m_architecture =
         shell->run({.server = u"db1"_s, .script = u"uname -m"_s}).value_or(QString()).trimmed();
 };

@@ -179,7 +179,9 @@ Result<void> checkPlacement(const JobRequest& request)
     const qint64 count = request.servers.size() * static_cast<qint64>(request.nodesPerServer);
     if (request.nodesPerServer < 1 || count < 1 || count > ClusterRecord::maxNodes)
         return refuse(u"Name servers for 1 to %1 nodes."_s.arg(ClusterRecord::maxNodes));
+    qsizetype mostOnOne = 0;
     for (const QString& server : request.servers) {
+        mostOnOne = std::max(mostOnOne, request.servers.count(server) * request.nodesPerServer);
         if (const Result<void> valid = checkServer(server); !valid)
             return valid;
     }
@@ -189,7 +191,7 @@ Result<void> checkPlacement(const JobRequest& request)
             u"\"%1\" cannot be the folder on the servers. Use one below the account's home, such as "
             "ringmaster/shop, or a whole path."_s.arg(request.serverFolder));
     const auto [lower, upper] = std::minmax(request.httpPort, request.peerPort);
-    if (lower < firstUnprivilegedPort || upper > lastPort - count || upper - lower < request.nodesPerServer)
+    if (lower < firstUnprivilegedPort || upper > lastPort - count || upper - lower < mostOnOne)
         return refuse(
             u"The ports for clients and for peers must lie between %1 and %2, and must not overlap."_s
                 .arg(firstUnprivilegedPort)
