@@ -3,7 +3,6 @@
 
 import json
 import os
-import shutil
 import subprocess
 import sys
 import tempfile
@@ -15,7 +14,7 @@ HERE = Path(__file__).resolve().parent
 sys.path.append(str(HERE.parents[1] / "support/hosts"))
 from host_set import Host, HostSet, obstacle  # noqa: E402
 
-__all__ = ["Application", "Host", "OnServers"]
+__all__ = ["PROGRAMS", "Application", "Host", "OnServers"]
 
 PROGRAMS = Path(os.environ["RINGMASTER_BIN_DIR"]).resolve()
 CACHE = PROGRAMS.parent / "tests/cache"  # shared, so that the programs are packed once
@@ -132,18 +131,6 @@ class OnServers(unittest.TestCase):
 
     def await_serving(self, *names):
         self.await_states(**dict.fromkeys(names, "serving"))
-
-    def second_build(self):
-        """A folder of programs that differ from ours in one word of the help. A bundle would drop appended bytes."""
-        folder = self.home / "second build"
-        if not folder.exists():
-            folder.mkdir()
-            shutil.copy(PROGRAMS / "ringctl", folder)
-            node = Path(shutil.copy(PROGRAMS / "ringnode", folder))
-            old, new = (words.encode("utf-16-le") for words in ("one node of a", "ONE node of a"))
-            self.assertTrue(old in node.read_bytes(), "the help of ringnode has other words now")
-            node.write_bytes(node.read_bytes().replace(old, new))
-        return folder
 
     # The servers, seen without ssh.
 

@@ -99,7 +99,7 @@ class SystemdTest(OnServers):
         self.assertNotEqual(self.as_op("db1", 'ls "$1/backups"', FOLDER), "")
 
     def a_second_job_is_refused(self):
-        first = self.spawn("cluster", "upgrade", "--programs", self.second_build(), "--yes")
+        first = self.spawn("cluster", "configure", "--set", "cache-mb=32", "--yes")
         self.wait_for("the first job runs", lambda: bool(self.status().get("unfinished")))
         first.send_signal(signal.SIGSTOP)
         self.refusal("renew", code=6)

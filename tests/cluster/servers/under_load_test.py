@@ -4,8 +4,9 @@
 import contextlib
 import shutil
 import unittest
+from pathlib import Path
 
-from on_servers import Application, Host, OnServers
+from on_servers import PROGRAMS, Application, Host, OnServers
 
 
 class UnderLoadTest(OnServers):
@@ -118,6 +119,18 @@ class UnderLoadTest(OnServers):
         self.assertEqual(self.at_each_node("put_at", 3000), [413] * 3)
         self.assertFalse(self.status().get("unfinished"))
 
+    def second_build(self):
+        """A folder of programs that differ from ours in one word of the help. A bundle would drop appended bytes."""
+        folder = self.home / "second build"
+        if not folder.exists():
+            folder.mkdir()
+            shutil.copy(PROGRAMS / "ringctl", folder)
+            node = Path(shutil.copy(PROGRAMS / "ringnode", folder))
+            old, new = (words.encode("utf-16-le") for words in ("one node of a", "ONE node of a"))
+            self.assertTrue(old in node.read_bytes(), "the help of ringnode has other words now")
+            node.write_bytes(node.read_bytes().replace(old, new))
+        return folder
+
     def running_builds(self):
         builds = set()
         for node in self.nodes().values():
@@ -180,7 +193,7 @@ class UnderLoadTest(OnServers):
         self.hosts.wipe("db3")
         self.await_states(n2="serving", n3="missing", n5="serving")
         self.spawn("cluster", "start", "--yes").communicate()
-        self.refusal("start", "n3")
+        self.assertIn("replace or retire n3", self.refusal("start", "n3"))
         self.assertEqual(self.as_op("db3", "find . -name '*.key'"), "")
         self.job("replace", "n3", "--on", "db3")
         self.await_serving("n2", "n5", "n6")
