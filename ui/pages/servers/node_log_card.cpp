@@ -5,6 +5,7 @@
 #include "ui/flows/logs/log_feed.h"
 #include "ui/flows/logs/log_model.h"
 #include "ui/flows/servers/long_text.h"
+#include "ui/session/access/permissions.h"
 #include "ui/session/remedy.h"
 #include "ui/session/words.h"
 #include "ui/theme/style_sheet.h"
@@ -91,10 +92,13 @@ void NodeLogCard::follow()
         m_list->scrollToBottom();
     }
     setTitle(tr("Log of %1").arg(visibleText(row->name)));
-    m_feed->ask({*row});
+    ClusterSource& source = m_context.session.source();
+    const bool mayRead = source.managesProcesses() || whyNot(source, UserRole::Operator).isEmpty();
+    if (mayRead)
+        m_feed->ask({*row});
     const bool isExplained = !row->problem.isEmpty() && !row->hasProcess; // then the log says no more
-    QStringList sentences{m_feed->refusal(), isExplained ? row->problem : m_feed->problemOf(*row),
-                          adviceWords(*row)};
+    QStringList sentences{mayRead ? m_feed->refusal() : tr("Only an operator or an admin may read the log."),
+                          isExplained ? row->problem : m_feed->problemOf(*row), adviceWords(*row)};
     sentences.removeAll(QString());
     m_advice->setText(sentences.join(u'\n'), row->state == NodeState::Down ? u"bad"_s : u"secondary"_s);
     m_remedy->setText(remedyWords(remedyFor(*row)));
