@@ -11,13 +11,13 @@ set(outside_tests
 # Long runs: repeated random faults, load and timeouts. Only packaging/test --all runs them.
 set(long_tests
     cluster_chaos cluster_kill_cycles cluster_network_cut cluster_udp_cut sqlite_torture ui_truth_on_nodes
-    cluster_ring_change_under_load packaging_deb usage_strict_chaos)
+    cluster_ring_change_under_load cluster_servers_interrupted_jobs hosts_under_load packaging_deb usage_strict_chaos)
 
 # Code with threads, for the thread sanitizer.
 set(threads_tests
     eventloop_.* sqlite_.* host_.* access_.* telemetry_.* discovery_.* kafka_.* cluster_discovery_.* cluster_kafka_.*
     api_bounds api_change api_metrics api_slow_clients backup_backup storage_change_log peer_closed cluster_monitoring
-    cluster_servers_ssh_scripts cluster_systemd_notify ui_backups_on_nodes ui_clusters_.* ui_replay ui_server_jobs)
+    cluster_servers_ssh_scripts cluster_servers_jobs cluster_systemd_notify ui_backups_on_nodes ui_clusters_.* ui_replay ui_server_jobs)
 
 # ringmaster_labels_of(TEST VARIABLE)
 function(ringmaster_labels_of test variable)

@@ -136,6 +136,8 @@ QList<Agreement> agreementsOfTheWindow()
          QStringLiteral("the forms of the start screen have the same fields and buttons")},
         {QStringLiteral("ui/flows/servers"), QStringLiteral("ui/widgets/forms"),
          QStringLiteral("the forms of jobs have the same fields")},
+        {QStringLiteral("ui/flows/servers"), QStringLiteral("ui/widgets/confirm"),
+         QStringLiteral("pausing an upgrade is confirmed")},
         {QStringLiteral("ui/flows/restart"), QStringLiteral("ui/widgets/confirm"),
          QStringLiteral("restarting a production cluster is confirmed")},
         {QStringLiteral("ui/flows/access"), QStringLiteral("ui/widgets/forms"),
