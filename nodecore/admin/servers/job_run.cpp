@@ -129,7 +129,7 @@ JobRun::JobRun(QString folder, JobRequest request, std::shared_ptr<ServerShell> 
     , m_impl(std::make_unique<Impl>())
 {
     m_impl->q = this;
-    m_impl->folder = QDir::cleanPath(QDir(std::move(folder)).absolutePath());
+    m_impl->folder = QDir::cleanPath(QDir(folder).absolutePath());
     m_impl->plan.title = titleOf(request);
     m_impl->request = std::move(request);
     m_impl->shell = std::move(shell);

@@ -102,7 +102,7 @@ std::optional<ClusterRecord> recordFrom(const QJsonObject& object)
     record.serverFolder = object.value("server_folder"_L1).toString();
     record.backup = scheduleFrom(object.value("backup"_L1));
     record.unfinished = jobRequestFrom(object.value("unfinished"_L1).toObject());
-    for (const QJsonValue& value : object.value("nodes"_L1).toArray()) {
+    for (const auto& value : object.value("nodes"_L1).toArray()) {
         const std::optional<NodeRecord> node = nodeRecordFrom(value.toObject());
         if (!node || record.node(node->name) != nullptr)
             return std::nullopt;

@@ -1,7 +1,10 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A check that fails names the server and the remedy, and changes nothing."""
 
+import re
+import shlex
 import unittest
+from pathlib import Path
 
 from on_servers import Host, OnServers
 
@@ -87,6 +90,16 @@ class ChecksTest(OnServers):
 
     def test_one_server_under_two_names(self):
         self.assert_refused("db1 and op@db1", "each server once", servers="db1,db2,op@db1")
+
+    def test_the_readme_passes_all_checks_and_destroy_leaves_nothing(self):
+        readme = (Path(__file__).resolve().parents[3] / "README.md").read_text()
+        lines = re.findall(r"^ringctl (.*)$", readme, re.MULTILINE)
+        self.assertIn("--on db1,db2,db3", lines[0])
+        for line in [*lines, "cluster destroy shop"]:
+            process = self.spawn_as_typed(*shlex.split(line, comments=True))
+            said = process.communicate(timeout=400)
+            self.assertEqual(process.returncode, 0, (line, said))
+        self.assert_nothing_has_changed()
 
     def test_an_invalid_option(self):
         self.assert_refused("cache-mb.*not a number", options=["--set", "cache-mb=plenty"])

@@ -85,7 +85,10 @@ class OnServers(unittest.TestCase):
     # ringctl
 
     def spawn(self, *arguments, folder=None):
-        command = self.hosts.on_laptop(PROGRAMS / "ringctl", *arguments, "--dir", folder or self.folder)
+        return self.spawn_as_typed(*arguments, "--dir", folder or self.folder)
+
+    def spawn_as_typed(self, *arguments):
+        command = self.hosts.on_laptop(PROGRAMS / "ringctl", *arguments)
         environment = {"PATH": "/usr/bin:/usr/sbin", "HOME": str(self.home), "LANG": "C.UTF-8", "XDG_CACHE_HOME": str(CACHE)}
         return subprocess.Popen(command, env=environment, text=True, start_new_session=True, cwd=self.home,
                                 stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.PIPE)

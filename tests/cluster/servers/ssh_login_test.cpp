@@ -216,7 +216,7 @@ void SshLoginTest::pollsDoNotRepeatARefusedLogin()
     const ShellCall poll{.server = u"db"_s, .script = u"echo in"_s, .isPoll = true};
     const QString refused = textOf(shell->run(poll));
     SshLaptop::write(authorized, keys);
-    VERIFY_HAS(refused, "refused the login");
+    QVERIFY2(refused.contains(u"refused the login"), qPrintable(refused));
     QCOMPARE(textOf(shell->run(poll)), refused);
     QCOMPARE(runOn(*shell, u"db"_s, u"echo in"_s), u"in\n"_s);
     QCOMPARE(textOf(shell->run(poll)), u"in\n"_s);

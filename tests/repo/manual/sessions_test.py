@@ -36,12 +36,13 @@ class Step:
 
 
 def steps_of(page: str) -> list[Step]:
-    """Raises ValueError for a command that the test would not run, except ./packaging/run and ./packaging/test."""
+    """Raises ValueError for a command that the test would not run, except ./packaging/run and ./packaging/test, and
+    those for servers, which tests/cluster/servers/checks_test.py runs."""
     steps: list[Step] = []
     for language, block in re.findall(r"^```(\w*)\n(.*?)^```$", page, re.MULTILINE | re.DOTALL):
         for line in block.splitlines():
             if language != "console":
-                if not re.match(r"\./packaging/(run|test)\b", line):
+                if not re.match(r"\./packaging/(run|test)\b|ringctl .*--(name|dir) shop\b", line):
                     raise ValueError(f"not in a console block: {line}")
             elif line.startswith("$ "):
                 steps.append(Step(line[2:]))
