@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// "What if" on the Live page, and the Faults page, on a cluster of real ringnode processes, by mouse and
-// keyboard.
+// The Faults page on a cluster of real ringnode processes, by mouse and keyboard.
 #include "tests/cluster/ringnode_process.h"
 #include "tests/support/paths/paths.h"
 #include "tests/ui/screenshots.h"
@@ -9,7 +8,6 @@
 #include "ui/session/remote_source.h"
 #include "ui/shell/main_window.h"
 #include "ui/widgets/confirm/danger_prompt.h"
-#include "ui/widgets/ring/ring_widget.h"
 
 #include <QAction>
 #include <QLabel>
@@ -38,7 +36,6 @@ private Q_SLOTS:
     void initTestCase();
     void cleanupTestCase();
 
-    void aLossIsSupposedOnTheRing();
     void aLinkIsCutAndHealed();
     void aDelayIsTypedAndSeenInTheRoundTrip();
     void nodesAreBrokenAndAllIsHealed();
@@ -136,43 +133,6 @@ bool FaultsOnNodesTest::fillDiskBehindTheWindow(const QString& node)
         u"/api/v1/faults"_s, diskOrder(node, true, 0).body, &context,
         [&](const ClientResult<QJsonObject>& answer) { isFull = answer.has_value(); });
     return QTest::qWaitFor([&] { return isFull; }, patienceMs);
-}
-
-void FaultsOnNodesTest::aLossIsSupposedOnTheRing()
-{
-    auto* ring = m_window->findChild<RingWidget*>(QStringLiteral("livePicture"));
-    const auto denied = [&] {
-        const QList<RingSpan>& spans = ring->picture().spans;
-        return std::count_if(spans.begin(), spans.end(), [](const RingSpan& span) { return span.isDenied; });
-    };
-    QTest::keyClick(m_window.get(), Qt::Key_I, Qt::ControlModifier);
-    auto* nodes = part<QListView>("supposedLost");
-    QTRY_VERIFY(nodes->isVisible());
-    QTRY_COMPARE_WITH_TIMEOUT(nodes->model()->rowCount(), 4, patienceMs);
-    QVERIFY(part<QLabel>("lossDetails")->text().contains(u"The smallest loss that stops requests"_s));
-    const QModelIndex first = nodes->model()->index(0, 0);
-    for (const auto& [button, state] :
-         {std::pair(Qt::RightButton, Qt::Unchecked), std::pair(Qt::LeftButton, Qt::Checked),
-          std::pair(Qt::LeftButton, Qt::Unchecked)}) {
-        QTest::mouseClick(nodes->viewport(), button, {}, nodes->visualRect(first).center());
-        QCOMPARE(first.data(Qt::CheckStateRole).toInt(), int(state));
-    }
-    for (int row = 0; row < 2; ++row) {
-        nodes->setCurrentIndex(nodes->model()->index(row, 0));
-        QTest::keyClick(nodes, Qt::Key_Space);
-    }
-    QCOMPARE(ring->picture().headline, u"Without n1 and n2:\nEvery key can be read and written"_s);
-    QCOMPARE(denied(), 0);
-    shoot(u"whatif"_s);
-    nodes->setCurrentIndex(nodes->model()->index(2, 0));
-    QTest::keyClick(nodes, Qt::Key_Space);
-    QCOMPARE(ring->picture().headline, u"Without n1, n2 and n3:\nNo key can be read or written"_s);
-    QCOMPARE(denied(), ring->picture().spans.size());
-    shoot(u"whatif-denied"_s);
-    QVERIFY(m_window->session().facts().availability.isWhole()); // nothing has happened
-    QTest::keyClick(nodes, Qt::Key_Escape);
-    QCOMPARE(ring->picture().headline, u"All 4 nodes are up"_s);
-    QVERIFY(!nodes->isVisible());
 }
 
 void FaultsOnNodesTest::aLinkIsCutAndHealed()

@@ -7,7 +7,6 @@
 #include "ui/pages/live/scene_news.h"
 #include "ui/session/faults/fault_watch.h"
 #include "ui/session/words.h"
-#include "ui/widgets/ring/supposed_loss.h"
 
 namespace ringmaster {
 namespace {
@@ -15,20 +14,6 @@ namespace {
 constexpr std::chrono::seconds sameHomecoming{4};
 constexpr qsizetype mostStreams = 120;
 constexpr qsizetype mostHomecomingsTold = 3;
-
-ClusterScene sceneWithout(const QStringList& lost, const ClusterFacts& facts)
-{
-    ClusterScene scene = sceneOf(facts);
-    scene.ring = pictureWithout(lost, facts);
-    for (ShownNode& node : scene.nodes) {
-        node.canKill = node.canStart = false;
-        if (lost.contains(node.name)) {
-            node.state = NodeState::Down;
-            node.caption = {LiveFeed::tr("supposed lost"), Health::Warning};
-        }
-    }
-    return scene;
-}
 
 TransferCause::Time steadyNow()
 {
@@ -61,12 +46,6 @@ LiveFeed::LiveFeed(Session& session, ScenePlayer& player)
     showFacts();
 }
 
-void LiveFeed::suppose(const QStringList& lost)
-{
-    m_supposedLost = lost;
-    m_player.suppose(lost.isEmpty() ? std::nullopt : std::optional(sceneWithout(lost, m_session.facts())));
-}
-
 void LiveFeed::setDensity(const QList<double>& density)
 {
     m_density = density;
@@ -96,8 +75,6 @@ void LiveFeed::showFacts()
         }
     }
     m_player.show(scene);
-    if (!m_supposedLost.isEmpty())
-        m_player.suppose(sceneWithout(m_supposedLost, m_session.facts()));
 }
 
 void LiveFeed::followCause()

@@ -17,8 +17,6 @@ public:
     LiveFeed(Session& session, ScenePlayer& player);
 
     void setWatched(bool isWatched) { m_requests.setWatched(isWatched); }
-    // Shows the cluster as it would be without these nodes; none: as it is.
-    void suppose(const QStringList& lost);
     // See RingPicture::density.
     void setDensity(const QList<double>& density);
 
@@ -41,9 +39,8 @@ private:
     ScenePlayer& m_player;
     RequestFollower m_requests;
     TransferWatch m_transfers;
-    QStringList m_supposedLost;
     QList<double> m_density;
-    ClusterScene m_latest;            // as it is, not as it is supposed to be
+    ClusterScene m_latest;
     QString m_keyNews;                // the last sentence about the selected key
     QMap<QString, QString> m_letters; // see KeyProbe::versionLetters()
     QString m_conflictKey;            // the selected key, while it has several versions

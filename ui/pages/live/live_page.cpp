@@ -9,8 +9,6 @@
 #include "ui/session/words.h"
 #include "ui/theme/focus.h"
 #include "ui/widgets/confirm/leftover_prompt.h"
-#include "ui/widgets/ring/supposed_loss.h"
-#include "ui/widgets/ring/what_if_bar.h"
 
 #include <QAction>
 #include <QBoxLayout>
@@ -54,8 +52,6 @@ LivePage::LivePage(const PageContext& context, QWidget* parent)
     , m_session(context.session)
     , m_view(new SceneView(context.theme, this))
     , m_time(new TimeBar(m_view->player(), context.theme, this))
-    , m_whatIfBar(new WhatIfBar(context.theme, this))
-    , m_whatIf(new QAction(tr("What if nodes were lost?"), this))
     , m_tools(new QWidget(this))
     , m_firstMinute(new QWidget(m_view))
     , m_zoom(new ZoomButtons(*m_view, m_view))
@@ -67,7 +63,6 @@ LivePage::LivePage(const PageContext& context, QWidget* parent)
     auto* below = new QVBoxLayout;
     below->setContentsMargins(16, 0, 16, 8);
     below->addWidget(m_time);
-    below->addWidget(m_whatIfBar);
     auto* layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(0);
@@ -76,7 +71,6 @@ LivePage::LivePage(const PageContext& context, QWidget* parent)
     forwardFocus(this, m_view);
     addActions(m_time->actions() + m_zoom->actions());
     buildFirstMinute();
-    buildWhatIf();
     buildTools();
     connectPicture();
     connect(&m_acts, &LiveActs::changed, this, &LivePage::showActs);
@@ -121,7 +115,6 @@ void LivePage::buildTools()
     m_traffic->setMenu(m_acts.makeTrafficMenu(m_traffic));
     row->addWidget(m_traffic);
     addButtonFor(m_acts.splitAction(), tr("Split…"), m_tools);
-    addButtonFor(m_whatIf, tr("What if…"), m_tools)->setObjectName(QStringLiteral("whatIf"));
     const bool isOnServers = m_session.source().isOnServers();
     m_add = new QPushButton(isOnServers ? tr("Add server…") : tr("Add node"), m_tools);
     m_add->setObjectName(QStringLiteral("addNode"));
@@ -146,41 +139,6 @@ void LivePage::buildFirstMinute()
     m_firstMinute->setCursor(Qt::ArrowCursor);
     for (QPushButton* button : m_firstMinute->findChildren<QPushButton*>())
         button->setFocusPolicy(Qt::TabFocus);
-}
-
-void LivePage::buildWhatIf()
-{
-    m_whatIfBar->hide();
-    m_whatIf->setCheckable(true);
-    m_whatIf->setShortcut(QKeySequence(tr("Ctrl+I")));
-    m_whatIf->setToolTip(tr("Shows what could still be read and written if nodes were lost (Ctrl+I)"));
-    addAction(m_whatIf);
-    connect(m_whatIf, &QAction::toggled, this, [this](bool isOpen) {
-        m_time->setHidden(isOpen);
-        m_whatIfBar->setVisible(isOpen);
-        m_view->player().goLive();
-        showWhatIf();
-        if (!isOpen)
-            return m_view->setFocus();
-        const QString selected = m_session.selectedNode();
-        m_whatIfBar->chooser().suppose(selected.isEmpty() ? QStringList() : QStringList{selected});
-        m_whatIfBar->setFocus();
-    });
-    connect(m_whatIfBar, &WhatIfBar::closeAsked, this, [this] { m_whatIf->setChecked(false); });
-    connect(&m_whatIfBar->chooser(), &LossChooser::lostChanged, this, &LivePage::showWhatIf);
-    connect(&m_session, &Session::factsChanged, this, [this] {
-        if (m_whatIf->isChecked())
-            showWhatIf();
-    });
-}
-
-void LivePage::showWhatIf()
-{
-    if (!m_whatIf->isChecked())
-        return m_feed.suppose({});
-    m_whatIfBar->chooser().setNodes(m_session.facts());
-    m_whatIfBar->setDetails(lossDetails(m_whatIfBar->chooser().lost(), m_session.facts()));
-    m_feed.suppose(m_whatIfBar->chooser().lost());
 }
 
 void LivePage::showSubject(const QString& subject)
@@ -252,7 +210,7 @@ void LivePage::showActs()
 void LivePage::placeOverlays()
 {
     const RingLayout& layout = m_view->places().layout;
-    const bool isOffered = m_acts.isFirstMinute() && !m_whatIf->isChecked();
+    const bool isOffered = m_acts.isFirstMinute();
     if (!isOffered && m_firstMinute->isAncestorOf(focusWidget()))
         m_view->setFocus();
     m_firstMinute->setVisible(isOffered);

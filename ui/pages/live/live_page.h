@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The Live page: the picture of the cluster with its buttons, and the time below it. "What if" shows the same
-// picture as it would be without some nodes.
+// The Live page: the picture of the cluster with its buttons, and the time below it.
 #pragma once
 
 #include "ui/pages/live/key_density.h"
@@ -14,7 +13,6 @@ namespace ringmaster {
 
 class SceneView;
 class TimeBar;
-class WhatIfBar;
 
 PageSpec livePage();
 
@@ -39,8 +37,6 @@ private:
     void connectPicture();
     void buildTools();
     void buildFirstMinute();
-    void buildWhatIf();
-    void showWhatIf();
     void showSelection();
     void showActs();
     void placeOverlays();
@@ -49,8 +45,6 @@ private:
     Session& m_session;
     SceneView* m_view;
     TimeBar* m_time;
-    WhatIfBar* m_whatIfBar;
-    QAction* m_whatIf; // checked while the bar is open
     QWidget* m_tools;
     QWidget* m_firstMinute;
     QWidget* m_zoom;

@@ -19,8 +19,4 @@ ClusterFacts factsWithout(const QStringList& lost, ClusterFacts facts);
 // The picture for such facts: the text in the middle names the lost nodes.
 RingPicture pictureWithout(const QStringList& lost, const ClusterFacts& facts);
 
-// Returns what else a person should know, in one line each: requests that only primaries may answer, copies,
-// the smallest further loss, and what other settings would change.
-QStringList lossDetails(const QStringList& lost, const ClusterFacts& facts);
-
 } // namespace ringmaster

@@ -31,12 +31,6 @@ void ScenePlayer::show(ClusterScene scene)
     advance();
 }
 
-void ScenePlayer::suppose(std::optional<ClusterScene> scene)
-{
-    m_supposed = std::move(scene);
-    advance();
-}
-
 void ScenePlayer::play(ScenePlay play)
 {
     const bool joinsFrames =

@@ -22,8 +22,6 @@ public:
     explicit ScenePlayer(SteadyMs clock = {});
 
     void show(ClusterScene scene);
-    // Shows this scene instead of all others, and keeps it out of the history. An empty one ends that.
-    void suppose(std::optional<ClusterScene> scene);
     void play(ScenePlay play);
     void mark(const QString& label, const RingLine& sentence);
     // The same for the moment at which the requests that are waiting have been seen.
@@ -35,7 +33,7 @@ public:
     qint64 nowMs() const { return m_clock(); }
     qint64 shownMs() const { return m_shownMs; }
     qint64 oldestMs() const;
-    const ClusterScene& scene() const { return m_supposed ? *m_supposed : m_history.sceneAt(m_shownMs); }
+    const ClusterScene& scene() const { return m_history.sceneAt(m_shownMs); }
     QList<Playing> playing() const { return m_history.playingAt(m_shownMs); }
 
     // False after a pause or a step back, until goLive(); also while slowing has left the picture behind.
@@ -63,7 +61,6 @@ private:
 
     SteadyMs m_clock;
     SceneHistory m_history;
-    std::optional<ClusterScene> m_supposed;
     qint64 m_beganMs;
     qint64 m_advancedMs; // by the clock
     qint64 m_shownMs;
