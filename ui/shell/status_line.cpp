@@ -2,13 +2,15 @@
 #include "ui/shell/status_line.h"
 
 #include "ui/session/words.h"
-#include "ui/theme/elided_label.h"
+#include "ui/shell/whole_sentences.h"
 #include "ui/theme/style_sheet.h"
 #include "ui/widgets/nodes/node_marks.h"
 #include "ui/widgets/ring/ring_words.h"
 
 #include <QHBoxLayout>
+#include <QLabel>
 #include <QPainter>
+#include <QPushButton>
 
 #include <algorithm>
 
@@ -16,6 +18,9 @@ namespace ringmaster {
 namespace {
 
 constexpr int statusHeight = 32;
+constexpr int usualStatusLines = 2;
+constexpr int mostStatusLines = 4; // for a first sentence that needs them
+constexpr qsizetype mostStatusLetters = 4000;
 constexpr int healthSize = 9;
 constexpr int messageMs = 8000;
 
@@ -24,7 +29,8 @@ constexpr int messageMs = 8000;
 StatusLine::StatusLine(const Theme& theme, QWidget* parent)
     : QWidget(parent)
     , m_theme(theme)
-    , m_words(new ElidedLabel(QStringLiteral("body"), this))
+    , m_words(makeLabel({}, QStringLiteral("body"), this))
+    , m_more(new QPushButton(tr("More"), this))
     , m_figures(makeLabel({}, QStringLiteral("secondary"), this))
     , m_marks(new NodeMarks(theme, this))
 {
@@ -32,10 +38,17 @@ StatusLine::StatusLine(const Theme& theme, QWidget* parent)
     setAttribute(Qt::WA_StyledBackground);
     setFixedHeight(statusHeight);
     m_words->setObjectName(QStringLiteral("statusWords"));
+    m_words->setWordWrap(true);
+    m_words->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
+    m_more->setObjectName(QStringLiteral("statusMore"));
+    m_more->setProperty("kind", QStringLiteral("link"));
+    m_more->hide();
+    connect(m_more, &QPushButton::clicked, this, &StatusLine::showWholeText);
     auto* layout = new QHBoxLayout(this);
     layout->setContentsMargins(34, 0, 12, 0);
     layout->setSpacing(16);
     layout->addWidget(m_words, 1);
+    layout->addWidget(m_more);
     layout->addWidget(m_figures);
     layout->addWidget(m_marks);
     m_messageTime.setSingleShot(true);
@@ -87,7 +100,7 @@ void StatusLine::refuse(const QString& message)
 
 void StatusLine::showMessage(const QString& message, const QString& role)
 {
-    m_message = message;
+    m_message = message.trimmed().left(mostStatusLetters);
     m_messageRole = role;
     m_messageTime.start();
     showWords();
@@ -114,12 +127,51 @@ void StatusLine::resizeEvent(QResizeEvent* event)
 
 void StatusLine::showWords()
 {
-    m_words->setWhole(m_message.isEmpty() ? m_sentence : m_message, Qt::ElideRight);
+    const QString text = m_message.isEmpty() ? m_sentence.trimmed() : m_message;
     setLook(m_words, "role", m_message.isEmpty() ? QStringLiteral("body") : m_messageRole);
+    m_words->ensurePolished();
     m_marks->setRows(m_nodes, width() * 45 / 100);
-    constexpr int gaps = 80;
+    const int gap = layout()->spacing();
+    const int room = rect().marginsRemoved(layout()->contentsMargins()).width() - m_marks->width() - gap;
     m_figures->setVisible(
-        m_words->sizeHint().width() + m_figures->sizeHint().width() + m_marks->width() + gaps <= width());
+        m_words->fontMetrics().horizontalAdvance(text) + gap + m_figures->sizeHint().width() < room);
+    if (text != m_fitted || room != m_fittedRoom)
+        fitWords(text, room);
+}
+
+void StatusLine::fitWords(const QString& text, int room)
+{
+    m_fitted = text;
+    m_fittedRoom = room;
+    const QFontMetrics metrics = m_words->fontMetrics();
+    const int besideMore = room - m_more->sizeHint().width() - layout()->spacing();
+    QString shown = sentencesThatFit(text, metrics, room, usualStatusLines);
+    if (shown != text)
+        shown.clear();
+    for (int lines = usualStatusLines; shown.isEmpty() && lines <= mostStatusLines; ++lines)
+        shown = sentencesThatFit(text, metrics, besideMore, lines);
+    const bool isWhole = shown == text;
+    m_words->setText(isWhole || !shown.isEmpty() ? shown : tr("There is a long message."));
+    m_words->setAccessibleName(text);
+    m_words->setToolTip(isWhole ? QString() : plainToolTip(text));
+    m_more->setVisible(!isWhole);
+    setFixedHeight(std::max(statusHeight, m_words->heightForWidth(isWhole ? room : besideMore)));
+}
+
+void StatusLine::showWholeText()
+{
+    auto* popup = new QFrame(this, Qt::Popup);
+    popup->setAttribute(Qt::WA_DeleteOnClose);
+    popup->setProperty("card", QStringLiteral("panel"));
+    QLabel* words = makeLabel(m_fitted, QStringLiteral("body"), popup);
+    words->setObjectName(QStringLiteral("statusWholeText"));
+    words->setWordWrap(true);
+    words->setTextInteractionFlags(Qt::TextSelectableByMouse);
+    (new QHBoxLayout(popup))->addWidget(words);
+    popup->ensurePolished();
+    popup->resize(m_fittedRoom, popup->heightForWidth(m_fittedRoom));
+    popup->move(mapToGlobal(QPoint(m_words->x(), -popup->height() - 4)));
+    popup->show();
 }
 
 QString figureWords(const ClusterSnapshot& snapshot)

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The line at the bottom: whether every key can be read and written, the rate and latency of requests if
 // there is room, and the nodes as marks. say() temporarily replaces the sentence by a message.
+// Sentences that find no room in two lines are left out whole, and the button More shows them.
 #pragma once
 
 #include "ui/session/cluster_facts.h"
@@ -10,10 +11,10 @@
 #include <QWidget>
 
 class QLabel;
+class QPushButton;
 
 namespace ringmaster {
 
-class ElidedLabel;
 class NodeMarks;
 
 class StatusLine : public QWidget {
@@ -37,6 +38,8 @@ protected:
 private:
     void showMessage(const QString& message, const QString& role);
     void showWords();
+    void fitWords(const QString& text, int room);
+    void showWholeText();
 
     const Theme& m_theme;
     QString m_sentence;
@@ -44,7 +47,10 @@ private:
     QString m_messageRole; // see makeLabel()
     Health m_health = Health::Unknown;
     QTimer m_messageTime;
-    ElidedLabel* m_words;
+    QString m_fitted; // the text of the last fitWords()
+    int m_fittedRoom = 0;
+    QLabel* m_words;
+    QPushButton* m_more;
     QLabel* m_figures;
     NodeMarks* m_marks;
     QList<NodeRow> m_nodes;
