@@ -221,7 +221,8 @@ void FaultsOnNodesTest::aFaultOfAnotherProgramGetsABadge()
 void FaultsOnNodesTest::aSwizzleCutsNodesOffUntilAllIsHealed()
 {
     press("swizzle");
-    QTRY_VERIFY_WITH_TIMEOUT(broken() >= 6, patienceMs); // a node of four has six directions
+    QTRY_VERIFY_WITH_TIMEOUT(!m_window->session().faults().board().toHealCuts().isEmpty() && broken() == 1,
+                             patienceMs);
     press("swizzle");
     QTRY_COMPARE_WITH_TIMEOUT(broken(), 0, patienceMs);
     QTRY_COMPARE_WITH_TIMEOUT(part<QPushButton>("swizzle")->text(), u"Swizzle"_s, patienceMs);

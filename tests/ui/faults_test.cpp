@@ -56,6 +56,7 @@ class FaultsTest : public QObject {
     Q_OBJECT
 private Q_SLOTS:
     void everythingBrokenIsInOneList();
+    void aSplitIsOneFault();
     void aCutAtEitherEndCutsTheLink();
     void aChangeKeepsTheOtherFaultsOfALink();
     void healingReachesBothEnds();
@@ -88,6 +89,42 @@ void FaultsTest::everythingBrokenIsInOneList()
                                            u"n3 → n1 is cut"_s, u"n4 is paused"_s, u"n1: disk is full"_s,
                                            u"n1: disk is 50 ms slower"_s, u"n1: clock is 1 min behind"_s}));
     QCOMPARE(bodiesOf(board.toHealAll()), QByteArrayList{R"(n1 {"clear":true})"});
+}
+
+void FaultsTest::aSplitIsOneFault()
+{
+    FaultBoard board;
+    const auto summary = [&board] {
+        QStringList words;
+        for (const Fault& fault : board.summary())
+            words.append(faultWords(fault));
+        return words.join(u"; "_s);
+    };
+    const auto cut = [&board](const QString& node, const QStringList& peers) {
+        FaultReport report = board.reportOf(node);
+        for (const QString& peer : peers)
+            report.links.insert(peer, {.cutOut = true, .cutIn = true});
+        board.set(node, report);
+    };
+    const QStringList few{u"n1"_s, u"n2"_s};
+    const QStringList many{u"n3"_s, u"n4"_s, u"n5"_s};
+    for (const QString& node : few + many)
+        cut(node, few.contains(node) ? many : few);
+    QCOMPARE(board.faults().size(), 12);
+    QCOMPARE(summary(), u"n1 and n2 are cut off"_s);
+
+    const FaultBoard split = board;
+    cut(u"n3"_s, {u"n4"_s});
+    QCOMPARE(summary(), u"n1 and n2 are cut off; n3 → n4 is cut; n4 → n3 is cut"_s);
+    QCOMPARE(bodiesOf(board.toHeal(board.summary().first())), bodiesOf(split.toHealCuts()));
+    cut(u"n3"_s, {u"n5"_s});
+    QCOMPARE(summary(), u"Split into 3 sides"_s);
+
+    board = split;
+    for (const QString& dead : {u"n2"_s, u"n5"_s, u"n1"_s}) {
+        board.setSilent(dead);
+        QCOMPARE(board.summary().size(), 1);
+    }
 }
 
 void FaultsTest::aCutAtEitherEndCutsTheLink()

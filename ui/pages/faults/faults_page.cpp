@@ -195,7 +195,7 @@ void FaultsPage::hideEvent(QHideEvent* event)
 
 void FaultsPage::showNow()
 {
-    const QList<Fault> faults = m_watch.board().faults();
+    const QList<Fault> faults = m_watch.board().summary();
     setBadge(faults.isEmpty() ? PageBadge{} : PageBadge{tr("%1 on").arg(faults.size()), Health::Warning});
     m_faults->setFaults(faults, QDateTime::currentMSecsSinceEpoch());
     closeIfHealed();

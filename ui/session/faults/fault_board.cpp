@@ -7,6 +7,8 @@
 #include <QCoreApplication>
 #include <QJsonArray>
 
+#include <algorithm>
+
 namespace ringmaster {
 
 namespace {
@@ -32,6 +34,23 @@ QString linkWords(const Fault& fault)
     if (fault.link.loss > 0)
         troubles.append(faultText("loses %1 %").arg(QString::number(100 * fault.link.loss, 'g', 3)));
     return faultText("%1: %2").arg(ends, troubles.join(QStringLiteral(", ")));
+}
+
+QString splitFaultWords(const QList<QStringList>& sides)
+{
+    if (sides.size() > 2)
+        return faultText("Split into %1 sides").arg(sides.size());
+    const QStringList& smaller = sides.last();
+    if (smaller.size() > 2)
+        return faultText("%1 nodes are cut off").arg(smaller.size());
+    return (smaller.size() == 1 ? faultText("%1 is cut off") : faultText("%1 are cut off"))
+        .arg(listed(smaller, faultText("and")));
+}
+
+bool shareSide(const QList<QStringList>& sides, const QString& a, const QString& b)
+{
+    return std::ranges::any_of(sides,
+                               [&](const QStringList& side) { return side.contains(a) && side.contains(b); });
 }
 
 QLatin1StringView cutWord(bool isOut, bool isIn)
@@ -82,6 +101,8 @@ QString faultWords(const Fault& fault)
         return faultText("%1: clock is %2").arg(fault.node, clockOffsetWords(fault.ms));
     case Fault::Kind::Paused:
         return faultText("%1 is paused").arg(fault.node);
+    case Fault::Kind::Split:
+        return splitFaultWords(fault.sides);
     }
     return {};
 }
@@ -136,6 +157,50 @@ QList<Fault> FaultBoard::faults() const
     return links.values() + others;
 }
 
+// A node without a report joins the first side that it could reach, but connects no two sides.
+QList<QStringList> FaultBoard::sides() const
+{
+    const auto reaches = [this](const QString& node, const QStringList& side) {
+        return std::ranges::any_of(side, [&](const QString& peer) {
+            return m_reports.contains(peer) && !(link(node, peer).isCut && link(peer, node).isCut);
+        });
+    };
+    QList<QStringList> groups;
+    QStringList silent;
+    for (const auto& [node, report] : m_reports.asKeyValueRange()) {
+        QStringList joined{node};
+        for (qsizetype at = groups.size(); at-- > 0;) {
+            if (reaches(node, groups.at(at)))
+                joined = groups.takeAt(at) + joined;
+        }
+        groups.append(joined);
+        silent += report.links.keys();
+    }
+    silent.removeDuplicates();
+    silent.removeIf([this](const QString& node) { return m_reports.contains(node); });
+    QStringList unreached;
+    for (const QString& node : std::as_const(silent)) {
+        const auto side = std::ranges::find_if(groups, std::bind_front(reaches, node));
+        (side == groups.end() ? unreached : *side).append(node);
+    }
+    if (!unreached.isEmpty())
+        groups.append(unreached);
+    std::ranges::stable_sort(groups, std::greater(), &QStringList::size);
+    return groups;
+}
+
+QList<Fault> FaultBoard::summary() const
+{
+    QList<Fault> all = faults();
+    const QList<QStringList> groups = sides();
+    if (groups.size() < 2)
+        return all;
+    all.removeIf(
+        [&](const Fault& fault) { return fault.link.isCut && !shareSide(groups, fault.node, fault.peer); });
+    all.prepend({.kind = Fault::Kind::Split, .node = {}, .sides = groups});
+    return all;
+}
+
 QList<FaultOrder> FaultBoard::toSet(const QString& from, const QString& to, const LinkTrouble& there,
                                     const LinkTrouble& back) const
 {
@@ -167,6 +232,8 @@ QList<FaultOrder> FaultBoard::toHeal(const Fault& fault) const
         return {diskOrder(fault.node, report.diskFull, 0)};
     case Fault::Kind::Clock:
         return {clockOrder(fault.node, 0)};
+    case Fault::Kind::Split:
+        return toJoin(fault.sides);
     case Fault::Kind::Paused:
         break;
     }
@@ -203,10 +270,17 @@ QList<FaultOrder> FaultBoard::toSplit(const QStringList& side, const QStringList
 
 QList<FaultOrder> FaultBoard::toHealCuts() const
 {
+    return toJoin({});
+}
+
+QList<FaultOrder> FaultBoard::toJoin(const QList<QStringList>& sides) const
+{
     QList<FaultOrder> orders;
     for (auto each = m_reports.begin(); each != m_reports.end(); ++each) {
         QMap<QString, FaultReport::Link> links = each->links;
-        links.removeIf([](const auto& link) { return !link->cutOut && !link->cutIn; });
+        links.removeIf([&](const auto& link) {
+            return (!link->cutOut && !link->cutIn) || shareSide(sides, each.key(), link.key());
+        });
         for (FaultReport::Link& link : links)
             link.cutOut = link.cutIn = false;
         if (!links.isEmpty())

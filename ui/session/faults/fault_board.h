@@ -27,12 +27,13 @@ struct LinkTrouble {
 
 // One entry in the list of what is broken.
 struct Fault {
-    enum class Kind { Link, FullDisk, SlowDisk, Clock, Paused };
+    enum class Kind { Link, FullDisk, SlowDisk, Clock, Paused, Split };
     Kind kind = Kind::Link;
-    QString node;          // for a link: the sender
-    QString peer = {};     // for a link: the receiver
-    LinkTrouble link = {}; // for a link
-    qint64 ms = 0;         // of a slow disk or a wrong clock
+    QString node;                  // for a link: the sender
+    QString peer = {};             // for a link: the receiver
+    LinkTrouble link = {};         // for a link
+    qint64 ms = 0;                 // of a slow disk or a wrong clock
+    QList<QStringList> sides = {}; // of a split; the largest first
 
     // Returns whether both are about the same link, disk, clock or process.
     bool isSameThing(const Fault& other) const
@@ -68,6 +69,8 @@ public:
     LinkTrouble link(const QString& from, const QString& to) const;
     FaultReport reportOf(const QString& node) const { return m_reports.value(node); }
     QList<Fault> faults() const; // links first, then paused nodes, then disks and clocks by node
+    // The faults as a person counts them: one split, in front, stands for all links that it cuts.
+    QList<Fault> summary() const;
 
     // Return the requests for a wish; none for a paused node, which this window resumes by itself.
     // there: wanted from `from` to `to`; back: from `to` to `from`. At most one request for each end.
@@ -84,6 +87,9 @@ public:
 
 private:
     FaultReport::Link halfOf(const QString& node, const QString& peer) const;
+    QList<QStringList> sides() const;
+    // Leaves the cuts within each of the sides.
+    QList<FaultOrder> toJoin(const QList<QStringList>& sides) const;
 
     QMap<QString, FaultReport> m_reports; // by node
     QStringList m_paused;
