@@ -9,6 +9,7 @@
 #include <QKeyEvent>
 #include <QLineEdit>
 #include <QPainter>
+#include <QRegularExpression>
 #include <QStyledItemDelegate>
 
 #include <algorithm>
@@ -56,6 +57,21 @@ private:
     const Theme& m_theme;
 };
 
+// "start all" names "Start all nodes". Only whole words count, so "kill n1" does not name "Kill n12".
+bool namesCommand(const QString& typed, const PaletteEntry& entry)
+{
+    static const QRegularExpression gap(QStringLiteral("[ ,…]"));
+    const QStringList words = typed.toLower().split(gap, Qt::SkipEmptyParts);
+    const QStringList command = entry.text.toLower().split(gap, Qt::SkipEmptyParts);
+    if (words.size() < 2 || !typed.contains(u' ') || words.first() != command.value(0))
+        return false;
+    qsizetype at = -1;
+    return std::ranges::all_of(words, [&](const QString& word) {
+        at = command.indexOf(word, at + 1);
+        return at >= 0;
+    });
+}
+
 } // namespace
 
 QList<PaletteEntry> matchingEntries(const QList<PaletteEntry>& entries, const QString& typed)
@@ -71,6 +87,9 @@ QList<PaletteEntry> matchingEntries(const QList<PaletteEntry>& entries, const QS
     std::stable_partition(found.begin(), found.end(), [&](const PaletteEntry& entry) {
         return entry.text.startsWith(typed, Qt::CaseInsensitive);
     });
+    const auto isNamed = std::bind_front(namesCommand, typed);
+    found.removeIf([&](const PaletteEntry& entry) { return !entry.isPossible && !isNamed(entry); });
+    std::stable_partition(found.begin(), found.end(), isNamed);
     return found;
 }
 
@@ -109,7 +128,7 @@ void CommandPalette::open()
 }
 
 // Return takes the first entry. That is the typed key, so that a key such as "kill" harms no node, unless the
-// text is a whole command of several words.
+// text names a command with several words.
 void CommandPalette::offer()
 {
     const QString typed = m_field->text();
@@ -118,8 +137,7 @@ void CommandPalette::offer()
     m_keysFound = 0;
     m_pause.stop();
     if (const Result<Key> key = Key::fromBytes(typed.toUtf8())) {
-        const bool isCommand = typed.contains(QLatin1Char(' ')) && !entries.isEmpty() &&
-                               entries.first().text.compare(typed, Qt::CaseInsensitive) == 0;
+        const bool isCommand = !entries.isEmpty() && namesCommand(typed, entries.first());
         entries.insert(isCommand ? 1 : 0, entryFor(*key, tr("look up this key")));
         entries.append({tr("Keys that begin with %1").arg(visibleText(typed)), {}, [this, typed] {
                             Q_EMIT prefixAsked(typed);

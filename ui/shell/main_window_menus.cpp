@@ -185,8 +185,15 @@ QList<PaletteEntry> MainWindow::paletteEntries()
 {
     QList<PaletteEntry> entries;
     for (QAction* action : commands()) {
+        const QString text = withoutMnemonic(*action);
         if (action->isEnabled())
-            entries.append({withoutMnemonic(*action), keysOf(*action), [action] { action->trigger(); }});
+            entries.append({text, keysOf(*action), [action] { action->trigger(); }});
+        else
+            entries.append(
+                {.text = text,
+                 .about = tr("not possible now"),
+                 .run = [this, text] { m_status->refuse(tr("“%1” is not possible now.").arg(text)); },
+                 .isPossible = false});
     }
     for (const PageDeck::Entry& entry : m_deck->entries())
         entries.append({tr("Page %1").arg(entry.spec.name),
