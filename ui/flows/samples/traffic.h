@@ -3,6 +3,9 @@
 //
 // The keys have a prefix of their own, and are removed when the traffic ends. Each value also expires by
 // itself, in case the window is killed or a node is away then. GUI thread.
+//
+// The traffic makes no conflicts, not even in a split: each write or delete carries the context of the key's
+// previous write. A write that fails but may exist gives no context, so a new key takes the place of its key.
 #pragma once
 
 #include "nodecore/admin/bulk/key_remover.h"
@@ -34,19 +37,29 @@ Q_SIGNALS:
 
 private:
     struct Cell {
-        QByteArray context;
-        bool isWritten = false;
+        std::optional<Key> key; // chosen by the first write
+        QByteArray context;     // of the last write; empty before the first has succeeded
         bool isInFlight = false;
+    };
+    struct DoubtfulWrite {
+        Key key;
+        QByteArray value;
+        QString node;
     };
 
     void beat();
     void send(const QString& node);
+    void write(Cell& cell, const QString& node);
+    void endRequest(Cell& cell, const ClientResult<ClientValue>& result);
     void removeKeys();
+    void removeIfKnown(const DoubtfulWrite& write);
     void endRemoval();
 
     Session& m_session;
     const QByteArray m_prefix;
     std::vector<Cell> m_cells{keyCount};
+    QList<DoubtfulWrite> m_doubtful; // at most keyCount; the keys of further ones expire
+    qint64 m_keysUsed = 0;
     int m_rate = 0;
     int m_inFlight = 0;
     qint64 m_turns = 0;
