@@ -253,6 +253,7 @@ void CheckOnNodesTest::keysThatCannotBeRemovedAreNamedBeforeClosing()
         m_source->killNode(node);
     QTRY_VERIFY_WITH_TIMEOUT(!m_window->session().facts().availability.isWhole(), patienceMs);
     m_window->close();
+    QTRY_VERIFY_WITH_TIMEOUT(part<QPushButton>("leaveRunning"), patienceMs);
     part<QPushButton>("leaveRunning")->click();
     QTRY_VERIFY_WITH_TIMEOUT(part<DangerPrompt>(), patienceMs);
     keepScreenshot(*part<DangerPrompt>(), u"check-leftovers"_s);
@@ -272,6 +273,7 @@ void CheckOnNodesTest::theWindowClosesAfterTheKeysAreRemoved()
     startCheck();
     QTRY_COMPARE_WITH_TIMEOUT(text("checkVerdict"), u"No violation so far"_s, patienceMs);
     m_window->close();
+    QTRY_VERIFY_WITH_TIMEOUT(part<QPushButton>("leaveRunning"), patienceMs);
     QTest::keyClick(part<QPushButton>("leaveRunning"), Qt::Key_Space);
     QTRY_VERIFY_WITH_TIMEOUT(!m_window->isVisible(), patienceMs);
     QCOMPARE(text("checkVerdict"), u"No violation"_s);
@@ -290,6 +292,7 @@ void CheckOnNodesTest::theNodesStopAfterTheKeysAreRemoved()
     faults.send({diskOrder(u"n3"_s, true, 0)});
     QTRY_COMPARE_WITH_TIMEOUT(part<FaultsPage>()->badge().text, u"3 on"_s, patienceMs);
     m_window->close();
+    QTRY_VERIFY_WITH_TIMEOUT(part<QPushButton>("leaveRunning"), patienceMs);
     part<QPushButton>("stopNodes")->click();
     // The nodes may need longer to find each other again than the check waits.
     QTRY_VERIFY_WITH_TIMEOUT(!m_window->isVisible() || part<DangerPrompt>(), patienceMs);

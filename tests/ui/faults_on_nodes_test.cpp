@@ -283,10 +283,9 @@ void FaultsOnNodesTest::theWindowAsksBeforeItLeavesAFault()
     m_window->openPage(u"live"_s);
     QVERIFY(fillDiskBehindTheWindow(u"n2"_s));
     m_window->close();
+    QTRY_VERIFY_WITH_TIMEOUT(part<QPushButton>("leaveRunning"), patienceMs);
+    QVERIFY(part<QWidget>("healFirst"));
     press("leaveRunning");
-    QTRY_VERIFY_WITH_TIMEOUT(part<QPushButton>("healAndClose"), patienceMs);
-    QVERIFY(m_window->isVisible());
-    press("healAndClose");
     QTRY_VERIFY_WITH_TIMEOUT(!m_window->isVisible(), patienceMs);
     QCOMPARE(broken(), 0);
 }

@@ -370,10 +370,12 @@ void MainWindowTest::closingAsksAboutUnsentInput()
     QTest::keyClicks(m_window->findChild<QWidget*>(QStringLiteral("writeValue")), QStringLiteral("milk"));
     m_window->close();
     QVERIFY(m_window->isVisible());
-    auto* prompt = m_window->findChild<QDialog*>(QStringLiteral("dangerPrompt"));
+    auto* prompt = m_window->findChild<LeavePrompt*>();
     QVERIFY(prompt);
-    QCOMPARE(prompt->windowTitle(), QStringLiteral("Close without writing?"));
-    prompt->accept();
+    QVERIFY(prompt->findChildren<QLabel*>().last()->text().contains(u"was not sent"));
+    auto* close = prompt->findChild<QPushButton*>(QStringLiteral("leaveRunning"));
+    QVERIFY(!close->isDefault());
+    close->click();
     QVERIFY(!m_window->isVisible());
 }
 

@@ -280,13 +280,9 @@ void StoriesPageTest::theWindowHealsBeforeItCloses()
     QVERIFY(statusBecomes(u"Next: step 2"_s));
     QVERIFY(ask({u"fault"_s, u"show"_s}).contains("clock"));
     m_window->close();
+    QTRY_VERIFY_WITH_TIMEOUT(part<QPushButton>("leaveRunning"), patienceMs);
     QTest::mouseClick(part<QPushButton>("leaveRunning"), Qt::LeftButton);
-    const auto isClosed = [this] {
-        if (auto* heal = part<QPushButton>("healAndClose"); heal && heal->isVisible())
-            heal->click(); // the Faults page may have seen the fault, too
-        return !m_window->isVisible();
-    };
-    QTRY_VERIFY_WITH_TIMEOUT(isClosed(), patienceMs);
+    QTRY_VERIFY_WITH_TIMEOUT(!m_window->isVisible(), patienceMs);
     QVERIFY(!ask({u"fault"_s, u"show"_s}).contains("clock"));
     QCOMPARE(ask({u"keys"_s}), QByteArray());
 }

@@ -41,7 +41,7 @@ public:
     // The page's buttons for the row of tabs, where the window shows them at the right; may be null.
     virtual QWidget* tools() { return nullptr; }
 
-    // Called before the window closes while its cluster keeps running; the pages are asked in the order of
+    // Called before the window closes, while its nodes still run; the pages are asked in the order of
     // their list. Returns false to keep it open: the page then cleans up or asks the user what to do, and
     // calls proceed later, unless the user cancels. The window then asks the next page.
     virtual bool mayClose(const std::function<void()>& proceed)
@@ -49,8 +49,6 @@ public:
         Q_UNUSED(proceed);
         return true;
     }
-    // Called instead of mayClose() if the window will stop the nodes. They still run.
-    virtual bool mayStopNodes(const std::function<void()>& proceed) { return mayClose(proceed); }
 
 Q_SIGNALS:
     void badgeChanged();

@@ -1,16 +1,33 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/shell/leave_prompt.h"
 
+#include "ui/session/words.h"
 #include "ui/theme/style_sheet.h"
 
-#include <QHBoxLayout>
+#include <QBoxLayout>
+#include <QCheckBox>
 #include <QLabel>
 #include <QPushButton>
-#include <QVBoxLayout>
 
 namespace ringmaster {
+namespace {
 
-LeavePrompt::LeavePrompt(const QStringList& running, QWidget* parent)
+QStringList firstLooseEnds(const QStringList& all)
+{
+    constexpr int mostNamed = 5;
+    constexpr int mostLetters = 60;
+    QStringList names;
+    for (const QString& name : all.mid(0, mostNamed))
+        names.append(name.isEmpty() ? LeavePrompt::tr("a key without a name")
+                                    : visibleText(name.left(mostLetters)));
+    if (all.size() > mostNamed)
+        names.append(LeavePrompt::tr("%1 more").arg(all.size() - mostNamed));
+    return names;
+}
+
+} // namespace
+
+LeavePrompt::LeavePrompt(const LooseEnds& ends, QWidget* parent)
     : QDialog(parent)
 {
     setAttribute(Qt::WA_DeleteOnClose);
@@ -18,43 +35,73 @@ LeavePrompt::LeavePrompt(const QStringList& running, QWidget* parent)
     setObjectName(QStringLiteral("leavePrompt"));
     setWindowTitle(tr("Close Ringmaster"));
     setMinimumWidth(440);
-    auto* words = makeLabel(tr("If they keep running, the window finds them the next time. If they stop, "
-                               "they keep their data and start again with the window."),
-                            QStringLiteral("secondary"), this);
-    words->setWordWrap(true);
-    auto* stay = new QPushButton(tr("Leave them running"), this);
-    auto* stop = new QPushButton(tr("Stop them"), this);
+    auto* layout = new QVBoxLayout(this);
+    layout->setContentsMargins(24, 20, 24, 20);
+    layout->setSpacing(8);
+    const bool canStop = !ends.runningNodes.isEmpty();
+    addText(canStop
+                ? tr("Stop the nodes? Still running: %1").arg(ends.runningNodes.join(QStringLiteral(", ")))
+                : tr("Close the window?"),
+            QStringLiteral("strong"));
+    if (canStop)
+        addText(tr("If they keep running, the window finds them the next time. If they stop, they keep their "
+                   "data and start again with the window."),
+                QStringLiteral("secondary"));
+    if (!ends.unsentKeys.isEmpty())
+        addText(tr("What you typed into the Write form for %1 was not sent, and is discarded.")
+                    .arg(listed(firstLooseEnds(ends.unsentKeys), tr("and"))),
+                QStringLiteral("warning"));
+    if (!ends.faults.isEmpty()) {
+        addText(tr("Still broken: %1.").arg(firstLooseEnds(ends.faults).join(QStringLiteral("; "))),
+                QStringLiteral("warning"));
+        m_heal = new QCheckBox(canStop ? tr("Heal it, also if the nodes keep running") : tr("Heal it first"),
+                               this);
+        m_heal->setObjectName(QStringLiteral("healFirst"));
+        m_heal->setChecked(true);
+        layout->addWidget(m_heal);
+    }
+    layout->addSpacing(12);
+    layout->addLayout(buildButtons(ends));
+}
+
+void LeavePrompt::addText(const QString& text, const QString& role)
+{
+    QLabel* label = makeLabel(text, role, this);
+    label->setWordWrap(true);
+    layout()->addWidget(label);
+}
+
+QLayout* LeavePrompt::buildButtons(const LooseEnds& ends)
+{
     auto* cancel = new QPushButton(tr("Cancel"), this);
-    stay->setObjectName(QStringLiteral("leaveRunning"));
-    stop->setObjectName(QStringLiteral("stopNodes"));
-    stop->setProperty("kind", QStringLiteral("primary"));
-    stop->setDefault(true);
+    auto* leave = new QPushButton(ends.runningNodes.isEmpty() ? tr("Close") : tr("Leave them running"), this);
+    leave->setObjectName(QStringLiteral("leaveRunning"));
+    connect(cancel, &QPushButton::clicked, this, &QDialog::reject);
+    connect(leave, &QPushButton::clicked, this,
+            [this] { choose(m_heal != nullptr && m_heal->isChecked() ? Leaving::Healed : Leaving::AsItIs); });
     auto* buttons = new QHBoxLayout;
     buttons->setSpacing(8);
     buttons->addWidget(cancel);
     buttons->addStretch(1);
-    buttons->addWidget(stay);
-    buttons->addWidget(stop);
-    auto* layout = new QVBoxLayout(this);
-    layout->setContentsMargins(24, 20, 24, 20);
-    layout->setSpacing(8);
-    auto* question =
-        makeLabel(tr("Stop the nodes? Still running: %1").arg(running.join(QStringLiteral(", "))),
-                  QStringLiteral("strong"), this);
-    question->setWordWrap(true);
-    layout->addWidget(question);
-    layout->addWidget(words);
-    layout->addSpacing(12);
-    layout->addLayout(buttons);
-    connect(cancel, &QPushButton::clicked, this, &QDialog::reject);
-    connect(stay, &QPushButton::clicked, this, [this] {
-        accept();
-        Q_EMIT stayAsked();
-    });
-    connect(stop, &QPushButton::clicked, this, [this] {
-        accept();
-        Q_EMIT stopAsked();
-    });
+    buttons->addWidget(leave);
+    QPushButton* usual = leave;
+    if (!ends.runningNodes.isEmpty()) {
+        usual = new QPushButton(tr("Stop them"), this);
+        usual->setObjectName(QStringLiteral("stopNodes"));
+        connect(usual, &QPushButton::clicked, this, [this] { choose(Leaving::Stopped); });
+        buttons->addWidget(usual);
+    }
+    usual->setProperty("kind", QStringLiteral("primary"));
+    QPushButton* onReturn = ends.unsentKeys.isEmpty() ? usual : cancel; // Return discards no input
+    onReturn->setDefault(true);
+    onReturn->setFocus();
+    return buttons;
+}
+
+void LeavePrompt::choose(Leaving leaving)
+{
+    accept();
+    Q_EMIT chosen(leaving);
 }
 
 } // namespace ringmaster

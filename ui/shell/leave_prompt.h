@@ -1,20 +1,40 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Asks whether running nodes should stop or continue when the window is closed.
+// The question before the window closes: whether its nodes stop, and whether faults are healed. It also names
+// input that would be lost.
 #pragma once
 
 #include <QDialog>
 
+class QCheckBox;
+
 namespace ringmaster {
+
+struct LooseEnds {
+    QStringList runningNodes = {}; // that the window can stop
+    QStringList faults = {};       // a line for each
+    QStringList unsentKeys = {};   // of the Write form
+
+    bool isEmpty() const { return runningNodes.isEmpty() && faults.isEmpty() && unsentKeys.isEmpty(); }
+};
+
+// What becomes of the cluster when the window closes.
+enum class Leaving { AsItIs, Healed, Stopped };
 
 class LeavePrompt : public QDialog {
     Q_OBJECT
 public:
-    // running: names of the running nodes. Open it with open(), never with exec().
-    LeavePrompt(const QStringList& running, QWidget* parent);
+    // Open it with open(), never with exec().
+    LeavePrompt(const LooseEnds& ends, QWidget* parent);
 
 Q_SIGNALS:
-    void stopAsked();
-    void stayAsked();
+    void chosen(ringmaster::Leaving leaving);
+
+private:
+    void addText(const QString& text, const QString& role);
+    QLayout* buildButtons(const LooseEnds& ends);
+    void choose(Leaving leaving);
+
+    QCheckBox* m_heal = nullptr; // null without faults
 };
 
 } // namespace ringmaster

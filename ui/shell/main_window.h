@@ -26,6 +26,8 @@ class SignInPage;
 class StartPage;
 class StatusLine;
 class TopBar;
+enum class Leaving;
+struct LooseEnds;
 
 class MainWindow : public QMainWindow {
     Q_OBJECT
@@ -96,9 +98,10 @@ private:
     void showName();
     void changeMark();
     void askForClusters();
-    void leaveNodes();
-    void stopNodes();
+    void askToLeave();
+    void leave(Leaving leaving);
     void closeNow();
+    LooseEnds looseEnds() const;
 
     ClusterSource& m_source;
     Theme& m_theme;

@@ -28,10 +28,11 @@ class FaultsPage : public Page {
 public:
     FaultsPage(const PageContext& context, QWidget* parent);
 
-    bool mayClose(const std::function<void()>& proceed) override;
-    // Faults end with the processes. They are healed first, without a question, so that the other pages can
-    // remove their keys.
-    bool mayStopNodes(const std::function<void()>& proceed) override;
+    // A line for each fault. Empty if nothing is broken, and nothing is about to be.
+    QStringList brokenWords() const;
+    enum class NodesAfterClosing { Running, Stopped };
+    // Calls proceed when everything is healed, or when the user accepts what is left.
+    void healBeforeClosing(NodesAfterClosing nodes, const std::function<void()>& proceed);
 
 protected:
     void showEvent(QShowEvent* event) override;
@@ -39,7 +40,6 @@ protected:
 
 private:
     enum class NodeAct { Pause, FillDisk, SlowDisk, TurnClock };
-    enum class NodesAfterClosing { Running, Stopped };
     // The window waits for the healing before it closes.
     struct Closing {
         std::function<void()> proceed;
@@ -66,9 +66,6 @@ private:
     void breakAfterAsking(const QString& what, const std::function<void()>& act);
 
     // faults_page_closing.cpp
-    bool isWhole() const; // nothing is broken, and nothing is about to be
-    void askToHeal(const std::function<void()>& proceed);
-    void healBeforeClosing(NodesAfterClosing nodes, const std::function<void()>& proceed);
     void giveUpHealing();
     void closeIfHealed();
 

@@ -2,7 +2,6 @@
 // What the Faults page does before the window closes.
 #include "ui/flows/scenarios/run_words.h"
 #include "ui/pages/faults/faults_page.h"
-#include "ui/pages/faults/heal_prompt.h"
 #include "ui/pages/faults/scenario_box.h"
 #include "ui/widgets/confirm/leftover_prompt.h"
 
@@ -32,46 +31,19 @@ QString unhealedWords(const QList<Fault>& faults)
 
 } // namespace
 
-bool FaultsPage::isWhole() const
+QStringList FaultsPage::brokenWords() const
 {
-    return m_watch.board().faults().isEmpty() && !m_scenarios->isPlaying() && !m_watch.isSending();
-}
-
-// Another program may have injected a fault since the members were last asked.
-bool FaultsPage::mayClose(const std::function<void()>& proceed)
-{
-    m_closing.reset();
-    if (isWhole() && !m_watch.anyMemberHas(Injection::Enabled))
-        return true;
-    m_watch.refresh([this, proceed] { isWhole() ? proceed() : askToHeal(proceed); });
-    return false;
-}
-
-bool FaultsPage::mayStopNodes(const std::function<void()>& proceed)
-{
-    m_closing.reset();
-    if (isWhole())
-        return true;
-    healBeforeClosing(NodesAfterClosing::Stopped, proceed);
-    return false;
-}
-
-void FaultsPage::askToHeal(const std::function<void()>& proceed)
-{
-    if (findChild<HealPrompt*>())
-        return;
-    QStringList lines = faultLines(m_watch.board().faults());
-    if (lines.isEmpty())
-        lines.append(tr("Nodes are being broken or healed right now."));
-    auto* prompt = new HealPrompt(lines, this);
-    connect(prompt, &HealPrompt::leaveAsked, this, proceed);
-    connect(prompt, &HealPrompt::healAsked, this,
-            [this, proceed] { healBeforeClosing(NodesAfterClosing::Running, proceed); });
-    prompt->open();
+    const QStringList lines = faultLines(m_watch.board().summary());
+    if (lines.isEmpty() && (m_scenarios->isPlaying() || m_watch.isSending()))
+        return {tr("nodes are being broken or healed right now")};
+    return lines;
 }
 
 void FaultsPage::healBeforeClosing(NodesAfterClosing nodes, const std::function<void()>& proceed)
 {
+    m_closing.reset();
+    if (brokenWords().isEmpty())
+        return proceed();
     m_closing = Closing{.proceed = proceed, .nodes = nodes, .endsScenario = m_scenarios->isPlaying()};
     m_healingDeadline.start(longestHealing);
     m_context.say(tr("The window closes when the faults are healed."));
@@ -90,7 +62,7 @@ void FaultsPage::closeIfHealed()
 {
     if (!m_closing || m_watch.isSending() || m_scenarios->isPlaying())
         return;
-    const QList<Fault> faults = m_watch.board().faults();
+    const QList<Fault> faults = m_watch.board().summary();
     if (!faults.isEmpty() && !m_closing->hasFailed)
         return;
     const Closing closing = *std::exchange(m_closing, std::nullopt);
