@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/session/local_source.h"
 
+#include "nodecore/admin/launch/local/cluster_file.h"
+#include "nodecore/admin/launch/local/fresh_start.h"
+#include "nodecore/admin/servers/record_copies.h"
 #include "ui/session/free_ports.h"
 
 #include <QDir>
@@ -71,6 +74,7 @@ bool LocalSource::open()
     }
     m_cluster = std::move(*opened);
     m_spec = m_cluster->spec();
+    m_isNew = !ClusterFile::read(m_spec.folder).value_or(std::nullopt).value_or(ClusterFile()).hasServed;
     for (NodeProcess* node : m_cluster->nodes())
         watch(node);
     connect(m_cluster.get(), &LocalCluster::nodeAdded, this, &LocalSource::watch);
@@ -229,6 +233,39 @@ void LocalSource::stopAll()
         return setPhase(Phase::Stopped);
     setPhase(Phase::Stopping);
     m_cluster->stopAll();
+}
+
+Result<void> LocalSource::reset()
+{
+    if (!m_cluster)
+        return failure(ErrorCode::Conflict, tr("The cluster is not open."));
+    auto lock = lockClusterFolder(m_spec.folder);
+    if (!lock)
+        return tl::make_unexpected(lock.error());
+    m_followOthers.stop();
+    m_followOthers.disconnect(this);
+    m_survey.reset();
+    m_snapshot = {};
+    m_cluster.reset(); // with the restarts that it still means to make
+    auto opened = LocalCluster::open(m_spec);
+    if (!opened) {
+        setPhase(Phase::Failed, opened.error().message);
+        return {};
+    }
+    LocalCluster* ending = opened->release();
+    ending->setParent(this);
+    const auto startAnew = [this, ending, held = std::shared_ptr(std::move(*lock))] {
+        ending->deleteLater();
+        if (const Result<void> emptied = prepareFreshStart(m_spec.folder); !emptied)
+            return setPhase(Phase::Failed, tr("The reset is incomplete. %1").arg(emptied.error().message));
+        start();
+    };
+    connect(ending, &LocalCluster::stopped, this, startAnew, Qt::SingleShotConnection);
+    ending->stopAll();
+    for (NodeProcess* node : ending->nodes())
+        node->kill();
+    setPhase(Phase::Starting);
+    return {};
 }
 
 void LocalSource::setPhase(Phase phase, const QString& problem)

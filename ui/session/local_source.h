@@ -41,6 +41,12 @@ public:
     QString nextNodeName() const override;
     void stopAll() override;
 
+    // True if no node had ever served when the folder was opened.
+    bool isNew() const { return m_isNew; }
+    // Kills all nodes, deletes their data, and starts them as a new cluster on the same ports. The phase is
+    // Starting meanwhile. Fails without changes while a job works on the cluster.
+    [[nodiscard]] Result<void> reset();
+
 private:
     QUrl addressOf(const QString& member) const override;
     bool open();
@@ -52,6 +58,7 @@ private:
 
     LocalClusterSpec m_spec;
     Phase m_phase = Phase::Starting;
+    bool m_isNew = false;
     QString m_problem;
     std::unique_ptr<LocalCluster> m_cluster;
     std::unique_ptr<LiveSurvey> m_survey;

@@ -85,6 +85,8 @@ void Session::takeFacts()
         names.append(member.name);
     for (const ProcessFacts& process : processes)
         names.append(process.name);
+    if (names.isEmpty()) // the actors from before a reset must not give marks to the new ones
+        m_facts.actors = {};
     m_hues.assignHues(names);
     m_facts = clusterFacts(snapshot, processes, m_hues, m_source.snapshotAgeMs(), m_facts);
     m_facts.managesProcesses = m_source.managesProcesses();

@@ -2,7 +2,7 @@
 #include "ui/shell/main_window.h"
 
 #include "ui/flows/scenarios/run_words.h"
-#include "ui/flows/servers/job_dialog.h"
+#include "ui/session/servers/job_keeper.h"
 #include "ui/session/words.h"
 #include "ui/shell/node_acts.h"
 #include "ui/shell/page_deck.h"
@@ -18,6 +18,7 @@
 #include "ui/widgets/nodes/node_marks.h"
 
 #include <QAction>
+#include <QDialog>
 #include <QIcon>
 #include <QLineEdit>
 #include <QSplitter>
@@ -42,28 +43,15 @@ MainWindow::MainWindow(ClusterSource& source, Theme& theme, const QList<PageSpec
     : QMainWindow(parent)
     , m_source(source)
     , m_theme(theme)
+    , m_pages(pages)
     , m_session(source)
 {
     setWindowTitle(tr("Ringmaster"));
     setWindowIcon(QIcon(QStringLiteral(":/ringmaster/icon.png")));
     setOpeningSize(this);
-    m_acts = new NodeActs(m_session, m_theme, this);
-    build();
-    m_inspector->offerNodeActions(m_acts->buttonActions());
-    m_inspector->offerNodeRemedy(m_acts->remedyAction());
-    addPages(pages);
-    addAccess();
     takeDrops();
-    orderTabsAsLaidOut(centralWidget());
-    connectParts();
-    connectForms();
-    followJobs();
-    addPalette();
-    addMenus();
-    m_theme.applyTo(this);
+    makeParts();
     connect(&m_theme, &Theme::changed, this, [this] { m_theme.applyTo(this); });
-    readMark();
-    showFacts();
     m_source.start();
 }
 
@@ -72,10 +60,39 @@ MainWindow::MainWindow(ClusterSource& source, Theme& theme, const QList<PageSpec
 MainWindow::~MainWindow()
 {
     hide();
-    qDeleteAll(findChildren<JobDialog*>());
+    deleteParts();
+}
+
+void MainWindow::makeParts()
+{
+    m_acts = new NodeActs(m_session, m_theme, this);
+    build();
+    m_inspector->offerNodeActions(m_acts->buttonActions());
+    m_inspector->offerNodeRemedy(m_acts->remedyAction());
+    addPages(m_pages);
+    addAccess();
+    orderTabsAsLaidOut(centralWidget());
+    connectParts();
+    connectForms();
+    followJobs();
+    addPalette();
+    addMenus();
+    m_theme.applyTo(this);
+    readMark();
+    showFacts();
+}
+
+void MainWindow::deleteParts()
+{
+    m_session.disconnect(this);
+    m_session.port().disconnect(this);
+    m_session.jobs().disconnect(this);
+    qDeleteAll(findChildren<QDialog*>(Qt::FindDirectChildrenOnly));
     delete m_palette;
     delete takeCentralWidget();
     delete m_acts;
+    qDeleteAll(findChildren<QAction*>(Qt::FindDirectChildrenOnly));
+    m_pageActions.clear();
 }
 
 void MainWindow::build()
@@ -128,6 +145,11 @@ QWidget* MainWindow::buildBody()
 void MainWindow::resizeEvent(QResizeEvent* event)
 {
     QMainWindow::resizeEvent(event);
+    fitColumn();
+}
+
+void MainWindow::fitColumn()
+{
     const int wanted = m_columnWidth > 0 ? m_columnWidth : std::min(width() * 293 / 1000, 480);
     const int column = std::max(std::min(wanted, width() / 2), m_forms->minimumSizeHint().width());
     m_across->setSizes({std::max(1, m_across->width() - column - 1), column});
@@ -247,8 +269,10 @@ void MainWindow::showPhase()
     const bool begins = usable && m_whole->currentIndex() != 1;
     m_whole->setCurrentIndex(usable ? 1 : 0);
     setUsable(usable);
-    if (begins)
+    if (begins) {
+        fitColumn();
         m_deck->current().page->setFocus();
+    }
 }
 
 void MainWindow::setUsable(bool isUsable)

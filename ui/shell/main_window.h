@@ -20,6 +20,7 @@ namespace ringmaster {
 
 class FormsPanel;
 class InspectorPanel;
+class LocalSource;
 class NodeActs;
 class PageDeck;
 class SignInPage;
@@ -62,7 +63,11 @@ protected:
     void resizeEvent(QResizeEvent* event) override;
 
 private:
+    // The parts are all that the window shows: pages, menus and dialogs.
+    void makeParts();
+    void deleteParts();
     void build();
+    void fitColumn();
     QWidget* buildBody();
     void addPages(const QList<PageSpec>& pages);
     void addAccess();
@@ -98,6 +103,8 @@ private:
     void showName();
     void changeMark();
     void askForClusters();
+    void addReset(QMenu& menu);
+    void resetCluster(LocalSource& source);
     void askToLeave();
     void leave(Leaving leaving);
     void closeNow();
@@ -105,6 +112,7 @@ private:
 
     ClusterSource& m_source;
     Theme& m_theme;
+    const QList<PageSpec> m_pages;
     Session m_session;
     bool m_everRan = false; // the pages have been shown at least once
     bool m_mayClose = false;

@@ -6,13 +6,17 @@
 #include "ui/flows/clusters/cluster_memory.h"
 #include "ui/flows/clusters/mark_prompt.h"
 #include "ui/flows/servers/ask_job.h"
+#include "ui/session/local_source.h"
 #include "ui/session/servers/job_keeper.h"
 #include "ui/session/servers/server_facts.h"
+#include "ui/session/words.h"
 #include "ui/shell/main_window.h"
 #include "ui/shell/node_acts.h"
 #include "ui/shell/status_line.h"
 #include "ui/shell/top_bar.h"
+#include "ui/widgets/confirm/danger_prompt.h"
 
+#include <QAction>
 #include <QEvent>
 #include <QStackedWidget>
 
@@ -98,6 +102,46 @@ void MainWindow::followJobs()
         Q_EMIT clustersAsked({});
         closeNow();
     });
+}
+
+void MainWindow::addReset(QMenu& menu)
+{
+    auto* local = qobject_cast<LocalSource*>(&m_source);
+    if (local == nullptr)
+        return;
+    QAction* reset = act(menu, tr("R&eset the cluster…"), {}, [this, local] {
+        const Danger danger{
+            tr("Delete all keys of %1 and start anew?").arg(m_session.mark().name),
+            tr("The keys, logs and faults of the cluster in %1 are deleted, and unfinished work in this "
+               "window is discarded. This cannot be undone.\n\nThe cluster starts again with %2, on the same "
+               "ports.")
+                .arg(local->place(), counted(local->processes().size(), tr("empty node"), tr("empty nodes"))),
+            tr("Delete all and reset")};
+        // The reset deletes the prompt, so it waits until the prompt's signal has returned.
+        DangerPrompt::ask(danger, {}, this, [this, local] {
+            QTimer::singleShot(0, this, [this, local] { resetCluster(*local); });
+        });
+    });
+    reset->setObjectName(QStringLiteral("resetCluster"));
+    connect(&m_session, &Session::factsChanged, reset,
+            [this, reset] { reset->setVisible(!m_session.mark().production); });
+}
+
+// New parts show no key, event or chart of the former cluster, and continue none of its work.
+void MainWindow::resetCluster(LocalSource& source)
+{
+    if (m_session.mark().production ||
+        cluster_memory::markOf(source.place()).value_or(ClusterMark()).production)
+        return m_status->refuse(tr("Nothing was reset: the cluster is marked as production."));
+    if (const Result<void> begun = source.reset(); !begun)
+        return m_status->refuse(tr("Nothing was reset. %1").arg(begun.error().message));
+    m_everRan = false;
+    showPhase();
+    m_session.clearSelection();
+    m_session.port().setThrough({});
+    m_session.jobs().dismiss();
+    deleteParts();
+    makeParts();
 }
 
 void MainWindow::askForClusters()

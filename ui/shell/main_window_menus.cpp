@@ -82,7 +82,7 @@ void MainWindow::fillViewMenu(QMenu& menu)
                              [this, id = entry.spec.id] { enterPage(id); });
     }
     menu.addSeparator();
-    menu.addActions(themeChoices(m_theme, this));
+    menu.addActions(themeChoices(m_theme, &menu));
     addAction(act(menu, tr("&Switch between light and dark"), tr("Ctrl+T"), [this] { m_theme.toggle(); }));
     menu.addSeparator();
     QAction* motion =
@@ -124,6 +124,7 @@ void MainWindow::fillClusterMenu(QMenu& menu)
         act(menu, tr("&Add a node…"), tr("Ctrl+N"),
             [this] { openPage(QStringLiteral("plan"), QStringLiteral("join")); });
     menu.addActions(m_acts->clusterActions());
+    addReset(menu);
     menu.addSeparator();
     act(menu, tr("Change this cluster's &name, colour and production mark…"), {}, [this] { changeMark(); });
     m_body->addActions(menu.actions());

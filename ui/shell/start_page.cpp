@@ -115,9 +115,10 @@ void StartPage::showFailed(const QList<NodeRow>& nodes, const QString& place, co
                            bool anyServing)
 {
     m_title->setText(tr("The cluster could not be started"));
-    m_words->setText(tr("The data in %1 is unchanged. \"Other clusters\" can start a new one in another "
-                        "folder, on free ports.")
-                         .arg(place));
+    m_words->setText(
+        tr("The start has left the data in %1 unchanged. \"Other clusters\" can start a new one in another "
+           "folder, on free ports.")
+            .arg(place));
     showNodes(nodes);
     showProblem(problem);
     m_retry->show();

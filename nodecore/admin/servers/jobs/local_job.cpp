@@ -2,6 +2,7 @@
 #include "nodecore/admin/servers/jobs/local_job.h"
 
 #include "nodecore/admin/launch/local/cluster_file.h"
+#include "nodecore/admin/launch/local/fresh_start.h"
 #include "nodecore/admin/launch/local/local_cluster.h"
 #include "nodecore/admin/launch/local/new_nodes.h"
 #include "nodecore/admin/servers/jobs/growth_jobs.h"
@@ -170,13 +171,8 @@ Result<void> planLocalRetirement(Job& job, LocalCluster& cluster)
 Result<void> deleteLocalFiles(const LocalCluster& cluster)
 {
     for (const NodeProcess* node : cluster.nodes()) {
-        QDir folder(node->spec().folder);
-        if (!QDir(folder.filePath(u"data"_s)).removeRecursively())
-            return failure(ErrorCode::Unavailable,
-                           u"%1 cannot be deleted."_s.arg(folder.filePath(u"data"_s)));
-        for (const QString& file : {u"node.log"_s, u"node.log.old"_s, u"node.pid"_s, u"start.lock"_s})
-            folder.remove(file);
-        QDir().rmdir(folder.path());
+        if (const Result<void> deleted = deleteNodeFiles(node->spec().folder); !deleted)
+            return deleted;
     }
     const QString folder = cluster.spec().folder;
     QFile::remove(ClusterFile::pathIn(folder));
