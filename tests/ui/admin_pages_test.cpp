@@ -287,8 +287,7 @@ void AdminPagesTest::anOpenClusterSaysWhyItHasNoUsers()
     open(std::make_unique<LocalSource>(spec));
     WAIT_FOR(m_source->phase() == ClusterSource::Phase::Running && m_source->snapshot().connected);
     m_window->openPage(u"users"_s);
-    click("copyClosedCluster");
-    QVERIFY(QGuiApplication::clipboard()->text().startsWith(u"ringctl pki init"));
+    QVERIFY(part("tryClosedCluster"));
     keepScreenshot(*m_window, u"users-open"_s);
 }
 

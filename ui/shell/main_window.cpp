@@ -60,6 +60,7 @@ MainWindow::MainWindow(ClusterSource& source, Theme& theme, const QList<PageSpec
 MainWindow::~MainWindow()
 {
     hide();
+    delete m_trial;
     deleteParts();
 }
 

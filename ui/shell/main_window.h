@@ -8,6 +8,7 @@
 #include "ui/shell/command_palette.h"
 
 #include <QMainWindow>
+#include <QPointer>
 
 #include <functional>
 
@@ -71,6 +72,7 @@ private:
     QWidget* buildBody();
     void addPages(const QList<PageSpec>& pages);
     void addAccess();
+    void openTrial();
     void takeDrops();
     bool showSignIn(); // returns false if the user need not sign in
     void connectParts();
@@ -116,6 +118,7 @@ private:
     Session m_session;
     bool m_everRan = false; // the pages have been shown at least once
     bool m_mayClose = false;
+    QPointer<MainWindow> m_trial; // of a TrialSource; ends with this window at the latest
 
     TopBar* m_top = nullptr;
     CommandPalette* m_palette = nullptr;

@@ -6,9 +6,11 @@
 #include "ui/flows/clusters/cluster_memory.h"
 #include "ui/flows/clusters/mark_prompt.h"
 #include "ui/flows/servers/ask_job.h"
+#include "ui/pages/users/open_cluster_page.h"
 #include "ui/session/local_source.h"
 #include "ui/session/servers/job_keeper.h"
 #include "ui/session/servers/server_facts.h"
+#include "ui/session/trial_source.h"
 #include "ui/session/words.h"
 #include "ui/shell/main_window.h"
 #include "ui/shell/node_acts.h"
@@ -46,6 +48,10 @@ void MainWindow::addAccess()
 {
     auto* badge = new AccessBadge(m_session, m_top);
     m_top->addBadge(badge);
+    if (const auto* users = findChild<OpenClusterPage*>()) {
+        connect(users, &OpenClusterPage::trialAsked, this, &MainWindow::openTrial);
+        connect(users, &OpenClusterPage::serversAsked, this, [this] { Q_EMIT clustersAsked({}); });
+    }
     ClusterAccess* access = m_source.access();
     if (access == nullptr)
         return;
@@ -54,6 +60,21 @@ void MainWindow::addAccess()
     m_whole->addWidget(m_signIn);
     connect(m_signIn, &SignInPage::clustersAsked, this, [this] { Q_EMIT clustersAsked({}); });
     connect(access, &ClusterAccess::said, m_status, &StatusLine::say);
+}
+
+void MainWindow::openTrial()
+{
+    if (m_trial)
+        return m_trial->activateWindow();
+    auto* source = new TrialSource;
+    m_trial = new MainWindow(*source, m_theme);
+    source->setParent(m_trial);
+    m_trial->setAttribute(Qt::WA_DeleteOnClose);
+    connect(m_trial, &MainWindow::clustersAsked, this, &MainWindow::clustersAsked);
+    connect(m_trial, &MainWindow::recordingAsked, this, &MainWindow::recordingAsked);
+    connect(m_trial, &MainWindow::recordingDropped, this, &MainWindow::recordingDropped);
+    m_trial->openPage(QStringLiteral("users"));
+    m_trial->show();
 }
 
 bool MainWindow::showSignIn()

@@ -209,13 +209,4 @@ QStringList grantArguments(const GrantRequest& request)
     return words << request.user << QString::fromUtf8(request.prefix);
 }
 
-QString closedClusterScript()
-{
-    return u"ringctl pki init pki\n"
-           "ringctl pki issue pki --node n1 --host 127.0.0.1\n"
-           "ringnode --name n1 --data closed-n1 --http 127.0.0.1:8443 --peer 127.0.0.1:7443 --replicas 1 \\\n"
-           "    --tls-ca pki/ca.crt --tls-cert pki/n1.crt --tls-key pki/n1.key &\n"
-           "ringmaster --attach https://127.0.0.1:8443"_s;
-}
-
 } // namespace ringmaster

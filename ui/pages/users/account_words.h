@@ -45,7 +45,4 @@ QString warningOfNewRole(const Accounts& accounts, const ClientUser& user, UserR
 QStringList userArguments(const UserRequest& request);
 QStringList grantArguments(const GrantRequest& request);
 
-// The shell commands that start a closed cluster of one node on this machine, and open it.
-QString closedClusterScript();
-
 } // namespace ringmaster

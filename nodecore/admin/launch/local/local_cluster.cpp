@@ -5,17 +5,16 @@
 #include "nodecore/admin/launch/local/folder_access.h"
 #include "nodecore/admin/launch/local/new_nodes.h"
 #include "nodecore/admin/launch/local/node_log.h"
+#include "nodecore/admin/launch/local/node_program.h"
 #include "nodecore/admin/launch/local/node_services.h"
 #include "nodecore/client/client_json.h"
 #include "nodecore/client/node_client.h"
 #include "nodecore/client/snapshot_builder.h"
 #include "nodecore/protocol/route.h"
 
-#include <QCoreApplication>
 #include <QDateTime>
 #include <QDir>
 #include <QSet>
-#include <QStandardPaths>
 #include <QTimer>
 
 #include <algorithm>
@@ -30,18 +29,6 @@ constexpr std::chrono::seconds startTimeout{60}; // a node may have a lot to rec
 // Used when some node has failed and the others wait for it. They continue without it within 5 s, or never:
 // see Node::awaited().
 constexpr std::chrono::seconds timeoutAfterFailure{10};
-
-QString findProgram(const QString& given)
-{
-    // The nodes run in their own folders.
-    if (!given.isEmpty())
-        return given.contains(u'/') ? QFileInfo(given).absoluteFilePath() : given;
-    const QString beside = QDir(QCoreApplication::applicationDirPath()).filePath(u"ringnode"_s);
-    if (QFileInfo(beside).isExecutable())
-        return beside;
-    const QString found = QStandardPaths::findExecutable(u"ringnode"_s);
-    return found.isEmpty() ? u"ringnode"_s : found;
-}
 
 QStringList withOwnArguments(QStringList arguments, const QStringList& own)
 {
@@ -59,7 +46,7 @@ public:
     Impl(LocalClusterSpec clusterSpec, ClusterFile clusterFile)
         : spec(std::move(clusterSpec))
         , file(std::move(clusterFile))
-        , program(findProgram(spec.program))
+        , program(findNodeProgram(spec.program))
     {
         startTimer.setSingleShot(true);
     }
