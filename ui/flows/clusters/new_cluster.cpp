@@ -5,6 +5,7 @@
 #include "nodecore/admin/launch/local/cluster_folder.h"
 #include "nodecore/admin/launch/local/known_clusters.h"
 #include "nodecore/engine/membership/table/member.h"
+#include "ui/flows/restart/apply_services.h"
 #include "ui/session/free_ports.h"
 
 #include <QDir>
@@ -86,8 +87,8 @@ int freeBasePort(const QList<KnownCluster>& known, int nodes)
 // The history is for the causality graphs. With few tokens, single ranges can be seen on the ring.
 QStringList nodeArgumentsForWindow()
 {
-    return {QStringLiteral("--history"), QStringLiteral("16"), QStringLiteral("--tokens"),
-            QStringLiteral("8")};
+    return {QStringLiteral("--history"), QStringLiteral("16"),           QStringLiteral("--tokens"),
+            QStringLiteral("8"),         QStringLiteral("--change-log"), changeLogSize};
 }
 
 Result<void> createCluster(const NewCluster& wanted)

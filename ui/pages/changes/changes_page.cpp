@@ -2,6 +2,7 @@
 #include "ui/pages/changes/changes_page.h"
 
 #include "nodecore/admin/servers/job_request.h"
+#include "ui/flows/restart/apply_services.h"
 #include "ui/pages/changes/change_pane.h"
 #include "ui/session/words.h"
 #include "ui/theme/focus.h"
@@ -56,7 +57,7 @@ ChangesPage::ChangesPage(const PageContext& context, QWidget* parent)
     , m_context(context)
     , m_prefix(new QLineEdit(this))
     , m_pause(new QPushButton(tr("Pause"), this))
-    , m_settings(new QPushButton(tr("Open Settings"), this))
+    , m_settings(new QPushButton(tr("Turn the log on…"), this))
     , m_state(makeLabel({}, u"secondary"_s, this))
     , m_table(new TextTable(context.theme, {{tr("Written"), 110}, {tr("Key")}, {tr("Value")}}, this))
     , m_pane(new ChangePane(context, this))
@@ -72,9 +73,11 @@ ChangesPage::ChangesPage(const PageContext& context, QWidget* parent)
     connect(m_prefix, &QLineEdit::textChanged, this, &ChangesPage::restart);
     connect(m_settings, &QPushButton::clicked, this, [this] {
         if (m_context.session.source().isOnServers())
-            m_context.askJob({.kind = JobKind::Configure, .settings = {{u"change-log"_s, u"64M"_s}}});
-        else
-            m_context.openPage(u"settings"_s, {});
+            m_context.askJob({.kind = JobKind::Configure, .settings = {{u"change-log"_s, changeLogSize}}});
+        else if (const auto on =
+                     applyServices({.changeLog = changeLogSize}, m_context.session, m_context.theme, this);
+                 !on)
+            m_context.say(on.error().message);
     });
     connect(m_pause, &QPushButton::toggled, this, [this](bool isPaused) {
         m_pause->setText(isPaused ? tr("Go on") : tr("Pause"));
@@ -93,6 +96,7 @@ void ChangesPage::build()
     m_prefix->setProperty("data", u"true"_s);
     m_prefix->setPlaceholderText(tr("Keys that begin with…"));
     m_prefix->setAccessibleName(tr("Prefix"));
+    m_settings->setObjectName(u"turnLogOn"_s);
     m_pause->setObjectName(u"pauseChanges"_s);
     m_pause->setCheckable(true);
     m_state->setObjectName(u"changesState"_s);
@@ -203,7 +207,7 @@ void ChangesPage::takeRefusal(const ClientError& error)
 {
     // A local cluster has no users, so its nodes forbid a watch only if they keep no log.
     const bool isLogOff = error.word == ErrorWord::Forbidden && m_context.session.source().isLocal();
-    m_refusal = isLogOff ? tr("The change log is off. Turn it on in Admin, Settings.") : error.message;
+    m_refusal = isLogOff ? tr("The change log is off. Turning it on restarts the nodes.") : error.message;
     stop();
     m_retry.start();
     showChanges();

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/pages/settings/services_card.h"
 
+#include "ui/flows/restart/apply_services.h"
 #include "ui/flows/restart/restart_dialog.h"
 #include "ui/session/words.h"
 #include "ui/widgets/command/command_link.h"
@@ -26,7 +27,8 @@ ServicesCard::ServicesCard(const PageContext& context, QWidget* parent)
     m_restart = makeButton(tr("Restart one at a time…"), "applyServices");
     m_restartAtOnce = makeButton(tr("Restart at once…"), "applyServicesAtOnce");
     addControls({m_restart, m_restartAtOnce});
-    connect(m_restartAtOnce, &QPushButton::clicked, this, &ServicesCard::offerRestartAtOnce);
+    connect(m_restartAtOnce, &QPushButton::clicked, this,
+            [this] { offerRestartAtOnce(m_context.session, this); });
     connect(m_restart, &QPushButton::clicked, this, &ServicesCard::offerRestart);
     refresh();
 }
@@ -142,33 +144,14 @@ void ServicesCard::toggleChangeLog()
 
 void ServicesCard::apply(const ServicesRequest& request)
 {
-    if (const Result<void> stored = changeServices(m_context.session.source().place(), request); !stored)
-        return m_context.say(stored.error().message);
+    if (const Result<void> stored = applyServices(request, m_context.session, m_context.theme, this); !stored)
+        m_context.say(stored.error().message);
     refresh();
-    const ClusterSnapshot& cluster = m_context.session.facts().snapshot;
-    const bool canSpareNode =
-        std::min(cluster.replicas, m_context.session.facts().availability.membersTotal) >
-        std::max(cluster.readQuorum, cluster.writeQuorum);
-    if (!m_restart->isHidden())
-        canSpareNode ? offerRestart() : offerRestartAtOnce();
 }
 
 void ServicesCard::offerRestart()
 {
     RestartDialog::showFor(m_context.session, m_context.theme, window());
-}
-
-void ServicesCard::offerRestartAtOnce()
-{
-    ClusterSource& source = m_context.session.source();
-    const QStringList due = nodesToRestart(servicesOfCluster(source.place()));
-    const Danger danger{tr("Restart %1 now?").arg(listed(due, tr("and"))),
-                        tr("Reads and writes fail until the restart has ended. No key is lost."),
-                        tr("Restart")};
-    DangerPrompt::ask(danger, m_context.session.mark(), this, [&source, due] {
-        for (const QString& node : due)
-            source.restartNode(node);
-    });
 }
 
 } // namespace ringmaster

@@ -13,9 +13,6 @@ namespace ringmaster {
 class ServicesCard : public TitledCard {
     Q_OBJECT
 public:
-    // The size of a change log that this card turns on.
-    static constexpr QLatin1StringView changeLogSize{"64M"};
-
     // REQUIRES: the session's source manages processes.
     ServicesCard(const PageContext& context, QWidget* parent);
 
@@ -30,7 +27,6 @@ private:
     void toggleChangeLog();
     void apply(const ServicesRequest& request);
     void offerRestart();
-    void offerRestartAtOnce(); // also works if the cluster cannot spare a node
 
     PageContext m_context;
     NodeServices m_wanted; // of the first node
