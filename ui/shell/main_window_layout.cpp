@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // MainWindow: the layout that is kept from one start to the next.
+#include "ui/session/local_source.h"
 #include "ui/shell/main_window.h"
 #include "ui/shell/page_deck.h"
 
@@ -34,6 +35,20 @@ QList<AdjustableColumn> adjustableColumns(const QWidget& window)
     return columns;
 }
 
+QString pageSettingOf(const ClusterSource& source)
+{
+    return QStringLiteral("pages/") + QString::fromLatin1(QUrl::toPercentEncoding(source.place()));
+}
+
+// Earlier releases kept one page for all clusters. A new cluster may have the folder of a deleted one.
+QString lastPageOf(const ClusterSource& source, const QSettings& settings)
+{
+    if (const auto* local = qobject_cast<const LocalSource*>(&source); local != nullptr && local->isNew())
+        return {};
+    const bool isByCluster = settings.childGroups().contains(u"pages");
+    return settings.value(isByCluster ? pageSettingOf(source) : QStringLiteral("page")).toString();
+}
+
 } // namespace
 
 void MainWindow::saveLayout(QSettings& settings) const
@@ -41,6 +56,7 @@ void MainWindow::saveLayout(QSettings& settings) const
     settings.setValue(QStringLiteral("geometry"), saveGeometry());
     settings.setValue(QStringLiteral("rightColumn"), m_columnWidth);
     settings.setValue(QStringLiteral("page"), m_deck->current().spec.id);
+    settings.setValue(pageSettingOf(m_source), m_deck->current().spec.id);
     for (const AdjustableColumn& column : adjustableColumns(*this)) {
         if (!column.header->isSectionHidden(column.section))
             settings.setValue(column.setting, column.header->sectionSize(column.section));
@@ -55,7 +71,7 @@ void MainWindow::restoreLayout(const QSettings& settings)
         if (const int saved = settings.value(column.setting).toInt(); saved > 0)
             column.header->resizeSection(column.section, qMin(saved, width() / 2));
     }
-    openPage(settings.value(QStringLiteral("page")).toString());
+    openPage(lastPageOf(m_source, settings));
 }
 
 } // namespace ringmaster
