@@ -69,22 +69,21 @@ class Sessions(unittest.TestCase):
         self.environment = {name: value for name, value in os.environ.items()
                             if not name.startswith(("XDG_", "RINGCTL_", "RINGNODE_")) and "proxy" not in name.lower()}
         self.environment |= {"HOME": str(self.home), "XDG_RUNTIME_DIR": str(self.home), "LC_ALL": "C.UTF-8"}
-        self.exports = ""
 
         self.addCleanup(self.shell, "build/release/bin/ringctl cluster stop")
-        started = self.shell("build/release/bin/ringctl cluster start --nodes 3 --base-port 0 --detach")
+        started = self.shell("build/release/bin/ringctl cluster start --nodes 5 --base-port 0 --detach")
         self.assertEqual(started.returncode, 0, started.stdout)
         nodes = json.loads(self.shell("build/release/bin/ringctl cluster status --json").stdout)["nodes"]
         self.addresses = [node["url"].removeprefix("http://") for node in nodes]
         self.environment["RINGCTL_URL"] = nodes[0]["url"]
 
     def shell(self, command: str) -> subprocess.CompletedProcess[str]:
-        return subprocess.run(["bash", "-o", "pipefail", "-c", self.exports + command], cwd=self.home,
+        return subprocess.run(["bash", "-o", "pipefail", "-c", command], cwd=self.home,
                               env=self.environment, stdin=subprocess.DEVNULL, stdout=subprocess.PIPE,
                               stderr=subprocess.STDOUT, encoding="utf-8", timeout=COMMAND_SECONDS)
 
     def with_own_addresses(self, text: str) -> str:
-        return re.sub(r"127\.0\.0\.1:810([1-3])\b", lambda match: self.addresses[int(match[1]) - 1], text)
+        return re.sub(r"127\.0\.0\.1:810([1-5])\b", lambda match: self.addresses[int(match[1]) - 1], text)
 
     def run_step(self, step: Step) -> None:
         command = self.with_own_addresses(step.command)
@@ -97,7 +96,8 @@ class Sessions(unittest.TestCase):
                                      f"The command gives exit code {result.returncode} and:", result.stdout]))
             time.sleep(0.1)
         if command.startswith("export "):
-            self.exports += command + "\n"
+            name = command.removeprefix("export ").partition("=")[0]
+            self.environment[name] = self.shell(f"{command}\nprintenv {name}").stdout.strip()
 
     def run_page(self, path: str) -> None:
         steps = steps_of((SOURCE / path).read_text(encoding="utf-8"))

@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What the scripts show of a command's log, and which tests packaging/test chooses."""
+"""What the scripts show of a command's log, which tests packaging/test chooses, and what packaging/run starts."""
 
+import os
 import shutil
 import subprocess
 import tempfile
@@ -62,6 +63,24 @@ class TestScriptTest(unittest.TestCase):
         self.assertNotIn("compiler says", self.script())
         (self.root / "broken").touch()
         self.assertIn("\ncompiler says unit\n", self.script(code=1))
+
+    def test_run_asks_for_five_nodes_unless_the_cluster_exists(self):
+        (self.root / "CMakeLists.txt").write_text(PROJECT + "add_custom_target(ringnode)\nadd_custom_target(ringctl)\n")
+        (self.root / "build/release/bin").mkdir(parents=True)
+        (self.root / "build/release/bin/ringctl").symlink_to("/bin/echo")
+
+        def started(*arguments):
+            return subprocess.run([self.root / "packaging/run", *arguments], text=True, capture_output=True, check=True,
+                                  cwd=self.root, env={"PATH": os.environ["PATH"], "HOME": str(self.root)}).stdout
+
+        self.assertEqual(started(), "cluster start --nodes 5\n")
+        self.assertEqual(started("--nodes=2"), "cluster start --nodes=2\n")
+        for folder in "old", ".local/share/ringmaster/local":
+            (self.root / folder).mkdir(parents=True)
+            (self.root / folder / "cluster.json").touch()
+            self.assertEqual(started("--dir", "old"), "cluster start --dir old\n")
+        self.assertEqual(started(), "cluster start\n")
+        self.assertEqual(started("--dir=new"), "cluster start --nodes 5 --dir=new\n")
 
 
 if __name__ == "__main__":
