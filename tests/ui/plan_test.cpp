@@ -2,13 +2,13 @@
 // Drafts, forecasts and the page Plan on a made-up cluster.
 #include "tests/ui/fake_source.h"
 #include "tests/ui/sample_cluster.h"
+#include "ui/pages/plan/loss_chooser.h"
 #include "ui/pages/plan/loss_report.h"
 #include "ui/pages/plan/plan_page.h"
 #include "ui/pages/plan/plan_report.h"
 #include "ui/pages/plan/plan_ring.h"
 #include "ui/pages/plan/what_if_panel.h"
 #include "ui/shell/main_window.h"
-#include "ui/widgets/ring/loss_chooser.h"
 #include "ui/widgets/ring/supposed_loss.h"
 
 #include <QPushButton>
@@ -65,6 +65,8 @@ private Q_SLOTS:
     void aLossIsReportedWithItsAlternatives();
     void aLossIsReportedForStrictKeys();
     void aLossAfterThePlanUsesThePlannedRingAndThePresentHealth();
+    void whatIfIsAskedFromEveryPage();
+    void aLossIsSupposedOnTheRing();
     void theGhostIsDraggedIn();
     void aMemberIsDraggedOffAndBack();
     void aTokenIsDraggedAlong();
@@ -286,6 +288,46 @@ void PlanTest::aLossAfterThePlanUsesThePlannedRingAndThePresentHealth()
     panel.setFacts(now, nullptr);
     QCOMPARE(panel.findChild<LossChooser*>()->lost(), (QStringList{u"n1"_s, u"n3"_s}));
     QCOMPARE(served(), u"50 %"_s);
+}
+
+void PlanTest::whatIfIsAskedFromEveryPage()
+{
+    m_source.nowSnapshot = quarters(3).snapshot;
+    m_window = std::make_unique<MainWindow>(m_source, m_theme);
+    m_window->show();
+    QVERIFY(QTest::qWaitForWindowActive(m_window.get()));
+    m_window->session().select(SelectedNode{u"n2"_s});
+    const auto* nodes = m_window->findChild<LossChooser*>();
+    for (const PageSpec& page : allPages()) {
+        QTest::keySequence(m_window->windowHandle(), page.shortcut);
+        QTest::keyClick(m_window->windowHandle(), Qt::Key_I, Qt::ControlModifier);
+        QVERIFY2(nodes->isVisible() && nodes->hasFocus(), qPrintable(page.id));
+        QCOMPARE(nodes->lost(), QStringList{u"n2"_s});
+    }
+}
+
+void PlanTest::aLossIsSupposedOnTheRing()
+{
+    open(quarters(3).snapshot);
+    auto* nodes = m_window->findChild<LossChooser*>();
+    const auto click = [nodes](int row, Qt::MouseButton button) {
+        QTest::mouseClick(nodes->viewport(), button, {},
+                          nodes->visualRect(nodes->model()->index(row, 0)).center());
+    };
+    const auto denied = [this] {
+        return std::ranges::count_if(ring()->scene().after.spans, &RingSpan::isDenied);
+    };
+    click(0, Qt::LeftButton);
+    click(1, Qt::LeftButton);
+    click(2, Qt::RightButton);
+    QCOMPARE(ring()->accessibleDescription(), u"Without n1 and n2\nEvery key can be read and written"_s);
+    QCOMPARE(denied(), 0);
+    QTest::keyClick(nodes, Qt::Key_Space);
+    QCOMPARE(ring()->accessibleDescription(), u"Without n1, n2 and n3\nNo key can be read or written"_s);
+    QCOMPARE(denied(), 4);
+    QTest::keyClick(nodes, Qt::Key_Escape);
+    QVERIFY(nodes->lost().isEmpty());
+    QCOMPARE(denied(), 0);
 }
 
 void PlanTest::theGhostIsDraggedIn()

@@ -155,7 +155,7 @@ void KeysPage::buildTools()
     m_writingTools = {
         add(tr("New key"), "newKey", addAct(tr("Create a key"), tr("Ctrl+Alt+N"), createKey)),
         add(tr("Import…"), "importKeys",
-            addAct(tr("Import keys from a file…"), tr("Ctrl+I"), [this] { m_bulk->askImport(); }))};
+            addAct(tr("Import keys from a file…"), tr("Ctrl+Alt+I"), [this] { m_bulk->askImport(); }))};
     add(tr("Export…"), "exportKeys",
         addAct(tr("Export the listed keys…"), tr("Ctrl+E"), [this] { m_acts->exportListed(); }));
     addAct(tr("List the keys again"), tr("F5"), [this] { refresh(); });

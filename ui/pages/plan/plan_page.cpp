@@ -75,6 +75,7 @@ void PlanPage::connectParts()
     });
     connect(m_place, &QPushButton::toggled, this, &PlanPage::showTools);
     connect(m_positions, &PositionsField::chosen, &m_editor, &PlanEditor::placeTokens);
+    connect(m_whatIf, &WhatIfPanel::asked, this, &PlanPage::showNow);
     connect(m_panel, &PlanPanel::proceedAsked, this, &PlanPage::proceed);
     connect(m_panel, &PlanPanel::dismissAsked, this, &PlanPage::dismiss);
     connect(m_panel, &PlanPanel::dropAsked, this,
@@ -86,10 +87,22 @@ void PlanPage::addCommands()
     m_proceed = addCommand(tr("Commit the plan"), tr("Ctrl+Return"), [this] { proceed(); });
     m_throwAway = addCommand(tr("Throw the plan away"), {}, [this] { dismiss(); });
     addCommand(tr("Undo the last edit of the plan"), tr("Ctrl+Z"), [this] { m_editor.undo(); });
-    addCommand(tr("What if nodes were lost?"), tr("Ctrl+I"), [this] {
-        m_whatIf->setFocus();
-        m_middle->ensureWidgetVisible(m_whatIf);
-    });
+    QAction* whatIf = addCommand(tr("What if nodes were lost?"), tr("Ctrl+I"), [this] { askWhatIf(); });
+    whatIf->setShortcutContext(Qt::WindowShortcut);
+    whatIf->setProperty("clusterMenu", true);
+}
+
+// On another page the question is about the selected node. Here a node is selected to edit the plan.
+void PlanPage::askWhatIf()
+{
+    if (!isVisible()) {
+        m_context.openPage(QStringLiteral("plan"), {});
+        showNow();
+        if (const QString node = m_context.session.selectedNode(); !node.isEmpty())
+            m_whatIf->suppose({node});
+    }
+    m_whatIf->setFocus();
+    m_middle->ensureWidgetVisible(m_whatIf);
 }
 
 // The keys work only within the page, because the Write form uses Ctrl+Return too.
@@ -203,16 +216,31 @@ void PlanPage::showNow()
     setBadge(report.badge);
     m_title->setWhole(report.title, Qt::ElideRight);
     m_subtitle->setText(report.subtitle);
-    m_ring->setScene(planScene(forecast, m_run ? QString() : m_editor.nextJoiner()));
-    m_ring->setWords(report.centre);
     m_ring->setEditable(!m_run);
     m_loads->setChart(report.loads);
     m_panel->setReport(report);
     const bool isAhead = m_run ? !m_run->isOver() : !forecast.orders.isEmpty();
     m_whatIf->setFacts(facts, isAhead ? &forecast.after : nullptr);
+    showRing(planScene(forecast, m_run ? QString() : m_editor.nextJoiner()), report.centre);
     m_proceed->setEnabled(report.canProceed);
     m_throwAway->setEnabled(!m_run && isAhead);
     showTools();
+}
+
+void PlanPage::showRing(PlanScene scene, CentreWords words)
+{
+    if (const std::optional<SupposedRing>& supposed = m_whatIf->supposedRing()) {
+        // A loss is drawn only on the ring for which it was computed. Without a plan, both are that ring.
+        for (RingPicture* shown : {&scene.now, &scene.after}) {
+            if (shown->ring == supposed->picture.ring)
+                *shown = supposed->picture;
+        }
+        const QString condition = supposed->isAfterPlan ? tr("After the plan, without %1") : tr("Without %1");
+        words = {.above = condition.arg(listed(supposed->lost, tr("and"))),
+                 .headline = supposed->picture.headline};
+    }
+    m_ring->setScene(scene);
+    m_ring->setWords(words);
 }
 
 void PlanPage::showTools()

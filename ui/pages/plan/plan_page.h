@@ -20,6 +20,8 @@ class PlanPanel;
 class PlanRing;
 class PositionsField;
 class WhatIfPanel;
+struct CentreWords;
+struct PlanScene;
 
 PageSpec planPage();
 
@@ -52,9 +54,11 @@ private:
     void addCommands();
     QAction* addCommand(const QString& text, const QString& keys, const std::function<void()>& act);
     void addChange(const QString& kind, const QString& node);
+    void askWhatIf();
     void focusRing();
     void closeQuestion();
     void showNow();
+    void showRing(PlanScene scene, CentreWords words);
     void showTools();
     void proceed();
     void commit();

@@ -36,8 +36,10 @@ void PlanRing::setScene(const PlanScene& scene)
 
 void PlanRing::setWords(const CentreWords& words)
 {
-    if (std::exchange(m_words, words) != words)
-        update();
+    if (std::exchange(m_words, words) == words)
+        return;
+    setAccessibleDescription(QStringList{words.above, words.headline, words.below}.join(u'\n').trimmed());
+    update();
 }
 
 void PlanRing::setEditable(bool isEditable)

@@ -25,6 +25,7 @@ public:
     PlanRing(const Theme& theme, QWidget* parent);
 
     void setScene(const PlanScene& scene);
+    const PlanScene& scene() const { return m_scene; }
     void setWords(const CentreWords& words);
     // A ring that is not editable ignores the mouse and the keyboard.
     void setEditable(bool isEditable);

@@ -2,11 +2,12 @@
 #include "ui/pages/plan/what_if_panel.h"
 
 #include "nodecore/client/member_calls.h"
+#include "ui/pages/plan/loss_chooser.h"
 #include "ui/theme/focus.h"
 #include "ui/theme/style_sheet.h"
-#include "ui/widgets/ring/loss_chooser.h"
 #include "ui/widgets/ring/supposed_loss.h"
 
+#include <QKeyEvent>
 #include <QLabel>
 #include <QPainter>
 #include <QPushButton>
@@ -141,6 +142,7 @@ WhatIfPanel::WhatIfPanel(const Theme& theme, QWidget* parent)
     connect(m_chooser, &LossChooser::lostChanged, this, [this] {
         m_supposed = m_chooser->lost();
         answer();
+        Q_EMIT asked();
     });
     connect(m_askAfter, &QPushButton::toggled, this, &WhatIfPanel::switchTime);
 }
@@ -171,6 +173,15 @@ void WhatIfPanel::switchTime()
     m_chooser->setNodes(askedFacts());
     m_chooser->suppose(m_supposed);
     answer();
+    Q_EMIT asked();
+}
+
+void WhatIfPanel::keyPressEvent(QKeyEvent* event)
+{
+    if (event->key() == Qt::Key_Escape && m_ring)
+        suppose({});
+    else
+        QWidget::keyPressEvent(event);
 }
 
 void WhatIfPanel::answer()
@@ -178,12 +189,16 @@ void WhatIfPanel::answer()
     const ClusterFacts& facts = askedFacts();
     const ClusterSnapshot& snapshot = facts.snapshot;
     m_chooser->setNodes(facts);
-    const Question question{facts.ring,
-                            reachOf(snapshot),
-                            {snapshot.replicas, snapshot.readQuorum, snapshot.writeQuorum},
-                            m_chooser->lost()};
+    const Question question{.ring = facts.ring,
+                            .members = reachOf(snapshot),
+                            .replication = {snapshot.replicas, snapshot.readQuorum, snapshot.writeQuorum},
+                            .lost = m_chooser->lost(),
+                            .isAfterPlan = m_askAfter->isChecked()};
     if (std::exchange(m_answered, question) == question)
         return;
+    m_ring.reset();
+    if (!question.lost.isEmpty())
+        m_ring = SupposedRing{question.lost, pictureWithout(question.lost, facts), question.isAfterPlan};
     LossReport report;
     if (!facts.ring.hashRing().isEmpty()) {
         const LossForecast forecast = lossForecast(question.lost, facts);

@@ -4,6 +4,7 @@
 
 #include "ui/flows/changes/plan_forecast.h"
 #include "ui/pages/plan/loss_report.h"
+#include "ui/widgets/ring/ring_picture.h"
 
 #include <QBoxLayout>
 
@@ -14,6 +15,12 @@ namespace ringmaster {
 
 class CopiesBar;
 class LossChooser;
+
+struct SupposedRing {
+    QStringList lost;
+    RingPicture picture;
+    bool isAfterPlan = false;
+};
 
 class WhatIfPanel : public QWidget {
     Q_OBJECT
@@ -27,6 +34,14 @@ public:
     void suppose(const QStringList& lost);
     // Whether the smallest loss stands beside the table or below it.
     void setDirection(QBoxLayout::Direction direction) { m_answers->setDirection(direction); }
+    // Nothing while no node is marked.
+    const std::optional<SupposedRing>& supposedRing() const { return m_ring; }
+
+Q_SIGNALS:
+    void asked(); // the marks or the time have changed
+
+protected:
+    void keyPressEvent(QKeyEvent* event) override;
 
 private:
     // What an answer depends on. With 1 000 nodes an answer is too slow to compute it each second.
@@ -35,6 +50,7 @@ private:
         std::vector<MemberReach> members;
         Replication replication;
         QStringList lost;
+        bool isAfterPlan = false;
         friend bool operator==(const Question&, const Question&) = default;
     };
     const ClusterFacts& askedFacts() const;
@@ -44,6 +60,7 @@ private:
     ClusterFacts m_now;
     std::optional<ClusterFacts> m_after;
     std::optional<Question> m_answered;
+    std::optional<SupposedRing> m_ring;
     QStringList m_supposed; // as the user chose them; some may be on only one of the two rings
     LossChooser* m_chooser;
     QPushButton* m_askNow;

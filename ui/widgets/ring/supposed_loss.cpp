@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/ring/supposed_loss.h"
 
-#include "ui/session/words.h"
-
 #include <QCoreApplication>
 
 namespace ringmaster {
@@ -34,7 +32,7 @@ LossForecast lossForecast(const QStringList& lost, const ClusterFacts& facts)
     return forecastWithout(members, facts.snapshot, facts.ring);
 }
 
-ClusterFacts factsWithout(const QStringList& lost, ClusterFacts facts)
+RingPicture pictureWithout(const QStringList& lost, ClusterFacts facts)
 {
     for (MemberSnapshot& member : facts.snapshot.members) {
         if (!lost.contains(member.name))
@@ -43,18 +41,7 @@ ClusterFacts factsWithout(const QStringList& lost, ClusterFacts facts)
         member.isAwaited = false;
     }
     facts.availability = availabilityOf(facts.snapshot, facts.ring);
-    return facts;
-}
-
-RingPicture pictureWithout(const QStringList& lost, const ClusterFacts& facts)
-{
-    const ClusterFacts then = factsWithout(lost, facts);
-    RingPicture picture = ringPicture(then);
-    // One text, so that the answer never stands there without its condition.
-    picture.headline =
-        lossText("Without %1:\n%2").arg(listed(lost, lossText("and")), then.availability.headline);
-    picture.lines.clear();
-    return picture;
+    return ringPicture(facts);
 }
 
 } // namespace ringmaster

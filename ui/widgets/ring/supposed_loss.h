@@ -13,10 +13,7 @@ QString shareLeft(int slotsLost);
 // Returns what clients could still do if these members became unreachable.
 LossForecast lossForecast(const QStringList& lost, const ClusterFacts& facts);
 
-// Returns the facts that the window would have if these members became unreachable.
-ClusterFacts factsWithout(const QStringList& lost, ClusterFacts facts);
-
-// The picture for such facts: the text in the middle names the lost nodes.
-RingPicture pictureWithout(const QStringList& lost, const ClusterFacts& facts);
+// Returns the picture that the ring would have if these members became unreachable.
+RingPicture pictureWithout(const QStringList& lost, ClusterFacts facts);
 
 } // namespace ringmaster

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/widgets/ring/loss_chooser.h"
+#include "ui/pages/plan/loss_chooser.h"
 
 #include "ui/theme/glyphs.h"
 
