@@ -239,6 +239,9 @@ void ClosedClusterTest::aReaderIsToldWhatOnlyAdminsMayDo()
     QTRY_COMPARE_WITH_TIMEOUT(labelsWith(u"only an admin"_s).size(), 1, patienceMs);
     m_window->openPage(u"faults"_s);
     QTRY_COMPARE_WITH_TIMEOUT(labelsWith(u"Only an admin may see"_s).size(), 1, patienceMs);
+    const auto* roundTrips = part<QTableView>("linkMatrix");
+    QVERIFY(roundTrips->isVisible());
+    QTRY_VERIFY_WITH_TIMEOUT(roundTrips->model()->index(0, 1).data().toDouble() > 0, patienceMs);
 
     for (const char* name :
          {"addSamples", "toggleTraffic", "toggleCheck", "newKey", "importKeys", "backUp"}) {
@@ -369,3 +372,5 @@ void ClosedClusterTest::theFirstCertificateToExpireIsNamed()
 
 QTEST_MAIN(ClosedClusterTest)
 #include "closed_cluster_test.moc"
+
+#include <QTableView>

@@ -2,7 +2,7 @@
 // The Dashboard's judgement of the replicas and of the links between the nodes.
 #include "tests/ui/sample_cluster.h"
 #include "ui/pages/dashboard/convergence.h"
-#include "ui/pages/dashboard/link_figures.h"
+#include "ui/pages/dashboard/link_summary.h"
 
 #include <QTest>
 
@@ -76,12 +76,9 @@ void ConvergenceTest::theSlowestLinkIsNamed()
         }
     }
     const ClusterFacts facts = sample::facts(replicas.snapshot);
-    QCOMPARE(linkFigures(facts, replicas.answers).summary(), QStringLiteral("Slowest: n2 to n3, 4.0 ms."));
+    QCOMPARE(linkSummary(facts, replicas.answers), QStringLiteral("Slowest: n2 to n3, 4.0 ms."));
     replicas.of(n1).links.first().reachable = false;
-    replicas.of(n1).links.first().lastError = QStringLiteral("refused");
-    const LinkFigures figures = linkFigures(facts, replicas.answers);
-    QVERIFY(figures.summary().endsWith(QStringLiteral("Broken: 1 link.")));
-    QCOMPARE(figures.words(0, 1), QStringLiteral("n1 to n2: broken. refused"));
+    QVERIFY(linkSummary(facts, replicas.answers).endsWith(QStringLiteral("Broken: 1 link.")));
 }
 
 void ConvergenceTest::itSaysWhyReplicasDiffer_data()

@@ -1,17 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The Dashboard's figures and charts.
 #include "tests/ui/sample_cluster.h"
+#include "ui/pages/dashboard/charts/chart_grid.h"
 #include "ui/pages/dashboard/charts/chart_scale.h"
 #include "ui/pages/dashboard/charts/chart_spec.h"
-#include "ui/pages/dashboard/charts/chart_stack.h"
 #include "ui/pages/dashboard/figures/figure_table.h"
 #include "ui/pages/dashboard/node_lines.h"
 
 #include <QAbstractItemModelTester>
 #include <QChart>
 #include <QLineSeries>
-#include <QScrollArea>
-#include <QScrollBar>
 #include <QSignalSpy>
 #include <QTest>
 
@@ -86,7 +84,7 @@ private Q_SLOTS:
     void anHourIsDrawnWithFewPoints();
     void curvesHaveTheHuesOfTheirNodes();
     void ofManyNodesTheBusiestGetACurve();
-    void theTimeAxisStaysBelowChartsThatScroll();
+    void fourChartsHaveRoomAndTheOthersComeOnDemand();
     void errorsAreNoneOnlyIfTheTimeShownHasNone();
     void wordsAreOnlyAboutTheVisibleTime();
 };
@@ -270,12 +268,12 @@ void DashboardTest::eachNodeHasALine()
 void DashboardTest::draggingOverAChartChoosesATime()
 {
     const Theme theme(ThemeMode::Light);
-    ChartStack charts(theme, nullptr);
+    ChartGrid charts(theme, nullptr);
     charts.resize(850, 640);
     charts.show();
     const TimeSpan minute{start, start + 60'000};
     charts.showContent({{}, minute, {}, false});
-    QSignalSpy chosen(&charts, &ChartStack::chosen);
+    QSignalSpy chosen(&charts, &ChartGrid::chosen);
     auto* canvas = charts.findChild<ChartCanvas*>();
     const int left = ChartCanvas::axisLeft;
     const int width = canvas->width() - left - ChartCanvas::axisRight;
@@ -296,7 +294,8 @@ void DashboardTest::anHourIsDrawnWithFewPoints()
     for (int second = 1; second <= 3600; ++second)
         history.add(frame(second, {{n1, figures(40 + second * 7919 % 37)}}));
     const Theme theme(ThemeMode::Light);
-    ChartStack charts(theme, nullptr);
+    ChartGrid charts(theme, nullptr);
+    charts.showMore(true);
     const TimeSpan hour{start, start + 3'600'000};
     charts.showContent({figurePoints(history, {}, hour), hour, {}, false});
     for (const ChartCanvas* canvas : charts.findChildren<ChartCanvas*>()) {
@@ -325,7 +324,7 @@ void DashboardTest::curvesHaveTheHuesOfTheirNodes()
     FigureHistory history;
     history.add(frame(1, {{n1, figures(5)}, {n2, figures(7)}, {n3, figures(9)}}));
     const Theme theme(ThemeMode::Light);
-    ChartStack charts(theme, nullptr);
+    ChartGrid charts(theme, nullptr);
     const auto colours = [&] {
         QList<QColor> found;
         for (const QAbstractSeries* series : charts.findChild<ChartCanvas*>()->chart()->series())
@@ -356,21 +355,33 @@ void DashboardTest::ofManyNodesTheBusiestGetACurve()
     QCOMPARE(busiestNodes(history, nodes, {start, start + 60'000}), nodes.mid(60 - mostNodeCurves));
 }
 
-void DashboardTest::theTimeAxisStaysBelowChartsThatScroll()
+void DashboardTest::fourChartsHaveRoomAndTheOthersComeOnDemand()
 {
     const Theme theme(ThemeMode::Light);
-    ChartStack charts(theme, nullptr);
-    charts.resize(850, 300);
+    ChartGrid charts(theme, nullptr);
+    charts.resize(850, 480);
     charts.show();
-    const auto* scroll = charts.findChild<QScrollArea*>();
-    const auto* ruler = charts.findChild<TimeRuler*>();
-    QTRY_VERIFY(scroll->verticalScrollBar()->isVisible());
-    QVERIFY(charts.rect().contains(ruler->geometry()));
-    QTRY_COMPARE(ruler->width(), charts.findChild<ChartRow*>()->width());
-    QCOMPARE(ruler->x(), scroll->x());
-    QTest::keyClick(&charts, Qt::Key_PageDown);
-    QVERIFY(scroll->verticalScrollBar()->value() > 0);
+    FigureHistory history;
+    history.add(frame(1, {{n1, figures(5)}}));
+    const TimeSpan minute{start, start + 60'000};
+    charts.showContent({figurePoints(history, {}, minute), minute, {}, false});
+    const auto whollyVisible = [&] {
+        QStringList names;
+        for (const ChartCard* card : charts.findChildren<ChartCard*>()) {
+            if (card->visibleRegion().boundingRect() == card->rect())
+                names.append(card->canvas()->accessibleName());
+        }
+        return names.join(u'|');
+    };
+    const QString mainCharts = QStringLiteral("Requests|Errors|Read latency|Write latency");
+    QTRY_COMPARE(whollyVisible(), mainCharts);
+    QVERIFY(charts.findChild<ChartCanvas*>()->height() >= 120);
+    charts.showMore(true);
+    QTRY_COMPARE(whollyVisible(), QStringLiteral("Hints owed|Repair, transfers|Disk|Memory"));
+    QCOMPARE(charts.findChildren<ChartCard*>().at(mainChartCount)->words(), QStringLiteral("Hints owed 0"));
     QVERIFY(charts.picture().height() > charts.height());
+    QTest::keyClick(&charts, Qt::Key_PageUp);
+    QCOMPARE(whollyVisible(), mainCharts);
 }
 
 void DashboardTest::errorsAreNoneOnlyIfTheTimeShownHasNone()

@@ -274,6 +274,8 @@ void FaultsOnNodesTest::aClusterWithoutInjectionSaysHowToHaveIt()
     auto* why = window.findChild<QLabel*>(u"whyNoFaults"_s);
     QTRY_VERIFY_WITH_TIMEOUT(why->isVisible() && why->text().contains(u"--enable-fault-injection"_s),
                              patienceMs);
+    QVERIFY(window.findChild<QTableView*>(u"linkMatrix"_s)->isVisible());
+    QVERIFY(!window.findChild<QPushButton*>(u"cut1"_s)->isVisible());
     keepScreenshot(window, u"faults-disabled"_s);
 }
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // DashboardPage: the charts as a picture and as a table.
 #include "nodecore/io/files/durable_file.h"
-#include "ui/pages/dashboard/charts/chart_stack.h"
+#include "ui/pages/dashboard/charts/chart_grid.h"
 #include "ui/pages/dashboard/dashboard_page.h"
 #include "ui/pages/dashboard/figures/figure_table.h"
 #include "ui/theme/elided_label.h"
@@ -24,7 +24,7 @@ void DashboardPage::askExport(const QString& suffix)
     dialog->open();
 }
 
-// All charts, also those that are scrolled away, with the cluster's name and the date.
+// The shown charts, also those that are scrolled away, with the cluster's name and the date.
 QPixmap DashboardPage::picture() const
 {
     constexpr int margin = 16;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/pages/dashboard/dashboard_page.h"
 
-#include "ui/pages/dashboard/charts/chart_stack.h"
+#include "ui/pages/dashboard/charts/chart_grid.h"
 #include "ui/pages/dashboard/keys/key_board.h"
 #include "ui/pages/dashboard/nodes_column.h"
 #include "ui/session/words.h"
@@ -17,7 +17,6 @@
 #include <QMenu>
 #include <QPushButton>
 #include <QScrollArea>
-#include <QScrollBar>
 #include <QVBoxLayout>
 
 #include <algorithm>
@@ -51,6 +50,7 @@ DashboardPage::DashboardPage(const PageContext& context, QWidget* parent)
     , m_span{0, minuteMs}
 {
     build();
+    buildTools();
     addActions();
     connect(&m_sampler, &FigureSampler::sampled, this, &DashboardPage::takeSample);
     connect(&context.session, &Session::selectionChanged, this, [this] {
@@ -67,17 +67,19 @@ void DashboardPage::build()
     m_hint = makeLabel({}, QStringLiteral("body"), this);
     m_hint->setObjectName(QStringLiteral("dashboardHint"));
     m_hint->setWordWrap(true);
-    m_charts = new ChartStack(m_context.theme, this);
+    m_charts = new ChartGrid(m_context.theme, this);
     m_charts->setObjectName(QStringLiteral("charts"));
-    connect(m_charts, &ChartStack::chosen, this, &DashboardPage::showSpan);
+    connect(m_charts, &ChartGrid::chosen, this, &DashboardPage::showSpan);
     m_column = new NodesColumn(m_context.theme, this);
     m_side = new QScrollArea(this);
     m_side->setWidget(m_column);
     m_side->setWidgetResizable(true);
     m_side->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     m_side->setFocusPolicy(Qt::NoFocus);
-    m_side->setFixedWidth(NodesColumn::columnWidth + m_side->verticalScrollBar()->sizeHint().width());
+    m_side->setFixedWidth(NodesColumn::columnWidth);
     connect(m_column, &NodesColumn::nodeChosen, this, &DashboardPage::showNode);
+    connect(m_column, &NodesColumn::roundTripsAsked, this,
+            [this] { m_context.openPage(QStringLiteral("faults"), {}); });
     connect(m_card, &ConvergenceCard::replicasAsked, this,
             [this](const QString& subject) { m_context.openPage(QStringLiteral("replicas"), subject); });
     m_keys = new KeyBoard(m_context, this);
@@ -88,7 +90,7 @@ void DashboardPage::build()
     below->addWidget(m_keys, 1);
     below->addWidget(m_side);
     auto* layout = new QVBoxLayout(this);
-    layout->setContentsMargins(24, 12, 24, 4);
+    layout->setContentsMargins(24, 12, 24, 12);
     layout->setSpacing(8);
     layout->addWidget(m_card);
     layout->addWidget(buildHead());
@@ -107,10 +109,6 @@ QWidget* DashboardPage::buildHead()
     m_nodeButton->setAccessibleName(tr("Node"));
     m_nodeButton->setProperty("kind", QStringLiteral("small"));
     m_nodeButton->setMenu(new QMenu(m_nodeButton));
-    m_keysButton = new QPushButton(tr("Hot keys"), head);
-    m_keysButton->setCheckable(true);
-    m_keysButton->setProperty("kind", QStringLiteral("choice"));
-    connect(m_keysButton, &QPushButton::toggled, this, &DashboardPage::showKeys);
     m_pause = new QPushButton(tr("Pause"), head);
     m_pause->setObjectName(QStringLiteral("pauseCharts"));
     m_pause->setProperty("kind", QStringLiteral("small"));
@@ -127,9 +125,29 @@ QWidget* DashboardPage::buildHead()
     addLengths(layout);
     layout->addWidget(m_pause);
     layout->addWidget(exporting);
-    layout->addWidget(m_keysButton);
     m_chartButtons += {m_pause, exporting};
     return head;
+}
+
+void DashboardPage::buildTools()
+{
+    m_tools = new QWidget(this);
+    m_moreButton = new QPushButton(tr("More charts"), m_tools);
+    m_moreButton->setToolTip(tr("Hints, repair, disk and memory (M)"));
+    m_keysButton = new QPushButton(tr("Hot keys"), m_tools);
+    auto* layout = new QHBoxLayout(m_tools);
+    layout->setContentsMargins(0, 0, 8, 0);
+    for (QPushButton* button : {m_moreButton, m_keysButton}) {
+        button->setCheckable(true);
+        button->setProperty("kind", QStringLiteral("choice"));
+        layout->addWidget(button);
+    }
+    connect(m_keysButton, &QPushButton::toggled, this, &DashboardPage::showKeys);
+    connect(m_moreButton, &QPushButton::toggled, this, [this](bool isShown) {
+        m_keysButton->setChecked(false);
+        m_charts->showMore(isShown);
+        setFocus();
+    });
 }
 
 void DashboardPage::addLengths(QLayout* to)
@@ -159,6 +177,7 @@ void DashboardPage::addActions()
     addAct(tr("Charts of the next node"), tr("N"), [this] { showNextNode(1); });
     addAct(tr("Charts of the previous node"), tr("Shift+N"), [this] { showNextNode(-1); });
     addAct(tr("Charts of all nodes together"), tr("A"), [this] { showNode({}); });
+    addAct(tr("More charts, or fewer"), tr("M"), [this] { m_moreButton->toggle(); });
     addAct(tr("Hot and large keys, or the charts again"), tr("H"), [this] { m_keysButton->toggle(); });
     addAct(tr("Save a picture of the charts…"), {}, [this] { askExport(QStringLiteral("png")); });
     addAct(tr("Save the charts' figures as a table…"), {}, [this] { askExport(QStringLiteral("csv")); });

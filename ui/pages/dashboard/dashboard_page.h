@@ -16,7 +16,7 @@ class QScrollArea;
 
 namespace ringmaster {
 
-class ChartStack;
+class ChartGrid;
 class ElidedLabel;
 class KeyBoard;
 class NodesColumn;
@@ -30,6 +30,7 @@ public:
 
     // The name of a node: shows only this node. ":keys": shows the hot and large keys.
     void showSubject(const QString& subject) override;
+    QWidget* tools() override { return m_tools; }
     // The visible time as .csv, or a picture of the page as .png, whatever the name ends with.
     void exportTo(const QString& path);
 
@@ -41,6 +42,7 @@ protected:
 private:
     void build();
     QWidget* buildHead();
+    void buildTools();
     void addLengths(QLayout* to);
     void addActions();
     QAction* addAct(const QString& text, const QString& keys, const std::function<void()>& run);
@@ -74,12 +76,14 @@ private:
     QLabel* m_hint = nullptr;
     ElidedLabel* m_subtitle = nullptr;
     QPushButton* m_nodeButton = nullptr;
+    QWidget* m_tools = nullptr;
+    QPushButton* m_moreButton = nullptr;
     QPushButton* m_keysButton = nullptr;
     QList<QWidget*> m_chartButtons; // hidden while the keys are shown
     KeyBoard* m_keys = nullptr;     // takes the place of the charts
     QPushButton* m_pause = nullptr;
     QButtonGroup* m_lengths = nullptr;
-    ChartStack* m_charts = nullptr;
+    ChartGrid* m_charts = nullptr;
     NodesColumn* m_column = nullptr;
     QScrollArea* m_side = nullptr; // around it
 };

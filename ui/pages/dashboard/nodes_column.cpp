@@ -1,13 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/pages/dashboard/nodes_column.h"
 
-#include "ui/pages/dashboard/latency_matrix.h"
+#include "ui/pages/dashboard/link_summary.h"
 #include "ui/pages/dashboard/node_lines.h"
 #include "ui/session/words.h"
 #include "ui/theme/style_sheet.h"
+#include "ui/widgets/cards/titled_card.h"
 
 #include <QHeaderView>
 #include <QLabel>
+#include <QPushButton>
 #include <QTableView>
 #include <QVBoxLayout>
 
@@ -24,27 +26,28 @@ NodesColumn::NodesColumn(const Theme& theme, QWidget* parent)
     : QWidget(parent)
     , m_model(new NodeLineModel(this))
     , m_table(new QTableView(this))
-    , m_matrix(new LatencyMatrix(theme, this))
     , m_linkWords(makeLabel({}, QStringLiteral("secondary"), this))
     , m_versions(makeLabel({}, QStringLiteral("secondary"), this))
 {
-    setFixedWidth(columnWidth);
     buildTable(theme);
     m_linkWords->setObjectName(QStringLiteral("linkWords"));
     m_linkWords->setWordWrap(true);
     m_versions->setWordWrap(true);
+    auto* nodes = new TitledCard(tr("Each node now"), this);
+    nodes->body()->addWidget(m_table);
+    nodes->body()->addWidget(m_versions);
+    auto* links = new TitledCard(tr("Links"), this);
+    links->body()->addWidget(m_linkWords);
+    QPushButton* all = links->makeButton(tr("All round trips"), "allRoundTrips");
+    all->setProperty("kind", QStringLiteral("link"));
+    links->addToHead(all);
+    connect(all, &QPushButton::clicked, this, &NodesColumn::roundTripsAsked);
     auto* layout = new QVBoxLayout(this);
-    layout->setContentsMargins(16, 4, 0, 4);
-    layout->setSpacing(6);
-    layout->addWidget(makeLabel(tr("EACH NODE NOW"), QStringLiteral("section"), this));
-    layout->addWidget(m_table);
-    layout->addWidget(m_versions);
-    layout->addSpacing(12);
-    layout->addWidget(makeLabel(tr("ROUND TRIPS, MS"), QStringLiteral("section"), this));
-    layout->addWidget(m_matrix);
-    layout->addWidget(m_linkWords);
+    layout->setContentsMargins(10, 2, 0, 2);
+    layout->setSpacing(12);
+    layout->addWidget(nodes);
+    layout->addWidget(links);
     layout->addStretch(1);
-    connect(m_matrix, &LatencyMatrix::wordsChanged, this, &NodesColumn::showLinkWords);
 }
 
 void NodesColumn::buildTable(const Theme& theme)
@@ -66,7 +69,7 @@ void NodesColumn::buildTable(const Theme& theme)
     head->setSectionResizeMode(QHeaderView::Fixed);
     // The names get what the figures and the scroll bars leave.
     head->setSectionResizeMode(0, QHeaderView::Stretch);
-    const QList<int> widths{46, 62, 66, 60};
+    const QList<int> widths{52, 62, 66, 60};
     for (int column = 0; column < widths.size(); ++column)
         m_table->setColumnWidth(column + 1, widths.at(column));
     connect(m_table->selectionModel(), &QItemSelectionModel::currentRowChanged, this,
@@ -83,7 +86,7 @@ void NodesColumn::showNodes(const ClusterFacts& facts, const FigureSampler& samp
     const int rows = std::min(m_model->rowCount(), mostRows);
     m_table->setFixedHeight(m_table->horizontalHeader()->sizeHint().height() + rows * nodeRowHeight + 2);
     setNode(m_node);
-    m_matrix->showLinks(linkFigures(facts, sampler.answers()));
+    m_linkWords->setText(linkSummary(facts, sampler.answers()));
     showVersions(sampler);
 }
 
@@ -108,11 +111,6 @@ void NodesColumn::setNode(const QString& name)
     const int row = m_model->rowOf(name);
     if (row >= 0 && m_table->currentIndex().row() != row)
         m_table->setCurrentIndex(m_model->index(row, 0));
-}
-
-void NodesColumn::showLinkWords()
-{
-    m_linkWords->setText(m_matrix->words());
 }
 
 } // namespace ringmaster

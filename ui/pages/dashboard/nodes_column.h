@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The column beside the charts: the present figures of each node, and the latency between the nodes. The
+// The column beside the charts: the present figures of each node, and a line about their links. The
 // current row of the table chooses the node of the charts.
 #pragma once
 
@@ -13,13 +13,12 @@ class QTableView;
 
 namespace ringmaster {
 
-class LatencyMatrix;
 class NodeLineModel;
 
 class NodesColumn : public QWidget {
     Q_OBJECT
 public:
-    static constexpr int columnWidth = 332;
+    static constexpr int columnWidth = 360;
 
     // theme must outlive the column.
     NodesColumn(const Theme& theme, QWidget* parent);
@@ -29,15 +28,14 @@ public:
 
 Q_SIGNALS:
     void nodeChosen(const QString& name);
+    void roundTripsAsked();
 
 private:
     void buildTable(const Theme& theme);
-    void showLinkWords();
     void showVersions(const FigureSampler& sampler);
 
     NodeLineModel* m_model;
     QTableView* m_table;
-    LatencyMatrix* m_matrix;
     QLabel* m_linkWords;
     QLabel* m_versions;
     QString m_node;

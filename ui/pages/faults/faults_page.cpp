@@ -18,7 +18,6 @@
 #include <QListView>
 #include <QPushButton>
 #include <QShortcut>
-#include <QStackedWidget>
 #include <QTableView>
 #include <QVBoxLayout>
 
@@ -67,16 +66,16 @@ FaultsPage::FaultsPage(const PageContext& context, QWidget* parent)
 
 void FaultsPage::build()
 {
-    auto* nothing = new QWidget(this);
-    m_why = makeLabel({}, QStringLiteral("body"), nothing);
+    m_whyPart = new QWidget(this);
+    m_why = makeLabel({}, QStringLiteral("body"), m_whyPart);
     m_why->setObjectName(QStringLiteral("whyNoFaults"));
     m_why->setWordWrap(true);
-    auto* lines = new QVBoxLayout(nothing);
+    auto* lines = new QVBoxLayout(m_whyPart);
     lines->setContentsMargins(0, 0, 0, 0);
     lines->setSpacing(8);
     lines->addWidget(m_why);
     if (m_context.session.source().isOnServers()) {
-        auto* allow = new QPushButton(tr("Allow fault injection…"), nothing);
+        auto* allow = new QPushButton(tr("Allow fault injection…"), m_whyPart);
         allow->setObjectName(QStringLiteral("allowFaults"));
         connect(allow, &QPushButton::clicked, this, [this] {
             m_context.askJob(
@@ -86,18 +85,14 @@ void FaultsPage::build()
         lines->addWidget(allow, 0, Qt::AlignLeft);
     }
     lines->addStretch(1);
-    auto* both = new QWidget(this);
-    auto* columns = new QHBoxLayout(both);
-    columns->setContentsMargins(0, 0, 0, 0);
+    m_whyPart->setFixedWidth(brokenWidth);
+    auto* columns = new QHBoxLayout(this);
+    columns->setContentsMargins(24, 14, 24, 8);
     columns->setSpacing(20);
     columns->addWidget(buildLinks(), 1);
-    columns->addWidget(buildBroken());
-    m_whole = new QStackedWidget(this);
-    m_whole->addWidget(nothing);
-    m_whole->addWidget(both);
-    auto* layout = new QVBoxLayout(this);
-    layout->setContentsMargins(24, 14, 24, 8);
-    layout->addWidget(m_whole);
+    m_brokenPart = buildBroken();
+    columns->addWidget(m_brokenPart);
+    columns->addWidget(m_whyPart);
 }
 
 QWidget* FaultsPage::buildLinks()
@@ -215,7 +210,10 @@ void FaultsPage::showNow()
                  "Nodes on servers have it if they are started with\n"
                  "ringnode --enable-fault-injection")
             : tr("No node has answered yet."));
-    m_whole->setCurrentIndex(m_watch.anyMemberHas(Injection::Enabled) ? 1 : 0);
+    const bool canBreak = m_watch.anyMemberHas(Injection::Enabled);
+    m_whyPart->setHidden(canBreak);
+    m_brokenPart->setVisible(canBreak);
+    m_card->setVisible(canBreak);
     m_healAll->setEnabled(!faults.isEmpty());
     m_count->setText(faults.isEmpty() ? tr("Nothing") : counted(faults.size(), tr("fault"), tr("faults")));
     m_links->follow(m_watch, m_context.session.facts().hues);

@@ -10,7 +10,6 @@ class QLabel;
 class QListView;
 class QMenu;
 class QPushButton;
-class QStackedWidget;
 class QTableView;
 
 namespace ringmaster {
@@ -73,7 +72,8 @@ private:
     FaultWatch& m_watch;
     LinkMatrix* m_links;
     FaultList* m_faults;
-    QStackedWidget* m_whole = nullptr; // why there is nothing to break, or everything else
+    QWidget* m_whyPart = nullptr; // shown instead of m_brokenPart if nothing can be broken
+    QWidget* m_brokenPart = nullptr;
     QLabel* m_why = nullptr;
     QTableView* m_matrix = nullptr;
     LinkCard* m_card = nullptr;

@@ -115,6 +115,8 @@ void FaultWatch::askAll()
         // Each request without the role would be a line in the node's audit log.
         if (injection(member) != Injection::Forbidden && (m_isOn || injection(member) != Injection::Disabled))
             ask(member);
+        else if (m_isOn && !m_known[member].isAsked)
+            askLinks(member);
     }
 }
 

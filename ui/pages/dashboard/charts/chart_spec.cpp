@@ -45,7 +45,7 @@ ChartWords describeRequests(const FigurePoint& now, const QList<FigurePoint>&, b
     if (!isOneNode)
         return {perSecondWords(now.reads + now.writes),
                 {chartText("reads %1, writes %2").arg(rateWords(now.reads), rateWords(now.writes)),
-                 chartText("━ one curve for each node")}};
+                 chartText("one curve for each node")}};
     return {perSecondWords(now.reads + now.writes),
             {chartText("━ reads %1/s").arg(rateWords(now.reads)),
              chartText("╌ writes %1/s").arg(rateWords(now.writes))}};
@@ -75,7 +75,8 @@ ChartWords describeFailures(const FigurePoint& now, const QList<FigurePoint>& al
     if (notes.isEmpty())
         return {chartText("none"), {chartText("in the time shown")}};
     // The rate is that of one moment, and may be 0.
-    return {perSecondWords(now.failed), {chartText("in the time shown:"), notes.join(QStringLiteral(", "))}};
+    return {perSecondWords(now.failed),
+            {chartText("in the time shown: %1").arg(notes.join(QStringLiteral(", ")))}};
 }
 
 ChartWords describeHints(const FigurePoint& now, const QList<FigurePoint>&, bool isOneNode)
@@ -163,6 +164,12 @@ QList<ChartSpec> chartSpecs()
          .ofEachNode = &P::requests,
          .axisWords = rateMark,
          .words = describeRequests},
+        {.id = QStringLiteral("errors"),
+         .title = chartText("Errors"),
+         .isBad = true,
+         .curves = {{&P::failed}},
+         .axisWords = rateMark,
+         .words = describeFailures},
         {.id = QStringLiteral("readLatency"),
          .title = chartText("Read latency"),
          .isLogarithmic = true,
@@ -181,12 +188,6 @@ QList<ChartSpec> chartSpecs()
              [](const P& now, const QList<P>&, bool) {
                  return describeLatency(now.writeP50, now.writeP99, chartText("no write was answered"));
              }},
-        {.id = QStringLiteral("errors"),
-         .title = chartText("Errors"),
-         .isBad = true,
-         .curves = {{&P::failed}},
-         .axisWords = rateMark,
-         .words = describeFailures},
         {.id = QStringLiteral("hints"),
          .title = chartText("Hints owed"),
          .curves = {{&P::hints}},

@@ -15,7 +15,7 @@ struct ChartCurve {
     bool isDashed = false;
 };
 
-// Beside the chart: "812/s", and below it "━ reads 596/s", "╌ writes 216/s".
+// Above the chart: "812/s", and below it "━ reads 596/s", "╌ writes 216/s".
 struct ChartWords {
     QString value;
     QStringList notes; // at most two
@@ -33,6 +33,8 @@ struct ChartSpec {
     std::function<ChartWords(const FigurePoint& now, const QList<FigurePoint>& all, bool isOneNode)> words;
 };
 
+// The first charts show what clients notice. The others are shown on demand.
+inline constexpr int mainChartCount = 4;
 QList<ChartSpec> chartSpecs();
 
 // "421 MB", "1.5 GB"; in steps of 1 000, as disks are sold.

@@ -5,14 +5,14 @@
 #include <QPainter>
 
 #include <algorithm>
+#include <cmath>
 
 namespace ringmaster {
 
 namespace {
 
-constexpr int rulerHeight = 24;
-constexpr int pixelsPerMark = 90;
-constexpr int markLength = 4;
+constexpr int rulerHeight = 16;
+constexpr int pixelsPerMark = 64;
 
 } // namespace
 
@@ -43,8 +43,7 @@ void TimeRuler::paintWords(QPainter& painter, double at, const QString& words) c
 {
     const double half = painter.fontMetrics().horizontalAdvance(words) / 2.0 + 4;
     const double x = std::clamp(xOf(at), half, width() - half);
-    const QRectF box(x - half, markLength + 1, 2 * half, height() - markLength - 1);
-    painter.fillRect(box, m_theme.palette().background);
+    const QRectF box(x - half, 0, 2 * half, height());
     painter.drawText(box, Qt::AlignCenter, words);
 }
 
@@ -55,15 +54,14 @@ void TimeRuler::paintEvent(QPaintEvent*)
     QPainter painter(this);
     const Palette& palette = m_theme.palette();
     painter.setFont(m_theme.font(FontRole::Secondary));
-    painter.setPen(palette.faint);
-    painter.drawLine(m_left, 0, width() - m_right, 0);
+    painter.setPen(palette.secondary);
     const qint64 offsetMs = qint64{QDateTime::currentDateTime().offsetFromUtc()} * 1000;
     const int most = std::max(2, (width() - m_left - m_right) / pixelsPerMark);
     for (const AxisMark& mark : timeMarks(m_span, most, offsetMs)) {
-        painter.setPen(palette.faint);
-        painter.drawLine(QPointF(xOf(mark.at), 0), QPointF(xOf(mark.at), markLength));
-        painter.setPen(palette.secondary);
-        paintWords(painter, mark.at, mark.words);
+        const bool isUnderMarker =
+            m_marker && std::abs(xOf(mark.at) - xOf(static_cast<double>(*m_marker))) < 1.25 * pixelsPerMark;
+        if (!isUnderMarker)
+            paintWords(painter, mark.at, mark.words);
     }
     if (!m_marker)
         return;

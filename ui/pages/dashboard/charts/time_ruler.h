@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The time axis below all charts, with the time of the marker.
+// The time axis below a chart, with the time of the marker.
 #pragma once
 
 #include "ui/pages/dashboard/charts/chart_scale.h"

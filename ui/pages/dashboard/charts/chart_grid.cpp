@@ -1,83 +1,92 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/pages/dashboard/charts/chart_stack.h"
+#include "ui/pages/dashboard/charts/chart_grid.h"
 
 #include <QDateTime>
+#include <QGridLayout>
 #include <QKeyEvent>
 #include <QPainter>
 #include <QScrollArea>
 #include <QScrollBar>
+#include <QTimer>
 #include <QVBoxLayout>
 
 #include <algorithm>
 
 namespace ringmaster {
 
-ChartStack::ChartStack(const Theme& theme, QWidget* parent)
+ChartGrid::ChartGrid(const Theme& theme, QWidget* parent)
     : QWidget(parent)
     , m_theme(theme)
     , m_scroll(new QScrollArea(this))
-    , m_ruler(
-          new TimeRuler(theme, ChartRow::wordsWidth + ChartCanvas::axisLeft, ChartCanvas::axisRight, this))
 {
     setFocusPolicy(Qt::StrongFocus);
     setAccessibleName(tr("Charts"));
     auto* charts = new QWidget(this);
-    auto* layout = new QVBoxLayout(charts);
+    auto* layout = new QGridLayout(charts);
     layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(0); // the grey bands are continuous
+    layout->setSpacing(12);
     for (const ChartSpec& spec : chartSpecs()) {
-        auto* row = new ChartRow(spec, theme, charts);
-        m_rows.append(row);
-        layout->addWidget(row, 1);
-        connect(row->canvas(), &ChartCanvas::pointed, this, [this](qint64 ms) { setMarker(ms); });
-        connect(row->canvas(), &ChartCanvas::left, this, [this] { setMarker(std::nullopt); });
-        connect(row->canvas(), &ChartCanvas::chosen, this, &ChartStack::chosen);
+        const int place = static_cast<int>(m_cards.size());
+        auto* card = new ChartCard(spec, theme, charts);
+        m_cards.append(card);
+        card->setSizePolicy(QSizePolicy::Ignored,
+                            QSizePolicy::Expanding); // its words do not move the columns
+        card->setHidden(place >= mainChartCount);
+        layout->addWidget(card, place / 2, place % 2);
+        connect(card->canvas(), &ChartCanvas::pointed, this, [this](qint64 ms) { setMarker(ms); });
+        connect(card->canvas(), &ChartCanvas::left, this, [this] { setMarker(std::nullopt); });
+        connect(card->canvas(), &ChartCanvas::chosen, this, &ChartGrid::chosen);
     }
     m_scroll->setWidget(charts);
     m_scroll->setWidgetResizable(true);
     m_scroll->setFrameShape(QFrame::NoFrame);
     m_scroll->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     m_scroll->setFocusPolicy(Qt::NoFocus);
-    charts->installEventFilter(this);
     auto* whole = new QVBoxLayout(this);
-    whole->setContentsMargins(4, 4, 4, 2);
-    whole->setSpacing(0);
+    whole->setContentsMargins(2, 2, 2, 2); // for the frame of the focus
     whole->addWidget(m_scroll, 1);
-    whole->addWidget(m_ruler);
 }
 
-// The axis is as wide as the charts, which a scroll bar makes narrower.
-bool ChartStack::eventFilter(QObject* watched, QEvent* event)
+QList<ChartCard*> ChartGrid::shownCards() const
 {
-    if (event->type() == QEvent::Resize)
-        m_ruler->setMaximumWidth(m_scroll->widget()->width());
-    return QWidget::eventFilter(watched, event);
+    return m_showsMore ? m_cards : m_cards.first(mainChartCount);
 }
 
-QPixmap ChartStack::picture() const
+void ChartGrid::showMore(bool isShown)
+{
+    m_showsMore = isShown;
+    for (ChartCard* card : m_cards.sliced(mainChartCount))
+        card->setVisible(isShown);
+    showContent(m_content);
+    // The scroll area learns the new height from the event loop.
+    QTimer::singleShot(0, this, [this] {
+        m_scroll->verticalScrollBar()->setValue(m_showsMore ? m_cards.at(mainChartCount)->y() : 0);
+    });
+}
+
+QPixmap ChartGrid::picture() const
 {
     QWidget* charts = m_scroll->widget();
-    QPixmap picture(QSize(charts->width(), charts->height() + m_ruler->height()) * devicePixelRatioF());
+    QPixmap picture(charts->size() * devicePixelRatioF());
     picture.setDevicePixelRatio(devicePixelRatioF());
     picture.fill(m_theme.palette().background);
     QPainter painter(&picture);
     charts->render(&painter, {}, {}, DrawChildren);
-    m_ruler->render(&painter, {0, charts->height()}, {}, DrawChildren);
     return picture;
 }
 
-void ChartStack::showContent(const ChartContent& content)
+void ChartGrid::showContent(const ChartContent& content)
 {
     m_content = content;
     m_visible = content.visiblePoints();
     if (m_marker && (*m_marker < content.span.fromMs || *m_marker > content.span.toMs))
         m_marker.reset();
-    for (ChartRow* row : m_rows)
-        row->canvas()->showContent(m_content);
+    for (ChartCard* card : shownCards())
+        card->canvas()->showContent(m_content);
     showMarker();
 }
 
-void ChartStack::setMarker(std::optional<qint64> ms)
+void ChartGrid::setMarker(std::optional<qint64> ms)
 {
     if (ms == m_marker)
         return;
@@ -87,21 +96,20 @@ void ChartStack::setMarker(std::optional<qint64> ms)
     QStringList words;
     if (m_marker)
         words.append(QDateTime::fromMSecsSinceEpoch(*m_marker).toString(QStringLiteral("HH:mm:ss")));
-    for (const ChartRow* row : std::as_const(m_rows))
-        words.append(row->words());
+    for (const ChartCard* card : shownCards())
+        words.append(card->words());
     setAccessibleDescription(words.join(QStringLiteral(", ")));
 }
 
-void ChartStack::showMarker()
+void ChartGrid::showMarker()
 {
-    for (ChartRow* row : m_rows)
-        row->showMarker(m_visible, m_content.isOneNode, m_marker);
-    m_ruler->showSpan(m_content.span, m_marker);
+    for (ChartCard* card : shownCards())
+        card->showMarker(m_content, m_visible, m_marker);
 }
 
 // Moves the marker to the end of a point's time. Without a marker it begins at the last point. Beyond the
 // ends of the visible time, the time moves along.
-void ChartStack::step(int points)
+void ChartGrid::step(int points)
 {
     const auto isVisible = [this](const FigurePoint& point) {
         return point.span.toMs >= m_content.span.fromMs && point.span.toMs <= m_content.span.toMs;
@@ -126,7 +134,7 @@ void ChartStack::step(int points)
         setMarker(moments.at(std::clamp<qsizetype>(at + points, 0, moments.size() - 1)));
 }
 
-void ChartStack::keyPressEvent(QKeyEvent* event)
+void ChartGrid::keyPressEvent(QKeyEvent* event)
 {
     constexpr int farSteps = 10;
     showFocus(true);
@@ -145,25 +153,25 @@ void ChartStack::keyPressEvent(QKeyEvent* event)
         QWidget::keyPressEvent(event);
 }
 
-void ChartStack::focusInEvent(QFocusEvent* event)
+void ChartGrid::focusInEvent(QFocusEvent* event)
 {
     QWidget::focusInEvent(event);
     showFocus(event->reason() == Qt::TabFocusReason || event->reason() == Qt::BacktabFocusReason);
 }
 
-void ChartStack::focusOutEvent(QFocusEvent* event)
+void ChartGrid::focusOutEvent(QFocusEvent* event)
 {
     QWidget::focusOutEvent(event);
     showFocus(false);
 }
 
-void ChartStack::showFocus(bool isShown)
+void ChartGrid::showFocus(bool isShown)
 {
     m_showsFocus = isShown;
     update();
 }
 
-void ChartStack::paintEvent(QPaintEvent*)
+void ChartGrid::paintEvent(QPaintEvent*)
 {
     if (!m_showsFocus)
         return;
