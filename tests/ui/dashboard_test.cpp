@@ -259,6 +259,9 @@ void DashboardTest::eachNodeHasALine()
     QCOMPARE(text(0, NodeLineModel::Requests), QStringLiteral("42"));
     QCOMPARE(text(1, NodeLineModel::Requests), QStringLiteral("30"));
     QCOMPARE(text(3, NodeLineModel::Requests), QStringLiteral("away"));
+    model.setLines(nodeLines(sample::facts(withoutN3), history), {NodeLineModel::Requests});
+    QCOMPARE((QList{model.rowOf({}), model.rowOf(n2), model.rowOf(n1), model.rowOf(n3)}),
+             (QList{0, 1, 2, 3}));
     history.add(frame(2, {{n3, figures(7)}}));
     model.setLines(nodeLines(sample::facts(sample::snapshot()), history));
     QCOMPARE(text(model.rowOf(n3), NodeLineModel::Requests), QStringLiteral("7.0"));

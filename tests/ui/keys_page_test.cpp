@@ -91,6 +91,56 @@ private Q_SLOTS:
         QCOMPARE(m_window->session().selectedKey(), *Key::fromBytes("user:eu:161"));
     }
 
+    void aColumnSortsAlsoTheKeysThatWereNeverOnTheScreen()
+    {
+        sortBy(KeyTableModel::ExpiresColumn, Qt::DescendingOrder);
+        const auto* foot = m_window->findChild<QLabel*>(u"keysFoot"_s);
+        QVERIFY(foot->accessibleName().startsWith(u"Sorting: 0 of 102 keys read."));
+        QTRY_VERIFY_WITH_TIMEOUT(foot->accessibleName().startsWith(u"Sorted"), patienceMs);
+        QTRY_COMPARE(cell(0, KeyTableModel::KeyColumn), u"user:us:1"_s);
+        sortBy(KeyTableModel::ValueColumn, Qt::DescendingOrder);
+        QCOMPARE(cell(0, KeyTableModel::KeyColumn), u"user:eu:150"_s);
+        QCOMPARE(m_table->currentKey(), "user:eu:161");
+    }
+
+    void actsGetTheKeysOfTheSelectedRowsInEachOrder()
+    {
+        const auto firstTwo = [this] {
+            const QAbstractItemModel* rows = m_table->model();
+            m_table->selectionModel()->select({rows->index(0, 0), rows->index(1, 0)},
+                                              QItemSelectionModel::ClearAndSelect |
+                                                  QItemSelectionModel::Rows);
+            QByteArrayList keys;
+            for (ChosenKeys chosen = m_table->chosen(); !chosen.atEnd();)
+                keys.append(chosen.next());
+            return keys.join(' ');
+        };
+        sortBy(KeyTableModel::SizeColumn, Qt::AscendingOrder);
+        QTRY_COMPARE_WITH_TIMEOUT(firstTwo(), "cart:1 user:us:1", patienceMs);
+        sortBy(KeyTableModel::KeyColumn, Qt::DescendingOrder);
+        QCOMPARE(firstTwo(), "user:eu:199 user:us:1");
+        sortBy(-1, Qt::DescendingOrder);
+        QCOMPARE(firstTwo(), "cart:1 user:eu:100");
+    }
+
+    void tooManyKeysSortOnlyByKey()
+    {
+        const KeyDetails details(m_source->client());
+        KeyTableModel model(details);
+        KeyTable table(model, m_theme, nullptr);
+        const QSignalSpy refused(&table, &KeyTable::orderRefused);
+        table.horizontalHeader()->setSortIndicator(KeyTableModel::SizeColumn, Qt::AscendingOrder);
+        SortedKeys keys;
+        while (keys.size() < KeyDetails::mostSurveyed)
+            keys.insert(QByteArray::number(keys.size()));
+        table.resetKeys(keys);
+        QVERIFY(table.sortsByDetails());
+        keys.insert("one more");
+        table.updateKeys(keys);
+        QVERIFY(!table.sortsByDetails());
+        QCOMPARE(refused.size(), 1);
+    }
+
     void theTreeChoosesWhereValuesAreSearched()
     {
         auto* tree = m_window->findChild<PrefixTree*>();
@@ -122,6 +172,10 @@ private:
         m_source->client().put(*Key::fromBytes(key), {.bytes = value, .ttl = ttl}, {}, {}, this,
                                [this](const auto& written) { m_awaitedWrites -= written ? 1 : 0; });
     }
+    void sortBy(int column, Qt::SortOrder direction)
+    {
+        m_table->horizontalHeader()->setSortIndicator(column, direction);
+    }
     QString count() const { return m_window->findChild<QLabel*>(u"keysCount"_s)->text(); }
     QString cell(int row, int column) const { return m_table->model()->index(row, column).data().toString(); }
 
@@ -136,3 +190,6 @@ private:
 
 QTEST_MAIN(KeysPageTest)
 #include "keys_page_test.moc"
+
+#include <QHeaderView>
+#include <QSignalSpy>

@@ -2,6 +2,7 @@
 #include "ui/theme/text_table.h"
 
 #include "ui/theme/row_painting.h"
+#include "ui/theme/sort_header.h"
 #include "ui/theme/style_sheet.h"
 
 #include <QHeaderView>
@@ -108,6 +109,7 @@ TextTable::TextTable(const Theme& theme, const QList<TextColumn>& columns, QWidg
     : QTableView(parent)
     , m_theme(theme)
     , m_model(new Model(columns, this))
+    , m_header(new SortHeader(theme, this))
 {
     setModel(m_model);
     setItemDelegate(new Delegate(this));
@@ -119,7 +121,6 @@ TextTable::TextTable(const Theme& theme, const QList<TextColumn>& columns, QWidg
     verticalHeader()->hide();
     verticalHeader()->setSectionResizeMode(QHeaderView::Fixed);
     verticalHeader()->setDefaultSectionSize(textRowHeight);
-    horizontalHeader()->setHighlightSections(false);
     horizontalHeader()->setSectionsClickable(false);
     for (int column = 0; column < columns.size(); ++column) {
         const int width = columns.at(column).width;
@@ -139,6 +140,25 @@ const QList<TextRow>& TextTable::rows() const
 
 void TextTable::setRows(const QList<TextRow>& next)
 {
+    m_given = next;
+    showRows();
+}
+
+void TextTable::allowSorting()
+{
+    m_header->setSectionsClickable(true);
+    connect(m_header, &QHeaderView::sortIndicatorChanged, this, [this] {
+        showRows();
+        scrollToTop();
+    });
+}
+
+void TextTable::showRows()
+{
+    const QList<TextRow> next = m_header->order().sorted(m_given, [](const TextRow& row, int column) {
+        const TextCell cell = row.cells.value(column);
+        return cell.number ? SortValue(*cell.number) : SortValue(cell.text);
+    });
     if (next == rows())
         return;
     const QScopedValueRollback updating(m_isUpdating, true);
@@ -175,7 +195,7 @@ void TextTable::choose(const QByteArray& id)
     if (row < 0)
         selectionModel()->clear();
     else if (row != currentIndex().row() || !selectionModel()->hasSelection())
-        setCurrentIndex(m_model->index(row, 0));
+        setCurrentIndex(m_model->index(row, std::max(0, currentIndex().column())));
 }
 
 void TextTable::currentChanged(const QModelIndex& current, const QModelIndex& previous)

@@ -10,12 +10,15 @@
 
 namespace ringmaster {
 
+class SortHeader;
+
 struct TextCell {
     QString text;
     FontRole font = FontRole::Body;    // Secondary also has the secondary colour
     std::optional<Health> health = {}; // a sign before the text
     std::optional<int> hue = {};       // or the sign of a node
     NodeSign sign = NodeSign::Solid;
+    std::optional<double> number = {}; // sorts the cell instead of its text
     friend bool operator==(const TextCell&, const TextCell&) = default;
 };
 
@@ -38,7 +41,9 @@ public:
     TextTable(const Theme& theme, const QList<TextColumn>& columns, QWidget* parent);
 
     void setRows(const QList<TextRow>& rows);
-    const QList<TextRow>& rows() const;
+    const QList<TextRow>& rows() const; // as they are shown
+    // Lets the user sort by each column. Not for rows whose order is their meaning, such as steps.
+    void allowSorting();
     void setTitle(int column, const QString& title);
     // Shown while there are no rows.
     void setEmptyText(const QString& text);
@@ -61,8 +66,12 @@ private:
     class Model;
     class Delegate;
 
+    void showRows();
+
     const Theme& m_theme;
     Model* m_model;
+    SortHeader* m_header;
+    QList<TextRow> m_given;
     QString m_emptyText;
     QByteArray m_chosen;
     bool m_isUpdating = false;

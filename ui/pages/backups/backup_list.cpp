@@ -33,6 +33,7 @@ BackupList::BackupList(const Theme& theme, QWidget* parent)
         {{tr("No."), 44}, {tr("Made")}, {tr("Keys"), 84, Qt::AlignRight}, {tr("Size"), 72, Qt::AlignRight}},
         this);
     m_table->setObjectName(u"backupList"_s);
+    m_table->allowSorting();
     m_table->setAccessibleName(tr("Backups"));
     m_details = makeLabel({}, u"secondary"_s, this);
     m_details->setWordWrap(true);

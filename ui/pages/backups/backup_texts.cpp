@@ -58,9 +58,9 @@ TextRow BackupTexts::row(const ListedBackup& backup)
     const auto health = backup.missing.isEmpty() ? std::nullopt : std::optional(Health::Warning);
     return {id,
             {number,
-             {time(backup.began), FontRole::Body, health},
-             {grouped(backup.counts.keys)},
-             {sizeWords(backup.bytes), FontRole::Secondary}}};
+             {.text = time(backup.began), .health = health, .number = backup.began.toMSecsSinceEpoch()},
+             {.text = grouped(backup.counts.keys), .number = backup.counts.keys},
+             {.text = sizeWords(backup.bytes), .font = FontRole::Secondary, .number = backup.bytes}}};
 }
 
 BackupOutcome BackupTexts::details(const ListedBackup& backup)

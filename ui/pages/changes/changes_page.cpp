@@ -31,12 +31,13 @@ TextRow changeRow(const WatchedWrite& write)
     const QString value = !version.deleted ? visibleBytes(version.value.left(previewedBytes))
                           : write.isExpiry ? ChangesPage::tr("expired")
                                            : ChangesPage::tr("deleted");
-    return {
-        RecentChanges::idOf(write),
-        {{QDateTime::fromMSecsSinceEpoch(version.writtenMs).toString(u"HH:mm:ss.zzz"_s), FontRole::Secondary},
-         {visibleBytes(write.key.left(previewedBytes)), FontRole::Mono},
-         {write.isSuperseded ? ChangesPage::tr("(already replaced) %1").arg(value) : value,
-          version.deleted ? FontRole::Secondary : FontRole::Mono}}};
+    return {RecentChanges::idOf(write),
+            {{.text = QDateTime::fromMSecsSinceEpoch(version.writtenMs).toString(u"HH:mm:ss.zzz"_s),
+              .font = FontRole::Secondary,
+              .number = version.writtenMs},
+             {visibleBytes(write.key.left(previewedBytes)), FontRole::Mono},
+             {write.isSuperseded ? ChangesPage::tr("(already replaced) %1").arg(value) : value,
+              version.deleted ? FontRole::Secondary : FontRole::Mono}}};
 }
 
 } // namespace
@@ -101,6 +102,7 @@ void ChangesPage::build()
     m_pause->setCheckable(true);
     m_state->setObjectName(u"changesState"_s);
     m_state->setWordWrap(true);
+    m_table->allowSorting();
     m_table->setAccessibleName(tr("Changes"));
     const auto arguments = [this] {
         const QString prefix = m_prefix->text();

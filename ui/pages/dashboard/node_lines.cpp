@@ -23,6 +23,24 @@ QString msWords(double ms)
     return ms < 10 ? QString::number(ms, 'f', 1) : grouped(std::llround(ms));
 }
 
+SortValue sortValueOfLine(const NodeLine& line, int column)
+{
+    if (column == NodeLineModel::Name)
+        return line.name;
+    if (!line.now)
+        return {};
+    switch (column) {
+    case NodeLineModel::Requests:
+        return line.now->requests;
+    case NodeLineModel::ReadP99:
+        return line.now->readP99;
+    case NodeLineModel::WriteP99:
+        return line.now->writeP99;
+    default:
+        return line.now->disk;
+    }
+}
+
 } // namespace
 
 QList<NodeLine> nodeLines(const ClusterFacts& facts, const FigureHistory& history)
@@ -42,11 +60,10 @@ QList<NodeLine> nodeLines(const ClusterFacts& facts, const FigureHistory& histor
     return lines;
 }
 
-void NodeLineModel::setLines(const QList<NodeLine>& lines)
+void NodeLineModel::setLines(QList<NodeLine> lines, ColumnOrder order)
 {
-    const bool areSame = std::equal(lines.begin(), lines.end(), m_lines.begin(), m_lines.end(),
-                                    [](const NodeLine& a, const NodeLine& b) { return a.name == b.name; });
-    if (areSame) {
+    lines = lines.mid(0, 1) + order.sorted(lines.mid(1), sortValueOfLine);
+    if (lines.size() == m_lines.size()) {
         m_lines = lines;
         if (!m_lines.isEmpty())
             Q_EMIT dataChanged(index(0, 0), index(rowCount() - 1, ColumnCount - 1));

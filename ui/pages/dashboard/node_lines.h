@@ -4,6 +4,7 @@
 
 #include "ui/pages/dashboard/figures/figure_points.h"
 #include "ui/session/cluster_facts.h"
+#include "ui/theme/column_order.h"
 #include "ui/theme/theme.h"
 
 #include <QAbstractTableModel>
@@ -29,7 +30,8 @@ public:
     enum Role { LineRole = Qt::UserRole + 1 };
     using QAbstractTableModel::QAbstractTableModel;
 
-    void setLines(const QList<NodeLine>& lines);
+    // The line of all nodes stays first.
+    void setLines(QList<NodeLine> lines, ColumnOrder order = {});
     int rowOf(const QString& name) const; // -1: none
 
     int rowCount(const QModelIndex& parent = {}) const override;

@@ -2,8 +2,8 @@
 #include "ui/pages/dashboard/nodes_column.h"
 
 #include "ui/pages/dashboard/link_summary.h"
-#include "ui/pages/dashboard/node_lines.h"
 #include "ui/session/words.h"
+#include "ui/theme/sort_header.h"
 #include "ui/theme/style_sheet.h"
 #include "ui/widgets/cards/titled_card.h"
 
@@ -26,6 +26,7 @@ NodesColumn::NodesColumn(const Theme& theme, QWidget* parent)
     : QWidget(parent)
     , m_model(new NodeLineModel(this))
     , m_table(new QTableView(this))
+    , m_header(new SortHeader(theme, m_table))
     , m_linkWords(makeLabel({}, QStringLiteral("secondary"), this))
     , m_versions(makeLabel({}, QStringLiteral("secondary"), this))
 {
@@ -64,14 +65,13 @@ void NodesColumn::buildTable(const Theme& theme)
     m_table->verticalHeader()->hide();
     m_table->verticalHeader()->setSectionResizeMode(QHeaderView::Fixed);
     m_table->verticalHeader()->setDefaultSectionSize(nodeRowHeight);
-    QHeaderView* head = m_table->horizontalHeader();
-    head->setHighlightSections(false);
-    head->setSectionResizeMode(QHeaderView::Fixed);
+    m_header->setSectionResizeMode(QHeaderView::Fixed);
     // The names get what the figures and the scroll bars leave.
-    head->setSectionResizeMode(0, QHeaderView::Stretch);
+    m_header->setSectionResizeMode(0, QHeaderView::Stretch);
     const QList<int> widths{52, 62, 66, 60};
     for (int column = 0; column < widths.size(); ++column)
         m_table->setColumnWidth(column + 1, widths.at(column));
+    connect(m_header, &QHeaderView::sortIndicatorChanged, this, &NodesColumn::showLines);
     connect(m_table->selectionModel(), &QItemSelectionModel::currentRowChanged, this,
             [this](const QModelIndex& current) {
                 const auto line = current.data(NodeLineModel::LineRole).value<NodeLine>();
@@ -82,12 +82,18 @@ void NodesColumn::buildTable(const Theme& theme)
 
 void NodesColumn::showNodes(const ClusterFacts& facts, const FigureSampler& sampler)
 {
-    m_model->setLines(nodeLines(facts, sampler.history()));
+    m_lines = nodeLines(facts, sampler.history());
+    showLines();
     const int rows = std::min(m_model->rowCount(), mostRows);
     m_table->setFixedHeight(m_table->horizontalHeader()->sizeHint().height() + rows * nodeRowHeight + 2);
-    setNode(m_node);
     m_linkWords->setText(linkSummary(facts, sampler.answers()));
     showVersions(sampler);
+}
+
+void NodesColumn::showLines()
+{
+    m_model->setLines(m_lines, m_header->order());
+    setNode(m_node);
 }
 
 // Keys with many versions are usually written without being read.
@@ -110,7 +116,7 @@ void NodesColumn::setNode(const QString& name)
     m_node = name;
     const int row = m_model->rowOf(name);
     if (row >= 0 && m_table->currentIndex().row() != row)
-        m_table->setCurrentIndex(m_model->index(row, 0));
+        m_table->setCurrentIndex(m_model->index(row, std::max(0, m_table->currentIndex().column())));
 }
 
 } // namespace ringmaster

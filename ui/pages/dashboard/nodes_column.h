@@ -4,6 +4,7 @@
 #pragma once
 
 #include "ui/pages/dashboard/figures/figure_sampler.h"
+#include "ui/pages/dashboard/node_lines.h"
 #include "ui/theme/theme.h"
 
 #include <QWidget>
@@ -13,7 +14,7 @@ class QTableView;
 
 namespace ringmaster {
 
-class NodeLineModel;
+class SortHeader;
 
 class NodesColumn : public QWidget {
     Q_OBJECT
@@ -32,10 +33,13 @@ Q_SIGNALS:
 
 private:
     void buildTable(const Theme& theme);
+    void showLines();
     void showVersions(const FigureSampler& sampler);
 
     NodeLineModel* m_model;
     QTableView* m_table;
+    SortHeader* m_header;
+    QList<NodeLine> m_lines;
     QLabel* m_linkWords;
     QLabel* m_versions;
     QString m_node;

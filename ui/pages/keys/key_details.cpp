@@ -50,6 +50,13 @@ QString previewLine(const KeySummary& summary)
     return summary.preview.size() < summary.bytes ? line + u'…' : line;
 }
 
+// Nodes count whole seconds. Without this tolerance, rows that are sorted by expiry would keep swapping.
+bool isSameExpiry(QDeadlineTimer a, QDeadlineTimer b)
+{
+    constexpr qint64 toleranceMs = 1500;
+    return std::abs(a.deadline() - b.deadline()) <= toleranceMs;
+}
+
 } // namespace
 
 KeyDetail detailOf(const KeySummary& summary)
@@ -85,6 +92,21 @@ void KeyDetails::want(const QList<QByteArray>& keys)
     askNext();
 }
 
+void KeyDetails::survey(const SortedKeys& keys)
+{
+    QSet<QByteArray> unanswered;
+    for (int position = 0; position < keys.size(); ++position) {
+        const QByteArray key = keys.at(position);
+        const bool isAnswered =
+            m_known.contains(key) && !m_unanswered.contains(key) && m_surveyed.positionOf(key);
+        if (!isAnswered && Key::fromBytes(key))
+            unanswered.insert(key);
+    }
+    m_surveyed = keys;
+    m_unanswered = unanswered;
+    askNext();
+}
+
 void KeyDetails::refresh()
 {
     m_fresh.clear(); // questions that wait for a slow node go on: begun anew each time, they would never end
@@ -98,7 +120,12 @@ void KeyDetails::check(const Key& key)
     askKeySummary(m_client, key, call.get(), [this, bytes](const ClientResult<KeySummary>& summary) {
         finish(m_calls.extract(bytes).mapped());
         m_fresh.insert(bytes); // a key without an answer stays unknown until refresh()
-        m_known.insert(bytes, new KeyDetail(summary ? detailOf(*summary) : KeyDetail()));
+        m_unanswered.remove(bytes);
+        KeyDetail detail = summary ? detailOf(*summary) : KeyDetail();
+        if (const KeyDetail* before = of(bytes);
+            before != nullptr && isSameExpiry(before->expiry, detail.expiry))
+            detail.expiry = before->expiry;
+        m_known.insert(bytes, new KeyDetail(std::move(detail)));
         Q_EMIT arrived(bytes);
         askNext();
     });
@@ -112,6 +139,10 @@ void KeyDetails::askNext()
         const Result<Key> key = Key::fromBytes(bytes);
         if (key && !m_fresh.contains(bytes) && !m_calls.contains(bytes))
             check(*key);
+    }
+    for (auto key = m_unanswered.cbegin(); key != m_unanswered.cend() && m_calls.size() < mostAtOnce; ++key) {
+        if (!m_calls.contains(*key))
+            check(*Key::fromBytes(*key));
     }
 }
 

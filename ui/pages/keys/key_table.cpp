@@ -2,6 +2,8 @@
 #include "ui/pages/keys/key_table.h"
 
 #include "ui/pages/keys/key_delegate.h"
+#include "ui/session/words.h"
+#include "ui/theme/sort_header.h"
 #include "ui/theme/style_sheet.h"
 
 #include <QHeaderView>
@@ -26,6 +28,7 @@ KeyTable::KeyTable(KeyTableModel& model, const Theme& theme, QWidget* parent)
     : QTableView(parent)
     , m_model(model)
     , m_delegate(new KeyDelegate(model, theme, this))
+    , m_header(new SortHeader(theme, this))
     , m_empty(makeLabel({}, QStringLiteral("secondary"), viewport()))
 {
     setObjectName(QStringLiteral("keyTable"));
@@ -46,8 +49,6 @@ KeyTable::KeyTable(KeyTableModel& model, const Theme& theme, QWidget* parent)
     verticalHeader()->setDefaultSectionSize(keyRowHeight);
     // To paint a section, a header asks of every selected row whether it can be selected.
     horizontalHeader()->setSelectionModel(new QItemSelectionModel(&model, this));
-    horizontalHeader()->setHighlightSections(false);
-    horizontalHeader()->setSectionsClickable(false);
     horizontalHeader()->setSectionResizeMode(KeyTableModel::ValueColumn, QHeaderView::Stretch);
     setColumnWidth(KeyTableModel::ExpiresColumn, 76);
     setColumnWidth(KeyTableModel::SizeColumn, 64);
@@ -57,10 +58,29 @@ KeyTable::KeyTable(KeyTableModel& model, const Theme& theme, QWidget* parent)
     m_empty->setMargin(24);
     connect(verticalScrollBar(), &QScrollBar::valueChanged, this, &KeyTable::screenChanged);
     connect(verticalScrollBar(), &QScrollBar::actionTriggered, this, [this] { m_scrollsToKey = false; });
+    connect(m_header, &QHeaderView::sortIndicatorChanged, this, [this] {
+        if (!m_isAdjusting)
+            Q_EMIT orderChanged();
+    });
     connect(this, &QTableView::doubleClicked, this, &KeyTable::editAsked);
     connect(horizontalHeader(), &QHeaderView::sectionResized, this, [this](int column) {
         m_isKeyWidthChosen |= column == KeyTableModel::KeyColumn && !m_isAdjusting;
     });
+}
+
+bool KeyTable::sortsByDetails() const
+{
+    return m_header->order().column > KeyTableModel::KeyColumn;
+}
+
+KeyRows KeyTable::arrange(const SortedKeys& keys)
+{
+    if (sortsByDetails() && keys.size() > KeyDetails::mostSurveyed) {
+        m_header->clearOrder();
+        Q_EMIT orderRefused(tr("More than %1 keys sort only by key. Type a longer prefix.")
+                                .arg(grouped(KeyDetails::mostSurveyed)));
+    }
+    return m_model.arranged(keys, m_header->order());
 }
 
 void KeyTable::updateKeys(const SortedKeys& keys)
@@ -71,8 +91,9 @@ void KeyTable::updateKeys(const SortedKeys& keys)
     const int scrolled = verticalScrollBar()->value();
     const bool showsCurrent = viewport()->rect().intersects(visualRect(currentIndex()));
     const int anchorRow = showsCurrent ? currentIndex().row() : scrolled / keyRowHeight;
-    const int newRow = keys.lowerBound(m_model.keyAt(anchorRow));
-    m_model.updateKeys(keys);
+    const KeyRows rows = arrange(keys);
+    const int newRow = rows.rowNear(m_model.keyAt(anchorRow)).value_or(anchorRow);
+    m_model.updateKeys(rows);
     updateGeometries();
     // The top of the list stays in view, unless that pushes the current row out.
     if (scrolled > 0 || (showsCurrent && (newRow + 1) * keyRowHeight > viewport()->height()))
@@ -83,7 +104,7 @@ void KeyTable::updateKeys(const SortedKeys& keys)
 void KeyTable::resetKeys(const SortedKeys& keys)
 {
     const QScopedValueRollback adjusting(m_isAdjusting, true);
-    m_model.resetKeys(keys);
+    m_model.resetKeys(arrange(keys));
     updateGeometries();
     scrollToTop();
     m_widestKey = 0;
@@ -123,10 +144,10 @@ void KeyTable::setCurrentKey(const QByteArray& key)
 void KeyTable::findCurrentRow()
 {
     const QScopedValueRollback adjusting(m_isAdjusting, true);
-    const std::optional<int> row = m_model.keys().positionOf(m_key);
+    const std::optional<int> row = m_model.keys().rowOf(m_key);
     if (!row)
         return selectionModel()->clear();
-    const QModelIndex index = m_model.index(*row, KeyTableModel::KeyColumn);
+    const QModelIndex index = m_model.index(*row, isColumnHidden(m_column) ? 0 : m_column);
     setAutoScroll(false);
     selectionModel()->setCurrentIndex(index, QItemSelectionModel::ClearAndSelect | QItemSelectionModel::Rows);
     setAutoScroll(true);
@@ -165,7 +186,7 @@ ChosenKeys KeyTable::chosen(int most) const
             most -= count;
         }
     }
-    return {m_model.keys(), rows};
+    return m_model.keys().chosen(rows);
 }
 
 QList<QByteArray> KeyTable::keysOnScreen() const
@@ -201,6 +222,8 @@ void KeyTable::fitColumns()
 void KeyTable::currentChanged(const QModelIndex& current, const QModelIndex& previous)
 {
     QTableView::currentChanged(current, previous);
+    if (current.isValid())
+        m_column = current.column();
     if (!m_isAdjusting && current.isValid() && currentKey() != m_key) {
         m_key = currentKey();
         m_scrollsToKey = false;

@@ -12,6 +12,7 @@ class QLabel;
 namespace ringmaster {
 
 class KeyDelegate;
+class SortHeader;
 class Theme;
 
 class KeyTable : public QTableView {
@@ -28,6 +29,8 @@ public:
     // Shows another listing from its top.
     void resetKeys(const SortedKeys& keys);
     bool holdsRows() const { return chosenCount() > mostChosenWhileChanging; }
+    // True if the order needs the details of all keys, not only of those on the screen.
+    bool sortsByDetails() const;
     void setTextWhenEmpty(const QString& text);
     void setReplicas(int replicas);
 
@@ -46,6 +49,8 @@ public:
 Q_SIGNALS:
     void keyChosen(const QByteArray& key); // the user has moved to another row
     void chosenChanged();
+    void orderChanged();                   // the owner calls resetKeys()
+    void orderRefused(const QString& why); // the rows go by key again
     void textTyped(const QString& text);
     void editAsked();
     void mergeAsked(const QByteArray& key);
@@ -61,6 +66,7 @@ protected:
     void resizeEvent(QResizeEvent* event) override;
 
 private:
+    KeyRows arrange(const SortedKeys& keys);
     int selectedRows() const;
     bool offersMergeAt(QPoint at) const;
     void findCurrentRow();
@@ -69,8 +75,10 @@ private:
 
     KeyTableModel& m_model;
     KeyDelegate* m_delegate;
+    SortHeader* m_header;
     QLabel* m_empty;
     QByteArray m_key;            // of the current row, even while there is no such row
+    int m_column = 0;            // of the current cell
     bool m_scrollsToKey = false; // when its row appears
     bool m_isAdjusting = false;  // the user is not the cause of a change
     int m_widestKey = 0;         // of the samples since resetKeys(), in pixels

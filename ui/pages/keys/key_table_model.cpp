@@ -23,7 +23,7 @@ KeyTableModel::KeyTableModel(const KeyDetails& details, QObject* parent)
     , m_details(details)
 {
     connect(&m_details, &KeyDetails::arrived, this, [this](const QByteArray& key) {
-        if (const std::optional<int> row = m_keys.positionOf(key))
+        if (const std::optional<int> row = m_keys.rowOf(key))
             Q_EMIT dataChanged(index(*row, ValueColumn), index(*row, CopiesColumn));
     });
 }
@@ -40,9 +40,37 @@ void KeyTableModel::setFacts(const ClusterFacts& facts)
         Q_EMIT dataChanged(index(0, CopiesColumn), index(m_rows - 1, CopiesColumn));
 }
 
+SortValue KeyTableModel::sortValueOf(const QByteArray& key, int column) const
+{
+    if (column == CopiesColumn)
+        return copiesOf(key);
+    const KeyDetail* detail = m_details.of(key);
+    if (detail == nullptr || detail->siblings == 0)
+        return {};
+    if (column == SizeColumn)
+        return static_cast<double>(detail->bytes);
+    if (column == ExpiresColumn)
+        return detail->expiry.isForever() ? SortValue() : static_cast<double>(detail->expiry.deadline());
+    if (detail->siblings > 1)
+        return -qInf(); // conflicts show no value, and stand together
+    bool isNumber = false;
+    const double number = detail->preview.toDouble(&isNumber);
+    return isNumber && qIsFinite(number) ? SortValue(number) : SortValue(detail->preview);
+}
+
+KeyRows KeyTableModel::arranged(const SortedKeys& keys, ColumnOrder order) const
+{
+    if (order.column <= KeyColumn)
+        return {keys, order.column == KeyColumn ? order.direction : Qt::AscendingOrder};
+    QList<SortValue> values;
+    for (int position = 0; position < keys.size(); ++position)
+        values.append(sortValueOf(keys.at(position), order.column));
+    return {keys, order.arrange(std::move(values))};
+}
+
 // Thousands of keys arrive at scattered places, and a signal for each would cost the view a pass over all its
 // rows. So rows are added and removed at the end, and one change of the layout moves the keys.
-void KeyTableModel::updateKeys(const SortedKeys& keys)
+void KeyTableModel::updateKeys(const KeyRows& keys)
 {
     if (keys.size() > m_rows) {
         beginInsertRows({}, m_rows, keys.size() - 1);
@@ -53,7 +81,7 @@ void KeyTableModel::updateKeys(const SortedKeys& keys)
     const QModelIndexList before = persistentIndexList();
     QModelIndexList after;
     for (const QModelIndex& old : before) {
-        const std::optional<int> row = keys.positionOf(keyAt(old.row()));
+        const std::optional<int> row = keys.rowOf(keyAt(old.row()));
         after.append(row ? index(*row, old.column()) : QModelIndex());
     }
     m_keys = keys;
@@ -66,7 +94,7 @@ void KeyTableModel::updateKeys(const SortedKeys& keys)
     }
 }
 
-void KeyTableModel::resetKeys(const SortedKeys& keys)
+void KeyTableModel::resetKeys(const KeyRows& keys)
 {
     beginResetModel();
     m_keys = keys;
@@ -74,9 +102,9 @@ void KeyTableModel::resetKeys(const SortedKeys& keys)
     endResetModel();
 }
 
-QList<KeyOwner> KeyTableModel::ownersAt(int row) const
+QList<KeyOwner> KeyTableModel::ownersOf(const QByteArray& bytes) const
 {
-    const Result<Key> key = Key::fromBytes(keyAt(row));
+    const Result<Key> key = Key::fromBytes(bytes);
     if (!key)
         return {};
     QList<KeyOwner> owners;
@@ -103,13 +131,13 @@ int KeyTableModel::columnCount(const QModelIndex& parent) const
     return parent.isValid() ? 0 : ColumnCount;
 }
 
-QString KeyTableModel::copiesAt(int row) const
+QString KeyTableModel::copiesOf(const QByteArray& key) const
 {
     QStringList names;
-    for (const KeyOwner& owner : ownersAt(row))
+    for (const KeyOwner& owner : ownersOf(key))
         names.append(owner.down ? tr("%1 (down)").arg(owner.name) : owner.name);
     const QString owners = names.join(QStringLiteral(", "));
-    const KeyDetail* detail = detailAt(row);
+    const KeyDetail* detail = m_details.of(key);
     return detail == nullptr || detail->exception.isEmpty() ? owners
                                                             : tr("%1 · %2").arg(owners, detail->exception);
 }
@@ -121,7 +149,7 @@ QString KeyTableModel::textAt(int row, int column) const
         return key.size() > mostKeyLettersShown ? key.left(mostKeyLettersShown) + u'…' : key;
     }
     if (column == CopiesColumn)
-        return copiesAt(row);
+        return copiesOf(keyAt(row));
     const KeyDetail* detail = detailAt(row);
     if (detail == nullptr)
         return {};

@@ -3,9 +3,10 @@
 // for rows on the screen, and is blank until then.
 #pragma once
 
-#include "nodecore/client/listing/sorted_keys.h"
 #include "ui/pages/keys/key_details.h"
+#include "ui/pages/keys/key_rows.h"
 #include "ui/session/cluster_facts.h"
+#include "ui/theme/column_order.h"
 
 #include <QAbstractTableModel>
 
@@ -26,17 +27,16 @@ public:
     explicit KeyTableModel(const KeyDetails& details, QObject* parent = nullptr);
 
     void setFacts(const ClusterFacts& facts);
+    // Keys whose cell is not known yet are last.
+    KeyRows arranged(const SortedKeys& keys, ColumnOrder order) const;
     // Persistent indexes, and with them a view's selection, stay with their keys.
-    void updateKeys(const SortedKeys& keys);
-    void resetKeys(const SortedKeys& keys);
+    void updateKeys(const KeyRows& keys);
+    void resetKeys(const KeyRows& keys);
 
-    const SortedKeys& keys() const { return m_keys; }
+    const KeyRows& keys() const { return m_keys; }
     // Empty if there is no such row.
-    QByteArray keyAt(int row) const
-    {
-        return row >= 0 && row < m_keys.size() ? m_keys.at(row) : QByteArray();
-    }
-    QList<KeyOwner> ownersAt(int row) const;
+    QByteArray keyAt(int row) const { return m_keys.at(row); }
+    QList<KeyOwner> ownersAt(int row) const { return ownersOf(keyAt(row)); }
     const KeyDetail* detailAt(int row) const { return m_details.of(keyAt(row)); }
     bool isConflictAt(int row) const;
 
@@ -47,11 +47,13 @@ public:
 
 private:
     QString textAt(int row, int column) const;
-    QString copiesAt(int row) const;
+    QList<KeyOwner> ownersOf(const QByteArray& bytes) const;
+    QString copiesOf(const QByteArray& key) const;
+    SortValue sortValueOf(const QByteArray& key, int column) const;
 
     const KeyDetails& m_details;
     ClusterFacts m_facts;
-    SortedKeys m_keys;
+    KeyRows m_keys;
     int m_rows = 0; // differs from the number of keys only during updateKeys()
 };
 

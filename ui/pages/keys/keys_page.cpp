@@ -220,6 +220,8 @@ void KeysPage::connectControls()
     });
     connect(m_tree, &PrefixTree::prefixChosen, this,
             [this](const QByteArray& prefix) { m_search->setPrefix(prefix); });
+    connect(m_table, &KeyTable::orderChanged, this, &KeysPage::resetRows);
+    connect(m_table, &KeyTable::orderRefused, this, m_context.say);
     connect(m_table, &KeyTable::keyChosen, this, &KeysPage::choose);
     connect(m_table, &KeyTable::chosenChanged, this, &KeysPage::showChosen);
     connect(m_table, &KeyTable::screenChanged, this, [this] { startUnlessActive(m_settled); });
@@ -294,6 +296,7 @@ void KeysPage::showEvent(QShowEvent* event)
     m_refresh.start();
     m_settled.start();
     m_details.refresh();
+    surveyRows();
     followCluster();
 }
 
@@ -301,6 +304,7 @@ void KeysPage::hideEvent(QHideEvent* event)
 {
     Page::hideEvent(event);
     m_refresh.stop();
+    m_details.survey({});
     m_details.want({});
     m_catalog.setActive(false);
 }
@@ -317,10 +321,24 @@ void KeysPage::takeQuery()
     if (query == m_catalog.shown().query())
         return;
     m_areRowsOutdated = false;
-    m_rowsDue.stop();
     m_catalog.setQuery(query);
-    m_table->resetKeys(m_catalog.shown().keys());
     m_tree->followQuery();
+    resetRows();
+}
+
+void KeysPage::surveyRows()
+{
+    const SortedKeys& keys = m_catalog.shown().keys();
+    const bool isNeeded = isVisible() && m_table->sortsByDetails() && keys.size() <= KeyDetails::mostSurveyed;
+    m_details.survey(isNeeded ? keys : SortedKeys());
+}
+
+void KeysPage::resetRows()
+{
+    m_areRowsOutdated = false;
+    m_rowsDue.stop();
+    m_table->resetKeys(m_catalog.shown().keys());
+    surveyRows();
     showStatus();
     showChosen();
 }
@@ -328,6 +346,8 @@ void KeysPage::takeQuery()
 void KeysPage::refresh()
 {
     m_details.refresh();
+    m_details.survey({});
+    surveyRows();
     m_catalog.refresh();
 }
 
@@ -356,6 +376,10 @@ void KeysPage::followDetail(const QByteArray& key)
         m_catalog.noteAbsent(key);
     else if (isWritten && detail.siblings > 0)
         m_catalog.notePresent(key);
+    if (m_table->sortsByDetails()) {
+        m_areRowsOutdated = true;
+        startUnlessActive(m_rowsDue);
+    }
     if (key == m_table->currentKey())
         m_acts->enableActions();
 }
@@ -388,12 +412,15 @@ void KeysPage::showRows()
     m_areRowsOutdated = false;
     m_rowsDue.start();
     m_table->updateKeys(m_catalog.shown().keys());
+    surveyRows();
     showStatus();
 }
 
 void KeysPage::showStatus()
 {
     ListingStatus status = statusOf(m_catalog);
+    if (m_table->sortsByDetails())
+        describeOrder(status, m_catalog, m_details.surveyLeft());
     if (m_areRowsOutdated && m_table->holdsRows())
         status.note = tr("The rows wait for the end of this selection.");
     m_search->setCount(status.count);

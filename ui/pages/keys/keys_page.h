@@ -56,6 +56,8 @@ private:
     void followDetail(const QByteArray& key);
     void followSelection();
     void choose(const QByteArray& bytes);
+    void resetRows();
+    void surveyRows();
     void showRows();
     void showStatus();
     void showChosen();

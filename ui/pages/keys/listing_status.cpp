@@ -97,6 +97,20 @@ ListingStatus statusOf(const KeyCatalog& catalog)
     return status;
 }
 
+void describeOrder(ListingStatus& status, const KeyCatalog& catalog, int unread)
+{
+    const int listed = catalog.shown().keys().size();
+    QString words;
+    if (unread > 0)
+        words = ListingStatus::tr("Sorting: %1 of %2 keys read.")
+                    .arg(grouped(std::max(0, listed - unread)), grouped(listed));
+    else if (!catalog.shown().hasAll())
+        words = ListingStatus::tr("Only the keys found are sorted.");
+    else if (status.note.isEmpty())
+        words = ListingStatus::tr("Sorted as last read. Refresh reads all keys again.");
+    status.note = (words + u' ' + status.note).trimmed();
+}
+
 QStringList listingArguments(const KeyQuery& query)
 {
     QStringList arguments{u"keys"_s, u"--sort"_s};

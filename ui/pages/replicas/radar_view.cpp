@@ -66,6 +66,7 @@ QWidget* RadarView::buildList()
     m_field->setPlaceholderText(tr("Another key"));
     m_list = new TextTable(m_context.theme, {{tr("Deleted key")}, {tr("Age"), 64, Qt::AlignRight}}, part);
     m_list->setObjectName(QStringLiteral("tombstones"));
+    m_list->allowSorting();
     m_list->setAccessibleName(tr("Deleted keys that still have a tombstone"));
     m_showsTestKeys = new QCheckBox(part);
     m_showsTestKeys->setObjectName(QStringLiteral("showTestKeys"));
@@ -193,7 +194,9 @@ void RadarView::showTombstones()
     for (const QByteArray& key : keys.mid(0, mostTombstones))
         rows.append({key,
                      {{visibleBytes(key), FontRole::Mono},
-                      {durationWords(nowMs - deletedMs.at(key)), FontRole::Secondary}}});
+                      {.text = durationWords(nowMs - deletedMs.at(key)),
+                       .font = FontRole::Secondary,
+                       .number = -deletedMs.at(key)}}});
     m_list->setRows(rows);
     m_list->setEmptyText(m_tombstones.answers().empty() ? tr("No member answers.")
                          : !testKeys.isEmpty()          ? tr("Only test keys were found.")

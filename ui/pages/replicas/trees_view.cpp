@@ -60,6 +60,7 @@ TreesView::TreesView(const PageContext& context, QWidget* parent)
     m_explanation->setWordWrap(true);
     m_keysTitle->setObjectName(QStringLiteral("comparedSlots"));
     m_keys->setObjectName(QStringLiteral("comparedKeys"));
+    m_keys->allowSorting();
     m_keys->setAccessibleName(tr("The keys below the chosen branch"));
     auto* layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);

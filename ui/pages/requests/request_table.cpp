@@ -40,6 +40,26 @@ QString outcomeWords(const RequestRow& row)
                                            : RequestTableModel::tr("✓ answered");
 }
 
+SortValue sortValueOfRequest(const RequestRow& row, int column)
+{
+    switch (column) {
+    case RequestTableModel::Time:
+        return static_cast<double>(row.beganMs);
+    case RequestTableModel::Kind:
+        return kindWords(row.kind);
+    case RequestTableModel::KeyColumn:
+        return visibleBytes(row.key);
+    case RequestTableModel::Through:
+        return row.node;
+    case RequestTableModel::Quorum:
+        return row.needed == 0 ? SortValue() : static_cast<double>(row.needed);
+    case RequestTableModel::Took:
+        return row.outcome == RequestTrace::Outcome::UnderWay ? SortValue() : row.ms;
+    default:
+        return outcomeWords(row);
+    }
+}
+
 } // namespace
 
 bool passes(const RequestRow& row, const RequestFilter& filter)
@@ -61,11 +81,12 @@ bool passes(const RequestRow& row, const RequestFilter& filter)
     return true;
 }
 
-void RequestTableModel::setRows(const QList<RequestRow>& all, const RequestFilter& filter)
+void RequestTableModel::setRows(const QList<RequestRow>& all, const RequestFilter& filter, ColumnOrder order)
 {
     QList<RequestRow> now;
     std::copy_if(all.begin(), all.end(), std::back_inserter(now),
                  [&](const RequestRow& row) { return passes(row, filter); });
+    now = order.sorted(now, sortValueOfRequest);
     if (now == m_rows)
         return;
     const auto oldFirst = std::find_if(now.begin(), now.end(), [&](const RequestRow& row) {

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "ui/pages/requests/request_log.h"
+#include "ui/theme/column_order.h"
 #include "ui/theme/theme.h"
 
 #include <QAbstractTableModel>
@@ -31,7 +32,7 @@ public:
     using QAbstractTableModel::QAbstractTableModel;
 
     // Adds new rows at the top and keeps the others, so that a selection survives.
-    void setRows(const QList<RequestRow>& all, const RequestFilter& filter);
+    void setRows(const QList<RequestRow>& all, const RequestFilter& filter, ColumnOrder order = {});
     const QList<RequestRow>& rows() const { return m_rows; }
     int rowOf(const QString& id) const; // -1: none
 

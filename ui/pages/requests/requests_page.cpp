@@ -6,6 +6,7 @@
 #include "ui/pages/requests/redecide_card.h"
 #include "ui/session/words.h"
 #include "ui/theme/focus.h"
+#include "ui/theme/sort_header.h"
 #include "ui/theme/style_sheet.h"
 #include "ui/widgets/timeline/timeline_view.h"
 
@@ -147,6 +148,7 @@ QWidget* RequestsPage::buildKindChoice(QWidget* head)
 QWidget* RequestsPage::buildTable()
 {
     m_table = new QTableView(this);
+    m_header = new SortHeader(m_context.theme, m_table);
     m_table->setObjectName(QStringLiteral("requestTable"));
     m_table->setAccessibleName(tr("Requests"));
     m_table->setModel(m_model);
@@ -160,7 +162,6 @@ QWidget* RequestsPage::buildTable()
     m_table->verticalHeader()->hide();
     m_table->verticalHeader()->setSectionResizeMode(QHeaderView::Fixed);
     m_table->verticalHeader()->setDefaultSectionSize(requestRowHeight);
-    m_table->horizontalHeader()->setHighlightSections(false);
     m_table->horizontalHeader()->setStretchLastSection(true);
     const QList<int> widths{104, 64, 180, 84, 64, 76, 100};
     for (int column = 0; column < widths.size(); ++column)
@@ -207,6 +208,10 @@ QWidget* RequestsPage::buildDetail()
 void RequestsPage::connectParts()
 {
     connect(&m_log, &RequestLog::changed, this, &RequestsPage::showRows);
+    connect(m_header, &QHeaderView::sortIndicatorChanged, this, [this] {
+        showRows();
+        m_table->scrollToTop();
+    });
     connect(m_key, &QLineEdit::textChanged, this, [this](const QString& text) {
         m_filter.key = text.toUtf8();
         showRows();
@@ -268,9 +273,13 @@ void RequestsPage::showNode(const QString& name)
 
 void RequestsPage::showRows()
 {
-    m_model->setRows(m_log.rows(), m_filter);
-    if (!m_table->currentIndex().isValid()) // the model began anew
-        m_table->setCurrentIndex(m_model->index(m_model->rowOf(m_id), 0));
+    const int column = std::max(0, m_table->currentIndex().column());
+    m_model->setRows(m_log.rows(), m_filter, m_header->order());
+    if (!m_table->currentIndex().isValid()) {                 // the model began anew
+        m_table->setAutoScroll(m_header->order().column < 0); // a sorted model begins anew in each round
+        m_table->setCurrentIndex(m_model->index(m_model->rowOf(m_id), column));
+        m_table->setAutoScroll(true);
+    }
     const qsizetype shown = m_model->rows().size();
     const qsizetype all = m_log.rows().size();
     const QString live = m_isPaused ? tr("paused") : tr("live");

@@ -15,6 +15,7 @@ class QTableView;
 namespace ringmaster {
 
 class RedecideCard;
+class SortHeader;
 class TimelineView;
 
 PageSpec requestsPage();
@@ -66,6 +67,7 @@ private:
     QLineEdit* m_key = nullptr;
     QPushButton* m_node = nullptr;
     QPushButton* m_pause = nullptr;
+    SortHeader* m_header = nullptr;
     QTableView* m_table = nullptr;
     QWidget* m_lower = nullptr; // the detail with its scroll bar; hidden until a request is chosen
     QWidget* m_detail = nullptr;

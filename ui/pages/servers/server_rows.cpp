@@ -58,6 +58,7 @@ ServerCell stateCell(const NodeRow& node, const NodeOnServer& on, qint64 uptime)
     const bool isDown = node.state == NodeState::Down;
     if (node.state == NodeState::Up && !node.isCutOff && uptime > 0) {
         cell.text = ServerRow::tr("Up %1").arg(ageWords(uptime));
+        cell.number = uptime;
     } else if (on.process == nullptr) {
         if (isDown && on.server != nullptr && !on.server->problem.isEmpty())
             cell = {ServerRow::tr("Unknown"), ServerRow::tr("its server does not answer"), Health::Bad,
@@ -82,6 +83,7 @@ void addDisk(ServerRow& row, const ServerStatus* server, qint64 reportedFree)
         return;
     ServerCell& cell = row.cells[ServerColumn::Disk];
     cell.text = ServerRow::tr("%1 free").arg(sizeWords(hasSize ? server->freeBytes : reportedFree));
+    cell.number = hasSize ? server->freeBytes : reportedFree;
     if (!hasSize)
         return;
     const double used = 1 - static_cast<double>(server->freeBytes) / static_cast<double>(server->diskBytes);
@@ -111,6 +113,7 @@ void addCertificate(ServerRow& row, const QDateTime& expires, const QDateTime& n
     const qint64 left = now.secsTo(expires);
     ServerCell& cell = row.cells[ServerColumn::Certificate];
     cell.text = left > 0 ? ServerRow::tr("%1 left").arg(ageWords(left)) : ServerRow::tr("has expired");
+    cell.number = expires.toSecsSinceEpoch();
     if (left <= NodeSecurity::warningTime.count())
         cell.health = left > 0 ? Health::Warning : Health::Bad;
 }

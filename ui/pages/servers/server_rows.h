@@ -18,6 +18,7 @@ struct ServerCell {
     QString detail = {};               // a second line
     std::optional<Health> health = {}; // colours the text
     QString tip = {};                  // what the two lines have no room for
+    std::optional<double> number = {}; // sorts the cell instead of its text
     friend bool operator==(const ServerCell&, const ServerCell&) = default;
 };
 

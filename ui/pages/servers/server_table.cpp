@@ -2,6 +2,7 @@
 #include "ui/pages/servers/server_table.h"
 
 #include "ui/pages/servers/server_delegate.h"
+#include "ui/theme/sort_header.h"
 
 #include <QHeaderView>
 #include <QMouseEvent>
@@ -30,6 +31,7 @@ constexpr std::array fixedServerColumns{
 ServerTable::ServerTable(const Theme& theme, QWidget* parent)
     : QTableView(parent)
     , m_model(new ServerModel(this))
+    , m_header(new SortHeader(theme, this))
 {
     setModel(m_model);
     setItemDelegate(new ServerDelegate(*m_model, theme, this));
@@ -45,20 +47,22 @@ ServerTable::ServerTable(const Theme& theme, QWidget* parent)
     setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Maximum);
     verticalHeader()->hide();
     verticalHeader()->setSectionResizeMode(QHeaderView::Fixed);
-    horizontalHeader()->setHighlightSections(false);
-    horizontalHeader()->setSectionsClickable(false);
     horizontalHeader()->setSectionResizeMode(QHeaderView::Stretch);
     for (const auto& [column, width] : fixedServerColumns) {
         horizontalHeader()->setSectionResizeMode(static_cast<int>(column), QHeaderView::Fixed);
         setColumnWidth(static_cast<int>(column), width);
     }
+    connect(m_header, &QHeaderView::sortIndicatorChanged, this, [this] { setRows(m_given, m_selected); });
 }
 
 void ServerTable::setRows(const QList<ServerRow>& rows, const QString& selected)
 {
     const QScopedValueRollback updating(m_isUpdating, true);
     const bool isAsLong = rows.size() == m_model->rows().size();
-    m_model->setRows(rows);
+    m_given = rows;
+    m_selected = selected;
+    m_model->setRows(arranged(rows));
+    m_shownOrder = m_header->order();
     if (!isAsLong) {
         verticalHeader()->setDefaultSectionSize(rows.size() > mostRowsWithTwoLines
                                                     ? ServerDelegate::oneLineHeight
@@ -70,7 +74,22 @@ void ServerTable::setRows(const QList<ServerRow>& rows, const QString& selected)
     if (row < 0)
         clearSelection();
     else if (!selectionModel()->isRowSelected(row))
-        setCurrentIndex(m_model->index(row, 0));
+        setCurrentIndex(m_model->index(row, std::max(0, currentIndex().column())));
+}
+
+// Sorted rows keep their places under the mouse, or a click on Kill might hit another node.
+QList<ServerRow> ServerTable::arranged(const QList<ServerRow>& rows) const
+{
+    const ColumnOrder order = m_header->order();
+    if (viewport()->underMouse() && order == m_shownOrder)
+        return ColumnOrder{order.column}.sorted(rows, [this](const ServerRow& row, int) {
+            const int place = m_model->rowOf(row.node.name);
+            return place < 0 ? SortValue() : static_cast<double>(place);
+        });
+    return order.sorted(rows, [](const ServerRow& row, int column) {
+        const ServerCell cell = row.cells.value(static_cast<ServerColumn>(column));
+        return cell.number ? SortValue(*cell.number) : SortValue(cell.text);
+    });
 }
 
 QSize ServerTable::sizeHint() const

@@ -5,10 +5,13 @@
 
 #include "ui/pages/page.h"
 #include "ui/pages/servers/server_model.h"
+#include "ui/theme/column_order.h"
 
 #include <QTableView>
 
 namespace ringmaster {
+
+class SortHeader;
 
 class ServerTable : public QTableView {
     Q_OBJECT
@@ -49,11 +52,16 @@ private:
         friend bool operator==(const Target&, const Target&) = default;
     };
 
+    QList<ServerRow> arranged(const QList<ServerRow>& rows) const;
     Target targetAt(QPoint point) const;
     void askForMenu(int row);
     void fitColumns();
 
     ServerModel* m_model;
+    SortHeader* m_header;
+    QList<ServerRow> m_given;
+    ColumnOrder m_shownOrder;
+    QString m_selected;
     Target m_pressed;
     bool m_isUpdating = false;
 };

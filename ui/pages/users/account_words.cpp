@@ -17,12 +17,13 @@ TextCell expiryCell(qint64 expires, const QDateTime& now)
     const qint64 left = expires - now.toSecsSinceEpoch();
     const QString date = QDateTime::fromSecsSinceEpoch(expires).toString(u"yyyy-MM-dd"_s);
     if (left <= 0)
-        return {Accounts::tr("%1, expired").arg(date), FontRole::Body, Health::Bad};
+        return {.text = Accounts::tr("%1, expired").arg(date), .health = Health::Bad, .number = expires};
     const QString time = left < day
                              ? durationWords(left * 1000)
                              : counted((left + day / 2) / day, Accounts::tr("day"), Accounts::tr("days"));
-    return {Accounts::tr("%1, in %2").arg(date, time), FontRole::Body,
-            left <= NodeSecurity::warningTime.count() ? Health::Warning : Health::Good};
+    return {.text = Accounts::tr("%1, in %2").arg(date, time),
+            .health = left <= NodeSecurity::warningTime.count() ? Health::Warning : Health::Good,
+            .number = expires};
 }
 
 QString lastAdminWords(const Accounts& accounts, const ClientUser& user)

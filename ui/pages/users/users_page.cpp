@@ -28,6 +28,7 @@ TextTable* addAccountTable(TitledCard& card, const Theme& theme, const QList<Tex
                            const QString& name)
 {
     auto* table = new TextTable(theme, columns, &card);
+    table->allowSorting();
     table->setAccessibleName(name);
     table->setMinimumHeight(leastAccountTableHeight);
     table->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Ignored);

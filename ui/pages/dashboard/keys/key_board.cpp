@@ -21,17 +21,20 @@ constexpr int figureWidth = 72;
 template <class Entry>
 QList<TextCell> rateCells(const Entry& entry)
 {
-    return {{rateWords(entry.rate)},
-            {KeyBoard::tr("%1 %").arg(100 * entry.share, 0, 'f', 1), FontRole::Secondary}};
+    return {{.text = rateWords(entry.rate), .number = entry.rate},
+            {.text = KeyBoard::tr("%1 %").arg(100 * entry.share, 0, 'f', 1),
+             .font = FontRole::Secondary,
+             .number = entry.share}};
 }
 
 QList<TextRow> sizeRows(const QList<ClientKeySize>& sizes)
 {
     QList<TextRow> rows;
     for (const ClientKeySize& size : sizes)
-        rows.append(
-            {size.key,
-             {{visibleBytes(size.key), FontRole::Mono}, {grouped(size.siblings)}, {sizeWords(size.bytes)}}});
+        rows.append({size.key,
+                     {{visibleBytes(size.key), FontRole::Mono},
+                      {.text = grouped(size.siblings), .number = size.siblings},
+                      {.text = sizeWords(size.bytes), .number = size.bytes}}});
     return rows;
 }
 
@@ -91,6 +94,7 @@ TextTable* KeyBoard::addTable(QGridLayout* grid, int row, int column, const QStr
                               const QList<TextColumn>& columns)
 {
     auto* table = new TextTable(m_context.theme, columns, this);
+    table->allowSorting();
     table->setAccessibleName(title);
     grid->addWidget(makeLabel(title, QStringLiteral("section"), this), row, column);
     grid->addWidget(table, row + 1, column);
@@ -175,7 +179,7 @@ void KeyBoard::showHot()
         for (const int member : facts.ring.primaries(entry.item))
             replicas.append(facts.snapshot.members.at(member).name);
         slots.append({QByteArray::number(entry.item.value),
-                      QList<TextCell>{{grouped(entry.item.value)},
+                      QList<TextCell>{{.text = grouped(entry.item.value), .number = entry.item.value},
                                       {replicas.join(QLatin1Char(' ')), FontRole::Secondary}} +
                           rateCells(entry)});
     }
