@@ -49,6 +49,14 @@ struct ShownPage {
     ChangesPage page{{theme, session, {}, {}, {}, {}, {}}, nullptr};
 };
 
+WatchedWrite writtenAt(qint64 ms)
+{
+    WatchedWrite write;
+    write.key = QByteArray::number(ms);
+    write.version.writtenMs = ms;
+    return write;
+}
+
 } // namespace
 
 class ChangesPageTest : public QObject {
@@ -80,14 +88,40 @@ private Q_SLOTS:
                                   patienceMs);
     }
 
+    void logsThatCatchUpOneAfterAnotherLeaveTheLatestWritesInOrder()
+    {
+        RecentChanges changes;
+        for (int node = 0; node < 3; ++node) {
+            for (int second = node; second < 3000; second += 3)
+                changes.add(writtenAt(second * 1000), QString::number(node), 3'000'000);
+        }
+        qint64 second = 3000;
+        for (const WatchedWrite& write : changes.latestFirst())
+            QCOMPARE(write.version.writtenMs, --second * 1000);
+        QCOMPARE(second, 2500);
+    }
+
+    void aWrongClockHidesNoNewWrite()
+    {
+        constexpr qint64 hour = 3'600'000;
+        RecentChanges changes;
+        qint64 nowMs = 10 * hour;
+        for (const qint64 offsetMs : {hour, qint64{0}, -hour}) {
+            for (size_t count = 0; count < RecentChanges::mostChanges; ++count, ++nowMs) {
+                changes.add(writtenAt(nowMs + offsetMs), u"n1"_s, nowMs);
+                QCOMPARE(changes.latestFirst().front().version.writtenMs, nowMs + offsetMs);
+            }
+        }
+    }
+
     void theListIsBounded()
     {
         RecentChanges changes;
         WatchedWrite write;
         for (int number = 0; number < 600; ++number) {
             write.key = QByteArray::number(number);
-            changes.add(write);
-            changes.add(write);
+            changes.add(write, u"n1"_s, 0);
+            changes.add(write, u"n1"_s, 0);
         }
         QCOMPARE(changes.addedCount(), 600);
         QCOMPARE(changes.latestFirst().size(), RecentChanges::mostChanges);

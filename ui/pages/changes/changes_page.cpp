@@ -164,9 +164,9 @@ void ChangesPage::follow()
         if (m_hasStarted)
             m_refusal.clear();
     });
-    on(&ClusterWatch::writesCame, [this](const QString&, const QList<WatchedWrite>& writes) {
+    on(&ClusterWatch::writesCame, [this](const QString& node, const QList<WatchedWrite>& writes) {
         for (const WatchedWrite& write : writes)
-            m_changes.add(write);
+            m_changes.add(write, node, QDateTime::currentMSecsSinceEpoch());
     });
     on(&ClusterWatch::gapFound, [this](const QString& node) { m_gap = node; });
     on(&ClusterWatch::nodeFailed, [this](const QString& node) { m_silent.insert(node); });
@@ -194,12 +194,11 @@ void ChangesPage::restart()
     const QByteArray prefix = m_prefix->text().toUtf8();
     // The list lacks the keys that a wider prefix adds, so it begins anew.
     const bool isNarrower = prefix.startsWith(std::exchange(m_listedPrefix, prefix));
-    if (!isNarrower)
+    if (isNarrower) {
+        m_changes.keepOnly(prefix);
+    } else {
+        m_changes = {};
         m_gap.clear();
-    const RecentChanges before = std::exchange(m_changes, {});
-    for (auto write = before.latestFirst().rbegin(); write != before.latestFirst().rend(); ++write) {
-        if (isNarrower && write->key.startsWith(prefix))
-            m_changes.add(*write);
     }
     follow();
     showChanges();
@@ -240,6 +239,8 @@ void ChangesPage::showChanges()
     QList<TextRow> rows;
     for (const WatchedWrite& write : m_changes.latestFirst())
         rows += changeRow(write);
+    std::ranges::stable_sort(rows, std::greater(),
+                             [](const TextRow& row) { return *row.cells.first().number; });
     m_table->setEmptyText(m_refusal.isEmpty() ? tr("Writes and deletes appear here as they happen.")
                                               : m_refusal);
     m_table->setRows(rows);
