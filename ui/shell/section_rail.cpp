@@ -10,17 +10,14 @@
 
 namespace ringmaster {
 
-class SectionButton final : public QPushButton {
+class SectionButton final : public AbstractTab {
 public:
     SectionButton(PageSection section, const Theme& theme, QWidget* parent)
-        : QPushButton(sectionName(section), parent)
+        : AbstractTab(sectionName(section), parent)
         , m_section(section)
         , m_theme(theme)
     {
         setObjectName(sectionId(section) + QStringLiteral("SectionButton"));
-        setCheckable(true);
-        setAttribute(Qt::WA_Hover);
-        setFocusPolicy(Qt::TabFocus);
     }
 
     void setBadge(const PageBadge& badge)

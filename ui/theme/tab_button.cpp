@@ -25,13 +25,19 @@ QString badgeWords(const QString& text, bool isUrgent)
 
 } // namespace
 
-TabButton::TabButton(const QString& text, const Theme& theme, QWidget* parent)
-    : QPushButton(text, parent)
-    , m_theme(theme)
+AbstractTab::AbstractTab(const QString& text, QWidget* parent)
+    : QPushButton(parent)
 {
+    setText(text); // in QPushButton's constructor, this would show screen readers a plain button
     setCheckable(true);
     setAttribute(Qt::WA_Hover);
     setFocusPolicy(Qt::TabFocus);
+}
+
+TabButton::TabButton(const QString& text, const Theme& theme, QWidget* parent)
+    : AbstractTab(text, parent)
+    , m_theme(theme)
+{
     setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);
 }
 

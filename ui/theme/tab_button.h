@@ -10,7 +10,14 @@
 
 namespace ringmaster {
 
-class TabButton : public QPushButton {
+// A button that screen readers announce as a tab, selected while it is checked. A subclass paints it.
+class AbstractTab : public QPushButton {
+    Q_OBJECT
+protected:
+    AbstractTab(const QString& text, QWidget* parent);
+};
+
+class TabButton : public AbstractTab {
     Q_OBJECT
 public:
     static constexpr int rowHeight = 44;

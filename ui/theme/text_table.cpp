@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/theme/text_table.h"
 
+#include "ui/theme/accessibility.h"
 #include "ui/theme/row_painting.h"
 #include "ui/theme/sort_header.h"
 #include "ui/theme/style_sheet.h"
@@ -175,7 +176,7 @@ void TextTable::setTitle(int column, const QString& title)
 void TextTable::setEmptyText(const QString& text)
 {
     m_emptyText = text;
-    setAccessibleDescription(rows().isEmpty() ? text : QString());
+    setDescription(this, rows().isEmpty() ? text : QString());
     viewport()->update();
 }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/theme/theme.h"
 
+#include "ui/theme/accessibility.h"
 #include "ui/theme/style_sheet.h"
 
 #include <QCoreApplication>
@@ -82,6 +83,7 @@ Theme::Theme(ThemeMode mode, QObject* parent)
                                   QFontDatabase::systemFont(QFontDatabase::FixedFont).family()))
 {
     takeResources();
+    installAccessibleRoles();
     updateColours();
     QCoreApplication::instance()->installEventFilter(this);
 }
@@ -170,6 +172,7 @@ bool Theme::eventFilter(QObject* watched, QEvent* event)
     if (event->type() == QEvent::ApplicationPaletteChange && watched == QCoreApplication::instance() &&
         m_mode == ThemeMode::System)
         updateColours();
+    keepAccessible(watched, *event);
     // Dialogs and menus are made after applyTo().
     if (event->type() == QEvent::Show) {
         if (auto* edit = qobject_cast<QLineEdit*>(watched); edit != nullptr && themeOf(edit) == this)

@@ -13,6 +13,7 @@ namespace ringmaster {
 
 class FreshnessChart : public QWidget {
     Q_OBJECT
+    Q_CLASSINFO("accessibleRole", "Chart")
 public:
     // theme must outlive the chart.
     explicit FreshnessChart(const Theme& theme, QWidget* parent = nullptr);

@@ -13,6 +13,7 @@ namespace ringmaster {
 
 class WitnessView : public QWidget {
     Q_OBJECT
+    Q_CLASSINFO("accessibleRole", "Chart")
 public:
     // theme must outlive the view.
     explicit WitnessView(const Theme& theme, QWidget* parent = nullptr);

@@ -32,6 +32,7 @@ struct LoadChart {
 
 class LoadBars : public QWidget {
     Q_OBJECT
+    Q_CLASSINFO("accessibleRole", "Chart")
 public:
     // theme must outlive the widget.
     LoadBars(const Theme& theme, QWidget* parent);

@@ -18,6 +18,7 @@ namespace ringmaster {
 
 class PlanRing : public QWidget {
     Q_OBJECT
+    Q_CLASSINFO("accessibleRole", "Chart")
 public:
     static constexpr int slotsEachKeyPress = 256; // with Ctrl as well: one slot
 

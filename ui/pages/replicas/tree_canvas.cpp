@@ -3,6 +3,7 @@
 
 #include "ui/pages/replicas/replica_words.h"
 #include "ui/session/words.h"
+#include "ui/theme/accessibility.h"
 #include "ui/theme/row_painting.h"
 #include "ui/theme/style_sheet.h"
 
@@ -44,7 +45,7 @@ TreeCanvas::TreeCanvas(const PageContext& context, TreeWatch& watch, QWidget* pa
     connect(&watch, &TreeWatch::changed, this, [this] {
         const std::optional<TreePair>& trees = m_watch.trees();
         const int level = m_watch.cursorLevel();
-        setAccessibleDescription(trees ? wordsFor({level, indexOnPath(*trees, level)}) : QString());
+        setDescription(this, trees ? wordsFor({level, indexOnPath(*trees, level)}) : QString());
         update();
     });
 }

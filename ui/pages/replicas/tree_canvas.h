@@ -10,6 +10,7 @@ namespace ringmaster {
 
 class TreeCanvas : public QWidget {
     Q_OBJECT
+    Q_CLASSINFO("accessibleRole", "Chart")
 public:
     // The watch must outlive the canvas.
     TreeCanvas(const PageContext& context, TreeWatch& watch, QWidget* parent);

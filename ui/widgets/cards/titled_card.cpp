@@ -27,6 +27,7 @@ TitledCard::TitledCard(const QString& title, QWidget* parent)
 
 void TitledCard::setTitle(const QString& title)
 {
+    setAccessibleName(title);
     m_title->setWhole(title, Qt::ElideRight);
 }
 

@@ -13,6 +13,7 @@ namespace ringmaster {
 
 class TimelineView : public QWidget {
     Q_OBJECT
+    Q_CLASSINFO("accessibleRole", "Chart")
 public:
     // theme must outlive the view.
     explicit TimelineView(const Theme& theme, QWidget* parent = nullptr);

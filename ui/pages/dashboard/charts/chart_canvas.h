@@ -19,6 +19,7 @@ namespace ringmaster {
 
 class ChartCanvas : public QChartView {
     Q_OBJECT
+    Q_CLASSINFO("accessibleRole", "Chart")
 public:
     // Where the time axis begins and ends, from the left and the right edge.
     static constexpr int axisLeft = 58;
