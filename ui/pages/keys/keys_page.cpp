@@ -6,6 +6,7 @@
 #include "ui/pages/keys/key_table.h"
 #include "ui/pages/keys/listing_foot.h"
 #include "ui/pages/keys/prefix_tree.h"
+#include "ui/pages/keys/row_feed.h"
 #include "ui/pages/keys/search_bar.h"
 #include "ui/session/access/permissions.h"
 #include "ui/session/words.h"
@@ -23,11 +24,8 @@ namespace ringmaster {
 
 namespace {
 
-constexpr std::chrono::milliseconds rowsChangeEvery{200};
 constexpr std::chrono::milliseconds treeChangesEvery{330};
 constexpr std::chrono::milliseconds statusChangesEvery{100};
-constexpr std::chrono::milliseconds scrollingPause{40};
-constexpr std::chrono::seconds refreshEvery{5};
 constexpr int pageWidthWithTree = 1000;
 constexpr int keyTreeWidth = 188;
 constexpr int keyEditorWidth = 400;
@@ -71,6 +69,7 @@ KeysPage::KeysPage(const PageContext& context, QWidget* parent)
     , m_search(new SearchBar(this))
     , m_tree(new PrefixTree(m_catalog, context.theme, this))
     , m_table(new KeyTable(*m_model, context.theme, this))
+    , m_rows(new RowFeed(m_catalog, m_details, *m_table))
     , m_foot(new ListingFoot(
           new CommandLink(context.session.source(), [this] { return listingArguments(m_search->query()); }),
           this))
@@ -79,14 +78,11 @@ KeysPage::KeysPage(const PageContext& context, QWidget* parent)
 {
     build();
     buildTools();
-    for (const auto& [timer, interval] : {std::pair{&m_rowsDue, rowsChangeEvery},
-                                          {&m_treeDue, treeChangesEvery},
-                                          {&m_statusDue, statusChangesEvery},
-                                          {&m_settled, scrollingPause}}) {
+    for (const auto& [timer, interval] :
+         {std::pair{&m_treeDue, treeChangesEvery}, {&m_statusDue, statusChangesEvery}}) {
         timer->setSingleShot(true);
         timer->setInterval(interval);
     }
-    m_refresh.setInterval(refreshEvery);
     connectListing();
     connectControls();
     connectEditor();
@@ -179,26 +175,14 @@ QAction* KeysPage::addAct(const QString& text, const QKeySequence& keys, const s
 
 void KeysPage::connectListing()
 {
-    connect(&m_catalog, &KeyCatalog::shownKeysChanged, this, [this] {
-        m_areRowsOutdated = true;
-        if (!m_rowsDue.isActive())
-            showRows();
-    });
+    connect(m_rows, &RowFeed::changed, this, &KeysPage::showStatus);
     connect(&m_catalog, &KeyCatalog::allKeysChanged, this, [this] { startUnlessActive(m_treeDue); });
-    connect(&m_catalog, &KeyCatalog::stateChanged, this, [this] {
-        if (m_catalog.shown().state() != KeyListing::State::Reading)
-            showRows();
-        startUnlessActive(m_statusDue);
-    });
-    connect(&m_rowsDue, &QTimer::timeout, this, &KeysPage::showRows);
+    connect(&m_catalog, &KeyCatalog::stateChanged, this, [this] { startUnlessActive(m_statusDue); });
     connect(&m_statusDue, &QTimer::timeout, this, &KeysPage::showStatus);
     connect(&m_treeDue, &QTimer::timeout, this, [this] {
         m_tree->follow();
         m_acts->enableActions();
     });
-    connect(&m_settled, &QTimer::timeout, this,
-            [this] { m_details.want(isVisible() ? m_table->keysOnScreen() : QList<QByteArray>()); });
-    connect(&m_refresh, &QTimer::timeout, &m_details, &KeyDetails::refresh);
     connect(&m_details, &KeyDetails::arrived, this, &KeysPage::followDetail);
     connect(m_bulk, &BulkActs::keysChanged, this, [this] {
         m_table->chooseOnlyCurrent();
@@ -220,11 +204,9 @@ void KeysPage::connectControls()
     });
     connect(m_tree, &PrefixTree::prefixChosen, this,
             [this](const QByteArray& prefix) { m_search->setPrefix(prefix); });
-    connect(m_table, &KeyTable::orderChanged, this, &KeysPage::resetRows);
     connect(m_table, &KeyTable::orderRefused, this, m_context.say);
     connect(m_table, &KeyTable::keyChosen, this, &KeysPage::choose);
     connect(m_table, &KeyTable::chosenChanged, this, &KeysPage::showChosen);
-    connect(m_table, &KeyTable::screenChanged, this, [this] { startUnlessActive(m_settled); });
     connect(m_table, &KeyTable::mergeAsked, m_acts, &KeyActs::merge);
     connect(m_table, &KeyTable::textTyped, this, [this](const QString& text) {
         m_search->field()->setFocus();
@@ -293,19 +275,14 @@ bool KeysPage::mayClose(const std::function<void()>& proceed)
 void KeysPage::showEvent(QShowEvent* event)
 {
     Page::showEvent(event);
-    m_refresh.start();
-    m_settled.start();
-    m_details.refresh();
-    surveyRows();
+    m_rows->setActive(true);
     followCluster();
 }
 
 void KeysPage::hideEvent(QHideEvent* event)
 {
     Page::hideEvent(event);
-    m_refresh.stop();
-    m_details.survey({});
-    m_details.want({});
+    m_rows->setActive(false);
     m_catalog.setActive(false);
 }
 
@@ -320,34 +297,14 @@ void KeysPage::takeQuery()
     const KeyQuery query = m_search->query();
     if (query == m_catalog.shown().query())
         return;
-    m_areRowsOutdated = false;
     m_catalog.setQuery(query);
     m_tree->followQuery();
-    resetRows();
-}
-
-void KeysPage::surveyRows()
-{
-    const SortedKeys& keys = m_catalog.shown().keys();
-    const bool isNeeded = isVisible() && m_table->sortsByDetails() && keys.size() <= KeyDetails::mostSurveyed;
-    m_details.survey(isNeeded ? keys : SortedKeys());
-}
-
-void KeysPage::resetRows()
-{
-    m_areRowsOutdated = false;
-    m_rowsDue.stop();
-    m_table->resetKeys(m_catalog.shown().keys());
-    surveyRows();
-    showStatus();
-    showChosen();
+    m_rows->reset();
 }
 
 void KeysPage::refresh()
 {
-    m_details.refresh();
-    m_details.survey({});
-    surveyRows();
+    m_rows->refresh();
     m_catalog.refresh();
 }
 
@@ -376,10 +333,6 @@ void KeysPage::followDetail(const QByteArray& key)
         m_catalog.noteAbsent(key);
     else if (isWritten && detail.siblings > 0)
         m_catalog.notePresent(key);
-    if (m_table->sortsByDetails()) {
-        m_areRowsOutdated = true;
-        startUnlessActive(m_rowsDue);
-    }
     if (key == m_table->currentKey())
         m_acts->enableActions();
 }
@@ -405,23 +358,12 @@ void KeysPage::choose(const QByteArray& bytes)
         QMetaObject::invokeMethod(this, &KeysPage::followSelection, Qt::QueuedConnection);
 }
 
-void KeysPage::showRows()
-{
-    if (!m_areRowsOutdated || m_table->holdsRows())
-        return;
-    m_areRowsOutdated = false;
-    m_rowsDue.start();
-    m_table->updateKeys(m_catalog.shown().keys());
-    surveyRows();
-    showStatus();
-}
-
 void KeysPage::showStatus()
 {
     ListingStatus status = statusOf(m_catalog);
     if (m_table->sortsByDetails())
         describeOrder(status, m_catalog, m_details.surveyLeft());
-    if (m_areRowsOutdated && m_table->holdsRows())
+    if (m_rows->isHeldBack())
         status.note = tr("The rows wait for the end of this selection.");
     m_search->setCount(status.count);
     m_table->setTextWhenEmpty(status.whenEmpty);
@@ -433,10 +375,6 @@ void KeysPage::showChosen()
     m_editor->setChosenCount(m_table->chosenCount());
     m_foot->setChosen(m_table->chosenCount(), m_acts->whyNotDelete());
     m_acts->enableActions();
-    if (m_areRowsOutdated) {
-        startUnlessActive(m_rowsDue);
-        startUnlessActive(m_statusDue);
-    }
 }
 
 } // namespace ringmaster

@@ -22,6 +22,7 @@ class KeyTable;
 class KeyTableModel;
 class ListingFoot;
 class PrefixTree;
+class RowFeed;
 class SearchBar;
 
 PageSpec keysPage();
@@ -56,21 +57,14 @@ private:
     void followDetail(const QByteArray& key);
     void followSelection();
     void choose(const QByteArray& bytes);
-    void resetRows();
-    void surveyRows();
-    void showRows();
     void showStatus();
     void showChosen();
 
     const PageContext m_context;
     KeyCatalog m_catalog;
     KeyDetails m_details;
-    QTimer m_rowsDue;   // bounds how often the table changes during a search
-    QTimer m_treeDue;   // the same for the tree
-    QTimer m_statusDue; // the same for the words
-    QTimer m_settled;   // from scrolling to the questions about rows
-    QTimer m_refresh;   // of the rows on the screen
-    bool m_areRowsOutdated = false;
+    QTimer m_treeDue;           // bounds how often the tree changes during a search
+    QTimer m_statusDue;         // the same for the words
     QSet<QByteArray> m_written; // by the editor; their rows follow when their details arrive
 
     KeyTableModel* m_model;
@@ -78,6 +72,7 @@ private:
     SearchBar* m_search;
     PrefixTree* m_tree;
     KeyTable* m_table;
+    RowFeed* m_rows;
     ListingFoot* m_foot;
     KeyEditor* m_editor;
     KeyActs* m_acts;
