@@ -120,13 +120,15 @@ void KeyDetails::check(const Key& key)
     askKeySummary(m_client, key, call.get(), [this, bytes](const ClientResult<KeySummary>& summary) {
         finish(m_calls.extract(bytes).mapped());
         m_fresh.insert(bytes); // a key without an answer stays unknown until refresh()
-        m_unanswered.remove(bytes);
         KeyDetail detail = summary ? detailOf(*summary) : KeyDetail();
-        if (const KeyDetail* before = of(bytes);
-            before != nullptr && isSameExpiry(before->expiry, detail.expiry))
+        const KeyDetail* before = of(bytes);
+        if (before != nullptr && isSameExpiry(before->expiry, detail.expiry))
             detail.expiry = before->expiry;
+        const bool isNews = m_unanswered.remove(bytes) || before == nullptr || *before != detail;
         m_known.insert(bytes, new KeyDetail(std::move(detail)));
         Q_EMIT arrived(bytes);
+        if (isNews)
+            Q_EMIT changed();
         askNext();
     });
 }

@@ -21,6 +21,7 @@ struct KeyDetail {
     QDeadlineTimer expiry{QDeadlineTimer::Forever};
     QStringList differing = {}; // nodes that have answered with another copy than most
     QString exception = {};     // "n4 differs", "n4 does not have it", "n4 is silent"
+    friend bool operator==(const KeyDetail&, const KeyDetail&) = default;
 };
 
 // Replicas that hold the same dots agree; those outside the largest such group differ.
@@ -52,6 +53,7 @@ public:
 
 Q_SIGNALS:
     void arrived(const QByteArray& key); // of() has its answer
+    void changed();                      // of() or surveyLeft()
 
 private:
     void askNext();

@@ -30,7 +30,7 @@ RowFeed::RowFeed(const KeyCatalog& catalog, KeyDetails& details, KeyTable& table
         if (m_catalog.shown().state() != KeyListing::State::Reading)
             showRows();
     });
-    connect(&details, &KeyDetails::arrived, this, [this] {
+    connect(&details, &KeyDetails::changed, this, [this] {
         m_areRowsOutdated |= m_table.sortsByDetails();
         showRowsSoon();
     });
