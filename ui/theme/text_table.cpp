@@ -206,7 +206,8 @@ void TextTable::currentChanged(const QModelIndex& current, const QModelIndex& pr
         return;
     const QByteArray id = rows().at(current.row()).id;
     m_chosen = id;
-    selectRow(current.row()); // the keyboard's arrival makes a row current, but does not select it
+    // The keyboard's arrival makes a row current, but does not select it.
+    selectionModel()->select(current, QItemSelectionModel::ClearAndSelect | QItemSelectionModel::Rows);
     Q_EMIT chosen(id);
 }
 

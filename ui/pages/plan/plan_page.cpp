@@ -229,7 +229,8 @@ void PlanPage::showNow()
 
 void PlanPage::showRing(PlanScene scene, CentreWords words)
 {
-    if (const std::optional<SupposedRing>& supposed = m_whatIf->supposedRing()) {
+    const bool showsProgress = m_run && !m_run->isOver();
+    if (const std::optional<SupposedRing>& supposed = m_whatIf->supposedRing(); supposed && !showsProgress) {
         // A loss is drawn only on the ring for which it was computed. Without a plan, both are that ring.
         for (RingPicture* shown : {&scene.now, &scene.after}) {
             if (shown->ring == supposed->picture.ring)

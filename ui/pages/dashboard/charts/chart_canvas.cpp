@@ -71,7 +71,7 @@ QPen ChartCanvas::penOf(const Line& line) const
                           : line.hue                  ? palette.node(*line.hue)
                           : isDashed                  ? palette.secondary
                                                       : palette.text;
-    return {colour, curveWidth, isDashed ? Qt::DashLine : Qt::SolidLine};
+    return {colour, curveWidth, isDashed ? Qt::DashLine : Qt::SolidLine, Qt::FlatCap};
 }
 
 QList<ChartCanvas::Line> ChartCanvas::linesOf(const ChartContent& content) const
