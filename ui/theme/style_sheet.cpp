@@ -226,6 +226,8 @@ QLabel* makeLabel(const QString& text, const QString& role, QWidget* parent)
 
 QString plainToolTip(const QString& text)
 {
+    if (text.isEmpty())
+        return {};
     const QString shown = text.size() > maxToolTip ? text.left(maxToolTip) + QChar(0x2026) : text;
     return QStringLiteral("<p style=\"white-space: pre-wrap\">%1</p>").arg(shown.toHtmlEscaped());
 }

@@ -51,7 +51,8 @@ void LoadBars::setChart(const LoadChart& chart)
         words.append(chart.isSingle
                          ? tr("%1: %2").arg(row.node.text, row.filledWords)
                          : tr("%1: %2, %3").arg(row.node.text, row.outlinedWords, row.filledWords));
-    m_plot->setAccessibleName(words.join(QStringLiteral(". ")));
+    setAccessibleName(chart.title);
+    setAccessibleDescription((words << chart.caption).join(QStringLiteral(". ")));
     update();
 }
 

@@ -199,6 +199,7 @@ QWidget* RequestsPage::buildDetail()
     layout->addStretch(1);
     auto* scroll = new QScrollArea(this);
     m_lower = scroll;
+    scroll->setAccessibleName(tr("The chosen request"));
     scroll->setWidget(m_detail);
     scroll->setWidgetResizable(true);
     scroll->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);

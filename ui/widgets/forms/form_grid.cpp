@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/forms/form_grid.h"
 
+#include "ui/theme/accessibility.h"
 #include "ui/theme/style_sheet.h"
 
 #include <QGridLayout>
@@ -89,7 +90,7 @@ void FormGrid::setError(QWidget* field, const QString& message)
     QLabel* label = m_errors.value(field);
     label->setText(message);
     label->setVisible(!message.isEmpty());
-    field->setAccessibleDescription(message);
+    setDescription(field, message);
     setLook(field, "wrong", message.isEmpty() ? QStringLiteral("false") : QStringLiteral("true"));
 }
 

@@ -13,6 +13,7 @@ public:
     explicit ScrollBody(QWidget* content, QWidget* parent = nullptr)
         : QScrollArea(parent)
     {
+        setAccessibleName(tr("Details"));
         setWidget(content);
         setWidgetResizable(true);
         setFrameShape(QFrame::NoFrame);
