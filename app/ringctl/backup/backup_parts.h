@@ -2,8 +2,8 @@
 // What the commands for backups share.
 #pragma once
 
+#include "app/common/interrupt.h"
 #include "app/ringctl/parts/command.h"
-#include "app/ringctl/parts/interrupt.h"
 #include "nodecore/admin/backup/pool_port.h"
 #include "nodecore/admin/backup/restore_backup.h"
 
@@ -14,11 +14,11 @@ class InterruptiblePort final : public PoolPort {
 public:
     InterruptiblePort()
     {
-        QObject::connect(&m_interrupt, &Interrupt::interrupted, [this] { interrupt(); });
+        QObject::connect(&m_interrupt, &cli::Interrupt::interrupted, [this] { interrupt(); });
     }
 
 private:
-    Interrupt m_interrupt;
+    cli::Interrupt m_interrupt;
 };
 
 QCommandLineOption backupNumberOption(); // --number

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // cluster start, on this machine or on servers.
+#include "app/common/interrupt.h"
 #include "app/common/strict_option.h"
 #include "app/ringctl/cluster/local_options.h"
 #include "app/ringctl/cluster/local_processes.h"
 #include "app/ringctl/parts/command.h"
-#include "app/ringctl/parts/interrupt.h"
 #include "app/ringctl/parts/output.h"
 #include "app/ringctl/servers/job_command.h"
 #include "app/ringctl/servers/process_commands.h"
@@ -190,7 +190,8 @@ Result<std::unique_ptr<LocalCluster>> openForStart(const Invocation& in)
 enum class StartOutcome { Serving, Failed, Interrupted };
 
 // printsProblems: report a failed node as soon as its failure is known. problem: why no node serves.
-StartOutcome startAndWait(LocalCluster& cluster, Interrupt& interrupt, bool printsProblems, QString* problem)
+StartOutcome startAndWait(LocalCluster& cluster, cli::Interrupt& interrupt, bool printsProblems,
+                          QString* problem)
 {
     QEventLoop loop;
     auto outcome = StartOutcome::Interrupted;
@@ -207,14 +208,14 @@ StartOutcome startAndWait(LocalCluster& cluster, Interrupt& interrupt, bool prin
         *problem = printsProblems ? u"No node serves."_s : message;
         loop.quit();
     });
-    QObject::connect(&interrupt, &Interrupt::interrupted, &loop, &QEventLoop::quit);
+    QObject::connect(&interrupt, &cli::Interrupt::interrupted, &loop, &QEventLoop::quit);
     cluster.startAll();
     loop.exec();
     return outcome;
 }
 
 // Reports changes of the nodes' states until Ctrl-C. Does not restart nodes.
-void watchUntilInterrupted(LocalCluster& cluster, Interrupt& interrupt)
+void watchUntilInterrupted(LocalCluster& cluster, cli::Interrupt& interrupt)
 {
     QEventLoop loop;
     for (NodeProcess* node : cluster.nodes()) {
@@ -229,7 +230,7 @@ void watchUntilInterrupted(LocalCluster& cluster, Interrupt& interrupt)
                     note(news);
             });
     }
-    QObject::connect(&interrupt, &Interrupt::interrupted, &loop, &QEventLoop::quit);
+    QObject::connect(&interrupt, &cli::Interrupt::interrupted, &loop, &QEventLoop::quit);
     loop.exec();
 }
 
@@ -243,7 +244,7 @@ ExitCode startLocally(const Invocation& in)
     for (NodeProcess* node : local.nodes())
         node->adoptRunning();
     const bool wasRunning = local.anyRunning();
-    Interrupt interrupt;
+    cli::Interrupt interrupt;
     QString problem;
     const StartOutcome outcome = startAndWait(local, interrupt, !in.json, &problem);
     if (outcome == StartOutcome::Interrupted || servingNodes(local) == 0) {

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // cluster restart, cluster configure, cluster finalize.
+#include "app/common/interrupt.h"
 #include "app/ringctl/access/account_calls.h"
 #include "app/ringctl/cluster/local_options.h"
 #include "app/ringctl/cluster/version_report.h"
 #include "app/ringctl/parts/await.h"
-#include "app/ringctl/parts/interrupt.h"
 #include "app/ringctl/parts/member_calls.h"
 #include "app/ringctl/parts/output.h"
 #include "app/ringctl/ring/ring_change.h"
@@ -38,9 +38,9 @@ Result<RollingRestart::Time> restartTimeout(const Invocation& in)
 
 void followRestart(const Invocation& in, RestartRun& run)
 {
-    const Interrupt interrupt;
+    const cli::Interrupt interrupt;
     QEventLoop loop;
-    QObject::connect(&interrupt, &Interrupt::interrupted, &run, &RestartRun::cancel);
+    QObject::connect(&interrupt, &cli::Interrupt::interrupted, &run, &RestartRun::cancel);
     QObject::connect(&run, &RestartRun::changed, &loop, [&] {
         const RollingRestart& state = run.state();
         if (state.isOver())

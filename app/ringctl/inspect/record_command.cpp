@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // record: gathers the requests and events of all nodes into a file for ringmaster --replay.
+#include "app/common/interrupt.h"
 #include "app/ringctl/keys/export_target.h"
 #include "app/ringctl/parts/command.h"
-#include "app/ringctl/parts/interrupt.h"
 #include "app/ringctl/parts/member_calls.h"
 #include "app/ringctl/parts/output.h"
 #include "nodecore/lab/recording/recorder/cluster_recorder.h"
@@ -34,14 +34,14 @@ recording::Recording recordFor(std::chrono::seconds time, const Invocation& in,
                                const RecorderOptions& options)
 {
     QEventLoop loop;
-    const Interrupt interrupt;
+    const cli::Interrupt interrupt;
     ClusterRecorder recorder(in.nodes, options);
     QObject::connect(&recorder, &ClusterRecorder::started, &loop, [&] {
         note(u"Recording %1 for %2 s. Ctrl-C ends the recording and keeps it."_s.arg(
             counted(recorder.nodeCount(), u"node"_s), QString::number(time.count())));
     });
     QObject::connect(&recorder, &ClusterRecorder::stopped, &loop, &QEventLoop::quit);
-    QObject::connect(&interrupt, &Interrupt::interrupted, &recorder, &ClusterRecorder::stop);
+    QObject::connect(&interrupt, &cli::Interrupt::interrupted, &recorder, &ClusterRecorder::stop);
     QTimer::singleShot(time, Qt::PreciseTimer, &recorder, &ClusterRecorder::stop);
     loop.exec();
     return recorder.result();

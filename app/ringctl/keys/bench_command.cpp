@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "app/common/interrupt.h"
 #include "app/ringctl/access/account_calls.h"
 #include "app/ringctl/parts/command.h"
-#include "app/ringctl/parts/interrupt.h"
 #include "app/ringctl/parts/member_calls.h"
 #include "app/ringctl/parts/output.h"
 #include "app/ringctl/parts/removal_run.h"
@@ -204,11 +204,11 @@ ExitCode report(const Invocation& in, const LoadSpec& spec, const BenchOutcome& 
     return code;
 }
 
-void runLoad(LoadGenerator& generator, const Interrupt& interrupt)
+void runLoad(LoadGenerator& generator, const cli::Interrupt& interrupt)
 {
     QEventLoop loop;
     QObject::connect(&generator, &LoadGenerator::finished, &loop, &QEventLoop::quit);
-    QObject::connect(&interrupt, &Interrupt::interrupted, &generator, &LoadGenerator::stop);
+    QObject::connect(&interrupt, &cli::Interrupt::interrupted, &generator, &LoadGenerator::stop);
     generator.start();
     loop.exec();
 }
@@ -243,9 +243,9 @@ ExitCode bench(const Invocation& in)
     members->removeIf([](const MemberSnapshot& member) { return !member.reachable; });
     spec->keyPrefix = ownPrefix();
     LoadGenerator generator(*spec);
-    Interrupt interrupt; // stops the load; the keys are still removed
+    cli::Interrupt interrupt; // stops the load; the keys are still removed
     bool isInterrupted = false;
-    QObject::connect(&interrupt, &Interrupt::interrupted, &generator, [&] { isInterrupted = true; });
+    QObject::connect(&interrupt, &cli::Interrupt::interrupted, &generator, [&] { isInterrupted = true; });
     const auto fill = fillsFirst ? std::make_unique<LoadGenerator>(fillOf(*spec)) : nullptr;
     if (fill)
         runLoad(*fill, interrupt);

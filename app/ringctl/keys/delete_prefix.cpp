@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/ringctl/keys/delete_prefix.h"
 
-#include "app/ringctl/parts/interrupt.h"
+#include "app/common/interrupt.h"
 #include "app/ringctl/parts/key_call.h"
 #include "app/ringctl/parts/key_pages.h"
 #include "app/ringctl/parts/output.h"
@@ -54,8 +54,8 @@ ClientResult<Outcome> countKeys(const Invocation& in, const QByteArray& prefix)
 void deleteAll(const Invocation& in, const QByteArray& prefix, QFile& receipt, Outcome& outcome)
 {
     RemovalRun remover(in.nodes, u"deleting"_s, outcome.counted);
-    Interrupt interrupt;
-    QObject::connect(&interrupt, &Interrupt::interrupted, &remover, &RemovalRun::stop);
+    cli::Interrupt interrupt;
+    QObject::connect(&interrupt, &cli::Interrupt::interrupted, &remover, &RemovalRun::stop);
     QObject::connect(&remover.remover(), &KeyRemover::valuesRemoved, &remover,
                      [&](const RemovedKey& removed) {
                          const QByteArray line = receiptLine(removed);

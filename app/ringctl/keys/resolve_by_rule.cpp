@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/ringctl/keys/resolve_by_rule.h"
 
+#include "app/common/interrupt.h"
 #include "app/ringctl/parts/conflict_lookup.h"
-#include "app/ringctl/parts/interrupt.h"
 #include "app/ringctl/parts/key_call.h"
 #include "app/ringctl/parts/output.h"
 #include "app/ringctl/ring/ring_change.h"
@@ -139,8 +139,8 @@ void awaitStep(ConflictResolver& resolver)
 
 void applyAndTell(const Invocation& in, ConflictResolver& resolver)
 {
-    Interrupt interrupt;
-    QObject::connect(&interrupt, &Interrupt::interrupted, &resolver, &ConflictResolver::cancel);
+    cli::Interrupt interrupt;
+    QObject::connect(&interrupt, &cli::Interrupt::interrupted, &resolver, &ConflictResolver::cancel);
     resolver.apply();
     awaitStep(resolver);
     if (in.json)

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/ringctl/keys/undo_receipt.h"
 
-#include "app/ringctl/parts/interrupt.h"
+#include "app/common/interrupt.h"
 #include "app/ringctl/parts/member_calls.h"
 #include "app/ringctl/parts/output.h"
 #include "app/ringctl/parts/progress.h"
@@ -49,7 +49,7 @@ void reviveAll(const Invocation& in, const ClusterSnapshot& cluster, QFile& file
     KeyReviver reviver(cluster, nodesForManyKeys(in));
     Progress progress(u"undoing"_s, undone.counted);
     QEventLoop loop;
-    Interrupt interrupt;
+    cli::Interrupt interrupt;
     bool isStopped = false;
     const auto addMore = [&] {
         while (!isStopped && !file.atEnd() && reviver.hasRoom()) {
@@ -61,7 +61,7 @@ void reviveAll(const Invocation& in, const ClusterSnapshot& cluster, QFile& file
         if (reviver.isIdle())
             loop.quit();
     };
-    QObject::connect(&interrupt, &Interrupt::interrupted, &loop, [&] { isStopped = true; });
+    QObject::connect(&interrupt, &cli::Interrupt::interrupted, &loop, [&] { isStopped = true; });
     QObject::connect(&reviver, &KeyReviver::keyDone, &loop,
                      [&](const RemovedKey& removed, Revival outcome, const QString& why) {
                          ++(outcome == Revival::Back ? undone.back : undone.notBack);

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/ringctl/keys/watch_run.h"
 
-#include "app/ringctl/parts/interrupt.h"
+#include "app/common/interrupt.h"
 #include "app/ringctl/parts/output.h"
 #include "app/ringctl/parts/standard_output.h"
 #include "nodecore/client/client_ttl.h"
@@ -64,12 +64,12 @@ WatchRun::WatchRun(const ClusterWatch::Options& options, QString stateFile, bool
 
 ExitCode WatchRun::run()
 {
-    const Interrupt interrupt;
+    const cli::Interrupt interrupt;
     QTimer saveTimer;
     const auto on = [this](const auto* sender, auto signal, auto handler) {
         QObject::connect(sender, signal, &m_loop, handler);
     };
-    on(&interrupt, &Interrupt::interrupted, [this] { stop(ExitCode::Ok); });
+    on(&interrupt, &cli::Interrupt::interrupted, [this] { stop(ExitCode::Ok); });
     on(&saveTimer, &QTimer::timeout, [this] { hasReaderGone() ? stop(ExitCode::Failed) : saveState(); });
     on(&m_watch, &ClusterWatch::started, [this](int answering) { reportStart(answering); });
     on(&m_watch, &ClusterWatch::writesCame,

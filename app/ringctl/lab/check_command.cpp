@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "app/common/interrupt.h"
 #include "app/ringctl/access/account_calls.h"
 #include "app/ringctl/lab/followed_cluster.h"
-#include "app/ringctl/parts/interrupt.h"
 #include "app/ringctl/parts/output.h"
 #include "app/ringctl/parts/progress.h"
 #include "nodecore/lab/check/live_checker.h"
@@ -123,12 +123,12 @@ void printCounts(const LiveChecker& checker)
 void runUntilFinished(LiveChecker& checker, double seconds)
 {
     const auto totalMs = static_cast<int>(seconds * 1000);
-    Interrupt interrupt; // ends the check early; the keys are still verified and removed
+    cli::Interrupt interrupt; // ends the check early; the keys are still verified and removed
     Progress progress(u"checking"_s, totalMs);
     QEventLoop loop;
     QTimer redrawing;
     QObject::connect(&checker, &LiveChecker::finished, &loop, &QEventLoop::quit);
-    QObject::connect(&interrupt, &Interrupt::interrupted, &checker, &LiveChecker::stop);
+    QObject::connect(&interrupt, &cli::Interrupt::interrupted, &checker, &LiveChecker::stop);
     QObject::connect(&redrawing, &QTimer::timeout, &loop, [&] {
         progress.show(checker.counts().verifiedKeys, checker.duration().count(),
                       counted(checker.counts().operations, u"operation"_s));

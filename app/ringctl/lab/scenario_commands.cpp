@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // scenario run, list, show: .ring scripts and the built-in stories.
+#include "app/common/interrupt.h"
 #include "app/common/nearest_word.h"
 #include "app/ringctl/access/credential_options.h"
 #include "app/ringctl/lab/scenario_report.h"
 #include "app/ringctl/one_cluster.h"
 #include "app/ringctl/parts/command.h"
-#include "app/ringctl/parts/interrupt.h"
 #include "app/ringctl/parts/member_calls.h"
 #include "app/ringctl/parts/output.h"
 #include "app/ringctl/parts/standard_output.h"
@@ -108,10 +108,10 @@ ExitCode playScripts(const Invocation& in, const QList<scenario::Script>& script
                      scenario::Runner& runner, scenario::ClusterPort& port)
 {
     QEventLoop loop;
-    Interrupt interrupt;
+    cli::Interrupt interrupt;
     bool isInterrupted = false;
     QObject::connect(&runner, &scenario::Runner::finished, &loop, &QEventLoop::quit);
-    QObject::connect(&interrupt, &Interrupt::interrupted, &runner, [&] {
+    QObject::connect(&interrupt, &cli::Interrupt::interrupted, &runner, [&] {
         note(u"stopping: healing the faults and deleting the keys"_s);
         isInterrupted = true;
         runner.stop();

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "app/common/interrupt.h"
 #include "app/ringctl/access/account_calls.h"
 #include "app/ringctl/lab/followed_cluster.h"
-#include "app/ringctl/parts/interrupt.h"
 #include "app/ringctl/parts/output.h"
 #include "app/ringctl/parts/progress.h"
 #include "nodecore/lab/check/continuity.h"
@@ -63,11 +63,11 @@ QString measure(const ClusterSnapshot& cluster, StalenessReport& report)
 {
     using check::StalenessProbe;
     StalenessProbe probe(cluster, report.spec);
-    Interrupt interrupt; // ends the trials early; the keys are still removed
+    cli::Interrupt interrupt; // ends the trials early; the keys are still removed
     Progress progress(u"measuring"_s, report.spec.trials);
     QEventLoop loop;
     QObject::connect(&probe, &StalenessProbe::finished, &loop, &QEventLoop::quit);
-    QObject::connect(&interrupt, &Interrupt::interrupted, &probe, &StalenessProbe::stop);
+    QObject::connect(&interrupt, &cli::Interrupt::interrupted, &probe, &StalenessProbe::stop);
     QObject::connect(&probe, &StalenessProbe::trialEnded, &loop,
                      [&] { progress.show(probe.measurement().reads, probe.measurement().reads); });
     loop.exec();

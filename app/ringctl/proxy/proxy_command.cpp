@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // proxy: writes the configuration of a load balancer, and keeps it up to date.
-#include "app/ringctl/parts/interrupt.h"
+#include "app/common/interrupt.h"
 #include "app/ringctl/parts/member_calls.h"
 #include "app/ringctl/parts/output.h"
 #include "app/ringctl/proxy/proxy_options.h"
@@ -30,8 +30,8 @@ public:
 
     Result<void> run()
     {
-        const Interrupt interrupt;
-        QObject::connect(&interrupt, &Interrupt::interrupted, &m_loop, [this] {
+        const cli::Interrupt interrupt;
+        QObject::connect(&interrupt, &cli::Interrupt::interrupted, &m_loop, [this] {
             end(m_options.watches ? Result<void>() : failure(ErrorCode::Unavailable, u"Interrupted."_s));
         });
         m_loop.exec();

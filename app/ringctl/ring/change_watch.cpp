@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/ringctl/ring/change_watch.h"
 
+#include "app/common/interrupt.h"
 #include "app/ringctl/parts/await.h"
-#include "app/ringctl/parts/interrupt.h"
 #include "app/ringctl/parts/output.h"
 #include "app/ringctl/parts/progress.h"
 #include "app/ringctl/ring/change_report.h"
@@ -62,9 +62,9 @@ Force forceOf(const Invocation& in)
 // REQUIRES: the driver has just emitted begun().
 ChangeEnd watchChange(ChangeDriver& driver, ChangePrinter printer)
 {
-    const Interrupt interrupt;
+    const cli::Interrupt interrupt;
     return *await<ChangeEnd>([&](QObject* context, auto done) {
-        QObject::connect(&interrupt, &Interrupt::interrupted, context,
+        QObject::connect(&interrupt, &cli::Interrupt::interrupted, context,
                          [done] { done(ChangeEnd::Interrupted); });
         QObject::connect(&driver, &ChangeDriver::progressed, context, [&] {
             if (driver.wasUnderWay())

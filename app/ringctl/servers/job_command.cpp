@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/ringctl/servers/job_command.h"
 
+#include "app/common/interrupt.h"
 #include "app/ringctl/cluster/local_options.h"
-#include "app/ringctl/parts/interrupt.h"
 #include "app/ringctl/parts/output.h"
 #include "app/ringctl/ring/ring_change.h"
 #include "app/ringctl/servers/server_options.h"
@@ -102,9 +102,9 @@ private:
 
 void followJob(JobRun& run, void (JobRun::*begin)())
 {
-    const Interrupt interrupt;
+    const cli::Interrupt interrupt;
     QEventLoop loop;
-    QObject::connect(&interrupt, &Interrupt::interrupted, &run, &JobRun::interrupt);
+    QObject::connect(&interrupt, &cli::Interrupt::interrupted, &run, &JobRun::interrupt);
     QObject::connect(&run, &JobRun::changed, &loop, [&] {
         if (!run.isBusy())
             loop.quit();

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/ringctl/servers/port_probe.h"
 
-#include "app/ringctl/parts/interrupt.h"
+#include "app/common/interrupt.h"
 #include "app/ringctl/parts/output.h"
 #include "app/ringctl/parts/standard_output.h"
 #include "nodecore/io/stream/address.h"
@@ -73,7 +73,7 @@ Result<void> echoProbes(const QHostAddress& address, quint16 port, QObject& owne
 ExitCode listenForProbes(const QList<ProbedPort>& ports, std::chrono::seconds time)
 {
     QEventLoop loop;
-    const Interrupt interrupt;
+    const cli::Interrupt interrupt;
     for (const ProbedPort& port : ports) {
         const Result<void> listening = port.address.resolved().and_then([&](const QHostAddress& address) {
             return (port.isTcp ? acceptProbes : echoProbes)(address, port.address.port, loop);
@@ -85,7 +85,7 @@ ExitCode listenForProbes(const QList<ProbedPort>& ports, std::chrono::seconds ti
     }
     print(u"listening"_s);
     flushOutput();
-    QObject::connect(&interrupt, &Interrupt::interrupted, &loop, &QEventLoop::quit);
+    QObject::connect(&interrupt, &cli::Interrupt::interrupted, &loop, &QEventLoop::quit);
     QTimer::singleShot(time, Qt::PreciseTimer, &loop, &QEventLoop::quit);
     loop.exec();
     return ExitCode::Ok;

@@ -8,7 +8,7 @@
 
 #include <memory>
 
-namespace ringmaster::ctl {
+namespace ringmaster::cli {
 
 class Interrupt : public QObject {
     Q_OBJECT
@@ -23,4 +23,4 @@ private:
     std::unique_ptr<QSocketNotifier> m_notifier;
 };
 
-} // namespace ringmaster::ctl
+} // namespace ringmaster::cli

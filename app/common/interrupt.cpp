@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "app/ringctl/parts/interrupt.h"
+#include "app/common/interrupt.h"
 
 #include "nodecore/io/os/wakeups.h"
 
@@ -7,7 +7,7 @@
 #include <csignal>
 #include <unistd.h>
 
-namespace ringmaster::ctl {
+namespace ringmaster::cli {
 
 namespace {
 
@@ -50,4 +50,4 @@ Interrupt::~Interrupt()
     }
 }
 
-} // namespace ringmaster::ctl
+} // namespace ringmaster::cli
